@@ -9,6 +9,7 @@ const FORM_STATE = "input[name=_ls_key],[data-ls-outcome]"; // only full page re
 /** Attributes that only the page has, by selector: an update does not change them. */
 const PAGE_ATTRIBUTES = [
 	[SCOPE, "data-ls-status"],
+	["[data-ls-paused]", "data-ls-paused"],
 	["form[data-ls-form]", "aria-busy"],
 	[`[${TOGGLED}]`, "open"],
 	[`[${TOGGLED}]`, TOGGLED],

@@ -54,7 +54,7 @@ let observer;
 /** Finds scopes that are added to the page or removed from it, by this client or by another script. Called once. */
 export function watchScopes() {
 	observer = new MutationObserver((records) => follow(records));
-	observer.observe(document, { childList: true, subtree: true, attributeFilter: ["data-ls", "data-ls-scope", STATUS], attributeOldValue: true });
+	observer.observe(document, { childList: true, subtree: true, attributeFilter: ["data-ls", "data-ls-scope", "data-ls-paused", STATUS], attributeOldValue: true });
 	for (const element of document.querySelectorAll(SCOPE)) ownerOf(element)?.settle(element);
 }
 
@@ -71,9 +71,10 @@ function follow(records, ours) {
 		records = [{ target: document, addedNodes: [document.documentElement], removedNodes: [] }];
 		subscribed.forEach((scope) => scope.settle(scope.element)); // also those that are not in the page any more
 	}
-	for (const { target, oldValue, addedNodes, removedNodes } of records) {
+	for (const { target, attributeName, oldValue, addedNodes, removedNodes } of records) {
 		const removed = scopesAndPlaces(removedNodes);
-		for (const element of [target, ...removed, ...scopesAndPlaces(addedNodes)]) (scopes.get(element) ?? ownerOf(element))?.settle(element);
+		const added = scopesAndPlaces(attributeName === "data-ls-paused" ? [target] : addedNodes);
+		for (const element of [target, ...removed, ...added]) (scopes.get(element) ?? ownerOf(element))?.settle(element);
 		if (!ours) for (const name of [oldValue, ...removed.map(nameOf)]) ownerOf(target)?.lost.add(name);
 	}
 }
@@ -102,6 +103,7 @@ export class Scope {
 	#held = new Map();
 	/** @type {Map<string, Update>} the newest update of each target without a place, because an older parent may bring one */
 	#early = new Map();
+	#status = ""; // that it has shown last
 	#joined = false;
 	#renewed = false; // its token comes from a fresh copy of the page, and was not accepted yet
 	#tries = 0;
@@ -121,30 +123,36 @@ export class Scope {
 	}
 
 	/**
-	 * Subscribes if the element came into the page, and unsubscribes if it left. A move within one task is neither. If a parent's HTML or
-	 * another script made the element show something else, it subscribes again.
+	 * Subscribes if the element came into the page or its pause ended, and unsubscribes if it left or was paused. A move within one task is
+	 * neither. If a parent's HTML or another script made the element show something else, it subscribes again.
 	 * @param {Element} changed an element in the scope, or the scope
 	 */
 	settle(changed) {
 		const { element } = this;
 		const here = element.isConnected && element.matches(SCOPE);
-		const rewritten = !element.hasAttribute(STATUS); // by another script's morph
-		if (here !== this.#joined) {
-			this.#joined = here;
+		const status = element.closest("[data-ls-paused]") ? "paused" : "connecting";
+		const isLive = here && status !== "paused";
+		const rewritten = this.#status && !element.hasAttribute(STATUS); // by another script's morph
+		if (isLive !== this.#joined) {
+			this.#joined = isLive;
+			this.answered = false;
 			this.#reset();
-			if (here) {
-				this.#show("connecting");
+			if (isLive) {
+				this.#show(status);
 				join(this);
 			} else leave(this);
-		} else if (here && (rewritten || attribute(element, "data-ls-scope") !== this.#token)) {
+		}
+		if (!here) return;
+		if (!isLive) this.#show(status);
+		if (rewritten || attribute(element, "data-ls-scope") !== this.#token) {
 			this.#token = attribute(element, "data-ls-scope");
 			const isSame = this.answered && !rewritten && !this.overtaken && this.instance && this.instance === instanceOf(element);
 			if (isSame && own(this.element, PLACE).every((place) => this.#names.has(nameOf(place)))) return;
 			this.#read();
 			this.#reset();
-			this.#show("connecting");
+			this.#show(status);
 			this.#resync();
-		} else if (here && changed.matches(PLACE) && !revisions.has(changed)) {
+		} else if (changed.matches(PLACE) && !revisions.has(changed)) {
 			revisions.set(changed, 0n); // another script inserted HTML of any age
 			this.#resync();
 		}
@@ -174,6 +182,7 @@ export class Scope {
 	/** @param {string} status */
 	#show(status) {
 		const before = attribute(this.element, STATUS);
+		this.#status = status;
 		if (before === status) return;
 		this.element.setAttribute(STATUS, status);
 		announceStatus(this.element, status, /denied|gone/.test(before + status));
