@@ -36,6 +36,7 @@ type Operation struct {
 	ReadOnly bool
 
 	input   reflect.Type
+	output  reflect.Type
 	decode  func(json.RawMessage) (any, error)
 	perform func(state any, x *Execution, in any) (any, error)
 }

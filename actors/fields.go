@@ -169,6 +169,8 @@ func isObject(doc []byte) bool {
 	return bytes.HasPrefix(doc, []byte("{")) && bytes.HasSuffix(doc, []byte("}"))
 }
 
+func isArray(doc []byte) bool { return bytes.HasPrefix(bytes.TrimLeft(doc, space), []byte("[")) }
+
 // member is a top-level key of an object with its value.
 type member struct {
 	key  []byte // as encoding/json reads it

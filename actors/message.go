@@ -21,13 +21,13 @@ type MessageType[S, In, Out any] struct {
 // Message adds a message to a type. Bind its handler in init: in the variable block a handler that sends or schedules
 // its own message would be an initialization cycle.
 func Message[In, Out, S any](t *Type[S], name string) *MessageType[S, In, Out] {
-	op := newOperation[In](name)
+	op := newOperation[In, Out](name)
 	t.def.addOperation(op)
 	return &MessageType[S, In, Out]{t, op}
 }
 
-func newOperation[In any](name string) *Operation {
-	return &Operation{Name: name, input: reflect.TypeFor[In](), decode: func(doc json.RawMessage) (any, error) {
+func newOperation[In, Out any](name string) *Operation {
+	return &Operation{Name: name, input: reflect.TypeFor[In](), output: reflect.TypeFor[Out](), decode: func(doc json.RawMessage) (any, error) {
 		var in In
 		err := DecodeDocument("arguments", doc, &in)
 		return in, err

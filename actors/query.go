@@ -19,7 +19,7 @@ func Query[S, Out any](t *Type[S], name string, read func(S) Out) *BareQuery[S, 
 
 // QueryWith adds a query with an input, which may refuse it.
 func QueryWith[S, In, Out any](t *Type[S], name string, read func(S, In) (Out, error)) *QueryType[S, In, Out] {
-	op := newOperation[In](name)
+	op := newOperation[In, Out](name)
 	op.ReadOnly = true
 	op.perform = func(state any, _ *Execution, in any) (any, error) { return read(*state.(*S), in.(In)) }
 	t.def.addOperation(op)

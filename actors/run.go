@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -114,6 +115,10 @@ type entry struct {
 	Cancel   bool                       `json:"cancel,omitempty"`
 	Waits    []string                   `json:"waits,omitempty"` // what the run waits for now, at most maxWaits of it
 	After    string                     `json:"after"`           // a hash of the state afterwards
+
+	// For operators:
+	Compensations int  `json:"compensations,omitempty"` // functions that OnFailure has registered
+	Compensating  bool `json:"compensating,omitempty"`  // these functions have begun
 }
 
 // maxWaits limits what an entry names, so that a run with a thousand steps in progress does not store a thousand names in each of a thousand turns.
@@ -261,6 +266,7 @@ func (r *run) endTurn() error {
 		r.dropSteps()
 	}
 	r.entry.After, r.entry.Waits = hash(r.known), slices.Clone(r.waits[:min(len(r.waits), maxWaits)])
+	r.entry.Compensations, r.entry.Compensating = len(r.onFailure), r.compensating
 	doc, err := json.Marshal(r.entry)
 	r.x.RunTurn = &RunTurn{
 		ID: r.id, Workflow: r.workflow.Name, Started: r.isFirstTurn(), Part: r.turns == 1 && r.part != nil, Turns: r.turns, Entry: doc, Waits: r.entry.Waits,
@@ -444,7 +450,7 @@ type outcome struct {
 
 // runOperations are the messages of the runtime.
 func runOperations() []*Operation {
-	list := []*Operation{newOperation[outcome](opDone), newOperation[outcome](opFailed), newOperation[outcome](opTimer)}
+	list := []*Operation{newOperation[outcome, None](opDone), newOperation[outcome, None](opFailed), newOperation[outcome, None](opTimer)}
 	for _, op := range list {
 		op.perform = func(_ any, x *Execution, in any) (any, error) {
 			if x.Run != nil { // otherwise the run has ended
@@ -453,7 +459,7 @@ func runOperations() []*Operation {
 			return None{}, nil
 		}
 	}
-	cancel := newOperation[outcome](opCancel)
+	cancel := newOperation[outcome, None](opCancel)
 	cancel.perform = func(_ any, x *Execution, in any) (any, error) {
 		if step := in.(outcome).EffectID; x.Run != nil && (step == "" || x.Run.run.isCallOf(step)) {
 			x.Run.run.cancel()
@@ -498,21 +504,29 @@ type RecordedTurn struct {
 	At      time.Time
 	Version int      // of the workflow
 	Waits   []string // what the run waited for after the turn
+	Build   string   // that ran the turn
+
+	Compensations int  // functions that OnFailure has registered
+	Compensating  bool // these functions have begun
 }
 
 // DescribeEntry reads what a turn has added to the history of its run.
 func DescribeEntry(doc json.RawMessage) (RecordedTurn, error) {
 	var e entry
 	err := DecodeDocument("history of a run", doc, &e)
-	return RecordedTurn{At: time.UnixMicro(e.Now).UTC(), Version: e.Version, Waits: e.Waits}, err
+	return RecordedTurn{
+		At: time.UnixMicro(e.Now).UTC(), Version: e.Version, Waits: e.Waits, Build: e.Build, Compensations: e.Compensations, Compensating: e.Compensating,
+	}, err
 }
 
 // RecordedStep is what operators see of a step, or of a condition that the run has waited for.
 type RecordedStep struct {
-	ID        string // that of the effect, if it is one
-	Path      string
-	StartedAt time.Time
-	EndedAt   time.Time // when the run continued with its result; zero if it did not
+	ID          string // that of the effect, if it is one
+	Path        string
+	StartedAt   time.Time
+	EndedAt     time.Time       // when the run continued with its result; zero if it did not
+	Result      json.RawMessage // of an effect or a call that has succeeded
+	Compensates bool            // a function of OnFailure began it
 
 	// Of an effect that has ended:
 	Arguments json.RawMessage
@@ -521,6 +535,15 @@ type RecordedStep struct {
 	// Of a step that has failed:
 	Code    string // of a Reject, else "failed"
 	Message string // of a Reject
+}
+
+// stepPath matches the path of an effect, such as parallel[3]/charge#2, and of a call, such as "hold stock/kettle".
+var stepPath = regexp.MustCompile(`^(?:parallel(?:#\d+)?\[\d+\]/)*(\w*)(?: (\w+)/)?`)
+
+// Target returns the name of the step's effect, or the operation that it calls and the type of that actor.
+func (s *RecordedStep) Target() (name, actorType string) {
+	match := stepPath.FindStringSubmatch(s.Path)
+	return match[1], match[2]
 }
 
 // DescribeSteps reads the steps of a run from its history, in the order in which they began. It executes nothing. If the beginning of the history was deleted,
@@ -550,6 +573,7 @@ func DescribeSteps(run string, history []HistoryTurn) ([]*RecordedStep, error) {
 			}
 			if s := ids[o.EffectID]; s != nil {
 				s.EndedAt, s.Arguments, s.Attempts, s.Code, s.Message = now, o.Args, o.Attempts, o.Code, o.Message
+				s.Result = o.Result
 			}
 		}
 		if len(e.Waits) < maxWaits { // otherwise it does not name everything
@@ -563,7 +587,7 @@ func DescribeSteps(run string, history []HistoryTurn) ([]*RecordedStep, error) {
 		waits = append(waits, e.Waits...)
 		for _, path := range append(slices.Sorted(maps.Keys(e.Steps)), e.Waits...) {
 			if paths[path] == nil {
-				s := &RecordedStep{ID: stepID(run, part, path), Path: path, StartedAt: now}
+				s := &RecordedStep{ID: stepID(run, part, path), Path: path, StartedAt: now, Compensates: e.Compensating}
 				list, paths[path], ids[s.ID] = append(list, s), s, s
 			}
 		}

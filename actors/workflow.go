@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"reflect"
 	"slices"
 	"time"
 )
@@ -26,6 +27,7 @@ type WorkflowDefinition struct {
 	Name string
 
 	typ      string // of the actor
+	output   reflect.Type
 	versions map[int]workflowFunc
 	reruns   []RunStatus // after which the actor accepts another run
 }
@@ -47,7 +49,8 @@ type workflowFunc func(r *run, state, in any) (any, error)
 // Workflow adds a workflow to a type. Bind its function in init, with Handle.
 func Workflow[In, Out, S any](t *Type[S], name string) *WorkflowType[S, In, Out] {
 	w := &WorkflowType[S, In, Out]{Message[In, None](t, name), &WorkflowDefinition{
-		Name: name, typ: t.def.Name, versions: map[int]workflowFunc{}, reruns: []RunStatus{RunFailed, RunCancelled, RunTerminated},
+		Name: name, typ: t.def.Name, output: reflect.TypeFor[Out](), versions: map[int]workflowFunc{},
+		reruns: []RunStatus{RunFailed, RunCancelled, RunTerminated},
 	}}
 	w.op.perform = func(state any, x *Execution, in any) (any, error) { return None{}, x.startRun(w.def, state, in) }
 	if t.def.workflows == nil {

@@ -135,7 +135,7 @@ func (a Admin) walk(ctx context.Context, w Walk, choose func(page []store.Instan
 // ActorState is an actor with its committed state.
 type ActorState struct {
 	Actor
-	State json.RawMessage `json:"state,omitempty"` // as it was committed, by Version; nil where none was
+	State json.RawMessage `json:"state,omitempty"` // in this build's version, without hidden fields; nil if there is none or it cannot be migrated
 }
 
 // StatesFor reads the named actors of a type, up to MaxAdminList of them; those that do not exist are not in the answer.
@@ -160,7 +160,7 @@ func (a Admin) StatesFor(ctx context.Context, typ string, ids []string) (map[str
 	}
 	states := make(map[string]ActorState, len(found))
 	for i := range found {
-		states[found[i].Key.ID] = ActorState{actorOf(&found[i]), found[i].State}
+		states[found[i].Key.ID] = ActorState{actorOf(&found[i]), a.rt.program.VisibleState(typ, found[i].Version, found[i].State)}
 	}
 	return states, nil
 }

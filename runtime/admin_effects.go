@@ -53,7 +53,7 @@ func (a Admin) FailedEffects(ctx context.Context, s EffectSelection) ([]FailedEf
 			ID: e.ID, Name: e.Name, Type: e.Type, ActorID: e.ActorID, Attempts: e.Attempt, FailedAt: e.FailedAt, ErrorKind: e.ErrorKind,
 		}
 		if s.Details {
-			f.ErrorText, f.Arguments = e.ErrorText, e.Arguments
+			f.ErrorText, f.Arguments = e.ErrorText, a.rt.program.VisibleEffectArguments(e.Name, e.Arguments)
 		}
 		list = append(list, f)
 		return len(list) < limit, nil

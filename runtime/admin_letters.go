@@ -79,7 +79,7 @@ func (a Admin) DeadLetters(ctx context.Context, s Selection) ([]DeadLetter, erro
 			EnqueuedAt: m.EnqueuedAt, FailedAt: d.FailedAt, ErrorKind: d.ErrorKind, Replacement: d.Replacement,
 		}
 		if s.Details {
-			letter.ErrorText, letter.Arguments = d.ErrorText, m.Arguments
+			letter.ErrorText, letter.Arguments = d.ErrorText, a.rt.program.VisibleArguments(m.Type, m.Operation, m.Arguments)
 		}
 		list = append(list, letter)
 	}

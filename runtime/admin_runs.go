@@ -285,7 +285,10 @@ func (a Admin) steps(ctx context.Context, run string, history []actors.HistoryTu
 				step.Attempts, step.NextAttempt, step.Arguments = e.Attempts, e.DueAt, e.Arguments
 			}
 		}
-		if !details {
+		if details {
+			effect, _ := s.Target()
+			step.Arguments = a.rt.program.VisibleEffectArguments(effect, step.Arguments)
+		} else {
 			step.ErrorText, step.Arguments = "", nil
 		}
 		steps = append(steps, step)
