@@ -114,3 +114,28 @@ func TestHtmxPatternsOfTheDocsWork(t *testing.T) {
 		p.Quiet()
 	})
 }
+
+func TestEachRowHasOneSubscriptionAfterHtmxReplacesOneAndAScriptMoves500(t *testing.T) {
+	var rows strings.Builder
+	var tokens []string
+	for i := range 502 {
+		name := fmt.Sprintf("R%03d", i)
+		rows.WriteString(row(name, "1", name))
+		tokens = append(tokens, name+"@1")
+	}
+	st, p := htmxPage(t, `<button hx-get="/part" hx-target="tr" hx-swap="outerHTML">Replace</button>`+
+		`<table><tbody id="from">`+rows.String()+`</tbody><tbody id="to"></tbody></table>`, row("N", "1", "new"))
+	p.Click("button")
+	p.WaitText("tr", "new")
+	p.Eval(`from.rows[1].remove(); for (const row of [...from.rows].slice(1)) to.prepend(row)`, nil)
+	st.awaitSubscribed("N@1 " + strings.Join(tokens[2:], " ") + " fence@1")
+	connected(p)
+	st.live("N", "2", "kN", `<b data-ls="kN">replaced</b>`)
+	st.live("R501", "2", "kR501", `<b data-ls="kR501">moved</b>`)
+	p.WaitText("#from tr", "replaced")
+	p.WaitText("#to tr", "moved")
+	if subs, unsubs := st.count("sub"), st.count("unsub"); subs != 504 || unsubs != 2 {
+		t.Errorf("%d subscribes and %d unsubscribes, want 504 and 2", subs, unsubs)
+	}
+	p.Quiet()
+}

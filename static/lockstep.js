@@ -3,10 +3,11 @@
 import { watchFields } from "./fields.js";
 import { watchHands } from "./hold.js";
 import { watchScopes } from "./scope.js";
-import { choose, flush, watchPage } from "./socket.js";
+import { choose, flush, loadVisits, watchPage } from "./socket.js";
 import { watchForms } from "./submit.js";
 
 // What modules use that are loaded on demand. They can come from a newer server: a changed meaning needs a new name.
+export { announce } from "./events.js";
 export { entered, isSameField, isTick, restore, sent, setDefault } from "./fields.js";
 export { untilFree } from "./hold.js";
 export { parsePage } from "./html.js";
@@ -26,4 +27,5 @@ if (!page[loaded]) {
 	watchFields();
 	watchForms();
 	watchScopes();
+	loadVisits();
 }

@@ -12,9 +12,12 @@ func row(i, r, text string) string {
 }
 
 // The HTML parser moves unknown elements out of tables, so a scope must be able to be a row itself.
-func TestRowsOfATableAreScopes(t *testing.T) {
+func TestRowsOfATableAreScopes(t *testing.T) { inEachBrowser(t, testRowsOfATableAreScopes) }
+
+func testRowsOfATableAreScopes(t *testing.T, p window) {
 	st := newStub(t, scope("L", "1", `<table><tbody data-ls="k" data-ls-list="1">`+row("A", "1", "a1")+row("B", "1", "b1")+`</tbody></table>`)+fenceScope)
-	p := st.visit()
+	p.Goto(st.url)
+	connected(p)
 	const shown = `[...document.querySelectorAll("tbody > tr")].map(r => r.textContent).join()`
 	st.live("A", "2", "kA", `<b data-ls="kA">a2</b>`)
 	st.fence(p)

@@ -51,6 +51,9 @@ const { dataset } = document.documentElement;
 /** Uses extras.js if it can be loaded. @param {(m: typeof import("./extras.js")) => any} use */
 export const extras = (use) => import("./extras.js").then(use).catch(() => {});
 
+/** Loads visit.js if the page needs it. Without it, the browser follows the links. */
+export const loadVisits = () => document.querySelector("[data-ls-visit],[data-ls-more]") && import("./visit.js").catch(() => {});
+
 /**
  * Announces the status of the page or of a scope. Unless a listener prevents it, the default notice follows.
  * @param {EventTarget} target
@@ -198,6 +201,7 @@ function hello(frame) {
  */
 export function subscribe(scope) {
 	scope.answered = false;
+	scope.n = 0; // an answer that is on its way is for HTML that the scope may no longer show
 	asking.add(scope);
 	askTimer ??= setTimeout(ask, COLLECT);
 }
@@ -207,6 +211,7 @@ function ask() {
 	askTimer = undefined;
 	const all = [...asking].filter((scope) => scopes.has(scope.s) && !scope.ended);
 	asking.clear();
+	loadVisits(); // another script may have inserted a list
 	if (socket?.readyState === 1) sendSubscribes(all);
 	else if (!retryTimer) connect(); // a new scope is no reason to reconnect earlier
 }

@@ -340,7 +340,7 @@ func connected(p interface{ WaitFor(js string) }) {
 const scopeStatuses = `[...document.querySelectorAll("[data-ls-scope]")].map(s => s.dataset.lsStatus).join()`
 
 // fence sends an update of fenceScope and waits until the page shows it, so that the effects of earlier frames are visible too.
-func (st *stub) fence(p *chromiumtest.Page) {
+func (st *stub) fence(p window) {
 	st.t.Helper()
 	fences++
 	st.live("fence", fmt.Sprint(fences), "fence", fmt.Sprintf(`<i data-ls="fence">%d</i>`, fences))
