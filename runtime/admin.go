@@ -31,41 +31,96 @@ import (
 //	Resume        resume   instance, with the id type/id
 //	Prune         preview  message, or prune where it deletes
 //	Shrink        shrink   runtime
+//	Audit         list     audit, or inspect for the arguments of sent messages
+//
+// Actions, refusals and what needs "inspect" are recorded in the audit log: see WithOperator.
 //
 // An Admin works whether Run does or not, also from another process on the same database. It is safe for concurrent use.
-type Admin struct{ rt *Runtime }
+type Admin struct {
+	rt        *Runtime
+	unchecked bool // see Unchecked
+}
 
 // Admin is the operators' side of the runtime.
-func (rt *Runtime) Admin() Admin { return Admin{rt} }
+func (rt *Runtime) Admin() Admin { return Admin{rt: rt} }
 
 // OutOfRange is a request beyond what an Admin does at once.
 type OutOfRange struct{ What, Got, Bounds string }
 
 func (e *OutOfRange) Error() string { return fmt.Sprintf("%s %s: must be %s", e.What, e.Got, e.Bounds) }
 
-// may asks the Administer policy.
-func (a Admin) may(ctx context.Context, action, resource, id string) error {
+// Unchecked returns an Admin that reads without asking the policy, and without recording views in the audit log. It is for reads that
+// several operators share: the caller must call Authorize for each of them before it shows the result. Actions still ask the policy.
+func (a Admin) Unchecked() Admin { return Admin{rt: a.rt, unchecked: true} }
+
+// Authorize asks the Administer policy, as the methods of Admin do. A refusal wraps actors.ErrUnauthorized. Refusals and requests to
+// "inspect" are recorded in the audit log. If an inspection cannot be recorded, Authorize returns that error.
+func (a Admin) Authorize(ctx context.Context, r actors.AdminRequest) error {
 	if err := a.rt.check(ctx, false); err != nil {
 		return err
 	}
 	var policy func(context.Context, actors.Request) error
 	if administer := a.rt.cfg.Policy.Administer; administer != nil {
-		policy = func(ctx context.Context, _ actors.Request) error {
-			return administer(ctx, actors.AdminRequest{Action: action, Resource: resource, ResourceID: id})
-		}
+		policy = func(ctx context.Context, _ actors.Request) error { return administer(ctx, r) }
 	}
-	return a.rt.ask(ctx, "Administer", policy, actors.Request{Type: resource, Operation: action})
+	if err := a.rt.ask(ctx, "Administer", policy, actors.Request{Type: r.Resource, Operation: r.Action}); err != nil {
+		a.recordRefusal(ctx, r)
+		return err
+	}
+	if r.Action == "inspect" {
+		return a.recordView(ctx, r)
+	}
+	return nil
+}
+
+// Allows reports whether the Administer policy allows a request, without recording or logging it. Use it to decide what to offer.
+func (a Admin) Allows(ctx context.Context, r actors.AdminRequest) bool {
+	defer func() { _ = recover() }() // a policy that panics refuses
+	administer := a.rt.cfg.Policy.Administer
+	return administer != nil && administer(ctx, r) == nil
+}
+
+// may authorizes a read. Actions use act.
+func (a Admin) may(ctx context.Context, action, resource, id string) error {
+	if a.unchecked {
+		return a.rt.check(ctx, false)
+	}
+	return a.Authorize(ctx, actors.AdminRequest{Action: action, Resource: resource, ResourceID: id})
+}
+
+// mayList authorizes the reading of a list, with or without its error texts and arguments.
+func (a Admin) mayList(ctx context.Context, resource string, details bool) error {
+	if details {
+		return a.may(ctx, "inspect", resource, "")
+	}
+	return a.may(ctx, "list", resource, "")
+}
+
+// actOnActor performs an action on an actor or its run. do reports whether that exists.
+func (a Admin) actOnActor(ctx context.Context, name, resource string, actor actors.Address, do func() (bool, error)) (found bool, err error) {
+	x := action[bool]{name: name, resource: resource, id: actor.Type + "/" + actor.ID, invalid: actors.CheckID(actor.ID), summary: foundSummary}
+	if a.rt.program.Types[actor.Type] == nil {
+		x.invalid = &actors.UnknownType{Type: actor.Type}
+	}
+	return act(ctx, a, x, do)
+}
+
+func foundSummary(found bool) string {
+	if found {
+		return ""
+	}
+	return "not found"
 }
 
 // Pause stops claims of an actor: its turn in flight ends, then its mailbox only grows. It says whether there is such an
 // actor; one that was never used, or is destroyed, cannot be paused. Pausing twice is pausing once.
 func (a Admin) Pause(ctx context.Context, actor actors.Address) (found bool, err error) {
-	return a.pause(ctx, "pause", actor, true)
+	return a.actOnActor(ctx, "pause", "instance", actor, func() (bool, error) { return a.pause(ctx, "pause", actor, true) })
 }
 
 // Resume lets a paused actor go on, in order. It says whether there is such an actor.
 func (a Admin) Resume(ctx context.Context, actor actors.Address) (found bool, err error) {
-	found, err = a.pause(ctx, "resume", actor, false)
+	found, err = a.actOnActor(ctx, "resume", "instance", actor, func() (bool, error) { return a.pause(ctx, "resume", actor, false) })
 	if found {
 		a.rt.notify.WorkForAll(tasks.Messages, actor.Type, 0)
 	}
@@ -73,15 +128,6 @@ func (a Admin) Resume(ctx context.Context, actor actors.Address) (found bool, er
 }
 
 func (a Admin) pause(ctx context.Context, action string, actor actors.Address, paused bool) (bool, error) {
-	if err := a.may(ctx, action, "instance", actor.Type+"/"+actor.ID); err != nil {
-		return false, err
-	}
-	if a.rt.program.Types[actor.Type] == nil {
-		return false, &actors.UnknownType{Type: actor.Type}
-	}
-	if err := actors.CheckID(actor.ID); err != nil {
-		return false, err
-	}
 	outcome, err := a.rt.store.Pause(ctx, actor, paused)
 	if err != nil {
 		return false, fmt.Errorf("%s: %w", action, err)

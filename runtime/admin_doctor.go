@@ -58,6 +58,7 @@ func (a Admin) Doctor(ctx context.Context) (Report, error) {
 	if err := a.may(ctx, "diagnose", "runtime", ""); err != nil {
 		return Report{}, err
 	}
+	a.recordDiagnosis(ctx)
 	r := &Report{}
 	a.checkConfiguration(r)
 	a.checkDurability(r)

@@ -36,11 +36,7 @@ type FailedEffect struct {
 // FailedEffects lists effects that were given up, the oldest first. Effects that their executor rejected are not among
 // them.
 func (a Admin) FailedEffects(ctx context.Context, s EffectSelection) ([]FailedEffect, error) {
-	action := "list"
-	if s.Details {
-		action = "inspect"
-	}
-	if err := a.may(ctx, action, "effect", ""); err != nil {
+	if err := a.mayList(ctx, "effect", s.Details); err != nil {
 		return nil, err
 	}
 	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
@@ -68,13 +64,11 @@ func (a Admin) FailedEffects(ctx context.Context, s EffectSelection) ([]FailedEf
 // The actor has received the effect's Failed message and may have acted on it. If the effect succeeds now, the actor
 // receives its Done message, since something has happened outside. If it fails again, the actor receives nothing.
 func (a Admin) RetryEffect(ctx context.Context, id string) (Retry, error) {
-	if err := a.may(ctx, "retry", "effect", id); err != nil {
-		return Retry{}, err
-	}
+	x := action[Retry]{name: "retry", resource: "effect", id: id, summary: Retry.summary}
 	if uuid.Validate(id) != nil {
-		return Retry{}, &OutOfRange{"effect", fmt.Sprintf("%.60q", id), "an id as FailedEffects lists it (a UUID)"}
+		x.invalid = &OutOfRange{"effect", fmt.Sprintf("%.60q", id), "an id as FailedEffects lists it (a UUID)"}
 	}
-	return a.retryEffect(ctx, id)
+	return act(ctx, a, x, func() (Retry, error) { return a.retryEffect(ctx, id) })
 }
 
 func (a Admin) retryEffect(ctx context.Context, id string) (Retry, error) {
@@ -101,13 +95,12 @@ func (a Admin) retryEffect(ctx context.Context, id string) (Retry, error) {
 // RetryEffects retries up to Limit effects that were given up before the call, the oldest first, and answers for each. On
 // an error it returns the answers so far.
 func (a Admin) RetryEffects(ctx context.Context, s EffectSelection) ([]Retry, error) {
-	if err := a.may(ctx, "retry", "effect", ""); err != nil {
-		return nil, err
-	}
 	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
-	if err != nil {
-		return nil, err
-	}
+	x := action[[]Retry]{name: "retry", resource: "effect", detail: describeFilter("name", s.Name), invalid: err, summary: retriesSummary}
+	return act(ctx, a, x, func() ([]Retry, error) { return a.retryEffects(ctx, s, limit) })
+}
+
+func (a Admin) retryEffects(ctx context.Context, s EffectSelection, limit int) ([]Retry, error) {
 	begun, err := a.rt.store.Now(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("retry effects: %w", err)
@@ -118,7 +111,7 @@ func (a Admin) RetryEffects(ctx context.Context, s EffectSelection) ([]Retry, er
 			return false, nil
 		}
 		r := Retry{ID: e.ID, Outcome: RetryDenied, Effect: e.Name, Type: e.Type, ActorID: e.ActorID}
-		if a.may(ctx, "retry", "effect", e.ID) == nil {
+		if a.mayRetry(ctx, "effect", e.ID) {
 			if r, err = a.retryEffect(ctx, e.ID); err != nil {
 				return false, err
 			}

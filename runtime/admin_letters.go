@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/google/uuid"
@@ -49,11 +50,7 @@ type DeadLetter struct {
 
 // DeadLetters lists given-up messages, the newest first. It looks through the newest MaxAdminList.
 func (a Admin) DeadLetters(ctx context.Context, s Selection) ([]DeadLetter, error) {
-	action := "list"
-	if s.Details {
-		action = "inspect"
-	}
-	if err := a.may(ctx, action, "dead_letter", ""); err != nil {
+	if err := a.mayList(ctx, "dead_letter", s.Details); err != nil {
 		return nil, err
 	}
 	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
@@ -108,16 +105,31 @@ type Retry struct {
 	Message   string       `json:"message,omitempty"`   // id of the message that runs in place of a dead letter
 }
 
+func (r Retry) summary() string { return strings.ReplaceAll(string(r.Outcome), "_", " ") }
+
+func retriesSummary(list []Retry) string {
+	retried := 0
+	for _, r := range list {
+		if r.Outcome == Retried {
+			retried++
+		}
+	}
+	return fmt.Sprintf("%d of %d retried", retried, len(list))
+}
+
+// mayRetry reports whether the policy allows the retry of one dead letter or effect among many.
+func (a Admin) mayRetry(ctx context.Context, resource, id string) bool {
+	return a.Authorize(ctx, actors.AdminRequest{Action: "retry", Resource: resource, ResourceID: id}) == nil
+}
+
 // Retry makes a dead letter a new message at its mailbox's tail, once: pressed again it answers WasRetried with the same
 // message. The error is for what could not be asked; what became of the letter is the Outcome.
 func (a Admin) Retry(ctx context.Context, id string) (Retry, error) {
-	if err := a.may(ctx, "retry", "dead_letter", id); err != nil {
-		return Retry{}, err
-	}
+	x := action[Retry]{name: "retry", resource: "dead_letter", id: id, summary: Retry.summary}
 	if uuid.Validate(id) != nil {
-		return Retry{}, &OutOfRange{"dead letter", fmt.Sprintf("%.60q", id), "an id as DeadLetters lists it (a UUID)"}
+		x.invalid = &OutOfRange{"dead letter", fmt.Sprintf("%.60q", id), "an id as DeadLetters lists it (a UUID)"}
 	}
-	return a.retry(ctx, id)
+	return act(ctx, a, x, func() (Retry, error) { return a.retry(ctx, id) })
 }
 
 func (a Admin) retry(ctx context.Context, id string) (Retry, error) {
@@ -147,23 +159,22 @@ func (a Admin) retry(ctx context.Context, id string) (Retry, error) {
 // mailbox is full, or the policy denies a letter, later ones of that actor are left alone too, so that what is retried
 // keeps its order. On an error the answers so far are returned with it.
 func (a Admin) RetryAll(ctx context.Context, s Selection) ([]Retry, error) {
-	if err := a.may(ctx, "retry", "dead_letter", ""); err != nil {
-		return nil, err
-	}
 	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
-	if err != nil {
-		return nil, err
-	}
+	x := action[[]Retry]{name: "retry", resource: "dead_letter", detail: describeFilter("type", s.Type, "message", s.Operation), invalid: err, summary: retriesSummary}
+	return act(ctx, a, x, func() ([]Retry, error) { return a.retryAll(ctx, s, limit) })
+}
+
+func (a Admin) retryAll(ctx context.Context, s Selection, limit int) ([]Retry, error) {
 	s.Retried = false
 	answers := []Retry{}
 	held := map[actors.Address]RetryOutcome{}
-	err = a.eachLetter(ctx, func(d *store.DeadLetter) (more bool, err error) {
+	err := a.eachLetter(ctx, func(d *store.DeadLetter) (more bool, err error) {
 		if !s.has(d) {
 			return true, nil
 		}
 		actor := actors.Address{Type: d.Message.Type, ID: d.Message.ActorID}
 		r := Retry{ID: d.ID, Outcome: held[actor]}
-		if r.Outcome == "" && a.may(ctx, "retry", "dead_letter", d.ID) != nil {
+		if r.Outcome == "" && !a.mayRetry(ctx, "dead_letter", d.ID) {
 			r.Outcome = RetryDenied
 		}
 		if r.Outcome == "" {

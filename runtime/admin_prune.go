@@ -65,23 +65,40 @@ func (a Admin) Prune(ctx context.Context, o PruneOptions) (Pruned, error) {
 	if !known {
 		return Pruned{}, &OutOfRange{"kind", fmt.Sprintf("%.60q", string(o.What)), "messages, instances or processes"}
 	}
-	action := "preview"
+	x := action[Pruned]{name: "preview", resource: resource, detail: o.describe(), invalid: a.checkPrune(&o), summary: Pruned.summary}
 	if o.Execute {
-		action = "prune"
+		x.name = "prune"
 	}
-	if err := a.may(ctx, action, resource, ""); err != nil {
-		return Pruned{}, err
+	return act(ctx, a, x, func() (Pruned, error) { return a.prune(ctx, o) })
+}
+
+func (o *PruneOptions) describe() string {
+	if o.Age == 0 {
+		return describeFilter("type", o.Type)
 	}
-	limit, err := bounded("limit", o.Limit, 100_000, MaxPrune)
-	if err != nil {
-		return Pruned{}, err
+	return describeFilter("type", o.Type, "older", o.Age.String())
+}
+
+func (p Pruned) summary() string {
+	if p.Executed {
+		return fmt.Sprintf("%d deleted", p.Count)
 	}
+	return fmt.Sprintf("%d would be deleted", p.Count)
+}
+
+// checkPrune validates the options and sets the default limit.
+func (a Admin) checkPrune(o *PruneOptions) (err error) {
 	if o.Type != "" && (a.rt.program.Types[o.Type] == nil || o.What == PruneProcesses) {
-		return Pruned{}, &actors.UnknownType{Type: o.Type}
+		return &actors.UnknownType{Type: o.Type}
 	}
 	if o.Age != 0 && o.Age <= a.rt.cfg.AskTimeout {
-		return Pruned{}, &OutOfRange{"age", o.Age.String(), fmt.Sprintf("longer than AskTimeout (%v), or idempotency keys would not hold", a.rt.cfg.AskTimeout)}
+		return &OutOfRange{"age", o.Age.String(), fmt.Sprintf("longer than AskTimeout (%v), or idempotency keys would not hold", a.rt.cfg.AskTimeout)}
 	}
+	o.Limit, err = bounded("limit", o.Limit, 100_000, MaxPrune)
+	return err
+}
+
+func (a Admin) prune(ctx context.Context, o PruneOptions) (Pruned, error) {
 	now, err := a.rt.store.Now(ctx)
 	if err != nil {
 		return Pruned{}, fmt.Errorf("prune: %w", err)
@@ -89,7 +106,7 @@ func (a Admin) Prune(ctx context.Context, o PruneOptions) (Pruned, error) {
 	if o.What == PruneProcesses {
 		return a.pruneProcesses(ctx, o, now)
 	}
-	pass := &retention.Pass{Rules: a.rt.cfg.retentionRules(), Type: o.Type, Limit: limit, Execute: o.Execute}
+	pass := &retention.Pass{Rules: a.rt.cfg.retentionRules(), Type: o.Type, Limit: o.Limit, Execute: o.Execute}
 	if o.What == PruneMessages {
 		err = a.pruneMessages(ctx, o, pass)
 	} else {
@@ -170,10 +187,8 @@ type Cleaned struct {
 // Cleanup gives back what dead processes own, as every running program does all the time, and forgets those that
 // stopped longer than Config.ProcessRetention ago. It never touches what a live process owns.
 func (a Admin) Cleanup(ctx context.Context) (Cleaned, error) {
-	if err := a.may(ctx, "cleanup", "process", ""); err != nil {
-		return Cleaned{}, err
-	}
-	return a.cleanup(ctx, a.rt.cfg.ProcessRetention)
+	x := action[Cleaned]{name: "cleanup", resource: "process", summary: func(c Cleaned) string { return fmt.Sprintf("%d recovered", len(c.Processes)) }}
+	return act(ctx, a, x, func() (Cleaned, error) { return a.cleanup(ctx, a.rt.cfg.ProcessRetention) })
 }
 
 func (a Admin) cleanup(ctx context.Context, retain time.Duration) (Cleaned, error) {

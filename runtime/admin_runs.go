@@ -176,9 +176,10 @@ func (a Admin) CheckRuns(ctx context.Context) (stuck []StuckRun, checked int, er
 
 // CancelRun cancels the unfinished run of an actor, as WorkflowType.CancelRun does, and reports whether there is one. The run may take its time to end.
 func (a Admin) CancelRun(ctx context.Context, actor actors.Address) (found bool, err error) {
-	if err := a.mayEnd(ctx, "cancel", actor); err != nil {
-		return false, err
-	}
+	return a.actOnActor(ctx, "cancel", "run", actor, func() (bool, error) { return a.cancelRun(ctx, actor) })
+}
+
+func (a Admin) cancelRun(ctx context.Context, actor actors.Address) (found bool, err error) {
 	run, outcome, err := a.rt.store.LatestRun(ctx, actor)
 	if err != nil || outcome != store.Done || run.Status != actors.RunUnfinished {
 		return false, err
@@ -193,9 +194,10 @@ func (a Admin) CancelRun(ctx context.Context, actor actors.Address) (found bool,
 // TerminateRun ends the unfinished run of an actor without its code, and reports whether there was one. Use it for a run that cannot end by itself: the
 // functions of OnFailure do not run. The actor keeps its state, and runs that wait for the result get actors.ErrTerminated.
 func (a Admin) TerminateRun(ctx context.Context, actor actors.Address) (found bool, err error) {
-	if err := a.mayEnd(ctx, "terminate", actor); err != nil {
-		return false, err
-	}
+	return a.actOnActor(ctx, "terminate", "run", actor, func() (bool, error) { return a.terminateRun(ctx, actor) })
+}
+
+func (a Admin) terminateRun(ctx context.Context, actor actors.Address) (found bool, err error) {
 	run, outcome, err := a.rt.store.Terminate(ctx, actor)
 	if err != nil || outcome != store.Done {
 		return false, err
@@ -204,17 +206,6 @@ func (a Admin) TerminateRun(ctx context.Context, actor actors.Address) (found bo
 	a.rt.notify.WorkForAll(tasks.Messages, actor.Type, 0)
 	a.rt.notify.Work(tasks.Sends, "", 0)
 	return true, nil
-}
-
-// mayEnd asks the policy about the run of an actor.
-func (a Admin) mayEnd(ctx context.Context, action string, actor actors.Address) error {
-	if err := a.may(ctx, action, "run", actor.Type+"/"+actor.ID); err != nil {
-		return err
-	}
-	if a.rt.program.Types[actor.Type] == nil {
-		return &actors.UnknownType{Type: actor.Type}
-	}
-	return actors.CheckID(actor.ID)
 }
 
 // Run reads the latest run of an actor and reports whether there is one. With details it has error texts and arguments of

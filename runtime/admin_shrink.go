@@ -26,9 +26,11 @@ type Shrunk struct {
 // Shrink gives the space of deleted rows back to the disk. Only a file of SQLite needs that. It works in short steps, between which
 // others write. On an error Shrunk is what was reached before it.
 func (a Admin) Shrink(ctx context.Context) (Shrunk, error) {
-	if err := a.may(ctx, "shrink", "runtime", ""); err != nil {
-		return Shrunk{}, err
-	}
+	x := action[Shrunk]{name: "shrink", resource: "runtime", summary: func(s Shrunk) string { return fmt.Sprintf("%d bytes freed", s.Before-s.After) }}
+	return act(ctx, a, x, func() (Shrunk, error) { return a.shrink(ctx) })
+}
+
+func (a Admin) shrink(ctx context.Context) (Shrunk, error) {
 	file, ok := a.rt.store.(store.Shrinker)
 	if !ok {
 		return Shrunk{}, fmt.Errorf("shrink: the %s server looks after its files itself", a.rt.store.Dialect())

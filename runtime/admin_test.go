@@ -127,12 +127,12 @@ var adminVerbs = []struct {
 
 const noLetter = "01a00000-0000-7000-8000-0000000000ff"
 
-// Every verb of an operator is refused by a policy that is nil, refuses or panics, before a single statement; each asks
-// about itself.
+// Every verb of an operator is refused by a policy that is nil, refuses or panics, before any statement but those of the audit
+// log; each asks about itself.
 func TestAdminAsksThePolicyFirst(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
-		db := openStore(t)
+		db := withoutAudit{openStore(t)}
 		cfg := config(p)
 		cfg.Policy.Administer = nil
 		closed := idle(t, db, cfg)
@@ -144,7 +144,7 @@ func TestAdminAsksThePolicyFirst(t *testing.T) {
 		refusing := idle(t, db, cfg)
 		cfg.Policy.Administer = func(context.Context, actors.AdminRequest) error { panic("oops") }
 		panicking := idle(t, db, cfg)
-		open := idle(t, db, config(p))
+		open := idle(t, db.Store, config(p))
 		for _, v := range adminVerbs {
 			before := db.Stats().Statements
 			for what, rt := range map[string]*runtime.Runtime{"nil": closed, "refusing": refusing, "panicking": panicking} {

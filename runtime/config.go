@@ -91,6 +91,7 @@ type Config struct {
 	recoverEvery time.Duration // 5 s: how often dead processes are recovered and their broadcasts taken over; at least every Heartbeat
 
 	MessageRetention time.Duration // 30 days for finished messages; Forever keeps them
+	AuditRetention   time.Duration // 365 days for entries of the audit log; Forever keeps them
 	// Retention is what differs by actor type; a type that is not there keeps its messages for MessageRetention, and its
 	// actors.
 	Retention map[string]Retention
@@ -124,6 +125,7 @@ func (c Config) withDefaults() Config {
 	c.recoverEvery = cmp.Or(c.recoverEvery, 5*time.Second)
 	c.Shutdown = cmp.Or(c.Shutdown, 15*time.Second)
 	c.MessageRetention = cmp.Or(c.MessageRetention, 30*24*time.Hour)
+	c.AuditRetention = cmp.Or(c.AuditRetention, 365*24*time.Hour)
 	c.ProcessRetention = cmp.Or(c.ProcessRetention, 7*24*time.Hour)
 	c.RetentionEvery = cmp.Or(c.RetentionEvery, time.Hour)
 	c.RetentionBatch = cmp.Or(c.RetentionBatch, 1000)

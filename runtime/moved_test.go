@@ -201,6 +201,22 @@ func (m *moved) Due(ctx context.Context, types, effects []string) (store.Due, er
 	return m.at().Due(ctx, types, effects)
 }
 
+func (m *moved) AddAudit(ctx context.Context, e store.AuditEntry) (store.AuditEntry, error) {
+	return m.at().AddAudit(ctx, e)
+}
+
+func (m *moved) FinishAudit(ctx context.Context, e store.AuditEntry) error {
+	return m.at().FinishAudit(ctx, e)
+}
+
+func (m *moved) AuditEntries(ctx context.Context, p store.AuditPage) ([]store.AuditEntry, error) {
+	return m.at().AuditEntries(ctx, p)
+}
+
+func (m *moved) ForgetAudit(ctx context.Context, age time.Duration, limit int) (int, error) {
+	return m.at().ForgetAudit(ctx, age, limit)
+}
+
 func (m *moved) DeadLetters(ctx context.Context, limit int) ([]store.DeadLetter, error) {
 	return m.at().DeadLetters(ctx, limit)
 }

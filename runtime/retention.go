@@ -21,7 +21,7 @@ type Retention struct {
 
 // retentionRules returns how long things are kept.
 func (c *Config) retentionRules() retention.Rules {
-	rules := retention.Rules{Messages: c.MessageRetention, Types: map[string]retention.Ages{}}
+	rules := retention.Rules{Messages: c.MessageRetention, Audit: c.AuditRetention, Types: map[string]retention.Ages{}}
 	for typ, own := range c.Retention {
 		rules.Types[typ] = retention.Ages(own)
 	}

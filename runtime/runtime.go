@@ -42,6 +42,8 @@ type Runtime struct {
 	registry    *registry.Registry
 	retention   *retention.Retention
 
+	recentViews, recentRefusals recentEntries // of the audit log
+
 	closed    atomic.Bool
 	closeOnce sync.Once
 	closeErr  error

@@ -50,6 +50,7 @@ func commands() []command {
 		{"actors", "TYPE", "walk over the actors of a type", walk},
 		{"prune", "[messages|instances|processes]", "count what was kept long enough; --execute deletes it", prune},
 		{"shrink", "", "give the space of deleted rows in a SQLite file back to the disk", shrink},
+		{"audit", "", "list what operators did, the newest first", audit},
 		{"cleanup", "", "give back now what dead processes own", cleanup},
 	}
 }
@@ -87,6 +88,7 @@ func (k command) run(c *call, args []string) int {
 	f := flag.NewFlagSet(k.name, flag.ContinueOnError)
 	f.SetOutput(c.stderr)
 	f.BoolVar(&c.json, "json", c.json, "print one JSON document")
+	reason := f.String("reason", "", "`text` for the audit log")
 	run := k.define(f)
 	f.Usage = func() {
 		fmt.Fprintln(c.stderr, strings.TrimSpace("usage: admin "+k.name+" [flags] "+k.operands))
@@ -106,6 +108,7 @@ func (k command) run(c *call, args []string) int {
 	if k.operands == "" && len(operands) > 0 {
 		return c.misread("%s takes no argument, and got %q", k.name, operands[0])
 	}
+	c.ctx = withOperator(c.ctx, *reason)
 	return run(c, operands)
 }
 
@@ -224,7 +227,7 @@ func retrying(f *flag.FlagSet, what string, limit *int, show func(*table, []runt
 	all := f.Bool("all", false, "everything that the other flags select, oldest first, up to --limit")
 	return func(c *call, ids []string) int {
 		var narrowed bool
-		f.Visit(func(x *flag.Flag) { narrowed = narrowed || x.Name != "all" && x.Name != "json" })
+		f.Visit(func(x *flag.Flag) { narrowed = narrowed || x.Name != "all" && x.Name != "json" && x.Name != "reason" })
 		switch {
 		case *all == (len(ids) > 0):
 			return c.misread("%s: name %s by id, or say --all", f.Name(), what)

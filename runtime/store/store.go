@@ -375,6 +375,8 @@ type Due struct {
 
 // Store is what a database does for a runtime.
 type Store interface {
+	AuditLog
+
 	// Dialect names the driver: "sqlite", "postgres", "mysql".
 	Dialect() string
 	// Now is the database's clock.

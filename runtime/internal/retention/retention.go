@@ -92,7 +92,7 @@ func (r *Retention) Run(ctx context.Context) error {
 	}
 }
 
-// pass deletes messages, then effects that were given up, then actors.
+// pass deletes messages, then effects that were given up, then actors, then entries of the audit log.
 func (r *Retention) pass(ctx context.Context) error {
 	const all = 1 << 62
 	began := time.Now()
@@ -104,6 +104,9 @@ func (r *Retention) pass(ctx context.Context) error {
 	}
 	if err == nil {
 		err = r.Actors(ctx, &expired)
+	}
+	if err == nil && r.Rules.Audit > 0 {
+		err = r.inBatches(ctx, func(limit int) (int, error) { return r.Store.ForgetAudit(ctx, r.Rules.Audit, limit) })
 	}
 	r.Emit.RowsDeleted(ctx, telemetry.RetentionPruned, messages.Count, time.Since(began))
 	r.mu.Lock()

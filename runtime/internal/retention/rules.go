@@ -11,6 +11,7 @@ type Ages struct {
 // Rules say how long things are kept.
 type Rules struct {
 	Messages time.Duration // finished ones; negative is forever
+	Audit    time.Duration // entries of the audit log; 0 and negative are forever
 	Types    map[string]Ages
 }
 

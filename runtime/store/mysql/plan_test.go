@@ -32,7 +32,7 @@ var sorted = map[string]string{
 }
 
 var (
-	number = regexp.MustCompile(`((?:sequence|position|depth|due_at|lease_until|claimed_at|revoked_at|attempts|version) (?:<=|<|=|>) |\+ |- |LIMIT )\?`)
+	number = regexp.MustCompile(`((?:sequence|position|depth|due_at|lease_until|claimed_at|revoked_at|recorded_at|attempts|version) (?:<=|<|=|>) |\+ |- |LIMIT )\?`)
 	places = regexp.MustCompile(`(position (?:NOT )?IN \()[^)]*\)`)
 )
 

@@ -60,6 +60,7 @@ func cases() []test {
 	for _, part := range [][]test{
 		mailboxTests, identityTests, idempotencyTests, ownershipTests, fenceTests, turnTests, failureTests, deadLetterTests,
 		snapshotTests, actionTests, effectTests, sendTests, reminderTests, broadcastTests, destroyTests, processTests, revocationTests, retentionTests, bloatTests, flushTests, raceTests, operatorTests,
+		auditTests,
 		runTests,
 		queueTests,
 	} {

@@ -232,6 +232,33 @@ CREATE TABLE IF NOT EXISTS lockstep_broadcasts (
 	KEY lockstep_broadcasts_claimed (claimed_at)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
+-- What operators did. An entry is committed before its action starts, and gets its outcome afterwards. Repetitions of a request have
+-- the same request_key, and return the result of the first.
+CREATE TABLE IF NOT EXISTS lockstep_audit (
+	id          VARBINARY(191) NOT NULL,
+	request_key VARBINARY(191) NOT NULL,
+	recorded_at BIGINT         NOT NULL,
+	operator    VARBINARY(191) NOT NULL,
+	via         VARBINARY(191) NOT NULL,
+	kind        VARBINARY(16)  NOT NULL,
+	action      VARBINARY(191) NOT NULL,
+	resource    VARBINARY(191) NOT NULL,
+	resource_id VARBINARY(383) NOT NULL,
+	reason      LONGTEXT       NOT NULL,
+	detail      LONGTEXT       NOT NULL,
+	arguments   LONGTEXT,
+	outcome     VARBINARY(16)  NOT NULL,
+	summary     LONGTEXT       NOT NULL,
+	result      LONGTEXT,
+	PRIMARY KEY (id),
+	UNIQUE KEY lockstep_audit_key (request_key),
+	KEY lockstep_audit_at (recorded_at, id),
+	KEY lockstep_audit_object (resource_id, recorded_at, id),
+	KEY lockstep_audit_operator (operator, recorded_at, id),
+	KEY lockstep_audit_action (action, recorded_at, id),
+	KEY lockstep_audit_kind (kind, recorded_at, id)
+) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
 -- Messages that were given up, complete: retention of messages does not touch them.
 CREATE TABLE IF NOT EXISTS lockstep_dead_letters (
 	id              VARBINARY(191) NOT NULL, -- the message's id

@@ -228,6 +228,38 @@ CREATE INDEX lockstep_broadcasts_claimed ON lockstep.lockstep_broadcasts (claime
 
 CREATE INDEX lockstep_broadcasts_owner ON lockstep.lockstep_broadcasts (owner) WHERE owner IS NOT NULL;
 
+-- What operators did. An entry is committed before its action starts, and gets its outcome afterwards. Repetitions of a request have
+-- the same request_key, and return the result of the first.
+CREATE TABLE lockstep.lockstep_audit (
+	id          text   COLLATE "C" NOT NULL PRIMARY KEY,
+	request_key text   COLLATE "C" NOT NULL,
+	recorded_at bigint NOT NULL,
+	operator    text   COLLATE "C" NOT NULL,
+	via         text   COLLATE "C" NOT NULL,
+	kind        text   COLLATE "C" NOT NULL,
+	action      text   COLLATE "C" NOT NULL,
+	resource    text   COLLATE "C" NOT NULL,
+	resource_id text   COLLATE "C" NOT NULL,
+	reason      text   NOT NULL,
+	detail      text   NOT NULL,
+	arguments   text,
+	outcome     text   COLLATE "C" NOT NULL,
+	summary     text   NOT NULL,
+	result      text
+);
+
+CREATE UNIQUE INDEX lockstep_audit_key ON lockstep.lockstep_audit (request_key);
+
+CREATE INDEX lockstep_audit_at ON lockstep.lockstep_audit (recorded_at, id);
+
+CREATE INDEX lockstep_audit_object ON lockstep.lockstep_audit (resource_id, recorded_at, id);
+
+CREATE INDEX lockstep_audit_operator ON lockstep.lockstep_audit (operator, recorded_at, id);
+
+CREATE INDEX lockstep_audit_action ON lockstep.lockstep_audit (action, recorded_at, id);
+
+CREATE INDEX lockstep_audit_kind ON lockstep.lockstep_audit (kind, recorded_at, id);
+
 -- Messages that were given up, complete: retention of messages does not touch them.
 CREATE TABLE lockstep.lockstep_dead_letters (
 	id              text   COLLATE "C" NOT NULL PRIMARY KEY, -- the message's id

@@ -231,6 +231,38 @@ CREATE TABLE lockstep_broadcasts (
 
 CREATE INDEX lockstep_broadcasts_claimed ON lockstep_broadcasts (claimed_at);
 
+-- What operators did. An entry is committed before its action starts, and gets its outcome afterwards. Repetitions of a request have
+-- the same request_key, and return the result of the first.
+CREATE TABLE lockstep_audit (
+	id          TEXT    NOT NULL PRIMARY KEY,
+	request_key TEXT    NOT NULL,
+	recorded_at INTEGER NOT NULL,
+	operator    TEXT    NOT NULL,
+	via         TEXT    NOT NULL,
+	kind        TEXT    NOT NULL,
+	action      TEXT    NOT NULL,
+	resource    TEXT    NOT NULL,
+	resource_id TEXT    NOT NULL,
+	reason      TEXT    NOT NULL,
+	detail      TEXT    NOT NULL,
+	arguments   TEXT,
+	outcome     TEXT    NOT NULL,
+	summary     TEXT    NOT NULL,
+	result      TEXT
+) STRICT, WITHOUT ROWID;
+
+CREATE UNIQUE INDEX lockstep_audit_key ON lockstep_audit (request_key);
+
+CREATE INDEX lockstep_audit_at ON lockstep_audit (recorded_at, id);
+
+CREATE INDEX lockstep_audit_object ON lockstep_audit (resource_id, recorded_at, id);
+
+CREATE INDEX lockstep_audit_operator ON lockstep_audit (operator, recorded_at, id);
+
+CREATE INDEX lockstep_audit_action ON lockstep_audit (action, recorded_at, id);
+
+CREATE INDEX lockstep_audit_kind ON lockstep_audit (kind, recorded_at, id);
+
 -- Messages that were given up, complete: retention of messages does not touch them.
 CREATE TABLE lockstep_dead_letters (
 	id              TEXT    NOT NULL PRIMARY KEY, -- the message's id
