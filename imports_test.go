@@ -18,7 +18,9 @@ var arrows = map[string][]string{
 	"":                          {},
 	"actors":                    {"actors/internal/"},
 	"actors/internal/tasks":     {},
-	"runtime":                   {"actors", "runtime/store", "runtime/bus", "runtime/internal/"},
+	"internal/rates":            {},
+	"internal/pagereport":       {"actors", "internal/rates"},
+	"runtime":                   {"actors", "internal/", "runtime/store", "runtime/bus", "runtime/internal/"},
 	"runtime/admin":             {"actors", "runtime"},
 	"runtime/bus":               {"actors"},
 	"runtime/bus/nats":          {"runtime/bus"},
@@ -34,13 +36,13 @@ var arrows = map[string][]string{
 	"runtime/store/storetest":   {"actors", "runtime/store"},
 	"runtime/benchtest":         {"actors", "runtime", "runtime/store"},
 	"runtime/runtimetest":       {"actors", "runtime", "runtime/store", "runtime/store/sqlite"},
-	"realtime":                  {"actors", "realtime/origin", "realtime/wire", "realtime/internal/"},
+	"realtime":                  {"actors", "internal/", "realtime/origin", "realtime/wire", "realtime/internal/"},
 	"realtime/internal/guard":   {"actors"},
 	"realtime/internal/lists":   {"realtime/wire"},
-	"realtime/internal/outbox":  {"realtime/wire", "realtime/internal/lists", "realtime/internal/socket"},
+	"realtime/internal/outbox":  {"internal/rates", "realtime/wire", "realtime/internal/lists", "realtime/internal/socket"},
 	"realtime/internal/pace":    {},
 	"realtime/internal/socket":  {},
-	"realtime/internal/topic":   {"actors", "realtime/wire", "realtime/internal/"},
+	"realtime/internal/topic":   {"actors", "internal/", "realtime/wire", "realtime/internal/"},
 	"realtime/internal/workers": {},
 	"realtime/origin":           {},
 	"realtime/wire":             {"actors"},
@@ -56,11 +58,11 @@ var arrows = map[string][]string{
 
 // engine are the packages below runtime/internal. Each may import those before it, as the table in docs/architecture.md says.
 var engine = []string{
-	"ids", "inflight", "program", "telemetry", "backoff", "callers", "tasks", "groupcommit", "notify", "outbox", "actor", "turns", "registry", "retention",
+	"ids", "inflight", "program", "telemetry", "backoff", "callers", "tasks", "groupcommit", "notify", "outbox", "actor", "turns", "registry", "reports", "retention",
 }
 
 func init() {
-	allowed := []string{"actors", "runtime/store", "runtime/bus"}
+	allowed := []string{"actors", "internal/", "runtime/store", "runtime/bus"}
 	for _, name := range engine {
 		folder := "runtime/internal/" + name
 		arrows[folder], forbidden[folder] = slices.Clone(allowed), forbidden["runtime"]

@@ -31,7 +31,8 @@ type Check struct {
 
 // Report is what Doctor found, in a fixed order of names.
 type Report struct {
-	Checks []Check `json:"checks"`
+	Checks []Check   `json:"checks"`
+	At     time.Time `json:"-"` // when the checks began, by this host's clock
 }
 
 // Failed says whether any check failed.
@@ -59,20 +60,40 @@ func (a Admin) Doctor(ctx context.Context) (Report, error) {
 		return Report{}, err
 	}
 	a.recordDiagnosis(ctx)
-	r := &Report{}
+	return a.diagnose(ctx, true), nil
+}
+
+// Checks is Doctor without the checks that write, for callers that ask often. If this process has run Doctor or Checks within the last minute, it returns
+// that result.
+func (a Admin) Checks(ctx context.Context) (Report, error) {
+	if err := a.may(ctx, "diagnose", "runtime", ""); err != nil {
+		return Report{}, err
+	}
+	if last := a.rt.checked.Load(); last != nil && time.Since(last.At) < time.Minute {
+		return Report{Checks: slices.Clone(last.Checks), At: last.At}, nil
+	}
+	return a.diagnose(ctx, false), nil
+}
+
+// diagnose runs the checks, and keeps a complete result for Checks.
+func (a Admin) diagnose(ctx context.Context, write bool) Report {
+	r := &Report{At: time.Now()}
 	a.checkConfiguration(r)
 	a.checkDurability(r)
 	if !a.checkDatabase(ctx, r) {
 		for _, name := range []string{"transactions", "clock", "process", "write", "round trip", "workers", "stale", "builds", "backlog", "outboxes", "history", "dead letters"} {
 			r.add(name, Skip, "the database could not be read")
 		}
-		return *r, nil
+		return *r
 	}
 	a.checkTransactions(ctx, r)
 	a.checkClock(ctx, r)
-	a.checkProcesses(ctx, r)
+	a.checkProcesses(ctx, r, write)
 	a.checkWork(ctx, r)
-	return *r, nil
+	if ctx.Err() == nil {
+		a.rt.checked.Store(&Report{Checks: slices.Clone(r.Checks), At: r.At})
+	}
+	return *r
 }
 
 func (a Admin) checkConfiguration(r *Report) {
@@ -182,7 +203,7 @@ func (a Admin) checkClock(ctx context.Context, r *Report) {
 	r.add("clock", Pass, "the database and this host agree within %s", skewWarn)
 }
 
-func (a Admin) checkProcesses(ctx context.Context, r *Report) {
+func (a Admin) checkProcesses(ctx context.Context, r *Report, write bool) {
 	list, err := a.processes(ctx)
 	if err != nil {
 		for _, name := range []string{"process", "write", "round trip", "workers", "stale", "builds"} {
@@ -204,7 +225,7 @@ func (a Admin) checkProcesses(ctx context.Context, r *Report) {
 	if self < 0 || list[self].State == "stopped" {
 		r.add("write", Skip, "this process has no row to write")
 		r.add("round trip", Skip, "this process has no row to claim with")
-	} else {
+	} else if write {
 		a.checkWrite(ctx, r, list[self].State)
 		a.checkRoundTrip(ctx, r)
 	}

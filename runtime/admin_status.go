@@ -168,13 +168,22 @@ type Process struct {
 	State     string    `json:"state"` // running, draining, stopped
 	StartedAt time.Time `json:"started_at"`
 	BeatAt    time.Time `json:"beat_at"`
-	Stale     bool      `json:"stale"` // not stopped, and without a heartbeat for longer than Config.Stale
-	Self      bool      `json:"self"`  // this process
+	StoppedAt time.Time `json:"stopped_at,omitzero"`
+	Silent    bool      `json:"silent"` // not stopped, and has missed two heartbeats
+	Stale     bool      `json:"stale"`  // not stopped, and without a heartbeat for longer than Config.Stale
+	Self      bool      `json:"self"`   // this process
 	Build     string    `json:"build,omitempty"`
 	Types     string    `json:"types,omitempty"` // fingerprint of its actor types: equal where they fit together
 
-	now time.Time
+	now   time.Time
+	stale time.Duration
 }
+
+// silentAfter returns the age of its last heartbeat at which a process has missed two.
+func (c *Config) silentAfter() time.Duration { return min(c.Heartbeat*5/2, c.Stale) }
+
+// StaleIn returns how long it takes until other processes take over its work, if it sends no heartbeat.
+func (p *Process) StaleIn() time.Duration { return max(p.stale-p.Beaten(), 0) }
 
 // Beaten is how long ago its heart last beat, by the database's clock.
 func (p *Process) Beaten() time.Duration { return max(p.now.Sub(p.BeatAt), 0) }
@@ -203,9 +212,10 @@ func (a Admin) processes(ctx context.Context) ([]Process, error) {
 	for _, s := range stored {
 		p := Process{
 			ID: s.ID, Kind: s.Kind, Host: s.Host, PID: s.PID, State: s.State, StartedAt: s.StartedAt, BeatAt: s.BeatAt,
-			Self: s.ID == a.rt.id, now: now,
+			StoppedAt: s.StoppedAt, Self: s.ID == a.rt.id, now: now, stale: a.rt.cfg.Stale,
 		}
-		p.Stale = p.State != "stopped" && p.Beaten() > a.rt.cfg.Stale
+		beats := p.State != "stopped" && !(p.Self && a.rt.cfg.SingleOwner) // a single owner sends no heartbeats while it is idle
+		p.Silent, p.Stale = beats && p.Beaten() > a.rt.cfg.silentAfter(), beats && p.Beaten() > a.rt.cfg.Stale
 		var b program.Build
 		if json.Unmarshal(s.Metadata, &b) == nil { // what others registered may be anything
 			p.Build, p.Types = b.Version, b.Types

@@ -2,6 +2,7 @@ package runtime_test
 
 import (
 	"context"
+	"encoding/json"
 	"sync"
 	"testing"
 	"time"
@@ -97,6 +98,22 @@ func (m *moved) Register(ctx context.Context, p store.Process) error { return m.
 
 func (m *moved) Beat(ctx context.Context, id, state string) (store.Outcome, error) {
 	return m.at().Beat(ctx, id, state)
+}
+
+func (m *moved) Watch(ctx context.Context, process string, d time.Duration, questions json.RawMessage) error {
+	return m.at().Watch(ctx, process, d, questions)
+}
+
+func (m *moved) Watches(ctx context.Context, self string) ([]json.RawMessage, error) {
+	return m.at().Watches(ctx, self)
+}
+
+func (m *moved) WriteReport(ctx context.Context, process string, data []byte) error {
+	return m.at().WriteReport(ctx, process, data)
+}
+
+func (m *moved) Reports(ctx context.Context, after time.Time) (map[string]store.Report, error) {
+	return m.at().Reports(ctx, after)
 }
 
 func (m *moved) Leave(ctx context.Context, id string) (store.Recovered, error) {

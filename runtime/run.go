@@ -28,6 +28,9 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	if !rt.tasks.Start() {
 		return ErrRunning
 	}
+	defer rt.reporter.Stop()
+	unsubscribe := rt.notify.Watched.Subscribe(func(struct{}) { rt.reporter.Wake() })
+	defer unsubscribe()
 	rt.registry.Recover()
 	var parts sync.WaitGroup
 	start := func(name string, part func(context.Context) error) {

@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
+	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
@@ -40,9 +41,14 @@ type Runtime struct {
 	activations *turns.Activations
 	claimer     *turns.Claimer
 	registry    *registry.Registry
+	self        *selfReport
+	reporter    *reports.Reporter
+	watcher     *reports.Watcher
 	retention   *retention.Retention
 
 	recentViews, recentRefusals recentEntries // of the audit log
+
+	checked atomic.Pointer[Report] // the last result of Admin.Doctor or Admin.Checks
 
 	closed    atomic.Bool
 	closeOnce sync.Once
@@ -98,6 +104,9 @@ func (rt *Runtime) Close() error {
 			if _, stopped := errors.AsType[*store.LeftBehind](err); !stopped {
 				return
 			}
+		}
+		if !rt.cfg.SingleOwner {
+			rt.reporter.WriteLast(ctx)
 		}
 		rt.emit.ProcessEvent(ctx, telemetry.ProcessStopped, nil)
 	})

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/notify"
 	"github.com/lockstep-go/lockstep/runtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
+	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/turns"
@@ -74,6 +75,11 @@ func (rt *Runtime) wire() {
 		Process: process, SingleOwner: cfg.SingleOwner, Heartbeat: cfg.Heartbeat, Stale: cfg.Stale, Retention: cfg.ProcessRetention,
 		Lease: cfg.Lease, RecoverEvery: cfg.recoverEvery, PollIdle: cfg.PollIdle,
 	}
+	rt.self = &selfReport{rt: rt}
+	rt.reporter = &reports.Reporter{Store: db, Source: rt.self, Emit: emit, Process: process}
+	rt.watcher = reports.NewWatcher(reports.WatcherConfig{
+		Store: db, Source: rt.self, Notify: rt.notify, Process: process, SingleOwner: cfg.SingleOwner, Silent: cfg.silentAfter(),
+	})
 	rt.retention = &retention.Retention{
 		Store: db, Program: defined, Tasks: rt.tasks, Notify: rt.notify, Emit: emit, Activations: rt.activations,
 		Rules: cfg.retentionRules(), Every: cfg.RetentionEvery, Batch: cfg.RetentionBatch, Lease: cfg.Lease, SweepTimeout: cfg.Heartbeat,

@@ -46,6 +46,7 @@ type Kind string
 const (
 	Missed    Kind = "missed"    // anything may have happened: look at everything
 	Revoke    Kind = "revoke"    // rights were withdrawn: read which
+	Watch     Kind = "watch"     // an operator looks at the processes: write a report
 	Messages  Kind = "messages"  // messages of actor type Name wait
 	Effects   Kind = "effects"   // effects of that Name wait
 	Reminders Kind = "reminders" // a reminder was set
@@ -71,7 +72,7 @@ func (h *Hint) known() bool {
 		return false
 	}
 	switch h.Kind {
-	case Missed, Revoke, Messages, Effects, Reminders, Sends, Gone:
+	case Missed, Revoke, Watch, Messages, Effects, Reminders, Sends, Gone:
 		return true
 	case Ended:
 		return h.Actor == actors.Address{} || actors.CheckID(h.Actor.ID) == nil && len(h.Actor.Type) <= maxName

@@ -336,6 +336,7 @@ type Recovered struct {
 	Broadcasts int
 	Dead       []DeadLetter // messages that had no attempt left (OwnerLost)
 	Refused    RefusedRows  // claims that the database did not let go; they are tried again
+	Watched    bool         // another process is watching: see Reports
 }
 
 // RecoveryRetry is how long a claim is left alone that the database refused to release.
@@ -395,6 +396,8 @@ type Store interface {
 	// releases claims whose lease has expired. Work of a live process whose lease still holds stays (D12, D14). Processes stopped for
 	// longer than retain are forgotten. A claim that the database refuses to release does not keep the others.
 	Recover(ctx context.Context, self string, stale, retain time.Duration) (Recovered, error)
+
+	Reports
 
 	// Claims returns the fences under which a process has claimed messages.
 	Claims(ctx context.Context, owner string) ([]Fence, error)

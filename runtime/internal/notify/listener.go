@@ -69,6 +69,8 @@ func (l *listener) receive(from string, hints []bus.Hint) {
 			l.Revocations.Publish(actors.Revoked{})
 		case bus.Revoke:
 			l.Revocations.Publish(actors.Revoked{})
+		case bus.Watch:
+			l.Watched.Publish(struct{}{})
 		case bus.Messages:
 			if l.Program.Types[h.Name] != nil {
 				signal(l.work)

@@ -31,6 +31,7 @@ type Notifier struct {
 
 	Broadcasts  Subscribers[actors.Broadcast] // the pages of this process
 	Revocations Subscribers[actors.Revoked]
+	Watched     Subscribers[struct{}] // another process may be waiting for reports
 }
 
 func (n *Notifier) hint(hints ...bus.Hint) {
@@ -159,6 +160,9 @@ func (n *Notifier) BroadcastForOther(b actors.Broadcast) {
 func (n *Notifier) hintBroadcast(b actors.Broadcast) {
 	n.hint(bus.Hint{Kind: bus.News, Actor: b.Actor, Instance: b.Instance, Revision: b.Revision})
 }
+
+// Watching makes other processes read the questions of this one, and report.
+func (n *Notifier) Watching() { n.hint(bus.Hint{Kind: bus.Watch}) }
 
 // Revoked makes other processes read the revocations in the database.
 func (n *Notifier) Revoked() { n.hint(bus.Hint{Kind: bus.Revoke}) }

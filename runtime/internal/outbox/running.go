@@ -151,3 +151,17 @@ func (r *running) started() (n int) {
 	}
 	return n
 }
+
+// Busy returns, by queue, how many attempts are running or being recorded, and how many workers there are.
+func (x *Effects) Busy() (busy, workers map[string]int) {
+	r := &x.running
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	busy = map[string]int{}
+	for e, started := range r.effects {
+		if started {
+			busy[e.Queue]++
+		}
+	}
+	return busy, maps.Clone(r.workers)
+}

@@ -173,6 +173,9 @@ func (r *Registry) Recover() {
 		r.Emit.PartFailed(context.Background(), "recovery", err, 0)
 		return
 	}
+	if found.Watched {
+		r.Notify.Watched.Publish(struct{}{})
+	}
 	r.Notify.DeadLetters(found.Dead)
 	for _, row := range found.Refused {
 		r.Emit.PartFailed(ctx, "recovery", row, row.In)

@@ -16,11 +16,14 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // Emitter reports to a log, a sink and a tracer. It is safe for concurrent use.
 type Emitter struct {
+	Rates rates.Set // of messages, turns and effects
+
 	log          *slog.Logger
 	sink         Sink
 	sinkPanicked atomic.Bool // and that was logged
@@ -97,6 +100,7 @@ func (e *Emitter) TurnEnded(a *Attempt, t *store.Turn, kind *Kind, why Failure, 
 	ended := *a
 	*a = Attempt{}
 	ended.span.end(turnOutcomes[kind], why.Kind)
+	e.countTurn(t, kind, ended.began)
 	if kind.usual() && !e.wantsAll() {
 		return
 	}
@@ -155,6 +159,9 @@ func (e *Emitter) RunContinued(ctx context.Context, actor actors.Address, run *s
 
 // MessageStored reports what became of an enqueue.
 func (e *Emitter) MessageStored(ctx context.Context, enqueue *store.Enqueue, err error) {
+	if err == nil && enqueue.Outcome == store.Done {
+		e.countAccepted(1)
+	}
 	if !e.wantsAll() {
 		return
 	}
@@ -175,7 +182,10 @@ func (e *Emitter) MessageStored(ctx context.Context, enqueue *store.Enqueue, err
 func (e *Emitter) MessageStoredTx(ctx context.Context, enqueue *store.Enqueue, err error) {
 	if err != nil || enqueue.Outcome == store.Duplicate {
 		e.MessageStored(ctx, enqueue, err)
-	} else if e.wantsAll() {
+		return
+	}
+	e.countAccepted(1)
+	if e.wantsAll() {
 		event := messageEvent(MessageEnqueued, &enqueue.Message)
 		event.Outcome = "transaction"
 		e.Emit(ctx, event)
@@ -190,6 +200,7 @@ func messageEvent(kind *Kind, m *store.Message) Event {
 
 // MessagesDelivered reports that sends or reminders are in their mailboxes.
 func (e *Emitter) MessagesDelivered(kind *Kind, messages []store.Message) {
+	e.countAccepted(len(messages))
 	if len(messages) == 0 || !e.wantsAll() {
 		return
 	}
@@ -230,6 +241,7 @@ func (e *Emitter) FlushRetried(err error, in time.Duration) {
 // EffectStarted starts the observation of an attempt at an effect.
 func (e *Emitter) EffectStarted(ctx context.Context, effect *store.Effect) Attempt {
 	a := Attempt{began: time.Now()}
+	e.queueCounter(effect).Add(a.began, 1)
 	a.Context, a.span = e.startEffect(ctx, effect)
 	return a
 }
@@ -252,6 +264,10 @@ func (e *Emitter) EffectEnded(a Attempt, effect *store.Effect, o *store.EffectOu
 		kind, outcome = EffectFailed, "failed"
 	}
 	a.span.end(outcome, why.Kind)
+	e.countEffectEnd(effect, kind, a.began)
+	if o.Message != nil && unrecorded == nil {
+		e.countAccepted(1)
+	}
 	if kind.usual() && !e.wantsAll() {
 		return
 	}

@@ -75,6 +75,17 @@ type Activations struct {
 	bytes   int
 }
 
+// CountByType returns how many actors of each type are in memory.
+func (l *Activations) CountByType() map[string]int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	counts := map[string]int{}
+	for a := range l.byActor {
+		counts[a.Type]++
+	}
+	return counts
+}
+
 // committedState returns the stamp of the actor's committed state, if that is in memory.
 func (l *Activations) committedState(a actors.Address) (actors.Stamp, bool) {
 	l.mu.Lock()

@@ -49,6 +49,14 @@ func (w *workers) take(limit int) bool {
 
 func (w *workers) free(n int64) { w.busy.Add(-n) }
 
+// Busy returns how many turns are running or being committed.
+func (c *Claimer) Busy() int {
+	l := c.Runner.Activations
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.byActor) - l.idle.Len()
+}
+
 func (c *Claimer) newClaim() store.Claim {
 	return store.Claim{Owner: c.Process, Token: ids.New(), Lease: c.Lease}
 }

@@ -20,6 +20,8 @@ var whole = map[string]string{
 	"ConnectionWorks": "the server's list of connections, when one does not answer",
 	"OwnedBroadcasts": "the broadcasts that were not delivered yet, when a process ends",
 	"ProcessList":     "a row for each process",
+	"Reports":         "a row for each process",
+	"Watches":         "a row for each process",
 	"ProcessOld":      "a row for each process",
 
 	"QueueLimitsForget": "a row for each partition that had to wait lately",
@@ -32,7 +34,7 @@ var sorted = map[string]string{
 }
 
 var (
-	number = regexp.MustCompile(`((?:sequence|position|depth|due_at|lease_until|claimed_at|revoked_at|recorded_at|attempts|version) (?:<=|<|=|>) |\+ |- |LIMIT )\?`)
+	number = regexp.MustCompile(`((?:sequence|position|depth|due_at|lease_until|claimed_at|revoked_at|recorded_at|watched_until|written_at|attempts|version) (?:<=|<|=|>) |\+ |- |LIMIT )\?`)
 	places = regexp.MustCompile(`(position (?:NOT )?IN \()[^)]*\)`)
 )
 

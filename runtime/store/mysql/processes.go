@@ -130,11 +130,14 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 		return struct{}{}, q.all(processOld, func(r row) error {
 			if r.int(1) != 0 {
 				stopped = append(stopped, r.text(0))
-			} else {
+				return nil
+			}
+			if r.int(2) != 0 {
 				silent = append(silent, r.text(0))
 			}
+			rec.Watched = rec.Watched || r.int(3) != 0
 			return nil
-		}, self, s.offset.Load()-stale.Microseconds(), s.offset.Load()-retain.Microseconds())
+		}, s.offset.Load()-stale.Microseconds(), s.offset.Load(), self, s.offset.Load()-retain.Microseconds())
 	})
 	if err != nil {
 		return rec, err
@@ -154,6 +157,9 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 	}
 	return rec, s.write(ctx, "forget processes", func(w *work) error {
 		for _, id := range stopped {
+			if _, err := w.exec(reportsForget, id); err != nil {
+				return err
+			}
 			if _, err := w.exec(processForget, id); err != nil {
 				return err
 			}

@@ -102,7 +102,7 @@ func TestPlans(t *testing.T) {
 }
 
 // whole are statements that read a small table as a whole.
-var whole = regexp.MustCompile(`lockstep_(processes|schema_migrations|queue_limits)`)
+var whole = regexp.MustCompile(`lockstep_(processes|reports|schema_migrations|queue_limits)`)
 
 func examine(t *testing.T, name string, steps []string) {
 	for _, step := range steps {

@@ -104,8 +104,12 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 	err = s.read(ctx, "list processes", func(p *pipe) {
 		p.query(processSuspects, func(rows pgx.Rows) error {
 			var id string
-			err := rows.Scan(&id)
-			suspects = append(suspects, id)
+			var silent, watching bool
+			err := rows.Scan(&id, &silent, &watching)
+			if silent {
+				suspects = append(suspects, id)
+			}
+			rec.Watched = rec.Watched || watching
 			return err
 		}, self, s.offset.Load(), stale.Microseconds())
 	})

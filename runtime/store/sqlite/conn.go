@@ -109,7 +109,7 @@ type (
 
 func value(a any) driver.Value {
 	switch v := a.(type) {
-	case nil, string, int64:
+	case nil, string, int64, []byte:
 		return v
 	case int:
 		return int64(v)

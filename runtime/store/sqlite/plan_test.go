@@ -20,6 +20,7 @@ var small = []string{"lockstep_processes", "lockstep_claimed", "lockstep_tombsto
 // whole are statements that read something else whole, and why they may.
 var whole = map[string]string{
 	"OwnedBroadcasts": "the broadcasts that were not delivered yet, when a process ends",
+	"Reports":         "a row for each process",
 }
 
 // Every statement is used, finds its rows by an index and reads them in the order that it needs.

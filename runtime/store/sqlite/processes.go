@@ -134,6 +134,7 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 	err = s.read(ctx, "list processes", func(q session) error {
 		return q.all(processSuspects, func(r row) error {
 			suspects = append(suspects, suspect{r.text(0), r.int(1) != 0, r.int(2)})
+			rec.Watched = rec.Watched || r.int(3) > s.now()
 			return nil
 		}, self)
 	})
@@ -165,6 +166,9 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 		return rec, err
 	}
 	return rec, s.write(ctx, "forget processes", func(w *work) error {
+		if _, err := w.exec(reportsForget, w.Now-retain.Microseconds()); err != nil {
+			return err
+		}
 		_, err := w.exec(processPrune, w.Now-retain.Microseconds())
 		return err
 	})

@@ -61,6 +61,7 @@ func cases() []test {
 		mailboxTests, identityTests, idempotencyTests, ownershipTests, fenceTests, turnTests, failureTests, deadLetterTests,
 		snapshotTests, actionTests, effectTests, sendTests, reminderTests, broadcastTests, destroyTests, processTests, revocationTests, retentionTests, bloatTests, flushTests, raceTests, operatorTests,
 		auditTests,
+		reportTests,
 		runTests,
 		queueTests,
 	} {

@@ -3,17 +3,27 @@
 -- name, in one transaction. Every step can be run again, since each commits by itself.
 
 CREATE TABLE IF NOT EXISTS lockstep_processes (
-	id         VARBINARY(191) NOT NULL,
-	kind       VARBINARY(191) NOT NULL,
-	host       VARBINARY(255) NOT NULL,
-	pid        BIGINT         NOT NULL,
-	metadata   LONGTEXT,
-	started_at BIGINT         NOT NULL,
-	beat_at    BIGINT         NOT NULL,
-	stopped_at BIGINT,
-	state      VARBINARY(16)  NOT NULL,
+	id            VARBINARY(191) NOT NULL,
+	kind          VARBINARY(191) NOT NULL,
+	host          VARBINARY(255) NOT NULL,
+	pid           BIGINT         NOT NULL,
+	metadata      LONGTEXT,
+	started_at    BIGINT         NOT NULL,
+	beat_at       BIGINT         NOT NULL,
+	stopped_at    BIGINT,
+	watched_until BIGINT         NOT NULL DEFAULT 0,
+	questions     LONGTEXT,
+	state         VARBINARY(16)  NOT NULL,
 	PRIMARY KEY (id),
 	CHECK (state IN ('running', 'draining', 'stopped'))
+) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- The last report of each process, as compressed JSON. Processes report, and answer the questions of another one, until its watched_until.
+CREATE TABLE IF NOT EXISTS lockstep_reports (
+	process    VARBINARY(191) NOT NULL,
+	written_at BIGINT         NOT NULL,
+	report     MEDIUMBLOB     NOT NULL,
+	PRIMARY KEY (process)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- One incarnation of an actor. The live mailbox is the range [head_sequence, next_sequence). While the instance has an owner, its first

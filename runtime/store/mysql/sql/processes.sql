@@ -23,9 +23,11 @@ SELECT id, kind, host, pid, metadata, started_at, beat_at, state, stopped_at
 FROM lockstep_processes ORDER BY started_at DESC, id
 
 -- name: ProcessOld
--- Returns other processes with an old heartbeat, and those that stopped long ago (G31).
-SELECT id, state = 'stopped' FROM lockstep_processes
-WHERE state <> 'stopped' AND id <> @id AND beat_at <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @stale
+-- Returns the other processes that may be dead (G31) or watching (O1), and those that stopped long ago.
+SELECT id, state = 'stopped', beat_at <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @stale,
+	watched_until > TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @offset
+FROM lockstep_processes
+WHERE state <> 'stopped' AND id <> @id
 	OR state = 'stopped' AND stopped_at <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @retain
 ORDER BY id
 

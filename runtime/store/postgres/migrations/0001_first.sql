@@ -3,15 +3,24 @@
 -- in one transaction.
 
 CREATE TABLE lockstep.lockstep_processes (
-	id         text   COLLATE "C" NOT NULL PRIMARY KEY,
-	kind       text   NOT NULL,
-	host       text   NOT NULL,
-	pid        bigint NOT NULL,
-	metadata   text,
-	started_at bigint NOT NULL,
-	beat_at    bigint NOT NULL,
-	stopped_at bigint,
-	state      text   NOT NULL CHECK (state IN ('running', 'draining', 'stopped'))
+	id            text   COLLATE "C" NOT NULL PRIMARY KEY,
+	kind          text   NOT NULL,
+	host          text   NOT NULL,
+	pid           bigint NOT NULL,
+	metadata      text,
+	started_at    bigint NOT NULL,
+	beat_at       bigint NOT NULL,
+	stopped_at    bigint,
+	watched_until bigint NOT NULL DEFAULT 0,
+	questions     text,
+	state         text   NOT NULL CHECK (state IN ('running', 'draining', 'stopped'))
+);
+
+-- The last report of each process, as compressed JSON. Processes report, and answer the questions of another one, until its watched_until.
+CREATE TABLE lockstep.lockstep_reports (
+	process    text   COLLATE "C" NOT NULL PRIMARY KEY,
+	written_at bigint NOT NULL,
+	report     bytea  NOT NULL
 );
 
 -- One incarnation of an actor. The live mailbox is the range [head_sequence, next_sequence). While the instance has an owner, its first

@@ -16,10 +16,11 @@ WHERE id = @id::text AND state <> 'stopped'
 SELECT id, kind, host, pid, metadata, started_at, beat_at, state, coalesce(stopped_at, 0)
 FROM lockstep.lockstep_processes ORDER BY started_at DESC, id
 
--- name: ProcessSuspects
--- Returns processes with an old heartbeat (G31).
-SELECT id FROM lockstep.lockstep_processes
-WHERE state <> 'stopped' AND id <> @id::text AND beat_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) - @age::bigint
+-- name: ProcessSuspects(id, offset, age)
+-- Returns processes with an old heartbeat (G31), and those that are watching (O1).
+SELECT id, beat_at <= clock.now - @age::bigint, watched_until > clock.now
+FROM lockstep.lockstep_processes, (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) AS clock (now)
+WHERE state <> 'stopped' AND id <> @id::text AND (beat_at <= clock.now - @age::bigint OR watched_until > clock.now)
 ORDER BY id
 
 -- name: ProcessLock
@@ -31,8 +32,15 @@ SELECT beat_at FROM lockstep.lockstep_processes WHERE id = @id::text AND state <
 UPDATE lockstep.lockstep_processes SET state = 'stopped', stopped_at = @stopped_at::bigint WHERE id = @id::text AND state <> 'stopped'
 
 -- name: ProcessPrune
--- Deletes processes that stopped long ago (G31).
-DELETE FROM lockstep.lockstep_processes WHERE state = 'stopped' AND stopped_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) - @age::bigint
+-- Deletes processes that stopped long ago, and their reports (G31).
+WITH forgotten AS (
+	DELETE FROM lockstep.lockstep_processes
+	WHERE state = 'stopped' AND stopped_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) - @age::bigint
+	RETURNING id
+), reports AS (
+	DELETE FROM lockstep.lockstep_reports WHERE process IN (SELECT id FROM forgotten)
+)
+SELECT id FROM forgotten
 
 -- name: Claims
 -- Returns the leases of a process (G31).

@@ -2,17 +2,26 @@
 -- made by clients. Nothing cascades: what is deleted together is deleted by name, in one transaction.
 
 CREATE TABLE lockstep_processes (
-	id         TEXT    NOT NULL PRIMARY KEY,
-	kind       TEXT    NOT NULL,
-	host       TEXT    NOT NULL,
-	pid        INTEGER NOT NULL,
-	metadata   TEXT,
-	locked     INTEGER NOT NULL, -- 1 where its lock can be asked whether it lives
-	started_at INTEGER NOT NULL,
-	beat_at    INTEGER NOT NULL,
-	stopped_at INTEGER,
-	state      TEXT    NOT NULL CHECK (state IN ('running', 'draining', 'stopped'))
+	id            TEXT    NOT NULL PRIMARY KEY,
+	kind          TEXT    NOT NULL,
+	host          TEXT    NOT NULL,
+	pid           INTEGER NOT NULL,
+	metadata      TEXT,
+	locked        INTEGER NOT NULL, -- 1 where its lock can be asked whether it lives
+	started_at    INTEGER NOT NULL,
+	beat_at       INTEGER NOT NULL,
+	stopped_at    INTEGER,
+	watched_until INTEGER NOT NULL DEFAULT 0,
+	questions     TEXT,
+	state         TEXT    NOT NULL CHECK (state IN ('running', 'draining', 'stopped'))
 ) STRICT, WITHOUT ROWID;
+
+-- The last report of each process, as compressed JSON. Processes report, and answer the questions of another one, until its watched_until.
+CREATE TABLE lockstep_reports (
+	process    TEXT    NOT NULL PRIMARY KEY,
+	written_at INTEGER NOT NULL,
+	report     BLOB    NOT NULL
+) STRICT;
 
 -- One incarnation of an actor. The live mailbox is the range [head_sequence, next_sequence). While the instance has an owner, its first
 -- message is claimed. The state is the last

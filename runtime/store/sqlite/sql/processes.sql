@@ -18,8 +18,8 @@ UPDATE lockstep_processes SET state = 'stopped', stopped_at = @stopped_at WHERE 
 SELECT id, kind, host, pid, metadata, started_at, beat_at, state, stopped_at FROM lockstep_processes ORDER BY started_at DESC, id
 
 -- name: ProcessSuspects
--- Returns processes that may be dead (G31).
-SELECT id, locked, beat_at FROM lockstep_processes WHERE state <> 'stopped' AND id <> @id
+-- Returns processes that may be dead (G31) or watching (O1).
+SELECT id, locked, beat_at, watched_until FROM lockstep_processes WHERE state <> 'stopped' AND id <> @id
 
 -- name: ProcessRead
 -- Reads a process again, after the write lock was taken (D12).

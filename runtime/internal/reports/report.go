@@ -1,0 +1,132 @@
+// Package reports lets a process see what the others have in memory: rates, load and open pages.
+//
+// A process whose operator looks at these marks its row in the registry as watching, together with its questions about pages ([Watcher]). The others
+// find the mark in the query with which they look for dead processes, or get a hint. While there is a mark, each of them writes a report every two
+// seconds ([Reporter]). Without a mark, this package executes no statement and has no goroutine.
+package reports
+
+import (
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/lockstep-go/lockstep/internal/pagereport"
+	"github.com/lockstep-go/lockstep/internal/rates"
+)
+
+const (
+	// interval is the time between two reports of a process.
+	interval = 2 * time.Second
+	// maxBytes limits a stored report, and maxInflated its JSON.
+	maxBytes    = 64 << 10
+	maxInflated = 4 << 20
+	// format changes when a field of Report changes its meaning. Reports of other formats are ignored. Adding a field needs no new format.
+	format = 1
+)
+
+// Source describes this process.
+type Source interface {
+	// Report returns a new report with the answers to the questions.
+	Report(ctx context.Context, questions []pagereport.Question) Report
+}
+
+// Report is what a process reports about itself.
+type Report struct {
+	Process string `json:"-"`
+	Host    string `json:"-"`
+
+	Format  int            `json:"format"`
+	Rates   []rates.Series `json:"rates,omitempty"`
+	Load    *Load          `json:"load,omitempty"` // nil if the report is not current
+	Queries []Query        `json:"queries,omitempty"`
+	// Answers has an answer of each hub of the process, by the KeyOf the question.
+	Answers map[string][]pagereport.Answer `json:"answers,omitempty"`
+}
+
+// Load is what a process is doing. Package runtime documents it.
+type Load struct {
+	Turns  Workers            `json:"turns"`
+	Queues map[string]Workers `json:"queues,omitempty"`
+	Actors map[string]int     `json:"actors,omitempty"`
+	Pages  int                `json:"pages"`
+}
+
+// Workers counts the workers of one kind.
+type Workers struct {
+	Busy  int `json:"busy"`
+	Limit int `json:"limit"`
+}
+
+// Query is the status of a live query. Package runtime documents it.
+type Query struct {
+	Name string `json:"name"`
+}
+
+// KeyOf returns the key of a question's answers.
+func KeyOf(q pagereport.Question) string {
+	text, _ := json.Marshal(q) // strings and numbers
+	sum := sha256.Sum256(text)
+	return hex.EncodeToString(sum[:8])
+}
+
+// history returns the part of the report that stays true when it gets old.
+func (r Report) history() Report {
+	old := Report{Process: r.Process, Host: r.Host, Rates: slices.Clone(r.Rates)}
+	for i := range old.Rates {
+		old.Rates[i].Recent = 0
+	}
+	return old
+}
+
+// encode returns the report as compressed JSON of at most maxBytes. It shortens the report until it fits.
+func (r *Report) encode() []byte {
+	for {
+		r.Format = format
+		text, _ := json.Marshal(r) // strings and integers
+		var packed bytes.Buffer
+		w, _ := gzip.NewWriterLevel(&packed, gzip.BestSpeed) // the level is valid
+		w.Write(text)
+		w.Close()
+		if packed.Len() <= maxBytes && len(text) <= maxInflated {
+			return packed.Bytes()
+		}
+		r.shorten()
+	}
+}
+
+// shorten halves the long lists of connections. If there are none, it drops the less busy half of the rates, and at last everything.
+func (r *Report) shorten() {
+	const short = 25
+	halved := false
+	for _, answers := range r.Answers {
+		for i, a := range answers {
+			if n := len(a.Connections); n > short {
+				answers[i].Connections, halved = a.Connections[:n/2], true
+			}
+		}
+	}
+	switch {
+	case halved:
+	case len(r.Rates) > 0:
+		slices.SortFunc(r.Rates, func(a, b rates.Series) int { return cmp.Compare(b.Count(), a.Count()) })
+		r.Rates = r.Rates[:len(r.Rates)/2]
+	default:
+		*r = Report{}
+	}
+}
+
+// decode returns an empty report for data that this build cannot read.
+func decode(data []byte) (r Report) {
+	text, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil || json.NewDecoder(io.LimitReader(text, maxInflated)).Decode(&r) != nil || r.Format != format {
+		return Report{}
+	}
+	return r
+}
