@@ -31,7 +31,7 @@ var arrows = map[string][]string{
 	"runtime/store/sqlfile":     {},
 	"runtime/store/internal":    {"actors", "runtime/store"},
 	"runtime/store/sqlite":      {"actors", "runtime/store", "runtime/store/internal/", "runtime/store/lend", "runtime/store/sqlfile"},
-	"runtime/store/postgres":    {"actors", "runtime/store", "runtime/store/internal/", "runtime/store/sqlfile", "runtime/bus"},
+	"runtime/store/postgres":    {"actors", "runtime/store", "runtime/store/internal/", "runtime/store/lend", "runtime/store/sqlfile", "runtime/bus"},
 	"runtime/store/mysql":       {"actors", "runtime/store", "runtime/store/internal/", "runtime/store/lend", "runtime/store/sqlfile"},
 	"runtime/store/storetest":   {"actors", "runtime/store"},
 	"runtime/benchtest":         {"actors", "runtime", "runtime/store"},

@@ -377,6 +377,7 @@ type Due struct {
 // Store is what a database does for a runtime.
 type Store interface {
 	AuditLog
+	Tables
 
 	// Dialect names the driver: "sqlite", "postgres", "mysql".
 	Dialect() string

@@ -23,8 +23,10 @@ type Loan struct {
 }
 
 // Open lends the transaction that dc is in. Every statement ends with ctx, whichever other ctx it is given.
-func Open(ctx context.Context, dc driver.Conn) (*Loan, error) {
-	l := &Loan{db: sql.OpenDB(conn{dc, ctx})}
+func Open(ctx context.Context, dc driver.Conn) (*Loan, error) { return open(ctx, dc, nil) }
+
+func open(ctx context.Context, dc driver.Conn, record Queries) (*Loan, error) {
+	l := &Loan{db: sql.OpenDB(conn{dc, ctx, &record})}
 	l.db.SetMaxOpenConns(1)
 	var err error
 	if l.one, err = l.db.Conn(ctx); err == nil {
@@ -52,8 +54,9 @@ func (l *Loan) Close() (ended bool) {
 
 // conn is the lender's connection as database/sql sees it. It lives as long as the loan, so it may keep its ctx.
 type conn struct {
-	dc  driver.Conn
-	ctx context.Context
+	dc     driver.Conn
+	ctx    context.Context
+	record *Queries // a pointer, so that conn is comparable
 }
 
 func (c conn) Connect(context.Context) (driver.Conn, error) { return c, nil }
@@ -93,7 +96,7 @@ func (c conn) PrepareContext(ctx context.Context, text string) (driver.Stmt, err
 	if err != nil {
 		return nil, err
 	}
-	return stmt{st, c}, nil
+	return stmt{st, c, text}, nil
 }
 
 func (c conn) ExecContext(ctx context.Context, text string, args []driver.NamedValue) (driver.Result, error) {
@@ -105,6 +108,7 @@ func (c conn) ExecContext(ctx context.Context, text string, args []driver.NamedV
 
 func (c conn) QueryContext(ctx context.Context, text string, args []driver.NamedValue) (driver.Rows, error) {
 	if q, ok := c.dc.(driver.QueryerContext); ok {
+		c.record.add(text, args)
 		return q.QueryContext(c.within(ctx), text, args)
 	}
 	return nil, driver.ErrSkip
@@ -120,7 +124,8 @@ func (c conn) CheckNamedValue(v *driver.NamedValue) error {
 // stmt is a prepared statement of the borrower.
 type stmt struct {
 	driver.Stmt
-	c conn
+	c    conn
+	text string
 }
 
 func (s stmt) ExecContext(ctx context.Context, args []driver.NamedValue) (driver.Result, error) {
@@ -132,6 +137,7 @@ func (s stmt) ExecContext(ctx context.Context, args []driver.NamedValue) (driver
 
 func (s stmt) QueryContext(ctx context.Context, args []driver.NamedValue) (driver.Rows, error) {
 	if q, ok := s.Stmt.(driver.StmtQueryContext); ok {
+		s.c.record.add(s.text, args)
 		return q.QueryContext(s.c.within(ctx), args)
 	}
 	return nil, fmt.Errorf("the driver's statement %T takes no context", s.Stmt)

@@ -42,12 +42,9 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 	}
 	w := newWork(&session{store: s, q: t.tx, ctx: ctx})
 	w.waits = true
-	r, ok, err := w.first(databaseRead)
-	if code(err) == 1146 || code(err) == 1046 || err == nil && (!ok || r.text(0) != s.installation) {
-		return actors.ErrForeignTransaction // without our tables, or with another's
-	}
+	r, err := w.checkDatabase()
 	if err != nil {
-		return translate("join a transaction", err)
+		return err
 	}
 	unclaimed := *e
 	unclaimed.Claim = nil
@@ -57,6 +54,15 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 	unclaimed.Claim = e.Claim
 	*e = unclaimed
 	return nil
+}
+
+// checkDatabase refuses an application's transaction on another database. It returns the session's settings for withTexts.
+func (w *work) checkDatabase() (row, error) {
+	r, ok, err := w.first(databaseRead)
+	if code(err) == 1146 || code(err) == 1046 || err == nil && (!ok || r.text(0) != w.store.installation) {
+		return nil, actors.ErrForeignTransaction // without our tables, or with another's
+	}
+	return r, translate("join a transaction", err)
 }
 
 // withTexts runs f while the application's session takes texts as the store sends them. r has the session's own settings.

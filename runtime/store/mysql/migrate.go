@@ -82,6 +82,9 @@ func (s *Store) installOnce(q *session, names []string, me string) (wait bool, e
 	if have, err = s.installed(q, len(names)); err != nil { // another process may have been faster
 		return false, err
 	}
+	if err := createMarkChanged(q); err != nil {
+		return false, err
+	}
 	for n := have; n < len(names); n++ {
 		if err := s.install(q, names[n], n+1, me); err != nil {
 			return false, fmt.Errorf("%s: %w", strings.TrimPrefix(names[n], "migrations/"), err)

@@ -90,6 +90,9 @@ type Store struct {
 	own   bool // the pool is the store's, with sessions set up when they connect
 	texts texts
 
+	readers *sql.DB // for ReadRows, with the settings of the application: its pool, or a second one for its DSN
+	mariaDB bool
+
 	installation string // what the schema was named at random when it was installed
 	packet       int    // the server's max_allowed_packet
 	warnings     []error
@@ -134,8 +137,12 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 	s.db.SetMaxIdleConns(s.cfg.Connections)
 	s.db.SetConnMaxIdleTime(10 * time.Minute)
 	s.db.SetConnMaxLifetime(time.Hour)
-	if err := s.prepare(ctx); err != nil {
+	if s.readers, err = openReaders(dsn, s.RowReaders()); err != nil {
 		s.db.Close()
+		return nil, fmt.Errorf("open MySQL: %w", err)
+	}
+	if err := s.prepare(ctx); err != nil {
+		s.Close()
 		return nil, err
 	}
 	return s, nil
@@ -150,7 +157,7 @@ func New(ctx context.Context, db *sql.DB, cfg Config) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.db = db
+	s.db, s.readers = db, db
 	if err := s.prepare(ctx); err != nil {
 		return nil, err
 	}
@@ -246,6 +253,7 @@ func (s *Store) inspect(q *session) error {
 	if r.null(5) {
 		return errors.New("the connection has no database")
 	}
+	s.mariaDB = strings.Contains(r.text(0), "MariaDB")
 	s.packet = int(r.int(1))
 	if s.packet < s.cfg.Document+packetOverhead {
 		return &PacketLimit{s.packet, s.cfg.Document}
@@ -290,7 +298,7 @@ func (s *Store) Close() (err error) {
 	s.closing.Do(func() {
 		s.closed.Store(true)
 		if s.own {
-			err = s.db.Close()
+			err = errors.Join(s.db.Close(), s.readers.Close())
 		}
 	})
 	return err

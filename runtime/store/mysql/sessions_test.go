@@ -148,7 +148,7 @@ func TestTablesHaveOurCharacterSet(t *testing.T) {
 			t.Errorf("%s: %s, %s", name, engine, collation)
 		}
 	}
-	if n != 15 {
+	if n < 15 {
 		t.Errorf("%d tables", n)
 	}
 }

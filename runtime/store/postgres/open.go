@@ -95,6 +95,7 @@ type Store struct {
 
 	gatherer *bus.Gatherer
 	reserve  reserve
+	readers  reserve // for ReadRows
 	memory   memory
 }
 
@@ -210,6 +211,7 @@ func (s *Store) Close() error {
 	}
 	s.gatherer.Close()
 	s.reserve.close()
+	s.readers.close()
 	if s.own {
 		s.pool.Close()
 	}

@@ -66,7 +66,7 @@ var serves = map[string][]string{
 }
 
 // sorts are statements whose rows are sorted, a few of them or in a table that stays small. No other sorts under a lock.
-var sorts = []string{"OldestTransaction", "CreateLockWait", "Lock", "LockWait", "Unchanged", "Alarms", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
+var sorts = []string{"CountersMerge", "OldestTransaction", "CreateLockWait", "Lock", "LockWait", "Unchanged", "Alarms", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
 	"ProcessList", "ProcessSuspects", "OwnedInstances", "EffectsOf", "Finished", "History", "QueueInProgress", "QueueClaim", "QueueLimitSet", "OldestEffects"}
 
 // Every statement is used, and reads by an index that serves it, with statistics and

@@ -11,15 +11,15 @@ import (
 // poolPatience is how long a write waits for a pool that the application uses up, before it takes the reserve.
 const poolPatience = 100 * time.Millisecond
 
-// reserve is the store's own connection beside the pool of an application. Leases are renewed and turns recorded over
-// it while handlers have every connection of the pool; without it those handlers' own leases would end.
+// reserve is a small pool beside the main one, with the same settings. The store has two. One connection renews leases and records
+// turns while handlers have every connection of an application's pool. The other reserve serves live queries.
 type reserve struct {
 	mu     sync.Mutex
-	pool   *pgxpool.Pool // of one connection; nil until it is needed
+	pool   *pgxpool.Pool // nil until it is needed
 	closed bool
 }
 
-func (r *reserve) of(pool *pgxpool.Pool) (*pgxpool.Pool, error) {
+func (r *reserve) of(pool *pgxpool.Pool, size int) (*pgxpool.Pool, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.closed {
@@ -29,7 +29,7 @@ func (r *reserve) of(pool *pgxpool.Pool) (*pgxpool.Pool, error) {
 		return r.pool, nil
 	}
 	cfg := pool.Config()
-	cfg.MinConns, cfg.MinIdleConns, cfg.MaxConns, cfg.MaxConnIdleTime = 0, 0, 1, time.Minute
+	cfg.MinConns, cfg.MinIdleConns, cfg.MaxConns, cfg.MaxConnIdleTime = 0, 0, int32(size), time.Minute
 	one, err := pgxpool.NewWithConfig(context.Background(), cfg)
 	if err == nil {
 		r.pool = one
@@ -58,7 +58,7 @@ func (s *Store) acquire(ctx context.Context, writes bool) (*pgxpool.Conn, error)
 	if err == nil || ctx.Err() != nil || brief.Err() == nil {
 		return c, err
 	}
-	one, err := s.reserve.of(s.pool)
+	one, err := s.reserve.of(s.pool, 1)
 	if err != nil {
 		return nil, err
 	}

@@ -101,6 +101,8 @@ type Store struct {
 	shared  *sql.DB    // the application's pool of one, for its in-memory database
 	reads   reads      // under way on readers
 
+	rowReaders chan *conn // like readers, for ReadRows
+
 	// Guarded by the writer's turn.
 	changes     int64 // how often Changes found another data version
 	dataVersion int64 // of changesOn
@@ -256,16 +258,22 @@ func open(ctx context.Context, path string, cfg Config) (_ *Store, err error) {
 		if file, ok := name.(string); ok && file != "" {
 			s.path = file
 		}
-		s.readers = make(chan *conn, s.cfg.Readers)
-		for range s.cfg.Readers {
-			s.readers <- nil
-		}
+		s.readers, s.rowReaders = newReaders(s.cfg.Readers), newReaders(s.RowReaders())
 	}
 	s.facade = newFacade(s.writer)
 	if err := s.migrate(ctx); err != nil {
 		return nil, err
 	}
 	return s, nil
+}
+
+// newReaders returns a pool of n readers, none of which is open yet.
+func newReaders(n int) chan *conn {
+	readers := make(chan *conn, n)
+	for range n {
+		readers <- nil
+	}
+	return readers
 }
 
 // connect opens one connection with every pragma set: on a connection of its own, they hold for nobody else.
@@ -356,10 +364,12 @@ func (s *Store) Close() (err error) {
 func (s *Store) close() error {
 	close(s.closed)
 	var problems []error
-	for range cap(s.readers) {
-		if c := <-s.readers; c != nil {
-			c.close()
-			problems = append(problems, c.dc.Close())
+	for _, readers := range []chan *conn{s.readers, s.rowReaders} {
+		for range cap(readers) {
+			if c := <-readers; c != nil {
+				c.close()
+				problems = append(problems, c.dc.Close())
+			}
 		}
 	}
 	if s.shared != nil {
@@ -397,8 +407,13 @@ func (s *Store) isClosed() bool {
 
 // read runs f with a connection that only reads. In memory that is the writer's.
 func (s *Store) read(ctx context.Context, doing string, f func(session) error) error {
+	return s.readOn(ctx, s.readers, doing, func(c *conn) error { return f(c) })
+}
+
+// readOn is read with a connection of the given pool.
+func (s *Store) readOn(ctx context.Context, readers chan *conn, doing string, f func(*conn) error) error {
 	if s.path == "" {
-		return translate(doing, s.withWriter(ctx, func(c *conn) error { return f(c) }))
+		return translate(doing, s.withWriter(ctx, f))
 	}
 	if s.isClosed() {
 		return fmt.Errorf("%s: %w", doing, errClosed)
@@ -406,18 +421,18 @@ func (s *Store) read(ctx context.Context, doing string, f func(session) error) e
 	select {
 	case <-s.closed:
 		return fmt.Errorf("%s: %w", doing, errClosed)
-	case c := <-s.readers:
+	case c := <-readers:
 		var err error
 		if c == nil {
 			if c, err = s.connect(ctx, true); err != nil {
-				s.readers <- nil
+				readers <- nil
 				return translate(doing, err)
 			}
 		}
 		s.reads.begin(c)
 		defer func() {
 			s.reads.end(c)
-			s.readers <- c
+			readers <- c
 		}()
 		return translate(doing, f(c))
 	case <-ctx.Done():

@@ -303,3 +303,11 @@ CREATE TABLE IF NOT EXISTS lockstep_tombstones (
 	message_id  VARBINARY(191) NOT NULL,
 	PRIMARY KEY (instance_id, message_id)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- Counters of changes to the tables that live queries follow. Each session has its own rows, so writers do not wait for each other.
+CREATE TABLE IF NOT EXISTS lockstep_row_changes (
+	source  VARBINARY(255) NOT NULL,
+	session BIGINT         NOT NULL, -- the connection's id, or 0 for the sum of merged rows
+	n       BIGINT         NOT NULL,
+	PRIMARY KEY (source, session)
+) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

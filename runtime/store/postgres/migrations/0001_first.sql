@@ -301,3 +301,21 @@ CREATE INDEX lockstep_dead_letters_instance ON lockstep.lockstep_dead_letters (i
 CREATE TABLE lockstep.lockstep_tombstones (
 	instance_id text COLLATE "C" NOT NULL PRIMARY KEY
 );
+
+-- Counters of changes to the tables that live queries follow. Each session has its own rows, so writers do not wait for each other.
+CREATE TABLE lockstep.lockstep_row_changes (
+	source  text    COLLATE "C" NOT NULL,
+	session integer NOT NULL, -- the backend's process id, or 0 for the sum of ended sessions
+	n       bigint  NOT NULL,
+	PRIMARY KEY (source, session)
+) WITH (fillfactor = 50);
+
+-- MarkChanged for programs in other languages.
+CREATE OR REPLACE FUNCTION lockstep.lockstep_mark_changed(name text) RETURNS void
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $body$
+BEGIN
+	INSERT INTO lockstep.lockstep_row_changes AS c VALUES (name, pg_backend_pid(), 1 + (random() * 1048575)::int)
+	ON CONFLICT (source, session) DO UPDATE SET n = c.n + excluded.n;
+EXCEPTION WHEN undefined_table THEN
+	RETURN;
+END $body$;

@@ -307,3 +307,9 @@ CREATE TABLE lockstep_tombstones (
 	message_id  TEXT NOT NULL,
 	PRIMARY KEY (instance_id, message_id)
 ) STRICT, WITHOUT ROWID;
+
+-- Counters of changes to the tables that live queries follow. Triggers on those tables write here.
+CREATE TABLE lockstep_row_changes (
+	source TEXT    NOT NULL PRIMARY KEY,
+	n      INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;

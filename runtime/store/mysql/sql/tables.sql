@@ -1,0 +1,31 @@
+-- name: Counters
+-- Returns the sums of counters, and the server's time under the empty name (Q1).
+SELECT source, CAST(SUM(n) AS SIGNED) FROM lockstep_row_changes FORCE INDEX (PRIMARY) WHERE source IN (/*each*/@source/*end*/) GROUP BY source
+UNION ALL
+SELECT '', TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6))
+
+-- name: CounterAdd
+-- Counts a change. The step is random, so that a restored backup does not reach an earlier sum with other rows (Q2, Q7).
+INSERT INTO lockstep_row_changes (source, session, n) VALUES (@source, CONNECTION_ID(), 1 + FLOOR(RAND() * 1048576))
+ON DUPLICATE KEY UPDATE n = n + 1 + FLOOR(RAND() * 1048576)
+
+-- name: CountersUnlocked
+-- Locks a batch of counter rows that no open transaction has written (Q16).
+SELECT source, session, n FROM lockstep_row_changes FORCE INDEX (PRIMARY) WHERE source >= @source AND session <> 0
+ORDER BY source, session LIMIT @limit FOR UPDATE SKIP LOCKED
+
+-- name: CounterDelete
+-- Deletes a row that is being merged. A statement for several rows could wait for the locks of their neighbors (Q16).
+DELETE FROM lockstep_row_changes WHERE source = @source AND session = @session
+
+-- name: CounterMerge
+-- Adds the counts of deleted rows to session 0 (Q16).
+INSERT INTO lockstep_row_changes (source, session, n) VALUES (@source, 0, @n) ON DUPLICATE KEY UPDATE n = n + @n
+
+-- name: IsolationSnapshot
+-- Lets all statements of the next transaction read one snapshot (Q2).
+SET TRANSACTION ISOLATION LEVEL REPEATABLE READ
+
+-- name: BeginSnapshot
+-- Begins a transaction that cannot write. Its first read takes the snapshot (Q2, Q10).
+START TRANSACTION READ ONLY

@@ -1,0 +1,234 @@
+package mysql
+
+import (
+	"context"
+	"database/sql"
+	"database/sql/driver"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/go-sql-driver/mysql"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
+	"github.com/lockstep-go/lockstep/runtime/store/lend"
+)
+
+var (
+	countersRead      = declare("Counters")
+	counterAdd        = declare("CounterAdd")
+	countersUnlocked  = declare("CountersUnlocked")
+	counterDelete     = declare("CounterDelete")
+	counterMerge      = declare("CounterMerge")
+	isolationSnapshot = declare("IsolationSnapshot")
+	beginSnapshot     = declare("BeginSnapshot")
+)
+
+// CountersOf returns the names of the counters that follow a table, or its rows with one key value.
+func (s *Store) CountersOf(t store.Table, key string) []string {
+	return tables.Counters(t, key, tables.SHA256)
+}
+
+// Counters reads counters and the clock.
+func (s *Store) Counters(ctx context.Context, names []string) (store.Counters, error) {
+	return read(ctx, s, "read change counters", func(q *session) (store.Counters, error) { return s.readCounters(q, names) })
+}
+
+func (s *Store) readCounters(q *session, names []string) (store.Counters, error) {
+	args := list(names)
+	for len(args)&(len(args)-1) != 0 { // a power of two, so that there are few texts
+		args = append(args, args[0])
+	}
+	counters := store.Counters{Sums: map[string]int64{}}
+	err := q.allText(s.texts.text(countersRead, len(args)), func(r row) error {
+		if name := r.text(0); name == "" {
+			counters.Now = mailbox.Time(r.int(1) + s.offset.Load())
+		} else {
+			counters.Sums[name] = r.int(1)
+		}
+		return nil
+	}, args)
+	return counters, err
+}
+
+// RowReaders returns how many calls of ReadRows may run at once. After New they use the application's pool. After Open they have
+// additional connections, on which the parameters of the DSN apply, such as parseTime.
+func (s *Store) RowReaders() int { return tables.Readers(s.db.Stats().MaxOpenConnections) }
+
+// openReaders returns a pool for ReadRows, which connects when it is first used.
+func openReaders(dsn string, size int) (*sql.DB, error) {
+	c, err := mysql.ParseDSN(dsn)
+	if err != nil {
+		return nil, err
+	}
+	c.Logger = &mysql.NopLogger{}
+	connector, err := mysql.NewConnector(c)
+	if err != nil {
+		return nil, err
+	}
+	db := sql.OpenDB(connector)
+	db.SetMaxOpenConns(size)
+	db.SetMaxIdleConns(size)
+	db.SetConnMaxIdleTime(time.Minute)
+	db.SetConnMaxLifetime(time.Minute) // readers get no error from a primary that has become a replica
+	return db, nil
+}
+
+// ReadRows reads counters and calls r.Read with a *sql.Tx, in one read-only snapshot.
+func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.RowsResult, err error) {
+	if s.closed.Load() {
+		return result, errClosed
+	}
+	c, err := s.readers.Conn(ctx)
+	if err != nil {
+		return result, translate("connect to read rows", err)
+	}
+	q := &session{store: s, q: c, ctx: ctx}
+	defer func() {
+		if _, err := q.exec(rollbackWork); err != nil {
+			retire(c)
+		}
+		c.Close()
+	}()
+	for _, st := range []statement{isolationSnapshot, beginSnapshot} {
+		if _, err := q.exec(st); err != nil {
+			return result, translate("begin to read rows", err)
+		}
+	}
+	if result.Counters, err = s.readCounters(q, r.Counters); err != nil {
+		return store.RowsResult{}, translate("read change counters", err)
+	}
+	err = c.Raw(func(raw any) error {
+		dc, queries := raw.(driver.Conn), lend.Queries{}
+		if err := lend.Read(ctx, dc, queries, func(tx *sql.Tx) error { return r.Read(ctx, tx) }); err != nil || !r.FindTables {
+			return err
+		}
+		return lend.Read(ctx, dc, nil, func(tx *sql.Tx) error {
+			found, err := s.findTables(ctx, tx, queries)
+			result.Tables = tables.Used(found, r.Counters, s.cfg.Prefix)
+			return translate("find the tables that were read", err)
+		})
+	})
+	return result, err
+}
+
+const baseTables = "SELECT table_schema, table_name FROM information_schema.tables WHERE table_schema = DATABASE() AND table_type <> 'VIEW'"
+
+// qualifiedName matches a name with all its parts, or a string, which may contain what looks like a name.
+var qualifiedName = regexp.MustCompile("`[^`]+`(?:\\.`[^`]+`)*" + `|'(?:[^'\\]|\\.)*'`)
+
+// findTables returns the tables that the queries read. After EXPLAIN, a warning contains the query with its views expanded and its
+// tables as `database`.`table`. Unlike performance_schema, that is available on both servers and to ordinary users.
+func (s *Store) findTables(ctx context.Context, tx *sql.Tx, queries lend.Queries) (found []string, err error) {
+	explain := "EXPLAIN FORMAT=TRADITIONAL "
+	if s.mariaDB {
+		explain = "EXPLAIN EXTENDED "
+	}
+	var names []string
+	for text, args := range queries {
+		if _, err := lend.Texts(ctx, tx, explain+text, args...); err != nil {
+			continue // not a SELECT, or a view that the user may not show
+		}
+		warnings, err := lend.Texts(ctx, tx, "SHOW WARNINGS")
+		if err != nil {
+			return nil, err
+		}
+		for _, warning := range warnings { // level, code, message
+			names = append(names, qualifiedName.FindAllString(warning[2], -1)...)
+		}
+	}
+	all, err := lend.Texts(ctx, tx, baseTables)
+	for _, table := range all {
+		if slices.Contains(names, quote(table[0])+"."+quote(table[1])) {
+			found = append(found, table[1])
+		}
+	}
+	return found, err
+}
+
+// MarkChanged counts a change in an application's transaction.
+func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) error {
+	t, ok := tx.(transaction)
+	if !ok || t.tx == nil {
+		return actors.ErrForeignTransaction
+	}
+	if err := (store.Table{Name: name}).Validate(); err != nil {
+		return err
+	}
+	w := newWork(&session{store: s, q: t.tx, ctx: ctx})
+	settings, err := w.checkDatabase()
+	if err != nil {
+		return err
+	}
+	return translate("mark as changed", w.withTexts(settings, func() error {
+		_, err := w.exec(counterAdd, name)
+		return err
+	}))
+}
+
+const markChangedProcedure = `CREATE PROCEDURE lockstep_mark_changed(IN name VARBINARY(255))
+BEGIN
+  DECLARE EXIT HANDLER FOR 1146 BEGIN END;
+  %s;
+END`
+
+// createMarkChanged creates MarkChanged for programs in other languages, if the user may. The store and its triggers do not call it.
+func createMarkChanged(q *session) error {
+	prefix := q.store.cfg.Prefix
+	_, err := q.execText(fmt.Sprintf(prefixed(markChangedProcedure, prefix), countChange(prefix, "name")), nil)
+	if code(err) == 1304 || code(err) == 1044 { // exists already, access denied
+		return nil
+	}
+	return err
+}
+
+// mergeBatch is the number of rows that one transaction merges. Their sessions cannot count meanwhile.
+const mergeBatch = 50
+
+// MergeCounters combines the rows that no open transaction has written. Ordinary users cannot see which sessions have ended.
+func (s *Store) MergeCounters(ctx context.Context) error {
+	for from := ""; ; {
+		var next string
+		err := s.write(ctx, "merge change counters", func(w *work) (err error) {
+			next, err = w.mergeCounters(from)
+			return err
+		})
+		if err != nil || next == "" {
+			return err
+		}
+		from = next
+	}
+}
+
+// mergeCounters merges one batch, beginning at a counter. It returns the counter at which to continue, or "" after the last batch.
+func (w *work) mergeCounters(from string) (next string, err error) {
+	var rows []row
+	err = w.all(countersUnlocked, func(r row) error {
+		rows = append(rows, r)
+		return nil
+	}, from, mergeBatch)
+	if err != nil {
+		return "", err
+	}
+	sums := map[string]int64{}
+	for _, r := range rows {
+		sums[r.text(0)] += r.int(2)
+		if _, err := w.exec(counterDelete, r.text(0), r.int(1)); err != nil {
+			return "", err
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(sums)) {
+		if _, err := w.exec(counterMerge, name, sums[name], sums[name]); err != nil {
+			return "", err
+		}
+	}
+	if len(rows) < mergeBatch {
+		return "", nil
+	}
+	return rows[len(rows)-1].text(0), nil
+}

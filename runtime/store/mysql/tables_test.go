@@ -1,0 +1,125 @@
+package mysql_test
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"io"
+	"strings"
+	"testing"
+	"time"
+
+	driver "github.com/go-sql-driver/mysql"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/mysql"
+	"github.com/lockstep-go/lockstep/runtime/store/storetest"
+)
+
+var orders, byCustomer = storetest.Orders, storetest.OrdersByCustomer
+
+// withTables returns an application with a database of its own.
+func withTables(t testing.TB) storetest.Application {
+	need(t)
+	c := here.utf8.Clone()
+	c.DBName = storetest.Empty(t, "mysql", c.FormatDSN(), "tables")
+	s, db := open(t, c.FormatDSN(), mysql.Config{}), pool(t, c, nil)
+	if _, err := db.Exec("ALTER DATABASE CHARACTER SET utf8mb4"); err != nil {
+		t.Fatal(err)
+	}
+	return storetest.Application{Store: s, DB: db, Mark: func(ctx context.Context, name string, commit bool) error {
+		tx, err := db.Begin()
+		if err != nil {
+			return err
+		}
+		defer tx.Rollback()
+		if err := s.MarkChanged(ctx, mysql.Tx(tx), name); err != nil || !commit {
+			return err
+		}
+		return tx.Commit()
+	}}
+}
+
+// withPrefix returns a schema whose store has another prefix and uses the application's pool.
+func withPrefix(t *testing.T) (*storetest.Schema, mysql.Config) {
+	db, cfg := pool(t, here.utf8, nil), mysql.Config{Prefix: emptied(t, here.utf8)}
+	return storetest.NewSchema(t, storetest.Application{Store: borrow(t, db, cfg), DB: db}), cfg
+}
+
+func TestTables(t *testing.T) { storetest.Tables(t, withTables(t)) }
+
+func BenchmarkTriggers(b *testing.B) { storetest.BenchmarkTriggers(b, withTables(b)) }
+
+func TestQ14_TruncateNeedsMarkChanged(t *testing.T) {
+	s, cfg := withPrefix(t)
+	for _, table := range []store.Table{orders, byCustomer} {
+		s.Install(table)
+		s.Ignores(table, "1", "ALTER TABLE orders MODIFY total decimal(9, 2)", "TRUNCATE orders")
+		s.Counts(table, "1", "CALL "+cfg.Prefix+"mark_changed('orders')")
+	}
+}
+
+func TestQ1_LoadDataIsCounted(t *testing.T) {
+	s, _ := withPrefix(t)
+	var allowed bool
+	if err := s.DB.QueryRow("SELECT @@local_infile").Scan(&allowed); err != nil || !allowed {
+		t.Skip("local_infile is off")
+	}
+	driver.RegisterReaderHandler("orders", func() io.Reader { return strings.NewReader("3\t3\t0\n") })
+	defer driver.DeregisterReaderHandler("orders")
+	s.Install(orders)
+	s.Counts(orders, "", "LOAD DATA LOCAL INFILE 'Reader::orders' INTO TABLE orders")
+}
+
+func TestQ1_BinaryKeyCountsForTheWholeTable(t *testing.T) {
+	s, _ := withPrefix(t)
+	s.Create("TABLE files", "(owner binary(16))")
+	files, id := store.Table{Name: "files", Key: "owner"}, newID()
+	s.Install(files)
+	s.Counts(files, id, "INSERT INTO files VALUES (UNHEX(REPLACE('"+id+"', '-', '')))")
+}
+
+func TestQ7_RollbackToASavepointDelaysNoOtherWriter(t *testing.T) {
+	s, _ := withPrefix(t)
+	s.Install(orders)
+	s.Begin("INSERT INTO orders SELECT * FROM orders WHERE id = 1 AND total < 0", "SAVEPOINT a", "UPDATE orders SET total = 1 WHERE id = 1", "ROLLBACK TO SAVEPOINT a")
+	s.Begin("SET innodb_lock_wait_timeout = 1", "UPDATE orders SET total = 1 WHERE id = 2")
+}
+
+func TestQ14_UserWithoutDDLRightsGetsTheDDLAndWritersNeedNoRights(t *testing.T) {
+	s, cfg := withPrefix(t)
+	limited := user(t, "SELECT, INSERT, UPDATE, DELETE")
+	s.Store = open(t, limited.FormatDSN(), cfg)
+	if err := s.Store.InstallTriggers(t.Context(), []store.Table{orders}); err == nil {
+		t.Fatal("installed without the right")
+	}
+	s.Exec(s.Missing(1, orders)[0].Statements...)
+	s.Missing(0, orders)
+	s.Reads("orders", nil, "SELECT * FROM orders")
+	s.Exec("REVOKE SELECT, INSERT, UPDATE ON " + limited.DBName + ".* FROM " + limited.User)
+	writer := *s
+	writer.DB = pool(t, limited, nil)
+	writer.Counts(orders, "", "DELETE FROM orders")
+}
+
+func TestReadRowsUsesTheParametersOfTheDSN(t *testing.T) {
+	need(t)
+	c := here.utf8.Clone()
+	c.ParseTime = true
+	s := open(t, c.FormatDSN(), mysql.Config{Prefix: emptied(t, c)})
+	_, err := s.ReadRows(t.Context(), store.RowsRead{Read: func(_ context.Context, tx any) error {
+		return tx.(*sql.Tx).QueryRow("SELECT NOW()").Scan(new(time.Time))
+	}})
+	if err != nil {
+		t.Error(err)
+	}
+}
+
+func TestMarkChangedRefusesAnotherDatabase(t *testing.T) {
+	need(t)
+	s := open(t, here.latin1.FormatDSN(), mysql.Config{Prefix: emptied(t, here.latin1)})
+	if err := s.MarkChanged(t.Context(), mysql.Tx(begin(t, "")), "orders"); !errors.Is(err, actors.ErrForeignTransaction) {
+		t.Errorf("got %v", err)
+	}
+}

@@ -1,0 +1,266 @@
+package mysql
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
+)
+
+// Triggers returns the DDL of all triggers that the tables need.
+func (s *Store) Triggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+	return tables.All(ctx, catalog{s}, list)
+}
+
+// MissingTriggers returns the DDL of the triggers that the tables need and do not have.
+func (s *Store) MissingTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+	return tables.Missing(ctx, catalog{s}, list)
+}
+
+// InstallTriggers creates the missing triggers.
+func (s *Store) InstallTriggers(ctx context.Context, list []store.Table) error {
+	return tables.Install(ctx, catalog{s}, list)
+}
+
+// UnusedTriggers returns the DDL that drops the triggers which the tables do not need.
+func (s *Store) UnusedTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+	return tables.Unused(ctx, catalog{s}, list)
+}
+
+// DropTriggers drops the store's triggers, except those that the given tables need.
+func (s *Store) DropTriggers(ctx context.Context, keep []store.Table) error {
+	return tables.Drop(ctx, catalog{s}, keep)
+}
+
+// catalog implements tables.Catalog.
+type catalog struct{ store *Store }
+
+// A trigger runs for each row, but adds to a counter once in a statement. It remembers that in a user variable, together with the
+// time at which the statement began. It ignores a missing counter table (1146, Q17) and a dropped column (1054). Other errors may
+// have rolled back the transaction, so the writer has to see them.
+const (
+	triggerWithoutKey = `AFTER {event} ON {on} FOR EACH ROW
+BEGIN
+  DECLARE EXIT HANDLER FOR 1146, 1054 BEGIN END;
+  IF NOT (@{name} <=> NOW(6)){condition} THEN
+    {count};
+    SET @{name} = NOW(6);
+  END IF;
+END`
+
+	triggerWithKey = `AFTER {event} ON {on} FOR EACH ROW
+BEGIN
+  DECLARE k LONGTEXT CHARACTER SET latin1 COLLATE latin1_bin;
+  DECLARE bucket INT;
+  DECLARE EXIT HANDLER FOR 1146, 1054 BEGIN END;
+  IF NOT (SUBSTRING(@{name}, 258) <=> CAST(NOW(6) AS BINARY)) THEN
+    SET @{name} = CAST(CONCAT(REPEAT('0', 257), NOW(6)) AS BINARY);
+  END IF;
+{keys}
+END`
+
+	// countKey must agree with tables.Counters. Bucket 256 stands for the whole table. All bytes are valid in latin1.
+	countKey = `  SET k = CAST(CONCAT_WS('', {value}) AS BINARY);
+  SET bucket = IF(k REGEXP '[^ -~]', 256, ASCII(UNHEX(SHA2(LOWER(RTRIM(k)), 256))));
+  IF SUBSTRING(@{name}, bucket + 1, 1) = '0' THEN
+    {count};
+    SET @{name} = INSERT(@{name}, bucket + 1, 1, '1');
+  END IF;`
+)
+
+const (
+	describeTable = `SELECT table_name, table_type <> 'VIEW', engine,
+	EXISTS (SELECT 1 FROM information_schema.columns WHERE table_schema = DATABASE() AND table_name = ? AND column_name = ?)
+FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = ?`
+
+	listTriggers = `SELECT trigger_name, event_object_table FROM information_schema.triggers WHERE event_object_schema = DATABASE() ORDER BY 2, 1`
+	findTrigger  = `SELECT 1 FROM information_schema.triggers WHERE event_object_schema = DATABASE() AND event_object_table = ? AND trigger_name = ?`
+
+	// Writers wait behind DDL that waits for a table. One second is the shortest limit.
+	limitLockWait   = `SET @lockstep_lock_wait_timeout = @@SESSION.lock_wait_timeout, SESSION lock_wait_timeout = 1`
+	restoreLockWait = `SET SESSION lock_wait_timeout = @lockstep_lock_wait_timeout`
+)
+
+func (c catalog) Define(ctx context.Context, t store.Table) ([]tables.Definition, error) {
+	found, err := c.query(ctx, describeTable, word(t.Name), word(t.Key), word(t.Name))
+	if err != nil {
+		return nil, err
+	}
+	if len(found) == 0 {
+		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTable}
+	}
+	on, isTable, engine, hasKey := found[0].text(0), found[0].int(1) == 1, found[0].text(2), found[0].int(3) == 1
+	switch {
+	case !isTable:
+		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTrigger}
+	case engine != "InnoDB":
+		return nil, &store.InvalidTable{Table: t, Reason: "its engine is " + engine + ", and snapshots need InnoDB"}
+	case t.Key != "" && !hasKey:
+		return nil, tables.NoColumn(t)
+	}
+	var list []tables.Definition
+	for _, event := range []string{"INSERT", "UPDATE", "DELETE"} {
+		if t.Key == "" {
+			list = append(list, c.withoutKey(change{table: on, event: event}, tables.Counter(t)))
+		} else {
+			list = append(list, c.withKey(change{table: on, event: event}, t))
+		}
+	}
+	causes, err := c.cascadesInto(ctx, on)
+	for _, cause := range causes {
+		list = append(list, c.withoutKey(cause, t.Name))
+	}
+	return list, err
+}
+
+// withoutKey defines a trigger that adds to one counter.
+func (c catalog) withoutKey(on change, counter string) tables.Definition {
+	condition := ""
+	if on.column != "" {
+		condition = " AND " + differs(on.column)
+	}
+	count := countChange(c.store.cfg.Prefix, "'"+counter+"'")
+	return c.trigger(on, "", strings.NewReplacer("{condition}", condition, "{count}", count).Replace(triggerWithoutKey))
+}
+
+// withKey defines a trigger that adds to the counters of a row's old and new key.
+func (c catalog) withKey(on change, t store.Table) tables.Definition {
+	count := countChange(c.store.cfg.Prefix, fmt.Sprintf("IF(bucket = 256, '%s', CONCAT('%s', bucket))", t.Name, tables.Counter(t)))
+	before := strings.NewReplacer("{value}", "OLD."+quote(t.Key), "{count}", count).Replace(countKey)
+	keys := strings.NewReplacer("{value}", "NEW."+quote(t.Key), "{count}", count).Replace(countKey)
+	switch on.event {
+	case "DELETE":
+		keys = before
+	case "UPDATE":
+		keys += "\n  IF " + differs(t.Key) + " THEN\n  " + strings.ReplaceAll(before, "\n", "\n  ") + "\n  END IF;"
+	}
+	return c.trigger(on, t.Key, strings.Replace(triggerWithKey, "{keys}", keys, 1))
+}
+
+func (c catalog) trigger(on change, key, text string) tables.Definition {
+	text = strings.NewReplacer("{event}", on.event, "{on}", quote(on.table)).Replace(text)
+	name := tables.Name(c.store.cfg.Prefix, text, on.table, key, on.event)
+	return tables.Definition{ID: tables.ID{Name: name, On: on.table}, Create: []string{
+		"DROP TRIGGER IF EXISTS " + name, // a renamed table keeps its triggers
+		"CREATE TRIGGER " + name + " " + strings.ReplaceAll(text, "{name}", name),
+	}}
+}
+
+// countChange returns the statement that adds to the counter whose name is an SQL expression.
+func countChange(prefix, counter string) string {
+	return strings.NewReplacer("?", counter, "\n", "\n    ").Replace(prefixed(declared[counterAdd], prefix))
+}
+
+// differs returns the condition that an update has changed a column, whatever its collation.
+func differs(column string) string {
+	return fmt.Sprintf("NOT (CAST(OLD.%[1]s AS BINARY) <=> CAST(NEW.%[1]s AS BINARY))", quote(column))
+}
+
+func quote(name string) string { return "`" + strings.ReplaceAll(name, "`", "``") + "`" }
+
+// change is a kind of write to a table.
+type change struct {
+	table  string
+	event  string // INSERT, UPDATE or DELETE; empty for any
+	column string // that an update changes; empty for any
+}
+
+// foreignKeys returns a row for each column of a table's foreign keys.
+const foreignKeys = `SELECT k.column_name, k.referenced_table_name, k.referenced_column_name, r.delete_rule, r.update_rule
+FROM information_schema.key_column_usage k JOIN information_schema.referential_constraints r ON r.constraint_name = k.constraint_name
+WHERE k.table_schema = DATABASE() AND k.table_name = ? AND k.referenced_table_schema = DATABASE()
+	AND r.constraint_schema = DATABASE() AND r.table_name = ?
+ORDER BY 2, 3, 1`
+
+// cascadesInto returns the writes that change a table through one or more foreign keys. InnoDB runs no triggers for cascades.
+func (c catalog) cascadesInto(ctx context.Context, table string) ([]change, error) {
+	changes := []change{{table: table}}
+	for i := 0; i < len(changes); i++ {
+		effect := changes[i]
+		keys, err := c.query(ctx, foreignKeys, word(effect.table), word(effect.table))
+		if err != nil {
+			return nil, err
+		}
+		for _, key := range keys {
+			for _, cause := range effect.causes(key) {
+				if !slices.Contains(changes, cause) {
+					changes = append(changes, cause)
+				}
+			}
+		}
+	}
+	return changes[1:], nil
+}
+
+// causes returns the writes to a parent table that cause c, for one row of foreignKeys.
+func (c change) causes(key row) (list []change) {
+	column, parent, parentColumn, onDelete, onUpdate := key.text(0), key.text(1), key.text(2), key.text(3), key.text(4)
+	deletes := c.event == "" || c.event == "DELETE"
+	updates := c.event == "" || strings.EqualFold(c.column, column)
+	if deletes && onDelete == "CASCADE" || updates && onDelete == "SET NULL" {
+		list = append(list, change{parent, "DELETE", ""})
+	}
+	if updates && (onUpdate == "CASCADE" || onUpdate == "SET NULL") {
+		list = append(list, change{parent, "UPDATE", parentColumn})
+	}
+	return list
+}
+
+func (c catalog) Works(ctx context.Context, d tables.Definition) (bool, error) {
+	if found, err := c.query(ctx, findTrigger, word(d.On), word(d.Name)); err != nil || len(found) > 0 {
+		return err == nil, err
+	}
+	// MySQL lists triggers only to users who may change them. Others learn from the error whether one exists, but not on which table.
+	_, err := c.query(ctx, "SHOW CREATE TRIGGER "+d.Name)
+	switch code(err) {
+	case 1227, 1142: // access denied
+		return true, nil
+	case 1360: // no such trigger
+		return false, nil
+	}
+	return false, err
+}
+
+func (c catalog) List(ctx context.Context) (list []tables.Installed, err error) {
+	rows, err := c.query(ctx, listTriggers)
+	for _, r := range rows {
+		if id := (tables.ID{Name: r.text(0), On: r.text(1)}); tables.IsName(c.store.cfg.Prefix, id.Name) {
+			list = append(list, tables.Installed{ID: id, Drop: "DROP TRIGGER IF EXISTS " + id.Name})
+		}
+	}
+	return list, err
+}
+
+func (c catalog) Execute(ctx context.Context, t store.Trigger) error {
+	err := c.store.with(ctx, func(q *session) (err error) {
+		if _, err := q.execText(limitLockWait, nil); err != nil {
+			return err
+		}
+		defer func() {
+			_, restored := q.execText(restoreLockWait, nil)
+			err = cmp.Or(err, restored)
+		}()
+		for _, text := range t.Statements {
+			if _, err := q.execText(text, nil); err != nil && code(err) != 1359 && code(err) != 1360 { // another process was faster
+				return err
+			}
+		}
+		_, err = q.exec(counterAdd, t.Table)
+		return err
+	})
+	return translate("change the triggers of "+t.Table, err)
+}
+
+func (c catalog) query(ctx context.Context, text string, args ...any) ([]row, error) {
+	return read(ctx, c.store, "read the schema", func(q *session) (rows []row, err error) {
+		err = q.allText(text, func(r row) error {
+			rows = append(rows, r)
+			return nil
+		}, args)
+		return rows, err
+	})
+}

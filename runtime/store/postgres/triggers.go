@@ -1,0 +1,209 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
+)
+
+// Triggers returns the DDL of all triggers that the tables need.
+func (s *Store) Triggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+	return tables.All(ctx, catalog{s}, list)
+}
+
+// MissingTriggers returns the DDL of the triggers that the tables need and do not have.
+func (s *Store) MissingTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+	return tables.Missing(ctx, catalog{s}, list)
+}
+
+// InstallTriggers creates the missing triggers.
+func (s *Store) InstallTriggers(ctx context.Context, list []store.Table) error {
+	return tables.Install(ctx, catalog{s}, list)
+}
+
+// UnusedTriggers returns the DDL that drops the triggers which the tables do not need.
+func (s *Store) UnusedTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+	return tables.Unused(ctx, catalog{s}, list)
+}
+
+// DropTriggers drops the store's triggers, except those that the given tables need.
+func (s *Store) DropTriggers(ctx context.Context, keep []store.Table) error {
+	return tables.Drop(ctx, catalog{s}, keep)
+}
+
+// catalog implements tables.Catalog.
+type catalog struct{ store *Store }
+
+// Each table and key has its own function, which depends on nothing. So an application's migration can create it before the
+// store's tables exist, and writes succeed after these were dropped (Q17).
+//
+// A function adds to a counter once in a transaction, because each further version of the row would make the next update slower.
+// It remembers that in a setting, which ends with the transaction or with a savepoint that is rolled back.
+const (
+	functionText = `CREATE OR REPLACE FUNCTION %s() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $body$
+%s $body$`
+
+	bodyWithoutKey = `BEGIN
+  IF current_setting('lockstep.{function}', true) = 'counted' THEN
+    RETURN NULL;
+  END IF;
+  IF {may count} THEN
+    INSERT INTO {counters} AS c VALUES ('{counter}', pg_backend_pid(), 1 + (random() * 1048575)::int)
+    ON CONFLICT (source, session) DO UPDATE SET n = c.n + excluded.n;
+    PERFORM set_config('lockstep.{function}', 'counted', true);
+  END IF;
+  RETURN NULL;
+END`
+
+	// bodyWithKey must agree with tables.Counters. Bucket 256 stands for the whole table.
+	bodyWithKey = `DECLARE
+  counted text := coalesce(nullif(current_setting('lockstep.{function}', true), ''), repeat('0', 257));
+  keys text[] COLLATE "C" := ARRAY[NULL];
+  key text COLLATE "C";
+  bucket int;
+BEGIN
+  IF TG_LEVEL = 'ROW' THEN
+    BEGIN
+      keys := ARRAY[coalesce(OLD.{key}::text, ''), coalesce(NEW.{key}::text, '')];
+      keys := CASE WHEN TG_OP = 'INSERT' THEN keys[2:2] WHEN TG_OP = 'DELETE' OR keys[1] = keys[2] THEN keys[1:1] ELSE keys END;
+    EXCEPTION WHEN undefined_column OR datatype_mismatch THEN
+      NULL;
+    END;
+  END IF;
+  FOREACH key IN ARRAY keys LOOP
+    bucket := CASE WHEN key !~ '[^ -~]' THEN get_byte(sha256(convert_to(lower(rtrim(key)), 'UTF8')), 0) ELSE 256 END;
+    CONTINUE WHEN get_byte(convert_to(counted, 'SQL_ASCII'), bucket) = ascii('1');
+    IF {may count} THEN
+      INSERT INTO {counters} AS c
+      VALUES (CASE bucket WHEN 256 THEN '{table}' ELSE '{counter}' || bucket END, pg_backend_pid(), 1 + (random() * 1048575)::int)
+      ON CONFLICT (source, session) DO UPDATE SET n = c.n + excluded.n;
+      counted := set_config('lockstep.{function}', overlay(counted PLACING '1' FROM bucket + 1), true);
+    END IF;
+  END LOOP;
+  RETURN NULL;
+END`
+
+	// mayCount is not true if the counter table is missing, or if the owner of the function has no rights to it.
+	mayCount = `(CASE WHEN has_schema_privilege(to_regnamespace(%s), 'USAGE')
+      THEN has_table_privilege(to_regclass(%s), 'UPDATE') END)`
+)
+
+const (
+	describeTable = `SELECT c.oid::regclass::text, c.relkind IN ('r', 'p'),
+	c.relkind = 'p' OR EXISTS (SELECT FROM pg_catalog.pg_inherits WHERE inhrelid = c.oid),
+	EXISTS (SELECT FROM pg_catalog.pg_attribute WHERE attrelid = c.oid AND attname = $2::text AND attnum > 0)
+FROM pg_catalog.pg_class c WHERE c.oid = to_regclass($1::text)`
+
+	triggerWorks = `SELECT EXISTS (
+	SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid
+	WHERE t.tgrelid = to_regclass($1::text) AND t.tgname = $2::text AND t.tgenabled IN ('O', 'A')
+		AND has_schema_privilege(p.proowner, $3::text, 'USAGE') AND has_table_privilege(p.proowner, to_regclass($4::text), 'UPDATE'))`
+
+	// listTriggers returns the triggers whose function names the counter table, without their copies on partitions.
+	listTriggers = `SELECT ARRAY(
+	SELECT ARRAY[t.tgname::text, t.tgrelid::regclass::text, p.oid::regprocedure::text]
+	FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid
+	WHERE t.tgparentid = 0 AND strpos(p.prosrc, $1::text) > 0 ORDER BY t.tgrelid::regclass::text, t.tgname)`
+
+	// Writers wait behind DDL that waits for a table.
+	limitLockWait = `SET LOCAL lock_timeout = '500ms'`
+)
+
+func (c catalog) Define(ctx context.Context, t store.Table) ([]tables.Definition, error) {
+	table := pgx.Identifier(strings.Split(t.Name, ".")).Sanitize()
+	var on string
+	var isTable, inHierarchy, hasKey bool
+	err := c.query(ctx, describeTable, []any{table, t.Key}, &on, &isTable, &inHierarchy, &hasKey)
+	switch {
+	case errors.Is(err, pgx.ErrNoRows):
+		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTable}
+	case err != nil:
+		return nil, err
+	case !isTable:
+		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTrigger}
+	case t.Key != "" && !hasKey:
+		return nil, tables.NoColumn(t)
+	}
+	function, createFunction := c.function(t)
+	trigger := func(events, level string) tables.Definition {
+		text := fmt.Sprintf("AFTER %s ON %s\nFOR EACH %s EXECUTE FUNCTION %s()", events, table, level, function)
+		name := tables.Name(c.store.cfg.Prefix, text, t.Name, t.Key, level)
+		return tables.Definition{ID: tables.ID{Name: name, On: on}, Create: []string{createFunction, "CREATE OR REPLACE TRIGGER " + name + " " + text}}
+	}
+	if t.Key != "" || inHierarchy { // a statement trigger fires only for the table that the statement names
+		return []tables.Definition{trigger("INSERT OR UPDATE OR DELETE", "ROW"), trigger("TRUNCATE", "STATEMENT")}, nil
+	}
+	return []tables.Definition{trigger("INSERT OR UPDATE OR DELETE OR TRUNCATE", "STATEMENT")}, nil
+}
+
+// function returns the name and the DDL of a table's trigger function. If the table's name has a schema, the function is in it too.
+func (c catalog) function(t store.Table) (name, create string) {
+	body := bodyWithoutKey
+	if t.Key != "" {
+		body = bodyWithKey
+	}
+	body = strings.NewReplacer(
+		"{may count}", fmt.Sprintf(mayCount, literal(pgx.Identifier{c.store.cfg.Schema}.Sanitize()), literal(c.counters())),
+		"{counters}", c.counters(), "{counter}", tables.Counter(t), "{table}", t.Name, "{key}", pgx.Identifier{t.Key}.Sanitize(),
+	).Replace(body)
+	name = tables.Name(c.store.cfg.Prefix, body, t.Name, t.Key)
+	body = strings.ReplaceAll(body, "{function}", name)
+	if schema, _, ok := strings.Cut(t.Name, "."); ok {
+		name = pgx.Identifier{schema}.Sanitize() + "." + name
+	}
+	return name, fmt.Sprintf(functionText, name, body)
+}
+
+// counters returns the qualified name of the counter table.
+func (c catalog) counters() string { return c.store.text(tablePrefix + "row_changes") }
+
+func literal(text string) string { return "'" + strings.ReplaceAll(text, "'", "''") + "'" }
+
+func (c catalog) Works(ctx context.Context, d tables.Definition) (works bool, err error) {
+	err = c.query(ctx, triggerWorks, []any{d.On, d.Name, c.store.cfg.Schema, c.counters()}, &works)
+	return works, err
+}
+
+func (c catalog) List(ctx context.Context) (list []tables.Installed, err error) {
+	var rows [][]string
+	err = c.query(ctx, listTriggers, []any{c.counters()}, &rows)
+	for _, r := range rows {
+		if id := (tables.ID{Name: r[0], On: r[1]}); tables.IsName(c.store.cfg.Prefix, id.Name) {
+			list = append(list, tables.Installed{
+				ID: id, Drop: "DROP TRIGGER IF EXISTS " + id.Name + " ON " + id.On, DropFunction: "DROP FUNCTION IF EXISTS " + r[2],
+			})
+		}
+	}
+	return list, err
+}
+
+func (c catalog) Execute(ctx context.Context, t store.Trigger) error {
+	err := c.store.with(ctx, false, func(ctx context.Context, conn *pgxpool.Conn) error {
+		return pgx.BeginTxFunc(ctx, conn, pgx.TxOptions{IsoLevel: pgx.ReadCommitted}, func(tx pgx.Tx) error {
+			if _, err := tx.Exec(ctx, installLock, pgx.QueryExecModeExec, identity+":triggers:"+t.Table); err != nil {
+				return err
+			}
+			if _, err := tx.Conn().PgConn().Exec(ctx, limitLockWait+";\n"+strings.Join(t.Statements, ";\n")).ReadAll(); err != nil {
+				return err
+			}
+			_, err := tx.Exec(ctx, c.store.texts[counterAdd], pgx.QueryExecModeExec, t.Table)
+			return err
+		})
+	})
+	return translate("change the triggers of "+t.Table, err)
+}
+
+// query reads one row.
+func (c catalog) query(ctx context.Context, text string, args []any, into ...any) error {
+	return translate("read the schema", c.store.with(ctx, false, func(ctx context.Context, conn *pgxpool.Conn) error {
+		return c.store.ask(ctx, conn, text, args, into...)
+	}))
+}

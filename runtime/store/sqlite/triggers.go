@@ -1,0 +1,200 @@
+package sqlite
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
+	"github.com/lockstep-go/lockstep/runtime/store/lend"
+)
+
+// Triggers returns the DDL of all triggers that the tables need.
+func (s *Store) Triggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+	return tables.All(ctx, catalog{s}, list)
+}
+
+// MissingTriggers returns the DDL of the triggers that the tables need and do not have.
+func (s *Store) MissingTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+	return tables.Missing(ctx, catalog{s}, list)
+}
+
+// InstallTriggers creates the missing triggers.
+func (s *Store) InstallTriggers(ctx context.Context, list []store.Table) error {
+	return tables.Install(ctx, catalog{s}, list)
+}
+
+// UnusedTriggers returns the DDL that drops the triggers which the tables do not need.
+func (s *Store) UnusedTriggers(ctx context.Context, list []store.Table) ([]store.Trigger, error) {
+	return tables.Unused(ctx, catalog{s}, list)
+}
+
+// DropTriggers drops the store's triggers, except those that the given tables need.
+func (s *Store) DropTriggers(ctx context.Context, keep []store.Table) error {
+	return tables.Drop(ctx, catalog{s}, keep)
+}
+
+// catalog implements tables.Catalog.
+type catalog struct{ store *Store }
+
+const (
+	describeTable = `SELECT name, type, EXISTS (SELECT 1 FROM pragma_table_xinfo(?1) c WHERE c.name = ?2 COLLATE NOCASE)
+FROM pragma_table_list(?1) WHERE schema = 'main'`
+
+	listTriggers = `SELECT name, tbl_name FROM sqlite_schema WHERE type = 'trigger' ORDER BY tbl_name, name`
+
+	// uniqueConditions returns, for the primary key and each complete unique index on columns, a condition that finds the row with
+	// which NEW conflicts. An INTEGER PRIMARY KEY has no index.
+	uniqueConditions = `SELECT group_concat(format('"%w" = NEW."%w" COLLATE "%w"', c.name, c.name, c.coll), ' AND ')
+FROM pragma_index_list(?1) i, pragma_index_xinfo(i.name) c WHERE i."unique" AND NOT i.partial AND c.key
+GROUP BY i.name HAVING count(c.name) = count(*)
+UNION
+SELECT format('"%w" = NEW."%w"', name, name) FROM pragma_table_info(?1)
+WHERE pk AND NOT EXISTS (SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk')
+ORDER BY 1`
+
+	triggerText = `%s ON "%s"%s BEGIN
+  INSERT INTO %srow_changes (source, n) VALUES (%s, 1 + (random() & 1048575))
+  ON CONFLICT (source) DO UPDATE SET n = n + excluded.n;
+END`
+
+	// keyCounter is the name of the counter for a key value. It must agree with tables.Counters and hashKey.
+	keyCounter = `CASE
+    WHEN typeof({value}) IN ('blob', 'real') OR {value} GLOB '*[^ -~]*' THEN '{table}'
+    ELSE '{counter}' || (
+      WITH RECURSIVE h (rest, hash) AS (
+        SELECT lower(rtrim(coalesce({value}, ''))), 0
+        UNION ALL SELECT substr(rest, 2), (hash * 1021 + unicode(rest)) % 65521 FROM h WHERE rest <> '')
+      SELECT hash % 256 FROM h WHERE rest = '')
+    END`
+)
+
+// hashKey returns the bucket of a key. SQLite has no hash function, and triggers must work in every program that opens the file.
+func hashKey(key string) byte {
+	hash := 0
+	for _, r := range key {
+		hash = (hash*1021 + int(r)) % 65521
+	}
+	return byte(hash)
+}
+
+func (c catalog) Define(ctx context.Context, t store.Table) ([]tables.Definition, error) {
+	found, err := c.query(ctx, describeTable, t.Name, t.Key)
+	if err != nil {
+		return nil, err
+	}
+	if len(found) == 0 {
+		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTable}
+	}
+	on, kind, hasKey := found[0][0], found[0][1], found[0][2] == "1"
+	d := definer{c.store.cfg.Prefix, t, on}
+	switch {
+	case kind != "table":
+		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTrigger}
+	case t.Key == "":
+		return d.withoutKey(), nil
+	case !hasKey:
+		return nil, tables.NoColumn(t)
+	}
+	unique, err := c.query(ctx, uniqueConditions, on)
+	return d.withKey(slices.Concat(unique...)), err
+}
+
+// definer writes the triggers of one table.
+type definer struct {
+	prefix string
+	table  store.Table
+	on     string // the table's name in the catalog
+}
+
+func (d definer) withoutKey() []tables.Definition {
+	counter := "'" + tables.Counter(d.table) + "'"
+	return []tables.Definition{
+		d.trigger("AFTER INSERT", "", counter),
+		d.trigger("AFTER UPDATE", "", counter),
+		d.trigger("AFTER DELETE", "", counter),
+	}
+}
+
+func (d definer) withKey(unique []string) []tables.Definition {
+	key := `"` + d.table.Key + `"`
+	before, after := "OLD."+key, "NEW."+key
+	list := []tables.Definition{
+		d.trigger("AFTER INSERT", "", d.counterOf(after)),
+		d.trigger("AFTER UPDATE", "", d.counterOf(after)),
+		d.trigger("AFTER UPDATE", before+" IS NOT "+after, d.counterOf(before)),
+		d.trigger("AFTER DELETE", "", d.counterOf(before)),
+	}
+	if len(unique) == 0 {
+		return list
+	}
+	// OR REPLACE deletes conflicting rows without their triggers. If such a row has another key, the whole table counts as changed.
+	conflicts := fmt.Sprintf(`SELECT 1 FROM "%s" WHERE (%s) AND %s IS NOT %s`, d.on, strings.Join(unique, " OR "), key, after)
+	whole := "'" + d.table.Name + "'"
+	return append(list,
+		d.trigger("BEFORE INSERT", "EXISTS ("+conflicts+")", whole),
+		d.trigger("BEFORE UPDATE", "EXISTS ("+conflicts+" AND "+key+" IS NOT "+before+")", whole))
+}
+
+func (d definer) counterOf(value string) string {
+	return strings.NewReplacer("{value}", value, "{table}", d.table.Name, "{counter}", tables.Counter(d.table)).Replace(keyCounter)
+}
+
+// trigger defines a trigger that adds to a counter. The condition, which may be empty, and the counter are SQL expressions.
+func (d definer) trigger(event, condition, counter string) tables.Definition {
+	if condition != "" {
+		condition = "\nWHEN " + condition
+	}
+	text := fmt.Sprintf(triggerText, event, d.on, condition, d.prefix, counter)
+	name := tables.Name(d.prefix, text, d.table.Name, d.table.Key, strings.TrimPrefix(event, "AFTER "))
+	return tables.Definition{
+		ID:     tables.ID{Name: name, On: d.on},
+		Create: []string{"DROP TRIGGER IF EXISTS " + name, "CREATE TRIGGER " + name + " " + text}, // a renamed table keeps its triggers
+	}
+}
+
+func (c catalog) Works(ctx context.Context, d tables.Definition) (bool, error) {
+	installed, err := c.List(ctx)
+	return slices.ContainsFunc(installed, func(i tables.Installed) bool { return i.ID == d.ID }), err
+}
+
+func (c catalog) List(ctx context.Context) (list []tables.Installed, err error) {
+	rows, err := c.query(ctx, listTriggers)
+	for _, r := range rows {
+		if id := (tables.ID{Name: r[0], On: r[1]}); tables.IsName(c.store.cfg.Prefix, id.Name) {
+			list = append(list, tables.Installed{ID: id, Drop: "DROP TRIGGER IF EXISTS " + id.Name})
+		}
+	}
+	return list, err
+}
+
+func (c catalog) Execute(ctx context.Context, t store.Trigger) error {
+	err := c.store.withWriter(ctx, func(writer *conn) error {
+		return c.store.transact(ctx, writer, func(w *work) error {
+			if err := writer.run(context.WithoutCancel(ctx), strings.Join(t.Statements, ";\n")); err != nil {
+				return err
+			}
+			w.exec(counterAdd, t.Table) // may fail: triggers must be removable after the counter table was dropped
+			return nil
+		})
+	})
+	return translate("change the triggers of "+t.Table, err)
+}
+
+func (c catalog) query(ctx context.Context, text string, args ...any) (rows [][]string, err error) {
+	err = c.store.readOn(ctx, c.store.readers, "read the schema", func(reader *conn) error {
+		ctx := context.WithoutCancel(ctx)
+		// Pragmas answer from the connection's copy of the schema. Reading a table refreshes it.
+		if _, err := reader.ask(ctx, "SELECT 1 FROM sqlite_schema"); err != nil {
+			return err
+		}
+		return lend.Read(ctx, reader.dc, nil, func(tx *sql.Tx) (err error) {
+			rows, err = lend.Texts(ctx, tx, text, args...)
+			return err
+		})
+	})
+	return rows, err
+}

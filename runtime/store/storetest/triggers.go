@@ -1,0 +1,248 @@
+package storetest
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/lockstep-go/lockstep/runtime/store"
+)
+
+var triggerTests = []tableTest{
+	{"Q1_EveryKindOfWriteIsCounted", func(s *Schema) {
+		s.Install(both...)
+		upsert := "ON CONFLICT (id) DO UPDATE SET total = 7"
+		for _, t := range both {
+			s.Counts(t, "3",
+				"INSERT INTO orders VALUES (3, 3, 0)",
+				"UPDATE orders SET total = total + 1",
+				"INSERT INTO orders VALUES (3, 3, 0) "+s.pick(upsert, upsert, "ON DUPLICATE KEY UPDATE total = 7"),
+				s.pick("INSERT OR IGNORE", "INSERT", "INSERT IGNORE")+" INTO orders VALUES (4, 3, 0)",
+				s.pick("REPLACE INTO orders VALUES (4, 9, 0)", "UPDATE orders SET customer = 9 WHERE id = 4", "REPLACE orders VALUES (4, 9, 0)"),
+				"DELETE FROM orders")
+		}
+	}},
+	{"Q1_WriteAfterARollbackIsCounted", func(s *Schema) {
+		s.Install(both...)
+		const update = "UPDATE orders SET total = total + 1"
+		for _, t := range both {
+			before := s.Revision(t, "1")
+			s.must(s.Begin(update).Rollback())
+			if s.Revision(t, "1") != before {
+				s.Errorf("%v: a rollback was counted", t)
+			}
+			s.must(s.Begin("SAVEPOINT a", update, "ROLLBACK TO SAVEPOINT a", update).Commit())
+			if s.Revision(t, "1") <= before {
+				s.Errorf("%v: the write after the savepoint was not counted", t)
+			}
+		}
+	}},
+	{"Q1_CascadesAreCounted", func(s *Schema) {
+		s.Create("TABLE items", `(id integer PRIMARY KEY, parent integer,
+			FOREIGN KEY (parent) REFERENCES orders (id) ON DELETE CASCADE ON UPDATE CASCADE)`)
+		s.Create("TABLE notes", "(id integer PRIMARY KEY, item integer, FOREIGN KEY (item) REFERENCES items (id) ON DELETE SET NULL)")
+		s.Exec("INSERT INTO items VALUES (1, 1), (2, 2)", "INSERT INTO notes VALUES (1, 1)")
+		items, notes := store.Table{Name: "items"}, store.Table{Name: "notes", Key: "item"}
+		s.Install(items, notes)
+		s.Ignores(items, "", "UPDATE orders SET total = 1")
+		s.Counts(items, "", "UPDATE orders SET id = 5 WHERE id = 2", "DELETE FROM orders WHERE id = 5")
+		s.Counts(notes, "1", "DELETE FROM orders WHERE id = 1")
+	}},
+	{"KeyFollowsOnlyItsRows", func(s *Schema) {
+		s.Install(both...)
+		s.Ignores(OrdersByCustomer, "1", "UPDATE orders SET total = 1 WHERE id = 2", "INSERT INTO orders VALUES (3, NULL, 0), (4, 2, 0)",
+			"UPDATE orders SET customer = 2 WHERE id = 3", "DELETE FROM orders WHERE id = 3")
+		s.Counts(OrdersByCustomer, "1", "UPDATE orders SET customer = 2 WHERE id = 1", "UPDATE orders SET customer = 1 WHERE id = 4")
+		s.Counts(OrdersByCustomer, "-9007199254740993", "UPDATE orders SET customer = -9007199254740993")
+	}},
+	{"KeysAreSpreadOverTheBuckets", func(s *Schema) {
+		for _, format := range []string{"%d", "%d000", "user%d@example.com"} {
+			keys := map[string]int{}
+			for i := range 5000 {
+				bucket := fmt.Sprint(s.Store.CountersOf(OrdersByCustomer, fmt.Sprintf(format, i)))
+				if keys[bucket]++; keys[bucket] > 50 {
+					s.Fatalf("more than 50 of 5,000 keys like %q share %s", format, bucket)
+				}
+			}
+		}
+	}},
+	{"KeysThatACollationMayEquateAreCountedTogether", func(s *Schema) {
+		s.Create("TABLE people", "(name varchar(50), id "+s.pick("text", "uuid", "char(36)")+")")
+		byName, byID := store.Table{Name: "people", Key: "name"}, store.Table{Name: "people", Key: "id"}
+		s.Install(byName, byID)
+		for stored, asked := range map[string]string{"Ada@Example.com ": "ada@example.COM", "José": "jose", "Zoe": "zoë", "東京": "東京", "": ""} {
+			s.Counts(byName, asked, "INSERT INTO people (name) VALUES ('"+stored+"')")
+		}
+		s.Ignores(byName, "ada@example.com", "INSERT INTO people (name) VALUES ('Bob@example.com')")
+		id := newID()
+		s.Counts(byID, strings.ToUpper(id), "INSERT INTO people (id) VALUES ('"+id+"')")
+	}},
+	{"Q17_WritesSucceedWithoutTheCounterTable", func(s *Schema) {
+		s.Install(both...)
+		s.Exec("UPDATE orders SET total = 1")
+		if s.Store.Dialect() == "sqlite" { // whose triggers cannot handle errors
+			s.must(s.Store.DropTriggers(s.Context(), nil))
+		}
+		s.Exec("ALTER TABLE lockstep_row_changes RENAME TO elsewhere")
+		defer s.Exec("ALTER TABLE elsewhere RENAME TO lockstep_row_changes")
+		s.Exec("INSERT INTO orders VALUES (3, 3, 0)", "UPDATE orders SET total = 2", "DELETE FROM orders")
+	}},
+	{"Q17_WritesSucceedAfterTheKeyColumnWasRenamed", func(s *Schema) {
+		s.Install(OrdersByCustomer)
+		s.Exec("UPDATE orders SET total = 1", "ALTER TABLE orders RENAME COLUMN customer TO buyer", "UPDATE orders SET total = 2")
+		s.Missing(1, OrdersByCustomer)
+	}},
+	{"Q14_TableThatWasReplacedByRenamingLacksItsTriggers", func(s *Schema) {
+		s.Install(both...)
+		s.Exec("CREATE TABLE _orders_gho "+ordersColumns, "ALTER TABLE orders RENAME TO _orders_del", "ALTER TABLE _orders_gho RENAME TO orders")
+		defer s.Exec("DROP TABLE _orders_del")
+		s.Missing(2, both...)
+		before := s.Revision(Orders, "")
+		if s.Install(both...); s.Revision(Orders, "") <= before {
+			s.Error("the time without triggers does not count as a change")
+		}
+		s.must(s.Store.DropTriggers(s.Context(), both))
+		s.Counts(Orders, "", "INSERT INTO orders VALUES (1, 1, 0)")
+		s.Ignores(Orders, "", "DELETE FROM _orders_del")
+	}},
+	{"Q14_TablesThatCannotHaveTriggersAreNamedAndTheOthersInstalled", func(s *Schema) {
+		s.Create("VIEW totals", "AS SELECT total FROM orders")
+		bad := []store.Table{{Name: "later"}, {Name: "totals"}, {Name: "orders", Key: "seller"}, {Name: "orders'; --"}}
+		all := append(bad, Orders, Orders, store.Table{Name: "topic:prices"})
+		if _, ok := errors.AsType[*store.InvalidTable](s.Store.InstallTriggers(s.Context(), all)); !ok {
+			s.Error("the error is no *InvalidTable")
+		}
+		missing := s.Missing(len(bad), all...)
+		for i, reason := range []string{"does not exist", "view", `no column "seller"`, "letters"} {
+			if got := missing[i]; got.Table != bad[i].Name || !strings.Contains(got.Problem, reason) || got.Statements != nil {
+				s.Errorf("got %+v, want the problem %q", got, reason)
+			}
+		}
+		s.Create("TABLE later", "(id integer)")
+		s.Install(bad[0])
+	}},
+	{"ReservedAndLongNamesWork", func(s *Schema) {
+		quote := s.pick(`"`, `"`, "`")
+		for _, name := range []string{"Order", "lockstep_größe-1", strings.Repeat("x", 62) + "1", strings.Repeat("x", 62) + "2"} {
+			s.Create("TABLE "+quote+name+quote, "("+quote+"group"+quote+" integer)")
+			t := store.Table{Name: name, Key: "group"}
+			s.Install(t)
+			s.Counts(t, "1", "INSERT INTO "+quote+name+quote+" VALUES (1)")
+			s.Reads(name, s.Store.CountersOf(t, "1"), "SELECT * FROM "+quote+name+quote)
+		}
+	}},
+	{"PrintedDDLInstallsAndDropsTriggers", func(s *Schema) {
+		migrate := func(triggers []store.Trigger, err error) {
+			s.must(err)
+			for _, t := range triggers {
+				s.Exec(t.Statements...)
+			}
+		}
+		for range 2 {
+			migrate(s.Store.Triggers(s.Context(), both))
+			s.Missing(0, both...)
+		}
+		migrate(s.Store.UnusedTriggers(s.Context(), []store.Table{Orders}))
+		s.Missing(1, both...)
+		s.Counts(Orders, "", "UPDATE orders SET total = 1")
+		s.Ignores(OrdersByCustomer, "1", "UPDATE orders SET total = 2")
+	}},
+	{"SeveralProcessesInstallAtOnce", func(s *Schema) {
+		var wg sync.WaitGroup
+		problems := make([]error, 3)
+		for i := range problems {
+			wg.Go(func() { problems[i] = s.Store.InstallTriggers(s.Context(), both) })
+		}
+		wg.Wait()
+		s.must(errors.Join(problems...))
+		s.Missing(0, both...)
+	}},
+	{"InstallingBehindAnOpenTransactionLetsOtherWritersPass", func(s *Schema) {
+		s.needWriters()
+		open := s.Begin("UPDATE orders SET total = 1 WHERE id = 1")
+		installed := make(chan error, 1)
+		go func() { installed <- s.Store.InstallTriggers(s.Context(), []store.Table{Orders}) }()
+		for i := range 5 {
+			time.Sleep(20 * time.Millisecond)
+			s.must(s.Begin("UPDATE orders SET total = " + strconv.Itoa(i) + " WHERE id = 2").Commit())
+		}
+		s.must(open.Commit())
+		if err := <-installed; !errors.Is(err, store.ErrTransient) { // a slow machine may use up all tries
+			s.must(err)
+			s.Missing(0, Orders)
+		}
+	}},
+}
+
+// BenchmarkTriggers reports what triggers cost writers. Each metric is the time with triggers divided by the time without, as the
+// median of rounds that alternate between three equal tables.
+func BenchmarkTriggers(b *testing.B, app Application) {
+	s := &Schema{b, app}
+	names := []string{"plain", "counted", "keyed"}
+	for _, name := range names {
+		s.Create("TABLE "+name, ordersColumns)
+		s.Exec("INSERT INTO " + name + ` WITH RECURSIVE n (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 249)
+			SELECT a.i * 250 + b.i, (a.i * 250 + b.i) % 5000, 0 FROM n a, n b WHERE a.i < 200`)
+	}
+	s.Install(store.Table{Name: "counted"}, store.Table{Name: "keyed", Key: "customer"})
+	measure := func(workload string, run func(table string) error) {
+		b.Run(workload, func(b *testing.B) {
+			ratios := map[string][]float64{}
+			for b.Loop() {
+				took := map[string]float64{}
+				for _, name := range names {
+					start := time.Now()
+					if err := run(name); err != nil {
+						b.Fatal(err)
+					}
+					took[name] = time.Since(start).Seconds()
+					ratios[name] = append(ratios[name], took[name]/took["plain"])
+				}
+			}
+			for _, name := range names[1:] {
+				slices.Sort(ratios[name])
+				b.ReportMetric(ratios[name][len(ratios[name])/2], name+"/plain")
+			}
+		})
+	}
+	measure("shortest", func(table string) error { return s.updateRows(table, 200, 0) })
+	measure("5ms", func(table string) error { return s.updateRows(table, 30, 5*time.Millisecond) })
+	measure("50000rows", func(table string) error {
+		_, err := s.DB.Exec("UPDATE " + table + " SET total = total + 1")
+		return err
+	})
+}
+
+// updateRows lets 8 writers (on SQLite one) each update n rows, in transactions of one row that last for a given time.
+func (s *Schema) updateRows(table string, n int, duration time.Duration) error {
+	writers := 8
+	if s.Store.Dialect() == "sqlite" {
+		writers = 1
+	}
+	s.DB.SetMaxIdleConns(writers)
+	update := func(id int) error {
+		tx, err := s.DB.Begin()
+		if err != nil {
+			return err
+		}
+		_, err = tx.Exec("UPDATE "+table+" SET total = total + 1 WHERE id = "+s.pick("?", "$1", "?"), id)
+		time.Sleep(duration)
+		return errors.Join(err, tx.Commit())
+	}
+	var wg sync.WaitGroup
+	problems := make([]error, writers)
+	for w := range writers {
+		wg.Go(func() {
+			for i := 0; i < n && problems[w] == nil; i++ {
+				problems[w] = update(w*n + i)
+			}
+		})
+	}
+	wg.Wait()
+	return errors.Join(problems...)
+}
