@@ -404,13 +404,18 @@ func (rt *Runtime) DestroyCall(ctx context.Context, typ, id string) (bool, error
 	if err := rt.ask(ctx, "Destroy", rt.cfg.Policy.Destroy, actors.Request{Type: typ, ID: id}); err != nil {
 		return false, err
 	}
-	gone, err := rt.store.Destroy(ctx, actors.Address{Type: typ, ID: id})
+	return rt.destroy(ctx, actors.Address{Type: typ, ID: id})
+}
+
+// destroy removes an actor and reports whether it existed.
+func (rt *Runtime) destroy(ctx context.Context, a actors.Address) (bool, error) {
+	gone, err := rt.store.Destroy(ctx, a)
 	if err != nil {
 		return false, fmt.Errorf("destroy: %w", err)
 	}
 	if gone.Existed {
-		rt.retention.Destroyed(actors.Address{Type: typ, ID: id}, gone.Instance)
-		rt.emit.ActorEvent(ctx, telemetry.ActorDestroyed, actors.Address{Type: typ, ID: id}, nil)
+		rt.retention.Destroyed(a, gone.Instance)
+		rt.emit.ActorEvent(ctx, telemetry.ActorDestroyed, a, nil)
 	}
 	return gone.Existed, nil
 }

@@ -92,6 +92,8 @@ type Config struct {
 
 	MessageRetention time.Duration // 30 days for finished messages; Forever keeps them
 	AuditRetention   time.Duration // 365 days for entries of the audit log; Forever keeps them
+	// Journal names the actor types whose state changes are recorded for operators: none by default.
+	Journal map[string]Journal
 	// Retention is what differs by actor type; a type that is not there keeps its messages for MessageRetention, and its
 	// actors.
 	Retention map[string]Retention

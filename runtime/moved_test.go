@@ -266,6 +266,62 @@ func (m *moved) ForgetLimits(ctx context.Context, limit int) (int, error) {
 	return m.at().ForgetLimits(ctx, limit)
 }
 
+func (m *moved) ActorsByID(ctx context.Context, typ, from string, limit int) ([]store.ListedActor, error) {
+	return m.at().ActorsByID(ctx, typ, from, limit)
+}
+
+func (m *moved) ActorsWithDeadLetters(ctx context.Context, typ, from string, limit int) ([]store.ListedActor, error) {
+	return m.at().ActorsWithDeadLetters(ctx, typ, from, limit)
+}
+
+func (m *moved) WorkingActors(ctx context.Context, limit int) ([]store.ListedActor, error) {
+	return m.at().WorkingActors(ctx, limit)
+}
+
+func (m *moved) PausedActors(ctx context.Context, limit int) ([]store.ListedActor, error) {
+	return m.at().PausedActors(ctx, limit)
+}
+
+func (m *moved) WaitingActors(ctx context.Context, p store.WaitingPage) ([]store.ListedActor, error) {
+	return m.at().WaitingActors(ctx, p)
+}
+
+func (m *moved) WaitingByType(ctx context.Context, at time.Time, limit int) ([]store.TypeCount, error) {
+	return m.at().WaitingByType(ctx, at, limit)
+}
+
+func (m *moved) ActorStatuses(ctx context.Context, instances []string) ([]store.ActorStatus, error) {
+	return m.at().ActorStatuses(ctx, instances)
+}
+
+func (m *moved) Timeline(ctx context.Context, instance, from string, limit int) ([]store.MessageSummary, error) {
+	return m.at().Timeline(ctx, instance, from, limit)
+}
+
+func (m *moved) MessageError(ctx context.Context, id string) (string, error) {
+	return m.at().MessageError(ctx, id)
+}
+
+func (m *moved) ActorEffects(ctx context.Context, instance string, limit int) ([]store.ActorEffect, error) {
+	return m.at().ActorEffects(ctx, instance, limit)
+}
+
+func (m *moved) ActorSends(ctx context.Context, instance string, limit int) ([]store.ActorSend, error) {
+	return m.at().ActorSends(ctx, instance, limit)
+}
+
+func (m *moved) Journal(ctx context.Context, instance string, first, last int64) ([]store.JournalEntry, error) {
+	return m.at().Journal(ctx, instance, first, last)
+}
+
+func (m *moved) ForgetJournal(ctx context.Context, limit int) (int, error) {
+	return m.at().ForgetJournal(ctx, limit)
+}
+
+func (m *moved) RetryRun(ctx context.Context, k store.Key) (store.Outcome, error) {
+	return m.at().RetryRun(ctx, k)
+}
+
 func (m *moved) Terminate(ctx context.Context, k store.Key) (string, store.Outcome, error) {
 	return m.at().Terminate(ctx, k)
 }

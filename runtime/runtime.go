@@ -62,7 +62,7 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	cfg = cfg.withDefaults()
 	defined, err := program.New(cfg.Types, cfg.Effects, cfg.Actions, db.Dialect())
 	rt := &Runtime{store: db, cfg: cfg, id: ids.New(), program: defined}
-	if err := errors.Join(cfg.validate(), err, rt.checkQueues(), rt.checkLimits()); err != nil {
+	if err := errors.Join(cfg.validate(), err, rt.checkQueues(), rt.checkJournals(), rt.checkLimits()); err != nil {
 		return nil, err
 	}
 	rt.wire()

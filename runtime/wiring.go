@@ -65,7 +65,7 @@ func (rt *Runtime) wire() {
 			Backoff: wait, PassMessages: cfg.PassMessages, PassDuration: cfg.PassDuration,
 		},
 		Actors: &actor.Config{
-			PayloadBytes: cfg.PayloadBytes, ResultBytes: cfg.ResultBytes, StateBytes: cfg.StateBytes,
+			PayloadBytes: cfg.PayloadBytes, ResultBytes: cfg.ResultBytes, StateBytes: cfg.StateBytes, Journals: cfg.journalLimits(),
 			Attempts: cfg.Attempts, EffectAttempts: outbox.EffectAttempts, Actions: defined.Actions, Store: db, Emit: emit, Build: codeOf(defined.Build().Version, process),
 		},
 	}

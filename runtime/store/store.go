@@ -197,6 +197,7 @@ type Commit struct {
 	// becomes Sequence. A first commit always stores state.
 	State   json.RawMessage
 	Version int
+	Journal *JournalChange // with State, if the actor's type has a journal
 
 	Effects   []Effect
 	Reminders []Reminder
@@ -434,6 +435,12 @@ type Store interface {
 	// Terminate ends the unfinished run of an actor without its code, and deletes its timers and the effects that no process has claimed (F24). It returns
 	// the id of the run; Missing if there is none.
 	Terminate(ctx context.Context, k Key) (run string, o Outcome, err error)
+
+	// RetryRun makes a message due now that continues the actor's run and waits for another attempt; Missing if there is none.
+	RetryRun(ctx context.Context, k Key) (Outcome, error)
+
+	Inspector
+	JournalStore
 
 	// Message reads a message by id; Missing where there is none, or its instance is gone. Waiting says what a live
 	// one waits for, in the words of actors.AskTimeout.

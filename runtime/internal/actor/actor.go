@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
+	"github.com/lockstep-go/lockstep/runtime/internal/journal"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -28,6 +29,7 @@ type Config struct {
 	EffectAttempts int    // of effects whose definition does not say
 	Build          string // of the program, as actors.Execution needs it
 	Actions        map[string]actors.CommitExecutor
+	Journals       map[string]journal.Limits // by actor type
 	Store          Reader
 	Emit           *telemetry.Emitter
 }
@@ -59,6 +61,8 @@ type Actor struct {
 
 	history string            // id of the last message in the history of the unfinished run, or "" if there is none
 	run     *actors.ActiveRun // that run. It uses the state, so both are dropped together
+
+	journal *journal.Recorder // nil if the type has no journal
 }
 
 // New returns an actor that was just claimed.
@@ -133,6 +137,9 @@ func (a *Actor) load() error {
 	}
 	if !restored {
 		a.unknown = a.def.Unknown(doc, a.base)
+		if limits, ok := a.cfg.Journals[a.def.Name]; ok {
+			a.journal = journal.NewRecorder(limits, a.def, a.snapshot, a.base)
+		}
 	}
 	if err := a.def.Activate(state, &actors.Activation{ID: a.Address.ID, Revision: a.revision}); err != nil {
 		return err
@@ -293,6 +300,9 @@ func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution,
 	}
 	c.Version, change.encoded = a.def.StateVersion(), encoded
 	c.Broadcast = a.broadcast(change.values, changed)
+	if a.journal != nil {
+		c.Journal = a.journal.Record(c, a.revision, encoded)
+	}
 	return c, change, nil
 }
 
@@ -396,6 +406,9 @@ func (a *Actor) Committed(c *store.Commit, change *Change) {
 	a.encoded, a.values = change.encoded, change.values
 	if c.State != nil {
 		a.base, a.stored, a.dirty, a.revision = change.encoded, true, false, c.Sequence
+	}
+	if c.Journal != nil {
+		a.journal.Committed()
 	}
 	if c.Broadcast != nil {
 		c.Broadcast.Inherited = c.Broadcast.Previous < a.loadedAt

@@ -108,6 +108,9 @@ func (r *Retention) pass(ctx context.Context) error {
 	if err == nil && r.Rules.Audit > 0 {
 		err = r.inBatches(ctx, func(limit int) (int, error) { return r.Store.ForgetAudit(ctx, r.Rules.Audit, limit) })
 	}
+	if err == nil {
+		err = r.inBatches(ctx, func(limit int) (int, error) { return r.Store.ForgetJournal(ctx, limit) })
+	}
 	r.Emit.RowsDeleted(ctx, telemetry.RetentionPruned, messages.Count, time.Since(began))
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -22,7 +22,7 @@ var (
 	messagesWaited    = declare("MessagesWaited")
 	destroyLeftovers  = []statement{
 		declare("DestroyReady"), declare("DestroyReminders"), declare("DestroyEffects"), declare("DestroySends"), declare("DestroySendsWake"),
-		declare("DestroyBroadcasts"), declare("DestroyDeadLetters"), declare("DestroyRun"),
+		declare("DestroyBroadcasts"), declare("DestroyDeadLetters"), declare("DestroyRun"), declare("DestroyJournal"), pausedDelete,
 	}
 )
 
@@ -49,6 +49,9 @@ func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Ou
 			return err
 		}
 		if err := w.Pause(i, paused); err != nil {
+			return err
+		}
+		if err := w.savePaused(i); err != nil {
 			return err
 		}
 		return w.save()

@@ -29,13 +29,14 @@ var whole = map[string]string{
 
 // sorted are statements that sort what they found.
 var sorted = map[string]string{
-	"Counters":    "a row for each counter",
+	"Counters":      "a row for each counter",
+	"WaitingActors": "a limited window", "WaitingByType": "a limited window", "ActorStatuses": "the reminders of one actor", "Timeline": "one page",
 	"ProcessList": "a row for each process", "SweepRead": "one batch", "History": "one batch of ids", "QueueInProgress": "the effects that are in progress",
 	"OldestEffects": "a row for each partition, and then for each queue",
 }
 
 var (
-	number = regexp.MustCompile(`((?:sequence|session|position|depth|due_at|lease_until|claimed_at|revoked_at|recorded_at|watched_until|written_at|attempts|version) (?:<=|<|=|>) |\+ |- |LIMIT )\?`)
+	number = regexp.MustCompile(`((?:sequence|revision|session|position|depth|due_at|lease_until|claimed_at|revoked_at|recorded_at|watched_until|written_at|attempts|version) (?:<=|<|=|>=|>) |\+ |- |LIMIT )\?`)
 	places = regexp.MustCompile(`(position (?:NOT )?IN \()[^)]*\)`)
 )
 

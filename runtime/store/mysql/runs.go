@@ -123,3 +123,22 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 	})
 	return run, o, err
 }
+
+// RetryRun makes the message due now at which the run of an actor has failed.
+func (s *Store) RetryRun(ctx context.Context, k store.Key) (o store.Outcome, err error) {
+	err = s.write(ctx, "retry a run", func(w *work) error {
+		o = store.Missing
+		i, err := w.lockActor(k)
+		if err != nil || i == nil {
+			return err
+		}
+		if err := w.tick(headsOf([]*mailbox.Instance{i})); err != nil {
+			return err
+		}
+		if o, err = w.RetryRun(i); err != nil {
+			return err
+		}
+		return w.save()
+	})
+	return o, err
+}

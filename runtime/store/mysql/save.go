@@ -52,7 +52,9 @@ func (w *work) writeAll(all ...*rows) error {
 // first: if their ids or keys exist already, nothing else was written.
 func (w *work) save() error {
 	c := w.Changes()
-	for _, write := range []func(*mailbox.Changes) error{w.saveMessages, w.saveInstances, w.saveQueues, w.saveStaged, w.saveEffects, w.saveRuns, w.readStates} {
+	for _, write := range []func(*mailbox.Changes) error{
+		w.saveMessages, w.saveInstances, w.saveQueues, w.saveStaged, w.saveEffects, w.saveRuns, w.saveJournal, w.readStates,
+	} {
 		if err := write(c); err != nil {
 			return err
 		}

@@ -22,7 +22,7 @@ var (
 	messagesWaited   = declare("MessagesWaited")
 	destroyLeftovers = []statement{
 		declare("DestroyReminders"), declare("DestroyEffects"), declare("DestroySends"), declare("DestroySendsWake"), declare("DestroyBroadcasts"),
-		declare("DestroyDeadLetters"), declare("DestroyRun"),
+		declare("DestroyDeadLetters"), declare("DestroyRun"), declare("DestroyJournal"), pausedDelete,
 	}
 )
 
@@ -50,6 +50,7 @@ func (w *work) pause(k store.Key, paused bool) (store.Outcome, error) {
 	if err := w.Pause(i, paused); err != nil {
 		return "", err
 	}
+	w.savePaused(i)
 	w.save()
 	return store.Done, nil
 }

@@ -16,6 +16,15 @@ import (
 
 // serves names the indexes that hot statements must read by, with the condition that makes each read a few rows.
 var serves = map[string][]string{
+	"ActorsByID":            {"instances_actor (actor_type, actor_id)"},
+	"ActorsWithDeadLetters": {"dead_letters_actor (actor_type, actor_id)"},
+	"WorkingActors":         {"instances_owner"},
+	"WaitingActors":         {"ready_pick (priority, due_at)", "instances_pkey (id)", "messages_pkey (id)"},
+	"ActorStatuses":         {"instances_pkey (id)", "dead_letters_actor (actor_type, actor_id)", "effects_instance (instance_id)", "reminders_name (instance_id)"},
+	"Timeline":              {"messages_sequence (instance_id, sequence)", "messages_pkey (id)"},
+	"JournalTrim":           {"journal_pkey (instance_id, revision)"},
+	"JournalForget":         {"journal_expires (expires_at)"},
+
 	"Lock":               {"instances_actor (actor_type, actor_id)", "instances_pkey (id)"},
 	"CreateLock":         {"instances_actor (actor_type, actor_id)"},
 	"CreateLockWait":     {"instances_actor (actor_type, actor_id)"},
@@ -67,6 +76,7 @@ var serves = map[string][]string{
 
 // sorts are statements whose rows are sorted, a few of them or in a table that stays small. No other sorts under a lock.
 var sorts = []string{"CountersMerge", "OldestTransaction", "CreateLockWait", "Lock", "LockWait", "Unchanged", "Alarms", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
+	"WaitingActors", "WaitingByType", "ActorStatuses",
 	"ProcessList", "ProcessSuspects", "OwnedInstances", "EffectsOf", "Finished", "History", "QueueInProgress", "QueueClaim", "QueueLimitSet", "OldestEffects"}
 
 // Every statement is used, and reads by an index that serves it, with statistics and

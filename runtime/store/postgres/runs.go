@@ -150,3 +150,19 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 	})
 	return run, o, err
 }
+
+// RetryRun makes the message due now at which the run of an actor has failed.
+func (s *Store) RetryRun(ctx context.Context, k store.Key) (o store.Outcome, err error) {
+	err = s.transact(ctx, "retry a run", lockTimeout, func(w *work) error {
+		w.lock(lockWait, nil, []store.Key{k})
+		if err := w.sync(); err != nil {
+			return err
+		}
+		if o, err = w.RetryRun(w.Actor(k)); err != nil {
+			return err
+		}
+		w.save()
+		return nil
+	})
+	return o, err
+}

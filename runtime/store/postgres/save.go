@@ -45,6 +45,7 @@ func (w *work) save() {
 	w.saveStaged(c)
 	w.saveEffects(c)
 	w.saveRuns(c)
+	w.saveJournal(c)
 	c.Written()
 }
 

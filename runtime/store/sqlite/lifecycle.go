@@ -21,7 +21,7 @@ var (
 	messagesWaited   = declare("MessagesWaited")
 	destroyLeftovers = []statement{
 		readyDelete, declare("DestroyReminders"), declare("DestroyEffects"), declare("DestroySends"), declare("DestroySendsWake"),
-		declare("DestroyBroadcasts"), declare("DestroyDeadLetters"), declare("DestroyRun"),
+		declare("DestroyBroadcasts"), declare("DestroyDeadLetters"), declare("DestroyRun"), declare("DestroyJournal"), pausedDelete,
 	}
 )
 
@@ -34,6 +34,9 @@ func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Ou
 		}
 		o = store.Done
 		if err := w.Pause(w.Actor(k), paused); err != nil {
+			return err
+		}
+		if err := w.savePaused(w.Actor(k)); err != nil {
 			return err
 		}
 		return w.save()

@@ -23,6 +23,9 @@ var whole = map[string]string{
 	"Reports":         "a row for each process",
 }
 
+// sortsWindow are statements that sort a limited window of an index, or the reminders of one actor.
+var sortsWindow = []string{"WaitingActors", "WaitingByType", "ActorStatuses"}
+
 // Every statement is used, finds its rows by an index and reads them in the order that it needs.
 func TestStatementsUseIndexes(t *testing.T) {
 	s, err := Open(t.Context(), filepath.Join(t.TempDir(), "shop.db"))
@@ -45,7 +48,7 @@ func TestStatementsUseIndexes(t *testing.T) {
 					t.Errorf("%s: %s", name, step)
 				}
 			}
-			if strings.Contains(step, "TEMP B-TREE") && name != "ProcessList" && name != "Tombstone" && name != "QueueInProgress" && name != "OldestEffects" {
+			if strings.Contains(step, "TEMP B-TREE") && !slices.Contains(sortsWindow, name) && name != "ProcessList" && name != "Tombstone" && name != "QueueInProgress" && name != "OldestEffects" {
 				t.Errorf("%s: %s", name, step)
 			}
 		}

@@ -136,3 +136,17 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 	})
 	return run, o, err
 }
+
+// RetryRun makes the message due now at which the run of an actor has failed.
+func (s *Store) RetryRun(ctx context.Context, k store.Key) (o store.Outcome, err error) {
+	err = s.write(ctx, "retry a run", func(w *work) error {
+		if err := w.loadInstances(nil, []store.Key{k}); err != nil {
+			return err
+		}
+		if o, err = w.RetryRun(w.Actor(k)); err != nil {
+			return err
+		}
+		return w.save()
+	})
+	return o, err
+}

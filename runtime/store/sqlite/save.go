@@ -48,6 +48,9 @@ func (w *work) save() error {
 	if err := w.saveRuns(c); err != nil {
 		return err
 	}
+	if err := w.saveJournal(c); err != nil {
+		return err
+	}
 	for _, a := range c.StatesToRead {
 		r, _, err := w.first(stateRead, a.Fence.Instance)
 		if err != nil {

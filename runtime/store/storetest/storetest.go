@@ -58,6 +58,7 @@ type test struct {
 func cases() []test {
 	var all []test
 	for _, part := range [][]test{
+		inspectTests, journalTests,
 		mailboxTests, identityTests, idempotencyTests, ownershipTests, fenceTests, turnTests, failureTests, deadLetterTests,
 		snapshotTests, actionTests, effectTests, sendTests, reminderTests, broadcastTests, destroyTests, processTests, revocationTests, retentionTests, bloatTests, flushTests, raceTests, operatorTests,
 		auditTests,

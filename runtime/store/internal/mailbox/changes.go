@@ -34,6 +34,9 @@ type Changes struct {
 	Reminders      map[ReminderName]*NewReminder // nil: the reminder is cancelled
 	Broadcasts     map[string]*NewBroadcast      // by instance
 
+	Journal     []JournalRow
+	JournalTrim []Place // entries up to these revisions are deleted
+
 	// StatesToRead are claimed actors without their states. The driver reads these states after everything was written.
 	StatesToRead []*store.ClaimedActor
 }
@@ -81,6 +84,13 @@ func (r *RunRow) Ending(now int64) (status actors.RunStatus, ended int64) {
 		return actors.RunUnfinished, 0
 	}
 	return r.Status, now
+}
+
+// JournalRow is a new entry in the journal of an instance.
+type JournalRow struct {
+	Place
+	ExpiresAt int64
+	Entry     json.RawMessage
 }
 
 // Dead is a new dead letter.

@@ -47,6 +47,9 @@ func (b *Batch) Commit(c *store.Commit) error {
 		i.State, i.HasState, i.StateDirty = c.State, true, true
 		i.Committed = true
 	}
+	if c.Journal != nil {
+		b.addToJournal(i, c.Journal)
+	}
 	if err := b.stage(c, i); err != nil {
 		return err
 	}
@@ -65,6 +68,14 @@ func (b *Batch) Commit(c *store.Commit) error {
 	var err error
 	c.NextTurn, c.NextDue, err = b.next(i, c.ClaimNext)
 	return err
+}
+
+// addToJournal records how the instance got its new revision, and deletes what exceeds the limit.
+func (b *Batch) addToJournal(i *Instance, j *store.JournalChange) {
+	b.changes.Journal = append(b.changes.Journal, JournalRow{Place{i.ID, i.Revision}, b.Now + j.Age.Microseconds(), j.Entry})
+	if last := i.Revision - int64(j.Revisions); last > 0 {
+		b.changes.JournalTrim = append(b.changes.JournalTrim, Place{i.ID, last})
+	}
 }
 
 // continueRun adds the turn to the history of the actor's run.
@@ -95,6 +106,20 @@ func (b *Batch) Terminate(i *Instance, start *Message) error {
 	i.History, i.Committed = "", true
 	b.touch(i)
 	return b.answerCaller(start, actors.ErrTerminated)
+}
+
+// RetryRun makes the head due now, if it continues a run and waits for another attempt. i is nil if the actor does not exist.
+func (b *Batch) RetryRun(i *Instance) (store.Outcome, error) {
+	if i == nil || i.History == "" || !i.position().waiting() {
+		return store.Missing, nil
+	}
+	m, err := b.message(i, i.Head)
+	if err != nil || m.Attempts == 0 || !actors.IsInternal(m.Operation) {
+		return store.Missing, err
+	}
+	m.AvailableAt, b.change(m.ID).AvailableAt = Time(b.Now), b.Now
+	b.wait(i, m)
+	return store.Done, nil
 }
 
 // Fail records a failed attempt: the message is tried again later, or becomes a dead letter.

@@ -58,6 +58,23 @@ CREATE TABLE IF NOT EXISTS lockstep_instances (
 	CHECK ((owner IS NULL) = (token IS NULL))
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
+-- Paused actors, so that operators find them without another index on the instances, which every turn writes.
+CREATE TABLE IF NOT EXISTS lockstep_paused (
+	instance_id VARBINARY(191) NOT NULL PRIMARY KEY,
+	paused_at   BIGINT         NOT NULL,
+	KEY lockstep_paused_at (paused_at)
+) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- How turns have changed states, for actor types with a journal. An entry has the old values of what changed.
+CREATE TABLE IF NOT EXISTS lockstep_journal (
+	instance_id VARBINARY(191) NOT NULL,
+	revision    BIGINT         NOT NULL,
+	expires_at  BIGINT         NOT NULL,
+	entry       LONGTEXT       NOT NULL,
+	PRIMARY KEY (instance_id, revision),
+	KEY lockstep_journal_expires (expires_at)
+) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
 -- History from the moment of the enqueue. Ids grow with time, so rows are appended. There is no index by instance and
 -- sequence, which would be written at another place for each actor: what is live is found through the instance, ready
 -- and queued, the history of one actor through previous, backwards from its instance's tail. The generated columns are
@@ -292,6 +309,7 @@ CREATE TABLE IF NOT EXISTS lockstep_dead_letters (
 	meta            LONGTEXT,
 	replacement     VARBINARY(191) NOT NULL DEFAULT '', -- id of the message that a retry made
 	PRIMARY KEY (id),
+	KEY lockstep_dead_letters_actor (replacement, actor_type, actor_id, instance_id),
 	KEY lockstep_dead_letters_failed (failed_at, id),
 	KEY lockstep_dead_letters_instance (instance_id)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

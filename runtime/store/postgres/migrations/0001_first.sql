@@ -54,6 +54,25 @@ CREATE UNIQUE INDEX lockstep_instances_actor ON lockstep.lockstep_instances (act
 -- For recovery: what a dead process owns, and claims with an expired lease.
 CREATE INDEX lockstep_instances_owner ON lockstep.lockstep_instances (owner) WHERE owner IS NOT NULL;
 
+-- Paused actors, so that operators find them without another index on the instances, which every turn writes.
+CREATE TABLE lockstep.lockstep_paused (
+	instance_id text   COLLATE "C" NOT NULL PRIMARY KEY,
+	paused_at   bigint NOT NULL
+);
+
+CREATE INDEX lockstep_paused_at ON lockstep.lockstep_paused (paused_at);
+
+-- How turns have changed states, for actor types with a journal. An entry has the old values of what changed.
+CREATE TABLE lockstep.lockstep_journal (
+	instance_id text   COLLATE "C" NOT NULL,
+	revision    bigint NOT NULL,
+	expires_at  bigint NOT NULL,
+	entry       text   NOT NULL,
+	PRIMARY KEY (instance_id, revision)
+);
+
+CREATE INDEX lockstep_journal_expires ON lockstep.lockstep_journal (expires_at);
+
 -- History from the moment of the enqueue.
 CREATE TABLE lockstep.lockstep_messages (
 	id              text   COLLATE "C" NOT NULL PRIMARY KEY,
@@ -292,6 +311,8 @@ CREATE TABLE lockstep.lockstep_dead_letters (
 	meta            text,
 	replacement     text   COLLATE "C" NOT NULL DEFAULT '' -- id of the message that a retry made
 );
+
+CREATE INDEX lockstep_dead_letters_actor ON lockstep.lockstep_dead_letters (actor_type, actor_id) WHERE replacement = '';
 
 CREATE INDEX lockstep_dead_letters_failed ON lockstep.lockstep_dead_letters (failed_at, id);
 

@@ -56,6 +56,25 @@ CREATE UNIQUE INDEX lockstep_instances_actor ON lockstep_instances (actor_type, 
 -- For recovery: what a dead process owns.
 CREATE INDEX lockstep_instances_owner ON lockstep_instances (owner) WHERE owner IS NOT NULL;
 
+-- Paused actors, so that operators find them without another index on the instances, which every turn writes.
+CREATE TABLE lockstep_paused (
+	instance_id TEXT    NOT NULL PRIMARY KEY,
+	paused_at   INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+
+CREATE INDEX lockstep_paused_at ON lockstep_paused (paused_at);
+
+-- How turns have changed states, for actor types with a journal. An entry has the old values of what changed.
+CREATE TABLE lockstep_journal (
+	instance_id TEXT    NOT NULL,
+	revision    INTEGER NOT NULL,
+	expires_at  INTEGER NOT NULL,
+	entry       TEXT    NOT NULL,
+	PRIMARY KEY (instance_id, revision)
+) STRICT, WITHOUT ROWID;
+
+CREATE INDEX lockstep_journal_expires ON lockstep_journal (expires_at);
+
 -- History from the moment of the enqueue. Ids grow with time, so rows are appended. There is no index by instance and
 -- sequence: it would be written at another place for each actor, and cost more than all the rest of a turn. What is
 -- live is found through ready, claimed and queued; the history of one actor through previous, backwards from its
@@ -295,6 +314,8 @@ CREATE TABLE lockstep_dead_letters (
 	meta            TEXT,
 	replacement     TEXT    NOT NULL DEFAULT '' -- id of the message that a retry made
 ) STRICT, WITHOUT ROWID;
+
+CREATE INDEX lockstep_dead_letters_actor ON lockstep_dead_letters (actor_type, actor_id) WHERE replacement = '';
 
 CREATE INDEX lockstep_dead_letters_failed ON lockstep_dead_letters (failed_at);
 
