@@ -27,6 +27,14 @@ import (
 //	CheckRuns     check    run
 //	CancelRun     cancel   run, with the id type/id
 //	TerminateRun  terminate run, with the id type/id
+//	RetryRun      retry    run, with the id type/id
+//	CheckRun      check    run, with the id type/id
+//	ListActors    list     instance
+//	ActorTypes    show     runtime
+//	Actor         list     message, with the id type/id; so do History and Message
+//	StateAt       inspect  instance, with the id type/id; so does Message for its content
+//	Tell          tell     instance, with the id type/id
+//	Destroy       destroy  instance, with the id type/id
 //	Pause         pause    instance, with the id type/id
 //	Resume        resume   instance, with the id type/id
 //	Prune         preview  message, or prune where it deletes
@@ -98,10 +106,7 @@ func (a Admin) mayList(ctx context.Context, resource string, details bool) error
 
 // actOnActor performs an action on an actor or its run. do reports whether that exists.
 func (a Admin) actOnActor(ctx context.Context, name, resource string, actor actors.Address, do func() (bool, error)) (found bool, err error) {
-	x := action[bool]{name: name, resource: resource, id: actor.Type + "/" + actor.ID, invalid: actors.CheckID(actor.ID), summary: foundSummary}
-	if a.rt.program.Types[actor.Type] == nil {
-		x.invalid = &actors.UnknownType{Type: actor.Type}
-	}
+	x := action[bool]{name: name, resource: resource, id: actor.Type + "/" + actor.ID, invalid: a.checkAddress(actor), summary: foundSummary}
 	return act(ctx, a, x, do)
 }
 

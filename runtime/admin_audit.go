@@ -206,7 +206,7 @@ func (o Operator) check() error {
 
 func (x action[T]) entry(o Operator, r actors.AdminRequest) store.AuditEntry {
 	kind := AuditChange
-	if x.name == "preview" {
+	if x.name == "preview" || x.name == "check" {
 		kind = AuditView
 	}
 	e := newAuditEntry(o, r, kind, AuditUnknown)

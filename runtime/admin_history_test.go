@@ -33,7 +33,7 @@ func listedActors(t *testing.T, rt *runtime.Runtime, s runtime.ActorSelection) s
 
 func TestListsOfActorsContinueAcrossTypesAndPriorities(t *testing.T) {
 	onEach(t, func(t *testing.T) {
-		put, _ := defineVault()
+		put, _ := defineSafe()
 		p, db := definePads(nil), openStore(t)
 		rt := idle(t, db, patient(p, put.Type()))
 		putValue(t, rt, put, "fail")
@@ -41,13 +41,13 @@ func TestListsOfActorsContinueAcrossTypesAndPriorities(t *testing.T) {
 			p.tell(t, rt, id, "x", func(c *actors.Call) { c.Priority = actors.Priority(1 - n%3) })
 		}
 		p.tell(t, rt, "later", "x", func(c *actors.Call) { c.When = actors.In(time.Hour) })
-		pause(t, db, "vault", "a", true)
+		pause(t, db, "safe", "a", true)
 		pause(t, db, "pad", "p", true)
 		for s, want := range map[runtime.ActorSelection]string{
-			{}:                                          "a/1 a/2 b c later p a",
-			{Prefix: "a"}:                               "a/1 a/2 a",
-			{Type: "vault"}:                             "a",
-			{State: runtime.ActorsWaiting}:              "c a/2 b a/1",
+			{}:                             "a/1 a/2 b c later p a",
+			{Prefix: "a"}:                  "a/1 a/2 a",
+			{Type: "safe"}:                 "a",
+			{State: runtime.ActorsWaiting}: "c a/2 b a/1",
 			{State: runtime.ActorsWaiting, Prefix: "a"}: "a/2 a/1",
 			{State: runtime.ActorsDelayed}:              "later",
 			{State: runtime.ActorsBlocked}:              "",
@@ -59,7 +59,7 @@ func TestListsOfActorsContinueAcrossTypesAndPriorities(t *testing.T) {
 				t.Errorf("%+v lists %q, want %q", s, got, want)
 			}
 		}
-		if types, err := rt.Admin().ActorTypes(t.Context()); err != nil || fmt.Sprint(types) != "[{pad 0 4 1} {vault 0 0 1}]" {
+		if types, err := rt.Admin().ActorTypes(t.Context()); err != nil || fmt.Sprint(types) != "[{pad 0 4 1} {safe 0 0 1}]" {
 			t.Errorf("the types are %+v, %v", types, err)
 		}
 		for _, s := range []runtime.ActorSelection{{State: "lost"}, {After: "1/x"}, {Prefix: "\x00"}, {Limit: -1}} {
@@ -70,18 +70,18 @@ func TestListsOfActorsContinueAcrossTypesAndPriorities(t *testing.T) {
 }
 
 func TestHistoryFindsFailedMessagesAmongThousands(t *testing.T) {
-	put, cfg := defineVault()
+	put, cfg := defineSafe()
 	rt := idle(t, openStore(t), cfg)
 	for _, value := range []any{"fail", 1, "no"} {
 		putValue(t, rt, put, value)
 	}
-	many := slices.Repeat([]actors.Delivery[vault, vault]{{To: put.Type().Ref("a")}}, runtime.MaxHistorySearch-1)
+	many := slices.Repeat([]actors.Delivery[safe, safe]{{To: put.Type().Ref("a")}}, runtime.MaxHistorySearch-1)
 	if _, err := put.TellMany(t.Context(), rt, many); err != nil {
 		t.Fatal(err)
 	}
 	s := runtime.HistorySelection{Failed: true}
 	for page, want := range []string{"3 rejected refused", "1 dead *errors.errorString"} {
-		h, err := rt.Admin().History(t.Context(), vaultA, s)
+		h, err := rt.Admin().History(t.Context(), safeA, s)
 		if err != nil || len(h.Messages) != 1 || (h.Next == "") != (page == 1) {
 			t.Fatalf("page %d is %+v, %v", page, h, err)
 		}
@@ -93,7 +93,7 @@ func TestHistoryFindsFailedMessagesAmongThousands(t *testing.T) {
 }
 
 func TestO5_AdminReturnsNoHiddenFields(t *testing.T) {
-	put, cfg := defineVault()
+	put, cfg := defineSafe()
 	rt := idle(t, openStore(t), cfg)
 	ctx, admin := t.Context(), rt.Admin()
 	for _, value := range []any{"fail", "no", uint64(1<<53 + 1)} {
@@ -107,9 +107,9 @@ func TestO5_AdminReturnsNoHiddenFields(t *testing.T) {
 	}
 	letters, err := admin.DeadLetters(ctx, runtime.Selection{Details: true})
 	expect(letters, err, `{"value":"fail"}`)
-	states, err := admin.StatesFor(ctx, "vault", []string{"a"})
+	states, err := admin.StatesFor(ctx, "safe", []string{"a"})
 	expect(states, err, `{"value":9007199254740993}`)
-	history, err := admin.History(ctx, vaultA, runtime.HistorySelection{})
+	history, err := admin.History(ctx, safeA, runtime.HistorySelection{})
 	expect(history, err, "refused")
 	for i, want := range []string{`"result":{"value":9007199254740993}`, "Not this one.", "it is jammed"} {
 		m, _, err := admin.Message(ctx, history.Messages[i].ID, true)

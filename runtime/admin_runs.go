@@ -3,6 +3,7 @@ package runtime
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -12,6 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
+	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -50,7 +52,25 @@ type Run struct {
 // continued as new, they begin there.
 type RunHistory struct {
 	Run
-	Steps []RunStep `json:"steps"`
+	ID            string          `json:"id"`               // that of its start message
+	Result        json.RawMessage `json:"result,omitempty"` // of a completed run, with details
+	Steps         []RunStep       `json:"steps"`
+	Builds        []RunBuild      `json:"builds,omitempty"`
+	Compensations int             `json:"compensations,omitzero"` // functions that OnFailure has registered
+	Compensating  bool            `json:"compensating,omitzero"`  // these functions have begun
+
+	// Of an unfinished run:
+	PausedAt time.Time `json:"paused_at,omitzero"` // when its actor was paused
+	DueAt    time.Time `json:"due_at,omitzero"`    // when the actor's next message is due
+	// FailedAttempts is above zero if the run is blocked: its code has failed so often after a step. ErrorKind and ErrorText say why.
+	FailedAttempts int `json:"failed_attempts,omitzero"`
+}
+
+// RunBuild is a build that has continued a run.
+type RunBuild struct {
+	Build  string    `json:"build"` // its version, or the id of the process if it has no version or uncommitted changes
+	Turns  int       `json:"turns"`
+	LastAt time.Time `json:"last_at"`
 }
 
 // RunStep is an effect, a call to another actor, or a wait.
@@ -63,6 +83,9 @@ type RunStep struct {
 	ErrorKind   string          `json:"error_kind,omitempty"`  // of the last attempt that failed, or the code of a rejection
 	ErrorText   string          `json:"error_text,omitempty"`  // with details
 	Arguments   json.RawMessage `json:"arguments,omitempty"`   // of an effect, with details
+	Result      json.RawMessage `json:"result,omitempty"`      // of an effect or a call, with details
+	Queue       string          `json:"queue,omitempty"`       // whose limits apply to an effect that has not ended
+	Compensates bool            `json:"compensates,omitzero"`  // a function of OnFailure began it
 }
 
 // Runs lists runs with one status, the latest first. An actor has one run: the latest.
@@ -174,6 +197,41 @@ func (a Admin) CheckRuns(ctx context.Context) (stuck []StuckRun, checked int, er
 	return stuck, checked, err
 }
 
+// RunCheck is the answer of CheckRun.
+type RunCheck struct {
+	Found  bool   `json:"found"`            // the actor has an unfinished run
+	Reason string `json:"reason,omitempty"` // why this build cannot continue it: the steps that it lacks, or the kind of an error
+}
+
+// CheckRun is CheckRuns for the run of one actor.
+func (a Admin) CheckRun(ctx context.Context, actor actors.Address) (RunCheck, error) {
+	x := action[RunCheck]{name: "check", resource: "run", id: actor.Type + "/" + actor.ID, invalid: a.checkAddress(actor)}
+	return act(ctx, a, x, func() (RunCheck, error) {
+		run, _, err := a.rt.store.LatestRun(ctx, actor)
+		if err != nil || run.Status != actors.RunUnfinished {
+			return RunCheck{}, err
+		}
+		reason := a.rt.claimer.Check(ctx, &run)
+		if incompatible, ok := errors.AsType[*actors.IncompatibleRun](reason); ok {
+			return RunCheck{true, incompatible.Error()}, nil
+		}
+		return RunCheck{true, telemetry.FailureOf(reason).Kind}, ctx.Err()
+	})
+}
+
+// RetryRun makes the next attempt of a blocked run due now, and reports whether the run was waiting for one. A run is blocked if its code
+// fails after a step. It is tried again without limit, so this only ends the backoff, for example after a fix was deployed.
+func (a Admin) RetryRun(ctx context.Context, actor actors.Address) (found bool, err error) {
+	return a.actOnActor(ctx, "retry", "run", actor, func() (bool, error) {
+		outcome, err := a.rt.store.RetryRun(ctx, actor)
+		if err != nil || outcome != store.Done {
+			return false, err
+		}
+		a.rt.notify.WorkForAll(tasks.Messages, actor.Type, 0)
+		return true, nil
+	})
+}
+
 // CancelRun cancels the unfinished run of an actor, as WorkflowType.CancelRun does, and reports whether there is one. The run may take its time to end.
 func (a Admin) CancelRun(ctx context.Context, actor actors.Address) (found bool, err error) {
 	return a.actOnActor(ctx, "cancel", "run", actor, func() (bool, error) { return a.cancelRun(ctx, actor) })
@@ -215,13 +273,7 @@ func (a Admin) Run(ctx context.Context, actor actors.Address, details bool) (run
 	if details {
 		action = "inspect"
 	}
-	if err := a.may(ctx, action, "run", actor.Type+"/"+actor.ID); err != nil {
-		return run, false, err
-	}
-	if a.rt.program.Types[actor.Type] == nil {
-		return run, false, &actors.UnknownType{Type: actor.Type}
-	}
-	if err := actors.CheckID(actor.ID); err != nil {
+	if err := a.mayRead(ctx, action, "run", actor); err != nil {
 		return run, false, err
 	}
 	stored, outcome, err := a.rt.store.LatestRun(ctx, actor)
@@ -232,17 +284,57 @@ func (a Admin) Run(ctx context.Context, actor actors.Address, details bool) (run
 	if err != nil {
 		return run, false, err
 	}
-	run.Run = describeRun(&stored, details)
-	if stored.Status == actors.RunUnfinished && len(history) > 0 {
-		if err := run.addEntry(history[len(history)-1].Entry); err != nil {
-			return run, false, err
-		}
+	run = RunHistory{Run: describeRun(&stored, details), ID: stored.ID}
+	if details {
+		run.Result = a.rt.program.Types[actor.Type].WorkflowResult(stored.Workflow).Visible(stored.Result)
 	}
-	run.Steps, err = a.steps(ctx, stored.ID, history, details)
+	if err = run.addTurns(history); err == nil {
+		run.Steps, err = a.steps(ctx, stored.ID, history, details)
+	}
+	if err == nil && run.Status == actors.RunUnfinished {
+		err = a.addMailbox(ctx, &run, stored.Instance, details)
+	}
 	if err != nil {
 		return run, false, fmt.Errorf("run of %s/%s: %w", actor.Type, actor.ID, err)
 	}
 	return run, true, nil
+}
+
+// addTurns adds what the entries of the run's history say.
+func (r *RunHistory) addTurns(history []actors.HistoryTurn) error {
+	for _, h := range history {
+		turn, err := actors.DescribeEntry(h.Entry)
+		if err != nil {
+			return err
+		}
+		i := slices.IndexFunc(r.Builds, func(b RunBuild) bool { return b.Build == turn.Build })
+		if i < 0 {
+			i, r.Builds = len(r.Builds), append(r.Builds, RunBuild{})
+		}
+		r.Builds[i] = RunBuild{turn.Build, r.Builds[i].Turns + 1, turn.At}
+		r.Compensations, r.Compensating = turn.Compensations, turn.Compensating
+		if r.Status == actors.RunUnfinished {
+			r.Version, r.Waits, r.WaitsSince = turn.Version, turn.Waits, turn.At
+		}
+	}
+	return nil
+}
+
+// addMailbox adds what keeps the actor of an unfinished run from processing its messages.
+func (a Admin) addMailbox(ctx context.Context, run *RunHistory, instance string, details bool) error {
+	statuses, err := a.rt.store.ActorStatuses(ctx, []string{instance})
+	if err != nil || len(statuses) == 0 {
+		return err
+	}
+	s := describeActor(statuses[0])
+	if run.PausedAt, run.DueAt = s.PausedAt, s.DueAt; !s.Blocked {
+		return nil
+	}
+	run.FailedAttempts, run.ErrorKind = s.Attempts, s.ErrorKind
+	if details {
+		run.ErrorText, err = a.rt.store.MessageError(ctx, s.Message)
+	}
+	return err
 }
 
 // steps returns the steps of a run. The history has those that have ended, and the outbox has the attempts of the others.
@@ -269,22 +361,34 @@ func (a Admin) steps(ctx context.Context, run string, history []actors.HistoryTu
 	for _, s := range recorded {
 		step := RunStep{
 			Name: s.Path, StartedAt: s.StartedAt, EndedAt: s.EndedAt, Attempts: s.Attempts, ErrorKind: s.Code, ErrorText: s.Message, Arguments: s.Arguments,
+			Compensates: s.Compensates,
 		}
+		effect, _ := s.Target()
 		if e := progress[s.ID]; e != nil {
 			step.ErrorKind, step.ErrorText = e.ErrorKind, e.ErrorText
 			if s.EndedAt.IsZero() {
 				step.Attempts, step.NextAttempt, step.Arguments = e.Attempts, e.DueAt, e.Arguments
+				step.Queue = a.queueOfEffect(effect)
 			}
 		}
 		if details {
-			effect, _ := s.Target()
-			step.Arguments = a.rt.program.VisibleEffectArguments(effect, step.Arguments)
+			step.Arguments, step.Result = a.rt.program.VisibleEffectArguments(effect, step.Arguments), a.rt.program.VisibleStepResult(s)
 		} else {
 			step.ErrorText, step.Arguments = "", nil
 		}
 		steps = append(steps, step)
 	}
 	return steps, nil
+}
+
+// queueOfEffect returns the name of the queue whose limits apply to an effect, or "".
+func (a Admin) queueOfEffect(name string) string {
+	for _, def := range a.rt.program.Types {
+		if effect := def.Effects()[name]; effect != nil && effect.Queue != nil {
+			return effect.Queue.Name
+		}
+	}
+	return ""
 }
 
 func describeRun(r *store.Run, details bool) Run {

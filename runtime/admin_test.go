@@ -107,6 +107,46 @@ var adminVerbs = []struct {
 		_, err := a.StatesFor(ctx, "pad", []string{"a"})
 		return err
 	}},
+	{actors.AdminRequest{Action: "list", Resource: "instance"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.ListActors(ctx, runtime.ActorSelection{})
+		return err
+	}},
+	{actors.AdminRequest{Action: "show", Resource: "runtime"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.ActorTypes(ctx)
+		return err
+	}},
+	{actors.AdminRequest{Action: "list", Resource: "message", ResourceID: "pad/a"}, func(ctx context.Context, a runtime.Admin) error {
+		_, _, err := a.Actor(ctx, actors.Address{Type: "pad", ID: "a"})
+		return err
+	}},
+	{actors.AdminRequest{Action: "list", Resource: "message", ResourceID: "pad/a"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.History(ctx, actors.Address{Type: "pad", ID: "a"}, runtime.HistorySelection{})
+		return err
+	}},
+	{actors.AdminRequest{Action: "list", Resource: "message"}, func(ctx context.Context, a runtime.Admin) error {
+		_, _, err := a.Message(ctx, noLetter, true)
+		return err
+	}},
+	{actors.AdminRequest{Action: "inspect", Resource: "instance", ResourceID: "pad/a"}, func(ctx context.Context, a runtime.Admin) error {
+		_, _, err := a.StateAt(ctx, actors.Address{Type: "pad", ID: "a"}, 0)
+		return err
+	}},
+	{actors.AdminRequest{Action: "tell", Resource: "instance", ResourceID: "pad/a"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.Tell(ctx, actors.Address{Type: "pad", ID: "a"}, "write", nil)
+		return err
+	}},
+	{actors.AdminRequest{Action: "destroy", Resource: "instance", ResourceID: "pad/a"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.Destroy(ctx, actors.Address{Type: "pad", ID: "a"})
+		return err
+	}},
+	{actors.AdminRequest{Action: "retry", Resource: "run", ResourceID: "pad/a"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.RetryRun(ctx, actors.Address{Type: "pad", ID: "a"})
+		return err
+	}},
+	{actors.AdminRequest{Action: "check", Resource: "run", ResourceID: "pad/a"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.CheckRun(ctx, actors.Address{Type: "pad", ID: "a"})
+		return err
+	}},
 	{actors.AdminRequest{Action: "list", Resource: "run"}, func(ctx context.Context, a runtime.Admin) error {
 		_, err := a.Runs(ctx, runtime.RunSelection{})
 		return err

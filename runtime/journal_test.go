@@ -14,18 +14,18 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// vault has a value of any shape, and a hidden one.
-type vault struct {
+// safe has a value of any shape, and a hidden one.
+type safe struct {
 	Value any    `json:"value"`
 	PIN   string `json:"pin,omitempty" lockstep:"hidden"`
 }
 
-var vaultA = actors.Address{Type: "vault", ID: "a"}
+var safeA = actors.Address{Type: "safe", ID: "a"}
 
-// defineVault returns a message that replaces the state and returns it. It rejects the value "no", and fails at the value "fail".
-func defineVault() (*actors.MessageType[vault, vault, vault], runtime.Config) {
-	put := actors.Message[vault, vault](actors.Define("vault", func() vault { return vault{} }), "put")
-	put.Handle(func(s *vault, _ *actors.Turn[vault], in vault) (vault, error) {
+// defineSafe returns a message that replaces the state and returns it. It rejects the value "no", and fails at the value "fail".
+func defineSafe() (*actors.MessageType[safe, safe, safe], runtime.Config) {
+	put := actors.Message[safe, safe](actors.Define("safe", func() safe { return safe{} }), "put")
+	put.Handle(func(s *safe, _ *actors.Turn[safe], in safe) (safe, error) {
 		switch *s = in; in.Value {
 		case "no":
 			return in, actors.RejectWith("refused", "Not this one.", in)
@@ -37,9 +37,9 @@ func defineVault() (*actors.MessageType[vault, vault, vault], runtime.Config) {
 	return put, patient(put.Type())
 }
 
-func putValue(t *testing.T, rt *runtime.Runtime, put *actors.MessageType[vault, vault, vault], value any) {
+func putValue(t *testing.T, rt *runtime.Runtime, put *actors.MessageType[safe, safe, safe], value any) {
 	t.Helper()
-	_, err := put.Ask(t.Context(), rt, put.Type().Ref("a"), vault{value, fmt.Sprint("secret", rand.Int())})
+	_, err := put.Ask(t.Context(), rt, put.Type().Ref("a"), safe{value, fmt.Sprint("secret", rand.Int())})
 	if (err != nil) != (value == "no" || value == "fail") {
 		t.Fatalf("put %v: %v", value, err)
 	}
@@ -72,7 +72,7 @@ func changeRandomly(r *rand.Rand, value any) any {
 
 func storedJournal(t *testing.T, db store.Store) []store.JournalEntry {
 	t.Helper()
-	snapshot, err := store.ReadSnapshot(t.Context(), db, vaultA)
+	snapshot, err := store.ReadSnapshot(t.Context(), db, safeA)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +86,7 @@ func storedJournal(t *testing.T, db store.Store) []store.JournalEntry {
 // expectStateAt compares the state after a message. "" stands for one that is not available.
 func expectStateAt(t *testing.T, rt *runtime.Runtime, sequence int, want string) runtime.Revision {
 	t.Helper()
-	got, found, err := rt.Admin().StateAt(t.Context(), vaultA, int64(sequence))
+	got, found, err := rt.Admin().StateAt(t.Context(), safeA, int64(sequence))
 	if err != nil || found != (want != "") || string(got.State) != want {
 		t.Fatalf("the state after message %d is %.300s, %v, %v; want %.300s", sequence, got.State, found, err, want)
 	}
@@ -96,8 +96,8 @@ func expectStateAt(t *testing.T, rt *runtime.Runtime, sequence int, want string)
 func TestO11_JournalEqualsWhatWasCommitted(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		const turns, kept = 70, 60
-		put, cfg := defineVault()
-		cfg.Journal = map[string]runtime.Journal{"vault": {Revisions: kept}}
+		put, cfg := defineSafe()
+		cfg.Journal = map[string]runtime.Journal{"safe": {Revisions: kept}}
 		db, seed := openStore(t), rand.Uint64()
 		t.Log("seed", seed)
 		r, rt := rand.New(rand.NewPCG(seed, 0)), start(t, db, cfg)
@@ -114,7 +114,7 @@ func TestO11_JournalEqualsWhatWasCommitted(t *testing.T) {
 				value = changeRandomly(r, changeRandomly(r, value))
 				putValue(t, rt.Runtime, put, value)
 			}
-			state, _ := actors.EncodeDocument("state", vault{Value: value}, 1<<20)
+			state, _ := actors.EncodeDocument("state", safe{Value: value}, 1<<20)
 			states = append(states, string(state))
 		}
 		for n := turns - kept; n <= turns; n++ {
@@ -135,9 +135,9 @@ func TestO11_JournalShowsNothingBeyondAGap(t *testing.T) {
 			db := openStore(t)
 			var rt *runtime.Runtime
 			for n := 1; n <= 4; n++ { // message 3 makes the gap
-				put, cfg := defineVault()
+				put, cfg := defineSafe()
 				var value any = n
-				cfg.Journal = map[string]runtime.Journal{"vault": {}}
+				cfg.Journal = map[string]runtime.Journal{"safe": {}}
 				switch {
 				case gap == "large change" && n == 2:
 					value = strings.Repeat("x", 64<<10)
@@ -160,8 +160,8 @@ func TestO11_JournalShowsNothingBeyondAGap(t *testing.T) {
 
 func TestO11_JournalEntriesAreSmallAndExpire(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		put, cfg := defineVault()
-		cfg.Journal = map[string]runtime.Journal{"vault": {Age: time.Minute}}
+		put, cfg := defineSafe()
+		cfg.Journal = map[string]runtime.Journal{"safe": {Age: time.Minute}}
 		db := openStore(t)
 		rt := start(t, db, calm(cfg)).Runtime
 		putValue(t, rt, put, []int{1, 2, 3, 4})
@@ -179,8 +179,8 @@ func TestO11_JournalEntriesAreSmallAndExpire(t *testing.T) {
 }
 
 func TestO11_OpenRefusesAJournalBeyondItsLimits(t *testing.T) {
-	_, cfg := defineVault()
-	cfg.Journal = map[string]runtime.Journal{"vault": {Revisions: 1001, Age: -1}, "other": {}}
+	_, cfg := defineSafe()
+	cfg.Journal = map[string]runtime.Journal{"safe": {Revisions: 1001, Age: -1}, "other": {}}
 	_, err := runtime.Open(t.Context(), openStore(t), cfg)
 	for _, want := range []string{"1001 Revisions, must be 1 to 1000", "Age -1ns", `"other", which is not in Types`} {
 		if !strings.Contains(fmt.Sprint(err), want) {

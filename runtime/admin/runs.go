@@ -25,13 +25,15 @@ func runs(f *flag.FlagSet) func(*call, []string) int {
 		case len(operands) == 2 && operands[0] == "show":
 			return c.showRun(operands[1], s.Details)
 		case len(operands) == 2 && operands[0] == "cancel":
-			return c.endRun(operands, c.admin.CancelRun, "is being cancelled")
+			return c.actOnRun(operands, c.admin.CancelRun, "unfinished", "is being cancelled")
 		case len(operands) == 2 && operands[0] == "terminate":
-			return c.endRun(operands, c.admin.TerminateRun, "was terminated")
+			return c.actOnRun(operands, c.admin.TerminateRun, "unfinished", "was terminated")
+		case len(operands) == 2 && operands[0] == "retry":
+			return c.actOnRun(operands, c.admin.RetryRun, "blocked", "is tried again now")
 		case len(operands) == 1 && operands[0] == "check":
 			return c.checkRuns()
 		case len(operands) > 1:
-			return c.misread("runs: name one actor type, check, or show, cancel or terminate and an actor, like show cart/alice")
+			return c.misread("runs: name one actor type, check, or show, retry, cancel or terminate and an actor, like show cart/alice")
 		case s.Limit < 1:
 			return c.misread("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
 		case len(operands) == 1:
@@ -66,22 +68,25 @@ func (c *call) showRun(operand string, details bool) int {
 	return c.print(run, func(t *table) {
 		t.runs([]runtime.Run{run.Run}, details)
 		t.steps(run.Steps, details)
+		if run.FailedAttempts > 0 {
+			t.line("the run is blocked: %d attempts have failed, the next is due at %s", run.FailedAttempts, stampOrDash(run.DueAt))
+		}
 	}, done)
 }
 
-// endRun cancels or terminates the run of an actor.
-func (c *call) endRun(operands []string, end func(context.Context, actors.Address) (bool, error), did string) int {
+// actOnRun cancels, terminates or retries the run of an actor. kind says what the run must be for that.
+func (c *call) actOnRun(operands []string, act func(context.Context, actors.Address) (bool, error), kind, did string) int {
 	actor, err := parseActor(operands[1])
 	if err != nil {
 		return c.misread("runs %s %v", operands[0], err)
 	}
-	found, err := end(c.ctx, actor)
+	found, err := act(c.ctx, actor)
 	if err != nil {
 		return c.fails(err)
 	}
 	answer := map[string]any{"type": actor.Type, "actor_id": actor.ID, "found": found}
 	if !found {
-		return c.print(answer, func(t *table) { t.line("%s has no unfinished run", operands[1]) }, failed)
+		return c.print(answer, func(t *table) { t.line("%s has no %s run", operands[1], kind) }, failed)
 	}
 	return c.print(answer, func(t *table) { t.line("the run of %s %s", operands[1], did) }, done)
 }
