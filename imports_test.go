@@ -21,6 +21,8 @@ var arrows = map[string][]string{
 	"internal/rates":            {},
 	"internal/pagereport":       {"actors", "internal/rates"},
 	"runtime":                   {"actors", "internal/", "runtime/store", "runtime/bus", "runtime/internal/"},
+	"actors/internal/digest":    {},
+	"livequery":                 {"actors"},
 	"runtime/admin":             {"actors", "runtime"},
 	"runtime/bus":               {"actors"},
 	"runtime/bus/nats":          {"runtime/bus"},
@@ -53,13 +55,13 @@ var arrows = map[string][]string{
 	"static":                    {},
 	"static/chromiumtest":       {},
 	"static/firefoxtest":        {},
-	"examples":                  {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "static", "metrics", "examples/"},
+	"examples":                  {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "static", "metrics", "livequery", "examples/"},
 }
 
 // engine are the packages below runtime/internal. Each may import those before it, as the table in docs/architecture.md says.
 var engine = []string{
 	"ids", "inflight", "program", "telemetry", "backoff", "callers", "tasks", "groupcommit", "notify", "outbox", "journal",
-	"actor", "turns", "registry", "reports", "retention",
+	"actor", "turns", "registry", "reports", "retention", "queries",
 }
 
 func init() {
@@ -85,7 +87,7 @@ var forbidden = map[string][]string{
 // drivers may be imported only below the folder named.
 var drivers = map[string]string{
 	"modernc.org/sqlite":              "runtime/store/sqlite",
-	"github.com/jackc/pgx":            "runtime/store/postgres",
+	"github.com/jackc/pgx":            "runtime/store/postgres examples",
 	"github.com/go-sql-driver/mysql":  "runtime/store/mysql",
 	"github.com/prometheus":           "metrics",
 	"go.opentelemetry.io":             "runtime web",

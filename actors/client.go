@@ -38,9 +38,10 @@ type Told struct {
 
 // Stamp says which committed state something was read from.
 type Stamp struct {
-	Instance string `json:"i"` // the incarnation's id; "" where the actor has no row
-	Revision int64  `json:"r"` // sequence of the last message that committed state
-	Message  string `json:"m"` // id of that message
+	Instance string `json:"i"`           // the incarnation's id; "" where the actor has no row
+	Revision int64  `json:"r"`           // sequence of the last message that committed state
+	Message  string `json:"m"`           // id of that message
+	Digest   string `json:"d,omitempty"` // of the result of a live query; "" for an actor
 }
 
 // Progress is how far an actor has come.
@@ -49,12 +50,13 @@ type Progress struct {
 	Committed int64 // revision of its state: beyond the broadcast's where commits changed nothing that pages follow
 }
 
-// Snapshot is an actor's committed state as stored.
+// Snapshot is an actor's committed state as stored, or the result of a live query.
 type Snapshot struct {
 	Stamp
 	Version   int             // of the state
 	State     json.RawMessage // nil where the actor has no row or never committed
 	Broadcast int64           // revision of the last commit that wrote a broadcast
+	Rows      *Rows           // of a live query, in place of State; nil if its row does not exist
 }
 
 // Tx is an application's own transaction, made by the driver package of the runtime's store (sqlite.Tx and so on).

@@ -11,7 +11,8 @@ import (
 // Definition is an actor type without its type parameter: what an engine and the views need of it. Applications use
 // Type. It is read-only once a runtime has opened with it.
 type Definition struct {
-	Name string
+	Name      string
+	LiveQuery *LiveQuery // nil for a type of actors
 
 	stateType   reflect.Type
 	aliased     bool // state holds maps, slices or pointers, so a reader could change it
@@ -66,6 +67,9 @@ func (d *Definition) problem(format string, args ...any) {
 
 // Check returns every mistake made while the type was defined, joined; an engine calls it when it opens.
 func (d *Definition) Check() error {
+	if d.LiveQuery != nil {
+		return d.checkLiveQuery()
+	}
 	problems := append([]error(nil), d.problems...)
 	report := func(format string, args ...any) { problems = append(problems, d.errorf(format, args...)) }
 	if keepsNothing(d.stateType) {

@@ -10,7 +10,7 @@ type Request struct {
 	Type      string
 	ID        string
 	Operation string
-	Input     any // the decoded arguments of a message or query (a value, not a pointer), nil otherwise
+	Input     any // the decoded arguments of a message or query, or the parameters of a live query (a value, not a pointer); nil otherwise
 }
 
 // AdminRequest is what the Administer policy decides about.

@@ -2,10 +2,11 @@ package actors
 
 import "context"
 
-// Ref addresses one actor. It is cheap, creates nothing and grants nothing.
+// Ref addresses one actor, or one result of a live query. It is cheap, creates nothing and grants nothing.
 type Ref[S any] struct {
 	typ *Type[S]
 	id  string
+	err error // why the parameters of a live query could not be encoded
 }
 
 // Type is the actor's type.
@@ -17,8 +18,18 @@ func (r Ref[S]) ID() string { return r.id }
 // Address is the reference without its type parameter.
 func (r Ref[S]) Address() (typ, id string) { return r.typ.def.Name, r.id }
 
+// Check returns an error if the reference addresses nothing: an *InvalidID for an actor, and a *TooLarge or an *InvalidDocument for the
+// parameters of a live query.
+func (r Ref[S]) Check() error {
+	if r.typ.def.LiveQuery != nil {
+		return r.err
+	}
+	return CheckID(r.id)
+}
+
 // Snapshot returns the actor's committed state: the fresh state where it has none. It takes no place in the mailbox
-// and is authorized as a query named SnapshotOp. The state is the caller's own copy.
+// and is authorized as a query named SnapshotOp. The state is the caller's own copy. For a live query it
+// returns the current result, which pages share and which must not be changed.
 func (r Ref[S]) Snapshot(ctx context.Context, c Client) (S, error) {
 	state, _, err := r.SnapshotStamp(ctx, c)
 	return state, err
@@ -27,14 +38,14 @@ func (r Ref[S]) Snapshot(ctx context.Context, c Client) (S, error) {
 // SnapshotStamp is Snapshot with the stamp of what was read.
 func (r Ref[S]) SnapshotStamp(ctx context.Context, c Client) (S, Stamp, error) {
 	var zero S
-	if err := CheckID(r.id); err != nil {
+	if err := r.Check(); err != nil {
 		return zero, Stamp{}, err
 	}
 	snap, err := c.ReadCall(ctx, r.typ.def.Name, r.id)
 	if err != nil {
 		return zero, Stamp{}, err
 	}
-	state, err := r.typ.def.Load(snap.Version, snap.State)
+	state, err := r.typ.def.StateOf(snap)
 	if err != nil {
 		return zero, Stamp{}, err
 	}

@@ -40,7 +40,7 @@ func (t *Type[S]) Name() string { return t.def.Name }
 
 // Ref addresses one actor of the type. The id is checked when it is used: 1 to MaxIDBytes bytes of valid UTF-8
 // without control characters, compared byte by byte.
-func (t *Type[S]) Ref(id string) Ref[S] { return Ref[S]{t, id} }
+func (t *Type[S]) Ref(id string) Ref[S] { return Ref[S]{typ: t, id: id} }
 
 // Migrate adds the step from state version from to from+1. The current version is one more than the highest from; it
 // is 1 without steps. A new field needs no step. A stored state is migrated one step at a time when its actor is

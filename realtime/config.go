@@ -56,6 +56,7 @@ type Config struct {
 	Source   Source        // required
 	Renderer wire.Renderer // required
 	Sealer   *wire.Sealer  // required
+	Queries  Queries       // nil if pages show no live queries
 
 	// Build names the running code. A page that was rendered by another build gets all HTML when it subscribes.
 	Build string

@@ -53,7 +53,8 @@ func newHub(c Config, o origin.Set) *Hub {
 	h := &Hub{cfg: c, origins: o, access: newAccess(c), answers: make(chan struct{}, c.Resyncs), checks: make(chan struct{}, c.Resyncs), renders: make(chan struct{}, 2*c.Resyncs)}
 	h.ctx, h.stop = context.WithCancel(context.Background())
 	h.topics = topic.New(h.ctx, topic.Config{
-		Source: c.Source, Renderer: c.Renderer, Logger: c.Logger, Metrics: c.Metrics, Timeout: callTimeout, Updates: 2 * c.Resyncs, Go: h.workers.Go,
+		Source: c.Source, Queries: c.Queries, Renderer: c.Renderer, Logger: c.Logger, Metrics: c.Metrics,
+		Timeout: callTimeout, Updates: 2 * c.Resyncs, Go: h.workers.Go,
 	})
 	h.outbox = outbox.Config{MaxPending: c.MaxPending, Stall: c.WriteStall, Go: h.workers.Go, Logger: c.Logger, Metrics: c.Metrics}
 	h.clients.cfg = &h.cfg

@@ -42,6 +42,7 @@ type page struct {
 
 	tasks  tasks
 	clocks clocks
+	reads  sync.WaitGroup // of live queries, for scopes that are not answered yet
 }
 
 // turn is a lock that may be held for long, while application code runs.
@@ -89,7 +90,8 @@ type scope struct {
 	outer   []*topic.Target // that do not stand inside others
 	refused []string        // operations that the Query policy refused, sorted
 
-	complete bool // the answer contained all HTML, and the page has a token that names all targets
+	complete   bool   // the answer contained all HTML, and the page has a token that names all targets
+	cancelRead func() // ends the wait for a live query; may be nil
 }
 
 type ownTarget struct {
@@ -234,6 +236,9 @@ func (p *page) subscribeAgain(v *viewing) {
 func (p *page) leave(s *scope) {
 	if i, there := p.scopes.find(s.name); there {
 		p.scopes = slices.Delete(p.scopes, i, i+1)
+	}
+	if s.cancelRead != nil {
+		s.cancelRead()
 	}
 	v := s.actor
 	v.scopes = slices.DeleteFunc(v.scopes, func(other *scope) bool { return other == s })

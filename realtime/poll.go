@@ -101,6 +101,7 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 		for _, text := range body.Commands {
 			p.command(text, len(text) <= wire.MaxFrameBytes)
 		}
+		p.reads.Wait()
 		if h.revoked.count.Load() != revocations {
 			p.reconnect(ClosedRevoked, 1)
 		}

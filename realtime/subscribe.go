@@ -95,6 +95,8 @@ func (p *page) subscribe(cmd wire.Command) {
 		r := &request{Subscribe: s}
 		if reason := p.admit(r, cmd.Number); reason != "" {
 			p.refuse(cmd.Number, s.Scope, reason, 0)
+		} else if p.needsQueryRead(r) {
+			p.answerAfterRead(r)
 		} else {
 			requests = append(requests, r)
 		}
@@ -102,7 +104,7 @@ func (p *page) subscribe(cmd wire.Command) {
 	// Only now are the actors followed, so the snapshots contain everything that will not be notified.
 	var unread []*topic.Topic
 	for _, r := range requests {
-		if r.scope.actor.View() == nil {
+		if v := r.scope.actor; v.View() == nil && !v.Topic.IsQuery() {
 			unread = append(unread, r.scope.actor.Topic)
 		}
 	}
@@ -114,14 +116,19 @@ func (p *page) subscribe(cmd wire.Command) {
 		p.hub.cfg.Logger.Warn("could not read the state of actors", "error", err)
 	}
 	for _, r := range requests {
-		reason := wire.Failed
-		if err == nil {
-			reason = p.answer(r)
-		}
-		if reason != "" {
-			p.leave(r.scope)
-			p.refuse(cmd.Number, r.Scope, reason, 0)
-		}
+		p.answerOrRefuse(r, err)
+	}
+}
+
+// answerOrRefuse answers a scope after the read of its snapshot, which may have failed.
+func (p *page) answerOrRefuse(r *request, readErr error) {
+	reason := wire.Failed
+	if readErr == nil {
+		reason = p.answer(r)
+	}
+	if reason != "" {
+		p.leave(r.scope)
+		p.refuse(r.scope.number, r.Scope, reason, 0)
 	}
 }
 
@@ -254,6 +261,10 @@ func (p *page) answer(r *request) wire.Reason {
 	}
 	snapshot := view.Snapshot
 	version := wire.Version(snapshot.Stamp, cfg.Build, r.scope.refused...)
+	if v.Topic.IsQuery() && snapshot.Rows == nil {
+		p.answerGone(r, view, version)
+		return ""
+	}
 	var html []*topic.HTML
 	var pieces []byte
 	current, complete := r.Version == version, true

@@ -384,7 +384,7 @@ func (rt *Runtime) ReadCall(ctx context.Context, typ, id string) (actors.Snapsho
 	if err := rt.check(ctx, true); err != nil {
 		return actors.Snapshot{}, err
 	}
-	if rt.program.Types[typ] == nil {
+	if rt.Definition(typ) == nil {
 		return actors.Snapshot{}, &actors.UnknownType{Type: typ}
 	}
 	if err := rt.allowed(ctx, true, actors.Request{Type: typ, ID: id, Operation: actors.SnapshotOp}); err != nil {

@@ -21,7 +21,7 @@ type Bus = bus.Bus
 
 // Config says what a Runtime runs. Zero fields are the documented defaults.
 type Config struct {
-	// Types are all actor types of the program; Effects perform every effect that they emit.
+	// Types are all actor types and live queries of the program; Effects perform every effect that they emit.
 	Types   []actors.AnyType
 	Effects []actors.Executor
 	// Actions perform every commit action that the types have, on the database that the runtime opens with.
@@ -43,6 +43,11 @@ type Config struct {
 	// runtime/bus/redis. Nil is the store's own, which PostgreSQL's has; elsewhere several processes poll, and say so
 	// once. The runtime does not close it.
 	Bus Bus
+
+	// InstallTriggers lets Open create the triggers that count changes of the tables of live queries. Without it, the runtime never alters
+	// an application's tables: put what "admin triggers" prints into a migration. Missing triggers are logged, and pages then show changes
+	// only after livequery.Query.Every.
+	InstallTriggers bool
 
 	// SingleOwner says that no other process uses the database, so that a runtime which has nothing to do asks it
 	// nothing: it waits for what this process does and for what is due, keeps no heartbeat, and a hub does not compare.

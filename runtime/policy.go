@@ -19,12 +19,25 @@ func (rt *Runtime) allowed(ctx context.Context, reads bool, r actors.Request) er
 
 // MaySubscribe asks the Subscribe policy.
 func (rt *Runtime) MaySubscribe(ctx context.Context, r actors.Request) error {
-	return rt.ask(ctx, "Subscribe", rt.cfg.Policy.Subscribe, r)
+	return rt.askToRead(ctx, "Subscribe", rt.cfg.Policy.Subscribe, r)
 }
 
 // MayQuery asks the Query policy.
 func (rt *Runtime) MayQuery(ctx context.Context, r actors.Request) error {
-	return rt.ask(ctx, "Query", rt.cfg.Policy.Query, r)
+	return rt.askToRead(ctx, "Query", rt.cfg.Policy.Query, r)
+}
+
+// askToRead is ask for a request that may be about a live query. It adds the query's parameters, and prefers the policy of its group.
+func (rt *Runtime) askToRead(ctx context.Context, name string, policy func(context.Context, actors.Request) error, r actors.Request) (err error) {
+	if q := rt.queries.Find(r.Type); q != nil {
+		if r.Input, err = q.LiveQuery.Decode(r.ID); err != nil {
+			return err
+		}
+		if q.Policy != nil {
+			policy = q.Policy
+		}
+	}
+	return rt.ask(ctx, name, policy, r)
 }
 
 // ask asks the function of actors.Policy that has this name. A function that is nil or panics denies access. The error

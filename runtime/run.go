@@ -46,6 +46,7 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	start("hints", rt.notify.Listen)
 	start("housekeeping", rt.registry.Run)
 	start("retention", rt.retention.Run)
+	start("triggers", rt.queries.Maintain)
 	// Turns that are being finished still need their leases.
 	leasing, stopLeasing := context.WithCancel(context.WithoutCancel(ctx))
 	defer stopLeasing()

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"sync"
 	"sync/atomic"
+	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
@@ -14,6 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/notify"
 	"github.com/lockstep-go/lockstep/runtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
+	"github.com/lockstep-go/lockstep/runtime/internal/queries"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
@@ -29,6 +31,7 @@ type Runtime struct {
 	cfg     Config
 	id      string // of this process, random for each Open
 	program *program.Program
+	queries *queries.Engine
 
 	// The engine: see wire.
 	emit        *telemetry.Emitter
@@ -60,9 +63,12 @@ type Runtime struct {
 // database's, and a *NotAlone. A *SmallPool is only logged, and reported again by Admin.Doctor.
 func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	cfg = cfg.withDefaults()
+	var own QueryGroup
+	cfg.Types, own.Queries = splitTypes(cfg.Types)
 	defined, err := program.New(cfg.Types, cfg.Effects, cfg.Actions, db.Dialect())
 	rt := &Runtime{store: db, cfg: cfg, id: ids.New(), program: defined}
-	if err := errors.Join(cfg.validate(), err, rt.checkQueues(), rt.checkJournals(), rt.checkLimits()); err != nil {
+	rt.queries = queries.New(queries.Config{Store: db, Logger: cfg.Logger, InstallTriggers: cfg.InstallTriggers, Strict: testing.Testing()})
+	if err := errors.Join(cfg.validate(), err, rt.AddQueries(own), rt.checkQueues(), rt.checkJournals(), rt.checkLimits()); err != nil {
 		return nil, err
 	}
 	rt.wire()
@@ -76,12 +82,18 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	if small := rt.smallPool(); small != nil {
 		cfg.Logger.WarnContext(ctx, "the store may wait for the application's pool", "error", small)
 	}
+	rt.queries.PrepareTriggers(ctx)
 	rt.emit.ProcessEvent(ctx, telemetry.ProcessStarted, nil)
 	return rt, nil
 }
 
-// Definition returns an actor type by name, or nil.
-func (rt *Runtime) Definition(typ string) *actors.Definition { return rt.program.Types[typ] }
+// Definition returns an actor type or a live query by name, or nil.
+func (rt *Runtime) Definition(typ string) *actors.Definition {
+	if q := rt.queries.Find(typ); q != nil {
+		return q.Definition
+	}
+	return rt.program.Types[typ]
+}
 
 // Ready reports whether Run is running.
 func (rt *Runtime) Ready() bool { return rt.tasks.Running() }
@@ -99,6 +111,7 @@ func (rt *Runtime) Close() error {
 		rt.flush()
 		ctx, cancel := context.WithTimeout(context.Background(), rt.cfg.Shutdown)
 		defer cancel()
+		defer rt.queries.Close(ctx)
 		if err := rt.registry.Leave(ctx); err != nil {
 			rt.closeErr = fmt.Errorf("leave: %w", err)
 			if _, stopped := errors.AsType[*store.LeftBehind](err); !stopped {

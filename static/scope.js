@@ -244,8 +244,8 @@ export class Scope {
 		this.#resync();
 	}
 
-	/** @param {{i: string, r: string, v: string, token?: string, f: any[]}} frame the answer to its newest subscribe */
-	answer({ i, r, v, token, f }) {
+	/** @param {{i: string, r: string, v: string, token?: string, f: any[], missing?: boolean}} frame the answer to its newest subscribe */
+	answer({ i, r, v, token, f, missing }) {
 		// Higher revisions belong to another instance, or the database has lost them.
 		const limit = i === this.instance ? BigInt(r) : 0n;
 		for (const place of own(this.element, PLACE)) if (revisions.get(place) > limit) revisions.set(place, limit);
@@ -255,7 +255,7 @@ export class Scope {
 		if (token) this.element.setAttribute("data-ls-scope", (this.#token = token));
 		for (const fragment of f) this.#put({ i, ...fragment }, true);
 		this.version = this.#held.size ? "" : v;
-		this.#show("connected");
+		this.#show(missing ? "gone" : "connected");
 	}
 
 	/** @param {Update} update for all scopes of an instance */

@@ -16,7 +16,9 @@ import (
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
-// Object shows one actor. It asks the Query policy about actors.SnapshotOp under the page's context, reads one committed snapshot,
+// Object shows one actor, or the result of a live query.
+//
+// It asks the Query policy about actors.SnapshotOp under the page's context, reads one committed snapshot,
 // and renders its content from that. It writes nothing unless all of it succeeds. An actor without stored state is shown with its
 // initial one.
 //
@@ -34,7 +36,7 @@ func Object[S any](ref actors.Ref[S]) templ.Component {
 		case f.shared != nil:
 			return fmt.Errorf("%s inside %s: viewers share the HTML of that component, and some may not see the object. Make the component PerViewer", what, f.within)
 		}
-		if err := actors.CheckID(ref.ID()); err != nil {
+		if err := ref.Check(); err != nil {
 			return err
 		}
 		if f.page.objects++; f.page.objects > wire.MaxScopes {

@@ -132,6 +132,9 @@ func (r *Renderer) render(ctx context.Context, q wire.RenderRequest, state *deco
 	if el.list != nil {
 		if f.shared != nil {
 			kept.bytes += len(q.Snapshot.State) // the items' values refer to it
+			if q.Snapshot.Rows != nil {
+				kept.bytes += el.list.Size() // an estimate of the rows
+			}
 			r.lists.put(key, kept)
 		}
 		fragment.List = el.list

@@ -19,7 +19,7 @@ type decodedState struct {
 }
 
 func decodeState(def *actors.Definition, snap actors.Snapshot) (*decodedState, error) {
-	state, err := def.Load(snap.Version, snap.State)
+	state, err := def.StateOf(snap)
 	if err != nil {
 		return nil, err
 	}
@@ -39,14 +39,17 @@ func (s *decodedState) value(p *actors.Projection) (any, error) {
 	return v, nil
 }
 
-// encode returns the state as JSON, to find out whether a component changed it.
+// encode returns the state as JSON, to find out whether a component changed it. The rows of a live query have a digest instead.
 func (s *decodedState) encode() (json.RawMessage, error) {
+	if rows := s.snap.Rows; rows != nil {
+		return json.Marshal(rows.Digest)
+	}
 	return actors.EncodeDocument("state of "+s.def.Name, s.state, 64<<20)
 }
 
 // unchangedSince returns a *actors.QueryChangedState that names component if the state is no longer what it was.
 func (s *decodedState) unchangedSince(before json.RawMessage, component string) error {
-	if after, err := s.encode(); err != nil || !bytes.Equal(after, before) {
+	if after, err := s.encode(); err != nil || !bytes.Equal(after, before) || s.snap.Rows != nil && s.snap.Rows.Modified() {
 		return &actors.QueryChangedState{Type: s.def.Name, Operation: component}
 	}
 	return nil

@@ -110,7 +110,7 @@ func errorOf(err error) *Error {
 		return newTemporary(CodeUpdating, err)
 	case isA[*actors.SetupFailed](err):
 		return newTemporary(CodeUnavailable, err)
-	case isA[*actors.InvalidID](err):
+	case isA[*actors.InvalidID](err), errors.Is(err, actors.ErrNotFound):
 		return newError(http.StatusNotFound, CodeNotFound, err)
 	case isA[*actors.TooLarge](err), isA[*http.MaxBytesError](err):
 		return newError(http.StatusRequestEntityTooLarge, CodeTooLarge, err)

@@ -30,11 +30,12 @@ import (
 type Runtime interface {
 	actors.Client
 	realtime.Source
+	realtime.Queries
 	// Run handles messages until ctx ends, and returns after it has released its actors.
 	Run(ctx context.Context) error
 	// Ready reports whether Run handles messages.
 	Ready() bool
-	// Definition returns the actor type with a name, or nil.
+	// Definition returns the actor type or the live query with a name, or nil.
 	Definition(typ string) *actors.Definition
 }
 
@@ -171,7 +172,7 @@ func (l *Live) makeHub() error {
 		compare = cmp.Or(compare, -1) // every commit is this process's own
 	}
 	l.hub, err = realtime.New(realtime.Config{
-		Source: l.rt, Renderer: pushed, Sealer: l.sealer, Build: l.cfg.Build,
+		Source: l.rt, Queries: l.rt, Renderer: pushed, Sealer: l.sealer, Build: l.cfg.Build,
 		Identify: l.cfg.Identify, ViewerContext: l.cfg.ViewerContext, Detach: detach,
 		Subscribe: l.cfg.Subscribe, Origins: l.cfg.Origins, Logger: l.log,
 		Heartbeat: l.cfg.Heartbeat, WriteStall: l.cfg.WriteStall, Recheck: l.cfg.Recheck, Compare: compare,

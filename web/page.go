@@ -19,7 +19,8 @@ type PageFunc func(*http.Request) (templ.Component, error)
 
 // Page returns a handler that serves a page, to GET and HEAD. It renders the page into memory first, so that an error is
 // answered with an error page and its status: that of an *Error, 403 if a policy denies a read, 404 for an id that no actor
-// can have, and 500 for other errors and panics, which are logged. Pages with live objects are never cached.
+// can have or a row that a live query does not find, and 500 for other errors and panics, which are logged.
+// Pages with live objects are never cached.
 func (l *Live) Page(show PageFunc) http.HandlerFunc {
 	if show == nil {
 		panic("web: Page needs a function")

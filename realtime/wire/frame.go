@@ -21,10 +21,11 @@ type Frame struct {
 	Fragments []Piece  `json:"f,omitempty"`
 	Target    string   `json:"k,omitempty"`
 	HTML      string   `json:"h,omitempty"`
-	Base      string   `json:"b,omitempty"`     // of a list change: the version of the list that it starts from
-	Token     string   `json:"token,omitempty"` // of an answer or a list change
-	Gone      []string `json:"x,omitempty"`     // of a list change: names of removed items
-	Changes   []Change `json:"d,omitempty"`     // of a list change, in the order of the items
+	Base      string   `json:"b,omitempty"`       // of a list change: the version of the list that it starts from
+	Token     string   `json:"token,omitempty"`   // of an answer or a list change
+	Missing   bool     `json:"missing,omitempty"` // of an answer: the live query has found no row
+	Gone      []string `json:"x,omitempty"`       // of a list change: names of removed items
+	Changes   []Change `json:"d,omitempty"`       // of a list change, in the order of the items
 	Reason    Reason   `json:"reason,omitempty"`
 	Retry     bool     `json:"retry,omitempty"`
 	After     int64    `json:"after,omitempty"` // ms
@@ -145,7 +146,11 @@ func Encode(f Frame) []byte {
 		for _, p := range f.Fragments {
 			pieces = AppendPiece(pieces, p.Target, p.Revision, String(p.HTML))
 		}
-		return AppendAnswer(nil, f.Number, f.Scope, instance, f.Revision, f.Version, f.Token, pieces)
+		text := AppendAnswer(nil, f.Number, f.Scope, instance, f.Revision, f.Version, f.Token, pieces)
+		if f.Missing {
+			text = append(bytes.TrimSuffix(text, []byte("}")), `,"missing":true}`...)
+		}
+		return text
 	case "f":
 		return AppendFragment(nil, instance, f.Revision, f.Target, String(f.HTML))
 	case "l":

@@ -57,6 +57,9 @@ func (t Target) Name(of actors.Address) string {
 // Version names exactly what a build renders from a committed state, for a viewer to whom the policies refuse some operations. refused
 // is sorted. Two equal versions mean equal HTML.
 func Version(s actors.Stamp, build string, refused ...string) string {
+	if s.Digest != "" { // equal rows have different revisions in different processes
+		s.Revision, s.Message = 0, s.Digest
+	}
 	var buf [128]byte
 	text := binary.BigEndian.AppendUint64(buf[:0], uint64(s.Revision))
 	for _, part := range []string{s.Instance, s.Message, build} {

@@ -24,11 +24,11 @@ func addressOf(a Actor) actors.Address {
 func Snapshot[S any](t testing.TB, rt *Runtime, ref actors.Ref[S]) S {
 	t.Helper()
 	address := addressOf(ref)
-	snap, err := store.ReadSnapshot(context.Background(), rt.DB, address)
+	snap, err := rt.Committed(context.Background(), address)
 	if err != nil {
 		t.Fatalf("snapshot of %s/%s: %v", address.Type, address.ID, err)
 	}
-	state, err := ref.Type().Definition().Load(snap.Version, snap.State)
+	state, err := ref.Type().Definition().StateOf(snap)
 	if err != nil {
 		t.Fatalf("snapshot of %s/%s: %v", address.Type, address.ID, err)
 	}

@@ -16,7 +16,8 @@ import (
 // Runtime is the real runtime of one test, running, with what a test wants to do to it and to know of it.
 type Runtime struct {
 	*runtime.Runtime
-	// DB is its database: for an application's own tables, which commit actions write, and for TellTx.
+	// DB is its database: for an application's own tables, which commit actions write, and for TellTx. Create the
+	// tables of live queries before the first page is opened: their triggers are installed then.
 	DB *sqlite.Store
 
 	bubble bool          // the clock is that of a testing/synctest bubble
@@ -52,6 +53,7 @@ func OpenConfig(t testing.TB, cfg runtime.Config) *Runtime {
 	}
 	rt.fuse.bubble = rt.bubble
 	cfg.Events = rt.fuse.hear
+	cfg.InstallTriggers = true
 	rt.stage(&cfg)
 	if !rt.bubble {
 		patient(&cfg)
@@ -85,6 +87,9 @@ func (rt *Runtime) stage(cfg *runtime.Config) {
 	cfg.Effects = slices.Clone(cfg.Effects)
 	for _, typ := range cfg.Types {
 		def := typ.Definition()
+		if def.LiveQuery != nil {
+			continue
+		}
 		rt.types = append(rt.types, def.Name)
 		if def.HasWorkflows() && cfg.Idle == 0 {
 			cfg.Idle = -1

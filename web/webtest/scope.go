@@ -69,7 +69,11 @@ func (s *scope) answer(f *wire.Frame) {
 	if f.Token != "" {
 		setAttr(s.node, scopeAttr, f.Token)
 	}
-	s.show("connected")
+	if f.Missing {
+		s.show("gone")
+	} else {
+		s.show("connected")
+	}
 }
 
 // refuse handles a "no" frame.

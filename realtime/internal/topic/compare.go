@@ -40,7 +40,7 @@ func (t *Topic) at(version int64) comparedAt {
 // Compare reads the last broadcast of every topic's actor and updates the topics that missed one. Notifications can be lost, and so can
 // the newest commits of a database. It reads nothing if no page is open, and skips topics whose last comparison would only be repeated.
 func (ts *Topics) Compare(ctx context.Context) error {
-	topics := ts.list()
+	topics := slices.DeleteFunc(ts.list(), (*Topic).IsQuery)
 	if len(topics) == 0 {
 		return nil
 	}

@@ -18,8 +18,10 @@
 // the database lost commits, and another instance means that the actor was recreated. Both start a new epoch, in which every page is
 // answered again.
 //
+// The topic of a live query receives its snapshots from [Queries] instead, and compares all its targets for each one.
+//
 // # Locks
 //
-// Topics.mu comes before Topic.mu, which comes before the locks of pages and outboxes. None is held while application code or the
-// database is called.
+// The order is Topics.mu, the lock of Queries, Topic.mu, and then the locks of pages and outboxes. None is held while application code or
+// the database is called.
 package topic

@@ -16,6 +16,9 @@ type Topic struct {
 	topics *Topics
 	inbox  inbox
 
+	isQuery  bool
+	unfollow func() // stops the snapshots of a live query
+
 	mu       sync.Mutex
 	subs     map[*Subscription]bool
 	targets  map[string]*Target // that pages show, by name

@@ -34,6 +34,7 @@ type Metrics interface {
 // Config is what topics need of their hub.
 type Config struct {
 	Source   Source
+	Queries  Queries // may be nil
 	Renderer wire.Renderer
 	Logger   *slog.Logger
 	Metrics  Metrics
@@ -80,6 +81,7 @@ func (ts *Topics) Subscribe(a actors.Address, p Page) *Subscription {
 	if t == nil {
 		t = &Topic{Actor: a, topics: ts, subs: map[*Subscription]bool{}, targets: map[string]*Target{}, instances: map[string]bool{}}
 		ts.all[a] = t
+		t.followQuery()
 		ts.cfg.Metrics.Gauge("topics", 1)
 	}
 	t.mu.Lock()
@@ -94,24 +96,34 @@ func (s *Subscription) Leave() {
 	t, ts := s.Topic, s.Topic.topics
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
+	if last := s.detach(); !last {
+		return
+	}
+	delete(ts.all, t.Actor)
+	ts.cfg.Metrics.Gauge("topics", -1)
+	t.inbox.close()
+	if t.isQuery {
+		t.unfollow()
+	}
+}
+
+// detach removes the subscription from its topic, and reports whether it was the last one.
+func (s *Subscription) detach() (last bool) {
+	t := s.Topic
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if !t.subs[s] {
-		return
+		return false
 	}
 	delete(t.subs, s)
 	s.hideAll()
 	s.page.Outbox().Forget(t)
-	if len(t.subs) == 0 {
-		delete(ts.all, t.Actor)
-		ts.cfg.Metrics.Gauge("topics", -1)
-		t.inbox.close()
-	}
+	return len(t.subs) == 0
 }
 
 // Notify tells the actor's topic about a broadcast. It returns quickly.
 func (ts *Topics) Notify(b actors.Broadcast) {
-	if t := ts.Find(b.Actor); t != nil {
+	if t := ts.Find(b.Actor); t != nil && !t.isQuery {
 		t.notify(b)
 	}
 }

@@ -85,7 +85,9 @@ func (t *Topic) plan(w work) *update {
 		t.topics.cfg.Metrics.Count("gaps", "news", 1)
 	}
 	to := from
-	if all || p.advanced || p.recreated {
+	if all && t.isQuery {
+		to = t.Latest()
+	} else if all || p.advanced || p.recreated {
 		if !all && p.inherited {
 			mixed, err := t.topics.mixed(t.topics.ctx)
 			all = mixed || err != nil
@@ -100,6 +102,10 @@ func (t *Topic) plan(w work) *update {
 	defer t.mu.Unlock()
 	if t.epoch != epoch {
 		return nil // every page is answered again
+	}
+	if t.isQuery && to.Snapshot.Rows == nil {
+		t.late = false
+		return nil // the row does not exist, and pages keep their HTML
 	}
 	switch {
 	case !all && !p.advanced:

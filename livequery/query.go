@@ -1,0 +1,104 @@
+package livequery
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+)
+
+// ErrNotFound reports that the row which a query reads does not exist. A function may return it in place of sql.ErrNoRows.
+var ErrNotFound = actors.ErrNotFound
+
+// Query reads a T for parameters P. It is an actors.AnyType for runtime.Config.Types, and an actors.Observed for components.
+type Query[P, T any] struct {
+	actors.Observed[T, T]
+	def *actors.LiveQuery
+}
+
+// New defines a live query. Its name is a letter followed by letters, digits and underscores, and differs from those of all other queries
+// and actor types. Mistakes are reported when a runtime opens with the query.
+//
+// The function read gets a read-only transaction that sees one moment of the database, and has five seconds. Tx is *sql.Tx, or pgx.Tx on
+// PostgreSQL, or an interface that one of them implements. JSON must preserve P; use struct{} if there are no parameters. T is any type.
+// Viewers share the result, so nothing may change it after read has returned.
+//
+// If read returns sql.ErrNoRows or pgx.ErrNoRows, a page that is loading gets status 404. On an open page, the views.Object keeps its HTML
+// and has data-ls-status="gone" until the row returns. Any other error is status 500, and open pages keep their HTML while it is retried.
+//
+// List all tables that read uses, also those behind SQL views. If one is missing, reads fail in tests, and a program logs an error. A name
+// with a colon, such as "topic:prices", is not a table: it changes when runtime.Runtime.MarkChanged names it.
+func New[Tx, P, T any](name string, read func(ctx context.Context, tx Tx, parameters P) (T, error), tables ...string) *Query[P, T] {
+	def := &actors.LiveQuery{
+		Tables: slices.Compact(slices.Sorted(slices.Values(tables))), Keys: map[string]actors.LiveQueryKey{}, Every: time.Minute,
+		Tx: reflect.TypeFor[Tx](), Parameters: reflect.TypeFor[P](), SQL: reflect.TypeFor[*sql.Tx]().AssignableTo(reflect.TypeFor[Tx]()),
+		Function: func(ctx context.Context, tx, parameters any) (any, error) {
+			p, _ := parameters.(P) // a nil interface becomes the zero value
+			result, err := read(ctx, tx.(Tx), p)
+			if errors.Is(err, sql.ErrNoRows) {
+				return nil, ErrNotFound
+			}
+			return &result, err
+		},
+	}
+	typ := actors.DefineLiveQuery[T](name, def)
+	q := &Query[P, T]{actors.Observable(typ, "result", func(result T) T { return result }), def}
+	if read == nil {
+		q.problem("its function is nil")
+	}
+	if field := lostField(def.Parameters, map[reflect.Type]bool{}); field != "" {
+		q.problem("JSON does not preserve the field %s of its parameters: export it, without the tag json:\"-\"", field)
+	}
+	return q
+}
+
+// With addresses the result for one value of the parameters, for views.Object. If their JSON has more than actors.MaxParameterBytes,
+// the Object fails with an *actors.TooLarge.
+func (q *Query[P, T]) With(parameters P) actors.Ref[T] {
+	return actors.LiveQueryRef(q.Actor(), parameters)
+}
+
+// Every sets after how long a result is read again although no change was counted: one minute by default, and at least a second. Shorten
+// it if the result depends on the clock, or if the tables have no triggers. Call it where the query is defined.
+func (q *Query[P, T]) Every(d time.Duration) *Query[P, T] {
+	if d < time.Second {
+		q.problem("Every is %v, must be at least 1s", d)
+	}
+	q.def.Every = d
+	return q
+}
+
+// Key declares that the query reads only those rows of a table in which a column equals its parameter. A change of a row then causes
+// reads for about one in 256 values of the parameter, instead of all. Use it if many viewers each see their own rows.
+//
+// The column holds integers, text or UUIDs. If P is a struct, the parameter is its field that has the column's name in JSON. Call Key
+// where the query is defined.
+func (q *Query[P, T]) Key(table, column string) *Query[P, T] {
+	if !slices.Contains(q.def.Tables, table) {
+		q.problem("Key names the table %q, which is not one of its tables %q", table, q.def.Tables)
+	}
+	if _, twice := q.def.Keys[table]; twice {
+		q.problem("the table %q has two keys", table)
+	}
+	value, err := keyReader(q.def.Parameters, column)
+	if err != nil {
+		q.problem("key of the table %q: %w", table, err)
+	}
+	q.def.Keys[table] = actors.LiveQueryKey{Column: column, Value: value}
+	return q
+}
+
+// Name returns the name of the query, which policies get as actors.Request.Type.
+func (q *Query[P, T]) Name() string { return q.Definition().Name }
+
+// Definition implements actors.AnyType.
+func (q *Query[P, T]) Definition() *actors.Definition { return q.Actor().Definition() }
+
+func (q *Query[P, T]) problem(format string, args ...any) {
+	q.def.Problems = append(q.def.Problems, fmt.Errorf(format, args...))
+}

@@ -1,0 +1,38 @@
+package topic
+
+import (
+	"context"
+
+	"github.com/lockstep-go/lockstep/actors"
+)
+
+// Queries reads live queries. An address has the name of a query and the JSON of its parameters.
+type Queries interface {
+	// IsQuery reports whether a type is a live query.
+	IsQuery(typ string) bool
+	// ReadQuery returns the snapshot of a read that begins after the call. Followers receive it first.
+	ReadQuery(ctx context.Context, a actors.Address) (actors.Snapshot, error)
+	// FollowQuery calls receive with each new snapshot, in order, until stop is called. If a recent snapshot is known, it calls receive
+	// with that before it returns. Otherwise nothing is read before the first ReadQuery. receive returns quickly.
+	FollowQuery(a actors.Address, receive func(actors.Snapshot)) (stop func())
+}
+
+// IsQuery reports whether the topic follows a live query. Such a topic does not read snapshots or compare them with the database: it
+// receives them.
+func (t *Topic) IsQuery() bool { return t.isQuery }
+
+// followQuery makes a new topic receive snapshots if it is that of a live query. Topics.mu is held.
+func (t *Topic) followQuery() {
+	if q := t.topics.cfg.Queries; q != nil && q.IsQuery(t.Actor.Type) {
+		t.isQuery = true
+		t.unfollow = q.FollowQuery(t.Actor, t.receive)
+	}
+}
+
+func (t *Topic) receive(snap actors.Snapshot) {
+	first := t.Latest() == nil
+	t.observe(snap)
+	if !first {
+		t.compareAll()
+	}
+}

@@ -1,0 +1,206 @@
+// Package queries reads live queries, and reads them again when their tables change.
+//
+// The [Engine] keeps one result for each query and value of its parameters. A goroutine owns the result and does all its reads, one after
+// another, so the snapshots of a result have an order and any number of viewers share each read (result.go).
+//
+// Triggers count the changes of each table. A read notes the sum of its counters, in the same transaction as its rows. While pages follow
+// results, one statement polls all their counters, and a result whose sum differs is read again (poll.go).
+//
+// A result gets a new revision only if its content has changed. The revision is the time of that read, not the sum: rows can also change
+// without being counted, and equal revisions must mean equal rows.
+package queries
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/store"
+)
+
+// Config is what an Engine needs of its runtime.
+type Config struct {
+	Store           store.Tables
+	Logger          *slog.Logger
+	InstallTriggers bool
+	// Strict checks every read for tables that its query does not list, and fails the read if there is one. Otherwise only the first read
+	// of each query is checked, and the mistake is logged.
+	Strict bool
+}
+
+// Engine reads the live queries of one runtime. It is safe for concurrent use.
+type Engine struct {
+	cfg      Config
+	ctx      context.Context // of reads: has no values, and ends with Close
+	cancel   context.CancelFunc
+	running  sync.WaitGroup
+	queries  atomic.Pointer[map[string]*Query] // by name; Add replaces the map
+	triggers triggers
+
+	mu       sync.Mutex // also guards the fields of results and queries that say so
+	results  map[actors.Address]*result
+	followed int  // results with followers
+	polling  bool // a goroutine polls the counters
+}
+
+// New returns an engine without queries. It starts nothing.
+func New(cfg Config) *Engine {
+	e := &Engine{cfg: cfg, results: map[actors.Address]*result{}, triggers: newTriggers()}
+	e.ctx, e.cancel = context.WithCancel(context.Background())
+	e.queries.Store(&map[string]*Query{})
+	return e
+}
+
+// Group is a set of queries with a common limit of reads.
+type Group struct {
+	Queries []*actors.Definition
+	Source  any                                         // that the functions get in place of a transaction, or nil
+	Policy  func(context.Context, actors.Request) error // that the runtime asks in place of its own, or nil
+}
+
+// sourceReaders is how many queries of a group with a Source are read at the same time.
+const sourceReaders = 3
+
+// Add adds a group of queries. A query that was added before is replaced. If there are mistakes, it adds nothing and returns all of them.
+func (e *Engine) Add(g Group) error {
+	readers := sourceReaders
+	if g.Source == nil {
+		readers = e.cfg.Store.RowReaders()
+	}
+	slots := make(chan struct{}, readers)
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	all := maps.Clone(*e.queries.Load())
+	var problems []error
+	for _, def := range g.Queries {
+		if other := all[def.Name]; other != nil && other.Definition != def {
+			problems = append(problems, fmt.Errorf("two live queries are named %q", def.Name))
+		}
+		all[def.Name] = newQuery(def, g, slots)
+		problems = append(problems, all[def.Name].check())
+	}
+	if err := errors.Join(problems...); err != nil {
+		return err
+	}
+	e.queries.Store(&all)
+	if len(e.Tables()) > 0 {
+		signal(e.triggers.needed)
+	}
+	return nil
+}
+
+// Find returns the query with a name, or nil.
+func (e *Engine) Find(name string) *Query { return (*e.queries.Load())[name] }
+
+// sorted returns all queries in the order of their names.
+func (e *Engine) sorted() (list []*Query) {
+	all := *e.queries.Load()
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		list = append(list, all[name])
+	}
+	return list
+}
+
+// Read returns the snapshot of a read that begins after the call. Concurrent callers share it, and followers receive it before Read
+// returns.
+func (e *Engine) Read(ctx context.Context, a actors.Address) (actors.Snapshot, error) {
+	next, err := e.request(a)
+	if err != nil {
+		return actors.Snapshot{}, err
+	}
+	select {
+	case <-next.done:
+		return next.snapshot, next.err
+	case <-e.ctx.Done():
+		return actors.Snapshot{}, actors.ErrClosed
+	case <-ctx.Done():
+		e.mu.Lock()
+		defer e.mu.Unlock()
+		next.callers--
+		return actors.Snapshot{}, ctx.Err()
+	}
+}
+
+// request adds a caller to the next read of a result.
+func (e *Engine) request(a actors.Address) (*sharedRead, error) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	r, err := e.result(a)
+	if err != nil {
+		return nil, err
+	}
+	r.next.callers++
+	signal(r.wake)
+	return r.next, nil
+}
+
+// Follow keeps a result current until stop is called. It calls receive with each new snapshot, in order, and at once with the last one if
+// there is one. The first read needs a call of Read. receive must return quickly and must not call the engine.
+func (e *Engine) Follow(a actors.Address, receive func(actors.Snapshot)) (stop func()) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	r, err := e.result(a)
+	if err != nil {
+		return func() {} // Read returns the error
+	}
+	f := &follower{receive}
+	r.addFollower(f)
+	if len(r.counters) > 0 && !e.polling {
+		e.polling = true
+		e.running.Go(e.poll)
+	}
+	return sync.OnceFunc(func() {
+		e.mu.Lock()
+		defer e.mu.Unlock()
+		r.removeFollower(f)
+	})
+}
+
+// result returns the result with an address, and creates it if necessary. e.mu is held.
+func (e *Engine) result(a actors.Address) (*result, error) {
+	if e.ctx.Err() != nil {
+		return nil, actors.ErrClosed
+	}
+	if r := e.results[a]; r != nil {
+		return r, nil
+	}
+	q := e.Find(a.Type)
+	if q == nil {
+		return nil, &actors.UnknownType{Type: a.Type}
+	}
+	counters, err := q.counters(e.cfg.Store, a.ID)
+	if err != nil {
+		return nil, err
+	}
+	r := &result{engine: e, query: q, address: a, counters: counters, wake: make(chan struct{}, 1), next: newSharedRead()}
+	e.results[a] = r
+	e.running.Go(r.run)
+	return r, nil
+}
+
+// Close cancels all reads, and waits until they have returned or ctx ends.
+func (e *Engine) Close(ctx context.Context) {
+	e.mu.Lock()
+	e.cancel()
+	e.mu.Unlock()
+	done := make(chan struct{})
+	go func() { e.running.Wait(); close(done) }()
+	select {
+	case <-done:
+	case <-ctx.Done():
+	}
+}
+
+// signal wakes the receiver of a channel with a buffer of one.
+func signal(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}

@@ -1,0 +1,131 @@
+package queries
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/store"
+)
+
+// Query is a live query of an engine.
+type Query struct {
+	*actors.Definition
+	Policy func(context.Context, actors.Request) error // of its group
+
+	source any
+	tables []store.Table
+
+	// A read takes one of the group's slots. One query cannot take all of them, so a slow one does not delay the others. Reads for
+	// followers get still fewer, so a page that loads does not wait behind thousands of them.
+	groupSlots, querySlots, backgroundSlots chan struct{}
+
+	tablesChecked  atomic.Bool // a read was checked for tables that are not listed
+	keyRecommended atomic.Bool
+
+	// Guarded by Engine.mu.
+	status        Status
+	failureLogged time.Time
+}
+
+func newQuery(def *actors.Definition, g Group, groupSlots chan struct{}) *Query {
+	q := &Query{
+		Definition: def, Policy: g.Policy, source: g.Source, groupSlots: groupSlots,
+		querySlots: make(chan struct{}, max(1, cap(groupSlots)-1)), backgroundSlots: make(chan struct{}, max(1, cap(groupSlots)/2)),
+	}
+	for _, name := range def.LiveQuery.Tables {
+		q.tables = append(q.tables, store.Table{Name: name, Key: def.LiveQuery.Keys[name].Column})
+	}
+	return q
+}
+
+// check returns all mistakes in the definition of the query.
+func (q *Query) check() error {
+	problems := []error{q.Check()}
+	for _, table := range q.tables {
+		if err := table.Validate(); err != nil {
+			problems = append(problems, fmt.Errorf("live query %s: %w", q.Name, err))
+		}
+	}
+	return errors.Join(problems...)
+}
+
+// counters returns the names of the counters that a result follows. id is the JSON of its parameters.
+func (q *Query) counters(db store.Tables, id string) (names []string, err error) {
+	parameters, err := q.LiveQuery.Decode(id)
+	if err != nil {
+		return nil, err
+	}
+	for _, table := range q.tables {
+		key := ""
+		if table.Key != "" {
+			if key, err = q.LiveQuery.Keys[table.Name].Value(parameters); err != nil {
+				return nil, err
+			}
+		}
+		names = append(names, db.CountersOf(table, key)...)
+	}
+	return names, nil
+}
+
+// takeSlot waits until the query may be read.
+func (q *Query) takeSlot() (release func()) {
+	q.querySlots <- struct{}{}
+	q.groupSlots <- struct{}{}
+	return func() {
+		<-q.groupSlots
+		<-q.querySlots
+	}
+}
+
+// mayLogFailure reports whether no failure was logged within the last retry interval: thousands of results can fail together. Engine.mu is held.
+func (q *Query) mayLogFailure(now time.Time) bool {
+	if now.Sub(q.failureLogged) < firstRetry {
+		return false
+	}
+	q.failureLogged = now
+	return true
+}
+
+// Status describes what a live query has done in this process. runtime.QueryStatus documents the fields.
+type Status struct {
+	Name            string
+	Tables          []string
+	WithoutTriggers []string
+	Open            int
+	Reads, Failures int64
+	LastDuration    time.Duration
+	LastError       error
+	LastErrorAt     time.Time
+}
+
+// record adds a read to the status. Engine.mu is held.
+func (q *Query) record(got reading) {
+	q.status.Reads++
+	q.status.LastDuration = got.took
+	if got.err != nil {
+		q.status.Failures++
+		q.status.LastError, q.status.LastErrorAt = got.err, time.Now()
+	}
+}
+
+// Status returns the status of each query, in the order of their names.
+func (e *Engine) Status() (list []Status) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for _, q := range e.sorted() {
+		s := q.status
+		s.Name, s.Tables = q.Name, slices.Clone(q.LiveQuery.Tables)
+		for _, table := range s.Tables {
+			if slices.Contains(e.triggers.missing, table) {
+				s.WithoutTriggers = append(s.WithoutTriggers, table)
+			}
+		}
+		list = append(list, s)
+	}
+	return list
+}

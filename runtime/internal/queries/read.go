@@ -1,0 +1,116 @@
+package queries
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/store"
+)
+
+// readTimeout limits one read, and one poll of the counters.
+const readTimeout = 5 * time.Second
+
+// reading is what one read has returned.
+type reading struct {
+	rows *actors.Rows // nil if the row does not exist
+	sum  int64        // of the result's counters
+	at   time.Time    // by the database's clock, if the read has asked the database
+	took time.Duration
+	err  error
+}
+
+// readRows calls the function of a result's query.
+func (e *Engine) readRows(r *result) reading {
+	q := r.query
+	read := e.readSource
+	if q.source == nil {
+		read = e.readTables
+		e.installLateTriggers()
+	}
+	ctx, cancel := context.WithTimeout(e.ctx, readTimeout)
+	defer cancel()
+	began := time.Now()
+	rows, counters, err := read(ctx, r)
+	got := reading{rows: rows, sum: sumOf(counters, r.counters), at: counters.Now, took: time.Since(began)}
+	switch {
+	case err != nil && ctx.Err() != nil:
+		got.err = fmt.Errorf("live query %s took longer than its limit of %v: %v", q.Name, readTimeout, err)
+	case err != nil:
+		got.err = fmt.Errorf("live query %s: %w", q.Name, err)
+	}
+	return got
+}
+
+// readTables reads rows and counters in one transaction.
+func (e *Engine) readTables(ctx context.Context, r *result) (rows *actors.Rows, counters store.Counters, err error) {
+	q := r.query
+	check := e.cfg.Strict || !q.tablesChecked.Load()
+	found, err := e.cfg.Store.ReadRows(ctx, store.RowsRead{
+		Counters: r.counters, FindTables: check && len(q.tables) > 0, SQL: q.LiveQuery.SQL,
+		Read: func(ctx context.Context, tx any) (err error) {
+			rows, err = r.callFunction(ctx, tx)
+			return err
+		},
+	})
+	if err != nil {
+		return nil, counters, err
+	}
+	return rows, found.Counters, e.checkTables(q, found.Tables)
+}
+
+// readSource reads a query that takes no transaction. The counters come first, so a change during the read causes another one.
+func (e *Engine) readSource(ctx context.Context, r *result) (rows *actors.Rows, counters store.Counters, err error) {
+	counters.Now = time.Now()
+	if len(r.counters) > 0 {
+		if counters, err = e.cfg.Store.Counters(ctx, r.counters); err != nil {
+			return nil, counters, err
+		}
+	}
+	rows, err = r.callFunction(ctx, r.query.source)
+	return rows, counters, err
+}
+
+// callFunction calls the function of the query with its own copy of the parameters. It returns nil if the row does not exist.
+func (r *result) callFunction(ctx context.Context, tx any) (*actors.Rows, error) {
+	parameters, err := r.query.LiveQuery.Decode(r.address.ID)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := r.query.LiveQuery.Read(ctx, tx, parameters)
+	if errors.Is(err, actors.ErrNotFound) {
+		return nil, nil
+	}
+	return rows, err
+}
+
+// checkTables compares the tables that a read has used with those that its query lists. A query that lists no table with a trigger is not
+// expected to be complete: it relies on Every or on MarkChanged.
+func (e *Engine) checkTables(q *Query, used []string) error {
+	first := !q.tablesChecked.Swap(true)
+	unlisted := slices.DeleteFunc(used, func(name string) bool {
+		return slices.ContainsFunc(q.tables, func(t store.Table) bool { return strings.EqualFold(t.Name, name) })
+	})
+	switch {
+	case len(unlisted) == 0 || !slices.ContainsFunc(q.tables, hasTrigger):
+	case e.cfg.Strict:
+		return fmt.Errorf("it reads %q, whose changes its pages would miss: add that to the tables in livequery.New", unlisted)
+	case first:
+		e.cfg.Logger.Error("a live query reads tables whose changes its pages miss: add them in livequery.New", "query", q.Name, "tables", unlisted)
+	}
+	return nil
+}
+
+// hasTrigger reports whether t is a real table, and not a name such as "topic:prices".
+func hasTrigger(t store.Table) bool { return !t.IsTopic() }
+
+func sumOf(counters store.Counters, names []string) (sum int64) {
+	for _, name := range names {
+		sum += counters.Sums[name]
+	}
+	return sum
+}

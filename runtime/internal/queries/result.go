@@ -1,0 +1,231 @@
+package queries
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+)
+
+const (
+	// After a read, a result pauses for minPause or for pauseFactor times the read's duration, whichever is longer.
+	minPause    = 100 * time.Millisecond
+	pauseFactor = 4
+
+	// A failed read is retried after firstRetry, doubling up to lastRetry.
+	firstRetry = time.Second
+	lastRetry  = time.Minute
+
+	// Up to maxUnused results without followers are kept for keepUnused. A page that has just loaded, reconnects or polls then subscribes
+	// without a read.
+	keepUnused = 12 * time.Second
+	maxUnused  = 1000
+)
+
+// result is what a query returns for one value of its parameters.
+type result struct {
+	engine   *Engine
+	query    *Query
+	address  actors.Address
+	counters []string
+	wake     chan struct{}
+
+	// Guarded by engine.mu.
+	followers []*follower
+	lastUsed  time.Time       // by a caller or a follower
+	next      *sharedRead     // has not begun
+	reading   bool            // a read is running
+	snapshot  actors.Snapshot // zero until a read has succeeded
+	sum       int64           // of the counters at the last successful read
+	failures  int             // since then
+	pauseEnd  time.Time       // a counted change causes no read before this time
+	due       time.Time       // of the next read for followers; zero before the first read
+}
+
+type follower struct{ receive func(actors.Snapshot) }
+
+// sharedRead is one read and the callers that wait for it.
+type sharedRead struct {
+	callers  int // guarded by Engine.mu
+	done     chan struct{}
+	snapshot actors.Snapshot
+	err      error
+}
+
+func newSharedRead() *sharedRead { return &sharedRead{done: make(chan struct{})} }
+
+// step is what the goroutine of a result does next.
+type step int
+
+const (
+	wait step = iota
+	readForCallers
+	readForFollowers
+	end
+)
+
+// run reads the result whenever that is due, until it is not used any more.
+func (r *result) run() {
+	for closed := r.engine.ctx.Done(); r.engine.ctx.Err() == nil; {
+		switch next, until := r.plan(); next {
+		case end:
+			return
+		case readForCallers:
+			r.read()
+		case readForFollowers:
+			select {
+			case r.query.backgroundSlots <- struct{}{}:
+				r.read()
+				<-r.query.backgroundSlots
+			case <-r.wake: // a caller does not wait behind the other results
+			case <-closed:
+			}
+		case wait:
+			select {
+			case <-time.After(time.Until(until)):
+			case <-r.wake:
+			case <-closed:
+			}
+		}
+	}
+}
+
+// plan returns the next step, and until when to wait. If the step is end, the result was removed from the engine.
+func (r *result) plan() (next step, until time.Time) {
+	e, now := r.engine, time.Now()
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	switch followed := len(r.followers) > 0; {
+	case r.next.callers > 0:
+		return readForCallers, now
+	case followed && r.due.IsZero():
+		return wait, now.Add(r.query.LiveQuery.Every)
+	case followed && r.due.After(now):
+		return wait, r.due
+	case followed:
+		return readForFollowers, now
+	case now.Sub(r.lastUsed) < keepUnused && len(e.results)-e.followed <= maxUnused:
+		return wait, r.lastUsed.Add(keepUnused)
+	}
+	delete(e.results, r.address)
+	return end, now
+}
+
+// read waits for a free slot, reads the result, and passes it to its followers and callers.
+func (r *result) read() {
+	e := r.engine
+	release := r.query.takeSlot()
+	defer release()
+	shared := r.begin()
+	if shared == nil {
+		return
+	}
+	defer close(shared.done)
+	got := e.readRows(r)
+	if e.ctx.Err() != nil {
+		shared.err = actors.ErrClosed
+		return
+	}
+	if unreported := r.finish(shared, got); unreported {
+		r.logFailure(got.err)
+	}
+}
+
+// begin starts the next read. It returns nil if all its callers and followers have left.
+func (r *result) begin() *sharedRead {
+	r.engine.mu.Lock()
+	defer r.engine.mu.Unlock()
+	shared := r.next
+	if shared.callers+len(r.followers) == 0 || r.engine.ctx.Err() != nil {
+		return nil
+	}
+	r.next, r.reading = newSharedRead(), true
+	return shared
+}
+
+// finish records what a read has returned and plans the next one. It reports whether there is an error that must be logged.
+func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
+	r.engine.mu.Lock()
+	defer r.engine.mu.Unlock()
+	now := time.Now()
+	r.reading, r.lastUsed = false, now
+	r.query.record(got)
+	if got.err != nil {
+		if r.failures == 0 || !now.Before(r.due) { // a caller's read between two retries does not postpone the second
+			r.due = now.Add(min(firstRetry<<min(r.failures, 10), lastRetry))
+			r.failures++
+		}
+		shared.err = got.err
+		return shared.callers == 0 && r.query.mayLogFailure(now)
+	}
+	pause := max(minPause, pauseFactor*got.took)
+	r.sum, r.failures, r.pauseEnd = got.sum, 0, now.Add(pause)
+	r.due = now.Add(max(pause, r.query.LiveQuery.Every-got.took))
+	if snap := r.snapshotOf(got); snap.Digest != r.snapshot.Digest {
+		r.snapshot = snap
+		for _, f := range r.followers {
+			f.receive(snap)
+		}
+	}
+	shared.snapshot = r.snapshot
+	return false
+}
+
+// snapshotOf returns the snapshot that follows the last one. A missing row is another instance, like a destroyed actor, so that all pages
+// subscribe again when the row disappears and when it returns.
+func (r *result) snapshotOf(got reading) actors.Snapshot {
+	id := sha256.Sum256([]byte(r.address.Type + "\x00" + r.address.ID))
+	snap := actors.Snapshot{Rows: got.rows}
+	snap.Instance = base64.RawURLEncoding.EncodeToString(id[:12])
+	snap.Revision = max(got.at.UnixMicro(), r.snapshot.Revision+1)
+	snap.Broadcast = snap.Revision
+	if got.rows == nil {
+		snap.Instance, snap.Digest = snap.Instance+"-gone", "gone"
+	} else {
+		snap.Digest = got.rows.Digest
+	}
+	return snap
+}
+
+func (r *result) logFailure(err error) {
+	attrs := []any{"query", r.query.Name, "error", err}
+	if p, ok := errors.AsType[*actors.Panicked](err); ok {
+		attrs = append(attrs, "stack", p.Stack)
+	}
+	r.engine.cfg.Logger.Error("a live query failed and will be retried: its pages keep what they show", attrs...)
+}
+
+// readBy makes the next read due at this time at the latest, and reports whether that is earlier than before. engine.mu is held.
+func (r *result) readBy(at time.Time) bool {
+	if !at.Before(r.due) {
+		return false
+	}
+	r.due = at
+	signal(r.wake)
+	return true
+}
+
+// addFollower adds a follower and gives it the last snapshot. engine.mu is held.
+func (r *result) addFollower(f *follower) {
+	if r.followers = append(r.followers, f); len(r.followers) == 1 {
+		r.engine.followed++
+		r.query.status.Open++
+		signal(r.wake)
+	}
+	if r.snapshot.Digest != "" {
+		f.receive(r.snapshot)
+	}
+}
+
+// removeFollower is the reverse of addFollower. engine.mu is held.
+func (r *result) removeFollower(f *follower) {
+	if r.followers = slices.DeleteFunc(r.followers, func(other *follower) bool { return other == f }); len(r.followers) == 0 {
+		r.engine.followed--
+		r.query.status.Open--
+		r.lastUsed = time.Now()
+		signal(r.wake)
+	}
+}

@@ -1,0 +1,143 @@
+package queries
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-go/lockstep/runtime/store"
+)
+
+const (
+	checkEvery         = time.Minute // how often triggers are checked while pages are open
+	mergeEvery         = 5 * time.Minute // how often the counters of ended sessions are merged
+	maintenanceTimeout = 30 * time.Second
+)
+
+// triggers is what an engine knows about the triggers of its tables.
+type triggers struct {
+	needed  chan struct{} // receives when a query with tables was added
+	late    chan struct{} // holds one value for the first read, which closes it
+	missing []string      // tables, at the last check; guarded by Engine.mu
+}
+
+func newTriggers() triggers {
+	t := triggers{needed: make(chan struct{}, 1), late: make(chan struct{}, 1)}
+	signal(t.late)
+	return t
+}
+
+// Tables returns the tables of all queries, each once for each of its keys.
+func (e *Engine) Tables() (tables []store.Table) {
+	for _, q := range e.sorted() {
+		for _, table := range q.tables {
+			if !slices.Contains(tables, table) {
+				tables = append(tables, table)
+			}
+		}
+	}
+	return tables
+}
+
+// PrepareTriggers installs missing triggers if the configuration allows that, and logs those that are still missing. Nothing of this is
+// an error: without triggers, results are read again after the Every of their query.
+func (e *Engine) PrepareTriggers(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, maintenanceTimeout)
+	defer cancel()
+	if tables := e.Tables(); e.cfg.InstallTriggers && slices.ContainsFunc(tables, hasTrigger) {
+		if err := e.cfg.Store.InstallTriggers(ctx, tables); err != nil {
+			e.cfg.Logger.Warn("could not install the triggers of live queries", "error", err)
+		}
+	}
+	e.checkTriggers(ctx)
+}
+
+// installLateTriggers tries once more before the first read, because an application may create its tables after it has opened the
+// runtime. Other reads wait for it.
+func (e *Engine) installLateTriggers() {
+	if _, first := <-e.triggers.late; !first {
+		return
+	}
+	defer close(e.triggers.late)
+	e.mu.Lock()
+	missing := len(e.triggers.missing) > 0
+	e.mu.Unlock()
+	if missing && e.cfg.InstallTriggers {
+		e.PrepareTriggers(e.ctx)
+	}
+}
+
+// checkTriggers logs each table whose triggers are missing, unless they were at the last check too.
+func (e *Engine) checkTriggers(ctx context.Context) {
+	tables := e.Tables()
+	if !slices.ContainsFunc(tables, hasTrigger) {
+		return
+	}
+	missing, err := e.cfg.Store.MissingTriggers(ctx, tables)
+	if err != nil {
+		e.cfg.Logger.Warn("could not check the triggers of live queries", "error", err)
+		return
+	}
+	var names []string
+	for _, trigger := range missing {
+		names = append(names, trigger.Table)
+	}
+	e.mu.Lock()
+	before := e.triggers.missing
+	e.triggers.missing = names
+	e.mu.Unlock()
+	for _, trigger := range missing {
+		switch {
+		case slices.Contains(before, trigger.Table):
+		case trigger.Problem != "":
+			e.cfg.Logger.Warn("a table of a live query cannot have triggers", "table", trigger.Table, "reason", trigger.Problem)
+		default:
+			e.cfg.Logger.Warn("a table has no triggers, so pages show its changes late: set Config.InstallTriggers, or run what \"admin triggers\" prints",
+				"table", trigger.Table, "sql", strings.Join(trigger.Statements, ";\n"))
+		}
+	}
+}
+
+// Maintain checks the triggers and merges the counters until ctx ends. It does nothing while no query has a table.
+func (e *Engine) Maintain(ctx context.Context) error {
+	select {
+	case <-e.triggers.needed:
+		defer signal(e.triggers.needed) // for the next call
+	case <-ctx.Done():
+		return nil
+	}
+	check, merge := time.NewTicker(checkEvery), time.NewTimer(checkEvery) // the first merge is early, for processes that restart often
+	defer check.Stop()
+	defer merge.Stop()
+	for {
+		select {
+		case <-check.C:
+			e.checkFollowedTriggers(ctx)
+		case <-merge.C:
+			e.mergeCounters(ctx)
+			merge.Reset(mergeEvery)
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+func (e *Engine) checkFollowedTriggers(ctx context.Context) {
+	e.mu.Lock()
+	followed := e.polling
+	e.mu.Unlock()
+	if followed {
+		ctx, cancel := context.WithTimeout(ctx, maintenanceTimeout)
+		defer cancel()
+		e.checkTriggers(ctx)
+	}
+}
+
+func (e *Engine) mergeCounters(ctx context.Context) {
+	limited, cancel := context.WithTimeout(ctx, maintenanceTimeout)
+	defer cancel()
+	if err := e.cfg.Store.MergeCounters(limited); err != nil && ctx.Err() == nil {
+		e.cfg.Logger.Warn("could not merge the change counters of tables", "error", err)
+	}
+}
