@@ -49,9 +49,10 @@ BENCHTIME ?= 1s
 bench: ## the benchmarks; BENCHTIME=1x just proves that they run
 	go test -run '^$$' -bench . -benchtime $(BENCHTIME) ./...
 
-bench-peers: ## fan-out, memory and storms side by side with centrifuge and Datastar, and morphs in Chromium with Turbo's; ARGS=-quick for less than a minute
+bench-peers: ## fan-out, memory and storms side by side with centrifuge and Datastar, morphs in Chromium with Turbo's, and live queries on PostgreSQL; ARGS=-quick for a minute
 	npm --prefix examples/bench ci --silent
 	go -C examples/bench run . $(ARGS)
+	go -C examples/bench run ./queries $(filter -quick,$(ARGS))
 
 FUZZTIME ?= 10s
 # Where the time ends at a bad moment the go command takes its own deadline for a failure, without an input: once more, then.

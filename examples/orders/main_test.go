@@ -1,0 +1,71 @@
+package main
+
+import (
+	"cmp"
+	"net/url"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+	_ "github.com/jackc/pgx/v5/stdlib"
+
+	"github.com/lockstep-go/lockstep/examples/internal/processtest"
+	"github.com/lockstep-go/lockstep/runtime/store/storetest"
+	"github.com/lockstep-go/lockstep/web/webtest"
+)
+
+func TestMain(m *testing.M) { os.Exit(processtest.Main(main, m.Run)) }
+
+func TestPageFollowsUpdatesOfAnotherProgramAlsoAcrossACrash(t *testing.T) {
+	database := must(url.Parse(cmp.Or(os.Getenv("LOCKSTEP_TEST_POSTGRES"), "postgres://postgres@127.0.0.1:5432/postgres")))
+	database.Path = storetest.Empty(t, "pgx", database.String(), "orders")
+	t.Setenv("DATABASE_URL", database.String())
+	psql := must(pgx.Connect(t.Context(), database.String()))
+	defer psql.Close(t.Context())
+	must(psql.Exec(t.Context(), readFile("schema.sql")))
+	server := processtest.NewServer(t)
+	if err := server.Start(); err != nil {
+		t.Fatal(err)
+	}
+	page := webtest.At(t, "http://"+server.Addr).Visitor().Get("/?status=open")
+	const firstCustomer = "td:nth-child(2)"
+	page.WaitText(firstCustomer, "Grace")
+
+	must(psql.Exec(t.Context(), "UPDATE orders SET status = 'paid' WHERE id = 2"))
+	page.WaitText(firstCustomer, "Ada")
+
+	server.Kill()
+	must(psql.Exec(t.Context(), "UPDATE customers SET name = 'Ada Lovelace' WHERE id = 1"))
+	if err := server.Start(); err != nil {
+		t.Fatal(err)
+	}
+	page.WaitText(firstCustomer, "Ada Lovelace")
+}
+
+func TestGuideShowsEveryChangeAndTheyAreFewerThanTwentyLines(t *testing.T) {
+	guide, written := readFile("../../docs/live-queries.md"), 0
+	for _, name := range []string{"main.go", "page.templ"} {
+		added, removed := linesMissingIn("before/"+name, name), linesMissingIn(name, "before/"+name)
+		written += len(added)
+		for sign, lines := range map[string][]string{"+": added, "-": removed} {
+			for _, line := range lines {
+				if !strings.Contains(guide, "\n"+sign+line+"\n") {
+					t.Errorf("the guide does not show %s%s", sign, line)
+				}
+			}
+		}
+	}
+	if written >= 20 {
+		t.Errorf("%d lines are new or changed", written)
+	}
+}
+
+// linesMissingIn returns the lines of the second file that the first one does not have.
+func linesMissingIn(first, second string) []string {
+	known := strings.Split(readFile(first), "\n")
+	return slices.DeleteFunc(strings.Split(readFile(second), "\n"), func(line string) bool { return slices.Contains(known, line) })
+}
+
+func readFile(name string) string { return string(must(os.ReadFile(name))) }
