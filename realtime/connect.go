@@ -12,6 +12,19 @@ import (
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
+type mountKey struct{}
+
+// WithMount returns the context for a request that reaches the hub at another address than its main one. The connection accepts only
+// tokens whose Viewer is followed by the name of this mount. So a page cannot connect past the middleware of its own mount.
+func WithMount(ctx context.Context, name string) context.Context {
+	return context.WithValue(ctx, mountKey{}, name)
+}
+
+func mountOf(ctx context.Context) string {
+	name, _ := ctx.Value(mountKey{}).(string)
+	return name
+}
+
 // newPage returns the page of a request that was admitted. Its context has the values of the request's, and ends with the connection.
 func (h *Hub) newPage(r *http.Request) *page {
 	who := h.cfg.Identify(r)
@@ -22,6 +35,7 @@ func (h *Hub) newPage(r *http.Request) *page {
 		hub: h, who: who, keys: keysOf(who, h.cfg.Address(r)), viewer: h.cfg.Sealer.Viewer(who.Principal, who.Session),
 		turn: make(turn, 1),
 	}
+	p.viewer += mountOf(r.Context())
 	return p
 }
 

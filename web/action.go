@@ -131,14 +131,8 @@ func (p *post) check() error {
 	if p.r.Method != http.MethodPost {
 		return newError(http.StatusMethodNotAllowed, CodeMethod, nil)
 	}
-	if !fromOwnPage(p.live.origins, p.r) {
-		what := "refused a form from a foreign origin"
-		if p.r.Header.Get("Origin") == "" {
-			what = "refused a form without an Origin header, which all browsers send; programs send JSON instead"
-		}
-		p.live.log.Warn(what, "origin", clip(p.r.Header.Get("Origin")), "host", clip(p.r.Host),
-			"site", clip(p.r.Header.Get("Sec-Fetch-Site")), "setting", "web.Config.Origins")
-		return newError(http.StatusForbidden, CodeForeign, nil)
+	if err := p.live.CheckOrigin(p.r); err != nil {
+		return err
 	}
 	p.r.Body = http.MaxBytesReader(p.w, p.r.Body, p.live.cfg.MaxBody)
 	return nil

@@ -118,6 +118,7 @@ type Live struct {
 	hub     *realtime.Hub
 	origins origin.Set
 	static  string // address of the files that browsers load
+	mount   string // the base path if At made this Live, otherwise ""
 
 	warnScript sync.Once
 }
@@ -187,9 +188,12 @@ func (l *Live) makeHub() error {
 func (l *Live) page(who Identity) views.Page {
 	return views.Page{
 		Reader: l.rt, Sealer: l.sealer, Build: l.cfg.Build, Static: l.static, Logger: l.log,
-		Viewer: l.sealer.Viewer(who.Principal, who.Session),
+		Viewer: l.sealer.Viewer(who.Principal, who.Session) + l.mount,
 	}
 }
+
+// Identify returns who sent a request, according to Config.Identify.
+func (l *Live) Identify(r *http.Request) Identity { return l.cfg.Identify(r) }
 
 // Revoke ends the access of a principal or a session by closing its sockets, or checks the policies of all subscriptions to
 // an actor. It acts at once in this process, and within two seconds in the other processes on the database. Call it after

@@ -2,10 +2,12 @@ package web
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 
 	"github.com/go-chi/chi/v5"
 
+	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/static"
 )
 
@@ -23,8 +25,32 @@ func (l *Live) Handler() http.Handler {
 	return r
 }
 
+// At returns a Live for a part of the site that has its own middleware, such as an area for staff. It shares the hub of l, so it needs no Run.
+// Its pages connect below path, where its Handler must be mounted. Their tokens are refused at every other mount, and it refuses the
+// tokens of other mounts. The function renderError replaces Config.RenderError.
+func (l *Live) At(path string, renderError func(http.ResponseWriter, *http.Request, *Error)) (*Live, error) {
+	path, err := basePath(path)
+	if err != nil {
+		return nil, fmt.Errorf("web: %w", err)
+	}
+	at := &Live{rt: l.rt, cfg: l.cfg, log: l.log, sealer: l.sealer, hub: l.hub, origins: l.origins, mount: path}
+	at.cfg.BasePath, at.cfg.RenderError = path, renderError
+	at.static = path + "/static/" + static.Digest()
+	return at, nil
+}
+
+// nameMount is middleware that notifies the hub of the mount at which a request arrived.
+func (l *Live) nameMount(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		next.ServeHTTP(w, r.WithContext(realtime.WithMount(r.Context(), l.mount)))
+	})
+}
+
 // routes adds the routes of Handler below the path base.
 func (l *Live) routes(r chi.Router, base string) {
+	if l.mount != "" {
+		r = r.With(l.nameMount)
+	}
 	r.Get(base+"/socket", l.hub.ServeHTTP)
 	r.Handle(base+"/poll", l.hub.PollHandler())
 	files := static.Handler()

@@ -9,6 +9,21 @@ import (
 	"github.com/lockstep-go/lockstep/realtime/origin"
 )
 
+// CheckOrigin applies the check of an Action to the POST of another handler. If the request does not come from a page of this
+// application, it logs why and returns an *Error with status 403.
+func (l *Live) CheckOrigin(r *http.Request) error {
+	if fromOwnPage(l.origins, r) {
+		return nil
+	}
+	what := "refused a form from a foreign origin"
+	if r.Header.Get("Origin") == "" {
+		what = "refused a form without an Origin header, which all browsers send; programs send JSON instead"
+	}
+	l.log.Warn(what, "origin", clip(r.Header.Get("Origin")), "host", clip(r.Host),
+		"site", clip(r.Header.Get("Sec-Fetch-Site")), "setting", "web.Config.Origins")
+	return newError(http.StatusForbidden, CodeForeign, nil)
+}
+
 // fromOwnPage reports whether a POST comes from a page of this application. Browsers send an Origin header with every POST.
 // Only JSON documents are accepted without one: programs send them, while a browser sends JSON to another site only after a
 // preflight request, which has an Origin.
