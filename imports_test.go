@@ -50,6 +50,7 @@ var arrows = map[string][]string{
 	"realtime/wire":             {"actors"},
 	"views":                     {"actors", "realtime/wire", "views/"},
 	"web":                       {"actors", "runtime", "runtime/store", "realtime", "realtime/origin", "realtime/wire", "views", "static", "web/"},
+	"web/dashboard":             {"actors", "livequery", "runtime", "realtime", "realtime/wire", "views", "web"},
 	"web/webtest":               {"realtime/wire", "web"}, // a page without a browser: it speaks the protocol and links no database
 	"metrics":                   {"runtime"},
 	"static":                    {},

@@ -87,6 +87,9 @@ func (rt *Runtime) retentionStatus() RetentionStatus {
 	}
 }
 
+// Now returns the time by the database's clock, which all times of an Admin refer to. It asks no policy.
+func (a Admin) Now(ctx context.Context) (time.Time, error) { return a.rt.store.Now(ctx) }
+
 // Status reads counts and ages by a handful of index ranges, never a whole history.
 func (a Admin) Status(ctx context.Context) (Status, error) {
 	if err := a.may(ctx, "show", "runtime", ""); err != nil {

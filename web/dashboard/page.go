@@ -1,0 +1,206 @@
+package dashboard
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"time"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+const (
+	pageRows = 50              // rows of a list
+	refresh  = 2 * time.Second // between two reads of an open page
+)
+
+// page is a live page with parameters P, which are encoded as JSON, and data T. Operators who have the same parameters and the same
+// rights share its reads and its HTML.
+type page[P, T any] struct {
+	name   string // of its live query, after "dashboard_"
+	path   string // like /actors/{type}/{id}
+	public bool   // a Public dashboard has it: read must then leave out ids, hosts and names of people
+
+	title   func(P) string                 // nil: that of its tab
+	params  func(*http.Request) (P, error) // reads nothing but the request; nil: the zero P
+	access  func(P) Access
+	inspect func(P) Access // the right to see content, which sets Inspect; nil or a zero Access: the page shows none
+
+	// read returns the data, which is also the page's JSON. So it must leave out what Inspect and Public do not allow. Its ctx has no
+	// values. It returns livequery.ErrNotFound for status 404.
+	read func(context.Context, source, P) (T, error)
+	show func(view, P, T) templ.Component
+}
+
+// mode is what the HTML of a page depends on besides its parameters and data.
+type mode struct {
+	Prefix   string `json:"prefix"`
+	ReadOnly bool   `json:"read_only,omitzero"`
+	Public   bool   `json:"public,omitzero"`
+	Inspect  bool   `json:"inspect,omitzero"` // the operator may see arguments, results, states and error texts
+}
+
+// url returns the address of a path of the dashboard, with pairs of names and values as its query.
+func (m mode) url(path string, query ...string) string { return m.Prefix + withQuery(path, query...) }
+
+// view is what every template gets.
+type view struct {
+	mode
+	Now time.Time // by the database's clock
+}
+
+// source is what pages read from and actions act on.
+type source struct {
+	view
+	admin runtime.Admin // for a page it is Unchecked, for an action it asks the policy
+	rt    *runtime.Runtime
+	live  *web.Live
+}
+
+// at returns the source for one read or action.
+func (s source) at(ctx context.Context, m mode) (source, error) {
+	now, err := s.admin.Now(ctx)
+	s.view = view{m, now}
+	return s, err
+}
+
+// needs returns the access function of a route whose right does not depend on its parameters.
+func needs[P any](action, resource string) func(P) Access {
+	return func(P) Access { return Access{Action: action, Resource: resource} }
+}
+
+// request is the parameter of a page's live query. It is encrypted in the page's token, so a browser cannot change it.
+type request[P any] struct {
+	mode
+	Params P `json:"params"`
+}
+
+// result is the value of a page's live query.
+type result[P, T any] struct {
+	view   view
+	params P
+	data   T
+}
+
+// rightsOf has a function for each live query, by its name, that returns the rights which its parameter needs. Only init functions change it.
+var rightsOf = map[string]func(request any) []Access{}
+
+// mayFollow is the policy of the live queries. It is asked when a page is rendered, when it subscribes, and at every recheck.
+func mayFollow(ctx context.Context, admin runtime.Admin, r actors.Request) error {
+	for _, access := range rightsOf[r.Type](r.Input) {
+		if !admin.Allows(ctx, access) {
+			return actors.ErrUnauthorized
+		}
+	}
+	return nil
+}
+
+// addPage registers a page. Call it in an init function.
+func addPage[P, T any](p page[P, T]) {
+	content := p.addQuery(refresh)
+	addRoute(route{
+		method: http.MethodGet, path: p.path, public: p.public, json: true, access: accessOf(p.params, p.access),
+		serve: func(d *dashboard, w http.ResponseWriter, r *http.Request) error {
+			req, err := p.request(d, r)
+			if err != nil {
+				return err
+			}
+			if wantsJSON(r) {
+				return p.serveJSON(d, w, r, req)
+			}
+			title := tabOf(p.path).title
+			if p.title != nil {
+				title = p.title(req.Params)
+			}
+			d.live.Render(w, r, http.StatusOK, layout(d.frame(w, r, title, p.path), content(req)))
+			return nil
+		},
+	})
+}
+
+// addQuery registers the live query of a page, and returns a function that shows it.
+func (p page[P, T]) addQuery(every time.Duration) func(request[P]) templ.Component {
+	name := "dashboard_" + p.name
+	query := livequery.New(name, p.load).Every(every)
+	component := views.Component1("content", query, func(r result[P, T]) templ.Component {
+		return liveRoot(p.show(r.view, r.params, r.data))
+	})
+	registered.queries = append(registered.queries, query)
+	rightsOf[name] = func(req any) []Access { return p.rights(req.(request[P])) }
+	return func(req request[P]) templ.Component { return within(views.Object(query.With(req)), component) }
+}
+
+func (p page[P, T]) rights(req request[P]) []Access {
+	switch {
+	case req.Public && p.public:
+		return nil
+	case req.Inspect:
+		return []Access{p.access(req.Params), p.inspect(req.Params)}
+	}
+	return []Access{p.access(req.Params)}
+}
+
+// request returns the parameter of the live query for a request that was allowed. The audit log records it if the operator sees content.
+func (p page[P, T]) request(d *dashboard, r *http.Request) (request[P], error) {
+	params, err := parse(p.params, r)
+	req := request[P]{d.mode, params}
+	if err != nil || p.inspect == nil || d.Public {
+		return req, err
+	}
+	if access := p.inspect(params); access != (Access{}) && d.rt.Admin().Allows(r.Context(), access) {
+		req.Inspect = true
+		return req, d.rt.Admin().Authorize(r.Context(), access)
+	}
+	return req, nil
+}
+
+func (p page[P, T]) load(ctx context.Context, s source, req request[P]) (result[P, T], error) {
+	s, err := s.at(ctx, req.mode)
+	if err != nil {
+		return result[P, T]{}, err
+	}
+	data, err := p.read(ctx, s, req.Params)
+	return result[P, T]{s.view, req.Params, data}, explain(err)
+}
+
+func (p page[P, T]) serveJSON(d *dashboard, w http.ResponseWriter, r *http.Request, req request[P]) error {
+	loaded, err := p.load(r.Context(), source{admin: d.rt.Admin().Unchecked(), rt: d.rt, live: d.live}, req)
+	if err != nil {
+		return err
+	}
+	body, err := json.MarshalIndent(loaded.data, "", "  ")
+	if err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.Write(append(body, '\n'))
+	return nil
+}
+
+// parse calls the params function of a page or action, which may be nil.
+func parse[P any](params func(*http.Request) (P, error), r *http.Request) (p P, err error) {
+	if params == nil {
+		return p, nil
+	}
+	return params(r)
+}
+
+// accessOf returns the access function for the route of a page or action, or nil if that has none.
+func accessOf[P any](params func(*http.Request) (P, error), access func(P) Access) func(*http.Request) (Access, error) {
+	if access == nil {
+		return nil
+	}
+	return func(r *http.Request) (Access, error) {
+		p, err := parse(params, r)
+		if err != nil {
+			return Access{}, err
+		}
+		return access(p), nil
+	}
+}
