@@ -56,7 +56,7 @@ var arrows = map[string][]string{
 	"static":                    {},
 	"static/chromiumtest":       {},
 	"static/firefoxtest":        {},
-	"examples":                  {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "static", "metrics", "livequery", "examples/"},
+	"examples":                  {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/dashboard", "static", "metrics", "livequery", "examples/"},
 }
 
 // engine are the packages below runtime/internal. Each may import those before it, as the table in docs/architecture.md says.

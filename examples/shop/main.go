@@ -42,6 +42,8 @@ type config struct {
 	payments  PaymentMode // "" keeps the mode that was set in the back office
 	password  string      // administrator's password; "" generates one
 	admin     []string    // arguments after the word admin; nil starts the shop
+	demo      bool        // offer the public demo
+	worker    bool        // this process is a worker of the demo
 }
 
 func main() {
@@ -57,6 +59,8 @@ func main() {
 	case err != nil:
 	case cfg.admin != nil:
 		code, err = runAdmin(ctx, cfg, os.Stdout, os.Stderr, log)
+	case cfg.worker:
+		err = runWorker(ctx, cfg, os.Stdin, log)
 	default:
 		err = run(ctx, cfg, os.Stdout, log)
 	}
@@ -83,12 +87,18 @@ func parseConfig(args []string, getenv func(string) string, usage io.Writer) (co
 	add(&cfg.catalogue, "catalogue", "", "JSON file with products, instead of the built-in catalogue")
 	add(&payments, "payments", "", "behavior of the payment service: normal, slow, fail, twice or lost")
 	add(&cfg.password, "admin-password", "", "password of the back office; if empty, the shop generates and prints one")
+	flags.BoolVar(&cfg.demo, "demo", false, "start worker processes, and let EVERY visitor watch and kill them at /demo")
 	if err := flags.Parse(args); err != nil {
 		return cfg, err
 	}
-	if flags.Arg(0) == "admin" {
+	switch {
+	case flags.Arg(0) == "admin":
 		cfg.admin = append([]string{}, flags.Args()[1:]...)
-	} else if flags.NArg() > 0 {
+	case flags.Arg(0) == "worker":
+		cfg.worker = true
+	case cfg.demo && cfg.db == "sqlite::memory:":
+		return cfg, errors.New("the workers of -demo need a database in a file")
+	case flags.NArg() > 0:
 		return cfg, fmt.Errorf("unknown argument %q", flags.Arg(0))
 	}
 	if payments != "" {
@@ -168,6 +178,13 @@ func run(ctx context.Context, cfg config, out io.Writer, log *slog.Logger) error
 	address := localAddress(listener.Addr())
 	gateway.NotifyAt(address + "/payments/notice")
 	fmt.Fprintln(out, "listening on", address)
+	fmt.Fprintln(out, "dashboard:", address+"/ops")
+	if cfg.demo {
+		var stop func()
+		s.workers, stop = startWorkers(ctx, cfg, gateway.url, gateway.secret, log)
+		defer stop()
+		fmt.Fprintln(out, "public demo:", address+"/demo")
+	}
 	return s.live.ServeListener(ctx, listener, s.routes())
 }
 

@@ -42,7 +42,7 @@ func identify(r *http.Request) web.Identity {
 	if !v.IsStaff() {
 		return web.Identity{}
 	}
-	return web.Identity{Session: v.Cart, Expires: v.StaffUntil}
+	return web.Identity{Principal: "administrator", Session: v.Cart, Expires: v.StaffUntil}
 }
 
 // What a session contains.
@@ -120,7 +120,9 @@ func (s *site) staffOnly(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
-		s.sessions.Put(r.Context(), sessionReturnTo, r.URL.RequestURI())
+		if r.Method == http.MethodGet && !strings.HasPrefix(r.URL.Path, "/ops/live/") { // not what an open page requests by itself
+			s.sessions.Put(r.Context(), sessionReturnTo, r.URL.RequestURI())
+		}
 		redirect(w, r, "/sign-in")
 	})
 }

@@ -25,7 +25,10 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/web"
+	"github.com/lockstep-go/lockstep/web/dashboard"
 )
+
+const shopName = "Quay & Kiln"
 
 // site serves the shop's pages.
 type site struct {
@@ -37,6 +40,7 @@ type site struct {
 	password  [sha256.Size]byte        // hash of the administrator's password
 	sign      func(body []byte) string // signature of the payment service
 	log       *slog.Logger
+	workers   *workers // nil without -demo
 }
 
 func newSite(cfg config, c *Catalogue, rt *runtime.Runtime, sessions *scs.SessionManager, key []byte, sign func([]byte) string, log *slog.Logger) (*site, error) {
@@ -69,7 +73,11 @@ func (s *site) routes() http.Handler {
 		r.Use(s.sessions.LoadAndSave, s.loadVisitor)
 		s.live.Mount(r) // open pages connect here, so it needs to know the visitor
 		r.Group(s.pages)
+		dashboard.Mount(r.With(s.staffOnly), "/ops", s.rt, s.live, dashboard.Name(shopName))
 	})
+	if s.workers != nil {
+		s.demoRoutes(r)
+	}
 	return r
 }
 
