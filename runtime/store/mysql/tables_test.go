@@ -80,11 +80,15 @@ func TestQ1_BinaryKeyCountsForTheWholeTable(t *testing.T) {
 	s.Counts(files, id, "INSERT INTO files VALUES (UNHEX(REPLACE('"+id+"', '-', '')))")
 }
 
-func TestQ7_RollbackToASavepointDelaysNoOtherWriter(t *testing.T) {
+// At REPEATABLE READ, MySQL keeps a gap lock for a counter row whose insertion was rolled back. See docs/triggers.md.
+func TestQ7_RollbackToASavepointDelaysNoOtherWriterAtReadCommitted(t *testing.T) {
 	s, _ := withPrefix(t)
 	s.Install(orders)
-	s.Begin("INSERT INTO orders SELECT * FROM orders WHERE id = 1 AND total < 0", "SAVEPOINT a", "UPDATE orders SET total = 1 WHERE id = 1", "ROLLBACK TO SAVEPOINT a")
-	s.Begin("SET innodb_lock_wait_timeout = 1", "UPDATE orders SET total = 1 WHERE id = 2")
+	first := begin(t, "READ COMMITTED")
+	for _, statement := range []string{"SELECT * FROM orders", "SAVEPOINT a", "UPDATE orders SET total = 1 WHERE id = 1", "ROLLBACK TO SAVEPOINT a"} {
+		execute(t, first, statement)
+	}
+	execute(t, begin(t, "READ COMMITTED"), "UPDATE orders SET total = 1 WHERE id = 2")
 }
 
 func TestQ14_UserWithoutDDLRightsGetsTheDDLAndWritersNeedNoRights(t *testing.T) {

@@ -197,7 +197,7 @@ func (s *Schema) needWriters() {
 const digestQuery = "SELECT coalesce(sum(total + id), 0) FROM orders"
 
 var rowTests = []tableTest{
-	{"Q2_CommitDuringAReadIsInNeitherRowsNorRevision", func(s *Schema) {
+	{"Q2/commit_during_a_read_is_in_neither_rows_nor_revision", func(s *Schema) {
 		s.needConnections()
 		s.Install(Orders)
 		before := s.Revision(Orders, "")
@@ -214,7 +214,7 @@ var rowTests = []tableTest{
 			s.Errorf("control: a read of the committed rows has digest %d, want 13", outside)
 		}
 	}},
-	{"Q2_Q3_Q16_EqualRevisionsHaveEqualRowsWhileOthersWriteAndMerge", func(s *Schema) {
+	{"Q2/equal_revisions_have_equal_rows_while_others_write_and_merge", func(s *Schema) {
 		s.Install(both...)
 		writing, done := context.WithCancel(s.Context())
 		var writers, others sync.WaitGroup
@@ -236,7 +236,7 @@ var rowTests = []tableTest{
 		done()
 		others.Wait()
 	}},
-	{"Q7_OpenTransactionDelaysNeitherWritersNorMerging", func(s *Schema) {
+	{"Q7/open_transaction_delays_neither_writers_nor_merging", func(s *Schema) {
 		s.needWriters()
 		s.Exec("UPDATE orders SET customer = 1")
 		s.Install(both...)
@@ -251,7 +251,7 @@ var rowTests = []tableTest{
 			}
 		}
 	}},
-	{"Q10_ReadFunctionCannotWrite", func(s *Schema) {
+	{"Q10/read_function_cannot_write", func(s *Schema) {
 		_, err := s.read(s.Context(), func(tx *sql.Tx) error {
 			_, err := tx.Exec("DELETE FROM orders")
 			return err
@@ -262,14 +262,14 @@ var rowTests = []tableTest{
 		s.Install(Orders)
 		s.Counts(Orders, "", "UPDATE orders SET total = 1")
 	}},
-	{"Q11_FailedReadReturnsItsErrorAndTheCounters", func(s *Schema) {
+	{"Q11/failed_read_returns_its_error_and_the_counters", func(s *Schema) {
 		s.Install(Orders)
 		revision, err := s.read(s.Context(), func(tx *sql.Tx) error { return tx.QueryRow("SELECT id FROM orders WHERE id = 9").Scan(new(int)) })
 		if !errors.Is(err, sql.ErrNoRows) || revision == 0 || revision != s.Revision(Orders, "") {
 			s.Errorf("got revision %d, %v", revision, err)
 		}
 	}},
-	{"Q13_TablesAreFoundThroughViewsAndSubqueries", func(s *Schema) {
+	{"Q13/tables_are_found_through_views_and_subqueries", func(s *Schema) {
 		s.Create("TABLE customers", "(id integer PRIMARY KEY, name varchar(20))")
 		s.Exec("INSERT INTO customers VALUES (1, 'Ada')")
 		s.Create("VIEW named", "AS SELECT o.id, c.name FROM orders o JOIN customers c ON c.id = o.customer")
@@ -283,7 +283,7 @@ var rowTests = []tableTest{
 		s.Reads("orders", nil, "SELECT customers.total, 'customers' FROM orders customers, lockstep_processes")
 		s.Reads("", nil, "SELECT 1")
 	}},
-	{"Q15_SlowReadsLeaveConnectionsForEverythingElse", func(s *Schema) {
+	{"Q15/slow_reads_leave_connections_for_everything_else", func(s *Schema) {
 		s.needConnections()
 		var nest func(n int) error
 		nest = func(n int) (err error) {
@@ -296,7 +296,7 @@ var rowTests = []tableTest{
 		}
 		s.must(nest(s.Store.RowReaders()))
 	}},
-	{"Q15_StatementEndsWithTheContextOfTheRead", func(s *Schema) {
+	{"Q15/statement_ends_with_the_context_of_the_read", func(s *Schema) {
 		ctx, cancel := context.WithCancel(s.Context())
 		defer cancel()
 		slow := s.pick("WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1e8) SELECT max(i) FROM n",
@@ -313,7 +313,7 @@ var rowTests = []tableTest{
 			s.must(err)
 		}
 	}},
-	{"Q16_MergingLeavesOneRowWithTheSameSum", func(s *Schema) {
+	{"Q16/merging_leaves_one_row_with_the_same_sum", func(s *Schema) {
 		s.needWriters()
 		var values []string
 		for session := range 120 {
@@ -327,7 +327,7 @@ var rowTests = []tableTest{
 			s.Errorf("got the sum %d in %d rows, want 600 in 1", n, rows)
 		}
 	}},
-	{"MarkChangedCountsWhenItsTransactionCommits", func(s *Schema) {
+	{"mark_changed_counts_when_its_transaction_commits", func(s *Schema) {
 		for _, t := range []store.Table{Orders, OrdersByCustomer, {Name: "topic:prices in €"}} {
 			for _, commit := range []bool{false, true} {
 				before := s.Revision(t, "1")
@@ -343,7 +343,7 @@ var rowTests = []tableTest{
 			}
 		}
 	}},
-	{"CountersHaveTheDatabasesTime", func(s *Schema) {
+	{"counters_have_the_databases_time", func(s *Schema) {
 		s.Store.Offset(48 * time.Hour)
 		defer s.Store.Offset(0)
 		counters, err := s.Store.Counters(s.Context(), []string{"a", "b", "a"})

@@ -14,7 +14,7 @@ import (
 )
 
 var triggerTests = []tableTest{
-	{"Q1_EveryKindOfWriteIsCounted", func(s *Schema) {
+	{"Q1/every_kind_of_write_is_counted", func(s *Schema) {
 		s.Install(both...)
 		upsert := "ON CONFLICT (id) DO UPDATE SET total = 7"
 		for _, t := range both {
@@ -27,7 +27,7 @@ var triggerTests = []tableTest{
 				"DELETE FROM orders")
 		}
 	}},
-	{"Q1_WriteAfterARollbackIsCounted", func(s *Schema) {
+	{"Q1/write_after_a_rollback_is_counted", func(s *Schema) {
 		s.Install(both...)
 		const update = "UPDATE orders SET total = total + 1"
 		for _, t := range both {
@@ -42,7 +42,7 @@ var triggerTests = []tableTest{
 			}
 		}
 	}},
-	{"Q1_CascadesAreCounted", func(s *Schema) {
+	{"Q1/cascades_are_counted", func(s *Schema) {
 		s.Create("TABLE items", `(id integer PRIMARY KEY, parent integer,
 			FOREIGN KEY (parent) REFERENCES orders (id) ON DELETE CASCADE ON UPDATE CASCADE)`)
 		s.Create("TABLE notes", "(id integer PRIMARY KEY, item integer, FOREIGN KEY (item) REFERENCES items (id) ON DELETE SET NULL)")
@@ -53,14 +53,14 @@ var triggerTests = []tableTest{
 		s.Counts(items, "", "UPDATE orders SET id = 5 WHERE id = 2", "DELETE FROM orders WHERE id = 5")
 		s.Counts(notes, "1", "DELETE FROM orders WHERE id = 1")
 	}},
-	{"KeyFollowsOnlyItsRows", func(s *Schema) {
+	{"key_follows_only_its_rows", func(s *Schema) {
 		s.Install(both...)
 		s.Ignores(OrdersByCustomer, "1", "UPDATE orders SET total = 1 WHERE id = 2", "INSERT INTO orders VALUES (3, NULL, 0), (4, 2, 0)",
 			"UPDATE orders SET customer = 2 WHERE id = 3", "DELETE FROM orders WHERE id = 3")
 		s.Counts(OrdersByCustomer, "1", "UPDATE orders SET customer = 2 WHERE id = 1", "UPDATE orders SET customer = 1 WHERE id = 4")
 		s.Counts(OrdersByCustomer, "-9007199254740993", "UPDATE orders SET customer = -9007199254740993")
 	}},
-	{"KeysAreSpreadOverTheBuckets", func(s *Schema) {
+	{"keys_are_spread_over_the_buckets", func(s *Schema) {
 		for _, format := range []string{"%d", "%d000", "user%d@example.com"} {
 			keys := map[string]int{}
 			for i := range 5000 {
@@ -71,7 +71,7 @@ var triggerTests = []tableTest{
 			}
 		}
 	}},
-	{"KeysThatACollationMayEquateAreCountedTogether", func(s *Schema) {
+	{"keys_that_a_collation_may_equate_are_counted_together", func(s *Schema) {
 		s.Create("TABLE people", "(name varchar(50), id "+s.pick("text", "uuid", "char(36)")+")")
 		byName, byID := store.Table{Name: "people", Key: "name"}, store.Table{Name: "people", Key: "id"}
 		s.Install(byName, byID)
@@ -82,7 +82,7 @@ var triggerTests = []tableTest{
 		id := newID()
 		s.Counts(byID, strings.ToUpper(id), "INSERT INTO people (id) VALUES ('"+id+"')")
 	}},
-	{"Q17_WritesSucceedWithoutTheCounterTable", func(s *Schema) {
+	{"Q17/writes_succeed_without_the_counter_table", func(s *Schema) {
 		s.Install(both...)
 		s.Exec("UPDATE orders SET total = 1")
 		if s.Store.Dialect() == "sqlite" { // whose triggers cannot handle errors
@@ -92,12 +92,12 @@ var triggerTests = []tableTest{
 		defer s.Exec("ALTER TABLE elsewhere RENAME TO lockstep_row_changes")
 		s.Exec("INSERT INTO orders VALUES (3, 3, 0)", "UPDATE orders SET total = 2", "DELETE FROM orders")
 	}},
-	{"Q17_WritesSucceedAfterTheKeyColumnWasRenamed", func(s *Schema) {
+	{"Q17/writes_succeed_after_the_key_column_was_renamed", func(s *Schema) {
 		s.Install(OrdersByCustomer)
 		s.Exec("UPDATE orders SET total = 1", "ALTER TABLE orders RENAME COLUMN customer TO buyer", "UPDATE orders SET total = 2")
 		s.Missing(1, OrdersByCustomer)
 	}},
-	{"Q14_TableThatWasReplacedByRenamingLacksItsTriggers", func(s *Schema) {
+	{"Q14/table_that_was_replaced_by_renaming_lacks_its_triggers", func(s *Schema) {
 		s.Install(both...)
 		s.Exec("CREATE TABLE _orders_gho "+ordersColumns, "ALTER TABLE orders RENAME TO _orders_del", "ALTER TABLE _orders_gho RENAME TO orders")
 		defer s.Exec("DROP TABLE _orders_del")
@@ -110,7 +110,7 @@ var triggerTests = []tableTest{
 		s.Counts(Orders, "", "INSERT INTO orders VALUES (1, 1, 0)")
 		s.Ignores(Orders, "", "DELETE FROM _orders_del")
 	}},
-	{"Q14_TablesThatCannotHaveTriggersAreNamedAndTheOthersInstalled", func(s *Schema) {
+	{"Q14/tables_that_cannot_have_triggers_are_named_and_the_others_installed", func(s *Schema) {
 		s.Create("VIEW totals", "AS SELECT total FROM orders")
 		bad := []store.Table{{Name: "later"}, {Name: "totals"}, {Name: "orders", Key: "seller"}, {Name: "orders'; --"}}
 		all := append(bad, Orders, Orders, store.Table{Name: "topic:prices"})
@@ -126,7 +126,7 @@ var triggerTests = []tableTest{
 		s.Create("TABLE later", "(id integer)")
 		s.Install(bad[0])
 	}},
-	{"ReservedAndLongNamesWork", func(s *Schema) {
+	{"reserved_and_long_names_work", func(s *Schema) {
 		quote := s.pick(`"`, `"`, "`")
 		for _, name := range []string{"Order", "lockstep_größe-1", strings.Repeat("x", 62) + "1", strings.Repeat("x", 62) + "2"} {
 			s.Create("TABLE "+quote+name+quote, "("+quote+"group"+quote+" integer)")
@@ -136,7 +136,7 @@ var triggerTests = []tableTest{
 			s.Reads(name, s.Store.CountersOf(t, "1"), "SELECT * FROM "+quote+name+quote)
 		}
 	}},
-	{"PrintedDDLInstallsAndDropsTriggers", func(s *Schema) {
+	{"printed_DDL_installs_and_drops_triggers", func(s *Schema) {
 		migrate := func(triggers []store.Trigger, err error) {
 			s.must(err)
 			for _, t := range triggers {
@@ -152,7 +152,7 @@ var triggerTests = []tableTest{
 		s.Counts(Orders, "", "UPDATE orders SET total = 1")
 		s.Ignores(OrdersByCustomer, "1", "UPDATE orders SET total = 2")
 	}},
-	{"SeveralProcessesInstallAtOnce", func(s *Schema) {
+	{"several_processes_install_at_once", func(s *Schema) {
 		var wg sync.WaitGroup
 		problems := make([]error, 3)
 		for i := range problems {
@@ -162,7 +162,7 @@ var triggerTests = []tableTest{
 		s.must(errors.Join(problems...))
 		s.Missing(0, both...)
 	}},
-	{"InstallingBehindAnOpenTransactionLetsOtherWritersPass", func(s *Schema) {
+	{"installing_behind_an_open_transaction_lets_other_writers_pass", func(s *Schema) {
 		s.needWriters()
 		open := s.Begin("UPDATE orders SET total = 1 WHERE id = 1")
 		installed := make(chan error, 1)
