@@ -68,7 +68,7 @@ func (rt *Runtime) checkLimits() error {
 // smallPool returns a warning about the pool that the store uses, or nil.
 func (rt *Runtime) smallPool() *SmallPool {
 	db, ok := rt.store.(store.Sharing)
-	if !ok {
+	if !ok || len(rt.cfg.Types) == 0 { // a program with nothing but live queries runs no turns
 		return nil
 	}
 	handlers := rt.cfg.Workers + rt.cfg.EffectWorkers*len(rt.program.EffectNames)
