@@ -48,7 +48,7 @@ var arrows = map[string][]string{
 	"realtime/internal/workers": {},
 	"realtime/origin":           {},
 	"realtime/wire":             {"actors"},
-	"views":                     {"actors", "realtime/wire", "views/"},
+	"views":                     {"actors", "livequery", "realtime/wire", "views/"},
 	"web":                       {"actors", "runtime", "runtime/store", "realtime", "realtime/origin", "realtime/wire", "views", "static", "web/"},
 	"web/dashboard":             {"actors", "livequery", "runtime", "realtime", "realtime/wire", "views", "web"},
 	"web/webtest":               {"realtime/wire", "web"}, // a page without a browser: it speaks the protocol and links no database

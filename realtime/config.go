@@ -71,6 +71,8 @@ type Config struct {
 	Detach func(context.Context) context.Context
 	// Subscribe wraps the policies, the first one outermost.
 	Subscribe []Middleware
+	// Presence records which viewers are at a place. Nil: there are no places.
+	Presence Presence
 	// Origins are the public origins of the application's pages (https://shop.example), if they differ from the Host that requests have.
 	Origins []string
 	// Logger gets refusals and failures, never tokens, ids, arguments or HTML. Nil: slog.Default.

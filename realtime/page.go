@@ -38,6 +38,7 @@ type page struct {
 	failing    map[ownTarget]*pace.Backoff // components for this viewer that could not be rendered
 	offenses   pace.Meter
 	subscribes pace.Meter
+	activities pace.Meter
 	wholeLists bool // the client cannot apply changes of lists
 
 	tasks  tasks
@@ -89,6 +90,7 @@ type scope struct {
 	actor   *viewing
 	outer   []*topic.Target // that do not stand inside others
 	refused []string        // operations that the Query policy refused, sorted
+	stay    Stay            // nil unless the scope shows a place at which the viewer is listed
 
 	complete   bool   // the answer contained all HTML, and the page has a token that names all targets
 	cancelRead func() // ends the wait for a live query; may be nil
@@ -234,6 +236,7 @@ func (p *page) subscribeAgain(v *viewing) {
 
 // leave ends the subscription of a scope.
 func (p *page) leave(s *scope) {
+	p.leavePlace(s)
 	if i, there := p.scopes.find(s.name); there {
 		p.scopes = slices.Delete(p.scopes, i, i+1)
 	}

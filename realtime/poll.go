@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
@@ -113,6 +114,7 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 	if p.isIncomplete() {
 		pause = max(pause, retryPause)
 	}
+	t.pause.Store(int64(pause))
 	versions := p.versions()
 	j := socket.NewJoiner()
 	p.out.Drain(j) // the HTML of these versions may still be in the outbox
@@ -160,6 +162,7 @@ type poll struct {
 	server *http.Server
 	news   chan struct{}
 	over   chan struct{} // closed with the connection
+	pause  atomic.Int64  // ms until the client's next poll, once it is answered
 
 	mu     sync.Mutex
 	frames []*socket.Frame

@@ -39,6 +39,8 @@ func (p *page) command(text []byte, isText bool) {
 		p.flush()
 	case "sub":
 		p.subscribe(cmd)
+	case "do":
+		p.reportActivity(cmd)
 	case "unsub":
 		p.turn.Lock()
 		defer p.turn.Unlock()
@@ -206,6 +208,7 @@ func (p *page) admit(r *request, number int64) wire.Reason {
 		p.tooLarge("components", cfg.MaxTargets)
 		return wire.Limit
 	}
+	p.enterPlace(r.scope)
 	return ""
 }
 

@@ -148,6 +148,18 @@ func (m *moved) Revoke(ctx context.Context, r actors.Revoked, keep time.Duration
 	return m.at().Revoke(ctx, r, keep)
 }
 
+func (m *moved) WritePresence(ctx context.Context, w store.PresenceWrite) (bool, error) {
+	return m.at().WritePresence(ctx, w)
+}
+
+func (m *moved) ReadPresence(ctx context.Context, place string, limit int) ([]store.Present, error) {
+	return m.at().ReadPresence(ctx, place, limit)
+}
+
+func (m *moved) SweepPresence(ctx context.Context, age time.Duration, limit int) (bool, error) {
+	return m.at().SweepPresence(ctx, age, limit)
+}
+
 func (m *moved) Revocations(ctx context.Context, after int64, limit int) ([]actors.Revoked, int64, error) {
 	return m.at().Revocations(ctx, after, limit)
 }

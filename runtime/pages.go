@@ -49,6 +49,9 @@ func (rt *Runtime) Follow(receive func(actors.Broadcast)) (stop func()) {
 	return rt.notify.Broadcasts.Subscribe(receive)
 }
 
+// Presence returns the part of the store in which package web records who is at which place.
+func (rt *Runtime) Presence() store.Presence { return rt.store }
+
 // SingleOwner reports whether this process has the database to itself, so that nothing changes unless this process changes it.
 func (rt *Runtime) SingleOwner() bool { return rt.cfg.SingleOwner }
 

@@ -65,6 +65,10 @@ function announceData(root, revision) {
 document.addEventListener("lockstep:update", (event) => announceData(/** @type {Element} */ (event.target), /** @type {any} */ (event).detail.revision));
 announceData(document.documentElement);
 
+/** @param {any} event */
+const onInput = ({ target }) => target.closest?.("[data-ls-doing]") && import("./doing.js").then((m) => m.report(target), () => {});
+addEventListener("input", onInput, true);
+
 // The default notice. lockstep.css has its style.
 
 /** Texts by status. `data-ls-text-STATUS` on the html element replaces one. */

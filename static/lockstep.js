@@ -12,7 +12,7 @@ export { entered, isSameField, isTick, restore, sent, setDefault } from "./field
 export { untilFree } from "./hold.js";
 export { parsePage } from "./html.js";
 export { morph } from "./morph.js";
-export { backoff } from "./socket.js";
+export { backoff, scopes, send } from "./socket.js";
 
 const page = /** @type {any} */ (document);
 const loaded = Symbol.for("lockstep");

@@ -166,7 +166,7 @@ function check(seconds = 3) {
 }
 
 /** @param {object} frame */
-const send = (frame) => socket?.readyState === 1 && socket.send(JSON.stringify(frame));
+export const send = (frame) => socket?.readyState === 1 && socket.send(JSON.stringify(frame));
 
 /** @param {string} data */
 function receive(data) {

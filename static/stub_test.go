@@ -193,12 +193,15 @@ func (st *stub) socket(w http.ResponseWriter, r *http.Request) {
 			st.mu.Unlock()
 			return
 		}
-		var f frame
+		var f struct {
+			frame
+			Doing string `json:"d"` // in a frame of the server, d is a list
+		}
 		if err := json.Unmarshal(data, &f); err != nil {
 			st.t.Errorf("frame %s: %v", data, err)
 		}
 		st.set(func(st *stub) { st.texts = append(st.texts, string(data)) })
-		for _, answer := range st.hear(f, c, num) {
+		for _, answer := range st.hear(f.frame, c, num) {
 			st.write(c, answer)
 		}
 	}

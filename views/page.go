@@ -32,6 +32,9 @@ type Page struct {
 	Outcome *Outcome
 	Logger  *slog.Logger // for warnings to the developer; nil is slog.Default()
 
+	// Visitors is nil if the application does not use Presence.
+	Visitors Visitors
+
 	// Sealed, if set, is called before a token is written. If it returns an error, the render fails. The server uses it to keep
 	// responses with tokens out of shared caches.
 	Sealed func() error

@@ -55,6 +55,9 @@ type Config struct {
 	// ViewerContext returns the context that policies and per-viewer components get while a socket is open. It is called
 	// with the request that opened the socket. Nil: the context of that request.
 	ViewerContext func(*http.Request) context.Context
+	// Person returns how the visitor in ctx appears in a views.Presence. It is called when such a page is rendered and when it subscribes.
+	// A visitor without an ID sees the others and is not listed. Nil: pages cannot show presence.
+	Person func(ctx context.Context) views.Person
 	// Address returns the network address of a visitor, to limit the connections of strangers. Nil: realtime.ClientAddress.
 	Address func(*http.Request) string
 	// Subscribe wraps the Subscribe policy. The first middleware is the outermost. Policies and components of the viewer see the values
@@ -120,6 +123,8 @@ type Live struct {
 	static  string // address of the files that browsers load
 	mount   string // the base path if At made this Live, otherwise ""
 
+	visitors *visitors // nil without Config.Person
+
 	warnScript sync.Once
 }
 
@@ -163,7 +168,14 @@ func New(rt Runtime, cfg Config) (*Live, error) {
 	return l, nil
 }
 
-func (l *Live) makeHub() error {
+func (l *Live) makeHub() (err error) {
+	var places realtime.Presence
+	if l.cfg.Person != nil {
+		if l.visitors, err = newVisitors(l); err != nil {
+			return err
+		}
+		places = l.visitors
+	}
 	pushed, err := views.NewRenderer(l.rt.Definition, l.page(Identity{}))
 	if err != nil {
 		return err
@@ -174,7 +186,7 @@ func (l *Live) makeHub() error {
 	}
 	l.hub, err = realtime.New(realtime.Config{
 		Source: l.rt, Queries: l.rt, Renderer: pushed, Sealer: l.sealer, Build: l.cfg.Build,
-		Identify: l.cfg.Identify, ViewerContext: l.cfg.ViewerContext, Detach: detach,
+		Identify: l.cfg.Identify, ViewerContext: l.cfg.ViewerContext, Detach: detach, Presence: places,
 		Subscribe: l.cfg.Subscribe, Origins: l.cfg.Origins, Logger: l.log,
 		Heartbeat: l.cfg.Heartbeat, WriteStall: l.cfg.WriteStall, Recheck: l.cfg.Recheck, Compare: compare,
 		Renew: l.cfg.Renew, Address: l.cfg.Address, Resyncs: l.cfg.Resyncs, Metrics: l.cfg.Metrics,
@@ -186,10 +198,14 @@ func (l *Live) makeHub() error {
 
 // page returns what components need to render a page for a visitor.
 func (l *Live) page(who Identity) views.Page {
-	return views.Page{
+	p := views.Page{
 		Reader: l.rt, Sealer: l.sealer, Build: l.cfg.Build, Static: l.static, Logger: l.log,
 		Viewer: l.sealer.Viewer(who.Principal, who.Session) + l.mount,
 	}
+	if l.visitors != nil {
+		p.Visitors = l.visitors
+	}
+	return p
 }
 
 // Identify returns who sent a request, according to Config.Identify.
@@ -207,7 +223,13 @@ func (l *Live) Revoke(ctx context.Context, what realtime.Revocation) error {
 }
 
 // Run keeps open pages up to date until ctx ends, and returns after their sockets are closed.
-func (l *Live) Run(ctx context.Context) error { return l.hub.Run(ctx) }
+func (l *Live) Run(ctx context.Context) error {
+	if l.visitors != nil {
+		// The tracker stops together with the hub and not after it, so that the people whose sockets the hub closes stay listed.
+		defer start(ctx, l.visitors.tracker.Run).stop()
+	}
+	return l.hub.Run(ctx)
+}
 
 // basePath returns the base path for a setting, without a slash at the end.
 func basePath(path string) (string, error) {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -48,11 +49,12 @@ func Rev(r int64) Revision { return Revision(strconv.FormatInt(r, 10)) }
 
 // Command is any frame that a client sends.
 type Command struct {
-	Type   string      `json:"t"` // sub, unsub, ping, pong
+	Type   string      `json:"t"` // sub, unsub, do, ping, pong
 	Number int64       `json:"n,omitempty"`
 	Lists  bool        `json:"lists,omitempty"`  // the client can apply changes of lists
 	Scopes []Subscribe `json:"scopes,omitempty"` // of a sub
-	Scope  string      `json:"s,omitempty"`      // of an unsub
+	Scope  string      `json:"s,omitempty"`      // of an unsub or a do
+	Doing  string      `json:"d,omitempty"`      // of a do: an activity, or "" for its end
 }
 
 // Subscribe asks for one scope of a page.
@@ -85,6 +87,8 @@ func ParseCommand(text []byte) (Command, error) {
 	switch c.Type {
 	case "unsub":
 		valid = validScope(c.Scope)
+	case "do":
+		valid = validScope(c.Scope) && activity.MatchString(c.Doing)
 	case "sub":
 		valid = len(c.Scopes) > 0
 		for _, s := range c.Scopes {
@@ -130,7 +134,10 @@ func parseSubscribe(text string) (c Command, ok bool) {
 	return c, ok && text == "]}"
 }
 
-var knownCommands = map[string]bool{"sub": true, "unsub": true, "ping": true, "pong": true}
+var knownCommands = map[string]bool{"sub": true, "unsub": true, "do": true, "ping": true, "pong": true}
+
+// activity matches what a client may report. Other viewers receive it, so it is one short word.
+var activity = regexp.MustCompile(`^[\w-]{0,32}$`)
 
 func validScope(name string) bool { return name != "" && len(name) <= MaxScopeName }
 

@@ -53,6 +53,7 @@ func TestGoldenFrames(t *testing.T) {
 			{Scope: "s2", Token: "0a1b2c3d.OTHER", Version: "VERSION7"},
 		}},
 		"unsub": {Type: "unsub", Scope: "s1"},
+		"do":    {Type: "do", Scope: "s1", Doing: "typing"},
 		"ping":  {Type: "ping"},
 		"pong":  {Type: "pong"},
 	}

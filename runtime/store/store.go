@@ -425,6 +425,8 @@ type Store interface {
 	// before after where the database was taken back; 0 where there never was one.
 	Revocations(ctx context.Context, after int64, limit int) (list []actors.Revoked, newest int64, err error)
 
+	Presence
+
 	// History reads the turns of a run in their order, by the last of them (Activation.History).
 	History(ctx context.Context, last string) ([]actors.HistoryTurn, error)
 	// LatestRun reads the latest run of an actor; Missing if it had none.

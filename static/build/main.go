@@ -59,7 +59,7 @@ func build(folder string) (map[string][]byte, error) {
 	if err := b.bundle(entry); err != nil {
 		return nil, err
 	}
-	for _, name := range slices.Sorted(maps.Keys(b.onDemand)) {
+	for name := b.nextOnDemand(); name != ""; name = b.nextOnDemand() {
 		if err := b.bundle(name); err != nil {
 			return nil, err
 		}
@@ -72,6 +72,16 @@ type builder struct {
 	files    map[string][]byte
 	onDemand map[string]bool // modules that are imported with import()
 	inEntry  map[string]bool // modules that the entry contains
+}
+
+// nextOnDemand returns a module that is imported on demand and has no file yet, or "". Each file can import further ones.
+func (b *builder) nextOnDemand() string {
+	for _, name := range slices.Sorted(maps.Keys(b.onDemand)) {
+		if b.files[name] == nil {
+			return name
+		}
+	}
+	return ""
 }
 
 // bundle adds a minified file that contains a module and what it imports. A module that is loaded on demand does not get a

@@ -31,8 +31,10 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 	"github.com/lockstep-go/lockstep/web/webtest/testdata/board"
+	"github.com/lockstep-go/lockstep/web/webtest/testdata/room"
 )
 
 // variable is the environment variable that makes this binary a process of a site. It has a wiring as JSON.
@@ -95,6 +97,10 @@ func serve(text string) error {
 	live, err := web.New(rt, web.Config{
 		Keys: [][]byte{[]byte("32 random bytes of the site's own")}, Build: "fleet",
 		Origins: strings.Fields(w.Origin),
+		Person: func(ctx context.Context) views.Person {
+			name := board.ViewerOf(ctx).Name
+			return views.Person{ID: name, Name: name}
+		},
 		Identify: func(r *http.Request) web.Identity {
 			c, err := r.Cookie("user")
 			if err != nil {
@@ -141,6 +147,7 @@ func (w *wiring) routes(rt *runtime.Runtime, live *web.Live, hints *lossyBus, ch
 	r.Get("/shelf/{id}", live.Page(func(r *http.Request) (templ.Component, error) {
 		return board.ShelfPage(board.Shelves.Ref(chi.URLParam(r, "id"))), nil
 	}))
+	r.Get("/room/{id}", live.Page(func(r *http.Request) (templ.Component, error) { return room.Page(chi.URLParam(r, "id"), false), nil }))
 	answer := func(do func(*http.Request) error) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
 			if err := do(r); err != nil {

@@ -57,6 +57,7 @@ func (p *Page) Submit(css string, fields url.Values) Answer {
 			p.t.Fatalf("webtest: field %q of %s is for a file, which web.Action does not accept: test an upload with Visitor.Client", name, css)
 		}
 	}
+	p.endActivities(form)
 	values := valuesOf(form)
 	maps.Copy(values, fields)
 	maps.DeleteFunc(values, func(_ string, v []string) bool { return v == nil })

@@ -25,6 +25,9 @@ type scope struct {
 	tries      int        // since its last answer
 
 	homeless map[string]*wire.Frame // the newest HTML of targets that have no place, by target
+
+	reportedAt   time.Time  // when an activity was last reported for it
+	reportedForm *html.Node // whose submit ends that activity, or nil
 }
 
 func (s *scope) show(status string) { setAttr(s.node, statusAttr, status) }

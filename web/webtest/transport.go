@@ -74,7 +74,8 @@ type poll struct {
 
 	mu      sync.Mutex
 	newest  int64              // number of the newest subscribe that was sent
-	changed context.CancelFunc // ends the pause or request that runs, because there is a newer subscribe
+	changed context.CancelFunc // ends the pause or request that runs, because there is a newer command
+	doing   []wire.Command     // "do" frames, until a request with them was answered
 }
 
 // pollWait is how long the server waits for news. Over HTTP/1.1 browsers use this short time, because the tabs of a site share a few
@@ -93,12 +94,15 @@ func (t *poll) cut() { t.end() }
 // write implements transport. The next request has the command's effect.
 func (t *poll) write(text []byte) error {
 	command, err := wire.ParseCommand(text)
-	if err != nil || command.Type != "sub" {
+	if err != nil {
 		return err
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if command.Number > t.newest {
+	if command.Type == "do" {
+		t.doing = append(t.doing, command)
+	}
+	if command.Type == "do" || command.Number > t.newest {
 		t.changed()
 	}
 	return nil
@@ -139,12 +143,19 @@ func (t *poll) request() error {
 	for _, number := range t.numbers {
 		t.newest = max(t.newest, number)
 	}
+	reported := len(t.doing)
+	if reported > 0 {
+		commands, wait = append(commands, t.doing...), 0
+	}
 	t.mu.Unlock()
 	answer, err := t.post(ctx, map[string]any{"protocol": protocols, "wait": wait.Milliseconds(), "commands": commands})
 	if ctx.Err() != nil {
 		return t.ctx.Err()
 	}
 	t.answer = answer
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.doing = t.doing[reported:]
 	return err
 }
 

@@ -63,6 +63,7 @@ func cases() []test {
 		snapshotTests, actionTests, effectTests, sendTests, reminderTests, broadcastTests, destroyTests, processTests, revocationTests, retentionTests, bloatTests, flushTests, raceTests, operatorTests,
 		auditTests,
 		reportTests,
+		presenceTests,
 		runTests,
 		queueTests,
 	} {

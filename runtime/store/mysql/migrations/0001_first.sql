@@ -2,6 +2,26 @@
 -- compared as such, documents the JSON text that Go encoded. Nothing cascades: what is deleted together is deleted by
 -- name, in one transaction. Every step can be run again, since each commits by itself.
 
+-- A lease for each process that has people at a place. Rows of presence are visible until their lease expires.
+CREATE TABLE IF NOT EXISTS lockstep_presence_leases (
+	id          VARBINARY(191) NOT NULL,
+	lease_until BIGINT         NOT NULL,
+	PRIMARY KEY (id),
+	KEY lockstep_presence_expiry (lease_until)
+) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- Who has a page open at a place: a row for each person and process.
+CREATE TABLE IF NOT EXISTS lockstep_presence (
+	place   VARBINARY(191)  NOT NULL,
+	person  VARBINARY(191)  NOT NULL,
+	lease   VARBINARY(191)  NOT NULL,
+	name    VARBINARY(255)  NOT NULL,
+	picture VARBINARY(2048) NOT NULL,
+	doing   VARBINARY(32)   NOT NULL,
+	PRIMARY KEY (place, person, lease),
+	KEY lockstep_presence_lease (lease)
+) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
 CREATE TABLE IF NOT EXISTS lockstep_processes (
 	id            VARBINARY(191) NOT NULL,
 	kind          VARBINARY(191) NOT NULL,

@@ -2,6 +2,25 @@
 -- made by clients; every key is compared byte by byte. Nothing cascades: what is deleted together is deleted by name,
 -- in one transaction.
 
+-- A lease for each process that has people at a place. Rows of presence are visible until their lease expires.
+CREATE TABLE lockstep.lockstep_presence_leases (
+	id          text   COLLATE "C" NOT NULL PRIMARY KEY,
+	lease_until bigint NOT NULL
+);
+CREATE INDEX lockstep_presence_expiry ON lockstep.lockstep_presence_leases (lease_until);
+
+-- Who has a page open at a place: a row for each person and process.
+CREATE TABLE lockstep.lockstep_presence (
+	place   text COLLATE "C" NOT NULL,
+	person  text COLLATE "C" NOT NULL,
+	lease   text COLLATE "C" NOT NULL,
+	name    text NOT NULL,
+	picture text NOT NULL,
+	doing   text NOT NULL,
+	PRIMARY KEY (place, person, lease)
+);
+CREATE INDEX lockstep_presence_lease ON lockstep.lockstep_presence (lease);
+
 CREATE TABLE lockstep.lockstep_processes (
 	id            text   COLLATE "C" NOT NULL PRIMARY KEY,
 	kind          text   NOT NULL,

@@ -1,6 +1,25 @@
 -- The tables of Lockstep. Times are microseconds since the epoch, documents the JSON text that Go encoded, ids UUIDs
 -- made by clients. Nothing cascades: what is deleted together is deleted by name, in one transaction.
 
+-- A lease for each process that has people at a place. Rows of presence are visible until their lease expires.
+CREATE TABLE lockstep_presence_leases (
+	id          TEXT    NOT NULL PRIMARY KEY,
+	lease_until INTEGER NOT NULL
+) STRICT, WITHOUT ROWID;
+CREATE INDEX lockstep_presence_expiry ON lockstep_presence_leases (lease_until);
+
+-- Who has a page open at a place: a row for each person and process.
+CREATE TABLE lockstep_presence (
+	place   TEXT NOT NULL,
+	person  TEXT NOT NULL,
+	lease   TEXT NOT NULL,
+	name    TEXT NOT NULL,
+	picture TEXT NOT NULL,
+	doing   TEXT NOT NULL,
+	PRIMARY KEY (place, person, lease)
+) STRICT;
+CREATE INDEX lockstep_presence_lease ON lockstep_presence (lease);
+
 CREATE TABLE lockstep_processes (
 	id            TEXT    NOT NULL PRIMARY KEY,
 	kind          TEXT    NOT NULL,
