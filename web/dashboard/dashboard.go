@@ -26,6 +26,8 @@ type dashboard struct {
 	routes        []route
 	ownTabs       []ownTab
 
+	componentStyles []string
+
 	rt          *runtime.Runtime
 	live        *web.Live
 	connections http.Handler // of live

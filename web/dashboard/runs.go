@@ -1,0 +1,216 @@
+package dashboard
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/runtime"
+)
+
+const (
+	// shownSteps is how many steps the page of a run shows. Its JSON has all.
+	shownSteps = 200
+	// stalledAfter is how long the next message of a run can be due before its page warns.
+	stalledAfter = 30 * time.Second
+
+	noUnfinishedRun = "This actor has no unfinished run."
+)
+
+func init() {
+	addPage(page[runsParams, runsData]{
+		name: "runs", path: "/runs", params: parseRunsParams, access: needs[runsParams]("list", "run"), read: readRuns, show: runsPage,
+	})
+	addPage(page[actorKey, runData]{
+		name: "run", path: "/runs/{type}/{id}", title: actorKey.title, params: parseActorKey, read: readRun, show: runPage,
+		access: needsFor[actorKey]("show", "run"), inspect: needsFor[actorKey]("inspect", "run"),
+	})
+	addRunAction("cancel", action[actorKey]{
+		label:   "Cancel the run",
+		confirm: askAboutActor("Cancel the run of %s?", "Its waits end, and it begins no new steps. Steps in progress end first. Then its compensations run."),
+		run:     actOnActor(runtime.Admin.CancelRun, "The run of %s is being cancelled.", noUnfinishedRun),
+	})
+	addRunAction("terminate", action[actorKey]{
+		label: "Terminate", typed: actorKey.id,
+		confirm: askAboutActor("Terminate the run of %s?", "It ends at once, and its compensations do not run. The actor keeps its state."),
+		run:     actOnActor(runtime.Admin.TerminateRun, "The run of %s was terminated.", noUnfinishedRun),
+	})
+	addRunAction("retry", action[actorKey]{
+		label: "Retry", run: actOnActor(runtime.Admin.RetryRun, "The run of %s is tried again now.", "The run does not wait for another attempt."),
+	})
+	addRunAction("check", action[actorKey]{label: "Check this build", run: checkRun})
+}
+
+// addRunAction registers an action on the run of an actor. The policy is asked about its name.
+func addRunAction(name string, a action[actorKey]) {
+	a.path, a.params, a.access, a.back = "/runs/{type}/{id}/"+name, parseActorKey, needsFor[actorKey](name, "run"), actorKey.runPath
+	addAction(a)
+}
+
+func checkRun(ctx context.Context, s source, k actorKey) (outcome, error) {
+	check, err := s.admin.CheckRun(ctx, k.address())
+	switch {
+	case !check.Found:
+		return outcome{text: noUnfinishedRun}, err
+	case check.Reason != "":
+		return outcome{text: "The check failed: " + cutText(check.Reason, 500) + "."}, err
+	}
+	return outcome{text: "This build can continue the run."}, err
+}
+
+type runsParams struct {
+	Status actors.RunStatus
+	After  string
+}
+
+func parseRunsParams(r *http.Request) (runsParams, error) {
+	q := r.URL.Query()
+	return runsParams{cmp.Or(actors.RunStatus(q.Get("status")), actors.RunUnfinished), q.Get("after")}, nil
+}
+
+func (p runsParams) url(v view, after string) string {
+	return v.url("/runs", "status", string(p.Status), "after", after)
+}
+
+func (p runsParams) choices(v view) (list []choice) {
+	for _, label := range []string{"Running", "Completed", "Failed", "Cancelled", "Terminated"} {
+		other := runsParams{Status: actors.RunStatus(strings.ToLower(label))}
+		list = append(list, choice{label: label, url: other.url(v, ""), current: other.Status == p.Status})
+	}
+	return list
+}
+
+type runsData struct {
+	runtime.Runs
+	Blocked []runtime.ActorStatus `json:"blocked,omitempty"`
+}
+
+func readRuns(ctx context.Context, s source, p runsParams) (d runsData, err error) {
+	d.Runs, err = s.admin.Runs(ctx, runtime.RunSelection{Status: p.Status, After: p.After, Limit: pageRows})
+	if err != nil || p.Status != actors.RunUnfinished {
+		return d, err
+	}
+	blocked, err := s.admin.ListActors(ctx, runtime.ActorSelection{State: runtime.ActorsBlocked, Limit: pageRows})
+	d.Blocked = blocked.Actors
+	return d, err
+}
+
+func (d runsData) progressOf(r runtime.Run) templ.Component {
+	switch {
+	case slices.ContainsFunc(d.Blocked, func(a runtime.ActorStatus) bool { return a.Type == r.Type && a.ID == r.ActorID }):
+		return State(Failed, "blocked")
+	case r.Status == actors.RunUnfinished:
+		return State(Waiting, "waits for "+describeWaits(r.Waits))
+	case r.Status == actors.RunCompleted:
+		return State(Done, "completed")
+	case r.Status == actors.RunFailed:
+		return State(Failed, r.ErrorKind)
+	}
+	return State(Rejected, string(r.Status))
+}
+
+func describeWaits(waits []string) string {
+	return strings.Join(waits[:min(len(waits), 3)], ", ") + textIf(len(waits) > 3, " and more")
+}
+
+type runData struct {
+	runtime.RunHistory
+	Processes map[string]int `json:"processes"` // how many are running, for each of the run's builds
+}
+
+func readRun(ctx context.Context, s source, k actorKey) (d runData, err error) {
+	var found bool
+	if d.RunHistory, found, err = s.admin.Run(ctx, k.address(), s.Inspect); !found {
+		return d, cmp.Or(err, livequery.ErrNotFound)
+	}
+	processes, err := s.admin.Processes(ctx)
+	d.Processes = map[string]int{}
+	for _, b := range d.Builds {
+		for _, p := range processes {
+			if p.State == "running" && !p.Stale && (p.Build == b.Build || p.ID == b.Build) {
+				d.Processes[b.Build]++
+			}
+		}
+	}
+	return d, err
+}
+
+func (d runData) isUnfinished() bool { return d.Status == actors.RunUnfinished }
+
+// verdict returns the most important thing about a run, and a sentence that explains it.
+func (d runData) verdict(v view) (tone Tone, sentence, explanation string) {
+	after := " after " + duration(d.EndedAt.Sub(d.StartedAt)) + "."
+	failure := d.ErrorKind + textIf(d.ErrorText != "", ": "+d.ErrorText)
+	switch {
+	case d.Status == actors.RunCompleted:
+		return Good, "Completed" + after, ""
+	case d.Status == actors.RunFailed:
+		return Bad, "Failed" + after, failure
+	case !d.isUnfinished():
+		return Normal, "Was " + string(d.Status) + after, ""
+	case !d.PausedAt.IsZero():
+		return Warn, "Its actor has been paused since " + v.clock(d.PausedAt) + ".", "The run continues when the actor is resumed."
+	case d.FailedAttempts > 0:
+		return Bad, fmt.Sprintf("Blocked: its code fails after a step. Attempt %d %s.", d.FailedAttempts+1, v.dueIn(d.DueAt)), failure
+	case !d.DueAt.IsZero() && v.Now.Sub(d.DueAt) > stalledAfter:
+		return Warn, "Its next message has waited for " + v.since(d.DueAt) + ".", "No worker has taken it."
+	}
+	sentence = "Waits for " + describeWaits(d.Waits) + "."
+	for _, s := range d.Steps {
+		if s.EndedAt.IsZero() && s.ErrorKind != "" {
+			return Warn, sentence, "The last attempt at " + s.Name + " failed with " + s.ErrorKind + textIf(s.ErrorText != "", ": "+s.ErrorText)
+		}
+	}
+	return Normal, sentence, "It last continued at " + v.clock(d.WaitsSince) + "."
+}
+
+// stepLook is how a step is shown.
+type stepLook struct {
+	shape Shape
+	text  string
+	bar   string // class of its bar
+}
+
+func (d runData) lookOf(v view, s runtime.RunStep) stepLook {
+	switch ended := !s.EndedAt.IsZero(); {
+	case ended && s.ErrorKind != "":
+		return stepLook{Failed, strings.TrimPrefix(s.ErrorKind, "$"), "fail"}
+	case ended && s.Attempts == 0:
+		return stepLook{Done, "ended", "old"}
+	case ended:
+		return stepLook{Done, "succeeded" + textIf(s.Attempts > 1, fmt.Sprint(" at attempt ", s.Attempts)), ""}
+	case !d.isUnfinished():
+		return stepLook{Rejected, "not finished", "old"}
+	case s.NextAttempt.IsZero() && s.Attempts > 0:
+		return stepLook{Running, fmt.Sprint("attempt ", s.Attempts), "open"}
+	case s.ErrorKind != "":
+		return stepLook{Retrying, fmt.Sprintf("attempt %d %s", s.Attempts+1, v.dueIn(s.NextAttempt)), "wait"}
+	}
+	return stepLook{Waiting, "waiting", "open"}
+}
+
+// compensations says what happens, or has happened, if the run fails.
+func (d runData) compensations() string {
+	functions := number(d.Compensations) + plural(d.Compensations, " compensation", " compensations")
+	switch {
+	case d.Compensations == 0:
+		return "The code has registered none with OnFailure."
+	case d.Compensating && d.Status == actors.RunTerminated:
+		return "The run was terminated while it ran its " + functions + "."
+	case d.Compensating && d.isUnfinished():
+		return "The run has failed or was cancelled, and now runs its " + functions + "."
+	case d.Compensating:
+		return functions + " ran."
+	case d.isUnfinished():
+		return functions + " will run if the run fails or is cancelled."
+	}
+	return functions + " did not run."
+}
