@@ -62,7 +62,7 @@ var arrows = map[string][]string{
 // engine are the packages below runtime/internal. Each may import those before it, as the table in docs/architecture.md says.
 var engine = []string{
 	"ids", "inflight", "program", "telemetry", "backoff", "callers", "tasks", "groupcommit", "notify", "outbox", "journal",
-	"actor", "turns", "registry", "reports", "retention", "queries",
+	"actor", "turns", "registry", "reports", "retention", "retries", "queries",
 }
 
 func init() {

@@ -19,6 +19,14 @@ import (
 //	DeadLetters   list     dead_letter, or inspect for error texts and arguments
 //	Retry         retry    dead_letter, with its id
 //	RetryAll      retry    dead_letter, without an id and then with that of each
+//	DeadLetter    list     dead_letter, or inspect with its id
+//	Causes        list     dead_letter, as do BulkRetry and BulkRetries
+//	StartRetry    retry    dead_letter, as does PreviewRetry
+//	StopRetry     stop     retry, with its id
+//	Queues        list     queue, as do Partitions and StoppedQueues
+//	StopQueue     stop     queue, with its name
+//	StartQueue    start    queue, with its name
+//	Reminders     list     reminder
 //	FailedEffects list     effect, or inspect for error texts and arguments
 //	RetryEffect   retry    effect, with its id
 //	RetryEffects  retry    effect, without an id and then with that of each

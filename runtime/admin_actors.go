@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -177,21 +178,30 @@ type Reminder struct {
 	Calendar  string    `json:"calendar,omitzero"`      // a location and a cron expression, or ""
 	CatchUp   string    `json:"catch_up"`
 	Late      float64   `json:"late_seconds,omitzero"` // how long it has been due
+
+	instance string
+}
+
+// Cursor returns the ReminderSelection.After that continues a list after this reminder.
+func (r Reminder) Cursor() string {
+	return formatPosition(r.TriedAt, r.instance) + "/" + r.Operation + "/" + r.Key
 }
 
 // ReminderSelection says which reminders are meant.
 type ReminderSelection struct {
 	Type  string // only of this actor type; "" is any
 	Late  bool   // only those that should have fired
+	After string // the Cursor of the last one of the page before
 	Limit int    // 100 if zero, at most MaxAdminList
 }
 
-// Reminders lists reminders in the order in which they are tried, of the first MaxAdminList.
+// Reminders lists reminders in the order in which they are tried.
 func (a Admin) Reminders(ctx context.Context, s ReminderSelection) ([]Reminder, error) {
 	if err := a.may(ctx, "list", "reminder", ""); err != nil {
 		return nil, err
 	}
-	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
+	cursor, name, _ := strings.Cut(storableText(s.After), "/")
+	after, limit, err := parsePaging(cursor, s.Limit)
 	if err != nil {
 		return nil, err
 	}
@@ -199,22 +209,20 @@ func (a Admin) Reminders(ctx context.Context, s ReminderSelection) ([]Reminder, 
 	if err != nil {
 		return nil, fmt.Errorf("list reminders: %w", err)
 	}
-	stored, err := a.rt.store.Reminders(ctx, MaxAdminList)
+	page := store.ReminderPage{Type: storableText(s.Type), After: store.Scheduled{Due: after.At, Instance: after.ID}, Limit: limit}
+	page.After.Operation, page.After.Name, _ = strings.Cut(name, "/")
+	if s.Late {
+		page.LateAt = now
+	}
+	stored, err := a.rt.store.Reminders(ctx, page)
 	if err != nil {
 		return nil, fmt.Errorf("list reminders: %w", err)
 	}
 	list := []Reminder{}
 	for _, r := range stored {
-		if len(list) == limit {
-			break
-		}
-		late := now.Sub(r.Next)
-		if s.Type != "" && s.Type != r.Type || s.Late && late < 0 {
-			continue
-		}
 		list = append(list, Reminder{
 			Type: r.Type, ActorID: r.ID, Operation: r.Operation, Key: r.Name, Next: r.Next, TriedAt: r.Due,
-			Every: r.Interval.Seconds(), Calendar: r.Calendar, CatchUp: r.CatchUp, Late: max(late, 0).Seconds(),
+			Every: r.Interval.Seconds(), Calendar: r.Calendar, CatchUp: r.CatchUp, Late: max(now.Sub(r.Next), 0).Seconds(), instance: r.Instance,
 		})
 	}
 	return list, nil

@@ -9,12 +9,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
-
-	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
@@ -164,7 +160,8 @@ func (a Admin) Do(ctx context.Context, r actors.AdminRequest, f func(context.Con
 
 // action describes an operator's action with a result of type T, which must survive encoding as JSON.
 type action[T any] struct {
-	name, resource, id string          // what the policy is asked about; "preview" is a dry run
+	name, resource, id string // what the policy is asked about
+	dryRun             bool
 	invalid            error           // what is wrong with the request; only operators whom the policy allows get it
 	detail             string          // without arguments, states and error texts
 	arguments          json.RawMessage // without hidden fields
@@ -206,7 +203,7 @@ func (o Operator) check() error {
 
 func (x action[T]) entry(o Operator, r actors.AdminRequest) store.AuditEntry {
 	kind := AuditChange
-	if x.name == "preview" || x.name == "check" {
+	if x.dryRun || x.name == "check" {
 		kind = AuditView
 	}
 	e := newAuditEntry(o, r, kind, AuditUnknown)
@@ -334,32 +331,4 @@ func (r *recentEntries) add(e store.AuditEntry) bool {
 	}
 	r.added[recentKey(e)] = now
 	return true
-}
-
-// describeFilter writes pairs of names and values as "type:order message:place". It leaves out empty values.
-func describeFilter(pairs ...string) string {
-	var words []string
-	for pair := range slices.Chunk(pairs, 2) {
-		if pair[1] != "" {
-			words = append(words, pair[0]+":"+pair[1])
-		}
-	}
-	return strings.Join(words, " ")
-}
-
-// formatPosition returns the cursor of a row in a list that is ordered by time and id.
-func formatPosition(at time.Time, id string) string { return fmt.Sprint(at.UnixMicro(), "-", id) }
-
-// parsePaging validates the cursor and the limit of such a list. An empty cursor is its beginning.
-func parsePaging(cursor string, limit int) (store.Position, int, error) {
-	limit, err := bounded("limit", limit, 100, MaxAdminList)
-	if err != nil || cursor == "" {
-		return store.Position{}, limit, err
-	}
-	at, id, _ := strings.Cut(cursor, "-")
-	micros, err := strconv.ParseInt(at, 10, 64)
-	if err != nil || uuid.Validate(id) != nil {
-		return store.Position{}, 0, &OutOfRange{"after", fmt.Sprintf("%.60q", cursor), "the cursor of the last row of the page before"}
-	}
-	return store.Position{At: time.UnixMicro(micros), ID: id}, limit, nil
 }

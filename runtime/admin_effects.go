@@ -15,6 +15,7 @@ import (
 // EffectSelection selects effects that were given up.
 type EffectSelection struct {
 	Name    string // only effects of this name; "" is any
+	After   string // for FailedEffects: the Cursor of the last one of the page before
 	Limit   int    // 100 if zero, at most MaxAdminList
 	Details bool   // lists error texts and arguments too, for which the policy is asked about another action
 }
@@ -33,18 +34,21 @@ type FailedEffect struct {
 	Arguments json.RawMessage `json:"arguments,omitempty"`  // with EffectSelection.Details
 }
 
+// Cursor returns the EffectSelection.After that continues a list after this effect.
+func (e FailedEffect) Cursor() string { return formatPosition(e.FailedAt, e.ID) }
+
 // FailedEffects lists effects that were given up, the oldest first. Effects that their executor rejected are not among
 // them.
 func (a Admin) FailedEffects(ctx context.Context, s EffectSelection) ([]FailedEffect, error) {
 	if err := a.mayList(ctx, "effect", s.Details); err != nil {
 		return nil, err
 	}
-	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
+	after, limit, err := parsePaging(s.After, s.Limit)
 	if err != nil {
 		return nil, err
 	}
 	list := []FailedEffect{}
-	err = a.eachFailedEffect(ctx, s.Name, func(e *store.FailedEffect) (more bool, err error) {
+	err = a.eachFailedEffect(ctx, s.Name, after, func(e *store.FailedEffect) (more bool, err error) {
 		f := FailedEffect{
 			ID: e.ID, Name: e.Name, Type: e.Type, ActorID: e.ActorID, Attempts: e.Attempt, FailedAt: e.FailedAt, ErrorKind: e.ErrorKind,
 		}
@@ -106,7 +110,7 @@ func (a Admin) retryEffects(ctx context.Context, s EffectSelection, limit int) (
 		return nil, fmt.Errorf("retry effects: %w", err)
 	}
 	answers := []Retry{}
-	err = a.eachFailedEffect(ctx, s.Name, func(e *store.FailedEffect) (more bool, err error) {
+	err = a.eachFailedEffect(ctx, s.Name, store.Position{}, func(e *store.FailedEffect) (more bool, err error) {
 		if e.FailedAt.After(begun) { // perhaps one that this call has retried
 			return false, nil
 		}
@@ -123,17 +127,16 @@ func (a Admin) retryEffects(ctx context.Context, s EffectSelection, limit int) (
 }
 
 // eachFailedEffect passes failed effects to each, the oldest first, until it returns false.
-func (a Admin) eachFailedEffect(ctx context.Context, name string, each func(*store.FailedEffect) (more bool, err error)) error {
+func (a Admin) eachFailedEffect(ctx context.Context, name string, after store.Position, each func(*store.FailedEffect) (more bool, err error)) error {
 	const page = 100
-	var at store.FailedEffect
 	for {
-		effects, err := a.rt.store.FailedEffects(ctx, name, at.FailedAt, at.ID, page)
+		effects, err := a.rt.store.FailedEffects(ctx, storableText(name), after.At, after.ID, page)
 		if err != nil {
 			return fmt.Errorf("list failed effects: %w", err)
 		}
 		for i := range effects {
-			at = effects[i]
-			if more, err := each(&at); err != nil || !more {
+			after = store.Position{At: effects[i].FailedAt, ID: effects[i].ID}
+			if more, err := each(&effects[i]); err != nil || !more {
 				return err
 			}
 		}

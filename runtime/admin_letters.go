@@ -1,17 +1,17 @@
 package runtime
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/internal/ids"
-	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -20,16 +20,26 @@ const MaxAdminList = 1000
 
 // Selection says which dead letters are meant.
 type Selection struct {
-	Type      string // only of this actor type; "" is any
-	Operation string // only of this operation; "" is any
-	Limit     int    // 100 if zero, at most MaxAdminList
-	Retried   bool   // lists also those that were retried; RetryAll has no use for them
-	Details   bool   // lists with error texts and arguments, which the policy is asked about by another name
+	Type      string    // only of this actor type; "" is any
+	Operation string    // only of this operation; "" is any
+	ErrorKind string    // only with an error of this kind, like *url.Error; "" is any
+	Since     time.Time // only those that failed then or later
+	After     string    // for DeadLetters: the Cursor of the last one of the page before
+	Limit     int       // 100 if zero, at most MaxAdminList
+	Retried   bool      // lists also those that were retried; RetryAll has no use for them
+	Details   bool      // lists with error texts and arguments, which the policy is asked about by another name
 }
 
-func (s *Selection) has(d *store.DeadLetter) bool {
-	return (s.Type == "" || s.Type == d.Message.Type) && (s.Operation == "" || s.Operation == d.Message.Operation) &&
-		(s.Retried || d.Replacement == "")
+func (s *Selection) matches(c store.Cause) bool {
+	return c == store.Cause{Type: cmp.Or(s.Type, c.Type), Operation: cmp.Or(s.Operation, c.Operation), ErrorKind: cmp.Or(s.ErrorKind, c.ErrorKind)}
+}
+
+func (s *Selection) describe() string {
+	since := ""
+	if !s.Since.IsZero() {
+		since = s.Since.UTC().Format(time.RFC3339)
+	}
+	return describeFilter("type", s.Type, "message", s.Operation, "error", s.ErrorKind, "since", since)
 }
 
 // DeadLetter is a message that was given up: its attempts were used up, or an error was permanent.
@@ -48,39 +58,138 @@ type DeadLetter struct {
 	Replacement string          `json:"replacement,omitempty"` // id of the message that a retry made
 }
 
-// DeadLetters lists given-up messages, the newest first. It looks through the newest MaxAdminList.
+// Cursor returns the Selection.After that continues a list after this letter.
+func (d DeadLetter) Cursor() string { return formatPosition(d.FailedAt, d.ID) }
+
+// DeadLetters lists given-up messages, the newest first.
 func (a Admin) DeadLetters(ctx context.Context, s Selection) ([]DeadLetter, error) {
 	if err := a.mayList(ctx, "dead_letter", s.Details); err != nil {
 		return nil, err
 	}
-	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
+	letters, err := a.listLetters(ctx, s)
 	if err != nil {
 		return nil, err
 	}
-	stored, err := a.rt.store.DeadLetters(ctx, MaxAdminList)
-	if err != nil {
-		return nil, fmt.Errorf("list dead letters: %w", err)
-	}
 	list := []DeadLetter{}
-	for i := range stored {
-		d := &stored[i]
-		if !s.has(d) {
-			continue
-		}
-		if len(list) == limit {
-			break
-		}
-		m := &d.Message
-		letter := DeadLetter{
-			ID: d.ID, Type: m.Type, ActorID: m.ActorID, Operation: m.Operation, Sequence: m.Sequence, Attempts: m.Attempts,
-			EnqueuedAt: m.EnqueuedAt, FailedAt: d.FailedAt, ErrorKind: d.ErrorKind, Replacement: d.Replacement,
-		}
+	for _, l := range letters {
+		d, found := DeadLetter{
+			ID: l.ID, Type: l.Type, ActorID: l.ActorID, Operation: l.Operation, Sequence: l.Sequence, Attempts: l.Attempts,
+			EnqueuedAt: l.EnqueuedAt, FailedAt: l.At, ErrorKind: l.ErrorKind, Replacement: l.Replacement,
+		}, true
 		if s.Details {
-			letter.ErrorText, letter.Arguments = d.ErrorText, a.rt.program.VisibleArguments(m.Type, m.Operation, m.Arguments)
+			if d, found, err = a.readLetter(ctx, l.ID, true); err != nil {
+				return nil, err
+			}
 		}
-		list = append(list, letter)
+		if found {
+			list = append(list, d)
+		}
 	}
 	return list, nil
+}
+
+func (a Admin) listLetters(ctx context.Context, s Selection) ([]store.Letter, error) {
+	before, limit, err := parsePaging(s.After, s.Limit)
+	if err != nil {
+		return nil, err
+	}
+	pattern := store.Cause{Type: storableText(s.Type), Operation: storableText(s.Operation), ErrorKind: storableText(s.ErrorKind)}
+	page := store.LetterPage{List: store.NewestOpen, Causes: []store.Cause{pattern}, From: store.Position{At: s.Since}}
+	if s.Retried {
+		page.List = store.NewestWithRetried
+	} else if pattern != (store.Cause{}) {
+		if page, err = a.lettersByCause(ctx, s); err != nil {
+			return nil, err
+		}
+	}
+	page.To, page.Limit = before, limit
+	return a.rt.store.ListLetters(ctx, page)
+}
+
+// lettersByCause returns a page of the selected letters that were not retried, without a limit.
+func (a Admin) lettersByCause(ctx context.Context, s Selection) (store.LetterPage, error) {
+	causes, err := a.rt.store.Causes(ctx)
+	causes = slices.DeleteFunc(causes, func(c store.Cause) bool { return !s.matches(c) })
+	return store.LetterPage{List: store.NewestOfCauses, Causes: causes, From: store.Position{At: s.Since}}, err
+}
+
+// lettersUntilNow is lettersByCause for a retry: the page begins with the oldest letter, and ends with the one that is the newest now.
+func (a Admin) lettersUntilNow(ctx context.Context, s Selection) (page store.LetterPage, newest store.Position, err error) {
+	if page, err = a.lettersByCause(ctx, s); err != nil {
+		return page, newest, err
+	}
+	page.Limit = 1
+	last, err := a.rt.store.ListLetters(ctx, page)
+	if err != nil || len(last) == 0 {
+		return store.LetterPage{}, newest, err
+	}
+	page.List, page.To = store.OldestOfCauses, last[0].Next()
+	return page, last[0].Position, nil
+}
+
+// DeadLetter reads one given-up message, retried or not, and reports whether it exists. With details it has the error text and the
+// arguments, for which the policy is asked about "inspect".
+func (a Admin) DeadLetter(ctx context.Context, id string, details bool) (d DeadLetter, found bool, err error) {
+	if details {
+		err = a.may(ctx, "inspect", "dead_letter", id)
+	} else {
+		err = a.may(ctx, "list", "dead_letter", "")
+	}
+	if err != nil || !isID(id) {
+		return d, false, err
+	}
+	return a.readLetter(ctx, id, details)
+}
+
+func (a Admin) readLetter(ctx context.Context, id string, details bool) (d DeadLetter, found bool, err error) {
+	stored, outcome, err := a.rt.store.DeadLetter(ctx, id)
+	if err != nil || outcome != store.Done {
+		return d, false, err
+	}
+	m := &stored.Message
+	d = DeadLetter{
+		ID: id, Type: m.Type, ActorID: m.ActorID, Operation: m.Operation, Sequence: m.Sequence, Attempts: m.Attempts,
+		EnqueuedAt: m.EnqueuedAt, FailedAt: stored.FailedAt, ErrorKind: stored.ErrorKind, Replacement: stored.Replacement,
+	}
+	if details {
+		d.ErrorText, d.Arguments = stored.ErrorText, a.rt.program.VisibleArguments(m.Type, m.Operation, m.Arguments)
+	}
+	return d, true, nil
+}
+
+// Cause is a group of dead letters that were not retried, with the same actor type, operation and kind of error.
+type Cause struct {
+	Type      string    `json:"type"`
+	Operation string    `json:"operation"`
+	ErrorKind string    `json:"error_kind"`
+	Count     int       `json:"count"` // up to MaxCount
+	First     time.Time `json:"first"`
+	Last      time.Time `json:"last"`
+}
+
+// Causes groups the dead letters that Type, Operation, ErrorKind and Since select, the largest group first.
+func (a Admin) Causes(ctx context.Context, s Selection) ([]Cause, error) {
+	if err := a.may(ctx, "list", "dead_letter", ""); err != nil {
+		return nil, err
+	}
+	page, err := a.lettersByCause(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	page.Limit = MaxCount
+	counts, err := a.countLetters(ctx, page)
+	list := make([]Cause, len(counts))
+	for i, c := range counts {
+		list[i] = Cause{c.Type, c.Operation, c.ErrorKind, c.Count, c.First, c.Last}
+	}
+	slices.SortStableFunc(list, func(a, b Cause) int { return b.Count - a.Count })
+	return list, err
+}
+
+// countLetters counts the letters of those causes that have some in the page.
+func (a Admin) countLetters(ctx context.Context, page store.LetterPage) ([]store.LetterCount, error) {
+	counts, err := a.rt.store.CountLetters(ctx, page)
+	return slices.DeleteFunc(counts, func(c store.LetterCount) bool { return c.Count == 0 }), err
 }
 
 // RetryOutcome is what became of one dead letter or failed effect.
@@ -133,7 +242,7 @@ func (a Admin) Retry(ctx context.Context, id string) (Retry, error) {
 }
 
 func (a Admin) retry(ctx context.Context, id string) (Retry, error) {
-	m, outcome, err := a.rt.store.Retry(ctx, id, ids.New(), a.rt.cfg.Mailbox)
+	m, outcome, err := a.rt.retrier.Retry(ctx, id)
 	if err != nil {
 		return Retry{}, fmt.Errorf("retry dead letter %s: %w", id, err)
 	}
@@ -141,8 +250,6 @@ func (a Admin) retry(ctx context.Context, id string) (Retry, error) {
 	switch outcome {
 	case store.Done:
 		r.Outcome, r.Message = Retried, m.ID
-		a.rt.notify.WorkForAll(tasks.Messages, m.Type, 0)
-		a.rt.emit.DeadLetterRetried(ctx, &m)
 	case store.Duplicate:
 		r.Outcome, r.Message = WasRetried, m.ID
 	case store.Full:
@@ -157,58 +264,41 @@ func (a Admin) retry(ctx context.Context, id string) (Retry, error) {
 
 // RetryAll retries up to Limit dead letters, in the order in which they failed, and answers for each. Where an actor's
 // mailbox is full, or the policy denies a letter, later ones of that actor are left alone too, so that what is retried
-// keeps its order. On an error the answers so far are returned with it.
+// keeps its order. On an error the answers so far are returned with it. For more than MaxAdminList, use StartRetry.
 func (a Admin) RetryAll(ctx context.Context, s Selection) ([]Retry, error) {
 	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
-	x := action[[]Retry]{name: "retry", resource: "dead_letter", detail: describeFilter("type", s.Type, "message", s.Operation), invalid: err, summary: retriesSummary}
+	x := action[[]Retry]{name: "retry", resource: "dead_letter", detail: s.describe(), invalid: err, summary: retriesSummary}
 	return act(ctx, a, x, func() ([]Retry, error) { return a.retryAll(ctx, s, limit) })
 }
 
 func (a Admin) retryAll(ctx context.Context, s Selection, limit int) ([]Retry, error) {
-	s.Retried = false
+	page, err := a.lettersByCause(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	page.List, page.Limit = store.OldestOfCauses, limit
+	letters, err := a.rt.store.ListLetters(ctx, page)
+	if err != nil {
+		return nil, err
+	}
 	answers := []Retry{}
 	held := map[actors.Address]RetryOutcome{}
-	err := a.eachLetter(ctx, func(d *store.DeadLetter) (more bool, err error) {
-		if !s.has(d) {
-			return true, nil
-		}
-		actor := actors.Address{Type: d.Message.Type, ID: d.Message.ActorID}
-		r := Retry{ID: d.ID, Outcome: held[actor]}
-		if r.Outcome == "" && !a.mayRetry(ctx, "dead_letter", d.ID) {
+	for _, l := range letters {
+		actor := actors.Address{Type: l.Type, ID: l.ActorID}
+		r := Retry{ID: l.ID, Outcome: held[actor]}
+		if r.Outcome == "" && !a.mayRetry(ctx, "dead_letter", l.ID) {
 			r.Outcome = RetryDenied
 		}
 		if r.Outcome == "" {
-			if r, err = a.retry(ctx, d.ID); err != nil {
-				return false, err
+			if r, err = a.retry(ctx, l.ID); err != nil {
+				return answers, err
 			}
 		}
 		if r.Outcome == RetryFull || r.Outcome == RetryDenied {
 			held[actor] = r.Outcome
 		}
-		r.Type, r.ActorID, r.Operation = d.Message.Type, d.Message.ActorID, d.Message.Operation
+		r.Type, r.ActorID, r.Operation = l.Type, l.ActorID, l.Operation
 		answers = append(answers, r)
-		return len(answers) < limit, nil
-	})
-	return answers, err
-}
-
-// eachLetter hands over dead letters, oldest first, until each has had enough.
-func (a Admin) eachLetter(ctx context.Context, each func(*store.DeadLetter) (more bool, err error)) error {
-	const page = 100
-	var at store.DeadLetter
-	for {
-		letters, err := a.rt.store.DeadLettersAfter(ctx, at.FailedAt, at.ID, page)
-		if err != nil {
-			return fmt.Errorf("list dead letters: %w", err)
-		}
-		for i := range letters {
-			at = letters[i]
-			if more, err := each(&at); err != nil || !more {
-				return err
-			}
-		}
-		if len(letters) < page {
-			return nil
-		}
 	}
+	return answers, nil
 }

@@ -65,7 +65,7 @@ func (a Admin) Prune(ctx context.Context, o PruneOptions) (Pruned, error) {
 	if !known {
 		return Pruned{}, &OutOfRange{"kind", fmt.Sprintf("%.60q", string(o.What)), "messages, instances or processes"}
 	}
-	x := action[Pruned]{name: "preview", resource: resource, detail: o.describe(), invalid: a.checkPrune(&o), summary: Pruned.summary}
+	x := action[Pruned]{name: "preview", resource: resource, dryRun: !o.Execute, detail: o.describe(), invalid: a.checkPrune(&o), summary: Pruned.summary}
 	if o.Execute {
 		x.name = "prune"
 	}

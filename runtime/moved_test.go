@@ -246,6 +246,42 @@ func (m *moved) ForgetAudit(ctx context.Context, age time.Duration, limit int) (
 	return m.at().ForgetAudit(ctx, age, limit)
 }
 
+func (m *moved) Causes(ctx context.Context) ([]store.Cause, error) {
+	return m.at().Causes(ctx)
+}
+
+func (m *moved) CountLetters(ctx context.Context, p store.LetterPage) ([]store.LetterCount, error) {
+	return m.at().CountLetters(ctx, p)
+}
+
+func (m *moved) ListLetters(ctx context.Context, p store.LetterPage) ([]store.Letter, error) {
+	return m.at().ListLetters(ctx, p)
+}
+
+func (m *moved) DeadLetter(ctx context.Context, id string) (store.DeadLetter, store.Outcome, error) {
+	return m.at().DeadLetter(ctx, id)
+}
+
+func (m *moved) QueueBacklogs(ctx context.Context, queues []string, now time.Time, limit int) ([]store.Backlog, error) {
+	return m.at().QueueBacklogs(ctx, queues, now, limit)
+}
+
+func (m *moved) PartitionBacklogs(ctx context.Context, p store.PartitionPage) ([]store.Backlog, error) {
+	return m.at().PartitionBacklogs(ctx, p)
+}
+
+func (m *moved) CountFailedEffects(ctx context.Context, limit int) (map[string]int, error) {
+	return m.at().CountFailedEffects(ctx, limit)
+}
+
+func (m *moved) StopQueue(ctx context.Context, queue string, until time.Time) error {
+	return m.at().StopQueue(ctx, queue, until)
+}
+
+func (m *moved) StoppedQueues(ctx context.Context, queues []string) (map[string]time.Time, error) {
+	return m.at().StoppedQueues(ctx, queues)
+}
+
 func (m *moved) DeadLetters(ctx context.Context, limit int) ([]store.DeadLetter, error) {
 	return m.at().DeadLetters(ctx, limit)
 }
@@ -362,10 +398,6 @@ func (m *moved) OldestEffects(ctx context.Context, after string, limit int) ([]s
 	return m.at().OldestEffects(ctx, after, limit)
 }
 
-func (m *moved) DeadLettersAfter(ctx context.Context, failed time.Time, id string, limit int) ([]store.DeadLetter, error) {
-	return m.at().DeadLettersAfter(ctx, failed, id, limit)
-}
-
-func (m *moved) Reminders(ctx context.Context, limit int) ([]store.Scheduled, error) {
-	return m.at().Reminders(ctx, limit)
+func (m *moved) Reminders(ctx context.Context, p store.ReminderPage) ([]store.Scheduled, error) {
+	return m.at().Reminders(ctx, p)
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
+	"github.com/lockstep-go/lockstep/runtime/internal/retries"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 	"github.com/lockstep-go/lockstep/runtime/internal/turns"
@@ -48,6 +49,7 @@ type Runtime struct {
 	reporter    *reports.Reporter
 	watcher     *reports.Watcher
 	retention   *retention.Retention
+	retrier     retries.Retrier
 
 	recentViews, recentRefusals recentEntries // of the audit log
 
@@ -67,6 +69,7 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	cfg.Types, own.Queries = splitTypes(cfg.Types)
 	defined, err := program.New(cfg.Types, cfg.Effects, cfg.Actions, db.Dialect())
 	rt := &Runtime{store: db, cfg: cfg, id: ids.New(), program: defined}
+	err = errors.Join(err, defined.AddOwnType(rt.retrier.Define()))
 	rt.queries = queries.New(queries.Config{Store: db, Logger: cfg.Logger, InstallTriggers: cfg.InstallTriggers, Strict: testing.Testing()})
 	if err := errors.Join(cfg.validate(), err, rt.AddQueries(own), rt.checkQueues(), rt.checkJournals(), rt.checkLimits()); err != nil {
 		return nil, err

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
+	"github.com/lockstep-go/lockstep/runtime/internal/retries"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/turns"
 )
@@ -35,7 +36,7 @@ func (rt *Runtime) wire() {
 	rt.emit = emit
 	rt.callers = callers.NewList()
 	rt.tasks = tasks.New(db, rt.callers, emit, tasks.Config{
-		Poll: cfg.Poll, PollIdle: cfg.PollIdle, SingleOwner: cfg.SingleOwner, Types: defined.TypeNames, Effects: defined.EffectNames, Queues: len(defined.Queues) > 0,
+		Poll: cfg.Poll, PollIdle: cfg.PollIdle, SingleOwner: cfg.SingleOwner, Types: defined.RunnableNames, Effects: defined.EffectNames, Queues: len(defined.Queues) > 0,
 	})
 	rt.writer = groupcommit.New(db, rt.tasks, emit, cfg.Lease)
 	hints := cfg.Bus
@@ -80,6 +81,7 @@ func (rt *Runtime) wire() {
 	rt.watcher = reports.NewWatcher(reports.WatcherConfig{
 		Store: db, Source: rt.self, Notify: rt.notify, Process: process, SingleOwner: cfg.SingleOwner, Silent: cfg.silentAfter(),
 	})
+	rt.retrier = retries.Retrier{Store: db, Notify: rt.notify, Emit: emit, Mailbox: cfg.Mailbox}
 	rt.retention = &retention.Retention{
 		Store: db, Program: defined, Tasks: rt.tasks, Notify: rt.notify, Emit: emit, Activations: rt.activations,
 		Rules: cfg.retentionRules(), Every: cfg.RetentionEvery, Batch: cfg.RetentionBatch, Lease: cfg.Lease, SweepTimeout: cfg.Heartbeat,

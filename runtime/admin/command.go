@@ -41,6 +41,12 @@ func commands() []command {
 		{"processes", "", "list the processes on this database", processes},
 		{"dead-letters", "", "list messages that were given up", deadLetters},
 		{"retry", "[ID…]", "run given-up messages again, by id or --all", retry},
+		{"causes", "", "count dead letters by actor type, operation and kind of error", causes},
+		{"retry-many", "", "count the dead letters that match; --execute retries them all in the background", retryMany},
+		{"retries", "[stop ID]", "show the progress of such retries, or stop one", bulkRetries},
+		{"queues", "[QUEUE]", "list the queues of effects, or the partitions of one", queues},
+		{"stop-queue", "QUEUE", "let no effect of a queue start for a while", stopQueue},
+		{"start-queue", "QUEUE", "let a stopped queue go on", startQueue},
 		{"failed-effects", "", "list effects that were given up", failedEffects},
 		{"retry-effects", "[ID…]", "perform given-up effects again, by id or --all", retryEffects},
 		{"runs", "[TYPE | VERB …]", "list runs of workflows; show, retry, cancel or terminate TYPE/ID; check whether this build can continue all", runs},
@@ -199,14 +205,14 @@ func processes(f *flag.FlagSet) func(*call, []string) int {
 // selection declares the flags that say which dead letters are meant.
 func selection(f *flag.FlagSet) *runtime.Selection {
 	s := &runtime.Selection{}
-	f.StringVar(&s.Type, "type", "", "only of this actor `type`")
-	f.StringVar(&s.Operation, "operation", "", "only of this `operation`")
+	letterFlags(f, s)
 	f.IntVar(&s.Limit, "limit", 100, fmt.Sprintf("at most this `many`, up to %d", runtime.MaxAdminList))
 	return s
 }
 
 func deadLetters(f *flag.FlagSet) func(*call, []string) int {
 	s := selection(f)
+	afterFlag(f, &s.After)
 	f.BoolVar(&s.Retried, "retried", false, "also those that were retried")
 	f.BoolVar(&s.Details, "details", false, "with texts of errors and arguments of messages, which may hold anything")
 	return func(c *call, _ []string) int {
@@ -217,7 +223,7 @@ func deadLetters(f *flag.FlagSet) func(*call, []string) int {
 		if err != nil {
 			return c.fails(err)
 		}
-		return c.print(map[string]any{"dead_letters": list}, func(t *table) { t.letters(list, s.Details) }, done)
+		return printPage(c, "dead_letters", list, s.Limit, func(t *table) { t.letters(list, s.Details) })
 	}
 }
 
@@ -285,6 +291,7 @@ func effectSelection(f *flag.FlagSet) *runtime.EffectSelection {
 
 func failedEffects(f *flag.FlagSet) func(*call, []string) int {
 	s := effectSelection(f)
+	afterFlag(f, &s.After)
 	f.BoolVar(&s.Details, "details", false, "with texts of errors and arguments of effects, which may contain anything")
 	return func(c *call, _ []string) int {
 		if s.Limit < 1 {
@@ -294,7 +301,7 @@ func failedEffects(f *flag.FlagSet) func(*call, []string) int {
 		if err != nil {
 			return c.fails(err)
 		}
-		return c.print(map[string]any{"failed_effects": list}, func(t *table) { t.failedEffects(list, s.Details) }, done)
+		return printPage(c, "failed_effects", list, s.Limit, func(t *table) { t.failedEffects(list, s.Details) })
 	}
 }
 

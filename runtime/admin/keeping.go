@@ -124,6 +124,7 @@ func cleanup(*flag.FlagSet) func(*call, []string) int {
 func reminders(f *flag.FlagSet) func(*call, []string) int {
 	var s runtime.ReminderSelection
 	f.StringVar(&s.Type, "type", "", "only of this actor `type`")
+	afterFlag(f, &s.After)
 	f.BoolVar(&s.Late, "late", false, "only those that should have fired")
 	f.IntVar(&s.Limit, "limit", 100, fmt.Sprintf("at most this `many`, up to %d", runtime.MaxAdminList))
 	return func(c *call, _ []string) int {
@@ -134,7 +135,7 @@ func reminders(f *flag.FlagSet) func(*call, []string) int {
 		if err != nil {
 			return c.fails(err)
 		}
-		return c.print(map[string]any{"reminders": list}, func(t *table) { t.reminders(list) }, done)
+		return printPage(c, "reminders", list, s.Limit, func(t *table) { t.reminders(list) })
 	}
 }
 

@@ -83,9 +83,12 @@ func (p *AuditPage) Index() AuditIndex {
 
 // Position is a place in a list that is ordered by time and id. The zero Position is where a list begins.
 type Position struct {
-	At time.Time
-	ID string
+	At time.Time `json:"at"`
+	ID string    `json:"id"`
 }
+
+// Next returns a position directly after p. As an upper bound, it includes p.
+func (p Position) Next() Position { return Position{p.At, p.ID + "!"} }
 
 // Upper returns the time in microseconds since the epoch, as the upper bound of a list.
 func (p Position) Upper() int64 {

@@ -17,7 +17,7 @@ type Counts struct {
 	Failed    int // effects that were given up
 	Reminders int // due
 	Sends     int // messages between actors that are due for delivery
-	Dead      int // dead letters that were not retried, among the newest limit
+	Dead      int // dead letters that were not retried
 	Runs      int // unfinished runs of workflows
 
 	ReadySince    time.Time

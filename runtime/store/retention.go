@@ -2,6 +2,7 @@ package store
 
 import (
 	"encoding/json"
+	"math"
 	"time"
 )
 
@@ -39,6 +40,7 @@ func (i *Instance) Quiet() bool {
 // Scheduled is a reminder with the actor that it is for.
 type Scheduled struct {
 	Key
+	Instance  string
 	Operation string
 	Name      string // its key, or ""
 	Next      time.Time
@@ -46,4 +48,21 @@ type Scheduled struct {
 	Interval  time.Duration
 	Calendar  string // of actors.Daily or actors.Cron, or ""
 	CatchUp   string
+}
+
+// ReminderPage selects reminders.
+type ReminderPage struct {
+	Type   string    // only of this actor type; "" is any
+	LateAt time.Time // if not zero, only those that should have fired by then
+	After  Scheduled // the last one of the page before, of which Due, Instance, Operation and Name matter
+	Limit  int
+}
+
+// Latest returns the upper bounds of Scheduled.Next and Scheduled.Due, in microseconds since the epoch. A late reminder whose mailbox was
+// full is tried again within a minute: see RetryAfter.
+func (p *ReminderPage) Latest() (next, due int64) {
+	if p.LateAt.IsZero() {
+		return math.MaxInt64, math.MaxInt64
+	}
+	return p.LateAt.UnixMicro(), p.LateAt.Add(time.Minute).UnixMicro()
 }

@@ -378,6 +378,8 @@ type Due struct {
 // Store is what a database does for a runtime.
 type Store interface {
 	AuditLog
+	Letters
+	Backlogs
 	Tables
 
 	// Dialect names the driver: "sqlite", "postgres", "mysql".
@@ -527,11 +529,8 @@ type Store interface {
 	// given. An effect without limits is in a queue of its own name. Together the queues have up to limit Groups, so that it stays cheap however many
 	// effects there are. If they have as many, some groups of the last queue may be missing, and others follow it.
 	OldestEffects(ctx context.Context, after string, limit int) ([]OldestEffect, error)
-	// DeadLettersAfter reads up to limit of the dead letters that follow (failed, id), oldest first; a zero time is the
-	// beginning.
-	DeadLettersAfter(ctx context.Context, failed time.Time, id string, limit int) ([]DeadLetter, error)
-	// Reminders lists up to limit reminders in the order in which they are tried.
-	Reminders(ctx context.Context, limit int) ([]Scheduled, error)
+	// Reminders lists reminders in the order in which they are tried.
+	Reminders(ctx context.Context, p ReminderPage) ([]Scheduled, error)
 	// Warnings is what was found, when the store was opened, to be weaker than the contract wants: settings under which
 	// an acknowledged commit may be lost.
 	Warnings() []error

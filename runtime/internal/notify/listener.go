@@ -72,7 +72,7 @@ func (l *listener) receive(from string, hints []bus.Hint) {
 		case bus.Watch:
 			l.Watched.Publish(struct{}{})
 		case bus.Messages:
-			if l.Program.Types[h.Name] != nil {
+			if l.Program.Runnable[h.Name] != nil {
 				signal(l.work)
 			}
 		case bus.Effects:

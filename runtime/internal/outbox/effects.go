@@ -56,6 +56,9 @@ type Effects struct {
 
 	running   running
 	abandoned atomic.Int64
+
+	stops        atomic.Pointer[stops]
+	readingStops chan struct{} // of capacity 1: held while they are read
 }
 
 // Run performs effects until ctx ends. Each queue has its own workers, and so has each effect that is in none. So a slow service delays no
@@ -64,6 +67,9 @@ func (x *Effects) Run(ctx context.Context) error {
 	if len(x.Program.EffectNames) == 0 {
 		<-ctx.Done()
 		return nil
+	}
+	if x.readingStops == nil {
+		x.readingStops = make(chan struct{}, 1)
 	}
 	x.running.open(x.workers())
 	queues := newQueues(x)
@@ -88,6 +94,7 @@ func (x *Effects) Run(ctx context.Context) error {
 // claimDue claims effects that are due, as many as there are free workers.
 func (x *Effects) claimDue(ctx context.Context, attempts *inflight.Counter, queues queues) {
 	free := x.running.takeFree() // the end of an effect wakes the task if there are none
+	x.skipStopped(ctx, free)
 	for name, q := range queues {
 		if n := free[name]; n > 0 {
 			delete(free, name)
@@ -133,7 +140,7 @@ func (x *Effects) Abandoned() int { return int(x.abandoned.Load()) }
 // Claim makes a commit claim those of its effects that this process can start at once.
 func (x *Effects) Claim(c *store.Commit) {
 	for i := range c.Effects {
-		if e := &c.Effects[i]; e.Partition == "" && x.running.reserve(e) {
+		if e := &c.Effects[i]; e.Partition == "" && !x.wasStopped(e.Queue) && x.running.reserve(e) {
 			e.Owner, e.Lease = x.Process, x.Lease
 		}
 	}
@@ -170,6 +177,9 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	if e.Tries() > e.MaxAttempts {
 		x.freeWorker(e)
 		x.giveUpLost(e)
+		return
+	}
+	if x.giveBackIfStopped(ctx, e) {
 		return
 	}
 	limited, cancel := context.WithTimeout(ctx, x.Timeout)

@@ -18,9 +18,17 @@ type Program struct {
 	Types     map[string]*actors.Definition
 	TypeNames []string // sorted
 
+	// Runnable has the Types and those of the runtime itself, which only the runtime can call.
+	Runnable      map[string]*actors.Definition
+	RunnableNames []string
+
 	Effects     map[string]actors.Executor
 	EffectNames []string
 	Queues      map[string]*actors.QueueDefinition // that limit effects
+
+	// QueueEffects has the effects of each queue. An effect without limits is in a queue of its own name.
+	QueueEffects map[string][]string
+	QueueNames   []string // sorted
 
 	Actions map[string]actors.CommitExecutor
 }
@@ -46,7 +54,14 @@ func (p *Program) addTypes(types []actors.AnyType) error {
 		problems = append(problems, def.Check())
 	}
 	slices.Sort(p.TypeNames)
+	p.Runnable, p.RunnableNames = maps.Clone(p.Types), slices.Clone(p.TypeNames)
 	return errors.Join(problems...)
+}
+
+// AddOwnType adds an actor type of the runtime itself. Call it before the program is used.
+func (p *Program) AddOwnType(def *actors.Definition) error {
+	p.Runnable[def.Name], p.RunnableNames = def, append(p.RunnableNames, def.Name)
+	return def.Check()
 }
 
 func (p *Program) addEffects(executors []actors.Executor) error {
@@ -61,6 +76,7 @@ func (p *Program) addEffects(executors []actors.Executor) error {
 		}
 	}
 	problems = append(problems, p.addQueues(emitted))
+	p.groupEffects(emitted)
 	for _, x := range executors {
 		if _, twice := p.Effects[x.Name]; twice {
 			problems = append(problems, fmt.Errorf("effect %q has two executors", x.Name))
@@ -98,6 +114,18 @@ func (p *Program) addQueues(effects map[string]*actors.EffectDefinition) error {
 		problems = append(problems, q.Check())
 	}
 	return errors.Join(problems...)
+}
+
+func (p *Program) groupEffects(effects map[string]*actors.EffectDefinition) {
+	p.QueueEffects = map[string][]string{}
+	for _, name := range slices.Sorted(maps.Keys(effects)) {
+		queue := name
+		if q := effects[name].Queue; q != nil {
+			queue = q.Name
+		}
+		p.QueueEffects[queue] = append(p.QueueEffects[queue], name)
+	}
+	p.QueueNames = slices.Sorted(maps.Keys(p.QueueEffects))
 }
 
 func (p *Program) addActions(executors []actors.CommitExecutor, dialect string) error {

@@ -127,7 +127,7 @@ func (c *Claimer) start(claimed *store.ClaimedActor, until int64) {
 	} else {
 		ctx, cancel := context.WithCancelCause(actors.WithTurn(context.Background()))
 		act = &activation{
-			Actor: actor.New(c.Actors, c.Program.Types[claimed.Type], claimed),
+			Actor: actor.New(c.Actors, c.Program.Runnable[claimed.Type], claimed),
 			fence: claimed.Fence, stamp: claimed.Snapshot.Stamp, ctx: ctx, cancel: cancel,
 		}
 		r.Activations.add(act)
@@ -176,7 +176,7 @@ func (c *Claimer) claimDue(ctx context.Context) (more bool, err error) {
 	limit := min(free, maxScan)
 	timerFired := r.Tasks.TimerFired(tasks.Messages)
 	r.workers.busy.Add(limit)
-	s := &store.Scan{Claim: c.newClaim(), Types: c.Program.TypeNames, Skip: r.failedSetups.instances(), Limit: int(limit)}
+	s := &store.Scan{Claim: c.newClaim(), Types: c.Program.RunnableNames, Skip: r.failedSetups.instances(), Limit: int(limit)}
 	if err := <-c.scan(s, 0); err != nil {
 		r.workers.free(limit)
 		r.workers.scarce.Store(false)

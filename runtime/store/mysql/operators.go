@@ -9,10 +9,10 @@ import (
 )
 
 var (
-	countsRead       = declare("Counts")
-	oldestEffects    = declare("OldestEffects")
-	deadLettersAfter = declare("DeadLettersAfter")
-	remindersRead    = declare("Reminders")
+	countsRead      = declare("Counts")
+	oldestEffects   = declare("OldestEffects")
+	remindersRead   = declare("Reminders")
+	remindersOfType = declare("RemindersOfType")
 )
 
 // Warnings are what was found at opening that weakens what the store promises: *WeakDurability.
@@ -66,28 +66,23 @@ func (s *Store) OldestEffects(ctx context.Context, after string, limit int) ([]s
 	})
 }
 
-// DeadLettersAfter reads given-up messages in the order in which they failed.
-func (s *Store) DeadLettersAfter(ctx context.Context, failed time.Time, id string, limit int) ([]store.DeadLetter, error) {
-	return read(ctx, s, "page through dead letters", func(q *session) (list []store.DeadLetter, err error) {
-		at := mailbox.Micros(failed)
-		err = q.all(deadLettersAfter, func(r row) error {
-			list = append(list, readDeadLetter(r))
-			return nil
-		}, at, at, id, limit)
-		return list, err
-	})
-}
-
 // Reminders lists what is scheduled, in the order in which it is tried.
-func (s *Store) Reminders(ctx context.Context, limit int) ([]store.Scheduled, error) {
+func (s *Store) Reminders(ctx context.Context, page store.ReminderPage) ([]store.Scheduled, error) {
+	nextBy, dueBy := page.Latest()
+	after := &page.After
+	from := mailbox.Micros(after.Due)
+	st, args := remindersRead, []any{nextBy, dueBy, from, from, after.Instance, from, after.Instance, after.Operation, after.Name, page.Limit}
+	if page.Type != "" {
+		st, args = remindersOfType, append([]any{page.Type}, args...)
+	}
 	return read(ctx, s, "list reminders", func(q *session) (list []store.Scheduled, err error) {
-		err = q.all(remindersRead, func(r row) error {
+		err = q.all(st, func(r row) error {
 			list = append(list, store.Scheduled{
 				Key: store.Key{Type: r.text(0), ID: r.text(1)}, Operation: r.text(2), Name: r.text(3), Next: r.time(4), Due: r.time(5),
-				Interval: time.Duration(r.int(6)) * time.Microsecond, Calendar: r.text(7), CatchUp: r.text(8),
+				Interval: time.Duration(r.int(6)) * time.Microsecond, Calendar: r.text(7), CatchUp: r.text(8), Instance: r.text(9),
 			})
 			return nil
-		}, limit)
+		}, args...)
 		return list, err
 	})
 }

@@ -29,6 +29,7 @@ var whole = map[string]string{
 
 // sorted are statements that sort what they found.
 var sorted = map[string]string{
+	"PartitionBacklogs": "a limited number of effects", "FailedEffectsCount": "a limited number of effects",
 	"Counters":      "a row for each counter",
 	"WaitingActors": "a limited window", "WaitingByType": "a limited window", "ActorStatuses": "the reminders of one actor", "Timeline": "one page",
 	"ProcessList": "a row for each process", "SweepRead": "one batch", "History": "one batch of ids", "QueueInProgress": "the effects that are in progress",
@@ -36,7 +37,7 @@ var sorted = map[string]string{
 }
 
 var (
-	number = regexp.MustCompile(`((?:sequence|revision|session|position|depth|due_at|lease_until|claimed_at|revoked_at|recorded_at|watched_until|written_at|attempts|version) (?:<=|<|=|>=|>) |\+ |- |LIMIT )\?`)
+	number = regexp.MustCompile(`((?:sequence|revision|session|position|depth|due_at|lease_until|claimed_at|revoked_at|recorded_at|failed_at|watched_until|written_at|attempts|version) (?:<=|<|=|>=|>) |\+ |- |LIMIT )\?`)
 	places = regexp.MustCompile(`(position (?:NOT )?IN \()[^)]*\)`)
 )
 

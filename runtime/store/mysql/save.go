@@ -146,7 +146,7 @@ func (w *work) saveStaged(c *mailbox.Changes) error {
 	}
 	for _, name := range c.SortedReminders() {
 		if r := c.Reminders[name]; r != nil {
-			set.add(name.Instance, name.Operation, name.Key, r.Arguments, r.Interval, r.Calendar, r.CatchUp, r.At, r.At)
+			set.add(name.Instance, name.Operation, name.Key, r.Arguments, r.Interval, r.Calendar, r.CatchUp, r.At, r.At, r.Type)
 		} else {
 			cancelled.add(name.Instance, name.Operation, name.Key)
 		}

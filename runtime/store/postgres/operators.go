@@ -11,10 +11,10 @@ import (
 )
 
 var (
-	countsRead       = declare("Counts")
-	oldestEffects    = declare("OldestEffects")
-	deadLettersAfter = declare("DeadLettersAfter")
-	remindersRead    = declare("Reminders")
+	countsRead      = declare("Counts")
+	oldestEffects   = declare("OldestEffects")
+	remindersRead   = declare("Reminders")
+	remindersOfType = declare("RemindersOfType")
 )
 
 // Warnings are what was found weaker than it should be when the store was opened: a *WeakCommit each.
@@ -61,30 +61,24 @@ func (s *Store) OldestEffects(ctx context.Context, after string, limit int) (lis
 	return list, err
 }
 
-// DeadLettersAfter reads given-up messages in the order in which they failed.
-func (s *Store) DeadLettersAfter(ctx context.Context, failed time.Time, id string, limit int) (list []store.DeadLetter, err error) {
-	err = s.read(ctx, "page through dead letters", func(p *pipe) {
-		p.query(deadLettersAfter, func(rows pgx.Rows) error {
-			d, err := scanDeadLetter(rows)
-			list = append(list, d)
-			return err
-		}, mailbox.Micros(failed), id, limit)
-	})
-	return list, err
-}
-
 // Reminders lists what is scheduled, in the order in which it is tried.
-func (s *Store) Reminders(ctx context.Context, limit int) (list []store.Scheduled, err error) {
+func (s *Store) Reminders(ctx context.Context, page store.ReminderPage) (list []store.Scheduled, err error) {
+	nextBy, dueBy := page.Latest()
+	after := &page.After
+	st, args := remindersRead, []any{nextBy, dueBy, mailbox.Micros(after.Due), after.Instance, after.Operation, after.Name, page.Limit}
+	if page.Type != "" {
+		st, args = remindersOfType, append([]any{page.Type}, args...)
+	}
 	err = s.read(ctx, "list reminders", func(p *pipe) {
 		list = nil
-		p.query(remindersRead, func(rows pgx.Rows) error {
+		p.query(st, func(rows pgx.Rows) error {
 			var r store.Scheduled
 			var next, due, interval int64
-			err := rows.Scan(&r.Type, &r.ID, &r.Operation, &r.Name, &next, &due, &interval, &r.Calendar, &r.CatchUp)
+			err := rows.Scan(&r.Type, &r.ID, &r.Operation, &r.Name, &next, &due, &interval, &r.Calendar, &r.CatchUp, &r.Instance)
 			r.Next, r.Due, r.Interval = mailbox.Time(next), mailbox.Time(due), time.Duration(interval)*time.Microsecond
 			list = append(list, r)
 			return err
-		}, limit)
+		}, args...)
 	})
 	return list, err
 }

@@ -73,12 +73,17 @@ var serves = map[string][]string{
 	"Reminders":          {"reminders_due", "instances_pkey (id)"},
 	"Sweep":              {"messages_sequence (instance_id)"},
 	"DeadLetters":        {"dead_letters_failed"},
-	"DeadLettersAfter":   {"dead_letters_failed (failed_at)"},
+	"Causes":             {"dead_letters_cause (actor_type)"},
+	"LettersCount":       {"dead_letters_cause (actor_type, operation, error_kind, failed_at)"},
+	"RemindersOfType":    {"reminders_type (actor_type, due_at)"},
+	"QueueBacklog":       {"effects_queue (queue)", "effects_owner"},
+	"AuditByObject":      {"audit_object (resource_id, recorded_at)"},
 	"Counts":             {"ready_pick (priority, due_at)", "instances_pkey (id)", "reminders_due (due_at)", "sends_due (due_at)", "effects_due (due_at)"},
 }
 
 // sorts are statements whose rows are sorted, a few of them or in a table that stays small. No other sorts under a lock.
-var sorts = []string{"CountersMerge", "OldestTransaction", "CreateLockWait", "Lock", "LockWait", "Unchanged", "Alarms", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
+var sorts = []string{"PartitionBacklogs", "FailedEffectsCount",
+	"CountersMerge", "OldestTransaction", "CreateLockWait", "Lock", "LockWait", "Unchanged", "Alarms", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
 	"WaitingActors", "WaitingByType", "ActorStatuses",
 	"ProcessList", "ProcessSuspects", "OwnedInstances", "EffectsOf", "Finished", "History", "QueueInProgress", "QueueClaim", "QueueLimitSet", "OldestEffects"}
 

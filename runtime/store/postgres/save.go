@@ -248,7 +248,8 @@ func (w *work) saveReminders(c *mailbox.Changes) {
 			column(set, func(n name) int64 { return c.Reminders[n].Interval }),
 			column(set, func(n name) string { return c.Reminders[n].Calendar }),
 			column(set, func(n name) string { return c.Reminders[n].CatchUp }),
-			column(set, func(n name) int64 { return c.Reminders[n].At }))...)
+			column(set, func(n name) int64 { return c.Reminders[n].At }),
+			column(set, func(n name) string { return c.Reminders[n].Type }))...)
 	}
 }
 

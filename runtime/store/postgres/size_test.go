@@ -28,8 +28,8 @@ var filling = []string{
 	SELECT 'i' || n, 'cart', n FROM generate_series(10, $n / 10, 10) n WHERE n % 100 <> 0`,
 	`INSERT INTO lockstep.lockstep_effects (id, instance_id, message_id, name, queue, max_attempts, due_at, state)
 	SELECT 'e' || n, 'i' || n, 'm' || n || '-9', 'charge', 'charge', 5, n, 'pending' FROM generate_series(1, $n / 100) n`,
-	`INSERT INTO lockstep.lockstep_reminders (instance_id, operation, key, interval, catch_up, next_at, due_at)
-	SELECT 'i' || n, 'expire', '', 0, 'latest', n, n FROM generate_series(1, $n / 100) n`,
+	`INSERT INTO lockstep.lockstep_reminders (instance_id, operation, key, interval, catch_up, next_at, due_at, actor_type)
+	SELECT 'i' || n, 'expire', '', 0, 'latest', n, n, 'cart' FROM generate_series(1, $n / 100) n`,
 	`INSERT INTO lockstep.lockstep_sends (id, instance_id, message_id, target_type, target_id, operation, max_attempts, available_at, due_at)
 	SELECT 's' || n, 'i' || n, 'm' || n || '-9', 'cart', 'a' || n + 1, 'add', 5, n, n FROM generate_series(1, $n / 100) n`,
 	`INSERT INTO lockstep.lockstep_broadcasts (instance_id, id, actor_type, actor_id, revision, previous, message_id, names, shared, owner, claimed_at)

@@ -7,13 +7,14 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
 var (
-	countsRead       = declare("Counts")
-	oldestEffects    = declare("OldestEffects")
-	deadLettersAfter = declare("DeadLettersAfter")
-	remindersRead    = declare("Reminders")
+	countsRead      = declare("Counts")
+	oldestEffects   = declare("OldestEffects")
+	remindersRead   = declare("Reminders")
+	remindersOfType = declare("RemindersOfType")
 )
 
 // WeakCommit is the warning that a power cut may lose commits that were acknowledged.
@@ -69,32 +70,23 @@ func (s *Store) OldestEffects(ctx context.Context, after string, limit int) (lis
 	return list, err
 }
 
-// DeadLettersAfter reads given-up messages in the order in which they failed.
-func (s *Store) DeadLettersAfter(ctx context.Context, failed time.Time, id string, limit int) (list []store.DeadLetter, err error) {
-	var after int64
-	if !failed.IsZero() {
-		after = micros(failed)
-	}
-	err = s.read(ctx, "page through dead letters", func(q session) error {
-		return q.all(deadLettersAfter, func(r row) error {
-			list = append(list, readDeadLetter(r))
-			return nil
-		}, after, id, limit)
-	})
-	return list, err
-}
-
 // Reminders lists what is scheduled, in the order in which it is tried.
-func (s *Store) Reminders(ctx context.Context, limit int) (list []store.Scheduled, err error) {
+func (s *Store) Reminders(ctx context.Context, page store.ReminderPage) (list []store.Scheduled, err error) {
+	nextBy, dueBy := page.Latest()
+	after := &page.After
+	st, args := remindersRead, []any{nextBy, dueBy, mailbox.Micros(after.Due), after.Instance, after.Operation, after.Name, page.Limit}
+	if page.Type != "" {
+		st, args = remindersOfType, append([]any{page.Type}, args...)
+	}
 	err = s.read(ctx, "list reminders", func(q session) error {
 		list = nil
-		return q.all(remindersRead, func(r row) error {
+		return q.all(st, func(r row) error {
 			list = append(list, store.Scheduled{
 				Key: store.Key{Type: r.text(0), ID: r.text(1)}, Operation: r.text(2), Name: r.text(3), Next: r.time(4), Due: r.time(5),
-				Interval: time.Duration(r.int(6)) * time.Microsecond, Calendar: r.text(7), CatchUp: r.text(8),
+				Interval: time.Duration(r.int(6)) * time.Microsecond, Calendar: r.text(7), CatchUp: r.text(8), Instance: r.text(9),
 			})
 			return nil
-		}, limit)
+		}, args...)
 	})
 	return list, err
 }

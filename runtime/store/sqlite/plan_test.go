@@ -26,6 +26,9 @@ var whole = map[string]string{
 // sortsWindow are statements that sort a limited window of an index, or the reminders of one actor.
 var sortsWindow = []string{"WaitingActors", "WaitingByType", "ActorStatuses"}
 
+// grouped are statements that group a limited number of rows.
+var grouped = []string{"PartitionBacklogs", "FailedEffectsCount"}
+
 // Every statement is used, finds its rows by an index and reads them in the order that it needs.
 func TestStatementsUseIndexes(t *testing.T) {
 	s, err := Open(t.Context(), filepath.Join(t.TempDir(), "shop.db"))
@@ -48,7 +51,7 @@ func TestStatementsUseIndexes(t *testing.T) {
 					t.Errorf("%s: %s", name, step)
 				}
 			}
-			if strings.Contains(step, "TEMP B-TREE") && !slices.Contains(sortsWindow, name) && name != "ProcessList" && name != "Tombstone" && name != "QueueInProgress" && name != "OldestEffects" {
+			if strings.Contains(step, "TEMP B-TREE") && !slices.Contains(grouped, name) && !slices.Contains(sortsWindow, name) && name != "ProcessList" && name != "Tombstone" && name != "QueueInProgress" && name != "OldestEffects" {
 				t.Errorf("%s: %s", name, step)
 			}
 		}

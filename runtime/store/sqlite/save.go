@@ -165,7 +165,7 @@ func (w *work) saveStaged(c *mailbox.Changes) error {
 	for _, name := range c.SortedReminders() {
 		var err error
 		if r := c.Reminders[name]; r != nil {
-			_, err = w.exec(reminderSet, name.Instance, name.Operation, name.Key, r.Arguments, r.Interval, r.Calendar, r.CatchUp, r.At, r.At)
+			_, err = w.exec(reminderSet, name.Instance, name.Operation, name.Key, r.Arguments, r.Interval, r.Calendar, r.CatchUp, r.At, r.At, r.Type)
 		} else {
 			_, err = w.exec(reminderCancel, name.Instance, name.Operation, name.Key)
 		}

@@ -111,9 +111,9 @@ var operatorTests = []test{
 			w.pass(time.Minute)
 		}
 		seen := map[string]bool{}
-		var at store.DeadLetter
+		var at store.Letter
 		for range 10 {
-			page, err := w.DeadLettersAfter(w.ctx(), at.FailedAt, at.ID, 2)
+			page, err := w.ListLetters(w.ctx(), store.LetterPage{List: store.OldestOfCauses, Causes: w.causes(), From: at.Position, Limit: 2})
 			w.must(err)
 			if len(page) == 0 {
 				break
@@ -121,19 +121,39 @@ var operatorTests = []test{
 			want(w, "a page is bounded", len(page) <= 2, true)
 			for _, d := range page {
 				want(w, "seen twice", seen[d.ID], false)
-				want(w, "in order", d.FailedAt.Before(at.FailedAt), false)
+				want(w, "in order", d.At.Before(at.At), false)
 				seen[d.ID], at = true, d
 			}
 		}
 		for _, id := range ids {
 			want(w, "seen", seen[id], true)
 		}
-		want(w, "complete", string(at.Message.Arguments), `{"qty":1}`)
+		last, _, err := w.DeadLetter(w.ctx(), at.ID)
+		w.must(err)
+		want(w, "complete", string(last.Message.Arguments), `{"qty":1}`)
+	}},
+	{"O2/reminders_are_filtered_and_paged", func(w *world) {
+		soon := actors.At(w.now().Add(time.Hour))
+		w.remind("a", store.Reminder{Operation: "tick", Key: "1", When: soon})
+		w.remind("a", store.Reminder{Operation: "tick", Key: "2", When: soon})
+		w.remind("b", store.Reminder{Operation: "tick", Key: "3", When: actors.In(3 * time.Hour)})
+		for p, keys := range map[store.ReminderPage]string{{}: "123", {Type: typ}: "123", {Type: "other"}: "", {LateAt: w.now().Add(2 * time.Hour)}: "12"} {
+			var got []byte
+			p.Limit = 1
+			for range 4 {
+				page, err := w.Reminders(w.ctx(), p)
+				w.must(err)
+				for _, r := range page {
+					got, p.After = append(got, r.Name...), r
+				}
+			}
+			want(w, "keys", string(got), keys)
+		}
 	}},
 	{"G25/reminders_are_listed_as_they_come", func(w *world) {
 		w.remind("b", store.Reminder{Operation: "tick", Key: "k", When: actors.In(time.Hour), Interval: time.Minute, CatchUp: actors.All})
 		w.remind("a", store.Reminder{Operation: "expire", When: actors.In(time.Minute)})
-		list, err := w.Reminders(w.ctx(), 10)
+		list, err := w.Reminders(w.ctx(), store.ReminderPage{Limit: 10})
 		w.must(err)
 		want(w, "reminders", len(list), 2)
 		want(w, "the first", list[0].Key, key("a"))
@@ -144,13 +164,13 @@ var operatorTests = []test{
 		want(w, "catch-up", r.CatchUp, string(actors.All))
 		want(w, "next", near(r.Next, w.now().Add(time.Hour)), true)
 		want(w, "tried", r.Due.Equal(r.Next), true)
-		one, err := w.Reminders(w.ctx(), 1)
+		one, err := w.Reminders(w.ctx(), store.ReminderPage{Limit: 1})
 		w.must(err)
 		want(w, "bounded", len(one), 1)
 		w.tell("a")
 		w.pass(2 * time.Minute)
 		w.fire(10, 1) // its mailbox is full
-		list, err = w.Reminders(w.ctx(), 1)
+		list, err = w.Reminders(w.ctx(), store.ReminderPage{Limit: 1})
 		w.must(err)
 		want(w, "it waits", list[0].Key, key("a"))
 		want(w, "and is tried again", list[0].Due.After(list[0].Next), true)

@@ -111,7 +111,7 @@ var reminderTests = []test{
 			want(w, "the next time of "+alarm.Operation, alarm.Next, first.AddDate(0, 0, 4))
 			want(w, "its schedule", alarm.Calendar, "UTC 0 9 * * *")
 		}
-		listed, err := w.Reminders(w.ctx(), 10)
+		listed, err := w.Reminders(w.ctx(), store.ReminderPage{Limit: 10})
 		w.must(err)
 		want(w, "the schedule that operators see", listed[0].Calendar, "UTC 0 9 * * *")
 	}},

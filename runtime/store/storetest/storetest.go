@@ -61,7 +61,7 @@ func cases() []test {
 		inspectTests, journalTests,
 		mailboxTests, identityTests, idempotencyTests, ownershipTests, fenceTests, turnTests, failureTests, deadLetterTests,
 		snapshotTests, actionTests, effectTests, sendTests, reminderTests, broadcastTests, destroyTests, processTests, revocationTests, retentionTests, bloatTests, flushTests, raceTests, operatorTests,
-		auditTests,
+		auditTests, letterTests, backlogTests,
 		reportTests,
 		presenceTests,
 		runTests,

@@ -119,6 +119,7 @@ type ReminderName struct{ Instance, Operation, Key string }
 
 // NewReminder is a reminder that a turn has set.
 type NewReminder struct {
+	Type      string // of its actor
 	Arguments json.RawMessage
 	Interval  int64  // of actors.Every, or 0
 	Calendar  string // of actors.Daily or actors.Cron, or ""

@@ -82,7 +82,7 @@ func (b *Batch) remind(i *Instance, r *store.Reminder) {
 	}
 	b.changes.Reminders[name] = &NewReminder{
 		Arguments: r.Arguments, Interval: r.Interval.Microseconds(), Calendar: r.When.Calendar(), CatchUp: string(cmp.Or(r.CatchUp, actors.Latest)),
-		At: Micros(r.When.From(Time(b.Now))),
+		At: Micros(r.When.From(Time(b.Now))), Type: i.Actor.Type,
 	}
 }
 

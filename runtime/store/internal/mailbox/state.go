@@ -123,7 +123,7 @@ func (b *Batch) bury(i *Instance, m *Message, kind, text, stack string) (store.D
 	c.Status, c.ErrorKind, c.ErrorText = store.Dead, kind, text
 	b.endHead(i, c)
 	m.Status, m.ErrorKind, m.FinishedAt = store.Dead, kind, Time(b.Now)
-	d := store.DeadLetter{ID: m.ID, Message: m.Message, ErrorKind: kind, ErrorText: text, FailedAt: m.FinishedAt}
+	d := store.DeadLetter{ID: m.ID, Message: m.Message, ErrorKind: actors.CleanText(kind, store.MaxErrorKind), ErrorText: text, FailedAt: m.FinishedAt}
 	b.changes.Dead = append(b.changes.Dead, Dead{d, stack})
 	return d, b.answerCaller(m, errors.New(text))
 }

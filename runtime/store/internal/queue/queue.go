@@ -22,7 +22,7 @@ const maxPartitions = 64
 type Limit struct {
 	Partition    string // "" for the queue itself
 	FullAt       int64  // from when a full burst can start
-	StoppedUntil int64  // because an executor returned actors.RetryAfter
+	StoppedUntil int64  // by an operator, or because an executor returned actors.RetryAfter
 }
 
 // Waiting is a pending effect. Unless it is due, it is delayed or in progress.

@@ -177,6 +177,7 @@ CREATE TABLE IF NOT EXISTS lockstep_reminders (
 	instance_id  VARBINARY(191) NOT NULL,
 	operation    VARBINARY(191) NOT NULL,
 	reminder_key VARBINARY(191) NOT NULL,
+	actor_type   VARBINARY(191) NOT NULL,
 	arguments    LONGTEXT,
 	period       BIGINT         NOT NULL, -- between occurrences, or 0
 	calendar     VARBINARY(191) NOT NULL DEFAULT '', -- a location and an expression of five fields
@@ -185,7 +186,8 @@ CREATE TABLE IF NOT EXISTS lockstep_reminders (
 	due_at       BIGINT         NOT NULL,
 	tries        BIGINT         NOT NULL DEFAULT 0,
 	PRIMARY KEY (instance_id, operation, reminder_key),
-	KEY lockstep_reminders_due (due_at),
+	KEY lockstep_reminders_due (due_at, instance_id, operation, reminder_key),
+	KEY lockstep_reminders_type (actor_type, due_at, instance_id, operation, reminder_key),
 	CHECK (period >= 0),
 	CHECK (catch_up IN ('latest', 'all'))
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -218,7 +220,7 @@ CREATE TABLE IF NOT EXISTS lockstep_effects (
 	PRIMARY KEY (id),
 	KEY lockstep_effects_due (state, due_at),
 	KEY lockstep_effects_queue (state, queue, partition_key, priority, due_at),
-	KEY lockstep_effects_finished (state, finished_at, id),
+	KEY lockstep_effects_finished (state, finished_at, id, name),
 	KEY lockstep_effects_owner (owner),
 	KEY lockstep_effects_instance (instance_id, message_id),
 	CHECK (attempts >= 0),
@@ -323,13 +325,15 @@ CREATE TABLE IF NOT EXISTS lockstep_dead_letters (
 	enqueued_at     BIGINT         NOT NULL,
 	available_at    BIGINT         NOT NULL,
 	failed_at       BIGINT         NOT NULL,
-	error_kind      TEXT           NOT NULL,
+	error_kind      VARBINARY(191) NOT NULL,
 	error_text      LONGTEXT       NOT NULL,
 	stack           LONGTEXT       NOT NULL,
 	meta            LONGTEXT,
 	replacement     VARBINARY(191) NOT NULL DEFAULT '', -- id of the message that a retry made
 	PRIMARY KEY (id),
 	KEY lockstep_dead_letters_actor (replacement, actor_type, actor_id, instance_id),
+	KEY lockstep_dead_letters_cause (replacement, actor_type, operation, error_kind, failed_at, id),
+	KEY lockstep_dead_letters_open (replacement, failed_at, id),
 	KEY lockstep_dead_letters_failed (failed_at, id),
 	KEY lockstep_dead_letters_instance (instance_id)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

@@ -17,8 +17,7 @@ SELECT
 	(SELECT COUNT(*) FROM (SELECT 1 FROM lockstep_effects e FORCE INDEX (lockstep_effects_finished) WHERE e.state = 'failed' LIMIT @limit) x),
 	(SELECT COUNT(*) FROM (SELECT 1 FROM lockstep_reminders m FORCE INDEX (lockstep_reminders_due) WHERE m.due_at <= @now LIMIT @limit) x),
 	(SELECT COUNT(*) FROM (SELECT 1 FROM lockstep_sends s FORCE INDEX (lockstep_sends_due) WHERE s.due_at <= @now LIMIT @limit) x),
-	(SELECT COUNT(*) FROM (SELECT d.replacement FROM lockstep_dead_letters d FORCE INDEX (lockstep_dead_letters_failed)
-		ORDER BY d.failed_at DESC, d.id DESC LIMIT @limit) x WHERE x.replacement = ''),
+	(SELECT COUNT(*) FROM (SELECT 1 FROM lockstep_dead_letters d FORCE INDEX (lockstep_dead_letters_open) WHERE d.replacement = '' LIMIT @limit) x),
 	(SELECT COUNT(*) FROM (SELECT 1 FROM lockstep_runs r FORCE INDEX (lockstep_runs_status) WHERE r.status = 'running' LIMIT @limit) x),
 	(SELECT MIN((SELECT r.due_at FROM lockstep_ready r FORCE INDEX (lockstep_ready_pick)
 		WHERE r.priority = p.n AND r.due_at <= @now ORDER BY r.due_at LIMIT 1)) FROM (SELECT -1 AS n UNION ALL SELECT 0 UNION ALL SELECT 1) p),

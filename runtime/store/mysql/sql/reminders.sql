@@ -1,9 +1,20 @@
 -- name: Reminders
 -- Lists reminders with their actors, the next one first (G25).
-SELECT i.actor_type, i.actor_id, r.operation, r.reminder_key, r.next_at, r.due_at, r.period, r.calendar, r.catch_up
+SELECT r.actor_type, (SELECT i.actor_id FROM lockstep_instances i WHERE i.id = r.instance_id), r.operation, r.reminder_key, r.next_at, r.due_at,
+	r.period, r.calendar, r.catch_up, r.instance_id
 FROM lockstep_reminders r FORCE INDEX (lockstep_reminders_due)
-	STRAIGHT_JOIN lockstep_instances i FORCE INDEX (PRIMARY) ON i.id = r.instance_id
-ORDER BY r.due_at LIMIT @limit
+WHERE r.next_at <= @next_by AND r.due_at <= @due_by AND (r.due_at > @due_at OR r.due_at = @due_at AND r.instance_id >= @instance_id)
+	AND (r.due_at, r.instance_id, r.operation, r.reminder_key) > (@due_at, @instance_id, @operation, @key)
+ORDER BY r.due_at, r.instance_id, r.operation, r.reminder_key LIMIT @limit
+
+-- name: RemindersOfType
+-- Lists the reminders of an actor type, the next one first (G25).
+SELECT r.actor_type, (SELECT i.actor_id FROM lockstep_instances i WHERE i.id = r.instance_id), r.operation, r.reminder_key, r.next_at, r.due_at,
+	r.period, r.calendar, r.catch_up, r.instance_id
+FROM lockstep_reminders r FORCE INDEX (lockstep_reminders_type)
+WHERE r.actor_type = @actor_type AND r.next_at <= @next_by AND r.due_at <= @due_by AND (r.due_at > @due_at OR r.due_at = @due_at AND r.instance_id >= @instance_id)
+	AND (r.due_at, r.instance_id, r.operation, r.reminder_key) > (@due_at, @instance_id, @operation, @key)
+ORDER BY r.due_at, r.instance_id, r.operation, r.reminder_key LIMIT @limit
 
 -- name: RemindersDue
 -- Returns due reminders, the longest overdue first (G25).
@@ -31,8 +42,8 @@ WHERE r.instance_id = @instance_id ORDER BY r.operation, r.reminder_key
 
 -- name: RemindersSet
 -- Sets reminders, or moves those with the same operation and key (G25).
-INSERT INTO lockstep_reminders (instance_id, operation, reminder_key, arguments, period, calendar, catch_up, next_at, due_at)
-VALUES /*each*/(@instance_id, @operation, @reminder_key, @arguments, @period, @calendar, @catch_up, @next_at, @due_at)/*end*/
+INSERT INTO lockstep_reminders (instance_id, operation, reminder_key, arguments, period, calendar, catch_up, next_at, due_at, actor_type)
+VALUES /*each*/(@instance_id, @operation, @reminder_key, @arguments, @period, @calendar, @catch_up, @next_at, @due_at, @actor_type)/*end*/
 ON DUPLICATE KEY UPDATE
 	arguments = VALUES(arguments), period = VALUES(period), calendar = VALUES(calendar), catch_up = VALUES(catch_up),
 	next_at = VALUES(next_at), due_at = VALUES(due_at), tries = 0

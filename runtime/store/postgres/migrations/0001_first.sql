@@ -166,6 +166,7 @@ CREATE TABLE lockstep.lockstep_reminders (
 	instance_id text   COLLATE "C" NOT NULL,
 	operation   text   COLLATE "C" NOT NULL,
 	key         text   COLLATE "C" NOT NULL,
+	actor_type  text   COLLATE "C" NOT NULL,
 	arguments   text,
 	interval    bigint NOT NULL CHECK (interval >= 0),
 	calendar    text   NOT NULL DEFAULT '', -- a location and an expression of five fields
@@ -177,7 +178,9 @@ CREATE TABLE lockstep.lockstep_reminders (
 
 CREATE UNIQUE INDEX lockstep_reminders_name ON lockstep.lockstep_reminders (instance_id, operation, key);
 
-CREATE INDEX lockstep_reminders_due ON lockstep.lockstep_reminders (due_at);
+CREATE INDEX lockstep_reminders_due ON lockstep.lockstep_reminders (due_at, instance_id, operation, key);
+
+CREATE INDEX lockstep_reminders_type ON lockstep.lockstep_reminders (actor_type, due_at, instance_id, operation, key);
 
 -- A pending effect may be taken from due_at on; while it is owned, that is the end of the owner's lease.
 -- tried_before counts the attempts before an operator retried it. An effect that was put into no queue is in one of its own name, without
@@ -211,7 +214,7 @@ CREATE INDEX lockstep_effects_due ON lockstep.lockstep_effects (due_at) WHERE st
 
 CREATE INDEX lockstep_effects_queue ON lockstep.lockstep_effects (queue, partition_key, priority, due_at) WHERE state = 'pending';
 
-CREATE INDEX lockstep_effects_failed ON lockstep.lockstep_effects (finished_at, id) WHERE state = 'failed';
+CREATE INDEX lockstep_effects_failed ON lockstep.lockstep_effects (finished_at, id, name) WHERE state = 'failed';
 
 CREATE INDEX lockstep_effects_owner ON lockstep.lockstep_effects (owner) WHERE owner IS NOT NULL;
 
@@ -324,7 +327,7 @@ CREATE TABLE lockstep.lockstep_dead_letters (
 	enqueued_at     bigint NOT NULL,
 	available_at    bigint NOT NULL,
 	failed_at       bigint NOT NULL,
-	error_kind      text   NOT NULL,
+	error_kind      text   COLLATE "C" NOT NULL,
 	error_text      text   NOT NULL,
 	stack           text   NOT NULL,
 	meta            text,
@@ -333,7 +336,12 @@ CREATE TABLE lockstep.lockstep_dead_letters (
 
 CREATE INDEX lockstep_dead_letters_actor ON lockstep.lockstep_dead_letters (actor_type, actor_id) WHERE replacement = '';
 
-CREATE INDEX lockstep_dead_letters_failed ON lockstep.lockstep_dead_letters (failed_at, id);
+CREATE INDEX lockstep_dead_letters_cause ON lockstep.lockstep_dead_letters (actor_type, operation, error_kind, failed_at, id) WHERE replacement = '';
+
+-- Only statements that compare failed_at with 0 can use the next two indexes. The others must read by cause, whatever the statistics say.
+CREATE INDEX lockstep_dead_letters_open ON lockstep.lockstep_dead_letters (failed_at, id) WHERE replacement = '' AND failed_at > 0;
+
+CREATE INDEX lockstep_dead_letters_failed ON lockstep.lockstep_dead_letters (failed_at, id) WHERE failed_at > 0;
 
 CREATE INDEX lockstep_dead_letters_instance ON lockstep.lockstep_dead_letters (instance_id);
 

@@ -18,8 +18,7 @@ SELECT (SELECT now FROM clock),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep.lockstep_effects WHERE state = 'failed' ORDER BY finished_at LIMIT @limit::bigint) x),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep.lockstep_reminders WHERE due_at <= (SELECT now FROM clock) LIMIT @limit::bigint) x),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep.lockstep_sends WHERE due_at <= (SELECT now FROM clock) LIMIT @limit::bigint) x),
-	(SELECT count(*) FROM (SELECT replacement FROM lockstep.lockstep_dead_letters ORDER BY failed_at DESC, id DESC LIMIT @limit::bigint) x
-		WHERE replacement = ''),
+	(SELECT count(*) FROM (SELECT 1 FROM lockstep.lockstep_dead_letters d WHERE d.replacement = '' LIMIT @limit::bigint) x),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep.lockstep_runs WHERE status = 'running' ORDER BY started_at LIMIT @limit::bigint) x),
 	coalesce((SELECT min(d.due_at) FROM unnest('{-1, 0, 1}'::bigint[]) AS p (priority) CROSS JOIN LATERAL (
 		SELECT r.due_at FROM lockstep.lockstep_ready r WHERE r.priority = p.priority AND r.due_at <= (SELECT now FROM clock)

@@ -1,8 +1,20 @@
 -- name: Reminders
 -- Lists reminders with their actors, the next one first (G25).
-SELECT i.actor_type, i.actor_id, r.operation, r.key, r.next_at, r.due_at, r.interval, r.calendar, r.catch_up
-FROM (SELECT * FROM lockstep.lockstep_reminders ORDER BY due_at LIMIT @limit::bigint) r CROSS JOIN LATERAL (
-	SELECT * FROM lockstep.lockstep_instances o WHERE o.id = r.instance_id OFFSET 0) i
+SELECT r.actor_type, (SELECT i.actor_id FROM lockstep.lockstep_instances i WHERE i.id = r.instance_id), r.operation, r.key, r.next_at, r.due_at,
+	r.interval, r.calendar, r.catch_up, r.instance_id
+FROM lockstep.lockstep_reminders r
+WHERE r.next_at <= @next_by::bigint AND r.due_at <= @due_by::bigint
+	AND (r.due_at, r.instance_id, r.operation, r.key) > (@due_at::bigint, @instance_id::text, @operation::text, @key::text)
+ORDER BY r.due_at, r.instance_id, r.operation, r.key LIMIT @limit::bigint
+
+-- name: RemindersOfType
+-- Lists the reminders of an actor type, the next one first (G25).
+SELECT r.actor_type, (SELECT i.actor_id FROM lockstep.lockstep_instances i WHERE i.id = r.instance_id), r.operation, r.key, r.next_at, r.due_at,
+	r.interval, r.calendar, r.catch_up, r.instance_id
+FROM lockstep.lockstep_reminders r
+WHERE r.actor_type = @actor_type::text AND r.next_at <= @next_by::bigint AND r.due_at <= @due_by::bigint
+	AND (r.due_at, r.instance_id, r.operation, r.key) > (@due_at::bigint, @instance_id::text, @operation::text, @key::text)
+ORDER BY r.due_at, r.instance_id, r.operation, r.key LIMIT @limit::bigint
 
 -- name: RemindersDue
 -- Locks due reminders, the longest overdue first. Those that another process fires are skipped (G25).
@@ -27,10 +39,11 @@ FROM lockstep.lockstep_reminders WHERE instance_id = @instance_id::text ORDER BY
 
 -- name: ReminderSet
 -- Sets reminders, or moves those with the same operation and key (G25).
-INSERT INTO lockstep.lockstep_reminders (instance_id, operation, key, arguments, interval, calendar, catch_up, next_at, due_at)
-SELECT v.instance_id, v.operation, v.key, v.arguments, v.every, v.calendar, v.catch_up, v.next_at, v.next_at
-FROM unnest(@instance_id::text[], @operation::text[], @key::text[], @arguments::text[], @every::bigint[], @calendar::text[], @catch_up::text[], @next_at::bigint[])
-	AS v (instance_id, operation, key, arguments, every, calendar, catch_up, next_at)
+INSERT INTO lockstep.lockstep_reminders (instance_id, operation, key, arguments, interval, calendar, catch_up, next_at, due_at, actor_type)
+SELECT v.instance_id, v.operation, v.key, v.arguments, v.every, v.calendar, v.catch_up, v.next_at, v.next_at, v.actor_type
+FROM unnest(@instance_id::text[], @operation::text[], @key::text[], @arguments::text[], @every::bigint[], @calendar::text[], @catch_up::text[],
+		@next_at::bigint[], @actor_type::text[])
+	AS v (instance_id, operation, key, arguments, every, calendar, catch_up, next_at, actor_type)
 WHERE current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
 ON CONFLICT (instance_id, operation, key) DO UPDATE SET
 	arguments = excluded.arguments, interval = excluded.interval, calendar = excluded.calendar, catch_up = excluded.catch_up,

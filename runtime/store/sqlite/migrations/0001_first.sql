@@ -177,6 +177,7 @@ CREATE TABLE lockstep_reminders (
 	instance_id TEXT    NOT NULL,
 	operation   TEXT    NOT NULL,
 	key         TEXT    NOT NULL,
+	actor_type  TEXT    NOT NULL,
 	arguments   TEXT,
 	interval    INTEGER NOT NULL CHECK (interval >= 0),
 	calendar    TEXT    NOT NULL DEFAULT '', -- a location and an expression of five fields
@@ -187,7 +188,9 @@ CREATE TABLE lockstep_reminders (
 	PRIMARY KEY (instance_id, operation, key)
 ) STRICT, WITHOUT ROWID;
 
-CREATE INDEX lockstep_reminders_due ON lockstep_reminders (due_at);
+CREATE INDEX lockstep_reminders_due ON lockstep_reminders (due_at, instance_id, operation, key);
+
+CREATE INDEX lockstep_reminders_type ON lockstep_reminders (actor_type, due_at, instance_id, operation, key);
 
 -- A pending effect may be taken from due_at on; while it is owned, that is the end of the owner's lease.
 -- tried_before counts the attempts before an operator retried it. An effect that was put into no queue is in one of its own name, without
@@ -220,7 +223,7 @@ CREATE INDEX lockstep_effects_due ON lockstep_effects (due_at) WHERE state = 'pe
 
 CREATE INDEX lockstep_effects_queue ON lockstep_effects (queue, partition_key, priority, due_at) WHERE state = 'pending';
 
-CREATE INDEX lockstep_effects_failed ON lockstep_effects (finished_at) WHERE state = 'failed';
+CREATE INDEX lockstep_effects_failed ON lockstep_effects (finished_at, id, name) WHERE state = 'failed';
 
 CREATE INDEX lockstep_effects_owner ON lockstep_effects (owner) WHERE owner IS NOT NULL;
 
@@ -335,6 +338,10 @@ CREATE TABLE lockstep_dead_letters (
 ) STRICT, WITHOUT ROWID;
 
 CREATE INDEX lockstep_dead_letters_actor ON lockstep_dead_letters (actor_type, actor_id) WHERE replacement = '';
+
+CREATE INDEX lockstep_dead_letters_cause ON lockstep_dead_letters (actor_type, operation, error_kind, failed_at, id) WHERE replacement = '';
+
+CREATE INDEX lockstep_dead_letters_open ON lockstep_dead_letters (failed_at, id) WHERE replacement = '';
 
 CREATE INDEX lockstep_dead_letters_failed ON lockstep_dead_letters (failed_at);
 

@@ -12,7 +12,7 @@ SELECT
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_effects WHERE state = 'failed' ORDER BY finished_at LIMIT @limit)),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_reminders WHERE due_at <= @now LIMIT @limit)),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_sends WHERE due_at <= @now LIMIT @limit)),
-	(SELECT count(*) FROM (SELECT replacement FROM lockstep_dead_letters ORDER BY failed_at DESC LIMIT @limit) WHERE replacement = ''),
+	(SELECT count(*) FROM (SELECT 1 FROM lockstep_dead_letters d INDEXED BY lockstep_dead_letters_open WHERE d.replacement = '' LIMIT @limit)),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_runs WHERE status = 'running' LIMIT @limit)),
 	(SELECT min((SELECT r.due_at FROM lockstep_ready r WHERE r.priority = p.value AND r.due_at <= @now ORDER BY r.due_at LIMIT 1))
 		FROM json_each('[-1, 0, 1]') p),

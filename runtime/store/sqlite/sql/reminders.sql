@@ -1,7 +1,7 @@
 -- name: ReminderSet
 -- Sets a reminder, or moves the one with the same operation and key (G25).
-INSERT INTO lockstep_reminders (instance_id, operation, key, arguments, interval, calendar, catch_up, next_at, due_at)
-VALUES (@instance_id, @operation, @key, @arguments, @interval, @calendar, @catch_up, @next_at, @due_at)
+INSERT INTO lockstep_reminders (instance_id, operation, key, arguments, interval, calendar, catch_up, next_at, due_at, actor_type)
+VALUES (@instance_id, @operation, @key, @arguments, @interval, @calendar, @catch_up, @next_at, @due_at, @actor_type)
 ON CONFLICT (instance_id, operation, key) DO UPDATE SET
 	arguments = excluded.arguments, interval = excluded.interval, calendar = excluded.calendar, catch_up = excluded.catch_up,
 	next_at = excluded.next_at, due_at = excluded.due_at, tries = 0
@@ -12,9 +12,21 @@ DELETE FROM lockstep_reminders WHERE instance_id = @instance_id AND operation = 
 
 -- name: Reminders
 -- Lists reminders with their actors, the next one first (G25).
-SELECT i.actor_type, i.actor_id, r.operation, r.key, r.next_at, r.due_at, r.interval, r.calendar, r.catch_up
-FROM lockstep_reminders r CROSS JOIN lockstep_instances i ON i.id = r.instance_id
-ORDER BY r.due_at LIMIT @limit
+SELECT r.actor_type, (SELECT i.actor_id FROM lockstep_instances i WHERE i.id = r.instance_id), r.operation, r.key, r.next_at, r.due_at,
+	r.interval, r.calendar, r.catch_up, r.instance_id
+FROM lockstep_reminders r INDEXED BY lockstep_reminders_due
+WHERE r.next_at <= @next_by AND r.due_at <= @due_by
+	AND (r.due_at, r.instance_id, r.operation, r.key) > (@due_at, @instance_id, @operation, @key)
+ORDER BY r.due_at, r.instance_id, r.operation, r.key LIMIT @limit
+
+-- name: RemindersOfType
+-- Lists the reminders of an actor type, the next one first (G25).
+SELECT r.actor_type, (SELECT i.actor_id FROM lockstep_instances i WHERE i.id = r.instance_id), r.operation, r.key, r.next_at, r.due_at,
+	r.interval, r.calendar, r.catch_up, r.instance_id
+FROM lockstep_reminders r INDEXED BY lockstep_reminders_type
+WHERE r.actor_type = @actor_type AND r.next_at <= @next_by AND r.due_at <= @due_by
+	AND (r.due_at, r.instance_id, r.operation, r.key) > (@due_at, @instance_id, @operation, @key)
+ORDER BY r.due_at, r.instance_id, r.operation, r.key LIMIT @limit
 
 -- name: RemindersWaiting
 -- Reports whether there is something to do, before the write lock is taken.

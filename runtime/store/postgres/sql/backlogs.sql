@@ -1,0 +1,35 @@
+-- name: QueueBacklog
+-- Counts the first pending effects of a queue, and all that are in progress (O2).
+SELECT count(*), count(CASE WHEN g.due_at <= @now::bigint THEN 1 END), coalesce(min(g.due_at), 0),
+	(SELECT count(*) FROM lockstep.lockstep_effects e
+		WHERE e.owner IS NOT NULL AND e.state || '' = 'pending' AND e.queue || '' = @queue::text AND e.due_at > @now::bigint)
+FROM (SELECT e.due_at FROM lockstep.lockstep_effects e WHERE e.state = 'pending' AND e.queue = @queue::text
+	ORDER BY e.partition_key, e.priority, e.due_at LIMIT @limit::bigint) g
+
+-- name: PartitionBacklogs
+-- Counts the first pending effects of a queue by partition (O2).
+SELECT p.partition_key, p.pending, p.due, p.first_due,
+	coalesce((SELECT l.stopped_until FROM lockstep.lockstep_queue_limits l WHERE l.queue = @queue::text AND l.partition_key = p.partition_key), 0)
+FROM (SELECT g.partition_key, count(*) AS pending, count(CASE WHEN g.due_at <= @now::bigint THEN 1 END) AS due, min(g.due_at) AS first_due
+	FROM (SELECT e.partition_key, e.due_at FROM lockstep.lockstep_effects e
+		WHERE e.state = 'pending' AND e.queue = @queue::text AND e.partition_key >= @first::text
+		ORDER BY e.partition_key, e.priority, e.due_at LIMIT @effects::bigint) g
+	GROUP BY g.partition_key ORDER BY g.partition_key LIMIT @partitions::bigint) p
+ORDER BY p.partition_key
+
+-- name: FailedEffectsCount
+-- Counts the newest effects that were given up, by name (O2).
+SELECT g.name, count(*)
+FROM (SELECT e.name FROM lockstep.lockstep_effects e WHERE e.state = 'failed' ORDER BY e.finished_at DESC LIMIT @limit::bigint) g
+GROUP BY g.name
+
+-- name: QueueStopSet
+-- Stops or starts a whole queue for an operator (O17).
+INSERT INTO lockstep.lockstep_queue_limits (queue, partition_key, full_at, stopped_until) VALUES (@queue::text, '', 0, @until::bigint)
+ON CONFLICT (queue, partition_key) DO UPDATE SET stopped_until = excluded.stopped_until
+
+-- name: QueuesStopped
+-- Returns which of some queues are stopped (O17).
+SELECT l.queue, l.stopped_until FROM lockstep.lockstep_queue_limits l
+WHERE l.queue = ANY (@queues::text[]) AND l.partition_key = ''
+	AND l.stopped_until > (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
