@@ -11,7 +11,7 @@ import (
 type AuditLog interface {
 	// AddAudit stores an entry with the database's time, unless one with its Key exists. It returns the entry that has the key afterwards.
 	AddAudit(ctx context.Context, e AuditEntry) (AuditEntry, error)
-	// FinishAudit stores the Outcome, Summary and Result of the entry with this ID.
+	// FinishAudit stores the Outcome, Summary and Result of the entry with this Key.
 	FinishAudit(ctx context.Context, e AuditEntry) error
 	// AuditEntries lists entries without their results, the newest first.
 	AuditEntries(ctx context.Context, p AuditPage) ([]AuditEntry, error)

@@ -41,7 +41,7 @@ func (s *Store) AddAudit(ctx context.Context, e store.AuditEntry) (stored store.
 // FinishAudit stores the outcome of an entry.
 func (s *Store) FinishAudit(ctx context.Context, e store.AuditEntry) error {
 	return s.transact(ctx, "finish an audit entry", lockTimeout, func(w *work) error {
-		w.exec(auditFinish, e.Outcome, e.Summary, document(e.Result), e.ID)
+		w.exec(auditFinish, e.Outcome, e.Summary, document(e.Result), e.Key)
 		return nil
 	})
 }

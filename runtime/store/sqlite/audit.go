@@ -41,7 +41,7 @@ func (s *Store) AddAudit(ctx context.Context, e store.AuditEntry) (stored store.
 // FinishAudit stores the outcome of an entry.
 func (s *Store) FinishAudit(ctx context.Context, e store.AuditEntry) error {
 	return s.write(ctx, "finish an audit entry", func(w *work) error {
-		_, err := w.exec(auditFinish, e.Outcome, e.Summary, e.Result, e.ID)
+		_, err := w.exec(auditFinish, e.Outcome, e.Summary, e.Result, e.Key)
 		return err
 	})
 }

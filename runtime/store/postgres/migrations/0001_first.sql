@@ -178,9 +178,12 @@ CREATE TABLE lockstep.lockstep_reminders (
 
 CREATE UNIQUE INDEX lockstep_reminders_name ON lockstep.lockstep_reminders (instance_id, operation, key);
 
-CREATE INDEX lockstep_reminders_due ON lockstep.lockstep_reminders (due_at, instance_id, operation, key);
+-- The expression orders reminders that are due together. As columns, and without the condition on actor_type, these indexes would attract
+-- other statements that are planned while the table is empty.
+CREATE INDEX lockstep_reminders_due ON lockstep.lockstep_reminders (due_at, (instance_id || ' ' || operation || ' ' || key));
 
-CREATE INDEX lockstep_reminders_type ON lockstep.lockstep_reminders (actor_type, due_at, instance_id, operation, key);
+CREATE INDEX lockstep_reminders_type ON lockstep.lockstep_reminders (actor_type, due_at, (instance_id || ' ' || operation || ' ' || key))
+	WHERE actor_type <> '';
 
 -- A pending effect may be taken from due_at on; while it is owned, that is the end of the owner's lease.
 -- tried_before counts the attempts before an operator retried it. An effect that was put into no queue is in one of its own name, without
@@ -336,9 +339,10 @@ CREATE TABLE lockstep.lockstep_dead_letters (
 
 CREATE INDEX lockstep_dead_letters_actor ON lockstep.lockstep_dead_letters (actor_type, actor_id) WHERE replacement = '';
 
-CREATE INDEX lockstep_dead_letters_cause ON lockstep.lockstep_dead_letters (actor_type, operation, error_kind, failed_at, id) WHERE replacement = '';
+-- The conditions on operation and failed_at are always true. Only statements that repeat them can use an index, whatever the statistics say.
+CREATE INDEX lockstep_dead_letters_cause ON lockstep.lockstep_dead_letters (actor_type, operation, error_kind, failed_at, id)
+	WHERE replacement = '' AND operation <> '';
 
--- Only statements that compare failed_at with 0 can use the next two indexes. The others must read by cause, whatever the statistics say.
 CREATE INDEX lockstep_dead_letters_open ON lockstep.lockstep_dead_letters (failed_at, id) WHERE replacement = '' AND failed_at > 0;
 
 CREATE INDEX lockstep_dead_letters_failed ON lockstep.lockstep_dead_letters (failed_at, id) WHERE failed_at > 0;

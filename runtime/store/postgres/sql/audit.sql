@@ -14,7 +14,7 @@ FROM lockstep.lockstep_audit WHERE request_key = @request_key::text
 
 -- name: AuditFinish
 -- Stores the outcome of an action (O6).
-UPDATE lockstep.lockstep_audit SET outcome = @outcome::text, summary = @summary::text, result = @result::text WHERE id = @id::text
+UPDATE lockstep.lockstep_audit SET outcome = @outcome::text, summary = @summary::text, result = @result::text WHERE request_key = @request_key::text
 
 -- name: AuditForget
 -- Deletes the oldest entries.

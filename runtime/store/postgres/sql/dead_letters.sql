@@ -13,30 +13,31 @@ SELECT id, instance_id, sequence, operation, arguments, origin, coalesce(idempot
 FROM lockstep.lockstep_dead_letters WHERE id = @id::text
 
 -- name: DeadReplace(id, replacement)
--- Records the message that replaces a dead letter, which can be retried only once (G17).
-UPDATE lockstep.lockstep_dead_letters SET replacement = @replacement::text WHERE id = @id::text AND replacement = ''
+-- Records the message that replaces a dead letter, which can be retried only once (G17). The expression keeps plans from reading an index
+-- of all open letters.
+UPDATE lockstep.lockstep_dead_letters SET replacement = @replacement::text WHERE id = @id::text AND replacement || '' = ''
 
 -- name: Causes
 -- Returns the causes of open dead letters. Each is one step along the index (O2).
 WITH RECURSIVE g AS (
-	(SELECT d.actor_type, d.operation, d.error_kind FROM lockstep.lockstep_dead_letters d WHERE d.replacement = ''
+	(SELECT d.actor_type, d.operation, d.error_kind FROM lockstep.lockstep_dead_letters d WHERE d.replacement = '' AND d.operation <> ''
 		ORDER BY d.actor_type, d.operation, d.error_kind LIMIT 1)
 	UNION ALL
 	SELECT n.* FROM g CROSS JOIN LATERAL (
 		SELECT d.actor_type, d.operation, d.error_kind FROM lockstep.lockstep_dead_letters d
-		WHERE d.replacement = '' AND (d.actor_type, d.operation, d.error_kind) > (g.actor_type, g.operation, g.error_kind)
+		WHERE d.replacement = '' AND d.operation <> '' AND (d.actor_type, d.operation, d.error_kind) > (g.actor_type, g.operation, g.error_kind)
 		ORDER BY d.actor_type, d.operation, d.error_kind LIMIT 1) n)
 SELECT actor_type, operation, error_kind FROM g
 
 -- name: LettersCount
 -- Returns when the last open dead letter of a cause failed, when the first did, and how many there are (O2).
 SELECT coalesce((SELECT d.failed_at FROM lockstep.lockstep_dead_letters d
-	WHERE d.replacement = '' AND d.actor_type = @actor_type::text AND d.operation = @operation::text AND d.error_kind = @error_kind::text
+	WHERE d.replacement = '' AND d.operation <> '' AND d.actor_type = @actor_type::text AND d.operation = @operation::text AND d.error_kind = @error_kind::text
 		AND d.failed_at >= @from::bigint AND (d.failed_at, d.id) > (@from::bigint, @from_id::text)
 		AND d.failed_at <= @to::bigint AND (d.failed_at, d.id) < (@to::bigint, @to_id::text)
 	ORDER BY d.failed_at DESC LIMIT 1), 0), coalesce(min(g.failed_at), 0), count(*)
 FROM (SELECT d.failed_at FROM lockstep.lockstep_dead_letters d
-	WHERE d.replacement = '' AND d.actor_type = @actor_type::text AND d.operation = @operation::text AND d.error_kind = @error_kind::text
+	WHERE d.replacement = '' AND d.operation <> '' AND d.actor_type = @actor_type::text AND d.operation = @operation::text AND d.error_kind = @error_kind::text
 		AND d.failed_at >= @from::bigint AND (d.failed_at, d.id) > (@from::bigint, @from_id::text)
 		AND d.failed_at <= @to::bigint AND (d.failed_at, d.id) < (@to::bigint, @to_id::text)
 	ORDER BY d.failed_at LIMIT @limit::bigint) g
@@ -45,7 +46,7 @@ FROM (SELECT d.failed_at FROM lockstep.lockstep_dead_letters d
 -- Lists the open dead letters of a cause, the newest first (O2).
 SELECT d.failed_at, d.id, d.actor_type, d.operation, d.error_kind, d.actor_id, d.sequence, d.attempts, d.enqueued_at, d.replacement, 0
 FROM lockstep.lockstep_dead_letters d
-WHERE d.replacement = '' AND d.actor_type = @actor_type::text AND d.operation = @operation::text AND d.error_kind = @error_kind::text
+WHERE d.replacement = '' AND d.operation <> '' AND d.actor_type = @actor_type::text AND d.operation = @operation::text AND d.error_kind = @error_kind::text
 	AND d.failed_at >= @from::bigint AND (d.failed_at, d.id) > (@from::bigint, @from_id::text)
 	AND d.failed_at <= @to::bigint AND (d.failed_at, d.id) < (@to::bigint, @to_id::text)
 ORDER BY d.failed_at DESC, d.id DESC LIMIT @limit::bigint
@@ -55,7 +56,7 @@ ORDER BY d.failed_at DESC, d.id DESC LIMIT @limit::bigint
 SELECT d.failed_at, d.id, d.actor_type, d.operation, d.error_kind, d.actor_id, d.sequence, d.attempts, d.enqueued_at, d.replacement,
 	coalesce((SELECT i.next_sequence - i.head_sequence FROM lockstep.lockstep_instances i WHERE i.id = d.instance_id), 0)
 FROM lockstep.lockstep_dead_letters d
-WHERE d.replacement = '' AND d.actor_type = @actor_type::text AND d.operation = @operation::text AND d.error_kind = @error_kind::text
+WHERE d.replacement = '' AND d.operation <> '' AND d.actor_type = @actor_type::text AND d.operation = @operation::text AND d.error_kind = @error_kind::text
 	AND d.failed_at >= @from::bigint AND (d.failed_at, d.id) > (@from::bigint, @from_id::text)
 	AND d.failed_at <= @to::bigint AND (d.failed_at, d.id) < (@to::bigint, @to_id::text)
 ORDER BY d.failed_at, d.id LIMIT @limit::bigint

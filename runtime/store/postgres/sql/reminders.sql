@@ -4,17 +4,19 @@ SELECT r.actor_type, (SELECT i.actor_id FROM lockstep.lockstep_instances i WHERE
 	r.interval, r.calendar, r.catch_up, r.instance_id
 FROM lockstep.lockstep_reminders r
 WHERE r.next_at <= @next_by::bigint AND r.due_at <= @due_by::bigint
-	AND (r.due_at, r.instance_id, r.operation, r.key) > (@due_at::bigint, @instance_id::text, @operation::text, @key::text)
-ORDER BY r.due_at, r.instance_id, r.operation, r.key LIMIT @limit::bigint
+	AND (r.due_at, r.instance_id || ' ' || r.operation || ' ' || r.key)
+		> (@due_at::bigint, @instance_id::text || ' ' || @operation::text || ' ' || @key::text)
+ORDER BY r.due_at, r.instance_id || ' ' || r.operation || ' ' || r.key LIMIT @limit::bigint
 
 -- name: RemindersOfType
 -- Lists the reminders of an actor type, the next one first (G25).
 SELECT r.actor_type, (SELECT i.actor_id FROM lockstep.lockstep_instances i WHERE i.id = r.instance_id), r.operation, r.key, r.next_at, r.due_at,
 	r.interval, r.calendar, r.catch_up, r.instance_id
 FROM lockstep.lockstep_reminders r
-WHERE r.actor_type = @actor_type::text AND r.next_at <= @next_by::bigint AND r.due_at <= @due_by::bigint
-	AND (r.due_at, r.instance_id, r.operation, r.key) > (@due_at::bigint, @instance_id::text, @operation::text, @key::text)
-ORDER BY r.due_at, r.instance_id, r.operation, r.key LIMIT @limit::bigint
+WHERE r.actor_type <> '' AND r.actor_type = @actor_type::text AND r.next_at <= @next_by::bigint AND r.due_at <= @due_by::bigint
+	AND (r.due_at, r.instance_id || ' ' || r.operation || ' ' || r.key)
+		> (@due_at::bigint, @instance_id::text || ' ' || @operation::text || ' ' || @key::text)
+ORDER BY r.due_at, r.instance_id || ' ' || r.operation || ' ' || r.key LIMIT @limit::bigint
 
 -- name: RemindersDue
 -- Locks due reminders, the longest overdue first. Those that another process fires are skipped (G25).

@@ -13,7 +13,7 @@ FROM lockstep_audit WHERE request_key = @request_key
 
 -- name: AuditFinish
 -- Stores the outcome of an action (O6).
-UPDATE lockstep_audit SET outcome = @outcome, summary = @summary, result = @result WHERE id = @id
+UPDATE lockstep_audit SET outcome = @outcome, summary = @summary, result = @result WHERE request_key = @request_key
 
 -- name: AuditForget
 -- Deletes the oldest entries.
