@@ -1,6 +1,7 @@
 package runtime_test
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -117,5 +118,23 @@ func TestO5_AdminReturnsNoHiddenFields(t *testing.T) {
 		if m, _, _ = admin.Message(ctx, m.ID, false); m.Arguments != nil || m.Result != nil || m.ErrorText != "" {
 			t.Errorf("without details the message is %+v", m)
 		}
+	}
+}
+
+func TestMessagePolicyDecidesAboutAnOperatorsMessage(t *testing.T) {
+	_, cfg := defineSafe()
+	cfg.Policy.Message = func(_ context.Context, r actors.Request) error {
+		if r.Input.(safe).Value == "forbidden" {
+			return actors.ErrUnauthorized
+		}
+		return nil
+	}
+	admin := idle(t, openStore(t), cfg).Admin()
+	for value, want := range map[string]error{"forbidden": actors.ErrUnauthorized, "allowed": nil} {
+		_, err := admin.Tell(t.Context(), safeA, "put", fmt.Appendf(nil, `{"value":%q}`, value))
+		expectIs(t, value, err, want)
+	}
+	if d, _, err := admin.Actor(t.Context(), safeA); err != nil || d.Pending != 1 {
+		t.Errorf("the actor has %d messages, %v; want 1", d.Pending, err)
 	}
 }

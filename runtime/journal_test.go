@@ -188,3 +188,20 @@ func TestO11_OpenRefusesAJournalBeyondItsLimits(t *testing.T) {
 		}
 	}
 }
+
+func TestO5_FieldThatIsHiddenLaterIsNotShownFromTheJournal(t *testing.T) {
+	put, cfg := defineSafe()
+	cfg.Journal = map[string]runtime.Journal{"safe": {}}
+	db := openStore(t)
+	rt := idle(t, db, cfg)
+	for n := range 3 {
+		putValue(t, rt, put, n)
+	}
+	type closed struct {
+		Value any `json:"value" lockstep:"hidden"`
+	}
+	later := idle(t, db, config(actors.Define("safe", func() closed { return closed{} })))
+	if changes := expectStateAt(t, later, 2, "{}").Changes; len(changes) > 0 {
+		t.Errorf("the changes are %s", changes)
+	}
+}

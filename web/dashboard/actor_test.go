@@ -149,7 +149,7 @@ func TestO14_EarlierStatesAndTheirComponentsHaveExactNumbers(t *testing.T) {
 		b.tell("set", "a", loan{Holder: "bob", Cents: 1})
 		p := b.open("/actors/loan/a?message=" + second)
 		b.expect(p, "#changes", "cents", "9007199254740992", "9007199254740993")
-		b.expect(p, "#state", "revision 2", `"cents": 9007199254740993`)
+		b.expect(p, "#state", "revision 2", `"cents":9007199254740993`)
 		b.open("/actors/loan/a?components=1&message=" + second).Wait(`iframe[sandbox=""][src="/ops/actors/loan/a/components?revision=2"]`)
 		frame := b.get("/actors/loan/a/components?revision=2")
 		if !strings.Contains(frame.body, "ada owes 9007199254740993<") || !strings.HasPrefix(frame.header.Get("Content-Security-Policy"), "sandbox;") {

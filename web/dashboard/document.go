@@ -14,7 +14,7 @@ import (
 const (
 	documentBytes      = 32 << 10
 	shortDocumentBytes = 200
-	oneLineBytes       = 60 // a document up to this size is not indented
+	oneLineBytes       = 80 // a document up to this size is not indented
 )
 
 // documentKey matches a key in an indented document after it was escaped.

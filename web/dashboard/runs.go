@@ -95,7 +95,7 @@ type runsData struct {
 
 func readRuns(ctx context.Context, s source, p runsParams) (d runsData, err error) {
 	d.Runs, err = s.admin.Runs(ctx, runtime.RunSelection{Status: p.Status, After: p.After, Limit: pageRows})
-	if err != nil || p.Status != actors.RunUnfinished {
+	if err != nil {
 		return d, err
 	}
 	blocked, err := s.admin.ListActors(ctx, runtime.ActorSelection{State: runtime.ActorsBlocked, Limit: pageRows})
@@ -148,7 +148,7 @@ func (d runData) isUnfinished() bool { return d.Status == actors.RunUnfinished }
 // verdict returns the most important thing about a run, and a sentence that explains it.
 func (d runData) verdict(v view) (tone Tone, sentence, explanation string) {
 	after := " after " + duration(d.EndedAt.Sub(d.StartedAt)) + "."
-	failure := d.ErrorKind + textIf(d.ErrorText != "", ": "+d.ErrorText)
+	failure := cmp.Or(d.ErrorText, d.ErrorKind)
 	switch {
 	case d.Status == actors.RunCompleted:
 		return Good, "Completed" + after, ""
@@ -166,7 +166,7 @@ func (d runData) verdict(v view) (tone Tone, sentence, explanation string) {
 	sentence = "Waits for " + describeWaits(d.Waits) + "."
 	for _, s := range d.Steps {
 		if s.EndedAt.IsZero() && s.ErrorKind != "" {
-			return Warn, sentence, "The last attempt at " + s.Name + " failed with " + s.ErrorKind + textIf(s.ErrorText != "", ": "+s.ErrorText)
+			return Warn, sentence, "The last attempt at " + s.Name + " failed: " + cmp.Or(s.ErrorText, s.ErrorKind)
 		}
 	}
 	return Normal, sentence, "It last continued at " + v.clock(d.WaitsSince) + "."
@@ -193,6 +193,8 @@ func (d runData) lookOf(v view, s runtime.RunStep) stepLook {
 		return stepLook{Running, fmt.Sprint("attempt ", s.Attempts), "open"}
 	case s.ErrorKind != "":
 		return stepLook{Retrying, fmt.Sprintf("attempt %d %s", s.Attempts+1, v.dueIn(s.NextAttempt)), "wait"}
+	case d.FailedAttempts > 0:
+		return stepLook{Warning, "the run is blocked", "wait"}
 	}
 	return stepLook{Waiting, "waiting", "open"}
 }

@@ -4,11 +4,11 @@ SELECT i.id, i.actor_type, i.actor_id, NULL FROM lockstep_instances i FORCE INDE
 WHERE i.actor_type = @actor_type AND i.actor_id >= @from ORDER BY i.actor_id LIMIT @limit
 
 -- name: ActorsWithDeadLetters
--- Lists the actors of a type that have dead letters which were not retried, from an id on.
-SELECT MIN(d.instance_id), d.actor_type, d.actor_id, NULL
+-- Lists the actors of a type that have dead letters which were not retried, from an id on. MariaDB would sort if the type were grouped too.
+SELECT MIN(d.instance_id), MIN(d.actor_type), d.actor_id, NULL
 FROM lockstep_dead_letters d FORCE INDEX (lockstep_dead_letters_actor)
 WHERE d.replacement = '' AND d.actor_type = @actor_type AND d.actor_id >= @from
-GROUP BY d.replacement, d.actor_type, d.actor_id ORDER BY d.replacement, d.actor_type, d.actor_id LIMIT @limit
+GROUP BY d.actor_id ORDER BY d.actor_id LIMIT @limit
 
 -- name: WorkingActors
 -- Lists actors whose first message is claimed.
