@@ -122,8 +122,7 @@ func (p *page) tick() {
 		p.out.End(outbox.Ending{Code: wire.CloseStalled, Reason: "no answer to a heartbeat", Cause: ClosedSilent})
 		return
 	case beat:
-		p.out.Reply(ping)
-		p.flush()
+		p.ping()
 	}
 	if check {
 		p.hub.workers.Go(p.recheck)

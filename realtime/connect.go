@@ -3,6 +3,7 @@ package realtime
 import (
 	"context"
 	"errors"
+	"math/rand/v2"
 	"net/http"
 	"time"
 
@@ -33,7 +34,7 @@ func (h *Hub) newPage(r *http.Request) *page {
 	}
 	p := &page{
 		hub: h, who: who, keys: keysOf(who, h.cfg.Address(r)), viewer: h.cfg.Sealer.Viewer(who.Principal, who.Session),
-		turn: make(turn, 1),
+		turn: make(turn, 1), notes: notes{opened: time.Now(), serial: rand.Uint32() | 1, id: wire.NewPageID()},
 	}
 	p.viewer += mountOf(r.Context())
 	return p
@@ -113,6 +114,7 @@ func (p *page) read(s *socket.Socket) {
 			return
 		}
 		if string(text) == `{"t":"pong"}` || p.out.Over() {
+			p.notes.ponged()
 			p.clocks.hear(false)
 			continue
 		}

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
@@ -32,6 +33,9 @@ type Hub struct {
 	outbox  outbox.Config
 	hello   *socket.Frame
 
+	rates    rates.Set
+	departed departures
+
 	workers workers.Pool
 	answers chan struct{} // limits the pages that are answered at the same time
 	checks  chan struct{} // limits the pages whose policies are checked again, so that these never delay updates
@@ -54,7 +58,7 @@ func newHub(c Config, o origin.Set) *Hub {
 	h.ctx, h.stop = context.WithCancel(context.Background())
 	h.topics = topic.New(h.ctx, topic.Config{
 		Source: c.Source, Queries: c.Queries, Renderer: c.Renderer, Logger: c.Logger, Metrics: c.Metrics,
-		Timeout: callTimeout, Updates: 2 * c.Resyncs, Go: h.workers.Go,
+		Rates: &h.rates, Timeout: callTimeout, Updates: 2 * c.Resyncs, Go: h.workers.Go,
 	})
 	h.outbox = outbox.Config{MaxPending: c.MaxPending, Stall: c.WriteStall, Go: h.workers.Go, Logger: c.Logger, Metrics: c.Metrics}
 	h.clients.cfg = &h.cfg
@@ -83,6 +87,9 @@ func (h *Hub) Run(ctx context.Context) error {
 		return errors.New("realtime: Run was called twice")
 	}
 	h.workers.Start()
+	if receiver, ok := h.cfg.Source.(reportReceiver); ok {
+		receiver.ReportPages(reporter{h})
+	}
 	unfollow := h.cfg.Source.Follow(h.topics.Notify) // before the first page, so that it misses nothing
 	unfollowRevocations := h.cfg.Source.FollowRevocations(h.notifyRevoked)
 	if err := h.readRevocations(ctx); err != nil && ctx.Err() == nil {

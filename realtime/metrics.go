@@ -36,17 +36,18 @@ const (
 
 // Why a hub closed or refused a connection.
 const (
-	ClosedSlow    = "slow"    // read nothing for Config.WriteStall
-	ClosedPending = "pending" // more than Config.MaxPending waited
-	ClosedSilent  = "silent"  // answered no heartbeat
-	ClosedFlood   = "flood"   // sent too many frames that are not valid commands
-	ClosedRevoked = "revoked"
-	ClosedRenewed = "renewed" // the identity expired, or was due for a new look
-	ClosedDrained = "drained" // Run ended
-	ClosedFull    = "full"    // Config.MaxConns was reached
-	ClosedEach    = "each"    // Config.MaxConnsEach was reached
-	ClosedVersion = "version" // the client speaks another version of the protocol
-	ClosedEarly   = "early"   // before Run or after it
+	ClosedSlow     = "slow"    // read nothing for Config.WriteStall
+	ClosedPending  = "pending" // more than Config.MaxPending waited
+	ClosedSilent   = "silent"  // answered no heartbeat
+	ClosedFlood    = "flood"   // sent too many frames that are not valid commands
+	ClosedRevoked  = "revoked"
+	ClosedOperator = "operator" // an operator made the page reconnect
+	ClosedRenewed  = "renewed"  // the identity expired, or was due for a new look
+	ClosedDrained  = "drained"  // Run ended
+	ClosedFull     = "full"     // Config.MaxConns was reached
+	ClosedEach     = "each"     // Config.MaxConnsEach was reached
+	ClosedVersion  = "version"  // the client speaks another version of the protocol
+	ClosedEarly    = "early"    // before Run or after it
 )
 
 // noMetrics discards all figures.

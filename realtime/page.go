@@ -43,6 +43,7 @@ type page struct {
 
 	tasks  tasks
 	clocks clocks
+	notes  notes
 	reads  sync.WaitGroup // of live queries, for scopes that are not answered yet
 }
 
@@ -105,6 +106,7 @@ type ownTarget struct {
 type tasks struct {
 	mu      sync.Mutex
 	running bool
+	since   time.Time // when the running tasks began
 	todo
 }
 
@@ -123,7 +125,7 @@ func (p *page) ask(note func(*tasks)) {
 	defer t.mu.Unlock()
 	note(t)
 	if !t.running {
-		t.running = p.hub.workers.Go(p.run)
+		t.running, t.since = p.hub.workers.Go(p.run), time.Now()
 	}
 }
 
@@ -184,7 +186,7 @@ func (p *page) doTasks() bool {
 		return false
 	}
 	now := t.todo
-	t.todo = todo{}
+	t.todo, t.since = todo{}, time.Now()
 	t.mu.Unlock()
 	for _, v := range slices.Clone(p.actors) {
 		if reason, refused := now.refuse[v.Subscription]; refused {
@@ -212,6 +214,7 @@ func (p *page) close() {
 	p.clocks.stop()
 	p.turn.Lock()
 	defer p.turn.Unlock()
+	p.noteDeparture()
 	for _, s := range slices.Clone(p.scopes) {
 		p.leave(s)
 	}
@@ -221,6 +224,7 @@ func (p *page) close() {
 func (p *page) endViewing(v *viewing, reason wire.Reason) {
 	for _, s := range slices.Clone(v.scopes) {
 		p.leave(s)
+		p.notes.refused(s.name, v.Topic.Actor, reason)
 		p.refuse(s.number, s.name, reason, 0)
 	}
 }
@@ -253,6 +257,7 @@ func (p *page) leave(s *scope) {
 	v.Leave()
 	p.actors = slices.DeleteFunc(p.actors, func(other *viewing) bool { return other == v })
 	maps.DeleteFunc(p.failing, func(o ownTarget, _ *pace.Backoff) bool { return o.actor == v })
+	p.forgetFailures()
 }
 
 // Delays after which clients ask again.
@@ -371,6 +376,7 @@ func (p *page) renderActor(v *viewing, targets map[*topic.Target]bool) {
 			switch {
 			case err == nil:
 				delete(p.failing, ownTarget{v, at})
+				p.forgetFailures()
 				allowed = rights.allow(html.Operations()...)
 				all = append(all, html)
 			case p.ctx.Err() != nil:
@@ -379,7 +385,7 @@ func (p *page) renderActor(v *viewing, targets map[*topic.Target]bool) {
 				p.endViewing(v, wire.Newer)
 				return
 			default:
-				p.failed(v, at)
+				p.failed(v, at, err)
 			}
 		}
 		if !allowed {
@@ -414,9 +420,9 @@ func (p *page) render(v *viewing, view *topic.View, at *topic.Target) (*topic.HT
 }
 
 // failed plans the next attempt to render a component for this viewer.
-func (p *page) failed(v *viewing, at *topic.Target) {
+func (p *page) failed(v *viewing, at *topic.Target, err error) {
 	if at.Audience == wire.AllViewers {
-		v.Topic.Failed(at, nil)
+		v.Topic.Failed(at, err)
 		return
 	}
 	if p.failing == nil {
@@ -428,6 +434,7 @@ func (p *page) failed(v *viewing, at *topic.Target) {
 	}
 	b := p.failing[key]
 	b.Failed(time.Now())
+	p.notes.failed(key, err, b.At)
 	p.clocks.retryAt(b.At)
 }
 

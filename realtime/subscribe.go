@@ -34,6 +34,7 @@ func (p *page) command(text []byte, isText bool) {
 	}
 	switch cmd.Type {
 	case "pong":
+		p.notes.ponged()
 	case "ping":
 		p.out.Reply(pong)
 		p.flush()
@@ -44,6 +45,7 @@ func (p *page) command(text []byte, isText bool) {
 	case "unsub":
 		p.turn.Lock()
 		defer p.turn.Unlock()
+		p.notes.forgetRefusal(cmd.Scope)
 		if s := p.scopes.get(cmd.Scope); s != nil {
 			p.leave(s)
 		}
@@ -96,6 +98,7 @@ func (p *page) subscribe(cmd wire.Command) {
 		}
 		r := &request{Subscribe: s}
 		if reason := p.admit(r, cmd.Number); reason != "" {
+			p.notes.refused(s.Scope, r.token.Actor, reason)
 			p.refuse(cmd.Number, s.Scope, reason, 0)
 		} else if p.needsQueryRead(r) {
 			p.answerAfterRead(r)
@@ -124,12 +127,14 @@ func (p *page) subscribe(cmd wire.Command) {
 
 // answerOrRefuse answers a scope after the read of its snapshot, which may have failed.
 func (p *page) answerOrRefuse(r *request, readErr error) {
+	p.notes.forgetRefusal(r.Scope)
 	reason := wire.Failed
 	if readErr == nil {
 		reason = p.answer(r)
 	}
 	if reason != "" {
 		p.leave(r.scope)
+		p.notes.refused(r.Scope, r.token.Actor, reason)
 		p.refuse(r.scope.number, r.Scope, reason, 0)
 	}
 }
@@ -178,6 +183,7 @@ func (p *page) admit(r *request, number int64) wire.Reason {
 		p.offense()
 		return wire.BadToken
 	}
+	p.noteToken(r.token)
 	for _, target := range r.token.Targets {
 		component, ok := cfg.Renderer.Describe(r.token.Actor.Type, target)
 		if !ok {
@@ -290,7 +296,7 @@ func (p *page) answer(r *request) wire.Reason {
 		case p.ctx.Err() != nil:
 			return wire.Failed
 		default:
-			p.failed(v, at)
+			p.failed(v, at, err)
 			complete = false // the page goes on showing older HTML
 		}
 	}

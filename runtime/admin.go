@@ -15,7 +15,13 @@ import (
 //
 //	Status        show     runtime
 //	Doctor        diagnose runtime
-//	Processes     list     process
+//	Checks        diagnose runtime
+//	Rates         show     runtime
+//	Processes     list     process; so does Loads
+//	Pages         list     connection; so do OpenPages and ExplainPage
+//	Queries       list     connection, or inspect for error texts
+//	ReconnectPage reconnect connection, with the id of the page
+//	RevokeSession revoke   session, with the id of the page
 //	DeadLetters   list     dead_letter, or inspect for error texts and arguments
 //	Retry         retry    dead_letter, with its id
 //	RetryAll      retry    dead_letter, without an id and then with that of each

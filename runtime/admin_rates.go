@@ -46,6 +46,14 @@ type Load struct {
 	Pages   int                `json:"pages"`  // that are connected
 }
 
+// AllActors returns the sum of Actors.
+func (l Load) AllActors() (sum int) {
+	for _, n := range l.Actors {
+		sum += n
+	}
+	return sum
+}
+
 // Workers counts the workers of one kind.
 type Workers struct {
 	Busy  int `json:"busy"`

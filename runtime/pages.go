@@ -71,7 +71,10 @@ const (
 // after the session is deleted, when new requests are refused already. If it returns an error, other processes may not learn of the
 // revocation, so call it again.
 func (rt *Runtime) Revoke(ctx context.Context, r actors.Revocation) error {
-	digests := r.Digests()
+	return rt.revoke(ctx, r.Digests())
+}
+
+func (rt *Runtime) revoke(ctx context.Context, digests actors.Revoked) error {
 	if digests == (actors.Revoked{}) {
 		return nil
 	}

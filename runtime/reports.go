@@ -5,8 +5,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
+	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
 
 // ReportPages adds the pages of a hub to what operators see of this process. The hub calls it when it starts.
@@ -15,6 +17,9 @@ func (rt *Runtime) ReportPages(hub pagereport.Hub) {
 	defer rt.self.mu.Unlock()
 	rt.self.hubs = append(rt.self.hubs, hub)
 }
+
+// QueryFinding implements realtime.Queries.
+func (rt *Runtime) QueryFinding(a actors.Address) pagereport.Finding { return rt.queries.Finding(a) }
 
 // selfReport describes this process. It implements reports.Source.
 type selfReport struct {
@@ -28,7 +33,8 @@ func (s *selfReport) Report(ctx context.Context, questions []pagereport.Question
 	s.mu.Lock()
 	hubs := s.hubs
 	s.mu.Unlock()
-	r := reports.Report{Rates: s.rt.emit.Rates.Series(time.Now()), Load: s.load(), Answers: map[string][]pagereport.Answer{}}
+	r := reports.Report{Load: s.load(), Queries: s.queries(), Answers: map[string][]pagereport.Answer{}}
+	r.Rates = append(s.rt.emit.Rates.Series(time.Now()), s.rt.queries.Rates.Series(time.Now())...)
 	for _, hub := range hubs {
 		pages, series := hub.Activity()
 		r.Load.Pages += pages
@@ -60,4 +66,16 @@ func (s *selfReport) load() *reports.Load {
 		load.Queues[queue] = reports.Workers{Busy: min(busy[queue], limit), Limit: limit}
 	}
 	return load
+}
+
+func (s *selfReport) queries() (list []reports.Query) {
+	const maxErrorText = 500
+	for _, q := range s.rt.LiveQueries() {
+		last := telemetry.FailureOf(q.LastError)
+		list = append(list, reports.Query{
+			Name: q.Name, Tables: q.Tables, WithoutTriggers: q.WithoutTriggers, Open: q.Open,
+			ErrorKind: last.Kind, ErrorText: actors.CleanText(last.Text, maxErrorText), ErrorAt: q.LastErrorAt,
+		})
+	}
+	return list
 }

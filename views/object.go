@@ -92,7 +92,7 @@ func (s *scope) write(w io.Writer, page *rendering, content []byte) error {
 	if err != nil {
 		return err
 	}
-	token, err := page.Sealer.Seal(wire.Token{Actor: s.actor, Targets: s.targets, Viewer: page.Viewer})
+	token, err := page.Sealer.Seal(wire.Token{Actor: s.actor, Targets: s.targets, Viewer: page.Viewer, Page: page.ID, Route: page.route()})
 	if err != nil {
 		return err
 	}

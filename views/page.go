@@ -35,9 +35,20 @@ type Page struct {
 	// Visitors is nil if the application does not use Presence.
 	Visitors Visitors
 
+	// ID and Route name the page for operators. Route returns its pattern, which a router knows only after its middleware has run. It may be nil.
+	ID    wire.PageID
+	Route func() string
+
 	// Sealed, if set, is called before a token is written. If it returns an error, the render fails. The server uses it to keep
 	// responses with tokens out of shared caches.
 	Sealed func() error
+}
+
+func (p *Page) route() string {
+	if p.Route == nil {
+		return ""
+	}
+	return p.Route()
 }
 
 func (p *Page) logger() *slog.Logger { return cmp.Or(p.Logger, slog.Default()) }

@@ -11,6 +11,7 @@ import (
 	"github.com/go-chi/chi/v5"
 	"github.com/go-chi/chi/v5/middleware"
 
+	"github.com/lockstep-go/lockstep/realtime/wire"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -43,6 +44,7 @@ func (l *Live) handler(h http.HandlerFunc) http.HandlerFunc { return l.traced(l.
 func (l *Live) show(w http.ResponseWriter, r *http.Request, show PageFunc, status int, outcome *views.Outcome) {
 	page := l.page(l.cfg.Identify(r))
 	page.Outcome = outcome
+	page.ID, page.Route = wire.NewPageID(), func() string { return patternOf(r) }
 	hasToken := false
 	page.Sealed = func() error { hasToken = true; return nil }
 	r = r.WithContext(views.WithPage(r.Context(), page))
@@ -77,6 +79,9 @@ func (l *Live) show(w http.ResponseWriter, r *http.Request, show PageFunc, statu
 	}
 }
 
+// patternOf returns the route of a page without the method, which the patterns of an http.ServeMux can have.
+func patternOf(r *http.Request) string { return strings.TrimPrefix(routeOf(r), "GET ") }
+
 // forbidCaching keeps a response with a token out of all caches. This includes the browser's own cache for back and forward:
 // the form on such a page would have a key that was already used.
 func (l *Live) forbidCaching(h http.Header, r *http.Request) {
@@ -106,7 +111,9 @@ func (l *Live) Middleware(next http.Handler) http.Handler {
 		out := &noStoreWriter{ResponseWriter: w, live: l, request: r}
 		page := l.page(l.cfg.Identify(r))
 		page.Sealed = out.beforeToken
-		next.ServeHTTP(out, r.WithContext(views.WithPage(r.Context(), page)))
+		page.ID, page.Route = wire.NewPageID(), func() string { return patternOf(r) }
+		r = r.WithContext(views.WithPage(r.Context(), page)) // an http.ServeMux sets the pattern in this request
+		next.ServeHTTP(out, r)
 	})
 	withHead := middleware.GetHead(h)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -6,6 +6,9 @@ package pagereport
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
+	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -64,46 +67,80 @@ type Route struct {
 // Cause is why a page does not show the newest commit.
 type Cause string
 
-// The causes, in the order of the steps that a commit takes to a page.
+// The causes. Package runtime documents them as PageState.
 const (
 	Disconnected Cause = "disconnected"
-	Refused      Cause = "refused"       // a subscription was refused or ended
-	Suspended    Cause = "suspended"     // the page follows nothing, as in a hidden tab
-	NotNotified  Cause = "not_notified"  // the process does not know about the commit
-	Unreadable   Cause = "unreadable"    // the state could not be read
-	RenderFailed Cause = "render_failed" // a component returned an error or panicked
-	Rendering    Cause = "rendering"     // a read, a policy or a component takes long
-	NotReading   Cause = "not_reading"   // the browser does not read from its socket
-	Unanswered   Cause = "unanswered"    // the browser has not answered a ping
-	Current      Cause = "current"       // the page is not stale
+	Refused      Cause = "refused"
+	Suspended    Cause = "suspended"
+	NotNotified  Cause = "not_notified"
+	Unreadable   Cause = "unreadable"
+	RenderFailed Cause = "render_failed"
+	Rendering    Cause = "rendering"
+	NotReading   Cause = "not_reading"
+	Unanswered   Cause = "unanswered"
+	Current      Cause = "current"
 )
 
-// Connection describes the connection of a page.
-type Connection struct {
-	ID        string        `json:"id"`                // of the page; it stays the same when the page reconnects
-	Process   string        `json:"process,omitempty"` // id in the registry
-	Host      string        `json:"host,omitempty"`    // of the process
-	Route     string        `json:"route"`             // "" if the page has not subscribed, or its router has no patterns
-	User      string        `json:"user,omitempty"`    // principal
-	Transport string        `json:"transport"`         // "socket" or "poll"
-	Age       time.Duration `json:"age_ns"`            // of the connection
-	Unsent    int           `json:"unsent,omitempty"`  // bytes
+// causes are in the order of the steps that a commit takes to a page.
+var causes = []Cause{Disconnected, Refused, Suspended, NotNotified, Unreadable, RenderFailed, Rendering, NotReading, Unanswered, Current, ""}
+
+const (
+	// grace is how long a step may take before the page counts as behind.
+	grace = time.Second
+	// Never is the Next of something that does not happen. So is any other negative duration.
+	Never time.Duration = -1
+)
+
+// Finding is a step that has not happened. The zero value is none.
+type Finding struct {
 	Cause     Cause         `json:"cause"`
-	For       time.Duration `json:"for_ns,omitempty"` // how long the cause has existed; 0 if that is not known
+	For       time.Duration `json:"for_ns,omitempty"`    // how long the cause has existed; 0 if that is not known
+	Next      time.Duration `json:"next_ns,omitempty"`   // until the hub tries again or closes the socket
+	Component string        `json:"component,omitempty"` // that failed
+	Reason    string        `json:"reason,omitempty"`    // why the hub closed or refused, the kind of an error, or a table without triggers
 }
 
-// Grace is how long a step may take before the page counts as behind.
-const Grace = time.Second
-
-// Behind reports whether the page is connected and something keeps updates from it.
-func (c Connection) Behind() bool {
-	switch c.Cause {
-	case Current, Suspended, Disconnected:
+// Behind reports whether a step has failed or takes long.
+func (f Finding) Behind() bool {
+	switch f.Cause {
+	case "", Current, Suspended, Disconnected:
 		return false
-	case Unanswered:
-		return c.For >= Grace
+	case Rendering, NotReading, Unanswered:
+		return f.For >= grace
 	}
 	return true
+}
+
+// Precedes reports whether f is the better explanation: only f is behind, or it is of an earlier step, or it is older.
+func (f Finding) Precedes(other Finding) bool {
+	if f.Behind() != other.Behind() {
+		return f.Behind()
+	}
+	return cmp.Or(slices.Index(causes, f.Cause)-slices.Index(causes, other.Cause), cmp.Compare(other.For, f.For)) < 0
+}
+
+// ErrorKind returns the Go type of the innermost error, or "panic". The text of an error may contain anything, so findings have only its kind.
+func ErrorKind(err error) string {
+	if _, ok := errors.AsType[*actors.Panicked](err); ok {
+		return "panic"
+	}
+	for errors.Unwrap(err) != nil {
+		err = errors.Unwrap(err)
+	}
+	return fmt.Sprintf("%T", err)
+}
+
+// Connection describes the connection of a page. Package runtime documents the fields.
+type Connection struct {
+	ID        string        `json:"id"`
+	Process   string        `json:"-"`
+	Host      string        `json:"-"`
+	Route     string        `json:"route"`
+	User      string        `json:"user,omitempty"`
+	Transport string        `json:"transport"`
+	Age       time.Duration `json:"age_ns"` // since it was opened, also if it has ended
+	Unsent    int           `json:"unsent,omitempty"`
+	Finding
 }
 
 // Compare orders connections: first those that have been behind for longest, then the others by id.
@@ -120,16 +157,19 @@ func Compare(a, b Connection) int {
 // Detail is all that a hub knows about why a page is stale.
 type Detail struct {
 	Connection
-	Serial  uint32         `json:"serial"`  // random for each connection
+	Serial  uint32         `json:"serial"`  // random for each connection; 0 if it has ended
 	Session actors.Revoked `json:"session"` // the digests that revoke the page's session; zero for a stranger
 
 	// Actor is the one that the cause is about, or any actor of the page if the cause is about all of them.
 	Actor     actors.Address `json:"actor,omitzero"`
 	Actors    int            `json:"actors,omitempty"`    // that the page follows
-	Rendered  int64          `json:"rendered,omitempty"`  // the newest revision of Actor that the hub has processed for the page
+	Sent      int64          `json:"sent,omitempty"`      // the last revision of Actor that changed the page
 	Committed int64          `json:"committed,omitempty"` // the newest revision of Actor
+}
 
-	Component string        `json:"component,omitempty"` // that failed or was refused
-	Reason    string        `json:"reason,omitempty"`    // why the hub closed or refused, or the Go type of an error
-	Next      time.Duration `json:"next_ns,omitempty"`   // until the hub tries again or closes the socket; negative if it never does
+// Consider makes a finding about an actor the cause if it precedes the present one. The actor is zero if the finding is about the whole page.
+func (d *Detail) Consider(f Finding, about actors.Address) {
+	if f.Precedes(d.Finding) {
+		d.Finding, d.Actor = f, about
+	}
 }

@@ -21,6 +21,7 @@ const (
 	Turns      Kind = "turns"      // attempts at turns, by actor type
 	Effects    Kind = "effects"    // attempts at effects, by queue
 	Renders    Kind = "renders"    // of components for open pages, by actor type and Component
+	Reads      Kind = "reads"      // of live queries, by name
 	Updates    Kind = "updates"    // writes of new HTML to a page, by route
 	Deliveries Kind = "deliveries" // of a commit to all pages that show its actor; no name
 )

@@ -38,6 +38,10 @@ type Token struct {
 	Targets []Target
 	Viewer  string    // Sealer.Viewer of the only viewer who may use it
 	Issued  time.Time // in seconds
+
+	// For operators. Both are zero if the object was rendered as part of an update.
+	Page  PageID
+	Route string // the pattern of the page, like /orders/{id}
 }
 
 // Sealer encrypts and decrypts tokens. It is safe for concurrent use.
@@ -238,7 +242,8 @@ func (i *inflater) inflate(packed []byte) ([]byte, error) {
 // appendToken appends a token's content: numbers as varints, and strings after their length.
 func appendToken(to []byte, t Token) []byte {
 	to = binary.AppendUvarint(to, uint64(t.Issued.Unix()))
-	for _, s := range []string{t.Actor.Type, t.Actor.ID, t.Viewer} {
+	to = binary.AppendUvarint(to, uint64(t.Page))
+	for _, s := range []string{t.Route, t.Actor.Type, t.Actor.ID, t.Viewer} {
 		to = appendField(to, s)
 	}
 	to = binary.AppendUvarint(to, uint64(len(t.Targets)))
@@ -259,6 +264,7 @@ func appendField[T string | ~[]byte](to []byte, s T) []byte {
 func readToken(text []byte) (t Token, err error) {
 	r := tokenReader{text: text}
 	t.Issued = time.Unix(int64(r.number()), 0)
+	t.Page, t.Route = PageID(r.number()), string(r.field())
 	t.Actor.Type, t.Actor.ID, t.Viewer = string(r.field()), string(r.field()), string(r.field())
 	count := r.number()
 	if count > MaxTargets {

@@ -16,6 +16,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/realtime/internal/lists"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/wire"
@@ -128,6 +129,11 @@ type Outbox struct {
 	progress   chan struct{}   // closed when a batch was written
 	ending     *Ending
 	deadline   time.Time // for the close frame
+
+	// For Status.
+	blocked time.Time
+	writes  uint32
+	rate    *rates.Counter
 }
 
 // New returns an outbox that writes to a transport. It calls end once, when the connection is over; end must return quickly.
@@ -263,6 +269,7 @@ func (o *Outbox) waitForProgress() {
 
 // take empties the queue in the order of writing; o.mu is held.
 func (o *Outbox) take() []*socket.Frame {
+	o.countWrite()
 	batch := o.frames
 	if len(o.replies) > 0 {
 		batch = append(o.replies, o.frames...) // o.frames may be shared
@@ -275,7 +282,7 @@ func (o *Outbox) take() []*socket.Frame {
 
 // written notes that the batch in flight was written; o.mu is held.
 func (o *Outbox) written() {
-	o.inFlight = 0
+	o.inFlight, o.blocked = 0, time.Time{}
 	if o.progress != nil {
 		close(o.progress)
 		o.progress = nil
@@ -368,6 +375,7 @@ func (o *Outbox) send(batch, left []*socket.Frame) bool {
 func (o *Outbox) setDeadline() error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	o.blocked = time.Now()
 	switch {
 	case o.ending != nil:
 		return errOver

@@ -41,6 +41,7 @@ func (m *Meter) Allow(l Limit) bool {
 // Backoff plans the retries of something that fails: after a second, then twice as long each time, at most a minute.
 type Backoff struct {
 	Fails int
+	Since time.Time // of the first failure
 	At    time.Time // of the next try
 }
 
@@ -54,6 +55,9 @@ const (
 func (b *Backoff) Failed(now time.Time) {
 	if now.Before(b.At) {
 		return
+	}
+	if b.Fails == 0 {
+		b.Since = now
 	}
 	b.At = now.Add(min(FirstRetry<<min(b.Fails, 10), LastRetry))
 	b.Fails++

@@ -85,26 +85,17 @@ func (ts *Topics) Compare(ctx context.Context) error {
 // compare returns the topics that have not followed the last broadcast, and those whose state was committed without one. The database
 // has this version or a newer one.
 func (ts *Topics) compare(ctx context.Context, topics []*Topic, version int64) (behind, silent []comparison, err error) {
-	of := make([]actors.Address, len(topics))
 	found := make([]comparison, len(topics))
 	shown := make([]int64, len(topics))
 	for i, t := range topics {
-		of[i] = t.Actor
 		t.mu.Lock()
 		found[i] = comparison{topic: t, followed: t.followed}
 		shown[i] = t.at(version).shown
 		t.mu.Unlock()
 	}
-	var stamps []actors.Progress
-	err = guard.Call(ctx, ts.cfg.Timeout, func(ctx context.Context) (err error) {
-		stamps, err = ts.cfg.Source.Stamps(ctx, of)
-		return err
-	})
+	stamps, err := ts.stamps(ctx, topics)
 	if err != nil {
 		return nil, nil, err
-	}
-	if len(stamps) != len(of) {
-		return nil, nil, fmt.Errorf("asked for %d stamps, got %d", len(of), len(stamps))
 	}
 	for i, c := range found {
 		c.found = stamps[i]
@@ -127,6 +118,22 @@ func (ts *Topics) compare(ctx context.Context, topics []*Topic, version int64) (
 		t.mu.Unlock()
 	}
 	return behind, silent, nil
+}
+
+// stamps reads the last broadcast and the revision of each topic's actor.
+func (ts *Topics) stamps(ctx context.Context, topics []*Topic) (stamps []actors.Progress, err error) {
+	of := make([]actors.Address, len(topics))
+	for i, t := range topics {
+		of[i] = t.Actor
+	}
+	err = guard.Call(ctx, ts.cfg.Timeout, func(ctx context.Context) (err error) {
+		stamps, err = ts.cfg.Source.Stamps(ctx, of)
+		return err
+	})
+	if err == nil && len(stamps) != len(of) {
+		err = fmt.Errorf("asked for %d stamps, got %d", len(of), len(stamps))
+	}
+	return stamps, err
 }
 
 // missed updates the topic, unless the broadcast has arrived after all.

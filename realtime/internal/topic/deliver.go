@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/realtime/internal/lists"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/pace"
@@ -117,7 +118,11 @@ func (u *update) give(subs []*Subscription, differences map[*View]*difference, l
 			continue
 		}
 		for _, h := range d.html {
-			if s.shows[h.target] > 0 && s.showNested(h) {
+			if s.shows[h.target] == 0 {
+				continue
+			}
+			s.sent = h.revision
+			if s.showNested(h) {
 				s.regrouped = true
 			}
 		}
@@ -180,6 +185,7 @@ func (s *Subscription) Answer(generation int, v *View, html []*HTML, reply *sock
 	}
 	otherScopes := s.view != nil
 	s.view, s.update = v, nil
+	s.sent = v.Snapshot.Revision
 	behind := v.olderThan(t.current)
 	if otherScopes && behind {
 		s.own, s.ownItems = nil, 0 // other scopes may show newer HTML than this one, so the next update sends all of it
@@ -238,6 +244,7 @@ func (s *Subscription) Deliver(v *View, html []*HTML) {
 		if s.shows[h.target] == 0 || before.sum == h.sum && before != (content{}) {
 			continue
 		}
+		s.sent = h.revision
 		if s.showNested(h) {
 			s.regrouped = true
 		}
@@ -284,6 +291,7 @@ func (t *Topic) Failed(at *Target, err error) {
 		return
 	}
 	at.retry.Failed(time.Now())
+	at.errorKind = pagereport.ErrorKind(err)
 	t.sendAgain(at)
 	t.inbox.mu.Lock()
 	t.inbox.retryAt(at.retry.At)
@@ -308,5 +316,6 @@ func (t *Topic) unreadable(err error) {
 	t.inbox.mu.Lock()
 	defer t.inbox.mu.Unlock()
 	t.inbox.gap = true
+	t.inbox.notified, t.inbox.updating, t.inbox.readError = t.inbox.updating, time.Time{}, pagereport.ErrorKind(err)
 	t.inbox.pause = time.Now().Add(pace.FirstRetry)
 }

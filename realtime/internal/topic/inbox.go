@@ -24,6 +24,11 @@ type inbox struct {
 	timer   *time.Timer
 	retry   time.Time // when targets that failed are due; zero if there are none
 	pause   time.Time // the database could not be read: no update before
+
+	// For operators.
+	notified  time.Time // when the oldest notification that waits arrived
+	updating  time.Time // the same for the update that runs
+	readError string    // kind of the error of the last read, if it failed
 }
 
 // maxRows is the number of broadcast rows that wait. More of them are treated as a gap.
@@ -47,6 +52,7 @@ func (t *Topic) notify(b actors.Broadcast) {
 	}
 	b.Values = nil // the snapshot has them
 	i.rows = append(i.rows, b)
+	i.noteNotified()
 	i.mu.Unlock()
 	t.wake()
 }
@@ -55,6 +61,7 @@ func (t *Topic) notify(b actors.Broadcast) {
 func (t *Topic) compareAll() {
 	t.inbox.mu.Lock()
 	t.inbox.gap = true
+	t.inbox.noteNotified()
 	t.inbox.mu.Unlock()
 	t.wake()
 }
@@ -104,6 +111,7 @@ func (t *Topic) run() {
 			return
 		}
 		t.update(w)
+		t.noteUpdated()
 		<-t.topics.slots
 	}
 }
@@ -126,6 +134,7 @@ func (t *Topic) nextWork() (work, bool) {
 		i.meter.Take(now, updateRate)
 		w := work{i.rows, i.gap}
 		i.rows, i.gap = nil, false
+		i.updating, i.notified = i.notified, time.Time{}
 		return w, true
 	}
 	if !i.retry.IsZero() && !i.retry.After(now) {

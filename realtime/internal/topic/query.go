@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/pagereport"
 )
 
 // Queries reads live queries. An address has the name of a query and the JSON of its parameters.
@@ -15,6 +16,8 @@ type Queries interface {
 	// FollowQuery calls receive with each new snapshot, in order, until stop is called. If a recent snapshot is known, it calls receive
 	// with that before it returns. Otherwise nothing is read before the first ReadQuery. receive returns quickly.
 	FollowQuery(a actors.Address, receive func(actors.Snapshot)) (stop func())
+	// QueryFinding returns what keeps a result that is followed from being current, or zero.
+	QueryFinding(a actors.Address) pagereport.Finding
 }
 
 // IsQuery reports whether the topic follows a live query. Such a topic does not read snapshots or compare them with the database: it

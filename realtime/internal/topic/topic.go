@@ -41,8 +41,9 @@ type Target struct {
 	Name string // in pages
 	wire.Component
 
-	subs  map[*Subscription]bool
-	retry pace.Backoff
+	subs      map[*Subscription]bool
+	retry     pace.Backoff
+	errorKind string // of the last failure
 }
 
 // dependsOn reports whether a commit that changed these observables can change the target. A commit without names changed something
@@ -67,6 +68,7 @@ type Subscription struct {
 	// Guarded by Topic.mu.
 	view       *View                 // that the page shows; nil: it waits for an answer
 	update     *update               // the last one that was planned for the page; nil after an answer
+	sent       int64                 // revision of the last HTML or answer, for operators
 	generation int                   // grows when an answer that is under way must not be sent
 	wholeLists bool                  // the client cannot apply changes of lists
 	shows      map[*Target]int       // how many scopes and targets contain the target

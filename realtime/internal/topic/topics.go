@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
@@ -38,6 +39,7 @@ type Config struct {
 	Renderer wire.Renderer
 	Logger   *slog.Logger
 	Metrics  Metrics
+	Rates    *rates.Set
 	Timeout  time.Duration     // of one read, and of one render
 	Updates  int               // topics that are updated at the same time
 	Go       func(func()) bool // starts a goroutine; false if the hub has ended

@@ -106,7 +106,7 @@ func (h *HTML) render(ctx context.Context, t *Topic, at *Target, r wire.RenderRe
 	if ctx.Err() != nil && err != nil {
 		return err // the viewer left, or the hub ended
 	}
-	cfg.Metrics.Render(t.Actor.Type, at.Target.Component, time.Since(start), err != nil && !IsTooNew(err))
+	t.countRender(at, &h.fragment, start, err != nil && !IsTooNew(err))
 	if err != nil {
 		if !IsTooNew(err) {
 			guard.Log(cfg.Logger, "rendering a component failed", err, "type", t.Actor.Type, "component", at.Target.Component)

@@ -21,6 +21,7 @@ import (
 	"sync/atomic"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -36,6 +37,8 @@ type Config struct {
 
 // Engine reads the live queries of one runtime. It is safe for concurrent use.
 type Engine struct {
+	Rates rates.Set // of the reads
+
 	cfg      Config
 	ctx      context.Context // of reads: has no values, and ends with Close
 	cancel   context.CancelFunc

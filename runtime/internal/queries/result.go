@@ -41,6 +41,8 @@ type result struct {
 	snapshot  actors.Snapshot // zero until a read has succeeded
 	sum       int64           // of the counters at the last successful read
 	failures  int             // since then
+	began     time.Time       // of the last read
+	err       error           // of the last read
 	pauseEnd  time.Time       // a counted change causes no read before this time
 	due       time.Time       // of the next read for followers; zero before the first read
 }
@@ -142,7 +144,7 @@ func (r *result) begin() *sharedRead {
 	if shared.callers+len(r.followers) == 0 || r.engine.ctx.Err() != nil {
 		return nil
 	}
-	r.next, r.reading = newSharedRead(), true
+	r.next, r.reading, r.began = newSharedRead(), true, time.Now()
 	return shared
 }
 
@@ -153,6 +155,7 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 	now := time.Now()
 	r.reading, r.lastUsed = false, now
 	r.query.record(got)
+	r.record(now, got)
 	if got.err != nil {
 		if r.failures == 0 || !now.Before(r.due) { // a caller's read between two retries does not postpone the second
 			r.due = now.Add(min(firstRetry<<min(r.failures, 10), lastRetry))

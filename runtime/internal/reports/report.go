@@ -66,7 +66,13 @@ type Workers struct {
 
 // Query is the status of a live query. Package runtime documents it.
 type Query struct {
-	Name string `json:"name"`
+	Name            string    `json:"name"`
+	Tables          []string  `json:"tables,omitempty"`
+	WithoutTriggers []string  `json:"without_triggers,omitempty"`
+	Open            int       `json:"open,omitempty"`
+	ErrorKind       string    `json:"error_kind,omitempty"`
+	ErrorText       string    `json:"error_text,omitempty"`
+	ErrorAt         time.Time `json:"error_at,omitzero"`
 }
 
 // KeyOf returns the key of a question's answers.
@@ -89,7 +95,7 @@ func (r Report) history() Report {
 func (r *Report) encode() []byte {
 	for {
 		r.Format = format
-		text, _ := json.Marshal(r) // strings and integers
+		text, _ := json.Marshal(r) // strings, integers and recent times
 		var packed bytes.Buffer
 		w, _ := gzip.NewWriterLevel(&packed, gzip.BestSpeed) // the level is valid
 		w.Write(text)

@@ -1,0 +1,39 @@
+package queries
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/pagereport"
+	"github.com/lockstep-go/lockstep/internal/rates"
+)
+
+// record keeps for operators how a read has ended. Engine.mu is held.
+func (r *result) record(now time.Time, got reading) {
+	r.err = got.err
+	r.engine.Rates.Counter(rates.Key{Kind: rates.Reads, Name: r.query.Name}).Observe(now, rates.Outcome{Took: got.took, Failed: got.err != nil})
+}
+
+// Finding returns what keeps a result from being current, or zero.
+func (e *Engine) Finding(a actors.Address) pagereport.Finding {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	r := e.results[a]
+	if r == nil {
+		return pagereport.Finding{}
+	}
+	next := time.Until(r.due)
+	if r.err != nil {
+		return pagereport.Finding{Cause: pagereport.Unreadable, Reason: pagereport.ErrorKind(r.err), Next: max(next, 0)}
+	}
+	for _, table := range r.query.LiveQuery.Tables {
+		if slices.Contains(e.triggers.missing, table) {
+			return pagereport.Finding{Cause: pagereport.NotNotified, Reason: table, Next: max(next, 0)}
+		}
+	}
+	if slow := (pagereport.Finding{Cause: pagereport.Rendering, For: time.Since(r.began)}); r.reading && slow.Behind() {
+		return slow
+	}
+	return pagereport.Finding{}
+}
