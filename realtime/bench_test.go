@@ -15,19 +15,20 @@ import (
 
 	"github.com/coder/websocket"
 
+	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // listeners opens n subscribed sockets on loopback and calls got for each update. kib is the memory of one socket, both ends together.
-func listeners(b *testing.B, n int, got func()) (w *testApp, kib float64) {
+func listeners(b *testing.B, n int, got func(), options ...func(*realtime.Config)) (w *testApp, kib float64) {
 	w = newTestApp()
 	w.commit(cart("a"), change{set: state{"n": 1}, names: []string{"n"}})
 	filler := strings.Repeat("<b>item</b>", 27) // about 300 bytes
 	w.parts["n"] = part{observes: []string{"n"}, render: func(_ context.Context, _ wire.RenderRequest, s state) (string, []wire.Target, error) {
 		return fmt.Sprint(s["n"], filler), nil, nil
 	}}
-	h := open(b, w, func(c *realtime.Config) { c.MaxConnsEach = n + 100 })
+	h := open(b, w, append(options, func(c *realtime.Config) { c.MaxConnsEach = n + 100 })...)
 	srv := httptest.NewServer(signedIn(h.hub))
 	b.Cleanup(srv.Close)
 	sub := subscribeFrame(1, "s", h.token("", "", cart("a"), tN))
@@ -106,4 +107,22 @@ func BenchmarkFanOut(b *testing.B) {
 	b.ReportMetric(float64(took.Microseconds())/float64(n), "µs/commit")
 	b.ReportMetric(kib, "KiB/pair")
 	b.ReportMetric(float64(clients*n)/took.Seconds(), "frames/s")
+}
+
+// reportedApp keeps what a hub passes to its runtime.
+type reportedApp struct {
+	realtime.Source
+	hub chan pagereport.Hub
+}
+
+func (a reportedApp) ReportPages(h pagereport.Hub) { a.hub <- h }
+
+// BenchmarkListPages measures what an operator's list of live pages costs a process with 5,000 of them, every two seconds.
+func BenchmarkListPages(b *testing.B) {
+	reported := make(chan pagereport.Hub, 1)
+	listeners(b, 5000, func() {}, func(c *realtime.Config) { c.Source = reportedApp{c.Source, reported} })
+	hub := <-reported
+	for b.Loop() {
+		hub.Answer(b.Context(), pagereport.Question{List: &pagereport.Filter{}})
+	}
 }

@@ -86,8 +86,8 @@ func stepsOf(d *pagereport.Detail) []PageStep {
 		{Name: "Connected", Note: fmt.Sprintf("%s, opened %s ago", d.Transport, spoken(d.Age))},
 		{Name: "Allowed"},
 		{Name: "Committed", Note: committed},
-		{Name: "Process notified", Note: d.Host},
-		{Name: "Rendered", Note: d.Component},
+		{Name: "Process notified", Note: "on host " + d.Host},
+		{Name: "Rendered"},
 		{Name: "Sent to the browser", Note: unsent},
 		{Name: "Received", Note: received},
 	}

@@ -2,6 +2,7 @@ package dashboard
 
 import (
 	"context"
+	"database/sql"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -157,6 +158,9 @@ func (a *signApp) start() *signProcess {
 	p := &signProcess{Runtime: rt, router: chi.NewRouter()}
 	live.Mount(p.router)
 	p.router.Get("/signs/{id}", live.Page(signPage))
+	p.router.Get("/posters", live.Page(func(*http.Request) (templ.Component, error) {
+		return templ.Join(views.Script(), within(views.Object(newestPoster.With(struct{}{})), poster)), nil
+	}))
 	Mount(p.router, "/ops", rt, live)
 	p.site = webtest.Serve(a.t, live, p.router)
 	return p
@@ -231,7 +235,10 @@ func TestO12_StaleViewNamesTheTrueCause(t *testing.T) {
 		step, text string
 	}{
 		{"update", set("second"), nil, runtime.PageCurrent, "", "The page is current. It has every update."},
-		{"nothing visible", set("first"), nil, runtime.PageCurrent, "", "The page is current. Revision 2 changed nothing that it shows."},
+		{
+			"nothing visible", func(a *signApp, _ *webtest.Page) { a.set(a.web, "second"); synctest.Wait(); a.set(a.web, "second") }, nil,
+			runtime.PageCurrent, "", "The page is current. Revision 3 changed nothing that it shows.",
+		},
 		{"closed", func(_ *signApp, p *webtest.Page) { p.Close() }, nil, runtime.PageDisconnected, "Connected", "The page has been disconnected for"},
 		{"policy", func(a *signApp, _ *webtest.Page) { a.denies.Store(true) }, nil, runtime.PageRefused, "Allowed", "The policy has refused ines for"},
 		{
@@ -316,6 +323,30 @@ func TestO12_UpdateInTheNetworkIsNotReceived(t *testing.T) {
 	page.Thaw()
 	waitFor("The page is current.")
 	page.WaitText(".shared", "second")
+}
+
+var (
+	newestPoster = livequery.New("newest_poster", func(ctx context.Context, tx *sql.Tx, _ struct{}) (text string, err error) {
+		err = tx.QueryRowContext(ctx, "SELECT coalesce(max(text), '') FROM posters").Scan(&text)
+		return text, err
+	}, "posters")
+	poster = views.Component1("poster", newestPoster, showSign("poster"))
+)
+
+func TestO12_TableWithoutTriggersIsNamed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a := newSignApp(t)
+		a.must(a.Store.(*sqlite.Store).Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
+			_, err := tx.ExecContext(ctx, "CREATE TABLE posters (text TEXT)")
+			return err
+		}))
+		a.must(a.web.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{newestPoster}}))
+		a.web.site.Visitor().Get("/posters")
+		sheet := a.worker.site.Visitor().Get("/ops/pages?page=" + a.pageOf("mara").ID)
+		time.Sleep(70 * time.Second) // triggers are checked once a minute
+		expectParts(t, sheet.Text("#stale"), "Table posters has no triggers.", "the live query newest_poster")
+		expectParts(t, sheet.Text("#queries"), "no triggers: posters")
+	})
 }
 
 func TestPagesOfAnotherProcessAreFoundAmongMany(t *testing.T) {

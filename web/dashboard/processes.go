@@ -58,7 +58,7 @@ func readProcesses(ctx context.Context, s source, _ struct{}) (list processList,
 		return list, err
 	}
 	for _, p := range recentProcesses(all, s.Now) {
-		row := processRow{Process: p, Name: fmt.Sprintf("%s:%d", p.Host, p.PID)}
+		row := processRow{Process: p, Name: fmt.Sprintf("%s (pid %d)", p.Host, p.PID)}
 		if load, ok := loads[p.ID]; ok {
 			row.Load = &load
 		}

@@ -131,7 +131,7 @@ func processesPage(v view, _ struct{}, list processList) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = sectionTitle("Builds in the last hour", "blue: "+list.Newest+", grey: other builds").Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = sectionTitle("Builds in the last hour", "the newest is blue, others are grey").Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

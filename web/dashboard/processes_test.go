@@ -26,7 +26,7 @@ func TestProcessesPageShowsLoadAndMissedHeartbeats(t *testing.T) {
 		page.WaitText(row+` [data-l="Actors held"]`, "1")
 		page.WaitNone("main .verdict")
 		time.Sleep(40 * time.Second)
-		expectParts(t, page.Text("main .verdict"), "web-3:7 has sent no heartbeat for 48 s. In 12 s, other processes take over its work.")
+		expectParts(t, page.Text("main .verdict"), "web-3 (pid 7) has sent no heartbeat for 48 s. In 12 s, other processes take over its work.")
 	})
 }
 
