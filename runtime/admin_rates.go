@@ -3,7 +3,9 @@ package runtime
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -96,10 +98,12 @@ func (a Admin) Rates(ctx context.Context) (Rates, error) {
 		return Rates{}, err
 	}
 	h := lastHourOf(all)
+	types := h.byName(rates.Turns)
+	maps.DeleteFunc(types, func(name string, _ Rate) bool { return strings.HasPrefix(name, "lockstep:") }) // the runtime's own actors
 	return Rates{
 		Since:    h.now.Truncate(time.Minute).Add(-(rates.Minutes - 1) * time.Minute),
 		Accepted: h.total(rates.Accepted), Turns: h.total(rates.Turns), Effects: h.total(rates.Effects), Updates: h.updates(),
-		Types: h.byName(rates.Turns), Queues: h.byName(rates.Effects), Load: loadOf(all...), Missing: len(missing),
+		Types: types, Queues: h.byName(rates.Effects), Load: loadOf(all...), Missing: len(missing),
 	}, nil
 }
 

@@ -17,10 +17,10 @@ SELECT id, kind, host, pid, metadata, started_at, beat_at, state, coalesce(stopp
 FROM lockstep.lockstep_processes ORDER BY started_at DESC, id
 
 -- name: ProcessSuspects(id, offset, age)
--- Returns processes with an old heartbeat (G31), and those that are watching (O1).
-SELECT id, beat_at <= clock.now - @age::bigint, watched_until > clock.now
-FROM lockstep.lockstep_processes, (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) AS clock (now)
-WHERE state <> 'stopped' AND id <> @id::text AND (beat_at <= clock.now - @age::bigint OR watched_until > clock.now)
+-- Returns of each other process whether its heartbeat is old (G31), and whether it is watching (O1).
+SELECT id, beat_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) - @age::bigint,
+	watched_until > (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
+FROM lockstep.lockstep_processes WHERE state <> 'stopped' AND id <> @id::text
 ORDER BY id
 
 -- name: ProcessLock
@@ -38,7 +38,7 @@ WITH forgotten AS (
 	WHERE state = 'stopped' AND stopped_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) - @age::bigint
 	RETURNING id
 ), reports AS (
-	DELETE FROM lockstep.lockstep_reports WHERE process IN (SELECT id FROM forgotten)
+	DELETE FROM lockstep.lockstep_reports WHERE process = ANY (ARRAY(SELECT id FROM forgotten))
 )
 SELECT id FROM forgotten
 
