@@ -208,8 +208,8 @@ func (x action[T]) entry(o Operator, r actors.AdminRequest) store.AuditEntry {
 	}
 	e := newAuditEntry(o, r, kind, AuditUnknown)
 	e.Detail, e.Arguments = actors.CleanText(x.detail, MaxReason), x.arguments
-	if o.Key != "" {
-		e.Key = fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q %q %q", o.Name, o.Key, r)))
+	if o.Key != "" { // the type tells methods apart that ask the policy the same, such as a retry and its dry run
+		e.Key = fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q %q %q %T", o.Name, o.Key, r, x)))
 	}
 	return e
 }

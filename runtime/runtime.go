@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -97,6 +98,9 @@ func (rt *Runtime) Definition(typ string) *actors.Definition {
 	}
 	return rt.program.Types[typ]
 }
+
+// TypeNames returns the names of the actor types, sorted.
+func (rt *Runtime) TypeNames() []string { return slices.Clone(rt.program.TypeNames) }
 
 // Ready reports whether Run is running.
 func (rt *Runtime) Ready() bool { return rt.tasks.Running() }
