@@ -18,12 +18,15 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/views/testdata/fixture"
 	"github.com/lockstep-go/lockstep/web"
 )
 
 // fakeRuntime is a runtime in memory. It handles each message within AskCall and remembers the outcome by idempotency key.
 type fakeRuntime struct {
+	realtime.Queries // nil: there are no live queries
+
 	types []actors.AnyType
 
 	mu        sync.Mutex
@@ -372,3 +375,5 @@ func body(w *httptest.ResponseRecorder) string {
 	}
 	return string(b)
 }
+
+func (*fakeRuntime) IsQuery(string) bool { return false }
