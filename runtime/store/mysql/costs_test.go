@@ -69,13 +69,13 @@ revocations                           1       0      1             1       0    
 dead letters                          1       0      1             1       0      1
 oldest effects                        1       0      1             1       0      1
 retry                                10       1     10            10       1     10
-pause                                 7       1      7             7       1      7
+pause                                 8       1      8             8       1      8
 revoke                                7       1      7             7       1      7
 register                              5       1      5             5       1      5
 beat                                  5       1      5             5       1      5
 recover, leases over                  9       1      9            14       1     14
 leave                                11       1     11            11       1     11
-destroy                              15       1     15            15       1     15
+destroy                              17       1     17            17       1     17
 sweep                                 8       1      8             8       1      8
 `
 

@@ -70,13 +70,13 @@ revocations                           2       0      1             2       0    
 dead letters                          2       0      1             2       0      1
 oldest effects                        2       0      1             2       0      1
 retry                                13       1      4            13       1      4
-pause                                 9       1      3             9       1      3
+pause                                10       1      3            10       1      3
 revoke                                6       1      2             6       1      2
 register                              4       1      2             4       1      2
 beat                                  2       1      1             2       1      1
 recover, leases over                 15       1      5            15       1      5
 leave                                16       1      6            16       1      6
-destroy                              16       1      2            16       1      2
+destroy                              18       1      2            18       1      2
 sweep                                 6       1      3             6       1      3
 `
 

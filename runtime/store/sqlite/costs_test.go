@@ -45,13 +45,13 @@ revocations                           1       0                    1       0
 dead letters                          1       0                    1       0
 oldest effects                        1       0                    1       0
 retry                                 8       1                    8       1
-pause                                 6       1                    6       1
+pause                                 7       1                    7       1
 revoke                                4       1                    4       1
 register                              3       1                    3       1
 beat                                  3       1                    3       1
 recover, leases over                 15       1                 1607       1
 leave                                10       1                  607       1
-destroy                              14       1                   14       1
+destroy                              16       1                   16       1
 sweep                                13       1                   13       1
 `
 
