@@ -157,7 +157,7 @@ func (a Admin) Partitions(ctx context.Context, queue, from string, limit int) (P
 // StopQueue stops a queue until a time, which replaces that of an earlier stop. When it returns, no process starts another effect of the
 // queue. For that it waits 1.5 s, also if ctx ends. Effects in progress go on. Turns still emit effects, which wait and lose no attempts.
 func (a Admin) StopQueue(ctx context.Context, queue string, until time.Time) error {
-	when := until.UTC().Format(time.RFC3339)
+	when := until.UTC().Format(time.DateTime + " MST")
 	x := action[struct{}]{name: "stop", resource: "queue", id: queue, detail: "until " + when, invalid: a.checkQueue(queue)}
 	_, err := act(ctx, a, x, func() (none struct{}, err error) {
 		now, err := a.rt.store.Now(ctx)

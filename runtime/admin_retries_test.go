@@ -91,6 +91,7 @@ func TestO8_RetryReachesAllThatMatchedTheDryRunAndNoOthers(t *testing.T) {
 			in.write("1", "other", 1)
 			pass(time.Second)
 		}
+		pass(time.Minute)
 		in.expect(id, runtime.BulkDone, 25*pads, 0)
 		for i := range pads {
 			in.pads.expect(t, in.Runtime, fmt.Sprint(i), lines...)

@@ -47,6 +47,38 @@ var adminVerbs = []struct {
 		_, err := a.RetryAll(ctx, runtime.Selection{})
 		return err
 	}},
+	{actors.AdminRequest{Action: "list", Resource: "audit"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.Audit(ctx, runtime.AuditSelection{})
+		return err
+	}},
+	{actors.AdminRequest{Action: "list", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.Causes(ctx, runtime.Selection{})
+		return err
+	}},
+	{actors.AdminRequest{Action: "inspect", Resource: "dead_letter", ResourceID: noLetter}, func(ctx context.Context, a runtime.Admin) error {
+		_, _, err := a.DeadLetter(ctx, noLetter, true)
+		return err
+	}},
+	{actors.AdminRequest{Action: "retry", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.PreviewRetry(ctx, runtime.Selection{})
+		return err
+	}},
+	{actors.AdminRequest{Action: "retry", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.StartRetry(ctx, runtime.RetryPlan{})
+		return err
+	}},
+	{actors.AdminRequest{Action: "stop", Resource: "retry", ResourceID: noLetter}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.StopRetry(ctx, noLetter)
+		return err
+	}},
+	{actors.AdminRequest{Action: "list", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.BulkRetries(ctx)
+		return err
+	}},
+	{actors.AdminRequest{Action: "list", Resource: "queue"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.Queues(ctx)
+		return err
+	}},
 	{actors.AdminRequest{Action: "list", Resource: "effect"}, func(ctx context.Context, a runtime.Admin) error {
 		_, err := a.FailedEffects(ctx, runtime.EffectSelection{})
 		return err

@@ -24,7 +24,9 @@ import (
 const roleVar = "LOCKSTEP_FIELD_ROLE"
 
 // roles are what such a process does. It prints what it has to say, a line at a time.
-var roles = map[string]func(d *database, address string) error{"install": installs, "retry": retries, "die": dies}
+var roles = map[string]func(d *database, address string) error{
+	"install": installs, "retry": retries, "die": dies, "pause": onDoomed(pauseAsMara), "work": onDoomed(runActors),
+}
 
 func TestMain(m *testing.M) {
 	words := strings.SplitN(os.Getenv(roleVar), " ", 3)

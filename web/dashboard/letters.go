@@ -119,7 +119,7 @@ func (d lettersData) suggestions() (terms []string) {
 }
 
 func letterColumns(v view) []Column {
-	columns := []Column{{"", "tick"}, {"Actor", "main"}, {"Message", ""}, {"Error", ""}, {"Attempts", "num"}, {"Given up", "num key"}, {"", "num"}}
+	columns := []Column{{"", "tick"}, {"Actor", "main"}, {"Message", ""}, {"Error", ""}, {"Attempts", "num"}, {"Given up", "num key"}, {"", "num hide"}}
 	if v.ReadOnly {
 		return columns[1 : len(columns)-1]
 	}

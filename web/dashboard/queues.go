@@ -114,7 +114,7 @@ func (q queueRow) limits() string {
 	var parts []string
 	add := func(l runtime.QueueLimit, scope string) {
 		if l.PerSecond > 0 {
-			parts = append(parts, fmt.Sprintf("%.4g a second%s", l.PerSecond, scope))
+			parts = append(parts, fmt.Sprintf("%.6g a second%s", l.PerSecond, scope))
 		}
 		if l.Concurrency > 0 {
 			parts = append(parts, number(l.Concurrency)+" at once"+scope)
