@@ -52,6 +52,8 @@ import (
 //	Pause         pause    instance, with the id type/id
 //	Resume        resume   instance, with the id type/id
 //	Prune         preview  message, or prune where it deletes
+//	Triggers      list     trigger; also MissingTriggers and UnusedTriggers
+//	DropTriggers  drop     trigger; also DropUnusedTriggers
 //	Shrink        shrink   runtime
 //	Audit         list     audit, or inspect for the arguments of sent messages
 //

@@ -90,6 +90,7 @@ func (a Admin) diagnose(ctx context.Context, write bool) Report {
 	a.checkClock(ctx, r)
 	a.checkProcesses(ctx, r, write)
 	a.checkWork(ctx, r)
+	a.checkTriggers(ctx, r)
 	if ctx.Err() == nil {
 		a.rt.checked.Store(&Report{Checks: slices.Clone(r.Checks), At: r.At})
 	}

@@ -66,6 +66,7 @@ func commands() []command {
 		{"reminders", "", "list what actors have scheduled, the next first", reminders},
 		{"actors", "TYPE", "walk over the actors of a type", walk},
 		{"prune", "[messages|instances|processes]", "count what was kept long enough; --execute deletes it", prune},
+		{"triggers", "", "print the SQL of the triggers that live queries need", triggers},
 		{"shrink", "", "give the space of deleted rows in a SQLite file back to the disk", shrink},
 		{"audit", "", "list what operators did, the newest first", audit},
 		{"cleanup", "", "give back now what dead processes own", cleanup},

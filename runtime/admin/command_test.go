@@ -483,6 +483,7 @@ func TestOthersAreRefused(t *testing.T) {
 			{"failed-effects"}, {"failed-effects", "--details"}, {"retry-effects", letter}, {"retry-effects", "--all"},
 			{"runs"}, {"runs", "--details"}, {"runs", "unknown"}, {"runs", "show", "till/a"}, {"runs", "show", "unknown/a", "--details"},
 			{"pause", "till/a"}, {"pause", "till/nobody"}, {"pause", "unknown/a"}, {"resume", "till/a"}, {"prune"}, {"prune", "--execute"},
+			{"triggers"}, {"triggers", "--drop"},
 			{"prune", "instances"}, {"prune", "processes"}, {"shrink"}, {"cleanup"}, {"reminders"}, {"actors", "till"}, {"actors", "unknown"},
 		} {
 			for _, form := range [][]string{args, append([]string{"--json"}, args...)} {
