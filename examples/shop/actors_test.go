@@ -19,7 +19,7 @@ type testActors struct {
 func withActors(t *testing.T, test func(t *testing.T, a *testActors)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		test(t, &testActors{runtimetest.Open(t, Stocks, Carts, Orders, Offices), t})
+		test(t, &testActors{openRuntime(t, actors.InsecureAllowAll()), t})
 	})
 }
 
@@ -53,6 +53,12 @@ func enqueue[S, In, Out any](a *testActors, m actors.AnyMessage[S, In, Out], id 
 func stateOf[S any](a *testActors, typ *actors.Type[S], id string) S {
 	a.t.Helper()
 	return runtimetest.Snapshot(a.t, a.Runtime, typ.Ref(id))
+}
+
+// totals returns the numbers of the back office.
+func (a *testActors) totals() OrderTotals {
+	a.t.Helper()
+	return runtimetest.Snapshot(a.t, a.Runtime, Totals.With(struct{}{}))
 }
 
 // pause makes the messages of a stock wait until resume is called.

@@ -14,6 +14,16 @@ import (
 const tables = `
 CREATE TABLE IF NOT EXISTS sessions (token TEXT PRIMARY KEY, data BLOB NOT NULL, expiry REAL NOT NULL);
 CREATE INDEX IF NOT EXISTS sessions_expiry ON sessions (expiry);
+CREATE TABLE IF NOT EXISTS orders (
+	id        TEXT PRIMARY KEY,
+	customer  TEXT NOT NULL,
+	pieces    INTEGER NOT NULL,
+	total     INTEGER NOT NULL, -- in cents
+	currency  TEXT NOT NULL,
+	status    TEXT NOT NULL,
+	placed_at INTEGER NOT NULL  -- in microseconds since 1970
+);
+CREATE INDEX IF NOT EXISTS orders_placed ON orders (placed_at, id);
 CREATE TABLE IF NOT EXISTS page_key (id INTEGER PRIMARY KEY CHECK (id = 1), key BLOB NOT NULL);`
 
 // openDatabase opens the database for the shop's own tables (db) and for the actors (store). The caller closes both, the

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"database/sql"
 	"net/url"
 	"testing"
 
@@ -17,4 +18,26 @@ func TestOpenPagesFollowACart(t *testing.T) {
 	cart.Wait("#line-morning-mug .state")
 	cart.Equal() // the open page is the same as a newly loaded one
 	other.Equal()
+}
+
+func TestBackOfficeFollowsTheOrdersTable(t *testing.T) {
+	shop := openShop(t, config{})
+	boss := webtest.At(t, shop.URL).Visitor()
+	boss.Get("/sign-in").Submit(`form[action="/sign-in"]`, url.Values{"password": {password}})
+	page := boss.Get("/admin")
+	shop.guest(t).add("morning-mug", "2").until("/cart", "Reserved until").checkout()
+	page.Wait("tbody .badge.paid")
+	page.WaitText(".numbers div:first-child dd", "€38.00")
+
+	db, err := sql.Open("sqlite", shop.DB+"?_pragma=busy_timeout(20000)") // as another program would
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	if _, err := db.ExecContext(t.Context(), "UPDATE orders SET customer = 'Ada King', total = 3000"); err != nil {
+		t.Fatal(err)
+	}
+	page.WaitText("tbody td:nth-child(3)", "Ada King")
+	page.WaitText(".numbers div:first-child dd", "€30.00")
+	page.Equal()
 }

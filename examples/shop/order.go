@@ -213,10 +213,10 @@ func (o *Order) end(t *actors.Turn[Order], status OrderStatus, why string) {
 	o.enter(t, status)
 }
 
-// enter changes the status, and reports the order to the back office.
+// enter changes the status, and saves the order's row for the back office.
 func (o *Order) enter(t *actors.Turn[Order], status OrderStatus) {
 	o.Status = status
-	OrderChanged.Send(t, office, OrderRow{
+	SaveOrder.Stage(t, OrderRow{
 		ID: t.ID(), Customer: o.To.Name, Pieces: o.Pieces(), Total: o.Total, Status: o.Status, At: o.Placed,
 	})
 }

@@ -46,7 +46,7 @@ func TestPaidOrderSellsGoodsAndEmptiesTheCart(t *testing.T) {
 		if len(c.Lines) != 0 || c.Paying != "" || c.Orders[0].Status != OrderPaid {
 			t.Errorf("the cart is %+v, want no lines and a paid order", c)
 		}
-		if got := stateOf(a, Offices, "main").Totals(); got.Revenue.String() != "€37.50" || got.Paid != 1 || got.Open != 0 {
+		if got := a.totals(); got.Revenue.String() != "€37.50" || got.Paid != 1 || got.Open != 0 {
 			t.Errorf("totals = %+v", got)
 		}
 	})
@@ -74,7 +74,7 @@ func TestRepeatedPaymentAnswersCountOnce(t *testing.T) {
 		if s := stateOf(a, Stocks, "mug"); s.Sold != 2 || s.OnHand != 3 {
 			t.Errorf("mugs sold %d, on hand %d; want 2 and 3", s.Sold, s.OnHand)
 		}
-		if got := stateOf(a, Offices, "main"); got.Paid != 1 || got.Revenue.Minor != 3750 {
+		if got := a.totals(); got.Paid != 1 || got.Revenue.Minor != 3750 {
 			t.Errorf("the office counts %d orders over %v, want 1 over €37.50", got.Paid, got.Revenue)
 		}
 	})

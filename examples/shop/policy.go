@@ -80,6 +80,8 @@ func mayRead(ctx context.Context, r actors.Request) bool {
 		return visitor.IsStaff() || visitor.Cart != "" && strings.HasPrefix(r.ID, orderPrefix(visitor.Cart))
 	case Offices.Name():
 		return visitor.IsStaff() || systemRoleOf(ctx) == seeder
+	case LatestOrders.Name(), Totals.Name():
+		return visitor.IsStaff()
 	}
 	return false
 }

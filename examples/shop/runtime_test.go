@@ -2,15 +2,32 @@ package main
 
 import (
 	"context"
+	"database/sql"
 	"errors"
+	"log/slog"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 )
+
+// openRuntime runs the shop's actors and live queries on an empty database with the shop's tables. Effects do not run.
+func openRuntime(t *testing.T, policy actors.Policy) *runtimetest.Runtime {
+	t.Helper()
+	cfg := runtimeConfig(newPaymentClient("", ""), slog.New(slog.NewTextHandler(t.Output(), nil)))
+	cfg.Effects, cfg.Policy = nil, policy
+	rt := runtimetest.OpenConfig(t, cfg)
+	err := rt.DB.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
+		_, err := tx.ExecContext(ctx, tables)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return rt
+}
 
 // startRuntime runs the shop's actors with the shop's policy and catalogue. Effects do not run.
 func startRuntime(t *testing.T) *runtimetest.Runtime {
@@ -19,7 +36,7 @@ func startRuntime(t *testing.T) *runtimetest.Runtime {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rt := runtimetest.OpenConfig(t, runtime.Config{Types: []actors.AnyType{Stocks, Carts, Orders, Offices}, Policy: policy})
+	rt := openRuntime(t, policy)
 	if err := seed(t.Context(), rt, c); err != nil {
 		t.Fatal(err)
 	}

@@ -138,7 +138,10 @@ func TestVisitorsCannotSubscribeToOthersData(t *testing.T) {
 	}
 
 	thief := eve.connect()
-	for what, token := range map[string]string{"ada's cart": orders[0], "ada's order": orders[1], "the administrator's cart": desk[0], "the back office": desk[1], "the levels of a stock": desk[2]} {
+	for what, token := range map[string]string{
+		"ada's cart": orders[0], "ada's order": orders[1], "the administrator's cart": desk[0],
+		"the totals": desk[1], "the back office": desk[2], "the list of orders": desk[3], "the levels of a stock": desk[4],
+	} {
 		if a := thief.ask(token); a.T != "no" {
 			t.Errorf("eve gets %+v for %s, want no", a, what)
 		}
