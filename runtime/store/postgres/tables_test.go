@@ -108,7 +108,7 @@ func TestQ14_RoleWithoutDDLRightsGetsTheDDLAndWritersNeedNoRights(t *testing.T) 
 	o := s.Store.(opened)
 	role := fmt.Sprint("lockstep_", time.Now().UnixNano())
 	s.Create("ROLE "+role, "")
-	defer s.Exec("DROP OWNED BY " + role)
+	defer s.Exec("DROP OWNED BY " + role + " CASCADE")
 	s.Exec(fmt.Sprintf("GRANT USAGE ON SCHEMA %s TO %s; GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA %[1]s TO %[2]s", o.cfg.Schema, role))
 	s.Store = open(t, o.dsn+" role="+role, o.cfg)
 	if err := s.Store.InstallTriggers(t.Context(), []store.Table{orders}); err == nil {
@@ -122,6 +122,12 @@ func TestQ14_RoleWithoutDDLRightsGetsTheDDLAndWritersNeedNoRights(t *testing.T) 
 	}
 	s.Exec("REVOKE INSERT, UPDATE ON lockstep_row_changes FROM " + role)
 	s.Counts(orders, "", "SET LOCAL ROLE "+role+"; UPDATE orders SET total = 1")
+
+	// If the owner of the function may not count, writes succeed and the trigger is reported.
+	s.Exec("DO $$ BEGIN EXECUTE (SELECT 'ALTER FUNCTION ' || tgfoid::regprocedure || ' OWNER TO " + role +
+		"' FROM pg_trigger WHERE tgrelid = 'orders'::regclass); END $$")
+	s.Ignores(orders, "", "UPDATE orders SET total = 2")
+	s.Missing(1, orders)
 }
 
 func TestQ7_WritersBehindATransactionPoolerAreCounted(t *testing.T) {

@@ -218,7 +218,7 @@ var rowTests = []tableTest{
 		s.Install(both...)
 		writing, done := context.WithCancel(s.Context())
 		var writers, others sync.WaitGroup
-		for id := 10; id < 14; id++ {
+		for id := 1; id <= 4; id++ {
 			writers.Go(func() { s.writeAtRandom(id) })
 		}
 		var digests sync.Map
@@ -364,16 +364,19 @@ func (s *Schema) writeAtRandom(id int) {
 		insert := fmt.Sprintf("INSERT INTO orders VALUES (%d, %d, %d)", id, rand.N(5), rand.Int32())
 		update := fmt.Sprintf("UPDATE orders SET total = %d WHERE id = %d", rand.Int32(), id)
 		choices := [][]string{{remove}, {remove, insert}, {update}, {"SAVEPOINT a", remove, "ROLLBACK TO SAVEPOINT a", update}}
-		if err := s.transact(choices[rand.N(len(choices))], rand.N(5) > 0); err != nil {
+		level := sql.LevelReadCommitted
+		if id <= 2 { // only updates: deleted rows would make MySQL lock gaps of orders
+			level, choices = sql.LevelRepeatableRead, [][]string{{update}}
+		}
+		if err := s.transact(level, choices[rand.N(len(choices))], rand.N(5) > 0); err != nil {
 			s.Error(err)
 			return
 		}
 	}
 }
 
-func (s *Schema) transact(statements []string, commit bool) error {
-	// At REPEATABLE READ, MySQL's gap locks on orders would make the writers deadlock.
-	tx, err := s.DB.BeginTx(s.Context(), &sql.TxOptions{Isolation: sql.LevelReadCommitted})
+func (s *Schema) transact(level sql.IsolationLevel, statements []string, commit bool) error {
+	tx, err := s.DB.BeginTx(s.Context(), &sql.TxOptions{Isolation: level})
 	if err != nil {
 		return err
 	}
