@@ -37,7 +37,7 @@ var sorted = map[string]string{
 }
 
 var (
-	number = regexp.MustCompile(`((?:sequence|revision|session|position|depth|due_at|lease_until|claimed_at|revoked_at|recorded_at|failed_at|watched_until|written_at|attempts|version) (?:<=|<|=|>=|>) |\+ |- |LIMIT )\?`)
+	number = regexp.MustCompile(`((?:sequence|revision|session|\bn|position|depth|due_at|lease_until|claimed_at|revoked_at|recorded_at|failed_at|watched_until|written_at|attempts|version) (?:<=|<|=|>=|>) |\+ |- |LIMIT )\?`)
 	places = regexp.MustCompile(`(position (?:NOT )?IN \()[^)]*\)`)
 )
 

@@ -86,6 +86,15 @@ func (s *session) all(st statement, each func(row) error, args ...any) error {
 	return s.allText(s.store.texts.text(st), each, args)
 }
 
+// rows returns all rows of a text.
+func (s *session) rows(text string, args ...any) (rows []row, err error) {
+	err = s.allText(text, func(r row) error {
+		rows = append(rows, r)
+		return nil
+	}, args)
+	return rows, err
+}
+
 func (s *session) allText(text string, each func(row) error, args []any) error {
 	s.store.statements.Add(1)
 	ctx, cancel := s.limited()

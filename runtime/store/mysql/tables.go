@@ -22,7 +22,7 @@ import (
 var (
 	countersRead      = declare("Counters")
 	counterAdd        = declare("CounterAdd")
-	countersUnlocked  = declare("CountersUnlocked")
+	countersAfter     = declare("CountersAfter")
 	counterDelete     = declare("CounterDelete")
 	counterMerge      = declare("CounterMerge")
 	isolationSnapshot = declare("IsolationSnapshot")
@@ -187,48 +187,76 @@ func createMarkChanged(q *session) error {
 	return err
 }
 
-// mergeBatch is the number of rows that one transaction merges. Their sessions cannot count meanwhile.
-const mergeBatch = 50
+// mergeBatch is the largest number of rows that one transaction merges.
+const mergeBatch = 100
 
-// MergeCounters combines the rows that no open transaction has written. Ordinary users cannot see which sessions have ended.
+// MergeCounters combines the rows of ended sessions. It must not delete others: a session that writes its row while InnoDB purges it
+// gets a gap lock, and two such sessions deadlock.
 func (s *Store) MergeCounters(ctx context.Context) error {
-	for from := ""; ; {
-		var next string
-		err := s.write(ctx, "merge change counters", func(w *work) (err error) {
-			next, err = w.mergeCounters(from)
+	for source, id := "", int64(0); ; {
+		var batch, ended []row
+		err := s.with(ctx, func(q *session) (err error) {
+			if batch, err = q.rows(s.texts.text(countersAfter), source, source, id, mergeBatch); err == nil && len(batch) > 0 {
+				ended, err = s.ofEndedSessions(q, batch)
+			}
 			return err
 		})
-		if err != nil || next == "" {
-			return err
+		if err == nil && len(ended) > 0 {
+			err = s.write(ctx, "move rows", func(w *work) error { return w.mergeCounters(ended) })
 		}
-		from = next
+		if err != nil || len(batch) < mergeBatch {
+			return translate("merge change counters", err)
+		}
+		last := batch[len(batch)-1]
+		source, id = last.text(0), last.int(1)
 	}
 }
 
-// mergeCounters merges one batch, beginning at a counter. It returns the counter at which to continue, or "" after the last batch.
-func (w *work) mergeCounters(from string) (next string, err error) {
-	var rows []row
-	err = w.all(countersUnlocked, func(r row) error {
-		rows = append(rows, r)
-		return nil
-	}, from, mergeBatch)
+// ofEndedSessions returns those counter rows whose sessions have ended. The server lists only the user's own sessions, unless the user
+// has the PROCESS right. For other sessions, the error of EXPLAIN shows whether they exist.
+func (s *Store) ofEndedSessions(q *session, counters []row) (ended []row, err error) {
+	listed, err := q.rows("SELECT id FROM information_schema.processlist")
 	if err != nil {
-		return "", err
+		return nil, err
 	}
+	exists := map[int64]bool{}
+	for _, r := range listed {
+		exists[r.int(0)] = true
+	}
+	explain := "EXPLAIN FOR CONNECTION %d"
+	if s.mariaDB {
+		explain = "SHOW EXPLAIN FOR %d"
+	}
+	for _, r := range counters {
+		id := r.int(1)
+		if _, known := exists[id]; !known {
+			_, err := q.rows(fmt.Sprintf(explain, id))
+			if retiring(err) {
+				return nil, err
+			}
+			exists[id] = code(err) != 1094 // unknown thread id
+		}
+		if !exists[id] {
+			ended = append(ended, r)
+		}
+	}
+	return ended, nil
+}
+
+// mergeCounters moves counter rows to session 0, except those that another process has moved already.
+func (w *work) mergeCounters(rows []row) error {
 	sums := map[string]int64{}
 	for _, r := range rows {
-		sums[r.text(0)] += r.int(2)
-		if _, err := w.exec(counterDelete, r.text(0), r.int(1)); err != nil {
-			return "", err
+		deleted, err := w.exec(counterDelete, r.text(0), r.int(1), r.int(2))
+		if err != nil {
+			return err
 		}
+		sums[r.text(0)] += deleted * r.int(2)
 	}
 	for _, name := range slices.Sorted(maps.Keys(sums)) {
 		if _, err := w.exec(counterMerge, name, sums[name], sums[name]); err != nil {
-			return "", err
+			return err
 		}
 	}
-	if len(rows) < mergeBatch {
-		return "", nil
-	}
-	return rows[len(rows)-1].text(0), nil
+	return nil
 }

@@ -107,6 +107,19 @@ func TestQ14_UserWithoutDDLRightsGetsTheDDLAndWritersNeedNoRights(t *testing.T) 
 	writer.Counts(orders, "", "DELETE FROM orders")
 }
 
+func TestQ16_MergingKeepsTheRowsOfOtherUsersOpenSessions(t *testing.T) {
+	s, cfg := withPrefix(t)
+	counters := cfg.Prefix + "row_changes"
+	s.Exec("INSERT INTO " + counters + " VALUES ('orders', CONNECTION_ID(), 1), ('orders', 2000000000, 20)")
+	if err := open(t, user(t, "SELECT, INSERT, UPDATE, DELETE").FormatDSN(), cfg).MergeCounters(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	var merged int
+	if err := s.DB.QueryRow("SELECT n FROM " + counters + " WHERE session = 0").Scan(&merged); err != nil || merged != 20 {
+		t.Errorf("merged %d, %v, want 20", merged, err)
+	}
+}
+
 func TestReadRowsUsesTheParametersOfTheDSN(t *testing.T) {
 	need(t)
 	c := here.utf8.Clone()

@@ -256,11 +256,5 @@ func (c catalog) Execute(ctx context.Context, t store.Trigger) error {
 }
 
 func (c catalog) query(ctx context.Context, text string, args ...any) ([]row, error) {
-	return read(ctx, c.store, "read the schema", func(q *session) (rows []row, err error) {
-		err = q.allText(text, func(r row) error {
-			rows = append(rows, r)
-			return nil
-		}, args)
-		return rows, err
-	})
+	return read(ctx, c.store, "read the schema", func(q *session) ([]row, error) { return q.rows(text, args...) })
 }

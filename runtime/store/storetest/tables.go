@@ -226,8 +226,10 @@ var rowTests = []tableTest{
 			others.Go(func() { s.compareReads(writing, &digests) })
 		}
 		others.Go(func() {
-			for ; writing.Err() == nil; time.Sleep(20 * time.Millisecond) {
-				if err := s.Store.MergeCounters(s.Context()); err != nil {
+			for id := 2_000_000_000; writing.Err() == nil && s.Store.Dialect() != "sqlite"; id++ { // ids of sessions that do not exist
+				time.Sleep(20 * time.Millisecond)
+				_, err := s.DB.Exec(fmt.Sprintf("INSERT INTO lockstep_row_changes VALUES ('orders', %d, 1000000000)", id))
+				if err := errors.Join(err, s.Store.MergeCounters(s.Context())); err != nil {
 					s.Error(err)
 				}
 			}

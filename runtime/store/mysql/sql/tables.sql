@@ -9,14 +9,14 @@ SELECT '', TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6))
 INSERT INTO lockstep_row_changes (source, session, n) VALUES (@source, CONNECTION_ID(), 1 + FLOOR(RAND() * 1048576))
 ON DUPLICATE KEY UPDATE n = n + 1 + FLOOR(RAND() * 1048576)
 
--- name: CountersUnlocked
--- Locks a batch of counter rows that no open transaction has written (Q16).
-SELECT source, session, n FROM lockstep_row_changes FORCE INDEX (PRIMARY) WHERE source >= @source AND session <> 0
-ORDER BY source, session LIMIT @limit FOR UPDATE SKIP LOCKED
+-- name: CountersAfter
+-- Returns the next batch of the sessions' counter rows, without locking them (Q16).
+SELECT source, session, n FROM lockstep_row_changes FORCE INDEX (PRIMARY)
+WHERE (source > @source OR source = @source AND session > @session) AND session <> 0 ORDER BY source, session LIMIT @limit
 
 -- name: CounterDelete
--- Deletes a row that is being merged. A statement for several rows could wait for the locks of their neighbors (Q16).
-DELETE FROM lockstep_row_changes WHERE source = @source AND session = @session
+-- Deletes a row, unless it has changed since it was read. A statement for several rows could wait for the locks of their neighbors (Q16).
+DELETE FROM lockstep_row_changes WHERE source = @source AND session = @session AND n = @n
 
 -- name: CounterMerge
 -- Adds the counts of deleted rows to session 0 (Q16).
