@@ -87,7 +87,7 @@ var forbidden = map[string][]string{
 
 // drivers may be imported only below the folder named.
 var drivers = map[string]string{
-	"modernc.org/sqlite":              "runtime/store/sqlite",
+	"modernc.org/sqlite":              "runtime/store/sqlite examples",
 	"github.com/jackc/pgx":            "runtime/store/postgres examples",
 	"github.com/go-sql-driver/mysql":  "runtime/store/mysql",
 	"github.com/prometheus":           "metrics",

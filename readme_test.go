@@ -33,6 +33,23 @@ func TestReadmeShowsTheFirstProgramAsItIs(t *testing.T) {
 	}
 }
 
+func TestGuideToListsShowsTheCodeOfTheDesk(t *testing.T) {
+	unindented := func(path string) string {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return strings.ReplaceAll(string(text), "\t", "")
+	}
+	for _, language := range []string{"go", "templ"} {
+		for _, block := range strings.Split(unindented("docs/lists.md"), "```"+language+"\n")[1:] {
+			if code, _, _ := strings.Cut(block, "```"); !strings.Contains(unindented("examples/desk/list."+language), code) {
+				t.Errorf("examples/desk/list.%s does not contain this example of docs/lists.md:\n%s", language, code)
+			}
+		}
+	}
+}
+
 func TestOperationsShowsTheTestedMigration(t *testing.T) {
 	page, err := os.ReadFile("docs/operations.md")
 	if err != nil {

@@ -16,6 +16,11 @@
 // lockstep:conflict (detail.value). If a reconnect finds another build of the server, document dispatches lockstep:build
 // (detail.build). The application decides whether to reload the page.
 //
+// # Filters and long lists
+//
+// With data-ls-visit, links and GET forms to the page's own path change it in place. With data-ls-more, a list loads its next page while
+// the user scrolls. Scopes in an element with data-ls-paused get no updates until it is removed. See docs/lists.md.
+//
 // # Turbo and htmx
 //
 // Both can insert, replace and morph live parts. Each part has one subscription, and subscribes again if another library changes

@@ -1,0 +1,97 @@
+// Command desk is a support desk whose pages follow plain SQL tables.
+package main
+
+import (
+	"context"
+	"database/sql"
+	"embed"
+	"flag"
+	"log"
+	"net/http"
+	"os"
+	"os/signal"
+
+	"github.com/a-h/templ"
+	"github.com/alexedwards/scs/v2"
+	"github.com/go-chi/chi/v5"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+//go:embed desk.css
+var files embed.FS
+
+func main() {
+	addr := flag.String("addr", "127.0.0.1:8080", "address to listen on")
+	database := flag.String("db", "desk.db", "a SQLite file, or postgres://user@host/database")
+	flag.Parse()
+	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt)
+	st, err := openStore(ctx, *database)
+	check(err)
+	defer st.Close()
+	db, err := openDatabase(ctx, *database)
+	check(err)
+	defer db.Close()
+	check(seed(ctx, db, 10_000))
+	d, err := newDesk(ctx, db, st)
+	check(err)
+	log.Print("open http://" + *addr)
+	check(d.live.Serve(ctx, *addr, d.routes()))
+}
+
+// desk holds what the handlers share.
+type desk struct {
+	db       *sql.DB
+	sessions *scs.SessionManager
+	live     *web.Live
+}
+
+func newDesk(ctx context.Context, db *sql.DB, st store.Store) (*desk, error) {
+	d := &desk{db: db, sessions: scs.New()}
+	rt, err := runtime.Open(ctx, st, runtime.Config{
+		Types:           []actors.AnyType{AllTickets, AllCount, MyTickets, MyCount, Threads},
+		Policy:          actors.Policy{Query: d.maySee, Subscribe: d.maySee},
+		InstallTriggers: true, // they count the changes of the tables, whichever program makes them
+	})
+	if err != nil {
+		return nil, err
+	}
+	d.live, err = web.New(rt, web.Config{Identify: d.identify, Person: d.person, RenderError: d.renderError})
+	return d, err
+}
+
+func (d *desk) routes() http.Handler {
+	r := chi.NewRouter()
+	r.Use(http.NewCrossOriginProtection().Handler, contentSecurityPolicy, d.sessions.LoadAndSave)
+	d.live.Mount(r) // after the sessions, because the connections of open pages need to know the agent, too
+	r.Handle("/desk.css", http.FileServerFS(files))
+	r.Get("/sign-in", d.live.Page(func(*http.Request) (templ.Component, error) { return signInPage(), nil }))
+	r.Post("/session", d.changeAgent)
+	r.Group(func(r chi.Router) {
+		r.Use(d.requireAgent)
+		r.Get("/", d.live.Page(d.showList))
+		r.Get("/tickets/{id}", d.live.Page(d.showTicket))
+		r.Post("/tickets/{id}/{action}", d.changeTicket)
+	})
+	return r
+}
+
+func contentSecurityPolicy(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lockstep")
+		next.ServeHTTP(w, r)
+	})
+}
+
+func (d *desk) renderError(w http.ResponseWriter, r *http.Request, e *web.Error) {
+	d.live.Render(w, r, e.Status, errorPage(d.agent(r.Context()), e.Text))
+}
+
+func check(err error) {
+	if err != nil {
+		log.Fatal(err)
+	}
+}
