@@ -123,3 +123,10 @@ export function update(target, status) {
 	// Screen readers announce what changes in a region that they already know.
 	setTimeout(() => region?.dataset.status === now && region.replaceChildren(box), 100);
 }
+
+// A visit removes the scopes in its element, or subscribes them again.
+document.addEventListener("lockstep:visit", (event) => {
+	const root = /** @type {Element} */ (event.target);
+	for (const scope of statuses.keys()) if (root.contains(/** @type {Node} */ (scope))) statuses.delete(scope);
+	update(root, "");
+});

@@ -9,6 +9,7 @@ const LIST = "[data-ls-more]";
 const LINK = "a[rel~=next][href]";
 export const PART = LIST + " > :not(caption,colgroup,thead,tfoot)";
 const NEXT = PART + LINK.slice(1) + "," + PART + " " + LINK; // the link is a part, or is in one
+const SETTLE = 5; // frames until parts with content-visibility have their real height after scrolling
 
 /** @type {WeakMap<Element, number>} for each part that was added: the number of its page, from 1 */
 const added = new WeakMap();
@@ -18,6 +19,7 @@ let failures = 0; // of requests, in a row
 
 const lists = (page = document) => [...page.querySelectorAll(LIST)];
 const partsOf = (/** @type {Element} */ list) => [...list.children].filter((child) => child.matches(PART));
+const allParts = () => lists().flatMap(partsOf);
 
 /**
  * Fetches a page of the site.
@@ -49,7 +51,7 @@ const pause = (/** @type {Element} */ part, /** @type {boolean} */ isPaused) => 
 export function observeLists() {
 	nearLinks.disconnect();
 	nearParts.disconnect();
-	for (const part of lists().flatMap(partsOf)) nearParts.observe(part);
+	for (const part of allParts()) nearParts.observe(part);
 	for (const link of document.querySelectorAll(NEXT)) nearLinks.observe(link);
 }
 
@@ -117,6 +119,25 @@ export async function restorePages(counts, signal) {
 			const link = /** @type {HTMLAnchorElement | null} */ (list.querySelector(NEXT));
 			if (!link || (added.get(link.closest(PART) ?? link) ?? 0) >= (counts[i] ?? 0) || !(await loadNext(link))) break;
 		}
+	}
+}
+
+/** @typedef {{part: number, top: number}} Anchor the index of a part among those of all lists, and its position in the window */
+
+/** @returns {Anchor | undefined} the part at the window's upper edge */
+export function findAnchor() {
+	const boxes = allParts().map((part) => part.getBoundingClientRect());
+	const part = boxes.findIndex(({ top, bottom }) => top <= 0 && bottom > 0);
+	return boxes[part] && { part, top: boxes[part].top };
+}
+
+/** Scrolls a part to where it was, whatever the heights of the parts above it are now. @param {Anchor} anchor @param {AbortSignal} signal */
+export async function scrollToAnchor({ part, top }, signal) {
+	const element = allParts()[part];
+	for (let frame = 0; frame < SETTLE && element?.isConnected && !signal.aborted; frame++) {
+		const box = element.getBoundingClientRect();
+		scrollBy({ top: box.top - Math.max(top, 1 - box.height), behavior: "instant" });
+		await new Promise(requestAnimationFrame);
 	}
 }
 

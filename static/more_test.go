@@ -19,7 +19,7 @@ func scrollToEnd(p window) (y string) {
 }
 
 func awaitEnd(p window, y string) {
-	p.WaitFor(fmt.Sprintf(`%s === "Name -0 -1 -2 -3 -4 -5 -6 -7" && Math.abs(scrollY - %s) < 1`, listRows, y))
+	p.WaitFor(fmt.Sprintf(`%s === "Name -0 -1 -2 -3 -4 -5 -6 -7" && Math.abs(scrollY - %s) < 2`, listRows, y))
 }
 
 func TestDistantPagesUnsubscribeAndAreCurrentWhenTheyReturn(t *testing.T) {

@@ -4,7 +4,7 @@
 import { announce } from "./events.js";
 import { sent } from "./fields.js";
 import { untilFree } from "./hold.js";
-import { PART, countPages, fetchPage, followNext, observeLists, removePages, restorePages, watchLists } from "./more.js";
+import { PART, countPages, fetchPage, findAnchor, followNext, observeLists, removePages, restorePages, scrollToAnchor, watchLists } from "./more.js";
 import { morph } from "./morph.js";
 import { backoff } from "./socket.js";
 
@@ -13,7 +13,12 @@ const TYPING = 150; // ms after the last key at which a form with data-ls-typing
 const SCROLLED = 150; // ms after scrolling at which the position is saved; browsers limit how often the history may change
 const RENEW = 60000; // ms between two visits that replace pages of a list which get no more updates
 
-/** @typedef {{y: number, pages: number[]}} Position how far the window is scrolled, and the pages that each list needs for that */
+/**
+ * @typedef {object} Position
+ * @property {number} y how far the window is scrolled
+ * @property {number[]} pages that each list needs for that
+ * @property {import("./more.js").Anchor} [anchor] replaces y if its part exists
+ */
 
 /**
  * @typedef {object} Visit
@@ -35,7 +40,7 @@ let scrollTimer = 0;
 
 const findRoot = (page = document) => page.querySelector(ROOT);
 const isOwnPath = (/** @type {URL} */ url) => url.origin === location.origin && url.pathname === location.pathname;
-const currentPosition = () => ({ y: scrollY, pages: countPages() });
+const currentPosition = () => ({ y: scrollY, pages: countPages(), anchor: findAnchor() });
 
 /** Ends the visit that is running or about to start. @returns {AbortSignal} for the next one */
 function cancel() {
@@ -126,13 +131,15 @@ function savePosition() {
 }
 
 /** Loads the pages of a position and scrolls to it, unless the user has begun to use the page. @param {Position} position @param {AbortSignal} signal */
-async function restore({ y, pages }, signal) {
+async function restore({ y, pages, anchor }, signal) {
 	const gesturesBefore = gestures;
 	isRestoring = true;
 	await restorePages(pages, signal);
 	if (signal.aborted) return;
 	isRestoring = false;
-	if (gestures === gesturesBefore) scrollTo({ top: y, behavior: "instant" });
+	if (gestures !== gesturesBefore) return;
+	scrollTo({ top: y, behavior: "instant" });
+	if (anchor) scrollToAnchor(anchor, signal);
 }
 
 function restoreSaved() {

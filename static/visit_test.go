@@ -109,6 +109,18 @@ func TestScopeIsCurrentAfterAVisitBringsOlderHTML(t *testing.T) {
 	p.Quiet()
 }
 
+func TestVisitEndsTheNoticeAboutRefusedScopes(t *testing.T) {
+	st, p := newListSite(t, nil), chromiumtest.Open(t).Visitor(t)
+	st.openList(p)
+	h := st.awaitSubs(1)[0]
+	st.send(frame{T: "no", N: h.N, S: h.S, Reason: "denied"})
+	p.WaitFor(`document.querySelector(".ls-notice p")`)
+	p.Click("#red")
+	awaitSearch(p, "red")
+	connected(p)
+	p.WaitFor(`!document.querySelector(".ls-notice p")`)
+}
+
 func TestSlowSearchShowsTheLastResultAndIsOneHistoryEntry(t *testing.T) {
 	inEachBrowser(t, func(t *testing.T, p window) {
 		const word = "abcdefghijklmnopqrst"
