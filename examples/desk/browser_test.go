@@ -23,9 +23,14 @@ func (d testDesk) window(name, path string) *chromiumtest.Page {
 	p.Click("[value=" + name + "]")
 	p.WaitText("h1", "My tickets")
 	p.Goto(d.URL(path))
-	p.WaitFor(`document.documentElement.dataset.lsStatus === "connected"`)
-	p.Eval(`import(new URL("visit.js", document.querySelector("script").src)).then(() => {})`, nil)
+	awaitClient(p)
 	return p
+}
+
+// awaitClient waits until the page is live and has the modules that it loads on demand.
+func awaitClient(p *chromiumtest.Page) {
+	p.WaitFor(`[...document.querySelectorAll("html, [data-ls-scope]")].every(e => e.dataset.lsStatus === "connected")`)
+	p.Eval(`Promise.all(["visit.js", "extras.js"].map(name => import(new URL(name, document.scripts[0].src)))).then(() => {})`, nil)
 }
 
 func TestTwoAgentsWorkOnATicketInTheirBrowsers(t *testing.T) {
@@ -41,6 +46,7 @@ func TestTwoAgentsWorkOnATicketInTheirBrowsers(t *testing.T) {
 	ada.Click("td a")
 
 	ben.WaitText(".viewers", "Ada is here")
+	awaitClient(ada)
 	ada.Type("textarea", "Help is on its way.")
 	ben.WaitText(".viewers", "Ada is typing …")
 	ada.Click(".answer button")
@@ -74,6 +80,19 @@ func checkAccessibility(t *testing.T, p *chromiumtest.Page) {
 	}
 }
 
+// On a phone, pages are much higher than the style sheet estimates.
+func TestReloadShowsTheSameTicketsOnAPhone(t *testing.T) {
+	p := startDesk(t, sqliteFile(t), 350).window("Ada", "/")
+	p.Viewport(360, 640)
+	const ticket = `document.querySelector("[href='/tickets/60']")`
+	const isAtItsPlace = `Math.abs(` + ticket + `?.getBoundingClientRect().top - 300) < 2`
+	p.WaitFor(`(scrollBy(0, 2000), ` + ticket + `)`)
+	p.WaitFor(`(scrollBy(0, ` + ticket + `.getBoundingClientRect().top - 300), history.state?.lockstep.y === scrollY && ` + isAtItsPlace + `)`)
+	p.Eval(`window.old = true; void setTimeout(() => location.reload())`, nil)
+	p.WaitFor(`!window.old && ` + isAtItsPlace)
+	p.Quiet()
+}
+
 func TestListHasNoGapsOrDoublesAfterScrollingWhileRowsChange(t *testing.T) {
 	tickets := 500
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
@@ -84,13 +103,13 @@ func TestListHasNoGapsOrDoublesAfterScrollingWhileRowsChange(t *testing.T) {
 	stop := d.changeAtRandom(tickets)
 	defer stop()
 
-	var frames []float64
-	for p.Bool(`document.querySelector("[rel=next]")`) {
-		var more []float64
-		p.Eval(scrollToNextPage, &more)
-		frames = append(frames, more...)
+	p.Eval(scrollToEnd, nil)
+	for n := 2; p.Bool(hasMore); n++ {
+		p.WaitFor(fmt.Sprintf(`document.querySelector("table").tBodies.length > %d || !%s`, n, hasMore))
 	}
 	stop()
+	var frames []float64
+	p.Eval(`frameTimes`, &frames)
 	slices.Sort(frames)
 	t.Logf("%d frames: median %.0f ms, p95 %.0f ms, longest %.0f ms", len(frames), frames[len(frames)/2], frames[len(frames)*95/100], slices.Max(frames))
 
@@ -112,17 +131,19 @@ func TestListHasNoGapsOrDoublesAfterScrollingWhileRowsChange(t *testing.T) {
 	p.Quiet()
 }
 
-// scrollToNextPage scrolls by 200 pixels a frame until another page is there, and returns the duration of each frame.
-const scrollToNextPage = `(async () => {
-	const link = document.querySelector("[rel=next]"), times = []
-	while (link?.isConnected) {
+const hasMore = `document.querySelector("table").lastElementChild.querySelector("[rel=next]")`
+
+// scrollToEnd starts to scroll by half a window in each frame. The promise frameTimes has the duration of each frame.
+const scrollToEnd = `void (window.frameTimes = (async () => {
+	const times = []
+	while (` + hasMore + `) {
 		const start = performance.now()
-		scrollBy(0, 200)
+		scrollBy(0, innerHeight / 2)
 		await new Promise(requestAnimationFrame)
 		times.push(performance.now() - start)
 	}
 	return times
-})()`
+})())`
 
 // changeAtRandom inserts, deletes and moves 100 tickets a second until stop is called.
 func (d testDesk) changeAtRandom(tickets int) (stop func()) {

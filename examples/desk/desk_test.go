@@ -171,5 +171,5 @@ func TestSigningOutEndsTheUpdatesOfOtherTabs(t *testing.T) {
 	other, page := ada.Get("/"), ada.Get("/")
 	page.Submit("header form", nil)
 	page.WaitText("h1", "Who are you?")
-	other.Wait("tbody[data-ls-status=denied]")
+	other.Wait("tbody[data-ls-status=denied], tbody[data-ls-status=gone]")
 }
