@@ -303,15 +303,16 @@ CREATE TABLE lockstep.lockstep_audit (
 
 CREATE UNIQUE INDEX lockstep_audit_key ON lockstep.lockstep_audit (request_key);
 
-CREATE INDEX lockstep_audit_at ON lockstep.lockstep_audit (recorded_at, id);
+-- Only statements that repeat its condition can use one of these indexes. With the wrong one, they would read all entries to find a rare one.
+CREATE INDEX lockstep_audit_at ON lockstep.lockstep_audit (recorded_at, id) WHERE recorded_at > 0;
 
-CREATE INDEX lockstep_audit_object ON lockstep.lockstep_audit (resource_id, recorded_at, id);
+CREATE INDEX lockstep_audit_object ON lockstep.lockstep_audit (resource_id, recorded_at, id) WHERE resource_id <> '';
 
-CREATE INDEX lockstep_audit_operator ON lockstep.lockstep_audit (operator, recorded_at, id);
+CREATE INDEX lockstep_audit_operator ON lockstep.lockstep_audit (operator, recorded_at, id) WHERE operator <> '';
 
-CREATE INDEX lockstep_audit_action ON lockstep.lockstep_audit (action, recorded_at, id);
+CREATE INDEX lockstep_audit_action ON lockstep.lockstep_audit (action, recorded_at, id) WHERE action <> '';
 
-CREATE INDEX lockstep_audit_kind ON lockstep.lockstep_audit (kind, recorded_at, id);
+CREATE INDEX lockstep_audit_kind ON lockstep.lockstep_audit (kind, recorded_at, id) WHERE kind <> '';
 
 -- Messages that were given up, complete: retention of messages does not touch them.
 CREATE TABLE lockstep.lockstep_dead_letters (

@@ -20,7 +20,7 @@ UPDATE lockstep.lockstep_audit SET outcome = @outcome::text, summary = @summary:
 -- Deletes the oldest entries.
 DELETE FROM lockstep.lockstep_audit WHERE id = ANY (ARRAY(
 	SELECT id FROM lockstep.lockstep_audit
-	WHERE recorded_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) - @age::bigint
+	WHERE recorded_at > 0 AND recorded_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) - @age::bigint
 	ORDER BY recorded_at LIMIT @limit::bigint FOR UPDATE SKIP LOCKED))
 
 -- name: AuditByTime
@@ -28,14 +28,14 @@ DELETE FROM lockstep.lockstep_audit WHERE id = ANY (ARRAY(
 SELECT id, recorded_at, operator, via, kind, action, resource, resource_id, reason, detail, arguments, outcome, summary, NULL::text
 FROM lockstep.lockstep_audit
 WHERE @resource_id::text IN ('', resource_id) AND @operator::text IN ('', operator) AND @action::text IN ('', action) AND @kind::text IN ('', kind)
-	AND recorded_at >= @since::bigint AND (recorded_at, id) < (@before::bigint, @before_id::text)
+	AND recorded_at > 0 AND recorded_at >= @since::bigint AND (recorded_at, id) < (@before::bigint, @before_id::text)
 ORDER BY recorded_at DESC, id DESC LIMIT @limit::bigint
 
 -- name: AuditByObject
 -- Lists the entries of one object, the newest first (O2).
 SELECT id, recorded_at, operator, via, kind, action, resource, resource_id, reason, detail, arguments, outcome, summary, NULL::text
 FROM lockstep.lockstep_audit
-WHERE resource_id = @resource_id::text AND @operator::text IN ('', operator) AND @action::text IN ('', action) AND @kind::text IN ('', kind)
+WHERE resource_id <> '' AND resource_id = @resource_id::text AND @operator::text IN ('', operator) AND @action::text IN ('', action) AND @kind::text IN ('', kind)
 	AND recorded_at >= @since::bigint AND (recorded_at, id) < (@before::bigint, @before_id::text)
 ORDER BY recorded_at DESC, id DESC LIMIT @limit::bigint
 
@@ -43,7 +43,7 @@ ORDER BY recorded_at DESC, id DESC LIMIT @limit::bigint
 -- Lists the entries of one operator, the newest first (O2).
 SELECT id, recorded_at, operator, via, kind, action, resource, resource_id, reason, detail, arguments, outcome, summary, NULL::text
 FROM lockstep.lockstep_audit
-WHERE @resource_id::text IN ('', resource_id) AND operator = @operator::text AND @action::text IN ('', action) AND @kind::text IN ('', kind)
+WHERE @resource_id::text IN ('', resource_id) AND operator <> '' AND operator = @operator::text AND @action::text IN ('', action) AND @kind::text IN ('', kind)
 	AND recorded_at >= @since::bigint AND (recorded_at, id) < (@before::bigint, @before_id::text)
 ORDER BY recorded_at DESC, id DESC LIMIT @limit::bigint
 
@@ -51,7 +51,7 @@ ORDER BY recorded_at DESC, id DESC LIMIT @limit::bigint
 -- Lists the entries of one action, the newest first (O2).
 SELECT id, recorded_at, operator, via, kind, action, resource, resource_id, reason, detail, arguments, outcome, summary, NULL::text
 FROM lockstep.lockstep_audit
-WHERE @resource_id::text IN ('', resource_id) AND @operator::text IN ('', operator) AND action = @action::text AND @kind::text IN ('', kind)
+WHERE @resource_id::text IN ('', resource_id) AND @operator::text IN ('', operator) AND action <> '' AND action = @action::text AND @kind::text IN ('', kind)
 	AND recorded_at >= @since::bigint AND (recorded_at, id) < (@before::bigint, @before_id::text)
 ORDER BY recorded_at DESC, id DESC LIMIT @limit::bigint
 
@@ -59,6 +59,6 @@ ORDER BY recorded_at DESC, id DESC LIMIT @limit::bigint
 -- Lists the entries of one kind, the newest first (O2).
 SELECT id, recorded_at, operator, via, kind, action, resource, resource_id, reason, detail, arguments, outcome, summary, NULL::text
 FROM lockstep.lockstep_audit
-WHERE @resource_id::text IN ('', resource_id) AND @operator::text IN ('', operator) AND @action::text IN ('', action) AND kind = @kind::text
+WHERE @resource_id::text IN ('', resource_id) AND @operator::text IN ('', operator) AND @action::text IN ('', action) AND kind <> '' AND kind = @kind::text
 	AND recorded_at >= @since::bigint AND (recorded_at, id) < (@before::bigint, @before_id::text)
 ORDER BY recorded_at DESC, id DESC LIMIT @limit::bigint
