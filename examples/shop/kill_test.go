@@ -147,9 +147,10 @@ func TestKillDuringAChargeChargesOnce(t *testing.T) {
 	k := startKillable(t, "-payments", "slow")
 	ada := k.guest(t)
 	ada.add("hanging-planter", "1").until("/cart", "Reserved until")
+	page := ada.window(b)
+	k.open(page, "/cart") // a new window may need longer than the payment
 	ada.checkout()
 	order := ada.path
-	page := ada.window(b)
 	k.open(page, order)
 	shows(page, ".progress.paying", "Waiting for the payment")
 	for end := time.Now().Add(waitLimit); len(k.charges(t)) == 0; time.Sleep(5 * time.Millisecond) {
