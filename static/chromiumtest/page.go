@@ -236,6 +236,7 @@ func (p *Page) Type(selector, text string) {
 	p.t.Helper()
 	p.Eval(`(e => {
 		if (document.activeElement === e) return
+		e.scrollIntoView({block: "nearest", behavior: "instant"}) // focus may scroll smoothly, and the next click would miss
 		e.focus()
 		if (e.isContentEditable) getSelection().selectAllChildren(e), getSelection().collapseToEnd()
 		else try { e.setSelectionRange(e.value.length, e.value.length) } catch {} // number fields do not support it
