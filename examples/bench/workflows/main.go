@@ -35,9 +35,16 @@ func main() {
 	workflows := flag.Int("workflows", 3000, "in each round")
 	concurrent := flag.Int("concurrent", 64, "workflows at the same time")
 	rounds := flag.Int("rounds", 3, "in which each engine has its turn")
+	backlog := flag.Bool("backlog", false, "measure a backlog of single jobs on PostgreSQL instead")
 	flag.Parse()
 	slog.SetDefault(slog.New(slog.DiscardHandler))
-	if err := measure(context.Background(), *database, *server, *workflows, *concurrent, *rounds); err != nil {
+	var err error
+	if *backlog {
+		err = measureBacklog(context.Background(), *server, *rounds)
+	} else {
+		err = measure(context.Background(), *database, *server, *workflows, *concurrent, *rounds)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "workflows:", err)
 		os.Exit(1)
 	}

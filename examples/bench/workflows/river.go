@@ -52,7 +52,8 @@ func (w *linkWorker) Work(ctx context.Context, job *river.Job[link]) error {
 	return nil
 }
 
-func riverOnPostgres(ctx context.Context, address string) (*engine, error) {
+// riverPool connects to an empty database and creates River's tables.
+func riverPool(ctx context.Context, address string) (*pgxpool.Pool, error) {
 	cfg, err := pgxpool.ParseConfig(address)
 	if err != nil {
 		return nil, err
@@ -62,18 +63,23 @@ func riverOnPostgres(ctx context.Context, address string) (*engine, error) {
 	if err != nil {
 		return nil, err
 	}
-	driver := riverpgxv5.New(pool)
-	migrator, err := rivermigrate.New(driver, nil)
+	migrator, err := rivermigrate.New(riverpgxv5.New(pool), nil)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := migrator.Migrate(ctx, rivermigrate.DirectionUp, nil); err != nil {
+	_, err = migrator.Migrate(ctx, rivermigrate.DirectionUp, nil)
+	return pool, err
+}
+
+func riverOnPostgres(ctx context.Context, address string) (*engine, error) {
+	pool, err := riverPool(ctx, address)
+	if err != nil {
 		return nil, err
 	}
 	worker := &linkWorker{pool: pool, ended: &sync.Map{}}
 	workers := river.NewWorkers()
 	river.AddWorker(workers, worker)
-	client, err := river.NewClient(driver, &river.Config{
+	client, err := river.NewClient(riverpgxv5.New(pool), &river.Config{
 		Queues: map[string]river.QueueConfig{river.QueueDefault: {MaxWorkers: 64}}, Workers: workers, Logger: slog.New(slog.DiscardHandler),
 		FetchCooldown: time.Millisecond, FetchPollInterval: 100 * time.Millisecond,
 	})
