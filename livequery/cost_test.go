@@ -126,6 +126,35 @@ func TestQ15_SlowQueryDelaysNeitherActorsNorOtherQueries(t *testing.T) {
 	})
 }
 
+func TestQ15_PollEndsWithAnUpdateThatCameWhileItWaitedForARead(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		var seconds atomic.Int64
+		seconds.Store(1)
+		slow, text := sleeper(&seconds)
+		a := db.start(slow)
+		p := a.Visitor().Get(a.route(object(slow.With(0), text), card(1)), webtest.LongPolling())
+		other := db.start(slow)
+		a.mux.Handle("/lockstep/poll", other.mux) // has to read both queries for the next poll
+		for other.store.reads.Load() == 0 {
+			pass(100 * time.Millisecond)
+		}
+		db.exec("UPDATE orders SET status = 'paid'")
+		pass(2 * time.Second)
+		wantText(t, p, "1 paid")
+	})
+}
+
+func TestSubscribesDoNotCauseReadsWithoutAPause(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		a := db.start()
+		for range 100 {
+			go a.rt.ReadQuery(t.Context(), actors.Address{Type: oneOrder.Name(), ID: "1"})
+			pass(10 * time.Millisecond)
+		}
+		a.wantReads(11)
+	})
+}
+
 func TestSlowQueryPausesAndHasATimeLimit(t *testing.T) {
 	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
 		var seconds atomic.Int64

@@ -82,7 +82,9 @@ func rowsOf(query actors.Observed[[]order, []order]) *views.Component {
 		return templ.Join(templ.Raw("<ul>"), templ.GetChildren(ctx), templ.Raw("</ul>")).Render(ctx, w)
 	})
 	return views.List("rows", query, func(o order) string { return strconv.Itoa(o.id) }, func() templ.Component { return frame },
-		func(o order) templ.Component { return templ.Raw(fmt.Sprintf("<li>%d %s %s;</li>", o.id, o.status, o.customer)) })
+		func(o order) templ.Component {
+			return templ.Raw(fmt.Sprintf("<li>%d %s %s;</li>", o.id, o.status, o.customer))
+		})
 }
 
 func paragraph(text string) templ.Component { return templ.Raw("<p>" + text + "</p>") }

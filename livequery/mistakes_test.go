@@ -77,9 +77,14 @@ func TestOpenNamesMistakesInDefinitions(t *testing.T) {
 		"both named":                         actors.Define("orders", func() counter { return counter{} }),
 		"Every is 1ms, must be at least 1s":  livequery.New("q", readNothing[int]).Every(time.Millisecond),
 		"does not preserve the field userID": livequery.New("q", readNothing[struct{ userID int }]),
-		"not one of its tables":              livequery.New("q", readNothing[int], "orders").Key("order", "id"),
-		`json:"customer_id"`:                 livequery.New("q", readNothing[filter], "orders").Key("orders", "customer_id"),
-		"orders; DROP":                       livequery.New("q", readNothing[int], "orders; DROP"),
+		"does not preserve the field N": livequery.New("q", readNothing[struct {
+			counter
+			N int
+		}]),
+		"are a time.Time":       livequery.New("q", readNothing[time.Time], "orders").Key("orders", "day"),
+		"not one of its tables": livequery.New("q", readNothing[int], "orders").Key("order", "id"),
+		`json:"customer_id"`:    livequery.New("q", readNothing[filter], "orders").Key("orders", "customer_id"),
+		"orders; DROP":          livequery.New("q", readNothing[int], "orders; DROP"),
 	} {
 		_, err := runtime.Open(t.Context(), db, runtime.Config{Types: []actors.AnyType{orders, query}})
 		if err == nil || !strings.Contains(err.Error(), want) {

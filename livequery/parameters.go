@@ -2,13 +2,12 @@ package livequery
 
 import (
 	"cmp"
+	"database/sql/driver"
 	"encoding"
 	"encoding/json"
 	"fmt"
 	"reflect"
 	"strings"
-
-	"github.com/lockstep-go/lockstep/actors"
 )
 
 // lostField returns the name of a field in typ that JSON leaves out, or "". The function of a query would always get its zero value.
@@ -29,6 +28,7 @@ func lostField(typ reflect.Type, seen map[reflect.Type]bool) string {
 				return field.Name + "." + inner
 			}
 		}
+		return repeatedName(typ, map[string]bool{})
 	}
 	return ""
 }
@@ -44,8 +44,7 @@ func keyReader(parameters reflect.Type, column string) (func(any) (string, error
 	}
 	if parameters.Kind() == reflect.Struct {
 		for field := range parameters.Fields() {
-			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-			if strings.EqualFold(cmp.Or(name, field.Name), column) && isKey(field.Type) {
+			if strings.EqualFold(jsonName(field), column) && isKey(field.Type) {
 				return func(p any) (string, error) { return keyText(reflect.ValueOf(p).FieldByIndex(field.Index).Interface()) }, nil
 			}
 		}
@@ -55,15 +54,40 @@ func keyReader(parameters reflect.Type, column string) (func(any) (string, error
 
 func isKey(typ reflect.Type) bool {
 	zero := reflect.Zero(typ)
-	return zero.CanInt() || zero.CanUint() || typ.Kind() == reflect.String || encodesItself(typ)
+	return zero.CanInt() || zero.CanUint() || typ.Kind() == reflect.String || typ.Implements(reflect.TypeFor[driver.Valuer]())
 }
 
-// keyText returns a key as the database prints it.
+// keyText returns a key as the database prints it, which can differ from its JSON. NULL is the empty text.
 func keyText(key any) (string, error) {
-	doc, err := actors.EncodeDocument("key", key, actors.MaxParameterBytes)
-	var text string
-	if err != nil || json.Unmarshal(doc, &text) != nil {
-		return string(doc), err // a number
+	value, err := driver.DefaultParameterConverter.ConvertValue(key)
+	switch value.(type) {
+	case nil:
+		return "", err
+	case int64, string:
+		return fmt.Sprint(value), nil
 	}
-	return text, nil
+	return "", fmt.Errorf("the key of a live query is a %T for the database, must be an integer, a string or a UUID", value)
+}
+
+// repeatedName returns a JSON name that a struct has twice, with those of the structs that it embeds, or "".
+func repeatedName(typ reflect.Type, seen map[string]bool) string {
+	for field := range typ.Fields() {
+		if field.Anonymous && field.Type.Kind() == reflect.Struct && field.Tag.Get("json") == "" {
+			if name := repeatedName(field.Type, seen); name != "" {
+				return name
+			}
+			continue
+		}
+		name := jsonName(field)
+		if seen[name] {
+			return name
+		}
+		seen[name] = true
+	}
+	return ""
+}
+
+func jsonName(field reflect.StructField) string {
+	name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+	return cmp.Or(name, field.Name)
 }

@@ -52,7 +52,7 @@ func New[Tx, P, T any](name string, read func(ctx context.Context, tx Tx, parame
 		q.problem("its function is nil")
 	}
 	if field := lostField(def.Parameters, map[reflect.Type]bool{}); field != "" {
-		q.problem("JSON does not preserve the field %s of its parameters: export it, without the tag json:\"-\"", field)
+		q.problem("JSON does not preserve the field %s of its parameters: it must be exported and have a JSON name of its own", field)
 	}
 	return q
 }

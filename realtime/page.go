@@ -41,10 +41,11 @@ type page struct {
 	activities pace.Meter
 	wholeLists bool // the client cannot apply changes of lists
 
-	tasks  tasks
-	clocks clocks
-	notes  notes
-	reads  sync.WaitGroup // of live queries, for scopes that are not answered yet
+	tasks     tasks
+	clocks    clocks
+	notes     notes
+	reads     sync.WaitGroup // of live queries, for scopes that are not answered yet
+	afterRead turn           // lets one of those scopes at a time wait for the hub; nil before the first
 }
 
 // turn is a lock that may be held for long, while application code runs.

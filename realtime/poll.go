@@ -1,6 +1,7 @@
 package realtime
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -231,11 +232,16 @@ func (t *poll) TryWrite(frames []*socket.Frame, _ *socket.Joiner) []*socket.Fram
 	defer t.mu.Unlock()
 	if !t.ended {
 		t.frames = append(t.frames, frames...)
-		if t.live {
+		if t.live || slices.ContainsFunc(frames, isUpdate) {
 			t.hasNews()
 		}
 	}
 	return nil
+}
+
+// isUpdate reports whether a frame has new HTML for a scope that was answered.
+func isUpdate(f *socket.Frame) bool {
+	return bytes.HasPrefix(f.Payload(), []byte(`{"t":"f"`)) || bytes.HasPrefix(f.Payload(), []byte(`{"t":"l"`))
 }
 
 // Send implements outbox.Transport.

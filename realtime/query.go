@@ -28,9 +28,14 @@ func (p *page) needsQueryRead(r *request) bool {
 func (p *page) answerAfterRead(r *request) {
 	ctx, cancel := context.WithCancel(p.ctx)
 	r.scope.cancelRead = cancel
+	if p.afterRead == nil {
+		p.afterRead = make(turn, 1)
+	}
 	p.reads.Go(func() {
 		defer cancel()
 		_, err := p.hub.cfg.Queries.ReadQuery(ctx, r.token.Actor)
+		p.afterRead.Lock()
+		defer p.afterRead.Unlock()
 		select {
 		case p.hub.answers <- struct{}{}:
 			defer func() { <-p.hub.answers }()
@@ -50,13 +55,15 @@ func (p *page) answerAfterRead(r *request) {
 	})
 }
 
-// answerGone answers a scope whose live query has found no row. The page keeps its HTML. When the row returns, the topic makes the page
-// subscribe again.
+// answerGone answers a scope whose live query has found no row. The page keeps the HTML that its viewer may still see. When the row
+// returns, the topic makes the page subscribe again.
 func (p *page) answerGone(r *request, view *topic.View, version string) {
 	s, stamp := r.scope, view.Snapshot.Stamp
-	s.actor.Hide(s.outer)
-	s.outer, s.complete = nil, true
+	s.complete = true
 	f := wire.Frame{Type: "ok", Number: s.number, Scope: s.name, Instance: &stamp.Instance, Revision: wire.Rev(stamp.Revision), Version: version, Missing: true}
+	for _, name := range r.hidden {
+		f.Fragments = append(f.Fragments, wire.Piece{Target: name, Revision: f.Revision, HTML: wire.Empty(name)})
+	}
 	if s.actor.Subscription.Answer(r.generation, view, nil, socket.NewFrame(wire.Encode(f))) && r.Version != version {
 		p.hasNews()
 	}

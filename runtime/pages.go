@@ -18,10 +18,10 @@ func (rt *Runtime) Snapshots(ctx context.Context, of []actors.Address) ([]actors
 	return rt.store.Snapshots(ctx, of)
 }
 
-// Committed is Snapshots for one actor, or ReadQuery for a live query.
+// Committed is Snapshots for one actor. It also reads a live query.
 func (rt *Runtime) Committed(ctx context.Context, a actors.Address) (actors.Snapshot, error) {
 	if rt.IsQuery(a.Type) {
-		return rt.ReadQuery(ctx, a)
+		return rt.queries.Read(ctx, a)
 	}
 	return store.ReadSnapshot(ctx, rt.store, a)
 }

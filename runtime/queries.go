@@ -87,7 +87,7 @@ func (rt *Runtime) IsQuery(typ string) bool { return rt.queries.Find(typ) != nil
 
 // ReadQuery implements realtime.Queries. No policy is asked.
 func (rt *Runtime) ReadQuery(ctx context.Context, a actors.Address) (actors.Snapshot, error) {
-	return rt.queries.Read(ctx, a)
+	return rt.queries.ReadSoon(ctx, a)
 }
 
 // FollowQuery implements realtime.Queries. No policy is asked.

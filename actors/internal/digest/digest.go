@@ -3,6 +3,7 @@ package digest
 
 import (
 	"bytes"
+	"context"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/binary"
@@ -13,16 +14,22 @@ import (
 )
 
 // Of returns a hash of everything that can be reached from v, unexported fields included. Values of one type with equal hashes have equal
-// content, also in different processes. It returns false if v contains a function or a channel, whose content cannot be read.
+// content, also in different processes. It returns false if v is not plain data: if it reaches a function, a channel, a context, a struct with
+// a lock, or more than maxReferences references.
 func Of(v any) (sum string, ok bool) {
-	e := encoder{visiting: map[reference]int{}}
+	e := encoder{visiting: map[reference]int{}, shared: map[reflect.Type]bool{}}
 	hash := sha256.Sum256(e.append(nil, reflect.ValueOf(v)))
 	return base64.RawURLEncoding.EncodeToString(hash[:16]), !e.opaque
 }
 
+// maxReferences limits the work for rows that refer to each other, where the number of paths grows exponentially.
+const maxReferences = 200_000
+
 type encoder struct {
-	visiting map[reference]int // the depth of each reference between the root and the current value, to end cycles
-	opaque   bool              // something could not be read
+	shared     map[reflect.Type]bool // answers of isShared
+	references int                   // followed so far
+	visiting   map[reference]int     // the depth of each reference between the root and the current value, to end cycles
+	opaque     bool                  // something could not be read
 }
 
 // reference identifies a pointer, a map or a slice.
@@ -41,6 +48,8 @@ const (
 
 func (e *encoder) append(to []byte, v reflect.Value) []byte {
 	switch kind := v.Kind(); {
+	case e.opaque:
+		return to
 	case kind == reflect.Invalid:
 		return append(to, null)
 	case kind == reflect.String:
@@ -81,6 +90,10 @@ func (e *encoder) append(to []byte, v reflect.Value) []byte {
 
 // appendReferenced appends the content of a pointer, a slice or a map that is not nil.
 func (e *encoder) appendReferenced(to []byte, v reflect.Value) []byte {
+	if e.references++; e.references > maxReferences || e.isShared(v.Type()) {
+		e.opaque = true
+		return to
+	}
 	ref := reference{typ: v.Type(), address: v.Pointer()}
 	if v.Kind() != reflect.Pointer {
 		ref.length = v.Len()
@@ -100,6 +113,28 @@ func (e *encoder) appendReferenced(to []byte, v reflect.Value) []byte {
 		return append(to, v.Bytes()...)
 	}
 	return e.appendElements(to, v)
+}
+
+// isShared reports whether other goroutines may change what a reference points to, such as a transaction that a row keeps.
+func (e *encoder) isShared(ref reflect.Type) bool {
+	shared, known := e.shared[ref]
+	if !known {
+		shared = ref.Implements(reflect.TypeFor[context.Context]()) || hasLock(ref.Elem())
+		e.shared[ref] = shared
+	}
+	return shared
+}
+
+func hasLock(typ reflect.Type) bool {
+	if typ.Kind() != reflect.Struct {
+		return false
+	}
+	for field := range typ.Fields() {
+		if hasLock(field.Type) {
+			return true
+		}
+	}
+	return typ.PkgPath() == "sync" || typ.PkgPath() == "sync/atomic"
 }
 
 func (e *encoder) appendElements(to []byte, list reflect.Value) []byte {

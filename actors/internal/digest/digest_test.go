@@ -1,6 +1,7 @@
 package digest
 
 import (
+	"database/sql"
 	"math/big"
 	"testing"
 	"time"
@@ -45,8 +46,18 @@ func TestHashesAreEqualExactlyIfContentIs(t *testing.T) {
 	}
 }
 
-func TestFunctionsHaveNoHash(t *testing.T) {
-	if _, ok := Of([]func(){func() {}}); ok {
-		t.Error("Of accepts a function")
+func TestWhatIsNotPlainDataHasNoHash(t *testing.T) {
+	type tag struct{ related []*tag }
+	graph := make([]*tag, 30)
+	for i := range graph {
+		graph[i] = &tag{}
+	}
+	for _, tag := range graph {
+		tag.related = append(tag.related, graph...)
+	}
+	for name, v := range map[string]any{"function": func() {}, "context": t.Context(), "transaction": &sql.Tx{}, "dense graph": graph} {
+		if _, ok := Of([]any{v}); ok {
+			t.Errorf("Of accepts a %s", name)
+		}
 	}
 }

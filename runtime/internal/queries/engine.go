@@ -19,6 +19,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rates"
@@ -113,7 +114,17 @@ func (e *Engine) sorted() (list []*Query) {
 // Read returns the snapshot of a read that begins after the call. Concurrent callers share it, and followers receive it before Read
 // returns.
 func (e *Engine) Read(ctx context.Context, a actors.Address) (actors.Snapshot, error) {
-	next, err := e.request(a)
+	return e.await(ctx, a, true)
+}
+
+// ReadSoon is Read for subscribes, which clients repeat by themselves. It lets the result pause after its last read, for up to a second.
+// While a failed result waits for its retry, it returns the last error.
+func (e *Engine) ReadSoon(ctx context.Context, a actors.Address) (actors.Snapshot, error) {
+	return e.await(ctx, a, false)
+}
+
+func (e *Engine) await(ctx context.Context, a actors.Address, urgent bool) (actors.Snapshot, error) {
+	next, err := e.request(a, urgent)
 	if err != nil {
 		return actors.Snapshot{}, err
 	}
@@ -131,14 +142,18 @@ func (e *Engine) Read(ctx context.Context, a actors.Address) (actors.Snapshot, e
 }
 
 // request adds a caller to the next read of a result.
-func (e *Engine) request(a actors.Address) (*sharedRead, error) {
+func (e *Engine) request(a actors.Address, urgent bool) (*sharedRead, error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	r, err := e.result(a)
 	if err != nil {
 		return nil, err
 	}
+	if !urgent && r.failures > 0 && time.Now().Before(r.due) {
+		return nil, r.lastError
+	}
 	r.next.callers++
+	r.next.urgent = r.next.urgent || urgent
 	signal(r.wake)
 	return r.next, nil
 }

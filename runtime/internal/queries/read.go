@@ -46,18 +46,21 @@ func (e *Engine) readRows(r *result) reading {
 	return got
 }
 
-// readTables reads rows and counters in one transaction.
+// readTables reads rows and counters in one transaction. A query that lists no table with a trigger is not checked for others: it relies
+// on Every or on MarkChanged.
 func (e *Engine) readTables(ctx context.Context, r *result) (rows *actors.Rows, counters store.Counters, err error) {
 	q := r.query
 	check := e.cfg.Strict || !q.tablesChecked.Load()
 	found, err := e.cfg.Store.ReadRows(ctx, store.RowsRead{
-		Counters: r.counters, FindTables: check && len(q.tables) > 0, SQL: q.LiveQuery.SQL,
+		Counters: r.counters, FindTables: check && slices.ContainsFunc(q.tables, hasTrigger), SQL: q.LiveQuery.SQL,
 		Read: func(ctx context.Context, tx any) (err error) {
 			rows, err = r.callFunction(ctx, tx)
 			return err
 		},
 	})
-	if err != nil {
+	if err != nil && rows != nil && !e.cfg.Strict && ctx.Err() == nil { // only the check has failed
+		e.cfg.Logger.Warn("could not check which tables a live query reads", "query", q.Name, "error", err)
+	} else if err != nil {
 		return nil, counters, err
 	}
 	return rows, found.Counters, e.checkTables(q, found.Tables)
@@ -88,15 +91,14 @@ func (r *result) callFunction(ctx context.Context, tx any) (*actors.Rows, error)
 	return rows, err
 }
 
-// checkTables compares the tables that a read has used with those that its query lists. A query that lists no table with a trigger is not
-// expected to be complete: it relies on Every or on MarkChanged.
+// checkTables compares the tables that a read has used with those that its query lists.
 func (e *Engine) checkTables(q *Query, used []string) error {
 	first := !q.tablesChecked.Swap(true)
 	unlisted := slices.DeleteFunc(used, func(name string) bool {
 		return slices.ContainsFunc(q.tables, func(t store.Table) bool { return strings.EqualFold(t.Name, name) })
 	})
 	switch {
-	case len(unlisted) == 0 || !slices.ContainsFunc(q.tables, hasTrigger):
+	case len(unlisted) == 0:
 	case e.cfg.Strict:
 		return fmt.Errorf("it reads %q, whose changes its pages would miss: add that to the tables in livequery.New", unlisted)
 	case first:

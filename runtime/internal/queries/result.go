@@ -34,24 +34,27 @@ type result struct {
 	wake     chan struct{}
 
 	// Guarded by engine.mu.
-	followers []*follower
-	lastUsed  time.Time       // by a caller or a follower
-	next      *sharedRead     // has not begun
-	reading   bool            // a read is running
-	snapshot  actors.Snapshot // zero until a read has succeeded
-	sum       int64           // of the counters at the last successful read
-	failures  int             // since then
-	began     time.Time       // of the last read
-	err       error           // of the last read
-	pauseEnd  time.Time       // a counted change causes no read before this time
-	due       time.Time       // of the next read for followers; zero before the first read
+	followers     []*follower
+	lastUsed      time.Time       // by a caller or a follower
+	next          *sharedRead     // has not begun
+	reading       bool            // a read is running
+	snapshot      actors.Snapshot // zero until a read has succeeded
+	sum           int64           // of the counters at the last successful read
+	failures      int             // since then
+	lastError     error           // of those
+	shortPauseEnd time.Time       // a subscribe causes no read before this time
+	began         time.Time       // of the last read
+	err           error           // of the last read
+	pauseEnd      time.Time       // a counted change causes no read before this time
+	due           time.Time       // of the next read for followers; zero before the first read
 }
 
 type follower struct{ receive func(actors.Snapshot) }
 
 // sharedRead is one read and the callers that wait for it.
 type sharedRead struct {
-	callers  int // guarded by Engine.mu
+	callers  int  // guarded by Engine.mu
+	urgent   bool // a caller does not wait for the pause; guarded by Engine.mu
 	done     chan struct{}
 	snapshot actors.Snapshot
 	err      error
@@ -101,6 +104,8 @@ func (r *result) plan() (next step, until time.Time) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	switch followed := len(r.followers) > 0; {
+	case r.next.callers > 0 && !r.next.urgent && now.Before(r.shortPauseEnd):
+		return wait, r.shortPauseEnd
 	case r.next.callers > 0:
 		return readForCallers, now
 	case followed && r.due.IsZero():
@@ -161,11 +166,12 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 			r.due = now.Add(min(firstRetry<<min(r.failures, 10), lastRetry))
 			r.failures++
 		}
-		shared.err = got.err
+		shared.err, r.lastError = got.err, got.err
 		return shared.callers == 0 && r.query.mayLogFailure(now)
 	}
 	pause := max(minPause, pauseFactor*got.took)
 	r.sum, r.failures, r.pauseEnd = got.sum, 0, now.Add(pause)
+	r.shortPauseEnd = now.Add(min(pause, time.Second))
 	r.due = now.Add(max(pause, r.query.LiveQuery.Every-got.took))
 	if snap := r.snapshotOf(got); snap.Digest != r.snapshot.Digest {
 		r.snapshot = snap

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	checkEvery         = time.Minute // how often triggers are checked while pages are open
+	checkEvery         = time.Minute     // how often triggers are checked while pages are open
 	mergeEvery         = 5 * time.Minute // how often the counters of ended sessions are merged
 	maintenanceTimeout = 30 * time.Second
 )
@@ -20,6 +20,7 @@ type triggers struct {
 	needed  chan struct{} // receives when a query with tables was added
 	late    chan struct{} // holds one value for the first read, which closes it
 	missing []string      // tables, at the last check; guarded by Engine.mu
+	absent  bool          // one of those could not have triggers, usually because it did not exist; guarded by Engine.mu
 }
 
 func newTriggers() triggers {
@@ -61,9 +62,9 @@ func (e *Engine) installLateTriggers() {
 	}
 	defer close(e.triggers.late)
 	e.mu.Lock()
-	missing := len(e.triggers.missing) > 0
+	absent := e.triggers.absent
 	e.mu.Unlock()
-	if missing && e.cfg.InstallTriggers {
+	if absent && e.cfg.InstallTriggers {
 		e.PrepareTriggers(e.ctx)
 	}
 }
@@ -86,6 +87,7 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 	e.mu.Lock()
 	before := e.triggers.missing
 	e.triggers.missing = names
+	e.triggers.absent = slices.ContainsFunc(missing, func(t store.Trigger) bool { return t.Problem != "" })
 	e.mu.Unlock()
 	for _, trigger := range missing {
 		switch {
