@@ -36,11 +36,19 @@ type RetryPlan struct {
 // RetryPreview is what a retry of many would do. Destroyed actors have no dead letters, so they do not appear here.
 type RetryPreview struct {
 	Matching    int       `json:"matching"`
-	Examined    int       `json:"examined"`     // the oldest of them, about 2,000 at most
-	MailboxFull int       `json:"mailbox_full"` // of the examined ones; they would stay dead letters
+	More        bool      `json:"more,omitzero"` // the count of a cause stopped at MaxCount
+	Examined    int       `json:"examined"`      // the oldest of them, about 2,000 at most
+	MailboxFull int       `json:"mailbox_full"`  // of the examined ones; they would stay dead letters
 	Newest      time.Time `json:"newest,omitzero"`
 	Recent      bool      `json:"recent"`  // the newest failure is younger than a minute, so its cause may not be fixed
 	Through     string    `json:"through"` // for RetryPlan
+}
+
+func (p RetryPreview) summary() string {
+	if p.More {
+		return fmt.Sprintf("%d or more match", p.Matching)
+	}
+	return fmt.Sprintf("%d match", p.Matching)
 }
 
 // BulkRetryStatus says how far a retry of many has come.
@@ -81,14 +89,12 @@ func bulkRetryOf(j retries.Job) BulkRetry {
 
 // PreviewRetry is the dry run of StartRetry. It changes nothing but the audit log.
 func (a Admin) PreviewRetry(ctx context.Context, s Selection) (RetryPreview, error) {
-	x := action[RetryPreview]{name: "retry", resource: "dead_letter", dryRun: true, detail: s.describe(), summary: func(p RetryPreview) string {
-		return fmt.Sprintf("%d would be retried", p.Matching-p.MailboxFull)
-	}}
+	x := action[RetryPreview]{name: "retry", resource: "dead_letter", dryRun: true, detail: s.describe(), summary: RetryPreview.summary}
 	return act(ctx, a, x, func() (RetryPreview, error) { return a.previewRetry(ctx, s) })
 }
 
 func (a Admin) previewRetry(ctx context.Context, s Selection) (RetryPreview, error) {
-	j, counts, err := a.planRetry(ctx, s, store.Position{})
+	j, counts, err := a.planRetry(ctx, s, store.Position{}, MaxCount)
 	if err != nil || j.Total == 0 {
 		return RetryPreview{Through: formatPosition(time.UnixMicro(0), uuid.Nil.String())}, err
 	}
@@ -96,6 +102,7 @@ func (a Admin) previewRetry(ctx context.Context, s Selection) (RetryPreview, err
 		Matching: j.Total, Newest: j.Newest.At, Recent: j.StartedAt.Sub(j.Newest.At) < time.Minute, Through: formatPosition(j.Newest.At, j.Newest.ID),
 	}
 	for _, c := range counts {
+		p.More = p.More || c.Count == MaxCount
 		letters, err := a.rt.store.ListLetters(ctx, store.LetterPage{
 			List: store.OldestOfCauses, Causes: []store.Cause{c.Cause}, From: j.From, To: j.To, Limit: previewMailboxes * c.Count / j.Total,
 		})
@@ -111,8 +118,8 @@ func (a Admin) previewRetry(ctx context.Context, s Selection) (RetryPreview, err
 	return p, nil
 }
 
-// planRetry returns a job for the selected letters up to a position, or up to the newest one, and counts them by cause.
-func (a Admin) planRetry(ctx context.Context, s Selection, through store.Position) (j retries.Job, counts []store.LetterCount, err error) {
+// planRetry returns a job for the selected letters up to a position, or up to the newest one, and counts up to limit of each cause.
+func (a Admin) planRetry(ctx context.Context, s Selection, through store.Position, limit int) (j retries.Job, counts []store.LetterCount, err error) {
 	j = retries.Job{ID: ids.New(), Operator: auditName(OperatorFrom(ctx).Name), Filter: s.describe(), Status: retries.Waiting}
 	if j.StartedAt, err = a.rt.store.Now(ctx); err != nil {
 		return j, nil, err
@@ -121,7 +128,7 @@ func (a Admin) planRetry(ctx context.Context, s Selection, through store.Positio
 	if err != nil {
 		return j, nil, err
 	}
-	if page.Limit = maxRetryCount; through.ID != "" {
+	if page.Limit = limit; through.ID != "" {
 		page.To = through.Next()
 	}
 	j.From, j.To, j.Newest = page.From, page.To, newest
@@ -149,7 +156,7 @@ func (a Admin) StartRetry(ctx context.Context, p RetryPlan) (BulkRetry, error) {
 		summary: func(r BulkRetry) string { return fmt.Sprintf("started for %d", r.Total) },
 	}
 	return act(ctx, a, x, func() (BulkRetry, error) {
-		j, _, err := a.planRetry(ctx, p.Selection, through)
+		j, _, err := a.planRetry(ctx, p.Selection, through, maxRetryCount)
 		if err != nil {
 			return BulkRetry{}, err
 		}

@@ -82,7 +82,7 @@ func TestO8_RetryReachesAllThatMatchedTheDryRunAndNoOthers(t *testing.T) {
 		}
 		all := runtime.Selection{Type: "pad"}
 		preview, err := in.Admin().PreviewRetry(t.Context(), all)
-		if err != nil || preview.Matching != 25*pads || !preview.Recent {
+		if err != nil || preview.Matching != min(25*pads, runtime.MaxCount) || !preview.Recent {
 			t.Fatalf("dry run: %+v, %v", preview, err)
 		}
 		in.write("0", "late", 3)

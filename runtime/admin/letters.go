@@ -66,7 +66,7 @@ func retryMany(f *flag.FlagSet) func(*call, []string) int {
 }
 
 func (t *table) retryPreview(p runtime.RetryPreview) {
-	t.line("%d dead letters match", p.Matching)
+	t.line("%s dead letters match", orMore(p.Matching, p.More))
 	if p.MailboxFull > 0 {
 		t.line("%d of the oldest %d would stay, because their mailboxes are full", p.MailboxFull, p.Examined)
 	}

@@ -49,7 +49,7 @@ func parseBulkRetry(r *http.Request) (bulkRetryForm, error) {
 func confirmBulkRetry(ctx context.Context, s source, f bulkRetryForm) (confirmation, error) {
 	p, err := s.admin.PreviewRetry(ctx, letterSelection(f.q, s.Now))
 	f.at, f.through = s.Now.Format(time.RFC3339Nano), p.Through
-	question := fmt.Sprintf("Retry %s %s?", number(p.Matching), plural(p.Matching, "message", "messages"))
+	question := fmt.Sprintf("Retry %s %s?", number(p.Matching)+textIf(p.More, " or more"), plural(p.Matching, "message", "messages"))
 	return confirmation{question: question, body: bulkRetryFields(s.view, f, p)}, err
 }
 

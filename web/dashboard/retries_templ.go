@@ -76,7 +76,7 @@ func bulkRetryFields(v view, f bulkRetryForm, p runtime.RetryPreview) templ.Comp
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var4 string
-			templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(textIf(p.MailboxFull > 0 && p.Examined < p.Matching, "up to "))
+			templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(textIf(p.MailboxFull > 0 && p.Examined < p.Matching, "about "))
 			if templ_7745c5c3_Err != nil {
 				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/dashboard/retries.templ`, Line: 18, Col: 71}
 			}
@@ -89,9 +89,9 @@ func bulkRetryFields(v view, f bulkRetryForm, p runtime.RetryPreview) templ.Comp
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var5 string
-			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(number(p.Matching - p.MailboxFull))
+			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(number(p.Matching-p.MailboxFull) + textIf(p.More, "+"))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/dashboard/retries.templ`, Line: 18, Col: 112}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/dashboard/retries.templ`, Line: 18, Col: 132}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {

@@ -26,8 +26,8 @@ var whole = map[string]string{
 // sortsWindow are statements that sort a limited window of an index, or the reminders of one actor.
 var sortsWindow = []string{"WaitingActors", "WaitingByType", "ActorStatuses"}
 
-// grouped are statements that group a limited number of rows.
-var grouped = []string{"PartitionBacklogs", "FailedEffectsCount"}
+// grouped are statements that group or sort a limited number of rows.
+var grouped = []string{"PartitionBacklogs", "FailedEffectsCount", "EffectsFailed"}
 
 // Every statement is used, finds its rows by an index and reads them in the order that it needs.
 func TestStatementsUseIndexes(t *testing.T) {

@@ -39,12 +39,14 @@ DELETE FROM lockstep_effects WHERE id = @id
 UPDATE lockstep_effects SET state = 'failed', owner = NULL, finished_at = @finished_at, error_kind = @error_kind, error_text = @error_text WHERE id = @id
 
 -- name: EffectsFailed(name, after, after_id, limit)
--- Lists effects that failed permanently, in the order in which they failed (G23).
+-- Lists effects that failed permanently, in the order in which they failed (G23). The subquery skips other names within the index.
 SELECT e.id, e.name, e.arguments, e.instance_id, i.actor_type, i.actor_id, e.attempts, e.tried_before, e.finished_at, e.error_kind,
 	e.error_text
 FROM lockstep_effects e JOIN lockstep_instances i ON i.id = e.instance_id
-WHERE e.state = 'failed' AND (e.finished_at, e.id) > (@after, @after_id) AND (@name = '' OR e.name = @name)
-ORDER BY e.finished_at, e.id LIMIT @limit
+WHERE e.id IN (SELECT f.id FROM lockstep_effects f
+	WHERE f.state = 'failed' AND (f.finished_at, f.id) > (@after, @after_id) AND (@name = '' OR f.name = @name)
+	ORDER BY f.finished_at, f.id LIMIT @limit)
+ORDER BY e.finished_at, e.id
 
 -- name: Effects
 -- Returns how far effects have come, for operators.

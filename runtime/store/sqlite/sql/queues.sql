@@ -51,14 +51,15 @@ DELETE FROM lockstep_queue_limits WHERE (queue, partition_key) IN (
 	SELECT queue, partition_key FROM lockstep_queue_limits WHERE full_at <= @now AND stopped_until <= @now LIMIT @limit)
 
 -- name: OldestEffects
--- Returns when the first effect of each queue is due. Each partition and priority is one step along the index.
+-- Returns when the first effect of each queue is due. Each partition and priority is one step along the index. With > in place of >=, or without
+-- the unary plus, SQLite may read all effects of a group to get past them.
 WITH RECURSIVE g (queue, partition_key, priority, due_at) AS (
 	SELECT * FROM (SELECT e.queue, e.partition_key, e.priority, e.due_at FROM lockstep_effects e WHERE e.state = 'pending' AND e.queue > @after
 		ORDER BY e.queue, e.partition_key, e.priority, e.due_at LIMIT 1)
 	UNION ALL
 	SELECT e.queue, e.partition_key, e.priority, e.due_at FROM g CROSS JOIN lockstep_effects e
 	WHERE e.id = (SELECT n.id FROM lockstep_effects n
-		WHERE n.state = 'pending' AND (n.queue, n.partition_key, n.priority) > (g.queue, g.partition_key, g.priority)
+		WHERE n.state = 'pending' AND (n.queue, n.partition_key, n.priority) >= (+g.queue, +g.partition_key, g.priority + 1)
 		ORDER BY n.queue, n.partition_key, n.priority, n.due_at LIMIT 1)
 	LIMIT @limit)
 SELECT queue, count(*), min(due_at) FROM g GROUP BY queue ORDER BY queue
