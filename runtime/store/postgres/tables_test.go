@@ -126,8 +126,12 @@ func TestQ14_RoleWithoutDDLRightsGetsTheDDLAndWritersNeedNoRights(t *testing.T) 
 	// If the owner of the function may not count, writes succeed and the trigger is reported.
 	s.Exec("DO $$ BEGIN EXECUTE (SELECT 'ALTER FUNCTION ' || tgfoid::regprocedure || ' OWNER TO " + role +
 		"' FROM pg_trigger WHERE tgrelid = 'orders'::regclass); END $$")
-	s.Ignores(orders, "", "UPDATE orders SET total = 2")
-	s.Missing(1, orders)
+	s.Store = o
+	for _, right := range []string{"SELECT", "INSERT", "UPDATE"} {
+		s.Exec("GRANT ALL ON lockstep_row_changes TO "+role, "REVOKE "+right+" ON lockstep_row_changes FROM "+role)
+		s.Ignores(orders, "", "UPDATE orders SET total = 2")
+		s.Missing(1, orders)
+	}
 }
 
 func TestQ7_WritersBehindATransactionPoolerAreCounted(t *testing.T) {

@@ -91,9 +91,11 @@ BEGIN
   RETURN NULL;
 END`
 
-	// mayCount is not true if the counter table is missing, or if the owner of the function has no rights to it.
+	// mayCount is not true if the counter table is missing, or if the owner of the function lacks a right to it.
 	mayCount = `(CASE WHEN has_schema_privilege(to_regnamespace(%s), 'USAGE')
-      THEN has_table_privilege(to_regclass(%s), 'UPDATE') END)`
+      THEN has_table_privilege(to_regclass(%[2]s), 'SELECT')
+        AND has_table_privilege(to_regclass(%[2]s), 'INSERT')
+        AND has_table_privilege(to_regclass(%[2]s), 'UPDATE') END)`
 )
 
 const (
@@ -105,7 +107,8 @@ FROM pg_catalog.pg_class c WHERE c.oid = to_regclass($1::text)`
 	triggerWorks = `SELECT EXISTS (
 	SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid
 	WHERE t.tgrelid = to_regclass($1::text) AND t.tgname = $2::text AND t.tgenabled IN ('O', 'A')
-		AND has_schema_privilege(p.proowner, $3::text, 'USAGE') AND has_table_privilege(p.proowner, to_regclass($4::text), 'UPDATE'))`
+		AND has_schema_privilege(p.proowner, $3::text, 'USAGE')
+		AND (SELECT bool_and(has_table_privilege(p.proowner, to_regclass($4::text), r)) FROM unnest(ARRAY['SELECT', 'INSERT', 'UPDATE']) r))`
 
 	// listTriggers returns the triggers whose function names the counter table, without their copies on partitions.
 	listTriggers = `SELECT ARRAY(
