@@ -51,15 +51,21 @@ var largeViews = []struct {
 	{"/runs/order/a7", 0},
 	{"/queues", 0},
 	{"/queues?name=charge", 0},
+	{"/queues/given-up", 0},
+	{"/queues/given-up?name=rare", 0},
 	{"/reminders", 0},
 	{"/reminders?type=order", 0},
 	{"/reminders?late=1", 0},
 	{"/dead-letters", 2},
 	{"/dead-letters?q=error:rare", 0},
 	{"/dead-letters?q=type:order", 0},
+	{"/dead-letters?q=since:1m", 0},
+	{"/dead-letters/messages/00000002-0000-7000-8000-000000000007", 0},
 	{"/pages", 0},
 	{"/processes", 0},
 	{"/audit", 0},
+	{"/audit?kind=refusal", 0},
+	{"/audit?q=object:cart/a1", 0},
 	{"/audit?q=action:pause", 0},
 	{"/audit?q=who:rare", 0},
 }
@@ -83,6 +89,9 @@ var largeFilling = []string{
 	`INSERT INTO lockstep_paused (instance_id, paused_at) SELECT CONCAT('10000000', u), past FROM numbers WHERE n % 1000 = 1`,
 	`INSERT INTO lockstep_effects (id, instance_id, message_id, name, queue, max_attempts, due_at)
 	SELECT CONCAT('20000000', u), CONCAT('10000000', u), CONCAT('00000009', u), 'charge', 'charge', 5, past FROM numbers WHERE waits = 1`,
+	`INSERT INTO lockstep_effects (id, instance_id, message_id, name, queue, max_attempts, due_at, state, finished_at, error_kind, error_text)
+	SELECT CONCAT('21000000', u), CONCAT('10000000', u), CONCAT('00000008', u), 'charge', 'charge', 5, past, 'failed', past, word, 'no answer'
+	FROM numbers WHERE n % 20 = 3`,
 	`INSERT INTO lockstep_dead_letters (id, instance_id, actor_type, actor_id, sequence, operation, arguments, origin, attempts, max_attempts, enqueued_at,
 		available_at, failed_at, error_kind, error_text, stack)
 	SELECT CONCAT('00000002', u), CONCAT('10000000', u), t, CONCAT('a', n), 2, 'add', '{"Qty":1}', 'client', 5, 5, past, past, past, word, 'no answer', ''
