@@ -18,6 +18,7 @@ var arrows = map[string][]string{
 	"":                          {},
 	"actors":                    {"actors/internal/"},
 	"actors/internal/tasks":     {},
+	"internal/human":            {},
 	"internal/rates":            {},
 	"internal/pagereport":       {"actors", "internal/rates"},
 	"runtime":                   {"actors", "internal/", "runtime/store", "runtime/bus", "runtime/internal/"},
@@ -50,7 +51,7 @@ var arrows = map[string][]string{
 	"realtime/wire":             {"actors"},
 	"views":                     {"actors", "livequery", "realtime/wire", "views/"},
 	"web":                       {"actors", "runtime", "runtime/store", "realtime", "realtime/origin", "realtime/wire", "views", "static", "web/"},
-	"web/dashboard":             {"actors", "livequery", "runtime", "realtime", "realtime/wire", "views", "web"},
+	"web/dashboard":             {"actors", "internal/", "livequery", "runtime", "realtime", "realtime/wire", "views", "web"},
 	"web/webtest":               {"realtime/wire", "web"}, // a page without a browser: it speaks the protocol and links no database
 	"metrics":                   {"runtime"},
 	"static":                    {},

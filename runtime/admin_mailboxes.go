@@ -121,7 +121,9 @@ func (a Admin) describeActors(ctx context.Context, found []store.ListedActor) ([
 	statuses, err := a.rt.store.ActorStatuses(ctx, instances)
 	slices.SortFunc(statuses, func(a, b store.ActorStatus) int { return places[a.Instance] - places[b.Instance] })
 	for _, s := range statuses {
-		list = append(list, describeActor(s))
+		if s.Type != BulkRetryType { // it is not an actor of the application
+			list = append(list, describeActor(s))
+		}
 	}
 	return list, err
 }

@@ -197,6 +197,7 @@ func runtimeConfig(payments *PaymentClient, log *slog.Logger) runtime.Config {
 		Effects:         payments.Executors(),
 		Policy:          policy,
 		Logger:          log,
+		Journal:         map[string]runtime.Journal{Orders.Name(): {Revisions: 50}}, // the dashboard shows what each message changed
 	}
 }
 

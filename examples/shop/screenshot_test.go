@@ -10,9 +10,9 @@ import (
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
-// TestScreenshot takes the picture for the README. `make screenshot` sets LOCKSTEP_SCREENSHOT to its path.
+// TestScreenshot takes the picture for the README. `make screenshot` sets LOCKSTEP_SCREENSHOT to its folder.
 func TestScreenshot(t *testing.T) {
-	path := cmp.Or(os.Getenv("LOCKSTEP_SCREENSHOT"), filepath.Join(t.TempDir(), "shop.png"))
+	path := filepath.Join(cmp.Or(os.Getenv("LOCKSTEP_SCREENSHOT"), t.TempDir()), "shop.png")
 	shop := openShop(t, config{})
 	b := chromiumtest.Open(t)
 	other, p := b.Visitor(t), b.Visitor(t)

@@ -36,6 +36,8 @@ type call struct {
 // commands are in the order of the usage text. It is a function since help names them all.
 func commands() []command {
 	return []command{
+		{"problems", "", "say what needs attention, the worst first", problems},
+		{"find", "TEXT", "find a message or run by its id, and actors by the beginning of theirs", find},
 		{"doctor", "", "check configuration, database, clock, processes and backlog", doctor},
 		{"status", "", "count what waits, and since when", status},
 		{"processes", "", "list the processes on this database", processes},

@@ -11,6 +11,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -47,7 +48,7 @@ func newFixture(t *testing.T, cfg runtime.Config, options ...Option) *fixture {
 		cfg.Policy = actors.InsecureAllowAll()
 		cfg.Policy.Administer = f.administer
 	}
-	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError})))
+	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.NewTextHandler(newTestLog(t), &slog.HandlerOptions{Level: slog.LevelError})))
 	f.rt = runtimetest.OpenConfig(t, cfg)
 	var err error
 	if f.live, err = web.New(f.rt.Runtime, web.Config{Identify: identifyByHeader, Build: "test", Logger: cfg.Logger}); err != nil {
@@ -58,6 +59,28 @@ func newFixture(t *testing.T, cfg runtime.Config, options ...Option) *fixture {
 	f.site = webtest.Serve(t, f.live, f.router)
 	f.mara = f.visitor("mara")
 	return f
+}
+
+// testLog writes to the output of a test until it ends. A read that was in progress can fail later.
+type testLog struct {
+	mu sync.Mutex
+	to io.Writer
+}
+
+func newTestLog(t *testing.T) *testLog {
+	l := &testLog{to: t.Output()}
+	t.Cleanup(func() {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.to = io.Discard
+	})
+	return l
+}
+
+func (l *testLog) Write(line []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.to.Write(line)
 }
 
 // identifyByHeader takes the name from the header X-User. Browsers, which send none, are mara.

@@ -101,8 +101,6 @@ func (d *dashboard) frame(w http.ResponseWriter, r *http.Request, title, path st
 	return f
 }
 
-const findPath = "/find"
-
 var showRuntime = Access{Action: "show", Resource: "runtime"}
 
 // liveMenu shows the tabs with their numbers. Its parameter is the path of the current tab.
@@ -121,10 +119,14 @@ func init() {
 
 func readBadges(ctx context.Context, s source, _ string) (map[string]badge, error) {
 	status, err := s.admin.Status(ctx)
-	return badgesOf(status), err
+	if err != nil {
+		return nil, err
+	}
+	rates, err := s.admin.Rates(ctx)
+	return badgesOf(status, rates.Load), err
 }
 
-func badgesOf(s runtime.Status) map[string]badge {
+func badgesOf(s runtime.Status, load runtime.Load) map[string]badge {
 	c := s.Counts
 	badges := map[string]badge{
 		"/actors":       {c.Ready + c.Claimed + c.Delayed + c.Paused, Normal, "with messages"},
@@ -132,6 +134,7 @@ func badgesOf(s runtime.Status) map[string]badge {
 		"/queues":       {c.EffectsPending, Normal, "unfinished effects"},
 		"/reminders":    {c.RemindersDue, Normal, "due"},
 		"/dead-letters": {c.DeadLettersOpen, Bad, "not retried"},
+		"/pages":        {load.Pages, Normal, "open"},
 		"/processes":    {s.Processes.Running, Normal, "running"},
 	}
 	if c.EffectsFailed > 0 {

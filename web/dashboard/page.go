@@ -174,7 +174,11 @@ func (p page[P, T]) serveJSON(d *dashboard, w http.ResponseWriter, r *http.Reque
 	if err != nil {
 		return err
 	}
-	body, err := json.MarshalIndent(loaded.data, "", "  ")
+	return writeJSON(w, loaded.data)
+}
+
+func writeJSON(w http.ResponseWriter, data any) error {
+	body, err := json.MarshalIndent(data, "", "  ")
 	if err != nil {
 		return err
 	}

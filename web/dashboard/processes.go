@@ -5,12 +5,12 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/human"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -34,9 +34,6 @@ func init() {
 
 // maxStopped is how many stopped processes are shown. Each admin command leaves one.
 const maxStopped = 20
-
-// pseudoVersion matches what precedes the revision in the version that Go gives to a commit without a tag.
-var pseudoVersion = regexp.MustCompile(`^v.*\d{14}-`)
 
 // processList is the data of the page of processes.
 type processList struct {
@@ -66,7 +63,7 @@ func readProcesses(ctx context.Context, s source, _ struct{}) (list processList,
 		if load, ok := loads[p.ID]; ok {
 			row.Load = &load
 		}
-		row.Build = cmp.Or(pseudoVersion.ReplaceAllString(p.Build, ""), "unknown")
+		row.Build = cmp.Or(human.Build(p.Build), "unknown")
 		list.Processes = append(list.Processes, row)
 	}
 	if s.Public {

@@ -45,7 +45,7 @@ function moveFocus(step) {
 }
 
 const keys = {
-	"/": () => one("#find")?.select(),
+	"/": () => one("#find")?.focus(),
 	"?": () => one("#keys").togglePopover(),
 	j: () => moveFocus(1),
 	k: () => moveFocus(-1),

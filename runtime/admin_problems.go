@@ -1,0 +1,294 @@
+package runtime
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/lockstep-go/lockstep/internal/human"
+)
+
+// The bounds of "What to be woken for" in docs/operations.md.
+const (
+	messageWaitBound = 30 * time.Second // also for reminders, and messages between actors
+	effectWaitBound  = time.Minute
+	pauseBound       = 24 * time.Hour
+	newFailures      = time.Hour // how long something that was given up is a problem
+)
+
+const (
+	overviewActors = 5                // in each list of an Overview
+	deploymentTime = 10 * time.Minute // a new build is named beside failures that begin this soon after it
+)
+
+// ProblemKind is the condition that a Problem reports.
+type ProblemKind string
+
+// The kinds of problems. The comments name the fields of Problem that they set.
+const (
+	ProblemNoWorker      ProblemKind = "no_worker"
+	ProblemSilentProcess ProblemKind = "silent_process" // Name: the id of the process
+	ProblemDeadLetters   ProblemKind = "dead_letters"   // Type, Name: the operation, ErrorKind
+	ProblemFailedEffects ProblemKind = "failed_effects"
+	ProblemLateMessages  ProblemKind = "late_messages"
+	ProblemLateReminders ProblemKind = "late_reminders"
+	ProblemLateSends     ProblemKind = "late_sends"
+	ProblemLateEffects   ProblemKind = "late_effects"  // Name: the queue
+	ProblemStoppedQueue  ProblemKind = "stopped_queue" // Name: the queue
+	ProblemBlockedRun    ProblemKind = "blocked_run"   // Type, ActorID, ErrorKind
+	ProblemLongPause     ProblemKind = "long_pause"    // Type, ActorID
+	ProblemCheck         ProblemKind = "check"         // Name: the check of Doctor
+)
+
+// Problem is something that needs an operator's attention. It contains no arguments, states or error texts of the application.
+type Problem struct {
+	Kind     ProblemKind `json:"kind"`
+	Severity Verdict     `json:"severity"`         // Fail needs attention now, and Warn soon
+	Text     string      `json:"text"`             // one sentence; times are UTC
+	Detail   string      `json:"detail,omitempty"` // the likely cause, or what happens next
+	Since    time.Time   `json:"since,omitzero"`
+
+	Type      string `json:"type,omitempty"`
+	ActorID   string `json:"actor_id,omitempty"`
+	Name      string `json:"name,omitempty"`
+	ErrorKind string `json:"error_kind,omitempty"`
+}
+
+// Overview has the problems, and what they were concluded from.
+type Overview struct {
+	Problems  []Problem // the worst first
+	Status    Status
+	Processes []Process
+	Rates     Rates
+	Checks    Report
+}
+
+// Problems returns what needs attention, the worst first. Of blocked runs and of long pauses it returns five each. It asks the policy about
+// "show runtime".
+func (a Admin) Problems(ctx context.Context) ([]Problem, error) {
+	o, err := a.Overview(ctx)
+	return o.Problems, err
+}
+
+// Overview is Problems with the figures behind them.
+func (a Admin) Overview(ctx context.Context) (Overview, error) {
+	if err := a.may(ctx, "show", "runtime", ""); err != nil {
+		return Overview{}, err
+	}
+	s := &survey{Overview{Problems: []Problem{}}, a.Unchecked()}
+	for _, step := range []func(context.Context) error{s.read, s.deadLetters, s.failedEffects, s.queues, s.blockedRuns, s.longPauses} {
+		if err := step(ctx); err != nil {
+			return Overview{}, fmt.Errorf("look for problems: %w", err)
+		}
+	}
+	s.processes()
+	s.lateMessages()
+	s.checks()
+	slices.SortStableFunc(s.Problems, func(a, b Problem) int { return a.rank() - b.rank() })
+	return s.Overview, nil
+}
+
+// rank orders problems. Those of processes come before others of their severity, because they often cause them.
+func (p Problem) rank() (rank int) {
+	if p.Severity != Fail {
+		rank = 2
+	}
+	if p.Kind != ProblemNoWorker && p.Kind != ProblemSilentProcess {
+		rank++
+	}
+	return rank
+}
+
+// survey builds an Overview. Its methods add the problems of one topic each.
+type survey struct {
+	Overview
+	admin Admin
+}
+
+func (s *survey) read(ctx context.Context) (err error) {
+	if s.Status, err = s.admin.Status(ctx); err != nil {
+		return err
+	}
+	if s.Processes, err = s.admin.Processes(ctx); err != nil {
+		return err
+	}
+	if s.Rates, err = s.admin.Rates(ctx); err != nil {
+		return err
+	}
+	s.Checks, err = s.admin.Checks(ctx)
+	return err
+}
+
+func (s *survey) add(p Problem, format string, args ...any) {
+	p.Text, p.Severity = fmt.Sprintf(format, args...), cmp.Or(p.Severity, Warn)
+	s.Problems = append(s.Problems, p)
+}
+
+func (s *survey) exceeds(since time.Time, bound time.Duration) bool {
+	return !since.IsZero() && s.Status.Now.Sub(since) > bound
+}
+
+func (s *survey) age(t time.Time) string   { return human.Duration(s.Status.Now.Sub(t)) }
+func (s *survey) clock(t time.Time) string { return human.Clock(t, s.Status.Now) }
+
+func (s *survey) processes() {
+	working := s.admin.rt.Ready()
+	for _, p := range s.Processes {
+		switch {
+		case p.Self, p.State == "stopped":
+		case p.Silent:
+			problem := Problem{Kind: ProblemSilentProcess, Name: p.ID, Since: p.BeatAt}
+			problem.Detail = fmt.Sprintf("Other processes take over its work within %s.", human.Duration(p.StaleIn()))
+			if p.Stale {
+				problem.Severity, problem.Detail = Fail, "No other process has taken over its work yet."
+			}
+			s.add(problem, "Process %s:%d has sent no heartbeat for %s.", p.Host, p.PID, s.age(p.BeatAt))
+		default:
+			working = true
+		}
+	}
+	if !working {
+		s.add(Problem{Kind: ProblemNoWorker, Severity: Fail, Detail: "Messages are safe, and wait until one starts."}, "No process handles messages.")
+	}
+}
+
+func (s *survey) deadLetters(ctx context.Context) error {
+	if s.Status.Counts.DeadLettersOpen == 0 {
+		return nil
+	}
+	causes, err := s.admin.Causes(ctx, Selection{Since: s.Status.Now.Add(-newFailures)})
+	for _, c := range causes {
+		p := Problem{Kind: ProblemDeadLetters, Severity: Fail, Since: c.First, Type: c.Type, Name: c.Operation, ErrorKind: c.ErrorKind}
+		p.Detail = "Error: " + c.ErrorKind + "." + s.deploymentBefore(c.First)
+		s.add(p, "%s %s.%s %s given up since %s.", countText(c.Count), c.Type, c.Operation, human.Plural(c.Count, "message was", "messages were"), s.clock(c.First))
+	}
+	return err
+}
+
+// countText writes a count that stops at MaxCount.
+func countText(n int) string {
+	if n == MaxCount {
+		return "At least " + human.Number(n)
+	}
+	return human.Number(n)
+}
+
+// Deployments returns the first process of each build that followed another build, the newest first.
+func (o Overview) Deployments() (first []Process) {
+	seen := map[string]bool{}
+	for _, p := range slices.SortedFunc(slices.Values(o.Processes), func(a, b Process) int { return a.StartedAt.Compare(b.StartedAt) }) {
+		if len(seen) > 0 && !seen[p.Build] && p.Build != "" {
+			first = slices.Insert(first, 0, p)
+		}
+		seen[p.Build] = true
+	}
+	return first
+}
+
+// deploymentBefore returns a sentence about the build that started shortly before a failure, or "".
+func (s *survey) deploymentBefore(failure time.Time) string {
+	for _, p := range s.Deployments() {
+		if after := failure.Sub(p.StartedAt); after >= 0 && after < deploymentTime {
+			return fmt.Sprintf(" The first failed %s after build %s started.", human.Duration(after), human.Build(p.Build))
+		}
+	}
+	return ""
+}
+
+func (s *survey) failedEffects(ctx context.Context) error {
+	n := s.Status.Counts.EffectsFailed
+	if n == 0 {
+		return nil
+	}
+	first, err := s.admin.rt.store.FailedEffects(ctx, "", s.Status.Now.Add(-newFailures), uuid.Nil.String(), 1)
+	for _, e := range first {
+		p := Problem{Kind: ProblemFailedEffects, Severity: Fail, Since: e.FailedAt}
+		p.Detail = fmt.Sprintf("The first in the last hour was %s, at %s.", e.Name, s.clock(e.FailedAt))
+		s.add(p, "%s %s given up.", countText(n), human.Plural(n, "effect was", "effects were"))
+	}
+	return err
+}
+
+func (s *survey) lateMessages() {
+	waiting := s.Status.Waiting
+	for _, p := range []Problem{
+		{Kind: ProblemLateMessages, Since: waiting.Ready, Text: "Messages",
+			Detail: cmp.Or(allBusy(s.Rates.Load.Turns), "Check that a running build has their actor type.")},
+		{Kind: ProblemLateReminders, Since: waiting.Reminders, Text: "Reminders", Detail: "The mailboxes of their actors may be full."},
+		{Kind: ProblemLateSends, Since: waiting.Sends, Text: "Messages between actors", Detail: "The mailboxes of their targets may be full."},
+	} {
+		if s.exceeds(p.Since, messageWaitBound) {
+			s.add(p, "%s have waited for %s.", p.Text, s.age(p.Since))
+		}
+	}
+}
+
+// allBusy returns a sentence if no worker is free, or "".
+func allBusy(w Workers) string {
+	if w.Limit == 0 || w.Busy < w.Limit {
+		return ""
+	}
+	return human.Plural(w.Limit, "The only worker is busy.", fmt.Sprintf("All %s workers are busy.", human.Number(w.Limit)))
+}
+
+func (s *survey) queues(ctx context.Context) error {
+	stopped, err := s.admin.StoppedQueues(ctx)
+	for _, name := range slices.Sorted(maps.Keys(stopped)) {
+		s.add(Problem{Kind: ProblemStoppedQueue, Name: name, Detail: "Its effects wait until then."}, "Queue %s is stopped until %s.", name, s.clock(stopped[name]))
+	}
+	for _, q := range s.Status.Queues {
+		if stopped[q.Name].IsZero() && s.exceeds(q.WaitingSince, effectWaitBound) {
+			p := Problem{Kind: ProblemLateEffects, Name: q.Name, Since: q.WaitingSince, Detail: allBusy(s.Rates.Load.Queues[q.Name])}
+			s.add(p, "Effects in queue %s have waited for %s.", q.Name, s.age(q.WaitingSince))
+		}
+	}
+	return err
+}
+
+func (s *survey) blockedRuns(ctx context.Context) error {
+	if s.Status.Counts.RunsUnfinished == 0 {
+		return nil
+	}
+	blocked, err := s.admin.ListActors(ctx, ActorSelection{State: ActorsBlocked, Limit: overviewActors})
+	for _, x := range blocked.Actors {
+		p := Problem{Kind: ProblemBlockedRun, Severity: Fail, Type: x.Type, ActorID: x.ID, ErrorKind: x.ErrorKind}
+		p.Detail = fmt.Sprintf("Attempt %d failed with %s. It is tried again until it succeeds.", x.Attempts, x.ErrorKind)
+		s.add(p, "The run of %s / %s is blocked.", x.Type, x.ID)
+	}
+	return err
+}
+
+func (s *survey) longPauses(ctx context.Context) error {
+	paused, err := s.admin.ListActors(ctx, ActorSelection{State: ActorsPaused, Limit: overviewActors})
+	for _, x := range paused.Actors {
+		if !s.exceeds(x.PausedAt, pauseBound) {
+			continue
+		}
+		entries, err := s.admin.Audit(ctx, AuditSelection{Action: "pause", ResourceID: x.Type + "/" + x.ID, Kind: AuditChange, Limit: 1})
+		if err != nil {
+			return err
+		}
+		by := ""
+		if len(entries) > 0 {
+			by = " by " + entries[0].Operator
+		}
+		p := Problem{Kind: ProblemLongPause, Since: x.PausedAt, Type: x.Type, ActorID: x.ID}
+		p.Detail = human.Number(x.Pending) + human.Plural(x.Pending, " message waits.", " messages wait.")
+		s.add(p, "%s / %s has been paused for %s%s.", x.Type, x.ID, s.age(x.PausedAt), by)
+	}
+	return err
+}
+
+func (s *survey) checks() {
+	reported := []string{"workers", "stale", "backlog", "outboxes", "dead letters"} // by other problems, which are newer and more exact
+	for _, c := range s.Checks.Checks {
+		if (c.Verdict == Warn || c.Verdict == Fail) && !slices.Contains(reported, c.Name) {
+			s.add(Problem{Kind: ProblemCheck, Severity: c.Verdict, Name: c.Name, Detail: c.Text}, "The check %q does not pass:", c.Name)
+		}
+	}
+}

@@ -1,0 +1,235 @@
+package dashboard
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lockstep-go/lockstep/internal/human"
+	"github.com/lockstep-go/lockstep/runtime"
+)
+
+const (
+	overviewProblems = 8
+	overviewRows     = 6 // of the short lists
+)
+
+func init() {
+	addPage(page[struct{}, overview]{
+		name: "overview", path: "/", public: true, access: needs[struct{}]("show", "runtime"), read: readOverview, show: overviewPage,
+	})
+}
+
+type overview struct {
+	Problems    []runtime.Problem     `json:"problems"`
+	Status      runtime.Status        `json:"status"`
+	Rates       runtime.Rates         `json:"rates"`
+	Types       []overviewType        `json:"types"`
+	Waits       []runtime.ActorStatus `json:"longest_waits,omitempty"`
+	Changes     []overviewChange      `json:"changes"`
+	Deployments []time.Time           `json:"deployments,omitempty"`
+}
+
+type overviewType struct {
+	runtime.ActorType
+	DeadLetters int `json:"dead_letters"`
+}
+
+// overviewChange is an action of an operator, or the start or end of a process.
+type overviewChange struct {
+	At      time.Time           `json:"at"`
+	Action  *runtime.AuditEntry `json:"action,omitempty"`
+	Process string              `json:"process,omitempty"` // what has happened to it
+}
+
+func readOverview(ctx context.Context, s source, _ struct{}) (overview, error) {
+	all, err := s.admin.Overview(ctx)
+	if err != nil {
+		return overview{}, err
+	}
+	o := overview{Problems: all.Problems, Status: all.Status, Rates: all.Rates}
+	if err := o.readTypes(ctx, s); err != nil {
+		return o, err
+	}
+	o.addProcesses(all, s.Public)
+	if s.Public {
+		for i, p := range o.Problems {
+			o.Problems[i] = publicProblem(p)
+		}
+	} else if err := o.readWaitsAndActions(ctx, s); err != nil {
+		return o, err
+	}
+	slices.SortStableFunc(o.Changes, func(a, b overviewChange) int { return b.At.Compare(a.At) })
+	o.Changes = o.Changes[:min(len(o.Changes), overviewRows)]
+	return o, nil
+}
+
+func (o *overview) readTypes(ctx context.Context, s source) error {
+	causes, err := s.admin.Causes(ctx, runtime.Selection{})
+	if err != nil {
+		return err
+	}
+	letters := map[string]int{}
+	for _, c := range causes {
+		letters[c.Type] += c.Count
+	}
+	types, err := s.admin.ActorTypes(ctx)
+	for _, t := range types {
+		o.Types = append(o.Types, overviewType{t, letters[t.Name]})
+	}
+	return err
+}
+
+func (o *overview) readWaitsAndActions(ctx context.Context, s source) error {
+	waiting, err := s.admin.ListActors(ctx, runtime.ActorSelection{State: runtime.ActorsWaiting, Limit: overviewRows})
+	if err != nil {
+		return err
+	}
+	o.Waits = slices.DeleteFunc(waiting.Actors, func(a runtime.ActorStatus) bool { return a.DueAt.IsZero() }) // it has started meanwhile
+	actions, err := s.admin.Audit(ctx, runtime.AuditSelection{Kind: runtime.AuditChange, Limit: overviewRows})
+	for _, entry := range actions {
+		o.Changes = append(o.Changes, overviewChange{At: entry.At, Action: &entry})
+	}
+	return err
+}
+
+func (o *overview) addProcesses(all runtime.Overview, public bool) {
+	newBuild := map[string]string{}
+	for _, p := range all.Deployments() {
+		o.Deployments = append(o.Deployments, p.StartedAt)
+		newBuild[p.ID] = " with the new build " + human.Build(p.Build)
+	}
+	for _, p := range all.Processes {
+		name := fmt.Sprintf("process %s:%d", p.Host, p.PID)
+		if public {
+			name, newBuild = "a process", nil
+		}
+		if !p.StoppedAt.IsZero() {
+			if p.StoppedAt.Sub(p.StartedAt) < 10*time.Second { // an operator's command
+				continue
+			}
+			o.Changes = append(o.Changes, overviewChange{At: p.StoppedAt, Process: name + " ended"})
+		}
+		o.Changes = append(o.Changes, overviewChange{At: p.StartedAt, Process: name + " started" + newBuild[p.ID]})
+	}
+}
+
+// publicProblem returns a problem without ids, hosts and names of people.
+func publicProblem(p runtime.Problem) runtime.Problem {
+	p.ActorID = ""
+	switch p.Kind {
+	case runtime.ProblemSilentProcess:
+		p.Text, p.Name = "A process sends no heartbeat.", ""
+	case runtime.ProblemBlockedRun:
+		p.Text = "A run of type " + p.Type + " is blocked."
+	case runtime.ProblemLongPause:
+		p.Text = "An actor of type " + p.Type + " has been paused for more than a day."
+	case runtime.ProblemCheck:
+		p.Detail = "operators can see why." // it can quote the database
+	case runtime.ProblemDeadLetters:
+		p.Detail = "" // it can name a build
+	}
+	return p
+}
+
+// pageThatHelps returns the link beside a problem.
+func pageThatHelps(p runtime.Problem) (label, path string, query []string) {
+	switch p.Kind {
+	case runtime.ProblemDeadLetters:
+		return "Review dead letters", "/dead-letters", []string{"q", filterText("type", p.Type, "message", p.Name, "error", p.ErrorKind)}
+	case runtime.ProblemFailedEffects:
+		return "Review effects", "/queues", nil
+	case runtime.ProblemLateEffects, runtime.ProblemStoppedQueue:
+		return "Open queue", "/queues", []string{"name", p.Name}
+	case runtime.ProblemLateMessages, runtime.ProblemLateSends:
+		return "Open waiting actors", "/actors", []string{"state", string(runtime.ActorsWaiting)}
+	case runtime.ProblemLateReminders:
+		return "Open reminders", "/reminders", []string{"late", "1"}
+	case runtime.ProblemBlockedRun:
+		return "Open run", runPath(p.Type, p.ActorID), nil
+	case runtime.ProblemLongPause:
+		return "Open actor", actorPath(p.Type, p.ActorID), nil
+	}
+	return "Open processes", "/processes", nil
+}
+
+func problemTone(p runtime.Problem) Tone {
+	if p.Severity == runtime.Fail {
+		return Bad
+	}
+	return Warn
+}
+
+// overviewStage is a step on the path of a message.
+type overviewStage struct {
+	title, figure, unit, note string
+	minutes                   []float64
+	tone                      Tone
+}
+
+func (o overview) stages(v view) []overviewStage {
+	r, counts, since := o.Rates, o.Status.Counts, o.Status.Waiting
+	stage := func(title string, rate runtime.Rate, note string) overviewStage {
+		if rate.Count == 0 {
+			note = "none in the last hour"
+		}
+		return overviewStage{title: title, figure: decimal(rate.PerSecond), unit: "/s", note: note, minutes: rate.Minutes}
+	}
+	waiting := overviewStage{title: "Waiting", figure: capped(counts.Ready), unit: plural(counts.Ready, "actor", "actors"), note: "no backlog"}
+	if counts.Ready > 0 {
+		waiting.note, waiting.tone = "oldest "+v.since(since.Ready), o.toneOf(runtime.ProblemLateMessages)
+	}
+	effects := stage("Effects", r.Effects, "no backlog")
+	if counts.EffectsDue > 0 {
+		effects.note = capped(counts.EffectsDue) + " waiting, oldest " + v.since(since.Effects)
+		effects.tone = o.toneOf(runtime.ProblemLateEffects, runtime.ProblemStoppedQueue)
+	}
+	return []overviewStage{
+		stage("Messages accepted", r.Accepted, number(r.Accepted.Count)+" in the last hour"),
+		waiting,
+		stage("Turns", r.Turns, "p99 "+duration(r.Turns.P99)),
+		effects,
+		stage("Pages updated", r.Updates, "p95 "+duration(r.Updates.P95)+" after commit"),
+	}
+}
+
+// toneOf returns Warn if there is a problem of one of these kinds.
+func (o overview) toneOf(kinds ...runtime.ProblemKind) Tone {
+	if slices.ContainsFunc(o.Problems, func(p runtime.Problem) bool { return slices.Contains(kinds, p.Kind) }) {
+		return Warn
+	}
+	return Normal
+}
+
+// marks returns the minutes of the last hour in which a new build started.
+func (o overview) marks() (minutes []int) {
+	for _, at := range o.Deployments {
+		if at.After(o.Rates.Since) {
+			minutes = append(minutes, int(at.Sub(o.Rates.Since).Minutes()))
+		}
+	}
+	return minutes
+}
+
+// legend says what the graphs show.
+func (o overview) legend() string {
+	text := "now and during the last hour, in all processes"
+	if n := o.Rates.Missing; n > 0 {
+		text = fmt.Sprintf("now and during the last hour; %d %s not reported yet", n, plural(n, "process has", "processes have"))
+	}
+	if len(o.marks()) > 0 {
+		text += "; dashed: a new build started"
+	}
+	return text
+}
+
+func (o overview) facts() []fact {
+	running := o.Status.Processes.Running
+	database := map[string]string{"sqlite": "SQLite", "postgres": "PostgreSQL", "mysql": "MySQL or MariaDB"}[o.Status.Database]
+	return []fact{
+		{"", number(running), plural(running, "process", "processes")},
+		{"on", database, ""},
+		{"", o.Status.Now.UTC().Format("15:04"), "UTC"}, // without seconds, so that an idle page gets few updates
+	}
+}
