@@ -41,6 +41,7 @@ const (
 	ProblemLateEffects   ProblemKind = "late_effects"  // Name: the queue
 	ProblemStoppedQueue  ProblemKind = "stopped_queue" // Name: the queue
 	ProblemBlockedRun    ProblemKind = "blocked_run"   // Type, ActorID, ErrorKind
+	ProblemStuckActor    ProblemKind = "stuck_actor"   // Type, ActorID
 	ProblemLongPause     ProblemKind = "long_pause"    // Type, ActorID
 	ProblemCheck         ProblemKind = "check"         // Name: the check of Doctor
 )
@@ -65,10 +66,9 @@ type Overview struct {
 	Status    Status
 	Processes []Process
 	Rates     Rates
-	Checks    Report
 }
 
-// Problems returns what needs attention, the worst first. Of blocked runs and of long pauses it returns five each. It asks the policy about
+// Problems returns what needs attention, the worst first. Of problems with single actors it returns five of each kind. It asks the policy about
 // "show runtime".
 func (a Admin) Problems(ctx context.Context) ([]Problem, error) {
 	o, err := a.Overview(ctx)
@@ -81,14 +81,14 @@ func (a Admin) Overview(ctx context.Context) (Overview, error) {
 		return Overview{}, err
 	}
 	s := &survey{Overview{Problems: []Problem{}}, a.Unchecked()}
-	for _, step := range []func(context.Context) error{s.read, s.deadLetters, s.failedEffects, s.queues, s.blockedRuns, s.longPauses} {
+	for _, step := range []func(context.Context) error{
+		s.read, s.deadLetters, s.failedEffects, s.lateMessages, s.queues, s.blockedRuns, s.longPauses, s.checks,
+	} {
 		if err := step(ctx); err != nil {
 			return Overview{}, fmt.Errorf("look for problems: %w", err)
 		}
 	}
 	s.processes()
-	s.lateMessages()
-	s.checks()
 	slices.SortStableFunc(s.Problems, func(a, b Problem) int { return a.rank() - b.rank() })
 	return s.Overview, nil
 }
@@ -117,10 +117,7 @@ func (s *survey) read(ctx context.Context) (err error) {
 	if s.Processes, err = s.admin.Processes(ctx); err != nil {
 		return err
 	}
-	if s.Rates, err = s.admin.Rates(ctx); err != nil {
-		return err
-	}
-	s.Checks, err = s.admin.Checks(ctx)
+	s.Rates, err = s.admin.Rates(ctx)
 	return err
 }
 
@@ -147,7 +144,7 @@ func (s *survey) processes() {
 			if p.Stale {
 				problem.Severity, problem.Detail = Fail, "No other process has taken over its work yet."
 			}
-			s.add(problem, "Process %s:%d has sent no heartbeat for %s.", p.Host, p.PID, s.age(p.BeatAt))
+			s.add(problem, "Process %s (pid %d) has sent no heartbeat for %s.", p.Host, p.PID, s.age(p.BeatAt))
 		default:
 			working = true
 		}
@@ -214,7 +211,7 @@ func (s *survey) failedEffects(ctx context.Context) error {
 	return err
 }
 
-func (s *survey) lateMessages() {
+func (s *survey) lateMessages(ctx context.Context) error {
 	waiting := s.Status.Waiting
 	for _, p := range []Problem{
 		{Kind: ProblemLateMessages, Since: waiting.Ready, Text: "Messages",
@@ -226,6 +223,27 @@ func (s *survey) lateMessages() {
 			s.add(p, "%s have waited for %s.", p.Text, s.age(p.Since))
 		}
 	}
+	if s.Status.Counts.Ready == 0 || s.exceeds(waiting.Ready, messageWaitBound) {
+		return nil
+	}
+	return s.stuckActors(ctx)
+}
+
+// stuckActors finds old messages of actors that have not waited for long. An actor starts to wait again whenever a process cannot activate it.
+func (s *survey) stuckActors(ctx context.Context) error {
+	waiting, err := s.admin.ListActors(ctx, ActorSelection{State: ActorsWaiting, Limit: overviewActors})
+	for _, x := range waiting.Actors {
+		m, found, err := s.admin.Message(ctx, x.Message, false)
+		if err != nil {
+			return err
+		}
+		if found && s.exceeds(m.AvailableAt, messageWaitBound) {
+			p := Problem{Kind: ProblemStuckActor, Since: m.AvailableAt, Type: x.Type, ActorID: x.ID}
+			p.Detail = "The actor has a backlog, or the log says why it cannot be activated."
+			s.add(p, "Message %s to %s / %s has waited for %s.", x.Operation, x.Type, x.ID, s.age(m.AvailableAt))
+		}
+	}
+	return err
 }
 
 // allBusy returns a sentence if no worker is free, or "".
@@ -284,11 +302,14 @@ func (s *survey) longPauses(ctx context.Context) error {
 	return err
 }
 
-func (s *survey) checks() {
+// checks leaves out the texts of the checks, which can quote the database and need the right to diagnose.
+func (s *survey) checks(ctx context.Context) error {
+	report, err := s.admin.Checks(ctx)
 	reported := []string{"workers", "stale", "backlog", "outboxes", "dead letters"} // by other problems, which are newer and more exact
-	for _, c := range s.Checks.Checks {
+	for _, c := range report.Checks {
 		if (c.Verdict == Warn || c.Verdict == Fail) && !slices.Contains(reported, c.Name) {
-			s.add(Problem{Kind: ProblemCheck, Severity: c.Verdict, Name: c.Name, Detail: c.Text}, "The check %q does not pass:", c.Name)
+			s.add(Problem{Kind: ProblemCheck, Severity: c.Verdict, Name: c.Name}, "The check %q does not pass.", c.Name)
 		}
 	}
+	return err
 }

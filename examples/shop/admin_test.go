@@ -108,13 +108,13 @@ func TestAdminDoesNotCreateADatabase(t *testing.T) {
 	}
 }
 
-func TestOnlyTheAdminCommandMayAdministerActors(t *testing.T) {
+func TestOnlyStaffAndTheAdminCommandMayAdministerActors(t *testing.T) {
 	ask := func(ctx context.Context) error {
 		return policy.Administer(ctx, actors.AdminRequest{Action: "show", Resource: "runtime"})
 	}
-	boss := withVisitor(t.Context(), Visitor{Cart: "boss", StaffUntil: time.Now().Add(time.Hour)})
+	former := withVisitor(t.Context(), Visitor{Cart: "boss", StaffUntil: time.Now().Add(-time.Second)})
 	for who, ctx := range map[string]context.Context{
-		"no visitor": t.Context(), "the back office": boss, "the seeder": withSystemRole(t.Context(), seeder), "the cashier": withSystemRole(t.Context(), cashier),
+		"no visitor": t.Context(), "former staff": former, "the seeder": withSystemRole(t.Context(), seeder), "the cashier": withSystemRole(t.Context(), cashier),
 	} {
 		if ask(ctx) == nil {
 			t.Errorf("%s may administer actors", who)

@@ -30,7 +30,7 @@ func TestVisitorOfTheDemoKillsAWorker(t *testing.T) {
 	ada.until("/demo/", "3 processes")
 	ada.get("/demo/actors").wants(http.StatusNotFound)
 	ada.get("/demo/kill").submit("/kill-worker", ada.form("/kill-worker")).wants(http.StatusOK, "Processes")
-	ada.until("/demo/processes.json", `"stopped"`)
+	ada.until("/demo/processes", "stopped")
 	ada.add("morning-mug", "1").until("/cart", "Reserved until")
 	if err := shop.Stop(); err != nil { // waits for the workers, too
 		t.Error(err)
@@ -51,7 +51,7 @@ func TestScreenshotOfTheDashboard(t *testing.T) {
 	const stop = "/ops/queues/charge_card/stop"
 	boss.get(stop).submit(stop, boss.form(stop), "reason", "Maintenance at the payment service")
 	p := boss.window(b)
-	p.Viewport(1200, 800)
+	p.Viewport(1300, 900)
 	p.SetScheme("light")
 	shop.visit(p, "/ops/")
 	shows(p, ".notes", "Queue charge_card is stopped")

@@ -178,7 +178,7 @@ func TestPagesOfTheBackOfficeDisconnectWhenTheSignInEnds(t *testing.T) {
 		}
 		return identify(r)
 	}
-	if until := time.Now().Add(time.Hour); identity(until) != (web.Identity{Session: "boss", Expires: until}) {
+	if until := time.Now().Add(time.Hour); identity(until) != (web.Identity{Principal: "administrator", Session: "boss", Expires: until}) {
 		t.Errorf("during a sign-in, the visitor is %+v", identity(until))
 	}
 	if got := identity(time.Now().Add(-time.Second)); got != (web.Identity{}) {

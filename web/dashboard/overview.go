@@ -13,11 +13,13 @@ import (
 const (
 	overviewProblems = 8
 	overviewRows     = 6 // of the short lists
+	shortestGraph    = 5 // minutes
 )
 
 func init() {
 	addPage(page[struct{}, overview]{
 		name: "overview", path: "/", public: true, access: needs[struct{}]("show", "runtime"), read: readOverview, show: overviewPage,
+		inspect: needs[struct{}]("list", "audit"), // for the latest actions
 	})
 }
 
@@ -29,6 +31,8 @@ type overview struct {
 	Waits       []runtime.ActorStatus `json:"longest_waits,omitempty"`
 	Changes     []overviewChange      `json:"changes"`
 	Deployments []time.Time           `json:"deployments,omitempty"`
+
+	firstMinute int // of the graphs: they do not reach back before the first process
 }
 
 type overviewType struct {
@@ -87,6 +91,9 @@ func (o *overview) readWaitsAndActions(ctx context.Context, s source) error {
 		return err
 	}
 	o.Waits = slices.DeleteFunc(waiting.Actors, func(a runtime.ActorStatus) bool { return a.DueAt.IsZero() }) // it has started meanwhile
+	if !s.Inspect {
+		return nil
+	}
 	actions, err := s.admin.Audit(ctx, runtime.AuditSelection{Kind: runtime.AuditChange, Limit: overviewRows})
 	for _, entry := range actions {
 		o.Changes = append(o.Changes, overviewChange{At: entry.At, Action: &entry})
@@ -100,8 +107,10 @@ func (o *overview) addProcesses(all runtime.Overview, public bool) {
 		o.Deployments = append(o.Deployments, p.StartedAt)
 		newBuild[p.ID] = " with the new build " + human.Build(p.Build)
 	}
+	o.firstMinute = len(o.Rates.Turns.Minutes) - shortestGraph
 	for _, p := range all.Processes {
-		name := fmt.Sprintf("process %s:%d", p.Host, p.PID)
+		o.firstMinute = max(min(o.firstMinute, int(p.StartedAt.Sub(o.Rates.Since).Minutes())), 0)
+		name := fmt.Sprintf("process %s (pid %d)", p.Host, p.PID)
 		if public {
 			name, newBuild = "a process", nil
 		}
@@ -125,8 +134,8 @@ func publicProblem(p runtime.Problem) runtime.Problem {
 		p.Text = "A run of type " + p.Type + " is blocked."
 	case runtime.ProblemLongPause:
 		p.Text = "An actor of type " + p.Type + " has been paused for more than a day."
-	case runtime.ProblemCheck:
-		p.Detail = "operators can see why." // it can quote the database
+	case runtime.ProblemStuckActor:
+		p.Text = "A message to an actor of type " + p.Type + " is late."
 	case runtime.ProblemDeadLetters:
 		p.Detail = "" // it can name a build
 	}
@@ -139,7 +148,7 @@ func pageThatHelps(p runtime.Problem) (label, path string, query []string) {
 	case runtime.ProblemDeadLetters:
 		return "Review dead letters", "/dead-letters", []string{"q", filterText("type", p.Type, "message", p.Name, "error", p.ErrorKind)}
 	case runtime.ProblemFailedEffects:
-		return "Review effects", "/queues", nil
+		return "Review effects", givenUpPath, nil
 	case runtime.ProblemLateEffects, runtime.ProblemStoppedQueue:
 		return "Open queue", "/queues", []string{"name", p.Name}
 	case runtime.ProblemLateMessages, runtime.ProblemLateSends:
@@ -148,7 +157,9 @@ func pageThatHelps(p runtime.Problem) (label, path string, query []string) {
 		return "Open reminders", "/reminders", []string{"late", "1"}
 	case runtime.ProblemBlockedRun:
 		return "Open run", runPath(p.Type, p.ActorID), nil
-	case runtime.ProblemLongPause:
+	case runtime.ProblemCheck:
+		return "Open checks", "/processes", nil
+	case runtime.ProblemLongPause, runtime.ProblemStuckActor:
 		return "Open actor", actorPath(p.Type, p.ActorID), nil
 	}
 	return "Open processes", "/processes", nil
@@ -174,7 +185,7 @@ func (o overview) stages(v view) []overviewStage {
 		if rate.Count == 0 {
 			note = "none in the last hour"
 		}
-		return overviewStage{title: title, figure: decimal(rate.PerSecond), unit: "/s", note: note, minutes: rate.Minutes}
+		return overviewStage{title: title, figure: decimal(rate.PerSecond), unit: "/s", note: note, minutes: o.graph(rate)}
 	}
 	waiting := overviewStage{title: "Waiting", figure: capped(counts.Ready), unit: plural(counts.Ready, "actor", "actors"), note: "no backlog"}
 	if counts.Ready > 0 {
@@ -202,11 +213,15 @@ func (o overview) toneOf(kinds ...runtime.ProblemKind) Tone {
 	return Normal
 }
 
-// marks returns the minutes of the last hour in which a new build started.
+func (o overview) graph(r runtime.Rate) []float64 {
+	return r.Minutes[min(o.firstMinute, len(r.Minutes)):]
+}
+
+// marks returns the minutes of the graphs in which a new build started.
 func (o overview) marks() (minutes []int) {
 	for _, at := range o.Deployments {
 		if at.After(o.Rates.Since) {
-			minutes = append(minutes, int(at.Sub(o.Rates.Since).Minutes()))
+			minutes = append(minutes, int(at.Sub(o.Rates.Since).Minutes())-o.firstMinute)
 		}
 	}
 	return minutes
@@ -214,9 +229,9 @@ func (o overview) marks() (minutes []int) {
 
 // legend says what the graphs show.
 func (o overview) legend() string {
-	text := "now and during the last hour, in all processes"
+	text := fmt.Sprintf("all processes, now and during the last %d minutes", len(o.graph(o.Rates.Turns)))
 	if n := o.Rates.Missing; n > 0 {
-		text = fmt.Sprintf("now and during the last hour; %d %s not reported yet", n, plural(n, "process has", "processes have"))
+		text += fmt.Sprintf("; %d %s not reported yet", n, plural(n, "process has", "processes have"))
 	}
 	if len(o.marks()) > 0 {
 		text += "; dashed: a new build started"

@@ -100,7 +100,7 @@ func overviewPage(v view, _ struct{}, o overview) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = Spark(s.title+" during the last hour", s.minutes, s.tone, o.marks()...).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = Spark(s.title+" over time", s.minutes, s.tone, o.marks()...).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -302,7 +302,7 @@ func problemList(v view, problems []runtime.Problem) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if label, path, query := pageThatHelps(p); !v.Public || tabOf(path).public {
+			if label, path, query := pageThatHelps(p); !v.Public || tabOf(path).public && tabOf(path).path == path {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 23, "<div class=\"acts\"><a class=\"button plain\" href=\"")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -503,7 +503,7 @@ func overviewTypes(v view, o overview) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = Spark("Turns of "+t.Name+" during the last hour", rate.Minutes, Normal, o.marks()...).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = Spark("Turns of "+t.Name+" over time", o.graph(rate), Normal, o.marks()...).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -587,7 +587,7 @@ func overviewTypes(v view, o overview) templ.Component {
 			return nil
 		})
 		templ_7745c5c3_Err = Table("Actor types", []Column{
-			{"Type", "main"}, {"In memory", "num"}, {"Turns, last hour", "hide"}, {"Turns/s", "num key"}, {"p99", "num"}, {"Rejected", "num"}, {"Dead letters", "num"},
+			{"Type", "main"}, {"In memory", "num"}, {"Turns over time", "hide"}, {"Turns/s", "num key"}, {"p99", "num"}, {"Rejected", "num"}, {"Dead letters", "num"},
 		}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var19), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err

@@ -1,6 +1,8 @@
 package dashboard
 
 import (
+	"context"
+	"database/sql"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -77,12 +79,38 @@ func TestProblemsOfProcessesComeBeforeWhatTheyCause(t *testing.T) {
 			wantAbsent(t, fmt.Sprint(publicProblem(p)), "web-3", "0197b3c1")
 		}
 		want := []string{
-			"fail No process handles messages.", "warn Process web-3:7 has sent no heartbeat for 48 s.", "warn Messages have waited for 48 s.",
-			`warn The check "durability" does not pass:`,
+			"fail No process handles messages.", "warn Process web-3 (pid 7) has sent no heartbeat for 48 s.", "warn Messages have waited for 48 s.",
+			`warn The check "durability" does not pass.`,
 		}
 		if !slices.Equal(got, want) {
 			t.Errorf("problems %q, want %q", got, want)
 		}
+	})
+}
+
+func TestOverviewNamesAnActorThatCannotBeActivated(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFixture(t, depotConfig())
+		if _, err := depotStore.Tell(t.Context(), f.rt, depots.Ref("dock-1"), depotNote{}, actors.Available(actors.In(time.Second))); err != nil {
+			t.Fatal(err)
+		}
+		if err := f.rt.DB.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
+			_, err := tx.ExecContext(ctx, `UPDATE lockstep_messages SET arguments = '{"text": 1}'`)
+			return err
+		}); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(41 * time.Second)
+		wantProblems(t, f.open("/"), "Message store to depot / dock-1 has waited for 40 s.")
+	})
+}
+
+func TestOverviewShowsActionsOnlyToReadersOfTheAuditLog(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newDepot(t)
+		f.open("/").Wait("td:contains('inventory')")
+		f.refuse("list", "diagnose")
+		wantAbsent(t, f.get("/").body+f.get("/.json").body, "inventory", "jonas", "the database is in memory")
 	})
 }
 

@@ -158,7 +158,7 @@ func (p processRow) state() (Shape, string) {
 	case p.Silent:
 		return Warning, "no heartbeat"
 	case p.State == "stopped":
-		return Done, "stopped"
+		return Rejected, "stopped"
 	case p.State == "draining":
 		return Waiting, "stopping"
 	}
