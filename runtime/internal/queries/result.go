@@ -136,7 +136,7 @@ func (r *result) read() {
 		shared.err = actors.ErrClosed
 		return
 	}
-	if unreported := r.finish(shared, got); unreported {
+	if unreported := r.finish(shared, got); unreported && !errors.Is(got.err, actors.ErrClosed) {
 		r.logFailure(got.err)
 	}
 }
