@@ -36,6 +36,9 @@ var largeViews = []struct {
 	path   string
 	passes int
 }{
+	{"/", 8},
+	{"/find?q=a1", 0},
+	{"/find?q=00000001-0000-7000-8000-000000000007", 0},
 	{"/actors", 0},
 	{"/actors?type=cart&id=a2", 0},
 	{"/actors?state=working", 0},
