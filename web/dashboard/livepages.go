@@ -59,13 +59,7 @@ func (p livePagesParams) explaining(page string) string {
 
 // title names the selected connections.
 func (p livePagesParams) title() string {
-	title := "Pages"
-	for _, part := range [][2]string{{" at ", p.Route}, {" of ", p.User}, {" that show ", p.Actor}} {
-		if part[1] != "" {
-			title += part[0] + part[1]
-		}
-	}
-	return title
+	return "Pages" + textIf(p.Route != "", " at "+p.Route) + textIf(p.User != "", " of "+p.User) + textIf(p.Actor != "", " that show "+p.Actor)
 }
 
 // slowComponents is how many components are shown.
