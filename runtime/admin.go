@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// Admin is what operators do: look, retry, pause, resume, prune, diagnose. Every method first asks the Administer policy,
-// before it reads anything, so that a refusal says nothing about what there is; a policy that is nil refuses all.
+// Admin lets operators inspect and repair a runtime. Its methods ask the Administer policy before they read anything, so a refusal does
+// not reveal what exists. A nil policy refuses all requests. The methods ask about these actions and resources:
 //
 //	Status        show     runtime
 //	Doctor        diagnose runtime
@@ -27,7 +27,7 @@ import (
 //	RetryAll      retry    dead_letter, without an id and then with that of each
 //	DeadLetter    list     dead_letter, or inspect with its id
 //	Causes        list     dead_letter, as do BulkRetry and BulkRetries
-//	StartRetry    retry    dead_letter, as does PreviewRetry
+//	StartRetry    retry_many dead_letter, as does PreviewRetry
 //	StopRetry     stop     retry, with its id
 //	Queues        list     queue, as do Partitions and StoppedQueues
 //	StopQueue     stop     queue, with its name
@@ -59,16 +59,16 @@ import (
 //
 // Actions, refusals and what needs "inspect" are recorded in the audit log: see WithOperator.
 //
-// An Admin works whether Run does or not, also from another process on the same database. It is safe for concurrent use.
+// An Admin also works without Run, and from another process on the same database. It is safe for concurrent use.
 type Admin struct {
 	rt        *Runtime
 	unchecked bool // see Unchecked
 }
 
-// Admin is the operators' side of the runtime.
+// Admin returns the runtime's API for operators.
 func (rt *Runtime) Admin() Admin { return Admin{rt: rt} }
 
-// OutOfRange is a request beyond what an Admin does at once.
+// OutOfRange is the error for an argument of an Admin method that is invalid or exceeds a limit.
 type OutOfRange struct{ What, Got, Bounds string }
 
 func (e *OutOfRange) Error() string { return fmt.Sprintf("%s %s: must be %s", e.What, e.Got, e.Bounds) }
@@ -133,13 +133,13 @@ func foundSummary(found bool) string {
 	return "not found"
 }
 
-// Pause stops claims of an actor: its turn in flight ends, then its mailbox only grows. It says whether there is such an
-// actor; one that was never used, or is destroyed, cannot be paused. Pausing twice is pausing once.
+// Pause makes the messages of an actor wait until Resume. A turn in progress finishes. Pause reports whether the actor exists: one that
+// was never used, or was destroyed, cannot be paused. Pausing a paused actor changes nothing.
 func (a Admin) Pause(ctx context.Context, actor actors.Address) (found bool, err error) {
 	return a.actOnActor(ctx, "pause", "instance", actor, func() (bool, error) { return a.pause(ctx, "pause", actor, true) })
 }
 
-// Resume lets a paused actor go on, in order. It says whether there is such an actor.
+// Resume lets a paused actor process its messages again, in order. It reports whether the actor exists.
 func (a Admin) Resume(ctx context.Context, actor actors.Address) (found bool, err error) {
 	found, err = a.actOnActor(ctx, "resume", "instance", actor, func() (bool, error) { return a.pause(ctx, "resume", actor, false) })
 	if found {
@@ -163,13 +163,13 @@ func (a Admin) pause(ctx context.Context, action string, actor actors.Address, p
 	return outcome == store.Done, nil
 }
 
-// bounded is n, or otherwise where n is zero; it must not be above most.
-func bounded(what string, n, otherwise, most int) (int, error) {
+// bounded returns n, or fallback if n is zero. The error is an *OutOfRange unless the result is between 1 and limit.
+func bounded(what string, n, fallback, limit int) (int, error) {
 	if n == 0 {
-		n = otherwise
+		n = fallback
 	}
-	if n < 1 || n > most {
-		return 0, &OutOfRange{what, fmt.Sprint(n), fmt.Sprintf("1 to %d", most)}
+	if n < 1 || n > limit {
+		return 0, &OutOfRange{what, fmt.Sprint(n), fmt.Sprintf("1 to %d", limit)}
 	}
 	return n, nil
 }

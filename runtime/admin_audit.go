@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -25,18 +24,20 @@ const (
 	// auditInterval is how often a process records equal refusals or views.
 	auditInterval = time.Minute
 	// maxRecentEntries is how many refusals, and how many views, a process remembers.
-	maxRecentEntries = 1000
+	maxRecentEntries = 10_000
+	// maxRecentPerOperator is one operator's share of them, so that a flood of refusals does not hide those of other operators.
+	maxRecentPerOperator = 100
 	// outcomeTimeout limits the writing of an outcome, and the wait of a repeated action for it.
 	outcomeTimeout = 30 * time.Second
 )
 
 // Operator says who uses an Admin, for the audit log. It grants nothing: the Administer policy decides.
 type Operator struct {
-	Name   string // "program" if empty; the first 191 bytes are recorded
+	Name   string // the first 191 bytes are recorded; if it is empty, "anonymous" with a Via and "program" without
 	Reason string // at most MaxReason bytes
 	Via    string // such as "dashboard" or "command"
 	// Key, if not empty, makes actions safe to repeat. Of all calls with the same name, key, action and object, in any process, only the
-	// first acts. The others wait for it and return its result, or a *RepeatedAction if it has none.
+	// first acts. The others wait for it and return its result, or a *RepeatedAction if it has none or if their input differs.
 	Key string
 }
 
@@ -56,12 +57,16 @@ func OperatorFrom(ctx context.Context) Operator {
 	return o
 }
 
-// RepeatedAction is the error of an action whose Operator.Key was used before, by a call that has no result. Nothing was done again.
+// RepeatedAction is the error of an action whose Operator.Key was used before, by a call that has no result or had other input.
+// Nothing was done again.
 type RepeatedAction struct {
-	Outcome AuditOutcome // of the first call: AuditFailed, AuditRefused or AuditUnknown
+	Outcome AuditOutcome // of the first call: AuditDone if its input was different
 }
 
 func (e *RepeatedAction) Error() string {
+	if e.Outcome == AuditDone {
+		return "the key of this action was used before with different input, so nothing was done"
+	}
 	return fmt.Sprintf("this action was requested before (outcome: %s) and is not repeated", e.Outcome)
 }
 
@@ -165,7 +170,20 @@ type action[T any] struct {
 	invalid            error           // what is wrong with the request; only operators whom the policy allows get it
 	detail             string          // without arguments, states and error texts
 	arguments          json.RawMessage // without hidden fields
+	input              any             // what a request with the same key must repeat, compared as JSON
 	summary            func(T) string  // may be nil
+}
+
+// keyedResult is what the audit log keeps for repetitions of an action.
+type keyedResult[T any] struct {
+	Input string `json:"input"` // see inputDigest
+	Value T      `json:"value"`
+}
+
+// inputDigest returns a hash of the input. It includes the key, which is not stored, so that hidden fields cannot be guessed from it.
+func (x action[T]) inputDigest(key string) string {
+	input, _ := json.Marshal(x.input) // inputs are plain data
+	return fmt.Sprintf("%x", sha256.Sum256(append(input, key...)))
 }
 
 // act is the path of every action: policy, audit entry, action, outcome (O6). A repeated request gets the result of the first (O7).
@@ -180,15 +198,18 @@ func act[T any](ctx context.Context, a Admin, x action[T], do func() (T, error))
 		return result, err
 	}
 	if first.ID != entry.ID {
-		err = a.awaitResult(ctx, first, entry, &result)
-		return result, err
+		var stored keyedResult[T]
+		if err = a.awaitResult(ctx, first, entry, &stored); err == nil && stored.Input != x.inputDigest(operator.Key) {
+			return result, &RepeatedAction{AuditDone}
+		}
+		return stored.Value, err
 	}
 	result, err = do()
 	if err == nil && x.summary != nil {
 		entry.Summary = actors.CleanText(x.summary(result), MaxReason)
 	}
 	if err == nil && operator.Key != "" {
-		entry.Result, err = json.Marshal(result)
+		entry.Result, err = json.Marshal(keyedResult[T]{x.inputDigest(operator.Key), result})
 	}
 	a.recordOutcome(ctx, entry, err)
 	return result, err
@@ -199,6 +220,13 @@ func (o Operator) check() error {
 		return &OutOfRange{"reason", fmt.Sprintf("of %d bytes", len(o.Reason)), fmt.Sprintf("at most %d bytes", MaxReason)}
 	}
 	return nil
+}
+
+func (o Operator) recordedName() string {
+	if o.Name == "" && o.Via != "" {
+		return "anonymous"
+	}
+	return auditName(cmp.Or(o.Name, "program"))
 }
 
 func (x action[T]) entry(o Operator, r actors.AdminRequest) store.AuditEntry {
@@ -218,7 +246,7 @@ func newAuditEntry(o Operator, r actors.AdminRequest, kind AuditKind, outcome Au
 	id := ids.New()
 	return store.AuditEntry{
 		ID: id, Key: id, Kind: string(kind), Outcome: string(outcome),
-		Operator: auditName(cmp.Or(o.Name, "program")), Via: auditName(o.Via), Reason: actors.CleanText(o.Reason, MaxReason),
+		Operator: o.recordedName(), Via: auditName(o.Via), Reason: actors.CleanText(o.Reason, MaxReason),
 		Action: auditName(r.Action), Resource: auditName(r.Resource), ResourceID: actors.CleanText(r.ResourceID, store.MaxAuditResourceID),
 	}
 }
@@ -274,7 +302,7 @@ func (a Admin) recordView(ctx context.Context, r actors.AdminRequest) error {
 	return nil
 }
 
-// recordRefusal records a refusal, unless an equal one was recorded in the last minute. It records at most maxRecentEntries a minute,
+// recordRefusal records a refusal, unless an equal one was recorded in the last minute. Their number in a minute is limited,
 // because it takes no rights to cause them.
 func (a Admin) recordRefusal(ctx context.Context, r actors.AdminRequest) {
 	e := newAuditEntry(OperatorFrom(ctx), r, AuditRefusal, AuditRefused)
@@ -321,9 +349,15 @@ func (r *recentEntries) has(e store.AuditEntry) bool {
 func (r *recentEntries) add(e store.AuditEntry) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	now := time.Now()
-	maps.DeleteFunc(r.added, func(_ [4]string, at time.Time) bool { return now.Sub(at) >= auditInterval })
-	if _, ok := r.added[recentKey(e)]; ok || len(r.added) == maxRecentEntries {
+	now, ofOperator := time.Now(), 0
+	for key, at := range r.added {
+		if now.Sub(at) >= auditInterval {
+			delete(r.added, key)
+		} else if key[0] == e.Operator {
+			ofOperator++
+		}
+	}
+	if _, ok := r.added[recentKey(e)]; ok || ofOperator == maxRecentPerOperator || len(r.added) == maxRecentEntries {
 		return false
 	}
 	if r.added == nil {

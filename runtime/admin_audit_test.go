@@ -132,3 +132,21 @@ func TestO7_ARepeatedKeyActsOnceAcrossProcesses(t *testing.T) {
 		}
 	})
 }
+
+func TestRefusalsOfOneOperatorDoNotHideThoseOfOthers(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		cfg := config(definePads(nil))
+		cfg.Policy.Administer = func(context.Context, actors.AdminRequest) error { return actors.ErrUnauthorized }
+		admin := idle(t, openStore(t), cfg).Admin()
+		for i := range 1000 {
+			admin.Retry(runtime.WithOperator(t.Context(), runtime.Operator{Name: "jon"}), fmt.Sprint(i))
+		}
+		admin.Cleanup(runtime.WithOperator(t.Context(), runtime.Operator{Via: "dashboard"}))
+		for name, want := range map[string]int{"jon": 100, "anonymous": 1} {
+			list, err := admin.Unchecked().Audit(t.Context(), runtime.AuditSelection{Operator: name, Limit: runtime.MaxAdminList})
+			if err != nil || len(list) != want {
+				t.Errorf("%s has %d entries, want %d: %v", name, len(list), want, err)
+			}
+		}
+	})
+}

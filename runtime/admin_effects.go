@@ -1,6 +1,7 @@
 package runtime
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 type EffectSelection struct {
 	Name    string // only effects of this name; "" is any
 	After   string // for FailedEffects: the Cursor of the last one of the page before
+	Through string // for RetryEffects: the Cursor of the last one to retry; "" includes all up to now
 	Limit   int    // 100 if zero, at most MaxAdminList
 	Details bool   // lists error texts and arguments too, for which the policy is asked about another action
 }
@@ -99,19 +101,25 @@ func (a Admin) retryEffect(ctx context.Context, id string) (Retry, error) {
 // RetryEffects retries up to Limit effects that were given up before the call, the oldest first, and answers for each. On
 // an error it returns the answers so far.
 func (a Admin) RetryEffects(ctx context.Context, s EffectSelection) ([]Retry, error) {
-	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
-	x := action[[]Retry]{name: "retry", resource: "effect", detail: describeFilter("name", s.Name), invalid: err, summary: retriesSummary}
-	return act(ctx, a, x, func() ([]Retry, error) { return a.retryEffects(ctx, s, limit) })
+	through, badThrough := parsePosition("through", s.Through)
+	limit, badLimit := bounded("limit", s.Limit, 100, MaxAdminList)
+	x := action[[]Retry]{
+		name: "retry", resource: "effect", detail: describeFilter("name", s.Name), input: s, invalid: cmp.Or(badThrough, badLimit), summary: retriesSummary,
+	}
+	return act(ctx, a, x, func() ([]Retry, error) { return a.retryEffects(ctx, s.Name, through, limit) })
 }
 
-func (a Admin) retryEffects(ctx context.Context, s EffectSelection, limit int) ([]Retry, error) {
+func (a Admin) retryEffects(ctx context.Context, name string, through store.Position, limit int) ([]Retry, error) {
 	begun, err := a.rt.store.Now(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("retry effects: %w", err)
 	}
 	answers := []Retry{}
-	err = a.eachFailedEffect(ctx, s.Name, store.Position{}, func(e *store.FailedEffect) (more bool, err error) {
+	err = a.eachFailedEffect(ctx, name, store.Position{}, func(e *store.FailedEffect) (more bool, err error) {
 		if e.FailedAt.After(begun) { // perhaps one that this call has retried
+			return false, nil
+		}
+		if through.ID != "" && cmp.Or(e.FailedAt.Compare(through.At), cmp.Compare(e.ID, through.ID)) > 0 {
 			return false, nil
 		}
 		r := Retry{ID: e.ID, Outcome: RetryDenied, Effect: e.Name, Type: e.Type, ActorID: e.ActorID}

@@ -18,7 +18,7 @@ import (
 // MaxAdminList bounds what one call of an Admin lists or retries.
 const MaxAdminList = 1000
 
-// Selection says which dead letters are meant.
+// Selection selects dead letters.
 type Selection struct {
 	Type      string    // only of this actor type; "" is any
 	Operation string    // only of this operation; "" is any
@@ -267,7 +267,7 @@ func (a Admin) retry(ctx context.Context, id string) (Retry, error) {
 // keeps its order. On an error the answers so far are returned with it. For more than MaxAdminList, use StartRetry.
 func (a Admin) RetryAll(ctx context.Context, s Selection) ([]Retry, error) {
 	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
-	x := action[[]Retry]{name: "retry", resource: "dead_letter", detail: s.describe(), invalid: err, summary: retriesSummary}
+	x := action[[]Retry]{name: "retry", resource: "dead_letter", detail: s.describe(), input: s, invalid: err, summary: retriesSummary}
 	return act(ctx, a, x, func() ([]Retry, error) { return a.retryAll(ctx, s, limit) })
 }
 

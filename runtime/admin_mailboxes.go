@@ -190,7 +190,7 @@ func (s actorSearch) byID(ctx context.Context, read func(context.Context, string
 	return found, nil
 }
 
-// among returns the selected ones of some actors, in order.
+// among returns the actors that the search selects, in its order.
 func (s actorSearch) among(found []store.ListedActor, err error) ([]store.ListedActor, error) {
 	compare := func(a, b store.ListedActor) int {
 		return cmp.Or(a.Since.Compare(b.Since), strings.Compare(a.Type, b.Type), strings.Compare(a.ID, b.ID))
@@ -230,7 +230,7 @@ func parseActorCursor(cursor string) (a store.ListedActor, err error) {
 	parts := strings.SplitN(cursor, "/", 4)
 	micros, err := strconv.ParseInt(parts[0], 10, 64)
 	if err != nil || len(parts) < 4 || slices.ContainsFunc(parts, func(part string) bool { return actors.CheckID(part) != nil }) {
-		return a, &OutOfRange{"after", fmt.Sprintf("%.60q", cursor), "what the page before has as its next"}
+		return a, &OutOfRange{"after", fmt.Sprintf("%.60q", cursor), "a cursor that an earlier call has returned"}
 	}
 	a.Instance, a.Type, a.ID = parts[1], parts[2], parts[3]
 	if micros > 0 {

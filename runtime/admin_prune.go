@@ -66,6 +66,7 @@ func (a Admin) Prune(ctx context.Context, o PruneOptions) (Pruned, error) {
 		return Pruned{}, &OutOfRange{"kind", fmt.Sprintf("%.60q", string(o.What)), "messages, instances or processes"}
 	}
 	x := action[Pruned]{name: "preview", resource: resource, dryRun: !o.Execute, detail: o.describe(), invalid: a.checkPrune(&o), summary: Pruned.summary}
+	x.input = o
 	if o.Execute {
 		x.name = "prune"
 	}

@@ -43,9 +43,10 @@ type Queue struct {
 	Name    string   `json:"name"`
 	Effects []string `json:"effects"`
 	Backlog
-	Failed       int        `json:"failed"` // among the newest MaxCount effects that were given up
-	Total        QueueLimit `json:"total,omitzero"`
-	PerPartition QueueLimit `json:"per_partition,omitzero"`
+	Failed       int            `json:"failed"`                   // among the newest MaxCount effects that were given up
+	FailedByName map[string]int `json:"failed_by_name,omitempty"` // the same for each effect that has some
+	Total        QueueLimit     `json:"total,omitzero"`
+	PerPartition QueueLimit     `json:"per_partition,omitzero"`
 }
 
 // QueueLimit describes an actors.Limit. A zero field limits nothing.
@@ -57,6 +58,9 @@ type QueueLimit struct {
 func queueLimitOf(l actors.Limit) QueueLimit {
 	return QueueLimit{float64(l.Rate) / cmp.Or(l.Per, time.Second).Seconds(), l.Concurrency}
 }
+
+// HasQueue reports whether this program has a queue of that name. It reads nothing and does not ask the policy.
+func (a Admin) HasQueue(name string) bool { return slices.Contains(a.rt.program.QueueNames, name) }
 
 // Queues lists the queues of this program by name.
 func (a Admin) Queues(ctx context.Context) ([]Queue, error) {
@@ -79,9 +83,12 @@ func (a Admin) Queues(ctx context.Context) ([]Queue, error) {
 	list := []Queue{}
 	for i, name := range a.rt.program.QueueNames {
 		q := Queue{Name: name, Effects: slices.Clone(a.rt.program.QueueEffects[name]), Backlog: backlogOf(backlogs[i], now)}
-		q.StoppedUntil = stopped[name]
+		q.StoppedUntil, q.FailedByName = stopped[name], map[string]int{}
 		for _, effect := range q.Effects {
-			q.Failed += failed[effect]
+			if n := failed[effect]; n > 0 {
+				q.Failed += n
+				q.FailedByName[effect] = n
+			}
 		}
 		if def := a.rt.program.Queues[name]; def != nil {
 			q.Total, q.PerPartition = queueLimitOf(def.Total), queueLimitOf(def.PerPartition)
@@ -158,8 +165,8 @@ func (a Admin) Partitions(ctx context.Context, queue, from string, limit int) (P
 // queue. For that it waits 1.5 s, also if ctx ends. Effects in progress go on. Turns still emit effects, which wait and lose no attempts.
 func (a Admin) StopQueue(ctx context.Context, queue string, until time.Time) error {
 	when := until.UTC().Format(time.DateTime + " MST")
-	x := action[struct{}]{name: "stop", resource: "queue", id: queue, detail: "until " + when, invalid: a.checkQueue(queue)}
-	_, err := act(ctx, a, x, func() (none struct{}, err error) {
+	x := action[time.Time]{name: "stop", resource: "queue", id: queue, detail: "until " + when, invalid: a.checkQueue(queue)}
+	stored, err := act(ctx, a, x, func() (none time.Time, err error) {
 		now, err := a.rt.store.Now(ctx)
 		if err != nil {
 			return none, err
@@ -170,8 +177,11 @@ func (a Admin) StopQueue(ctx context.Context, queue string, until time.Time) err
 		if err = a.rt.store.StopQueue(ctx, queue, until); err == nil {
 			time.Sleep(outbox.StopDelay)
 		}
-		return none, err
+		return until, err
 	})
+	if err == nil && stored.Sub(until).Abs() > time.Minute { // callers compute until from the clock, so it differs a little in a repetition
+		return &RepeatedAction{AuditDone}
+	}
 	return err
 }
 

@@ -61,6 +61,7 @@ const (
 	BulkDone        BulkRetryStatus = retries.Done        // all letters are in their mailboxes, or were skipped
 	BulkStopped     BulkRetryStatus = retries.Stopped     // by an operator
 	BulkFailedAgain BulkRetryStatus = retries.FailedAgain // one of the first messages failed, or one of the causes has a new dead letter
+	BulkRejected    BulkRetryStatus = retries.Rejected    // an actor rejected one of the first messages
 	BulkOverloaded  BulkRetryStatus = retries.Overloaded  // it ended because 1,000 actors had full mailboxes
 )
 
@@ -89,7 +90,7 @@ func bulkRetryOf(j retries.Job) BulkRetry {
 
 // PreviewRetry is the dry run of StartRetry. It changes nothing but the audit log.
 func (a Admin) PreviewRetry(ctx context.Context, s Selection) (RetryPreview, error) {
-	x := action[RetryPreview]{name: "retry", resource: "dead_letter", dryRun: true, detail: s.describe(), summary: RetryPreview.summary}
+	x := action[RetryPreview]{name: "retry_many", resource: "dead_letter", dryRun: true, detail: s.describe(), input: s, summary: RetryPreview.summary}
 	return act(ctx, a, x, func() (RetryPreview, error) { return a.previewRetry(ctx, s) })
 }
 
@@ -140,10 +141,10 @@ func (a Admin) planRetry(ctx context.Context, s Selection, through store.Positio
 }
 
 // StartRetry starts a retry of all selected dead letters, however many they are, and returns at once. Any process that runs actors carries
-// it out, also after a crash. The policy is asked once, without an id.
+// it out, also after a crash. The policy cannot be asked about each letter then, so it is asked once about an action of its own, "retry_many".
 //
 // Letters are retried in the order in which they failed. If an actor's mailbox is full, all its remaining letters are skipped. The retry ends
-// if one of its first messages is given up again, or within a second of any new dead letter with one of its causes.
+// if one of its first messages is rejected or given up again, or within a second of any new dead letter with one of its causes.
 func (a Admin) StartRetry(ctx context.Context, p RetryPlan) (BulkRetry, error) {
 	through, badThrough := parsePosition("through", p.Through)
 	rate, badRate := bounded("rate", p.PerSecond, 50, MaxAdminList)
@@ -152,7 +153,7 @@ func (a Admin) StartRetry(ctx context.Context, p RetryPlan) (BulkRetry, error) {
 		first = 0
 	}
 	x := action[BulkRetry]{
-		name: "retry", resource: "dead_letter", detail: p.describe(), invalid: cmp.Or(badThrough, badRate, badFirst),
+		name: "retry_many", resource: "dead_letter", detail: p.describe(), input: p, invalid: cmp.Or(badThrough, badRate, badFirst),
 		summary: func(r BulkRetry) string { return fmt.Sprintf("started for %d", r.Total) },
 	}
 	return act(ctx, a, x, func() (BulkRetry, error) {

@@ -16,7 +16,7 @@ import (
 )
 
 // incident is a runtime whose pads give up every line until they are mended. Lines that begin with "again" fail in the same way afterwards,
-// and those that begin with "other" with another kind of error.
+// and those that begin with "other" with another kind of error. Those that begin with "unwanted" are rejected.
 type incident struct {
 	*process
 	t      *testing.T
@@ -31,6 +31,8 @@ func newIncident(t *testing.T, mailbox int) *incident {
 		switch {
 		case !in.mended.Load() || strings.HasPrefix(line, "again"):
 			return actors.Permanent(errors.New("broken"))
+		case strings.HasPrefix(line, "unwanted"):
+			return actors.Reject("unwanted", "It is too late.")
 		case strings.HasPrefix(line, "other"):
 			return actors.Permanent(&fs.PathError{})
 		}
@@ -168,5 +170,15 @@ func TestO1_RetryKeepsItsRateAndCostsNothingOnceStopped(t *testing.T) {
 		in.pads.expect(t, in.Runtime, "a", lines[:6]...)
 		_, err := in.TellCall(t.Context(), actors.Call{Type: runtime.BulkRetryType, ID: "all", Operation: "stop"})
 		as[*actors.UnknownType](t, err)
+	})
+}
+
+func TestRetryEndsWhenOneOfItsFirstMessagesIsRejected(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		in := newIncident(t, 0)
+		in.write("a", "unwanted", 5)
+		id := in.mendAndRetry(runtime.RetryPlan{First: 2})
+		pass(time.Minute)
+		in.expect(id, runtime.BulkRejected, 2, 0)
 	})
 }

@@ -146,7 +146,7 @@ func parseRunCursor(cursor string) (started time.Time, id string, err error) {
 	at, id, _ := strings.Cut(cursor, "-")
 	micros, err := strconv.ParseInt(at, 10, 64)
 	if err != nil || id == "" {
-		return started, "", &OutOfRange{"after", fmt.Sprintf("%.60q", cursor), "what the page before has as its next"}
+		return started, "", &OutOfRange{"after", fmt.Sprintf("%.60q", cursor), "a cursor that an earlier call has returned"}
 	}
 	return time.UnixMicro(micros), id, nil
 }
@@ -233,15 +233,24 @@ func (a Admin) RetryRun(ctx context.Context, actor actors.Address) (found bool, 
 }
 
 // CancelRun cancels the unfinished run of an actor, as WorkflowType.CancelRun does, and reports whether there is one. The run may take its time to end.
-func (a Admin) CancelRun(ctx context.Context, actor actors.Address) (found bool, err error) {
-	return a.actOnActor(ctx, "cancel", "run", actor, func() (bool, error) { return a.cancelRun(ctx, actor) })
+// If id is not empty, it must be the RunHistory.ID of the run that is unfinished at the time of the call. Another run counts as not found.
+func (a Admin) CancelRun(ctx context.Context, actor actors.Address, id string) (found bool, err error) {
+	return a.endRun(ctx, "cancel", actor, id, a.cancelRun)
+}
+
+// endRun performs an action that calls end if the actor has an unfinished run with this id, or with any if id is empty.
+func (a Admin) endRun(ctx context.Context, name string, actor actors.Address, id string, end func(context.Context, actors.Address) (bool, error)) (bool, error) {
+	x := action[bool]{name: name, resource: "run", id: actor.Type + "/" + actor.ID, input: id, invalid: a.checkAddress(actor), summary: foundSummary}
+	return act(ctx, a, x, func() (bool, error) {
+		run, _, err := a.rt.store.LatestRun(ctx, actor)
+		if err != nil || run.Status != actors.RunUnfinished || id != "" && run.ID != id {
+			return false, err
+		}
+		return end(ctx, actor)
+	})
 }
 
 func (a Admin) cancelRun(ctx context.Context, actor actors.Address) (found bool, err error) {
-	run, outcome, err := a.rt.store.LatestRun(ctx, actor)
-	if err != nil || outcome != store.Done || run.Status != actors.RunUnfinished {
-		return false, err
-	}
 	c := actors.CancelRun(actor)
 	err = a.rt.enqueue(ctx, &store.Enqueue{Message: store.Message{
 		ID: ids.New(), Type: c.Type, ActorID: c.ID, Operation: c.Operation, Arguments: c.Arguments, Origin: store.FromOperator, MaxAttempts: a.rt.cfg.Attempts,
@@ -251,8 +260,9 @@ func (a Admin) cancelRun(ctx context.Context, actor actors.Address) (found bool,
 
 // TerminateRun ends the unfinished run of an actor without its code, and reports whether there was one. Use it for a run that cannot end by itself: the
 // functions of OnFailure do not run. The actor keeps its state, and runs that wait for the result get actors.ErrTerminated.
-func (a Admin) TerminateRun(ctx context.Context, actor actors.Address) (found bool, err error) {
-	return a.actOnActor(ctx, "terminate", "run", actor, func() (bool, error) { return a.terminateRun(ctx, actor) })
+// The id selects the run as for CancelRun.
+func (a Admin) TerminateRun(ctx context.Context, actor actors.Address, id string) (found bool, err error) {
+	return a.endRun(ctx, "terminate", actor, id, a.terminateRun)
 }
 
 func (a Admin) terminateRun(ctx context.Context, actor actors.Address) (found bool, err error) {

@@ -188,7 +188,7 @@ func (c *Config) silentAfter() time.Duration { return min(c.Heartbeat*5/2, c.Sta
 // StaleIn returns how long it takes until other processes take over its work, if it sends no heartbeat.
 func (p *Process) StaleIn() time.Duration { return max(p.stale-p.Beaten(), 0) }
 
-// Beaten is how long ago its heart last beat, by the database's clock.
+// Beaten returns the time since the last heartbeat, by the database's clock.
 func (p *Process) Beaten() time.Duration { return max(p.now.Sub(p.BeatAt), 0) }
 
 // Age is how long ago it started, by the database's clock.

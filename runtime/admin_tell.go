@@ -18,7 +18,7 @@ func (a Admin) Tell(ctx context.Context, actor actors.Address, operation string,
 	call, invalid := a.newCall(actor, operation, arguments)
 	x := action[string]{
 		name: "tell", resource: "instance", id: actor.Type + "/" + actor.ID, invalid: invalid, detail: describeFilter("message", operation),
-		arguments: a.rt.program.VisibleArguments(actor.Type, operation, call.Arguments),
+		arguments: a.rt.program.VisibleArguments(actor.Type, operation, call.Arguments), input: []any{operation, call.Arguments},
 	}
 	return act(ctx, a, x, func() (string, error) {
 		e, err := a.rt.message(ctx, call)

@@ -59,11 +59,11 @@ var adminVerbs = []struct {
 		_, _, err := a.DeadLetter(ctx, noLetter, true)
 		return err
 	}},
-	{actors.AdminRequest{Action: "retry", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
+	{actors.AdminRequest{Action: "retry_many", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
 		_, err := a.PreviewRetry(ctx, runtime.Selection{})
 		return err
 	}},
-	{actors.AdminRequest{Action: "retry", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
+	{actors.AdminRequest{Action: "retry_many", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
 		_, err := a.StartRetry(ctx, runtime.RetryPlan{})
 		return err
 	}},

@@ -61,7 +61,9 @@ func (a Admin) DropUnusedTriggers(ctx context.Context) (tables []string, err err
 }
 
 func (a Admin) dropTriggers(ctx context.Context, detail string, keep []store.Table) ([]string, error) {
-	x := action[[]string]{name: "drop", resource: "trigger", detail: detail, summary: func(tables []string) string { return strings.Join(tables, ", ") }}
+	x := action[[]string]{
+		name: "drop", resource: "trigger", detail: detail, input: detail, summary: func(tables []string) string { return strings.Join(tables, ", ") },
+	}
 	return act(ctx, a, x, func() ([]string, error) {
 		unused, err := a.rt.store.UnusedTriggers(ctx, keep)
 		if err == nil {

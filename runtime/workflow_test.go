@@ -350,7 +350,7 @@ func TestF24_TerminatedRun(t *testing.T) {
 		ref := o.Ref("a")
 		end := func() bool {
 			t.Helper()
-			found, err := p.Admin().TerminateRun(t.Context(), actors.Address{Type: "purchase", ID: "a"})
+			found, err := p.Admin().TerminateRun(t.Context(), actors.Address{Type: "purchase", ID: "a"}, "")
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -10,6 +10,21 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
+func actorTypes(*flag.FlagSet) func(*call, []string) int {
+	return func(c *call, _ []string) int {
+		list, err := c.admin.ActorTypes(c.ctx)
+		if err != nil {
+			return c.fails(err)
+		}
+		return c.print(map[string]any{"types": list}, func(t *table) {
+			t.row("TYPE", "WORKING", "WAITING", "PAUSED")
+			for _, typ := range list {
+				t.row(typ.Name, typ.Working, typ.Waiting, typ.Paused)
+			}
+		}, done)
+	}
+}
+
 func mailboxes(f *flag.FlagSet) func(*call, []string) int {
 	var s runtime.ActorSelection
 	f.StringVar((*string)(&s.State), "state", "", "only in this `state`: working, waiting, delayed, blocked, paused or dead_letters")

@@ -44,6 +44,7 @@ func commands() []command {
 		{"load", "", "show how busy each process is", load},
 		{"rates", "", "count messages, turns, effects and page updates of the last hour", rates},
 		{"pages", "[explain|reconnect|revoke ID]", "list live pages; explain why one is stale, reconnect it, or revoke its session", pages},
+		{"open-pages", "TYPE/ID", "count the live pages that show an actor", openPages},
 		{"live-queries", "", "list live queries with their reads and errors", liveQueries},
 		{"dead-letters", "", "list messages that were given up", deadLetters},
 		{"retry", "[ID…]", "run given-up messages again, by id or --all", retry},
@@ -55,7 +56,8 @@ func commands() []command {
 		{"start-queue", "QUEUE", "let a stopped queue go on", startQueue},
 		{"failed-effects", "", "list effects that were given up", failedEffects},
 		{"retry-effects", "[ID…]", "perform given-up effects again, by id or --all", retryEffects},
-		{"runs", "[TYPE | VERB …]", "list runs of workflows; show, retry, cancel or terminate TYPE/ID; check whether this build can continue all", runs},
+		{"runs", "[TYPE | VERB …]", "list runs of workflows; show, check, retry, cancel or terminate TYPE/ID; check whether this build can continue all", runs},
+		{"types", "", "count the working, waiting and paused actors of each type", actorTypes},
 		{"mailboxes", "[TYPE]", "list what actors do now", mailboxes},
 		{"actor", "TYPE/ID", "show an actor with its effects and reminders", showActor},
 		{"history", "TYPE/ID", "list the messages of an actor, the newest first", history},
@@ -314,6 +316,7 @@ func failedEffects(f *flag.FlagSet) func(*call, []string) int {
 
 func retryEffects(f *flag.FlagSet) func(*call, []string) int {
 	s := effectSelection(f)
+	f.StringVar(&s.Through, "through", "", "only up to this `cursor`, which failed-effects has printed")
 	return retrying(f, "effects", &s.Limit, (*table).effectRetries,
 		func(c *call) ([]runtime.Retry, error) { return c.admin.RetryEffects(c.ctx, *s) },
 		func(c *call, id string) (runtime.Retry, error) { return c.admin.RetryEffect(c.ctx, id) })

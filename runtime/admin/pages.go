@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -86,6 +87,16 @@ func (t *table) liveQueries(list []runtime.QueryRate) {
 		tables := cmp.Or(strings.Join(q.WithoutTriggers, ", "), "-")
 		t.row(q.Name, q.Open, q.Reads.Count, q.Reads.Failed, p99(q.Reads), tables, clip(cmp.Or(q.ErrorText, q.ErrorKind, "-")))
 	}
+}
+
+func openPages(f *flag.FlagSet) func(*call, []string) int {
+	return withActor(f, func(c *call, actor actors.Address) int {
+		counts, err := c.admin.OpenPages(runtime.WaitForReports(c.ctx), actor)
+		if err != nil {
+			return c.fails(err)
+		}
+		return c.print(map[string]any{"open_pages": counts[0]}, func(t *table) { t.line("open pages: %d", counts[0]) }, done)
+	})
 }
 
 func pages(f *flag.FlagSet) func(*call, []string) int {

@@ -20,20 +20,23 @@ func runs(f *flag.FlagSet) func(*call, []string) int {
 	f.IntVar(&s.Limit, "limit", 100, fmt.Sprintf("at most this `many`, up to %d", runtime.MaxAdminList))
 	f.StringVar(&s.After, "after", "", "go on after this `place`, which the list before has named")
 	f.BoolVar(&s.Details, "details", false, "with texts of errors and, of one run, arguments of effects, which may contain anything")
+	id := f.String("id", "", "cancel or terminate only the run with this `id`, which show --json prints")
 	return func(c *call, operands []string) int {
 		switch {
 		case len(operands) == 2 && operands[0] == "show":
 			return c.showRun(operands[1], s.Details)
 		case len(operands) == 2 && operands[0] == "cancel":
-			return c.actOnRun(operands, c.admin.CancelRun, "unfinished", "is being cancelled")
+			return c.actOnRun(operands, withRunID(c.admin.CancelRun, *id), "unfinished", "is being cancelled")
 		case len(operands) == 2 && operands[0] == "terminate":
-			return c.actOnRun(operands, c.admin.TerminateRun, "unfinished", "was terminated")
+			return c.actOnRun(operands, withRunID(c.admin.TerminateRun, *id), "unfinished", "was terminated")
 		case len(operands) == 2 && operands[0] == "retry":
 			return c.actOnRun(operands, c.admin.RetryRun, "blocked", "is tried again now")
+		case len(operands) == 2 && operands[0] == "check":
+			return withActor(f, (*call).checkRun)(c, operands[1:])
 		case len(operands) == 1 && operands[0] == "check":
 			return c.checkRuns()
 		case len(operands) > 1:
-			return c.misread("runs: name one actor type, check, or show, retry, cancel or terminate and an actor, like show cart/alice")
+			return c.misread("runs: name one actor type, check, or show, check, retry, cancel or terminate and an actor, like show cart/alice")
 		case s.Limit < 1:
 			return c.misread("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
 		case len(operands) == 1:
@@ -89,6 +92,22 @@ func (c *call) actOnRun(operands []string, act func(context.Context, actors.Addr
 		return c.print(answer, func(t *table) { t.line("%s has no %s run", operands[1], kind) }, failed)
 	}
 	return c.print(answer, func(t *table) { t.line("the run of %s %s", operands[1], did) }, done)
+}
+
+func withRunID(act func(context.Context, actors.Address, string) (bool, error), id string) func(context.Context, actors.Address) (bool, error) {
+	return func(ctx context.Context, actor actors.Address) (bool, error) { return act(ctx, actor, id) }
+}
+
+// checkRun exits with 1 unless the actor has an unfinished run that this build can continue.
+func (c *call) checkRun(actor actors.Address) int {
+	check, err := c.admin.CheckRun(c.ctx, actor)
+	switch {
+	case err != nil || !check.Found:
+		return c.notFound(err, "the actor has no unfinished run")
+	case check.Reason != "":
+		return c.print(check, func(t *table) { t.line("this build cannot continue the run: %s", check.Reason) }, failed)
+	}
+	return c.print(check, func(t *table) { t.line("this build can continue the run") }, done)
 }
 
 // checkRuns exits with 1 if this build cannot continue all unfinished runs.

@@ -21,10 +21,11 @@ type action[P any] struct {
 	path  string // like /actors/{type}/{id}/pause
 	label string // of the button that confirms it
 
-	params func(*http.Request) (P, error) // from path, query and form; it reads nothing else; nil: the zero P
-	access func(P) Access
-	back   func(P) string // path of the page to which the operator returns
-	typed  func(P) string // what the operator must type, if the action cannot be undone; otherwise nil
+	params  func(*http.Request) (P, error) // from path, query and form; it reads nothing else; nil: the zero P
+	access  func(P) Access
+	preview func(P) Access // the right to see the confirmation; nil: access
+	back    func(P) string // path of the page to which the operator returns
+	typed   func(P) string // what the operator must type, if the action cannot be undone; otherwise nil
 
 	// confirm describes what the action will do, and changes nothing. If it is nil, a postButton acts at once.
 	confirm func(context.Context, source, P) (confirmation, error)
@@ -59,6 +60,9 @@ var errNoName = web.Fail(http.StatusForbidden, web.CodeForbidden,
 func addAction[P any](a action[P]) {
 	access := accessOf(a.params, a.access)
 	addRoute(route{method: http.MethodPost, path: a.path, acts: true, access: access, serve: a.serve})
+	if a.preview != nil {
+		access = accessOf(a.params, a.preview)
+	}
 	addRoute(route{method: http.MethodGet, path: a.path, acts: true, access: access, serve: a.serve})
 }
 

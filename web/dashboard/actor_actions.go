@@ -168,6 +168,9 @@ func (f argumentField) label() string { return cmp.Or(f.Name, "value") }
 // shownValue returns the value for a form that is shown again. Hidden fields are not sent back.
 func (f argumentField) shownValue() string { return textIf(!f.Hidden && !f.HasHidden(), f.value) }
 
+// wasCleared reports whether the operator has entered a value that is not sent back.
+func (f argumentField) wasCleared() bool { return f.shownValue() != f.value }
+
 func (f argumentField) kind() argumentKind {
 	switch zero := reflect.Zero(f.Type); {
 	case f.Type == reflect.TypeFor[time.Time]():

@@ -210,6 +210,7 @@ func TestOperatorSendsAMessageWithAFormOfItsInput(t *testing.T) {
 		fields := []string{"argument.holder", `"ada"`, "argument.approved", "true", "argument.notes", `["x"]`, "argument.pin", loanPIN, "argument.cents"}
 		for cents, want := range map[string]string{"ten": "The field cents is not valid", "-1": "loan.cents of type uint64"} {
 			body := html.UnescapeString(b.confirm(path, http.StatusUnprocessableEntity, append(fields, cents)...).body)
+			expectParts(t, body, "Enter it again.", `name="argument.pin" required`)
 			if !strings.Contains(body, want) || !strings.Contains(body, `["x"]</textarea>`) || strings.Contains(body, loanPIN) {
 				t.Errorf("the form should say %q, and keep all values but the hidden one:\n%s", want, body)
 			}
@@ -239,12 +240,44 @@ func TestOperatorRetriesCancelsAndTerminatesRuns(t *testing.T) {
 		list.WaitNone("#blocked")
 		b.confirm("/runs/loan/a/check", http.StatusSeeOther)
 		b.expect(b.open("/runs/loan/a"), "body", "This build can continue the run.")
-		b.confirm("/runs/loan/a/cancel", http.StatusSeeOther)
+		outdated := []*webtest.Page{b.open("/runs/loan/a/cancel"), b.open("/runs/loan/a/terminate")}
+		b.confirm("/runs/loan/a/cancel", http.StatusUnprocessableEntity) // it names no run
+		b.open("/runs/loan/a/cancel").Submit(".confirmation", nil)
 		b.expect(run, "main", "Was cancelled", "book#2 (compensation)", "1 compensation ran.")
 
 		b.tell("grant", "a", loan{Holder: "unknown"})
+		outdated[0].Submit(".confirmation", nil)
+		outdated[1].Submit(".confirmation", url.Values{typedField: {"a"}})
+		for _, p := range outdated {
+			p.WaitText(".notice", "Nothing was done. That run has already ended.")
+		}
 		b.expect(run, ".verdict", "Waits for book.", "no such account")
-		b.confirm("/runs/loan/a/terminate", http.StatusSeeOther, typedField, "a")
+		b.open("/runs/loan/a/terminate").Submit(".confirmation", url.Values{typedField: {"a"}})
 		b.expect(run, "main", "Was terminated", "1 compensation did not run.")
+	})
+}
+
+func TestKeyThatIsUsedAgainWithOtherValuesIsAConflict(t *testing.T) {
+	inBank(t, func(t *testing.T, b *bank) {
+		for path, field := range map[string]string{"/actors/loan/a/tell?operation=set": "argument.pin", "/queues/book/stop": "for"} {
+			b.confirm(path, http.StatusSeeOther, keyField, "k", field, "5m")
+			time.Sleep(3 * time.Second)
+			b.confirm(path, http.StatusSeeOther, keyField, "k", field, "5m")
+			b.confirm(path, http.StatusConflict, keyField, "k", field, "15m")
+		}
+	})
+}
+
+func TestOpenPageIsRecordedWhileItShowsContentAndWhenItIsRefused(t *testing.T) {
+	inBank(t, func(t *testing.T, b *bank) {
+		b.tell("set", "a", loan{Cents: 1})
+		b.open("/actors/loan/a")
+		time.Sleep(200 * time.Second)
+		b.refuse("inspect")
+		time.Sleep(40 * time.Second)
+		entries, err := b.rt.Admin().Audit(t.Context(), runtime.AuditSelection{Operator: "mara", Action: "inspect"})
+		if err != nil || len(entries) < 4 || len(entries) > 5 || entries[0].Kind != runtime.AuditRefusal {
+			t.Errorf("got %+v, %v; want a refusal after three or four views", entries, err)
+		}
 	})
 }

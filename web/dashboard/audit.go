@@ -82,25 +82,26 @@ func (d auditData) kept() fact {
 
 // auditVerbs has the words for actions. Other actions, such as those of the application, appear under their names.
 var auditVerbs = map[string]struct{ present, past string }{
-	"cancel":    {"cancel", "cancelled"},
-	"check":     {"check", "checked"},
-	"cleanup":   {"recover dead", "recovered dead"},
-	"destroy":   {"destroy", "destroyed"},
-	"diagnose":  {"check", "checked"},
-	"inspect":   {"view the content of", "viewed the content of"},
-	"pause":     {"pause", "paused"},
-	"preview":   {"preview the deletion of", "previewed the deletion of"},
-	"prune":     {"delete old", "deleted old"},
-	"reconnect": {"reconnect", "reconnected"},
-	"resume":    {"resume", "resumed"},
-	"retry":     {"retry", "retried"},
-	"revoke":    {"revoke", "revoked"},
-	"show":      {"view", "viewed"},
-	"shrink":    {"shrink the file of", "shrank the file of"},
-	"start":     {"start", "started"},
-	"stop":      {"stop", "stopped"},
-	"tell":      {"send a message to", "sent a message to"},
-	"terminate": {"terminate", "terminated"},
+	"cancel":     {"cancel", "cancelled"},
+	"check":      {"check", "checked"},
+	"cleanup":    {"recover dead", "recovered dead"},
+	"destroy":    {"destroy", "destroyed"},
+	"diagnose":   {"check", "checked"},
+	"inspect":    {"view the content of", "viewed the content of"},
+	"pause":      {"pause", "paused"},
+	"preview":    {"preview the deletion of", "previewed the deletion of"},
+	"prune":      {"delete old", "deleted old"},
+	"reconnect":  {"reconnect", "reconnected"},
+	"resume":     {"resume", "resumed"},
+	"retry":      {"retry", "retried"},
+	"retry_many": {"retry", "retried"},
+	"revoke":     {"revoke", "revoked"},
+	"show":       {"view", "viewed"},
+	"shrink":     {"shrink the file of", "shrank the file of"},
+	"start":      {"start", "started"},
+	"stop":       {"stop", "stopped"},
+	"tell":       {"send a message to", "sent a message to"},
+	"terminate":  {"terminate", "terminated"},
 }
 
 // auditResources has the words for resources as a whole.
@@ -113,7 +114,7 @@ func auditVerb(e runtime.AuditEntry) string {
 	switch verb := auditVerbs[e.Action]; {
 	case e.Outcome != runtime.AuditDone:
 		return "tried to " + cmp.Or(verb.present, e.Action)
-	case e.Kind == runtime.AuditView && e.Action == "retry":
+	case e.Kind == runtime.AuditView && e.Action == "retry_many":
 		return "previewed a retry of"
 	default:
 		return cmp.Or(verb.past, e.Action)

@@ -107,7 +107,7 @@ var showRuntime = Access{Action: "show", Resource: "runtime"}
 var liveMenu func(request[string]) templ.Component
 
 func init() {
-	liveMenu = page[string, map[string]badge]{
+	_, liveMenu = page[string, map[string]badge]{
 		name: "menu", public: true,
 		access: func(string) Access { return showRuntime },
 		read:   readBadges,

@@ -2,12 +2,14 @@ package dashboard
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/runtime"
 )
@@ -150,7 +152,7 @@ func parseLetterChoice(r *http.Request) (letterChoice, error) {
 
 func (c letterChoice) back() string { return withQuery("/dead-letters", "q", c.Q, "after", c.After) }
 
-// retryLetters retries the oldest letter first. It ends at a full mailbox, so that no letter overtakes another one.
+// retryLetters retries the oldest letter first. It ends at a full mailbox or a refusal, so that no letter overtakes another one.
 func retryLetters(ctx context.Context, s source, c letterChoice) (outcome, error) {
 	if len(c.ids) == 0 {
 		return outcome{text: "No message was selected."}, nil
@@ -158,14 +160,20 @@ func retryLetters(ctx context.Context, s source, c letterChoice) (outcome, error
 	var answers []runtime.Retry
 	for _, id := range slices.Backward(c.ids) {
 		r, err := s.admin.Retry(ctx, id)
-		if err != nil {
+		if errors.Is(err, actors.ErrUnauthorized) {
+			r.Outcome = runtime.RetryDenied
+		} else if err != nil {
 			return outcome{}, err
 		}
-		if answers = append(answers, r); r.Outcome == runtime.RetryFull {
+		if answers = append(answers, r); r.Outcome == runtime.RetryFull || r.Outcome == runtime.RetryDenied {
 			break
 		}
 	}
-	return outcome{text: describeRetries(answers, "message")}, nil
+	text := describeRetries(answers, "message")
+	if left := len(c.ids) - len(answers); left > 0 {
+		text += fmt.Sprintf(" Skipped %d more to keep the order.", left)
+	}
+	return outcome{text: text}, nil
 }
 
 // describeRetries says what became of dead letters or effects.
@@ -184,6 +192,6 @@ func describeRetries(answers []runtime.Retry, noun string) string {
 	add(runtime.WasRetried, "%d had been retried before.")
 	add(runtime.RetryGone, "%d no longer existed.")
 	add(runtime.RetryDenied, "The policy refused %d.")
-	add(runtime.RetryFull, "Stopped at %d whose mailbox is full.")
+	add(runtime.RetryFull, "%d could not be retried, because the actor's mailbox is full.")
 	return strings.Join(sentences, " ")
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -36,8 +37,11 @@ func newPostOffice(t *testing.T, options ...Option) *postOffice {
 	parcels := actors.Define("parcel", func() parcel { return parcel{} })
 	o := &postOffice{weigh: actors.Message[shipment, int](parcels, "weigh"), ship: actors.Message[shipment, int](parcels, "ship")}
 	label := actors.Effect[shipment, int](parcels, "label")
-	label.UseQueue(actors.Queue("carriers", actors.QueueConfig{PerPartition: actors.Limit{Concurrency: 4}}),
-		actors.PartitionBy(func(s shipment) string { return s.Carrier }))
+	pickup := actors.Effect[shipment, int](parcels, "pickup") // only shares the queue
+	carriers := actors.Queue("carriers", actors.QueueConfig{PerPartition: actors.Limit{Concurrency: 4}})
+	byCarrier := actors.PartitionBy(func(s shipment) string { return s.Carrier })
+	label.UseQueue(carriers, byCarrier)
+	pickup.UseQueue(carriers, byCarrier)
 	work := func(done *atomic.Int64) (int, error) {
 		if !o.mended.Load() {
 			return 0, actors.Permanent(errors.New("the device is offline"))
@@ -50,9 +54,10 @@ func newPostOffice(t *testing.T, options ...Option) *postOffice {
 		o.weigh.Schedule(turn, actors.In(time.Hour), s, actors.Every(24*time.Hour))
 		return 0, nil
 	})
+	perform := func(context.Context, actors.EffectCall[shipment]) (int, error) { return work(&o.labels) }
 	o.fixture = newFixture(t, runtime.Config{
 		Types:   []actors.AnyType{parcels},
-		Effects: []actors.Executor{label.By(func(context.Context, actors.EffectCall[shipment]) (int, error) { return work(&o.labels) })},
+		Effects: []actors.Executor{label.By(perform), pickup.By(perform)},
 	}, options...)
 	return o
 }
@@ -115,7 +120,7 @@ func TestO8_RetryAllGoesBeyondTheRowsOnScreen(t *testing.T) {
 		p.WaitText("#progress .verdict b", "Done.")
 		o.expectRows(o.open("/dead-letters"), "#letters", 2)
 
-		p = o.open("/audit?q=who:mara+action:retry")
+		p = o.open("/audit?q=who:mara+action:retry_many")
 		o.expectRows(p, "main", 2)
 		for _, want := range []string{"previewed a retry of dead letters", "retried dead letters", "INC-7", "started for 70"} {
 			if !strings.Contains(p.Text("tbody"), want) {
@@ -218,6 +223,55 @@ func TestEffectsThatWereGivenUpAreRetried(t *testing.T) {
 		p.Submit(".confirmation", nil)
 		if o.rt.Drain(t); o.labels.Load() != 3 {
 			t.Errorf("%d effects ran, want 3", o.labels.Load())
+		}
+	})
+}
+
+func TestO8_OnlyConfirmedEffectsAreRetried(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newPostOffice(t)
+		o.tell(o.ship, 2)
+		first, second := o.open(givenUpPath+"/retry"), o.open(givenUpPath+"/retry")
+		first.WaitText("td.main", "label")
+		first.WaitText("td.key", "2")
+		time.Sleep(time.Second)
+		o.tell(o.ship, 3)
+		o.mended.Store(true)
+		first.Submit(".confirmation", nil)
+		first.WaitText(".notice", "Retried 2 effects.")
+		second.Submit(".confirmation", nil)
+		second.WaitText(".notice", "Retried 0 effects.")
+	})
+}
+
+func TestRetryOfSelectedLettersReportsARefusal(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newPostOffice(t)
+		o.tell(o.weigh, 3)
+		o.mended.Store(true)
+		letters := o.rt.DeadLetters(t)
+		o.refuses.Store(new(func(a Access) bool { return a.ResourceID == letters[1].ID }))
+		o.post("/dead-letters/retry-selected", url.Values{"id": {letters[0].ID, letters[1].ID, letters[2].ID}})
+		o.open("/dead-letters").WaitText(".notice", "Retried 1 message. The policy refused 1. Skipped 1 more to keep the order.")
+	})
+}
+
+func TestPublicQueuesAndTheirJSONShareOneLiveQuery(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newPostOffice(t, Public())
+		status := func() runtime.QueryStatus {
+			synctest.Wait()
+			all := o.rt.LiveQueries()
+			return all[slices.IndexFunc(all, func(q runtime.QueryStatus) bool { return q.Name == "dashboard_queues" })]
+		}
+		if o.get("/queues.json"); status().Reads != 1 {
+			t.Errorf("the JSON was not read by the live query: %+v", status())
+		}
+		for _, query := range []string{"", "?name=unknown", "?partition=a"} {
+			o.open("/queues" + query)
+		}
+		if got := status().Open; got != 1 {
+			t.Errorf("%d values of the parameters are open, want 1", got)
 		}
 	})
 }

@@ -32,6 +32,9 @@ type page[P, T any] struct {
 	access  func(P) Access
 	inspect func(P) Access // the right to see content, which sets Inspect; nil or a zero Access: the page shows none
 
+	// publicParams reduces the parameters in a Public dashboard to a few values, because each value has reads of its own. It may be nil.
+	publicParams func(P, runtime.Admin) P
+
 	// read returns the data, which is also the page's JSON. So it must leave out what Inspect and Public do not allow. Its ctx has no
 	// values. It returns livequery.ErrNotFound for status 404.
 	read func(context.Context, source, P) (T, error)
@@ -91,11 +94,12 @@ type result[P, T any] struct {
 // rightsOf has a function for each live query, by its name, that returns the rights which its parameter needs. Only init functions change it.
 var rightsOf = map[string]func(request any) []Access{}
 
-// mayFollow is the policy of the live queries. It is asked when a page is rendered, when it subscribes, and at every recheck.
+// mayFollow is the policy of the live queries. It is asked when a page is rendered, when it subscribes, and at every recheck. So the audit
+// log has an entry a minute while a page shows content, and one when a right is withdrawn.
 func mayFollow(ctx context.Context, admin runtime.Admin, r actors.Request) error {
 	for _, access := range rightsOf[r.Type](r.Input) {
-		if !admin.Allows(ctx, access) {
-			return actors.ErrUnauthorized
+		if err := admin.Authorize(ctx, access); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -103,7 +107,7 @@ func mayFollow(ctx context.Context, admin runtime.Admin, r actors.Request) error
 
 // addPage registers a page. Call it in an init function.
 func addPage[P, T any](p page[P, T]) {
-	content := p.addQuery(refresh)
+	query, content := p.addQuery(refresh)
 	addRoute(route{
 		method: http.MethodGet, path: p.path, public: p.public, json: true, access: accessOf(p.params, p.access),
 		serve: func(d *dashboard, w http.ResponseWriter, r *http.Request) error {
@@ -112,7 +116,7 @@ func addPage[P, T any](p page[P, T]) {
 				return err
 			}
 			if wantsJSON(r) {
-				return p.serveJSON(d, w, r, req)
+				return serveJSON(d, w, r, query.With(req))
 			}
 			title := tabOf(p.path).title
 			if p.title != nil {
@@ -124,8 +128,8 @@ func addPage[P, T any](p page[P, T]) {
 	})
 }
 
-// addQuery registers the live query of a page, and returns a function that shows it.
-func (p page[P, T]) addQuery(every time.Duration) func(request[P]) templ.Component {
+// addQuery registers the live query of a page, and returns it with a function that shows it.
+func (p page[P, T]) addQuery(every time.Duration) (*livequery.Query[request[P], result[P, T]], func(request[P]) templ.Component) {
 	name := "dashboard_" + p.name
 	query := livequery.New(name, p.load).Every(every)
 	component := views.Component1("content", query, func(r result[P, T]) templ.Component {
@@ -133,7 +137,7 @@ func (p page[P, T]) addQuery(every time.Duration) func(request[P]) templ.Compone
 	})
 	registered.queries = append(registered.queries, query)
 	rightsOf[name] = func(req any) []Access { return p.rights(req.(request[P])) }
-	return func(req request[P]) templ.Component { return within(views.Object(query.With(req)), component) }
+	return query, func(req request[P]) templ.Component { return within(views.Object(query.With(req)), component) }
 }
 
 func (p page[P, T]) rights(req request[P]) []Access {
@@ -149,6 +153,9 @@ func (p page[P, T]) rights(req request[P]) []Access {
 // request returns the parameter of the live query for a request that was allowed. The audit log records it if the operator sees content.
 func (p page[P, T]) request(d *dashboard, r *http.Request) (request[P], error) {
 	params, err := parse(p.params, r)
+	if d.Public && p.publicParams != nil {
+		params = p.publicParams(params, d.rt.Admin())
+	}
 	req := request[P]{d.mode, params}
 	if err != nil || p.inspect == nil || d.Public {
 		return req, err
@@ -169,8 +176,9 @@ func (p page[P, T]) load(ctx context.Context, s source, req request[P]) (result[
 	return result[P, T]{s.view, req.Params, data}, explain(err)
 }
 
-func (p page[P, T]) serveJSON(d *dashboard, w http.ResponseWriter, r *http.Request, req request[P]) error {
-	loaded, err := p.load(r.Context(), source{admin: d.rt.Admin().Unchecked(), rt: d.rt, live: d.live}, req)
+// serveJSON reads through the live query, so that concurrent requests share a read and count toward the limit of reads.
+func serveJSON[P, T any](d *dashboard, w http.ResponseWriter, r *http.Request, ref actors.Ref[result[P, T]]) error {
+	loaded, err := ref.Snapshot(r.Context(), d.rt)
 	if err != nil {
 		return err
 	}

@@ -27,8 +27,9 @@ func init() {
 	addAction(action[struct{}]{path: "/processes/check", label: "Run the checks", access: diagnose, back: back, run: runChecks})
 	addAction(action[pruneParams]{
 		path: "/processes/prune", label: "Delete", params: parsePrune, confirm: previewPrune, run: prune,
-		access: func(p pruneParams) Access { return Access{Action: "prune", Resource: prunables[p.what].resource} },
-		back:   func(pruneParams) string { return "/processes" },
+		access:  func(p pruneParams) Access { return Access{Action: "prune", Resource: prunables[p.what].resource} },
+		preview: func(p pruneParams) Access { return Access{Action: "preview", Resource: prunables[p.what].resource} },
+		back:    func(pruneParams) string { return "/processes" },
 	})
 }
 
@@ -245,7 +246,7 @@ func parsePrune(r *http.Request) (p pruneParams, err error) {
 	case err != nil || p.days < 1 || p.days > maxPruneDays:
 		return p, badRequest(fmt.Sprintf("The age is %.20q days, and must be 1 to %d.", r.FormValue("days"), maxPruneDays))
 	case prunables[p.what].resource == "":
-		return p, badRequest("Only messages, instances and processes can be deleted.")
+		return p, badRequest("Only messages, actors and processes can be deleted.")
 	case p.what == runtime.PruneActors && p.actorType == "":
 		return p, badRequest("Name the type of the actors that are to be deleted.")
 	case p.what == runtime.PruneProcesses:

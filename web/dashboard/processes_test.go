@@ -81,3 +81,14 @@ func TestOldDataIsDeletedAfterAPreview(t *testing.T) {
 		}
 	})
 }
+
+func TestRightToPreviewIsEnoughForThePreviewOnly(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFixture(t, runtime.Config{})
+		f.refuse("prune")
+		expectParts(t, f.get("/processes/prune").body, "Delete 0 messages?")
+		if got := f.post("/processes/prune", url.Values{keyField: {"k"}}).status; got != http.StatusForbidden {
+			t.Errorf("deleting has status %d", got)
+		}
+	})
+}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -16,7 +15,7 @@ import (
 func init() {
 	addPage(page[queuesParams, queuesData]{
 		name: "queues", path: "/queues", public: true, params: parseQueuesParams, access: needs[queuesParams]("list", "queue"),
-		read: readQueues, show: queuesPage,
+		publicParams: queuesParams.public, read: readQueues, show: queuesPage,
 	})
 	addAction(action[queueStop]{
 		path: "/queues/{id}/stop", label: "Stop the queue", params: parseQueueStop, confirm: confirmQueueStop, run: stopQueue,
@@ -55,6 +54,10 @@ type queuesParams struct {
 
 func parseQueuesParams(r *http.Request) (queuesParams, error) {
 	return queuesParams{r.FormValue("name"), r.FormValue("partition")}, nil
+}
+
+func (p queuesParams) public(admin runtime.Admin) queuesParams {
+	return queuesParams{Name: textIf(admin.HasQueue(p.Name), p.Name)}
 }
 
 type queuesData struct {
@@ -105,9 +108,6 @@ func (d queuesData) facts() []fact {
 func (q queueRow) concurrency() int {
 	return min(cmp.Or(q.Total.Concurrency, q.Workers), cmp.Or(q.Workers, q.Total.Concurrency))
 }
-
-// onlyEffect returns the name of the queue's effect, or "" if it has several.
-func (q queueRow) onlyEffect() string { return textIf(len(q.Effects) == 1, q.Effects[0]) }
 
 // limits describes the limits of a queue.
 func (q queueRow) limits() string {
@@ -167,15 +167,14 @@ func stopQueue(ctx context.Context, s source, f queueStop) (outcome, error) {
 
 // givenUpParams select effects that were given up.
 type givenUpParams struct {
-	Name  string `json:"name,omitempty"`
-	After string `json:"after,omitempty"`
-	ID    string `json:"id,omitempty"`    // of the effect to retry
-	Count int    `json:"count,omitempty"` // of the effects whose retry was confirmed
+	Name    string `json:"name,omitempty"`
+	After   string `json:"after,omitempty"`
+	ID      string `json:"id,omitempty"`      // of the effect to retry
+	Through string `json:"through,omitempty"` // cursor of the last effect whose retry was confirmed (O8)
 }
 
 func parseGivenUpParams(r *http.Request) (givenUpParams, error) {
-	n, _ := strconv.Atoi(r.PostFormValue("count")) // without one, nothing is retried
-	return givenUpParams{r.FormValue("name"), r.FormValue("after"), r.PathValue("id"), n}, nil
+	return givenUpParams{r.FormValue("name"), r.FormValue("after"), r.PathValue("id"), r.PostFormValue("through")}, nil
 }
 
 func (p givenUpParams) mayRetry() Access {
@@ -201,15 +200,19 @@ func retryEffect(ctx context.Context, s source, p givenUpParams) (outcome, error
 
 func confirmEffectRetry(ctx context.Context, s source, p givenUpParams) (confirmation, error) {
 	list, err := s.admin.FailedEffects(ctx, runtime.EffectSelection{Name: p.Name, Limit: runtime.MaxAdminList})
-	n := len(list)
+	n, counts, through := len(list), map[string]int{}, ""
+	for _, e := range list {
+		counts[e.Name]++
+		through = e.Cursor()
+	}
 	which := strings.TrimSpace(textIf(n == runtime.MaxAdminList, "the oldest ") + number(n) + " " + p.Name)
-	return confirmation{question: "Retry " + which + plural(n, " effect?", " effects?"), body: effectRetryFields(n)}, err
+	return confirmation{question: "Retry " + which + plural(n, " effect?", " effects?"), body: effectRetryFields(counts, through)}, err
 }
 
 func retryEffects(ctx context.Context, s source, p givenUpParams) (outcome, error) {
-	if p.Count == 0 {
+	if p.Through == "" {
 		return outcome{text: "There was nothing to retry."}, nil
 	}
-	answers, err := s.admin.RetryEffects(ctx, runtime.EffectSelection{Name: p.Name, Limit: p.Count})
+	answers, err := s.admin.RetryEffects(ctx, runtime.EffectSelection{Name: p.Name, Through: p.Through, Limit: runtime.MaxAdminList})
 	return outcome{text: describeRetries(answers, "effect")}, err
 }

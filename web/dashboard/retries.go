@@ -14,7 +14,7 @@ import (
 
 func init() {
 	addAction(action[bulkRetryForm]{
-		path: "/dead-letters/retry", label: "Start the retry", params: parseBulkRetry, access: needs[bulkRetryForm]("retry", "dead_letter"),
+		path: "/dead-letters/retry", label: "Start the retry", params: parseBulkRetry, access: needs[bulkRetryForm]("retry_many", "dead_letter"),
 		back:    func(f bulkRetryForm) string { return withQuery("/dead-letters", "q", f.q) },
 		confirm: confirmBulkRetry, run: startBulkRetry,
 	})
@@ -97,6 +97,8 @@ func bulkRetryState(r runtime.BulkRetry) (shape Shape, state, explanation string
 		return Rejected, "Stopped by an operator", "Messages that were already retried still run. The others stay dead letters."
 	case runtime.BulkFailedAgain:
 		return Failed, "Stopped by a new failure", "The cause may not be fixed. Messages that were not retried stay dead letters."
+	case runtime.BulkRejected:
+		return Warning, "Stopped by a rejection", "An actor rejected one of the first messages. Messages that were not retried stay dead letters."
 	case runtime.BulkOverloaded:
 		return Warning, "Stopped by full mailboxes", "Start another retry when the actors have caught up."
 	}

@@ -228,6 +228,9 @@ func explain(err error) error {
 		return &web.Error{Status: http.StatusBadRequest, Code: web.CodeInvalid, Text: e.Error(), Cause: e}
 	}
 	if e, ok := errors.AsType[*runtime.RepeatedAction](err); ok {
+		if e.Outcome == runtime.AuditDone {
+			return web.Fail(http.StatusConflict, web.CodeKeyUsed, "This form was already sent with other values, so nothing was done now. Open it again.")
+		}
 		return web.Fail(http.StatusConflict, web.CodeKeyUsed, "This form was already sent, and was not carried out again. Its outcome: "+string(e.Outcome)+".")
 	}
 	if _, ok := errors.AsType[*actors.UnknownType](err); ok {

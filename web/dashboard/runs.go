@@ -21,8 +21,6 @@ const (
 	shownSteps = 200
 	// stalledAfter is how long the next message of a run can be due before its page warns.
 	stalledAfter = 30 * time.Second
-
-	noUnfinishedRun = "This actor has no unfinished run."
 )
 
 func init() {
@@ -33,33 +31,74 @@ func init() {
 		name: "run", path: "/runs/{type}/{id}", title: actorKey.title, params: parseActorKey, read: readRun, show: runPage,
 		access: needsFor[actorKey]("show", "run"), inspect: needsFor[actorKey]("inspect", "run"),
 	})
-	addRunAction("cancel", action[actorKey]{
+	addRunAction("cancel", action[runKey]{
 		label:   "Cancel the run",
-		confirm: askAboutActor("Cancel the run of %s?", "Its waits end, and it begins no new steps. Steps in progress end first. Then its compensations run."),
-		run:     actOnActor(runtime.Admin.CancelRun, "The run of %s is being cancelled.", noUnfinishedRun),
+		confirm: askAboutRun("Cancel the run of %s?", "Its waits end, and it begins no new steps. Steps in progress end first. Then its compensations run."),
+		run:     endRun(runtime.Admin.CancelRun, "The run of %s is being cancelled."),
 	})
-	addRunAction("terminate", action[actorKey]{
-		label: "Terminate", typed: actorKey.id,
-		confirm: askAboutActor("Terminate the run of %s?", "It ends at once, and its compensations do not run. The actor keeps its state."),
-		run:     actOnActor(runtime.Admin.TerminateRun, "The run of %s was terminated.", noUnfinishedRun),
+	addRunAction("terminate", action[runKey]{
+		label: "Terminate", typed: runKey.id,
+		confirm: askAboutRun("Terminate the run of %s?", "It ends at once, and its compensations do not run. The actor keeps its state."),
+		run:     endRun(runtime.Admin.TerminateRun, "The run of %s was terminated."),
 	})
-	addRunAction("retry", action[actorKey]{
-		label: "Retry", run: actOnActor(runtime.Admin.RetryRun, "The run of %s is tried again now.", "The run does not wait for another attempt."),
-	})
-	addRunAction("check", action[actorKey]{label: "Check this build", run: checkRun})
+	addRunAction("retry", action[runKey]{label: "Retry", run: retryRun})
+	addRunAction("check", action[runKey]{label: "Check this build", run: checkRun})
 }
 
 // addRunAction registers an action on the run of an actor. The policy is asked about its name.
-func addRunAction(name string, a action[actorKey]) {
-	a.path, a.params, a.access, a.back = "/runs/{type}/{id}/"+name, parseActorKey, needsFor[actorKey](name, "run"), actorKey.runPath
+func addRunAction(name string, a action[runKey]) {
+	a.path, a.params, a.access, a.back = "/runs/{type}/{id}/"+name, parseRunKey, needsFor[runKey](name, "run"), runKey.runPath
 	addAction(a)
 }
 
-func checkRun(ctx context.Context, s source, k actorKey) (outcome, error) {
+// runKey names the run that an operator has seen. Its actor may have started another one since.
+type runKey struct {
+	actorKey
+	runID string
+}
+
+func parseRunKey(r *http.Request) (runKey, error) {
+	k, err := parseActorKey(r)
+	return runKey{k, r.FormValue("run")}, err
+}
+
+// askAboutRun is askAboutActor with the id of the run in the form: the one in the address, or else the latest.
+func askAboutRun(question, effect string) func(context.Context, source, runKey) (confirmation, error) {
+	return func(ctx context.Context, s source, k runKey) (confirmation, error) {
+		if k.runID == "" {
+			run, found, err := s.admin.Unchecked().Run(ctx, k.address(), false)
+			if !found {
+				return confirmation{}, cmp.Or[error](err, errNotFound)
+			}
+			k.runID = run.ID
+		}
+		return confirmation{question: fmt.Sprintf(question, k.title()), body: runFields(effect, k.runID)}, nil
+	}
+}
+
+// endRun returns the run function of an action that ends the confirmed run. The text done has a %s for the actor.
+func endRun(method func(runtime.Admin, context.Context, actors.Address, string) (bool, error), done string) func(context.Context, source, runKey) (outcome, error) {
+	return func(ctx context.Context, s source, k runKey) (outcome, error) {
+		if k.runID == "" {
+			return outcome{}, badRequest("The form did not name a run. Confirm it again for the latest one.")
+		}
+		found, err := method(s.admin, ctx, k.address(), k.runID)
+		if !found {
+			return outcome{text: "Nothing was done. That run has already ended."}, err
+		}
+		return outcome{text: fmt.Sprintf(done, k.title())}, err
+	}
+}
+
+func retryRun(ctx context.Context, s source, k runKey) (outcome, error) {
+	return actOnActor(runtime.Admin.RetryRun, "The run of %s is tried again now.", "The run does not wait for another attempt.")(ctx, s, k.actorKey)
+}
+
+func checkRun(ctx context.Context, s source, k runKey) (outcome, error) {
 	check, err := s.admin.CheckRun(ctx, k.address())
 	switch {
 	case !check.Found:
-		return outcome{text: noUnfinishedRun}, err
+		return outcome{text: "This actor has no unfinished run."}, err
 	case check.Reason != "":
 		return outcome{text: "The check failed: " + cutText(check.Reason, 500) + "."}, err
 	}

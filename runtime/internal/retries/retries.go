@@ -46,6 +46,7 @@ const (
 	Done        = "done"
 	Stopped     = "stopped"
 	FailedAgain = "failed_again"
+	Rejected    = "rejected"
 	Overloaded  = "overloaded"
 )
 
@@ -208,7 +209,7 @@ func (r *Retrier) checkCauses(ctx context.Context, j *Job) error {
 	return err
 }
 
-// checkTrial ends a job if one of its first messages was given up again, for whatever cause.
+// checkTrial ends a job if one of its first messages was rejected, or given up again for any cause.
 func (r *Retrier) checkTrial(ctx context.Context, j *Job) error {
 	var unfinished []string
 	for _, id := range j.Trial {
@@ -218,6 +219,9 @@ func (r *Retrier) checkTrial(ctx context.Context, j *Job) error {
 			return err
 		case m.Status == store.Dead:
 			j.Status, j.Failure = FailedAgain, id
+			return nil
+		case m.Status == store.Rejected:
+			j.Status = Rejected
 			return nil
 		case m.Status == store.Live:
 			unfinished = append(unfinished, id)
