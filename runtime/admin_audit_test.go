@@ -89,7 +89,7 @@ func TestO6_RefusalsAndViewsAreRecordedOnceAMinute(t *testing.T) {
 		for range 3 {
 			for _, name := range []string{"mara", "jon"} {
 				ctx := runtime.WithOperator(t.Context(), runtime.Operator{Name: name})
-				admin.DeadLetters(ctx, runtime.Selection{Details: true})
+				admin.DeadLetters(ctx, runtime.DeadLetterSelection{Details: true})
 				if got := admin.Allows(ctx, actors.AdminRequest{Action: "inspect", Resource: "run"}); got != (name == "mara") {
 					t.Errorf("Allows for %s: %v", name, got)
 				}

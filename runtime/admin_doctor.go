@@ -219,7 +219,7 @@ func (a Admin) checkProcesses(ctx context.Context, r *Report, write bool) {
 	case list[self].State == "stopped":
 		r.add("process", Fail, "this process is marked stopped: others took it for dead")
 	case list[self].Stale && a.rt.Ready():
-		r.add("process", Fail, "this process runs, but its last heartbeat is %s old", list[self].Beaten().Round(time.Second))
+		r.add("process", Fail, "this process runs, but its last heartbeat is %s old", list[self].HeartbeatAge().Round(time.Second))
 	default:
 		r.add("process", Pass, "this process is registered, its last heartbeat is within %s", a.rt.cfg.Stale)
 	}
@@ -239,7 +239,7 @@ func (a Admin) checkProcesses(ctx context.Context, r *Report, write bool) {
 		}
 		if p.Stale {
 			if !p.Self {
-				stale = append(stale, fmt.Sprintf("%s (%s)", p.ID, p.Beaten().Round(time.Second)))
+				stale = append(stale, fmt.Sprintf("%s (%s)", p.ID, p.HeartbeatAge().Round(time.Second)))
 			}
 			continue
 		}

@@ -314,8 +314,8 @@ func TestAdminProcesses(t *testing.T) {
 			if p.State != want.state || p.Stale != want.stale {
 				t.Errorf("%s, stale %v; want %+v", p.State, p.Stale, want)
 			}
-			if (p.Beaten() > time.Minute) != (p.ID == sleeper.ProcessID() || p.ID == gone.ProcessID()) {
-				t.Errorf("%s beat %v ago", p.ID, p.Beaten())
+			if (p.HeartbeatAge() > time.Minute) != (p.ID == sleeper.ProcessID() || p.ID == gone.ProcessID()) {
+				t.Errorf("%s beat %v ago", p.ID, p.HeartbeatAge())
 			}
 		}
 	})

@@ -106,7 +106,7 @@ func TestO5_AdminReturnsNoHiddenFields(t *testing.T) {
 			t.Errorf("got %s, %v; want %s and no secret", doc, err, want)
 		}
 	}
-	letters, err := admin.DeadLetters(ctx, runtime.Selection{Details: true})
+	letters, err := admin.DeadLetters(ctx, runtime.DeadLetterSelection{Details: true})
 	expect(letters, err, `{"value":"fail"}`)
 	states, err := admin.StatesFor(ctx, "safe", []string{"a"})
 	expect(states, err, `{"value":9007199254740993}`)

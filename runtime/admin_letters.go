@@ -18,8 +18,8 @@ import (
 // MaxAdminList bounds what one call of an Admin lists or retries.
 const MaxAdminList = 1000
 
-// Selection selects dead letters.
-type Selection struct {
+// DeadLetterSelection selects dead letters.
+type DeadLetterSelection struct {
 	Type      string    // only of this actor type; "" is any
 	Operation string    // only of this operation; "" is any
 	ErrorKind string    // only with an error of this kind, like *url.Error; "" is any
@@ -30,11 +30,11 @@ type Selection struct {
 	Details   bool      // lists with error texts and arguments, which the policy is asked about by another name
 }
 
-func (s *Selection) matches(c store.Cause) bool {
+func (s *DeadLetterSelection) matches(c store.Cause) bool {
 	return c == store.Cause{Type: cmp.Or(s.Type, c.Type), Operation: cmp.Or(s.Operation, c.Operation), ErrorKind: cmp.Or(s.ErrorKind, c.ErrorKind)}
 }
 
-func (s *Selection) describe() string {
+func (s *DeadLetterSelection) describe() string {
 	since := ""
 	if !s.Since.IsZero() {
 		since = s.Since.UTC().Format(time.RFC3339)
@@ -53,16 +53,16 @@ type DeadLetter struct {
 	EnqueuedAt  time.Time       `json:"enqueued_at"`
 	FailedAt    time.Time       `json:"failed_at"`
 	ErrorKind   string          `json:"error_kind"`
-	ErrorText   string          `json:"error_text,omitempty"`  // with Selection.Details
-	Arguments   json.RawMessage `json:"arguments,omitempty"`   // with Selection.Details
+	ErrorText   string          `json:"error_text,omitempty"`  // with DeadLetterSelection.Details
+	Arguments   json.RawMessage `json:"arguments,omitempty"`   // with DeadLetterSelection.Details
 	Replacement string          `json:"replacement,omitempty"` // id of the message that a retry made
 }
 
-// Cursor returns the Selection.After that continues a list after this letter.
+// Cursor returns the DeadLetterSelection.After that continues a list after this letter.
 func (d DeadLetter) Cursor() string { return formatPosition(d.FailedAt, d.ID) }
 
 // DeadLetters lists given-up messages, the newest first.
-func (a Admin) DeadLetters(ctx context.Context, s Selection) ([]DeadLetter, error) {
+func (a Admin) DeadLetters(ctx context.Context, s DeadLetterSelection) ([]DeadLetter, error) {
 	if err := a.mayList(ctx, "dead_letter", s.Details); err != nil {
 		return nil, err
 	}
@@ -88,7 +88,7 @@ func (a Admin) DeadLetters(ctx context.Context, s Selection) ([]DeadLetter, erro
 	return list, nil
 }
 
-func (a Admin) listLetters(ctx context.Context, s Selection) ([]store.Letter, error) {
+func (a Admin) listLetters(ctx context.Context, s DeadLetterSelection) ([]store.Letter, error) {
 	before, limit, err := parsePaging(s.After, s.Limit)
 	if err != nil {
 		return nil, err
@@ -107,14 +107,14 @@ func (a Admin) listLetters(ctx context.Context, s Selection) ([]store.Letter, er
 }
 
 // lettersByCause returns a page of the selected letters that were not retried, without a limit.
-func (a Admin) lettersByCause(ctx context.Context, s Selection) (store.LetterPage, error) {
+func (a Admin) lettersByCause(ctx context.Context, s DeadLetterSelection) (store.LetterPage, error) {
 	causes, err := a.rt.store.Causes(ctx)
 	causes = slices.DeleteFunc(causes, func(c store.Cause) bool { return !s.matches(c) })
 	return store.LetterPage{List: store.NewestOfCauses, Causes: causes, From: store.Position{At: s.Since}}, err
 }
 
 // lettersUntilNow is lettersByCause for a retry: the page begins with the oldest letter, and ends with the one that is the newest now.
-func (a Admin) lettersUntilNow(ctx context.Context, s Selection) (page store.LetterPage, newest store.Position, err error) {
+func (a Admin) lettersUntilNow(ctx context.Context, s DeadLetterSelection) (page store.LetterPage, newest store.Position, err error) {
 	if page, err = a.lettersByCause(ctx, s); err != nil {
 		return page, newest, err
 	}
@@ -168,7 +168,7 @@ type Cause struct {
 }
 
 // Causes groups the dead letters that Type, Operation, ErrorKind and Since select, the largest group first.
-func (a Admin) Causes(ctx context.Context, s Selection) ([]Cause, error) {
+func (a Admin) Causes(ctx context.Context, s DeadLetterSelection) ([]Cause, error) {
 	if err := a.may(ctx, "list", "dead_letter", ""); err != nil {
 		return nil, err
 	}
@@ -265,13 +265,13 @@ func (a Admin) retry(ctx context.Context, id string) (Retry, error) {
 // RetryAll retries up to Limit dead letters, in the order in which they failed, and answers for each. Where an actor's
 // mailbox is full, or the policy denies a letter, later ones of that actor are left alone too, so that what is retried
 // keeps its order. On an error the answers so far are returned with it. For more than MaxAdminList, use StartRetry.
-func (a Admin) RetryAll(ctx context.Context, s Selection) ([]Retry, error) {
+func (a Admin) RetryAll(ctx context.Context, s DeadLetterSelection) ([]Retry, error) {
 	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
 	x := action[[]Retry]{name: "retry", resource: "dead_letter", detail: s.describe(), input: s, invalid: err, summary: retriesSummary}
 	return act(ctx, a, x, func() ([]Retry, error) { return a.retryAll(ctx, s, limit) })
 }
 
-func (a Admin) retryAll(ctx context.Context, s Selection, limit int) ([]Retry, error) {
+func (a Admin) retryAll(ctx context.Context, s DeadLetterSelection, limit int) ([]Retry, error) {
 	page, err := a.lettersByCause(ctx, s)
 	if err != nil {
 		return nil, err

@@ -157,9 +157,9 @@ func (s actorSearch) find(ctx context.Context, now time.Time) ([]store.ListedAct
 	case ActorsWithDeadLetters:
 		return s.byID(ctx, db.ActorsWithDeadLetters)
 	case ActorsWorking:
-		return s.among(db.WorkingActors(ctx, MaxCount))
+		return s.filterAndSort(db.WorkingActors(ctx, MaxCount))
 	case ActorsPaused:
-		return s.among(db.PausedActors(ctx, MaxCount))
+		return s.filterAndSort(db.PausedActors(ctx, MaxCount))
 	case ActorsWaiting:
 		return s.byDueTime(ctx, time.Time{}, now)
 	case ActorsDelayed:
@@ -181,7 +181,7 @@ func (s actorSearch) byID(ctx context.Context, read func(context.Context, string
 		if typ == s.after.Type {
 			from = max(from, s.after.ID)
 		}
-		page, err := s.among(read(ctx, typ, from, s.Limit+2-len(found))) // the first may be the last of the page before
+		page, err := s.filterAndSort(read(ctx, typ, from, s.Limit+2-len(found))) // the first may be the last of the page before
 		if err != nil {
 			return nil, err
 		}
@@ -190,8 +190,8 @@ func (s actorSearch) byID(ctx context.Context, read func(context.Context, string
 	return found, nil
 }
 
-// among returns the actors that the search selects, in its order.
-func (s actorSearch) among(found []store.ListedActor, err error) ([]store.ListedActor, error) {
+// filterAndSort returns the actors that the search selects, in its order.
+func (s actorSearch) filterAndSort(found []store.ListedActor, err error) ([]store.ListedActor, error) {
 	compare := func(a, b store.ListedActor) int {
 		return cmp.Or(a.Since.Compare(b.Since), strings.Compare(a.Type, b.Type), strings.Compare(a.ID, b.ID))
 	}

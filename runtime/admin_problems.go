@@ -158,7 +158,7 @@ func (s *survey) deadLetters(ctx context.Context) error {
 	if s.Status.Counts.DeadLettersOpen == 0 {
 		return nil
 	}
-	causes, err := s.admin.Causes(ctx, Selection{Since: s.Status.Now.Add(-newFailures)})
+	causes, err := s.admin.Causes(ctx, DeadLetterSelection{Since: s.Status.Now.Add(-newFailures)})
 	for _, c := range causes {
 		p := Problem{Kind: ProblemDeadLetters, Severity: Fail, Since: c.First, Type: c.Type, Name: c.Operation, ErrorKind: c.ErrorKind}
 		p.Detail = "Error: " + c.ErrorKind + "." + s.deploymentBefore(c.First)

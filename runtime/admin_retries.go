@@ -27,10 +27,10 @@ const (
 
 // RetryPlan says which dead letters to retry, and how fast.
 type RetryPlan struct {
-	Selection        // Type, Operation, ErrorKind and Since select the letters; the other fields are ignored
-	Through   string // RetryPreview.Through leaves out the letters that failed after that dry run; "" includes all up to now
-	First     int    // letters whose messages must succeed before the others follow: 10 if zero, none if negative, at most MaxAdminList
-	PerSecond int    // 50 if zero, at most MaxAdminList
+	DeadLetterSelection        // Type, Operation, ErrorKind and Since select the letters; the other fields are ignored
+	Through             string // RetryPreview.Through leaves out the letters that failed after that dry run; "" includes all up to now
+	First               int    // letters whose messages must succeed before the others follow: 10 if zero, none if negative, at most MaxAdminList
+	PerSecond           int    // 50 if zero, at most MaxAdminList
 }
 
 // RetryPreview is what a retry of many would do. Destroyed actors have no dead letters, so they do not appear here.
@@ -89,12 +89,12 @@ func bulkRetryOf(j retries.Job) BulkRetry {
 }
 
 // PreviewRetry is the dry run of StartRetry. It changes nothing but the audit log.
-func (a Admin) PreviewRetry(ctx context.Context, s Selection) (RetryPreview, error) {
+func (a Admin) PreviewRetry(ctx context.Context, s DeadLetterSelection) (RetryPreview, error) {
 	x := action[RetryPreview]{name: "retry_many", resource: "dead_letter", dryRun: true, detail: s.describe(), input: s, summary: RetryPreview.summary}
 	return act(ctx, a, x, func() (RetryPreview, error) { return a.previewRetry(ctx, s) })
 }
 
-func (a Admin) previewRetry(ctx context.Context, s Selection) (RetryPreview, error) {
+func (a Admin) previewRetry(ctx context.Context, s DeadLetterSelection) (RetryPreview, error) {
 	j, counts, err := a.planRetry(ctx, s, store.Position{}, MaxCount)
 	if err != nil || j.Total == 0 {
 		return RetryPreview{Through: formatPosition(time.UnixMicro(0), uuid.Nil.String())}, err
@@ -120,7 +120,7 @@ func (a Admin) previewRetry(ctx context.Context, s Selection) (RetryPreview, err
 }
 
 // planRetry returns a job for the selected letters up to a position, or up to the newest one, and counts up to limit of each cause.
-func (a Admin) planRetry(ctx context.Context, s Selection, through store.Position, limit int) (j retries.Job, counts []store.LetterCount, err error) {
+func (a Admin) planRetry(ctx context.Context, s DeadLetterSelection, through store.Position, limit int) (j retries.Job, counts []store.LetterCount, err error) {
 	j = retries.Job{ID: ids.New(), Operator: auditName(OperatorFrom(ctx).Name), Filter: s.describe(), Status: retries.Waiting}
 	if j.StartedAt, err = a.rt.store.Now(ctx); err != nil {
 		return j, nil, err
@@ -157,7 +157,7 @@ func (a Admin) StartRetry(ctx context.Context, p RetryPlan) (BulkRetry, error) {
 		summary: func(r BulkRetry) string { return fmt.Sprintf("started for %d", r.Total) },
 	}
 	return act(ctx, a, x, func() (BulkRetry, error) {
-		j, _, err := a.planRetry(ctx, p.Selection, through, maxRetryCount)
+		j, _, err := a.planRetry(ctx, p.DeadLetterSelection, through, maxRetryCount)
 		if err != nil {
 			return BulkRetry{}, err
 		}

@@ -82,13 +82,13 @@ func TestO8_RetryReachesAllThatMatchedTheDryRunAndNoOthers(t *testing.T) {
 		for i := range pads {
 			lines = in.write(fmt.Sprint(i), "line", 25)
 		}
-		all := runtime.Selection{Type: "pad"}
+		all := runtime.DeadLetterSelection{Type: "pad"}
 		preview, err := in.Admin().PreviewRetry(t.Context(), all)
 		if err != nil || preview.Matching != min(25*pads, runtime.MaxCount) || !preview.Recent {
 			t.Fatalf("dry run: %+v, %v", preview, err)
 		}
 		in.write("0", "late", 3)
-		id := in.mendAndRetry(runtime.RetryPlan{Selection: all, Through: preview.Through})
+		id := in.mendAndRetry(runtime.RetryPlan{DeadLetterSelection: all, Through: preview.Through})
 		for range pads + 5 {
 			in.write("1", "other", 1)
 			pass(time.Second)
@@ -102,9 +102,9 @@ func TestO8_RetryReachesAllThatMatchedTheDryRunAndNoOthers(t *testing.T) {
 		if err != nil || len(causes) != 2 || causes[0].Count != pads+5 || causes[1].Count != 3 {
 			t.Errorf("left: %+v, %v", causes, err)
 		}
-		rare, err := in.Admin().DeadLetters(t.Context(), runtime.Selection{ErrorKind: "*errors.errorString", Limit: 2})
+		rare, err := in.Admin().DeadLetters(t.Context(), runtime.DeadLetterSelection{ErrorKind: "*errors.errorString", Limit: 2})
 		if err == nil && len(rare) == 2 {
-			rare, err = in.Admin().DeadLetters(t.Context(), runtime.Selection{ErrorKind: "*errors.errorString", After: rare[1].Cursor(), Details: true})
+			rare, err = in.Admin().DeadLetters(t.Context(), runtime.DeadLetterSelection{ErrorKind: "*errors.errorString", After: rare[1].Cursor(), Details: true})
 		}
 		if err != nil || len(rare) != 1 || string(rare[0].Arguments) != `"late0"` {
 			t.Errorf("second page of the rare cause: %+v, %v", rare, err)
@@ -138,7 +138,7 @@ func TestO9_RetrySkipsAllLettersOfAnActorWhoseMailboxWasFull(t *testing.T) {
 		in.write("b", "line", 1)
 		pause(t, in.db, "pad", "full", true)
 		waiting := in.write("full", "waiting", 2)
-		if p, err := in.Admin().PreviewRetry(t.Context(), runtime.Selection{}); err != nil || p.Matching != 4 || p.MailboxFull != 3 {
+		if p, err := in.Admin().PreviewRetry(t.Context(), runtime.DeadLetterSelection{}); err != nil || p.Matching != 4 || p.MailboxFull != 3 {
 			t.Errorf("dry run: %+v, %v", p, err)
 		}
 		id := in.mendAndRetry(runtime.RetryPlan{PerSecond: 1})

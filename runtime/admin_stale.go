@@ -83,7 +83,7 @@ func stepsOf(d *pagereport.Detail) []PageStep {
 		received = "each poll names what the page shows"
 	}
 	steps := []PageStep{
-		{Name: "Connected", Note: fmt.Sprintf("%s, opened %s ago", d.Transport, spoken(d.Age))},
+		{Name: "Connected", Note: fmt.Sprintf("%s, opened %s ago", d.Transport, formatDuration(d.Age))},
 		{Name: "Allowed"},
 		{Name: "Committed", Note: committed},
 		{Name: "Process notified", Note: "on host " + d.Host},
@@ -122,25 +122,25 @@ func explainCause(d *pagereport.Detail) (cause, next string) {
 		return "The page follows nothing.", "It is paused, or has not subscribed yet. It becomes current when it subscribes."
 	case c == pagereport.NotNotified && d.Reason != "":
 		return fmt.Sprintf("Table %s has no triggers.", d.Reason),
-			fmt.Sprintf("Its changes appear only with the next regular read, in %s. The command \"admin triggers\" has the statements.", spoken(d.Next))
+			fmt.Sprintf("Its changes appear only with the next regular read, in %s. The command \"admin triggers\" has the statements.", formatDuration(d.Next))
 	case c == pagereport.NotNotified:
 		return "The hint was lost.", announce(d.Next, "The comparison finds it within %s.", "Comparisons are disabled, so the page waits for the next commit.")
 	case c == pagereport.Unreadable:
 		return fmt.Sprintf("Reading %s failed (%s).", d.Actor.Type, d.Reason), announce(d.Next, "The next attempt is in %s.", "")
 	case c == pagereport.RenderFailed:
 		return fmt.Sprintf("Component %s failed (%s).", d.Component, d.Reason),
-			fmt.Sprintf("The next attempt is in %s. The log of %s has the error.", spoken(d.Next), d.Host)
+			fmt.Sprintf("The next attempt is in %s. The log of %s has the error.", formatDuration(d.Next), d.Host)
 	case c == pagereport.Unanswered && !d.Behind():
 		return "The browser has not answered yet.", "All updates were sent. The answer to a ping will confirm the last one."
 	case c == pagereport.Unanswered:
-		return fmt.Sprintf("The browser has not answered for %s.", spoken(d.For)),
+		return fmt.Sprintf("The browser has not answered for %s.", formatDuration(d.For)),
 			"All updates were sent. The device may be asleep or offline. The page becomes current when it returns."
 	case !d.Behind():
 		return "An update is on its way.", "No step has failed."
 	case c == pagereport.Rendering:
-		return fmt.Sprintf("An update has been in progress for %s.", spoken(d.For)), "A read, a policy or a component is slow, or the process is overloaded."
+		return fmt.Sprintf("An update has been in progress for %s.", formatDuration(d.For)), "A read, a policy or a component is slow, or the process is overloaded."
 	case c == pagereport.NotReading:
-		return fmt.Sprintf("The browser has read nothing for %s.", spoken(d.For)),
+		return fmt.Sprintf("The browser has read nothing for %s.", formatDuration(d.For)),
 			announce(d.Next, "Lockstep closes the socket in %s. The page then reconnects and becomes current.", "The page becomes current when it reads again.")
 	}
 	return fmt.Sprintf("Its process reports %q.", d.Cause), "That process runs another build."
@@ -159,7 +159,7 @@ var closedBecause = map[string]string{
 }
 
 func explainDisconnect(d *pagereport.Detail) (cause, next string) {
-	cause = fmt.Sprintf("The page has been disconnected for %s.", spoken(d.For))
+	cause = fmt.Sprintf("The page has been disconnected for %s.", formatDuration(d.For))
 	switch {
 	case d.Reason != "":
 		return cause, fmt.Sprintf("Lockstep closed the connection because %s. The page reconnects by itself.", cmp.Or(closedBecause[d.Reason], d.Reason))
@@ -173,7 +173,7 @@ func explainDisconnect(d *pagereport.Detail) (cause, next string) {
 func explainRefusal(d *pagereport.Detail) (cause, next string) {
 	switch d.Reason {
 	case "denied":
-		return fmt.Sprintf("The policy has refused %s for %s.", cmp.Or(d.User, "the visitor"), spoken(d.For)),
+		return fmt.Sprintf("The policy has refused %s for %s.", cmp.Or(d.User, "the visitor"), formatDuration(d.For)),
 			"This part of the page gets no updates. The policy is asked again when the page is loaded."
 	case "limit":
 		return "The page shows more than the limits allow.", fmt.Sprintf("The log of %s names the limit.", d.Host)
@@ -192,11 +192,11 @@ func announce(in time.Duration, format, never string) string {
 	if in < 0 {
 		return never
 	}
-	return fmt.Sprintf(format, spoken(in))
+	return fmt.Sprintf(format, formatDuration(in))
 }
 
-// spoken returns a duration for a sentence.
-func spoken(d time.Duration) string {
+// formatDuration returns a duration for a sentence.
+func formatDuration(d time.Duration) string {
 	switch {
 	case d < 10*time.Second:
 		return fmt.Sprintf("%.2g s", d.Round(100*time.Millisecond).Seconds())

@@ -186,10 +186,10 @@ type Process struct {
 func (c *Config) silentAfter() time.Duration { return min(c.Heartbeat*5/2, c.Stale) }
 
 // StaleIn returns how long it takes until other processes take over its work, if it sends no heartbeat.
-func (p *Process) StaleIn() time.Duration { return max(p.stale-p.Beaten(), 0) }
+func (p *Process) StaleIn() time.Duration { return max(p.stale-p.HeartbeatAge(), 0) }
 
-// Beaten returns the time since the last heartbeat, by the database's clock.
-func (p *Process) Beaten() time.Duration { return max(p.now.Sub(p.BeatAt), 0) }
+// HeartbeatAge returns the time since the last heartbeat, by the database's clock.
+func (p *Process) HeartbeatAge() time.Duration { return max(p.now.Sub(p.BeatAt), 0) }
 
 // Age is how long ago it started, by the database's clock.
 func (p *Process) Age() time.Duration { return max(p.now.Sub(p.StartedAt), 0) }
@@ -218,7 +218,7 @@ func (a Admin) processes(ctx context.Context) ([]Process, error) {
 			StoppedAt: s.StoppedAt, Self: s.ID == a.rt.id, now: now, stale: a.rt.cfg.Stale,
 		}
 		beats := p.State != "stopped" && !(p.Self && a.rt.cfg.SingleOwner) // a single owner sends no heartbeats while it is idle
-		p.Silent, p.Stale = beats && p.Beaten() > a.rt.cfg.silentAfter(), beats && p.Beaten() > a.rt.cfg.Stale
+		p.Silent, p.Stale = beats && p.HeartbeatAge() > a.rt.cfg.silentAfter(), beats && p.HeartbeatAge() > a.rt.cfg.Stale
 		var b program.Build
 		if json.Unmarshal(s.Metadata, &b) == nil { // what others registered may be anything
 			p.Build, p.Types = b.Version, b.Types

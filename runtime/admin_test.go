@@ -32,11 +32,11 @@ var adminVerbs = []struct {
 		return err
 	}},
 	{actors.AdminRequest{Action: "list", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
-		_, err := a.DeadLetters(ctx, runtime.Selection{})
+		_, err := a.DeadLetters(ctx, runtime.DeadLetterSelection{})
 		return err
 	}},
 	{actors.AdminRequest{Action: "inspect", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
-		_, err := a.DeadLetters(ctx, runtime.Selection{Details: true})
+		_, err := a.DeadLetters(ctx, runtime.DeadLetterSelection{Details: true})
 		return err
 	}},
 	{actors.AdminRequest{Action: "retry", Resource: "dead_letter", ResourceID: noLetter}, func(ctx context.Context, a runtime.Admin) error {
@@ -44,7 +44,7 @@ var adminVerbs = []struct {
 		return err
 	}},
 	{actors.AdminRequest{Action: "retry", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
-		_, err := a.RetryAll(ctx, runtime.Selection{})
+		_, err := a.RetryAll(ctx, runtime.DeadLetterSelection{})
 		return err
 	}},
 	{actors.AdminRequest{Action: "list", Resource: "audit"}, func(ctx context.Context, a runtime.Admin) error {
@@ -52,7 +52,7 @@ var adminVerbs = []struct {
 		return err
 	}},
 	{actors.AdminRequest{Action: "list", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
-		_, err := a.Causes(ctx, runtime.Selection{})
+		_, err := a.Causes(ctx, runtime.DeadLetterSelection{})
 		return err
 	}},
 	{actors.AdminRequest{Action: "inspect", Resource: "dead_letter", ResourceID: noLetter}, func(ctx context.Context, a runtime.Admin) error {
@@ -60,7 +60,7 @@ var adminVerbs = []struct {
 		return err
 	}},
 	{actors.AdminRequest{Action: "retry_many", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
-		_, err := a.PreviewRetry(ctx, runtime.Selection{})
+		_, err := a.PreviewRetry(ctx, runtime.DeadLetterSelection{})
 		return err
 	}},
 	{actors.AdminRequest{Action: "retry_many", Resource: "dead_letter"}, func(ctx context.Context, a runtime.Admin) error {
@@ -310,7 +310,7 @@ func TestAdminDeadLettersAndRetry(t *testing.T) {
 		pass(time.Second)
 		second := p.tell(t, rt.Runtime, "b", "bad 2")
 		settle()
-		ids := func(s runtime.Selection) (ids []string) {
+		ids := func(s runtime.DeadLetterSelection) (ids []string) {
 			t.Helper()
 			list, err := admin.DeadLetters(t.Context(), s)
 			if err != nil {
@@ -325,23 +325,23 @@ func TestAdminDeadLettersAndRetry(t *testing.T) {
 			return ids
 		}
 		for _, c := range []struct {
-			s    runtime.Selection
+			s    runtime.DeadLetterSelection
 			want []string
 		}{
-			{runtime.Selection{}, []string{second.ID, first.ID}},
-			{runtime.Selection{Details: true, Type: "pad", Operation: "write"}, []string{second.ID, first.ID}},
-			{runtime.Selection{Limit: 1}, []string{second.ID}},
-			{runtime.Selection{Type: "pod"}, nil},
-			{runtime.Selection{Operation: "count"}, nil},
+			{runtime.DeadLetterSelection{}, []string{second.ID, first.ID}},
+			{runtime.DeadLetterSelection{Details: true, Type: "pad", Operation: "write"}, []string{second.ID, first.ID}},
+			{runtime.DeadLetterSelection{Limit: 1}, []string{second.ID}},
+			{runtime.DeadLetterSelection{Type: "pod"}, nil},
+			{runtime.DeadLetterSelection{Operation: "count"}, nil},
 		} {
 			if got := ids(c.s); !slices.Equal(got, c.want) {
 				t.Errorf("%+v lists %q, want %q", c.s, got, c.want)
 			}
 		}
 		for _, n := range []int{-1, runtime.MaxAdminList + 1} {
-			_, err := admin.DeadLetters(t.Context(), runtime.Selection{Limit: n})
+			_, err := admin.DeadLetters(t.Context(), runtime.DeadLetterSelection{Limit: n})
 			as[*runtime.OutOfRange](t, err)
-			_, err = admin.RetryAll(t.Context(), runtime.Selection{Limit: n})
+			_, err = admin.RetryAll(t.Context(), runtime.DeadLetterSelection{Limit: n})
 			as[*runtime.OutOfRange](t, err)
 		}
 		_, err := admin.Retry(t.Context(), "first")
@@ -364,10 +364,10 @@ func TestAdminDeadLettersAndRetry(t *testing.T) {
 		pass(time.Second)
 		p.expect(t, rt.Runtime, "a", "bad 1")
 		p.expect(t, rt.Runtime, "b")
-		if got := ids(runtime.Selection{}); !slices.Equal(got, []string{second.ID}) {
+		if got := ids(runtime.DeadLetterSelection{}); !slices.Equal(got, []string{second.ID}) {
 			t.Errorf("left to retry: %q", got)
 		}
-		if got := ids(runtime.Selection{Retried: true}); !slices.Equal(got, []string{second.ID, first.ID}) {
+		if got := ids(runtime.DeadLetterSelection{Retried: true}); !slices.Equal(got, []string{second.ID, first.ID}) {
 			t.Errorf("all: %q", got)
 		}
 	})
@@ -389,7 +389,7 @@ func TestD24BulkRetryKeepsTheOrder(t *testing.T) {
 			want = append(want, line)
 		}
 		mended.Store(true)
-		all, rounds := runtime.Selection{Type: "pad", Operation: "write"}, []int{100, 100, 50, 0}
+		all, rounds := runtime.DeadLetterSelection{Type: "pad", Operation: "write"}, []int{100, 100, 50, 0}
 		for i, n := range rounds {
 			answers, err := rt.Admin().RetryAll(t.Context(), all)
 			if err != nil || len(answers) != n {
@@ -427,10 +427,10 @@ func TestD24BulkRetryOfWhatIsFullDeniedOrOther(t *testing.T) {
 			return nil
 		}
 		admin := idle(t, db, cfg).Admin()
-		if got, err := admin.RetryAll(t.Context(), runtime.Selection{Type: "pod"}); len(got) != 0 || err != nil {
+		if got, err := admin.RetryAll(t.Context(), runtime.DeadLetterSelection{Type: "pod"}); len(got) != 0 || err != nil {
 			t.Errorf("another type: %+v, %v", got, err)
 		}
-		got, err := admin.RetryAll(t.Context(), runtime.Selection{})
+		got, err := admin.RetryAll(t.Context(), runtime.DeadLetterSelection{})
 		if err != nil {
 			t.Fatal(err)
 		}

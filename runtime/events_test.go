@@ -138,7 +138,7 @@ func TestEventsOfActors(t *testing.T) {
 		w.tells(t, "an operator", "actor.paused", "actor.resumed")
 		p.write.Ask(t.Context(), rt, p.Ref("a"), "fail")
 		w.forget()
-		if answers, err := rt.Admin().RetryAll(t.Context(), runtime.Selection{}); err != nil || len(answers) != 1 {
+		if answers, err := rt.Admin().RetryAll(t.Context(), runtime.DeadLetterSelection{}); err != nil || len(answers) != 1 {
 			t.Fatal(answers, err)
 		}
 		w.tells(t, "a dead letter retried", "dead_letter.retried", "turn.failed", "dead_letter.written", rested)

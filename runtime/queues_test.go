@@ -195,7 +195,7 @@ func TestF32_ImpossibleLimitsAreErrors(t *testing.T) {
 	p := start(t, openStore(t), cfg)
 	_, err := weigh.Ask(t.Context(), p.Runtime, f.Ref("a"), 3)
 	as[*actors.MessageFailed](t, err)
-	letters, err := p.Admin().DeadLetters(t.Context(), runtime.Selection{Details: true})
+	letters, err := p.Admin().DeadLetters(t.Context(), runtime.DeadLetterSelection{Details: true})
 	if err != nil || len(letters) != 1 || letters[0].ErrorText != "effect heavy has weight 3, queue heavy_api allows 1 to 2" {
 		t.Errorf("dead letters %v, %v", letters, err)
 	}

@@ -212,8 +212,8 @@ func processes(f *flag.FlagSet) func(*call, []string) int {
 }
 
 // selection declares the flags that say which dead letters are meant.
-func selection(f *flag.FlagSet) *runtime.Selection {
-	s := &runtime.Selection{}
+func selection(f *flag.FlagSet) *runtime.DeadLetterSelection {
+	s := &runtime.DeadLetterSelection{}
 	letterFlags(f, s)
 	f.IntVar(&s.Limit, "limit", 100, fmt.Sprintf("at most this `many`, up to %d", runtime.MaxAdminList))
 	return s

@@ -7,7 +7,7 @@ import (
 )
 
 // letterFlags declares the flags that filter dead letters.
-func letterFlags(f *flag.FlagSet, s *runtime.Selection) {
+func letterFlags(f *flag.FlagSet, s *runtime.DeadLetterSelection) {
 	f.StringVar(&s.Type, "type", "", "only of this actor `type`")
 	f.StringVar(&s.Operation, "operation", "", "only of this `operation`")
 	f.StringVar(&s.ErrorKind, "error", "", "only with an error of this `kind`, like *url.Error")
@@ -15,7 +15,7 @@ func letterFlags(f *flag.FlagSet, s *runtime.Selection) {
 }
 
 func causes(f *flag.FlagSet) func(*call, []string) int {
-	var s runtime.Selection
+	var s runtime.DeadLetterSelection
 	letterFlags(f, &s)
 	return func(c *call, _ []string) int {
 		list, err := c.admin.Causes(c.ctx, s)
@@ -39,14 +39,14 @@ func (t *table) causes(list []runtime.Cause) {
 
 func retryMany(f *flag.FlagSet) func(*call, []string) int {
 	var p runtime.RetryPlan
-	letterFlags(f, &p.Selection)
+	letterFlags(f, &p.DeadLetterSelection)
 	f.IntVar(&p.First, "first", 10, "retry this `many` first, and the others if they succeed")
 	f.IntVar(&p.PerSecond, "rate", 50, "retry this `many` a second")
 	f.StringVar(&p.Through, "through", "", "leave out what failed after the dry run that printed this `cursor`")
 	execute := f.Bool("execute", false, "start the retry; without it the dead letters are only counted")
 	return func(c *call, _ []string) int {
 		if !*execute {
-			preview, err := c.admin.PreviewRetry(c.ctx, p.Selection)
+			preview, err := c.admin.PreviewRetry(c.ctx, p.DeadLetterSelection)
 			if err != nil {
 				return c.fails(err)
 			}

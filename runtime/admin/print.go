@@ -202,7 +202,7 @@ func (t *table) processes(list []runtime.Process, stopped int) {
 		if p.Self {
 			state += ", this one"
 		}
-		t.row(p.ID, state, age(p.Beaten()), age(p.Age()), cmp.Or(p.Types, "-"), fmt.Sprintf("%s on %s, pid %d", cmp.Or(p.Build, "unknown"), cmp.Or(p.Host, "unknown"), p.PID))
+		t.row(p.ID, state, age(p.HeartbeatAge()), age(p.Age()), cmp.Or(p.Types, "-"), fmt.Sprintf("%s on %s, pid %d", cmp.Or(p.Build, "unknown"), cmp.Or(p.Host, "unknown"), p.PID))
 	}
 	if stopped > 0 {
 		t.line("%d that stopped are not shown: --all", stopped)
@@ -211,14 +211,14 @@ func (t *table) processes(list []runtime.Process, stopped int) {
 
 type processView struct {
 	runtime.Process
-	Beaten float64 `json:"heartbeat_seconds"`
-	Age    float64 `json:"age_seconds"`
+	HeartbeatAge float64 `json:"heartbeat_seconds"`
+	Age          float64 `json:"age_seconds"`
 }
 
 func viewProcesses(list []runtime.Process, stopped int) any {
 	views := []processView{}
 	for _, p := range list {
-		views = append(views, processView{p, seconds(p.Beaten()), seconds(p.Age())})
+		views = append(views, processView{p, seconds(p.HeartbeatAge()), seconds(p.Age())})
 	}
 	return map[string]any{"processes": views, "stopped_not_shown": stopped}
 }

@@ -101,7 +101,7 @@ func newDepot(t *testing.T, options ...Option) *fixture {
 	if _, err := f.rt.Admin().Pause(ctx, actors.Address{Type: "depot", ID: "dock-2"}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.rt.Admin().StartRetry(ctx, runtime.RetryPlan{Selection: runtime.Selection{Operation: "spill"}}); err != nil { // it waits for dock-2
+	if _, err := f.rt.Admin().StartRetry(ctx, runtime.RetryPlan{DeadLetterSelection: runtime.DeadLetterSelection{Operation: "spill"}}); err != nil { // it waits for dock-2
 		t.Fatal(err)
 	}
 	f.router.Get("/signs/{id}", f.live.Page(func(r *http.Request) (templ.Component, error) {

@@ -75,9 +75,9 @@ func needsForID(action, resource string) func(string) Access {
 func letterPath(id string) string { return "/dead-letters/messages/" + segment(id) }
 
 // letterSelection returns the dead letters that a valid filter selects.
-func letterSelection(q string, now time.Time) runtime.Selection {
+func letterSelection(q string, now time.Time) runtime.DeadLetterSelection {
 	f, _ := lettersSyntax.parse(q)
-	return runtime.Selection{Type: f["type"], Operation: f["message"], ErrorKind: f["error"], Since: f.since(now)}
+	return runtime.DeadLetterSelection{Type: f["type"], Operation: f["message"], ErrorKind: f["error"], Since: f.since(now)}
 }
 
 func causeFilter(typ, operation, kind string) string {

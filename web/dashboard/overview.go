@@ -70,7 +70,7 @@ func readOverview(ctx context.Context, s source, _ struct{}) (overview, error) {
 }
 
 func (o *overview) readTypes(ctx context.Context, s source) error {
-	causes, err := s.admin.Causes(ctx, runtime.Selection{})
+	causes, err := s.admin.Causes(ctx, runtime.DeadLetterSelection{})
 	if err != nil {
 		return err
 	}

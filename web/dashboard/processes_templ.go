@@ -77,7 +77,7 @@ func processesPage(v view, _ struct{}, list processList) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = verdict(Bad, p.Name+" has sent no heartbeat for "+duration(p.Beaten())+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = verdict(Bad, p.Name+" has sent no heartbeat for "+duration(p.HeartbeatAge())+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -113,7 +113,7 @@ func processesPage(v view, _ struct{}, list processList) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = verdict(Warn, p.Name+" has sent no heartbeat for "+duration(p.Beaten())+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = verdict(Warn, p.Name+" has sent no heartbeat for "+duration(p.HeartbeatAge())+".").Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -487,9 +487,9 @@ func processTable(v view, list processList) templ.Component {
 				}
 				if !stopped {
 					var templ_7745c5c3_Var22 string
-					templ_7745c5c3_Var22, templ_7745c5c3_Err = templ.JoinStringErrs(duration(p.Beaten().Round(time.Second)))
+					templ_7745c5c3_Var22, templ_7745c5c3_Err = templ.JoinStringErrs(duration(p.HeartbeatAge().Round(time.Second)))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/dashboard/processes.templ`, Line: 82, Col: 47}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/dashboard/processes.templ`, Line: 82, Col: 53}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var22))
 					if templ_7745c5c3_Err != nil {
