@@ -64,7 +64,8 @@ func TestOldDataIsDeletedAfterAPreview(t *testing.T) {
 		a := newSignApp(t)
 		a.set(a.web, "first")
 		a.set(a.web, "second")
-		time.Sleep(time.Second)
+		time.Sleep(5 * time.Second)
+		synctest.Wait() // background work must not run while the clock jumps
 		a.Offset(49 * time.Hour)
 		mara := &fixture{t: t, site: a.web.site, mara: a.web.site.Visitor()}
 		expectParts(t, mara.get("/processes/prune?days=3").body, "Delete 0 messages?")

@@ -63,7 +63,9 @@ func startBulkRetry(ctx context.Context, s source, f bulkRetryForm) (outcome, er
 	if badFirst != nil || badRate != nil {
 		return outcome{}, badRequest("Enter whole numbers.")
 	}
-	r, err := s.admin.StartRetry(ctx, runtime.RetryPlan{DeadLetterSelection: letterSelection(f.q, at), Through: f.through, First: cmp.Or(first, -1), PerSecond: rate})
+	r, err := s.admin.StartRetry(ctx, runtime.RetryPlan{
+		DeadLetterSelection: letterSelection(f.q, at), Through: f.through, First: cmp.Or(first, -1), PerSecond: rate,
+	})
 	return outcome{text: "The retry has started. It continues if you close this page.", next: bulkRetryPath(r.ID)}, err
 }
 

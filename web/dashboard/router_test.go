@@ -125,7 +125,7 @@ func TestRequireReasonAsksAlsoForActionsWithoutAConfirmation(t *testing.T) {
 		p.WaitText("[role=alert]", "Give a reason for the audit log.")
 		p.Submit(".confirmation", url.Values{reasonField: {"counted"}})
 		p.Wait(".notice")
-		if got := f.recordedChanges(); len(got) != 2 || got[0].Action != "resume" || got[0].Operator != "mara" || got[0].Reason != "counted" {
+		if got := f.recordedChanges(); len(got) != 3 || got[0].Action != "resume" || got[0].Operator != "mara" || got[0].Reason != "counted" {
 			t.Errorf("the audit log has %+v", got)
 		}
 		p.Reload()

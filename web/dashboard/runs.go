@@ -76,8 +76,11 @@ func askAboutRun(question, effect string) func(context.Context, source, runKey) 
 	}
 }
 
+// runMethod is an actorMethod that also takes the id of a run.
+type runMethod func(runtime.Admin, context.Context, actors.Address, string) (bool, error)
+
 // endRun returns the run function of an action that ends the confirmed run. The text done has a %s for the actor.
-func endRun(method func(runtime.Admin, context.Context, actors.Address, string) (bool, error), done string) func(context.Context, source, runKey) (outcome, error) {
+func endRun(method runMethod, done string) func(context.Context, source, runKey) (outcome, error) {
 	return func(ctx context.Context, s source, k runKey) (outcome, error) {
 		if k.runID == "" {
 			return outcome{}, badRequest("The form did not name a run. Confirm it again for the latest one.")
