@@ -73,7 +73,7 @@ func (s *site) routes() http.Handler {
 		r.Use(s.sessions.LoadAndSave, s.loadVisitor)
 		s.live.Mount(r) // open pages connect here, so it needs to know the visitor
 		r.Group(s.pages)
-		dashboard.Mount(r.With(s.staffOnly), "/ops", s.rt, s.live, dashboard.Name(shopName))
+		dashboard.Mount(r.With(s.staffOnly), "/ops", s.rt, s.live, dashboard.Name(shopName), dashboard.ComponentStyles(asset("style.css")))
 	})
 	if s.workers != nil {
 		s.demoRoutes(r)

@@ -104,6 +104,7 @@ func newDepot(t *testing.T, options ...Option) *fixture {
 	if _, err := f.rt.Admin().StartRetry(ctx, runtime.RetryPlan{DeadLetterSelection: runtime.DeadLetterSelection{Operation: "spill"}}); err != nil { // it waits for dock-2
 		t.Fatal(err)
 	}
+	f.rt.Drain(t)
 	f.router.Get("/signs/{id}", f.live.Page(func(r *http.Request) (templ.Component, error) {
 		return templ.Join(views.Script(), within(views.Object(depots.Ref(r.PathValue("id"))), depotSign)), nil
 	}))

@@ -124,6 +124,14 @@ func (o *overview) addProcesses(all runtime.Overview, public bool) {
 	}
 }
 
+func changeColumns(v view) []Column {
+	columns := []Column{{"Time", "nowrap key"}, {"Change", "main"}}
+	if v.Inspect {
+		columns = append(columns, Column{"Who", ""}, Column{"Reason", ""})
+	}
+	return columns
+}
+
 // publicProblem returns a problem without ids, hosts and names of people.
 func publicProblem(p runtime.Problem) runtime.Problem {
 	p.ActorID = ""

@@ -281,6 +281,7 @@ func TestO6_NoActionOfAPageWithoutAnAuditEntry(t *testing.T) {
 		all := f.submissions()
 		defer f.forbidWrites("name = 'lockstep_audit'")()
 		for _, s := range all {
+			synctest.Wait()
 			before := f.rt.DB.Stats().Commits
 			got := f.send(http.MethodPost, s.address, s.form)
 			if n := f.rt.DB.Stats().Commits - before; got.status != http.StatusInternalServerError || n > 0 {
