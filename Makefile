@@ -57,7 +57,7 @@ bench-peers: ## fan-out, memory and storms side by side with centrifuge and Data
 FUZZTIME ?= 10s
 # Where the time ends at a bad moment the go command takes its own deadline for a failure, without an input: once more, then.
 fuzz: ## each fuzz target for FUZZTIME
-	@set -e; for pkg in $$(go list ./...); do \
+	@set -e; for pkg in $$(grep -rl --include='*_test.go' '^func Fuzz' . | xargs dirname | sort -u); do \
 		for target in $$(go test -list '^Fuzz' $$pkg | grep '^Fuzz' || true); do \
 			echo "fuzz $$pkg $$target"; \
 			fuzz="go test -run ^$$ -fuzz ^$$target$$ -fuzztime $(FUZZTIME) $$pkg"; \

@@ -66,6 +66,7 @@ type Overview struct {
 	Status    Status
 	Processes []Process
 	Rates     Rates
+	Causes    []Cause // of all open dead letters
 }
 
 // Problems returns what needs attention, the worst first. Of problems with single actors it returns five of each kind. It asks the policy about
@@ -154,11 +155,17 @@ func (s *survey) processes() {
 	}
 }
 
-func (s *survey) deadLetters(ctx context.Context) error {
+func (s *survey) deadLetters(ctx context.Context) (err error) {
 	if s.Status.Counts.DeadLettersOpen == 0 {
 		return nil
 	}
-	causes, err := s.admin.Causes(ctx, DeadLetterSelection{Since: s.Status.Now.Add(-newFailures)})
+	if s.Causes, err = s.admin.Causes(ctx, DeadLetterSelection{}); err != nil {
+		return err
+	}
+	causes, since := s.Causes, s.Status.Now.Add(-newFailures)
+	if slices.ContainsFunc(causes, func(c Cause) bool { return c.First.Before(since) }) {
+		causes, err = s.admin.Causes(ctx, DeadLetterSelection{Since: since})
+	}
 	for _, c := range causes {
 		p := Problem{Kind: ProblemDeadLetters, Severity: Fail, Since: c.First, Type: c.Type, Name: c.Operation, ErrorKind: c.ErrorKind}
 		p.Detail = "Error: " + c.ErrorKind + "." + s.deploymentBefore(c.First)

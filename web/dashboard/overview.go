@@ -53,7 +53,7 @@ func readOverview(ctx context.Context, s source, _ struct{}) (overview, error) {
 		return overview{}, err
 	}
 	o := overview{Problems: all.Problems, Status: all.Status, Rates: all.Rates}
-	if err := o.readTypes(ctx, s); err != nil {
+	if err := o.readTypes(ctx, s, all.Causes); err != nil {
 		return o, err
 	}
 	o.addProcesses(all, s.Public)
@@ -69,11 +69,7 @@ func readOverview(ctx context.Context, s source, _ struct{}) (overview, error) {
 	return o, nil
 }
 
-func (o *overview) readTypes(ctx context.Context, s source) error {
-	causes, err := s.admin.Causes(ctx, runtime.DeadLetterSelection{})
-	if err != nil {
-		return err
-	}
+func (o *overview) readTypes(ctx context.Context, s source, causes []runtime.Cause) error {
 	letters := map[string]int{}
 	for _, c := range causes {
 		letters[c.Type] += c.Count
