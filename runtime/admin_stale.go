@@ -124,7 +124,7 @@ func explainCause(d *pagereport.Detail) (cause, next string) {
 		return fmt.Sprintf("Table %s has no triggers.", d.Reason),
 			fmt.Sprintf("Its changes appear only with the next regular read, in %s. The command \"admin triggers\" has the statements.", formatDuration(d.Next))
 	case c == pagereport.NotNotified:
-		return "The hint was lost.", announce(d.Next, "The comparison finds it within %s.", "Comparisons are disabled, so the page waits for the next commit.")
+		return "No hint about the commit has arrived.", announce(d.Next, "The comparison finds it within %s.", "Comparisons are disabled, so the page waits for the next commit.")
 	case c == pagereport.Unreadable:
 		return fmt.Sprintf("Reading %s failed (%s).", d.Actor.Type, d.Reason), announce(d.Next, "The next attempt is in %s.", "")
 	case c == pagereport.RenderFailed:

@@ -243,7 +243,7 @@ func TestO12_StaleViewNamesTheTrueCause(t *testing.T) {
 		{"policy", func(a *signApp, _ *webtest.Page) { a.denies.Store(true) }, nil, runtime.PageRefused, "Allowed", "The policy has refused ines for"},
 		{
 			"lost hint", func(a *signApp, _ *webtest.Page) { a.set(a.worker, "second") }, set("third"),
-			runtime.PageCurrent, "Process notified", "The hint was lost. The comparison finds it within 60 s.",
+			runtime.PageCurrent, "Process notified", "No hint about the commit has arrived. The comparison finds it within 60 s.",
 		},
 		{
 			"database", func(a *signApp, _ *webtest.Page) { a.unreadable.Store(true); a.set(a.web, "second") },
