@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/google/uuid"
@@ -111,7 +112,17 @@ type survey struct {
 	admin Admin
 }
 
-func (s *survey) read(ctx context.Context) (err error) {
+// read counts the dead letters beside the rest, because in a large database each half takes tens of milliseconds.
+func (s *survey) read(ctx context.Context) error {
+	var counting sync.WaitGroup
+	var causesErr error
+	counting.Go(func() { s.Causes, causesErr = s.admin.Causes(ctx, DeadLetterSelection{}) })
+	err := s.readStatus(ctx)
+	counting.Wait()
+	return cmp.Or(err, causesErr)
+}
+
+func (s *survey) readStatus(ctx context.Context) (err error) {
 	if s.Status, err = s.admin.Status(ctx); err != nil {
 		return err
 	}
@@ -156,12 +167,6 @@ func (s *survey) processes() {
 }
 
 func (s *survey) deadLetters(ctx context.Context) (err error) {
-	if s.Status.Counts.DeadLettersOpen == 0 {
-		return nil
-	}
-	if s.Causes, err = s.admin.Causes(ctx, DeadLetterSelection{}); err != nil {
-		return err
-	}
 	causes, since := s.Causes, s.Status.Now.Add(-newFailures)
 	if slices.ContainsFunc(causes, func(c Cause) bool { return c.First.Before(since) }) {
 		causes, err = s.admin.Causes(ctx, DeadLetterSelection{Since: since})

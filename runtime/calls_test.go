@@ -148,7 +148,8 @@ func TestF23_CancelledRunCancelsTheWorkflowThatItCalled(t *testing.T) {
 	o.begin(t, p, "a", "Ada")
 	eventually(t, "the flight waits", func() bool {
 		_, err := o.board.Result(shortly(t), p.Runtime, o.flights.Ref("f"))
-		return !errors.Is(err, actors.ErrNoRun)
+		_, running := errors.AsType[*actors.AskTimeout](err) // not a deadline that has passed before the run was read
+		return running
 	})
 	o.begin(t, p, "b", "Bob") // the flight has a run already
 	o.expectStatus(t, p, "b", "workflow_exists: The actor has an unfinished run.")
@@ -169,7 +170,8 @@ func TestF24_DestroyedActorAnswersItsCallers(t *testing.T) {
 	o.begin(t, p, "a", "Ada")
 	eventually(t, "the flight waits", func() bool {
 		_, err := o.board.Result(shortly(t), p.Runtime, o.flights.Ref("f"))
-		return !errors.Is(err, actors.ErrNoRun)
+		_, running := errors.AsType[*actors.AskTimeout](err) // not a deadline that has passed before the run was read
+		return running
 	})
 	if _, err := o.flights.Ref("f").Destroy(t.Context(), p.Runtime); err != nil {
 		t.Fatal(err)

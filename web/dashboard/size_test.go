@@ -136,6 +136,14 @@ func failOn(t testing.TB, err error) {
 	}
 }
 
+// connections returns the size of a server's pool. A test has one connection, because the servers count the rows that one session reads.
+func connections(t testing.TB) int {
+	if _, isBenchmark := t.(*testing.B); isBenchmark {
+		return 4
+	}
+	return 1
+}
+
 func openLargeSQLite(t testing.TB) largeDatabase {
 	path := filepath.Join(t.TempDir(), "large.db")
 	s, err := sqlite.Open(t.Context(), path)
@@ -149,7 +157,7 @@ func openLargePostgres(t testing.TB) largeDatabase {
 	dsn := cmp.Or(os.Getenv("LOCKSTEP_TEST_POSTGRES"), "postgres://postgres@127.0.0.1:5432/postgres")
 	cfg, err := pgxpool.ParseConfig(dsn)
 	failOn(t, err)
-	cfg.ConnConfig.Database, cfg.MaxConns = storetest.Empty(t, "pgx", dsn, "dashboard"), 1
+	cfg.ConnConfig.Database, cfg.MaxConns = storetest.Empty(t, "pgx", dsn, "dashboard"), int32(connections(t))
 	pool, err := pgxpool.NewWithConfig(t.Context(), cfg)
 	failOn(t, err)
 	t.Cleanup(pool.Close)
@@ -176,7 +184,7 @@ func openLargeMySQL(t testing.TB) largeDatabase {
 	failOn(t, err)
 	s, err := mysql.New(t.Context(), db, mysql.Config{})
 	failOn(t, err)
-	db.SetMaxOpenConns(1)
+	db.SetMaxOpenConns(connections(t))
 	d := largeDatabase{Store: s, sql: db, dialect: strings.NewReplacer("<", "", ">", "", "$reminder", "reminder_key, period")}
 	d.settle = "ANALYZE TABLE lockstep_instances, lockstep_messages, lockstep_ready, lockstep_effects, lockstep_dead_letters, lockstep_runs, lockstep_audit"
 	d.rowsRead = func() int { return d.sum(t, "SHOW SESSION STATUS LIKE 'Handler_read%'") }
@@ -314,8 +322,7 @@ func BenchmarkViews(b *testing.B) {
 	}
 }
 
-// BenchmarkJournal compares calls without a journal and with a full one. Each of 16 callers for each core has its own actor. The store has
-// one connection.
+// BenchmarkJournal compares calls without a journal and with a full one. Each of 16 callers for each core has its own actor.
 func BenchmarkJournal(b *testing.B) {
 	for _, database := range largeDatabases {
 		b.Run(database.name+"/off", func(b *testing.B) { askWithJournal(b, database.open(b), nil) })

@@ -97,14 +97,19 @@ func getPage(ctx context.Context, site string, filter int) ([]byte, error) {
 	return io.ReadAll(body)
 }
 
+func attribute(html []byte, name string) string {
+	_, value, _ := bytes.Cut(html, []byte(name+`="`))
+	value, _, _ = bytes.Cut(value, []byte(`"`))
+	return string(value)
+}
+
 func followSocket(ctx context.Context, site string, filter int, receive func([]byte)) error {
 	page, err := getPage(ctx, site, filter)
 	if err != nil {
 		return err
 	}
-	_, token, _ := bytes.Cut(page, []byte(`data-ls-scope="`))
-	token, _, _ = bytes.Cut(token, []byte(`"`))
-	subscribe, err := json.Marshal(wire.Command{Type: "sub", Number: 1, Lists: true, Scopes: []wire.Subscribe{{Scope: "s", Token: string(token)}}})
+	scope := wire.Subscribe{Scope: "s", Token: attribute(page, "data-ls-scope"), Version: attribute(page, "data-ls-version")}
+	subscribe, err := json.Marshal(wire.Command{Type: "sub", Number: 1, Lists: true, Scopes: []wire.Subscribe{scope}})
 	if err != nil {
 		return err
 	}
@@ -119,6 +124,8 @@ func followSocket(ctx context.Context, site string, filter int, receive func([]b
 		var frame []byte
 		if _, frame, err = socket.Read(ctx); string(frame) == `{"t":"ping"}` {
 			err = socket.Write(ctx, websocket.MessageText, []byte(`{"t":"pong"}`))
+		} else if bytes.HasPrefix(frame, []byte(`{"t":"ok"`)) {
+			receive(page) // it is current
 		}
 		receive(frame)
 	}
