@@ -288,7 +288,7 @@ func (a Admin) checkWrite(ctx context.Context, r *Report, state string) {
 }
 
 func (a Admin) checkWork(ctx context.Context, r *Report) {
-	s, err := a.status(ctx)
+	s, err := a.status(ctx, MaxCount)
 	if err != nil {
 		for _, name := range []string{"backlog", "outboxes", "history", "dead letters"} {
 			r.add(name, Skip, "%v", err)

@@ -91,18 +91,25 @@ func (rt *Runtime) retentionStatus() RetentionStatus {
 func (a Admin) Now(ctx context.Context) (time.Time, error) { return a.rt.store.Now(ctx) }
 
 // Status reads counts and ages by a handful of index ranges, never a whole history.
-func (a Admin) Status(ctx context.Context) (Status, error) {
+func (a Admin) Status(ctx context.Context) (Status, error) { return a.StatusUpTo(ctx, MaxCount) }
+
+// StatusUpTo is Status with counts that stop at limit, which is cheaper if much is waiting. The limit is at most MaxCount, and 0 means that.
+func (a Admin) StatusUpTo(ctx context.Context, limit int) (Status, error) {
 	if err := a.may(ctx, "show", "runtime", ""); err != nil {
 		return Status{}, err
 	}
-	s, err := a.status(ctx)
+	limit, err := bounded("limit", limit, MaxCount, MaxCount)
+	if err != nil {
+		return Status{}, err
+	}
+	s, err := a.status(ctx, limit)
 	if err != nil {
 		return s, fmt.Errorf("status: %w", err)
 	}
 	return s, nil
 }
 
-func (a Admin) status(ctx context.Context) (Status, error) {
+func (a Admin) status(ctx context.Context, limit int) (Status, error) {
 	s := Status{Database: a.rt.store.Dialect(), Retention: a.rt.retentionStatus()}
 	list, err := a.processes(ctx)
 	if err != nil {
@@ -123,7 +130,7 @@ func (a Admin) status(ctx context.Context) (Status, error) {
 			s.Processes.Running++
 		}
 	}
-	c, err := a.rt.store.Count(ctx, MaxCount)
+	c, err := a.rt.store.Count(ctx, limit)
 	if err != nil {
 		return s, err
 	}

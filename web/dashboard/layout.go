@@ -117,8 +117,18 @@ func init() {
 	}.addQuery(2 * refresh)
 }
 
+// maxBadge is where the numbers in the menu stop. Every page has them, so they must be cheap.
+const maxBadge = 1000
+
+func (b badge) text() string {
+	if b.n >= maxBadge {
+		return number(maxBadge) + "+"
+	}
+	return number(b.n)
+}
+
 func readBadges(ctx context.Context, s source, _ string) (map[string]badge, error) {
-	status, err := s.admin.Status(ctx)
+	status, err := s.admin.StatusUpTo(ctx, maxBadge)
 	if err != nil {
 		return nil, err
 	}
