@@ -12,6 +12,9 @@ import (
 var (
 	// ErrUnauthorized is what a policy's refusal is; it is answered before anything is looked up.
 	ErrUnauthorized = errors.New("not allowed")
+	// ErrUndecided is what the error of a policy wraps if it cannot decide now, for example because its database is down. Access is denied,
+	// but not permanently: open pages ask again, and requests get status 503.
+	ErrUndecided = errors.New("the policy cannot decide now")
 	// ErrActorDestroyed wakes those who waited for a message of an actor that was destroyed.
 	ErrActorDestroyed = errors.New("the actor was destroyed")
 	// ErrCallCycle refuses Ask, Tell and Destroy from inside a turn: stage a Send instead.

@@ -22,7 +22,7 @@ type AdminRequest struct {
 
 // Policy decides who may do what. Each function returns nil to allow a request and an error to deny it. A function that is
 // nil denies every request, and one that panics denies that request. The runtime logs denied access: a function that is
-// nil as a warning with the name of its field.
+// nil as a warning with the name of its field. A function that could not look up a right returns an error that wraps ErrUndecided.
 //
 // A policy is asked before anything is looked up, so a denial does not reveal whether an actor exists. The functions must
 // be safe for concurrent use. They are not asked about what the runtime delivers itself: messages between actors, reminders

@@ -58,6 +58,32 @@ func TestQ8_PoliciesGetTheParametersAndCanRefuseAtEveryMoment(t *testing.T) {
 	})
 }
 
+func TestQ8_PagesContinueAfterThePolicyCouldNotDecide(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		var down atomic.Bool
+		policy := func(context.Context, actors.Request) error {
+			if down.Load() {
+				return fmt.Errorf("%w: %w", actors.ErrUndecided, errDown)
+			}
+			return nil
+		}
+		a := db.startConfig(runtime.Config{Policy: actors.Policy{Query: policy, Subscribe: policy}, InstallTriggers: true})
+		shared, own := a.open(card(1)), a.open(object(oneOrder.With(2), ownCard))
+		down.Store(true)
+		a.wantStatus(card(1), http.StatusServiceUnavailable)
+		db.exec("UPDATE orders SET status = 'paid' WHERE id = 2") // before the recheck
+		pass(30 * time.Second)
+		db.exec("UPDATE orders SET status = 'paid' WHERE id = 1")
+		pass(10 * time.Second)
+		wantText(t, shared, "open")
+		wantText(t, own, "open")
+		down.Store(false)
+		pass(2 * time.Second)
+		wantText(t, shared, "paid")
+		wantText(t, own, "paid")
+	})
+}
+
 func TestQ9_ReadsSeeNoValuesOfTheRequest(t *testing.T) {
 	onAllDatabases(t, func(t *testing.T, db *database) {
 		reads := 0

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/realtime/internal/guard"
+	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // access asks the application what a viewer may see.
@@ -76,6 +77,14 @@ func (a *access) ask(ctx context.Context, r actors.Request, f SubscribeFunc) err
 	return err
 }
 
+// refusalFor returns the reason with which a scope is refused after an error of a policy.
+func refusalFor(err error) wire.Reason {
+	if errors.Is(err, actors.ErrUndecided) {
+		return wire.Undecided
+	}
+	return wire.Denied
+}
+
 // withValues is a context that ends like one and has the values of another.
 type withValues struct {
 	context.Context
@@ -86,10 +95,11 @@ func (c withValues) Value(key any) any { return c.values.Value(key) }
 
 // rights are what the Query policy answered about an actor. It is asked once about each name.
 type rights struct {
-	page    *page
-	actor   actors.Address
-	ctx     context.Context
-	answers map[string]bool
+	page      *page
+	actor     actors.Address
+	ctx       context.Context
+	answers   map[string]bool
+	undecided bool // the policy could not decide about one of the names
 }
 
 // allow reports whether the viewer may see all of these components and values.
@@ -97,7 +107,8 @@ func (r *rights) allow(operations ...string) bool {
 	for _, name := range operations {
 		allowed, asked := r.answers[name]
 		if !asked {
-			allowed = r.page.hub.access.query(r.ctx, r.actor, name) == nil
+			err := r.page.hub.access.query(r.ctx, r.actor, name)
+			allowed, r.undecided = err == nil, r.undecided || errors.Is(err, actors.ErrUndecided)
 			if r.answers == nil {
 				r.answers = map[string]bool{}
 			}

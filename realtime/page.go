@@ -263,8 +263,9 @@ func (p *page) leave(s *scope) {
 
 // Delays after which clients ask again.
 const (
-	laterAfter = time.Second
-	newerAfter = 5 * time.Second
+	laterAfter     = time.Second
+	undecidedAfter = 600 * time.Millisecond // with the spreads of hub and client, less than 2 s (Q1)
+	newerAfter     = 5 * time.Second
 )
 
 // refuse answers a subscribe with a reason, or ends a running subscription. If after is zero, it depends on the reason.
@@ -273,6 +274,8 @@ func (p *page) refuse(number int64, name string, reason wire.Reason, after time.
 	case after > 0:
 	case reason == wire.Later:
 		after = pace.Spread(laterAfter)
+	case reason == wire.Undecided:
+		after = pace.Spread(undecidedAfter)
 	case reason == wire.Newer:
 		after = pace.Spread(newerAfter)
 	}
@@ -314,7 +317,7 @@ func (p *page) recheckActor(v *viewing) {
 	}
 	if err != nil {
 		p.hub.cfg.Metrics.Count(CountDenied, "recheck", 1)
-		p.endViewing(v, wire.Denied)
+		p.endViewing(v, refusalFor(err))
 		return
 	}
 	v.ctx = ctx
@@ -361,10 +364,10 @@ func (p *page) renderOwn(todo map[*topic.Subscription]map[*topic.Target]bool) {
 func (p *page) renderActor(v *viewing, targets map[*topic.Target]bool) {
 	actor := v.Topic.Actor
 	rights := rights{page: p, actor: actor, ctx: v.ctx}
-	if !rights.allow(actors.SnapshotOp) {
+	if err := p.hub.access.query(v.ctx, actor, actors.SnapshotOp); err != nil {
 		if p.ctx.Err() == nil {
 			p.hub.cfg.Metrics.Count(CountDenied, "render", 1)
-			p.endViewing(v, wire.Denied)
+			p.endViewing(v, refusalFor(err))
 		}
 		return
 	}

@@ -237,7 +237,7 @@ func (p *page) authorize(r *request) wire.Reason {
 	v, actor := r.scope.actor, r.token.Actor
 	ctx, err := p.hub.access.follow(p.ctx, actor)
 	if err != nil {
-		return wire.Denied
+		return refusalFor(err)
 	}
 	v.ctx = ctx
 	r.rights = rights{page: p, actor: actor, ctx: ctx}
@@ -256,6 +256,9 @@ func (p *page) authorize(r *request) wire.Reason {
 		if part.Refused && part.Parent == 0 {
 			r.hidden = append(r.hidden, part.Target.Name(actor))
 		}
+	}
+	if r.rights.undecided {
+		return wire.Undecided
 	}
 	r.scope.refused = r.rights.refused()
 	return ""

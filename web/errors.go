@@ -102,6 +102,8 @@ func errorOf(err error) *Error {
 		return &Error{Status: http.StatusUnprocessableEntity, Code: r.Code, Text: cmp.Or(r.Message, texts[CodeInvalid]), Cause: err}
 	}
 	switch {
+	case errors.Is(err, actors.ErrUndecided):
+		return newTemporary(CodeUnavailable, err)
 	case errors.Is(err, actors.ErrUnauthorized):
 		return newError(http.StatusForbidden, CodeForbidden, err)
 	case errors.Is(err, actors.ErrActorDestroyed):

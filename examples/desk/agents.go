@@ -49,10 +49,13 @@ func (d *desk) mayWorkOn(ctx context.Context, id TicketID) error {
 func (d *desk) checkAgent(ctx context.Context, condition string, value any) error {
 	var allowed bool
 	query := `SELECT EXISTS (SELECT 1 FROM agents WHERE name = $1 AND (sees_all OR ` + condition + `))`
-	if err := d.db.QueryRowContext(ctx, query, d.agent(ctx), value).Scan(&allowed); err != nil || allowed {
-		return err
+	if err := d.db.QueryRowContext(ctx, query, d.agent(ctx), value).Scan(&allowed); err != nil {
+		return fmt.Errorf("%w: %w", actors.ErrUndecided, err) // so that open pages continue after an outage
 	}
-	return errNoAccess
+	if !allowed {
+		return errNoAccess
+	}
+	return nil
 }
 
 func (d *desk) requireAgent(next http.Handler) http.Handler {

@@ -34,7 +34,7 @@ func TestFramesHaveAllFieldsOfTheirType(t *testing.T) {
 func TestClientsMayRetryOnlyAfterRetryableReasons(t *testing.T) {
 	for reason, want := range map[wire.Reason]bool{
 		wire.Denied: false, wire.Unknown: false, wire.BadToken: false, wire.Stale: false, wire.Limit: false, wire.BadRequest: false,
-		wire.Later: true, wire.Newer: true, wire.Failed: true,
+		wire.Later: true, wire.Undecided: true, wire.Newer: true, wire.Failed: true,
 	} {
 		if reason.Retry() != want {
 			t.Errorf("%s: retry %v, want %v", reason, !want, want)

@@ -43,7 +43,7 @@ func TestGoldenFrames(t *testing.T) {
 	}
 	for _, r := range protocol(t).Reasons {
 		f := wire.Frame{Type: "no", Number: 1, Scope: "s1", Reason: r.Reason, Retry: r.Retry}
-		f.After = map[wire.Reason]int64{wire.Later: 1500, wire.Newer: 7000}[r.Reason]
+		f.After = map[wire.Reason]int64{wire.Later: 1500, wire.Undecided: 900, wire.Newer: 7000}[r.Reason]
 		server["no-"+string(r.Reason)] = f
 	}
 	client := map[string]wire.Command{

@@ -84,12 +84,13 @@ const (
 	Limit      Reason = "limit"
 	BadRequest Reason = "bad_request"
 	Later      Reason = "later"
+	Undecided  Reason = "undecided"
 	Newer      Reason = "newer"
 	Failed     Reason = "error"
 )
 
 // Retry reports whether a client may ask again with the same token.
-func (r Reason) Retry() bool { return r == Later || r == Newer || r == Failed }
+func (r Reason) Retry() bool { return r == Later || r == Undecided || r == Newer || r == Failed }
 
 // Close codes beside those of RFC 6455.
 const (

@@ -3,6 +3,8 @@ package dashboard
 import (
 	"context"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"net/http"
 	"time"
 
@@ -98,8 +100,10 @@ var rightsOf = map[string]func(request any) []Access{}
 // log has an entry a minute while a page shows content, and one when a right is withdrawn.
 func mayFollow(ctx context.Context, admin runtime.Admin, r actors.Request) error {
 	for _, access := range rightsOf[r.Type](r.Input) {
-		if err := admin.Authorize(ctx, access); err != nil {
+		if err := admin.Authorize(ctx, access); errors.Is(err, actors.ErrUnauthorized) {
 			return err
+		} else if err != nil { // the audit log could not be written
+			return fmt.Errorf("%w: %w", actors.ErrUndecided, err)
 		}
 	}
 	return nil

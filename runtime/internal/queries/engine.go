@@ -118,7 +118,7 @@ func (e *Engine) Read(ctx context.Context, a actors.Address) (actors.Snapshot, e
 }
 
 // ReadSoon is Read for subscribes, which clients repeat by themselves. It lets the result pause after its last read, for up to a second.
-// While a failed result waits for its retry, it returns the last error.
+// Within a second of a failed read, it returns that error.
 func (e *Engine) ReadSoon(ctx context.Context, a actors.Address) (actors.Snapshot, error) {
 	return e.await(ctx, a, false)
 }
@@ -149,7 +149,7 @@ func (e *Engine) request(a actors.Address, urgent bool) (*sharedRead, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !urgent && r.failures > 0 && time.Now().Before(r.due) {
+	if !urgent && r.failures > 0 && time.Now().Before(r.shortPauseEnd) {
 		return nil, r.lastError
 	}
 	r.next.callers++

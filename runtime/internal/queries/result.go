@@ -166,7 +166,7 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 			r.due = now.Add(min(firstRetry<<min(r.failures, 10), lastRetry))
 			r.failures++
 		}
-		shared.err, r.lastError = got.err, got.err
+		shared.err, r.lastError, r.shortPauseEnd = got.err, got.err, now.Add(firstRetry)
 		return shared.callers == 0 && r.query.mayLogFailure(now)
 	}
 	pause := max(minPause, pauseFactor*got.took)
