@@ -67,8 +67,8 @@ func (e *encoder) append(to []byte, v reflect.Value) []byte {
 	case v.CanComplex():
 		return appendFloat(appendFloat(to, real(v.Complex())), imag(v.Complex()))
 	case kind == reflect.Struct:
-		for i := range v.NumField() {
-			to = e.append(to, v.Field(i))
+		for _, field := range v.Fields() {
+			to = e.append(to, field)
 		}
 		return to
 	case kind == reflect.Array:
