@@ -7,8 +7,10 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"os"
+	goruntime "runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -57,6 +59,7 @@ func newFixture(t *testing.T, cfg runtime.Config, options ...Option) *fixture {
 	f.live.Mount(f.router)
 	Mount(f.router, "/ops", f.rt.Runtime, f.live, options...)
 	f.site = webtest.Serve(t, f.live, f.router)
+	waitForHub(f.live)
 	f.mara = f.visitor("mara")
 	return f
 }
@@ -157,4 +160,14 @@ func (f *fixture) send(method, address string, form url.Values, header ...string
 		f.t.Fatal(err)
 	}
 	return response{answer.StatusCode, answer.Header, string(body)}
+}
+
+// waitForHub returns when the hub accepts connections, so that no page has to connect twice. No time passes in a bubble.
+func waitForHub(live *web.Live) {
+	for handler := live.Handler(); ; goruntime.Gosched() {
+		w := httptest.NewRecorder()
+		if handler.ServeHTTP(w, httptest.NewRequest(http.MethodHead, "/poll", nil)); w.Code == http.StatusNoContent {
+			return
+		}
+	}
 }

@@ -163,7 +163,7 @@ func (a *signApp) start() *signProcess {
 	}))
 	Mount(p.router, "/ops", rt, live)
 	p.site = webtest.Serve(a.t, live, p.router)
-	synctest.Wait() // until the hub runs, so that no page has to connect twice
+	waitForHub(live)
 	return p
 }
 
