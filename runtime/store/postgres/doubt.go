@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
@@ -56,13 +58,14 @@ func (s *Store) settle(ctx context.Context, d *doubt) (done bool, err error) {
 		return true, fmt.Errorf("%w: %w", store.ErrUnclear, err)
 	}
 	var found map[string]*mailbox.Instance
-	err = s.transact(ctx, "settle a flush", lockTimeout, func(w *work) error {
+	hasMessages := false
+	err = s.transact(ctx, "settle a flush", lockTimeout, func(w *work) (err error) {
 		w.lock(lockWait, slices.Sorted(maps.Keys(d.before)), nil) // waits for the backend that may still write the flush
-		err := w.sync()
+		hasMessages, err = w.hasMessages(d.flush)
 		found = w.Instances()
 		return err
 	})
-	done = err == nil && maps.EqualFunc(found, decided.Instances(), same)
+	done = err == nil && hasMessages && maps.EqualFunc(found, decided.Instances(), same)
 	if !done {
 		decided.Revert()
 	}
@@ -74,6 +77,24 @@ func (s *Store) settle(ctx context.Context, d *doubt) (done bool, err error) {
 		return true, fmt.Errorf("flush: %w", store.ErrUnclear)
 	}
 	return done, nil
+}
+
+// hasMessages reports whether all messages that a flush adds or commits are stored, and none is a dead letter. The instances alone do not
+// show that: another process changes them in the same way if it adds a message of its own, or gives one up.
+func (w *work) hasMessages(f *store.Flush) (bool, error) {
+	ids := append(column(f.Messages(), func(e *store.Enqueue) string { return e.Message.ID }),
+		column(f.Commits, func(c *store.Commit) string { return c.Message })...)
+	missing := len(ids)
+	w.query(loadIDs, func(rows pgx.Rows) error {
+		var m store.Message
+		err := scanMessage(rows, &m)
+		if m.Status != store.Dead {
+			missing--
+		}
+		return err
+	}, ids)
+	err := w.sync()
+	return missing == 0, err
 }
 
 // same reports whether two instances are alike in what the memory compares.

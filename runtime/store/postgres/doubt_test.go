@@ -70,3 +70,27 @@ func TestAFlushInDoubtIsSettled(t *testing.T) {
 		}
 	}
 }
+
+// The message of another process leaves the instance as the lost flush would have left it.
+func TestG1_MessageOfAnotherProcessDoesNotConfirmALostFlush(t *testing.T) {
+	other := openNew(t, lax)
+	h := newBlackhole(t)
+	o := open(t, h.dsn(t), postgres.Config{Schema: other.cfg.Schema, NoNotify: true, Limit: 2 * time.Second})
+	t.Cleanup(h.end)
+	list := warmActors(t, o, 1)
+	flusher(t, o)(commits(list))
+	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{list[0].enqueue()}}) // prepares the statements of the lost flush
+
+	lost := &store.Flush{Enqueues: []*store.Enqueue{tell(list[0].key.ID)}}
+	h.dark.Store(true)
+	if err := o.Flush(t.Context(), lost); !errors.Is(err, store.ErrUnclear) {
+		t.Fatalf("got %v, want unclear", err)
+	}
+	h.dark.Store(false)
+	flush(t, other, &store.Flush{Enqueues: []*store.Enqueue{tell(list[0].key.ID)}})
+
+	err := o.Flush(t.Context(), lost)
+	if _, _, found, _ := other.Message(t.Context(), lost.Enqueues[0].Message.ID); err == nil && found == store.Missing {
+		t.Error("the flush succeeded, but its message is not stored")
+	}
+}
