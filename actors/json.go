@@ -52,6 +52,9 @@ func (e *TooLarge) Error() string {
 	return fmt.Sprintf("%s has %d bytes, the limit is %d", e.What, e.Bytes, e.Limit)
 }
 
+// maxPooledBytes limits the buffers that are kept for later documents.
+const maxPooledBytes = 64 << 10
+
 var encodeBuffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
 // EncodeDocument turns v into the JSON text that is stored, byte for byte. The error is an *InvalidDocument (which
@@ -64,7 +67,7 @@ func EncodeDocument(what string, v any, limit int) (doc json.RawMessage, err err
 	}()
 	buf := encodeBuffers.Get().(*bytes.Buffer)
 	defer func() {
-		if buf.Cap() <= 1<<16 {
+		if buf.Cap() <= maxPooledBytes {
 			encodeBuffers.Put(buf)
 		}
 	}()
@@ -140,17 +143,35 @@ func decode(what string, doc []byte, into any, strict bool) (err error) {
 			err = panickedDocument(what, "decoding", p)
 		}
 	}()
-	dec := json.NewDecoder(bytes.NewReader(doc))
-	dec.UseNumber()
+	dec := decoders.Get().(*decoder)
+	dec.input.Reset(doc)
 	if strict {
 		dec.DisallowUnknownFields()
 	}
+	start := dec.InputOffset()
 	if err := dec.Decode(into); err != nil {
 		removeValues(err)
 		return &InvalidDocument{What: what, Reason: strings.TrimPrefix(err.Error(), "json: ")}
 	}
+	if readAll := dec.InputOffset()-start == int64(len(doc)); readAll && !strict && len(doc) <= maxPooledBytes {
+		decoders.Put(dec)
+	}
 	return nil
 }
+
+// decoder reads one document after the other. A new json.Decoder for each would allocate 2 KB, which is more than most documents have.
+// It can be used again only if it has not failed and has nothing left in its buffer.
+type decoder struct {
+	*json.Decoder
+	input bytes.Reader
+}
+
+var decoders = sync.Pool{New: func() any {
+	d := &decoder{}
+	d.Decoder = json.NewDecoder(&d.input)
+	d.UseNumber()
+	return d
+}}
 
 // removeValues removes what the document holds from the errors of the standard library: errors are logged, and arguments
 // and state must not be.

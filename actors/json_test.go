@@ -259,6 +259,18 @@ type panickyDecode struct{}
 
 func (*panickyDecode) UnmarshalJSON([]byte) error { panic("cannot read") }
 
+func TestDecodingADocumentDoesNotAffectTheNextOne(t *testing.T) {
+	for _, before := range []string{`1`, `{"n":1} {"n":2}`, `{"n":`, `{"n":1} `, `]`, ``} {
+		var ignored any
+		actors.DecodeStrict("arguments", []byte(before), &ignored, 100)
+		actors.DecodeDocument("state", []byte(before), &ignored)
+		var got struct{ N int }
+		if err := actors.DecodeDocument("state", []byte(`{"n":7,"unknown":true}`), &got); err != nil || got.N != 7 {
+			t.Errorf("after %q: got %d, %v; want 7", before, got.N, err)
+		}
+	}
+}
+
 func TestDecodePanicIsAnError(t *testing.T) {
 	err := actors.DecodeDocument("state", []byte(`{}`), &panickyDecode{})
 	if _, ok := errors.AsType[*actors.InvalidDocument](err); !ok {
