@@ -157,7 +157,7 @@ func (rt *Runtime) tellAll(ctx context.Context, calls []actors.Call) []actors.To
 		pending[n] = rt.newEnqueue(spanned, e, nil)
 		items = append(items, pending[n].item)
 	}
-	rt.writer.Submit(items...)
+	rt.writer.Submit(groupByActor(items)...)
 	for n, p := range pending {
 		if p == nil {
 			continue
@@ -169,6 +169,23 @@ func (rt *Runtime) tellAll(ctx context.Context, calls []actors.Call) []actors.To
 		}
 	}
 	return told
+}
+
+// groupByActor moves the items of each actor behind its first one, in their order. So few flushes have to lock and write each actor.
+func groupByActor(items []*groupcommit.Item) []*groupcommit.Item {
+	if len(items) < 3 {
+		return items
+	}
+	byActor := map[actors.Address][]*groupcommit.Item{}
+	for _, i := range items {
+		byActor[i.Actor] = append(byActor[i.Actor], i)
+	}
+	grouped := make([]*groupcommit.Item, 0, len(items))
+	for _, i := range items {
+		grouped = append(grouped, byActor[i.Actor]...)
+		delete(byActor, i.Actor)
+	}
+	return grouped
 }
 
 // enqueue stores a message. If caller is not nil, it then waits for that message.

@@ -11,6 +11,9 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
+// justStarted is for how long after the start of a run a call for its result waits without reading it first.
+const justStarted = 20 * time.Millisecond
+
 // ResultCall implements actors.Client.
 func (rt *Runtime) ResultCall(ctx context.Context, typ, id, workflow string) (json.RawMessage, error) {
 	if err := rt.check(ctx, false); err != nil {
@@ -34,7 +37,7 @@ func (rt *Runtime) waitForRun(ctx context.Context, a actors.Address, workflow st
 	var known store.Run
 	for {
 		caller := rt.callers.AddForRun(a) // before the run is read, so that its end is not missed
-		run, outcome, err := rt.store.LatestRun(ctx, a)
+		run, outcome, err := rt.latestRun(ctx, a, workflow, known.ID == "" && !endsWithin(ctx, 2*pause))
 		switch {
 		case err != nil && known.ID == "":
 			rt.callers.Remove(caller)
@@ -69,6 +72,21 @@ func (rt *Runtime) waitForRun(ctx context.Context, a actors.Address, workflow st
 			return nil, &actors.AskTimeout{Message: started, Waited: time.Since(began), For: "running", Cause: ctx.Err()}
 		}
 	}
+}
+
+// latestRun returns the actor's latest run. With mayLag it does not read a run that this process has just started, and calls it unfinished.
+// If another process has ended it, the caller learns that from its next read.
+func (rt *Runtime) latestRun(ctx context.Context, a actors.Address, workflow string, mayLag bool) (store.Run, store.Outcome, error) {
+	if run, ok := rt.activations.StartedRun(a); ok && mayLag && run.Workflow == workflow && time.Since(run.At) < justStarted {
+		return store.Run{ID: run.ID, Instance: run.Instance, Workflow: run.Workflow, Status: actors.RunUnfinished}, store.Done, nil
+	}
+	return rt.store.LatestRun(ctx, a)
+}
+
+// endsWithin reports whether the deadline of ctx is less than d away.
+func endsWithin(ctx context.Context, d time.Duration) bool {
+	deadline, ok := ctx.Deadline()
+	return ok && time.Until(deadline) < d
 }
 
 func resultOfRun(r *store.Run) (json.RawMessage, error) {

@@ -54,3 +54,23 @@ func TestF37_TellMany(t *testing.T) {
 		}
 	})
 }
+
+func TestF37_MessagesOfEachActorKeepTheirOrder(t *testing.T) {
+	typ := actors.Define("account", func() purchase { return purchase{} })
+	pay := actors.Message[int, int](typ, "pay")
+	pay.Handle(func(_ *purchase, _ *actors.Turn[purchase], n int) (int, error) { return n, nil })
+	const accounts = 7
+	var deliveries []actors.Delivery[purchase, int]
+	for i := range 600 {
+		deliveries = append(deliveries, actors.Delivery[purchase, int]{To: typ.Ref(fmt.Sprint(i % accounts))})
+	}
+	told, err := pay.TellMany(t.Context(), idle(t, openStore(t), patient(typ)), deliveries)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, d := range told {
+		if m := d.Message; d.Err != nil || m.ActorID != fmt.Sprint(i%accounts) || m.Sequence != int64(1+i/accounts) {
+			t.Fatalf("message %d is number %d of account %s, %v", i, m.Sequence, m.ActorID, d.Err)
+		}
+	}
+}

@@ -174,3 +174,25 @@ func TestW9_TimeoutIsFixedWhenTheWaitBegins(t *testing.T) {
 		}
 	})
 }
+
+func TestDrainWaitsForAllCallsOfARun(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		offices := actors.Define("office", func() purchase { return purchase{} })
+		decideAll := actors.Workflow[int, actors.None](offices, "decide_all")
+		decideAll.Handle(func(office *purchase, run *actors.Run[purchase], n int) (actors.None, error) {
+			_, err := actors.Parallel(run, n, make([]string, n), func(run *actors.Run[purchase], decision string) (actors.None, error) {
+				return decide.Call(run, purchases.Ref("a"), decision)
+			})
+			office.Status = "done"
+			return actors.None{}, err
+		})
+		rt := runtimetest.Open(t, offices, purchases)
+		if _, err := decideAll.Ask(t.Context(), rt, offices.Ref("main"), 30); err != nil {
+			t.Fatal(err)
+		}
+		rt.Drain(t)
+		if office, err := offices.Ref("main").Snapshot(t.Context(), rt); err != nil || office.Status != "done" {
+			t.Errorf("the office is %q, %v; want done", office.Status, err)
+		}
+	})
+}

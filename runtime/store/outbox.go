@@ -120,6 +120,7 @@ type Send struct {
 	To      Key
 	Message Message // Operation, Arguments, IdempotencyKey, Fingerprint, MaxAttempts, Meta
 	When    actors.When
+	Delay   time.Duration // until it is moved into the mailbox
 }
 
 // Answer returns the message that reports how a call of m has ended to the run that waits for it (F14). It has no id yet.

@@ -25,7 +25,7 @@ const (
 	// maxFlush limits the items of one transaction.
 	maxFlush = 256
 	// minSecondFlush is how many ends of turns and effects must wait for another flush to start beside the running one.
-	minSecondFlush = 12
+	minSecondFlush = 20
 	// minRetry is how long a flush is tried again at least, before its items get the error.
 	minRetry = 10 * time.Second
 )
@@ -233,10 +233,12 @@ func (w *Writer) countForOther() (n int) {
 // pick moves items that fit from those pending to the given ones, up to limit, and drops those that were withdrawn.
 func (w *Writer) pick(items []*Item, limit int, fits func(*Item) bool) []*Item {
 	w.pending = slices.DeleteFunc(w.pending, func(i *Item) bool {
-		if i.withdrawn {
+		switch {
+		case len(items) == limit:
+			return false
+		case i.withdrawn:
 			return true
-		}
-		if len(items) == limit || !fits(i) {
+		case !fits(i):
 			return false
 		}
 		i.inFlush = true

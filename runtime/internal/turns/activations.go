@@ -33,6 +33,7 @@ type activation struct {
 
 	// The lock of Activations guards these fields.
 	stamp     actors.Stamp // of the committed state that is in memory
+	started   StartedRun   // zero once a turn is about to end it
 	lease     lease
 	renewing  bool // a renewal was not answered yet
 	busy      bool // a turn runs or its end is being committed
@@ -100,6 +101,28 @@ func (l *Activations) committedState(a actors.Address) (actors.Stamp, bool) {
 func (l *Activations) setCommittedState(act *activation, s actors.Stamp) {
 	l.mu.Lock()
 	act.stamp = s
+	l.mu.Unlock()
+}
+
+// StartedRun is a run of a workflow that a turn of this process has started.
+type StartedRun struct {
+	ID, Workflow, Instance string
+	At                     time.Time
+}
+
+// StartedRun returns the run that this process has started for the actor and has not ended. Another process may have ended it since.
+func (l *Activations) StartedRun(a actors.Address) (StartedRun, bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if act := l.byActor[a]; act != nil {
+		return act.started, act.started.ID != ""
+	}
+	return StartedRun{}, false
+}
+
+func (l *Activations) setStartedRun(act *activation, run StartedRun) {
+	l.mu.Lock()
+	act.started = run
 	l.mu.Unlock()
 }
 

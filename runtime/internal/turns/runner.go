@@ -82,6 +82,9 @@ func (r *Runner) run(act *activation, t *store.Turn) {
 func (r *Runner) commit(act *activation, t *store.Turn, c *store.Commit, change *actor.Change) {
 	c.Fence, c.ClaimNext = act.fence, r.mayContinue(act, t)
 	r.Effects.Claim(c)
+	if c.Run != nil && c.Run.Status != "" {
+		r.Activations.setStartedRun(act, StartedRun{})
+	}
 	r.Writer.Submit(&groupcommit.Item{Commit: c, Actor: act.Address, Done: func(err error) {
 		r.Effects.Committed(act.Address, c, err)
 		switch {
@@ -116,6 +119,9 @@ func (r *Runner) committed(act *activation, t *store.Turn, c *store.Commit, chan
 	act.Committed(c, change)
 	if c.State != nil {
 		r.Activations.setCommittedState(act, stampOf(c))
+	}
+	if c.Run != nil && c.Run.Started && c.Run.Status == "" {
+		r.Activations.setStartedRun(act, StartedRun{ID: c.Run.ID, Workflow: c.Run.Workflow, Instance: c.Fence.Instance, At: time.Now()})
 	}
 	if c.Broadcast != nil {
 		r.Notify.Broadcast(*c.Broadcast)

@@ -250,15 +250,15 @@ func (w *work) read(needs *mailbox.Needs) error {
 			keys = append(keys, keyOf(i.ID, m.IdempotencyKey))
 		}
 	}
-	var queued []any
-	for _, l := range needs.Live {
-		i := w.Instance(l.Instance)
-		switch {
-		case i == nil || i.Head+l.Behind >= i.Next:
-		case l.Behind == 0:
+	for _, id := range needs.Heads {
+		if i := w.Instance(id); i != nil && i.Head < i.Next {
 			ids = append(ids, i.HeadID)
-		default:
-			queued = append(queued, i.ID, i.Head+l.Behind)
+		}
+	}
+	var queued []any
+	for _, p := range needs.Next {
+		if i := w.Instance(p.Instance); i != nil && p.Sequence < i.Next {
+			queued = append(queued, i.ID, p.Sequence)
 		}
 	}
 	if err := w.tick(ids); err != nil {

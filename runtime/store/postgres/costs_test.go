@@ -35,28 +35,28 @@ func (*sent) TraceBatchEnd(context.Context, *pgx.Conn, pgx.TraceBatchEndData) {}
 // where all that it is about is known; a scan beside other items costs one more.
 const costs = `
                                1: stmts commits  trips    200: stmts commits  trips
-flush: enqueue, new actors           10       1      2            10       1      2
+flush: enqueue, new actors            9       1      2             9       1      2
 flush: commit                         6       1      1             6       1      1
 flush: enqueue, warm actors           6       1      1             6       1      1
 flush: enqueue behind                 6       1      1             6       1      1
-flush: commit, claim next             9       1      2             9       1      2
-flush: commit and enqueue            14       1      2            14       1      2
-flush: enqueue with a key            11       1      2            11       1      2
+flush: commit, claim next             8       1      2             8       1      2
+flush: commit and enqueue            13       1      2            13       1      2
+flush: enqueue with a key            10       1      2            10       1      2
 flush: commit, run begins             7       1      1             7       1      1
 flush: commit, run goes on            6       1      1             6       1      1
 flush: commit, run ends               7       1      1             7       1      1
-flush: failure                       10       1      2            10       1      2
+flush: failure                        9       1      2             9       1      2
 flush: last failure                  10       1      2            10       1      2
 flush: renew                          5       1      1             5       1      1
-flush: release                        9       1      2             9       1      2
+flush: release                        8       1      2             8       1      2
 flush: scan                           7       1      2             7       1      2
-flush: commit, everything            14       1      2            14       1      2
+flush: commit, everything            13       1      2            13       1      2
 flush: broadcast handed on            4       1      1             4       1      1
-deliver sends                        15       1      3            15       1      3
-fire reminders                       12       1      3            12       1      3
+deliver sends                        14       1      3            14       1      3
+fire reminders                       11       1      3            11       1      3
 claim effects                         2       1      1             2       1      1
 renew effects                         2       1      1             2       1      1
-flush: effects finished              11       1      2            11       1      2
+flush: effects finished              10       1      2            10       1      2
 take broadcasts                       2       1      1             2       1      1
 snapshots                             2       0      1             2       0      1
 stamps                                2       0      1             2       0      1
@@ -69,13 +69,13 @@ processes                             2       0      1             2       0    
 revocations                           2       0      1             2       0      1
 dead letters                          2       0      1             2       0      1
 oldest effects                        2       0      1             2       0      1
-retry                                13       1      4            13       1      4
-pause                                10       1      3            10       1      3
+retry                                12       1      4            12       1      4
+pause                                 9       1      3             9       1      3
 revoke                                6       1      2             6       1      2
 register                              4       1      2             4       1      2
 beat                                  2       1      1             2       1      1
 recover, leases over                 15       1      5            15       1      5
-leave                                16       1      6            16       1      6
+leave                                15       1      6            15       1      6
 destroy                              18       1      2            18       1      2
 sweep                                 6       1      3             6       1      3
 `

@@ -14,7 +14,6 @@ var (
 	effectsClaim  = declare("EffectsClaim")
 	effectsRenew  = declare("EffectsRenew")
 	effectAgain   = declare("EffectAgain")
-	effectDone    = declare("EffectDone")
 	effectFail    = declare("EffectFail")
 	effectsFailed = declare("EffectsFailed")
 	effectsRead   = declare("Effects")

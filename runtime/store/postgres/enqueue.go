@@ -2,7 +2,6 @@ package postgres
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/jackc/pgx/v5"
 
@@ -33,7 +32,7 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 	}
 	var err error
 	for range 4 {
-		if err = s.enqueueTx(ctx, t.tx, e); err == nil || !s.raced(err) && err != errJustMade {
+		if err = s.enqueueTx(ctx, t.tx, e); err == nil || !s.raced(err) {
 			break
 		}
 	}
@@ -43,9 +42,6 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 	}
 	return translate("enqueue in a transaction", err)
 }
-
-// errJustMade is an actor that was made between the locking and the reading.
-var errJustMade = fmt.Errorf("the actor was made just now: %w", store.ErrTransient)
 
 func (s *Store) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) error {
 	w := newWork(&pipe{to: tx, ctx: ctx, store: s, guest: true})
@@ -64,9 +60,6 @@ func (s *Store) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) erro
 		}
 		if err := w.Enqueue(e); err != nil {
 			return err
-		}
-		if e.Outcome == store.Busy {
-			return errJustMade
 		}
 		w.save()
 		return w.sync()

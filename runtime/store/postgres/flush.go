@@ -138,16 +138,15 @@ func (w *work) scanAll(scans []*store.Scan) error {
 		return nil
 	}
 	var only []string
-	var live []mailbox.Live
 	for _, s := range scans {
 		s.Claimed, s.Dead = nil, nil
 		if s.Only != "" {
-			only, live = append(only, s.Only), append(live, mailbox.Live{Instance: s.Only})
+			only = append(only, s.Only)
 		}
 	}
 	if len(only) > 0 {
 		w.lock(lockSkip, only, nil)
-		w.loadLive(live)
+		w.loadHeads(only)
 	}
 	found := make([][]string, len(scans))
 	for n, s := range scans {

@@ -41,10 +41,7 @@ func (w *work) pause(k store.Key, paused bool) (store.Outcome, error) {
 		return "", err
 	}
 	i := w.Actor(k)
-	switch {
-	case i == nil && w.IsBusyActor(k):
-		return "", errJustMade
-	case i == nil:
+	if i == nil {
 		return store.Missing, nil
 	}
 	if err := w.Pause(i, paused); err != nil {

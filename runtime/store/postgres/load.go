@@ -16,9 +16,8 @@ var (
 	lockWait       = declare("LockWait")
 	createLock     = declare("CreateLock")
 	createLockWait = declare("CreateLockWait")
-	loadInstances  = declare("Load")
 	loadHeads      = declare("LoadHeads")
-	loadMessage    = declare("LoadMessage")
+	loadQueued     = declare("LoadQueued")
 	loadIDs        = declare("LoadIDs")
 	loadKeys       = declare("LoadKeys")
 	loadBroadcasts = declare("LoadBroadcasts")
@@ -30,13 +29,12 @@ var (
 type work struct {
 	*pipe
 	*mailbox.Batch
-	locked map[string]bool // instances
 	// remembered: the transaction decides by what the store remembers and can read nothing.
 	remembered bool
 }
 
 func newWork(p *pipe) *work {
-	w := &work{pipe: p, locked: map[string]bool{}}
+	w := &work{pipe: p}
 	w.Batch = mailbox.New(w)
 	return w
 }
@@ -47,7 +45,8 @@ func (w *work) load(f *store.Flush, how statement) {
 	w.lockNew(how, needs.Actors)
 	w.lock(how, needs.Instances, needs.Actors)
 	w.loadEffects(needs.Effects)
-	w.loadLive(needs.Live)
+	w.loadHeads(needs.Heads)
+	w.loadQueued(needs.Next)
 	w.loadStored(needs.Messages)
 	w.loadBroadcasts(needs.Broadcasts, f.Delivered)
 }
@@ -80,30 +79,26 @@ func (s *Store) lockNumber(k store.Key) int64 {
 	return int64(h.Sum64())
 }
 
-// lock gathers the locking and then the reading of instances, by id and by actor.
+// lock gathers the locking and reading of instances, by id and by actor, and then the reading of the clock.
 func (w *work) lock(how statement, ids []string, actors []store.Key) {
 	types, actorIDs := addresses(actors)
 	ids = list(ids)
 	w.enter(ids, actors)
+	var row mailbox.Instance
+	var locked bool
+	columns := instanceColumns(&row, &locked)
 	w.query(how, func(rows pgx.Rows) error {
-		var id string
-		err := rows.Scan(&id)
-		w.locked[id] = true
-		return err
-	}, ids, types, actorIDs)
-	w.clock(&w.Now)
-	w.query(loadInstances, func(rows pgx.Rows) error {
-		i := &mailbox.Instance{}
-		if err := rows.Scan(instanceColumns(i)...); err != nil {
+		if err := rows.Scan(columns...); err != nil {
 			return err
 		}
-		if w.locked[i.ID] {
-			w.AddInstance(i)
+		if locked {
+			w.AddInstance(new(row))
 		} else {
-			w.AddBusy(i.ID, i.Actor)
+			w.AddBusy(row.ID, row.Actor)
 		}
 		return nil
 	}, ids, types, actorIDs)
+	w.clock(&w.Now)
 }
 
 // instanceColumns is where the statements that read instances put their columns.
@@ -142,12 +137,32 @@ func (w *work) addMessage(rows pgx.Rows) error {
 	return err
 }
 
-// loadLive gathers the reading of live messages, each by its distance from the head.
-func (w *work) loadLive(live []mailbox.Live) {
-	if len(live) > 0 {
-		w.query(loadHeads, w.addMessage,
-			column(live, func(l mailbox.Live) string { return l.Instance }), column(live, func(l mailbox.Live) int64 { return l.Behind }))
+// loadHeads gathers the reading of the first messages of mailboxes.
+func (w *work) loadHeads(instances []string) {
+	if len(instances) > 0 {
+		w.query(loadHeads, w.addMessage, instances)
 	}
+}
+
+// loadQueued gathers the reading of messages of instances that are locked by then.
+func (w *work) loadQueued(places []mailbox.Place) {
+	if len(places) == 0 {
+		return
+	}
+	var row store.Message
+	var times [3]int64
+	columns := messageColumns(&row, &times)
+	w.query(loadQueued, func(rows pgx.Rows) error {
+		if err := rows.Scan(columns...); err != nil {
+			return err
+		}
+		if i := w.Instance(row.Instance); i != nil {
+			setTimes(&row, &times)
+			row.Type, row.ActorID = i.Actor.Type, i.Actor.ID
+			w.AddMessage(&mailbox.Message{Message: row})
+		}
+		return nil
+	}, column(places, func(p mailbox.Place) string { return p.Instance }), column(places, func(p mailbox.Place) int64 { return p.Sequence }))
 }
 
 // ReadLive implements mailbox.Reader.
@@ -155,11 +170,14 @@ func (w *work) ReadLive(i *mailbox.Instance, sequence int64) (found *mailbox.Mes
 	if w.remembered {
 		return nil, errNotRemembered
 	}
-	w.query(loadMessage, func(rows pgx.Rows) error {
+	w.query(loadQueued, func(rows pgx.Rows) error {
 		found = &mailbox.Message{}
-		return scanMessage(rows, &found.Message)
-	}, i.ID, sequence)
-	return found, w.sync()
+		err := scanMessage(rows, &found.Message)
+		found.Type, found.ActorID = i.Actor.Type, i.Actor.ID
+		return err
+	}, []string{i.ID}, []int64{sequence})
+	err = w.sync()
+	return found, err
 }
 
 // loadStored gathers the reading of messages whose ids or keys enqueues have.
@@ -217,7 +235,6 @@ func (w *work) loadReady(rows pgx.Rows) (string, error) {
 	}
 	setTimes(&m.Message, &times)
 	i.HasState = true
-	w.locked[i.ID] = true
 	if w.AddInstance(i) == i {
 		w.AddMessage(m)
 	}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -147,7 +146,7 @@ func (m *memory) delivered(ids []string) {
 
 // recall returns the instances that f is about, or nil if f needs to read something. What it returns does not change.
 func (m *memory) recall(f *store.Flush) map[string]*remembered {
-	if len(f.Scans)+len(f.EndedEffects())+len(f.Failures)+len(f.Releases) > 0 || f.OnlyScans() {
+	if len(f.Scans)+len(f.Failures)+len(f.Releases) > 0 || f.OnlyScans() {
 		return nil
 	}
 	m.mu.Lock()
@@ -161,12 +160,17 @@ func (m *memory) recall(f *store.Flush) map[string]*remembered {
 		return true
 	}
 	for _, c := range f.Commits {
-		if r := m.instances[c.Fence.Instance]; !add(r) || c.Action != nil || c.Broadcast != nil && !r.broadcastKnown {
+		if r := m.instances[c.Fence.Instance]; !add(r) || c.Action != nil || len(c.CancelledEffects) > 0 || c.Broadcast != nil && !r.broadcastKnown {
 			return nil
 		}
 	}
 	for _, x := range f.Renewals {
 		if !add(m.instances[x.Fence.Instance]) {
+			return nil
+		}
+	}
+	for _, o := range f.Effects { // settle needs the message to find out whether the end was written
+		if !o.Success || o.Again || o.Message == nil || !add(m.instances[o.Instance]) {
 			return nil
 		}
 	}
@@ -226,7 +230,7 @@ func (s *Store) flushRemembered(ctx context.Context, f *store.Flush) (done bool,
 		if len(f.Delivered) > 0 {
 			w.exec(broadcastDelivered, f.Delivered)
 		}
-		w.compare(before, f.Enqueues, d.now)
+		w.compare(before, f, d.now)
 		return w.decide(d)
 	})
 	switch {
@@ -251,6 +255,9 @@ func (w *work) decide(d *doubt) error {
 			w.AddPending(id, nil)
 		}
 	}
+	for _, o := range d.flush.Effects {
+		w.AddEffect(o.ID, mailbox.Effect{Instance: o.Instance, Owner: o.Owner, Attempt: o.Attempt})
+	}
 	if err := w.Apply(d.flush); err != nil {
 		return err
 	}
@@ -261,11 +268,11 @@ func (w *work) decide(d *doubt) error {
 	return nil
 }
 
-// compare gathers the locking of instances and their comparison with what is remembered, and the look for the keys of enqueues.
-func (w *work) compare(before map[string]*remembered, es []*store.Enqueue, now int64) {
-	list := slices.SortedFunc(maps.Values(before), func(a, b *remembered) int { return strings.Compare(a.ID, b.ID) })
+// compare gathers the locking of instances and effects, their comparison with what is remembered, and the look for the keys of enqueues.
+func (w *work) compare(before map[string]*remembered, f *store.Flush, now int64) {
+	list := slices.Collect(maps.Values(before))
 	instances, keys := []string{}, []string{}
-	for _, e := range es {
+	for _, e := range f.Enqueues {
 		if m := &e.Message; m.IdempotencyKey != "" {
 			n := slices.IndexFunc(list, func(r *remembered) bool { return r.Actor == store.Key{Type: m.Type, ID: m.ActorID} })
 			instances, keys = append(instances, list[n].ID), append(keys, m.IdempotencyKey)
@@ -285,5 +292,8 @@ func (w *work) compare(before map[string]*remembered, es []*store.Enqueue, now i
 		column(list, func(r *remembered) string { return r.Token }),
 		column(list, func(r *remembered) int64 { return r.Generation }),
 		column(list, func(r *remembered) int64 { return r.LeaseUntil }),
-		now, offset, instances, keys)
+		now, offset, instances, keys,
+		column(f.Effects, func(o *store.EffectOutcome) string { return o.ID }),
+		column(f.Effects, func(o *store.EffectOutcome) string { return o.Owner }),
+		column(f.Effects, func(o *store.EffectOutcome) int { return o.Attempt }))
 }

@@ -31,6 +31,7 @@ type world struct {
 	boxes   []map[string]string       // instances that each process knows, by actor
 	news    []map[string]bool         // broadcasts of each process that were not handed on
 	effects []string                  // that no turn has dropped
+	claimed []store.Effect            // by commits; they may have ended since
 	offset  time.Duration
 	said    []string
 }
@@ -62,6 +63,9 @@ func (w *world) step(r *rand.Rand, n int) {
 		return
 	}
 	f := &store.Flush{}
+	if len(w.claimed) > 0 && r.IntN(4) == 0 {
+		f.Effects = append(f.Effects, w.endEffect(r, owner, n))
+	}
 	for range 1 + r.IntN(6)/4 {
 		a := actor()
 		turn, running := w.turns[p][a]
@@ -111,6 +115,9 @@ func (w *world) step(r *rand.Rand, n int) {
 			case 1:
 				c.DroppedEffects = w.effects
 				w.effects = nil
+			case 2:
+				c.Effects = []store.Effect{{ID: turn.ID + "-effect", Instance: turn.Fence.Instance, Name: "charge", MaxAttempts: 1, Owner: owner, Lease: aWhile}}
+				w.claimed = append(w.claimed, c.Effects[0])
 			}
 			f.Commits = append(f.Commits, c)
 		}
@@ -131,6 +138,17 @@ func (w *world) step(r *rand.Rand, n int) {
 		w.t.Fatal(err)
 	}
 	w.hear(p, f, say)
+}
+
+// endEffect returns the end of the last effect that was claimed. Its owner or attempt may be wrong, and it may have ended before.
+func (w *world) endEffect(r *rand.Rand, owner string, n int) *store.EffectOutcome {
+	e, done := w.claimed[len(w.claimed)-1], tell("")
+	done.Message.ID = fmt.Sprint("done-", n)
+	done.Claim = &store.Claim{Owner: owner, Token: done.Message.ID, Lease: aWhile}
+	if r.IntN(4) == 0 {
+		owner = "another process"
+	}
+	return &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: owner, Attempt: 1 + r.IntN(4)/3, Success: r.IntN(5) > 0, Message: done}
 }
 
 // meddle changes, now and then, what no flush does.
@@ -181,7 +199,10 @@ func (w *world) hear(p int, f *store.Flush, say func(string, ...any)) {
 	for _, x := range f.Releases {
 		say("release: %s", x.Outcome)
 	}
-	for _, e := range f.Enqueues {
+	for _, o := range f.Effects {
+		say("effect %s: %s", o.ID, o.Outcome)
+	}
+	for _, e := range f.Messages() {
 		var turn *store.Turn
 		cached, history := false, ""
 		if e.Claimed != nil {
@@ -197,6 +218,10 @@ func (w *world) hear(p int, f *store.Flush, say func(string, ...any)) {
 	}
 }
 
+func (w *world) statements() int64 {
+	return w.stores[0].Stats().Statements + w.stores[1].Stats().Statements
+}
+
 // tables is what the database holds, but for what differs between worlds: ids of instances and times.
 func (w *world) tables() string {
 	var out strings.Builder
@@ -208,7 +233,7 @@ func (w *world) tables() string {
 			JOIN %[1]s.lockstep_instances i ON i.id = m.instance_id ORDER BY m.id`,
 		`SELECT i.actor_id FROM %[1]s.lockstep_ready r JOIN %[1]s.lockstep_instances i ON i.id = r.instance_id ORDER BY actor_id`,
 		`SELECT concat_ws(' ', actor_id, id, workflow, status, ended_at IS NULL) FROM %[1]s.lockstep_runs ORDER BY actor_id`,
-		`SELECT id FROM %[1]s.lockstep_effects ORDER BY id`,
+		`SELECT concat_ws(' ', id, state, owner) FROM %[1]s.lockstep_effects ORDER BY id`,
 		`SELECT concat_ws(' ', actor_id, id, revision, previous, names, shared, owner) FROM %[1]s.lockstep_broadcasts ORDER BY actor_id`,
 	} {
 		rows, err := c.Query(w.t.Context(), fmt.Sprintf(of, w.stores[0].cfg.Schema))
@@ -233,13 +258,17 @@ func (w *world) tables() string {
 // What a store remembers of the instances that it left behind changes nothing but the number of round trips: two
 // processes get the same answers and leave the same rows as two that read everything.
 func TestMemoryChangesNoAnswer(t *testing.T) {
-	saved := 0
+	cheaper := 0 // steps in which the memory saved statements
 	for seed := range uint64(10) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			knows, reads := newWorld(t, false), newWorld(t, true)
 			for n := range 500 {
+				saved := reads.statements() - knows.statements()
 				for _, w := range []*world{knows, reads} {
 					w.step(rand.New(rand.NewPCG(seed, uint64(n))), n)
+				}
+				if reads.statements()-knows.statements() > saved {
+					cheaper++
 				}
 				for i := range reads.said {
 					if i >= len(knows.said) || knows.said[i] != reads.said[i] {
@@ -254,13 +283,10 @@ func TestMemoryChangesNoAnswer(t *testing.T) {
 					}
 				}
 			}
-			for p := range knows.stores {
-				saved += int(reads.stores[p].Stats().Statements - knows.stores[p].Stats().Statements)
-			}
 		})
 	}
-	if saved < 100 {
-		t.Errorf("%d statements were saved: too few for a test", saved)
+	if cheaper < 100 {
+		t.Errorf("the memory was used in %d steps: too few for a test", cheaper)
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 var serves = map[string][]string{
 	"ActorsByID":            {"instances_actor (actor_type, actor_id)"},
 	"ActorsWithDeadLetters": {"dead_letters_actor (actor_type, actor_id)"},
-	"WorkingActors":         {"instances_owner"},
+	"WorkingActors":         {"instances_active"},
 	"WaitingActors":         {"ready_pick (priority, due_at)", "instances_pkey (id)", "messages_pkey (id)"},
 	"ActorStatuses":         {"instances_pkey (id)", "dead_letters_actor (actor_type, actor_id)", "effects_instance (instance_id)", "reminders_name (instance_id)"},
 	"Timeline":              {"messages_sequence (instance_id, sequence)", "messages_pkey (id)"},
@@ -28,10 +28,10 @@ var serves = map[string][]string{
 	"Lock":               {"instances_actor (actor_type, actor_id)", "instances_pkey (id)"},
 	"CreateLock":         {"instances_actor (actor_type, actor_id)"},
 	"CreateLockWait":     {"instances_actor (actor_type, actor_id)"},
-	"Load":               {"instances_actor (actor_type, actor_id)", "instances_pkey (id)"},
-	"Unchanged":          {"instances_pkey (id)", "messages_key (instance_id, idempotency_key)"},
+	"LockWait":           {"instances_actor (actor_type, actor_id)", "instances_pkey (id)"},
+	"Unchanged":          {"instances_pkey (id)", "effects_pkey (id)", "messages_key (instance_id, idempotency_key)"},
 	"LoadHeads":          {"instances_pkey (id)", "messages_sequence (instance_id, sequence)"},
-	"LoadMessage":        {"messages_sequence (instance_id, sequence)"},
+	"LoadQueued":         {"messages_sequence (instance_id, sequence)"},
 	"LoadIDs":            {"messages_pkey (id)"},
 	"LoadKeys":           {"instances_actor (actor_type, actor_id)", "messages_key (instance_id, idempotency_key)"},
 	"LoadBroadcasts":     {"broadcasts_pkey (instance_id)"},
@@ -60,8 +60,9 @@ var serves = map[string][]string{
 	"Effects":            {"effects_pkey (id)"},
 	"EffectsFailed":      {"effects_failed (finished_at)"},
 	"BroadcastsTake":     {"broadcasts_claimed (claimed_at)"},
-	"ExpiredClaims":      {"instances_owner"},
-	"OwnedInstances":     {"instances_owner (owner)"},
+	"ExpiredClaims":      {"instances_active"},
+	"OwnedInstances":     {"instances_active"},
+	"MarkInactive":       {"instances_active", "instances_pkey (id)"},
 	"Finished":           {"messages_finished (finished_at)", "effects_instance (instance_id)", "sends_pair (instance_id)", "broadcasts_pkey (instance_id)", "runs_pkey (instance_id)"},
 	"Forget":             {"messages_pkey (id)", "effects_instance (instance_id)", "sends_pair (instance_id)", "broadcasts_pkey (instance_id)", "runs_pkey (instance_id)"},
 	"RunOf":              {"instances_actor (actor_type, actor_id)", "runs_pkey (instance_id)"},
@@ -87,7 +88,7 @@ var serves = map[string][]string{
 
 // sorts are statements whose rows are sorted, a few of them or in a table that stays small. No other sorts under a lock.
 var sorts = []string{"PartitionBacklogs", "FailedEffectsCount",
-	"CountersMerge", "OldestTransaction", "CreateLockWait", "Lock", "LockWait", "Unchanged", "Alarms", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
+	"CountersMerge", "OldestTransaction", "CreateLockWait", "LockWait", "Alarms", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
 	"WaitingActors", "WaitingByType", "ActorStatuses",
 	"ProcessList", "ProcessSuspects", "OwnedInstances", "EffectsOf", "Finished", "History", "QueueInProgress", "QueueClaim", "QueueLimitSet", "OldestEffects"}
 

@@ -17,6 +17,7 @@ var (
 	processSuspects = declare("ProcessSuspects")
 	processLock     = declare("ProcessLock")
 	processStop     = declare("ProcessStop")
+	markInactive    = declare("MarkInactive")
 	processPrune    = declare("ProcessPrune")
 	claimsRead      = declare("Claims")
 	ownedInstances  = declare("OwnedInstances")
@@ -98,6 +99,9 @@ func (s *Store) Leave(ctx context.Context, id string) (rec store.Recovered, err 
 	return rec, err
 }
 
+// activeFor is how long a run waits at least before its instance leaves the index of active ones.
+const activeFor = 2 * time.Second
+
 // Recover releases what processes own whose beat is older than stale, and claims whose lease has expired.
 func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Duration) (rec store.Recovered, err error) {
 	var suspects []string
@@ -133,10 +137,11 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 		}
 		rec.Add(&part)
 	}
-	n := 0
-	err = s.single(ctx, "forget processes", func(p *pipe) {
-		p.counted(processPrune, &n, s.offset.Load(), retain.Microseconds())
-	}, func() bool { return n > 0 })
+	pruned, inactive := 0, 0
+	err = s.single(ctx, "clean up after recovery", func(p *pipe) {
+		p.counted(processPrune, &pruned, s.offset.Load(), retain.Microseconds())
+		p.counted(markInactive, &inactive, s.offset.Load(), activeFor.Microseconds())
+	}, func() bool { return pruned+inactive > 0 })
 	return rec, err
 }
 
@@ -231,7 +236,7 @@ func (w *work) releaseClaims(shutdown, oneByOne bool, rec *store.Recovered, whic
 	}
 	release := func(w *work, ids ...string) error {
 		w.lock(lockSkip, ids, nil) // they are ours by now
-		w.loadLive(column(ids, func(id string) mailbox.Live { return mailbox.Live{Instance: id} }))
+		w.loadHeads(ids)
 		if err := w.sync(); err != nil {
 			return err
 		}

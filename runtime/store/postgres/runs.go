@@ -34,10 +34,10 @@ func (w *work) saveRuns(c *mailbox.Changes) {
 				status, _ := r.Ending(w.Now)
 				return string(status)
 			}),
-			column(list, func(r row) *string { return document(r.Result) }),
-			column(list, func(r row) *string { return document(r.Rejection) }),
-			column(list, func(r row) *string { return optional(r.ErrorKind) }),
-			column(list, func(r row) *string { return optional(r.ErrorText) }),
+			nullable(list, func(r row) *string { return document(r.Result) }),
+			nullable(list, func(r row) *string { return document(r.Rejection) }),
+			nullable(list, func(r row) *string { return optional(r.ErrorKind) }),
+			nullable(list, func(r row) *string { return optional(r.ErrorText) }),
 			column(list, func(r row) int64 { return r.First() }),
 			column(list, func(r row) string { return r.Last }),
 			column(list, func(r row) int64 {
@@ -46,7 +46,7 @@ func (w *work) saveRuns(c *mailbox.Changes) {
 				}
 				return 0
 			}),
-			column(list, func(r row) *int64 {
+			nullable(list, func(r row) *int64 {
 				_, ended := r.Ending(w.Now)
 				return optional(ended)
 			}))

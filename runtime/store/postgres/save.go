@@ -18,6 +18,7 @@ var (
 	readyDelete    = declare("ReadyDelete")
 	deadInsert     = declare("DeadInsert")
 	effectInsert   = declare("EffectInsert")
+	effectDone     = declare("EffectDone")
 	sendInsert     = declare("SendInsert")
 	reminderSet    = declare("ReminderSet")
 	reminderCancel = declare("ReminderCancel")
@@ -66,8 +67,8 @@ func (w *work) saveInstances(c *mailbox.Changes) {
 			column(created, func(i row) string { return i.Actor.ID }),
 			column(created, func(i row) int64 { return i.Next }),
 			column(created, func(i row) string { return i.HeadID }),
-			column(created, func(i row) *string { return optional(i.Owner) }),
-			column(created, func(i row) *string { return optional(i.Token) }),
+			nullable(created, func(i row) *string { return optional(i.Owner) }),
+			nullable(created, func(i row) *string { return optional(i.Token) }),
 			column(created, func(i row) int64 { return i.Generation }),
 			column(created, func(i row) int64 { return i.LeaseUntil }),
 			w.Now)
@@ -81,6 +82,9 @@ func (w *work) saveInstances(c *mailbox.Changes) {
 	}
 	w.wrote = true
 	w.query(instanceUpdate, func(rows pgx.Rows) error {
+		if len(wanted) == 0 {
+			return nil
+		}
 		var id string
 		var version int
 		var state []byte
@@ -96,19 +100,19 @@ func (w *work) saveInstances(c *mailbox.Changes) {
 		column(changed, func(i row) int64 { return i.Head }),
 		column(changed, func(i row) int64 { return i.Next }),
 		column(changed, func(i row) string { return i.HeadID }),
-		column(changed, func(i row) *string { return optional(i.Owner) }),
-		column(changed, func(i row) *string { return optional(i.Token) }),
+		nullable(changed, func(i row) *string { return optional(i.Owner) }),
+		nullable(changed, func(i row) *string { return optional(i.Token) }),
 		column(changed, func(i row) int64 { return i.Generation }),
 		column(changed, func(i row) int64 { return i.LeaseUntil }),
-		column(changed, func(i row) *int64 { return optional(i.Paused) }),
+		nullable(changed, func(i row) *int64 { return optional(i.Paused) }),
 		column(changed, func(i row) int64 { return i.Revision }),
 		column(changed, func(i row) string { return i.Message }),
 		column(changed, func(i row) int64 { return i.Broadcast }),
-		column(changed, func(i row) *string { return optional(i.BroadcastMessage) }),
+		nullable(changed, func(i row) *string { return optional(i.BroadcastMessage) }),
 		column(changed, func(i row) string { return i.History }),
-		column(changed, func(i row) *int64 { return onlyIf(i.StateDirty, i.Version) }),
-		column(changed, func(i row) *string { return onlyIf(i.StateDirty, string(i.State)) }),
-		column(changed, func(i row) bool { return wanted[i.ID] != nil }),
+		nullable(changed, func(i row) *int64 { return onlyIf(i.StateDirty, i.Version) }),
+		nullable(changed, func(i row) *string { return onlyIf(i.StateDirty, string(i.State)) }),
+		nullable(changed, func(i row) *bool { return optional(wanted[i.ID] != nil) }),
 		w.Now)
 }
 
@@ -120,31 +124,31 @@ func (w *work) saveMessages(c *mailbox.Changes) {
 			column(list, func(m row) string { return m.Instance }),
 			column(list, func(m row) int64 { return m.Sequence }),
 			column(list, func(m row) string { return m.Operation }),
-			column(list, func(m row) *string { return document(m.Arguments) }),
+			nullable(list, func(m row) *string { return document(m.Arguments) }),
 			column(list, func(m row) string { return string(m.Origin) }),
-			column(list, func(m row) *string { return optional(m.IdempotencyKey) }),
-			column(list, func(m row) *string { return optional(m.Fingerprint) }),
+			nullable(list, func(m row) *string { return optional(m.IdempotencyKey) }),
+			nullable(list, func(m row) *string { return optional(m.Fingerprint) }),
 			column(list, func(m row) int { return m.MaxAttempts }),
 			column(list, func(m row) int64 { return mailbox.Micros(m.EnqueuedAt) }),
 			column(list, func(m row) int64 { return mailbox.Micros(m.AvailableAt) }),
-			column(list, func(m row) *string { return document(m.Meta) }),
-			column(list, func(m row) *string { return document(m.Caller) }),
+			nullable(list, func(m row) *string { return document(m.Meta) }),
+			nullable(list, func(m row) *string { return document(m.Caller) }),
 			column(list, func(m row) int { return m.Priority }))
 	}
 	if list := c.Messages; len(list) > 0 {
 		type row = *mailbox.MessageChange
 		w.exec(messageUpdate,
 			column(list, func(m row) string { return m.ID }),
-			column(list, func(m row) *string { return optional(string(m.Status)) }),
-			column(list, func(m row) *string { return document(m.Result) }),
-			column(list, func(m row) *string { return document(m.Rejection) }),
-			column(list, func(m row) *int64 { return optional(m.FinishedAt) }),
-			column(list, func(m row) *int64 { return optional(m.AvailableAt) }),
-			column(list, func(m row) *string { return optional(m.ErrorKind) }),
-			column(list, func(m row) *string { return optional(m.ErrorText) }),
+			nullable(list, func(m row) *string { return optional(string(m.Status)) }),
+			nullable(list, func(m row) *string { return document(m.Result) }),
+			nullable(list, func(m row) *string { return document(m.Rejection) }),
+			nullable(list, func(m row) *int64 { return optional(m.FinishedAt) }),
+			nullable(list, func(m row) *int64 { return optional(m.AvailableAt) }),
+			nullable(list, func(m row) *string { return optional(m.ErrorKind) }),
+			nullable(list, func(m row) *string { return optional(m.ErrorText) }),
 			column(list, func(m row) int { return m.Attempts }),
-			column(list, func(m row) *string { return document(m.History) }),
-			column(list, func(m row) *string { return optional(m.Before) }))
+			nullable(list, func(m row) *string { return document(m.History) }),
+			nullable(list, func(m row) *string { return optional(m.Before) }))
 	}
 	if list := c.Dead; len(list) > 0 {
 		type row = mailbox.Dead
@@ -155,10 +159,10 @@ func (w *work) saveMessages(c *mailbox.Changes) {
 			column(list, func(d row) string { return d.Message.ActorID }),
 			column(list, func(d row) int64 { return d.Message.Sequence }),
 			column(list, func(d row) string { return d.Message.Operation }),
-			column(list, func(d row) *string { return document(d.Message.Arguments) }),
+			nullable(list, func(d row) *string { return document(d.Message.Arguments) }),
 			column(list, func(d row) string { return string(d.Message.Origin) }),
-			column(list, func(d row) *string { return optional(d.Message.IdempotencyKey) }),
-			column(list, func(d row) *string { return optional(d.Message.Fingerprint) }),
+			nullable(list, func(d row) *string { return optional(d.Message.IdempotencyKey) }),
+			nullable(list, func(d row) *string { return optional(d.Message.Fingerprint) }),
 			column(list, func(d row) int { return d.Message.Attempts }),
 			column(list, func(d row) int { return d.Message.MaxAttempts }),
 			column(list, func(d row) int64 { return mailbox.Micros(d.Message.EnqueuedAt) }),
@@ -166,7 +170,7 @@ func (w *work) saveMessages(c *mailbox.Changes) {
 			column(list, func(d row) string { return d.ErrorKind }),
 			column(list, func(d row) string { return d.ErrorText }),
 			column(list, func(d row) string { return d.Stack }),
-			column(list, func(d row) *string { return document(d.Message.Meta) }),
+			nullable(list, func(d row) *string { return document(d.Message.Meta) }),
 			w.Now)
 	}
 }
@@ -183,12 +187,12 @@ func (w *work) saveStaged(c *mailbox.Changes) {
 			column(list, func(e row) string { return e.Partition }),
 			column(list, func(e row) int { return e.Priority }),
 			column(list, func(e row) int { return e.Weight }),
-			column(list, func(e row) *string { return document(e.Arguments) }),
-			column(list, func(e row) *string { return optional(e.Done) }),
-			column(list, func(e row) *string { return optional(e.Failed) }),
+			nullable(list, func(e row) *string { return document(e.Arguments) }),
+			nullable(list, func(e row) *string { return optional(e.Done) }),
+			nullable(list, func(e row) *string { return optional(e.Failed) }),
 			column(list, func(e row) int { return e.MaxAttempts }),
-			column(list, func(e row) *string { return document(e.Meta) }),
-			column(list, func(e row) *string { return optional(e.Owner) }),
+			nullable(list, func(e row) *string { return document(e.Meta) }),
+			nullable(list, func(e row) *string { return optional(e.Owner) }),
 			column(list, func(e row) int { return e.Attempts }),
 			column(list, func(e row) int64 { return e.Due }))
 	}
@@ -201,15 +205,15 @@ func (w *work) saveStaged(c *mailbox.Changes) {
 			column(list, func(x row) string { return x.To.Type }),
 			column(list, func(x row) string { return x.To.ID }),
 			column(list, func(x row) string { return x.Message.Operation }),
-			column(list, func(x row) *string { return document(x.Message.Arguments) }),
-			column(list, func(x row) *string { return optional(x.Message.IdempotencyKey) }),
-			column(list, func(x row) *string { return optional(x.Message.Fingerprint) }),
+			nullable(list, func(x row) *string { return document(x.Message.Arguments) }),
+			nullable(list, func(x row) *string { return optional(x.Message.IdempotencyKey) }),
+			nullable(list, func(x row) *string { return optional(x.Message.Fingerprint) }),
 			column(list, func(x row) int { return x.Message.MaxAttempts }),
 			column(list, func(x row) int64 { return x.Available }),
-			column(list, func(x row) *string { return document(x.Message.Meta) }),
-			column(list, func(x row) *string { return document(x.Message.Caller) }),
+			nullable(list, func(x row) *string { return document(x.Message.Meta) }),
+			nullable(list, func(x row) *string { return document(x.Message.Caller) }),
 			column(list, func(x row) int { return x.Message.Priority }),
-			w.Now)
+			column(list, func(x row) int64 { return w.Now + x.Delay.Microseconds() }))
 	}
 	if list := c.SortedBroadcasts(); len(list) > 0 {
 		type row = *mailbox.NewBroadcast
@@ -244,7 +248,7 @@ func (w *work) saveReminders(c *mailbox.Changes) {
 	if len(set) > 0 {
 		type name = mailbox.ReminderName
 		w.exec(reminderSet, append(reminderNames(set),
-			column(set, func(n name) *string { return document(c.Reminders[n].Arguments) }),
+			nullable(set, func(n name) *string { return document(c.Reminders[n].Arguments) }),
 			column(set, func(n name) int64 { return c.Reminders[n].Interval }),
 			column(set, func(n name) string { return c.Reminders[n].Calendar }),
 			column(set, func(n name) string { return c.Reminders[n].CatchUp }),
@@ -271,6 +275,15 @@ func column[R, T any](rows []R, value func(R) T) []T {
 	return values
 }
 
+// nullable is column for values that may be null. It leaves out the nulls at the end, because unnest fills a shorter array with nulls.
+func nullable[R, T any](rows []R, value func(R) *T) []*T {
+	values := column(rows, value)
+	for len(values) > 0 && values[len(values)-1] == nil {
+		values = values[:len(values)-1]
+	}
+	return values
+}
+
 // document returns a document as a parameter. One that is missing is null.
 func document(d json.RawMessage) *string { return onlyIf(d != nil, string(d)) }
 
@@ -285,5 +298,5 @@ func onlyIf[T any](ok bool, v T) *T {
 	if !ok {
 		return nil
 	}
-	return &v
+	return new(v)
 }

@@ -46,8 +46,9 @@ var hot = []struct {
 }{
 	{"Scan", 300, `0, ARRAY['cart'], ARRAY[]::text[], 5`},
 	{"Lock", 100, `ARRAY['i1', 'i2'], ARRAY['cart'], ARRAY['a3']`},
-	{"Load", 120, `ARRAY['i1', 'i2'], ARRAY['cart'], ARRAY['a3']`},
-	{"LoadHeads", 60, `ARRAY['i10', 'i20'], ARRAY[0, 1]`},
+	{"LockWait", 120, `ARRAY['i1', 'i2'], ARRAY['cart'], ARRAY['a3']`},
+	{"LoadHeads", 60, `ARRAY['i10', 'i20']`},
+	{"LoadQueued", 60, `ARRAY['i10', 'i20'], ARRAY[1, 2]`},
 	{"LoadIDs", 60, `ARRAY['m1-1', 'none']`},
 	{"LoadKeys", 60, `ARRAY['cart'], ARRAY['a1'], ARRAY['k']`},
 	{"LoadBroadcasts", 40, `ARRAY['i1', 'i2']`},

@@ -106,6 +106,7 @@ func (p *pipe) send() (done int, err error) {
 	p.store.statements.Add(int64(len(results)))
 	if !p.guest {
 		defer p.store.watch(p.ctx, p.to.Conn())()
+		growBuffer(p.to.Conn(), batch)
 	}
 	answers := p.to.SendBatch(p.ctx, batch)
 	var bad error

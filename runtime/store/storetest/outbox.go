@@ -469,6 +469,19 @@ var sendTests = []test{
 		want(w, "meta", string(m.Meta), `"trace"`)
 		want(w, "nothing is left", w.due().Sends.IsZero(), true)
 	}},
+	{"D48/a_delayed_message_is_overtaken_only_by_those_to_other_targets", func(w *world) {
+		c := finishing(&w.ask("p", "a").Turn)
+		for _, target := range []string{"target", "target", "other"} {
+			c.Sends = append(c.Sends, store.Send{ID: newID(), To: key(target), Message: store.Message{Operation: "hold", MaxAttempts: 1}})
+		}
+		c.Sends[0].Delay = time.Hour
+		want(w, "send", w.commit(c).Outcome, store.Done)
+		want(w, "delivered at once", len(w.deliver(100, 100)), 1)
+		w.stored(c.Sends[2].ID)
+		w.pass(time.Hour)
+		want(w, "delivered later", len(w.deliver(100, 100))+len(w.deliver(100, 100)), 2)
+		want(w, "sequence", w.stored(c.Sends[0].ID).Sequence, 1)
+	}},
 	{"D48/a_full_target_delays_only_its_own", func(w *world) {
 		w.tell("full")
 		late := w.send("a", "full", 0, 3)

@@ -111,7 +111,7 @@ type NewEffect struct {
 type NewSend struct {
 	*store.Send
 	Instance, MessageID string
-	Available           int64
+	Available           int64 // when its turn can begin
 }
 
 // ReminderName identifies a reminder.

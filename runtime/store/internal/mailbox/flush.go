@@ -2,6 +2,7 @@ package mailbox
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -10,35 +11,30 @@ import (
 type Needs struct {
 	Instances  []string         // to be locked
 	Actors     []store.Key      // to be locked; those of Messages
-	Live       []Live           // messages that will be read
+	Heads      []string         // instances whose first message will be read
+	Next       []Place          // messages behind those that end; they may not exist
 	Messages   []*store.Enqueue // whose ids and keys may be stored already
 	Broadcasts []string         // instances whose undelivered broadcast will be read
 	Effects    []string         // to be locked after the instances
-}
-
-// Live is a live message by its distance from the head of its mailbox.
-type Live struct {
-	Instance string
-	Behind   int64
 }
 
 // NeedsOf returns what has to be locked and read before Apply.
 func NeedsOf(f *store.Flush) *Needs {
 	n := &Needs{Messages: f.Messages()}
 	for _, c := range f.Commits {
-		n.Instances, n.Live = append(n.Instances, c.Fence.Instance), append(n.Live, Live{c.Fence.Instance, 1})
+		n.Instances, n.Next = append(n.Instances, c.Fence.Instance), append(n.Next, Place{c.Fence.Instance, c.Sequence + 1})
 		if c.Broadcast != nil {
 			n.Broadcasts = append(n.Broadcasts, c.Fence.Instance)
 		}
 	}
 	for _, x := range f.Failures {
-		n.Instances, n.Live = append(n.Instances, x.Fence.Instance), append(n.Live, Live{x.Fence.Instance, 0})
+		n.Instances, n.Heads = append(n.Instances, x.Fence.Instance), append(n.Heads, x.Fence.Instance)
 		if x.Final {
-			n.Live = append(n.Live, Live{x.Fence.Instance, 1})
+			n.Next = append(n.Next, Place{x.Fence.Instance, x.Sequence + 1})
 		}
 	}
 	for _, x := range f.Releases {
-		n.Instances, n.Live = append(n.Instances, x.Fence.Instance), append(n.Live, Live{x.Fence.Instance, 0})
+		n.Instances, n.Heads = append(n.Instances, x.Fence.Instance), append(n.Heads, x.Fence.Instance)
 	}
 	for _, x := range f.Renewals {
 		n.Instances = append(n.Instances, x.Fence.Instance)
@@ -52,6 +48,7 @@ func NeedsOf(f *store.Flush) *Needs {
 	for _, e := range f.Enqueues {
 		n.Actors = append(n.Actors, addressOf(e))
 	}
+	n.Actors = slices.Compact(n.Actors)
 	return n
 }
 

@@ -121,6 +121,9 @@ func (b *Batch) AddEffect(id string, e Effect) { b.effects[id] = e }
 // FinishEffect ends an attempt at an effect, if it is still the current one, and enqueues the message that reports the outcome.
 func (b *Batch) FinishEffect(o *store.EffectOutcome) error {
 	o.Outcome, o.Err = store.Missing, nil
+	if o.Message != nil {
+		clearAnswer(o.Message)
+	}
 	x, ok := b.effects[o.ID]
 	if ok && x.Busy {
 		o.Outcome = store.Busy

@@ -174,9 +174,7 @@ func (b *Batch) Renew(x *store.Renewal) {
 
 // Enqueue puts a message into the mailbox of its actor, which it creates if it is missing.
 func (b *Batch) Enqueue(e *store.Enqueue) error {
-	e.Outcome, e.Head, e.Depth, e.Differs, e.Claimed, e.Err = "", false, 0, "", nil, nil
-	m := &e.Message // which an earlier try may have filled in
-	m.Instance, m.Sequence, m.Status, m.Attempts, m.EnqueuedAt, m.AvailableAt = "", 0, "", 0, time.Time{}, time.Time{}
+	clearAnswer(e)
 	actor := addressOf(e)
 	i := b.actors[actor]
 	if i == nil && b.busyActors[actor] {
@@ -192,6 +190,13 @@ func (b *Batch) Enqueue(e *store.Enqueue) error {
 	}
 	b.add(e, i, max(Micros(e.When.From(Time(b.Now))), b.Now))
 	return nil
+}
+
+// clearAnswer removes what an earlier try of the transaction has filled in.
+func clearAnswer(e *store.Enqueue) {
+	e.Outcome, e.Head, e.Depth, e.Differs, e.Claimed, e.Err = "", false, 0, "", nil, nil
+	m := &e.Message
+	m.Instance, m.Sequence, m.Status, m.Attempts, m.EnqueuedAt, m.AvailableAt = "", 0, "", 0, time.Time{}, time.Time{}
 }
 
 func addressOf(e *store.Enqueue) store.Key {

@@ -1,6 +1,6 @@
 -- The tables of Lockstep. Times are microseconds since the epoch, documents the JSON text that Go encoded, ids UUIDs
 -- made by clients; every key is compared byte by byte. Nothing cascades: what is deleted together is deleted by name,
--- in one transaction.
+-- in one transaction. Tables that most flushes write have no CHECK constraints, because the server compiles them again for each statement.
 
 -- A lease for each process that has people at a place. Rows of presence are visible until their lease expires.
 CREATE TABLE lockstep.lockstep_presence_leases (
@@ -61,6 +61,7 @@ CREATE TABLE lockstep.lockstep_instances (
 	broadcast_revision   bigint NOT NULL DEFAULT 0,
 	broadcast_message_id text   COLLATE "C" NOT NULL DEFAULT '',
 	history_id           text   COLLATE "C" NOT NULL DEFAULT '', -- id of the last message in the history of the unfinished run
+	active               boolean NOT NULL DEFAULT false, -- see lockstep_instances_active
 	created_at           bigint NOT NULL,
 	last_used_at         bigint NOT NULL,
 	codec                text   NOT NULL DEFAULT 'json',
@@ -70,8 +71,9 @@ CREATE TABLE lockstep.lockstep_instances (
 
 CREATE UNIQUE INDEX lockstep_instances_actor ON lockstep.lockstep_instances (actor_type, actor_id);
 
--- For recovery: what a dead process owns, and claims with an expired lease.
-CREATE INDEX lockstep_instances_owner ON lockstep.lockstep_instances (owner) WHERE owner IS NOT NULL;
+-- For recovery: what a dead process owns, and claims with an expired lease. An instance is active while it has an owner, and stays so between
+-- the steps of a run. Its updates then change no indexed column, so the server writes no index entries for them.
+CREATE INDEX lockstep_instances_active ON lockstep.lockstep_instances (active) WHERE active;
 
 -- Paused actors, so that operators find them without another index on the instances, which every turn writes.
 CREATE TABLE lockstep.lockstep_paused (
@@ -102,12 +104,12 @@ CREATE TABLE lockstep.lockstep_messages (
 	origin          text   NOT NULL,
 	idempotency_key text   COLLATE "C",
 	fingerprint     text   COLLATE "C",
-	attempts        bigint NOT NULL CHECK (attempts >= 0), -- that have ended
+	attempts        bigint NOT NULL, -- that have ended
 	max_attempts    bigint NOT NULL,
 	enqueued_at     bigint NOT NULL,
 	available_at    bigint NOT NULL,
 	finished_at     bigint,
-	status          text   NOT NULL CHECK (status IN ('live', 'completed', 'rejected', 'dead')),
+	status          text   NOT NULL, -- live, completed, rejected, dead
 	result          text,
 	rejection       text,
 	error_kind      text,
@@ -126,7 +128,7 @@ CREATE TABLE lockstep.lockstep_runs (
 	actor_type  text   COLLATE "C" NOT NULL,
 	actor_id    text   COLLATE "C" NOT NULL,
 	workflow    text   COLLATE "C" NOT NULL,
-	status      text   COLLATE "C" NOT NULL CHECK (status IN ('running', 'completed', 'failed', 'cancelled', 'terminated')),
+	status      text   COLLATE "C" NOT NULL, -- running, completed, failed, cancelled, terminated
 	result      text,
 	rejection   text,
 	error_kind  text,
@@ -200,7 +202,7 @@ CREATE TABLE lockstep.lockstep_effects (
 	arguments     text,
 	done          text   COLLATE "C",
 	failed        text   COLLATE "C",
-	attempts      bigint NOT NULL DEFAULT 0 CHECK (attempts >= 0),
+	attempts      bigint NOT NULL DEFAULT 0,
 	max_attempts  bigint NOT NULL,
 	tried_before  bigint NOT NULL DEFAULT 0,
 	owner         text   COLLATE "C",
@@ -209,7 +211,7 @@ CREATE TABLE lockstep.lockstep_effects (
 	error_kind    text,
 	error_text    text,
 	meta          text,
-	state         text   NOT NULL DEFAULT 'pending' CHECK (state IN ('pending', 'failed'))
+	state         text   NOT NULL DEFAULT 'pending' -- or failed
 );
 
 -- Only statements that compare due_at with 0 can use this index. The others must read by queue, even if there are few effects when they are planned.

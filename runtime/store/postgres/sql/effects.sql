@@ -47,6 +47,7 @@ WHERE id = @id::text
 -- name: EffectDone
 -- Deletes an effect that succeeded (G23).
 DELETE FROM lockstep.lockstep_effects WHERE id = ANY (@ids::text[])
+	AND current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
 
 -- name: EffectFail(id, finished_at, error_kind, error_text)
 -- Keeps an effect that failed permanently, for operators (G23).

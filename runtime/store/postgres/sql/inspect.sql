@@ -10,7 +10,7 @@ WHERE d.replacement = '' AND d.actor_type = @actor_type::text AND d.actor_id >= 
 
 -- name: WorkingActors
 -- Lists actors whose first message is claimed.
-SELECT i.id, i.actor_type, i.actor_id, NULL FROM lockstep.lockstep_instances i WHERE i.owner IS NOT NULL ORDER BY i.owner LIMIT @limit::bigint
+SELECT i.id, i.actor_type, i.actor_id, NULL FROM lockstep.lockstep_instances i WHERE i.active AND i.owner IS NOT NULL LIMIT @limit::bigint
 
 -- name: PausedActors
 -- Lists paused actors in the order in which they were paused.

@@ -19,8 +19,9 @@ SELECT d.* FROM unnest('{-1, 0, 1}'::bigint[]) AS p (priority) CROSS JOIN LATERA
 	FOR NO KEY UPDATE OF i, r SKIP LOCKED) d
 LIMIT @limit::bigint
 
--- name: Unchanged(id, head_sequence, next_sequence, owner, token, generation, lease_until, now, offset, key_instance_id, idempotency_key)
--- Locks instances and compares them with what this process remembers (G6, G7). If an instance, an idempotency key or the clock differs, the later statements of the transaction (save.go) change nothing.
+-- name: Unchanged(id, head_sequence, next_sequence, owner, token, generation, lease_until, now, offset, key_instance_id, idempotency_key, effect_id, effect_owner, effect_attempts)
+-- Locks instances and compares them with what this process remembers (G6, G7). Then it does so with effects that end (G26).
+-- If one of them, an idempotency key or the clock differs, the later statements of the transaction (save.go) change nothing.
 SELECT c.now, set_config('lockstep.changed', CASE WHEN c.now - @now::bigint BETWEEN -20000 AND 1000000
 	AND (SELECT count(*) FROM (
 		SELECT FROM unnest(@id::text[], @head_sequence::bigint[], @next_sequence::bigint[], @owner::text[], @token::text[], @generation::bigint[], @lease_until::bigint[])
@@ -30,8 +31,10 @@ SELECT c.now, set_config('lockstep.changed', CASE WHEN c.now - @now::bigint BETW
 			AND coalesce(i.owner, '') = v.owner AND coalesce(i.token, '') = v.token
 			AND i.generation = v.generation AND i.lease_until = v.lease_until AND i.paused_at IS NULL
 			AND (i.owner IS NULL OR i.lease_until > (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
-		ORDER BY i.id
 		FOR NO KEY UPDATE OF i SKIP LOCKED) l) = cardinality(@id::text[])
+	AND (SELECT count(*) FROM unnest(@effect_id::text[], @effect_owner::text[], @effect_attempts::bigint[]) AS v (id, owner, attempts)
+		CROSS JOIN LATERAL (SELECT o.owner, o.attempts FROM lockstep.lockstep_effects o WHERE o.id = v.id OFFSET 0 FOR UPDATE SKIP LOCKED) e
+		WHERE e.owner = v.owner AND e.attempts = v.attempts) = cardinality(@effect_id::text[])
 	AND NOT EXISTS (SELECT FROM unnest(@key_instance_id::text[], @idempotency_key::text[]) AS k (instance_id, idempotency_key)
 		JOIN lockstep.lockstep_messages m ON m.instance_id = k.instance_id AND m.idempotency_key = k.idempotency_key)
 	THEN 'no' ELSE 'yes' END, true) = 'yes'
@@ -40,8 +43,9 @@ FROM (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset
 -- name: InstanceInsert(id, actor_type, actor_id, next_sequence, head_id, owner, token, generation, lease_until, created_at)
 -- Creates instances in one order. If two transactions create the same one, the unique index refuses the second, which tries again (G2).
 INSERT INTO lockstep.lockstep_instances
-	(id, actor_type, actor_id, head_sequence, next_sequence, head_id, owner, token, generation, lease_until, created_at, last_used_at)
-SELECT v.id, v.actor_type, v.actor_id, 1, v.next_sequence, v.head_id, v.owner, v.token, v.generation, v.lease_until, @created_at::bigint, @created_at::bigint
+	(id, actor_type, actor_id, head_sequence, next_sequence, head_id, owner, token, generation, lease_until, active, created_at, last_used_at)
+SELECT v.id, v.actor_type, v.actor_id, 1, v.next_sequence, v.head_id, v.owner, v.token, v.generation, v.lease_until, v.owner IS NOT NULL,
+	@created_at::bigint, @created_at::bigint
 FROM unnest(@id::text[], @actor_type::text[], @actor_id::text[], @next_sequence::bigint[], @head_id::text[], @owner::text[], @token::text[], @generation::bigint[], @lease_until::bigint[])
 	AS v (id, actor_type, actor_id, next_sequence, head_id, owner, token, generation, lease_until)
 WHERE current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
@@ -54,6 +58,7 @@ UPDATE lockstep.lockstep_instances i SET
 	generation = v.generation, lease_until = v.lease_until, paused_at = v.paused_at, revision = v.revision,
 	message_id = v.message_id, broadcast_revision = v.broadcast_revision,
 	broadcast_message_id = coalesce(v.broadcast_message_id, i.broadcast_message_id), history_id = v.history_id,
+	active = v.owner IS NOT NULL OR v.history_id <> '',
 	state_version = coalesce(v.state_version, i.state_version), state = coalesce(v.state, i.state), last_used_at = @last_used_at::bigint
 FROM unnest(@id::text[], @head_sequence::bigint[], @next_sequence::bigint[], @head_id::text[], @owner::text[], @token::text[], @generation::bigint[], @lease_until::bigint[], @paused_at::bigint[],
 		@revision::bigint[], @message_id::text[], @broadcast_revision::bigint[], @broadcast_message_id::text[], @history_id::text[], @state_version::bigint[], @state::text[], @wanted::boolean[])
@@ -104,18 +109,25 @@ DELETE FROM lockstep.lockstep_ready WHERE instance_id = ANY (@instance_ids::text
 	AND current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
 
 -- name: Lock
--- Locks instances in one order and skips those that another transaction has locked.
-SELECT i.id FROM lockstep.lockstep_instances i
-WHERE i.id = ANY (@ids::text[] || ARRAY(
-	SELECT j.id FROM unnest(@actor_type::text[], @actor_id::text[]) AS k (actor_type, actor_id)
-		CROSS JOIN LATERAL (SELECT o.id FROM lockstep.lockstep_instances o
-			WHERE o.actor_type = k.actor_type AND o.actor_id = k.actor_id OFFSET 0) j))
-ORDER BY i.id
-FOR NO KEY UPDATE OF i SKIP LOCKED
+-- Locks instances and returns them as they were last committed (G7). It does not wait for those that another transaction has locked: their last
+-- column is false.
+SELECT i.id, i.actor_type, i.actor_id, i.head_sequence, i.next_sequence, i.head_id, coalesce(i.owner, ''), coalesce(i.token, ''),
+	i.generation, i.lease_until, coalesce(i.paused_at, 0), i.revision, i.message_id, i.broadcast_revision, i.history_id, i.locked
+FROM unnest(@ids::text[] || ARRAY(
+		SELECT j.id FROM unnest(@actor_type::text[], @actor_id::text[]) AS k (actor_type, actor_id)
+			CROSS JOIN LATERAL (SELECT o.id FROM lockstep.lockstep_instances o
+				WHERE o.actor_type = k.actor_type AND o.actor_id = k.actor_id OFFSET 0) j)) AS wanted (id)
+	CROSS JOIN LATERAL (
+		SELECT *, true AS locked FROM (SELECT * FROM lockstep.lockstep_instances o WHERE o.id = wanted.id FOR NO KEY UPDATE SKIP LOCKED) free
+		UNION ALL
+		SELECT *, false FROM lockstep.lockstep_instances o WHERE o.id = wanted.id
+		LIMIT 1) i
 
 -- name: LockWait
--- Waits for instances that another transaction has locked, in one order, so that two transactions cannot deadlock.
-SELECT i.id FROM lockstep.lockstep_instances i
+-- Does the same as Lock, but waits for other transactions. It locks in one order, so that two transactions cannot deadlock.
+SELECT i.id, i.actor_type, i.actor_id, i.head_sequence, i.next_sequence, i.head_id, coalesce(i.owner, ''), coalesce(i.token, ''),
+	i.generation, i.lease_until, coalesce(i.paused_at, 0), i.revision, i.message_id, i.broadcast_revision, i.history_id, true
+FROM lockstep.lockstep_instances i
 WHERE i.id = ANY (@ids::text[] || ARRAY(
 	SELECT j.id FROM unnest(@actor_type::text[], @actor_id::text[]) AS k (actor_type, actor_id)
 		CROSS JOIN LATERAL (SELECT o.id FROM lockstep.lockstep_instances o
@@ -144,33 +156,23 @@ FROM (SELECT v.lock
 	OFFSET 0) k
 WHERE set_config('lockstep.created', (coalesce(nullif(current_setting('lockstep.created', true), ''), '0')::bigint + 1)::text, true)::bigint <= 1000
 
--- name: Load
--- Reads the locked instances. This must be a later statement than the one that took the locks, to see what was committed before (G7).
-SELECT i.id, i.actor_type, i.actor_id, i.head_sequence, i.next_sequence, i.head_id, coalesce(i.owner, ''), coalesce(i.token, ''),
-	i.generation, i.lease_until, coalesce(i.paused_at, 0), i.revision, i.message_id, i.broadcast_revision, i.history_id
-FROM lockstep.lockstep_instances i
-WHERE i.id = ANY (@ids::text[] || ARRAY(
-	SELECT j.id FROM unnest(@actor_type::text[], @actor_id::text[]) AS k (actor_type, actor_id)
-		CROSS JOIN LATERAL (SELECT o.id FROM lockstep.lockstep_instances o
-			WHERE o.actor_type = k.actor_type AND o.actor_id = k.actor_id OFFSET 0) j))
-
 -- name: LoadHeads
--- Returns the first message of each mailbox, or the message that is a given distance behind it (G5).
+-- Returns the first message of each mailbox (G5).
 SELECT m.id, m.instance_id, m.sequence, m.operation, m.arguments, m.origin, coalesce(m.idempotency_key, ''),
 	coalesce(m.fingerprint, ''), m.attempts, m.max_attempts, m.enqueued_at, m.available_at, coalesce(m.finished_at, 0), m.status,
 	m.result, m.rejection, coalesce(m.error_kind, ''), m.meta, m.caller, m.priority, i.actor_type, i.actor_id
-FROM unnest(@instance_id::text[], @behind::bigint[]) AS v (instance_id, behind)
+FROM unnest(@instance_id::text[]) AS v (instance_id)
 	CROSS JOIN LATERAL (SELECT * FROM lockstep.lockstep_instances o WHERE o.id = v.instance_id OFFSET 0) i
 	CROSS JOIN LATERAL (
-		SELECT * FROM lockstep.lockstep_messages o WHERE o.instance_id = i.id AND o.sequence = i.head_sequence + v.behind OFFSET 0) m
+		SELECT * FROM lockstep.lockstep_messages o WHERE o.instance_id = i.id AND o.sequence = i.head_sequence OFFSET 0) m
 
--- name: LoadMessage
--- Returns the message of a mailbox with a sequence (G5).
+-- name: LoadQueued
+-- Returns messages by their places in the mailboxes, without the addresses of their actors (G5).
 SELECT m.id, m.instance_id, m.sequence, m.operation, m.arguments, m.origin, coalesce(m.idempotency_key, ''),
 	coalesce(m.fingerprint, ''), m.attempts, m.max_attempts, m.enqueued_at, m.available_at, coalesce(m.finished_at, 0), m.status,
-	m.result, m.rejection, coalesce(m.error_kind, ''), m.meta, m.caller, m.priority, i.actor_type, i.actor_id
-FROM lockstep.lockstep_messages m JOIN lockstep.lockstep_instances i ON i.id = m.instance_id
-WHERE m.instance_id = @instance_id::text AND m.sequence = @sequence::bigint
+	m.result, m.rejection, coalesce(m.error_kind, ''), m.meta, m.caller, m.priority, '', ''
+FROM unnest(@instance_id::text[], @sequence::bigint[]) AS v (instance_id, sequence)
+	CROSS JOIN LATERAL (SELECT * FROM lockstep.lockstep_messages o WHERE o.instance_id = v.instance_id AND o.sequence = v.sequence OFFSET 0) m
 
 -- name: LoadIDs
 -- Returns which messages are stored already (D27).

@@ -58,11 +58,11 @@ RETURNING b.instance_id, b.id, b.actor_type, b.actor_id, b.revision, b.previous,
 INSERT INTO lockstep.lockstep_sends (id, instance_id, message_id, target_type, target_id, operation, arguments, idempotency_key,
 	fingerprint, max_attempts, available_at, due_at, meta, caller, priority)
 SELECT v.id, v.instance_id, v.message_id, v.target_type, v.target_id, v.operation, v.arguments, v.idempotency_key,
-	v.fingerprint, v.max_attempts, v.available_at, @due_at::bigint, v.meta, v.caller, v.priority
+	v.fingerprint, v.max_attempts, v.available_at, v.due_at, v.meta, v.caller, v.priority
 FROM unnest(@id::text[], @instance_id::text[], @message_id::text[], @target_type::text[], @target_id::text[], @operation::text[], @arguments::text[], @idempotency_key::text[], @fingerprint::text[],
-		@max_attempts::bigint[], @available_at::bigint[], @meta::text[], @caller::text[], @priority::bigint[])
+		@max_attempts::bigint[], @available_at::bigint[], @meta::text[], @caller::text[], @priority::bigint[], @due_at::bigint[])
 	WITH ORDINALITY AS v (id, instance_id, message_id, target_type, target_id, operation, arguments, idempotency_key,
-		fingerprint, max_attempts, available_at, meta, caller, priority, place)
+		fingerprint, max_attempts, available_at, meta, caller, priority, due_at, place)
 WHERE current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
 ORDER BY v.place
 

@@ -44,15 +44,15 @@ SELECT id FROM forgotten
 
 -- name: Claims
 -- Returns the leases of a process (G31).
-SELECT id, token, generation FROM lockstep.lockstep_instances WHERE owner = @owner::text
+SELECT id, token, generation FROM lockstep.lockstep_instances WHERE active AND owner = @owner::text
 
 -- name: OwnedInstances
 -- Locks actors that a process owns, in batches. It skips those that another transaction has locked (G31).
-SELECT id FROM lockstep.lockstep_instances WHERE owner = @owner::text LIMIT @limit::bigint FOR NO KEY UPDATE SKIP LOCKED
+SELECT id FROM lockstep.lockstep_instances WHERE active AND owner = @owner::text LIMIT @limit::bigint FOR NO KEY UPDATE SKIP LOCKED
 
 -- name: OwnedLeft
 -- Counts the actors that a process still owns (G31).
-SELECT count(*) FROM lockstep.lockstep_instances WHERE owner = @owner::text
+SELECT count(*) FROM lockstep.lockstep_instances WHERE active AND owner = @owner::text
 
 -- name: OwnedEffects(owner, due_at, attempts)
 -- Releases the effects of a process. If it has shut down properly, they lose no attempt (G24, G31).
@@ -66,6 +66,13 @@ UPDATE lockstep.lockstep_broadcasts SET owner = NULL, claimed_at = 0 WHERE owner
 -- name: ExpiredClaims
 -- Finds claims with an expired lease and skips those that another transaction has locked, such as a commit of their owner (G8, G31).
 SELECT id FROM lockstep.lockstep_instances
-WHERE owner IS NOT NULL AND lease_until <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
+WHERE active AND owner IS NOT NULL AND lease_until <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
 LIMIT @limit::bigint
 FOR NO KEY UPDATE SKIP LOCKED
+
+-- name: MarkInactive
+-- Takes instances whose runs have waited for a while out of the index of active ones, so that recovery does not read them again.
+UPDATE lockstep.lockstep_instances SET active = false WHERE id = ANY (ARRAY(
+	SELECT id FROM lockstep.lockstep_instances
+	WHERE active AND owner IS NULL AND last_used_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) - @age::bigint
+	FOR NO KEY UPDATE SKIP LOCKED))

@@ -8,10 +8,10 @@ SELECT (SELECT now FROM clock),
 		AND due_at > (SELECT now FROM clock) AND due_at < 9223372036854775807 LIMIT @limit::bigint) x),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep.lockstep_ready WHERE priority IN (-1, 0, 1)
 		AND due_at = 9223372036854775807 LIMIT @limit::bigint) x),
-	(SELECT count(*) FROM (SELECT 1 FROM lockstep.lockstep_instances WHERE owner IS NOT NULL LIMIT @limit::bigint) x),
+	(SELECT count(*) FROM (SELECT 1 FROM lockstep.lockstep_instances WHERE active AND owner IS NOT NULL LIMIT @limit::bigint) x),
 	(SELECT least(coalesce(sum(i.next_sequence - i.head_sequence - 1), 0), @limit::bigint)::bigint FROM lockstep.lockstep_instances i
 		WHERE i.id = ANY (ARRAY(SELECT instance_id FROM lockstep.lockstep_ready LIMIT @limit::bigint)
-			|| ARRAY(SELECT id FROM lockstep.lockstep_instances WHERE owner IS NOT NULL LIMIT @limit::bigint))),
+			|| ARRAY(SELECT id FROM lockstep.lockstep_instances WHERE active AND owner IS NOT NULL LIMIT @limit::bigint))),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep.lockstep_effects WHERE state = 'pending' AND due_at > 0
 		AND due_at <= (SELECT now FROM clock) LIMIT @limit::bigint) x),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep.lockstep_effects WHERE state = 'pending' AND due_at > 0 ORDER BY due_at LIMIT @limit::bigint) x),
