@@ -85,8 +85,8 @@ type Client interface {
 	DestroyCall(ctx context.Context, typ, id string) (existed bool, err error)
 }
 
-// Alarm is a reminder as its own actor sees it.
-type Alarm struct {
+// Reminder is a reminder as its own actor sees it.
+type Reminder struct {
 	Operation string
 	Key       string
 	Next      time.Time

@@ -11,7 +11,7 @@ import (
 )
 
 // D03: the table of ids, decided before any SQL and so the same on every database.
-func TestD03Ids(t *testing.T) {
+func TestD03_Ids(t *testing.T) {
 	hex := func(n int) string {
 		var b strings.Builder
 		for range n {
@@ -71,7 +71,7 @@ func TestD03Ids(t *testing.T) {
 }
 
 // An id is refused before the client hears of the call, whichever verb it comes by.
-func TestD03EveryVerbRefusesAnInvalidID(t *testing.T) {
+func TestD03_EveryVerbRefusesAnInvalidID(t *testing.T) {
 	ctx, client := t.Context(), &recorder{}
 	ref := boxes.Ref("a\x00b")
 	verbs := map[string]func() error{

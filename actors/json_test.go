@@ -215,7 +215,7 @@ func TestEncodeDocumentResultsAreTheirOwn(t *testing.T) {
 }
 
 // D05: integers beyond 2^53 keep their digits, in typed fields and in those of type any.
-func TestD05LargeIntegersStayExact(t *testing.T) {
+func TestD05_LargeIntegersStayExact(t *testing.T) {
 	type numbers struct {
 		Signed   int64  `json:"signed"`
 		Unsigned uint64 `json:"unsigned"`

@@ -34,7 +34,7 @@ func newLedgers() *actors.Type[ledger] {
 	return l
 }
 
-func TestG29MigrationsRunOneStepAtATime(t *testing.T) {
+func TestG29_MigrationsRunOneStepAtATime(t *testing.T) {
 	def := newLedgers().Definition()
 	if err := def.Check(); err != nil || def.StateVersion() != 3 {
 		t.Fatalf("version %d, %v; want 3", def.StateVersion(), err)
@@ -61,7 +61,7 @@ func TestG29MigrationsRunOneStepAtATime(t *testing.T) {
 	}
 }
 
-func TestG29NewerStateIsRefused(t *testing.T) {
+func TestG29_NewerStateIsRefused(t *testing.T) {
 	_, err := newLedgers().Definition().Load(4, json.RawMessage(`not even JSON`))
 	newer, ok := errors.AsType[*actors.StateTooNew](err)
 	if !ok || *newer != (actors.StateTooNew{Type: "ledger", Stored: 4, Known: 3}) {
@@ -97,7 +97,7 @@ func TestLoadReportsWhatFailed(t *testing.T) {
 }
 
 // D23: a panic, also of nil, and a Goexit end as an error where they happen.
-func TestD23HandlersPanic(t *testing.T) {
+func TestD23_HandlersPanic(t *testing.T) {
 	odd := fmt.Stringer(stringerFunc(func() string { panic("no text either") }))
 	for _, c := range []struct {
 		name string
@@ -188,7 +188,7 @@ type stringerFunc func() string
 
 func (f stringerFunc) String() string { return f() }
 
-func TestD23HooksAndObservablesPanic(t *testing.T) {
+func TestD23_HooksAndObservablesPanic(t *testing.T) {
 	shop := actors.Define("shop", func() box { return box{} })
 	shop.OnActivate(func(*box, *actors.Activation) error { panic("cannot open") })
 	shop.OnDeactivate(func(*box) { panic("cannot close") })

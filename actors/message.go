@@ -170,7 +170,7 @@ func (m *MessageType[S, In, Out]) Cancel(t *Turn[S], opts ...ScheduleOption) {
 }
 
 // Scheduled reads the actor's own schedule as this turn's commit would leave it.
-func (m *MessageType[S, In, Out]) Scheduled(t *Turn[S], opts ...ScheduleOption) (Alarm, bool, error) {
+func (m *MessageType[S, In, Out]) Scheduled(t *Turn[S], opts ...ScheduleOption) (Reminder, bool, error) {
 	r := m.named(opts)
 	return t.x.alarm(r.Operation, r.Key)
 }

@@ -101,20 +101,20 @@ type step struct {
 
 // entry is what a turn adds to the history of its run. The message of the turn is stored beside it.
 type entry struct {
-	Version  int                        `json:"version"`            // of the workflow
-	Part     *part                      `json:"part,omitempty"`     // in the first entry after ContinueAsNew
-	Caller   json.RawMessage            `json:"caller,omitempty"`   // that waits for the end of the run, in the first entry
-	Priority Priority                   `json:"priority,omitempty"` // of the run, in the first entry
-	Build    string                     `json:"build,omitempty"`
-	Now      int64                      `json:"now"` // microseconds since the epoch
-	Attempt  int                        `json:"attempt"`
-	State    json.RawMessage            `json:"state,omitempty"` // before the run continued, if it is not that after the last entry
-	Steps    map[string]string          `json:"steps,omitempty"` // that began: path and hash of the arguments
-	Records  map[string]json.RawMessage `json:"records,omitempty"`
-	Alarms   []Alarm                    `json:"alarms,omitempty"` // what the function read of the actor's schedule
-	Cancel   bool                       `json:"cancel,omitempty"`
-	Waits    []string                   `json:"waits,omitempty"` // what the run waits for now, at most maxWaits of it
-	After    string                     `json:"after"`           // a hash of the state afterwards
+	Version   int                        `json:"version"`            // of the workflow
+	Part      *part                      `json:"part,omitempty"`     // in the first entry after ContinueAsNew
+	Caller    json.RawMessage            `json:"caller,omitempty"`   // that waits for the end of the run, in the first entry
+	Priority  Priority                   `json:"priority,omitempty"` // of the run, in the first entry
+	Build     string                     `json:"build,omitempty"`
+	Now       int64                      `json:"now"` // microseconds since the epoch
+	Attempt   int                        `json:"attempt"`
+	State     json.RawMessage            `json:"state,omitempty"` // before the run continued, if it is not that after the last entry
+	Steps     map[string]string          `json:"steps,omitempty"` // that began: path and hash of the arguments
+	Records   map[string]json.RawMessage `json:"records,omitempty"`
+	Reminders []Reminder                 `json:"reminders,omitempty"` // what the function read of the actor's schedule
+	Cancel    bool                       `json:"cancel,omitempty"`
+	Waits     []string                   `json:"waits,omitempty"` // what the run waits for now, at most maxWaits of it
+	After     string                     `json:"after"`           // a hash of the state afterwards
 
 	// For operators:
 	Compensations int  `json:"compensations,omitempty"` // functions that OnFailure has registered
@@ -218,10 +218,10 @@ func (r *run) beginTurn(x *Execution) {
 	if r.bind != nil {
 		r.bind(x)
 	}
-	if read := x.Alarms; read != nil && !r.replaying {
-		x.Alarms = func(ctx context.Context) ([]Alarm, error) {
+	if read := x.ReadReminders; read != nil && !r.replaying {
+		x.ReadReminders = func(ctx context.Context) ([]Reminder, error) {
 			list, err := read(ctx)
-			r.entry.Alarms = list
+			r.entry.Reminders = list
 			return list, err
 		}
 	}
@@ -674,7 +674,7 @@ func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *A
 func (r *run) replayTurn(d *Definition, x Execution, h HistoryTurn, e *entry) (same bool, err error) {
 	defer catch(&err)
 	x.Now, x.MessageID, x.Sequence, x.Attempt = time.UnixMicro(e.Now).UTC(), h.MessageID, h.Sequence, e.Attempt
-	x.Alarms = func(context.Context) ([]Alarm, error) { return e.Alarms, nil }
+	x.ReadReminders = func(context.Context) ([]Reminder, error) { return e.Reminders, nil }
 	if e.State != nil {
 		before := reflect.New(d.stateType).Interface()
 		if err := DecodeDocument("state", e.State, before); err != nil {

@@ -51,8 +51,8 @@ type Execution struct {
 	Caller    json.RawMessage // the step of a run that waits for the end of the message, or nil
 	Priority  Priority        // of the message
 	Payload   int             // limit of staged arguments in bytes; zero is MaxPayloadBytes
-	// Alarms reads the actor's stored schedule.
-	Alarms func(ctx context.Context) ([]Alarm, error)
+	// ReadReminders reads the actor's stored schedule.
+	ReadReminders func(ctx context.Context) ([]Reminder, error)
 
 	Build string     // of the program; a run that was replayed by the same build must do the same
 	Run   *ActiveRun // the actor's unfinished run, or nil; also one that the turn has started
@@ -69,7 +69,7 @@ type Execution struct {
 	// CancelledEffects are effects of a run that was cancelled. Those that no process performs yet are removed, and the run gets the messages.
 	CancelledEffects []CancelledEffect
 
-	stored []Alarm
+	stored []Reminder
 	read   bool
 	err    error
 }
@@ -150,19 +150,19 @@ func (x *Execution) payloadLimit() int {
 }
 
 // alarm is the reminder of that name as the turn's commit would leave it.
-func (x *Execution) alarm(operation, key string) (Alarm, bool, error) {
+func (x *Execution) alarm(operation, key string) (Reminder, bool, error) {
 	for i := len(x.Reminders) - 1; i >= 0; i-- {
 		if r := x.Reminders[i]; r.Operation == operation && r.Key == key {
 			if r.Cancel {
-				return Alarm{}, false, nil
+				return Reminder{}, false, nil
 			}
-			return Alarm{operation, key, r.When.From(x.Now), r.Interval, r.When.calendar, r.CatchUp}, true, nil
+			return Reminder{operation, key, r.When.From(x.Now), r.Interval, r.When.calendar, r.CatchUp}, true, nil
 		}
 	}
-	if !x.read && x.Alarms != nil {
-		stored, err := x.Alarms(x.Context)
+	if !x.read && x.ReadReminders != nil {
+		stored, err := x.ReadReminders(x.Context)
 		if err != nil {
-			return Alarm{}, false, fmt.Errorf("read own schedule: %w", err)
+			return Reminder{}, false, fmt.Errorf("read own schedule: %w", err)
 		}
 		x.stored, x.read = stored, true
 	}
@@ -171,7 +171,7 @@ func (x *Execution) alarm(operation, key string) (Alarm, bool, error) {
 			return a, true, nil
 		}
 	}
-	return Alarm{}, false, nil
+	return Reminder{}, false, nil
 }
 
 type turnKey struct{}

@@ -15,7 +15,7 @@ import (
 var turnStart = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
 // perform runs do as a turn of an actor whose stored schedule is alarms.
-func perform(t *testing.T, alarms []actors.Alarm, do func(*actors.Turn[box]) error) (*actors.Execution, error) {
+func perform(t *testing.T, alarms []actors.Reminder, do func(*actors.Turn[box]) error) (*actors.Execution, error) {
 	t.Helper()
 	typ := actors.Define("stage", func() box { return box{} })
 	act := actors.Bare(typ, "act")
@@ -23,7 +23,7 @@ func perform(t *testing.T, alarms []actors.Alarm, do func(*actors.Turn[box]) err
 	act.Handle(func(_ *box, turn *actors.Turn[box]) error { return do(turn) })
 	x := &actors.Execution{
 		Context: actors.WithTurn(t.Context()), Now: turnStart, ActorID: "a", MessageID: "m", Sequence: 7, Attempt: 2, Payload: 100,
-		Alarms: func(context.Context) ([]actors.Alarm, error) { return alarms, nil },
+		ReadReminders: func(context.Context) ([]actors.Reminder, error) { return alarms, nil },
 	}
 	_, err := typ.Definition().Operation("act").Perform(&box{}, x, actors.None{})
 	return x, err
@@ -117,8 +117,8 @@ func TestStagingMistakesFailTheTurn(t *testing.T) {
 }
 
 // G25: a turn reads its own staged schedule over the stored one.
-func TestG25StagedScheduleOverStored(t *testing.T) {
-	stored := []actors.Alarm{
+func TestG25_StagedScheduleOverStored(t *testing.T) {
+	stored := []actors.Reminder{
 		{Operation: "empty", Next: turnStart.Add(time.Minute), CatchUp: actors.Latest},
 		{Operation: "empty", Key: "daily", Next: turnStart.Add(time.Hour), Interval: 24 * time.Hour, CatchUp: actors.All},
 		{Operation: "put", Key: "daily", Next: turnStart.Add(2 * time.Hour), CatchUp: actors.Latest},
@@ -160,7 +160,7 @@ func TestScheduledReportsADeafDatabase(t *testing.T) {
 		_, _, err := act.Scheduled(turn)
 		return err
 	})
-	x := &actors.Execution{Context: t.Context(), Alarms: func(context.Context) ([]actors.Alarm, error) { return nil, deaf }}
+	x := &actors.Execution{Context: t.Context(), ReadReminders: func(context.Context) ([]actors.Reminder, error) { return nil, deaf }}
 	if _, err := typ.Definition().Operation("act").Perform(&box{}, x, actors.None{}); !errors.Is(err, deaf) {
 		t.Errorf("got %v, want what the database said", err)
 	}

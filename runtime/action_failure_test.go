@@ -14,7 +14,7 @@ import (
 
 // G12, G16: a commit action's failure is the turn's failed attempt: nothing is written, it is retried, and in the end it
 // is a dead letter; the actor's next message and other actors go on.
-func TestG12FailedCommitActionsAreFailedAttempts(t *testing.T) {
+func TestG12_FailedCommitActionsAreFailedAttempts(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
 		rt := start(t, db, s.config(t))
@@ -58,7 +58,7 @@ func (e texture) As(any) bool   { spring("as "+e.how, "as"); return false }
 
 // D23, G18: whatever goes wrong in a commit action is one failed attempt: the process and the writer live, no goroutine
 // is left, and the actor's next message runs.
-func TestD23CommitActionsThatPanic(t *testing.T) {
+func TestD23_CommitActionsThatPanic(t *testing.T) {
 	ways := map[string]func(context.Context, hosted) error{
 		"panic":    func(context.Context, hosted) error { panic("x") },
 		"nil":      func(context.Context, hosted) error { panic(nil) },
@@ -101,7 +101,7 @@ func TestD23CommitActionsThatPanic(t *testing.T) {
 }
 
 // G11: an action that exceeds its limit, whether it heeds its ctx or not, delays others no longer than that.
-func TestG11CommitActionsHaveALimit(t *testing.T) {
+func TestG11_CommitActionsHaveALimit(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
 		cfg := s.config(t)
@@ -140,7 +140,7 @@ func TestG11CommitActionsHaveALimit(t *testing.T) {
 }
 
 // G15: a commit action may refuse the message: that is final, and nothing of the turn is kept.
-func TestG15CommitActionsReject(t *testing.T) {
+func TestG15_CommitActionsReject(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
 		rt := start(t, db, s.config(t))

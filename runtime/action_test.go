@@ -103,7 +103,7 @@ func sold(t *testing.T, db store.Store, want ...string) {
 }
 
 // G12: what a commit action writes is there with the actor's state; several run in the order of their staging.
-func TestG12CommitActionsCommitWithTheirTurn(t *testing.T) {
+func TestG12_CommitActionsCommitWithTheirTurn(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
 		rt := start(t, db, s.config(t))
@@ -117,7 +117,7 @@ func TestG12CommitActionsCommitWithTheirTurn(t *testing.T) {
 }
 
 // G14: what was staged before a turn failed is not done; the next attempt stages anew.
-func TestG14FailureRestoresStagedCommitActions(t *testing.T) {
+func TestG14_FailureRestoresStagedCommitActions(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
 		rt := start(t, db, s.config(t))
@@ -128,7 +128,7 @@ func TestG14FailureRestoresStagedCommitActions(t *testing.T) {
 }
 
 // G11: a turn with commit actions is flushed alone, however much else is waiting.
-func TestG11CommitActionsAreFlushedAlone(t *testing.T) {
+func TestG11_CommitActionsAreFlushedAlone(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, inner := defineSales(), openSales(t)
 		other := actors.Define("other", func() pad { return pad{} })
@@ -196,7 +196,7 @@ func TestG11CommitActionsAreFlushedAlone(t *testing.T) {
 
 // D37, G19: in a commit action every verb but TellTx is refused at once, and nobody waits for itself. What TellTx stores
 // commits with the turn, or not at all, is asked of no policy, and runs without Announce.
-func TestD37CallsFromACommitAction(t *testing.T) {
+func TestD37_CallsFromACommitAction(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
 		heard := actors.Define("heard", func() pad { return pad{} })
@@ -257,7 +257,7 @@ func TestD37CallsFromACommitAction(t *testing.T) {
 
 // D27: after a commit of which no answer came the database says what is true: the application's row is there once,
 // whether the commit had happened or not.
-func TestD27UnclearCommitWithAnAction(t *testing.T) {
+func TestD27_UnclearCommitWithAnAction(t *testing.T) {
 	for _, committed := range []bool{true, false} {
 		t.Run(fmt.Sprint("committed=", committed), func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
@@ -285,7 +285,7 @@ func TestD27UnclearCommitWithAnAction(t *testing.T) {
 }
 
 // G8, G12: an owner whose lease was taken over writes no rows of the application's either.
-func TestG8StaleOwnersActionsAreRolledBack(t *testing.T) {
+func TestG8_StaleOwnersActionsAreRolledBack(t *testing.T) {
 	onEach(t, testG8Actions)
 }
 
@@ -322,7 +322,7 @@ func testG8Actions(t *testing.T) {
 }
 
 // G13: a query that gets hold of a turn stages no commit action either.
-func TestG13QueriesStageNoCommitActions(t *testing.T) {
+func TestG13_QueriesStageNoCommitActions(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var kept *actors.Turn[pad]
 		p := definePads(func(t *actors.Turn[pad], _ *pad, _ string) error { kept = t; return nil })
@@ -352,7 +352,7 @@ func TestG13QueriesStageNoCommitActions(t *testing.T) {
 }
 
 // A mistake in what is staged fails the turn, as an effect's arguments do.
-func TestG12CommitActionArgumentsAreBounded(t *testing.T) {
+func TestG12_CommitActionArgumentsAreBounded(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var enter *actors.CommitActionType[pad, any]
 		p := definePads(func(t *actors.Turn[pad], _ *pad, line string) error {

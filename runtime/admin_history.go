@@ -95,8 +95,8 @@ func (d *ActorDetail) addOutboxes(ctx context.Context, db store.Store, instance 
 	for _, s := range sends {
 		d.Sends = append(d.Sends, PendingSend{s.ID, s.Message, s.To.Type, s.To.ID, s.Operation, s.Tries})
 	}
-	reminders, err := db.Alarms(ctx, instance)
-	slices.SortStableFunc(reminders, func(a, b actors.Alarm) int { return a.Next.Compare(b.Next) })
+	reminders, err := db.RemindersOf(ctx, instance)
+	slices.SortStableFunc(reminders, func(a, b actors.Reminder) int { return a.Next.Compare(b.Next) })
 	for _, r := range reminders[:min(len(reminders), MaxActorItems)] {
 		d.Reminders = append(d.Reminders, ActorReminder{r.Operation, r.Key, r.Next, r.Interval.Seconds(), r.Calendar})
 	}

@@ -250,7 +250,7 @@ func TestAdminAsksThePolicyFirst(t *testing.T) {
 }
 
 // G30: an operator's pause holds, also of an actor that is active elsewhere, and a resume drains in order.
-func TestG30AdminPauseAndResume(t *testing.T) {
+func TestG30_AdminPauseAndResume(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -375,7 +375,7 @@ func TestAdminDeadLettersAndRetry(t *testing.T) {
 
 // D24: a bulk retry takes the oldest first, so that what one actor missed is done in its order; it is bounded, answers
 // for each, and does not pass over a full mailbox.
-func TestD24BulkRetryKeepsTheOrder(t *testing.T) {
+func TestD24_BulkRetryKeepsTheOrder(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var mended atomic.Bool
 		p := mendable(&mended)
@@ -406,7 +406,7 @@ func TestD24BulkRetryKeepsTheOrder(t *testing.T) {
 	})
 }
 
-func TestD24BulkRetryOfWhatIsFullDeniedOrOther(t *testing.T) {
+func TestD24_BulkRetryOfWhatIsFullDeniedOrOther(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var mended atomic.Bool
 		p := mendable(&mended)

@@ -10,7 +10,7 @@ import (
 )
 
 // D18: what came during a long turn whose actor yields after it does not wait for as long again, nor for the poll.
-func TestD18YieldAfterALongTurn(t *testing.T) {
+func TestD18_YieldAfterALongTurn(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		const long = 10 * time.Second
 		var second time.Time
@@ -38,7 +38,7 @@ func TestD18YieldAfterALongTurn(t *testing.T) {
 }
 
 // A reminder for a time of day that a long turn sets is not late by the length of that turn.
-func TestG25AlarmSetByALongTurn(t *testing.T) {
+func TestG25_AlarmSetByALongTurn(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var rung, due time.Time
 		typ := actors.Define("sleeper", func() struct{} { return struct{}{} })
@@ -65,7 +65,7 @@ func TestG25AlarmSetByALongTurn(t *testing.T) {
 }
 
 // D18: an alarm that rings early by the database's clock, which was set back, asks again when it is to ring.
-func TestD18AlarmThatRingsEarly(t *testing.T) {
+func TestD18_AlarmThatRingsEarly(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var ran time.Time
 		p := definePads(func(*actors.Turn[pad], *pad, string) error { ran = time.Now(); return nil })

@@ -15,7 +15,7 @@ import (
 )
 
 // G19: a turn may not call actors, whatever it does to its context; nothing is written.
-func TestG19CallsFromATurnAreRefused(t *testing.T) {
+func TestG19_CallsFromATurnAreRefused(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var rt *process
 		var p *pads
@@ -45,7 +45,7 @@ func TestG19CallsFromATurnAreRefused(t *testing.T) {
 }
 
 // G19, D37: inside a transaction that the store handed out every verb but TellTx is refused, at once.
-func TestG19CallsInsideATransactionAreRefused(t *testing.T) {
+func TestG19_CallsInsideATransactionAreRefused(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -91,7 +91,7 @@ type foreignTx struct{}
 func (foreignTx) Dialect() string { return "abacus" }
 
 // G20: where no workers run, the call itself runs the actor up to its message, and lets go of it.
-func TestG20AskBeforeRun(t *testing.T) {
+func TestG20_AskBeforeRun(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -113,7 +113,7 @@ func TestG20AskBeforeRun(t *testing.T) {
 }
 
 // G20: an Ask of a process without workers is served by one that has them, and the other way round.
-func TestG20AskAcrossProcesses(t *testing.T) {
+func TestG20_AskAcrossProcesses(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -132,7 +132,7 @@ func TestG20AskAcrossProcesses(t *testing.T) {
 }
 
 // G20: an Ask waits for no poll: with polling set to an hour it takes no time at all.
-func TestG20AskDoesNotWaitForPolling(t *testing.T) {
+func TestG20_AskDoesNotWaitForPolling(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var p *pads
 		p = definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
@@ -181,7 +181,7 @@ func TestG20AskDoesNotWaitForPolling(t *testing.T) {
 }
 
 // D18 (first part): messages timed around the idle timeout wait for no poll.
-func TestD18GoingIdleLosesNoWakeUp(t *testing.T) {
+func TestD18_GoingIdleLosesNoWakeUp(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		cfg := config(p)
@@ -203,7 +203,7 @@ func TestD18GoingIdleLosesNoWakeUp(t *testing.T) {
 
 // D18: messages that another process sends around the idle timeout run once each, at their first attempt: what is given
 // back as idle is never taken from under a turn that has begun meanwhile.
-func TestD18GoingIdleTakesNoTurnAway(t *testing.T) {
+func TestD18_GoingIdleTakesNoTurnAway(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs, retries atomic.Int64
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, _ string) error {
@@ -236,7 +236,7 @@ func TestD18GoingIdleTakesNoTurnAway(t *testing.T) {
 }
 
 // G21: the end of patience never ends the message; the error says what it waited for, and can be waited for again.
-func TestG21Timeout(t *testing.T) {
+func TestG21_Timeout(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
 			if line == "slow" {
@@ -267,7 +267,7 @@ func TestG21Timeout(t *testing.T) {
 	})
 }
 
-func TestG21TimeoutSaysWhatItWaitedFor(t *testing.T) {
+func TestG21_TimeoutSaysWhatItWaitedFor(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
 			if line == "bad" {
@@ -296,7 +296,7 @@ func TestG21TimeoutSaysWhatItWaitedFor(t *testing.T) {
 }
 
 // G22: destroying an actor wakes its waiters; a forged reference stays unauthorized, and waiting is authorized anew.
-func TestG22WaitersAndForgedReferences(t *testing.T) {
+func TestG22_WaitersAndForgedReferences(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -352,7 +352,7 @@ func TestG22WaitersAndForgedReferences(t *testing.T) {
 }
 
 // G22: who waits in the destroying process hears of it at once, with polling set to an hour.
-func TestG22DestroyWakesItsOwnWaitersAtOnce(t *testing.T) {
+func TestG22_DestroyWakesItsOwnWaitersAtOnce(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		cfg := config(p)
@@ -401,7 +401,7 @@ func TestNoPolicyMeansNo(t *testing.T) {
 }
 
 // D36: a storm of callers who give up disturbs nobody: each message is there, named in the error, or it is not.
-func TestD36StormOfCancelledCallers(t *testing.T) {
+func TestD36_StormOfCancelledCallers(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(*actors.Turn[pad], *pad, string) error { time.Sleep(time.Millisecond); return nil })
 		cfg := config(p)

@@ -72,7 +72,7 @@ func (o *orders) expect(t *testing.T, rt *runtime.Runtime, id string, want ...st
 }
 
 // G23, D05: one id for all attempts, a bounded number of them, and outcomes that carry the arguments, digit by digit.
-func TestG23EffectsAndTheirOutcomes(t *testing.T) {
+func TestG23_EffectsAndTheirOutcomes(t *testing.T) {
 	const big = 9007199254740993
 	for _, c := range []struct {
 		name     string
@@ -117,7 +117,7 @@ func TestG23EffectsAndTheirOutcomes(t *testing.T) {
 }
 
 // D04 (d), D08: a result that cannot be kept is a final failure that the actor hears of.
-func TestD08EffectResults(t *testing.T) {
+func TestD08_EffectResults(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		typ := actors.Define("press", func() pad { return pad{} })
 		e := actors.Effect[string, string](typ, "print")
@@ -157,7 +157,7 @@ func TestD08EffectResults(t *testing.T) {
 }
 
 // G24: where the record of a success is lost, the effect is repeated with the same id, and its outcome told once.
-func TestG24UnrecordedEffectIsRepeated(t *testing.T) {
+func TestG24_UnrecordedEffectIsRepeated(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
 		var ids record
@@ -195,7 +195,7 @@ func TestG23_EffectStartsAfterAnUnclearCommit(t *testing.T) {
 }
 
 // G23: an effect whose process is lost at every attempt is not performed for ever: its actor hears that it failed.
-func TestG23EffectLostAtItsLastAttempt(t *testing.T) {
+func TestG23_EffectLostAtItsLastAttempt(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
 		var attempts record
@@ -215,7 +215,7 @@ func TestG23EffectLostAtItsLastAttempt(t *testing.T) {
 }
 
 // G31: shutdown tells effects to stop and gives them back without an attempt.
-func TestG31EffectsAreGivenBack(t *testing.T) {
+func TestG31_EffectsAreGivenBack(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
 		var attempts record
@@ -242,7 +242,7 @@ func TestG31EffectsAreGivenBack(t *testing.T) {
 }
 
 // G26, D46: the effect of a destroyed actor may end as it likes: nothing comes back to life.
-func TestG26DestroyedActorsEffectsChangeNothing(t *testing.T) {
+func TestG26_DestroyedActorsEffectsChangeNothing(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
 		leave := make(chan struct{})
@@ -272,7 +272,7 @@ func TestG26DestroyedActorsEffectsChangeNothing(t *testing.T) {
 }
 
 // G1: an outcome has an allowance above the cap of a full mailbox, or waits; it is not dropped.
-func TestG1OutcomesSurviveAFullMailbox(t *testing.T) {
+func TestG1_OutcomesSurviveAFullMailbox(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
 		leave := make(chan struct{})

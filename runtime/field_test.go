@@ -19,7 +19,7 @@ import (
 
 // D23: a thousand times, wherever actor code may be: each is one failed attempt (of a setup: none), the process lives,
 // the slot is free again, and there are as many goroutines as before.
-func TestD23AThousandTimes(t *testing.T) {
+func TestD23_AThousandTimes(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var hook atomic.Value
 		hook.Store("")
@@ -120,7 +120,7 @@ func TestD23AThousandTimes(t *testing.T) {
 
 // D15: every answer of the database takes twice as long as the time between renewals. A turn of ten minutes keeps its
 // lease, and no lease is asked for twice at a time.
-func TestD15LateAnswers(t *testing.T) {
+func TestD15_LateAnswers(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		runs := 0
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, _ string) error {
@@ -166,7 +166,7 @@ func TestD15LateAnswers(t *testing.T) {
 
 // D16: a sole process sleeps past its leases, with reminders that come due meanwhile. It goes on by itself within
 // seconds, each reminder by its catch-up policy, and serves nothing that it does not own any more.
-func TestD16SoleProcessThatSlept(t *testing.T) {
+func TestD16_SoleProcessThatSlept(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var p *pads
 		p = definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
@@ -212,7 +212,7 @@ func TestD16SoleProcessThatSlept(t *testing.T) {
 
 // D17 (d), (e), (f): a result shares nothing with the live state, a lost fence drops the state with the activation, and
 // what a goroutine does with a pointer that it kept does not reach what is committed.
-func TestD17NothingAliasesTheState(t *testing.T) {
+func TestD17_NothingAliasesTheState(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		type deep struct {
 			Maps map[string][]int `json:"maps"`
@@ -267,7 +267,7 @@ func TestD17NothingAliasesTheState(t *testing.T) {
 }
 
 // D14 (c): every duration that contradicts another, is negative or too short is refused, with the relation to satisfy.
-func TestD14ContradictingDurations(t *testing.T) {
+func TestD14_ContradictingDurations(t *testing.T) {
 	db := openStore(t)
 	for name, c := range map[string]struct {
 		change func(*runtime.Config)

@@ -64,7 +64,7 @@ func (w *wide) Flush(ctx context.Context, f *store.Flush) error {
 
 // A store that writes more in parallel gets several flushes at once. Nothing of one actor is ever in two of them, so every
 // mailbox is processed in order (G5).
-func TestG5FlushesBesideEachOtherShareNoActor(t *testing.T) {
+func TestG5_FlushesBesideEachOtherShareNoActor(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := &wide{Store: openStore(t), t: t, instances: map[string]string{}, under: map[string]bool{}}
@@ -123,7 +123,7 @@ func (g *gate) Flush(ctx context.Context, f *store.Flush) error {
 
 // D36: a caller that gives up before the database was given its message takes it back, and is told so; one whose message
 // is on its way is told its name.
-func TestD36CallersThatGiveUpTakeTheirMessagesBack(t *testing.T) {
+func TestD36_CallersThatGiveUpTakeTheirMessagesBack(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := &gate{Store: openStore(t)}
@@ -157,7 +157,7 @@ func TestD36CallersThatGiveUpTakeTheirMessagesBack(t *testing.T) {
 }
 
 // If more waits than a flush holds, ends of turns and renewals go before new messages, which keep a part of the room (D36).
-func TestD36TurnsDoNotWaitBehindACrowdOfCallers(t *testing.T) {
+func TestD36_TurnsDoNotWaitBehindACrowdOfCallers(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		release := make(chan struct{})
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {

@@ -26,7 +26,7 @@ func stated(t *testing.T, what string, full, scaled int) int {
 
 // D18: with polling set to an hour, messages that two processes send around the moment at which the actor's owner, now the
 // one and now the other, lets it go run at once, each once and in order.
-func TestD18TwoProcessesAroundTheIdleTimeout(t *testing.T) {
+func TestD18_TwoProcessesAroundTheIdleTimeout(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -81,7 +81,7 @@ func (o *overheard) Listen(ctx context.Context, hear func(string, []bus.Hint)) e
 
 // D38 (b): a thousand messages a second for eight processes: how often each asks what is due and looks for messages goes by
 // time and not by how many messages there are, and all of them run, once.
-func TestD38EightProcessesAreWokenByTime(t *testing.T) {
+func TestD38_EightProcessesAreWokenByTime(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var ran atomic.Int64
 		p := definePads(func(*actors.Turn[pad], *pad, string) error { ran.Add(1); return nil })

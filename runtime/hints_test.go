@@ -63,7 +63,7 @@ func TestAHintWakesTheWorkers(t *testing.T) {
 // D18, D38: whatever waits for another process is begun, and whoever waits for another's end hears of it, with polling
 // set to an hour: messages to an actor that is active elsewhere, one that is not due yet, calls on an actor that another
 // process destroys.
-func TestD18NothingWaitsForThePoll(t *testing.T) {
+func TestD18_NothingWaitsForThePoll(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -111,7 +111,7 @@ func TestD18NothingWaitsForThePoll(t *testing.T) {
 
 // D38 (b): however many hints come, the database is asked what is due once a window, and waiting calls read their
 // messages once a second, or when it is theirs that ended.
-func TestD38HintsDoNotMultiplyReads(t *testing.T) {
+func TestD38_HintsDoNotMultiplyReads(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -171,7 +171,7 @@ func (c *counter) Listen(ctx context.Context, _ func(string, []bus.Hint)) error 
 }
 
 // D38: a process that does everything itself tells others only what their pages show.
-func TestD38OwnWorkIsNotTold(t *testing.T) {
+func TestD38_OwnWorkIsNotTold(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		c := &counter{all: map[bus.Kind]int{}}
@@ -182,7 +182,7 @@ func TestD38OwnWorkIsNotTold(t *testing.T) {
 		settle()
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		if c.all[bus.News] != 50 || len(c.all) != 1 {
+		if c.all[bus.Broadcast] != 50 || len(c.all) != 1 {
 			t.Errorf("told %v, want 50 times news", c.all)
 		}
 	})

@@ -17,7 +17,7 @@ import (
 
 // G6, D10: over the life of an incarnation every claim has a higher generation and a token of its own, however the
 // lease ended.
-func TestG6GenerationGrowsForEver(t *testing.T) {
+func TestG6_GenerationGrowsForEver(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		fail := true
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
@@ -67,7 +67,7 @@ func TestG6GenerationGrowsForEver(t *testing.T) {
 
 // G7, G8, D09 (second form), D16: an owner whose commit waits until its lease is over, and another has taken over,
 // writes nothing; its turn hears of it, and it serves nothing that it no longer owns.
-func TestG7StaleOwnerWritesNothing(t *testing.T) {
+func TestG7_StaleOwnerWritesNothing(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var p *pads
 		mine := make(chan struct{}, 1)
@@ -110,7 +110,7 @@ func TestG7StaleOwnerWritesNothing(t *testing.T) {
 }
 
 // D16: an idle owner that slept past its lease serves what the other committed meanwhile.
-func TestD16IdleOwnerThatSlept(t *testing.T) {
+func TestD16_IdleOwnerThatSlept(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -131,7 +131,7 @@ func TestD16IdleOwnerThatSlept(t *testing.T) {
 }
 
 // D16: a database clock that jumps ahead ends leases at once; both owners go on, and nothing is lost or doubled.
-func TestD16ClockJump(t *testing.T) {
+func TestD16_ClockJump(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -154,7 +154,7 @@ func TestD16ClockJump(t *testing.T) {
 }
 
 // G9, D15: a long turn keeps its lease, though renewals fail now and then.
-func TestG9LongTurnIsRenewed(t *testing.T) {
+func TestG9_LongTurnIsRenewed(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		runs := 0
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, _ string) error {
@@ -192,7 +192,7 @@ func TestG9LongTurnIsRenewed(t *testing.T) {
 }
 
 // What this build cannot set up goes back without an attempt (G10). Others are not starved, and another build takes it.
-func TestG10SetupFailureGivesTheMessageBack(t *testing.T) {
+func TestG10_SetupFailureGivesTheMessageBack(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		old := definePads(nil)
 		attempts := []int{}
@@ -234,7 +234,7 @@ func TestG10SetupFailureGivesTheMessageBack(t *testing.T) {
 }
 
 // G10: decoding, hooks and newer state each answer the caller at once, and cost no attempt however often they fail.
-func TestG10EveryKindOfSetupFailure(t *testing.T) {
+func TestG10_EveryKindOfSetupFailure(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		db := openStore(t)
 		numbers := actors.Define("pad", func() pad { return pad{} })
@@ -285,7 +285,7 @@ func TestG10EveryKindOfSetupFailure(t *testing.T) {
 
 // D17 (b), (c), G33: a commit whose outcome is unclear drops the activation; the message is not run again where it
 // committed, and once more where it did not, neither after a full lease.
-func TestG33UnclearCommitDropsTheActivation(t *testing.T) {
+func TestG33_UnclearCommitDropsTheActivation(t *testing.T) {
 	for _, committed := range []bool{true, false} {
 		t.Run(fmt.Sprintf("committed=%v", committed), func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
@@ -327,7 +327,7 @@ func TestG33UnclearCommitDropsTheActivation(t *testing.T) {
 }
 
 // D27: ids are made here, so a repeated enqueue finds its own row and calls it success.
-func TestD27UnclearEnqueueIsNotDoubled(t *testing.T) {
+func TestD27_UnclearEnqueueIsNotDoubled(t *testing.T) {
 	for _, committed := range []bool{true, false} {
 		for _, running := range []bool{true, false} {
 			t.Run(fmt.Sprintf("committed=%v,running=%v", committed, running), func(t *testing.T) {
@@ -367,7 +367,7 @@ func TestD27UnclearEnqueueIsNotDoubled(t *testing.T) {
 }
 
 // D27: a caller whose commit stays unclear is told so, with the id to look up; a transient failure is only a delay.
-func TestD27OutcomeUnknown(t *testing.T) {
+func TestD27_OutcomeUnknown(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := &faults{Store: openStore(t)}

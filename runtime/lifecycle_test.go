@@ -14,7 +14,7 @@ import (
 )
 
 // G28: who may not destroy learns nothing; one transaction removes all that can act; a later use starts afresh.
-func TestG28Destroy(t *testing.T) {
+func TestG28_Destroy(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
 		var p *pads
@@ -72,7 +72,7 @@ func TestG28Destroy(t *testing.T) {
 }
 
 // D46, G28: an actor destroyed in the middle of its turn, from another process, is not brought back by that turn.
-func TestD46DestroyDuringATurn(t *testing.T) {
+func TestD46_DestroyDuringATurn(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		inside, leave := make(chan struct{}), make(chan struct{})
 		var p *pads
@@ -110,7 +110,7 @@ func TestD46DestroyDuringATurn(t *testing.T) {
 }
 
 // G29: a migration is stored by the next successful commit, and by nothing else; newer state is refused untouched.
-func TestG29MigrationIsStoredByACommit(t *testing.T) {
+func TestG29_MigrationIsStoredByACommit(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		old := definePads(nil)
 		db := openStore(t)
@@ -151,7 +151,7 @@ func TestG29MigrationIsStoredByACommit(t *testing.T) {
 	})
 }
 
-func TestG30PauseStopsAndResumeDrainsInOrder(t *testing.T) {
+func TestG30_PauseStopsAndResumeDrainsInOrder(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -175,7 +175,7 @@ func TestG30PauseStopsAndResumeDrainsInOrder(t *testing.T) {
 }
 
 // G32: a hot actor yields behind those that waited longer; with one slot, others run between its passes.
-func TestG32HotActorYields(t *testing.T) {
+func TestG32_HotActorYields(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, _ string) error {
@@ -207,7 +207,7 @@ func TestG32HotActorYields(t *testing.T) {
 }
 
 // G33: the cache is bounded in number, the longest idle go first, and what went is read again.
-func TestG33CacheIsBounded(t *testing.T) {
+func TestG33_CacheIsBounded(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var gone, activated record
 		p := definePads(nil)
@@ -228,7 +228,7 @@ func TestG33CacheIsBounded(t *testing.T) {
 	})
 }
 
-func TestG33CacheIsBoundedInBytes(t *testing.T) {
+func TestG33_CacheIsBoundedInBytes(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var gone record
 		p := definePads(nil)
@@ -245,7 +245,7 @@ func TestG33CacheIsBoundedInBytes(t *testing.T) {
 }
 
 // G34: retention deletes finished history of that age, never live work or dead letters, and ends the keys' time with it.
-func TestG34RetentionLeavesLiveWork(t *testing.T) {
+func TestG34_RetentionLeavesLiveWork(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
 			if line == "bad" {

@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-func TestG1EnqueueTakesTheNextSequenceUpToTheCap(t *testing.T) {
+func TestG1_EnqueueTakesTheNextSequenceUpToTheCap(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		cfg := config(p)
@@ -45,7 +45,7 @@ func TestG1EnqueueTakesTheNextSequenceUpToTheCap(t *testing.T) {
 }
 
 // G1, D06: many first callers, in two processes, make one instance and distinct sequences (G2, D29).
-func TestG2ConcurrentFirstCallers(t *testing.T) {
+func TestG2_ConcurrentFirstCallers(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		stores := openShared(t, 2)
 		p := definePads(nil)
@@ -86,7 +86,7 @@ func TestG2ConcurrentFirstCallers(t *testing.T) {
 	})
 }
 
-func TestG3IdempotencyKey(t *testing.T) {
+func TestG3_IdempotencyKey(t *testing.T) {
 	type order struct {
 		SKU string `json:"sku"`
 		Qty int    `json:"qty"`
@@ -148,7 +148,7 @@ func TestG3IdempotencyKey(t *testing.T) {
 }
 
 // D06: a timed-out Ask, asked again with its key, attaches to the first message; a dead one answers as dead.
-func TestD06RepeatedAskAttaches(t *testing.T) {
+func TestD06_RepeatedAskAttaches(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
@@ -178,7 +178,7 @@ func TestD06RepeatedAskAttaches(t *testing.T) {
 }
 
 // G5, D25: a retrying head holds the later messages of its actor, whenever those were due, and nobody else's.
-func TestG5StrictOrder(t *testing.T) {
+func TestG5_StrictOrder(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
 		began := time.Now()
@@ -220,7 +220,7 @@ func TestG5StrictOrder(t *testing.T) {
 }
 
 // G5: a query takes a sequence and stores its result, but moves no revision and broadcasts nothing.
-func TestG5QueriesMoveNothing(t *testing.T) {
+func TestG5_QueriesMoveNothing(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -322,7 +322,7 @@ func TestBadInputLeavesNoRow(t *testing.T) {
 func nan() float64 { zero := 0.0; return zero / zero }
 
 // D01: ids that some database might take for one another are eleven actors, and so are their keys.
-func TestD01IdsDoNotMerge(t *testing.T) {
+func TestD01_IdsDoNotMerge(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		rt := start(t, openStore(t), config(p))
@@ -343,7 +343,7 @@ func TestD01IdsDoNotMerge(t *testing.T) {
 }
 
 // D08: what a turn yields is checked before any SQL: one recorded attempt, final, and the next sequence runs.
-func TestD08OutputThatCannotBeKept(t *testing.T) {
+func TestD08_OutputThatCannotBeKept(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		type vat struct {
 			Fill any `json:"fill"`

@@ -246,7 +246,7 @@ func (w *world) compare(t *rapid.T) {
 		same(t, "state of "+id, string(snap.State), want)
 		w.compareMessages(t, a)
 		alarms += len(a.alarms)
-		got, err := w.db.Alarms(ctx, a.instance)
+		got, err := w.db.RemindersOf(ctx, a.instance)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -168,8 +168,8 @@ func (m *moved) Message(ctx context.Context, id string) (store.Message, string, 
 	return m.at().Message(ctx, id)
 }
 
-func (m *moved) Alarms(ctx context.Context, instance string) ([]actors.Alarm, error) {
-	return m.at().Alarms(ctx, instance)
+func (m *moved) RemindersOf(ctx context.Context, instance string) ([]actors.Reminder, error) {
+	return m.at().RemindersOf(ctx, instance)
 }
 
 func (m *moved) History(ctx context.Context, last string) ([]actors.HistoryTurn, error) {

@@ -25,7 +25,7 @@ var exact = numbers{math.MaxInt64, math.MaxUint64, json.Number("9007199254740993
 
 // D05: integers beyond 2^53 have the same digits at every stop: argument, state, result, reminder, send, effect and its
 // outcome, dead letter and its retry, observable, idempotency.
-func TestD05NumbersStayExactAtEveryStop(t *testing.T) {
+func TestD05_NumbersStayExactAtEveryStop(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var stops record
 		var mended atomic.Bool
@@ -120,7 +120,7 @@ func TestD05NumbersStayExactAtEveryStop(t *testing.T) {
 }
 
 // D20: a thousand retries that fall due together are spread over at least a tenth of their delay.
-func TestD20RetriesAreSpread(t *testing.T) {
+func TestD20_RetriesAreSpread(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		began := time.Now()
 		var second record
@@ -154,7 +154,7 @@ func TestD20RetriesAreSpread(t *testing.T) {
 }
 
 // D04: errors and panics whose text no database takes are recorded in a cleaned form.
-func TestD04ErrorTextIsCleaned(t *testing.T) {
+func TestD04_ErrorTextIsCleaned(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
 			if line == "panic" {

@@ -17,7 +17,7 @@ import (
 )
 
 // A reminder has a name and may have a key (G25): scheduling it again replaces it, cancelling wins, and each fires when due.
-func TestG25RemindersByNameAndKey(t *testing.T) {
+func TestG25_RemindersByNameAndKey(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		began := time.Now()
 		var p *pads
@@ -68,7 +68,7 @@ func TestG25RemindersByNameAndKey(t *testing.T) {
 
 // D43: an interval stays on the grid of its first due time, however long its handler takes, and waits for no poll; two
 // schedulers fire each occurrence once (D44).
-func TestD43IntervalStaysOnItsGrid(t *testing.T) {
+func TestD43_IntervalStaysOnItsGrid(t *testing.T) {
 	for processes, late := range map[int]time.Duration{1: 50 * time.Millisecond, 2: 1100 * time.Millisecond} {
 		t.Run(fmt.Sprint(processes), func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
@@ -114,7 +114,7 @@ func TestD43IntervalStaysOnItsGrid(t *testing.T) {
 
 // After an outage, a reminder that missed 360 occurrences sends one message (Latest) or all of them in order (All), and
 // goes on with its grid (D44). A server's clock may run some seconds ahead here, so the next occurrence is never close.
-func TestD44CatchUp(t *testing.T) {
+func TestD44_CatchUp(t *testing.T) {
 	for policy, missed := range map[actors.CatchUpPolicy]int64{actors.Latest: 1, actors.All: 360} {
 		t.Run(string(policy), func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
@@ -161,7 +161,7 @@ func TestD44CatchUp(t *testing.T) {
 }
 
 // D48: what one actor sends another arrives once and in order; two types may send to each other.
-func TestD48SendsArriveOnceAndInOrder(t *testing.T) {
+func TestD48_SendsArriveOnceAndInOrder(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		left, right := actors.Define("left", func() pad { return pad{} }), actors.Define("right", func() pad { return pad{} })
 		ping, pong := actors.Message[int, int](left, "ping"), actors.Message[int, int](right, "pong")
@@ -199,7 +199,7 @@ func TestD48SendsArriveOnceAndInOrder(t *testing.T) {
 }
 
 // D48: a full target delays only what is for it; the sender's destruction cancels what was not delivered.
-func TestD48FullTargetDelaysOnlyItself(t *testing.T) {
+func TestD48_FullTargetDelaysOnlyItself(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var p *pads
 		p = definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
@@ -236,7 +236,7 @@ func TestD48FullTargetDelaysOnlyItself(t *testing.T) {
 
 // G27: one broadcast a turn, with the names of what changed and the values of the shared among them, each covering the
 // interval from the one before.
-func TestG27OneBroadcastATurn(t *testing.T) {
+func TestG27_OneBroadcastATurn(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(_ *actors.Turn[pad], s *pad, line string) error {
 			switch line {
@@ -290,7 +290,7 @@ func TestG27OneBroadcastATurn(t *testing.T) {
 
 // G27: the first commit after a migration or a hook that changed state names every observable; per-viewer output makes
 // every change of state news.
-func TestG27WhatTheFirstCommitNames(t *testing.T) {
+func TestG27_WhatTheFirstCommitNames(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		db := openStore(t)
 		old := definePads(nil)
@@ -327,7 +327,7 @@ func TestG27WhatTheFirstCommitNames(t *testing.T) {
 }
 
 // G27: where something shown depends on who looks, every change of state is news, though no observable changed.
-func TestG27PerViewerOutput(t *testing.T) {
+func TestG27_PerViewerOutput(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		quiet := actors.Define("quiet", func() pad { return pad{} })
 		write := actors.Message[string, int](quiet, "write")
@@ -349,7 +349,7 @@ func TestG27PerViewerOutput(t *testing.T) {
 }
 
 // G27: a broadcast that its process never handed on is taken up by another, once its claim has lapsed.
-func TestG27LostBroadcastIsTakenUp(t *testing.T) {
+func TestG27_LostBroadcastIsTakenUp(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)

@@ -82,7 +82,7 @@ func defineTraps() *traps {
 
 // G18, D23: whatever goes wrong in actor code is one failed attempt: the caller hears of it, the actor's next message
 // runs, and no slot is lost, of which there is one.
-func TestG18PanicsAreFailedAttempts(t *testing.T) {
+func TestG18_PanicsAreFailedAttempts(t *testing.T) {
 	for _, place := range []string{"handler", "query", "observable", "marshal", "error text", "error identity"} {
 		for _, way := range []string{"panic", "nil", "Goexit"} {
 			t.Run(place+" "+way, func(t *testing.T) {
@@ -117,7 +117,7 @@ func TestG18PanicsAreFailedAttempts(t *testing.T) {
 	}
 }
 
-func TestD23EffectsThatPanic(t *testing.T) {
+func TestD23_EffectsThatPanic(t *testing.T) {
 	for _, way := range []string{"panic", "nil", "Goexit"} {
 		t.Run(way, func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
@@ -155,7 +155,7 @@ func TestD23EffectsThatPanic(t *testing.T) {
 }
 
 // D23, G10: a migration or hook that goes wrong is no attempt: the caller hears of it, and the message waits.
-func TestD23SetupThatPanics(t *testing.T) {
+func TestD23_SetupThatPanics(t *testing.T) {
 	for _, place := range []string{"hook", "migration"} {
 		for _, way := range []string{"panic", "nil", "Goexit"} {
 			t.Run(place+" "+way, func(t *testing.T) {
@@ -201,7 +201,7 @@ func TestD23SetupThatPanics(t *testing.T) {
 }
 
 // D23: a policy that panics refuses, and says so to nobody but the log.
-func TestD23PolicyThatPanics(t *testing.T) {
+func TestD23_PolicyThatPanics(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		cfg := config(p)
@@ -215,7 +215,7 @@ func TestD23PolicyThatPanics(t *testing.T) {
 }
 
 // D23: a deactivation hook that goes wrong, or is slow, holds up nobody.
-func TestD23DeactivationHooks(t *testing.T) {
+func TestD23_DeactivationHooks(t *testing.T) {
 	for _, way := range []string{"panic", "Goexit", "slow"} {
 		t.Run(way, func(t *testing.T) {
 			inTime(t, func(t *testing.T) {

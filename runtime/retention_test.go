@@ -53,7 +53,7 @@ func there(t *testing.T, db store.Store, id string) bool {
 }
 
 // G34: what Retention says of a type holds for it alone: longer, shorter and for ever.
-func TestG34MessagesAreKeptByType(t *testing.T) {
+func TestG34_MessagesAreKeptByType(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		for _, c := range []struct {
 			name               string
@@ -97,7 +97,7 @@ func TestG34MessagesAreKeptByType(t *testing.T) {
 }
 
 // G34: actors expire only where that is asked for, and only those that nothing keeps; the next use begins afresh.
-func TestG34ActorsExpireWhereAskedFor(t *testing.T) {
+func TestG34_ActorsExpireWhereAskedFor(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p, l := definePads(nil), defineLedgers()
 		db := openStore(t)
@@ -162,7 +162,7 @@ func (s *slowStore) Forget(ctx context.Context, ids []string) (int, error) {
 }
 
 // D56, G34: a batch that runs into a timeout is taken again smaller, so that a pass always gets on.
-func TestD56BatchesShrinkAfterATimeout(t *testing.T) {
+func TestD56_BatchesShrinkAfterATimeout(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		l := defineLedgers()
 		db := &slowStore{Store: openStore(t)}
@@ -187,7 +187,7 @@ func TestD56BatchesShrinkAfterATimeout(t *testing.T) {
 
 // D56, G34: passes that fail are counted, come later and later, and are made up for; what is overdue shows from every
 // process.
-func TestD56FailuresOfRetentionShow(t *testing.T) {
+func TestD56_FailuresOfRetentionShow(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		l := defineLedgers()
 		db := &slowStore{Store: openStore(t)}
@@ -221,7 +221,7 @@ func TestD56FailuresOfRetentionShow(t *testing.T) {
 
 // G34, D56: a preview deletes nothing and says what an execution deletes, by type and in batches; live work and dead
 // letters stay.
-func TestD56AdminPrune(t *testing.T) {
+func TestD56_AdminPrune(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var mended atomic.Bool
 		p, l := mendable(&mended), defineLedgers()
@@ -294,7 +294,7 @@ func TestD56AdminPrune(t *testing.T) {
 }
 
 // G34: by hand, too, a preview comes first; actors of a type go by an age that is given, processes by when they stopped.
-func TestG34AdminPruneActorsAndProcesses(t *testing.T) {
+func TestG34_AdminPruneActorsAndProcesses(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p, l := definePads(nil), defineLedgers()
 		db := openStore(t)

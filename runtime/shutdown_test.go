@@ -25,7 +25,7 @@ func (s leaving) Leave(ctx context.Context, id string) (store.Recovered, error) 
 }
 
 // A process that could not give back an actor says so when it closes, and has stopped nevertheless (G31).
-func TestG31CloseReportsWhatWasLeftBehind(t *testing.T) {
+func TestG31_CloseReportsWhatWasLeftBehind(t *testing.T) {
 	p := definePads(nil)
 	var events record
 	cfg := config(p)
@@ -42,7 +42,7 @@ func TestG31CloseReportsWhatWasLeftBehind(t *testing.T) {
 
 // G31, D22: shutdown finishes what ends by itself, gives back what its end stopped without an attempt, and records
 // finished work though its own context is over.
-func TestG31ShutdownFinishesOrGivesBack(t *testing.T) {
+func TestG31_ShutdownFinishesOrGivesBack(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var stopped, attempts atomic.Int64
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
@@ -95,7 +95,7 @@ func TestG31ShutdownFinishesOrGivesBack(t *testing.T) {
 
 // D22: a handler that ignores its context beyond the limit is named in the error, idle actors are not, and its message
 // is left to the lease.
-func TestG31OverrunIsNamed(t *testing.T) {
+func TestG31_OverrunIsNamed(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		leave := make(chan struct{})
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
@@ -132,7 +132,7 @@ func TestG31OverrunIsNamed(t *testing.T) {
 }
 
 // An effect that ignores its context holds up shutdown no longer than the limit.
-func TestG31DeafEffectIsNamed(t *testing.T) {
+func TestG31_DeafEffectIsNamed(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		leave := make(chan struct{})
 		var p *pads
@@ -165,7 +165,7 @@ func TestG31DeafEffectIsNamed(t *testing.T) {
 }
 
 // D15: a turn that is finished within the shutdown limit commits, however short its lease.
-func TestG31LeasesAreKeptWhileDraining(t *testing.T) {
+func TestG31_LeasesAreKeptWhileDraining(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		runs := atomic.Int64{}
 		p := definePads(func(*actors.Turn[pad], *pad, string) error { runs.Add(1); time.Sleep(10 * time.Second); return nil })
@@ -187,7 +187,7 @@ func TestG31LeasesAreKeptWhileDraining(t *testing.T) {
 	})
 }
 
-func TestG31CloseAndRunTwice(t *testing.T) {
+func TestG31_CloseAndRunTwice(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -222,7 +222,7 @@ func TestG31CloseAndRunTwice(t *testing.T) {
 }
 
 // G31: on a database whose lock tells, a process that died is recovered at once, though its lease and heartbeat hold.
-func TestG31DeadProcessIsRecoveredAtOnce(t *testing.T) {
+func TestG31_DeadProcessIsRecoveredAtOnce(t *testing.T) {
 	onlyOn(t, inSQLite, func(t *testing.T) {
 		stores := openShared(t, 2)
 		var second atomic.Bool
@@ -307,7 +307,7 @@ func TestNoGoroutineIsLeft(t *testing.T) {
 }
 
 // G31: what a flush claimed while Run was ending is given back, or has ended when Run returns.
-func TestG31NothingStartsAfterRun(t *testing.T) {
+func TestG31_NothingStartsAfterRun(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var begun, ended, attempt atomic.Int64
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, _ string) error {
@@ -344,7 +344,7 @@ func TestG31NothingStartsAfterRun(t *testing.T) {
 }
 
 // D22: the end of every context there is does not undo work that is being recorded.
-func TestD22FinishedWorkIsRecorded(t *testing.T) {
+func TestD22_FinishedWorkIsRecorded(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(*actors.Turn[pad], *pad, string) error { time.Sleep(time.Second); return nil })
 		db := openStore(t)

@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// A test of this package runs once on each database, as a subtest of its name: TestG5StrictOrder/sqlite, /postgres and
+// A test of this package runs once on each database, as a subtest of its name: TestG5_StrictOrder/sqlite, /postgres and
 // /mysql. Its text is the same on all of them.
 
 // database is one that the tests run on.

@@ -16,7 +16,7 @@ import (
 
 // G11: a handler runs in no transaction and holds no connection: on a database with a single one, everybody else goes
 // on, and the handler itself may read.
-func TestG11HandlersHoldNoConnection(t *testing.T) {
+func TestG11_HandlersHoldNoConnection(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		inside, leave := make(chan struct{}), make(chan struct{})
 		var rt *process
@@ -62,7 +62,7 @@ func everything(p **pads, effect **actors.EffectType[pad, string, string], end e
 }
 
 // G12, G14: what a turn changed and staged is there with its commit, all of it; after an error or a rejection nothing.
-func TestG12OneCommitOrNothing(t *testing.T) {
+func TestG12_OneCommitOrNothing(t *testing.T) {
 	for name, end := range map[string]error{"commit": nil, "error": actors.Permanent(errors.New("no")), "rejection": actors.Reject("no", "not today")} {
 		t.Run(name, func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
@@ -106,7 +106,7 @@ func TestG12OneCommitOrNothing(t *testing.T) {
 }
 
 // G13: what only reads may not change what it is given: it fails, and nothing is kept.
-func TestG13ReadersChangeNothing(t *testing.T) {
+func TestG13_ReadersChangeNothing(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		type book struct {
 			Pages map[string]int `json:"pages"`
@@ -159,7 +159,7 @@ func TestG13ReadersChangeNothing(t *testing.T) {
 }
 
 // G14, D17: whichever way a turn fails, the next one sees the committed state, deeply; and a result never aliases it.
-func TestG14FailureRestoresTheState(t *testing.T) {
+func TestG14_FailureRestoresTheState(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		type deep struct {
 			Maps map[string][]int `json:"maps"`
@@ -218,7 +218,7 @@ func TestG14FailureRestoresTheState(t *testing.T) {
 }
 
 // G15: a rejection is a final outcome: stored, told again, neither retried nor a dead letter.
-func TestG15RejectIsFinal(t *testing.T) {
+func TestG15_RejectIsFinal(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
@@ -253,7 +253,7 @@ func TestG15RejectIsFinal(t *testing.T) {
 }
 
 // G16, D20: retries wait for their backoff, lengthened by up to a quarter; then comes a dead letter, and the next message.
-func TestG16RetriesThenADeadLetter(t *testing.T) {
+func TestG16_RetriesThenADeadLetter(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var at []time.Time
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
@@ -294,7 +294,7 @@ func TestG16RetriesThenADeadLetter(t *testing.T) {
 }
 
 // D20: a backoff of the application is clamped, whatever it returns.
-func TestD20BackoffIsClamped(t *testing.T) {
+func TestD20_BackoffIsClamped(t *testing.T) {
 	for name, c := range map[string]struct {
 		backoff  func(int) time.Duration
 		min, max time.Duration
@@ -327,7 +327,7 @@ func TestD20BackoffIsClamped(t *testing.T) {
 }
 
 // D24: a retry finds a full mailbox and may be pressed again later; of a destroyed actor nothing is retried.
-func TestD24RetryOfAFullOrDestroyedActor(t *testing.T) {
+func TestD24_RetryOfAFullOrDestroyedActor(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
 			if line == "bad" && turn.Sequence() == 1 {
@@ -366,7 +366,7 @@ func TestD24RetryOfAFullOrDestroyedActor(t *testing.T) {
 }
 
 // A message whose process dies in each attempt ends as a dead letter (D19), written by the process that recovers it.
-func TestD19MessageThatKillsItsProcess(t *testing.T) {
+func TestD19_MessageThatKillsItsProcess(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error { runs.add(line); return nil })
@@ -403,7 +403,7 @@ func TestD19MessageThatKillsItsProcess(t *testing.T) {
 }
 
 // G17, D24: ten presses on retry make one new message, at the tail, and the dead letter knows it.
-func TestG17DeadLetterRetryIsIdempotent(t *testing.T) {
+func TestG17_DeadLetterRetryIsIdempotent(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var mended atomic.Bool
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {

@@ -12,7 +12,7 @@ import (
 
 // G25, G10: an occurrence of a message that no running build knows is not lost: it waits in the mailbox, where operators
 // see it, and a build that knows it runs it.
-func TestG25OccurrencesOfAnUnknownMessageWait(t *testing.T) {
+func TestG25_OccurrencesOfAnUnknownMessageWait(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		db := openStore(t)
 		p := definePads(nil)

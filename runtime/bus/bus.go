@@ -53,7 +53,7 @@ const (
 	Sends     Kind = "sends"     // staged sends wait
 	Ended     Kind = "ended"     // the message ID has ended, or the run ID of Actor's workflow; many of them if ID is ""
 	Gone      Kind = "gone"      // the incarnation ID was destroyed
-	News      Kind = "news"      // Actor's Instance has broadcast Revision
+	Broadcast Kind = "broadcast" // Actor's Instance has broadcast Revision
 )
 
 // Hint is one thing to look at. Hints are comparable, and equal ones are one.
@@ -76,7 +76,7 @@ func (h *Hint) known() bool {
 		return true
 	case Ended:
 		return h.Actor == actors.Address{} || actors.CheckID(h.Actor.ID) == nil && len(h.Actor.Type) <= maxName
-	case News:
+	case Broadcast:
 		return actors.CheckID(h.Actor.ID) == nil && len(h.Actor.Type) <= maxName
 	}
 	return false

@@ -55,11 +55,11 @@ func (s *sink) hints(t *testing.T) (all []bus.Hint) {
 }
 
 func news(id string, revision int64) bus.Hint {
-	return bus.Hint{Kind: bus.News, Actor: actors.Address{Type: "cart", ID: id}, Instance: "i", Revision: revision}
+	return bus.Hint{Kind: bus.Broadcast, Actor: actors.Address{Type: "cart", ID: id}, Instance: "i", Revision: revision}
 }
 
 // D38: of an actor only the newest revision is told, and nothing is told twice.
-func TestD38HintsOfAWindowAreOne(t *testing.T) {
+func TestD38_HintsOfAWindowAreOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &sink{}
 		g := bus.NewGatherer(nil, s.send)
@@ -141,7 +141,7 @@ func FuzzUnpack(f *testing.F) {
 	g.Publish("me", news("a", 1), bus.Hint{Kind: bus.Sends})
 	g.Close()
 	f.Add(s.packets[0])
-	f.Add([]byte(`{"f":"x","h":[{"k":"news","a":{"Type":"t","ID":""}},{"k":"unknown"},7,null]}`))
+	f.Add([]byte(`{"f":"x","h":[{"k":"broadcast","a":{"Type":"t","ID":""}},{"k":"unknown"},7,null]}`))
 	f.Fuzz(func(t *testing.T, packet []byte) {
 		_, hints, err := bus.Unpack(packet)
 		for _, h := range hints {

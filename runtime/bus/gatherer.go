@@ -80,7 +80,7 @@ func (p *heap) add(h Hint) {
 	switch {
 	case p.urgent[Hint{Kind: Missed}] && h.Kind != Revoke: // which says it all
 		return
-	case h.Kind == News:
+	case h.Kind == Broadcast:
 		key := Hint{Actor: h.Actor}
 		if old, ok := p.news[key]; !ok || old.Instance != h.Instance || old.Revision < h.Revision {
 			p.news[key] = h
@@ -116,7 +116,7 @@ func (g *Gatherer) take() (from string, hints []Hint, encoded []byte) {
 		all := slices.AppendSeq(slices.Collect(maps.Keys(p.urgent)), maps.Values(p.news))
 		encoded, n := pack(from, all)
 		for _, h := range all[:n] {
-			if h.Kind == News {
+			if h.Kind == Broadcast {
 				delete(p.news, Hint{Actor: h.Actor})
 				continue
 			}

@@ -54,7 +54,7 @@ func TestCancelBesideABusyScheduler(t *testing.T) {
 		t.Fatal(err)
 	}
 	<-done
-	left, err := s.Alarms(t.Context(), c.Fence.Instance)
+	left, err := s.RemindersOf(t.Context(), c.Fence.Instance)
 	if err != nil || c.Outcome != store.Done {
 		t.Fatal(c.Outcome, c.Err, err)
 	}

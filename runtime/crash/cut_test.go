@@ -238,7 +238,7 @@ func (w *wired) messages(want map[string]int) {
 // D27: the connection is cut in the COMMIT, before or after the server handled it, of an enqueue (with and without an
 // idempotency key), a turn, a failure record, a reminder's firing and a delivery. Nothing is doubled and nothing lost,
 // and who enqueued hears of the message or gets the id by which it can be looked up.
-func TestD27WireIsCutDuringCommit(t *testing.T) {
+func TestD27_WireIsCutDuringCommit(t *testing.T) {
 	flush := func(what func(f *store.Flush) bool) func(string, *store.Flush) bool {
 		return func(_ string, f *store.Flush) bool { return f != nil && what(f) }
 	}

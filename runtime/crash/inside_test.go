@@ -18,7 +18,7 @@ import (
 // D37: callers that have every connection of the pool, in transactions that the runtime cannot see, in handlers and in
 // effects with rows still open, call it from there. Each call succeeds or ends by its deadline, typed, and afterwards
 // everything goes on.
-func TestD37CallsFromInsideTransactionsEnd(t *testing.T) {
+func TestD37_CallsFromInsideTransactionsEnd(t *testing.T) {
 	everywhere(t, func(t *testing.T, d *database) {
 		for _, conns := range []int{1, 4} {
 			t.Run(fmt.Sprintf("pool of %d", conns), func(t *testing.T) { callsFromInside(t, d, conns) })

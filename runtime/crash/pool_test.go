@@ -144,7 +144,7 @@ func everywhere(t *testing.T, test func(t *testing.T, d *database)) {
 
 // D15: handlers that have every connection of a pool for longer than their lease do not lose it. On MySQL, where the
 // store cannot connect beside the application's pool, that takes a store with connections of its own.
-func TestD15HandlersDoNotStarveTheirLeases(t *testing.T) {
+func TestD15_HandlersDoNotStarveTheirLeases(t *testing.T) {
 	everywhere(t, func(t *testing.T, d *database) {
 		held := scaled(t, "each handler holds its query for", 4*time.Second, 40*time.Second)
 		const conns = 5
@@ -191,7 +191,7 @@ func TestD15HandlersDoNotStarveTheirLeases(t *testing.T) {
 
 // D36: a storm of callers that give up costs the patient nothing: no error, no connection beyond the pool, no goroutine;
 // and each of its messages is either named in its caller's error or not there.
-func TestD36StormOfCancelledCallersOnAPool(t *testing.T) {
+func TestD36_StormOfCancelledCallersOnAPool(t *testing.T) {
 	everywhere(t, func(t *testing.T, d *database) {
 		const conns = 10
 		callers := scaled(t, "callers", 100, 500)
@@ -321,7 +321,7 @@ func noMore(t *testing.T) {
 
 // D22: the server is gone while the runtime shuts down. It does so within its limits, and says what it left behind;
 // what is left is finished, once, by another process when the server is back.
-func TestD22ShutdownWhileTheServerIsGone(t *testing.T) {
+func TestD22_ShutdownWhileTheServerIsGone(t *testing.T) {
 	for _, name := range []string{"postgres", "mysql"} {
 		t.Run(name, func(t *testing.T) {
 			d := find(name)

@@ -74,9 +74,9 @@ func (c *clocks) at(t *testing.T, name string, n int) (at time.Time) {
 	return at
 }
 
-// TestD41ClocksThatDisagree: processes whose clocks are ten minutes ahead of the database's, and behind it. Nothing is
+// TestD41_ClocksThatDisagree: processes whose clocks are ten minutes ahead of the database's, and behind it. Nothing is
 // early, or late by more than a busy machine makes it, and nobody is taken over.
-func TestD41ClocksThatDisagree(t *testing.T) {
+func TestD41_ClocksThatDisagree(t *testing.T) {
 	for _, skew := range []time.Duration{10 * time.Minute, -10 * time.Minute} {
 		t.Run(fmt.Sprint("the database is ahead by ", skew), func(t *testing.T) {
 			onEach(t, func(t *testing.T, b *base) {

@@ -148,7 +148,7 @@ func (d *deployment) versions(t *testing.T, ctx context.Context) *sync.WaitGroup
 // G10, G29, deploys: two builds on one database at once, under load, in every mixture of a deployment and its roll-back.
 // They differ in a state's version, in messages, types, effects, reminders and observables. Nothing is lost, doubled,
 // given up, taken back to an older version or charged an attempt.
-func TestG29TwoBuildsShareADatabaseUnderLoad(t *testing.T) {
+func TestG29_TwoBuildsShareADatabaseUnderLoad(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		lasts := size(t, "each mixture lasts", 700*time.Millisecond, 20*time.Second)
 		world := &outside{}

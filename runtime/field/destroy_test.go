@@ -136,11 +136,11 @@ func defineMortals(w *watched) *mortals {
 	return m
 }
 
-// TestD46DestroyedAtEveryPoint: an actor with a running turn, messages that are ready and that wait for their time,
+// TestD46_DestroyedAtEveryPoint: an actor with a running turn, messages that are ready and that wait for their time,
 // reminders, a running effect with an outcome, messages to itself and to others, a broadcast and a waiting call ends,
 // by another process, at every named point. Nothing of it is left, nothing brings it back, the waiting call hears of
 // it, and the next message begins a new one.
-func TestD46DestroyedAtEveryPoint(t *testing.T) {
+func TestD46_DestroyedAtEveryPoint(t *testing.T) {
 	points := []string{
 		"in its turn", "before its commit", "after its commit", "before delivery", "after delivery", "before firing reminders", "after firing reminders",
 		"after claiming its effect", "in its effect", "before recording its effect", "after recording its effect",

@@ -103,9 +103,9 @@ func (c *child) says() string {
 	return strings.TrimSpace(line)
 }
 
-// TestD40EightProcessesInstall: eight processes open an empty database at once, and one is killed on the way, anywhere.
+// TestD40_EightProcessesInstall: eight processes open an empty database at once, and one is killed on the way, anywhere.
 // One installs, the others wait for it, or for the dead one's hold to lapse, and all go on.
-func TestD40EightProcessesInstall(t *testing.T) {
+func TestD40_EightProcessesInstall(t *testing.T) {
 	for _, d := range databases {
 		t.Run(d.name, func(t *testing.T) {
 			for round := range size(t, "rounds", 3, 20) {
@@ -148,9 +148,9 @@ func TestD40EightProcessesInstall(t *testing.T) {
 	}
 }
 
-// TestD40OlderBuildIsRefused: a build that is older than the schema is refused in words, before it registers, and
+// TestD40_OlderBuildIsRefused: a build that is older than the schema is refused in words, before it registers, and
 // changes nothing.
-func TestD40OlderBuildIsRefused(t *testing.T) {
+func TestD40_OlderBuildIsRefused(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		start(t, b, hurried([]actors.AnyType{defineOrders()}, defineOrders().ship.By(func(context.Context, actors.EffectCall[string]) (string, error) { return "", nil }))).end(t)
 		before := catalogue(t, b)

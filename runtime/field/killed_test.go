@@ -45,9 +45,9 @@ func retryAll(ctx context.Context, s store.Store) error {
 	return err
 }
 
-// TestD24KilledWhileRetrying: processes that retry the same dead letters are killed at any moment. Each dead letter has
+// TestD24_KilledWhileRetrying: processes that retry the same dead letters are killed at any moment. Each dead letter has
 // one replacement in the end, which is one message.
-func TestD24KilledWhileRetrying(t *testing.T) {
+func TestD24_KilledWhileRetrying(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		kills, letters := size(t, "processes killed", 6, 60), size(t, "dead letters", 60, 600)
 		w := &writer{t: t, Store: b.store(t)}
@@ -130,9 +130,9 @@ func brief(typ actors.AnyType) runtime.Config {
 	return cfg
 }
 
-// TestD19MessageThatEndsItsProcess: a message ends each process that runs it, and a supervisor starts the next one. It
+// TestD19_MessageThatEndsItsProcess: a message ends each process that runs it, and a supervisor starts the next one. It
 // is executed as often as there are attempts, then it is a dead letter by recovery, and the next message runs.
-func TestD19MessageThatEndsItsProcess(t *testing.T) {
+func TestD19_MessageThatEndsItsProcess(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		t.Parallel() // it mostly waits
 		db := b.store(t)

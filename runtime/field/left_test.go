@@ -187,7 +187,7 @@ func (w *writer) everything() {
 
 // A process that died in the middle of everything leaves finished history (G4), dead letters (G16, G17), effects (G23), reminders (G25),
 // broadcasts (G27), pauses (G30) and messages between actors (D48). Another process finishes all of it.
-func TestG31AnotherProcessFinishesEverything(t *testing.T) {
+func TestG31_AnotherProcessFinishesEverything(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		w := &writer{t: t, Store: b.store(t)}
 		w.everything()

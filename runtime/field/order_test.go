@@ -52,10 +52,10 @@ func (s *severed) Leave(ctx context.Context, id string) (store.Recovered, error)
 	return s.Store.Leave(ctx, id)
 }
 
-// TestD25ARetryingHeadHoldsTheTail: the first message fails twice, the second was available earlier, the third is due
+// TestD25_ARetryingHeadHoldsTheTail: the first message fails twice, the second was available earlier, the third is due
 // later; two processes of two workers each are at it, and the one that runs the first attempt dies in the middle of it.
 // The attempts are 1, 1, 1, 2, where the killed one counts; the third holds those behind it until it is due.
-func TestD25ARetryingHeadHoldsTheTail(t *testing.T) {
+func TestD25_ARetryingHeadHoldsTheTail(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		const later = 6 * time.Second // an hour as stated, waited for
 		var mu sync.Mutex

@@ -12,9 +12,9 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// TestD33DestroyLeavesNoOrphan: an actor that owns one of everything is destroyed and its history swept. No table has a
+// TestD33_DestroyLeavesNoOrphan: an actor that owns one of everything is destroyed and its history swept. No table has a
 // row of it left: what goes is deleted by name, since no foreign key is relied on (SQLite's are off, on every connection).
-func TestD33DestroyLeavesNoOrphan(t *testing.T) {
+func TestD33_DestroyLeavesNoOrphan(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		s := b.store(t)
 		flush := func(f *store.Flush) {

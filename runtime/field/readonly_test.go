@@ -27,11 +27,11 @@ type switchable struct {
 	readOnly func(on bool)
 }
 
-// TestD39ReadOnlyUnderLoad: a database that becomes read-only under load, and takes writes again after a while. The
+// TestD39_ReadOnlyUnderLoad: a database that becomes read-only under load, and takes writes again after a while. The
 // program's health says so, reading goes on, and afterwards everything goes on by itself: every call is answered, no
 // attempt was used, and nothing was given up. On PostgreSQL and SQLite only new connections see the change, so that
 // going on means that the old ones were given up.
-func TestD39ReadOnlyUnderLoad(t *testing.T) {
+func TestD39_ReadOnlyUnderLoad(t *testing.T) {
 	for _, d := range databases {
 		t.Run(d.name, func(t *testing.T) {
 			t.Parallel() // it mostly waits

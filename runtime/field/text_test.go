@@ -24,10 +24,10 @@ var unholdable = map[string]any{
 	"NUL": "a\x00b", "not UTF-8": "\xff", "lone surrogate": json.RawMessage(`"\ud800"`), "escaped NUL": json.RawMessage(`"\u0000"`),
 }
 
-// TestD04TextTheDatabaseCannotHold: as an argument it is refused with nothing written; as a state, a result or an
+// TestD04_TextTheDatabaseCannotHold: as an argument it is refused with nothing written; as a state, a result or an
 // effect's result it is a failed attempt that ends as a dead letter, of which the caller hears at once; in the text of
 // an error or a panic it is stored in a cleaned form. Nothing is left claimed.
-func TestD04TextTheDatabaseCannotHold(t *testing.T) {
+func TestD04_TextTheDatabaseCannotHold(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		typ := actors.Define("jar", func() jar { return jar{} })
 		take := actors.Message[any, any](typ, "take")
@@ -150,10 +150,10 @@ func (b *base) atRestBut(t *testing.T, within time.Duration) {
 // lookalikes are different to us and the same to some collation.
 var lookalikes = []string{"a", "A", "a ", "é", "e\u0301", "e", "ß", "s", "😀", "🍺", "a\u00a0"}
 
-// TestD01LookalikesEverywhere: ids, idempotency keys and reminder keys that some collation takes for one another are as
+// TestD01_LookalikesEverywhere: ids, idempotency keys and reminder keys that some collation takes for one another are as
 // many rows on each database as there are names, also where the database's default character set is latin1. Names of
 // effects are identifiers of ASCII and can differ by case.
-func TestD01LookalikesEverywhere(t *testing.T) {
+func TestD01_LookalikesEverywhere(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		if b.name == "mysql" { // tables that are made from now on would be of latin1
 			b.exec(t, "ALTER DATABASE CHARACTER SET latin1")

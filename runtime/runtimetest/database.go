@@ -59,8 +59,8 @@ func (rt *Runtime) MailboxEmpty(t testing.TB, actor Actor) {
 	}
 }
 
-// Alarms is an actor's schedule: the reminders that are still to come, with their next time.
-func (rt *Runtime) Alarms(t testing.TB, actor Actor) []actors.Alarm {
+// Reminders is an actor's schedule: the reminders that are still to come, with their next time.
+func (rt *Runtime) Reminders(t testing.TB, actor Actor) []actors.Reminder {
 	t.Helper()
 	a := addressOf(actor)
 	snap, err := store.ReadSnapshot(context.Background(), rt.DB, a)
@@ -70,7 +70,7 @@ func (rt *Runtime) Alarms(t testing.TB, actor Actor) []actors.Alarm {
 	if snap.Instance == "" {
 		return nil
 	}
-	alarms, err := rt.DB.Alarms(context.Background(), snap.Instance)
+	alarms, err := rt.DB.RemindersOf(context.Background(), snap.Instance)
 	if err != nil {
 		t.Fatalf("read the schedule of %s/%s: %v", a.Type, a.ID, err)
 	}

@@ -14,7 +14,7 @@
 //	}
 //
 // A test says what happens (the messages of the application's own handles, Advance), lets it come to rest (Drain) and looks
-// at what the database has (Snapshot, Alarms, DeadLetters, MailboxEmpty). What the program would do to the world outside is
+// at what the database has (Snapshot, Reminders, DeadLetters, MailboxEmpty). What the program would do to the world outside is
 // staged: effects that Config.Effects does not perform wait for the test to answer them.
 //
 //	call := runtimetest.Staged(rt, Charge).One(t) // the order asked for this

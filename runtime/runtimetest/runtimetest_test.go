@@ -162,13 +162,13 @@ func TestAdvanceToNext(t *testing.T) {
 	everywhere(t, func(t *testing.T) {
 		rt := open(t)
 		lightUp(t, rt, 30*time.Minute)
-		if alarms := rt.Alarms(t, hall); len(alarms) != 1 || alarms[0].Operation != "dim" {
+		if alarms := rt.Reminders(t, hall); len(alarms) != 1 || alarms[0].Operation != "dim" {
 			t.Fatalf("alarms = %+v, want one to dim", alarms)
 		}
 		if d := rt.AdvanceToNext(t); d < 29*time.Minute || d > 30*time.Minute || runtimetest.Snapshot(t, rt, hall).Lit {
 			t.Errorf("after %v: %+v; want it dark after half an hour", d, runtimetest.Snapshot(t, rt, hall))
 		}
-		if alarms := rt.Alarms(t, hall); len(alarms) != 0 {
+		if alarms := rt.Reminders(t, hall); len(alarms) != 0 {
 			t.Errorf("alarms = %+v, want none any more", alarms)
 		}
 		fails(t, "there is no reminder", func(t testing.TB) { rt.AdvanceToNext(t) })

@@ -108,7 +108,7 @@ func TestWorkflowIsTestedLikeAnyActor(t *testing.T) {
 			if got := runtimetest.Snapshot(t, rt, ref).Status; got != test.status {
 				t.Errorf("the purchase is %q, want %q", got, test.status)
 			}
-			if left := rt.Alarms(t, ref); len(left) > 0 {
+			if left := rt.Reminders(t, ref); len(left) > 0 {
 				t.Errorf("after the run, there is still %+v", left)
 			}
 		})

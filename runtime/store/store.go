@@ -449,8 +449,8 @@ type Store interface {
 	// Message reads a message by id; Missing where there is none, or its instance is gone. Waiting says what a live
 	// one waits for, in the words of actors.AskTimeout.
 	Message(ctx context.Context, id string) (m Message, waiting string, o Outcome, err error)
-	// Alarms reads an instance's reminders.
-	Alarms(ctx context.Context, instance string) ([]actors.Alarm, error)
+	// RemindersOf reads an instance's reminders.
+	RemindersOf(ctx context.Context, instance string) ([]actors.Reminder, error)
 
 	// Destroy removes the instance and all that can act or be addressed (G28), and answers whether it existed. Its
 	// history becomes unreachable at once and is deleted by Sweep.

@@ -62,7 +62,7 @@ func (b *lossyBus) Publish(from string, hints ...bus.Hint) {
 func (b *lossyBus) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	return b.Bus.Listen(ctx, func(from string, hints []bus.Hint) {
 		for _, h := range hints {
-			if h.Kind == bus.News {
+			if h.Kind == bus.Broadcast {
 				b.received.Add(1)
 			}
 		}

@@ -133,7 +133,7 @@ func every() []bus.Hint {
 		{Kind: bus.Missed}, {Kind: bus.Revoke, Name: "session", ID: strings.Repeat("d", 43)},
 		{Kind: bus.Messages, Name: "cart"}, {Kind: bus.Effects, Name: "charge_card"}, {Kind: bus.Reminders}, {Kind: bus.Sends},
 		{Kind: bus.Ended, ID: "01890000-0000-7000-8000-000000000001"}, {Kind: bus.Gone, ID: "01890000-0000-7000-8000-000000000002"},
-		{Kind: bus.News, Actor: actors.Address{Type: "cart", ID: `a<b>"&` + "\u2028é"}, Instance: "i", Revision: 1 << 60},
+		{Kind: bus.Broadcast, Actor: actors.Address{Type: "cart", ID: `a<b>"&` + "\u2028é"}, Instance: "i", Revision: 1 << 60},
 	}
 }
 
@@ -187,7 +187,7 @@ func (s Subject) small(t *testing.T) {
 	var all []bus.Hint
 	for i := range 500 {
 		id := fmt.Sprintf("%03d", i) + strings.Repeat("\u2028", 62)
-		all = append(all, bus.Hint{Kind: bus.News, Actor: actors.Address{Type: "cart", ID: id}, Instance: strings.Repeat("i", 36), Revision: int64(i + 1)})
+		all = append(all, bus.Hint{Kind: bus.Broadcast, Actor: actors.Address{Type: "cart", ID: id}, Instance: strings.Repeat("i", 36), Revision: int64(i + 1)})
 	}
 	b.Publish("me", all...)
 	for _, h := range all {
@@ -273,7 +273,7 @@ func (s Subject) blocked(t *testing.T) {
 	p.Darken()
 	begun := time.Now()
 	for i := range 20_000 {
-		b.Publish("me", bus.Hint{Kind: bus.News, Actor: actors.Address{Type: "cart", ID: fmt.Sprint(i)}, Instance: "i", Revision: 1})
+		b.Publish("me", bus.Hint{Kind: bus.Broadcast, Actor: actors.Address{Type: "cart", ID: fmt.Sprint(i)}, Instance: "i", Revision: 1})
 	}
 	if took := time.Since(begun); took > 2*time.Second {
 		t.Errorf("20,000 hints took %v to hand over while the server is silent", took)

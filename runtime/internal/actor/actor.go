@@ -36,7 +36,7 @@ type Config struct {
 
 // Reader reads what turns need besides the state. A store.Store does.
 type Reader interface {
-	Alarms(ctx context.Context, instance string) ([]actors.Alarm, error)
+	RemindersOf(ctx context.Context, instance string) ([]actors.Reminder, error)
 	History(ctx context.Context, last string) ([]actors.HistoryTurn, error)
 	LatestRun(ctx context.Context, a actors.Address) (store.Run, store.Outcome, error)
 }
@@ -225,8 +225,8 @@ func (a *Actor) Handle(ctx context.Context, t *store.Turn, call Call) (*store.Co
 	x := &actors.Execution{
 		Context: ctx, Now: t.ClaimedAt, ActorID: t.ActorID, MessageID: t.Message.ID,
 		Sequence: t.Sequence, Attempt: t.Attempts, Caller: t.Caller, Priority: actors.Priority(t.Priority), Payload: a.cfg.PayloadBytes,
-		Alarms: func(ctx context.Context) ([]actors.Alarm, error) {
-			return a.cfg.Store.Alarms(ctx, t.Fence.Instance)
+		ReadReminders: func(ctx context.Context) ([]actors.Reminder, error) {
+			return a.cfg.Store.RemindersOf(ctx, t.Fence.Instance)
 		},
 		Build: a.cfg.Build, Run: a.run, LatestRun: a.latestRun,
 	}

@@ -92,7 +92,7 @@ func (l *listener) receive(from string, hints []bus.Hint) {
 			}
 		case bus.Gone:
 			l.Callers.RecheckInstance(h.ID)
-		case bus.News:
+		case bus.Broadcast:
 			// It covers no interval of revisions: a hub that does not know the revision finds a gap, and reads the state.
 			l.Broadcasts.Publish(actors.Broadcast{Actor: h.Actor, Instance: h.Instance, Revision: h.Revision, Previous: h.Revision})
 		}

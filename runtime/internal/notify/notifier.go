@@ -158,7 +158,7 @@ func (n *Notifier) BroadcastForOther(b actors.Broadcast) {
 }
 
 func (n *Notifier) hintBroadcast(b actors.Broadcast) {
-	n.hint(bus.Hint{Kind: bus.News, Actor: b.Actor, Instance: b.Instance, Revision: b.Revision})
+	n.hint(bus.Hint{Kind: bus.Broadcast, Actor: b.Actor, Instance: b.Instance, Revision: b.Revision})
 }
 
 // Watching makes other processes read the questions of this one, and report.

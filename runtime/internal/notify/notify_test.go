@@ -82,7 +82,7 @@ func TestHintsReachCallersAndPages(t *testing.T) {
 		defer cancel()
 		go n.Listen(ctx)
 		synctest.Wait()
-		sent := []bus.Hint{{Kind: bus.Ended, ID: "m"}, {Kind: bus.News, Instance: "i", Revision: 7}}
+		sent := []bus.Hint{{Kind: bus.Ended, ID: "m"}, {Kind: bus.Broadcast, Instance: "i", Revision: 7}}
 		h.receive("me", sent) // its own hints come back
 		if len(got)+len(caller.Recheck) != 0 {
 			t.Error("a process acts on its own hints")

@@ -7,7 +7,7 @@ import (
 
 // A lease ends when one of the two clocks says so: after a step of the wall clock, or a sleep that the monotonic clock did not see. A step
 // back does not lengthen it.
-func TestD16LeaseIsJudgedByBothClocks(t *testing.T) {
+func TestD16_LeaseIsJudgedByBothClocks(t *testing.T) {
 	taken := time.Now()
 	l := lease{taken, 30 * time.Second}
 	for name, c := range map[string]struct {

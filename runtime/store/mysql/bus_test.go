@@ -135,7 +135,7 @@ func fleet(t *testing.T, one, two bus.Bus) (owner, asker *runtime.Runtime) {
 
 // Calls from one process to an actor that is active in another end at once, even with polling set to an hour (D18). The workers of
 // the other process serve them.
-func TestD18AskAcrossProcessesNeedsNoPoll(t *testing.T) {
+func TestD18_AskAcrossProcessesNeedsNoPoll(t *testing.T) {
 	each(t, func(t *testing.T, _ string, open func(string) bus.Bus) {
 		owner, asker := fleet(t, open(""), open(""))
 		if _, err := bump.Ask(t.Context(), owner, tallies.Ref("a"), 1); err != nil {
@@ -160,7 +160,7 @@ func TestD18AskAcrossProcessesNeedsNoPoll(t *testing.T) {
 
 // D38 (a): with the asker's bus deaf, or cut off, no call fails that polling would have served; once it is back, calls
 // need no poll again.
-func TestD38ABusThatDiesCostsLatencyOnly(t *testing.T) {
+func TestD38_ABusThatDiesCostsLatencyOnly(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it takes as long as a listener needs to find out")
 	}

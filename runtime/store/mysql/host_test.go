@@ -70,7 +70,7 @@ func (l lent) Lines(t *testing.T, table string) []string { return lines(t, l.db,
 // Statements that end the transaction, or commit it implicitly, cannot be kept from the server: the attempt is the last
 // one, so that what they committed is not committed once more. What follows them is not committed, and the session
 // commits by itself again afterwards.
-func TestG12ActionsThatEndTheTransactionBySQL(t *testing.T) {
+func TestG12_ActionsThatEndTheTransactionBySQL(t *testing.T) {
 	o := fresh(t, here.utf8)
 	table := o.Ledger(t)
 	for _, script := range [][]string{{"COMMIT"}, {"ROLLBACK"}, {"COMMIT", "START TRANSACTION"}, {"CREATE TABLE " + table + "2 (n INT)"}} {

@@ -153,7 +153,7 @@ func TestEffectsOfLockedActorsAreClaimed(t *testing.T) {
 }
 
 // A message between actors does not overtake the one before it whose row another transaction has locked (D48).
-func TestD48SendsDoNotOvertakeLockedOnes(t *testing.T) {
+func TestD48_SendsDoNotOvertakeLockedOnes(t *testing.T) {
 	s := fresh(t, here.utf8)
 	c := finishing(asked(t, s, "a"))
 	for range 3 {
@@ -182,7 +182,7 @@ func TestD48SendsDoNotOvertakeLockedOnes(t *testing.T) {
 
 // A process that leaves while another transaction has locked one of its actors reports that it left this one behind. It gives
 // back the others and is marked stopped (G31).
-func TestG31LeaveReportsLockedActors(t *testing.T) {
+func TestG31_LeaveReportsLockedActors(t *testing.T) {
 	s := fresh(t, here.utf8)
 	if err := s.Register(t.Context(), store.Process{ID: "p"}); err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ var (
 	stampsRead    = declare("Stamps")
 	messageRead   = declare("Message")
 	dueRead       = declare("Due")
-	alarmsRead    = declare("Alarms")
+	alarmsRead    = declare("RemindersOf")
 )
 
 // maxSnapshots bounds the actors whose snapshots one statement reads.
@@ -116,11 +116,11 @@ func (s *Store) Due(ctx context.Context, types, effects []string) (store.Due, er
 	})
 }
 
-// Alarms reads an instance's reminders.
-func (s *Store) Alarms(ctx context.Context, instance string) ([]actors.Alarm, error) {
-	return read(ctx, s, "read the schedule of instance "+instance, func(q *session) (alarms []actors.Alarm, err error) {
+// RemindersOf reads an instance's reminders.
+func (s *Store) RemindersOf(ctx context.Context, instance string) ([]actors.Reminder, error) {
+	return read(ctx, s, "read the schedule of instance "+instance, func(q *session) (alarms []actors.Reminder, err error) {
 		err = q.all(alarmsRead, func(r row) error {
-			alarms = append(alarms, actors.Alarm{
+			alarms = append(alarms, actors.Reminder{
 				Operation: r.text(0), Key: r.text(1), Next: r.time(2),
 				Interval: time.Duration(r.int(3)) * time.Microsecond, Calendar: r.text(4), CatchUp: actors.CatchUpPolicy(r.text(5)),
 			})

@@ -99,7 +99,7 @@ func TestWaitsAreBounded(t *testing.T) {
 }
 
 // D08: limits of a runtime that the server's packets could not take are refused when it opens, each with both numbers.
-func TestD08RuntimeLimitsAreComparedWithPackets(t *testing.T) {
+func TestD08_RuntimeLimitsAreComparedWithPackets(t *testing.T) {
 	s := fresh(t, here.utf8)
 	largest, setting := s.Largest()
 	cfg := runtime.Config{Types: []actors.AnyType{tallies}, Policy: actors.InsecureAllowAll(), PayloadBytes: largest, StateBytes: largest + 1}
@@ -126,7 +126,7 @@ func TestD08RuntimeLimitsAreComparedWithPackets(t *testing.T) {
 
 // D15: a pool of the application's that handlers could use up is reported when a runtime opens, and by its doctor; one
 // that is large enough, or the store's own, is not.
-func TestD15SmallPoolIsReported(t *testing.T) {
+func TestD15_SmallPoolIsReported(t *testing.T) {
 	s := fresh(t, here.utf8)
 	db := pool(t, here.utf8, nil)
 	bills := actors.Define("bill", func() struct{} { return struct{}{} })

@@ -67,7 +67,7 @@ func rowsRead(t *testing.T, db *sql.DB) (n int) {
 // D31: at a million messages and 10,000 ready actors with LOCKSTEP_TEST_FULL=1, else at a thirtieth: with statistics
 // missing and fresh, a verb looks at a number of rows that does not grow, and a claim is served at once while another
 // keeps its transaction, and what it took, open.
-func TestD31RowsReadAtSize(t *testing.T) {
+func TestD31_RowsReadAtSize(t *testing.T) {
 	instances := 3_000
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		instances = 100_000
@@ -149,7 +149,7 @@ func TestD31RowsReadAtSize(t *testing.T) {
 }
 
 // The oldest effect of each queue is found without reading the others, once the server has statistics.
-func TestD31OldestEffectsAtSize(t *testing.T) {
+func TestD31_OldestEffectsAtSize(t *testing.T) {
 	s := fresh(t, here.utf8)
 	fill(t, s, 100)
 	db := pool(t, here.utf8, nil)

@@ -15,7 +15,7 @@ import (
 // D30: the suite on an application's pool whose sessions are at the server's default level, with
 // innodb_snapshot_isolation where the server has it: the store chooses its own level, or no lost update and no error
 // 1020 would stay away. A third of the suite, all of it where LOCKSTEP_TEST_FULL is 1.
-func TestD30StoreUnderSnapshotIsolation(t *testing.T) {
+func TestD30_StoreUnderSnapshotIsolation(t *testing.T) {
 	need(t)
 	params := map[string]string{}
 	if hasSnapshotIsolation(t) {

@@ -212,7 +212,7 @@ func TestStore(t *testing.T) {
 }
 
 // D47: see storetest.LateRows.
-func TestD47LateRowsAreFound(t *testing.T) {
+func TestD47_LateRowsAreFound(t *testing.T) {
 	o := fresh(t, here.utf8)
 	c, err := pool(t, here.utf8, nil).Conn(t.Context())
 	if err != nil {
@@ -233,7 +233,7 @@ func TestD47LateRowsAreFound(t *testing.T) {
 }
 
 // R31: see storetest.UnreadableRow.
-func TestR31UnreadableRowHoldsNobodyUp(t *testing.T) {
+func TestR31_UnreadableRowHoldsNobodyUp(t *testing.T) {
 	o := fresh(t, here.utf8)
 	db := pool(t, here.utf8, nil)
 	storetest.UnreadableRow(t, o, o.cfg.Prefix, func(statement string) error {

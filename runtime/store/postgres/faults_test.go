@@ -218,7 +218,7 @@ func TestATransactionLocksAThousandNewNamesAtMost(t *testing.T) {
 
 // A process that leaves while another transaction has locked one of its actors reports that it left this one behind. It gives
 // back the others and is marked stopped (G31).
-func TestG31LeaveReportsLockedActors(t *testing.T) {
+func TestG31_LeaveReportsLockedActors(t *testing.T) {
 	o := openNew(t, lax)
 	if err := o.Register(t.Context(), store.Process{ID: "p"}); err != nil {
 		t.Fatal(err)

@@ -58,7 +58,7 @@ func (o opened) Lines(t *testing.T, table string) []string {
 
 // Statements that end the transaction cannot be kept from the server: the attempt is the last one, so that what they
 // committed is not committed once more, and the connection serves nobody else.
-func TestG12ActionsThatEndTheTransactionBySQL(t *testing.T) {
+func TestG12_ActionsThatEndTheTransactionBySQL(t *testing.T) {
 	o := openNew(t)
 	table := o.Ledger(t)
 	for _, script := range [][]string{{"COMMIT"}, {"ROLLBACK"}, {"COMMIT", "BEGIN"}} {
@@ -84,7 +84,7 @@ func TestG12ActionsThatEndTheTransactionBySQL(t *testing.T) {
 }
 
 // An action meets the settings of the application's connection, and the store's statements their own.
-func TestG11ActionsHaveTheirOwnSettings(t *testing.T) {
+func TestG11_ActionsHaveTheirOwnSettings(t *testing.T) {
 	o := openNew(t)
 	a := claimed(t, o, "a")
 	c := finishing(a)

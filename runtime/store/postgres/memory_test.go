@@ -291,7 +291,7 @@ func TestMemoryChangesNoAnswer(t *testing.T) {
 }
 
 // G27: what another owner announced meanwhile, and nobody handed on, is part of the next news.
-func TestG27NewsOfAnotherOwnerAreAbsorbed(t *testing.T) {
+func TestG27_NewsOfAnotherOwnerAreAbsorbed(t *testing.T) {
 	s := openNew(t, lax)
 	other := open(t, s.dsn, s.cfg)
 	var offset time.Duration

@@ -88,7 +88,7 @@ var serves = map[string][]string{
 
 // sorts are statements whose rows are sorted, a few of them or in a table that stays small. No other sorts under a lock.
 var sorts = []string{"PartitionBacklogs", "FailedEffectsCount",
-	"CountersMerge", "OldestTransaction", "CreateLockWait", "LockWait", "Alarms", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
+	"CountersMerge", "OldestTransaction", "CreateLockWait", "LockWait", "RemindersOf", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
 	"WaitingActors", "WaitingByType", "ActorStatuses",
 	"ProcessList", "ProcessSuspects", "OwnedInstances", "EffectsOf", "Finished", "History", "QueueInProgress", "QueueClaim", "QueueLimitSet", "OldestEffects"}
 

@@ -16,7 +16,7 @@ var (
 	snapshotsRead = declare("Snapshots")
 	stampsRead    = declare("Stamps")
 	messageByID   = declare("MessageByID")
-	alarmsRead    = declare("Alarms")
+	alarmsRead    = declare("RemindersOf")
 	dueRead       = declare("Due")
 
 	oldestTransaction = declare("OldestTransaction")
@@ -116,11 +116,11 @@ func (s *Store) OldestTransaction(ctx context.Context) (who string, open time.Du
 	return who, open, err
 }
 
-// Alarms reads an instance's reminders.
-func (s *Store) Alarms(ctx context.Context, instance string) (alarms []actors.Alarm, err error) {
+// RemindersOf reads an instance's reminders.
+func (s *Store) RemindersOf(ctx context.Context, instance string) (alarms []actors.Reminder, err error) {
 	err = s.read(ctx, "read the schedule of instance "+instance, func(p *pipe) {
 		p.query(alarmsRead, func(rows pgx.Rows) error {
-			var a actors.Alarm
+			var a actors.Reminder
 			var next, interval int64
 			if err := rows.Scan(&a.Operation, &a.Key, &next, &interval, &a.Calendar, (*string)(&a.CatchUp)); err != nil {
 				return err

@@ -150,7 +150,7 @@ func TestSingleOwnerIsSilentWhenIdle(t *testing.T) {
 
 // D15: a pool of the application's that handlers could use up is reported when a runtime opens, though the store has a
 // connection beside it for what must not wait; a pool of the store's own is not.
-func TestD15SmallPoolIsReported(t *testing.T) {
+func TestD15_SmallPoolIsReported(t *testing.T) {
 	o := openNew(t, lax)
 	p := pool(t, o.dsn)
 	borrowed, err := postgres.New(t.Context(), p, o.cfg)

@@ -63,7 +63,7 @@ var hot = []struct {
 
 // D31: at a million messages with LOCKSTEP_TEST_FULL=1, else at thirty thousand: with statistics missing and fresh, a
 // hot statement reads by its index, sorts nothing under a lock, and looks at a number of pages that does not grow.
-func TestD31PlansAtSize(t *testing.T) {
+func TestD31_PlansAtSize(t *testing.T) {
 	size := 30_000
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		size = 1_000_000

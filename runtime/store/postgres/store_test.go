@@ -151,7 +151,7 @@ func TestStore(t *testing.T) {
 }
 
 // D47: see storetest.LateRows.
-func TestD47LateRowsAreFound(t *testing.T) {
+func TestD47_LateRowsAreFound(t *testing.T) {
 	o := openNew(t, lax)
 	c, err := pgx.Connect(t.Context(), o.dsn)
 	if err != nil {
@@ -165,7 +165,7 @@ func TestD47LateRowsAreFound(t *testing.T) {
 }
 
 // R31: see storetest.UnreadableRow.
-func TestR31UnreadableRowHoldsNobodyUp(t *testing.T) {
+func TestR31_UnreadableRowHoldsNobodyUp(t *testing.T) {
 	o := openNew(t, lax)
 	storetest.UnreadableRow(t, o, o.cfg.Schema+".lockstep_", func(statement string) error {
 		o.Unlearn() // the store remembers its own broadcasts and would not read the damaged row

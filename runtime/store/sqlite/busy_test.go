@@ -20,7 +20,7 @@ import (
 // D32: another process holds the write lock for two seconds. Every verb that writes, on a store of its own and on one
 // that was opened on an application's pool without options, waits for it and gets no error; reads go on; a deadline of
 // 100 ms ends the wait of whoever has it.
-func TestD32EveryVerbWaitsForTheWriteLock(t *testing.T) {
+func TestD32_EveryVerbWaitsForTheWriteLock(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	bare, err := sqlite.New(t.Context(), pool(t, path, ""), sqlite.Config{})
 	if err != nil {

@@ -72,7 +72,7 @@ func (m memory) Lines(t *testing.T, table string) []string { return lines(t, m.d
 
 // What ends a transaction need not be a method of it, nor end it for good: nothing is written all the same, and the
 // writer goes on.
-func TestG12ActionsCannotEndTheTransactionBySQL(t *testing.T) {
+func TestG12_ActionsCannotEndTheTransactionBySQL(t *testing.T) {
 	for name, s := range shops(t, sqlite.Config{}) {
 		t.Run(name, func(t *testing.T) {
 			for _, script := range [][]string{

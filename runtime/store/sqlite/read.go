@@ -14,7 +14,7 @@ var (
 	snapshotRead  = declare("Snapshot")
 	snapshotsRead = declare("Snapshots")
 	stampsRead    = declare("Stamps")
-	alarmsRead    = declare("Alarms")
+	alarmsRead    = declare("RemindersOf")
 	dueRead       = declare("Due")
 )
 
@@ -111,11 +111,11 @@ func (s *Store) Message(ctx context.Context, id string) (m store.Message, waitin
 	return m, waiting, o, nil
 }
 
-// Alarms reads an instance's reminders.
-func (s *Store) Alarms(ctx context.Context, instance string) (alarms []actors.Alarm, err error) {
+// RemindersOf reads an instance's reminders.
+func (s *Store) RemindersOf(ctx context.Context, instance string) (alarms []actors.Reminder, err error) {
 	err = s.read(ctx, "read the schedule of instance "+instance, func(q session) error {
 		return q.all(alarmsRead, func(r row) error {
-			alarms = append(alarms, actors.Alarm{
+			alarms = append(alarms, actors.Reminder{
 				Operation: r.text(0), Key: r.text(1), Next: r.time(2),
 				Interval: time.Duration(r.int(3)) * time.Microsecond, Calendar: r.text(4), CatchUp: actors.CatchUpPolicy(r.text(5)),
 			})

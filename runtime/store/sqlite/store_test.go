@@ -96,7 +96,7 @@ func damageable(t *testing.T) (f file, execute func(statement string) error) {
 }
 
 // R31: see storetest.UnreadableRow.
-func TestR31UnreadableRowHoldsNobodyUp(t *testing.T) {
+func TestR31_UnreadableRowHoldsNobodyUp(t *testing.T) {
 	f, execute := damageable(t)
 	storetest.UnreadableRow(t, f, "lockstep_", execute)
 }

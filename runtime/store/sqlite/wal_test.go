@@ -19,7 +19,7 @@ const walLimit = 3 * 4000 * 4096
 // D34: while clients stall over what they have read (a list of dead letters, a retention preview, snapshots), tens of
 // thousands of messages are committed: no read outlives its query, so the log stays bounded. A read that does not end
 // shows by its age, and the log by its size.
-func TestD34StalledReadersDoNotHoldTheLog(t *testing.T) {
+func TestD34_StalledReadersDoNotHoldTheLog(t *testing.T) {
 	messages := 10_000
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		messages = 50_000
@@ -96,7 +96,7 @@ func TestD34StalledReadersDoNotHoldTheLog(t *testing.T) {
 }
 
 // D33: every connection that there is or will be has the store's settings, with eight readers held at once.
-func TestD33PragmasOnEveryConnection(t *testing.T) {
+func TestD33_PragmasOnEveryConnection(t *testing.T) {
 	s, err := Open(t.Context(), filepath.Join(t.TempDir(), "shop.db"), Config{Readers: 8})
 	if err != nil {
 		t.Fatal(err)

@@ -194,9 +194,9 @@ var identityTests = []test{
 	}},
 }
 
-func (w *world) alarms(instance string) []actors.Alarm {
+func (w *world) alarms(instance string) []actors.Reminder {
 	w.Helper()
-	list, err := w.Alarms(w.ctx(), instance)
+	list, err := w.RemindersOf(w.ctx(), instance)
 	w.must(err)
 	return list
 }

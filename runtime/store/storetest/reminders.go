@@ -60,7 +60,7 @@ var reminderTests = []test{
 			store.Reminder{Operation: "never", Cancel: true},
 		)
 		alarms := w.alarms(a.Fence.Instance)
-		slices.SortFunc(alarms, func(a, b actors.Alarm) int { return len(a.Key) - len(b.Key) })
+		slices.SortFunc(alarms, func(a, b actors.Reminder) int { return len(a.Key) - len(b.Key) })
 		if len(alarms) != 2 {
 			w.Fatalf("alarms: %v", alarms)
 		}

@@ -35,7 +35,7 @@ UPDATE (/*rows*/SELECT @next_at AS next_at, @due_at AS due_at, @tries AS tries, 
 	STRAIGHT_JOIN lockstep_reminders r FORCE INDEX (PRIMARY) ON r.instance_id = v.k AND r.operation = v.o AND r.reminder_key = v.n
 SET r.next_at = v.next_at, r.due_at = v.due_at, r.tries = v.tries
 
--- name: Alarms
+-- name: RemindersOf
 -- Returns the reminders of an actor (G25).
 SELECT r.operation, r.reminder_key, r.next_at, r.period, r.calendar, r.catch_up FROM lockstep_reminders r
 WHERE r.instance_id = @instance_id ORDER BY r.operation, r.reminder_key

@@ -34,7 +34,7 @@ FROM unnest(@instance_id::text[], @operation::text[], @key::text[], @next_at::bi
 	CROSS JOIN LATERAL (SELECT o.ctid FROM lockstep.lockstep_reminders o WHERE o.instance_id = v.instance_id AND o.operation = v.operation AND o.key = v.key OFFSET 0) x
 WHERE r.ctid = x.ctid
 
--- name: Alarms
+-- name: RemindersOf
 -- Returns the reminders of an actor (G25).
 SELECT operation, key, next_at, interval, calendar, catch_up
 FROM lockstep.lockstep_reminders WHERE instance_id = @instance_id::text ORDER BY operation, key

@@ -32,7 +32,7 @@ ORDER BY r.due_at, r.instance_id, r.operation, r.key LIMIT @limit
 -- Reports whether there is something to do, before the write lock is taken.
 SELECT 1 FROM lockstep_reminders WHERE due_at <= @now LIMIT 1
 
--- name: Alarms
+-- name: RemindersOf
 -- Returns the reminders of an actor (G25).
 SELECT operation, key, next_at, interval, calendar, catch_up FROM lockstep_reminders WHERE instance_id = @instance_id ORDER BY operation, key
 
