@@ -44,10 +44,10 @@ flush: enqueue with a key             9       1      9             9       1    
 flush: commit, run begins             7       1      7             7       1      7
 flush: commit, run goes on            6       1      6             6       1      6
 flush: commit, run ends               7       1      7             7       1      7
-flush: failure                        7       1      7             7       1      7
-flush: last failure                   7       1      7             7       1      7
+flush: failure                        8       1      8             8       1      8
+flush: last failure                   8       1      8             8       1      8
 flush: renew                          5       1      5             5       1      5
-flush: release                        6       1      6             6       1      6
+flush: release                        7       1      7             7       1      7
 flush: scan                           8       1      8             8       1      8
 flush: commit, everything            11       1     11            11       1     11
 flush: broadcast handed on            3       1      3             3       1      3
@@ -69,12 +69,12 @@ revocations                           1       0      1             1       0    
 dead letters                          1       0      1             1       0      1
 oldest effects                        1       0      1             1       0      1
 retry                                10       1     10            10       1     10
-pause                                 8       1      8             8       1      8
+pause                                 9       1      9             9       1      9
 revoke                                7       1      7             7       1      7
 register                              5       1      5             5       1      5
 beat                                  5       1      5             5       1      5
-recover, leases over                  9       1      9            14       1     14
-leave                                11       1     11            11       1     11
+recover, leases over                 10       1     10            16       1     16
+leave                                12       1     12            12       1     12
 destroy                              17       1     17            17       1     17
 sweep                                 8       1      8             8       1      8
 `

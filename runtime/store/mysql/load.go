@@ -218,6 +218,7 @@ func (w *work) create(actors []store.Key) error {
 func (w *work) tick(ids []string) error {
 	w.Now = 0
 	var err error
+	var stored int64
 	if len(ids) == 0 {
 		err = w.all(clockRead, func(r row) error {
 			w.Now = r.int(0)
@@ -225,11 +226,7 @@ func (w *work) tick(ids []string) error {
 		})
 	} else {
 		err = w.each(clockMessages, 1, values(ids), func(r row) error {
-			if r.null(0) {
-				w.Now = r.int(messageColumns)
-			} else {
-				w.addMessage(r)
-			}
+			w.Now, stored = r.int(0), stored+r.int(1)
 			return nil
 		})
 	}
@@ -237,7 +234,10 @@ func (w *work) tick(ids []string) error {
 		err = errors.New("the server has no clock")
 	}
 	w.Now += w.store.offset.Load()
-	return err
+	if err != nil || stored == 0 {
+		return err
+	}
+	return w.readMessages(messagesByID, 1, values(ids))
 }
 
 // read reads the clock and what the items need, in one statement of each kind.

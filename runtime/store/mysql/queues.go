@@ -2,6 +2,7 @@ package mysql
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -72,27 +73,24 @@ func (w *work) lockQueue(name string) (bool, error) {
 
 // readQueue reads what the claim decides by.
 func (w *work) readQueue(c *queue.Claim) error {
-	for after := c.After; len(c.Partitions) < c.MaxPartitions(); {
-		r, more, err := w.first(queuePartition, c.Queue, after)
-		if err != nil {
-			return err
-		}
-		if !more {
-			break
-		}
-		after = r.text(0)
-		c.Partitions = append(c.Partitions, after)
+	firstDue, err := w.readPartitions(c)
+	if err != nil {
+		return err
 	}
 	var due []any
 	limits := []any{c.Queue, ""}
 	for _, p := range c.Partitions {
+		limits = append(limits, c.Queue, p)
+		if len(firstDue[p]) >= c.PerPartitionRead() {
+			c.Waiting = append(c.Waiting, firstDue[p]...)
+			continue
+		}
 		for _, priority := range queue.Priorities {
 			due = append(due, c.Queue, p, priority, c.PerPartitionRead())
 		}
-		limits = append(limits, c.Queue, p)
 	}
-	err := w.each(queueDue, 4, due, func(r row) error {
-		c.Waiting = append(c.Waiting, queue.Waiting{ID: r.text(0), Partition: r.text(1), Priority: int(r.int(2)), Due: r.int(3), Weight: int(r.int(4))})
+	err = w.each(queueDue, 4, due, func(r row) error {
+		c.Waiting = append(c.Waiting, readWaiting(r))
 		return nil
 	})
 	if err != nil {
@@ -111,6 +109,30 @@ func (w *work) readQueue(c *queue.Claim) error {
 		c.Limits = append(c.Limits, &queue.Limit{Partition: r.text(0), FullAt: r.int(1), StoppedUntil: r.int(2)})
 		return nil
 	})
+}
+
+// readPartitions finds the partitions of a claim. It returns those of their first two effects that are due, which is all that a claim over many
+// partitions needs.
+func (w *work) readPartitions(c *queue.Claim) (firstDue map[string][]queue.Waiting, err error) {
+	firstDue = map[string][]queue.Waiting{}
+	for partition := c.After; len(c.Partitions) < c.MaxPartitions(); {
+		var first []queue.Waiting
+		err := w.all(queuePartition, func(r row) error {
+			first = append(first, readWaiting(r))
+			return nil
+		}, c.Queue, partition)
+		if err != nil || len(first) == 0 {
+			return firstDue, err
+		}
+		partition = first[0].Partition
+		c.Partitions = append(c.Partitions, partition)
+		firstDue[partition] = slices.DeleteFunc(first, func(e queue.Waiting) bool { return e.Partition != partition || e.Due > c.Now })
+	}
+	return firstDue, nil
+}
+
+func readWaiting(r row) queue.Waiting {
+	return queue.Waiting{ID: r.text(0), Partition: r.text(1), Priority: int(r.int(2)), Due: r.int(3), Weight: int(r.int(4))}
 }
 
 // startEffects claims effects and writes the limits that they use.

@@ -14,7 +14,7 @@ flush: enqueue, new actors            5       1                  403       1
 flush: commit                         5       1                  403       1
 flush: enqueue, warm actors           5       1                  403       1
 flush: enqueue behind                 6       1                  603       1
-flush: commit, claim next             8       1                 1003       1
+flush: commit, claim next             7       1                  803       1
 flush: commit and enqueue             9       1                 1004       1
 flush: enqueue with a key             5       1                  403       1
 flush: commit, run begins             6       1                  603       1

@@ -60,7 +60,8 @@ func (w *work) loadInstances(ids []string, actors []store.Key) error {
 		})
 		return nil
 	}
-	ids = slices.DeleteFunc(ids, func(id string) bool { return w.Instance(id) != nil })
+	slices.Sort(ids)
+	ids = slices.DeleteFunc(slices.Compact(ids), func(id string) bool { return w.Instance(id) != nil })
 	if len(ids) > 0 {
 		if err := w.all(instancesByID, add, list(ids)); err != nil {
 			return err
@@ -120,20 +121,17 @@ func (w *work) loadMessage(by statement, args ...any) error {
 
 // ReadLive implements mailbox.Reader.
 func (w *work) ReadLive(i *mailbox.Instance, sequence int64) (*mailbox.Message, error) {
-	id := i.HeadID
-	if sequence != i.StoredHead() {
-		r, ok, err := w.first(queuedRead, i.ID, sequence)
-		if err != nil || !ok {
-			return nil, err
-		}
-		id = r.text(0)
+	by, key := queuedRead, []any{i.ID, sequence}
+	if sequence == i.StoredHead() {
+		by, key = messageByID, []any{i.HeadID}
 	}
-	r, ok, err := w.first(messageByID, id)
+	r, ok, err := w.first(by, key...)
 	if err != nil || !ok {
 		return nil, err
 	}
 	m := &mailbox.Message{}
 	readMessage(r, &m.Message)
+	m.Type, m.ActorID = i.Actor.Type, i.Actor.ID
 	return m, nil
 }
 

@@ -15,9 +15,9 @@ SELECT 1 FROM lockstep_queue_limits l WHERE l.queue = @queue AND l.partition_key
 INSERT IGNORE INTO lockstep_queue_limits (queue, partition_key, full_at, stopped_until) VALUES (@queue, '', 0, 0)
 
 -- name: QueuePartition
--- Returns the next partition of a queue that has pending effects (F28). MariaDB reads all effects if it has to return several partitions.
-SELECT e.partition_key FROM lockstep_effects e FORCE INDEX (lockstep_effects_queue)
-WHERE e.state = 'pending' AND e.queue = @queue AND e.partition_key > @after ORDER BY e.partition_key LIMIT 1
+-- Returns the first two pending effects behind a partition, which name the next one (F28). MariaDB reads all effects if it has to return several partitions.
+SELECT e.id, e.partition_key, e.priority, e.due_at, e.weight FROM lockstep_effects e FORCE INDEX (lockstep_effects_queue)
+WHERE e.state = 'pending' AND e.queue = @queue AND e.partition_key > @after ORDER BY e.partition_key, e.priority, e.due_at LIMIT 2
 
 -- name: OldestEffects
 -- Returns when the first effect of each queue is due. Each partition and priority is one step along the index: the servers do that only if the state, the

@@ -120,12 +120,6 @@ SELECT VERSION(), @@GLOBAL.max_allowed_packet, @@GLOBAL.innodb_flush_log_at_trx_
 SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6))
 
 -- name: ClockMessages
--- Does the same as Clock, and returns those messages that exist and whose actors were not destroyed (D09, D27, G28).
-SELECT NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL,
-	TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6))
-UNION ALL
-SELECT m.id, m.instance_id, m.sequence, m.operation, m.arguments, m.origin, m.idempotency_key, m.fingerprint, m.attempts,
-	m.max_attempts, m.enqueued_at, m.available_at, m.finished_at, m.status, m.result, m.rejection, m.error_kind, m.meta, m.caller, m.priority,
-	i.actor_type, i.actor_id, 0
-FROM lockstep_messages m FORCE INDEX (PRIMARY) STRAIGHT_JOIN lockstep_instances i ON i.id = m.instance_id
-WHERE m.id IN (/*each*/@id/*end*/)
+-- Does the same as Clock, and counts the messages that exist. Those of enqueues rarely do, and counting costs less than reading none (D09, D27).
+SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)), COUNT(*)
+FROM lockstep_messages m FORCE INDEX (PRIMARY) WHERE m.id IN (/*each*/@id/*end*/)

@@ -84,8 +84,10 @@ DELETE FROM lockstep_ready WHERE instance_id = @instance_id
 INSERT INTO lockstep_queued (instance_id, sequence, message_id) VALUES (@instance_id, @sequence, @message_id)
 
 -- name: QueuedRead
--- Returns a message behind the first one (G5).
-SELECT message_id FROM lockstep_queued WHERE instance_id = @instance_id AND sequence = @sequence
+-- Returns a message behind the first one, without the address of its actor (G5).
+SELECT m.id, m.instance_id, m.sequence, m.operation, m.arguments, m.origin, m.idempotency_key, m.fingerprint, m.attempts,
+	m.max_attempts, m.enqueued_at, m.available_at, m.finished_at, m.status, m.result, m.rejection, m.error_kind, m.meta, m.caller, m.priority, NULL, NULL
+FROM lockstep_queued q CROSS JOIN lockstep_messages m ON m.id = q.message_id WHERE q.instance_id = @instance_id AND q.sequence = @sequence
 
 -- name: QueuedDelete
 -- Removes a message that became the first of its mailbox from those behind it (G5).
