@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// CommitActionType is work inside the application's own tables that actors of state S ask for: its input is an In. It
+// CommitActionType is a write to the application's own tables that actors of state S can stage, with an input of type In. It
 // runs inside the transaction that commits the turn, so that the application's rows and the actor's state are written
 // together or not at all.
 type CommitActionType[S, In any] struct {
@@ -17,7 +17,7 @@ type CommitActionType[S, In any] struct {
 // CommitActionDefinition is a commit action without its type parameters.
 type CommitActionDefinition struct{ Name string }
 
-// Committing is what a commit action is told.
+// Committing is the input of a commit action, with the turn that staged it.
 type Committing[In any] struct {
 	In         In
 	MessageID  string // of the message whose turn commits; the same for every attempt
@@ -29,7 +29,7 @@ type Committing[In any] struct {
 }
 
 // CommitAction adds a commit action to a type. Its name is for errors and logs, and no two actions of a program share
-// one. Who performs it is said when the runtime opens, with the Action of the store's package: sqlite.Action,
+// one. Pass its executor to the runtime when that opens. Create the executor with the Action of the store's package: sqlite.Action,
 // postgres.Action or mysql.Action.
 func CommitAction[In, S any](t *Type[S], name string) *CommitActionType[S, In] {
 	def := &CommitActionDefinition{Name: name}
@@ -43,8 +43,8 @@ func CommitAction[In, S any](t *Type[S], name string) *CommitActionType[S, In] {
 	return &CommitActionType[S, In]{t, def}
 }
 
-// Stage has the action run in the turn's commit. Several run in the order of their staging. A mistake (arguments too
-// large, or not JSON) fails the turn.
+// Stage makes the action run in the turn's commit. Actions run in the order in which they were staged. Arguments that are
+// too large or cannot be encoded fail the turn.
 func (a *CommitActionType[S, In]) Stage(t *Turn[S], in In) {
 	doc, err := EncodeDocument("commit action arguments", in, t.x.payloadLimit())
 	t.x.stage(err, func() { t.x.Actions = append(t.x.Actions, ActionIntent{a.def.Name, doc}) })
@@ -76,8 +76,8 @@ type CommitAttempt struct {
 	Arguments  json.RawMessage
 }
 
-// By makes an executor of a function that takes a store's transactions; applications use the Action of the store's
-// package, which knows what those are.
+// By returns an executor that calls perform with a store's transaction. Applications use the Action of the store's package,
+// which knows the transaction's type.
 func (a *CommitActionType[S, In]) By(dialect string, perform func(ctx context.Context, tx Tx, c Committing[In]) error) CommitExecutor {
 	x := CommitExecutor{Name: a.def.Name, Dialect: dialect, def: a.def}
 	if perform != nil {
@@ -98,7 +98,7 @@ func (x CommitExecutor) Perform(ctx context.Context, tx Tx, a CommitAttempt) err
 	return err
 }
 
-// Fits says whether the executor performs def, with a store of this dialect.
+// Fits returns an error unless the executor performs def with a store of this dialect.
 func (x CommitExecutor) Fits(def *CommitActionDefinition, dialect string) error {
 	switch {
 	case x.def != def:

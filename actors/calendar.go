@@ -116,7 +116,7 @@ func checkCalendar(text string) error {
 	return err
 }
 
-// locations has those that were read from the disk, by name.
+// locations caches the time zones that were read from disk, by name.
 var locations sync.Map
 
 // locationOf returns a location that other hosts know by its name, or nil.

@@ -18,10 +18,10 @@ type Call struct {
 	Caller         json.RawMessage // the step of a run that waits for the end, for Answer; or nil
 	Priority       Priority
 
-	keyed bool // a key was given: an empty one is a mistake, not the wish for none
+	keyed bool // IdempotencyKey was used, so an empty key is an error
 }
 
-// MessageRef names a stored message. It is data, not permission: whoever waits on it is authorized anew.
+// MessageRef identifies a stored message. It grants no permission: each wait for the message is authorized again.
 type MessageRef struct {
 	ID        string `json:"id"`
 	Type      string `json:"type"`
@@ -30,31 +30,31 @@ type MessageRef struct {
 	Sequence  int64  `json:"sequence"`
 }
 
-// Told is what became of a message of TellMany: a reference to it, or the error for which it was not stored.
+// Told is the outcome of one message of TellMany: a reference to it, or the reason why it was not stored.
 type Told struct {
 	Message MessageRef
 	Err     error
 }
 
-// Stamp says which committed state something was read from.
+// Stamp identifies the committed state that a value was read from.
 type Stamp struct {
-	Instance string `json:"i"`           // the incarnation's id; "" where the actor has no row
+	Instance string `json:"i"`           // the incarnation's id; "" if the actor has no row
 	Revision int64  `json:"r"`           // sequence of the last message that committed state
 	Message  string `json:"m"`           // id of that message
 	Digest   string `json:"d,omitempty"` // of the result of a live query; "" for an actor
 }
 
-// Progress is how far an actor has come.
+// Progress holds an actor's latest broadcast and committed revision.
 type Progress struct {
 	Stamp           // of its last broadcast
-	Committed int64 // revision of its state: beyond the broadcast's where commits changed nothing that pages follow
+	Committed int64 // revision of its state; higher than the broadcast's if commits changed nothing that pages follow
 }
 
 // Snapshot is an actor's committed state as stored, or the result of a live query.
 type Snapshot struct {
 	Stamp
 	Version   int             // of the state
-	State     json.RawMessage // nil where the actor has no row or never committed
+	State     json.RawMessage // nil if the actor has no row or never committed
 	Broadcast int64           // revision of the last commit that wrote a broadcast
 	Rows      *Rows           // of a live query, in place of State; nil if its row does not exist
 }
@@ -71,7 +71,7 @@ type Client interface {
 	AskCall(ctx context.Context, c Call) (json.RawMessage, error)
 	// TellCall returns once the message is durable.
 	TellCall(ctx context.Context, c Call) (MessageRef, error)
-	// TellManyCall stores messages and returns what became of each. The error is about all of them.
+	// TellManyCall stores messages and returns the outcome of each. The error applies to all of them.
 	TellManyCall(ctx context.Context, calls []Call) ([]Told, error)
 	// TellTxCall stores the message inside tx.
 	TellTxCall(ctx context.Context, tx Tx, c Call) (MessageRef, error)
@@ -98,7 +98,7 @@ type Reminder struct {
 // Address is a Ref without its type parameter.
 type Address struct{ Type, ID string }
 
-// Broadcast is the news of one commit, or of several that one row absorbed: what changed, never for whom. It covers
+// Broadcast describes what changed in one commit, or in several that were merged. It names no recipients. It covers
 // the revisions in (Previous, Revision].
 type Broadcast struct {
 	ID       string
@@ -109,7 +109,7 @@ type Broadcast struct {
 	Message  string                     // id of the message that committed Revision
 	Names    []string                   // observables that changed
 	Values   map[string]json.RawMessage // of the shared ones among them
-	// Inherited says that it also covers commits from before the activation that wrote it, which may be another build's:
-	// the names are those that their builds know. It is not stored.
+	// Inherited is true if the broadcast also covers commits from before the activation that wrote it. Another build may have
+	// made those commits, with other observable names. The field is not stored.
 	Inherited bool
 }

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// A compile error, not a surprise at run time, is what wrong types get.
+// Wrong types fail at compile time, not at run time.
 func TestMistakesDoNotCompile(t *testing.T) {
 	const path = "testdata/mistakes.go"
 	source, err := os.ReadFile(path)

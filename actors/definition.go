@@ -16,7 +16,7 @@ type Definition struct {
 
 	stateType   reflect.Type
 	aliased     bool // state holds maps, slices or pointers, so a reader could change it
-	ownFormat   bool // state marshals itself: its fields are its own business
+	ownFormat   bool // state marshals itself, so its keys are neither added nor preserved
 	fresh       func() any
 	freshKeys   func() [][]byte // top-level keys of a fresh state's document, computed once
 	operations  map[string]*Operation
@@ -53,10 +53,10 @@ type Projection struct {
 // MigrationStep turns a state of one version into one of the next.
 type MigrationStep func(state json.RawMessage) (json.RawMessage, error)
 
-// AnyType is what Type is for every state.
+// AnyType is a Type of any state.
 type AnyType interface{ Definition() *Definition }
 
-// errorf is fmt.Errorf behind the type's name, which is not checked yet and may hold a percent sign.
+// errorf is fmt.Errorf with the type's name as a prefix. The name is not validated yet and may contain a percent sign.
 func (d *Definition) errorf(format string, args ...any) error {
 	return fmt.Errorf("%s: "+format, append([]any{d.Name}, args...)...)
 }
@@ -109,7 +109,7 @@ func keepsNothing(typ reflect.Type) bool {
 	return true
 }
 
-// checkFresh says whether a fresh state survives being stored.
+// checkFresh returns an error unless a fresh state is unchanged by encoding and decoding.
 func (d *Definition) checkFresh() (err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -126,7 +126,7 @@ func (d *Definition) checkFresh() (err error) {
 		return fmt.Errorf("%s: %w", d.Name, err)
 	}
 	if !reflect.DeepEqual(fresh, again) {
-		return fmt.Errorf("%s: a fresh state is not preserved by JSON: %s comes back as another value (unexported fields, json:\"-\", omitempty on a non-nil empty map, or a nil slice or map that JSON cannot tell?)", d.Name, doc)
+		return fmt.Errorf("%s: a fresh state is not preserved by JSON: %s comes back as another value (unexported fields, json:\"-\", omitempty on a non-nil empty map, or a nil slice or map that JSON cannot represent?)", d.Name, doc)
 	}
 	return d.checkFields()
 }
@@ -155,14 +155,14 @@ func (d *Definition) CommitActions() map[string]*CommitActionDefinition { return
 // HasWorkflows reports whether actors of the type can run workflows.
 func (d *Definition) HasWorkflows() bool { return len(d.workflows) > 0 }
 
-// MarkPerViewer says that something shown of this type depends on who looks, so that every commit which changes
-// state is broadcast. Package views calls it while the program initializes.
+// MarkPerViewer records that a view of this type depends on the viewer. Every commit that changes the state is then
+// broadcast. Package views calls it while the program initializes.
 func (d *Definition) MarkPerViewer() { d.perViewer = true }
 
-// PerViewer says whether MarkPerViewer was called.
+// PerViewer reports whether MarkPerViewer was called.
 func (d *Definition) PerViewer() bool { return d.perViewer }
 
-// Aliased says whether state holds maps, slices or pointers, so that a reader could change what it was given.
+// Aliased reports whether state holds maps, slices or pointers, so that a reader could change what it was given.
 func (d *Definition) Aliased() bool { return d.aliased }
 
 // Load turns a stored state into a value (*S): what Upgrade makes of it, decoded into a zero value. A nil stored is the
@@ -205,7 +205,7 @@ func (d *Definition) migrate(version int, doc json.RawMessage) (json.RawMessage,
 	return doc, nil
 }
 
-// Activation is what an OnActivate hook is told.
+// Activation describes the actor to an OnActivate hook.
 type Activation struct {
 	ID       string
 	Revision int64
@@ -220,7 +220,7 @@ func (d *Definition) Activate(state any, a *Activation) (err error) {
 	return d.activate(state, a)
 }
 
-// Deactivates says whether there is a deactivation hook.
+// Deactivates reports whether there is a deactivation hook.
 func (d *Definition) Deactivates() bool { return d.deactivate != nil }
 
 // Deactivate runs the deactivation hook, if any; its panics are returned.
@@ -305,7 +305,7 @@ func CleanText(s string, limit int) string {
 	return s
 }
 
-// aliases says whether values of t can share memory with a copy of themselves.
+// aliases reports whether values of t can share memory with a copy of themselves.
 func aliases(t reflect.Type, depth int) bool {
 	switch t.Kind() {
 	case reflect.Map, reflect.Slice, reflect.Pointer, reflect.Interface, reflect.Chan, reflect.Func, reflect.UnsafePointer:

@@ -1,4 +1,4 @@
-// Package actors is the vocabulary of a Lockstep application: actor types and their messages, queries,
+// Package actors has the building blocks of a Lockstep application: actor types and their messages, queries,
 // observables and effects, references to single actors, and the turn in which a handler runs.
 //
 // An actor is a durable object addressed by type and id. Its state is a plain struct kept as JSON in the
@@ -40,7 +40,7 @@
 //
 // # Lifecycle
 //
-// A handler may run more than once for one message (its process can die before the commit); what it did to its state
-// and what it staged on its turn is committed exactly once, all or nothing. What it does to the outside world is its
-// own business: stage an effect instead.
+// A handler may run more than once for one message, because its process can die before the commit. Its state changes and the
+// work that it staged are committed atomically and exactly once. This guarantee does not cover calls to other systems: stage
+// an effect for those.
 package actors

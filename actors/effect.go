@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// EffectType is work outside the database that actors of state S ask for: its input an In, its result an Out.
+// EffectType is work outside the database that actors of state S can request. Its input is an In, its result an Out.
 type EffectType[S, In, Out any] struct {
 	typ      *Type[S]
 	def      *EffectDefinition
@@ -47,7 +47,7 @@ type Failed[In any] struct {
 }
 
 // Effect adds an effect to a type. Its name is global: every type that names it means the same work, with the same
-// In and Out. Who performs it is said when the runtime opens, with By.
+// In and Out. Create its executor with By, and pass that to the runtime when it opens.
 func Effect[In, Out, S any](t *Type[S], name string) *EffectType[S, In, Out] {
 	def := &EffectDefinition{Name: name, input: reflect.TypeFor[In](), output: reflect.TypeFor[Out]()}
 	if err := checkName("effect", name); err != nil {
@@ -70,13 +70,13 @@ func (e *EffectType[S, In, Out]) MaxAttempts(n int) {
 	e.def.MaxAttempts = n
 }
 
-// Done names the message that tells the actor of success. It may follow the Failed message of the same effect, if an
+// Done sets the message that reports success to the actor. It may follow the Failed message of the same effect, if an
 // operator retried the effect.
 func (e *EffectType[S, In, Out]) Done(m Accepting[S, Done[In, Out]]) {
 	e.outcome(&e.def.Done, m.accepts)
 }
 
-// Failed names the message that tells the actor of the final failure. The actor receives it once: if an operator retries
+// Failed sets the message that reports the final failure to the actor. The actor receives it once: if an operator retries
 // the effect and it fails again, nothing is sent.
 func (e *EffectType[S, In, Out]) Failed(m Accepting[S, Failed[In]]) {
 	e.outcome(&e.def.Failed, m.accepts)
@@ -103,7 +103,7 @@ func (e *EffectType[S, In, Out]) Emit(t *Turn[S], in In) {
 
 // EffectCall is one attempt at an effect.
 type EffectCall[In any] struct {
-	ID      string // the same for every attempt: the outside world's idempotency key
+	ID      string // the same for every attempt; use it as the idempotency key of the service
 	Attempt int    // from 1; an attempt that ended with RetryAfter is not counted
 	Type    string // of the actor that asked for it
 	ActorID string
@@ -127,9 +127,9 @@ type EffectAttempt struct {
 	Arguments json.RawMessage
 }
 
-// By makes an executor of a function. It may run more than once for one effect, in several processes, and at the same
-// time for different effects; its ctx ends at the effect's time limit and at shutdown. Reject and Permanent errors
-// are final, others are retried: see MaxAttempts and RetryAfter.
+// By returns an executor that calls perform. The function may run more than once for one effect, in several processes, and
+// at the same time for different effects; its ctx ends at the effect's time limit and at shutdown. Reject and Permanent
+// errors are final, others are retried: see MaxAttempts and RetryAfter.
 func (e *EffectType[S, In, Out]) By(perform func(ctx context.Context, call EffectCall[In]) (Out, error)) Executor {
 	return Executor{e.def.Name, e.def.input, e.def.output, func(ctx context.Context, a EffectAttempt) (any, error) {
 		var in In
@@ -140,8 +140,8 @@ func (e *EffectType[S, In, Out]) By(perform func(ctx context.Context, call Effec
 	}}
 }
 
-// By makes an executor of a function without type parameters, for who performs effects of every kind alike, as package
-// runtimetest does. What it returns has to be the effect's result, or its JSON.
+// By returns an executor without type parameters, for callers that treat all effects alike, such as package runtimetest. The
+// function must return the effect's result or its JSON.
 func (d *EffectDefinition) By(perform func(ctx context.Context, a EffectAttempt) (any, error)) Executor {
 	return Executor{d.Name, d.input, d.output, perform}
 }
@@ -186,7 +186,7 @@ func RetryDelay(err error) (wait time.Duration, ok bool) {
 	return r.wait, true
 }
 
-// Fits says whether the executor performs what def asks for.
+// Fits returns an error unless the executor has the input and result types of def.
 func (x Executor) Fits(def *EffectDefinition) error {
 	if x.input != def.input || x.output != def.output {
 		return fmt.Errorf("effect %q is performed as %v to %v but asked for as %v to %v", def.Name, x.input, x.output, def.input, def.output)
@@ -199,8 +199,8 @@ func (d *EffectDefinition) Same(other *EffectDefinition) bool {
 	return d.input == other.input && d.output == other.output && d.Queue == other.Queue
 }
 
-// EffectResult and EffectFailure encode what outcome messages carry, for an engine that has no types. What they wrap
-// was checked when it was encoded: one level deeper, or a few bytes longer, is no reason to lose an outcome.
+// EffectResult encodes the arguments of an effect's success message, for an engine that does not know its types. It checks
+// neither size nor depth: args and result were checked already, and wrapping them must not lose the outcome.
 func EffectResult(id string, args json.RawMessage, attempts int, result json.RawMessage) (json.RawMessage, error) {
 	return encodeOutcome(Done[json.RawMessage, json.RawMessage]{id, args, attempts, result})
 }

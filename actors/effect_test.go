@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-func TestExecutorFits(t *testing.T) {
+func TestExecutorMustMatchTheEffectTypes(t *testing.T) {
 	other := actors.Define("other", func() box { return box{} })
 	same := actors.Effect[parcel, receipt](other, "ship")
 	wrong := actors.Effect[parcel, string](other, "ship_by_air")
@@ -35,22 +35,22 @@ func TestExecutorFits(t *testing.T) {
 	_, _ = same, wrong
 }
 
-func TestExecutorPerforms(t *testing.T) {
-	var heard actors.EffectCall[parcel]
+func TestExecutorReceivesDecodedArguments(t *testing.T) {
+	var received actors.EffectCall[parcel]
 	x := ship.By(func(_ context.Context, call actors.EffectCall[parcel]) (receipt, error) {
-		heard = call
+		received = call
 		return receipt{Number: 9}, nil
 	})
 	out, err := x.Perform(t.Context(), actors.EffectAttempt{ID: "e", Attempt: 3, Type: "box", ActorID: "a", Arguments: json.RawMessage(`{"to":"Ulm"}`)})
-	if err != nil || out != (receipt{Number: 9}) || heard != (actors.EffectCall[parcel]{ID: "e", Attempt: 3, Type: "box", ActorID: "a", In: parcel{"Ulm"}}) {
-		t.Errorf("got %v, %v after %+v", out, err, heard)
+	if err != nil || out != (receipt{Number: 9}) || received != (actors.EffectCall[parcel]{ID: "e", Attempt: 3, Type: "box", ActorID: "a", In: parcel{"Ulm"}}) {
+		t.Errorf("got %v, %v after %+v", out, err, received)
 	}
 	if _, err := x.Perform(t.Context(), actors.EffectAttempt{Arguments: json.RawMessage(`7`)}); !isInvalidDocument(err) {
 		t.Errorf("arguments of another type: %v, want an *InvalidDocument", err)
 	}
 }
 
-// What an engine encodes without types is what the handlers decode with them.
+// Typed handlers can decode the outcomes that an engine encodes without types.
 func TestOutcomesFitTheirMessages(t *testing.T) {
 	doc, err := actors.EffectResult("e", json.RawMessage(`{"to":"Ulm"}`), 2, json.RawMessage(`{"number":9007199254740993}`))
 	if err != nil {
@@ -70,8 +70,8 @@ func TestOutcomesFitTheirMessages(t *testing.T) {
 	}
 }
 
-// An outcome is never lost for what its parts were allowed to be.
-func TestOutcomesOfTheLargestParts(t *testing.T) {
+// An outcome can be encoded even if its parts have the maximum depth or contain invalid text.
+func TestOutcomesAreEncodedAtMaximumDepth(t *testing.T) {
 	deepest := json.RawMessage(strings.Repeat("[", actors.MaxDepth) + strings.Repeat("]", actors.MaxDepth))
 	if _, err := actors.EffectResult("e", deepest, 1, deepest); err != nil {
 		t.Errorf("deepest arguments and result: %v", err)
@@ -89,7 +89,7 @@ func bytesOf(doc json.RawMessage, old, replacement string) []byte {
 	return []byte(strings.Replace(string(doc), old, replacement, 1))
 }
 
-func TestEmitHoldsToThePayloadLimit(t *testing.T) {
+func TestEmitEnforcesThePayloadLimit(t *testing.T) {
 	x, err := perform(t, nil, func(turn *actors.Turn[box]) error {
 		ship.Emit(turn, parcel{strings.Repeat("x", 91)}) // {"to":"…"} adds nine bytes
 		return nil

@@ -10,39 +10,41 @@ import (
 )
 
 var (
-	// ErrUnauthorized is what a policy's refusal is; it is answered before anything is looked up.
+	// ErrUnauthorized is returned if a policy denies a request. The policy is asked before anything is looked up.
 	ErrUnauthorized = errors.New("not allowed")
 	// ErrUndecided is what the error of a policy wraps if it cannot decide now, for example because its database is down. Access is denied,
 	// but not permanently: open pages ask again, and requests get status 503.
 	ErrUndecided = errors.New("the policy cannot decide now")
-	// ErrActorDestroyed wakes those who waited for a message of an actor that was destroyed.
+	// ErrActorDestroyed is returned to callers that wait for a message of an actor that was destroyed.
 	ErrActorDestroyed = errors.New("the actor was destroyed")
-	// ErrCallCycle refuses Ask, Tell and Destroy from inside a turn: stage a Send instead.
+	// ErrCallCycle is returned by Ask, Tell and Destroy inside a turn: stage a Send instead.
 	ErrCallCycle = errors.New("called from inside a turn: stage a Send instead")
-	// ErrInsideTransaction refuses a verb under a transaction of the store, which it would wait for: use TellTx.
+	// ErrInsideTransaction is returned by a call inside a transaction of the store, because the call would wait for that
+	// transaction: use TellTx.
 	ErrInsideTransaction = errors.New("called inside a transaction of the store: use TellTx")
-	// ErrForeignTransaction is a transaction that was not made by the runtime's own store.
+	// ErrForeignTransaction is returned for a transaction that was not made by the runtime's own store.
 	ErrForeignTransaction = errors.New("the transaction belongs to another store")
-	// ErrOutcomeUnknown ends a call whose commit was sent but not answered. The error that wraps it names the message
+	// ErrOutcomeUnknown is returned if a commit was sent but not answered. The error that wraps it names the message
 	// id: look it up, or repeat the call with an idempotency key.
 	ErrOutcomeUnknown = errors.New("the database did not say whether it committed")
 	// ErrLostActivation is the cause that a turn's context ends with when its lease is gone.
 	ErrLostActivation = errors.New("the activation lost its lease")
 	// ErrShutdown is the cause that a turn's context ends with when the runtime reached its shutdown limit.
 	ErrShutdown = errors.New("the runtime is shutting down")
-	// ErrClosed answers every call after Close.
+	// ErrClosed is returned by every call after Close.
 	ErrClosed = errors.New("the runtime is closed")
 	// ErrCancelled ends the waits of a workflow run that was cancelled, and refuses its new steps.
 	ErrCancelled = errors.New("the run was cancelled")
 	// ErrTerminated is the end of a workflow run that an operator has terminated.
 	ErrTerminated = errors.New("the run was terminated")
-	// ErrNoRun is the answer to a call for the result of a workflow that the actor has not run.
+	// ErrNoRun is returned by a call for the result of a workflow that the actor has not run.
 	ErrNoRun = errors.New("the actor has not run the workflow")
-	// ErrUnknownMessage is a message reference that no message of the addressed actor has.
+	// ErrUnknownMessage is returned if the addressed actor has no message with the given reference.
 	ErrUnknownMessage = errors.New("no such message")
 )
 
-// Rejected is a domain refusal: final, stored as the message's outcome, with nothing of the turn kept.
+// Rejected is a handler's refusal of a message. It is final and is stored as the message's outcome. The turn's changes are
+// discarded.
 type Rejected struct {
 	Code    string          `json:"code"` // stable, for programs: letters, digits and underscores
 	Message string          `json:"message"`
@@ -51,9 +53,9 @@ type Rejected struct {
 
 func (e *Rejected) Error() string { return e.Code + ": " + e.Message }
 
-// Reject is what a handler returns to refuse a message for good: no retry, no dead letter, state as before, the next
-// message runs. The caller of Ask gets the *Rejected. A message that came by Send is answered, if at all, by a
-// message: nobody but operators sees its rejection. Code is a letter followed by letters, digits and underscores.
+// Reject returns the error with which a handler refuses a message permanently. The message is not retried and does not
+// become a dead letter. The state is restored and the next message runs. The caller of Ask gets the *Rejected. If the
+// message came from Send, only operators see the rejection. Code is a letter followed by letters, digits and underscores.
 func Reject(code, message string) error { return RejectWith(code, message, nil) }
 
 // RejectWith is Reject with details, which must encode as JSON.
@@ -76,7 +78,7 @@ type permanent struct{ error }
 
 func (p permanent) Unwrap() error { return p.error }
 
-// Permanent marks an error that no retry can mend: the message becomes a dead letter at once.
+// Permanent marks an error that a retry cannot fix: the message becomes a dead letter at once.
 func Permanent(err error) error {
 	if err == nil {
 		return nil
@@ -84,8 +86,8 @@ func Permanent(err error) error {
 	return permanent{err}
 }
 
-// IsPermanent says whether err, or an error it wraps, was marked with Permanent or can by its nature not be mended by
-// a retry (a document that is too large or cannot be encoded, an invalid id or time).
+// IsPermanent reports whether err, or an error it wraps, was marked with Permanent or is of a kind that a retry cannot fix
+// (a document that is too large or cannot be encoded, an invalid id or time).
 func IsPermanent(err error) bool {
 	if _, ok := errors.AsType[permanent](err); ok {
 		return true
@@ -103,7 +105,7 @@ func IsPermanent(err error) bool {
 	return ok
 }
 
-// MessageFailed answers an Ask whose message became a dead letter. Details of the failure are for operators; Kind
+// MessageFailed is returned by Ask if the message became a dead letter. Details of the failure are for operators; Kind
 // is the Go type of the last error, or "panic", "owner lost".
 type MessageFailed struct {
 	Message  MessageRef
@@ -127,7 +129,7 @@ func (e *WorkflowFailed) Error() string {
 	return fmt.Sprintf("run %s of workflow %s failed (%s)", e.Run, e.Workflow, e.Kind)
 }
 
-// SetupFailed answers an Ask whose actor could not be activated here: its state is newer than this build, a
+// SetupFailed is returned by Ask if this process could not activate the actor: its state is newer than this build, a
 // migration or activation hook failed, or this build does not know the operation. The message waits for a process
 // that can.
 type SetupFailed struct {
@@ -141,7 +143,7 @@ func (e *SetupFailed) Error() string {
 
 func (e *SetupFailed) Unwrap() error { return e.Reason }
 
-// StateTooNew is stored state whose version this build does not have.
+// StateTooNew reports a stored state whose version is newer than this build's.
 type StateTooNew struct {
 	Type          string
 	Stored, Known int
@@ -151,7 +153,7 @@ func (e *StateTooNew) Error() string {
 	return fmt.Sprintf("%s: stored state has version %d, this build knows %d", e.Type, e.Stored, e.Known)
 }
 
-// AskTimeout ends an Ask's or Wait's patience. The message goes on; Message can be waited for again.
+// AskTimeout is returned if Ask or Wait stops waiting. The message is still processed, and the caller can wait for Message again.
 type AskTimeout struct {
 	Message MessageRef
 	Waited  time.Duration
@@ -168,8 +170,7 @@ func (e *AskTimeout) Error() string {
 
 func (e *AskTimeout) Unwrap() error { return e.Cause }
 
-// Withdrawn ends a call whose ctx ended while its message still waited for its turn to be written: nothing was stored,
-// and nothing will be.
+// Withdrawn is returned if ctx ended while the message was still queued for writing. The message was not stored and will not be.
 type Withdrawn struct {
 	Waited time.Duration
 	Cause  error // context.DeadlineExceeded or context.Canceled
@@ -181,7 +182,7 @@ func (e *Withdrawn) Error() string {
 
 func (e *Withdrawn) Unwrap() error { return e.Cause }
 
-// IdempotencyConflict is a used key with another operation or other arguments. Differs names which.
+// IdempotencyConflict reports a key that was already used with another operation or other arguments. Differs names which.
 type IdempotencyConflict struct {
 	Message MessageRef // the message that has the key
 	Differs string     // "operation" or "arguments"
@@ -191,7 +192,7 @@ func (e *IdempotencyConflict) Error() string {
 	return "the idempotency key was used by message " + e.Message.ID + " with another " + e.Differs
 }
 
-// MailboxFull refuses a message to an actor that has Limit unfinished ones.
+// MailboxFull is returned if the actor already has Limit unfinished messages.
 type MailboxFull struct {
 	Type  string
 	Depth int
@@ -202,12 +203,12 @@ func (e *MailboxFull) Error() string {
 	return fmt.Sprintf("%s: the mailbox holds %d unfinished messages, the limit is %d", e.Type, e.Depth, e.Limit)
 }
 
-// UnknownType is an actor type that the runtime was not opened with.
+// UnknownType reports an actor type that the runtime was not opened with.
 type UnknownType struct{ Type string }
 
 func (e *UnknownType) Error() string { return fmt.Sprintf("unknown actor type %q", e.Type) }
 
-// UnknownOperation is an operation that an actor type does not have.
+// UnknownOperation reports an operation that an actor type does not have.
 type UnknownOperation struct{ Type, Operation string }
 
 func (e *UnknownOperation) Error() string {

@@ -15,7 +15,7 @@ type Account struct {
 	Cents int64 `json:"cents"`
 }
 
-// Withdraw takes money out, and refuses for good what is not there.
+// Withdraw takes money out. It rejects an amount above the balance.
 func (a *Account) Withdraw(_ *actors.Turn[Account], cents int64) (int64, error) {
 	if cents > a.Cents {
 		return 0, actors.RejectWith("no_funds", "there is not enough money", map[string]int64{"missing": cents - a.Cents})
@@ -24,7 +24,7 @@ func (a *Account) Withdraw(_ *actors.Turn[Account], cents int64) (int64, error) 
 	return a.Cents, nil
 }
 
-// Balance is a read.
+// Balance returns the amount in cents.
 func (a Account) Balance() int64 { return a.Cents }
 
 var (
@@ -51,7 +51,7 @@ func ExampleReject() {
 	// Output: no_funds {"missing":200}
 }
 
-// An executor passes on how long the service wants to be left alone.
+// An executor passes on the delay that the service asks for.
 func ExampleRetryAfter() {
 	failure := func(status, retryAfter string) error {
 		err := errors.New("payment service: " + status)
@@ -92,5 +92,5 @@ func ExampleCheckID() {
 
 func ExampleCheckDocument() {
 	fmt.Println(actors.CheckDocument("arguments", []byte(`{"qty":1,"qty":100}`), 1000))
-	// Output: arguments: a key stands twice in one object
+	// Output: arguments: a key appears twice in one object
 }

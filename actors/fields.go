@@ -212,7 +212,7 @@ func members(doc []byte) iter.Seq[member] {
 	}
 }
 
-// stringEnd returns the index behind the string that starts at start.
+// stringEnd returns the index after the string that starts at start.
 func stringEnd(doc []byte, start int) int {
 	for i := start + 1; ; i++ {
 		n := bytes.IndexByte(doc[i:], '"')

@@ -42,7 +42,7 @@ func FuzzCheckDocument(f *testing.F) {
 	})
 }
 
-// decodable says, by another way than CheckDocument's, whether a document is kept.
+// decodable reports whether a document is valid, without using CheckDocument.
 func decodable(doc []byte) bool {
 	if !json.Valid(doc) || !utf8.Valid(doc) || holdsLoneSurrogate(doc) {
 		return false

@@ -59,7 +59,7 @@ func init() {
 	ship.Failed(lost)
 }
 
-// recorder is a client that answers what it is told to.
+// recorder is a client that records calls and returns preset answers.
 type recorder struct {
 	calls  []actors.Call
 	waited []actors.MessageRef
@@ -184,16 +184,16 @@ func TestSnapshotIsFreshWithoutARow(t *testing.T) {
 
 func TestHandlesDescribeThemselves(t *testing.T) {
 	if put.Name() != "put" || put.Type() != boxes || empty.Message().Name() != "empty" || sum.Name() != "sum" || above.Name() != "above" {
-		t.Error("a handle does not know its name or type")
+		t.Error("a handle has the wrong name or type")
 	}
 	if total.Name() != "total" || !total.Projection().Shared || tags.Projection().Shared || total.Actor() != boxes {
-		t.Error("an observable does not know what it is")
+		t.Error("an observable has the wrong name, type or Shared flag")
 	}
 	state := box{Total: 3}
 	if total.Of(state) != 3 {
 		t.Error("an observable does not compute its value")
 	}
 	if typ, id := boxes.Ref("a").Address(); typ != "box" || id != "a" {
-		t.Error("a reference does not know its address")
+		t.Error("a reference has the wrong address")
 	}
 }

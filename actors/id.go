@@ -13,7 +13,7 @@ const MaxIDBytes = 191
 const MaxNameBytes = 64
 
 // InvalidID reports an actor id or another caller's key that is not 1 to MaxIDBytes bytes of valid UTF-8 without
-// control characters. The text itself is not repeated: it may be anything.
+// control characters. The error omits the text, which is untrusted.
 type InvalidID struct {
 	What  string // "actor id", "idempotency key", "reminder key"
 	Rule  string // the rule that it broke
@@ -24,7 +24,7 @@ func (e *InvalidID) Error() string {
 	return fmt.Sprintf("%s of %d bytes: %s", e.What, e.Bytes, e.Rule)
 }
 
-// CheckID says whether id may address an actor: 1 to MaxIDBytes bytes of valid UTF-8 without control characters.
+// CheckID returns an error unless id is 1 to MaxIDBytes bytes of valid UTF-8 without control characters.
 // Ids are compared byte by byte: case, accents and trailing spaces make different ids. The error is an *InvalidID.
 func CheckID(id string) error { return checkKey("actor id", id) }
 
@@ -54,7 +54,7 @@ func checkKey(what, s string) error {
 	return &InvalidID{What: what, Rule: rule, Bytes: len(s)}
 }
 
-// checkName says whether a program's own name is a letter followed by letters, digits and underscores.
+// checkName returns an error unless name is a letter followed by letters, digits and underscores.
 func checkName(what, name string) error {
 	if name == "" || len(name) > MaxNameBytes {
 		return fmt.Errorf("%s %q: must be 1 to %d bytes, has %d", what, name, MaxNameBytes, len(name))

@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// D03: the table of ids, decided before any SQL and so the same on every database.
-func TestD03_Ids(t *testing.T) {
+// D03: ids are validated before any SQL runs, so the rules are the same on every database.
+func TestD03_IDsAndKeysAreValidated(t *testing.T) {
 	hex := func(n int) string {
 		var b strings.Builder
 		for range n {
@@ -70,7 +70,7 @@ func TestD03_Ids(t *testing.T) {
 	}
 }
 
-// An id is refused before the client hears of the call, whichever verb it comes by.
+// Every method refuses an invalid id before it calls the client.
 func TestD03_EveryVerbRefusesAnInvalidID(t *testing.T) {
 	ctx, client := t.Context(), &recorder{}
 	ref := boxes.Ref("a\x00b")
@@ -92,12 +92,12 @@ func TestD03_EveryVerbRefusesAnInvalidID(t *testing.T) {
 		}
 	}
 	if len(client.calls) > 0 {
-		t.Errorf("the client heard of %d calls", len(client.calls))
+		t.Errorf("the client received %d calls", len(client.calls))
 	}
 }
 
-// Names that a program gives are stored and shown: what a DOM, a topic or a column might change is refused.
-func TestNames(t *testing.T) {
+// Names are stored and displayed, so characters that a DOM, a topic or a column might change are refused.
+func TestInvalidNamesAreRefused(t *testing.T) {
 	for name, legal := range map[string]bool{
 		"a": true, "Stock2": true, "hold_item": true, strings.Repeat("n", 64): true,
 		"": false, "_a": false, "2a": false, "a-b": false, "a.b": false, "a b": false, "a:b": false, "é": false,

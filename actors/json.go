@@ -18,7 +18,7 @@ import (
 // MaxDepth bounds the nesting of every document: state, arguments, results.
 const MaxDepth = 100
 
-// InvalidDocument reports a value or a text that is not a document we keep: JSON without NaN, infinities, duplicate
+// InvalidDocument reports a value or a text that cannot be stored. A valid document is JSON without NaN, infinities, duplicate
 // keys, U+0000, lone surrogates, invalid UTF-8 or more than MaxDepth levels.
 type InvalidDocument struct {
 	What   string // "arguments", "state", "result", …
@@ -41,7 +41,7 @@ func panickedDocument(what, doing string, value any) error {
 	return &InvalidDocument{What: what, Reason: doing + " it panicked: " + p.Value, Panic: p}
 }
 
-// TooLarge reports something beyond a configured size, naming both numbers.
+// TooLarge reports a value that exceeds a size limit.
 type TooLarge struct {
 	What  string
 	Bytes int // its size
@@ -101,7 +101,7 @@ func EncodeDocument(what string, v any, limit int) (doc json.RawMessage, err err
 	return bytes.Clone(out), nil
 }
 
-// holdsReplacement says whether b holds the escape of U+FFFD.
+// holdsReplacement reports whether b holds the escape of U+FFFD.
 func holdsReplacement(b []byte) bool {
 	for from := 0; ; {
 		i := bytes.Index(b[from:], []byte(`\ufffd`))
@@ -115,7 +115,7 @@ func holdsReplacement(b []byte) bool {
 	}
 }
 
-// escapedAt says whether the backslash at i begins an escape rather than ending an escaped backslash.
+// escapedAt reports whether the backslash at i begins an escape rather than ending an escaped backslash.
 func escapedAt(b []byte, i int) bool {
 	n := 0
 	for j := i - 1; j >= 0 && b[j] == '\\'; j-- {
@@ -128,7 +128,7 @@ func escapedAt(b []byte, i int) bool {
 // that integers beyond 2^53 stay exact. Unknown fields are ignored: another build may have written them.
 func DecodeDocument(what string, doc []byte, into any) error { return decode(what, doc, into, false) }
 
-// DecodeStrict is DecodeDocument for what a stranger wrote: the text is checked with CheckDocument first, and
+// DecodeStrict is DecodeDocument for untrusted input: the text is checked with CheckDocument first, and
 // unknown fields are refused.
 func DecodeStrict(what string, doc []byte, into any, limit int) error {
 	if err := CheckDocument(what, doc, limit); err != nil {
@@ -203,9 +203,9 @@ func Canonical(doc []byte) ([]byte, error) {
 }
 
 // nonFinite looks for the NaN or infinity that made an encoding fail. A value may be cyclic and branch at every
-// level, so what is looked at is bounded.
+// level, so the search is bounded.
 type nonFinite struct {
-	left int    // values still to be looked at
+	left int    // values that may still be visited
 	path string // where it was found
 }
 
@@ -243,7 +243,7 @@ func (s *nonFinite) find(v reflect.Value, path string, depth int) bool {
 	return false
 }
 
-// fieldPath is where JSON puts a field of the struct at path; false where it leaves the field out.
+// fieldPath returns the JSON path of a field of the struct at path, or false if JSON omits the field.
 func fieldPath(field reflect.StructField, path string) (string, bool) {
 	tag := field.Tag.Get("json")
 	name, _, _ := strings.Cut(tag, ",")
@@ -258,7 +258,7 @@ func fieldPath(field reflect.StructField, path string) (string, bool) {
 	return path + "." + name, true
 }
 
-// CheckDocument says whether doc is one JSON value that we keep: well-formed, at most limit bytes and MaxDepth
+// CheckDocument returns an error unless doc is one JSON value that can be stored: well-formed, at most limit bytes and MaxDepth
 // levels, without duplicate keys, U+0000, lone surrogates and invalid UTF-8. The error is an *InvalidDocument or a
 // *TooLarge.
 func CheckDocument(what string, doc []byte, limit int) error {
@@ -274,7 +274,7 @@ func CheckDocument(what string, doc []byte, limit int) error {
 	return nil
 }
 
-// scan looks through well-formed JSON for what encoding/json lets pass. It returns the reason, or "".
+// scan checks well-formed JSON for defects that encoding/json accepts. It returns the reason, or "".
 func scan(doc []byte) string {
 	type level struct {
 		object bool
@@ -325,7 +325,7 @@ func scan(doc []byte) string {
 					twice = slices.Contains(keys[at.first:], key)
 				}
 				if twice {
-					return "a key stands twice in one object"
+					return "a key appears twice in one object"
 				}
 				if at.many != nil {
 					at.many[key] = struct{}{}

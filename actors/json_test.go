@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-func TestCheckDocument(t *testing.T) {
+func TestCheckDocumentAcceptsOnlyStorableJSON(t *testing.T) {
 	long := func(n int, twice bool) string {
 		var b strings.Builder
 		b.WriteByte('{')
@@ -124,7 +124,7 @@ type outer struct {
 	Any   any                   `json:"any"`
 }
 
-func TestEncodeDocumentRefuses(t *testing.T) {
+func TestEncodeDocumentRefusesInvalidValues(t *testing.T) {
 	cycle := &branch{}
 	cycle.Left, cycle.Right = cycle, cycle
 	for _, c := range []struct {
@@ -160,7 +160,7 @@ func TestEncodeDocumentRefuses(t *testing.T) {
 					t.Errorf("got %v, want an *InvalidDocument about %q", err, c.reason)
 				}
 				if !actors.IsPermanent(err) {
-					t.Error("a retry cannot mend it, but it is not permanent")
+					t.Error("a retry cannot fix it, but it is not permanent")
 				}
 			case <-time.After(10 * time.Second):
 				t.Fatal("still encoding after 10 s")
@@ -199,7 +199,7 @@ func TestEncodeDocumentBoundsTheResult(t *testing.T) {
 }
 
 // Encoded documents come from a pool of buffers: none may change when the next is made.
-func TestEncodeDocumentResultsAreTheirOwn(t *testing.T) {
+func TestEncodedDocumentsShareNoBuffer(t *testing.T) {
 	first, err := actors.EncodeDocument("result", "first", 100)
 	if err != nil {
 		t.Fatal(err)
@@ -278,7 +278,7 @@ func TestDecodePanicIsAnError(t *testing.T) {
 	}
 }
 
-func TestCanonical(t *testing.T) {
+func TestCanonicalFormIsEqualOnlyForEqualDocuments(t *testing.T) {
 	same := [][2]string{
 		{`{"b":1,"a":{"d":[1, 2],"c":null}}`, "{ \"a\" : {\"c\":null,\n\"d\":[1,2]}, \"b\":1 }"},
 		{`"\u0061<"`, `"a\u003c"`},

@@ -97,7 +97,7 @@ func TestLoadReportsWhatFailed(t *testing.T) {
 }
 
 // D23: a panic, also of nil, and a Goexit end as an error where they happen.
-func TestD23_HandlersPanic(t *testing.T) {
+func TestD23_HandlerPanicsBecomeErrors(t *testing.T) {
 	odd := fmt.Stringer(stringerFunc(func() string { panic("no text either") }))
 	for _, c := range []struct {
 		name string
@@ -142,8 +142,8 @@ func TestD23_HandlersPanic(t *testing.T) {
 	}
 }
 
-// stumble panics in the way that is asked for. Its argument must not be in the stack.
-func stumble(way string) {
+// panicBy panics in the way that is asked for. Its argument must not be in the stack.
+func panicBy(way string) {
 	switch way {
 	case "panic":
 		panic("out of eggs")
@@ -164,7 +164,7 @@ func TestPanicStackStartsWhereItPanicked(t *testing.T) {
 	kitchen := actors.Define("kitchen", func() box { return box{} })
 	cook := actors.Message[string, actors.None](kitchen, "cook")
 	cook.Handle(func(_ *box, _ *actors.Turn[box], way string) (actors.None, error) {
-		stumble(way)
+		panicBy(way)
 		return actors.None{}, nil
 	})
 	for _, way := range []string{"panic", "nil map", "Goexit"} {
@@ -174,7 +174,7 @@ func TestPanicStackStartsWhereItPanicked(t *testing.T) {
 			t.Fatalf("%s: got %v, want a *Panicked", way, err)
 		}
 		first, _, _ := strings.Cut(p.Stack, "\n")
-		if !strings.HasSuffix(first, "actors_test.stumble") || strings.Contains(p.Stack, "0x") {
+		if !strings.HasSuffix(first, "actors_test.panicBy") || strings.Contains(p.Stack, "0x") {
 			t.Errorf("%s: the stack does not start at the panic, or has arguments:\n%s", way, p.Stack)
 		}
 	}
@@ -188,7 +188,7 @@ type stringerFunc func() string
 
 func (f stringerFunc) String() string { return f() }
 
-func TestD23_HooksAndObservablesPanic(t *testing.T) {
+func TestD23_HookAndObservablePanicsBecomeErrors(t *testing.T) {
 	shop := actors.Define("shop", func() box { return box{} })
 	shop.OnActivate(func(*box, *actors.Activation) error { panic("cannot open") })
 	shop.OnDeactivate(func(*box) { panic("cannot close") })
@@ -207,7 +207,7 @@ func TestD23_HooksAndObservablesPanic(t *testing.T) {
 	}
 }
 
-func TestCleanText(t *testing.T) {
+func TestCleanTextReplacesInvalidCharactersAndTruncates(t *testing.T) {
 	for in, want := range map[string]string{
 		"plain\ttext\nof two lines": "plain\ttext\nof two lines",
 		"a\x00b":                    "a\uFFFDb",

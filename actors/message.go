@@ -9,10 +9,10 @@ import (
 // None is the input of a message without one, and the result of a handler without one.
 type None struct{}
 
-// MaxPayloadBytes bounds a message's arguments where no runtime has set a limit of its own.
+// MaxPayloadBytes bounds a message's arguments unless the runtime sets another limit.
 const MaxPayloadBytes = 1 << 20
 
-// MessageType is a message that actors of state S take: its input an In, its result an Out.
+// MessageType is a message that actors of state S accept. Its input is an In, its result an Out.
 type MessageType[S, In, Out any] struct {
 	typ *Type[S]
 	op  *Operation
@@ -54,7 +54,7 @@ func (m *MessageType[S, In, Out]) Name() string { return m.op.Name }
 // Type is the actor type that takes the message.
 func (m *MessageType[S, In, Out]) Type() *Type[S] { return m.typ }
 
-// Message is m itself; it makes MessageType and BareType one for functions that take either.
+// Message returns m, so that a function can accept both a MessageType and a BareType.
 func (m *MessageType[S, In, Out]) Message() *MessageType[S, In, Out] { return m }
 
 // AnyMessage is a MessageType or a BareType.
@@ -63,10 +63,10 @@ type AnyMessage[S, In, Out any] interface {
 }
 
 // Ask stores the message durably, waits for its turn's commit and returns the committed result. Without a deadline in
-// ctx it waits 5 s (runtime.Config.AskTimeout). A timeout or a cancelled ctx ends the waiting, never a message that is on
-// its way: the *AskTimeout names it. One that the database has not been given yet is taken back (*Withdrawn). Errors
-// besides: *Rejected, *MessageFailed, *SetupFailed, *MailboxFull, *TooLarge, *InvalidDocument, *InvalidID,
-// *InvalidTime, *IdempotencyConflict, ErrUnauthorized, ErrActorDestroyed, ErrCallCycle.
+// ctx it waits 5 s (runtime.Config.AskTimeout). A timeout or a cancelled ctx ends only the wait: the message is still
+// processed, and the *AskTimeout names it. A message that was not yet sent to the database is dropped (*Withdrawn). Other
+// errors: *Rejected, *MessageFailed, *SetupFailed, *MailboxFull, *TooLarge, *InvalidDocument, *InvalidID, *InvalidTime,
+// *IdempotencyConflict, ErrUnauthorized, ErrActorDestroyed, ErrCallCycle.
 func (m *MessageType[S, In, Out]) Ask(ctx context.Context, c Client, ref Ref[S], in In, opts ...CallOption) (Out, error) {
 	var out Out
 	call, err := newCall(ref, m.op.Name, in, opts)
@@ -96,8 +96,9 @@ type Delivery[S, In any] struct {
 	Options []CallOption
 }
 
-// TellMany stores many messages with few commits: one for 256 messages. Each one is stored or not for itself, and the result has the same order as the
-// deliveries. The error is for what prevents all of them. Use IdempotencyKey if you may have to repeat the call.
+// TellMany stores many messages with few commits: one for 256 messages. Each one succeeds or fails independently, and the
+// result has the same order as the deliveries. The error reports a failure of the whole call. Use IdempotencyKey if you may
+// have to repeat the call.
 func (m *MessageType[S, In, Out]) TellMany(ctx context.Context, c Client, deliveries []Delivery[S, In]) ([]Told, error) {
 	told := make([]Told, len(deliveries))
 	var calls []Call
@@ -130,7 +131,7 @@ func (m *MessageType[S, In, Out]) TellTx(ctx context.Context, c Client, tx Tx, r
 	return c.TellTxCall(ctx, tx, call)
 }
 
-// Wait waits for a stored message's result as Ask does; the caller is authorized anew.
+// Wait waits for a stored message's result as Ask does; the caller is authorized again.
 func (m *MessageType[S, In, Out]) Wait(ctx context.Context, c Client, ref MessageRef) (Out, error) {
 	var out Out
 	doc, err := c.WaitCall(ctx, ref)
@@ -140,7 +141,7 @@ func (m *MessageType[S, In, Out]) Wait(ctx context.Context, c Client, ref Messag
 	return out, DecodeDocument("result", doc, &out)
 }
 
-// Send stages the message on a turn of any actor: it leaves with that turn's commit and is delivered exactly once,
+// Send stages the message on a turn of any actor: it is stored with that turn's commit and is delivered exactly once,
 // in the order of staging for each target. A mistake (an invalid id or time, arguments too large) fails the turn.
 func (m *MessageType[S, In, Out]) Send(t AnyTurn, ref Ref[S], in In, opts ...CallOption) {
 	x := t.execution()
@@ -162,20 +163,20 @@ func (m *MessageType[S, In, Out]) Schedule(t *Turn[S], when When, in In, opts ..
 	t.x.stage(err, func() { t.x.Reminders = append(t.x.Reminders, r) })
 }
 
-// Cancel stages the end of a reminder. It commits with the turn and wins over an occurrence not yet in the mailbox.
+// Cancel stages the removal of a reminder. It commits with the turn and also prevents an occurrence that is not yet in the mailbox.
 func (m *MessageType[S, In, Out]) Cancel(t *Turn[S], opts ...ScheduleOption) {
-	r := m.named(opts)
+	r := m.reminderIntent(opts)
 	r.Cancel = true
 	t.x.stage(r.check(), func() { t.x.Reminders = append(t.x.Reminders, r) })
 }
 
-// Scheduled reads the actor's own schedule as this turn's commit would leave it.
+// Scheduled returns the actor's reminder for this message as this turn's commit would leave it.
 func (m *MessageType[S, In, Out]) Scheduled(t *Turn[S], opts ...ScheduleOption) (Reminder, bool, error) {
-	r := m.named(opts)
-	return t.x.alarm(r.Operation, r.Key)
+	r := m.reminderIntent(opts)
+	return t.x.findReminder(r.Operation, r.Key)
 }
 
-func (m *MessageType[S, In, Out]) named(opts []ScheduleOption) ReminderIntent {
+func (m *MessageType[S, In, Out]) reminderIntent(opts []ScheduleOption) ReminderIntent {
 	r := ReminderIntent{Operation: m.op.Name, CatchUp: Latest}
 	for _, opt := range opts {
 		opt(&r)
@@ -185,7 +186,7 @@ func (m *MessageType[S, In, Out]) named(opts []ScheduleOption) ReminderIntent {
 
 func (m *MessageType[S, In, Out]) accepts() (*Type[S], *Operation) { return m.typ, m.op }
 
-// Accepting is a message of S that takes an In, whatever its result: where an effect's outcome goes.
+// Accepting is a message of S that takes an In, with any result. It can receive an effect's outcome.
 type Accepting[S, In any] interface {
 	accepts() (*Type[S], *Operation)
 	takes(In)

@@ -1,6 +1,6 @@
 package actors
 
-// ObservableType is a named projection of S to V that pages can follow. Only the news that it changed is stored and
+// ObservableType is a named projection of S to V that pages can follow. Only the fact that it changed is stored and
 // sent; its value is rendered by the server for each page.
 type ObservableType[S, V any] struct {
 	typ   *Type[S]
@@ -27,8 +27,8 @@ func Observable[S, V any](t *Type[S], name string, read func(S) V) *ObservableTy
 	return &o
 }
 
-// Shared adds an observable whose value may be stored and sent to everybody who may subscribe: never for what
-// depends on who looks.
+// Shared adds an observable whose value may be stored and sent to all subscribers. Do not use it for a value that depends on
+// the viewer.
 func Shared[S, V any](t *Type[S], name string, read func(S) V) *SharedType[S, V] {
 	return &SharedType[S, V]{newObservable(t, name, read, true)}
 }

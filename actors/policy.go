@@ -5,7 +5,7 @@ import "context"
 // SnapshotOp is the operation that the Query policy is asked about for Snapshot and for rendering a page's scope.
 const SnapshotOp = "__snapshot__"
 
-// Request is what a policy decides about. Who is asking is in the ctx, put there by the application.
+// Request is what a policy decides about. The application puts the caller's identity into the ctx.
 type Request struct {
 	Type      string
 	ID        string

@@ -2,7 +2,7 @@ package actors
 
 import "context"
 
-// QueryType is a read of state S that takes its place in the mailbox.
+// QueryType is a read of state S that is queued in the mailbox like a message.
 type QueryType[S, In, Out any] struct {
 	typ *Type[S]
 	op  *Operation
@@ -12,12 +12,12 @@ type QueryType[S, In, Out any] struct {
 type BareQuery[S, Out any] struct{ q *QueryType[S, None, Out] }
 
 // Query adds a query without input to a type. It runs in order with the messages, stores its result like one, and
-// moves no revision. It must not change what it is given.
+// does not change the revision. It must not change what it is given.
 func Query[S, Out any](t *Type[S], name string, read func(S) Out) *BareQuery[S, Out] {
 	return &BareQuery[S, Out]{QueryWith(t, name, func(s S, _ None) (Out, error) { return read(s), nil })}
 }
 
-// QueryWith adds a query with an input, which may refuse it.
+// QueryWith adds a query with an input. The function may reject the input.
 func QueryWith[S, In, Out any](t *Type[S], name string, read func(S, In) (Out, error)) *QueryType[S, In, Out] {
 	op := newOperation[In, Out](name)
 	op.ReadOnly = true

@@ -27,7 +27,7 @@ func (r Ref[S]) Check() error {
 	return CheckID(r.id)
 }
 
-// Snapshot returns the actor's committed state: the fresh state where it has none. It takes no place in the mailbox
+// Snapshot returns the actor's committed state, or the fresh state if it has none. It bypasses the mailbox
 // and is authorized as a query named SnapshotOp. The state is the caller's own copy. For a live query it
 // returns the current result, which pages share and which must not be changed.
 func (r Ref[S]) Snapshot(ctx context.Context, c Client) (S, error) {
@@ -52,9 +52,8 @@ func (r Ref[S]) SnapshotStamp(ctx context.Context, c Client) (S, Stamp, error) {
 	return *state.(*S), snap.Stamp, nil
 }
 
-// Destroy removes the actor with everything that can act or be addressed, and says whether it existed. Whoever waits
-// on one of its messages gets ErrActorDestroyed; a later message begins a new incarnation. It is refused from inside
-// a turn.
+// Destroy removes the actor with everything that can act or be addressed, and reports whether it existed. Callers that wait
+// for one of its messages get ErrActorDestroyed; a later message begins a new incarnation. It is refused from inside a turn.
 func (r Ref[S]) Destroy(ctx context.Context, c Client) (existed bool, err error) {
 	if err := CheckID(r.id); err != nil {
 		return false, err

@@ -5,17 +5,17 @@ import (
 	"encoding/base64"
 )
 
-// Revocation names what was withdrawn from open pages. Without an Actor, the sockets of the principal, of the session, or
-// of the session of the principal are closed. With an Actor, the subscriptions to it are checked: of everybody, or of
-// those whom principal and session name. An empty one withdraws nothing.
+// Revocation describes access that was withdrawn from open pages. Without an Actor, the sockets of the principal, of the
+// session, or of the session of the principal are closed. With an Actor, the subscriptions to it are checked: all of them,
+// or only those of the given principal and session. An empty Revocation has no effect.
 type Revocation struct {
 	Principal string
 	Session   string
 	Actor     Address
 }
 
-// Revoked is a Revocation as it is stored and told, by digests: who reads the database or a bus learns no session's name.
-// A field that is "" names everybody.
+// Revoked is a Revocation as it is stored and published. It holds hashes, so the database and the bus do not reveal session
+// ids. An empty field matches all values.
 type Revoked struct {
 	Position  int64  // in the order in which they were committed, without gaps
 	ID        string // of the revocation
@@ -24,7 +24,7 @@ type Revoked struct {
 	Actor     string
 }
 
-// Digests is the revocation as it is stored, without position and id.
+// Digests returns the revocation as it is stored, without position and id.
 func (r Revocation) Digests() Revoked {
 	d := Revoked{Principal: digestOf("principal", r.Principal), Session: digestOf("session", r.Session)}
 	if r.Actor != (Address{}) {
@@ -33,18 +33,18 @@ func (r Revocation) Digests() Revoked {
 	return d
 }
 
-// Names says whether it is about this principal and session, on whatever actor.
+// Names reports whether the revocation matches this principal and session, regardless of the actor.
 func (r *Revoked) Names(principal, session string) bool {
 	return (r.Principal == "" || r.Principal == digestOf("principal", principal)) &&
 		(r.Session == "" || r.Session == digestOf("session", session))
 }
 
-// Concerns says whether it is about this actor alone.
+// Concerns reports whether the revocation is limited to this actor.
 func (r *Revoked) Concerns(a Address) bool {
 	return r.Actor != "" && r.Actor == digestOf("actor", a.Type+"\x00"+a.ID)
 }
 
-// digestOf is "" for nothing.
+// digestOf returns the hash of a name, or "" if the name is empty.
 func digestOf(kind, name string) string {
 	if name == "" {
 		return ""

@@ -145,7 +145,7 @@ type RunTurn struct {
 // Stop ends the goroutines of a run that leaves the memory. A replay continues it.
 func (a *ActiveRun) Stop() { a.run.tasks.Stop() }
 
-// overwrite copies the value of a state into another one, so that those who hold the other see it.
+// overwrite copies the value of a state into another one, so that existing pointers to that one see the new value.
 func overwrite(state, by any) { reflect.ValueOf(state).Elem().Set(reflect.ValueOf(by).Elem()) }
 
 // overwriteStored is overwrite without the unexported fields, which are not stored: an activation hook may have set them.

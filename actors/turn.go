@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Turn is one message's handling by one actor of state S. It is valid until the handler returns.
+// Turn is the handling of one message by an actor of state S. It is valid until the handler returns.
 type Turn[S any] struct {
 	x   *Execution
 	typ *Type[S]
@@ -18,8 +18,8 @@ type AnyTurn interface{ execution() *Execution }
 
 func (t *Turn[S]) execution() *Execution { return t.x }
 
-// Context ends when the lease is lost (cause ErrLostActivation) or the shutdown limit is reached (ErrShutdown), never
-// with the caller. Ask, Tell and Destroy refuse it and what is derived from it.
+// Context ends when the lease is lost (cause ErrLostActivation) or the shutdown limit is reached (ErrShutdown). It does not
+// end with the caller's context. Ask, Tell and Destroy refuse it and contexts derived from it.
 func (t *Turn[S]) Context() context.Context { return t.x.Context }
 
 // Now is the database's time when the message was claimed.
@@ -40,7 +40,7 @@ func (t *Turn[S]) Sequence() int64 { return t.x.Sequence }
 // Attempt is 1 at the first try.
 func (t *Turn[S]) Attempt() int { return t.x.Attempt }
 
-// Execution is a turn as an engine sees it: what the handler is told, and what it staged.
+// Execution is a turn as an engine sees it: the handler's inputs and the work that it staged.
 type Execution struct {
 	Context   context.Context
 	Now       time.Time
@@ -95,7 +95,7 @@ type EffectIntent struct {
 	Weight    int
 }
 
-// ReminderIntent is a staged reminder, or the end of one.
+// ReminderIntent is a staged reminder, or the removal of one.
 type ReminderIntent struct {
 	Operation string
 	Key       string
@@ -124,7 +124,7 @@ func (r *ReminderIntent) check() error {
 	return r.When.check()
 }
 
-// Staged says whether anything was staged.
+// Staged reports whether anything was staged.
 func (x *Execution) Staged() bool {
 	return len(x.Sends)+len(x.Effects)+len(x.Reminders)+len(x.Actions) > 0 || x.err != nil
 }
@@ -149,8 +149,8 @@ func (x *Execution) payloadLimit() int {
 	return x.Payload
 }
 
-// alarm is the reminder of that name as the turn's commit would leave it.
-func (x *Execution) alarm(operation, key string) (Reminder, bool, error) {
+// findReminder returns the reminder with this operation and key as the turn's commit would leave it.
+func (x *Execution) findReminder(operation, key string) (Reminder, bool, error) {
 	for i := len(x.Reminders) - 1; i >= 0; i-- {
 		if r := x.Reminders[i]; r.Operation == operation && r.Key == key {
 			if r.Cancel {
@@ -179,15 +179,15 @@ type turnKey struct{}
 // WithTurn marks a ctx as an actor's turn; an engine puts the result into Execution.Context.
 func WithTurn(ctx context.Context) context.Context { return context.WithValue(ctx, turnKey{}, true) }
 
-// InTurn says whether ctx is, or derives from, a turn's.
+// InTurn reports whether ctx is, or derives from, a turn's.
 func InTurn(ctx context.Context) bool { return ctx.Value(turnKey{}) != nil }
 
 type transactionKey struct{}
 
-// WithTransaction marks a ctx as inside a transaction that a store handed out; every verb but TellTx refuses it.
+// WithTransaction marks a ctx as inside a transaction that a store handed out; every call except TellTx refuses it.
 func WithTransaction(ctx context.Context) context.Context {
 	return context.WithValue(ctx, transactionKey{}, true)
 }
 
-// InTransaction says whether ctx is, or derives from, one of WithTransaction.
+// InTransaction reports whether ctx is, or derives from, one of WithTransaction.
 func InTransaction(ctx context.Context) bool { return ctx.Value(transactionKey{}) != nil }

@@ -14,8 +14,8 @@ import (
 
 var turnStart = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
-// perform runs do as a turn of an actor whose stored schedule is alarms.
-func perform(t *testing.T, alarms []actors.Reminder, do func(*actors.Turn[box]) error) (*actors.Execution, error) {
+// perform runs do as a turn of an actor with the given stored reminders.
+func perform(t *testing.T, reminders []actors.Reminder, do func(*actors.Turn[box]) error) (*actors.Execution, error) {
 	t.Helper()
 	typ := actors.Define("stage", func() box { return box{} })
 	act := actors.Bare(typ, "act")
@@ -23,16 +23,16 @@ func perform(t *testing.T, alarms []actors.Reminder, do func(*actors.Turn[box]) 
 	act.Handle(func(_ *box, turn *actors.Turn[box]) error { return do(turn) })
 	x := &actors.Execution{
 		Context: actors.WithTurn(t.Context()), Now: turnStart, ActorID: "a", MessageID: "m", Sequence: 7, Attempt: 2, Payload: 100,
-		ReadReminders: func(context.Context) ([]actors.Reminder, error) { return alarms, nil },
+		ReadReminders: func(context.Context) ([]actors.Reminder, error) { return reminders, nil },
 	}
 	_, err := typ.Definition().Operation("act").Perform(&box{}, x, actors.None{})
 	return x, err
 }
 
-func TestTurnSaysWhatItIs(t *testing.T) {
+func TestTurnReturnsTheValuesOfItsExecution(t *testing.T) {
 	_, err := perform(t, nil, func(turn *actors.Turn[box]) error {
 		if turn.ID() != "a" || turn.MessageID() != "m" || turn.Sequence() != 7 || turn.Attempt() != 2 || !turn.Now().Equal(turnStart) {
-			t.Error("the turn does not say what the engine told it")
+			t.Error("the turn does not return the values of its Execution")
 		}
 		if typ, id := turn.Self().Address(); typ != "stage" || id != "a" {
 			t.Errorf("Self is %s %s", typ, id)
@@ -76,7 +76,7 @@ func TestTurnStagesIntents(t *testing.T) {
 	}
 }
 
-// A mistake while staging has nobody to return to, so it fails the turn; the first one is told.
+// Staging methods return no error, so a mistake fails the turn. The first mistake is reported.
 func TestStagingMistakesFailTheTurn(t *testing.T) {
 	for name, stage := range map[string]func(*actors.Turn[box]){
 		"send to an invalid id":       func(turn *actors.Turn[box]) { put.Send(turn, boxes.Ref(""), 1) },
@@ -110,30 +110,30 @@ func TestStagingMistakesFailTheTurn(t *testing.T) {
 				t.Errorf("the second mistake hides the first: %v", x.Err())
 			}
 			if len(x.Sends)+len(x.Effects)+len(x.Reminders) > 0 {
-				t.Error("it was staged all the same")
+				t.Error("the invalid work was staged")
 			}
 		})
 	}
 }
 
 // G25: a turn reads its own staged schedule over the stored one.
-func TestG25_StagedScheduleOverStored(t *testing.T) {
+func TestG25_StagedRemindersOverrideStoredOnes(t *testing.T) {
 	stored := []actors.Reminder{
 		{Operation: "empty", Next: turnStart.Add(time.Minute), CatchUp: actors.Latest},
 		{Operation: "empty", Key: "daily", Next: turnStart.Add(time.Hour), Interval: 24 * time.Hour, CatchUp: actors.All},
 		{Operation: "put", Key: "daily", Next: turnStart.Add(2 * time.Hour), CatchUp: actors.Latest},
 	}
 	_, err := perform(t, stored, func(turn *actors.Turn[box]) error {
-		expectAlarm(t, turn, "stored", nil, time.Minute, true)
-		expectAlarm(t, turn, "stored with a key", []actors.ScheduleOption{actors.Key("daily")}, time.Hour, true)
-		expectAlarm(t, turn, "unknown key", []actors.ScheduleOption{actors.Key("weekly")}, 0, false)
+		expectReminder(t, turn, "stored", nil, time.Minute, true)
+		expectReminder(t, turn, "stored with a key", []actors.ScheduleOption{actors.Key("daily")}, time.Hour, true)
+		expectReminder(t, turn, "unknown key", []actors.ScheduleOption{actors.Key("weekly")}, 0, false)
 		empty.Schedule(turn, actors.In(5*time.Second), actors.Key("daily"))
-		expectAlarm(t, turn, "replaced", []actors.ScheduleOption{actors.Key("daily")}, 5*time.Second, true)
-		expectAlarm(t, turn, "another key than the replaced one", nil, time.Minute, true)
+		expectReminder(t, turn, "replaced", []actors.ScheduleOption{actors.Key("daily")}, 5*time.Second, true)
+		expectReminder(t, turn, "another key than the replaced one", nil, time.Minute, true)
 		empty.Cancel(turn, actors.Key("daily"))
-		expectAlarm(t, turn, "cancelled", []actors.ScheduleOption{actors.Key("daily")}, 0, false)
+		expectReminder(t, turn, "cancelled", []actors.ScheduleOption{actors.Key("daily")}, 0, false)
 		empty.Schedule(turn, actors.At(turnStart.Add(time.Second)), actors.Key("daily"))
-		expectAlarm(t, turn, "scheduled after its cancel", []actors.ScheduleOption{actors.Key("daily")}, time.Second, true)
+		expectReminder(t, turn, "scheduled after its cancel", []actors.ScheduleOption{actors.Key("daily")}, time.Second, true)
 		if a, ok, _ := put.Scheduled(turn, actors.Key("daily")); !ok || !a.Next.Equal(turnStart.Add(2*time.Hour)) {
 			t.Errorf("another message of the same key is %+v, %v", a, ok)
 		}
@@ -144,7 +144,7 @@ func TestG25_StagedScheduleOverStored(t *testing.T) {
 	}
 }
 
-func expectAlarm(t *testing.T, turn *actors.Turn[box], what string, opts []actors.ScheduleOption, in time.Duration, want bool) {
+func expectReminder(t *testing.T, turn *actors.Turn[box], what string, opts []actors.ScheduleOption, in time.Duration, want bool) {
 	t.Helper()
 	a, ok, err := empty.Scheduled(turn, opts...)
 	if err != nil || ok != want || ok && !a.Next.Equal(turnStart.Add(in)) {
@@ -152,21 +152,21 @@ func expectAlarm(t *testing.T, turn *actors.Turn[box], what string, opts []actor
 	}
 }
 
-func TestScheduledReportsADeafDatabase(t *testing.T) {
-	deaf := errors.New("no answer")
+func TestScheduledReturnsDatabaseErrors(t *testing.T) {
+	readErr := errors.New("no answer")
 	typ := actors.Define("stage", func() box { return box{} })
 	act := actors.Bare(typ, "act")
 	act.Handle(func(_ *box, turn *actors.Turn[box]) error {
 		_, _, err := act.Scheduled(turn)
 		return err
 	})
-	x := &actors.Execution{Context: t.Context(), ReadReminders: func(context.Context) ([]actors.Reminder, error) { return nil, deaf }}
-	if _, err := typ.Definition().Operation("act").Perform(&box{}, x, actors.None{}); !errors.Is(err, deaf) {
-		t.Errorf("got %v, want what the database said", err)
+	x := &actors.Execution{Context: t.Context(), ReadReminders: func(context.Context) ([]actors.Reminder, error) { return nil, readErr }}
+	if _, err := typ.Definition().Operation("act").Perform(&box{}, x, actors.None{}); !errors.Is(err, readErr) {
+		t.Errorf("got %v, want the database's error", err)
 	}
 }
 
-func TestWhen(t *testing.T) {
+func TestWhenResolvesAgainstNow(t *testing.T) {
 	at := turnStart.Add(time.Hour)
 	for name, c := range map[string]struct {
 		when actors.When
@@ -211,7 +211,7 @@ func TestTimesThatCannotBeStoredAreRefused(t *testing.T) {
 	}
 }
 
-func TestContextMarks(t *testing.T) {
+func TestDerivedContextsStayInTurnAndTransaction(t *testing.T) {
 	ctx := t.Context()
 	if actors.InTurn(ctx) || actors.InTransaction(ctx) {
 		t.Error("a plain context is marked")
@@ -223,7 +223,7 @@ func TestContextMarks(t *testing.T) {
 	}
 }
 
-func TestReject(t *testing.T) {
+func TestRejectValidatesCodeAndDetails(t *testing.T) {
 	rejected, ok := errors.AsType[*actors.Rejected](actors.RejectWith("sold_out", "nothing left", map[string]int{"left": 0}))
 	if !ok || rejected.Code != "sold_out" || string(rejected.Details) != `{"left":0}` {
 		t.Errorf("got %+v", rejected)
@@ -243,7 +243,7 @@ func TestReject(t *testing.T) {
 	}
 }
 
-func TestPolicyDeniesByDefault(t *testing.T) {
+func TestInsecureAllowAllAllowsEveryRequest(t *testing.T) {
 	all := actors.InsecureAllowAll()
 	if all.Message(t.Context(), actors.Request{}) != nil || all.Query(t.Context(), actors.Request{}) != nil || all.Destroy(t.Context(), actors.Request{}) != nil ||
 		all.Subscribe(t.Context(), actors.Request{}) != nil || all.Administer(t.Context(), actors.AdminRequest{}) != nil {

@@ -44,7 +44,7 @@ func (t *Type[S]) Ref(id string) Ref[S] { return Ref[S]{typ: t, id: id} }
 
 // Migrate adds the step from state version from to from+1. The current version is one more than the highest from; it
 // is 1 without steps. A new field needs no step. A stored state is migrated one step at a time when its actor is
-// activated, and stored so by the next commit. Steps of published versions stay for ever: an actor may sleep for years.
+// activated, and stored so by the next commit. Never remove the step of a released version: an actor may be idle for years.
 func (t *Type[S]) Migrate(from int, step MigrationStep) {
 	switch {
 	case from < 1:

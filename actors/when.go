@@ -2,9 +2,9 @@ package actors
 
 import "time"
 
-// When is a point in time: now, in a while by the database's clock, or at a given instant. The zero value is now.
+// When is a point in time: now, after a delay on the database's clock, or at a given instant. The zero value is now.
 type When struct {
-	After time.Duration // from the database's now; used where At is zero
+	After time.Duration // from the database's now; used if At is zero
 	At    time.Time
 
 	calendar string // of Daily and Cron: a location's name and an expression
@@ -49,7 +49,7 @@ func (w When) From(now time.Time) time.Time {
 type CatchUpPolicy string
 
 const (
-	// Latest sends one message for all missed occurrences and goes on with the grid. It is the default.
+	// Latest sends one message for all missed occurrences and keeps the original schedule. It is the default.
 	Latest CatchUpPolicy = "latest"
 	// All sends one message for each missed occurrence, a bounded number at a time.
 	All CatchUpPolicy = "all"
@@ -58,10 +58,10 @@ const (
 // ScheduleOption refines Schedule, Cancel and Scheduled.
 type ScheduleOption func(*ReminderIntent)
 
-// Key tells several reminders of one message apart; without it there is one.
+// Key distinguishes several reminders of one message. Without it, a message has one reminder.
 func Key(key string) ScheduleOption { return func(r *ReminderIntent) { r.Key = key } }
 
-// Every repeats the reminder on the grid of its first due time; d is at least a millisecond.
+// Every repeats the reminder at multiples of d after its first due time; d is at least a millisecond.
 func Every(d time.Duration) ScheduleOption { return func(r *ReminderIntent) { r.Interval = d } }
 
 // CatchUp sets what happens to missed occurrences.
@@ -77,6 +77,5 @@ func IdempotencyKey(key string) CallOption {
 	return func(c *Call) { c.IdempotencyKey, c.keyed = key, true }
 }
 
-// Available delays the message. Order is strict: it also holds back every later message of its actor. What should
-// not hold others back is a reminder.
+// Available delays the message. Order is strict: it also holds back every later message of its actor. Use a reminder to avoid that.
 func Available(w When) CallOption { return func(c *Call) { c.When = w } }

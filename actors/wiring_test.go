@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// notebook is a type for mistakes in wiring: each test defines it anew.
+// notebook is a type for mistakes in wiring: each test defines it again.
 type notebook struct {
 	Lines map[string]int `json:"lines"`
 }
@@ -27,7 +27,7 @@ func noteHandler(*notebook, *actors.Turn[notebook], string) (actors.None, error)
 	return actors.None{}, nil
 }
 
-// What Go cannot refuse when it compiles is refused when a runtime opens, with the culprit's name.
+// Mistakes that the compiler cannot find are reported by name when a runtime opens.
 func TestCheckNamesEachMistake(t *testing.T) {
 	for _, c := range []struct {
 		name    string
@@ -64,22 +64,22 @@ func TestCheckNamesEachMistake(t *testing.T) {
 		}, `two effects are named "print"`},
 		{"outcome of another actor's type value", func(n *actors.Type[notebook]) {
 			other := newNotebooks()
-			heard := actors.Message[actors.Done[int, int], actors.None](other, "heard")
-			actors.Effect[int, int](n, "print").Done(heard)
-		}, `effect "print": its outcome "heard"`},
+			printed := actors.Message[actors.Done[int, int], actors.None](other, "printed")
+			actors.Effect[int, int](n, "print").Done(printed)
+		}, `effect "print": its outcome "printed"`},
 		{"two messages for one outcome", func(n *actors.Type[notebook]) {
-			heard := actors.Message[actors.Failed[int], actors.None](n, "heard")
-			heard.Handle(func(*notebook, *actors.Turn[notebook], actors.Failed[int]) (actors.None, error) {
+			printed := actors.Message[actors.Failed[int], actors.None](n, "printed")
+			printed.Handle(func(*notebook, *actors.Turn[notebook], actors.Failed[int]) (actors.None, error) {
 				return actors.None{}, nil
 			})
 			e := actors.Effect[int, int](n, "print")
-			e.Failed(heard)
-			e.Failed(heard)
+			e.Failed(printed)
+			e.Failed(printed)
 		}, `effect "print" has two messages for one outcome`},
 		{"effect that is never tried", func(n *actors.Type[notebook]) { actors.Effect[int, int](n, "print").MaxAttempts(0) }, `effect "print": MaxAttempts is 0, must be at least 1`},
-		{"hole in the migrations", func(n *actors.Type[notebook]) { n.Migrate(3, nil2nil); n.Migrate(1, nil2nil) }, "no migration from state version 2"},
-		{"migration from version 0", func(n *actors.Type[notebook]) { n.Migrate(0, nil2nil) }, "from state version 0"},
-		{"two migrations of one version", func(n *actors.Type[notebook]) { n.Migrate(1, nil2nil); n.Migrate(1, nil2nil) }, "two migrations from state version 1"},
+		{"hole in the migrations", func(n *actors.Type[notebook]) { n.Migrate(3, keepState); n.Migrate(1, keepState) }, "no migration from state version 2"},
+		{"migration from version 0", func(n *actors.Type[notebook]) { n.Migrate(0, keepState) }, "from state version 0"},
+		{"two migrations of one version", func(n *actors.Type[notebook]) { n.Migrate(1, keepState); n.Migrate(1, keepState) }, "two migrations from state version 1"},
 		{"two activation hooks", func(n *actors.Type[notebook]) {
 			n.OnActivate(func(*notebook, *actors.Activation) error { return nil })
 			n.OnActivate(func(*notebook, *actors.Activation) error { return nil })
@@ -113,17 +113,17 @@ func TestCheckJoinsAllMistakes(t *testing.T) {
 	n := newNotebooks()
 	actors.Bare(n, "wipe")
 	actors.Bare(n, "tear")
-	n.Migrate(0, nil2nil)
+	n.Migrate(0, keepState)
 	err := n.Definition().Check()
 	for _, culprit := range []string{"wipe", "tear", "version 0"} {
 		expectProblem(t, err, culprit)
 	}
 }
 
-func nil2nil(state json.RawMessage) (json.RawMessage, error) { return state, nil }
+func keepState(state json.RawMessage) (json.RawMessage, error) { return state, nil }
 
 // A fresh state that JSON does not preserve would be another one after its first commit.
-func TestCheckFreshState(t *testing.T) {
+func TestCheckRefusesFreshStateThatJSONChanges(t *testing.T) {
 	type hidden struct{ n int }
 	type left struct {
 		N int `json:"-"`
@@ -165,7 +165,7 @@ func freshOf[S any](s S) error {
 	return actors.Define("notebook", func() S { return s }).Definition().Check()
 }
 
-func TestAliased(t *testing.T) {
+func TestAliasedFindsNestedReferences(t *testing.T) {
 	type flat struct {
 		N    int
 		Name string

@@ -32,7 +32,7 @@ type WorkflowDefinition struct {
 	reruns   []RunStatus // after which the actor accepts another run
 }
 
-// RunStatus is how far a run has come.
+// RunStatus is the status of a run: unfinished, or how it ended.
 type RunStatus string
 
 const (
@@ -170,7 +170,7 @@ func (r *Run[S]) Sleep(name string, d time.Duration) error {
 }
 
 // OnFailure registers a compensation. If the run fails after its first turn, these functions run once each, the last one first, with the error that ended
-// the run. Their effects are retried without limit. An error that they return is added to the run's, and does not keep the others.
+// the run. Their effects are retried without limit. An error that they return is added to the run's, and does not stop the others.
 func (r *Run[S]) OnFailure(compensate func(cause error) error) {
 	r.run.onFailure = append(r.run.onFailure, compensate)
 }

@@ -12,14 +12,14 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// G12, G16: a commit action's failure is the turn's failed attempt: nothing is written, it is retried, and in the end it
-// is a dead letter; the actor's next message and other actors go on.
+// G12, G16: a failed commit action is a failed attempt of its turn. Nothing is written, and the message is retried until it
+// becomes a dead letter. The actor's next message and other actors still run.
 func TestG12_FailedCommitActionsAreFailedAttempts(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
 		rt := start(t, db, s.config(t))
 		failing := 2
-		s.do = func(_ context.Context, _ hosted, c actors.Committing[string]) error {
+		s.do = func(_ context.Context, _ appTx, c actors.Committing[string]) error {
 			if c.In == "bad" && c.Attempt <= failing {
 				return errors.New("the books do not balance")
 			}
@@ -32,15 +32,15 @@ func TestG12_FailedCommitActionsAreFailedAttempts(t *testing.T) {
 		if took := time.Since(begun); took < 3*time.Second {
 			t.Errorf("two retries after %v: they do not back off", took)
 		}
-		sold(t, db, "bad")
+		expectSales(t, db, "bad")
 		failing = 100
 		s.tell(t, rt.Runtime, "a", "bad")
 		s.tell(t, rt.Runtime, "a", "behind")
 		settle()
 		s.ask(t, rt.Runtime, "b", "beside")
-		sold(t, db, "bad", "beside")
+		expectSales(t, db, "bad", "beside")
 		pass(time.Minute)
-		sold(t, db, "bad", "behind", "beside")
+		expectSales(t, db, "bad", "behind", "beside")
 		s.expect(t, rt.Runtime, "a", "bad", "behind")
 		letters, err := db.DeadLetters(t.Context(), 10)
 		if err != nil || len(letters) != 1 || letters[0].Message.Attempts != 5 || letters[0].ErrorText != "the books do not balance" {
@@ -49,28 +49,28 @@ func TestG12_FailedCommitActionsAreFailedAttempts(t *testing.T) {
 	})
 }
 
-// texture is an error whose own methods go wrong.
-type texture struct{ how string }
+// panickyError is an error whose own methods panic or call runtime.Goexit.
+type panickyError struct{ how string }
 
-func (e texture) Error() string { spring("text "+e.how, "text"); return "fine" }
-func (e texture) Is(error) bool { return false }
-func (e texture) As(any) bool   { spring("as "+e.how, "as"); return false }
+func (e panickyError) Error() string { panicAt("text "+e.how, "text"); return "fine" }
+func (e panickyError) Is(error) bool { return false }
+func (e panickyError) As(any) bool   { panicAt("as "+e.how, "as"); return false }
 
-// D23, G18: whatever goes wrong in a commit action is one failed attempt: the process and the writer live, no goroutine
-// is left, and the actor's next message runs.
-func TestD23_CommitActionsThatPanic(t *testing.T) {
-	ways := map[string]func(context.Context, hosted) error{
-		"panic":    func(context.Context, hosted) error { panic("x") },
-		"nil":      func(context.Context, hosted) error { panic(nil) },
-		"Goexit":   func(context.Context, hosted) error { goruntime.Goexit(); return nil },
-		"text":     func(context.Context, hosted) error { return texture{"panic"} },
-		"identity": func(context.Context, hosted) error { return fmt.Errorf("wrapped: %w", texture{"Goexit"}) },
-		"commit":   func(ctx context.Context, tx hosted) error { return tx.Commit(ctx) },
-		"rollback": func(ctx context.Context, tx hosted) error { return tx.Rollback(ctx) },
-		"open rows": func(ctx context.Context, tx hosted) error {
+// D23, G18: any failure in a commit action is one failed attempt. The process and the writer survive, no goroutine leaks, and the
+// actor's next message runs.
+func TestD23_PanicInACommitActionIsOneFailedAttempt(t *testing.T) {
+	ways := map[string]func(context.Context, appTx) error{
+		"panic":    func(context.Context, appTx) error { panic("x") },
+		"nil":      func(context.Context, appTx) error { panic(nil) },
+		"Goexit":   func(context.Context, appTx) error { goruntime.Goexit(); return nil },
+		"text":     func(context.Context, appTx) error { return panickyError{"panic"} },
+		"identity": func(context.Context, appTx) error { return fmt.Errorf("wrapped: %w", panickyError{"Goexit"}) },
+		"commit":   func(ctx context.Context, tx appTx) error { return tx.Commit(ctx) },
+		"rollback": func(ctx context.Context, tx appTx) error { return tx.Rollback(ctx) },
+		"open rows": func(ctx context.Context, tx appTx) error {
 			return errors.Join(tx.Leave(ctx, "SELECT line FROM sales"), errors.New("with rows left open"))
 		},
-		"limit": func(ctx context.Context, tx hosted) error { <-ctx.Done(); return nil },
+		"limit": func(ctx context.Context, tx appTx) error { <-ctx.Done(); return nil },
 	}
 	for way, do := range ways {
 		t.Run(way, func(t *testing.T) {
@@ -79,7 +79,7 @@ func TestD23_CommitActionsThatPanic(t *testing.T) {
 				cfg := s.config(t)
 				cfg.Workers, cfg.Attempts, cfg.AskTimeout = 1, 1, time.Minute
 				rt := start(t, db, cfg)
-				s.do = func(ctx context.Context, tx hosted, c actors.Committing[string]) error {
+				s.do = func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
 					if c.In == "trap" {
 						return do(ctx, tx)
 					}
@@ -93,14 +93,14 @@ func TestD23_CommitActionsThatPanic(t *testing.T) {
 					want = append(want, line)
 					s.ask(t, rt.Runtime, "a", line)
 				}
-				sold(t, db, want...)
+				expectSales(t, db, want...)
 				s.expect(t, rt.Runtime, "a", want...)
 			})
 		})
 	}
 }
 
-// G11: an action that exceeds its limit, whether it heeds its ctx or not, delays others no longer than that.
+// G11: a commit action delays other actors no longer than its time limit, even if it ignores its context.
 func TestG11_CommitActionsHaveALimit(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
@@ -108,24 +108,24 @@ func TestG11_CommitActionsHaveALimit(t *testing.T) {
 		cfg.Attempts, cfg.AskTimeout = 1, time.Minute
 		rt := start(t, db, cfg)
 		let := make(chan struct{})
-		s.do = func(ctx context.Context, tx hosted, c actors.Committing[string]) error {
+		s.do = func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
 			switch c.In {
 			case "patient":
 				<-ctx.Done()
 				return ctx.Err()
-			case "deaf":
+			case "unresponsive":
 				<-let
 				if err := tx.Exec(context.Background(), "DELETE FROM sales"); err == nil {
-					t.Error("a deserted action still writes")
+					t.Error("an abandoned action still writes")
 				}
 			}
 			return nil
 		}
-		for _, line := range []string{"patient", "deaf"} {
+		for _, line := range []string{"patient", "unresponsive"} {
 			m := s.tell(t, rt.Runtime, "a", line)
 			begun := time.Now()
 			s.ask(t, rt.Runtime, "b", "beside "+line)
-			if took := time.Since(begun); took > here(t).writeLimit+200*time.Millisecond {
+			if took := time.Since(begun); took > databaseOf(t).writeLimit+200*time.Millisecond {
 				t.Errorf("%s: others wait for %v", line, took)
 			}
 			_, err := s.write.Wait(t.Context(), rt, m)
@@ -135,7 +135,7 @@ func TestG11_CommitActionsHaveALimit(t *testing.T) {
 		}
 		close(let)
 		settle()
-		sold(t, db, "beside patient", "beside deaf")
+		expectSales(t, db, "beside patient", "beside unresponsive")
 	})
 }
 
@@ -144,7 +144,7 @@ func TestG15_CommitActionsReject(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
 		rt := start(t, db, s.config(t))
-		s.do = func(_ context.Context, _ hosted, c actors.Committing[string]) error {
+		s.do = func(_ context.Context, _ appTx, c actors.Committing[string]) error {
 			if c.In == "too much" {
 				return fmt.Errorf("wrapped: %w", actors.Reject("credit", "the account has no credit left"))
 			}
@@ -156,7 +156,7 @@ func TestG15_CommitActionsReject(t *testing.T) {
 		}
 		s.ask(t, rt.Runtime, "a", "fine")
 		s.expect(t, rt.Runtime, "a", "fine")
-		sold(t, db, "fine")
+		expectSales(t, db, "fine")
 		if letters, err := db.DeadLetters(t.Context(), 10); err != nil || len(letters) != 0 {
 			t.Errorf("dead letters %+v, %v", letters, err)
 		}

@@ -17,12 +17,13 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// sales is a pad that has the lines written on it entered in a table of the application's, twice.
+// sales is a pad that stages two commit actions for each line. One inserts the line into an application table, the other checks
+// that row.
 type sales struct {
 	*pads
 	enter, check *actors.CommitActionType[pad, string]
 	ran          record
-	do           func(ctx context.Context, tx hosted, c actors.Committing[string]) error // instead of checking, if not nil
+	do           func(ctx context.Context, tx appTx, c actors.Committing[string]) error // instead of checking, if not nil
 }
 
 func defineSales() *sales {
@@ -44,14 +45,14 @@ func (s *sales) config(t *testing.T) runtime.Config {
 	t.Helper()
 	cfg := config(s)
 	cfg.Actions = []actors.CommitExecutor{
-		action(t, s.enter, func(ctx context.Context, tx hosted, c actors.Committing[string]) error {
+		action(t, s.enter, func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
 			s.ran.add(fmt.Sprintf("enter %s %s/%s %d.%d", c.In, c.Type, c.ActorID, c.Sequence, c.Attempt))
 			if c.MessageID == "" || c.Generation == 0 {
-				return fmt.Errorf("told too little: %+v", c)
+				return fmt.Errorf("the message id or the generation is missing: %+v", c)
 			}
 			return tx.Exec(ctx, "INSERT INTO sales (line, message) VALUES (?, ?)", c.In, c.MessageID)
 		}),
-		action(t, s.check, func(ctx context.Context, tx hosted, c actors.Committing[string]) error {
+		action(t, s.check, func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
 			s.ran.add("check " + c.In)
 			if s.do != nil {
 				return s.do(ctx, tx, c)
@@ -70,30 +71,30 @@ func (s *sales) config(t *testing.T) runtime.Config {
 func openSales(t *testing.T) store.Store {
 	t.Helper()
 	db := openStore(t)
-	sell(t, db)
+	createSalesTable(t, db)
 	return db
 }
 
-// sell makes the application's table, for as long as the test takes.
-func sell(t *testing.T, db store.Store) {
+// createSalesTable creates the application's table for the duration of the test.
+func createSalesTable(t *testing.T, db store.Store) {
 	t.Helper()
-	d := here(t)
+	d := databaseOf(t)
 	do := func(ctx context.Context, statement string) {
-		if err := d.begin(ctx, db, func(ctx context.Context, tx hosted) error { return tx.Exec(ctx, statement) }); err != nil {
+		if err := d.begin(ctx, db, func(ctx context.Context, tx appTx) error { return tx.Exec(ctx, statement) }); err != nil {
 			t.Error(err)
 		}
 	}
 	do(t.Context(), "CREATE TABLE sales (line VARCHAR(50) NOT NULL, message VARCHAR(50) NOT NULL)")
-	if d != inSQLite { // whose database ends with the test
+	if d != inSQLite { // the SQLite database is deleted after the test
 		t.Cleanup(func() { do(context.Background(), "DROP TABLE sales") })
 	}
 }
 
-// sold expects the rows of the application's table. Ids of messages grow.
-func sold(t *testing.T, db store.Store, want ...string) {
+// expectSales compares the rows of the application's table, in the order of their message ids, which ascend.
+func expectSales(t *testing.T, db store.Store, want ...string) {
 	t.Helper()
 	var got []string
-	err := here(t).begin(t.Context(), db, func(ctx context.Context, tx hosted) (err error) {
+	err := databaseOf(t).begin(t.Context(), db, func(ctx context.Context, tx appTx) (err error) {
 		got, err = tx.Texts(ctx, "SELECT line FROM sales ORDER BY message")
 		return err
 	})
@@ -102,7 +103,8 @@ func sold(t *testing.T, db store.Store, want ...string) {
 	}
 }
 
-// G12: what a commit action writes is there with the actor's state; several run in the order of their staging.
+// G12: the writes of a commit action are committed with the actor's state. Several actions run in the order in which they were
+// staged.
 func TestG12_CommitActionsCommitWithTheirTurn(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
@@ -110,19 +112,19 @@ func TestG12_CommitActionsCommitWithTheirTurn(t *testing.T) {
 		s.ask(t, rt.Runtime, "a", "one")
 		s.ask(t, rt.Runtime, "a", "two")
 		s.ask(t, rt.Runtime, "b", "three")
-		sold(t, db, "one", "two", "three")
+		expectSales(t, db, "one", "two", "three")
 		s.ran.expect(t, "actions", "enter one pad/a 1.1", "check one", "enter two pad/a 2.1", "check two", "enter three pad/b 1.1", "check three")
 		s.expect(t, rt.Runtime, "a", "one", "two")
 	})
 }
 
-// G14: what was staged before a turn failed is not done; the next attempt stages anew.
-func TestG14_FailureRestoresStagedCommitActions(t *testing.T) {
+// G14: the commit actions of a failed turn do not run. The next attempt stages them again.
+func TestG14_FailureDiscardsStagedCommitActions(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
 		rt := start(t, db, s.config(t))
 		s.ask(t, rt.Runtime, "a", "fail once")
-		sold(t, db, "fail once")
+		expectSales(t, db, "fail once")
 		s.ran.expect(t, "actions", "enter fail once pad/a 1.2", "check fail once")
 	})
 }
@@ -139,7 +141,7 @@ func TestG11_CommitActionsAreFlushedAlone(t *testing.T) {
 			p.Lines = append(p.Lines, line)
 			return len(p.Lines), nil
 		})
-		db := &faults{Store: inner}
+		db := &faultyStore{Store: inner}
 		cfg := s.config(t)
 		cfg.Types = append(cfg.Types, other)
 		rt := start(t, db, cfg)
@@ -194,37 +196,37 @@ func TestG11_CommitActionsAreFlushedAlone(t *testing.T) {
 	})
 }
 
-// D37, G19: in a commit action every verb but TellTx is refused at once, and nobody waits for itself. What TellTx stores
-// commits with the turn, or not at all, is asked of no policy, and runs without Announce.
-func TestD37_CallsFromACommitAction(t *testing.T) {
+// D37, G19: inside a commit action, every call except TellTx is refused at once, so none can deadlock. A message that TellTx
+// stores commits or rolls back with the turn, is not checked by a policy, and runs without Announce.
+func TestD37_CommitActionMayCallOnlyTellTx(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s, db := defineSales(), openSales(t)
-		heard := actors.Define("heard", func() pad { return pad{} })
-		note := actors.Message[string, actors.None](heard, "note")
+		recipient := actors.Define("recipient", func() pad { return pad{} })
+		note := actors.Message[string, actors.None](recipient, "note")
 		note.Handle(func(p *pad, _ *actors.Turn[pad], line string) (actors.None, error) {
 			p.Lines = append(p.Lines, line)
 			return actors.None{}, nil
 		})
-		cfg := calm(s.config(t))
+		cfg := rarePolling(s.config(t))
 		cfg.PollIdle = time.Hour
-		cfg.Types = append(cfg.Types, heard)
+		cfg.Types = append(cfg.Types, recipient)
 		cfg.Policy.Message = func(_ context.Context, r actors.Request) error {
-			if r.Type == "heard" {
+			if r.Type == "recipient" {
 				return actors.ErrUnauthorized
 			}
 			return nil
 		}
 		rt := start(t, db, cfg)
 		pass(time.Minute)
-		s.do = func(ctx context.Context, tx hosted, c actors.Committing[string]) error {
-			_, asked := s.write.Ask(ctx, rt, s.Ref("b"), "x")
-			_, told := s.write.Tell(ctx, rt, s.Ref("b"), "x")
-			_, read := s.Ref("b").Snapshot(ctx, rt)
+		s.do = func(ctx context.Context, tx appTx, c actors.Committing[string]) error {
+			_, askErr := s.write.Ask(ctx, rt, s.Ref("b"), "x")
+			_, tellErr := s.write.Tell(ctx, rt, s.Ref("b"), "x")
+			_, snapshotErr := s.Ref("b").Snapshot(ctx, rt)
 			_, own := s.Ref("a").Snapshot(ctx, rt)
-			_, destroyed := s.Ref("a").Destroy(ctx, rt)
-			_, waited := s.write.Wait(ctx, rt, actors.MessageRef{Type: "pad", ActorID: "a", Operation: "write", ID: c.MessageID})
+			_, destroyErr := s.Ref("a").Destroy(ctx, rt)
+			_, waitErr := s.write.Wait(ctx, rt, actors.MessageRef{Type: "pad", ActorID: "a", Operation: "write", ID: c.MessageID})
 			refused := map[string]error{
-				"Ask": asked, "Tell": told, "Snapshot": read, "Snapshot of itself": own, "Destroy": destroyed, "Wait": waited,
+				"Ask": askErr, "Tell": tellErr, "Snapshot": snapshotErr, "Snapshot of itself": own, "Destroy": destroyErr, "Wait": waitErr,
 			}
 			if writer, ok := db.(*sqlite.Store); ok {
 				refused["Write"] = writer.Write(ctx, func(context.Context, *sql.Tx) error { return nil })
@@ -232,7 +234,7 @@ func TestD37_CallsFromACommitAction(t *testing.T) {
 			for what, err := range refused {
 				expectIs(t, what, err, actors.ErrInsideTransaction)
 			}
-			if _, err := note.TellTx(ctx, rt, tx.Tx(), heard.Ref("h"), c.In); err != nil {
+			if _, err := note.TellTx(ctx, rt, tx.Tx(), recipient.Ref("h"), c.In); err != nil {
 				return err
 			}
 			if c.In == "lost" {
@@ -248,21 +250,21 @@ func TestD37_CallsFromACommitAction(t *testing.T) {
 		if took := time.Since(begun); took > time.Second {
 			t.Errorf("it took %v", took)
 		}
-		if got, err := rt.Committed(t.Context(), actors.Address{Type: "heard", ID: "h"}); err != nil || string(got.State) != `{"lines":["kept"]}` {
-			t.Errorf("the actor that was told has %s, %v", got.State, err)
+		if got, err := rt.Committed(t.Context(), actors.Address{Type: "recipient", ID: "h"}); err != nil || string(got.State) != `{"lines":["kept"]}` {
+			t.Errorf("the recipient has %s, %v", got.State, err)
 		}
-		sold(t, db, "kept")
+		expectSales(t, db, "kept")
 	})
 }
 
-// D27: after a commit of which no answer came the database says what is true: the application's row is there once,
-// whether the commit had happened or not.
-func TestD27_UnclearCommitWithAnAction(t *testing.T) {
+// D27: if the answer to a commit is lost, the application's row ends up stored exactly once, whether or not that commit
+// succeeded.
+func TestD27_UnclearCommitAppliesItsActionOnce(t *testing.T) {
 	for _, committed := range []bool{true, false} {
 		t.Run(fmt.Sprint("committed=", committed), func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
 				s, inner := defineSales(), openSales(t)
-				db := &faults{Store: inner}
+				db := &faultyStore{Store: inner}
 				cfg := s.config(t)
 				cfg.AskTimeout = time.Minute
 				rt := start(t, db, cfg)
@@ -277,14 +279,14 @@ func TestD27_UnclearCommitWithAnAction(t *testing.T) {
 				}
 				s.ask(t, rt.Runtime, "a", "y")
 				pass(time.Minute)
-				sold(t, inner, "x", "y")
+				expectSales(t, inner, "x", "y")
 				s.expect(t, rt.Runtime, "a", "x", "y")
 			})
 		})
 	}
 }
 
-// G8, G12: an owner whose lease was taken over writes no rows of the application's either.
+// G8, G12: an owner whose lease was taken over writes no application rows either.
 func TestG8_StaleOwnersActionsAreRolledBack(t *testing.T) {
 	onEach(t, testG8Actions)
 }
@@ -292,13 +294,13 @@ func TestG8_StaleOwnersActionsAreRolledBack(t *testing.T) {
 func testG8Actions(t *testing.T) {
 	s := defineSales()
 	stores := openShared(t, 2)
-	one, two := &faults{Store: stores[0]}, stores[1]
-	sell(t, two)
+	one, two := &faultyStore{Store: stores[0]}, stores[1]
+	createSalesTable(t, two)
 	cfg := s.config(t)
 	cfg.Lease, cfg.Renew, cfg.AskTimeout = 30*time.Second, 10*time.Second, time.Minute
 	a := start(t, one, cfg)
 	let := make(chan struct{})
-	one.set(func(b *store.Flush) error { // the first owner stops, as if by SIGSTOP, with its turn's commit in hand
+	one.set(func(b *store.Flush) error { // the first owner stops, as if by SIGSTOP, just before it commits its turn
 		if commits(b) {
 			<-let
 		}
@@ -318,7 +320,7 @@ func testG8Actions(t *testing.T) {
 		got, err := s.Ref("a").Snapshot(t.Context(), b)
 		return err == nil && slices.Equal(got.Lines, []string{"x", "y"})
 	})
-	sold(t, two, "x", "y")
+	expectSales(t, two, "x", "y")
 }
 
 // G13: a query that gets hold of a turn stages no commit action either.
@@ -337,7 +339,7 @@ func TestG13_QueriesStageNoCommitActions(t *testing.T) {
 		db := openSales(t)
 		ran := false
 		cfg := config(p)
-		cfg.Actions = []actors.CommitExecutor{action(t, enter, func(context.Context, hosted, actors.Committing[string]) error { ran = true; return nil })}
+		cfg.Actions = []actors.CommitExecutor{action(t, enter, func(context.Context, appTx, actors.Committing[string]) error { ran = true; return nil })}
 		rt := start(t, db, cfg)
 		p.ask(t, rt.Runtime, "a", "one")
 		if _, err := stage.Ask(t.Context(), rt, p.Ref("a")); err != nil {
@@ -351,7 +353,7 @@ func TestG13_QueriesStageNoCommitActions(t *testing.T) {
 	})
 }
 
-// A mistake in what is staged fails the turn, as an effect's arguments do.
+// Invalid arguments of a commit action fail the turn, as those of an effect do.
 func TestG12_CommitActionArgumentsAreBounded(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var enter *actors.CommitActionType[pad, any]
@@ -362,7 +364,7 @@ func TestG12_CommitActionArgumentsAreBounded(t *testing.T) {
 		enter = actors.CommitAction[any](p.Type, "enter")
 		cfg := config(p)
 		cfg.PayloadBytes = 100
-		cfg.Actions = []actors.CommitExecutor{action(t, enter, func(context.Context, hosted, actors.Committing[any]) error { return nil })}
+		cfg.Actions = []actors.CommitExecutor{action(t, enter, func(context.Context, appTx, actors.Committing[any]) error { return nil })}
 		rt := start(t, openSales(t), cfg)
 		for line, kind := range map[string]string{"large": "TooLarge", "endless": "InvalidDocument"} {
 			_, err := p.write.Ask(t.Context(), rt, p.Ref("a"), line)
@@ -375,12 +377,12 @@ func TestG12_CommitActionArgumentsAreBounded(t *testing.T) {
 	})
 }
 
-// What is wired wrongly is told when the runtime opens, by name.
+// Open reports each misconfigured commit action by name.
 func TestOpenChecksCommitActions(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		db := openSales(t)
 		s := defineSales()
-		nothing := func(context.Context, hosted, actors.Committing[string]) error { return nil }
+		nothing := func(context.Context, appTx, actors.Committing[string]) error { return nil }
 		stranger := actors.Define("stranger", func() pad { return pad{} })
 		alike := actors.CommitAction[string](stranger, "enter")
 		odd := actors.CommitAction[string](stranger, "odd")
@@ -398,7 +400,7 @@ func TestOpenChecksCommitActions(t *testing.T) {
 			{"two", func(c *runtime.Config) { c.Actions = append(c.Actions, c.Actions[0]) }, `commit action "enter" has two executors`},
 			{"another database", func(c *runtime.Config) {
 				c.Actions[0] = s.enter.By("abacus", func(context.Context, actors.Tx, actors.Committing[string]) error { return nil })
-			}, `commit action "enter" is performed for a database of kind "abacus", but the store is one of kind "` + here(t).name + `"`},
+			}, `commit action "enter" is performed for a database of kind "abacus", but the store is one of kind "` + databaseOf(t).name + `"`},
 			{"another type", func(c *runtime.Config) { c.Actions[0] = action(t, alike, nothing) }, `commit action "enter" is performed for another actor type`},
 			{"nothing at all", func(c *runtime.Config) { c.Actions[0] = action[pad, string](t, s.enter, nil) }, `commit action "enter" is performed by a nil function`},
 			{"no type", func(c *runtime.Config) { c.Actions = append(c.Actions, action(t, odd, nothing)) }, `commit action "odd" has an executor, but no actor type defines it`},

@@ -51,7 +51,7 @@ import (
 //	Destroy       destroy  instance, with the id type/id
 //	Pause         pause    instance, with the id type/id
 //	Resume        resume   instance, with the id type/id
-//	Prune         preview  message, or prune where it deletes
+//	Prune         preview  message, or prune if it deletes
 //	Triggers      list     trigger; also MissingTriggers and UnusedTriggers
 //	DropTriggers  drop     trigger; also DropUnusedTriggers
 //	Shrink        shrink   runtime

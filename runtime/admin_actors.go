@@ -34,19 +34,19 @@ func actorOf(i *store.Instance) Actor {
 	}
 }
 
-// idle says whether nothing will make the actor go on by itself.
+// idle reports whether the actor has no pending work that will wake it.
 func (a *Actor) idle() bool {
 	return a.Pending == 0 && !a.Active && !a.Reminders && !a.Outbox
 }
 
-// Walk is where a walk over the actors of a type stands.
+// Walk is the position of a walk over the actors of a type.
 type Walk struct {
 	Type  string
 	After string // "" at the beginning, then Actors.Next
-	Limit int    // actors to look at: MaxAdminList if zero, which is also the most
+	Limit int    // actors to look at: MaxAdminList if zero, which is also the maximum
 }
 
-// Actors is one step of a walk. It may be short, or empty, and yet not the last: that has an empty Next.
+// Actors is one step of a walk. It may be short or empty although another step follows. The last step has an empty Next.
 type Actors struct {
 	Actors []Actor `json:"actors"`
 	Next   string  `json:"next,omitempty"`
@@ -59,23 +59,23 @@ func (a Admin) Actors(ctx context.Context, w Walk) (Actors, error) {
 	})
 }
 
-// Active walks over the actors that some process has activated or that have unfinished messages.
+// Active walks over the actors that are running a turn or have unfinished messages.
 func (a Admin) Active(ctx context.Context, w Walk) (Actors, error) {
 	return a.walk(ctx, w, func([]store.Instance, time.Time) (func(*Actor) bool, error) {
 		return func(x *Actor) bool { return x.Active || x.Pending > 0 }, nil
 	})
 }
 
-// WithoutPendingWork walks over the actors that nothing will wake: no message, no reminder, nothing in an outbox; that
-// are not paused; and that were not used for quietFor. One that should be waking itself and is here has lost its alarm.
+// WithoutPendingWork walks over the actors that have no messages, reminders or outbox entries, are not paused, and were not used for
+// quietFor. If it returns an actor that should wake itself, that actor has lost its reminder.
 func (a Admin) WithoutPendingWork(ctx context.Context, w Walk, quietFor time.Duration) (Actors, error) {
 	return a.walk(ctx, w, func(_ []store.Instance, now time.Time) (func(*Actor) bool, error) {
 		return func(x *Actor) bool { return x.idle() && !x.Paused && now.Sub(x.UsedAt) >= quietFor }, nil
 	})
 }
 
-// Orphaned walks over the actors whose owner is gone. For each step, owned is asked once which of these ids should have
-// an actor, as one query of the application's own tables can tell; the others are returned.
+// Orphaned walks over the actors whose owner is gone. Each step calls owned once, which returns those of the ids that should have an
+// actor, typically from one query of the application's tables. Orphaned returns the others.
 func (a Admin) Orphaned(ctx context.Context, w Walk, owned func(ctx context.Context, ids []string) ([]string, error)) (Actors, error) {
 	return a.walk(ctx, w, func(page []store.Instance, _ time.Time) (func(*Actor) bool, error) {
 		if len(page) == 0 {
@@ -97,7 +97,7 @@ func (a Admin) Orphaned(ctx context.Context, w Walk, owned func(ctx context.Cont
 	})
 }
 
-// walk makes one step. choose is handed what was read, and says what of it is meant.
+// walk makes one step. choose gets the page that was read and returns the filter for its actors.
 func (a Admin) walk(ctx context.Context, w Walk, choose func(page []store.Instance, now time.Time) (func(*Actor) bool, error)) (Actors, error) {
 	if err := a.may(ctx, "list", "instance", ""); err != nil {
 		return Actors{}, err
@@ -117,13 +117,13 @@ func (a Admin) walk(ctx context.Context, w Walk, choose func(page []store.Instan
 	if err != nil {
 		return Actors{}, fmt.Errorf("list actors: %w", err)
 	}
-	meant, err := choose(page, now)
+	selected, err := choose(page, now)
 	if err != nil {
 		return Actors{}, err
 	}
 	step := Actors{Actors: []Actor{}}
 	for i := range page {
-		if x := actorOf(&page[i]); meant(&x) {
+		if x := actorOf(&page[i]); selected(&x) {
 			step.Actors = append(step.Actors, x)
 		}
 	}
@@ -139,7 +139,7 @@ type ActorState struct {
 	State json.RawMessage `json:"state,omitempty"` // in this build's version, without hidden fields; nil if there is none or it cannot be migrated
 }
 
-// StatesFor reads the named actors of a type, up to MaxAdminList of them; those that do not exist are not in the answer.
+// StatesFor reads the named actors of a type, up to MaxAdminList of them. It omits those that do not exist.
 func (a Admin) StatesFor(ctx context.Context, typ string, ids []string) (map[string]ActorState, error) {
 	if err := a.may(ctx, "inspect", "instance", ""); err != nil {
 		return nil, err
@@ -166,15 +166,15 @@ func (a Admin) StatesFor(ctx context.Context, typ string, ids []string) (map[str
 	return states, nil
 }
 
-// Reminder is an alarm that an actor has set.
+// Reminder is a message that an actor has scheduled for itself.
 type Reminder struct {
 	Type      string    `json:"type"`
 	ActorID   string    `json:"actor_id"`
 	Operation string    `json:"operation"`
 	Key       string    `json:"key,omitempty"`
 	Next      time.Time `json:"next"`                   // the occurrence
-	TriedAt   time.Time `json:"tried_at"`               // after Next where it was due and the actor's mailbox was full
-	Every     float64   `json:"every_seconds,omitzero"` // zero where it occurs once
+	TriedAt   time.Time `json:"tried_at"`               // after Next if it was due and the actor's mailbox was full
+	Every     float64   `json:"every_seconds,omitzero"` // zero if it occurs once
 	Calendar  string    `json:"calendar,omitzero"`      // a location and a cron expression, or ""
 	CatchUp   string    `json:"catch_up"`
 	Late      float64   `json:"late_seconds,omitzero"` // how long it has been due
@@ -187,7 +187,7 @@ func (r Reminder) Cursor() string {
 	return formatPosition(r.TriedAt, r.instance) + "/" + r.Operation + "/" + r.Key
 }
 
-// ReminderSelection says which reminders are meant.
+// ReminderSelection selects reminders.
 type ReminderSelection struct {
 	Type  string // only of this actor type; "" is any
 	Late  bool   // only those that should have fired

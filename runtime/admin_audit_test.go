@@ -41,7 +41,7 @@ func expectAudit(t *testing.T, admin runtime.Admin, want ...string) {
 func TestO6_ActionsAreRecordedUntilTheirRetentionEnds(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
-		cfg := calm(config(p))
+		cfg := rarePolling(config(p))
 		cfg.AuditRetention = 30 * time.Minute
 		rt := start(t, openStore(t), cfg)
 		p.ask(t, rt.Runtime, "a", "1")
@@ -63,7 +63,7 @@ func TestO6_NothingIsDoneOrInspectedWithoutAnAuditEntry(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		db := withoutAudit{openStore(t)}
 		admin := idle(t, db, config(definePads(nil))).Admin()
-		for _, v := range adminVerbs {
+		for _, v := range adminMethods {
 			if slices.Contains([]string{"list", "show", "diagnose"}, v.asked.Action) {
 				continue
 			}

@@ -17,7 +17,7 @@ type Verdict string
 const (
 	Pass Verdict = "pass"
 	Info Verdict = "info" // worth knowing, nothing to do
-	Warn Verdict = "warn" // it works, but somebody should look
+	Warn Verdict = "warn" // it works, but needs attention
 	Fail Verdict = "fail" // it does not work
 	Skip Verdict = "skip" // it could not be checked
 )
@@ -35,7 +35,7 @@ type Report struct {
 	At     time.Time `json:"-"` // when the checks began, by this host's clock
 }
 
-// Failed says whether any check failed.
+// Failed reports whether any check failed.
 func (r Report) Failed() bool {
 	return slices.ContainsFunc(r.Checks, func(c Check) bool { return c.Verdict == Fail })
 }
@@ -45,16 +45,17 @@ func (r *Report) add(name string, v Verdict, format string, args ...any) {
 }
 
 const (
-	// skewWarn is how far the host's clock may be from the database's: due work of others is looked for that much later.
+	// skewWarn is how far the host's clock may be from the database's before Doctor warns.
 	skewWarn = time.Second
-	// lateWarn is how long what is due may wait before Doctor warns.
+	// lateWarn is how long due work may wait before Doctor warns.
 	lateWarn = time.Minute
 	// openWarn is how long a transaction may be open before Doctor warns.
 	openWarn = 5 * time.Minute
 )
 
-// Doctor checks the configuration, the database and what the processes on it do. To see that writing works it writes a
-// heartbeat of its own process, and takes a message through an actor of its own, which it removes. The error is a refusal; what is wrong is in the report.
+// Doctor checks the configuration, the database and what the processes on it do. To check that writing works, it writes a heartbeat
+// and processes one message on a temporary actor. Doctor returns an error only if the call is refused. Failed checks are in the
+// report.
 func (a Admin) Doctor(ctx context.Context) (Report, error) {
 	if err := a.may(ctx, "diagnose", "runtime", ""); err != nil {
 		return Report{}, err
@@ -118,12 +119,12 @@ func (a Admin) checkConfiguration(r *Report) {
 		r.add("pool", Warn, "%v", small)
 	}
 	if len(closed) > 0 {
-		r.add("policy", Info, "not set, so everybody is refused: %s", strings.Join(closed, ", "))
+		r.add("policy", Info, "not set, so all requests are refused: %s", strings.Join(closed, ", "))
 	} else {
 		r.add("policy", Pass, "every policy is set")
 	}
 	if cfg.MessageRetention < 0 {
-		r.add("retention", Info, "finished messages are kept for ever")
+		r.add("retention", Info, "finished messages are kept forever")
 	} else {
 		r.add("retention", Pass, "finished messages are kept for %s", cfg.MessageRetention)
 	}
@@ -137,7 +138,7 @@ func (a Admin) checkDurability(r *Report) {
 	r.add("durability", Pass, "acknowledged commits survive a power cut")
 }
 
-// checkDatabase also reads every table that work waits in, which an incomplete schema would not survive.
+// checkDatabase reports whether the database can be read. It reads every table with pending work, to detect an incomplete schema.
 func (a Admin) checkDatabase(ctx context.Context, r *Report) bool {
 	begun := time.Now()
 	if _, err := a.rt.store.Now(ctx); err != nil {
@@ -154,7 +155,7 @@ func (a Admin) checkDatabase(ctx context.Context, r *Report) bool {
 		r.add("schema", Fail, "%v", err)
 		return false
 	}
-	r.add("schema", Pass, "it is the one that this build knows")
+	r.add("schema", Pass, "it matches this build")
 	return true
 }
 
@@ -174,7 +175,7 @@ func (a Admin) checkTransactions(ctx context.Context, r *Report) {
 	}
 }
 
-// atMost rounds up to what a reader cares about.
+// atMost rounds a duration up for display.
 func atMost(d time.Duration) time.Duration {
 	for _, step := range []time.Duration{10 * time.Millisecond, 100 * time.Millisecond, time.Second} {
 		if d <= step {
@@ -215,9 +216,9 @@ func (a Admin) checkProcesses(ctx context.Context, r *Report, write bool) {
 	self := slices.IndexFunc(list, func(p Process) bool { return p.Self })
 	switch {
 	case self < 0:
-		r.add("process", Fail, "this process is not in the registry: others take it for dead")
+		r.add("process", Fail, "this process is not in the registry: other processes consider it dead")
 	case list[self].State == "stopped":
-		r.add("process", Fail, "this process is marked stopped: others took it for dead")
+		r.add("process", Fail, "this process is marked stopped: other processes considered it dead")
 	case list[self].Stale && a.rt.Ready():
 		r.add("process", Fail, "this process runs, but its last heartbeat is %s old", list[self].HeartbeatAge().Round(time.Second))
 	default:
@@ -261,15 +262,15 @@ func (a Admin) checkProcesses(ctx context.Context, r *Report, write bool) {
 	if len(stale) > 0 {
 		r.add("stale", Warn, "without a heartbeat for longer than %s: %s", a.rt.cfg.Stale, strings.Join(stale[:min(len(stale), 5)], ", "))
 	} else {
-		r.add("stale", Pass, "every process beats")
+		r.add("stale", Pass, "every process sends heartbeats")
 	}
 	switch {
 	case len(builds) > 1:
-		r.add("builds", Warn, "%d builds are alive at once: what only one of them knows waits for it", len(builds))
+		r.add("builds", Warn, "%d builds are alive at once: work that only one of them can do waits for it", len(builds))
 	case len(types) > 1:
-		r.add("builds", Warn, "processes are alive with %d different sets of actor types: what only some know waits for them", len(types))
+		r.add("builds", Warn, "processes are alive with %d different sets of actor types: messages wait for a process that has their type", len(types))
 	default:
-		r.add("builds", Pass, "all processes alive are of one build")
+		r.add("builds", Pass, "all live processes run the same build")
 	}
 }
 
@@ -329,15 +330,15 @@ func (a Admin) checkWork(ctx context.Context, r *Report) {
 	}
 }
 
-// checkHistory says whether retention is up to what it should delete.
+// checkHistory checks that retention deletes finished messages in time.
 func (a Admin) checkHistory(r *Report, s Status) {
 	rules, every := a.rt.cfg.retentionRules(), max(a.rt.cfg.RetentionEvery, time.Hour)
 	late := s.Now.Sub(s.Retention.OverdueSince)
 	switch {
 	case rules.ShortestMessageAge() < 0:
-		r.add("history", Pass, "nothing is to be deleted")
+		r.add("history", Pass, "finished messages are kept forever")
 	case !s.Retention.OverdueSince.IsZero() && late > 2*every:
-		r.add("history", Warn, "finished messages should have been deleted for %s: nobody runs, or retention fails", late.Round(time.Minute))
+		r.add("history", Warn, "finished messages should have been deleted %s ago: no process runs, or retention fails", late.Round(time.Minute))
 	case s.Retention.Failures > 0:
 		r.add("history", Warn, "%d passes of retention failed in this process", s.Retention.Failures)
 	default:

@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// diagnosis is a report by names.
+// diagnosis runs Doctor and returns its checks by name.
 func diagnosis(t *testing.T, rt *runtime.Runtime) map[string]runtime.Check {
 	t.Helper()
 	r, err := rt.Admin().Doctor(t.Context())
@@ -43,16 +43,16 @@ func expectCheck(t *testing.T, by map[string]runtime.Check, name string, v runti
 	}
 }
 
-func TestDoctorOfAHealthyProcess(t *testing.T) {
+func TestDoctorPassesAHealthyProcess(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openShared(t, 1)[0]
-		rt := start(t, db, calm(config(p)))
+		rt := start(t, db, rarePolling(config(p)))
 		pass(time.Hour)
 		by := diagnosis(t, rt.Runtime)
 		for name, c := range by {
 			if name == "clock" && ahead(t) >= time.Second {
-				continue // answers were slow, so the clock is what the doctor says
+				continue // slow answers have moved the server's clock ahead, so the warning is correct
 			}
 			if c.Verdict != runtime.Pass {
 				t.Errorf("%s: %s %q", name, c.Verdict, c.Text)
@@ -72,7 +72,7 @@ func TestDoctorRemovesWhatAnotherLeft(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
-		broken := &faults{Store: db}
+		broken := &faultyStore{Store: db}
 		killed := idle(t, broken, config(p))
 		broken.set(onceFor(commits, errBefore), nil)
 		expectCheck(t, diagnosis(t, killed), "round trip", runtime.Fail, "commit a turn: the disk is on fire")
@@ -92,7 +92,7 @@ func TestDoctorRemovesWhatAnotherLeft(t *testing.T) {
 		rt := idle(t, db, config(p))
 		expectCheck(t, diagnosis(t, rt), "round trip", runtime.Pass, "committed")
 		if left() != 1 {
-			t.Error("what may be another's, at work now, was removed")
+			t.Error("a recent actor was removed, although another Doctor may be using it")
 		}
 		pass(2 * time.Minute)
 		diagnosis(t, rt)
@@ -102,34 +102,34 @@ func TestDoctorRemovesWhatAnotherLeft(t *testing.T) {
 	})
 }
 
-// versioned is a store whose server has an old open transaction.
-type versioned struct{ store.Store }
+// oldTransactionStore is a store whose server has an old open transaction.
+type oldTransactionStore struct{ store.Store }
 
-func (versioned) OldestTransaction(context.Context) (string, time.Duration, error) {
+func (oldTransactionStore) OldestTransaction(context.Context) (string, time.Duration, error) {
 	return "pg_dump, pid 7, active", time.Hour, nil
 }
 
 func TestDoctorNamesAnOldTransaction(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		rt := idle(t, versioned{openStore(t)}, config(definePads(nil)))
+		rt := idle(t, oldTransactionStore{openStore(t)}, config(definePads(nil)))
 		expectCheck(t, diagnosis(t, rt), "transactions", runtime.Warn, "open for 1h0m0s, and busy actors become slower until it ends: pg_dump, pid 7, active")
 	})
 }
 
-// Every check can say that something is wrong.
+// Every check can report a problem.
 func TestDoctorFindsWhatIsWrong(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		var mended atomic.Bool
-		p := mendable(&mended)
+		var repaired atomic.Bool
+		p := repairablePads(&repaired)
 		db := openStore(t)
 		cfg := config(p)
 		cfg.Policy.Query, cfg.MessageRetention = nil, -1
 		rt := idle(t, db, cfg)
 		by := diagnosis(t, rt)
 		expectCheck(t, by, "policy", runtime.Info, "Query")
-		expectCheck(t, by, "retention", runtime.Info, "for ever")
-		if weakness := here(t).weakness; weakness != "" {
-			expectCheck(t, by, "durability", runtime.Warn, weakness)
+		expectCheck(t, by, "retention", runtime.Info, "forever")
+		if durabilityWarning := databaseOf(t).durabilityWarning; durabilityWarning != "" {
+			expectCheck(t, by, "durability", runtime.Warn, durabilityWarning)
 		}
 		expectCheck(t, by, "workers", runtime.Warn, "no process runs")
 		expectCheck(t, diagnosis(t, idle(t, db, config())), "configuration", runtime.Warn, "no actor types")
@@ -138,12 +138,12 @@ func TestDoctorFindsWhatIsWrong(t *testing.T) {
 		pass(2 * time.Minute)
 		by = diagnosis(t, rt)
 		waited := "2m0s"
-		if here(t) != inSQLite {
+		if databaseOf(t) != inSQLite {
 			waited = "" // a server's own time is added
 		}
 		expectCheck(t, by, "backlog", runtime.Warn, waited)
-		expectCheck(t, by, "stale", runtime.Warn, waited) // the other one above
-		expectCheck(t, by, "process", runtime.Pass, "")   // it does not run, so nobody expects a heartbeat
+		expectCheck(t, by, "stale", runtime.Warn, waited) // the second runtime above
+		expectCheck(t, by, "process", runtime.Pass, "")   // it does not run, so no heartbeat is expected
 
 		db.Offset(time.Hour)
 		expectCheck(t, diagnosis(t, rt), "clock", runtime.Warn, "the database is 1h0m")
@@ -159,7 +159,7 @@ func TestDoctorFindsWhatIsWrong(t *testing.T) {
 		expectCheck(t, by, "workers", runtime.Pass, "1 alive")
 		expectCheck(t, by, "builds", runtime.Pass, "")
 		more := definePads(nil)
-		actors.Shared(more.Type, "news", pad.count)
+		actors.Shared(more.Type, "added", pad.count)
 		idle(t, db, config(more))
 		expectCheck(t, diagnosis(t, rt), "builds", runtime.Warn, "2 different sets of actor types")
 		if err := worker.end(); err != nil {
@@ -178,7 +178,7 @@ func TestDoctorWarnsOfLateOutboxes(t *testing.T) {
 			}
 			return nil
 		})
-		rt := idle(t, openStore(t), config(p)) // nobody delivers
+		rt := idle(t, openStore(t), config(p)) // no process delivers
 		p.ask(t, rt, "a", "send")
 		expectCheck(t, diagnosis(t, rt), "outboxes", runtime.Pass, "")
 		pass(5 * time.Minute)
@@ -188,39 +188,39 @@ func TestDoctorWarnsOfLateOutboxes(t *testing.T) {
 	})
 }
 
-// sick is a store in which verbs fail.
-type sick struct {
+// failingStore is a store whose methods Now, Due and Beat can be made to fail.
+type failingStore struct {
 	store.Store
 	now, due, beat atomic.Bool
 }
 
-var errSick = errors.New("connection refused")
+var errUnreachable = errors.New("connection refused")
 
-func (s *sick) Now(ctx context.Context) (time.Time, error) {
+func (s *failingStore) Now(ctx context.Context) (time.Time, error) {
 	if s.now.Load() {
-		return time.Time{}, errSick
+		return time.Time{}, errUnreachable
 	}
 	return s.Store.Now(ctx)
 }
 
-func (s *sick) Due(ctx context.Context, types, effects []string) (store.Due, error) {
+func (s *failingStore) Due(ctx context.Context, types, effects []string) (store.Due, error) {
 	if s.due.Load() {
-		return store.Due{}, errSick
+		return store.Due{}, errUnreachable
 	}
 	return s.Store.Due(ctx, types, effects)
 }
 
-func (s *sick) Beat(ctx context.Context, id, state string) (store.Outcome, error) {
+func (s *failingStore) Beat(ctx context.Context, id, state string) (store.Outcome, error) {
 	if s.beat.Load() {
-		return "", errSick
+		return "", errUnreachable
 	}
 	return s.Store.Beat(ctx, id, state)
 }
 
-func TestDoctorOfASickDatabase(t *testing.T) {
+func TestDoctorReportsAFailingDatabase(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
-		db := &sick{Store: openStore(t)}
+		db := &failingStore{Store: openStore(t)}
 		rt := idle(t, db, config(p))
 		by := diagnosis(t, rt)
 		expectCheck(t, by, "write", runtime.Pass, "at most")
@@ -246,7 +246,7 @@ func TestDoctorOfASickDatabase(t *testing.T) {
 	})
 }
 
-func TestAdminStatus(t *testing.T) {
+func TestAdminStatusCountsWaitingMessages(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -278,7 +278,7 @@ func TestAdminStatus(t *testing.T) {
 	})
 }
 
-func TestAdminProcesses(t *testing.T) {
+func TestAdminListsRunningAndStoppedProcesses(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -296,8 +296,8 @@ func TestAdminProcesses(t *testing.T) {
 			state string
 			stale bool
 		}
-		asleep := state{"stopped", false} // it beats no longer, and was found dead
-		if here(t).locks {
+		asleep := state{"stopped", false} // its heartbeat has stopped, so it was declared dead
+		if databaseOf(t).locks {
 			asleep = state{"running", true}
 		}
 		for _, p := range list {
@@ -315,7 +315,7 @@ func TestAdminProcesses(t *testing.T) {
 				t.Errorf("%s, stale %v; want %+v", p.State, p.Stale, want)
 			}
 			if (p.HeartbeatAge() > time.Minute) != (p.ID == sleeper.ProcessID() || p.ID == gone.ProcessID()) {
-				t.Errorf("%s beat %v ago", p.ID, p.HeartbeatAge())
+				t.Errorf("the last heartbeat of %s was %v ago", p.ID, p.HeartbeatAge())
 			}
 		}
 	})

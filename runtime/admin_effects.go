@@ -19,7 +19,7 @@ type EffectSelection struct {
 	After   string // for FailedEffects: the Cursor of the last one of the page before
 	Through string // for RetryEffects: the Cursor of the last one to retry; "" includes all up to now
 	Limit   int    // 100 if zero, at most MaxAdminList
-	Details bool   // lists error texts and arguments too, for which the policy is asked about another action
+	Details bool   // lists error texts and arguments too, for which the policy is asked about "inspect"
 }
 
 // FailedEffect is an effect that was given up: its attempts were used up, or an error was permanent. It is kept for

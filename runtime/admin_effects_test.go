@@ -34,7 +34,7 @@ func brokenOrders(t *testing.T, repaired *atomic.Bool) (*orders, runtime.Config)
 	})
 }
 
-// G23: an operator's retry performs an effect under the same id, and its actor is told of a success only.
+// G23: an operator's retry performs an effect under the same id, and its actor is notified only of a success.
 func TestG23_FailedEffectIsRetriedByAnOperator(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var repaired atomic.Bool
@@ -60,24 +60,24 @@ func TestG23_FailedEffectIsRetriedByAnOperator(t *testing.T) {
 			e.ErrorText != "the service is broken" || string(e.Arguments) != `{"number":1}` {
 			t.Errorf("the failed effect is %+v", e)
 		}
-		press := func(want runtime.RetryOutcome) {
+		retry := func(want runtime.RetryOutcome) {
 			t.Helper()
 			r, err := admin.RetryEffect(t.Context(), e.ID)
 			if err != nil || r.Outcome != want || want != runtime.RetryGone && (r.Effect != "perform" || r.Type != "order" || r.ActorID != "a") {
 				t.Errorf("retry: %+v, %v; want %s", r, err, want)
 			}
 		}
-		press(runtime.Retried)
+		retry(runtime.Retried)
 		settle()
-		press(runtime.WasRetried)
+		retry(runtime.WasRetried)
 		pass(time.Minute)
-		heard := []string{"placed 1", "failed 1 after 2: failed "}
-		o.expect(t, rt.Runtime, "a", heard...)
+		received := []string{"placed 1", "failed 1 after 2: failed "}
+		o.expect(t, rt.Runtime, "a", received...)
 		repaired.Store(true)
-		press(runtime.Retried)
+		retry(runtime.Retried)
 		pass(time.Minute)
-		o.expect(t, rt.Runtime, "a", append(heard, "done 1: 1")...)
-		press(runtime.RetryGone)
+		o.expect(t, rt.Runtime, "a", append(received, "done 1: 1")...)
+		retry(runtime.RetryGone)
 		var attempts []string
 		restarts := 0
 		for _, line := range events.all() {
@@ -142,7 +142,7 @@ func TestG23_FailedEffectsAreRetriedTogether(t *testing.T) {
 		for i, last := range []string{"done 0: 0", "failed 1 after 2: failed ", "done 2: 2", "done 3: 3", "done 4: 4"} {
 			s, err := o.Ref(fmt.Sprint(i)).Snapshot(t.Context(), rt)
 			if err != nil || s.Lines[len(s.Lines)-1] != last {
-				t.Errorf("order %d heard %q, %v; want %q at last", i, s.Lines, err, last)
+				t.Errorf("order %d has the lines %q, %v; want %q as the last", i, s.Lines, err, last)
 			}
 		}
 		for _, n := range []int{-1, runtime.MaxAdminList + 1} {

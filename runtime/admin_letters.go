@@ -26,8 +26,8 @@ type DeadLetterSelection struct {
 	Since     time.Time // only those that failed then or later
 	After     string    // for DeadLetters: the Cursor of the last one of the page before
 	Limit     int       // 100 if zero, at most MaxAdminList
-	Retried   bool      // lists also those that were retried; RetryAll has no use for them
-	Details   bool      // lists with error texts and arguments, which the policy is asked about by another name
+	Retried   bool      // also lists those that were retried; RetryAll ignores it
+	Details   bool      // lists error texts and arguments too, for which the policy is asked about "inspect"
 }
 
 func (s *DeadLetterSelection) matches(c store.Cause) bool {
@@ -198,9 +198,9 @@ type RetryOutcome string
 const (
 	Retried     RetryOutcome = "retried"      // the dead letter is a new message at its mailbox's tail; the effect is due
 	WasRetried  RetryOutcome = "was_retried"  // an earlier retry did that; nothing is done twice
-	RetryFull   RetryOutcome = "mailbox_full" // the actor of the dead letter takes no more now; try again later
+	RetryFull   RetryOutcome = "mailbox_full" // the mailbox of the dead letter's actor is full; try again later
 	RetryGone   RetryOutcome = "gone"         // there is none of that id, or its actor was destroyed
-	RetryDenied RetryOutcome = "denied"       // the policy allows the bulk but not this one
+	RetryDenied RetryOutcome = "denied"       // the policy allows the bulk retry but not this one
 )
 
 // Retry is the answer about one dead letter or failed effect.
@@ -231,8 +231,8 @@ func (a Admin) mayRetry(ctx context.Context, resource, id string) bool {
 	return a.Authorize(ctx, actors.AdminRequest{Action: "retry", Resource: resource, ResourceID: id}) == nil
 }
 
-// Retry makes a dead letter a new message at its mailbox's tail, once: pressed again it answers WasRetried with the same
-// message. The error is for what could not be asked; what became of the letter is the Outcome.
+// Retry enqueues a dead letter as a new message at the end of its mailbox. A repeated call returns WasRetried with the same message.
+// An error means that the request failed. The Outcome reports what happened to the letter.
 func (a Admin) Retry(ctx context.Context, id string) (Retry, error) {
 	x := action[Retry]{name: "retry", resource: "dead_letter", id: id, summary: Retry.summary}
 	if uuid.Validate(id) != nil {
@@ -262,9 +262,9 @@ func (a Admin) retry(ctx context.Context, id string) (Retry, error) {
 	return r, nil
 }
 
-// RetryAll retries up to Limit dead letters, in the order in which they failed, and answers for each. Where an actor's
-// mailbox is full, or the policy denies a letter, later ones of that actor are left alone too, so that what is retried
-// keeps its order. On an error the answers so far are returned with it. For more than MaxAdminList, use StartRetry.
+// RetryAll retries up to Limit dead letters, in the order in which they failed, and returns a result for each. If an actor's mailbox
+// is full, or the policy denies a letter, that actor's later letters are skipped too, to keep their order. On an error it also
+// returns the results so far. For more than MaxAdminList, use StartRetry.
 func (a Admin) RetryAll(ctx context.Context, s DeadLetterSelection) ([]Retry, error) {
 	limit, err := bounded("limit", s.Limit, 100, MaxAdminList)
 	x := action[[]Retry]{name: "retry", resource: "dead_letter", detail: s.describe(), input: s, invalid: err, summary: retriesSummary}

@@ -6,14 +6,14 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// LogStatus is about the write-ahead log of SQLite. One that grows has a reader that does not end: one of this process
-// where OldestReadSeconds is not zero, otherwise one of somebody else's connections.
+// LogStatus describes the write-ahead log of SQLite. If the log keeps growing, a read transaction has stayed open. That read is in
+// this process if OldestReadSeconds is not zero, and otherwise on a connection outside the store.
 type LogStatus struct {
 	Bytes             int64   `json:"bytes"`
 	OldestReadSeconds float64 `json:"oldest_read_seconds"`
 }
 
-// log is nil where the database has no log that readers hold.
+// log returns the status of the write-ahead log, or nil if the store does not report one.
 func (a Admin) log(ctx context.Context) (*LogStatus, error) {
 	logged, ok := a.rt.store.(store.Logged)
 	if !ok {

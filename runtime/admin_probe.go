@@ -11,14 +11,13 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// probeType is the actor type of a Doctor's round trip. No program can define it: a definition's name has no such sign.
+// probeType is the actor type of Doctor's round trip. No application can define it, because of the colon.
 const probeType = "lockstep:doctor"
 
-// probeLeft is how old what a Doctor that was killed has left behind must be, to be removed by the next.
-const probeLeft = time.Minute
+// abandonedProbeAge is the age at which Doctor removes a probe that a killed process has left behind.
+const abandonedProbeAge = time.Minute
 
-// checkRoundTrip takes one message through everything that an Ask writes, on an actor that nobody else knows, and removes
-// that actor.
+// checkRoundTrip performs all writes of an Ask on a temporary actor, and removes that actor.
 func (a Admin) checkRoundTrip(ctx context.Context, r *Report) {
 	begun := time.Now()
 	if err := a.roundTrip(ctx); err != nil {
@@ -66,7 +65,7 @@ func (a Admin) roundTrip(ctx context.Context) (err error) {
 	return nil
 }
 
-// removeProbe ends the probe and its history, also where ctx has ended.
+// removeProbe deletes the probe and its history, even if ctx has ended.
 func (a Admin) removeProbe(ctx context.Context, probe store.Key) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
 	defer cancel()
@@ -79,7 +78,7 @@ func (a Admin) removeProbe(ctx context.Context, probe store.Key) error {
 	return nil
 }
 
-// removeOldProbes ends what Doctors that were killed have left. Whatever fails here fails in the round trip too.
+// removeOldProbes deletes the probes of killed processes. It ignores errors, because the round trip reports the same ones.
 func (a Admin) removeOldProbes(ctx context.Context) {
 	now, err := a.rt.store.Now(ctx)
 	if err != nil {
@@ -90,7 +89,7 @@ func (a Admin) removeOldProbes(ctx context.Context) {
 		return
 	}
 	for i := range left {
-		if now.Sub(left[i].UsedAt) >= probeLeft {
+		if now.Sub(left[i].UsedAt) >= abandonedProbeAge {
 			_ = a.removeProbe(ctx, left[i].Key)
 		}
 	}

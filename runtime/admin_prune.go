@@ -29,8 +29,8 @@ const (
 type PruneOptions struct {
 	What Prunable // PruneMessages if empty
 	Type string   // only of this actor type; not with PruneProcesses
-	// Age is how long ago a message must have finished, an actor been used, a process stopped. Zero is what Config says,
-	// for each type its own.
+	// Age is the minimum time since a message finished, an actor was used or a process stopped. Zero uses the retention that Config sets
+	// for each type.
 	Age     time.Duration
 	Limit   int  // 100,000 if zero, at most MaxPrune
 	Execute bool // delete; otherwise only count
@@ -41,21 +41,21 @@ type Pruned struct {
 	What     Prunable     `json:"what"`
 	Executed bool         `json:"executed"`
 	Count    int          `json:"count"`
-	Types    []PrunedType `json:"types,omitempty"` // what of each type, in their order
+	Types    []PrunedType `json:"types,omitempty"` // counts by actor type, sorted by name
 	More     bool         `json:"more"`            // it stopped at the limit: there is more
 }
 
-// PrunedType is the part of one actor type; that of destroyed actors, whose type is forgotten, has none.
+// PrunedType is the count for one actor type. Type is empty for the messages of destroyed actors.
 type PrunedType struct {
 	Type   string    `json:"type"`
 	Before time.Time `json:"before"` // finished, or last used, by then, by the database's clock
 	Count  int       `json:"count"`
 }
 
-// Prune deletes what was kept long enough, in bounded batches, or without Execute only counts it. Of messages it never
-// touches live work, dead letters, or what unfinished outboxes need; with a message go its result and the memory of its
-// idempotency key. Of actors it takes those that Retention would: see there. Before processes are forgotten, what dead
-// ones left is recovered, as Cleanup does. On an error Pruned says what was deleted before it.
+// Prune deletes what was kept long enough, in bounded batches, or without Execute only counts it. It never deletes unfinished
+// messages, dead letters, or messages that unfinished outbox entries need. Deleting a message also deletes its result and its
+// idempotency key. [Retention] describes which actors can be deleted. Before Prune deletes processes, it recovers the work of dead
+// ones, as Cleanup does. On an error, Pruned counts what was deleted so far.
 func (a Admin) Prune(ctx context.Context, o PruneOptions) (Pruned, error) {
 	if o.What == "" {
 		o.What = PruneMessages
@@ -132,7 +132,7 @@ func (a Admin) pruneMessages(ctx context.Context, o PruneOptions, pass *retentio
 		pass.Rules = retention.Rules{Messages: o.Age}
 	}
 	if pass.Rules.ShortestMessageAge() < 0 {
-		return errors.New("no age is given, and by its configuration this program keeps messages for ever")
+		return errors.New("no age is given, and by its configuration this program keeps messages forever")
 	}
 	return a.rt.retention.Messages(ctx, pass)
 }
@@ -148,7 +148,7 @@ func (a Admin) pruneActors(ctx context.Context, o PruneOptions, pass *retention.
 		return pass.Rules.ActorAge(typ) > 0 && (o.Type == "" || o.Type == typ)
 	})
 	if !expires {
-		return errors.New("no age is given, and by its configuration this program keeps these actors for ever")
+		return errors.New("no age is given, and by its configuration this program keeps these actors forever")
 	}
 	return a.rt.retention.Actors(ctx, pass)
 }
@@ -176,7 +176,7 @@ func (a Admin) pruneProcesses(ctx context.Context, o PruneOptions, now time.Time
 	return p, nil
 }
 
-// Cleaned says what a Cleanup gave back.
+// Cleaned counts the work that Cleanup has released.
 type Cleaned struct {
 	Processes   []string `json:"processes"` // that were found dead
 	Messages    int      `json:"messages"`
@@ -185,8 +185,8 @@ type Cleaned struct {
 	DeadLetters int      `json:"dead_letters"` // messages that had no attempt left
 }
 
-// Cleanup gives back what dead processes own, as every running program does all the time, and forgets those that
-// stopped longer than Config.ProcessRetention ago. It never touches what a live process owns.
+// Cleanup releases the work of dead processes and claims whose lease has expired, as Run does periodically. It also deletes the rows
+// of processes that stopped more than Config.ProcessRetention ago.
 func (a Admin) Cleanup(ctx context.Context) (Cleaned, error) {
 	x := action[Cleaned]{name: "cleanup", resource: "process", summary: func(c Cleaned) string { return fmt.Sprintf("%d recovered", len(c.Processes)) }}
 	return act(ctx, a, x, func() (Cleaned, error) { return a.cleanup(ctx, a.rt.cfg.ProcessRetention) })

@@ -15,21 +15,22 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// incident is a runtime whose pads give up every line until they are mended. Lines that begin with "again" fail in the same way afterwards,
-// and those that begin with "other" with another kind of error. Those that begin with "unwanted" are rejected.
+// incident is a runtime whose pads fail permanently on every line until they are repaired. Lines that begin with "again" fail in
+// the same way afterwards, and those that begin with "other" with another kind of error. Those that begin with "unwanted" are
+// rejected.
 type incident struct {
 	*process
-	t      *testing.T
-	db     store.Store
-	pads   *pads
-	mended atomic.Bool
+	t        *testing.T
+	db       store.Store
+	pads     *pads
+	repaired atomic.Bool
 }
 
 func newIncident(t *testing.T, mailbox int) *incident {
 	in := &incident{t: t, db: openStore(t)}
 	in.pads = definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
 		switch {
-		case !in.mended.Load() || strings.HasPrefix(line, "again"):
+		case !in.repaired.Load() || strings.HasPrefix(line, "again"):
 			return actors.Permanent(errors.New("broken"))
 		case strings.HasPrefix(line, "unwanted"):
 			return actors.Reject("unwanted", "It is too late.")
@@ -38,13 +39,13 @@ func newIncident(t *testing.T, mailbox int) *incident {
 		}
 		return nil
 	})
-	cfg := calm(config(in.pads))
+	cfg := rarePolling(config(in.pads))
 	cfg.Mailbox = mailbox
 	in.process = start(t, in.db, cfg)
 	return in
 }
 
-// write tells a pad n lines that begin with a prefix, and returns them.
+// write sends a pad n lines that begin with a prefix, and returns them.
 func (in *incident) write(id, prefix string, n int) (lines []string) {
 	for i := range n {
 		lines = append(lines, fmt.Sprint(prefix, i))
@@ -54,9 +55,9 @@ func (in *incident) write(id, prefix string, n int) (lines []string) {
 	return lines
 }
 
-func (in *incident) mendAndRetry(p runtime.RetryPlan) (id string) {
+func (in *incident) repairAndRetry(p runtime.RetryPlan) (id string) {
 	in.t.Helper()
-	in.mended.Store(true)
+	in.repaired.Store(true)
 	r, err := in.Admin().StartRetry(in.t.Context(), p)
 	if err != nil {
 		in.t.Fatal(err)
@@ -76,7 +77,7 @@ func TestO8_RetryReachesAllThatMatchedTheDryRunAndNoOthers(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		in, pads := newIncident(t, 0), 5
 		if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-			pads = here(t).scale(1000)
+			pads = databaseOf(t).scale(1000)
 		}
 		var lines []string
 		for i := range pads {
@@ -88,7 +89,7 @@ func TestO8_RetryReachesAllThatMatchedTheDryRunAndNoOthers(t *testing.T) {
 			t.Fatalf("dry run: %+v, %v", preview, err)
 		}
 		in.write("0", "late", 3)
-		id := in.mendAndRetry(runtime.RetryPlan{DeadLetterSelection: all, Through: preview.Through})
+		id := in.repairAndRetry(runtime.RetryPlan{DeadLetterSelection: all, Through: preview.Through})
 		for range pads + 5 {
 			in.write("1", "other", 1)
 			pass(time.Second)
@@ -123,7 +124,7 @@ func TestO9_RetryEndsWhenMessagesFailAgain(t *testing.T) {
 				in.write("a", "line", c.before)
 				in.write("a", c.prefix, 1)
 				in.write("a", "line", 9)
-				id := in.mendAndRetry(runtime.RetryPlan{First: 2, PerSecond: 3})
+				id := in.repairAndRetry(runtime.RetryPlan{First: 2, PerSecond: 3})
 				pass(time.Minute)
 				in.expect(id, runtime.BulkFailedAgain, c.retried, 0)
 			})
@@ -141,7 +142,7 @@ func TestO9_RetrySkipsAllLettersOfAnActorWhoseMailboxWasFull(t *testing.T) {
 		if p, err := in.Admin().PreviewRetry(t.Context(), runtime.DeadLetterSelection{}); err != nil || p.Matching != 4 || p.MailboxFull != 3 {
 			t.Errorf("dry run: %+v, %v", p, err)
 		}
-		id := in.mendAndRetry(runtime.RetryPlan{PerSecond: 1})
+		id := in.repairAndRetry(runtime.RetryPlan{PerSecond: 1})
 		pass(1500 * time.Millisecond)
 		in.Admin().Resume(t.Context(), actors.Address{Type: "pad", ID: "full"})
 		pass(time.Minute)
@@ -154,7 +155,7 @@ func TestO1_RetryKeepsItsRateAndCostsNothingOnceStopped(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		in := newIncident(t, 0)
 		lines := in.write("a", "line", 20)
-		id := in.mendAndRetry(runtime.RetryPlan{First: -1, PerSecond: 3})
+		id := in.repairAndRetry(runtime.RetryPlan{First: -1, PerSecond: 3})
 		pass(2500 * time.Millisecond)
 		in.expect(id, runtime.BulkRunning, 6, 0)
 		if found, err := in.Admin().StopRetry(t.Context(), id); !found || err != nil {
@@ -177,7 +178,7 @@ func TestRetryEndsWhenOneOfItsFirstMessagesIsRejected(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		in := newIncident(t, 0)
 		in.write("a", "unwanted", 5)
-		id := in.mendAndRetry(runtime.RetryPlan{First: 2})
+		id := in.repairAndRetry(runtime.RetryPlan{First: 2})
 		pass(time.Minute)
 		in.expect(id, runtime.BulkRejected, 2, 0)
 	})

@@ -24,7 +24,7 @@ type RunSelection struct {
 	WaitsFor string           // only runs that wait for a step or condition with this in its name; "" is any
 	Limit    int              // 100 if zero, at most MaxAdminList
 	After    string           // "" at the beginning, then Runs.Next
-	Details  bool             // lists error texts too, for which the policy is asked about another action
+	Details  bool             // lists error texts too, for which the policy is asked about "inspect"
 }
 
 // Runs is one page of a list of runs.
@@ -277,7 +277,7 @@ func (a Admin) terminateRun(ctx context.Context, actor actors.Address) (found bo
 }
 
 // Run reads the latest run of an actor and reports whether there is one. With details it has error texts and arguments of
-// effects, for which the policy is asked about another action.
+// effects, for which the policy is asked about "inspect".
 func (a Admin) Run(ctx context.Context, actor actors.Address, details bool) (run RunHistory, found bool, err error) {
 	action := "show"
 	if details {

@@ -24,7 +24,7 @@ type Shrunk struct {
 }
 
 // Shrink gives the space of deleted rows back to the disk. Only a file of SQLite needs that. It works in short steps, between which
-// others write. On an error Shrunk is what was reached before it.
+// others write. On an error Shrunk has the size reached so far.
 func (a Admin) Shrink(ctx context.Context) (Shrunk, error) {
 	x := action[Shrunk]{name: "shrink", resource: "runtime", summary: func(s Shrunk) string { return fmt.Sprintf("%d bytes freed", s.Before-s.After) }}
 	return act(ctx, a, x, func() (Shrunk, error) { return a.shrink(ctx) })

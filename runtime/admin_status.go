@@ -22,7 +22,7 @@ type Status struct {
 	Waiting   WaitingSince    `json:"waiting_since"`
 	Queues    []QueueStatus   `json:"queues"` // those with due effects, the one that has waited for the longest time first
 	Retention RetentionStatus `json:"retention"`
-	Log       *LogStatus      `json:"log,omitempty"` // nil where the database has no log that readers hold
+	Log       *LogStatus      `json:"log,omitempty"` // nil if the store reports no write-ahead log
 }
 
 // ProcessCounts are the registry's rows by state. A stale one has no heartbeat, whatever its state says.
@@ -33,7 +33,7 @@ type ProcessCounts struct {
 	Stopped  int `json:"stopped"`
 }
 
-// WorkCounts say what waits in the whole database, each number up to MaxCount.
+// WorkCounts counts the pending work in the whole database, each number up to MaxCount.
 type WorkCounts struct {
 	Ready           int `json:"ready"`             // actors whose next message may run now
 	Delayed         int `json:"delayed"`           // actors whose next message waits for its time or for another attempt
@@ -42,14 +42,14 @@ type WorkCounts struct {
 	Queued          int `json:"queued"`            // messages behind those
 	EffectsDue      int `json:"effects_due"`       // effects that wait for a free worker, or were abandoned by one
 	EffectsPending  int `json:"effects_pending"`   // all unfinished effects
-	EffectsFailed   int `json:"effects_failed"`    // effects that were given up, until retention takes them
+	EffectsFailed   int `json:"effects_failed"`    // effects that were given up, until retention deletes them
 	RemindersDue    int `json:"reminders_due"`     // reminders that should have fired
 	SendsDue        int `json:"sends_due"`         // messages between actors that should have arrived
-	DeadLettersOpen int `json:"dead_letters_open"` // dead letters that nobody retried
+	DeadLettersOpen int `json:"dead_letters_open"` // dead letters that were not retried
 	RunsUnfinished  int `json:"runs_unfinished"`   // runs of workflows that have not ended
 }
 
-// WaitingSince says since when the first of what is due waits; zero where nothing is due.
+// WaitingSince has the time at which the oldest due work of each kind became due, or zero if none is due.
 type WaitingSince struct {
 	Ready     time.Time `json:"ready,omitzero"`
 	Effects   time.Time `json:"effects,omitzero"`
@@ -64,12 +64,12 @@ type QueueStatus struct {
 	WaitingSince time.Time `json:"waiting_since"`
 }
 
-// RetentionStatus is how long this program keeps what is finished, where a zero is for ever, and whether it is up to it.
+// RetentionStatus reports how long this program keeps finished work (zero means forever), and whether deletion keeps up.
 type RetentionStatus struct {
 	MessageSeconds int64 `json:"message_seconds"`
 	ProcessSeconds int64 `json:"process_seconds"`
-	// OverdueSince is since when the oldest message that may go should be gone; up to RetentionEvery ago is usual. It is
-	// zero where there is none among the oldest hundred.
+	// OverdueSince is when the oldest deletable message expired. Up to RetentionEvery ago is normal. It is zero if none of the oldest
+	// hundred messages can be deleted.
 	OverdueSince time.Time `json:"overdue_since,omitzero"`
 	// What this process has done since it started: passes, those of them that failed, and what they deleted.
 	Passes   int64     `json:"passes"`
@@ -90,7 +90,7 @@ func (rt *Runtime) retentionStatus() RetentionStatus {
 // Now returns the time by the database's clock, which all times of an Admin refer to. It asks no policy.
 func (a Admin) Now(ctx context.Context) (time.Time, error) { return a.rt.store.Now(ctx) }
 
-// Status reads counts and ages by a handful of index ranges, never a whole history.
+// Status returns counts and ages. It reads a few index ranges, never a whole history.
 func (a Admin) Status(ctx context.Context) (Status, error) { return a.StatusUpTo(ctx, MaxCount) }
 
 // StatusUpTo is Status with counts that stop at limit, which is cheaper if much is waiting. The limit is at most MaxCount, and 0 means that.
@@ -183,7 +183,7 @@ type Process struct {
 	Stale     bool      `json:"stale"`  // not stopped, and without a heartbeat for longer than Config.Stale
 	Self      bool      `json:"self"`   // this process
 	Build     string    `json:"build,omitempty"`
-	Types     string    `json:"types,omitempty"` // fingerprint of its actor types: equal where they fit together
+	Types     string    `json:"types,omitempty"` // fingerprint of its actor types, state versions, observables and effects
 
 	now   time.Time
 	stale time.Duration
@@ -227,7 +227,7 @@ func (a Admin) processes(ctx context.Context) ([]Process, error) {
 		beats := p.State != "stopped" && !(p.Self && a.rt.cfg.SingleOwner) // a single owner sends no heartbeats while it is idle
 		p.Silent, p.Stale = beats && p.HeartbeatAge() > a.rt.cfg.silentAfter(), beats && p.HeartbeatAge() > a.rt.cfg.Stale
 		var b program.Build
-		if json.Unmarshal(s.Metadata, &b) == nil { // what others registered may be anything
+		if json.Unmarshal(s.Metadata, &b) == nil { // other processes may have stored any metadata
 			p.Build, p.Types = b.Version, b.Types
 		}
 		list = append(list, p)

@@ -14,8 +14,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
-// adminVerbs are everything that an Admin does, with what the policy is asked about each.
-var adminVerbs = []struct {
+// adminMethods lists calls of Admin's methods, each with the request that the policy receives.
+var adminMethods = []struct {
 	asked actors.AdminRequest
 	do    func(ctx context.Context, a runtime.Admin) error
 }{
@@ -199,8 +199,8 @@ var adminVerbs = []struct {
 
 const noLetter = "01a00000-0000-7000-8000-0000000000ff"
 
-// Every verb of an operator is refused by a policy that is nil, refuses or panics, before any statement but those of the audit
-// log; each asks about itself.
+// An Admin method is denied if the policy is nil, refuses or panics. It then runs no statement except those of the audit log.
+// Each method passes its own request to the policy.
 func TestAdminAsksThePolicyFirst(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
@@ -217,13 +217,13 @@ func TestAdminAsksThePolicyFirst(t *testing.T) {
 		cfg.Policy.Administer = func(context.Context, actors.AdminRequest) error { panic("oops") }
 		panicking := idle(t, db, cfg)
 		open := idle(t, db.Store, config(p))
-		for _, v := range adminVerbs {
+		for _, v := range adminMethods {
 			before := db.Stats().Statements
 			for what, rt := range map[string]*runtime.Runtime{"nil": closed, "refusing": refusing, "panicking": panicking} {
 				expectIs(t, v.asked.Action+", "+what+" policy", v.do(t.Context(), rt.Admin()), actors.ErrUnauthorized)
 			}
 			if n := db.Stats().Statements - before; n != 0 {
-				t.Errorf("%s: %d statements for those who were refused", v.asked.Action, n)
+				t.Errorf("%s: %d statements for refused calls", v.asked.Action, n)
 			}
 			if len(asked) != 1 || asked[0] != v.asked {
 				t.Errorf("the policy was asked %+v, want %+v", asked, v.asked)
@@ -236,21 +236,21 @@ func TestAdminAsksThePolicyFirst(t *testing.T) {
 				t.Errorf("%s, allowed: %v", v.asked.Action, err)
 			}
 			if db.Stats().Statements == before && v.asked.ResourceID == "" {
-				t.Errorf("%s, allowed, asks the database nothing", v.asked.Action)
+				t.Errorf("%s, allowed, runs no statement", v.asked.Action)
 			}
 		}
 		rt := idle(t, db, config(p))
 		if err := rt.Close(); err != nil {
 			t.Fatal(err)
 		}
-		for _, v := range adminVerbs {
+		for _, v := range adminMethods {
 			expectIs(t, v.asked.Action+" after Close", v.do(t.Context(), rt.Admin()), actors.ErrClosed)
 		}
 	})
 }
 
-// G30: an operator's pause holds, also of an actor that is active elsewhere, and a resume drains in order.
-func TestG30_AdminPauseAndResume(t *testing.T) {
+// G30: an operator can pause an actor, even one that is active in another process. After a resume its messages run in order.
+func TestG30_AdminPausesAndResumesAnActor(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -258,7 +258,7 @@ func TestG30_AdminPauseAndResume(t *testing.T) {
 		address := actors.Address{Type: "pad", ID: "a"}
 		for what, do := range map[string]func(context.Context, actors.Address) (bool, error){"pause": admin.Pause, "resume": admin.Resume} {
 			if found, err := do(t.Context(), address); found || err != nil {
-				t.Errorf("%s of nobody: %v, %v", what, found, err)
+				t.Errorf("%s of an unknown actor: %v, %v", what, found, err)
 			}
 			_, err := do(t.Context(), actors.Address{Type: "pat", ID: "a"})
 			as[*actors.UnknownType](t, err)
@@ -290,20 +290,20 @@ func TestG30_AdminPauseAndResume(t *testing.T) {
 	})
 }
 
-// mendable is a pad whose lines that begin with "bad" fail for good until it is mended.
-func mendable(mended *atomic.Bool) *pads {
+// repairablePads defines pads on which lines that begin with "bad" fail permanently until repaired is set.
+func repairablePads(repaired *atomic.Bool) *pads {
 	return definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
-		if strings.HasPrefix(line, "bad") && !mended.Load() {
+		if strings.HasPrefix(line, "bad") && !repaired.Load() {
 			return actors.Permanent(errors.New("the reason"))
 		}
 		return nil
 	})
 }
 
-func TestAdminDeadLettersAndRetry(t *testing.T) {
+func TestAdminListsAndRetriesDeadLetters(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		var mended atomic.Bool
-		p := mendable(&mended)
+		var repaired atomic.Bool
+		p := repairablePads(&repaired)
 		rt := start(t, openStore(t), config(p))
 		admin := rt.Admin()
 		first := p.tell(t, rt.Runtime, "a", "bad 1")
@@ -347,17 +347,17 @@ func TestAdminDeadLettersAndRetry(t *testing.T) {
 		_, err := admin.Retry(t.Context(), "first")
 		as[*runtime.OutOfRange](t, err)
 		if r, err := admin.Retry(t.Context(), noLetter); r.Outcome != runtime.RetryGone || err != nil {
-			t.Errorf("nobody's letter: %+v, %v", r, err)
+			t.Errorf("an unknown dead letter: %+v, %v", r, err)
 		}
-		mended.Store(true)
+		repaired.Store(true)
 		var message string
 		for i, want := range []runtime.RetryOutcome{runtime.Retried, runtime.WasRetried, runtime.WasRetried} {
 			r, err := admin.Retry(t.Context(), first.ID)
 			if err != nil || r.Outcome != want || r.Type != "pad" || r.ActorID != "a" || r.Operation != "write" {
-				t.Errorf("press %d: %+v, %v; want %s", i+1, r, err, want)
+				t.Errorf("retry %d: %+v, %v; want %s", i+1, r, err, want)
 			}
 			if i > 0 && r.Message != message {
-				t.Errorf("press %d answers with another message", i+1)
+				t.Errorf("retry %d answers with another message", i+1)
 			}
 			message = r.Message
 		}
@@ -373,12 +373,12 @@ func TestAdminDeadLettersAndRetry(t *testing.T) {
 	})
 }
 
-// D24: a bulk retry takes the oldest first, so that what one actor missed is done in its order; it is bounded, answers
-// for each, and does not pass over a full mailbox.
+// D24: a bulk retry takes the oldest dead letters first, so that the messages of an actor keep their order. It is bounded,
+// returns an outcome for each, and does not bypass a full mailbox.
 func TestD24_BulkRetryKeepsTheOrder(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		var mended atomic.Bool
-		p := mendable(&mended)
+		var repaired atomic.Bool
+		p := repairablePads(&repaired)
 		rt := start(t, openStore(t), config(p))
 		var want []string
 		for i := range 250 {
@@ -388,7 +388,7 @@ func TestD24_BulkRetryKeepsTheOrder(t *testing.T) {
 			pass(time.Millisecond)
 			want = append(want, line)
 		}
-		mended.Store(true)
+		repaired.Store(true)
 		all, rounds := runtime.DeadLetterSelection{Type: "pad", Operation: "write"}, []int{100, 100, 50, 0}
 		for i, n := range rounds {
 			answers, err := rt.Admin().RetryAll(t.Context(), all)
@@ -406,10 +406,10 @@ func TestD24_BulkRetryKeepsTheOrder(t *testing.T) {
 	})
 }
 
-func TestD24_BulkRetryOfWhatIsFullDeniedOrOther(t *testing.T) {
+func TestD24_BulkRetryReportsFullMailboxesAndDenials(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		var mended atomic.Bool
-		p := mendable(&mended)
+		var repaired atomic.Bool
+		p := repairablePads(&repaired)
 		db := openStore(t)
 		rt := start(t, db, config(p))
 		var letters []string

@@ -14,22 +14,22 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// mortal is the store of a process that dies right after a commit: it does not learn of that, and does nothing more.
-type mortal struct {
+// dyingStore is the store of a process that dies right after a commit. The process never gets the answer and does nothing more.
+type dyingStore struct {
 	store.Store
 	dead atomic.Bool
 }
 
 var errDead = errors.New("dead")
 
-func (m *mortal) alive(do func() error) error {
+func (m *dyingStore) alive(do func() error) error {
 	if m.dead.Load() {
 		return errDead
 	}
 	return do()
 }
 
-func (m *mortal) Flush(ctx context.Context, f *store.Flush) error {
+func (m *dyingStore) Flush(ctx context.Context, f *store.Flush) error {
 	return m.alive(func() error {
 		err := m.Store.Flush(ctx, f)
 		if err == nil && len(f.Commits) > 0 {
@@ -40,31 +40,31 @@ func (m *mortal) Flush(ctx context.Context, f *store.Flush) error {
 	})
 }
 
-func (m *mortal) Beat(ctx context.Context, process, state string) (o store.Outcome, err error) {
+func (m *dyingStore) Beat(ctx context.Context, process, state string) (o store.Outcome, err error) {
 	err = m.alive(func() error { o, err = m.Store.Beat(ctx, process, state); return err })
 	return o, err
 }
 
-func (m *mortal) Recover(ctx context.Context, process string, stale, keep time.Duration) (r store.Recovered, err error) {
+func (m *dyingStore) Recover(ctx context.Context, process string, stale, keep time.Duration) (r store.Recovered, err error) {
 	err = m.alive(func() error { r, err = m.Store.Recover(ctx, process, stale, keep); return err })
 	return r, err
 }
 
-func (m *mortal) TakeBroadcasts(ctx context.Context, process string, lag time.Duration, limit int) (list []store.Broadcast, err error) {
+func (m *dyingStore) TakeBroadcasts(ctx context.Context, process string, lag time.Duration, limit int) (list []store.Broadcast, err error) {
 	err = m.alive(func() error { list, err = m.Store.TakeBroadcasts(ctx, process, lag, limit); return err })
 	return list, err
 }
 
-func (m *mortal) Changes(context.Context) (int64, error) { return -1, nil }
+func (m *dyingStore) Changes(context.Context) (int64, error) { return -1, nil }
 
-// R33: what a process has committed and died before telling, a living one tells in its place: its own hub, and by the bus
-// those of all others, within 20 seconds and once.
-func TestR33_TheNewsOfADeadProcessAreToldByAnother(t *testing.T) {
+// R33: if a process dies between a commit and its broadcast, another process publishes the broadcast, once and within 20 seconds.
+// It notifies its own hub directly and all other hubs through the bus.
+func TestR33_BroadcastOfADeadProcessIsPublishedByAnother(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
 		b := &bus.InProcess{}
-		dying := &mortal{Store: db}
+		dying := &dyingStore{Store: db}
 		one, err := runtime.Open(t.Context(), dying, hourly(b, p))
 		if err != nil {
 			t.Fatal(err)
@@ -75,15 +75,15 @@ func TestR33_TheNewsOfADeadProcessAreToldByAnother(t *testing.T) {
 		defer func() {
 			stop()
 			<-ended
-			_ = one.Close() // what the dead have to say is nobody's
+			_ = one.Close() // errors of the dead process do not matter
 		}()
 		for !one.Ready() {
 			pass(time.Millisecond)
 		}
-		heard := map[string]*record{"two": {}, "three": {}}
-		for _, news := range heard {
-			rt := start(t, &deaf{Store: db}, hourly(b, p))
-			defer rt.Follow(func(b actors.Broadcast) { news.add(fmt.Sprint(b.Actor.ID, b.Names, b.Previous, b.Revision)) })()
+		received := map[string]*record{"two": {}, "three": {}}
+		for _, broadcasts := range received {
+			rt := start(t, &pollingStore{Store: db}, hourly(b, p))
+			defer rt.Follow(func(b actors.Broadcast) { broadcasts.add(fmt.Sprint(b.Actor.ID, b.Names, b.Previous, b.Revision)) })()
 		}
 		pass(time.Second)
 		if _, err := p.write.Tell(t.Context(), one, p.Ref("a"), "x"); err != nil {
@@ -93,12 +93,12 @@ func TestR33_TheNewsOfADeadProcessAreToldByAnother(t *testing.T) {
 		if !dying.dead.Load() {
 			t.Fatal("the turn was not committed by the process that dies")
 		}
-		for name, news := range heard {
-			news.expect(t, name+" before the takeover")
+		for name, broadcasts := range received {
+			broadcasts.expect(t, name+" before the takeover")
 		}
 		pass(20 * time.Second)
-		for name, news := range heard {
-			news.expect(t, name, "a[] 1 1")
+		for name, broadcasts := range received {
+			broadcasts.expect(t, name, "a[] 1 1")
 		}
 	})
 }

@@ -19,24 +19,24 @@ func TestG19_CallsFromATurnAreRefused(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var rt *process
 		var p *pads
-		var asked, told, announced, destroyed error
+		var askErr, tellErr, tellTxErr, destroyErr error
 		p = definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
 			if line != "call" {
 				return nil
 			}
 			ctx, cancel := context.WithTimeout(context.WithoutCancel(turn.Context()), time.Second)
 			defer cancel()
-			_, asked = p.write.Ask(ctx, rt, p.Ref("b"), "x")
-			_, told = p.write.Tell(ctx, rt, p.Ref("b"), "x")
-			_, announced = p.write.TellTx(ctx, rt, foreignTx{}, p.Ref("b"), "x")
-			_, destroyed = p.Ref("c").Destroy(ctx, rt)
+			_, askErr = p.write.Ask(ctx, rt, p.Ref("b"), "x")
+			_, tellErr = p.write.Tell(ctx, rt, p.Ref("b"), "x")
+			_, tellTxErr = p.write.TellTx(ctx, rt, foreignTx{}, p.Ref("b"), "x")
+			_, destroyErr = p.Ref("c").Destroy(ctx, rt)
 			return nil
 		})
 		db := openStore(t)
 		rt = start(t, db, config(p))
 		p.ask(t, rt.Runtime, "c", "here")
 		p.ask(t, rt.Runtime, "a", "call")
-		for what, err := range map[string]error{"Ask": asked, "Tell": told, "TellTx": announced, "Destroy": destroyed} {
+		for what, err := range map[string]error{"Ask": askErr, "Tell": tellErr, "TellTx": tellTxErr, "Destroy": destroyErr} {
 			expectIs(t, what, err, actors.ErrCallCycle)
 		}
 		p.expect(t, rt.Runtime, "b")
@@ -44,7 +44,7 @@ func TestG19_CallsFromATurnAreRefused(t *testing.T) {
 	})
 }
 
-// G19, D37: inside a transaction that the store handed out every verb but TellTx is refused, at once.
+// G19, D37: inside a transaction that the store handed out every call except TellTx is refused, at once.
 func TestG19_CallsInsideATransactionAreRefused(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
@@ -53,12 +53,12 @@ func TestG19_CallsInsideATransactionAreRefused(t *testing.T) {
 		p.ask(t, rt.Runtime, "a", "1")
 		var stored actors.MessageRef
 		err := inTransaction(t, db, func(ctx context.Context, tx actors.Tx) (err error) {
-			if here(t).handsOut {
-				_, asked := p.write.Ask(ctx, rt, p.Ref("a"), "x")
-				_, told := p.write.Tell(ctx, rt, p.Ref("a"), "x")
-				_, read := p.Ref("a").Snapshot(ctx, rt)
-				_, destroyed := p.Ref("a").Destroy(ctx, rt)
-				for what, err := range map[string]error{"Ask": asked, "Tell": told, "Snapshot": read, "Destroy": destroyed} {
+			if databaseOf(t).ownsTransactions {
+				_, askErr := p.write.Ask(ctx, rt, p.Ref("a"), "x")
+				_, tellErr := p.write.Tell(ctx, rt, p.Ref("a"), "x")
+				_, snapshotErr := p.Ref("a").Snapshot(ctx, rt)
+				_, destroyErr := p.Ref("a").Destroy(ctx, rt)
+				for what, err := range map[string]error{"Ask": askErr, "Tell": tellErr, "Snapshot": snapshotErr, "Destroy": destroyErr} {
 					expectIs(t, what, err, actors.ErrInsideTransaction)
 				}
 			}
@@ -90,8 +90,8 @@ type foreignTx struct{}
 
 func (foreignTx) Dialect() string { return "abacus" }
 
-// G20: where no workers run, the call itself runs the actor up to its message, and lets go of it.
-func TestG20_AskBeforeRun(t *testing.T) {
+// G20: if no workers run, Ask itself runs the actor up to its message and then releases it.
+func TestG20_AskWithoutWorkersRunsTheActorItself(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -113,7 +113,7 @@ func TestG20_AskBeforeRun(t *testing.T) {
 }
 
 // G20: an Ask of a process without workers is served by one that has them, and the other way round.
-func TestG20_AskAcrossProcesses(t *testing.T) {
+func TestG20_AskWorksAcrossProcesses(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -201,8 +201,8 @@ func TestD18_GoingIdleLosesNoWakeUp(t *testing.T) {
 	})
 }
 
-// D18: messages that another process sends around the idle timeout run once each, at their first attempt: what is given
-// back as idle is never taken from under a turn that has begun meanwhile.
+// D18: messages that another process sends around the idle timeout run once each, at their first attempt. An idle actor is never
+// released if a turn has begun meanwhile.
 func TestD18_GoingIdleTakesNoTurnAway(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs, retries atomic.Int64
@@ -214,13 +214,13 @@ func TestD18_GoingIdleTakesNoTurnAway(t *testing.T) {
 			time.Sleep(5 * time.Millisecond)
 			return nil
 		})
-		db := &faults{Store: openStore(t)}
-		cfg := calm(config(p))
+		db := &faultyStore{Store: openStore(t)}
+		cfg := rarePolling(config(p))
 		cfg.Idle = 10 * time.Millisecond
 		rt, other := start(t, db, cfg), idle(t, db, cfg)
 		p.ask(t, rt.Runtime, "a", "x")
 		var once atomic.Bool
-		db.set(nil, func(b *store.Flush) error { // between a claim's commit and its answer the actor has been idle for long
+		db.set(nil, func(b *store.Flush) error { // the idle timeout passes between the commit of a claim and its answer
 			if len(b.Scans) > 0 && len(b.Scans[0].Claimed) > 0 && once.CompareAndSwap(false, true) {
 				time.Sleep(50 * time.Millisecond)
 			}
@@ -235,8 +235,8 @@ func TestD18_GoingIdleTakesNoTurnAway(t *testing.T) {
 	})
 }
 
-// G21: the end of patience never ends the message; the error says what it waited for, and can be waited for again.
-func TestG21_Timeout(t *testing.T) {
+// G21: a timeout never cancels the message. The error reports what the call waited for, and the caller can wait again.
+func TestG21_TimeoutDoesNotCancelTheMessage(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
 			if line == "slow" {
@@ -267,7 +267,7 @@ func TestG21_Timeout(t *testing.T) {
 	})
 }
 
-func TestG21_TimeoutSaysWhatItWaitedFor(t *testing.T) {
+func TestG21_TimeoutReportsWhatItWaitedFor(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
 			if line == "bad" {
@@ -295,8 +295,8 @@ func TestG21_TimeoutSaysWhatItWaitedFor(t *testing.T) {
 	})
 }
 
-// G22: destroying an actor wakes its waiters; a forged reference stays unauthorized, and waiting is authorized anew.
-func TestG22_WaitersAndForgedReferences(t *testing.T) {
+// G22: destroying an actor wakes its waiters; a forged reference stays unauthorized, and each Wait is authorized again.
+func TestG22_WaitFailsForDestroyedActorsAndForgedReferences(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -351,7 +351,7 @@ func TestG22_WaitersAndForgedReferences(t *testing.T) {
 	})
 }
 
-// G22: who waits in the destroying process hears of it at once, with polling set to an hour.
+// G22: a caller that waits in the destroying process returns at once, with polling set to an hour.
 func TestG22_DestroyWakesItsOwnWaitersAtOnce(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
@@ -375,21 +375,21 @@ func TestG22_DestroyWakesItsOwnWaitersAtOnce(t *testing.T) {
 	})
 }
 
-// Nothing is looked up for who is not allowed, and what no policy allows is denied.
-func TestNoPolicyMeansNo(t *testing.T) {
+// Without a policy every call is denied, and a denied call runs no statement.
+func TestMissingPolicyDeniesEveryCall(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
 		rt := idle(t, db, runtime.Config{Types: []actors.AnyType{p}})
 		before := db.Stats().Statements
 		ctx, ref := t.Context(), p.Ref("a")
-		_, asked := p.write.Ask(ctx, rt, ref, "x")
-		_, told := p.write.Tell(ctx, rt, ref, "x")
-		_, queried := p.count.Ask(ctx, rt, ref)
-		_, read := ref.Snapshot(ctx, rt)
-		_, destroyed := ref.Destroy(ctx, rt)
+		_, askErr := p.write.Ask(ctx, rt, ref, "x")
+		_, tellErr := p.write.Tell(ctx, rt, ref, "x")
+		_, queryErr := p.count.Ask(ctx, rt, ref)
+		_, snapshotErr := ref.Snapshot(ctx, rt)
+		_, destroyErr := ref.Destroy(ctx, rt)
 		for what, err := range map[string]error{
-			"Ask": asked, "Tell": told, "query": queried, "Snapshot": read, "Destroy": destroyed,
+			"Ask": askErr, "Tell": tellErr, "query": queryErr, "Snapshot": snapshotErr, "Destroy": destroyErr,
 			"MaySubscribe": rt.MaySubscribe(ctx, actors.Request{}), "MayQuery": rt.MayQuery(ctx, actors.Request{}),
 		} {
 			expectIs(t, what, err, actors.ErrUnauthorized)
@@ -400,8 +400,9 @@ func TestNoPolicyMeansNo(t *testing.T) {
 	})
 }
 
-// D36: a storm of callers who give up disturbs nobody: each message is there, named in the error, or it is not.
-func TestD36_StormOfCancelledCallers(t *testing.T) {
+// D36: many callers that time out do not affect other callers. Each message is either stored and named in the error, or not
+// stored.
+func TestD36_CancelledCallersDoNotAffectOthers(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(*actors.Turn[pad], *pad, string) error { time.Sleep(time.Millisecond); return nil })
 		cfg := config(p)
@@ -432,7 +433,7 @@ func TestD36_StormOfCancelledCallers(t *testing.T) {
 		n := 0
 		stored.Range(func(any, any) bool { n++; return true })
 		if n == 0 {
-			t.Error("nobody lost patience")
+			t.Error("no caller timed out")
 		}
 	})
 }

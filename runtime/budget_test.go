@@ -18,7 +18,7 @@ func TestWarmCallCostsTwoCommits(t *testing.T) {
 			return nil
 		})
 		db := openStore(t)
-		rt := start(t, db, calm(config(p)))
+		rt := start(t, db, rarePolling(config(p)))
 		p.ask(t, rt.Runtime, "a", "x")
 		pass(2 * time.Second)
 		const calls = 100
@@ -32,7 +32,7 @@ func TestWarmCallCostsTwoCommits(t *testing.T) {
 		if commits != 2*calls {
 			t.Errorf("%d calls cost %d commits, want two each", calls, commits)
 		}
-		if most := here(t).statements; statements > most*calls {
+		if most := databaseOf(t).statements; statements > most*calls {
 			t.Errorf("%d calls cost %d statements, want at most %d each", calls, statements, most)
 		}
 	})
@@ -43,7 +43,7 @@ func TestCallersShareCommits(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
-		rt := start(t, db, calm(config(p)))
+		rt := start(t, db, rarePolling(config(p)))
 		const callers, calls = 32, 10
 		round := func() {
 			var wg sync.WaitGroup
@@ -70,7 +70,7 @@ func TestBacklogCostsOneCommitATurn(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
-		cfg := calm(config(p))
+		cfg := rarePolling(config(p))
 		cfg.PassMessages = 1000
 		rt := start(t, db, cfg)
 		p.ask(t, rt.Runtime, "a", "x")

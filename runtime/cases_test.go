@@ -50,7 +50,7 @@ func TestW4_ResultsArriveInSeveralProcesses(t *testing.T) {
 }
 
 // W7: a decision that follows its start immediately, from another process, reaches the workflow.
-func TestW7_DecisionRightBehindTheStart(t *testing.T) {
+func TestW7_DecisionRightAfterTheStartReachesTheRun(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		o, paid := definePurchases(nil), &payments{}
 		cfg := patient(o)
@@ -127,7 +127,7 @@ func TestW10_LongRunContinues(t *testing.T) {
 }
 
 // W11: a run can be cancelled at each of its waits, also twice. Each charge has its refund.
-func TestW11_CancelAtEachWait(t *testing.T) {
+func TestW11_RunCanBeCancelledAtEachWait(t *testing.T) {
 	for _, at := range []string{"waits for approval", "paying", "paid"} {
 		t.Run(at, func(t *testing.T) {
 			o, paid := definePurchases(nil), &payments{}
@@ -217,7 +217,7 @@ func TestW13_EveryEndFreesItsPlace(t *testing.T) {
 }
 
 // W16: a workflow calls many workflows at once, and gets all their results.
-func TestW16_ManyChildren(t *testing.T) {
+func TestW16_RunGetsTheResultsOfManyChildren(t *testing.T) {
 	children := 100
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		children = 1000
@@ -262,7 +262,7 @@ func TestW16_ManyChildren(t *testing.T) {
 }
 
 // W17: builds with and without a workflow and its queue run together. The older one gives back what it does not know.
-func TestW17_OlderBuildBesideANewOne(t *testing.T) {
+func TestW17_RunsCompleteBesideAnOlderBuild(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		db := openStore(t)
 		older := actors.Define("purchase", func() purchase { return purchase{} })

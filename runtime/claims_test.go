@@ -27,7 +27,7 @@ func TestLostAnswerCostsNoOtherMessageAnAttempt(t *testing.T) {
 					}
 					return nil
 				})
-				db := &faults{Store: openStore(t)}
+				db := &faultyStore{Store: openStore(t)}
 				cfg := config(p)
 				cfg.Attempts = 1
 				rt := start(t, db, cfg)
@@ -60,11 +60,11 @@ func TestLostAnswerCostsNoOtherMessageAnAttempt(t *testing.T) {
 	}
 }
 
-// A database that is away for less than a lease costs a finished turn nothing: its commit is written afterwards.
+// A database that is unreachable for less than a lease costs a finished turn nothing: its commit is written afterwards.
 func TestFinishedTurnSurvivesAnOutageShorterThanItsLease(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs atomic.Int64
-		db := &faults{Store: openStore(t)}
+		db := &faultyStore{Store: openStore(t)}
 		away := func(until time.Time) func(*store.Flush) error {
 			return func(*store.Flush) error {
 				if time.Now().Before(until) {
@@ -87,15 +87,15 @@ func TestFinishedTurnSurvivesAnOutageShorterThanItsLease(t *testing.T) {
 	})
 }
 
-// locked is a store on which another session holds the row of one actor.
-type locked struct {
+// lockedStore is a store on which another session holds the row of one actor.
+type lockedStore struct {
 	store.Store
 	actor    string
 	held     atomic.Bool
 	instance atomic.Value // of the actor, as a string
 }
 
-func (l *locked) Flush(ctx context.Context, f *store.Flush) error {
+func (l *lockedStore) Flush(ctx context.Context, f *store.Flush) error {
 	if !l.held.Load() {
 		err := l.Store.Flush(ctx, f)
 		for _, e := range f.Enqueues {
@@ -144,7 +144,7 @@ func TestLockedActorStopsNoOtherLeaseFromBeingRenewed(t *testing.T) {
 				return nil
 			}
 		})
-		db := &locked{Store: openStore(t), actor: "locked"}
+		db := &lockedStore{Store: openStore(t), actor: "locked"}
 		cfg := config(p)
 		cfg.Lease, cfg.Renew, cfg.AskTimeout = 3*time.Second, time.Second, time.Minute
 		rt := start(t, db, cfg)
@@ -161,14 +161,14 @@ func TestLockedActorStopsNoOtherLeaseFromBeingRenewed(t *testing.T) {
 func TestCallerThatGivesUpOnALockedActorLeavesNoMessage(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
-		db := &locked{Store: openStore(t), actor: "a"}
+		db := &lockedStore{Store: openStore(t), actor: "a"}
 		rt := start(t, db, config(p))
 		db.held.Store(true)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		_, err := p.write.Tell(ctx, rt, p.Ref("a"), "late")
 		if !errors.Is(err, context.DeadlineExceeded) {
-			t.Errorf("got %v, want the end of the caller's time", err)
+			t.Errorf("got %v, want context.DeadlineExceeded", err)
 		}
 		pass(time.Second)
 		db.held.Store(false)
@@ -178,13 +178,13 @@ func TestCallerThatGivesUpOnALockedActorLeavesNoMessage(t *testing.T) {
 	})
 }
 
-// forgetting is a store that took over from another one without the newest messages.
-type forgetting struct {
+// failoverStore is a store that has lost its newest messages in a failover.
+type failoverStore struct {
 	store.Store
 	lost atomic.Bool
 }
 
-func (f *forgetting) Message(ctx context.Context, id string) (store.Message, string, store.Outcome, error) {
+func (f *failoverStore) Message(ctx context.Context, id string) (store.Message, string, store.Outcome, error) {
 	if f.lost.Load() {
 		return store.Message{}, "", store.Missing, nil
 	}
@@ -196,7 +196,7 @@ func TestCallerOfALostMessageGetsOutcomeUnknown(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		gate := make(chan bool)
 		p := definePads(func(*actors.Turn[pad], *pad, string) error { <-gate; return nil })
-		db := &forgetting{Store: openStore(t)}
+		db := &failoverStore{Store: openStore(t)}
 		cfg := config(p)
 		cfg.AskTimeout = time.Minute
 		rt := start(t, db, cfg)

@@ -21,13 +21,13 @@ var _ actors.Client = (*Runtime)(nil)
 
 // check returns why a call cannot begin, or nil: the runtime is closed, or ctx has ended or belongs to a transaction or a turn. Calls that
 // only read are allowed in turns. A ctx that has ended must not leave a message behind.
-func (rt *Runtime) check(ctx context.Context, turns bool) error {
+func (rt *Runtime) check(ctx context.Context, allowInTurn bool) error {
 	switch {
 	case rt.closed.Load():
 		return actors.ErrClosed
 	case actors.InTransaction(ctx):
 		return actors.ErrInsideTransaction
-	case !turns && actors.InTurn(ctx):
+	case !allowInTurn && actors.InTurn(ctx):
 		return actors.ErrCallCycle
 	}
 	return ctx.Err()
@@ -59,11 +59,11 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 		When: c.When, Cap: rt.cfg.Mailbox,
 	}
 	if c.IdempotencyKey != "" {
-		print, err := ids.Fingerprint(c.Operation, c.Arguments)
+		fingerprint, err := ids.Fingerprint(c.Operation, c.Arguments)
 		if err != nil {
 			return nil, err
 		}
-		e.Message.Fingerprint = print
+		e.Message.Fingerprint = fingerprint
 	}
 	return e, nil
 }
@@ -204,6 +204,7 @@ type pendingEnqueue struct {
 	began   time.Time
 }
 
+// newEnqueue prepares a message for the group commit. After the flush, its item starts the turn if the message was claimed, and wakes waitStored.
 func (rt *Runtime) newEnqueue(ctx context.Context, e *store.Enqueue, caller *callers.Caller) *pendingEnqueue {
 	sent := *e
 	p := &pendingEnqueue{enqueue: e, sent: &sent, stored: make(chan error, 1), began: time.Now()}
@@ -244,7 +245,7 @@ func (rt *Runtime) waitStored(ctx context.Context, p *pendingEnqueue) error {
 }
 
 // wait waits for the result of a stored message until ctx ends. If the turn runs in this process, the result comes from memory. Otherwise
-// the message is read after a hint, and every now and then.
+// the message is read after a hint, and periodically.
 func (rt *Runtime) wait(ctx context.Context, caller *callers.Caller, m actors.MessageRef, began time.Time) (json.RawMessage, error) {
 	pause := max(rt.cfg.Poll/2, rt.callers.ReadInterval(rt.cfg.PollIdle))
 	for tries := 0; ; tries++ {
@@ -267,7 +268,7 @@ func (rt *Runtime) wait(ctx context.Context, caller *callers.Caller, m actors.Me
 		pause = min(2*pause, rt.cfg.PollIdle)
 		stored, _, outcome, err := rt.store.Message(ctx, m.ID)
 		switch {
-		case err != nil: // it may pass; the deadline ends the wait
+		case err != nil: // it may be temporary; the deadline ends the wait
 		case outcome == store.Missing:
 			return nil, rt.missing(ctx, caller, m)
 		default:

@@ -19,29 +19,29 @@ import (
 // Bus carries hints between processes: Config.Bus, or a store that is one.
 type Bus = bus.Bus
 
-// Config says what a Runtime runs. Zero fields are the documented defaults.
+// Config configures a Runtime. Zero fields are the documented defaults.
 type Config struct {
 	// Types are all actor types and live queries of the program; Effects perform every effect that they emit.
 	Types   []actors.AnyType
 	Effects []actors.Executor
 	// Actions perform every commit action that the types have, on the database that the runtime opens with.
 	Actions []actors.CommitExecutor
-	// Policy decides about every call from outside; what it leaves nil is denied.
+	// Policy decides about every call from outside. A nil function denies access.
 	Policy actors.Policy
 	// Logger gets every Event, and errors and panics of application code with their text and stack. What is part of a
 	// healthy run is logged at Debug. Nil is slog.Default().
 	Logger *slog.Logger
-	// Events hears of everything that happens, as metrics and tests do. It is called where it happens, by several
-	// goroutines at once, and everybody's commits may wait for it: it must return quickly, call nothing of the runtime
-	// and not end its goroutine. If it panics, that is logged once and it goes on being called.
+	// Events receives every Event, for example for metrics or tests. It is called synchronously, by several goroutines at once, and all
+	// commits may wait for it. It must return quickly, and must not call the runtime or end its goroutine. If it panics, that is logged
+	// once, and it still receives later events.
 	Events func(context.Context, Event)
 	// Tracer records the runtime's spans, and links turns and effects to what caused them, in other processes too. Nil
 	// records none; the program's global provider is otel.GetTracerProvider().
 	Tracer trace.TracerProvider
 
 	// Bus carries hints between processes, so that they need not wait for a poll: see packages runtime/bus/nats and
-	// runtime/bus/redis. Nil is the store's own, which PostgreSQL's has; elsewhere several processes poll, and say so
-	// once. The runtime does not close it.
+	// runtime/bus/redis. If it is nil, PostgreSQL uses the store's own bus. On other databases the processes poll, and log that once.
+	// The runtime does not close the bus.
 	Bus Bus
 
 	// InstallTriggers lets Open create the triggers that count changes of the tables of live queries. Without it, the runtime never alters
@@ -49,13 +49,13 @@ type Config struct {
 	// only after livequery.Query.Every.
 	InstallTriggers bool
 
-	// SingleOwner says that no other process uses the database, so that a runtime which has nothing to do asks it
-	// nothing: it waits for what this process does and for what is due, keeps no heartbeat, and a hub does not compare.
-	// Open refuses, with a *NotAlone, where another live process is in the registry, and from then on such processes are
-	// refused. It excludes Bus. After a TellTx whose transaction is open for longer than a minute, Announce is a must.
+	// SingleOwner declares that no other process uses the database. An idle runtime then does not query it: it waits for calls and
+	// timers, sends no heartbeats, and its hub does not compare revisions. Open returns a *NotAlone if another live process is
+	// registered, and so does Open in any process that starts later. SingleOwner cannot be combined with Bus. If the transaction of a
+	// TellTx stays open for more than a minute, call Announce after its commit.
 	SingleOwner bool
 
-	AskTimeout time.Duration // 5 s: how long Ask waits where ctx has no deadline
+	AskTimeout time.Duration // 5 s: how long Ask waits if ctx has no deadline
 	Workers    int           // 256: turns in flight at once
 	// EffectWorkers is how many effects of one name run at once (16): a service that does not answer delays no others.
 	// EffectTimeout is how long one attempt may take (1 min).
@@ -84,12 +84,12 @@ type Config struct {
 	ResultBytes  int // 1 MiB
 	StateBytes   int // 5 MiB
 
-	// Poll (100 ms) is how soon work is found that nobody told of, growing to PollIdle (1 s) while there is none.
+	// Poll (100 ms) is the interval of polling for work. It grows to PollIdle (1 s) while there is none.
 	Poll     time.Duration
 	PollIdle time.Duration
 
 	Heartbeat        time.Duration // 15 s
-	Stale            time.Duration // 60 s without a heartbeat is dead, where no lock tells; at least twice Heartbeat
+	Stale            time.Duration // 60 s without a heartbeat until a process without a file lock counts as dead; at least twice Heartbeat
 	Shutdown         time.Duration // 15 s for turns in flight once Run's ctx has ended
 	ProcessRetention time.Duration // 7 days
 
@@ -99,8 +99,7 @@ type Config struct {
 	AuditRetention   time.Duration // 365 days for entries of the audit log; Forever keeps them
 	// Journal names the actor types whose state changes are recorded for operators: none by default.
 	Journal map[string]Journal
-	// Retention is what differs by actor type; a type that is not there keeps its messages for MessageRetention, and its
-	// actors.
+	// Retention overrides retention by actor type. Other types keep their messages for MessageRetention and their actors forever.
 	Retention map[string]Retention
 	// RetentionEvery (1 h) is how often a running process deletes what was kept long enough; negative: never by itself.
 	// RetentionBatch (1,000) bounds the messages of one transaction.
@@ -178,12 +177,12 @@ func (c Config) validate() error {
 	return errors.Join(problems...)
 }
 
-// checkQueues returns the names in Config.QueueWorkers that are no queues.
+// checkQueues returns an error for each name in Config.QueueWorkers that is not a queue.
 func (rt *Runtime) checkQueues() error {
 	var problems []error
 	for _, name := range slices.Sorted(maps.Keys(rt.cfg.QueueWorkers)) {
 		if rt.program.Queues[name] == nil {
-			problems = append(problems, fmt.Errorf("QueueWorkers names queue %q, in which no effect is", name))
+			problems = append(problems, fmt.Errorf("QueueWorkers names queue %q, which no effect uses", name))
 		}
 	}
 	return errors.Join(problems...)

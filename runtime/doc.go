@@ -1,6 +1,6 @@
 // Package runtime runs actors inside the application's own process: durable mailboxes, activations under leases and
 // fences, outboxes for effects and messages between actors, reminders, broadcasts, and the recovery of what a dead
-// process left behind. Everything it knows is in the database; it holds nothing worth keeping.
+// process left behind. All durable state is in the database. Memory is only a cache.
 //
 //	db, err := sqlite.Open(ctx, "shop.db")
 //	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Carts}, Policy: policy})
@@ -10,9 +10,9 @@
 // The contract: messages for one actor are durably enqueued and processed one at a time, in sequence order, at least
 // once, by at most one valid activation at a time; a stale owner can never commit.
 //
-// Actor code runs outside any transaction. What has to be written to the application's own tables together with a
-// turn is a commit action (actors.CommitAction, Config.Actions): it runs inside the transaction that commits the turn,
-// after which its rows and the actor's state are there, or neither. An effect is for everything outside the database.
+// Actor code runs outside any transaction. To write to the application's own tables together with a turn, use a commit action
+// (actors.CommitAction, Config.Actions). It runs inside the transaction that commits the turn, so its rows and the actor's state are
+// stored together or not at all. Use an effect for everything outside the database.
 //
 // # Concurrency
 //
@@ -27,6 +27,6 @@
 // # Lifecycle
 //
 // Open registers the process and starts nothing. Run works until its ctx ends, then finishes or gives back its turns
-// and returns. Before and after Run, Ask runs the actor inside the call. Close comes after Run has returned and
-// before the database is closed; it is harmless twice.
+// and returns. Before and after Run, Ask runs the actor inside the call. Call Close after Run has returned and before the database
+// is closed. Calling it again is safe.
 package runtime

@@ -18,7 +18,7 @@ type order struct {
 	Number int64 `json:"number"`
 }
 
-// orders is an actor that has its order performed and hears how that went.
+// orders defines an actor that emits an effect for each order and records the outcome.
 type orders struct {
 	*actors.Type[pad]
 	place  *actors.MessageType[pad, order, int]
@@ -67,27 +67,28 @@ func (o *orders) expect(t *testing.T, rt *runtime.Runtime, id string, want ...st
 	t.Helper()
 	s, err := o.Ref(id).Snapshot(t.Context(), rt)
 	if err != nil || !slices.Equal(s.Lines, want) {
-		t.Errorf("%s has heard %q, %v; want %q", id, s.Lines, err, want)
+		t.Errorf("%s has the lines %q, %v; want %q", id, s.Lines, err, want)
 	}
 }
 
-// G23, D05: one id for all attempts, a bounded number of them, and outcomes that carry the arguments, digit by digit.
-func TestG23_EffectsAndTheirOutcomes(t *testing.T) {
+// G23, D05: an effect has a bounded number of attempts, all with the same id. Its outcome carries the arguments with exact
+// numbers.
+func TestG23_EffectKeepsItsIDAndReportsItsOutcome(t *testing.T) {
 	const big = 9007199254740993
 	for _, c := range []struct {
 		name     string
 		fail     func(attempt int) error
 		attempts int
-		heard    string
+		received string
 	}{
 		{"success", func(int) error { return nil }, 1, "done 9007199254740993: 9007199254740994"},
 		{"success at the third", func(n int) error {
 			if n < 3 {
-				return errors.New("weather")
+				return errors.New("outage")
 			}
 			return nil
 		}, 3, "done 9007199254740993: 9007199254740994"},
-		{"failure", func(int) error { return errors.New("secret weather") }, 5, "failed 9007199254740993 after 5: failed "},
+		{"failure", func(int) error { return errors.New("secret outage") }, 5, "failed 9007199254740993 after 5: failed "},
 		{"rejection", func(int) error { return actors.Reject("no_funds", "not enough money") }, 1, "failed 9007199254740993 after 1: no_funds not enough money"},
 		{"permanent", func(int) error { return actors.Permanent(errors.New("secret")) }, 1, "failed 9007199254740993 after 1: failed "},
 		{"timeout", func(int) error { return context.DeadlineExceeded }, 5, "failed 9007199254740993 after 5: failed "},
@@ -100,7 +101,7 @@ func TestG23_EffectsAndTheirOutcomes(t *testing.T) {
 				rt := start(t, openStore(t), o.config(func(_ context.Context, call actors.EffectCall[order]) (order, error) {
 					ids.add(call.ID)
 					if call.Attempt != len(ids.all()) || call.Type != "order" || call.ActorID != "a" {
-						t.Errorf("attempt %d is told %+v", len(ids.all()), call)
+						t.Errorf("attempt %d receives %+v", len(ids.all()), call)
 					}
 					return order{call.In.Number + 1}, c.fail(call.Attempt)
 				}))
@@ -110,14 +111,14 @@ func TestG23_EffectsAndTheirOutcomes(t *testing.T) {
 				if len(got) != c.attempts || len(slices.Compact(slices.Clone(got))) != 1 || got[0] == "" {
 					t.Errorf("attempts by id: %q, want %d of one", got, c.attempts)
 				}
-				o.expect(t, rt.Runtime, "a", fmt.Sprint("placed ", big), c.heard)
+				o.expect(t, rt.Runtime, "a", fmt.Sprint("placed ", big), c.received)
 			})
 		})
 	}
 }
 
-// D04 (d), D08: a result that cannot be kept is a final failure that the actor hears of.
-func TestD08_EffectResults(t *testing.T) {
+// D04 (d), D08: a result that cannot be stored is a final failure, which is reported to the actor.
+func TestD08_InvalidEffectResultIsAFinalFailure(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		typ := actors.Define("press", func() pad { return pad{} })
 		e := actors.Effect[string, string](typ, "print")
@@ -151,17 +152,17 @@ func TestD08_EffectResults(t *testing.T) {
 			pass(time.Second)
 		}
 		if s, err := typ.Ref("a").Snapshot(t.Context(), rt); err != nil || !slices.Equal(s.Lines, want) {
-			t.Errorf("the actor hears of %q, %v; want %q", s.Lines, err, want)
+			t.Errorf("the actor received the failures of %q, %v; want %q", s.Lines, err, want)
 		}
 	})
 }
 
-// G24: where the record of a success is lost, the effect is repeated with the same id, and its outcome told once.
+// G24: if a success cannot be recorded, the effect is repeated with the same id, and its outcome is delivered once.
 func TestG24_UnrecordedEffectIsRepeated(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
 		var ids record
-		db := &faults{Store: openStore(t)}
+		db := &faultyStore{Store: openStore(t)}
 		db.finish.Store(&errBefore)
 		rt := start(t, db, o.config(func(_ context.Context, call actors.EffectCall[order]) (order, error) {
 			ids.add(call.ID)
@@ -181,7 +182,7 @@ func TestG23_EffectStartsAfterAnUnclearCommit(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
 		var attempts record
-		db := &faults{Store: openStore(t)}
+		db := &faultyStore{Store: openStore(t)}
 		rt := start(t, db, o.config(func(_ context.Context, call actors.EffectCall[order]) (order, error) {
 			attempts.add(fmt.Sprint(call.Attempt))
 			return call.In, nil
@@ -194,12 +195,12 @@ func TestG23_EffectStartsAfterAnUnclearCommit(t *testing.T) {
 	})
 }
 
-// G23: an effect whose process is lost at every attempt is not performed for ever: its actor hears that it failed.
-func TestG23_EffectLostAtItsLastAttempt(t *testing.T) {
+// G23: an effect whose process is lost at every attempt is not retried forever. Its actor receives the failure.
+func TestG23_EffectLostAtItsLastAttemptFails(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
 		var attempts record
-		db := &faults{Store: openStore(t)}
+		db := &faultyStore{Store: openStore(t)}
 		cfg := o.config(func(_ context.Context, call actors.EffectCall[order]) (order, error) {
 			attempts.add(fmt.Sprint(call.Attempt))
 			db.finish.Store(&errBefore) // and so the end of this attempt is never recorded
@@ -214,7 +215,7 @@ func TestG23_EffectLostAtItsLastAttempt(t *testing.T) {
 	})
 }
 
-// G31: shutdown tells effects to stop and gives them back without an attempt.
+// G31: shutdown cancels effects and gives them back without counting an attempt.
 func TestG31_EffectsAreGivenBack(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
@@ -241,7 +242,7 @@ func TestG31_EffectsAreGivenBack(t *testing.T) {
 	})
 }
 
-// G26, D46: the effect of a destroyed actor may end as it likes: nothing comes back to life.
+// G26, D46: the outcome of an effect does not recreate its destroyed actor.
 func TestG26_DestroyedActorsEffectsChangeNothing(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
@@ -293,7 +294,7 @@ func TestG1_OutcomesSurviveAFullMailbox(t *testing.T) {
 		pass(5 * time.Minute)
 		s, err := o.Ref("a").Snapshot(t.Context(), rt)
 		if err != nil || !s.has("done 1: 1") || !s.has("done 4: 4") || len(s.Lines) != 8 {
-			t.Errorf("the actor has heard %q, %v", s.Lines, err)
+			t.Errorf("the actor has the lines %q, %v", s.Lines, err)
 		}
 	})
 }
@@ -329,7 +330,7 @@ func TestG23_EffectsOutliveALongOutage(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		o := defineOrders()
 		begun := time.Now()
-		rt := start(t, openStore(t), calm(o.config(func(_ context.Context, call actors.EffectCall[order]) (order, error) {
+		rt := start(t, openStore(t), rarePolling(o.config(func(_ context.Context, call actors.EffectCall[order]) (order, error) {
 			if call.In.Number == 2 || time.Since(begun) < 20*time.Hour {
 				return order{}, errors.New("connection refused")
 			}
@@ -345,7 +346,7 @@ func TestG23_EffectsOutliveALongOutage(t *testing.T) {
 	})
 }
 
-// G23: a service that is busy says when to come back, however often, and no attempt is used up.
+// G23: an executor can return RetryAfter any number of times without using up an attempt.
 func TestG23_RetryAfterWaitsAndCountsNoAttempt(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()

@@ -14,21 +14,21 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
-// witness hears of events.
-type witness struct {
+// eventRecorder collects events.
+type eventRecorder struct {
 	mu   sync.Mutex
 	list []runtime.Event
 }
 
-func (w *witness) hear(_ context.Context, e runtime.Event) {
+func (w *eventRecorder) receive(_ context.Context, e runtime.Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.list = append(w.list, e)
 }
 
-// story lists what happened since it was last told, as name and outcome, sorted, without the events of the machinery
-// that every story has.
-func (w *witness) story() (lines []string) {
+// take returns and clears the recorded events, as sorted lines of name and outcome. It omits FlushWritten and ProcessStarted,
+// which occur in every test.
+func (w *eventRecorder) take() (lines []string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, e := range w.list {
@@ -41,31 +41,31 @@ func (w *witness) story() (lines []string) {
 	return lines
 }
 
-// forget ends a story that nobody asks for.
-func (w *witness) forget() {
+// discard waits for running work and clears the recorded events.
+func (w *eventRecorder) discard() {
 	settle()
-	w.story()
+	w.take()
 }
 
-// tells compares a story.
-func (w *witness) tells(t *testing.T, what string, want ...string) {
+// expect waits for running work, then compares and clears the recorded events.
+func (w *eventRecorder) expect(t *testing.T, what string, want ...string) {
 	t.Helper()
 	settle()
 	slices.Sort(want)
-	if got := w.story(); !slices.Equal(got, want) {
+	if got := w.take(); !slices.Equal(got, want) {
 		t.Errorf("%s:\n%s\nwant\n%s", what, strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 }
 
 const (
-	commit = "turn.completed"
-	rested = "activation.pass_ended nothing_due"
-	news   = "broadcast.published"
-	stored = "message.enqueued"
+	commit    = "turn.completed"
+	passEnded = "activation.pass_ended nothing_due"
+	published = "broadcast.published"
+	stored    = "message.enqueued"
 )
 
-// What each story of a message is told as.
-func TestEventsOfMessages(t *testing.T) {
+// Each outcome of a message emits its own set of events.
+func TestMessagesEmitEvents(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(tn *actors.Turn[pad], _ *pad, line string) error {
 			switch line {
@@ -80,39 +80,39 @@ func TestEventsOfMessages(t *testing.T) {
 			}
 			return nil
 		})
-		w := &witness{}
-		cfg := calm(config(p))
-		cfg.Events, cfg.Mailbox, cfg.Attempts = w.hear, 2, 2
+		w := &eventRecorder{}
+		cfg := rarePolling(config(p))
+		cfg.Events, cfg.Mailbox, cfg.Attempts = w.receive, 2, 2
 		db := openStore(t)
 		rt := start(t, db, cfg)
 		p.ask(t, rt.Runtime, "a", "x")
-		w.tells(t, "a call", stored, commit, news, rested)
+		w.expect(t, "a call", stored, commit, published, passEnded)
 		if _, err := p.count.Ask(t.Context(), rt, p.Ref("a")); err != nil {
 			t.Fatal(err)
 		}
-		w.tells(t, "a query", stored, commit, rested)
+		w.expect(t, "a query", stored, commit, passEnded)
 		p.write.Ask(t.Context(), rt, p.Ref("a"), "reject")
-		w.tells(t, "a refusal", stored, "turn.rejected", rested)
+		w.expect(t, "a refusal", stored, "turn.rejected", passEnded)
 		p.ask(t, rt.Runtime, "a", "stumble")
-		w.tells(t, "a failed attempt", stored, "turn.retried", "activation.pass_ended retry", commit, news, rested)
+		w.expect(t, "a failed attempt", stored, "turn.retried", "activation.pass_ended retry", commit, published, passEnded)
 		p.write.Ask(t.Context(), rt, p.Ref("a"), "fail")
-		w.tells(t, "two failed attempts", stored, "turn.retried", "activation.pass_ended retry", "turn.failed", "dead_letter.written", rested)
+		w.expect(t, "two failed attempts", stored, "turn.retried", "activation.pass_ended retry", "turn.failed", "dead_letter.written", passEnded)
 		for range 2 {
 			p.tell(t, rt.Runtime, "a", "x", actors.IdempotencyKey("k"))
 			settle()
 		}
 		p.write.Tell(t.Context(), rt, p.Ref("a"), "y", actors.IdempotencyKey("k"))
-		w.tells(t, "one key three times", stored, commit, news, rested, "message.duplicate", "message.refused conflict")
+		w.expect(t, "one key three times", stored, commit, published, passEnded, "message.duplicate", "message.refused conflict")
 		pause(t, db, "pad", "a", true)
 		for range 3 {
 			p.write.Tell(t.Context(), rt, p.Ref("a"), "z")
 		}
-		w.tells(t, "a full mailbox", stored, stored, "message.refused full")
+		w.expect(t, "a full mailbox", stored, stored, "message.refused full")
 	})
 }
 
-// What the background says: an idle actor, an operator, the end.
-func TestEventsOfActors(t *testing.T) {
+// The release of an idle actor, an operator's actions and shutdown emit events.
+func TestActorLifecycleEmitsEvents(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(tn *actors.Turn[pad], _ *pad, line string) error {
 			if line == "wait" {
@@ -124,44 +124,44 @@ func TestEventsOfActors(t *testing.T) {
 			}
 			return nil
 		})
-		w := &witness{}
-		cfg := calm(config(p))
-		cfg.Events, cfg.Shutdown = w.hear, time.Second
+		w := &eventRecorder{}
+		cfg := rarePolling(config(p))
+		cfg.Events, cfg.Shutdown = w.receive, time.Second
 		rt := start(t, openStore(t), cfg)
 		p.ask(t, rt.Runtime, "a", "x")
-		w.forget()
+		w.discard()
 		time.Sleep(40 * time.Second)
-		w.tells(t, "an idle actor", "activation.released")
+		w.expect(t, "an idle actor", "activation.released")
 		a := actors.Address{Type: "pad", ID: "a"}
 		rt.Admin().Pause(t.Context(), a)
 		rt.Admin().Resume(t.Context(), a)
-		w.tells(t, "an operator", "actor.paused", "actor.resumed")
+		w.expect(t, "an operator", "actor.paused", "actor.resumed")
 		p.write.Ask(t.Context(), rt, p.Ref("a"), "fail")
-		w.forget()
+		w.discard()
 		if answers, err := rt.Admin().RetryAll(t.Context(), runtime.DeadLetterSelection{}); err != nil || len(answers) != 1 {
 			t.Fatal(answers, err)
 		}
-		w.tells(t, "a dead letter retried", "dead_letter.retried", "turn.failed", "dead_letter.written", rested)
+		w.expect(t, "a dead letter retried", "dead_letter.retried", "turn.failed", "dead_letter.written", passEnded)
 		if _, err := p.Ref("a").Destroy(t.Context(), rt); err != nil {
 			t.Fatal(err)
 		}
-		w.tells(t, "an actor destroyed", "actor.destroyed", "sweep.swept")
+		w.expect(t, "an actor destroyed", "actor.destroyed", "sweep.swept")
 		p.tell(t, rt.Runtime, "b", "wait")
-		w.forget()
+		w.discard()
 		if err := rt.end(); err != nil {
 			t.Error(err)
 		}
 		rt.Close()
-		w.tells(t, "a turn in flight at the end", "turn.handed_back", "activation.pass_ended shutdown", "process.stopped")
+		w.expect(t, "a turn in flight at the end", "turn.handed_back", "activation.pass_ended shutdown", "process.stopped")
 	})
 }
 
-// What outboxes say, and that an event has the words that identify what it is about.
-func TestEventsOfOutboxes(t *testing.T) {
+// Effects emit events whose fields identify the effect and its actor.
+func TestEffectsEmitEvents(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		o := defineOrders()
 		tries := 0
-		cfg := calm(o.config(func(_ context.Context, c actors.EffectCall[order]) (order, error) {
+		cfg := rarePolling(o.config(func(_ context.Context, c actors.EffectCall[order]) (order, error) {
 			if tries++; tries == 1 {
 				return order{}, errors.New("no")
 			}
@@ -170,8 +170,8 @@ func TestEventsOfOutboxes(t *testing.T) {
 			}
 			return c.In, nil
 		}))
-		w := &witness{}
-		cfg.Events = w.hear
+		w := &eventRecorder{}
+		cfg.Events = w.receive
 		rt := start(t, openStore(t), cfg)
 		o.ask(t, rt.Runtime, "a", 1)
 		time.Sleep(5 * time.Second)
@@ -186,13 +186,13 @@ func TestEventsOfOutboxes(t *testing.T) {
 			t.Errorf("effect.retried is %+v", e)
 		}
 		w.mu.Unlock()
-		w.tells(t, "an effect's second attempt", stored, commit, rested, "effect.retried", "effect.completed", commit, rested)
+		w.expect(t, "an effect's second attempt", stored, commit, passEnded, "effect.retried", "effect.completed", commit, passEnded)
 		o.ask(t, rt.Runtime, "a", 2)
-		w.tells(t, "an effect refused", stored, commit, rested, "effect.rejected", commit, rested)
+		w.expect(t, "an effect refused", stored, commit, passEnded, "effect.rejected", commit, passEnded)
 	})
 }
 
-// The list of events is closed: each has a level, a healthy run's are below Info, and the operators' page has all.
+// The list of events is fixed. The events of a healthy process are logged below Info, and docs/operations.md lists all events.
 func TestEventsAreListed(t *testing.T) {
 	names := runtime.EventNames()
 	if len(names) < 30 {

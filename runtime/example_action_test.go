@@ -22,7 +22,7 @@ type Sale struct {
 	Cents int    `json:"cents"`
 }
 
-// Sell takes the money, and has the sale written into the books by the same commit.
+// Sell takes the money, and enters the sale into the books in the same commit.
 func (c *Till) Sell(t *actors.Turn[Till], in Sale) (int, error) {
 	c.Cents += in.Cents
 	Enter.Stage(t, in)
@@ -43,7 +43,7 @@ func enter(ctx context.Context, tx *sql.Tx, c actors.Committing[Sale]) error {
 	return err
 }
 
-// Rows of the application's and the actor's state are written together, or not at all.
+// The application's rows and the actor's state are written together, or not at all.
 func ExampleConfig_commitAction() {
 	ctx := context.Background()
 	db, err := sqlite.Open(ctx, ":memory:")

@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// Jar holds so many biscuits.
+// Jar holds biscuits.
 type Jar struct {
 	Biscuits int `json:"biscuits"`
 }

@@ -15,14 +15,14 @@ var (
 	errUnclear = errors.Join(store.ErrUnclear, errors.New("connection reset"))
 )
 
-// faults is a store between a runtime and its database that can fail. One process has it; others may use the store
-// below it, whose Close and clock are shared.
-type faults struct {
+// faultyStore injects failures between one runtime and its database. Other runtimes may use the wrapped store, whose Close and
+// clock are shared.
+type faultyStore struct {
 	store.Store
 
 	mu     sync.Mutex
-	before func(*store.Flush) error // instead of the flush
-	after  func(*store.Flush) error // of the answer, after the flush
+	before func(*store.Flush) error // runs before the flush; an error prevents it
+	after  func(*store.Flush) error // runs after the flush; an error replaces its answer
 	gate   chan struct{}            // flushes wait until it is closed
 
 	finish  atomic.Pointer[error] // instead of the next flush that ends effects
@@ -30,14 +30,14 @@ type faults struct {
 	fences  []store.Fence // of every claim that a flush returned
 }
 
-func (f *faults) set(before, after func(*store.Flush) error) {
+func (f *faultyStore) set(before, after func(*store.Flush) error) {
 	f.mu.Lock()
 	f.before, f.after = before, after
 	f.mu.Unlock()
 }
 
-// hold lets flushes wait until release is called.
-func (f *faults) hold() (release func()) {
+// hold blocks flushes until release is called.
+func (f *faultyStore) hold() (release func()) {
 	gate := make(chan struct{})
 	f.mu.Lock()
 	f.gate = gate
@@ -50,7 +50,7 @@ func (f *faults) hold() (release func()) {
 	}
 }
 
-func (f *faults) Flush(ctx context.Context, b *store.Flush) error {
+func (f *faultyStore) Flush(ctx context.Context, b *store.Flush) error {
 	f.mu.Lock()
 	before, after, gate := f.before, f.after, f.gate
 	f.mu.Unlock()
@@ -86,17 +86,17 @@ func (f *faults) Flush(ctx context.Context, b *store.Flush) error {
 	return err
 }
 
-func (f *faults) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+func (f *faultyStore) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	if do := f.deliver.Swap(nil); do != nil {
 		(*do)()
 	}
 	return f.Store.Deliver(ctx, limit, mailboxCap, backoff)
 }
 
-// commits says whether a flush ends a turn.
+// commits reports whether a flush ends a turn.
 func commits(b *store.Flush) bool { return len(b.Commits) > 0 }
 
-// onceFor fails the first flush that is of the kind.
+// onceFor returns a hook that fails the first flush for which kind returns true.
 func onceFor(kind func(*store.Flush) bool, err error) func(*store.Flush) error {
 	var done atomic.Bool
 	return func(b *store.Flush) error {

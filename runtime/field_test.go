@@ -17,15 +17,15 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// D23: a thousand times, wherever actor code may be: each is one failed attempt (of a setup: none), the process lives,
-// the slot is free again, and there are as many goroutines as before.
-func TestD23_AThousandTimes(t *testing.T) {
+// D23: actor code panics up to a thousand times, in every place where it runs. Each panic is one failed attempt (none during
+// setup). The process survives, the worker slot is freed, and no goroutine leaks.
+func TestD23_PanicsInActorCodeLeakNothing(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var hook atomic.Value
 		hook.Store("")
 		x := defineTraps()
 		x.effect.MaxAttempts(1)
-		x.OnActivate(func(*trap, *actors.Activation) error { spring(hook.Load().(string), "hook"); return nil })
+		x.OnActivate(func(*trap, *actors.Activation) error { panicAt(hook.Load().(string), "hook"); return nil })
 		x.Migrate(1, func(s json.RawMessage) (json.RawMessage, error) { return s, nil })
 		cfg := config(x)
 		cfg.Workers, cfg.EffectWorkers, cfg.Attempts = 1, 1, 1
@@ -39,7 +39,7 @@ func TestD23_AThousandTimes(t *testing.T) {
 			return nil
 		}
 		cfg.Effects = []actors.Executor{x.effect.By(func(_ context.Context, c actors.EffectCall[string]) (string, error) {
-			spring(c.In, "effect")
+			panicAt(c.In, "effect")
 			return "", nil
 		})}
 		db := openStore(t)
@@ -53,7 +53,7 @@ func TestD23_AThousandTimes(t *testing.T) {
 		before := goruntime.NumGoroutine()
 		places := []string{"handler", "query", "observable", "marshal", "error text", "hook", "policy", "effect"}
 		ways := []string{"panic", "nil", "Goexit"}
-		times, failures := here(t).scale(200), 0
+		times, failures := databaseOf(t).scale(200), 0
 		if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 			times = 1000
 		}
@@ -79,7 +79,7 @@ func TestD23_AThousandTimes(t *testing.T) {
 				hook.Store("")
 				pass(2 * time.Second)
 				if _, err := x.set.Wait(ctx, rt, failed.Message); err != nil {
-					t.Fatalf("%d, %s, once it is mended: %v", i, how, err)
+					t.Fatalf("%d, %s, after the repair: %v", i, how, err)
 				}
 			case "effect":
 				if err := set(id, how); err != nil {
@@ -87,12 +87,12 @@ func TestD23_AThousandTimes(t *testing.T) {
 				}
 				settle()
 				select {
-				case f := <-x.heard:
+				case f := <-x.received:
 					if f.Attempts != 1 || f.Args != how {
-						t.Fatalf("%d, %s: the actor hears %+v", i, how, f)
+						t.Fatalf("%d, %s: the actor received %+v", i, how, f)
 					}
 				case <-time.After(time.Minute):
-					t.Fatalf("%d, %s: the actor hears nothing", i, how)
+					t.Fatalf("%d, %s: the actor received nothing", i, how)
 				}
 			default:
 				as[*actors.MessageFailed](t, set(id, how))
@@ -118,9 +118,9 @@ func TestD23_AThousandTimes(t *testing.T) {
 	})
 }
 
-// D15: every answer of the database takes twice as long as the time between renewals. A turn of ten minutes keeps its
-// lease, and no lease is asked for twice at a time.
-func TestD15_LateAnswers(t *testing.T) {
+// D15: every answer of the database takes twice as long as the time between renewals. A turn of ten minutes keeps its lease, and
+// no lease has two renewals in flight.
+func TestD15_LeaseSurvivesSlowRenewals(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		runs := 0
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, _ string) error {
@@ -132,7 +132,7 @@ func TestD15_LateAnswers(t *testing.T) {
 			return context.Cause(turn.Context())
 		})
 		db := openStore(t)
-		late := &faults{Store: db}
+		late := &faultyStore{Store: db}
 		cfg := config(p)
 		cfg.Lease, cfg.Renew, cfg.AskTimeout = 90*time.Second, 10*time.Second, 10*time.Minute
 		rounds := 0
@@ -164,9 +164,9 @@ func TestD15_LateAnswers(t *testing.T) {
 	})
 }
 
-// D16: a sole process sleeps past its leases, with reminders that come due meanwhile. It goes on by itself within
-// seconds, each reminder by its catch-up policy, and serves nothing that it does not own any more.
-func TestD16_SoleProcessThatSlept(t *testing.T) {
+// D16: a sole process sleeps past its leases, with reminders that come due meanwhile. It resumes within seconds, fires each
+// reminder according to its catch-up policy, and serves nothing that it does not own any more.
+func TestD16_SoleProcessCatchesUpAfterSleep(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var p *pads
 		p = definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
@@ -187,7 +187,7 @@ func TestD16_SoleProcessThatSlept(t *testing.T) {
 		rt := start(t, db, cfg)
 		p.ask(t, rt.Runtime, "a", "latest")
 		p.ask(t, rt.Runtime, "a", "all")
-		db.Offset(10*time.Minute + 30*time.Second) // as far as the database can tell
+		db.Offset(10*time.Minute + 30*time.Second) // to the database, the process has slept
 		pass(15 * time.Second)
 		count := func() (latest, all int) {
 			s, err := p.Ref("a").Snapshot(t.Context(), rt)
@@ -267,24 +267,24 @@ func TestD17_NothingAliasesTheState(t *testing.T) {
 }
 
 // D14 (c): every duration that contradicts another, is negative or too short is refused, with the relation to satisfy.
-func TestD14_ContradictingDurations(t *testing.T) {
+func TestD14_ContradictingDurationsAreRefused(t *testing.T) {
 	db := openStore(t)
 	for name, c := range map[string]struct {
 		change func(*runtime.Config)
 		says   string
 	}{
-		"lease 1 s, renewal 10 s":      {func(c *runtime.Config) { c.Lease, c.Renew = time.Second, 10*time.Second }, "Lease (1s) must be longer than Renew (10s)"},
-		"lease as long as renewal":     {func(c *runtime.Config) { c.Lease, c.Renew = time.Second, time.Second }, "Lease (1s) must be longer than Renew (1s)"},
-		"stale below the heartbeat":    {func(c *runtime.Config) { c.Stale, c.Heartbeat = time.Second, 2*time.Second }, "Stale (1s) must be at least twice Heartbeat (2s)"},
-		"stale as long as heartbeat":   {func(c *runtime.Config) { c.Stale, c.Heartbeat = time.Second, time.Second }, "Stale (1s) must be at least twice Heartbeat (1s)"},
-		"negative lease":               {func(c *runtime.Config) { c.Lease = -1 }, "Lease is -1ns, must be positive"},
-		"negative renewal":             {func(c *runtime.Config) { c.Renew = -1 }, "Renew is -1ns, must be positive"},
-		"negative heartbeat":           {func(c *runtime.Config) { c.Heartbeat = -1 }, "Heartbeat is -1ns, must be positive"},
-		"negative stale":               {func(c *runtime.Config) { c.Stale = -1 }, "Stale is -1ns, must be positive"},
-		"negative shutdown":            {func(c *runtime.Config) { c.Shutdown = -1 }, "Shutdown is -1ns, must be positive"},
-		"negative ask timeout":         {func(c *runtime.Config) { c.AskTimeout = -1 }, "AskTimeout is -1ns, must be positive"},
-		"negative poll":                {func(c *runtime.Config) { c.Poll = -1 }, "Poll is -1ns, must be positive"},
-		"retention below the patience": {func(c *runtime.Config) { c.MessageRetention, c.AskTimeout = time.Second, 2*time.Second }, "MessageRetention (1s) must be longer than AskTimeout (2s)"},
+		"lease 1 s, renewal 10 s":    {func(c *runtime.Config) { c.Lease, c.Renew = time.Second, 10*time.Second }, "Lease (1s) must be longer than Renew (10s)"},
+		"lease as long as renewal":   {func(c *runtime.Config) { c.Lease, c.Renew = time.Second, time.Second }, "Lease (1s) must be longer than Renew (1s)"},
+		"stale below the heartbeat":  {func(c *runtime.Config) { c.Stale, c.Heartbeat = time.Second, 2*time.Second }, "Stale (1s) must be at least twice Heartbeat (2s)"},
+		"stale as long as heartbeat": {func(c *runtime.Config) { c.Stale, c.Heartbeat = time.Second, time.Second }, "Stale (1s) must be at least twice Heartbeat (1s)"},
+		"negative lease":             {func(c *runtime.Config) { c.Lease = -1 }, "Lease is -1ns, must be positive"},
+		"negative renewal":           {func(c *runtime.Config) { c.Renew = -1 }, "Renew is -1ns, must be positive"},
+		"negative heartbeat":         {func(c *runtime.Config) { c.Heartbeat = -1 }, "Heartbeat is -1ns, must be positive"},
+		"negative stale":             {func(c *runtime.Config) { c.Stale = -1 }, "Stale is -1ns, must be positive"},
+		"negative shutdown":          {func(c *runtime.Config) { c.Shutdown = -1 }, "Shutdown is -1ns, must be positive"},
+		"negative ask timeout":       {func(c *runtime.Config) { c.AskTimeout = -1 }, "AskTimeout is -1ns, must be positive"},
+		"negative poll":              {func(c *runtime.Config) { c.Poll = -1 }, "Poll is -1ns, must be positive"},
+		"retention below AskTimeout": {func(c *runtime.Config) { c.MessageRetention, c.AskTimeout = time.Second, 2*time.Second }, "MessageRetention (1s) must be longer than AskTimeout (2s)"},
 	} {
 		cfg := config(definePads(nil))
 		c.change(&cfg)

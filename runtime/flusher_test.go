@@ -13,20 +13,20 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// wide is a store whose flushes take a while, and that has several at once.
-type wide struct {
+// parallelStore is a store that accepts several flushes at once, each of which takes a while.
+type parallelStore struct {
 	store.Store
 	t *testing.T
 
 	mu        sync.Mutex
 	instances map[string]string // by actor
-	under     map[string]bool   // instances in flushes under way
+	flushing  map[string]bool   // instances in running flushes
 	now, most int
 }
 
-func (w *wide) Flushes() int { return 3 }
+func (w *parallelStore) Flushes() int { return 3 }
 
-func (w *wide) Flush(ctx context.Context, f *store.Flush) error {
+func (w *parallelStore) Flush(ctx context.Context, f *store.Flush) error {
 	w.mu.Lock()
 	w.now++
 	w.most = max(w.most, w.now)
@@ -42,13 +42,13 @@ func (w *wide) Flush(ctx context.Context, f *store.Flush) error {
 	slices.Sort(about)
 	about = slices.Compact(about)
 	for _, id := range about {
-		if w.under[id] {
+		if w.flushing[id] {
 			w.t.Errorf("instance %s is in two flushes at once", id)
 		}
-		w.under[id] = true
+		w.flushing[id] = true
 	}
 	w.mu.Unlock()
-	time.Sleep(5 * time.Millisecond) // the bubble's
+	time.Sleep(5 * time.Millisecond) // on the bubble's clock
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	err := w.Store.Flush(ctx, f)
@@ -56,7 +56,7 @@ func (w *wide) Flush(ctx context.Context, f *store.Flush) error {
 		w.instances[e.Message.ActorID] = e.Message.Instance
 	}
 	for _, id := range about {
-		delete(w.under, id)
+		delete(w.flushing, id)
 	}
 	w.now--
 	return err
@@ -64,12 +64,12 @@ func (w *wide) Flush(ctx context.Context, f *store.Flush) error {
 
 // A store that writes more in parallel gets several flushes at once. Nothing of one actor is ever in two of them, so every
 // mailbox is processed in order (G5).
-func TestG5_FlushesBesideEachOtherShareNoActor(t *testing.T) {
+func TestG5_ConcurrentFlushesShareNoActor(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
-		db := &wide{Store: openStore(t), t: t, instances: map[string]string{}, under: map[string]bool{}}
+		db := &parallelStore{Store: openStore(t), t: t, instances: map[string]string{}, flushing: map[string]bool{}}
 		const over, each = 600, 3
-		cfg := calm(config(p))
+		cfg := rarePolling(config(p))
 		cfg.Workers = 1000
 		early := idle(t, db, cfg)
 		var want []string
@@ -94,15 +94,15 @@ func TestG5_FlushesBesideEachOtherShareNoActor(t *testing.T) {
 	})
 }
 
-// gate is a store whose flushes wait for each other and, while it is shut, for the test.
-type gate struct {
+// gatedStore records flushes and blocks them while it is closed.
+type gatedStore struct {
 	store.Store
 	mu      sync.Mutex
 	shut    chan struct{} // nil while it is open
 	flushes []*store.Flush
 }
 
-func (g *gate) close() (open func()) {
+func (g *gatedStore) close() (open func()) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	shut := make(chan struct{})
@@ -110,7 +110,7 @@ func (g *gate) close() (open func()) {
 	return func() { close(shut) }
 }
 
-func (g *gate) Flush(ctx context.Context, f *store.Flush) error {
+func (g *gatedStore) Flush(ctx context.Context, f *store.Flush) error {
 	g.mu.Lock()
 	shut := g.shut
 	g.flushes = append(g.flushes, f)
@@ -121,13 +121,13 @@ func (g *gate) Flush(ctx context.Context, f *store.Flush) error {
 	return g.Store.Flush(ctx, f)
 }
 
-// D36: a caller that gives up before the database was given its message takes it back, and is told so; one whose message
-// is on its way is told its name.
+// D36: if a caller gives up before its message is sent to the database, the message is withdrawn and the error reports that. If
+// the message is already in flight, the error has its id.
 func TestD36_CallersThatGiveUpTakeTheirMessagesBack(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
-		db := &gate{Store: openStore(t)}
-		rt := start(t, db, calm(config(p)))
+		db := &gatedStore{Store: openStore(t)}
+		rt := start(t, db, rarePolling(config(p)))
 		p.ask(t, rt.Runtime, "a", "before")
 		settle()
 		open := db.close()
@@ -138,25 +138,25 @@ func TestD36_CallersThatGiveUpTakeTheirMessagesBack(t *testing.T) {
 			return err
 		}
 		if late := as[*actors.AskTimeout](t, give("on its way")); late.Message.ID == "" {
-			t.Error("the message that is on its way has no name")
+			t.Error("the message in flight has no id")
 		}
 		for range 300 {
 			err := give("waiting")
 			if back := as[*actors.Withdrawn](t, err); back.Waited != time.Second || !errors.Is(err, context.DeadlineExceeded) || errors.Is(err, actors.ErrOutcomeUnknown) {
-				t.Fatalf("%v after %v, want the end of its patience after a second and a definite outcome", err, back.Waited)
+				t.Fatalf("%v after %v, want a timeout after a second and a definite outcome", err, back.Waited)
 			}
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
-		_, told := p.write.Tell(ctx, rt, p.Ref("a"), "waiting")
-		as[*actors.Withdrawn](t, told)
+		_, tellErr := p.write.Tell(ctx, rt, p.Ref("a"), "waiting")
+		as[*actors.Withdrawn](t, tellErr)
 		open()
 		p.ask(t, rt.Runtime, "a", "after")
 		p.expect(t, rt.Runtime, "a", "before", "on its way", "after")
 	})
 }
 
-// If more waits than a flush holds, ends of turns and renewals go before new messages, which keep a part of the room (D36).
+// If more writes wait than fit in a flush, commits and renewals go first. New messages keep a share of each flush (D36).
 func TestD36_TurnsDoNotWaitBehindACrowdOfCallers(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		release := make(chan struct{})
@@ -166,8 +166,8 @@ func TestD36_TurnsDoNotWaitBehindACrowdOfCallers(t *testing.T) {
 			}
 			return nil
 		})
-		db := &gate{Store: openStore(t)}
-		rt := start(t, db, calm(config(p)))
+		db := &gatedStore{Store: openStore(t)}
+		rt := start(t, db, rarePolling(config(p)))
 		var all sync.WaitGroup
 		for a := range 3 {
 			all.Go(func() { p.ask(t, rt.Runtime, fmt.Sprint("patient ", a), "long") })
@@ -184,7 +184,7 @@ func TestD36_TurnsDoNotWaitBehindACrowdOfCallers(t *testing.T) {
 		all.Wait()
 		second := db.flushes[1]
 		if len(second.Commits) < 3 || len(second.Enqueues) < 64 {
-			t.Errorf("after the one under way a flush with %d ends of turns and %d new messages, want 3 and a quarter of 256 at least", len(second.Commits), len(second.Enqueues))
+			t.Errorf("the second flush has %d commits and %d new messages, want 3 and a quarter of 256 at least", len(second.Commits), len(second.Enqueues))
 		}
 	})
 }

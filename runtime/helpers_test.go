@@ -32,7 +32,7 @@ type pads struct {
 	size  *actors.SharedType[pad, int]
 }
 
-// script is what a pad does before it writes a line; an error is the turn's.
+// script runs before a pad writes a line. The turn returns its error.
 type script func(t *actors.Turn[pad], p *pad, line string) error
 
 func definePads(do script) *pads {
@@ -93,13 +93,13 @@ func patient(types ...actors.AnyType) runtime.Config {
 	return cfg
 }
 
-// calm is cfg for a test in which hours pass: it asks the database for anything once in minutes.
-func calm(cfg runtime.Config) runtime.Config {
+// rarePolling adapts cfg to a test in which hours pass: polls, heartbeats and recovery are minutes apart.
+func rarePolling(cfg runtime.Config) runtime.Config {
 	cfg.Poll, cfg.Heartbeat, cfg.Stale = time.Minute, 5*time.Minute, 15*time.Minute
 	return runtime.RecoverEvery(cfg, 5*time.Minute)
 }
 
-// pause stops an actor, or lets it go on.
+// pause pauses or resumes an actor.
 func pause(t *testing.T, db store.Store, typ, id string, paused bool) {
 	t.Helper()
 	if o, err := db.Pause(t.Context(), actors.Address{Type: typ, ID: id}, paused); err != nil || o != store.Done {
@@ -107,7 +107,7 @@ func pause(t *testing.T, db store.Store, typ, id string, paused bool) {
 	}
 }
 
-// process is a runtime as a process of its own would have it.
+// process is a running runtime that stands for a separate process.
 type process struct {
 	*runtime.Runtime
 	stop  context.CancelFunc
@@ -162,7 +162,7 @@ func run(t *testing.T, rt *runtime.Runtime) *process {
 	return p
 }
 
-// record is a list that several goroutines add to.
+// record is a list that is safe for concurrent use.
 type record struct {
 	mu   sync.Mutex
 	list []string
@@ -187,7 +187,7 @@ func (r *record) expect(t *testing.T, what string, want ...string) {
 	}
 }
 
-// as is errors.AsType that fails the test.
+// as returns err as an E, or fails the test.
 func as[E error](t *testing.T, err error) E {
 	t.Helper()
 	e, ok := errors.AsType[E](err)

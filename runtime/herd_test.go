@@ -13,8 +13,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// stated is a number that a case states, or without LOCKSTEP_TEST_FULL=1 a smaller one; either is logged.
-func stated(t *testing.T, what string, full, scaled int) int {
+// caseSize logs and returns the size of a test: full, which the case specifies, if LOCKSTEP_TEST_FULL is 1, and otherwise scaled.
+func caseSize(t *testing.T, what string, full, scaled int) int {
 	t.Helper()
 	n := scaled
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
@@ -24,18 +24,18 @@ func stated(t *testing.T, what string, full, scaled int) int {
 	return n
 }
 
-// D18: with polling set to an hour, messages that two processes send around the moment at which the actor's owner, now the
-// one and now the other, lets it go run at once, each once and in order.
-func TestD18_TwoProcessesAroundTheIdleTimeout(t *testing.T) {
+// D18: two processes take turns as an actor's owner, and send messages around the moment at which it is released as idle. Each
+// message runs promptly, once and in order, with polling set to an hour.
+func TestD18_IdleTimeoutLosesNoWakeUpAcrossProcesses(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
 		b := &bus.InProcess{}
 		cfg := hourly(b, p)
 		cfg.Idle = 10 * time.Millisecond
-		both := [2]*process{start(t, &deaf{Store: db}, cfg), start(t, &deaf{Store: db}, cfg)}
+		both := [2]*process{start(t, &pollingStore{Store: db}, cfg), start(t, &pollingStore{Store: db}, cfg)}
 		pass(time.Second)
-		n := stated(t, "messages", 10_000, here(t).scale(600))
+		n := caseSize(t, "messages", 10_000, databaseOf(t).scale(600))
 		var want []string
 		for i := range n {
 			begun := time.Now()
@@ -53,57 +53,57 @@ func TestD18_TwoProcessesAroundTheIdleTimeout(t *testing.T) {
 	})
 }
 
-// member is the store of one process of a herd: it counts how often that looks for messages.
-type member struct {
-	deaf
+// scanCounter is the store of one process. It counts that process's scans for messages.
+type scanCounter struct {
+	pollingStore
 	scans atomic.Int64
 }
 
-func (m *member) Flush(ctx context.Context, f *store.Flush) error {
+func (m *scanCounter) Flush(ctx context.Context, f *store.Flush) error {
 	if len(f.Scans) > 0 {
 		m.scans.Add(1)
 	}
-	return m.deaf.Flush(ctx, f)
+	return m.pollingStore.Flush(ctx, f)
 }
 
-// overheard is a bus that counts what arrives at one process.
-type overheard struct {
+// receiveCounter is a bus that counts the notifications that one process receives.
+type receiveCounter struct {
 	*bus.InProcess
-	heard atomic.Int64
+	received atomic.Int64
 }
 
-func (o *overheard) Listen(ctx context.Context, hear func(string, []bus.Hint)) error {
+func (o *receiveCounter) Listen(ctx context.Context, receive func(string, []bus.Hint)) error {
 	return o.InProcess.Listen(ctx, func(from string, hints []bus.Hint) {
-		o.heard.Add(1)
-		hear(from, hints)
+		o.received.Add(1)
+		receive(from, hints)
 	})
 }
 
-// D38 (b): a thousand messages a second for eight processes: how often each asks what is due and looks for messages goes by
-// time and not by how many messages there are, and all of them run, once.
-func TestD38_EightProcessesAreWokenByTime(t *testing.T) {
+// D38 (b): eight processes get a thousand messages a second. Their Due queries and scans grow with the elapsed time, not with the
+// number of messages. Every message runs once.
+func TestD38_WakeUpsDoNotGrowWithMessages(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var ran atomic.Int64
 		p := definePads(func(*actors.Turn[pad], *pad, string) error { ran.Add(1); return nil })
 		db := openStore(t)
 		b := &bus.InProcess{}
-		var herd [8]*member
-		var ears [8]*overheard
+		var herd [8]*scanCounter
+		var listeners [8]*receiveCounter
 		for i := range herd {
-			herd[i] = &member{deaf: deaf{Store: db}}
-			ears[i] = &overheard{InProcess: b}
-			start(t, herd[i], hourly(ears[i], p))
+			herd[i] = &scanCounter{pollingStore: pollingStore{Store: db}}
+			listeners[i] = &receiveCounter{InProcess: b}
+			start(t, herd[i], hourly(listeners[i], p))
 		}
-		client := idle(t, &deaf{Store: db}, hourly(b, p))
+		client := idle(t, &pollingStore{Store: db}, hourly(b, p))
 		pass(time.Second)
 		for _, m := range herd {
 			m.scans.Store(0)
-			m.questions.Store(0)
+			m.dueCalls.Store(0)
 		}
-		for _, ear := range ears {
-			ear.heard.Store(0)
+		for _, listener := range listeners {
+			listener.received.Store(0)
 		}
-		n := stated(t, "messages", 10_000, here(t).scale(1_000))
+		n := caseSize(t, "messages", 10_000, databaseOf(t).scale(1_000))
 		begun := time.Now()
 		for i := range n {
 			p.tell(t, client, fmt.Sprint(i), "x")
@@ -111,17 +111,17 @@ func TestD38_EightProcessesAreWokenByTime(t *testing.T) {
 		}
 		pass(time.Second)
 		windows := int64(time.Since(begun)/bus.Window) + 1
-		var scans, questions, heard int64
+		var scans, dueCalls, received int64
 		for i, m := range herd {
-			scans, questions, heard = max(scans, m.scans.Load()), max(questions, m.questions.Load()), max(heard, ears[i].heard.Load())
-			if m.scans.Load() > 2*windows || m.questions.Load() > 2*windows {
-				t.Errorf("process %d looked %d times for messages and asked %d times what is due in %d windows of %v", i, m.scans.Load(), m.questions.Load(), windows, bus.Window)
+			scans, dueCalls, received = max(scans, m.scans.Load()), max(dueCalls, m.dueCalls.Load()), max(received, listeners[i].received.Load())
+			if m.scans.Load() > 2*windows || m.dueCalls.Load() > 2*windows {
+				t.Errorf("process %d looked %d times for messages and asked %d times what is due in %d windows of %v", i, m.scans.Load(), m.dueCalls.Load(), windows, bus.Window)
 			}
 		}
-		if heard > 10*windows { // one packet a window of each who has something to tell
-			t.Errorf("a process was notified %d times in %d windows", heard, windows)
+		if received > 10*windows { // one packet per window from each publisher
+			t.Errorf("a process was notified %d times in %d windows", received, windows)
 		}
-		t.Logf("in %d windows a process was notified at most %d times, looked %d times for messages and asked %d times what is due", windows, heard, scans, questions)
+		t.Logf("in %d windows a process was notified at most %d times, looked %d times for messages and asked %d times what is due", windows, received, scans, dueCalls)
 		if got := ran.Load(); got != int64(n) {
 			t.Errorf("%d turns of %d messages", got, n)
 		}

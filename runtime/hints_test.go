@@ -16,22 +16,22 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// deaf is a store that cannot tell of others: only a bus or a poll can.
-type deaf struct {
+// pollingStore has no change counter, so only a bus or a poll reveals the commits of other processes.
+type pollingStore struct {
 	store.Store
-	messages  atomic.Int64 // reads of messages
-	questions atomic.Int64 // of what is due
+	messages atomic.Int64 // reads of messages
+	dueCalls atomic.Int64 // calls of Due
 }
 
-func (d *deaf) Changes(context.Context) (int64, error) { return -1, nil }
+func (d *pollingStore) Changes(context.Context) (int64, error) { return -1, nil }
 
-func (d *deaf) Message(ctx context.Context, id string) (store.Message, string, store.Outcome, error) {
+func (d *pollingStore) Message(ctx context.Context, id string) (store.Message, string, store.Outcome, error) {
 	d.messages.Add(1)
 	return d.Store.Message(ctx, id)
 }
 
-func (d *deaf) Due(ctx context.Context, types, effects []string) (store.Due, error) {
-	d.questions.Add(1)
+func (d *pollingStore) Due(ctx context.Context, types, effects []string) (store.Due, error) {
+	d.dueCalls.Add(1)
 	return d.Store.Due(ctx, types, effects)
 }
 
@@ -48,11 +48,11 @@ func TestAHintWakesTheWorkers(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
 		b := &bus.InProcess{}
-		start(t, &deaf{Store: db}, hourly(b, p))
-		other := idle(t, &deaf{Store: db}, hourly(nil, p))
-		pass(time.Second) // the first look is over
+		start(t, &pollingStore{Store: db}, hourly(b, p))
+		other := idle(t, &pollingStore{Store: db}, hourly(nil, p))
+		pass(time.Second) // the first poll is over
 		m := p.tell(t, other, "a", "x")
-		pass(30 * time.Second) // soon the other one would be thought dead, where only beats tell
+		pass(30 * time.Second) // not longer: without process locks, the idle process would soon count as dead
 		p.expect(t, other, "a")
 		b.Publish("other", bus.Hint{Kind: bus.Messages, Name: m.Type})
 		pass(time.Second)
@@ -60,17 +60,16 @@ func TestAHintWakesTheWorkers(t *testing.T) {
 	})
 }
 
-// D18, D38: whatever waits for another process is begun, and whoever waits for another's end hears of it, with polling
-// set to an hour: messages to an actor that is active elsewhere, one that is not due yet, calls on an actor that another
-// process destroys.
+// D18, D38: work and results pass between processes promptly, with polling set to an hour. This covers messages to an actor that
+// is active elsewhere, a delayed message, and a call to an actor that another process destroys.
 func TestD18_NothingWaitsForThePoll(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
 		b := &bus.InProcess{}
-		one := start(t, &deaf{Store: db}, hourly(b, p))
-		two := start(t, &deaf{Store: db}, hourly(b, p))
-		client := idle(t, &deaf{Store: db}, hourly(b, p))
+		one := start(t, &pollingStore{Store: db}, hourly(b, p))
+		two := start(t, &pollingStore{Store: db}, hourly(b, p))
+		client := idle(t, &pollingStore{Store: db}, hourly(b, p))
 		pass(time.Second)
 		soon := func(what string, f func()) {
 			t.Helper()
@@ -100,7 +99,7 @@ func TestD18_NothingWaitsForThePoll(t *testing.T) {
 			waits <- err
 		}()
 		pass(time.Second)
-		soon("to hear of the end of its actor", func() {
+		soon("notifying the caller of a destroyed actor", func() {
 			if _, err := p.Ref("a").Destroy(t.Context(), one); err != nil {
 				t.Fatal(err)
 			}
@@ -109,21 +108,21 @@ func TestD18_NothingWaitsForThePoll(t *testing.T) {
 	})
 }
 
-// D38 (b): however many hints come, the database is asked what is due once a window, and waiting calls read their
-// messages once a second, or when it is theirs that ended.
+// D38 (b): however many hints arrive, a process queries for due work once per window. A waiting call reads its message once a
+// second, or when a hint names that message.
 func TestD38_HintsDoNotMultiplyReads(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
 		b := &bus.InProcess{}
-		counted := &deaf{Store: db}
+		counted := &pollingStore{Store: db}
 		rt := start(t, counted, hourly(b, p))
 		pass(time.Second)
 		p.tell(t, rt.Runtime, "a", "first")
 		pause(t, db, "pad", "a", true)
 		go p.write.Ask(t.Context(), rt.Runtime, p.Ref("a"), "x") // ends with the test
 		pass(time.Second)
-		messages, questions := counted.messages.Load(), counted.questions.Load()
+		messages, dueCalls := counted.messages.Load(), counted.dueCalls.Load()
 		for i := range 10_000 {
 			b.Publish("other", bus.Hint{Kind: bus.Messages, Name: "pad"}, bus.Hint{Kind: bus.Ended, ID: fmt.Sprint(i)})
 			pass(time.Millisecond)
@@ -131,7 +130,7 @@ func TestD38_HintsDoNotMultiplyReads(t *testing.T) {
 		if n := counted.messages.Load() - messages; n != 0 {
 			t.Errorf("%d reads for 10,000 ends of other messages, want none", n)
 		}
-		if n := counted.questions.Load() - questions; n < 10 || n > 502 {
+		if n := counted.dueCalls.Load() - dueCalls; n < 10 || n > 502 {
 			t.Errorf("asked %d times what is due in 10 s of hints, want at most once in %v", n, bus.Window)
 		}
 		for range 10_000 {
@@ -140,24 +139,24 @@ func TestD38_HintsDoNotMultiplyReads(t *testing.T) {
 		}
 		pass(2 * time.Second)
 		if n := counted.messages.Load() - messages; n < 2 || n > 13 {
-			t.Errorf("%d reads for 10 s of ends without a name, want about one a second", n)
+			t.Errorf("%d reads for 10 s of Ended hints without an id, want about one a second", n)
 		}
-		questions = counted.questions.Load()
+		dueCalls = counted.dueCalls.Load()
 		b.Publish("other", bus.Hint{Kind: bus.Messages, Name: "unknown"}, bus.Hint{Kind: bus.Effects, Name: "unknown"})
 		pass(time.Second)
-		if n := counted.questions.Load() - questions; n != 0 {
+		if n := counted.dueCalls.Load() - dueCalls; n != 0 {
 			t.Errorf("asked %d times because of work that this process cannot do", n)
 		}
 	})
 }
 
-// counter is a bus that counts what is published.
-type counter struct {
+// publishCounter is a bus that counts what is published.
+type publishCounter struct {
 	mu  sync.Mutex
 	all map[bus.Kind]int
 }
 
-func (c *counter) Publish(_ string, hints ...bus.Hint) {
+func (c *publishCounter) Publish(_ string, hints ...bus.Hint) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, h := range hints {
@@ -165,16 +164,16 @@ func (c *counter) Publish(_ string, hints ...bus.Hint) {
 	}
 }
 
-func (c *counter) Listen(ctx context.Context, _ func(string, []bus.Hint)) error {
+func (c *publishCounter) Listen(ctx context.Context, _ func(string, []bus.Hint)) error {
 	<-ctx.Done()
 	return nil
 }
 
-// D38: a process that does everything itself tells others only what their pages show.
-func TestD38_OwnWorkIsNotTold(t *testing.T) {
+// D38: a process that does all work itself publishes only broadcast hints, which the pages of other processes need.
+func TestD38_LocalWorkPublishesOnlyBroadcastHints(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
-		c := &counter{all: map[bus.Kind]int{}}
+		c := &publishCounter{all: map[bus.Kind]int{}}
 		rt := start(t, openStore(t), hourly(c, p))
 		for range 50 {
 			p.ask(t, rt.Runtime, "a", "x")
@@ -183,24 +182,24 @@ func TestD38_OwnWorkIsNotTold(t *testing.T) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		if c.all[bus.Broadcast] != 50 || len(c.all) != 1 {
-			t.Errorf("told %v, want 50 times news", c.all)
+			t.Errorf("published %v, want only 50 broadcast hints", c.all)
 		}
 	})
 }
 
-// A hub follows the broadcasts of other processes: each as one that covers nothing by itself.
-func TestFollowHearsOfOtherProcesses(t *testing.T) {
+// Follow receives the broadcasts of other processes. They have no names or values and cover no range of revisions.
+func TestFollowReceivesBroadcastsOfOtherProcesses(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
 		b := &bus.InProcess{}
-		one, two := start(t, &deaf{Store: db}, hourly(b, p)), start(t, &deaf{Store: db}, hourly(b, p))
+		one, two := start(t, &pollingStore{Store: db}, hourly(b, p)), start(t, &pollingStore{Store: db}, hourly(b, p))
 		pass(time.Second)
 		var mu sync.Mutex
-		var heard []actors.Broadcast
+		var received []actors.Broadcast
 		stop := two.Follow(func(b actors.Broadcast) {
 			mu.Lock()
-			heard = append(heard, b)
+			received = append(received, b)
 			mu.Unlock()
 		})
 		defer stop()
@@ -212,12 +211,12 @@ func TestFollowHearsOfOtherProcesses(t *testing.T) {
 		}
 		mu.Lock()
 		defer mu.Unlock()
-		if len(heard) != 1 {
-			t.Fatalf("heard %d broadcasts, want one", len(heard))
+		if len(received) != 1 {
+			t.Fatalf("received %d broadcasts, want one", len(received))
 		}
-		h := heard[0]
+		h := received[0]
 		if h.Actor.ID != "a" || h.Instance != snap.Instance || h.Revision != snap.Broadcast || h.Previous != h.Revision || len(h.Values)+len(h.Names) > 0 {
-			t.Errorf("heard %+v of %+v", h, snap.Stamp)
+			t.Errorf("received %+v of %+v", h, snap.Stamp)
 		}
 	})
 }
@@ -256,8 +255,8 @@ func (l *lines) count(s string) int {
 	return strings.Count(l.text.String(), s)
 }
 
-// Several processes without a bus say so once; one alone, or with a bus, says nothing.
-func TestPollingOnlyIsSaidOnce(t *testing.T) {
+// A process without a bus logs that once if there are other processes. With a bus, or alone, it does not.
+func TestMissingBusIsLoggedOnce(t *testing.T) {
 	for _, fleet := range []bool{false, true} {
 		for _, b := range []runtime.Bus{nil, &bus.InProcess{}} {
 			t.Run(fmt.Sprintf("fleet=%v,bus=%v", fleet, b != nil), func(t *testing.T) {
@@ -280,7 +279,7 @@ func TestPollingOnlyIsSaidOnce(t *testing.T) {
 						want = 1
 					}
 					if n := log.count("no bus is configured"); n != want {
-						t.Errorf("said %d times, want %d", n, want)
+						t.Errorf("logged %d times, want %d", n, want)
 					}
 				})
 			})

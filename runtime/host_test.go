@@ -15,51 +15,51 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// hosted is an application's transaction on any of the databases; the places of arguments are question marks.
-type hosted interface {
+// appTx is an application's transaction on any of the databases. Placeholders are question marks.
+type appTx interface {
 	Exec(ctx context.Context, statement string, args ...any) error
 	Texts(ctx context.Context, query string, args ...any) ([]string, error)
-	Leave(ctx context.Context, query string) error // with its rows open
+	Leave(ctx context.Context, query string) error // runs a query and leaves its rows open
 	Commit(context.Context) error
 	Rollback(context.Context) error
 	Tx() actors.Tx
 }
 
-// action is the executor of a commit action on a test's database.
-func action[S, In any](t *testing.T, a *actors.CommitActionType[S, In], do func(ctx context.Context, tx hosted, c actors.Committing[In]) error) actors.CommitExecutor {
+// action returns the executor of a commit action on a test's database.
+func action[S, In any](t *testing.T, a *actors.CommitActionType[S, In], do func(ctx context.Context, tx appTx, c actors.Committing[In]) error) actors.CommitExecutor {
 	t.Helper()
 	inSQL := func(as func(*sql.Tx) actors.Tx) func(context.Context, *sql.Tx, actors.Committing[In]) error {
 		if do == nil {
 			return nil
 		}
 		return func(ctx context.Context, tx *sql.Tx, c actors.Committing[In]) error {
-			return do(ctx, sqlHosted{tx, as}, c)
+			return do(ctx, sqlAppTx{tx, as}, c)
 		}
 	}
-	switch here(t) {
+	switch databaseOf(t) {
 	case inMySQL:
 		return mysql.Action(a, inSQL(mysql.Tx))
 	case inPostgres:
 		if do == nil {
 			return postgres.Action[S, In](a, nil)
 		}
-		return postgres.Action(a, func(ctx context.Context, tx pgx.Tx, c actors.Committing[In]) error { return do(ctx, pgxHosted{tx}, c) })
+		return postgres.Action(a, func(ctx context.Context, tx pgx.Tx, c actors.Committing[In]) error { return do(ctx, pgxAppTx{tx}, c) })
 	default:
 		return sqlite.Action(a, inSQL(sqlite.Tx))
 	}
 }
 
-type sqlHosted struct {
+type sqlAppTx struct {
 	tx *sql.Tx
 	as func(*sql.Tx) actors.Tx
 }
 
-func (h sqlHosted) Exec(ctx context.Context, statement string, args ...any) error {
+func (h sqlAppTx) Exec(ctx context.Context, statement string, args ...any) error {
 	_, err := h.tx.ExecContext(ctx, statement, args...)
 	return err
 }
 
-func (h sqlHosted) Texts(ctx context.Context, query string, args ...any) (list []string, err error) {
+func (h sqlAppTx) Texts(ctx context.Context, query string, args ...any) (list []string, err error) {
 	rows, err := h.tx.QueryContext(ctx, query, args...)
 	if err != nil {
 		return nil, err
@@ -75,18 +75,18 @@ func (h sqlHosted) Texts(ctx context.Context, query string, args ...any) (list [
 	return list, rows.Err()
 }
 
-func (h sqlHosted) Leave(ctx context.Context, query string) error {
+func (h sqlAppTx) Leave(ctx context.Context, query string) error {
 	_, err := h.tx.QueryContext(ctx, query)
 	return err
 }
 
-func (h sqlHosted) Commit(context.Context) error   { return h.tx.Commit() }
-func (h sqlHosted) Rollback(context.Context) error { return h.tx.Rollback() }
-func (h sqlHosted) Tx() actors.Tx                  { return h.as(h.tx) }
+func (h sqlAppTx) Commit(context.Context) error   { return h.tx.Commit() }
+func (h sqlAppTx) Rollback(context.Context) error { return h.tx.Rollback() }
+func (h sqlAppTx) Tx() actors.Tx                  { return h.as(h.tx) }
 
-type pgxHosted struct{ tx pgx.Tx }
+type pgxAppTx struct{ tx pgx.Tx }
 
-// numbered is a statement in the way of PostgreSQL.
+// numbered replaces question marks with PostgreSQL's numbered placeholders.
 func numbered(statement string) string {
 	var b strings.Builder
 	for i, part := range strings.Split(statement, "?") {
@@ -98,12 +98,12 @@ func numbered(statement string) string {
 	return b.String()
 }
 
-func (h pgxHosted) Exec(ctx context.Context, statement string, args ...any) error {
+func (h pgxAppTx) Exec(ctx context.Context, statement string, args ...any) error {
 	_, err := h.tx.Exec(ctx, numbered(statement), args...)
 	return err
 }
 
-func (h pgxHosted) Texts(ctx context.Context, query string, args ...any) ([]string, error) {
+func (h pgxAppTx) Texts(ctx context.Context, query string, args ...any) ([]string, error) {
 	rows, err := h.tx.Query(ctx, numbered(query), args...)
 	if err != nil {
 		return nil, err
@@ -111,11 +111,11 @@ func (h pgxHosted) Texts(ctx context.Context, query string, args ...any) ([]stri
 	return pgx.CollectRows(rows, pgx.RowTo[string])
 }
 
-func (h pgxHosted) Leave(ctx context.Context, query string) error {
+func (h pgxAppTx) Leave(ctx context.Context, query string) error {
 	_, err := h.tx.Query(ctx, query)
 	return err
 }
 
-func (h pgxHosted) Commit(ctx context.Context) error   { return h.tx.Commit(ctx) }
-func (h pgxHosted) Rollback(ctx context.Context) error { return h.tx.Rollback(ctx) }
-func (h pgxHosted) Tx() actors.Tx                      { return postgres.Tx(h.tx) }
+func (h pgxAppTx) Commit(ctx context.Context) error   { return h.tx.Commit(ctx) }
+func (h pgxAppTx) Rollback(ctx context.Context) error { return h.tx.Rollback(ctx) }
+func (h pgxAppTx) Tx() actors.Tx                      { return postgres.Tx(h.tx) }

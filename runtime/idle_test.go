@@ -33,6 +33,6 @@ func TestIdleProcessAsksLittle(t *testing.T) {
 		pass(time.Second)
 		minute("100 actors are cached", 800+6*300, 5+6)
 		pass(20 * time.Minute)
-		minute("they are no more", 800, 5)
+		minute("the cache is empty again", 800, 5)
 	})
 }

@@ -163,7 +163,7 @@ func TestO11_JournalEntriesAreSmallAndExpire(t *testing.T) {
 		put, cfg := defineSafe()
 		cfg.Journal = map[string]runtime.Journal{"safe": {Age: time.Minute}}
 		db := openStore(t)
-		rt := start(t, db, calm(cfg)).Runtime
+		rt := start(t, db, rarePolling(cfg)).Runtime
 		putValue(t, rt, put, []int{1, 2, 3, 4})
 		putValue(t, rt, put, []int{2, 3, 4, 5})
 		if got := fmt.Sprintf("%s", expectStateAt(t, rt, 0, `{"value":[2,3,4,5]}`).Changes); got != "[{value.0 1 } {value.3  5}]" {

@@ -17,7 +17,7 @@ import (
 
 // G6, D10: over the life of an incarnation every claim has a higher generation and a token of its own, however the
 // lease ended.
-func TestG6_GenerationGrowsForEver(t *testing.T) {
+func TestG6_GenerationGrowsWithEveryClaim(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		fail := true
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
@@ -27,7 +27,7 @@ func TestG6_GenerationGrowsForEver(t *testing.T) {
 			}
 			return nil
 		})
-		db := &faults{Store: openStore(t)}
+		db := &faultyStore{Store: openStore(t)}
 		cfg := config(p)
 		cfg.PassMessages = 2
 		first := start(t, db, cfg)
@@ -65,8 +65,8 @@ func TestG6_GenerationGrowsForEver(t *testing.T) {
 	})
 }
 
-// G7, G8, D09 (second form), D16: an owner whose commit waits until its lease is over, and another has taken over,
-// writes nothing; its turn hears of it, and it serves nothing that it no longer owns.
+// G7, G8, D09 (second form), D16: an owner writes nothing if its commit is delayed until its lease has expired and another
+// process has taken over. Its turn's context is cancelled, and it serves nothing that it no longer owns.
 func TestG7_StaleOwnerWritesNothing(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var p *pads
@@ -82,7 +82,7 @@ func TestG7_StaleOwnerWritesNothing(t *testing.T) {
 			return nil
 		})
 		db := openStore(t)
-		cut := &faults{Store: db}
+		cut := &faultyStore{Store: db}
 		cfg := config(p)
 		cfg.Lease, cfg.Renew = 3*time.Second, time.Second
 		stale := start(t, cut, cfg)
@@ -110,11 +110,11 @@ func TestG7_StaleOwnerWritesNothing(t *testing.T) {
 }
 
 // D16: an idle owner that slept past its lease serves what the other committed meanwhile.
-func TestD16_IdleOwnerThatSlept(t *testing.T) {
+func TestD16_IdleOwnerSeesNewStateAfterSleep(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
-		cut := &faults{Store: db}
+		cut := &faultyStore{Store: db}
 		cfg := config(p)
 		cfg.Lease, cfg.Renew, cfg.Idle = 3*time.Second, time.Second, time.Hour
 		sleeper, other := start(t, cut, cfg), start(t, db, cfg)
@@ -131,7 +131,7 @@ func TestD16_IdleOwnerThatSlept(t *testing.T) {
 }
 
 // D16: a database clock that jumps ahead ends leases at once; both owners go on, and nothing is lost or doubled.
-func TestD16_ClockJump(t *testing.T) {
+func TestD16_ClockJumpLosesAndRepeatsNothing(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -166,7 +166,7 @@ func TestG9_LongTurnIsRenewed(t *testing.T) {
 			return context.Cause(turn.Context())
 		})
 		db := openStore(t)
-		weak := &faults{Store: db}
+		weak := &faultyStore{Store: db}
 		renewals := 0
 		weak.set(func(b *store.Flush) error {
 			if len(b.Renewals) > 0 {
@@ -191,7 +191,8 @@ func TestG9_LongTurnIsRenewed(t *testing.T) {
 	})
 }
 
-// What this build cannot set up goes back without an attempt (G10). Others are not starved, and another build takes it.
+// A message that this build cannot set up is given back without counting an attempt (G10). Other actors are not starved, and
+// another build runs the message.
 func TestG10_SetupFailureGivesTheMessageBack(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		old := definePads(nil)
@@ -233,8 +234,9 @@ func TestG10_SetupFailureGivesTheMessageBack(t *testing.T) {
 	})
 }
 
-// G10: decoding, hooks and newer state each answer the caller at once, and cost no attempt however often they fail.
-func TestG10_EveryKindOfSetupFailure(t *testing.T) {
+// G10: undecodable arguments, a failing hook and a newer state each return an error to the caller at once, and never cost an
+// attempt.
+func TestG10_SetupFailuresCostNoAttempt(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		db := openStore(t)
 		numbers := actors.Define("pad", func() pad { return pad{} })
@@ -255,7 +257,7 @@ func TestG10_EveryKindOfSetupFailure(t *testing.T) {
 			}
 			return nil
 		})
-		rt := start(t, db, calm(config(p)))
+		rt := start(t, db, rarePolling(config(p)))
 
 		_, err := p.write.Ask(t.Context(), rt, p.Ref("newer"), "x")
 		as[*actors.StateTooNew](t, as[*actors.SetupFailed](t, err))
@@ -283,8 +285,8 @@ func TestG10_EveryKindOfSetupFailure(t *testing.T) {
 	})
 }
 
-// D17 (b), (c), G33: a commit whose outcome is unclear drops the activation; the message is not run again where it
-// committed, and once more where it did not, neither after a full lease.
+// D17 (b), (c), G33: a commit whose outcome is unclear drops the activation. The message runs again only if it was not committed.
+// Neither case waits for the lease to expire.
 func TestG33_UnclearCommitDropsTheActivation(t *testing.T) {
 	for _, committed := range []bool{true, false} {
 		t.Run(fmt.Sprintf("committed=%v", committed), func(t *testing.T) {
@@ -296,7 +298,7 @@ func TestG33_UnclearCommitDropsTheActivation(t *testing.T) {
 					}
 					return nil
 				})
-				db := &faults{Store: openStore(t)}
+				db := &faultyStore{Store: openStore(t)}
 				rt := start(t, db, config(p))
 				p.ask(t, rt.Runtime, "a", "before")
 				cut := onceFor(commits, errUnclear)
@@ -326,14 +328,14 @@ func TestG33_UnclearCommitDropsTheActivation(t *testing.T) {
 	}
 }
 
-// D27: ids are made here, so a repeated enqueue finds its own row and calls it success.
+// D27: the runtime generates message ids, so a repeated enqueue finds its own row and succeeds.
 func TestD27_UnclearEnqueueIsNotDoubled(t *testing.T) {
 	for _, committed := range []bool{true, false} {
 		for _, running := range []bool{true, false} {
 			t.Run(fmt.Sprintf("committed=%v,running=%v", committed, running), func(t *testing.T) {
 				inTime(t, func(t *testing.T) {
 					p := definePads(nil)
-					db := &faults{Store: openStore(t)}
+					db := &faultyStore{Store: openStore(t)}
 					cfg := config(p)
 					cfg.AskTimeout = time.Minute
 					rt := idle(t, db, cfg)
@@ -353,7 +355,7 @@ func TestD27_UnclearEnqueueIsNotDoubled(t *testing.T) {
 					}
 					limit := 4 * time.Second
 					if committed && running {
-						limit = 40 * time.Second // the claim that the lost answer told of ends with its lease
+						limit = 40 * time.Second // the claim in the lost answer ends with its lease
 					}
 					if took := time.Since(begun); took > limit {
 						t.Errorf("it took %v", took)
@@ -366,11 +368,11 @@ func TestD27_UnclearEnqueueIsNotDoubled(t *testing.T) {
 	}
 }
 
-// D27: a caller whose commit stays unclear is told so, with the id to look up; a transient failure is only a delay.
-func TestD27_OutcomeUnknown(t *testing.T) {
+// D27: a caller whose commit stays unclear gets ErrOutcomeUnknown with the message id. A transient failure only causes a delay.
+func TestD27_UnclearEnqueueReturnsOutcomeUnknown(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
-		db := &faults{Store: openStore(t)}
+		db := &faultyStore{Store: openStore(t)}
 		rt := idle(t, db, config(p))
 		db.set(func(*store.Flush) error { return errUnclear }, nil)
 		_, err := p.write.Tell(t.Context(), rt, p.Ref("a"), "x")
@@ -386,7 +388,7 @@ func TestD27_OutcomeUnknown(t *testing.T) {
 			return nil
 		}, nil)
 		if m := p.tell(t, rt, "a", "y"); m.Sequence != 1 {
-			t.Errorf("after failures that passed the sequence is %d, want 1", m.Sequence)
+			t.Errorf("after transient failures the sequence is %d, want 1", m.Sequence)
 		}
 		db.set(func(*store.Flush) error { return errBefore }, nil)
 		if _, err := p.write.Tell(t.Context(), rt, p.Ref("a"), "z"); !errors.Is(err, errBefore) || errors.Is(err, actors.ErrOutcomeUnknown) {

@@ -13,8 +13,9 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// G28: who may not destroy learns nothing; one transaction removes all that can act; a later use starts afresh.
-func TestG28_Destroy(t *testing.T) {
+// G28: a denied Destroy does not reveal whether the actor exists. An allowed one removes all pending work in one transaction, and
+// the next message creates a new actor.
+func TestG28_DestroyRemovesTheActorAndItsWork(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
 		var p *pads
@@ -42,7 +43,7 @@ func TestG28_Destroy(t *testing.T) {
 		_, here := ref.Destroy(ctx, denied)
 		_, nowhere := p.Ref("never").Destroy(ctx, denied)
 		if !errors.Is(here, actors.ErrUnauthorized) || here.Error() != nowhere.Error() {
-			t.Errorf("a refusal tells whether the actor exists: %v, %v", here, nowhere)
+			t.Errorf("a refusal reveals whether the actor exists: %v, %v", here, nowhere)
 		}
 		p.expect(t, rt.Runtime, "a", "schedule")
 		if existed, err := ref.Destroy(ctx, rt); !existed || err != nil {
@@ -58,7 +59,7 @@ func TestG28_Destroy(t *testing.T) {
 		}
 		pass(5 * time.Minute)
 		if runs.all()[len(runs.all())-1] == "reminded" || slices.Contains(runs.all(), "later") {
-			t.Errorf("the dead acted: %q", runs.all())
+			t.Errorf("the destroyed actor ran a turn: %q", runs.all())
 		}
 		if m := p.tell(t, rt.Runtime, "a", "new"); m.Sequence != 1 {
 			t.Errorf("the new incarnation begins at sequence %d", m.Sequence)
@@ -66,13 +67,13 @@ func TestG28_Destroy(t *testing.T) {
 		settle()
 		p.expect(t, rt.Runtime, "a", "new")
 		if n, err := db.Sweep(ctx, 100); n != 0 || err != nil {
-			t.Errorf("history of the dead is still there: %d rows, %v", n, err)
+			t.Errorf("the destroyed actor still has history: %d rows, %v", n, err)
 		}
 	})
 }
 
 // D46, G28: an actor destroyed in the middle of its turn, from another process, is not brought back by that turn.
-func TestD46_DestroyDuringATurn(t *testing.T) {
+func TestD46_RunningTurnDoesNotRecreateADestroyedActor(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		inside, leave := make(chan struct{}), make(chan struct{})
 		var p *pads
@@ -146,7 +147,7 @@ func TestG29_MigrationIsStoredByACommit(t *testing.T) {
 		young.expect(t, rt.Runtime, "a", "migrated", "new")
 		_, err = old.Ref("a").Snapshot(t.Context(), idle(t, db, config(old)))
 		if newer := as[*actors.StateTooNew](t, err); newer.Stored != 2 || newer.Known != 1 {
-			t.Errorf("the old build says %+v", newer)
+			t.Errorf("the old build returns %+v", newer)
 		}
 	})
 }
@@ -206,7 +207,7 @@ func TestG32_HotActorYields(t *testing.T) {
 	})
 }
 
-// G33: the cache is bounded in number, the longest idle go first, and what went is read again.
+// G33: the number of cached actors is bounded. The longest idle are evicted first, and an evicted actor is loaded again.
 func TestG33_CacheIsBounded(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var gone, activated record
@@ -220,7 +221,7 @@ func TestG33_CacheIsBounded(t *testing.T) {
 			p.ask(t, rt.Runtime, id, id)
 			pass(time.Millisecond)
 		}
-		gone.expect(t, "let go", "b", "c")
+		gone.expect(t, "evicted", "b", "c")
 		activated.expect(t, "activated", "a", "b", "c", "d", "e")
 		if n := p.ask(t, rt.Runtime, "b", "again"); n != 2 {
 			t.Errorf("an evicted actor answers %d, want 2", n)
@@ -240,11 +241,11 @@ func TestG33_CacheIsBoundedInBytes(t *testing.T) {
 			p.ask(t, rt.Runtime, id, id+strings.Repeat("x", 1000))
 			pass(time.Millisecond)
 		}
-		gone.expect(t, "let go", "a", "b")
+		gone.expect(t, "evicted", "a", "b")
 	})
 }
 
-// G34: retention deletes finished history of that age, never live work or dead letters, and ends the keys' time with it.
+// G34: retention deletes old finished messages and their idempotency keys, but never live work or dead letters.
 func TestG34_RetentionLeavesLiveWork(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
@@ -254,7 +255,7 @@ func TestG34_RetentionLeavesLiveWork(t *testing.T) {
 			return nil
 		})
 		db := openStore(t)
-		cfg := calm(config(p))
+		cfg := rarePolling(config(p))
 		cfg.MessageRetention = 2 * time.Hour
 		rt := start(t, db, cfg)
 		done := p.tell(t, rt.Runtime, "a", "done", actors.IdempotencyKey("K"))

@@ -17,12 +17,12 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// register keeps a number that callers put in, read, and exchange if it is what they think.
+// register holds a number that callers write, read, and compare and swap.
 type register struct {
 	N int `json:"n"`
 }
 
-// change asks a register for one of these: put To; exchange From for To; answer is what it was before.
+// change sets a register to To; with Exchange, only if it holds From. The result is the previous value.
 type change struct {
 	Exchange bool `json:"exchange,omitempty"`
 	From     int  `json:"from,omitempty"`
@@ -48,19 +48,19 @@ func defineRegisters() *registers {
 	return r
 }
 
-// question is what a caller asked of one register; its answer is a number.
-type question struct {
+// registerCall is a read or a change of one register. Its result is a number.
+type registerCall struct {
 	id    string
 	reads bool
 	change
 }
 
-// registerModel is one register: the order of calls that explains every answer.
+// registerModel is the sequential specification of a register.
 var registerModel = porcupine.Model{
 	Partition: func(history []porcupine.Operation) (parts [][]porcupine.Operation) {
 		by := map[string][]porcupine.Operation{}
 		for _, o := range history {
-			id := o.Input.(question).id
+			id := o.Input.(registerCall).id
 			by[id] = append(by[id], o)
 		}
 		for _, part := range by {
@@ -70,7 +70,7 @@ var registerModel = porcupine.Model{
 	},
 	Init: func() any { return 0 },
 	Step: func(state, input, output any) (bool, any) {
-		n, q := state.(int), input.(question)
+		n, q := state.(int), input.(registerCall)
 		if output.(int) != n {
 			return false, state
 		}
@@ -81,9 +81,10 @@ var registerModel = porcupine.Model{
 	},
 }
 
-// asking lets callers ask registers by several clients at once, and returns the calls and their answers. Some callers give up early. Their
-// messages take effect at any later time, and the database knows the answers, or they were never stored and are left out.
-func asking(t *testing.T, r *registers, clients []*process, name string, callers, calls int) []porcupine.Operation {
+// recordHistory calls registers concurrently through several clients, and returns the calls and their answers. Some callers give
+// up early. Their messages take effect at any later time, and the database knows the answers, or they were never stored and are
+// left out.
+func recordHistory(t *testing.T, r *registers, clients []*process, name string, callers, calls int) []porcupine.Operation {
 	t.Helper()
 	var mu sync.Mutex
 	var history []porcupine.Operation
@@ -95,7 +96,7 @@ func asking(t *testing.T, r *registers, clients []*process, name string, callers
 			random := rand.New(rand.NewPCG(1, uint64(c)))
 			rt := clients[c%len(clients)].Runtime
 			for i := range calls {
-				q := question{id: fmt.Sprint(name, random.IntN(3)), reads: random.IntN(3) == 0}
+				q := registerCall{id: fmt.Sprint(name, random.IntN(3)), reads: random.IntN(3) == 0}
 				q.change = change{Exchange: random.IntN(2) == 0, From: random.IntN(4), To: random.IntN(4)}
 				limit := 20 * time.Second
 				if random.IntN(25) == 0 && i < calls-1 {
@@ -121,7 +122,7 @@ func asking(t *testing.T, r *registers, clients []*process, name string, callers
 					}
 					o.Return, o.Output = math.MaxInt64, answer
 				case errors.Is(err, context.DeadlineExceeded):
-					continue // it was over before it began, and nothing was asked
+					continue // the context ended before anything was sent
 				case err != nil:
 					t.Errorf("ask: %v", err)
 					return
@@ -169,35 +170,35 @@ func linearizable(t *testing.T, history []porcupine.Operation) porcupine.CheckRe
 	return got
 }
 
-// hurried is a runtime that gives its activations up all the time.
-func hurried(r *registers) runtime.Config {
+// uncachedConfig configures a runtime that releases its activations as soon as they are idle.
+func uncachedConfig(r *registers) runtime.Config {
 	cfg := config(r)
 	cfg.Idle, cfg.PassMessages, cfg.Poll, cfg.PollIdle = -1, 5, 5*time.Millisecond, 20*time.Millisecond
 	return cfg
 }
 
-// G20: whatever callers ask at the same time, in two processes on one file, some giving up, there is one order that
-// explains all answers. Histories with killed processes are judged by package crash.
+// G20: concurrent calls from two processes on one database are linearizable, even if some callers give up. Package crash checks
+// histories with killed processes.
 func TestAskIsLinearizable(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		r := defineRegisters()
 		stores := openShared(t, 2)
-		clients := []*process{start(t, stores[0], hurried(r)), start(t, stores[1], hurried(r))}
-		if got := linearizable(t, asking(t, r, clients, "r", 8, here(t).scale(60))); got != porcupine.Ok {
+		clients := []*process{start(t, stores[0], uncachedConfig(r)), start(t, stores[1], uncachedConfig(r))}
+		if got := linearizable(t, recordHistory(t, r, clients, "r", 8, databaseOf(t).scale(60))); got != porcupine.Ok {
 			t.Errorf("the history is %s", got)
 		}
 	})
 }
 
-// forgetful is a store that answers a claim with the state before the newest one, now and then.
-type forgetful struct {
+// staleStore sometimes answers a claim with the previous state.
+type staleStore struct {
 	store.Store
 	mu     sync.Mutex
 	before map[string]actors.Snapshot
 	claims int
 }
 
-func (f *forgetful) Flush(ctx context.Context, b *store.Flush) error {
+func (f *staleStore) Flush(ctx context.Context, b *store.Flush) error {
 	err := f.Store.Flush(ctx, b)
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -223,17 +224,17 @@ func (f *forgetful) Flush(ctx context.Context, b *store.Flush) error {
 	return err
 }
 
-// A process that runs turns on a state that is not the newest is found by the answers alone.
+// The linearizability check detects from the answers alone that a process runs turns on stale state.
 func TestLinearizabilityFindsStaleState(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		r := defineRegisters()
 		stores := openShared(t, 2)
 		clients := []*process{
-			start(t, &forgetful{Store: stores[0], before: map[string]actors.Snapshot{}}, hurried(r)),
-			start(t, stores[1], hurried(r)),
+			start(t, &staleStore{Store: stores[0], before: map[string]actors.Snapshot{}}, uncachedConfig(r)),
+			start(t, stores[1], uncachedConfig(r)),
 		}
-		for i := range 5 { // a history in which no answer shows the old state is possible, five are not
-			if linearizable(t, asking(t, r, clients, fmt.Sprint("r", i, "-"), 8, here(t).scale(60))) == porcupine.Illegal {
+		for i := range 5 { // one history may hide the stale state by chance
+			if linearizable(t, recordHistory(t, r, clients, fmt.Sprint("r", i, "-"), 8, databaseOf(t).scale(60))) == porcupine.Illegal {
 				return
 			}
 		}

@@ -36,7 +36,7 @@ func logged(cfg *runtime.Config) (read func(t *testing.T) []entry) {
 	}
 }
 
-// expectEntry compares the fields of an entry.
+// expect compares the fields of an entry.
 func (e entry) expect(t *testing.T, want entry) {
 	t.Helper()
 	for key, value := range want {
@@ -49,7 +49,7 @@ func (e entry) expect(t *testing.T, want entry) {
 // secret is in what must not be logged: arguments, state and ids.
 const secret = "31337"
 
-// vault is a state that holds a secret, of an actor whose code fails where Fails says so.
+// vault is a state that holds a secret. Fails names the place where the actor's code fails.
 type vault struct {
 	Secret string `json:"secret"`
 	Fails  string `json:"fails"`
@@ -107,7 +107,7 @@ func TestFailedAttemptsAreLoggedWithTextAndStack(t *testing.T) {
 				})
 				cfg := config(vaults)
 				cfg.Attempts = 2
-				cfg.Actions = []actors.CommitExecutor{action(t, ledger, func(_ context.Context, _ hosted, a actors.Committing[deposit]) error {
+				cfg.Actions = []actors.CommitExecutor{action(t, ledger, func(_ context.Context, _ appTx, a actors.Committing[deposit]) error {
 					return failHere(a.In.How)
 				})}
 				cfg.Effects = []actors.Executor{courier.By(func(_ context.Context, e actors.EffectCall[deposit]) (string, error) {
@@ -244,7 +244,7 @@ func TestRejectedMessagesAreNotLogged(t *testing.T) {
 func TestDeniedAccessIsLogged(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		p := definePads(nil)
-		cfg := calm(config(p))
+		cfg := rarePolling(config(p))
 		cfg.Policy = actors.Policy{Query: func(context.Context, actors.Request) error { return errors.New(secret + " may not") }}
 		read := logged(&cfg)
 		rt := start(t, openStore(t), cfg)

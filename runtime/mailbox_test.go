@@ -45,7 +45,7 @@ func TestG1_EnqueueTakesTheNextSequenceUpToTheCap(t *testing.T) {
 }
 
 // G1, D06: many first callers, in two processes, make one instance and distinct sequences (G2, D29).
-func TestG2_ConcurrentFirstCallers(t *testing.T) {
+func TestG2_ConcurrentFirstCallersShareOneInstance(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		stores := openShared(t, 2)
 		p := definePads(nil)
@@ -86,7 +86,7 @@ func TestG2_ConcurrentFirstCallers(t *testing.T) {
 	})
 }
 
-func TestG3_IdempotencyKey(t *testing.T) {
+func TestG3_CallsWithOneKeyAreOneMessage(t *testing.T) {
 	type order struct {
 		SKU string `json:"sku"`
 		Qty int    `json:"qty"`
@@ -147,7 +147,8 @@ func TestG3_IdempotencyKey(t *testing.T) {
 	})
 }
 
-// D06: a timed-out Ask, asked again with its key, attaches to the first message; a dead one answers as dead.
+// D06: a timed-out Ask, asked again with its key, attaches to the first message; if that is a dead letter, it returns the
+// failure.
 func TestD06_RepeatedAskAttaches(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
@@ -177,8 +178,9 @@ func TestD06_RepeatedAskAttaches(t *testing.T) {
 	})
 }
 
-// G5, D25: a retrying head holds the later messages of its actor, whenever those were due, and nobody else's.
-func TestG5_StrictOrder(t *testing.T) {
+// G5, D25: a message that waits for a retry blocks the later messages of its actor, whenever those are due. It blocks no other
+// actor.
+func TestG5_MessagesRunInStrictOrder(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
 		began := time.Now()
@@ -220,13 +222,13 @@ func TestG5_StrictOrder(t *testing.T) {
 }
 
 // G5: a query takes a sequence and stores its result, but moves no revision and broadcasts nothing.
-func TestG5_QueriesMoveNothing(t *testing.T) {
+func TestG5_QueriesChangeNoRevision(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
 		rt := start(t, db, config(p))
-		var news record
-		defer rt.Follow(func(b actors.Broadcast) { news.add(fmt.Sprint(b.Revision)) })()
+		var broadcasts record
+		defer rt.Follow(func(b actors.Broadcast) { broadcasts.add(fmt.Sprint(b.Revision)) })()
 		p.ask(t, rt.Runtime, "a", "one")
 		for range 3 {
 			if n, err := p.count.Ask(t.Context(), rt, p.Ref("a"), actors.IdempotencyKey("asked")); n != 1 || err != nil {
@@ -245,19 +247,19 @@ func TestG5_QueriesMoveNothing(t *testing.T) {
 		if stamp.Revision != 3 {
 			t.Errorf("the revision is %d, want 3: that of the last message that committed state", stamp.Revision)
 		}
-		news.expect(t, "broadcast revisions", "1", "3")
+		broadcasts.expect(t, "broadcast revisions", "1", "3")
 		// A query that comes first makes the instance, and an empty broadcast history.
 		if n, err := p.count.Ask(t.Context(), rt, p.Ref("new")); n != 0 || err != nil {
 			t.Errorf("query of a new actor: %d, %v", n, err)
 		}
 		_, stamp, _ = p.Ref("new").SnapshotStamp(t.Context(), rt)
-		if stamp.Revision != 0 || len(news.all()) != 2 {
-			t.Errorf("a query alone moved the revision to %d, and %d broadcasts", stamp.Revision, len(news.all()))
+		if stamp.Revision != 0 || len(broadcasts.all()) != 2 {
+			t.Errorf("a query alone moved the revision to %d, and %d broadcasts", stamp.Revision, len(broadcasts.all()))
 		}
 	})
 }
 
-// badInput is every kind of input that is refused before any SQL: typed, and without a trace (D03, D04, D05, D08).
+// Invalid input is refused with a typed error before any SQL runs, so nothing is stored (D03, D04, D05, D08).
 func TestBadInputLeavesNoRow(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		typ := actors.Define("sink", func() pad { return pad{} })
@@ -321,7 +323,7 @@ func TestBadInputLeavesNoRow(t *testing.T) {
 
 func nan() float64 { zero := 0.0; return zero / zero }
 
-// D01: ids that some database might take for one another are eleven actors, and so are their keys.
+// D01: actor ids and idempotency keys stay distinct, even if a database's collation would treat them as equal.
 func TestD01_IdsDoNotMerge(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
@@ -342,8 +344,9 @@ func TestD01_IdsDoNotMerge(t *testing.T) {
 	})
 }
 
-// D08: what a turn yields is checked before any SQL: one recorded attempt, final, and the next sequence runs.
-func TestD08_OutputThatCannotBeKept(t *testing.T) {
+// D08: a turn's output is validated before any SQL runs. Invalid output fails the message after one attempt, and the next message
+// runs.
+func TestD08_InvalidOutputFailsAtTheFirstAttempt(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		type vat struct {
 			Fill any `json:"fill"`
@@ -370,7 +373,7 @@ func TestD08_OutputThatCannotBeKept(t *testing.T) {
 				return panickyResult{}, nil
 			case "send too large":
 				fill.Send(turn, typ.Ref("b"), strings.Repeat("x", 1000))
-			case "send to nobody":
+			case "send without an id":
 				fill.Send(turn, typ.Ref(""), "x")
 			default:
 				v.Fill = what
@@ -381,7 +384,7 @@ func TestD08_OutputThatCannotBeKept(t *testing.T) {
 		cfg.PayloadBytes, cfg.StateBytes, cfg.ResultBytes = 500, 500, 500
 		db := openStore(t)
 		rt := start(t, db, cfg)
-		bad := []string{"state too large", "state NUL", "state not UTF-8", "state surrogate", "state NaN", "result too large", "result channel", "result panics", "send too large", "send to nobody"}
+		bad := []string{"state too large", "state NUL", "state not UTF-8", "state surrogate", "state NaN", "result too large", "result channel", "result panics", "send too large", "send without an id"}
 		ctx, ref := t.Context(), typ.Ref("a")
 		for _, what := range bad {
 			begun := time.Now()
@@ -415,7 +418,7 @@ type panickyResult struct{}
 
 func (panickyResult) MarshalJSON() ([]byte, error) { panic("no") }
 
-// A caller whose patience is over before it calls has nothing stored.
+// A call whose context has already ended stores nothing.
 func TestEndedContextStoresNothing(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
@@ -425,13 +428,13 @@ func TestEndedContextStoresNothing(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
 		before := db.Stats().Commits
-		_, asked := p.write.Ask(ctx, rt, p.Ref("a"), "x")
-		_, told := p.write.Tell(ctx, rt, p.Ref("a"), "x")
-		_, destroyed := p.Ref("a").Destroy(ctx, rt)
+		_, askErr := p.write.Ask(ctx, rt, p.Ref("a"), "x")
+		_, tellErr := p.write.Tell(ctx, rt, p.Ref("a"), "x")
+		_, destroyErr := p.Ref("a").Destroy(ctx, rt)
 		settle()
-		for what, err := range map[string]error{"Ask": asked, "Tell": told, "Destroy": destroyed} {
+		for what, err := range map[string]error{"Ask": askErr, "Tell": tellErr, "Destroy": destroyErr} {
 			if err == nil || errors.Is(err, actors.ErrOutcomeUnknown) {
-				t.Errorf("%s: %v, want its context's end", what, err)
+				t.Errorf("%s: %v, want its context's error", what, err)
 			}
 		}
 		if after := db.Stats().Commits; after != before {

@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// shelf is the state of the actor that is followed: two observables, and a number that is none.
+// shelf is the state of the actor that is followed: two observables, and a number that is not observable.
 type shelf struct {
 	A      int `json:"a"`
 	B      int `json:"b"`
@@ -24,43 +24,43 @@ func (s shelf) values() map[string]string {
 	return map[string]string{"a": fmt.Sprint(s.A), "b": fmt.Sprint(s.B)}
 }
 
-// flaw is what a follower of broadcasts may have forgotten.
+// flaw is a deliberate bug in a follower of broadcasts.
 type flaw string
 
 const (
-	none       flaw = ""
-	skipsRows  flaw = "takes some rows as heard and does not apply them"
-	ignoresGap flaw = "applies a row though it does not follow what it has"
-	goesBack   flaw = "applies an older row over a newer one"
-	neverLooks flaw = "never compares with the database"
+	none         flaw = ""
+	skipsRows    flaw = "counts some rows as received and does not apply them"
+	ignoresGap   flaw = "applies a row though it does not follow what it has"
+	goesBack     flaw = "applies an older row over a newer one"
+	neverResyncs flaw = "never compares with the database"
 )
 
 // follower shows an actor's shared values by broadcasts, as a hub does.
 type follower struct {
-	flaw  flaw
-	db    store.Store
-	mark  int64 // the broadcast revision that is shown
-	shown map[string]string
-	heard int
+	flaw     flaw
+	db       store.Store
+	revision int64 // the broadcast revision that is shown
+	shown    map[string]string
+	received int
 }
 
 var followed = store.Key{Type: "shelf", ID: "a"}
 
-func (f *follower) hear(t *rapid.T, b store.Broadcast) {
-	f.heard++
-	if b.Revision <= f.mark && f.flaw != goesBack {
+func (f *follower) receive(t *rapid.T, b store.Broadcast) {
+	f.received++
+	if b.Revision <= f.revision && f.flaw != goesBack {
 		return
 	}
-	if b.Previous > f.mark && f.flaw != ignoresGap {
+	if b.Previous > f.revision && f.flaw != ignoresGap {
 		f.read(t)
 		return
 	}
-	if f.flaw != skipsRows || f.heard%3 != 0 {
+	if f.flaw != skipsRows || f.received%3 != 0 {
 		for name, v := range b.Values {
 			f.shown[name] = string(v)
 		}
 	}
-	f.mark = b.Revision
+	f.revision = b.Revision
 }
 
 func (f *follower) read(t *rapid.T) {
@@ -74,22 +74,22 @@ func (f *follower) read(t *rapid.T) {
 			t.Fatal(err)
 		}
 	}
-	f.mark, f.shown = snap.Broadcast, s.values()
+	f.revision, f.shown = snap.Broadcast, s.values()
 }
 
-// look compares with the database, as happens at the next contact.
-func (f *follower) look(t *rapid.T) {
+// resync compares with the database, as a hub does at the next contact.
+func (f *follower) resync(t *rapid.T) {
 	stamps, err := f.db.Stamps(context.Background(), []store.Key{followed})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if f.flaw != neverLooks && len(stamps) == 1 && stamps[0].Revision > f.mark {
+	if f.flaw != neverResyncs && len(stamps) == 1 && stamps[0].Revision > f.revision {
 		f.read(t)
 	}
 }
 
-// following is the property that a follower shows, at every moment, what was committed at its mark, and after the next
-// contact what is committed: whichever rows it hears, misses, hears late or twice.
+// following returns the property that a follower always shows what was committed at its revision, and after a resync the latest
+// commit. It holds even if broadcasts are lost, late or duplicated.
 func following(open func() (store.Store, error), flaw flaw) func(*rapid.T) {
 	return func(t *rapid.T) {
 		w := newWorld(t, open, func(s store.Store) store.Store { return s })
@@ -100,8 +100,8 @@ func following(open func() (store.Store, error), flaw flaw) func(*rapid.T) {
 		handOn := func(b store.Broadcast) { w.flush(t, &store.Flush{Delivered: []string{b.ID}}) }
 		t.Repeat(map[string]func(*rapid.T){
 			"": func(t *rapid.T) {
-				if !maps.Equal(f.shown, committed[f.mark]) {
-					t.Fatalf("%v is shown at %d, where %v was committed", f.shown, f.mark, committed[f.mark])
+				if !maps.Equal(f.shown, committed[f.revision]) {
+					t.Fatalf("%v is shown at %d, where %v was committed", f.shown, f.revision, committed[f.revision])
 				}
 			},
 			"commit": func(t *rapid.T) {
@@ -113,7 +113,7 @@ func following(open func() (store.Store, error), flaw flaw) func(*rapid.T) {
 				rows = append(rows, *c.Broadcast)
 				switch draw(t, "its process", "hands it on", "hands it on elsewhere", "dies") {
 				case "hands it on":
-					f.hear(t, *c.Broadcast)
+					f.receive(t, *c.Broadcast)
 					handOn(*c.Broadcast)
 				case "hands it on elsewhere":
 					handOn(*c.Broadcast)
@@ -126,20 +126,20 @@ func following(open func() (store.Store, error), flaw flaw) func(*rapid.T) {
 					t.Fatal(err)
 				}
 				for _, b := range taken {
-					f.hear(t, b)
+					f.receive(t, b)
 					handOn(b)
 				}
 			},
-			"hear again": func(t *rapid.T) {
+			"receive again": func(t *rapid.T) {
 				if len(rows) == 0 {
-					t.Skip("nothing was said")
+					t.Skip("nothing was broadcast")
 				}
-				f.hear(t, rows[rapid.IntRange(0, len(rows)-1).Draw(t, "row")])
+				f.receive(t, rows[rapid.IntRange(0, len(rows)-1).Draw(t, "row")])
 			},
-			"look": func(t *rapid.T) {
-				f.look(t)
+			"resync": func(t *rapid.T) {
+				f.resync(t)
 				if !maps.Equal(f.shown, state.values()) {
-					t.Fatalf("after a look %v is shown and %v committed", f.shown, state.values())
+					t.Fatalf("after a resync %v is shown and %v committed", f.shown, state.values())
 				}
 			},
 		})
@@ -182,7 +182,7 @@ func commitShelf(t *rapid.T, w *world, state *shelf) *store.Commit {
 
 func TestBroadcastsCanBeFollowed(t *testing.T) {
 	onEach(t, func(t *testing.T) {
-		setFlag(t, "rapid.checks", fmt.Sprint(here(t).worlds(50)))
+		setFlag(t, "rapid.checks", fmt.Sprint(databaseOf(t).worlds(50)))
 		rapid.Check(t, following(worlds(t), none))
 	})
 }
@@ -190,14 +190,14 @@ func TestBroadcastsCanBeFollowed(t *testing.T) {
 func TestFollowerThatForgetsARuleIsFound(t *testing.T) {
 	setFlag(t, "rapid.nofailfile", "true")
 	setFlag(t, "rapid.shrinktime", "500ms")
-	for _, flaw := range []flaw{skipsRows, ignoresGap, goesBack, neverLooks} {
+	for _, flaw := range []flaw{skipsRows, ignoresGap, goesBack, neverResyncs} {
 		t.Run(string(flaw), func(t *testing.T) {
 			onEach(t, func(t *testing.T) {
-				failed, said := fails(t, following(worlds(t), flaw))
+				failed, output := fails(t, following(worlds(t), flaw))
 				if !failed {
-					t.Fatal("it shows what was never committed, and nobody notices")
+					t.Fatal("the property does not detect the flaw")
 				}
-				t.Logf("found:\n%s", said)
+				t.Logf("found:\n%s", output)
 			})
 		})
 	}

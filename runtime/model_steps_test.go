@@ -16,13 +16,13 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// steps are what callers, workers and the runtime's roles do, in any order: workers whose lease is over or whose actor
-// was destroyed go on as if nothing had happened.
+// steps returns the operations of callers, workers and background tasks, which run in any order. A worker continues even if its
+// lease has expired or its actor was destroyed.
 func (w *world) steps() map[string]func(*rapid.T) {
 	return map[string]func(*rapid.T){
 		"": w.compare, "tell": w.tell, "scan": w.scan, "commit": w.commit, "commit again": w.commit, "fail": w.fail,
 		"release": w.release, "renew": w.renew, "recover": w.recover, "time": w.time, "destroy": w.destroy,
-		"pause": w.pause, "deliver": w.deliver, "ring": w.ring, "claim effects": w.claimEffects, "finish effect": w.finishEffect,
+		"pause": w.pause, "deliver": w.deliver, "fire reminders": w.fireReminders, "claim effects": w.claimEffects, "finish effect": w.finishEffect,
 	}
 }
 
@@ -71,7 +71,7 @@ func (w *world) tell(t *rapid.T) {
 	if claims {
 		same(t, "the state in memory is used", e.Claimed.Cached, cached == "current")
 		same(t, "the state is returned", e.Claimed.Snapshot.State != nil, a.revision > 0 && cached != "current")
-		w.given(t, actor, &e.Claimed.Turn, by, false)
+		w.recordClaim(t, actor, &e.Claimed.Turn, by, false)
 		a.lease.until = w.now + leaseSpan
 	}
 }
@@ -86,7 +86,7 @@ func (w *world) scan(t *rapid.T) {
 		if a == nil || a.paused || a.claimed || a.head == len(a.box) || a.box[a.head].due > w.now {
 			continue
 		}
-		if w.bury(a) {
+		if w.dropExhausted(a) {
 			want[id] = true
 		}
 	}
@@ -97,7 +97,7 @@ func (w *world) scan(t *rapid.T) {
 		delete(want, got.ActorID)
 		a := w.actors[got.ActorID]
 		same(t, "revision of what was claimed", got.Snapshot.Revision, a.revision)
-		w.given(t, got.ActorID, &got.Turn, by, false)
+		w.recordClaim(t, got.ActorID, &got.Turn, by, false)
 		a.lease.until = w.now + leaseSpan
 	}
 	for id := range want {
@@ -105,10 +105,10 @@ func (w *world) scan(t *rapid.T) {
 	}
 }
 
-// turn draws one of the claims that somebody was given, the newest more often than others.
+// turn draws one of the claims granted so far, the newest more often than others.
 func (w *world) turn(t *rapid.T) modelTurn {
 	if len(w.turns) == 0 {
-		t.Skip("nobody was given a turn")
+		t.Skip("no turn was claimed")
 	}
 	return w.turns[len(w.turns)-1-rapid.IntRange(0, min(len(w.turns)-1, 5)).Draw(t, "turn, from the newest")]
 }
@@ -132,7 +132,7 @@ func (w *world) commit(t *rapid.T) {
 	if ring != "" {
 		r := store.Reminder{Operation: "ring", Key: key, Arguments: document(key), When: actors.In(span(3)), Cancel: ring == "cancel"}
 		if ring == "latest" || ring == "all" {
-			r.Interval, r.CatchUp = span(ringSpan), actors.CatchUpPolicy(ring)
+			r.Interval, r.CatchUp = span(reminderSpan), actors.CatchUpPolicy(ring)
 		}
 		c.Reminders = append(c.Reminders, r)
 	}
@@ -143,7 +143,7 @@ func (w *world) commit(t *rapid.T) {
 		c.Effects = append(c.Effects, store.Effect{ID: w.id("e"), Name: "charge", Arguments: []byte("1"), Done: "write", MaxAttempts: 1000})
 	}
 	w.flush(t, &store.Flush{Commits: []*store.Commit{c}})
-	if !w.may(x) {
+	if !w.isCurrent(x) {
 		same(t, "a commit of "+x.message.id+" by "+x.fence.Token, c.Outcome, store.Fenced)
 		return
 	}
@@ -153,9 +153,9 @@ func (w *world) commit(t *rapid.T) {
 		a.state, a.revision, a.writer = state, x.sequence, x.message.id
 	}
 	for _, r := range c.Reminders {
-		delete(a.alarms, r.Key)
+		delete(a.reminders, r.Key)
 		if !r.Cancel {
-			a.alarms[r.Key] = modelAlarm{next: w.now + 3, interval: int(r.Interval / halfHour), policy: r.CatchUp}
+			a.reminders[r.Key] = modelReminder{next: w.now + 3, interval: int(r.Interval / halfHour), policy: r.CatchUp}
 		}
 	}
 	for _, s := range c.Sends {
@@ -164,7 +164,7 @@ func (w *world) commit(t *rapid.T) {
 	for _, e := range c.Effects {
 		w.effects = append(w.effects, &modelEffect{id: e.ID, due: w.now, of: a})
 	}
-	w.follow(t, x, c.ClaimNext, c.NextTurn)
+	w.advance(t, x, c.ClaimNext, c.NextTurn)
 }
 
 func (w *world) fail(t *rapid.T) {
@@ -174,7 +174,7 @@ func (w *world) fail(t *rapid.T) {
 		Final: rapid.Bool().Draw(t, "final"), ClaimNext: rapid.Bool().Draw(t, "next"),
 	}
 	w.flush(t, &store.Flush{Failures: []*store.Failure{f}})
-	if !w.may(x) {
+	if !w.isCurrent(x) {
 		same(t, "a failure", f.Outcome, store.Fenced)
 		return
 	}
@@ -182,7 +182,7 @@ func (w *world) fail(t *rapid.T) {
 	a := w.actors[x.actor]
 	if f.Final {
 		x.message.status = store.Dead
-		w.follow(t, x, f.ClaimNext, f.NextTurn)
+		w.advance(t, x, f.ClaimNext, f.NextTurn)
 		return
 	}
 	x.message.due, a.claimed = w.now+backoffSpan, false
@@ -226,7 +226,7 @@ func (w *world) recover(t *rapid.T) {
 	for _, a := range w.actors {
 		if a.claimed && a.lease.until <= w.now {
 			a.claimed = false
-			w.bury(a)
+			w.dropExhausted(a)
 		}
 	}
 }
@@ -271,33 +271,33 @@ func (w *world) deliver(t *rapid.T) {
 	}
 	same(t, "delivered", len(moved), len(w.sends))
 	for i := range moved {
-		same(t, "delivered as number so and so", moved[i].ID, w.sends[i].id)
+		same(t, "id of the next delivered message", moved[i].ID, w.sends[i].id)
 		w.put(t, &moved[i], modelLimit)
 	}
 	w.sends = nil
 }
 
-func (w *world) ring(t *rapid.T) {
+func (w *world) fireReminders(t *rapid.T) {
 	fired, err := w.db.FireReminders(context.Background(), 1000, 0, modelLimit, time.Second)
 	if err != nil {
 		t.Fatal(err)
 	}
-	rang := map[string]int{}
+	occurrences := map[string]int{}
 	for i := range fired {
 		w.put(t, &fired[i], modelLimit)
-		rang[fired[i].ActorID+string(fired[i].Arguments)]++
+		occurrences[fired[i].ActorID+string(fired[i].Arguments)]++
 	}
 	for id, a := range w.actors {
-		for key, alarm := range maps.Clone(a.alarms) {
-			n, after, gone := alarm.rings(w.now)
-			same(t, "occurrences of "+key+" of "+id, rang[id+string(document(key))], n)
-			delete(rang, id+string(document(key)))
-			if a.alarms[key] = after; gone {
-				delete(a.alarms, key)
+		for key, reminder := range maps.Clone(a.reminders) {
+			n, after, gone := reminder.fire(w.now)
+			same(t, "occurrences of "+key+" of "+id, occurrences[id+string(document(key))], n)
+			delete(occurrences, id+string(document(key)))
+			if a.reminders[key] = after; gone {
+				delete(a.reminders, key)
 			}
 		}
 	}
-	same(t, "alarms that rang and were not set", len(rang), 0)
+	same(t, "reminders that fired without being scheduled", len(occurrences), 0)
 }
 
 func (w *world) claimEffects(t *rapid.T) {
@@ -319,17 +319,17 @@ func (w *world) claimEffects(t *rapid.T) {
 		e.attempt++
 		same(t, "attempt at "+e.id, got[i].Attempt, e.attempt)
 		e.owner, e.due = by, w.now+effectSpan
-		w.efforts, w.owners = append(w.efforts, got[i]), append(w.owners, by)
+		w.effectClaims, w.owners = append(w.effectClaims, got[i]), append(w.owners, by)
 	}
 	same(t, "claimed effects", len(got), due)
 }
 
 func (w *world) finishEffect(t *rapid.T) {
-	if len(w.efforts) == 0 {
-		t.Skip("nobody was given an effect")
+	if len(w.effectClaims) == 0 {
+		t.Skip("no effect was claimed")
 	}
-	n := rapid.IntRange(0, len(w.efforts)-1).Draw(t, "effort")
-	x := w.efforts[n]
+	n := rapid.IntRange(0, len(w.effectClaims)-1).Draw(t, "effect claim")
+	x := w.effectClaims[n]
 	o := &store.EffectOutcome{ID: x.ID, Instance: x.Instance, Owner: w.owners[n], Attempt: x.Attempt}
 	if rapid.Bool().Draw(t, "success") {
 		o.Success, o.Result = true, []byte("1")
@@ -342,7 +342,7 @@ func (w *world) finishEffect(t *rapid.T) {
 	}
 	i := indexOf(w.effects, func(e *modelEffect) bool { return e.id == x.ID && e.owner == o.Owner && e.attempt == x.Attempt })
 	if i < 0 {
-		same(t, "the end of an effect that is another's", o.Outcome, store.Missing)
+		same(t, "the end of an effect whose claim is outdated", o.Outcome, store.Missing)
 		return
 	}
 	same(t, "the end of an effect", o.Outcome, store.Done)
@@ -355,7 +355,7 @@ func (w *world) finishEffect(t *rapid.T) {
 	w.effects = slices.Delete(w.effects, i, i+1)
 }
 
-// agrees is the property that a store does what the model does, whatever happens in whatever order.
+// agrees returns the property that a store behaves like the model for any sequence of steps.
 func agrees(open func() (store.Store, error), wrap func(store.Store) store.Store) func(*rapid.T) {
 	return func(t *rapid.T) {
 		w := newWorld(t, open, wrap)
@@ -363,18 +363,18 @@ func agrees(open func() (store.Store, error), wrap func(store.Store) store.Store
 	}
 }
 
-// asked are the flags of the command line.
-var asked = sync.OnceValue(func() map[string]bool {
+// explicitFlags returns the flags that were set on the command line.
+var explicitFlags = sync.OnceValue(func() map[string]bool {
 	names := map[string]bool{}
 	flag.Visit(func(f *flag.Flag) { names[f.Name] = true })
 	return names
 })
 
-// setFlag sets one of rapid's flags for one test, unless the command line said otherwise.
+// setFlag sets one of rapid's flags for one test, unless it was set on the command line.
 func setFlag(t *testing.T, name, value string) {
 	t.Helper()
 	before := flag.Lookup(name).Value.String()
-	if asked()[name] {
+	if explicitFlags()[name] {
 		return
 	}
 	if err := flag.Set(name, value); err != nil {
@@ -383,34 +383,34 @@ func setFlag(t *testing.T, name, value string) {
 	t.Cleanup(func() { _ = flag.Set(name, before) })
 }
 
-// A store agrees with the model in any interleaving of callers, workers that pause, lapsing leases, destroys, outboxes
-// and reminders. A failure is shrunk to the shortest story that rapid finds.
-func TestModel(t *testing.T) {
+// A store agrees with the model in any interleaving of callers, workers that pause, lapsing leases, destroys, outboxes and
+// reminders. A failure is shrunk to the shortest sequence that rapid finds.
+func TestStoreAgreesWithTheModel(t *testing.T) {
 	onEach(t, func(t *testing.T) {
-		setFlag(t, "rapid.checks", fmt.Sprint(here(t).worlds(250)))
+		setFlag(t, "rapid.checks", fmt.Sprint(databaseOf(t).worlds(250)))
 		setFlag(t, "rapid.steps", "50")
 		rapid.Check(t, agrees(worlds(t), func(s store.Store) store.Store { return s }))
 	})
 }
 
-// Stores with one rule removed do not.
-func TestModelFinds(t *testing.T) {
+// The model detects stores that break one rule.
+func TestModelDetectsBrokenStores(t *testing.T) {
 	setFlag(t, "rapid.nofailfile", "true")
 	setFlag(t, "rapid.shrinktime", "2s")
 	setFlag(t, "rapid.checks", "4000") // it ends with the first that fails; with 400, one run in ten found none
 	setFlag(t, "rapid.steps", "50")
 	for name, wrap := range map[string]func(store.Store) store.Store{
-		"a commit without its fence":   func(s store.Store) store.Store { return &lost{s, map[string]store.Fence{}} },
-		"a send delivered twice":       func(s store.Store) store.Store { return twice{s} },
-		"an occurrence enqueued twice": func(s store.Store) store.Store { return late{s} },
+		"a commit without its fence":   func(s store.Store) store.Store { return &unfencedStore{s, map[string]store.Fence{}} },
+		"a send delivered twice":       func(s store.Store) store.Store { return doubleSendStore{s} },
+		"an occurrence enqueued twice": func(s store.Store) store.Store { return doubleReminderStore{s} },
 	} {
 		t.Run(name, func(t *testing.T) {
 			onEach(t, func(t *testing.T) {
-				failed, said := fails(t, agrees(worlds(t), wrap))
+				failed, output := fails(t, agrees(worlds(t), wrap))
 				if !failed {
 					t.Fatal("the model finds nothing wrong")
 				}
-				t.Logf("found:\n%s", said)
+				t.Logf("found:\n%s", output)
 			})
 		})
 	}

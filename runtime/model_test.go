@@ -16,15 +16,15 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// The model: what a store must do, in so few words that it can be seen to be right. Its clock counts half hours.
-// Everything happens at even ones and every deadline is odd, so the seconds that a test takes decide nothing.
+// The model is a minimal specification of a store. Its clock counts half hours. Steps happen at even counts and deadlines are
+// odd, so the real duration of a test does not affect the result.
 const (
-	halfHour    = 30 * time.Minute
-	leaseSpan   = 21
-	effectSpan  = 9
-	backoffSpan = 3
-	ringSpan    = 4 // between two occurrences; the first comes after 3
-	modelLimit  = 3 // attempts of a message
+	halfHour     = 30 * time.Minute
+	leaseSpan    = 21
+	effectSpan   = 9
+	backoffSpan  = 3
+	reminderSpan = 4 // between two occurrences; the first comes after 3
+	modelLimit   = 3 // attempts of a message
 )
 
 func span(n int) time.Duration { return time.Duration(n) * halfHour }
@@ -42,22 +42,22 @@ type modelLease struct { // of a claimed message
 	until        int
 }
 
-type modelAlarm struct {
+type modelReminder struct {
 	next, interval int
 	policy         actors.CatchUpPolicy
 }
 
 type modelActor struct {
-	instance string
-	box      []*modelMessage
-	head     int // index in box
-	claimed  bool
-	lease    modelLease
-	paused   bool
-	state    []string // of the messages that wrote it
-	revision int64
-	writer   string // the message of that revision
-	alarms   map[string]modelAlarm
+	instance  string
+	box       []*modelMessage
+	head      int // index in box
+	claimed   bool
+	lease     modelLease
+	paused    bool
+	state     []string // of the messages that wrote it
+	revision  int64
+	writer    string // the message of that revision
+	reminders map[string]modelReminder
 }
 
 type modelEffect struct {
@@ -71,7 +71,7 @@ type modelSend struct {
 	of     *modelActor
 }
 
-// modelTurn is a claim that somebody was given, whatever has become of it since.
+// modelTurn is a claim that the store has granted. It may no longer be valid.
 type modelTurn struct {
 	fence    store.Fence
 	actor    string
@@ -81,15 +81,15 @@ type modelTurn struct {
 
 // world is a store and the model that it is compared with.
 type world struct {
-	db      store.Store
-	now     int
-	serial  int
-	actors  map[string]*modelActor
-	turns   []modelTurn
-	effects []*modelEffect
-	efforts []store.Effect // that somebody was given
-	owners  []string       // of efforts
-	sends   []modelSend
+	db           store.Store
+	now          int
+	serial       int
+	actors       map[string]*modelActor
+	turns        []modelTurn
+	effects      []*modelEffect
+	effectClaims []store.Effect // granted so far
+	owners       []string       // of effectClaims
+	sends        []modelSend
 }
 
 var (
@@ -97,10 +97,11 @@ var (
 	modelOwners = []string{"p", "q"}
 )
 
-// worlds opens an empty database each time, one after another: in memory another one, on a server the same one emptied.
+// worlds returns a function that provides an empty database on each call. On SQLite it opens a new one, on a server it empties
+// the same one.
 func worlds(t *testing.T) func() (store.Store, error) {
 	t.Helper()
-	d := here(t)
+	d := databaseOf(t)
 	var db store.Store
 	return func() (store.Store, error) {
 		if db != nil && d != inSQLite {
@@ -112,7 +113,7 @@ func worlds(t *testing.T) func() (store.Store, error) {
 	}
 }
 
-// worlds is how many of n a test goes through: on a server a tenth, unless LOCKSTEP_TEST_FULL is 1.
+// worlds returns how many of n checks a test runs: a tenth on a server, unless LOCKSTEP_TEST_FULL is 1.
 func (d *database) worlds(n int) int {
 	if d == inSQLite || os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		return n
@@ -120,7 +121,7 @@ func (d *database) worlds(n int) int {
 	return n / 10
 }
 
-// newWorld begins anew on a database of the test, with whatever the last world left in it deleted.
+// newWorld returns an empty model with an empty database.
 func newWorld(t *rapid.T, open func() (store.Store, error), wrap func(store.Store) store.Store) *world {
 	db, err := open()
 	if err != nil {
@@ -149,7 +150,7 @@ func draw[T any](t *rapid.T, what string, from ...T) T { return rapid.SampledFro
 
 func same[T comparable](t *rapid.T, what string, got, want T) {
 	if got != want {
-		t.Fatalf("%s: the store says %v, the model %v", what, got, want)
+		t.Fatalf("%s: the store has %v, the model %v", what, got, want)
 	}
 }
 
@@ -159,8 +160,8 @@ func (w *world) holds(f store.Fence, a *modelActor) bool {
 		a.lease.generation == f.Generation && a.lease.until > w.now
 }
 
-// may says whether a turn is the one that is current.
-func (w *world) may(x modelTurn) bool {
+// isCurrent reports whether a turn still holds the claim on its actor's head message.
+func (w *world) isCurrent(x modelTurn) bool {
 	a := w.actors[x.actor]
 	return w.holds(x.fence, a) && a.box[a.head] == x.message
 }
@@ -169,7 +170,7 @@ func (w *world) may(x modelTurn) bool {
 func (w *world) put(t *rapid.T, m *store.Message, limit int) *modelMessage {
 	a := w.actors[m.ActorID]
 	if a == nil {
-		a = &modelActor{instance: m.Instance, alarms: map[string]modelAlarm{}}
+		a = &modelActor{instance: m.Instance, reminders: map[string]modelReminder{}}
 		w.actors[m.ActorID] = a
 	}
 	same(t, "instance of "+m.ActorID, m.Instance, a.instance)
@@ -179,8 +180,9 @@ func (w *world) put(t *rapid.T, m *store.Message, limit int) *modelMessage {
 	return n
 }
 
-// given notes a claim, which must be of the head, under a lease that is newer than every one before or still the same.
-func (w *world) given(t *rapid.T, actor string, turn *store.Turn, owner string, keeps bool) {
+// recordClaim checks and records a claim. It must be for the head message, under the same lease if keeps is set, and otherwise
+// under the next generation.
+func (w *world) recordClaim(t *rapid.T, actor string, turn *store.Turn, owner string, keeps bool) {
 	a := w.actors[actor]
 	if a.claimed || a.paused || a.head >= len(a.box) {
 		t.Fatalf("%s was claimed (claimed already: %v, paused: %v, head %d of %d)", actor, a.claimed, a.paused, a.head, len(a.box))
@@ -202,8 +204,8 @@ func (w *world) given(t *rapid.T, actor string, turn *store.Turn, owner string, 
 	w.turns = append(w.turns, modelTurn{turn.Fence, actor, m, turn.Sequence})
 }
 
-// bury gives up heads without an attempt left, and says whether one is left that is due.
-func (w *world) bury(a *modelActor) bool {
+// dropExhausted marks head messages without attempts left as dead, and reports whether the new head is due.
+func (w *world) dropExhausted(a *modelActor) bool {
 	for a.head < len(a.box) && a.box[a.head].attempts >= a.box[a.head].limit {
 		a.box[a.head].status = store.Dead
 		a.head++
@@ -211,22 +213,22 @@ func (w *world) bury(a *modelActor) bool {
 	return a.head < len(a.box) && a.box[a.head].due <= w.now
 }
 
-// follow goes on after a turn's end, as the store must.
-func (w *world) follow(t *rapid.T, x modelTurn, next bool, turn *store.Turn) {
+// advance moves the head past a finished turn and checks whether the store has claimed the next message.
+func (w *world) advance(t *rapid.T, x modelTurn, next bool, turn *store.Turn) {
 	a := w.actors[x.actor]
 	a.head++
 	a.claimed = false
 	want := next && !a.paused && a.head < len(a.box) && a.box[a.head].due <= w.now
 	same(t, "the next message is claimed", turn != nil, want)
 	if want {
-		w.given(t, x.actor, turn, x.fence.Owner, true)
+		w.recordClaim(t, x.actor, turn, x.fence.Owner, true)
 	}
 }
 
 // compare reads the database and compares it with the model.
 func (w *world) compare(t *rapid.T) {
 	ctx := context.Background()
-	alarms := 0
+	reminders := 0
 	for _, id := range modelActors {
 		snap, err := store.ReadSnapshot(ctx, w.db, store.Key{Type: "pad", ID: id})
 		if err != nil {
@@ -245,12 +247,12 @@ func (w *world) compare(t *rapid.T) {
 		}
 		same(t, "state of "+id, string(snap.State), want)
 		w.compareMessages(t, a)
-		alarms += len(a.alarms)
+		reminders += len(a.reminders)
 		got, err := w.db.RemindersOf(ctx, a.instance)
 		if err != nil {
 			t.Fatal(err)
 		}
-		same(t, "alarms of "+id, len(got), len(a.alarms))
+		same(t, "reminders of "+id, len(got), len(a.reminders))
 	}
 	due, err := w.db.Due(ctx, []string{"pad"}, []string{"charge"})
 	if err != nil {
@@ -258,10 +260,10 @@ func (w *world) compare(t *rapid.T) {
 	}
 	same(t, "there are sends", !due.Sends.IsZero(), len(w.sends) > 0)
 	same(t, "there are effects", !due.Effects.IsZero(), len(w.effects) > 0)
-	same(t, "there are reminders", !due.Reminders.IsZero(), alarms > 0)
+	same(t, "there are reminders", !due.Reminders.IsZero(), reminders > 0)
 }
 
-// compareMessages looks at those around the head, where something can have happened.
+// compareMessages compares the messages near the head, which a step can have changed.
 func (w *world) compareMessages(t *rapid.T, a *modelActor) {
 	for i := max(0, a.head-2); i < min(len(a.box), a.head+2); i++ {
 		m, _, outcome, err := w.db.Message(context.Background(), a.box[i].id)
@@ -281,13 +283,13 @@ func document(v any) json.RawMessage {
 	return doc
 }
 
-// lost is a store without its fence: whoever ends a turn does so under the newest lease that anybody was given.
-type lost struct {
+// unfencedStore ignores fences: every commit uses the newest lease that was granted for its actor.
+type unfencedStore struct {
 	store.Store
 	newest map[string]store.Fence
 }
 
-func (l *lost) Flush(ctx context.Context, f *store.Flush) error {
+func (l *unfencedStore) Flush(ctx context.Context, f *store.Flush) error {
 	for _, c := range f.Commits {
 		if newest, ok := l.newest[c.Fence.Instance]; ok {
 			c.Fence = newest
@@ -307,10 +309,10 @@ func (l *lost) Flush(ctx context.Context, f *store.Flush) error {
 	return err
 }
 
-// twice is a store whose deliverer hands the first message of each pass over again, under another id.
-type twice struct{ store.Store }
+// doubleSendStore delivers the first message of each pass twice, the second time under another id.
+type doubleSendStore struct{ store.Store }
 
-func (s twice) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+func (s doubleSendStore) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	moved, err := s.Store.Deliver(ctx, limit, mailboxCap, backoff)
 	if err != nil || len(moved) == 0 {
 		return moved, err
@@ -320,10 +322,10 @@ func (s twice) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.
 	return moved, s.Flush(ctx, &store.Flush{Enqueues: []*store.Enqueue{{Message: again}}})
 }
 
-// late is a store whose reminders are moved on too late: the first of each pass fires again.
-type late struct{ store.Store }
+// doubleReminderStore fires the first reminder of each pass twice, as if it were rescheduled too late.
+type doubleReminderStore struct{ store.Store }
 
-func (s late) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+func (s doubleReminderStore) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	fired, err := s.Store.FireReminders(ctx, limit, mailboxCap, maxAttempts, backoff)
 	if err != nil || len(fired) == 0 {
 		return fired, err
@@ -341,22 +343,22 @@ func (s late) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts 
 type failing struct {
 	rapid.TB
 	failed bool
-	said   strings.Builder
+	output strings.Builder
 }
 
 func (f *failing) Helper()                           {}
 func (f *failing) Failed() bool                      { return f.failed }
 func (f *failing) Fail()                             { f.failed = true }
-func (f *failing) Logf(format string, args ...any)   { fmt.Fprintf(&f.said, format+"\n", args...) }
-func (f *failing) Log(args ...any)                   { fmt.Fprintln(&f.said, args...) }
+func (f *failing) Logf(format string, args ...any)   { fmt.Fprintf(&f.output, format+"\n", args...) }
+func (f *failing) Log(args ...any)                   { fmt.Fprintln(&f.output, args...) }
 func (f *failing) Errorf(format string, args ...any) { f.Logf(format, args...); f.Fail() }
 func (f *failing) Error(args ...any)                 { f.Log(args...); f.Fail() }
 func (f *failing) Fatalf(format string, args ...any) { f.Logf(format, args...); f.FailNow() }
 func (f *failing) Fatal(args ...any)                 { f.Log(args...); f.FailNow() }
 func (f *failing) FailNow()                          { f.failed = true; panic(f) }
 
-// fails says whether rapid falsifies a property, and with what smallest example.
-func fails(tb rapid.TB, property func(*rapid.T)) (failed bool, said string) {
+// fails reports whether rapid falsifies a property, and returns the output with the smallest counterexample.
+func fails(tb rapid.TB, property func(*rapid.T)) (failed bool, output string) {
 	f := &failing{TB: tb}
 	func() {
 		defer func() {
@@ -366,12 +368,12 @@ func fails(tb rapid.TB, property func(*rapid.T)) (failed bool, said string) {
 		}()
 		rapid.Check(f, property)
 	}()
-	lines := strings.Split(f.said.String(), "\n")
+	lines := strings.Split(f.output.String(), "\n")
 	return f.failed, strings.Join(lines[:min(len(lines), 40)], "\n")
 }
 
-// rings are the occurrences that an alarm has due, and where it stands after them.
-func (a modelAlarm) rings(now int) (n int, after modelAlarm, gone bool) {
+// fire returns how many occurrences of a reminder are due, its state after them, and whether it has ended.
+func (a modelReminder) fire(now int) (n int, after modelReminder, gone bool) {
 	for a.next <= now {
 		n++
 		if a.interval == 0 {

@@ -11,31 +11,31 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// moved is a store on a server whose clock is moved along with that of a bubble: before each verb by what has passed
-// there since the last one. So it is ahead of the bubble's by what the verbs took in real time; that is made good as
-// soon as it is much. It never goes back.
+// moved is a store on a server whose clock follows that of a synctest bubble. Before each call, the clock advances by the time
+// that has passed in the bubble since the previous call. It therefore leads the bubble's clock by the real duration of the calls.
+// A lead above maxLead is corrected, but the clock never goes back.
 type moved struct {
 	db    store.Store
 	clock *movedClock
 }
 
-// muchLead is how far the moved clock may be ahead of the bubble's, less than what a doctor warns of. Up to that an alarm
-// of the runtime, which goes by the bubble's, rings when its time has come by the moved clock too.
-const muchLead = 900 * time.Millisecond
+// maxLead is how far the moved clock may be ahead of the bubble's. It is below the threshold of Doctor's warning. Within it, a
+// timer of the runtime, which uses the bubble's clock, fires when its time has also come on the moved clock.
+const maxLead = 900 * time.Millisecond
 
-// movedClock is that of one database, however many stores are on it.
+// movedClock is the clock of one database, shared by all its stores.
 type movedClock struct {
 	skew time.Duration // of the server's clock, ahead of this host's
 
 	mu    sync.Mutex
 	last  time.Time     // by the bubble's clock
-	ahead time.Duration // of the moved clock, before the server's
-	extra time.Duration // what a test moves it by
-	lead  time.Duration // the most that it was ahead of the bubble's
+	ahead time.Duration // lead of the moved clock over the server's
+	extra time.Duration // set by Offset
+	lead  time.Duration // largest lead over the bubble's clock so far
 }
 
-// alongside moves the clocks of stores on one database along with the bubble's.
-func alongside(t testing.TB, stores []store.Store) {
+// followBubbleClock wraps the stores of one database, so that their clock follows the bubble's.
+func followBubbleClock(t testing.TB, stores []store.Store) {
 	t.Helper()
 	there, err := stores[0].Now(t.Context())
 	if err != nil {
@@ -43,7 +43,7 @@ func alongside(t testing.TB, stores []store.Store) {
 	}
 	clock := &movedClock{skew: there.Sub(realTime())}
 	clock.last, clock.ahead = time.Now(), time.Since(there)
-	d := here(t)
+	d := databaseOf(t)
 	d.clocks = append(d.clocks, clock)
 	for i, db := range stores {
 		stores[i] = &moved{db, clock}
@@ -57,7 +57,7 @@ func (c *movedClock) offset() time.Duration {
 	step := now.Sub(c.last)
 	c.last = now
 	bubble := now.Sub(realTime().Add(c.skew)) // the bubble's clock less the server's
-	if lead := c.ahead + step - bubble; lead <= muchLead {
+	if lead := c.ahead + step - bubble; lead <= maxLead {
 		c.ahead += step
 	} else {
 		c.ahead = max(c.ahead, bubble)
@@ -66,7 +66,7 @@ func (c *movedClock) offset() time.Duration {
 	return c.ahead + c.extra
 }
 
-// most is the most that the moved clock was ahead of the bubble's.
+// most returns the largest lead of the moved clock over the bubble's so far.
 func (c *movedClock) most() time.Duration {
 	c.offset()
 	c.mu.Lock()
@@ -79,7 +79,7 @@ func (m *moved) at() store.Store {
 	return m.db
 }
 
-// Offset moves the clock of all who are on the database, as it does on a server.
+// Offset moves the clock of all stores on the database, as it does on a server.
 func (m *moved) Offset(d time.Duration) {
 	m.clock.mu.Lock()
 	m.clock.extra = d

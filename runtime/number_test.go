@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// numbers are those that a double cannot hold.
+// numbers holds integers that a float64 cannot represent.
 type numbers struct {
 	Signed   int64  `json:"signed"`
 	Unsigned uint64 `json:"unsigned"`
@@ -23,12 +23,12 @@ type numbers struct {
 
 var exact = numbers{math.MaxInt64, math.MaxUint64, json.Number("9007199254740993")}
 
-// D05: integers beyond 2^53 have the same digits at every stop: argument, state, result, reminder, send, effect and its
-// outcome, dead letter and its retry, observable, idempotency.
-func TestD05_NumbersStayExactAtEveryStop(t *testing.T) {
+// D05: integers beyond 2^53 have the same digits everywhere: argument, state, result, reminder, send, effect and its outcome,
+// dead letter and its retry, observable, idempotency.
+func TestD05_LargeIntegersStayExactEverywhere(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var stops record
-		var mended atomic.Bool
+		var repaired atomic.Bool
 		see := func(stop string, n numbers) {
 			if n != exact {
 				t.Errorf("%s: %+v, want %+v", stop, n, exact)
@@ -51,13 +51,13 @@ func TestD05_NumbersStayExactAtEveryStop(t *testing.T) {
 			effect.Emit(turn, in)
 			return in, nil
 		})
-		hear := func(stop string) func(*numbers, *actors.Turn[numbers], numbers) (numbers, error) {
+		receive := func(stop string) func(*numbers, *actors.Turn[numbers], numbers) (numbers, error) {
 			return func(_ *numbers, _ *actors.Turn[numbers], in numbers) (numbers, error) { see(stop, in); return in, nil }
 		}
-		reminded.Handle(hear("reminder"))
-		sent.Handle(hear("send"))
+		reminded.Handle(receive("reminder"))
+		sent.Handle(receive("send"))
 		fail.Handle(func(_ *numbers, _ *actors.Turn[numbers], in numbers) (numbers, error) {
-			if !mended.Load() {
+			if !repaired.Load() {
 				return in, actors.Permanent(errors.New("no"))
 			}
 			see("retry", in)
@@ -92,7 +92,7 @@ func TestD05_NumbersStayExactAtEveryStop(t *testing.T) {
 			t.Fatal(err)
 		}
 		pass(5 * time.Second)
-		mended.Store(true)
+		repaired.Store(true)
 		letters, err := db.DeadLetters(ctx, 1)
 		if err != nil || len(letters) != 1 {
 			t.Fatalf("%d dead letters, %v", len(letters), err)
@@ -126,7 +126,7 @@ func TestD20_RetriesAreSpread(t *testing.T) {
 		var second record
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, _ string) error {
 			if turn.Attempt() == 1 {
-				return errors.New("weather")
+				return errors.New("outage")
 			}
 			second.add(fmt.Sprint(turn.Now().Sub(began).Milliseconds()))
 			return nil

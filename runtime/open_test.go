@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
-// What cannot work fails when the runtime opens, naming the culprit, and leaves no process behind.
+// Open names each mistake in the configuration, and registers no process if it fails.
 func TestOpenNamesEachMistake(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		db := openStore(t)
@@ -41,7 +41,7 @@ func TestOpenNamesEachMistake(t *testing.T) {
 			// D14 (c): durations that contradict each other.
 			{"lease below renewal", func(c *runtime.Config) { c.Lease = time.Second }, "Lease (1s) must be longer than Renew (10s)"},
 			{"stale below heartbeat", func(c *runtime.Config) { c.Stale = 20 * time.Second }, "Stale (20s) must be at least twice Heartbeat (15s)"},
-			{"keys shorter than patience", func(c *runtime.Config) { c.MessageRetention = time.Second }, "MessageRetention (1s)"},
+			{"retention below AskTimeout", func(c *runtime.Config) { c.MessageRetention = time.Second }, "MessageRetention (1s)"},
 			{"negative lease", func(c *runtime.Config) { c.Lease = -time.Second }, "Lease is -1s"},
 			{"negative workers", func(c *runtime.Config) { c.Workers = -1 }, "Workers is -1"},
 			{"negative attempts", func(c *runtime.Config) { c.Attempts = -1 }, "Attempts is -1"},
@@ -74,7 +74,7 @@ func TestOpenNamesEachMistake(t *testing.T) {
 }
 
 // Several runtimes share a process and a database; each has its own id and definitions.
-func TestSeveralRuntimes(t *testing.T) {
+func TestRuntimesInOneProcessAreIndependent(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		db := openStore(t)
 		p, o := definePads(nil), defineOrders()

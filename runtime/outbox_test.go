@@ -17,7 +17,7 @@ import (
 )
 
 // A reminder has a name and may have a key (G25): scheduling it again replaces it, cancelling wins, and each fires when due.
-func TestG25_RemindersByNameAndKey(t *testing.T) {
+func TestG25_RemindersAreIdentifiedByNameAndKey(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		began := time.Now()
 		var p *pads
@@ -41,11 +41,11 @@ func TestG25_RemindersByNameAndKey(t *testing.T) {
 				p.write.Schedule(turn, actors.In(50*time.Second), "a again", key("a"))
 				p.write.Cancel(turn, key("b"))
 				p.write.Cancel(turn, key("unknown"))
-				alarm, ok, err := p.write.Scheduled(turn, key("c"))
+				reminder, ok, err := p.write.Scheduled(turn, key("c"))
 				if err != nil || !ok {
 					t.Errorf("the stored schedule of c: %v, %v", ok, err)
 				}
-				expectAt("the stored schedule of c", alarm.Next.Sub(began), 40*time.Second)
+				expectAt("the stored schedule of c", reminder.Next.Sub(began), 40*time.Second)
 				if _, ok, err := p.write.Scheduled(turn, key("b")); ok || err != nil {
 					t.Errorf("the cancelled b: %v, %v", ok, err)
 				}
@@ -55,7 +55,7 @@ func TestG25_RemindersByNameAndKey(t *testing.T) {
 			}
 			return nil
 		})
-		rt := start(t, openStore(t), calm(config(p)))
+		rt := start(t, openStore(t), rarePolling(config(p)))
 		p.ask(t, rt.Runtime, "x", "schedule")
 		p.ask(t, rt.Runtime, "x", "change")
 		pass(time.Minute)
@@ -88,7 +88,7 @@ func TestD43_IntervalStaysOnItsGrid(t *testing.T) {
 				db := openStore(t)
 				cfg := config(p)
 				if processes == 1 {
-					cfg.Poll = time.Hour // the alarm, not the poll, is what is on time
+					cfg.Poll = time.Hour // only the timer can be on time
 				}
 				for i := range processes {
 					rt := start(t, db, cfg)
@@ -101,7 +101,7 @@ func TestD43_IntervalStaysOnItsGrid(t *testing.T) {
 				if len(at) != occurrences {
 					t.Fatalf("%d occurrences, want %d", len(at), occurrences)
 				}
-				early := slack(t) // by which a server's clock is not the bubble's
+				early := slack(t) // a server's clock differs from the bubble's
 				for i, d := range at {
 					if after := d - time.Duration(i+1)*3*time.Second; after < -early || after > late+early {
 						t.Fatalf("occurrence %d comes at %v", i+1, d)
@@ -114,7 +114,7 @@ func TestD43_IntervalStaysOnItsGrid(t *testing.T) {
 
 // After an outage, a reminder that missed 360 occurrences sends one message (Latest) or all of them in order (All), and
 // goes on with its grid (D44). A server's clock may run some seconds ahead here, so the next occurrence is never close.
-func TestD44_CatchUp(t *testing.T) {
+func TestD44_MissedOccurrencesFollowTheCatchUpPolicy(t *testing.T) {
 	for policy, missed := range map[actors.CatchUpPolicy]int64{actors.Latest: 1, actors.All: 360} {
 		t.Run(string(policy), func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
@@ -136,7 +136,7 @@ func TestD44_CatchUp(t *testing.T) {
 				db := openStore(t)
 				p.ask(t, idle(t, db, config(p)), "x", "schedule")
 				pass(6*time.Hour + 5*time.Second) // nothing runs
-				cfg := calm(config(p))
+				cfg := rarePolling(config(p))
 				cfg.Mailbox, cfg.Poll = 20, 2*time.Second
 				for range 3 {
 					start(t, db, cfg)
@@ -198,7 +198,7 @@ func TestD48_SendsArriveOnceAndInOrder(t *testing.T) {
 	})
 }
 
-// D48: a full target delays only what is for it; the sender's destruction cancels what was not delivered.
+// D48: a full target delays only its own messages; the sender's destruction cancels what was not delivered.
 func TestD48_FullTargetDelaysOnlyItself(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var p *pads
@@ -236,7 +236,7 @@ func TestD48_FullTargetDelaysOnlyItself(t *testing.T) {
 
 // G27: one broadcast a turn, with the names of what changed and the values of the shared among them, each covering the
 // interval from the one before.
-func TestG27_OneBroadcastATurn(t *testing.T) {
+func TestG27_TurnMakesOneBroadcast(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(_ *actors.Turn[pad], s *pad, line string) error {
 			switch line {
@@ -248,8 +248,8 @@ func TestG27_OneBroadcastATurn(t *testing.T) {
 			return nil
 		})
 		rt := start(t, openStore(t), config(p))
-		var news []actors.Broadcast
-		defer rt.Follow(func(b actors.Broadcast) { news = append(news, b) })()
+		var broadcasts []actors.Broadcast
+		defer rt.Follow(func(b actors.Broadcast) { broadcasts = append(broadcasts, b) })()
 		m := p.tell(t, rt.Runtime, "a", "one")
 		settle()
 		if _, err := p.write.Ask(t.Context(), rt, p.Ref("a"), "reject"); err == nil {
@@ -262,15 +262,15 @@ func TestG27_OneBroadcastATurn(t *testing.T) {
 		p.ask(t, rt.Runtime, "a", "two")
 		settle()
 		_, stamp, err := p.Ref("a").SnapshotStamp(t.Context(), rt)
-		if err != nil || len(news) != 3 {
-			t.Fatalf("%d broadcasts, %v; want 3: %+v", len(news), err, news)
+		if err != nil || len(broadcasts) != 3 {
+			t.Fatalf("%d broadcasts, %v; want 3: %+v", len(broadcasts), err, broadcasts)
 		}
 		for i, want := range []struct {
 			previous, revision int64
 			names              string
 			size               string
 		}{{0, 1, "[lines size]", "1"}, {1, 4, "[lines]", ""}, {4, 5, "[lines size]", "2"}} {
-			b := news[i]
+			b := broadcasts[i]
 			if b.Previous != want.previous || b.Revision != want.revision || fmt.Sprint(b.Names) != want.names || string(b.Values["size"]) != want.size {
 				t.Errorf("broadcast %d is %+v, want (%d, %d] of %s, size %s", i, b, want.previous, want.revision, want.names, want.size)
 			}
@@ -278,7 +278,7 @@ func TestG27_OneBroadcastATurn(t *testing.T) {
 				t.Errorf("broadcast %d is %+v", i, b)
 			}
 		}
-		if news[0].Message != m.ID || news[2].Message != stamp.Message {
+		if broadcasts[0].Message != m.ID || broadcasts[2].Message != stamp.Message {
 			t.Error("a broadcast does not name the message that committed it")
 		}
 		stamps, err := rt.Stamps(t.Context(), []actors.Address{{Type: "pad", ID: "a"}, {Type: "pad", ID: "none"}})
@@ -288,9 +288,9 @@ func TestG27_OneBroadcastATurn(t *testing.T) {
 	})
 }
 
-// G27: the first commit after a migration or a hook that changed state names every observable; per-viewer output makes
-// every change of state news.
-func TestG27_WhatTheFirstCommitNames(t *testing.T) {
+// G27: the first commit after a migration or a hook that changed state names every observable; with per-viewer output, every
+// change of state is broadcast.
+func TestG27_FirstCommitAfterAMigrationNamesAllObservables(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		db := openStore(t)
 		old := definePads(nil)
@@ -307,34 +307,34 @@ func TestG27_WhatTheFirstCommitNames(t *testing.T) {
 			return nil
 		})
 		rt := start(t, db, config(young))
-		var news []actors.Broadcast
-		defer rt.Follow(func(b actors.Broadcast) { news = append(news, b) })()
+		var broadcasts []actors.Broadcast
+		defer rt.Follow(func(b actors.Broadcast) { broadcasts = append(broadcasts, b) })()
 		for _, id := range []string{"migrated", "hooked"} {
-			news = nil
+			broadcasts = nil
 			young.ask(t, rt.Runtime, id, "x")
 			settle()
-			if len(news) != 1 || fmt.Sprint(news[0].Names) != "[lines size constant]" || string(news[0].Values[constant.Name()]) != "7" {
-				t.Errorf("%s: %+v, want all observables named", id, news)
+			if len(broadcasts) != 1 || fmt.Sprint(broadcasts[0].Names) != "[lines size constant]" || string(broadcasts[0].Values[constant.Name()]) != "7" {
+				t.Errorf("%s: %+v, want all observables named", id, broadcasts)
 			}
-			news = nil
+			broadcasts = nil
 			young.ask(t, rt.Runtime, id, "y")
 			settle()
-			if len(news) != 1 || fmt.Sprint(news[0].Names) != "[lines]" {
-				t.Errorf("%s, the second commit: %+v, want only what changed", id, news)
+			if len(broadcasts) != 1 || fmt.Sprint(broadcasts[0].Names) != "[lines]" {
+				t.Errorf("%s, the second commit: %+v, want only what changed", id, broadcasts)
 			}
 		}
 	})
 }
 
-// G27: where something shown depends on who looks, every change of state is news, though no observable changed.
-func TestG27_PerViewerOutput(t *testing.T) {
+// G27: if a type has per-viewer output, every change of state is broadcast, even if no observable changed.
+func TestG27_PerViewerOutputBroadcastsEveryChange(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		quiet := actors.Define("quiet", func() pad { return pad{} })
 		write := actors.Message[string, int](quiet, "write")
 		write.Handle(func(s *pad, _ *actors.Turn[pad], line string) (int, error) { s.Lines = []string{line}; return 0, nil })
 		rt := start(t, openStore(t), config(quiet))
-		var news record
-		defer rt.Follow(func(b actors.Broadcast) { news.add(fmt.Sprint(b.Previous, b.Revision, b.Names)) })()
+		var broadcasts record
+		defer rt.Follow(func(b actors.Broadcast) { broadcasts.add(fmt.Sprint(b.Previous, b.Revision, b.Names)) })()
 		for i, line := range []string{"a", "b", "b", "c"} {
 			if i == 1 {
 				quiet.Definition().MarkPerViewer()
@@ -344,39 +344,39 @@ func TestG27_PerViewerOutput(t *testing.T) {
 			}
 		}
 		settle()
-		news.expect(t, "broadcasts", "0 2 []", "2 4 []")
+		broadcasts.expect(t, "broadcasts", "0 2 []", "2 4 []")
 	})
 }
 
-// G27: a broadcast that its process never handed on is taken up by another, once its claim has lapsed.
+// G27: if a process never publishes a broadcast, another takes it over after its claim has expired.
 func TestG27_LostBroadcastIsTakenUp(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
-		mute := &faults{Store: db}
+		mute := &faultyStore{Store: db}
 		first := start(t, mute, config(p))
 		mute.set(nil, onceFor(commits, errUnclear)) // committed, but the process does not know
 		if _, err := p.write.Tell(t.Context(), first, p.Ref("a"), "x"); err != nil {
 			t.Fatal(err)
 		}
-		var news record
+		var broadcasts record
 		second := start(t, db, config(p))
 		for _, rt := range []*process{first, second} {
-			defer rt.Follow(func(b actors.Broadcast) { news.add(fmt.Sprint(b.Actor.ID, b.Names, b.Revision)) })()
+			defer rt.Follow(func(b actors.Broadcast) { broadcasts.add(fmt.Sprint(b.Actor.ID, b.Names, b.Revision)) })()
 		}
 		pass(time.Minute)
 		p.expect(t, second.Runtime, "a", "x")
-		news.expect(t, "handed on", "a[] 1") // without names: another build may have written it
+		broadcasts.expect(t, "published", "a[] 1") // without names: another build may have written it
 		taken, err := db.TakeBroadcasts(t.Context(), "nobody", 0, 10)
 		if err != nil || len(taken) != 0 {
-			t.Errorf("not handed on after a minute: %+v, %v", taken, err)
+			t.Errorf("not published after a minute: %+v, %v", taken, err)
 		}
 	})
 }
 
-var errWeather = errors.New("weather")
+var errOutage = errors.New("outage")
 
-// A part of the runtime that panics or fails is started again, and what it was to do is done.
+// A background task that panics or fails is restarted and completes its work.
 func TestFailedRoleIsRestarted(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var p *pads
@@ -386,11 +386,11 @@ func TestFailedRoleIsRestarted(t *testing.T) {
 			}
 			return nil
 		})
-		db := &faults{Store: openStore(t)}
+		db := &faultyStore{Store: openStore(t)}
 		rt := start(t, db, config(p))
 		pass(time.Second)
 		for i := range 3 {
-			explode := func() { panic(errWeather) }
+			explode := func() { panic(errOutage) }
 			db.deliver.Store(&explode)
 			p.ask(t, rt.Runtime, "a", "send")
 			pass(20 * time.Second)
@@ -483,19 +483,19 @@ func TestBacklogDoesNotStopReminders(t *testing.T) {
 	})
 }
 
-// tries counts the passes over the outboxes.
-type tries struct {
+// passCounter counts the passes over the outboxes.
+type passCounter struct {
 	store.Store
 	sends, reminders atomic.Int64
 	refuse           atomic.Bool // reminders
 }
 
-func (c *tries) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+func (c *passCounter) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	c.sends.Add(1)
 	return c.Store.Deliver(ctx, limit, mailboxCap, backoff)
 }
 
-func (c *tries) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+func (c *passCounter) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	c.reminders.Add(1)
 	fired, err := c.Store.FireReminders(ctx, limit, mailboxCap, maxAttempts, backoff)
 	if err == nil && c.refuse.Swap(false) {
@@ -504,7 +504,7 @@ func (c *tries) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempt
 	return fired, err
 }
 
-// What a full mailbox does not take is tried less and less often, and costs nothing in between.
+// Sends and reminders to a full mailbox are retried at growing intervals, and cost nothing in between.
 func TestFullMailboxIsTriedRarely(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var p *pads
@@ -519,7 +519,7 @@ func TestFullMailboxIsTriedRarely(t *testing.T) {
 			}
 			return nil
 		})
-		db := &tries{Store: openStore(t)}
+		db := &passCounter{Store: openStore(t)}
 		cfg := config(p)
 		cfg.Mailbox = 1
 		rt := start(t, db, cfg)
@@ -544,7 +544,7 @@ func TestRefusedRowIsReported(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		var events record
-		db := &tries{Store: openStore(t)}
+		db := &passCounter{Store: openStore(t)}
 		db.refuse.Store(true)
 		cfg := config(p)
 		cfg.Events = func(_ context.Context, e runtime.Event) {

@@ -75,8 +75,8 @@ func (b *bells) state(t *testing.T, rt *runtime.Runtime, id string) bell {
 	return s
 }
 
-// A process that has the database to itself asks it nothing while it has nothing to do, whatever it did before. What becomes
-// due is done at its time: a reminder, a retried effect, a delayed message.
+// An idle single owner runs no statement, whatever it did before. Reminders, retried effects and delayed messages still run on
+// time.
 func TestSingleOwnerIsSilentWhenIdle(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		b := defineBells()
@@ -124,7 +124,7 @@ func TestSingleOwnerIsSilentWhenIdle(t *testing.T) {
 }
 
 // While a process has the database to itself, no other can open it, and it cannot open beside another. The operating system's
-// lock tells which processes live.
+// lock shows which processes are alive.
 func TestSingleOwnerRefusesOthers(t *testing.T) {
 	stores := openShared(t, 4)
 	b := defineBells()
@@ -145,7 +145,7 @@ func TestSingleOwnerRefusesOthers(t *testing.T) {
 	if _, err := owner.AskCall(t.Context(), actors.Call{Type: "bell", ID: "a", Operation: "ring", Arguments: []byte("null")}); err != nil {
 		t.Errorf("the owner after that: %v", err)
 	}
-	if err := stores[0].Close(); err != nil { // its process dies: nobody says goodbye
+	if err := stores[0].Close(); err != nil { // simulates a crash: the runtime is not closed
 		t.Fatal(err)
 	}
 	one, err := runtime.Open(t.Context(), stores[2], shared)
@@ -172,8 +172,7 @@ func TestSingleOwnerRefusesOthers(t *testing.T) {
 	}
 }
 
-// After the machine slept, or its clock was set, what has become due is done within 10 s. Watching the clock asks the database
-// nothing.
+// After the machine slept, or its clock was set, what has become due is done within 10 s. Watching the clock runs no statement.
 func TestSingleOwnerFindsThatTheClockJumped(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		b := defineBells()
@@ -200,7 +199,7 @@ func TestSingleOwnerFindsThatTheClockJumped(t *testing.T) {
 	})
 }
 
-// A message that an application's transaction stores is found soon after the commit, though nobody announced it.
+// A message that an application's transaction stores is found soon after the commit, even without Announce.
 func TestSingleOwnerFindsWhatTellTxStored(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		b := defineBells()
@@ -227,14 +226,14 @@ func TestSingleOwnerFindsWhatTellTxStored(t *testing.T) {
 	})
 }
 
-// stuck is a store on which something is due that cannot be taken.
-type stuck struct {
+// stuckStore reports due work that cannot be claimed.
+type stuckStore struct {
 	store.Store
 	polls atomic.Int64
 	due   atomic.Bool
 }
 
-func (s *stuck) Due(ctx context.Context, types, effects []string) (store.Due, error) {
+func (s *stuckStore) Due(ctx context.Context, types, effects []string) (store.Due, error) {
 	d, err := s.Store.Due(ctx, types, effects)
 	s.polls.Add(1)
 	if s.due.Load() {
@@ -247,7 +246,7 @@ func (s *stuck) Due(ctx context.Context, types, effects []string) (store.Due, er
 func TestSingleOwnerTriesStuckWorkAgain(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		b := defineBells()
-		db := &stuck{Store: openStore(t)}
+		db := &stuckStore{Store: openStore(t)}
 		rt := start(t, db, b.cfg)
 		pass(10 * time.Minute)
 		db.due.Store(true)

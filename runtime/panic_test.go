@@ -14,13 +14,13 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// trap is a state whose parts go wrong where How says so: "<place> <way>".
+// trap is the state of an actor that panics as How specifies: "<place> <way>".
 type trap struct {
 	How string `json:"how"`
 }
 
-// spring goes wrong if how is for this place.
-func spring(how, place string) {
+// panicAt panics or calls runtime.Goexit if how names this place.
+func panicAt(how, place string) {
 	switch way, _ := strings.CutPrefix(how, place+" "); way {
 	case "panic":
 		panic("caught\x00")
@@ -32,32 +32,32 @@ func spring(how, place string) {
 }
 
 func (s trap) MarshalJSON() ([]byte, error) {
-	spring(s.How, "marshal")
+	panicAt(s.How, "marshal")
 	type plain trap
 	return json.Marshal(plain(s))
 }
 
 type unreadable struct{ error }
 
-func (u unreadable) Error() string { spring(u.error.Error(), "error text"); return "unreadable" }
-func (u unreadable) As(any) bool   { spring(u.error.Error(), "error identity"); return false }
+func (u unreadable) Error() string { panicAt(u.error.Error(), "error text"); return "unreadable" }
+func (u unreadable) As(any) bool   { panicAt(u.error.Error(), "error identity"); return false }
 
 type traps struct {
 	*actors.Type[trap]
-	set    *actors.MessageType[trap, string, int]
-	query  *actors.QueryType[trap, string, int]
-	effect *actors.EffectType[trap, string, string]
-	heard  chan actors.Failed[string]
-	failed *actors.MessageType[trap, actors.Failed[string], actors.None]
+	set      *actors.MessageType[trap, string, int]
+	query    *actors.QueryType[trap, string, int]
+	effect   *actors.EffectType[trap, string, string]
+	received chan actors.Failed[string]
+	failed   *actors.MessageType[trap, actors.Failed[string], actors.None]
 }
 
-// defineTraps makes a type that goes wrong in any place of actor code: once for a message whose input says so.
+// defineTraps defines a type whose code panics in the place that a message's input names.
 func defineTraps() *traps {
 	typ := actors.Define("trap", func() trap { return trap{} })
-	x := &traps{Type: typ, heard: make(chan actors.Failed[string], 10)}
+	x := &traps{Type: typ, received: make(chan actors.Failed[string], 10)}
 	x.set = actors.Message[string, int](typ, "set")
 	x.set.Handle(func(s *trap, t *actors.Turn[trap], how string) (int, error) {
-		spring(how, "handler")
+		panicAt(how, "handler")
 		if strings.HasPrefix(how, "error ") {
 			return 0, unreadable{errors.New(how)}
 		}
@@ -68,20 +68,20 @@ func defineTraps() *traps {
 		s.How = how
 		return 1, nil
 	})
-	x.query = actors.QueryWith(typ, "query", func(_ trap, how string) (int, error) { spring(how, "query"); return 1, nil })
-	actors.Observable(typ, "sight", func(s trap) int { spring(s.How, "observable"); return len(s.How) })
+	x.query = actors.QueryWith(typ, "query", func(_ trap, how string) (int, error) { panicAt(how, "query"); return 1, nil })
+	actors.Observable(typ, "sight", func(s trap) int { panicAt(s.How, "observable"); return len(s.How) })
 	x.effect = actors.Effect[string, string](typ, "work")
 	x.failed = actors.Message[actors.Failed[string], actors.None](typ, "failed")
 	x.failed.Handle(func(_ *trap, _ *actors.Turn[trap], f actors.Failed[string]) (actors.None, error) {
-		x.heard <- f
+		x.received <- f
 		return actors.None{}, nil
 	})
 	x.effect.Failed(x.failed)
 	return x
 }
 
-// G18, D23: whatever goes wrong in actor code is one failed attempt: the caller hears of it, the actor's next message
-// runs, and no slot is lost, of which there is one.
+// G18, D23: a panic or Goexit in actor code is one failed attempt. The caller gets an error, the actor's next message runs, and
+// the only worker slot is freed.
 func TestG18_PanicsAreFailedAttempts(t *testing.T) {
 	for _, place := range []string{"handler", "query", "observable", "marshal", "error text", "error identity"} {
 		for _, way := range []string{"panic", "nil", "Goexit"} {
@@ -117,7 +117,7 @@ func TestG18_PanicsAreFailedAttempts(t *testing.T) {
 	}
 }
 
-func TestD23_EffectsThatPanic(t *testing.T) {
+func TestD23_PanicInAnEffectIsAFailedAttempt(t *testing.T) {
 	for _, way := range []string{"panic", "nil", "Goexit"} {
 		t.Run(way, func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
@@ -128,7 +128,7 @@ func TestD23_EffectsThatPanic(t *testing.T) {
 				attempts := 0
 				cfg.Effects = []actors.Executor{x.effect.By(func(_ context.Context, c actors.EffectCall[string]) (string, error) {
 					attempts++
-					spring(c.In, "effect")
+					panicAt(c.In, "effect")
 					return "", nil
 				})}
 				rt := start(t, openStore(t), cfg)
@@ -138,12 +138,12 @@ func TestD23_EffectsThatPanic(t *testing.T) {
 					}
 					pass(10 * time.Second)
 					select {
-					case f := <-x.heard:
+					case f := <-x.received:
 						if f.Attempts != 2 || f.Args != "effect "+way || f.Code != "failed" || f.Message != "" {
-							t.Errorf("the actor hears %+v", f)
+							t.Errorf("the actor received %+v", f)
 						}
 					default:
-						t.Fatal("the actor hears nothing")
+						t.Fatal("the actor received nothing")
 					}
 					if attempts != 2*(i+1) {
 						t.Errorf("%d attempts, want %d", attempts, 2*(i+1))
@@ -154,8 +154,8 @@ func TestD23_EffectsThatPanic(t *testing.T) {
 	}
 }
 
-// D23, G10: a migration or hook that goes wrong is no attempt: the caller hears of it, and the message waits.
-func TestD23_SetupThatPanics(t *testing.T) {
+// D23, G10: a panic in a migration or hook counts no attempt. The caller gets an error, and the message waits.
+func TestD23_PanicInSetupCostsNoAttempt(t *testing.T) {
 	for _, place := range []string{"hook", "migration"} {
 		for _, way := range []string{"panic", "nil", "Goexit"} {
 			t.Run(place+" "+way, func(t *testing.T) {
@@ -172,14 +172,14 @@ func TestD23_SetupThatPanics(t *testing.T) {
 					p := definePads(func(turn *actors.Turn[pad], _ *pad, _ string) error { attempt = turn.Attempt(); return nil })
 					p.OnActivate(func(*pad, *actors.Activation) error {
 						if wrong.Load() {
-							spring("hook "+way, place)
+							panicAt("hook "+way, place)
 						}
 						return nil
 					})
 					if place == "migration" {
 						p.Migrate(1, func(s json.RawMessage) (json.RawMessage, error) {
 							if wrong.Load() {
-								spring("migration "+way, place)
+								panicAt("migration "+way, place)
 							}
 							return s, nil
 						})
@@ -192,7 +192,7 @@ func TestD23_SetupThatPanics(t *testing.T) {
 					as[*actors.Panicked](t, failed)
 					wrong.Store(false)
 					if n, err := p.write.Wait(t.Context(), rt, failed.Message); n == 0 || err != nil || attempt != 1 {
-						t.Errorf("once it is mended: %d, %v, at attempt %d; want the first", n, err, attempt)
+						t.Errorf("after the repair: %d, %v, at attempt %d; want the first", n, err, attempt)
 					}
 				})
 			})
@@ -200,8 +200,8 @@ func TestD23_SetupThatPanics(t *testing.T) {
 	}
 }
 
-// D23: a policy that panics refuses, and says so to nobody but the log.
-func TestD23_PolicyThatPanics(t *testing.T) {
+// D23: a policy that panics denies access. The panic appears only in the log.
+func TestD23_PanicInAPolicyDeniesAccess(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		cfg := config(p)
@@ -214,8 +214,8 @@ func TestD23_PolicyThatPanics(t *testing.T) {
 	})
 }
 
-// D23: a deactivation hook that goes wrong, or is slow, holds up nobody.
-func TestD23_DeactivationHooks(t *testing.T) {
+// D23: a deactivation hook that panics or is slow delays no other actor.
+func TestD23_DeactivationHookDelaysNoOtherActor(t *testing.T) {
 	for _, way := range []string{"panic", "Goexit", "slow"} {
 		t.Run(way, func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
@@ -229,7 +229,7 @@ func TestD23_DeactivationHooks(t *testing.T) {
 					if way == "slow" {
 						time.Sleep(time.Minute)
 					}
-					spring("hook "+way, "hook")
+					panicAt("hook "+way, "hook")
 				})
 				cfg := config(p)
 				cfg.Activations, cfg.Shutdown = 1, 2*time.Minute

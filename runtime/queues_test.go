@@ -173,7 +173,7 @@ func TestF32_ImpossibleLimitsAreErrors(t *testing.T) {
 		`queue "api": Total.Concurrency is 1001, the most is 1000`:      open(actors.Queue("api", actors.QueueConfig{Total: actors.Limit{Concurrency: 1001}}), nil),
 		`queue "api": PerPartition has a Per or a Burst, but no Rate`:   open(actors.Queue("api", actors.QueueConfig{PerPartition: actors.Limit{Per: 1}}), nil),
 		`queue "fetch" has the name of an effect`:                       open(actors.Queue("fetch", actors.QueueConfig{}), nil),
-		`QueueWorkers names queue "apis", in which no effect is`:        open(actors.Queue("api", actors.QueueConfig{}), func(c *runtime.Config) { c.QueueWorkers = map[string]int{"apis": 1} }),
+		`QueueWorkers names queue "apis", which no effect uses`:         open(actors.Queue("api", actors.QueueConfig{}), func(c *runtime.Config) { c.QueueWorkers = map[string]int{"apis": 1} }),
 		`QueueWorkers of "api" is -2, must be positive, or -1 for none`: open(actors.Queue("api", actors.QueueConfig{}), func(c *runtime.Config) { c.QueueWorkers = map[string]int{"api": -2} }),
 	} {
 		if err == nil || !strings.Contains(err.Error(), want) {

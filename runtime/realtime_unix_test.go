@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// realTime is the host's clock, in a bubble too.
+// realTime returns the host's time, even inside a synctest bubble.
 func realTime() time.Time {
 	var now syscall.Timeval
 	if err := syscall.Gettimeofday(&now); err != nil {

@@ -31,7 +31,7 @@ type DocumentLimit struct {
 }
 
 func (e *DocumentLimit) Error() string {
-	return fmt.Sprintf("%s is %d, but the database takes documents of at most %d bytes (%s): raise the one or lower the other", e.Field, e.Bytes, e.Largest, e.Setting)
+	return fmt.Sprintf("%s is %d, but the database takes documents of at most %d bytes (%s): raise that setting or lower the limit", e.Field, e.Bytes, e.Largest, e.Setting)
 }
 
 // SmallPool is a warning: the store uses the application's pool, and the turns and effects that may run at once could hold all its

@@ -9,13 +9,13 @@ import (
 // Forever is a retention that deletes nothing.
 const Forever time.Duration = -1
 
-// Retention says how long things of one actor type are kept, where that is not what Config says for all.
+// Retention overrides how long the messages and actors of one type are kept.
 type Retention struct {
 	// Messages is for finished ones; zero is Config.MessageRetention, Forever keeps them all.
 	Messages time.Duration
-	// Actors is how long one may lie unused until it is destroyed; zero and Forever keep them all. A message is a use,
-	// reading is none. An actor that is active or paused, or has an unfinished run, unfinished messages, reminders,
-	// undelivered outbox entries or dead letters, does not expire however long it was not used.
+	// Actors is how long an actor may be unused until it is destroyed; zero and Forever keep them all. A message counts as a use, a read
+	// does not. An actor never expires while it is active or paused, or has an unfinished run, unfinished messages, reminders,
+	// undelivered outbox entries or dead letters.
 	Actors time.Duration
 }
 

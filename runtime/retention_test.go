@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// ledgers is a second actor type, beside pads.
+// ledger is the state of a second actor type, besides pad.
 type ledger struct {
 	N int `json:"n"`
 }
@@ -43,7 +43,7 @@ func (l *ledgers) tell(t *testing.T, rt *runtime.Runtime, id string) actors.Mess
 	return m
 }
 
-func there(t *testing.T, db store.Store, id string) bool {
+func messageExists(t *testing.T, db store.Store, id string) bool {
 	t.Helper()
 	_, _, o, err := db.Message(t.Context(), id)
 	if err != nil {
@@ -52,13 +52,13 @@ func there(t *testing.T, db store.Store, id string) bool {
 	return o == store.Done
 }
 
-// G34: what Retention says of a type holds for it alone: longer, shorter and for ever.
+// G34: an entry of Config.Retention applies only to its type. It can keep messages longer, shorter or forever.
 func TestG34_MessagesAreKeptByType(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		for _, c := range []struct {
 			name               string
 			others, ledgers    time.Duration
-			pad, ledger, later bool // there after 5 min; the ledger's after 100
+			pad, ledger, later bool // the message exists after 5 min; later: the ledger's after 100 more
 		}{
 			{"shorter", 50 * time.Minute, 2 * time.Minute, true, false, false},
 			{"longer", 2 * time.Minute, 50 * time.Minute, false, true, false},
@@ -68,25 +68,25 @@ func TestG34_MessagesAreKeptByType(t *testing.T) {
 		} {
 			p, l := definePads(nil), defineLedgers()
 			db := openStore(t)
-			cfg := calm(config(p, l))
+			cfg := rarePolling(config(p, l))
 			cfg.MessageRetention = c.others
 			cfg.Retention = map[string]runtime.Retention{"ledger": {Messages: c.ledgers}}
 			cfg.RetentionBatch, cfg.RetentionEvery = 3, time.Minute
 			rt := start(t, db, cfg)
 			pads, kept := p.tell(t, rt.Runtime, "a", "x"), l.tell(t, rt.Runtime, "a")
-			for i := range 10 { // a page of what stays does not end the pass
+			for i := range 10 { // a page of retained messages does not end the pass
 				l.tell(t, rt.Runtime, fmt.Sprint(i))
 			}
 			last := p.tell(t, rt.Runtime, "b", "y")
 			pass(5 * time.Minute)
-			if got := there(t, db, pads.ID); got != c.pad || there(t, db, last.ID) != c.pad {
+			if got := messageExists(t, db, pads.ID); got != c.pad || messageExists(t, db, last.ID) != c.pad {
 				t.Errorf("%s: the pad's message is there: %v", c.name, got)
 			}
-			if got := there(t, db, kept.ID); got != c.ledger {
+			if got := messageExists(t, db, kept.ID); got != c.ledger {
 				t.Errorf("%s: the ledger's message is there: %v", c.name, got)
 			}
 			pass(100 * time.Minute)
-			if got := there(t, db, kept.ID); got != c.later {
+			if got := messageExists(t, db, kept.ID); got != c.later {
 				t.Errorf("%s: later the ledger's message is there: %v", c.name, got)
 			}
 			if err := rt.end(); err != nil {
@@ -96,12 +96,13 @@ func TestG34_MessagesAreKeptByType(t *testing.T) {
 	})
 }
 
-// G34: actors expire only where that is asked for, and only those that nothing keeps; the next use begins afresh.
-func TestG34_ActorsExpireWhereAskedFor(t *testing.T) {
+// G34: actors expire only if their type is configured for it and they are not in use, paused or waiting. The next message creates
+// a new actor.
+func TestG34_ActorsExpireOnlyIfConfigured(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p, l := definePads(nil), defineLedgers()
 		db := openStore(t)
-		cfg := calm(config(p, l))
+		cfg := rarePolling(config(p, l))
 		cfg.Retention = map[string]runtime.Retention{"ledger": {Actors: 24 * time.Hour}}
 		var expired []string
 		cfg.Events = func(_ context.Context, e runtime.Event) {
@@ -139,7 +140,7 @@ func TestG34_ActorsExpireWhereAskedFor(t *testing.T) {
 		if got, err := l.add.Ask(t.Context(), rt, l.Ref("000"), 1); got != 1 || err != nil {
 			t.Errorf("an expired one goes on with %d, %v", got, err)
 		}
-		if !there(t, db, waiting.ID) {
+		if !messageExists(t, db, waiting.ID) {
 			t.Error("an actor with a message that waits expired")
 		}
 	})
@@ -161,13 +162,13 @@ func (s *slowStore) Forget(ctx context.Context, ids []string) (int, error) {
 	return s.Store.Forget(ctx, ids)
 }
 
-// D56, G34: a batch that runs into a timeout is taken again smaller, so that a pass always gets on.
+// D56, G34: a batch that runs into a timeout is retried with a smaller size, so that a pass always makes progress.
 func TestD56_BatchesShrinkAfterATimeout(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		l := defineLedgers()
 		db := &slowStore{Store: openStore(t)}
 		db.most.Store(90)
-		cfg := calm(config(l))
+		cfg := rarePolling(config(l))
 		cfg.MessageRetention = 2 * time.Hour
 		rt := start(t, db, cfg)
 		var last actors.MessageRef
@@ -176,8 +177,8 @@ func TestD56_BatchesShrinkAfterATimeout(t *testing.T) {
 		}
 		settle()
 		pass(4 * time.Hour)
-		if there(t, db, last.ID) {
-			t.Error("it did not come to the last one")
+		if messageExists(t, db, last.ID) {
+			t.Error("the last message was not deleted")
 		}
 		if s, err := rt.Admin().Status(t.Context()); err != nil || s.Retention.Messages != 1500 || s.Retention.Failures != 0 {
 			t.Errorf("%+v, %v", s.Retention, err)
@@ -185,14 +186,14 @@ func TestD56_BatchesShrinkAfterATimeout(t *testing.T) {
 	})
 }
 
-// D56, G34: passes that fail are counted, come later and later, and are made up for; what is overdue shows from every
-// process.
-func TestD56_FailuresOfRetentionShow(t *testing.T) {
+// D56, G34: failed retention passes are counted and retried with backoff until they catch up. Every process reports overdue
+// history.
+func TestD56_RetentionFailuresAreReported(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		l := defineLedgers()
 		db := &slowStore{Store: openStore(t)}
 		db.refuse.Store(true)
-		cfg := calm(config(l))
+		cfg := rarePolling(config(l))
 		cfg.MessageRetention = 2 * time.Hour
 		rt := start(t, db, cfg)
 		m := l.tell(t, rt.Runtime, "a")
@@ -204,13 +205,13 @@ func TestD56_FailuresOfRetentionShow(t *testing.T) {
 		if late := s.Now.Sub(s.Retention.OverdueSince); late < 5*time.Hour || late > 7*time.Hour {
 			t.Errorf("overdue for %v", late)
 		}
-		expectCheck(t, diagnosis(t, idle(t, db.Store, cfg)), "history", runtime.Warn, "should have been deleted for 6h")
+		expectCheck(t, diagnosis(t, idle(t, db.Store, cfg)), "history", runtime.Warn, "should have been deleted 6h")
 		if asked := db.asked.Load(); asked > 200 {
 			t.Errorf("it tried %d times", asked)
 		}
 		db.refuse.Store(false)
 		pass(2 * time.Hour)
-		if there(t, db, m.ID) {
+		if messageExists(t, db, m.ID) {
 			t.Error("it is still there")
 		}
 		if s, err = rt.Admin().Status(t.Context()); err != nil || !s.Retention.OverdueSince.IsZero() || s.Retention.Passes == 0 {
@@ -219,14 +220,14 @@ func TestD56_FailuresOfRetentionShow(t *testing.T) {
 	})
 }
 
-// G34, D56: a preview deletes nothing and says what an execution deletes, by type and in batches; live work and dead
-// letters stay.
-func TestD56_AdminPrune(t *testing.T) {
+// G34, D56: a preview deletes nothing and reports what an execution deletes, by type and in batches; live work and dead letters
+// stay.
+func TestD56_PruneDeletesWhatItsPreviewReports(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		var mended atomic.Bool
-		p, l := mendable(&mended), defineLedgers()
+		var repaired atomic.Bool
+		p, l := repairablePads(&repaired), defineLedgers()
 		db := openStore(t)
-		cfg := calm(config(p, l))
+		cfg := rarePolling(config(p, l))
 		cfg.RetentionEvery = runtime.Forever
 		rt := start(t, db, cfg)
 		for i := range 2500 {
@@ -271,7 +272,7 @@ func TestD56_AdminPrune(t *testing.T) {
 		prune(runtime.PruneOptions{Age: hour, Execute: true}, 1300, false, "pad 1300")
 		prune(runtime.PruneOptions{Age: hour, Execute: true}, 0, false)
 		for what, id := range map[string]string{"dead": letter.ID, "waiting": waiting.ID, "young": young.ID} {
-			if !there(t, db, id) {
+			if !messageExists(t, db, id) {
 				t.Errorf("the %s message is gone", what)
 			}
 		}
@@ -287,18 +288,18 @@ func TestD56_AdminPrune(t *testing.T) {
 		cfg.MessageRetention = runtime.Forever
 		for _, what := range []runtime.Prunable{runtime.PruneMessages, runtime.PruneActors} {
 			if _, err := idle(t, db, cfg).Admin().Prune(t.Context(), runtime.PruneOptions{What: what, Execute: true}); err == nil {
-				t.Errorf("a program that keeps %s for ever pruned them unasked", what)
+				t.Errorf("a program that keeps %s forever pruned them without an Age", what)
 			}
 		}
 	})
 }
 
-// G34: by hand, too, a preview comes first; actors of a type go by an age that is given, processes by when they stopped.
-func TestG34_AdminPruneActorsAndProcesses(t *testing.T) {
+// G34: an operator can preview and then prune the actors of a type by age, and processes by the time at which they stopped.
+func TestG34_AdminPrunesActorsAndProcesses(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p, l := definePads(nil), defineLedgers()
 		db := openStore(t)
-		rt := start(t, db, calm(config(p, l)))
+		rt := start(t, db, rarePolling(config(p, l)))
 		for i := range 30 {
 			l.tell(t, rt.Runtime, fmt.Sprint(i))
 			p.tell(t, rt.Runtime, fmt.Sprint(i), "x")
@@ -328,7 +329,7 @@ func TestG34_AdminPruneActorsAndProcesses(t *testing.T) {
 	})
 }
 
-// Every mistake of Retention is said when the program starts.
+// Open rejects an invalid Config.Retention.
 func TestRetentionIsChecked(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		p := definePads(nil)
@@ -347,12 +348,12 @@ func TestRetentionIsChecked(t *testing.T) {
 	})
 }
 
-// Reconciliation: a sweep finds actors that lost their alarm, that have no owner, and owners that have no actor.
+// Reconciliation: a sweep finds actors that lost their reminder, that have no owner, and owners that have no actor.
 func TestAdminWalksOverActors(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(u *actors.Turn[pad], _ *pad, line string) error { return nil })
 		db := openStore(t)
-		cfg := calm(config(p))
+		cfg := rarePolling(config(p))
 		cfg.Idle = -1
 		rt := start(t, db, cfg)
 		for i := range 25 {
@@ -400,7 +401,7 @@ func TestAdminWalksOverActors(t *testing.T) {
 			})
 		})
 		if !slices.Equal(orphans, []string{"07", "24"}) || asked != 3 {
-			t.Errorf("orphans: %q, after %d questions", orphans, asked)
+			t.Errorf("orphans: %q, after %d lookups", orphans, asked)
 		}
 		broken := errors.New("no table")
 		_, err := admin.Orphaned(t.Context(), runtime.Walk{Type: "pad"}, func(context.Context, []string) ([]string, error) { return nil, broken })

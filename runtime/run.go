@@ -16,7 +16,7 @@ import (
 var ErrRunning = errors.New("the runtime is running already")
 
 // Run runs the actors until ctx ends: it claims messages and runs their turns, performs effects, delivers messages between actors, fires
-// reminders, and recovers what dead processes left behind. A part that fails or panics is started again.
+// reminders, and recovers what dead processes left behind. Each of these parts has its own goroutine, and is restarted if it fails or panics.
 //
 // When ctx has ended, Run claims nothing more and waits for its turns and effects, up to Config.Shutdown. It gives back what has not
 // begun, and returns nil. If turns or effects ignore the end of their context, or the database does not take the end of a turn, the error

@@ -22,8 +22,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
-// server is one on which these tests have a database of their own, with tables for each database of a test. They are
-// installed once and emptied after each test.
+// server is a database server on which these tests create their own database. Each database that a test opens is a set of tables
+// in it, which is installed once and emptied after each test.
 type server struct {
 	kind string // of database/sql
 	dsn  string // of the tests' database
@@ -61,7 +61,7 @@ func (s *server) make(kind, dsn string, within func(name string) (dsn string, er
 	return err
 }
 
-// drop is for the end of all tests.
+// drop deletes the tests' database after all tests have run.
 func (s *server) drop(with string) {
 	if s.name == "" {
 		return
@@ -73,7 +73,7 @@ func (s *server) drop(with string) {
 	s.root.Close()
 }
 
-// empty deletes what a test has left in the tables that list names, all but the schema's own.
+// empty deletes all rows from the tables that the query list returns, except schema_migrations.
 func (s *server) empty(place, list, quote string) error {
 	ctx := context.Background()
 	tables, known := s.full[place]
@@ -112,9 +112,9 @@ func (s *server) empty(place, list, quote string) error {
 
 var postgresServer, mysqlServer server
 
-// inPostgres does not wait for the disk where what lasts is not asked.
+// inPostgres turns synchronous_commit off unless a test needs durability.
 var inPostgres = &database{
-	name: "postgres", weakness: "synchronous_commit", statements: 23, writeLimit: 5 * time.Second,
+	name: "postgres", durabilityWarning: "synchronous_commit", statements: 23, writeLimit: 5 * time.Second,
 	missing: func() error {
 		dsn := cmp.Or(os.Getenv("LOCKSTEP_TEST_POSTGRES"), "postgres://postgres@127.0.0.1:5432/postgres")
 		return postgresServer.begin("pgx", dsn, func(name string) (string, error) {
@@ -140,13 +140,13 @@ var inPostgres = &database{
 		}
 		return nil
 	},
-	begin: func(ctx context.Context, _ store.Store, f func(ctx context.Context, tx hosted) error) error {
+	begin: func(ctx context.Context, _ store.Store, f func(ctx context.Context, tx appTx) error) error {
 		conn, err := pgx.Connect(ctx, postgresServer.dsn)
 		if err != nil {
 			return err
 		}
 		defer conn.Close(context.Background())
-		return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error { return f(ctx, pgxHosted{tx}) })
+		return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error { return f(ctx, pgxAppTx{tx}) })
 	},
 	open: func(t testing.TB, number, n int, durable bool) []store.Store {
 		dsn := postgresServer.dsn
@@ -154,7 +154,7 @@ var inPostgres = &database{
 			dsn += " options='-c synchronous_commit=off'"
 		}
 		return openServer(t, n, func(bubble bool) (store.Store, error) {
-			// Nobody listens in a bubble, where whoever waits for the network lets no time pass.
+			// LISTEN is off in a bubble, because a goroutine that waits for the network stops the bubble's clock.
 			return postgres.Open(t.Context(), dsn, postgres.Config{Schema: place(number), NoNotify: bubble, Logger: slog.New(slog.DiscardHandler)})
 		})
 	},
@@ -184,7 +184,7 @@ var inMySQL = &database{
 		}
 		return nil
 	},
-	begin: func(ctx context.Context, _ store.Store, f func(ctx context.Context, tx hosted) error) error {
+	begin: func(ctx context.Context, _ store.Store, f func(ctx context.Context, tx appTx) error) error {
 		db, err := sql.Open("mysql", mysqlServer.dsn)
 		if err != nil {
 			return err
@@ -195,7 +195,7 @@ var inMySQL = &database{
 			return err
 		}
 		defer tx.Rollback()
-		if err := f(ctx, sqlHosted{tx, mysql.Tx}); err != nil {
+		if err := f(ctx, sqlAppTx{tx, mysql.Tx}); err != nil {
 			return err
 		}
 		return tx.Commit()
@@ -207,12 +207,12 @@ var inMySQL = &database{
 	},
 }
 
-// place is where the tables of a test's database are.
+// place returns the schema or table prefix of a test's database.
 func place(number int) string { return fmt.Sprintf("test%d", number) }
 
 func openServer(t testing.TB, n int, open func(bubble bool) (store.Store, error)) (stores []store.Store) {
 	t.Helper()
-	bubble := here(t).bubble
+	bubble := databaseOf(t).bubble
 	for range n {
 		db, err := open(bubble)
 		if err != nil {
@@ -221,7 +221,7 @@ func openServer(t testing.TB, n int, open func(bubble bool) (store.Store, error)
 		stores = append(stores, db)
 	}
 	if bubble {
-		alongside(t, stores)
+		followBubbleClock(t, stores)
 	}
 	return stores
 }

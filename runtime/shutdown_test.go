@@ -16,21 +16,21 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// leaving is a store on which a process always leaves one actor behind.
-type leaving struct{ store.Store }
+// leftBehindStore is a store on which a process always leaves one actor behind.
+type leftBehindStore struct{ store.Store }
 
-func (s leaving) Leave(ctx context.Context, id string) (store.Recovered, error) {
+func (s leftBehindStore) Leave(ctx context.Context, id string) (store.Recovered, error) {
 	rec, err := s.Store.Leave(ctx, id)
 	return rec, errors.Join(err, &store.LeftBehind{Actors: 1})
 }
 
-// A process that could not give back an actor says so when it closes, and has stopped nevertheless (G31).
+// A process that could not give back an actor reports that when it closes, and has stopped nevertheless (G31).
 func TestG31_CloseReportsWhatWasLeftBehind(t *testing.T) {
 	p := definePads(nil)
 	var events record
 	cfg := config(p)
 	cfg.Events = func(_ context.Context, e runtime.Event) { events.add(string(e.Name)) }
-	rt, err := runtime.Open(t.Context(), leaving{openStore(t)}, cfg)
+	rt, err := runtime.Open(t.Context(), leftBehindStore{openStore(t)}, cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,8 +40,8 @@ func TestG31_CloseReportsWhatWasLeftBehind(t *testing.T) {
 	events.expect(t, "events", string(runtime.ProcessStarted), string(runtime.ProcessStopped))
 }
 
-// G31, D22: shutdown finishes what ends by itself, gives back what its end stopped without an attempt, and records
-// finished work though its own context is over.
+// G31, D22: shutdown waits for turns that end in time, and gives cancelled turns back without counting an attempt. It records
+// finished work although its own context has ended.
 func TestG31_ShutdownFinishesOrGivesBack(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var stopped, attempts atomic.Int64
@@ -79,7 +79,7 @@ func TestG31_ShutdownFinishesOrGivesBack(t *testing.T) {
 			p.expect(t, rt.Runtime, fmt.Sprint("f", i), "finishes")
 		}
 		if stopped.Load() != 1 {
-			t.Errorf("%d turns were told to stop, want 1", stopped.Load())
+			t.Errorf("%d turns were cancelled, want 1", stopped.Load())
 		}
 		// The other process begins at once, with the same attempt.
 		other := start(t, db, config(p))
@@ -99,7 +99,7 @@ func TestG31_OverrunIsNamed(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		leave := make(chan struct{})
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
-			if line == "deaf" {
+			if line == "unresponsive" {
 				<-leave
 			}
 			return nil
@@ -115,7 +115,7 @@ func TestG31_OverrunIsNamed(t *testing.T) {
 		for i := range 5 {
 			p.ask(t, rt, fmt.Sprint(i), "idle")
 		}
-		p.tell(t, rt, "a", "deaf")
+		p.tell(t, rt, "a", "unresponsive")
 		settle()
 		stop()
 		err := <-ended
@@ -132,7 +132,7 @@ func TestG31_OverrunIsNamed(t *testing.T) {
 }
 
 // An effect that ignores its context holds up shutdown no longer than the limit.
-func TestG31_DeafEffectIsNamed(t *testing.T) {
+func TestG31_UnresponsiveEffectIsNamed(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		leave := make(chan struct{})
 		var p *pads
@@ -187,7 +187,7 @@ func TestG31_LeasesAreKeptWhileDraining(t *testing.T) {
 	})
 }
 
-func TestG31_CloseAndRunTwice(t *testing.T) {
+func TestG31_SecondRunFailsAndCloseIsIdempotent(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)
 		db := openStore(t)
@@ -201,27 +201,28 @@ func TestG31_CloseAndRunTwice(t *testing.T) {
 		if rt.Ready() {
 			t.Error("ready after Run has returned")
 		}
-		p.ask(t, rt, "a", "after Run") // as before it: inside the call
+		p.ask(t, rt, "a", "after Run") // as before Run, the turn runs inside the call
 		if err := errors.Join(rt.Close(), rt.Close()); err != nil {
 			t.Errorf("close: %v", err)
 		}
 		ctx := t.Context()
-		_, asked := p.write.Ask(ctx, rt, p.Ref("a"), "x")
-		_, told := p.write.Tell(ctx, rt, p.Ref("a"), "x")
-		_, read := p.Ref("a").Snapshot(ctx, rt)
-		_, destroyed := p.Ref("a").Destroy(ctx, rt)
-		_, waited := p.write.Wait(ctx, rt, actors.MessageRef{})
-		for what, err := range map[string]error{"Ask": asked, "Tell": told, "Snapshot": read, "Destroy": destroyed, "Wait": waited, "Run": rt.Run(ctx)} {
+		_, askErr := p.write.Ask(ctx, rt, p.Ref("a"), "x")
+		_, tellErr := p.write.Tell(ctx, rt, p.Ref("a"), "x")
+		_, snapshotErr := p.Ref("a").Snapshot(ctx, rt)
+		_, destroyErr := p.Ref("a").Destroy(ctx, rt)
+		_, waitErr := p.write.Wait(ctx, rt, actors.MessageRef{})
+		for what, err := range map[string]error{"Ask": askErr, "Tell": tellErr, "Snapshot": snapshotErr, "Destroy": destroyErr, "Wait": waitErr, "Run": rt.Run(ctx)} {
 			expectIs(t, what+" after Close", err, actors.ErrClosed)
 		}
 		list, err := db.Processes(ctx)
 		if err != nil || len(list) != 1 || list[0].State != "stopped" {
-			t.Errorf("the registry says %+v, %v", list, err)
+			t.Errorf("the registry has %+v, %v", list, err)
 		}
 	})
 }
 
-// G31: on a database whose lock tells, a process that died is recovered at once, though its lease and heartbeat hold.
+// G31: on a database with process locks, a process that died is recovered at once, although its lease and heartbeat have not
+// expired.
 func TestG31_DeadProcessIsRecoveredAtOnce(t *testing.T) {
 	onlyOn(t, inSQLite, func(t *testing.T) {
 		stores := openShared(t, 2)
@@ -251,7 +252,7 @@ func TestG31_DeadProcessIsRecoveredAtOnce(t *testing.T) {
 		}
 		<-inside
 		second.Store(true)
-		if err := stores[0].Close(); err != nil { // what the end of a process does to its lock
+		if err := stores[0].Close(); err != nil { // releases the lock, as the death of the process would
 			t.Fatal(err)
 		}
 		begun := time.Now()
@@ -318,18 +319,18 @@ func TestG31_NothingStartsAfterRun(t *testing.T) {
 			return nil
 		})
 		db := openStore(t)
-		gated := &faults{Store: db}
+		gated := &faultyStore{Store: db}
 		rt := start(t, gated, config(p))
 		pass(time.Second)
 		release := gated.hold()
-		told := make(chan error, 1)
-		go func() { _, err := p.write.Tell(t.Context(), rt, p.Ref("a"), "x"); told <- err }()
+		tellErr := make(chan error, 1)
+		go func() { _, err := p.write.Tell(t.Context(), rt, p.Ref("a"), "x"); tellErr <- err }()
 		settle()
 		time.AfterFunc(2*time.Second, release)
 		if err := rt.end(); err != nil {
 			t.Error(err)
 		}
-		if err := <-told; err != nil {
+		if err := <-tellErr; err != nil {
 			t.Error(err)
 		}
 		if begun.Load() != ended.Load() {
@@ -343,12 +344,12 @@ func TestG31_NothingStartsAfterRun(t *testing.T) {
 	})
 }
 
-// D22: the end of every context there is does not undo work that is being recorded.
+// D22: finished work is recorded even if all contexts have ended.
 func TestD22_FinishedWorkIsRecorded(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(*actors.Turn[pad], *pad, string) error { time.Sleep(time.Second); return nil })
 		db := openStore(t)
-		gated := &faults{Store: db}
+		gated := &faultyStore{Store: db}
 		opening, cancel := context.WithCancel(t.Context())
 		rt, err := runtime.Open(opening, gated, config(p))
 		if err != nil {

@@ -11,13 +11,13 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// inSQLite keeps what need not last in memory. Its clock is this process's.
+// inSQLite is in memory unless a test needs durability. It uses the clock of this process.
 var inSQLite = &database{
-	name: "sqlite", weakness: "in memory", statements: 18, handsOut: true, locks: true, writeLimit: 2 * time.Second,
+	name: "sqlite", durabilityWarning: "in memory", statements: 18, ownsTransactions: true, locks: true, writeLimit: 2 * time.Second,
 	missing: func() error { return nil },
 	clean:   func(int) error { return nil },
-	begin: func(ctx context.Context, db store.Store, f func(ctx context.Context, tx hosted) error) error {
-		return db.(*sqlite.Store).Write(ctx, func(ctx context.Context, tx *sql.Tx) error { return f(ctx, sqlHosted{tx, sqlite.Tx}) })
+	begin: func(ctx context.Context, db store.Store, f func(ctx context.Context, tx appTx) error) error {
+		return db.(*sqlite.Store).Write(ctx, func(ctx context.Context, tx *sql.Tx) error { return f(ctx, sqlAppTx{tx, sqlite.Tx}) })
 	},
 	drop: func() {},
 	open: func(t testing.TB, _, n int, durable bool) (stores []store.Store) {
@@ -36,7 +36,7 @@ var inSQLite = &database{
 	},
 }
 
-// openAt opens a file of SQLite's.
+// openAt opens a SQLite file.
 func openAt(t testing.TB, path string) store.Store {
 	t.Helper()
 	db, err := sqlite.Open(t.Context(), path)

@@ -13,33 +13,32 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// A test of this package runs once on each database, as a subtest of its name: TestG5_StrictOrder/sqlite, /postgres and
-// /mysql. Its text is the same on all of them.
+// A test of this package runs the same code on each database, in the subtests /sqlite, /postgres and /mysql.
 
-// database is one that the tests run on.
+// database is a kind of database that the tests run on.
 type database struct {
 	name string
-	// open opens the database of that number n times, as so many processes would. Each test finds it empty. What a power
-	// cut would take away is none of most tests' business; durable says that it is of this one's.
+	// open opens the database with that number n times, as n processes would. It is empty when a test starts. Commits need to survive
+	// a power failure only if durable is set.
 	open func(t testing.TB, number, n int, durable bool) []store.Store
-	// weakness is in what a doctor says of one that is not durable; empty where it is.
-	weakness string
-	// handsOut says that the store itself begins transactions, for inTransaction, and knows that a call is made inside.
-	handsOut bool
-	// locks says that a process's death shows at once, by its lock.
+	// durabilityWarning is part of Doctor's warning if the database is not durable. It is empty if the database always is.
+	durabilityWarning string
+	// ownsTransactions is set if the store itself begins the transactions of inTransaction, and so detects calls inside them.
+	ownsTransactions bool
+	// locks is set if a lock reveals the death of a process at once.
 	locks bool
-	// begin runs f in a transaction of the store, or else of an application's.
-	begin func(ctx context.Context, db store.Store, f func(ctx context.Context, tx hosted) error) error
+	// begin runs f in a transaction of the store, or else in one of the application.
+	begin func(ctx context.Context, db store.Store, f func(ctx context.Context, tx appTx) error) error
 	// writeLimit is how long commit actions may take.
 	writeLimit time.Duration
-	// statements are the most that a warm call may cost.
+	// statements is the maximum number of statements of a warm call.
 	statements int64
-	// missing is why there is no server, clean empties the databases up to number n, and drop is for the end of all tests.
+	// missing returns an error if there is no server. clean empties the databases up to number n. drop runs after all tests.
 	missing func() error
 	clean   func(n int) error
 	drop    func()
 
-	// Of the test that runs:
+	// State of the running test:
 	opened int           // databases
 	bubble bool          // its clock is not the real one
 	clocks []*movedClock // of a server, in a bubble
@@ -47,11 +46,11 @@ type database struct {
 
 var databases []*database
 
-// The databases' own functions ask which one a test runs on, so this cannot be said where the variable is declared.
+// The functions of each database call databaseOf, so an initializer of databases would be an initialization cycle.
 func init() { databases = []*database{inSQLite, inPostgres, inMySQL} }
 
-// here is the database of a test: its name ends with it. One that says nothing of databases is on SQLite.
-func here(t testing.TB) *database {
+// databaseOf returns the database that the last element of a test's name selects. The default is SQLite.
+func databaseOf(t testing.TB) *database {
 	t.Helper()
 	name := t.Name()[strings.LastIndex(t.Name(), "/")+1:]
 	for _, d := range databases {
@@ -62,7 +61,7 @@ func here(t testing.TB) *database {
 	return inSQLite
 }
 
-// scale is how much of n a test does that only needs much: half of it on a server.
+// scale returns the size of a bulk test: n on SQLite, and half of it on a server.
 func (d *database) scale(n int) int {
 	if d == inSQLite {
 		return n
@@ -70,8 +69,8 @@ func (d *database) scale(n int) int {
 	return n / 2
 }
 
-// onEach runs a test on each database, on the real clock. On the servers it is every third of the tests, unless
-// LOCKSTEP_TEST_FULL is 1: which third depends on the test's name, and differs between them.
+// onEach runs a test on each database, on the real clock. Unless LOCKSTEP_TEST_FULL is 1, each server runs a different third of
+// the tests, selected by their names.
 func onEach(t *testing.T, test func(t *testing.T)) {
 	t.Helper()
 	for i, d := range databases {
@@ -84,7 +83,7 @@ func onEach(t *testing.T, test func(t *testing.T)) {
 	}
 }
 
-// onlyOn is onEach for a test of what the other databases do not have.
+// onlyOn runs a test on one database, on the real clock.
 func onlyOn(t *testing.T, d *database, test func(t *testing.T)) {
 	t.Helper()
 	t.Run(d.name, func(t *testing.T) { on(t, d, test) })
@@ -107,7 +106,7 @@ func on(t *testing.T, d *database, test func(t *testing.T)) {
 	test(t)
 }
 
-// sampleOf is how many tests there are for one that runs on each server.
+// Each server runs one in sampleOf tests.
 const sampleOf = 3
 
 func sampled(name string, database int) bool {
@@ -122,12 +121,12 @@ func sampled(name string, database int) bool {
 // openStore opens a fresh database.
 func openStore(t testing.TB) store.Store { return openFresh(t, 1, false)[0] }
 
-// openShared opens one fresh database several times, as so many processes would.
+// openShared opens one fresh database n times, as n processes would.
 func openShared(t testing.TB, n int) []store.Store { return openFresh(t, n, true) }
 
 func openFresh(t testing.TB, n int, durable bool) []store.Store {
 	t.Helper()
-	d := here(t)
+	d := databaseOf(t)
 	d.opened++
 	stores := d.open(t, d.opened, n, durable)
 	for _, db := range stores {
@@ -140,50 +139,49 @@ func openFresh(t testing.TB, n int, durable bool) []store.Store {
 	return stores
 }
 
-// inTransaction runs f in a transaction, which commits where f returns nil.
+// inTransaction runs f in a transaction, which commits if f returns nil.
 func inTransaction(t *testing.T, db store.Store, f func(ctx context.Context, tx actors.Tx) error) error {
 	t.Helper()
-	return here(t).begin(t.Context(), db, func(ctx context.Context, tx hosted) error { return f(ctx, tx.Tx()) })
+	return databaseOf(t).begin(t.Context(), db, func(ctx context.Context, tx appTx) error { return f(ctx, tx.Tx()) })
 }
 
-// inTime runs a test on each database and on a clock of its own, where pass takes no time: while a server is asked
-// something that clock stands still, and the server's is moved along with it. The test ends only when every goroutine
-// that it started has ended, so each such test looks for leaks too.
+// inTime runs a test on each database in a synctest bubble, where pass takes no real time. The bubble's clock stands still during
+// a request to a server, and the server's clock follows it. The test ends only when all its goroutines have ended, so it also
+// detects leaks.
 func inTime(t *testing.T, test func(t *testing.T)) {
 	t.Helper()
 	onEach(t, bubble(test))
 }
 
-// inTimeOn is inTime for a test of what only one database has.
+// inTimeOn is inTime for one database.
 func inTimeOn(t *testing.T, d *database, test func(t *testing.T)) {
 	t.Helper()
 	onlyOn(t, d, bubble(test))
 }
 
-// slack is what a server's own time may have added to what a test has measured in a bubble: what verbs took since the
-// last pass, by which its clock is ahead, and the poll that finds what was not due by it when an alarm rang. It is zero
-// where the database's clock is the bubble's.
+// slack returns the tolerance for durations measured in a bubble. It covers the lead of a server's clock, and the poll that finds
+// work that was not yet due on that clock when a timer fired. It is zero if the database uses the bubble's clock.
 func slack(t testing.TB) time.Duration {
 	t.Helper()
-	if len(here(t).clocks) == 0 {
+	if len(databaseOf(t).clocks) == 0 {
 		return 0
 	}
 	return ahead(t) + 2*time.Second
 }
 
-// ahead is the most that a server's clock was ahead of the bubble's, because its answers took time.
+// ahead returns the largest lead of a server's clock over the bubble's, which results from the real duration of requests.
 func ahead(t testing.TB) (most time.Duration) {
 	t.Helper()
-	for _, c := range here(t).clocks {
+	for _, c := range databaseOf(t).clocks {
 		most = max(most, c.most())
 	}
 	return most
 }
 
-// bubble has a test run on a clock of its own.
+// bubble wraps a test so that it runs in a synctest bubble.
 func bubble(test func(t *testing.T)) func(t *testing.T) {
 	return func(t *testing.T) {
-		d := here(t)
+		d := databaseOf(t)
 		d.bubble = true
 		defer func() { d.bubble = false }()
 		synctest.Test(t, func(t *testing.T) {
@@ -193,11 +191,11 @@ func bubble(test func(t *testing.T)) func(t *testing.T) {
 	}
 }
 
-// pass lets time pass, and whatever is due in it happen.
+// pass advances the bubble's clock by d and waits for the work that became due.
 func pass(d time.Duration) {
 	time.Sleep(d)
 	synctest.Wait()
 }
 
-// settle lets whatever is under way come to rest, without letting time pass.
+// settle waits until all other goroutines of the bubble are blocked, without advancing its clock.
 func settle() { synctest.Wait() }

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
-// F37: many messages need few commits, and each one is stored or refused for itself.
-func TestF37_TellMany(t *testing.T) {
+// F37: many messages need few commits, and each one is stored or refused individually.
+func TestF37_TellManyNeedsFewCommits(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		typ := actors.Define("account", func() purchase { return purchase{} })
 		pay := actors.Message[int, int](typ, "pay")

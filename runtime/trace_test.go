@@ -24,7 +24,7 @@ func traced(cfg runtime.Config) (runtime.Config, *tracetest.InMemoryExporter) {
 	return cfg, spans
 }
 
-// span finds the n-th ended span of that name.
+// spanOf waits for the n-th ended span of that name.
 func spanOf(t *testing.T, spans *tracetest.InMemoryExporter, name string, n int) (found tracetest.SpanStub) {
 	t.Helper()
 	eventually(t, "span "+name, func() bool {
@@ -65,8 +65,8 @@ func TestTraceGoesThroughTheDatabase(t *testing.T) {
 			return c.In, nil
 		})
 		cfg.Backoff = func(int) time.Duration { return time.Millisecond }
-		here, told := traced(cfg)
-		there, done := traced(cfg)
+		here, frontSpans := traced(cfg)
+		there, workerSpans := traced(cfg)
 		front := idle(t, stores[0], here)
 		root, end := here.Tracer.Tracer("test").Start(t.Context(), "application")
 		if _, err := o.place.Tell(root, front, o.Ref("a"), order{1}); err != nil {
@@ -74,23 +74,23 @@ func TestTraceGoesThroughTheDatabase(t *testing.T) {
 		}
 		end.End()
 		start(t, stores[1], there)
-		tell := spanOf(t, told, "tell order.place", 0)
-		expectChild(t, spanOf(t, told, "application", 0), tell)
-		turn := spanOf(t, done, "turn order.place", 0)
+		tell := spanOf(t, frontSpans, "tell order.place", 0)
+		expectChild(t, spanOf(t, frontSpans, "application", 0), tell)
+		turn := spanOf(t, workerSpans, "turn order.place", 0)
 		expectChild(t, tell, turn)
 		if !turn.Parent.IsRemote() {
 			t.Error("the turn's parent is not of another process")
 		}
-		expectChild(t, turn, spanOf(t, done, "effect perform", 0))
-		second := spanOf(t, done, "effect perform", 1)
+		expectChild(t, turn, spanOf(t, workerSpans, "effect perform", 0))
+		second := spanOf(t, workerSpans, "effect perform", 1)
 		expectChild(t, turn, second)
-		expectChild(t, second, spanOf(t, done, "turn order.done", 0))
+		expectChild(t, second, spanOf(t, workerSpans, "turn order.done", 0))
 	})
 }
 
-// A turn's ctx carries its span, so that what a handler does with it belongs to the turn; a reminder's occurrence
-// begins a trace of its own, and says where it comes from.
-func TestTraceInATurn(t *testing.T) {
+// A turn's ctx carries its span, so that what a handler does with it belongs to the turn; a reminder's occurrence begins a trace
+// of its own, with its origin as an attribute.
+func TestTurnContextCarriesItsSpan(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		var cfg runtime.Config
 		var chime *actors.BareType[pad]
@@ -123,11 +123,11 @@ func TestTraceInATurn(t *testing.T) {
 	})
 }
 
-// A commit action belongs to its turn, and so does what it tells: one that fails is the turn's failed attempt.
-func TestTraceOfCommitActions(t *testing.T) {
+// The span of a commit action is a child of its turn's span, also in a failed attempt. Each action emits an event.
+func TestCommitActionSpansBelongToTheirTurn(t *testing.T) {
 	s, db := defineSales(), openSales(t)
 	failed := false
-	s.do = func(context.Context, hosted, actors.Committing[string]) error {
+	s.do = func(context.Context, appTx, actors.Committing[string]) error {
 		if !failed {
 			failed = true
 			return errors.New("canary")
@@ -135,8 +135,8 @@ func TestTraceOfCommitActions(t *testing.T) {
 		return nil
 	}
 	cfg, spans := traced(s.config(t))
-	w := &witness{}
-	cfg.Events, cfg.Backoff = w.hear, func(int) time.Duration { return time.Millisecond }
+	w := &eventRecorder{}
+	cfg.Events, cfg.Backoff = w.receive, func(int) time.Duration { return time.Millisecond }
 	rt := start(t, db, cfg)
 	s.ask(t, rt.Runtime, "a", "one")
 	for attempt := range 2 {
@@ -145,10 +145,10 @@ func TestTraceOfCommitActions(t *testing.T) {
 		expectChild(t, turn, spanOf(t, spans, "action check", attempt))
 	}
 	if check := spanOf(t, spans, "action check", 0); check.Status.Description != "*errors.errorString" || len(check.Events) > 0 {
-		t.Errorf("the failed action's span says %+v", check.Status)
+		t.Errorf("the failed action's span has the status %+v", check.Status)
 	}
 	var ran []string
-	for _, line := range w.story() {
+	for _, line := range w.take() {
 		if strings.HasPrefix(line, "commit_action.") {
 			ran = append(ran, line)
 		}
@@ -159,7 +159,7 @@ func TestTraceOfCommitActions(t *testing.T) {
 }
 
 // Without a tracer nothing is traced, whatever the caller's ctx has, and nothing is stored for it.
-func TestTraceOff(t *testing.T) {
+func TestNothingIsTracedWithoutATracer(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		p := definePads(func(tn *actors.Turn[pad], _ *pad, _ string) error {
 			if trace.SpanContextFromContext(tn.Context()).IsValid() {
@@ -185,7 +185,7 @@ func TestTraceOff(t *testing.T) {
 	})
 }
 
-// operationsPage is what operators read.
+// operationsPage returns the text of docs/operations.md.
 func operationsPage(t *testing.T) string {
 	t.Helper()
 	page, err := os.ReadFile("../docs/operations.md")

@@ -14,8 +14,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// G11: a handler runs in no transaction and holds no connection: on a database with a single one, everybody else goes
-// on, and the handler itself may read.
+// G11: a handler runs outside of transactions and holds no connection. Even with a single connection, other actors continue and
+// the handler itself can read.
 func TestG11_HandlersHoldNoConnection(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		inside, leave := make(chan struct{}), make(chan struct{})
@@ -47,8 +47,8 @@ func TestG11_HandlersHoldNoConnection(t *testing.T) {
 	})
 }
 
-// everything stages one of each and changes the state; the error says how the turn ends.
-func everything(p **pads, effect **actors.EffectType[pad, string, string], end error) script {
+// stageEverything returns a script that stages a send, an effect and a reminder, changes the state, and returns end.
+func stageEverything(p **pads, effect **actors.EffectType[pad, string, string], end error) script {
 	return func(turn *actors.Turn[pad], s *pad, line string) error {
 		if line != "all" {
 			return nil
@@ -61,15 +61,15 @@ func everything(p **pads, effect **actors.EffectType[pad, string, string], end e
 	}
 }
 
-// G12, G14: what a turn changed and staged is there with its commit, all of it; after an error or a rejection nothing.
-func TestG12_OneCommitOrNothing(t *testing.T) {
+// G12, G14: a commit stores everything that the turn changed and staged. An error or a rejection stores none of it.
+func TestG12_TurnCommitsEverythingOrNothing(t *testing.T) {
 	for name, end := range map[string]error{"commit": nil, "error": actors.Permanent(errors.New("no")), "rejection": actors.Reject("no", "not today")} {
 		t.Run(name, func(t *testing.T) {
 			inTime(t, func(t *testing.T) {
 				var p *pads
 				var effect *actors.EffectType[pad, string, string]
-				var performed, news record
-				p = definePads(everything(&p, &effect, end))
+				var performed, broadcasts record
+				p = definePads(stageEverything(&p, &effect, end))
 				effect = actors.Effect[string, string](p.Type, "act")
 				cfg := config(p)
 				cfg.Effects = []actors.Executor{effect.By(func(_ context.Context, c actors.EffectCall[string]) (string, error) {
@@ -78,7 +78,7 @@ func TestG12_OneCommitOrNothing(t *testing.T) {
 				})}
 				db := openStore(t)
 				rt := start(t, db, cfg)
-				defer rt.Follow(func(b actors.Broadcast) { news.add(b.Actor.ID) })()
+				defer rt.Follow(func(b actors.Broadcast) { broadcasts.add(b.Actor.ID) })()
 				p.ask(t, rt.Runtime, "a", "before")
 				_, err := p.write.Ask(t.Context(), rt, p.Ref("a"), "all")
 				if (err == nil) != (end == nil) {
@@ -94,7 +94,7 @@ func TestG12_OneCommitOrNothing(t *testing.T) {
 				p.expect(t, rt.Runtime, "a", "before")
 				p.expect(t, rt.Runtime, "target")
 				performed.expect(t, "performed")
-				news.expect(t, "broadcasts of", "a")
+				broadcasts.expect(t, "broadcasts of", "a")
 				if _, stamp, _ := p.Ref("a").SnapshotStamp(t.Context(), rt); stamp.Revision != 1 {
 					t.Errorf("the revision is %d, want that of the last committed state, 1", stamp.Revision)
 				}
@@ -105,7 +105,7 @@ func TestG12_OneCommitOrNothing(t *testing.T) {
 	}
 }
 
-// G13: what only reads may not change what it is given: it fails, and nothing is kept.
+// G13: a query or observable that changes the state fails, and the change is discarded.
 func TestG13_ReadersChangeNothing(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		type book struct {
@@ -217,7 +217,8 @@ func TestG14_FailureRestoresTheState(t *testing.T) {
 	})
 }
 
-// G15: a rejection is a final outcome: stored, told again, neither retried nor a dead letter.
+// G15: a rejection is final. It is stored and returned to repeated calls. The message is not retried and does not become a dead
+// letter.
 func TestG15_RejectIsFinal(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
@@ -253,7 +254,7 @@ func TestG15_RejectIsFinal(t *testing.T) {
 }
 
 // G16, D20: retries wait for their backoff, lengthened by up to a quarter; then comes a dead letter, and the next message.
-func TestG16_RetriesThenADeadLetter(t *testing.T) {
+func TestG16_RetriesEndInADeadLetter(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var at []time.Time
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
@@ -262,9 +263,9 @@ func TestG16_RetriesThenADeadLetter(t *testing.T) {
 			}
 			at = append(at, turn.Now())
 			if turn.Attempt() != len(at) {
-				t.Errorf("attempt %d says that it is %d", len(at), turn.Attempt())
+				t.Errorf("attempt %d is reported as %d", len(at), turn.Attempt())
 			}
-			return errors.New("weather\x00 \xff")
+			return errors.New("outage\x00 \xff")
 		})
 		db := openStore(t)
 		rt := start(t, db, config(p))
@@ -287,7 +288,7 @@ func TestG16_RetriesThenADeadLetter(t *testing.T) {
 		}
 		p.expect(t, rt.Runtime, "a", "next")
 		letters, err := db.DeadLetters(t.Context(), 10)
-		if err != nil || len(letters) != 1 || letters[0].ID != m.ID || letters[0].Message.Attempts != 5 || letters[0].ErrorText != "weather\uFFFD \uFFFD" {
+		if err != nil || len(letters) != 1 || letters[0].ID != m.ID || letters[0].Message.Attempts != 5 || letters[0].ErrorText != "outage\uFFFD \uFFFD" {
 			t.Errorf("dead letters: %+v, %v", letters, err)
 		}
 	})
@@ -326,8 +327,8 @@ func TestD20_BackoffIsClamped(t *testing.T) {
 	}
 }
 
-// D24: a retry finds a full mailbox and may be pressed again later; of a destroyed actor nothing is retried.
-func TestD24_RetryOfAFullOrDestroyedActor(t *testing.T) {
+// D24: a retry that finds a full mailbox can be repeated later. The dead letters of a destroyed actor cannot be retried.
+func TestD24_RetryIsRefusedForAFullOrDestroyedActor(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
 			if line == "bad" && turn.Sequence() == 1 {
@@ -366,7 +367,7 @@ func TestD24_RetryOfAFullOrDestroyedActor(t *testing.T) {
 }
 
 // A message whose process dies in each attempt ends as a dead letter (D19), written by the process that recovers it.
-func TestD19_MessageThatKillsItsProcess(t *testing.T) {
+func TestD19_MessageThatKillsItsProcessBecomesADeadLetter(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs record
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error { runs.add(line); return nil })
@@ -374,7 +375,7 @@ func TestD19_MessageThatKillsItsProcess(t *testing.T) {
 		rt := idle(t, db, config(p))
 		killer := p.tell(t, rt, "a", "killer")
 		p.tell(t, rt, "a", "next")
-		for attempt := range 5 { // each time another process takes it, and is never heard of again
+		for attempt := range 5 { // each time another process claims it and dies
 			scan := &store.Scan{Claim: store.Claim{Owner: fmt.Sprintf("gone-%d", attempt), Token: "t", Lease: 30 * time.Second}, Types: []string{"pad"}, Limit: 10}
 			if err := db.Flush(t.Context(), &store.Flush{Scans: []*store.Scan{scan}}); err != nil || len(scan.Claimed) != 1 {
 				t.Fatalf("claim %d: %d claimed actors, %v", attempt+1, len(scan.Claimed), err)
@@ -402,12 +403,12 @@ func TestD19_MessageThatKillsItsProcess(t *testing.T) {
 	})
 }
 
-// G17, D24: ten presses on retry make one new message, at the tail, and the dead letter knows it.
+// G17, D24: ten retries of a dead letter create one new message at the end of the mailbox. The dead letter records its id.
 func TestG17_DeadLetterRetryIsIdempotent(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		var mended atomic.Bool
+		var repaired atomic.Bool
 		p := definePads(func(_ *actors.Turn[pad], _ *pad, line string) error {
-			if !mended.Load() && line == "bad" {
+			if !repaired.Load() && line == "bad" {
 				return actors.Permanent(errors.New("no"))
 			}
 			return nil
@@ -416,17 +417,17 @@ func TestG17_DeadLetterRetryIsIdempotent(t *testing.T) {
 		rt := start(t, db, config(p))
 		m := p.tell(t, rt.Runtime, "a", "bad")
 		p.ask(t, rt.Runtime, "a", "good")
-		mended.Store(true)
+		repaired.Store(true)
 		var ids []string
 		for i := range 10 {
 			again, outcome, err := db.Retry(t.Context(), m.ID, fmt.Sprintf("01a00000-0000-7000-8000-00000000000%d", i), 100)
 			if err != nil || outcome != map[bool]store.Outcome{true: store.Done, false: store.Duplicate}[i == 0] {
-				t.Fatalf("press %d: %s, %v", i+1, outcome, err)
+				t.Fatalf("retry %d: %s, %v", i+1, outcome, err)
 			}
 			ids = append(ids, again.ID)
 		}
 		if ids = slices.Compact(ids); len(ids) != 1 {
-			t.Errorf("the presses answer with %d messages", len(ids))
+			t.Errorf("the retries return %d messages", len(ids))
 		}
 		pass(2 * time.Second)
 		p.expect(t, rt.Runtime, "a", "good", "bad")

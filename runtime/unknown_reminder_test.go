@@ -28,7 +28,7 @@ func TestG25_OccurrencesOfAnUnknownMessageWait(t *testing.T) {
 			s.Lines = append(s.Lines, line)
 			return len(s.Lines), nil
 		})
-		first := start(t, db, calm(config(newer)))
+		first := start(t, db, rarePolling(config(newer)))
 		newer.ask(t, first.Runtime, "a", "schedule")
 		admin := first.Admin()
 		list, err := admin.Reminders(t.Context(), runtime.ReminderSelection{Type: "pad"})
@@ -42,7 +42,7 @@ func TestG25_OccurrencesOfAnUnknownMessageWait(t *testing.T) {
 			t.Fatal(err)
 		}
 		var failed atomic.Int64
-		cfg := calm(config(p))
+		cfg := rarePolling(config(p))
 		cfg.Events = func(_ context.Context, e runtime.Event) {
 			if e.Name == runtime.ActivationFailed && e.Operation == "chime" {
 				failed.Add(1)
@@ -55,10 +55,10 @@ func TestG25_OccurrencesOfAnUnknownMessageWait(t *testing.T) {
 			t.Errorf("it waits: %+v, %v", s.Counts, err)
 		}
 		if failed.Load() == 0 {
-			t.Error("nothing says that it could not be run here")
+			t.Error("no event reports that the older build cannot run the message")
 		}
 		p.expect(t, older.Runtime, "a", "schedule")
-		again := start(t, db, calm(config(newer)))
+		again := start(t, db, rarePolling(config(newer)))
 		pass(time.Hour)
 		newer.expect(t, again.Runtime, "a", "schedule", "dong")
 	})

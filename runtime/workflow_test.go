@@ -340,7 +340,7 @@ func TestMessagesOfTheRuntimeAreRefused(t *testing.T) {
 }
 
 // F24: a terminated run ends without its code, even if that code is stuck. The actor can start another one.
-func TestF24_TerminatedRun(t *testing.T) {
+func TestF24_TerminatedRunEndsWithoutItsCode(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		db := openStore(t)
 		o, paid := definePurchases(nil), &payments{}

@@ -1,5 +1,5 @@
-// The mistakes that a compiler finds: each line with a want comment must be refused with such an error, and no other
-// line. TestMistakesDoNotCompile reads this file.
+// This file has mistakes that the compiler must find. Exactly the lines with a want comment must fail, with that error.
+// TestMistakesDoNotCompile reads this file.
 package main
 
 import (

@@ -14,7 +14,7 @@ func actorTypes(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		list, err := c.admin.ActorTypes(c.ctx)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(map[string]any{"types": list}, func(t *table) {
 			t.row("TYPE", "WORKING", "WAITING", "PAUSED")
@@ -33,12 +33,12 @@ func mailboxes(f *flag.FlagSet) func(*call, []string) int {
 	f.IntVar(&s.Limit, "limit", 100, fmt.Sprintf("at most this `many`, up to %d", runtime.MaxAdminList))
 	return func(c *call, operands []string) int {
 		if len(operands) > 1 {
-			return c.misread("mailboxes: name at most one actor type")
+			return c.usageError("mailboxes: name at most one actor type")
 		}
 		s.Type = cmp.Or(operands...)
 		list, err := c.admin.ListActors(c.ctx, s)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(list, func(t *table) {
 			t.mailboxes(list.Actors...)
@@ -65,11 +65,11 @@ func (t *table) mailboxes(list ...runtime.ActorStatus) {
 func withActor(f *flag.FlagSet, run func(*call, actors.Address) int) func(*call, []string) int {
 	return func(c *call, operands []string) int {
 		if len(operands) != 1 {
-			return c.misread("%s: name one actor, like cart/alice", f.Name())
+			return c.usageError("%s: name one actor, like cart/alice", f.Name())
 		}
 		actor, err := parseActor(operands[0])
 		if err != nil {
-			return c.misread("%s %v", f.Name(), err)
+			return c.usageError("%s %v", f.Name(), err)
 		}
 		return run(c, actor)
 	}
@@ -78,7 +78,7 @@ func withActor(f *flag.FlagSet, run func(*call, actors.Address) int) func(*call,
 // notFound reports the error of a read, or that it has found nothing.
 func (c *call) notFound(err error, text string) int {
 	if err != nil {
-		return c.fails(err)
+		return c.fail(err)
 	}
 	return c.print(map[string]any{"found": false}, func(t *table) { t.line("%s", text) }, failed)
 }
@@ -125,7 +125,7 @@ func history(f *flag.FlagSet) func(*call, []string) int {
 	return withActor(f, func(c *call, actor actors.Address) int {
 		h, err := c.admin.History(c.ctx, actor, s)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(h, func(t *table) {
 			t.messages(h.Messages...)
@@ -151,7 +151,7 @@ func showMessage(f *flag.FlagSet) func(*call, []string) int {
 	details := f.Bool("details", false, "with arguments, result and the text of an error, which may contain anything")
 	return func(c *call, operands []string) int {
 		if len(operands) != 1 {
-			return c.misread("message: name one id")
+			return c.usageError("message: name one id")
 		}
 		m, found, err := c.admin.Message(c.ctx, operands[0], *details)
 		if !found {
@@ -194,15 +194,15 @@ func showState(f *flag.FlagSet) func(*call, []string) int {
 func tell(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, operands []string) int {
 		if len(operands) < 2 || len(operands) > 3 {
-			return c.misread(`tell: name an actor, an operation and its arguments, like cart/alice add '{"qty":1}'`)
+			return c.usageError(`tell: name an actor, an operation and its arguments, like cart/alice add '{"qty":1}'`)
 		}
 		actor, err := parseActor(operands[0])
 		if err != nil {
-			return c.misread("tell %v", err)
+			return c.usageError("tell %v", err)
 		}
 		id, err := c.admin.Tell(c.ctx, actor, operands[1], []byte(cmp.Or(operands[2:]...)))
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(map[string]any{"message": id}, func(t *table) { t.line("stored message %s", id) }, done)
 	}
@@ -212,8 +212,8 @@ func destroy(f *flag.FlagSet) func(*call, []string) int {
 	execute := f.Bool("execute", false, "confirm that the actor is deleted")
 	return func(c *call, operands []string) int {
 		if !*execute {
-			return c.misread("destroy cannot be undone: add --execute")
+			return c.usageError("destroy cannot be undone: add --execute")
 		}
-		return switching("destroy", "destroyed", runtime.Admin.Destroy)(c, operands)
+		return actorCommand("destroy", "destroyed", runtime.Admin.Destroy)(c, operands)
 	}
 }

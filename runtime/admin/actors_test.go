@@ -7,7 +7,7 @@ import (
 )
 
 func TestCommandsShowAndChangeOneActor(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.tell("a", -1)
 		s.broken.Store(true)
@@ -41,7 +41,7 @@ func TestCommandsShowAndChangeOneActor(t *testing.T) {
 			if code, out, problems := s.run(strings.Fields(step.command)...); code != step.code || !strings.Contains(out+problems, step.want) {
 				t.Errorf("%s: exit code %d, %s%s; want %d, %s", step.command, code, out, problems, step.code, step.want)
 			}
-			pass(2 * time.Minute)
+			advance(2 * time.Minute)
 		}
 	})
 }

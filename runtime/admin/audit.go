@@ -41,11 +41,11 @@ func audit(f *flag.FlagSet) func(*call, []string) int {
 	f.BoolVar(&s.Details, "details", false, "with the arguments of sent messages")
 	return func(c *call, _ []string) int {
 		if s.Limit < 1 {
-			return c.misread("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
+			return c.usageError("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
 		}
 		list, err := c.admin.Audit(c.ctx, s)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return printPage(c, "audit", list, s.Limit, func(t *table) { t.audit(list) })
 	}

@@ -13,9 +13,9 @@ import (
 )
 
 const (
-	done    = 0
-	failed  = 1
-	misread = 2
+	done     = 0
+	failed   = 1
+	badUsage = 2
 )
 
 // command is one subcommand: define declares its flags and returns what runs after they are parsed.
@@ -33,7 +33,7 @@ type call struct {
 	stderr io.Writer
 }
 
-// commands are in the order of the usage text. It is a function since help names them all.
+// commands returns all subcommands in the order of the usage text.
 func commands() []command {
 	return []command{
 		{"problems", "", "say what needs attention, the worst first", problems},
@@ -67,13 +67,13 @@ func commands() []command {
 		{"destroy", "TYPE/ID", "delete an actor with its state and messages; needs --execute", destroy},
 		{"pause", "TYPE/ID", "let an actor's messages wait", pause},
 		{"resume", "TYPE/ID", "let a paused actor go on", resume},
-		{"reminders", "", "list what actors have scheduled, the next first", reminders},
+		{"reminders", "", "list reminders, the next first", reminders},
 		{"actors", "TYPE", "walk over the actors of a type", walk},
 		{"prune", "[messages|instances|processes]", "count what was kept long enough; --execute deletes it", prune},
 		{"triggers", "", "print the SQL of the triggers that live queries need", triggers},
 		{"shrink", "", "give the space of deleted rows in a SQLite file back to the disk", shrink},
 		{"audit", "", "list what operators did, the newest first", audit},
-		{"cleanup", "", "give back now what dead processes own", cleanup},
+		{"cleanup", "", "release the work of dead processes now", cleanup},
 	}
 }
 
@@ -85,11 +85,11 @@ func Command(ctx context.Context, rt *runtime.Runtime, args []string, stdout, st
 	top.Usage = func() { usage(stderr) }
 	top.BoolVar(&c.json, "json", false, "")
 	if err := top.Parse(args); err != nil {
-		return unparsed(err)
+		return flagExitCode(err)
 	}
 	if top.NArg() == 0 {
 		usage(stderr)
-		return misread
+		return badUsage
 	}
 	name := top.Arg(0)
 	if name == "help" {
@@ -103,7 +103,7 @@ func Command(ctx context.Context, rt *runtime.Runtime, args []string, stdout, st
 	}
 	fmt.Fprintf(stderr, "admin: unknown command %q\n", name)
 	usage(stderr)
-	return misread
+	return badUsage
 }
 
 func (k command) run(c *call, args []string) int {
@@ -120,7 +120,7 @@ func (k command) run(c *call, args []string) int {
 	var operands []string
 	for { // flags may also follow operands
 		if err := f.Parse(args); err != nil {
-			return unparsed(err)
+			return flagExitCode(err)
 		}
 		if f.NArg() == 0 {
 			break
@@ -128,18 +128,18 @@ func (k command) run(c *call, args []string) int {
 		operands, args = append(operands, f.Arg(0)), f.Args()[1:]
 	}
 	if k.operands == "" && len(operands) > 0 {
-		return c.misread("%s takes no argument, and got %q", k.name, operands[0])
+		return c.usageError("%s takes no argument, and got %q", k.name, operands[0])
 	}
 	c.ctx = withOperator(c.ctx, *reason)
 	return run(c, operands)
 }
 
-// unparsed is the exit code of a flag error, which was printed already.
-func unparsed(err error) int {
+// flagExitCode returns the exit code of a flag error, which was printed already.
+func flagExitCode(err error) int {
 	if errors.Is(err, flag.ErrHelp) {
 		return done
 	}
-	return misread
+	return badUsage
 }
 
 func usage(w io.Writer) {
@@ -150,19 +150,19 @@ func usage(w io.Writer) {
 	fmt.Fprintln(w, "COMMAND -h lists its flags.")
 }
 
-func (c *call) misread(format string, args ...any) int {
+func (c *call) usageError(format string, args ...any) int {
 	fmt.Fprintf(c.stderr, "admin: "+format+"\n", args...)
-	return misread
+	return badUsage
 }
 
-// fails reports an error of an Admin.
-func (c *call) fails(err error) int {
+// fail prints an error and returns its exit code.
+func (c *call) fail(err error) int {
 	fmt.Fprintln(c.stderr, "admin:", err)
 	if _, ok := errors.AsType[*runtime.OutOfRange](err); ok {
-		return misread
+		return badUsage
 	}
 	if _, ok := errors.AsType[*actors.UnknownType](err); ok {
-		return misread
+		return badUsage
 	}
 	return failed
 }
@@ -171,7 +171,7 @@ func doctor(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		report, err := c.admin.Doctor(c.ctx)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		code := done
 		if report.Failed() {
@@ -185,7 +185,7 @@ func status(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		s, err := c.admin.Status(c.ctx)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(viewStatus(s), func(t *table) { t.status(s) }, done)
 	}
@@ -196,7 +196,7 @@ func processes(f *flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		list, err := c.admin.Processes(c.ctx)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		stopped := 0
 		shown := list[:0]
@@ -211,7 +211,7 @@ func processes(f *flag.FlagSet) func(*call, []string) int {
 	}
 }
 
-// selection declares the flags that say which dead letters are meant.
+// selection declares the flags that select dead letters.
 func selection(f *flag.FlagSet) *runtime.DeadLetterSelection {
 	s := &runtime.DeadLetterSelection{}
 	letterFlags(f, s)
@@ -223,14 +223,14 @@ func deadLetters(f *flag.FlagSet) func(*call, []string) int {
 	s := selection(f)
 	afterFlag(f, &s.After)
 	f.BoolVar(&s.Retried, "retried", false, "also those that were retried")
-	f.BoolVar(&s.Details, "details", false, "with texts of errors and arguments of messages, which may hold anything")
+	f.BoolVar(&s.Details, "details", false, "with texts of errors and arguments of messages, which may contain anything")
 	return func(c *call, _ []string) int {
 		if s.Limit < 1 {
-			return c.misread("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
+			return c.usageError("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
 		}
 		list, err := c.admin.DeadLetters(c.ctx, *s)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return printPage(c, "dead_letters", list, s.Limit, func(t *table) { t.letters(list, s.Details) })
 	}
@@ -238,13 +238,13 @@ func deadLetters(f *flag.FlagSet) func(*call, []string) int {
 
 func retry(f *flag.FlagSet) func(*call, []string) int {
 	s := selection(f)
-	return retrying(f, "dead letters", &s.Limit, (*table).retries,
+	return retryCommand(f, "dead letters", &s.Limit, (*table).retries,
 		func(c *call) ([]runtime.Retry, error) { return c.admin.RetryAll(c.ctx, *s) },
 		func(c *call, id string) (runtime.Retry, error) { return c.admin.Retry(c.ctx, id) })
 }
 
-// retrying declares --all and returns a command that retries what its operands name, or all that its other flags select.
-func retrying(f *flag.FlagSet, what string, limit *int, show func(*table, []runtime.Retry),
+// retryCommand declares --all and returns a command that retries what its operands name, or all that its other flags select.
+func retryCommand(f *flag.FlagSet, what string, limit *int, show func(*table, []runtime.Retry),
 	many func(*call) ([]runtime.Retry, error), one func(c *call, id string) (runtime.Retry, error)) func(*call, []string) int {
 	all := f.Bool("all", false, "everything that the other flags select, oldest first, up to --limit")
 	return func(c *call, ids []string) int {
@@ -252,13 +252,13 @@ func retrying(f *flag.FlagSet, what string, limit *int, show func(*table, []runt
 		f.Visit(func(x *flag.Flag) { narrowed = narrowed || x.Name != "all" && x.Name != "json" && x.Name != "reason" })
 		switch {
 		case *all == (len(ids) > 0):
-			return c.misread("%s: name %s by id, or say --all", f.Name(), what)
+			return c.usageError("%s: name %s by id, or say --all", f.Name(), what)
 		case !*all && narrowed:
-			return c.misread("%s: flags that select %s go with --all", f.Name(), what)
+			return c.usageError("%s: flags that select %s go with --all", f.Name(), what)
 		case len(ids) > runtime.MaxAdminList:
-			return c.misread("%s: %d ids: at most %d at once", f.Name(), len(ids), runtime.MaxAdminList)
+			return c.usageError("%s: %d ids: at most %d at once", f.Name(), len(ids), runtime.MaxAdminList)
 		case *limit < 1:
-			return c.misread("--limit %d: must be 1 to %d", *limit, runtime.MaxAdminList)
+			return c.usageError("--limit %d: must be 1 to %d", *limit, runtime.MaxAdminList)
 		}
 		answers := []runtime.Retry{}
 		var err error
@@ -274,7 +274,7 @@ func retrying(f *flag.FlagSet, what string, limit *int, show func(*table, []runt
 			}
 		}
 		if err != nil && len(answers) == 0 {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		code := done
 		for _, a := range answers {
@@ -282,8 +282,8 @@ func retrying(f *flag.FlagSet, what string, limit *int, show func(*table, []runt
 				code = failed
 			}
 		}
-		if err != nil { // what was done before it is printed all the same
-			c.fails(err)
+		if err != nil { // the results before the error are still printed
+			c.fail(err)
 			code = failed
 		}
 		return c.print(map[string]any{"retries": answers}, func(t *table) { show(t, answers) }, code)
@@ -304,11 +304,11 @@ func failedEffects(f *flag.FlagSet) func(*call, []string) int {
 	f.BoolVar(&s.Details, "details", false, "with texts of errors and arguments of effects, which may contain anything")
 	return func(c *call, _ []string) int {
 		if s.Limit < 1 {
-			return c.misread("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
+			return c.usageError("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
 		}
 		list, err := c.admin.FailedEffects(c.ctx, *s)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return printPage(c, "failed_effects", list, s.Limit, func(t *table) { t.failedEffects(list, s.Details) })
 	}
@@ -317,32 +317,32 @@ func failedEffects(f *flag.FlagSet) func(*call, []string) int {
 func retryEffects(f *flag.FlagSet) func(*call, []string) int {
 	s := effectSelection(f)
 	f.StringVar(&s.Through, "through", "", "only up to this `cursor`, which failed-effects has printed")
-	return retrying(f, "effects", &s.Limit, (*table).effectRetries,
+	return retryCommand(f, "effects", &s.Limit, (*table).effectRetries,
 		func(c *call) ([]runtime.Retry, error) { return c.admin.RetryEffects(c.ctx, *s) },
 		func(c *call, id string) (runtime.Retry, error) { return c.admin.RetryEffect(c.ctx, id) })
 }
 
 func pause(*flag.FlagSet) func(*call, []string) int {
-	return switching("pause", "paused", runtime.Admin.Pause)
+	return actorCommand("pause", "paused", runtime.Admin.Pause)
 }
 
 func resume(*flag.FlagSet) func(*call, []string) int {
-	return switching("resume", "resumed", runtime.Admin.Resume)
+	return actorCommand("resume", "resumed", runtime.Admin.Resume)
 }
 
-func switching(name, past string, do func(runtime.Admin, context.Context, actors.Address) (bool, error)) func(*call, []string) int {
+func actorCommand(name, past string, do func(runtime.Admin, context.Context, actors.Address) (bool, error)) func(*call, []string) int {
 	return func(c *call, operands []string) int {
 		if len(operands) != 1 {
-			return c.misread("%s: name one actor, like cart/alice", name)
+			return c.usageError("%s: name one actor, like cart/alice", name)
 		}
 		actor, err := parseActor(operands[0])
 		if err != nil {
-			return c.misread("%s %v", name, err)
+			return c.usageError("%s %v", name, err)
 		}
 		typ, id := actor.Type, actor.ID
 		found, err := do(c.admin, c.ctx, actor)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		answer := map[string]any{"type": typ, "id": id, "found": found}
 		if !found {

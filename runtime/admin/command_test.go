@@ -25,7 +25,7 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files")
 
-// till is the actor of these tests; what it is told may be secret.
+// till is the actor of these tests. Its messages contain secrets.
 type till struct {
 	Cents int `json:"cents"`
 }
@@ -51,7 +51,7 @@ type shop struct {
 	types  *actors.Type[till]
 	worker *runtime.Runtime
 	rt     *runtime.Runtime // the operator's
-	broken atomic.Bool      // sales fail for good
+	broken atomic.Bool      // sales fail permanently
 }
 
 type operator struct{}
@@ -154,7 +154,7 @@ func (s *shop) cents(id string) int {
 	return st.Cents
 }
 
-// run is the command as an operator.
+// run runs the command as an operator.
 func (s *shop) run(args ...string) (code int, stdout, stderr string) {
 	var out, problems bytes.Buffer
 	ctx := context.WithValue(s.t.Context(), operator{}, true)
@@ -170,8 +170,8 @@ var (
 	pids   = regexp.MustCompile(`("pid": )\d+`)
 )
 
-// golden runs the command for people and for programs, and compares both with testdata. What differs from run to run is
-// replaced by what is as long.
+// golden runs the command with and without --json, and compares both outputs with testdata. Values that differ between runs are
+// replaced by placeholders.
 func (s *shop) golden(name string, code int, args ...string) {
 	s.t.Helper()
 	for _, form := range []string{"txt", "json"} {
@@ -219,18 +219,18 @@ func (s *shop) compare(name, out string) {
 	}
 }
 
-func inTime(t *testing.T, test func(t *testing.T)) {
+func inBubble(t *testing.T, test func(t *testing.T)) {
 	t.Helper()
 	synctest.Test(t, test)
 }
 
-func pass(d time.Duration) {
+func advance(d time.Duration) {
 	time.Sleep(d)
 	synctest.Wait()
 }
 
-func TestDoctor(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestDoctorExitsWith1IfACheckFails(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.golden("doctor", 0, "doctor")
 		if _, err := s.db.Leave(t.Context(), s.rt.ProcessID()); err != nil {
@@ -240,8 +240,8 @@ func TestDoctor(t *testing.T) {
 	})
 }
 
-func TestStatus(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestStatusCountsPendingWork(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.golden("status_empty", 0, "status")
 		s.broken.Store(true)
@@ -260,30 +260,30 @@ func TestStatus(t *testing.T) {
 		if _, err := s.bill.Ask(t.Context(), s.worker, s.types.Ref("b"), sale{1, card}); err != nil {
 			t.Fatal(err)
 		}
-		pass(time.Hour)
+		advance(time.Hour)
 		s.golden("status", 0, "status")
 	})
 }
 
-func TestProcesses(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestStoppedProcessesAreListedOnlyWithAll(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		if err := s.open().Close(); err != nil {
 			t.Fatal(err)
 		}
-		pass(3 * time.Hour)
+		advance(3 * time.Hour)
 		s.golden("processes", 0, "processes")
 		s.golden("processes_all", 0, "processes", "--all")
 	})
 }
 
-func TestDeadLetters(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestDeadLettersAreListedAndRetriedOnce(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.golden("dead_letters_none", 0, "dead-letters")
 		s.broken.Store(true)
 		first := s.tell("a", 1)
-		pass(time.Minute)
+		advance(time.Minute)
 		second := s.tell("b", 2)
 		s.golden("dead_letters", 0, "dead-letters")
 		s.golden("dead_letters_limit", 0, "dead-letters", "--limit", "1")
@@ -295,16 +295,16 @@ func TestDeadLetters(t *testing.T) {
 			}
 		}
 
-		// Pressed twice, once for people and once for programs, it is retried once.
+		// golden runs the command twice, but the letter is retried once.
 		s.broken.Store(false)
 		s.golden("retry", 0, "retry", first)
-		pass(2 * time.Minute)
+		advance(2 * time.Minute)
 		if got := s.cents("a"); got != 1 {
 			t.Errorf("after retries of one letter the till holds %d, want 1", got)
 		}
 		s.golden("dead_letters_retried", 0, "dead-letters", "--retried")
 		s.golden("retry_all", 0, "retry", "--all", "--type", "till", "--operation", "sell")
-		pass(2 * time.Minute)
+		advance(2 * time.Minute)
 		if got := s.cents("b"); got != 2 {
 			t.Errorf("after the bulk retry the till holds %d, want 2", got)
 		}
@@ -312,8 +312,8 @@ func TestDeadLetters(t *testing.T) {
 	})
 }
 
-func TestFailedEffects(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestFailedEffectsAreListedAndRetried(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.golden("failed_effects_none", 0, "failed-effects")
 		s.golden("retry_effects_none", 0, "retry-effects", "--all")
@@ -322,7 +322,7 @@ func TestFailedEffects(t *testing.T) {
 			if _, err := s.bill.Ask(t.Context(), s.worker, s.types.Ref(id), sale{i + 1, card}); err != nil {
 				t.Fatal(err)
 			}
-			pass(time.Minute)
+			advance(time.Minute)
 		}
 		s.golden("failed_effects", 0, "failed-effects")
 		s.golden("failed_effects_limit", 0, "failed-effects", "--limit", "1", "--name", "print")
@@ -335,20 +335,20 @@ func TestFailedEffects(t *testing.T) {
 		if code, out, problems := s.run("retry-effects", id); code != 0 || !strings.Contains(out, "retried") || !strings.Contains(out, "till/a") {
 			t.Errorf("retry of one: %d, %s%s", code, problems, out)
 		}
-		pass(2 * time.Minute)
+		advance(2 * time.Minute)
 		s.golden("retry_effects_gone", 1, "retry-effects", id)
 		if code, out, problems := s.run("retry-effects", "--all", "--name", "print"); code != 0 || !strings.Contains(out, "till/b") {
 			t.Errorf("retry of all: %d, %s%s", code, problems, out)
 		}
-		pass(2 * time.Minute)
+		advance(2 * time.Minute)
 		if a, b := s.cents("a"), s.cents("b"); a != 1 || b != 2 {
 			t.Errorf("after the retries the tills hold %d and %d, want 1 and 2", a, b)
 		}
 	})
 }
 
-func TestRuns(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestRunsAreListedCancelledAndTerminated(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.golden("runs_none", 0, "runs")
 		s.golden("runs_show_none", 1, "runs", "show", "till/a")
@@ -356,10 +356,10 @@ func TestRuns(t *testing.T) {
 			if _, err := s.audit.Ask(t.Context(), s.worker, s.types.Ref(id), sale{1, card}); err != nil {
 				t.Fatal(err)
 			}
-			pass(time.Minute)
+			advance(time.Minute)
 		}
 		s.tell("a", 5)
-		pass(time.Minute)
+		advance(time.Minute)
 		s.golden("runs", 0, "runs", "till")
 		s.golden("runs_step", 0, "runs", "till", "--limit", "1")
 		_, out, _ := s.run("runs", "till", "--limit", "1")
@@ -385,7 +385,7 @@ func TestRuns(t *testing.T) {
 			t.Errorf("terminate: %d, %s%s", code, problems, out)
 		}
 		s.golden("runs_terminate_none", 1, "runs", "terminate", "till/d")
-		pass(9 * time.Hour)
+		advance(9 * time.Hour)
 		s.golden("runs_completed", 0, "runs", "--status", "completed")
 		s.golden("runs_show_completed", 0, "runs", "show", "till/a")
 		if code, out, _ := s.run("runs", "--status", "cancelled"); code != 0 || !strings.Contains(out, "till/c") {
@@ -397,20 +397,20 @@ func TestRuns(t *testing.T) {
 	})
 }
 
-func TestPauseAndResume(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestMessagesWaitBetweenPauseAndResume(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.golden("pause_missing", 1, "pause", "till/a")
 		s.tell("a", 1)
 		s.golden("pause", 0, "pause", "till/a")
 		s.tell("a", 2)
 		s.tell("a", 4)
-		pass(10 * time.Minute)
+		advance(10 * time.Minute)
 		if got := s.cents("a"); got != 1 {
 			t.Errorf("while paused the till holds %d, want 1", got)
 		}
 		s.golden("resume", 0, "resume", "till/a")
-		pass(2 * time.Minute)
+		advance(2 * time.Minute)
 		if got := s.cents("a"); got != 7 {
 			t.Errorf("resumed, the till holds %d, want 7", got)
 		}
@@ -422,8 +422,8 @@ func TestPauseAndResume(t *testing.T) {
 	})
 }
 
-func TestPrune(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestPruneDeletesOnlyWithExecute(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		var last string
 		for i := range 5 {
@@ -437,7 +437,7 @@ func TestPrune(t *testing.T) {
 			return o == store.Done
 		}
 		s.golden("prune_nothing", 0, "prune")
-		pass(50 * time.Hour)
+		advance(50 * time.Hour)
 		s.golden("prune_preview", 0, "prune", "--older-than", "2d")
 		s.golden("prune_preview_limit", 0, "prune", "--older-than", "49h", "--limit", "3")
 		if !there() {
@@ -454,13 +454,13 @@ func TestPrune(t *testing.T) {
 	})
 }
 
-func TestActorsAndReminders(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestActorsAndRemindersAreListed(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		for _, id := range []string{"a", "b", "c"} {
 			s.tell(id, 1)
 		}
-		pass(3 * time.Hour)
+		advance(3 * time.Hour)
 		s.tell("b", 1)
 		s.golden("actors", 0, "actors", "till")
 		s.golden("actors_step", 0, "actors", "till", "--limit", "2")
@@ -472,9 +472,9 @@ func TestActorsAndReminders(t *testing.T) {
 	})
 }
 
-// Who is not an operator gets a refusal and nothing else, whatever the command.
-func TestOthersAreRefused(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+// Every command prints only a refusal if the caller is not an operator.
+func TestOnlyOperatorsMayRunCommands(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.broken.Store(true)
 		letter := s.tell("a", 1)
@@ -494,16 +494,16 @@ func TestOthersAreRefused(t *testing.T) {
 				}
 			}
 		}
-		pass(time.Minute)
+		advance(time.Minute)
 		if letters, err := s.db.DeadLetters(t.Context(), 10); err != nil || len(letters) != 1 || letters[0].Replacement != "" {
 			t.Errorf("the letter was retried: %+v, %v", letters, err)
 		}
 	})
 }
 
-// What is not understood, or too much, is said with its bound, and nothing is done.
-func TestBadInput(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+// The error names the invalid input or the exceeded limit, and nothing is done.
+func TestInvalidInputExitsWith2(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		for _, c := range []struct{ args, says string }{
 			{"", "usage: admin"},
@@ -559,8 +559,8 @@ func TestBadInput(t *testing.T) {
 	})
 }
 
-func TestHelp(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestHelpListsCommandsAndFlags(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		code, out, _ := s.run("help")
 		if code != 0 {
@@ -578,9 +578,9 @@ func TestHelp(t *testing.T) {
 	})
 }
 
-// What others wrote does not reach the terminal as control characters, nor move columns.
-func TestOutputIsClean(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+// Stored texts cannot send control characters to the terminal or move columns.
+func TestOutputHasNoControlCharacters(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.broken.Store(true)
 		if _, err := s.sell.Tell(t.Context(), s.worker, s.types.Ref("a\u202eb"), sale{1, "\x1b[2J\u202e\t" + strings.Repeat("long", 1000)}); err != nil {
@@ -598,8 +598,8 @@ type closed struct{}
 
 func (closed) Write([]byte) (int, error) { return 0, errors.New("broken pipe") }
 
-func TestOutputThatNobodyReads(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestWriteErrorExitsWith1(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		var problems bytes.Buffer
 		ctx := context.WithValue(t.Context(), operator{}, true)

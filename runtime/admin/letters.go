@@ -20,7 +20,7 @@ func causes(f *flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		list, err := c.admin.Causes(c.ctx, s)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(map[string]any{"causes": list}, func(t *table) { t.causes(list) }, done)
 	}
@@ -48,7 +48,7 @@ func retryMany(f *flag.FlagSet) func(*call, []string) int {
 		if !*execute {
 			preview, err := c.admin.PreviewRetry(c.ctx, p.DeadLetterSelection)
 			if err != nil {
-				return c.fails(err)
+				return c.fail(err)
 			}
 			return c.print(preview, func(t *table) { t.retryPreview(preview) }, done)
 		}
@@ -57,7 +57,7 @@ func retryMany(f *flag.FlagSet) func(*call, []string) int {
 		}
 		r, err := c.admin.StartRetry(c.ctx, p)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(r, func(t *table) {
 			t.line("started retry %s of %d dead letters; the command retries shows its progress", r.ID, r.Total)
@@ -84,11 +84,11 @@ func bulkRetries(*flag.FlagSet) func(*call, []string) int {
 			return stopRetry(c, operands[1])
 		}
 		if len(operands) > 0 {
-			return c.misread("retries: takes no argument, or stop and an id")
+			return c.usageError("retries: takes no argument, or stop and an id")
 		}
 		list, err := c.admin.BulkRetries(c.ctx)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(map[string]any{"retries": list}, func(t *table) { t.bulkRetries(list) }, done)
 	}
@@ -97,7 +97,7 @@ func bulkRetries(*flag.FlagSet) func(*call, []string) int {
 func stopRetry(c *call, id string) int {
 	found, err := c.admin.StopRetry(c.ctx, id)
 	if err != nil {
-		return c.fails(err)
+		return c.fail(err)
 	}
 	answer := map[string]any{"id": id, "found": found}
 	if !found {

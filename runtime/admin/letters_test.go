@@ -24,7 +24,7 @@ func (s *shop) printed(code int, command, pattern string) string {
 }
 
 func TestRetryManyCountsFirstAndRetriesWithExecute(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.broken.Store(true)
 		s.tell("a", 1)
@@ -35,7 +35,7 @@ func TestRetryManyCountsFirstAndRetriesWithExecute(t *testing.T) {
 		s.broken.Store(false)
 		s.printed(2, "retry-many --execute --rate 1001", `rate 1001: must be 1 to 1000`)
 		id := s.printed(0, "retry-many --type till --execute --through "+through, `started retry (\S+) of 2`)
-		pass(2 * time.Minute)
+		advance(2 * time.Minute)
 		s.printed(0, "retries", id+`.* done +2 +0 +2 +type:till`)
 		if got := s.cents("a"); got != 3 {
 			t.Errorf("the till has %d cents, want 3", got)
@@ -46,24 +46,24 @@ func TestRetryManyCountsFirstAndRetriesWithExecute(t *testing.T) {
 }
 
 func TestQueuesAreListedStoppedAndStarted(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.printed(2, "stop-queue scanner --for 1h", `must be one of \["printer"\]`)
 		s.printed(0, "stop-queue printer --for 1h", "until 2000-01-01 01:00:00")
 		if _, err := s.bill.Ask(t.Context(), s.worker, s.types.Ref("a"), sale{1, card}); err != nil {
 			t.Fatal(err)
 		}
-		pass(time.Second)
+		advance(time.Second)
 		s.golden("queues", 0, "queues")
 		s.golden("partitions", 0, "queues", "printer")
 		s.printed(0, "start-queue printer", "started printer")
-		pass(2 * time.Minute)
+		advance(2 * time.Minute)
 		s.printed(0, "queues", `printer +0 +- +0 +0 +- +0`)
 	})
 }
 
 func TestAuditNamesOperatorAndReason(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		s.tell("a", 1)
 		s.printed(0, "pause till/a --reason INC-1", "paused")

@@ -18,7 +18,7 @@ func rates(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		r, err := c.admin.Rates(runtime.WaitForReports(c.ctx))
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(r, func(t *table) { t.rates(r) }, done)
 	}
@@ -55,7 +55,7 @@ func load(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		loads, err := c.admin.Loads(runtime.WaitForReports(c.ctx))
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(map[string]any{"processes": loads}, func(t *table) { t.loads(loads) }, done)
 	}
@@ -75,7 +75,7 @@ func liveQueries(f *flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		list, err := c.admin.Queries(runtime.WaitForReports(c.ctx), *details)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(map[string]any{"queries": list}, func(t *table) { t.liveQueries(list) }, done)
 	}
@@ -93,7 +93,7 @@ func openPages(f *flag.FlagSet) func(*call, []string) int {
 	return withActor(f, func(c *call, actor actors.Address) int {
 		counts, err := c.admin.OpenPages(runtime.WaitForReports(c.ctx), actor)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(map[string]any{"open_pages": counts[0]}, func(t *table) { t.line("open pages: %d", counts[0]) }, done)
 	})
@@ -121,14 +121,14 @@ func pages(f *flag.FlagSet) func(*call, []string) int {
 		case operands[0] == "revoke":
 			return c.actOnPage(c.admin.RevokeSession, operands[1], "all pages of the session reconnect", "the page is not known, or has no session")
 		}
-		return c.misread("pages: write explain, reconnect or revoke, and the id of a page")
+		return c.usageError("pages: write explain, reconnect or revoke, and the id of a page")
 	}
 }
 
 func (c *call) listPages(s runtime.PageSelection) int {
 	p, err := c.admin.Pages(c.ctx, s)
 	if err != nil {
-		return c.fails(err)
+		return c.fail(err)
 	}
 	return c.print(p, func(t *table) { t.pages(p) }, done)
 }
@@ -158,7 +158,7 @@ func (t *table) pages(p runtime.Pages) {
 func (c *call) explainPage(id string) int {
 	e, err := c.admin.ExplainPage(c.ctx, id)
 	if err != nil {
-		return c.fails(err)
+		return c.fail(err)
 	}
 	code := done
 	if !e.Found {
@@ -178,7 +178,7 @@ func (c *call) explainPage(id string) int {
 func (c *call) actOnPage(do func(context.Context, string) (bool, error), id, success, notFound string) int {
 	found, err := do(c.ctx, id)
 	if err != nil {
-		return c.fails(err)
+		return c.fail(err)
 	}
 	text, code := success, done
 	if !found {

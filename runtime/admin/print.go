@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
-// print writes an answer for a program or for a person, and returns the exit code: a failed one if nobody got it.
+// print writes an answer as JSON or as a table. It returns code, or failed if the answer cannot be written.
 func (c *call) print(answer any, human func(*table), code int) int {
 	var out bytes.Buffer
 	if c.json {
@@ -21,7 +21,7 @@ func (c *call) print(answer any, human func(*table), code int) int {
 		enc.SetIndent("", "  ")
 		enc.SetEscapeHTML(false)
 		if err := enc.Encode(answer); err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 	} else {
 		t := &table{tabwriter.NewWriter(&out, 0, 0, 2, ' ', 0)}
@@ -29,7 +29,7 @@ func (c *call) print(answer any, human func(*table), code int) int {
 		t.w.Flush() // into memory
 	}
 	if _, err := c.stdout.Write(out.Bytes()); err != nil {
-		return c.fails(err)
+		return c.fail(err)
 	}
 	return code
 }
@@ -50,7 +50,7 @@ func (t *table) line(format string, args ...any) {
 	fmt.Fprintln(t.w, clean(fmt.Sprintf(format, args...)))
 }
 
-// clean keeps what others wrote from moving the terminal's cursor, or the table's columns.
+// clean replaces control characters, so that stored texts cannot move the terminal's cursor or the table's columns.
 func clean(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) || r == unicode.ReplacementChar {
@@ -60,7 +60,7 @@ func clean(s string) string {
 	}, s)
 }
 
-// clip shortens what may be long.
+// clip shortens a text to 120 characters.
 func clip(s string) string {
 	const most = 120
 	runes := []rune(s)
@@ -70,7 +70,7 @@ func clip(s string) string {
 	return string(runes[:most-1]) + "…"
 }
 
-// age writes a duration as people say it.
+// age formats a duration with at most two units.
 func age(d time.Duration) string {
 	switch {
 	case d < time.Minute:
@@ -103,7 +103,7 @@ func (t *table) status(s runtime.Status) {
 	t.line("%s, its clock says %s UTC", s.Database, stamp(s.Now))
 	t.line("processes: %d running, %d draining, %d stale, %d stopped", p.Running, p.Draining, p.Stale, p.Stopped)
 	if s.Retention.MessageSeconds == 0 {
-		t.line("retention: finished messages are kept for ever")
+		t.line("retention: finished messages are kept forever")
 	} else {
 		t.line("retention: finished messages are kept for %s", age(time.Duration(s.Retention.MessageSeconds)*time.Second))
 	}
@@ -151,7 +151,7 @@ func workRows(s runtime.Status) []workRow {
 		{"effects failed", "effects that were given up", c.EffectsFailed, time.Time{}},
 		{"reminders due", "reminders that should have fired", c.RemindersDue, s.Waiting.Reminders},
 		{"sends due", "messages between actors that should have arrived", c.SendsDue, s.Waiting.Sends},
-		{"dead letters", "given-up messages that nobody retried", c.DeadLettersOpen, time.Time{}},
+		{"dead letters", "given-up messages that were not retried", c.DeadLettersOpen, time.Time{}},
 		{"runs", "runs of workflows that have not ended", c.RunsUnfinished, time.Time{}},
 	}
 }
@@ -189,7 +189,7 @@ func viewStatus(s runtime.Status) statusView {
 	return v
 }
 
-// seconds are never negative and have three decimals.
+// seconds returns d in seconds, rounded to milliseconds and at least 0.
 func seconds(d time.Duration) float64 { return max(d, 0).Round(time.Millisecond).Seconds() }
 
 func (t *table) processes(list []runtime.Process, stopped int) {

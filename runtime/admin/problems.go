@@ -12,7 +12,7 @@ func problems(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		list, err := c.admin.Problems(c.ctx)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		code := done
 		if slices.ContainsFunc(list, func(p runtime.Problem) bool { return p.Severity == runtime.Fail }) {
@@ -34,11 +34,11 @@ func (t *table) problems(list []runtime.Problem) {
 func find(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, operands []string) int {
 		if len(operands) != 1 {
-			return c.misread("find: name one id, or the beginning of one, like 104 or order/104")
+			return c.usageError("find: name one id, or the beginning of one, like 104 or order/104")
 		}
 		found, err := c.admin.Find(c.ctx, operands[0])
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		if found.Message == nil && len(found.Actors) == 0 {
 			return c.print(found, func(t *table) { t.line("nothing was found") }, failed)

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-func TestProblemsAndFind(t *testing.T) {
-	inTime(t, func(t *testing.T) {
+func TestDeadLetterIsReportedAsProblemAndFound(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		s := open(t)
 		want := func(code int, text string, args ...string) {
 			t.Helper()

@@ -16,17 +16,17 @@ func queues(f *flag.FlagSet) func(*call, []string) int {
 		case 0:
 			list, err := c.admin.Queues(c.ctx)
 			if err != nil {
-				return c.fails(err)
+				return c.fail(err)
 			}
 			return c.print(map[string]any{"queues": list}, func(t *table) { t.queueList(list) }, done)
 		case 1:
 			page, err := c.admin.Partitions(c.ctx, operands[0], *from, 0)
 			if err != nil {
-				return c.fails(err)
+				return c.fail(err)
 			}
 			return c.print(page, func(t *table) { t.partitions(page) }, done)
 		}
-		return c.misread("queues: name one queue, or none")
+		return c.usageError("queues: name one queue, or none")
 	}
 }
 
@@ -77,10 +77,10 @@ func stopQueue(f *flag.FlagSet) func(*call, []string) int {
 	f.Func("until", "until this `time`, like 2027-01-31T14:00:00Z", func(s string) error { return until.UnmarshalText([]byte(s)) })
 	return func(c *call, operands []string) int {
 		if len(operands) != 1 || until.IsZero() {
-			return c.misread("stop-queue: name one queue, and say --for or --until")
+			return c.usageError("stop-queue: name one queue, and say --for or --until")
 		}
 		if err := c.admin.StopQueue(c.ctx, operands[0], until); err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		answer := map[string]any{"queue": operands[0], "stopped_until": until.UTC()}
 		return c.print(answer, func(t *table) { t.line("stopped %s until %s UTC", operands[0], stamp(until)) }, done)
@@ -90,10 +90,10 @@ func stopQueue(f *flag.FlagSet) func(*call, []string) int {
 func startQueue(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, operands []string) int {
 		if len(operands) != 1 {
-			return c.misread("start-queue: name one queue")
+			return c.usageError("start-queue: name one queue")
 		}
 		if err := c.admin.StartQueue(c.ctx, operands[0]); err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(map[string]any{"queue": operands[0]}, func(t *table) { t.line("started %s", operands[0]) }, done)
 	}

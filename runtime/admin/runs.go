@@ -36,15 +36,15 @@ func runs(f *flag.FlagSet) func(*call, []string) int {
 		case len(operands) == 1 && operands[0] == "check":
 			return c.checkRuns()
 		case len(operands) > 1:
-			return c.misread("runs: name one actor type, check, or show, check, retry, cancel or terminate and an actor, like show cart/alice")
+			return c.usageError("runs: name one actor type, check, or show, check, retry, cancel or terminate and an actor, like show cart/alice")
 		case s.Limit < 1:
-			return c.misread("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
+			return c.usageError("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
 		case len(operands) == 1:
 			s.Type = operands[0]
 		}
 		list, err := c.admin.Runs(c.ctx, s)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(list, func(t *table) {
 			t.runs(list.Runs, s.Details)
@@ -58,11 +58,11 @@ func runs(f *flag.FlagSet) func(*call, []string) int {
 func (c *call) showRun(operand string, details bool) int {
 	actor, err := parseActor(operand)
 	if err != nil {
-		return c.misread("runs show %v", err)
+		return c.usageError("runs show %v", err)
 	}
 	run, found, err := c.admin.Run(c.ctx, actor, details)
 	if err != nil {
-		return c.fails(err)
+		return c.fail(err)
 	}
 	if !found {
 		answer := map[string]any{"type": actor.Type, "actor_id": actor.ID, "found": false}
@@ -81,11 +81,11 @@ func (c *call) showRun(operand string, details bool) int {
 func (c *call) actOnRun(operands []string, act func(context.Context, actors.Address) (bool, error), kind, did string) int {
 	actor, err := parseActor(operands[1])
 	if err != nil {
-		return c.misread("runs %s %v", operands[0], err)
+		return c.usageError("runs %s %v", operands[0], err)
 	}
 	found, err := act(c.ctx, actor)
 	if err != nil {
-		return c.fails(err)
+		return c.fail(err)
 	}
 	answer := map[string]any{"type": actor.Type, "actor_id": actor.ID, "found": found}
 	if !found {
@@ -114,7 +114,7 @@ func (c *call) checkRun(actor actors.Address) int {
 func (c *call) checkRuns() int {
 	stuck, checked, err := c.admin.CheckRuns(c.ctx)
 	if err != nil {
-		return c.fails(err)
+		return c.fail(err)
 	}
 	code := done
 	if len(stuck) > 0 {

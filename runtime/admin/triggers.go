@@ -26,11 +26,11 @@ func triggers(f *flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		switch {
 		case *missing && *unused:
-			return c.misread("triggers: use either --missing or --unused")
+			return c.usageError("triggers: use either --missing or --unused")
 		case *goose && *delimiter:
-			return c.misread("triggers: use either --goose or --delimiter")
+			return c.usageError("triggers: use either --goose or --delimiter")
 		case *drop && (*missing || *goose || *delimiter):
-			return c.misread("triggers: --drop changes the database and prints no SQL, so it can only be combined with --unused")
+			return c.usageError("triggers: --drop changes the database and prints no SQL, so it can only be combined with --unused")
 		case *drop:
 			return c.dropTriggers(*unused)
 		}
@@ -47,7 +47,7 @@ func triggers(f *flag.FlagSet) func(*call, []string) int {
 		}
 		list, err := read(c.ctx)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.printTriggers(list, format)
 	}
@@ -58,7 +58,7 @@ func (c *call) printTriggers(list []runtime.Trigger, format script) int {
 	code, text := done, &strings.Builder{}
 	for _, t := range list {
 		if t.Problem != "" {
-			code = c.fails(fmt.Errorf("no triggers for table %q: %s", t.Table, t.Problem))
+			code = c.fail(fmt.Errorf("no triggers for table %q: %s", t.Table, t.Problem))
 		}
 		for _, statement := range t.Statements {
 			text.WriteString(format.before + statement + format.after + "\n\n")
@@ -77,7 +77,7 @@ func (c *call) dropTriggers(onlyUnused bool) int {
 	}
 	tables, err := drop(c.ctx)
 	if err != nil {
-		return c.fails(err)
+		return c.fail(err)
 	}
 	return c.print(map[string]any{"tables": tables}, func(t *table) {
 		if len(tables) == 0 {

@@ -16,12 +16,12 @@ type bareLoop struct {
 
 	mu      sync.Mutex
 	pending []Step
-	heard   []chan error
+	waiters []chan error
 	active  bool
 	next    []int64 // sequence by actor
 }
 
-// call is one warm call: its enqueue is durable before its turn is submitted, and that before it returns.
+// call makes one warm call: it commits the enqueue, and then the turn.
 func (l *bareLoop) call(actor int) error {
 	n := l.next[actor]
 	l.next[actor]++
@@ -34,7 +34,7 @@ func (l *bareLoop) call(actor int) error {
 func (l *bareLoop) submit(s Step) error {
 	done := make(chan error, 1)
 	l.mu.Lock()
-	l.pending, l.heard = append(l.pending, s), append(l.heard, done)
+	l.pending, l.waiters = append(l.pending, s), append(l.waiters, done)
 	if !l.active {
 		l.active = true
 		go l.flush()
@@ -46,15 +46,15 @@ func (l *bareLoop) submit(s Step) error {
 func (l *bareLoop) flush() {
 	for {
 		l.mu.Lock()
-		steps, heard := l.pending, l.heard
-		l.pending, l.heard = nil, nil
+		steps, waiters := l.pending, l.waiters
+		l.pending, l.waiters = nil, nil
 		l.active = len(steps) > 0
 		l.mu.Unlock()
 		if len(steps) == 0 {
 			return
 		}
 		err := l.write(steps)
-		for _, done := range heard {
+		for _, done := range waiters {
 			done <- err
 		}
 	}

@@ -1,5 +1,5 @@
-// Package benchtest is the set of benchmarks of whole calls, from an Ask to its committed result, that every database
-// runs: beside each other in one run, and an Ask beside a bare loop of the least statements.
+// Package benchtest has the benchmarks that every database driver runs. They measure whole calls, from an Ask to its committed
+// result. Ask is compared in the same run with a bare loop that executes only the necessary statements.
 //
 //	func BenchmarkCalls(b *testing.B) {
 //		benchtest.Run(b, benchtest.Database{Open: open, Bare: bare})
@@ -22,11 +22,11 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// Database is what a driver brings.
+// Database connects the benchmarks to a driver.
 type Database struct {
 	// Open opens an empty store, durable as by default, and closes it with the benchmark.
 	Open func(b *testing.B) store.Store
-	// Bare makes tables for so many actors, and returns what writes steps of calls in one durable transaction.
+	// Bare creates tables for a number of actors, and returns a function that writes steps in one durable transaction.
 	Bare func(b *testing.B, actors int) func([]Step) error
 }
 
@@ -97,7 +97,7 @@ func init() {
 	step.Done(stepped)
 }
 
-// Run runs the set.
+// Run runs all benchmarks.
 func Run(b *testing.B, d Database) {
 	for _, n := range []int{1, 16, 64} {
 		b.Run(fmt.Sprintf("ask/callers=%d", n), func(b *testing.B) { ask(b, d, n) })
@@ -105,18 +105,18 @@ func Run(b *testing.B, d Database) {
 	b.Run("hot", func(b *testing.B) { // one actor, 16 callers
 		run, _ := running(b, d)
 		warm(b, run, 1)
-		callers(b, 16, func(int, int) error { return bumped(b, run, 0) })
+		callers(b, 16, func(int, int) error { return askBump(b, run, 0) })
 	})
 	b.Run("warm", func(b *testing.B) { // 1,000 cached actors in turn, 64 callers
 		run, _ := running(b, d)
 		warm(b, run, 1000)
-		callers(b, 64, func(_, i int) error { return bumped(b, run, i%1000) })
+		callers(b, 64, func(_, i int) error { return askBump(b, run, i%1000) })
 	})
 	b.Run("cold", func(b *testing.B) { // a new actor with every call, 16 callers
 		run, _ := running(b, d)
-		callers(b, 16, func(_, i int) error { return bumped(b, run, i) })
+		callers(b, 16, func(_, i int) error { return askBump(b, run, i) })
 	})
-	b.Run("tell", func(b *testing.B) { // to 1,000 actors, 16 callers, while the workers run what comes
+	b.Run("tell", func(b *testing.B) { // to 1,000 actors, 16 callers, while the workers process the messages
 		run, _ := running(b, d)
 		callers(b, 16, func(_, i int) error {
 			_, err := bump.Tell(b.Context(), run, tallies.Ref(fmt.Sprint(i%1000)), 1)
@@ -136,7 +136,7 @@ func Run(b *testing.B, d Database) {
 // chains receives a value for each chain of effects that ends.
 var chains = make(chan struct{}, 1000)
 
-// open is a runtime that does not run yet.
+// open returns a runtime that does not run yet.
 func open(b *testing.B, d Database) (*runtime.Runtime, store.Store) {
 	b.Helper()
 	s := d.Open(b)
@@ -175,7 +175,7 @@ func start(b *testing.B, rt *runtime.Runtime) (stop func()) {
 	}
 }
 
-// running is a runtime that runs until the benchmark ends.
+// running returns a runtime that runs until the benchmark ends.
 func running(b *testing.B, d Database) (*runtime.Runtime, store.Store) {
 	b.Helper()
 	rt, s := open(b, d)
@@ -183,7 +183,7 @@ func running(b *testing.B, d Database) (*runtime.Runtime, store.Store) {
 	return rt, s
 }
 
-func bumped(b *testing.B, rt *runtime.Runtime, actor int) error {
+func askBump(b *testing.B, rt *runtime.Runtime, actor int) error {
 	_, err := bump.Ask(b.Context(), rt, tallies.Ref(fmt.Sprint(actor)), 1)
 	return err
 }
@@ -191,7 +191,7 @@ func bumped(b *testing.B, rt *runtime.Runtime, actor int) error {
 func warm(b *testing.B, rt *runtime.Runtime, n int) {
 	b.Helper()
 	for a := range n {
-		if err := bumped(b, rt, a); err != nil {
+		if err := askBump(b, rt, a); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -207,7 +207,7 @@ func callers(b *testing.B, n int, call func(caller, i int) error) {
 	l.report(b)
 }
 
-// lap is what some calls took.
+// lap records the durations of a series of calls.
 type lap struct {
 	calls int
 	took  time.Duration
@@ -254,7 +254,7 @@ func (l *lap) percentile(p int) time.Duration {
 	return l.waits[len(l.waits)*p/100]
 }
 
-// ask is the whole call, enqueue to committed result, each caller on a warm actor of its own. Its laps alternate with
+// ask measures the whole call, enqueue to committed result, each caller on a warm actor of its own. Its laps alternate with
 // those of the bare loop, so that the ratio holds whatever else the machine does.
 func ask(b *testing.B, d Database, n int) {
 	run, s := running(b, d)
@@ -265,7 +265,7 @@ func ask(b *testing.B, d Database, n int) {
 	var statements, commits int64
 	for b.Loop() {
 		before := s.Stats()
-		ours.run(b, n, n*each, func(c, _ int) error { return bumped(b, run, c) })
+		ours.run(b, n, n*each, func(c, _ int) error { return askBump(b, run, c) })
 		after := s.Stats()
 		statements, commits = statements+after.Statements-before.Statements, commits+after.Commits-before.Commits
 		bare.run(b, n, n*each, func(c, _ int) error { return loop.call(c) })
@@ -316,7 +316,7 @@ func besideChildren(b *testing.B, d Database, n int) {
 	const askers, each = 16, 20
 	run, _ := running(b, d)
 	warm(b, run, askers)
-	ask := func(c, _ int) error { return bumped(b, run, c) }
+	ask := func(c, _ int) error { return askBump(b, run, c) }
 	var took time.Duration
 	var p50, p99 []float64 // of each round, in relation to the calls without children
 	for b.Loop() {
@@ -367,7 +367,7 @@ func besideAsk(b *testing.B, d Database, n int, chains func(run *runtime.Runtime
 	var links int
 	var took time.Duration
 	for b.Loop() {
-		asks.run(b, n, n*each, func(c, _ int) error { return bumped(b, run, c) })
+		asks.run(b, n, n*each, func(c, _ int) error { return askBump(b, run, c) })
 		begun := time.Now()
 		chains(run, each)
 		links, took = links+n*each, took+time.Since(begun)
@@ -394,7 +394,7 @@ func claims(b *testing.B, d Database, n int) {
 			b.Fatalf("claimed %d, %v", len(q.Claimed), err)
 		}
 		claimed := time.Now()
-		if err := bumped(b, run, 0); err != nil {
+		if err := askBump(b, run, 0); err != nil {
 			b.Fatal(err)
 		}
 		claiming, asking = append(claiming, claimed.Sub(begun)), append(asking, time.Since(claimed))
@@ -464,7 +464,7 @@ func backlog(b *testing.B, d Database) {
 		b.StartTimer()
 		begun := time.Now()
 		stop := start(b, rt)
-		// The last message of each actor stands behind its others; one more behind it is answered after all.
+		// An Ask queues behind the actor's backlog, so its result shows that the backlog is done.
 		var asks sync.WaitGroup
 		for a := range over {
 			asks.Go(func() {

@@ -1,6 +1,6 @@
-// Package bus is how processes on one database tell each other to look: at work that waits, at a message that ended, at
-// an actor that changed. What is told are hints and never state: a hint may be lost, late, repeated or untrue, and
-// whoever hears it reads the database. Polling finds everything without it, only later.
+// Package bus lets the processes of one database notify each other about waiting work, ended messages and changed actors. It
+// carries hints, never state. A hint may be lost, late, repeated or wrong, so its receiver reads the database. Without a
+// bus, polling finds the same changes later.
 //
 // # Concurrency
 //
@@ -8,11 +8,11 @@
 //
 // # Errors
 //
-// Publish has none, and Listen returns none while its connection can be made again: a bus that fails costs latency.
+// Publish returns no error, and Listen returns none as long as it can reconnect. A failing bus only adds latency.
 //
 // # Lifecycle
 //
-// Whoever opened a bus closes it, after the runtimes that use it.
+// The caller that opened a bus closes it, after closing the runtimes that use it.
 package bus
 
 import (
@@ -24,17 +24,17 @@ import (
 
 // Bus carries hints between the processes of one database.
 type Bus interface {
-	// Publish hands hints over to be sent soon. It never blocks and never fails: they are gathered within Window, and
-	// equal ones are one. From names the publisher, which may hear its own hints.
+	// Publish queues hints for sending. It never blocks or fails. Hints are batched within Window, and duplicates are dropped.
+	// From identifies the publisher, which may receive its own hints.
 	Publish(from string, hints ...Hint)
-	// Listen calls hear with what is published, until ctx ends; then it returns nil. Whenever something may have been
-	// missed, and once whenever it has connected, it calls hear with a Missed from "". It proves every few seconds
-	// that it still hears, and connects anew when it does not. hear must not block.
-	Listen(ctx context.Context, hear func(from string, hints []Hint)) error
+	// Listen calls receive with published hints until ctx ends, and then returns nil. After each connect, and whenever hints may
+	// have been lost, it calls receive with a Missed from "". It checks its connection every few seconds and reconnects if the
+	// check fails. receive must not block.
+	Listen(ctx context.Context, receive func(from string, hints []Hint)) error
 }
 
 const (
-	// Window is within how long one publisher sends at most one packet.
+	// Window is the interval in which a publisher sends at most one packet.
 	Window = 20 * time.Millisecond
 	// MaxPacket bounds the bytes of a packet: PostgreSQL's notifications have room for 7,999.
 	MaxPacket = 7_900
@@ -44,8 +44,8 @@ const (
 type Kind string
 
 const (
-	Missed    Kind = "missed"    // anything may have happened: look at everything
-	Revoke    Kind = "revoke"    // rights were withdrawn: read which
+	Missed    Kind = "missed"    // hints may have been lost: check everything
+	Revoke    Kind = "revoke"    // rights were withdrawn: read the revocations
 	Watch     Kind = "watch"     // an operator looks at the processes: write a report
 	Messages  Kind = "messages"  // messages of actor type Name wait
 	Effects   Kind = "effects"   // effects of that Name wait
@@ -56,7 +56,7 @@ const (
 	Broadcast Kind = "broadcast" // Actor's Instance has broadcast Revision
 )
 
-// Hint is one thing to look at. Hints are comparable, and equal ones are one.
+// Hint names something to check in the database. Hints are comparable, and equal hints are merged.
 type Hint struct {
 	Kind     Kind           `json:"k"`
 	Name     string         `json:"n,omitempty"`
@@ -66,7 +66,7 @@ type Hint struct {
 	Revision int64          `json:"r,omitempty"`
 }
 
-// known says whether this build knows the hint's kind and the hint is bounded as that kind's are.
+// known reports whether this build knows the hint's kind and its fields are within the limits of that kind.
 func (h *Hint) known() bool {
 	if len(h.Name) > maxName || len(h.ID) > maxName || len(h.Instance) > maxName {
 		return false

@@ -54,28 +54,28 @@ func (s *sink) hints(t *testing.T) (all []bus.Hint) {
 	return all
 }
 
-func news(id string, revision int64) bus.Hint {
+func broadcast(id string, revision int64) bus.Hint {
 	return bus.Hint{Kind: bus.Broadcast, Actor: actors.Address{Type: "cart", ID: id}, Instance: "i", Revision: revision}
 }
 
-// D38: of an actor only the newest revision is told, and nothing is told twice.
-func TestD38_HintsOfAWindowAreOne(t *testing.T) {
+// D38: only the newest revision of an actor is sent, and duplicates within a window are dropped.
+func TestD38_HintsWithinAWindowAreMerged(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &sink{}
 		g := bus.NewGatherer(nil, s.send)
 		defer g.Close()
 		for i := range int64(1000) {
-			g.Publish("me", news("a", 1+(i*7)%1000), bus.Hint{Kind: bus.Messages, Name: "cart"})
+			g.Publish("me", broadcast("a", 1+(i*7)%1000), bus.Hint{Kind: bus.Messages, Name: "cart"})
 		}
 		time.Sleep(time.Second)
 		all := s.hints(t)
-		if len(all) > 4 || !slices.Contains(all, news("a", 1000)) {
-			t.Errorf("heard %v", all)
+		if len(all) > 4 || !slices.Contains(all, broadcast("a", 1000)) {
+			t.Errorf("received %v", all)
 		}
 	})
 }
 
-// What is urgent does not wait behind news, and what is too much becomes one Missed, but for what was withdrawn.
+// Too many pending hints are replaced by one Missed. Revocations are kept.
 func TestTooManyHintsBecomeOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &sink{fails: true}
@@ -84,7 +84,7 @@ func TestTooManyHintsBecomeOne(t *testing.T) {
 		revoked := bus.Hint{Kind: bus.Revoke, Name: "session", ID: "d"}
 		g.Publish("me", revoked)
 		for i := range 10_000 {
-			g.Publish("me", news(fmt.Sprint(i), 1))
+			g.Publish("me", broadcast(fmt.Sprint(i), 1))
 		}
 		time.Sleep(time.Minute) // however long the server is away
 		s.mu.Lock()
@@ -93,17 +93,17 @@ func TestTooManyHintsBecomeOne(t *testing.T) {
 		time.Sleep(time.Minute)
 		all := s.hints(t)
 		if len(all) != 2 {
-			t.Fatalf("heard %d hints: %.200v", len(all), all)
+			t.Fatalf("received %d hints: %.200v", len(all), all)
 		}
 		for _, h := range all {
 			if h != revoked && h.Kind != bus.Missed {
-				t.Errorf("heard %v", h)
+				t.Errorf("received %v", h)
 			}
 		}
 	})
 }
 
-func TestManyEndsBecomeOne(t *testing.T) {
+func TestManyEndedHintsAreMerged(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &sink{}
 		g := bus.NewGatherer(nil, s.send)
@@ -114,19 +114,19 @@ func TestManyEndsBecomeOne(t *testing.T) {
 		}
 		g.Close()
 		if all := s.hints(t); len(all) != 2 || all[1] != (bus.Hint{Kind: bus.Ended}) {
-			t.Errorf("heard %d: %.200v", len(all), all)
+			t.Errorf("received %d: %.200v", len(all), all)
 		}
 	})
 }
 
-// A hint that no packet could hold goes as a Missed.
+// A hint that is too large for a packet is sent as a Missed.
 func TestAnOversizedHintIsAMissed(t *testing.T) {
 	s := &sink{}
 	g := bus.NewGatherer(nil, s.send)
 	g.Publish("me", bus.Hint{Kind: bus.Messages, Name: strings.Repeat("n", 9000)})
 	g.Close()
 	if all := s.hints(t); len(all) != 1 || all[0].Kind != bus.Missed {
-		t.Errorf("heard %.200v", all)
+		t.Errorf("received %.200v", all)
 	}
 	g.Publish("me", bus.Hint{Kind: bus.Sends})
 	g.Close()
@@ -138,7 +138,7 @@ func TestAnOversizedHintIsAMissed(t *testing.T) {
 func FuzzUnpack(f *testing.F) {
 	s := &sink{}
 	g := bus.NewGatherer(nil, s.send)
-	g.Publish("me", news("a", 1), bus.Hint{Kind: bus.Sends})
+	g.Publish("me", broadcast("a", 1), bus.Hint{Kind: bus.Sends})
 	g.Close()
 	f.Add(s.packets[0])
 	f.Add([]byte(`{"f":"x","h":[{"k":"broadcast","a":{"Type":"t","ID":""}},{"k":"unknown"},7,null]}`))

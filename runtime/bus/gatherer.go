@@ -15,10 +15,10 @@ const (
 	maxPending = 4096
 	// maxEnded is how many ended messages are named one by one; more become one Ended without an id.
 	maxEnded = 128
-	// sendLimit is how long one packet may take.
-	sendLimit = 2 * time.Second
-	// sendRetry is the longest pause after a packet that was not sent.
-	sendRetry = 5 * time.Second
+	// sendTimeout is how long one packet may take.
+	sendTimeout = 2 * time.Second
+	// maxSendBackoff is the longest pause after a packet that was not sent.
+	maxSendBackoff = 5 * time.Second
 )
 
 // Gatherer is the sending half of a Bus: it gathers hints within Window and sends them as packets. Its goroutine lives
@@ -28,29 +28,29 @@ type Gatherer struct {
 	log  *slog.Logger
 
 	mu      sync.Mutex
-	pending map[string]*heap // by publisher
+	pending map[string]*pendingHints // by publisher
 	active  bool
 	closed  bool
 	last    time.Time
 	failing bool
 	ended   chan struct{}
-	under   sync.WaitGroup
+	sender  sync.WaitGroup
 }
 
-// heap are the hints of one publisher that were not sent yet.
-type heap struct {
-	urgent map[Hint]bool // all but news
-	news   map[Hint]Hint // the newest of each actor
-	ended  int           // of urgent, those that name an ended message
+// pendingHints are the hints of one publisher that were not sent yet.
+type pendingHints struct {
+	urgent     map[Hint]bool // all except broadcasts
+	broadcasts map[Hint]Hint // the newest of each actor
+	ended      int           // of urgent, those that name an ended message
 }
 
 // NewGatherer returns a Gatherer that sends packets with send, one at a time. It logs when sending begins to fail and when
 // it works again. A nil logger is slog.Default().
 func NewGatherer(log *slog.Logger, send func(ctx context.Context, packet []byte) error) *Gatherer {
-	return &Gatherer{send: send, log: cmp.Or(log, slog.Default()), pending: map[string]*heap{}, ended: make(chan struct{})}
+	return &Gatherer{send: send, log: cmp.Or(log, slog.Default()), pending: map[string]*pendingHints{}, ended: make(chan struct{})}
 }
 
-// Publish is Bus's.
+// Publish implements Bus.
 func (g *Gatherer) Publish(from string, hints ...Hint) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -60,15 +60,15 @@ func (g *Gatherer) Publish(from string, hints ...Hint) {
 	g.add(from, hints)
 	if !g.active {
 		g.active = true
-		g.under.Go(g.run)
+		g.sender.Go(g.run)
 	}
 }
 
-// add puts hints to those that wait; g.mu is held.
+// add queues hints. The caller holds g.mu.
 func (g *Gatherer) add(from string, hints []Hint) {
 	p := g.pending[from]
 	if p == nil {
-		p = &heap{urgent: map[Hint]bool{}, news: map[Hint]Hint{}}
+		p = &pendingHints{urgent: map[Hint]bool{}, broadcasts: map[Hint]Hint{}}
 		g.pending[from] = p
 	}
 	for _, h := range hints {
@@ -76,14 +76,14 @@ func (g *Gatherer) add(from string, hints []Hint) {
 	}
 }
 
-func (p *heap) add(h Hint) {
+func (p *pendingHints) add(h Hint) {
 	switch {
-	case p.urgent[Hint{Kind: Missed}] && h.Kind != Revoke: // which says it all
+	case p.urgent[Hint{Kind: Missed}] && h.Kind != Revoke: // Missed covers this hint
 		return
 	case h.Kind == Broadcast:
 		key := Hint{Actor: h.Actor}
-		if old, ok := p.news[key]; !ok || old.Instance != h.Instance || old.Revision < h.Revision {
-			p.news[key] = h
+		if old, ok := p.broadcasts[key]; !ok || old.Instance != h.Instance || old.Revision < h.Revision {
+			p.broadcasts[key] = h
 		}
 	case h.Kind == Ended && p.urgent[Hint{Kind: Ended}]:
 		return
@@ -96,28 +96,28 @@ func (p *heap) add(h Hint) {
 		}
 		p.urgent[h] = true
 	}
-	if h.Kind != Missed && len(p.urgent)+len(p.news) <= maxPending {
+	if h.Kind != Missed && len(p.urgent)+len(p.broadcasts) <= maxPending {
 		return
 	}
 	maps.DeleteFunc(p.urgent, func(other Hint, _ bool) bool { return other.Kind != Revoke })
 	if len(p.urgent) > maxPending/2 {
 		clear(p.urgent)
 	}
-	clear(p.news)
+	clear(p.broadcasts)
 	p.ended = 0
 	p.urgent[Hint{Kind: Missed}] = true
 }
 
-// take removes and returns a packet's worth, what is urgent first.
+// take removes and returns as many hints as fit into a packet, urgent ones first.
 func (g *Gatherer) take() (from string, hints []Hint, encoded []byte) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	for from, p := range g.pending {
-		all := slices.AppendSeq(slices.Collect(maps.Keys(p.urgent)), maps.Values(p.news))
+		all := slices.AppendSeq(slices.Collect(maps.Keys(p.urgent)), maps.Values(p.broadcasts))
 		encoded, n := pack(from, all)
 		for _, h := range all[:n] {
 			if h.Kind == Broadcast {
-				delete(p.news, Hint{Actor: h.Actor})
+				delete(p.broadcasts, Hint{Actor: h.Actor})
 				continue
 			}
 			delete(p.urgent, h)
@@ -125,7 +125,7 @@ func (g *Gatherer) take() (from string, hints []Hint, encoded []byte) {
 				p.ended--
 			}
 		}
-		if len(p.urgent)+len(p.news) == 0 {
+		if len(p.urgent)+len(p.broadcasts) == 0 {
 			delete(g.pending, from)
 		}
 		return from, all[:n], encoded
@@ -133,7 +133,7 @@ func (g *Gatherer) take() (from string, hints []Hint, encoded []byte) {
 	return "", nil, nil
 }
 
-// run sends until nothing waits. What could not be sent waits on, with what comes.
+// run sends packets until no hints are pending. The hints of a failed packet are queued again.
 func (g *Gatherer) run() {
 	var pause time.Duration
 	for {
@@ -150,22 +150,22 @@ func (g *Gatherer) run() {
 		g.last = time.Now()
 		g.mu.Unlock()
 		from, hints, encoded := g.take()
-		ctx, cancel := context.WithTimeout(context.Background(), sendLimit)
+		ctx, cancel := context.WithTimeout(context.Background(), sendTimeout)
 		err := g.send(ctx, encoded)
 		cancel()
-		g.note(err)
+		g.logResult(err)
 		if err == nil {
 			pause = 0
 			continue
 		}
-		pause = min(max(2*pause, 100*time.Millisecond), sendRetry)
+		pause = min(max(2*pause, 100*time.Millisecond), maxSendBackoff)
 		g.mu.Lock()
 		g.add(from, hints)
 		g.mu.Unlock()
 	}
 }
 
-// wait ends early when the gatherer is closed: what is left goes out at once.
+// wait sleeps for d. It returns early if the gatherer is closed, so that the remaining hints are sent at once.
 func (g *Gatherer) wait(d time.Duration) {
 	if d <= 0 {
 		return
@@ -178,17 +178,17 @@ func (g *Gatherer) wait(d time.Duration) {
 	}
 }
 
-func (g *Gatherer) note(err error) {
+func (g *Gatherer) logResult(err error) {
 	switch {
 	case err != nil && !g.failing:
-		g.log.Warn("hints are not sent: other processes find by polling what there is to do", "error", err)
+		g.log.Warn("hints are not sent: other processes fall back to polling", "error", err)
 	case err == nil && g.failing:
 		g.log.Info("hints are sent again")
 	}
 	g.failing = err != nil
 }
 
-// Close sends what waits, once, and takes nothing more. A second Close does nothing.
+// Close tries once to send the pending hints. Later hints are dropped. A second Close does nothing.
 func (g *Gatherer) Close() {
 	g.mu.Lock()
 	closed := g.closed
@@ -197,5 +197,5 @@ func (g *Gatherer) Close() {
 	if !closed {
 		close(g.ended)
 	}
-	g.under.Wait()
+	g.sender.Wait()
 }

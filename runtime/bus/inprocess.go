@@ -10,14 +10,14 @@ type InProcess struct {
 	once     sync.Once
 	gatherer *Gatherer
 
-	mu   sync.Mutex
-	next int
-	by   map[int]func(from string, hints []Hint)
+	mu        sync.Mutex
+	next      int
+	listeners map[int]func(from string, hints []Hint)
 }
 
 var _ Bus = (*InProcess)(nil)
 
-// Publish is Bus's.
+// Publish implements Bus.
 func (b *InProcess) Publish(from string, hints ...Hint) {
 	b.once.Do(func() { b.gatherer = NewGatherer(nil, b.send) })
 	b.gatherer.Publish(from, hints...)
@@ -26,28 +26,28 @@ func (b *InProcess) Publish(from string, hints ...Hint) {
 func (b *InProcess) send(_ context.Context, packet []byte) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for _, hear := range b.by {
-		Deliver(packet, hear)
+	for _, receive := range b.listeners {
+		Deliver(packet, receive)
 	}
 	return nil
 }
 
-// Listen is Bus's.
-func (b *InProcess) Listen(ctx context.Context, hear func(from string, hints []Hint)) error {
+// Listen implements Bus.
+func (b *InProcess) Listen(ctx context.Context, receive func(from string, hints []Hint)) error {
 	b.mu.Lock()
-	if b.by == nil {
-		b.by = map[int]func(string, []Hint){}
+	if b.listeners == nil {
+		b.listeners = map[int]func(string, []Hint){}
 	}
 	b.next++
 	id := b.next
-	b.by[id] = hear
+	b.listeners[id] = receive
 	b.mu.Unlock()
 	defer func() {
 		b.mu.Lock()
-		delete(b.by, id)
+		delete(b.listeners, id)
 		b.mu.Unlock()
 	}()
-	DeliverMissed(hear)
+	DeliverMissed(receive)
 	<-ctx.Done()
 	return nil
 }

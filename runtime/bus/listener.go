@@ -8,16 +8,16 @@ import (
 )
 
 const (
-	// Proof is how often a listener has its server answer.
+	// Proof is how often a listener checks that its server answers.
 	Proof = 5 * time.Second
-	// Patience is how long it waits for an answer, and for a connection.
+	// Patience is how long a listener waits for an answer, and for a connection.
 	Patience = 3 * time.Second
-	// retry is the longest pause before it connects anew.
-	retry = 5 * time.Second
+	// maxReconnectBackoff is the longest pause before a listener reconnects.
+	maxReconnectBackoff = 5 * time.Second
 )
 
-// Keep calls listen, which receives hints on one connection until that fails, again and again until ctx ends; then it
-// returns nil. The pause after each failure is longer, up to 5 s. A nil logger is slog.Default().
+// Keep calls listen repeatedly until ctx ends, and then returns nil. listen receives hints on one connection until that
+// fails. The pause after each failure is longer, up to 5 s. A nil logger is slog.Default().
 func Keep(ctx context.Context, log *slog.Logger, listen func(context.Context) error) error {
 	log = cmp.Or(log, slog.Default())
 	for failures := 0; ctx.Err() == nil; failures++ {
@@ -29,8 +29,8 @@ func Keep(ctx context.Context, log *slog.Logger, listen func(context.Context) er
 		if time.Since(begun) > time.Minute {
 			failures = 0
 		}
-		pause := min(100*time.Millisecond<<min(failures, 10), retry)
-		log.Warn("the listener's connection ended and is made anew", "error", err, "in", pause)
+		pause := min(100*time.Millisecond<<min(failures, 10), maxReconnectBackoff)
+		log.Warn("the listener lost its connection and will reconnect", "error", err, "in", pause)
 		timer := time.NewTimer(pause)
 		select {
 		case <-ctx.Done():
@@ -41,12 +41,12 @@ func Keep(ctx context.Context, log *slog.Logger, listen func(context.Context) er
 	return nil
 }
 
-// Deliver calls hear with what a packet says. What nobody can read is left out: it is a hint.
-func Deliver(packet []byte, hear func(from string, hints []Hint)) {
+// Deliver calls receive with the hints of a packet. It drops unreadable packets and hints, because hints may be lost anyway.
+func Deliver(packet []byte, receive func(from string, hints []Hint)) {
 	if from, hints, err := Unpack(packet); err == nil && len(hints) > 0 {
-		hear(from, hints)
+		receive(from, hints)
 	}
 }
 
-// DeliverMissed calls hear with a Missed, after a connection was made.
-func DeliverMissed(hear func(from string, hints []Hint)) { hear("", []Hint{{Kind: Missed}}) }
+// DeliverMissed calls receive with a Missed, after a connection was made.
+func DeliverMissed(receive func(from string, hints []Hint)) { receive("", []Hint{{Kind: Missed}}) }

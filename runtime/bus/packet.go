@@ -6,14 +6,14 @@ import (
 	"fmt"
 )
 
-// packet is what travels: hints of one publisher.
+// packet is the wire format for the hints of one publisher.
 type packet struct {
 	From  string            `json:"f"`
 	Hints []json.RawMessage `json:"h"`
 }
 
-// pack encodes as many hints, from the first on, as one packet holds, and says how many. One that no packet holds goes
-// as a Missed.
+// pack encodes the leading hints that fit into one packet and returns their number. An unknown or oversized hint is sent as
+// a Missed.
 func pack(from string, hints []Hint) (encoded []byte, n int) {
 	p := packet{From: from}
 	size := len(encode(p)) + 1

@@ -11,14 +11,14 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// entry is one message as the state remembers it: what a journal holds is what was applied, in order.
+// entry records one applied message in an actor's state.
 type entry struct {
 	Sequence int64  `json:"s"`
 	Message  string `json:"m"`
 	Call     string `json:"c"`
 }
 
-// journal is part of every state here.
+// journal lists the messages that were applied to a state, in order.
 type journal struct {
 	Applied []entry `json:"applied"`
 }
@@ -31,12 +31,12 @@ type turn interface {
 }
 
 var (
-	// reached is told of the named points inside handlers, effects and commit actions.
+	// reached is called at the named points inside handlers and commit actions.
 	reached  = func(string) {}
 	errFlaky = errors.New("the first attempt fails")
 )
 
-// note writes a message down. Some messages fail at their first attempt, after that: the note must not survive.
+// note adds a message to the journal. Some messages then fail their first attempt, which must discard the entry.
 func (j *journal) note(t turn, call string) error {
 	j.Applied = append(j.Applied, entry{t.Sequence(), t.MessageID(), call})
 	reached("in a turn")
@@ -46,14 +46,14 @@ func (j *journal) note(t turn, call string) error {
 	return nil
 }
 
-// call names a caller's call; every operation's arguments have it.
+// call is the argument of the operations. Its field Call identifies the client's call.
 type call struct {
 	Call   string `json:"call"`
 	By     int    `json:"by,omitempty"`
 	To     string `json:"to,omitempty"`
 	Every  int64  `json:"every,omitempty"` // milliseconds
 	All    bool   `json:"all,omitempty"`
-	Target string `json:"target,omitempty"` // the alarm that a stop means
+	Target string `json:"target,omitempty"` // key of the reminder to cancel
 }
 
 // counter counts; its value is an observable.
@@ -95,7 +95,7 @@ func (a *account) deposit(t *actors.Turn[account], in call) (int, error) {
 
 func (a *account) transfer(t *actors.Turn[account], in call) (int, error) {
 	if a.Balance < in.By {
-		return 0, actors.Reject("too_little", "there is not so much money")
+		return 0, actors.Reject("too_little", "the balance is too low")
 	}
 	a.Balance -= in.By
 	a.Sent = append(a.Sent, in)
@@ -108,7 +108,7 @@ func (a *account) receive(t *actors.Turn[account], in call) (actors.None, error)
 	return actors.None{}, a.note(t, in.Call)
 }
 
-// notary enters each request in a table of the application's, has it stamped outside and remembers which stamp it got.
+// notary inserts each request into an application table, has an effect stamp it, and stores the stamp.
 type notary struct {
 	journal
 	Asked  []string          `json:"asked"`
@@ -135,24 +135,24 @@ func (n *notary) sealed(t *actors.Turn[notary], in actors.Done[call, string]) (a
 	return actors.None{}, n.note(t, in.Args.Call)
 }
 
-// alarm is a reminder as the state that set it knows it.
-type alarm struct {
+// schedule is a ticker's record of a reminder that it set.
+type schedule struct {
 	First int64 `json:"first"` // microseconds
 	Every int64 `json:"every"` // microseconds; 0 for one occurrence
 	All   bool  `json:"all"`
 	Ended bool  `json:"ended"`
 }
 
-// ticker sets a few alarms.
+// ticker sets a few reminders.
 type ticker struct {
 	journal
-	Alarms map[string]alarm `json:"alarms"` // by the call that set it
+	Schedules map[string]schedule `json:"schedules"` // by the call that set it
 }
 
-const maxAlarms = 4
+const maxReminders = 4
 
 var (
-	tickers = actors.Define("ticker", func() ticker { return ticker{Alarms: map[string]alarm{}} })
+	tickers = actors.Define("ticker", func() ticker { return ticker{Schedules: map[string]schedule{}} })
 	begin   = actors.Message[call, actors.None](tickers, "begin")
 	tick    = actors.Message[call, actors.None](tickers, "tick")
 	end     = actors.Message[call, actors.None](tickers, "end")
@@ -161,17 +161,17 @@ var (
 
 func (k *ticker) begin(t *actors.Turn[ticker], in call) (actors.None, error) {
 	running := 0
-	for _, a := range k.Alarms {
+	for _, a := range k.Schedules {
 		if !a.Ended && a.Every > 0 {
 			running++
 		}
 	}
-	if running >= maxAlarms {
-		return actors.None{}, actors.Reject("enough", "there are enough alarms")
+	if running >= maxReminders {
+		return actors.None{}, actors.Reject("enough", "there are enough reminders")
 	}
 	every := time.Duration(in.Every) * time.Millisecond
 	first := t.Now().Add(50 * time.Millisecond)
-	k.Alarms[in.Call] = alarm{First: first.UnixMicro(), Every: every.Microseconds(), All: in.All}
+	k.Schedules[in.Call] = schedule{First: first.UnixMicro(), Every: every.Microseconds(), All: in.All}
 	options := []actors.ScheduleOption{actors.Key(in.Call)}
 	if every > 0 {
 		options = append(options, actors.Every(every))
@@ -193,19 +193,19 @@ func (k *ticker) end(t *actors.Turn[ticker], in call) (actors.None, error) {
 }
 
 func (k *ticker) silence(t *actors.Turn[ticker], in call) (actors.None, error) {
-	for key := range k.Alarms {
+	for key := range k.Schedules {
 		k.stop(t, key)
 	}
 	return actors.None{}, k.note(t, in.Call)
 }
 
 func (k *ticker) stop(t *actors.Turn[ticker], key string) {
-	a, ok := k.Alarms[key]
+	a, ok := k.Schedules[key]
 	if !ok || a.Ended {
 		return
 	}
 	a.Ended = true
-	k.Alarms[key] = a
+	k.Schedules[key] = a
 	tick.Cancel(t, actors.Key(key))
 }
 
@@ -225,7 +225,7 @@ var (
 	confirm = actors.Message[call, int](trips, "confirm")
 	pay     = actors.Effect[call, string](trips, "pay")
 
-	// bank has two places. If a killed process kept one, the trips would not end.
+	// bank runs two payments at a time. If killed processes kept their slots, the trips would not end.
 	bank = actors.Queue("bank", actors.QueueConfig{Total: actors.Limit{Concurrency: 2}, PerPartition: actors.Limit{Rate: 1000, Burst: 10}})
 )
 

@@ -10,9 +10,9 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// A scheduler that cannot have the actor's row moves its reminder on to a later try; a turn that cancels the reminder
-// meanwhile waits for that, and wins.
-func TestCancelBesideABusyScheduler(t *testing.T) {
+// If the scheduler cannot lock an actor's row, it postpones the reminder. A concurrent turn that cancels the reminder waits for
+// that update and then deletes the reminder.
+func TestCancelDeletesReminderThatSchedulerPostpones(t *testing.T) {
 	d := find("postgres")
 	address := d.empty(t, "")
 	s, err := d.open(t.Context(), address)

@@ -10,9 +10,9 @@ import (
 	"testing"
 )
 
-// sound is a small round in which nothing is wrong: a counter, two accounts with one transfer between them, a notary
-// with one stamp, a ticker with one alarm that rang twice and was ended.
-func sound() evidence {
+// validRound returns the evidence of a small, correct round: a counter, two accounts with two transfers between them, a notary
+// with one stamp, and a ticker with one reminder that fired twice and was cancelled.
+func validRound() evidence {
 	doc := func(v any) string {
 		text, err := json.Marshal(v)
 		if err != nil {
@@ -52,22 +52,22 @@ func sound() evidence {
 		{"B", "account", "b", 3, 3, 2, doc(account{notes["B"], 5, nil})},
 		{"C", "counter", "c", 4, 4, 3, doc(counter{notes["C"], 5})},
 		{"N", "notary", "n", 3, 3, 2, doc(notary{notes["N"], []string{"stamp1"}, map[string]string{"stamp1": "e1"}})},
-		{"T", "ticker", "t", 5, 5, 4, doc(ticker{notes["T"], map[string]alarm{"ring": {First: 1000, Every: 50_000, All: true, Ended: true}}})},
+		{"T", "ticker", "t", 5, 5, 4, doc(ticker{notes["T"], map[string]schedule{"ring": {First: 1000, Every: 50_000, All: true, Ended: true}}})},
 	}
-	v.Ledger = []entered{{"n", 1, "stamp1"}}
+	v.Ledger = []ledgerRow{{"n", 1, "stamp1"}}
 	e := evidence{view: v, stamps: []stamped{{"e1", "stamp1"}, {"e1", "stamp1"}}}
 	at := int64(0)
-	said := func(name, typ, id, op string, by, value int, how ending) {
+	addCall := func(name, typ, id, op string, by, value int, how ending) {
 		e.records = append(e.records,
 			record{Kind: callLine, At: at + 1, Call: name, Type: typ, Actor: id, Op: op, By: by},
 			record{Kind: endLine, At: at + 2, Call: name, Type: typ, Actor: id, Op: op, By: by, Value: value, Ending: how})
 		at += 2
 	}
-	said("add1", "counter", "c", "add", 2, 2, answered)
-	said("read1", "counter", "c", "value", 0, 2, answered)
-	said("add2", "counter", "c", "add", 3, 5, answered)
-	said("pay", "account", "a", "deposit", 10, 0, stored)
-	said("move", "account", "a", "transfer", 4, 6, answered)
+	addCall("add1", "counter", "c", "add", 2, 2, answered)
+	addCall("read1", "counter", "c", "value", 0, 2, answered)
+	addCall("add2", "counter", "c", "add", 3, 5, answered)
+	addCall("pay", "account", "a", "deposit", 10, 0, stored)
+	addCall("move", "account", "a", "transfer", 4, 6, answered)
 	e.records = append(e.records,
 		record{Kind: claimLine, Instance: "C", Sequence: 1, Generation: 1}, record{Kind: failureLine, Instance: "C", Sequence: 1, Generation: 1},
 		record{Kind: claimLine, Instance: "C", Sequence: 1, Generation: 2}, record{Kind: commitLine, Instance: "C", Sequence: 1, Generation: 2},
@@ -95,14 +95,14 @@ func edit[S any](e *evidence, id string, change func(*S)) {
 	}
 }
 
-// Each way in which a promise can be broken is found, and named.
-func TestCheckerFinds(t *testing.T) {
-	if found := judge(sound()); len(found) > 0 {
-		t.Fatalf("a sound round is found wrong: %q", found)
+// The checker detects and names each kind of violation.
+func TestCheckerFindsEachViolation(t *testing.T) {
+	if found := judge(validRound()); len(found) > 0 {
+		t.Fatalf("findings in a valid round: %q", found)
 	}
 	for name, c := range map[string]struct {
-		spoil func(*evidence)
-		want  string
+		corrupt func(*evidence)
+		want    string
 	}{
 		"an acknowledged call that is lost": {func(e *evidence) {
 			e.view.Messages = e.view.Messages[:len(e.view.Messages)-1]
@@ -115,7 +115,7 @@ func TestCheckerFinds(t *testing.T) {
 		"another answer":     {func(e *evidence) { e.view.Messages[4].Result = "7" }, "was answered"},
 		"a lost update": {func(e *evidence) {
 			edit(e, "C", func(s *counter) { s.Applied = s.Applied[1:] })
-		}, "applied as 1-th"},
+		}, "journal entry 1 is"},
 		"an update that is not completed": {func(e *evidence) {
 			edit(e, "C", func(s *counter) { s.Applied = append(s.Applied, entry{9, "m99", "x"}) })
 		}, "is not completed"},
@@ -131,45 +131,45 @@ func TestCheckerFinds(t *testing.T) {
 		}, "more is missing"},
 		"a transfer twice": {func(e *evidence) {
 			e.view.Sends = append(e.view.Sends, send{"A", "account", "b", "receive", e.view.Messages[7].Arguments})
-		}, "more is too much"},
+		}, "more is unexpected"},
 		"transfers in another order": {func(e *evidence) {
 			m := e.view.Messages
 			m[6].Arguments, m[7].Arguments = m[7].Arguments, m[6].Arguments
 		}, "another order"},
-		"a transfer that nobody sent": {func(e *evidence) {
+		"a transfer without a sender": {func(e *evidence) {
 			e.view.Sends = append(e.view.Sends, send{"A", "account", "b", "receive", `{"call":"theft","by":9}`})
-		}, "nobody sent"},
+		}, "no account sent"},
 		"money from nowhere":                {func(e *evidence) { edit(e, "B", func(s *account) { s.Balance++ }) }, "were paid in"},
 		"an outcome twice":                  {func(e *evidence) { e.view.Effects = []effect{{"e1", "N", `{"call":"stamp1"}`, "pending"}} }, "there are 2 effects"},
-		"an effect nobody asked for":        {func(e *evidence) { e.view.Effects = []effect{{"e2", "N", `{"call":"x"}`, "pending"}} }, "no state asked for"},
-		"an effect that was given up":       {func(e *evidence) { e.view.Effects = []effect{{"e1", "N", `{"call":"stamp1"}`, "failed"}} }, "is failed"},
+		"an unrequested effect":             {func(e *evidence) { e.view.Effects = []effect{{"e2", "N", `{"call":"x"}`, "pending"}} }, "no state asked for"},
+		"an effect that failed":             {func(e *evidence) { e.view.Effects = []effect{{"e1", "N", `{"call":"stamp1"}`, "failed"}} }, "is failed"},
 		"an effect under a second id":       {func(e *evidence) { e.stamps[1].Effect = "e2" }, "as e1 and as e2"},
-		"an effect that nobody performed":   {func(e *evidence) { e.stamps = nil }, "never performed"},
+		"an effect that never ran":          {func(e *evidence) { e.stamps = nil }, "never performed"},
 		"an effect of no committed turn":    {func(e *evidence) { e.stamps = append(e.stamps, stamped{"e3", "ghost"}) }, "no committed turn asked for"},
-		"a row of the application's twice":  {func(e *evidence) { e.view.Ledger = append(e.view.Ledger, e.view.Ledger[0]) }, "stamp1 is too much"},
-		"a row of the application's lost":   {func(e *evidence) { e.view.Ledger = nil }, "stamp1 is missing"},
+		"a duplicate application row":       {func(e *evidence) { e.view.Ledger = append(e.view.Ledger, e.view.Ledger[0]) }, "stamp1 is unexpected"},
+		"a lost application row":            {func(e *evidence) { e.view.Ledger = nil }, "stamp1 is missing"},
 		"a row of an attempt that was lost": {func(e *evidence) { e.view.Ledger[0].Call = "ghost" }, "ghost instead of stamp1"},
-		"a row of nobody": {func(e *evidence) {
-			e.view.Ledger = append(e.view.Ledger, entered{"z", 1, "x"})
+		"a row of an unknown actor": {func(e *evidence) {
+			e.view.Ledger = append(e.view.Ledger, ledgerRow{"z", 1, "x"})
 		}, "entries of notary/z"},
 		"an occurrence twice": {func(e *evidence) {
-			edit(e, "T", func(s *ticker) { s.Alarms["ring"] = alarm{First: 1000, Every: 50_000} })
+			edit(e, "T", func(s *ticker) { s.Schedules["ring"] = schedule{First: 1000, Every: 50_000} })
 			e.view.Reminders = []reminder{{"T", "ring", 51_000, 50_000}}
-		}, "rang 2 times in 1 occurrences"},
+		}, "fired 2 times in 1 occurrences"},
 		"an occurrence lost": {func(e *evidence) {
-			edit(e, "T", func(s *ticker) { s.Alarms["ring"] = alarm{First: 1000, Every: 50_000, All: true} })
+			edit(e, "T", func(s *ticker) { s.Schedules["ring"] = schedule{First: 1000, Every: 50_000, All: true} })
 			e.view.Reminders = []reminder{{"T", "ring", 151_000, 50_000}}
-		}, "rang 2 times in 3 occurrences"},
-		"an alarm that rang twice": {func(e *evidence) {
-			edit(e, "T", func(s *ticker) { s.Alarms["ring"] = alarm{First: 1000} })
-		}, "rings once, rang 2 times"},
-		"an alarm that is gone": {func(e *evidence) {
-			edit(e, "T", func(s *ticker) { s.Alarms["ring"] = alarm{First: 1000, Every: 50_000} })
+		}, "fired 2 times in 3 occurrences"},
+		"a reminder that fired twice": {func(e *evidence) {
+			edit(e, "T", func(s *ticker) { s.Schedules["ring"] = schedule{First: 1000} })
+		}, "is due once, fired 2 times"},
+		"a reminder that is gone": {func(e *evidence) {
+			edit(e, "T", func(s *ticker) { s.Schedules["ring"] = schedule{First: 1000, Every: 50_000} })
 		}, "is gone"},
-		"an alarm that outlived its end": {func(e *evidence) { e.view.Reminders = []reminder{{"T", "ring", 151_000, 50_000}} }, "still there"},
-		"an alarm that nobody set":       {func(e *evidence) { e.view.Reminders = []reminder{{"T", "x", 151_000, 50_000}} }, "no state set"},
-		"a dead letter":                  {func(e *evidence) { e.view.Dead = []string{"m1"} }, "was given up"},
-		"two instances of one actor":     {func(e *evidence) { e.view.Instances[1].Actor = "a" }, "two instances"},
+		"a reminder that outlived its end": {func(e *evidence) { e.view.Reminders = []reminder{{"T", "ring", 151_000, 50_000}} }, "still there"},
+		"a reminder that was never set":    {func(e *evidence) { e.view.Reminders = []reminder{{"T", "x", 151_000, 50_000}} }, "no state set"},
+		"a dead letter":                    {func(e *evidence) { e.view.Dead = []string{"m1"} }, "is a dead letter"},
+		"two instances of one actor":       {func(e *evidence) { e.view.Instances[1].Actor = "a" }, "two instances"},
 		"a stale commit": {func(e *evidence) {
 			e.records = append(e.records, record{Kind: claimLine, Instance: "C", Sequence: 3, Generation: 3})
 		}, "a stale commit of message 3 by generation 2"},
@@ -189,41 +189,41 @@ func TestCheckerFinds(t *testing.T) {
 		}, "1 messages wait"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			e := sound()
-			c.spoil(&e)
+			e := validRound()
+			c.corrupt(&e)
 			found := judge(e)
 			if !slices.ContainsFunc(found, func(f string) bool { return strings.Contains(f, c.want) }) {
-				t.Errorf("found %q, want one that says %q", found, c.want)
+				t.Errorf("found %q, want one that contains %q", found, c.want)
 			}
 		})
 	}
 }
 
-// A call whose end nobody heard may have taken effect at any time after it began, and no earlier.
-func TestCheckerAllowsUnheardEnds(t *testing.T) {
+// A call whose result the caller never received may have taken effect at any time after it began, but not earlier.
+func TestCheckerAllowsCallsWithoutResult(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		begin int64
-		sound bool
+		valid bool
 	}{{"begun before what it precedes", -1, true}, {"begun after what it precedes", math.MaxInt64 - 1, false}} {
-		e := sound()
+		e := validRound()
 		e.records[0].At = c.begin
 		e.records = slices.Delete(e.records, 1, 2)
-		if found := judge(e); (len(found) == 0) != c.sound {
+		if found := judge(e); (len(found) == 0) != c.valid {
 			t.Errorf("%s: found %q", c.name, found)
 		}
 	}
 }
 
-// Two rounds that follow each other lay every ambush.
-func TestAmbushesMeetEveryPoint(t *testing.T) {
-	laid := map[ambush]bool{}
+// Two consecutive rounds inject every fault.
+func TestFaultsCoverEveryPoint(t *testing.T) {
+	injected := map[fault]bool{}
 	for seed := range uint64(2) {
 		for n := range len(pointNames) {
-			laid[ambushFor(seed, n)] = true
+			injected[faultFor(seed, n)] = true
 		}
 	}
-	if want := 2 * len(pointNames); len(laid) != want {
-		t.Errorf("%d of %d ambushes are laid", len(laid), want)
+	if want := 2 * len(pointNames); len(injected) != want {
+		t.Errorf("%d of %d faults are injected", len(injected), want)
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// findings are broken promises, in words. Only the first of each kind are kept whole.
+// findings collects descriptions of violated guarantees. It keeps the first 200.
 type findings struct{ list []string }
 
 func (f *findings) add(format string, args ...any) {
@@ -40,7 +40,7 @@ type inventory struct {
 	byName map[string]*actor
 }
 
-// examine checks what must hold at every moment, whoever was killed: order, journals, and outboxes that hold exactly
+// examine checks the invariants that hold at every moment, even after a kill: order, journals, and outboxes that contain exactly
 // what the states imply.
 func examine(v *view) *inventory {
 	in := &inventory{view: v, byID: map[string]*actor{}, byName: map[string]*actor{}}
@@ -57,20 +57,20 @@ func examine(v *view) *inventory {
 		if a := in.byID[m.Instance]; a != nil {
 			a.messages = append(a.messages, m)
 		} else {
-			in.add("message %s is of no instance", m.ID)
+			in.add("message %s has no instance", m.ID)
 		}
 	}
 	for _, id := range v.Dead {
-		in.add("message %s was given up, though there is no limit of attempts", id)
+		in.add("message %s is a dead letter, although attempts are unlimited", id)
 	}
 	for _, a := range in.actors {
-		in.order(a)
-		in.applied(a)
+		in.checkOrder(a)
+		in.checkApplied(a)
 	}
-	in.transfers()
-	in.stamps()
-	in.ledger()
-	in.alarms()
+	in.checkTransfers()
+	in.checkStamps()
+	in.checkLedger()
+	in.checkReminders()
 	return in
 }
 
@@ -88,8 +88,8 @@ func (in *inventory) decode(a *actor) {
 	}
 }
 
-// order: sequences without gap, finished before the head and live from there on.
-func (in *inventory) order(a *actor) {
+// checkOrder checks that sequences have no gap, and that messages are finished before the head and live from the head on.
+func (in *inventory) checkOrder(a *actor) {
 	if int64(len(a.messages)) != a.Next-1 {
 		in.add("%s has %d messages, the next sequence is %d", a.name, len(a.messages), a.Next)
 	}
@@ -104,9 +104,9 @@ func (in *inventory) order(a *actor) {
 	}
 }
 
-// applied: the state has every completed message, once, in order, and nothing else.
-func (in *inventory) applied(a *actor) {
-	if a.Type == trips.Name() { // see booked
+// checkApplied checks that the state has every completed message, once and in order, and nothing else.
+func (in *inventory) checkApplied(a *actor) {
+	if a.Type == trips.Name() { // see checkTrips
 		return
 	}
 	var want []entry
@@ -123,7 +123,7 @@ func (in *inventory) applied(a *actor) {
 		case i >= len(want):
 			in.add("%s: its state has message %d, which is not completed", a.name, got[i].Sequence)
 		case want[i] != got[i]:
-			in.add("%s: applied as %d-th is %+v, completed %+v", a.name, i+1, got[i], want[i])
+			in.add("%s: journal entry %d is %+v, want %+v", a.name, i+1, got[i], want[i])
 		default:
 			continue
 		}
@@ -151,8 +151,8 @@ func (in *inventory) callOf(operation, arguments string) string {
 	return args.Call
 }
 
-// transfers: what was sent is on its way, or in the mailbox where it was sent to, once and in order.
-func (in *inventory) transfers() {
+// checkTransfers checks that each transfer is in the outbox or in its target's mailbox, once and in order.
+func (in *inventory) checkTransfers() {
 	arrived := map[string][]string{} // by sender and target, in order of arrival
 	senders := map[string]*actor{}
 	for _, a := range in.actors {
@@ -163,7 +163,7 @@ func (in *inventory) transfers() {
 	put := func(call, target string) {
 		from := senders[call]
 		if from == nil {
-			in.add("a transfer %s to %s, which nobody sent", call, target)
+			in.add("a transfer %s to %s, which no account sent", call, target)
 			return
 		}
 		pair := from.name + " → " + target
@@ -190,7 +190,7 @@ func (in *inventory) transfers() {
 		}
 		for pair, want := range staged {
 			if got := arrived[pair]; !slices.Equal(got, want) {
-				in.add("%s: %d transfers were sent and %d are on their way or there, or in another order: %s", pair, len(want), len(got), differ(got, want))
+				in.add("%s: %d transfers were sent and %d are staged or delivered, or in another order: %s", pair, len(want), len(got), firstDifference(got, want))
 			}
 			delete(arrived, pair)
 		}
@@ -222,14 +222,14 @@ func (in *inventory) transfers() {
 	}
 }
 
-// differ names the first difference.
-func differ(got, want []string) string {
+// firstDifference describes the first difference between two lists.
+func firstDifference(got, want []string) string {
 	for i := range max(len(got), len(want)) {
 		switch {
 		case i >= len(got):
 			return want[i] + " is missing"
 		case i >= len(want):
-			return got[i] + " is too much"
+			return got[i] + " is unexpected"
 		case got[i] != want[i]:
 			return got[i] + " instead of " + want[i]
 		}
@@ -242,8 +242,8 @@ func (in *inventory) ofTrip(instance string) bool {
 	return a != nil && a.Type == trips.Name()
 }
 
-// stamps: for each effect that a state asked for there is its row in the outbox, or its one outcome message.
-func (in *inventory) stamps() {
+// checkStamps checks that each requested effect has either a row in the outbox or one outcome message.
+func (in *inventory) checkStamps() {
 	found := map[string]int{}
 	for _, e := range in.view.Effects {
 		if !in.ofTrip(e.Instance) {
@@ -273,15 +273,16 @@ func (in *inventory) stamps() {
 	}
 }
 
-// ledger: the application's table has what the states asked to be entered, once, in order, and nothing else (G12).
-func (in *inventory) ledger() {
+// checkLedger checks that commit actions commit with their turn (G12): the application's table has each requested row, once and in
+// order, and nothing else.
+func (in *inventory) checkLedger() {
 	found := map[string][]string{}
 	for _, l := range in.view.Ledger {
 		found["notary/"+l.Notary] = append(found["notary/"+l.Notary], l.Call)
 	}
 	for _, a := range in.actors {
 		if got, want := found[a.name], a.notary.Asked; !slices.Equal(got, want) {
-			in.add("%s asked for %d entries and %d are in the application's table, or in another order: %s", a.name, len(want), len(got), differ(got, want))
+			in.add("%s asked for %d entries and %d are in the application's table, or in another order: %s", a.name, len(want), len(got), firstDifference(got, want))
 		}
 		delete(found, a.name)
 	}
@@ -290,8 +291,8 @@ func (in *inventory) ledger() {
 	}
 }
 
-// alarms: a reminder stands on its grid at the place that the occurrences enqueued so far have brought it to.
-func (in *inventory) alarms() {
+// checkReminders checks that the next occurrence of each reminder agrees with its interval and with the occurrences enqueued so far.
+func (in *inventory) checkReminders() {
 	rows := map[string]reminder{}
 	for _, r := range in.view.Reminders {
 		if !in.ofTrip(r.Instance) {
@@ -305,30 +306,30 @@ func (in *inventory) alarms() {
 				ticks[in.callOf(m.Operation, m.Arguments)]++
 			}
 		}
-		for key, alarm := range a.ticker.Alarms {
+		for key, schedule := range a.ticker.Schedules {
 			r, waits := rows[key]
 			delete(rows, key)
 			switch n := ticks[key]; {
-			case alarm.Ended && waits:
-				in.add("%s: alarm %s was ended and is still there", a.name, key)
-			case alarm.Ended:
-			case alarm.Every == 0:
+			case schedule.Ended && waits:
+				in.add("%s: reminder %s was ended and is still there", a.name, key)
+			case schedule.Ended:
+			case schedule.Every == 0:
 				if n > 1 || waits == (n == 1) {
-					in.add("%s: alarm %s rings once, rang %d times, waits: %v", a.name, key, n, waits)
+					in.add("%s: reminder %s is due once, fired %d times, waits: %v", a.name, key, n, waits)
 				}
 			case !waits:
-				in.add("%s: alarm %s is gone", a.name, key)
+				in.add("%s: reminder %s is gone", a.name, key)
 			default:
-				passed := (r.Next - alarm.First) / alarm.Every
-				if r.Next != alarm.First+passed*alarm.Every || r.Interval != alarm.Every || n > passed || alarm.All && n != passed {
-					in.add("%s: alarm %s (all: %v) rang %d times in %d occurrences (next %d, first %d, every %d)",
-						a.name, key, alarm.All, n, passed, r.Next, alarm.First, alarm.Every)
+				passed := (r.Next - schedule.First) / schedule.Every
+				if r.Next != schedule.First+passed*schedule.Every || r.Interval != schedule.Every || n > passed || schedule.All && n != passed {
+					in.add("%s: reminder %s (all: %v) fired %d times in %d occurrences (next %d, first %d, every %d)",
+						a.name, key, schedule.All, n, passed, r.Next, schedule.First, schedule.Every)
 				}
 			}
 		}
 		for key := range ticks {
-			if _, ok := a.ticker.Alarms[key]; !ok && a.Type == "ticker" {
-				in.add("%s: alarm %s rang and was never set", a.name, key)
+			if _, ok := a.ticker.Schedules[key]; !ok && a.Type == "ticker" {
+				in.add("%s: reminder %s fired and was never set", a.name, key)
 			}
 		}
 	}

@@ -53,11 +53,11 @@ func TestCrash(t *testing.T) {
 				f.drive(ctx, 3)
 				for ctx.Err() == nil && !t.Failed() {
 					sleep(ctx, 1500*time.Millisecond)
-					f.glance(t)
+					f.checkInvariants(t)
 				}
 			})
 		}
-		t.Logf("never met: %q", missed(met))
+		t.Logf("never reached: %q", missed(met))
 	})
 }
 
@@ -69,12 +69,12 @@ func TestCrashAtEveryPoint(t *testing.T) {
 	}
 	seed := firstSeed(t)
 	onEach(t, func(t *testing.T, d *database) {
-		left := &ambushes{left: everyAmbush()}
+		left := &faultQueue{left: allFaults()}
 		for seed := seed; len(left.left) > 0 && !t.Failed(); seed++ {
 			round(t, d, seed, map[string]int{}, func(ctx context.Context, f *fleet) {
 				ctx, cancel := context.WithTimeout(ctx, longest)
 				defer cancel()
-				f.ambushEach(ctx, 4, left)
+				f.injectEach(ctx, 4, left)
 			})
 		}
 		for _, a := range left.missed {
@@ -83,7 +83,7 @@ func TestCrashAtEveryPoint(t *testing.T) {
 	})
 }
 
-// firstSeed is the one asked for, or a random one.
+// firstSeed returns the seed from the environment, or a random one.
 func firstSeed(t *testing.T) uint64 {
 	t.Helper()
 	text := os.Getenv(seedVar)
@@ -97,7 +97,7 @@ func firstSeed(t *testing.T) uint64 {
 	return n
 }
 
-// onEach runs a test on each of the databases that are asked for.
+// onEach runs a test on each selected database.
 func onEach(t *testing.T, test func(t *testing.T, d *database)) {
 	on := strings.Fields(cmp.Or(os.Getenv(onVar), "sqlite postgres mysql"))
 	for i := range databases {
@@ -107,9 +107,9 @@ func onEach(t *testing.T, test func(t *testing.T, d *database)) {
 	}
 }
 
-// missed are the points where no worker died, or none stopped.
+// missed returns the faults that never occurred.
 func missed(met map[string]int) (all []string) {
-	for _, a := range everyAmbush() {
+	for _, a := range allFaults() {
 		if met[a.String()] == 0 {
 			all = append(all, a.String())
 		}
@@ -117,9 +117,9 @@ func missed(met map[string]int) (all []string) {
 	return all
 }
 
-// round is one fresh database, on which something happens to workers until ctx ends, brought to rest and judged. What
-// happened is added to met.
-func round(t *testing.T, d *database, seed uint64, met map[string]int, happen func(ctx context.Context, f *fleet)) {
+// round creates a fresh database, calls disrupt to run and kill workers on it, drains the remaining work and checks the result. It
+// adds the faults that occurred to met.
+func round(t *testing.T, d *database, seed uint64, met map[string]int, disrupt func(ctx context.Context, f *fleet)) {
 	t.Logf("%s=%d", seedVar, seed)
 	folder, err := os.MkdirTemp(t.ArtifactDir(), "round")
 	if err != nil {
@@ -135,21 +135,21 @@ func round(t *testing.T, d *database, seed uint64, met map[string]int, happen fu
 	defer cancel()
 	var sampler sync.WaitGroup
 	sampler.Go(func() { f.watchBank(ctx, t, db) })
-	happen(ctx, f)
+	disrupt(ctx, f)
 	cancel()
 	f.running.Wait()
 	sampler.Wait()
 	if f.ended != nil {
 		t.Fatal(f.ended)
 	}
-	f.glance(t)
+	f.checkInvariants(t)
 	rt, err := runtime.Open(t.Context(), db, config(d, folder))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer rt.Close()
-	f.calm(t, rt)
-	f.verdict(t)
+	f.drain(t, rt)
+	f.checkRound(t)
 	for what, n := range f.met {
 		met[what] += n
 	}
@@ -191,19 +191,19 @@ func leasesOf(ctx context.Context, db *sql.DB, queue string) (all []int64, err e
 	return rows(ctx, tx, "SELECT due_at FROM lockstep_effects WHERE owner IS NOT NULL AND queue = '"+queue+"'", func(at *int64) []any { return []any{at} })
 }
 
-// glance checks what must hold at every moment.
-func (f *fleet) glance(t *testing.T) {
-	v, err := look(context.WithoutCancel(t.Context()), f.d, f.address)
+// checkInvariants checks what must hold at every moment.
+func (f *fleet) checkInvariants(t *testing.T) {
+	v, err := readView(context.WithoutCancel(t.Context()), f.d, f.address)
 	if err != nil {
-		t.Fatalf("look at the database: %v", err)
+		t.Fatalf("read the database: %v", err)
 	}
 	for _, finding := range examine(v).list {
 		t.Error(finding)
 	}
 }
 
-// calm lets one last runtime, which nobody kills, bring everything to rest.
-func (f *fleet) calm(t *testing.T, rt *runtime.Runtime) {
+// drain runs one last runtime, which is not killed, until no work is left.
+func (f *fleet) drain(t *testing.T, rt *runtime.Runtime) {
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
 	go func() { ended <- rt.Run(ctx) }()
@@ -219,12 +219,12 @@ func (f *fleet) calm(t *testing.T, rt *runtime.Runtime) {
 			t.Fatalf("silence: %v", err)
 		}
 	}
-	const patience = time.Minute
+	const timeout = time.Minute
 	most := 0
-	for limit := time.Now().Add(patience); ; time.Sleep(100 * time.Millisecond) {
-		v, err := look(ctx, f.d, f.address)
+	for limit := time.Now().Add(timeout); ; time.Sleep(100 * time.Millisecond) {
+		v, err := readView(ctx, f.d, f.address)
 		if err != nil {
-			t.Fatalf("look at the database: %v", err)
+			t.Fatalf("read the database: %v", err)
 		}
 		waiting, ended := len(v.Sends)+len(v.Effects)+len(v.Reminders), 0
 		for _, i := range v.Instances {
@@ -234,18 +234,18 @@ func (f *fleet) calm(t *testing.T, rt *runtime.Runtime) {
 		if waiting == 0 {
 			return
 		}
-		if ended > most { // a busy machine takes long, and is not at a standstill
-			most, limit = ended, time.Now().Add(patience)
+		if ended > most { // there is progress, even if a busy machine makes it slow
+			most, limit = ended, time.Now().Add(timeout)
 		}
 		if time.Now().After(limit) {
-			t.Fatalf("no message ended for %v, and %d things still wait: %.4000v", patience, waiting, v.waiting())
+			t.Fatalf("no message ended for %v, and %d items still wait: %.4000v", timeout, waiting, v.waiting())
 		}
 	}
 }
 
-// verdict judges the round, and says what happened in it.
-func (f *fleet) verdict(t *testing.T) {
-	v, err := look(t.Context(), f.d, f.address)
+// checkRound checks the result of the round and logs its statistics.
+func (f *fleet) checkRound(t *testing.T) {
+	v, err := readView(t.Context(), f.d, f.address)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -38,7 +38,7 @@ func (s *slip) write(_ *actors.Turn[slip], line string) (int, error) {
 
 func (s *slip) fumble(t *actors.Turn[slip], line string) (int, error) {
 	if t.Attempt() == 1 {
-		return 0, errors.New("butterfingers")
+		return 0, errors.New("the first attempt fails")
 	}
 	return s.write(t, line)
 }
@@ -60,8 +60,8 @@ func init() {
 	later.Handle((*slip).later)
 }
 
-// surgeon is a store whose wire is cut in the COMMIT of one verb, while no other is under way.
-type surgeon struct {
+// cuttingStore is a store whose connection is cut during the COMMIT of one operation, while no other operation is running.
+type cuttingStore struct {
 	store.Store
 	wire *proxy
 
@@ -69,19 +69,19 @@ type surgeon struct {
 	next  atomic.Pointer[target]
 }
 
-// target is the verb whose COMMIT is cut, and where.
+// target selects the operation whose COMMIT is cut, and the kind of cut.
 type target struct {
 	how  cut
 	want func(verb string, f *store.Flush) bool
 }
 
-// aim has the wire cut in the next verb that is the wanted one.
-func (s *surgeon) aim(how cut, want func(verb string, f *store.Flush) bool) {
+// cutNext arranges a cut in the next operation for which want returns true.
+func (s *cuttingStore) cutNext(how cut, want func(verb string, f *store.Flush) bool) {
 	s.next.Store(&target{how, want})
 }
 
-// around runs a verb, with the knife at the wire where it is the wanted one.
-func (s *surgeon) around(verb string, f *store.Flush, do func() error) error {
+// around runs an operation. If it is the target, the proxy cuts its COMMIT.
+func (s *cuttingStore) around(verb string, f *store.Flush, do func() error) error {
 	t := s.next.Load()
 	if t == nil || !t.want(verb, f) {
 		s.verbs.RLock()
@@ -92,43 +92,43 @@ func (s *surgeon) around(verb string, f *store.Flush, do func() error) error {
 	defer s.verbs.Unlock()
 	s.wire.next.Store(int64(t.how))
 	err := do()
-	if s.wire.next.Swap(int64(never)) == int64(never) { // it came to a COMMIT
-		s.next.CompareAndSwap(t, nil) // a caller may already have read the result, and aimed at the next verb
+	if s.wire.next.Swap(int64(never)) == int64(never) { // the operation reached a COMMIT
+		s.next.CompareAndSwap(t, nil) // a caller may already have read the result and set the next target
 	}
 	return err
 }
 
-func (s *surgeon) Flush(ctx context.Context, f *store.Flush) error {
+func (s *cuttingStore) Flush(ctx context.Context, f *store.Flush) error {
 	return s.around("flush", f, func() error { return s.Store.Flush(ctx, f) })
 }
 
-func (s *surgeon) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) (m []store.Message, err error) {
+func (s *cuttingStore) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) (m []store.Message, err error) {
 	err = s.around("deliver", nil, func() error { m, err = s.Store.Deliver(ctx, limit, mailboxCap, backoff); return err })
 	return m, err
 }
 
-func (s *surgeon) FireReminders(ctx context.Context, limit, mailboxCap, attempts int, backoff time.Duration) (m []store.Message, err error) {
+func (s *cuttingStore) FireReminders(ctx context.Context, limit, mailboxCap, attempts int, backoff time.Duration) (m []store.Message, err error) {
 	err = s.around("fire", nil, func() error { m, err = s.Store.FireReminders(ctx, limit, mailboxCap, attempts, backoff); return err })
 	return m, err
 }
 
-func (s *surgeon) Recover(ctx context.Context, self string, stale, retain time.Duration) (r store.Recovered, err error) {
+func (s *cuttingStore) Recover(ctx context.Context, self string, stale, retain time.Duration) (r store.Recovered, err error) {
 	err = s.around("recover", nil, func() error { r, err = s.Store.Recover(ctx, self, stale, retain); return err })
 	return r, err
 }
 
-func (s *surgeon) Beat(ctx context.Context, id, state string) (o store.Outcome, err error) {
+func (s *cuttingStore) Beat(ctx context.Context, id, state string) (o store.Outcome, err error) {
 	err = s.around("beat", nil, func() error { o, err = s.Store.Beat(ctx, id, state); return err })
 	return o, err
 }
 
-func (s *surgeon) TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) (b []store.Broadcast, err error) {
+func (s *cuttingStore) TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) (b []store.Broadcast, err error) {
 	err = s.around("take broadcasts", nil, func() error { b, err = s.Store.TakeBroadcasts(ctx, owner, age, limit); return err })
 	return b, err
 }
 
-// wired is a runtime on a database behind a wire; what became of its actor is read from the database itself.
-type wired struct {
+// proxied is a runtime that reaches its database through a proxy. Assertions read the database directly.
+type proxied struct {
 	*testing.T
 	d       *database
 	address string
@@ -137,7 +137,7 @@ type wired struct {
 	actor   string
 }
 
-func (w *wired) ref() actors.Ref[slip] { return slips.Ref(w.actor) }
+func (w *proxied) ref() actors.Ref[slip] { return slips.Ref(w.actor) }
 
 // serve runs a runtime until the test ends.
 func serve(t *testing.T, db store.Store, cfg runtime.Config) *runtime.Runtime {
@@ -152,7 +152,7 @@ func serve(t *testing.T, db store.Store, cfg runtime.Config) *runtime.Runtime {
 	t.Cleanup(func() {
 		stop()
 		if err := errors.Join(<-ended, rt.Close()); err != nil {
-			t.Errorf("the end of the runtime: %v", err)
+			t.Errorf("stop the runtime: %v", err)
 		}
 	})
 	for !rt.Ready() {
@@ -161,8 +161,8 @@ func serve(t *testing.T, db store.Store, cfg runtime.Config) *runtime.Runtime {
 	return rt
 }
 
-// hasty is a runtime's configuration for slips.
-func hasty() runtime.Config {
+// fastConfig returns a configuration for slips with short intervals.
+func fastConfig() runtime.Config {
 	return runtime.Config{
 		Types: []actors.AnyType{slips}, Policy: actors.InsecureAllowAll(), AskTimeout: 20 * time.Second,
 		Lease: 2 * time.Second, Renew: 500 * time.Millisecond, Poll: 20 * time.Millisecond, PollIdle: 100 * time.Millisecond,
@@ -170,7 +170,7 @@ func hasty() runtime.Config {
 	}
 }
 
-func opened(t *testing.T, d *database, address string) store.Store {
+func openStore(t *testing.T, d *database, address string) store.Store {
 	t.Helper()
 	s, err := d.open(t.Context(), address)
 	if err != nil {
@@ -180,8 +180,8 @@ func opened(t *testing.T, d *database, address string) store.Store {
 	return s
 }
 
-// lines waits until an actor's committed lines are as many as wanted, and compares them.
-func (w *wired) lines(actor string, want ...string) {
+// lines waits until an actor has committed len(want) lines, and compares them.
+func (w *proxied) lines(actor string, want ...string) {
 	w.Helper()
 	var s slip
 	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
@@ -205,11 +205,11 @@ func (w *wired) lines(actor string, want ...string) {
 }
 
 // messages waits until nothing is live and compares how many messages the actor and the next one have of each operation.
-func (w *wired) messages(want map[string]int) {
+func (w *proxied) messages(want map[string]int) {
 	w.Helper()
 	var got map[string]int
 	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
-		v, err := look(w.Context(), w.d, w.address)
+		v, err := readView(w.Context(), w.d, w.address)
 		if err != nil {
 			w.Fatal(err)
 		}
@@ -235,10 +235,10 @@ func (w *wired) messages(want map[string]int) {
 	}
 }
 
-// D27: the connection is cut in the COMMIT, before or after the server handled it, of an enqueue (with and without an
-// idempotency key), a turn, a failure record, a reminder's firing and a delivery. Nothing is doubled and nothing lost,
-// and who enqueued hears of the message or gets the id by which it can be looked up.
-func TestD27_WireIsCutDuringCommit(t *testing.T) {
+// D27: the connection is cut during a COMMIT, before or after the server handles it. The cases are an enqueue (with and without an
+// idempotency key), a turn, a failure record, a reminder and a delivery. Nothing is duplicated or lost. The caller of an enqueue
+// gets the message, or an id with which to look it up.
+func TestD27_CutDuringCommitLosesAndDuplicatesNothing(t *testing.T) {
 	flush := func(what func(f *store.Flush) bool) func(string, *store.Flush) bool {
 		return func(_ string, f *store.Flush) bool { return f != nil && what(f) }
 	}
@@ -246,40 +246,40 @@ func TestD27_WireIsCutDuringCommit(t *testing.T) {
 		return func(v string, _ *store.Flush) bool { return v == name }
 	}
 	cases := []struct {
-		name string
-		aim  func(string, *store.Flush) bool
-		run  func(w *wired)
+		name  string
+		match func(string, *store.Flush) bool
+		run   func(w *proxied)
 	}{
-		{"enqueue", flush(func(f *store.Flush) bool { return len(f.Enqueues) > 0 }), func(w *wired) { w.enqueue() }},
-		{"enqueue with a key", flush(func(f *store.Flush) bool { return len(f.Enqueues) > 0 }), func(w *wired) {
+		{"enqueue", flush(func(f *store.Flush) bool { return len(f.Enqueues) > 0 }), func(w *proxied) { w.enqueue() }},
+		{"enqueue with a key", flush(func(f *store.Flush) bool { return len(f.Enqueues) > 0 }), func(w *proxied) {
 			w.enqueue(actors.IdempotencyKey("K"))
 			if n, err := write.Ask(w.Context(), w.rt, w.ref(), "x", actors.IdempotencyKey("K")); n != 1 || err != nil {
 				w.Errorf("asked again with the key: %d, %v", n, err)
 			}
 			w.lines(w.actor, "x")
 		}},
-		{"turn", flush(func(f *store.Flush) bool { return len(f.Commits) > 0 }), func(w *wired) {
+		{"turn", flush(func(f *store.Flush) bool { return len(f.Commits) > 0 }), func(w *proxied) {
 			if n, err := write.Ask(w.Context(), w.rt, w.ref(), "x"); n != 1 || err != nil {
 				w.Errorf("answer %d, %v", n, err)
 			}
 			w.lines(w.actor, "x")
 			w.messages(map[string]int{"write completed": 1})
 		}},
-		{"failure", flush(func(f *store.Flush) bool { return len(f.Failures) > 0 }), func(w *wired) {
+		{"failure", flush(func(f *store.Flush) bool { return len(f.Failures) > 0 }), func(w *proxied) {
 			if n, err := fumble.Ask(w.Context(), w.rt, w.ref(), "x"); n != 1 || err != nil {
 				w.Errorf("answer %d, %v", n, err)
 			}
 			w.lines(w.actor, "x")
 			w.messages(map[string]int{"fumble completed": 1})
 		}},
-		{"reminder", verb("fire"), func(w *wired) {
+		{"reminder", verb("fire"), func(w *proxied) {
 			if n, err := later.Ask(w.Context(), w.rt, w.ref(), "x"); n != 1 || err != nil {
 				w.Errorf("answer %d, %v", n, err)
 			}
 			w.lines(w.actor, "x", "reminded of x")
 			w.messages(map[string]int{"later completed": 1, "write completed": 1})
 		}},
-		{"delivery", verb("deliver"), func(w *wired) {
+		{"delivery", verb("deliver"), func(w *proxied) {
 			if n, err := pass.Ask(w.Context(), w.rt, w.ref(), "x"); n != 1 || err != nil {
 				w.Errorf("answer %d, %v", n, err)
 			}
@@ -291,18 +291,18 @@ func TestD27_WireIsCutDuringCommit(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d := find(name)
 			address := d.empty(t, "")
-			wire, remote := through(t, d, address)
-			s := &surgeon{Store: opened(t, d, remote), wire: wire}
-			w := wired{d: d, address: address, direct: opened(t, d, address), rt: serve(t, s, hasty())}
+			wire, remote := startProxy(t, d, address)
+			s := &cuttingStore{Store: openStore(t, d, remote), wire: wire}
+			w := proxied{d: d, address: address, direct: openStore(t, d, address), rt: serve(t, s, fastConfig())}
 			for _, c := range cases {
-				for _, how := range []cut{unsent, unheard} {
+				for _, how := range []cut{unsent, unanswered} {
 					t.Run(fmt.Sprintf("%s %v", c.name, how), func(t *testing.T) {
 						w, before := w, wire.cuts.Load()
 						w.T, w.actor = t, fmt.Sprintf("%s %v", c.name, how)
-						s.aim(how, c.aim)
+						s.cutNext(how, c.match)
 						c.run(&w)
 						if n := wire.cuts.Load() - before; n != 1 {
-							t.Errorf("the wire was cut %d times, want once", n)
+							t.Errorf("the connection was cut %d times, want once", n)
 						}
 					})
 				}
@@ -311,8 +311,8 @@ func TestD27_WireIsCutDuringCommit(t *testing.T) {
 	}
 }
 
-// enqueue tells a message and expects it, or the error that names it, and one row in any case.
-func (w *wired) enqueue(options ...actors.CallOption) {
+// enqueue calls Tell, which must succeed or return ErrOutcomeUnknown. In both cases exactly one message must be stored.
+func (w *proxied) enqueue(options ...actors.CallOption) {
 	w.Helper()
 	m, err := write.Tell(w.Context(), w.rt, w.ref(), "x", options...)
 	if err != nil && !errors.Is(err, actors.ErrOutcomeUnknown) {

@@ -14,20 +14,20 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// database is one that the harness runs on.
+// database is a kind of database that the tests run on.
 type database struct {
 	name string
 	// fresh makes an empty database for one round and returns its address, or skips the test.
 	fresh func(t *testing.T, folder string) (address string)
 	// open opens it for a process, as an application would.
 	open func(ctx context.Context, address string) (store.Store, error)
-	// raw opens it for the checker, past the store; level is of a transaction that sees one committed state.
+	// raw opens it for the checker, bypassing the store. level is the isolation level that gives a consistent snapshot.
 	raw   func(address string) (*sql.DB, error)
 	level sql.IsolationLevel
 	// enter performs the notaries' commit action.
 	enter func() actors.CommitExecutor
-	// alarm is how it calls a reminder's key and the time between its occurrences.
-	alarm string
+	// reminderColumns names the columns of a reminder's key and interval.
+	reminderColumns string
 }
 
 var databases = []database{
@@ -54,18 +54,18 @@ func rawSQLite(address string) (*sql.DB, error) {
 	return sql.Open("sqlite", "file:"+address+"?mode=ro&_pragma=busy_timeout(10000)")
 }
 
-// empty makes a database in which there is nothing but the application's table.
+// empty creates a database that contains only the application's table.
 func (d *database) empty(t *testing.T, folder string) (address string) {
 	t.Helper()
 	address = d.fresh(t, folder)
-	if err := d.found(t.Context(), address); err != nil {
+	if err := d.createLedger(t.Context(), address); err != nil {
 		t.Fatal(err)
 	}
 	return address
 }
 
-// found makes the application's table, into which notaries enter requests. It has no key: what is entered twice is seen.
-func (d *database) found(ctx context.Context, address string) error {
+// createLedger creates the application's table, into which notaries insert requests. It has no key, so that duplicates are visible.
+func (d *database) createLedger(ctx context.Context, address string) error {
 	db, err := d.raw(address)
 	if d.name == "sqlite" {
 		db, err = sql.Open("sqlite", address)
@@ -98,11 +98,11 @@ type view struct {
 	Effects   []effect
 	Reminders []reminder
 	Dead      []string
-	Ledger    []entered // of the application's table, for each notary in the order of its mailbox
+	Ledger    []ledgerRow // of the application's table, for each notary in the order of its mailbox
 }
 
-// entered is a row of the application's table.
-type entered struct {
+// ledgerRow is a row of the application's table.
+type ledgerRow struct {
 	Notary string
 	Place  int64
 	Call   string
@@ -133,8 +133,8 @@ type reminder struct {
 	Next, Interval int64 // microseconds
 }
 
-// look reads everything in one transaction.
-func look(ctx context.Context, d *database, address string) (v *view, err error) {
+// readView reads everything in one transaction.
+func readView(ctx context.Context, d *database, address string) (v *view, err error) {
 	db, err := d.raw(address)
 	if err != nil {
 		return nil, err
@@ -172,7 +172,7 @@ func look(ctx context.Context, d *database, address string) (v *view, err error)
 	if err != nil {
 		return nil, err
 	}
-	v.Reminders, err = rows(ctx, tx, "SELECT r.instance_id, r.next_at, "+d.alarm+" FROM lockstep_reminders r",
+	v.Reminders, err = rows(ctx, tx, "SELECT r.instance_id, r.next_at, "+d.reminderColumns+" FROM lockstep_reminders r",
 		func(r *reminder) []any { return []any{&r.Instance, &r.Next, &r.Key, &r.Interval} })
 	if err != nil {
 		return nil, err
@@ -182,7 +182,7 @@ func look(ctx context.Context, d *database, address string) (v *view, err error)
 		return nil, err
 	}
 	v.Ledger, err = rows(ctx, tx, `SELECT notary, place, call_name FROM ledger ORDER BY notary, place`,
-		func(l *entered) []any { return []any{&l.Notary, &l.Place, &l.Call} })
+		func(l *ledgerRow) []any { return []any{&l.Notary, &l.Place, &l.Call} })
 	return v, err
 }
 
@@ -202,7 +202,7 @@ func rows[T any](ctx context.Context, tx *sql.Tx, query string, fields func(*T) 
 	return all, found.Err()
 }
 
-// waiting names some of what is not at rest.
+// waiting describes up to ten items of unfinished work.
 func (v *view) waiting() (all []string) {
 	for _, i := range v.Instances {
 		if i.Head != i.Next {

@@ -25,37 +25,37 @@ type fleet struct {
 
 	mu      sync.Mutex
 	met     map[string]int // what happened, by name
-	ended   error          // of a worker that nobody killed
+	ended   error          // error of a worker that exited without being killed
 	running sync.WaitGroup
 }
 
-// ambush is a point where a worker is to stop or to die.
-type ambush struct {
+// fault stops or kills a worker at a named point.
+type fault struct {
 	point string
 	stop  bool
 }
 
-func (a ambush) String() string {
+func (a fault) String() string {
 	if a.stop {
 		return "stopped " + a.point
 	}
 	return "killed " + a.point
 }
 
-// everyAmbush is all that there are.
-func everyAmbush() (all []ambush) {
+// allFaults returns a kill and a stop for every point.
+func allFaults() (all []fault) {
 	for _, stop := range []bool{false, true} {
 		for _, p := range pointNames {
-			all = append(all, ambush{p, stop})
+			all = append(all, fault{p, stop})
 		}
 	}
 	return all
 }
 
-// ambushFor is what the n-th worker of a round is told. Rounds that follow each other go through all there are.
-func ambushFor(seed uint64, n int) ambush {
-	all := everyAmbush()
-	return all[(int(seed%2)*len(all)/2+n*7)%len(all)] // 7 keeps neighbours apart, and has no factor in common with their number
+// faultFor returns the fault of the n-th worker of a round. Consecutive rounds cover all faults.
+func faultFor(seed uint64, n int) fault {
+	all := allFaults()
+	return all[(int(seed%2)*len(all)/2+n*7)%len(all)] // 7 spreads neighbours and is coprime to len(all)
 }
 
 func (f *fleet) count(what string) {
@@ -64,14 +64,14 @@ func (f *fleet) count(what string) {
 	f.mu.Unlock()
 }
 
-// drive keeps n workers going until ctx ends: each lives for a while, is killed or stopped for longer than its lease,
-// at a point or at a random moment, and is followed by another. In the end all are killed.
+// drive keeps n workers running until ctx ends. Each runs for a while, is killed or stopped at a named point or a random moment,
+// and is replaced. At the end all are killed.
 func (f *fleet) drive(ctx context.Context, n int) {
 	for slot := range n {
 		f.running.Go(func() {
 			random := rand.New(rand.NewPCG(f.seed, uint64(slot)))
 			for life := 0; ctx.Err() == nil; life++ {
-				if err := f.live(ctx, random, ambushFor(f.seed, slot+n*life), 0, fmt.Sprintf("w%d-%d", slot, life)); err != nil {
+				if err := f.runWorker(ctx, random, faultFor(f.seed, slot+n*life), 0, fmt.Sprintf("w%d-%d", slot, life)); err != nil {
 					f.mu.Lock()
 					f.ended = err
 					f.mu.Unlock()
@@ -82,24 +82,24 @@ func (f *fleet) drive(ctx context.Context, n int) {
 	}
 }
 
-// ambushEach sends workers to where somebody is still to die or to stop, until that has happened everywhere or ctx ends.
-// Each is sent to at most three times. While the last are on their way the others live and die as in drive: a worker that
-// is alone never meets some points.
-func (f *fleet) ambushEach(ctx context.Context, n int, left *ambushes) {
+// injectEach starts workers with the remaining faults until all have occurred or ctx ends. It tries each fault at most three
+// times. While the last faults are in progress, the other slots run and kill workers as in drive, because a single worker never
+// reaches some points.
+func (f *fleet) injectEach(ctx context.Context, n int, left *faultQueue) {
 	for slot := range n {
 		f.running.Go(func() {
 			random := rand.New(rand.NewPCG(f.seed, uint64(slot)))
 			for life := 0; ctx.Err() == nil; life++ {
 				a, more := left.take()
-				patience := 8 * time.Second
+				timeout := 8 * time.Second
 				if !more {
-					if left.all() {
+					if left.finished() {
 						return
 					}
-					patience = 0
+					timeout = 0
 				}
 				name := fmt.Sprintf("w%d-%d", slot, life)
-				if err := f.live(ctx, random, a, patience, name); err != nil {
+				if err := f.runWorker(ctx, random, a, timeout, name); err != nil {
 					f.mu.Lock()
 					f.ended = err
 					f.mu.Unlock()
@@ -111,58 +111,58 @@ func (f *fleet) ambushEach(ctx context.Context, n int, left *ambushes) {
 				f.mu.Lock()
 				met := f.met[a.String()] > 0
 				f.mu.Unlock()
-				left.done(a, met || ctx.Err() != nil && left.back(a))
+				left.done(a, met || ctx.Err() != nil && left.requeue(a))
 			}
 		})
 	}
 	f.running.Wait()
 }
 
-// ambushes are those that are still to be met.
-type ambushes struct {
-	mu     sync.Mutex
-	left   []ambush
-	under  int // on their way
-	tries  map[ambush]int
-	missed []ambush
+// faultQueue holds the faults that have not occurred yet.
+type faultQueue struct {
+	mu         sync.Mutex
+	left       []fault
+	inProgress int // assigned to a worker
+	tries      map[fault]int
+	missed     []fault
 }
 
-func (s *ambushes) take() (a ambush, more bool) {
+func (s *faultQueue) take() (a fault, more bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.left) == 0 {
 		return a, false
 	}
 	a, s.left = s.left[0], s.left[1:]
-	s.under++
+	s.inProgress++
 	return a, true
 }
 
-// all says whether none is left or on its way.
-func (s *ambushes) all() bool {
+// finished reports whether no fault is queued or in progress.
+func (s *faultQueue) finished() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.under+len(s.left) == 0
+	return s.inProgress+len(s.left) == 0
 }
 
-// back gives one back whose worker was ended with its round.
-func (s *ambushes) back(a ambush) bool {
+// requeue puts back a fault whose worker was killed at the end of its round. It always returns true.
+func (s *faultQueue) requeue(a fault) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.left = append(s.left, a)
 	return true
 }
 
-// done notes how it went; what was not met is tried again behind the others.
-func (s *ambushes) done(a ambush, met bool) {
+// done records the result of a try. A fault that did not occur goes to the end of the queue, or to missed after its third try.
+func (s *faultQueue) done(a fault, met bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.under--
+	s.inProgress--
 	if met {
 		return
 	}
 	if s.tries == nil {
-		s.tries = map[ambush]int{}
+		s.tries = map[fault]int{}
 	}
 	if s.tries[a]++; s.tries[a] < 3 {
 		s.left = append(s.left, a)
@@ -171,15 +171,16 @@ func (s *ambushes) done(a ambush, met bool) {
 	}
 }
 
-// rare points are met only a few times in a worker's life.
+// rare lists the points that a worker reaches only a few times.
 var rare = map[string]bool{
 	"before recovery": true, "after recovery": true,
 	"after taking broadcasts": true, "before a failure": true, "after a failure": true,
 	"before a renewal": true, "after a renewal": true,
 }
 
-// live is the life of one worker: of a random length, or until it came to its ambush, with this patience.
-func (f *fleet) live(ctx context.Context, random *rand.Rand, a ambush, patience time.Duration, name string) error {
+// runWorker runs one worker until it is killed. If timeout is positive, the worker has that long to reach its fault. Otherwise its
+// lifetime is random.
+func (f *fleet) runWorker(ctx context.Context, random *rand.Rand, a fault, timeout time.Duration, name string) error {
 	t := task{
 		Database: f.d.name, Address: f.address, Folder: f.folder, Name: name, Seed: random.Uint64(), Callers: 4,
 		Point: a.point, Stop: a.stop, Nth: 1 + random.Int64N(12),
@@ -190,8 +191,8 @@ func (f *fleet) live(ctx context.Context, random *rand.Rand, a ambush, patience 
 	alive := 500*time.Millisecond + time.Duration(random.IntN(3500))*time.Millisecond
 	pauses := []time.Duration{pause(random), pause(random)}
 	stopAtEnd := random.IntN(2) == 0
-	if patience > 0 {
-		alive, stopAtEnd, t.Nth = patience, false, 1+t.Nth%3
+	if timeout > 0 {
+		alive, stopAtEnd, t.Nth = timeout, false, 1+t.Nth%3
 		if rare[a.point] {
 			t.Nth = 1
 		}
@@ -203,23 +204,23 @@ func (f *fleet) live(ctx context.Context, random *rand.Rand, a ambush, patience 
 	}
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), taskVar+"="+string(text))
-	var complaints strings.Builder
-	cmd.Stderr = &complaints
+	var stderr strings.Builder
+	cmd.Stderr = &stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		return err
 	}
-	if _, err := cmd.StdinPipe(); err != nil { // it ends with this process, should it end early
+	if _, err := cmd.StdinPipe(); err != nil { // the worker exits when this pipe closes, so it cannot outlive the test
 		return err
 	}
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	said := make(chan string, 8)
+	output := make(chan string, 8)
 	go func() {
-		defer close(said)
+		defer close(output)
 		for in := bufio.NewScanner(out); in.Scan(); {
-			said <- in.Text()
+			output <- in.Text()
 		}
 	}()
 	killed := false
@@ -232,45 +233,45 @@ func (f *fleet) live(ctx context.Context, random *rand.Rand, a ambush, patience 
 		sleep(ctx, d)
 		_ = cmd.Process.Signal(syscall.SIGCONT)
 	}
-	begun := time.After(20 * time.Second) // to start: the machine may be busy
+	timer := time.After(20 * time.Second) // to start: the machine may be busy
 	for open := true; open; {
 		select {
-		case line, ok := <-said:
+		case line, ok := <-output:
 			switch {
 			case !ok:
 				open = false
 			case line == working:
-				begun = time.After(alive)
+				timer = time.After(alive)
 			case strings.HasPrefix(line, stopping):
 				f.count("stopped " + strings.TrimPrefix(line, stopping))
 				sleep(ctx, pauses[0]) // by then it has stopped
 				_ = cmd.Process.Signal(syscall.SIGCONT)
-				if patience > 0 {
-					begun = time.After(300 * time.Millisecond)
+				if timeout > 0 {
+					timer = time.After(300 * time.Millisecond)
 				}
 			case strings.HasPrefix(line, dying):
 				f.count("killed " + strings.TrimPrefix(line, dying))
 				killed = true
 			}
-		case <-begun:
+		case <-timer:
 			if stopAtEnd {
 				f.count("stopped at random")
 				freeze(pauses[1])
-				stopAtEnd, begun = false, time.After(300*time.Millisecond)
+				stopAtEnd, timer = false, time.After(300*time.Millisecond)
 				continue
 			}
 			f.count("killed at random")
 			kill()
-			begun = nil
+			timer = nil
 		case <-ctx.Done():
 			kill()
-			for range said {
+			for range output {
 			}
 			open = false
 		}
 	}
 	if err := cmd.Wait(); !killed {
-		return fmt.Errorf("worker %s ended by itself: %w\n%s", name, err, complaints.String())
+		return fmt.Errorf("worker %s ended by itself: %w\n%s", name, err, stderr.String())
 	}
 	return nil
 }

@@ -36,7 +36,7 @@ type record struct {
 	Generation int64  `json:"generation,omitempty"`
 }
 
-// ending is what a caller was told.
+// ending is the result of a call as its caller saw it.
 type ending string
 
 const (
@@ -54,7 +54,7 @@ const (
 	failureLine = "failure"
 )
 
-// history is a file to which one process appends. What a write returned for outlives the process.
+// history is a file to which one process appends. A write that has returned survives a kill of the process.
 type history struct {
 	mu sync.Mutex
 	f  *os.File
@@ -79,8 +79,8 @@ func (h *history) write(records ...record) error {
 	return err
 }
 
-// moment is the host's monotonic clock.
-func moment() int64 {
+// monotonicNow reads the host's monotonic clock.
+func monotonicNow() int64 {
 	var now unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_MONOTONIC, &now); err != nil {
 		panic(err)
@@ -108,7 +108,7 @@ func lines[T any](path string) (all []T, err error) {
 	}
 }
 
-// histories reads those of all processes.
+// histories reads the histories of all processes.
 func histories(folder string) (all []record, err error) {
 	err = filepath.WalkDir(folder, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || filepath.Ext(path) != ".history" {

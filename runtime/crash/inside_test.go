@@ -15,9 +15,9 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// D37: callers that have every connection of the pool, in transactions that the runtime cannot see, in handlers and in
-// effects with rows still open, call it from there. Each call succeeds or ends by its deadline, typed, and afterwards
-// everything goes on.
+// D37: callers hold every connection of the pool and call the runtime. They do so from transactions that the runtime cannot see,
+// and from handlers and effects with open rows. Each call succeeds or returns a typed error by its deadline, and the runtime keeps
+// working afterwards.
 func TestD37_CallsFromInsideTransactionsEnd(t *testing.T) {
 	everywhere(t, func(t *testing.T, d *database) {
 		for _, conns := range []int{1, 4} {
@@ -26,7 +26,7 @@ func TestD37_CallsFromInsideTransactionsEnd(t *testing.T) {
 	})
 }
 
-// insider calls a runtime from where all of its pool may be in use.
+// insider calls a runtime while its whole pool may be in use.
 type insider struct {
 	t       *testing.T
 	rt      *runtime.Runtime
@@ -35,9 +35,9 @@ type insider struct {
 	results sync.Map // errors, by verb and place
 }
 
-// call calls everything that there is, under a deadline.
+// call calls Tell, Ask, Snapshot and Destroy, each with a deadline.
 func (in *insider) call(where string, from context.Context, i int) {
-	const patience = time.Second
+	const timeout = time.Second
 	for verb, do := range map[string]func(ctx context.Context) error{
 		"Tell": func(ctx context.Context) error {
 			_, err := in.try.Tell(ctx, in.rt, in.typ.Ref(fmt.Sprint("told ", i)), "x")
@@ -51,13 +51,13 @@ func (in *insider) call(where string, from context.Context, i int) {
 			_, err := in.typ.Ref(fmt.Sprint("told ", i)).Snapshot(ctx, in.rt)
 			return err
 		},
-		"Destroy": func(ctx context.Context) error { _, err := in.typ.Ref("nobody").Destroy(ctx, in.rt); return err },
+		"Destroy": func(ctx context.Context) error { _, err := in.typ.Ref("missing").Destroy(ctx, in.rt); return err },
 	} {
-		ctx, cancel := context.WithTimeout(from, patience)
+		ctx, cancel := context.WithTimeout(from, timeout)
 		begun := time.Now()
 		err := do(ctx)
 		cancel()
-		if took := time.Since(begun); took > patience+2*time.Second {
+		if took := time.Since(begun); took > timeout+2*time.Second {
 			in.t.Errorf("%s from %s took %v", verb, where, took)
 		}
 		if err != nil && !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, store.ErrTransient) && !errors.Is(err, actors.ErrCallCycle) && !errors.Is(err, actors.ErrOutcomeUnknown) {
@@ -85,7 +85,7 @@ func callsFromInside(t *testing.T, d *database, conns int) {
 		return nil
 	})
 	effect = actors.Effect[string, string](in.typ, "act")
-	cfg := hasty()
+	cfg := fastConfig()
 	cfg.Types, cfg.Lease, cfg.Renew, cfg.AskTimeout = []actors.AnyType{in.typ}, 30*time.Second, 10*time.Second, time.Minute
 	cfg.Effects = []actors.Executor{effect.By(func(ctx context.Context, c actors.EffectCall[string]) (string, error) {
 		err := p.hold(ctx, func() { in.call("an effect", ctx, -2) })

@@ -14,9 +14,9 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// pointNames are the named points of the transaction map. A point before a transaction, one after it, and those between
-// two transactions that belong together; the ones inside a transaction are met at random. Releases have none,
-// because a worker seldom gives back a turn that it did not begin.
+// pointNames are the named points of the transaction map: before a transaction, after it, and between two related transactions.
+// Random kills cover the moments inside a transaction. Releases have no point, because a worker seldom releases a turn that it did
+// not begin.
 var pointNames = []string{
 	"before a flush", "after a flush",
 	"before an enqueue", "after an enqueue",
@@ -32,8 +32,8 @@ var pointNames = []string{
 	"after taking broadcasts",
 }
 
-// points is the store of a worker that dies or stops when it comes to a point for the n-th time. It also keeps the
-// history of what the store answered.
+// points is a store that kills or stops its worker when it reaches a point for the n-th time. It also writes the results of
+// flushes to the history.
 type points struct {
 	store.Store
 	history *history
@@ -42,7 +42,7 @@ type points struct {
 	stop    bool
 }
 
-// reach ends or stops this process where it was told so; it says so first.
+// reach kills or stops this process if its fault is due at this point. It prints the point first.
 func (p *points) reach(point string) {
 	if point != p.point || p.left.Add(-1) != 0 {
 		return
@@ -80,7 +80,7 @@ func (p *points) Flush(ctx context.Context, f *store.Flush) error {
 	}
 	err := p.Store.Flush(ctx, f)
 	if err == nil {
-		if err := p.history.write(answers(f)...); err != nil {
+		if err := p.history.write(flushRecords(f)...); err != nil {
 			panic(err)
 		}
 	}
@@ -94,8 +94,8 @@ func (p *points) Flush(ctx context.Context, f *store.Flush) error {
 	return err
 }
 
-// answers are what a flush did with leases and turns.
-func answers(f *store.Flush) (all []record) {
+// flushRecords returns the history records for the claims, commits and failures of a flush.
+func flushRecords(f *store.Flush) (all []record) {
 	line := func(kind string, fence store.Fence, sequence int64) {
 		all = append(all, record{Kind: kind, Instance: fence.Instance, Sequence: sequence, Generation: fence.Generation})
 	}

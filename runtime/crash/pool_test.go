@@ -25,10 +25,10 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// full says whether sizes and waits are those that the field cases state, rather than scaled ones.
+// full reports whether the tests use the sizes and durations that the field cases state, instead of reduced ones.
 var full = os.Getenv("LOCKSTEP_TEST_FULL") == "1"
 
-// scaled prints which of the two a test runs with.
+// scaled returns stated in a full run and small otherwise, and logs the value.
 func scaled[T any](t *testing.T, what string, small, stated T) T {
 	t.Helper()
 	v := small
@@ -121,7 +121,7 @@ func pooled(t *testing.T, d *database, address string, n int) pool {
 	return p
 }
 
-// probe is a slip whose handler the test says.
+// probe defines an actor type with the state slip whose handler calls do.
 func probe(do func(t *actors.Turn[slip], line string) error) (*actors.Type[slip], *actors.MessageType[slip, string, int]) {
 	typ := actors.Define("probe", func() slip { return slip{} })
 	m := actors.Message[string, int](typ, "try")
@@ -142,8 +142,8 @@ func everywhere(t *testing.T, test func(t *testing.T, d *database)) {
 	}
 }
 
-// D15: handlers that have every connection of a pool for longer than their lease do not lose it. On MySQL, where the
-// store cannot connect beside the application's pool, that takes a store with connections of its own.
+// D15: handlers keep their leases even if they hold every connection of a pool for longer than a lease. On MySQL this requires a
+// store with its own connections, because the store cannot connect outside the application's pool.
 func TestD15_HandlersDoNotStarveTheirLeases(t *testing.T) {
 	everywhere(t, func(t *testing.T, d *database) {
 		held := scaled(t, "each handler holds its query for", 4*time.Second, 40*time.Second)
@@ -152,7 +152,7 @@ func TestD15_HandlersDoNotStarveTheirLeases(t *testing.T) {
 		address := d.empty(t, t.TempDir())
 		p := pooled(t, d, address, conns)
 		if d.name == "mysql" {
-			p.store = opened(t, d, address)
+			p.store = openStore(t, d, address)
 		}
 		var runs, lost atomic.Int64
 		typ, try := probe(func(turn *actors.Turn[slip], _ string) error {
@@ -168,7 +168,7 @@ func TestD15_HandlersDoNotStarveTheirLeases(t *testing.T) {
 			}
 			return err
 		})
-		cfg := hasty()
+		cfg := fastConfig()
 		cfg.Types = []actors.AnyType{typ}
 		cfg.Lease, cfg.Renew = 3*time.Second, 300*time.Millisecond
 		rt := serve(t, p.store, cfg)
@@ -189,9 +189,9 @@ func TestD15_HandlersDoNotStarveTheirLeases(t *testing.T) {
 	})
 }
 
-// D36: a storm of callers that give up costs the patient nothing: no error, no connection beyond the pool, no goroutine;
-// and each of its messages is either named in its caller's error or not there.
-func TestD36_StormOfCancelledCallersOnAPool(t *testing.T) {
+// D36: many callers that time out cause no errors for other callers, no connections beyond the pool and no goroutine leaks. Each
+// of their messages is either named in its caller's error or not stored.
+func TestD36_CancelledCallersDoNotExhaustThePool(t *testing.T) {
 	everywhere(t, func(t *testing.T, d *database) {
 		const conns = 10
 		callers := scaled(t, "callers", 100, 500)
@@ -205,7 +205,7 @@ func TestD36_StormOfCancelledCallersOnAPool(t *testing.T) {
 				}
 				return nil
 			})
-			cfg := hasty()
+			cfg := fastConfig()
 			cfg.Types, cfg.Lease, cfg.Renew = []actors.AnyType{typ}, 30*time.Second, 10*time.Second
 			rt := serve(t, p.store, cfg)
 			storm, stop := context.WithTimeout(t.Context(), lasts)
@@ -254,21 +254,21 @@ func TestD36_StormOfCancelledCallersOnAPool(t *testing.T) {
 				t.Errorf("%d connections, more than %d", most, limit)
 			}
 			if gaveUp.Load() == 0 || answered.Load() == 0 {
-				t.Error("nothing is shown")
+				t.Error("want both calls that timed out and calls that were answered")
 			}
-			noneUnknown(t, d, address, &named)
+			checkNoUnknownMessages(t, d, address, &named)
 			if existed, err := typ.Ref("slow").Destroy(t.Context(), rt); !existed || err != nil {
 				t.Errorf("destroy: %v, %v", existed, err)
 			}
 		})
-		noMore(t)
+		waitForGoroutines(t)
 	})
 }
 
-// noneUnknown looks for messages that wait although no caller was told of them.
-func noneUnknown(t *testing.T, d *database, address string, named *sync.Map) {
+// checkNoUnknownMessages fails if a message is waiting whose id no caller received.
+func checkNoUnknownMessages(t *testing.T, d *database, address string, named *sync.Map) {
 	t.Helper()
-	v, err := look(t.Context(), d, address)
+	v, err := readView(t.Context(), d, address)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -279,11 +279,11 @@ func noneUnknown(t *testing.T, d *database, address string, named *sync.Map) {
 		}
 	}
 	if unknown > 0 {
-		t.Errorf("%d messages are there of which no caller knows", unknown)
+		t.Errorf("%d messages are stored whose id no caller received", unknown)
 	}
 }
 
-// connections counts a database's connections at its server, but for the one that asks.
+// connections counts the server's connections to a database, except the one that runs the query.
 func connections(t *testing.T, d *database, address string) (n int) {
 	t.Helper()
 	query := map[string]string{
@@ -304,8 +304,8 @@ func connections(t *testing.T, d *database, address string) (n int) {
 	return n
 }
 
-// noMore waits until no goroutine of a runtime is left.
-func noMore(t *testing.T) {
+// waitForGoroutines waits until no goroutine of a runtime is left.
+func waitForGoroutines(t *testing.T) {
 	t.Helper()
 	stacks := make([]byte, 4<<20)
 	for end := time.Now().Add(40 * time.Second); ; time.Sleep(50 * time.Millisecond) {
@@ -319,22 +319,22 @@ func noMore(t *testing.T) {
 	}
 }
 
-// D22: the server is gone while the runtime shuts down. It does so within its limits, and says what it left behind;
-// what is left is finished, once, by another process when the server is back.
-func TestD22_ShutdownWhileTheServerIsGone(t *testing.T) {
+// D22: the server is unreachable while the runtime shuts down. The shutdown stays within its limits and reports the unfinished
+// turns. When the server is back, another process finishes each of them once.
+func TestD22_ShutdownDuringOutageReportsUnfinishedTurns(t *testing.T) {
 	for _, name := range []string{"postgres", "mysql"} {
 		t.Run(name, func(t *testing.T) {
 			d := find(name)
 			address := d.empty(t, "")
-			direct := opened(t, d, address)
+			direct := openStore(t, d, address)
 			t.Run("outage", func(t *testing.T) { shutdownInAnOutage(t, d, address, direct) })
-			noMore(t)
+			waitForGoroutines(t)
 		})
 	}
 }
 
 func shutdownInAnOutage(t *testing.T, d *database, address string, direct store.Store) {
-	wire, remote := through(t, d, address)
+	wire, remote := startProxy(t, d, address)
 	cut, err := d.open(t.Context(), remote)
 	if err != nil {
 		t.Fatal(err)
@@ -350,7 +350,7 @@ func shutdownInAnOutage(t *testing.T, d *database, address string, direct store.
 		}
 		return nil
 	})
-	cfg := hasty()
+	cfg := fastConfig()
 	cfg.Types, cfg.Shutdown = []actors.AnyType{typ}, 2*time.Second
 	rt, err := runtime.Open(t.Context(), cut, cfg)
 	if err != nil {
@@ -375,10 +375,10 @@ func shutdownInAnOutage(t *testing.T, d *database, address string, direct store.
 		t.Errorf("it does not name the %d turns that it leaves behind: %v", turns, err)
 	}
 	if err := rt.Close(); err == nil {
-		t.Error("nothing is said about the process's row, which could not be written")
+		t.Error("Close returned nil, although it could not write the process's row")
 	}
 	if err := rt.Close(); err == nil {
-		t.Error("the second call says something else")
+		t.Error("the second Close returned nil, want an error again")
 	}
 	if took := time.Since(begun); took > 30*time.Second {
 		t.Errorf("shutdown took %v", took)

@@ -18,37 +18,37 @@ import (
 type cut int64
 
 const (
-	never    cut = iota
-	unsent       // the COMMIT does not reach the server
-	unheard      // the server has committed, and its answer reaches nobody
-	silenced     // every connection, and every new one, for as long as it is set
+	never      cut = iota
+	unsent         // the COMMIT does not reach the server
+	unanswered     // the server commits, but its answer is dropped
+	silenced       // all connections, including new ones, are closed while this is set
 )
 
-func (c cut) String() string { return [...]string{"never", "unsent", "unheard", "silenced"}[c] }
+func (c cut) String() string { return [...]string{"never", "unsent", "unanswered", "silenced"}[c] }
 
-// proxy is a wire between this process and a server, with a knife at it.
+// proxy forwards connections between this process and a server, and can cut them.
 type proxy struct {
 	net.Listener
 	server    string
-	commits   []byte // what the client says to commit
-	committed []byte // what an answer has in it when the server has committed; any answer if empty
+	commits   []byte // bytes that identify the client's COMMIT
+	committed []byte // bytes that identify the server's answer to it; any answer if empty
 	next      atomic.Int64
 	cuts      atomic.Int64
-	links     sync.Map // *link of every connection
+	conns     sync.Map // set of *connPair
 }
 
-type link struct {
+type connPair struct {
 	client, server net.Conn
 	swallow        atomic.Bool
 }
 
-func (l *link) close() {
+func (l *connPair) close() {
 	l.client.Close()
 	l.server.Close()
 }
 
-// through opens a proxy before a database's server and returns the address by which it is reached through it.
-func through(t *testing.T, d *database, address string) (*proxy, string) {
+// startProxy starts a proxy for a database's server and returns the database's address through the proxy.
+func startProxy(t *testing.T, d *database, address string) (*proxy, string) {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -77,7 +77,7 @@ func through(t *testing.T, d *database, address string) (*proxy, string) {
 	go p.serve()
 	t.Cleanup(func() {
 		ln.Close()
-		p.hangUp()
+		p.closeAll()
 	})
 	return p, address
 }
@@ -93,10 +93,10 @@ func (p *proxy) serve() {
 			client.Close()
 			continue
 		}
-		l := &link{client: client, server: server}
-		p.links.Store(l, true)
-		if cut(p.next.Load()) == silenced { // asked only now, or hangUp could miss the link
-			p.links.Delete(l)
+		l := &connPair{client: client, server: server}
+		p.conns.Store(l, true)
+		if cut(p.next.Load()) == silenced { // checked after Store, or closeAll could miss this connection
+			p.conns.Delete(l)
 			l.close()
 			continue
 		}
@@ -105,27 +105,27 @@ func (p *proxy) serve() {
 	}
 }
 
-// hangUp ends every connection there is.
-func (p *proxy) hangUp() {
-	p.links.Range(func(l, _ any) bool {
-		l.(*link).close()
+// closeAll closes all open connections.
+func (p *proxy) closeAll() {
+	p.conns.Range(func(l, _ any) bool {
+		l.(*connPair).close()
 		return true
 	})
 }
 
-// silence ends all connections and answers no new one, until it is called with false.
+// silence closes all connections, including new ones, until it is called with false.
 func (p *proxy) silence(on bool) {
 	if !on {
 		p.next.Store(int64(never))
 		return
 	}
 	p.next.Store(int64(silenced))
-	p.hangUp()
+	p.closeAll()
 }
 
-// up carries what the client says.
-func (p *proxy) up(l *link) {
-	defer p.links.Delete(l)
+// up forwards data from the client to the server.
+func (p *proxy) up(l *connPair) {
+	defer p.conns.Delete(l)
 	defer l.close()
 	buffer := make([]byte, 256<<10)
 	for {
@@ -133,22 +133,22 @@ func (p *proxy) up(l *link) {
 		if err != nil {
 			return
 		}
-		said := buffer[:n]
-		if how := cut(p.next.Load()); (how == unsent || how == unheard) && bytes.Contains(said, p.commits) && p.next.CompareAndSwap(int64(how), int64(never)) {
+		data := buffer[:n]
+		if how := cut(p.next.Load()); (how == unsent || how == unanswered) && bytes.Contains(data, p.commits) && p.next.CompareAndSwap(int64(how), int64(never)) {
 			p.cuts.Add(1)
 			if how == unsent {
 				return
 			}
 			l.swallow.Store(true)
 		}
-		if _, err := l.server.Write(said); err != nil {
+		if _, err := l.server.Write(data); err != nil {
 			return
 		}
 	}
 }
 
-// down carries what the server answers, but for the answer to a COMMIT that nobody is to hear.
-func (p *proxy) down(l *link) {
+// down forwards data from the server to the client, except the answer to a COMMIT that is cut.
+func (p *proxy) down(l *connPair) {
 	defer l.close()
 	buffer := make([]byte, 256<<10)
 	var swallowed []byte

@@ -12,47 +12,46 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// told is a call with everything that its caller was told about it, of all tries with one key.
-type told struct {
+// observedCall is a call with the results that its caller received, over all tries with one idempotency key.
+type observedCall struct {
 	record
-	begin, end int64 // end is the largest number where no result came
+	begin, end int64 // end is math.MaxInt64 if no result arrived
 	answered   bool
 	rejected   bool
 	stored     bool
 }
 
-// evidence is all that is left when a round has been brought to rest.
+// evidence is the data of a round after it was drained.
 type evidence struct {
 	view    *view
 	records []record
 	stamps  []stamped
 }
 
-// judge checks a database at rest, with the outboxes empty, against what callers were told and what the outside world
-// saw.
+// judge checks a drained database against the results that callers received and the effects that were performed.
 func judge(e evidence) []string {
 	in := examine(e.view)
-	calls := map[string]*told{}
+	calls := map[string]*observedCall{}
 	for _, r := range e.records {
 		c := calls[r.Call]
 		switch {
 		case r.Kind == callLine && c == nil:
-			calls[r.Call] = &told{record: r, begin: r.At, end: math.MaxInt64}
+			calls[r.Call] = &observedCall{record: r, begin: r.At, end: math.MaxInt64}
 		case r.Kind == callLine:
 			c.begin = min(c.begin, r.At)
 		case r.Kind == endLine:
-			c.hear(r)
+			c.addResult(r)
 		}
 	}
-	in.acknowledged(calls)
-	in.outside(e.stamps)
-	in.fences(e.records)
-	in.rest()
-	in.linear(calls)
+	in.checkAcknowledged(calls)
+	in.checkEffects(e.stamps)
+	in.checkFences(e.records)
+	in.checkDrained()
+	in.checkLinearizable(calls)
 	return in.list
 }
 
-func (c *told) hear(r record) {
+func (c *observedCall) addResult(r record) {
 	c.Message = cmp.Or(c.Message, r.Message)
 	if r.Ending != unknown {
 		c.Ending = r.Ending
@@ -67,8 +66,8 @@ func (c *told) hear(r record) {
 	}
 }
 
-// acknowledged: nothing that a caller was told is otherwise, and no call was taken twice.
-func (in *inventory) acknowledged(calls map[string]*told) {
+// checkAcknowledged checks that the database agrees with every result that a caller received, and that no call was stored twice.
+func (in *inventory) checkAcknowledged(calls map[string]*observedCall) {
 	found := map[string]message{}
 	for _, a := range in.actors {
 		for _, m := range a.messages {
@@ -91,7 +90,7 @@ func (in *inventory) acknowledged(calls map[string]*told) {
 		case (c.answered || c.rejected || c.stored) && !there:
 			in.add("call %s to %s/%s was acknowledged (%s) and is lost", name, c.Type, c.Actor, c.Ending)
 		case c.Message != "" && there && c.Message != m.ID:
-			in.add("call %s is message %s, its caller was told %s", name, m.ID, c.Message)
+			in.add("call %s is message %s, its caller received %s", name, m.ID, c.Message)
 		case c.answered && m.Status != "completed", c.rejected && m.Status != "rejected":
 			in.add("call %s was answered (rejected: %v) and is %s", name, c.rejected, m.Status)
 		case c.answered && result(m) != c.Value:
@@ -101,12 +100,12 @@ func (in *inventory) acknowledged(calls map[string]*told) {
 }
 
 func result(m message) (n int) {
-	_ = json.Unmarshal([]byte(m.Result), &n) // those without a number are answered 0
+	_ = json.Unmarshal([]byte(m.Result), &n) // a result that is not a number counts as 0
 	return n
 }
 
-// outside: each effect was performed, again only with its own id, and none that no committed turn asked for.
-func (in *inventory) outside(all []stamped) {
+// checkEffects checks that exactly the effects of committed turns were performed, and that repetitions used the same id.
+func (in *inventory) checkEffects(all []stamped) {
 	performed := map[string]string{}
 	for _, s := range all {
 		if id, again := performed[s.Call]; again && id != s.Effect {
@@ -120,20 +119,20 @@ func (in *inventory) outside(all []stamped) {
 			case !ok:
 				in.add("%s: the effect of %s was never performed", a.name, c)
 			case a.notary.Stamps[c] != id:
-				in.add("%s: the effect of %s is told as %q, and was performed as %s", a.name, c, a.notary.Stamps[c], id)
+				in.add("%s: the effect of %s is stored as %q, and was performed as %s", a.name, c, a.notary.Stamps[c], id)
 			}
 			delete(performed, c)
 		}
 	}
-	in.booked(performed)
+	in.checkTrips(performed)
 	for c := range performed {
 		in.add("an effect of %s was performed, which no committed turn asked for", c)
 	}
 }
 
-// booked: each run of a trip has ended, and has paid for everything with one effect each. One that failed has paid everything back. It removes those effects from
-// performed.
-func (in *inventory) booked(performed map[string]string) {
+// checkTrips checks that each run of a trip has ended and made each payment with one effect. A failed run must have refunded
+// everything. It removes those effects from performed.
+func (in *inventory) checkTrips(performed map[string]string) {
 	for _, a := range in.actors {
 		for _, m := range a.messages {
 			if m.Operation != book.Name() || m.Status != "completed" {
@@ -141,7 +140,7 @@ func (in *inventory) booked(performed map[string]string) {
 			}
 			name := in.callOf(m.Operation, m.Arguments)
 			if !fails(name) {
-				in.payments(a.name, name, "", a.trip.Paid[name], performed)
+				in.checkPayments(a.name, name, "", a.trip.Paid[name], performed)
 				continue
 			}
 			for _, what := range bookings {
@@ -152,13 +151,13 @@ func (in *inventory) booked(performed map[string]string) {
 			}
 			refunds := slices.Clone(a.trip.Refunded[name])
 			slices.Reverse(refunds)
-			in.payments(a.name, name, refund, refunds, performed)
+			in.checkPayments(a.name, name, refund, refunds, performed)
 		}
 	}
 }
 
-// payments compares the payments of a run, or its refunds, with those that were made.
-func (in *inventory) payments(actor, call, kind string, known []string, performed map[string]string) {
+// checkPayments compares the payments of a run, or its refunds, with those that were made.
+func (in *inventory) checkPayments(actor, call, kind string, known []string, performed map[string]string) {
 	if len(known) != len(bookings) {
 		in.add("%s: the run of %s knows of %d payments%s, want %d", actor, call, len(known), kind, len(bookings))
 		return
@@ -171,9 +170,9 @@ func (in *inventory) payments(actor, call, kind string, known []string, performe
 	}
 }
 
-// fences: whoever ends a turn holds the newest lease that its message, or an earlier one, was ever claimed under; and
-// a turn ends once.
-func (in *inventory) fences(all []record) {
+// checkFences checks that a turn commits only once, and that a process ends a turn only with the newest lease under which its
+// message, or an earlier one, was claimed.
+func (in *inventory) checkFences(all []record) {
 	type place struct {
 		instance string
 		sequence int64
@@ -198,7 +197,7 @@ func (in *inventory) fences(all []record) {
 		}
 		from := r.Sequence
 		if r.Kind == failureLine {
-			from-- // the message itself is claimed again, by whoever comes next
+			from-- // the next owner claims the failed message again
 		}
 		for sequence := from; sequence > 0 && sequence > from-50; sequence-- {
 			if g := newest[place{r.Instance, sequence}]; g > r.Generation {
@@ -217,26 +216,26 @@ func (in *inventory) nameOf(instance string) string {
 	return instance
 }
 
-// rest: nothing is left to do.
-func (in *inventory) rest() {
+// checkDrained checks that no work is left.
+func (in *inventory) checkDrained() {
 	if n := len(in.view.Sends) + len(in.view.Effects) + len(in.view.Reminders); n > 0 {
-		in.add("at rest there are %d rows in outboxes", n)
+		in.add("after draining there are %d rows in outboxes", n)
 	}
 	for _, a := range in.actors {
 		if a.Head != a.Next {
-			in.add("%s: at rest %d messages wait", a.name, a.Next-a.Head)
+			in.add("%s: after draining %d messages wait", a.name, a.Next-a.Head)
 		}
 	}
 }
 
-// operation is a call to a counter, as the model sees it: what was asked, and what came of it.
+// operation is the input of a call to a counter in the model.
 type operation struct {
 	counter string
 	by      int // 0 reads
 }
 
-// counting is what a counter may answer: the sum so far.
-var counting = porcupine.Model{
+// counterModel specifies a counter: each call returns the sum so far.
+var counterModel = porcupine.Model{
 	Partition: func(history []porcupine.Operation) (parts [][]porcupine.Operation) {
 		by := map[string][]porcupine.Operation{}
 		for _, o := range history {
@@ -255,10 +254,9 @@ var counting = porcupine.Model{
 	},
 }
 
-// linear: there is an order of all calls to a counter that explains every answer, in which a call that ended before
-// another began comes first. Of calls whose end nobody heard the database knows the result, and they may have taken
-// effect at any time after they began.
-func (in *inventory) linear(calls map[string]*told) {
+// checkLinearizable checks that some order of the calls to a counter explains every answer and respects real time. If a caller
+// received no result, the result comes from the database, and the call may have taken effect at any time after it began.
+func (in *inventory) checkLinearizable(calls map[string]*observedCall) {
 	var history []porcupine.Operation
 	for _, a := range in.actors {
 		if a.Type != "counter" {
@@ -277,7 +275,7 @@ func (in *inventory) linear(calls map[string]*told) {
 		}
 	}
 	slices.SortFunc(history, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
-	if got := porcupine.CheckOperationsTimeout(counting, history, time.Minute); got != porcupine.Ok {
+	if got := porcupine.CheckOperationsTimeout(counterModel, history, time.Minute); got != porcupine.Ok {
 		in.add("the history of %d calls to counters is not linearizable: %s", len(history), got)
 	}
 }

@@ -24,21 +24,21 @@ import (
 // taskVar, if set, makes the test binary a worker.
 const taskVar = "LOCKSTEP_CRASH_TASK"
 
-// What a worker says before it stops or kills itself, and when it works.
+// A worker prints these lines before it stops or kills itself, and when it starts working.
 const (
 	stopping = "stopping "
 	dying    = "dying "
 	working  = "working"
 )
 
-// task is what a worker process is to do, until it is killed.
+// task configures a worker process.
 type task struct {
 	Database string // name of one of databases
 	Address  string
 	Folder   string
 	Name     string // of this process, and of its history
 	Seed     uint64
-	Point    string // where it is to stop or die, or ""
+	Point    string // where it stops or kills itself, or ""
 	Nth      int64
 	Stop     bool
 	Callers  int
@@ -60,7 +60,7 @@ func TestMain(m *testing.M) {
 
 // work runs a runtime and callers on it.
 func (t *task) work(ctx context.Context) error {
-	db, err := patient(func() (store.Store, error) { return find(t.Database).open(ctx, t.Address) })
+	db, err := retryTransient(func() (store.Store, error) { return find(t.Database).open(ctx, t.Address) })
 	if err != nil {
 		return err
 	}
@@ -71,13 +71,13 @@ func (t *task) work(ctx context.Context) error {
 	p := &points{Store: db, history: h, point: t.Point, stop: t.Stop}
 	p.left.Store(t.Nth)
 	reached = p.reach
-	rt, err := patient(func() (*runtime.Runtime, error) { return runtime.Open(ctx, p, config(find(t.Database), t.Folder)) })
+	rt, err := retryTransient(func() (*runtime.Runtime, error) { return runtime.Open(ctx, p, config(find(t.Database), t.Folder)) })
 	if err != nil {
 		return err
 	}
 	go func() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
-		os.Exit(1) // whoever drives it has gone
+		os.Exit(1) // the parent process has exited
 	}()
 	fmt.Println(working)
 	var all sync.WaitGroup
@@ -97,9 +97,9 @@ func (t *task) work(ctx context.Context) error {
 	return rt.Run(ctx)
 }
 
-// patient tries again what may pass: on SQLite a process that is stopped inside a transaction keeps all others waiting,
-// longer than the store's own patience where several are stopped one after the other.
-func patient[T any](do func() (T, error)) (v T, err error) {
+// retryTransient calls do again after transient errors. On SQLite, a process that is stopped inside a transaction blocks all
+// others. Several such stops in a row can exceed the store's own timeout.
+func retryTransient[T any](do func() (T, error)) (v T, err error) {
 	for range 10 {
 		if v, err = do(); !errors.Is(err, store.ErrTransient) {
 			return v, err
@@ -108,7 +108,7 @@ func patient[T any](do func() (T, error)) (v T, err error) {
 	return v, err
 }
 
-// config is a runtime in a hurry: leases and heartbeats of a second, so that much can happen in ten.
+// config returns a configuration in which leases and heartbeats expire after a second, so that a short round has many recoveries.
 func config(d *database, folder string) runtime.Config {
 	return runtime.Config{
 		Types:   []actors.AnyType{counters, accounts, notaries, tickers, trips},
@@ -127,7 +127,7 @@ func config(d *database, folder string) runtime.Config {
 
 const stampsFile = "stamps.log"
 
-// stamped is a line of the outside world: an effect that was performed.
+// stamped is a line of stampsFile: an effect that was performed.
 type stamped struct {
 	Effect string `json:"effect"`
 	Call   string `json:"call"`
@@ -150,14 +150,14 @@ func appendTo(path string) func(context.Context, actors.EffectCall[call]) (strin
 	}
 }
 
-// caller makes one call after the other and writes down what it is told.
+// caller makes one call after another and records the results.
 type caller struct {
-	rt      actors.Client
-	history *history
-	name    string
-	random  *rand.Rand
-	calls   int
-	alarms  map[string]string // begun, by call: on which ticker
+	rt        actors.Client
+	history   *history
+	name      string
+	random    *rand.Rand
+	calls     int
+	reminders map[string]string // ticker id by the call that set the reminder
 }
 
 const (
@@ -184,7 +184,7 @@ func (c *caller) next(ctx context.Context) error {
 		return invoke(ctx, c, add, counters.Ref(to), in, count)
 	case n < 95:
 		ref := counters.Ref(pick("c", counterCount))
-		return c.made(value.Name(), ref, in, func() (record, error) {
+		return c.recordCall(value.Name(), ref, in, func() (record, error) {
 			limit, cancel := context.WithTimeout(ctx, 2*time.Second)
 			defer cancel()
 			n, err := value.Ask(limit, c.rt, ref, in)
@@ -203,14 +203,14 @@ func (c *caller) next(ctx context.Context) error {
 	case n < 198:
 		in.Every, in.All = int64(c.random.IntN(4))*50, c.random.IntN(2) == 0
 		on := pick("t", tickerCount)
-		if c.alarms == nil {
-			c.alarms = map[string]string{}
+		if c.reminders == nil {
+			c.reminders = map[string]string{}
 		}
-		c.alarms[in.Call] = on
+		c.reminders[in.Call] = on
 		return invoke(ctx, c, begin, tickers.Ref(on), in, nothing)
 	default:
-		for target, on := range c.alarms {
-			delete(c.alarms, target)
+		for target, on := range c.reminders {
+			delete(c.reminders, target)
 			in.Target = target
 			return invoke(ctx, c, end, tickers.Ref(on), in, nothing)
 		}
@@ -221,11 +221,11 @@ func (c *caller) next(ctx context.Context) error {
 func count(n int) int         { return n }
 func nothing(actors.None) int { return 0 }
 
-// invoke makes a call as an Ask or a Tell, some with little patience, some repeated with a key.
+// invoke makes a call with Ask or Tell. Some calls have a short timeout, and some are repeated with an idempotency key.
 func invoke[S, Out any](ctx context.Context, c *caller, m *actors.MessageType[S, call, Out], ref actors.Ref[S], in call, number func(Out) int) error {
-	patience := 2 * time.Second
+	timeout := 2 * time.Second
 	if c.random.IntN(12) == 0 {
-		patience = time.Duration(c.random.IntN(10)) * time.Millisecond
+		timeout = time.Duration(c.random.IntN(10)) * time.Millisecond
 	}
 	var options []actors.CallOption
 	tries := 1
@@ -234,8 +234,8 @@ func invoke[S, Out any](ctx context.Context, c *caller, m *actors.MessageType[S,
 	}
 	tell := c.random.IntN(4) == 0
 	for range tries {
-		err := c.made(m.Name(), ref, in, func() (record, error) {
-			limit, cancel := context.WithTimeout(ctx, patience)
+		err := c.recordCall(m.Name(), ref, in, func() (record, error) {
+			limit, cancel := context.WithTimeout(ctx, timeout)
 			defer cancel()
 			if tell {
 				ref, err := m.Tell(limit, c.rt, ref, in, options...)
@@ -251,15 +251,15 @@ func invoke[S, Out any](ctx context.Context, c *caller, m *actors.MessageType[S,
 	return nil
 }
 
-// made writes down a call, makes it, and writes down its end.
-func (c *caller) made(op string, ref interface{ Address() (string, string) }, in call, do func() (record, error)) error {
-	r := record{Kind: callLine, At: moment(), Call: in.Call, Op: op, By: in.By}
+// recordCall records the start of a call, makes it, and records its result.
+func (c *caller) recordCall(op string, ref interface{ Address() (string, string) }, in call, do func() (record, error)) error {
+	r := record{Kind: callLine, At: monotonicNow(), Call: in.Call, Op: op, By: in.By}
 	r.Type, r.Actor = ref.Address()
 	if err := c.history.write(r); err != nil {
 		return err
 	}
 	got, err := do()
-	r.Kind, r.At, r.Value, r.Message = endLine, moment(), got.Value, got.Message
+	r.Kind, r.At, r.Value, r.Message = endLine, monotonicNow(), got.Value, got.Message
 	timeout, timedOut := errors.AsType[*actors.AskTimeout](err)
 	_, refused := errors.AsType[*actors.Rejected](err)
 	switch {

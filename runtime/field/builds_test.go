@@ -9,13 +9,13 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
-// outside is the world that effects act on: what was performed, by effect id.
-type outside struct {
+// effectLog records the effects that were performed.
+type effectLog struct {
 	mu        sync.Mutex
 	performed map[string]string // line by effect id
 }
 
-func (o *outside) perform(_ context.Context, c actors.EffectCall[string]) (string, error) {
+func (o *effectLog) perform(_ context.Context, c actors.EffectCall[string]) (string, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.performed == nil {
@@ -25,8 +25,8 @@ func (o *outside) perform(_ context.Context, c actors.EffectCall[string]) (strin
 	return c.ID, nil
 }
 
-// lines are those that effects were performed for, each with how many effects did.
-func (o *outside) lines() map[string]int {
+// lines returns how many effects were performed for each line.
+func (o *effectLog) lines() map[string]int {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	all := map[string]int{}
@@ -36,13 +36,13 @@ func (o *outside) lines() map[string]int {
 	return all
 }
 
-// olderCart is a cart as the build knows it that is being replaced.
+// olderCart is the state of a cart in the older build.
 type olderCart struct {
 	Lines []string `json:"lines"`
 	Rung  []string `json:"rung"`
 }
 
-// ledger is of a type that the newer build has dropped.
+// ledger is the state of an actor type that the newer build has dropped.
 type ledger struct {
 	Lines   []string `json:"lines"`
 	Printed []string `json:"printed"`
@@ -58,7 +58,7 @@ type older struct {
 	ledgers *actors.Type[ledger]
 }
 
-func defineOlder(world *outside) *older {
+func defineOlder(world *effectLog) *older {
 	carts := actors.Define("cart", func() olderCart { return olderCart{} })
 	ledgers := actors.Define("ledger", func() ledger { return ledger{} })
 	o := &older{
@@ -88,11 +88,11 @@ func defineOlder(world *outside) *older {
 		return actors.None{}, nil
 	})
 	printing.Done(printed)
-	o.cfg = hurried([]actors.AnyType{carts, ledgers}, printing.By(world.perform))
+	o.cfg = fastConfig([]actors.AnyType{carts, ledgers}, printing.By(world.perform))
 	return o
 }
 
-// newerCart is a cart as the build knows it that replaces the older one: with tags.
+// newerCart is the state of a cart in the newer build, which adds tags.
 type newerCart struct {
 	Lines   []string `json:"lines"`
 	Rung    []string `json:"rung"`
@@ -101,7 +101,7 @@ type newerCart struct {
 	Checked []string `json:"checked"`
 }
 
-// shelf is of a type that the older build does not know.
+// shelf is the state of an actor type that the older build does not have.
 type shelf struct {
 	Lines []string `json:"lines"`
 }
@@ -116,7 +116,7 @@ type newer struct {
 	shelves *actors.Type[shelf]
 }
 
-func defineNewer(world *outside) *newer {
+func defineNewer(world *effectLog) *newer {
 	carts := actors.Define("cart", func() newerCart { return newerCart{Tags: []string{}, Stamped: []string{}, Checked: []string{}} })
 	shelves := actors.Define("shelf", func() shelf { return shelf{} })
 	carts.Migrate(1, func(doc json.RawMessage) (json.RawMessage, error) {
@@ -143,12 +143,12 @@ func defineNewer(world *outside) *newer {
 		c.Rung = append(c.Rung, line)
 		return actors.None{}, nil
 	})
-	n.tagging(world)
+	n.defineTagging(world)
 	return n
 }
 
-// tagging is what only the newer build does: a message, an effect, a reminder, and messages to a type of its own.
-func (n *newer) tagging(world *outside) {
+// defineTagging defines what only the newer build has: a message, an effect, a reminder, and messages to the new actor type.
+func (n *newer) defineTagging(world *effectLog) {
 	put := actors.Message[string, actors.None](n.shelves, "put")
 	put.Handle(func(s *shelf, _ *actors.Turn[shelf], line string) (actors.None, error) {
 		s.Lines = append(s.Lines, line)
@@ -173,5 +173,5 @@ func (n *newer) tagging(world *outside) {
 		return actors.None{}, nil
 	})
 	stamp.Done(stamped)
-	n.cfg = hurried([]actors.AnyType{n.carts, n.shelves}, stamp.By(world.perform))
+	n.cfg = fastConfig([]actors.AnyType{n.carts, n.shelves}, stamp.By(world.perform))
 }

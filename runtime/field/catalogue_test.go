@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// tables are ours, in order.
+// tables returns the sorted names of the store's tables.
 func (b *base) tables(t *testing.T) []string {
 	query := map[string]string{
 		"sqlite":   `SELECT name FROM sqlite_schema WHERE type = 'table' AND name LIKE 'lockstep%' ORDER BY name`,
@@ -16,7 +16,7 @@ func (b *base) tables(t *testing.T) []string {
 	return strings.Fields(b.text(t, query))
 }
 
-// catalogue is what the database says of our tables, columns and indexes.
+// catalogue returns the database's description of the store's tables, columns and indexes.
 func catalogue(t *testing.T, b *base) string {
 	t.Helper()
 	switch b.name {
@@ -35,7 +35,7 @@ func catalogue(t *testing.T, b *base) string {
 		b.text(t, `SELECT indexdef FROM pg_catalog.pg_indexes WHERE schemaname = 'public' ORDER BY 1`)
 }
 
-// difference is the lines that only one of two texts has.
+// difference returns the lines that only one of two texts has.
 func difference(a, b string) string {
 	left, right := strings.Split(a, "\n"), strings.Split(b, "\n")
 	var all []string

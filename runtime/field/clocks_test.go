@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// clock notes when its messages run, by the database.
+// clock is an actor whose handlers record the database's time when they run.
 type clock struct {
 	Ran int `json:"ran"`
 }
@@ -33,7 +33,7 @@ func defineClocks() *clocks {
 		hold: actors.Message[time.Duration, int](typ, "hold"), ran: map[string][]time.Time{},
 	}
 	c.note.Handle(func(s *clock, t *actors.Turn[clock], name string) (int, error) {
-		c.mark(name, t.Now())
+		c.record(name, t.Now())
 		if name == "retried" && t.Attempt() == 1 {
 			return 0, errors.New("once more")
 		}
@@ -41,25 +41,25 @@ func defineClocks() *clocks {
 		return s.Ran, nil
 	})
 	c.set.Handle(func(_ *clock, t *actors.Turn[clock], in time.Duration) (int, error) {
-		c.mark("set", t.Now())
+		c.record("set", t.Now())
 		c.note.Schedule(t, actors.In(in), "reminded")
 		return 0, nil
 	})
 	c.hold.Handle(func(_ *clock, t *actors.Turn[clock], in time.Duration) (int, error) {
-		c.mark("held", t.Now())
+		c.record("held", t.Now())
 		time.Sleep(in)
 		return t.Attempt(), context.Cause(t.Context())
 	})
 	return c
 }
 
-func (c *clocks) mark(name string, at time.Time) {
+func (c *clocks) record(name string, at time.Time) {
 	c.mu.Lock()
 	c.ran[name] = append(c.ran[name], at)
 	c.mu.Unlock()
 }
 
-// at is when a message ran for the n-th time.
+// at waits for the n-th run of a message and returns its time.
 func (c *clocks) at(t *testing.T, name string, n int) (at time.Time) {
 	t.Helper()
 	eventually(t, name+" runs", 20*time.Second, func() bool {
@@ -74,9 +74,9 @@ func (c *clocks) at(t *testing.T, name string, n int) (at time.Time) {
 	return at
 }
 
-// TestD41_ClocksThatDisagree: processes whose clocks are ten minutes ahead of the database's, and behind it. Nothing is
-// early, or late by more than a busy machine makes it, and nobody is taken over.
-func TestD41_ClocksThatDisagree(t *testing.T) {
+// D41: the clocks of the processes are ten minutes ahead of the database's, or behind it. Nothing runs early, or later than a busy
+// machine explains, and no process loses its work to another.
+func TestD41_ClockSkewAffectsNoDueTimeOrLease(t *testing.T) {
 	for _, skew := range []time.Duration{10 * time.Minute, -10 * time.Minute} {
 		t.Run(fmt.Sprint("the database is ahead by ", skew), func(t *testing.T) {
 			onEach(t, func(t *testing.T, b *base) {
@@ -89,7 +89,7 @@ func TestD41_ClocksThatDisagree(t *testing.T) {
 
 func clocksDisagree(t *testing.T, b *base, skew time.Duration) {
 	c := defineClocks()
-	cfg := hurried([]actors.AnyType{c})
+	cfg := fastConfig([]actors.AnyType{c})
 	cfg.Lease, cfg.Renew, cfg.Stale = 2*time.Second, 400*time.Millisecond, 3*time.Second
 	cfg.Backoff = func(int) time.Duration { return time.Second }
 	var processes []*process
@@ -136,16 +136,16 @@ func clocksDisagree(t *testing.T, b *base, skew time.Duration) {
 	defer cancel()
 	_, err := c.note.Ask(limit, two, c.Ref("held"), "behind")
 	if _, ok := errors.AsType[*actors.AskTimeout](err); !ok || time.Since(begun) > 5*time.Second {
-		t.Errorf("a call with a second's patience ended after %v with %v", time.Since(begun), err)
+		t.Errorf("a call with a timeout of one second ended after %v with %v", time.Since(begun), err)
 	}
 	if attempt, err := c.hold.Wait(t.Context(), two, held); attempt != 1 || err != nil {
 		t.Errorf("a turn longer than its lease ended at attempt %d, %v: it was taken over", attempt, err)
 	}
-	survived(t, b, processes)
+	checkNoTakeover(t, b, processes)
 }
 
-// survived: nobody was taken for dead.
-func survived(t *testing.T, b *base, processes []*process) {
+// checkNoTakeover checks that no process was considered dead.
+func checkNoTakeover(t *testing.T, b *base, processes []*process) {
 	t.Helper()
 	for _, p := range processes {
 		rec, err := p.db.Recover(t.Context(), p.ProcessID(), 3*time.Second, time.Hour)
@@ -154,7 +154,7 @@ func survived(t *testing.T, b *base, processes []*process) {
 		}
 	}
 	if n := b.number(t, "SELECT count(*) FROM lockstep_processes WHERE state <> 'running'"); n > 0 {
-		t.Errorf("%d processes were taken for dead", n)
+		t.Errorf("%d processes were considered dead", n)
 	}
 	eventually(t, "the last message is done", 20*time.Second, func() bool {
 		return b.number(t, "SELECT count(*) FROM lockstep_messages WHERE status = 'live'") == 0

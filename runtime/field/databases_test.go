@@ -21,14 +21,14 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
-// database is one of the three.
+// database is a kind of database that the tests run on.
 type database struct {
 	name string
 	// fresh makes an empty database for one test and returns its address, or skips the test.
 	fresh func(t *testing.T) (address string)
 	// open opens it as a process would.
 	open func(ctx context.Context, address string) (store.Store, error)
-	// raw opens it past the store.
+	// raw opens it directly, bypassing the store.
 	raw func(address string) (*sql.DB, error)
 }
 
@@ -49,7 +49,7 @@ func onEach(t *testing.T, test func(t *testing.T, b *base)) {
 type base struct {
 	*database
 	address string
-	sql     *sql.DB // past the store
+	sql     *sql.DB // bypasses the store
 }
 
 func newBase(t *testing.T, d *database) *base {
@@ -74,7 +74,7 @@ func (b *base) store(t *testing.T) store.Store {
 	return s
 }
 
-// number reads one past the store.
+// number returns the single integer that query selects.
 func (b *base) number(t *testing.T, query string) (n int) {
 	t.Helper()
 	if err := b.sql.QueryRowContext(context.WithoutCancel(t.Context()), query).Scan(&n); err != nil {
@@ -83,7 +83,7 @@ func (b *base) number(t *testing.T, query string) (n int) {
 	return n
 }
 
-// text reads what query finds in its only column, a line each.
+// text returns the single column that query selects, one line per row.
 func (b *base) text(t *testing.T, query string) string {
 	t.Helper()
 	rows, err := b.sql.QueryContext(t.Context(), query)
@@ -112,10 +112,10 @@ func (b *base) exec(t *testing.T, text string) {
 	}
 }
 
-// full says whether the stated sizes are asked for.
+// full reports whether the tests use the sizes that the field cases state.
 func full() bool { return os.Getenv("LOCKSTEP_TEST_FULL") == "1" }
 
-// size is the stated one where that is asked for; what it is gets printed.
+// size returns stated in a full run and scaled otherwise, and logs the value.
 func size[T any](t testing.TB, what string, scaled, stated T) T {
 	if full() {
 		scaled = stated
@@ -146,7 +146,7 @@ func postgresDatabase(t *testing.T) string {
 	return fmt.Sprintf("host='%s' port=%d user='%s' password='%s' dbname=%s", quote(cfg.Host), cfg.Port, quote(cfg.User), quote(cfg.Password), name)
 }
 
-// openPostgres does not wait for the disk: a power cut is none of these tests' business.
+// openPostgres turns off synchronous commits, because these tests do not cover power failures.
 func openPostgres(ctx context.Context, dsn string) (store.Store, error) {
 	return postgres.Open(ctx, dsn+" options='-c synchronous_commit=off'")
 }

@@ -20,18 +20,18 @@ type deployment struct {
 	b     *base
 	old   *older
 	new   *newer
-	world *outside
+	world *effectLog
 
-	mu     sync.RWMutex // held for reading during a call, so that nobody calls a process that ends
+	mu     sync.RWMutex // held for reading during a call, so that no call goes to a process that is stopping
 	olders []*process
 	newers []*process
 
-	told  sync.Mutex
-	lines map[string][]string // acknowledged, by kind and actor
+	linesMu sync.Mutex
+	lines   map[string][]string // acknowledged, by kind and actor
 }
 
-// fleet changes which processes run: how many of each build.
-func (d *deployment) fleet(t *testing.T, olders, newers int) {
+// scale starts and stops processes until each build has the given number.
+func (d *deployment) scale(t *testing.T, olders, newers int) {
 	t.Helper()
 	d.mu.Lock()
 	var ending []*process
@@ -55,7 +55,7 @@ func (d *deployment) fleet(t *testing.T, olders, newers int) {
 
 const deployedCarts = 6
 
-// call makes one call to a process that is there, and notes its line if it was acknowledged.
+// call makes one call to a running process, and records its line if it was acknowledged.
 func (d *deployment) call(ctx context.Context, random *rand.Rand, line string) error {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
@@ -76,9 +76,9 @@ func (d *deployment) call(ctx context.Context, random *rand.Rand, line string) e
 		defer cancel()
 		_, err = d.new.add.Ask(limit, d.newers[n-len(d.olders)], d.new.carts.Ref(id), line)
 		if late, ok := errors.AsType[*actors.AskTimeout](err); ok {
-			return d.gaveUp(ctx, d.newers[n-len(d.olders)], id, line, late.Message.ID)
+			return d.resolveTimeout(ctx, d.newers[n-len(d.olders)], id, line, late.Message.ID)
 		} else if _, taken := errors.AsType[*actors.Withdrawn](err); taken {
-			return nil // back before the database was given it: the line is nowhere
+			return nil // withdrawn before it reached the database
 		}
 	}
 	if err != nil {
@@ -88,9 +88,9 @@ func (d *deployment) call(ctx context.Context, random *rand.Rand, line string) e
 	return nil
 }
 
-// gaveUp decides about a call that was given up. Its message was never stored if another process held the actor. A process stores its
-// messages to one actor in order, so after a later one it is certain.
-func (d *deployment) gaveUp(ctx context.Context, rt *process, id, line string, message string) error {
+// resolveTimeout finds out whether a call that timed out was stored. Its message was never stored if another process held the
+// actor. A process stores its messages to one actor in order, so the answer is certain once a later message is stored.
+func (d *deployment) resolveTimeout(ctx context.Context, rt *process, id, line string, message string) error {
 	if _, err := d.new.tag.Tell(ctx, rt, d.new.carts.Ref(id), line); err != nil {
 		return fmt.Errorf("tag %s after a caller gave up: %w", line, err)
 	}
@@ -103,9 +103,9 @@ func (d *deployment) gaveUp(ctx context.Context, rt *process, id, line string, m
 }
 
 func (d *deployment) acknowledged(kind, id, line string) {
-	d.told.Lock()
+	d.linesMu.Lock()
 	d.lines[kind+" "+id] = append(d.lines[kind+" "+id], line)
-	d.told.Unlock()
+	d.linesMu.Unlock()
 }
 
 // load calls the fleet until ctx ends.
@@ -126,8 +126,8 @@ func (d *deployment) load(t *testing.T, ctx context.Context, callers int) *sync.
 	return &all
 }
 
-// versions watches every actor's state version, which never goes back.
-func (d *deployment) versions(t *testing.T, ctx context.Context) *sync.WaitGroup {
+// watchVersions checks until ctx ends that no actor's state version decreases.
+func (d *deployment) watchVersions(t *testing.T, ctx context.Context) *sync.WaitGroup {
 	var all sync.WaitGroup
 	all.Go(func() {
 		highest := map[string]string{}
@@ -145,36 +145,36 @@ func (d *deployment) versions(t *testing.T, ctx context.Context) *sync.WaitGroup
 	return &all
 }
 
-// G10, G29, deploys: two builds on one database at once, under load, in every mixture of a deployment and its roll-back.
-// They differ in a state's version, in messages, types, effects, reminders and observables. Nothing is lost, doubled,
-// given up, taken back to an older version or charged an attempt.
+// Deployments (G10, G29): two builds share a database under load, in every stage of a deployment and its rollback. They differ in
+// a state version, messages, types, effects, reminders and observables. No message is lost, duplicated, made a dead letter or
+// charged an extra attempt, and no state returns to an older version.
 func TestG29_TwoBuildsShareADatabaseUnderLoad(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		lasts := size(t, "each mixture lasts", 700*time.Millisecond, 20*time.Second)
-		world := &outside{}
+		world := &effectLog{}
 		d := &deployment{b: b, old: defineOlder(world), new: defineNewer(world), world: world, lines: map[string][]string{}}
-		d.fleet(t, 2, 0)
+		d.scale(t, 2, 0)
 		ctx, stop := context.WithCancel(t.Context())
-		watching, watched := context.WithCancel(t.Context())
-		defer watched()
-		versions := d.versions(t, watching)
+		watching, stopWatching := context.WithCancel(t.Context())
+		defer stopWatching()
+		versions := d.watchVersions(t, watching)
 		calls := d.load(t, ctx, 6)
 		for _, mixture := range [][2]int{{2, 0}, {1, 1}, {0, 2}, {1, 1}, {2, 0}, {1, 1}, {0, 2}} {
-			d.fleet(t, mixture[0], mixture[1])
+			d.scale(t, mixture[0], mixture[1])
 			time.Sleep(lasts)
 		}
 		stop()
 		calls.Wait()
-		d.fleet(t, 1, 1) // what only the older build knows waits for it
-		b.atRest(t, time.Minute)
-		watched()
+		d.scale(t, 1, 1) // some of the remaining work needs the older build
+		b.waitUntilDrained(t, time.Minute)
+		stopWatching()
 		versions.Wait()
-		d.verdict(t)
+		d.checkCalls(t)
 	})
 }
 
-// verdict reads from the database what became of every acknowledged call.
-func (d *deployment) verdict(t *testing.T) {
+// checkCalls checks the result of every acknowledged call in the database.
+func (d *deployment) checkCalls(t *testing.T) {
 	t.Helper()
 	if n := d.b.number(t, "SELECT count(*) FROM lockstep_dead_letters"); n > 0 {
 		t.Errorf("%d dead letters", n)
@@ -229,7 +229,7 @@ func same(t *testing.T, what string, got, want []string) {
 	}
 }
 
-// inOrder is same, and each caller's lines are in the order of its calls.
+// inOrder is like same, and also checks that each caller's lines are in the order of its calls.
 func inOrder(t *testing.T, what string, got, want []string) {
 	t.Helper()
 	same(t, what, got, want)

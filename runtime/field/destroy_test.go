@@ -14,15 +14,15 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// watched is a process's store that tells of each named point, once, before it goes on.
-type watched struct {
+// hookedStore is a store that calls do once, when it first reaches the named point.
+type hookedStore struct {
 	store.Store
 	mu    sync.Mutex
 	point string
 	do    func()
 }
 
-func (w *watched) reach(point string) {
+func (w *hookedStore) reach(point string) {
 	w.mu.Lock()
 	do := w.do
 	if point != w.point {
@@ -36,8 +36,8 @@ func (w *watched) reach(point string) {
 	}
 }
 
-// mine says whether a flush has to do with the actor that ends.
-func mine(f *store.Flush) bool {
+// commitsEffect reports whether a flush commits a turn that emitted an effect. Only the actor under test emits one.
+func commitsEffect(f *store.Flush) bool {
 	for _, c := range f.Commits {
 		if len(c.Effects) > 0 {
 			return true
@@ -46,15 +46,15 @@ func mine(f *store.Flush) bool {
 	return false
 }
 
-func (w *watched) Flush(ctx context.Context, f *store.Flush) error {
-	if mine(f) {
+func (w *hookedStore) Flush(ctx context.Context, f *store.Flush) error {
+	if commitsEffect(f) {
 		w.reach("before its commit")
 	}
 	if len(f.Effects) > 0 {
 		w.reach("before recording its effect")
 	}
 	err := w.Store.Flush(ctx, f)
-	if mine(f) {
+	if commitsEffect(f) {
 		w.reach("after its commit")
 	}
 	if len(f.Effects) > 0 {
@@ -68,7 +68,7 @@ func (w *watched) Flush(ctx context.Context, f *store.Flush) error {
 	return err
 }
 
-func (w *watched) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+func (w *hookedStore) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	w.reach("before delivery")
 	moved, err := w.Store.Deliver(ctx, limit, mailboxCap, backoff)
 	if len(moved) > 0 {
@@ -77,7 +77,7 @@ func (w *watched) Deliver(ctx context.Context, limit, mailboxCap int, backoff ti
 	return moved, err
 }
 
-func (w *watched) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+func (w *hookedStore) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	w.reach("before firing reminders")
 	fired, err := w.Store.FireReminders(ctx, limit, mailboxCap, maxAttempts, backoff)
 	if len(fired) > 0 {
@@ -86,7 +86,7 @@ func (w *watched) FireReminders(ctx context.Context, limit, mailboxCap, maxAttem
 	return fired, err
 }
 
-func (w *watched) ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) ([]store.Effect, error) {
+func (w *hookedStore) ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) ([]store.Effect, error) {
 	claimed, err := w.Store.ClaimEffects(ctx, owner, slots, lease)
 	if len(claimed) > 0 {
 		w.reach("after claiming its effect")
@@ -94,7 +94,7 @@ func (w *watched) ClaimEffects(ctx context.Context, owner string, slots map[stri
 	return claimed, err
 }
 
-// mortal is an actor that leaves behind whatever an actor can.
+// mortal is an actor that creates every kind of pending work.
 type mortal struct {
 	Lines []string `json:"lines"`
 }
@@ -106,7 +106,7 @@ type mortals struct {
 	work  *actors.EffectType[mortal, string, string]
 }
 
-func defineMortals(w *watched) *mortals {
+func defineMortals(w *hookedStore) *mortals {
 	typ := actors.Define("mortal", func() mortal { return mortal{} })
 	m := &mortals{
 		Type: typ, begin: actors.Message[string, int](typ, "begin"), count: actors.Message[string, int](typ, "count"),
@@ -136,20 +136,19 @@ func defineMortals(w *watched) *mortals {
 	return m
 }
 
-// TestD46_DestroyedAtEveryPoint: an actor with a running turn, messages that are ready and that wait for their time,
-// reminders, a running effect with an outcome, messages to itself and to others, a broadcast and a waiting call ends,
-// by another process, at every named point. Nothing of it is left, nothing brings it back, the waiting call hears of
-// it, and the next message begins a new one.
-func TestD46_DestroyedAtEveryPoint(t *testing.T) {
+// D46: another process destroys an actor at every named point. The actor has a running turn, ready and delayed messages,
+// reminders, a running effect with an outcome, messages to itself and to others, a broadcast and a waiting call. None of its rows
+// remain and nothing recreates it. The waiting call returns ErrActorDestroyed, and the next message creates a new instance.
+func TestD46_DestroyAtAnyPointLeavesNothing(t *testing.T) {
 	points := []string{
 		"in its turn", "before its commit", "after its commit", "before delivery", "after delivery", "before firing reminders", "after firing reminders",
 		"after claiming its effect", "in its effect", "before recording its effect", "after recording its effect",
 	}
 	onEach(t, func(t *testing.T, b *base) {
 		t.Parallel() // it mostly waits
-		world := &watched{}
+		world := &hookedStore{}
 		m := defineMortals(world)
-		other, err := runtime.Open(t.Context(), b.store(t), hurried([]actors.AnyType{m}, m.work.By(func(context.Context, actors.EffectCall[string]) (string, error) { return "", nil })))
+		other, err := runtime.Open(t.Context(), b.store(t), fastConfig([]actors.AnyType{m}, m.work.By(func(context.Context, actors.EffectCall[string]) (string, error) { return "", nil })))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -161,9 +160,9 @@ func TestD46_DestroyedAtEveryPoint(t *testing.T) {
 }
 
 func destroyedAt(t *testing.T, b *base, self actors.Ref[mortal], other *runtime.Runtime, point string) {
-	w := &watched{Store: b.store(t)}
+	w := &hookedStore{Store: b.store(t)}
 	m := defineMortals(w)
-	cfg := hurried([]actors.AnyType{m}, m.work.By(func(_ context.Context, c actors.EffectCall[string]) (string, error) {
+	cfg := fastConfig([]actors.AnyType{m}, m.work.By(func(_ context.Context, c actors.EffectCall[string]) (string, error) {
 		w.reach("in its effect")
 		return c.ID, nil
 	}))
@@ -174,7 +173,7 @@ func destroyedAt(t *testing.T, b *base, self actors.Ref[mortal], other *runtime.
 		t.Fatal(err)
 	}
 	instance := must(store.ReadSnapshot(t.Context(), p.db, key)).Instance
-	must(p.db.Pause(t.Context(), key, true)) // until everything is there
+	must(p.db.Pause(t.Context(), key, true)) // until all messages are stored
 	must(m.begin.Tell(t.Context(), p, m.Ref("self"), "first"))
 	// The call below waits for this message, so it cannot have returned when the point is reached.
 	must(m.count.Tell(t.Context(), p, m.Ref("self"), "later", actors.Available(actors.In(time.Hour))))
@@ -191,7 +190,7 @@ func destroyedAt(t *testing.T, b *base, self actors.Ref[mortal], other *runtime.
 	w.point, w.do = point, func() {
 		existed, err := self.Destroy(context.WithoutCancel(t.Context()), other)
 		if err == nil && !existed {
-			err = errors.New("it was not there")
+			err = errors.New("the actor did not exist")
 		}
 		ended <- err
 	}
@@ -203,7 +202,7 @@ func destroyedAt(t *testing.T, b *base, self actors.Ref[mortal], other *runtime.
 			t.Fatalf("destroy: %v", err)
 		}
 	case <-time.After(20 * time.Second):
-		t.Fatal("the point was not met")
+		t.Fatal("the point was not reached")
 	}
 	if err := <-asked; !errors.Is(err, actors.ErrActorDestroyed) {
 		t.Errorf("the waiting call: %v, want ErrActorDestroyed", err)
@@ -221,9 +220,9 @@ func destroyedAt(t *testing.T, b *base, self actors.Ref[mortal], other *runtime.
 	}
 	snap, err := store.ReadSnapshot(t.Context(), p.db, key)
 	if err != nil || snap.Instance != "" {
-		t.Errorf("it was brought back: %+v, %v", snap, err)
+		t.Errorf("the actor was recreated: %+v, %v", snap, err)
 	}
-	if n, err := m.count.Ask(t.Context(), p, m.Ref("self"), "anew"); err != nil || n != 1 {
+	if n, err := m.count.Ask(t.Context(), p, m.Ref("self"), "new"); err != nil || n != 1 {
 		t.Errorf("the next incarnation has %d lines, %v; want 1", n, err)
 	}
 	if _, err := m.Ref("self").Destroy(t.Context(), p); err != nil {

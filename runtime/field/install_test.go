@@ -23,9 +23,9 @@ import (
 // roleVar, if set, makes the test binary another process: "role database address".
 const roleVar = "LOCKSTEP_FIELD_ROLE"
 
-// roles are what such a process does. It prints what it has to say, a line at a time.
+// roles are the programs that a child process can run. They report to the test by printing lines.
 var roles = map[string]func(d *database, address string) error{
-	"install": installs, "retry": retries, "die": dies, "pause": onDoomed(pauseAsMara), "work": onDoomed(runActors),
+	"install": runInstaller, "retry": runRetrier, "die": runFragile, "pause": onDoomed(pauseAsMara), "work": onDoomed(runActors),
 }
 
 func TestMain(m *testing.M) {
@@ -39,8 +39,8 @@ func TestMain(m *testing.M) {
 	}
 }
 
-// installs opens a database when it is told to, and uses it.
-func installs(d *database, address string) error {
+// runInstaller waits for a line on standard input, then opens the database and enqueues a message.
+func runInstaller(d *database, address string) error {
 	fmt.Println("here")
 	if _, err := bufio.NewReader(os.Stdin).ReadString('\n'); err != nil {
 		return err
@@ -64,14 +64,14 @@ func installs(d *database, address string) error {
 	return err
 }
 
-// child is such a process.
+// child is a process that runs one of the roles.
 type child struct {
 	*exec.Cmd
 	in  io.WriteCloser
 	out *bufio.Reader
 }
 
-// process starts one that ends with the test.
+// process starts a child that is killed when the test ends.
 func (b *base) process(t *testing.T, role string) *child {
 	t.Helper()
 	cmd := exec.Command(os.Args[0])
@@ -95,7 +95,7 @@ func (b *base) process(t *testing.T, role string) *child {
 	return &child{cmd, in, bufio.NewReader(out)}
 }
 
-func (c *child) says() string {
+func (c *child) readLine() string {
 	line, err := c.out.ReadString('\n')
 	if err != nil {
 		return "ended: " + err.Error()
@@ -103,9 +103,9 @@ func (c *child) says() string {
 	return strings.TrimSpace(line)
 }
 
-// TestD40_EightProcessesInstall: eight processes open an empty database at once, and one is killed on the way, anywhere.
-// One installs, the others wait for it, or for the dead one's hold to lapse, and all go on.
-func TestD40_EightProcessesInstall(t *testing.T) {
+// D40: eight processes open an empty database at once, and one is killed at a random moment. One installs the schema. The others
+// wait for it, or for the killed process's lock to expire. All survivors can then use the database.
+func TestD40_ConcurrentInstallSurvivesAKill(t *testing.T) {
 	for _, d := range databases {
 		t.Run(d.name, func(t *testing.T) {
 			for round := range size(t, "rounds", 3, 20) {
@@ -115,7 +115,7 @@ func TestD40_EightProcessesInstall(t *testing.T) {
 					processes = append(processes, b.process(t, "install"))
 				}
 				for _, p := range processes {
-					if got := p.says(); got != "here" {
+					if got := p.readLine(); got != "here" {
 						t.Fatal(got)
 					}
 				}
@@ -129,8 +129,8 @@ func TestD40_EightProcessesInstall(t *testing.T) {
 					t.Fatal(err)
 				}
 				for i, p := range processes {
-					if got := p.says(); got != "done" && i != round%8 {
-						t.Fatalf("round %d, one killed after %v: process %d says %q", round, after, i, got)
+					if got := p.readLine(); got != "done" && i != round%8 {
+						t.Fatalf("round %d, one killed after %v: process %d printed %q", round, after, i, got)
 					}
 				}
 				if took := time.Since(begun); took > 40*time.Second {
@@ -148,11 +148,10 @@ func TestD40_EightProcessesInstall(t *testing.T) {
 	}
 }
 
-// TestD40_OlderBuildIsRefused: a build that is older than the schema is refused in words, before it registers, and
-// changes nothing.
+// D40: a build that is older than the schema gets a descriptive error before it registers, and changes nothing.
 func TestD40_OlderBuildIsRefused(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
-		start(t, b, hurried([]actors.AnyType{defineOrders()}, defineOrders().ship.By(func(context.Context, actors.EffectCall[string]) (string, error) { return "", nil }))).end(t)
+		start(t, b, fastConfig([]actors.AnyType{defineOrders()}, defineOrders().ship.By(func(context.Context, actors.EffectCall[string]) (string, error) { return "", nil }))).end(t)
 		before := catalogue(t, b)
 		b.exec(t, "UPDATE lockstep_schema_migrations SET version = 99 WHERE version = (SELECT v FROM (SELECT max(version) AS v FROM lockstep_schema_migrations) AS newest)")
 		s, err := b.open(t.Context(), b.address)

@@ -17,8 +17,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// retries retries every dead letter that it finds, again and again, until it is killed.
-func retries(d *database, address string) error {
+// runRetrier retries all dead letters in a loop until the process is killed.
+func runRetrier(d *database, address string) error {
 	ctx := context.Background()
 	s, err := d.open(ctx, address)
 	if err != nil {
@@ -45,19 +45,19 @@ func retryAll(ctx context.Context, s store.Store) error {
 	return err
 }
 
-// TestD24_KilledWhileRetrying: processes that retry the same dead letters are killed at any moment. Each dead letter has
-// one replacement in the end, which is one message.
-func TestD24_KilledWhileRetrying(t *testing.T) {
+// D24: processes that retry the same dead letters are killed at random moments. In the end each dead letter has exactly one
+// replacement message.
+func TestD24_KilledRetriesCreateOneReplacement(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		kills, letters := size(t, "processes killed", 6, 60), size(t, "dead letters", 60, 600)
 		w := &writer{t: t, Store: b.store(t)}
 		for i := range letters {
-			w.bury(fmt.Sprint("a", i%7), fmt.Sprint("line ", i))
+			w.deadLetter(fmt.Sprint("a", i%7), fmt.Sprint("line ", i))
 		}
 		for range kills / 2 {
 			one, two := b.process(t, "retry"), b.process(t, "retry")
 			for _, p := range []*child{one, two} {
-				if got := p.says(); got != "here" {
+				if got := p.readLine(); got != "here" {
 					t.Fatal(got)
 				}
 			}
@@ -103,19 +103,19 @@ func defineFragile(executed func()) (*actors.Type[order], *actors.MessageType[or
 	return typ, do
 }
 
-// dies runs a runtime that a message ends.
-func dies(d *database, address string) error {
+// runFragile runs a runtime whose process exits when it handles the fatal message.
+func runFragile(d *database, address string) error {
 	ctx := context.Background()
 	s, err := d.open(ctx, address)
 	if err != nil {
 		return err
 	}
 	typ, _ := defineFragile(func() { fmt.Println("executed") })
-	rt, err := runtime.Open(ctx, s, brief(typ))
+	rt, err := runtime.Open(ctx, s, shortLeaseConfig(typ))
 	if err != nil {
 		return err
 	}
-	go func() { // where there is nothing to die of
+	go func() { // exits if no fatal message arrives
 		time.Sleep(1500 * time.Millisecond)
 		fmt.Println("lived")
 		os.Exit(0)
@@ -123,21 +123,21 @@ func dies(d *database, address string) error {
 	return rt.Run(ctx)
 }
 
-// brief is a configuration whose leases and processes are given up soon.
-func brief(typ actors.AnyType) runtime.Config {
-	cfg := hurried([]actors.AnyType{typ})
+// shortLeaseConfig returns a configuration in which leases and heartbeats expire quickly.
+func shortLeaseConfig(typ actors.AnyType) runtime.Config {
+	cfg := fastConfig([]actors.AnyType{typ})
 	cfg.Lease, cfg.Renew, cfg.Heartbeat, cfg.Stale = 600*time.Millisecond, 100*time.Millisecond, 100*time.Millisecond, 400*time.Millisecond
 	return cfg
 }
 
-// TestD19_MessageThatEndsItsProcess: a message ends each process that runs it, and a supervisor starts the next one. It
-// is executed as often as there are attempts, then it is a dead letter by recovery, and the next message runs.
-func TestD19_MessageThatEndsItsProcess(t *testing.T) {
+// D19: a message kills each process that runs it, and a supervisor starts the next process. The message runs once per allowed
+// attempt. Then recovery makes it a dead letter, and the next message runs.
+func TestD19_MessageThatKillsItsProcessBecomesDeadLetter(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		t.Parallel() // it mostly waits
 		db := b.store(t)
 		typ, do := defineFragile(func() {})
-		rt, err := runtime.Open(t.Context(), db, brief(typ))
+		rt, err := runtime.Open(t.Context(), db, shortLeaseConfig(typ))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -146,13 +146,13 @@ func TestD19_MessageThatEndsItsProcess(t *testing.T) {
 		must(do.Tell(t.Context(), rt, typ.Ref("a"), "next"))
 		executed := 0
 		for starts := range 20 {
-			said := b.process(t, "die").says()
-			if said == "executed" {
+			output := b.process(t, "die").readLine()
+			if output == "executed" {
 				executed++
-			} else if said != "lived" {
-				t.Fatalf("start %d: %s", starts, said)
+			} else if output != "lived" {
+				t.Fatalf("start %d: %s", starts, output)
 			}
-			if m, _, _, err := db.Message(t.Context(), fatal.ID); err == nil && m.Status == store.Dead && said == "lived" {
+			if m, _, _, err := db.Message(t.Context(), fatal.ID); err == nil && m.Status == store.Dead && output == "lived" {
 				break
 			}
 		}

@@ -49,7 +49,7 @@ func defineOrders() *orders {
 	return o
 }
 
-// writer fills a database through the store, as a process that dies in the middle of everything.
+// writer fills a database through the store, like a process that dies with every kind of work unfinished.
 type writer struct {
 	t *testing.T
 	store.Store
@@ -122,8 +122,8 @@ func (w *writer) finish(a *store.ClaimedActor, lines []string, change func(*stor
 	}
 }
 
-// bury gives a message up.
-func (w *writer) bury(actor, line string) string {
+// deadLetter creates a dead letter and returns its id.
+func (w *writer) deadLetter(actor, line string) string {
 	w.t.Helper()
 	a := w.claim(actor, line, nil)
 	f := &store.Failure{Fence: a.Fence, Message: a.Message.ID, Sequence: a.Sequence, Final: true,
@@ -132,16 +132,16 @@ func (w *writer) bury(actor, line string) string {
 	return a.Message.ID
 }
 
-// everything writes one of everything.
-func (w *writer) everything() {
+// writeEverything writes every kind of finished and unfinished work.
+func (w *writer) writeEverything() {
 	ctx := w.t.Context()
 	w.must(w.Register(ctx, store.Process{ID: deadOwner, Kind: "runtime", Host: "old", PID: 1, Metadata: json.RawMessage(`{}`), State: "running"}))
 	w.finish(w.claim("history", "first", func(e *store.Enqueue) { e.Message.IdempotencyKey, e.Message.Fingerprint = "key", "print" }), []string{"first"}, nil)
 	w.finish(w.claim("history", "refused", nil), []string{"first"}, func(c *store.Commit) {
 		c.Status, c.Result, c.State, c.Rejection = store.Rejected, nil, nil, json.RawMessage(`{"code":"closed","message":"it is closed"}`)
 	})
-	w.bury("dead", "given up")
-	again := w.bury("dead", "retried")
+	w.deadLetter("dead", "given up")
+	again := w.deadLetter("dead", "retried")
 	_, _, err := w.Retry(ctx, again, w.id(), 100)
 	w.must(err)
 	for _, line := range []string{"one", "two", "three"} {
@@ -174,7 +174,7 @@ func (w *writer) everything() {
 			c.Sends = append(c.Sends, store.Send{ID: w.id(), To: store.Key{Type: "order", ID: "target"}, Message: m})
 		}
 	})
-	w.finish(w.claim("seen", "news", nil), []string{"news"}, func(c *store.Commit) {
+	w.finish(w.claim("seen", "changed", nil), []string{"changed"}, func(c *store.Commit) {
 		c.Broadcast = &store.Broadcast{ID: w.id(), Actor: actors.Address{Type: "order", ID: "seen"}, Names: []string{"all"}}
 	})
 	w.tell("paused", "held")
@@ -190,7 +190,7 @@ func (w *writer) everything() {
 func TestG31_AnotherProcessFinishesEverything(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		w := &writer{t: t, Store: b.store(t)}
-		w.everything()
+		w.writeEverything()
 		w.must(w.Close())
 		finishEverything(t, b)
 	})
@@ -198,7 +198,7 @@ func TestG31_AnotherProcessFinishesEverything(t *testing.T) {
 
 func finishEverything(t *testing.T, b *base) {
 	o := defineOrders()
-	cfg := hurried([]actors.AnyType{o}, o.ship.By(func(_ context.Context, c actors.EffectCall[string]) (string, error) {
+	cfg := fastConfig([]actors.AnyType{o}, o.ship.By(func(_ context.Context, c actors.EffectCall[string]) (string, error) {
 		if c.In == "lost" {
 			return "", actors.Reject("lost", "it was lost on the way")
 		}
@@ -229,15 +229,15 @@ func finishEverything(t *testing.T, b *base) {
 	expect("paused")
 	eventually(t, "the broadcast is taken up", 30*time.Second, func() bool { return b.number(t, "SELECT count(*) FROM lockstep_broadcasts") == 0 })
 	eventually(t, "the history of the destroyed actor is gone", 20*time.Second, func() bool { return b.number(t, "SELECT count(*) FROM lockstep_tombstones") == 0 })
-	operated(t, b, o, p)
+	checkRemainingWork(t, b, o, p)
 }
 
-// operated does what an operator and callers do with what is left.
-func operated(t *testing.T, b *base, o *orders, p *process) {
+// checkRemainingWork checks that operators and callers can use the remaining keys, dead letters and actors.
+func checkRemainingWork(t *testing.T, b *base, o *orders, p *process) {
 	ctx := t.Context()
-	alarms := b.number(t, "SELECT count(*) FROM lockstep_reminders")
-	if alarms != 1 {
-		t.Errorf("%d reminders are left, want the daily one", alarms)
+	reminders := b.number(t, "SELECT count(*) FROM lockstep_reminders")
+	if reminders != 1 {
+		t.Errorf("%d reminders are left, want the daily one", reminders)
 	}
 	_, err := o.add.Ask(ctx, p, o.Ref("history"), "another", actors.IdempotencyKey("key"))
 	if conflict, ok := errors.AsType[*actors.IdempotencyConflict](err); !ok || conflict.Differs == "" {
@@ -264,11 +264,11 @@ func operated(t *testing.T, b *base, o *orders, p *process) {
 	if n, err := o.add.Ask(ctx, p, o.Ref("paused"), "after"); n != 2 || err != nil {
 		t.Errorf("the resumed actor has %d lines, %v; want 2", n, err)
 	}
-	if n, err := o.add.Ask(ctx, p, o.Ref("destroyed"), "anew"); n != 1 || err != nil {
+	if n, err := o.add.Ask(ctx, p, o.Ref("destroyed"), "new"); n != 1 || err != nil {
 		t.Errorf("the destroyed actor has %d lines, %v; want 1", n, err)
 	}
 	m, waiting, outcome, err := p.db.Message(ctx, b.text(t, "SELECT id FROM lockstep_messages WHERE status = 'live'"))
 	if err != nil || outcome != store.Done || m.ActorID != "delayed" || waiting == "" {
-		t.Errorf("what waits for its time is %+v (%s), %s, %v", m, waiting, outcome, err)
+		t.Errorf("the delayed message is %+v (%s), %s, %v", m, waiting, outcome, err)
 	}
 }

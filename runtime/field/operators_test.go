@@ -55,7 +55,7 @@ func defineNotes(broken bool) (*actors.MessageType[order, string, int], runtime.
 		o.Lines = append(o.Lines, line)
 		return len(o.Lines), nil
 	})
-	cfg := brief(typ)
+	cfg := shortLeaseConfig(typ)
 	cfg.Attempts, cfg.Lease, cfg.Stale, cfg.Logger = 1000, time.Second, time.Second, slog.New(slog.DiscardHandler)
 	return add, cfg
 }
@@ -79,8 +79,8 @@ func pauseAsMara(ctx context.Context, rt *runtime.Runtime) error {
 
 func TestO6_KillBetweenEntryAndActionLeavesAnUnknownOutcome(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
-		if said := b.process(t, "pause").says(); said != "killed" {
-			t.Fatal(said)
+		if output := b.process(t, "pause").readLine(); output != "killed" {
+			t.Fatal(output)
 		}
 		_, cfg := defineNotes(false)
 		log := must(start(t, b, cfg).Admin().Audit(t.Context(), runtime.AuditSelection{}))
@@ -102,20 +102,20 @@ func TestO9_RetryOfManyKeepsOrderThroughKills(t *testing.T) {
 			lines[id] = append(lines[id], fmt.Sprint(i))
 			must(add.Tell(t.Context(), broken, add.Type().Ref(id), fmt.Sprint(i)))
 		}
-		b.atRest(t, time.Minute)
+		b.waitUntilDrained(t, time.Minute)
 		broken.end(t)
 
 		operator := must(runtime.Open(t.Context(), broken.db, cfg))
 		retry := must(operator.Admin().StartRetry(t.Context(), runtime.RetryPlan{PerSecond: 25}))
 		operator.Close()
 		for range kills {
-			if said := b.process(t, "work").says(); said != "killed" {
-				t.Fatal(said)
+			if output := b.process(t, "work").readLine(); output != "killed" {
+				t.Fatal(output)
 			}
 		}
 		add, cfg = defineNotes(false)
 		last := start(t, b, cfg)
-		b.atRest(t, time.Minute)
+		b.waitUntilDrained(t, time.Minute)
 		if r, _, err := last.Admin().BulkRetry(t.Context(), retry.ID); err != nil || r.Status != runtime.BulkDone || r.Retried != letters {
 			t.Errorf("%+v, %v, want %d retried", r, err, letters)
 		}

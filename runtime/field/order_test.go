@@ -16,7 +16,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// severed is a store whose process has died, as far as its database can tell: nothing more reaches it.
+// severed is a store that simulates the death of its process: once dead is set, its flushes and heartbeats fail.
 type severed struct {
 	store.Store
 	dead atomic.Bool
@@ -52,12 +52,12 @@ func (s *severed) Leave(ctx context.Context, id string) (store.Recovered, error)
 	return s.Store.Leave(ctx, id)
 }
 
-// TestD25_ARetryingHeadHoldsTheTail: the first message fails twice, the second was available earlier, the third is due
-// later; two processes of two workers each are at it, and the one that runs the first attempt dies in the middle of it.
-// The attempts are 1, 1, 1, 2, where the killed one counts; the third holds those behind it until it is due.
-func TestD25_ARetryingHeadHoldsTheTail(t *testing.T) {
+// D25: the first message fails twice, the second was available earlier, and the third is due later. Two processes run two workers
+// each, and the process that runs the first attempt dies during it. The messages run in the order 1, 1, 1, 2, and the killed
+// attempt counts. The third message blocks those behind it until it is due.
+func TestD25_RetryingHeadBlocksLaterMessages(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
-		const later = 6 * time.Second // an hour as stated, waited for
+		const later = 6 * time.Second // the field case states an hour, but this test waits in real time
 		var mu sync.Mutex
 		var runs []string
 		var victim atomic.Pointer[severed]
@@ -80,7 +80,7 @@ func TestD25_ARetryingHeadHoldsTheTail(t *testing.T) {
 			s.Lines = append(s.Lines, line)
 			return len(s.Lines), nil
 		})
-		cfg := hurried([]actors.AnyType{typ})
+		cfg := fastConfig([]actors.AnyType{typ})
 		cfg.Workers, cfg.Lease, cfg.Renew = 2, 1500*time.Millisecond, 300*time.Millisecond
 		cfg.Stale, cfg.Shutdown = 1500*time.Millisecond, 100*time.Millisecond
 		cfg.Backoff = func(int) time.Duration { return time.Second }
@@ -126,14 +126,14 @@ func TestD25_ARetryingHeadHoldsTheTail(t *testing.T) {
 			t.Errorf("executions %s", got)
 		}
 		if n := len(before()); n > 4 && time.Since(begun) < later {
-			t.Errorf("behind a message that is not due ran %v", before()[4:])
+			t.Errorf("%v ran behind a message that is not due", before()[4:])
 		}
 		long, cancel := context.WithTimeout(t.Context(), later+20*time.Second)
 		defer cancel()
 		if n, err := do.Wait(long, other, third); n != 3 || err != nil {
 			t.Errorf("the third message: %d, %v", n, err)
 		}
-		b.atRest(t, 20*time.Second)
+		b.waitUntilDrained(t, 20*time.Second)
 		if got := strings.Join(before(), " "); got != "1/1 1/2 1/3 2/1 3/1 4/1 5/1" {
 			t.Errorf("executions %s", got)
 		}

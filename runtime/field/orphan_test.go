@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// TestD33_DestroyLeavesNoOrphan: an actor that owns one of everything is destroyed and its history swept. No table has a
-// row of it left: what goes is deleted by name, since no foreign key is relied on (SQLite's are off, on every connection).
+// D33: after an actor with every kind of row is destroyed and its history is swept, no table has a row of it. The store deletes
+// from each table explicitly and relies on no foreign key (SQLite's are off on every connection).
 func TestD33_DestroyLeavesNoOrphan(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		s := b.store(t)
@@ -56,7 +56,7 @@ func TestD33_DestroyLeavesNoOrphan(t *testing.T) {
 		}
 		for table, column := range tables {
 			if rows(table, column) == 0 {
-				t.Errorf("it owns nothing in %s: nothing is shown", table)
+				t.Errorf("the actor has no row in %s before it is destroyed", table)
 			}
 		}
 		if d, err := s.Destroy(t.Context(), store.Key{Type: "cart", ID: "a"}); err != nil || !d.Existed {

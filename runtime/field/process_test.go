@@ -11,8 +11,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// hurried is a runtime's configuration under which much happens in a second.
-func hurried(types []actors.AnyType, effects ...actors.Executor) runtime.Config {
+// fastConfig returns a configuration with short intervals.
+func fastConfig(types []actors.AnyType, effects ...actors.Executor) runtime.Config {
 	return runtime.Config{
 		Types: types, Effects: effects, Policy: actors.InsecureAllowAll(),
 		Lease: 5 * time.Second, Renew: time.Second, Idle: 500 * time.Millisecond, Heartbeat: 500 * time.Millisecond, Stale: 5 * time.Second,
@@ -21,7 +21,7 @@ func hurried(types []actors.AnyType, effects ...actors.Executor) runtime.Config 
 	}
 }
 
-// process is a running runtime, as a process of its own would have it.
+// process is a running runtime that stands for a separate process.
 type process struct {
 	*runtime.Runtime
 	db    store.Store
@@ -30,7 +30,7 @@ type process struct {
 	once  sync.Once
 }
 
-// start opens a runtime on a store of its own and runs it until it is ended, or the test is.
+// start opens a runtime on its own store and runs it until end is called or the test ends.
 func start(t *testing.T, b *base, cfg runtime.Config) *process {
 	t.Helper()
 	return startOn(t, b.store(t), cfg)
@@ -67,20 +67,20 @@ func (p *process) end(t *testing.T) {
 }
 
 // eventually waits on the real clock: these processes share a database server, not a bubble.
-func eventually(t *testing.T, what string, within time.Duration, true func() bool) {
+func eventually(t *testing.T, what string, within time.Duration, done func() bool) {
 	t.Helper()
-	for end := time.Now().Add(within); !true(); time.Sleep(20 * time.Millisecond) {
+	for end := time.Now().Add(within); !done(); time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(end) {
 			t.Fatalf("%s: not after %v", what, within)
 		}
 	}
 }
 
-// atRest waits until nothing waits in any mailbox or outbox.
-func (b *base) atRest(t *testing.T, within time.Duration) {
+// waitUntilDrained waits until no mailbox or outbox has pending work.
+func (b *base) waitUntilDrained(t *testing.T, within time.Duration) {
 	t.Helper()
 	const waiting = `SELECT (SELECT count(*) FROM lockstep_instances WHERE head_sequence <> next_sequence) +
 		(SELECT count(*) FROM lockstep_sends) + (SELECT count(*) FROM lockstep_effects WHERE state = 'pending') +
 		(SELECT count(*) FROM lockstep_reminders)`
-	eventually(t, "everything is at rest", within, func() bool { return b.number(t, waiting) == 0 })
+	eventually(t, "no work is pending", within, func() bool { return b.number(t, waiting) == 0 })
 }

@@ -27,11 +27,10 @@ type switchable struct {
 	readOnly func(on bool)
 }
 
-// TestD39_ReadOnlyUnderLoad: a database that becomes read-only under load, and takes writes again after a while. The
-// program's health says so, reading goes on, and afterwards everything goes on by itself: every call is answered, no
-// attempt was used, and nothing was given up. On PostgreSQL and SQLite only new connections see the change, so that
-// going on means that the old ones were given up.
-func TestD39_ReadOnlyUnderLoad(t *testing.T) {
+// D39: a database becomes read-only under load and writable again after a while. The doctor reports this, and reads keep working.
+// Afterwards the runtime recovers by itself: every call is answered, no attempt was used, and there are no dead letters. On
+// PostgreSQL and SQLite only new connections see the change, so the recovery shows that the old ones were replaced.
+func TestD39_RuntimeRecoversFromReadOnlyDatabase(t *testing.T) {
 	for _, d := range databases {
 		t.Run(d.name, func(t *testing.T) {
 			t.Parallel() // it mostly waits
@@ -61,7 +60,7 @@ func readOnlyUnderLoad(t *testing.T, s *switchable) {
 		o.ship.Emit(t, line)
 		return len(s.Lines), nil
 	})
-	cfg := hurried([]actors.AnyType{o}, o.ship.By(func(_ context.Context, c actors.EffectCall[string]) (string, error) { return c.ID, nil }))
+	cfg := fastConfig([]actors.AnyType{o}, o.ship.By(func(_ context.Context, c actors.EffectCall[string]) (string, error) { return c.ID, nil }))
 	cfg.Lease, cfg.AskTimeout, cfg.Stale = lasts+10*time.Second, lasts+30*time.Second, lasts+20*time.Second
 	p := startOn(t, s.db, cfg)
 	inFlight, err := slow.Tell(t.Context(), p, o.Ref("slow"), "in flight")
@@ -87,19 +86,19 @@ func readOnlyUnderLoad(t *testing.T, s *switchable) {
 	s.readOnly(true)
 	begun := time.Now()
 	close(hold) // a turn ends while its commit cannot be written
-	eventually(t, "the health says that it is not writable", 10*time.Second, func() bool { return strings.Contains(writeCheck(t, p), "not writable") })
+	eventually(t, "the doctor reports that the database is not writable", 10*time.Second, func() bool { return strings.Contains(writeCheck(t, p), "not writable") })
 	if _, err := o.Ref("a0").Snapshot(t.Context(), p); err != nil {
 		t.Errorf("reading from a read-only database: %v", err)
 	}
 	time.Sleep(time.Until(begun.Add(lasts)))
 	s.readOnly(false)
-	eventually(t, "the health says that it is writable", 20*time.Second, func() bool { return strings.HasPrefix(writeCheck(t, p), string(runtime.Pass)) })
+	eventually(t, "the doctor reports that the database is writable", 20*time.Second, func() bool { return strings.HasPrefix(writeCheck(t, p), string(runtime.Pass)) })
 	if n, err := slow.Wait(t.Context(), p, inFlight); n != 1 || err != nil {
 		t.Errorf("the turn in flight: %d, %v", n, err)
 	}
 	stop()
 	callers.Wait()
-	s.atRest(t, 20*time.Second)
+	s.waitUntilDrained(t, 20*time.Second)
 	for c, n := range answered {
 		got, err := o.Ref(fmt.Sprint("a", c)).Snapshot(t.Context(), p)
 		if err != nil || len(got.Lines) != 2*n || n < 2 { // each line, and that it was shipped
@@ -114,7 +113,7 @@ func readOnlyUnderLoad(t *testing.T, s *switchable) {
 	}
 }
 
-// writeCheck is what the doctor says of writing.
+// writeCheck returns the result of the doctor's write check.
 func writeCheck(t *testing.T, p *process) string {
 	t.Helper()
 	report, err := p.Admin().Doctor(t.Context())
@@ -134,7 +133,7 @@ func switchablePostgres(t *testing.T) *switchable {
 	return &switchable{b, b.store(t), func(on bool) {
 		name := b.text(t, "SELECT current_database()")
 		b.exec(t, fmt.Sprintf("BEGIN READ WRITE; ALTER DATABASE %s SET default_transaction_read_only = %t; COMMIT", name, on))
-		if on { // those that are there would go on writing; on the way back they stay read-only until they are given up
+		if on { // existing connections would stay writable; their successors stay read-only until the store replaces them
 			b.exec(t, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()")
 		}
 	}}
@@ -143,7 +142,7 @@ func switchablePostgres(t *testing.T) *switchable {
 func switchableMySQL(t *testing.T) *switchable {
 	b := newBase(t, find("mysql"))
 	b.store(t)
-	// The setting is the whole server's: tests of other packages with ordinary users have to wait.
+	// The setting applies to the whole server, so tests of other packages with ordinary users have to wait.
 	one, err := b.sql.Conn(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -160,7 +159,7 @@ func switchableMySQL(t *testing.T) *switchable {
 	for _, text := range []string{"CREATE USER " + cfg.User + " IDENTIFIED BY 'secret'",
 		"GRANT SELECT, INSERT, UPDATE, DELETE ON " + cfg.DBName + ".* TO " + cfg.User} {
 		if _, err := b.sql.Exec(text); err != nil {
-			t.Skipf("the tests' user may not make others: %v", err)
+			t.Skipf("the test user cannot create users: %v", err)
 		}
 	}
 	t.Cleanup(func() {
@@ -180,11 +179,11 @@ func switchableMySQL(t *testing.T) *switchable {
 	return &switchable{b, db, func(on bool) { b.exec(t, fmt.Sprintf("SET GLOBAL read_only = %t", on)) }}
 }
 
-// switchableFile takes the right to write from the file and its folder. Who is root may write all the same: then the
-// test runs once more, in a process of nobody.
+// switchableFile returns a database that is switched by the write permissions of its file and folder. Root ignores permissions, so
+// for root it runs the test again as an unprivileged user and returns nil.
 func switchableFile(t *testing.T) *switchable {
 	if os.Getuid() == 0 {
-		asNobody(t)
+		runUnprivileged(t)
 		return nil
 	}
 	b := newBase(t, find("sqlite"))
@@ -214,7 +213,7 @@ func switchableFile(t *testing.T) *switchable {
 			return
 		}
 		chmod(0o400, 0o500)
-		// What is open stays writable by the file's permissions: the open connection is told.
+		// Permissions do not affect a file that is already open, so the open connection needs a pragma.
 		err := db.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
 			_, err := tx.ExecContext(ctx, "PRAGMA query_only = ON")
 			return err

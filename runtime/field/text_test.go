@@ -14,20 +14,20 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// jar keeps anything, if JSON can.
+// jar holds any JSON value.
 type jar struct {
 	Content any `json:"content"`
 }
 
-// unholdable are values that some database would refuse, cut or change.
-var unholdable = map[string]any{
+// unstorable are values that some database would refuse, cut or change.
+var unstorable = map[string]any{
 	"NUL": "a\x00b", "not UTF-8": "\xff", "lone surrogate": json.RawMessage(`"\ud800"`), "escaped NUL": json.RawMessage(`"\u0000"`),
 }
 
-// TestD04_TextTheDatabaseCannotHold: as an argument it is refused with nothing written; as a state, a result or an
-// effect's result it is a failed attempt that ends as a dead letter, of which the caller hears at once; in the text of
-// an error or a panic it is stored in a cleaned form. Nothing is left claimed.
-func TestD04_TextTheDatabaseCannotHold(t *testing.T) {
+// D04: text that a database cannot store is refused as an argument, and nothing is written. In a state, a result or an effect's
+// result it fails the attempt. A failed message becomes a dead letter, and its caller gets the error at once. In an error or a
+// panic the text is sanitized and stored. No message stays claimed.
+func TestD04_UnstorableTextIsRefusedOrSanitized(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
 		typ := actors.Define("jar", func() jar { return jar{} })
 		take := actors.Message[any, any](typ, "take")
@@ -35,16 +35,16 @@ func TestD04_TextTheDatabaseCannotHold(t *testing.T) {
 		act := actors.Effect[string, any](typ, "act")
 		failed := actors.Message[actors.Failed[string], actors.None](typ, "failed")
 		take.Handle(func(*jar, *actors.Turn[jar], any) (any, error) { return nil, nil })
-		heard := make(chan string, 100)
+		failures := make(chan string, 100)
 		failed.Handle(func(_ *jar, _ *actors.Turn[jar], f actors.Failed[string]) (actors.None, error) {
-			heard <- f.Args
+			failures <- f.Args
 			return actors.None{}, nil
 		})
 		act.Failed(failed)
 		act.MaxAttempts(2)
 		split := func(in string) (place string, value any) {
 			place, name, _ := strings.Cut(in, " of ")
-			return place, unholdable[name]
+			return place, unstorable[name]
 		}
 		put.Handle(func(s *jar, turn *actors.Turn[jar], in string) (any, error) {
 			place, value := split(in)
@@ -64,7 +64,7 @@ func TestD04_TextTheDatabaseCannotHold(t *testing.T) {
 			}
 			return nil, nil
 		})
-		cfg := hurried([]actors.AnyType{typ}, act.By(func(_ context.Context, c actors.EffectCall[string]) (any, error) {
+		cfg := fastConfig([]actors.AnyType{typ}, act.By(func(_ context.Context, c actors.EffectCall[string]) (any, error) {
 			switch place, value := split(c.In); place {
 			case "effect's error":
 				return nil, errors.New("\x00\xff")
@@ -77,7 +77,7 @@ func TestD04_TextTheDatabaseCannotHold(t *testing.T) {
 		cfg.Attempts = 2
 		p := start(t, b, cfg)
 		ctx, ref := t.Context(), typ.Ref("a")
-		for name, value := range unholdable {
+		for name, value := range unstorable {
 			_, err := take.Ask(ctx, p, ref, value)
 			if _, ok := errors.AsType[*actors.InvalidDocument](err); !ok {
 				t.Errorf("%s as an argument: %v", name, err)
@@ -86,14 +86,14 @@ func TestD04_TextTheDatabaseCannotHold(t *testing.T) {
 		if n := b.number(t, "SELECT count(*) FROM lockstep_messages"); n != 0 {
 			t.Errorf("%d messages are stored", n)
 		}
-		letters, told := 0, 0
-		for name := range unholdable {
+		letters, effects := 0, 0
+		for name := range unstorable {
 			for _, place := range []string{"state", "result", "error", "panic", "effect", "effect's error", "effect's panic"} {
 				in := place + " of " + name
 				begun := time.Now()
 				_, err := put.Ask(ctx, p, ref, in)
 				if strings.HasPrefix(place, "effect") {
-					if told++; err != nil {
+					if effects++; err != nil {
 						t.Errorf("%s: %v", in, err)
 					}
 				} else if _, ok := errors.AsType[*actors.MessageFailed](err); !ok {
@@ -102,28 +102,28 @@ func TestD04_TextTheDatabaseCannotHold(t *testing.T) {
 					letters++
 				}
 				if took := time.Since(begun); took > 4*time.Second {
-					t.Errorf("%s: the caller heard of it after %v", in, took)
+					t.Errorf("%s: the caller got the result after %v", in, took)
 				}
 				if _, err := put.Ask(ctx, p, ref, "after "+in); err != nil {
 					t.Errorf("the message after %s: %v", in, err)
 				}
 			}
 		}
-		for range told {
+		for range effects {
 			select {
-			case <-heard:
+			case <-failures:
 			case <-time.After(20 * time.Second):
-				t.Fatal("the actor has not heard of each effect's failure")
+				t.Fatal("the actor was not notified of each effect's failure")
 			}
 		}
 		wantLetters(t, b, letters)
 	})
 }
 
-// wantLetters compares what a database at rest holds with so many messages that have failed for good.
+// wantLetters waits until the mailboxes are empty, then checks the number, texts and attempts of the dead letters.
 func wantLetters(t *testing.T, b *base, letters int) {
 	t.Helper()
-	b.atRestBut(t, 20*time.Second)
+	b.waitForEmptyMailboxes(t, 20*time.Second)
 	if n := b.number(t, "SELECT count(*) FROM lockstep_dead_letters"); n != letters {
 		t.Errorf("%d dead letters, want %d", n, letters)
 	}
@@ -139,28 +139,27 @@ func wantLetters(t *testing.T, b *base, letters int) {
 	}
 }
 
-// atRestBut waits until nothing waits in a mailbox, whatever became of effects.
-func (b *base) atRestBut(t *testing.T, within time.Duration) {
+// waitForEmptyMailboxes waits until all mailboxes are empty. It ignores effects.
+func (b *base) waitForEmptyMailboxes(t *testing.T, within time.Duration) {
 	t.Helper()
 	eventually(t, "the mailboxes are empty", within, func() bool {
 		return b.number(t, "SELECT count(*) FROM lockstep_instances WHERE head_sequence <> next_sequence") == 0
 	})
 }
 
-// lookalikes are different to us and the same to some collation.
+// lookalikes are distinct strings that some collations treat as equal.
 var lookalikes = []string{"a", "A", "a ", "é", "e\u0301", "e", "ß", "s", "😀", "🍺", "a\u00a0"}
 
-// TestD01_LookalikesEverywhere: ids, idempotency keys and reminder keys that some collation takes for one another are as
-// many rows on each database as there are names, also where the database's default character set is latin1. Names of
-// effects are identifiers of ASCII and can differ by case.
-func TestD01_LookalikesEverywhere(t *testing.T) {
+// D01: ids, idempotency keys and reminder keys that some collations treat as equal get separate rows on each database, even if its
+// default character set is latin1. Effect names are ASCII identifiers and are case-sensitive.
+func TestD01_LookalikeNamesStayDistinct(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
-		if b.name == "mysql" { // tables that are made from now on would be of latin1
+		if b.name == "mysql" { // new tables default to latin1
 			b.exec(t, "ALTER DATABASE CHARACTER SET latin1")
 		}
 		typ := actors.Define("jar", func() jar { return jar{} })
 		put := actors.Message[string, int](typ, "put")
-		alarm := actors.Message[string, int](typ, "alarm")
+		remind := actors.Message[string, int](typ, "remind")
 		effects := map[string]*actors.EffectType[jar, string, string]{}
 		var performed atomic.Int64
 		var executors []actors.Executor
@@ -175,16 +174,16 @@ func TestD01_LookalikesEverywhere(t *testing.T) {
 				return "", nil
 			}))
 		}
-		alarm.Handle(func(*jar, *actors.Turn[jar], string) (int, error) { return 0, nil })
+		remind.Handle(func(*jar, *actors.Turn[jar], string) (int, error) { return 0, nil })
 		put.Handle(func(s *jar, turn *actors.Turn[jar], in string) (int, error) {
-			alarm.Schedule(turn, actors.In(time.Hour), in, actors.Key(in))
+			remind.Schedule(turn, actors.In(time.Hour), in, actors.Key(in))
 			for name, e := range effects {
 				e.Emit(turn, name)
 			}
 			s.Content = in
 			return int(turn.Sequence()), nil
 		})
-		p := start(t, b, hurried([]actors.AnyType{typ}, executors...))
+		p := start(t, b, fastConfig([]actors.AnyType{typ}, executors...))
 		for i, name := range lookalikes {
 			if n, err := put.Ask(t.Context(), p, typ.Ref(name), name); n != 1 || err != nil {
 				t.Errorf("%q: sequence %d, %v", name, n, err)

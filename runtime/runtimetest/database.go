@@ -19,7 +19,7 @@ func addressOf(a Actor) actors.Address {
 	return actors.Address{Type: typ, ID: id}
 }
 
-// Snapshot is an actor's committed state as the database has it: the fresh state where it has none. No policy is asked;
+// Snapshot returns an actor's committed state from the database, or the fresh state if it has none. No policy is asked;
 // actors.Ref has a Snapshot that does.
 func Snapshot[S any](t testing.TB, rt *Runtime, ref actors.Ref[S]) S {
 	t.Helper()
@@ -35,7 +35,7 @@ func Snapshot[S any](t testing.TB, rt *Runtime, ref actors.Ref[S]) S {
 	return *state.(*S)
 }
 
-// Pending is how many unfinished messages an actor has, those included that wait for their time or for another attempt.
+// Pending returns the number of an actor's unfinished messages, including those that wait for their time or for another attempt.
 func (rt *Runtime) Pending(t testing.TB, actor Actor) int {
 	t.Helper()
 	a := addressOf(actor)
@@ -49,7 +49,7 @@ func (rt *Runtime) Pending(t testing.TB, actor Actor) int {
 	return list[0].Pending
 }
 
-// MailboxEmpty drains and fails the test where the actor has an unfinished message.
+// MailboxEmpty drains and fails the test if the actor has an unfinished message.
 func (rt *Runtime) MailboxEmpty(t testing.TB, actor Actor) {
 	t.Helper()
 	rt.Drain(t)
@@ -59,7 +59,7 @@ func (rt *Runtime) MailboxEmpty(t testing.TB, actor Actor) {
 	}
 }
 
-// Reminders is an actor's schedule: the reminders that are still to come, with their next time.
+// Reminders returns an actor's pending reminders, with their next time.
 func (rt *Runtime) Reminders(t testing.TB, actor Actor) []actors.Reminder {
 	t.Helper()
 	a := addressOf(actor)
@@ -70,14 +70,14 @@ func (rt *Runtime) Reminders(t testing.TB, actor Actor) []actors.Reminder {
 	if snap.Instance == "" {
 		return nil
 	}
-	alarms, err := rt.DB.RemindersOf(context.Background(), snap.Instance)
+	reminders, err := rt.DB.RemindersOf(context.Background(), snap.Instance)
 	if err != nil {
 		t.Fatalf("read the schedule of %s/%s: %v", a.Type, a.ID, err)
 	}
-	return alarms
+	return reminders
 }
 
-// DeadLetters are the messages that were given up, the newest first, with error texts and arguments. No policy is asked.
+// DeadLetters returns the messages that were given up, the newest first, with error texts and arguments. No policy is asked.
 func (rt *Runtime) DeadLetters(t testing.TB) (letters []runtime.DeadLetter) {
 	t.Helper()
 	stored, err := rt.DB.DeadLetters(context.Background(), runtime.MaxAdminList)
@@ -95,7 +95,7 @@ func (rt *Runtime) DeadLetters(t testing.TB) (letters []runtime.DeadLetter) {
 	return letters
 }
 
-// NoDeadLetters drains and fails the test where a message was given up, with each one's error.
+// NoDeadLetters drains and fails the test if a message was given up, with each one's error.
 func (rt *Runtime) NoDeadLetters(t testing.TB) {
 	t.Helper()
 	rt.Drain(t)

@@ -13,9 +13,9 @@
 //		})
 //	}
 //
-// A test says what happens (the messages of the application's own handles, Advance), lets it come to rest (Drain) and looks
-// at what the database has (Snapshot, Reminders, DeadLetters, MailboxEmpty). What the program would do to the world outside is
-// staged: effects that Config.Effects does not perform wait for the test to answer them.
+// A test sends messages with the application's handles, moves time (Advance), waits until the runtime is idle (Drain) and
+// checks the database (Snapshot, Reminders, DeadLetters, MailboxEmpty). Effects without an executor in Config.Effects are
+// staged: they wait for the test to answer them.
 //
 //	call := runtimetest.Staged(rt, Charge).One(t) // the order asked for this
 //	if call.In.Amount != total { … }
@@ -32,20 +32,20 @@
 // Tests that need a real socket, browser or process cannot run in a bubble. There, too, Advance moves the database's
 // clock, and Drain waits.
 //
-// An hour of a bubble takes a quarter of a second, since a runtime polls all the while. Tests in which days pass may set
+// An hour of a bubble takes a quarter of a second, since a runtime polls continuously. Tests in which days pass may set
 // Config.SingleOwner, which asks the database nothing while nothing is due.
 //
 // # Concurrency
 //
-// Drain and what drains are for one goroutine at a time, in a bubble one of the bubble's; the rest may be called by
-// several.
+// Only one goroutine at a time may call Drain or a method that drains. In a bubble, it must belong to the bubble. All other
+// methods are safe for concurrent use.
 //
 // # Errors
 //
-// Everything that takes a testing.TB ends the test where the database or the runtime fails.
+// Everything that takes a testing.TB ends the test if the database or the runtime fails.
 //
 // # Lifecycle
 //
-// What Open starts ends with the test, before the test is over: the runtime stops, its turns in flight end, staged effects
-// are given back, and the database is gone.
+// Open registers a cleanup with the test. It stops the runtime, waits for running turns, releases staged effects and closes
+// the database.
 package runtimetest

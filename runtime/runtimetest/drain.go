@@ -11,16 +11,16 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
-// patience is how long Drain waits, in a bubble by the bubble's clock, while no turn ends.
-const patience = 10 * time.Second
+// drainTimeout is how long Drain waits, in a bubble by the bubble's clock, while no turn ends.
+const drainTimeout = 10 * time.Second
 
 // Drain returns when nothing is due any more: every message, message between actors, reminder, effect and outcome that is
 // due now has had its turn, and so has whatever followed from it. What is due later stays: see Advance. An effect that is
 // staged counts as due until it waits for the test, and no longer.
 //
-// It fails the test where that does not come to pass: where more than 5,000 turns follow from each other, or where for
-// ten seconds nothing ends and something is due, which the failure names. In a bubble no time passes, except where a turn
-// or an effect itself sleeps, or where only a poll or another attempt at an activation finds what is due.
+// Drain fails the test if 5,000 turns follow from each other, or if work is due and no turn ends for ten seconds. The
+// failure names that work. In a bubble no time passes, unless a turn or an effect sleeps, or the work is only found by a
+// poll or by another attempt at an activation.
 func (rt *Runtime) Drain(t testing.TB) {
 	t.Helper()
 	if err := rt.drain(context.Background()); err != nil {
@@ -39,25 +39,25 @@ func (rt *Runtime) drain(ctx context.Context) error {
 		if rt.bubble {
 			synctest.Wait()
 		}
-		if err := rt.fuse.blew(); err != nil {
+		if err := rt.fuse.reportError(); err != nil {
 			return err
 		}
-		moving, err := rt.moving(ctx)
-		if err != nil || moving == "" {
+		work, err := rt.describeWork(ctx)
+		if err != nil || work == "" {
 			return err
 		}
 		if now := rt.fuse.progress(); now != progress {
 			begun, progress = time.Now(), now
 		}
-		if time.Since(begun) >= patience {
-			return fmt.Errorf("for %v nothing ends, and there is still %s%s%s", patience, moving, rt.busy(ctx), rt.fuse.clues())
+		if time.Since(begun) >= drainTimeout {
+			return fmt.Errorf("for %v nothing ends, and there is still %s%s%s", drainTimeout, work, rt.describeMailboxes(ctx), rt.fuse.diagnostics())
 		}
 		time.Sleep(pause)
 	}
 }
 
-// moving says what is due or under way, by the database; "" is nothing.
-func (rt *Runtime) moving(ctx context.Context) (string, error) {
+// describeWork describes the work that is due or running. It returns "" if there is none.
+func (rt *Runtime) describeWork(ctx context.Context) (string, error) {
 	_, claims := rt.work.busy()
 	c, err := rt.DB.Count(ctx, runtime.MaxCount)
 	if err != nil {
@@ -65,7 +65,7 @@ func (rt *Runtime) moving(ctx context.Context) (string, error) {
 	}
 	performing, now := rt.work.busy()
 	if claims != now {
-		performing = max(performing, 1) // between the two it was neither due nor under way
+		performing = max(performing, 1) // an effect that was claimed between the two reads may be in neither count
 	}
 	var parts []string
 	for _, part := range []struct {
@@ -82,8 +82,8 @@ func (rt *Runtime) moving(ctx context.Context) (string, error) {
 	return strings.Join(parts, ", "), nil
 }
 
-// busy names the actors with unfinished messages, a line each.
-func (rt *Runtime) busy(ctx context.Context) (text string) {
+// describeMailboxes names the actors with unfinished messages, a line each.
+func (rt *Runtime) describeMailboxes(ctx context.Context) (text string) {
 	const most = 10
 	named := 0
 	for _, typ := range rt.types {
@@ -107,13 +107,13 @@ func (rt *Runtime) busy(ctx context.Context) (text string) {
 	return text
 }
 
-// Advance lets time pass and everything that is due within it happen, in the order in which it becomes due, and drains. In
+// Advance moves time forward by d, runs the work that becomes due in order, and drains. In
 // a bubble that is time.Sleep and Drain. Elsewhere the database's clock is moved, from one due time to the next: t.Now(),
 // reminders, delays and retries go by it, while time.Now(), deadlines and Config.Idle go by the real one.
 func (rt *Runtime) Advance(t testing.TB, d time.Duration) {
 	t.Helper()
 	if d < 0 {
-		t.Fatalf("advance by %v: time passes in one direction", d)
+		t.Fatalf("advance by %v: the duration must not be negative", d)
 	}
 	if rt.bubble {
 		time.Sleep(d)
@@ -122,8 +122,8 @@ func (rt *Runtime) Advance(t testing.TB, d time.Duration) {
 	}
 	rt.Drain(t)
 	for {
-		due, some := rt.next(t)
-		if !some || due > d {
+		due, ok := rt.next(t)
+		if !ok || due > d {
 			break
 		}
 		rt.move(due)
@@ -135,31 +135,31 @@ func (rt *Runtime) Advance(t testing.TB, d time.Duration) {
 }
 
 // AdvanceToNext drains, advances to when the next thing is due (a reminder, a delayed message, another attempt) and
-// returns how long that took. Where nothing is due at any time it fails the test.
+// returns how long that took. It fails the test if no work will become due.
 func (rt *Runtime) AdvanceToNext(t testing.TB) time.Duration {
 	t.Helper()
 	rt.Drain(t)
-	due, some := rt.next(t)
-	if !some {
+	due, ok := rt.next(t)
+	if !ok {
 		t.Fatal("advance to what is due next: there is no reminder, delayed message or other attempt to come")
 	}
 	rt.Advance(t, due)
 	return due
 }
 
-// next is how long it takes until anything is due.
-func (rt *Runtime) next(t testing.TB) (wait time.Duration, some bool) {
+// next returns the time until the next work is due, or false if there is none.
+func (rt *Runtime) next(t testing.TB) (wait time.Duration, ok bool) {
 	t.Helper()
 	due, err := rt.DB.Due(context.Background(), rt.types, []string{})
 	if err != nil {
 		t.Fatalf("read what is due next: %v", err)
 	}
 	for _, at := range []time.Time{due.Messages, rt.work.retry(), due.Reminders, due.Sends} {
-		if d := max(at.Sub(due.Now), 0); !at.IsZero() && (!some || d < wait) {
-			wait, some = d, true
+		if d := max(at.Sub(due.Now), 0); !at.IsZero() && (!ok || d < wait) {
+			wait, ok = d, true
 		}
 	}
-	return wait, some
+	return wait, ok
 }
 
 // move moves the database's clock.

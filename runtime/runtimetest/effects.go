@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// shelf is where the attempts at the effects of one name wait for the test.
-type shelf struct {
+// stagedEffect holds the attempts at the effects of one name that wait for the test.
+type stagedEffect struct {
 	rt *Runtime
 
 	mu   sync.Mutex
@@ -23,18 +23,18 @@ type shelf struct {
 // attempt is one attempt at an effect.
 type attempt struct {
 	actors.EffectAttempt
-	ended chan ending // of capacity 1
+	ended chan outcome // of capacity 1
 }
 
-type ending struct {
+type outcome struct {
 	out any
 	err error
 }
 
 // perform is the executor of a staged effect: it performs nothing and returns what the test answers. Config.EffectTimeout
-// is of no concern to it: a test may let any time pass first.
-func (s *shelf) perform(ctx context.Context, a actors.EffectAttempt) (any, error) {
-	it := &attempt{a, make(chan ending, 1)}
+// does not apply, so a test may let any time pass first.
+func (s *stagedEffect) perform(ctx context.Context, a actors.EffectAttempt) (any, error) {
+	it := &attempt{a, make(chan outcome, 1)}
 	s.mu.Lock()
 	s.open = append(s.open, it)
 	s.mu.Unlock()
@@ -48,8 +48,8 @@ func (s *shelf) perform(ctx context.Context, a actors.EffectAttempt) (any, error
 	}
 }
 
-// take says whether the attempt was still open, and has it be so no longer.
-func (s *shelf) take(it *attempt) bool {
+// take removes an attempt and reports whether it was still unanswered.
+func (s *stagedEffect) take(it *attempt) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	i := slices.Index(s.open, it)
@@ -67,9 +67,8 @@ type Effects[In, Out any] struct {
 	name string
 }
 
-// Staged are the effects of this kind in rt, which has staged them since its Config.Effects do not perform them: nothing is
-// performed, and each attempt waits, for as long as the test likes, for its answer. Those that are never answered are given
-// back when the test ends.
+// Staged returns the staged effects of one type. An effect is staged if Config.Effects has no executor for it. Each attempt
+// waits without a time limit until the test answers it. Unanswered attempts are released when the test ends.
 func Staged[S, In, Out any](rt *Runtime, e *actors.EffectType[S, In, Out]) *Effects[In, Out] {
 	return &Effects[In, Out]{rt, e.By(nil).Name}
 }
@@ -89,7 +88,7 @@ func (e *Effects[In, Out]) All(t testing.TB) []*Call[In, Out] {
 	slices.SortFunc(open, func(a, b *attempt) int { return cmp.Compare(a.ID, b.ID) })
 	calls := make([]*Call[In, Out], len(open))
 	for i, it := range open {
-		c := &Call[In, Out]{t: t, shelf: s, attempt: it}
+		c := &Call[In, Out]{t: t, stagedEffect: s, attempt: it}
 		if err := actors.DecodeDocument("effect arguments", it.Arguments, &c.In); err != nil {
 			t.Fatalf("effect %q: %v", e.name, err)
 		}
@@ -109,7 +108,7 @@ func (e *Effects[In, Out]) One(t testing.TB) *Call[In, Out] {
 	return calls[0]
 }
 
-// None drains and fails the test where a call waits for its answer.
+// None drains and fails the test if a call waits for its answer.
 func (e *Effects[In, Out]) None(t testing.TB) {
 	t.Helper()
 	if calls := e.All(t); len(calls) > 0 {
@@ -130,42 +129,42 @@ func listed[In, Out any](calls []*Call[In, Out]) (text string) {
 type Call[In, Out any] struct {
 	actors.EffectCall[In]
 
-	t       testing.TB
-	shelf   *shelf
-	attempt *attempt
+	t            testing.TB
+	stagedEffect *stagedEffect
+	attempt      *attempt
 }
 
-// Succeed ends the effect with a result, and drains: its actor has heard.
+// Succeed ends the effect with a result, and drains, so that the actor has received the outcome.
 func (c *Call[In, Out]) Succeed(out Out) {
 	c.t.Helper()
-	c.answer(ending{out: out})
+	c.answer(outcome{out: out})
 }
 
-// Fail ends the effect for good, and drains. The actor is told the code and message of an actors.Reject, and of any other
-// error only that there was one.
+// Fail ends the effect permanently, and drains. The actor receives the code and message of an actors.Reject. For any other
+// error it receives the code "failed".
 func (c *Call[In, Out]) Fail(err error) {
 	c.t.Helper()
 	if _, ok := errors.AsType[*actors.Rejected](err); !ok {
 		err = actors.Permanent(err)
 	}
-	c.answer(ending{err: err})
+	c.answer(outcome{err: err})
 }
 
 // FailOnce ends this attempt, and drains. Another one follows after the effect's backoff or what actors.RetryAfter asks for,
-// so after an Advance; or, where this was the last, the actor is told.
+// so after an Advance. If this was the last attempt, the actor receives the failure.
 func (c *Call[In, Out]) FailOnce(err error) {
 	c.t.Helper()
 	if _, ok := errors.AsType[*actors.Rejected](err); ok || actors.IsPermanent(err) {
 		c.t.Fatalf("%v is final: it cannot fail an effect once; see Fail", err)
 	}
-	c.answer(ending{err: err})
+	c.answer(outcome{err: err})
 }
 
-func (c *Call[In, Out]) answer(e ending) {
+func (c *Call[In, Out]) answer(e outcome) {
 	c.t.Helper()
-	if !c.shelf.take(c.attempt) {
+	if !c.stagedEffect.take(c.attempt) {
 		c.t.Fatalf("attempt %d at an effect of %s/%s was answered already", c.Attempt, c.Type, c.ActorID)
 	}
 	c.attempt.ended <- e
-	c.shelf.rt.Drain(c.t)
+	c.stagedEffect.rt.Drain(c.t)
 }

@@ -44,7 +44,7 @@ func init() {
 
 func (s *Seat) Reserve(t *actors.Turn[Seat], guest string) (actors.None, error) {
 	if s.For != "" {
-		return actors.None{}, actors.Reject("taken", "somebody was faster")
+		return actors.None{}, actors.Reject("taken", "the seat is already reserved")
 	}
 	s.For = guest
 	Expire.Schedule(t, actors.In(15*time.Minute))

@@ -1,4 +1,4 @@
 package runtimetest
 
-// Actors that keep each other busy do so for as long as the tests of it take.
+// A low limit shortens the tests of actors that keep each other busy.
 func init() { maxTurns = 200 }

@@ -8,18 +8,18 @@ import (
 	"testing"
 )
 
-// failing is a test that is expected to fail, and keeps what it says.
+// failing is a test that is expected to fail, and records its failure messages.
 type failing struct {
 	testing.TB
-	said    []string
-	cleanup []func()
+	messages []string
+	cleanup  []func()
 }
 
 func (f *failing) Cleanup(do func()) { f.cleanup = append(f.cleanup, do) }
 func (f *failing) Helper()           {}
-func (f *failing) Error(args ...any) { f.said = append(f.said, fmt.Sprint(args...)) }
+func (f *failing) Error(args ...any) { f.messages = append(f.messages, fmt.Sprint(args...)) }
 func (f *failing) Errorf(format string, args ...any) {
-	f.said = append(f.said, fmt.Sprintf(format, args...))
+	f.messages = append(f.messages, fmt.Sprintf(format, args...))
 }
 
 func (f *failing) Fatal(args ...any) {
@@ -32,14 +32,14 @@ func (f *failing) Fatalf(format string, args ...any) {
 	goruntime.Goexit()
 }
 
-// end does what is to be done when the test ends.
+// end runs the cleanup functions.
 func (f *failing) end() {
 	for _, do := range slices.Backward(f.cleanup) {
 		do()
 	}
 }
 
-// fails expects that what do does with its test, or what follows at its end, fails that with these words.
+// fails checks that do, or one of its cleanups, fails the test with a message that contains words.
 func fails(t *testing.T, words string, do func(t testing.TB)) {
 	t.Helper()
 	f := &failing{TB: t}
@@ -50,7 +50,7 @@ func fails(t *testing.T, words string, do func(t testing.TB)) {
 		do(f)
 	}()
 	<-done
-	if text := strings.Join(f.said, "\n"); !strings.Contains(text, words) {
-		t.Errorf("it says %q, want %q", text, words)
+	if text := strings.Join(f.messages, "\n"); !strings.Contains(text, words) {
+		t.Errorf("the failure is %q, want %q", text, words)
 	}
 }

@@ -16,29 +16,29 @@ import (
 // maxTurns is how many turns may follow from each other without time passing; this package's own tests have fewer.
 var maxTurns = 5_000
 
-// fuse stops a runtime whose actors keep each other busy, which would never come to rest otherwise. It counts the turns
-// that nobody outside asked for: in a bubble those of one moment, elsewhere those of one Drain.
+// fuse stops a runtime whose actors keep each other busy, and which would otherwise never become idle. It counts the turns
+// that no client requested: in a bubble those of one moment, elsewhere those of one Drain.
 type fuse struct {
 	stop   func()
 	next   func(context.Context, runtime.Event)
 	bubble bool
 
-	mu      sync.Mutex
-	at      time.Time
-	turns   map[string]int // by type and operation
-	total   int
-	heard   int    // turns of all kinds since the beginning
-	trouble string // what last went wrong
-	blown   error
-	told    bool
+	mu       sync.Mutex
+	at       time.Time
+	turns    map[string]int // by type and operation
+	total    int
+	allTurns int    // turns of all kinds since the beginning
+	trouble  string // what last went wrong
+	blown    error
+	reported bool
 }
 
 func newFuse(stop func(), next func(context.Context, runtime.Event)) *fuse {
 	return &fuse{stop: stop, next: next, turns: map[string]int{}}
 }
 
-// hear is the runtime's Config.Events.
-func (f *fuse) hear(ctx context.Context, e runtime.Event) {
+// onEvent is the runtime's Config.Events.
+func (f *fuse) onEvent(ctx context.Context, e runtime.Event) {
 	f.count(e)
 	if f.next != nil {
 		f.next(ctx, e)
@@ -59,7 +59,7 @@ func (f *fuse) count(e runtime.Event) {
 	default:
 		return
 	}
-	f.heard++
+	f.allTurns++
 	if e.Origin == "client" {
 		return
 	}
@@ -69,7 +69,7 @@ func (f *fuse) count(e runtime.Event) {
 	}
 	f.turns[e.Type+"."+e.Operation]++
 	if f.total++; f.total == maxTurns {
-		f.blown = fmt.Errorf("%d turns followed from each other and no time passed, so the runtime was stopped: the actors keep each other busy\n\tmost turns: %s", maxTurns, f.most())
+		f.blown = fmt.Errorf("%d turns followed from each other and no time passed, so the runtime was stopped: the actors keep each other busy\n\tmost turns: %s", maxTurns, f.busiestOperations())
 		f.stop()
 	}
 }
@@ -79,7 +79,7 @@ func (f *fuse) clear() {
 	f.total = 0
 }
 
-// begin starts to count anew.
+// begin resets the count.
 func (f *fuse) begin() {
 	f.mu.Lock()
 	f.clear()
@@ -90,29 +90,29 @@ func (f *fuse) begin() {
 func (f *fuse) progress() int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.heard
+	return f.allTurns
 }
 
-// blew is why the runtime was stopped, or nil.
-func (f *fuse) blew() error {
+// reportError returns the error that must fail the test, or nil, and marks it as reported.
+func (f *fuse) reportError() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.told = f.told || f.blown != nil
+	f.reported = f.reported || f.blown != nil
 	return f.blown
 }
 
-// untold is blew where nobody has asked.
-func (f *fuse) untold() error {
+// unreportedError returns the error that must fail the test, unless it was already reported.
+func (f *fuse) unreportedError() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.told {
+	if f.reported {
 		return nil
 	}
 	return f.blown
 }
 
-// most names the operations with the most turns.
-func (f *fuse) most() string {
+// busiestOperations names the operations with the most turns.
+func (f *fuse) busiestOperations() string {
 	names := slices.SortedFunc(maps.Keys(f.turns), func(a, b string) int {
 		return cmp.Or(f.turns[b]-f.turns[a], cmp.Compare(a, b))
 	})
@@ -123,15 +123,15 @@ func (f *fuse) most() string {
 	return strings.Join(text, ", ")
 }
 
-// clues is what was seen that may tell why something does not come to rest, a line each.
-func (f *fuse) clues() (text string) {
+// diagnostics returns the last failure and the busiest operations, one line each, to explain why the runtime is not idle.
+func (f *fuse) diagnostics() (text string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.trouble != "" {
 		text += "\n\tlast trouble: " + f.trouble
 	}
 	if len(f.turns) > 0 {
-		text += "\n\tmost turns: " + f.most()
+		text += "\n\tmost turns: " + f.busiestOperations()
 	}
 	return text
 }

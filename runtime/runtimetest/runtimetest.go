@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// Runtime is the real runtime of one test, running, with what a test wants to do to it and to know of it.
+// Runtime is the running runtime of one test, with methods to control and inspect it.
 type Runtime struct {
 	*runtime.Runtime
 	// DB is its database: for an application's own tables, which commit actions write, and for TellTx. Create the
@@ -21,15 +21,15 @@ type Runtime struct {
 	DB *sqlite.Store
 
 	bubble bool          // the clock is that of a testing/synctest bubble
-	ahead  time.Duration // of the program's clock is the database's
+	ahead  time.Duration // how far the database's clock is ahead of the program's
 	types  []string
 	work   *watched
 	fuse   *fuse
-	staged map[string]*shelf // by name of the effect
-	ended  <-chan struct{}   // Run was told to end
+	staged map[string]*stagedEffect // by name of the effect
+	ended  <-chan struct{}          // closed when the context of Run ends
 }
 
-// Open opens a Runtime with these types that allows everybody everything (actors.InsecureAllowAll), on a database of its
+// Open opens a Runtime with these types that allows every request (actors.InsecureAllowAll), on a database of its
 // own, and closes both when the test ends. A turn that is still in flight then fails the test.
 func Open(t testing.TB, types ...actors.AnyType) *Runtime {
 	t.Helper()
@@ -38,8 +38,9 @@ func Open(t testing.TB, types ...actors.AnyType) *Runtime {
 
 // OpenConfig is Open for any configuration, such as one with the application's own policy. An effect that Config.Effects
 // does not perform is staged: see Staged. If a type has workflows and Config.Idle is not set, no actor stays in memory between
-// its turns. So the code of a workflow is executed again in each turn, and doing something else then fails the test. Outside a bubble, where Advance moves the database's clock and not the
-// program's, leases hold for ten years and polls come every 10 ms unless the Config says otherwise.
+// its turns. So a workflow's code is executed again in each turn, and doing something else then fails the test. Outside a
+// bubble, where Advance moves the database's clock and not the program's, leases hold for ten years and polls come every 10
+// ms unless the Config says otherwise.
 func OpenConfig(t testing.TB, cfg runtime.Config) *Runtime {
 	t.Helper()
 	db, err := sqlite.Open(t.Context(), ":memory:")
@@ -49,14 +50,14 @@ func OpenConfig(t testing.TB, cfg runtime.Config) *Runtime {
 	ctx, stop := context.WithCancel(context.Background())
 	rt := &Runtime{
 		DB: db, bubble: inBubble(), work: newWatched(db), fuse: newFuse(stop, cfg.Events),
-		staged: map[string]*shelf{}, ended: ctx.Done(),
+		staged: map[string]*stagedEffect{}, ended: ctx.Done(),
 	}
 	rt.fuse.bubble = rt.bubble
-	cfg.Events = rt.fuse.hear
+	cfg.Events = rt.fuse.onEvent
 	cfg.InstallTriggers = true
 	rt.stage(&cfg)
 	if !rt.bubble {
-		patient(&cfg)
+		setRealClockDefaults(&cfg)
 	}
 	if rt.Runtime, err = runtime.Open(t.Context(), rt.work, cfg); err != nil {
 		stop()
@@ -75,14 +76,14 @@ func OpenConfig(t testing.TB, cfg runtime.Config) *Runtime {
 		if err := db.Close(); err != nil {
 			t.Errorf("close database: %v", err)
 		}
-		if err := rt.fuse.untold(); err != nil {
+		if err := rt.fuse.unreportedError(); err != nil {
 			t.Error(err)
 		}
 	})
 	return rt
 }
 
-// stage has the effects that nobody performs wait for the test.
+// stage makes the effects that have no executor wait for the test.
 func (rt *Runtime) stage(cfg *runtime.Config) {
 	cfg.Effects = slices.Clone(cfg.Effects)
 	for _, typ := range cfg.Types {
@@ -98,7 +99,7 @@ func (rt *Runtime) stage(cfg *runtime.Config) {
 			if slices.ContainsFunc(cfg.Effects, func(x actors.Executor) bool { return x.Name == name }) {
 				continue
 			}
-			s := &shelf{rt: rt}
+			s := &stagedEffect{rt: rt}
 			rt.staged[name] = s
 			cfg.Effects = append(cfg.Effects, effect.By(s.perform))
 		}
@@ -108,8 +109,8 @@ func (rt *Runtime) stage(cfg *runtime.Config) {
 	}
 }
 
-// patient keeps what is measured by the database's clock from being hurt when Advance moves that alone.
-func patient(cfg *runtime.Config) {
+// setRealClockDefaults sets long leases and frequent polls, because outside a bubble Advance moves only the database's clock.
+func setRealClockDefaults(cfg *runtime.Config) {
 	if cfg.Lease == 0 {
 		cfg.Lease = 10 * 365 * 24 * time.Hour
 	}
@@ -118,7 +119,7 @@ func patient(cfg *runtime.Config) {
 	}
 }
 
-// inBubble says whether the calling goroutine is in a bubble, whose other goroutines have come to rest then.
+// inBubble reports whether the calling goroutine is in a bubble. If so, it waits until the other goroutines are blocked.
 func inBubble() (yes bool) {
 	defer func() { _ = recover() }() // Wait panics outside
 	synctest.Wait()

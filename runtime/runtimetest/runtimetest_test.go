@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// lamp is lit for a while, paid for by an effect, and tells the switchboard.
+// lamp is lit for a while and is paid for by an effect.
 type lamp struct {
 	Lit  bool   `json:"lit"`
 	Paid string `json:"paid"`
@@ -103,15 +103,15 @@ func lightUp(t testing.TB, rt *runtimetest.Runtime, last time.Duration) {
 	}
 }
 
-// everywhere runs a test in a bubble and on the real clock.
-func everywhere(t *testing.T, test func(t *testing.T)) {
+// onBothClocks runs a test in a bubble and on the real clock.
+func onBothClocks(t *testing.T, test func(t *testing.T)) {
 	t.Run("bubble", func(t *testing.T) { synctest.Test(t, test) })
 	t.Run("real clock", test)
 }
 
-// A reminder rings on time, on either clock, and the lease of an actor that was used before outlives the time between.
-func TestTimePasses(t *testing.T) {
-	everywhere(t, func(t *testing.T) {
+// A reminder fires on time on both clocks, and the actor's lease does not expire while time advances.
+func TestAdvanceFiresRemindersOnTime(t *testing.T) {
+	onBothClocks(t, func(t *testing.T) {
 		rt := open(t)
 		lightUp(t, rt, 30*time.Minute)
 		for _, step := range []struct {
@@ -128,9 +128,9 @@ func TestTimePasses(t *testing.T) {
 	})
 }
 
-// What is due within a time happens one after the other, when it is due.
+// Advance runs each occurrence at its due time.
 func TestAdvanceStopsAtEveryDueTime(t *testing.T) {
-	everywhere(t, func(t *testing.T) {
+	onBothClocks(t, func(t *testing.T) {
 		type chime struct {
 			Rung []time.Time `json:"rung"`
 		}
@@ -158,26 +158,26 @@ func TestAdvanceStopsAtEveryDueTime(t *testing.T) {
 	})
 }
 
-func TestAdvanceToNext(t *testing.T) {
-	everywhere(t, func(t *testing.T) {
+func TestAdvanceToNextStopsAtTheNextReminder(t *testing.T) {
+	onBothClocks(t, func(t *testing.T) {
 		rt := open(t)
 		lightUp(t, rt, 30*time.Minute)
-		if alarms := rt.Reminders(t, hall); len(alarms) != 1 || alarms[0].Operation != "dim" {
-			t.Fatalf("alarms = %+v, want one to dim", alarms)
+		if reminders := rt.Reminders(t, hall); len(reminders) != 1 || reminders[0].Operation != "dim" {
+			t.Fatalf("reminders = %+v, want one to dim", reminders)
 		}
 		if d := rt.AdvanceToNext(t); d < 29*time.Minute || d > 30*time.Minute || runtimetest.Snapshot(t, rt, hall).Lit {
 			t.Errorf("after %v: %+v; want it dark after half an hour", d, runtimetest.Snapshot(t, rt, hall))
 		}
-		if alarms := rt.Reminders(t, hall); len(alarms) != 0 {
-			t.Errorf("alarms = %+v, want none any more", alarms)
+		if reminders := rt.Reminders(t, hall); len(reminders) != 0 {
+			t.Errorf("reminders = %+v, want none any more", reminders)
 		}
 		fails(t, "there is no reminder", func(t testing.TB) { rt.AdvanceToNext(t) })
 	})
 }
 
-// An effect waits for the test as long as that likes, keeps its id over its attempts, and is answered once.
-func TestStagedEffects(t *testing.T) {
-	everywhere(t, func(t *testing.T) {
+// An effect waits for the test without a time limit, keeps its id over its attempts, and is answered once.
+func TestStagedEffectWaitsForOneAnswer(t *testing.T) {
+	onBothClocks(t, func(t *testing.T) {
 		rt := open(t)
 		bills := runtimetest.Staged(rt, bill)
 		bills.None(t)
@@ -203,7 +203,7 @@ func TestStagedEffects(t *testing.T) {
 			call.Succeed("again")
 		})
 		if l := runtimetest.Snapshot(t, rt, hall); l.Paid != "receipt" {
-			t.Errorf("the lamp heard %q, want the receipt", l.Paid)
+			t.Errorf("the lamp received %q, want the receipt", l.Paid)
 		}
 		rt.Advance(t, time.Hour)
 		bills.None(t)
@@ -212,26 +212,26 @@ func TestStagedEffects(t *testing.T) {
 
 func TestStagedEffectFails(t *testing.T) {
 	for _, c := range []struct {
-		name, heard string
-		err         error
+		name, want string
+		err        error
 	}{
 		{"rejected", "not, no_funds after 1", actors.Reject("no_funds", "not enough money")},
 		{"broken", "not, failed after 1", errors.New("no current")},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			everywhere(t, func(t *testing.T) {
+			onBothClocks(t, func(t *testing.T) {
 				rt := open(t)
 				lightUp(t, rt, time.Hour)
 				runtimetest.Staged(rt, bill).One(t).Fail(c.err)
-				if l := runtimetest.Snapshot(t, rt, hall); l.Paid != c.heard {
-					t.Errorf("the lamp heard %q, want %q", l.Paid, c.heard)
+				if l := runtimetest.Snapshot(t, rt, hall); l.Paid != c.want {
+					t.Errorf("the lamp received %q, want %q", l.Paid, c.want)
 				}
 			})
 		})
 	}
 }
 
-func TestStagedEffectsThatAreNotThoseExpected(t *testing.T) {
+func TestUnexpectedStagedEffectsFailTheTest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		rt := open(t)
 		lightUp(t, rt, time.Minute)
@@ -258,8 +258,8 @@ func TestStagedEffectsAreInOrderOfEmission(t *testing.T) {
 }
 
 // What Config.Effects performs is not staged; Drain waits for it on either clock.
-func TestEffectsThatArePerformed(t *testing.T) {
-	everywhere(t, func(t *testing.T) {
+func TestEffectsWithAnExecutorAreNotStaged(t *testing.T) {
+	onBothClocks(t, func(t *testing.T) {
 		cfg := config()
 		cfg.Actions = []actors.CommitExecutor{sqlite.Action(note, func(context.Context, *sql.Tx, actors.Committing[string]) error { return nil })}
 		cfg.Effects = []actors.Executor{bill.By(func(context.Context, actors.EffectCall[tariff]) (string, error) {
@@ -270,7 +270,7 @@ func TestEffectsThatArePerformed(t *testing.T) {
 		lightUp(t, rt, time.Hour)
 		rt.Drain(t)
 		if l := runtimetest.Snapshot(t, rt, hall); l.Paid != "paid" {
-			t.Errorf("after Drain the lamp has heard %q, want paid", l.Paid)
+			t.Errorf("after Drain the lamp received %q, want paid", l.Paid)
 		}
 		fails(t, `effect "bill" is not staged`, func(t testing.TB) { runtimetest.Staged(rt, bill).One(t) })
 	})
@@ -288,9 +288,9 @@ func TestCommitActionsWriteToTheTestsDatabase(t *testing.T) {
 	}
 }
 
-// Messages of a transaction that nobody announced are drained too.
-func TestDrainFindsWhatNobodyAnnounced(t *testing.T) {
-	everywhere(t, func(t *testing.T) {
+// Messages of a transaction are drained even without Announce.
+func TestDrainFindsUnannouncedMessages(t *testing.T) {
+	onBothClocks(t, func(t *testing.T) {
 		rt := open(t)
 		err := rt.DB.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
 			_, err := light.TellTx(ctx, rt, sqlite.Tx(tx), hall, time.Hour)
@@ -306,9 +306,9 @@ func TestDrainFindsWhatNobodyAnnounced(t *testing.T) {
 	})
 }
 
-// Retries wait for their time, and a message that is given up is told with its error.
-func TestDeadLetters(t *testing.T) {
-	everywhere(t, func(t *testing.T) {
+// Retries wait for their time, and a message that is given up is reported with its error.
+func TestDeadLettersAreReportedWithTheirErrors(t *testing.T) {
+	onBothClocks(t, func(t *testing.T) {
 		rt := open(t)
 		if _, err := spoil.Tell(t.Context(), rt, hall); err != nil {
 			t.Fatal(err)
@@ -326,9 +326,9 @@ func TestDeadLetters(t *testing.T) {
 	})
 }
 
-// Actors that keep each other busy are stopped and named, where a test would never end otherwise.
-func TestDrainEndsWhereNothingComesToRest(t *testing.T) {
-	everywhere(t, func(t *testing.T) {
+// Actors that keep each other busy are stopped and named, so that the test does not hang.
+func TestDrainFailsOnAnEndlessMessageLoop(t *testing.T) {
+	onBothClocks(t, func(t *testing.T) {
 		rt := open(t)
 		if _, err := flick.Tell(t.Context(), rt, hall, "stairs"); err != nil {
 			t.Fatal(err)
@@ -337,8 +337,8 @@ func TestDrainEndsWhereNothingComesToRest(t *testing.T) {
 	})
 }
 
-// A test that waits without Drain ends too, and hears of it then.
-func TestActorsThatKeepEachOtherBusyWithoutDrain(t *testing.T) {
+// A test that waits without Drain ends too, and fails in its cleanup.
+func TestEndlessMessageLoopFailsTheTestWithoutDrain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fails(t, "the actors keep each other busy", func(t testing.TB) {
 			if _, err := flick.Tell(t.Context(), open(t), hall, "stairs"); err != nil {
@@ -349,7 +349,7 @@ func TestActorsThatKeepEachOtherBusyWithoutDrain(t *testing.T) {
 	})
 }
 
-// What cannot go on is named with its actor.
+// The failure names the stuck work and its actor.
 func TestDrainNamesWhatIsStuck(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		let := make(chan bool)

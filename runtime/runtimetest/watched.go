@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// watched is the database with an eye on the effects that are being performed: no count of what is due has those.
+// watched wraps the store to track running effects, which the store's counts of due work omit.
 type watched struct {
 	*sqlite.Store
 
@@ -111,7 +111,7 @@ func (w *watched) Flush(ctx context.Context, f *store.Flush) error {
 	return nil
 }
 
-// retry is when the next attempt at any effect begins, or zero. The database's own answer counts the leases of those that
+// retry returns when the next attempt at any effect begins, or zero. The database's own answer counts the leases of those that
 // are being performed.
 func (w *watched) retry() (next time.Time) {
 	w.mu.Lock()
@@ -124,15 +124,14 @@ func (w *watched) retry() (next time.Time) {
 	return next
 }
 
-// wait counts an attempt that waits for the test, or one that does no longer.
+// wait adds n to the number of attempts that wait for the test.
 func (w *watched) wait(n int) {
 	w.mu.Lock()
 	w.waiting += n
 	w.mu.Unlock()
 }
 
-// busy is how many effects are being performed, without those that wait for the test, and a number that differs where
-// any was claimed since it was last asked for.
+// busy returns the number of running effects, without those that wait for the test, and a counter that increases with every claim.
 func (w *watched) busy() (performing, claims int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -9,28 +9,27 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// ErrActionEnded fails a commit whose action ended the transaction, or swallowed an error that did.
-var ErrActionEnded = errors.New("a commit action ended the transaction that it runs in, which is not its own")
+// ErrActionEnded reports that a commit action ended its transaction, or ignored an error that ended it.
+var ErrActionEnded = errors.New("a commit action ended the transaction of its turn")
 
-// ErrNotAlone refuses a flush in which a commit with an action has company.
-var ErrNotAlone = errors.New("a commit with an action is alone in its flush")
+// ErrNotAlone is returned for a flush that contains a commit with an action and any other item.
+var ErrNotAlone = errors.New("a commit with an action must be the only item in its flush")
 
-// WriteLimit reports an application's statements that were still running inside the store's transaction when its limit
-// had passed; they were rolled back.
+// WriteLimit reports that the application's statements exceeded the time limit of the store's transaction. They were rolled back.
 type WriteLimit struct{ Limit time.Duration }
 
 func (e *WriteLimit) Error() string {
-	return fmt.Sprintf("the transaction took longer than %v, and others wait for it", e.Limit)
+	return fmt.Sprintf("the transaction took longer than %v, which blocks other writers", e.Limit)
 }
 
-// ActionFailed is how a driver tells a failed action from a failure of its own. It does not unwrap: what the
-// application's code returned must not be taken for an answer to the driver's statements.
+// ActionFailed distinguishes the error of a commit action from the driver's own errors. It has no Unwrap method, so that the
+// driver cannot mistake an application's error for the result of one of its own statements.
 type ActionFailed struct {
 	Cause    error
 	Conflict bool // with another transaction: the driver runs the whole transaction again, a few times
 }
 
-// ActionError is what the error of an action's statement means.
+// ActionError classifies the error of a statement in a commit action.
 type ActionError int
 
 const (
@@ -47,7 +46,7 @@ func (e *ActionFailed) Error() string { return "a commit action failed" }
 // ErrActionFenced rolls back a commit whose lease expired while its action ran.
 var ErrActionFenced = errors.New("the lease expired while a commit action ran")
 
-// ActionCommit is the flush's commit with an action, or nil. The error is ErrNotAlone.
+// ActionCommit returns the commit that has an action, or nil. It returns ErrNotAlone if the flush also has other items.
 func (f *Flush) ActionCommit() (*Commit, error) {
 	for _, c := range f.Commits {
 		if c.Action == nil {
@@ -61,12 +60,13 @@ func (f *Flush) ActionCommit() (*Commit, error) {
 	return nil, nil
 }
 
-// desertion is how long an action may take to notice that its ctx has ended.
-const desertion = 100 * time.Millisecond
+// actionGracePeriod is how long an action may take to return after its ctx has ended.
+const actionGracePeriod = 100 * time.Millisecond
 
-// Act runs the action in tx. Classify is the driver's knowledge of its database's errors. The ctx has the limit, whose cause is a *WriteLimit; the action gets it with the mark of a
-// transaction. An action that does not heed its end is deserted: Act returns, and returned is closed once the action
-// has returned too, until when it may be using tx. The error is an *ActionFailed.
+// Act runs the commit action in tx. The error is an *ActionFailed; classify interprets the database's errors for it. The
+// deadline of ctx is the write limit, with a *WriteLimit as its cause. The action receives ctx marked by actors.WithTransaction.
+//
+// If the action does not return soon after ctx ends, Act returns without it. The action may use tx until returned is closed.
 func (c *Commit) Act(ctx context.Context, tx actors.Tx, classify func(error) ActionError) (returned <-chan struct{}, err error) {
 	done := make(chan struct{})
 	var failure *ActionFailed
@@ -80,11 +80,11 @@ func (c *Commit) Act(ctx context.Context, tx actors.Tx, classify func(error) Act
 	select {
 	case <-done:
 	case <-ctx.Done():
-		patience := time.NewTimer(desertion)
-		defer patience.Stop()
+		grace := time.NewTimer(actionGracePeriod)
+		defer grace.Stop()
 		select {
 		case <-done:
-		case <-patience.C:
+		case <-grace.C:
 			return done, &ActionFailed{Cause: context.Cause(ctx)}
 		}
 	}
@@ -110,8 +110,8 @@ func (e *ActionFailed) classify(by func(error) ActionError) {
 	}
 }
 
-// Acted takes the error of a transaction with an action into the commit's outcome, where it is about the action, or
-// where the database refused the commit for its content.
+// Acted records the error of the action's transaction as the commit's outcome if the action failed, the lease expired, or the
+// database refused the commit's content. It returns any other error.
 func (c *Commit) Acted(err error, refused bool) error {
 	if failed, ok := errors.AsType[*ActionFailed](err); ok {
 		c.Outcome, c.Err = Failed, failed.Cause

@@ -5,14 +5,14 @@ import (
 	"time"
 )
 
-// Bounded is a Store whose database takes documents only up to a size. Largest is that size, and the name of the setting
-// that makes it so.
+// Bounded is a Store whose database limits the size of documents. Largest returns the limit and the name of the setting that
+// determines it.
 type Bounded interface {
 	Largest() (bytes int, setting string)
 }
 
-// Sharing is a Store that may work on a pool of connections of the application's. SharedPool is how many that pool may
-// have, or zero where it has no bound or is the store's own.
+// Sharing is a Store that can use the application's connection pool. SharedPool returns the pool's maximum size, or zero if the
+// pool is unlimited or belongs to the store.
 type Sharing interface {
 	SharedPool() int
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-// AbsorbBroadcast lets the newer b stand for an older one too (G27).
+// AbsorbBroadcast merges an older, undelivered broadcast into b, so that b can replace it (G27).
 func AbsorbBroadcast(b, older *Broadcast) {
 	b.Previous = min(b.Previous, older.Previous)
 	names := slices.Clone(b.Names)
@@ -25,7 +25,7 @@ func AbsorbBroadcast(b, older *Broadcast) {
 	b.Values = values
 }
 
-// EncodeBroadcast makes the texts that a row keeps of a broadcast's names and shared values.
+// EncodeBroadcast encodes the names and shared values of a broadcast for its row.
 func EncodeBroadcast(b *Broadcast) (names, shared string, err error) {
 	n, err := json.Marshal(b.Names)
 	if err != nil {
@@ -46,9 +46,9 @@ func EncodeBroadcast(b *Broadcast) (names, shared string, err error) {
 	return string(n), string(v), nil
 }
 
-// DecodeBroadcast reads them back into b. Of a row that cannot be read nothing is known but its revision: it is handed on
-// as one that covers no interval, which makes whoever follows the actor render everything, and false says that a newer row
-// cannot stand for it (R31).
+// DecodeBroadcast decodes the results of EncodeBroadcast into b and reports whether they were valid. If the row is damaged
+// (R31), b covers no range of revisions, so subscribers render the whole actor again. A newer broadcast must not absorb such a
+// row.
 func DecodeBroadcast(names, shared string, b *Broadcast) bool {
 	var texts map[string]string
 	if json.Unmarshal([]byte(names), &b.Names) != nil || json.Unmarshal([]byte(shared), &texts) != nil {

@@ -2,8 +2,8 @@ package store
 
 import "time"
 
-// Counts says how much of each kind there is in the whole database, whichever types a program knows; no number is
-// above the limit that was asked for. A time is since when the first of what is due waits, zero where nothing is due.
+// Counts describes the work in the whole database, including actor types that this program does not know. No count exceeds the
+// requested limit. Each Since field is when the oldest due item began to wait, or zero if none is due.
 type Counts struct {
 	Now time.Time
 
@@ -12,7 +12,7 @@ type Counts struct {
 	Paused    int // mailboxes of paused actors, with a head that waits
 	Claimed   int // mailboxes whose head is being processed
 	Queued    int // messages behind the heads; those of destroyed actors count until they are swept
-	Effects   int // due and not taken, or taken by somebody who did not finish in time
+	Effects   int // due and unclaimed, or claimed under a lease that has expired
 	Pending   int // all unfinished effects
 	Failed    int // effects that were given up
 	Reminders int // due
@@ -23,5 +23,5 @@ type Counts struct {
 	ReadySince    time.Time
 	EffectSince   time.Time
 	ReminderSince time.Time
-	SendSince     time.Time // of the oldest that is not in its mailbox, also while its target takes nothing
+	SendSince     time.Time // of the oldest undelivered send, even if its target accepts no messages
 }

@@ -1,9 +1,9 @@
 package store
 
-// InvalidDSN reports a DSN that a driver cannot open: Reason says why without repeating any of it, since a password may
-// stand anywhere in a text that was mistyped.
+// InvalidDSN reports a DSN that a driver cannot open. Reason never quotes the DSN, because a mistyped DSN may have a password in
+// any position.
 type InvalidDSN struct {
-	Dialect string // of the driver that was asked
+	Dialect string // of the driver
 	Reason  string
 }
 

@@ -49,7 +49,7 @@ type FailedEffect struct {
 	ErrorText string
 }
 
-// EffectProgress is how far an effect has come that is pending or was given up.
+// EffectProgress is the status of an effect that is pending or was given up.
 type EffectProgress struct {
 	ID        string
 	Attempts  int       // with the one in progress
@@ -132,7 +132,7 @@ func Answer(m *Message, caller, result json.RawMessage, end error) (Send, error)
 	}, err
 }
 
-// Broadcast says what a commit changed (G27).
+// Broadcast describes what a commit changed (G27).
 type Broadcast = actors.Broadcast
 
 // RetryAfter returns how long an outbox row waits after a failed try: backoff, doubled for each of the failed tries before it,
@@ -144,7 +144,7 @@ func RetryAfter(backoff time.Duration, tries int) time.Duration {
 
 // RefusedRow is a row that the database refused to process.
 type RefusedRow struct {
-	Row string        // what it is, without anything of its content
+	Row string        // identifies the row without revealing its content
 	In  time.Duration // until it is tried again
 	Err error
 }
@@ -152,7 +152,7 @@ type RefusedRow struct {
 func (r *RefusedRow) Error() string { return fmt.Sprintf("%s: %v", r.Row, r.Err) }
 func (r *RefusedRow) Unwrap() error { return r.Err }
 
-// RefusedRows is the error of a verb that processed everything but these rows. Its other results are valid.
+// RefusedRows is the error of a Store method that processed all rows except these. Its other results are valid.
 type RefusedRows []*RefusedRow
 
 func (r RefusedRows) Error() string {

@@ -1,7 +1,7 @@
 package store
 
-// Parallel is a Store that writes more in several flushes at once than in one, and says how many. Whoever flushes keeps
-// what concerns one actor in one of them at a time.
+// Parallel is a Store whose throughput is higher with concurrent flushes. Flushes returns how many to run at once. The caller
+// must not put items of one actor into concurrent flushes.
 type Parallel interface {
 	Flushes() int
 }

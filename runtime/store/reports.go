@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Reports is how processes show each other what they have in memory, while an operator looks. Recovered.Watched reports when that is.
+// Reports lets processes share their in-memory data while an operator is watching. Recovered.Watched reports whether one is.
 type Reports interface {
 	// Watch marks a process as watching for the time d from now, and replaces its questions, which must not be nil. It does nothing if the process
 	// is not registered.

@@ -6,22 +6,22 @@ import (
 	"time"
 )
 
-// Finished is a message whose processing is over, as far as retention cares.
+// Finished holds what retention needs to know about a finished message.
 type Finished struct {
 	ID     string
-	Type   string    // of its actor; "" where that was destroyed
+	Type   string    // of its actor; "" if the actor was destroyed
 	At     time.Time // when it finished
 	Needed bool      // an effect, a send or a broadcast of it, or the run of its actor is unfinished
 }
 
-// Instance is an incarnation of an actor and what it still has.
+// Instance describes one incarnation of an actor and its remaining work.
 type Instance struct {
 	ID string
 	Key
 	CreatedAt time.Time
-	UsedAt    time.Time // when a message last came, began or ended, or its lease was given back
+	UsedAt    time.Time // when a message last arrived, began or ended, or the lease was released
 	Revision  int64
-	Version   int // of the state; 0 where none was committed
+	Version   int // of the state; 0 if none was committed
 	Pending   int // unfinished messages
 	Held      bool
 	Paused    bool
@@ -29,10 +29,10 @@ type Instance struct {
 	Outbox    bool            // it has unfinished effects, sends or a broadcast
 	Letters   bool            // it has dead letters, retried or not
 	Running   bool            // it has an unfinished run
-	State     json.RawMessage // only where it was asked for
+	State     json.RawMessage // set only if it was requested
 }
 
-// Quiet says whether nothing of the actor waits, works or is to be looked at by somebody, so that it may expire.
+// Quiet reports whether the actor may expire: it has no waiting or running work, and nothing that needs an operator.
 func (i *Instance) Quiet() bool {
 	return i.Pending == 0 && !i.Held && !i.Paused && !i.Scheduled && !i.Outbox && !i.Letters && !i.Running
 }
@@ -44,7 +44,7 @@ type Scheduled struct {
 	Operation string
 	Name      string // its key, or ""
 	Next      time.Time
-	Due       time.Time // when it is tried; after Next where its mailbox was full
+	Due       time.Time // of the next try; later than Next if the mailbox was full
 	Interval  time.Duration
 	Calendar  string // of actors.Daily or actors.Cron, or ""
 	CatchUp   string

@@ -4,7 +4,7 @@ import "context"
 
 // Shrinker is a Store whose file keeps the space of deleted rows until it is shrunk (SQLite).
 type Shrinker interface {
-	// Shrink gives up to so many unused pages back to the disk, in one short transaction, and returns what the file's size is then.
+	// Shrink returns up to the given number of unused pages to the file system, in one short transaction, and reports the new size.
 	// The error is a *FixedSize if the file cannot shrink in steps.
 	Shrink(ctx context.Context, pages int) (FileSize, error)
 }

@@ -1,14 +1,12 @@
-// Package store is the contract that a database keeps for the runtime: a handful of verbs, each over a slice, each
-// item with an outcome of its own. It is the one wide seam of the project and may change with any release;
-// applications use the driver packages below it only to open one.
+// Package store defines the interface between the runtime and a database. Its main methods take batches of items, and each item
+// gets its own outcome. The interface may change with any release. Applications only use the driver packages to open a store.
 //
 // # Vocabulary
 //
-// An instance is one incarnation of an actor: its row has the state, the lease and the next sequence. Its id is never
-// reused. A message is a row of history from the moment it is enqueued; what is live of a mailbox is the range of
-// sequences [Head, Next) of its instance. Messages are processed in strict order, so only the head can ever run: the
-// ready table holds one narrow row for each mailbox whose head waits, the claimed table one for each mailbox whose
-// head is being processed. Completed history is in neither.
+// An instance is one incarnation of an actor. Its row holds the state, the lease and the next sequence. Its id is never reused.
+// A message is stored as a row of history when it is enqueued. The live messages of a mailbox have the sequences [Head, Next) of
+// its instance. Messages are processed in strict order, so only the first live one, the head, can run. The table ready has one
+// narrow row for each mailbox whose head is waiting, and none for completed history. A claim is recorded in the instance's row.
 //
 // A lease lets one process run the messages of an actor for a time. It begins with a claim. A fence (instance, owner process, token,
 // generation) identifies one lease. Every write of a turn carries a fence. If the fence does not match, or the lease has expired by the
@@ -16,12 +14,12 @@
 //
 // # Concurrency
 //
-// A Store is safe for concurrent use. Every verb is one transaction, or says otherwise.
+// A Store is safe for concurrent use. Each method is one transaction, unless its documentation states otherwise.
 //
 // # Errors
 //
-// An item's Outcome says what became of that item. A verb's error is about all of it: nothing was written, unless it
-// wraps ErrUnclear. Drivers translate their own errors: what is worth a retry wraps ErrTransient.
+// An Outcome is the result of one item. A method's error applies to all items: nothing was written, unless the error wraps
+// ErrUnclear. Drivers translate database errors. An error that is worth a retry wraps ErrTransient.
 package store
 
 import (
@@ -35,18 +33,18 @@ import (
 )
 
 var (
-	// ErrTransient is a failure that may pass: busy, deadlock, connection refused.
+	// ErrTransient reports a temporary failure, such as a busy database, a deadlock or a refused connection.
 	ErrTransient = errors.New("transient database failure")
-	// ErrUnclear is a commit whose answer was lost: it may or may not have happened. Where the error wraps ErrTransient
-	// or ErrNotWritable too, another call with the same *Flush finds out.
+	// ErrUnclear reports that the response to a commit was lost, so the commit may or may not have happened. If the error also wraps
+	// ErrTransient or ErrNotWritable, another call with the same *Flush determines the outcome.
 	ErrUnclear = errors.New("the outcome of the commit is unknown")
-	// ErrNotWritable is a database that answers but does not take writes now.
+	// ErrNotWritable reports that the database is reachable but currently refuses writes.
 	ErrNotWritable = errors.New("the database is not writable")
-	// ErrSchemaTooNew is a database installed by a newer build.
+	// ErrSchemaTooNew reports that a newer build installed the schema.
 	ErrSchemaTooNew = errors.New("the schema is newer than this build")
 )
 
-// Outcome is what became of one item of a verb.
+// Outcome is the result of one item in a call to a Store.
 type Outcome string
 
 const (
@@ -62,7 +60,7 @@ const (
 	Conflict Outcome = "conflict"
 	// Full: the mailbox has reached the cap.
 	Full Outcome = "full"
-	// Missing: the row that it addresses is not there (any more).
+	// Missing: the addressed row does not exist.
 	Missing Outcome = "missing"
 	// Failed: its action failed, and nothing was written; Err is the action's own error.
 	Failed Outcome = "failed"
@@ -91,8 +89,8 @@ type Message struct {
 	Operation      string
 	Arguments      json.RawMessage
 	Origin         Origin
-	IdempotencyKey string // "" where there is none
-	Fingerprint    string // of operation and canonical arguments; "" where there is no key
+	IdempotencyKey string // "" if there is none
+	Fingerprint    string // of operation and canonical arguments; "" if there is no key
 	Attempts       int
 	MaxAttempts    int
 	EnqueuedAt     time.Time
@@ -102,7 +100,7 @@ type Message struct {
 	Result         json.RawMessage // of a completed one
 	Rejection      json.RawMessage // of a rejected one: an encoded actors.Rejected
 	ErrorKind      string          // of the last failed attempt
-	Meta           json.RawMessage // trace parent and the like; nil where there is none
+	Meta           json.RawMessage // metadata such as the trace parent, or nil
 	Caller         json.RawMessage // the step of a run that waits for the end, for actors.Answer; nil if none does
 	Priority       int             // negative before 0, positive after it
 }
@@ -116,7 +114,7 @@ func (m *Message) AvailableFrom(now int64) int64 {
 	return m.AvailableAt.UnixMicro()
 }
 
-// Origin says how a message came in.
+// Origin is the source of a message.
 type Origin string
 
 const (
@@ -163,13 +161,13 @@ type Claim struct {
 	Lease time.Duration // how long it holds
 }
 
-// Enqueue is one message on its way into a mailbox (G1, G2, G3). The instance is made if missing.
+// Enqueue adds one message to a mailbox, atomically and at most once for its key (G1, G3). It creates a missing instance (G2).
 type Enqueue struct {
-	// Message's ID, Type, ActorID, Operation, Arguments, Origin, IdempotencyKey, Fingerprint, MaxAttempts and Meta
-	// are the caller's; the store fills in the rest.
+	// The caller sets ID, Type, ActorID, Operation, Arguments, Origin, IdempotencyKey, Fingerprint, MaxAttempts and Meta of Message,
+	// and optionally Caller and Priority. The store fills in the rest.
 	Message Message
 	When    actors.When
-	Cap     int // refuse with Full where the mailbox has this many unfinished; 0 is no cap
+	Cap     int // the outcome is Full if the mailbox has this many unfinished messages; 0 means no limit
 	// Claim, if not nil, also claims the message in the same transaction, if it is due and nothing is queued before it. Cached, if not
 	// nil, names the state that the claimer has in memory. If it is still the actor's, it is not read again.
 	Claim  *Claim
@@ -193,8 +191,8 @@ type Commit struct {
 	Result    json.RawMessage // for Completed
 	Rejection json.RawMessage // for Rejected
 
-	// State is nil where the turn committed none (a query, a rejection, an unchanged state); otherwise the revision
-	// becomes Sequence. A first commit always stores state.
+	// State is nil if the turn has no new state (a query, a rejection, an unchanged state). Otherwise the revision becomes Sequence.
+	// A first commit always stores state.
 	State   json.RawMessage
 	Version int
 	Journal *JournalChange // with State, if the actor's type has a journal
@@ -209,10 +207,10 @@ type Commit struct {
 	// CancelledEffects end effects that no process has claimed: their Owner is "". Others go on.
 	CancelledEffects []*EffectOutcome
 
-	// Action, if not nil, is application code that runs inside the transaction, once the fence was found to hold, and
-	// whose writes commit with the turn or not at all. Such a commit is alone in its flush. The action is given a
-	// transaction as the driver's Tx makes it, which it cannot end, and a ctx with the mark of actors.WithTransaction
-	// that ends with the driver's WriteLimit. It does not panic. It may run again where the transaction has to.
+	// Action, if not nil, is application code that runs inside the transaction after the fence was checked. Its writes commit
+	// atomically with the turn. Such a commit must be the only item in its flush. The action receives a transaction like those from
+	// the driver's Tx, and cannot end it. Its ctx is marked by actors.WithTransaction and ends at the driver's WriteLimit. The
+	// action must not panic. It may run again if the transaction is retried.
 	Action func(ctx context.Context, tx actors.Tx) error
 
 	// ClaimNext asks to claim the actor's next due message in the same transaction, under the same lease. Without it, or if none is
@@ -225,7 +223,7 @@ type Commit struct {
 	Err      error
 }
 
-// Failure records a failed attempt (G16): a retry after Backoff, or for good a dead letter.
+// Failure records a failed attempt (G16). The message is retried after Backoff, or becomes a dead letter if Final is set.
 type Failure struct {
 	Fence    Fence
 	Message  string
@@ -264,9 +262,9 @@ type Renewal struct {
 	Until   time.Time
 }
 
-// Flush is one group commit: all its parts in one transaction (or a fixed number of round trips), in the order of the
-// fields but for Delivered, which comes first (a broadcast that was handed on is not absorbed by the next); later items
-// see earlier ones. An item that the database refuses does not hurt its neighbours.
+// Flush is one group commit. Its items are written in one transaction (or a fixed number of round trips), in the order of the
+// fields. Only Delivered is applied first, so that a new broadcast does not absorb a delivered one. Later items see the changes
+// of earlier ones. If the database refuses an item, the others are not affected.
 type Flush struct {
 	Commits  []*Commit
 	Failures []*Failure
@@ -275,11 +273,11 @@ type Flush struct {
 	Effects  []*EffectOutcome // ends of attempts
 	Enqueues []*Enqueue
 	Scans    []*Scan
-	// Delivered are ids of broadcast rows that were handed on.
+	// Delivered lists the ids of broadcasts that were published.
 	Delivered []string
 }
 
-// Empty says whether there is nothing to do.
+// Empty reports whether the flush has no items.
 func (f *Flush) Empty() bool {
 	return len(f.Scans)+len(f.Delivered) == 0 && f.OnlyScans()
 }
@@ -303,7 +301,7 @@ type Scan struct {
 	Dead    []DeadLetter // heads that had no attempt left
 }
 
-// OwnerLost is the error kind of what was given up because its process died at the last attempt.
+// OwnerLost is the error kind of work that was given up because its process died during the last attempt.
 const OwnerLost = "owner lost"
 
 // DeadLetter is a message that was given up.
@@ -313,7 +311,7 @@ type DeadLetter struct {
 	ErrorKind   string
 	ErrorText   string
 	FailedAt    time.Time
-	Replacement string // id of the message that a retry made, or ""
+	Replacement string // id of the message that a retry created, or ""
 }
 
 // Process is a row of the process registry.
@@ -326,7 +324,7 @@ type Process struct {
 	StartedAt time.Time
 	BeatAt    time.Time
 	State     string    // "running", "draining", "stopped"
-	StoppedAt time.Time // zero while it has not
+	StoppedAt time.Time // zero until it stops
 }
 
 // Recovered lists what a recovery released.
@@ -336,11 +334,11 @@ type Recovered struct {
 	Effects    int
 	Broadcasts int
 	Dead       []DeadLetter // messages that had no attempt left (OwnerLost)
-	Refused    RefusedRows  // claims that the database did not let go; they are tried again
+	Refused    RefusedRows  // claims that the database refused to release; they are retried
 	Watched    bool         // another process is watching: see Reports
 }
 
-// RecoveryRetry is how long a claim is left alone that the database refused to release.
+// RecoveryRetry is how long recovery waits before it retries a claim that the database refused to release.
 const RecoveryRetry = time.Minute
 
 // Add adds what another transaction released.
@@ -357,16 +355,16 @@ func (r *Recovered) Add(more *Recovered) {
 type LeftBehind struct{ Actors int }
 
 func (e *LeftBehind) Error() string {
-	return fmt.Sprintf("actors that other transactions kept locked and that are left to their leases: %d", e.Actors)
+	return fmt.Sprintf("actors that stay claimed until their leases expire, because other transactions kept them locked: %d", e.Actors)
 }
 
-// Destroyed says what a Destroy removed.
+// Destroyed is the result of Destroy.
 type Destroyed struct {
 	Existed  bool
 	Instance string
 }
 
-// Due says when the earliest work of each kind can be taken; zero where there is none. It counts only the types named.
+// Due holds the earliest time at which work of each kind can be claimed, or zero if there is none. It covers only the requested types.
 type Due struct {
 	Now       time.Time
 	Messages  time.Time
@@ -375,7 +373,7 @@ type Due struct {
 	Sends     time.Time
 }
 
-// Store is what a database does for a runtime.
+// Store is the database of a runtime.
 type Store interface {
 	AuditLog
 	Letters
@@ -384,9 +382,9 @@ type Store interface {
 
 	// Dialect names the driver: "sqlite", "postgres", "mysql".
 	Dialect() string
-	// Now is the database's clock.
+	// Now reads the database's clock.
 	Now(ctx context.Context) (time.Time, error)
-	// Changes is a number that grows after another process committed, or -1 where the database cannot say cheaply.
+	// Changes returns a number that grows when another process commits, or -1 if the database cannot detect that cheaply.
 	Changes(ctx context.Context) (int64, error)
 
 	// Register writes the process's row and takes its lock, if the database has one (G31). Beat renews the row, and
@@ -396,9 +394,9 @@ type Store interface {
 	Beat(ctx context.Context, id, state string) (Outcome, error)
 	Leave(ctx context.Context, id string) (Recovered, error)
 	Processes(ctx context.Context) ([]Process, error)
-	// Recover releases what dead processes own: those whose lock is free, or whose beat is older than stale. It also
-	// releases claims whose lease has expired. Work of a live process whose lease still holds stays (D12, D14). Processes stopped for
-	// longer than retain are forgotten. A claim that the database refuses to release does not keep the others.
+	// Recover releases the work of dead processes: those whose lock is free, or whose heartbeat is older than stale. It also
+	// releases claims whose lease has expired. A live process keeps its work while the lease holds (D12, D14). Processes that
+	// stopped more than retain ago are deleted. If the database refuses to release a claim, the others are still released.
 	Recover(ctx context.Context, self string, stale, retain time.Duration) (Recovered, error)
 
 	Reports
@@ -406,11 +404,11 @@ type Store interface {
 	// Claims returns the fences under which a process has claimed messages.
 	Claims(ctx context.Context, owner string) ([]Fence, error)
 
-	// Flush is the group commit. On an error that is not transient the driver has already split the batch until the
-	// refused item stood alone: every item has an outcome, and the error is for what could not be told apart.
+	// Flush writes a group commit. If the database refuses an item, the driver splits the batch to isolate it, and every item gets
+	// an outcome. Flush returns only errors that it cannot attribute to one item.
 	Flush(ctx context.Context, f *Flush) error
 
-	// EnqueueTx is one enqueue inside an application's transaction, without a claim (TellTx).
+	// EnqueueTx enqueues one message in an application's transaction, without a claim. It implements TellTx.
 	EnqueueTx(ctx context.Context, tx actors.Tx, e *Enqueue) error
 
 	// Snapshots reads the committed state of each actor, in the order of keys and in one round trip for up to 1,000 of them.
@@ -420,16 +418,16 @@ type Store interface {
 	// the revision of the state.
 	Stamps(ctx context.Context, keys []Key) ([]actors.Progress, error)
 
-	// Revoke writes what was revoked under the next position, and forgets what is older than keep. Positions are
-	// committed in their order and without gaps, and the newest row stays: who reads one knows all before it.
+	// Revoke stores a revocation at the next position and deletes those older than keep, except for the newest. Positions are
+	// committed in order and without gaps, so a visible position implies that all earlier ones are committed.
 	Revoke(ctx context.Context, r actors.Revoked, keep time.Duration) error
-	// Revocations reads up to limit of those after a position, in order, and the newest position that it saw, which lies
-	// before after where the database was taken back; 0 where there never was one.
+	// Revocations reads up to limit revocations after a position, in order. It also returns the newest position that it saw, or 0 if
+	// there has never been one. That position is less than after if the database was restored to an earlier state.
 	Revocations(ctx context.Context, after int64, limit int) (list []actors.Revoked, newest int64, err error)
 
 	Presence
 
-	// History reads the turns of a run in their order, by the last of them (Activation.History).
+	// History reads the turns of a run in order, given the id of its last message (ClaimedActor.History).
 	History(ctx context.Context, last string) ([]actors.HistoryTurn, error)
 	// LatestRun reads the latest run of an actor; Missing if it had none.
 	LatestRun(ctx context.Context, k Key) (Run, Outcome, error)
@@ -446,16 +444,16 @@ type Store interface {
 	Inspector
 	JournalStore
 
-	// Message reads a message by id; Missing where there is none, or its instance is gone. Waiting says what a live
-	// one waits for, in the words of actors.AskTimeout.
+	// Message reads a message by id. The outcome is Missing if the message or its instance does not exist. For a live message,
+	// waiting is the reason why it is unfinished, as in actors.AskTimeout.
 	Message(ctx context.Context, id string) (m Message, waiting string, o Outcome, err error)
 	// RemindersOf reads an instance's reminders.
 	RemindersOf(ctx context.Context, instance string) ([]actors.Reminder, error)
 
-	// Destroy removes the instance and all that can act or be addressed (G28), and answers whether it existed. Its
-	// history becomes unreachable at once and is deleted by Sweep.
+	// Destroy removes an instance with all of its rows that can cause work or be addressed (G28), and reports whether it existed.
+	// Its history becomes unreachable at once, and Sweep deletes it later.
 	Destroy(ctx context.Context, k Key) (Destroyed, error)
-	// Sweep deletes up to limit rows of the history of destroyed instances and says how many.
+	// Sweep deletes up to limit rows of the history of destroyed instances and returns how many.
 	Sweep(ctx context.Context, limit int) (int, error)
 
 	// Deliver moves up to limit staged sends into their mailboxes, in order for each source and target, exactly once
@@ -467,10 +465,10 @@ type Store interface {
 	// its mailbox does not take is tried again after RetryAfter. If the error is RefusedRows, everything else was done.
 	FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]Message, error)
 
-	// ClaimEffects takes up to slots[queue] due effects of each queue without limits, longest due first, and counts the attempt. How many
-	// effects of other queues are due changes neither what it finds nor what that costs. An effect is the owner's until it is
-	// finished, or the owner is found dead, or lease has passed without renewal. One whose process died in its last attempt
-	// comes back with more Tries than MaxAttempts: it is to be finished as failed, not performed.
+	// ClaimEffects claims up to slots[queue] due effects of each queue without limits, longest due first, and counts the attempt.
+	// Effects of other queues affect neither its result nor its cost. The claim lasts until the effect is finished, the owner is
+	// found dead, or the lease expires. If a process died during an effect's last attempt, the effect is returned with more Tries
+	// than MaxAttempts. The caller must finish it as failed without performing it.
 	ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) ([]Effect, error)
 	RenewEffects(ctx context.Context, owner string, ids []string, lease time.Duration) error
 
@@ -482,48 +480,46 @@ type Store interface {
 	// FailedEffects reads up to limit effects that were given up, of one name or, if name is "", of all: those that follow
 	// (failed, id), oldest first. A zero time is the beginning.
 	FailedEffects(ctx context.Context, name string, failed time.Time, id string, limit int) ([]FailedEffect, error)
-	// Effects reads how far the effects with these ids have come, in any order. Those that have succeeded or were rejected are not there any more.
+	// Effects reads the progress of the effects with these ids, in any order. Effects that succeeded or were rejected no longer exist.
 	Effects(ctx context.Context, ids []string) ([]EffectProgress, error)
 	// RetryEffect makes an effect that was given up due now, with its id and all its attempts (G23). It returns Duplicate if
 	// the effect is pending, and Missing if there is none. Of the Effect it returns only what names it and its actor.
 	RetryEffect(ctx context.Context, id string) (Effect, Outcome, error)
 
-	// TakeBroadcasts takes over up to limit rows whose process did not hand them on within age, for owner to do so.
+	// TakeBroadcasts claims for owner up to limit broadcasts that their process did not publish within age.
 	TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) ([]Broadcast, error)
 
-	// ClockSetBack makes due at once what was due when the database's clock last showed before, since when it was set back.
+	// ClockSetBack is called after the database's clock was set back from the time before. Work that was due then becomes due now.
 	ClockSetBack(ctx context.Context, before time.Time) error
 
-	// Due says when the earliest work can be taken.
+	// Due returns when the earliest work can be claimed.
 	Due(ctx context.Context, types, effects []string) (Due, error)
 
-	// DeadLetters reads the newest given-up messages; Retry makes one a new message at its mailbox's tail, once
-	// (G17): a second call answers Duplicate with the same message.
+	// DeadLetters reads the newest dead letters. Retry enqueues one as a new message at the end of its mailbox, at most once (G17):
+	// a second call returns Duplicate and the same message.
 	DeadLetters(ctx context.Context, limit int) ([]DeadLetter, error)
 	Retry(ctx context.Context, id, newID string, mailboxCap int) (Message, Outcome, error)
-	// Pause stops (or resumes) claims of an actor (G30); Missing where it has no row.
+	// Pause stops or resumes claims of an actor (G30). It returns Missing if the actor does not exist.
 	Pause(ctx context.Context, k Key, paused bool) (Outcome, error)
 
 	// Finished reads up to limit messages that finished at least age ago, those that follow after (its At, then its ID),
 	// oldest first; a zero after is the beginning. Live messages and dead letters are not among them, whatever their age.
 	Finished(ctx context.Context, age time.Duration, after Finished, limit int) ([]Finished, error)
-	// Forget deletes messages by id and says how many, in one transaction. It passes over those that are not finished, or
-	// that an unfinished effect, send or broadcast needs, as they are then (G34).
+	// Forget deletes messages by id in one transaction and returns how many. It skips messages that at that moment are unfinished,
+	// or needed by an unfinished effect, send or broadcast (G34).
 	Forget(ctx context.Context, ids []string) (int, error)
 	// ForgetEffects deletes up to limit effects that were given up at least age ago.
 	ForgetEffects(ctx context.Context, age time.Duration, limit int) (int, error)
 
-	// Instances reads up to limit actors of a type in the order of the bytes of their ids, after the one given, without
-	// their states. States reads those of the named actors that there are, in any order, each with its state of the same
-	// moment.
+	// Instances reads up to limit actors of a type without their states, in the byte order of their ids, beginning after the given
+	// id. States reads those of the named actors that exist, in any order. It reads each actor and its state at the same moment.
 	Instances(ctx context.Context, typ, after string, limit int) ([]Instance, error)
 	States(ctx context.Context, typ string, ids []string) ([]Instance, error)
-	// Expire is Destroy for those of these incarnations (by Instance.ID) that are Quiet and were not used for age, judged
-	// under their locks, and answers which those were. One that somebody is at work with is passed over.
+	// Expire destroys those of the instances (by Instance.ID) that are Quiet and were not used for age, and returns them. It checks
+	// these conditions under each instance's lock, and skips instances that are in use.
 	Expire(ctx context.Context, instances []string, age time.Duration) ([]Instance, error)
 
-	// Count counts what waits. It reads ranges of indexes, each up to limit entries, so that it stays cheap however much
-	// there is.
+	// Count counts waiting work. It reads at most limit entries of each index range, so it stays cheap with any backlog.
 	Count(ctx context.Context, limit int) (Counts, error)
 	// OldestEffects reads when the first pending effect of each queue is due, in the order of the bytes of the queues' names, for those after the one
 	// given. An effect without limits is in a queue of its own name. Together the queues have up to limit Groups, so that it stays cheap however many
@@ -531,15 +527,14 @@ type Store interface {
 	OldestEffects(ctx context.Context, after string, limit int) ([]OldestEffect, error)
 	// Reminders lists reminders in the order in which they are tried.
 	Reminders(ctx context.Context, p ReminderPage) ([]Scheduled, error)
-	// Warnings is what was found, when the store was opened, to be weaker than the contract wants: settings under which
-	// an acknowledged commit may be lost.
+	// Warnings returns the settings, found when the store was opened, under which an acknowledged commit may be lost.
 	Warnings() []error
 
-	// Offset moves the database's clock as this store sees it: tests only.
+	// Offset shifts the database's clock as this store sees it. It is only for tests.
 	Offset(d time.Duration)
-	// Stats counts what went to the database since it was opened.
+	// Stats counts the statements and commits since the store was opened.
 	Stats() Stats
-	// Close releases what Open took. The application's own pool stays open.
+	// Close releases the store's resources. A pool that belongs to the application stays open.
 	Close() error
 }
 

@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// Logged is a Store whose database keeps a write-ahead log that only grows while somebody reads (SQLite).
+// Logged is a Store whose database has a write-ahead log that cannot shrink while a read is open (SQLite).
 type Logged interface {
 	WriteAheadLog(ctx context.Context) (WriteAheadLog, error)
 }
 
-// WriteAheadLog says how large the log is, and for how long the oldest read of this store has been under way; zero where
-// none is. A log that stays large while that is zero is held by a reader of somebody else's.
+// WriteAheadLog holds the size of the log and the age of this store's oldest open read, or zero if there is none. If the log
+// stays large while OldestReader is zero, another client has a read open.
 type WriteAheadLog struct {
 	Bytes        int64
 	OldestReader time.Duration

@@ -1,4 +1,4 @@
-// Package bustest is what every bus.Bus is held to.
+// Package bustest is the conformance suite for implementations of bus.Bus.
 package bustest
 
 import (
@@ -16,10 +16,10 @@ import (
 
 // Subject opens buses of one kind for the suite.
 type Subject struct {
-	// Open opens the bus of a process on channel, to be closed when the test ends. Buses of other channels do not hear
-	// it. Server, if not "", is the address to reach the server at instead of its own.
+	// Open opens the bus of a process on channel, to be closed when the test ends. Buses of other channels do not receive its
+	// hints. Server, if not "", is the address to reach the server at instead of its own.
 	Open func(t *testing.T, channel, server string) bus.Bus
-	// Server is the server's address; "" where there is none, and so nothing that could be cut off.
+	// Server is the server's address. If it is "", the tests of connection failures are skipped.
 	Server string
 }
 
@@ -32,22 +32,22 @@ func Run(t *testing.T, s Subject) {
 	if s.Server == "" {
 		return
 	}
-	t.Run("R32/a_killed_listener_comes_back", s.killed)
-	t.Run("D38/a_deaf_listener_finds_out", s.deaf)
+	t.Run("R32/listener_reconnects_after_a_disconnect", s.killed)
+	t.Run("D38/listener_detects_an_unresponsive_connection", s.unresponsive)
 	t.Run("D38/publishing_never_blocks", s.blocked)
-	t.Run("D38/a_server_that_starts_later", s.late)
+	t.Run("D38/listener_connects_to_a_server_that_starts_later", s.late)
 }
 
 var channels sync.Map
 
-// channel is the test's own.
+// channel returns a channel name that is unique to the test.
 func channel(t *testing.T) string {
 	name := "lockstep_test_" + strings.ToLower(strings.NewReplacer("/", "_", " ", "_").Replace(t.Name()))
 	n, _ := channels.LoadOrStore(name, time.Now().UnixNano())
 	return fmt.Sprintf("%s_%d", name[max(0, len(name)-30):], n)
 }
 
-// Ear is a listener that keeps what it hears.
+// Ear is a listener that records the hints that it receives.
 type Ear struct {
 	mu      sync.Mutex
 	hints   []bus.Hint
@@ -56,11 +56,11 @@ type Ear struct {
 	from    map[string]int
 }
 
-// Listen listens on a bus until the test ends, and waits until it does.
+// Listen listens on a bus until the test ends, and returns once the listener has connected.
 func Listen(t testing.TB, b bus.Bus) *Ear {
 	t.Helper()
 	e := Start(t, b)
-	Eventually(t, "it has connected", func() bool { return e.Missed() == 1 })
+	Eventually(t, "the listener has connected", func() bool { return e.Missed() == 1 })
 	return e
 }
 
@@ -69,7 +69,7 @@ func Start(t testing.TB, b bus.Bus) *Ear {
 	e := &Ear{from: map[string]int{}}
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
-	go func() { ended <- b.Listen(ctx, e.hear) }()
+	go func() { ended <- b.Listen(ctx, e.receive) }()
 	t.Cleanup(func() {
 		stop()
 		if err := <-ended; err != nil {
@@ -79,7 +79,7 @@ func Start(t testing.TB, b bus.Bus) *Ear {
 	return e
 }
 
-func (e *Ear) hear(from string, hints []bus.Hint) {
+func (e *Ear) receive(from string, hints []bus.Hint) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for _, h := range hints {
@@ -95,40 +95,40 @@ func (e *Ear) hear(from string, hints []bus.Hint) {
 	}
 }
 
-// Missed is how often it was told that it may have missed something by its own bus.
+// Missed returns how often the listener's own bus reported that hints may have been lost.
 func (e *Ear) Missed() int {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.missed
 }
 
-// Packets is how many packets came.
+// Packets returns the number of packets received.
 func (e *Ear) Packets() int {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.packets
 }
 
-// Heard says whether a hint has come.
+// Heard reports whether a hint was received.
 func (e *Ear) Heard(h bus.Hint) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return slices.Contains(e.hints, h)
 }
 
-// Eventually waits on the real clock.
-func Eventually(t testing.TB, what string, true func() bool) {
+// Eventually waits until condition is true, and fails the test after 20 s of real time.
+func Eventually(t testing.TB, what string, condition func() bool) {
 	t.Helper()
 	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); time.Sleep(2 * time.Millisecond) {
-		if true() {
+		if condition() {
 			return
 		}
 	}
 	t.Fatalf("%s: not after 20 s", what)
 }
 
-// every is a hint of each kind.
-func every() []bus.Hint {
+// sampleHints returns hints of different kinds.
+func sampleHints() []bus.Hint {
 	return []bus.Hint{
 		{Kind: bus.Missed}, {Kind: bus.Revoke, Name: "session", ID: strings.Repeat("d", 43)},
 		{Kind: bus.Messages, Name: "cart"}, {Kind: bus.Effects, Name: "charge_card"}, {Kind: bus.Reminders}, {Kind: bus.Sends},
@@ -144,24 +144,24 @@ func (s Subject) hints(t *testing.T) {
 		two = one
 	}
 	first, second, foreign := Listen(t, one), Listen(t, two), Listen(t, other)
-	for _, h := range every() {
+	for _, h := range sampleHints() {
 		one.Publish("me", h)
-		Eventually(t, fmt.Sprintf("%v is heard", h), func() bool { return first.Heard(h) && second.Heard(h) })
+		Eventually(t, fmt.Sprintf("%v is received", h), func() bool { return first.Heard(h) && second.Heard(h) })
 	}
-	two.Publish("you", every()[2])
+	two.Publish("you", sampleHints()[2])
 	Eventually(t, "publishers are told apart", func() bool {
 		second.mu.Lock()
 		defer second.mu.Unlock()
-		return second.from["you"] == 1 && second.from["me"] == len(every())
+		return second.from["you"] == 1 && second.from["me"] == len(sampleHints())
 	})
 	if foreign.Packets() != 0 {
-		t.Error("another channel hears it")
+		t.Error("another channel received hints")
 	}
 }
 
 func (s Subject) coalesced(t *testing.T) {
 	b := s.Open(t, channel(t), "")
-	ear := Listen(t, b)
+	listener := Listen(t, b)
 	begun := time.Now()
 	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
@@ -173,8 +173,8 @@ func (s Subject) coalesced(t *testing.T) {
 		slowest = max(slowest, time.Since(at))
 	}
 	took := time.Since(begun)
-	Eventually(t, "the last is heard", func() bool { return ear.Heard(bus.Hint{Kind: bus.Ended, ID: "999"}) })
-	n, most := ear.Packets(), int(took/bus.Window)+2
+	Eventually(t, "the last is received", func() bool { return listener.Heard(bus.Hint{Kind: bus.Ended, ID: "999"}) })
+	n, most := listener.Packets(), int(took/bus.Window)+2
 	t.Logf("%d packets for 1,000 sends in %v; the slowest Publish took %v", n, took, slowest)
 	if n > most {
 		t.Errorf("%d packets for 1,000 sends in %v, want at most %d", n, took, most)
@@ -183,7 +183,7 @@ func (s Subject) coalesced(t *testing.T) {
 
 func (s Subject) small(t *testing.T) {
 	b := s.Open(t, channel(t), "")
-	ear := Listen(t, b)
+	listener := Listen(t, b)
 	var all []bus.Hint
 	for i := range 500 {
 		id := fmt.Sprintf("%03d", i) + strings.Repeat("\u2028", 62)
@@ -191,7 +191,7 @@ func (s Subject) small(t *testing.T) {
 	}
 	b.Publish("me", all...)
 	for _, h := range all {
-		Eventually(t, "all of them are heard", func() bool { return ear.Heard(h) })
+		Eventually(t, "all of them are received", func() bool { return listener.Heard(h) })
 	}
 }
 
@@ -209,67 +209,67 @@ func (s Subject) ends(t *testing.T) {
 			t.Errorf("listen: %v", err)
 		}
 	case <-time.After(5 * time.Second):
-		t.Error("Listen goes on after its context")
+		t.Error("Listen did not return after its context ended")
 	}
 }
 
-// across opens a bus that reaches its server by a proxy, and one that does not.
-func (s Subject) across(t *testing.T) (*Proxy, bus.Bus, bus.Bus) {
+// openWithProxy opens a bus that reaches its server by a proxy, and one that does not.
+func (s Subject) openWithProxy(t *testing.T) (*Proxy, bus.Bus, bus.Bus) {
 	p := NewProxy(t, s.Server)
 	name := channel(t)
 	return p, s.Open(t, name, p.Addr()), s.Open(t, name, "")
 }
 
 func (s Subject) killed(t *testing.T) {
-	p, b, other := s.across(t)
-	ear := Listen(t, b)
+	p, b, other := s.openWithProxy(t)
+	listener := Listen(t, b)
 	for round := range 3 {
 		begun := time.Now()
 		p.Kill()
-		Eventually(t, "it sweeps once it is back", func() bool { return ear.Missed() == round+2 })
+		Eventually(t, "the listener reports Missed after reconnecting", func() bool { return listener.Missed() == round+2 })
 		if took := time.Since(begun); took > 10*time.Second {
-			t.Errorf("it took %v", took)
+			t.Errorf("reconnecting took %v", took)
 		}
 		h := bus.Hint{Kind: bus.Messages, Name: fmt.Sprint("round", round)}
 		other.Publish("you", h)
-		Eventually(t, "it hears again", func() bool { return ear.Heard(h) })
+		Eventually(t, "the listener receives hints again", func() bool { return listener.Heard(h) })
 	}
 	time.Sleep(50 * time.Millisecond)
-	if n := ear.Missed(); n != 4 {
-		t.Errorf("it swept %d times for three connections, want once for each", n-1)
+	if n := listener.Missed(); n != 4 {
+		t.Errorf("the listener reported Missed %d times for three connections, want once for each", n-1)
 	}
 }
 
-func (s Subject) deaf(t *testing.T) {
+func (s Subject) unresponsive(t *testing.T) {
 	if testing.Short() {
-		t.Skip("it takes as long as a listener needs to find out")
+		t.Skip("waits for the listener's connection check")
 	}
-	p, b, other := s.across(t)
-	ear := Listen(t, b)
+	p, b, other := s.openWithProxy(t)
+	listener := Listen(t, b)
 	p.Darken()
 	lost := bus.Hint{Kind: bus.Messages, Name: "lost"}
 	other.Publish("you", lost)
 	time.Sleep(300 * time.Millisecond)
-	if ear.Heard(lost) {
-		t.Fatal("it is not deaf")
+	if listener.Heard(lost) {
+		t.Fatal("the proxy did not drop the hint")
 	}
 	p.Lighten()
 	begun := time.Now()
-	Eventually(t, "it sweeps once it is back", func() bool { return ear.Missed() == 2 })
+	Eventually(t, "the listener reports Missed after reconnecting", func() bool { return listener.Missed() == 2 })
 	if took := time.Since(begun); took > 12*time.Second {
-		t.Errorf("it took %v", took)
+		t.Errorf("reconnecting took %v", took)
 	}
 	h := bus.Hint{Kind: bus.Messages, Name: "found"}
 	other.Publish("you", h)
-	Eventually(t, "it hears again", func() bool { return ear.Heard(h) })
+	Eventually(t, "the listener receives hints again", func() bool { return listener.Heard(h) })
 }
 
 func (s Subject) blocked(t *testing.T) {
-	p, b, other := s.across(t)
-	ear := Listen(t, other)
+	p, b, other := s.openWithProxy(t)
+	listener := Listen(t, other)
 	first := bus.Hint{Kind: bus.Messages, Name: "first"}
 	b.Publish("me", first)
-	Eventually(t, "the first is heard", func() bool { return ear.Heard(first) })
+	Eventually(t, "the first is received", func() bool { return listener.Heard(first) })
 	p.Darken()
 	begun := time.Now()
 	for i := range 20_000 {
@@ -281,21 +281,21 @@ func (s Subject) blocked(t *testing.T) {
 	revoked := bus.Hint{Kind: bus.Revoke, Name: "principal", ID: "digest"}
 	b.Publish("me", revoked)
 	p.Lighten()
-	Eventually(t, "what was withdrawn is heard once the server answers", func() bool { return ear.Heard(revoked) })
-	Eventually(t, "and that much was not", func() bool { return ear.Heard(bus.Hint{Kind: bus.Missed}) })
+	Eventually(t, "the revocation is received once the server answers", func() bool { return listener.Heard(revoked) })
+	Eventually(t, "a Missed is received for the dropped hints", func() bool { return listener.Heard(bus.Hint{Kind: bus.Missed}) })
 }
 
 func (s Subject) late(t *testing.T) {
-	p, b, other := s.across(t)
+	p, b, other := s.openWithProxy(t)
 	p.Darken()
-	ear := Start(t, b)
+	listener := Start(t, b)
 	time.Sleep(200 * time.Millisecond)
-	if ear.Missed() != 0 {
-		t.Fatal("it has connected")
+	if listener.Missed() != 0 {
+		t.Fatal("the listener has connected")
 	}
 	p.Lighten()
-	Eventually(t, "it connects", func() bool { return ear.Missed() == 1 })
+	Eventually(t, "the listener connects", func() bool { return listener.Missed() == 1 })
 	h := bus.Hint{Kind: bus.Messages, Name: "cart"}
 	other.Publish("you", h)
-	Eventually(t, "it hears", func() bool { return ear.Heard(h) })
+	Eventually(t, "the listener receives hints", func() bool { return listener.Heard(h) })
 }

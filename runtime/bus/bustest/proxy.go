@@ -9,12 +9,12 @@ import (
 	"testing"
 )
 
-// Proxy passes connections on to a server, until it is told not to.
+// Proxy forwards connections to a server, and can close them or drop their data.
 type Proxy struct {
 	listener net.Listener
 	server   string
-	dark     atomic.Bool // what arrives vanishes
-	only     string      // on connections on which a client has said this
+	dropping atomic.Bool // incoming data is dropped
+	only     string      // data is dropped only on connections that have carried this text
 
 	bytes atomic.Int64
 
@@ -28,14 +28,14 @@ func NewProxy(t testing.TB, server string) *Proxy {
 	return NewProxyWhere(t, server, "")
 }
 
-// NewProxyWhere is NewProxy, but Darken concerns only connections on which a client has said something in one packet.
-func NewProxyWhere(t testing.TB, server, said string) *Proxy {
+// NewProxyWhere is NewProxy, but Darken affects only connections that have carried marker within one packet.
+func NewProxyWhere(t testing.TB, server, marker string) *Proxy {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := &Proxy{listener: l, server: server, only: said}
+	p := &Proxy{listener: l, server: server, only: marker}
 	go p.serve()
 	t.Cleanup(func() {
 		l.Close()
@@ -44,18 +44,18 @@ func NewProxyWhere(t testing.TB, server, said string) *Proxy {
 	return p
 }
 
-// Addr is where it listens.
+// Addr returns the proxy's address.
 func (p *Proxy) Addr() string { return p.listener.Addr().String() }
 
 // Bytes is how many bytes have arrived, from both sides.
 func (p *Proxy) Bytes() int64 { return p.bytes.Load() }
 
-// Darken lets every packet of the connections that exist vanish, for good, without closing them, and those of new ones
-// until Lighten.
-func (p *Proxy) Darken() { p.dark.Store(true) }
+// Darken makes the proxy drop data without closing connections. A connection that has lost data stays unresponsive in that
+// direction, even after Lighten.
+func (p *Proxy) Darken() { p.dropping.Store(true) }
 
-// Lighten passes new connections on again.
-func (p *Proxy) Lighten() { p.dark.Store(false) }
+// Lighten undoes Darken for new connections and those that have lost no data.
+func (p *Proxy) Lighten() { p.dropping.Store(false) }
 
 // Kill closes all connections.
 func (p *Proxy) Kill() {
@@ -81,14 +81,14 @@ func (p *Proxy) serve() {
 		p.mu.Lock()
 		p.open = append(p.open, in, out)
 		p.mu.Unlock()
-		said := &atomic.Bool{}
-		said.Store(p.only == "")
-		go p.pass(in, out, said)
-		go p.pass(out, in, said)
+		matched := &atomic.Bool{}
+		matched.Store(p.only == "")
+		go p.forward(in, out, matched)
+		go p.forward(out, in, matched)
 	}
 }
 
-func (p *Proxy) pass(from, to net.Conn, said *atomic.Bool) {
+func (p *Proxy) forward(from, to net.Conn, matched *atomic.Bool) {
 	defer from.Close()
 	defer to.Close()
 	buf := make([]byte, 64<<10)
@@ -98,10 +98,10 @@ func (p *Proxy) pass(from, to net.Conn, said *atomic.Bool) {
 			return
 		}
 		p.bytes.Add(int64(n))
-		if !said.Load() && bytes.Contains(buf[:n], []byte(p.only)) {
-			said.Store(true)
+		if !matched.Load() && bytes.Contains(buf[:n], []byte(p.only)) {
+			matched.Store(true)
 		}
-		if p.dark.Load() && said.Load() {
+		if p.dropping.Load() && matched.Load() {
 			io.Copy(io.Discard, from)
 			return
 		}

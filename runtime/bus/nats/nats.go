@@ -1,4 +1,4 @@
-// Package nats is a bus on a NATS server, for fleets whose database does not notify: MySQL's and MariaDB's. It needs no
+// Package nats is a bus on a NATS server, for databases without notifications: MySQL and MariaDB. It needs no
 // JetStream: hints are not kept.
 package nats
 
@@ -15,12 +15,12 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/bus"
 )
 
-// Config is how a bus uses its server. Zero fields are the documented defaults.
+// Config configures a bus. Zero fields are the documented defaults.
 type Config struct {
 	// Subject is what the processes of one database publish on and listen to, "lockstep.hints" by default. Databases
-	// that share a server have one each, or their processes look in vain now and then.
+	// that share a server should each have their own, or their processes make needless queries.
 	Subject string
-	// Options are those of the connections: credentials, TLS. Reconnecting is the bus's own.
+	// Options are those of the connections: credentials, TLS. The bus handles reconnects itself.
 	Options []natsgo.Option
 	// Logger gets failures. Nil is slog.Default().
 	Logger *slog.Logger
@@ -38,8 +38,8 @@ type Bus struct {
 
 var _ bus.Bus = (*Bus)(nil)
 
-// Open makes a bus on the server, or the servers, of a URL. It connects when there is something to do: a server that
-// cannot be reached costs latency, and no start. The caller closes the bus, after the runtimes that use it.
+// Open makes a bus on the server, or the servers, of a URL. It connects on first use, so an unreachable server adds latency
+// but does not prevent startup. The caller closes the bus, after the runtimes that use it.
 func Open(url string, cfg Config) (*Bus, error) {
 	if url == "" {
 		return nil, errors.New("open NATS: no URL")
@@ -60,7 +60,7 @@ func (b *Bus) connect() (*natsgo.Conn, error) {
 	return conn, nil
 }
 
-// send publishes a packet and has the server answer, so that a connection which is dead is found and made anew.
+// send publishes a packet and waits for the server's answer, to detect a dead connection. The next send then reconnects.
 func (b *Bus) send(ctx context.Context, packet []byte) (err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -80,13 +80,13 @@ func (b *Bus) send(ctx context.Context, packet []byte) (err error) {
 	return nil
 }
 
-// Listen is bus.Bus's.
-func (b *Bus) Listen(ctx context.Context, hear func(from string, hints []bus.Hint)) error {
-	return bus.Keep(ctx, b.cfg.Logger, func(ctx context.Context) error { return b.listen(ctx, hear) })
+// Listen implements bus.Bus.
+func (b *Bus) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
+	return bus.Keep(ctx, b.cfg.Logger, func(ctx context.Context) error { return b.listen(ctx, receive) })
 }
 
-// listen does so on one connection.
-func (b *Bus) listen(ctx context.Context, hear func(from string, hints []bus.Hint)) error {
+// listen receives hints on one connection.
+func (b *Bus) listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	conn, err := b.connect()
 	if err != nil {
 		return err
@@ -99,29 +99,29 @@ func (b *Bus) listen(ctx context.Context, hear func(from string, hints []bus.Hin
 	if err := conn.FlushTimeout(bus.Patience); err != nil {
 		return fmt.Errorf("subscribe: %w", err)
 	}
-	bus.DeliverMissed(hear)
+	bus.DeliverMissed(receive)
 	for {
 		waiting, cancel := context.WithTimeout(ctx, bus.Proof)
 		m, err := sub.NextMsgWithContext(waiting)
 		cancel()
 		switch {
 		case err == nil:
-			bus.Deliver(m.Data, hear)
+			bus.Deliver(m.Data, receive)
 		case ctx.Err() != nil:
 			return nil
 		case errors.Is(err, natsgo.ErrSlowConsumer):
-			bus.DeliverMissed(hear)
+			bus.DeliverMissed(receive)
 		case !errors.Is(err, context.DeadlineExceeded):
 			return err
 		default:
 			if err := conn.FlushTimeout(bus.Patience); err != nil {
-				return fmt.Errorf("prove that the listener hears: %w", err)
+				return fmt.Errorf("check the listener's connection: %w", err)
 			}
 		}
 	}
 }
 
-// Close sends what waits and ends the sending connection. A second Close does nothing.
+// Close sends the pending hints and closes the sending connection. A second Close does nothing.
 func (b *Bus) Close() error {
 	b.Gatherer.Close()
 	b.mu.Lock()

@@ -50,7 +50,7 @@ func TestNATS(t *testing.T) {
 	}})
 }
 
-func TestOpenWantsAURL(t *testing.T) {
+func TestOpenRequiresAURL(t *testing.T) {
 	if _, err := nats.Open("", nats.Config{}); err == nil {
 		t.Error("no error")
 	}

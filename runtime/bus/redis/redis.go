@@ -1,4 +1,4 @@
-// Package redis is a bus on Redis or Valkey, for fleets whose database does not notify: MySQL's and MariaDB's. It uses
+// Package redis is a bus on Redis or Valkey, for databases without notifications: MySQL and MariaDB. It uses
 // PUBLISH and SUBSCRIBE only, and keeps nothing there.
 package redis
 
@@ -16,10 +16,10 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/bus"
 )
 
-// Config is how a bus uses its server. Zero fields are the documented defaults.
+// Config configures a bus. Zero fields are the documented defaults.
 type Config struct {
 	// Channel is what the processes of one database publish on and listen to, "lockstep.hints" by default. Databases
-	// that share a server have one each, or their processes look in vain now and then.
+	// that share a server should each have their own, or their processes make needless queries.
 	Channel string
 	// Logger gets failures. Nil is slog.Default().
 	Logger *slog.Logger
@@ -29,14 +29,14 @@ type Config struct {
 type Bus struct {
 	*bus.Gatherer
 	client goredis.UniversalClient
-	own    bool // the client is the bus's, to be closed with it
+	own    bool // the bus created the client and closes it
 	cfg    Config
 }
 
 var _ bus.Bus = (*Bus)(nil)
 
-// Open makes a bus on the server of a URL, as goredis.ParseURL reads it. It connects when there is something to do: a
-// server that cannot be reached costs latency, and no start. The caller closes the bus, after the runtimes that use it.
+// Open makes a bus on the server of a URL, as goredis.ParseURL reads it. It connects on first use, so an unreachable server
+// adds latency but does not prevent startup. The caller closes the bus, after the runtimes that use it.
 func Open(url string, cfg Config) (*Bus, error) {
 	options, err := goredis.ParseURL(url)
 	if err != nil {
@@ -64,13 +64,13 @@ func (b *Bus) send(ctx context.Context, packet []byte) error {
 	return nil
 }
 
-// Listen is bus.Bus's.
-func (b *Bus) Listen(ctx context.Context, hear func(from string, hints []bus.Hint)) error {
-	return bus.Keep(ctx, b.cfg.Logger, func(ctx context.Context) error { return b.listen(ctx, hear) })
+// Listen implements bus.Bus.
+func (b *Bus) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
+	return bus.Keep(ctx, b.cfg.Logger, func(ctx context.Context) error { return b.listen(ctx, receive) })
 }
 
-// listen does so on one connection.
-func (b *Bus) listen(ctx context.Context, hear func(from string, hints []bus.Hint)) error {
+// listen receives hints on one connection.
+func (b *Bus) listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	sub := b.client.Subscribe(ctx) // which connects with the first channel
 	defer sub.Close()
 	stop := context.AfterFunc(ctx, func() { sub.Close() })
@@ -78,10 +78,10 @@ func (b *Bus) listen(ctx context.Context, hear func(from string, hints []bus.Hin
 	if err := sub.Subscribe(ctx, b.cfg.Channel); err != nil {
 		return fmt.Errorf("subscribe: %w", err)
 	}
-	asked := time.Now() // when the server was asked for the answer that it owes
-	for owed := true; ; {
+	asked := time.Now() // when the unanswered request was sent
+	for awaitingReply := true; ; {
 		wait := bus.Proof
-		if owed {
+		if awaitingReply {
 			wait = max(time.Millisecond, bus.Patience-time.Since(asked))
 		}
 		m, err := sub.ReceiveTimeout(ctx, wait)
@@ -93,29 +93,29 @@ func (b *Bus) listen(ctx context.Context, hear func(from string, hints []bus.Hin
 		case err == nil:
 		case !timeout || !slow.Timeout():
 			return err
-		case owed:
-			return errors.New("prove that the listener hears: no answer in time")
+		case awaitingReply:
+			return errors.New("check the listener's connection: no answer in time")
 		default:
 			if err := sub.Ping(ctx); err != nil {
-				return fmt.Errorf("prove that the listener hears: %w", err)
+				return fmt.Errorf("check the listener's connection: %w", err)
 			}
-			owed, asked = true, time.Now()
+			awaitingReply, asked = true, time.Now()
 			continue
 		}
 		switch m := m.(type) {
 		case *goredis.Subscription:
-			owed = false
-			bus.DeliverMissed(hear)
+			awaitingReply = false
+			bus.DeliverMissed(receive)
 		case *goredis.Pong:
-			owed = false
+			awaitingReply = false
 		case *goredis.Message:
-			owed = false
-			bus.Deliver([]byte(m.Payload), hear)
+			awaitingReply = false
+			bus.Deliver([]byte(m.Payload), receive)
 		}
 	}
 }
 
-// Close sends what waits. A second Close does nothing.
+// Close sends the pending hints. A second Close does nothing.
 func (b *Bus) Close() error {
 	b.Gatherer.Close()
 	if b.own {

@@ -43,7 +43,7 @@ func ping() error {
 	return client.Ping(context.Background()).Err()
 }
 
-// Both on a client of the bus's own and on the application's.
+// The suite runs on a client that the bus creates and on one that the application provides.
 func TestRedis(t *testing.T) {
 	for _, own := range []bool{true, false} {
 		t.Run(map[bool]string{true: "own_client", false: "the_application's_client"}[own], func(t *testing.T) { suite(t, own) })
@@ -83,7 +83,7 @@ func suite(t *testing.T, own bool) {
 	}})
 }
 
-func TestOpenKeepsThePasswordToItself(t *testing.T) {
+func TestOpenErrorOmitsThePassword(t *testing.T) {
 	_, err := redis.Open("redis://:hunter2@host:notaport", redis.Config{})
 	if err == nil || strings.Contains(err.Error(), "hunter2") {
 		t.Errorf("the error is %v", err)

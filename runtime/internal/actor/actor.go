@@ -57,7 +57,7 @@ type Actor struct {
 	revision int64
 	loadedAt int64 // the revision as loaded: later ones were committed from this memory
 	stored   bool  // a commit has stored state
-	dirty    bool  // a migration or the hook changed what is stored: the next commit stores and names everything
+	dirty    bool  // a migration or the hook changed what is stored: the next commit stores it and broadcasts all observables
 
 	history string            // id of the last message in the history of the unfinished run, or "" if there is none
 	run     *actors.ActiveRun // that run. It uses the state, so both are dropped together
@@ -73,7 +73,7 @@ func New(cfg *Config, def *actors.Definition, claimed *store.ClaimedActor) Actor
 	}
 }
 
-// Continue prepares an actor in memory that was claimed again. If its run was terminated meanwhile, that leaves the memory.
+// Continue prepares an actor in memory that was claimed again. If its run was terminated meanwhile, the run and the state are dropped.
 func (a *Actor) Continue(claimed *store.ClaimedActor) {
 	if a.history != claimed.History {
 		a.history = claimed.History
@@ -112,8 +112,7 @@ func (a *Actor) Load(ctx context.Context) error {
 	return a.replay(ctx)
 }
 
-// load makes the state: migrated, with all fields, decoded into a new value, its activation hook run. A state that is restored was
-// migrated before.
+// load migrates and decodes the state, and runs its activation hook. After Restore it skips the migration, which was done before.
 func (a *Actor) load() error {
 	if a.state != nil {
 		return nil
@@ -367,11 +366,11 @@ func (a *Actor) addStaged(t *store.Turn, c *store.Commit, change *Change, x *act
 		}
 		m := store.Message{Operation: s.Operation, Arguments: s.Arguments, IdempotencyKey: s.IdempotencyKey, MaxAttempts: a.cfg.Attempts}
 		if s.IdempotencyKey != "" {
-			print, err := ids.Fingerprint(s.Operation, s.Arguments)
+			fingerprint, err := ids.Fingerprint(s.Operation, s.Arguments)
 			if err != nil {
 				return err
 			}
-			m.Fingerprint = print
+			m.Fingerprint = fingerprint
 		}
 		id := ids.New()
 		m.Meta = a.cfg.Emit.SendStaged(x.Context, s, id)

@@ -49,7 +49,7 @@ func (a *Actor) runChange(t *actors.RunTurn) (*store.RunChange, error) {
 
 // addAnswers adds the results of a turn for the runs that wait for them: that of its message, and that of the run that it has ended (F14).
 func (a *Actor) addAnswers(t *store.Turn, c *store.Commit, run *actors.RunTurn) error {
-	if t.Caller != nil && (run == nil || !run.Started) { // who starts a run waits for its end
+	if t.Caller != nil && (run == nil || !run.Started) { // the caller that starts a run gets its answer when the run ends
 		if err := a.addAnswer(t, c, t.Caller, c.Result, nil); err != nil {
 			return err
 		}

@@ -11,7 +11,7 @@ import (
 
 // For every attempt, up to the 2^31st, the wait is what was configured and up to a quarter more, and never less. What an application's
 // function returns is kept between 0 and an hour.
-func TestD20_EveryAttemptsBackoff(t *testing.T) {
+func TestD20_BackoffIsInRangeForEveryAttempt(t *testing.T) {
 	century := 100 * 365 * 24 * time.Hour
 	for name, c := range map[string]struct {
 		backoff func(int) time.Duration

@@ -52,7 +52,7 @@ func (l *List) Add(message string) *Caller {
 // AddForRun adds a call that waits for the end of an actor's run.
 func (l *List) AddForRun(of actors.Address) *Caller { return l.Add(runOf(of)) }
 
-// runOf is what such calls wait for. It is no id of a message.
+// runOf returns the key under which calls wait for an actor's run. It never equals the id of a message.
 func runOf(a actors.Address) string { return a.Type + "/" + a.ID }
 
 // Remove removes a call that no longer waits.

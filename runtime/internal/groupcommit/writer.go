@@ -1,9 +1,8 @@
 // Package groupcommit writes the ends of turns, new messages and everything else that the engine stores in common transactions.
 //
-// While one flush is in the database, the next one gathers. There is no timer, and when there is nothing to write, no goroutine. If the
-// store says that it writes more in several flushes at once, and many turns have ended behind the flush that is running, they are
-// written by another one at the same time. Items of one actor are never in two flushes at once: the later ones wait until the results of
-// the earlier ones were processed.
+// A flush is one such transaction. While it runs, the items of the next one gather. There is no timer, and no goroutine while there
+// is nothing to write. If the store supports parallel flushes and many turns have ended, another flush writes them at the same time.
+// Items of one actor are never in two flushes at once: the later ones wait until the results of the earlier ones were processed.
 package groupcommit
 
 import (
@@ -30,7 +29,7 @@ const (
 	minRetry = 10 * time.Second
 )
 
-// Actors are the actors that this process runs.
+// Actors is what the Writer needs to know about the turns of this process. turns.Claimer implements it.
 type Actors interface {
 	// RequestClaims asks the store to claim those new messages of the flush that this process can run at once.
 	RequestClaims(*store.Flush)
@@ -67,7 +66,7 @@ type deliveredBroadcast struct {
 	actor actors.Address
 }
 
-// New returns a Writer. A flush that fails for a reason that may pass is tried again for as long as a lease at least.
+// New returns a Writer. A flush that fails with a transient error is retried for at least the length of a lease.
 func New(db store.Store, tasks *tasks.Scheduler, emit *telemetry.Emitter, lease time.Duration) *Writer {
 	w := &Writer{db: db, tasks: tasks, emit: emit, lease: lease, maxFlushes: 1}
 	if p, ok := db.(store.Parallel); ok {
@@ -290,7 +289,7 @@ func (w *Writer) flush(items []*Item, delivered []deliveredBroadcast) {
 	}
 }
 
-// write writes a flush, and tries again after failures that may pass.
+// write writes a flush, and retries after transient errors.
 func (w *Writer) write(f *store.Flush) error {
 	began := time.Now()
 	for wait := 5 * time.Millisecond; ; wait = min(2*wait, time.Second) {

@@ -107,7 +107,7 @@ func (n *Notifier) Finished(m *store.Message, r callers.Result) {
 	}
 }
 
-// RunEnded gives the result of an actor's run to those who wait for it.
+// RunEnded gives the result of an actor's run to the calls that wait for it.
 func (n *Notifier) RunEnded(of actors.Address, run *store.RunChange) {
 	n.Callers.RunEnded(of, run)
 	n.hint(bus.Hint{Kind: bus.Ended, ID: run.ID, Actor: of})

@@ -11,10 +11,10 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// busyRetry is when a queue is tried again from which another process was claiming.
+// busyRetry is the delay before the next claim from a queue that another process had locked.
 const busyRetry = 5 * time.Millisecond
 
-// queues are the claims from the queues with limits, by name. Each remembers whose turn it is.
+// queues are the claims from the queues with limits, by name. Each remembers which partition is next.
 type queues map[string]*store.QueueClaim
 
 func newQueues(x *Effects) queues {

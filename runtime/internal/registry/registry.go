@@ -60,11 +60,11 @@ func (r *Registry) Join(ctx context.Context) (rival *store.Process, err error) {
 		return nil, fmt.Errorf("register process: %w", err)
 	}
 	r.beatAt.Store(time.Now().UnixNano())
-	// The own row is there already. So of two processes that start at once, at least one finds the other.
+	// This process is registered already. So of two processes that start at once, at least one finds the other.
 	if rival, err = r.rival(ctx); rival != nil && err == nil {
 		// It may be dead. Recover finds that out from its lock, if the database has one, or from its heartbeat.
 		if _, err = r.Store.Recover(ctx, r.Process, r.Stale, r.Retention); err != nil {
-			rival, err = nil, fmt.Errorf("recover the dead: %w", err)
+			rival, err = nil, fmt.Errorf("recover dead processes: %w", err)
 		} else {
 			rival, err = r.rival(ctx)
 		}
@@ -150,7 +150,7 @@ func (r *Registry) Drain(ctx context.Context) {
 	_, _ = r.Store.Beat(ctx, r.Process, "draining")
 }
 
-// Leave gives back what this process still has and marks it stopped. It tries again after failures that may pass, until ctx ends.
+// Leave gives back what this process still has and marks it stopped. It retries after transient errors, until ctx ends.
 func (r *Registry) Leave(ctx context.Context) error {
 	for wait := 10 * time.Millisecond; ; wait = min(2*wait, time.Second) {
 		left, err := r.Store.Leave(ctx, r.Process)

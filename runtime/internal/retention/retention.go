@@ -60,7 +60,7 @@ func (r *Retention) Stats() Stats {
 
 func (r *Retention) newPace() *Pace { return NewPace(r.Batch, r.Batch) }
 
-// Run makes a pass every Every until ctx ends. A pass that fails is made again, later and later.
+// Run makes a pass every Every until ctx ends. A pass that fails is retried with a growing delay.
 func (r *Retention) Run(ctx context.Context) error {
 	if r.Every < 0 {
 		<-ctx.Done()
@@ -92,7 +92,7 @@ func (r *Retention) Run(ctx context.Context) error {
 	}
 }
 
-// pass deletes messages, then effects that were given up, then actors, then entries of the audit log.
+// pass deletes messages, then effects that were given up, then actors, then entries of the audit log and of journals.
 func (r *Retention) pass(ctx context.Context) error {
 	const all = 1 << 62
 	began := time.Now()
@@ -167,7 +167,7 @@ func (r *Retention) OverdueSince(ctx context.Context, now time.Time) (since time
 	return since, nil
 }
 
-// Destroyed drops from memory what this process has of a destroyed actor, notifies its callers, and has its history deleted.
+// Destroyed drops from memory what this process has of a destroyed actor, notifies its callers, and starts the deletion of its history.
 func (r *Retention) Destroyed(actor actors.Address, instance string) {
 	r.Activations.Destroyed(actor, instance)
 	r.Notify.Destroyed(instance)

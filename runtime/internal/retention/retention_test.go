@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
 )
 
-func TestAgesOfMessages(t *testing.T) {
+func TestMessageAgeOfATypeOverridesTheDefault(t *testing.T) {
 	rules := retention.Rules{Messages: time.Hour, Types: map[string]retention.Ages{
 		"short": {Messages: time.Minute}, "forever": {Messages: -1}, "default": {Actors: time.Second},
 	}}

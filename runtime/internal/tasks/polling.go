@@ -17,20 +17,20 @@ func (s *Scheduler) Run(ctx context.Context) error {
 	return nil
 }
 
-// pollForOthers finds work that other processes make. Every Config.Poll it looks whether anything was committed, which is cheap. It
+// pollForOthers finds work that other processes make. Every Config.Poll it checks whether anything was committed, which is cheap. It
 // polls if something was, and otherwise less and less often, down to every Config.PollIdle, until a poll finds work.
 func (s *Scheduler) pollForOthers(ctx context.Context) {
 	pause := s.cfg.Poll
 	now := time.Now()
-	nextLook, nextPoll := now, now
+	nextCheck, nextPoll := now, now
 	for ctx.Err() == nil {
 		now = time.Now()
-		if !now.Before(nextLook) {
+		if !now.Before(nextCheck) {
 			if s.othersCommitted(ctx) {
 				s.callers.RecheckAll()
 				nextPoll, pause = now, s.cfg.Poll
 			}
-			nextLook = now.Add(s.cfg.Poll)
+			nextCheck = now.Add(s.cfg.Poll)
 		}
 		if !now.Before(nextPoll) {
 			if found, _ := s.Poll(ctx); found {
@@ -41,7 +41,7 @@ func (s *Scheduler) pollForOthers(ctx context.Context) {
 			now = time.Now()
 			nextPoll = now.Add(pause)
 		}
-		s.sleepUntil(ctx, now, earlier(nextPoll, nextLook))
+		s.sleepUntil(ctx, now, earlier(nextPoll, nextCheck))
 	}
 }
 

@@ -195,7 +195,7 @@ func (l *Loop) Next(ctx context.Context) bool {
 	}
 }
 
-// Done ends one step of the work. If there is more, Next returns at once. After an error, the task is woken again later and later.
+// Done ends one step of the work. If there is more, Next returns at once. After an error, the task is woken again with a growing delay.
 func (l *Loop) Done(ctx context.Context, more bool, err error) {
 	l.more = more && err == nil
 	if err == nil || ctx.Err() != nil {

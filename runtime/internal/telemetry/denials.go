@@ -24,7 +24,7 @@ const (
 	maxDenials     = 1000             // different denials that are remembered
 )
 
-// denial is what denials have in common of which one per interval is logged.
+// denial is the key by which denials are grouped. Each group is logged once per interval.
 type denial struct {
 	kind                   *Kind
 	policy, typ, operation string

@@ -36,7 +36,7 @@ func New(log *slog.Logger, sink Sink, tracer trace.Tracer) *Emitter {
 	return &Emitter{log: log, sink: sink, tracer: tracer}
 }
 
-// wantsAll reports whether anybody receives the events of a healthy run. If not, they are not even put together.
+// wantsAll reports whether the sink or the log receives the events of a healthy run. If not, they are not even put together.
 func (e *Emitter) wantsAll() bool {
 	return e.sink != nil || e.log.Enabled(context.Background(), slog.LevelDebug)
 }
@@ -133,7 +133,7 @@ func (e *Emitter) ActorEvent(ctx context.Context, kind *Kind, actor actors.Addre
 	e.Emit(ctx, Event{Kind: kind, Type: actor.Type, ActorID: actor.ID, Failure: FailureOf(err)})
 }
 
-// longRun is from how many turns in its history on a run is reported.
+// longRun is the number of turns in its history at which a run is first reported as long.
 const longRun = 1000
 
 // RunContinued reports that a turn has started or ended a run, or that the history of the run is long.

@@ -24,12 +24,12 @@ type activation struct {
 	fence     store.Fence             // of the lease, or of the last one
 	ctx       context.Context         // of its turns: ends when a lease is lost
 	cancel    context.CancelCauseFunc // of ctx
-	attempt   telemetry.Attempt       // at the turn that runs
+	attempt   telemetry.Attempt       // of the running turn
 	turnBegan time.Time
-	turns     int // under this lease
-	passBegan time.Time
-	hasWorker bool  // it occupies one of Config.Workers
-	until     int64 // if a call runs the actor, because no workers run: the sequence of the call's message; otherwise 0
+	turns     int       // under this lease
+	passBegan time.Time // when the first turn under this lease began
+	hasWorker bool      // it occupies one of Config.Workers
+	until     int64     // if a call runs the actor, because no workers run: the sequence of the call's message; otherwise 0
 
 	// The lock of Activations guards these fields.
 	stamp     actors.Stamp // of the committed state that is in memory

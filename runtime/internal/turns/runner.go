@@ -32,8 +32,8 @@ type Runner struct {
 	Effects     *outbox.Effects
 	Backoff     *backoff.Backoff
 
-	PassMessages int           // after so many messages,
-	PassDuration time.Duration // or after this time, an actor lets others go first
+	PassMessages int           // most messages in one pass: the turns of an actor under one lease
+	PassDuration time.Duration // after this time a pass ends too, and the actor queues behind others
 
 	workers      workers
 	failedSetups failedSetups
@@ -283,8 +283,8 @@ func (r *Runner) failSetup(act *activation, t *store.Turn, cause error) {
 	r.Tasks.Wake(tasks.Messages, wait)
 }
 
-// lose drops an activation whose lease is lost, or about whose commit nothing certain is known. The next claim reads from the database
-// what is true (G33).
+// lose drops an activation whose lease is lost, or about whose commit nothing certain is known. The next claim reads the committed state
+// from the database (G33).
 func (r *Runner) lose(act *activation, t *store.Turn, err error) {
 	r.Emit.TurnEnded(&act.attempt, t, telemetry.ActivationLost, telemetry.FailureOf(err), 0)
 	r.emitPassEnded(act, telemetry.StopLeaseLost)

@@ -1,10 +1,10 @@
-// Package lend hands application code the open transaction of a database/sql driver's connection: as a *sql.Tx that
-// runs statements in it and cannot end it.
+// Package lend exposes the open transaction of a database/sql driver connection to application code, as a *sql.Tx that can run
+// statements in the transaction but cannot end it.
 //
 // # Concurrency
 //
-// A Loan belongs to one transaction. Its Tx may still be in other hands when Close is called: from then on it answers
-// sql.ErrTxDone.
+// A Loan belongs to one transaction. Close may be called while application code still uses the Tx. After that, the methods of
+// the Tx return sql.ErrTxDone.
 package lend
 
 import (
@@ -15,14 +15,14 @@ import (
 	"fmt"
 )
 
-// Loan is a transaction that was lent. Whoever made it closes it, before using the connection again.
+// Loan is a transaction that was lent. The caller of Open must close it before using the connection again.
 type Loan struct {
 	db  *sql.DB
 	one *sql.Conn
 	tx  *sql.Tx
 }
 
-// Open lends the transaction that dc is in. Every statement ends with ctx, whichever other ctx it is given.
+// Open lends the open transaction of dc. Every statement is cancelled when ctx ends, even if it was given another context.
 func Open(ctx context.Context, dc driver.Conn) (*Loan, error) { return open(ctx, dc, nil) }
 
 func open(ctx context.Context, dc driver.Conn, record Queries) (*Loan, error) {
@@ -30,7 +30,7 @@ func open(ctx context.Context, dc driver.Conn, record Queries) (*Loan, error) {
 	l.db.SetMaxOpenConns(1)
 	var err error
 	if l.one, err = l.db.Conn(ctx); err == nil {
-		// Not bound to a ctx: database/sql would end it from a goroutine of its own.
+		// With a cancellable ctx, database/sql would end the Tx from another goroutine.
 		l.tx, err = l.one.BeginTx(context.WithoutCancel(ctx), nil)
 	}
 	if err != nil {
@@ -40,11 +40,11 @@ func open(ctx context.Context, dc driver.Conn, record Queries) (*Loan, error) {
 	return l, nil
 }
 
-// Tx is the transaction. Its Commit and Rollback do nothing but end the Tx.
+// Tx returns the lent transaction. Its Commit and Rollback end only the *sql.Tx, not the database's transaction.
 func (l *Loan) Tx() *sql.Tx { return l.tx }
 
-// Close takes the transaction back. It waits for a statement under way, and closes what is left of statements and
-// rows. It answers whether the borrower called Commit or Rollback.
+// Close ends the loan. It waits for a running statement and closes open statements and rows. It reports whether the borrower
+// called Commit or Rollback.
 func (l *Loan) Close() (ended bool) {
 	ended = errors.Is(l.tx.Rollback(), sql.ErrTxDone)
 	l.one.Close()
@@ -64,17 +64,17 @@ func (c conn) Driver() driver.Driver                        { return nil }
 func (c conn) Close() error                                 { return nil }
 
 //lint:ignore SA1019 part of driver.Conn
-func (c conn) Begin() (driver.Tx, error) { return nothing{}, nil }
+func (c conn) Begin() (driver.Tx, error) { return noopTx{}, nil }
 
-func (c conn) BeginTx(context.Context, driver.TxOptions) (driver.Tx, error) { return nothing{}, nil }
+func (c conn) BeginTx(context.Context, driver.TxOptions) (driver.Tx, error) { return noopTx{}, nil }
 
-// nothing is the end of a transaction that is the lender's.
-type nothing struct{}
+// noopTx ignores Commit and Rollback, because only the lender may end the transaction.
+type noopTx struct{}
 
-func (nothing) Commit() error   { return nil }
-func (nothing) Rollback() error { return nil }
+func (noopTx) Commit() error   { return nil }
+func (noopTx) Rollback() error { return nil }
 
-// within is ctx, ended with the loan's at the latest. It is not released before the loan is: rows may need it.
+// within returns a context that ends with ctx or with the loan's context. It outlives the call, because open rows may need it.
 func (c conn) within(ctx context.Context) context.Context {
 	both, cancel := context.WithCancelCause(ctx)
 	context.AfterFunc(c.ctx, func() { cancel(context.Cause(c.ctx)) })

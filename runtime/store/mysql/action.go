@@ -23,15 +23,17 @@ var (
 //
 //	runtime.Config{Actions: []actors.CommitExecutor{mysql.Action(Record, record)}}
 //
-// What the function writes commits with the turn, or not at all; it has Config.WriteLimit for that, shared with the
-// turn's other actions, and this process commits nothing else meanwhile. Its ctx ends then, and every statement with it;
-// every verb of a runtime but TellTx (with Tx(tx)) refuses that ctx, and what TellTx sends needs no Announce. An error or
-// a panic fails the turn's attempt, and actors.Reject refuses the message for good, with nothing of the turn kept. The
-// function cannot end the transaction: Commit and Rollback of its tx fail the attempt. The words COMMIT and ROLLBACK sent
-// as statements, and what commits implicitly on MySQL (CREATE, ALTER and the like), cannot be kept from the server: they
-// make the message a dead letter at once, and what they committed stays. The function may run again for one message,
-// where the first time was rolled back: after a deadlock that is done at once. A violated constraint makes the message a dead
-// letter without further attempts.
+// The function's writes commit with the turn or not at all. All actions of a turn share the time limit Config.WriteLimit, and this
+// process commits nothing else meanwhile. At the limit, the function's ctx and its statements are cancelled. Every call to a
+// runtime except TellTx (with Tx(tx)) refuses that ctx. A message sent with TellTx needs no Announce.
+//
+// An error or a panic fails the turn's attempt. actors.Reject rejects the message permanently and discards the turn. A violated
+// constraint makes the message a dead letter without further attempts. The function may run again for the same message after a
+// rollback. After a deadlock it runs again at once.
+//
+// The function must not end the transaction: Commit and Rollback on its tx fail the attempt. The store cannot intercept the
+// statements COMMIT and ROLLBACK, or those that commit implicitly on MySQL (such as CREATE and ALTER). They make the message a
+// dead letter at once, and what they committed stays.
 func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx context.Context, tx *sql.Tx, c actors.Committing[In]) error) actors.CommitExecutor {
 	if do == nil {
 		return action.By("mysql", nil)
@@ -70,7 +72,7 @@ func (w *work) flushOrAct(f *store.Flush) error {
 	return store.ErrActionFenced
 }
 
-// act runs the action in the transaction, which is still there afterwards.
+// act runs the action in the transaction, which stays open.
 func (w *work) act(c *store.Commit) error {
 	on, ok := w.session.q.(*sql.Conn)
 	if !ok {

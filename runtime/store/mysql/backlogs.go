@@ -54,7 +54,7 @@ func (s *Store) PartitionBacklogs(ctx context.Context, p store.PartitionPage) ([
 	})
 }
 
-// CountFailedEffects counts the effects that were given up, by name.
+// CountFailedEffects counts the effects that failed permanently, by name.
 func (s *Store) CountFailedEffects(ctx context.Context, limit int) (map[string]int, error) {
 	return read(ctx, s, "count failed effects", func(q *session) (counts map[string]int, err error) {
 		counts = map[string]int{}

@@ -19,7 +19,7 @@ type bareLoop struct {
 
 func bare(b *testing.B, actors int) func([]benchtest.Step) error {
 	b.Helper()
-	need(b)
+	needServer(b)
 	l := &bareLoop{prefix: prefix()}
 	c := here.utf8.Clone()
 	c.InterpolateParams = true

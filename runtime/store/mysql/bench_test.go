@@ -58,15 +58,15 @@ func warm(b *testing.B, s store.Store, n int) []*actor {
 		list[i] = &actor{key: store.Key{Type: "cart", ID: fmt.Sprintf("shopper-%d", i)}}
 		f.Enqueues = append(f.Enqueues, list[i].enqueue())
 	}
-	flushed(b, s, f)
+	mustFlush(b, s, f)
 	for i, e := range f.Enqueues {
 		list[i].claimed(b, e)
 	}
 	return list
 }
 
-// flushed flushes and expects every commit to be done.
-func flushed(t testing.TB, s store.Store, f *store.Flush) {
+// mustFlush flushes and expects every commit to be done.
+func mustFlush(t testing.TB, s store.Store, f *store.Flush) {
 	t.Helper()
 	if err := s.Flush(t.Context(), f); err != nil {
 		t.Fatal(err)
@@ -94,13 +94,13 @@ func BenchmarkFlush(b *testing.B) {
 						f.Commits = append(f.Commits, a.commit())
 					}
 					if how == "apart" {
-						flushed(b, s, f)
+						mustFlush(b, s, f)
 						f = &store.Flush{}
 					}
 					for _, a := range list {
 						f.Enqueues = append(f.Enqueues, a.enqueue())
 					}
-					flushed(b, s, f)
+					mustFlush(b, s, f)
 					for i, e := range f.Enqueues {
 						list[i].claimed(b, e)
 					}
@@ -132,8 +132,8 @@ func init() {
 	})
 }
 
-// running is a runtime that runs until the benchmark ends.
-func running(b testing.TB, s store.Store) *runtime.Runtime {
+// startRuntime starts a runtime that runs until the test or benchmark ends.
+func startRuntime(b testing.TB, s store.Store) *runtime.Runtime {
 	b.Helper()
 	rt, err := runtime.Open(b.Context(), s, runtime.Config{Types: []actors.AnyType{tallies}, Policy: actors.InsecureAllowAll()})
 	if err != nil {
@@ -157,7 +157,7 @@ func running(b testing.TB, s store.Store) *runtime.Runtime {
 	return rt
 }
 
-// BenchmarkCalls is the set that every database runs.
+// BenchmarkCalls runs the benchmarks that all databases share.
 func BenchmarkCalls(b *testing.B) {
 	benchtest.Run(b, benchtest.Database{Open: func(b *testing.B) store.Store { return fresh(b, here.utf8) }, Bare: bare})
 }

@@ -81,8 +81,8 @@ func brokers(t *testing.T) []broker {
 	}
 }
 
-// each runs a test on each bus for MySQL fleets; open opens one process's, through the address if it is not "".
-func each(t *testing.T, test func(t *testing.T, server string, open func(through string) bus.Bus)) {
+// onEachBus runs a test on each kind of bus. open opens the bus of one process, through the given address unless it is "".
+func onEachBus(t *testing.T, test func(t *testing.T, server string, open func(through string) bus.Bus)) {
 	for _, k := range brokers(t) {
 		t.Run(k.name, func(t *testing.T) {
 			if err := k.ping(k.url.String()); err != nil {
@@ -101,8 +101,8 @@ func each(t *testing.T, test func(t *testing.T, server string, open func(through
 	}
 }
 
-// serving is a runtime at work until the test ends.
-func serving(t *testing.T, s store.Store, cfg runtime.Config) *runtime.Runtime {
+// serve starts a runtime that runs until the test ends.
+func serve(t *testing.T, s store.Store, cfg runtime.Config) *runtime.Runtime {
 	t.Helper()
 	cfg.Types, cfg.Policy = []actors.AnyType{tallies}, actors.InsecureAllowAll()
 	rt, err := runtime.Open(t.Context(), s, cfg)
@@ -122,21 +122,21 @@ func serving(t *testing.T, s store.Store, cfg runtime.Config) *runtime.Runtime {
 	return rt
 }
 
-// fleet are two processes on one database that poll once an hour.
+// fleet starts two runtimes on one database that poll once an hour.
 func fleet(t *testing.T, one, two bus.Bus) (owner, asker *runtime.Runtime) {
 	t.Helper()
 	s := fresh(t, here.utf8)
 	cfg := runtime.Config{Poll: time.Hour, AskTimeout: 20 * time.Second}
 	cfg.Bus = one
-	owner = serving(t, s.Store, cfg)
+	owner = serve(t, s.Store, cfg)
 	cfg.Bus = two
-	return owner, serving(t, s.Again(t), cfg)
+	return owner, serve(t, s.Again(t), cfg)
 }
 
 // Calls from one process to an actor that is active in another end at once, even with polling set to an hour (D18). The workers of
 // the other process serve them.
 func TestD18_AskAcrossProcessesNeedsNoPoll(t *testing.T) {
-	each(t, func(t *testing.T, _ string, open func(string) bus.Bus) {
+	onEachBus(t, func(t *testing.T, _ string, open func(string) bus.Bus) {
 		owner, asker := fleet(t, open(""), open(""))
 		if _, err := bump.Ask(t.Context(), owner, tallies.Ref("a"), 1); err != nil {
 			t.Fatal(err)
@@ -158,13 +158,13 @@ func TestD18_AskAcrossProcessesNeedsNoPoll(t *testing.T) {
 	})
 }
 
-// D38 (a): with the asker's bus deaf, or cut off, no call fails that polling would have served; once it is back, calls
-// need no poll again.
+// D38 (a): if the caller's bus is unresponsive or disconnected, no call fails that polling would have served. When the bus is
+// back, calls no longer need polling.
 func TestD38_ABusThatDiesCostsLatencyOnly(t *testing.T) {
 	if testing.Short() {
-		t.Skip("it takes as long as a listener needs to find out")
+		t.Skip("it waits until a listener detects a dead connection")
 	}
-	each(t, func(t *testing.T, server string, open func(string) bus.Bus) {
+	onEachBus(t, func(t *testing.T, server string, open func(string) bus.Bus) {
 		p := bustest.NewProxy(t, server)
 		owner, asker := fleet(t, open(""), open(p.Addr()))
 		ask := func(by actors.Client) {

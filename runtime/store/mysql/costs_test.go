@@ -11,19 +11,19 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
-// wire counts round trips: what is written and then waited for.
-type wire struct {
+// countingConn counts round trips: writes that are followed by a read.
+type countingConn struct {
 	net.Conn
 	wrote bool
 	trips *atomic.Int64
 }
 
-func (w *wire) Write(b []byte) (int, error) {
+func (w *countingConn) Write(b []byte) (int, error) {
 	w.wrote = true
 	return w.Conn.Write(b)
 }
 
-func (w *wire) Read(b []byte) (int, error) {
+func (w *countingConn) Read(b []byte) (int, error) {
 	if w.wrote {
 		w.wrote = false
 		w.trips.Add(1)
@@ -31,7 +31,7 @@ func (w *wire) Read(b []byte) (int, error) {
 	return w.Conn.Read(b)
 }
 
-// What each verb costs, with one item and with 200. The number of statements is fixed, and each is a round trip.
+// The cost of each operation, with one item and with 200. The number of statements is fixed, and each is a round trip.
 const costs = `
                                1: stmts commits  trips    200: stmts commits  trips
 flush: enqueue, new actors            9       1      9             9       1      9
@@ -80,15 +80,15 @@ sweep                                 8       1      8             8       1    
 `
 
 func TestCosts(t *testing.T) {
-	need(t)
+	needServer(t)
 	var trips atomic.Int64
 	driver.RegisterDialContext("counted", func(ctx context.Context, address string) (net.Conn, error) {
 		c, err := new(net.Dialer).DialContext(ctx, here.utf8.Net, address)
-		return &wire{c, false, &trips}, err
+		return &countingConn{c, false, &trips}, err
 	})
 	c := here.utf8.Clone()
 	c.Net = "counted"
 	if got := storetest.Costs(t, fresh(t, c), trips.Load); got != costs[1:] {
-		t.Errorf("verbs cost\n%s\nwant\n%s", got, costs[1:])
+		t.Errorf("operations cost\n%s\nwant\n%s", got, costs[1:])
 	}
 }

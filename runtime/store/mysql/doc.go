@@ -14,8 +14,8 @@
 // # Locks
 //
 // A transaction locks the instances of its actors by primary key and then decides about their messages in memory. It skips an instance that
-// another transaction has locked: the items about it are Busy and belong into the next flush. If a flush finds only locked instances, it waits
-// for them for a second. If it waits in vain, no flush waits for thirty seconds, because an application's open transaction must delay its own
+// another transaction has locked: the items about it are Busy and belong in the next flush. If a flush finds only locked instances, it waits
+// for them for a second. If that times out, no flush waits for thirty seconds, because an application's open transaction must delay its own
 // actors only.
 //
 // Transactions run at READ COMMITTED. After a deadlock, a lock wait that was too long or a lost connection, the whole operation is tried again,
@@ -33,18 +33,18 @@
 //
 // # Errors
 //
-// Those of package store, and *UnsupportedServer, *PacketLimit, *ForeignSchema. Errors of the driver do not come
-// through unwrapped.
+// The store returns the errors of package store, and *UnsupportedServer, *PacketLimit and *ForeignSchema. Errors of the driver are
+// always wrapped.
 //
 // # Failover
 //
 // The DSN names one host, so a failover needs a proxy or an address that moves to the new server. A connection of the
 // store's own pool whose server has vanished without closing it is replaced after about three seconds, together with the
-// others. The store gives up a connection only if the server says that it is not working on the statement. On the pool of an
+// others. The store gives up a connection only if the server reports that it is not working on the statement. On the pool of an
 // application (New), Config.Limit ends the wait.
 //
 // # Lifecycle
 //
-// Open and New start no goroutine. There is no lock by which a process could be known to be alive: what a dead one
-// held is recovered when its heartbeat is old, or its leases are over.
+// Open and New start no goroutine. No lock shows whether a process is alive. The work of a dead process is recovered when its
+// heartbeat is stale or its leases have expired.
 package mysql

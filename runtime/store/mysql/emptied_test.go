@@ -11,18 +11,17 @@ import (
 	driver "github.com/go-sql-driver/mysql"
 )
 
-// Making a store's tables takes a server longer than most tests of the suite, so these share them, one after the other.
+// Creating a store's tables takes longer than most tests of the suite, so the tests reuse them.
 
 var idle struct {
 	sync.Mutex
 	prefixes map[string][]string // of installed tables that are empty, by database
 }
 
-// emptied is the prefix of tables that the test finds empty or not yet made. Only a test that passed leaves its own to
-// the next.
-func emptied(t testing.TB, c *driver.Config) string {
+// emptyPrefix returns a prefix whose tables are empty or do not exist yet. The tables are reused only if the test passes.
+func emptyPrefix(t testing.TB, c *driver.Config) string {
 	t.Helper()
-	need(t)
+	needServer(t)
 	idle.Lock()
 	defer idle.Unlock()
 	p := ""
@@ -49,7 +48,7 @@ func emptied(t testing.TB, c *driver.Config) string {
 	return p
 }
 
-// empty deletes every row under a prefix but what the schema keeps of itself, and the application's tables.
+// empty deletes all rows of the tables with a prefix, except the schema's versions. It drops the application's table.
 func empty(database, prefix string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()

@@ -16,10 +16,9 @@ type transaction struct{ tx *sql.Tx }
 
 func (transaction) Dialect() string { return "mysql" }
 
-// Tx lets TellTx join an application's transaction on the same database, at whatever isolation level. The actor is
-// locked until that transaction ends: what its runtime has to write about it waits meanwhile, and nothing else does.
-// Transactions that send to several actors should do so in one order, or the server may choose one of two as the
-// victim of their deadlock.
+// Tx lets TellTx join an application's transaction on the same database, at any isolation level. The actor is locked until that
+// transaction ends. The runtime's writes for this actor wait meanwhile, and other actors are not delayed. Transactions that send
+// to several actors should do so in the same order, or they may deadlock.
 func Tx(tx *sql.Tx) actors.Tx { return transaction{tx} }
 
 var (
@@ -30,8 +29,8 @@ var (
 	messageCommittedByKey = declare("MessageCommittedByKey")
 )
 
-// EnqueueTx stores a message inside an application's transaction. The error is actors.ErrForeignTransaction for one
-// of another database. One that wraps store.ErrTransient may mean that the server has rolled the transaction back.
+// EnqueueTx stores a message inside an application's transaction. It returns actors.ErrForeignTransaction for a transaction on
+// another database. An error that wraps store.ErrTransient may mean that the server has rolled back the transaction.
 func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {

@@ -21,18 +21,18 @@ func (e *UnsupportedServer) Error() string {
 	return fmt.Sprintf("server version %q: MySQL must be 8.0 or later, MariaDB 10.6 or later", e.Version)
 }
 
-// PacketLimit reports a server whose max_allowed_packet is too small for the documents that it is to keep.
+// PacketLimit reports a server whose max_allowed_packet is too small for Config.Document.
 type PacketLimit struct {
 	Packet   int // the server's max_allowed_packet
 	Document int // Config.Document
 }
 
 func (e *PacketLimit) Error() string {
-	return fmt.Sprintf("max_allowed_packet is %d bytes, and documents may have %d: raise the one to %d, or lower Config.Document and the runtime's limits",
+	return fmt.Sprintf("max_allowed_packet is %d bytes, and documents may have %d: raise max_allowed_packet to %d, or lower Config.Document and the runtime's limits",
 		e.Packet, e.Document, e.Document+packetOverhead)
 }
 
-// ForeignSchema reports tables under the store's prefix that something else made.
+// ForeignSchema reports tables with the store's prefix that another program created.
 type ForeignSchema struct{ Prefix, Identity string }
 
 func (e *ForeignSchema) Error() string {
@@ -58,7 +58,7 @@ func (e *tooLarge) Error() string {
 
 var errClosed = errors.New("the store is closed")
 
-// code is the server's error number, or 0.
+// code returns the server's error number, or 0.
 func code(err error) uint16 {
 	if e, ok := errors.AsType[*mysql.MySQLError](err); ok {
 		return e.Number
@@ -72,15 +72,15 @@ type kind int
 const (
 	plain       kind = iota
 	badContent       // about one item's content
-	again            // worth another try of the whole transaction; the connection is sound
-	broken           // as again, on another connection
-	notWritable      // the server answers and takes no writes now; the connection is to be given up
+	retryable        // retry the whole transaction; the connection is still usable
+	broken           // retry the whole transaction on another connection
+	notWritable      // the server accepts no writes now; discard the connection
 )
 
 func classify(err error) kind {
 	switch code(err) {
 	case 1213, 1205, 1020, 3572, 1412, 1615: // deadlock, lock wait, record changed, nowait, table definition changed, re-prepare
-		return again
+		return retryable
 	case 1290, 1836, 1792, 1207, 1874, 1021, 1114: // read-only in each of its forms, disk or table full
 		return notWritable
 	case 1040, 1203, 1226, 1053, 1927, 1080, 1152, 1158, 1159, 1160, 1161, 1184, 1189, 1190, 4031, 1317, 3024, 1969, 1047, 3101, 1637, 3168:
@@ -92,7 +92,7 @@ func classify(err error) kind {
 		return plain
 	}
 	if failed, ok := errors.AsType[*store.ActionFailed](err); ok && failed.Conflict {
-		return again
+		return retryable
 	} else if ok || errors.Is(err, store.ErrActionFenced) {
 		return plain
 	}
@@ -134,7 +134,7 @@ func actionError(err error) store.ActionError {
 // errLimit is the cause of a statement that took longer than Config.Limit.
 var errLimit = errors.New("the statement took too long")
 
-// translate gives an error of the driver the meaning that the contract names.
+// translate wraps a driver error with the operation and with the matching error of package store, if any.
 func translate(doing string, err error) error {
 	if err == nil {
 		return nil
@@ -144,7 +144,7 @@ func translate(doing string, err error) error {
 		return fmt.Errorf("%s: %w", doing, err)
 	}
 	switch classify(err) {
-	case again, broken:
+	case retryable, broken:
 		return fmt.Errorf("%s: %w: %w", doing, store.ErrTransient, err)
 	case notWritable:
 		return fmt.Errorf("%s: %w: %w", doing, store.ErrNotWritable, err)

@@ -8,22 +8,21 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// InstallLease shortens how long a dead installer holds up others, and AfterStep is called between the steps of an
-// installation. Both return what puts the old value back.
+// InstallLease sets how long a dead installer blocks the others. It returns a function that restores the old value.
 func InstallLease(d time.Duration) (restore func()) {
 	before := installLease
 	installLease = d
 	return func() { installLease = before }
 }
 
-// AfterStep see InstallLease.
+// AfterStep sets the function that is called after each step of an installation. It returns a function that restores the old one.
 func AfterStep(f func() error) (restore func()) {
 	before := afterStep
 	afterStep = f
 	return func() { afterStep = before }
 }
 
-// Texts are the statements of a store by name, each with n of what it repeats.
+// Texts returns the statements of a store by name, with each repeated part expanded n times.
 func Texts(s *Store, n int) map[string]string {
 	texts := map[string]string{}
 	for name, text := range sources {
@@ -36,8 +35,8 @@ func Texts(s *Store, n int) map[string]string {
 	return texts
 }
 
-// Unwrap is the transaction that an action is given.
+// Unwrap returns the *sql.Tx of an action's transaction.
 func Unwrap(tx actors.Tx) *sql.Tx { return tx.(transaction).tx }
 
-// SuspectAfter is how long an answer may take before the store asks the server about it.
+// SuspectAfter sets how long an answer may take before the store asks the server about it.
 func (s *Store) SuspectAfter(d time.Duration) { s.silence = d }

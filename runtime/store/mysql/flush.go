@@ -20,7 +20,7 @@ var (
 const (
 	// busyRetry is for how long a flush is tried again that found only locked actors. Those of another process's flush are free in a moment.
 	busyRetry = 50 * time.Millisecond
-	// busyRetryShort is the same after a flush has waited in vain. An application's open transaction has locked the actors, and must not
+	// busyRetryShort is the same after a flush's wait has timed out. An application's open transaction has locked the actors, and must not
 	// delay other flushes. This holds for noWaitFor.
 	busyRetryShort = 10 * time.Millisecond
 	noWaitFor      = 30 * time.Second
@@ -100,7 +100,7 @@ func (s *Store) flushBusy(ctx context.Context, f *store.Flush) error {
 }
 
 // flushWaiting writes a flush and waits up to a second for the actors that other transactions have locked. The server grants locks in the
-// order in which they are requested, so that no process can keep another one from an actor. After a wait in vain, an application's
+// order in which they are requested, so that no process can keep another one from an actor. If the wait times out, an application's
 // transaction is open, and the next flushes do not wait for it.
 func (s *Store) flushWaiting(ctx context.Context, f *store.Flush) error {
 	err := s.with(ctx, func(q *session) error {

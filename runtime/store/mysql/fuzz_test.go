@@ -14,20 +14,20 @@ import (
 )
 
 func FuzzDocuments(f *testing.F) {
-	need(f)
+	needServer(f)
 	storetest.FuzzDocuments(f, fresh(f, here.utf8))
 }
 
 func FuzzKeys(f *testing.F) {
-	need(f)
+	needServer(f)
 	storetest.FuzzKeys(f, fresh(f, here.utf8))
 }
 
 // secret is a password that no error may repeat.
 const secret = "hunter2swordfish"
 
-// FuzzOpen: a DSN that is mistyped before or after its password is a typed error that does not repeat the password, nor
-// does what follows from one that the driver reads.
+// FuzzOpen checks that a DSN that is malformed before or after its password causes a typed error. No error may contain the
+// password, even if the driver can parse the DSN.
 func FuzzOpen(f *testing.F) {
 	for _, around := range [][2]string{
 		{"user:", "@tcp(127.0.0.1:1)/db"}, {"user:", "@tcp(127.0.0.1:1)/"}, {"user:", "@tcp(127.0.0.1:1)"}, {"user:", "@tcp(127.0.0.1:1/db"},
@@ -39,7 +39,7 @@ func FuzzOpen(f *testing.F) {
 		f.Add(around[0], around[1])
 	}
 	ended, cancel := context.WithCancel(context.Background())
-	cancel() // nothing is connected to
+	cancel() // prevents connections
 	f.Fuzz(func(t *testing.T, before, after string) {
 		dsn := before + secret + after
 		s, err := mysql.Open(ended, dsn)

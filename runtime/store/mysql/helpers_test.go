@@ -13,7 +13,7 @@ import (
 
 func newID() string { return uuid.Must(uuid.NewV7()).String() }
 
-// message is an enqueue without a claim.
+// message returns an enqueue without a claim.
 func message(actor string) *store.Enqueue {
 	return &store.Enqueue{Message: store.Message{
 		ID: newID(), Type: "cart", ActorID: actor, Operation: "add", Arguments: json.RawMessage(`{"qty":1}`),
@@ -21,19 +21,19 @@ func message(actor string) *store.Enqueue {
 	}}
 }
 
-// asked is a message that its enqueue claims.
-func asked(t testing.TB, s store.Store, actor string) *store.ClaimedActor {
+// claimActor enqueues a message with a claim and returns the claimed actor.
+func claimActor(t testing.TB, s store.Store, actor string) *store.ClaimedActor {
 	t.Helper()
 	e := message(actor)
 	e.Claim = &store.Claim{Owner: "p", Token: newID(), Lease: 30 * time.Second}
-	flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
+	mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
 	if e.Claimed == nil {
 		t.Fatalf("not claimed: %s %v", e.Outcome, e.Err)
 	}
 	return e.Claimed
 }
 
-func finishing(a *store.ClaimedActor) *store.Commit {
+func commitFor(a *store.ClaimedActor) *store.Commit {
 	return &store.Commit{
 		Fence: a.Fence, Message: a.ID, Sequence: a.Sequence, Status: store.Completed, Result: json.RawMessage(`1`),
 		State: json.RawMessage(`{"n":1}`), Version: 1,
@@ -58,7 +58,7 @@ func begin(t testing.TB, isolation string) *sql.Tx {
 	return tx
 }
 
-// execute runs a statement to its end, whatever it answers.
+// execute runs a statement and discards its rows.
 func execute(t testing.TB, tx *sql.Tx, query string, args ...any) {
 	t.Helper()
 	rows, err := tx.Query(query, args...)

@@ -67,15 +67,14 @@ func (l lent) Ledger(t *testing.T) string { return ledger(t, l.db, l.cfg.Prefix)
 
 func (l lent) Lines(t *testing.T, table string) []string { return lines(t, l.db, table) }
 
-// Statements that end the transaction, or commit it implicitly, cannot be kept from the server: the attempt is the last
-// one, so that what they committed is not committed once more. What follows them is not committed, and the session
-// commits by itself again afterwards.
-func TestG12_ActionsThatEndTheTransactionBySQL(t *testing.T) {
+// The store cannot intercept statements that end the transaction or commit it implicitly. The message fails permanently, so that
+// their writes are not committed twice. Later statements of the action are not committed, and the session returns to autocommit.
+func TestG12_ActionThatEndsTransactionBySQLFailsPermanently(t *testing.T) {
 	o := fresh(t, here.utf8)
 	table := o.Ledger(t)
 	for _, script := range [][]string{{"COMMIT"}, {"ROLLBACK"}, {"COMMIT", "START TRANSACTION"}, {"CREATE TABLE " + table + "2 (n INT)"}} {
-		a := asked(t, o, newID())
-		c := finishing(a)
+		a := claimActor(t, o, newID())
+		c := commitFor(a)
 		c.Action = func(ctx context.Context, tx actors.Tx) error {
 			for _, statement := range append(script, "INSERT INTO "+table+" VALUES ('"+a.ID+"')") {
 				if err := o.Exec(ctx, tx, statement); err != nil {
@@ -91,14 +90,14 @@ func TestG12_ActionsThatEndTheTransactionBySQL(t *testing.T) {
 			t.Errorf("%q: %s, %v", script, c.Outcome, c.Err)
 		}
 		c.Action = func(context.Context, actors.Tx) error { return nil }
-		if flushed(t, o, &store.Flush{Commits: []*store.Commit{c}}); c.Outcome != store.Done {
+		if mustFlush(t, o, &store.Flush{Commits: []*store.Commit{c}}); c.Outcome != store.Done {
 			t.Errorf("%q, afterwards: %s, %v", script, c.Outcome, c.Err)
 		}
 	}
 	if got := o.Lines(t, table); len(got) != 0 {
 		t.Errorf("what followed was committed: %q", got)
 	}
-	asked(t, o, "z")
+	claimActor(t, o, "z")
 	if snap, err := store.ReadSnapshot(t.Context(), o.Again(t), actors.Address{Type: "cart", ID: "z"}); err != nil || snap.Stamp.Instance == "" {
 		t.Errorf("the session does not commit any more: %+v, %v", snap, err)
 	}

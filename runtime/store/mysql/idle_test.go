@@ -17,7 +17,7 @@ func TestIdleProcessAsksLittle(t *testing.T) {
 		t.Skip("it watches an idle process for a while")
 	}
 	s := fresh(t, here.utf8)
-	rt := serving(t, s.Store, runtime.Config{})
+	rt := serve(t, s.Store, runtime.Config{})
 	if _, err := bump.Ask(t.Context(), rt, tallies.Ref("a"), 1); err != nil {
 		t.Fatal(err)
 	}
@@ -34,14 +34,14 @@ func TestIdleProcessAsksLittle(t *testing.T) {
 
 // A process that has the database to itself (Config.SingleOwner) sends the server nothing while it has nothing to do.
 func TestSingleOwnerIsSilentWhenIdle(t *testing.T) {
-	need(t)
+	needServer(t)
 	p := bustest.NewProxy(t, here.utf8.Addr)
 	through := here.utf8.Clone()
 	through.Addr = p.Addr()
 	cfg := mysql.Config{Prefix: prefix()}
 	clean(t, here.utf8, cfg.Prefix)
 	o := open(t, through.FormatDSN(), cfg)
-	rt := serving(t, o.Store, runtime.Config{
+	rt := serve(t, o.Store, runtime.Config{
 		SingleOwner: true, Idle: 100 * time.Millisecond, Lease: time.Second, Renew: 300 * time.Millisecond,
 		Heartbeat: 200 * time.Millisecond, Stale: time.Minute,
 	})

@@ -30,10 +30,10 @@ func TestErrorsAreClassified(t *testing.T) {
 		err  error
 		want kind
 	}{
-		{server(1213), again}, {server(1205), again}, {server(1020), again}, // D30: one class
+		{server(1213), retryable}, {server(1205), retryable}, {server(1020), retryable}, // D30: one class
 		{server(1290), notWritable}, {server(1836), notWritable},
 		{server(1040), broken}, {server(1053), broken}, {mysql.ErrInvalidConn, broken}, {driver.ErrBadConn, broken},
-		{late(ended(), context.DeadlineExceeded), broken},
+		{withCause(timedOutContext(), context.DeadlineExceeded), broken},
 		{server(1062), badContent}, {server(1406), badContent}, {server(3819), badContent}, {server(4025), badContent}, {&tooLarge{2, 1}, badContent},
 		{server(1146), plain}, {server(1142), plain}, {context.Canceled, plain}, {errClosed, plain}, {nil, plain},
 	} {
@@ -43,15 +43,15 @@ func TestErrorsAreClassified(t *testing.T) {
 	}
 }
 
-// ended is the ctx of a statement that took too long.
-func ended() context.Context {
+// timedOutContext returns the ctx of a statement that took too long.
+func timedOutContext() context.Context {
 	ctx, cancel := context.WithCancelCause(context.Background())
 	cancel(errLimit)
 	return ctx
 }
 
-// Every statement is used, and repeated parts come as often as asked.
-func TestStatements(t *testing.T) {
+// Every statement is used, and repeated parts are expanded to the given counts.
+func TestStatementsAreUsedAndExpanded(t *testing.T) {
 	for name, text := range sources {
 		if !slices.Contains(declared, text) {
 			t.Errorf("%s is not used", name)
@@ -62,7 +62,7 @@ func TestStatements(t *testing.T) {
 	}
 }
 
-func TestSteps(t *testing.T) {
+func TestScriptIsSplitIntoStatements(t *testing.T) {
 	got := steps("-- one; two\nCREATE a; -- three\n\n-- four\nCREATE b (\n\tc -- five; six\n);\n")
 	if !slices.Equal(got, []string{"CREATE a", "CREATE b (\n\tc\n)"}) {
 		t.Errorf("%q", got)
@@ -70,7 +70,7 @@ func TestSteps(t *testing.T) {
 }
 
 // A server that acknowledges what a crash may lose is reported.
-func TestWeaknessesAreSaid(t *testing.T) {
+func TestWeakDurabilityIsReported(t *testing.T) {
 	for _, c := range []struct {
 		flush, binlog, sync int64
 		want                string
@@ -79,7 +79,7 @@ func TestWeaknessesAreSaid(t *testing.T) {
 		{0, 1, 100, "innodb_flush_log_at_trx_commit sync_binlog"},
 	} {
 		var got []string
-		for _, err := range weaknesses(row{nil, nil, c.flush, c.binlog, c.sync}) {
+		for _, err := range durabilityWarnings(row{nil, nil, c.flush, c.binlog, c.sync}) {
 			if w, ok := errors.AsType[*WeakDurability](err); ok {
 				got = append(got, w.Setting)
 			}
@@ -91,7 +91,7 @@ func TestWeaknessesAreSaid(t *testing.T) {
 }
 
 // D08: rows go into one statement as their number and their bytes allow, and a row that fits into none is refused.
-func TestFitting(t *testing.T) {
+func TestRowsAreSplitToFitPackets(t *testing.T) {
 	q := &session{store: &Store{packet: 400 << 10}}
 	rows := func(n, size int) (args []any) {
 		for range n {

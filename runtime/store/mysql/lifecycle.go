@@ -36,7 +36,7 @@ func (w *work) lockActor(k store.Key) (*mailbox.Instance, error) {
 	return w.Actor(k), err
 }
 
-// Pause stops claims of an actor, or lets them go on.
+// Pause stops or resumes claims of an actor.
 func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Outcome, err error) {
 	err = s.write(ctx, "pause an actor", func(w *work) error {
 		o = store.Missing
@@ -111,8 +111,8 @@ func (w *work) destroy(instance string) error {
 	return nil
 }
 
-// grave is a tombstone: from where the history of a destroyed instance is deleted.
-type grave struct{ instance, message string }
+// tombstoneRow names the next message to delete from the history of a destroyed instance.
+type tombstoneRow struct{ instance, message string }
 
 // Sweep deletes up to limit rows of the history of destroyed instances.
 func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
@@ -121,17 +121,17 @@ func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
 	}
 	err = s.write(ctx, "sweep", func(w *work) error {
 		swept = 0
-		var graves []grave
+		var found []tombstoneRow
 		err := w.all(tombstones, func(r row) error {
-			graves = append(graves, grave{r.text(0), r.text(1)})
+			found = append(found, tombstoneRow{r.text(0), r.text(1)})
 			return nil
 		}, max(min(limit, maxRows), 1))
-		for _, g := range graves {
+		for _, t := range found {
 			if err != nil || swept >= limit {
 				break
 			}
 			var n int
-			n, err = w.sweep(g, min(limit-swept, 500))
+			n, err = w.sweep(t, min(limit-swept, 500))
 			swept += n
 		}
 		return err
@@ -143,14 +143,14 @@ func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
 }
 
 // sweep deletes the messages of a destroyed actor, the newest first. The tombstone then names the next message to delete.
-func (w *work) sweep(g grave, limit int) (swept int, err error) {
+func (w *work) sweep(t tombstoneRow, limit int) (swept int, err error) {
 	var ids, places []any
 	next := ""
-	if g.message != "" {
+	if t.message != "" {
 		err = w.all(sweepRead, func(r row) error {
-			ids, places, next = append(ids, r.text(0)), append(places, g.instance, r.int(1)), r.text(2)
+			ids, places, next = append(ids, r.text(0)), append(places, t.instance, r.int(1)), r.text(2)
 			return nil
-		}, g.message, g.instance, g.instance, limit)
+		}, t.message, t.instance, t.instance, limit)
 	}
 	if err == nil {
 		_, err = w.many(historyDelete, 1, ids)
@@ -159,10 +159,10 @@ func (w *work) sweep(g grave, limit int) (swept int, err error) {
 		_, err = w.many(queuedDelete, 2, places)
 	}
 	if err == nil {
-		_, err = w.exec(tombstoneDelete, g.instance, g.message)
+		_, err = w.exec(tombstoneDelete, t.instance, t.message)
 	}
 	if err == nil && len(ids) == limit && next != "" { // otherwise it is the end, or retention was there before
-		_, err = w.exec(tombstoneMove, g.instance, next)
+		_, err = w.exec(tombstoneMove, t.instance, next)
 	}
 	return len(ids), err
 }
@@ -176,7 +176,7 @@ func readDeadLetter(r row) store.DeadLetter {
 	return d
 }
 
-// DeadLetters reads the newest given-up messages.
+// DeadLetters reads the newest dead letters.
 func (s *Store) DeadLetters(ctx context.Context, limit int) ([]store.DeadLetter, error) {
 	return read(ctx, s, "list dead letters", func(q *session) (letters []store.DeadLetter, err error) {
 		err = q.all(deadLettersRead, func(r row) error {

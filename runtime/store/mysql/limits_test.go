@@ -19,7 +19,7 @@ import (
 
 // D08: a server whose packets cannot take the largest document is refused when the store opens, with both numbers.
 func TestPacketLimitIsReported(t *testing.T) {
-	need(t)
+	needServer(t)
 	p := prefix()
 	clean(t, here.utf8, p)
 	_, err := mysql.Open(t.Context(), here.utf8.FormatDSN(), mysql.Config{Prefix: p, Document: 1 << 30})
@@ -29,9 +29,9 @@ func TestPacketLimitIsReported(t *testing.T) {
 	}
 }
 
-// D08: documents as large as promised are stored byte for byte, even such as grow when they are quoted; many of them
-// do not add up to one packet; one that cannot be stored is refused, and its neighbours are not.
-func TestLargeDocuments(t *testing.T) {
+// D08: documents of the maximum size are stored byte for byte, even if quoting enlarges them or together they exceed a packet. A
+// document that cannot be stored is refused without affecting the rest of its flush.
+func TestLargeDocumentsAreStoredOrRefused(t *testing.T) {
 	s := fresh(t, here.utf8)
 	large := []string{
 		`"` + strings.Repeat("x", 5<<20-2) + `"`,
@@ -44,44 +44,44 @@ func TestLargeDocuments(t *testing.T) {
 		e.Message.Arguments = json.RawMessage(doc)
 		f.Enqueues = append(f.Enqueues, e)
 	}
-	flushed(t, s, f)
+	mustFlush(t, s, f)
 	for i, e := range f.Enqueues {
 		m, _, _, err := s.Message(t.Context(), e.Message.ID)
 		if err != nil || e.Outcome != store.Done || string(m.Arguments) != large[i] {
 			t.Errorf("document %d: %s %v, %v, %d bytes", i, e.Outcome, e.Err, err, len(m.Arguments))
 		}
 	}
-	huge, small := asked(t, s, "huge"), asked(t, s, "small")
-	bad, good := finishing(huge), finishing(small)
-	packet, err := strconv.Atoi(ask(t, here.root, "SELECT @@GLOBAL.max_allowed_packet"))
+	huge, small := claimActor(t, s, "huge"), claimActor(t, s, "small")
+	bad, good := commitFor(huge), commitFor(small)
+	packet, err := strconv.Atoi(queryText(t, here.root, "SELECT @@GLOBAL.max_allowed_packet"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	bad.State = json.RawMessage(`"` + strings.Repeat("x", packet+1<<20) + `"`)
 	e := message("e")
-	attempted(t, s, &store.Flush{Commits: []*store.Commit{bad, good}, Enqueues: []*store.Enqueue{e}})
+	tryFlush(t, s, &store.Flush{Commits: []*store.Commit{bad, good}, Enqueues: []*store.Enqueue{e}})
 	if bad.Outcome != store.Refused || bad.Err == nil || good.Outcome != store.Done || e.Outcome != store.Done {
 		t.Errorf("%s %v, %s, %s", bad.Outcome, bad.Err, good.Outcome, e.Outcome)
 	}
-	flushed(t, s, &store.Flush{Commits: []*store.Commit{finishing(huge)}})
+	mustFlush(t, s, &store.Flush{Commits: []*store.Commit{commitFor(huge)}})
 }
 
-// saboteur is a connection that is cut at the next COMMIT.
-type saboteur struct {
+// cuttingConn is a connection that is cut at the next COMMIT.
+type cuttingConn struct {
 	net.Conn
 	how *atomic.Int64
 }
 
 const (
-	sound   = iota
-	lost    // before the server has it
-	unheard // after the server has it
+	intact     = iota
+	unsent     // cut before the server receives the COMMIT
+	unanswered // cut after the server has committed
 )
 
-func (s saboteur) Write(b []byte) (int, error) {
-	if how := s.how.Load(); how != sound && len(b) == 5+len("COMMIT") && string(b[5:]) == "COMMIT" {
-		s.how.Store(sound)
-		if how == unheard {
+func (s cuttingConn) Write(b []byte) (int, error) {
+	if how := s.how.Load(); how != intact && len(b) == 5+len("COMMIT") && string(b[5:]) == "COMMIT" {
+		s.how.Store(intact)
+		if how == unanswered {
 			s.Conn.Write(b)
 			one := make([]byte, 1)
 			s.Conn.Read(one) // it has answered
@@ -92,28 +92,27 @@ func (s saboteur) Write(b []byte) (int, error) {
 	return s.Conn.Write(b)
 }
 
-// D27: where the answer to a COMMIT is lost the error is ErrUnclear, whether it happened or not, and trying again
-// doubles nothing.
+// D27: if the answer to a COMMIT is lost, the error is ErrUnclear, whether or not the server committed. A retry duplicates nothing.
 func TestLostCommitIsUnclear(t *testing.T) {
 	s := fresh(t, here.utf8)
 	how := new(atomic.Int64)
 	driver.RegisterDialContext("sabotaged", func(ctx context.Context, addr string) (net.Conn, error) {
 		c, err := (&net.Dialer{}).DialContext(ctx, here.utf8.Net, addr)
-		return saboteur{c, how}, err
+		return cuttingConn{c, how}, err
 	})
 	c := here.utf8.Clone()
 	c.Net = "sabotaged"
 	cut := open(t, c.FormatDSN(), s.cfg)
-	for mode, happened := range map[int64]bool{lost: false, unheard: true} {
-		a := asked(t, cut, "a")
-		commit, e := finishing(a), message("b")
+	for mode, happened := range map[int64]bool{unsent: false, unanswered: true} {
+		a := claimActor(t, cut, "a")
+		commit, e := commitFor(a), message("b")
 		how.Store(mode)
 		err := cut.Flush(t.Context(), &store.Flush{Commits: []*store.Commit{commit}, Enqueues: []*store.Enqueue{e}})
 		if !errors.Is(err, store.ErrUnclear) {
 			t.Fatalf("happened %v: %v", happened, err)
 		}
 		again := *e
-		attempted(t, cut, &store.Flush{Commits: []*store.Commit{commit}, Enqueues: []*store.Enqueue{&again}})
+		tryFlush(t, cut, &store.Flush{Commits: []*store.Commit{commit}, Enqueues: []*store.Enqueue{&again}})
 		wantCommit, wantEnqueue := store.Done, store.Done
 		if happened {
 			wantCommit, wantEnqueue = store.Fenced, store.Duplicate
@@ -121,27 +120,27 @@ func TestLostCommitIsUnclear(t *testing.T) {
 		if commit.Outcome != wantCommit || again.Outcome != wantEnqueue || again.Message.ID != e.Message.ID {
 			t.Errorf("happened %v: then %s and %s", happened, commit.Outcome, again.Outcome)
 		}
-		attempted(t, cut, &store.Flush{Releases: []*store.Release{{Fence: a.Fence}}})
+		tryFlush(t, cut, &store.Flush{Releases: []*store.Release{{Fence: a.Fence}}})
 	}
 	last := message("b")
-	flushed(t, cut, &store.Flush{Enqueues: []*store.Enqueue{last}})
+	mustFlush(t, cut, &store.Flush{Enqueues: []*store.Enqueue{last}})
 	if last.Message.Sequence != 3 {
 		t.Errorf("sequence %d, want 3", last.Message.Sequence)
 	}
 }
 
-// A connection that the server killed is replaced, and the verb goes through.
+// A connection that the server killed is replaced, and the operation succeeds.
 func TestKilledConnectionsAreReplaced(t *testing.T) {
 	s := fresh(t, here.utf8)
 	c := user(t, "ALL")
 	mine := open(t, c.FormatDSN(), s.cfg)
 	for range 3 {
-		a := asked(t, mine, "a")
+		a := claimActor(t, mine, "a")
 		for _, id := range connections(t, c.User) {
 			here.root.Exec("KILL " + id)
 		}
-		commit := finishing(a)
-		flushed(t, mine, &store.Flush{Commits: []*store.Commit{commit}})
+		commit := commitFor(a)
+		mustFlush(t, mine, &store.Flush{Commits: []*store.Commit{commit}})
 		for _, id := range connections(t, c.User) {
 			here.root.Exec("KILL " + id)
 		}
@@ -151,12 +150,12 @@ func TestKilledConnectionsAreReplaced(t *testing.T) {
 	}
 }
 
-// D36: a caller whose time is up leaves at once; its connection stays sound and in the pool.
-func TestCancelledReadersLeaveConnectionsSound(t *testing.T) {
+// D36: a caller whose ctx ends returns at once. Its connection stays usable and in the pool.
+func TestCancelledReadersLeaveConnectionsUsable(t *testing.T) {
 	s := fresh(t, here.utf8)
 	c := user(t, "ALL")
 	mine := open(t, c.FormatDSN(), mysql.Config{Prefix: s.cfg.Prefix, Connections: 2})
-	asked(t, mine, "a")
+	claimActor(t, mine, "a")
 	before := connections(t, c.User)
 	together(50, func(int) {
 		ctx, cancel := context.WithCancel(t.Context())

@@ -14,13 +14,13 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// D09: another session holds the instance row and does not change it, until the lease is over. Each verb waits for it,
-// and then is Fenced, since the clock is read after the lock.
+// D09: another session locks the instance row, without changing it, until the lease expires. Each operation waits for the lock and
+// then returns Fenced, because the clock is read after the lock.
 func TestLeaseIsJudgedAfterTheLock(t *testing.T) {
 	s := fresh(t, here.utf8)
 	for name, verb := range map[string]func(a *store.ClaimedActor) (*store.Flush, *store.Outcome){
 		"commit": func(a *store.ClaimedActor) (*store.Flush, *store.Outcome) {
-			c := finishing(a)
+			c := commitFor(a)
 			return &store.Flush{Commits: []*store.Commit{c}}, &c.Outcome
 		},
 		"failure": func(a *store.ClaimedActor) (*store.Flush, *store.Outcome) {
@@ -38,7 +38,7 @@ func TestLeaseIsJudgedAfterTheLock(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s.Offset(0)
-			a := asked(t, s, name)
+			a := claimActor(t, s, name)
 			tx := begin(t, "")
 			execute(t, tx, "SELECT * FROM "+s.cfg.Prefix+"instances WHERE id = ? FOR UPDATE", a.Fence.Instance)
 			f, outcome := verb(a)
@@ -58,22 +58,22 @@ func TestLeaseIsJudgedAfterTheLock(t *testing.T) {
 	}
 }
 
-// lockWait returns once a statement about instances with this prefix waits for a lock. The server answers from a copy
-// that it makes anew only when nobody has asked for a tenth of a second.
+// lockWait returns once a statement about instances with this prefix waits for a lock. The server answers from a cache, which it
+// refreshes only after 100 ms without a query.
 func lockWait(t testing.TB, prefix string) {
 	t.Helper()
 	for end := time.Now().Add(5 * time.Second); time.Now().Before(end); {
 		time.Sleep(130 * time.Millisecond)
 		const query = "SELECT COUNT(*) FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT' AND trx_query LIKE ?"
-		if ask(t, here.root, query, "%"+prefix+"instances%") != "0" {
+		if queryText(t, here.root, query, "%"+prefix+"instances%") != "0" {
 			return
 		}
 	}
-	t.Fatal("nobody waits")
+	t.Fatal("no statement waits for a lock")
 }
 
-// attempted flushes without a look at the outcomes.
-func attempted(t testing.TB, s store.Store, f *store.Flush) {
+// tryFlush flushes without checking the outcomes.
+func tryFlush(t testing.TB, s store.Store, f *store.Flush) {
 	t.Helper()
 	if err := s.Flush(t.Context(), f); err != nil {
 		t.Fatal(err)
@@ -83,17 +83,17 @@ func attempted(t testing.TB, s store.Store, f *store.Flush) {
 // An application's open transaction delays only its own actors, also if it is creating the actor.
 func TestOpenTransactionDelaysItsOwnActorsOnly(t *testing.T) {
 	s := fresh(t, here.utf8)
-	held := asked(t, s, "held")
+	held := claimActor(t, s, "held")
 	tx := begin(t, "")
 	execute(t, tx, "SELECT * FROM "+s.cfg.Prefix+"instances WHERE id = ? FOR UPDATE", held.Fence.Instance)
 	if err := s.EnqueueTx(t.Context(), joined(tx), message("forming")); err != nil {
 		t.Fatal(err)
 	}
-	free := asked(t, s, "free")
-	c, blocked, forming, other := finishing(free), finishing(held), message("forming"), message("other")
+	free := claimActor(t, s, "free")
+	c, blocked, forming, other := commitFor(free), commitFor(held), message("forming"), message("other")
 	neighbours := []*store.Enqueue{message("formin"), message("forming ")}
 	begun := time.Now()
-	attempted(t, s, &store.Flush{Commits: []*store.Commit{blocked, c}, Enqueues: append([]*store.Enqueue{forming, other}, neighbours...)})
+	tryFlush(t, s, &store.Flush{Commits: []*store.Commit{blocked, c}, Enqueues: append([]*store.Enqueue{forming, other}, neighbours...)})
 	if took := time.Since(begun); took > 2*time.Second {
 		t.Errorf("the flush took %v", took)
 	}
@@ -108,7 +108,7 @@ func TestOpenTransactionDelaysItsOwnActorsOnly(t *testing.T) {
 	if err := tx.Commit(); err != nil {
 		t.Fatal(err)
 	}
-	attempted(t, s, &store.Flush{Commits: []*store.Commit{blocked}, Enqueues: []*store.Enqueue{forming}})
+	tryFlush(t, s, &store.Flush{Commits: []*store.Commit{blocked}, Enqueues: []*store.Enqueue{forming}})
 	if blocked.Outcome != store.Done || forming.Outcome != store.Done || forming.Message.Sequence != 2 {
 		t.Errorf("afterwards: %s, %s with sequence %d", blocked.Outcome, forming.Outcome, forming.Message.Sequence)
 	}
@@ -126,7 +126,7 @@ func TestOpenTransactionDelaysNoneOfManyNewActors(t *testing.T) {
 		f.Enqueues = append(f.Enqueues, message(fmt.Sprint("new", i)))
 	}
 	f.Enqueues = append(f.Enqueues, message("forming"))
-	attempted(t, s, f)
+	tryFlush(t, s, f)
 	for _, e := range f.Enqueues {
 		want := store.Done
 		if e.Message.ActorID == "forming" {
@@ -141,9 +141,9 @@ func TestOpenTransactionDelaysNoneOfManyNewActors(t *testing.T) {
 // Effects are claimed with their actor while another transaction has locked the actor.
 func TestEffectsOfLockedActorsAreClaimed(t *testing.T) {
 	s := fresh(t, here.utf8)
-	c := finishing(asked(t, s, "a"))
+	c := commitFor(claimActor(t, s, "a"))
 	c.Effects = []store.Effect{{ID: newID(), Name: "charge", MaxAttempts: 2}}
-	flushed(t, s, &store.Flush{Commits: []*store.Commit{c}})
+	mustFlush(t, s, &store.Flush{Commits: []*store.Commit{c}})
 	tx := begin(t, "")
 	execute(t, tx, "SELECT * FROM "+s.cfg.Prefix+"instances WHERE id = ? FOR UPDATE", c.Fence.Instance)
 	taken, err := s.ClaimEffects(t.Context(), "p", map[string]int{"charge": 10}, time.Minute)
@@ -155,11 +155,11 @@ func TestEffectsOfLockedActorsAreClaimed(t *testing.T) {
 // A message between actors does not overtake the one before it whose row another transaction has locked (D48).
 func TestD48_SendsDoNotOvertakeLockedOnes(t *testing.T) {
 	s := fresh(t, here.utf8)
-	c := finishing(asked(t, s, "a"))
+	c := commitFor(claimActor(t, s, "a"))
 	for range 3 {
 		c.Sends = append(c.Sends, store.Send{ID: newID(), To: store.Key{Type: "cart", ID: "target"}, Message: store.Message{Operation: "x", MaxAttempts: 1}})
 	}
-	flushed(t, s, &store.Flush{Commits: []*store.Commit{c}})
+	mustFlush(t, s, &store.Flush{Commits: []*store.Commit{c}})
 	tx := begin(t, "")
 	execute(t, tx, "SELECT * FROM "+s.cfg.Prefix+"sends WHERE id = ? FOR UPDATE", c.Sends[1].ID)
 	for _, step := range []struct {
@@ -187,8 +187,8 @@ func TestG31_LeaveReportsLockedActors(t *testing.T) {
 	if err := s.Register(t.Context(), store.Process{ID: "p"}); err != nil {
 		t.Fatal(err)
 	}
-	locked := asked(t, s, "locked")
-	asked(t, s, "free")
+	locked := claimActor(t, s, "locked")
+	claimActor(t, s, "free")
 	tx := begin(t, "")
 	execute(t, tx, "SELECT * FROM "+s.cfg.Prefix+"instances WHERE id = ? FOR UPDATE", locked.Fence.Instance)
 	rec, err := s.Leave(t.Context(), "p")
@@ -199,13 +199,13 @@ func TestG31_LeaveReportsLockedActors(t *testing.T) {
 		t.Errorf("the registry is %+v, %v; want one stopped process", list, err)
 	}
 	scan := &store.Scan{Claim: store.Claim{Owner: "q", Token: newID(), Lease: time.Minute}, Types: []string{"cart"}, Limit: 10}
-	attempted(t, s, &store.Flush{Scans: []*store.Scan{scan}})
+	tryFlush(t, s, &store.Flush{Scans: []*store.Scan{scan}})
 	if len(scan.Claimed) != 1 || scan.Claimed[0].ActorID != "free" {
 		t.Errorf("%d claimed actors, want that of the free actor", len(scan.Claimed))
 	}
 }
 
-// deadlock is the server's report of its last deadlock, if the tables with this prefix were part of it.
+// deadlock returns the server's report of its last deadlock, if the tables with this prefix were part of it.
 func deadlock(t *testing.T, prefix string) string {
 	t.Helper()
 	var engine, name, status string
@@ -220,7 +220,7 @@ func deadlock(t *testing.T, prefix string) string {
 	return report
 }
 
-// together runs f for each of n at once.
+// together calls f(0) to f(n-1) concurrently and waits for them.
 func together(n int, f func(i int)) {
 	var wg sync.WaitGroup
 	start := make(chan struct{})
@@ -234,8 +234,8 @@ func together(n int, f func(i int)) {
 	wg.Wait()
 }
 
-// settled flushes one enqueue until it is not Busy any more, as the runtime does.
-func settled(t *testing.T, s store.Store, f *store.Flush) {
+// flushUntilNotBusy flushes enqueues again until none is Busy, as the runtime does.
+func flushUntilNotBusy(t *testing.T, s store.Store, f *store.Flush) {
 	for range 200 {
 		if err := s.Flush(t.Context(), f); err != nil {
 			if errors.Is(err, store.ErrTransient) {
@@ -258,7 +258,7 @@ func settled(t *testing.T, s store.Store, f *store.Flush) {
 	t.Error("always busy")
 }
 
-// D29: first callers of one actor, and of neighbouring ones in any order, from two processes. Nobody deadlocks.
+// D29: two processes concurrently create the same actor, and neighbouring actors in any order, without a deadlock.
 func TestFirstCallersDoNotDeadlock(t *testing.T) {
 	s := fresh(t, here.utf8)
 	stores := []store.Store{s, s.Again(t)}
@@ -272,7 +272,7 @@ func TestFirstCallersDoNotDeadlock(t *testing.T) {
 		es := make([]*store.Enqueue, n)
 		together(n, func(i int) {
 			es[i] = message(fmt.Sprint("same", round))
-			settled(t, stores[i%2], &store.Flush{Enqueues: []*store.Enqueue{es[i]}})
+			flushUntilNotBusy(t, stores[i%2], &store.Flush{Enqueues: []*store.Enqueue{es[i]}})
 		})
 		seen := map[int64]bool{}
 		for _, e := range es {
@@ -287,7 +287,7 @@ func TestFirstCallersDoNotDeadlock(t *testing.T) {
 			for _, k := range rand.Perm(50) {
 				f.Enqueues = append(f.Enqueues, message(fmt.Sprintf("neighbour-%d-%d", round, k)))
 			}
-			settled(t, stores[i%2], f)
+			flushUntilNotBusy(t, stores[i%2], f)
 			for _, e := range f.Enqueues {
 				if e.Outcome != store.Done {
 					t.Errorf("neighbours: %s", e.Outcome)
@@ -298,14 +298,14 @@ func TestFirstCallersDoNotDeadlock(t *testing.T) {
 			t.Fatal("a deadlock:", report)
 		}
 	}
-	if got := ask(t, here.root, "SELECT MIN(next_sequence) FROM "+here.utf8.DBName+"."+s.cfg.Prefix+"instances WHERE actor_id LIKE 'neigh%'"); got != "9" {
+	if got := queryText(t, here.root, "SELECT MIN(next_sequence) FROM "+here.utf8.DBName+"."+s.cfg.Prefix+"instances WHERE actor_id LIKE 'neigh%'"); got != "9" {
 		t.Errorf("a neighbour's next sequence is %s, want 9", got)
 	}
 }
 
-// D29: the same with destroys in between and workers that claim: bounded retries cover what is left, and no caller
-// sees an error.
-func TestFirstCallersAmongDestroys(t *testing.T) {
+// D29: actors are created, destroyed and claimed concurrently. Bounded retries handle the remaining conflicts, and no caller gets
+// an error.
+func TestFirstCallersSucceedDuringDestroys(t *testing.T) {
 	s := fresh(t, here.utf8)
 	stores := []store.Store{s, s.Again(t)}
 	together(12, func(i int) {
@@ -314,7 +314,7 @@ func TestFirstCallersAmongDestroys(t *testing.T) {
 			switch {
 			case i < 6:
 				e := message(fmt.Sprint("a", round%3))
-				settled(t, st, &store.Flush{Enqueues: []*store.Enqueue{e}})
+				flushUntilNotBusy(t, st, &store.Flush{Enqueues: []*store.Enqueue{e}})
 				if e.Outcome != store.Done {
 					t.Errorf("enqueue: %s %v", e.Outcome, e.Err)
 				}
@@ -329,7 +329,7 @@ func TestFirstCallersAmongDestroys(t *testing.T) {
 				}
 				f := &store.Flush{}
 				for _, a := range scan.Claimed {
-					c := finishing(a)
+					c := commitFor(a)
 					f.Commits = append(f.Commits, c)
 				}
 				if err := st.Flush(t.Context(), f); err != nil {
@@ -338,17 +338,17 @@ func TestFirstCallersAmongDestroys(t *testing.T) {
 			}
 		}
 	})
-	// What is left has a mailbox without a gap.
-	bad := ask(t, here.root, strings.ReplaceAll(`SELECT COUNT(*) FROM P_instances i WHERE i.next_sequence - 1 <>
+	// The remaining mailboxes have no gaps.
+	bad := queryText(t, here.root, strings.ReplaceAll(`SELECT COUNT(*) FROM P_instances i WHERE i.next_sequence - 1 <>
 		(SELECT COUNT(*) FROM P_messages m WHERE m.instance_id = i.id)`, "P_", here.utf8.DBName+"."+s.cfg.Prefix))
 	if bad != "0" {
 		t.Errorf("%s mailboxes with a gap", bad)
 	}
 }
 
-// D31: thousands of ready actors; one worker keeps what it claimed locked. The next one is served at once, with others,
-// and never more than it asked for, by a plan that reads in the index's order.
-func TestScansPassOverWhatIsLocked(t *testing.T) {
+// D31: thousands of actors are ready, and one worker keeps its claims locked. The next worker gets other actors at once, and never
+// more than it asked for, from a plan that reads in index order.
+func TestScansSkipLockedActors(t *testing.T) {
 	s := fresh(t, here.utf8)
 	const n = 2000
 	for i := 0; i < n; i += 200 {
@@ -356,7 +356,7 @@ func TestScansPassOverWhatIsLocked(t *testing.T) {
 		for j := range 200 {
 			f.Enqueues = append(f.Enqueues, message(fmt.Sprint("a", i+j)))
 		}
-		flushed(t, s, f)
+		mustFlush(t, s, f)
 	}
 	tx := begin(t, "")
 	p := s.cfg.Prefix
@@ -379,7 +379,7 @@ func TestScansPassOverWhatIsLocked(t *testing.T) {
 	}
 	begun := time.Now()
 	scan := &store.Scan{Claim: store.Claim{Owner: "q", Token: newID(), Lease: time.Minute}, Types: []string{"cart"}, Limit: 5}
-	flushed(t, s, &store.Flush{Scans: []*store.Scan{scan}})
+	mustFlush(t, s, &store.Flush{Scans: []*store.Scan{scan}})
 	if took := time.Since(begun); took > time.Second {
 		t.Errorf("served after %v", took)
 	}

@@ -12,8 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
-// migrations are numbered files that are only ever added to; a published one never changes. Each of their statements
-// commits by itself and can be run again.
+// migrations are numbered files. A published file never changes. Each statement commits by itself and can be run again.
 //
 //go:embed migrations/*.sql
 var migrations embed.FS
@@ -30,7 +29,7 @@ var (
 	schemaRecord = declare("SchemaRecord")
 	schemaLeave  = declare("SchemaLeave")
 
-	// installLease is how long an installer that died holds up others.
+	// installLease is how long an installer that died blocks the others.
 	installLease = 10 * time.Second
 )
 
@@ -97,7 +96,7 @@ func (s *Store) installOnce(q *session, names []string, me string) (wait bool, e
 	return false, err
 }
 
-// hold takes the installer's row, or prolongs holding it.
+// hold acquires or renews the lease on the installer's row, and reports whether this process holds it.
 func (s *Store) hold(q *session, me string) (bool, error) {
 	if _, err := q.exec(schemaHold, me, installLease.Microseconds(), me); err != nil {
 		return false, err
@@ -106,7 +105,7 @@ func (s *Store) hold(q *session, me string) (bool, error) {
 	return ok && r.text(0) == me, err
 }
 
-// installed is the version that the database has.
+// installed returns the version of the database's schema.
 func (s *Store) installed(q *session, known int) (version int, err error) {
 	foreign := ""
 	err = q.all(schemaRead, func(r row) error {
@@ -124,7 +123,7 @@ func (s *Store) installed(q *session, known int) (version int, err error) {
 	switch {
 	case code(err) == 1146: // no such table
 		return 0, nil
-	case code(err) == 1054: // no such column: a table of that name, and not ours
+	case code(err) == 1054: // no such column: another program's table has this name
 		return 0, &ForeignSchema{s.cfg.Prefix, "something else"}
 	case err != nil:
 		return 0, err
@@ -139,7 +138,7 @@ func (s *Store) installed(q *session, known int) (version int, err error) {
 // afterStep lets tests stop an installation between two steps.
 var afterStep = func() error { return nil }
 
-// install runs one migration, holding the row before each step.
+// install runs one migration. It renews the installer's lease before each step.
 func (s *Store) install(q *session, name string, version int, me string) error {
 	script, err := migrations.ReadFile(name)
 	if err != nil {
@@ -166,7 +165,7 @@ func (s *Store) install(q *session, name string, version int, me string) error {
 	return err
 }
 
-// steps are the statements of a script.
+// steps splits a script into statements and removes its comments.
 func steps(script string) (list []string) {
 	var b strings.Builder
 	for line := range strings.Lines(script) {

@@ -21,7 +21,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
-// Config is how a store uses its database. The zero value is what its comments say.
+// Config configures a store. Zero fields have the documented defaults.
 type Config struct {
 	// Prefix begins the name of every table: a lower-case letter, then lower-case letters, digits and underscores.
 	// "lockstep_" if empty.
@@ -32,11 +32,10 @@ type Config struct {
 	LockWait time.Duration
 	// WriteLimit bounds the commit actions of a turn together; 5 s if zero.
 	WriteLimit time.Duration
-	// Limit bounds each statement, and the wait for a connection where the caller's ctx does not; 15 s if zero. It must
-	// be longer than LockWait.
+	// Limit bounds each statement, and the wait for a connection if the caller's ctx does not; 15 s if zero. It must be longer than LockWait.
 	Limit time.Duration
-	// Document is how large the largest document is that the runtime will store; 5 MiB, its default for states, if
-	// zero. A server that could not take it is refused when the store opens.
+	// Document is the size in bytes of the largest document that the runtime will store; 5 MiB, the runtime's default for states, if
+	// zero. Open and New refuse a server that cannot accept this size.
 	Document int
 	// Logger gets warnings about settings that weaken the server's guarantees. Nil is slog.Default().
 	Logger *slog.Logger
@@ -44,7 +43,7 @@ type Config struct {
 
 var prefixPattern = regexp.MustCompile(`^[a-z][a-z0-9_]*$`)
 
-// packetOverhead is what a statement needs of a packet beside its largest document.
+// packetOverhead is the space that a statement needs in a packet in addition to its largest document.
 const packetOverhead = 64 << 10
 
 func (c Config) complete() (Config, error) {
@@ -83,7 +82,7 @@ func (c Config) complete() (Config, error) {
 	return c, errors.Join(problems...)
 }
 
-// Store is a database as a runtime uses it. It is safe for concurrent use.
+// Store implements store.Store on MySQL and MariaDB. It is safe for concurrent use.
 type Store struct {
 	cfg   Config
 	db    *sql.DB
@@ -93,7 +92,7 @@ type Store struct {
 	readers *sql.DB // for ReadRows, with the settings of the application: its pool, or a second one for its DSN
 	mariaDB bool
 
-	installation string // what the schema was named at random when it was installed
+	installation string // random id that the schema got when it was installed
 	packet       int    // the server's max_allowed_packet
 	warnings     []error
 
@@ -112,10 +111,10 @@ type Store struct {
 
 var _ store.Store = (*Store)(nil)
 
-// Open opens the database of a DSN of go-sql-driver/mysql, "user:password@tcp(host:3306)/database", with connections of
-// the store's own, and installs its tables there if need be. Whatever the DSN says about character sets, SQL modes,
-// isolation and the like is overridden; one that is not of that form is a *store.InvalidDSN. At most one Config is used.
-// The caller closes the store.
+// Open opens a store with its own connection pool and installs its tables if they are missing. The DSN has the format of
+// go-sql-driver/mysql, "user:password@tcp(host:3306)/database". For a malformed DSN, Open returns a *store.InvalidDSN. The store
+// overrides the DSN's session settings, such as character sets, SQL modes and isolation. Open accepts at most one Config. The
+// caller closes the store.
 func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 	if len(cfg) > 1 {
 		return nil, errors.New("open MySQL: more than one Config")
@@ -148,10 +147,9 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 	return s, nil
 }
 
-// New opens a store on the pool that an application already has, which stays the application's: each verb borrows one
-// connection, sets its session up and gives it back as it was. A pool of one is enough. With interpolateParams=true in
-// the pool's DSN every statement costs one round trip instead of two. The caller closes the store, and after it the
-// pool.
+// New opens a store on an application's pool, which the application still owns. Each operation borrows one connection, sets up its
+// session and restores the settings afterwards. A pool of one is enough. With interpolateParams=true in the pool's DSN, every
+// statement costs one round trip instead of two. The caller closes the store first and then the pool.
 func New(ctx context.Context, db *sql.DB, cfg Config) (*Store, error) {
 	s, err := newStore(cfg)
 	if err != nil {
@@ -172,7 +170,7 @@ func newStore(cfg Config) (*Store, error) {
 	return &Store{cfg: cfg, texts: texts{prefix: cfg.Prefix}, packet: 1 << 20, silence: silenceLimit, flushing: make(chan struct{}, 1)}, nil
 }
 
-// connector makes the store's own connections.
+// connector returns the connector of the store's own pool.
 func (s *Store) connector(dsn string) (driver.Connector, error) {
 	c, err := mysql.ParseDSN(dsn)
 	if err != nil {
@@ -195,7 +193,7 @@ func (s *Store) connector(dsn string) (driver.Connector, error) {
 	}
 	inner, err := mysql.NewConnector(c)
 	if err != nil {
-		return nil, &store.InvalidDSN{Dialect: "mysql", Reason: "the driver does not take its parameters"}
+		return nil, &store.InvalidDSN{Dialect: "mysql", Reason: "the driver does not accept its parameters"}
 	}
 	s.connecting = inner
 	return connector{inner, s}, nil
@@ -232,7 +230,7 @@ func (c connector) Connect(ctx context.Context) (driver.Conn, error) {
 
 func (s *Store) lockWait() int64 { return int64(s.cfg.LockWait / time.Second) }
 
-// prepare looks at the server and installs the schema.
+// prepare checks the server and installs the schema.
 func (s *Store) prepare(ctx context.Context) error {
 	err := s.attempts(ctx, func() error { return s.with(ctx, func(q *session) error { return s.inspect(q) }) })
 	if err == nil {
@@ -241,7 +239,7 @@ func (s *Store) prepare(ctx context.Context) error {
 	return translate("open MySQL", err)
 }
 
-// inspect refuses a server that cannot keep the store's promises and notes what weakens them.
+// inspect refuses a server that cannot provide the store's guarantees, and warns about settings that weaken them.
 func (s *Store) inspect(q *session) error {
 	r, _, err := q.first(serverRead)
 	if err != nil {
@@ -258,15 +256,15 @@ func (s *Store) inspect(q *session) error {
 	if s.packet < s.cfg.Document+packetOverhead {
 		return &PacketLimit{s.packet, s.cfg.Document}
 	}
-	s.warnings = weaknesses(r)
+	s.warnings = durabilityWarnings(r)
 	for _, w := range s.warnings {
-		s.cfg.Logger.Warn("the server promises less than the store", "error", w)
+		s.cfg.Logger.Warn("a server setting weakens durability", "error", w)
 	}
 	return nil
 }
 
-// weaknesses are what a server's row says of commits that a crash may lose.
-func weaknesses(r row) (list []error) {
+// durabilityWarnings returns a warning for each server setting in r with which a crash may lose commits.
+func durabilityWarnings(r row) (list []error) {
 	if n := int(r.int(2)); n != 1 {
 		list = append(list, &WeakDurability{"innodb_flush_log_at_trx_commit", n})
 	}
@@ -278,7 +276,7 @@ func weaknesses(r row) (list []error) {
 
 var versionPattern = regexp.MustCompile(`^(?:5\.5\.5-)?(\d+)\.(\d+)\.`)
 
-// supported judges by VERSION(): "8.0.36", "10.11.6-MariaDB-log".
+// supported reports whether the store supports a server with this VERSION(), such as "8.0.36" or "10.11.6-MariaDB-log".
 func supported(version string) bool {
 	m := versionPattern.FindStringSubmatch(version)
 	if m == nil {
@@ -292,8 +290,8 @@ func supported(version string) bool {
 	return major >= 8
 }
 
-// Close lets go of the store's own connections; the application's pool stays open. Verbs that are under way fail or
-// finish; later ones fail. A second Close does nothing.
+// Close closes the store's own connections. An application's pool stays open. Running operations fail or finish, and later ones
+// fail. A second Close does nothing.
 func (s *Store) Close() (err error) {
 	s.closing.Do(func() {
 		s.closed.Store(true)
@@ -304,10 +302,10 @@ func (s *Store) Close() (err error) {
 	return err
 }
 
-// Dialect is "mysql".
+// Dialect returns "mysql".
 func (s *Store) Dialect() string { return "mysql" }
 
-// Now is the server's clock.
+// Now returns the server's time.
 func (s *Store) Now(ctx context.Context) (time.Time, error) {
 	return read(ctx, s, "read the clock", func(q *session) (time.Time, error) {
 		r, _, err := q.first(clockRead)
@@ -318,13 +316,13 @@ func (s *Store) Now(ctx context.Context) (time.Time, error) {
 	})
 }
 
-// Changes is -1: the server cannot say cheaply.
+// Changes returns -1, because the server has no cheap way to detect commits of other processes.
 func (s *Store) Changes(context.Context) (int64, error) { return -1, nil }
 
-// Offset moves the server's clock as this store sees it: tests only.
+// Offset shifts the server's clock as this store sees it. It is for tests only.
 func (s *Store) Offset(d time.Duration) { s.offset.Store(int64(d / time.Microsecond)) }
 
-// Stats counts what went to the database since it was opened; those that begin and end transactions are statements too.
+// Stats counts the statements and commits since the store was opened. Statements that begin and end transactions are included.
 func (s *Store) Stats() store.Stats {
 	return store.Stats{Statements: s.statements.Load(), Commits: s.commits.Load()}
 }

@@ -15,15 +15,15 @@ var (
 	remindersOfType = declare("RemindersOfType")
 )
 
-// Warnings are what was found at opening that weakens what the store promises: *WeakDurability.
+// Warnings returns a *WeakDurability for each server setting that weakened the store's guarantees when it was opened.
 func (s *Store) Warnings() []error { return s.warnings }
 
-// Largest is what the server's max_allowed_packet leaves for a document.
+// Largest returns the largest document size that the server's max_allowed_packet allows.
 func (s *Store) Largest() (bytes int, setting string) {
 	return s.packet - packetOverhead, "max_allowed_packet"
 }
 
-// SharedPool is how many connections the pool that New was given may have; zero where it has no bound, or Open made it.
+// SharedPool returns the connection limit of the pool that was passed to New. It returns zero if the pool is unlimited or Open created it.
 func (s *Store) SharedPool() int {
 	if s.own {
 		return 0
@@ -31,7 +31,7 @@ func (s *Store) SharedPool() int {
 	return s.db.Stats().MaxOpenConnections
 }
 
-// Count says how much of each kind waits, each number up to limit.
+// Count counts the waiting work of each kind, each up to limit.
 func (s *Store) Count(ctx context.Context, limit int) (store.Counts, error) {
 	return read(ctx, s, "count what waits", func(q *session) (c store.Counts, err error) {
 		r, _, err := q.first(clockRead)

@@ -14,8 +14,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 )
 
-// whole are statements that read a table from its beginning, and why they may.
-var whole = map[string]string{
+// allowedScans lists the statements that may scan a whole table, with the reason.
+var allowedScans = map[string]string{
 	"Connection":      "the server's list of connections, once for each of ours",
 	"ConnectionWorks": "the server's list of connections, when one does not answer",
 	"OwnedBroadcasts": "the broadcasts that were not delivered yet, when a process ends",
@@ -27,8 +27,8 @@ var whole = map[string]string{
 	"QueueLimitsForget": "a row for each partition that had to wait lately",
 }
 
-// sorted are statements that sort what they found.
-var sorted = map[string]string{
+// allowedSorts lists the statements that may sort their rows, with the reason.
+var allowedSorts = map[string]string{
 	"PartitionBacklogs": "a limited number of effects", "FailedEffectsCount": "a limited number of effects",
 	"Counters":      "a row for each counter",
 	"WaitingActors": "a limited window", "WaitingByType": "a limited window", "ActorStatuses": "the reminders of one actor", "Timeline": "one page",
@@ -49,7 +49,7 @@ func literal(text string) string {
 	return strings.ReplaceAll(text, "?", "'x'")
 }
 
-// filled is a store with rows in every table that a hot statement reads.
+// filled returns a store with rows in every table that a hot statement reads.
 func filled(t *testing.T) opened {
 	s := fresh(t, here.utf8)
 	for round := range 5 {
@@ -59,12 +59,12 @@ func filled(t *testing.T) opened {
 			e.Claim = &store.Claim{Owner: "p", Token: newID(), Lease: time.Hour}
 			f.Enqueues = append(f.Enqueues, e, message(e.Message.ActorID), message(e.Message.ActorID))
 		}
-		flushed(t, s, f)
+		mustFlush(t, s, f)
 		for i, e := range f.Enqueues {
 			if e.Claimed == nil {
 				continue
 			}
-			x := finishing(e.Claimed)
+			x := commitFor(e.Claimed)
 			x.ClaimNext = i%2 == 0
 			x.Effects = []store.Effect{{ID: newID(), Name: "charge", MaxAttempts: 2}}
 			x.Reminders = []store.Reminder{{Operation: "expire", When: actors.In(time.Hour)}}
@@ -72,24 +72,24 @@ func filled(t *testing.T) opened {
 			x.Broadcast = &store.Broadcast{ID: newID(), Actor: store.Key{Type: "cart", ID: e.Message.ActorID}, Names: []string{"n"}}
 			c.Commits = append(c.Commits, x)
 		}
-		flushed(t, s, c)
+		mustFlush(t, s, c)
 	}
 	return s
 }
 
-// D31: every statement that finds rows does so by an index, and those of the hot path sort nothing. Those that lock do
-// so however few rows there are: a table that is read whole is locked whole.
+// D31: every statement finds its rows by an index, and those of the hot path do not sort. Locking statements use an index even on
+// small tables, because a full scan locks the whole table.
 func TestStatementsUseIndexes(t *testing.T) {
 	few := fresh(t, here.utf8)
 	for i := range 3 {
-		asked(t, few, fmt.Sprint("a", i))
-		flushed(t, few, &store.Flush{Enqueues: []*store.Enqueue{message(fmt.Sprint("b", i))}})
+		claimActor(t, few, fmt.Sprint("a", i))
+		mustFlush(t, few, &store.Flush{Enqueues: []*store.Enqueue{message(fmt.Sprint("b", i))}})
 	}
-	explained(t, few, true)
-	explained(t, filled(t), false)
+	checkPlans(t, few, true)
+	checkPlans(t, filled(t), false)
 }
 
-func explained(t *testing.T, s opened, locking bool) {
+func checkPlans(t *testing.T, s opened, locking bool) {
 	db := pool(t, here.utf8, nil)
 	for name, text := range mysql.Texts(s.Store, 3) {
 		verb := strings.Fields(text)[0]
@@ -106,10 +106,10 @@ func explained(t *testing.T, s opened, locking bool) {
 		}
 		for rows.Next() {
 			table, access, key, extra := step(t, rows)
-			if access == "ALL" && !strings.HasPrefix(table, "<") && table != "j" && whole[name] == "" { // j is a JSON array
+			if access == "ALL" && !strings.HasPrefix(table, "<") && table != "j" && allowedScans[name] == "" { // j is a JSON array
 				t.Errorf("%s reads %s whole", name, table)
 			}
-			if strings.Contains(extra, "filesort") && sorted[name] == "" && !locking {
+			if strings.Contains(extra, "filesort") && allowedSorts[name] == "" && !locking {
 				t.Errorf("%s sorts: %s", name, extra)
 			}
 			if name == "Scan" && table == "r" && !strings.HasSuffix(key, "ready_pick") {

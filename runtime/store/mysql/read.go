@@ -11,11 +11,11 @@ import (
 )
 
 var (
-	snapshotsRead = declare("Snapshots")
-	stampsRead    = declare("Stamps")
-	messageRead   = declare("Message")
-	dueRead       = declare("Due")
-	alarmsRead    = declare("RemindersOf")
+	snapshotsRead   = declare("Snapshots")
+	stampsRead      = declare("Stamps")
+	messageRead     = declare("Message")
+	dueRead         = declare("Due")
+	remindersOfRead = declare("RemindersOf")
 )
 
 // maxSnapshots bounds the actors whose snapshots one statement reads.
@@ -118,14 +118,14 @@ func (s *Store) Due(ctx context.Context, types, effects []string) (store.Due, er
 
 // RemindersOf reads an instance's reminders.
 func (s *Store) RemindersOf(ctx context.Context, instance string) ([]actors.Reminder, error) {
-	return read(ctx, s, "read the schedule of instance "+instance, func(q *session) (alarms []actors.Reminder, err error) {
-		err = q.all(alarmsRead, func(r row) error {
-			alarms = append(alarms, actors.Reminder{
+	return read(ctx, s, "read the schedule of instance "+instance, func(q *session) (reminders []actors.Reminder, err error) {
+		err = q.all(remindersOfRead, func(r row) error {
+			reminders = append(reminders, actors.Reminder{
 				Operation: r.text(0), Key: r.text(1), Next: r.time(2),
 				Interval: time.Duration(r.int(3)) * time.Microsecond, Calendar: r.text(4), CatchUp: actors.CatchUpPolicy(r.text(5)),
 			})
 			return nil
 		}, instance)
-		return alarms, err
+		return reminders, err
 	})
 }

@@ -63,7 +63,7 @@ func (s *Store) withoutRuns(ctx context.Context, ids []string) ([]string, error)
 	})
 }
 
-// ForgetEffects deletes effects that were given up long ago.
+// ForgetEffects deletes effects that failed permanently long ago.
 func (s *Store) ForgetEffects(ctx context.Context, age time.Duration, limit int) (forgotten int, err error) {
 	err = s.write(ctx, "forget effects", func(w *work) error {
 		var ids []any

@@ -18,11 +18,11 @@ import (
 
 // D37, G6, G20: two processes, one of them on an application's pool of one, call the same actors. No call fails, and
 // no update is lost.
-func TestTwoRuntimesOnOneDatabase(t *testing.T) {
+func TestTwoRuntimesLoseNoUpdate(t *testing.T) {
 	s := fresh(t, here.utf8)
 	db := pool(t, here.utf8, nil)
 	db.SetMaxOpenConns(1)
-	clients := []actors.Client{running(t, s), running(t, borrow(t, db, s.cfg))}
+	clients := []actors.Client{startRuntime(t, s), startRuntime(t, borrow(t, db, s.cfg))}
 	const callers, calls, over = 8, 15, 3
 	errs := make([]error, callers)
 	together(callers, func(i int) {
@@ -49,10 +49,10 @@ func TestTwoRuntimesOnOneDatabase(t *testing.T) {
 	}
 }
 
-// G1, G20: TellTx joins an application's transaction, and while that is open the other actors go on.
-func TestTellTxThroughARuntime(t *testing.T) {
+// G1, G20: TellTx joins an application's transaction, and while that is open the other actors keep working.
+func TestOpenTellTxDelaysNoOtherActor(t *testing.T) {
 	s := fresh(t, here.utf8)
-	rt := running(t, s)
+	rt := startRuntime(t, s)
 	tx := begin(t, "")
 	ref, err := bump.TellTx(t.Context(), rt, mysql.Tx(tx), tallies.Ref("told"), 7)
 	if err != nil {
@@ -76,12 +76,12 @@ func TestTellTxThroughARuntime(t *testing.T) {
 	}
 }
 
-// A verb that waits for a row does so for a bounded time, and says that it may be tried again.
+// An operation waits for a locked row for a bounded time, and then returns ErrTransient.
 func TestWaitsAreBounded(t *testing.T) {
 	s := fresh(t, here.utf8)
 	s.cfg.LockWait, s.cfg.Limit = time.Second, 1500*time.Millisecond
 	short := s.Again(t)
-	a := asked(t, s, "a")
+	a := claimActor(t, s, "a")
 	tx := begin(t, "")
 	execute(t, tx, "SELECT * FROM "+s.cfg.Prefix+"instances WHERE id = ? FOR UPDATE", a.Fence.Instance)
 	begun := time.Now()
@@ -110,7 +110,7 @@ func TestD08_RuntimeLimitsAreComparedWithPackets(t *testing.T) {
 	}
 	for _, number := range []int{largest, largest + 1} {
 		if !strings.Contains(err.Error(), fmt.Sprint(number)) {
-			t.Errorf("%v does not say %d", err, number)
+			t.Errorf("%v does not contain %d", err, number)
 		}
 	}
 	if list, err := s.Processes(t.Context()); err != nil || len(list) != 0 {
@@ -124,8 +124,8 @@ func TestD08_RuntimeLimitsAreComparedWithPackets(t *testing.T) {
 	rt.Close()
 }
 
-// D15: a pool of the application's that handlers could use up is reported when a runtime opens, and by its doctor; one
-// that is large enough, or the store's own, is not.
+// D15: runtime.Open and the doctor report an application's pool that handlers could exhaust. They do not report a pool that is
+// large enough, or the store's own.
 func TestD15_SmallPoolIsReported(t *testing.T) {
 	s := fresh(t, here.utf8)
 	db := pool(t, here.utf8, nil)
@@ -155,15 +155,15 @@ func TestD15_SmallPoolIsReported(t *testing.T) {
 			t.Fatal(err)
 		}
 		want := (&runtime.SmallPool{Connections: c.limit, Handlers: 24}).Error()
-		if told := strings.Contains(log.String(), want); told != c.small {
+		if reported := strings.Contains(log.String(), want); reported != c.small {
 			t.Errorf("%s: logged %q", c.what, log.String())
 		}
 		report, err := rt.Admin().Doctor(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
-		if told := strings.Contains(fmt.Sprint(report), want); told != c.small {
-			t.Errorf("%s: the doctor says %v", c.what, report)
+		if reported := strings.Contains(fmt.Sprint(report), want); reported != c.small {
+			t.Errorf("%s: the doctor reports %v", c.what, report)
 		}
 		rt.Close()
 	}

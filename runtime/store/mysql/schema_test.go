@@ -18,7 +18,7 @@ import (
 // user makes an ordinary user with these rights on the run's database, and returns its configuration.
 func user(t *testing.T, rights string) *driver.Config {
 	t.Helper()
-	need(t)
+	needServer(t)
 	// Whether they may write at all is a setting of the whole server, which tests of other packages change too.
 	one, err := here.root.Conn(t.Context())
 	if err != nil {
@@ -38,7 +38,7 @@ func user(t *testing.T, rights string) *driver.Config {
 		"GRANT " + rights + " ON " + here.utf8.DBName + ".* TO " + name,
 	} {
 		if _, err := here.root.Exec(text); err != nil {
-			lacking(t, "the tests' user may not make others: %v", err)
+			skipOrFail(t, "the test user cannot create users: %v", err)
 		}
 	}
 	t.Cleanup(func() { here.root.Exec("DROP USER " + name) })
@@ -49,7 +49,7 @@ func user(t *testing.T, rights string) *driver.Config {
 
 // D40: eight processes open an empty database at once. One installs, the others find it done.
 func TestManyInstallAtOnce(t *testing.T) {
-	need(t)
+	needServer(t)
 	for range 5 {
 		p := prefix()
 		clean(t, here.utf8, p)
@@ -64,15 +64,15 @@ func TestManyInstallAtOnce(t *testing.T) {
 		if err := errors.Join(errs...); err != nil {
 			t.Error(err)
 		}
-		if got := ask(t, here.root, "SELECT GROUP_CONCAT(version ORDER BY version) FROM "+here.utf8.DBName+"."+p+"schema_migrations"); got != "0,1,2" {
+		if got := queryText(t, here.root, "SELECT GROUP_CONCAT(version ORDER BY version) FROM "+here.utf8.DBName+"."+p+"schema_migrations"); got != "0,1,2" {
 			t.Errorf("recorded versions %s", got)
 		}
 	}
 }
 
-// D40: an installer that dies after any step leaves what the next one completes, once it has waited for its row.
+// D40: if an installer dies after any step, the next one waits for its lease to expire and completes the schema.
 func TestHalfInstalledSchemaIsCompleted(t *testing.T) {
-	need(t)
+	needServer(t)
 	defer mysql.InstallLease(300 * time.Millisecond)()
 	died := errors.New("killed")
 	for after := 1; after <= 11; after += 5 {
@@ -96,12 +96,12 @@ func TestHalfInstalledSchemaIsCompleted(t *testing.T) {
 			if took := time.Since(begun); took < 100*time.Millisecond {
 				t.Errorf("it did not wait for the row: %v", took)
 			}
-			asked(t, s, "a")
+			claimActor(t, s, "a")
 		})
 	}
 }
 
-// D40: an old build is refused in words, and so is a stranger's table.
+// D40: a newer schema and another program's table are refused with descriptive errors.
 func TestOtherSchemasAreRefused(t *testing.T) {
 	s := fresh(t, here.utf8)
 	table := here.utf8.DBName + "." + s.cfg.Prefix + "schema_migrations"
@@ -118,11 +118,11 @@ func TestOtherSchemasAreRefused(t *testing.T) {
 	if err := again(); !errors.Is(err, store.ErrSchemaTooNew) || !strings.Contains(err.Error(), "99") {
 		t.Errorf("a newer one: %v", err)
 	}
-	if _, err := here.root.Exec("UPDATE " + table + " SET identity = 'somebody/else', version = 98 WHERE version = 99"); err != nil {
+	if _, err := here.root.Exec("UPDATE " + table + " SET identity = 'other/program', version = 98 WHERE version = 99"); err != nil {
 		t.Fatal(err)
 	}
-	if foreign, ok := errors.AsType[*mysql.ForeignSchema](again()); !ok || foreign.Identity != "somebody/else" {
-		t.Errorf("a stranger's: %v", again())
+	if foreign, ok := errors.AsType[*mysql.ForeignSchema](again()); !ok || foreign.Identity != "other/program" {
+		t.Errorf("a foreign schema: %v", again())
 	}
 	p := prefix()
 	clean(t, here.utf8, p)
@@ -135,57 +135,57 @@ func TestOtherSchemasAreRefused(t *testing.T) {
 	}
 }
 
-// D40: opening a finished schema needs no right to change tables, and an unfinished one says what is missing.
+// D40: opening an installed schema needs no right to change tables. If the schema is missing, the error names the missing right.
 func TestOpeningNeedsNoRightsToChangeTables(t *testing.T) {
 	s := fresh(t, here.utf8)
 	c := user(t, "SELECT, INSERT, UPDATE, DELETE")
-	poor := open(t, c.FormatDSN(), s.cfg)
-	a := asked(t, poor, "a")
-	c1 := finishing(a)
-	flushed(t, poor, &store.Flush{Commits: []*store.Commit{c1}})
+	limited := open(t, c.FormatDSN(), s.cfg)
+	a := claimActor(t, limited, "a")
+	c1 := commitFor(a)
+	mustFlush(t, limited, &store.Flush{Commits: []*store.Commit{c1}})
 	if _, err := mysql.Open(t.Context(), c.FormatDSN(), mysql.Config{Prefix: prefix()}); err == nil || !strings.Contains(err.Error(), "CREATE") {
 		t.Errorf("without tables: %v", err)
 	}
 }
 
-// D39: a server that became read-only, under load, and takes writes again. No attempt is used, nothing is dead, and the
-// connections to it are given up.
-func TestReadOnlyServer(t *testing.T) {
+// D39: a server becomes read-only during a turn and then writable again. No attempt is used, no message becomes a dead letter, and
+// the store replaces its connections.
+func TestReadOnlyServerUsesNoAttempt(t *testing.T) {
 	s := fresh(t, here.utf8)
 	c := user(t, "SELECT, INSERT, UPDATE, DELETE")
-	poor := open(t, c.FormatDSN(), s.cfg)
-	a := asked(t, poor, "a")
+	limited := open(t, c.FormatDSN(), s.cfg)
+	a := claimActor(t, limited, "a")
 	if _, err := here.root.Exec("SET GLOBAL read_only = 1"); err != nil {
-		lacking(t, "the tests' user may not make the server read-only: %v", err)
+		skipOrFail(t, "the tests' user may not make the server read-only: %v", err)
 	}
 	writable := func() { here.root.Exec("SET GLOBAL read_only = 0") }
 	defer writable()
 	before := connections(t, c.User)
-	err := poor.Flush(t.Context(), &store.Flush{Commits: []*store.Commit{finishing(a)}, Enqueues: []*store.Enqueue{message("b")}})
+	err := limited.Flush(t.Context(), &store.Flush{Commits: []*store.Commit{commitFor(a)}, Enqueues: []*store.Enqueue{message("b")}})
 	if !errors.Is(err, store.ErrNotWritable) {
 		t.Fatalf("read-only: %v", err)
 	}
 	if errors.Is(err, store.ErrTransient) || errors.Is(err, store.ErrUnclear) {
 		t.Errorf("read-only: %v", err)
 	}
-	if _, err := store.ReadSnapshot(t.Context(), poor, store.Key{Type: "cart", ID: "a"}); err != nil {
+	if _, err := store.ReadSnapshot(t.Context(), limited, store.Key{Type: "cart", ID: "a"}); err != nil {
 		t.Errorf("reading: %v", err)
 	}
 	if after := connections(t, c.User); slicesIntersect(before, after) {
 		t.Errorf("a connection was kept: %v, then %v", before, after)
 	}
 	writable()
-	commit, e := finishing(a), message("b")
-	flushed(t, poor, &store.Flush{Commits: []*store.Commit{commit}, Enqueues: []*store.Enqueue{e}})
-	m, _, _, err := poor.Message(t.Context(), a.ID)
+	commit, e := commitFor(a), message("b")
+	mustFlush(t, limited, &store.Flush{Commits: []*store.Commit{commit}, Enqueues: []*store.Enqueue{e}})
+	m, _, _, err := limited.Message(t.Context(), a.ID)
 	if err != nil || m.Attempts != 1 || m.Status != store.Completed || e.Message.Sequence != 1 {
 		t.Errorf("attempts %d, %s, sequence %d, %v", m.Attempts, m.Status, e.Message.Sequence, err)
 	}
 }
 
-// connections are the ids of a user's.
+// connections returns the ids of a user's connections.
 func connections(t *testing.T, name string) []string {
-	return strings.Split(ask(t, here.root, "SELECT COALESCE(GROUP_CONCAT(id), '') FROM information_schema.processlist WHERE user = ?", name), ",")
+	return strings.Split(queryText(t, here.root, "SELECT COALESCE(GROUP_CONCAT(id), '') FROM information_schema.processlist WHERE user = ?", name), ",")
 }
 
 func slicesIntersect(a, b []string) bool {

@@ -18,7 +18,7 @@ type querier interface {
 	QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error)
 }
 
-// session runs the store's statements, for one goroutine and the length of one verb, so it may keep that verb's ctx.
+// session runs the store's statements for one operation on one goroutine, so it may keep that operation's ctx.
 type session struct {
 	store *Store
 	q     querier
@@ -27,8 +27,8 @@ type session struct {
 	id    int64 // of the connection, see ownConn
 }
 
-// limited is the ctx of one statement. The server goes on with a statement whose client has left, so that the limit is
-// ours and not the caller's. It also ends if the server is not working on the statement.
+// limited returns the ctx of one statement. The store sets the time limit, not the caller, because the server continues a
+// statement after its client has left. The ctx also ends if the server is not working on the statement.
 func (s *session) limited() (context.Context, context.CancelFunc) {
 	limited, cancel := context.WithTimeoutCause(s.ctx, s.store.cfg.Limit, errLimit)
 	if s.id == 0 {
@@ -43,8 +43,8 @@ func (s *session) limited() (context.Context, context.CancelFunc) {
 	}
 }
 
-// late reports why a statement was ended, if that was done by limited.
-func late(ctx context.Context, err error) error {
+// withCause wraps err with the reason why limited cancelled the statement, if it did.
+func withCause(ctx context.Context, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err
 	}
@@ -65,7 +65,7 @@ func (s *session) execText(text string, args []any) (int64, error) {
 	defer cancel()
 	result, err := s.q.ExecContext(ctx, text, s.bind(args)...)
 	if err != nil {
-		return 0, late(ctx, err)
+		return 0, withCause(ctx, err)
 	}
 	return result.RowsAffected()
 }
@@ -101,7 +101,7 @@ func (s *session) allText(text string, each func(row) error, args []any) error {
 	defer cancel()
 	rows, err := s.q.QueryContext(ctx, text, s.bind(args)...)
 	if err != nil {
-		return late(ctx, err)
+		return withCause(ctx, err)
 	}
 	defer rows.Close()
 	columns, err := rows.Columns()
@@ -121,7 +121,7 @@ func (s *session) allText(text string, each func(row) error, args []any) error {
 			return err
 		}
 	}
-	return late(ctx, rows.Err())
+	return withCause(ctx, rows.Err())
 }
 
 // many runs a statement that takes rows, in as few parts as their number and their bytes allow.

@@ -12,16 +12,16 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
-// hostile is a session as unlike ours as can be, with innodb_snapshot_isolation if the server has it: a locking read then fails
-// if the row changed since the transaction began (D30).
+// hostile returns session settings that differ from the store's as much as possible. They include innodb_snapshot_isolation if the
+// server has it: a locking read then fails if the row changed since the transaction began (D30).
 func hostile(t testing.TB) map[string]string {
-	need(t)
+	needServer(t)
 	params := map[string]string{
 		"autocommit": "0", "sql_mode": "'ANSI_QUOTES,PIPES_AS_CONCAT,NO_BACKSLASH_ESCAPES'", "time_zone": "'+09:30'",
 		"innodb_lock_wait_timeout": "1", "tx_isolation": "'SERIALIZABLE'", "character_set_results": "latin1",
 		"collation_connection": "latin1_general_ci", "character_set_client": "latin1",
 	}
-	if !strings.Contains(ask(t, here.root, "SELECT VERSION()"), "MariaDB") {
+	if !strings.Contains(queryText(t, here.root, "SELECT VERSION()"), "MariaDB") {
 		params["transaction_isolation"] = params["tx_isolation"]
 		delete(params, "tx_isolation")
 	} else if hasSnapshotIsolation(t) {
@@ -43,8 +43,8 @@ type querier interface {
 	QueryRow(query string, args ...any) *sql.Row
 }
 
-// ask is the one text that a query answers with.
-func ask(t testing.TB, q querier, query string, args ...any) string {
+// queryText returns the single value that a query selects.
+func queryText(t testing.TB, q querier, query string, args ...any) string {
 	t.Helper()
 	var s string
 	if err := q.QueryRow(query, args...).Scan(&s); err != nil {
@@ -53,20 +53,20 @@ func ask(t testing.TB, q querier, query string, args ...any) string {
 	return s
 }
 
-// D01, D30: the suite, a sample of it unless all of it is asked for, in a database of latin1, on an application's pool
-// whose sessions are hostile and which prepares its statements.
+// D01, D30: the suite passes in a latin1 database, on an application's pool with hostile settings and prepared statements. Only a
+// sample runs unless LOCKSTEP_TEST_FULL is 1.
 func TestStoreOnAnApplicationsPool(t *testing.T) {
 	params := hostile(t)
 	storetest.Run(t, func(t *testing.T) store.Store {
 		sample(t, "/D01/", "/D02/", "/D03/", "/D05/")
 		c := here.latin1.Clone()
 		c.ClientFoundRows, c.ParseTime = true, true
-		cfg := mysql.Config{Prefix: emptied(t, here.latin1)} // first, so that the pool is closed before they are emptied
+		cfg := mysql.Config{Prefix: emptyPrefix(t, here.latin1)} // first, so that the pool is closed before they are emptied
 		return borrow(t, pool(t, c, params), cfg)
 	})
 }
 
-// The application's session comes back as it was, whatever happened on it, and a pool of one is enough.
+// The store restores the settings of the application's session, even after an error. A pool of one is enough.
 func TestBorrowedSessionsComeBackAsTheyWere(t *testing.T) {
 	params := hostile(t)
 	db := pool(t, here.latin1, params)
@@ -76,17 +76,17 @@ func TestBorrowedSessionsComeBackAsTheyWere(t *testing.T) {
 		names = append(names, "@@SESSION."+name)
 	}
 	settings := func() string {
-		return ask(t, db, "SELECT CONCAT_WS('|', CONNECTION_ID(), "+strings.Join(names, ", ")+")")
+		return queryText(t, db, "SELECT CONCAT_WS('|', CONNECTION_ID(), "+strings.Join(names, ", ")+")")
 	}
 	before := settings()
 	cfg := mysql.Config{Prefix: prefix()}
 	clean(t, here.latin1, cfg.Prefix)
 	s := borrow(t, db, cfg)
 	e := message("a")
-	flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
+	mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
 	bad := message("b")
 	bad.Message.Operation = strings.Repeat("x", 500)
-	flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{bad}})
+	mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{bad}})
 	if e.Outcome != store.Done || bad.Outcome != store.Refused {
 		t.Errorf("outcomes %s, %s", e.Outcome, bad.Outcome)
 	}
@@ -98,9 +98,9 @@ func TestBorrowedSessionsComeBackAsTheyWere(t *testing.T) {
 	}
 }
 
-// Whatever the DSN says, the store's own sessions are the store's.
+// The store's own sessions ignore the session settings of the DSN.
 func TestOwnSessionsIgnoreTheDSN(t *testing.T) {
-	need(t)
+	needServer(t)
 	c := here.latin1.Clone()
 	c.Params = hostile(t)
 	c.ClientFoundRows, c.ParseTime, c.Collation = true, true, "latin1_general_ci"
@@ -111,7 +111,7 @@ func TestOwnSessionsIgnoreTheDSN(t *testing.T) {
 	for _, id := range texts {
 		e := message(id)
 		e.Message.Arguments = fmt.Appendf(nil, "%q", id)
-		flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
+		mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
 		if e.Outcome != store.Done || e.Message.Sequence != 1 {
 			t.Errorf("%q: %s, sequence %d, %v", id, e.Outcome, e.Message.Sequence, e.Err)
 		}
@@ -120,11 +120,11 @@ func TestOwnSessionsIgnoreTheDSN(t *testing.T) {
 			t.Errorf("%q came back as %q with %s, %v", id, m.ActorID, m.Arguments, err)
 		}
 	}
-	if got := ask(t, here.root, "SELECT COUNT(*) FROM "+here.latin1.DBName+"."+cfg.Prefix+"instances"); got != fmt.Sprint(len(texts)) {
+	if got := queryText(t, here.root, "SELECT COUNT(*) FROM "+here.latin1.DBName+"."+cfg.Prefix+"instances"); got != fmt.Sprint(len(texts)) {
 		t.Errorf("%s instances", got)
 	}
 	// What is stored is UTF-8 in the column's own character set, not twice encoded.
-	if got := ask(t, here.root, "SELECT HEX(arguments) FROM "+here.latin1.DBName+"."+cfg.Prefix+"messages WHERE arguments LIKE '%😀%'"); got != "22F09F988022" {
+	if got := queryText(t, here.root, "SELECT HEX(arguments) FROM "+here.latin1.DBName+"."+cfg.Prefix+"messages WHERE arguments LIKE '%😀%'"); got != "22F09F988022" {
 		t.Errorf("stored as %s", got)
 	}
 }
@@ -171,6 +171,6 @@ func TestConfigIsChecked(t *testing.T) {
 		t.Error("two Configs")
 	}
 	if _, err := mysql.Open(t.Context(), "root@tcp(127.0.0.1:1)/x"); !errors.Is(err, store.ErrTransient) {
-		t.Errorf("nobody listens: %v", err)
+		t.Errorf("without a server: %v", err)
 	}
 }

@@ -19,7 +19,7 @@ var (
 	connectionWorks = declare("ConnectionWorks")
 )
 
-// errSilent is the cause of a statement that was given up because the server was not working on it.
+// errSilent is the cause of a statement that was cancelled because the server was not working on it.
 var errSilent = errors.New("the connection does not answer")
 
 // driverConn is what the driver's connections can do.

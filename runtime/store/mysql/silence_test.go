@@ -57,7 +57,7 @@ func TestSilentConnectionsAreReplaced(t *testing.T) {
 func TestSlowStatementsAreWaitedFor(t *testing.T) {
 	s := fresh(t, here.utf8)
 	s.SuspectAfter(50 * time.Millisecond)
-	a := asked(t, s, "a")
+	a := claimActor(t, s, "a")
 	tx := begin(t, "")
 	execute(t, tx, "SELECT * FROM "+s.cfg.Prefix+"instances WHERE id = ? FOR UPDATE", a.Fence.Instance)
 	ended := make(chan error, 1)

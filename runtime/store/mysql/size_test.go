@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// filling makes a database of messages over a tenth as many instances $n; one in ten of these waits.
+// filling inserts instances with ten messages each. One instance in ten has a waiting message.
 var filling = []string{
 	`INSERT INTO lockstep_instances (id, actor_type, actor_id, head_sequence, next_sequence, head_id, tail, revision, message_id, created_at, last_used_at, state_version, state)
 	SELECT CONCAT('i', n), 'cart', CONCAT('a', n), IF(n % 10 = 0, 10, 11), 11, IF(n % 10 = 0, CONCAT('m', n, '-10'), ''), CONCAT('m', n, '-10'), 9, CONCAT('m', n, '-9'), 1, 1, 1, '{"n":9}' FROM $numbers`,
@@ -45,7 +45,7 @@ func fill(t *testing.T, s opened, instances int) {
 	}
 }
 
-// rowsRead is how many rows a connection has looked at so far.
+// rowsRead returns how many rows a connection has read so far.
 func rowsRead(t *testing.T, db *sql.DB) (n int) {
 	t.Helper()
 	rows, err := db.Query("SHOW SESSION STATUS LIKE 'Handler_read%'")
@@ -64,10 +64,10 @@ func rowsRead(t *testing.T, db *sql.DB) (n int) {
 	return n
 }
 
-// D31: at a million messages and 10,000 ready actors with LOCKSTEP_TEST_FULL=1, else at a thirtieth: with statistics
-// missing and fresh, a verb looks at a number of rows that does not grow, and a claim is served at once while another
-// keeps its transaction, and what it took, open.
-func TestD31_RowsReadAtSize(t *testing.T) {
+// D31: each operation reads a bounded number of rows, with missing and with fresh statistics. A claim succeeds at once while
+// another claim's transaction is open. The test uses a million messages and 10,000 ready actors if LOCKSTEP_TEST_FULL is 1, and a
+// thirtieth otherwise.
+func TestD31_RowsReadAreBoundedInLargeTables(t *testing.T) {
 	instances := 3_000
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		instances = 100_000
@@ -142,7 +142,7 @@ func TestD31_RowsReadAtSize(t *testing.T) {
 	execute(t, tx, "SELECT * FROM "+s.cfg.Prefix+"ready r FORCE INDEX ("+s.cfg.Prefix+"ready_pick) STRAIGHT_JOIN "+s.cfg.Prefix+
 		"instances i ON i.id = r.instance_id WHERE r.priority = 0 AND i.owner IS NULL ORDER BY r.due_at LIMIT 5 FOR UPDATE")
 	f, begun := scan(), time.Now()
-	flushed(t, s, f)
+	mustFlush(t, s, f)
 	if n, took := len(f.Scans[0].Claimed), time.Since(begun); n != 5 || took > 2*time.Second {
 		t.Errorf("beside an open claim %d are claimed in %v, want 5 at once", n, took)
 	}

@@ -12,23 +12,23 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
-// D30: the suite on an application's pool whose sessions are at the server's default level, with
-// innodb_snapshot_isolation where the server has it: the store chooses its own level, or no lost update and no error
-// 1020 would stay away. A third of the suite, all of it where LOCKSTEP_TEST_FULL is 1.
+// D30: the suite passes on an application's pool at the server's default isolation level, with innodb_snapshot_isolation if the
+// server has it. The store must set its own level to avoid lost updates and error 1020. A third of the suite runs unless
+// LOCKSTEP_TEST_FULL is 1.
 func TestD30_StoreUnderSnapshotIsolation(t *testing.T) {
-	need(t)
+	needServer(t)
 	params := map[string]string{}
 	if hasSnapshotIsolation(t) {
 		params["innodb_snapshot_isolation"] = "1"
 	}
-	if strings.Contains(ask(t, here.root, "SELECT VERSION()"), "MariaDB") {
+	if strings.Contains(queryText(t, here.root, "SELECT VERSION()"), "MariaDB") {
 		params["tx_isolation"] = "'REPEATABLE-READ'"
 	} else {
 		params["transaction_isolation"] = "'REPEATABLE-READ'"
 	}
 	storetest.Run(t, func(t *testing.T) store.Store {
 		sample(t, "/G12/", "/G2/", "/G29/", "/D06/parallel")
-		cfg := mysql.Config{Prefix: emptied(t, here.utf8)} // first, so that the pool is closed before they are emptied
+		cfg := mysql.Config{Prefix: emptyPrefix(t, here.utf8)} // first, so that the pool is closed before they are emptied
 		return borrow(t, pool(t, here.utf8, params), cfg)
 	})
 }

@@ -19,7 +19,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
-// server is where the tests run: two databases of this run's own, one of them with another default character set.
+// server is the test server, with two databases for this run that differ in their default character set.
 type server struct {
 	utf8, latin1 *driver.Config
 	root         *sql.DB // without a database
@@ -47,7 +47,7 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// begin makes the databases and returns what drops them.
+// begin creates the databases and returns a function that drops them.
 func (s *server) begin() (drop func(), err error) {
 	dsn := os.Getenv("LOCKSTEP_TEST_MYSQL")
 	if dsn == "" {
@@ -88,8 +88,8 @@ func (s *server) begin() (drop func(), err error) {
 	}, nil
 }
 
-// lacking skips a test for which the server's user has no rights, or fails it where nothing may be missing.
-func lacking(t testing.TB, format string, args ...any) {
+// skipOrFail skips a test for which the user lacks rights. It fails the test if LOCKSTEP_TEST_REQUIRE_MYSQL is 1.
+func skipOrFail(t testing.TB, format string, args ...any) {
 	t.Helper()
 	if os.Getenv("LOCKSTEP_TEST_REQUIRE_MYSQL") == "1" {
 		t.Fatalf(format, args...)
@@ -97,8 +97,8 @@ func lacking(t testing.TB, format string, args ...any) {
 	t.Skipf(format, args...)
 }
 
-// need skips a test without a server; TestMain has said why.
-func need(t testing.TB) {
+// needServer skips the test if there is no server. TestMain has printed the reason.
+func needServer(t testing.TB) {
 	t.Helper()
 	if here.missing != nil {
 		t.Skip("no server")
@@ -107,10 +107,10 @@ func need(t testing.TB) {
 
 var tests atomic.Int64
 
-// prefix is one test's own.
+// prefix returns a new, unique table prefix.
 func prefix() string { return fmt.Sprintf("t%d_", tests.Add(1)) }
 
-// opened is a store of Open, which opens again like another process.
+// opened is a store created by Open. Again opens the same database as another process would.
 type opened struct {
 	host
 	*mysql.Store
@@ -122,9 +122,9 @@ func (o opened) Again(t *testing.T) store.Store { return open(t, o.dsn, o.cfg) }
 
 func open(t testing.TB, dsn string, cfg mysql.Config) opened {
 	t.Helper()
-	need(t)
+	needServer(t)
 	cfg.WriteLimit = cmp.Or(cfg.WriteLimit, time.Second)
-	cfg.Limit = cmp.Or(cfg.Limit, time.Minute) // a machine may be busy, and what happens then is for tests of the limit
+	cfg.Limit = cmp.Or(cfg.Limit, time.Minute) // generous for busy machines; tests of the limit set their own
 	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.DiscardHandler))
 	s, err := mysql.Open(t.Context(), dsn, cfg)
 	if err != nil {
@@ -134,10 +134,10 @@ func open(t testing.TB, dsn string, cfg mysql.Config) opened {
 	return opened{host{}, s, dsn, cfg}
 }
 
-// fresh opens an empty store, whose tables go with the test.
+// fresh opens an empty store whose tables are dropped when the test ends.
 func fresh(t testing.TB, c *driver.Config) opened {
 	t.Helper()
-	need(t)
+	needServer(t)
 	cfg := mysql.Config{Prefix: prefix()}
 	clean(t, c, cfg.Prefix)
 	return open(t, c.FormatDSN(), cfg)
@@ -167,7 +167,7 @@ func clean(t testing.TB, c *driver.Config, prefix string) {
 	})
 }
 
-// lent is a store of New on an application's pool.
+// lent is a store created by New on an application's pool.
 type lent struct {
 	host
 	*mysql.Store
@@ -180,7 +180,7 @@ func (l lent) Again(t *testing.T) store.Store { return borrow(t, l.db, l.cfg) }
 func borrow(t testing.TB, db *sql.DB, cfg mysql.Config) lent {
 	t.Helper()
 	cfg.WriteLimit = cmp.Or(cfg.WriteLimit, time.Second)
-	cfg.Limit = cmp.Or(cfg.Limit, time.Minute) // a machine may be busy, and what happens then is for tests of the limit
+	cfg.Limit = cmp.Or(cfg.Limit, time.Minute) // generous for busy machines; tests of the limit set their own
 	s, err := mysql.New(t.Context(), db, cfg)
 	if err != nil {
 		t.Fatal(err)
@@ -189,10 +189,10 @@ func borrow(t testing.TB, db *sql.DB, cfg mysql.Config) lent {
 	return lent{host{}, s, db, cfg}
 }
 
-// pool is an application's, with a session that is as unlike ours as can be.
+// pool opens an application's pool with the given session settings.
 func pool(t testing.TB, c *driver.Config, params map[string]string) *sql.DB {
 	t.Helper()
-	need(t)
+	needServer(t)
 	c = c.Clone()
 	c.Params = params
 	connector, err := driver.NewConnector(c)
@@ -205,9 +205,9 @@ func pool(t testing.TB, c *driver.Config, params map[string]string) *sql.DB {
 }
 
 func TestStore(t *testing.T) {
-	need(t)
+	needServer(t)
 	storetest.Run(t, func(t *testing.T) store.Store {
-		return open(t, here.utf8.FormatDSN(), mysql.Config{Prefix: emptied(t, here.utf8)})
+		return open(t, here.utf8.FormatDSN(), mysql.Config{Prefix: emptyPrefix(t, here.utf8)})
 	})
 }
 
@@ -220,7 +220,7 @@ func TestD47_LateRowsAreFound(t *testing.T) {
 	}
 	defer c.Close()
 	storetest.LateRows(t, o, o.cfg.Prefix, func(statement string) error {
-		if statement == "BEGIN" { // with what was deleted gone from the indexes too, whose gaps an insert would lock
+		if statement == "BEGIN" { // purge deleted rows from the indexes, or an insert would lock their gaps
 			for _, table := range []string{"sends", "effects", "reminders", "broadcasts"} {
 				if _, err := here.root.ExecContext(t.Context(), "ALTER TABLE "+here.utf8.DBName+"."+o.cfg.Prefix+table+" FORCE"); err != nil {
 					return err
@@ -233,7 +233,7 @@ func TestD47_LateRowsAreFound(t *testing.T) {
 }
 
 // R31: see storetest.UnreadableRow.
-func TestR31_UnreadableRowHoldsNobodyUp(t *testing.T) {
+func TestR31_UnreadableRowDelaysNoOther(t *testing.T) {
 	o := fresh(t, here.utf8)
 	db := pool(t, here.utf8, nil)
 	storetest.UnreadableRow(t, o, o.cfg.Prefix, func(statement string) error {

@@ -21,7 +21,7 @@ var orders, byCustomer = storetest.Orders, storetest.OrdersByCustomer
 
 // withTables returns an application with a database of its own.
 func withTables(t testing.TB) storetest.Application {
-	need(t)
+	needServer(t)
 	c := here.utf8.Clone()
 	c.DBName = storetest.Empty(t, "mysql", c.FormatDSN(), "tables")
 	s, db := open(t, c.FormatDSN(), mysql.Config{}), pool(t, c, nil)
@@ -43,7 +43,7 @@ func withTables(t testing.TB) storetest.Application {
 
 // withPrefix returns a schema whose store has another prefix and uses the application's pool.
 func withPrefix(t *testing.T) (*storetest.Schema, mysql.Config) {
-	db, cfg := pool(t, here.utf8, nil), mysql.Config{Prefix: emptied(t, here.utf8)}
+	db, cfg := pool(t, here.utf8, nil), mysql.Config{Prefix: emptyPrefix(t, here.utf8)}
 	return storetest.NewSchema(t, storetest.Application{Store: borrow(t, db, cfg), DB: db}), cfg
 }
 
@@ -121,10 +121,10 @@ func TestQ16_MergingKeepsTheRowsOfOtherUsersOpenSessions(t *testing.T) {
 }
 
 func TestReadRowsUsesTheParametersOfTheDSN(t *testing.T) {
-	need(t)
+	needServer(t)
 	c := here.utf8.Clone()
 	c.ParseTime = true
-	s := open(t, c.FormatDSN(), mysql.Config{Prefix: emptied(t, c)})
+	s := open(t, c.FormatDSN(), mysql.Config{Prefix: emptyPrefix(t, c)})
 	_, err := s.ReadRows(t.Context(), store.RowsRead{Read: func(_ context.Context, tx any) error {
 		return tx.(*sql.Tx).QueryRow("SELECT NOW()").Scan(new(time.Time))
 	}})
@@ -134,8 +134,8 @@ func TestReadRowsUsesTheParametersOfTheDSN(t *testing.T) {
 }
 
 func TestMarkChangedRefusesAnotherDatabase(t *testing.T) {
-	need(t)
-	s := open(t, here.latin1.FormatDSN(), mysql.Config{Prefix: emptied(t, here.latin1)})
+	needServer(t)
+	s := open(t, here.latin1.FormatDSN(), mysql.Config{Prefix: emptyPrefix(t, here.latin1)})
 	if err := s.MarkChanged(t.Context(), mysql.Tx(begin(t, "")), "orders"); !errors.Is(err, actors.ErrForeignTransaction) {
 		t.Errorf("got %v", err)
 	}

@@ -75,10 +75,10 @@ func (w *work) part(do func(w *work) error) error {
 	return translate("refused", err)
 }
 
-// tries is how often a verb runs as a whole before its error is ErrTransient.
+// tries is how often an operation runs before it returns ErrTransient.
 const tries = 6
 
-// attempts repeats f, which is a whole verb, after failures that may pass. It stops after a number of tries, or after the time that one
+// attempts repeats f, which is a whole operation, after transient failures. It stops after a number of tries, or after the time that one
 // statement may take.
 func (s *Store) attempts(ctx context.Context, f func() error) error {
 	var err error
@@ -96,7 +96,7 @@ func (s *Store) attempts(ctx context.Context, f func() error) error {
 		if errors.Is(err, store.ErrUnclear) {
 			return err
 		}
-		if k := classify(err); k != again && k != broken || time.Now().After(end) {
+		if k := classify(err); k != retryable && k != broken || time.Now().After(end) {
 			return err
 		}
 	}
@@ -116,7 +116,7 @@ func (s *Store) with(ctx context.Context, f func(q *session) error) (err error) 
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		return late(waiting, err)
+		return withCause(waiting, err)
 	}
 	q := &session{store: s, q: c, ctx: context.WithoutCancel(ctx)}
 	if s.own {
@@ -154,7 +154,7 @@ func retire(c *sql.Conn) {
 	c.Raw(func(any) error { return driver.ErrBadConn })
 }
 
-// write runs do in one transaction, and again after failures that may pass. The ctx bounds the wait for a connection and does not cancel the
+// write runs do in one transaction, and again after transient failures. The ctx bounds the wait for a connection and does not cancel the
 // transaction. If write returns an error, nothing was written, unless the error wraps store.ErrUnclear.
 func (s *Store) write(ctx context.Context, doing string, do func(w *work) error) error {
 	return s.writeTo(ctx, doing, nil, do)
@@ -223,7 +223,7 @@ func (s *Store) transact(w *work, do func(w *work) error) error {
 	if err := s.run(w, do); err != nil {
 		w.Revert()
 		if k := classify(err); k != broken && k != notWritable {
-			_, failed := errors.AsType[*store.ActionFailed](err) // whose connection may be sound: restoreAutocommit will show it
+			_, failed := errors.AsType[*store.ActionFailed](err) // whose connection may be usable: restoreAutocommit will show it
 			if _, rolled := q.exec(rollbackWork); rolled != nil && !failed {
 				return fmt.Errorf("%w (and roll back: %w)", err, rolled)
 			}
@@ -255,7 +255,7 @@ func (s *Store) run(w *work, do func(w *work) error) (err error) {
 	return err
 }
 
-// read runs f, which only reads. If the ctx ends, read returns at once, while the statement goes on to its end so that its connection can be
+// read runs f, which only reads. If the ctx ends, read returns at once, while the statement runs to its end so that its connection can be
 // used again.
 func read[T any](ctx context.Context, s *Store, doing string, f func(q *session) (T, error)) (T, error) {
 	type answer struct {

@@ -49,9 +49,9 @@ func TestEnqueueTxJoins(t *testing.T) {
 	}
 }
 
-type stranger struct{}
+type foreignTx struct{}
 
-func (stranger) Dialect() string { return "abacus" }
+func (foreignTx) Dialect() string { return "abacus" }
 
 func TestEnqueueTxRefusesForeignTransactions(t *testing.T) {
 	s := fresh(t, here.utf8)
@@ -63,7 +63,7 @@ func TestEnqueueTxRefusesForeignTransactions(t *testing.T) {
 	defer tx.Rollback()
 	twin := open(t, here.latin1.FormatDSN(), s.cfg) // the same tables in another database
 	clean(t, here.latin1, s.cfg.Prefix)
-	for what, given := range map[string]actors.Tx{"another driver's": stranger{}, "none": mysql.Tx(nil), "of another installation": mysql.Tx(tx)} {
+	for what, given := range map[string]actors.Tx{"another driver's": foreignTx{}, "none": mysql.Tx(nil), "of another installation": mysql.Tx(tx)} {
 		if err := s.EnqueueTx(t.Context(), given, message("a")); !errors.Is(err, actors.ErrForeignTransaction) {
 			t.Errorf("%s: %v", what, err)
 		}
@@ -89,14 +89,14 @@ func TestEnqueueTxSeesWhatWasCommittedAfterItsSnapshot(t *testing.T) {
 	for _, level := range []string{"REPEATABLE READ", "READ COMMITTED", "SERIALIZABLE"} {
 		t.Run(level, func(t *testing.T) {
 			s := fresh(t, here.utf8)
-			flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{message("a")}})
+			mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{message("a")}})
 			tx := begin(t, level)
 			execute(t, tx, "SELECT 1")
 			if level != "SERIALIZABLE" { // which would lock what it reads
 				execute(t, tx, "SELECT * FROM "+s.cfg.Prefix+"instances")
 			}
 			first := keyed("a", "k")
-			flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{first, message("a"), message("new")}})
+			mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{first, message("a"), message("new")}})
 			again, e, fresh := keyed("a", "k"), message("a"), message("new")
 			for _, x := range []*store.Enqueue{again, e, fresh} {
 				if err := s.EnqueueTx(t.Context(), mysql.Tx(tx), x); err != nil {
@@ -116,7 +116,7 @@ func TestEnqueueTxSeesWhatWasCommittedAfterItsSnapshot(t *testing.T) {
 				t.Fatal(err)
 			}
 			next := message("a")
-			flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{next}})
+			mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{next}})
 			if next.Message.Sequence != 5 {
 				t.Errorf("then sequence %d, want 5", next.Message.Sequence)
 			}
@@ -124,32 +124,32 @@ func TestEnqueueTxSeesWhatWasCommittedAfterItsSnapshot(t *testing.T) {
 	}
 }
 
-// D30: with innodb_snapshot_isolation the server refuses such a transaction (error 1020): it is to be tried again as a
-// whole, and nothing of it is left.
-func TestEnqueueTxUnderSnapshotIsolation(t *testing.T) {
+// D30: with innodb_snapshot_isolation, the server refuses a transaction whose snapshot is older than the actor's row (error 1020).
+// The error is transient, and nothing of the transaction is stored.
+func TestEnqueueTxReportsSnapshotConflictAsTransient(t *testing.T) {
 	s := fresh(t, here.utf8)
 	if !hasSnapshotIsolation(t) {
 		t.Skip("this server has no innodb_snapshot_isolation")
 	}
-	flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{message("a")}})
+	mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{message("a")}})
 	tx := begin(t, "REPEATABLE READ")
 	execute(t, tx, "SET SESSION innodb_snapshot_isolation = ON")
 	execute(t, tx, "SELECT * FROM "+s.cfg.Prefix+"instances")
-	flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{message("a")}})
+	mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{message("a")}})
 	e := message("a")
 	if err := s.EnqueueTx(t.Context(), mysql.Tx(tx), e); !errors.Is(err, store.ErrTransient) {
 		t.Fatalf("%s, %v", e.Outcome, err)
 	}
 	tx.Rollback()
 	next := message("a")
-	flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{next}})
+	mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{next}})
 	if next.Message.Sequence != 3 {
 		t.Errorf("sequence %d, want 3", next.Message.Sequence)
 	}
 }
 
-// D01: within an application's transaction whose session speaks latin1 and cuts what is too long, texts are ours.
-func TestEnqueueTxOnAHostileSession(t *testing.T) {
+// D01: texts are stored unchanged or refused, even in an application's transaction whose session uses latin1 and truncates long values.
+func TestEnqueueTxPreservesTextOnLatin1Session(t *testing.T) {
 	s := fresh(t, here.utf8)
 	params := hostile(t)
 	db := pool(t, here.utf8, params)
@@ -168,7 +168,7 @@ func TestEnqueueTxOnAHostileSession(t *testing.T) {
 	if err := s.EnqueueTx(t.Context(), mysql.Tx(tx), long); err == nil {
 		t.Errorf("an operation that does not fit: %s", long.Outcome)
 	}
-	if got := ask(t, tx, "SELECT @@SESSION.character_set_client"); got != "latin1" {
+	if got := queryText(t, tx, "SELECT @@SESSION.character_set_client"); got != "latin1" {
 		t.Errorf("the session's character set is %s", got)
 	}
 	if err := tx.Commit(); err != nil {

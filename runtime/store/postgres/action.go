@@ -19,15 +19,18 @@ var settingsDefault = declare("SettingsDefault")
 //
 //	runtime.Config{Actions: []actors.CommitExecutor{postgres.Action(Record, record)}}
 //
-// What the function writes commits with the turn, or not at all; it has Config.WriteLimit for that, shared with the
-// turn's other actions, and this process commits nothing else meanwhile. Its ctx ends then; every verb of a runtime but
-// TellTx (with Tx(tx)) refuses that ctx, and what TellTx sends needs no Announce. An error or a panic fails the turn's
-// attempt, and so does a failed statement, which PostgreSQL lets nothing follow but in a transaction within (tx.Begin);
-// actors.Reject refuses the message for good, with nothing of the turn kept. The function cannot end the transaction: its
-// Commit and Rollback fail the attempt. The words COMMIT and ROLLBACK sent as statements cannot be kept from the
-// server: they make the message a dead letter at once, and what they committed stays. The function may run again for one
-// message, where the first time was rolled back: after a deadlock or a serialization failure that is done at once. A violated
-// constraint makes the message a dead letter without further attempts.
+// The function's writes commit with the turn or not at all. The actions of a turn share Config.WriteLimit, and this process
+// commits nothing else meanwhile. The function's ctx ends at that limit. Every runtime call except TellTx (with Tx(tx)) refuses
+// that ctx. Messages sent with TellTx need no Announce.
+//
+// An error or a panic fails the turn's attempt. So does a failed statement, unless it ran in a nested transaction (tx.Begin).
+// actors.Reject rejects the message permanently and discards the turn. A violated constraint makes the message a dead letter
+// without further attempts.
+//
+// The function must not end the transaction: Commit and Rollback fail the attempt. The store cannot intercept COMMIT and
+// ROLLBACK sent as statements. They make the message a dead letter at once, and what they committed stays.
+//
+// The function may run again for the same message after a rollback. After a deadlock or a serialization failure, it runs again at once.
 func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx context.Context, tx pgx.Tx, c actors.Committing[In]) error) actors.CommitExecutor {
 	if do == nil {
 		return action.By("postgres", nil)
@@ -41,49 +44,49 @@ func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx conte
 	})
 }
 
-// lent is the store's transaction in the hands of an action: a savepoint in it, which the action cannot end.
-type lent struct {
+// actionTx is the transaction that a commit action gets. It is a savepoint in the store's transaction, and the action cannot end it.
+type actionTx struct {
 	pgx.Tx
 	ended *atomic.Bool
 }
 
-func (l lent) Commit(context.Context) error {
+func (l actionTx) Commit(context.Context) error {
 	l.ended.Store(true)
 	return store.ErrActionEnded
 }
 
-func (l lent) Rollback(context.Context) error {
+func (l actionTx) Rollback(context.Context) error {
 	l.ended.Store(true)
 	return store.ErrActionEnded
 }
 
-// act runs the action of c under the lock of its instance, where the fence holds; c's outcome says otherwise. What is
-// read of the database is read afterwards: the action may have sent messages.
-func (w *work) act(c *store.Commit, how statement) error {
+// runAction locks the instance of c and runs its action if the fence holds. Otherwise c.Outcome has the reason. The caller
+// loads its rows afterwards, because the action may have sent messages.
+func (w *work) runAction(c *store.Commit, how statement) error {
 	conn, ok := w.to.(*pgxpool.Conn)
 	if !ok {
 		return fmt.Errorf("a commit action on a %T", w.to)
 	}
-	w.forget() // pgx begins, so that it has a transaction to lend
+	w.forget() // drops the queued BEGIN: the action needs a pgx.Tx
 	outer, err := conn.BeginTx(w.ctx, pgx.TxOptions{IsoLevel: pgx.ReadCommitted, AccessMode: pgx.ReadWrite})
 	if err != nil {
 		return err
 	}
-	settle := func() { w.add(settings, nil, strconv.FormatInt(w.patience.Milliseconds(), 10)) }
-	settle()
-	look := newWork(w.pipe)
-	look.lock(how, []string{c.Fence.Instance}, nil)
-	look.query(settingsDefault, nil)
-	if err := look.sync(); err != nil {
+	applySettings := func() { w.add(settings, nil, strconv.FormatInt(w.timeout.Milliseconds(), 10)) }
+	applySettings()
+	check := newWork(w.pipe)
+	check.lock(how, []string{c.Fence.Instance}, nil)
+	check.query(settingsDefault, nil)
+	if err := check.sync(); err != nil {
 		return err
 	}
-	if c.Outcome = look.Holds(c); c.Outcome != store.Done {
+	if c.Outcome = check.Holds(c); c.Outcome != store.Done {
 		return nil
 	}
 	if err := w.lend(conn, outer, c); err != nil {
 		return err
 	}
-	settle()
+	applySettings()
 	return nil
 }
 
@@ -97,7 +100,7 @@ func (w *work) lend(conn *pgxpool.Conn, outer pgx.Tx, c *store.Commit) error {
 		return err
 	}
 	ended := &atomic.Bool{}
-	returned, err := c.Act(limited, Tx(lent{inner, ended}), actionError)
+	returned, err := c.Act(limited, Tx(actionTx{inner, ended}), actionError)
 	select {
 	case <-returned:
 	default:
@@ -124,7 +127,7 @@ func (w *work) lend(conn *pgxpool.Conn, outer pgx.Tx, c *store.Commit) error {
 func (w *work) leaveTo(conn *pgxpool.Conn, returned <-chan struct{}) {
 	w.abandoned = true
 	lost := conn.Hijack()
-	lost.PgConn().Conn().Close() // whatever it waits for from the server ends
+	lost.PgConn().Conn().Close() // unblocks an action that waits for the server
 	go func() {
 		<-returned
 		lost.Close(context.Background())

@@ -9,7 +9,7 @@ import (
 )
 
 func TestG31_RecoveryStopsReadingRunsThatWait(t *testing.T) {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	list := warmActors(t, o, 3)
 	f := commits(list[:2]) // the turn of the third actor continues
 	f.Commits[0].Run = &store.RunChange{ID: f.Commits[0].Message, Workflow: "checkout", Started: true, Entry: json.RawMessage(`{}`)}

@@ -138,7 +138,7 @@ func init() {
 	})
 }
 
-// running is a runtime on a store, at work until the test ends.
+// running returns a runtime that runs on db until the test ends.
 func running(t testing.TB, db *postgres.Store, cfg runtime.Config) *runtime.Runtime {
 	t.Helper()
 	cfg.Types, cfg.Policy = []actors.AnyType{tallies}, actors.InsecureAllowAll()
@@ -164,7 +164,7 @@ func running(t testing.TB, db *postgres.Store, cfg runtime.Config) *runtime.Runt
 	return rt
 }
 
-// BenchmarkCalls is the set that every database runs, on connections of this host without encryption.
+// BenchmarkCalls runs the benchmarks that all databases share, on connections of this host without encryption.
 func BenchmarkCalls(b *testing.B) {
 	benchtest.Run(b, benchtest.Database{
 		Open: func(b *testing.B) store.Store { return openNew(b, "sslmode=disable") },

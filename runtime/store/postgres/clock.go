@@ -9,7 +9,7 @@ import (
 
 var setBack = []statement{declare("ReadySetBack"), declare("EffectsSetBack"), declare("SendsSetBack")}
 
-// ClockSetBack makes due at once what was due when the clock last showed before.
+// ClockSetBack makes work due now if it was due at before, the last reading of a clock that has since been set back.
 func (s *Store) ClockSetBack(ctx context.Context, before time.Time) error {
 	return s.transact(ctx, "follow a clock that was set back", lockTimeout, func(w *work) error {
 		w.clock(&w.Now)

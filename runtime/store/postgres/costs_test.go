@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
-// sent counts what a connection sends and then waits for.
+// sent counts the round trips of a connection.
 type sent struct{ n atomic.Int64 }
 
 func (x *sent) TraceQueryStart(ctx context.Context, _ *pgx.Conn, _ pgx.TraceQueryStartData) context.Context {
@@ -31,8 +31,8 @@ func (*sent) TraceBatchQuery(context.Context, *pgx.Conn, pgx.TraceBatchQueryData
 
 func (*sent) TraceBatchEnd(context.Context, *pgx.Conn, pgx.TraceBatchEndData) {}
 
-// What each verb costs, with one item and with 200. A flush costs two round trips however many items it has, one
-// where all that it is about is known; a scan beside other items costs one more.
+// What each store operation costs, with one item and with 200. A flush costs two round trips however many items it has, one if
+// the store remembers its instances; a scan beside other items costs one more.
 const costs = `
                                1: stmts commits  trips    200: stmts commits  trips
 flush: enqueue, new actors            9       1      2             9       1      2
@@ -81,7 +81,7 @@ sweep                                 6       1      3             6       1    
 `
 
 func TestCosts(t *testing.T) {
-	cfg, err := pgxpool.ParseConfig(dsn(t, lax))
+	cfg, err := pgxpool.ParseConfig(dsn(t, asyncCommit))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -98,6 +98,6 @@ func TestCosts(t *testing.T) {
 	}
 	t.Cleanup(func() { s.Close() })
 	if got := storetest.Costs(t, s, count.n.Load); got != costs[1:] {
-		t.Errorf("verbs cost\n%s\nwant\n%s", got, costs[1:])
+		t.Errorf("operations cost\n%s\nwant\n%s", got, costs[1:])
 	}
 }

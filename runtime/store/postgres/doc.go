@@ -11,24 +11,26 @@
 //
 //	bump.TellTx(ctx, rt, postgres.Tx(tx), ref, in)
 //
-// A flush of any size is two round trips, three where it also scans: the first locks and reads what the items are
-// about, as arrays; what becomes of each is decided here, under the locks; the last writes the difference and commits.
-// Where everything that it is about was left by an earlier transaction of this store, with nothing waiting, it is one:
-// what was decided here is sent together with what it was decided from. The server compares that under the locks. If
-// something has changed, the transaction writes nothing, and the flush is made as any other.
-// The texts of the statements never vary. It works in every execution mode of pgx and behind a proxy that changes the
-// server connection between transactions, since nothing is left on a session.
+// A flush of any size takes two round trips, or three if it also scans. The first locks and reads the affected rows. The store
+// decides the outcome of each item while it holds the locks. The last round trip writes the changes and commits.
+//
+// A flush takes one round trip if the store remembers all its instances from earlier transactions and none has a waiting
+// message. The store then sends the writes together with the remembered values, and the server compares these under the locks.
+// If one has changed, the transaction writes nothing and the store falls back to a normal flush.
+//
+// Statement texts are constant, and the store leaves no state on a session. It therefore works in every execution mode of pgx,
+// and behind a proxy that changes the server connection between transactions.
 //
 // # Concurrency
 //
-// A *Store is safe for concurrent use. Instances are locked without waiting: an item whose instance somebody else has
-// locked, such as a transaction of the application that enqueued to it and is still open, is Busy, and nobody else
-// waits for it. Only where a flush has nothing else to do does it wait a little.
+// A *Store is safe for concurrent use. Instances are locked without waiting. If another transaction has locked an instance, for
+// example an open application transaction that enqueued to it, its items are Busy and the other items proceed. A flush waits
+// briefly for a lock only if it has nothing else to write.
 //
 // # Errors
 //
-// Those of package store, and *Pooler, *ServerTooOld, *ForeignSchema; Warnings are *WeakCommit. Errors of pgx come
-// wrapped in one of package store's where they have a meaning there.
+// The store returns the errors of package store, *Pooler, *ServerTooOld and *ForeignSchema. Warnings are of type *WeakCommit.
+// An error of pgx is wrapped in the matching error of package store, if there is one.
 //
 // # Failover
 //
@@ -38,6 +40,6 @@
 //
 // # Lifecycle
 //
-// Open and New start no goroutine. Notifications go out on one that lives for the moment; Listen runs on its caller's,
-// with a connection of its own beside the pool. Close waits for both but Listen, which ends with its ctx.
+// Open and New start no goroutine. A short-lived goroutine sends notifications, and Close waits for it. Listen runs on its
+// caller's goroutine, uses its own connection outside the pool, and ends with its ctx.
 package postgres

@@ -12,29 +12,29 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
-// doubt is a flush that went out in one round trip and got no answer: it was written as a whole, or not at all.
-type doubt struct {
+// unclearFlush is a flush that was sent in one round trip and got no answer. It was written completely or not at all.
+type unclearFlush struct {
 	flush  *store.Flush
 	before map[string]*remembered
-	now    int64 // by which it was decided
+	now    int64 // the time used to decide its outcomes
 }
 
-// maxDoubts bounds what is kept for flushes that nobody tries again.
-const maxDoubts = 16
+// maxUnclear bounds how many unclear flushes are kept, because callers may never retry them.
+const maxUnclear = 16
 
-func (m *memory) inDoubt(d *doubt) {
+func (m *memory) addUnclear(d *unclearFlush) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.doubts = append(m.doubts, d)
-	if n := len(m.doubts) - maxDoubts; n > 0 {
-		m.doubts = slices.Delete(m.doubts, 0, n)
+	m.unclear = append(m.unclear, d)
+	if n := len(m.unclear) - maxUnclear; n > 0 {
+		m.unclear = slices.Delete(m.unclear, 0, n)
 	}
 }
 
-func (m *memory) doubtOf(f *store.Flush) *doubt {
+func (m *memory) findUnclear(f *store.Flush) *unclearFlush {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	for _, d := range m.doubts {
+	for _, d := range m.unclear {
 		if d.flush == f {
 			return d
 		}
@@ -42,16 +42,16 @@ func (m *memory) doubtOf(f *store.Flush) *doubt {
 	return nil
 }
 
-func (m *memory) settled(d *doubt) {
+func (m *memory) removeUnclear(d *unclearFlush) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.doubts = slices.DeleteFunc(m.doubts, func(o *doubt) bool { return o == d })
+	m.unclear = slices.DeleteFunc(m.unclear, func(o *unclearFlush) bool { return o == d })
 }
 
-// settle finds out what became of a flush in doubt: done with what it had decided, or not written. Every error
-// wraps store.ErrUnclear: with store.ErrTransient or store.ErrNotWritable while the server does not say, and alone if other
-// transactions have changed the same actors since.
-func (s *Store) settle(ctx context.Context, d *doubt) (done bool, err error) {
+// settle finds out whether an unclear flush was written, and restores its outcomes if so. Every error wraps store.ErrUnclear:
+// together with store.ErrTransient or store.ErrNotWritable while the server is unavailable, and alone if other transactions
+// have changed the same actors since.
+func (s *Store) settle(ctx context.Context, d *unclearFlush) (done bool, err error) {
 	decided := newWork(&pipe{store: s})
 	if err := decided.decide(d); err != nil {
 		decided.Revert()
@@ -72,7 +72,7 @@ func (s *Store) settle(ctx context.Context, d *doubt) (done bool, err error) {
 	if err != nil {
 		return true, fmt.Errorf("%w: %w", store.ErrUnclear, err)
 	}
-	s.memory.settled(d)
+	s.memory.removeUnclear(d)
 	if !done && !maps.EqualFunc(found, d.before, func(a *mailbox.Instance, b *remembered) bool { return same(a, b.Instance) }) {
 		return true, fmt.Errorf("flush: %w", store.ErrUnclear)
 	}
@@ -97,7 +97,7 @@ func (w *work) hasMessages(f *store.Flush) (bool, error) {
 	return missing == 0, err
 }
 
-// same reports whether two instances are alike in what the memory compares.
+// same reports whether two instances are equal in the columns that the memory compares.
 func same(a, b *mailbox.Instance) bool {
 	return a.Head == b.Head && a.Next == b.Next && a.Owner == b.Owner && a.Token == b.Token && a.Generation == b.Generation &&
 		a.LeaseUntil == b.LeaseUntil && a.Paused == b.Paused

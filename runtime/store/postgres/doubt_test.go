@@ -10,13 +10,13 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
-// G12, G34: of a flush in one round trip whose answer is lost the next try finds out what became of it: it is done once,
-// and what it had decided is known, whether the server had it or not.
-func TestAFlushInDoubtIsSettled(t *testing.T) {
+// If a flush in one round trip gets no answer, the retry finds out whether the server received it. Either way it is written
+// once and has its outcomes (G12, G34).
+func TestRetryOfUnclearFlushWritesItOnce(t *testing.T) {
 	for name, reached := range map[string]bool{"the answer is lost": true, "the request is lost": false} {
 		for _, touched := range []bool{false, true} {
 			if touched {
-				name += ", and somebody else was there"
+				name += ", and another process changed the actor"
 			}
 			t.Run(name, func(t *testing.T) {
 				schema := newSchema()
@@ -32,18 +32,18 @@ func TestAFlushInDoubtIsSettled(t *testing.T) {
 				}
 				cut := func(answer []byte) bool { return strings.Contains(string(answer), "COMMIT\x00") }
 				if h.cut.Store(&cut); !reached {
-					h.dark.Store(true)
+					h.dropAll.Store(true)
 				}
-				for range 2 { // the second asks what became of the first, with the same success
+				for range 2 { // the second try cannot reach the server either
 					if err := o.Flush(t.Context(), f); !errors.Is(err, store.ErrUnclear) || !errors.Is(err, store.ErrTransient) {
 						t.Fatalf("got %v, want unclear and transient", err)
 					}
 					h.cut.Store(nil)
-					h.dark.Store(true)
+					h.dropAll.Store(true)
 				}
-				h.dark.Store(false)
+				h.dropAll.Store(false)
 				if touched {
-					flush(t, open(t, dsn(t), o.cfg), &store.Flush{Enqueues: []*store.Enqueue{tell(list[0].key.ID)}})
+					flush(t, open(t, dsn(t), o.cfg), &store.Flush{Enqueues: []*store.Enqueue{messageTo(list[0].key.ID)}})
 					if err := o.Flush(t.Context(), f); reached && (!errors.Is(err, store.ErrUnclear) || errors.Is(err, store.ErrTransient)) {
 						t.Errorf("got %v, want unclear", err)
 					}
@@ -73,7 +73,7 @@ func TestAFlushInDoubtIsSettled(t *testing.T) {
 
 // The message of another process leaves the instance as the lost flush would have left it.
 func TestG1_MessageOfAnotherProcessDoesNotConfirmALostFlush(t *testing.T) {
-	other := openNew(t, lax)
+	other := openNew(t, asyncCommit)
 	h := newBlackhole(t)
 	o := open(t, h.dsn(t), postgres.Config{Schema: other.cfg.Schema, NoNotify: true, Limit: 2 * time.Second})
 	t.Cleanup(h.end)
@@ -81,13 +81,13 @@ func TestG1_MessageOfAnotherProcessDoesNotConfirmALostFlush(t *testing.T) {
 	flusher(t, o)(commits(list))
 	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{list[0].enqueue()}}) // prepares the statements of the lost flush
 
-	lost := &store.Flush{Enqueues: []*store.Enqueue{tell(list[0].key.ID)}}
-	h.dark.Store(true)
+	lost := &store.Flush{Enqueues: []*store.Enqueue{messageTo(list[0].key.ID)}}
+	h.dropAll.Store(true)
 	if err := o.Flush(t.Context(), lost); !errors.Is(err, store.ErrUnclear) {
 		t.Fatalf("got %v, want unclear", err)
 	}
-	h.dark.Store(false)
-	flush(t, other, &store.Flush{Enqueues: []*store.Enqueue{tell(list[0].key.ID)}})
+	h.dropAll.Store(false)
+	flush(t, other, &store.Flush{Enqueues: []*store.Enqueue{messageTo(list[0].key.ID)}})
 
 	err := o.Flush(t.Context(), lost)
 	if _, _, found, _ := other.Message(t.Context(), lost.Enqueues[0].Message.ID); err == nil && found == store.Missing {

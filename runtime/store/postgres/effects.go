@@ -49,7 +49,7 @@ func readEffect(rows pgx.Rows) (e store.Effect, err error) {
 	return e, err
 }
 
-// RenewEffects keeps effects that their owner works at.
+// RenewEffects extends the leases of effects that the owner is running.
 func (s *Store) RenewEffects(ctx context.Context, owner string, ids []string, lease time.Duration) error {
 	if len(ids) == 0 {
 		return nil
@@ -59,7 +59,7 @@ func (s *Store) RenewEffects(ctx context.Context, owner string, ids []string, le
 	}, func() bool { return true })
 }
 
-// saveEffects gathers the writing of attempts that have ended.
+// saveEffects queues the writes for attempts that have ended.
 func (w *work) saveEffects(c *mailbox.Changes) {
 	for _, o := range c.EffectsAgain {
 		uncount := 0
@@ -93,7 +93,7 @@ func (s *Store) FailedEffects(ctx context.Context, name string, failed time.Time
 	return list, err
 }
 
-// Effects reads how far effects have come.
+// Effects reads the progress of effects.
 func (s *Store) Effects(ctx context.Context, ids []string) (found []store.EffectProgress, err error) {
 	err = s.read(ctx, "read effects", func(p *pipe) {
 		found = nil

@@ -10,18 +10,17 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
-// Making a store's tables takes a server longer than most tests of the suite, so these share them, one after the other.
+// Creating a store's tables takes longer than most tests of the suite, so the tests reuse them.
 
 var idle struct {
 	sync.Mutex
 	schemas []string // of installed tables that are empty
 }
 
-// emptied is a schema whose tables the test finds empty or not yet made. Only a test that passed leaves its own to the
-// next.
+// emptied returns a schema whose tables are empty or do not exist yet. The schema is reused only if the test passes.
 func emptied(t testing.TB) string {
 	t.Helper()
-	at := dsn(t, lax)
+	at := dsn(t, asyncCommit)
 	idle.Lock()
 	defer idle.Unlock()
 	schema := ""
@@ -51,11 +50,12 @@ func openEmptied(t testing.TB, options ...string) opened {
 	return open(t, dsn(t, options...), postgres.Config{Schema: emptied(t)})
 }
 
-// leftBehind ends whoever still holds a table of a schema: behind a proxy a statement goes on when its client has gone.
-const leftBehind = `SELECT pg_terminate_backend(l.pid) FROM pg_catalog.pg_locks l JOIN pg_catalog.pg_class c ON c.oid = l.relation
+// terminateLockers ends the sessions that still lock a table of a schema. Behind a proxy, a statement continues after its
+// client has disconnected.
+const terminateLockers = `SELECT pg_terminate_backend(l.pid) FROM pg_catalog.pg_locks l JOIN pg_catalog.pg_class c ON c.oid = l.relation
 	WHERE c.relnamespace = $1::text::regnamespace AND l.pid <> pg_backend_pid()`
 
-// empty deletes every row of a schema but what it keeps of itself, and the application's tables.
+// empty deletes all rows of a schema except its migration records, and drops the application's tables.
 func empty(dsn, schema string) error {
 	ctx := context.Background()
 	conn, err := pgx.Connect(ctx, dsn)
@@ -63,7 +63,7 @@ func empty(dsn, schema string) error {
 		return err
 	}
 	defer conn.Close(ctx)
-	if _, err := conn.Exec(ctx, leftBehind, schema); err != nil {
+	if _, err := conn.Exec(ctx, terminateLockers, schema); err != nil {
 		return err
 	}
 	rows, err := conn.Query(ctx, `SELECT CASE WHEN tablename LIKE '%ledger' THEN 'DROP TABLE ' ELSE 'DELETE FROM ' END || schemaname || '.' || tablename

@@ -15,13 +15,13 @@ type transaction struct{ tx pgx.Tx }
 
 func (transaction) Dialect() string { return "postgres" }
 
-// Tx lets TellTx join an application's transaction on the same database. From the enqueue to the end of the transaction
-// the actor is busy to everybody else, and nobody else is.
+// Tx lets TellTx join an application's transaction on the same database. From the enqueue to the end of the transaction that
+// actor is busy for other transactions. Other actors are not affected.
 func Tx(tx pgx.Tx) actors.Tx { return transaction{tx} }
 
-// EnqueueTx stores a message inside an application's transaction; it waits for whoever is at work with that actor. The
+// EnqueueTx stores a message inside an application's transaction. It waits for any transaction that has locked the actor. The
 // error is actors.ErrForeignTransaction for a transaction of another database. Whatever the error, the transaction can
-// go on, unless its connection broke.
+// continue, unless its connection broke.
 func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) error {
 	t, ok := tx.(transaction)
 	if !ok || t.tx == nil {
@@ -37,14 +37,14 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 		}
 	}
 	switch code(err) {
-	case "42P01", "3F000", "42501": // without our tables
+	case "42P01", "3F000", "42501": // the database lacks the store's tables
 		return actors.ErrForeignTransaction
 	}
 	return translate("enqueue in a transaction", err)
 }
 
 func (s *Store) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) error {
-	w := newWork(&pipe{to: tx, ctx: ctx, store: s, guest: true})
+	w := newWork(&pipe{to: tx, ctx: ctx, store: s, inAppTx: true})
 	claim := e.Claim
 	e.Claim = nil
 	defer func() { e.Claim = claim }()
@@ -65,7 +65,7 @@ func (s *Store) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) erro
 		return w.sync()
 	})
 	if err != nil {
-		w.sync() // what tryPart gathered
+		w.sync() // releases the savepoint of tryPart
 	}
 	return err
 }

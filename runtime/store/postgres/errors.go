@@ -11,15 +11,15 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// Pooler reports a proxy between this process and the server, such as PgBouncer, together with an execution mode that
-// keeps prepared statements on the connection: behind a proxy that changes the server connection between
-// transactions they are not there. Set default_query_exec_mode=exec in the DSN (or
-// pgx.ConnConfig.DefaultQueryExecMode), or Config.KeepsStatements where the proxy looks after them.
+// Pooler reports a proxy between this process and the server, such as PgBouncer, together with an execution mode that keeps
+// prepared statements on the connection. These are lost if the proxy changes the server connection between transactions. Set
+// default_query_exec_mode=exec in the DSN (or pgx.ConnConfig.DefaultQueryExecMode), or Config.KeepsStatements if the proxy
+// keeps prepared statements.
 type Pooler struct{ Mode string }
 
 func (e *Pooler) Error() string {
-	return fmt.Sprintf("there is a proxy before the server, and execution mode %q needs the same server connection every time: "+
-		"set default_query_exec_mode=exec (or simple_protocol), or Config.KeepsStatements where the proxy keeps prepared statements", e.Mode)
+	return fmt.Sprintf("there is a proxy in front of the server, and execution mode %q needs the same server connection every time: "+
+		"set default_query_exec_mode=exec (or simple_protocol), or Config.KeepsStatements if the proxy keeps prepared statements", e.Mode)
 }
 
 // WeakCommit is a warning: the server acknowledges commits that a power cut may lose.
@@ -29,7 +29,7 @@ func (e *WeakCommit) Error() string {
 	return fmt.Sprintf("%s is %q: a commit that was acknowledged may be lost in a power cut", e.Setting, e.Value)
 }
 
-// ForeignSchema reports tables under the store's schema and prefix that something else made.
+// ForeignSchema reports tables under the store's schema and prefix that another program created.
 type ForeignSchema struct{ Schema, Prefix, Identity string }
 
 func (e *ForeignSchema) Error() string {
@@ -45,7 +45,7 @@ func (e *ServerTooOld) Error() string {
 
 var errClosed = errors.New("the store is closed")
 
-// code is the SQLSTATE of err, or "".
+// code returns the SQLSTATE of err, or "".
 func code(err error) string {
 	if e, ok := errors.AsType[*pgconn.PgError](err); ok {
 		return e.Code
@@ -53,7 +53,7 @@ func code(err error) string {
 	return ""
 }
 
-// constraint is the name of the constraint that err is about, without the prefix, or "".
+// constraint returns the name of the violated unique constraint, without the prefix, or "".
 func (s *Store) constraint(err error) string {
 	if e, ok := errors.AsType[*pgconn.PgError](err); ok && e.Code == "23505" {
 		return strings.TrimPrefix(e.ConstraintName, s.cfg.Prefix)
@@ -61,7 +61,7 @@ func (s *Store) constraint(err error) string {
 	return ""
 }
 
-// raced says whether err is the loss of a race that a constraint decided: the second try sees the winner.
+// raced reports whether err means that a concurrent transaction inserted the same key first. A retry sees that row.
 func (s *Store) raced(err error) bool {
 	switch s.constraint(err) {
 	case "instances_actor", "messages_pkey", "messages_sequence", "messages_key":
@@ -70,16 +70,16 @@ func (s *Store) raced(err error) bool {
 	return false
 }
 
-// stale says whether the connection's knowledge of a statement is out of date: a second try knows better.
+// stale reports whether err means that the connection's statement cache is out of date. A retry refreshes it.
 func stale(err error) bool {
 	e, ok := errors.AsType[*pgconn.PgError](err)
 	return ok && (e.Code == "26000" || e.Code == "42P05" || e.Code == "0A000" && strings.Contains(e.Message, "cached plan"))
 }
 
-// readOnly says whether the connection leads to a server that takes no writes.
+// readOnly reports whether err means that the server accepts no writes.
 func readOnly(err error) bool { return code(err) == "25006" }
 
-// transient says whether err is worth another try of the whole transaction.
+// transient reports whether err justifies a retry of the whole transaction.
 func transient(err error) bool {
 	c := code(err)
 	if c == "" {
@@ -96,16 +96,16 @@ func transient(err error) bool {
 	return stale(err)
 }
 
-// lost says whether err is about the connection, of which no answer came.
+// lost reports whether err is a connection failure without an answer from the server.
 func lost(err error) bool {
 	_, refused := errors.AsType[*pgconn.ConnectError](err)
 	return refused || errors.Is(err, errBroken) || pgconn.SafeToRetry(err)
 }
 
-// errBroken marks what went wrong on a connection that is closed now.
+// errBroken marks an error after which the connection is closed.
 var errBroken = errors.New("the connection broke")
 
-// translate gives an error of the driver the meaning that the contract names.
+// translate adds doing to a driver error and wraps it in the matching error of package store.
 func translate(doing string, err error) error {
 	switch {
 	case err == nil:

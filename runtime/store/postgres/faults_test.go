@@ -18,7 +18,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
-// session is a connection of a stranger.
+// session opens a connection outside the store.
 func session(t testing.TB) *pgx.Conn {
 	t.Helper()
 	c, err := pgx.Connect(t.Context(), dsn(t))
@@ -36,7 +36,7 @@ func mustExec(t testing.TB, c *pgx.Conn, text string, args ...any) {
 	}
 }
 
-// holding locks an instance's row in a stranger's transaction without changing it, until release is called.
+// holding locks an instance's row in another transaction without changing it, until release is called.
 func holding(t testing.TB, o opened, instance string) (release func()) {
 	t.Helper()
 	c := session(t)
@@ -45,7 +45,7 @@ func holding(t testing.TB, o opened, instance string) (release func()) {
 	return func() { mustExec(t, c, "COMMIT") }
 }
 
-func tell(actor string) *store.Enqueue {
+func messageTo(actor string) *store.Enqueue {
 	e := (&warmActor{key: store.Key{Type: "cart", ID: actor}}).enqueue()
 	e.Claim = nil
 	return e
@@ -58,13 +58,13 @@ func flush(t testing.TB, s store.Store, f *store.Flush) {
 	}
 }
 
-// D09: while a session holds the instance's row, its lease ends; each verb is then refused as lost and changes no row,
-// whether it came during the hold or after, and a new claim's lease lies in the future.
-func TestTheLeaseIsJudgedUnderTheLock(t *testing.T) {
+// Leases are checked under the lock (D09). The lease expires while another session locks the instance. Each operation is then
+// fenced and changes no row, even if it started earlier. A new claim gets a full lease.
+func TestLeaseIsCheckedUnderTheLock(t *testing.T) {
 	const lease = 400 * time.Millisecond
 	for _, name := range []string{"commit", "failure", "renewal", "release"} {
 		t.Run(name, func(t *testing.T) {
-			o := openNew(t, lax)
+			o := openNew(t, asyncCommit)
 			a := &warmActor{key: store.Key{Type: "cart", ID: "a"}}
 			e := a.enqueue()
 			e.Claim.Lease = lease
@@ -123,19 +123,19 @@ func TestTheLeaseIsJudgedUnderTheLock(t *testing.T) {
 
 // An application's open transaction delays only its own actor, which is busy and not waited for.
 func TestAnOpenTransactionDelaysOnlyItsOwnActor(t *testing.T) {
-	o := openNew(t, lax)
-	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{tell("mine"), tell("other")}})
+	o := openNew(t, asyncCommit)
+	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("mine"), messageTo("other")}})
 	c := session(t)
 	tx, err := c.Begin(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := tell("mine")
+	e := messageTo("mine")
 	if err := o.EnqueueTx(t.Context(), postgres.Tx(tx), e); err != nil || e.Outcome != store.Done || e.Message.Sequence != 2 {
 		t.Fatalf("enqueue in a transaction: %s %d, %v", e.Outcome, e.Message.Sequence, err)
 	}
 	begun := time.Now()
-	mine, other := tell("mine"), tell("other")
+	mine, other := messageTo("mine"), messageTo("other")
 	for range 20 {
 		flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{mine, other}})
 		if mine.Outcome != store.Busy || other.Outcome != store.Done && other.Outcome != store.Duplicate {
@@ -150,7 +150,7 @@ func TestAnOpenTransactionDelaysOnlyItsOwnActor(t *testing.T) {
 	if len(scan.Claimed) != 1 || scan.Claimed[0].ActorID != "other" {
 		t.Errorf("%d claimed actors, want the other actor's", len(scan.Claimed))
 	}
-	for range 5 { // alone it is waited for, but not for long, and at once only after a while again
+	for range 5 { // the first flush waits briefly for the lock, and the next ones do not wait
 		flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{mine}})
 		if mine.Outcome != store.Busy {
 			t.Fatalf("alone it is %s", mine.Outcome)
@@ -167,17 +167,17 @@ func TestAnOpenTransactionDelaysOnlyItsOwnActor(t *testing.T) {
 
 // An application's transaction that creates an actor delays only messages to that actor: the other items of a flush commit.
 func TestAnOpenTransactionThatCreatesAnActorDelaysOnlyThatActor(t *testing.T) {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	a := claimed(t, o, "running")
 	c := session(t)
 	tx, err := c.Begin(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := o.EnqueueTx(t.Context(), postgres.Tx(tx), tell("new")); err != nil {
+	if err := o.EnqueueTx(t.Context(), postgres.Tx(tx), messageTo("new")); err != nil {
 		t.Fatal(err)
 	}
-	commit, created, other := finishing(a), tell("new"), tell("other")
+	commit, created, other := finishing(a), messageTo("new"), messageTo("other")
 	flush(t, o, &store.Flush{Commits: []*store.Commit{commit}, Enqueues: []*store.Enqueue{created, other}})
 	if commit.Outcome != store.Done || created.Outcome != store.Busy || other.Outcome != store.Done {
 		t.Errorf("the commit is %s, the message to the new actor %s, and the one to another %s", commit.Outcome, created.Outcome, other.Outcome)
@@ -196,7 +196,7 @@ func TestAnOpenTransactionThatCreatesAnActorDelaysOnlyThatActor(t *testing.T) {
 
 // A transaction that creates thousands of actors does not use up the server's memory for locks.
 func TestATransactionLocksAThousandNewNamesAtMost(t *testing.T) {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	c := session(t)
 	tx, err := c.Begin(t.Context())
 	if err != nil {
@@ -206,7 +206,7 @@ func TestATransactionLocksAThousandNewNamesAtMost(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, actor := range []string{"a", "b", "c"} {
-		if err := o.EnqueueTx(t.Context(), postgres.Tx(tx), tell(actor)); err != nil {
+		if err := o.EnqueueTx(t.Context(), postgres.Tx(tx), messageTo(actor)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -219,13 +219,13 @@ func TestATransactionLocksAThousandNewNamesAtMost(t *testing.T) {
 // A process that leaves while another transaction has locked one of its actors reports that it left this one behind. It gives
 // back the others and is marked stopped (G31).
 func TestG31_LeaveReportsLockedActors(t *testing.T) {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	if err := o.Register(t.Context(), store.Process{ID: "p"}); err != nil {
 		t.Fatal(err)
 	}
 	f := &store.Flush{}
 	for _, actor := range []string{"locked", "free"} {
-		e := tell(actor)
+		e := messageTo(actor)
 		e.Claim = &store.Claim{Owner: "p", Token: "t", Lease: time.Hour}
 		f.Enqueues = append(f.Enqueues, e)
 	}
@@ -235,7 +235,7 @@ func TestG31_LeaveReportsLockedActors(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer tx.Rollback(t.Context())
-	if err := o.EnqueueTx(t.Context(), postgres.Tx(tx), tell("locked")); err != nil {
+	if err := o.EnqueueTx(t.Context(), postgres.Tx(tx), messageTo("locked")); err != nil {
 		t.Fatal(err)
 	}
 	rec, err := o.Leave(t.Context(), "p")
@@ -252,17 +252,17 @@ func TestG31_LeaveReportsLockedActors(t *testing.T) {
 	}
 }
 
-// G1: an enqueue in a transaction is the transaction's: gone with it, there with it, once for its key, and whatever its
-// error, the transaction goes on.
-func TestEnqueueInATransaction(t *testing.T) {
+// An enqueue commits or rolls back with the application's transaction and is stored once (G1). The transaction can continue
+// after an error.
+func TestEnqueueTxCommitsWithTheTransaction(t *testing.T) {
 	for _, mode := range []string{"cache_statement", "exec", "simple_protocol"} {
 		t.Run(mode, func(t *testing.T) {
-			o := openNew(t, lax, "default_query_exec_mode="+mode)
+			o := openNew(t, asyncCommit, "default_query_exec_mode="+mode)
 			p := pool(t, dsn(t, "default_query_exec_mode="+mode))
 			if _, err := p.Exec(t.Context(), fmt.Sprintf("CREATE TABLE %s.orders (id bigint PRIMARY KEY)", o.cfg.Schema)); err != nil {
 				t.Fatal(err)
 			}
-			message, order, stranger := tell("a"), fmt.Sprintf("INSERT INTO %s.orders VALUES (1)", o.cfg.Schema), openNew(t, lax)
+			message, order, other := messageTo("a"), fmt.Sprintf("INSERT INTO %s.orders VALUES (1)", o.cfg.Schema), openNew(t, asyncCommit)
 			for _, end := range []string{"rollback", "commit"} {
 				tx, err := p.Begin(t.Context())
 				if err != nil {
@@ -271,10 +271,10 @@ func TestEnqueueInATransaction(t *testing.T) {
 				if _, err := tx.Exec(t.Context(), order); err != nil {
 					t.Fatal(err)
 				}
-				bad := tell("a")
+				bad := messageTo("a")
 				bad.Message.Operation = "a\x00b"
 				if err := o.EnqueueTx(t.Context(), postgres.Tx(tx), bad); err == nil {
-					t.Error("a text that the database cannot hold is taken")
+					t.Error("a text that the database cannot store was accepted")
 				}
 				e := *message
 				if err := o.EnqueueTx(t.Context(), postgres.Tx(tx), &e); err != nil || e.Outcome != store.Done {
@@ -300,7 +300,7 @@ func TestEnqueueInATransaction(t *testing.T) {
 					t.Errorf("after the %s: %s", end, found)
 				}
 			}
-			if err := o.EnqueueTx(t.Context(), nil, tell("a")); !errors.Is(err, actors.ErrForeignTransaction) {
+			if err := o.EnqueueTx(t.Context(), nil, messageTo("a")); !errors.Is(err, actors.ErrForeignTransaction) {
 				t.Errorf("no transaction: %v", err)
 			}
 			// A transaction on a database without these tables, or with others of the same names.
@@ -313,11 +313,11 @@ func TestEnqueueInATransaction(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if err := stranger.EnqueueTx(t.Context(), postgres.Tx(tx), tell("a")); !errors.Is(err, actors.ErrForeignTransaction) {
+				if err := other.EnqueueTx(t.Context(), postgres.Tx(tx), messageTo("a")); !errors.Is(err, actors.ErrForeignTransaction) {
 					t.Errorf("a transaction of %s: %v", name, err)
 				}
 				if _, err := tx.Exec(t.Context(), "SELECT 1"); err != nil {
-					t.Errorf("the foreign transaction cannot go on: %v", err)
+					t.Errorf("the foreign transaction cannot continue: %v", err)
 				}
 				tx.Rollback(t.Context())
 				c.Close(t.Context())
@@ -327,17 +327,17 @@ func TestEnqueueInATransaction(t *testing.T) {
 	}
 }
 
-// D31: eight workers claim 5 at a time out of many; no claim is larger, all are disjoint and complete, and one that
-// keeps its claim's transaction open holds nobody up.
-func TestClaimsAreDisjointAndWaitForNobody(t *testing.T) {
+// D31: eight workers claim 5 at a time out of many; no claim is larger, all are disjoint and complete, and an open claim
+// transaction blocks no worker.
+func TestClaimsAreDisjointAndSkipLockedActors(t *testing.T) {
 	const ready = 2000 // 10,000 in full
 	for _, statistics := range []string{"missing", "fresh"} {
 		t.Run(statistics, func(t *testing.T) {
-			o := openNew(t, lax)
+			o := openNew(t, asyncCommit)
 			for i := 0; i < ready; i += 500 {
 				f := &store.Flush{}
 				for j := range 500 {
-					f.Enqueues = append(f.Enqueues, tell(fmt.Sprint(i+j)))
+					f.Enqueues = append(f.Enqueues, messageTo(fmt.Sprint(i+j)))
 				}
 				flush(t, o, f)
 			}
@@ -392,9 +392,9 @@ func TestClaimsAreDisjointAndWaitForNobody(t *testing.T) {
 	}
 }
 
-// D39: a server that becomes read-only costs no attempt and no dead letter; the connections are given up, and work goes
-// on by itself when it is writable again.
-func TestAReadOnlyServer(t *testing.T) {
+// D39: a server that becomes read-only costs no attempt and no dead letter; the connections are closed, and work resumes when
+// it is writable again.
+func TestWorkResumesAfterServerWasReadOnly(t *testing.T) {
 	o := openNew(t)
 	rt := running(t, o.Store, runtime.Config{Poll: 20 * time.Millisecond})
 	ask := func() error {
@@ -412,13 +412,13 @@ func TestAReadOnlyServer(t *testing.T) {
 			t.Fatal(err)
 		}
 		mustExec(t, c, fmt.Sprintf("ALTER DATABASE %s SET default_transaction_read_only = %s", name, on))
-		// Connections that are there learn of it when they are made anew.
+		// The setting applies only to new connections.
 		mustExec(t, c, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()")
 	}
 	readOnly("on")
 	t.Cleanup(func() { readOnly("off") })
 	for range 2 { // the first connections are broken ones
-		err := o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{tell("b")}})
+		err := o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{messageTo("b")}})
 		if err == nil {
 			t.Fatal("a read-only server takes a write")
 		}
@@ -434,7 +434,7 @@ func TestAReadOnlyServer(t *testing.T) {
 	time.Sleep(300 * time.Millisecond)
 	readOnly("off")
 	if err := <-ended; err != nil {
-		t.Errorf("an ask that met it: %v", err)
+		t.Errorf("an ask while the server was read-only: %v", err)
 	}
 	if err := ask(); err != nil {
 		t.Errorf("an ask afterwards: %v", err)
@@ -448,15 +448,15 @@ func TestAReadOnlyServer(t *testing.T) {
 	}
 }
 
-// D36: callers that give up end their wait and not a connection, and the patient see no error.
+// A cancelled call does not close a connection, and other callers see no error (D36).
 func TestCancelledCallersCostNoConnection(t *testing.T) {
-	p := pool(t, dsn(t, lax, "pool_max_conns=4"))
+	p := pool(t, dsn(t, asyncCommit, "pool_max_conns=4"))
 	s, err := postgres.New(t.Context(), p, postgres.Config{Schema: newSchema(), NoNotify: true})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	flush(t, s, &store.Flush{Enqueues: []*store.Enqueue{tell("a")}})
+	flush(t, s, &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}})
 	var callers sync.WaitGroup
 	var cancelled, done atomic.Int64
 	for i := range 200 {
@@ -464,7 +464,7 @@ func TestCancelledCallersCostNoConnection(t *testing.T) {
 			for j := range 10 {
 				ctx, cancel := context.WithTimeout(t.Context(), time.Duration(i*10+j)*20*time.Microsecond)
 				if i%10 == 0 {
-					ctx = t.Context() // a patient one
+					ctx = t.Context() // a caller without a deadline
 				}
 				_, err := store.ReadSnapshot(ctx, s, store.Key{Type: "cart", ID: "a"})
 				if errors.Is(err, context.DeadlineExceeded) && i%10 != 0 {
@@ -480,7 +480,7 @@ func TestCancelledCallersCostNoConnection(t *testing.T) {
 	}
 	callers.Wait()
 	if cancelled.Load() == 0 || done.Load() == 0 {
-		t.Fatalf("%d gave up, %d were answered: nothing is shown", cancelled.Load(), done.Load())
+		t.Fatalf("%d gave up, %d were answered: the test needs some of each", cancelled.Load(), done.Load())
 	}
 	if n := p.Stat().NewConnsCount(); n > 4 {
 		t.Errorf("%d connections were made for a pool of 4, while %d callers gave up", n, cancelled.Load())

@@ -20,16 +20,16 @@ const (
 	lockTimeout = 5 * time.Second
 	// busyWait is how long a flush waits for instances that other transactions have locked, if it has nothing else to write.
 	busyWait = 200 * time.Millisecond
-	// busyWaitBeside is how long it does so while this store writes other flushes, which do not have to wait for it.
+	// busyWaitBeside is how long a flush waits for locked instances while this store writes other flushes, which do not have to wait for it.
 	busyWaitBeside = 5 * time.Second
-	// busyPause is how long it pauses if it does not wait, so that its caller does not try again at once.
+	// busyPause is how long a busy flush pauses if it does not wait for locks, so that its caller does not try again at once.
 	busyPause = 5 * time.Millisecond
-	// noBusyWait is for how long flushes do not wait again after a wait that was in vain.
+	// noBusyWait is for how long flushes do not wait again after a wait that timed out.
 	noBusyWait = 5 * time.Second
 )
 
-// Flush is the group commit: one transaction of two round trips whatever its size, one if everything that it is about is remembered
-// and unchanged, three if it has scans beside other items. If the database refuses an item for its content, the flush is written in
+// Flush is the group commit: one transaction of two round trips whatever its size, one if all its instances are remembered and
+// unchanged, three if it has scans beside other items. If the database refuses an item for its content, the flush is written in
 // parts, within one transaction, so that only this item is refused.
 func (s *Store) Flush(ctx context.Context, f *store.Flush) (err error) {
 	if f.Empty() {
@@ -59,8 +59,8 @@ func (s *Store) Flush(ctx context.Context, f *store.Flush) (err error) {
 	return err
 }
 
-// Flushes is how many flushes at once are worth it: the server writes one while the next is prepared here. Half of the connections are
-// left to others.
+// Flushes returns how many concurrent flushes are useful: the server writes one while the next is prepared here. Half of the
+// connections are left to others.
 func (s *Store) Flushes() int { return max(1, min(3, int(s.pool.Config().MaxConns)/2)) }
 
 // flush writes all items, in parts if the database refuses one of them.
@@ -109,7 +109,7 @@ func sleep(ctx context.Context, d time.Duration) {
 func (w *work) flush(f *store.Flush, how statement) error {
 	action := len(f.Commits) == 1 && f.Commits[0].Action != nil
 	if action {
-		if err := w.act(f.Commits[0], how); err != nil || f.Commits[0].Outcome != store.Done {
+		if err := w.runAction(f.Commits[0], how); err != nil || f.Commits[0].Outcome != store.Done {
 			return err
 		}
 	}
@@ -132,7 +132,7 @@ func (w *work) flush(f *store.Flush, how statement) error {
 	return w.scanAll(f.Scans)
 }
 
-// scanAll claims heads, after everything that was gathered before.
+// scanAll claims heads, after everything that was queued before.
 func (w *work) scanAll(scans []*store.Scan) error {
 	if len(scans) == 0 {
 		return nil

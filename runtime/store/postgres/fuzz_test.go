@@ -13,15 +13,14 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
-func FuzzDocuments(f *testing.F) { storetest.FuzzDocuments(f, openNew(f, lax)) }
+func FuzzDocuments(f *testing.F) { storetest.FuzzDocuments(f, openNew(f, asyncCommit)) }
 
-func FuzzKeys(f *testing.F) { storetest.FuzzKeys(f, openNew(f, lax)) }
+func FuzzKeys(f *testing.F) { storetest.FuzzKeys(f, openNew(f, asyncCommit)) }
 
 // secret is a password that no error may repeat.
 const secret = "hunter2swordfish"
 
-// FuzzOpen: a DSN that is mistyped before or after its password is a typed error that does not repeat the password, nor
-// does what follows from one that pgx reads.
+// FuzzOpen checks that a malformed DSN returns a typed error, and that no error of Open contains the password.
 func FuzzOpen(f *testing.F) {
 	for _, around := range [][2]string{
 		{"postgres://user:", "@127.0.0.1:1/db"}, {"postgres://user:", "#@127.0.0.1:1/db"}, {"postgres://user:%zz", "@h/db"}, {"postgres://user:", "/@h/db"},
@@ -34,7 +33,7 @@ func FuzzOpen(f *testing.F) {
 		f.Add(around[0], around[1])
 	}
 	ended, cancel := context.WithCancel(context.Background())
-	cancel() // nothing is connected to
+	cancel() // keeps Open from connecting
 	f.Fuzz(func(t *testing.T, before, after string) {
 		dsn := before + secret + after
 		s, err := postgres.Open(ended, dsn)

@@ -56,9 +56,9 @@ func (o opened) Lines(t *testing.T, table string) []string {
 	return all
 }
 
-// Statements that end the transaction cannot be kept from the server: the attempt is the last one, so that what they
-// committed is not committed once more, and the connection serves nobody else.
-func TestG12_ActionsThatEndTheTransactionBySQL(t *testing.T) {
+// The store cannot intercept statements that end the transaction. The attempt fails permanently, so that their writes are not
+// committed twice. Later flushes are not affected.
+func TestG12_ActionThatEndsTransactionBySQLFailsPermanently(t *testing.T) {
 	o := openNew(t)
 	table := o.Ledger(t)
 	for _, script := range [][]string{{"COMMIT"}, {"ROLLBACK"}, {"COMMIT", "BEGIN"}} {
@@ -83,7 +83,7 @@ func TestG12_ActionsThatEndTheTransactionBySQL(t *testing.T) {
 	}
 }
 
-// An action meets the settings of the application's connection, and the store's statements their own.
+// An action runs with the connection's own settings, not with those of the store's statements.
 func TestG11_ActionsHaveTheirOwnSettings(t *testing.T) {
 	o := openNew(t)
 	a := claimed(t, o, "a")
@@ -95,7 +95,7 @@ func TestG11_ActionsHaveTheirOwnSettings(t *testing.T) {
 				t.Errorf("%s is %q, %v", name, got, err)
 			}
 		}
-		inner, err := postgres.Unwrap(tx).Begin(ctx) // a transaction within is the application's own
+		inner, err := postgres.Unwrap(tx).Begin(ctx) // the action may end a nested transaction
 		if err != nil {
 			return err
 		}
@@ -109,7 +109,7 @@ func TestG11_ActionsHaveTheirOwnSettings(t *testing.T) {
 	}
 }
 
-// claimed is a message that its enqueue claims.
+// claimed enqueues a message and claims it.
 func claimed(t *testing.T, s store.Store, actor string) *store.ClaimedActor {
 	t.Helper()
 	e := &store.Enqueue{

@@ -14,9 +14,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
-// D40: eight processes open an empty database at once, some give up in the middle; one installs, the others wait and
-// go on.
-func TestSeveralInstallAtOnce(t *testing.T) {
+// D40: eight processes open an empty database at once, some give up in the middle; one installs, the others wait and continue.
+func TestConcurrentOpensInstallTheSchemaOnce(t *testing.T) {
 	const rounds = 5 // 20 in full
 	for round := range rounds {
 		cfg := postgres.Config{Schema: newSchema(), NoNotify: true}
@@ -28,7 +27,7 @@ func TestSeveralInstallAtOnce(t *testing.T) {
 				if i == 7 { // one is killed on the way
 					time.AfterFunc(time.Duration(round)*5*time.Millisecond, cancel)
 				}
-				s, err := postgres.Open(ctx, dsn(t, lax, "pool_max_conns=2"), cfg)
+				s, err := postgres.Open(ctx, dsn(t, asyncCommit, "pool_max_conns=2"), cfg)
 				if err != nil {
 					if i != 7 {
 						t.Errorf("process %d: %v", i, err)
@@ -36,7 +35,7 @@ func TestSeveralInstallAtOnce(t *testing.T) {
 					return
 				}
 				defer s.Close()
-				e := tell("a")
+				e := messageTo("a")
 				f := &store.Flush{Enqueues: []*store.Enqueue{e}}
 				for e.Outcome != store.Done {
 					if err := s.Flush(t.Context(), f); err != nil {
@@ -59,10 +58,10 @@ func TestSeveralInstallAtOnce(t *testing.T) {
 	}
 }
 
-// D40: an older build is refused in words, and so is what is not ours.
+// Open refuses a newer schema, and the tables of another program, with a clear error (D40).
 func TestForeignAndNewerSchemasAreRefused(t *testing.T) {
 	c := session(t)
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	mustExec(t, c, fmt.Sprintf("INSERT INTO %s.lockstep_schema_migrations VALUES (99, 'lockstep-go/postgres', 'x', 0)", o.cfg.Schema))
 	if _, err := postgres.Open(t.Context(), o.dsn, o.cfg); !errors.Is(err, store.ErrSchemaTooNew) || !strings.Contains(err.Error(), "99") {
 		t.Errorf("a newer schema: %v", err)
@@ -71,7 +70,7 @@ func TestForeignAndNewerSchemasAreRefused(t *testing.T) {
 		"tables of another library":  "UPDATE %s.lockstep_schema_migrations SET identity = 'somebody'",
 		"a table with other columns": "ALTER TABLE %s.lockstep_schema_migrations DROP COLUMN identity",
 	} {
-		o := openNew(t, lax)
+		o := openNew(t, asyncCommit)
 		mustExec(t, c, fmt.Sprintf(change, o.cfg.Schema))
 		_, err := postgres.Open(t.Context(), o.dsn, o.cfg)
 		if _, ok := errors.AsType[*postgres.ForeignSchema](err); !ok {
@@ -80,9 +79,9 @@ func TestForeignAndNewerSchemasAreRefused(t *testing.T) {
 	}
 }
 
-// D40: who may not change the schema opens one that is complete.
-func TestNoRightsAreNeededWhereNothingIsToDo(t *testing.T) {
-	o := openNew(t, lax)
+// A role without DDL rights can open a complete schema (D40).
+func TestCompleteSchemaOpensWithoutDDLRights(t *testing.T) {
+	o := openNew(t, asyncCommit)
 	c := session(t)
 	role := "lockstep_" + o.cfg.Schema + fmt.Sprint(time.Now().UnixNano()%1_000_000)
 	mustExec(t, c, "CREATE ROLE "+role)
@@ -92,25 +91,25 @@ func TestNoRightsAreNeededWhereNothingIsToDo(t *testing.T) {
 	})
 	mustExec(t, c, fmt.Sprintf("GRANT USAGE ON SCHEMA %s TO %s", o.cfg.Schema, role))
 	mustExec(t, c, fmt.Sprintf("GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA %s TO %s", o.cfg.Schema, role))
-	poor := open(t, dsn(t, "options='-c role="+role+"'"), o.cfg)
-	e := tell("a")
+	restricted := open(t, dsn(t, "options='-c role="+role+"'"), o.cfg)
+	e := messageTo("a")
 	e.Claim = &store.Claim{Owner: "p", Token: "t", Lease: time.Minute}
-	flush(t, poor, &store.Flush{Enqueues: []*store.Enqueue{e}})
+	flush(t, restricted, &store.Flush{Enqueues: []*store.Enqueue{e}})
 	if e.Claimed == nil {
 		t.Errorf("%s, not claimed", e.Outcome)
 	}
-	if _, err := postgres.Open(t.Context(), poor.dsn, postgres.Config{Schema: newSchema()}); err == nil {
+	if _, err := postgres.Open(t.Context(), restricted.dsn, postgres.Config{Schema: newSchema()}); err == nil {
 		t.Error("it made a schema: the role has rights after all")
 	}
 }
 
 // Several stores share a database by schema and prefix, and do not see each other.
-func TestSchemaAndPrefix(t *testing.T) {
+func TestSchemaAndPrefixSeparateStores(t *testing.T) {
 	schema := newSchema() + " With Space"
 	configs := []postgres.Config{{Schema: schema}, {Schema: schema, Prefix: "shop_"}, {Schema: newSchema(), Prefix: "shop_"}}
 	for _, cfg := range configs {
-		s := open(t, dsn(t, lax), cfg)
-		e := tell("a")
+		s := open(t, dsn(t, asyncCommit), cfg)
+		e := messageTo("a")
 		flush(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
 		if e.Message.Sequence != 1 {
 			t.Errorf("%+v: sequence %d, want 1", cfg, e.Message.Sequence)
@@ -118,7 +117,7 @@ func TestSchemaAndPrefix(t *testing.T) {
 		if err := s.Close(); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{tell("a")}}); err == nil {
+		if err := s.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}}); err == nil {
 			t.Error("a closed store works")
 		}
 	}
@@ -127,7 +126,7 @@ func TestSchemaAndPrefix(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := tell("a")
+	e := messageTo("a")
 	flush(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
 	if e.Message.Sequence != 2 {
 		t.Errorf("by the current schema: sequence %d, want 2", e.Message.Sequence)
@@ -140,7 +139,7 @@ func TestSchemaAndPrefix(t *testing.T) {
 	}
 	for _, bad := range []string{"Shop_", "1shop", "shop-", strings.Repeat("x", 33)} {
 		if _, err := postgres.Open(t.Context(), dsn(t), postgres.Config{Prefix: bad}); err == nil {
-			t.Errorf("the prefix %q is taken", bad)
+			t.Errorf("the prefix %q was accepted", bad)
 		}
 	}
 }
@@ -148,9 +147,9 @@ func TestSchemaAndPrefix(t *testing.T) {
 // A server that acknowledges commits before they are on the disk is reported.
 func TestAWeakCommitIsReported(t *testing.T) {
 	if w := openNew(t).Warnings(); len(w) > 0 {
-		t.Skipf("this server is weak by itself: %v", w)
+		t.Skipf("this server's own settings cause warnings: %v", w)
 	}
-	w := openNew(t, lax).Warnings()
+	w := openNew(t, asyncCommit).Warnings()
 	if len(w) != 1 {
 		t.Fatalf("warnings: %v", w)
 	}
@@ -164,11 +163,11 @@ func TestAWeakCommitIsReported(t *testing.T) {
 func TestALostAnswerIsUnclear(t *testing.T) {
 	h := newBlackhole(t)
 	o := open(t, h.dsn(t), postgres.Config{Schema: newSchema(), NoNotify: true})
-	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{tell("warm")}})
-	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{tell("warm")}})
+	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("warm")}})
+	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("warm")}})
 	cut := func(answer []byte) bool { return strings.Contains(string(answer), "COMMIT\x00") }
 	h.cut.Store(&cut)
-	e := tell("a")
+	e := messageTo("a")
 	err := o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{e}})
 	if !errors.Is(err, store.ErrUnclear) {
 		t.Fatalf("got %v, want unclear", err)
@@ -180,19 +179,19 @@ func TestALostAnswerIsUnclear(t *testing.T) {
 	}
 	begin := func(answer []byte) bool { return strings.Contains(string(answer), "BEGIN\x00") }
 	h.cut.Store(&begin)
-	if err := o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{tell("b")}}); !errors.Is(err, store.ErrTransient) || errors.Is(err, store.ErrUnclear) {
+	if err := o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{messageTo("b")}}); !errors.Is(err, store.ErrTransient) || errors.Is(err, store.ErrUnclear) {
 		t.Errorf("cut before anything was written: %v, want transient", err)
 	}
 }
 
-// Errors of the server have the meaning that the contract names.
+// Server errors are wrapped in the errors of package store.
 func TestErrorsAreTranslated(t *testing.T) {
-	o := open(t, dsn(t, lax), postgres.Config{Schema: newSchema(), Limit: 2 * time.Second})
+	o := open(t, dsn(t, asyncCommit), postgres.Config{Schema: newSchema(), Limit: 2 * time.Second})
 	c := session(t)
-	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{tell("a")}})
+	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}})
 	mustExec(t, c, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()")
 	for i := range 20 { // each idle connection is found broken once
-		err := o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{tell("a")}})
+		err := o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}})
 		if err == nil {
 			break
 		}
@@ -201,12 +200,12 @@ func TestErrorsAreTranslated(t *testing.T) {
 		}
 	}
 	if _, err := postgres.Open(t.Context(), "host=127.0.0.1 port=1 user=x dbname=x connect_timeout=2"); err == nil || !errors.Is(err, store.ErrTransient) {
-		t.Errorf("nobody there: %v", err)
+		t.Errorf("unreachable server: %v", err)
 	}
 	mustExec(t, c, "BEGIN")
 	mustExec(t, c, fmt.Sprintf("LOCK TABLE %s.lockstep_messages IN ACCESS EXCLUSIVE MODE", o.cfg.Schema))
 	begun := time.Now()
-	err := o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{tell("b")}})
+	err := o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{messageTo("b")}})
 	if !errors.Is(err, store.ErrTransient) || time.Since(begun) > 8*time.Second {
 		t.Errorf("a table that is locked: %v after %v", err, time.Since(begun))
 	}

@@ -8,10 +8,10 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
-// The server compiles no plan of ours, though those that may not read a table as a whole look expensive where they have
-// to: with nothing to do a round of recovery takes milliseconds, not the half second that compiling takes.
+// JIT is off for the store's statements. With enable_seqscan off, a plan that must scan a table looks expensive enough to
+// compile. An idle round of recovery would then take half a second instead of milliseconds.
 func TestRecoveryIsNotCompiled(t *testing.T) {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	c := session(t)
 	mustExec(t, c, "SET jit = on")
 	mustExec(t, c, "BEGIN")

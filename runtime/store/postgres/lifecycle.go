@@ -26,7 +26,7 @@ var (
 	}
 )
 
-// Pause stops claims of an actor, or lets them go on.
+// Pause pauses or resumes an actor. A paused actor cannot be claimed.
 func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Outcome, err error) {
 	err = s.transact(ctx, "pause an actor", lockTimeout, func(w *work) error {
 		o, err = w.pause(k, paused)
@@ -52,7 +52,7 @@ func (w *work) pause(k store.Key, paused bool) (store.Outcome, error) {
 	return store.Done, nil
 }
 
-// Destroy removes the instance and all that can act or be addressed.
+// Destroy deletes an actor's instance and its pending work. Sweep deletes its history later.
 func (s *Store) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
 	err = s.transact(ctx, "destroy an actor", lockTimeout, func(w *work) error {
 		d = store.Destroyed{}
@@ -83,7 +83,7 @@ func (s *Store) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, er
 	return d, nil
 }
 
-// destroy gathers the end of a locked instance.
+// destroy queues the deletion of a locked instance.
 func (w *work) destroy(instance string) {
 	w.exec(tombstone, instance)
 	w.exec(readyDelete, []string{instance})
@@ -98,20 +98,20 @@ func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
 	for more := true; more && swept == 0; {
 		err = s.transact(ctx, "sweep", lockTimeout, func(w *work) error {
 			swept = 0
-			var graves []string
+			var destroyed []string
 			w.query(sweepGraves, func(rows pgx.Rows) error {
 				var id string
 				err := rows.Scan(&id)
-				graves = append(graves, id)
+				destroyed = append(destroyed, id)
 				return err
 			}, max(limit, 1))
 			err := w.sync()
-			if more = len(graves) == max(limit, 1); err != nil || len(graves) == 0 {
+			if more = len(destroyed) == max(limit, 1); err != nil || len(destroyed) == 0 {
 				return err
 			}
 			w.wrote = true
-			w.counted(sweepHistory, &swept, graves, limit)
-			w.exec(sweepDone, graves)
+			w.counted(sweepHistory, &swept, destroyed, limit)
+			w.exec(sweepDone, destroyed)
 			return w.sync()
 		})
 		if err != nil {
@@ -127,7 +127,7 @@ func scanDeadLetter(rows pgx.Rows) (d store.DeadLetter, err error) {
 	return d, err
 }
 
-// DeadLetters reads the newest given-up messages.
+// DeadLetters reads the newest dead letters.
 func (s *Store) DeadLetters(ctx context.Context, limit int) (list []store.DeadLetter, err error) {
 	err = s.read(ctx, "list dead letters", func(p *pipe) {
 		p.query(deadLettersRead, func(rows pgx.Rows) error {
@@ -139,8 +139,7 @@ func (s *Store) DeadLetters(ctx context.Context, limit int) (list []store.DeadLe
 	return list, err
 }
 
-// Retry makes a dead letter a new message at its mailbox's tail, once. The new one has no idempotency key: the old one
-// keeps it.
+// Retry appends a dead letter to its mailbox as a new message, at most once. The idempotency key stays with the old message.
 func (s *Store) Retry(ctx context.Context, id, newID string, mailboxCap int) (m store.Message, o store.Outcome, err error) {
 	err = s.transact(ctx, "retry dead letter "+id, lockTimeout, func(w *work) error {
 		m, o, err = w.retry(id, newID, mailboxCap)

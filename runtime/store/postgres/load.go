@@ -24,8 +24,8 @@ var (
 	effectsMine    = declare("EffectsMine")
 )
 
-// work is one transaction. It locks and reads what its items are about, decides about them in memory, and writes the difference: each
-// step is one round trip.
+// work is one transaction. It locks and reads the rows that its items need, decides their outcomes in memory, and writes the
+// difference: each step is one round trip.
 type work struct {
 	*pipe
 	*mailbox.Batch
@@ -39,7 +39,7 @@ func newWork(p *pipe) *work {
 	return w
 }
 
-// load gathers the locking and reading of what the items of a flush are about.
+// load queues the statements that lock and read the rows that a flush needs.
 func (w *work) load(f *store.Flush, how statement) {
 	needs := mailbox.NeedsOf(f)
 	w.lockNew(how, needs.Actors)
@@ -51,9 +51,9 @@ func (w *work) load(f *store.Flush, how statement) {
 	w.loadBroadcasts(needs.Broadcasts, f.Delivered)
 }
 
-// lockNew gathers the locking of the names of actors that do not exist yet. Without it, a transaction that creates an
-// actor would make every other flush that creates it too wait at the unique index. It goes before lock, which then sees
-// what the last holder of the name committed.
+// lockNew queues a statement that locks the names of actors that do not exist yet. Without it, a transaction that creates an
+// actor would make every other flush that creates it too wait at the unique index. It goes before lock, which then sees what
+// the last holder of the name committed.
 func (w *work) lockNew(how statement, actors []store.Key) {
 	if len(actors) == 0 {
 		return
@@ -79,11 +79,11 @@ func (s *Store) lockNumber(k store.Key) int64 {
 	return int64(h.Sum64())
 }
 
-// lock gathers the locking and reading of instances, by id and by actor, and then the reading of the clock.
+// lock queues the statements that lock and read instances, by id and by actor, and then read the clock.
 func (w *work) lock(how statement, ids []string, actors []store.Key) {
 	types, actorIDs := addresses(actors)
 	ids = list(ids)
-	w.enter(ids, actors)
+	w.markUsed(ids, actors)
 	var row mailbox.Instance
 	var locked bool
 	columns := instanceColumns(&row, &locked)
@@ -101,13 +101,13 @@ func (w *work) lock(how statement, ids []string, actors []store.Key) {
 	w.clock(&w.Now)
 }
 
-// instanceColumns is where the statements that read instances put their columns.
+// instanceColumns returns the scan targets for an instance row.
 func instanceColumns(i *mailbox.Instance, extra ...any) []any {
 	return append([]any{&i.ID, &i.Actor.Type, &i.Actor.ID, &i.Head, &i.Next, &i.HeadID, &i.Owner, &i.Token, &i.Generation, &i.LeaseUntil, &i.Paused,
 		&i.Revision, &i.Message, &i.Broadcast, &i.History}, extra...)
 }
 
-// messageColumns is where the statements that read messages put their columns.
+// messageColumns returns the scan targets for a message row.
 func messageColumns(m *store.Message, times *[3]int64, extra ...any) []any {
 	return append([]any{&m.ID, &m.Instance, &m.Sequence, &m.Operation, (*[]byte)(&m.Arguments), (*string)(&m.Origin), &m.IdempotencyKey,
 		&m.Fingerprint, &m.Attempts, &m.MaxAttempts, &times[0], &times[1], &times[2], (*string)(&m.Status),
@@ -137,14 +137,14 @@ func (w *work) addMessage(rows pgx.Rows) error {
 	return err
 }
 
-// loadHeads gathers the reading of the first messages of mailboxes.
+// loadHeads queues a read of the first messages of mailboxes.
 func (w *work) loadHeads(instances []string) {
 	if len(instances) > 0 {
 		w.query(loadHeads, w.addMessage, instances)
 	}
 }
 
-// loadQueued gathers the reading of messages of instances that are locked by then.
+// loadQueued queues a read of messages of instances that are locked by then.
 func (w *work) loadQueued(places []mailbox.Place) {
 	if len(places) == 0 {
 		return
@@ -180,7 +180,7 @@ func (w *work) ReadLive(i *mailbox.Instance, sequence int64) (found *mailbox.Mes
 	return found, err
 }
 
-// loadStored gathers the reading of messages whose ids or keys enqueues have.
+// loadStored queues a read of stored messages with the same ids or idempotency keys as the enqueues.
 func (w *work) loadStored(es []*store.Enqueue) {
 	if len(es) == 0 {
 		return
@@ -194,7 +194,7 @@ func (w *work) loadStored(es []*store.Enqueue) {
 	}
 }
 
-// loadBroadcasts gathers the reading of undelivered broadcasts, but for those that this flush reports as delivered.
+// loadBroadcasts queues a read of undelivered broadcasts, except those that this flush reports as delivered.
 func (w *work) loadBroadcasts(instances, delivered []string) {
 	if len(instances) == 0 {
 		return
@@ -212,7 +212,7 @@ func (w *work) loadBroadcasts(instances, delivered []string) {
 	}, instances)
 }
 
-// loadEffects gathers the reading of the current attempts of effects. It locks them after their instances, as Destroy does.
+// loadEffects queues a read of the current attempts of effects. It locks them after their instances, as Destroy does.
 func (w *work) loadEffects(ids []string) {
 	if len(ids) == 0 {
 		return
@@ -226,7 +226,7 @@ func (w *work) loadEffects(ids []string) {
 	}, ids)
 }
 
-// loadReady takes in a waiting mailbox that a scan has locked, with its head and its state.
+// loadReady adds to the batch a waiting mailbox that a scan has locked, with its head and its state.
 func (w *work) loadReady(rows pgx.Rows) (string, error) {
 	i, m := &mailbox.Instance{}, &mailbox.Message{}
 	var times [3]int64

@@ -20,13 +20,13 @@ var unchanged = declare("Unchanged")
 const (
 	// maxRemembered bounds how many instances a memory has, some 500 B each.
 	maxRemembered = 16_384
-	// readingAge is how long a reading of the database's clock counts for more than one that came later and shows less.
+	// readingAge is how long a reading of the database's clock is preferred to a newer reading that lags behind it.
 	readingAge = 10 * time.Second
 )
 
-// memory is how transactions of this store left instances of which no message waits. A flush that is only about such instances needs to
-// read nothing: its transaction compares them with the database, and writes nothing if one has changed. Every change of an instance or
-// of its live messages changes one of the columns that are compared.
+// memory caches instances without waiting messages, as this store's transactions left them. A flush that affects only such
+// instances needs to read nothing: its transaction compares them with the database, and writes nothing if one has changed.
+// Every change of an instance or of its live messages changes one of the columns that are compared.
 type memory struct {
 	mu         sync.Mutex
 	instances  map[string]*remembered
@@ -37,7 +37,7 @@ type memory struct {
 	used       map[string]int
 	usedActors map[store.Key]int
 
-	doubts  []*doubt
+	unclear []*unclearFlush
 	reading int64 // of the database's clock, without the store's offset
 	readAt  time.Time
 }
@@ -144,7 +144,7 @@ func (m *memory) delivered(ids []string) {
 	}
 }
 
-// recall returns the instances that f is about, or nil if f needs to read something. What it returns does not change.
+// recall returns the instances that f affects, or nil if f needs to read something. What it returns does not change.
 func (m *memory) recall(f *store.Flush) map[string]*remembered {
 	if len(f.Scans)+len(f.Failures)+len(f.Releases) > 0 || f.OnlyScans() {
 		return nil
@@ -182,7 +182,7 @@ func (m *memory) recall(f *store.Flush) map[string]*remembered {
 	return found
 }
 
-// read takes in a reading of the database's clock that arrived just now.
+// read records a reading of the database's clock that arrived just now.
 func (m *memory) read(now int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -216,16 +216,16 @@ var (
 	errChanged = errors.New("an instance has changed")
 )
 
-// flushRemembered writes a flush in one round trip, if the store remembers what it is about. If it returns false, nothing was written.
+// flushRemembered writes a flush in one round trip, if the store remembers its instances. If it returns false, nothing was written.
 func (s *Store) flushRemembered(ctx context.Context, f *store.Flush) (done bool, err error) {
-	if d := s.memory.doubtOf(f); d != nil {
+	if d := s.memory.findUnclear(f); d != nil {
 		return s.settle(ctx, d)
 	}
 	now, before := s.memory.now(), s.memory.recall(f)
 	if before == nil || now == 0 {
 		return false, nil
 	}
-	d := &doubt{flush: f, before: before, now: now + s.offset.Load()}
+	d := &unclearFlush{flush: f, before: before, now: now + s.offset.Load()}
 	err = s.attempt(ctx, lockTimeout, func(w *work) error {
 		if len(f.Delivered) > 0 {
 			w.exec(broadcastDelivered, f.Delivered)
@@ -235,17 +235,17 @@ func (s *Store) flushRemembered(ctx context.Context, f *store.Flush) (done bool,
 	})
 	switch {
 	case errors.Is(err, store.ErrUnclear):
-		s.memory.inDoubt(d)
+		s.memory.addUnclear(d)
 		err = fmt.Errorf("%w: %w", store.ErrTransient, err)
 	case err != nil && (errors.Is(err, errNotRemembered) || errors.Is(err, errChanged) || refusesContent(err) || stale(err)):
-		s.memory.forgetClock() // it may have been set: what is done instead reads it
+		s.memory.forgetClock() // the clock may have been set; the normal flush reads it again
 		return false, nil
 	}
 	return true, translate("flush", err)
 }
 
 // decide applies a flush to what is remembered.
-func (w *work) decide(d *doubt) error {
+func (w *work) decide(d *unclearFlush) error {
 	w.remembered, w.Now = true, d.now
 	for id, r := range d.before {
 		w.AddInstance(r.Copy())
@@ -268,7 +268,8 @@ func (w *work) decide(d *doubt) error {
 	return nil
 }
 
-// compare gathers the locking of instances and effects, their comparison with what is remembered, and the look for the keys of enqueues.
+// compare queues the statement that locks instances and effects, compares them with the remembered values, and looks up the
+// idempotency keys of enqueues.
 func (w *work) compare(before map[string]*remembered, f *store.Flush, now int64) {
 	list := slices.Collect(maps.Values(before))
 	instances, keys := []string{}, []string{}

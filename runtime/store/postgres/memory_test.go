@@ -21,32 +21,32 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
-// world is two processes on one database, of which the test's script makes the same calls in every world.
+// world is two processes on one database. The test makes the same calls in every world.
 type world struct {
-	t       *testing.T
-	stores  []opened // by process
-	forgets bool     // every flush reads what it is about
-	turns   []map[string]store.Turn
-	states  []map[string]actors.Stamp // that each process committed last, by instance
-	boxes   []map[string]string       // instances that each process knows, by actor
-	news    []map[string]bool         // broadcasts of each process that were not handed on
-	effects []string                  // that no turn has dropped
-	claimed []store.Effect            // by commits; they may have ended since
-	offset  time.Duration
-	said    []string
+	t          *testing.T
+	stores     []opened // by process
+	forgets    bool     // the memory is cleared before every flush
+	turns      []map[string]store.Turn
+	states     []map[string]actors.Stamp // that each process committed last, by instance
+	boxes      []map[string]string       // instances that each process knows, by actor
+	broadcasts []map[string]bool         // broadcasts of each process that were not delivered
+	effects    []string                  // that no turn has dropped
+	claimed    []store.Effect            // by commits; they may have ended since
+	offset     time.Duration
+	log        []string
 }
 
 func newWorld(t *testing.T, forgets bool) *world {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	w := &world{t: t, forgets: forgets, stores: []opened{o, open(t, o.dsn, o.cfg)}}
 	for range w.stores {
-		w.turns, w.news = append(w.turns, map[string]store.Turn{}), append(w.news, map[string]bool{})
+		w.turns, w.broadcasts = append(w.turns, map[string]store.Turn{}), append(w.broadcasts, map[string]bool{})
 		w.states, w.boxes = append(w.states, map[string]actors.Stamp{}), append(w.boxes, map[string]string{})
 	}
 	return w
 }
 
-const aWhile = 10 * time.Second // of a lease
+const testLease = 10 * time.Second // of a lease
 
 // step makes some calls of one process, and notes what was answered.
 func (w *world) step(r *rand.Rand, n int) {
@@ -56,10 +56,10 @@ func (w *world) step(r *rand.Rand, n int) {
 	}
 	s, owner := w.stores[p], fmt.Sprintf("process-%d", p)
 	actor := func() string { return fmt.Sprintf("shopper-%d", r.IntN(6)) }
-	say := func(format string, args ...any) {
-		w.said = append(w.said, fmt.Sprintf("%d %s: ", n, owner)+fmt.Sprintf(format, args...))
+	logf := func(format string, args ...any) {
+		w.log = append(w.log, fmt.Sprintf("%d %s: ", n, owner)+fmt.Sprintf(format, args...))
 	}
-	if w.meddle(r, s, actor, say) {
+	if w.meddle(r, s, actor, logf) {
 		return
 	}
 	f := &store.Flush{}
@@ -70,13 +70,13 @@ func (w *world) step(r *rand.Rand, n int) {
 		a := actor()
 		turn, running := w.turns[p][a]
 		if !running || r.IntN(10) == 0 {
-			e := tell(a)
+			e := messageTo(a)
 			e.Message.ID, e.Cap = fmt.Sprintf("message-%d-%d", n, len(f.Enqueues)), 1+r.IntN(8)/7
 			if r.IntN(8) == 0 {
 				e.Message.IdempotencyKey = fmt.Sprint(r.IntN(60))
 			}
 			if r.IntN(8) > 0 {
-				e.Claim = &store.Claim{Owner: owner, Token: e.Message.ID, Lease: aWhile}
+				e.Claim = &store.Claim{Owner: owner, Token: e.Message.ID, Lease: testLease}
 			}
 			if stamp, ok := w.states[p][w.boxes[p][a]]; ok && e.Claim != nil {
 				e.Cached = &stamp
@@ -89,7 +89,7 @@ func (w *world) step(r *rand.Rand, n int) {
 		case 0:
 			f.Failures = append(f.Failures, &store.Failure{Fence: turn.Fence, Message: turn.ID, Sequence: turn.Sequence, Final: r.IntN(2) == 0, ErrorKind: "k", ErrorText: "t"})
 		case 1:
-			f.Renewals = append(f.Renewals, &store.Renewal{Fence: turn.Fence, Lease: aWhile})
+			f.Renewals = append(f.Renewals, &store.Renewal{Fence: turn.Fence, Lease: testLease})
 			w.turns[p][a] = turn
 		case 2:
 			f.Releases = append(f.Releases, &store.Release{Fence: turn.Fence})
@@ -100,7 +100,7 @@ func (w *world) step(r *rand.Rand, n int) {
 			}
 			if r.IntN(2) == 0 {
 				name := fmt.Sprintf("name-%d", r.IntN(5))
-				c.Broadcast = &store.Broadcast{ID: turn.ID + "-news", Actor: store.Key{Type: "cart", ID: a}, Names: []string{name}, Values: map[string]json.RawMessage{name: json.RawMessage(fmt.Sprint(n))}}
+				c.Broadcast = &store.Broadcast{ID: turn.ID + "-broadcast", Actor: store.Key{Type: "cart", ID: a}, Names: []string{name}, Values: map[string]json.RawMessage{name: json.RawMessage(fmt.Sprint(n))}}
 			}
 			if r.IntN(3) == 0 {
 				c.Run = &store.RunChange{ID: turn.ID, Workflow: "checkout", Started: r.IntN(2) == 0, Entry: json.RawMessage(fmt.Sprint(n))}
@@ -116,20 +116,20 @@ func (w *world) step(r *rand.Rand, n int) {
 				c.DroppedEffects = w.effects
 				w.effects = nil
 			case 2:
-				c.Effects = []store.Effect{{ID: turn.ID + "-effect", Instance: turn.Fence.Instance, Name: "charge", MaxAttempts: 1, Owner: owner, Lease: aWhile}}
+				c.Effects = []store.Effect{{ID: turn.ID + "-effect", Instance: turn.Fence.Instance, Name: "charge", MaxAttempts: 1, Owner: owner, Lease: testLease}}
 				w.claimed = append(w.claimed, c.Effects[0])
 			}
 			f.Commits = append(f.Commits, c)
 		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(w.news[p])) {
+	for _, id := range slices.Sorted(maps.Keys(w.broadcasts[p])) {
 		if r.IntN(3) == 0 {
-			delete(w.news[p], id)
+			delete(w.broadcasts[p], id)
 			f.Delivered = append(f.Delivered, id)
 		}
 	}
 	if r.IntN(5) == 0 {
-		f.Scans = []*store.Scan{{Claim: store.Claim{Owner: owner, Token: fmt.Sprintf("scan-%d", n), Lease: aWhile}, Types: []string{"cart"}, Limit: 6}}
+		f.Scans = []*store.Scan{{Claim: store.Claim{Owner: owner, Token: fmt.Sprintf("scan-%d", n), Lease: testLease}, Types: []string{"cart"}, Limit: 6}}
 	}
 	if w.forgets {
 		s.Unlearn()
@@ -137,31 +137,31 @@ func (w *world) step(r *rand.Rand, n int) {
 	if err := s.Flush(w.t.Context(), f); err != nil {
 		w.t.Fatal(err)
 	}
-	w.hear(p, f, say)
+	w.recordOutcomes(p, f, logf)
 }
 
 // endEffect returns the end of the last effect that was claimed. Its owner or attempt may be wrong, and it may have ended before.
 func (w *world) endEffect(r *rand.Rand, owner string, n int) *store.EffectOutcome {
-	e, done := w.claimed[len(w.claimed)-1], tell("")
+	e, done := w.claimed[len(w.claimed)-1], messageTo("")
 	done.Message.ID = fmt.Sprint("done-", n)
-	done.Claim = &store.Claim{Owner: owner, Token: done.Message.ID, Lease: aWhile}
+	done.Claim = &store.Claim{Owner: owner, Token: done.Message.ID, Lease: testLease}
 	if r.IntN(4) == 0 {
 		owner = "another process"
 	}
 	return &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: owner, Attempt: 1 + r.IntN(4)/3, Success: r.IntN(5) > 0, Message: done}
 }
 
-// meddle changes, now and then, what no flush does.
-func (w *world) meddle(r *rand.Rand, s opened, actor func() string, say func(string, ...any)) bool {
+// meddle sometimes pauses, resumes or destroys an actor, or advances the clock. It reports whether it did.
+func (w *world) meddle(r *rand.Rand, s opened, actor func() string, logf func(string, ...any)) bool {
 	switch r.IntN(80) {
 	case 0, 3:
 		o, err := s.Pause(w.t.Context(), store.Key{Type: "cart", ID: actor()}, r.IntN(2) == 0)
-		say("pause %s %v", o, err)
+		logf("pause %s %v", o, err)
 	case 1:
 		d, err := s.Destroy(w.t.Context(), store.Key{Type: "cart", ID: actor()})
-		say("destroy %t %v", d.Existed, err)
+		logf("destroy %t %v", d.Existed, err)
 	case 2:
-		w.offset += aWhile / 2
+		w.offset += testLease / 2
 		for _, s := range w.stores {
 			s.Offset(w.offset)
 		}
@@ -171,8 +171,8 @@ func (w *world) meddle(r *rand.Rand, s opened, actor func() string, say func(str
 	return true
 }
 
-// hear notes what a flush answered.
-func (w *world) hear(p int, f *store.Flush, say func(string, ...any)) {
+// recordOutcomes records the outcomes of a flush.
+func (w *world) recordOutcomes(p int, f *store.Flush, logf func(string, ...any)) {
 	next := func(t *store.Turn) string {
 		if t == nil {
 			return "none"
@@ -184,23 +184,23 @@ func (w *world) hear(p int, f *store.Flush, say func(string, ...any)) {
 		if c.Outcome == store.Done && c.State != nil {
 			w.states[p][c.Fence.Instance] = actors.Stamp{Instance: c.Fence.Instance, Revision: c.Sequence, Message: c.Message}
 		}
-		say("commit %s: %s, next %s, due %t, %v", c.Message, c.Outcome, next(c.NextTurn), !c.NextDue.IsZero(), c.Err)
+		logf("commit %s: %s, next %s, due %t, %v", c.Message, c.Outcome, next(c.NextTurn), !c.NextDue.IsZero(), c.Err)
 		if n := c.Broadcast; n != nil && c.Outcome == store.Done {
-			w.news[p][n.ID] = true
-			say("news %v %v, %d after %d", n.Names, n.Values, n.Revision, n.Previous)
+			w.broadcasts[p][n.ID] = true
+			logf("broadcast %v %v, %d after %d", n.Names, n.Values, n.Revision, n.Previous)
 		}
 	}
 	for _, x := range f.Failures {
-		say("failure %s: %s, next %s, due %t, %v", x.Message, x.Outcome, next(x.NextTurn), !x.NextDue.IsZero(), x.Err)
+		logf("failure %s: %s, next %s, due %t, %v", x.Message, x.Outcome, next(x.NextTurn), !x.NextDue.IsZero(), x.Err)
 	}
 	for _, x := range f.Renewals {
-		say("renewal: %s", x.Outcome)
+		logf("renewal: %s", x.Outcome)
 	}
 	for _, x := range f.Releases {
-		say("release: %s", x.Outcome)
+		logf("release: %s", x.Outcome)
 	}
 	for _, o := range f.Effects {
-		say("effect %s: %s", o.ID, o.Outcome)
+		logf("effect %s: %s", o.ID, o.Outcome)
 	}
 	for _, e := range f.Messages() {
 		var turn *store.Turn
@@ -208,13 +208,13 @@ func (w *world) hear(p int, f *store.Flush, say func(string, ...any)) {
 		if e.Claimed != nil {
 			turn, cached, history = &e.Claimed.Turn, e.Claimed.Cached, e.Claimed.History
 		}
-		say("enqueue %s %d: %s, %s, head %t, depth %d, claimed %s, cached %t, history %s, %v", e.Message.ID, e.Message.Sequence, e.Outcome, e.Differs, e.Head, e.Depth, next(turn), cached, history, e.Err)
+		logf("enqueue %s %d: %s, %s, head %t, depth %d, claimed %s, cached %t, history %s, %v", e.Message.ID, e.Message.Sequence, e.Outcome, e.Differs, e.Head, e.Depth, next(turn), cached, history, e.Err)
 	}
 	for _, scan := range f.Scans {
 		for _, a := range scan.Claimed {
-			say("scan: %s, revision %d, state %s, history %s", next(&a.Turn), a.Snapshot.Revision, a.Snapshot.State, a.History)
+			logf("scan: %s, revision %d, state %s, history %s", next(&a.Turn), a.Snapshot.Revision, a.Snapshot.State, a.History)
 		}
-		say("%d died", len(scan.Dead))
+		logf("%d died", len(scan.Dead))
 	}
 }
 
@@ -222,7 +222,7 @@ func (w *world) statements() int64 {
 	return w.stores[0].Stats().Statements + w.stores[1].Stats().Statements
 }
 
-// tables is what the database holds, but for what differs between worlds: ids of instances and times.
+// tables returns the rows of the database, without what differs between worlds: ids of instances and times.
 func (w *world) tables() string {
 	var out strings.Builder
 	c := session(w.t)
@@ -270,16 +270,16 @@ func TestMemoryChangesNoAnswer(t *testing.T) {
 				if reads.statements()-knows.statements() > saved {
 					cheaper++
 				}
-				for i := range reads.said {
-					if i >= len(knows.said) || knows.said[i] != reads.said[i] {
-						t.Fatalf("who remembers heard\n%s\nwho reads\n%s", strings.Join(knows.said[i:], "\n"), strings.Join(reads.said[i:], "\n"))
+				for i := range reads.log {
+					if i >= len(knows.log) || knows.log[i] != reads.log[i] {
+						t.Fatalf("with memory:\n%s\nwithout memory:\n%s", strings.Join(knows.log[i:], "\n"), strings.Join(reads.log[i:], "\n"))
 					}
 				}
 
-				knows.said, reads.said = nil, nil
+				knows.log, reads.log = nil, nil
 				if n%50 == 49 {
 					if got, want := knows.tables(), reads.tables(); got != want {
-						t.Fatalf("after %d steps who remembers has\n%s\nwho reads has\n%s", n+1, got, want)
+						t.Fatalf("after %d steps, rows with memory:\n%s\nwithout memory:\n%s", n+1, got, want)
 					}
 				}
 			}
@@ -290,31 +290,31 @@ func TestMemoryChangesNoAnswer(t *testing.T) {
 	}
 }
 
-// G27: what another owner announced meanwhile, and nobody handed on, is part of the next news.
-func TestG27_NewsOfAnotherOwnerAreAbsorbed(t *testing.T) {
-	s := openNew(t, lax)
+// The next broadcast includes an undelivered broadcast of another owner (G27).
+func TestG27_BroadcastIncludesUndeliveredOneOfAnotherOwner(t *testing.T) {
+	s := openNew(t, asyncCommit)
 	other := open(t, s.dsn, s.cfg)
 	var offset time.Duration
-	turn := func(by opened, owner, news string) {
+	turn := func(by opened, owner, name string) {
 		t.Helper()
-		e := tell("ada")
-		e.Claim = &store.Claim{Owner: owner, Token: owner + e.Message.ID, Lease: aWhile}
-		flush(t, by, &store.Flush{Enqueues: []*store.Enqueue{e, tell(e.Message.ID)}}) // who is new makes it read
+		e := messageTo("ada")
+		e.Claim = &store.Claim{Owner: owner, Token: owner + e.Message.ID, Lease: testLease}
+		flush(t, by, &store.Flush{Enqueues: []*store.Enqueue{e, messageTo(e.Message.ID)}}) // the new actor forces the store to read
 		if e.Claimed == nil {
-			t.Fatalf("%s has no turn for %q: %s", owner, news, e.Outcome)
+			t.Fatalf("%s has no turn for %q: %s", owner, name, e.Outcome)
 		}
 		c := &store.Commit{Fence: e.Claimed.Fence, Message: e.Message.ID, Sequence: e.Message.Sequence, Status: store.Completed}
-		if news != "" {
-			c.Broadcast = &store.Broadcast{ID: e.Message.ID, Actor: store.Key{Type: "cart", ID: "ada"}, Names: []string{news}}
+		if name != "" {
+			c.Broadcast = &store.Broadcast{ID: e.Message.ID, Actor: store.Key{Type: "cart", ID: "ada"}, Names: []string{name}}
 		}
 		flush(t, by, &store.Flush{Commits: []*store.Commit{c}})
 		if c.Outcome != store.Done {
 			t.Fatal(c.Outcome)
 		}
-		offset += 2 * aWhile
+		offset += 2 * testLease
 		s.Offset(offset)
 		other.Offset(offset)
-		if news == "mine" {
+		if name == "mine" {
 			flush(t, by, &store.Flush{Delivered: []string{c.Broadcast.ID}})
 		}
 	}
@@ -327,13 +327,13 @@ func TestG27_NewsOfAnotherOwnerAreAbsorbed(t *testing.T) {
 		t.Fatalf("%d broadcasts, %v", len(list), err)
 	}
 	if names := slices.Sorted(slices.Values(list[0].Names)); !slices.Equal(names, []string{"more", "theirs"}) {
-		t.Errorf("the news are %v", names)
+		t.Errorf("the broadcast has the names %v", names)
 	}
 }
 
 // A clock that is not where this process expects it, as after a failover, is read again.
-func TestAnUnexpectedClock(t *testing.T) {
-	s := openNew(t, lax)
+func TestUnexpectedClockIsReadAgain(t *testing.T) {
+	s := openNew(t, asyncCommit)
 	for _, by := range []time.Duration{0, time.Hour, -time.Hour, time.Second / 2, -time.Second / 2} {
 		list := []*warmActor{{key: store.Key{Type: "cart", ID: by.String()}}}
 		enqueues(t, list, &store.Flush{}, flusher(t, s))
@@ -354,7 +354,7 @@ func TestAnUnexpectedClock(t *testing.T) {
 }
 
 func TestMemoryIsBounded(t *testing.T) {
-	s := openNew(t, lax)
+	s := openNew(t, asyncCommit)
 	const most, each = 16_384, 1000
 	for round := range most/each + 2 {
 		list := make([]*warmActor, each)
@@ -383,7 +383,7 @@ func (f *failures) TraceBatchQuery(_ context.Context, _ *pgx.Conn, d pgx.TraceBa
 
 // A flush about an actor that another process has changed is made again without an error in the server's log.
 func TestAChangedActorCausesNoErrorOnTheServer(t *testing.T) {
-	cfg, err := pgxpool.ParseConfig(dsn(t, lax))
+	cfg, err := pgxpool.ParseConfig(dsn(t, asyncCommit))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -394,14 +394,14 @@ func TestAChangedActorCausesNoErrorOnTheServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(p.Close)
-	other := openNew(t, lax)
+	other := openNew(t, asyncCommit)
 	s, err := postgres.New(t.Context(), p, postgres.Config{Schema: other.cfg.Schema, NoNotify: true})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { s.Close() })
 	a := claimed(t, s, "a")
-	flush(t, other, &store.Flush{Enqueues: []*store.Enqueue{tell("a")}})
+	flush(t, other, &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}})
 	c := finishing(a)
 	c.ClaimNext = true
 	c.Effects = []store.Effect{{ID: newID(), Name: "charge", MaxAttempts: 1}}

@@ -15,12 +15,12 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
-// migrations are numbered files that are only ever added to; a published one never changes.
+// migrations are numbered files. New ones are appended, and a published one never changes.
 //
 //go:embed migrations/*.sql
 var migrations embed.FS
 
-// identity tells our tables from a stranger's of the same names.
+// identity distinguishes the store's tables from another program's tables with the same names.
 const identity = "lockstep-go/postgres"
 
 const (
@@ -39,14 +39,14 @@ VALUES ($1::bigint, $2::text, coalesce((SELECT min(database) FROM lockstep.locks
 	(extract(epoch FROM clock_timestamp()) * 1000000)::bigint)`
 )
 
-// migrate installs what is missing, all in one transaction under a lock that ends with it: whoever comes second waits
-// and finds it done. Where nothing is to be done, nothing is written and no right to do so is needed.
+// migrate applies the missing migrations in one transaction, under an advisory lock. Other processes wait and then find them
+// applied. If none is missing, it writes nothing and needs no DDL rights.
 func (s *Store) migrate(ctx context.Context) error {
 	names, err := fs.Glob(migrations, "migrations/*.sql")
 	if err != nil {
 		return err
 	}
-	return s.with(ctx, true, func(ctx context.Context, c *pgxpool.Conn) error {
+	return s.withConn(ctx, true, func(ctx context.Context, c *pgxpool.Conn) error {
 		have, err := s.installed(ctx, c, len(names))
 		if err == nil && have < len(names) {
 			err = pgx.BeginTxFunc(ctx, c, pgx.TxOptions{IsoLevel: pgx.ReadCommitted}, func(tx pgx.Tx) error {
@@ -56,17 +56,17 @@ func (s *Store) migrate(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		return s.ask(ctx, c, s.text(texts[databaseRead]), nil, &s.database)
+		return s.queryRow(ctx, c, s.text(texts[databaseRead]), nil, &s.database)
 	})
 }
 
-// asker is a connection or a transaction.
-type asker interface {
+// querier is a connection or a transaction.
+type querier interface {
 	Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error)
 }
 
-// ask reads one row. It is not prepared: what it is about may change in the next moment.
-func (s *Store) ask(ctx context.Context, q asker, text string, args []any, into ...any) error {
+// queryRow reads one row. The statement is not prepared, because the schema may be about to change.
+func (s *Store) queryRow(ctx context.Context, q querier, text string, args []any, into ...any) error {
 	rows, err := q.Query(ctx, text, append([]any{pgx.QueryExecModeExec}, args...)...)
 	if err != nil {
 		return err
@@ -75,17 +75,17 @@ func (s *Store) ask(ctx context.Context, q asker, text string, args []any, into 
 	return err
 }
 
-func (s *Store) text(t string) string { return placed(t, s.cfg.Schema, s.cfg.Prefix) }
+func (s *Store) text(t string) string { return qualify(t, s.cfg.Schema, s.cfg.Prefix) }
 
-// installed is the version that the database has.
-func (s *Store) installed(ctx context.Context, q asker, known int) (int, error) {
+// installed returns the database's schema version.
+func (s *Store) installed(ctx context.Context, q querier, known int) (int, error) {
 	var n int
-	if err := s.ask(ctx, q, hasMigrations, []any{s.cfg.Schema, s.cfg.Prefix + "schema_migrations"}, &n); err != nil || n == 0 {
+	if err := s.queryRow(ctx, q, hasMigrations, []any{s.cfg.Schema, s.cfg.Prefix + "schema_migrations"}, &n); err != nil || n == 0 {
 		return 0, err
 	}
 	var version int
 	var other string
-	if err := s.ask(ctx, q, s.text(schemaVersion), []any{identity}, &version, &other); err != nil {
+	if err := s.queryRow(ctx, q, s.text(schemaVersion), []any{identity}, &version, &other); err != nil {
 		if code(err) == "42703" { // a table of that name with other columns
 			return 0, &ForeignSchema{s.cfg.Schema, s.cfg.Prefix, "something else"}
 		}
@@ -108,12 +108,12 @@ func (s *Store) install(ctx context.Context, tx pgx.Tx, names []string) error {
 	if err := run(installLock, identity+":"+s.cfg.Schema+"."+s.cfg.Prefix); err != nil {
 		return err
 	}
-	have, err := s.installed(ctx, tx, len(names)) // somebody may have been faster
+	have, err := s.installed(ctx, tx, len(names)) // another process may have migrated meanwhile
 	if err != nil || have == len(names) {
 		return err
 	}
 	var n int
-	if err := s.ask(ctx, tx, hasSchema, []any{s.cfg.Schema}, &n); err != nil {
+	if err := s.queryRow(ctx, tx, hasSchema, []any{s.cfg.Schema}, &n); err != nil {
 		return err
 	}
 	if n == 0 {
@@ -133,7 +133,7 @@ func (s *Store) install(ctx context.Context, tx pgx.Tx, names []string) error {
 		if err != nil {
 			return err
 		}
-		// A script of many statements has no parameters and goes as it is.
+		// A script of many statements has no parameters and is sent unprepared.
 		results, err := tx.Conn().PgConn().Exec(ctx, s.text(string(script))).ReadAll()
 		for _, r := range results {
 			err = errors.Join(err, r.Err)

@@ -20,23 +20,23 @@ import (
 // modes are pgx's execution modes beside the default, cache_statement, which TestStore runs.
 var modes = []string{"cache_describe", "describe_exec", "exec", "simple_protocol"}
 
-// D35: the suite passes in every execution mode of pgx, a sample of it unless all of it is asked for.
+// D35: the suite passes in every execution mode of pgx. Only a sample runs unless LOCKSTEP_TEST_FULL is 1.
 func TestStoreInEveryMode(t *testing.T) {
 	for i, mode := range modes {
 		t.Run(mode, func(t *testing.T) {
 			storetest.Run(t, func(t *testing.T) store.Store {
 				sample(t, i)
-				return openEmptied(t, lax, "default_query_exec_mode="+mode)
+				return openEmptied(t, asyncCommit, "default_query_exec_mode="+mode)
 			})
 		})
 	}
 }
 
-// trips counts round trips by what the client says: each ends with a message after which it waits for the server.
+// trips counts round trips by the client's messages: each ends with a message after which it waits for the server.
 type trips struct {
 	net.Conn
 	n       *atomic.Int64
-	unread  []byte // of what was written, the beginning of a message
+	unread  []byte // an incomplete message that was written
 	started bool   // the startup packet, which has no kind, is out
 }
 
@@ -63,11 +63,11 @@ func (c *trips) Write(b []byte) (int, error) {
 	return c.Conn.Write(b)
 }
 
-// counted is a store on one connection whose round trips are counted.
+// counted returns a store on one connection whose round trips are counted.
 func counted(t *testing.T, mode string) (*postgres.Store, *atomic.Int64) {
 	t.Helper()
 	n := &atomic.Int64{}
-	cfg, err := pgxpool.ParseConfig(dsn(t, lax, "pool_max_conns=1", "sslmode=disable", "default_query_exec_mode="+mode))
+	cfg, err := pgxpool.ParseConfig(dsn(t, asyncCommit, "pool_max_conns=1", "sslmode=disable", "default_query_exec_mode="+mode))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,8 +89,7 @@ func counted(t *testing.T, mode string) (*postgres.Store, *atomic.Int64) {
 	return s, n
 }
 
-// A flush needs as many round trips for 1 item as for 200, whatever its parts are: one if everything that it is about is known
-// here.
+// A flush needs as many round trips for 1 item as for 200, whatever its parts are: one if the store remembers its instances.
 func TestAFlushIsAFixedNumberOfRoundTrips(t *testing.T) {
 	for _, mode := range append([]string{"cache_statement"}, modes...) {
 		t.Run(mode, func(t *testing.T) {
@@ -123,16 +122,16 @@ func TestAFlushIsAFixedNumberOfRoundTrips(t *testing.T) {
 					c.Effects = []store.Effect{{ID: fmt.Sprintf("%s-effect", c.Message), Name: "charge", MaxAttempts: 1}}
 					c.Reminders = []store.Reminder{{Operation: "expire", Interval: 1000}}
 					c.Sends = []store.Send{{ID: fmt.Sprintf("%s-send", c.Message), To: store.Key{Type: "x", ID: "y"}}}
-					c.Broadcast = &store.Broadcast{ID: fmt.Sprintf("%s-news", c.Message), Actor: list[i].key, Names: []string{"n"}}
+					c.Broadcast = &store.Broadcast{ID: fmt.Sprintf("%s-broadcast", c.Message), Actor: list[i].key, Names: []string{"n"}}
 				}
-				expect("commit of everything", 2, full) // what was announced before is read
+				expect("commit of everything", 2, full) // reads the earlier broadcasts
 				enqueues(t, list, &store.Flush{}, func(f *store.Flush) { expect("enqueue to warm actors", 1, f) })
 				again := commits(list)
 				for i, c := range again.Commits {
-					c.Broadcast = &store.Broadcast{ID: fmt.Sprintf("%s-news", c.Message), Actor: list[i].key, Names: []string{"m"}}
+					c.Broadcast = &store.Broadcast{ID: fmt.Sprintf("%s-broadcast", c.Message), Actor: list[i].key, Names: []string{"m"}}
 					again.Delivered = append(again.Delivered, full.Commits[i].Broadcast.ID)
 				}
-				expect("commit with more news", 1, again)
+				expect("commit with another broadcast", 1, again)
 				enqueues(t, list, &store.Flush{}, func(f *store.Flush) { expect("enqueue to warm actors", 1, f) })
 				f := &store.Flush{}
 				for _, a := range list {
@@ -142,7 +141,7 @@ func TestAFlushIsAFixedNumberOfRoundTrips(t *testing.T) {
 				f = &store.Flush{}
 				for _, a := range list {
 					f.Releases = append(f.Releases, &store.Release{Fence: a.fence})
-					e := tell("other " + a.key.ID)
+					e := messageTo("other " + a.key.ID)
 					e.Message.Type = "other"
 					f.Enqueues = append(f.Enqueues, e)
 				}
@@ -173,10 +172,10 @@ func TestAFlushIsAFixedNumberOfRoundTrips(t *testing.T) {
 }
 
 // D35: a column added while the store runs changes nothing.
-func TestAColumnAddedWhileRunning(t *testing.T) {
+func TestAddedColumnDoesNotBreakRunningStore(t *testing.T) {
 	for _, mode := range append([]string{"cache_statement"}, modes...) {
 		t.Run(mode, func(t *testing.T) {
-			s := openNew(t, lax, "default_query_exec_mode="+mode, "pool_max_conns=2")
+			s := openNew(t, asyncCommit, "default_query_exec_mode="+mode, "pool_max_conns=2")
 			flush := flusher(t, s)
 			list := warmActors(t, s, 3)
 			conn, err := pgx.Connect(t.Context(), dsn(t))

@@ -16,14 +16,14 @@ import (
 
 var notifySend = declare("Notify")
 
-// Publish hands hints to be sent by NOTIFY, outside of any transaction of the store (package bus).
+// Publish queues hints to be sent by NOTIFY, outside of any transaction of the store (package bus).
 func (s *Store) Publish(from string, hints ...bus.Hint) {
 	if !s.cfg.NoNotify {
 		s.gatherer.Publish(from, hints...)
 	}
 }
 
-// notify sends one notification. It is not counted: it belongs to no verb.
+// notify sends one notification. Stats does not count it, because it is not part of a store operation.
 func (s *Store) notify(ctx context.Context, packet []byte) error {
 	return s.pool.AcquireFunc(ctx, func(c *pgxpool.Conn) error {
 		b := &pgx.Batch{}
@@ -32,25 +32,24 @@ func (s *Store) notify(ctx context.Context, packet []byte) error {
 	})
 }
 
-// channel is the name that the processes of one schema and prefix listen to, within the 63 bytes of a name.
+// channel returns the channel that the processes of one schema and prefix listen to, within the 63 bytes of a name.
 func (s *Store) channel() string {
 	sum := sha256.Sum256([]byte(s.database + "." + s.cfg.Schema + "." + s.cfg.Prefix))
 	return "lockstep_" + hex.EncodeToString(sum[:12])
 }
 
-// Listen calls hear with what is published, and with a Missed once whenever it has connected, until ctx ends; then it
-// returns nil. It uses a connection of its own beside the pool, proves every few seconds that it still hears, and
-// connects anew when it does not. Behind a proxy, and with Config.NoNotify, it only waits for ctx: polling finds
-// everything, only later. hear must not block.
-func (s *Store) Listen(ctx context.Context, hear func(from string, hints []bus.Hint)) error {
+// Listen calls receive with published hints, and with a Missed hint each time it has connected. It returns nil when ctx ends.
+// It uses its own connection outside the pool, pings it every few seconds, and reconnects if that fails. Behind a proxy or with
+// Config.NoNotify, it only waits for ctx, and polling finds the work later. receive must not block.
+func (s *Store) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	if s.cfg.NoNotify {
 		<-ctx.Done()
 		return nil
 	}
 	return bus.Keep(ctx, s.cfg.Logger, func(ctx context.Context) error {
-		err := s.listen(ctx, hear)
+		err := s.listen(ctx, receive)
 		if errors.Is(err, errProxied) {
-			s.cfg.Logger.Info("notifications do not come through the proxy: polling finds what there is to do")
+			s.cfg.Logger.Info("notifications do not work through the proxy, relying on polling")
 			<-ctx.Done()
 		}
 		return err
@@ -59,8 +58,8 @@ func (s *Store) Listen(ctx context.Context, hear func(from string, hints []bus.H
 
 var errProxied = errors.New("there is a proxy")
 
-// listen does so on one connection.
-func (s *Store) listen(ctx context.Context, hear func(from string, hints []bus.Hint)) error {
+// listen receives notifications on one connection until it fails or ctx ends.
+func (s *Store) listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	cfg := s.pool.Config().ConnConfig.Copy()
 	cfg.Tracer = nil
 	connecting, cancel := context.WithTimeout(ctx, bus.Patience)
@@ -89,28 +88,28 @@ func (s *Store) listen(ctx context.Context, hear func(from string, hints []bus.H
 	if _, err := conn.Exec(connecting, "LISTEN "+pgx.Identifier{s.channel()}.Sanitize(), pgx.QueryExecModeExec); err != nil {
 		return err
 	}
-	bus.DeliverMissed(hear) // for what was said while nobody listened
+	bus.DeliverMissed(receive) // hints may have been published while disconnected
 	for {
 		waiting, cancel := context.WithTimeout(ctx, bus.Proof)
 		n, err := conn.WaitForNotification(waiting)
 		cancel()
 		switch {
 		case err == nil:
-			bus.Deliver([]byte(n.Payload), hear)
+			bus.Deliver([]byte(n.Payload), receive)
 		case ctx.Err() != nil:
 			return nil
 		case conn.IsClosed() || waiting.Err() == nil:
 			return err
 		default:
-			if err := s.prove(ctx, conn); err != nil {
-				return fmt.Errorf("prove that the listener hears: %w", err)
+			if err := s.ping(ctx, conn); err != nil {
+				return fmt.Errorf("ping the listener's connection: %w", err)
 			}
 		}
 	}
 }
 
-// prove has the server answer on the listener's connection.
-func (s *Store) prove(ctx context.Context, conn *pgx.Conn) error {
+// ping checks that the server answers on the listener's connection.
+func (s *Store) ping(ctx context.Context, conn *pgx.Conn) error {
 	limited, cancel := context.WithTimeout(ctx, bus.Patience)
 	defer cancel()
 	return conn.Ping(limited)

@@ -22,17 +22,17 @@ import (
 )
 
 // eventually waits on the real clock.
-func eventually(t testing.TB, what string, true func() bool) {
+func eventually(t testing.TB, what string, done func() bool) {
 	t.Helper()
 	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); time.Sleep(2 * time.Millisecond) {
-		if true() {
+		if done() {
 			return
 		}
 	}
 	t.Fatalf("%s: not after 20 s", what)
 }
 
-// listeners are the server's connections that listen for stores of the test's database.
+// listeners returns the server's connections that listen for stores of the test's database.
 func listeners(t testing.TB, c *pgx.Conn) (pids []int) {
 	t.Helper()
 	rows, err := c.Query(context.WithoutCancel(t.Context()),
@@ -49,8 +49,8 @@ func listeners(t testing.TB, c *pgx.Conn) (pids []int) {
 
 // Notifications make up for polling (D38): with polling set to an hour, what another process enqueues starts at once, and the
 // call that waits for it there ends at once.
-func TestOtherProcessesHearAtOnce(t *testing.T) {
-	o := openNew(t, lax)
+func TestOtherProcessesAreNotifiedAtOnce(t *testing.T) {
+	o := openNew(t, asyncCommit)
 	cfg := runtime.Config{Poll: time.Hour}
 	running(t, o.Store, cfg)
 	cfg.Types, cfg.Policy = []actors.AnyType{tallies}, actors.InsecureAllowAll()
@@ -76,18 +76,18 @@ func TestOtherProcessesHearAtOnce(t *testing.T) {
 	}
 }
 
-// D38, R32: a listener whose backend is killed connects anew, and sweeps once for what it missed; no commit fails.
-func TestAKilledListenerComesBack(t *testing.T) {
-	o := openNew(t, lax)
-	ear := bustest.Listen(t, o.Store)
+// D38, R32: a listener whose backend is killed reconnects and delivers one Missed hint; no commit fails.
+func TestKilledListenerReconnects(t *testing.T) {
+	o := openNew(t, asyncCommit)
+	listener := bustest.Listen(t, o.Store)
 	c := session(t)
 	for round := range 3 {
 		for _, pid := range listeners(t, c) {
 			mustExec(t, c, "SELECT pg_terminate_backend($1)", pid)
 		}
-		flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{tell("a")}})
+		flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}})
 		begun := time.Now()
-		eventually(t, "it sweeps once it is back", func() bool { return ear.Missed() == round+2 })
+		eventually(t, "the listener reconnects and reports missed hints", func() bool { return listener.Missed() == round+2 })
 		if took := time.Since(begun); took > 10*time.Second {
 			t.Errorf("it took %v", took)
 		}
@@ -106,10 +106,10 @@ func TestBus(t *testing.T) {
 		Open: func(t *testing.T, channel, server string) bus.Bus {
 			if schemas[channel] == "" {
 				schemas[channel] = newSchema()
-				open(t, dsn(t, lax), postgres.Config{Schema: schemas[channel]})
+				open(t, dsn(t, asyncCommit), postgres.Config{Schema: schemas[channel]})
 			}
 			if server == "" {
-				return open(t, dsn(t, lax), postgres.Config{Schema: schemas[channel]})
+				return open(t, dsn(t, asyncCommit), postgres.Config{Schema: schemas[channel]})
 			}
 			_, port, _ := net.SplitHostPort(server)
 			through := fmt.Sprintf("host=127.0.0.1 port=%s user=%s dbname=%s sslmode=disable %s", port, cfg.User, cfg.Database, password(cfg.Password))
@@ -121,12 +121,12 @@ func TestBus(t *testing.T) {
 // blackhole is a proxy that can stop passing anything on, without closing a connection.
 type blackhole struct {
 	net.Listener
-	to   string
-	dark atomic.Bool
-	mu   sync.Mutex
-	open []net.Conn
-	lost int                                          // of the open connections, so many are silent
-	cut  atomic.Pointer[func(fromServer []byte) bool] // where it says true, the connection is cut instead of passing this on
+	to      string
+	dropAll atomic.Bool
+	mu      sync.Mutex
+	open    []net.Conn
+	lost    int                                          // of the open connections, so many are silent
+	cut     atomic.Pointer[func(fromServer []byte) bool] // if it returns true, the proxy drops the data and closes the connection
 }
 
 func newBlackhole(t testing.TB) *blackhole {
@@ -197,7 +197,7 @@ func (h *blackhole) lose() {
 func (h *blackhole) silent(n int) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.dark.Load() || n <= h.lost
+	return h.dropAll.Load() || n <= h.lost
 }
 
 func (h *blackhole) pass(n int, from, to net.Conn, answers bool) {

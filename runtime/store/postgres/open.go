@@ -20,23 +20,22 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
-// Config is how a store uses its database. The zero value is what its comments say.
+// Config configures a store. Zero fields have the documented defaults.
 type Config struct {
-	// Schema holds the tables, and is made if it is not there. If empty, it is the connection's current schema, which
-	// is public unless the role or the DSN says otherwise.
+	// Schema holds the tables, and is created if it does not exist. If empty, it is the connection's current schema, which is
+	// public unless the role or the DSN says otherwise.
 	Schema string
 	// Prefix begins the name of every table: a lower-case letter, then lower-case letters, digits and underscores.
 	// "lockstep_" if empty.
 	Prefix string
 	// Limit bounds the wait for a connection of the pool, and then a transaction of the store; 15 s each if zero.
 	Limit time.Duration
-	// WriteLimit bounds the commit actions of a turn together; 5 s if zero, or half of Limit where that is less. It
-	// must be shorter than Limit.
+	// WriteLimit bounds the commit actions of a turn together; 5 s if zero, or half of Limit if that is less. It must be shorter than Limit.
 	WriteLimit time.Duration
-	// KeepsStatements says that a proxy before the server keeps prepared statements, so that pgx may cache them:
-	// PgBouncer does in session mode, and from 1.21 on with max_prepared_statements.
+	// KeepsStatements declares that a proxy in front of the server keeps prepared statements, so that pgx may cache them: PgBouncer
+	// does in session mode, and from 1.21 on with max_prepared_statements.
 	KeepsStatements bool
-	// NoNotify turns wake-ups by LISTEN and NOTIFY off; polling carries everything then.
+	// NoNotify turns wake-ups by LISTEN and NOTIFY off. Processes then rely on polling.
 	NoNotify bool
 	// Logger gets warnings. Nil is slog.Default().
 	Logger *slog.Logger
@@ -56,7 +55,7 @@ func (c Config) complete() (Config, error) {
 		problems = append(problems, fmt.Errorf("a limit of %v is negative", c.Limit))
 	}
 	if len(c.Schema) > 63 {
-		problems = append(problems, fmt.Errorf("schema of %d bytes: PostgreSQL has 63 for a name", len(c.Schema)))
+		problems = append(problems, fmt.Errorf("schema of %d bytes: PostgreSQL allows at most 63", len(c.Schema)))
 	}
 	if c.Limit == 0 {
 		c.Limit = 15 * time.Second
@@ -71,19 +70,19 @@ func (c Config) complete() (Config, error) {
 	return c, errors.Join(problems...)
 }
 
-// Store is a database as a runtime uses it. It is safe for concurrent use.
+// Store implements store.Store. It is safe for concurrent use.
 type Store struct {
 	cfg   Config
 	pool  *pgxpool.Pool
 	own   bool // the pool is the store's, to be closed with it
 	texts []string
-	// guestTexts are the same for transactions of the application: as statements of their own, since a plan made under
-	// the application's settings must not be met under ours.
-	guestTexts []string
+	// appTexts are the statements for application transactions. They differ from texts by a comment, so that a plan made under the
+	// application's settings is not reused under the store's.
+	appTexts []string
 
 	silence  time.Duration // see watch
-	database string        // what its schema was named at random when it was installed
-	proxied  bool          // there is a proxy before the server
+	database string        // random id, assigned when the schema was installed
+	proxied  bool          // there is a proxy in front of the server
 	warnings []error
 
 	closed     atomic.Bool
@@ -114,7 +113,7 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 	}
 	pc, err := pgxpool.ParseConfig(dsn)
 	if err != nil {
-		return nil, fmt.Errorf("open PostgreSQL: %w", &store.InvalidDSN{Dialect: "postgres", Reason: unreadable(err)})
+		return nil, fmt.Errorf("open PostgreSQL: %w", &store.InvalidDSN{Dialect: "postgres", Reason: dsnProblem(err)})
 	}
 	var pool *pgxpool.Pool
 	failover(pc, func() { pool.Reset() })
@@ -131,19 +130,19 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 	return s, nil
 }
 
-// unreadable says why pgx does not read a DSN, in no words of that DSN.
-func unreadable(err error) string {
+// dsnProblem describes why pgx cannot parse a DSN, without quoting the DSN.
+func dsnProblem(err error) string {
 	if file, ok := errors.AsType[*fs.PathError](err); ok {
 		return "a file that it names cannot be read: " + file.Err.Error()
 	}
 	return "it is neither a URL nor keywords and values that pgxpool.ParseConfig reads; in a URL, characters such as : / ? # @ % of a user or password are written as %XX"
 }
 
-// New opens a store on the pool of an application. The pool keeps its settings, in whichever execution mode of pgx, and
-// stays open when the store is closed. While the application has all of its connections in use, the store writes over
-// one of its own, made then, so that handlers which wait for the pool do not cost leases. The error is a *Pooler where the pool's mode cannot work with a proxy before the
-// server, a *ServerTooOld below 14, a *ForeignSchema where something else has the tables, and wraps
-// store.ErrSchemaTooNew for those of a newer build. The caller closes the store, and after it the pool.
+// New opens a store on the pool of an application. The pool keeps its settings, in whichever execution mode of pgx, and stays
+// open when the store is closed. While the application has all of its connections in use, the store opens an extra connection
+// for its writes, so that leases do not expire while handlers wait for the pool. The error is a *Pooler if the pool's mode
+// cannot work through a proxy, a *ServerTooOld below version 14, and a *ForeignSchema if the tables belong to another program.
+// It wraps store.ErrSchemaTooNew if a newer build installed them. The caller closes the store, and after it the pool.
 func New(ctx context.Context, pool *pgxpool.Pool, cfg Config) (*Store, error) {
 	cfg, err := cfg.complete()
 	if err != nil {
@@ -151,33 +150,33 @@ func New(ctx context.Context, pool *pgxpool.Pool, cfg Config) (*Store, error) {
 	}
 	s := &Store{cfg: cfg, pool: pool, silence: silenceLimit}
 	s.gatherer = bus.NewGatherer(cfg.Logger, s.notify)
-	if err := s.examine(ctx); err != nil {
+	if err := s.checkServer(ctx); err != nil {
 		return nil, translate("open PostgreSQL", err)
 	}
-	s.texts = place(s.cfg.Schema, s.cfg.Prefix)
+	s.texts = qualifyAll(s.cfg.Schema, s.cfg.Prefix)
 	for _, text := range s.texts {
-		s.guestTexts = append(s.guestTexts, text+"-- in a transaction of the application\n")
+		s.appTexts = append(s.appTexts, text+"-- in a transaction of the application\n")
 	}
 	if err := s.migrate(ctx); err != nil {
 		return nil, translate("install the schema", err)
 	}
 	for _, w := range s.warnings {
-		s.cfg.Logger.Warn("the database is weaker than it should be", "warning", w)
+		s.cfg.Logger.Warn("the database's settings weaken durability", "warning", w)
 	}
 	return s, nil
 }
 
-const examination = `SELECT current_setting('server_version_num'), coalesce(current_schema(), ''), pg_backend_pid(),
+const serverInfo = `SELECT current_setting('server_version_num'), coalesce(current_schema(), ''), pg_backend_pid(),
 	current_setting('synchronous_commit'), current_setting('fsync')`
 
-// examine asks the server what it is.
-func (s *Store) examine(ctx context.Context) error {
-	return s.with(ctx, false, func(ctx context.Context, c *pgxpool.Conn) error {
+// checkServer checks the server's version and durability settings, detects a proxy, and sets the default schema.
+func (s *Store) checkServer(ctx context.Context) error {
+	return s.withConn(ctx, false, func(ctx context.Context, c *pgxpool.Conn) error {
 		mode := c.Conn().Config().DefaultQueryExecMode
 		var number, schema, commit, fsync string
 		var pid uint32
-		// This one statement is not prepared: it has to work before the mode is known to.
-		err := c.QueryRow(ctx, examination, pgx.QueryExecModeExec).Scan(&number, &schema, &pid, &commit, &fsync)
+		// This one statement is not prepared: it has to work even if the execution mode does not.
+		err := c.QueryRow(ctx, serverInfo, pgx.QueryExecModeExec).Scan(&number, &schema, &pid, &commit, &fsync)
 		if err != nil {
 			return err
 		}
@@ -203,8 +202,7 @@ func (s *Store) examine(ctx context.Context) error {
 	})
 }
 
-// Close waits for hints that are on their way and closes the pool, if Open made it. Later verbs fail. A second Close does
-// nothing.
+// Close waits for hints that are on their way and closes the pool, if Open made it. Later calls fail. A second Close does nothing.
 func (s *Store) Close() error {
 	if s.closed.Swap(true) {
 		return nil
@@ -218,17 +216,17 @@ func (s *Store) Close() error {
 	return nil
 }
 
-// Dialect is "postgres".
+// Dialect returns "postgres".
 func (s *Store) Dialect() string { return "postgres" }
 
-// Now is the database's clock.
+// Now returns the database's time.
 func (s *Store) Now(ctx context.Context) (time.Time, error) {
 	var now int64
 	err := s.read(ctx, "read the clock", func(p *pipe) { p.clock(&now) })
 	return mailbox.Time(now), err
 }
 
-// Offset moves the clock as this store sees it: tests only.
+// Offset moves the clock as this store sees it. It is for tests only.
 func (s *Store) Offset(d time.Duration) {
 	if by := d.Microseconds(); s.offset.Swap(by) != by {
 		s.memory.forgetClock()
@@ -240,5 +238,5 @@ func (s *Store) Stats() store.Stats {
 	return store.Stats{Statements: s.statements.Load(), Commits: s.commits.Load()}
 }
 
-// Changes is -1: others are heard of by Listen.
+// Changes returns -1, because Listen reports the commits of other processes.
 func (s *Store) Changes(context.Context) (int64, error) { return -1, nil }

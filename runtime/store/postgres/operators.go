@@ -17,10 +17,10 @@ var (
 	remindersOfType = declare("RemindersOfType")
 )
 
-// Warnings are what was found weaker than it should be when the store was opened: a *WeakCommit each.
+// Warnings returns a *WeakCommit for each setting that weakened durability when the store was opened.
 func (s *Store) Warnings() []error { return s.warnings }
 
-// SharedPool is how many connections the pool that New was given may have; zero where Open made it.
+// SharedPool returns the maximum size of the pool that was passed to New, or zero if Open created the pool.
 func (s *Store) SharedPool() int {
 	if s.own {
 		return 0
@@ -28,7 +28,7 @@ func (s *Store) SharedPool() int {
 	return int(s.pool.Config().MaxConns)
 }
 
-// Count says how much of each kind waits, each number up to limit.
+// Count counts the waiting work of each kind, up to limit each.
 func (s *Store) Count(ctx context.Context, limit int) (c store.Counts, err error) {
 	err = s.read(ctx, "count what waits", func(p *pipe) {
 		p.query(countsRead, func(rows pgx.Rows) error {
@@ -61,7 +61,7 @@ func (s *Store) OldestEffects(ctx context.Context, after string, limit int) (lis
 	return list, err
 }
 
-// Reminders lists what is scheduled, in the order in which it is tried.
+// Reminders lists reminders in the order in which they are tried.
 func (s *Store) Reminders(ctx context.Context, page store.ReminderPage) (list []store.Scheduled, err error) {
 	nextBy, dueBy := page.Latest()
 	after := &page.After

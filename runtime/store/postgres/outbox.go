@@ -110,7 +110,7 @@ func (w *work) saveDelivery(d *mailbox.Delivery) {
 	}
 }
 
-// FireReminders enqueues due occurrences, each with its reminder's advance.
+// FireReminders enqueues due occurrences and advances their reminders.
 func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	var f *mailbox.Firing
 	err := s.transactRows(ctx, "fire reminders", func(w *work, oneByOne bool) error {
@@ -181,7 +181,7 @@ func (w *work) advanceReminders(due []*mailbox.Occurrence) {
 	}
 }
 
-// TakeBroadcasts takes over rows whose process did not hand them on within age.
+// TakeBroadcasts takes over broadcasts that their process did not deliver within age.
 func (s *Store) TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) (taken []store.Broadcast, err error) {
 	err = s.single(ctx, "take over broadcasts", func(p *pipe) {
 		taken = nil

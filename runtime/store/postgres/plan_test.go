@@ -97,7 +97,7 @@ var sorts = []string{"PartitionBacklogs", "FailedEffectsCount",
 func TestPlans(t *testing.T) {
 	for _, statistics := range []string{"missing", "fresh"} {
 		t.Run(statistics, func(t *testing.T) {
-			o := openNew(t, lax)
+			o := openNew(t, asyncCommit)
 			list := warmActors(t, o, 200)
 			flush := flusher(t, o)
 			for range 5 {
@@ -105,7 +105,7 @@ func TestPlans(t *testing.T) {
 			}
 			f := &store.Flush{}
 			for i := range 200 {
-				f.Enqueues = append(f.Enqueues, tell(fmt.Sprint(i)))
+				f.Enqueues = append(f.Enqueues, messageTo(fmt.Sprint(i)))
 			}
 			flush(f)
 			c := session(t)
@@ -148,7 +148,7 @@ func examine(t *testing.T, name string, steps []string) {
 	}
 }
 
-// reads says whether a step reads an index by a condition on these columns.
+// reads reports whether a step reads an index by a condition on these columns.
 func reads(step, index, columns string) bool {
 	if !strings.Contains(step, " "+index+" ") && !strings.HasSuffix(strings.Split(step, "  (cost")[0], " "+index) {
 		return false
@@ -162,7 +162,7 @@ func reads(step, index, columns string) bool {
 	return true
 }
 
-// plan is what the server would do, a step a scan with its condition; nothing where the statement has no plan.
+// plan returns the steps of a statement's plan, each with its index condition, or nil if the statement has no plan.
 func plan(t *testing.T, c *pgx.Conn, text string) (steps []string) {
 	t.Helper()
 	mustExec(t, c, "SAVEPOINT plan")

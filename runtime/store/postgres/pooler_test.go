@@ -21,8 +21,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
-// pooled is the DSN of a PgBouncer of the test's own, which changes the server connection between transactions. The
-// test is skipped where there is none, unless LOCKSTEP_TEST_REQUIRE_PGBOUNCER is 1.
+// pooled starts a PgBouncer and returns its DSN. The proxy changes the server connection between transactions. The test is
+// skipped if PgBouncer is not installed, unless LOCKSTEP_TEST_REQUIRE_PGBOUNCER is 1.
 func pooled(t *testing.T) string {
 	t.Helper()
 	direct, err := pgx.ParseConfig(dsn(t))
@@ -62,7 +62,7 @@ ignore_startup_parameters = extra_float_digits,options
 		t.Fatal(err)
 	}
 	args := []string{config}
-	if os.Getuid() == 0 { // which it refuses to be
+	if os.Getuid() == 0 { // PgBouncer refuses to run as root
 		args = []string{"-u", "nobody", config}
 	}
 	var log bytes.Buffer
@@ -102,9 +102,9 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// D35: behind a proxy that changes the server connection between transactions the suite passes where nothing is kept on
-// a connection; a mode that keeps something is refused with the setting to change.
-func TestBehindATransactionPooler(t *testing.T) {
+// D35: behind a proxy that changes the server connection between transactions the suite passes in modes that keep nothing on a
+// connection; a mode that keeps something is refused with the setting to change.
+func TestStoreWorksBehindATransactionPooler(t *testing.T) {
 	proxy := pooled(t)
 	t.Run("cache_statement", func(t *testing.T) {
 		_, err := postgres.Open(t.Context(), proxy, postgres.Config{Schema: newSchema()})
@@ -118,11 +118,11 @@ func TestBehindATransactionPooler(t *testing.T) {
 	})
 	t.Run("listen", func(t *testing.T) { // notifications would go to whichever client has the server connection
 		o := open(t, proxy+" default_query_exec_mode=exec", postgres.Config{Schema: newSchema()})
-		ear := bustest.Start(t, o.Store)
-		other := open(t, dsn(t, lax), o.cfg)
+		listener := bustest.Start(t, o.Store)
+		other := open(t, dsn(t, asyncCommit), o.cfg)
 		other.Publish("other", bus.Hint{Kind: bus.Sends})
 		time.Sleep(200 * time.Millisecond)
-		if n := ear.Missed() + ear.Packets(); n != 0 {
+		if n := listener.Missed() + listener.Packets(); n != 0 {
 			t.Errorf("woken %d times through the proxy: is there one?", n)
 		}
 	})

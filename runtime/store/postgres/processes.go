@@ -34,8 +34,7 @@ const (
 	leaveRetry = 20 * time.Millisecond
 )
 
-// Register writes the process's row. That it lives is told by its beat alone: no session of a pooled connection lasts
-// as long as the process.
+// Register writes the process's row. Only its heartbeat shows that it is alive, because no pooled session lasts as long as the process.
 func (s *Store) Register(ctx context.Context, p store.Process) error {
 	state := p.State
 	if state == "" {
@@ -50,7 +49,7 @@ func (s *Store) Register(ctx context.Context, p store.Process) error {
 	}, func() bool { return true })
 }
 
-// Beat renews the row.
+// Beat records a heartbeat of the process.
 func (s *Store) Beat(ctx context.Context, id, state string) (store.Outcome, error) {
 	n := 0
 	err := s.single(ctx, "beat of process "+id, func(p *pipe) {
@@ -145,10 +144,10 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 	return rec, err
 }
 
-// releaseWork releases, in bounded transactions, what a process owns, and marks the process stopped. Each transaction locks the process's
-// row and checks again that its beat is older than stale. If stale is nil, the process shuts down, and its beat does not matter. Actors
-// that other transactions have locked are tried again for a moment. It returns how many were left. A process that shuts down is marked
-// stopped nevertheless. For a dead one, the next recovery goes on.
+// releaseWork releases, in bounded transactions, what a process owns, and marks the process stopped. Each transaction locks the
+// process's row and checks again that its beat is older than stale. If stale is nil, the process shuts down, and its beat does
+// not matter. Actors that other transactions have locked are tried again for a moment. It returns how many were left. A process
+// that shuts down is marked stopped nevertheless. For a dead one, the next recovery continues.
 func (s *Store) releaseWork(ctx context.Context, id string, stale *time.Duration, rec *store.Recovered) (left int, err error) {
 	const tries = 10
 	for try := 1; try <= tries; {
@@ -235,13 +234,13 @@ func (w *work) releaseClaims(shutdown, oneByOne bool, rec *store.Recovered, whic
 		return false, err
 	}
 	release := func(w *work, ids ...string) error {
-		w.lock(lockSkip, ids, nil) // they are ours by now
+		w.lock(lockSkip, ids, nil) // this transaction has locked them already
 		w.loadHeads(ids)
 		if err := w.sync(); err != nil {
 			return err
 		}
 		for _, id := range ids {
-			if i := w.Instance(id); i != nil && (which != expiredClaims || i.LeaseUntil <= w.Now) { // otherwise it was renewed before it was ours
+			if i := w.Instance(id); i != nil && (which != expiredClaims || i.LeaseUntil <= w.Now) { // otherwise it was renewed before it was locked
 				if err := w.ReleaseOwned(i, shutdown, rec); err != nil {
 					return err
 				}

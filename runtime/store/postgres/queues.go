@@ -76,7 +76,7 @@ func (w *work) lockQueue(c *queue.Claim) (locked bool, err error) {
 	return locked, w.sync()
 }
 
-// readQueue reads what the claim decides by.
+// readQueue reads the effects and limits that the claim needs.
 func (w *work) readQueue(c *queue.Claim) error {
 	w.query(queueDue, func(rows pgx.Rows) error {
 		var e queue.Waiting
@@ -108,7 +108,7 @@ func (s *Store) StopPartition(ctx context.Context, name, partition string, d tim
 	}, func() bool { return true })
 }
 
-// ForgetLimits deletes what limits nothing any more.
+// ForgetLimits deletes queue limit rows that no longer have an effect.
 func (s *Store) ForgetLimits(ctx context.Context, limit int) (n int, err error) {
 	err = s.single(ctx, "forget limits of queues", func(p *pipe) {
 		p.counted(queueLimitsForget, &n, s.offset.Load(), limit)

@@ -16,7 +16,7 @@ var (
 	snapshotsRead = declare("Snapshots")
 	stampsRead    = declare("Stamps")
 	messageByID   = declare("MessageByID")
-	alarmsRead    = declare("RemindersOf")
+	remindersOf   = declare("RemindersOf")
 	dueRead       = declare("Due")
 
 	oldestTransaction = declare("OldestTransaction")
@@ -117,23 +117,23 @@ func (s *Store) OldestTransaction(ctx context.Context) (who string, open time.Du
 }
 
 // RemindersOf reads an instance's reminders.
-func (s *Store) RemindersOf(ctx context.Context, instance string) (alarms []actors.Reminder, err error) {
+func (s *Store) RemindersOf(ctx context.Context, instance string) (reminders []actors.Reminder, err error) {
 	err = s.read(ctx, "read the schedule of instance "+instance, func(p *pipe) {
-		p.query(alarmsRead, func(rows pgx.Rows) error {
+		p.query(remindersOf, func(rows pgx.Rows) error {
 			var a actors.Reminder
 			var next, interval int64
 			if err := rows.Scan(&a.Operation, &a.Key, &next, &interval, &a.Calendar, (*string)(&a.CatchUp)); err != nil {
 				return err
 			}
 			a.Next, a.Interval = mailbox.Time(next), time.Duration(interval)*time.Microsecond
-			alarms = append(alarms, a)
+			reminders = append(reminders, a)
 			return nil
 		}, instance)
 	})
-	return alarms, err
+	return reminders, err
 }
 
-// Due says when the earliest work can be taken.
+// Due returns when the earliest work of each kind is due.
 func (s *Store) Due(ctx context.Context, types, effects []string) (d store.Due, err error) {
 	err = s.read(ctx, "look for due work", func(p *pipe) {
 		p.query(dueRead, func(rows pgx.Rows) error {
@@ -148,7 +148,7 @@ func (s *Store) Due(ctx context.Context, types, effects []string) (d store.Due, 
 	return d, err
 }
 
-// list is texts as a parameter: no texts are an empty array, not null.
+// list returns texts as a parameter. A nil slice becomes an empty array instead of null.
 func list(texts []string) []string {
 	if texts == nil {
 		return []string{}

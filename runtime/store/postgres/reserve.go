@@ -8,8 +8,8 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
-// poolPatience is how long a write waits for a pool that the application uses up, before it takes the reserve.
-const poolPatience = 100 * time.Millisecond
+// poolWait is how long a write waits for a pool that the application uses up, before it takes the reserve.
+const poolWait = 100 * time.Millisecond
 
 // reserve is a small pool beside the main one, with the same settings. The store has two. One connection renews leases and records
 // turns while handlers have every connection of an application's pool. The other reserve serves live queries.
@@ -47,12 +47,12 @@ func (r *reserve) close() {
 	}
 }
 
-// acquire lends a connection of the pool, or to a write that finds the application's pool used up, the reserve.
+// acquire returns a connection of the pool. If the application's pool is exhausted, a write gets the reserve connection.
 func (s *Store) acquire(ctx context.Context, writes bool) (*pgxpool.Conn, error) {
 	if s.own || !writes {
 		return s.pool.Acquire(ctx)
 	}
-	brief, stop := context.WithTimeout(ctx, poolPatience)
+	brief, stop := context.WithTimeout(ctx, poolWait)
 	c, err := s.pool.Acquire(brief)
 	stop()
 	if err == nil || ctx.Err() != nil || brief.Err() == nil {

@@ -54,7 +54,7 @@ func (s *Store) ForgetEffects(ctx context.Context, age time.Duration, limit int)
 	return forgotten, err
 }
 
-// instanceInto is where the statements that read instances put their rows.
+// instanceInto empties list and returns a function that appends each instance row to it.
 func instanceInto(list *[]store.Instance) func(pgx.Rows) error {
 	*list = nil
 	return func(rows pgx.Rows) error {
@@ -87,8 +87,7 @@ func (s *Store) States(ctx context.Context, typ string, ids []string) (found []s
 	return found, err
 }
 
-// Expire destroys those incarnations that are quiet and were not used for that long. Those that somebody is at work with
-// are not.
+// Expire destroys those incarnations that are quiet and were not used for that long. It skips those that another transaction has locked.
 func (s *Store) Expire(ctx context.Context, instances []string, age time.Duration) (expired []store.Instance, err error) {
 	err = s.transact(ctx, "expire actors", lockTimeout, func(w *work) error {
 		expired = nil

@@ -20,7 +20,7 @@ var (
 	terminateEffects = declare("TerminateEffects")
 )
 
-// saveRuns gathers the writing of runs that began or ended, and of the effects that they no longer need.
+// saveRuns queues the writes for runs that began or ended, and of the effects that they no longer need.
 func (w *work) saveRuns(c *mailbox.Changes) {
 	if list := c.Runs; len(list) > 0 {
 		type row = mailbox.RunRow

@@ -23,7 +23,7 @@ import (
 // G5, G20: calls to the same actors from two processes, while an application's transactions enqueue to them too, each
 // get a result of their own, and the actors end with all of them.
 func TestTwoProcessesShareActors(t *testing.T) {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	cfg := runtime.Config{Poll: 20 * time.Millisecond, PassMessages: 3}
 	processes := []*runtime.Runtime{running(t, o.Store, cfg), running(t, open(t, o.dsn, o.cfg).Store, cfg)}
 	const actorCount, callerCount, asks, tells = 3, 8, 15, 10
@@ -51,7 +51,7 @@ func TestTwoProcessesShareActors(t *testing.T) {
 			}
 		})
 	}
-	p := pool(t, dsn(t, lax))
+	p := pool(t, dsn(t, asyncCommit))
 	wg.Go(func() {
 		for i := range tells {
 			tx, err := p.Begin(t.Context())
@@ -94,7 +94,7 @@ func TestIdleProcessAsksLittle(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it watches an idle process for a while")
 	}
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	rt := running(t, o.Store, runtime.Config{})
 	if _, err := bump.Ask(t.Context(), rt, tallies.Ref("a"), 1); err != nil {
 		t.Fatal(err)
@@ -138,7 +138,7 @@ func TestSingleOwnerIsSilentWhenIdle(t *testing.T) {
 	if p.Bytes() == 0 {
 		t.Fatal("nothing went through the proxy")
 	}
-	_, err = runtime.Open(t.Context(), open(t, dsn(t, lax), o.cfg).Store, runtime.Config{Types: []actors.AnyType{tallies}})
+	_, err = runtime.Open(t.Context(), open(t, dsn(t, asyncCommit), o.cfg).Store, runtime.Config{Types: []actors.AnyType{tallies}})
 	if e, ok := errors.AsType[*runtime.NotAlone](err); !ok || !e.Owner {
 		t.Errorf("a second process was refused with %v", err)
 	}
@@ -151,7 +151,7 @@ func TestSingleOwnerIsSilentWhenIdle(t *testing.T) {
 // D15: a pool of the application's that handlers could use up is reported when a runtime opens, though the store has a
 // connection beside it for what must not wait; a pool of the store's own is not.
 func TestD15_SmallPoolIsReported(t *testing.T) {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	p := pool(t, o.dsn)
 	borrowed, err := postgres.New(t.Context(), p, o.cfg)
 	if err != nil {
@@ -168,7 +168,7 @@ func TestD15_SmallPoolIsReported(t *testing.T) {
 		}
 		rt.Close()
 		want := (&runtime.SmallPool{Connections: int(p.Config().MaxConns), Handlers: 256}).Error()
-		if told := strings.Contains(log.String(), want); told != small {
+		if logged := strings.Contains(log.String(), want); logged != small {
 			t.Errorf("small is %v, and logged is %q", small, log.String())
 		}
 	}

@@ -17,7 +17,7 @@ import (
 const (
 	// silenceLimit is how long an answer may take before the store asks the server whether it is working on it.
 	silenceLimit = 2 * time.Second
-	// connectLimit bounds the connecting to one host, where the DSN names no connect_timeout.
+	// connectLimit bounds connecting to one host, if the DSN names no connect_timeout.
 	connectLimit = 3 * time.Second
 )
 
@@ -40,7 +40,7 @@ func (s *Store) watch(ctx context.Context, c *pgx.Conn) (stop func()) {
 // has not got the request, or c has not got the answer. Then other connections that were made before may be dead too.
 func (s *Store) examineSilence(ctx context.Context, c *pgconn.PgConn) {
 	for idle := 0; idle < 2; {
-		if s.works(ctx, c.PID()) {
+		if s.isExecuting(ctx, c.PID()) {
 			idle = 0
 			sleep(ctx, s.silence)
 		} else {
@@ -56,9 +56,9 @@ func (s *Store) examineSilence(ctx context.Context, c *pgconn.PgConn) {
 	s.pool.Reset()
 }
 
-// works reports whether the server is executing something for the connection of that number. While no server answers,
-// it reports true.
-func (s *Store) works(ctx context.Context, pid uint32) bool {
+// isExecuting reports whether the server is executing something for the connection of that number. While no server answers, it
+// reports true.
+func (s *Store) isExecuting(ctx context.Context, pid uint32) bool {
 	ctx, cancel := context.WithTimeout(ctx, silenceLimit)
 	defer cancel()
 	cfg := s.pool.Config().ConnConfig.Copy()
@@ -104,7 +104,7 @@ func failover(cfg *pgxpool.Config, reset func()) {
 			return false
 		}
 		if limited.Err() != nil {
-			p.Conn.PgConn().Conn().Close() // or the pool would say goodbye to the server for 15 s
+			p.Conn.PgConn().Conn().Close() // otherwise the pool waits 15 s for a graceful close
 			reset()
 		}
 		return true // the pool finds it closed and takes another one

@@ -17,13 +17,13 @@ import (
 // After a failover in which the old server did not close its connections, they are replaced long before Config.Limit.
 func TestSilentConnectionsAreReplaced(t *testing.T) {
 	h := newBlackhole(t)
-	o := open(t, h.dsn(t, lax, "pool_ping_timeout=200ms"), postgres.Config{Schema: newSchema(), NoNotify: true, Limit: time.Hour})
+	o := open(t, h.dsn(t, asyncCommit, "pool_ping_timeout=200ms"), postgres.Config{Schema: newSchema(), NoNotify: true, Limit: time.Hour})
 	o.SuspectAfter(200 * time.Millisecond)
 	for _, idle := range []time.Duration{0, 1100 * time.Millisecond} { // a connection that was idle for a second is tried first
-		flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{tell("a")}})
+		flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}})
 		h.lose()
 		time.Sleep(idle)
-		e, done := tell("b"), make(chan struct{})
+		e, done := messageTo("b"), make(chan struct{})
 		go func() {
 			defer close(done)
 			for o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{e}}) != nil { // as the runtime does
@@ -43,10 +43,10 @@ func TestSilentConnectionsAreReplaced(t *testing.T) {
 
 // A statement that the server is working on is not taken for a silent one, however long it takes.
 func TestSlowStatementsAreWaitedFor(t *testing.T) {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	o.SuspectAfter(50 * time.Millisecond)
-	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{tell("a")}})
-	release := holding(t, o, tellInstance(t, o, "a"))
+	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}})
+	release := holding(t, o, createInstance(t, o, "a"))
 	ended := make(chan error, 1)
 	go func() {
 		_, err := o.Destroy(t.Context(), store.Key{Type: "cart", ID: "a"})
@@ -59,9 +59,9 @@ func TestSlowStatementsAreWaitedFor(t *testing.T) {
 	}
 }
 
-func tellInstance(t *testing.T, o opened, actor string) string {
+func createInstance(t *testing.T, o opened, actor string) string {
 	t.Helper()
-	e := tell(actor)
+	e := messageTo(actor)
 	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{e}})
 	return e.Message.Instance
 }
@@ -109,7 +109,7 @@ func standby(t *testing.T, to string) (port int) {
 // If a DSN names several hosts, the store uses the one that accepts writes, wherever it is in the list.
 func TestOpenPassesOverAStandby(t *testing.T) {
 	h := newBlackhole(t)
-	several := strings.NewReplacer("host=127.0.0.1", "host=127.0.0.1,127.0.0.1", "port=", fmt.Sprintf("port=%d,", standby(t, h.to))).Replace(h.dsn(t, lax))
+	several := strings.NewReplacer("host=127.0.0.1", "host=127.0.0.1,127.0.0.1", "port=", fmt.Sprintf("port=%d,", standby(t, h.to))).Replace(h.dsn(t, asyncCommit))
 	o := open(t, several, postgres.Config{Schema: newSchema()})
-	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{tell("a")}})
+	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}})
 }

@@ -63,12 +63,12 @@ var hot = []struct {
 
 // D31: at a million messages with LOCKSTEP_TEST_FULL=1, else at thirty thousand: with statistics missing and fresh, a
 // hot statement reads by its index, sorts nothing under a lock, and looks at a number of pages that does not grow.
-func TestD31_PlansAtSize(t *testing.T) {
+func TestD31_PlansStayCheapOnLargeTables(t *testing.T) {
 	size := 30_000
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		size = 1_000_000
 	}
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	c := session(t)
 	mustExec(t, c, "SET synchronous_commit = off")
 	for _, text := range filling {
@@ -93,7 +93,7 @@ func TestD31_PlansAtSize(t *testing.T) {
 	}
 }
 
-// measured runs a statement, takes back what it did, and says what it looked at and how long it took, in ms.
+// measured runs a statement, rolls it back, and returns how many pages it read and how long it took, in ms.
 func measured(t *testing.T, c *pgx.Conn, name, text, args string) (pages int, took float64) {
 	t.Helper()
 	mustExec(t, c, "SAVEPOINT measured")

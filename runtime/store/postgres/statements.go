@@ -37,16 +37,16 @@ func declare(name string) statement {
 	return statement(len(texts) - 1)
 }
 
-// placed puts schema and table prefix into a text.
-func placed(text, schema, prefix string) string {
+// qualify puts schema and table prefix into a text.
+func qualify(text, schema, prefix string) string {
 	return strings.NewReplacer(tablePrefix, pgx.Identifier{schema}.Sanitize()+"."+prefix, namePrefix, prefix).Replace(text)
 }
 
-// place returns all texts for one store.
-func place(schema, prefix string) []string {
+// qualifyAll returns all texts for one store.
+func qualifyAll(schema, prefix string) []string {
 	out := make([]string, len(texts))
 	for i, text := range texts {
-		out[i] = placed(text, schema, prefix)
+		out[i] = qualify(text, schema, prefix)
 	}
 	return out
 }

@@ -80,7 +80,7 @@ func makeDatabase(dsn string) (drop func(), err error) {
 	}, nil
 }
 
-// dsn is the test's database with options, or the test is skipped.
+// dsn returns the DSN of the test database with options. It skips the test if there is no server.
 func dsn(t testing.TB, options ...string) string {
 	t.Helper()
 	if server.missing != nil {
@@ -91,11 +91,11 @@ func dsn(t testing.TB, options ...string) string {
 
 var schemas atomic.Int64
 
-// newSchema is the name of a schema that the test has for itself.
+// newSchema returns an unused schema name.
 func newSchema() string { return fmt.Sprintf("test_%d", schemas.Add(1)) }
 
-// lax does not wait for the disk: what a power cut would take away is none of the suite's business.
-const lax = "options='-c synchronous_commit=off'"
+// asyncCommit keeps commits from waiting for the disk. The suite does not test power cuts.
+const asyncCommit = "options='-c synchronous_commit=off'"
 
 // opened is a store that opens again like another process.
 type opened struct {
@@ -110,7 +110,7 @@ func (o opened) Again(t *testing.T) store.Store { return open(t, o.dsn, o.cfg) }
 func open(t testing.TB, dsn string, cfg postgres.Config) opened {
 	t.Helper()
 	cfg.WriteLimit = cmp.Or(cfg.WriteLimit, time.Second)
-	cfg.Limit = cmp.Or(cfg.Limit, time.Minute) // a machine may be busy, and what happens then is for tests of the limit
+	cfg.Limit = cmp.Or(cfg.Limit, time.Minute) // generous for busy machines; tests of the limit set their own
 	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.DiscardHandler))
 	s, err := postgres.Open(t.Context(), dsn, cfg)
 	if err != nil {
@@ -147,12 +147,12 @@ func pool(t testing.TB, dsn string) *pgxpool.Pool {
 }
 
 func TestStore(t *testing.T) {
-	storetest.Run(t, func(t *testing.T) store.Store { return openEmptied(t, lax) })
+	storetest.Run(t, func(t *testing.T) store.Store { return openEmptied(t, asyncCommit) })
 }
 
-// D47: see storetest.LateRows.
+// Rows that commit late are found (D47). See storetest.LateRows.
 func TestD47_LateRowsAreFound(t *testing.T) {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	c, err := pgx.Connect(t.Context(), o.dsn)
 	if err != nil {
 		t.Fatal(err)
@@ -164,9 +164,9 @@ func TestD47_LateRowsAreFound(t *testing.T) {
 	})
 }
 
-// R31: see storetest.UnreadableRow.
-func TestR31_UnreadableRowHoldsNobodyUp(t *testing.T) {
-	o := openNew(t, lax)
+// An unreadable row blocks no other row (R31). See storetest.UnreadableRow.
+func TestR31_UnreadableRowDelaysNoOther(t *testing.T) {
+	o := openNew(t, asyncCommit)
 	storetest.UnreadableRow(t, o, o.cfg.Schema+".lockstep_", func(statement string) error {
 		o.Unlearn() // the store remembers its own broadcasts and would not read the damaged row
 		_, err := session(t).Exec(t.Context(), statement)
@@ -176,7 +176,7 @@ func TestR31_UnreadableRowHoldsNobodyUp(t *testing.T) {
 
 // See storetest.RefusedRow.
 func TestRefusedRowDelaysNoOther(t *testing.T) {
-	o := openNew(t, lax)
+	o := openNew(t, asyncCommit)
 	storetest.RefusedRow(t, o, o.cfg.Schema+".lockstep_", func(statement string) error {
 		_, err := session(t).Exec(t.Context(), statement)
 		return err

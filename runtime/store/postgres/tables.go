@@ -31,7 +31,7 @@ func (s *Store) Counters(ctx context.Context, names []string) (counters store.Co
 	return counters, err
 }
 
-// counters gathers the reading of counters.
+// counters queues a read of counters.
 func (p *pipe) counters(names []string, into *store.Counters) {
 	into.Sums = map[string]int64{}
 	p.query(countersRead, func(rows pgx.Rows) error {
@@ -65,7 +65,7 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 		return result, translate("begin to read rows", err)
 	}
 	defer tx.Rollback(ctx) // if it fails, the pool closes the connection
-	p := &pipe{to: tx, ctx: ctx, store: s, guest: true}
+	p := &pipe{to: tx, ctx: ctx, store: s, inAppTx: true}
 	p.counters(r.Counters, &result.Counters)
 	if err := p.sync(); err != nil {
 		return store.RowsResult{}, translate("read change counters", err)
@@ -79,7 +79,7 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 		return result, err
 	}
 	s.statements.Add(1)
-	err = s.ask(ctx, tx, lockedTables, []any{r.Counters, s.cfg.Schema, s.cfg.Prefix}, &result.Tables)
+	err = s.queryRow(ctx, tx, lockedTables, []any{r.Counters, s.cfg.Schema, s.cfg.Prefix}, &result.Tables)
 	return result, translate("find the tables that were read", err)
 }
 
@@ -125,7 +125,7 @@ func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) erro
 	if err := (store.Table{Name: name}).Validate(); err != nil {
 		return err
 	}
-	w := newWork(&pipe{to: t.tx, ctx: ctx, store: s, guest: true})
+	w := newWork(&pipe{to: t.tx, ctx: ctx, store: s, inAppTx: true})
 	err := w.tryPart(func(w *work) error {
 		database := ""
 		w.query(databaseRead, func(rows pgx.Rows) error { return rows.Scan(&database) })

@@ -42,12 +42,12 @@ func applicationOf(t testing.TB, o opened) storetest.Application {
 	}}
 }
 
-func TestTables(t *testing.T) { storetest.Tables(t, withTables(t, lax)) }
+func TestTables(t *testing.T) { storetest.Tables(t, withTables(t, asyncCommit)) }
 
 func BenchmarkTriggers(b *testing.B) { storetest.BenchmarkTriggers(b, withTables(b)) }
 
 func TestQ1_StatementsOfPostgreSQLAreCounted(t *testing.T) {
-	s := storetest.NewSchema(t, withTables(t, lax))
+	s := storetest.NewSchema(t, withTables(t, asyncCommit))
 	p := pool(t, s.Store.(opened).dsn)
 	var hasMerge bool
 	if err := s.DB.QueryRow("SELECT current_setting('server_version_num')::int >= 150000").Scan(&hasMerge); err != nil {
@@ -71,7 +71,7 @@ func TestQ1_StatementsOfPostgreSQLAreCounted(t *testing.T) {
 }
 
 func TestQ14_DisabledTriggerIsMissingAndReplicaSessionsNeedEnableAlways(t *testing.T) {
-	s := storetest.NewSchema(t, withTables(t, lax))
+	s := storetest.NewSchema(t, withTables(t, asyncCommit))
 	s.Install(orders)
 	s.Exec("ALTER TABLE orders DISABLE TRIGGER USER")
 	s.Missing(1, orders)
@@ -84,7 +84,7 @@ func TestQ14_DisabledTriggerIsMissingAndReplicaSessionsNeedEnableAlways(t *testi
 }
 
 func TestQ1_PartitionsInAnotherSchemaAreCounted(t *testing.T) {
-	s := storetest.NewSchema(t, withTables(t, lax))
+	s := storetest.NewSchema(t, withTables(t, asyncCommit))
 	s.Exec("CREATE SCHEMA sales", "CREATE TABLE sales.visits (year int) PARTITION BY LIST (year)")
 	defer s.Exec("DROP SCHEMA sales CASCADE")
 	visits, old := store.Table{Name: "sales.visits"}, store.Table{Name: "old"}
@@ -104,7 +104,7 @@ func TestQ1_PartitionsInAnotherSchemaAreCounted(t *testing.T) {
 }
 
 func TestQ14_RoleWithoutDDLRightsGetsTheDDLAndWritersNeedNoRights(t *testing.T) {
-	s := storetest.NewSchema(t, withTables(t, lax))
+	s := storetest.NewSchema(t, withTables(t, asyncCommit))
 	o := s.Store.(opened)
 	role := fmt.Sprint("lockstep_", time.Now().UnixNano())
 	s.Create("ROLE "+role, "")
@@ -156,7 +156,7 @@ func TestQ7_WritersBehindATransactionPoolerAreCounted(t *testing.T) {
 }
 
 func TestMarkChangedRefusesAnotherDatabase(t *testing.T) {
-	o := openEmptied(t, lax)
+	o := openEmptied(t, asyncCommit)
 	err := pgx.BeginFunc(t.Context(), pool(t, dsn(t, "dbname=postgres")), func(tx pgx.Tx) error {
 		if err := o.MarkChanged(t.Context(), postgres.Tx(tx), "orders"); !errors.Is(err, actors.ErrForeignTransaction) {
 			t.Errorf("got %v", err)

@@ -32,46 +32,47 @@ type sender interface {
 	Conn() *pgx.Conn
 }
 
-// pipe gathers statements and sends them together: one round trip, however many they are.
+// pipe queues statements and sends them together: one round trip, however many they are.
 type pipe struct {
-	to    sender
-	ctx   context.Context
-	store *Store
-	guest bool // in a transaction of the application, whose settings are not ours
+	to      sender
+	ctx     context.Context
+	store   *Store
+	inAppTx bool // in a transaction of the application, whose settings are not ours
 
 	batch     *pgx.Batch
-	results   []func(pgx.Rows) error // by statement of the batch; nil where the rows do not matter
+	results   []func(pgx.Rows) error // by statement of the batch; nil if the rows do not matter
 	counts    []count
-	wrote     bool          // a statement that changes something was gathered
+	wrote     bool          // a statement that changes something was queued
 	changed   bool          // the transaction writes nothing, see unchanged
-	patience  time.Duration // for a lock
+	timeout   time.Duration // for a lock
 	abandoned bool          // the connection was left to a commit action that does not return
-	// What the memory knows that this transaction uses.
+	// The instances and actors that this transaction has marked as in use in the memory.
 	instances []string
 	actors    []store.Key
 }
 
-// enter notes in the memory what the transaction is about to use. The end of an application's transaction would not be known.
-func (p *pipe) enter(ids []string, actors []store.Key) {
-	if p.guest {
+// markUsed marks instances and actors as in use in the memory. It skips application transactions, because the store cannot see
+// when they end.
+func (p *pipe) markUsed(ids []string, actors []store.Key) {
+	if p.inAppTx {
 		return
 	}
 	p.instances, p.actors = append(p.instances, ids...), append(p.actors, actors...)
 	p.store.memory.use(ids, actors)
 }
 
-// exec gathers a statement that writes.
+// exec queues a statement that writes.
 func (p *pipe) exec(st statement, args ...any) {
 	p.wrote = true
 	p.add(st, nil, args...)
 }
 
-// query gathers a statement whose rows are read one by one.
+// query queues a statement whose rows are read one by one.
 func (p *pipe) query(st statement, each func(pgx.Rows) error, args ...any) {
 	p.add(st, each, args...)
 }
 
-// counted gathers a statement that writes, and puts the number of rows that it wrote into *n.
+// counted queues a statement that writes, and puts the number of rows that it wrote into *n.
 func (p *pipe) counted(st statement, n *int, args ...any) {
 	p.wrote = true
 	p.add(st, nil, args...)
@@ -89,14 +90,14 @@ func (p *pipe) add(st statement, each func(pgx.Rows) error, args ...any) {
 		p.batch = &pgx.Batch{}
 	}
 	text := p.store.texts[st]
-	if p.guest {
-		text = p.store.guestTexts[st]
+	if p.inAppTx {
+		text = p.store.appTexts[st]
 	}
 	p.batch.Queue(text, args...)
 	p.results = append(p.results, each)
 }
 
-// send sends what was gathered and reads all answers. done counts the statements that were answered without an error.
+// send sends what was queued and reads all answers. done counts the statements that were answered without an error.
 func (p *pipe) send() (done int, err error) {
 	if p.batch == nil {
 		return 0, nil
@@ -104,7 +105,7 @@ func (p *pipe) send() (done int, err error) {
 	batch, results, counts := p.batch, p.results, p.counts
 	p.forget()
 	p.store.statements.Add(int64(len(results)))
-	if !p.guest {
+	if !p.inAppTx {
 		defer p.store.watch(p.ctx, p.to.Conn())()
 		growBuffer(p.to.Conn(), batch)
 	}
@@ -142,23 +143,23 @@ func (p *pipe) send() (done int, err error) {
 	return done, err
 }
 
-// forget drops what was gathered and not sent.
+// forget drops what was queued and not sent.
 func (p *pipe) forget() { p.batch, p.results, p.counts = nil, nil, nil }
 
-// sync sends what was gathered.
+// sync sends what was queued.
 func (p *pipe) sync() error {
 	_, err := p.send()
 	return err
 }
 
-// begin gathers what every transaction begins with.
+// begin queues what every transaction begins with.
 func (p *pipe) begin(lockTimeout time.Duration) {
-	p.patience = lockTimeout
+	p.timeout = lockTimeout
 	p.add(beginWork, nil)
 	p.add(settings, nil, strconv.FormatInt(lockTimeout.Milliseconds(), 10))
 }
 
-// clock gathers the reading of the database's clock into *now.
+// clock queues a read of the database's clock into *now.
 func (p *pipe) clock(now *int64) {
 	offset := p.store.offset.Load()
 	p.query(nowRead, func(rows pgx.Rows) error {
@@ -190,12 +191,12 @@ func (p *pipe) end() error {
 	return err
 }
 
-// transact runs do in one transaction. The ctx bounds the wait for a connection; once begun, the transaction goes on to
-// its end, within Config.Limit. Nothing is written where it returns an error, unless that wraps store.ErrUnclear. The
-// loser of a race that a constraint decided tries again, as does a commit action that lost against another transaction.
-func (s *Store) transact(ctx context.Context, doing string, patience time.Duration, do func(w *work) error) error {
+// transact runs do in one transaction. The ctx bounds only the wait for a connection. Config.Limit bounds the transaction. If
+// it returns an error, nothing was written, unless the error wraps store.ErrUnclear. A transaction that lost a race for a
+// unique key is retried, and so is a commit action that lost against another transaction.
+func (s *Store) transact(ctx context.Context, doing string, timeout time.Duration, do func(w *work) error) error {
 	for try := 1; ; try++ {
-		err := s.attempt(ctx, patience, do)
+		err := s.attempt(ctx, timeout, do)
 		if err != nil && try < 10 && (s.raced(err) && try < 4 || stale(err) && try < 2 || conflict(err)) {
 			continue
 		}
@@ -203,8 +204,8 @@ func (s *Store) transact(ctx context.Context, doing string, patience time.Durati
 	}
 }
 
-func (s *Store) attempt(ctx context.Context, patience time.Duration, do func(w *work) error) error {
-	return s.with(ctx, true, func(ctx context.Context, c *pgxpool.Conn) (err error) {
+func (s *Store) attempt(ctx context.Context, timeout time.Duration, do func(w *work) error) error {
+	return s.withConn(ctx, true, func(ctx context.Context, c *pgxpool.Conn) (err error) {
 		w := newWork(&pipe{to: c, ctx: ctx, store: s})
 		defer func() { s.memory.release(w.instances, w.actors) }()
 		defer func() {
@@ -216,7 +217,7 @@ func (s *Store) attempt(ctx context.Context, patience time.Duration, do func(w *
 				}
 			}
 		}()
-		w.begin(patience)
+		w.begin(timeout)
 		if err := do(w); err != nil {
 			return err
 		}
@@ -238,8 +239,7 @@ func (s *Store) transactRows(ctx context.Context, doing string, do func(w *work,
 	return s.transact(ctx, doing+" one by one", lockTimeout, func(w *work) error { return do(w, true) })
 }
 
-// part runs do as a transaction within the transaction, which is undone if it fails. The loser of a race that a constraint decided
-// tries again.
+// part runs do in a savepoint, which is rolled back if do fails. It retries if it lost a race for a unique key.
 func (w *work) part(do func(w *work) error) error {
 	for try := 1; ; try++ {
 		err := w.tryPart(do)
@@ -267,18 +267,18 @@ func (w *work) tryPart(do func(w *work) error) error {
 	}
 	inner.Revert()
 	inner.forget()
-	if !refusesContent(err) && !w.guest { // the whole transaction ends
+	if !refusesContent(err) && !w.inAppTx { // the whole transaction ends
 		return err
 	}
-	inner.add(savepointUndo, nil) // alone: a transaction that failed lets nothing else even be prepared
+	inner.add(savepointUndo, nil) // sent alone, because a failed transaction cannot prepare other statements
 	if undone := inner.sync(); undone != nil {
 		return cmp.Or(err, undone)
 	}
-	inner.add(savepointDone, nil) // goes with whatever is next
+	inner.add(savepointDone, nil) // sent with the next batch
 	return err
 }
 
-// abandon ends a transaction that failed, or the connection with it.
+// abandon rolls back a failed transaction. If that fails, it closes the connection.
 func (s *Store) abandon(ctx context.Context, c *pgxpool.Conn) {
 	if c.Conn().IsClosed() || c.Conn().PgConn().TxStatus() == 'I' {
 		return
@@ -290,9 +290,9 @@ func (s *Store) abandon(ctx context.Context, c *pgxpool.Conn) {
 	}
 }
 
-// with lends a connection. Once it has one, ctx no longer ends the work: cancelling a statement would cost the
-// connection. Config.Limit does, and bounds the wait for the connection too.
-func (s *Store) with(ctx context.Context, writes bool, f func(ctx context.Context, c *pgxpool.Conn) error) error {
+// withConn calls f with a connection. The ctx bounds only the wait for it, because cancelling a statement would close the
+// connection. Config.Limit bounds the wait, and then f.
+func (s *Store) withConn(ctx context.Context, writes bool, f func(ctx context.Context, c *pgxpool.Conn) error) error {
 	if s.closed.Load() {
 		return errClosed
 	}
@@ -320,10 +320,11 @@ func (s *Store) read(ctx context.Context, doing string, gather func(p *pipe)) er
 	return s.single(ctx, doing, gather, nil)
 }
 
-// single sends statements in one round trip and a transaction of their own; wrote says whether it is to be counted.
+// single sends statements in one round trip and a transaction of their own. wrote is nil for reads. Otherwise it reports
+// whether Stats should count a commit.
 func (s *Store) single(ctx context.Context, doing string, gather func(p *pipe), wrote func() bool) error {
 	for try := 1; ; try++ {
-		err := s.with(ctx, wrote != nil, func(ctx context.Context, c *pgxpool.Conn) error {
+		err := s.withConn(ctx, wrote != nil, func(ctx context.Context, c *pgxpool.Conn) error {
 			p := &pipe{to: c, ctx: ctx, store: s}
 			p.add(settings, nil, "5000")
 			gather(p)

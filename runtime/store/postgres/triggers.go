@@ -189,7 +189,7 @@ func (c catalog) List(ctx context.Context) (list []tables.Installed, err error) 
 }
 
 func (c catalog) Execute(ctx context.Context, t store.Trigger) error {
-	err := c.store.with(ctx, false, func(ctx context.Context, conn *pgxpool.Conn) error {
+	err := c.store.withConn(ctx, false, func(ctx context.Context, conn *pgxpool.Conn) error {
 		return pgx.BeginTxFunc(ctx, conn, pgx.TxOptions{IsoLevel: pgx.ReadCommitted}, func(tx pgx.Tx) error {
 			if _, err := tx.Exec(ctx, installLock, pgx.QueryExecModeExec, identity+":triggers:"+t.Table); err != nil {
 				return err
@@ -206,7 +206,7 @@ func (c catalog) Execute(ctx context.Context, t store.Trigger) error {
 
 // query reads one row.
 func (c catalog) query(ctx context.Context, text string, args []any, into ...any) error {
-	return translate("read the schema", c.store.with(ctx, false, func(ctx context.Context, conn *pgxpool.Conn) error {
-		return c.store.ask(ctx, conn, text, args, into...)
+	return translate("read the schema", c.store.withConn(ctx, false, func(ctx context.Context, conn *pgxpool.Conn) error {
+		return c.store.queryRow(ctx, conn, text, args, into...)
 	}))
 }

@@ -23,12 +23,14 @@ var (
 //
 //	runtime.Config{Actions: []actors.CommitExecutor{sqlite.Action(Record, record)}}
 //
-// What the function writes commits with the turn, or not at all; it has Config.WriteLimit for that, shared with the
-// turn's other actions, and the turns of all actors wait meanwhile. Its ctx ends then, and every statement with it; every
-// verb of a runtime but TellTx (with Tx(tx)) refuses that ctx, and what TellTx sends needs no Announce. An error or a
-// panic fails the turn's attempt, and actors.Reject refuses the message for good, with nothing of the turn kept. The
-// function cannot end the transaction: trying to, by whatever means, fails the attempt. It may run again for one message, where
-// the first time was rolled back. A violated constraint makes the message a dead letter without further attempts.
+// The function's writes commit with the turn or not at all. The actions of a turn share Config.WriteLimit, and the turns of all
+// actors wait meanwhile. At that limit, the function's ctx ends and its statements are cancelled. Every runtime call except
+// TellTx (with Tx(tx)) refuses that ctx. Messages sent with TellTx need no Announce.
+//
+// An error or a panic fails the turn's attempt. So does any attempt to end the transaction. actors.Reject rejects the message
+// permanently and discards the turn. A violated constraint makes the message a dead letter without further attempts.
+//
+// The function may run again for the same message after a rollback.
 func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx context.Context, tx *sql.Tx, c actors.Committing[In]) error) actors.CommitExecutor {
 	if do == nil {
 		return action.By("sqlite", nil)
@@ -42,10 +44,10 @@ func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx conte
 	})
 }
 
-// commitAlone is the flush of a commit with an action, unless that has company.
-func (s *Store) commitAlone(ctx context.Context, c *store.Commit, company error) error {
-	if company != nil {
-		return company
+// commitAlone flushes a commit with an action. If invalid, the error of Flush.ActionCommit, is not nil, it only returns that.
+func (s *Store) commitAlone(ctx context.Context, c *store.Commit, invalid error) error {
+	if invalid != nil {
+		return invalid
 	}
 	err := s.write(ctx, "commit with an action", func(w *work) error {
 		if err := w.loadInstances([]string{c.Fence.Instance}, nil); err != nil {
@@ -54,7 +56,7 @@ func (s *Store) commitAlone(ctx context.Context, c *store.Commit, company error)
 		if c.Outcome = w.Holds(c); c.Outcome != store.Done {
 			return nil
 		}
-		if err := w.act(ctx, c); err != nil {
+		if err := w.runAction(ctx, c); err != nil {
 			return err
 		}
 		w.Batch = mailbox.New(w) // reads everything again: the action may have sent messages
@@ -67,8 +69,8 @@ func (s *Store) commitAlone(ctx context.Context, c *store.Commit, company error)
 	return c.Acted(err, refusesContent(err))
 }
 
-// act runs the action in the transaction, which is still there afterwards.
-func (w *work) act(ctx context.Context, c *store.Commit) error {
+// runAction runs the action of c in the transaction. It returns an error if the action ended the transaction.
+func (w *work) runAction(ctx context.Context, c *store.Commit) error {
 	writer, ok := w.session.(*conn)
 	if !ok {
 		return fmt.Errorf("a commit action on a %T", w.session)
@@ -96,7 +98,7 @@ func (w *work) act(ctx context.Context, c *store.Commit) error {
 	return nil
 }
 
-// forbidCommit has SQLite turn every commit on a connection into a rollback, whatever asks for it, until allow.
+// forbidCommit makes SQLite turn every commit on a connection into a rollback, until allow is called.
 func forbidCommit(dc driver.Conn) (allow func()) {
 	hooks, ok := dc.(modernc.HookRegisterer)
 	if !ok {

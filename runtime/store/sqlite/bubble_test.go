@@ -10,7 +10,7 @@ import (
 )
 
 // In memory the store works inside a bubble: its clock is the bubble's, and waiting for the writer lets time pass.
-func TestBubble(t *testing.T) {
+func TestMemoryStoreUsesTheSynctestClock(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, err := sqlite.Open(t.Context(), ":memory:")
 		if err != nil {
@@ -35,7 +35,7 @@ func TestBubble(t *testing.T) {
 			go s.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{message("b")}})
 		}
 		synctest.Wait()
-		if n := told(t, s, "b"); n != 21 {
+		if n := enqueueTo(t, s, "b"); n != 21 {
 			t.Errorf("sequence %d", n)
 		}
 	})

@@ -17,10 +17,10 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// D32: another process holds the write lock for two seconds. Every verb that writes, on a store of its own and on one
-// that was opened on an application's pool without options, waits for it and gets no error; reads go on; a deadline of
-// 100 ms ends the wait of whoever has it.
-func TestD32_EveryVerbWaitsForTheWriteLock(t *testing.T) {
+// D32: another process holds the write lock for two seconds. Every operation that writes, on a store of its own and on one that
+// was opened on an application's pool without options, waits for it and gets no error; reads continue; a deadline of 100 ms
+// ends the wait.
+func TestD32_EveryWriteWaitsForTheWriteLock(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	bare, err := sqlite.New(t.Context(), pool(t, path, ""), sqlite.Config{})
 	if err != nil {
@@ -30,19 +30,19 @@ func TestD32_EveryVerbWaitsForTheWriteLock(t *testing.T) {
 	for name, s := range map[string]*sqlite.Store{"own": openFile(t, path), "on a pool without options": bare} {
 		t.Run(name, func(t *testing.T) {
 			var c *child
-			verbs := writingVerbs(t, s, func() {
+			operations := writeOperations(t, s, func() {
 				c = spawn(t, "hold", path)
 				c.line()
 			})
 			var all sync.WaitGroup
 			begun := time.Now()
-			for verb, do := range verbs {
+			for operation, do := range operations {
 				all.Go(func() {
 					if err := do(t.Context()); err != nil {
-						t.Errorf("%s: %v", verb, err)
+						t.Errorf("%s: %v", operation, err)
 					}
 					if took := time.Since(begun); took < 1500*time.Millisecond {
-						t.Errorf("%s did not wait: it took %v", verb, took)
+						t.Errorf("%s did not wait: it took %v", operation, took)
 					}
 				})
 			}
@@ -61,7 +61,7 @@ func TestD32_EveryVerbWaitsForTheWriteLock(t *testing.T) {
 	t.Run("deadline", func(t *testing.T) {
 		s := openFile(t, path)
 		var c *child
-		for verb, do := range writingVerbs(t, s, func() {
+		for operation, do := range writeOperations(t, s, func() {
 			c = spawn(t, "hold", path)
 			c.line()
 		}) {
@@ -70,15 +70,15 @@ func TestD32_EveryVerbWaitsForTheWriteLock(t *testing.T) {
 			err := do(ctx)
 			cancel()
 			if !errors.Is(err, context.DeadlineExceeded) || time.Since(begun) > time.Second {
-				t.Errorf("%s with a deadline of 100 ms: %v after %v", verb, err, time.Since(begun))
+				t.Errorf("%s with a deadline of 100 ms: %v after %v", operation, err, time.Since(begun))
 			}
 		}
 		c.end()
 	})
 }
 
-// writingVerbs are the verbs that have something to write, each its own, once held has returned.
-func writingVerbs(t *testing.T, s *sqlite.Store, held func()) map[string]func(context.Context) error {
+// writeOperations prepares work for each operation that writes, calls held, and returns the operations by name.
+func writeOperations(t *testing.T, s *sqlite.Store, held func()) map[string]func(context.Context) error {
 	t.Helper()
 	prepared := map[string]*store.ClaimedActor{}
 	for _, name := range []string{"commit", "full"} {
@@ -96,7 +96,7 @@ func writingVerbs(t *testing.T, s *sqlite.Store, held func()) map[string]func(co
 	c.Sends = []store.Send{{ID: newID(), To: store.Key{Type: "cart", ID: newID()}, Message: store.Message{Operation: "add", Arguments: json.RawMessage("1"), MaxAttempts: 3}}}
 	flushed(t, s, &store.Flush{Commits: []*store.Commit{c}})
 	doomed := newID()
-	told(t, s, doomed)
+	enqueueTo(t, s, doomed)
 	process := newID()
 	if err := s.Register(t.Context(), store.Process{ID: process}); err != nil {
 		t.Fatal(err)

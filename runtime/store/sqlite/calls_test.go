@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// BenchmarkCalls is the set that every database runs, on a file with synchronous=FULL.
+// BenchmarkCalls runs the benchmarks that all databases share, on a file with synchronous=FULL.
 func BenchmarkCalls(b *testing.B) {
 	benchtest.Run(b, benchtest.Database{
 		Open: func(b *testing.B) store.Store {

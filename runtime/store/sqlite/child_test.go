@@ -33,7 +33,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// child is another process. It prints what it has to say, a line at a time, and ends with its input.
+// child is another process. It reports its progress line by line, and exits when its input is closed.
 type child struct {
 	*exec.Cmd
 	t   *testing.T
@@ -66,7 +66,7 @@ func spawn(t *testing.T, role, path string) *child {
 	return c
 }
 
-// line waits for what the child says next.
+// line waits for the child's next line of output.
 func (c *child) line() string {
 	c.t.Helper()
 	text, err := c.out.ReadString('\n')
@@ -80,7 +80,7 @@ func (c *child) line() string {
 	return text
 }
 
-// end closes the child's input and waits for its own end.
+// end closes the child's input and waits for it to exit.
 func (c *child) end() {
 	c.t.Helper()
 	c.in.Close()
@@ -110,7 +110,7 @@ var roles = map[string]func(path string) error{
 		io.Copy(io.Discard, os.Stdin)
 		return nil
 	},
-	// open opens an empty database when it is told, beside others.
+	// open opens an empty database after a line of input, at the same time as other processes.
 	"open": func(path string) error {
 		fmt.Println("here")
 		if _, err := bufio.NewReader(os.Stdin).ReadString('\n'); err != nil {
@@ -125,7 +125,7 @@ var roles = map[string]func(path string) error{
 		io.Copy(io.Discard, os.Stdin)
 		return nil
 	},
-	// tell enqueues 200 messages to one actor, one flush each, when it is told.
+	// tell enqueues 200 messages to one actor, one flush each, after a line of input.
 	"tell": func(path string) error {
 		ctx := context.Background()
 		s, err := sqlite.Open(ctx, path, sqlite.Config{Synchronous: sqlite.UnsafeNormal})

@@ -15,7 +15,7 @@ import (
 
 // session runs statements: on a connection of the store, or inside an application's transaction.
 type session interface {
-	// exec runs a statement and says how many rows it changed.
+	// exec runs a statement and returns how many rows it changed.
 	exec(st statement, args ...any) (int64, error)
 	// first returns the first row, if any. The row is valid until the session's next call.
 	first(st statement, args ...any) (row, bool, error)
@@ -23,8 +23,8 @@ type session interface {
 	all(st statement, each func(row) error, args ...any) error
 }
 
-// conn is one connection, below database/sql: that costs two allocations and a lock for each statement that a flush
-// of hundreds would pay for nothing. It is for one goroutine at a time.
+// conn is one driver connection. It bypasses database/sql, which costs two allocations and a lock for each of the hundreds of
+// statements in a flush. It is not safe for concurrent use.
 type conn struct {
 	dc    driver.Conn
 	texts []string
@@ -39,7 +39,7 @@ func newConn(dc driver.Conn, texts []string, count *atomic.Int64) *conn {
 	return &conn{dc: dc, texts: texts, stmts: make([]driver.Stmt, len(texts)), count: count}
 }
 
-// close finalizes the statements; the connection itself is the opener's.
+// close finalizes the statements. It leaves the connection open.
 func (c *conn) close() {
 	for i, st := range c.stmts {
 		if st != nil {
@@ -59,8 +59,8 @@ func (c *conn) run(ctx context.Context, text string, args ...any) error {
 	return err
 }
 
-// ask returns the first column of the first row of a text, or nil.
-func (c *conn) ask(ctx context.Context, text string, args ...any) (driver.Value, error) {
+// queryValue returns the first column of the first row of a text, or nil.
+func (c *conn) queryValue(ctx context.Context, text string, args ...any) (driver.Value, error) {
 	q, ok := c.dc.(driver.QueryerContext)
 	if !ok {
 		return nil, fmt.Errorf("the SQLite driver %T cannot query directly", c.dc)
@@ -230,7 +230,7 @@ func (r row) int(i int) int64 {
 
 func (r row) null(i int) bool { return r[i] == nil }
 
-// doc is a document, nil where the column is NULL.
+// doc returns a JSON column, or nil if the column is NULL.
 func (r row) doc(i int) json.RawMessage {
 	if r[i] == nil {
 		return nil
@@ -238,7 +238,7 @@ func (r row) doc(i int) json.RawMessage {
 	return json.RawMessage(r.text(i))
 }
 
-// time is the zero time where the column is NULL.
+// time returns a time column, or the zero time if the column is NULL.
 func (r row) time(i int) time.Time {
 	if r[i] == nil {
 		return time.Time{}
@@ -250,8 +250,8 @@ func micros(t time.Time) int64 { return t.UnixMicro() }
 
 func fromMicros(us int64) time.Time { return time.UnixMicro(us).UTC() }
 
-// within is an application's transaction as a session. It lives for one call, so it may keep that call's ctx.
-type within struct {
+// txSession is an application's transaction as a session. It lives for one call, so it may keep that call's ctx.
+type txSession struct {
 	ctx   context.Context
 	tx    *sql.Tx
 	texts []string
@@ -259,7 +259,7 @@ type within struct {
 	bound []any
 }
 
-func (w *within) values(args []any) []any {
+func (w *txSession) values(args []any) []any {
 	w.bound = w.bound[:0]
 	for _, a := range args {
 		w.bound = append(w.bound, value(a))
@@ -267,7 +267,7 @@ func (w *within) values(args []any) []any {
 	return w.bound
 }
 
-func (w *within) exec(st statement, args ...any) (int64, error) {
+func (w *txSession) exec(st statement, args ...any) (int64, error) {
 	w.count.Add(1)
 	res, err := w.tx.ExecContext(w.ctx, w.texts[st], w.values(args)...)
 	if err != nil {
@@ -276,7 +276,7 @@ func (w *within) exec(st statement, args ...any) (int64, error) {
 	return res.RowsAffected()
 }
 
-func (w *within) first(st statement, args ...any) (row, bool, error) {
+func (w *txSession) first(st statement, args ...any) (row, bool, error) {
 	var found row
 	err := w.all(st, func(r row) error {
 		if found == nil {
@@ -287,7 +287,7 @@ func (w *within) first(st statement, args ...any) (row, bool, error) {
 	return found, found != nil, err
 }
 
-func (w *within) all(st statement, each func(row) error, args ...any) error {
+func (w *txSession) all(st statement, each func(row) error, args ...any) error {
 	w.count.Add(1)
 	rows, err := w.tx.QueryContext(w.ctx, w.texts[st], w.values(args)...)
 	if err != nil {

@@ -27,7 +27,7 @@ func flushed(t *testing.T, s store.Store, f *store.Flush) {
 	}
 }
 
-// open is an application's own pool.
+// open opens an application's own pool.
 func open(path, options string) (*sql.DB, error) {
 	return sql.Open("sqlite", (&url.URL{Scheme: "file", OmitHost: true, Path: path, RawQuery: options}).String())
 }
@@ -44,15 +44,15 @@ func pool(t *testing.T, path, options string) *sql.DB {
 
 const immediate = "_txlock=immediate&_pragma=busy_timeout(5000)"
 
-// told is the sequence of the next message to an actor, which tells how many there were.
-func told(t *testing.T, s store.Store, actor string) int64 {
+// enqueueTo enqueues a message to an actor and returns its sequence.
+func enqueueTo(t *testing.T, s store.Store, actor string) int64 {
 	t.Helper()
 	e := message(actor)
 	flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
 	return e.Message.Sequence
 }
 
-func TestOpenNames(t *testing.T) {
+func TestOpenAcceptsPathsAndDSNs(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)
 	for name, file := range map[string]string{
@@ -65,7 +65,7 @@ func TestOpenNames(t *testing.T) {
 			t.Errorf("%q: %v", name, err)
 			continue
 		}
-		told(t, s, "a")
+		enqueueTo(t, s, "a")
 		if err := s.Close(); err != nil {
 			t.Errorf("%q: close: %v", name, err)
 		}
@@ -78,7 +78,7 @@ func TestOpenNames(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%q: %v", name, err)
 		}
-		if told(t, s, "a") != 1 || told(t, s, "a") != 2 {
+		if enqueueTo(t, s, "a") != 1 || enqueueTo(t, s, "a") != 2 {
 			t.Errorf("%q is not one database", name)
 		}
 		s.Close()
@@ -109,13 +109,13 @@ func TestPrefixesShareAFile(t *testing.T) {
 	}
 	defer a.Close()
 	b := openFile(t, path)
-	if told(t, a, "x") != 1 || told(t, b, "x") != 1 {
+	if enqueueTo(t, a, "x") != 1 || enqueueTo(t, b, "x") != 1 {
 		t.Error("two prefixes share a mailbox")
 	}
 }
 
 // D33: pragmas hold on every connection of the store, and the application's pool stays as it is.
-func TestPragmas(t *testing.T) {
+func TestPragmasLeaveTheApplicationsPoolUnchanged(t *testing.T) {
 	for want, cfg := range map[int64]sqlite.Config{2: {}, 1: {Synchronous: sqlite.UnsafeNormal}} {
 		path := filepath.Join(t.TempDir(), "shop.db")
 		db := pool(t, path, "")
@@ -159,8 +159,8 @@ func TestNewFindsTheFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	told(t, s, "a")
-	if n := told(t, openFile(t, path), "a"); n != 2 {
+	enqueueTo(t, s, "a")
+	if n := enqueueTo(t, openFile(t, path), "a"); n != 2 {
 		t.Errorf("sequence %d: not the same file", n)
 	}
 }
@@ -174,7 +174,7 @@ func TestNewInMemoryNeedsAPoolOfOne(t *testing.T) {
 	}
 	db.SetMaxOpenConns(1)
 	s := newOn(t, db)
-	told(t, s, "a")
+	enqueueTo(t, s, "a")
 	var n int
 	if err := db.QueryRow("SELECT count(*) FROM lockstep_messages").Scan(&n); err != nil || n != 1 {
 		t.Errorf("the application sees %d messages (%v)", n, err)
@@ -187,7 +187,7 @@ func TestNewInMemoryNeedsAPoolOfOne(t *testing.T) {
 	}
 }
 
-func TestSchemaOfOthers(t *testing.T) {
+func TestOpenRefusesNewerAndForeignSchemas(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	openFile(t, path).Close()
 	db := pool(t, path, "")
@@ -206,11 +206,11 @@ func TestSchemaOfOthers(t *testing.T) {
 	}
 }
 
-// D32: a wait for another process is honoured, and a caller's deadline ends it.
-func TestBusyDatabase(t *testing.T) {
+// D32: a write waits for another process, until the caller's deadline or the busy timeout.
+func TestWriteWaitsForBusyDatabase(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	s := openFile(t, path)
-	told(t, s, "a")
+	enqueueTo(t, s, "a")
 	c := spawn(t, "hold", path)
 	c.line()
 
@@ -238,12 +238,12 @@ func TestBusyDatabase(t *testing.T) {
 	if err := <-waited; err != nil {
 		t.Errorf("the wait: %v", err)
 	}
-	if n := told(t, s, "a"); n != 3 {
+	if n := enqueueTo(t, s, "a"); n != 3 {
 		t.Errorf("sequence %d", n)
 	}
 }
 
-func TestReadOnlyDatabase(t *testing.T) {
+func TestReadOnlyDatabaseReturnsErrNotWritable(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	s := openFile(t, path)
 	err := s.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
@@ -258,7 +258,7 @@ func TestReadOnlyDatabase(t *testing.T) {
 	}
 }
 
-func TestClosedStore(t *testing.T) {
+func TestClosedStoreRefusesCalls(t *testing.T) {
 	for _, path := range []string{":memory:", filepath.Join(t.TempDir(), "shop.db")} {
 		s, err := sqlite.Open(t.Context(), path)
 		if err != nil {
@@ -314,7 +314,7 @@ func TestWALStaysBounded(t *testing.T) {
 
 var errOwn = errors.New("own")
 
-func TestForeignTransactions(t *testing.T) {
+func TestEnqueueTxRefusesForeignTransactions(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	s := openFile(t, path)
 	e := message("a")

@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
 
-// What each verb costs, with one item and with 200. There are no round trips: a statement is a call.
+// What each store operation costs, with one item and with 200. There are no round trips: a statement is a call.
 const costs = `
                                1: stmts commits           200: stmts commits
 flush: enqueue, new actors            5       1                  403       1
@@ -58,6 +58,6 @@ sweep                                13       1                   13       1
 func TestCosts(t *testing.T) {
 	got := storetest.Costs(t, openFile(t, filepath.Join(t.TempDir(), "store.db")), nil)
 	if got != costs[1:] {
-		t.Errorf("verbs cost\n%s\nwant\n%s", got, costs[1:])
+		t.Errorf("operations cost\n%s\nwant\n%s", got, costs[1:])
 	}
 }

@@ -12,9 +12,9 @@
 //	pool, err := sql.Open("sqlite", "shop.db?_pragma=busy_timeout(5000)")
 //	db, err := sqlite.New(ctx, pool, sqlite.Config{})
 //
-// One connection writes, with prepared statements and one transaction at a time, so it never contends with itself;
-// a few others read. In memory one connection does both. Every commit is on the disk before it is acknowledged, unless
-// Config.Synchronous says UnsafeNormal.
+// One connection writes, with prepared statements and one transaction at a time, so it never contends with itself; a few others
+// read. In memory one connection does both. Every commit is on the disk before it is acknowledged, unless Config.Synchronous is
+// UnsafeNormal.
 //
 // # Concurrency
 //
@@ -23,10 +23,10 @@
 //
 // # Errors
 //
-// Those of package store, and *NotImmediate, *MemoryPool, *WriteLimit, *ForeignSchema. Errors of the driver do not come through
-// unwrapped.
+// The store returns the errors of package store, *NotImmediate, *MemoryPool, *WriteLimit and *ForeignSchema. Driver errors are
+// always wrapped.
 //
 // # Lifecycle
 //
-// Open and New start no goroutine. Close gives up the locks by which other processes know that this one lives.
+// Open and New start no goroutine. Close releases the locks that show other processes that this one is alive.
 package sqlite

@@ -62,7 +62,7 @@ func readEffect(r row) store.Effect {
 	}
 }
 
-// RenewEffects keeps effects that their owner works at.
+// RenewEffects extends the leases of effects that the owner is running.
 func (s *Store) RenewEffects(ctx context.Context, owner string, ids []string, lease time.Duration) error {
 	if len(ids) == 0 {
 		return nil
@@ -99,7 +99,7 @@ func (s *Store) FailedEffects(ctx context.Context, name string, failed time.Time
 	return list, err
 }
 
-// Effects reads how far effects have come.
+// Effects reads the progress of effects.
 func (s *Store) Effects(ctx context.Context, ids []string) (found []store.EffectProgress, err error) {
 	err = s.read(ctx, "read effects", func(q session) error {
 		found = nil

@@ -30,7 +30,7 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 	if !ok || t.tx == nil {
 		return actors.ErrForeignTransaction
 	}
-	w := newWork(&within{ctx: ctx, tx: t.tx, texts: s.texts, count: &s.statements}, s)
+	w := newWork(&txSession{ctx: ctx, tx: t.tx, texts: s.texts, count: &s.statements}, s)
 	w.repeated = true // an id that the table refuses could end the application's transaction
 	if err := w.join(ctx, t.tx); err != nil {
 		return err
@@ -46,7 +46,7 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 	return translate("enqueue in a transaction", err)
 }
 
-// join takes the write lock for a transaction that is of this very database.
+// join takes the write lock for tx, and checks that tx belongs to the store's database.
 func (w *work) join(ctx context.Context, tx *sql.Tx) error {
 	file, err := mainFile(ctx, tx)
 	if err != nil {
@@ -55,14 +55,14 @@ func (w *work) join(ctx context.Context, tx *sql.Tx) error {
 	if file != w.store.path {
 		return actors.ErrForeignTransaction
 	}
-	// A write of nothing comes first: a transaction that did not begin IMMEDIATE learns here whether it may write, and
-	// one that may sees what was committed before it.
+	// An empty write comes first. It fails if a transaction that did not begin IMMEDIATE cannot write. If it succeeds, the
+	// transaction sees all earlier commits.
 	_, err = w.exec(lockTx)
 	switch code(err) & 0xff {
 	case lib.SQLITE_BUSY, lib.SQLITE_LOCKED, lib.SQLITE_READONLY:
 		return &NotImmediate{err}
 	case lib.SQLITE_ERROR:
-		return actors.ErrForeignTransaction // without our tables
+		return actors.ErrForeignTransaction // the database lacks the store's tables
 	}
 	if err != nil {
 		return translate("join a transaction", err)

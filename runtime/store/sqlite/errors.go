@@ -31,7 +31,7 @@ func (e *MemoryPool) Error() string {
 	return fmt.Sprintf("an in-memory database is one connection: call SetMaxOpenConns(1), not %d (0 is no limit)", e.MaxOpen)
 }
 
-// code is the SQLite result code of err, extended, or 0.
+// code returns the SQLite result code of err, extended, or 0.
 func code(err error) int {
 	if e, ok := errors.AsType[*driver.Error](err); ok {
 		return e.Code()
@@ -39,7 +39,7 @@ func code(err error) int {
 	return 0
 }
 
-// transient says whether a code is worth another try of the whole transaction.
+// transient reports whether a code justifies a retry of the whole transaction.
 func transient(code int) bool {
 	switch code & 0xff {
 	case lib.SQLITE_BUSY, lib.SQLITE_LOCKED, lib.SQLITE_PROTOCOL, lib.SQLITE_INTERRUPT, lib.SQLITE_SCHEMA, lib.SQLITE_NOMEM:
@@ -50,7 +50,7 @@ func transient(code int) bool {
 	return false
 }
 
-// translate gives an error of the driver the meaning that the contract names.
+// translate adds doing to a driver error and wraps it in the matching error of package store.
 func translate(doing string, err error) error {
 	if err == nil {
 		return nil

@@ -6,5 +6,5 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// Unwrap is the transaction that an action is given.
+// Unwrap returns the transaction that an action is given.
 func Unwrap(tx actors.Tx) *sql.Tx { return tx.(transaction).tx }

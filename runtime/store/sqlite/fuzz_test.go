@@ -24,7 +24,7 @@ func FuzzDocuments(f *testing.F) { storetest.FuzzDocuments(f, fuzzed(f)) }
 
 func FuzzKeys(f *testing.F) { storetest.FuzzKeys(f, fuzzed(f)) }
 
-// FuzzOpen: options that are not ours are a typed error that repeats none of them.
+// FuzzOpen checks that the error for invalid options does not quote them.
 func FuzzOpen(f *testing.F) {
 	for _, options := range []string{"", "?", "?prefix=shop_", "?prefix=", "?prefix=a&prefix=b", "?synchronous=full", "?synchronous=unsafe_normal",
 		"?synchronous=off", "?_auth_pass=" + secret, "?prefix=" + secret + "%zz", "?" + secret, "?%", "?a=1;b=2", "?prefix=%00", "?=&=&", "?prefix=sqlite_"} {

@@ -70,8 +70,7 @@ func (m memory) Ledger(t *testing.T) string { return ledger(t, m.db) }
 
 func (m memory) Lines(t *testing.T, table string) []string { return lines(t, m.db, table) }
 
-// What ends a transaction need not be a method of it, nor end it for good: nothing is written all the same, and the
-// writer goes on.
+// If an action ends the transaction by SQL, nothing is written, even if it begins a new one. The writer stays usable.
 func TestG12_ActionsCannotEndTheTransactionBySQL(t *testing.T) {
 	for name, s := range shops(t, sqlite.Config{}) {
 		t.Run(name, func(t *testing.T) {

@@ -25,7 +25,7 @@ var (
 	}
 )
 
-// Pause stops claims of an actor, or lets them go on.
+// Pause pauses or resumes an actor. A paused actor cannot be claimed.
 func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Outcome, err error) {
 	err = s.write(ctx, "pause an actor", func(w *work) error {
 		o = store.Missing
@@ -44,7 +44,7 @@ func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Ou
 	return o, err
 }
 
-// Destroy removes the instance and all that can act or be addressed.
+// Destroy deletes an actor's instance and its pending work. Sweep deletes its history later.
 func (s *Store) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, err error) {
 	err = s.write(ctx, "destroy an actor", func(w *work) error {
 		d = store.Destroyed{}
@@ -99,12 +99,12 @@ func (w *work) destroy(k store.Key) (store.Destroyed, error) {
 func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
 	err = s.write(ctx, "sweep", func(w *work) error {
 		swept = 0
-		var graves []grave
+		var rows []tombstoneRow
 		err := w.all(tombstones, func(r row) error {
-			graves = append(graves, grave{r.text(0), r.text(1)})
+			rows = append(rows, tombstoneRow{r.text(0), r.text(1)})
 			return nil
 		}, max(limit, 1))
-		for _, g := range graves {
+		for _, g := range rows {
 			if err != nil || swept >= limit {
 				break
 			}
@@ -117,18 +117,18 @@ func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
 	return swept, err
 }
 
-// grave is a tombstone: where the history of a destroyed instance is to be swept from.
-type grave struct{ instance, message string }
+// tombstoneRow names the message from which the history of a destroyed instance is deleted backwards.
+type tombstoneRow struct{ instance, message string }
 
 // sweep deletes history backwards from a tombstone, and moves the tombstone to where it stopped.
-func (w *work) sweep(g grave, limit int) (swept int, err error) {
+func (w *work) sweep(g tombstoneRow, limit int) (swept int, err error) {
 	at := g.message
 	for at != "" && swept < limit {
 		r, ok, err := w.first(sweepRead, at, g.instance)
 		if err != nil {
 			return swept, err
 		}
-		if !ok { // retention was here before
+		if !ok { // retention has deleted it
 			at = ""
 			break
 		}
@@ -158,7 +158,7 @@ func readDeadLetter(r row) store.DeadLetter {
 	return d
 }
 
-// DeadLetters reads the newest given-up messages.
+// DeadLetters reads the newest dead letters.
 func (s *Store) DeadLetters(ctx context.Context, limit int) (list []store.DeadLetter, err error) {
 	err = s.read(ctx, "list dead letters", func(q session) error {
 		return q.all(deadLettersRead, func(r row) error {
@@ -169,8 +169,7 @@ func (s *Store) DeadLetters(ctx context.Context, limit int) (list []store.DeadLe
 	return list, err
 }
 
-// Retry makes a dead letter a new message at its mailbox's tail, once. The new one has no idempotency key: the old one
-// keeps it.
+// Retry appends a dead letter to its mailbox as a new message, at most once. The idempotency key stays with the old message.
 func (s *Store) Retry(ctx context.Context, id, newID string, mailboxCap int) (m store.Message, o store.Outcome, err error) {
 	err = s.write(ctx, "retry dead letter "+id, func(w *work) error {
 		m, o, err = w.retry(id, newID, mailboxCap)

@@ -17,7 +17,7 @@ var (
 	effectMine       = declare("EffectMine")
 )
 
-// load reads what the items of a flush are about.
+// load reads the rows that a flush needs.
 func (w *work) load(f *store.Flush) error {
 	needs := mailbox.NeedsOf(f)
 	for _, e := range f.Enqueues {
@@ -96,7 +96,7 @@ func (w *work) loadStored(e *store.Enqueue, enqueues int) error {
 // messageColumns is how many columns the statements that read messages begin with.
 const messageColumns = 22
 
-// readMessage reads those columns.
+// readMessage reads the first messageColumns columns of r into m.
 func readMessage(r row, m *store.Message) {
 	*m = store.Message{
 		ID: r.text(0), Instance: r.text(1), Sequence: r.int(2), Operation: r.text(3), Arguments: r.doc(4),

@@ -7,5 +7,5 @@ import (
 	"os"
 )
 
-// Without flock the heartbeat judges.
+// tryLock is unsupported without flock. Recovery then relies on the heartbeat.
 func tryLock(*os.File) error { return errors.ErrUnsupported }

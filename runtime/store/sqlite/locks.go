@@ -16,18 +16,18 @@ type processLock interface {
 	release(remove bool) error
 }
 
-// life is what a lock says about a process.
-type life int
+// liveness is the state of a process according to its lock.
+type liveness int
 
 const (
-	unknown life = iota // the lock cannot tell: judge by the heartbeat
+	unknown liveness = iota // the lock cannot be tested, so the heartbeat decides
 	alive
 	dead
 )
 
 var processPattern = regexp.MustCompile(`^[A-Za-z0-9_-]{1,64}$`)
 
-// checkProcess refuses an id that is no file name.
+// checkProcess refuses an id that cannot be part of a file name.
 func checkProcess(id string) error {
 	if !processPattern.MatchString(id) {
 		return fmt.Errorf("process id of %d bytes: must be 1 to 64 letters, digits, _ and -", len(id))
@@ -53,9 +53,9 @@ func (s *Store) lock(id string) (processLock, error) {
 	return l, err
 }
 
-// probe asks for the lock of a process that said it had one. A dead one's lock is held by the caller then, who
-// recovers it.
-func (s *Store) probe(id string) (life, processLock) {
+// probe tries the lock of a process that registered with one. If the process is dead, it returns the lock, which the caller
+// holds during recovery.
+func (s *Store) probe(id string) (liveness, processLock) {
 	if s.path == "" {
 		l := s.memoryLock(id)
 		if _, taken := memoryLocks.LoadOrStore(l, true); taken {
@@ -70,16 +70,16 @@ func (s *Store) probe(id string) (life, processLock) {
 	case errors.Is(err, errLocked):
 		return alive, nil
 	case errors.Is(err, os.ErrNotExist):
-		return dead, noLock{} // taken away by somebody who had begun to recover it
+		return dead, noLock{} // removed by another process that began the recovery
 	}
 	return unknown, nil
 }
 
-// errLocked is a lock that another process has.
+// errLocked reports that another process holds the lock.
 var errLocked = errors.New("the lock is taken")
 
-// memoryLocks are the processes of databases in memory: they live in this Go process, which can die with all of them
-// only, or close their store.
+// memoryLocks holds the process locks of in-memory databases. Their processes all run in this program, so one can only die
+// alone by closing its store.
 var memoryLocks sync.Map
 
 type memoryLock struct {
@@ -107,7 +107,7 @@ func (noLock) release(bool) error { return nil }
 type fileLock struct{ f *os.File }
 
 func (l fileLock) release(remove bool) error {
-	gone := remove && os.Remove(l.f.Name()) == nil // while it is locked: nobody takes a file that goes away for a live one
+	gone := remove && os.Remove(l.f.Name()) == nil // before unlocking, so that no other process locks a file that is about to be removed
 	err := l.f.Close()
 	if remove && !gone {
 		os.Remove(l.f.Name()) // Windows keeps a name as long as it is open
@@ -115,7 +115,7 @@ func (l fileLock) release(remove bool) error {
 	return err
 }
 
-// lockFile opens the file and locks it, or returns errLocked; create also makes it.
+// lockFile opens the file and locks it, or returns errLocked. If create is set, it creates a missing file.
 func lockFile(path string, create bool) (processLock, error) {
 	flags := os.O_RDWR
 	if create {

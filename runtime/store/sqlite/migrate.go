@@ -11,15 +11,15 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
-// migrations are numbered files that are only ever added to; a published one never changes.
+// migrations are numbered files. New ones are appended, and a published one never changes.
 //
 //go:embed migrations/*.sql
 var migrations embed.FS
 
-// identity tells our tables from a stranger's of the same names.
+// identity distinguishes the store's tables from another program's tables with the same names.
 const identity = "lockstep-go/sqlite"
 
-// ForeignSchema reports tables under the store's prefix that something else made.
+// ForeignSchema reports tables under the store's prefix that another program created.
 type ForeignSchema struct{ Prefix, Identity string }
 
 func (e *ForeignSchema) Error() string {
@@ -40,8 +40,8 @@ const (
 	databaseOf      = `SELECT database FROM lockstep_schema_migrations WHERE version = 1`
 )
 
-// migrate installs what is missing, all in one transaction: whoever comes second waits for it and finds it done.
-// Where nothing is to be done, nothing is written.
+// migrate applies the missing migrations in one transaction. Other processes wait and then find them applied. If none is
+// missing, it writes nothing.
 func (s *Store) migrate(ctx context.Context) error {
 	names, err := fs.Glob(migrations, "migrations/*.sql")
 	if err != nil {
@@ -51,7 +51,7 @@ func (s *Store) migrate(ctx context.Context) error {
 		have, err := s.installed(ctx, c, len(names))
 		if err == nil && have < len(names) {
 			err = s.transact(ctx, c, func(*work) error {
-				have, err := s.installed(ctx, c, len(names)) // somebody may have been faster
+				have, err := s.installed(ctx, c, len(names)) // another process may have migrated meanwhile
 				if err != nil || have == len(names) {
 					return err
 				}
@@ -61,7 +61,7 @@ func (s *Store) migrate(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		id, err := c.ask(ctx, s.text(databaseOf))
+		id, err := c.queryValue(ctx, s.text(databaseOf))
 		s.database, _ = id.(string)
 		return err
 	})
@@ -70,20 +70,20 @@ func (s *Store) migrate(ctx context.Context) error {
 
 func (s *Store) text(t string) string { return prefixed(t, s.cfg.Prefix) }
 
-// installed is the version that the database has.
+// installed returns the database's schema version.
 func (s *Store) installed(ctx context.Context, c *conn, known int) (int, error) {
-	n, err := c.ask(ctx, s.text(hasMigrations))
+	n, err := c.queryValue(ctx, s.text(hasMigrations))
 	if err != nil || n == int64(0) {
 		return 0, err
 	}
-	other, err := c.ask(ctx, s.text(foreignIdentity), identity)
+	other, err := c.queryValue(ctx, s.text(foreignIdentity), identity)
 	if err != nil {
 		return 0, err
 	}
 	if other, ok := other.(string); ok {
 		return 0, &ForeignSchema{s.cfg.Prefix, other}
 	}
-	v, err := c.ask(ctx, s.text(schemaVersion))
+	v, err := c.queryValue(ctx, s.text(schemaVersion))
 	if err != nil {
 		return 0, err
 	}

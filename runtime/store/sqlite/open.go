@@ -19,7 +19,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// Synchronous says what a commit waits for.
+// Synchronous selects what a commit waits for.
 type Synchronous string
 
 const (
@@ -30,7 +30,7 @@ const (
 	UnsafeNormal Synchronous = "NORMAL"
 )
 
-// Config is how a store uses its database. The zero value is what its comments say.
+// Config configures a store. Zero fields have the documented defaults.
 type Config struct {
 	// Prefix begins the name of every table: a lower-case letter, then lower-case letters, digits and underscores.
 	// "lockstep_" if empty.
@@ -56,7 +56,7 @@ func (c Config) complete() (Config, error) {
 		problems = append(problems, fmt.Errorf("prefix %q: must be a-z, then at most 39 of a-z, 0-9 and _", c.Prefix))
 	}
 	if strings.HasPrefix(c.Prefix, "sqlite_") {
-		problems = append(problems, fmt.Errorf("prefix %q: SQLite keeps sqlite_ for itself", c.Prefix))
+		problems = append(problems, fmt.Errorf("prefix %q: sqlite_ is reserved by SQLite", c.Prefix))
 	}
 	if c.Synchronous == "" {
 		c.Synchronous = Full
@@ -76,7 +76,7 @@ func (c Config) complete() (Config, error) {
 		c.WriteLimit = 2 * time.Second
 	}
 	if c.Readers < 0 {
-		problems = append(problems, fmt.Errorf("%d readers", c.Readers))
+		problems = append(problems, fmt.Errorf("%d readers: must not be negative", c.Readers))
 	}
 	if c.Readers == 0 {
 		c.Readers = 4
@@ -84,26 +84,26 @@ func (c Config) complete() (Config, error) {
 	return c, errors.Join(problems...)
 }
 
-// Store is a database as a runtime uses it. It is safe for concurrent use.
+// Store implements store.Store. It is safe for concurrent use.
 type Store struct {
 	cfg   Config
 	texts []string
 	path  string // of the file; "" in memory
 
-	database string // what its schema was named at random when it was installed
+	database string // random id, assigned when the schema was installed
 
-	closed  chan struct{}
-	closing sync.Once
-	turn    chan struct{} // held by whoever uses the writer
-	writer  *conn
-	facade  *sql.DB    // the writer as Write lends it
-	readers chan *conn // idle ones, and a nil for each that was not opened yet; none in memory
-	shared  *sql.DB    // the application's pool of one, for its in-memory database
-	reads   reads      // under way on readers
+	closed     chan struct{}
+	closing    sync.Once
+	writerLock chan struct{} // held while the writer is in use
+	writer     *conn
+	facade     *sql.DB    // the writer as Write lends it
+	readers    chan *conn // idle ones, and a nil for each that was not opened yet; none in memory
+	shared     *sql.DB    // the application's pool of one, for its in-memory database
+	reads      reads      // under way on readers
 
 	rowReaders chan *conn // like readers, for ReadRows
 
-	// Guarded by the writer's turn.
+	// Guarded by writerLock.
 	changes     int64 // how often Changes found another data version
 	dataVersion int64 // of changesOn
 	changesOn   *conn
@@ -118,10 +118,9 @@ type Store struct {
 
 var _ store.Store = (*Store)(nil)
 
-// Open opens, and creates if need be, the database at path: "shop.db", "sqlite:shop.db" or ":memory:". At most one
-// Config is used. In the form with "sqlite:" options may follow, as in "sqlite:shop.db?synchronous=unsafe_normal" and
-// "…?prefix=shop_"; they win over the Config. Any number of processes on one host may open the same file.
-// The caller closes the store.
+// Open opens or creates the database at path: "shop.db", "sqlite:shop.db" or ":memory:". At most one Config is used. In the
+// form with "sqlite:" options may follow, as in "sqlite:shop.db?synchronous=unsafe_normal" and "…?prefix=shop_"; they override
+// the Config. Any number of processes on one host may open the same file. The caller closes the store.
 func Open(ctx context.Context, path string, cfg ...Config) (*Store, error) {
 	if len(cfg) > 1 {
 		return nil, errors.New("open SQLite: more than one Config")
@@ -137,7 +136,7 @@ func Open(ctx context.Context, path string, cfg ...Config) (*Store, error) {
 	return open(ctx, path, c)
 }
 
-// options splits what follows "sqlite:".
+// options applies the options of a "sqlite:" path to c and returns the file name.
 func options(path string, c *Config) (string, error) {
 	rest, ok := strings.CutPrefix(path, "sqlite:")
 	if !ok {
@@ -146,7 +145,7 @@ func options(path string, c *Config) (string, error) {
 	rest, query, _ := strings.Cut(rest, "?")
 	values, err := url.ParseQuery(query)
 	if err != nil {
-		return "", &store.InvalidDSN{Dialect: "sqlite", Reason: "its options are not those of a URL"}
+		return "", &store.InvalidDSN{Dialect: "sqlite", Reason: "its options are not a valid URL query"}
 	}
 	for name, v := range values {
 		switch {
@@ -163,10 +162,10 @@ func options(path string, c *Config) (string, error) {
 	return rest, nil
 }
 
-// New opens a store on the database that an application already has open. A file is found by PRAGMA database_list and
-// opened anew with the store's own connections, so that the pool and its settings stay as they are. A database in
-// memory cannot be opened twice: its pool must have SetMaxOpenConns(1), which both then share, or the error is a
-// *MemoryPool. The caller closes the store, and after it the pool.
+// New opens a store on the database that an application already has open. A file is found by PRAGMA database_list and opened
+// again with the store's own connections, so that the pool and its settings stay as they are. A database in memory cannot be
+// opened twice: its pool must have SetMaxOpenConns(1), which both then share, or the error is a *MemoryPool. The caller closes
+// the store, and after it the pool.
 func New(ctx context.Context, db *sql.DB, cfg Config) (*Store, error) {
 	path, err := mainFile(ctx, db)
 	if err != nil {
@@ -193,7 +192,7 @@ type querier interface {
 	QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error)
 }
 
-// mainFile is the path of the main database, "" in memory.
+// mainFile returns the path of the main database, "" in memory.
 func mainFile(ctx context.Context, q querier) (string, error) {
 	rows, err := q.QueryContext(ctx, "PRAGMA database_list")
 	if err != nil {
@@ -220,7 +219,7 @@ func newStore(path string, cfg Config) (*Store, error) {
 	}
 	return &Store{
 		cfg: cfg, path: path, texts: withPrefix(cfg.Prefix),
-		closed: make(chan struct{}), turn: make(chan struct{}, 1), locks: map[string]processLock{},
+		closed: make(chan struct{}), writerLock: make(chan struct{}, 1), locks: map[string]processLock{},
 	}, nil
 }
 
@@ -251,7 +250,7 @@ func open(ctx context.Context, path string, cfg Config) (_ *Store, err error) {
 	}
 	if s.path != "" {
 		// SQLite's own name of the file, with links resolved, is what every process agrees on.
-		name, err := s.writer.ask(ctx, "SELECT file FROM pragma_database_list WHERE name = 'main'")
+		name, err := s.writer.queryValue(ctx, "SELECT file FROM pragma_database_list WHERE name = 'main'")
 		if err != nil {
 			return nil, translate("open "+path, err)
 		}
@@ -276,7 +275,7 @@ func newReaders(n int) chan *conn {
 	return readers
 }
 
-// connect opens one connection with every pragma set: on a connection of its own, they hold for nobody else.
+// connect opens one connection and sets its pragmas. The application's connections keep their settings.
 func (s *Store) connect(ctx context.Context, reader bool) (*conn, error) {
 	name := ":memory:"
 	if s.path != "" {
@@ -324,7 +323,7 @@ func (s *Store) configure(ctx context.Context, c *conn, reader bool) error {
 		}
 	}
 	if s.path != "" {
-		if err := journal(ctx, c, s.cfg.BusyTimeout); err != nil {
+		if err := enableWAL(ctx, c, s.cfg.BusyTimeout); err != nil {
 			return err
 		}
 	}
@@ -334,12 +333,12 @@ func (s *Store) configure(ctx context.Context, c *conn, reader bool) error {
 	return nil
 }
 
-// journal turns the write-ahead log on. Turning it on needs the file for itself, and SQLite does not wait for that
-// with the busy timeout: several processes may open a new file at once.
-func journal(ctx context.Context, c *conn, patience time.Duration) error {
-	end := time.Now().Add(patience)
+// enableWAL turns the write-ahead log on. That needs exclusive access to the file, for which SQLite does not apply the busy
+// timeout. It retries, because several processes may open a new file at once.
+func enableWAL(ctx context.Context, c *conn, timeout time.Duration) error {
+	end := time.Now().Add(timeout)
 	for {
-		mode, err := c.ask(ctx, "PRAGMA journal_mode = WAL")
+		mode, err := c.queryValue(ctx, "PRAGMA journal_mode = WAL")
 		if err == nil && mode != "wal" {
 			return fmt.Errorf("the database cannot have a write-ahead log, its journal mode is %v", mode)
 		}
@@ -354,8 +353,8 @@ func journal(ctx context.Context, c *conn, patience time.Duration) error {
 	}
 }
 
-// Close releases the connections and the locks of this store's processes, whose work others recover then. It waits
-// for verbs that are under way; later ones fail. The application's own pool stays open. A second Close does nothing.
+// Close releases the connections and the locks of this store's processes, whose work others recover then. It waits for calls in
+// progress; later ones fail. The application's own pool stays open. A second Close does nothing.
 func (s *Store) Close() (err error) {
 	s.closing.Do(func() { err = s.close() })
 	return err
@@ -375,10 +374,10 @@ func (s *Store) close() error {
 	if s.shared != nil {
 		ctx, cancel := context.WithTimeout(context.Background(), s.cfg.BusyTimeout)
 		defer cancel()
-		s.withShared(ctx, func(c *conn) error { c.close(); return nil }) // a pool that is closed has let go of them
+		s.withShared(ctx, func(c *conn) error { c.close(); return nil }) // a closed pool has released the statements already
 	} else {
-		s.turn <- struct{}{}
-		defer func() { <-s.turn }()
+		s.writerLock <- struct{}{}
+		defer func() { <-s.writerLock }()
 		if s.facade != nil {
 			s.facade.Close() // closes nothing: the connection was only lent
 		}
@@ -440,16 +439,16 @@ func (s *Store) readOn(ctx context.Context, readers chan *conn, doing string, f 
 	}
 }
 
-// Dialect is "sqlite".
+// Dialect returns "sqlite".
 func (s *Store) Dialect() string { return "sqlite" }
 
-// now is the database's clock: SQLite runs in this process, so it is the host's.
+// now returns the database's time. SQLite runs in this process, so it is the host's.
 func (s *Store) now() int64 { return time.Now().UnixMicro() + s.offset.Load() }
 
-// Now is the database's clock.
+// Now returns the database's time.
 func (s *Store) Now(context.Context) (time.Time, error) { return fromMicros(s.now()), nil }
 
-// Offset moves the clock as this store sees it: tests only.
+// Offset moves the clock as this store sees it. It is for tests only.
 func (s *Store) Offset(d time.Duration) { s.offset.Store(int64(d / time.Microsecond)) }
 
 // Stats counts what went to the database since it was opened; BEGIN and COMMIT are statements too.
@@ -457,7 +456,7 @@ func (s *Store) Stats() store.Stats {
 	return store.Stats{Statements: s.statements.Load(), Commits: s.commits.Load()}
 }
 
-// Changes is a number that grows after another connection than the writer committed. SQLite's own number for that can only
+// Changes returns a number that grows after another connection than the writer committed. SQLite's own number for that can only
 // be compared with others of the same connection.
 func (s *Store) Changes(ctx context.Context) (n int64, err error) {
 	err = s.withWriter(ctx, func(c *conn) error {

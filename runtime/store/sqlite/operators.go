@@ -27,7 +27,7 @@ func (e *WeakCommit) Error() string {
 // ErrInMemory is the warning that nothing outlives the process.
 var ErrInMemory = errors.New("the database is in memory: it ends with the process")
 
-// Warnings are what is weaker than it should be: a *WeakCommit, or ErrInMemory.
+// Warnings returns ErrInMemory or a *WeakCommit if commits are not durable.
 func (s *Store) Warnings() []error {
 	switch {
 	case s.path == "":
@@ -38,7 +38,7 @@ func (s *Store) Warnings() []error {
 	return nil
 }
 
-// Count says how much of each kind waits, each number up to limit.
+// Count counts the waiting work of each kind, up to limit each.
 func (s *Store) Count(ctx context.Context, limit int) (c store.Counts, err error) {
 	err = s.read(ctx, "count what waits", func(q session) error {
 		now := s.now()
@@ -70,7 +70,7 @@ func (s *Store) OldestEffects(ctx context.Context, after string, limit int) (lis
 	return list, err
 }
 
-// Reminders lists what is scheduled, in the order in which it is tried.
+// Reminders lists reminders in the order in which they are tried.
 func (s *Store) Reminders(ctx context.Context, page store.ReminderPage) (list []store.Scheduled, err error) {
 	nextBy, dueBy := page.Latest()
 	after := &page.After

@@ -8,8 +8,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// What may be lost is said: a database in memory, and one whose commits do not wait for the disk.
-func TestWarnings(t *testing.T) {
+// Warnings reports a database in memory, and one whose commits do not wait for the disk.
+func TestWarningsReportWeakDurability(t *testing.T) {
 	warnings := func(path string, c sqlite.Config) []error {
 		t.Helper()
 		s, err := sqlite.Open(t.Context(), path, c)

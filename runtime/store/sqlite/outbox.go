@@ -111,7 +111,7 @@ func (w *work) saveDelivery(d *mailbox.Delivery) error {
 	return nil
 }
 
-// FireReminders enqueues due occurrences, each with its reminder's advance.
+// FireReminders enqueues due occurrences and advances their reminders.
 func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	if found, err := s.waiting(ctx, remindersWaiting, s.now()); err != nil || !found {
 		return nil, err
@@ -185,7 +185,7 @@ func (w *work) saveReminders(due []*mailbox.Occurrence) error {
 	return nil
 }
 
-// TakeBroadcasts takes over rows whose process did not hand them on within age.
+// TakeBroadcasts takes over broadcasts that their process did not deliver within age.
 func (s *Store) TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) (taken []store.Broadcast, err error) {
 	if found, err := s.waiting(ctx, broadcastsWaiting, s.now()-age.Microseconds()); err != nil || !found {
 		return nil, err

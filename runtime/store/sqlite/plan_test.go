@@ -58,7 +58,7 @@ func TestStatementsUseIndexes(t *testing.T) {
 	}
 }
 
-// plan is what SQLite says it would do; nothing where the statement is none that it explains.
+// plan returns the steps of a statement's query plan, or nil if SQLite cannot explain the statement.
 func plan(t *testing.T, s *Store, text string) (steps []string) {
 	t.Helper()
 	err := s.withWriter(t.Context(), func(c *conn) error {

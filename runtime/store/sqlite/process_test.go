@@ -77,8 +77,8 @@ func TestStoppedProcessIsJudgedByItsLease(t *testing.T) {
 	c.end()
 }
 
-// Where the lock cannot tell, the heartbeat does.
-func TestHeartbeatWhereTheLockCannotTell(t *testing.T) {
+// If the lock file cannot be opened, the heartbeat decides whether a process is dead.
+func TestHeartbeatDecidesIfLockFileIsUnreadable(t *testing.T) {
 	if os.Getuid() == 0 {
 		t.Log("running as root, who may open any file: a directory in the lock's place stands for one that cannot be opened")
 	}
@@ -117,13 +117,13 @@ func TestProcessIdsAreFileNames(t *testing.T) {
 func TestProcessRegistersOnce(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	s, other := openFile(t, path), openFile(t, path)
-	for range 2 { // again by its own store: a row that was pruned is written anew
+	for range 2 { // again by its own store: a row that was pruned is written again
 		if err := s.Register(t.Context(), store.Process{ID: "p"}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if err := other.Register(t.Context(), store.Process{ID: "p"}); err == nil {
-		t.Error("two stores are one process")
+		t.Error("two stores registered the same process id")
 	}
 	if _, err := s.Leave(t.Context(), "p"); err != nil {
 		t.Fatal(err)
@@ -133,7 +133,7 @@ func TestProcessRegistersOnce(t *testing.T) {
 	}
 }
 
-// Several processes write to one file without an error, a gap or a double (D32).
+// Several processes write to one file without an error, a gap or a duplicate (D32).
 func TestProcessesWriteTogether(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	s := openFile(t, path)

@@ -32,7 +32,7 @@ var (
 // recoveryBatch is how many instances are released in one transaction.
 const recoveryBatch = 500
 
-// Register takes the process's lock and then writes its row: whoever sees the row can ask the lock.
+// Register takes the process's lock and then writes its row, so that any process that sees the row can probe the lock.
 func (s *Store) Register(ctx context.Context, p store.Process) error {
 	if err := checkProcess(p.ID); err != nil {
 		return err
@@ -70,7 +70,7 @@ func (s *Store) Register(ctx context.Context, p store.Process) error {
 	return err
 }
 
-// Beat renews the row.
+// Beat records a heartbeat of the process.
 func (s *Store) Beat(ctx context.Context, id, state string) (o store.Outcome, err error) {
 	err = s.write(ctx, "beat of process "+id, func(w *work) error {
 		n, err := w.exec(processBeat, w.Now, state, id)

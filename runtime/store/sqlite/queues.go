@@ -56,7 +56,7 @@ func (s *Store) ClaimQueue(ctx context.Context, q *store.QueueClaim) error {
 	})
 }
 
-// readQueue reads what the claim decides by.
+// readQueue reads the effects and limits that the claim needs.
 func (w *work) readQueue(c *queue.Claim) error {
 	err := w.all(queuePartitions, func(r row) error {
 		c.Partitions = append(c.Partitions, r.text(0))
@@ -97,7 +97,7 @@ func (s *Store) StopPartition(ctx context.Context, name, partition string, d tim
 	})
 }
 
-// ForgetLimits deletes what limits nothing any more.
+// ForgetLimits deletes queue limit rows that no longer have an effect.
 func (s *Store) ForgetLimits(ctx context.Context, limit int) (n int, err error) {
 	err = s.write(ctx, "forget limits of queues", func(w *work) error {
 		deleted, err := w.exec(queueLimitsForget, w.Now, limit)

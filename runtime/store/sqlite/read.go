@@ -14,7 +14,7 @@ var (
 	snapshotRead  = declare("Snapshot")
 	snapshotsRead = declare("Snapshots")
 	stampsRead    = declare("Stamps")
-	alarmsRead    = declare("RemindersOf")
+	remindersOf   = declare("RemindersOf")
 	dueRead       = declare("Due")
 )
 
@@ -48,7 +48,7 @@ func snapshot(r row, instance string, i int) actors.Snapshot {
 	}
 }
 
-// list is a JSON array of texts, which is how a constant statement takes any number of them.
+// list returns a JSON array of texts, which is how a constant statement takes any number of them.
 func list(texts []string) string {
 	if len(texts) == 0 {
 		return "[]"
@@ -112,20 +112,20 @@ func (s *Store) Message(ctx context.Context, id string) (m store.Message, waitin
 }
 
 // RemindersOf reads an instance's reminders.
-func (s *Store) RemindersOf(ctx context.Context, instance string) (alarms []actors.Reminder, err error) {
+func (s *Store) RemindersOf(ctx context.Context, instance string) (reminders []actors.Reminder, err error) {
 	err = s.read(ctx, "read the schedule of instance "+instance, func(q session) error {
-		return q.all(alarmsRead, func(r row) error {
-			alarms = append(alarms, actors.Reminder{
+		return q.all(remindersOf, func(r row) error {
+			reminders = append(reminders, actors.Reminder{
 				Operation: r.text(0), Key: r.text(1), Next: r.time(2),
 				Interval: time.Duration(r.int(3)) * time.Microsecond, Calendar: r.text(4), CatchUp: actors.CatchUpPolicy(r.text(5)),
 			})
 			return nil
 		}, instance)
 	})
-	return alarms, err
+	return reminders, err
 }
 
-// Due says when the earliest work can be taken.
+// Due returns when the earliest work of each kind is due.
 func (s *Store) Due(ctx context.Context, types, effects []string) (d store.Due, err error) {
 	err = s.read(ctx, "look for due work", func(q session) error {
 		r, _, err := q.first(dueRead, list(types), list(effects))
@@ -137,7 +137,7 @@ func (s *Store) Due(ctx context.Context, types, effects []string) (d store.Due, 
 	return d, err
 }
 
-// waiting says whether a statement finds anything, before a transaction is begun for it.
+// waiting reports whether a statement finds anything, before a transaction is begun for it.
 func (s *Store) waiting(ctx context.Context, st statement, args ...any) (found bool, err error) {
 	err = s.read(ctx, "look for work", func(q session) error {
 		_, found, err = q.first(st, args...)

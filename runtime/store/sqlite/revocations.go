@@ -24,7 +24,7 @@ func (s *Store) Revoke(ctx context.Context, r actors.Revoked, keep time.Duration
 	})
 }
 
-// Revocations reads those after a position, and the newest position.
+// Revocations reads the revocations after a position, and the newest position.
 func (s *Store) Revocations(ctx context.Context, after int64, limit int) (list []actors.Revoked, newest int64, err error) {
 	err = s.read(ctx, "read revocations", func(q session) error {
 		list, newest = nil, 0

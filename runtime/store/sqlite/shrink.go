@@ -12,7 +12,7 @@ var _ store.Shrinker = (*Store)(nil)
 
 // prepareShrinking makes SQLite record, for a file that is still empty, what Shrink needs. It cannot be turned on later.
 func prepareShrinking(ctx context.Context, c *conn) error {
-	pages, err := c.ask(ctx, "PRAGMA page_count")
+	pages, err := c.queryValue(ctx, "PRAGMA page_count")
 	if err != nil || pages != int64(0) {
 		return err
 	}
@@ -27,7 +27,7 @@ func (s *Store) Shrink(ctx context.Context, pages int) (size store.FileSize, err
 	}
 	err = s.withWriter(ctx, func(c *conn) error {
 		number := func(pragma string) (n int64, err error) {
-			v, err := c.ask(ctx, "PRAGMA "+pragma)
+			v, err := c.queryValue(ctx, "PRAGMA "+pragma)
 			n, _ = v.(int64)
 			return n, err
 		}

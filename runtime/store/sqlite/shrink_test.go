@@ -81,7 +81,7 @@ func TestShrinkGivesSpaceBackInSteps(t *testing.T) {
 }
 
 // A file that an application created before the store opened it cannot shrink in steps. The error says what to do, and that works.
-func TestShrinkOfAnApplicationsFile(t *testing.T) {
+func TestShrinkErrorNamesTheFixForAnApplicationsFile(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	run := func(statements string) {
 		t.Helper()

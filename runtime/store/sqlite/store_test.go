@@ -24,7 +24,7 @@ func (f file) Again(t *testing.T) store.Store { return openFile(t, f.path) }
 
 func openFile(t *testing.T, path string) *sqlite.Store {
 	t.Helper()
-	// What a power cut would take away is none of the suite's business.
+	// The suite does not test power cuts.
 	s, err := sqlite.Open(t.Context(), path, sqlite.Config{Synchronous: sqlite.UnsafeNormal, WriteLimit: time.Second})
 	if err != nil {
 		t.Fatal(err)
@@ -42,7 +42,7 @@ type memory struct {
 
 func (m memory) Again(t *testing.T) store.Store { return newOn(t, m.db) }
 
-// OneConnection says that both stores are on one connection.
+// OneConnection reports that both stores are on one connection.
 func (memory) OneConnection() bool { return true }
 
 func newOn(t *testing.T, db *sql.DB) *sqlite.Store {
@@ -95,8 +95,8 @@ func damageable(t *testing.T) (f file, execute func(statement string) error) {
 	}
 }
 
-// R31: see storetest.UnreadableRow.
-func TestR31_UnreadableRowHoldsNobodyUp(t *testing.T) {
+// An unreadable row blocks no other row (R31). See storetest.UnreadableRow.
+func TestR31_UnreadableRowDelaysNoOther(t *testing.T) {
 	f, execute := damageable(t)
 	storetest.UnreadableRow(t, f, "lockstep_", execute)
 }

@@ -112,7 +112,7 @@ func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) erro
 	if err := (store.Table{Name: name}).Validate(); err != nil {
 		return err
 	}
-	w := newWork(&within{ctx: ctx, tx: t.tx, texts: s.texts, count: &s.statements}, s)
+	w := newWork(&txSession{ctx: ctx, tx: t.tx, texts: s.texts, count: &s.statements}, s)
 	if err := w.join(ctx, t.tx); err != nil {
 		return err
 	}

@@ -29,8 +29,8 @@ func newWork(q session, s *Store) *work {
 	return w
 }
 
-// write runs do in one transaction of the only writer. The ctx bounds the wait for it; once begun, the transaction
-// goes on to its end. Nothing is written where it returns an error, unless that wraps store.ErrUnclear.
+// write runs do in one transaction of the only writer. The ctx bounds only the wait for the writer. If it returns an error,
+// nothing was written, unless the error wraps store.ErrUnclear.
 func (s *Store) write(ctx context.Context, doing string, do func(w *work) error) error {
 	err := s.withWriter(ctx, func(c *conn) error { return s.transact(ctx, c, do) })
 	if err != nil && err == ctx.Err() {
@@ -49,7 +49,7 @@ func (s *Store) writeRows(ctx context.Context, doing string, do func(w *work, on
 	return s.write(ctx, doing+" one by one", func(w *work) error { return do(w, true) })
 }
 
-// part runs do as a transaction within the transaction, which is undone if it fails.
+// part runs do in a savepoint, which is rolled back if do fails.
 func (w *work) part(do func(w *work) error) error {
 	if _, err := w.exec(savepoint); err != nil {
 		return err
@@ -73,7 +73,7 @@ func (w *work) part(do func(w *work) error) error {
 
 func (s *Store) transact(ctx context.Context, c *conn, do func(w *work) error) error {
 	if _, err := c.execContext(ctx, beginImmediate); err != nil {
-		c.exec(rollbackWork) // a ctx that ends as the statement does makes the driver call it failed, though it began
+		c.exec(rollbackWork) // if ctx ends just then, the driver returns an error although the transaction began
 		return err
 	}
 	w := newWork(c, s)
@@ -82,7 +82,7 @@ func (s *Store) transact(ctx context.Context, c *conn, do func(w *work) error) e
 	defer func() {
 		if !committed {
 			w.Revert()
-			c.exec(rollbackWork) // an error says that SQLite has rolled back itself
+			c.exec(rollbackWork) // an error means that SQLite has rolled back itself
 		}
 	}()
 	if err := do(w); err != nil {
@@ -100,8 +100,7 @@ func (s *Store) transact(ctx context.Context, c *conn, do func(w *work) error) e
 	return nil
 }
 
-// withWriter runs f with the writing connection, which belongs to nobody else meanwhile. Waiters are served in the
-// order in which they came.
+// withWriter runs f with exclusive use of the writing connection. Waiters are served in the order in which they came.
 func (s *Store) withWriter(ctx context.Context, f func(c *conn) error) error {
 	if s.shared != nil {
 		if s.isClosed() {
@@ -110,24 +109,23 @@ func (s *Store) withWriter(ctx context.Context, f func(c *conn) error) error {
 		return s.withShared(ctx, f)
 	}
 	select {
-	case s.turn <- struct{}{}:
+	case s.writerLock <- struct{}{}:
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	defer func() { <-s.turn }()
+	defer func() { <-s.writerLock }()
 	if s.isClosed() {
 		return errClosed
 	}
 	err := f(s.writer)
 	if code(err)&0xff == lib.SQLITE_READONLY {
-		s.retire()
+		s.reopenWriter()
 	}
 	return err
 }
 
-// retire opens the writer anew, which takes no writes: the new one sees the file as it is now. Where that is not
-// possible the old one stays. The caller has the writer's turn.
-func (s *Store) retire() {
+// reopenWriter replaces a writer that has become read-only. If it cannot connect, the old writer stays. The caller holds writerLock.
+func (s *Store) reopenWriter() {
 	ctx, cancel := context.WithTimeout(context.Background(), s.cfg.BusyTimeout)
 	defer cancel()
 	c, err := s.connect(ctx, false)
@@ -140,7 +138,7 @@ func (s *Store) retire() {
 	s.writer, s.facade = c, newFacade(c)
 }
 
-// newFacade is a pool of one that lends the writer's connection.
+// newFacade returns a pool of one that lends the writer's connection.
 func newFacade(c *conn) *sql.DB {
 	db := sql.OpenDB(lent{c.dc})
 	db.SetMaxOpenConns(1)
@@ -172,10 +170,9 @@ var errClosed = errors.New("the store is closed")
 // Config.WriteLimit had passed; they were rolled back.
 type WriteLimit = store.WriteLimit
 
-// Write runs the application's statements in one transaction on the store's own writer: it begins IMMEDIATE, commits
-// where f returns nil and rolls back otherwise. All actors of this database wait meanwhile, so it has a limit
-// (Config.WriteLimit) from when it has begun; f's ctx ends with it, and every verb of a runtime but TellTx refuses that ctx. The error is f's
-// own, or *WriteLimit.
+// Write runs the application's statements in one transaction on the store's own writer: it begins IMMEDIATE, commits if f
+// returns nil and rolls back otherwise. All actors of this database wait meanwhile, so f's ctx ends Config.WriteLimit after the
+// transaction has begun. Every runtime call except TellTx refuses that ctx. The error is f's own, or *WriteLimit.
 func (s *Store) Write(ctx context.Context, f func(ctx context.Context, tx *sql.Tx) error) error {
 	if actors.InTransaction(ctx) {
 		return actors.ErrInsideTransaction
@@ -190,12 +187,12 @@ func (s *Store) Write(ctx context.Context, f func(ctx context.Context, tx *sql.T
 }
 
 func (s *Store) writeOn(ctx context.Context, db *sql.DB, f func(ctx context.Context, tx *sql.Tx) error) error {
-	// The wait is bounded like everybody's; the limit is for what holds others up.
-	patience := s.cfg.WriteLimit + s.cfg.BusyTimeout
-	waiting, stop := context.WithTimeoutCause(ctx, patience, &WriteLimit{Limit: patience})
+	// The wait has its own timeout. WriteLimit covers only the time in which the transaction blocks others.
+	timeout := s.cfg.WriteLimit + s.cfg.BusyTimeout
+	waiting, stop := context.WithTimeoutCause(ctx, timeout, &WriteLimit{Limit: timeout})
 	defer stop()
-	// The transaction itself is not bound to a ctx: database/sql would roll it back from a goroutine of its own, while
-	// the connection may already serve somebody else.
+	// The transaction itself is not bound to a ctx: database/sql would roll it back from a goroutine of its own, while the
+	// connection may already serve another caller.
 	one, err := db.Conn(waiting)
 	if err != nil {
 		return fmt.Errorf("wait for the writer: %w", cmp.Or(context.Cause(waiting), err))
@@ -227,8 +224,7 @@ type beginContext struct{ context.Context }
 
 func (beginContext) Done() <-chan struct{} { return nil }
 
-// lent is the writer's connection as database/sql sees it: Write lends it for one transaction at a time, and nobody
-// may close it.
+// lent is the writer's connection as database/sql sees it: Write lends it for one transaction at a time. Its Close does nothing.
 type lent struct{ dc driver.Conn }
 
 func (l lent) Connect(context.Context) (driver.Conn, error) { return l, nil }
@@ -256,7 +252,7 @@ type lentTx struct{ l lent }
 func (t lentTx) Commit() error {
 	_, err := t.l.ExecContext(context.Background(), "COMMIT", nil)
 	if err != nil {
-		t.Rollback() // database/sql takes the connection for clean now
+		t.Rollback() // database/sql assumes that the transaction has ended
 	}
 	return err
 }

@@ -188,7 +188,7 @@ func (c catalog) query(ctx context.Context, text string, args ...any) (rows [][]
 	err = c.store.readOn(ctx, c.store.readers, "read the schema", func(reader *conn) error {
 		ctx := context.WithoutCancel(ctx)
 		// Pragmas answer from the connection's copy of the schema. Reading a table refreshes it.
-		if _, err := reader.ask(ctx, "SELECT 1 FROM sqlite_schema"); err != nil {
+		if _, err := reader.queryValue(ctx, "SELECT 1 FROM sqlite_schema"); err != nil {
 			return err
 		}
 		return lend.Read(ctx, reader.dc, nil, func(tx *sql.Tx) (err error) {

@@ -14,7 +14,7 @@ import (
 
 var _ store.Logged = (*Store)(nil)
 
-// reads are the reads under way, by their connection: each holds the write-ahead log where it was when it began.
+// reads tracks the reads in progress by connection. Each keeps the write-ahead log from being checkpointed past its start.
 type reads struct {
 	mu    sync.Mutex
 	since map[*conn]time.Time
@@ -44,7 +44,7 @@ func (r *reads) oldest() (age time.Duration) {
 	return age
 }
 
-// WriteAheadLog says how large the log beside the file is; in memory there is none.
+// WriteAheadLog returns the size of the log and the age of the oldest read. An in-memory database has no log.
 func (s *Store) WriteAheadLog(context.Context) (store.WriteAheadLog, error) {
 	log := store.WriteAheadLog{OldestReader: s.reads.oldest()}
 	if s.path == "" {
@@ -55,7 +55,7 @@ func (s *Store) WriteAheadLog(context.Context) (store.WriteAheadLog, error) {
 		return log, nil
 	}
 	if err != nil {
-		return log, fmt.Errorf("look at the write-ahead log: %w", err)
+		return log, fmt.Errorf("stat the write-ahead log: %w", err)
 	}
 	log.Bytes = info.Size()
 	return log, nil

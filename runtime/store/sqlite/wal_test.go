@@ -13,12 +13,12 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// walLimit is what the log may grow to beside reads that end: three times what a checkpoint is made at.
+// walLimit bounds the log if all reads end. It is three times the checkpoint threshold.
 const walLimit = 3 * 4000 * 4096
 
-// D34: while clients stall over what they have read (a list of dead letters, a retention preview, snapshots), tens of
-// thousands of messages are committed: no read outlives its query, so the log stays bounded. A read that does not end
-// shows by its age, and the log by its size.
+// D34: while clients stall over what they have read (a list of dead letters, a retention preview, snapshots), tens of thousands
+// of messages are committed: no read outlives its query, so the log stays bounded. WriteAheadLog reports the age of an open
+// read and the size of the log.
 func TestD34_StalledReadersDoNotHoldTheLog(t *testing.T) {
 	messages := 10_000
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
@@ -76,7 +76,7 @@ func TestD34_StalledReadersDoNotHoldTheLog(t *testing.T) {
 	commit(messages)
 	close(stall)
 	if l := log(); l.Bytes == 0 || l.Bytes > walLimit || l.OldestReader != 0 {
-		t.Errorf("the log has %d bytes, at most %d are right; the oldest reader is %v old", l.Bytes, walLimit, l.OldestReader)
+		t.Errorf("the log has %d bytes, want at most %d; the oldest reader is %v old", l.Bytes, walLimit, l.OldestReader)
 	} else {
 		t.Logf("the log has %d KiB", l.Bytes>>10)
 	}
@@ -95,7 +95,7 @@ func TestD34_StalledReadersDoNotHoldTheLog(t *testing.T) {
 	}
 }
 
-// D33: every connection that there is or will be has the store's settings, with eight readers held at once.
+// D33: every connection has the store's settings, with eight readers held at once.
 func TestD33_PragmasOnEveryConnection(t *testing.T) {
 	s, err := Open(t.Context(), filepath.Join(t.TempDir(), "shop.db"), Config{Readers: 8})
 	if err != nil {
@@ -107,7 +107,7 @@ func TestD33_PragmasOnEveryConnection(t *testing.T) {
 			"busy_timeout": int64(5000), "synchronous": int64(2), "journal_mode": "wal", "wal_autocheckpoint": int64(4000),
 			"journal_size_limit": int64(67108864), "temp_store": int64(2), "recursive_triggers": int64(0), "query_only": queryOnly,
 		} {
-			if got, err := c.ask(t.Context(), "PRAGMA "+pragma); err != nil || got != want {
+			if got, err := c.queryValue(t.Context(), "PRAGMA "+pragma); err != nil || got != want {
 				t.Errorf("%s: %s is %v, want %v (%v)", name, pragma, got, want, err)
 			}
 		}

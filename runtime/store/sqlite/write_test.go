@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// shops are stores of each kind, with an application's table beside ours.
+// shops returns stores of each kind, with an application's table beside ours.
 func shops(t *testing.T, cfg sqlite.Config) map[string]*sqlite.Store {
 	t.Helper()
 	stores := map[string]*sqlite.Store{}
@@ -87,7 +87,7 @@ func TestWriteCommitsOrRollsBack(t *testing.T) {
 			if n := orders(t, s); n != 1 {
 				t.Errorf("%d orders", n)
 			}
-			told(t, s, "a") // the writer goes on
+			enqueueTo(t, s, "a") // the writer is still usable
 		})
 	}
 }
@@ -97,7 +97,7 @@ func TestWriteMarksItsContext(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			err := s.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
 				if !actors.InTransaction(ctx) {
-					t.Error("a runtime cannot know that it is called inside")
+					t.Error("the ctx is not marked as inside a transaction")
 				}
 				return s.Write(ctx, insertOrder)
 			})
@@ -108,7 +108,7 @@ func TestWriteMarksItsContext(t *testing.T) {
 	}
 }
 
-func TestWriteLimit(t *testing.T) {
+func TestWriteEndsAtWriteLimit(t *testing.T) {
 	for name, s := range shops(t, sqlite.Config{WriteLimit: 50 * time.Millisecond}) {
 		t.Run(name, func(t *testing.T) {
 			err := s.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
@@ -130,15 +130,15 @@ func TestWriteLimit(t *testing.T) {
 				return nil
 			})
 			if _, ok := errors.AsType[*sqlite.WriteLimit](err); !ok {
-				t.Errorf("one that is silent about it: %v", err)
+				t.Errorf("a function that returns nil after the limit: %v", err)
 			}
-			told(t, s, "a")
+			enqueueTo(t, s, "a")
 		})
 	}
 }
 
-// TellTx inside Write: the message is there exactly where the application's rows are.
-func TestEnqueueInsideWrite(t *testing.T) {
+// TellTx inside Write: the message commits or rolls back with the application's rows.
+func TestEnqueueInsideWriteCommitsWithIt(t *testing.T) {
 	for name, s := range shops(t, sqlite.Config{}) {
 		t.Run(name, func(t *testing.T) {
 			e := message("a")
@@ -162,7 +162,7 @@ func TestEnqueueInsideWrite(t *testing.T) {
 			if _, _, o, err := s.Message(t.Context(), lost.Message.ID); err != nil || o != store.Missing {
 				t.Errorf("rolled back: %v %v", o, err)
 			}
-			if n := told(t, s, "a"); n != 2 {
+			if n := enqueueTo(t, s, "a"); n != 2 {
 				t.Errorf("sequence %d", n)
 			}
 		})
@@ -192,7 +192,7 @@ func TestEnqueueInsideTheApplicationsTransaction(t *testing.T) {
 		t.Fatal(err)
 	}
 	if after, err := s.Changes(t.Context()); err != nil || after == before {
-		t.Errorf("nobody notices: %d and %d, %v", before, after, err)
+		t.Errorf("Changes does not report the commit: %d and %d, %v", before, after, err)
 	}
 	scan := &store.Scan{Claim: store.Claim{Owner: "p", Token: "t", Lease: time.Minute}, Types: []string{"cart"}, Limit: 5}
 	flushed(t, s, &store.Flush{Scans: []*store.Scan{scan}})
@@ -204,7 +204,7 @@ func TestEnqueueInsideTheApplicationsTransaction(t *testing.T) {
 func TestEnqueueNeedsAnImmediateTransaction(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
 	s := openFile(t, path)
-	told(t, s, "a")
+	enqueueTo(t, s, "a")
 	tx, err := pool(t, path, "_pragma=busy_timeout(5000)").BeginTx(t.Context(), nil)
 	if err != nil {
 		t.Fatal(err)
@@ -214,7 +214,7 @@ func TestEnqueueNeedsAnImmediateTransaction(t *testing.T) {
 	if err := tx.QueryRow("SELECT count(*) FROM lockstep_messages").Scan(&n); err != nil {
 		t.Fatal(err)
 	}
-	told(t, s, "a") // what it has read is old now
+	enqueueTo(t, s, "a") // what it has read is old now
 	err = s.EnqueueTx(t.Context(), sqlite.Tx(tx), message("a"))
 	if _, ok := errors.AsType[*sqlite.NotImmediate](err); !ok {
 		t.Errorf("got %v", err)
@@ -244,7 +244,7 @@ func TestWaitsForTheApplicationAreBounded(t *testing.T) {
 }
 
 // A ctx that ends just as a transaction begins leaves none open behind it.
-func TestContextEndsAsATransactionBegins(t *testing.T) {
+func TestCancelDuringBeginLeavesNoOpenTransaction(t *testing.T) {
 	s, err := sqlite.Open(t.Context(), ":memory:")
 	if err != nil {
 		t.Fatal(err)

@@ -11,23 +11,23 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// Host is what the store of an opener also has to be: the application that has rows of its own in the same database.
+// Host acts as an application with its own tables in the store's database. Stores passed to Run must implement it.
 type Host interface {
-	// Ledger makes an empty table of one text column, its primary key, and returns its name.
+	// Ledger creates an empty table with one text column, its primary key, and returns its name.
 	Ledger(t *testing.T) string
 	// Exec runs a statement in a commit action's transaction, under any ctx.
 	Exec(ctx context.Context, tx actors.Tx, statement string) error
 	// End calls the transaction's own Commit or Rollback.
 	End(ctx context.Context, tx actors.Tx, commit bool) error
-	// Slow is a statement that takes a minute.
+	// Slow returns a statement that takes a minute.
 	Slow() string
-	// Deadlock is a statement that fails as the victim of a deadlock does, or "" if the database has none.
+	// Deadlock returns a statement that fails with a deadlock error, or "" if the database has no deadlocks.
 	Deadlock() string
-	// Lines reads a table that Ledger made, in order, on a connection of the application's own where it has one.
+	// Lines reads a table created by Ledger, in order. It uses the application's own connection if there is one.
 	Lines(t *testing.T, table string) []string
 }
 
-// ledger is a table of the application's.
+// ledger is an application's table.
 type ledger struct {
 	Host
 	*world
@@ -38,17 +38,17 @@ func (w *world) ledger() *ledger {
 	w.Helper()
 	h, ok := w.Store.(Host)
 	if !ok {
-		w.Fatalf("%T has no tables of an application", w.Store)
+		w.Fatalf("%T does not implement Host", w.Store)
 	}
 	return &ledger{h, w, h.Ledger(w.T)}
 }
 
-// write is an action's statement that adds a line.
+// write inserts a row in a commit action's transaction.
 func (l *ledger) write(ctx context.Context, tx actors.Tx, line string) error {
 	return l.Exec(ctx, tx, "INSERT INTO "+l.table+" VALUES ('"+line+"')")
 }
 
-// writing is an action that adds one line.
+// writing returns a commit action that inserts one row.
 func (l *ledger) writing(line string) func(context.Context, actors.Tx) error {
 	return func(ctx context.Context, tx actors.Tx) error { return l.write(ctx, tx, line) }
 }
@@ -64,10 +64,10 @@ func (l *ledger) expect(lines ...string) {
 func (l *ledger) failedAction(what string, a *store.ClaimedActor, c *store.Commit) {
 	l.Helper()
 	want(l.world, what+": outcome", l.commit(c).Outcome, store.Failed)
-	want(l.world, what+": its error is told", c.Err != nil, true)
+	want(l.world, what+": has an error", c.Err != nil, true)
 	want(l.world, what+": state", l.snapshot(a.ActorID).State == nil, true)
 	want(l.world, what+": message", l.waits(a.ID), "running")
-	want(l.world, what+": alarms", len(l.alarms(a.Fence.Instance)), 0)
+	want(l.world, what+": reminders", len(l.reminders(a.Fence.Instance)), 0)
 	want(l.world, what+": effects", l.due().Effects.IsZero(), true)
 	want(l.world, what+": sends", l.due().Sends.IsZero(), true)
 	l.expect()
@@ -81,7 +81,7 @@ func (l *ledger) neighbour(what string) {
 	want(l.world, what+": a neighbour", l.commit(finishing(&b.Turn)).Outcome, store.Done)
 }
 
-var errAction = errors.New("the action's own")
+var errAction = errors.New("error from the action")
 
 var actionTests = []test{
 	{"G12/an_action_commits_with_its_turn", func(w *world) {
@@ -91,7 +91,7 @@ var actionTests = []test{
 		ran := 0
 		c.Action = func(ctx context.Context, tx actors.Tx) error {
 			ran++
-			want(w, "the ctx says that it is in a transaction", actors.InTransaction(ctx), true)
+			want(w, "ctx is marked as in a transaction", actors.InTransaction(ctx), true)
 			_, bounded := ctx.Deadline()
 			want(w, "it has a limit", bounded, true)
 			return errors.Join(l.write(ctx, tx, "one"), l.write(ctx, tx, "two"))
@@ -104,12 +104,12 @@ var actionTests = []test{
 		want(w, "state", string(w.snapshot("a").State), `{"n":1}`)
 		want(w, "broadcast", w.snapshot("a").Broadcast, 1)
 		want(w, "status", w.stored(a.ID).Status, store.Completed)
-		want(w, "alarms", len(w.alarms(a.Fence.Instance)), 1)
+		want(w, "reminders", len(w.reminders(a.Fence.Instance)), 1)
 		want(w, "effect due", w.due().Effects.IsZero(), false)
 		want(w, "the lease has ended", w.renew(a.Fence, lease).Outcome, store.Fenced)
 		l.neighbour("afterwards")
 	}},
-	{"G12/an_action_and_the_next_message", func(w *world) {
+	{"G12/a_commit_with_an_action_claims_the_next_message", func(w *world) {
 		l := w.ledger()
 		w.tell("a")
 		second := w.tell("a")
@@ -123,7 +123,7 @@ var actionTests = []test{
 		d := finishing(c.NextTurn)
 		d.Action = l.writing("second")
 		want(w, "outcome", w.commit(d).Outcome, store.Done)
-		want(w, "the lease is given back", w.renew(a.Fence, lease).Outcome, store.Fenced)
+		want(w, "the lease has ended", w.renew(a.Fence, lease).Outcome, store.Fenced)
 		l.expect("first", "second")
 	}},
 	{"G12/an_action_that_fails_leaves_nothing", func(w *world) {
@@ -138,16 +138,15 @@ var actionTests = []test{
 		want(w, "the error", errors.Is(c.Err, errAction), true)
 		f := w.fail(failing(&a.Turn))
 		want(w, "the attempt's failure", f.Outcome, store.Done)
-		w.pass(time.Minute)
+		w.advance(time.Minute)
 		again := w.take("p")
 		c = finishing(&again.Turn)
 		c.Action = l.writing("kept")
 		want(w, "the second attempt", w.commit(c).Outcome, store.Done)
 		l.expect("kept")
 	}},
-	{"G12/an_action_whose_statement_fails", func(w *world) {
-		// On one database that dooms the transaction, on another not: where the action goes on regardless, all of it
-		// commits or nothing does.
+	{"G12/an_action_stays_atomic_if_a_statement_fails", func(w *world) {
+		// A failed statement aborts the transaction only on some databases. If the action ignores the error, the commit must still be atomic.
 		l := w.ledger()
 		a := w.ask("p", "a")
 		c := full(&a.Turn)
@@ -155,7 +154,7 @@ var actionTests = []test{
 			w.must(l.write(ctx, tx, "a"))
 			return l.write(ctx, tx, "a")
 		}
-		l.failedAction("told", a, c)
+		l.failedAction("returned error", a, c)
 		want(w, "a violated constraint is final", actors.IsPermanent(c.Err), true)
 		c = full(&a.Turn)
 		c.Action = func(ctx context.Context, tx actors.Tx) error {
@@ -200,7 +199,7 @@ var actionTests = []test{
 		want(w, "one that always loses", w.commit(c).Outcome, store.Failed)
 		want(w, "it is final", actors.IsPermanent(c.Err), false)
 	}},
-	{"G12/an_action_that_ends_the_transaction", func(w *world) {
+	{"G12/an_action_that_ends_the_transaction_fails", func(w *world) {
 		l := w.ledger()
 		a := w.ask("p", "a")
 		for _, commit := range []bool{true, false} {
@@ -227,7 +226,7 @@ var actionTests = []test{
 		stolen := *c
 		stolen.Fence.Token = "another"
 		want(w, "another token", w.commit(&stolen).Outcome, store.Fenced)
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		want(w, "an expired lease", w.commit(c).Outcome, store.Fenced)
 		w.recover("q")
 		b := w.take("q")
@@ -238,19 +237,19 @@ var actionTests = []test{
 		want(w, "a repeated commit", w.commit(d).Outcome, store.Fenced)
 		l.expect("fresh")
 	}},
-	{"G7/a_lease_that_expires_under_an_action", func(w *world) {
+	{"G7/an_action_is_rolled_back_if_its_lease_expires", func(w *world) {
 		l := w.ledger()
 		a := w.ask("p", "a")
 		c := full(&a.Turn)
 		c.Action = func(ctx context.Context, tx actors.Tx) error {
-			w.pass(lease + time.Second)
+			w.advance(lease + time.Second)
 			return l.write(ctx, tx, "lost")
 		}
 		want(w, "outcome", w.commit(c).Outcome, store.Fenced)
 		want(w, "state", w.snapshot("a").State == nil, true)
 		l.expect()
 	}},
-	{"G12/an_action_is_taken_back_where_the_commit_is_refused", func(w *world) {
+	{"G12/an_action_is_rolled_back_if_the_commit_is_refused", func(w *world) {
 		l := w.ledger()
 		a := w.ask("p", "a")
 		c := full(&a.Turn)
@@ -264,7 +263,7 @@ var actionTests = []test{
 		l.expect()
 		w.done(&b.Turn)
 	}},
-	{"G11/an_action_has_no_company", func(w *world) {
+	{"G11/an_action_must_be_alone_in_its_flush", func(w *world) {
 		l := w.ledger()
 		a, b := w.ask("p", "a"), w.ask("p", "b")
 		c := finishing(&a.Turn)
@@ -275,11 +274,11 @@ var actionTests = []test{
 			{Commits: []*store.Commit{c}, Delivered: []string{newID()}},
 		} {
 			if err := w.Flush(w.ctx(), f); !errors.Is(err, store.ErrNotAlone) {
-				w.Errorf("with company: %v", err)
+				w.Errorf("flush with other items: %v", err)
 			}
 		}
 		l.expect()
-		want(w, "state of the company", w.snapshot("b").State == nil, true)
+		want(w, "state of the other actor", w.snapshot("b").State == nil, true)
 	}},
 	{"G11/an_action_has_a_limit", func(w *world) {
 		l := w.ledger()
@@ -288,14 +287,14 @@ var actionTests = []test{
 		c.Action = func(ctx context.Context, tx actors.Tx) error {
 			w.must(l.write(ctx, tx, "late"))
 			<-ctx.Done()
-			return nil // as if nothing were amiss
+			return nil // ignores the timeout
 		}
-		l.failedAction("one that waits", a, c)
+		l.failedAction("blocking action", a, c)
 		if _, ok := errors.AsType[*store.WriteLimit](c.Err); !ok {
-			w.Errorf("one that waits: %v", c.Err)
+			w.Errorf("blocking action: %v", c.Err)
 		}
 	}},
-	{"G11/an_action_that_does_not_heed_its_limit_is_deserted", func(w *world) {
+	{"G11/an_action_that_ignores_its_limit_is_abandoned", func(w *world) {
 		l := w.ledger()
 		a := w.ask("p", "a")
 		c := full(&a.Turn)
@@ -306,18 +305,18 @@ var actionTests = []test{
 			written <- l.write(context.Background(), tx, "too late")
 			return nil
 		}
-		l.failedAction("one that is deaf", a, c)
+		l.failedAction("unresponsive action", a, c)
 		if _, ok := errors.AsType[*store.WriteLimit](c.Err); !ok {
-			w.Errorf("one that is deaf: %v", c.Err)
+			w.Errorf("unresponsive action: %v", c.Err)
 		}
 		close(let)
 		if err := <-written; err == nil {
-			w.Error("it still writes")
+			w.Error("the abandoned action can still write")
 		}
 		l.expect()
 		again := finishing(&a.Turn)
 		again.Action = l.writing("in time")
-		// A connection that was left behind may hold the row for a moment.
+		// The abandoned connection may keep the row locked for a moment.
 		for range 100 {
 			if w.commit(again).Outcome != store.Busy {
 				break
@@ -349,7 +348,7 @@ var actionTests = []test{
 		for _, fails := range []bool{true, false} {
 			a := w.ask("p", map[bool]string{true: "a", false: "b"}[fails])
 			own, other, fresh := message(a.ActorID), message("c"), message(newID())
-			own.Claim = claim("p") // is never taken inside a transaction
+			own.Claim = claim("p") // EnqueueTx ignores claims
 			c := finishing(&a.Turn)
 			c.ClaimNext = true
 			c.Action = func(ctx context.Context, tx actors.Tx) error {

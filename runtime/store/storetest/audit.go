@@ -65,7 +65,7 @@ var auditTests = []test{
 	{"O2/the_audit_log_is_filtered_paged_and_pruned", func(w *world) {
 		w.addAudit(store.AuditEntry{Reason: "a", Operator: "mara", Kind: "change", Action: "pause", ResourceID: "cart/1"})
 		w.addAudit(store.AuditEntry{Reason: "b", Operator: "jon", Kind: "refusal", Action: "pause", ResourceID: "cart/2"})
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		c := w.addAudit(store.AuditEntry{Reason: "c", Operator: "jon", Kind: "change", Action: "resume", ResourceID: "cart/1"})
 		for p, reasons := range map[store.AuditPage]string{
 			{Limit: 2}: "cb",

@@ -49,7 +49,7 @@ var backlogTests = []test{
 		w.must(w.StopQueue(w.ctx(), "api", time.Time{}))
 		want(w, "claimed after the start", w.claimQueue(q), "a")
 		w.must(w.StopQueue(w.ctx(), "api", until))
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		want(w, "after its time", stopped(), time.Time{})
 	}},
 }

@@ -10,13 +10,13 @@ import (
 )
 
 var bloatTests = []test{
-	{"D46/a_million_messages_end_in_bounded_batches", d46Million},
-	{"D56/a_million_finished_messages_go_beside_live_work", d56},
+	{"D46/a_million_messages_are_swept_in_bounded_batches", destroyLargeActor},
+	{"D56/a_million_finished_messages_are_pruned_during_live_work", pruneLargeHistory},
 }
 
-// d46Million: the end of an actor is as many statements however many messages it has, and deletes none of them: that is
-// done in batches, between which others work.
-func d46Million(w *world) {
+// destroyLargeActor checks that the number of statements in Destroy does not depend on the number of messages (D46). Sweep
+// deletes the messages later in batches, and other actors work between the batches.
+func destroyLargeActor(w *world) {
 	const batch = 500
 	n := w.sized("messages of the actor", 2_000, 1_000_000)
 	for i := 0; i < n; i += 250 {
@@ -34,8 +34,8 @@ func d46Million(w *world) {
 		want(w, what+": transactions", after.Commits-before.Commits, 1)
 		return after.Statements - before.Statements
 	}
-	small := statements("the end of a small actor", func() { w.destroy("small") })
-	want(w, "statements of the end of a large one", statements("the end of a large actor", func() { w.destroy("large") }), small)
+	small := statements("destroy a small actor", func() { w.destroy("small") })
+	want(w, "statements to destroy a large actor", statements("destroy a large actor", func() { w.destroy("large") }), small)
 	batches, gone := 0, 0
 	for {
 		swept, err := w.Sweep(w.ctx(), batch)
@@ -51,23 +51,24 @@ func d46Million(w *world) {
 		want(w, "others", w.done(&a.Turn).Outcome, store.Done)
 		w.release(a.Fence, a.ID)
 	}
-	want(w, "messages that the ends left for batches", gone, n+1)
+	want(w, "swept messages", gone, n+1)
 	if least := n / batch; batches < least {
 		w.Errorf("%d batches, want %d or more", batches, least)
 	}
 }
 
-// d56: history of a stated size goes in batches while others work, though whoever deletes it is killed in the middle.
-// What must stay stays. How long live messages and batches took is logged, since a busy machine says nothing of either.
-func d56(w *world) {
+// pruneLargeHistory checks that a large history is deleted in batches while other actors work, even if the deleting process is
+// killed halfway (D56). Messages that are still needed remain. Latencies are only logged, because they depend on the machine's
+// load.
+func pruneLargeHistory(w *world) {
 	n := w.sized("finished messages", 3_000, 1_000_000)
 	w.finishMany(n)
-	kept := []string{w.tell("waiting").Message.ID, w.skipExhausted("dead").ID}
+	kept := []string{w.tell("waiting").Message.ID, w.createDeadLetter("dead").ID}
 	a := w.ask("p", "outbox")
 	w.commit(full(&a.Turn))
 	w.release(a.Fence, a.ID)
 	kept = append(kept, a.ID)
-	w.pass(1000 * time.Hour)
+	w.advance(1000 * time.Hour)
 	young := keyed("young", "k", "add", "f")
 	w.enqueue(young)
 	kept = append(kept, young.Message.ID)
@@ -104,17 +105,17 @@ func d56(w *world) {
 	w.done(&w.renewed(running).Turn)
 	left, err := w.Finished(w.ctx(), time.Hour, store.Finished{}, 10)
 	w.must(err)
-	want(w, "left of that age", len(left), 1) // whose outbox is not empty
+	want(w, "left of that age", len(left), 1) // the message whose outbox is not empty
 }
 
-// renewed is a claimed actor whose lease still holds.
+// renewed renews the lease of a, expects success and returns a.
 func (w *world) renewed(a *store.ClaimedActor) *store.ClaimedActor {
 	w.Helper()
 	want(w, "renewed", w.renew(a.Fence, lease).Outcome, store.Done)
 	return a
 }
 
-// finishMany makes a history of n messages of some actors, all of one age.
+// finishMany creates n finished messages of the same age, spread over several actors.
 func (w *world) finishMany(n int) {
 	w.Helper()
 	const batch = 250
@@ -137,7 +138,7 @@ func (w *world) finishMany(n int) {
 	}
 }
 
-// latencies processes messages, at least n of them and until stop is closed, and says how long each took, in order.
+// latencies processes at least n messages, continues until stop is closed, and returns their sorted durations.
 func (w *world) latencies(n int, stop <-chan struct{}) (took []time.Duration) {
 	w.Helper()
 	for i := 0; ; i++ {
@@ -161,8 +162,8 @@ func (w *world) latencies(n int, stop <-chan struct{}) (took []time.Duration) {
 	}
 }
 
-// forgetAll deletes history as a runtime does, from the beginning; it is killed once it has deleted limit, with the next
-// batch read and not deleted.
+// forgetAll deletes history from the beginning, as a runtime does. After limit messages it simulates a crash: it reads the next
+// batch and returns without deleting it.
 func (w *world) forgetAll(s store.Store, limit int) (gone int, slowest time.Duration, err error) {
 	var after store.Finished
 	for {

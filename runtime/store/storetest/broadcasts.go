@@ -9,8 +9,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// news commits a turn of an actor that changed observables.
-func (w *world) news(actor string, names []string, values map[string]json.RawMessage) *store.Broadcast {
+// commitBroadcast commits a turn of an actor that changed observables.
+func (w *world) commitBroadcast(actor string, names []string, values map[string]json.RawMessage) *store.Broadcast {
 	w.Helper()
 	a := w.ask("p", actor)
 	c := finishing(&a.Turn)
@@ -27,18 +27,18 @@ func (w *world) takeBroadcasts(owner string, age time.Duration, limit int) []sto
 	return got
 }
 
-func (w *world) deliver1(id string) { w.flush(&store.Flush{Delivered: []string{id}}) }
+func (w *world) markDelivered(id string) { w.flush(&store.Flush{Delivered: []string{id}}) }
 
 var broadcastTests = []test{
 	{"G27/the_store_fills_in_revision_and_previous", func(w *world) {
-		b := w.news("a", []string{"items"}, nil)
+		b := w.commitBroadcast("a", []string{"items"}, nil)
 		want(w, "first: previous", b.Previous, 0)
 		want(w, "first: revision", b.Revision, 1)
-		w.deliver1(b.ID)
-		a := w.ask("p", "a") // commits state without news
+		w.markDelivered(b.ID)
+		a := w.ask("p", "a") // commits state without a broadcast
 		w.done(&a.Turn)
 		w.release(a.Fence, a.ID)
-		b = w.news("a", []string{"items"}, nil)
+		b = w.commitBroadcast("a", []string{"items"}, nil)
 		want(w, "second: previous", b.Previous, 1)
 		want(w, "second: revision", b.Revision, 3)
 		snap := w.snapshot("a")
@@ -46,10 +46,10 @@ var broadcastTests = []test{
 		want(w, "message", b.Message, snap.Message)
 		want(w, "snapshot", snap.Broadcast, 3)
 	}},
-	{"G27/the_row_is_its_committers_until_the_claim_lapses", func(w *world) {
-		b := w.news("a", []string{"items", "status"}, map[string]json.RawMessage{"items": json.RawMessage(`{"n": 1}`)})
+	{"G27/a_broadcast_is_taken_over_only_after_its_claim_expires", func(w *world) {
+		b := w.commitBroadcast("a", []string{"items", "status"}, map[string]json.RawMessage{"items": json.RawMessage(`{"n": 1}`)})
 		want(w, "too early", len(w.takeBroadcasts("q", time.Minute, 10)), 0)
-		w.pass(time.Minute + time.Second)
+		w.advance(time.Minute + time.Second)
 		got := w.takeBroadcasts("q", time.Minute, 10)
 		if len(got) != 1 {
 			w.Fatalf("%d rows", len(got))
@@ -64,17 +64,17 @@ var broadcastTests = []test{
 		want(w, "value", string(g.Values["items"]), `{"n": 1}`)
 		want(w, "values", len(g.Values), 1)
 		want(w, "taken", len(w.takeBroadcasts("r", time.Minute, 10)), 0)
-		w.deliver1(b.ID)
-		w.pass(time.Hour)
-		want(w, "handed on", len(w.takeBroadcasts("r", time.Minute, 10)), 0)
+		w.markDelivered(b.ID)
+		w.advance(time.Hour)
+		want(w, "after delivery", len(w.takeBroadcasts("r", time.Minute, 10)), 0)
 	}},
 	{"G27/a_newer_row_absorbs_pending_ones", func(w *world) {
-		w.news("a", []string{"items", "total"}, map[string]json.RawMessage{"total": json.RawMessage("1"), "old": json.RawMessage("1")})
-		w.news("a", []string{"total"}, map[string]json.RawMessage{"total": json.RawMessage("2")})
-		b := w.news("a", []string{"status"}, nil)
-		want(w, "the committer is told: previous", b.Previous, 0)
-		w.news("b", []string{"x"}, nil)
-		w.pass(time.Hour)
+		w.commitBroadcast("a", []string{"items", "total"}, map[string]json.RawMessage{"total": json.RawMessage("1"), "old": json.RawMessage("1")})
+		w.commitBroadcast("a", []string{"total"}, map[string]json.RawMessage{"total": json.RawMessage("2")})
+		b := w.commitBroadcast("a", []string{"status"}, nil)
+		want(w, "previous in the commit's broadcast", b.Previous, 0)
+		w.commitBroadcast("b", []string{"x"}, nil)
+		w.advance(time.Hour)
 		got := w.takeBroadcasts("q", time.Minute, 10)
 		want(w, "rows", len(got), 2)
 		for _, g := range got {
@@ -91,7 +91,7 @@ var broadcastTests = []test{
 		}
 	}},
 	{"G27/a_delivered_row_is_not_absorbed_by_the_next_in_its_flush", func(w *world) {
-		b := w.news("a", []string{"items"}, nil)
+		b := w.commitBroadcast("a", []string{"items"}, nil)
 		a := w.ask("p", "a")
 		c := finishing(&a.Turn)
 		c.Broadcast = &store.Broadcast{ID: newID(), Actor: key("a"), Names: []string{"status"}}
@@ -99,8 +99,8 @@ var broadcastTests = []test{
 		want(w, "previous", c.Broadcast.Previous, 1)
 		want(w, "names", fmt.Sprint(c.Broadcast.Names), "[status]")
 	}},
-	{"G27/one_without_a_change_of_state", func(w *world) {
-		w.deliver1(w.news("a", []string{"items"}, nil).ID)
+	{"G27/a_broadcast_needs_no_change_of_state", func(w *world) {
+		w.markDelivered(w.commitBroadcast("a", []string{"items"}, nil).ID)
 		a := w.ask("p", "a")
 		c := finishing(&a.Turn)
 		c.State = nil
@@ -111,12 +111,12 @@ var broadcastTests = []test{
 	}},
 	{"D47/rows_are_found_whatever_their_order", func(w *world) {
 		// A row with a lower id and an older revision that appears late is taken like any other.
-		late := w.news("z", []string{"x"}, nil)
-		w.pass(time.Minute)
+		late := w.commitBroadcast("z", []string{"x"}, nil)
+		w.advance(time.Minute)
 		for i := range 5 {
-			w.news(fmt.Sprint("a", i), []string{"x"}, nil)
+			w.commitBroadcast(fmt.Sprint("a", i), []string{"x"}, nil)
 		}
-		w.pass(time.Minute)
+		w.advance(time.Minute)
 		seen := map[string]bool{}
 		for range 6 {
 			for _, b := range w.takeBroadcasts("q", time.Second, 1) {
@@ -126,11 +126,11 @@ var broadcastTests = []test{
 		want(w, "all are found", len(seen), 6)
 		want(w, "the late one too", seen[late.ID], true)
 	}},
-	{"G27/stamps", func(w *world) {
-		a := w.news("a", []string{"x"}, nil)
+	{"G27/stamps_report_the_last_broadcast_and_the_revision", func(w *world) {
+		a := w.commitBroadcast("a", []string{"x"}, nil)
 		b := w.ask("p", "b")
 		w.done(&b.Turn)
-		stamps, err := w.Stamps(w.ctx(), []store.Key{key("a"), key("nobody"), key("b")})
+		stamps, err := w.Stamps(w.ctx(), []store.Key{key("a"), key("unknown"), key("b")})
 		w.must(err)
 		if len(stamps) != 3 {
 			w.Fatalf("%d stamps", len(stamps))

@@ -11,17 +11,16 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// Costs runs every verb once with one item and once with 200, and returns a table of what each took: statements,
-// commits, and round trips where trips counts them. A driver compares it with the table that it promises, so that no
-// verb becomes dearer unseen. The store must be alone on its database. It fails where a flush takes more round trips for
-// 200 items than for one.
+// Costs runs each store operation with one item and with 200. It returns a table of their statements, commits and, if trips is
+// not nil, round trips. A driver compares it with its expected table to detect rising costs. The store must be the database's
+// only client. The test fails if a flush takes more round trips for 200 items than for one.
 func Costs(t *testing.T, s store.Store, trips func() int64) string {
 	t.Helper()
 	w := &world{T: t, Store: s}
 	var few, many []cost
-	for round := range 2 { // what is prepared once, or opened, is no part of a verb's cost
-		few = (&costing{world: w, n: 1, mark: fmt.Sprint("few", round), trips: trips}).run()
-		many = (&costing{world: w, n: 200, mark: fmt.Sprint("many", round), trips: trips}).run()
+	for round := range 2 { // the first round prepares statements and opens connections, and is discarded
+		few = (&costing{world: w, n: 1, prefix: fmt.Sprint("few", round), trips: trips}).run()
+		many = (&costing{world: w, n: 200, prefix: fmt.Sprint("many", round), trips: trips}).run()
 	}
 	var table strings.Builder
 	line := func(cells ...any) {
@@ -51,16 +50,16 @@ type cost struct {
 	statements, commits, trips int64
 }
 
-// costing is one pass over all verbs, with n items each, on actors of its own.
+// costing measures all operations once, with n items each, on its own actors.
 type costing struct {
 	*world
-	n     int
-	mark  string
-	trips func() int64
-	costs []cost
+	n      int
+	prefix string
+	trips  func() int64
+	costs  []cost
 }
 
-// measure notes what do takes.
+// measure records the cost of do.
 func (c *costing) measure(what string, do func()) {
 	c.Helper()
 	var before int64
@@ -77,9 +76,9 @@ func (c *costing) measure(what string, do func()) {
 	c.costs = append(c.costs, x)
 }
 
-func (c *costing) actor(group string, i int) string { return fmt.Sprint(c.mark, "-", group, "-", i) }
+func (c *costing) actor(group string, i int) string { return fmt.Sprint(c.prefix, "-", group, "-", i) }
 
-// tells are messages without a claim.
+// tells returns enqueues without a claim.
 func (c *costing) tells(group string) []*store.Enqueue {
 	list := make([]*store.Enqueue, c.n)
 	for i := range list {
@@ -88,7 +87,7 @@ func (c *costing) tells(group string) []*store.Enqueue {
 	return list
 }
 
-// asks are messages with a claim, under the fences of held ones.
+// asks returns enqueues with a claim. If held is not nil, they name the states of those turns as cached.
 func (c *costing) asks(group string, held []*store.Turn) []*store.Enqueue {
 	list := c.tells(group)
 	for i, e := range list {
@@ -100,7 +99,7 @@ func (c *costing) asks(group string, held []*store.Turn) []*store.Enqueue {
 	return list
 }
 
-// turns are the claims that enqueues got.
+// turns returns the turns that the enqueues claimed.
 func (c *costing) turns(list []*store.Enqueue) []*store.Turn {
 	c.Helper()
 	out := make([]*store.Turn, len(list))
@@ -113,7 +112,7 @@ func (c *costing) turns(list []*store.Enqueue) []*store.Turn {
 	return out
 }
 
-// busy are turns of new actors, claimed.
+// busy enqueues and claims one message for each actor of a group.
 func (c *costing) busy(group string) []*store.Turn {
 	c.Helper()
 	list := c.asks(group, nil)
@@ -121,7 +120,7 @@ func (c *costing) busy(group string) []*store.Turn {
 	return c.turns(list)
 }
 
-// commits are ends of turns with what change does to them.
+// commits returns a commit for each turn, modified by change if that is not nil.
 func commits(turns []*store.Turn, change func(i int, c *store.Commit)) []*store.Commit {
 	list := make([]*store.Commit, len(turns))
 	for i, t := range turns {
@@ -205,17 +204,17 @@ func (c *costing) runs() {
 	}
 }
 
-// news is a broadcast of an actor's.
-func (c *costing) news(group string, i int) *store.Broadcast {
+// newBroadcast returns a broadcast for one actor of a group.
+func (c *costing) newBroadcast(group string, i int) *store.Broadcast {
 	return &store.Broadcast{ID: newID(), Actor: key(c.actor(group, i)), Names: []string{"n"}, Values: map[string]json.RawMessage{}}
 }
 
 func (c *costing) outboxes() {
 	staged := commits(c.busy("staged"), func(i int, x *store.Commit) {
-		x.Effects = []store.Effect{{ID: newID(), Name: c.mark, MaxAttempts: 3, Done: "paid"}}
+		x.Effects = []store.Effect{{ID: newID(), Name: c.prefix, MaxAttempts: 3, Done: "paid"}}
 		x.Sends = []store.Send{{ID: newID(), To: key(c.actor("target", i)), Message: store.Message{Operation: "add", MaxAttempts: 3}}}
 		x.Reminders = []store.Reminder{{Operation: "expire", When: actors.In(0), Interval: time.Hour}}
-		x.Broadcast = c.news("staged", i)
+		x.Broadcast = c.newBroadcast("staged", i)
 	})
 	c.measure("flush: commit, everything", func() { c.flush(&store.Flush{Commits: staged}) })
 	f := &store.Flush{}
@@ -228,7 +227,7 @@ func (c *costing) outboxes() {
 	var effects []store.Effect
 	c.measure("claim effects", func() {
 		var err error
-		effects, err = c.ClaimEffects(c.ctx(), "p", map[string]int{c.mark: c.n}, lease)
+		effects, err = c.ClaimEffects(c.ctx(), "p", map[string]int{c.prefix: c.n}, lease)
 		c.must(err)
 	})
 	want(c.world, "effects", len(effects), c.n)
@@ -246,12 +245,12 @@ func (c *costing) outboxes() {
 	for _, o := range ends {
 		want(c.world, "outcome", o.Message.Outcome, store.Done)
 	}
-	c.flush(&store.Flush{Commits: commits(c.busy("news"), func(i int, x *store.Commit) { x.Broadcast = c.news("news", i) })})
-	c.pass(time.Minute)
+	c.flush(&store.Flush{Commits: commits(c.busy("broadcasts"), func(i int, x *store.Commit) { x.Broadcast = c.newBroadcast("broadcasts", i) })})
+	c.advance(time.Minute)
 	c.measure("take broadcasts", func() {
-		news, err := c.TakeBroadcasts(c.ctx(), "p", time.Second, c.n)
+		broadcasts, err := c.TakeBroadcasts(c.ctx(), "p", time.Second, c.n)
 		c.must(err)
-		want(c.world, "news", len(news), c.n)
+		want(c.world, "broadcasts", len(broadcasts), c.n)
 	})
 }
 
@@ -301,22 +300,22 @@ func (c *costing) lifecycle() {
 		c.must(err)
 	})
 	c.measure("revoke", func() { c.revoke(c.Store, actors.Revoked{ID: newID(), Session: "s"}) })
-	c.measure("register", func() { c.register(c.Store, c.mark) })
+	c.measure("register", func() { c.register(c.Store, c.prefix) })
 	c.measure("beat", func() {
-		_, err := c.Beat(ctx, c.mark, "running")
+		_, err := c.Beat(ctx, c.prefix, "running")
 		c.must(err)
 	})
-	c.measure("recover, leases over", func() { c.recover(c.mark) })
+	c.measure("recover, leases over", func() { c.recover(c.prefix) })
 	list := c.asks("owned", nil)
 	for _, e := range list {
-		e.Claim.Owner = c.mark
+		e.Claim.Owner = c.prefix
 	}
 	c.flush(&store.Flush{Enqueues: list})
 	c.turns(list)
 	c.measure("leave", func() {
-		rec, err := c.Leave(ctx, c.mark)
+		rec, err := c.Leave(ctx, c.prefix)
 		c.must(err)
-		want(c.world, "given back", rec.Messages, c.n)
+		want(c.world, "released", rec.Messages, c.n)
 	})
 	c.measure("destroy", func() {
 		gone, err := c.Destroy(ctx, key(c.actor("warm", 0)))

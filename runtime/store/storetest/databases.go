@@ -13,16 +13,16 @@ import (
 	"time"
 )
 
-// servers are what differs between the servers of SQL, by the name of their driver in database/sql.
+// servers holds the differences between database servers, by database/sql driver name.
 var servers = map[string]struct{ dialect, required, drop string }{
 	"pgx":   {"postgres", "LOCKSTEP_TEST_REQUIRE_POSTGRES", " WITH (FORCE)"},
 	"mysql": {"mysql", "LOCKSTEP_TEST_REQUIRE_MYSQL", ""},
 }
 
-var swept sync.Map // drivers of the servers on which what killed tests left was dropped
+var swept sync.Map // drivers for which DropStale has run
 
-// Empty makes a database on a server for one test, which drops it at its end, and returns its name, see Database. Where there
-// is no server the test is skipped, or fails if one is required. The driver is "pgx" or "mysql".
+// Empty creates a database on a server, drops it when the test ends, and returns its name (see Database). If there is no server,
+// the test is skipped, or fails if a server is required. The driver is "pgx" or "mysql".
 func Empty(t testing.TB, driver, dsn, kind string) (name string) {
 	t.Helper()
 	of := servers[driver]
@@ -49,7 +49,7 @@ func Empty(t testing.TB, driver, dsn, kind string) (name string) {
 	return name
 }
 
-// Database is a name for a test's own database on a server, which says when it was made: DropStale goes by that.
+// Database returns a name for a test database. The name contains the current time, which DropStale uses.
 func Database(kind string) string {
 	id := make([]byte, 4)
 	rand.Read(id)
@@ -58,7 +58,7 @@ func Database(kind string) string {
 
 var madeAt = regexp.MustCompile(`^lockstep_[a-z0-9_]*?_(\d{10})(?:_|$)`)
 
-// stale says whether a database's name was given more than an hour before now.
+// stale reports whether Database returned name more than an hour before now.
 func stale(name string, now time.Time) bool {
 	m := madeAt.FindStringSubmatch(name)
 	if m == nil {
@@ -68,9 +68,8 @@ func stale(name string, now time.Time) bool {
 	return err == nil && now.Sub(time.Unix(made, 0)) > time.Hour
 }
 
-// DropStale drops what tests that were killed have left on a server: databases named by Database more than an hour ago in
-// which nobody is. The dialect is that of a store. Another process may be at it too, so a database that cannot be dropped is
-// left alone.
+// DropStale drops the databases that killed tests left on a server: those that Database named more than an hour ago and that
+// have no connections. The dialect is that of a store. Errors are ignored, because another process may be dropping them too.
 func DropStale(ctx context.Context, server *sql.DB, dialect string) {
 	list := `SELECT schema_name FROM information_schema.schemata s WHERE schema_name LIKE 'lockstep%'
 		AND NOT EXISTS (SELECT 1 FROM information_schema.processlist p WHERE p.db = s.schema_name)`

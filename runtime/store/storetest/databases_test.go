@@ -9,7 +9,7 @@ func TestDatabasesGoStaleAfterAnHour(t *testing.T) {
 	now := time.Now()
 	name := Database("field")
 	if stale(name, now.Add(59*time.Minute)) || !stale(name, now.Add(61*time.Minute)) {
-		t.Errorf("%s does not tell its age", name)
+		t.Errorf("%s does not become stale after an hour", name)
 	}
 	for name, want := range map[string]bool{
 		"lockstep_test_1600000000_ab12cd34_latin1": true,

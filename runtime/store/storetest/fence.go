@@ -8,8 +8,8 @@ import (
 
 var fenceTests = []test{
 	{"G7/stale_owner_writes_nothing", func(w *world) {
-		// Each verb, by a fence that differs in one part, and by one whose lease is over.
-		for _, v := range verbs {
+		// Try each write with a fence that differs in one field.
+		for _, v := range fencedWrites {
 			spoil := map[string]func(*store.Turn){
 				"owner":      func(t *store.Turn) { t.Owner = "q" },
 				"token":      func(t *store.Turn) { t.Token = "other" },
@@ -28,16 +28,16 @@ var fenceTests = []test{
 		}
 	}},
 	{"G7/expired_owner_writes_nothing", func(w *world) {
-		for _, v := range verbs {
+		for _, v := range fencedWrites {
 			a := w.ask("p", v.name)
-			w.pass(lease)
+			w.advance(lease)
 			want(w, v.name+" after the lease", v.run(w, &a.Turn), store.Fenced)
 			w.untouched(v.name, a)
 		}
 	}},
 	{"G7/a_lease_holds_to_its_end", func(w *world) {
 		a := w.ask("p", "a")
-		w.pass(lease - 5*time.Second) // with room for a slow machine
+		w.advance(lease - 5*time.Second) // with room for a slow machine
 		want(w, "commit", w.commit(finishing(&a.Turn)).Outcome, store.Done)
 	}},
 	{"G7/a_commit_needs_the_claimed_message", func(w *world) {
@@ -55,9 +55,9 @@ var fenceTests = []test{
 		want(w, "its status", w.stored(second.Message.ID).Status, store.Live)
 	}},
 	{"G8/a_waking_owner_commits_nothing_after_takeover", func(w *world) {
-		for _, v := range verbs {
+		for _, v := range fencedWrites {
 			a := w.ask("p", v.name)
-			w.pass(lease + time.Second)
+			w.advance(lease + time.Second)
 			w.recover("q")
 			b := w.take("q")
 			want(w, "taken over", b.ID, a.ID)
@@ -70,28 +70,28 @@ var fenceTests = []test{
 			want(w, "status", w.stored(a.ID).Status, store.Completed)
 		}
 	}},
-	{"G9/renewal", func(w *world) {
+	{"G9/renewal_extends_the_lease", func(w *world) {
 		a := w.ask("p", "a")
 		for range 5 {
-			w.pass(lease / 2)
+			w.advance(lease / 2)
 			r := w.renew(a.Fence, lease)
 			want(w, "outcome", r.Outcome, store.Done)
 			want(w, "until", near(r.Until, w.now().Add(lease)), true)
 		}
 		w.recover("q")
-		want(w, "nobody takes it over", len(w.scan("q", 10)), 0)
+		want(w, "claims by another process", len(w.scan("q", 10)), 0)
 		w.done(&a.Turn)
 	}},
-	{"D09/the_wait_for_the_flush_in_front_counts", func(w *world) {
-		// The clock is read when the work is done, not when it was asked for: between the two the lease ends.
-		for _, v := range verbs {
+	{"D09/a_lease_can_expire_while_a_flush_waits", func(w *world) {
+		// The store reads the clock when it writes, not when the write was requested. The lease expires in between.
+		for _, v := range fencedWrites {
 			a := w.ask("p", v.name)
-			w.pass(lease - time.Millisecond)
-			w.pass(time.Second) // the flush in front
+			w.advance(lease - time.Millisecond)
+			w.advance(time.Second) // the wait for the previous flush
 			want(w, v.name, v.run(w, &a.Turn), store.Fenced)
 		}
 		a := w.ask("p", "again")
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		want(w, "renewal of an expired lease", w.renew(a.Fence, time.Hour).Outcome, store.Fenced)
 		as := w.scanWith(&store.Scan{Claim: *claim("q"), Types: []string{typ}, Limit: 1, Only: a.Fence.Instance})
 		if len(as) != 1 {
@@ -100,13 +100,13 @@ var fenceTests = []test{
 		b := as[0]
 		want(w, "a new lease lies in the future", b.LeaseUntil.After(w.now().Add(lease-10*time.Second)), true)
 	}},
-	{"D10/the_generation_never_starts_again", d10},
-	{"D10/both_owners_in_one_process", func(w *world) {
+	{"D10/the_generation_never_starts_again", generationOnlyGrows},
+	{"D10/an_old_lease_of_the_same_process_is_fenced", func(w *world) {
 		a := w.ask("p", "a")
 		want(w, "release", w.release(a.Fence, ""), store.Done)
 		b := w.take("p")
 		want(w, "same message", b.ID, a.ID)
-		for _, v := range verbs {
+		for _, v := range fencedWrites {
 			want(w, v.name, v.run(w, &a.Turn), store.Fenced)
 			w.untouched("a", b)
 		}
@@ -116,7 +116,7 @@ var fenceTests = []test{
 		a := w.ask("p", "a")
 		w.done(&a.Turn)
 		w.release(a.Fence, a.ID)
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		a = w.ask("p", "a")
 		rec := w.recover("q")
 		want(w, "recovered", rec.Messages, 0)
@@ -124,7 +124,7 @@ var fenceTests = []test{
 	}},
 }
 
-// untouched checks that a claimed turn is as it was, with nothing of a stale one in the database.
+// untouched checks that a claimed turn is unchanged and that a stale owner has written nothing.
 func (w *world) untouched(actor string, a *store.ClaimedActor) {
 	w.Helper()
 	m := w.stored(a.ID)
@@ -133,7 +133,7 @@ func (w *world) untouched(actor string, a *store.ClaimedActor) {
 	want(w, "error", m.ErrorKind, "")
 	want(w, "waiting", w.waits(a.ID), "running")
 	w.sameSnapshot("snapshot", w.snapshot(actor), a.Snapshot)
-	want(w, "alarms", len(w.alarms(a.Fence.Instance)), 0)
+	want(w, "reminders", len(w.reminders(a.Fence.Instance)), 0)
 	d := w.due()
 	want(w, "effects", d.Effects.IsZero(), true)
 	want(w, "sends", d.Sends.IsZero(), true)
@@ -143,8 +143,8 @@ func (w *world) untouched(actor string, a *store.ClaimedActor) {
 	want(w, "broadcasts", len(got), 0)
 }
 
-// d10 clears the owner by each path and lets a second owner be in the middle of a turn.
-func d10(w *world) {
+// generationOnlyGrows ends a lease in every possible way, and checks that the old fence is refused during the next owner's turn (D10).
+func generationOnlyGrows(w *world) {
 	paths := map[string]func(t *store.Turn){
 		"release":       func(t *store.Turn) { w.release(t.Fence, t.ID) },
 		"setup failure": func(t *store.Turn) { w.release(t.Fence, "") },
@@ -155,7 +155,7 @@ func d10(w *world) {
 		},
 		"retry": func(t *store.Turn) {
 			w.fail(failing(t))
-			w.pass(2 * time.Second)
+			w.advance(2 * time.Second)
 		},
 		"dead letter": func(t *store.Turn) {
 			w.tell(t.ActorID)
@@ -170,7 +170,7 @@ func d10(w *world) {
 		},
 		"process cleanup": func(*store.Turn) {
 			w.register(w.Store, "q")
-			w.pass(2 * time.Minute) // longer than a heartbeat may be old, and than the lease
+			w.advance(2 * time.Minute) // longer than the heartbeat timeout and the lease
 			w.Beat(w.ctx(), "q", "running")
 			w.recover("q")
 		},
@@ -180,7 +180,7 @@ func d10(w *world) {
 			w.must(err)
 		},
 		"expiry": func(*store.Turn) {
-			w.pass(lease + time.Second)
+			w.advance(lease + time.Second)
 			w.recover("q")
 		},
 		"leave": func(*store.Turn) {
@@ -204,7 +204,7 @@ func d10(w *world) {
 		if b.Generation <= a.Generation {
 			w.Errorf("%s: generation %d after %d", name, b.Generation, a.Generation)
 		}
-		for _, v := range verbs {
+		for _, v := range fencedWrites {
 			want(w, name+": "+v.name+" by the old handle", v.run(w, &a.Turn), store.Fenced)
 		}
 		want(w, name+": the new owner's turn", w.waits(b.ID), "running")

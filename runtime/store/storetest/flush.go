@@ -11,7 +11,7 @@ import (
 )
 
 var flushTests = []test{
-	{"G12/a_batch_of_200_with_three_culprits_commits_197", func(w *world) {
+	{"G12/a_batch_of_200_with_three_bad_items_commits_197", func(w *world) {
 		taken := w.enqueue(keyed("keyed", "k", "add", "f"))
 		first := &store.Flush{}
 		for i := range 100 {
@@ -55,8 +55,8 @@ var flushTests = []test{
 		want(w, "the key's message", f.Enqueues[3].Message.ID, taken.Message.ID)
 		want(w, "done", done, 197)
 	}},
-	{"G12/the_culprits_neighbours_commit_in_every_part", func(w *world) {
-		// The database refuses one commit for its content; every other part of the flush is as if it had not been there.
+	{"G12/a_refused_commit_affects_no_other_kind_of_item", func(w *world) {
+		// The database refuses the content of one commit. The other items of the flush are not affected.
 		a, b, c, d, e := w.ask("p", "a"), w.ask("p", "b"), w.ask("p", "c"), w.ask("p", "d"), w.ask("p", "e")
 		waiting := w.tell("waiting")
 		dup := newID()
@@ -71,7 +71,7 @@ var flushTests = []test{
 			Commits: []*store.Commit{bad, good}, Failures: []*store.Failure{fail}, Releases: []*store.Release{release},
 			Renewals: []*store.Renewal{renewal}, Enqueues: []*store.Enqueue{enqueue, again}, Scans: []*store.Scan{scan},
 		})
-		want(w, "culprit", bad.Outcome, store.Refused)
+		want(w, "refused commit", bad.Outcome, store.Refused)
 		want(w, "commit", good.Outcome, store.Done)
 		want(w, "failure", fail.Outcome, store.Done)
 		want(w, "release", release.Outcome, store.Done)
@@ -80,7 +80,7 @@ var flushTests = []test{
 		want(w, "again", again.Outcome, store.Duplicate)
 		want(w, "claims", len(scan.Claimed), 3)
 		want(w, "waiting one is among them", w.waits(waiting.Message.ID), "running")
-		want(w, "the culprit's turn goes on", w.done(&a.Turn).Outcome, store.Done)
+		want(w, "the refused turn can still commit", w.done(&a.Turn).Outcome, store.Done)
 	}},
 	{"G32/every_flush_is_one_commit_and_idle_scans_none", func(w *world) {
 		for _, n := range []int{1, 10, 200} {
@@ -127,7 +127,7 @@ var flushTests = []test{
 		w.gone(e.Message.ID)
 		want(w, "sequence", w.tell("a").Message.Sequence, 1)
 	}},
-	{"G12/an_empty_flush", func(w *world) { w.flush(&store.Flush{}) }},
+	{"G12/an_empty_flush_succeeds", func(w *world) { w.flush(&store.Flush{}) }},
 	{"D17/what_a_store_returns_is_not_shared", func(w *world) {
 		a := w.ask("p", "a")
 		c := finishing(&a.Turn)
@@ -142,7 +142,7 @@ var flushTests = []test{
 	}},
 }
 
-// counted flushes and checks how many commits it took; what it took in statements is printed.
+// counted runs a flush, checks its number of commits, and logs its number of statements.
 func (w *world) counted(what string, f *store.Flush, commits int64) {
 	w.Helper()
 	before := w.Stats()

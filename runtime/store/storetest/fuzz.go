@@ -11,9 +11,9 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// FuzzDocuments takes whatever the strict JSON of package actors accepts as the arguments of a message, an effect, a
-// reminder and a message between actors, as state, result and value of an observable, through the store: each comes back
-// byte for byte. s is an empty store of the fuzz target's own.
+// FuzzDocuments checks that the store preserves, byte for byte, every JSON document that package actors accepts. It stores each
+// as the arguments of a message, an effect, a reminder and a send, and as a state, a result and an observable's value. s must be
+// an empty store that only this fuzz target uses.
 func FuzzDocuments(f *testing.F, s store.Store) {
 	for _, doc := range []string{
 		`null`, `""`, `0`, `-0`, `1e400`, `9007199254740993`, `18446744073709551615`, `{"a":[{"b":{}}]}`, ` { "b" : 1 , "a" : 2 } `,
@@ -26,12 +26,12 @@ func FuzzDocuments(f *testing.F, s store.Store) {
 			t.Skip("refused before any store sees it")
 		}
 		w := &world{T: t, Store: s}
-		w.throughEverything(doc)
+		w.roundTripDocument(doc)
 	})
 }
 
-// throughEverything is the way of one document.
-func (w *world) throughEverything(doc json.RawMessage) {
+// roundTripDocument stores doc in each of the places that FuzzDocuments lists, and reads it back.
+func (w *world) roundTripDocument(doc json.RawMessage) {
 	actor, target, effect := newID(), newID(), newID()
 	same := func(what string, got json.RawMessage) {
 		w.Helper()
@@ -92,9 +92,8 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// FuzzKeys takes whatever is a legal id as the id of an actor, an idempotency key, a reminder's key and an effect's
-// name, beside another one: each comes back byte for byte, and the two are never taken for each other. s is an empty
-// store of the fuzz target's own.
+// FuzzKeys uses pairs of valid ids as actor ids, idempotency keys, reminder keys and effect names. The store must preserve each
+// byte for byte and never confuse the two. s must be an empty store that only this fuzz target uses.
 func FuzzKeys(f *testing.F, s store.Store) {
 	for _, pair := range [][2]string{
 		{"a", "A"}, {"a", "a "}, {"a", " a"}, {"é", "e\u0301"}, {"e", "é"}, {"ß", "ss"}, {"😀", "🍺"}, {"a", "a\u00a0"}, {"x%y", "x_y"}, {"x|y", "x||y"},
@@ -107,15 +106,15 @@ func FuzzKeys(f *testing.F, s store.Store) {
 			t.Skip("refused before any store sees it")
 		}
 		w := &world{T: t, Store: s}
-		w.keysApart(one, other)
+		w.checkKeyPair(one, other)
 	})
 }
 
-// keysApart uses two keys everywhere.
-func (w *world) keysApart(one, other string) {
+// checkKeyPair checks that the store treats two keys as equal only if their bytes are.
+func (w *world) checkKeyPair(one, other string) {
 	alike := one == other
-	kind := newID() // a type of actors that nobody else uses
-	told := func(actor, key string) *store.Enqueue {
+	kind := newID() // an actor type that only this call uses
+	enqueue := func(actor, key string) *store.Enqueue {
 		w.Helper()
 		e := message(actor)
 		e.Message.Type, e.Claim = kind, claim("p")
@@ -125,7 +124,7 @@ func (w *world) keysApart(one, other string) {
 		w.enqueue(e)
 		return e
 	}
-	a, b := told(one, ""), told(other, "")
+	a, b := enqueue(one, ""), enqueue(other, "")
 	want(w, "the two are one actor", a.Message.Instance == b.Message.Instance, alike)
 	m := w.stored(a.Message.ID)
 	want(w, "id", m.ActorID, one)
@@ -133,9 +132,9 @@ func (w *world) keysApart(one, other string) {
 	want(w, "instance of the other", must(store.ReadSnapshot(w.ctx(), w, store.Key{Type: kind, ID: other})).Instance, b.Message.Instance)
 
 	actor := newID()
-	first := told(actor, one)
+	first := enqueue(actor, one)
 	want(w, "key", w.stored(first.Message.ID).IdempotencyKey, one)
-	second := told(actor, other)
+	second := enqueue(actor, other)
 	want(w, "the two keys are one", second.Outcome == store.Duplicate, alike)
 
 	c := finishing(&first.Claimed.Turn)
@@ -146,12 +145,12 @@ func (w *world) keysApart(one, other string) {
 	if w.commit(c); c.Outcome != store.Done {
 		w.Fatalf("commit: %s %v", c.Outcome, c.Err)
 	}
-	alarms := map[string]bool{}
-	for _, alarm := range w.alarms(first.Claimed.Fence.Instance) {
-		alarms[alarm.Key] = true
+	reminders := map[string]bool{}
+	for _, reminder := range w.reminders(first.Claimed.Fence.Instance) {
+		reminders[reminder.Key] = true
 	}
-	want(w, "the reminders are there", alarms[one] && alarms[other], true)
-	want(w, "reminders", len(alarms) == 1, alike)
+	want(w, "the reminders are there", reminders[one] && reminders[other], true)
+	want(w, "reminders", len(reminders) == 1, alike)
 	if !alike {
 		want(w, "effects of the other name", len(must(w.ClaimEffects(w.ctx(), "p", map[string]int{other: 1}, lease))), 0)
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// lookalikes are different to us and the same to some collation.
+// lookalikes are distinct strings that some collations treat as equal.
 var lookalikes = []string{"a", "A", "a ", "é", "e\u0301", "e", "ß", "s", "😀", "🍺", "a\u00a0"}
 
 var identityTests = []test{
@@ -39,14 +39,14 @@ var identityTests = []test{
 			want(w, "key", w.stored(e.Message.ID).IdempotencyKey, k)
 		}
 	}},
-	{"D01/lookalike_reminders_are_different_alarms", func(w *world) {
+	{"D01/lookalike_keys_are_different_reminders", func(w *world) {
 		a := w.ask("p", "a")
 		c := finishing(&a.Turn)
 		for _, k := range lookalikes {
 			c.Reminders = append(c.Reminders, store.Reminder{Operation: "expire", Key: k, When: actors.In(time.Hour)})
 		}
 		want(w, "commit", w.commit(c).Outcome, store.Done)
-		want(w, "alarms", len(w.alarms(a.Fence.Instance)), len(lookalikes))
+		want(w, "reminders", len(w.reminders(a.Fence.Instance)), len(lookalikes))
 	}},
 	{"D01/lookalike_effects_have_different_executors", func(w *world) {
 		a := w.ask("p", "a")
@@ -88,9 +88,9 @@ var identityTests = []test{
 		}
 		c.Reminders = append(c.Reminders, store.Reminder{Operation: lookalikes[0], Cancel: true})
 		want(w, "commit", w.commit(c).Outcome, store.Done)
-		want(w, "alarms but for the one that was cancelled", len(w.alarms(a.Fence.Instance)), len(lookalikes)-1)
+		want(w, "reminders except the cancelled one", len(w.reminders(a.Fence.Instance)), len(lookalikes)-1)
 	}},
-	{"D05/digits_are_kept_at_every_stop", func(w *world) {
+	{"D05/numbers_keep_their_digits_in_every_table", func(w *world) {
 		const doc = `{"signed":9223372036854775807,"unsigned":18446744073709551615,"odd":9007199254740993,"minus":-0,"exponent":1e2}`
 		e := message("a")
 		e.Message.Arguments, e.Claim = json.RawMessage(doc), claim("p")
@@ -107,25 +107,25 @@ var identityTests = []test{
 		want(w, "state", string(w.snapshot("a").State), doc)
 		want(w, "result", string(w.stored(e.Message.ID).Result), doc)
 		w.release(e.Claimed.Fence, e.Claimed.ID)
-		w.pass(time.Minute)
-		news, err := w.TakeBroadcasts(w.ctx(), "q", 0, 10)
+		w.advance(time.Minute)
+		broadcasts, err := w.TakeBroadcasts(w.ctx(), "q", 0, 10)
 		w.must(err)
-		if len(news) != 1 {
-			w.Fatalf("%d broadcasts", len(news))
+		if len(broadcasts) != 1 {
+			w.Fatalf("%d broadcasts", len(broadcasts))
 		}
-		want(w, "shared value", string(news[0].Values["n"]), doc)
+		want(w, "shared value", string(broadcasts[0].Values["n"]), doc)
 		effects, err := w.ClaimEffects(w.ctx(), "p", map[string]int{"charge": 10}, lease)
 		w.must(err)
 		if len(effects) != 1 {
 			w.Fatalf("%d effects", len(effects))
 		}
 		want(w, "effect", string(effects[0].Arguments), doc)
-		told := &store.Message{ID: newID(), Operation: "done", Arguments: json.RawMessage(doc), MaxAttempts: 1}
-		w.belong(effects[0].Instance, effects)
+		enqueued := &store.Message{ID: newID(), Operation: "done", Arguments: json.RawMessage(doc), MaxAttempts: 1}
+		w.rememberEffects(effects[0].Instance, effects)
 		w.finishEffect(&store.EffectOutcome{
-			ID: effects[0].ID, Owner: "p", Attempt: effects[0].Attempt, Success: true, Result: json.RawMessage(doc), Message: &store.Enqueue{Message: *told},
+			ID: effects[0].ID, Owner: "p", Attempt: effects[0].Attempt, Success: true, Result: json.RawMessage(doc), Message: &store.Enqueue{Message: *enqueued},
 		})
-		want(w, "outcome", string(w.stored(told.ID).Arguments), doc)
+		want(w, "outcome", string(w.stored(enqueued.ID).Arguments), doc)
 		fired, err := w.FireReminders(w.ctx(), 10, 100, 1, time.Second)
 		w.must(err)
 		delivered, err := w.Deliver(w.ctx(), 10, 100, time.Second)
@@ -173,7 +173,7 @@ var identityTests = []test{
 			{Operation: "expire:a", Key: "b", When: actors.In(time.Hour)},
 		}
 		want(w, "commit", w.commit(c).Outcome, store.Done)
-		want(w, "alarms", len(w.alarms(a.Fence.Instance)), 2)
+		want(w, "reminders", len(w.reminders(a.Fence.Instance)), 2)
 	}},
 	{"D03/legal_ids_survive_byte_for_byte", func(w *world) {
 		ids := []string{" ", strings.Repeat("x", actors.MaxIDBytes), strings.Repeat("😀", 47) + "abc", "\u202e", "../../x",
@@ -194,14 +194,14 @@ var identityTests = []test{
 	}},
 }
 
-func (w *world) alarms(instance string) []actors.Reminder {
+func (w *world) reminders(instance string) []actors.Reminder {
 	w.Helper()
 	list, err := w.RemindersOf(w.ctx(), instance)
 	w.must(err)
 	return list
 }
 
-// keyed is a message with an idempotency key, as one client sends it.
+// keyed returns an enqueue with an idempotency key.
 func keyed(actor, k, operation, fingerprint string) *store.Enqueue {
 	e := message(actor)
 	e.Message.IdempotencyKey, e.Message.Operation, e.Message.Fingerprint = k, operation, fingerprint
@@ -227,7 +227,7 @@ var idempotencyTests = []test{
 		want(w, "arguments: outcome", e.Outcome, store.Conflict)
 		want(w, "arguments: differs", e.Differs, "arguments")
 	}},
-	{"G3/keys_are_each_actors_own", func(w *world) {
+	{"G3/keys_are_scoped_to_an_actor", func(w *world) {
 		want(w, "a", w.enqueue(keyed("a", "k", "add", "f")).Outcome, store.Done)
 		want(w, "b", w.enqueue(keyed("b", "k", "add", "g")).Outcome, store.Done)
 	}},
@@ -262,12 +262,12 @@ var idempotencyTests = []test{
 		e.Claim = claim("p")
 		w.enqueue(e)
 		w.done(&e.Claimed.Turn)
-		w.pass(2 * time.Hour)
+		w.advance(2 * time.Hour)
 		n := w.prune(time.Hour, 10, false)
 		want(w, "pruned", n, 1)
 		want(w, "outcome", w.enqueue(keyed("a", "k", "add", "g")).Outcome, store.Done)
 	}},
-	{"D06/a_new_incarnation_takes_the_key_freshly", func(w *world) {
+	{"D06/a_new_incarnation_can_reuse_a_key", func(w *world) {
 		first := w.enqueue(keyed("a", "k", "add", "f"))
 		_, err := w.Destroy(w.ctx(), key("a"))
 		w.must(err)
@@ -284,7 +284,7 @@ var idempotencyTests = []test{
 		again.Cap = 1
 		want(w, "outcome", w.enqueue(again).Outcome, store.Duplicate)
 	}},
-	{"D06/twice_in_one_flush", func(w *world) {
+	{"D06/a_key_repeated_in_one_flush_is_stored_once", func(w *world) {
 		a, b, c := keyed("a", "k", "add", "f"), keyed("a", "k", "add", "f"), keyed("a", "k", "sub", "f")
 		w.flush(&store.Flush{Enqueues: []*store.Enqueue{a, b, c}})
 		want(w, "first", a.Outcome, store.Done)
@@ -304,7 +304,7 @@ var idempotencyTests = []test{
 		want(w, "outcome when full", w.enqueue(&full).Outcome, store.Duplicate)
 		want(w, "no second", w.tell("a").Message.Sequence, 2)
 	}},
-	{"D27/the_same_id_with_a_held_activation", func(w *world) {
+	{"D27/the_same_id_is_stored_once_while_it_is_claimed", func(w *world) {
 		a := w.ask("p", "a")
 		w.done(&a.Turn)
 		e := message("a")

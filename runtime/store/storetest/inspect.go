@@ -39,11 +39,11 @@ func (w *world) actorStatus(actor string) store.ActorStatus {
 var inspectTests = []test{
 	{"O2/actors_are_listed_by_id_and_by_what_they_do", func(w *world) {
 		w.ask("p", "a")
-		w.skipExhausted("b")
-		w.skipExhausted("b")
-		_, _, err := w.Retry(w.ctx(), w.skipExhausted("c").ID, newID(), 10)
+		w.createDeadLetter("b")
+		w.createDeadLetter("b")
+		_, _, err := w.Retry(w.ctx(), w.createDeadLetter("c").ID, newID(), 10)
 		w.must(err)
-		w.skipExhausted("d")
+		w.createDeadLetter("d")
 		want(w, "by id", w.actorIDs(w.ActorsByID(w.ctx(), typ, "b", 2)), "b c")
 		want(w, "of another type", w.actorIDs(w.ActorsByID(w.ctx(), "other", "", 2)), "")
 		want(w, "at work", w.actorIDs(w.WorkingActors(w.ctx(), 10)), "a")
@@ -54,7 +54,7 @@ var inspectTests = []test{
 
 		for _, id := range []string{"d", "c", "b", "d"} {
 			w.setPaused(id, true)
-			w.pass(time.Second)
+			w.advance(time.Second)
 		}
 		want(w, "paused", w.actorIDs(w.PausedActors(w.ctx(), 10)), "d c b")
 		want(w, "due while paused", w.actorStatus("c").DueAt, time.Time{})
@@ -65,11 +65,11 @@ var inspectTests = []test{
 	}},
 	{"O2/waiting_actors_continue_behind_equal_due_times", func(w *world) {
 		w.tell("first")
-		w.pass(time.Second)
+		w.advance(time.Second)
 		later := message("later")
 		later.When = actors.In(time.Hour)
 		w.flush(&store.Flush{Enqueues: []*store.Enqueue{message("é%"), message("éa"), message("Éa"), later}})
-		w.pass(time.Second)
+		w.advance(time.Second)
 		page := store.WaitingPage{Until: w.now(), Limit: 1}
 		want(w, "longest wait", w.actorIDs(w.WaitingActors(w.ctx(), page)), "first")
 		seen := map[string]int{}
@@ -89,7 +89,7 @@ var inspectTests = []test{
 			want(w, "by type", fmt.Sprint(counts), expected)
 		}
 	}},
-	{"O2/status_and_outboxes_of_an_actor", func(w *world) {
+	{"O2/status_and_outboxes_of_an_actor_are_reported", func(w *world) {
 		w.register(w, "p")
 		first := w.ask("p", "a")
 		c := full(&first.Turn)
@@ -119,7 +119,7 @@ var inspectTests = []test{
 	}},
 	{"O2/timeline_goes_backwards_from_any_message", func(w *world) {
 		w.done(&w.ask("p", "a").Turn)
-		dead := w.skipExhausted("a")
+		dead := w.createDeadLetter("a")
 		other := w.tell("b").Message.ID
 		w.tell("a")
 		timeline := func(from string, limit int) string {
@@ -151,7 +151,7 @@ var inspectTests = []test{
 			w.must(err)
 			want(w, "retry of "+actor, o, expected)
 		}
-		w.pass(time.Second)
+		w.advance(time.Second)
 		again := w.take("p")
 		want(w, "next attempt", fmt.Sprintln(again.ActorID, again.Attempts), "blocked 2\n")
 	}},

@@ -40,7 +40,7 @@ var journalTests = []test{
 		w.must(w.second().Flush(w.ctx(), &store.Flush{Releases: []*store.Release{{Fence: lost.Fence}}}))
 		want(w, "commit without a lease", w.commit(journaled(&lost.Turn, 1)).Outcome, store.Fenced)
 		want(w, "after that", w.journal(a, 0, 99), "[5 4 3]")
-		w.pass(time.Second)
+		w.advance(time.Second)
 		w.commit(journaled(&w.take("p").Turn, 1))
 		want(w, "with a lower limit", w.journal(a, 0, 99), "[6]")
 
@@ -51,7 +51,7 @@ var journalTests = []test{
 	{"O11/expired_journal_entries_are_deleted", func(w *world) {
 		for _, wait := range []time.Duration{0, 0, 2 * time.Hour, 0} {
 			w.commit(journaled(&w.ask("p", "a").Turn, 10))
-			w.pass(wait)
+			w.advance(wait)
 		}
 		for _, expected := range []int{2, 1, 0} {
 			n, err := w.ForgetJournal(w.ctx(), 2)

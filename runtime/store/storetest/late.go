@@ -7,9 +7,9 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// LateRows checks on a server that rows are found which commit late (D47): rows of outboxes whose transaction is still open, with ids and positions below those of
-// rows that others have committed meanwhile, are found by every reader once it has committed, and hold nobody up until then.
-// The store is an Again; prefix is how its tables begin, and exec runs a statement on a connection of the test's own.
+// LateRows checks on a database server that outbox rows are found even if they commit after rows with higher ids and positions
+// (D47). While their transaction is open, they must not block readers. The store must implement Again, prefix is its table
+// prefix, and exec runs a statement on the test's own connection.
 func LateRows(t *testing.T, s store.Store, prefix string, exec func(statement string) error) {
 	w := &world{T: t, Store: s, again: s.(Again)}
 	stage := func(id string) *store.Commit {
@@ -37,7 +37,7 @@ func LateRows(t *testing.T, s store.Store, prefix string, exec func(statement st
 		do("INSERT INTO " + prefix + table + " SELECT * FROM late_" + table)
 	}
 	early := stage("early")
-	w.pass(2 * time.Hour)
+	w.advance(2 * time.Hour)
 	read := func(what string, c *store.Commit) {
 		t.Helper()
 		sent, err := w.Deliver(w.ctx(), 10, 0, time.Second)
@@ -46,14 +46,14 @@ func LateRows(t *testing.T, s store.Store, prefix string, exec func(statement st
 		w.must(err)
 		fired, err := w.FireReminders(w.ctx(), 10, 0, 5, time.Second)
 		w.must(err)
-		news := w.takeBroadcasts("q", time.Second, 10)
-		if len(sent) != 1 || len(effects) != 1 || len(fired) != 1 || len(news) != 1 {
-			t.Fatalf("%s: %d sends, %d effects, %d reminders, %d broadcasts, want one of each", what, len(sent), len(effects), len(fired), len(news))
+		broadcasts := w.takeBroadcasts("q", time.Second, 10)
+		if len(sent) != 1 || len(effects) != 1 || len(fired) != 1 || len(broadcasts) != 1 {
+			t.Fatalf("%s: %d sends, %d effects, %d reminders, %d broadcasts, want one of each", what, len(sent), len(effects), len(fired), len(broadcasts))
 		}
 		want(w, what+": send", sent[0].ID, c.Sends[0].ID)
 		want(w, what+": effect", effects[0].ID, c.Effects[0].ID)
 		want(w, what+": reminder", fired[0].ActorID, c.Broadcast.Actor.ID)
-		want(w, what+": broadcast", news[0].ID, c.Broadcast.ID)
+		want(w, what+": broadcast", broadcasts[0].ID, c.Broadcast.ID)
 	}
 	read("while the transaction is open", early)
 	do("COMMIT")

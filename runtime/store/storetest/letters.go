@@ -15,7 +15,7 @@ func (w *world) addLetter(actor, kind string) store.Position {
 	want(w, "failure", w.fail(f).Outcome, store.Done)
 	d, _, err := w.DeadLetter(w.ctx(), f.Message)
 	w.must(err)
-	w.pass(time.Minute)
+	w.advance(time.Minute)
 	return store.Position{At: d.FailedAt, ID: d.ID}
 }
 

@@ -17,15 +17,15 @@ func (w *world) destroy(actor string) store.Destroyed {
 }
 
 var destroyTests = []test{
-	{"G28/destroy_answers_whether_it_existed", func(w *world) {
-		want(w, "nobody", w.destroy("a").Existed, false)
+	{"G28/destroy_reports_whether_the_actor_existed", func(w *world) {
+		want(w, "unknown", w.destroy("a").Existed, false)
 		e := w.tell("a")
 		d := w.destroy("a")
-		want(w, "somebody", d.Existed, true)
+		want(w, "existing", d.Existed, true)
 		want(w, "instance", d.Instance, e.Message.Instance)
 		want(w, "again", w.destroy("a").Existed, false)
 	}},
-	{"D46/nothing_of_a_destroyed_actor_acts_or_is_addressed", d46},
+	{"D46/nothing_of_a_destroyed_actor_acts_or_is_addressed", destroyLeavesNothingActive},
 	{"G28/a_fresh_incarnation_begins_at_sequence_1", func(w *world) {
 		a := w.ask("p", "a")
 		w.done(&a.Turn)
@@ -36,7 +36,7 @@ var destroyTests = []test{
 		want(w, "instance", b.Fence.Instance != a.Fence.Instance, true)
 		want(w, "state", b.Snapshot.State == nil, true)
 		want(w, "revision", b.Snapshot.Revision, 0)
-		for _, v := range verbs {
+		for _, v := range fencedWrites {
 			want(w, v.name+" of the old incarnation", v.run(w, &a.Turn), store.Fenced)
 		}
 		w.done(&b.Turn)
@@ -68,13 +68,13 @@ var destroyTests = []test{
 		want(w, "others stay", len(w.scan("p", 10)), 2)
 	}},
 	{"G28/sweep_finds_history_that_retention_cut_in_two", func(w *world) {
-		w.skipExhausted("a")
+		w.createDeadLetter("a")
 		for range 3 {
 			b := w.ask("p", "a")
 			w.done(&b.Turn)
 			w.release(b.Fence, b.ID)
 		}
-		w.pass(2 * time.Hour)
+		w.advance(2 * time.Hour)
 		want(w, "pruned", w.prune(time.Hour, 100, false), 3)
 		w.tell("a")
 		w.destroy("a")
@@ -84,14 +84,14 @@ var destroyTests = []test{
 	}},
 }
 
-// d46: an actor that has one of everything ends.
-func d46(w *world) {
+// destroyLeavesNothingActive destroys an actor that has one row of every kind (D46).
+func destroyLeavesNothingActive(w *world) {
 	a := w.ask("p", "a")
 	c := full(&a.Turn)
 	c.Reminders[0].When = actors.In(time.Second)
 	w.commit(c)
 	w.claimEffects("p", 10)
-	letter := w.bury2(a)
+	letter := w.deadLetterNext(a)
 	running := w.enqueueCached(&a.Turn, "a")
 	if running == nil {
 		w.Fatal("not claimed")
@@ -105,11 +105,11 @@ func d46(w *world) {
 	for _, id := range []string{a.ID, letter, running.ID, behind.Message.ID, future.Message.ID} {
 		w.gone(id)
 	}
-	for _, v := range verbs {
+	for _, v := range fencedWrites {
 		want(w, v.name, v.run(w, &running.Turn), store.Fenced)
 	}
-	w.pass(48 * time.Hour)
-	want(w, "alarms", len(w.alarms(a.Fence.Instance)), 0)
+	w.advance(48 * time.Hour)
+	want(w, "reminders", len(w.reminders(a.Fence.Instance)), 0)
 	d := w.due()
 	want(w, "due", d.Messages.IsZero() && d.Effects.IsZero() && d.Reminders.IsZero() && d.Sends.IsZero(), true)
 	want(w, "claims", len(w.scan("q", 10)), 0)
@@ -124,7 +124,7 @@ func d46(w *world) {
 	o, err := w.Pause(w.ctx(), key("a"), true)
 	w.must(err)
 	want(w, "pause", o, store.Missing)
-	want(w, "the next begins anew", w.tell("a").Message.Sequence, 1)
+	want(w, "first sequence of the next incarnation", w.tell("a").Message.Sequence, 1)
 	swept := 0
 	for {
 		n, err := w.Sweep(w.ctx(), 2)
@@ -137,8 +137,8 @@ func d46(w *world) {
 	want(w, "history", swept, 5)
 }
 
-// bury2 makes a dead letter of the actor's next message.
-func (w *world) bury2(a *store.ClaimedActor) string {
+// deadLetterNext makes a dead letter of the actor's next message.
+func (w *world) deadLetterNext(a *store.ClaimedActor) string {
 	w.Helper()
 	b := w.enqueueCached(&a.Turn, a.ActorID)
 	if b == nil {
@@ -151,9 +151,9 @@ func (w *world) bury2(a *store.ClaimedActor) string {
 }
 
 var processTests = []test{
-	{"G31/the_registry", func(w *world) {
+	{"G31/the_registry_stores_processes_and_heartbeats", func(w *world) {
 		w.must(w.Register(w.ctx(), store.Process{ID: "p", Kind: "worker", Host: "h", PID: 7, Metadata: json.RawMessage(`{"v":1}`), State: "running"}))
-		w.pass(10 * time.Second)
+		w.advance(10 * time.Second)
 		o, err := w.Beat(w.ctx(), "p", "draining")
 		w.must(err)
 		want(w, "beat", o, store.Done)
@@ -169,11 +169,11 @@ var processTests = []test{
 		want(w, "metadata", string(p.Metadata), `{"v":1}`)
 		want(w, "state", p.State, "draining")
 		want(w, "beat", near(p.BeatAt, w.now()), true)
-		o, err = w.Beat(w.ctx(), "nobody", "running")
+		o, err = w.Beat(w.ctx(), "unknown", "running")
 		w.must(err)
 		want(w, "beat of an unknown one", o, store.Missing)
 	}},
-	{"G31/leave_gives_everything_back", func(w *world) {
+	{"G31/leave_releases_everything", func(w *world) {
 		w.register(w.Store, "p")
 		idle := w.ask("p", "idle")
 		c := full(&idle.Turn)
@@ -197,21 +197,21 @@ var processTests = []test{
 		want(w, "state", list[0].State, "stopped")
 		o, err := w.Beat(w.ctx(), "p", "running")
 		w.must(err)
-		want(w, "it does not come back by beating", o, store.Missing)
-		w.pass(8 * 24 * time.Hour)
+		want(w, "heartbeat after Leave", o, store.Missing)
+		w.advance(8 * 24 * time.Hour)
 		w.recover("q")
 		list, err = w.Processes(w.ctx())
 		w.must(err)
 		want(w, "forgotten", len(list), 0)
 	}},
-	{"G31/a_dead_processes_work_is_recovered", func(w *world) {
+	{"G31/work_of_a_dead_process_is_recovered", func(w *world) {
 		w.register(w.Store, "self")
 		dying := w.second()
 		w.register(dying, "p")
 		var old []*store.ClaimedActor
 		for i := range 3 {
 			e := message(fmt.Sprint("a", i))
-			e.Claim = &store.Claim{Owner: "p", Token: newID(), Lease: time.Hour} // longer than its life
+			e.Claim = &store.Claim{Owner: "p", Token: newID(), Lease: time.Hour} // outlasts the process
 			w.must(dying.Flush(w.ctx(), &store.Flush{Enqueues: []*store.Enqueue{e}}))
 			old = append(old, e.Claimed)
 		}
@@ -219,8 +219,8 @@ var processTests = []test{
 		effects, err := w.ClaimEffects(w.ctx(), "p", map[string]int{"charge": 10}, time.Hour)
 		w.must(err)
 		want(w, "effects", len(effects), 1)
-		w.must(dying.Close()) // as its end would
-		w.pass(2 * time.Minute)
+		w.must(dying.Close()) // simulates the death of the process
+		w.advance(2 * time.Minute)
 		w.Beat(w.ctx(), "self", "running")
 		rec := w.recover("self")
 		want(w, "processes", fmt.Sprint(rec.Processes), "[p]")
@@ -243,14 +243,14 @@ var processTests = []test{
 		w.register(w.Store, "p")
 		w.register(w.Store, "q")
 		a := w.ask("p", "a")
-		w.pass(lease / 2)
+		w.advance(lease / 2)
 		w.renew(a.Fence, lease)
-		w.pass(lease - 5*time.Second)
+		w.advance(lease - 5*time.Second)
 		rec := w.recover("q")
 		want(w, "messages", rec.Messages, 0)
 		want(w, "processes", len(rec.Processes), 0)
 		w.done(&a.Turn)
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		w.recover("q")
 		want(w, "finished stays finished", w.stored(a.ID).Status, store.Completed)
 		want(w, "with its attempts", w.stored(a.ID).Attempts, 1)
@@ -258,12 +258,12 @@ var processTests = []test{
 	}},
 	{"D12/a_second_sweep_finds_nothing", func(w *world) {
 		a := w.ask("p", "a")
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		want(w, "first", w.recover("q").Messages, 1)
 		want(w, "second", w.recover("r").Messages, 0)
 		want(w, "attempts", w.stored(a.ID).Attempts, 1)
 	}},
-	{"D14/identity_is_the_processes_id", func(w *world) {
+	{"D14/processes_are_identified_by_id_not_host_and_pid", func(w *world) {
 		w.register(w.Store, "p") // the same host and pid
 		other := w.second()
 		w.register(other, "q")
@@ -276,13 +276,13 @@ var processTests = []test{
 		want(w, "messages", rec.Messages, 0)
 		w.done(&a.Turn)
 	}},
-	{"G31/many_expired_claims", func(w *world) {
+	{"G31/recovery_releases_many_expired_claims", func(w *world) {
 		w.askMany(1200)
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		want(w, "messages", w.recover("q").Messages, 1200)
 		want(w, "ready", len(w.scan("q", 2000)), 1200)
 	}},
-	{"G31/leaving_gives_back_many", func(w *world) {
+	{"G31/leave_releases_many_claims", func(w *world) {
 		w.register(w.Store, "p")
 		w.askMany(1200)
 		rec, err := w.Leave(w.ctx(), "p")
@@ -290,24 +290,24 @@ var processTests = []test{
 		want(w, "messages", rec.Messages, 1200)
 		want(w, "ready", len(w.scan("q", 2000)), 1200)
 	}},
-	{"G20/changes_tells_of_others", func(w *world) {
+	{"G20/changes_reports_only_commits_of_other_processes", func(w *world) {
 		before, err := w.Changes(w.ctx())
 		w.must(err)
 		if before == -1 {
-			return // this database cannot say
+			return // this database cannot detect changes
 		}
 		other := w.second()
 		w.must(other.Flush(w.ctx(), &store.Flush{Enqueues: []*store.Enqueue{message("a")}}))
 		after, err := w.Changes(w.ctx())
 		w.must(err)
 		if one, ok := w.again.(interface{ OneConnection() bool }); ok && one.OneConnection() {
-			return // both stores share it, so there is no other
+			return // both stores share one connection, so no commit comes from another
 		}
-		want(w, "another's commit", after != before, true)
+		want(w, "changed by another process", after != before, true)
 		w.tell("b")
 		own, err := w.Changes(w.ctx())
 		w.must(err)
-		want(w, "one's own", own, after)
+		want(w, "after its own commit", own, after)
 	}},
 }
 

@@ -40,7 +40,7 @@ var mailboxTests = []test{
 		want(w, "refused", w.enqueue(e).Outcome, store.Full)
 		want(w, "sequence after a refusal", w.tell("a").Message.Sequence, 11)
 	}},
-	{"G1/cap", func(w *world) {
+	{"G1/a_full_mailbox_refuses_messages", func(w *world) {
 		for range 3 {
 			e := message("a")
 			e.Cap = 3
@@ -83,7 +83,7 @@ var mailboxTests = []test{
 		want(w, "claims", len(w.scan("q", 100)), 0)
 		want(w, "due", w.due().Messages.IsZero(), true)
 	}},
-	{"G5/head_blocks_the_mailbox_and_nobody_else", func(w *world) {
+	{"G5/head_blocks_only_its_own_mailbox", func(w *world) {
 		first := message("a")
 		first.When = actors.In(time.Hour)
 		w.enqueue(first)
@@ -95,7 +95,7 @@ var mailboxTests = []test{
 		want(w, "the rest waits", w.waits(second.Message.ID), "earlier_message")
 		want(w, "due", near(w.due().Messages, w.now().Add(time.Hour)), true)
 		w.done(&a.Turn)
-		w.pass(time.Hour + time.Second)
+		w.advance(time.Hour + time.Second)
 		a = w.take("p")
 		want(w, "head first", a.ID, first.Message.ID)
 		w.done(&a.Turn)
@@ -128,7 +128,7 @@ var mailboxTests = []test{
 		want(w, "result", string(w.stored(b.ID).Result), `[7]`)
 		w.sameSnapshot("snapshot", w.snapshot("a"), before)
 	}},
-	{"G5/available_at", func(w *world) {
+	{"G5/a_message_is_available_at_its_time_or_now_if_that_is_past", func(w *world) {
 		past := message("a")
 		past.When = actors.At(w.now().Add(-time.Hour))
 		w.enqueue(past)
@@ -141,8 +141,8 @@ var mailboxTests = []test{
 		want(w, "not claimed", later.Claimed == nil, true)
 		want(w, "available", w.stored(later.Message.ID).AvailableAt.Equal(at), true)
 	}},
-	{"D25/a_retrying_head_holds_the_tail", d25},
-	{"G1/documents_byte_for_byte", func(w *world) {
+	{"D25/a_retrying_head_blocks_later_messages", retryingHeadBlocksMailbox},
+	{"G1/documents_are_stored_byte_for_byte", func(w *world) {
 		docs := []string{`{"b":1, "a" : 2,"b":3}`, `1e2`, `-0`, `9007199254740993`, `"é\u00e9😀 <>&"`, `[ ]`, `null`, `"` + strings.Repeat("x", 100_000) + `"`}
 		for i, doc := range docs {
 			e := message(fmt.Sprint("a", i))
@@ -163,12 +163,12 @@ var mailboxTests = []test{
 		e.Message.Arguments = nil
 		want(w, "no arguments", w.stored(w.enqueue(e).Message.ID).Arguments == nil, true)
 	}},
-	{"G20/what_a_message_waits_for", func(w *world) {
+	{"G20/a_message_reports_what_it_waits_for", func(w *world) {
 		a := w.ask("p", "a")
 		want(w, "claimed", w.waits(a.ID), "running")
 		w.fail(failing(&a.Turn))
 		want(w, "failed", w.waits(a.ID), "retry")
-		w.pass(2 * time.Second)
+		w.advance(2 * time.Second)
 		want(w, "again due", w.waits(a.ID), "ready")
 		b := w.ask("p", "b")
 		w.done(&b.Turn)
@@ -182,8 +182,9 @@ var mailboxTests = []test{
 	}},
 }
 
-// d25: the first fails twice, the second was available earlier than the first, the third is due in an hour.
-func d25(w *world) {
+// retryingHeadBlocksMailbox checks strict order during retries (D25). The first message fails twice, the second is due before
+// those retries, and the third is due in an hour.
+func retryingHeadBlocksMailbox(w *world) {
 	var ids []string
 	for i := range 5 {
 		e := message("a")
@@ -208,7 +209,7 @@ func d25(w *world) {
 		}
 		want(w, "failure", w.fail(failing(&a.Turn)).Outcome, store.Done)
 		want(w, "nothing runs during the backoff", len(w.scan("q", 50)), 0)
-		w.pass(time.Second + time.Millisecond)
+		w.advance(time.Second + time.Millisecond)
 	}
 	a := w.take("p")
 	ran = append(ran, a.ID)

@@ -12,7 +12,7 @@ import (
 
 // operatorTests are about what operators look at.
 var operatorTests = []test{
-	{"G30/counts_of_what_waits", func(w *world) {
+	{"G30/waiting_work_is_counted", func(w *world) {
 		count := func(limit int) store.Counts {
 			w.Helper()
 			c, err := w.Count(w.ctx(), limit)
@@ -30,8 +30,8 @@ var operatorTests = []test{
 		taken := w.claimEffects("p", 1)
 		want(w, "taken", len(taken), 1)
 		w.finishEffect(&store.EffectOutcome{ID: taken[0].ID, Owner: "p", Attempt: 1, ErrorKind: "no", ErrorText: "no"})
-		w.skipExhausted("dead")
-		again := w.skipExhausted("retried")
+		w.createDeadLetter("dead")
+		again := w.createDeadLetter("retried")
 		_, o, err := w.Retry(w.ctx(), again.ID, newID(), 100)
 		w.must(err)
 		want(w, "retry", o, store.Done)
@@ -48,7 +48,7 @@ var operatorTests = []test{
 		later.When = actors.In(3 * time.Hour)
 		w.enqueue(later)
 		begun := w.now()
-		w.pass(2 * time.Hour) // the reminder of an hour is due
+		w.advance(2 * time.Hour) // the reminder of an hour is due
 		got := count(100)
 		for what, since := range map[string]struct {
 			got  time.Time
@@ -69,7 +69,7 @@ var operatorTests = []test{
 		want(w, "ready up to a limit", got.Ready, 2)
 		want(w, "queued up to a limit", got.Queued, 2)
 	}},
-	{"G30/the_oldest_effect_of_each_queue", func(w *world) {
+	{"G30/the_oldest_effect_of_each_queue_is_found", func(w *world) {
 		oldest := func(after string, limit int) string {
 			w.Helper()
 			list, err := w.OldestEffects(w.ctx(), after, limit)
@@ -82,21 +82,21 @@ var operatorTests = []test{
 		}
 		want(w, "nothing", oldest("", 100), "")
 		w.emit("a", 2) // in a queue of their own name: charge
-		for _, e := range []store.Effect{waits("b", 0, 1), waits("c", 1, 1), waits("a", 0, 1), waits("c", -1, 1), waits("c", 1, 1)} {
-			w.pass(time.Minute)
+		for _, e := range []store.Effect{queuedEffect("b", 0, 1), queuedEffect("c", 1, 1), queuedEffect("a", 0, 1), queuedEffect("c", -1, 1), queuedEffect("c", 1, 1)} {
+			w.advance(time.Minute)
 			w.stageEffects(e)
 		}
-		other := waits("a", 0, 1)
+		other := queuedEffect("a", 0, 1)
 		other.Queue = "mail"
 		w.stageEffects(other)
 		want(w, "oldest", oldest("", 100), "api 4 4m0s, charge 1 5m0s, mail 1 0s")
 		want(w, "after a queue", oldest("api", 100), "charge 1 5m0s, mail 1 0s")
 		want(w, "of two groups", oldest("", 2), "api 2 4m0s")
 		w.claimEffects("p", 2) // until their lease ends
-		w.pass(lease + time.Minute)
+		w.advance(lease + time.Minute)
 		want(w, "after the lease", oldest("api", 1), "charge 1 1m0s")
 	}},
-	{"G17/paging_oldest_first", func(w *world) {
+	{"G17/dead_letters_are_paged_oldest_first", func(w *world) {
 		var ids []string
 		for batch := range 3 { // those of one flush may fail at one time
 			f := &store.Flush{}
@@ -108,7 +108,7 @@ var operatorTests = []test{
 				ids = append(ids, a.ID)
 			}
 			w.flush(f)
-			w.pass(time.Minute)
+			w.advance(time.Minute)
 		}
 		seen := map[string]bool{}
 		var at store.Letter
@@ -150,7 +150,7 @@ var operatorTests = []test{
 			want(w, "keys", string(got), keys)
 		}
 	}},
-	{"G25/reminders_are_listed_as_they_come", func(w *world) {
+	{"G25/reminders_are_listed_by_due_time", func(w *world) {
 		w.remind("b", store.Reminder{Operation: "tick", Key: "k", When: actors.In(time.Hour), Interval: time.Minute, CatchUp: actors.All})
 		w.remind("a", store.Reminder{Operation: "expire", When: actors.In(time.Minute)})
 		list, err := w.Reminders(w.ctx(), store.ReminderPage{Limit: 10})
@@ -168,7 +168,7 @@ var operatorTests = []test{
 		w.must(err)
 		want(w, "bounded", len(one), 1)
 		w.tell("a")
-		w.pass(2 * time.Minute)
+		w.advance(2 * time.Minute)
 		w.fire(10, 1) // its mailbox is full
 		list, err = w.Reminders(w.ctx(), store.ReminderPage{Limit: 1})
 		w.must(err)

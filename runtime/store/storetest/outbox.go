@@ -20,7 +20,7 @@ func (w *world) emit(actor string, n int) (*store.ClaimedActor, []store.Effect) 
 			Done: "paid", Failed: "declined", MaxAttempts: 2, Meta: json.RawMessage(`"trace"`)})
 	}
 	want(w, "emit", w.commit(c).Outcome, store.Done)
-	w.belong(a.Fence.Instance, c.Effects)
+	w.rememberEffects(a.Fence.Instance, c.Effects)
 	return a, c.Effects
 }
 
@@ -31,8 +31,8 @@ func (w *world) claimEffects(owner string, limit int) []store.Effect {
 	return got
 }
 
-// belong remembers to which instance effects belong.
-func (w *world) belong(instance string, effects []store.Effect) {
+// rememberEffects records which instance the effects belong to.
+func (w *world) rememberEffects(instance string, effects []store.Effect) {
 	if w.effects == nil {
 		w.effects = map[string]string{}
 	}
@@ -59,7 +59,7 @@ func (w *world) giveUp(actor string) store.Effect {
 	got := w.claimEffects("p", 1)
 	want(w, "claimed", len(got), 1)
 	o := &store.EffectOutcome{ID: got[0].ID, Owner: "p", Attempt: got[0].Attempt, ErrorKind: "*kind", ErrorText: "text", Message: outcome("declined")}
-	want(w, "the actor is told", len(w.finishEffect(o)), 1)
+	want(w, "outcome messages", len(w.finishEffect(o)), 1)
 	return got[0]
 }
 
@@ -110,7 +110,7 @@ var effectTests = []test{
 		check("in progress", id, store.EffectProgress{Attempts: 1}, -1)
 		w.finishEffect(&store.EffectOutcome{ID: id, Owner: "p", Attempt: 1, Again: true, Retry: time.Hour, ErrorKind: "timeout", ErrorText: "no answer"})
 		check("tried again later", id, store.EffectProgress{Attempts: 1, ErrorKind: "timeout", ErrorText: "no answer"}, time.Hour)
-		w.pass(2 * time.Hour)
+		w.advance(2 * time.Hour)
 		for _, e := range w.claimEffects("p", 3) {
 			w.finishEffect(&store.EffectOutcome{ID: e.ID, Owner: "p", Attempt: e.Attempt, Success: e.ID != id, ErrorKind: "refused", ErrorText: "no"})
 		}
@@ -148,7 +148,7 @@ var effectTests = []test{
 		w.must(err)
 		want(w, "other names", len(none), 0)
 	}},
-	{"G23/success_tells_the_actor", func(w *world) {
+	{"G23/success_notifies_the_actor", func(w *world) {
 		a, effects := w.emit("a", 1)
 		w.claimEffects("p", 1)
 		o := &store.EffectOutcome{ID: effects[0].ID, Owner: "p", Attempt: 1, Success: true, Message: outcome("paid")}
@@ -169,19 +169,19 @@ var effectTests = []test{
 		sent = w.finishEffect(o)
 		want(w, "a second end", o.Outcome, store.Missing)
 		want(w, "no second message", len(sent), 0)
-		want(w, "the actor hears of it", w.take("p").ID, m.ID)
+		want(w, "the actor receives the outcome", w.take("p").ID, m.ID)
 	}},
 	{"G23/the_commit_can_claim_a_new_effect", func(w *world) {
 		a := w.ask("p", "a")
 		c := finishing(&a.Turn)
 		c.Effects = []store.Effect{{ID: newID(), Name: "charge", MaxAttempts: 2, Owner: "p", Lease: lease}}
 		w.commit(c)
-		w.belong(a.Fence.Instance, c.Effects)
+		w.rememberEffects(a.Fence.Instance, c.Effects)
 		want(w, "claimed already", len(w.claimEffects("q", 1)), 0)
 		o := &store.EffectOutcome{ID: c.Effects[0].ID, Owner: "p", Attempt: 1, Again: true, Retry: time.Second}
 		w.finishEffect(o)
 		want(w, "the end of its first attempt", o.Outcome, store.Done)
-		w.pass(2 * time.Second)
+		w.advance(2 * time.Second)
 		got := w.claimEffects("q", 1)
 		if len(got) != 1 {
 			w.Fatal("the effect is not tried again")
@@ -193,7 +193,7 @@ var effectTests = []test{
 		c := finishing(&a.Turn)
 		c.Effects = []store.Effect{{ID: newID(), Name: "charge", MaxAttempts: 2, Owner: "p", Lease: lease}}
 		w.commit(c)
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		want(w, "after its lease", len(w.claimEffects("q", 1)), 1)
 	}},
 	{"G23/the_outcome_can_be_claimed_with_the_end_of_its_effect", func(w *world) {
@@ -220,7 +220,7 @@ var effectTests = []test{
 		_, retried := w.retryEffect(effects[0].ID)
 		want(w, "retry", retried, store.Missing)
 	}},
-	{"G23/another_attempt_and_then_the_end", func(w *world) {
+	{"G23/an_effect_is_retried_and_then_given_up", func(w *world) {
 		_, effects := w.emit("a", 1)
 		id := effects[0].ID
 		w.claimEffects("p", 1)
@@ -228,7 +228,7 @@ var effectTests = []test{
 		w.finishEffect(o)
 		want(w, "outcome", o.Outcome, store.Done)
 		want(w, "too early", len(w.claimEffects("q", 1)), 0)
-		w.pass(11 * time.Second)
+		w.advance(11 * time.Second)
 		got := w.claimEffects("q", 1)
 		if len(got) != 1 {
 			w.Fatal("not claimed")
@@ -240,7 +240,7 @@ var effectTests = []test{
 		want(w, "the first attempt's end comes too late", stale.Outcome, store.Missing)
 		o = &store.EffectOutcome{ID: id, Owner: "q", Attempt: 2, ErrorKind: "x", ErrorText: "y", Message: outcome("declined")}
 		want(w, "message", len(w.finishEffect(o)), 1)
-		w.pass(24 * time.Hour)
+		w.advance(24 * time.Hour)
 		want(w, "never again", len(w.claimEffects("q", 1)), 0)
 	}},
 	{"G23/an_uncounted_attempt_is_not_counted", func(w *world) {
@@ -258,16 +258,16 @@ var effectTests = []test{
 		_, effects := w.emit("a", 1)
 		w.claimEffects("p", 1)
 		w.finishEffect(&store.EffectOutcome{ID: effects[0].ID, Owner: "p", Attempt: 1, Again: true, Uncount: true, Retry: time.Minute, ErrorKind: "x", ErrorText: "y"})
-		w.pass(50 * time.Second)
+		w.advance(50 * time.Second)
 		want(w, "too early", len(w.claimEffects("p", 1)), 0)
-		w.pass(15 * time.Second)
+		w.advance(15 * time.Second)
 		got := w.claimEffects("p", 1)
 		want(w, "later", len(got), 1)
 		want(w, "attempt", got[0].Attempt, 1)
 	}},
 	{"G23/effects_of_one_name_do_not_hide_those_of_another", func(w *world) {
 		w.emit("a", 300)
-		w.pass(time.Minute)
+		w.advance(time.Minute)
 		a := w.ask("p", "b")
 		c := finishing(&a.Turn)
 		for _, name := range []string{"mail", "mail", "print"} {
@@ -308,10 +308,10 @@ var effectTests = []test{
 
 		r, o := w.retryEffect(e.ID)
 		want(w, "retry", o, store.Done)
-		want(w, "whose", r.Name+" "+r.Type+" "+r.ActorID, "charge "+typ+" a")
+		want(w, "effect and actor", r.Name+" "+r.Type+" "+r.ActorID, "charge "+typ+" a")
 		r, o = w.retryEffect(e.ID)
 		want(w, "a second retry", o, store.Duplicate)
-		want(w, "whose", r.Name+" "+r.Type+" "+r.ActorID, "charge "+typ+" a")
+		want(w, "effect and actor", r.Name+" "+r.Type+" "+r.ActorID, "charge "+typ+" a")
 		want(w, "left", len(w.failedEffects("")), 0)
 		for n := 1; n <= 2; n++ { // it has all its attempts again
 			got := w.claimEffects("q", 1)
@@ -338,7 +338,7 @@ var effectTests = []test{
 		for i := range 7 {
 			ids = append(ids, w.giveUp(fmt.Sprint("a", i)).ID)
 			if i%3 == 0 {
-				w.pass(time.Minute)
+				w.advance(time.Minute)
 			}
 		}
 		var got []string
@@ -373,18 +373,18 @@ var effectTests = []test{
 	{"G24/a_lost_executor_repeats_with_the_same_id", func(w *world) {
 		_, effects := w.emit("a", 1)
 		w.claimEffects("p", 1)
-		w.pass(lease / 2)
+		w.advance(lease / 2)
 		w.must(w.RenewEffects(w.ctx(), "p", []string{effects[0].ID}, lease))
-		w.must(w.RenewEffects(w.ctx(), "q", []string{effects[0].ID}, time.Hour)) // not its own
-		w.pass(lease/2 + time.Second)
+		w.must(w.RenewEffects(w.ctx(), "q", []string{effects[0].ID}, time.Hour)) // q is not the owner
+		w.advance(lease/2 + time.Second)
 		want(w, "renewed", len(w.claimEffects("q", 1)), 0)
-		w.pass(lease)
+		w.advance(lease)
 		got := w.claimEffects("q", 1)
 		if len(got) != 1 || got[0].ID != effects[0].ID {
 			w.Fatalf("got %v", got)
 		}
 		want(w, "attempt", got[0].Attempt, 2)
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		got = w.claimEffects("r", 1)
 		if len(got) != 1 {
 			w.Fatal("an effect whose last attempt was lost is never ended")
@@ -397,7 +397,7 @@ var effectTests = []test{
 		o := &store.EffectOutcome{ID: effects[0].ID, Owner: "q", Attempt: 1, Success: true, Message: outcome("paid")}
 		want(w, "another owner", len(w.finishEffect(o)), 0)
 		want(w, "its outcome", o.Outcome, store.Missing)
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		w.claimEffects("p", 1)
 		o = &store.EffectOutcome{ID: effects[0].ID, Owner: "p", Attempt: 1, Success: true, Message: outcome("paid")}
 		want(w, "an earlier attempt", len(w.finishEffect(o)), 0)
@@ -449,7 +449,7 @@ func (w *world) deliver(limit, mailboxCap int) []store.Message {
 }
 
 var sendTests = []test{
-	{"D48/exactly_once_and_in_order", func(w *world) {
+	{"D48/sends_arrive_exactly_once_and_in_order", func(w *world) {
 		sends := w.send("a", "target", 0, 60)
 		sends = append(sends, w.send("a", "target", 60, 40)...)
 		var got []store.Message
@@ -478,11 +478,11 @@ var sendTests = []test{
 		want(w, "send", w.commit(c).Outcome, store.Done)
 		want(w, "delivered at once", len(w.deliver(100, 100)), 1)
 		w.stored(c.Sends[2].ID)
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		want(w, "delivered later", len(w.deliver(100, 100))+len(w.deliver(100, 100)), 2)
 		want(w, "sequence", w.stored(c.Sends[0].ID).Sequence, 1)
 	}},
-	{"D48/a_full_target_delays_only_its_own", func(w *world) {
+	{"D48/a_full_target_delays_only_its_own_messages", func(w *world) {
 		w.tell("full")
 		late := w.send("a", "full", 0, 3)
 		w.send("a", "free", 0, 2)
@@ -494,7 +494,7 @@ var sendTests = []test{
 		want(w, "due", near(w.due().Sends, w.now().Add(10*time.Second)), true)
 		more := w.send("a", "full", 3, 1) // must not overtake
 		want(w, "order is kept", len(w.deliver(100, 100)), 0)
-		w.pass(11 * time.Second)
+		w.advance(11 * time.Second)
 		var to []string
 		for got := w.deliver(100, 100); len(got) > 0; got = w.deliver(100, 100) {
 			for _, m := range got {
@@ -506,10 +506,10 @@ var sendTests = []test{
 		want(w, "order", fmt.Sprint(to), "[0 1 2 3]")
 		want(w, "last", w.stored(more[0].ID).Sequence, 5)
 	}},
-	{"D48/only_the_first_of_a_stuck_pair_is_tried_less_and_less", func(w *world) {
+	{"D48/only_the_first_blocked_send_is_retried_with_backoff", func(w *world) {
 		w.tell("full")
 		sends, staged := w.send("a", "full", 0, 60), w.now()
-		for range 3 { // of which each looks at 25
+		for range 3 { // each call reads 25
 			want(w, "delivered", len(w.deliver(25, 1)), 0)
 		}
 		for _, least := range []time.Duration{10 * time.Second, 20 * time.Second, 40 * time.Second} {
@@ -518,7 +518,7 @@ var sendTests = []test{
 			if wait > least || wait < least*3/4 {
 				w.Errorf("tried again after %v, want %v", wait, least)
 			}
-			w.pass(wait)
+			w.advance(wait)
 			counts, err := w.Count(w.ctx(), 1000)
 			w.must(err)
 			want(w, "due", counts.Sends, 1)
@@ -530,7 +530,7 @@ var sendTests = []test{
 		if len(got) != 1 || got[0].ID != free[0].ID {
 			w.Fatalf("delivered %v, want the one to the free target", got)
 		}
-		w.pass(2 * time.Minute)
+		w.advance(2 * time.Minute)
 		passes := 0
 		for at := 0; at < len(sends); passes++ {
 			got := w.deliver(25, 100)
@@ -547,7 +547,7 @@ var sendTests = []test{
 		}
 		want(w, "nothing is left", w.due().Sends.IsZero(), true)
 	}},
-	{"D48/the_sources_end_cancels_what_was_not_delivered", func(w *world) {
+	{"D48/destroying_the_source_cancels_undelivered_sends", func(w *world) {
 		sends := w.send("a", "target", 0, 2)
 		other := w.send("b", "target", 0, 1)
 		want(w, "one is delivered", len(w.deliver(1, 100)), 1)
@@ -558,7 +558,7 @@ var sendTests = []test{
 		w.gone(sends[1].ID)
 		want(w, "the other source's", w.stored(other[0].ID).Sequence, 2)
 	}},
-	{"D48/the_targets_end_begins_a_new_one", func(w *world) {
+	{"D48/a_send_recreates_a_destroyed_target", func(w *world) {
 		w.tell("target")
 		sends := w.send("a", "target", 0, 1)
 		_, err := w.Destroy(w.ctx(), key("target"))
@@ -566,7 +566,7 @@ var sendTests = []test{
 		want(w, "delivered", len(w.deliver(10, 100)), 1)
 		want(w, "sequence", w.stored(sends[0].ID).Sequence, 1)
 	}},
-	{"D48/a_send_that_can_never_arrive_ends_visible", func(w *world) {
+	{"D48/an_undeliverable_send_becomes_a_dead_letter", func(w *world) {
 		w.enqueue(keyed("target", "k", "add", "f"))
 		a := w.ask("p", "a")
 		c := finishing(&a.Turn)
@@ -597,7 +597,7 @@ var sendTests = []test{
 		want(w, "available", near(w.stored(c.Sends[0].ID).AvailableAt, w.now().Add(time.Hour)), true)
 	}},
 	{"D48/the_mailbox_takes_a_send_once_whatever_happens", func(w *world) {
-		// As if a deliverer of another build had enqueued it and died before it forgot the row.
+		// Simulate another build that enqueued the message and died before it deleted the outbox row.
 		sends := w.send("a", "target", 0, 1)
 		e := message("target")
 		e.Message.ID = sends[0].ID

@@ -35,7 +35,7 @@ var ownershipTests = []test{
 		want(w, "attempts", a.Attempts, 1)
 		want(w, "cached", a.Cached, false)
 		want(w, "stored attempts", w.stored(a.ID).Attempts, 1)
-		want(w, "nobody else", len(w.scan("q", 10)), 0)
+		want(w, "claims by another process", len(w.scan("q", 10)), 0)
 	}},
 	{"G6/an_enqueue_does_not_claim_past_others", func(w *world) {
 		w.tell("queued")
@@ -66,7 +66,7 @@ var ownershipTests = []test{
 		later.When = actors.In(time.Minute)
 		w.enqueue(later)
 		before := w.now()
-		w.pass(-time.Hour)
+		w.advance(-time.Hour)
 		w.must(w.ClockSetBack(w.ctx(), before))
 		a := w.take("p")
 		c := finishing(&a.Turn)
@@ -91,7 +91,7 @@ var ownershipTests = []test{
 	{"G33/state_in_memory_is_not_read_again", func(w *world) {
 		a := w.ask("p", "a")
 		w.done(&a.Turn)
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		b := w.enqueueCached(&a.Turn, "a")
 		want(w, "cached", b.Cached, true)
 		want(w, "no state", b.Snapshot.State == nil, true)
@@ -149,7 +149,7 @@ var ownershipTests = []test{
 	{"G6/scan_takes_no_more_than_its_limit_longest_wait_first", func(w *world) {
 		for i := range 8 {
 			w.tell(fmt.Sprint("a", i))
-			w.pass(time.Second)
+			w.advance(time.Second)
 		}
 		seen := map[string]bool{}
 		for round := range 3 {
@@ -174,7 +174,7 @@ var ownershipTests = []test{
 		want(w, "no types, nothing", len(w.scanWith(&store.Scan{Claim: *claim("p"), Limit: 10})), 0)
 		want(w, "due counts known types", w.due().Messages.IsZero(), true)
 	}},
-	{"G6/scan_skips_and_singles_out", func(w *world) {
+	{"G6/scan_obeys_skip_and_only", func(w *world) {
 		a, b := w.tell("a"), w.tell("b")
 		as := w.scanWith(&store.Scan{Claim: *claim("p"), Types: []string{typ}, Limit: 10, Skip: []string{a.Message.Instance}})
 		if len(as) != 1 || as[0].ActorID != "b" {
@@ -202,18 +202,18 @@ var ownershipTests = []test{
 			w.Fatalf("got %d claimed actors, want that of the one that is not skipped", len(as))
 		}
 	}},
-	{"G6/only_waits_for_what_is_not_due", func(w *world) {
+	{"G6/scan_of_one_instance_claims_only_a_due_message", func(w *world) {
 		e := message("a")
 		e.When = actors.In(time.Minute)
 		w.enqueue(e)
 		only := &store.Scan{Claim: *claim("q"), Types: []string{typ}, Limit: 1, Only: e.Message.Instance}
 		want(w, "not due", len(w.scanWith(only)), 0)
-		w.pass(time.Minute + time.Second)
+		w.advance(time.Minute + time.Second)
 		want(w, "due", len(w.scanWith(only)), 1)
 	}},
-	{"G6/only_takes_over_an_expired_claim_at_once", func(w *world) {
+	{"G6/scan_of_one_instance_takes_over_an_expired_claim", func(w *world) {
 		a := w.ask("p", "a")
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		as := w.scanWith(&store.Scan{Claim: *claim("q"), Types: []string{typ}, Limit: 1, Only: a.Fence.Instance})
 		if len(as) != 1 {
 			w.Fatalf("%d claimed actors", len(as))
@@ -254,11 +254,11 @@ var ownershipTests = []test{
 			want(w, "order", a.ID, id)
 			w.done(&a.Turn)
 		}
-		o, err = w.Pause(w.ctx(), key("nobody"), true)
+		o, err = w.Pause(w.ctx(), key("unknown"), true)
 		w.must(err)
 		want(w, "a missing actor", o, store.Missing)
 	}},
-	{"G30/a_pause_during_a_turn_holds_what_follows", func(w *world) {
+	{"G30/a_pause_during_a_turn_blocks_later_messages", func(w *world) {
 		w.tell("a")
 		w.tell("a")
 		a := w.take("p")
@@ -274,7 +274,7 @@ var ownershipTests = []test{
 		w.must(err)
 		want(w, "then the second", w.take("p").Sequence, 2)
 	}},
-	{"G30/a_pause_holds_a_claim_with_cached_state_too", func(w *world) {
+	{"G30/a_pause_blocks_a_claim_with_cached_state", func(w *world) {
 		a := w.ask("p", "a")
 		w.done(&a.Turn)
 		_, err := w.Pause(w.ctx(), key("a"), true)
@@ -290,7 +290,7 @@ var ownershipTests = []test{
 		_, err := w.Pause(w.ctx(), key("a"), true)
 		w.must(err)
 		w.fail(failing(&a.Turn))
-		w.pass(time.Minute)
+		w.advance(time.Minute)
 		want(w, "paused", len(w.scan("p", 10)), 0)
 		_, err = w.Pause(w.ctx(), key("a"), false)
 		w.must(err)
@@ -299,20 +299,20 @@ var ownershipTests = []test{
 	{"G32/a_yield_goes_behind_those_that_waited_longer", func(w *world) {
 		w.tell("hot")
 		w.tell("hot")
-		w.pass(time.Second)
+		w.advance(time.Second)
 		w.tell("other")
-		w.pass(time.Second)
+		w.advance(time.Second)
 		a := w.scan("p", 1)[0]
 		want(w, "hot first", a.ActorID, "hot")
 		c := finishing(&a.Turn)
 		w.commit(c)
 		want(w, "no next", c.NextTurn == nil, true)
 		want(w, "due", near(c.NextDue, w.now()), true)
-		want(w, "the lease is given back", w.renew(a.Fence, lease).Outcome, store.Fenced)
+		want(w, "the lease has ended", w.renew(a.Fence, lease).Outcome, store.Fenced)
 		b := w.scan("q", 1)[0]
 		want(w, "other next", b.ActorID, "other")
 		b = w.scan("q", 1)[0]
-		want(w, "hot again, by anybody", b.ActorID, "hot")
+		want(w, "hot again, in another process", b.ActorID, "hot")
 		want(w, "generation", b.Generation, 2)
 		want(w, "sequence", b.Sequence, 2)
 	}},
@@ -345,7 +345,7 @@ var ownershipTests = []test{
 	}},
 }
 
-// setupFailure claims the actor "a", anew if need be, and gives it back as after a setup failure.
+// setupFailure claims the actor "a", creating it if necessary, and releases it as after a setup failure.
 func (w *world) setupFailure() {
 	w.Helper()
 	if w.snapshot("a").Instance == "" {
@@ -365,8 +365,8 @@ func (w *world) enqueueCached(t *store.Turn, actor string) *store.ClaimedActor {
 	return w.enqueue(e).Claimed
 }
 
-// verbs are all that the owner of a lease can do, each by a fence.
-var verbs = []struct {
+// fencedWrites are all writes that require a lease.
+var fencedWrites = []struct {
 	name string
 	run  func(w *world, t *store.Turn) store.Outcome
 }{

@@ -92,7 +92,7 @@ var presenceTests = []test{
 		w.writePresence(store.PresenceWrite{Lease: "holds", Begin: true, For: time.Hour, Set: peopleAt("x", "d")})
 		want(w, "shortened", w.writePresence(store.PresenceWrite{Lease: "ends", For: time.Hour}), true)
 		want(w, "renewed", w.writePresence(store.PresenceWrite{Lease: "holds", For: 9 * time.Hour}), true)
-		w.pass(3 * time.Hour)
+		w.advance(3 * time.Hour)
 		late := store.PresenceWrite{Lease: "ends", For: time.Hour, Set: peopleAt("x", "e", "f")}
 		want(w, "an expired lease is held", w.writePresence(late), false)
 		want(w, "visible", w.present("x"), "d")

@@ -11,8 +11,8 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// waits is an effect in the queue api, to be staged.
-func waits(partition string, priority, weight int) store.Effect {
+// queuedEffect returns an effect for the queue api.
+func queuedEffect(partition string, priority, weight int) store.Effect {
 	return store.Effect{
 		ID: newID(), Name: "fetch", Queue: "api", Partition: store.PartitionKey(partition), Priority: priority, Weight: weight, MaxAttempts: 3,
 	}
@@ -33,7 +33,7 @@ func (w *world) stageMany(partition string, n int) []store.Effect {
 	w.Helper()
 	var effects []store.Effect
 	for range n {
-		effects = append(effects, waits(partition, 0, 1))
+		effects = append(effects, queuedEffect(partition, 0, 1))
 	}
 	return w.stageEffects(effects...)
 }
@@ -74,36 +74,36 @@ var queueTests = []test{
 		if q.Next <= 0 || q.Next > time.Hour {
 			w.Errorf("the next effect may start in %v, want at most an hour", q.Next)
 		}
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		want(w, "after an hour", w.claimQueue(q), "a")
-		w.pass(24 * time.Hour)
+		w.advance(24 * time.Hour)
 		want(w, "after a pause", w.claimQueue(q), "a a")
 	}},
 	{"F25/a_heavy_effect_is_not_overtaken", func(w *world) {
-		w.stageEffects(waits("a", 0, 1))
-		w.pass(time.Millisecond)
-		heavy := waits("a", 0, 2)
+		w.stageEffects(queuedEffect("a", 0, 1))
+		w.advance(time.Millisecond)
+		heavy := queuedEffect("a", 0, 2)
 		w.stageEffects(heavy)
-		w.pass(time.Millisecond)
-		w.stageEffects(waits("a", 0, 1))
+		w.advance(time.Millisecond)
+		w.stageEffects(queuedEffect("a", 0, 1))
 		q := api(noLimit, perHour)
 		want(w, "first", w.claimQueue(q), "a")
 		first := q.Claimed[0]
 		w.flush(&store.Flush{Effects: []*store.EffectOutcome{{ID: first.ID, Instance: first.Instance, Owner: "p", Attempt: 1, Success: true}}})
 		want(w, "heavy one", w.claimQueue(q), "")
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		want(w, "heavy one later", w.claimQueue(q), "a")
 		want(w, "id", q.Claimed[0].ID, heavy.ID)
 	}},
 	{"F25/a_clock_that_is_set_back_does_not_stop_the_queue", func(w *world) {
 		w.stageMany("a", 4)
-		w.pass(24 * 365 * time.Hour)
+		w.advance(24 * 365 * time.Hour)
 		q := api(noLimit, perHour)
 		want(w, "burst", w.claimQueue(q), "a a")
-		w.pass(-24 * 300 * time.Hour)
+		w.advance(-24 * 300 * time.Hour)
 		w.must(w.ClockSetBack(w.ctx(), w.now().Add(24*300*time.Hour)))
 		want(w, "right after", w.claimQueue(q), "")
-		w.pass(2 * time.Hour)
+		w.advance(2 * time.Hour)
 		want(w, "later", w.claimQueue(q), "a a")
 	}},
 	{"F26/no_more_effects_are_in_progress_than_allowed", func(w *world) {
@@ -116,7 +116,7 @@ var queueTests = []test{
 		e := claimed[slices.IndexFunc(claimed, func(e store.Effect) bool { return e.Partition == "/b" })]
 		w.flush(&store.Flush{Effects: []*store.EffectOutcome{{ID: e.ID, Instance: e.Instance, Owner: "p", Attempt: 1, Success: true}}})
 		want(w, "one has ended", w.claimQueue(q), "b")
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		want(w, "leases have expired", len(strings.Fields(w.claimQueue(q))), 3)
 	}},
 	{"F26/a_process_that_was_stopped_does_not_renew_a_place_that_is_taken", func(w *world) {
@@ -124,7 +124,7 @@ var queueTests = []test{
 		q := api(actors.Limit{Concurrency: 1}, noLimit)
 		want(w, "first claim", w.claimQueue(q), "a")
 		old := q.Claimed[0]
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		want(w, "its lease has expired", w.claimQueue(q), "a")
 		w.must(w.RenewEffects(w.ctx(), "p", []string{old.ID}, time.Hour))
 		e := q.Claimed[0]
@@ -174,9 +174,9 @@ var queueTests = []test{
 		want(w, "stopped", w.claimQueue(q), "b")
 		e := q.Claimed[0]
 		w.flush(&store.Flush{Effects: []*store.EffectOutcome{{ID: e.ID, Instance: e.Instance, Owner: "p", Attempt: 1, Success: true}}})
-		w.pass(89 * time.Second)
+		w.advance(89 * time.Second)
 		want(w, "still stopped", w.claimQueue(q), "")
-		w.pass(2 * time.Second)
+		w.advance(2 * time.Second)
 		want(w, "after it", w.claimQueue(q), "a")
 	}},
 	{"F31/mailboxes_with_high_priority_go_first", func(w *world) {
@@ -184,7 +184,7 @@ var queueTests = []test{
 		e.Message.Priority = 1
 		w.enqueue(e)
 		for _, priority := range []int{0, -1, 1} {
-			w.pass(time.Second)
+			w.advance(time.Second)
 			e := message(fmt.Sprint("priority ", priority))
 			e.Message.Priority = priority
 			w.enqueue(e)
@@ -198,11 +198,11 @@ var queueTests = []test{
 		want(w, "due", w.due().Messages.IsZero(), true)
 	}},
 	{"F31/high_priority_starts_first", func(w *world) {
-		low, normal, high := waits("a", 1, 1), waits("a", 0, 1), waits("a", -1, 1)
+		low, normal, high := queuedEffect("a", 1, 1), queuedEffect("a", 0, 1), queuedEffect("a", -1, 1)
 		w.stageEffects(low)
-		w.pass(time.Second)
+		w.advance(time.Second)
 		w.stageEffects(normal)
-		w.pass(time.Second)
+		w.advance(time.Second)
 		w.stageEffects(high)
 		q := api(noLimit, noLimit)
 		q.Slots = 1
@@ -218,7 +218,7 @@ var queueTests = []test{
 		_, err := w.ForgetLimits(w.ctx(), 100)
 		w.must(err)
 		want(w, "after a deletion too early", w.claimQueue(q), "")
-		w.pass(24 * time.Hour)
+		w.advance(24 * time.Hour)
 		n, err := w.ForgetLimits(w.ctx(), 100)
 		w.must(err)
 		if n == 0 {
@@ -236,10 +236,10 @@ var queueTests = []test{
 		want(w, "claimed", len(q.Claimed), len(lookalikes))
 		want(w, "claimed again", w.claimQueue(q), "")
 	}},
-	{"D02/queues_and_partitions_do_not_run_together", func(w *world) {
+	{"D02/queue_and_partition_names_do_not_collide", func(w *world) {
 		claims := []*store.QueueClaim{}
 		for _, name := range [][2]string{{"api", "u/1"}, {"api/u", "1"}, {"api/", "u/1"}} {
-			e := waits(name[1], 0, 1)
+			e := queuedEffect(name[1], 0, 1)
 			e.Queue = name[0]
 			again := e
 			again.ID = newID()
@@ -258,7 +258,7 @@ var queueTests = []test{
 			w.stageMany("blocked", min(blocked, 500))
 		}
 		w.must(w.StopPartition(w.ctx(), "api", "/blocked", time.Hour))
-		w.pass(time.Minute)
+		w.advance(time.Minute)
 		w.stageMany("free", 3)
 		want(w, "claim", w.claimQueue(api(noLimit, noLimit)), "free free free")
 	}},
@@ -284,11 +284,11 @@ var queueTests = []test{
 		claim()
 		want(w, "first use", started, 5)
 		for _, jump := range []time.Duration{-time.Minute, 0} {
-			w.pass(jump)
+			w.advance(jump)
 			claim()
 			want(w, "after the clock moved", started, 5)
 		}
-		w.pass(24 * time.Hour)
+		w.advance(24 * time.Hour)
 		claim()
 		want(w, "after a day", started, 10)
 	}},
@@ -301,7 +301,7 @@ var queueTests = []test{
 		w.claimQueue(q)
 		e := q.Claimed[0]
 		want(w, "effect", fmt.Sprint(e.ID, e.Name, e.Queue, e.Type, e.ActorID, e.Attempt, e.MaxAttempts), fmt.Sprint(staged.ID, "fetch", "api", typ, "buyer", 1, 3))
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		want(w, "after its lease", w.claimQueue(q), "a")
 		want(w, "attempt", q.Claimed[0].Attempt, 2)
 	}},

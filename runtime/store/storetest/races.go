@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// together runs f for each of n at once, in turns over the stores.
+// together calls f n times concurrently, assigning the stores round-robin.
 func (w *world) together(n int, stores []store.Store, f func(i int, s store.Store) error) {
 	w.Helper()
 	var wg sync.WaitGroup
@@ -29,8 +29,8 @@ func (w *world) together(n int, stores []store.Store, f func(i int, s store.Stor
 	}
 }
 
-// settled flushes an enqueue again while it meets rows that another session holds, as a runtime does.
-func (w *world) settled(s store.Store, e *store.Enqueue) error {
+// enqueueUntilNotBusy retries an enqueue while another session has locked its rows, as a runtime does.
+func (w *world) enqueueUntilNotBusy(s store.Store, e *store.Enqueue) error {
 	for {
 		err := s.Flush(w.ctx(), &store.Flush{Enqueues: []*store.Enqueue{e}})
 		if err != nil || e.Outcome != store.Busy {
@@ -48,7 +48,7 @@ var raceTests = []test{
 			es := make([]*store.Enqueue, n)
 			w.together(n, stores, func(i int, s store.Store) error {
 				es[i] = message(actor)
-				return w.settled(s, es[i])
+				return w.enqueueUntilNotBusy(s, es[i])
 			})
 			seen := make([]bool, n+1)
 			for _, e := range es {
@@ -68,7 +68,7 @@ var raceTests = []test{
 		es := make([]*store.Enqueue, n)
 		w.together(n, stores, func(i int, s store.Store) error {
 			es[i] = keyed("a", "k", "add", "f")
-			return w.settled(s, es[i])
+			return w.enqueueUntilNotBusy(s, es[i])
 		})
 		done := 0
 		for _, e := range es {
@@ -82,8 +82,8 @@ var raceTests = []test{
 		want(w, "stored", done, 1)
 		want(w, "sequence", w.tell("a").Message.Sequence, 2)
 	}},
-	{"D24/parallel_retries_of_one_dead_letter", func(w *world) {
-		m := w.skipExhausted("a")
+	{"D24/parallel_retries_of_a_dead_letter_create_one_message", func(w *world) {
+		m := w.createDeadLetter("a")
 		stores := []store.Store{w.Store, w.second()}
 		const n = 10
 		ids, outcomes := make([]string, n), make([]store.Outcome, n)
@@ -140,8 +140,8 @@ var raceTests = []test{
 	}},
 	{"G25/two_schedulers_enqueue_an_occurrence_once", func(w *world) {
 		a := w.remind("a", store.Reminder{Operation: "tick", When: actors.In(time.Second), Interval: time.Second, CatchUp: actors.All})
-		first := w.alarms(a.Fence.Instance)[0].Next
-		w.pass(100 * time.Second)
+		first := w.reminders(a.Fence.Instance)[0].Next
+		w.advance(100 * time.Second)
 		stores := []store.Store{w.Store, w.second(), w.second()}
 		var mu sync.Mutex
 		fired := map[string]int{}
@@ -158,16 +158,16 @@ var raceTests = []test{
 				mu.Unlock()
 			}
 		})
-		next := w.alarms(a.Fence.Instance)[0].Next
+		next := w.reminders(a.Fence.Instance)[0].Next
 		want(w, "occurrences", len(fired), int(next.Sub(first)/time.Second))
 		want(w, "messages", w.tell("a").Message.Sequence, int64(len(fired))+2)
 	}},
-	{"D48/two_deliverers", func(w *world) {
+	{"D48/concurrent_deliverers_deliver_once_and_in_order", func(w *world) {
 		sends := w.send("a", "target", 0, 100)
 		stores := []store.Store{w.Store, w.second()}
 		var arrived atomic.Int64
 		w.together(4, stores, func(_ int, s store.Store) error {
-			// One that finds nothing is not done: the target's messages are due again soon after another one had it locked.
+			// An empty result is not the end: if another deliverer had locked the target, its messages are due again soon.
 			for end := time.Now().Add(5 * time.Minute); arrived.Load() < int64(len(sends)) && time.Now().Before(end); {
 				got, err := s.Deliver(w.ctx(), 7, 1000, time.Second)
 				if err != nil {
@@ -232,8 +232,8 @@ var raceTests = []test{
 	{"G29/random_histories_keep_the_rules", randomHistory},
 }
 
-// randomHistory lets a few owners do anything to a few actors, and checks what always holds: one activation an actor,
-// sequences finished in order without a gap, attempts within the limit, state of the last commit.
+// randomHistory applies random operations of several owners to several actors and checks the invariants: one claim per actor,
+// sequences that finish in order without gaps, attempts within the limit, and the state of the last commit.
 func randomHistory(w *world) {
 	r := w.random()
 	type known struct {
@@ -293,10 +293,10 @@ func randomHistory(w *world) {
 		case 9:
 			if len(k.stale) > 0 {
 				t := k.stale[r.IntN(len(k.stale))]
-				v := verbs[r.IntN(len(verbs))]
+				v := fencedWrites[r.IntN(len(fencedWrites))]
 				want(w, "stale "+v.name, v.run(w, &t), store.Fenced)
 			}
-			w.pass(time.Duration(r.IntN(3)) * time.Second / 2)
+			w.advance(time.Duration(r.IntN(3)) * time.Second / 2)
 			if cur != nil {
 				want(w, "renew", w.renew(cur.Fence, lease).Outcome, store.Done)
 			}

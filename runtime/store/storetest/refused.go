@@ -11,8 +11,8 @@ import (
 )
 
 // RefusedRow checks that a row which the database refuses delays no other: reminders, sends and recovery report it, try it
-// again later, and process the others in the same pass. The store is an Again; prefix is how its tables begin, and exec runs
-// a statement on a connection of the test's own.
+// again later, and process the others in the same pass. The store must implement Again, prefix is its table prefix, and exec
+// runs a statement on the test's own connection.
 func RefusedRow(t *testing.T, s store.Store, prefix string, exec func(statement string) error) {
 	w := &world{T: t, Store: s, again: s.(Again)}
 	refuse := func(table, operation string) {
@@ -46,13 +46,13 @@ func RefusedRow(t *testing.T, s store.Store, prefix string, exec func(statement 
 	}
 	refuse("dead_letters", "buried")
 	w.must(lost.Close())
-	w.pass(2 * time.Minute) // without a heartbeat
+	w.advance(2 * time.Minute) // without a heartbeat
 	rec := w.recover("p")
 	want(w, "dead letters beside the refused one", len(rec.Dead), 9)
 	want(w, "recovered processes", len(rec.Processes), 1)
 	wait := refused(rec.Refused)
 	want(w, "refused while it is delayed", len(w.recover("p").Refused), 0)
-	w.pass(wait + time.Second)
+	w.advance(wait + time.Second)
 	refused(w.recover("p").Refused)
 
 	refuse("messages", "bad")
@@ -77,7 +77,7 @@ func RefusedRow(t *testing.T, s store.Store, prefix string, exec func(statement 
 		done, err = pass()
 		want(w, what+" while it is delayed", len(done), 0)
 		w.must(err)
-		w.pass(11 * time.Second)
+		w.advance(11 * time.Second)
 		_, err = pass()
 		want(w, what+": second wait", refused(err), 20*time.Second)
 	}

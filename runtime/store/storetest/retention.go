@@ -22,7 +22,7 @@ var retentionTests = []test{
 			w.commit(c)
 			w.release(a.Fence, a.ID)
 		}
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		young := w.ask("p", "a")
 		w.done(&young.Turn)
 		prune := func(limit int, preview bool) int { return w.prune(30*time.Minute, limit, preview) }
@@ -39,13 +39,13 @@ var retentionTests = []test{
 	{"D56/retention_touches_nothing_that_is_needed", func(w *world) {
 		waiting := w.tell("waiting")
 		running := w.ask("p", "running")
-		letter := w.skipExhausted("dead")
+		letter := w.createDeadLetter("dead")
 		a := w.ask("p", "outbox")
 		c := full(&a.Turn)
 		w.commit(c)
 		free := w.ask("p", "free")
 		w.done(&free.Turn)
-		w.pass(1000 * time.Hour)
+		w.advance(1000 * time.Hour)
 		n := w.prune(time.Hour, 1000, false)
 		want(w, "pruned", n, 1)
 		w.gone(free.ID)
@@ -56,7 +56,7 @@ var retentionTests = []test{
 		w.claimEffects("p", 1)
 		w.finishEffect(&store.EffectOutcome{ID: c.Effects[0].ID, Owner: "p", Attempt: 1, Success: true})
 		w.deliver(10, 10)
-		w.deliver1(c.Broadcast.ID)
+		w.markDelivered(c.Broadcast.ID)
 		n = w.prune(time.Hour, 1000, false)
 		want(w, "once the outboxes are empty", n, 1)
 		w.gone(a.ID)
@@ -73,7 +73,7 @@ var retentionTests = []test{
 			keep(c)
 			w.commit(c)
 		}
-		w.pass(1000 * time.Hour)
+		w.advance(1000 * time.Hour)
 		for _, preview := range []bool{true, false} {
 			want(w, "pruned", w.prune(time.Hour, 1000, preview), 0)
 		}
@@ -93,7 +93,7 @@ var retentionTests = []test{
 			}
 			w.flush(c)
 		}
-		w.pass(2 * time.Hour)
+		w.advance(2 * time.Hour)
 		live := w.tell("live")
 		for left := n; left > 0; left -= 500 {
 			got := w.prune(time.Hour, 500, false)
@@ -115,7 +115,7 @@ var retentionTests = []test{
 		w.done(&gone.Turn)
 		w.release(gone.Fence, gone.ID)
 		w.destroy("gone")
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		types, seen := map[string]int{}, map[string]bool{}
 		var after store.Finished
 		for range 10 {
@@ -138,7 +138,7 @@ var retentionTests = []test{
 		want(w, "too young", len(none), 0)
 	}},
 	{"G34/only_what_is_finished_can_be_forgotten", func(w *world) {
-		waiting, running, letter := w.tell("waiting"), w.ask("p", "running"), w.skipExhausted("dead")
+		waiting, running, letter := w.tell("waiting"), w.ask("p", "running"), w.createDeadLetter("dead")
 		a := w.ask("p", "outbox")
 		w.commit(full(&a.Turn))
 		n, err := w.Forget(w.ctx(), []string{waiting.Message.ID, running.ID, letter.ID, a.ID, newID()})
@@ -151,7 +151,7 @@ var retentionTests = []test{
 		w.must(err)
 		want(w, "nothing", n, 0)
 	}},
-	{"D12/two_prunes_from_one_read", func(w *world) {
+	{"D12/concurrent_prunes_delete_each_message_once", func(w *world) {
 		other := w.second()
 		var ids []string
 		for i := range 200 {
@@ -173,18 +173,18 @@ var retentionTests = []test{
 		wg.Wait()
 		w.must(errs[0])
 		w.must(errs[1])
-		rest, err := w.Forget(w.ctx(), ids) // what each left to the other
+		rest, err := w.Forget(w.ctx(), ids) // rows that both calls skipped
 		w.must(err)
 		want(w, "each once", counts[0]+counts[1]+rest, 200)
 		for _, id := range ids {
 			w.gone(id)
 		}
 	}},
-	{"D12/two_sweeps_from_one_read", func(w *world) {
+	{"D12/concurrent_recoveries_release_each_claim_once", func(w *world) {
 		other := w.second()
 		w.register(w.Store, "p")
 		w.askMany(50)
-		w.pass(lease + 2*time.Minute)
+		w.advance(lease + 2*time.Minute)
 		var got [2]store.Recovered
 		var errs [2]error
 		var wg sync.WaitGroup
@@ -207,13 +207,13 @@ var retentionTests = []test{
 			w.done(&a.Turn)
 		}
 	}},
-	{"D12/a_process_is_pruned_at_its_last_commit", func(w *world) {
+	{"D12/a_commit_racing_with_recovery_succeeds_or_is_fenced", func(w *world) {
 		for i := range 20 {
 			p := fmt.Sprint("p", i)
 			w.register(w.Store, p)
 			a := w.ask(p, fmt.Sprint("a", i))
-			w.pass(2 * time.Minute) // its heartbeat is old
-			a = w.again1(p, a)
+			w.advance(2 * time.Minute) // its heartbeat is old
+			a = w.reclaim(p, a)
 			other := w.Store
 			c := finishing(&a.Turn)
 			var rec store.Recovered
@@ -236,7 +236,7 @@ var retentionTests = []test{
 				want(w, "committed stays", m.Status, store.Completed)
 			} else {
 				want(w, "the commit lost", c.Outcome, store.Fenced)
-				want(w, "and is given back", m.Status, store.Live)
+				want(w, "the message is released", m.Status, store.Live)
 				want(w, "state", w.snapshot(a.ActorID).Revision, 0)
 				for _, b := range w.scan("q", 10) {
 					w.done(&b.Turn)
@@ -248,7 +248,7 @@ var retentionTests = []test{
 	}},
 	{"G34/actors_are_listed_with_what_they_have", instancesListed},
 	{"G34/actors_expire_once_they_are_quiet", instancesExpire},
-	{"G34/expiry_asks_again_under_the_lock", func(w *world) {
+	{"G34/expiry_checks_again_under_the_lock", func(w *world) {
 		other := w.second()
 		var ids []string
 		for i := range 40 {
@@ -257,12 +257,12 @@ var retentionTests = []test{
 			w.release(a.Fence, a.ID)
 			ids = append(ids, a.Fence.Instance)
 		}
-		w.pass(time.Hour)
-		told := make([]*store.Enqueue, 40)
+		w.advance(time.Hour)
+		enqueued := make([]*store.Enqueue, 40)
 		f := &store.Flush{}
-		for i := range told {
-			told[i] = message(fmt.Sprint("a", i))
-			f.Enqueues = append(f.Enqueues, told[i])
+		for i := range enqueued {
+			enqueued[i] = message(fmt.Sprint("a", i))
+			f.Enqueues = append(f.Enqueues, enqueued[i])
 		}
 		var expired []store.Instance
 		var errs [2]error
@@ -281,7 +281,7 @@ var retentionTests = []test{
 		for _, i := range expired {
 			gone[i.ID] = true
 		}
-		for _, e := range told {
+		for _, e := range enqueued {
 			for e.Outcome == store.Busy {
 				w.enqueue(e)
 			}
@@ -293,10 +293,10 @@ var retentionTests = []test{
 	}},
 }
 
-// again1 renews a claim after time has passed.
-func (w *world) again1(owner string, a *store.ClaimedActor) *store.ClaimedActor {
+// reclaim recovers the expired claim a and claims its message again.
+func (w *world) reclaim(owner string, a *store.ClaimedActor) *store.ClaimedActor {
 	w.Helper()
-	w.recover("nobody")
+	w.recover("unknown")
 	for _, b := range w.scan(owner, 100) {
 		if b.ID == a.ID {
 			return b
@@ -306,16 +306,17 @@ func (w *world) again1(owner string, a *store.ClaimedActor) *store.ClaimedActor 
 	return nil
 }
 
-// scanAll claims everything that is due, for whoever has it or takes it.
+// scanAll lets all leases expire, recovers them, and claims everything that is due for owner.
 func (w *world) scanAll(owner string) (all []*store.ClaimedActor) {
 	w.Helper()
-	w.pass(lease + time.Second)
-	w.recover("nobody")
+	w.advance(lease + time.Second)
+	w.recover("unknown")
 	return w.scan(owner, 10_000)
 }
 
-// zoo makes an actor of each kind that does not expire, and two that do, and says what each is kept for.
-func (w *world) zoo() map[string]func(*store.Instance) bool {
+// createExpiryActors creates two actors that may expire, and others that may not, each for a different reason. It returns a
+// check of that reason by actor id. The caller creates the actor "held".
+func (w *world) createExpiryActors() map[string]func(*store.Instance) bool {
 	for _, id := range []string{"idle", "idle2"} {
 		a := w.ask("p", id)
 		w.done(&a.Turn)
@@ -342,7 +343,7 @@ func (w *world) zoo() map[string]func(*store.Instance) bool {
 		w.release(a.Fence, a.ID)
 	}
 	w.continueRun("run", store.RunChange{Started: true})
-	w.skipExhausted("letter")
+	w.createDeadLetter("letter")
 	outbox := func(i *store.Instance) bool { return i.Outbox }
 	return map[string]func(*store.Instance) bool{
 		"pending": func(i *store.Instance) bool { return i.Pending == 1 }, "paused": func(i *store.Instance) bool { return i.Paused },
@@ -365,13 +366,13 @@ func (w *world) list(page int) (all []store.Instance) {
 		}
 		after = list[len(list)-1].Key.ID
 	}
-	w.Fatal("the pages have no end")
+	w.Fatal("paging does not end")
 	return nil
 }
 
 func instancesListed(w *world) {
-	kept := w.zoo()
-	w.pass(time.Hour)
+	kept := w.createExpiryActors()
+	w.advance(time.Hour)
 	w.ask("p", "held")
 	var ids []string
 	for _, i := range w.list(3) {
@@ -386,14 +387,14 @@ func instancesListed(w *world) {
 		want(w, "used", near(i.UsedAt, w.now().Add(-time.Hour)), true)
 		want(w, "revision", i.Revision, 1)
 		want(w, "version", i.Version, 1)
-		want(w, "no state unasked", i.State == nil, true)
+		want(w, "listed without state", i.State == nil, true)
 	}
 	want(w, "in the order of their ids", slices.IsSorted(ids), true)
 	want(w, "all of them", len(ids), len(kept)+2)
 	other, err := w.Instances(w.ctx(), "other", "", 10)
 	w.must(err)
 	want(w, "of another type", len(other), 0)
-	states, err := w.States(w.ctx(), typ, []string{"idle", "nobody", "pending"})
+	states, err := w.States(w.ctx(), typ, []string{"idle", "unknown", "pending"})
 	w.must(err)
 	want(w, "states", len(states), 2)
 	for _, i := range states {
@@ -409,8 +410,8 @@ func instancesListed(w *world) {
 }
 
 func instancesExpire(w *world) {
-	kept := w.zoo()
-	w.pass(1000 * time.Hour)
+	kept := w.createExpiryActors()
+	w.advance(1000 * time.Hour)
 	held := w.ask("p", "held")
 	w.done(&held.Turn)
 	var ids []string
@@ -419,7 +420,7 @@ func instancesExpire(w *world) {
 	}
 	young, err := w.Expire(w.ctx(), ids, 2000*time.Hour)
 	w.must(err)
-	want(w, "that young", len(young), 0)
+	want(w, "expired too early", len(young), 0)
 	gone, err := w.Expire(w.ctx(), ids, 24*time.Hour)
 	w.must(err)
 	want(w, "expired", len(gone), 2)

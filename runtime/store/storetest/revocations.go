@@ -50,23 +50,23 @@ var revocationTests = []test{
 		want(w, "from now on", len(list), 0)
 		want(w, "begins at", newest, 4)
 	}},
-	{"R39/a_database_that_was_taken_back_shows", func(w *world) {
+	{"R39/a_restored_database_is_detectable", func(w *world) {
 		w.revoke(w.Store, actors.Revoked{ID: newID(), Session: "s"})
 		list, newest := w.revocations(7, 10)
 		want(w, "rows", len(list), 0)
 		want(w, "newest", newest, 1)
 	}},
-	{"R39/old_revocations_go_and_the_gap_shows", func(w *world) {
+	{"R39/deleting_old_revocations_leaves_a_visible_gap", func(w *world) {
 		for range 3 {
 			w.revoke(w.Store, actors.Revoked{ID: newID(), Session: "s"})
 		}
-		w.pass(keepRevoked + time.Second)
+		w.advance(keepRevoked + time.Second)
 		w.revoke(w.Store, actors.Revoked{ID: newID(), Session: "t"})
 		list, newest := w.revocations(1, 10)
 		want(w, "rows", len(list), 1)
 		want(w, "position", list[0].Position, 4)
 		want(w, "newest", newest, 4)
-		w.pass(keepRevoked + time.Second)
+		w.advance(keepRevoked + time.Second)
 		w.revoke(w.Store, actors.Revoked{ID: newID(), Session: "t"})
 		_, newest = w.revocations(4, 10)
 		want(w, "positions go on", newest, 5)

@@ -23,7 +23,7 @@ func inRun(t *store.Turn, r store.RunChange) *store.Commit {
 // entry is what the turn with a sequence adds to the history.
 func entry(sequence int64) json.RawMessage { return fmt.Appendf(nil, `{"turn":%d}`, sequence) }
 
-// continueRun makes a turn of an actor that continues its run, and returns the activation.
+// continueRun commits a turn that continues the actor's run, and returns its claim.
 func (w *world) continueRun(actor string, r store.RunChange) *store.ClaimedActor {
 	w.Helper()
 	a := w.ask("p", actor)
@@ -154,7 +154,7 @@ var runTests = []test{
 		check("terminated run", 5)
 		w.continueRun("a", store.RunChange{Started: true, Status: actors.RunCompleted})
 		check("run of one turn", 6)
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		w.prune(time.Minute, 100, false)
 		check("forgotten run")
 	}},
@@ -235,7 +235,7 @@ var runTests = []test{
 			w.continueRun(actor, end)
 			check(actor, id, end)
 		}
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		for actor, end := range ends { // another run, of one turn
 			end.Started = true
 			check(actor, w.continueRun(actor, end).ID, end)
@@ -274,7 +274,7 @@ var runTests = []test{
 	{"F2/runs_are_listed_by_status_and_type", func(w *world) {
 		for _, actor := range []string{"a", "b", "c"} {
 			w.continueRun(actor, store.RunChange{Started: true})
-			w.pass(time.Second)
+			w.advance(time.Second)
 		}
 		last := w.continueRun("b", store.RunChange{})
 		w.continueRun("ended", store.RunChange{Started: true, Status: actors.RunFailed, ErrorKind: "*errors.errorString", ErrorText: "no answer"})
@@ -356,7 +356,7 @@ var runTests = []test{
 		w.answered("failed")
 		w.call("a", "target")
 		for range w.take("p").MaxAttempts {
-			w.pass(lease + time.Second)
+			w.advance(lease + time.Second)
 			w.recover("q")
 			w.scan("p", 1)
 		}
@@ -395,7 +395,7 @@ var runTests = []test{
 		ids := []string{w.continueRun("a", store.RunChange{Started: true}).ID, w.continueRun("a", store.RunChange{}).ID}
 		w.continueRun("ended", store.RunChange{Started: true})
 		w.continueRun("ended", store.RunChange{Status: actors.RunCompleted})
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		want(w, "preview", w.prune(time.Minute, 100, true), 3)
 		n, err := w.Forget(w.ctx(), ids) // the run may have begun after the preview
 		w.must(err)
@@ -404,7 +404,7 @@ var runTests = []test{
 		w.gone(before.ID)
 		w.sameHistory("history", ids[1], 2, 3)
 		last := w.continueRun("a", store.RunChange{Status: actors.RunCancelled})
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		want(w, "forgotten after the run", w.prune(time.Minute, 100, false), 3)
 		w.gone(last.ID)
 	}},
@@ -414,7 +414,7 @@ var runTests = []test{
 		again := w.continueRun("a", store.RunChange{Part: true})
 		last := w.continueRun("a", store.RunChange{})
 		w.sameHistory("history", last.ID, 3, 4)
-		w.pass(time.Hour)
+		w.advance(time.Hour)
 		want(w, "forgotten", w.prune(time.Minute, 100, false), 1)
 		w.gone(old.ID)
 		want(w, "start message", w.stored(start.ID).Status, store.Completed)

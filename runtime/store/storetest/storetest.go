@@ -1,6 +1,6 @@
-// Package storetest is the conformance suite of package store: what every database must do for a runtime, by the
-// numbers of the rules (G) and cases (D) that the tests prove. It reads outcomes from the store and moves time with
-// Offset; it never sleeps, and knows nothing of any one database.
+// Package storetest is the conformance suite for implementations of store.Store. Test names begin with the id of the rule or
+// field case in docs/contract.md that they check. The tests of Run read outcomes from the store and move time with Offset. They
+// never sleep and do not depend on a particular database.
 //
 //	func TestStore(t *testing.T) {
 //		storetest.Run(t, func(t *testing.T) store.Store { return open(t) })
@@ -27,34 +27,34 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// Again is what the store of an opener also has to be: it opens the same database once more, as another process would,
-// and closes that store with the test.
+// Again opens a store's database a second time, as another process would, and closes the new store when the test ends. Stores
+// passed to Run must implement it.
 type Again interface {
 	Again(t *testing.T) store.Store
 }
 
-// Run runs the suite. Each call of open makes an empty database, opens it as a store that is an Again too, and closes
-// it with the test.
+// Run runs the suite. Each call of open must return a store on an empty database, and close it when the test ends. The store
+// must implement Again and Host.
 func Run(t *testing.T, open func(t *testing.T) store.Store) {
 	for _, c := range cases() {
 		t.Run(c.name, func(t *testing.T) {
 			s := open(t)
 			again, ok := s.(Again)
 			if !ok {
-				t.Fatalf("%T cannot open its database again", s)
+				t.Fatalf("%T does not implement Again", s)
 			}
 			c.run(&world{T: t, Store: s, again: again})
 		})
 	}
 }
 
-// test is one promise.
+// test is one case of the suite.
 type test struct {
 	name string
 	run  func(w *world)
 }
 
-// cases are all tests, by theme.
+// cases returns all tests, grouped by topic.
 func cases() []test {
 	var all []test
 	for _, part := range [][]test{
@@ -72,7 +72,7 @@ func cases() []test {
 	return all
 }
 
-// world is a test's database and the shorthands that the stories are told in. Times in it are the store's.
+// world holds a test's store and its helper methods. All times come from the store's clock.
 type world struct {
 	*testing.T
 	store.Store
@@ -100,7 +100,7 @@ func (w *world) must(err error) {
 	}
 }
 
-// want compares.
+// want fails the test if got differs from expected.
 func want[T comparable](w *world, what string, got, expected T) {
 	w.Helper()
 	if got != expected {
@@ -108,8 +108,8 @@ func want[T comparable](w *world, what string, got, expected T) {
 	}
 }
 
-// pass moves the database's clock, for all stores of the test.
-func (w *world) pass(d time.Duration) {
+// advance moves the database's clock, for all stores of the test.
+func (w *world) advance(d time.Duration) {
 	w.moved += d
 	w.Offset(w.moved)
 	for _, s := range w.other {
@@ -131,7 +131,7 @@ func (w *world) second() store.Store {
 	return s
 }
 
-// flush runs one and expects no error.
+// flush writes f and expects no error.
 func (w *world) flush(f *store.Flush) {
 	w.Helper()
 	if err := w.Flush(w.ctx(), f); err != nil {
@@ -139,7 +139,7 @@ func (w *world) flush(f *store.Flush) {
 	}
 }
 
-// message is an enqueue of operation "add" without a claim.
+// message returns an enqueue of the operation "add" without a claim.
 func message(actor string) *store.Enqueue {
 	return &store.Enqueue{Message: store.Message{
 		ID: newID(), Type: typ, ActorID: actor, Operation: "add", Arguments: json.RawMessage(`{"qty":1}`),
@@ -190,7 +190,7 @@ func (w *world) scanWith(s *store.Scan) []*store.ClaimedActor {
 	return s.Claimed
 }
 
-// take claims the one due head that there is.
+// take expects exactly one due head and claims it.
 func (w *world) take(owner string) *store.ClaimedActor {
 	w.Helper()
 	as := w.scan(owner, 10)
@@ -200,7 +200,7 @@ func (w *world) take(owner string) *store.ClaimedActor {
 	return as[0]
 }
 
-// finishing is a commit of a claimed turn.
+// finishing returns a commit that completes a claimed turn with a new state.
 func finishing(t *store.Turn) *store.Commit {
 	return &store.Commit{
 		Fence: t.Fence, Message: t.ID, Sequence: t.Sequence, Status: store.Completed, Result: json.RawMessage(`1`),
@@ -208,7 +208,7 @@ func finishing(t *store.Turn) *store.Commit {
 	}
 }
 
-// after names the state that finishing commits, as a process that keeps it in memory does.
+// after returns the stamp of the state that finishing commits, for Enqueue.Cached.
 func after(t *store.Turn) *actors.Stamp {
 	return &actors.Stamp{Instance: t.Fence.Instance, Revision: t.Sequence, Message: t.ID}
 }
@@ -307,7 +307,7 @@ func (w *world) register(s store.Store, id string) {
 	w.must(s.Register(w.ctx(), store.Process{ID: id, Kind: "worker", Host: "host", PID: 1, StartedAt: w.now(), State: "running"}))
 }
 
-// recover runs a recovery that takes nobody for dead by heartbeat within a minute.
+// recover runs a recovery with a heartbeat timeout of one minute.
 func (w *world) recover(self string) store.Recovered {
 	w.Helper()
 	rec, err := w.Recover(w.ctx(), self, time.Minute, 7*24*time.Hour)
@@ -329,8 +329,8 @@ func (w *world) due() store.Due {
 	return d
 }
 
-// prune makes one batch of retention of all types, as the runtime does, and says how many messages went or, of a
-// preview, would go.
+// prune runs one batch of retention for all types, as the runtime does. It returns how many messages it deleted or, in a
+// preview, would delete.
 func (w *world) prune(age time.Duration, limit int, preview bool) int {
 	w.Helper()
 	var ids []string
@@ -356,8 +356,7 @@ func (w *world) prune(age time.Duration, limit int, preview bool) int {
 	return n
 }
 
-// sized is how many of something a test uses: the number that its case states where LOCKSTEP_TEST_FULL is 1, and a small
-// one otherwise. It is printed.
+// sized logs and returns the size of a test: the one that its field case states if LOCKSTEP_TEST_FULL is 1, and small otherwise.
 func (w *world) sized(what string, small, stated int) int {
 	n := small
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
@@ -367,10 +366,10 @@ func (w *world) sized(what string, small, stated int) int {
 	return n
 }
 
-// near says whether two times differ by less than what a slow machine needs between two calls.
+// near reports whether two times differ by less than a slow machine may need between two calls.
 func near(a, b time.Time) bool { return a.Sub(b).Abs() < 10*time.Second }
 
-// random is a generator whose seed a failing test prints.
+// random returns a generator whose seed is logged if the test fails.
 func (w *world) random() *rand.Rand {
 	seed := rand.Uint64()
 	w.Cleanup(func() {
@@ -381,7 +380,7 @@ func (w *world) random() *rand.Rand {
 	return rand.New(rand.NewPCG(seed, 0))
 }
 
-// retrying repeats a verb while it says that the failure may pass, as the runtime does.
+// retrying calls f again after transient errors, as the runtime does.
 func retrying(f func() error) error {
 	var err error
 	for range 20 {

@@ -8,7 +8,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// full is a commit that holds one of everything.
+// full returns a commit with a state, an effect, a reminder, a send and a broadcast.
 func full(t *store.Turn) *store.Commit {
 	c := finishing(t)
 	c.Effects = []store.Effect{{ID: newID(), Name: "charge", Arguments: json.RawMessage(`{"cents":5}`), Done: "paid", Failed: "declined", MaxAttempts: 2}}
@@ -39,11 +39,11 @@ var turnTests = []test{
 		want(w, "effect due", near(d.Effects, w.now()), true)
 		want(w, "send due", near(d.Sends, w.now()), true)
 		want(w, "reminder due", near(d.Reminders, w.now().Add(time.Hour)), true)
-		want(w, "alarms", len(w.alarms(a.Fence.Instance)), 1)
+		want(w, "reminders", len(w.reminders(a.Fence.Instance)), 1)
 		want(w, "not claimed any more", len(w.scan("q", 10)), 0)
 		want(w, "the lease has ended", w.renew(a.Fence, lease).Outcome, store.Fenced)
 	}},
-	{"G12/all_or_none", func(w *world) {
+	{"G12/a_refused_commit_writes_nothing", func(w *world) {
 		// An effect id that exists makes the database refuse the commit for its content.
 		a := w.ask("p", "a")
 		c := full(&a.Turn)
@@ -55,14 +55,14 @@ var turnTests = []test{
 		good := finishing(&neighbour.Turn)
 		late := message("d")
 		w.flush(&store.Flush{Commits: []*store.Commit{bad, good}, Enqueues: []*store.Enqueue{late}})
-		want(w, "the culprit", bad.Outcome, store.Refused)
-		want(w, "its error is told", bad.Err != nil, true)
+		want(w, "refused commit", bad.Outcome, store.Refused)
+		want(w, "has an error", bad.Err != nil, true)
 		want(w, "its neighbour", good.Outcome, store.Done)
 		want(w, "its neighbour's state", string(w.snapshot("c").State), `{"n":1}`)
 		want(w, "an enqueue behind it", late.Outcome, store.Done)
 		want(w, "state", w.snapshot("b").State == nil, true)
 		want(w, "message", w.waits(b.ID), "running")
-		want(w, "alarms", len(w.alarms(b.Fence.Instance)), 0)
+		want(w, "reminders", len(w.reminders(b.Fence.Instance)), 0)
 		effects, err := w.ClaimEffects(w.ctx(), "p", map[string]int{"charge": 10}, lease)
 		w.must(err)
 		want(w, "effects", len(effects), 1)
@@ -85,12 +85,12 @@ var turnTests = []test{
 			want(w, "revision", w.snapshot("a").Revision, map[bool]int64{true: 1, false: 4}[i < 2])
 		}
 	}},
-	{"G12/snapshot_of_an_actor_that_never_committed", func(w *world) {
+	{"G12/a_snapshot_before_the_first_commit_has_only_the_instance", func(w *world) {
 		e := w.tell("a")
 		w.sameSnapshot("snapshot", w.snapshot("a"), actors.Snapshot{Stamp: actors.Stamp{Instance: e.Message.Instance}})
 	}},
-	{"G12/an_outbox_item_is_due_after_the_databases_now", func(w *world) {
-		w.pass(1000 * time.Hour)
+	{"G12/outbox_due_times_use_the_database_clock", func(w *world) {
+		w.advance(1000 * time.Hour)
 		a := w.ask("p", "a")
 		c := full(&a.Turn)
 		w.commit(c)
@@ -144,13 +144,13 @@ var failureTests = []test{
 		want(w, "error", m.ErrorKind, "*errors.errorString")
 		want(w, "attempts", m.Attempts, 1)
 		want(w, "available", near(m.AvailableAt, w.now().Add(10*time.Second)), true)
-		want(w, "the lease is given back", w.renew(a.Fence, lease).Outcome, store.Fenced)
-		w.pass(9 * time.Second)
+		want(w, "the lease has ended", w.renew(a.Fence, lease).Outcome, store.Fenced)
+		w.advance(9 * time.Second)
 		want(w, "too early", len(w.scan("p", 10)), 0)
-		w.pass(2 * time.Second)
+		w.advance(2 * time.Second)
 		b := w.take("q")
 		want(w, "attempts", b.Attempts, 2)
-		want(w, "state is that of before", b.Snapshot.State == nil, true)
+		want(w, "state is unchanged", b.Snapshot.State == nil, true)
 	}},
 	{"G16/a_final_failure_is_a_dead_letter_and_the_next_runs", func(w *world) {
 		w.tell("a")
@@ -184,7 +184,7 @@ var failureTests = []test{
 		w.done(f.NextTurn)
 	}},
 	{"G16/a_message_without_an_attempt_left_is_not_claimed", func(w *world) {
-		// Its process died in the last attempt, and it was given back: a scan buries it and looks at the next.
+		// The message was released after its last attempt, as if its process had died. A scan makes it a dead letter and claims the next.
 		w.tell("a")
 		second := w.tell("a")
 		for range 3 {
@@ -202,8 +202,8 @@ var failureTests = []test{
 		}
 		want(w, "letters", len(w.dead()), 1)
 	}},
-	{"D19/a_message_that_kills_its_process_ends", d19},
-	{"D19/graceful_hand_backs_use_no_attempt", func(w *world) {
+	{"D19/a_message_that_kills_its_process_becomes_a_dead_letter", crashingMessageBecomesDeadLetter},
+	{"D19/graceful_shutdowns_use_no_attempt", func(w *world) {
 		w.tell("a")
 		for range 10 {
 			w.register(w.Store, "p")
@@ -229,18 +229,18 @@ var failureTests = []test{
 	}},
 }
 
-// d19: recoveries count every attempt; after the limit there is a dead letter with a reason of its own.
-func d19(w *world) {
+// crashingMessageBecomesDeadLetter checks that recovery counts each attempt, and creates an OwnerLost dead letter after the last (D19).
+func crashingMessageBecomesDeadLetter(w *world) {
 	w.tell("a")
 	second := w.tell("a")
 	for attempt := 1; attempt <= 3; attempt++ {
 		a := w.take("p")
 		want(w, "sequence", a.Sequence, 1)
 		want(w, "attempt", a.Attempts, attempt)
-		w.pass(lease + time.Second)
+		w.advance(lease + time.Second)
 		rec := w.recover("q")
-		want(w, "given back", rec.Messages, 1)
-		want(w, "buried", len(rec.Dead), map[bool]int{true: 1}[attempt == 3])
+		want(w, "released", rec.Messages, 1)
+		want(w, "dead letters", len(rec.Dead), map[bool]int{true: 1}[attempt == 3])
 	}
 	list := w.dead()
 	if len(list) != 1 {
@@ -253,8 +253,8 @@ func d19(w *world) {
 	want(w, "its attempt", a.Attempts, 1)
 }
 
-// skipExhausted makes a dead letter of one message to an actor.
-func (w *world) skipExhausted(actor string) store.Message {
+// createDeadLetter makes a dead letter of one message to an actor.
+func (w *world) createDeadLetter(actor string) store.Message {
 	w.Helper()
 	a := w.ask("p", actor)
 	f := failing(&a.Turn)
@@ -265,7 +265,7 @@ func (w *world) skipExhausted(actor string) store.Message {
 
 var deadLetterTests = []test{
 	{"G17/a_retry_is_a_new_message_at_the_tail", func(w *world) {
-		m := w.skipExhausted("a")
+		m := w.createDeadLetter("a")
 		w.tell("a")
 		id := newID()
 		again, o, err := w.Retry(w.ctx(), m.ID, id, 100)
@@ -282,8 +282,8 @@ var deadLetterTests = []test{
 		want(w, "history is not rewritten", w.stored(m.ID).Status, store.Dead)
 		want(w, "replacement", w.dead()[0].Replacement, id)
 	}},
-	{"D24/pressed_twice", func(w *world) {
-		m := w.skipExhausted("a")
+	{"D24/a_repeated_retry_returns_the_same_message", func(w *world) {
+		m := w.createDeadLetter("a")
 		first, o, err := w.Retry(w.ctx(), m.ID, newID(), 100)
 		w.must(err)
 		want(w, "outcome", o, store.Done)
@@ -295,8 +295,8 @@ var deadLetterTests = []test{
 		}
 		want(w, "one message", w.tell("a").Message.Sequence, 3)
 	}},
-	{"D24/full_mailbox", func(w *world) {
-		m := w.skipExhausted("a")
+	{"D24/a_full_mailbox_refuses_a_retry", func(w *world) {
+		m := w.createDeadLetter("a")
 		w.tell("a")
 		_, o, err := w.Retry(w.ctx(), m.ID, newID(), 1)
 		w.must(err)
@@ -305,8 +305,8 @@ var deadLetterTests = []test{
 		w.must(err)
 		want(w, "later", o, store.Done)
 	}},
-	{"D24/destroyed_actor", func(w *world) {
-		m := w.skipExhausted("a")
+	{"D24/a_dead_letter_of_a_destroyed_actor_cannot_be_retried", func(w *world) {
+		m := w.createDeadLetter("a")
 		_, err := w.Destroy(w.ctx(), key("a"))
 		w.must(err)
 		w.tell("a")
@@ -318,7 +318,7 @@ var deadLetterTests = []test{
 		w.must(err)
 		want(w, "unknown", o, store.Missing)
 	}},
-	{"D24/the_key_was_used", func(w *world) {
+	{"D24/a_retried_dead_letter_keeps_its_key", func(w *world) {
 		e := keyed("a", "k", "add", "f")
 		e.Claim = claim("p")
 		w.enqueue(e)
@@ -328,13 +328,13 @@ var deadLetterTests = []test{
 		_, o, err := w.Retry(w.ctx(), e.Message.ID, newID(), 100)
 		w.must(err)
 		want(w, "outcome", o, store.Done)
-		want(w, "the key is still the first's", w.enqueue(keyed("a", "k", "add", "f")).Message.Status, store.Dead)
+		want(w, "the dead letter keeps the key", w.enqueue(keyed("a", "k", "add", "f")).Message.Status, store.Dead)
 	}},
-	{"G17/newest_first", func(w *world) {
+	{"G17/dead_letters_are_listed_newest_first", func(w *world) {
 		var ids []string
 		for range 3 {
-			ids = append(ids, w.skipExhausted("a").ID)
-			w.pass(time.Second)
+			ids = append(ids, w.createDeadLetter("a").ID)
+			w.advance(time.Second)
 		}
 		list, err := w.DeadLetters(w.ctx(), 2)
 		w.must(err)

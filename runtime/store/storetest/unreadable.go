@@ -9,8 +9,8 @@ import (
 )
 
 // UnreadableRow checks that a damaged broadcast delays no other one (R31). The store delivers it without names and values, so hubs render the
-// whole actor again, and the actor's next commit succeeds. The store is an Again, prefix is that of its tables, and exec runs a statement on a
-// connection of the test's own.
+// whole actor again, and the actor's next commit succeeds. The store must implement Again, prefix is its table prefix, and exec
+// runs a statement on the test's own connection.
 func UnreadableRow(t *testing.T, s store.Store, prefix string, exec func(statement string) error) {
 	w := &world{T: t, Store: s, again: s.(Again)}
 	spoil := func(b *store.Broadcast) {
@@ -20,12 +20,12 @@ func UnreadableRow(t *testing.T, s store.Store, prefix string, exec func(stateme
 			t.Fatal(err)
 		}
 	}
-	bad := w.news("bad", []string{"items"}, nil)
+	bad := w.commitBroadcast("bad", []string{"items"}, nil)
 	spoil(bad)
 	for i := range 100 {
-		w.news(fmt.Sprint("good", i), []string{"items"}, nil)
+		w.commitBroadcast(fmt.Sprint("good", i), []string{"items"}, nil)
 	}
-	w.pass(time.Hour)
+	w.advance(time.Hour)
 	good := 0
 	for _, g := range w.takeBroadcasts("q", time.Minute, 1000) {
 		if g.ID == bad.ID {
@@ -38,9 +38,9 @@ func UnreadableRow(t *testing.T, s store.Store, prefix string, exec func(stateme
 	}
 	want(w, "good ones", good, 100)
 	spoil(bad)
-	next := w.news("bad", []string{"status"}, nil)
-	want(w, "the next one does not stand for it", next.Previous, bad.Revision)
-	w.pass(time.Hour)
+	next := w.commitBroadcast("bad", []string{"status"}, nil)
+	want(w, "the next broadcast does not absorb it", next.Previous, bad.Revision)
+	w.advance(time.Hour)
 	for _, g := range w.takeBroadcasts("q", time.Minute, 1000) {
 		if g.ID == next.ID {
 			want(w, "its names", fmt.Sprint(g.Names), "[status]")

@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// Needs lists the rows that the items of a flush are about, but for its scans.
+// Needs lists the rows that the items of a flush need, except for its scans.
 type Needs struct {
 	Instances  []string         // to be locked
 	Actors     []store.Key      // to be locked; those of Messages
@@ -52,7 +52,7 @@ func NeedsOf(f *store.Flush) *Needs {
 	return n
 }
 
-// Apply decides about all items of a flush but its scans, in the order that store.Flush documents.
+// Apply applies all items of a flush except its scans, in the order that store.Flush documents.
 func (b *Batch) Apply(f *store.Flush) error {
 	for _, c := range f.Commits {
 		if err := b.Commit(c); err != nil {
@@ -120,8 +120,8 @@ func itemsOf(f *store.Flush) (list []item) {
 	return list
 }
 
-// InParts writes a flush of which the database refused something: in halves, until the items that it refuses stand alone. write
-// writes a part within the transaction, or undoes it. refused reports whether an error is about the content of a part.
+// InParts retries a flush that the database refused, halving it until the refused items are isolated. write writes a part within
+// the transaction, or undoes it. refused reports whether the content of a part caused an error.
 func InParts(f *store.Flush, write func(part *store.Flush) error, refused func(error) bool) error {
 	return halve(itemsOf(f), write, refused)
 }

@@ -109,7 +109,7 @@ type messageKey struct {
 	key   string
 }
 
-// New returns a batch that knows nothing.
+// New returns an empty batch.
 func New(r Reader) *Batch {
 	return &Batch{
 		reader: r, instances: map[string]*Instance{}, actors: map[store.Key]*Instance{}, busy: map[string]bool{},
@@ -182,7 +182,7 @@ func (i *Instance) inMemory(sequence int64) *Message {
 // AddPending adds the broadcast of an instance that was not delivered yet. A newer one will include it.
 func (b *Batch) AddPending(instance string, p *store.Broadcast) { b.pending[instance] = p }
 
-// Pending returns the undelivered broadcast of an instance, or nil. It is known only if the batch was told or has made one.
+// Pending returns the undelivered broadcast of an instance, or nil. It is known only after AddPending or a commit with a broadcast.
 func (b *Batch) Pending(instance string) (p *store.Broadcast, known bool) {
 	p, known = b.pending[instance]
 	return p, known
@@ -201,12 +201,12 @@ func (b *Batch) message(i *Instance, sequence int64) (*Message, error) {
 		return nil, err
 	}
 	if m == nil {
-		return nil, fmt.Errorf("message %d of instance %s is live, but not there", sequence, i.ID)
+		return nil, fmt.Errorf("live message %d of instance %s is missing", sequence, i.ID)
 	}
 	return b.AddMessage(m), nil
 }
 
-// Revert takes back what the batch wrote into the items of its callers, so that they can be tried again.
+// Revert undoes the batch's changes to its callers' items, so that they can be retried.
 func (b *Batch) Revert() {
 	for i := len(b.undo) - 1; i >= 0; i-- {
 		b.undo[i]()
@@ -214,10 +214,10 @@ func (b *Batch) Revert() {
 	b.undo = nil
 }
 
-// Include makes Revert take back a part of the transaction too, which had a batch of its own.
+// Include makes Revert also revert part, the batch of a part of the same transaction.
 func (b *Batch) Include(part *Batch) { b.undo = append(b.undo, part.undo...) }
 
-// restore takes *p back if the transaction does not commit.
+// restore makes Revert reset *p to its current value.
 func restore[T any](b *Batch, p *T) {
 	before := *p
 	b.undo = append(b.undo, func() { *p = before })

@@ -10,10 +10,10 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// busyRetry is when an outbox tries a mailbox again that another transaction has locked.
+// busyRetry is how long an outbox waits before it retries a mailbox that another transaction has locked.
 const busyRetry = 20 * time.Millisecond
 
-// stage takes what a turn asked for into the changes.
+// stage adds the effects, sends, reminders and broadcast of a turn to the changes.
 func (b *Batch) stage(c *store.Commit, i *Instance) error {
 	for n := range c.Effects {
 		b.changes.Effects = append(b.changes.Effects, newEffect(&c.Effects[n], c, b.Now))
@@ -31,7 +31,7 @@ func (b *Batch) stage(c *store.Commit, i *Instance) error {
 	if c.Broadcast == nil {
 		return nil
 	}
-	return b.announce(c, i)
+	return b.stageBroadcast(c, i)
 }
 
 // answerCaller reports the end of a message that has no result to the run that waits for it, if there is one (F14).
@@ -86,8 +86,9 @@ func (b *Batch) remind(i *Instance, r *store.Reminder) {
 	}
 }
 
-// announce takes the broadcast of a commit into the changes, claimed by its own process. It includes the actor's undelivered one.
-func (b *Batch) announce(c *store.Commit, i *Instance) error {
+// stageBroadcast adds the broadcast of a commit to the changes, claimed by the committing process. It absorbs the actor's
+// undelivered broadcast.
+func (b *Batch) stageBroadcast(c *store.Commit, i *Instance) error {
 	n := c.Broadcast
 	restore(b, n)
 	n.Instance, n.Revision, n.Previous, n.Message = i.ID, c.Sequence, i.Broadcast, c.Message

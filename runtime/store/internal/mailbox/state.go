@@ -8,18 +8,18 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// touch makes the row of an instance part of the changes.
-func (b *Batch) touch(i *Instance) {
+// markChanged adds the row of an instance to the changes.
+func (b *Batch) markChanged(i *Instance) {
 	if !i.changed {
 		i.changed = true
 		b.changes.Instances = append(b.changes.Instances, i)
 	}
 }
 
-// empty says that a mailbox has no live message.
+// empty records that a mailbox has no live message.
 func (b *Batch) empty(i *Instance) {
 	i.Owner, i.Token, i.LeaseUntil, i.HeadID = "", "", 0, ""
-	b.touch(i)
+	b.markChanged(i)
 }
 
 // wait makes the head m wait until it is due. The lease of its claim, if it had one, ends; the generation stays, so that it never
@@ -30,7 +30,7 @@ func (b *Batch) wait(i *Instance, m *Message) {
 	if i.Paused != 0 {
 		i.Due = Never
 	}
-	b.touch(i)
+	b.markChanged(i)
 }
 
 // claim claims the head m under a new lease.
@@ -46,7 +46,7 @@ func (b *Batch) claim(i *Instance, m *Message, c *store.Claim, token string) *st
 func (b *Batch) start(i *Instance, m *Message) store.Turn {
 	i.HeadID = m.ID
 	m.Attempts++
-	b.touch(i)
+	b.markChanged(i)
 	return store.Turn{
 		Fence:   store.Fence{Instance: i.ID, Owner: i.Owner, Token: i.Token, Generation: i.Generation},
 		Message: m.Message, ClaimedAt: Time(b.Now), LeaseUntil: Time(i.LeaseUntil),
@@ -108,17 +108,17 @@ func (b *Batch) skipExhausted(i *Instance) (m *Message, dead []store.DeadLetter,
 			return m, dead, err
 		}
 		const text = "the process that ran it ended or lost its lease during the last attempt"
-		letter, err := b.bury(i, m, store.OwnerLost, text, "")
+		letter, err := b.endAsDeadLetter(i, m, store.OwnerLost, text, "")
 		if err != nil {
 			return nil, dead, err
 		}
 		dead = append(dead, letter)
-		b.touch(i)
+		b.markChanged(i)
 	}
 }
 
-// bury ends the head m as a dead letter.
-func (b *Batch) bury(i *Instance, m *Message, kind, text, stack string) (store.DeadLetter, error) {
+// endAsDeadLetter ends the head m as a dead letter.
+func (b *Batch) endAsDeadLetter(i *Instance, m *Message, kind, text, stack string) (store.DeadLetter, error) {
 	c := b.change(m.ID)
 	c.Status, c.ErrorKind, c.ErrorText = store.Dead, kind, text
 	b.endHead(i, c)
@@ -169,11 +169,11 @@ func (b *Batch) ReleaseOwned(i *Instance, shutdown bool, rec *store.Recovered) e
 // SetAside keeps an instance from being claimed for a while, because the database refuses to end its claim.
 func (b *Batch) SetAside(i *Instance, rec *store.Recovered, err error) {
 	i.Owner, i.Token, i.LeaseUntil = "-", "-", b.Now+store.RecoveryRetry.Microseconds()
-	b.touch(i)
+	b.markChanged(i)
 	rec.Refused = append(rec.Refused, &store.RefusedRow{Row: "claim of instance " + i.ID, In: store.RecoveryRetry, Err: err})
 }
 
-// Pause stops claims of an actor, or lets them go on. It keeps the place of the actor in the queue.
+// Pause stops or resumes claims of an actor. It keeps the place of the actor in the queue.
 func (b *Batch) Pause(i *Instance, paused bool) error {
 	if paused == (i.Paused != 0) {
 		return nil
@@ -182,7 +182,7 @@ func (b *Batch) Pause(i *Instance, paused bool) error {
 	if paused {
 		i.Paused = b.Now
 	}
-	b.touch(i)
+	b.markChanged(i)
 	if !i.position().waiting() {
 		return nil
 	}

@@ -20,7 +20,7 @@ func (b *Batch) held(f *store.Fence) (*Instance, store.Outcome) {
 	return i, store.Done
 }
 
-// running is held for a turn, whose message must be the claimed one.
+// running is like held, but also requires that the message is the claimed one.
 func (b *Batch) running(f *store.Fence, message string, sequence int64) (*Instance, store.Outcome) {
 	i, o := b.held(f)
 	if i != nil && (i.HeadID != message || i.Head != sequence) {
@@ -29,7 +29,7 @@ func (b *Batch) running(f *store.Fence, message string, sequence int64) (*Instan
 	return i, o
 }
 
-// Holds reports whether a commit is still possible: its lease holds, and its message is the claimed one.
+// Holds returns Done if a commit is still possible: its lease holds, and its message is the claimed one.
 func (b *Batch) Holds(c *store.Commit) store.Outcome {
 	_, o := b.running(&c.Fence, c.Message, c.Sequence)
 	return o
@@ -104,7 +104,7 @@ func (b *Batch) Terminate(i *Instance, start *Message) error {
 	i.Generation++
 	b.changes.Runs = append(b.changes.Runs, RunRow{&store.RunChange{Status: actors.RunTerminated}, i.ID, i.Actor, 0, i.History})
 	i.History, i.Committed = "", true
-	b.touch(i)
+	b.markChanged(i)
 	return b.answerCaller(start, actors.ErrTerminated)
 }
 
@@ -136,7 +136,7 @@ func (b *Batch) Fail(f *store.Failure) error {
 	c := b.change(m.ID)
 	c.Attempts++
 	if f.Final {
-		if _, err := b.bury(i, m, f.ErrorKind, f.ErrorText, f.Stack); err != nil {
+		if _, err := b.endAsDeadLetter(i, m, f.ErrorKind, f.ErrorText, f.Stack); err != nil {
 			return err
 		}
 		f.NextTurn, f.NextDue, err = b.next(i, f.ClaimNext)
@@ -169,7 +169,7 @@ func (b *Batch) Renew(x *store.Renewal) {
 	}
 	i.LeaseUntil = b.Now + x.Lease.Microseconds()
 	x.Until = Time(i.LeaseUntil)
-	b.touch(i)
+	b.markChanged(i)
 }
 
 // Enqueue puts a message into the mailbox of its actor, which it creates if it is missing.
@@ -229,7 +229,7 @@ func (b *Batch) add(e *store.Enqueue, i *Instance, available int64) {
 	e.Outcome = store.Done
 	switch {
 	case depth > 0:
-		b.touch(i)
+		b.markChanged(i)
 	case e.Claim != nil && i.Paused == 0 && available <= b.Now:
 		e.Claimed = b.claim(i, added, e.Claim, e.Claim.Token)
 		if e.Cached != nil && *e.Cached == e.Claimed.Snapshot.Stamp {
@@ -244,7 +244,7 @@ func (b *Batch) add(e *store.Enqueue, i *Instance, available int64) {
 	}
 }
 
-// answer answers an enqueue whose id or key was stored before.
+// answer sets the outcome of an enqueue whose id or key is already stored.
 func (b *Batch) answer(e *store.Enqueue, found *Message) {
 	switch asked := &e.Message; {
 	case found.ID == asked.ID:
@@ -284,7 +284,7 @@ func (b *Batch) Scan(s *store.Scan, i *Instance) error {
 		a := b.claim(i, m, &s.Claim, fmt.Sprintf("%s-%d", s.Claim.Token, len(s.Claimed)))
 		b.giveState(i, a)
 		s.Claimed = append(s.Claimed, a)
-	case len(dead) > 0 || s.Only == "": // the table ready called it due
+	case len(dead) > 0 || s.Only == "": // its row in the table ready was due
 		b.wait(i, m)
 	}
 	return nil

@@ -1,7 +1,7 @@
-// Package grammar checks every statement of package mysql against the grammar of MySQL 8, with the parser of TiDB. It
-// is a module of its own, so that nobody else needs what the parser needs:
+// Package grammar checks every statement of package mysql against the grammar of MySQL 8, with the parser of TiDB. It is a
+// separate module, so that Lockstep does not depend on the parser:
 //
 //	cd runtime/store/mysql/grammar && go test -count=1 ./...
 //
-// No statement is run: what has been run, and on which server, is said in package mysql.
+// It runs no statement. The documentation of package mysql lists the servers on which the statements have run.
 package grammar

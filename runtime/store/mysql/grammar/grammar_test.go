@@ -62,8 +62,8 @@ func withPlaceholders(text string) string {
 	})
 }
 
-// Every statement is MySQL's, with one row and with many.
-func TestStatementsAreMySQLs(t *testing.T) {
+// Every statement is valid MySQL, with one row and with many.
+func TestStatementsAreValidMySQL(t *testing.T) {
 	for file, text := range read(t, "../sql/*.sql") {
 		for part := range strings.SplitSeq(strings.TrimPrefix(text, "-- name: "), "\n-- name: ") {
 			name, text, _ := strings.Cut(part, "\n")
@@ -79,8 +79,8 @@ func TestStatementsAreMySQLs(t *testing.T) {
 	}
 }
 
-// Every step of a migration is MySQL's, makes an InnoDB table with our character set, and can be run again.
-func TestMigrationsAreMySQLs(t *testing.T) {
+// Every step of a migration is valid MySQL, creates an InnoDB table with our character set, and can be run again.
+func TestMigrationsAreValidMySQL(t *testing.T) {
 	for name, text := range read(t, "../migrations/*.sql") {
 		list, err := parse(text)
 		if err != nil {
@@ -93,7 +93,7 @@ func TestMigrationsAreMySQLs(t *testing.T) {
 				continue
 			}
 			if !table.IfNotExists {
-				t.Errorf("%s: table %s cannot be made twice", name, table.Table.Name)
+				t.Errorf("%s: table %s lacks IF NOT EXISTS", name, table.Table.Name)
 			}
 			options := map[ast.TableOptionType]string{}
 			for _, o := range table.Options {
@@ -106,8 +106,8 @@ func TestMigrationsAreMySQLs(t *testing.T) {
 	}
 }
 
-// The check refuses what only MariaDB takes.
-func TestMariaDBsOwnIsRefused(t *testing.T) {
+// The check refuses syntax that only MariaDB accepts.
+func TestMariaDBOnlySyntaxIsRefused(t *testing.T) {
 	for _, text := range []string{
 		"INSERT INTO t (a) VALUES (?) RETURNING a",
 		"DELETE FROM t WHERE a = ? RETURNING a",

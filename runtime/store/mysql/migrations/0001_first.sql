@@ -1,6 +1,6 @@
--- The tables of Lockstep. Times are microseconds since the epoch by the server's clock, ids and names are bytes and
--- compared as such, documents the JSON text that Go encoded. Nothing cascades: what is deleted together is deleted by
--- name, in one transaction. Every step can be run again, since each commits by itself.
+-- The tables of Lockstep. Times are microseconds since the epoch by the server's clock. Ids and names are stored and compared as
+-- bytes. Documents are the JSON text that Go encoded. Nothing cascades: related rows are deleted explicitly, in one transaction.
+-- Every step can be run again, since each commits by itself.
 
 -- A lease for each process that has people at a place. Rows of presence are visible until their lease expires.
 CREATE TABLE IF NOT EXISTS lockstep_presence_leases (
@@ -95,10 +95,10 @@ CREATE TABLE IF NOT EXISTS lockstep_journal (
 	KEY lockstep_journal_expires (expires_at)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- History from the moment of the enqueue. Ids grow with time, so rows are appended. There is no index by instance and
--- sequence, which would be written at another place for each actor: what is live is found through the instance, ready
--- and queued, the history of one actor through previous, backwards from its instance's tail. The generated columns are
--- NULL for most rows, so that their index entries are appended too.
+-- All messages, from their enqueue on. Ids grow with time, so rows are appended. There is no index by instance and sequence,
+-- because it would be written at a different place for each actor. Live messages are found through the tables instances, ready and
+-- queued. The history of an actor is found by following previous from its instance's tail. The generated columns are NULL for most
+-- rows, so that their index entries are appended too.
 CREATE TABLE IF NOT EXISTS lockstep_messages (
 	id              VARBINARY(191) NOT NULL,
 	instance_id     VARBINARY(191) NOT NULL,
@@ -152,8 +152,8 @@ CREATE TABLE IF NOT EXISTS lockstep_runs (
 	CHECK (status IN ('running', 'completed', 'failed', 'cancelled', 'terminated'))
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- One row for each mailbox whose head waits. due_at is since when, or from when, it may be claimed: the head's
--- availability, or a later moment where the actor yielded, or never (the largest integer) while it is paused.
+-- One row for each mailbox whose head waits. The head may be claimed from due_at on. That is the time at which it becomes
+-- available, or a later time if the actor yielded, or never (the largest integer) while the actor is paused.
 CREATE TABLE IF NOT EXISTS lockstep_ready (
 	instance_id VARBINARY(191) NOT NULL,
 	actor_type  VARBINARY(191) NOT NULL,
@@ -227,7 +227,7 @@ CREATE TABLE IF NOT EXISTS lockstep_effects (
 	CHECK (state IN ('pending', 'failed'))
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- What the limits of a queue, and of its partitions, remember. A row that is missing allows a full burst.
+-- The state of the limits of each queue and its partitions. A missing row allows a full burst.
 CREATE TABLE IF NOT EXISTS lockstep_queue_limits (
 	queue         VARBINARY(191) NOT NULL,
 	partition_key VARBINARY(192) NOT NULL, -- '' for the queue
@@ -263,7 +263,7 @@ CREATE TABLE IF NOT EXISTS lockstep_sends (
 	KEY lockstep_sends_message (message_id)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- What subscribers have not been told; at most one row an actor, since a newer one absorbs it.
+-- Broadcasts that were not delivered to subscribers yet. An actor has at most one row, because a newer broadcast includes the older one.
 CREATE TABLE IF NOT EXISTS lockstep_broadcasts (
 	instance_id  VARBINARY(191) NOT NULL,
 	id           VARBINARY(191) NOT NULL,
@@ -308,7 +308,7 @@ CREATE TABLE IF NOT EXISTS lockstep_audit (
 	KEY lockstep_audit_kind (kind, recorded_at, id)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- Messages that were given up, complete: retention of messages does not touch them.
+-- Complete copies of messages that failed permanently. The retention of messages does not delete them.
 CREATE TABLE IF NOT EXISTS lockstep_dead_letters (
 	id              VARBINARY(191) NOT NULL, -- the message's id
 	instance_id     VARBINARY(191) NOT NULL,
@@ -338,8 +338,8 @@ CREATE TABLE IF NOT EXISTS lockstep_dead_letters (
 	KEY lockstep_dead_letters_instance (instance_id)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- Where the history of destroyed instances begins, backwards: at the tail, and at each dead letter, since retention may
--- have deleted what lay between.
+-- Starting points for deleting the history of destroyed instances, backwards: the tail and each dead letter, because retention may
+-- have deleted the messages between them.
 CREATE TABLE IF NOT EXISTS lockstep_tombstones (
 	instance_id VARBINARY(191) NOT NULL,
 	message_id  VARBINARY(191) NOT NULL,

@@ -1,5 +1,5 @@
--- Rights that were withdrawn from open pages, by digests, for some minutes; the newest row stays, so that positions go on.
--- Whoever adds one locks the row of position 0, which says nothing.
+-- Rights that were revoked from open pages, identified by hashes and kept for some minutes. The newest row stays, so that
+-- positions keep increasing. A transaction that adds a row locks the row at position 0, which exists only for that lock.
 CREATE TABLE IF NOT EXISTS lockstep_revocations (
 	position   BIGINT         NOT NULL,
 	id         VARBINARY(191) NOT NULL,

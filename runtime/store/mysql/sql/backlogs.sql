@@ -18,7 +18,7 @@ FROM (SELECT g.partition_key, COUNT(*) AS pending, COUNT(CASE WHEN g.due_at <= @
 ORDER BY p.partition_key
 
 -- name: FailedEffectsCount
--- Counts the newest effects that were given up, by name (O2).
+-- Counts the newest effects that failed permanently, by name (O2).
 SELECT g.name, COUNT(*)
 FROM (SELECT e.name FROM lockstep_effects e FORCE INDEX (lockstep_effects_finished) WHERE e.state = 'failed' ORDER BY e.finished_at DESC LIMIT @limit) g
 GROUP BY g.name

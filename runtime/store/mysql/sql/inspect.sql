@@ -75,7 +75,7 @@ FROM h STRAIGHT_JOIN lockstep_messages m FORCE INDEX (PRIMARY) ON m.id = h.id OR
 SELECT error_text FROM lockstep_messages WHERE id = @id
 
 -- name: ActorEffects
--- Lists the effects of an actor that are pending or were given up.
+-- Lists the effects of an actor that are pending or failed permanently.
 SELECT e.id, e.message_id, e.name, e.queue, e.attempts, e.owner IS NOT NULL, e.state = 'failed', e.due_at, e.error_kind
 FROM lockstep_effects e FORCE INDEX (lockstep_effects_instance) WHERE e.instance_id = @instance_id LIMIT @limit
 

@@ -1,6 +1,6 @@
--- The tables of Lockstep. Times are microseconds since the epoch, documents the JSON text that Go encoded, ids UUIDs
--- made by clients; every key is compared byte by byte. Nothing cascades: what is deleted together is deleted by name,
--- in one transaction. Tables that most flushes write have no CHECK constraints, because the server compiles them again for each statement.
+-- The tables of Lockstep. Times are microseconds since the epoch, documents the JSON text that Go encoded, ids UUIDs made by
+-- clients; every key is compared byte by byte. Nothing cascades: related rows are deleted explicitly, in one transaction.
+-- Tables that most flushes write have no CHECK constraints, because the server compiles them again for each statement.
 
 -- A lease for each process that has people at a place. Rows of presence are visible until their lease expires.
 CREATE TABLE lockstep.lockstep_presence_leases (
@@ -94,7 +94,7 @@ CREATE TABLE lockstep.lockstep_journal (
 
 CREATE INDEX lockstep_journal_expires ON lockstep.lockstep_journal (expires_at);
 
--- History from the moment of the enqueue.
+-- All messages, live and finished.
 CREATE TABLE lockstep.lockstep_messages (
 	id              text   COLLATE "C" NOT NULL PRIMARY KEY,
 	instance_id     text   COLLATE "C" NOT NULL,
@@ -146,12 +146,12 @@ CREATE UNIQUE INDEX lockstep_messages_sequence ON lockstep.lockstep_messages (in
 CREATE UNIQUE INDEX lockstep_messages_key ON lockstep.lockstep_messages (instance_id, idempotency_key)
 	WHERE idempotency_key IS NOT NULL;
 
--- For retention: the oldest that may go.
+-- For retention: the oldest finished messages.
 CREATE INDEX lockstep_messages_finished ON lockstep.lockstep_messages (finished_at)
 	WHERE status IN ('completed', 'rejected');
 
--- One row for each mailbox whose head waits. due_at is since when, or from when, it may be claimed: the head's
--- availability, or a later moment where the actor yielded, or never (the largest integer) while it is paused.
+-- One row for each mailbox whose head waits. due_at is the time from which it may be claimed: when the head becomes available,
+-- later if the actor yielded, or never (the largest integer) while the actor is paused.
 CREATE TABLE lockstep.lockstep_ready (
 	instance_id text   COLLATE "C" NOT NULL PRIMARY KEY,
 	actor_type  text   COLLATE "C" NOT NULL,
@@ -262,7 +262,7 @@ CREATE INDEX lockstep_sends_due ON lockstep.lockstep_sends (due_at, position);
 
 CREATE INDEX lockstep_sends_pair ON lockstep.lockstep_sends (instance_id, target_type, target_id, position);
 
--- What subscribers have not been told; at most one row an actor, since a newer one absorbs it.
+-- Undelivered broadcasts. An actor has at most one row, because a newer broadcast includes the older one.
 CREATE TABLE lockstep.lockstep_broadcasts (
 	instance_id text   COLLATE "C" NOT NULL PRIMARY KEY,
 	id          text   COLLATE "C" NOT NULL,
@@ -316,7 +316,7 @@ CREATE INDEX lockstep_audit_action ON lockstep.lockstep_audit (action, recorded_
 
 CREATE INDEX lockstep_audit_kind ON lockstep.lockstep_audit (kind, recorded_at, id) WHERE kind <> '';
 
--- Messages that were given up, complete: retention of messages does not touch them.
+-- Full copies of messages that failed permanently. Message retention does not delete them.
 CREATE TABLE lockstep.lockstep_dead_letters (
 	id              text   COLLATE "C" NOT NULL PRIMARY KEY, -- the message's id
 	instance_id     text   COLLATE "C" NOT NULL,

@@ -1,5 +1,5 @@
--- Rights that were withdrawn from open pages, by digests, for some minutes; the newest row stays, so that positions go on.
--- Whoever adds one locks the row of position 0, which says nothing.
+-- Rights that were revoked from open pages, identified by hashes and kept for some minutes. The newest row stays, so that
+-- positions continue. A transaction that adds a row first locks the placeholder row at position 0.
 CREATE TABLE lockstep.lockstep_revocations (
 	position   bigint NOT NULL PRIMARY KEY,
 	id         text   COLLATE "C" NOT NULL,

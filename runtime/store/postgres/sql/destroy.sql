@@ -40,7 +40,7 @@ DELETE FROM lockstep.lockstep_effects WHERE instance_id = @instance_id::text
 DELETE FROM lockstep.lockstep_sends WHERE instance_id = @instance_id::text AND operation NOT LIKE '$%'
 
 -- name: DestroySendsWake
--- Makes those that are left due. They may have waited for deleted ones.
+-- Makes the remaining sends of a destroyed actor due. They may have waited for deleted ones.
 UPDATE lockstep.lockstep_sends SET due_at = 0 WHERE instance_id = @instance_id::text
 
 -- name: MessagesWaited

@@ -63,7 +63,7 @@ WHERE e.state = 'failed' AND (e.finished_at, e.id) > (@after::bigint, @after_id:
 ORDER BY e.finished_at, e.id LIMIT @limit::bigint
 
 -- name: Effects
--- Returns how far effects have come, for operators.
+-- Returns the progress of effects, for operators.
 SELECT e.id, e.attempts, CASE WHEN e.owner IS NULL AND e.state = 'pending' THEN e.due_at ELSE 0 END, coalesce(e.error_kind, ''), coalesce(e.error_text, ''),
 	e.arguments
 FROM lockstep.lockstep_effects e WHERE e.id = ANY (@ids::text[])

@@ -62,7 +62,7 @@ FROM unnest(@actor_id::text[]) AS k (actor_id) CROSS JOIN LATERAL (
 	SELECT * FROM lockstep.lockstep_instances o WHERE o.actor_type = @actor_type::text AND o.actor_id = k.actor_id OFFSET 0) i
 
 -- name: InstancesLeft
--- Locks actors that are about to expire and returns what each still has to do (G34).
+-- Returns what actors that are about to expire still have to do (G34).
 SELECT i.id, i.actor_type, i.actor_id, i.created_at, i.last_used_at, i.revision, i.state_version,
 	i.next_sequence - i.head_sequence, i.owner IS NOT NULL AND i.lease_until > (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint), i.paused_at IS NOT NULL,
 	EXISTS (SELECT 1 FROM lockstep.lockstep_reminders r WHERE r.instance_id = i.id OFFSET 0),

@@ -1,5 +1,5 @@
--- The tables of Lockstep. Times are microseconds since the epoch, documents the JSON text that Go encoded, ids UUIDs
--- made by clients. Nothing cascades: what is deleted together is deleted by name, in one transaction.
+-- The tables of Lockstep. Times are microseconds since the epoch, documents the JSON text that Go encoded, ids UUIDs made by
+-- clients. Nothing cascades: related rows are deleted explicitly, in one transaction.
 
 -- A lease for each process that has people at a place. Rows of presence are visible until their lease expires.
 CREATE TABLE lockstep_presence_leases (
@@ -26,7 +26,7 @@ CREATE TABLE lockstep_processes (
 	host          TEXT    NOT NULL,
 	pid           INTEGER NOT NULL,
 	metadata      TEXT,
-	locked        INTEGER NOT NULL, -- 1 where its lock can be asked whether it lives
+	locked        INTEGER NOT NULL, -- 1 if a process lock shows whether it is alive
 	started_at    INTEGER NOT NULL,
 	beat_at       INTEGER NOT NULL,
 	stopped_at    INTEGER,
@@ -94,10 +94,10 @@ CREATE TABLE lockstep_journal (
 
 CREATE INDEX lockstep_journal_expires ON lockstep_journal (expires_at);
 
--- History from the moment of the enqueue. Ids grow with time, so rows are appended. There is no index by instance and
--- sequence: it would be written at another place for each actor, and cost more than all the rest of a turn. What is
--- live is found through ready, claimed and queued; the history of one actor through previous, backwards from its
--- instance's tail. Checks are left to the statements for the same reason.
+-- All messages, live and finished. Ids grow with time, so rows are appended. There is no index by instance and sequence: it
+-- would be written at another place for each actor, and cost more than all the rest of a turn. What is live is found through
+-- head_id and lockstep_queued; the history of one actor through previous, backwards from its instance's tail. Checks are left
+-- to the statements for the same reason.
 CREATE TABLE lockstep_messages (
 	id              TEXT    NOT NULL PRIMARY KEY,
 	instance_id     TEXT    NOT NULL,
@@ -148,12 +148,12 @@ CREATE INDEX lockstep_runs_status ON lockstep_runs (status, started_at, id);
 CREATE UNIQUE INDEX lockstep_messages_key ON lockstep_messages (instance_id, idempotency_key)
 	WHERE idempotency_key IS NOT NULL;
 
--- For retention: the oldest that may go.
+-- For retention: the oldest finished messages.
 CREATE INDEX lockstep_messages_finished ON lockstep_messages (finished_at)
 	WHERE status IN ('completed', 'rejected');
 
--- One row for each mailbox whose head waits. due_at is since when, or from when, it may be claimed: the head's
--- availability, or a later moment where the actor yielded, or never (the largest integer) while it is paused.
+-- One row for each mailbox whose head waits. due_at is the time from which it may be claimed: when the head becomes available,
+-- later if the actor yielded, or never (the largest integer) while the actor is paused.
 CREATE TABLE lockstep_ready (
 	instance_id TEXT    NOT NULL PRIMARY KEY,
 	actor_type  TEXT    NOT NULL,
@@ -264,7 +264,7 @@ CREATE INDEX lockstep_sends_due ON lockstep_sends (due_at, position);
 
 CREATE INDEX lockstep_sends_pair ON lockstep_sends (instance_id, target_type, target_id, position);
 
--- What subscribers have not been told; at most one row an actor, since a newer one absorbs it.
+-- Undelivered broadcasts. An actor has at most one row, because a newer broadcast includes the older one.
 CREATE TABLE lockstep_broadcasts (
 	instance_id TEXT    NOT NULL PRIMARY KEY,
 	id          TEXT    NOT NULL UNIQUE,
@@ -313,7 +313,7 @@ CREATE INDEX lockstep_audit_action ON lockstep_audit (action, recorded_at, id);
 
 CREATE INDEX lockstep_audit_kind ON lockstep_audit (kind, recorded_at, id);
 
--- Messages that were given up, complete: retention of messages does not touch them.
+-- Full copies of messages that failed permanently. Message retention does not delete them.
 CREATE TABLE lockstep_dead_letters (
 	id              TEXT    NOT NULL PRIMARY KEY, -- the message's id
 	instance_id     TEXT    NOT NULL,

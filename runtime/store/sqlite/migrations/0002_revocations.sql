@@ -1,4 +1,5 @@
--- Rights that were withdrawn from open pages, by digests, for some minutes; the newest row stays, so that positions go on.
+-- Rights that were revoked from open pages, identified by hashes and kept for some minutes. The newest row stays, so that
+-- positions continue.
 CREATE TABLE lockstep_revocations (
 	position   INTEGER NOT NULL PRIMARY KEY,
 	id         TEXT    NOT NULL,

@@ -23,7 +23,7 @@ INSERT INTO lockstep_tombstones (instance_id, message_id) VALUES (@instance_id, 
 DELETE FROM lockstep_tombstones WHERE instance_id = @instance_id AND message_id = @message_id
 
 -- name: SweepRead
--- Deletes the history of destroyed actors in batches (G28).
+-- Returns the sequence and the predecessor of a message of a destroyed actor (G28).
 SELECT sequence, previous FROM lockstep_messages WHERE id = @id AND instance_id = @instance_id
 
 -- name: Sweep
@@ -43,7 +43,7 @@ DELETE FROM lockstep_effects WHERE instance_id = @instance_id
 DELETE FROM lockstep_sends WHERE instance_id = @instance_id AND operation NOT LIKE '$%'
 
 -- name: DestroySendsWake
--- Makes those that are left due. They may have waited for deleted ones.
+-- Makes the remaining sends of a destroyed actor due. They may have waited for deleted ones.
 UPDATE lockstep_sends SET due_at = 0 WHERE instance_id = @instance_id
 
 -- name: MessagesWaited

@@ -49,7 +49,7 @@ WHERE e.id IN (SELECT f.id FROM lockstep_effects f
 ORDER BY e.finished_at, e.id
 
 -- name: Effects
--- Returns how far effects have come, for operators.
+-- Returns the progress of effects, for operators.
 SELECT e.id, e.attempts, CASE WHEN e.owner IS NULL AND e.state = 'pending' THEN e.due_at END, e.error_kind, e.error_text, e.arguments
 FROM lockstep_effects e WHERE e.id IN (SELECT value FROM json_each(@ids))
 

@@ -54,7 +54,7 @@ UPDATE lockstep_messages SET status = coalesce(@status, status), finished_at = @
 WHERE id = @id AND status = 'live'
 
 -- name: MessageByID
--- Returns a message of an actor that was not destroyed (G28), and what shows for what it waits.
+-- Returns a message of an actor that was not destroyed (G28), and the columns that show what it waits for.
 SELECT m.id, m.instance_id, m.sequence, m.operation, m.arguments, m.origin, m.idempotency_key, m.fingerprint, m.attempts,
 	m.max_attempts, m.enqueued_at, m.available_at, m.finished_at, m.status, m.result, m.rejection, m.error_kind, m.meta, m.caller, m.priority,
 	i.actor_type, i.actor_id,

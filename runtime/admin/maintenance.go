@@ -22,20 +22,20 @@ func prune(f *flag.FlagSet) func(*call, []string) int {
 	f.BoolVar(&o.Execute, "execute", false, "delete them; without it they are only counted")
 	return func(c *call, operands []string) int {
 		if len(operands) > 1 {
-			return c.misread("prune: one of messages, instances and processes, and got %d", len(operands))
+			return c.usageError("prune: one of messages, instances and processes, and got %d", len(operands))
 		}
 		if len(operands) == 1 {
 			o.What = runtime.Prunable(operands[0])
 		}
 		if o.Limit < 1 {
-			return c.misread("--limit %d: must be 1 to %d", o.Limit, runtime.MaxPrune)
+			return c.usageError("--limit %d: must be 1 to %d", o.Limit, runtime.MaxPrune)
 		}
 		p, err := c.admin.Prune(c.ctx, o)
 		if err != nil {
 			if p.Count > 0 {
 				fmt.Fprintf(c.stderr, "admin: %d %s were deleted before this:\n", p.Count, p.What)
 			}
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(p, func(t *table) { t.pruned(p) }, done)
 	}
@@ -92,7 +92,7 @@ func shrink(*flag.FlagSet) func(*call, []string) int {
 			if s.After < s.Before {
 				fmt.Fprintf(c.stderr, "admin: the file shrank by %s before this:\n", megabytes(s.Before-s.After))
 			}
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(s, func(t *table) {
 			t.line("the file had %s and has %s", megabytes(s.Before), megabytes(s.After))
@@ -109,7 +109,7 @@ func cleanup(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
 		got, err := c.admin.Cleanup(c.ctx)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(got, func(t *table) {
 			t.line("%d dead processes; given back: %d messages, %d effects, %d broadcasts; %d messages had no attempt left",
@@ -129,11 +129,11 @@ func reminders(f *flag.FlagSet) func(*call, []string) int {
 	f.IntVar(&s.Limit, "limit", 100, fmt.Sprintf("at most this `many`, up to %d", runtime.MaxAdminList))
 	return func(c *call, _ []string) int {
 		if s.Limit < 1 {
-			return c.misread("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
+			return c.usageError("--limit %d: must be 1 to %d", s.Limit, runtime.MaxAdminList)
 		}
 		list, err := c.admin.Reminders(c.ctx, s)
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return printPage(c, "reminders", list, s.Limit, func(t *table) { t.reminders(list) })
 	}
@@ -176,11 +176,11 @@ func walk(f *flag.FlagSet) func(*call, []string) int {
 	return func(c *call, operands []string) int {
 		switch {
 		case len(operands) != 1:
-			return c.misread("actors: name one actor type")
+			return c.usageError("actors: name one actor type")
 		case *active && quiet > 0:
-			return c.misread("actors: --active and --quiet-for are about different actors")
+			return c.usageError("actors: --active and --quiet-for are about different actors")
 		case w.Limit < 1:
-			return c.misread("--limit %d: must be 1 to %d", w.Limit, runtime.MaxAdminList)
+			return c.usageError("--limit %d: must be 1 to %d", w.Limit, runtime.MaxAdminList)
 		}
 		w.Type = operands[0]
 		var step runtime.Actors
@@ -194,7 +194,7 @@ func walk(f *flag.FlagSet) func(*call, []string) int {
 			step, err = c.admin.Actors(c.ctx, w)
 		}
 		if err != nil {
-			return c.fails(err)
+			return c.fail(err)
 		}
 		return c.print(step, func(t *table) { t.actors(step) }, done)
 	}

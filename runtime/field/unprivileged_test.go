@@ -11,8 +11,8 @@ import (
 	"testing"
 )
 
-// asNobody runs the test in a process that may do what ordinary users may.
-func asNobody(t *testing.T) {
+// runUnprivileged runs the test again in a process of the Unix user "nobody".
+func runUnprivileged(t *testing.T) {
 	t.Helper()
 	const nobody = 65534
 	folder, err := os.MkdirTemp("", "lockstep-nobody")
@@ -26,7 +26,7 @@ func asNobody(t *testing.T) {
 	}
 	for _, name := range []string{folder, program} {
 		if err := os.Chown(name, nobody, nobody); err != nil {
-			t.Skipf("this process may not act for others: %v", err)
+			t.Skipf("this process cannot switch users: %v", err)
 		}
 	}
 	cmd := exec.CommandContext(t.Context(), program, "-test.run", "^"+t.Name()+"$", "-test.v", "-test.count=1")
@@ -34,9 +34,9 @@ func asNobody(t *testing.T) {
 	cmd.Env = append(os.Environ(), "TMPDIR="+folder, "HOME="+folder)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: nobody, Gid: nobody}}
 	out, err := cmd.CombinedOutput()
-	t.Logf("as nobody:\n%s", out)
+	t.Logf("as an unprivileged user:\n%s", out)
 	if err != nil {
-		t.Fatalf("as nobody: %v", err)
+		t.Fatalf("as an unprivileged user: %v", err)
 	}
 }
 

@@ -9,8 +9,9 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// D18: what came during a long turn whose actor yields after it does not wait for as long again, nor for the poll.
-func TestD18_YieldAfterALongTurn(t *testing.T) {
+// D18: if an actor yields after a long turn, a message that arrived during that turn runs promptly. It waits neither for the
+// length of that turn again nor for a poll.
+func TestD18_YieldAfterALongTurnDelaysNoMessage(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		const long = 10 * time.Second
 		var second time.Time
@@ -37,14 +38,14 @@ func TestD18_YieldAfterALongTurn(t *testing.T) {
 	})
 }
 
-// A reminder for a time of day that a long turn sets is not late by the length of that turn.
-func TestG25_AlarmSetByALongTurn(t *testing.T) {
+// If a long turn schedules a reminder for an absolute time, the length of the turn does not delay the reminder.
+func TestG25_ReminderSetByALongTurnFiresOnTime(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		var rung, due time.Time
+		var fired, due time.Time
 		typ := actors.Define("sleeper", func() struct{} { return struct{}{} })
 		ring := actors.Bare(typ, "ring")
 		set := actors.Bare(typ, "set")
-		ring.Handle(func(*struct{}, *actors.Turn[struct{}]) error { rung = time.Now(); return nil })
+		ring.Handle(func(*struct{}, *actors.Turn[struct{}]) error { fired = time.Now(); return nil })
 		set.Handle(func(_ *struct{}, turn *actors.Turn[struct{}]) error {
 			due = time.Now().Add(15 * time.Second)
 			ring.Schedule(turn, actors.At(turn.Now().Add(15*time.Second)))
@@ -58,14 +59,14 @@ func TestG25_AlarmSetByALongTurn(t *testing.T) {
 			t.Fatal(err)
 		}
 		pass(time.Minute)
-		if late := rung.Sub(due); rung.IsZero() || late > time.Second+slack(t) {
-			t.Errorf("rung at %v, %v late", rung, late)
+		if late := fired.Sub(due); fired.IsZero() || late > time.Second+slack(t) {
+			t.Errorf("fired at %v, %v late", fired, late)
 		}
 	})
 }
 
-// D18: an alarm that rings early by the database's clock, which was set back, asks again when it is to ring.
-func TestD18_AlarmThatRingsEarly(t *testing.T) {
+// D18: if a timer fires early because the database's clock was set back, the runtime reads the due time again.
+func TestD18_TimerThatFiresEarlyIsSetAgain(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var ran time.Time
 		p := definePads(func(*actors.Turn[pad], *pad, string) error { ran = time.Now(); return nil })
@@ -79,7 +80,7 @@ func TestD18_AlarmThatRingsEarly(t *testing.T) {
 		db.Offset(-5 * time.Second)
 		pass(2 * time.Minute)
 		if took := ran.Sub(begun); ran.IsZero() || took > 66*time.Second+slack(t) {
-			t.Errorf("what is due after 65 s began after %v", took)
+			t.Errorf("a message that is due after 65 s began after %v", took)
 		}
 	})
 }
@@ -87,10 +88,10 @@ func TestD18_AlarmThatRingsEarly(t *testing.T) {
 // A reminder for a time that the database cannot hold used to be stored as one that has passed.
 func TestG25_DistantRemindersDoNotFire(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		var rung atomic.Int64
+		var fired atomic.Int64
 		typ := actors.Define("sleeper", func() struct{} { return struct{}{} })
 		ring := actors.Bare(typ, "ring")
-		ring.Handle(func(*struct{}, *actors.Turn[struct{}]) error { rung.Add(1); return nil })
+		ring.Handle(func(*struct{}, *actors.Turn[struct{}]) error { fired.Add(1); return nil })
 		set := actors.Message[int, actors.None](typ, "set")
 		set.Handle(func(_ *struct{}, turn *actors.Turn[struct{}], year int) (actors.None, error) {
 			ring.Schedule(turn, actors.At(time.Date(year, 12, 31, 0, 0, 0, 0, time.UTC)), actors.Key("at"), actors.Every(math.MaxInt64))
@@ -102,7 +103,7 @@ func TestG25_DistantRemindersDoNotFire(t *testing.T) {
 			t.Fatal(err)
 		}
 		pass(time.Minute)
-		if n := rung.Load(); n != 0 {
+		if n := fired.Load(); n != 0 {
 			t.Errorf("reminders that are due in centuries fired %d times within a minute", n)
 		}
 		_, err := set.Ask(t.Context(), rt, typ.Ref("a"), 300_000)
@@ -110,7 +111,7 @@ func TestG25_DistantRemindersDoNotFire(t *testing.T) {
 			t.Errorf("a reminder for the year 300,000 fails the turn with %+v, want an *InvalidTime at the first attempt", failed)
 		}
 		pass(time.Minute)
-		if n := rung.Load(); n != 0 {
+		if n := fired.Load(); n != 0 {
 			t.Errorf("a refused reminder fired %d times", n)
 		}
 	})
