@@ -139,7 +139,7 @@ func parseField(text string, least, most int) (bits uint64, ok bool) {
 		step := 1
 		var err error
 		if stepped {
-			if step, err = strconv.Atoi(every); err != nil || step < 1 {
+			if step, err = strconv.Atoi(every); err != nil || step < 1 || step > most+1 {
 				return 0, false
 			}
 		}

@@ -88,12 +88,16 @@ func TestInvalidSchedulesNameTheMistake(t *testing.T) {
 		{Cron("60 * * * *", time.UTC), "minute"},
 		{Cron("* 5-1 * * *", time.UTC), "hour"},
 		{Cron("*/0 * * * *", time.UTC), "minute"},
+		{Cron("1/9223372036854775807 * * * *", time.UTC), "minute"},
 		{Cron("* * * JAN *", time.UTC), "month"},
 		{Cron("0 0 30 2 *", time.UTC), "no day"},
 	} {
 		err := c.when.check()
 		if invalid, ok := errors.AsType[*InvalidSchedule](err); !ok || !strings.Contains(invalid.Error(), c.want) {
 			t.Errorf("%q: got %v, want an *InvalidSchedule with %s", c.when.calendar, err, c.want)
+		}
+		if !IsPermanent(err) {
+			t.Errorf("%q: a turn that schedules it is retried", c.when.calendar)
 		}
 	}
 }

@@ -101,6 +101,9 @@ func IsPermanent(err error) bool {
 	if _, ok := errors.AsType[*InvalidTime](err); ok {
 		return true
 	}
+	if _, ok := errors.AsType[*InvalidSchedule](err); ok {
+		return true
+	}
 	_, ok := errors.AsType[*InvalidID](err)
 	return ok
 }

@@ -227,6 +227,10 @@ func Bare[S any](t *Type[S], name string) *BareType[S] {
 
 // Handle binds the handler, as MessageType.Handle does.
 func (m *BareType[S]) Handle(handler func(*S, *Turn[S]) error) {
+	if handler == nil {
+		m.MessageType.Handle(nil) // reports the mistake
+		return
+	}
 	m.MessageType.Handle(func(s *S, t *Turn[S], _ None) (None, error) { return None{}, handler(s, t) })
 }
 

@@ -46,6 +46,7 @@ func TestCheckNamesEachMistake(t *testing.T) {
 			m.Handle(noteHandler)
 		}, `message "note" has two handlers`},
 		{"nil handler", func(n *actors.Type[notebook]) { actors.Message[string, actors.None](n, "note").Handle(nil) }, `message "note"`},
+		{"nil handler of a bare message", func(n *actors.Type[notebook]) { actors.Bare(n, "wipe").Handle(nil) }, `message "wipe"`},
 		{"two messages of one name", func(n *actors.Type[notebook]) {
 			actors.Message[string, actors.None](n, "note").Handle(noteHandler)
 			actors.Message[string, actors.None](n, "note").Handle(noteHandler)

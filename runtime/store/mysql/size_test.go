@@ -83,7 +83,7 @@ func TestD31_RowsReadAreBoundedInLargeTables(t *testing.T) {
 	}
 	for _, statistics := range []string{"missing", "fresh"} {
 		if statistics == "fresh" {
-			for _, table := range []string{"Instances", "messages", "ready"} {
+			for _, table := range []string{"instances", "messages", "ready"} {
 				execRows(t, db, "ANALYZE TABLE "+s.cfg.Prefix+table)
 			}
 		}

@@ -19,8 +19,8 @@ var settingsDefault = declare("SettingsDefault")
 //
 //	runtime.Config{Actions: []actors.CommitExecutor{postgres.Action(Record, record)}}
 //
-// The function's writes commit with the turn or not at all. The actions of a turn share Config.WriteLimit, and this process
-// commits nothing else meanwhile. The function's ctx ends at that limit. Every runtime call except TellTx (with Tx(tx)) refuses
+// The function's writes commit with the turn or not at all. The actions of a turn share Config.WriteLimit, and most other
+// writes of this process wait meanwhile. The function's ctx ends at that limit. Every runtime call except TellTx (with Tx(tx)) refuses
 // that ctx. Messages sent with TellTx need no Announce.
 //
 // An error or a panic fails the turn's attempt. So does a failed statement, unless it ran in a nested transaction (tx.Begin).

@@ -16,9 +16,9 @@ import (
 // is claimed, and each has its share of what else there is.
 var filling = []string{
 	`INSERT INTO lockstep.lockstep_instances (id, actor_type, actor_id, head_sequence, next_sequence, head_id, revision, message_id, created_at, last_used_at, state_version, state,
-		owner, token, generation, lease_until)
+		owner, token, generation, lease_until, active)
 	SELECT 'i' || n, 'cart', 'a' || n, CASE WHEN n % 10 = 0 THEN 10 ELSE 11 END, 11, CASE WHEN n % 10 = 0 THEN 'm' || n || '-10' ELSE '' END, 9, 'm' || n || '-9', 1, 1, 1, '{"n":9}',
-		CASE WHEN n % 100 = 0 THEN 'p' END, CASE WHEN n % 100 = 0 THEN 't' END, 1, CASE WHEN n % 100 = 0 THEN 1::bigint << 60 ELSE 0 END
+		CASE WHEN n % 100 = 0 THEN 'p' END, CASE WHEN n % 100 = 0 THEN 't' END, 1, CASE WHEN n % 100 = 0 THEN 1::bigint << 60 ELSE 0 END, n % 100 = 0
 	FROM generate_series(1, $n / 10) n`,
 	`INSERT INTO lockstep.lockstep_messages (id, instance_id, sequence, operation, arguments, origin, attempts, max_attempts, enqueued_at, available_at, finished_at, status, result)
 	SELECT 'm' || n || '-' || s, 'i' || n, s, 'add', '{"qty":1}', 'client', 1, 5, s, s, CASE WHEN s = 10 AND n % 10 = 0 THEN NULL ELSE s END,

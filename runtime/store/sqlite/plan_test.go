@@ -15,7 +15,7 @@ import (
 
 // small tables may be read whole: they hold a row for each process, or for each turn that runs now. What bounds the
 // others is an index.
-var small = []string{"lockstep_processes", "lockstep_claimed", "lockstep_tombstones", "lockstep_queue_limits", "c", "k", "h", "p", "g", "json_each", "CONSTANT"}
+var small = []string{"lockstep_processes", "lockstep_tombstones", "lockstep_queue_limits", "c", "k", "h", "p", "g", "json_each", "CONSTANT"}
 
 // whole are statements that read something else whole, and why they may.
 var whole = map[string]string{

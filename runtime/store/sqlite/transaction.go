@@ -118,7 +118,7 @@ func (s *Store) withWriter(ctx context.Context, f func(c *conn) error) error {
 		return errClosed
 	}
 	err := f(s.writer)
-	if code(err)&0xff == lib.SQLITE_READONLY {
+	if code(err)&0xff == lib.SQLITE_READONLY && s.path != "" { // a database in memory would end with its connection
 		s.reopenWriter()
 	}
 	return err

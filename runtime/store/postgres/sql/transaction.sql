@@ -1,7 +1,7 @@
 -- name: SettingsDefault
 -- Restores the connection's own settings for application code that runs in the store's transaction (G11).
 SELECT set_config(name, reset_val, true) FROM pg_settings
-WHERE name IN ('plan_cache_mode', 'enable_seqscan', 'enable_bitmapscan', 'enable_hashjoin', 'enable_mergejoin', 'lock_timeout')
+WHERE name IN ('plan_cache_mode', 'enable_seqscan', 'enable_bitmapscan', 'enable_hashjoin', 'enable_mergejoin', 'jit', 'lock_timeout')
 
 -- name: Database
 -- Returns the id of the database, to refuse transactions of other databases (G1).
