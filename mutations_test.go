@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -23,24 +22,10 @@ type mutation struct {
 	pkg, mustFail string
 }
 
-// mutations reads the blocks of docs/contract.md and docs/mutations.md that list them: four lines each, and an empty one. A
-// mutation in docs/mutations.md replaces that in docs/contract.md with the same rule and the same tests.
-func mutations(t *testing.T) (list []mutation) {
+// mutations reads the entries of docs/mutations.md.
+func mutations(t *testing.T) []mutation {
 	t.Helper()
-	more := readMutations(t, "docs/mutations.md")
-	for _, m := range readMutations(t, "docs/contract.md") {
-		replaced := slices.ContainsFunc(more, func(o mutation) bool {
-			return o.rule == m.rule && o.pkg == m.pkg && o.mustFail == m.mustFail
-		})
-		if !replaced {
-			list = append(list, m)
-		}
-	}
-	return append(list, more...)
-}
-
-func readMutations(t *testing.T, name string) []mutation {
-	t.Helper()
+	const name = "docs/mutations.md"
 	page, err := os.ReadFile(name)
 	if err != nil {
 		t.Fatal(err)

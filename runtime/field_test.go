@@ -210,7 +210,7 @@ func TestD16_SoleProcessCatchesUpAfterSleep(t *testing.T) {
 	})
 }
 
-// D17 (d), (e), (f): a result shares nothing with the live state, a lost fence drops the state with the activation, and
+// D17: a result shares nothing with the live state, and
 // what a goroutine does with a pointer that it kept does not reach what is committed.
 func TestD17_NothingAliasesTheState(t *testing.T) {
 	inTime(t, func(t *testing.T) {

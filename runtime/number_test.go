@@ -119,7 +119,7 @@ func TestD05_LargeIntegersStayExactEverywhere(t *testing.T) {
 	})
 }
 
-// D20: a thousand retries that fall due together are spread over at least a tenth of their delay.
+// D20: retries that fall due together are spread over at least a tenth of their delay.
 func TestD20_RetriesAreSpread(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		began := time.Now()

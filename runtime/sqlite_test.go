@@ -35,18 +35,3 @@ var inSQLite = &database{
 		return stores
 	},
 }
-
-// openAt opens a SQLite file.
-func openAt(t testing.TB, path string) store.Store {
-	t.Helper()
-	db, err := sqlite.Open(t.Context(), path)
-	if err != nil {
-		t.Fatalf("open database: %v", err)
-	}
-	t.Cleanup(func() {
-		if err := db.Close(); err != nil {
-			t.Errorf("close database: %v", err)
-		}
-	})
-	return db
-}

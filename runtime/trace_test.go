@@ -51,7 +51,7 @@ func expectChild(t *testing.T, of, child tracetest.SpanStub) {
 }
 
 // A message that one process stores and another runs, at its second attempt, with its effect and its outcome, is one
-// trace: the database carries it. What an operator retries belongs to it too.
+// trace: the database carries it.
 func TestTraceGoesThroughTheDatabase(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		stores := openShared(t, 2)
