@@ -66,7 +66,10 @@ func (s *Store) settle(ctx context.Context, d *unclearFlush) (done bool, err err
 		return err
 	})
 	done = err == nil && hasMessages && maps.EqualFunc(found, decided.Instances(), same)
-	if !done {
+	if done {
+		err = s.readClaimedStates(ctx, d.flush)
+	}
+	if !done || err != nil {
 		decided.Revert()
 	}
 	if err != nil {
@@ -101,4 +104,18 @@ func (w *work) hasMessages(f *store.Flush) (bool, error) {
 func same(a, b *mailbox.Instance) bool {
 	return a.Head == b.Head && a.Next == b.Next && a.Owner == b.Owner && a.Token == b.Token && a.Generation == b.Generation &&
 		a.LeaseUntil == b.LeaseUntil && a.Paused == b.Paused
+}
+
+// readClaimedStates reads the states that the lost answer had for the actors that a flush has claimed.
+func (s *Store) readClaimedStates(ctx context.Context, f *store.Flush) error {
+	for _, e := range f.Messages() {
+		if a := e.Claimed; a != nil && !a.Cached {
+			stored, err := store.ReadSnapshot(ctx, s, store.Key{Type: a.Type, ID: a.ActorID})
+			if err != nil {
+				return err
+			}
+			a.Snapshot.Version, a.Snapshot.State = stored.Version, stored.State
+		}
+	}
+	return nil
 }

@@ -30,6 +30,7 @@ func TestRetryOfUnclearFlushWritesItOnce(t *testing.T) {
 				for _, a := range list[:2] {
 					f.Enqueues = append(f.Enqueues, a.enqueue()) // claims one
 				}
+				f.Enqueues[1].Cached = nil
 				cut := func(answer []byte) bool { return strings.Contains(string(answer), "COMMIT\x00") }
 				if h.cut.Store(&cut); !reached {
 					h.dropAll.Store(true)
@@ -50,6 +51,9 @@ func TestRetryOfUnclearFlushWritesItOnce(t *testing.T) {
 					return
 				}
 				flush(t, o, f)
+				if a := f.Enqueues[1].Claimed; a == nil || a.Snapshot.State == nil {
+					t.Error("an actor that is not in memory was claimed without its state")
+				}
 				if c := f.Commits[0]; c.Outcome != store.Done {
 					t.Errorf("the commit is %s", c.Outcome)
 				}
