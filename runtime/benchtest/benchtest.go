@@ -45,40 +45,7 @@ var (
 	begin   = actors.Message[int, actors.None](tallies, "begin")
 )
 
-// journey is the actor of the benchmark of workflows.
-type journey struct {
-	Legs int `json:"legs"`
-}
-
-var (
-	journeys = actors.Define("journey", func() journey { return journey{} })
-	travel   = actors.Workflow[int, actors.None](journeys, "travel") // its input is the number of steps
-	leg      = actors.Effect[int, int](journeys, "leg")
-	tour     = actors.Workflow[int, actors.None](journeys, "tour") // its input is the number of journeys with one step that it calls at once
-)
-
 func init() {
-	travel.Handle(func(j *journey, run *actors.Run[journey], legs int) (actors.None, error) {
-		for n := range legs {
-			if _, err := leg.Call(run, n); err != nil {
-				return actors.None{}, err
-			}
-			j.Legs++
-		}
-		return actors.None{}, nil
-	})
-	travel.AllowRerunAfter(actors.RunCompleted)
-	tour.Handle(func(_ *journey, run *actors.Run[journey], n int) (actors.None, error) {
-		var children []actors.Ref[journey]
-		for i := range n {
-			children = append(children, journeys.Ref(fmt.Sprint("child ", i)))
-		}
-		_, err := actors.Parallel(run, n, children, func(run *actors.Run[journey], child actors.Ref[journey]) (actors.None, error) {
-			return travel.Call(run, child, 1)
-		})
-		return actors.None{}, err
-	})
-	tour.AllowRerunAfter(actors.RunCompleted)
 	bump.Handle(func(s *tally, _ *actors.Turn[tally], by int) (int, error) {
 		s.N += by
 		return s.N, nil
@@ -127,6 +94,8 @@ func Run(b *testing.B, d Database) {
 	b.Run("workflow/runs=1", func(b *testing.B) { workflow(b, d, 1) })
 	b.Run("workflow/runs=64", func(b *testing.B) { workflow(b, d, 64) })
 	b.Run("workflow/children=1000", func(b *testing.B) { besideChildren(b, d, 1000) })
+	b.Run("workflow/replay=1000", func(b *testing.B) { replay(b, d, 1000) })
+	b.Run("workflow/backlog", func(b *testing.B) { stepBacklog(b, d) })
 	for _, n := range []int{500, 50_000} {
 		b.Run(fmt.Sprintf("queue/waiting=%d", n), func(b *testing.B) { claims(b, d, n) })
 	}
@@ -291,73 +260,6 @@ func effects(b *testing.B, d Database, n int) {
 	})
 }
 
-// workflow executes n runs of a workflow at once, whose steps follow each other.
-func workflow(b *testing.B, d Database, n int) {
-	besideAsk(b, d, n, func(run *runtime.Runtime, each int) {
-		var runs sync.WaitGroup
-		for c := range n {
-			runs.Go(func() {
-				ref := journeys.Ref(fmt.Sprint(c))
-				_, err := travel.Ask(b.Context(), run, ref, each)
-				if err == nil {
-					_, err = travel.Result(b.Context(), run, ref)
-				}
-				if err != nil {
-					b.Error(err)
-				}
-			})
-		}
-		runs.Wait()
-	})
-}
-
-// besideChildren measures Ask of 16 callers while a workflow calls n others at once, and then as many calls without them.
-func besideChildren(b *testing.B, d Database, n int) {
-	const askers, each = 16, 20
-	run, _ := running(b, d)
-	warm(b, run, askers)
-	ask := func(c, _ int) error { return askBump(b, run, c) }
-	var took time.Duration
-	var p50, p99 []float64 // of each round, in relation to the calls without children
-	for b.Loop() {
-		var beside, alone lap
-		ended := make(chan struct{})
-		begun := time.Now()
-		go func() {
-			defer close(ended)
-			long, cancel := context.WithTimeout(b.Context(), time.Minute)
-			defer cancel()
-			_, err := tour.Ask(long, run, journeys.Ref("tour"), n)
-			if err == nil {
-				_, err = tour.Result(long, run, journeys.Ref("tour"))
-			}
-			if err != nil {
-				b.Error(err)
-			}
-			took += time.Since(begun)
-		}()
-		for done := false; !done; {
-			beside.run(b, askers, askers*each, ask)
-			select {
-			case <-ended:
-				done = true
-			default:
-			}
-		}
-		alone.run(b, askers, beside.calls, ask)
-		if b.Failed() {
-			return
-		}
-		p50 = append(p50, float64(beside.percentile(50))/float64(alone.percentile(50)))
-		p99 = append(p99, float64(beside.percentile(99))/float64(alone.percentile(99)))
-	}
-	slices.Sort(p50)
-	slices.Sort(p99)
-	b.ReportMetric(float64(n*len(p99))/took.Seconds(), "children/s")
-	b.ReportMetric(p50[len(p50)/2], "of-p50-alone")
-	b.ReportMetric(p99[len(p99)/2], "of-p99-alone")
-}
-
 // besideAsk measures n chains of effects with so many links each. They alternate with as many calls of Ask.
 func besideAsk(b *testing.B, d Database, n int, chains func(run *runtime.Runtime, each int)) {
 	run, _ := running(b, d)
@@ -439,52 +341,48 @@ func fillQueue(b *testing.B, s store.Store, n int) {
 	}
 }
 
-// backlog drains 20,000 messages over 1,000 actors that wait before the workers start.
+const (
+	backlogSize   = 20_000
+	backlogActors = 1_000
+	backlogTurns  = backlogSize + backlogActors // each actor is asked for its result
+)
+
+// backlog completes messages that wait before the workers start.
 func backlog(b *testing.B, d Database) {
-	const messages, over = 20_000, 1_000
 	var spent time.Duration
 	var statements, commits int64
-	rounds := 0
 	for b.Loop() {
-		b.StopTimer()
-		rt, s := open(b, d)
-		var tells sync.WaitGroup
-		for c := range 64 {
-			tells.Go(func() {
-				for i := c; i < messages; i += 64 {
-					if _, err := bump.Tell(b.Context(), rt, tallies.Ref(fmt.Sprint(i%over)), 1); err != nil {
-						b.Error(err)
-						return
-					}
-				}
-			})
-		}
-		tells.Wait()
-		before := s.Stats()
-		b.StartTimer()
-		begun := time.Now()
-		stop := start(b, rt)
-		// An Ask queues behind the actor's backlog, so its result shows that the backlog is done.
-		var asks sync.WaitGroup
-		for a := range over {
-			asks.Go(func() {
-				long, cancel := context.WithTimeout(b.Context(), 3*time.Minute)
-				defer cancel()
-				if n, err := bump.Ask(long, rt, tallies.Ref(fmt.Sprint(a)), 0); err != nil || n != messages/over {
-					b.Errorf("actor %d ended at %d, %v; want %d", a, n, err, messages/over)
-				}
-			})
-		}
-		asks.Wait()
-		spent += time.Since(begun)
-		b.StopTimer()
-		after := s.Stats()
-		statements, commits, rounds = statements+after.Statements-before.Statements, commits+after.Commits-before.Commits, rounds+1
-		stop()
-		b.StartTimer()
+		took, used := drainMessages(b, d)
+		spent, statements, commits = spent+took, statements+used.Statements, commits+used.Commits
 	}
-	turns := float64(rounds) * (messages + over)
+	turns := float64(b.N * backlogTurns)
 	b.ReportMetric(turns/spent.Seconds(), "turns/s")
 	b.ReportMetric(float64(statements)/turns, "statements/turn")
 	b.ReportMetric(turns/float64(commits), "turns/commit")
+}
+
+// drainMessages stores a backlog and starts the workers. It returns the time, the statements and the commits that they needed for it.
+func drainMessages(b *testing.B, d Database) (time.Duration, store.Stats) {
+	rt, s := open(b, d)
+	new(lap).run(b, 64, backlogSize, func(_, i int) error {
+		_, err := bump.Tell(b.Context(), rt, tallies.Ref(fmt.Sprint(i%backlogActors)), 1)
+		return err
+	})
+	ctx, cancel := context.WithTimeout(b.Context(), 3*time.Minute)
+	defer cancel()
+	before, begun := s.Stats(), time.Now()
+	stop := start(b, rt)
+	defer stop()
+	// An Ask queues behind the actor's backlog, so its result shows that the backlog is done.
+	var asks sync.WaitGroup
+	for a := range backlogActors {
+		asks.Go(func() {
+			if n, err := bump.Ask(ctx, rt, tallies.Ref(fmt.Sprint(a)), 0); err != nil || n != backlogSize/backlogActors {
+				b.Errorf("actor %d ended at %d, %v; want %d", a, n, err, backlogSize/backlogActors)
+			}
+		})
+	}
+	asks.Wait()
+	after := s.Stats()
+	return time.Since(begun), store.Stats{Statements: after.Statements - before.Statements, Commits: after.Commits - before.Commits}
 }
