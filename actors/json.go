@@ -2,6 +2,7 @@ package actors
 
 import (
 	"bytes"
+	"encoding"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -153,7 +154,8 @@ func decode(what string, doc []byte, into any, strict bool) (err error) {
 		removeValues(err)
 		return &InvalidDocument{What: what, Reason: strings.TrimPrefix(err.Error(), "json: ")}
 	}
-	if readAll := dec.InputOffset()-start == int64(len(doc)); readAll && !strict && len(doc) <= maxPooledBytes {
+	readAll := dec.InputOffset()-start == int64(len(doc))
+	if readAll && !strict && len(doc) <= maxPooledBytes && !mayKeepInput(reflect.TypeOf(into)) {
 		decoders.Put(dec)
 	}
 	return nil
@@ -172,6 +174,44 @@ var decoders = sync.Pool{New: func() any {
 	d.UseNumber()
 	return d
 }}
+
+var keepsInput sync.Map // the result of mayKeepInput by reflect.Type
+
+// mayKeepInput reports whether decoding into a zero value of typ can pass the decoder's buffer to an application's UnmarshalJSON or
+// UnmarshalText. If such a method does not copy its argument, the decoder's next document would overwrite what it has kept.
+func mayKeepInput(typ reflect.Type) bool {
+	keeps, ok := keepsInput.Load(typ)
+	if !ok {
+		keeps = containsUnmarshaler(typ, map[reflect.Type]bool{})
+		keepsInput.Store(typ, keeps)
+	}
+	return keeps.(bool)
+}
+
+// containsUnmarshaler reports whether typ or a type in it has an unmarshaler that is not known to copy its argument.
+func containsUnmarshaler(typ reflect.Type, seen map[reflect.Type]bool) bool {
+	if seen[typ] || typ == reflect.TypeFor[time.Time]() || typ == reflect.TypeFor[json.RawMessage]() {
+		return false
+	}
+	seen[typ] = true
+	pointer := reflect.PointerTo(typ)
+	if pointer.Implements(reflect.TypeFor[json.Unmarshaler]()) || pointer.Implements(reflect.TypeFor[encoding.TextUnmarshaler]()) {
+		return true
+	}
+	switch typ.Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Array:
+		return containsUnmarshaler(typ.Elem(), seen)
+	case reflect.Map:
+		return containsUnmarshaler(typ.Key(), seen) || containsUnmarshaler(typ.Elem(), seen)
+	case reflect.Struct:
+		for field := range typ.Fields() {
+			if _, stored := fieldPath(field, ""); stored && containsUnmarshaler(field.Type, seen) {
+				return true
+			}
+		}
+	}
+	return false
+}
 
 // removeValues removes what the document holds from the errors of the standard library: errors are logged, and arguments
 // and state must not be.

@@ -4,7 +4,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"math"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -329,6 +331,46 @@ func TestDecodingErrorsHaveNoValues(t *testing.T) {
 		err := actors.DecodeDocument("state", []byte(doc), &into)
 		if err == nil || strings.Contains(err.Error(), "31337") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q without the value", doc, err, want)
+		}
+	}
+}
+
+// keptJSON and keptText keep the argument of their unmarshaler without copying it.
+type (
+	keptJSON struct{ text []byte }
+	keptText struct{ text *[]byte }
+)
+
+func (k *keptJSON) UnmarshalJSON(text []byte) error { k.text = text; return nil }
+func (k *keptText) UnmarshalText(text []byte) error { k.text = &text; return nil }
+
+func TestLaterDocumentsDoNotOverwriteWhatAnUnmarshalerKept(t *testing.T) {
+	type tree struct {
+		Children []tree
+		Values   map[string][1]*keptJSON
+	}
+	var (
+		top    keptJSON
+		nested tree
+		keys   map[keptText]int
+	)
+	for _, c := range []struct {
+		doc  string
+		into any
+		kept func() []byte
+	}{
+		{`["mine"]`, &top, func() []byte { return top.text }},
+		{`{"Values":{"a":["mine"]}}`, &nested, func() []byte { return nested.Values["a"][0].text }},
+		{`{"mine":1}`, &keys, func() []byte { return *slices.Collect(maps.Keys(keys))[0].text }},
+	} {
+		if err := actors.DecodeDocument("state", []byte(c.doc), c.into); err != nil {
+			t.Fatal(err)
+		}
+		if err := actors.DecodeDocument("state", []byte(`["the document of another actor"]`), new(any)); err != nil {
+			t.Fatal(err)
+		}
+		if got := string(c.kept()); !strings.Contains(got, "mine") {
+			t.Errorf("%T kept %q of %s", c.into, got, c.doc)
 		}
 	}
 }
