@@ -93,8 +93,9 @@ func EncodeDocument(what string, v any, limit int) (doc json.RawMessage, err err
 	if len(out) > limit {
 		return nil, &TooLarge{what, len(out), limit}
 	}
-	if holdsReplacement(out) {
-		return nil, &InvalidDocument{What: what, Reason: "a string is not valid UTF-8"} // encoding/json writes the escape only for bad bytes
+	// encoding/json replaces invalid UTF-8 with the escape of U+FFFD. Raw JSON may also hold that escape, and is valid.
+	if holdsReplacement(out) && holdsInvalidUTF8(reflect.ValueOf(v), 0) {
+		return nil, &InvalidDocument{What: what, Reason: "a string is not valid UTF-8"}
 	}
 	if err := CheckDocument(what, out, limit); err != nil {
 		return nil, err
@@ -123,6 +124,77 @@ func escapedAt(b []byte, i int) bool {
 		n++
 	}
 	return n%2 == 0
+}
+
+// holdsInvalidUTF8 reports whether encoding v writes a Go string or a result of MarshalText that is not valid UTF-8.
+// A value that is too deep to search counts as invalid, because the fields of a json.Marshaler may form a cycle.
+func holdsInvalidUTF8(v reflect.Value, depth int) bool {
+	if depth > 10*MaxDepth { // pointers, interfaces and embedded structs add levels that the document does not have
+		return true
+	}
+	if v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
+		return holdsInvalidUTF8(v.Elem(), depth+1)
+	}
+	switch m := receiverOf(v).(type) {
+	case json.Marshaler:
+		if doc, err := m.MarshalJSON(); err == nil && !holdsReplacement(doc) {
+			return false
+		}
+		// The method may have passed its fields to encoding/json, so they are searched too.
+	case encoding.TextMarshaler:
+		return marshalsInvalidText(m)
+	}
+	switch v.Kind() {
+	case reflect.String:
+		return !utf8.ValidString(v.String())
+	case reflect.Struct:
+		for field, value := range v.Fields() {
+			if _, stored := fieldPath(field, ""); stored && holdsInvalidUTF8(value, depth+1) {
+				return true
+			}
+		}
+	case reflect.Slice, reflect.Array:
+		if v.Type().Elem() == reflect.TypeFor[byte]() {
+			return false
+		}
+		for i := range v.Len() {
+			if holdsInvalidUTF8(v.Index(i), depth+1) {
+				return true
+			}
+		}
+	case reflect.Map:
+		for key, value := range v.Seq2() {
+			if isInvalidKey(key) || holdsInvalidUTF8(value, depth+1) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// isInvalidKey reports whether the text of a map key is not valid UTF-8.
+func isInvalidKey(key reflect.Value) bool {
+	if key.Kind() == reflect.String {
+		return !utf8.ValidString(key.String())
+	}
+	m, ok := receiverOf(reflect.Indirect(key)).(encoding.TextMarshaler)
+	return ok && marshalsInvalidText(m)
+}
+
+func marshalsInvalidText(m encoding.TextMarshaler) bool {
+	text, err := m.MarshalText()
+	return err != nil || !utf8.Valid(text)
+}
+
+// receiverOf returns the value on which encoding/json looks for the marshalers of v, or nil if there is none.
+func receiverOf(v reflect.Value) any {
+	switch {
+	case !v.IsValid() || !v.CanInterface():
+		return nil
+	case v.CanAddr():
+		return v.Addr().Interface()
+	}
+	return v.Interface()
 }
 
 // DecodeDocument reads a stored document into a zero value; numbers in fields of type any become json.Number, so

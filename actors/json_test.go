@@ -374,3 +374,45 @@ func TestLaterDocumentsDoNotOverwriteWhatAnUnmarshalerKept(t *testing.T) {
 		}
 	}
 }
+
+// textBytes is encoded as a string with its bytes.
+type textBytes struct{ text string }
+
+func (b *textBytes) MarshalText() ([]byte, error) { return []byte(b.text), nil }
+
+// delegatingJSON passes its value to encoding/json.
+type delegatingJSON struct{ Value any }
+
+func (d delegatingJSON) MarshalJSON() ([]byte, error) { return json.Marshal(d.Value) }
+
+// hexJSON holds any bytes and encodes them as valid text.
+type hexJSON string
+
+func (h hexJSON) MarshalJSON() ([]byte, error) { return fmt.Appendf(nil, `"%x"`, string(h)), nil }
+
+func TestEncodeDocumentDistinguishesEscapedReplacementFromInvalidUTF8(t *testing.T) {
+	raw := json.RawMessage(`"\ufffd"`)
+	for _, c := range []struct {
+		name  string
+		value any
+		valid bool
+	}{
+		{"nil", []any{nil, (*textBytes)(nil), map[*textBytes]int{nil: 1}}, true},
+		{"escape from MarshalJSON", delegatingJSON{raw}, true},
+		{"bytes", []any{[]byte("\xff"), hexJSON("\xff")}, true},
+		{"omitted field", struct{ text string }{"\xff"}, true},
+		{"string", &outer{Any: map[int]string{1: "\xff"}}, false},
+		{"key", map[hexJSON]int{"\xff": 1}, false},
+		{"MarshalText", []textBytes{{"\xff"}}, false},
+		{"MarshalText of a key", map[*textBytes]int{{"\xff"}: 1}, false},
+		{"string through MarshalJSON", delegatingJSON{"\xff"}, false},
+	} {
+		doc, err := actors.EncodeDocument("state", []any{raw, c.value}, 1<<20)
+		if c.valid && !strings.HasPrefix(string(doc), `["\ufffd",`) {
+			t.Errorf("%s: got %s, %v, want the escape unchanged", c.name, doc, err)
+		}
+		if !c.valid && (err == nil || !strings.Contains(err.Error(), "UTF-8")) {
+			t.Errorf("%s: got %s, %v, want an error about UTF-8", c.name, doc, err)
+		}
+	}
+}
