@@ -144,6 +144,9 @@ func (c *Call[In, Out]) Succeed(out Out) {
 // error it receives the code "failed".
 func (c *Call[In, Out]) Fail(err error) {
 	c.t.Helper()
+	if err == nil {
+		c.t.Fatal("Fail needs an error, got nil; see Succeed")
+	}
 	if _, ok := errors.AsType[*actors.Rejected](err); !ok {
 		err = actors.Permanent(err)
 	}
@@ -154,6 +157,9 @@ func (c *Call[In, Out]) Fail(err error) {
 // so after an Advance. If this was the last attempt, the actor receives the failure.
 func (c *Call[In, Out]) FailOnce(err error) {
 	c.t.Helper()
+	if err == nil {
+		c.t.Fatal("FailOnce needs an error, got nil; see Succeed")
+	}
 	if _, ok := errors.AsType[*actors.Rejected](err); ok || actors.IsPermanent(err) {
 		c.t.Fatalf("%v is final: it cannot fail an effect once; see Fail", err)
 	}

@@ -376,3 +376,14 @@ func TestOpenConfigTakesThePolicy(t *testing.T) {
 		t.Errorf("what the database has is %+v, want the fresh state", l)
 	}
 }
+
+func TestFailingAnEffectWithNilFailsTheTest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		rt := open(t)
+		lightUp(t, rt, time.Hour)
+		lightUp(t, rt, time.Hour)
+		bills := runtimetest.Staged(rt, bill)
+		fails(t, "Fail needs an error", func(t testing.TB) { bills.All(t)[0].Fail(nil) })
+		fails(t, "FailOnce needs an error", func(t testing.TB) { bills.All(t)[0].FailOnce(nil) })
+	})
+}
