@@ -3,12 +3,15 @@ package runtimetest
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // drainTimeout is how long Drain waits, in a bubble by the bubble's clock, while no turn ends.
@@ -16,7 +19,7 @@ const drainTimeout = 10 * time.Second
 
 // Drain returns when nothing is due any more: every message, message between actors, reminder, effect and outcome that is
 // due now has had its turn, and so has whatever followed from it. What is due later stays: see Advance. An effect that is
-// staged counts as due until it waits for the test, and no longer.
+// staged counts as due until it waits for the test, and no longer. The effects of a stopped queue are due when the stop ends.
 //
 // Drain fails the test if 5,000 turns follow from each other, or if work is due and no turn ends for ten seconds. The
 // failure names that work. In a bubble no time passes, unless a turn or an effect sleeps, or the work is only found by a
@@ -60,6 +63,9 @@ func (rt *Runtime) drain(ctx context.Context) error {
 func (rt *Runtime) describeWork(ctx context.Context) (string, error) {
 	_, claims := rt.work.busy()
 	c, err := rt.DB.Count(ctx, runtime.MaxCount)
+	if err == nil && c.Effects > 0 {
+		c.Effects, err = rt.countStartableEffects(ctx, c)
+	}
 	if err != nil {
 		return "", fmt.Errorf("count what is due: %w", err)
 	}
@@ -80,6 +86,20 @@ func (rt *Runtime) describeWork(ctx context.Context) (string, error) {
 		}
 	}
 	return strings.Join(parts, ", "), nil
+}
+
+// countStartableEffects returns the number of due effects without those of stopped queues.
+func (rt *Runtime) countStartableEffects(ctx context.Context, c store.Counts) (n int, err error) {
+	stopped, err := rt.DB.StoppedQueues(ctx, rt.queues)
+	if err != nil || len(stopped) == 0 {
+		return c.Effects, err
+	}
+	running := slices.DeleteFunc(slices.Clone(rt.queues), func(queue string) bool { return !stopped[queue].IsZero() })
+	backlogs, err := rt.DB.QueueBacklogs(ctx, running, c.Now, runtime.MaxCount)
+	for _, b := range backlogs {
+		n += b.Due
+	}
+	return n, err
 }
 
 // describeMailboxes names the actors with unfinished messages, a line each.
@@ -134,8 +154,8 @@ func (rt *Runtime) Advance(t testing.TB, d time.Duration) {
 	rt.Drain(t)
 }
 
-// AdvanceToNext drains, advances to when the next thing is due (a reminder, a delayed message, another attempt) and
-// returns how long that took. It fails the test if no work will become due.
+// AdvanceToNext drains, advances to when the next thing is due (a reminder, a delayed message, another attempt, the end
+// of a queue's stop) and returns how long that took. It fails the test if no work will become due.
 func (rt *Runtime) AdvanceToNext(t testing.TB) time.Duration {
 	t.Helper()
 	rt.Drain(t)
@@ -154,7 +174,12 @@ func (rt *Runtime) next(t testing.TB) (wait time.Duration, ok bool) {
 	if err != nil {
 		t.Fatalf("read what is due next: %v", err)
 	}
-	for _, at := range []time.Time{due.Messages, rt.work.retry(), due.Reminders, due.Sends} {
+	stopped, err := rt.DB.StoppedQueues(context.Background(), rt.queues)
+	if err != nil {
+		t.Fatalf("read the stopped queues: %v", err)
+	}
+	times := []time.Time{due.Messages, rt.work.retry(stopped), due.Reminders, due.Sends}
+	for _, at := range slices.AppendSeq(times, maps.Values(stopped)) {
 		if d := max(at.Sub(due.Now), 0); !at.IsZero() && (!ok || d < wait) {
 			wait, ok = d, true
 		}

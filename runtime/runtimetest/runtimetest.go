@@ -23,6 +23,7 @@ type Runtime struct {
 	bubble bool          // the clock is that of a testing/synctest bubble
 	ahead  time.Duration // how far the database's clock is ahead of the program's
 	types  []string
+	queues []string
 	work   *watched
 	fuse   *fuse
 	staged map[string]*stagedEffect // by name of the effect
@@ -96,6 +97,13 @@ func (rt *Runtime) stage(cfg *runtime.Config) {
 			cfg.Idle = -1
 		}
 		for name, effect := range def.Effects() {
+			queue := name
+			if effect.Queue != nil {
+				queue = effect.Queue.Name
+			}
+			if !slices.Contains(rt.queues, queue) {
+				rt.queues = append(rt.queues, queue)
+			}
 			if slices.ContainsFunc(cfg.Effects, func(x actors.Executor) bool { return x.Name == name }) {
 				continue
 			}

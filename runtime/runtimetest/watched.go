@@ -1,6 +1,7 @@
 package runtimetest
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -16,15 +17,21 @@ type watched struct {
 	*sqlite.Store
 
 	mu         sync.Mutex
-	performing map[string]bool // by id
-	claiming   int             // calls that claim effects and have not returned
-	claims     int             // all of them
-	waiting    int             // attempts that wait for the test
-	retries    map[string]time.Time
+	performing map[string]string // the queue by effect id
+	claiming   int               // calls that claim effects and have not returned
+	claims     int               // all of them
+	waiting    int               // attempts that wait for the test
+	retries    map[string]nextAttempt
+}
+
+// nextAttempt is when an effect is tried again, unless its queue is stopped.
+type nextAttempt struct {
+	queue string
+	at    time.Time
 }
 
 func newWatched(db *sqlite.Store) *watched {
-	return &watched{Store: db, performing: map[string]bool{}, retries: map[string]time.Time{}}
+	return &watched{Store: db, performing: map[string]string{}, retries: map[string]nextAttempt{}}
 }
 
 func (w *watched) ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) ([]store.Effect, error) {
@@ -52,7 +59,7 @@ func (w *watched) claimed(list []store.Effect) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for i := range list {
-		w.performing[list[i].ID] = true
+		w.performing[list[i].ID] = cmp.Or(list[i].Queue, list[i].Name)
 		delete(w.retries, list[i].ID)
 	}
 }
@@ -96,15 +103,15 @@ func (w *watched) Flush(ctx context.Context, f *store.Flush) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, o := range f.Effects {
-		delete(w.performing, o.ID)
 		if o.Again && o.Outcome == store.Done {
-			w.retries[o.ID] = now.Add(o.Retry)
+			w.retries[o.ID] = nextAttempt{w.performing[o.ID], now.Add(o.Retry)}
 		}
+		delete(w.performing, o.ID)
 	}
 	for _, c := range f.Commits {
 		for _, e := range c.Effects {
 			if c.Outcome == store.Done && e.Owner != "" {
-				w.performing[e.ID] = true
+				w.performing[e.ID] = cmp.Or(e.Queue, e.Name)
 			}
 		}
 	}
@@ -112,11 +119,15 @@ func (w *watched) Flush(ctx context.Context, f *store.Flush) error {
 }
 
 // retry returns when the next attempt at any effect begins, or zero. The database's own answer counts the leases of those that
-// are being performed.
-func (w *watched) retry() (next time.Time) {
+// are being performed. No attempt begins before the stop of its queue has ended.
+func (w *watched) retry(stopped map[string]time.Time) (next time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for _, at := range w.retries {
+	for _, r := range w.retries {
+		at := r.at
+		if until := stopped[r.queue]; until.After(at) {
+			at = until
+		}
 		if next.IsZero() || at.Before(next) {
 			next = at
 		}
