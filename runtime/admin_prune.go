@@ -198,8 +198,12 @@ func (a Admin) cleanup(ctx context.Context, retain time.Duration) (Cleaned, erro
 		return Cleaned{}, fmt.Errorf("clean up: %w", err)
 	}
 	a.rt.notify.DeadLetters(got.Dead)
+	for _, row := range got.Refused {
+		a.rt.emit.PartFailed(ctx, "recovery", row, row.In)
+	}
 	a.rt.tasks.Wake(tasks.Messages, 0)
 	a.rt.tasks.Wake(tasks.Effects, 0)
+	a.rt.tasks.Wake(tasks.Sweep, 0) // a dead process may have been deleting the history of a destroyed actor
 	a.rt.notify.AllWork()
 	return Cleaned{append([]string{}, got.Processes...), got.Messages, got.Effects, got.Broadcasts, len(got.Dead)}, nil
 }

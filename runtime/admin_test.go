@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // adminMethods lists calls of Admin's methods, each with the request that the policy receives.
@@ -449,5 +450,49 @@ func TestD24_BulkRetryReportsFullMailboxesAndDenials(t *testing.T) {
 		if r, err := admin.Retry(t.Context(), letters[1]); r.Outcome != runtime.RetryFull || err != nil {
 			t.Errorf("one by id into a full mailbox: %+v, %v", r, err)
 		}
+	})
+}
+
+// partialRecovery is a store in which one recovery finds a dead process and cannot release one of its claims.
+type partialRecovery struct {
+	store.Store
+	pending atomic.Bool // the next recovery is that one
+	sweeps  atomic.Int32
+}
+
+func (s *partialRecovery) Recover(ctx context.Context, self string, stale, retain time.Duration) (store.Recovered, error) {
+	if !s.pending.Swap(false) {
+		return s.Store.Recover(ctx, self, stale, retain)
+	}
+	return store.Recovered{Processes: []string{"dead"}, Refused: store.RefusedRows{{Row: "claim", Err: errors.New("damaged")}}}, nil
+}
+
+func (s *partialRecovery) Sweep(ctx context.Context, limit int) (int, error) {
+	s.sweeps.Add(1)
+	return s.Store.Sweep(ctx, limit)
+}
+
+func TestCleanupReportsRefusedRowsAndWakesTheSweep(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		var failed record
+		cfg := config(definePads(nil))
+		cfg.Events = func(_ context.Context, e runtime.Event) {
+			if e.Name == runtime.PassFailed {
+				failed.add(e.Part)
+			}
+		}
+		db := &partialRecovery{Store: openStore(t)}
+		rt := start(t, db, cfg)
+		settle()
+		db.sweeps.Store(0)
+		db.pending.Store(true)
+		if _, err := rt.Admin().Cleanup(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		settle()
+		if db.sweeps.Load() == 0 {
+			t.Error("no sweep followed the cleanup")
+		}
+		failed.expect(t, "failed parts", "recovery")
 	})
 }
