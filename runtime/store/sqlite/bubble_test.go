@@ -1,6 +1,8 @@
 package sqlite_test
 
 import (
+	"context"
+	"database/sql"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -37,6 +39,35 @@ func TestMemoryStoreUsesTheSynctestClock(t *testing.T) {
 		synctest.Wait()
 		if n := enqueueTo(t, s, "b"); n != 21 {
 			t.Errorf("sequence %d", n)
+		}
+	})
+}
+
+func TestD09_LeaseExpiresWhileAFlushWaitsForTheWriter(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, err := sqlite.Open(t.Context(), ":memory:")
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer s.Close()
+		e := message("a")
+		e.Claim = &store.Claim{Owner: "p", Token: "t", Lease: time.Second}
+		flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
+		written := make(chan error, 1)
+		go func() {
+			written <- s.Write(t.Context(), func(context.Context, *sql.Tx) error {
+				time.Sleep(2 * time.Second)
+				return nil
+			})
+		}()
+		synctest.Wait()
+		r := &store.Renewal{Fence: e.Claimed.Fence, Lease: time.Minute}
+		flushed(t, s, &store.Flush{Renewals: []*store.Renewal{r}})
+		if err := <-written; err != nil {
+			t.Fatal(err)
+		}
+		if r.Outcome != store.Fenced {
+			t.Errorf("a renewal that waited beyond its lease: %s, want fenced", r.Outcome)
 		}
 	})
 }

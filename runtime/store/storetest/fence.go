@@ -82,14 +82,8 @@ var fenceTests = []test{
 		want(w, "claims by another process", len(w.scan("q", 10)), 0)
 		w.done(&a.Turn)
 	}},
-	{"D09/a_lease_can_expire_while_a_flush_waits", func(w *world) {
-		// The store reads the clock when it writes, not when the write was requested. The lease expires in between.
-		for _, v := range fencedWrites {
-			a := w.ask("p", v.name)
-			w.advance(lease - time.Millisecond)
-			w.advance(time.Second) // the wait for the previous flush
-			want(w, v.name, v.run(w, &a.Turn), store.Fenced)
-		}
+	{"D09/an_expired_lease_is_replaced_and_not_renewed", func(w *world) {
+		// Each driver has its own test of a lease that expires while a flush waits for a lock.
 		a := w.ask("p", "again")
 		w.advance(lease + time.Second)
 		want(w, "renewal of an expired lease", w.renew(a.Fence, time.Hour).Outcome, store.Fenced)

@@ -411,9 +411,11 @@ func instancesListed(w *world) {
 
 func instancesExpire(w *world) {
 	kept := w.createExpiryActors()
+	held := w.ask("p", "held") // as old as the others, so that only its running turn keeps it
+	want(w, "renewal", w.renew(held.Fence, 2000*time.Hour).Outcome, store.Done)
 	w.advance(1000 * time.Hour)
-	held := w.ask("p", "held")
-	w.done(&held.Turn)
+	w.done(&w.ask("p", "recent").Turn)
+	kept["recent"] = (*store.Instance).Quiet
 	var ids []string
 	for _, i := range w.list(100) {
 		ids = append(ids, i.ID)
@@ -428,7 +430,12 @@ func instancesExpire(w *world) {
 		want(w, "which", i.Key.ID == "idle" || i.Key.ID == "idle2", true)
 		want(w, "its state is gone", w.snapshot(i.Key.ID).Instance, "")
 	}
-	want(w, "left", len(w.list(100)), len(kept))
+	left := w.list(100)
+	want(w, "left", len(left), len(kept))
+	for _, i := range left {
+		hasReason := kept[i.Key.ID]
+		want(w, i.Key.ID+" is kept for its reason", hasReason != nil && hasReason(&i), true)
+	}
 	again, err := w.Expire(w.ctx(), ids, 24*time.Hour)
 	w.must(err)
 	want(w, "twice", len(again), 0)
