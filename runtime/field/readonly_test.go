@@ -159,6 +159,9 @@ func switchableMySQL(t *testing.T) *switchable {
 	for _, text := range []string{"CREATE USER " + cfg.User + " IDENTIFIED BY 'secret'",
 		"GRANT SELECT, INSERT, UPDATE, DELETE ON " + cfg.DBName + ".* TO " + cfg.User} {
 		if _, err := b.sql.Exec(text); err != nil {
+			if os.Getenv("LOCKSTEP_TEST_REQUIRE_MYSQL") == "1" {
+				t.Fatalf("the test user cannot create users: %v", err)
+			}
 			t.Skipf("the test user cannot create users: %v", err)
 		}
 	}

@@ -116,6 +116,9 @@ func checkPlans(t *testing.T, s opened, locking bool) {
 				t.Errorf("scan reads %s by %q", table, key)
 			}
 		}
+		if err := rows.Err(); err != nil {
+			t.Errorf("%s: read the plan: %v", name, err)
+		}
 		rows.Close()
 	}
 }

@@ -63,7 +63,10 @@ func TestQ14_TruncateNeedsMarkChanged(t *testing.T) {
 func TestQ1_LoadDataIsCounted(t *testing.T) {
 	s, _ := withPrefix(t)
 	var allowed bool
-	if err := s.DB.QueryRow("SELECT @@local_infile").Scan(&allowed); err != nil || !allowed {
+	if err := s.DB.QueryRow("SELECT @@local_infile").Scan(&allowed); err != nil {
+		t.Fatal(err)
+	}
+	if !allowed {
 		t.Skip("local_infile is off")
 	}
 	driver.RegisterReaderHandler("orders", func() io.Reader { return strings.NewReader("3\t3\t0\n") })
