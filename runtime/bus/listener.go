@@ -8,17 +8,17 @@ import (
 )
 
 const (
-	// Proof is how often a listener checks that its server answers.
-	Proof = 5 * time.Second
-	// Patience is how long a listener waits for an answer, and for a connection.
-	Patience = 3 * time.Second
+	// PingInterval is how often a listener checks that its server answers.
+	PingInterval = 5 * time.Second
+	// Timeout is how long a listener waits for an answer, and for a connection.
+	Timeout = 3 * time.Second
 	// maxReconnectBackoff is the longest pause before a listener reconnects.
 	maxReconnectBackoff = 5 * time.Second
 )
 
-// Keep calls listen repeatedly until ctx ends, and then returns nil. listen receives hints on one connection until that
+// ListenWithReconnect calls listen repeatedly until ctx ends, and then returns nil. listen receives hints on one connection until that
 // fails. The pause after each failure is longer, up to 5 s. A nil logger is slog.Default().
-func Keep(ctx context.Context, log *slog.Logger, listen func(context.Context) error) error {
+func ListenWithReconnect(ctx context.Context, log *slog.Logger, listen func(context.Context) error) error {
 	log = cmp.Or(log, slog.Default())
 	for failures := 0; ctx.Err() == nil; failures++ {
 		begun := time.Now()

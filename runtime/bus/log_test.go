@@ -27,7 +27,7 @@ func TestNilLoggerIsTheDefault(t *testing.T) {
 		gatherer.Publish("p", bus.Hint{Kind: bus.Missed})
 		gatherer.Close()
 		ctx, stop := context.WithCancel(t.Context())
-		if err := bus.Keep(ctx, nil, func(context.Context) error {
+		if err := bus.ListenWithReconnect(ctx, nil, func(context.Context) error {
 			if strings.Contains(text.String(), "no server to listen to") {
 				stop()
 			}

@@ -150,7 +150,7 @@ func TestC1_C3_OneProcessKilledAndOnePartitioned(t *testing.T) {
 			}
 			if proxy != nil {
 				commitUntilHint(processes[0])
-				proxy.Darken()
+				proxy.StartDropping()
 			}
 			committed := make(chan bool)
 			for i := range 3 {
@@ -188,7 +188,7 @@ func TestC1_C3_OneProcessKilledAndOnePartitioned(t *testing.T) {
 			if n := last.hints() - before; n != 0 {
 				t.Errorf("the process without a bus has received %d hints", n)
 			}
-			proxy.Lighten()
+			proxy.StopDropping()
 			commitUntilHint(processes[1])
 			for _, p := range pages {
 				waitEqual(t, p)

@@ -47,8 +47,8 @@ func channel(t *testing.T) string {
 	return fmt.Sprintf("%s_%d", name[max(0, len(name)-30):], n)
 }
 
-// Ear is a listener that records the hints that it receives.
-type Ear struct {
+// Listener records the hints that it receives.
+type Listener struct {
 	mu      sync.Mutex
 	hints   []bus.Hint
 	packets int
@@ -57,7 +57,7 @@ type Ear struct {
 }
 
 // Listen listens on a bus until the test ends, and returns once the listener has connected.
-func Listen(t testing.TB, b bus.Bus) *Ear {
+func Listen(t testing.TB, b bus.Bus) *Listener {
 	t.Helper()
 	e := Start(t, b)
 	Eventually(t, "the listener has connected", func() bool { return e.Missed() == 1 })
@@ -65,55 +65,55 @@ func Listen(t testing.TB, b bus.Bus) *Ear {
 }
 
 // Start listens on a bus until the test ends.
-func Start(t testing.TB, b bus.Bus) *Ear {
-	e := &Ear{from: map[string]int{}}
+func Start(t testing.TB, b bus.Bus) *Listener {
+	l := &Listener{from: map[string]int{}}
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
-	go func() { ended <- b.Listen(ctx, e.receive) }()
+	go func() { ended <- b.Listen(ctx, l.receive) }()
 	t.Cleanup(func() {
 		stop()
 		if err := <-ended; err != nil {
 			t.Errorf("listen: %v", err)
 		}
 	})
-	return e
+	return l
 }
 
-func (e *Ear) receive(from string, hints []bus.Hint) {
-	e.mu.Lock()
-	defer e.mu.Unlock()
+func (l *Listener) receive(from string, hints []bus.Hint) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	for _, h := range hints {
 		if h.Kind == bus.Missed && from == "" {
-			e.missed++
+			l.missed++
 			continue
 		}
-		e.hints = append(e.hints, h)
-		e.from[from]++
+		l.hints = append(l.hints, h)
+		l.from[from]++
 	}
 	if from != "" {
-		e.packets++
+		l.packets++
 	}
 }
 
 // Missed returns how often the listener's own bus reported that hints may have been lost.
-func (e *Ear) Missed() int {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return e.missed
+func (l *Listener) Missed() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.missed
 }
 
 // Packets returns the number of packets received.
-func (e *Ear) Packets() int {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return e.packets
+func (l *Listener) Packets() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.packets
 }
 
-// Heard reports whether a hint was received.
-func (e *Ear) Heard(h bus.Hint) bool {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return slices.Contains(e.hints, h)
+// Received reports whether a hint was received.
+func (l *Listener) Received(h bus.Hint) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.Contains(l.hints, h)
 }
 
 // Eventually waits until condition is true, and fails the test after 20 s of real time.
@@ -146,7 +146,7 @@ func (s Subject) hints(t *testing.T) {
 	first, second, foreign := Listen(t, one), Listen(t, two), Listen(t, other)
 	for _, h := range sampleHints() {
 		one.Publish("me", h)
-		Eventually(t, fmt.Sprintf("%v is received", h), func() bool { return first.Heard(h) && second.Heard(h) })
+		Eventually(t, fmt.Sprintf("%v is received", h), func() bool { return first.Received(h) && second.Received(h) })
 	}
 	two.Publish("you", sampleHints()[2])
 	Eventually(t, "publishers are told apart", func() bool {
@@ -173,7 +173,7 @@ func (s Subject) coalesced(t *testing.T) {
 		slowest = max(slowest, time.Since(at))
 	}
 	took := time.Since(begun)
-	Eventually(t, "the last is received", func() bool { return listener.Heard(bus.Hint{Kind: bus.Ended, ID: "999"}) })
+	Eventually(t, "the last is received", func() bool { return listener.Received(bus.Hint{Kind: bus.Ended, ID: "999"}) })
 	n, most := listener.Packets(), int(took/bus.Window)+2
 	t.Logf("%d packets for 1,000 sends in %v; the slowest Publish took %v", n, took, slowest)
 	if n > most {
@@ -191,7 +191,7 @@ func (s Subject) small(t *testing.T) {
 	}
 	b.Publish("me", all...)
 	for _, h := range all {
-		Eventually(t, "all of them are received", func() bool { return listener.Heard(h) })
+		Eventually(t, "all of them are received", func() bool { return listener.Received(h) })
 	}
 }
 
@@ -232,7 +232,7 @@ func (s Subject) killed(t *testing.T) {
 		}
 		h := bus.Hint{Kind: bus.Messages, Name: fmt.Sprint("round", round)}
 		other.Publish("you", h)
-		Eventually(t, "the listener receives hints again", func() bool { return listener.Heard(h) })
+		Eventually(t, "the listener receives hints again", func() bool { return listener.Received(h) })
 	}
 	time.Sleep(50 * time.Millisecond)
 	if n := listener.Missed(); n != 4 {
@@ -246,14 +246,14 @@ func (s Subject) unresponsive(t *testing.T) {
 	}
 	p, b, other := s.openWithProxy(t)
 	listener := Listen(t, b)
-	p.Darken()
+	p.StartDropping()
 	lost := bus.Hint{Kind: bus.Messages, Name: "lost"}
 	other.Publish("you", lost)
 	time.Sleep(300 * time.Millisecond)
-	if listener.Heard(lost) {
+	if listener.Received(lost) {
 		t.Fatal("the proxy did not drop the hint")
 	}
-	p.Lighten()
+	p.StopDropping()
 	begun := time.Now()
 	Eventually(t, "the listener reports Missed after reconnecting", func() bool { return listener.Missed() == 2 })
 	if took := time.Since(begun); took > 12*time.Second {
@@ -261,7 +261,7 @@ func (s Subject) unresponsive(t *testing.T) {
 	}
 	h := bus.Hint{Kind: bus.Messages, Name: "found"}
 	other.Publish("you", h)
-	Eventually(t, "the listener receives hints again", func() bool { return listener.Heard(h) })
+	Eventually(t, "the listener receives hints again", func() bool { return listener.Received(h) })
 }
 
 func (s Subject) blocked(t *testing.T) {
@@ -269,8 +269,8 @@ func (s Subject) blocked(t *testing.T) {
 	listener := Listen(t, other)
 	first := bus.Hint{Kind: bus.Messages, Name: "first"}
 	b.Publish("me", first)
-	Eventually(t, "the first is received", func() bool { return listener.Heard(first) })
-	p.Darken()
+	Eventually(t, "the first is received", func() bool { return listener.Received(first) })
+	p.StartDropping()
 	begun := time.Now()
 	for i := range 20_000 {
 		b.Publish("me", bus.Hint{Kind: bus.Broadcast, Actor: actors.Address{Type: "cart", ID: fmt.Sprint(i)}, Instance: "i", Revision: 1})
@@ -280,22 +280,22 @@ func (s Subject) blocked(t *testing.T) {
 	}
 	revoked := bus.Hint{Kind: bus.Revoke, Name: "principal", ID: "digest"}
 	b.Publish("me", revoked)
-	p.Lighten()
-	Eventually(t, "the revocation is received once the server answers", func() bool { return listener.Heard(revoked) })
-	Eventually(t, "a Missed is received for the dropped hints", func() bool { return listener.Heard(bus.Hint{Kind: bus.Missed}) })
+	p.StopDropping()
+	Eventually(t, "the revocation is received once the server answers", func() bool { return listener.Received(revoked) })
+	Eventually(t, "a Missed is received for the dropped hints", func() bool { return listener.Received(bus.Hint{Kind: bus.Missed}) })
 }
 
 func (s Subject) late(t *testing.T) {
 	p, b, other := s.openWithProxy(t)
-	p.Darken()
+	p.StartDropping()
 	listener := Start(t, b)
 	time.Sleep(200 * time.Millisecond)
 	if listener.Missed() != 0 {
 		t.Fatal("the listener has connected")
 	}
-	p.Lighten()
+	p.StopDropping()
 	Eventually(t, "the listener connects", func() bool { return listener.Missed() == 1 })
 	h := bus.Hint{Kind: bus.Messages, Name: "cart"}
 	other.Publish("you", h)
-	Eventually(t, "the listener receives hints", func() bool { return listener.Heard(h) })
+	Eventually(t, "the listener receives hints", func() bool { return listener.Received(h) })
 }

@@ -28,7 +28,7 @@ func NewProxy(t testing.TB, server string) *Proxy {
 	return NewProxyWhere(t, server, "")
 }
 
-// NewProxyWhere is NewProxy, but Darken affects only connections that have carried marker within one packet.
+// NewProxyWhere is NewProxy, but StartDropping affects only connections that have carried marker within one packet.
 func NewProxyWhere(t testing.TB, server, marker string) *Proxy {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -50,12 +50,12 @@ func (p *Proxy) Addr() string { return p.listener.Addr().String() }
 // Bytes is how many bytes have arrived, from both sides.
 func (p *Proxy) Bytes() int64 { return p.bytes.Load() }
 
-// Darken makes the proxy drop data without closing connections. A connection that has lost data stays unresponsive in that
-// direction, even after Lighten.
-func (p *Proxy) Darken() { p.dropping.Store(true) }
+// StartDropping makes the proxy drop data without closing connections. A connection that has lost data stays unresponsive in that
+// direction, even after StopDropping.
+func (p *Proxy) StartDropping() { p.dropping.Store(true) }
 
-// Lighten undoes Darken for new connections and those that have lost no data.
-func (p *Proxy) Lighten() { p.dropping.Store(false) }
+// StopDropping undoes StartDropping for new connections and those that have lost no data.
+func (p *Proxy) StopDropping() { p.dropping.Store(false) }
 
 // Kill closes all connections.
 func (p *Proxy) Kill() {

@@ -52,7 +52,7 @@ func Open(url string, cfg Config) (*Bus, error) {
 
 func (b *Bus) connect() (*natsgo.Conn, error) {
 	options := append([]natsgo.Option{natsgo.Name("lockstep")}, b.cfg.Options...)
-	options = append(options, natsgo.Timeout(bus.Patience), natsgo.NoReconnect(), natsgo.RetryOnFailedConnect(false))
+	options = append(options, natsgo.Timeout(bus.Timeout), natsgo.NoReconnect(), natsgo.RetryOnFailedConnect(false))
 	conn, err := natsgo.Connect(b.url, options...)
 	if err != nil {
 		return nil, fmt.Errorf("connect: %w", err)
@@ -82,7 +82,7 @@ func (b *Bus) send(ctx context.Context, packet []byte) (err error) {
 
 // Listen implements bus.Bus.
 func (b *Bus) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
-	return bus.Keep(ctx, b.cfg.Logger, func(ctx context.Context) error { return b.listen(ctx, receive) })
+	return bus.ListenWithReconnect(ctx, b.cfg.Logger, func(ctx context.Context) error { return b.listen(ctx, receive) })
 }
 
 // listen receives hints on one connection.
@@ -96,12 +96,12 @@ func (b *Bus) listen(ctx context.Context, receive func(from string, hints []bus.
 	if err != nil {
 		return fmt.Errorf("subscribe: %w", err)
 	}
-	if err := conn.FlushTimeout(bus.Patience); err != nil {
+	if err := conn.FlushTimeout(bus.Timeout); err != nil {
 		return fmt.Errorf("subscribe: %w", err)
 	}
 	bus.DeliverMissed(receive)
 	for {
-		waiting, cancel := context.WithTimeout(ctx, bus.Proof)
+		waiting, cancel := context.WithTimeout(ctx, bus.PingInterval)
 		m, err := sub.NextMsgWithContext(waiting)
 		cancel()
 		switch {
@@ -114,7 +114,7 @@ func (b *Bus) listen(ctx context.Context, receive func(from string, hints []bus.
 		case !errors.Is(err, context.DeadlineExceeded):
 			return err
 		default:
-			if err := conn.FlushTimeout(bus.Patience); err != nil {
+			if err := conn.FlushTimeout(bus.Timeout); err != nil {
 				return fmt.Errorf("check the listener's connection: %w", err)
 			}
 		}

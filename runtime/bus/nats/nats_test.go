@@ -18,7 +18,7 @@ import (
 var server = cmp.Or(os.Getenv("LOCKSTEP_TEST_NATS"), "nats://127.0.0.1:4222")
 
 func TestMain(m *testing.M) {
-	conn, err := natsgo.Connect(server, natsgo.Timeout(bus.Patience))
+	conn, err := natsgo.Connect(server, natsgo.Timeout(bus.Timeout))
 	switch {
 	case err == nil:
 		conn.Close()

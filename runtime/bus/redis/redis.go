@@ -42,7 +42,7 @@ func Open(url string, cfg Config) (*Bus, error) {
 	if err != nil {
 		return nil, errors.New("open Redis: the URL cannot be read") // its error may repeat a password
 	}
-	options.DialTimeout, options.ReadTimeout, options.WriteTimeout = bus.Patience, bus.Patience, bus.Patience
+	options.DialTimeout, options.ReadTimeout, options.WriteTimeout = bus.Timeout, bus.Timeout, bus.Timeout
 	options.MaxRetries, options.ContextTimeoutEnabled = -1, true // the bus tries again by itself
 	b := New(goredis.NewClient(options), cfg)
 	b.own = true
@@ -66,7 +66,7 @@ func (b *Bus) send(ctx context.Context, packet []byte) error {
 
 // Listen implements bus.Bus.
 func (b *Bus) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
-	return bus.Keep(ctx, b.cfg.Logger, func(ctx context.Context) error { return b.listen(ctx, receive) })
+	return bus.ListenWithReconnect(ctx, b.cfg.Logger, func(ctx context.Context) error { return b.listen(ctx, receive) })
 }
 
 // listen receives hints on one connection.
@@ -80,9 +80,9 @@ func (b *Bus) listen(ctx context.Context, receive func(from string, hints []bus.
 	}
 	asked := time.Now() // when the unanswered request was sent
 	for awaitingReply := true; ; {
-		wait := bus.Proof
+		wait := bus.PingInterval
 		if awaitingReply {
-			wait = max(time.Millisecond, bus.Patience-time.Since(asked))
+			wait = max(time.Millisecond, bus.Timeout-time.Since(asked))
 		}
 		m, err := sub.ReceiveTimeout(ctx, wait)
 		if ctx.Err() != nil {

@@ -179,8 +179,8 @@ func TestD38_ABusThatDiesCostsLatencyOnly(t *testing.T) {
 		ask(asker)
 		p.Kill()
 		ask(asker) // its own hint waits until the bus is back, and the sweep finds the end
-		p.Darken()
-		time.AfterFunc(time.Second, p.Lighten)
+		p.StartDropping()
+		time.AfterFunc(time.Second, p.StopDropping)
 		ask(asker)
 		ask(asker)
 	})

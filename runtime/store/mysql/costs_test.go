@@ -60,7 +60,7 @@ take broadcasts                       6       1      6             6       1    
 snapshots                             1       0      1             1       0      1
 stamps                                1       0      1             1       0      1
 message                               1       0      1             1       0      1
-alarms                                1       0      1             1       0      1
+reminders                             1       0      1             1       0      1
 changes                               0       0      0             0       0      0
 due                                   1       0      1             1       0      1
 now                                   1       0      1             1       0      1

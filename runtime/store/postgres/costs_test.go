@@ -61,7 +61,7 @@ take broadcasts                       2       1      1             2       1    
 snapshots                             2       0      1             2       0      1
 stamps                                2       0      1             2       0      1
 message                               2       0      1             2       0      1
-alarms                                2       0      1             2       0      1
+reminders                             2       0      1             2       0      1
 changes                               0       0      0             0       0      0
 due                                   2       0      1             2       0      1
 now                                   2       0      1             2       0      1

@@ -13,7 +13,7 @@ var (
 	destroyLock      = declare("DestroyLock")
 	destroy          = declare("Destroy")
 	tombstone        = declare("Tombstone")
-	sweepGraves      = declare("SweepGraves")
+	sweepTombstones  = declare("SweepTombstones")
 	sweepHistory     = declare("Sweep")
 	sweepDone        = declare("SweepDone")
 	deadLettersRead  = declare("DeadLetters")
@@ -99,7 +99,7 @@ func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
 		err = s.transact(ctx, "sweep", lockTimeout, func(w *work) error {
 			swept = 0
 			var destroyed []string
-			w.query(sweepGraves, func(rows pgx.Rows) error {
+			w.query(sweepTombstones, func(rows pgx.Rows) error {
 				var id string
 				err := rows.Scan(&id)
 				destroyed = append(destroyed, id)

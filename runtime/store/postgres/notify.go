@@ -46,7 +46,7 @@ func (s *Store) Listen(ctx context.Context, receive func(from string, hints []bu
 		<-ctx.Done()
 		return nil
 	}
-	return bus.Keep(ctx, s.cfg.Logger, func(ctx context.Context) error {
+	return bus.ListenWithReconnect(ctx, s.cfg.Logger, func(ctx context.Context) error {
 		err := s.listen(ctx, receive)
 		if errors.Is(err, errProxied) {
 			s.cfg.Logger.Info("notifications do not work through the proxy, relying on polling")
@@ -62,7 +62,7 @@ var errProxied = errors.New("there is a proxy")
 func (s *Store) listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	cfg := s.pool.Config().ConnConfig.Copy()
 	cfg.Tracer = nil
-	connecting, cancel := context.WithTimeout(ctx, bus.Patience)
+	connecting, cancel := context.WithTimeout(ctx, bus.Timeout)
 	defer cancel()
 	if prepare := s.pool.Config().BeforeConnect; prepare != nil { // which may fetch a password
 		if err := prepare(connecting, cfg); err != nil {
@@ -90,7 +90,7 @@ func (s *Store) listen(ctx context.Context, receive func(from string, hints []bu
 	}
 	bus.DeliverMissed(receive) // hints may have been published while disconnected
 	for {
-		waiting, cancel := context.WithTimeout(ctx, bus.Proof)
+		waiting, cancel := context.WithTimeout(ctx, bus.PingInterval)
 		n, err := conn.WaitForNotification(waiting)
 		cancel()
 		switch {
@@ -110,7 +110,7 @@ func (s *Store) listen(ctx context.Context, receive func(from string, hints []bu
 
 // ping checks that the server answers on the listener's connection.
 func (s *Store) ping(ctx context.Context, conn *pgx.Conn) error {
-	limited, cancel := context.WithTimeout(ctx, bus.Patience)
+	limited, cancel := context.WithTimeout(ctx, bus.Timeout)
 	defer cancel()
 	return conn.Ping(limited)
 }

@@ -36,7 +36,7 @@ take broadcasts                       5       1                  204       1
 snapshots                             1       0                    1       0
 stamps                                1       0                    1       0
 message                               1       0                    1       0
-alarms                                1       0                    1       0
+reminders                             1       0                    1       0
 changes                               1       0                    1       0
 due                                   1       0                    1       0
 now                                   0       0                    0       0

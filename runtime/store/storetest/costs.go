@@ -275,7 +275,7 @@ func (c *costing) reads() {
 		{"snapshots", func() error { _, err := c.Snapshots(ctx, keys); return err }},
 		{"stamps", func() error { _, err := c.Stamps(ctx, keys); return err }},
 		{"message", func() error { c.stored(snap.Message); return nil }},
-		{"alarms", func() error { _, err := c.RemindersOf(ctx, snap.Instance); return err }},
+		{"reminders", func() error { _, err := c.RemindersOf(ctx, snap.Instance); return err }},
 		{"changes", func() error { _, err := c.Changes(ctx); return err }},
 		{"due", func() error { c.due(); return nil }},
 		{"now", func() error { c.now(); return nil }},

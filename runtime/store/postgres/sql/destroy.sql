@@ -10,7 +10,7 @@ DELETE FROM lockstep.lockstep_instances WHERE id = @id::text
 -- Records that a destroyed actor's history is to be deleted (G28).
 INSERT INTO lockstep.lockstep_tombstones (instance_id) VALUES (@instance_id::text) ON CONFLICT DO NOTHING
 
--- name: SweepGraves
+-- name: SweepTombstones
 -- Locks destroyed actors that still have history and skips those that another process has locked (G28).
 SELECT instance_id FROM lockstep.lockstep_tombstones ORDER BY instance_id LIMIT @limit::bigint FOR UPDATE SKIP LOCKED
 
