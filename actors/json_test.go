@@ -4,7 +4,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"math"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -329,6 +331,88 @@ func TestDecodingErrorsHaveNoValues(t *testing.T) {
 		err := actors.DecodeDocument("state", []byte(doc), &into)
 		if err == nil || strings.Contains(err.Error(), "31337") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q without the value", doc, err, want)
+		}
+	}
+}
+
+// keptJSON and keptText keep the argument of their unmarshaler without copying it.
+type (
+	keptJSON struct{ text []byte }
+	keptText struct{ text *[]byte }
+)
+
+func (k *keptJSON) UnmarshalJSON(text []byte) error { k.text = text; return nil }
+func (k *keptText) UnmarshalText(text []byte) error { k.text = &text; return nil }
+
+func TestLaterDocumentsDoNotOverwriteWhatAnUnmarshalerKept(t *testing.T) {
+	type tree struct {
+		Children []tree
+		Values   map[string][1]*keptJSON
+	}
+	var (
+		top    keptJSON
+		nested tree
+		keys   map[keptText]int
+	)
+	for _, c := range []struct {
+		doc  string
+		into any
+		kept func() []byte
+	}{
+		{`["mine"]`, &top, func() []byte { return top.text }},
+		{`{"Values":{"a":["mine"]}}`, &nested, func() []byte { return nested.Values["a"][0].text }},
+		{`{"mine":1}`, &keys, func() []byte { return *slices.Collect(maps.Keys(keys))[0].text }},
+	} {
+		if err := actors.DecodeDocument("state", []byte(c.doc), c.into); err != nil {
+			t.Fatal(err)
+		}
+		if err := actors.DecodeDocument("state", []byte(`["the document of another actor"]`), new(any)); err != nil {
+			t.Fatal(err)
+		}
+		if got := string(c.kept()); !strings.Contains(got, "mine") {
+			t.Errorf("%T kept %q of %s", c.into, got, c.doc)
+		}
+	}
+}
+
+// textBytes is encoded as a string with its bytes.
+type textBytes struct{ text string }
+
+func (b *textBytes) MarshalText() ([]byte, error) { return []byte(b.text), nil }
+
+// delegatingJSON passes its value to encoding/json.
+type delegatingJSON struct{ Value any }
+
+func (d delegatingJSON) MarshalJSON() ([]byte, error) { return json.Marshal(d.Value) }
+
+// hexJSON holds any bytes and encodes them as valid text.
+type hexJSON string
+
+func (h hexJSON) MarshalJSON() ([]byte, error) { return fmt.Appendf(nil, `"%x"`, string(h)), nil }
+
+func TestEncodeDocumentDistinguishesEscapedReplacementFromInvalidUTF8(t *testing.T) {
+	raw := json.RawMessage(`"\ufffd"`)
+	for _, c := range []struct {
+		name  string
+		value any
+		valid bool
+	}{
+		{"nil", []any{nil, (*textBytes)(nil), map[*textBytes]int{nil: 1}}, true},
+		{"escape from MarshalJSON", delegatingJSON{raw}, true},
+		{"bytes", []any{[]byte("\xff"), hexJSON("\xff")}, true},
+		{"omitted field", struct{ text string }{"\xff"}, true},
+		{"string", &outer{Any: map[int]string{1: "\xff"}}, false},
+		{"key", map[hexJSON]int{"\xff": 1}, false},
+		{"MarshalText", []textBytes{{"\xff"}}, false},
+		{"MarshalText of a key", map[*textBytes]int{{"\xff"}: 1}, false},
+		{"string through MarshalJSON", delegatingJSON{"\xff"}, false},
+	} {
+		doc, err := actors.EncodeDocument("state", []any{raw, c.value}, 1<<20)
+		if c.valid && !strings.HasPrefix(string(doc), `["\ufffd",`) {
+			t.Errorf("%s: got %s, %v, want the escape unchanged", c.name, doc, err)
+		}
+		if !c.valid && (err == nil || !strings.Contains(err.Error(), "UTF-8")) {
+			t.Errorf("%s: got %s, %v, want an error about UTF-8", c.name, doc, err)
 		}
 	}
 }
