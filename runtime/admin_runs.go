@@ -270,6 +270,7 @@ func (a Admin) terminateRun(ctx context.Context, actor actors.Address) (found bo
 	if err != nil || outcome != store.Done {
 		return false, err
 	}
+	a.rt.activations.RunTerminated(actor)
 	a.rt.notify.RunEnded(actor, &store.RunChange{ID: run, Status: actors.RunTerminated})
 	a.rt.notify.WorkForAll(tasks.Messages, actor.Type, 0)
 	a.rt.notify.Work(tasks.Sends, "", 0)

@@ -11,12 +11,18 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
+// defineSleeper returns a type with a workflow that sleeps for an hour.
+func defineSleeper() (*actors.Type[seats], *actors.WorkflowType[seats, int, int]) {
+	typ := actors.Define("sleeper", func() seats { return seats{} })
+	nap := actors.Workflow[int, int](typ, "nap")
+	nap.Handle(func(_ *seats, run *actors.Run[seats], n int) (int, error) { return n, run.Sleep("nap", time.Hour) })
+	return typ, nap
+}
+
 func TestResultReportsThatAnotherProcessEndedARunJustAfterItsStart(t *testing.T) {
 	for _, timeout := range []time.Duration{time.Millisecond, time.Minute} {
 		t.Run(fmt.Sprint("within ", timeout), bubble(func(t *testing.T) {
-			typ := actors.Define("sleeper", func() seats { return seats{} })
-			nap := actors.Workflow[int, int](typ, "nap")
-			nap.Handle(func(_ *seats, run *actors.Run[seats], n int) (int, error) { return n, run.Sleep("nap", time.Hour) })
+			typ, nap := defineSleeper()
 			db := openStore(t)
 			p := start(t, db, config(typ))
 			if _, err := nap.Ask(t.Context(), p.Runtime, typ.Ref("a"), 1); err != nil {
@@ -32,6 +38,23 @@ func TestResultReportsThatAnotherProcessEndedARunJustAfterItsStart(t *testing.T)
 			}
 		}))
 	}
+}
+
+func TestResultReportsAtOnceThatThisProcessTerminatedARun(t *testing.T) {
+	bubble(func(t *testing.T) {
+		typ, nap := defineSleeper()
+		p := start(t, openStore(t), config(typ))
+		if _, err := nap.Ask(t.Context(), p.Runtime, typ.Ref("a"), 1); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := p.Admin().TerminateRun(t.Context(), actors.Address{Type: "sleeper", ID: "a"}, ""); err != nil {
+			t.Fatal(err)
+		}
+		began := time.Now()
+		if _, err := nap.Result(t.Context(), p.Runtime, typ.Ref("a")); !errors.Is(err, actors.ErrTerminated) || time.Since(began) > 0 {
+			t.Errorf("got %v after %v, want ErrTerminated at once", err, time.Since(began))
+		}
+	})(t)
 }
 
 func TestW16_ManyCallsOfOneTurnAreSpreadOverTime(t *testing.T) {

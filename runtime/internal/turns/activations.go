@@ -120,6 +120,15 @@ func (l *Activations) StartedRun(a actors.Address) (StartedRun, bool) {
 	return StartedRun{}, false
 }
 
+// RunTerminated makes StartedRun report no run for the actor.
+func (l *Activations) RunTerminated(a actors.Address) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if act := l.byActor[a]; act != nil {
+		act.started = StartedRun{}
+	}
+}
+
 func (l *Activations) setStartedRun(act *activation, run StartedRun) {
 	l.mu.Lock()
 	act.started = run

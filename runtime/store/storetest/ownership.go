@@ -77,6 +77,19 @@ var ownershipTests = []test{
 		w.done(c.NextTurn)
 		want(w, "what was not due", len(w.scan("p", 10)), 0)
 	}},
+	{"G5/a_clock_that_is_set_back_stalls_no_message_between_actors", func(w *world) {
+		c := finishing(&w.ask("p", "a").Turn)
+		for _, target := range []string{"due", "delayed", "scheduled"} {
+			c.Sends = append(c.Sends, store.Send{ID: newID(), To: key(target), Message: store.Message{Operation: "hold", MaxAttempts: 1}})
+		}
+		c.Sends[1].Delay, c.Sends[2].When = 10*time.Minute, actors.In(10*time.Minute)
+		want(w, "send", w.commit(c).Outcome, store.Done)
+		before := w.now()
+		w.advance(-time.Hour)
+		w.must(w.ClockSetBack(w.ctx(), before))
+		want(w, "delivered", len(w.deliver(100, 100)), 3)
+		want(w, "claimed without the scheduled one", len(w.scan("p", 10)), 2)
+	}},
 	{"G31/claims_of_a_process_are_listed", func(w *world) {
 		a := w.ask("p", "a")
 		ended := w.ask("p", "b")
