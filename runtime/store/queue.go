@@ -19,6 +19,8 @@ type QueueClaim struct {
 	// After is the partition after which the claim begins, or "". ClaimQueue sets it for the next claim, so that partitions take turns. It is "" again
 	// after the last one.
 	After string
+	// Successors belongs to the driver. It may keep there which partition followed each one in earlier claims.
+	Successors map[string]string
 
 	Busy      bool // another process is claiming from the queue, so nothing was done
 	Full      bool // the limit of the whole queue allows no more effects now

@@ -14,7 +14,7 @@ var (
 	queueLock         = declare("QueueLock")
 	queueExists       = declare("QueueExists")
 	queueCreate       = declare("QueueCreate")
-	queuePartition    = declare("QueuePartition")
+	queuePartitions   = declare("QueuePartitions")
 	queueDue          = declare("QueueDue")
 	queueInProgress   = declare("QueueInProgress")
 	queueLimits       = declare("QueueLimits")
@@ -111,24 +111,53 @@ func (w *work) readQueue(c *queue.Claim) error {
 	})
 }
 
+// maxSuccessors limits the partitions of a queue that are remembered between claims.
+const maxSuccessors = 10_000
+
 // readPartitions finds the partitions of a claim. It returns those of their first two effects that are due, which is all that a claim over many
 // partitions needs.
 func (w *work) readPartitions(c *queue.Claim) (firstDue map[string][]queue.Waiting, err error) {
+	if c.Successors == nil || len(c.Successors) > maxSuccessors {
+		c.Successors = map[string]string{}
+	}
 	firstDue = map[string][]queue.Waiting{}
+	after := map[string][]queue.Waiting{}
 	for partition := c.After; len(c.Partitions) < c.MaxPartitions(); {
-		var first []queue.Waiting
-		err := w.all(queuePartition, func(r row) error {
-			first = append(first, readWaiting(r))
-			return nil
-		}, c.Queue, partition)
-		if err != nil || len(first) == 0 {
-			return firstDue, err
+		if err := w.readAfter(c, partition, after); err != nil {
+			return nil, err
 		}
-		partition = first[0].Partition
-		c.Partitions = append(c.Partitions, partition)
-		firstDue[partition] = slices.DeleteFunc(first, func(e queue.Waiting) bool { return e.Partition != partition || e.Due > c.Now })
+		first := after[partition]
+		if len(first) == 0 {
+			delete(c.Successors, partition)
+			break
+		}
+		next := min(first[0].Partition, first[len(first)-1].Partition) // the rows of a union have no order
+		firstDue[next] = slices.DeleteFunc(first, func(e queue.Waiting) bool { return e.Partition != next || e.Due > c.Now })
+		c.Partitions = append(c.Partitions, next)
+		c.Successors[partition] = next
+		partition = next
 	}
 	return firstDue, nil
+}
+
+// readAfter adds the first two effects after a partition to after, unless they are there. The same statement reads those after the partitions
+// that followed it in earlier claims. So a claim needs one round trip for all partitions, and another one for each that is new.
+func (w *work) readAfter(c *queue.Claim, partition string, after map[string][]queue.Waiting) error {
+	var partitions []string
+	var args []any
+	for known := true; known && len(c.Partitions)+len(partitions) < c.MaxPartitions(); partition, known = c.Successors[partition] {
+		if _, read := after[partition]; read {
+			break
+		}
+		after[partition] = nil
+		args = append(args, len(partitions), c.Queue, partition)
+		partitions = append(partitions, partition)
+	}
+	return w.each(queuePartitions, 3, args, func(r row) error {
+		p := partitions[r.int(5)]
+		after[p] = append(after[p], readWaiting(r))
+		return nil
+	})
 }
 
 func readWaiting(r row) queue.Waiting {

@@ -151,6 +151,20 @@ var queueTests = []test{
 		want(w, "after", q.After, "/a")
 		want(w, "second claim", w.claimQueue(q), "b b")
 	}},
+	{"F28/partitions_that_come_and_go_take_turns_too", func(w *world) {
+		w.stageMany("a", 3)
+		gone := w.stageMany("c", 1)[0]
+		w.stageMany("e", 3)
+		q := api(noLimit, noLimit)
+		q.Slots = 3
+		want(w, "first claim", w.claimQueue(q), "a c e")
+		w.flush(&store.Flush{Effects: []*store.EffectOutcome{{ID: gone.ID, Instance: q.Claimed[0].Instance, Owner: "p", Attempt: 1, Success: true}}})
+		for _, partition := range []string{"b", "d", "f"} {
+			w.stageMany(partition, 1)
+		}
+		q.Slots, q.After = 5, ""
+		want(w, "second claim", w.claimQueue(q), "a b d e f")
+	}},
 	{"F28/a_stopped_partition_among_many_delays_no_other", func(w *world) {
 		for i := range 70 {
 			w.stageMany(fmt.Sprintf("p%02d", i), 1)
