@@ -358,13 +358,15 @@ func (r *run) beginStep(s *step) {
 	s.begin()
 }
 
+// stepID returns a UUID that begins with the time in the run's id and goes on with a hash. The time keeps the steps of a run close together
+// in the database's indexes, so that a commit writes fewer pages.
 func stepID(run string, p *part, path string) string {
+	id, _ := uuid.Parse(run) // any other text has no time, and the hash suffices
 	if p != nil {
 		run += fmt.Sprint("\n", p.Number)
 	}
 	sum := sha256.Sum256([]byte(run + "\n" + path))
-	var id uuid.UUID
-	copy(id[:], sum[:])
+	copy(id[6:], sum[:])
 	id[6], id[8] = id[6]&0x0f|0x80, id[8]&0x3f|0x80 // version 8: made by a rule of our own
 	return id.String()
 }

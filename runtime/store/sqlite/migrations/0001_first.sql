@@ -219,7 +219,8 @@ CREATE TABLE lockstep_effects (
 	state         TEXT    NOT NULL DEFAULT 'pending' CHECK (state IN ('pending', 'failed'))
 ) STRICT, WITHOUT ROWID;
 
-CREATE INDEX lockstep_effects_due ON lockstep_effects (due_at) WHERE state = 'pending';
+-- Claimed effects are found by their owner, so one that its turn claims is never in this index.
+CREATE INDEX lockstep_effects_due ON lockstep_effects (due_at) WHERE state = 'pending' AND owner IS NULL;
 
 CREATE INDEX lockstep_effects_queue ON lockstep_effects (queue, partition_key, priority, due_at) WHERE state = 'pending';
 
@@ -241,8 +242,8 @@ CREATE TABLE lockstep_queue_limits (
 -- Messages from actor to actor, not yet in their mailbox; position is the order of staging. due_at is when to try it. It
 -- is never (the largest integer) while an earlier message of the same sender to the same target could not be delivered.
 CREATE TABLE lockstep_sends (
-	position        INTEGER NOT NULL PRIMARY KEY AUTOINCREMENT,
-	id              TEXT    NOT NULL UNIQUE,
+	position        INTEGER NOT NULL PRIMARY KEY,
+	id              TEXT    NOT NULL,
 	instance_id     TEXT    NOT NULL, -- of the sender
 	message_id      TEXT    NOT NULL, -- that sent it
 	target_type     TEXT    NOT NULL,

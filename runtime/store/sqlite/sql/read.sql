@@ -7,8 +7,9 @@ SELECT
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_ready WHERE priority IN (-1, 0, 1) AND due_at = 9223372036854775807 LIMIT @limit)),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_instances WHERE owner IS NOT NULL LIMIT @limit)),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_queued WHERE instance_id > '' LIMIT @limit)),
-	(SELECT count(*) FROM (SELECT 1 FROM lockstep_effects WHERE state = 'pending' AND due_at <= @now LIMIT @limit)),
-	(SELECT count(*) FROM (SELECT 1 FROM lockstep_effects WHERE state = 'pending' ORDER BY due_at LIMIT @limit)),
+	(SELECT count(*) FROM (SELECT 1 FROM lockstep_effects WHERE state = 'pending' AND owner IS NULL AND due_at <= @now
+		UNION ALL SELECT 1 FROM lockstep_effects WHERE owner > '' AND due_at <= @now LIMIT @limit)),
+	(SELECT count(*) FROM (SELECT 1 FROM lockstep_effects WHERE state = 'pending' AND queue > '' LIMIT @limit)),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_effects WHERE state = 'failed' ORDER BY finished_at LIMIT @limit)),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_reminders WHERE due_at <= @now LIMIT @limit)),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_sends WHERE due_at <= @now LIMIT @limit)),
@@ -16,7 +17,8 @@ SELECT
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_runs WHERE status = 'running' LIMIT @limit)),
 	(SELECT min((SELECT r.due_at FROM lockstep_ready r WHERE r.priority = p.value AND r.due_at <= @now ORDER BY r.due_at LIMIT 1))
 		FROM json_each('[-1, 0, 1]') p),
-	(SELECT min(due_at) FROM lockstep_effects WHERE state = 'pending' AND due_at <= @now),
+	(SELECT min(due_at) FROM (SELECT min(due_at) AS due_at FROM lockstep_effects WHERE state = 'pending' AND owner IS NULL AND due_at <= @now
+		UNION ALL SELECT min(due_at) FROM lockstep_effects WHERE owner > '' AND due_at <= @now)),
 	(SELECT min(due_at) FROM lockstep_reminders WHERE due_at <= @now),
 	(SELECT available_at FROM (SELECT available_at FROM lockstep_sends WHERE position > 0 ORDER BY position LIMIT 1) WHERE available_at <= @now)
 
