@@ -4,11 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"testing"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // defineSleeper returns a type with a workflow that sleeps for an hour.
@@ -57,26 +57,49 @@ func TestResultReportsAtOnceThatThisProcessTerminatedARun(t *testing.T) {
 	})(t)
 }
 
+// slowFlushes is a store whose flushes take time.
+type slowFlushes struct {
+	store.Store
+	each time.Duration
+}
+
+func (s slowFlushes) Flush(ctx context.Context, f *store.Flush) error {
+	time.Sleep(s.each)
+	return s.Store.Flush(ctx, f)
+}
+
 func TestW16_ManyCallsOfOneTurnAreSpreadOverTime(t *testing.T) {
-	bubble(func(t *testing.T) {
-		typ := actors.Define("family", func() seats { return seats{} })
-		clock, parent := actors.Message[int, time.Time](typ, "clock"), actors.Workflow[int, []time.Time](typ, "parent")
-		clock.Handle(func(_ *seats, turn *actors.Turn[seats], _ int) (time.Time, error) { return turn.Now(), nil })
-		parent.Handle(func(_ *seats, run *actors.Run[seats], n int) ([]time.Time, error) {
-			return actors.Parallel(run, n, slices.Repeat([]string{"child"}, n), func(run *actors.Run[seats], id string) (time.Time, error) {
-				return clock.Call(run, typ.Ref(id), 0)
+	// The 100 calls after the first 16 get the time of four flushes each, but at most 20 ms.
+	for flush, want := range map[time.Duration]time.Duration{time.Millisecond: 400 * time.Millisecond, 50 * time.Millisecond: 2 * time.Second} {
+		t.Run(fmt.Sprint("flushes of ", flush), bubble(func(t *testing.T) {
+			typ := actors.Define("family", func() seats { return seats{} })
+			clock, parent := actors.Message[int, time.Time](typ, "clock"), actors.Workflow[[]string, []time.Time](typ, "parent")
+			clock.Handle(func(_ *seats, turn *actors.Turn[seats], _ int) (time.Time, error) { return turn.Now(), nil })
+			parent.Handle(func(_ *seats, run *actors.Run[seats], children []string) ([]time.Time, error) {
+				return actors.Parallel(run, len(children), children, func(run *actors.Run[seats], id string) (time.Time, error) {
+					return clock.Call(run, typ.Ref(id), 0)
+				})
 			})
-		})
-		p := start(t, openStore(t), config(typ))
-		if _, err := parent.Ask(t.Context(), p.Runtime, typ.Ref("parent"), 66); err != nil {
-			t.Fatal(err)
-		}
-		began, err := parent.Result(t.Context(), p.Runtime, typ.Ref("parent"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if few, all := began[15].Sub(began[0]), began[65].Sub(began[0]); few != 0 || all != 50*time.Millisecond {
-			t.Errorf("16 calls began within %v and all within %v, want 0s and 50ms", few, all)
-		}
-	})(t)
+			p := start(t, slowFlushes{openStore(t), flush}, config(typ))
+			children := make([]string, 116)
+			for i := range children { // these flushes show the runtime how fast the database is
+				children[i] = fmt.Sprint(i)
+				if _, err := clock.Ask(t.Context(), p.Runtime, typ.Ref(children[i]), 0); err != nil {
+					t.Fatal(err)
+				}
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+			defer cancel()
+			if _, err := parent.Ask(ctx, p.Runtime, typ.Ref("parent"), children); err != nil {
+				t.Fatal(err)
+			}
+			began, err := parent.Result(ctx, p.Runtime, typ.Ref("parent"))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if few, all := began[15].Sub(began[0]), began[115].Sub(began[0]); few != 0 || (all-want).Abs() > 4*flush {
+				t.Errorf("16 calls began within %v and all within %v, want 0s and about %v", few, all, want)
+			}
+		}))
+	}
 }

@@ -93,7 +93,8 @@ func Run(b *testing.B, d Database) {
 	b.Run("effects", func(b *testing.B) { effects(b, d, 16) })
 	b.Run("workflow/runs=1", func(b *testing.B) { workflow(b, d, 1) })
 	b.Run("workflow/runs=64", func(b *testing.B) { workflow(b, d, 64) })
-	b.Run("workflow/children=1000", func(b *testing.B) { besideChildren(b, d, 1000) })
+	b.Run("workflow/children=1000", func(b *testing.B) { besideChildren(b, d, 1000, false) })
+	b.Run("workflow/ending=1000", func(b *testing.B) { besideChildren(b, d, 1000, true) })
 	b.Run("workflow/replay=1000", func(b *testing.B) { replay(b, d, 1000) })
 	b.Run("workflow/backlog", func(b *testing.B) { stepBacklog(b, d) })
 	for _, n := range []int{500, 50_000} {
@@ -110,13 +111,13 @@ func open(b *testing.B, d Database) (*runtime.Runtime, store.Store) {
 	b.Helper()
 	s := d.Open(b)
 	rt, err := runtime.Open(b.Context(), s, runtime.Config{
-		Types: []actors.AnyType{tallies, journeys}, Policy: actors.InsecureAllowAll(), EffectWorkers: 64,
+		Types: []actors.AnyType{tallies, journeys}, Policy: actors.InsecureAllowAll(), EffectWorkers: 1000,
 		Effects: []actors.Executor{step.By(func(_ context.Context, c actors.EffectCall[int]) (int, error) {
 			if c.In == 0 {
 				chains <- struct{}{}
 			}
 			return 0, nil
-		}), leg.By(func(context.Context, actors.EffectCall[int]) (int, error) { return 0, nil })},
+		}), leg.By(func(context.Context, actors.EffectCall[int]) (int, error) { return 0, nil }), gate.By(passGate)},
 	})
 	if err != nil {
 		b.Fatal(err)

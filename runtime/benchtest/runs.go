@@ -17,29 +17,45 @@ type journey struct {
 	Legs int `json:"legs"`
 }
 
+// tourPlan is the input of a workflow that calls others.
+type tourPlan struct {
+	Children int  `json:"children"`
+	Gated    bool `json:"gated"` // their step waits for openGates
+}
+
 var (
 	journeys = actors.Define("journey", func() journey { return journey{} })
 	travel   = actors.Workflow[int, actors.None](journeys, "travel") // its input is the number of steps
 	leg      = actors.Effect[int, int](journeys, "leg")
-	tour     = actors.Workflow[int, actors.None](journeys, "tour")   // its input is the number of journeys with one step that it calls at once
-	settle   = actors.Workflow[int, actors.None](journeys, "settle") // like travel, but then it waits forever
+	tour     = actors.Workflow[tourPlan, actors.None](journeys, "tour") // calls many visits at once
+	visit    = actors.Workflow[bool, actors.None](journeys, "visit")    // has one step
+	gate     = actors.Effect[bool, actors.None](journeys, "gate")       // waits for openGates if its input is true
+	scatter  = actors.Workflow[int, []int](journeys, "scatter")         // its input is the number of steps that it begins at once
+	settle   = actors.Workflow[int, actors.None](journeys, "settle")    // like travel, but then it waits forever
 	legs     = actors.Message[actors.None, int](journeys, "legs")
 )
 
 func init() {
 	travel.Handle((*journey).travel)
 	travel.AllowRerunAfter(actors.RunCompleted)
-	tour.Handle(func(_ *journey, run *actors.Run[journey], n int) (actors.None, error) {
+	tour.Handle(func(_ *journey, run *actors.Run[journey], plan tourPlan) (actors.None, error) {
 		var children []actors.Ref[journey]
-		for i := range n {
+		for i := range plan.Children {
 			children = append(children, journeys.Ref(fmt.Sprint("child ", i)))
 		}
-		_, err := actors.Parallel(run, n, children, func(run *actors.Run[journey], child actors.Ref[journey]) (actors.None, error) {
-			return travel.Call(run, child, 1)
+		_, err := actors.Parallel(run, len(children), children, func(run *actors.Run[journey], child actors.Ref[journey]) (actors.None, error) {
+			return visit.Call(run, child, plan.Gated)
 		})
 		return actors.None{}, err
 	})
 	tour.AllowRerunAfter(actors.RunCompleted)
+	visit.Handle(func(_ *journey, run *actors.Run[journey], gated bool) (actors.None, error) {
+		return gate.Call(run, gated)
+	})
+	visit.AllowRerunAfter(actors.RunCompleted)
+	scatter.Handle(func(_ *journey, run *actors.Run[journey], n int) ([]int, error) {
+		return actors.Parallel(run, n, make([]int, n), func(run *actors.Run[journey], in int) (int, error) { return leg.Call(run, in) })
+	})
 	settle.Handle(func(j *journey, run *actors.Run[journey], steps int) (actors.None, error) {
 		if _, err := j.travel(run, steps); err != nil {
 			return actors.None{}, err
@@ -79,8 +95,9 @@ func workflow(b *testing.B, d Database, n int) {
 	})
 }
 
-// besideChildren measures Ask of 16 callers while a workflow calls n others at once, and then as many calls without them.
-func besideChildren(b *testing.B, d Database, n int) {
+// besideChildren measures Ask of 16 callers until a workflow has the results of n others, and then as many calls without them. The time
+// begins with the start of the workflow. With gated, it begins when all children wait, which then end within a second.
+func besideChildren(b *testing.B, d Database, n int, gated bool) {
 	const askers, each = 16, 20
 	run, _ := running(b, d)
 	warm(b, run, askers)
@@ -89,15 +106,22 @@ func besideChildren(b *testing.B, d Database, n int) {
 	var p50, p99 []float64 // of each round, in relation to the calls without children
 	for b.Loop() {
 		var beside, alone lap
-		ended := make(chan struct{})
+		ended, parent := make(chan struct{}), journeys.Ref("tour")
+		started, err := tour.Tell(b.Context(), run, parent, tourPlan{n, gated})
+		if err != nil {
+			b.Fatal(err)
+		}
+		if gated {
+			openGates(n, time.Second)
+		}
 		begun := time.Now()
 		go func() {
 			defer close(ended)
-			long, cancel := context.WithTimeout(b.Context(), time.Minute)
+			long, cancel := context.WithTimeout(b.Context(), 3*time.Minute)
 			defer cancel()
-			_, err := tour.Ask(long, run, journeys.Ref("tour"), n)
+			_, err := tour.Wait(long, run, started)
 			if err == nil {
-				_, err = tour.Result(long, run, journeys.Ref("tour"))
+				_, err = tour.Result(long, run, parent)
 			}
 			if err != nil {
 				b.Error(err)
@@ -124,6 +148,29 @@ func besideChildren(b *testing.B, d Database, n int) {
 	b.ReportMetric(float64(n*len(p99))/took.Seconds(), "children/s")
 	b.ReportMetric(p50[len(p50)/2], "of-p50-alone")
 	b.ReportMetric(p99[len(p99)/2], "of-p99-alone")
+}
+
+// closedGates receives a channel from each step that waits. The step ends when that channel is closed.
+var closedGates = make(chan chan struct{})
+
+func passGate(_ context.Context, c actors.EffectCall[bool]) (actors.None, error) {
+	if c.In {
+		opened := make(chan struct{})
+		closedGates <- opened
+		<-opened
+	}
+	return actors.None{}, nil
+}
+
+// openGates returns when n steps wait. They end one after the other within d.
+func openGates(n int, d time.Duration) {
+	gates := make([]chan struct{}, n)
+	for i := range gates {
+		gates[i] = <-closedGates
+	}
+	for i, g := range gates {
+		time.AfterFunc(time.Duration(i)*d/time.Duration(n), func() { close(g) })
+	}
 }
 
 // replay reads and replays a run with a history of so many turns. The replays alternate with calls of Ask.
@@ -169,29 +216,21 @@ func stepBacklog(b *testing.B, d Database) {
 	b.ReportMetric(rate/(float64(b.N*backlogTurns)/turns.Seconds()), "of-backlog")
 }
 
-// drainSteps stores the start of a run for each actor of a backlog, starts the workers, and returns the time until all runs have ended.
+// drainSteps starts runs whose steps form a backlog, starts the workers, and returns the time until all runs have ended.
 func drainSteps(b *testing.B, d Database) time.Duration {
 	ctx, cancel := context.WithTimeout(b.Context(), 3*time.Minute)
 	defer cancel()
 	rt, _ := open(b, d)
-	var starts []actors.Delivery[journey, int]
-	for a := range backlogActors {
-		starts = append(starts, actors.Delivery[journey, int]{To: journeys.Ref(fmt.Sprint(a)), In: backlogSize / backlogActors})
-	}
-	stored, err := travel.TellMany(ctx, rt, starts)
-	if err != nil {
-		b.Fatal(err)
-	}
+	new(lap).run(b, 64, backlogActors, func(_, i int) error {
+		_, err := scatter.Ask(ctx, rt, journeys.Ref(fmt.Sprint(i)), backlogSize/backlogActors)
+		return err
+	})
 	begun := time.Now()
 	stop := start(b, rt)
 	defer stop()
-	for a, s := range slices.Backward(stored) { // the last run first, so that few others are read before their end
-		if _, err := travel.Wait(ctx, rt, s.Message); err != nil {
-			b.Fatal(err)
-		}
-		if _, err := travel.Result(ctx, rt, starts[a].To); err != nil {
-			b.Fatal(err)
-		}
-	}
+	new(lap).run(b, 16, backlogActors, func(_, i int) error {
+		_, err := scatter.Result(ctx, rt, journeys.Ref(fmt.Sprint(i)))
+		return err
+	})
 	return time.Since(begun)
 }

@@ -283,7 +283,6 @@ func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution,
 	if err := a.addStaged(t, c, change, x); err != nil {
 		return nil, nil, err
 	}
-	spreadCalls(c.Sends)
 	if err := a.addAnswers(t, c, x.RunTurn); err != nil {
 		return nil, nil, err
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
@@ -68,23 +67,4 @@ func (a *Actor) addAnswer(t *store.Turn, c *store.Commit, caller, result json.Ra
 	answer.ID = ids.New()
 	c.Sends = append(c.Sends, answer)
 	return nil
-}
-
-const (
-	// callsAtOnce is how many calls of one turn to other actors are delivered without a delay.
-	callsAtOnce = 16
-	// callInterval is the time between those after them.
-	callInterval = time.Millisecond
-)
-
-// spreadCalls delays the calls of a run that makes many at once. Together they would fill the flushes for which all other actors wait (W16).
-// The run loses little, because it needs a commit for each answer.
-func spreadCalls(sends []store.Send) {
-	calls := 0
-	for i := range sends {
-		if s := &sends[i]; s.Message.Caller != nil {
-			calls++
-			s.Delay = time.Duration(max(calls-callsAtOnce, 0)) * callInterval
-		}
-	}
 }

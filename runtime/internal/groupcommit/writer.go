@@ -27,6 +27,8 @@ const (
 	minSecondFlush = 20
 	// minRetry is how long a flush is tried again at least, before its items get the error.
 	minRetry = 10 * time.Second
+	// slowFlush is the most that one flush counts in FlushDuration, so that a wait for a lock does not distort it.
+	slowFlush = 5 * time.Millisecond
 )
 
 // Actors is what the Writer needs to know about the turns of this process. turns.Claimer implements it.
@@ -57,6 +59,7 @@ type Writer struct {
 	others      int                  // goroutines that only write such ends
 	busyActors  map[actors.Address]bool
 	lastFailed  bool
+	meanFlush   time.Duration    // moving average
 	running     inflight.Counter // all these goroutines
 }
 
@@ -132,6 +135,13 @@ func (w *Writer) DeleteBroadcastsNow() {
 	if left {
 		w.Submit()
 	}
+}
+
+// FlushDuration returns how long the last flushes took on average, at most slowFlush.
+func (w *Writer) FlushDuration() time.Duration {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.meanFlush
 }
 
 // Wait waits until nothing is being written. It returns false if that takes longer than limit.
@@ -312,6 +322,7 @@ func (w *Writer) flushed(items []*Item, delivered []deliveredBroadcast, took tim
 	w.mu.Lock()
 	recovered := w.lastFailed && err == nil
 	w.lastFailed = err != nil
+	w.meanFlush += (min(took, slowFlush) - w.meanFlush) / 32
 	if err != nil {
 		w.delivered = append(w.delivered, delivered...)
 	}

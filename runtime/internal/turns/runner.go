@@ -82,6 +82,7 @@ func (r *Runner) run(act *activation, t *store.Turn) {
 func (r *Runner) commit(act *activation, t *store.Turn, c *store.Commit, change *actor.Change) {
 	c.Fence, c.ClaimNext = act.fence, r.mayContinue(act, t)
 	r.Effects.Claim(c)
+	r.spreadCalls(c.Sends)
 	if c.Run != nil && c.Run.Status != "" {
 		r.Activations.setStartedRun(act, StartedRun{})
 	}
@@ -98,6 +99,33 @@ func (r *Runner) commit(act *activation, t *store.Turn, c *store.Commit, change 
 			r.lose(act, t, err)
 		}
 	}})
+}
+
+const (
+	// callsAtOnce is how many calls of one turn to other actors are delivered without a delay.
+	callsAtOnce = 16
+	// The calls after them are delivered in groups of callGroup, with the time of flushesPerCall flushes for each call.
+	callGroup      = 4
+	flushesPerCall = 4
+)
+
+// spreadCalls delays the calls of a run that makes many at once. Together they would fill the flushes for which all other actors wait (W16).
+// The pace follows the speed of the database, like that of the run, which needs a commit for each answer.
+func (r *Runner) spreadCalls(sends []store.Send) {
+	if len(sends) <= callsAtOnce {
+		return
+	}
+	pause := callGroup * flushesPerCall * r.Writer.FlushDuration()
+	calls, delay := 0, time.Duration(0)
+	for i := range sends {
+		if s := &sends[i]; s.Message.Caller != nil {
+			if calls >= callsAtOnce && calls%callGroup == 0 {
+				delay += pause
+			}
+			s.Delay = delay
+			calls++
+		}
+	}
 }
 
 // mayContinue reports whether the actor may process its next message at once, before other actors get a turn.
