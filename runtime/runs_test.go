@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -102,4 +103,37 @@ func TestW16_ManyCallsOfOneTurnAreSpreadOverTime(t *testing.T) {
 			}
 		}))
 	}
+}
+
+func TestW16_MessagesForABusyActorCauseNoScans(t *testing.T) {
+	bubble(func(t *testing.T) {
+		typ := actors.Define("family", func() seats { return seats{} })
+		wait, report := actors.Message[int, int](typ, "wait"), actors.Message[int, int](typ, "report")
+		released, handled := make(chan struct{}), 0
+		wait.Handle(func(*seats, *actors.Turn[seats], int) (int, error) {
+			<-released
+			handled++
+			return 0, nil
+		})
+		report.Handle(func(_ *seats, turn *actors.Turn[seats], _ int) (int, error) {
+			wait.Send(turn, typ.Ref("parent"), 0)
+			return 0, nil
+		})
+		db := &scanCounter{pollingStore: pollingStore{Store: openStore(t)}}
+		p := start(t, db, config(typ))
+		synctest.Wait()
+		before := db.scans.Load()
+		for child := range 20 {
+			if _, err := report.Ask(t.Context(), p.Runtime, typ.Ref(fmt.Sprint(child)), 0); err != nil {
+				t.Error(err)
+			}
+			synctest.Wait()
+		}
+		scans := db.scans.Load() - before
+		close(released)
+		synctest.Wait()
+		if scans != 1 || handled != 20 {
+			t.Errorf("%d scans and %d messages handled, want a scan only for the first of 20", scans, handled)
+		}
+	})(t)
 }

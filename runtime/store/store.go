@@ -103,6 +103,7 @@ type Message struct {
 	Meta           json.RawMessage // metadata such as the trace parent, or nil
 	Caller         json.RawMessage // the step of a run that waits for the end, for actors.Answer; nil if none does
 	Priority       int             // negative before 0, positive after it
+	Queued         bool            // only from Deliver: it waits behind another message, or for its actor to be resumed
 }
 
 // AvailableFrom returns from when a message can run, if the clock shows now; both are in microseconds since the epoch. A message that was not

@@ -70,20 +70,13 @@ func hintFor(t tasks.Task, name string) bus.Hint {
 	return bus.Hint{Kind: bus.Messages, Name: name}
 }
 
-// Delivered notifies about messages that are in their mailboxes.
+// Delivered notifies about messages that are in their mailboxes. Those behind another message need no scan: the end of its turn finds them.
 func (n *Notifier) Delivered(messages []store.Message) {
-	if len(messages) == 0 {
-		return
-	}
-	n.Tasks.Wake(tasks.Messages, 0)
-	if n.Bus == nil {
-		return
-	}
-	hinted := map[string]bool{}
+	notified := map[string]bool{}
 	for i := range messages {
-		if typ := messages[i].Type; !hinted[typ] {
-			hinted[typ] = true
-			n.hint(hintFor(tasks.Messages, typ))
+		if m := &messages[i]; !m.Queued && !notified[m.Type] {
+			notified[m.Type] = true
+			n.WorkForAll(tasks.Messages, m.Type, 0)
 		}
 	}
 }

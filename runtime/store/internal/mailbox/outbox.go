@@ -252,6 +252,7 @@ func (b *Batch) deliver(x *Staged, d *Delivery) error {
 			ID: m.ID, Message: m, ErrorKind: "idempotency conflict", ErrorText: text, FailedAt: Time(b.Now),
 		}, ""})
 	case store.Done:
+		e.Message.Queued = !e.Head
 		d.Moved = append(d.Moved, e.Message)
 	}
 	d.Gone = append(d.Gone, x)
