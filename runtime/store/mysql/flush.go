@@ -135,7 +135,10 @@ func (s *Store) flush(ctx context.Context, f *store.Flush) error {
 	case <-ctx.Done():
 		return fmt.Errorf("flush: wait for the one before: %w", ctx.Err())
 	}
-	err := s.writeTo(ctx, "flush", uncached(f), func(w *work) error { return w.flushOrAct(f) })
+	err := s.writeTo(ctx, "flush", uncached(f), func(w *work) error {
+		w.assumesNew = true
+		return w.flushOrAct(f)
+	})
 	if alone, _ := f.ActionCommit(); alone != nil || !refusesContent(err) {
 		return err
 	}

@@ -245,8 +245,11 @@ func (w *work) read(needs *mailbox.Needs) error {
 	var ids, keys []string
 	for _, e := range needs.Messages {
 		m := &e.Message
-		ids = append(ids, m.ID)
-		if i := w.Actor(store.Key{Type: m.Type, ID: m.ActorID}); i != nil && i.Next > 1 && m.IdempotencyKey != "" {
+		i := w.Actor(store.Key{Type: m.Type, ID: m.ActorID})
+		if !w.assumesNew || i == nil || !i.HasRoom(len(needs.Messages), e.Cap) { // otherwise the insert shows whether the id is stored
+			ids = append(ids, m.ID)
+		}
+		if i != nil && i.Next > 1 && m.IdempotencyKey != "" {
 			keys = append(keys, keyOf(i.ID, m.IdempotencyKey))
 		}
 	}

@@ -82,7 +82,7 @@ func (w *work) loadStored(e *store.Enqueue, enqueues int) error {
 	if i == nil {
 		return nil
 	}
-	if w.repeated || e.Cap > 0 && int(i.Next-i.Head)+enqueues > e.Cap {
+	if w.repeated || !i.HasRoom(enqueues, e.Cap) {
 		if err := w.loadMessage(messageByID, m.ID); err != nil {
 			return err
 		}

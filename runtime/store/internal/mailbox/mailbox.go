@@ -245,6 +245,9 @@ func Time(micros int64) time.Time {
 	return time.UnixMicro(micros).UTC()
 }
 
+// HasRoom reports whether n more messages fit into the mailbox. A limit of 0 is none.
+func (i *Instance) HasRoom(n, limit int) bool { return limit <= 0 || int(i.Next-i.Head)+n <= limit }
+
 // StoredHead returns the sequence of the head as the database has it.
 func (i *Instance) StoredHead() int64 { return i.stored.head }
 
