@@ -10,28 +10,28 @@ import (
 // What each store operation costs, with one item and with 200. There are no round trips: a statement is a call.
 const costs = `
                                1: stmts commits           200: stmts commits
-flush: enqueue, new actors            5       1                  403       1
+flush: enqueue, new actors            6       1                  404       1
 flush: commit                         5       1                  403       1
 flush: enqueue, warm actors           5       1                  403       1
-flush: enqueue behind                 6       1                  603       1
+flush: enqueue behind                 7       1                  604       1
 flush: commit, claim next             7       1                  803       1
 flush: commit and enqueue             9       1                 1004       1
-flush: enqueue with a key             5       1                  403       1
+flush: enqueue with a key             6       1                  404       1
 flush: commit, run begins             6       1                  603       1
 flush: commit, run goes on            5       1                  403       1
 flush: commit, run ends               6       1                  603       1
 flush: failure                        7       1                  803       1
-flush: last failure                   7       1                  803       1
+flush: last failure                   7       1                  804       1
 flush: renew                          4       1                  203       1
 flush: release                        6       1                  603       1
-flush: scan                           8       1                  605       1
+flush: scan                           9       1                  606       1
 flush: commit, everything            10       1                 1403       1
-flush: broadcast handed on            3       1                  202       1
+flush: broadcast handed on            4       1                  203       1
 deliver sends                         9       1                  805       1
 fire reminders                        9       1                  805       1
 claim effects                         5       1                  204       1
 renew effects                         3       1                  202       1
-flush: effects finished               8       1                 1003       1
+flush: effects finished               9       1                 1004       1
 take broadcasts                       5       1                  204       1
 snapshots                             1       0                    1       0
 stamps                                1       0                    1       0

@@ -21,6 +21,9 @@ type work struct {
 	*mailbox.Batch
 	store    *Store
 	repeated bool // new messages may be stored already
+
+	lastMemory *memory // that the transaction before has left, or nil
+	memory     *memory // that this one uses and leaves, or nil
 }
 
 func newWork(q session, s *Store) *work {
@@ -78,6 +81,7 @@ func (s *Store) transact(ctx context.Context, c *conn, do func(w *work) error) e
 	}
 	w := newWork(c, s)
 	w.Now = s.now()
+	w.lastMemory, c.memory = c.memory, nil
 	committed := false
 	defer func() {
 		if !committed {
@@ -96,7 +100,7 @@ func (s *Store) transact(ctx context.Context, c *conn, do func(w *work) error) e
 		}
 		return err
 	}
-	committed = true
+	committed, c.memory = true, w.memory
 	return nil
 }
 
@@ -183,7 +187,10 @@ func (s *Store) Write(ctx context.Context, f func(ctx context.Context, tx *sql.T
 	if s.shared != nil {
 		return s.writeOn(ctx, s.shared, f)
 	}
-	return s.withWriter(ctx, func(*conn) error { return s.writeOn(ctx, s.facade, f) })
+	return s.withWriter(ctx, func(c *conn) error {
+		c.memory = nil // f may call TellTx
+		return s.writeOn(ctx, s.facade, f)
+	})
 }
 
 func (s *Store) writeOn(ctx context.Context, db *sql.DB, f func(ctx context.Context, tx *sql.Tx) error) error {
