@@ -81,7 +81,7 @@ func (w *watched) endClaim() {
 func (w *watched) Flush(ctx context.Context, f *store.Flush) error {
 	for _, c := range f.Commits {
 		for i := range c.Sends {
-			c.Sends[i].Delay = 0 // Drain lets no time pass
+			c.Sends[i].DeliverAfter = 0 // Drain lets no time pass
 		}
 	}
 	if slices.ContainsFunc(f.Commits, func(c *store.Commit) bool {

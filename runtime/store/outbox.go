@@ -116,11 +116,11 @@ type Reminder struct {
 
 // Send is a row of the actor-to-actor outbox.
 type Send struct {
-	ID      string // becomes the message's id
-	To      Key
-	Message Message // Operation, Arguments, IdempotencyKey, Fingerprint, MaxAttempts, Meta
-	When    actors.When
-	Delay   time.Duration // until it is moved into the mailbox
+	ID           string // becomes the message's id
+	To           Key
+	Message      Message // Operation, Arguments, IdempotencyKey, Fingerprint, MaxAttempts, Meta
+	When         actors.When
+	DeliverAfter time.Duration // until it is moved into the mailbox
 }
 
 // Answer returns the message that reports how a call of m has ended to the run that waits for it (F14). It has no id yet.

@@ -122,7 +122,7 @@ func (r *Runner) spreadCalls(sends []store.Send) {
 			if calls >= callsAtOnce && calls%callGroup == 0 {
 				delay += pause
 			}
-			s.Delay = delay
+			s.DeliverAfter = delay
 			calls++
 		}
 	}

@@ -56,7 +56,7 @@ func (w *work) flushOrAct(f *store.Flush) error {
 	if err := w.lockInstances([]string{c.Fence.Instance}); err != nil {
 		return err
 	}
-	if err := w.tick(nil); err != nil {
+	if err := w.readClock(nil); err != nil {
 		return err
 	}
 	if c.Outcome = w.Holds(c); c.Outcome != store.Done {

@@ -25,7 +25,7 @@ var (
 // AddAudit stores an entry unless its key exists, and returns the entry with that key.
 func (s *Store) AddAudit(ctx context.Context, e store.AuditEntry) (stored store.AuditEntry, err error) {
 	err = s.write(ctx, "add an audit entry", func(w *work) error {
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		_, err := w.exec(auditAdd, e.ID, e.Key, e.Operator, e.Via, e.Kind, e.Action, e.Resource, e.ResourceID, e.Reason, e.Detail,
@@ -63,7 +63,7 @@ func (s *Store) AuditEntries(ctx context.Context, p store.AuditPage) ([]store.Au
 // ForgetAudit deletes old entries.
 func (s *Store) ForgetAudit(ctx context.Context, age time.Duration, limit int) (forgotten int, err error) {
 	err = s.write(ctx, "forget audit entries", func(w *work) error {
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		n, err := w.exec(auditForget, w.Now-age.Microseconds(), limit)

@@ -32,7 +32,7 @@ func (s *Store) ClaimEffects(ctx context.Context, owner string, slots map[string
 	}
 	err = s.write(ctx, "claim effects", func(w *work) error {
 		taken = nil
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		for _, name := range names {
@@ -152,7 +152,7 @@ func (s *Store) RetryEffect(ctx context.Context, id string) (e store.Effect, o s
 			return nil
 		}
 		o = store.Done
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		_, err = w.exec(effectRetry, w.Now, id)

@@ -45,7 +45,7 @@ func (s *Store) Pause(ctx context.Context, k store.Key, paused bool) (o store.Ou
 			return err
 		}
 		o = store.Done
-		if err := w.tick(headsOf([]*mailbox.Instance{i})); err != nil {
+		if err := w.readClock(headsOf([]*mailbox.Instance{i})); err != nil {
 			return err
 		}
 		if err := w.Pause(i, paused); err != nil {
@@ -92,7 +92,7 @@ func (w *work) answerWaited(instance string) error {
 	if err != nil || len(waited) == 0 {
 		return err
 	}
-	if err := w.tick(nil); err != nil {
+	if err := w.readClock(nil); err != nil {
 		return err
 	}
 	return w.Destroyed(waited)

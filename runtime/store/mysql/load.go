@@ -214,8 +214,8 @@ func (w *work) create(actors []store.Key) error {
 	return nil
 }
 
-// tick reads the clock, after the locks, and those messages of these ids that exist.
-func (w *work) tick(ids []string) error {
+// readClock reads the clock, after the locks, and those messages of these ids that exist.
+func (w *work) readClock(ids []string) error {
 	w.Now = 0
 	var err error
 	var stored int64
@@ -264,7 +264,7 @@ func (w *work) read(needs *mailbox.Needs) error {
 			queued = append(queued, i.ID, p.Sequence)
 		}
 	}
-	if err := w.tick(ids); err != nil {
+	if err := w.readClock(ids); err != nil {
 		return err
 	}
 	if err := w.readMessages(messagesByKey, 1, values(keys)); err != nil {

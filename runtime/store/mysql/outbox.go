@@ -201,7 +201,7 @@ func (w *work) fire(due []mailbox.ReminderName, f *mailbox.Firing) error {
 	if err != nil {
 		return err
 	}
-	if err := w.tick(nil); err != nil {
+	if err := w.readClock(nil); err != nil {
 		return err
 	}
 	if err := w.Fire(reminders, f); err != nil {
@@ -250,7 +250,7 @@ func (s *Store) TakeBroadcasts(ctx context.Context, owner string, age time.Durat
 	}
 	err = s.write(ctx, "take over broadcasts", func(w *work) error {
 		taken = nil
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		var instances []any

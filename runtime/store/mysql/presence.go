@@ -50,7 +50,7 @@ func (w *work) renewPresence(p store.PresenceWrite) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	if err := w.tick(nil); err != nil {
+	if err := w.readClock(nil); err != nil {
 		return false, err
 	}
 	if !p.Begin && (!found || r.int(0) <= w.Now) {
@@ -74,7 +74,7 @@ func (s *Store) ReadPresence(ctx context.Context, place string, limit int) ([]st
 // SweepPresence deletes rows of one expired lease, and the lease after its last row.
 func (s *Store) SweepPresence(ctx context.Context, age time.Duration, limit int) (found bool, err error) {
 	err = s.write(ctx, "sweep presence", func(w *work) error {
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		r, ok, err := w.first(presenceLeaseExpired, w.Now-age.Microseconds())

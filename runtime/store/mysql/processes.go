@@ -33,7 +33,7 @@ const recoveryBatch = 500
 // Register writes the row of a process. Its heartbeat shows that it is alive.
 func (s *Store) Register(ctx context.Context, p store.Process) error {
 	return s.write(ctx, "register process "+p.ID, func(w *work) error {
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		state := p.State
@@ -57,7 +57,7 @@ func (s *Store) Beat(ctx context.Context, id, state string) (o store.Outcome, er
 		if err != nil || !ok || r.text(1) == "stopped" {
 			return err
 		}
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		o = store.Done
@@ -251,7 +251,7 @@ func (w *work) lockClaimed(ids []string) (claimed []*mailbox.Instance, err error
 			claimed = append(claimed, i)
 		}
 	}
-	return claimed, w.tick(headsOf(claimed))
+	return claimed, w.readClock(headsOf(claimed))
 }
 
 // releaseClaims releases the claims of locked instances. If the server refuses one, it keeps its claim for a while.

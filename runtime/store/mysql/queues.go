@@ -42,7 +42,7 @@ func (s *Store) ClaimQueue(ctx context.Context, q *store.QueueClaim) error {
 			q.Busy = true
 			return nil
 		}
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		c := queue.New(q, w.Now)

@@ -19,7 +19,7 @@ var (
 // Watch marks a process as watching.
 func (s *Store) Watch(ctx context.Context, process string, d time.Duration, questions json.RawMessage) error {
 	return s.write(ctx, "watch", func(w *work) error {
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		_, err := w.exec(watchWrite, w.Now+d.Microseconds(), questions, process)
@@ -41,7 +41,7 @@ func (s *Store) Watches(ctx context.Context, self string) (list []json.RawMessag
 // WriteReport replaces the report of a process.
 func (s *Store) WriteReport(ctx context.Context, process string, data []byte) error {
 	return s.write(ctx, "write a report", func(w *work) error {
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		_, err := w.exec(reportWrite, process, w.Now, data)

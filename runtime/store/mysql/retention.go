@@ -128,7 +128,7 @@ func (s *Store) Expire(ctx context.Context, instances []string, age time.Duratio
 		if err := w.lockInstances(instances); err != nil {
 			return err
 		}
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		var locked []any

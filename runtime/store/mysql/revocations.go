@@ -21,7 +21,7 @@ func (s *Store) Revoke(ctx context.Context, r actors.Revoked, keep time.Duration
 		if _, err := w.exec(revocationLock); err != nil {
 			return err
 		}
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		newest, _, err := w.first(revocationNewest)

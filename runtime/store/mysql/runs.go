@@ -102,7 +102,7 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 			return err
 		}
 		run, o = r.text(0), store.Done
-		if err := w.tick(headsOf([]*mailbox.Instance{i})); err != nil {
+		if err := w.readClock(headsOf([]*mailbox.Instance{i})); err != nil {
 			return err
 		}
 		m, _, err := w.first(messagesByID, run)
@@ -132,7 +132,7 @@ func (s *Store) RetryRun(ctx context.Context, k store.Key) (o store.Outcome, err
 		if err != nil || i == nil {
 			return err
 		}
-		if err := w.tick(headsOf([]*mailbox.Instance{i})); err != nil {
+		if err := w.readClock(headsOf([]*mailbox.Instance{i})); err != nil {
 			return err
 		}
 		if o, err = w.RetryRun(i); err != nil {

@@ -142,7 +142,7 @@ func (w *work) saveStaged(c *mailbox.Changes) error {
 		s := &c.Sends[i]
 		m := &s.Message
 		sends.add(s.ID, s.Instance, s.MessageID, s.To.Type, s.To.ID, m.Operation, m.Arguments, optional(m.IdempotencyKey), optional(m.Fingerprint),
-			m.MaxAttempts, s.Available, w.Now+s.Delay.Microseconds(), m.Meta, m.Caller, m.Priority)
+			m.MaxAttempts, s.Available, w.Now+s.DeliverAfter.Microseconds(), m.Meta, m.Caller, m.Priority)
 	}
 	for _, name := range c.SortedReminders() {
 		if r := c.Reminders[name]; r != nil {

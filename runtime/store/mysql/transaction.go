@@ -183,7 +183,7 @@ func (s *Store) writeRows(ctx context.Context, doing string, actors []store.Key,
 		return err
 	}
 	return s.writeTo(ctx, doing+" one by one", actors, func(w *work) error {
-		if err := w.tick(nil); err != nil {
+		if err := w.readClock(nil); err != nil {
 			return err
 		}
 		return do(w, true)

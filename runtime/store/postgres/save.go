@@ -213,7 +213,7 @@ func (w *work) saveStaged(c *mailbox.Changes) {
 			nullable(list, func(x row) *string { return document(x.Message.Meta) }),
 			nullable(list, func(x row) *string { return document(x.Message.Caller) }),
 			column(list, func(x row) int { return x.Message.Priority }),
-			column(list, func(x row) int64 { return w.Now + x.Delay.Microseconds() }))
+			column(list, func(x row) int64 { return w.Now + x.DeliverAfter.Microseconds() }))
 	}
 	if list := c.SortedBroadcasts(); len(list) > 0 {
 		type row = *mailbox.NewBroadcast

@@ -158,7 +158,7 @@ func (w *work) saveStaged(c *mailbox.Changes) error {
 		s := &c.Sends[i]
 		m := &s.Message
 		if _, err := w.exec(sendInsert, s.ID, s.Instance, s.MessageID, s.To.Type, s.To.ID, m.Operation, m.Arguments, optional(m.IdempotencyKey),
-			optional(m.Fingerprint), m.MaxAttempts, s.Available, w.Now+s.Delay.Microseconds(), m.Meta, m.Caller, m.Priority); err != nil {
+			optional(m.Fingerprint), m.MaxAttempts, s.Available, w.Now+s.DeliverAfter.Microseconds(), m.Meta, m.Caller, m.Priority); err != nil {
 			return fmt.Errorf("send %s: %w", m.Operation, err)
 		}
 	}

@@ -474,7 +474,7 @@ var sendTests = []test{
 		for _, target := range []string{"target", "target", "other"} {
 			c.Sends = append(c.Sends, store.Send{ID: newID(), To: key(target), Message: store.Message{Operation: "hold", MaxAttempts: 1}})
 		}
-		c.Sends[0].Delay = time.Hour
+		c.Sends[0].DeliverAfter = time.Hour
 		want(w, "send", w.commit(c).Outcome, store.Done)
 		want(w, "delivered at once", len(w.deliver(100, 100)), 1)
 		w.stored(c.Sends[2].ID)

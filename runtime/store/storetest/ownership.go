@@ -82,7 +82,7 @@ var ownershipTests = []test{
 		for _, target := range []string{"due", "delayed", "scheduled"} {
 			c.Sends = append(c.Sends, store.Send{ID: newID(), To: key(target), Message: store.Message{Operation: "hold", MaxAttempts: 1}})
 		}
-		c.Sends[1].Delay, c.Sends[2].When = 10*time.Minute, actors.In(10*time.Minute)
+		c.Sends[1].DeliverAfter, c.Sends[2].When = 10*time.Minute, actors.In(10*time.Minute)
 		want(w, "send", w.commit(c).Outcome, store.Done)
 		before := w.now()
 		w.advance(-time.Hour)
