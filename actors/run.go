@@ -359,7 +359,7 @@ func (r *run) beginStep(s *step) {
 }
 
 // stepID returns a UUID that begins with the time in the run's id and goes on with a hash. The time keeps the steps of a run close together
-// in the database's indexes, so that a commit writes fewer pages.
+// in the database's indexes, so that a commit writes fewer pages. Unfinished runs depend on this formula, so it must not change.
 func stepID(run string, p *part, path string) string {
 	id, _ := uuid.Parse(run) // any other text has no time, and the hash suffices
 	if p != nil {

@@ -492,3 +492,10 @@ func TestF9_F10_F11_BuildsThatContinueARun(t *testing.T) {
 		})
 	}
 }
+
+func TestStepIDsAreTheSameInEveryBuild(t *testing.T) {
+	const want = "01a2acc0-3d56-8cb6-b1c1-23545dc05150"
+	if got := stepID("01a2acc0-3d56-7bf2-9a91-65e6872f8af4", nil, "charge"); got != want {
+		t.Errorf("got %s, want %s: stored runs would not recognize the results of their steps", got, want)
+	}
+}

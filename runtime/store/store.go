@@ -491,6 +491,7 @@ type Store interface {
 	TakeBroadcasts(ctx context.Context, owner string, age time.Duration, limit int) ([]Broadcast, error)
 
 	// ClockSetBack is called after the database's clock was set back from the time before. Work that was due then becomes due now.
+	// So do delayed deliveries of messages between actors.
 	ClockSetBack(ctx context.Context, before time.Time) error
 
 	// Due returns when the earliest work can be claimed.

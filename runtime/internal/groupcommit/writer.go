@@ -27,8 +27,10 @@ const (
 	minSecondFlush = 20
 	// minRetry is how long a flush is tried again at least, before its items get the error.
 	minRetry = 10 * time.Second
-	// slowFlush is the most that one flush counts in FlushDuration, so that a wait for a lock does not distort it.
-	slowFlush = 5 * time.Millisecond
+	// maxFlushSample is the most that one flush counts in FlushDuration, so that a wait for a lock does not distort it.
+	maxFlushSample = 5 * time.Millisecond
+	// flushSamples is about how many flushes count in FlushDuration.
+	flushSamples = 32
 )
 
 // Actors is what the Writer needs to know about the turns of this process. turns.Claimer implements it.
@@ -137,7 +139,7 @@ func (w *Writer) DeleteBroadcastsNow() {
 	}
 }
 
-// FlushDuration returns how long the last flushes took on average, at most slowFlush.
+// FlushDuration returns how long the last flushes took on average, at most maxFlushSample. It grows from zero with the first flushes.
 func (w *Writer) FlushDuration() time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -322,7 +324,7 @@ func (w *Writer) flushed(items []*Item, delivered []deliveredBroadcast, took tim
 	w.mu.Lock()
 	recovered := w.lastFailed && err == nil
 	w.lastFailed = err != nil
-	w.meanFlush += (min(took, slowFlush) - w.meanFlush) / 32
+	w.meanFlush += (min(took, maxFlushSample) - w.meanFlush) / flushSamples
 	if err != nil {
 		w.delivered = append(w.delivered, delivered...)
 	}

@@ -70,7 +70,8 @@ func hintFor(t tasks.Task, name string) bus.Hint {
 	return bus.Hint{Kind: bus.Messages, Name: name}
 }
 
-// Delivered notifies about messages that are in their mailboxes. Those behind another message need no scan: the end of its turn finds them.
+// Delivered notifies about messages that are in their mailboxes. A queued one needs no scan: it is found when the turn before
+// it ends, or when its actor is resumed.
 func (n *Notifier) Delivered(messages []store.Message) {
 	notified := map[string]bool{}
 	for i := range messages {

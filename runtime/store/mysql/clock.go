@@ -24,7 +24,7 @@ func (s *Store) ClockSetBack(ctx context.Context, before time.Time) error {
 				return err
 			}
 		}
-		_, err := w.exec(sendsSetBack, w.Now, w.Now, mailbox.Micros(before), w.Now, w.Now)
+		_, err := w.exec(sendsSetBack, w.Now, mailbox.Micros(before), w.Now, w.Now, w.Now)
 		return err
 	})
 }

@@ -136,7 +136,7 @@ func (s *Store) flush(ctx context.Context, f *store.Flush) error {
 		return fmt.Errorf("flush: wait for the one before: %w", ctx.Err())
 	}
 	err := s.writeTo(ctx, "flush", uncached(f), func(w *work) error {
-		w.assumesNew = true
+		w.assumesNewIDs = true
 		return w.flushOrAct(f)
 	})
 	if alone, _ := f.ActionCommit(); alone != nil || !refusesContent(err) {

@@ -246,7 +246,7 @@ func (w *work) read(needs *mailbox.Needs) error {
 	for _, e := range needs.Messages {
 		m := &e.Message
 		i := w.Actor(store.Key{Type: m.Type, ID: m.ActorID})
-		if !w.assumesNew || i == nil || !i.HasRoom(len(needs.Messages), e.Cap) { // otherwise the insert shows whether the id is stored
+		if !w.assumesNewIDs || i == nil || !i.HasRoom(len(needs.Messages), e.Cap) { // otherwise the insert shows whether the id is stored
 			ids = append(ids, m.ID)
 		}
 		if i != nil && i.Next > 1 && m.IdempotencyKey != "" {

@@ -121,12 +121,12 @@ func (w *work) readPartitions(c *queue.Claim) (firstDue map[string][]queue.Waiti
 		c.Successors = map[string]string{}
 	}
 	firstDue = map[string][]queue.Waiting{}
-	after := map[string][]queue.Waiting{}
+	following := map[string][]queue.Waiting{}
 	for partition := c.After; len(c.Partitions) < c.MaxPartitions(); {
-		if err := w.readAfter(c, partition, after); err != nil {
+		if err := w.readFollowing(c, partition, following); err != nil {
 			return nil, err
 		}
-		first := after[partition]
+		first := following[partition]
 		if len(first) == 0 {
 			delete(c.Successors, partition)
 			break
@@ -140,22 +140,23 @@ func (w *work) readPartitions(c *queue.Claim) (firstDue map[string][]queue.Waiti
 	return firstDue, nil
 }
 
-// readAfter adds the first two effects after a partition to after, unless they are there. The same statement reads those after the partitions
+// readFollowing reads the first two effects after a partition, unless the map has them. The same statement reads those after the partitions
 // that followed it in earlier claims. So a claim needs one round trip for all partitions, and another one for each that is new.
-func (w *work) readAfter(c *queue.Claim, partition string, after map[string][]queue.Waiting) error {
+func (w *work) readFollowing(c *queue.Claim, partition string, following map[string][]queue.Waiting) error {
 	var partitions []string
 	var args []any
-	for known := true; known && len(c.Partitions)+len(partitions) < c.MaxPartitions(); partition, known = c.Successors[partition] {
-		if _, read := after[partition]; read {
+	for known := true; known && len(c.Partitions)+len(partitions) < c.MaxPartitions(); {
+		if _, read := following[partition]; read {
 			break
 		}
-		after[partition] = nil
+		following[partition] = nil
 		args = append(args, len(partitions), c.Queue, partition)
 		partitions = append(partitions, partition)
+		partition, known = c.Successors[partition]
 	}
 	return w.each(queuePartitions, 3, args, func(r row) error {
 		p := partitions[r.int(5)]
-		after[p] = append(after[p], readWaiting(r))
+		following[p] = append(following[p], readWaiting(r))
 		return nil
 	})
 }

@@ -35,7 +35,7 @@ type work struct {
 	*mailbox.Batch
 
 	waits         bool // for actors that other transactions have locked, which are busy otherwise
-	assumesNew    bool // ids of messages; the caller tries again without this if the table refuses one
+	assumesNewIDs bool // enqueues are not looked up by id; if the table refuses one, Store.flush tries again without this
 	autocommitOff bool // a commit action runs or has run, see ActionBegin
 
 	found        map[store.Key]string // the instances of actors as find has read them, "" if there is none

@@ -56,7 +56,7 @@ func TestD09_LeaseExpiresWhileAFlushWaitsForTheWriter(t *testing.T) {
 		written := make(chan error, 1)
 		go func() {
 			written <- s.Write(t.Context(), func(context.Context, *sql.Tx) error {
-				time.Sleep(2 * time.Second)
+				time.Sleep(1500 * time.Millisecond) // longer than the lease, and shorter than Config.WriteLimit
 				return nil
 			})
 		}()

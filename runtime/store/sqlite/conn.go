@@ -31,7 +31,7 @@ type conn struct {
 	stmts []driver.Stmt
 	count *atomic.Int64
 
-	memory *memory // if its last transaction was a flush
+	cache *instanceCache // if its last transaction was a flush
 
 	args []driver.NamedValue
 	row  []driver.Value

@@ -61,7 +61,7 @@ func (w *work) loadInstances(ids []string, actors []store.Key) error {
 		return nil
 	}
 	slices.Sort(ids)
-	ids = slices.DeleteFunc(slices.Compact(ids), func(id string) bool { return w.Instance(id) != nil || w.recall(id) })
+	ids = slices.DeleteFunc(slices.Compact(ids), func(id string) bool { return w.Instance(id) != nil || w.loadCached(id) })
 	if len(ids) > 0 {
 		if err := w.all(instancesByID, add, list(ids)); err != nil {
 			return err

@@ -22,8 +22,8 @@ type work struct {
 	store    *Store
 	repeated bool // new messages may be stored already
 
-	lastMemory *memory // that the transaction before has left, or nil
-	memory     *memory // that this one uses and leaves, or nil
+	lastCache *instanceCache // that the transaction before has left, or nil
+	cache     *instanceCache // that this one uses and leaves, or nil
 }
 
 func newWork(q session, s *Store) *work {
@@ -81,7 +81,7 @@ func (s *Store) transact(ctx context.Context, c *conn, do func(w *work) error) e
 	}
 	w := newWork(c, s)
 	w.Now = s.now()
-	w.lastMemory, c.memory = c.memory, nil
+	w.lastCache, c.cache = c.cache, nil
 	committed := false
 	defer func() {
 		if !committed {
@@ -100,7 +100,7 @@ func (s *Store) transact(ctx context.Context, c *conn, do func(w *work) error) e
 		}
 		return err
 	}
-	committed, c.memory = true, w.memory
+	committed, c.cache = true, w.cache
 	return nil
 }
 
@@ -188,7 +188,7 @@ func (s *Store) Write(ctx context.Context, f func(ctx context.Context, tx *sql.T
 		return s.writeOn(ctx, s.shared, f)
 	}
 	return s.withWriter(ctx, func(c *conn) error {
-		c.memory = nil // f may call TellTx
+		c.cache = nil // f may call TellTx
 		return s.writeOn(ctx, s.facade, f)
 	})
 }

@@ -9,9 +9,8 @@ UPDATE lockstep_effects x FORCE INDEX (lockstep_effects_due) SET x.due_at = @now
 WHERE x.state = 'pending' AND x.owner IS NULL AND x.due_at > @now AND x.due_at <= @before
 
 -- name: SendsSetBack
--- After the clock was set back, all messages between actors are due now, except those that are parked behind another. Those that were
+-- After the clock was set back, messages between actors are delivered now, unless they are parked behind another. Those that were
 -- available stay available (G5).
 UPDATE lockstep_sends x FORCE INDEX (lockstep_sends_due) SET
-	x.due_at = CASE WHEN x.due_at < 9223372036854775807 THEN @now ELSE x.due_at END,
-	x.available_at = CASE WHEN x.available_at BETWEEN @now AND @before THEN @now ELSE x.available_at END
-WHERE x.due_at > @now
+	x.available_at = CASE WHEN x.available_at BETWEEN @now AND @before AND x.available_at <= x.due_at THEN @now ELSE x.available_at END, x.due_at = @now
+WHERE x.due_at > @now AND x.due_at < 9223372036854775807

@@ -15,8 +15,8 @@ SELECT 1 FROM lockstep_queue_limits l WHERE l.queue = @queue AND l.partition_key
 INSERT IGNORE INTO lockstep_queue_limits (queue, partition_key, full_at, stopped_until) VALUES (@queue, '', 0, 0)
 
 -- name: QueuePartitions
--- For each given partition, returns the first two pending effects after it. They show which partition is next (F28). A recursive query cannot
--- do that, because MariaDB would read all effects.
+-- For each given partition, returns the first two pending effects after it, with its number in the list. They show which partition is next
+-- (F28). A recursive query cannot do that, because MariaDB would read all effects.
 /*rows*/(SELECT e.id, e.partition_key, e.priority, e.due_at, e.weight, @number FROM lockstep_effects e FORCE INDEX (lockstep_effects_queue)
 WHERE e.state = 'pending' AND e.queue = @queue AND e.partition_key > @after ORDER BY e.partition_key, e.priority, e.due_at LIMIT 2)/*end*/
 

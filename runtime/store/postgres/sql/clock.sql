@@ -7,9 +7,9 @@ UPDATE lockstep.lockstep_ready SET due_at = @now::bigint WHERE priority IN (-1, 
 UPDATE lockstep.lockstep_effects SET due_at = @now::bigint WHERE state = 'pending' AND due_at > 0 AND owner IS NULL AND due_at > @now::bigint AND due_at <= @before::bigint
 
 -- name: SendsSetBack
--- After the clock was set back, all messages between actors are due now, except those that are parked behind another. Those that were
+-- After the clock was set back, messages between actors are delivered now, unless they are parked behind another. Those that were
 -- available stay available (G5).
 UPDATE lockstep.lockstep_sends SET
-	due_at = CASE WHEN due_at < 9223372036854775807 THEN @now::bigint ELSE due_at END,
-	available_at = CASE WHEN available_at BETWEEN @now::bigint AND @before::bigint THEN @now::bigint ELSE available_at END
-WHERE due_at > @now::bigint
+	available_at = CASE WHEN available_at BETWEEN @now::bigint AND @before::bigint AND available_at <= due_at THEN @now::bigint ELSE available_at END,
+	due_at = @now::bigint
+WHERE due_at > @now::bigint AND due_at < 9223372036854775807

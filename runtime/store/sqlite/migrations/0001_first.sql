@@ -219,7 +219,7 @@ CREATE TABLE lockstep_effects (
 	state         TEXT    NOT NULL DEFAULT 'pending' CHECK (state IN ('pending', 'failed'))
 ) STRICT, WITHOUT ROWID;
 
--- Claimed effects are found by their owner, so one that its turn claims is never in this index.
+-- Claimed effects are found by their owner, so an attempt that a turn claims does not write this index.
 CREATE INDEX lockstep_effects_due ON lockstep_effects (due_at) WHERE state = 'pending' AND owner IS NULL;
 
 CREATE INDEX lockstep_effects_queue ON lockstep_effects (queue, partition_key, priority, due_at) WHERE state = 'pending';

@@ -1,5 +1,5 @@
 -- name: Counts
--- Counts what waits, each up to a limit (G30, G34).
+-- Counts what waits, each up to a limit (G30, G34). A comparison with '' selects the index of that column.
 SELECT
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_ready WHERE priority IN (-1, 0, 1) AND due_at <= @now LIMIT @limit)),
 	(SELECT count(*) FROM (SELECT 1 FROM lockstep_ready WHERE priority IN (-1, 0, 1)
