@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
+
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -58,6 +60,64 @@ func TestLostAnswerCostsNoOtherMessageAnAttempt(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A server that takes over without the last commits lists a message as claimed by this process, which has finished its turn.
+func TestG31_ClaimThatAFailoverBroughtBackIsReleasedBeforeItsLeaseEnds(t *testing.T) {
+	for name, c := range map[string]struct {
+		flushError error
+		within     time.Duration
+	}{
+		"after a lost connection":  {store.ErrTransient, time.Second},
+		"after a read-only answer": {store.ErrNotWritable, time.Second},
+		"after a silent reconnect": {nil, 6 * time.Second},
+	} {
+		t.Run(name, bubble(func(t *testing.T) {
+			p := definePads(nil)
+			db := &faultyStore{Store: openStore(t)}
+			rt := start(t, db, config(p))
+			first := p.tell(t, rt.Runtime, "a", "first")
+			settle()
+			claimed := &store.Enqueue{
+				Message: store.Message{
+					ID: uuid.NewString(), Type: first.Type, ActorID: "a", Operation: first.Operation, Arguments: []byte(`"claimed"`),
+					Origin: store.FromClient, MaxAttempts: 1,
+				},
+				Claim: &store.Claim{Owner: db.fences[0].Owner, Token: "before the failover", Lease: time.Hour},
+			}
+			if err := db.Store.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{claimed}}); err != nil || claimed.Claimed == nil {
+				t.Fatalf("claimed %v, %v", claimed.Claimed, err)
+			}
+			db.set(onceFor(claimsMessages, c.flushError), nil)
+			p.ask(t, rt.Runtime, "b", "other")
+			pass(c.within)
+			p.expect(t, rt.Runtime, "a", "first", "claimed")
+		}))
+	}
+}
+
+func TestG31_TurnWhoseFailureIsRefusedDoesNotRunAgainWithoutAnAttempt(t *testing.T) {
+	bubble(func(t *testing.T) {
+		var runs atomic.Int64
+		p := definePads(func(*actors.Turn[pad], *pad, string) error {
+			runs.Add(1)
+			return errors.New("out of ink")
+		})
+		db := &faultyStore{Store: openStore(t)}
+		db.set(func(f *store.Flush) error {
+			for _, x := range f.Failures {
+				x.Outcome = store.Refused
+			}
+			f.Failures = nil
+			return nil
+		}, nil)
+		cfg := config(p)
+		cfg.Attempts = 1
+		p.tell(t, start(t, db, cfg).Runtime, "a", "x")
+		if pass(2 * time.Minute); runs.Load() != 1 {
+			t.Errorf("the handler ran %d times, want once", runs.Load())
+		}
+	})(t)
 }
 
 // A database that is unreachable for less than a lease costs a finished turn nothing: its commit is written afterwards.

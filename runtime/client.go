@@ -197,6 +197,9 @@ func (rt *Runtime) enqueue(ctx context.Context, e *store.Enqueue, caller *caller
 
 // pendingEnqueue is a message on its way to the database.
 type pendingEnqueue struct {
+	rt      *Runtime
+	trace   context.Context // of the call, only for events
+	caller  *callers.Caller // that waits for the result, or nil
 	enqueue *store.Enqueue
 	sent    *store.Enqueue // a copy for the flush, because the call may have ended when the store fills it in
 	item    *groupcommit.Item
@@ -204,22 +207,24 @@ type pendingEnqueue struct {
 	began   time.Time
 }
 
-// newEnqueue prepares a message for the group commit. After the flush, its item starts the turn if the message was claimed, and wakes waitStored.
+// newEnqueue prepares a message for the group commit.
 func (rt *Runtime) newEnqueue(ctx context.Context, e *store.Enqueue, caller *callers.Caller) *pendingEnqueue {
-	sent := *e
-	p := &pendingEnqueue{enqueue: e, sent: &sent, stored: make(chan error, 1), began: time.Now()}
-	p.item = &groupcommit.Item{Enqueue: &sent, Actor: actors.Address{Type: sent.Message.Type, ID: sent.Message.ActorID}, Done: func(err error) {
-		if err == nil {
-			err = enqueueError(&sent)
-		}
-		if err == nil && caller != nil {
-			rt.callers.Stored(caller, sent.Message.ID, sent.Message.Instance)
-		}
-		rt.emit.MessageStored(ctx, &sent, err)
-		rt.claimer.StartClaimed(&sent, err)
-		p.stored <- err
-	}}
+	p := &pendingEnqueue{rt: rt, trace: ctx, caller: caller, enqueue: e, sent: new(*e), stored: make(chan error, 1), began: time.Now()}
+	p.item = &groupcommit.Item{Enqueue: p.sent, Actor: actors.Address{Type: e.Message.Type, ID: e.Message.ActorID}, Receiver: p}
 	return p
+}
+
+// Flushed starts the turn if the message was claimed, and wakes waitStored.
+func (p *pendingEnqueue) Flushed(err error) {
+	if err == nil {
+		err = enqueueError(p.sent)
+	}
+	if err == nil && p.caller != nil {
+		p.rt.callers.Stored(p.caller, p.sent.Message.ID, p.sent.Message.Instance)
+	}
+	p.rt.emit.MessageStored(p.trace, p.sent, err)
+	p.rt.claimer.StartClaimed(p.sent, err)
+	p.stored <- err
 }
 
 // waitStored waits until a message is stored. If ctx ends while the message waits for a flush, the message is withdrawn, and the error is an

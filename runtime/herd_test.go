@@ -24,7 +24,7 @@ func caseSize(t *testing.T, what string, full, scaled int) int {
 	return n
 }
 
-// D18: two processes take turns as an actor's owner, and send messages around the moment at which it is released as idle. Each
+// D18: two processes alternate in calling an actor, around the moment at which its idle state is dropped from memory. Each
 // message runs promptly, once and in order, with polling set to an hour.
 func TestD18_IdleTimeoutLosesNoWakeUpAcrossProcesses(t *testing.T) {
 	inTime(t, func(t *testing.T) {

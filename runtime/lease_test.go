@@ -109,7 +109,7 @@ func TestG7_StaleOwnerWritesNothing(t *testing.T) {
 	})
 }
 
-// D16: an idle owner that slept past its lease serves what the other committed meanwhile.
+// D16: a process that was suspended with an idle actor in its cache continues from the state that another process committed meanwhile.
 func TestD16_IdleOwnerSeesNewStateAfterSleep(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		p := definePads(nil)

@@ -57,7 +57,7 @@ func (s *severed) Leave(ctx context.Context, id string) (store.Recovered, error)
 // attempt counts. The third message blocks those behind it until it is due.
 func TestD25_RetryingHeadBlocksLaterMessages(t *testing.T) {
 	onEach(t, func(t *testing.T, b *base) {
-		const later = 6 * time.Second // the field case states an hour, but this test waits in real time
+		const later = 6 * time.Second // delay of the third message; short because this test waits in real time
 		var mu sync.Mutex
 		var runs []string
 		var victim atomic.Pointer[severed]

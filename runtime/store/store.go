@@ -339,9 +339,6 @@ type Recovered struct {
 	Watched    bool         // another process is watching: see Reports
 }
 
-// RecoveryRetry is how long recovery waits before it retries a claim that the database refused to release.
-const RecoveryRetry = time.Minute
-
 // Add adds what another transaction released.
 func (r *Recovered) Add(more *Recovered) {
 	r.Processes = append(r.Processes, more.Processes...)

@@ -21,13 +21,18 @@ type Item struct {
 	// UnlessHeld drops a Release if this process holds its lease when the flush begins.
 	UnlessHeld bool
 
-	// Done is called once, after the flush, with its error. The result of the item is in its Outcome. Done is called on a goroutine of
-	// the group commit, so it must not block, and must not call application code. It may submit other items.
-	Done func(err error)
+	Receiver Receiver // required
 
 	inFlush   bool // a flush has taken it, and its caller can no longer withdraw it
 	withdrawn bool
 	resent    bool // the answer to its first commit was lost
+}
+
+// Receiver continues the work of an item after its flush.
+type Receiver interface {
+	// Flushed is called once, with the error of the flush. The result of the item is in its Outcome. Flushed runs on a goroutine of the
+	// group commit, so it must not block, and must not call application code. It may submit other items.
+	Flushed(err error)
 }
 
 // hasAction reports whether the item is a commit with a commit action, which must be alone in its transaction.

@@ -313,6 +313,9 @@ func (w *Writer) write(f *store.Flush) error {
 			return err
 		}
 		w.emit.FlushRetried(err, wait)
+		w.mu.Lock()
+		w.lastFailed = true // another server may answer the retry
+		w.mu.Unlock()
 		time.Sleep(wait)
 	}
 }
@@ -359,7 +362,7 @@ func (w *Writer) finish(i *Item, err error) {
 		}
 		*outcome = store.Busy
 	}
-	i.Done(err)
+	i.Receiver.Flushed(err)
 }
 
 // resubmit submits an item again. It returns false if its caller has given up.

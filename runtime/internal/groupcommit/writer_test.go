@@ -49,7 +49,7 @@ func newWriter(db store.Store, holds store.Fence) *groupcommit.Writer {
 }
 
 func commit(actor string, done func(error)) *groupcommit.Item {
-	return &groupcommit.Item{Commit: &store.Commit{Message: actor}, Actor: actors.Address{Type: "cart", ID: actor}, Done: done}
+	return &groupcommit.Item{Commit: &store.Commit{Message: actor}, Actor: actors.Address{Type: "cart", ID: actor}, Receiver: receiverFunc(done)}
 }
 
 func TestItemsGatherWhileAFlushIsWritten(t *testing.T) {
@@ -92,7 +92,7 @@ func TestReleaseOfALeaseThatIsHeldIsDropped(t *testing.T) {
 		mine, other := store.Fence{Instance: "mine"}, store.Fence{Instance: "other"}
 		w := newWriter(db, mine)
 		for _, f := range []store.Fence{mine, other} {
-			w.Submit(&groupcommit.Item{Release: &store.Release{Fence: f}, UnlessHeld: true, Done: func(error) {}})
+			w.Submit(&groupcommit.Item{Release: &store.Release{Fence: f}, UnlessHeld: true, Receiver: receiverFunc(func(error) {})})
 		}
 		w.Wait(time.Second)
 		if r := db.flushes[0].Releases; len(r) != 1 || r[0].Fence != other {
@@ -106,10 +106,14 @@ func TestEnqueueIsWrittenAgainIfTheAnswerWasLost(t *testing.T) {
 		db := &database{errs: []error{store.ErrUnclear}}
 		w := newWriter(db, store.Fence{})
 		var results []error
-		w.Submit(&groupcommit.Item{Enqueue: &store.Enqueue{}, Done: func(err error) { results = append(results, err) }})
+		w.Submit(&groupcommit.Item{Enqueue: &store.Enqueue{}, Receiver: receiverFunc(func(err error) { results = append(results, err) })})
 		w.Wait(time.Second)
 		if len(db.flushes) != 2 || len(results) != 1 || results[0] != nil {
 			t.Errorf("%d flushes with the results %v", len(db.flushes), results)
 		}
 	})
 }
+
+type receiverFunc func(error)
+
+func (f receiverFunc) Flushed(err error) { f(err) }

@@ -169,8 +169,16 @@ func (x *Effects) Committed(actor actors.Address, c *store.Commit, err error) {
 // giveBack returns an effect that was claimed and not started. It loses no attempt.
 func (x *Effects) giveBack(e *store.Effect) {
 	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: x.Process, Attempt: e.Attempt, Again: true, Uncount: true}
-	x.Writer.Submit(&groupcommit.Item{Effect: o, Done: func(error) { x.Notify.Work(tasks.Effects, e.Name, 0) }})
+	x.Writer.Submit(&groupcommit.Item{Effect: o, Receiver: pendingGiveBack{x.Notify, e.Name}})
 }
+
+// pendingGiveBack is the return of an effect that waits for its flush. Afterwards any process can claim the effect.
+type pendingGiveBack struct {
+	notify *notify.Notifier
+	name   string
+}
+
+func (p pendingGiveBack) Flushed(error) { p.notify.Work(tasks.Effects, p.name, 0) }
 
 // perform makes one attempt and records how it ended.
 func (x *Effects) perform(ctx context.Context, e *store.Effect) {
@@ -279,20 +287,30 @@ func (x *Effects) outcomeMessage(e *store.Effect, operation string, arguments js
 // cancel it, because the work is done.
 func (x *Effects) record(e *store.Effect, o *store.EffectOutcome) error {
 	recorded := make(chan error, 1)
-	x.Writer.Submit(&groupcommit.Item{Effect: o, Actor: actors.Address{Type: e.Type, ID: e.ActorID}, Done: func(err error) {
-		if err == nil && o.Outcome == store.Refused {
-			err = o.Err
-		}
-		if o.Message != nil && !o.Again {
-			x.Turns.StartClaimed(o.Message, err)
-		}
-		recorded <- err
-	}})
+	x.Writer.Submit(&groupcommit.Item{Effect: o, Actor: actors.Address{Type: e.Type, ID: e.ActorID}, Receiver: &pendingOutcome{x.Turns, o, recorded}})
 	err := <-recorded
 	if err == nil && o.Again {
 		x.Tasks.Wake(tasks.Effects, o.Retry)
 	}
 	return err
+}
+
+// pendingOutcome is the end of an attempt that waits for its flush.
+type pendingOutcome struct {
+	turns    Turns
+	outcome  *store.EffectOutcome
+	recorded chan<- error
+}
+
+func (p *pendingOutcome) Flushed(err error) {
+	o := p.outcome
+	if err == nil && o.Outcome == store.Refused {
+		err = o.Err
+	}
+	if o.Message != nil && !o.Again {
+		p.turns.StartClaimed(o.Message, err)
+	}
+	p.recorded <- err
 }
 
 // renewLeases renews the leases of running effects until ended is closed.

@@ -113,6 +113,7 @@ func (r *Registry) Run(ctx context.Context) error {
 				r.warnWithoutBus(ctx)
 			}
 			r.Recover()
+			r.Tasks.SetTimer(tasks.LostClaims, 0) // a pool can reconnect to another server without an error
 			r.takeBroadcasts(ctx)
 		}
 		select {

@@ -316,21 +316,20 @@ func (l *Activations) Running(a actors.Address) bool {
 	return act != nil && act.busy
 }
 
-// holds reports whether a turn under this lease runs in this process, or its end is on the way to the database.
-func (l *Activations) holds(f store.Fence) bool {
+// held returns the leases under which a turn runs in this process, or its end is on the way to the database.
+func (l *Activations) held() map[store.Fence]bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	fences := map[store.Fence]bool{}
 	for act := range l.lost {
-		if act.fence == f {
-			return true
-		}
+		fences[act.fence] = true
 	}
 	for _, act := range l.byActor {
-		if act.busy && act.fence == f {
-			return true
+		if act.busy {
+			fences[act.fence] = true
 		}
 	}
-	return false
+	return fences
 }
 
 // Wait waits for the turns and deactivation hooks that run. It returns false if that takes longer than limit.

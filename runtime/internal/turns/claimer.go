@@ -2,6 +2,7 @@ package turns
 
 import (
 	"context"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -90,7 +91,7 @@ func (c *Claimer) RequestClaims(f *store.Flush) {
 }
 
 // Holds implements groupcommit.Actors.
-func (c *Claimer) Holds(f store.Fence) bool { return c.Runner.Activations.holds(f) }
+func (c *Claimer) Holds(f store.Fence) bool { return c.Runner.Activations.held()[f] }
 
 // StartClaimed starts the turn of a message that was claimed by the flush that stored it. If the message was not claimed, it wakes the
 // workers. err is that of the flush. It is also called, with an error, for a message that is withdrawn after a flush tried to store it.
@@ -196,16 +197,27 @@ func (c *Claimer) claimDue(ctx context.Context) (more bool, err error) {
 // scan claims messages with the next flush and starts their turns. The channel receives the error of the flush.
 func (c *Claimer) scan(s *store.Scan, until int64) <-chan error {
 	result := make(chan error, 1)
-	c.Runner.Writer.Submit(&groupcommit.Item{Scan: s, Done: func(err error) {
-		if err == nil {
-			c.Runner.Notify.DeadLetters(s.Dead)
-			for _, claimed := range s.Claimed {
-				c.start(claimed, until)
-			}
-		}
-		result <- err
-	}})
+	c.Runner.Writer.Submit(&groupcommit.Item{Scan: s, Receiver: &pendingScan{c, s, until, result}})
 	return result
+}
+
+// pendingScan is a scan that waits for its flush.
+type pendingScan struct {
+	claimer *Claimer
+	scan    *store.Scan
+	until   int64 // see Claimer.start
+	result  chan<- error
+}
+
+func (p *pendingScan) Flushed(err error) {
+	c, s := p.claimer, p.scan
+	if err == nil {
+		c.Runner.Notify.DeadLetters(s.Dead)
+		for _, claimed := range s.Claimed {
+			c.start(claimed, p.until)
+		}
+	}
+	p.result <- err
 }
 
 // RunUntil makes a process without workers run an instance up to the message of a call. It does not wait for that.
@@ -223,13 +235,30 @@ func (c *Claimer) ReleaseLost(ctx context.Context) error {
 	r := c.Runner
 	loop := r.Tasks.Loop(tasks.LostClaims)
 	for loop.Next(ctx) {
-		claims, err := c.Store.Claims(ctx, c.Process)
+		claims, err := c.lostClaims(ctx)
 		for _, f := range claims {
-			r.Writer.Submit(&groupcommit.Item{Release: &store.Release{Fence: f}, UnlessHeld: true, Done: func(error) {
-				r.Tasks.Wake(tasks.Messages, 0)
-			}})
+			r.Writer.Submit(&groupcommit.Item{Release: &store.Release{Fence: f}, UnlessHeld: true, Receiver: pendingRelease{r.Tasks}})
 		}
 		loop.Done(ctx, false, err)
 	}
 	return nil
+}
+
+// lostAfter is how long a claim must have no turn to count as lost. For a moment, that is true of every claim.
+const lostAfter = 250 * time.Millisecond
+
+// lostClaims returns the claims of this process that have no turn and are still there after lostAfter.
+func (c *Claimer) lostClaims(ctx context.Context) ([]store.Fence, error) {
+	suspects, err := c.Store.Claims(ctx, c.Process)
+	held := c.Runner.Activations.held()
+	suspects = slices.DeleteFunc(suspects, func(f store.Fence) bool { return held[f] })
+	if err != nil || len(suspects) == 0 {
+		return nil, err
+	}
+	tasks.Sleep(ctx, lostAfter)
+	claims, err := c.Store.Claims(ctx, c.Process)
+	return slices.DeleteFunc(claims, func(f store.Fence) bool {
+		_, expiring := c.Runner.expiring.Load(f)
+		return expiring || !slices.Contains(suspects, f)
+	}), err
 }

@@ -60,7 +60,8 @@ func (l *Activations) renew() {
 	for _, act := range l.byActor {
 		if act.busy && !act.renewing {
 			act.renewing = true
-			items = append(items, l.renewal(act, act.fence))
+			r := &store.Renewal{Fence: act.fence, Lease: l.Lease}
+			items = append(items, &groupcommit.Item{Renewal: r, Receiver: &pendingRenewal{l, act, r, time.Now()}})
 		}
 	}
 	l.mu.Unlock()
@@ -69,15 +70,20 @@ func (l *Activations) renew() {
 	}
 }
 
-func (l *Activations) renewal(act *activation, f store.Fence) *groupcommit.Item {
-	r := &store.Renewal{Fence: f, Lease: l.Lease}
-	asked := time.Now()
-	return &groupcommit.Item{Renewal: r, Done: func(err error) {
-		if l.renewed(act, f, err == nil, r.Outcome == store.Done, lease{asked, l.Lease}) {
-			act.cancel(actors.ErrLostActivation)
-			l.drop(act)
-		}
-	}}
+// pendingRenewal is a renewal that waits for its flush.
+type pendingRenewal struct {
+	activations *Activations
+	act         *activation
+	renewal     *store.Renewal
+	asked       time.Time
+}
+
+func (p *pendingRenewal) Flushed(err error) {
+	l, r := p.activations, p.renewal
+	if l.renewed(p.act, r.Fence, err == nil, r.Outcome == store.Done, lease{p.asked, r.Lease}) {
+		p.act.cancel(actors.ErrLostActivation)
+		l.drop(p.act)
+	}
 }
 
 // renewed notes the answer to a renewal, and reports whether the lease is lost. The turn may have ended since. A renewal that was not

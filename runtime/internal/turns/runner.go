@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -37,6 +38,7 @@ type Runner struct {
 
 	workers      workers
 	failedSetups failedSetups
+	expiring     sync.Map // the set of store.Fence from leaveToExpire
 }
 
 // start starts the turn of a claimed message.
@@ -86,19 +88,31 @@ func (r *Runner) commit(act *activation, t *store.Turn, c *store.Commit, change 
 	if c.Run != nil && c.Run.Status != "" {
 		r.Activations.setStartedRun(act, StartedRun{})
 	}
-	r.Writer.Submit(&groupcommit.Item{Commit: c, Actor: act.Address, Done: func(err error) {
-		r.Effects.Committed(act.Address, c, err)
-		switch {
-		case err == nil && c.Outcome == store.Done:
-			r.committed(act, t, c, change)
-		case err == nil && c.Outcome == store.Failed:
-			go r.failAction(act, t, change.Actions.Last(), c.Err)
-		case err == nil && c.Outcome == store.Refused:
-			r.fail(act, t, actors.Permanent(fmt.Errorf("the database refused the commit: %w", c.Err)))
-		default:
-			r.lose(act, t, err)
-		}
-	}})
+	r.Writer.Submit(&groupcommit.Item{Commit: c, Actor: act.Address, Receiver: &pendingCommit{r, act, t, c, change}})
+}
+
+// pendingCommit is a commit that waits for its flush.
+type pendingCommit struct {
+	runner *Runner
+	act    *activation
+	turn   *store.Turn
+	commit *store.Commit
+	change *actor.Change
+}
+
+func (p *pendingCommit) Flushed(err error) {
+	r, act, t, c := p.runner, p.act, p.turn, p.commit
+	r.Effects.Committed(act.Address, c, err)
+	switch {
+	case err == nil && c.Outcome == store.Done:
+		r.committed(act, t, c, p.change)
+	case err == nil && c.Outcome == store.Failed:
+		go r.failAction(act, t, p.change.Actions.Last(), c.Err)
+	case err == nil && c.Outcome == store.Refused:
+		r.fail(act, t, actors.Permanent(fmt.Errorf("the database refused the commit: %w", c.Err)))
+	default:
+		r.lose(act, t, err)
+	}
 }
 
 const (
@@ -239,7 +253,7 @@ func (r *Runner) fail(act *activation, t *store.Turn, cause error) {
 	case errors.Is(stopped, actors.ErrShutdown): // it failed because it was interrupted
 		r.Emit.TurnEnded(&act.attempt, t, telemetry.TurnHandedBack, telemetry.Failure{}, 0)
 		r.emitPassEnded(act, telemetry.StopShutdown)
-		r.handBack(act, t)
+		r.handBack(act)
 		return
 	case stopped != nil:
 		r.lose(act, t, stopped)
@@ -258,22 +272,44 @@ func (r *Runner) fail(act *activation, t *store.Turn, cause error) {
 		f.Backoff = r.Backoff.After(t.Attempts)
 	}
 	act.Restore()
-	r.Writer.Submit(&groupcommit.Item{Failure: f, Done: func(err error) {
-		switch {
-		case err != nil || f.Outcome != store.Done:
-			r.lose(act, t, err)
-		case final:
-			r.Emit.TurnEnded(&act.attempt, t, telemetry.TurnFailed, why, 0)
-			r.Notify.GivenUp(&t.Message, f.ErrorKind)
-			r.next(act, f.NextTurn, f.NextDue, act.databaseTime(t), f.ClaimNext)
-		default:
-			r.Emit.TurnEnded(&act.attempt, t, telemetry.TurnRetried, why, f.Backoff)
-			r.emitPassEnded(act, telemetry.StopRetry)
-			r.Notify.Work(tasks.Messages, t.Type, f.Backoff)
-			r.Activations.drop(act)
-			r.ended(act)
-		}
-	}})
+	r.Writer.Submit(&groupcommit.Item{Failure: f, Receiver: &pendingFailure{r, act, t, f, why}})
+}
+
+// pendingFailure is a failed attempt that waits for its flush.
+type pendingFailure struct {
+	runner  *Runner
+	act     *activation
+	turn    *store.Turn
+	failure *store.Failure
+	why     telemetry.Failure
+}
+
+func (p *pendingFailure) Flushed(err error) {
+	r, act, t, f, why := p.runner, p.act, p.turn, p.failure, p.why
+	switch {
+	case err == nil && f.Outcome == store.Refused:
+		r.leaveToExpire(act.fence)
+		r.lose(act, t, nil)
+	case err != nil || f.Outcome != store.Done:
+		r.lose(act, t, err)
+	case f.Final:
+		r.Emit.TurnEnded(&act.attempt, t, telemetry.TurnFailed, why, 0)
+		r.Notify.GivenUp(&t.Message, f.ErrorKind)
+		r.next(act, f.NextTurn, f.NextDue, act.databaseTime(t), f.ClaimNext)
+	default:
+		r.Emit.TurnEnded(&act.attempt, t, telemetry.TurnRetried, why, f.Backoff)
+		r.emitPassEnded(act, telemetry.StopRetry)
+		r.Notify.Work(tasks.Messages, t.Type, f.Backoff)
+		r.Activations.drop(act)
+		r.ended(act)
+	}
+}
+
+// leaveToExpire keeps Claimer.ReleaseLost from releasing a claim whose failure the database refused to record. Only the end of its lease
+// counts the attempt.
+func (r *Runner) leaveToExpire(f store.Fence) {
+	r.expiring.Store(f, nil)
+	time.AfterFunc(r.Activations.Lease, func() { r.expiring.Delete(f) })
 }
 
 // failAction ends a turn whose commit action failed, as if its handler had returned the error. It does not run on a goroutine of the group
@@ -307,7 +343,7 @@ func (r *Runner) failSetup(act *activation, t *store.Turn, cause error) {
 	r.emitPassEnded(act, telemetry.StopSetup)
 	r.Notify.SetupFailed(&t.Message, cause)
 	act.Restore()
-	r.handBack(act, t)
+	r.handBack(act)
 	r.Tasks.Wake(tasks.Messages, wait)
 }
 
@@ -328,24 +364,36 @@ func (r *Runner) lose(act *activation, t *store.Turn, err error) {
 }
 
 // handBack returns a claimed message to its mailbox. The attempt does not count.
-func (r *Runner) handBack(act *activation, t *store.Turn) {
+func (r *Runner) handBack(act *activation) {
 	r.Activations.drop(act)
-	r.Writer.Submit(&groupcommit.Item{Release: &store.Release{Fence: act.fence}, Done: func(err error) {
-		if err != nil {
-			r.Emit.ActorEvent(act.ctx, telemetry.ActivationUnreleased, act.Address, err)
-		}
-		r.Notify.HintWork(tasks.Messages, t.Type) // another build may know the message, or this process is about to end
-		r.ended(act)
-	}})
+	r.Writer.Submit(&groupcommit.Item{Release: &store.Release{Fence: act.fence}, Receiver: pendingHandBack{r, act}})
+}
+
+// pendingHandBack is the release of an activation's message that waits for its flush.
+type pendingHandBack struct {
+	runner *Runner
+	act    *activation
+}
+
+func (p pendingHandBack) Flushed(err error) {
+	r, act := p.runner, p.act
+	if err != nil {
+		r.Emit.ActorEvent(act.ctx, telemetry.ActivationUnreleased, act.Address, err)
+	}
+	r.Notify.HintWork(tasks.Messages, act.Address.Type) // another build may know the message, or this process is about to end
+	r.ended(act)
 }
 
 // release returns a claimed message to its mailbox, for which no activation is kept. tried is the id of the message whose handler ran, or
 // "".
 func (r *Runner) release(f store.Fence, tried string) {
-	r.Writer.Submit(&groupcommit.Item{Release: &store.Release{Fence: f, Tried: tried}, Done: func(error) {
-		r.Tasks.Wake(tasks.Messages, 0)
-	}})
+	r.Writer.Submit(&groupcommit.Item{Release: &store.Release{Fence: f, Tried: tried}, Receiver: pendingRelease{r.Tasks}})
 }
+
+// pendingRelease is a release that waits for its flush. Afterwards a scan can claim the message.
+type pendingRelease struct{ tasks *tasks.Scheduler }
+
+func (p pendingRelease) Flushed(error) { p.tasks.Wake(tasks.Messages, 0) }
 
 // ended ends the last turn of an activation that was dropped.
 func (r *Runner) ended(act *activation) {

@@ -124,6 +124,7 @@ func TestD31_RowsReadAreBoundedInLargeTables(t *testing.T) {
 				return err
 			}},
 			{"Message", 60, func() error { _, _, _, err := one.Message(ctx, "m7-3"); return err }},
+			{"Recover", 100, func() error { _, err := one.Recover(ctx, "self", time.Hour, time.Hour); return err }},
 			{"Due", 300, func() error { _, err := one.Due(ctx, []string{"cart"}, []string{"charge"}); return err }},
 		} {
 			before, begun := rowsRead(t, db), time.Now()

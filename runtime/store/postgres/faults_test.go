@@ -517,6 +517,33 @@ func TestStateThatAFailoverLostIsNotWrittenBack(t *testing.T) {
 	}
 }
 
+// An old snapshot keeps every version of a row, and each later turn of a hot actor has to step over them.
+func TestAskLeavesThreeOldRowVersions(t *testing.T) {
+	o := openNew(t)
+	c := session(t)
+	mustExec(t, c, strings.ReplaceAll(`CREATE TABLE counted.versions (of_table text);
+		CREATE FUNCTION counted.note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO counted.versions VALUES (TG_TABLE_NAME); RETURN NULL; END';
+		DO $$ DECLARE name text; BEGIN
+			FOR name IN SELECT tablename FROM pg_tables WHERE schemaname = 'counted' AND tablename <> 'lockstep_processes' LOOP
+				EXECUTE format('CREATE TRIGGER note AFTER UPDATE OR DELETE ON counted.%I FOR EACH ROW EXECUTE FUNCTION counted.note()', name);
+			END LOOP;
+		END $$`, "counted", o.cfg.Schema))
+	rt := running(t, o.Store, runtime.Config{})
+	const calls = 50
+	for range calls {
+		if _, err := bump.Ask(t.Context(), rt, tallies.Ref("hot"), 1); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var versions int
+	if err := c.QueryRow(t.Context(), "SELECT count(*) FROM "+o.cfg.Schema+".versions").Scan(&versions); err != nil {
+		t.Fatal(err)
+	}
+	if each := (versions + calls/2) / calls; each != 3 { // rounded, because a lease may be renewed
+		t.Errorf("%d calls left %d versions, want two of the instance and one of the message for each", calls, versions)
+	}
+}
+
 func TestOldestTransactionIsNamed(t *testing.T) {
 	o := openNew(t)
 	c := session(t)

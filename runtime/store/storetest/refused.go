@@ -53,7 +53,7 @@ func RefusedRow(t *testing.T, s store.Store, prefix string, exec func(statement 
 	wait := refused(rec.Refused)
 	want(w, "refused while it is delayed", len(w.recover("p").Refused), 0)
 	w.advance(wait + time.Second)
-	refused(w.recover("p").Refused)
+	want(w, "second wait", refused(w.recover("p").Refused), 2*wait)
 
 	refuse("messages", "bad")
 	for i := range 10 {

@@ -2,6 +2,7 @@ package mailbox
 
 import (
 	"errors"
+	"strconv"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -166,11 +167,14 @@ func (b *Batch) ReleaseOwned(i *Instance, shutdown bool, rec *store.Recovered) e
 	return err
 }
 
-// SetAside keeps an instance from being claimed for a while, because the database refuses to end its claim.
+// SetAside keeps an instance from being claimed for a growing time, because the database refuses to end its claim. The claim gets an owner
+// that is no process, and its token counts the refusals.
 func (b *Batch) SetAside(i *Instance, rec *store.Recovered, err error) {
-	i.Owner, i.Token, i.LeaseUntil = "-", "-", b.Now+store.RecoveryRetry.Microseconds()
+	refusals, _ := strconv.Atoi(i.Token) // the token of a process is no number
+	wait := store.RetryAfter(10*time.Second, refusals)
+	i.Owner, i.Token, i.LeaseUntil = "-", strconv.Itoa(refusals+1), b.Now+wait.Microseconds()
 	b.markChanged(i)
-	rec.Refused = append(rec.Refused, &store.RefusedRow{Row: "claim of instance " + i.ID, In: store.RecoveryRetry, Err: err})
+	rec.Refused = append(rec.Refused, &store.RefusedRow{Row: "claim of instance " + i.ID, In: wait, Err: err})
 }
 
 // Pause stops or resumes claims of an actor. It keeps the place of the actor in the queue.
