@@ -202,7 +202,7 @@ func TestD18_GoingIdleLosesNoWakeUp(t *testing.T) {
 }
 
 // D18: messages that another process sends around the idle timeout run once each, at their first attempt. An idle actor is never
-// released if a turn has begun meanwhile.
+// dropped from memory if a turn has begun meanwhile.
 func TestD18_GoingIdleTakesNoTurnAway(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		var runs, retries atomic.Int64

@@ -59,7 +59,7 @@ const (
 	EffectRestarted  EventName = "effect.restarted" // by an operator, after it had failed
 	EffectHandedBack EventName = "effect.handed_back"
 	EffectUnrecorded EventName = "effect.unrecorded" // its outcome could not be written, so it will be repeated with the same id
-	EffectUntold     EventName = "effect.untold"     // its outcome could not be encoded for the actor
+	EffectUnreported EventName = "effect.unreported" // its outcome could not be encoded for the actor
 
 	QueueThrottled EventName = "queue.throttled" // effects of the queue Part wait for its limits
 

@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// caseSize logs and returns the size of a test: full, which the case specifies, if LOCKSTEP_TEST_FULL is 1, and otherwise scaled.
+// caseSize logs and returns the size of a test: full if LOCKSTEP_TEST_FULL is 1, and otherwise scaled.
 func caseSize(t *testing.T, what string, full, scaled int) int {
 	t.Helper()
 	n := scaled

@@ -25,7 +25,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-// full reports whether the tests use the sizes and durations that the field cases state, instead of reduced ones.
+// full reports whether the tests use their full sizes and durations, instead of reduced ones.
 var full = os.Getenv("LOCKSTEP_TEST_FULL") == "1"
 
 // scaled returns stated in a full run and small otherwise, and logs the value.

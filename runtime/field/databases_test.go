@@ -112,7 +112,7 @@ func (b *base) exec(t *testing.T, text string) {
 	}
 }
 
-// full reports whether the tests use the sizes that the field cases state.
+// full reports whether the tests use their full sizes.
 func full() bool { return os.Getenv("LOCKSTEP_TEST_FULL") == "1" }
 
 // size returns stated in a full run and scaled otherwise, and logs the value.

@@ -3,7 +3,7 @@
 // work. It contains only tests.
 //
 //	go test ./runtime/field                       # at the sizes of CI
-//	LOCKSTEP_TEST_FULL=1 go test ./runtime/field  # at the sizes that the cases state
+//	LOCKSTEP_TEST_FULL=1 go test ./runtime/field  # at their full sizes
 //
 // A database without a server is skipped, unless LOCKSTEP_TEST_REQUIRE_POSTGRES or LOCKSTEP_TEST_REQUIRE_MYSQL is 1.
 package field

@@ -284,7 +284,7 @@ func (e *Emitter) EffectLost(effect *store.Effect, o *store.EffectOutcome, unrec
 
 // OutcomeNotEncoded reports that an actor gets no message about the outcome of its effect.
 func (e *Emitter) OutcomeNotEncoded(effect *store.Effect, err error) {
-	event := effectEvent(EffectUntold, effect)
+	event := effectEvent(EffectUnreported, effect)
 	event.Failure = FailureOf(err)
 	e.Emit(context.Background(), event)
 }

@@ -70,7 +70,7 @@ var (
 	EffectRestarted      = define("effect.restarted", slog.LevelInfo, "a failed effect is tried again")
 	EffectHandedBack     = define("effect.handed_back", slog.LevelDebug, "an effect waits for another process")
 	EffectUnrecorded     = define("effect.unrecorded", slog.LevelError, "the outcome of an effect could not be written, so it will be repeated")
-	EffectUntold         = define("effect.untold", slog.LevelError, "the outcome of an effect could not be encoded for its actor")
+	EffectUnreported     = define("effect.unreported", slog.LevelError, "the outcome of an effect could not be encoded for its actor")
 	QueueThrottled       = define("queue.throttled", slog.LevelDebug, "effects wait for the limits of their queue")
 	ActionRan            = define("commit_action.completed", slog.LevelDebug, "a commit action ran")
 	ActionRejected       = define("commit_action.rejected", slog.LevelDebug, "a commit action rejected its message")

@@ -356,7 +356,7 @@ func (w *world) prune(age time.Duration, limit int, preview bool) int {
 	return n
 }
 
-// sized logs and returns the size of a test: the one that its field case states if LOCKSTEP_TEST_FULL is 1, and small otherwise.
+// sized logs and returns the size of a test: the full one if LOCKSTEP_TEST_FULL is 1, and small otherwise.
 func (w *world) sized(what string, small, stated int) int {
 	n := small
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
