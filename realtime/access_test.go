@@ -31,6 +31,24 @@ func only(names ...string) func(context.Context, actors.Request) error {
 	}
 }
 
+func TestC4_SubscribeNeedsTheRightToTheSnapshot(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		w.allow = func(_ context.Context, r actors.Request) error {
+			if r.Operation == actors.SnapshotOp {
+				return errRefused
+			}
+			return nil
+		}
+		p := open(t, w).browse("alice")
+		p.get("s", cart("a"), tN)
+		p.subscribe("s")
+		settle()
+		if no, ok := p.received("no"), p.received("ok"); len(no) != 1 || no[0].Reason != wire.Denied || len(ok) != 0 {
+			t.Errorf("refusals %+v and answers %+v, want only a denial", no, ok)
+		}
+	})
+}
+
 // Policies are asked before anything is read, so a forbidden actor looks like one that does not exist.
 func TestC4_R48_RefusedGetsNotAByte(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {

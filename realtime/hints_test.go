@@ -87,6 +87,27 @@ func TestC1_LostHintsAreFoundByComparing(t *testing.T) {
 	})
 }
 
+func TestC3_SnapshotThatIsAheadOfItsBroadcastIsShownCompletely(t *testing.T) {
+	onBothTransports(t, func(t *testing.T, w *testApp) {
+		p := open(t, w).browse("alice")
+		p.get("s", cart("a"), tN, tM)
+		p.subscribe("s")
+		settle()
+		var notifications []func()
+		w.deliver = func(notify func(actors.Broadcast), b actors.Broadcast) {
+			notifications = append(notifications, func() { notify(b) })
+		}
+		w.set(cart("a"), "n", 41)
+		w.set(cart("a"), "m", 42)
+		for _, notify := range notifications {
+			notify()
+			synctest.Wait()
+		}
+		settle()
+		p.wantFresh("s", tN, tM)
+	})
+}
+
 // A comparison that finds a commit whose broadcast is still on its way does not render what the commit did not change.
 func TestC1_ComparisonWaitsForBroadcastsOnTheirWay(t *testing.T) {
 	for name, spoil := range map[string]func(w *testApp){
@@ -110,8 +131,12 @@ func TestC1_ComparisonWaitsForBroadcastsOnTheirWay(t *testing.T) {
 				p.get("s", cart("a"), tN, tM)
 				p.subscribe("s")
 				time.Sleep(2*time.Second - 5*time.Millisecond)
+				before := w.rendered(tM.Component)
 				spoil(w)
 				settle()
+				if n := w.rendered(tM.Component) - before; n != 0 && !w.polls { // a new poll may render its targets
+					t.Errorf("commits of n rendered m %d times", n)
+				}
 				p.wantFresh("s", tN, tM)
 				for _, f := range p.received("f") {
 					if f.Target == tM.Name(cart("a")) {
