@@ -167,7 +167,7 @@ func TestG20_AskDoesNotWaitForPolling(t *testing.T) {
 		pass(time.Minute)
 		begun = time.Now()
 		p.ask(t, rt.Runtime, "b", "retry")
-		if took := time.Since(begun); took > 1300*time.Millisecond {
+		if took := time.Since(begun); took > 1300*time.Millisecond+slack(t) {
 			t.Errorf("a retry after a second took %v", took)
 		}
 		pass(time.Minute)

@@ -149,7 +149,8 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 
 // New opens a store on an application's pool, which the application still owns. Each operation borrows one connection, sets up its
 // session and restores the settings afterwards. A pool of one is enough. With interpolateParams=true in the pool's DSN, every
-// statement costs one round trip instead of two. The caller closes the store first and then the pool.
+// statement costs one round trip instead of two. Without it, MySQL (not MariaDB) also reads all pending effects when an operator asks for
+// the status of the queues. The caller closes the store first and then the pool.
 func New(ctx context.Context, db *sql.DB, cfg Config) (*Store, error) {
 	s, err := newStore(cfg)
 	if err != nil {

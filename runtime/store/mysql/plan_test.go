@@ -43,7 +43,8 @@ var (
 
 // literal puts values of the right kinds for the placeholders of a text.
 func literal(text string) string {
-	text = strings.NewReplacer("CONVERT(? USING", "CONVERT('[]' USING", "? AS n", "5 AS n", "SELECT ? AS k", "SELECT 5 AS k").Replace(text)
+	text = strings.NewReplacer("CONVERT(? USING", "CONVERT('[]' USING", "? AS n", "5 AS n", "SELECT ? AS k", "SELECT 5 AS k",
+		"BETWEEN ? AND ?", "BETWEEN 5 AND 6", "THEN ?", "THEN 5").Replace(text)
 	text = number.ReplaceAllString(text, "${1}5")
 	text = places.ReplaceAllString(text, "${1}1, 2, 3)")
 	return strings.ReplaceAll(text, "?", "'x'")

@@ -153,7 +153,9 @@ func TestD31_RowsReadAreBoundedInLargeTables(t *testing.T) {
 func TestD31_OldestEffectsAtSize(t *testing.T) {
 	s := fresh(t, here.utf8)
 	fill(t, s, 100)
-	db := pool(t, here.utf8, nil)
+	interpolating := here.utf8.Clone() // like the pool of Open; see New
+	interpolating.InterpolateParams = true
+	db := pool(t, interpolating, nil)
 	db.SetMaxOpenConns(1)
 	one := borrow(t, db, s.cfg)
 	for partition := range 100 {
@@ -183,4 +185,27 @@ func execRows(t *testing.T, db *sql.DB, text string) {
 		t.Fatal(err)
 	}
 	rows.Close()
+}
+
+func TestD31_PollsDoNotReadABacklogOfEffects(t *testing.T) {
+	s := fresh(t, here.utf8)
+	fill(t, s, 3_000)
+	db := pool(t, here.utf8, nil)
+	db.SetMaxOpenConns(1)
+	one := borrow(t, db, s.cfg)
+	_, err := db.Exec(strings.ReplaceAll(`INSERT INTO lockstep_effects (id, instance_id, message_id, name, queue, max_attempts, due_at)
+		SELECT id, id, head_id, 'charge', 'charge', 5, 1 FROM lockstep_instances`, "lockstep_", s.cfg.Prefix))
+	if err != nil {
+		t.Fatal(err)
+	}
+	before := rowsRead(t, db)
+	if due, err := one.Due(t.Context(), []string{"cart"}, []string{"charge", "mail"}); err != nil || due.Effects.IsZero() {
+		t.Fatalf("due: %+v, %v", due, err)
+	}
+	if claimed, err := one.ClaimEffects(t.Context(), "p", map[string]int{"charge": 5, "mail": 5}, time.Hour); err != nil || len(claimed) != 5 {
+		t.Fatalf("claimed %d, %v", len(claimed), err)
+	}
+	if rows := rowsRead(t, db) - before; rows > 1_000 { // MySQL also counts reads of its dictionary
+		t.Errorf("of 3,000 effects %d rows were read, want at most 1,000", rows)
+	}
 }

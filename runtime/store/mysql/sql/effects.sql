@@ -1,9 +1,8 @@
 -- name: EffectsWaiting
 -- Returns the queues without limits that have a due effect, before a transaction begins.
-SELECT v.k FROM (/*rows*/SELECT CAST(@queue AS BINARY) AS k/*end*/) v
-WHERE (SELECT e.due_at FROM lockstep_effects e FORCE INDEX (lockstep_effects_queue)
-	WHERE e.state = 'pending' AND e.queue = v.k AND e.partition_key = '' AND e.priority = 0 ORDER BY e.due_at LIMIT 1)
-	<= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @offset
+SELECT v.queue FROM (/*rows*/(SELECT e.queue, e.due_at FROM lockstep_effects e FORCE INDEX (lockstep_effects_queue)
+	WHERE e.state = 'pending' AND e.queue = @queue AND e.partition_key = '' AND e.priority = 0 ORDER BY e.due_at LIMIT 1)/*end*/) v
+WHERE v.due_at <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @offset
 
 -- name: EffectsDue
 -- Locks due effects of a queue without limits, the oldest first. It skips those that another process is claiming (G23, G24).

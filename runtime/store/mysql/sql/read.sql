@@ -20,7 +20,7 @@ SELECT
 	(SELECT COUNT(*) FROM (SELECT 1 FROM lockstep_dead_letters d FORCE INDEX (lockstep_dead_letters_open) WHERE d.replacement = '' LIMIT @limit) x),
 	(SELECT COUNT(*) FROM (SELECT 1 FROM lockstep_runs r FORCE INDEX (lockstep_runs_status) WHERE r.status = 'running' LIMIT @limit) x),
 	(SELECT MIN((SELECT r.due_at FROM lockstep_ready r FORCE INDEX (lockstep_ready_pick)
-		WHERE r.priority = p.n AND r.due_at <= @now ORDER BY r.due_at LIMIT 1)) FROM (SELECT -1 AS n UNION ALL SELECT 0 UNION ALL SELECT 1) p),
+		WHERE r.priority = p.n AND r.due_at <= @now ORDER BY r.priority, r.due_at LIMIT 1)) FROM (SELECT -1 AS n UNION ALL SELECT 0 UNION ALL SELECT 1) p),
 	(SELECT e.due_at FROM lockstep_effects e FORCE INDEX (lockstep_effects_due)
 		WHERE e.state = 'pending' AND e.due_at <= @now ORDER BY e.due_at LIMIT 1),
 	(SELECT MIN(m.due_at) FROM lockstep_reminders m WHERE m.due_at <= @now),
@@ -50,13 +50,13 @@ FROM lockstep_messages m STRAIGHT_JOIN lockstep_instances i ON i.id = m.instance
 WHERE m.id = @id
 
 -- name: Due
--- Returns when the earliest work of each kind is due. Each part reads one index entry, or one for each priority or queue.
+-- Returns when the earliest work of each kind is due. Each part reads one index entry, or one for each priority or queue. MySQL sorts
+-- all rows of a correlated subquery unless its ORDER BY begins with the correlated column.
 SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)),
 	(SELECT MIN((SELECT r.due_at FROM lockstep_ready r FORCE INDEX (lockstep_ready_pick)
 		WHERE r.priority = p.n AND r.due_at < 9223372036854775807 AND r.actor_type IN (/*each*/@actor_type/*end*/)
-		ORDER BY r.due_at LIMIT 1)) FROM (SELECT -1 AS n UNION ALL SELECT 0 UNION ALL SELECT 1) p),
-	(SELECT MIN((SELECT e.due_at FROM lockstep_effects e FORCE INDEX (lockstep_effects_queue)
-		WHERE e.state = 'pending' AND e.queue = v.k AND e.partition_key = '' AND e.priority = 0 ORDER BY e.due_at LIMIT 1))
-		FROM (/*rows*/SELECT CAST(@queue AS BINARY) AS k/*end*/) v),
+		ORDER BY r.priority, r.due_at LIMIT 1)) FROM (SELECT -1 AS n UNION ALL SELECT 0 UNION ALL SELECT 1) p),
+	(SELECT MIN(v.due_at) FROM (/*rows*/(SELECT e.due_at FROM lockstep_effects e FORCE INDEX (lockstep_effects_queue)
+		WHERE e.state = 'pending' AND e.queue = @queue AND e.partition_key = '' AND e.priority = 0 ORDER BY e.due_at LIMIT 1)/*end*/) v),
 	(SELECT MIN(r.due_at) FROM lockstep_reminders r),
 	(SELECT MIN(s.due_at) FROM lockstep_sends s WHERE s.due_at < 9223372036854775807)
