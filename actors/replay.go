@@ -1,0 +1,143 @@
+package actors
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+)
+
+// IncompatibleRun reports a run that this build cannot continue: it lacks the workflow, the version with which the run started, or steps that the run has
+// begun. Another build can.
+type IncompatibleRun struct {
+	Workflow string
+	Version  int
+	Missing  []string // steps
+	Ends     bool     // the function of this build ends where the run still waits
+}
+
+func (e *IncompatibleRun) Error() string {
+	if e.Ends {
+		return fmt.Sprintf("this build cannot continue the run of workflow %q, version %d: its function ends where the run waits", e.Workflow, e.Version)
+	}
+	if len(e.Missing) > 0 {
+		return fmt.Sprintf("this build cannot continue the run of workflow %q, version %d: it does not have the steps %s",
+			e.Workflow, e.Version, strings.Join(e.Missing, ", "))
+	}
+	return fmt.Sprintf("this build does not have version %d of workflow %q", e.Version, e.Workflow)
+}
+
+// Replay brings a run back into memory. The state is the committed one of its actor, and stays as it is. x has what is the same for all turns. The error is an
+// *IncompatibleRun if another build has to continue the run. diverged reports that the function did something else than before.
+func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *ActiveRun, diverged bool, err error) {
+	entries := make([]entry, len(history))
+	for n, h := range history {
+		if err := DecodeDocument("history of a run", h.Entry, &entries[n]); err != nil {
+			return nil, false, err
+		}
+	}
+	if len(history) == 0 || entries[0].Version == 0 {
+		return nil, false, fmt.Errorf("%s: the history of a run lacks its start", d.Name)
+	}
+	id, workflow := history[0].MessageID, history[0].Operation
+	if p := entries[0].Part; p != nil {
+		id, workflow = p.Run, p.Workflow
+	}
+	w := d.workflows[workflow]
+	if w == nil || w.versions[entries[0].Version] == nil {
+		return nil, false, &IncompatibleRun{Workflow: workflow, Version: entries[0].Version}
+	}
+	committed := reflect.New(d.stateType).Interface()
+	overwrite(committed, state)
+	defer overwrite(state, committed)
+	r := newRun(w, entries[0].Version, id, state)
+	r.part = entries[0].Part
+	r.replaying, r.caller, r.priority = true, entries[0].Caller, entries[0].Priority
+	for _, e := range entries {
+		for path, arguments := range e.Steps {
+			r.addStep(&step{path: path, id: r.stepID(path), arguments: arguments, build: e.Build})
+		}
+		maps.Copy(r.records, e.Records)
+	}
+	for n, h := range history {
+		same, err := r.replayTurn(d, x, h, &entries[n])
+		if err != nil {
+			r.tasks.Stop()
+			return nil, false, err
+		}
+		diverged = diverged || !same
+	}
+	var missing []string
+	for path, s := range r.steps {
+		if !s.requested {
+			missing = append(missing, path)
+		}
+	}
+	if len(missing) > 0 || r.ended {
+		r.tasks.Stop()
+		slices.Sort(missing)
+		return nil, false, &IncompatibleRun{w.Name, r.version, missing, r.ended}
+	}
+	r.replaying = false
+	return &ActiveRun{r}, diverged, nil
+}
+
+// replayTurn executes what the function did in a turn. It reports whether the state is the same afterwards.
+func (r *run) replayTurn(d *Definition, x Execution, h HistoryTurn, e *entry) (same bool, err error) {
+	defer catch(&err)
+	x.Now, x.MessageID, x.Sequence, x.Attempt = time.UnixMicro(e.Now).UTC(), h.MessageID, h.Sequence, e.Attempt
+	x.ReadReminders = func(context.Context) ([]Reminder, error) { return e.Reminders, nil }
+	if e.State != nil {
+		before := reflect.New(d.stateType).Interface()
+		if err := DecodeDocument("state", e.State, before); err != nil {
+			return false, err
+		}
+		overwriteStored(r.state, before)
+	}
+	r.beginTurn(&x)
+	if e.Cancel {
+		r.cancelled = true
+	}
+	if r.turns == 1 && r.part != nil {
+		h.Operation, h.Arguments = r.part.Workflow, r.part.Input
+	}
+	if r.turns == 1 || IsInternal(h.Operation) {
+		in, err := d.operations[h.Operation].Decode(h.Arguments)
+		if err != nil {
+			return false, err
+		}
+		if r.turns == 1 {
+			r.start(in)
+		} else {
+			r.finish(h.Operation, in.(outcome))
+		}
+	}
+	if err := r.tasks.Run(nil); err != nil {
+		return false, err
+	}
+	if r.mistake != nil {
+		return false, r.mistake
+	}
+	r.known, err = r.encodeState()
+	return hash(r.known) == e.After, err
+}
+
+// overwrite copies the value of a state into another one, so that existing pointers to that one see the new value.
+func overwrite(state, by any) { reflect.ValueOf(state).Elem().Set(reflect.ValueOf(by).Elem()) }
+
+// overwriteStored is overwrite without the unexported fields, which are not stored: an activation hook may have set them.
+func overwriteStored(state, by any) {
+	to, from := reflect.ValueOf(state).Elem(), reflect.ValueOf(by).Elem()
+	if to.Kind() != reflect.Struct || marshalsItself(to.Type()) {
+		to.Set(from)
+		return
+	}
+	for n := range to.NumField() {
+		if to.Type().Field(n).IsExported() {
+			to.Field(n).Set(from.Field(n))
+		}
+	}
+}
