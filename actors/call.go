@@ -63,7 +63,7 @@ type caller struct {
 }
 
 func (r *run) callerOf(s *step) json.RawMessage {
-	doc, _ := json.Marshal(caller{r.workflow.typ, r.x.ActorID, s.id}) // a struct of strings can always be encoded
+	doc, _ := json.Marshal(caller{r.workflow.actor.Name, r.x.ActorID, s.id}) // a struct of strings can always be encoded
 	return doc
 }
 

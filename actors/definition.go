@@ -249,8 +249,12 @@ func (o *Operation) Perform(state any, x *Execution, in any) (out any, err error
 			x.Run.run.beginTurn(x)
 		}
 		out, err := o.perform(state, x, in)
-		if err == nil && x.Run != nil {
-			err = x.Run.run.endTurn()
+		if err != nil || x.err != nil || x.Run == nil {
+			return out, err
+		}
+		x.ContinuesRun = !x.Run.run.isFirstTurn() // before endTurn, in which a condition may panic
+		if err = x.Run.run.endTurn(); err == nil && x.RunTurn == nil {
+			x.ContinuesRun = false
 		}
 		return out, err
 	})

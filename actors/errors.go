@@ -35,6 +35,8 @@ var (
 	ErrClosed = errors.New("the runtime is closed")
 	// ErrCancelled ends the waits of a workflow run that was cancelled, and refuses its new steps.
 	ErrCancelled = errors.New("the run was cancelled")
+	// ErrCompensationFailed is part of the error of a workflow run if a function of OnFailure has failed. The work of the run may not be undone.
+	ErrCompensationFailed = errors.New("a compensation failed")
 	// ErrTerminated is the end of a workflow run that an operator has terminated.
 	ErrTerminated = errors.New("the run was terminated")
 	// ErrNoRun is returned by a call for the result of a workflow that the actor has not run.

@@ -10,20 +10,26 @@ import (
 
 // entry is what a turn adds to the history of its run. The message of the turn is stored beside it.
 type entry struct {
-	Version   int                        `json:"version"`            // of the workflow
-	Part      *part                      `json:"part,omitempty"`     // in the first entry after ContinueAsNew
-	Caller    json.RawMessage            `json:"caller,omitempty"`   // that waits for the end of the run, in the first entry
-	Priority  Priority                   `json:"priority,omitempty"` // of the run, in the first entry
-	Build     string                     `json:"build,omitempty"`
-	Now       int64                      `json:"now"` // microseconds since the epoch
-	Attempt   int                        `json:"attempt"`
-	State     json.RawMessage            `json:"state,omitempty"` // before the run continued, if it is not that after the last entry
-	Steps     map[string]string          `json:"steps,omitempty"` // that began: path and hash of the arguments
-	Records   map[string]json.RawMessage `json:"records,omitempty"`
-	Reminders []Reminder                 `json:"reminders,omitempty"` // what the function read of the actor's schedule
-	Cancel    bool                       `json:"cancel,omitempty"`
-	Waits     []string                   `json:"waits,omitempty"` // what the run waits for now, at most maxWaits of it
-	After     string                     `json:"after"`           // a hash of the state afterwards
+	Version  int             `json:"version"`            // of the workflow
+	Part     *part           `json:"part,omitempty"`     // in the first entry after ContinueAsNew
+	Caller   json.RawMessage `json:"caller,omitempty"`   // that waits for the end of the run, in the first entry
+	Priority Priority        `json:"priority,omitempty"` // of the run, in the first entry
+	Build    string          `json:"build,omitempty"`
+	Now      int64           `json:"now"` // microseconds since the epoch
+	Attempt  int             `json:"attempt"`
+
+	// What the function found:
+	State        json.RawMessage            `json:"state,omitempty"` // before the run continued, if it is not that after the last entry
+	StateVersion int                        `json:"state_version,omitempty"`
+	Records      map[string]json.RawMessage `json:"records,omitempty"`
+	Reminders    []Reminder                 `json:"reminders,omitempty"` // what the function read of the actor's schedule
+	Cancel       *string                    `json:"cancel,omitempty"`    // why the turn has cancelled the run
+
+	// What the function did:
+	Steps  map[string]string `json:"steps,omitempty"`  // that began: path and hash of the arguments, or "" for a timer
+	Passed []string          `json:"passed,omitempty"` // timers whose waits have ended
+	Waits  []string          `json:"waits,omitempty"`  // what the run waits for now, at most maxWaits of it
+	After  string            `json:"after"`            // a hash of the state afterwards
 
 	// For operators:
 	Compensations int  `json:"compensations,omitempty"` // functions that OnFailure has registered

@@ -31,7 +31,8 @@ func (e *IncompatibleRun) Error() string {
 }
 
 // Replay brings a run back into memory. The state is the committed one of its actor, and stays as it is. x has what is the same for all turns. The error is an
-// *IncompatibleRun if another build has to continue the run. diverged reports that the function did something else than before.
+// *IncompatibleRun if another build has to continue the run. diverged reports that the function did something else than in a turn of the
+// same build.
 func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *ActiveRun, diverged bool, err error) {
 	entries := make([]entry, len(history))
 	for n, h := range history {
@@ -60,6 +61,11 @@ func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *A
 		for path, arguments := range e.Steps {
 			r.addStep(&step{path: path, id: r.stepID(path), arguments: arguments, build: e.Build})
 		}
+		for _, path := range e.Passed {
+			if s := r.steps[path]; s != nil {
+				s.passed = true
+			}
+		}
 		maps.Copy(r.records, e.Records)
 	}
 	for n, h := range history {
@@ -68,11 +74,11 @@ func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *A
 			r.tasks.Stop()
 			return nil, false, err
 		}
-		diverged = diverged || !same
+		diverged = diverged || !same && entries[n].Build == x.Build
 	}
 	var missing []string
 	for path, s := range r.steps {
-		if !s.requested {
+		if !s.requested && (!s.isTimer() || s.passed) { // the function may reach a current wait later, after a new step
 			missing = append(missing, path)
 		}
 	}
@@ -85,21 +91,21 @@ func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *A
 	return &ActiveRun{r}, diverged, nil
 }
 
-// replayTurn executes what the function did in a turn. It reports whether the state is the same afterwards.
+// replayTurn executes what the function did in a turn. It reports whether the state and the waits are the same afterwards.
 func (r *run) replayTurn(d *Definition, x Execution, h HistoryTurn, e *entry) (same bool, err error) {
 	defer catch(&err)
 	x.Now, x.MessageID, x.Sequence, x.Attempt = time.UnixMicro(e.Now).UTC(), h.MessageID, h.Sequence, e.Attempt
 	x.ReadReminders = func(context.Context) ([]Reminder, error) { return e.Reminders, nil }
 	if e.State != nil {
-		before := reflect.New(d.stateType).Interface()
-		if err := DecodeDocument("state", e.State, before); err != nil {
+		before, err := d.Load(e.StateVersion, e.State)
+		if err != nil {
 			return false, err
 		}
 		overwriteStored(r.state, before)
 	}
 	r.beginTurn(&x)
-	if e.Cancel {
-		r.cancelled = true
+	if e.Cancel != nil {
+		r.setCancelled(*e.Cancel)
 	}
 	if r.turns == 1 && r.part != nil {
 		h.Operation, h.Arguments = r.part.Workflow, r.part.Input
@@ -122,7 +128,7 @@ func (r *run) replayTurn(d *Definition, x Execution, h HistoryTurn, e *entry) (s
 		return false, r.mistake
 	}
 	r.known, err = r.encodeState()
-	return hash(r.known) == e.After, err
+	return hash(r.known) == e.After && slices.Equal(r.firstWaits(), e.Waits), err
 }
 
 // overwrite copies the value of a state into another one, so that existing pointers to that one see the new value.

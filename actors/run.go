@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -56,11 +55,14 @@ type run struct {
 	noted     bool   // the entry is needed
 	known     []byte // the state after the last entry, encoded
 	replaying bool
-	late      []*step // requested during the replay, and not in the history
+
+	// What the code of a newer build has asked for during the replay, and the history lacks. The next turn adds it.
+	lateSteps   []*step
+	lateRecords map[string]json.RawMessage
 
 	turns        int
 	compensating bool
-	cancelled    bool
+	cancelled    error // wraps ErrCancelled, or is nil
 	onFailure    []func(error) error
 	mistake      error // of the function's code, which fails the turn
 
@@ -84,18 +86,20 @@ func (r *run) stepID(path string) string { return stepID(r.id, r.part, path) }
 // step is an effect, a call or a timer of a run.
 type step struct {
 	path, id  string
-	arguments string // a hash of them
+	arguments string // a hash of them, or "" for a timer
 	build     string // that has begun it
 	requested bool   // by the code of this build
 	begin     func()
 	cancel    func() // of a call that ends with the run, or nil
-	timer     bool
 	effect    bool
+	passed    bool // of a timer: the history says that its wait has ended
 
 	done   bool
 	result json.RawMessage
 	err    error
 }
+
+func (s *step) isTimer() bool { return s.arguments == "" }
 
 // ActiveRun is a run in memory, for an engine. It belongs to the activation of its actor.
 type ActiveRun struct{ run *run }
@@ -137,8 +141,8 @@ func (x *Execution) startRun(w *WorkflowDefinition, state, in any) error {
 		if err != nil {
 			return err
 		}
-		if latest == w.Name && !slices.Contains(w.reruns, status) {
-			return Reject("workflow_exists", "The actor's last run has ended, and must not be repeated.")
+		if latest != "" && !w.actor.allowsRunAfter(latest, status) {
+			return Reject("workflow_exists", "The actor's last run has ended, and no other may follow it.")
 		}
 	}
 	r := newRun(w, w.latest(), x.MessageID, state)
@@ -181,22 +185,30 @@ func (r *run) beginTurn(x *Execution) {
 			return list, err
 		}
 	}
-	if !r.replaying {
-		for _, s := range r.late {
+}
+
+// addLate adds the steps and records to the turn that the replay has found missing.
+func (r *run) addLate() {
+	for _, s := range r.lateSteps {
+		if !s.done {
 			r.beginStep(s)
 		}
-		r.late = nil
 	}
+	for path, value := range r.lateRecords {
+		r.record(path, value)
+	}
+	r.lateSteps, r.lateRecords = nil, nil
 }
 
 // endTurn lets the function go on as far as it can, after the message was handled. The error fails the turn.
 func (r *run) endTurn() error {
+	r.addLate()
 	var failed error
 	note := sync.OnceFunc(func() { // the state that the function will see
 		r.noted = true
 		doc, err := r.encodeState()
 		if failed = err; !bytes.Equal(doc, r.known) {
-			r.entry.State = doc
+			r.entry.State, r.entry.StateVersion = doc, r.workflow.actor.StateVersion()
 		}
 	})
 	if r.noted {
@@ -221,7 +233,7 @@ func (r *run) endTurn() error {
 	if r.ended {
 		r.dropSteps()
 	}
-	r.entry.After, r.entry.Waits = hash(r.known), slices.Clone(r.waits[:min(len(r.waits), maxWaits)])
+	r.entry.After, r.entry.Waits = hash(r.known), slices.Clone(r.firstWaits())
 	r.entry.Compensations, r.entry.Compensating = len(r.onFailure), r.compensating
 	doc, err := json.Marshal(r.entry)
 	r.x.RunTurn = &RunTurn{
@@ -251,6 +263,9 @@ func (r *run) continueAsNew() error {
 	return next.endTurn()
 }
 
+// firstWaits returns as many of the current waits as an entry names.
+func (r *run) firstWaits() []string { return r.waits[:min(len(r.waits), maxWaits)] }
+
 func (r *run) encodeState() (json.RawMessage, error) { return EncodeDocument("state", r.state, 64<<20) }
 
 func hash(doc []byte) string {
@@ -258,16 +273,19 @@ func hash(doc []byte) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// request returns a step of the function. It begins the step, unless the history has it.
+// request returns a step of the function. It begins the step, unless the history has it. A timer has no arguments.
 func (r *run) request(path string, arguments json.RawMessage, mistake error, begin func(*step)) *step {
 	if mistake != nil {
 		r.mistake = mistake
 		return &step{path: path, done: true, err: mistake}
 	}
 	if r.isCancelled() {
-		return &step{path: path, done: true, err: ErrCancelled}
+		return &step{path: path, done: true, err: r.cancelled}
 	}
-	print := hash(arguments)
+	print := ""
+	if arguments != nil {
+		print = hash(arguments)
+	}
 	if s := r.steps[path]; s != nil {
 		if s.arguments != print && s.build == r.x.Build {
 			r.mistake = Permanent(fmt.Errorf("step %s has other arguments than before: the workflow must not depend on anything but its state and steps", path))
@@ -283,7 +301,7 @@ func (r *run) request(path string, arguments json.RawMessage, mistake error, beg
 	s.begin = func() { begin(s) }
 	r.addStep(s)
 	if r.replaying {
-		r.late = append(r.late, s)
+		r.lateSteps = append(r.lateSteps, s)
 	} else {
 		r.beginStep(s)
 	}
@@ -340,61 +358,101 @@ func (r *run) wait(path string, ready func() bool) {
 func (r *run) await(path string, condition func() bool) error {
 	r.wait(path, func() bool { return r.isCancelled() || condition() })
 	if r.isCancelled() {
-		return ErrCancelled
+		return r.cancelled
 	}
 	return nil
 }
 
-func (r *run) isCancelled() bool { return r.cancelled && !r.compensating }
+func (r *run) isCancelled() bool { return r.cancelled != nil && !r.compensating }
 
 // cancel makes the waits of the run end. It cancels the runs that this one has called, and effects that no process performs yet. The functions of
 // OnFailure cannot be cancelled.
-func (r *run) cancel() {
-	if r.cancelled || r.compensating {
+func (r *run) cancel(reason string) {
+	if r.cancelled != nil || r.compensating {
 		return
 	}
-	r.cancelled, r.entry.Cancel, r.noted = true, true, true
-	for _, path := range slices.Sorted(maps.Keys(r.steps)) {
-		switch s := r.steps[path]; {
-		case s.done:
+	r.setCancelled(reason)
+	r.entry.Cancel, r.noted = &reason, true
+	for _, s := range r.unfinishedSteps() {
+		switch {
 		case s.cancel != nil:
 			s.cancel()
 		case s.effect:
-			doc, _ := json.Marshal(outcome{EffectID: s.id, Code: cancelled}) // a struct of strings can always be encoded
-			r.x.CancelledEffects = append(r.x.CancelledEffects, CancelledEffect{s.id, Call{Operation: opFailed, Arguments: doc}})
+			r.cancelEffect(s)
 		}
 	}
 }
 
+// setCancelled is the part of cancel that a replay repeats.
+func (r *run) setCancelled(reason string) {
+	r.cancelled = fmt.Errorf("%w: %s", ErrCancelled, reason)
+	for _, s := range r.lateSteps { // they have not begun, and must not begin any more
+		if !s.done {
+			r.end(s)
+			s.err = r.cancelled
+		}
+	}
+}
+
+// cancelEffect makes an effect end without another attempt. An attempt in progress can still succeed.
+func (r *run) cancelEffect(s *step) {
+	if slices.ContainsFunc(r.x.CancelledEffects, func(e CancelledEffect) bool { return e.ID == s.id }) {
+		return
+	}
+	r.x.CancelledEffects = append(r.x.CancelledEffects, CancelledEffect{s.id, Call{Operation: opFailed, Arguments: EffectCancelled(s.id)}})
+}
+
+// EffectCancelled encodes the arguments of the failure message for an effect that its run has cancelled.
+func EffectCancelled(id string) json.RawMessage {
+	doc, _ := json.Marshal(outcome{EffectID: id, Code: cancelled}) // a struct of strings can always be encoded
+	return doc
+}
+
+// unfinishedSteps returns the steps in progress, in the order of their paths.
+func (r *run) unfinishedSteps() (steps []*step) {
+	for _, s := range r.steps {
+		if !s.done {
+			steps = append(steps, s)
+		}
+	}
+	slices.SortFunc(steps, func(a, b *step) int { return strings.Compare(a.path, b.path) })
+	return steps
+}
+
 func (r *run) setTimer(s *step, d time.Duration) {
-	s.timer = true
 	doc, _ := json.Marshal(outcome{EffectID: s.id}) // a struct of strings can always be encoded
 	r.x.Reminders = append(r.x.Reminders, ReminderIntent{Operation: opTimer, Key: s.id, Arguments: doc, When: In(d), CatchUp: Latest})
 }
 
 func (r *run) stopTimer(s *step) {
-	if !r.replaying && !s.done {
+	if !s.done {
 		r.x.Reminders = append(r.x.Reminders, ReminderIntent{Operation: opTimer, Key: s.id, CatchUp: Latest, Cancel: true})
 	}
+	r.entry.Passed = append(r.entry.Passed, s.path)
 	r.end(s)
 }
 
 // dropSteps removes what the run has begun and needs no more.
 func (r *run) dropSteps() {
-	for _, path := range slices.Sorted(maps.Keys(r.steps)) {
-		if s := r.steps[path]; s.timer {
+	for _, s := range r.unfinishedSteps() {
+		if s.isTimer() {
 			r.stopTimer(s)
-		} else if !s.done {
+		} else {
 			r.x.DroppedEffects = append(r.x.DroppedEffects, s.id)
 		}
 	}
 }
 
+// record stores a value of Record with this turn, or with the next one during a replay.
 func (r *run) record(path string, value json.RawMessage) {
-	if r.entry.Records == nil {
-		r.entry.Records = map[string]json.RawMessage{}
+	values := &r.entry.Records
+	if r.replaying {
+		values = &r.lateRecords
 	}
-	r.entry.Records[path], r.noted = value, true
+	if *values == nil {
+		*values = map[string]json.RawMessage{}
+	}
+	(*values)[path], r.noted = value, true
 }
 
 // outcome is what the messages of the runtime carry: the end of a step.
@@ -419,8 +477,12 @@ func runOperations() []*Operation {
 	}
 	cancel := newOperation[outcome, None](opCancel)
 	cancel.perform = func(_ any, x *Execution, in any) (any, error) {
-		if step := in.(outcome).EffectID; x.Run != nil && (step == "" || x.Run.run.isCallOf(step)) {
-			x.Run.run.cancel()
+		switch step := in.(outcome).EffectID; {
+		case x.Run == nil:
+		case step == "":
+			x.Run.run.cancel("an operator has cancelled it")
+		case x.Run.run.isCallOf(step):
+			x.Run.run.cancel("the run that called it was cancelled")
 		}
 		return None{}, nil
 	}
@@ -440,6 +502,8 @@ func (r *run) finish(operation string, o outcome) {
 	}
 	s.err = endings[o.Code]
 	switch {
+	case o.Code == cancelled && r.cancelled != nil:
+		s.err = r.cancelled
 	case s.err != nil:
 	case o.Code == failed:
 		s.err = &StepFailed{s.path}

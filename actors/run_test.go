@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -52,7 +54,7 @@ func init() {
 		return None{}, nil
 	})
 	cancelBuy.Handle(func(_ *purchase, t *Turn[purchase]) error {
-		buy.CancelRun(t)
+		buy.CancelRun(t, "the customer asked for it")
 		return nil
 	})
 }
@@ -116,10 +118,12 @@ type simulation struct {
 	turns   int
 	ended   *RunTurn
 	evict   func() bool
+	build   string
+	version int // of doc
 }
 
 func simulate[S any](t *testing.T, typ *Type[S]) *simulation {
-	s := &simulation{t: t, def: typ.Definition(), now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), effects: map[string]EffectIntent{}, timers: map[string]ReminderIntent{}, evict: func() bool { return false }}
+	s := &simulation{t: t, def: typ.Definition(), now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), effects: map[string]EffectIntent{}, timers: map[string]ReminderIntent{}, evict: func() bool { return false }, build: "b", version: 1}
 	if err := s.def.Check(); err != nil {
 		t.Fatal(err)
 	}
@@ -137,7 +141,7 @@ func (s *simulation) drop() {
 }
 
 func (s *simulation) load(doc json.RawMessage) any {
-	state, err := s.def.Load(1, doc)
+	state, err := s.def.Load(s.version, doc)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -158,7 +162,7 @@ func (s *simulation) turn(operation string, in any) error {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	x := &Execution{Context: context.Background(), Now: s.now, MessageID: fmt.Sprint("m", s.turns), Sequence: int64(s.turns), Attempt: 1, Build: "b", Run: s.run}
+	x := &Execution{Context: context.Background(), Now: s.now, MessageID: fmt.Sprint("m", s.turns), Sequence: int64(s.turns), Attempt: 1, Build: s.build, Run: s.run}
 	_, err = op.Perform(s.state, x, decoded)
 	if err == nil {
 		err = x.Err()
@@ -178,7 +182,7 @@ func (s *simulation) turn(operation string, in any) error {
 }
 
 func (s *simulation) commit(x *Execution, operation string, arguments json.RawMessage) {
-	s.run = x.Run
+	s.run, s.version = x.Run, s.def.StateVersion()
 	s.doc, _ = EncodeDocument("state", s.state, 1<<20)
 	for _, e := range x.Effects {
 		if s.effects[e.ID].ID != "" {
@@ -213,7 +217,7 @@ func (s *simulation) checkReplay() {
 		return
 	}
 	state := s.load(s.doc)
-	again, diverged, err := s.def.Replay(Execution{Context: context.Background(), Build: "b"}, state, s.history)
+	again, diverged, err := s.def.Replay(Execution{Context: context.Background(), Build: s.build}, state, s.history)
 	if err != nil || diverged {
 		s.t.Fatalf("replay after turn %d: diverged %t, %v", s.turns, diverged, err)
 	}
@@ -223,8 +227,8 @@ func (s *simulation) checkReplay() {
 	if s.run != nil && !slices.Equal(again.run.waits, s.run.run.waits) {
 		s.t.Fatalf("the replayed run waits for %v, the other for %v", again.run.waits, s.run.run.waits)
 	}
-	if len(again.run.late) > 0 {
-		s.t.Fatalf("the replay begins %d steps", len(again.run.late))
+	if slices.ContainsFunc(again.run.lateSteps, func(late *step) bool { return !late.done }) {
+		s.t.Fatal("the replay begins steps")
 	}
 	if s.run == nil || s.evict() {
 		s.drop()
@@ -232,6 +236,46 @@ func (s *simulation) checkReplay() {
 		return
 	}
 	again.Stop()
+}
+
+// deploy makes another build continue the run. If that build cannot, the one before stays.
+func (s *simulation) deploy(build string, typ AnyType) error {
+	s.t.Helper()
+	def := typ.Definition()
+	state, err := def.Load(s.version, s.doc)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	run, diverged, err := def.Replay(Execution{Context: context.Background(), Build: build}, state, s.history)
+	if err != nil {
+		return err
+	}
+	if diverged {
+		s.t.Errorf("build %s reports that the run has diverged", build)
+	}
+	s.drop()
+	s.def, s.build, s.state, s.run = def, build, state, run
+	return nil
+}
+
+// mustTurn is turn for a message that must succeed.
+func (s *simulation) mustTurn(operation string, in any) {
+	s.t.Helper()
+	if err := s.turn(operation, in); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+// wantEffects compares the names of the effects in progress, in alphabetical order.
+func (s *simulation) wantEffects(want ...string) {
+	s.t.Helper()
+	var names []string
+	for _, e := range s.effects {
+		names = append(names, e.Name)
+	}
+	if slices.Sort(names); !slices.Equal(names, want) {
+		s.t.Fatalf("the effects %q are in progress, want %q", names, want)
+	}
 }
 
 // finish ends the effect of a name that began first, with a result or an error.
@@ -386,8 +430,118 @@ func TestF21_CancelledRunEndsAndIsRefunded(t *testing.T) {
 		if charged {
 			s.finish("refund", None{}, nil)
 		}
+		s.want("failed: the run was cancelled: the customer asked for it")
 		if s.ended == nil || !errors.Is(s.ended.Err, ErrCancelled) || len(s.effects)+len(s.timers) != 0 {
 			t.Errorf("cancelled at wait %d: ended %+v, %d effects and %d timers are left", step, s.ended, len(s.effects), len(s.timers))
+		}
+	}
+}
+
+func TestF19_FirstOfTimeoutAndMessageWins(t *testing.T) {
+	for _, timeoutFirst := range []bool{true, false} {
+		s := simulate(t, purchases)
+		s.evict = func() bool { return true }
+		s.mustTurn("buy", []string{"a"})
+		s.finish("fetch_price", quote{"a", 300}, nil)
+		timeout := slices.Collect(maps.Values(s.timers))[0] // it is in the mailbox, so the decision cannot remove it
+		if timeoutFirst {
+			s.mustTurn(timeout.Operation, timeout.Arguments)
+			s.mustTurn("decide", "approved")
+			s.want("failed: not_approved: The purchase was not approved.")
+		} else {
+			s.mustTurn("decide", "approved")
+			s.mustTurn(timeout.Operation, timeout.Arguments)
+			s.want("paying")
+		}
+		if got := s.state.(*purchase).Decision; got != "approved" {
+			t.Errorf("timeout first: %t, and the handler has stored the decision %q", timeoutFirst, got)
+		}
+	}
+}
+
+// booking is an actor whose workflow each test writes itself.
+type booking struct {
+	Approved bool `json:"approved"`
+}
+
+// bookings is one build of the type booking.
+type bookings struct {
+	*Type[booking]
+	book    *WorkflowType[booking, None, None]
+	effects map[string]*EffectType[booking, int, int]
+}
+
+func defineBookings(book func(b *bookings, state *booking, run *Run[booking]) error) *bookings {
+	typ := Define("booking", func() booking { return booking{} })
+	b := &bookings{Type: typ, book: Workflow[None, None](typ, "book"), effects: map[string]*EffectType[booking, int, int]{}}
+	for _, name := range []string{"reserve", "check", "charge", "pay", "ship", "refund", "release"} {
+		b.effects[name] = Effect[int, int](typ, name)
+	}
+	b.book.Handle(func(state *booking, run *Run[booking], _ None) (None, error) { return None{}, book(b, state, run) })
+	Bare(typ, "approve").Handle(func(state *booking, _ *Turn[booking]) error {
+		state.Approved = true
+		return nil
+	})
+	Bare(typ, "touch").Handle(func(*booking, *Turn[booking]) error { return nil })
+	Bare(typ, "cancel").Handle(func(_ *booking, t *Turn[booking]) error {
+		b.book.CancelRun(t, "no longer needed")
+		return nil
+	})
+	return b
+}
+
+func (b *bookings) call(run *Run[booking], effect string) error {
+	_, err := b.effects[effect].Call(run, 0)
+	return err
+}
+
+func TestF21_CompensationWaitsForAnEffectThatWasStarted(t *testing.T) {
+	s := simulate(t, defineBookings(func(b *bookings, state *booking, run *Run[booking]) error {
+		run.OnFailure(func(error) error { return b.call(run, "refund") })
+		b.effects["charge"].Start(run, 0)
+		return run.Await("approval", func() bool { return state.Approved })
+	}).Type)
+	s.mustTurn("book", None{})
+	s.mustTurn("cancel", None{})
+	s.wantEffects("charge") // a process performs it
+	s.finish("charge", 1, nil)
+	s.wantEffects("refund")
+}
+
+func TestF22_FailedCompensationStopsNoOtherAndIsPartOfTheError(t *testing.T) {
+	s := simulate(t, defineBookings(func(b *bookings, _ *booking, run *Run[booking]) error {
+		run.OnFailure(func(error) error { return b.call(run, "release") })
+		run.OnFailure(func(error) error { return b.call(run, "refund") })
+		return b.call(run, "ship")
+	}).Type)
+	s.mustTurn("book", None{})
+	s.finish("ship", nil, errors.New("no answer"))
+	s.wantEffects("refund")
+	for _, e := range s.effects {
+		if e.MaxAttempts != math.MaxInt32 {
+			t.Errorf("the refund has %d attempts, want no limit", e.MaxAttempts)
+		}
+	}
+	s.mustTurn("cancel", None{}) // a compensation cannot be cancelled
+	s.finish("refund", nil, Reject("closed", "The account is closed."))
+	s.finish("release", 1, nil)
+	_, stepFailed := errors.AsType[*StepFailed](s.ended.Err)
+	_, rejected := errors.AsType[*Rejected](s.ended.Err)
+	if !stepFailed || rejected || !errors.Is(s.ended.Err, ErrCompensationFailed) {
+		t.Errorf("the run ended with %v, want the failed step and ErrCompensationFailed", s.ended.Err)
+	}
+}
+
+func TestRunCannotHaveMoreThanAThousandStepsInProgress(t *testing.T) {
+	for steps, want := range map[int]bool{1000: false, 1001: true} {
+		s := simulate(t, defineBookings(func(b *bookings, _ *booking, run *Run[booking]) error {
+			for range steps - 1 {
+				b.effects["check"].Start(run, 0)
+			}
+			return b.call(run, "ship")
+		}).Type)
+		if err := s.turn("book", None{}); (err != nil) != want || want && !strings.Contains(err.Error(), "1000 steps") {
+			t.Errorf("%d steps: %v", steps, err)
 		}
 	}
 }
@@ -438,64 +592,5 @@ func TestF6_ReplayOfRandomRuns(t *testing.T) {
 		if len(s.timers)+len(s.effects) != 0 {
 			t.Fatalf("seed %d: %d timers and %d effects are left", seed, len(s.timers), len(s.effects))
 		}
-	}
-}
-
-// A build continues a run of another one if its code requests the steps that have begun. The same build must also request them with the same
-// arguments.
-func TestF9_F10_F11_BuildsThatContinueARun(t *testing.T) {
-	type form struct {
-		Note string `json:"note"`
-	}
-	define := func(version int, f func(run *Run[form], charge *EffectType[form, int, string]) error) *Type[form] {
-		typ := Define("form", func() form { return form{} })
-		charge := Effect[int, string](typ, "charge")
-		Workflow[None, None](typ, "pay").HandleVersion(version, func(_ *form, run *Run[form], _ None) (None, error) { return None{}, f(run, charge) })
-		return typ
-	}
-	pay := func(cents int) func(*Run[form], *EffectType[form, int, string]) error {
-		return func(run *Run[form], charge *EffectType[form, int, string]) error {
-			_, err := charge.Call(run, cents)
-			return err
-		}
-	}
-	s := simulate(t, define(1, pay(5)))
-	if err := s.turn("pay", None{}); err != nil {
-		t.Fatal(err)
-	}
-	for _, test := range []struct {
-		name, build string
-		typ         *Type[form]
-		want        string // in the error
-	}{
-		{"the same code", "b", define(1, pay(5)), ""},
-		{"other arguments in another build", "c", define(1, pay(6)), ""},
-		{"other arguments in the same build", "b", define(1, pay(6)), "step charge has other arguments"},
-		{"another step is next", "c", define(1, func(run *Run[form], _ *EffectType[form, int, string]) error {
-			return run.Sleep("pause", time.Hour)
-		}), "does not have the steps charge"},
-		{"nothing to wait for", "c", define(1, func(*Run[form], *EffectType[form, int, string]) error { return nil }), "ends where the run waits"},
-		{"another version", "c", define(2, pay(5)), "does not have version 1"},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			state, err := test.typ.Definition().Load(1, s.doc)
-			if err != nil {
-				t.Fatal(err)
-			}
-			a, _, err := test.typ.Definition().Replay(Execution{Context: t.Context(), Build: test.build}, state, s.history)
-			if a != nil {
-				a.Stop()
-			}
-			if test.want == "" && err != nil || test.want != "" && (err == nil || !strings.Contains(err.Error(), test.want)) {
-				t.Errorf("got %v, want %q", err, test.want)
-			}
-		})
-	}
-}
-
-func TestStepIDsAreTheSameInEveryBuild(t *testing.T) {
-	const want = "01a2acc0-3d56-8cb6-b1c1-23545dc05150"
-	if got := stepID("01a2acc0-3d56-7bf2-9a91-65e6872f8af4", nil, "charge"); got != want {
-		t.Errorf("got %s, want %s: stored runs would not recognize the results of their steps", got, want)
 	}
 }

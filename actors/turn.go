@@ -64,9 +64,11 @@ type Execution struct {
 	Reminders []ReminderIntent
 	Actions   []ActionIntent
 	RunTurn   *RunTurn // what the run did, or nil if it did nothing
+	// ContinuesRun reports that the handler has succeeded, and that a run of an earlier turn went on. If the turn fails, the run is the cause.
+	ContinuesRun bool
 	// DroppedEffects are ids of effects of a run that has ended. Those that no process performs yet are removed.
 	DroppedEffects []string
-	// CancelledEffects are effects of a run that was cancelled. Those that no process performs yet are removed, and the run gets the messages.
+	// CancelledEffects are effects of a run that was cancelled or has failed. Those that no process performs yet are removed, and the run gets the messages.
 	CancelledEffects []CancelledEffect
 
 	stored []Reminder

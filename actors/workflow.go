@@ -26,7 +26,7 @@ type WorkflowType[S, In, Out any] struct {
 type WorkflowDefinition struct {
 	Name string
 
-	typ      string // of the actor
+	actor    *Definition
 	output   reflect.Type
 	versions map[int]workflowFunc
 	reruns   []RunStatus // after which the actor accepts another run
@@ -49,8 +49,7 @@ type workflowFunc func(r *run, state, in any) (any, error)
 // Workflow adds a workflow to a type. Bind its function in init, with Handle.
 func Workflow[In, Out, S any](t *Type[S], name string) *WorkflowType[S, In, Out] {
 	w := &WorkflowType[S, In, Out]{Message[In, None](t, name), &WorkflowDefinition{
-		Name: name, typ: t.def.Name, output: reflect.TypeFor[Out](), versions: map[int]workflowFunc{},
-		reruns: []RunStatus{RunFailed, RunCancelled, RunTerminated},
+		Name: name, actor: t.def, output: reflect.TypeFor[Out](), versions: map[int]workflowFunc{}, reruns: defaultReruns,
 	}}
 	w.op.perform = func(state any, x *Execution, in any) (any, error) { return None{}, x.startRun(w.def, state, in) }
 	if t.def.workflows == nil {
@@ -92,14 +91,26 @@ func (w *WorkflowType[S, In, Out]) HandleVersion(version int, f func(*S, *Run[S]
 	}
 }
 
-// AllowRerunAfter sets how the last run of this workflow must have ended so that the actor accepts another one: failed, cancelled or terminated by default.
-// Other starts are rejected with the code workflow_exists. So the actor's id can be that of an order which must be paid once. Call it in init.
+// AllowRerunAfter sets how a run of this workflow must have ended so that its actor accepts another run, of this workflow or any other: failed or
+// cancelled by default. Other starts are rejected with the code workflow_exists. So the actor's id can be that of an order which must be paid once.
+// Call it in init.
 func (w *WorkflowType[S, In, Out]) AllowRerunAfter(statuses ...RunStatus) { w.def.reruns = statuses }
+
+// defaultReruns are the ends after which the functions of OnFailure have undone the work of a run.
+var defaultReruns = []RunStatus{RunFailed, RunCancelled}
+
+// allowsRunAfter reports whether an actor accepts a run after one of the workflow has ended with this status.
+func (d *Definition) allowsRunAfter(workflow string, status RunStatus) bool {
+	if w := d.workflows[workflow]; w != nil {
+		return slices.Contains(w.reruns, status)
+	}
+	return slices.Contains(defaultReruns, status) // the workflow was removed from the program
+}
 
 // Result waits until the actor's latest run has ended, and returns what its function returned. Start the run with Ask before, which returns when it is
 // stored. Without a deadline in ctx, Result waits 5 s (runtime.Config.AskTimeout). The run goes on if that passes, and the error is an *AskTimeout.
 // Other errors are *Rejected and *WorkflowFailed for a run that failed, ErrCancelled, ErrTerminated, ErrNoRun, ErrActorDestroyed and ErrUnauthorized: Policy.Query is asked
-// with the name of the workflow.
+// with the name of the workflow. The error also wraps ErrCompensationFailed if a function of OnFailure has failed.
 func (w *WorkflowType[S, In, Out]) Result(ctx context.Context, c Client, ref Ref[S]) (Out, error) {
 	var out Out
 	typ, id := ref.Address()
@@ -147,7 +158,7 @@ func (r *Run[S]) Await(name string, condition func() bool) error {
 // AwaitWithTimeout is Await for at most d. It reports whether the condition became true. The time begins when the wait is first committed.
 func (r *Run[S]) AwaitWithTimeout(name string, d time.Duration, condition func() bool) (bool, error) {
 	path := r.scope.path(name)
-	if !r.run.isCancelled() && condition() {
+	if r.run.steps[path] == nil && !r.run.isCancelled() && condition() {
 		return true, nil
 	}
 	timer := r.run.request(path, nil, nil, func(s *step) { r.run.setTimer(s, d) })
@@ -170,7 +181,10 @@ func (r *Run[S]) Sleep(name string, d time.Duration) error {
 }
 
 // OnFailure registers a compensation. If the run fails after its first turn, these functions run once each, the last one first, with the error that ended
-// the run. Their effects are retried without limit. An error that they return is added to the run's, and does not stop the others.
+// the run. Effects that were begun with Start end before that, as if the run was cancelled.
+//
+// The effects of a compensation are retried without limit. If it returns an error, the others still run, the error is logged, and that of the run
+// wraps ErrCompensationFailed.
 func (r *Run[S]) OnFailure(compensate func(cause error) error) {
 	r.run.onFailure = append(r.run.onFailure, compensate)
 }
@@ -212,7 +226,7 @@ func (w *WorkflowType[S, In, Out]) ContinueAsNew(run *Run[S], in In) error {
 		return Permanent(fmt.Errorf("a run of workflow %s cannot continue as %s", run.run.workflow.Name, w.def.Name))
 	}
 	if run.run.isCancelled() {
-		return ErrCancelled
+		return run.run.cancelled
 	}
 	doc, err := EncodeDocument("arguments", in, run.x.payloadLimit())
 	if err != nil {
@@ -229,13 +243,16 @@ type continuation struct {
 
 func (*continuation) Error() string { return "the run continues as new" }
 
-// CancelRun cancels the actor's run from a handler. Its waits end with ErrCancelled, and it begins no new steps. A step in progress ends first. The functions
-// of OnFailure run. If there is no run, nothing happens.
-func (w *WorkflowType[S, In, Out]) CancelRun(t *Turn[S]) {
+// CancelRun cancels the actor's run from a handler. Its waits end with an error that wraps ErrCancelled and has the reason in its text. It begins no
+// new steps. An attempt at a step that is in progress ends first. The functions of OnFailure run. If there is no run, nothing happens.
+func (w *WorkflowType[S, In, Out]) CancelRun(t *Turn[S], reason string) {
 	if t.x.Run != nil && t.x.Run.run.workflow == w.def {
-		t.x.Run.run.cancel()
+		t.x.Run.run.cancel(CleanText(reason, maxReasonBytes))
 	}
 }
+
+// maxReasonBytes limits the reason of CancelRun. The rest is cut off.
+const maxReasonBytes = 1024
 
 // Start starts an effect of a workflow without waiting for it. Messages that were bound with Done and Failed are not sent.
 func (e *EffectType[S, In, Out]) Start(run *Run[S], in In) *Future[Out] {
@@ -316,17 +333,28 @@ func (s *scope) path(name string) string {
 	return s.prefix + name
 }
 
-// compensate runs the functions of OnFailure.
+// compensate runs the functions of OnFailure, and returns the error of the run.
 func (r *run) compensate(cause error) error {
 	r.compensating = true
-	all := []error{cause}
+	if len(r.onFailure) > 0 {
+		r.endEffects()
+	}
+	err := cause
 	for _, f := range slices.Backward(r.onFailure) {
-		if err := f(cause); err != nil {
-			all = append(all, err)
+		if failure := f(cause); failure != nil {
+			err = fmt.Errorf("%w; %w: %v", err, ErrCompensationFailed, failure) // callers must not take a Reject in failure for the cause
 		}
 	}
-	if len(all) == 1 {
-		return cause
+	return err
+}
+
+// endEffects cancels the effects in progress and waits for their end, so that no compensation overtakes what it undoes.
+func (r *run) endEffects() {
+	effects := slices.DeleteFunc(r.unfinishedSteps(), func(s *step) bool { return !s.effect })
+	for _, s := range effects {
+		r.cancelEffect(s)
 	}
-	return errors.Join(all...)
+	for _, s := range effects {
+		r.wait(s.path, func() bool { return s.done })
+	}
 }

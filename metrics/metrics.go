@@ -145,7 +145,7 @@ func (m *Metrics) Event(_ context.Context, e runtime.Event) {
 	case runtime.ActivationLost:
 		m.turn(&e, "lost")
 		m.trouble.WithLabelValues(e.Type, "lost").Inc()
-	case runtime.ActivationFailed:
+	case runtime.ActivationFailed, runtime.RunIncompatible:
 		m.trouble.WithLabelValues(e.Type, "failed").Inc()
 	case runtime.ActivationUnreleased:
 		m.trouble.WithLabelValues(e.Type, "unreleased").Inc()

@@ -26,8 +26,8 @@ const (
 	ActorsWithDeadLetters ActorFilter = "dead_letters" // some were not retried
 )
 
-// longestBackoff is more than a failed message can wait for its next attempt: see Config.Backoff.
-const longestBackoff = 2 * time.Hour
+// longestBackoff is more than a failed message can wait for its next attempt. That is about a day if its code kills processes.
+const longestBackoff = 36 * time.Hour
 
 // ActorSelection selects actors. Zero fields select all.
 //
@@ -60,7 +60,7 @@ type ActorStatus struct {
 	Process     string           `json:"process,omitempty"` // id of the process that runs a turn
 	Host        string           `json:"host,omitempty"`    // of that process
 	Run         actors.RunStatus `json:"run,omitempty"`     // of its latest run
-	Blocked     bool             `json:"blocked,omitzero"`  // the code of that run failed after a step, and is tried again until it succeeds
+	Blocked     bool             `json:"blocked,omitzero"`  // the code of that run fails, and is tried again until it succeeds
 	DeadLetters bool             `json:"dead_letters,omitzero"`
 	Effect      string           `json:"effect,omitempty"`   // name of one of its pending effects
 	Reminder    string           `json:"reminder,omitempty"` // operation of its next reminder
@@ -79,7 +79,7 @@ func describeActor(s store.ActorStatus) ActorStatus {
 	return ActorStatus{
 		Type: s.Type, ID: s.ID, CreatedAt: s.CreatedAt, UsedAt: s.UsedAt, PausedAt: s.PausedAt, Revision: s.Revision, Pending: s.Pending,
 		Process: s.Owner, Host: s.Host, DeadLetters: s.DeadLetters, Effect: s.Effect, Reminder: s.Reminder, ReminderAt: s.ReminderAt,
-		Run: run, Blocked: run == actors.RunUnfinished && s.Attempts > 0 && actors.IsInternal(s.Operation),
+		Run: run, Blocked: run == actors.RunUnfinished && store.BlocksRun(s.Operation, s.Attempts, s.MaxAttempts),
 		Message: s.Message, Operation: s.Operation, DueAt: s.DueAt, Attempts: s.Attempts, ErrorKind: s.ErrorKind,
 	}
 }

@@ -197,7 +197,7 @@ func (a Admin) cleanup(ctx context.Context, retain time.Duration) (Cleaned, erro
 	if err != nil {
 		return Cleaned{}, fmt.Errorf("clean up: %w", err)
 	}
-	a.rt.notify.DeadLetters(got.Dead)
+	a.rt.notify.Recovered(&got)
 	for _, row := range got.Refused {
 		a.rt.emit.PartFailed(ctx, "recovery", row, row.In)
 	}

@@ -271,7 +271,9 @@ func (a Admin) terminateRun(ctx context.Context, actor actors.Address) (found bo
 		return false, err
 	}
 	a.rt.activations.RunTerminated(actor)
-	a.rt.notify.RunEnded(actor, &store.RunChange{ID: run, Status: actors.RunTerminated})
+	end := &store.RunChange{ID: run, Status: actors.RunTerminated}
+	a.rt.emit.RunContinued(ctx, actor, end, 0, telemetry.Failure{})
+	a.rt.notify.RunEnded(actor, end)
 	a.rt.notify.WorkForAll(tasks.Messages, actor.Type, 0)
 	a.rt.notify.Work(tasks.Sends, "", 0)
 	return true, nil

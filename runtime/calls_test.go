@@ -34,7 +34,7 @@ func defineTrips() *trips {
 		reserve: actors.Message[int, int](flights, "reserve"), ready: actors.Bare(flights, "ready"), board: actors.Workflow[string, string](flights, "board"),
 	}
 	o.cancel.Handle(func(_ *purchase, t *actors.Turn[purchase]) error {
-		o.book.CancelRun(t)
+		o.book.CancelRun(t, "the customer asked for it")
 		return nil
 	})
 	o.reserve.Handle(func(s *seats, _ *actors.Turn[seats], n int) (int, error) {

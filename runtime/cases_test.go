@@ -129,7 +129,7 @@ func TestW10_LongRunContinues(t *testing.T) {
 // W11: a run can be cancelled at each of its waits, also twice. Each charge has its refund.
 func TestW11_RunCanBeCancelledAtEachWait(t *testing.T) {
 	for _, at := range []string{"waits for approval", "paying", "paid"} {
-		t.Run(at, func(t *testing.T) {
+		t.Run(at, bubble(func(t *testing.T) {
 			o, paid := definePurchases(nil), &payments{}
 			cfg := patient(o)
 			release := make(chan struct{})
@@ -153,6 +153,7 @@ func TestW11_RunCanBeCancelledAtEachWait(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+			settle() // no time passes, so the grace period cannot end
 			o.expectStatus(t, p.Runtime, "a", at)
 			for range 2 {
 				if err := o.cancel.Ask(t.Context(), p.Runtime, ref); err != nil {
@@ -165,7 +166,7 @@ func TestW11_RunCanBeCancelledAtEachWait(t *testing.T) {
 			if paid.charged.Load() != paid.refunded.Load() {
 				t.Errorf("%d charges and %d refunds", paid.charged.Load(), paid.refunded.Load())
 			}
-		})
+		}))
 	}
 }
 

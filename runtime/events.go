@@ -30,10 +30,14 @@ const (
 	ActorResumed         EventName = "actor.resumed"
 
 	RunStarted  EventName = "run.started"  // a run of a workflow waits for the first time; Message is its id, Operation the workflow
-	RunEnded    EventName = "run.ended"    // Outcome is "completed", "cancelled", or "failed" after a Reject
+	RunEnded    EventName = "run.ended"    // Outcome is "completed", "cancelled", "terminated", or "failed" after a Reject
 	RunFailed   EventName = "run.failed"   // with another error
 	RunLong     EventName = "run.long"     // its history has Count turns: 1,000, and then twice as many each time
 	RunDiverged EventName = "run.diverged" // a workflow did something else when its code was executed again with the same inputs
+
+	RunBlocked            EventName = "run.blocked"             // its code has failed or killed its process in all attempts at a turn; the message is kept
+	RunIncompatible       EventName = "run.incompatible"        // this build cannot continue it, and leaves its actor alone for In
+	RunCompensationFailed EventName = "run.compensation_failed" // a function of OnFailure returned an error
 
 	MessageEnqueued  EventName = "message.enqueued"  // Outcome "transaction": stored by TellTx, whose transaction may still be rolled back
 	MessageDuplicate EventName = "message.duplicate" // its idempotency key was used before

@@ -43,7 +43,7 @@ func definePurchases(before func()) *purchases {
 		return nil
 	})
 	o.cancel.Handle(func(_ *purchase, t *actors.Turn[purchase]) error {
-		o.place.CancelRun(t)
+		o.place.CancelRun(t, "the customer asked for it")
 		return nil
 	})
 	o.place.Handle(func(s *purchase, run *actors.Run[purchase], cents int) (string, error) {
@@ -240,8 +240,13 @@ func TestWorkflowWaitsForABuildThatCanContinueIt(t *testing.T) {
 	typ := actors.Define("purchase", func() purchase { return purchase{} })
 	actors.Workflow[int, string](typ, "place").Handle(func(*purchase, *actors.Run[purchase], int) (string, error) { return "", nil })
 	actors.Bare(typ, "approve").Handle(func(s *purchase, _ *actors.Turn[purchase]) error { s.Approved = true; return nil })
-	other := start(t, db, patient(typ))
+	otherCfg := patient(typ)
+	events := eventsNamed(&otherCfg, runtime.RunIncompatible)
+	other := start(t, db, otherCfg)
 	err := o.approve.Ask(t.Context(), other.Runtime, o.Ref("a"))
+	if len(events.all()) == 0 {
+		t.Error("a build without the steps does not report run.incompatible")
+	}
 	if _, ok := errors.AsType[*actors.IncompatibleRun](as[*actors.SetupFailed](t, err)); !ok {
 		t.Errorf("a build without the steps answers %v", err)
 	}
@@ -339,11 +344,12 @@ func TestMessagesOfTheRuntimeAreRefused(t *testing.T) {
 	as[*actors.UnknownOperation](t, err)
 }
 
-// F24: a terminated run ends without its code, even if that code is stuck. The actor can start another one.
+// F24: a terminated run ends without its code, even if that code is stuck. The actor can start another one if the workflow allows it.
 func TestF24_TerminatedRunEndsWithoutItsCode(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		db := openStore(t)
 		o, paid := definePurchases(nil), &payments{}
+		o.place.AllowRerunAfter(actors.RunTerminated)
 		cfg := patient(o)
 		cfg.Effects = paid.executors(o, nil)
 		p := start(t, db, cfg)

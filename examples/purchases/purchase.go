@@ -169,7 +169,7 @@ func (p *Purchase) Cancel(t *actors.Turn[Purchase]) error {
 	if !p.CanCancel() {
 		return actors.Reject("too_late", "It is too late to cancel the purchase.")
 	}
-	Buy.CancelRun(t)
+	Buy.CancelRun(t, "cancelled by the customer")
 	return nil
 }
 

@@ -49,7 +49,8 @@ func (f *fuse) count(e runtime.Event) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	switch e.Name {
-	case runtime.ActivationFailed, runtime.ActivationLost, runtime.PassFailed, runtime.FlushFailed, runtime.SupervisorRestart, runtime.EffectUnrecorded:
+	case runtime.ActivationFailed, runtime.RunIncompatible, runtime.ActivationLost, runtime.PassFailed, runtime.FlushFailed, runtime.SupervisorRestart,
+		runtime.EffectUnrecorded:
 		f.trouble = strings.TrimSpace(fmt.Sprintf("%s %s%s %s", e.Name, e.Type, e.Part, e.ErrorKind))
 		return
 	case runtime.RunDiverged:

@@ -54,7 +54,7 @@ type WaitingPage struct {
 
 	// No index serves these filters, so they apply to the first MaxFiltered actors that the fields above select.
 	Prefix  string // of the actor's id
-	Blocked bool   // only if the message continues a run and an attempt at it has failed
+	Blocked bool   // only if the actor has an unfinished run, and BlocksRun is true of the message
 }
 
 // MaxFiltered is how many actors the filters of a WaitingPage look at.
@@ -92,6 +92,7 @@ type ActorStatus struct {
 	// Of its first unfinished message:
 	Message, Operation string
 	Attempts           int // that have ended
+	MaxAttempts        int
 	ErrorKind          string
 	DueAt              time.Time // zero while it is claimed, or the actor is paused
 }

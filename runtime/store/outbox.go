@@ -41,6 +41,10 @@ type Effect struct {
 // Tries returns how many of its MaxAttempts the effect has used.
 func (e *Effect) Tries() int { return e.Attempt - e.Before }
 
+// Withdrawn reports whether the effect's run has cancelled or dropped it during an earlier attempt. The store then sets MaxAttempts to 0, and
+// makes the effect due as soon as that attempt has failed. The process that claims it must end it without performing it.
+func (e *Effect) Withdrawn() bool { return e.MaxAttempts == 0 }
+
 // FailedEffect is an effect that was given up.
 type FailedEffect struct {
 	Effect

@@ -23,6 +23,15 @@ type RunChange struct {
 	ErrorText string
 }
 
+// CompensationFailed is the error kind of a run in which a function of OnFailure has failed.
+const CompensationFailed = "compensation failed"
+
+// BlocksRun reports whether the first message of an actor with an unfinished run blocks that run (F12): the end of a step has failed, or another
+// message is kept although it has used its attempts.
+func BlocksRun(operation string, attempts, maxAttempts int) bool {
+	return attempts > 0 && (actors.IsInternal(operation) || attempts >= maxAttempts)
+}
+
 // Run is the latest run of an actor.
 type Run struct {
 	ID        string

@@ -203,9 +203,10 @@ type Commit struct {
 	Sends     []Send
 	Broadcast *Broadcast
 
-	Run            *RunChange // what the turn did with the actor's run, or nil
-	DroppedEffects []string   // ids of effects that are removed if no process has claimed them
-	// CancelledEffects end effects that no process has claimed: their Owner is "". Others go on.
+	Run *RunChange // what the turn did with the actor's run, or nil
+	// DroppedEffects are ids of effects that are removed if no process has claimed them. The others become Withdrawn.
+	DroppedEffects []string
+	// CancelledEffects end effects that no process has claimed: their Owner is "". The others become Withdrawn.
 	CancelledEffects []*EffectOutcome
 
 	// Action, if not nil, is application code that runs inside the transaction after the fence was checked. Its writes commit
@@ -335,6 +336,7 @@ type Recovered struct {
 	Effects    int
 	Broadcasts int
 	Dead       []DeadLetter // messages that had no attempt left (OwnerLost)
+	Blocked    []Message    // that had none left either, and are kept for the run of their actor (F12)
 	Refused    RefusedRows  // claims that the database refused to release; they are retried
 	Watched    bool         // another process is watching: see Reports
 }
@@ -346,6 +348,7 @@ func (r *Recovered) Add(more *Recovered) {
 	r.Effects += more.Effects
 	r.Broadcasts += more.Broadcasts
 	r.Dead = append(r.Dead, more.Dead...)
+	r.Blocked = append(r.Blocked, more.Blocked...)
 	r.Refused = append(r.Refused, more.Refused...)
 }
 
@@ -432,11 +435,11 @@ type Store interface {
 	// Runs lists runs without their results.
 	Runs(ctx context.Context, p RunPage) ([]Run, error)
 
-	// Terminate ends the unfinished run of an actor without its code, and deletes its timers and the effects that no process has claimed (F24). It returns
-	// the id of the run; Missing if there is none.
+	// Terminate ends the unfinished run of an actor without its code, and deletes its timers and the effects that no process has claimed (F24). Its other
+	// effects become Withdrawn. It returns the id of the run; Missing if there is none.
 	Terminate(ctx context.Context, k Key) (run string, o Outcome, err error)
 
-	// RetryRun makes a message due now that continues the actor's run and waits for another attempt; Missing if there is none.
+	// RetryRun makes a message due now that blocks the actor's run and waits for another attempt; Missing if there is none.
 	RetryRun(ctx context.Context, k Key) (Outcome, error)
 
 	Inspector

@@ -241,6 +241,9 @@ func (a *Actor) Handle(ctx context.Context, t *store.Turn, call Call) (*store.Co
 			return c, change, nil
 		}
 	}
+	if x.ContinuesRun {
+		return nil, nil, &RunError{err}
+	}
 	if rejected, ok := errors.AsType[*actors.Rejected](err); ok {
 		return a.Reject(t, rejected)
 	}

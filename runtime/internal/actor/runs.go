@@ -11,6 +11,11 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
+// RunError is the failure of a turn in the code of a run that the turn has continued. The handler of its message has succeeded.
+type RunError struct{ error }
+
+func (e *RunError) Unwrap() error { return e.error }
+
 // latestRun returns the workflow and the status of the actor's latest run, or "" if it had none.
 func (a *Actor) latestRun(ctx context.Context) (workflow string, status actors.RunStatus, err error) {
 	if !a.stored {
@@ -43,6 +48,9 @@ func (a *Actor) runChange(t *actors.RunTurn) (*store.RunChange, error) {
 	}
 	why := telemetry.FailureOf(t.Err)
 	c.ErrorKind, c.ErrorText = why.Kind, why.Text
+	if errors.Is(t.Err, actors.ErrCompensationFailed) {
+		c.ErrorKind = store.CompensationFailed
+	}
 	return c, err
 }
 

@@ -6,6 +6,7 @@ package callers
 
 import (
 	"encoding/json"
+	"fmt"
 	"sync"
 	"time"
 
@@ -226,6 +227,9 @@ func ResultOfRun(r *store.RunChange) Result {
 		}
 	default:
 		result.Err = &actors.WorkflowFailed{Workflow: r.Workflow, Run: r.ID, Kind: r.ErrorKind}
+	}
+	if r.ErrorKind == store.CompensationFailed {
+		result.Err = fmt.Errorf("%w; %w", result.Err, actors.ErrCompensationFailed)
 	}
 	return result
 }

@@ -6,6 +6,7 @@
 package notify
 
 import (
+	"context"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -110,6 +111,14 @@ func (n *Notifier) RunEnded(of actors.Address, run *store.RunChange) {
 // SetupFailed gives the callers of this process an error for a message that another process may still run.
 func (n *Notifier) SetupFailed(m *store.Message, cause error) {
 	n.Callers.Finish(m.ID, callers.Result{Err: &actors.SetupFailed{Message: callers.RefOf(m), Reason: cause}})
+}
+
+// Recovered notifies about messages whose process died at their last attempt.
+func (n *Notifier) Recovered(found *store.Recovered) {
+	n.DeadLetters(found.Dead)
+	for i := range found.Blocked {
+		n.Emit.RunBlocked(context.Background(), &found.Blocked[i], telemetry.Failure{Kind: store.OwnerLost})
+	}
 }
 
 // DeadLetters notifies about messages that became dead letters because their process died at the last attempt.

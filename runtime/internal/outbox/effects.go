@@ -182,6 +182,11 @@ func (p pendingGiveBack) Flushed(error) { p.notify.Work(tasks.Effects, p.name, 0
 
 // perform makes one attempt and records how it ended.
 func (x *Effects) perform(ctx context.Context, e *store.Effect) {
+	if e.Withdrawn() {
+		x.freeWorker(e)
+		x.endWithdrawn(e)
+		return
+	}
 	if e.Tries() > e.MaxAttempts {
 		x.freeWorker(e)
 		x.giveUpLost(e)
@@ -245,6 +250,16 @@ func (x *Effects) outcome(e *store.Effect, result json.RawMessage, err error, st
 	}
 	o.ErrorKind, o.ErrorText = why.Kind, why.Text
 	return o, why
+}
+
+// endWithdrawn ends an effect that its run does not want any more. If that cannot be recorded, the effect is claimed again after its lease.
+func (x *Effects) endWithdrawn(e *store.Effect) {
+	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: x.Process, Attempt: e.Attempt, Rejected: true}
+	o.Message = x.outcomeMessage(e, e.Failed, actors.EffectCancelled(e.ID), nil)
+	if err := x.record(e, o); err != nil {
+		x.Emit.PartFailed(context.Background(), tasks.Effects.String(), err, x.Lease)
+	}
+	x.notifyQueue(e)
 }
 
 // giveUpLost ends an effect whose last attempt was lost with its process. It is not known whether that attempt succeeded outside.

@@ -177,7 +177,7 @@ func (r *Registry) Recover() {
 	if found.Watched {
 		r.Notify.Watched.Publish(struct{}{})
 	}
-	r.Notify.DeadLetters(found.Dead)
+	r.Notify.Recovered(&found)
 	for _, row := range found.Refused {
 		r.Emit.PartFailed(ctx, "recovery", row, row.In)
 	}

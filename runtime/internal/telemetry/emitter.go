@@ -91,7 +91,7 @@ func (e *Emitter) TurnStarted(ctx context.Context, t *store.Turn) Attempt {
 // turnOutcomes are the outcomes in the spans of turns.
 var turnOutcomes = map[*Kind]string{
 	TurnCompleted: "completed", TurnRejected: "rejected", TurnRetried: "retried", TurnFailed: "failed",
-	TurnHandedBack: "handed_back", ActivationLost: "lost", ActivationFailed: "setup_failed",
+	TurnHandedBack: "handed_back", ActivationLost: "lost", ActivationFailed: "setup_failed", RunIncompatible: "setup_failed",
 }
 
 // TurnEnded reports how an attempt at a turn ended, once that is certain. If it is retried, that is after in. The Attempt is zero
@@ -154,6 +154,17 @@ func (e *Emitter) RunContinued(ctx context.Context, actor actors.Address, run *s
 	if run.Status == actors.RunFailed && run.Rejection == nil {
 		event.Kind, event.Failure = RunFailed, why
 	}
+	e.Emit(ctx, event)
+	if run.ErrorKind == store.CompensationFailed {
+		event.Kind, event.Failure = RunCompensationFailed, Failure{Kind: run.ErrorKind, Text: why.Text}
+		e.Emit(ctx, event)
+	}
+}
+
+// RunBlocked reports that a message which continues a run has used its attempts, and is kept.
+func (e *Emitter) RunBlocked(ctx context.Context, m *store.Message, why Failure) {
+	event := messageEvent(RunBlocked, m)
+	event.Attempt, event.Failure = m.Attempts, why
 	e.Emit(ctx, event)
 }
 

@@ -259,8 +259,9 @@ func (r *Runner) fail(act *activation, t *store.Turn, cause error) {
 		r.lose(act, t, stopped)
 		return
 	}
-	// A message of the runtime has the result of a step, which must not get lost: it is tried until a build can process it.
-	final := !actors.IsInternal(t.Operation) && (actors.IsPermanent(cause) || t.Attempts >= t.MaxAttempts)
+	// A message that continues a run must not get lost, so it is tried until a build can process it (F12).
+	_, inRun := errors.AsType[*actor.RunError](cause)
+	final := !inRun && !actors.IsInternal(t.Operation) && (actors.IsPermanent(cause) || t.Attempts >= t.MaxAttempts)
 	why := telemetry.FailureOf(cause)
 	f := &store.Failure{
 		Fence: act.fence, Message: t.Message.ID, Sequence: t.Sequence, Final: final,
@@ -298,6 +299,9 @@ func (p *pendingFailure) Flushed(err error) {
 		r.next(act, f.NextTurn, f.NextDue, act.databaseTime(t), f.ClaimNext)
 	default:
 		r.Emit.TurnEnded(&act.attempt, t, telemetry.TurnRetried, why, f.Backoff)
+		if t.Attempts == t.MaxAttempts {
+			r.Emit.RunBlocked(act.ctx, &t.Message, why)
+		}
 		r.emitPassEnded(act, telemetry.StopRetry)
 		r.Notify.Work(tasks.Messages, t.Type, f.Backoff)
 		r.Activations.drop(act)
@@ -322,7 +326,7 @@ func (r *Runner) failAction(act *activation, t *store.Turn, action string, cause
 			r.fail(act, t, actors.NewPanicked(panicked))
 		}
 	}()
-	if rejected, ok := errors.AsType[*actors.Rejected](cause); ok {
+	if rejected, ok := errors.AsType[*actors.Rejected](cause); ok && !actors.IsInternal(t.Operation) { // the result of a step cannot be rejected
 		c, change, err := act.Reject(t, rejected)
 		if err == nil {
 			ended = true
@@ -339,7 +343,11 @@ func (r *Runner) failAction(act *activation, t *store.Turn, action string, cause
 // what to do (G10).
 func (r *Runner) failSetup(act *activation, t *store.Turn, cause error) {
 	wait := r.failedSetups.add(act.Address, act.fence.Instance)
-	r.Emit.TurnEnded(&act.attempt, t, telemetry.ActivationFailed, telemetry.FailureOf(cause), wait)
+	kind := telemetry.ActivationFailed
+	if _, ok := errors.AsType[*actors.IncompatibleRun](cause); ok {
+		kind = telemetry.RunIncompatible
+	}
+	r.Emit.TurnEnded(&act.attempt, t, kind, telemetry.FailureOf(cause), wait)
 	r.emitPassEnded(act, telemetry.StopSetup)
 	r.Notify.SetupFailed(&t.Message, cause)
 	act.Restore()

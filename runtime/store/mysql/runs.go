@@ -10,19 +10,21 @@ import (
 )
 
 var (
-	runsSet        = declare("RunsSet")
-	effectsDropped = declare("EffectsDropped")
-	runOf          = declare("RunOf")
-	runsRead       = declare("Runs")
-	historyRead    = declare("History")
+	runsSet         = declare("RunsSet")
+	effectsDropped  = declare("EffectsDropped")
+	effectsWithdraw = declare("EffectsWithdraw")
+	runOf           = declare("RunOf")
+	runsRead        = declare("Runs")
+	historyRead     = declare("History")
 
-	terminateTimers  = declare("TerminateTimers")
-	terminateEffects = declare("TerminateEffects")
+	terminateTimers   = declare("TerminateTimers")
+	terminateEffects  = declare("TerminateEffects")
+	terminateAttempts = declare("TerminateAttempts")
 )
 
 // saveRuns writes runs that began or ended, and deletes the effects that they no longer need.
 func (w *work) saveRuns(c *mailbox.Changes) error {
-	runs, dropped := &rows{statement: runsSet}, &rows{statement: effectsDropped}
+	runs, dropped, withdrawn := &rows{statement: runsSet}, &rows{statement: effectsDropped}, &rows{statement: effectsWithdraw}
 	for i := range c.Runs {
 		r := &c.Runs[i]
 		status, ended := r.Ending(w.Now)
@@ -36,7 +38,10 @@ func (w *work) saveRuns(c *mailbox.Changes) error {
 	for _, id := range c.EffectsDropped {
 		dropped.add(id)
 	}
-	return w.writeAll(runs, dropped)
+	for _, id := range c.EffectsWithdrawn {
+		withdrawn.add(id, w.Now)
+	}
+	return w.writeAll(runs, dropped, withdrawn)
 }
 
 // History reads the turns of a run.
@@ -114,7 +119,7 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 		if err := w.Terminate(i, start); err != nil {
 			return err
 		}
-		for _, st := range []statement{terminateTimers, terminateEffects} {
+		for _, st := range []statement{terminateTimers, terminateEffects, terminateAttempts} {
 			if _, err := w.exec(st, i.ID); err != nil {
 				return err
 			}

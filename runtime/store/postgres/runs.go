@@ -16,8 +16,9 @@ var (
 	runsRead    = declare("Runs")
 	historyRead = declare("History")
 
-	terminateTimers  = declare("TerminateTimers")
-	terminateEffects = declare("TerminateEffects")
+	terminateTimers   = declare("TerminateTimers")
+	terminateEffects  = declare("TerminateEffects")
+	terminateAttempts = declare("TerminateAttempts")
 )
 
 // saveRuns queues the writes for runs that began or ended, and of the effects that they no longer need.
@@ -53,6 +54,9 @@ func (w *work) saveRuns(c *mailbox.Changes) {
 	}
 	if len(c.EffectsDropped) > 0 {
 		w.exec(effectsDropped, c.EffectsDropped)
+	}
+	if len(c.EffectsWithdrawn) > 0 {
+		w.exec(effectsWithdraw, w.Now, c.EffectsWithdrawn)
 	}
 }
 
@@ -145,6 +149,7 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 		}
 		w.exec(terminateTimers, i.ID)
 		w.exec(terminateEffects, i.ID)
+		w.exec(terminateAttempts, i.ID)
 		w.save()
 		return nil
 	})

@@ -10,15 +10,17 @@ import (
 )
 
 var (
-	runStart       = declare("RunStart")
-	runEnd         = declare("RunEnd")
-	runOf          = declare("RunOf")
-	runsRead       = declare("Runs")
-	historyRead    = declare("History")
-	effectsDropped = declare("EffectsDropped")
+	runStart        = declare("RunStart")
+	runEnd          = declare("RunEnd")
+	runOf           = declare("RunOf")
+	runsRead        = declare("Runs")
+	historyRead     = declare("History")
+	effectsDropped  = declare("EffectsDropped")
+	effectsWithdraw = declare("EffectsWithdraw")
 
-	terminateTimers  = declare("TerminateTimers")
-	terminateEffects = declare("TerminateEffects")
+	terminateTimers   = declare("TerminateTimers")
+	terminateEffects  = declare("TerminateEffects")
+	terminateAttempts = declare("TerminateAttempts")
 )
 
 func (w *work) saveRuns(c *mailbox.Changes) error {
@@ -39,6 +41,11 @@ func (w *work) saveRuns(c *mailbox.Changes) error {
 	}
 	for _, id := range c.EffectsDropped {
 		if _, err := w.exec(effectsDropped, id); err != nil {
+			return err
+		}
+	}
+	for _, id := range c.EffectsWithdrawn {
+		if _, err := w.exec(effectsWithdraw, w.Now, id); err != nil {
 			return err
 		}
 	}
@@ -127,7 +134,7 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 		if err := w.Terminate(i, start); err != nil {
 			return err
 		}
-		for _, st := range []statement{terminateTimers, terminateEffects} {
+		for _, st := range []statement{terminateTimers, terminateEffects, terminateAttempts} {
 			if _, err := w.exec(st, i.ID); err != nil {
 				return err
 			}

@@ -447,6 +447,59 @@ var runTests = []test{
 		o := &store.EffectOutcome{ID: claimed.ID, Owner: "p", Attempt: 1, Success: true, Message: outcome("paid")}
 		want(w, "end of the one in progress", len(w.finishEffect(o)), 1)
 	}},
+	{"F21/an_effect_in_progress_gets_no_further_attempt", func(w *world) {
+		for _, end := range []string{"cancel", "drop", "terminate"} {
+			a := w.ask("p", end)
+			c := inRun(&a.Turn, store.RunChange{Started: true})
+			c.Effects = []store.Effect{{ID: newID(), Name: "charge", Done: "$done", Failed: "$failed", MaxAttempts: 5}}
+			w.commit(c)
+			w.rememberEffects(a.Fence.Instance, c.Effects)
+			id := w.claimEffects("p", 1)[0].ID
+
+			c = inRun(&w.ask("p", end).Turn, store.RunChange{})
+			switch end {
+			case "cancel":
+				c.CancelledEffects = []*store.EffectOutcome{{ID: id, Instance: a.Fence.Instance, Rejected: true, Message: outcome("$failed")}}
+			case "drop":
+				c.DroppedEffects = []string{id}
+			}
+			w.commit(c)
+			if end == "terminate" {
+				_, _, err := w.Terminate(w.ctx(), key(end))
+				w.must(err)
+			}
+			want(w, end+": claimed during the attempt", len(w.claimEffects("q", 1)), 0)
+			w.finishEffect(&store.EffectOutcome{ID: id, Owner: "p", Attempt: 1, Again: true, Retry: time.Hour})
+			w.advance(time.Second)
+			again := w.claimEffects("q", 1)
+			want(w, end+": due at once, and withdrawn", len(again) == 1 && again[0].Withdrawn(), true)
+			w.finishEffect(&store.EffectOutcome{ID: id, Owner: "q", Attempt: 2, Rejected: true})
+		}
+	}},
+	{"F12/a_message_that_kills_processes_is_kept_for_its_run_and_delayed", func(w *world) {
+		w.continueRun("a", store.RunChange{Started: true})
+		e := message("a")
+		e.Message.MaxAttempts = 1
+		w.enqueue(e)
+		for _, delay := range []time.Duration{time.Minute, 2 * time.Minute} {
+			w.take("killed")
+			w.advance(lease + time.Second)
+			found := w.recover("p")
+			want(w, "blocked, dead", fmt.Sprint(len(found.Blocked), len(found.Dead)), "1 0")
+			w.advance(delay / 2)
+			want(w, "claimed early", len(w.scan("p", 1)), 0)
+			want(w, "error", w.actorStatus("a").ErrorKind, store.OwnerLost)
+			want(w, "listed", w.actorIDs(w.WaitingActors(w.ctx(), store.WaitingPage{Blocked: true, Until: w.now().Add(time.Hour), Limit: 5})), "a")
+			w.advance(delay)
+		}
+		f := failing(&w.take("p").Turn)
+		f.Backoff = time.Hour
+		w.fail(f)
+		_, _, err := w.Terminate(w.ctx(), key("a"))
+		w.must(err)
+		w.advance(time.Second)
+		want(w, "attempt after the run was terminated", w.take("p").Attempts, 1)
+	}},
 	{"F17/a_dropped_effect_is_not_performed", func(w *world) {
 		a, effects := w.emit("a", 3)
 		claimed := w.claimEffects("p", 1)

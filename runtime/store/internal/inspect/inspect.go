@@ -68,7 +68,7 @@ func ActorStatus(r Row) store.ActorStatus {
 	return store.ActorStatus{
 		Instance: r.text(0), Key: r.key(1), CreatedAt: r.time(3), UsedAt: r.time(4), PausedAt: r.time(5), Revision: r.int64(6), Pending: r.int(7),
 		Owner: r.text(8), Host: r.text(9), Run: r.text(10), DeadLetters: r.bool(11), Effect: r.text(12), Reminder: r.text(13), ReminderAt: r.time(14),
-		DueAt: r.time(15), Message: r.text(16), Operation: r.text(17), Attempts: r.int(18), ErrorKind: r.text(19),
+		DueAt: r.time(15), Message: r.text(16), Operation: r.text(17), Attempts: r.int(18), ErrorKind: r.text(19), MaxAttempts: r.int(20),
 	}
 }
 

@@ -29,10 +29,13 @@ type Changes struct {
 	EffectsDone    []string
 	EffectsFailed  []*store.EffectOutcome
 	EffectsDropped []string // that are deleted if no process has claimed them
-	Runs           []RunRow // that began or ended
-	Sends          []NewSend
-	Reminders      map[ReminderName]*NewReminder // nil: the reminder is cancelled
-	Broadcasts     map[string]*NewBroadcast      // by instance
+	// EffectsWithdrawn get no further attempt, if they still exist after the changes above.
+	EffectsWithdrawn []string
+
+	Runs       []RunRow // that began or ended
+	Sends      []NewSend
+	Reminders  map[ReminderName]*NewReminder // nil: the reminder is cancelled
+	Broadcasts map[string]*NewBroadcast      // by instance
 
 	Journal     []JournalRow
 	JournalTrim []Place // entries up to these revisions are deleted

@@ -19,6 +19,7 @@ func (b *Batch) stage(c *store.Commit, i *Instance) error {
 		b.changes.Effects = append(b.changes.Effects, newEffect(&c.Effects[n], c, b.Now))
 	}
 	b.changes.EffectsDropped = append(b.changes.EffectsDropped, c.DroppedEffects...)
+	b.changes.EffectsWithdrawn = append(b.changes.EffectsWithdrawn, c.DroppedEffects...)
 	for n := range c.Sends {
 		s := &c.Sends[n]
 		b.changes.Sends = append(b.changes.Sends, NewSend{

@@ -2,6 +2,7 @@ package mailbox
 
 import (
 	"errors"
+	"math/rand/v2"
 	"strconv"
 	"time"
 
@@ -80,7 +81,7 @@ func (b *Batch) next(i *Instance, claim bool) (t *store.Turn, due time.Time, err
 		return nil, due, err
 	case m == nil:
 		b.empty(i)
-	case claim && b.canRun(i, m) && !exhausted(m):
+	case claim && b.canRun(i, m) && !exhausted(i, m):
 		t = new(b.start(i, m))
 	default:
 		if i.Paused == 0 {
@@ -96,20 +97,23 @@ func (b *Batch) canRun(i *Instance, m *Message) bool {
 	return i.Paused == 0 && m.AvailableFrom(b.Now) <= b.Now
 }
 
-func exhausted(m *Message) bool {
-	return m.Attempts >= m.MaxAttempts && !actors.IsInternal(m.Operation)
+// exhausted reports whether a message has no attempt left. While the actor has an unfinished run, only a final failure of its handler ends a
+// message, because the code of the run may have used the attempts (F12).
+func exhausted(i *Instance, m *Message) bool {
+	return m.Attempts >= m.MaxAttempts && i.History == "" && !actors.IsInternal(m.Operation)
 }
+
+const ownerLostText = "the process that ran it ended or lost its lease during the last attempt"
 
 // skipExhausted makes dead letters of the head and of those behind it, as long as they have no attempt left. It returns the new head,
 // or nil if none is left.
 func (b *Batch) skipExhausted(i *Instance) (m *Message, dead []store.DeadLetter, err error) {
 	for {
 		m, err = b.message(i, i.Head)
-		if err != nil || m == nil || !exhausted(m) {
+		if err != nil || m == nil || !exhausted(i, m) {
 			return m, dead, err
 		}
-		const text = "the process that ran it ended or lost its lease during the last attempt"
-		letter, err := b.endAsDeadLetter(i, m, store.OwnerLost, text, "")
+		letter, err := b.endAsDeadLetter(i, m, store.OwnerLost, ownerLostText, "")
 		if err != nil {
 			return nil, dead, err
 		}
@@ -145,7 +149,7 @@ func (b *Batch) releaseHead(i *Instance, tried bool) error {
 }
 
 // ReleaseOwned ends the claim of a process that shuts down or is dead, if the instance is claimed. If the process is dead, the attempt
-// counts, and the message may become a dead letter.
+// counts, and the message may become a dead letter or block its run.
 func (b *Batch) ReleaseOwned(i *Instance, shutdown bool, rec *store.Recovered) error {
 	if i.Owner == "" {
 		return nil
@@ -158,13 +162,26 @@ func (b *Batch) ReleaseOwned(i *Instance, shutdown bool, rec *store.Recovered) e
 	m, dead, err := b.skipExhausted(i)
 	rec.Dead = append(rec.Dead, dead...)
 	switch {
-	case err != nil || len(dead) == 0:
+	case err != nil:
 	case m == nil:
 		b.empty(i)
-	default:
+	case len(dead) > 0:
 		b.wait(i, m)
+	case !shutdown && i.History != "" && m.Attempts >= m.MaxAttempts:
+		b.block(i, m)
+		rec.Blocked = append(rec.Blocked, m.Message)
 	}
 	return err
+}
+
+// block delays the head m of an actor with a run, whose process was lost in the last attempt. Its code may be what kills processes, so the delay
+// doubles from a minute up to a day. It varies, because other runs were lost with the same process and must not meet this one again.
+func (b *Batch) block(i *Instance, m *Message) {
+	wait := min(time.Minute<<min(m.Attempts-m.MaxAttempts, 11), 24*time.Hour)
+	m.AvailableAt, m.ErrorKind = Time(b.Now).Add(wait+rand.N(wait/4)), store.OwnerLost
+	c := b.change(m.ID)
+	c.AvailableAt, c.ErrorKind, c.ErrorText = Micros(m.AvailableAt), store.OwnerLost, ownerLostText
+	b.wait(i, m)
 }
 
 // SetAside keeps an instance from being claimed for a growing time, because the database refuses to end its claim. The claim gets an owner

@@ -57,6 +57,9 @@ func (b *Batch) Commit(c *store.Commit) error {
 		if err := b.FinishEffect(o); err != nil {
 			return err
 		}
+		if o.Outcome != store.Done {
+			b.changes.EffectsWithdrawn = append(b.changes.EffectsWithdrawn, o.ID)
+		}
 	}
 	m := b.change(c.Message)
 	m.Status, m.Result, m.Rejection = c.Status, c.Result, c.Rejection
@@ -101,6 +104,15 @@ func (b *Batch) Terminate(i *Instance, start *Message) error {
 			return err
 		}
 	}
+	m, err := b.blocker(i)
+	if err != nil {
+		return err
+	}
+	if m != nil { // the run has used its attempts
+		b.change(m.ID).Attempts -= m.Attempts
+		m.Attempts = 0
+		b.makeDue(i, m)
+	}
 	i.Generation++
 	b.changes.Runs = append(b.changes.Runs, RunRow{&store.RunChange{Status: actors.RunTerminated}, i.ID, i.Actor, 0, i.History})
 	i.History, i.Committed = "", true
@@ -108,18 +120,32 @@ func (b *Batch) Terminate(i *Instance, start *Message) error {
 	return b.answerCaller(start, actors.ErrTerminated)
 }
 
-// RetryRun makes the head due now, if it continues a run and waits for another attempt. i is nil if the actor does not exist.
+// RetryRun makes the head due now, if it blocks the actor's run. i is nil if the actor does not exist.
 func (b *Batch) RetryRun(i *Instance) (store.Outcome, error) {
-	if i == nil || i.History == "" || !i.position().waiting() {
-		return store.Missing, nil
-	}
-	m, err := b.message(i, i.Head)
-	if err != nil || m.Attempts == 0 || !actors.IsInternal(m.Operation) {
+	m, err := b.blocker(i)
+	if m == nil {
 		return store.Missing, err
 	}
+	b.makeDue(i, m)
+	return store.Done, nil
+}
+
+// blocker returns the head if it blocks the actor's run and waits for another attempt, or nil.
+func (b *Batch) blocker(i *Instance) (*Message, error) {
+	if i == nil || i.History == "" || !i.position().waiting() {
+		return nil, nil
+	}
+	m, err := b.message(i, i.Head)
+	if err != nil || !store.BlocksRun(m.Operation, m.Attempts, m.MaxAttempts) {
+		return nil, err
+	}
+	return m, nil
+}
+
+// makeDue ends the backoff of the head m.
+func (b *Batch) makeDue(i *Instance, m *Message) {
 	m.AvailableAt, b.change(m.ID).AvailableAt = Time(b.Now), b.Now
 	b.wait(i, m)
-	return store.Done, nil
 }
 
 // Fail records a failed attempt: the message is tried again later, or becomes a dead letter.

@@ -37,7 +37,7 @@ FROM (SELECT r.instance_id, r.actor_type, r.due_at FROM lockstep_ready r FORCE I
 		ORDER BY r.due_at, r.actor_type, r.instance_id LIMIT @window) k
 	STRAIGHT_JOIN lockstep_instances i FORCE INDEX (PRIMARY) ON i.id = k.instance_id
 WHERE INSTR(i.actor_id, CAST(@prefix AS BINARY)) = 1 AND (NOT @blocked OR i.history_id <> '' AND (
-	SELECT m.attempts > 0 AND m.operation LIKE '$%' FROM lockstep_messages m WHERE m.id = i.head_id))
+	SELECT m.attempts > 0 AND (m.operation LIKE '$%' OR m.attempts >= m.max_attempts) FROM lockstep_messages m WHERE m.id = i.head_id))
 ORDER BY k.due_at, k.actor_type, k.instance_id LIMIT @limit
 
 -- name: WaitingByType
@@ -56,7 +56,7 @@ SELECT i.id, i.actor_type, i.actor_id, i.created_at, i.last_used_at, i.paused_at
 	(SELECT r.operation FROM lockstep_reminders r WHERE r.instance_id = i.id ORDER BY r.next_at LIMIT 1),
 	(SELECT MIN(r.next_at) FROM lockstep_reminders r WHERE r.instance_id = i.id),
 	(SELECT r.due_at FROM lockstep_ready r WHERE r.instance_id = i.id AND i.paused_at IS NULL),
-	m.id, m.operation, m.attempts, m.error_kind
+	m.id, m.operation, m.attempts, m.error_kind, m.max_attempts
 FROM lockstep_instances i FORCE INDEX (PRIMARY) LEFT JOIN lockstep_messages m FORCE INDEX (PRIMARY) ON m.id = i.head_id
 WHERE i.id IN (/*each*/@id/*end*/)
 

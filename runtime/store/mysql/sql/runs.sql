@@ -15,6 +15,12 @@ DELETE e FROM (/*rows*/SELECT CAST(@id AS BINARY) AS k/*end*/) v
 	STRAIGHT_JOIN lockstep_effects e FORCE INDEX (PRIMARY) ON e.id = v.k
 WHERE e.owner IS NULL
 
+-- name: EffectsWithdraw
+-- Leaves effects no further attempt, because their runs were cancelled or have ended (F17, F21).
+UPDATE (/*rows*/SELECT CAST(@id AS BINARY) AS k, @now AS due_at/*end*/) v
+	STRAIGHT_JOIN lockstep_effects e FORCE INDEX (PRIMARY) ON e.id = v.k
+SET e.max_attempts = 0, e.due_at = IF(e.owner IS NULL, v.due_at, e.due_at)
+
 -- name: RunOf
 -- Returns the latest run of an actor.
 SELECT r.id, r.instance_id, r.workflow, r.status, r.result, r.rejection, r.error_kind, r.error_text, r.started_at, r.ended_at,
@@ -52,3 +58,7 @@ DELETE FROM lockstep_reminders WHERE instance_id = @instance_id AND operation = 
 -- name: TerminateEffects
 -- Deletes the effects of a terminated run, unless a process has claimed them (F24).
 DELETE FROM lockstep_effects WHERE instance_id = @instance_id AND done = '$done' AND owner IS NULL
+
+-- name: TerminateAttempts
+-- Leaves the other effects of a terminated run no further attempt (F24).
+UPDATE lockstep_effects SET max_attempts = 0 WHERE instance_id = @instance_id AND done = '$done'

@@ -38,10 +38,10 @@ FROM lockstep.lockstep_effects e LEFT JOIN LATERAL (
 	WHERE x.id = e.id AND x.state = 'pending' FOR UPDATE SKIP LOCKED) l ON true
 WHERE e.id = ANY (@ids::text[]) AND e.state = 'pending'
 
--- name: EffectAgain(id, due_at, attempts, error_kind, error_text)
--- Schedules another attempt of an effect (G23).
-UPDATE lockstep.lockstep_effects SET owner = NULL, due_at = @due_at::bigint, attempts = greatest(attempts - @attempts::bigint, 0),
-	error_kind = @error_kind::text, error_text = @error_text::text
+-- name: EffectAgain(id, now, due_at, attempts, error_kind, error_text)
+-- Schedules another attempt of an effect (G23). One that its run has withdrawn is due at once, so that it ends (F21).
+UPDATE lockstep.lockstep_effects SET owner = NULL, due_at = CASE max_attempts WHEN 0 THEN @now::bigint ELSE @due_at::bigint END,
+	attempts = greatest(attempts - @attempts::bigint, 0), error_kind = @error_kind::text, error_text = @error_text::text
 WHERE id = @id::text
 
 -- name: EffectDone

@@ -35,7 +35,7 @@ FROM (SELECT r.instance_id, r.actor_type, r.due_at FROM lockstep.lockstep_ready 
 		ORDER BY r.due_at, r.actor_type, r.instance_id LIMIT @window::bigint) k
 	CROSS JOIN LATERAL (SELECT * FROM lockstep.lockstep_instances o WHERE o.id = k.instance_id OFFSET 0) i
 WHERE starts_with(i.actor_id, @prefix::text) AND (NOT @blocked::boolean OR i.history_id <> '' AND (
-	SELECT m.attempts > 0 AND m.operation LIKE '$%' FROM lockstep.lockstep_messages m WHERE m.id = i.head_id))
+	SELECT m.attempts > 0 AND (m.operation LIKE '$%' OR m.attempts >= m.max_attempts) FROM lockstep.lockstep_messages m WHERE m.id = i.head_id))
 ORDER BY k.due_at, k.actor_type, k.instance_id LIMIT @limit::bigint
 
 -- name: WaitingByType
@@ -54,7 +54,7 @@ SELECT i.id, i.actor_type, i.actor_id, i.created_at, i.last_used_at, i.paused_at
 	(SELECT r.operation FROM lockstep.lockstep_reminders r WHERE r.instance_id = i.id ORDER BY r.next_at LIMIT 1),
 	(SELECT min(r.next_at) FROM lockstep.lockstep_reminders r WHERE r.instance_id = i.id),
 	(SELECT r.due_at FROM lockstep.lockstep_ready r WHERE r.instance_id = i.id AND i.paused_at IS NULL),
-	m.id, m.operation, m.attempts, m.error_kind
+	m.id, m.operation, m.attempts, m.error_kind, m.max_attempts
 FROM lockstep.lockstep_instances i LEFT JOIN LATERAL (SELECT * FROM lockstep.lockstep_messages o WHERE o.id = i.head_id OFFSET 0) m ON TRUE
 WHERE i.id = ANY (@ids::text[])
 

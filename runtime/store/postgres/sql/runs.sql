@@ -19,6 +19,11 @@ ON CONFLICT (instance_id) DO UPDATE SET
 DELETE FROM lockstep.lockstep_effects WHERE id = ANY (@ids::text[]) AND owner IS NULL
 	AND current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
 
+-- name: EffectsWithdraw
+-- Leaves effects no further attempt, because their runs were cancelled or have ended (F17, F21).
+UPDATE lockstep.lockstep_effects SET max_attempts = 0, due_at = CASE WHEN owner IS NULL THEN @now::bigint ELSE due_at END
+WHERE id = ANY (@ids::text[]) AND current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
+
 -- name: RunOf
 -- Returns the latest run of an actor.
 SELECT r.id, r.instance_id, r.workflow, r.status, r.result, r.rejection, coalesce(r.error_kind, ''), coalesce(r.error_text, ''), r.started_at, coalesce(r.ended_at, 0),
@@ -57,3 +62,7 @@ DELETE FROM lockstep.lockstep_reminders WHERE instance_id = @instance_id::text A
 -- name: TerminateEffects
 -- Deletes the effects of a terminated run, unless a process has claimed them (F24).
 DELETE FROM lockstep.lockstep_effects WHERE instance_id = @instance_id::text AND done = '$done' AND owner IS NULL
+
+-- name: TerminateAttempts
+-- Leaves the other effects of a terminated run no further attempt (F24).
+UPDATE lockstep.lockstep_effects SET max_attempts = 0 WHERE instance_id = @instance_id::text AND done = '$done'

@@ -40,6 +40,10 @@ SELECT m.id, m.sequence, m.operation, m.arguments, m.history, m.history_before F
 -- Deletes effects that a run has begun and needs no more, unless a process has claimed them (F17).
 DELETE FROM lockstep_effects WHERE id = @id AND owner IS NULL
 
+-- name: EffectsWithdraw
+-- Leaves an effect no further attempt, because its run was cancelled or has ended (F17, F21).
+UPDATE lockstep_effects SET max_attempts = 0, due_at = iif(owner IS NULL, @now, due_at) WHERE id = @id
+
 -- name: DestroyRun
 -- Deletes what a destroyed actor left behind, so that it cannot act any more (F24).
 DELETE FROM lockstep_runs WHERE instance_id = @instance_id
@@ -51,3 +55,7 @@ DELETE FROM lockstep_reminders WHERE instance_id = @instance_id AND operation = 
 -- name: TerminateEffects
 -- Deletes the effects of a terminated run, unless a process has claimed them (F24).
 DELETE FROM lockstep_effects WHERE instance_id = @instance_id AND done = '$done' AND owner IS NULL
+
+-- name: TerminateAttempts
+-- Leaves the other effects of a terminated run no further attempt (F24).
+UPDATE lockstep_effects SET max_attempts = 0 WHERE instance_id = @instance_id AND done = '$done'
