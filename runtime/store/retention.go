@@ -11,7 +11,7 @@ type Finished struct {
 	ID     string
 	Type   string    // of its actor; "" if the actor was destroyed
 	At     time.Time // when it finished
-	Needed bool      // an effect, a send or a broadcast of it, or the run of its actor is unfinished
+	Needed bool      // an effect, a send or a broadcast of it is unfinished, or an unfinished run needs its history entry or idempotency key (F7)
 }
 
 // Instance describes one incarnation of an actor and its remaining work.

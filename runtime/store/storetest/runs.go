@@ -408,6 +408,34 @@ var runTests = []test{
 		want(w, "forgotten after the run", w.prune(time.Minute, 100, false), 3)
 		w.gone(last.ID)
 	}},
+	{"F7/retention_keeps_the_idempotency_keys_of_unfinished_runs", func(w *world) {
+		keyed := func(actor, key string) *store.Enqueue {
+			e := message(actor)
+			e.Message.IdempotencyKey, e.Message.Fingerprint, e.Claim = key, "f", claim("p")
+			return w.enqueue(e)
+		}
+		handled := func(actor, key string) string {
+			a := keyed(actor, key).Claimed
+			w.done(&a.Turn)
+			return a.ID
+		}
+		before := handled("a", "before")
+		w.continueRun("a", store.RunChange{Started: true})
+		during, withoutKey, withoutRun := handled("a", "during"), handled("a", ""), handled("b", "during")
+		w.advance(time.Hour)
+		want(w, "preview", w.prune(time.Minute, 100, true), 3)
+		n, err := w.Forget(w.ctx(), []string{before, during, withoutKey, withoutRun})
+		w.must(err)
+		want(w, "forgotten", n, 3)
+		w.gone(before)
+		w.gone(withoutKey)
+		w.gone(withoutRun)
+		want(w, "message of the repeated key", keyed("a", "during").Message.ID, during)
+		w.continueRun("a", store.RunChange{Status: actors.RunCompleted})
+		w.advance(time.Hour)
+		want(w, "forgotten after the run", w.prune(time.Minute, 100, false), 3)
+		w.gone(during)
+	}},
 	{"F7/a_run_that_continued_as_new_needs_only_its_last_history", func(w *world) {
 		start := w.continueRun("a", store.RunChange{Started: true})
 		old := w.continueRun("a", store.RunChange{})

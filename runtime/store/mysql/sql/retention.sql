@@ -6,7 +6,7 @@ SELECT m.id, (SELECT i.actor_type FROM lockstep_instances i WHERE i.id = m.insta
 		OR EXISTS (SELECT 1 FROM lockstep_sends s FORCE INDEX (lockstep_sends_message) WHERE s.message_id = m.id)
 		OR EXISTS (SELECT 1 FROM lockstep_broadcasts b FORCE INDEX (PRIMARY)
 			WHERE b.instance_id = m.instance_id AND b.message_id = m.id)
-		OR m.history IS NOT NULL AND EXISTS (SELECT 1 FROM lockstep_runs r FORCE INDEX (PRIMARY)
+		OR (m.history IS NOT NULL OR m.idempotency_key IS NOT NULL) AND EXISTS (SELECT 1 FROM lockstep_runs r FORCE INDEX (PRIMARY)
 			WHERE r.instance_id = m.instance_id AND r.status = 'running' AND (m.sequence >= r.first_sequence OR m.id = r.id))
 FROM lockstep_messages m FORCE INDEX (lockstep_messages_prunable)
 WHERE m.prunable_at >= @after AND m.prunable_at <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @offset
@@ -16,7 +16,8 @@ ORDER BY m.prunable_at, m.id LIMIT @limit
 -- name: HistoryNeeded
 -- Returns which messages unfinished runs need (F7). It is not a part of Forget, which would wait for the locks of these runs.
 SELECT m.id FROM lockstep_messages m FORCE INDEX (PRIMARY) STRAIGHT_JOIN lockstep_runs r ON r.instance_id = m.instance_id
-WHERE m.id IN (/*each*/@id/*end*/) AND m.history IS NOT NULL AND r.status = 'running' AND (m.sequence >= r.first_sequence OR m.id = r.id)
+WHERE m.id IN (/*each*/@id/*end*/) AND (m.history IS NOT NULL OR m.idempotency_key IS NOT NULL)
+	AND r.status = 'running' AND (m.sequence >= r.first_sequence OR m.id = r.id)
 
 -- name: Forget
 -- Deletes finished messages by primary key, unless an outbox still refers to them (G34).

@@ -5,7 +5,7 @@ SELECT m.id, coalesce((SELECT i.actor_type FROM lockstep.lockstep_instances i WH
 			WHERE e.instance_id = m.instance_id AND e.message_id = m.id AND e.state || '' = 'pending' OFFSET 0)
 		OR EXISTS (SELECT 1 FROM lockstep.lockstep_sends s WHERE s.instance_id = m.instance_id AND s.message_id = m.id OFFSET 0)
 		OR EXISTS (SELECT 1 FROM lockstep.lockstep_broadcasts b WHERE b.instance_id = m.instance_id AND b.message_id = m.id OFFSET 0)
-		OR m.history IS NOT NULL AND EXISTS (SELECT 1 FROM lockstep.lockstep_runs r
+		OR (m.history IS NOT NULL OR m.idempotency_key IS NOT NULL) AND EXISTS (SELECT 1 FROM lockstep.lockstep_runs r
 			WHERE r.instance_id = m.instance_id AND r.status || '' = 'running' AND (m.sequence >= r.first_sequence OR m.id = r.id) OFFSET 0)
 FROM lockstep.lockstep_messages m
 WHERE m.status IN ('completed', 'rejected') AND m.finished_at >= @after::bigint
@@ -23,7 +23,7 @@ DELETE FROM lockstep.lockstep_messages WHERE id = ANY (ARRAY(
 			WHERE e.instance_id = m.instance_id AND e.message_id = m.id AND e.state || '' = 'pending' OFFSET 0)
 		AND NOT EXISTS (SELECT 1 FROM lockstep.lockstep_sends s WHERE s.instance_id = m.instance_id AND s.message_id = m.id OFFSET 0)
 		AND NOT EXISTS (SELECT 1 FROM lockstep.lockstep_broadcasts b WHERE b.instance_id = m.instance_id AND b.message_id = m.id OFFSET 0)
-		AND (m.history IS NULL OR NOT EXISTS (SELECT 1 FROM lockstep.lockstep_runs r
+		AND (m.history IS NULL AND m.idempotency_key IS NULL OR NOT EXISTS (SELECT 1 FROM lockstep.lockstep_runs r
 			WHERE r.instance_id = m.instance_id AND r.status || '' = 'running' AND (m.sequence >= r.first_sequence OR m.id = r.id) OFFSET 0))))
 
 -- name: ForgetEffects

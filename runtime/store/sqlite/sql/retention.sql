@@ -4,7 +4,7 @@ SELECT m.id, (SELECT i.actor_type FROM lockstep_instances i WHERE i.id = m.insta
 	EXISTS (SELECT 1 FROM lockstep_effects e WHERE e.instance_id = m.instance_id AND e.message_id = m.id AND e.state = 'pending')
 		OR EXISTS (SELECT 1 FROM lockstep_sends s WHERE s.instance_id = m.instance_id AND s.message_id = m.id)
 		OR EXISTS (SELECT 1 FROM lockstep_broadcasts b WHERE b.instance_id = m.instance_id AND b.message_id = m.id)
-		OR m.history IS NOT NULL AND EXISTS (SELECT 1 FROM lockstep_runs r
+		OR (m.history IS NOT NULL OR m.idempotency_key IS NOT NULL) AND EXISTS (SELECT 1 FROM lockstep_runs r
 			WHERE r.instance_id = m.instance_id AND r.status = 'running' AND (m.sequence >= r.first_sequence OR m.id = r.id))
 FROM lockstep_messages m
 WHERE m.status IN ('completed', 'rejected') AND m.finished_at BETWEEN @after AND @until AND (m.finished_at > @after OR m.id > @after_id)
@@ -19,7 +19,7 @@ DELETE FROM lockstep_messages WHERE id IN (SELECT m.id
 			WHERE e.instance_id = m.instance_id AND e.message_id = m.id AND e.state = 'pending')
 		AND NOT EXISTS (SELECT 1 FROM lockstep_sends s WHERE s.instance_id = m.instance_id AND s.message_id = m.id)
 		AND NOT EXISTS (SELECT 1 FROM lockstep_broadcasts b WHERE b.instance_id = m.instance_id AND b.message_id = m.id)
-		AND (m.history IS NULL OR NOT EXISTS (SELECT 1 FROM lockstep_runs r
+		AND (m.history IS NULL AND m.idempotency_key IS NULL OR NOT EXISTS (SELECT 1 FROM lockstep_runs r
 			WHERE r.instance_id = m.instance_id AND r.status = 'running' AND (m.sequence >= r.first_sequence OR m.id = r.id))))
 
 -- name: ForgetEffects
