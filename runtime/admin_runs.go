@@ -17,10 +17,13 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
+// RunBlocked is the RunSelection.Status that selects the unfinished runs with Run.Blocked. No run has it as its Status.
+const RunBlocked actors.RunStatus = "blocked"
+
 // RunSelection selects runs of workflows.
 type RunSelection struct {
 	Type     string           // only of this actor type; "" is any
-	Status   actors.RunStatus // actors.RunUnfinished if ""
+	Status   actors.RunStatus // actors.RunUnfinished if "", which includes blocked runs; RunBlocked selects only those
 	WaitsFor string           // only runs that wait for a step or condition with this in its name; "" is any
 	Limit    int              // 100 if zero, at most MaxAdminList
 	After    string           // "" at the beginning, then Runs.Next
@@ -40,6 +43,7 @@ type Run struct {
 	Workflow   string           `json:"workflow"`
 	Version    int              `json:"version,omitempty"` // of the workflow's function, while the run is unfinished
 	Status     actors.RunStatus `json:"status"`
+	Blocked    bool             `json:"blocked,omitzero"`     // see ActorStatus.Blocked; the error is that of the last attempt
 	Waits      []string         `json:"waits,omitempty"`      // steps and conditions that an unfinished run waits for
 	WaitsSince time.Time        `json:"waits_since,omitzero"` // when it last continued
 	StartedAt  time.Time        `json:"started_at"`
@@ -88,7 +92,8 @@ type RunStep struct {
 	Compensates bool            `json:"compensates,omitzero"`  // a function of OnFailure began it
 }
 
-// Runs lists runs with one status, the latest first. An actor has one run: the latest.
+// Runs lists runs with one status, the latest first. An actor has one run: the latest. It replays nothing.
+// To fill a page for RunBlocked or WaitsFor, it may read all unfinished runs.
 func (a Admin) Runs(ctx context.Context, s RunSelection) (Runs, error) {
 	action := "list"
 	if s.Details {
@@ -107,11 +112,14 @@ func (a Admin) Runs(ctx context.Context, s RunSelection) (Runs, error) {
 	if s.Status == "" {
 		s.Status = actors.RunUnfinished
 	}
-	statuses := []actors.RunStatus{actors.RunUnfinished, actors.RunCompleted, actors.RunFailed, actors.RunCancelled, actors.RunTerminated}
+	statuses := []actors.RunStatus{actors.RunUnfinished, RunBlocked, actors.RunCompleted, actors.RunFailed, actors.RunCancelled, actors.RunTerminated}
 	if !slices.Contains(statuses, s.Status) {
-		return Runs{}, &OutOfRange{"status", fmt.Sprintf("%.60q", s.Status), "running, completed, failed, cancelled or terminated"}
+		return Runs{}, &OutOfRange{"status", fmt.Sprintf("%.60q", s.Status), "running, blocked, completed, failed, cancelled or terminated"}
 	}
 	page := store.RunPage{Status: s.Status, Type: s.Type}
+	if s.Status == RunBlocked {
+		page.Status = actors.RunUnfinished
+	}
 	if s.After != "" {
 		if page.Started, page.ID, err = parseRunCursor(s.After); err != nil {
 			return Runs{}, err
@@ -119,7 +127,10 @@ func (a Admin) Runs(ctx context.Context, s RunSelection) (Runs, error) {
 	}
 	list := Runs{Runs: []Run{}}
 	last := ""
-	err = a.eachRun(ctx, page, func(r *store.Run) (more bool, err error) {
+	err = a.eachRun(ctx, page, func(r *store.Run, actor ActorStatus) (more bool, err error) {
+		if s.Status == RunBlocked && !actor.Blocked {
+			return true, nil
+		}
 		run := describeRun(r, s.Details)
 		if r.Entry != nil {
 			if err := run.addEntry(r.Entry); err != nil {
@@ -132,6 +143,9 @@ func (a Admin) Runs(ctx context.Context, s RunSelection) (Runs, error) {
 		if len(list.Runs) == limit {
 			list.Next = last
 			return false, nil
+		}
+		if err := a.addBlocked(ctx, &run, actor, s.Details); err != nil {
+			return false, err
 		}
 		list.Runs, last = append(list.Runs, run), runCursor(r)
 		return true, nil
@@ -151,16 +165,21 @@ func parseRunCursor(cursor string) (started time.Time, id string, err error) {
 	return time.UnixMicro(micros), id, nil
 }
 
-// eachRun calls f for the runs of a page and all pages behind it, until f returns false or an error.
-func (a Admin) eachRun(ctx context.Context, page store.RunPage, f func(*store.Run) (more bool, err error)) error {
+// eachRun calls f for the runs of a page and all pages behind it, until f returns false or an error. With an unfinished run, f gets the
+// status of its actor.
+func (a Admin) eachRun(ctx context.Context, page store.RunPage, f func(*store.Run, ActorStatus) (more bool, err error)) error {
 	page.Limit = 100 // each run comes with an entry of its history
 	for {
 		stored, err := a.rt.store.Runs(ctx, page)
 		if err != nil {
 			return fmt.Errorf("list runs: %w", err)
 		}
+		statuses, err := a.actorsOfUnfinished(ctx, stored)
+		if err != nil {
+			return fmt.Errorf("read the actors of runs: %w", err)
+		}
 		for i := range stored {
-			if more, err := f(&stored[i]); err != nil || !more {
+			if more, err := f(&stored[i], statuses[stored[i].Instance]); err != nil || !more {
 				return err
 			}
 			page.Started, page.ID = stored[i].StartedAt, stored[i].ID
@@ -169,6 +188,25 @@ func (a Admin) eachRun(ctx context.Context, page store.RunPage, f func(*store.Ru
 			return nil
 		}
 	}
+}
+
+// actorsOfUnfinished returns the statuses of the actors whose runs are unfinished, by instance.
+func (a Admin) actorsOfUnfinished(ctx context.Context, runs []store.Run) (map[string]ActorStatus, error) {
+	var instances []string
+	for _, r := range runs {
+		if r.Status == actors.RunUnfinished {
+			instances = append(instances, r.Instance)
+		}
+	}
+	if len(instances) == 0 {
+		return nil, nil
+	}
+	stored, err := a.rt.store.ActorStatuses(ctx, instances)
+	statuses := map[string]ActorStatus{}
+	for _, s := range stored {
+		statuses[s.Instance] = describeActor(s)
+	}
+	return statuses, err
 }
 
 // StuckRun is a run that this build cannot continue.
@@ -184,7 +222,7 @@ func (a Admin) CheckRuns(ctx context.Context) (stuck []StuckRun, checked int, er
 		return nil, 0, err
 	}
 	stuck = []StuckRun{}
-	err = a.eachRun(ctx, store.RunPage{Status: actors.RunUnfinished}, func(r *store.Run) (more bool, err error) {
+	err = a.eachRun(ctx, store.RunPage{Status: actors.RunUnfinished}, func(r *store.Run, _ ActorStatus) (more bool, err error) {
 		checked++
 		if reason := a.rt.claimer.Check(ctx, r); reason != nil {
 			if ctx.Err() != nil {
@@ -338,12 +376,20 @@ func (a Admin) addMailbox(ctx context.Context, run *RunHistory, instance string,
 		return err
 	}
 	s := describeActor(statuses[0])
-	if run.PausedAt, run.DueAt = s.PausedAt, s.DueAt; !s.Blocked {
+	if run.PausedAt, run.DueAt = s.PausedAt, s.DueAt; s.Blocked {
+		run.FailedAttempts = s.Attempts
+	}
+	return a.addBlocked(ctx, &run.Run, s, details)
+}
+
+// addBlocked marks a run as blocked and adds its last error, if the status of its actor says that it is blocked.
+func (a Admin) addBlocked(ctx context.Context, run *Run, actor ActorStatus, details bool) (err error) {
+	if !actor.Blocked {
 		return nil
 	}
-	run.FailedAttempts, run.ErrorKind = s.Attempts, s.ErrorKind
+	run.Blocked, run.ErrorKind = true, actor.ErrorKind
 	if details {
-		run.ErrorText, err = a.rt.store.MessageError(ctx, s.Message)
+		run.ErrorText, err = a.rt.store.MessageError(ctx, actor.Message)
 	}
 	return err
 }

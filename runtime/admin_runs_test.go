@@ -176,3 +176,70 @@ func TestListOfRunsIsContinued(t *testing.T) {
 		}
 	})
 }
+
+// games is a process whose runs panic after their step until fixed is set. A failed attempt is repeated after an hour.
+type games struct {
+	*process
+	typ   *actors.Type[purchase]
+	play  *actors.WorkflowType[purchase, bool, int] // with false, it waits forever before its step
+	fixed atomic.Bool
+}
+
+func startGames(t *testing.T, policy actors.Policy) *games {
+	t.Helper()
+	g := &games{typ: actors.Define("game", func() purchase { return purchase{} })}
+	g.play = actors.Workflow[bool, int](g.typ, "play")
+	roll := actors.Effect[actors.None, int](g.typ, "roll")
+	g.play.Handle(func(_ *purchase, run *actors.Run[purchase], ready bool) (int, error) {
+		if err := run.Await("players", func() bool { return ready }); err != nil {
+			return 0, err
+		}
+		n, err := roll.Call(run, actors.None{})
+		if !g.fixed.Load() {
+			panic("a bug")
+		}
+		return n, err
+	})
+	cfg := patient(g.typ)
+	cfg.Policy, cfg.Backoff = policy, func(int) time.Duration { return time.Hour }
+	cfg.Effects = []actors.Executor{roll.By(func(context.Context, actors.EffectCall[actors.None]) (int, error) { return 6, nil })}
+	g.process = start(t, openStore(t), cfg)
+	return g
+}
+
+// begin starts n runs on actors whose ids begin with prefix, and waits until they are blocked or wait for players.
+func (g *games) begin(t *testing.T, prefix string, n int, ready bool) {
+	t.Helper()
+	for i := range n {
+		if _, err := g.play.Ask(t.Context(), g.Runtime, g.typ.Ref(fmt.Sprint(prefix, i)), ready); err != nil {
+			t.Fatal(err)
+		}
+	}
+	pass(10 * time.Second)
+}
+
+// expectRuns follows the list of the runs with a status to its end, and compares their number.
+func (g *games) expectRuns(t *testing.T, status actors.RunStatus, want int) {
+	t.Helper()
+	s, got := runtime.RunSelection{Status: status, Limit: 70}, 0
+	for more := true; more; more = s.After != "" {
+		list, err := g.Admin().Runs(t.Context(), s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, s.After = got+len(list.Runs), list.Next
+	}
+	if got != want {
+		t.Errorf("%d runs are %s, want %d", got, status, want)
+	}
+}
+
+func TestF33_BlockedRunsAreFoundBehindPagesOfOthers(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		g := startGames(t, actors.InsecureAllowAll())
+		g.begin(t, "blocked", 2, true)
+		g.begin(t, "waiting", 101, false)
+		g.expectRuns(t, runtime.RunBlocked, 2)
+		g.expectRuns(t, actors.RunUnfinished, 103)
+	})
+}

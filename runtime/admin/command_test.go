@@ -52,6 +52,7 @@ type shop struct {
 	worker *runtime.Runtime
 	rt     *runtime.Runtime // the operator's
 	broken atomic.Bool      // sales fail permanently
+	buggy  atomic.Bool      // audits panic after their step
 }
 
 type operator struct{}
@@ -87,6 +88,9 @@ func open(t *testing.T) *shop {
 		}
 		if _, err := s.print.Call(run, in); err != nil {
 			return 0, err
+		}
+		if s.buggy.Load() {
+			panic(reason)
 		}
 		return st.Cents, run.Sleep("a night", 8*time.Hour)
 	})
@@ -524,7 +528,7 @@ func TestInvalidInputExitsWith2(t *testing.T) {
 			{"retry-effects --name print 00000000-0000-7000-8000-00000000000f", "go with --all"},
 			{"retry-effects 17", `effect "17": must be an id`},
 			{"runs --limit 0", "--limit 0: must be 1 to 1000"},
-			{"runs --status lost", `status "lost": must be running, completed, failed, cancelled or terminated`},
+			{"runs --status lost", `status "lost": must be running, blocked, completed, failed, cancelled or terminated`},
 			{"runs tills", `unknown actor type "tills"`},
 			{"runs till audit", "name one actor type"},
 			{"runs show till", "TYPE/ID"},

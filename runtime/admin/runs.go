@@ -15,7 +15,7 @@ import (
 
 func runs(f *flag.FlagSet) func(*call, []string) int {
 	var s runtime.RunSelection
-	f.StringVar((*string)(&s.Status), "status", "running", "only with this `status`: running, completed, failed, cancelled or terminated")
+	f.StringVar((*string)(&s.Status), "status", "running", "only with this `status`: running, blocked, completed, failed, cancelled or terminated")
 	f.StringVar(&s.WaitsFor, "waits-for", "", "only those that wait for a step or condition with this in its `name`")
 	f.IntVar(&s.Limit, "limit", 100, fmt.Sprintf("at most this `many`, up to %d", runtime.MaxAdminList))
 	f.StringVar(&s.After, "after", "", "go on after this `place`, which the list before has named")
@@ -144,8 +144,12 @@ func (t *table) runs(list []runtime.Run, details bool) {
 	}
 	t.row(header...)
 	for _, r := range list {
+		status := r.Status
+		if r.Blocked {
+			status = runtime.RunBlocked
+		}
 		cells := []any{
-			r.Type + "/" + r.ActorID, r.Workflow, numberOrDash(r.Version), r.Status, stamp(r.StartedAt), stampOrDash(r.EndedAt), waits(r.Waits), stampOrDash(r.WaitsSince),
+			r.Type + "/" + r.ActorID, r.Workflow, numberOrDash(r.Version), status, stamp(r.StartedAt), stampOrDash(r.EndedAt), waits(r.Waits), stampOrDash(r.WaitsSince),
 			cmp.Or(r.ErrorKind, "-"),
 		}
 		if details {
