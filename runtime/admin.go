@@ -42,6 +42,7 @@ import (
 //	CancelRun     cancel   run, with the id type/id
 //	TerminateRun  terminate run, with the id type/id
 //	RetryRun      retry    run, with the id type/id
+//	RetryRuns     retry    run, without an id and then with that of each
 //	CheckRun      check    run, with the id type/id
 //	ListActors    list     instance
 //	ActorTypes    show     runtime

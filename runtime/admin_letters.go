@@ -226,7 +226,7 @@ func retriesSummary(list []Retry) string {
 	return fmt.Sprintf("%d of %d retried", retried, len(list))
 }
 
-// mayRetry reports whether the policy allows the retry of one dead letter or effect among many.
+// mayRetry reports whether the policy allows the retry of one dead letter, effect or run among many.
 func (a Admin) mayRetry(ctx context.Context, resource, id string) bool {
 	return a.Authorize(ctx, actors.AdminRequest{Action: "retry", Resource: resource, ResourceID: id}) == nil
 }

@@ -260,14 +260,51 @@ func (a Admin) CheckRun(ctx context.Context, actor actors.Address) (RunCheck, er
 // RetryRun makes the next attempt of a blocked run due now, and reports whether the run was waiting for one. A run is blocked if its code
 // fails after a step. It is tried again without limit, so this only ends the backoff, for example after a fix was deployed.
 func (a Admin) RetryRun(ctx context.Context, actor actors.Address) (found bool, err error) {
-	return a.actOnActor(ctx, "retry", "run", actor, func() (bool, error) {
-		outcome, err := a.rt.store.RetryRun(ctx, actor)
-		if err != nil || outcome != store.Done {
-			return false, err
+	return a.actOnActor(ctx, "retry", "run", actor, func() (bool, error) { return a.retryRun(ctx, actor) })
+}
+
+func (a Admin) retryRun(ctx context.Context, actor actors.Address) (found bool, err error) {
+	outcome, err := a.rt.store.RetryRun(ctx, actor)
+	if err != nil || outcome != store.Done {
+		return false, err
+	}
+	a.rt.notify.WorkForAll(tasks.Messages, actor.Type, 0)
+	return true, nil
+}
+
+// RunRetries is the answer of RetryRuns.
+type RunRetries struct {
+	Retried int `json:"retried"` // blocked runs whose next attempt was made due
+	Denied  int `json:"denied"`  // blocked runs for which the policy refused that
+}
+
+func (r RunRetries) summary() string {
+	return fmt.Sprintf("%d retried, %d denied", r.Retried, r.Denied)
+}
+
+// RetryRuns is RetryRun for every blocked run. It reads all unfinished runs, and retries each at most once. With an error, it also returns
+// what it did before.
+func (a Admin) RetryRuns(ctx context.Context) (RunRetries, error) {
+	x := action[RunRetries]{name: "retry", resource: "run", summary: RunRetries.summary}
+	return act(ctx, a, x, func() (RunRetries, error) { return a.retryRuns(ctx) })
+}
+
+func (a Admin) retryRuns(ctx context.Context) (count RunRetries, err error) {
+	err = a.eachRun(ctx, store.RunPage{Status: actors.RunUnfinished}, func(r *store.Run, actor ActorStatus) (more bool, err error) {
+		if !actor.Blocked {
+			return true, nil
 		}
-		a.rt.notify.WorkForAll(tasks.Messages, actor.Type, 0)
-		return true, nil
+		if !a.mayRetry(ctx, "run", actor.Type+"/"+actor.ID) {
+			count.Denied++
+			return true, nil
+		}
+		found, err := a.retryRun(ctx, r.Actor)
+		if found {
+			count.Retried++
+		}
+		return true, err
 	})
+	return count, err
 }
 
 // CancelRun cancels the unfinished run of an actor, as WorkflowType.CancelRun does, and reports whether there is one. The run may take its time to end.

@@ -243,3 +243,34 @@ func TestF33_BlockedRunsAreFoundBehindPagesOfOthers(t *testing.T) {
 		g.expectRuns(t, actors.RunUnfinished, 103)
 	})
 }
+
+func TestF33_AllBlockedRunsThatThePolicyAllowsAreRetried(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		policy := actors.InsecureAllowAll()
+		policy.Administer = func(_ context.Context, r actors.AdminRequest) error {
+			if r.ResourceID == "game/denied0" {
+				return errors.New("not this one")
+			}
+			return nil
+		}
+		g := startGames(t, policy)
+		g.begin(t, "blocked", 120, true) // more than a page
+		g.begin(t, "denied", 1, true)
+		g.begin(t, "waiting", 1, false)
+		retry := func() {
+			t.Helper()
+			if got, err := g.Admin().RetryRuns(t.Context()); err != nil || got != (runtime.RunRetries{Retried: 120, Denied: 1}) {
+				t.Errorf("the result is %+v, %v; want 120 retried and 1 denied", got, err)
+			}
+			pass(10 * time.Second)
+		}
+		retry() // runs that fail again are not retried twice
+		g.expectRuns(t, runtime.RunBlocked, 121)
+		g.fixed.Store(true)
+		retry()
+		g.expectRuns(t, actors.RunCompleted, 120)
+		g.expectRuns(t, runtime.RunBlocked, 1)
+		const entry = "program retry run done 120 retried, 1 denied"
+		expectAudit(t, g.Admin(), entry, "program retry run game/denied0 refused", entry)
+	})
+}

@@ -176,6 +176,10 @@ var adminMethods = []struct {
 		_, err := a.RetryRun(ctx, actors.Address{Type: "pad", ID: "a"})
 		return err
 	}},
+	{actors.AdminRequest{Action: "retry", Resource: "run"}, func(ctx context.Context, a runtime.Admin) error {
+		_, err := a.RetryRuns(ctx)
+		return err
+	}},
 	{actors.AdminRequest{Action: "check", Resource: "run", ResourceID: "pad/a"}, func(ctx context.Context, a runtime.Admin) error {
 		_, err := a.CheckRun(ctx, actors.Address{Type: "pad", ID: "a"})
 		return err

@@ -56,7 +56,7 @@ func commands() []command {
 		{"start-queue", "QUEUE", "let a stopped queue go on", startQueue},
 		{"failed-effects", "", "list effects that were given up", failedEffects},
 		{"retry-effects", "[ID…]", "perform given-up effects again, by id or --all", retryEffects},
-		{"runs", "[TYPE | VERB …]", "list runs of workflows; show, check, retry, cancel or terminate TYPE/ID; check whether this build can continue all", runs},
+		{"runs", "[TYPE | VERB …]", "list runs of workflows; show, check, retry, cancel or terminate TYPE/ID; retry --all that are blocked; check whether this build can continue all", runs},
 		{"types", "", "count the working, waiting and paused actors of each type", actorTypes},
 		{"mailboxes", "[TYPE]", "list what actors do now", mailboxes},
 		{"actor", "TYPE/ID", "show an actor with its effects and reminders", showActor},
@@ -248,12 +248,10 @@ func retryCommand(f *flag.FlagSet, what string, limit *int, show func(*table, []
 	many func(*call) ([]runtime.Retry, error), one func(c *call, id string) (runtime.Retry, error)) func(*call, []string) int {
 	all := f.Bool("all", false, "everything that the other flags select, oldest first, up to --limit")
 	return func(c *call, ids []string) int {
-		var narrowed bool
-		f.Visit(func(x *flag.Flag) { narrowed = narrowed || x.Name != "all" && x.Name != "json" && x.Name != "reason" })
 		switch {
 		case *all == (len(ids) > 0):
 			return c.usageError("%s: name %s by id, or say --all", f.Name(), what)
-		case !*all && narrowed:
+		case !*all && hasSelectingFlags(f):
 			return c.usageError("%s: flags that select %s go with --all", f.Name(), what)
 		case len(ids) > runtime.MaxAdminList:
 			return c.usageError("%s: %d ids: at most %d at once", f.Name(), len(ids), runtime.MaxAdminList)
@@ -288,6 +286,12 @@ func retryCommand(f *flag.FlagSet, what string, limit *int, show func(*table, []
 		}
 		return c.print(map[string]any{"retries": answers}, func(t *table) { show(t, answers) }, code)
 	}
+}
+
+// hasSelectingFlags reports whether a flag other than --all, --json and --reason was given.
+func hasSelectingFlags(f *flag.FlagSet) (found bool) {
+	f.Visit(func(x *flag.Flag) { found = found || x.Name != "all" && x.Name != "json" && x.Name != "reason" })
+	return found
 }
 
 // effectSelection declares the flags that select failed effects.

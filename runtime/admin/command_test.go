@@ -53,6 +53,7 @@ type shop struct {
 	rt     *runtime.Runtime // the operator's
 	broken atomic.Bool      // sales fail permanently
 	buggy  atomic.Bool      // audits panic after their step
+	denied string           // a resource id that the policy denies to operators too
 }
 
 type operator struct{}
@@ -117,9 +118,12 @@ func open(t *testing.T) *shop {
 func (s *shop) open() *runtime.Runtime {
 	s.t.Helper()
 	policy := actors.InsecureAllowAll()
-	policy.Administer = func(ctx context.Context, _ actors.AdminRequest) error {
+	policy.Administer = func(ctx context.Context, r actors.AdminRequest) error {
 		if ctx.Value(operator{}) == nil {
 			return errors.New("only operators")
+		}
+		if s.denied != "" && r.ResourceID == s.denied {
+			return errors.New("not this one")
 		}
 		return nil
 	}
@@ -486,6 +490,7 @@ func TestOnlyOperatorsMayRunCommands(t *testing.T) {
 			{"doctor"}, {"status"}, {"processes"}, {"dead-letters"}, {"dead-letters", "--details"}, {"retry", letter}, {"retry", "--all"},
 			{"failed-effects"}, {"failed-effects", "--details"}, {"retry-effects", letter}, {"retry-effects", "--all"},
 			{"runs"}, {"runs", "--details"}, {"runs", "unknown"}, {"runs", "show", "till/a"}, {"runs", "show", "unknown/a", "--details"},
+			{"runs", "--status", "blocked"}, {"runs", "retry", "--all"},
 			{"pause", "till/a"}, {"pause", "till/nobody"}, {"pause", "unknown/a"}, {"resume", "till/a"}, {"prune"}, {"prune", "--execute"},
 			{"triggers"}, {"triggers", "--drop"},
 			{"prune", "instances"}, {"prune", "processes"}, {"shrink"}, {"cleanup"}, {"reminders"}, {"actors", "till"}, {"actors", "unknown"},
@@ -532,6 +537,10 @@ func TestInvalidInputExitsWith2(t *testing.T) {
 			{"runs tills", `unknown actor type "tills"`},
 			{"runs till audit", "name one actor type"},
 			{"runs show till", "TYPE/ID"},
+			{"runs retry", "name an actor, or say --all"},
+			{"runs retry till/a --all", "--all goes only with retry"},
+			{"runs cancel --all", "--all goes only with retry"},
+			{"runs retry --all --waits-for print", "takes no flags that select runs"},
 			{"pause", "name one actor"},
 			{"pause till/a till/b", "name one actor"},
 			{"pause till", "TYPE/ID"},

@@ -21,8 +21,18 @@ func runs(f *flag.FlagSet) func(*call, []string) int {
 	f.StringVar(&s.After, "after", "", "go on after this `place`, which the list before has named")
 	f.BoolVar(&s.Details, "details", false, "with texts of errors and, of one run, arguments of effects, which may contain anything")
 	id := f.String("id", "", "cancel or terminate only the run with this `id`, which show --json prints")
+	all := f.Bool("all", false, "with retry: all blocked runs")
 	return func(c *call, operands []string) int {
+		retriesAll := len(operands) == 1 && operands[0] == "retry"
 		switch {
+		case *all && !retriesAll:
+			return c.usageError("runs: --all goes only with retry, and without an actor")
+		case retriesAll && !*all:
+			return c.usageError("runs retry: name an actor, or say --all")
+		case retriesAll && hasSelectingFlags(f):
+			return c.usageError("runs retry --all: takes no flags that select runs")
+		case retriesAll:
+			return c.retryRuns()
 		case len(operands) == 2 && operands[0] == "show":
 			return c.showRun(operands[1], s.Details)
 		case len(operands) == 2 && operands[0] == "cancel":
@@ -92,6 +102,27 @@ func (c *call) actOnRun(operands []string, act func(context.Context, actors.Addr
 		return c.print(answer, func(t *table) { t.line("%s has no %s run", operands[1], kind) }, failed)
 	}
 	return c.print(answer, func(t *table) { t.line("the run of %s %s", operands[1], did) }, done)
+}
+
+// retryRuns exits with 1 if the policy refused the retry of a blocked run.
+func (c *call) retryRuns() int {
+	count, err := c.admin.RetryRuns(c.ctx)
+	if err != nil {
+		if count.Retried > 0 {
+			fmt.Fprintf(c.stderr, "admin: blocked runs retried before this error: %d\n", count.Retried)
+		}
+		return c.fail(err)
+	}
+	code := done
+	if count.Denied > 0 {
+		code = failed
+	}
+	return c.print(count, func(t *table) {
+		t.line("blocked runs that are tried again now: %d", count.Retried)
+		if count.Denied > 0 {
+			t.line("denied by the policy: %d", count.Denied)
+		}
+	}, code)
 }
 
 func withRunID(act func(context.Context, actors.Address, string) (bool, error), id string) func(context.Context, actors.Address) (bool, error) {

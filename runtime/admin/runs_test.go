@@ -34,3 +34,24 @@ func TestF33_BlockedRunsAreListed(t *testing.T) {
 		}
 	})
 }
+
+func TestF33_RetryAllContinuesBlockedRuns(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		s := open(t)
+		s.golden("runs_retry_all_none", 0, "runs", "retry", "--all")
+		s.blockRuns()
+		s.buggy.Store(false)
+		s.golden("runs_retry_all", 0, "runs", "retry", "--all") // the worker has not polled yet when golden repeats the command
+		advance(2 * time.Minute)
+		s.golden("runs_none", 0, "runs", "--status", "blocked")
+	})
+}
+
+func TestF33_RetryAllExitsWith1IfThePolicyDeniesARun(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		s := open(t)
+		s.blockRuns()
+		s.denied = "till/b"
+		s.golden("runs_retry_all_denied", 1, "runs", "retry", "--all")
+	})
+}
