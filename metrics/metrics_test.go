@@ -109,6 +109,7 @@ func TestMetricsOfARuntime(t *testing.T) {
 			`lockstep_processes{state="running"} 1`,
 			`lockstep_work{work="dead_letters_open"} 1`,
 			`lockstep_work{work="ready"} 0`,
+			`lockstep_work{work="runs_blocked"} 0`,
 			`lockstep_waiting_seconds{work="ready"} 0`,
 		)
 		if strings.Contains(text, "canary") {

@@ -97,7 +97,8 @@ func (s *status) collect(to chan<- prometheus.Metric) {
 	for work, n := range map[string]int{
 		"ready": c.Ready, "delayed": c.Delayed, "paused": c.Paused, "claimed": c.Claimed, "queued": c.Queued,
 		"effects_due": c.EffectsDue, "effects_pending": c.EffectsPending, "effects_failed": c.EffectsFailed,
-		"reminders_due": c.RemindersDue, "sends_due": c.SendsDue, "dead_letters_open": c.DeadLettersOpen, "runs_unfinished": c.RunsUnfinished,
+		"reminders_due": c.RemindersDue, "sends_due": c.SendsDue, "dead_letters_open": c.DeadLettersOpen,
+		"runs_unfinished": c.RunsUnfinished, "runs_blocked": c.RunsBlocked,
 	} {
 		gauge(amount, float64(n), work)
 	}

@@ -82,7 +82,7 @@ func (a Admin) diagnose(ctx context.Context, write bool) Report {
 	a.checkConfiguration(r)
 	a.checkDurability(r)
 	if !a.checkDatabase(ctx, r) {
-		for _, name := range []string{"transactions", "clock", "process", "write", "round trip", "workers", "stale", "builds", "backlog", "outboxes", "history", "dead letters"} {
+		for _, name := range []string{"transactions", "clock", "process", "write", "round trip", "workers", "stale", "builds", "backlog", "outboxes", "history", "dead letters", "runs"} {
 			r.add(name, Skip, "the database could not be read")
 		}
 		return *r
@@ -291,7 +291,7 @@ func (a Admin) checkWrite(ctx context.Context, r *Report, state string) {
 func (a Admin) checkWork(ctx context.Context, r *Report) {
 	s, err := a.status(ctx, MaxCount)
 	if err != nil {
-		for _, name := range []string{"backlog", "outboxes", "history", "dead letters"} {
+		for _, name := range []string{"backlog", "outboxes", "history", "dead letters", "runs"} {
 			r.add(name, Skip, "%v", err)
 		}
 		return
@@ -327,6 +327,11 @@ func (a Admin) checkWork(ctx context.Context, r *Report) {
 		r.add("dead letters", Warn, "%d were not retried", s.Counts.DeadLettersOpen)
 	default:
 		r.add("dead letters", Pass, "none waits for a retry")
+	}
+	if n := s.Counts.RunsBlocked; n > 0 {
+		r.add("runs", Warn, `%d blocked: "runs --status blocked --details" shows why; deploy a fix, then use "runs retry --all"`, n)
+	} else {
+		r.add("runs", Pass, "no blocked run waits for a retry")
 	}
 }
 

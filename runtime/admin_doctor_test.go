@@ -30,8 +30,8 @@ func diagnosis(t *testing.T, rt *runtime.Runtime) map[string]runtime.Check {
 			t.Error("a report with a failed check has not failed")
 		}
 	}
-	if len(by) != 18 {
-		t.Errorf("%d checks, want 18: %+v", len(by), r.Checks)
+	if len(by) != 19 {
+		t.Errorf("%d checks, want 19: %+v", len(by), r.Checks)
 	}
 	return by
 }

@@ -133,6 +133,7 @@ type actorSearch struct {
 	ActorSelection
 	rt    *Runtime
 	after store.ListedActor
+	among int // see store.WaitingPage.Among
 }
 
 func (a Admin) newActorSearch(selection ActorSelection) (s actorSearch, err error) {
@@ -205,6 +206,7 @@ func (s actorSearch) filterAndSort(found []store.ListedActor, err error) ([]stor
 // byDueTime merges the actors of all priorities whose next message is due within a period.
 func (s actorSearch) byDueTime(ctx context.Context, from, until time.Time) (found []store.ListedActor, err error) {
 	page := store.WaitingPage{Type: s.Type, Prefix: s.Prefix, Blocked: s.State == ActorsBlocked, After: s.after, Until: until, Limit: s.Limit + 1}
+	page.Among = s.among
 	if page.After.Since.Before(from) {
 		page.After = store.ListedActor{Since: from}
 	}

@@ -317,7 +317,7 @@ func (s *survey) longPauses(ctx context.Context) error {
 // checks leaves out the texts of the checks, which can quote the database and need the right to diagnose.
 func (s *survey) checks(ctx context.Context) error {
 	report, err := s.admin.Checks(ctx)
-	reported := []string{"workers", "stale", "backlog", "outboxes", "dead letters"} // by other problems, which are newer and more exact
+	reported := []string{"workers", "stale", "backlog", "outboxes", "dead letters", "runs"} // by other problems, which are newer and more exact
 	for _, c := range report.Checks {
 		if (c.Verdict == Warn || c.Verdict == Fail) && !slices.Contains(reported, c.Name) {
 			s.add(Problem{Kind: ProblemCheck, Severity: c.Verdict, Name: c.Name}, "The check %q does not pass.", c.Name)

@@ -274,3 +274,26 @@ func TestF33_AllBlockedRunsThatThePolicyAllowsAreRetried(t *testing.T) {
 		expectAudit(t, g.Admin(), entry, "program retry run game/denied0 refused", entry)
 	})
 }
+
+func TestF33_StatusCountsBlockedRunsUpToItsLimit(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		g := startGames(t, actors.InsecureAllowAll())
+		expect := func(limit, unfinished, blocked int) {
+			t.Helper()
+			s, err := g.Admin().StatusUpTo(t.Context(), limit)
+			if c := s.Counts; err != nil || c.RunsUnfinished != unfinished || c.RunsBlocked != blocked {
+				t.Errorf("up to %d: %+v, %v; want %d unfinished and %d blocked runs", limit, c, err, unfinished, blocked)
+			}
+		}
+		g.begin(t, "waiting", 1, false)
+		expect(10, 1, 0)
+		g.begin(t, "blocked", 3, true)
+		expect(10, 4, 3)
+		expect(2, 2, 2)
+		if _, err := g.play.Tell(t.Context(), g.Runtime, g.typ.Ref("delayed"), false, actors.Available(actors.In(10*time.Minute))); err != nil {
+			t.Fatal(err)
+		}
+		expect(10, 4, 3)
+		expect(2, 2, 1) // it looks at two delayed actors, and the first is not blocked
+	})
+}

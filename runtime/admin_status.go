@@ -47,6 +47,7 @@ type WorkCounts struct {
 	SendsDue        int `json:"sends_due"`         // messages between actors that should have arrived
 	DeadLettersOpen int `json:"dead_letters_open"` // dead letters that were not retried
 	RunsUnfinished  int `json:"runs_unfinished"`   // runs of workflows that have not ended
+	RunsBlocked     int `json:"runs_blocked"`      // those of them that ActorsBlocked selects
 }
 
 // WaitingSince has the time at which the oldest due work of each kind became due, or zero if none is due.
@@ -94,6 +95,7 @@ func (a Admin) Now(ctx context.Context) (time.Time, error) { return a.rt.store.N
 func (a Admin) Status(ctx context.Context) (Status, error) { return a.StatusUpTo(ctx, MaxCount) }
 
 // StatusUpTo is Status with counts that stop at limit, which is cheaper if much is waiting. The limit is at most MaxCount, and 0 means that.
+// It looks for blocked runs among that many delayed actors of each priority.
 func (a Admin) StatusUpTo(ctx context.Context, limit int) (Status, error) {
 	if err := a.may(ctx, "show", "runtime", ""); err != nil {
 		return Status{}, err
@@ -141,11 +143,23 @@ func (a Admin) status(ctx context.Context, limit int) (Status, error) {
 		EffectsDue: c.Effects, EffectsPending: c.Pending, EffectsFailed: c.Failed,
 		RemindersDue: c.Reminders, SendsDue: c.Sends, DeadLettersOpen: c.Dead, RunsUnfinished: c.Runs,
 	}
+	if c.Runs > 0 {
+		if s.Counts.RunsBlocked, err = a.countBlockedRuns(ctx, c.Now, limit); err != nil {
+			return s, err
+		}
+	}
 	if s.Queues, err = a.queues(ctx, c.Now); err != nil {
 		return s, err
 	}
 	s.Retention.OverdueSince, err = a.rt.retention.OverdueSince(ctx, c.Now)
 	return s, err
+}
+
+// countBlockedRuns counts up to limit blocked runs.
+func (a Admin) countBlockedRuns(ctx context.Context, now time.Time, limit int) (int, error) {
+	search := actorSearch{ActorSelection: ActorSelection{State: ActorsBlocked, Limit: limit}, rt: a.rt, among: limit}
+	found, err := search.find(ctx, now)
+	return min(len(found), limit), err
 }
 
 // queues returns the queues with effects that are due now.

@@ -153,6 +153,7 @@ func workRows(s runtime.Status) []workRow {
 		{"sends due", "messages between actors that should have arrived", c.SendsDue, s.Waiting.Sends},
 		{"dead letters", "given-up messages that were not retried", c.DeadLettersOpen, time.Time{}},
 		{"runs", "runs of workflows that have not ended", c.RunsUnfinished, time.Time{}},
+		{"runs blocked", "those of them whose code fails, and that wait for a retry", c.RunsBlocked, time.Time{}},
 	}
 }
 

@@ -55,3 +55,15 @@ func TestF33_RetryAllExitsWith1IfThePolicyDeniesARun(t *testing.T) {
 		s.golden("runs_retry_all_denied", 1, "runs", "retry", "--all")
 	})
 }
+
+func TestF33_StatusAndDoctorReportBlockedRuns(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		s := open(t)
+		s.blockRuns()
+		s.golden("status_blocked", 0, "status")
+		s.golden("doctor_blocked", 0, "doctor")
+		if _, out, _ := s.run("problems"); strings.Count(out, "is blocked") != 2 || strings.Contains(out, `"runs"`) {
+			t.Errorf("problems should name the two runs, and not repeat them as a check:\n%s", out)
+		}
+	})
+}

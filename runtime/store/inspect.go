@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"time"
@@ -51,19 +52,20 @@ type WaitingPage struct {
 	After    ListedActor // the page begins behind this place
 	Until    time.Time   // the latest due time
 	Limit    int
+	Among    int // how many actors the filters below look at; MaxFiltered if zero
 
-	// No index serves these filters, so they apply to the first MaxFiltered actors that the fields above select.
+	// No index serves these filters, so they apply to the first actors that the fields above select.
 	Prefix  string // of the actor's id
 	Blocked bool   // only if the message continues a run and an attempt at it has failed
 }
 
-// MaxFiltered is how many actors the filters of a WaitingPage look at.
+// MaxFiltered is how many actors the filters of a WaitingPage look at by default.
 const MaxFiltered = 10_000
 
 // Window returns how many actors to look at.
 func (p *WaitingPage) Window() int {
 	if p.Prefix != "" || p.Blocked {
-		return MaxFiltered
+		return cmp.Or(p.Among, MaxFiltered)
 	}
 	return p.Limit
 }
