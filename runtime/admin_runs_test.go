@@ -176,3 +176,124 @@ func TestListOfRunsIsContinued(t *testing.T) {
 		}
 	})
 }
+
+// games is a process whose runs panic after their step until fixed is set. A failed attempt is repeated after an hour.
+type games struct {
+	*process
+	typ   *actors.Type[purchase]
+	play  *actors.WorkflowType[purchase, bool, int] // with false, it waits forever before its step
+	fixed atomic.Bool
+}
+
+func startGames(t *testing.T, policy actors.Policy) *games {
+	t.Helper()
+	g := &games{typ: actors.Define("game", func() purchase { return purchase{} })}
+	g.play = actors.Workflow[bool, int](g.typ, "play")
+	roll := actors.Effect[actors.None, int](g.typ, "roll")
+	g.play.Handle(func(_ *purchase, run *actors.Run[purchase], ready bool) (int, error) {
+		if err := run.Await("players", func() bool { return ready }); err != nil {
+			return 0, err
+		}
+		n, err := roll.Call(run, actors.None{})
+		if !g.fixed.Load() {
+			panic("a bug")
+		}
+		return n, err
+	})
+	cfg := patient(g.typ)
+	cfg.Policy, cfg.Backoff = policy, func(int) time.Duration { return time.Hour }
+	cfg.Effects = []actors.Executor{roll.By(func(context.Context, actors.EffectCall[actors.None]) (int, error) { return 6, nil })}
+	g.process = start(t, openStore(t), cfg)
+	return g
+}
+
+// begin starts n runs on actors whose ids begin with prefix, and waits until they are blocked or wait for players.
+func (g *games) begin(t *testing.T, prefix string, n int, ready bool) {
+	t.Helper()
+	for i := range n {
+		if _, err := g.play.Ask(t.Context(), g.Runtime, g.typ.Ref(fmt.Sprint(prefix, i)), ready); err != nil {
+			t.Fatal(err)
+		}
+	}
+	pass(10 * time.Second)
+}
+
+// expectRuns follows the list of the runs with a status to its end, and compares their number.
+func (g *games) expectRuns(t *testing.T, status actors.RunStatus, want int) {
+	t.Helper()
+	s, got := runtime.RunSelection{Status: status, Limit: 70}, 0
+	for more := true; more; more = s.After != "" {
+		list, err := g.Admin().Runs(t.Context(), s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, s.After = got+len(list.Runs), list.Next
+	}
+	if got != want {
+		t.Errorf("%d runs are %s, want %d", got, status, want)
+	}
+}
+
+func TestF33_BlockedRunsAreFoundBehindPagesOfOthers(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		g := startGames(t, actors.InsecureAllowAll())
+		g.begin(t, "blocked", 2, true)
+		g.begin(t, "waiting", 101, false)
+		g.expectRuns(t, runtime.RunBlocked, 2)
+		g.expectRuns(t, actors.RunUnfinished, 103)
+	})
+}
+
+func TestF33_AllBlockedRunsThatThePolicyAllowsAreRetried(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		policy := actors.InsecureAllowAll()
+		policy.Administer = func(_ context.Context, r actors.AdminRequest) error {
+			if r.ResourceID == "game/denied0" {
+				return errors.New("not this one")
+			}
+			return nil
+		}
+		g := startGames(t, policy)
+		g.begin(t, "blocked", 120, true) // more than a page
+		g.begin(t, "denied", 1, true)
+		g.begin(t, "waiting", 1, false)
+		retry := func() {
+			t.Helper()
+			if got, err := g.Admin().RetryRuns(t.Context()); err != nil || got != (runtime.RunRetries{Retried: 120, Denied: 1}) {
+				t.Errorf("the result is %+v, %v; want 120 retried and 1 denied", got, err)
+			}
+			pass(10 * time.Second)
+		}
+		retry() // runs that fail again are not retried twice
+		g.expectRuns(t, runtime.RunBlocked, 121)
+		g.fixed.Store(true)
+		retry()
+		g.expectRuns(t, actors.RunCompleted, 120)
+		g.expectRuns(t, runtime.RunBlocked, 1)
+		const entry = "program retry run done 120 retried, 1 denied"
+		expectAudit(t, g.Admin(), entry, "program retry run game/denied0 refused", entry)
+	})
+}
+
+func TestF33_StatusCountsBlockedRunsUpToItsLimit(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		g := startGames(t, actors.InsecureAllowAll())
+		expect := func(limit, unfinished, blocked int) {
+			t.Helper()
+			s, err := g.Admin().StatusUpTo(t.Context(), limit)
+			if c := s.Counts; err != nil || c.RunsUnfinished != unfinished || c.RunsBlocked != blocked {
+				t.Errorf("up to %d: %+v, %v; want %d unfinished and %d blocked runs", limit, c, err, unfinished, blocked)
+			}
+		}
+		g.begin(t, "waiting", 1, false)
+		expect(10, 1, 0)
+		g.begin(t, "blocked", 3, true)
+		expect(10, 4, 3)
+		expect(2, 2, 2)
+		if _, err := g.play.Tell(t.Context(), g.Runtime, g.typ.Ref("delayed"), false, actors.Available(actors.In(10*time.Minute))); err != nil {
+			t.Fatal(err)
+		}
+		expect(10, 4, 3)
+		expect(2, 2, 1) // it looks at two delayed actors, and the first is not blocked
+	})
+}

@@ -52,6 +52,8 @@ type shop struct {
 	worker *runtime.Runtime
 	rt     *runtime.Runtime // the operator's
 	broken atomic.Bool      // sales fail permanently
+	buggy  atomic.Bool      // audits panic after their step
+	denied string           // a resource id that the policy denies to operators too
 }
 
 type operator struct{}
@@ -88,6 +90,9 @@ func open(t *testing.T) *shop {
 		if _, err := s.print.Call(run, in); err != nil {
 			return 0, err
 		}
+		if s.buggy.Load() {
+			panic(reason)
+		}
 		return st.Cents, run.Sleep("a night", 8*time.Hour)
 	})
 	db, err := sqlite.Open(t.Context(), ":memory:")
@@ -113,9 +118,12 @@ func open(t *testing.T) *shop {
 func (s *shop) open() *runtime.Runtime {
 	s.t.Helper()
 	policy := actors.InsecureAllowAll()
-	policy.Administer = func(ctx context.Context, _ actors.AdminRequest) error {
+	policy.Administer = func(ctx context.Context, r actors.AdminRequest) error {
 		if ctx.Value(operator{}) == nil {
 			return errors.New("only operators")
+		}
+		if s.denied != "" && r.ResourceID == s.denied {
+			return errors.New("not this one")
 		}
 		return nil
 	}
@@ -482,6 +490,7 @@ func TestOnlyOperatorsMayRunCommands(t *testing.T) {
 			{"doctor"}, {"status"}, {"processes"}, {"dead-letters"}, {"dead-letters", "--details"}, {"retry", letter}, {"retry", "--all"},
 			{"failed-effects"}, {"failed-effects", "--details"}, {"retry-effects", letter}, {"retry-effects", "--all"},
 			{"runs"}, {"runs", "--details"}, {"runs", "unknown"}, {"runs", "show", "till/a"}, {"runs", "show", "unknown/a", "--details"},
+			{"runs", "--status", "blocked"}, {"runs", "retry", "--all"},
 			{"pause", "till/a"}, {"pause", "till/nobody"}, {"pause", "unknown/a"}, {"resume", "till/a"}, {"prune"}, {"prune", "--execute"},
 			{"triggers"}, {"triggers", "--drop"},
 			{"prune", "instances"}, {"prune", "processes"}, {"shrink"}, {"cleanup"}, {"reminders"}, {"actors", "till"}, {"actors", "unknown"},
@@ -524,10 +533,14 @@ func TestInvalidInputExitsWith2(t *testing.T) {
 			{"retry-effects --name print 00000000-0000-7000-8000-00000000000f", "go with --all"},
 			{"retry-effects 17", `effect "17": must be an id`},
 			{"runs --limit 0", "--limit 0: must be 1 to 1000"},
-			{"runs --status lost", `status "lost": must be running, completed, failed, cancelled or terminated`},
+			{"runs --status lost", `status "lost": must be running, blocked, completed, failed, cancelled or terminated`},
 			{"runs tills", `unknown actor type "tills"`},
 			{"runs till audit", "name one actor type"},
 			{"runs show till", "TYPE/ID"},
+			{"runs retry", "name an actor, or say --all"},
+			{"runs retry till/a --all", "--all goes only with retry"},
+			{"runs cancel --all", "--all goes only with retry"},
+			{"runs retry --all --waits-for print", "takes no flags that select runs"},
 			{"pause", "name one actor"},
 			{"pause till/a till/b", "name one actor"},
 			{"pause till", "TYPE/ID"},

@@ -15,14 +15,24 @@ import (
 
 func runs(f *flag.FlagSet) func(*call, []string) int {
 	var s runtime.RunSelection
-	f.StringVar((*string)(&s.Status), "status", "running", "only with this `status`: running, completed, failed, cancelled or terminated")
+	f.StringVar((*string)(&s.Status), "status", "running", "only with this `status`: running, blocked, completed, failed, cancelled or terminated")
 	f.StringVar(&s.WaitsFor, "waits-for", "", "only those that wait for a step or condition with this in its `name`")
 	f.IntVar(&s.Limit, "limit", 100, fmt.Sprintf("at most this `many`, up to %d", runtime.MaxAdminList))
 	f.StringVar(&s.After, "after", "", "go on after this `place`, which the list before has named")
 	f.BoolVar(&s.Details, "details", false, "with texts of errors and, of one run, arguments of effects, which may contain anything")
 	id := f.String("id", "", "cancel or terminate only the run with this `id`, which show --json prints")
+	all := f.Bool("all", false, "with retry: all blocked runs")
 	return func(c *call, operands []string) int {
+		retriesAll := len(operands) == 1 && operands[0] == "retry"
 		switch {
+		case *all && !retriesAll:
+			return c.usageError("runs: --all goes only with retry, and without an actor")
+		case retriesAll && !*all:
+			return c.usageError("runs retry: name an actor, or say --all")
+		case retriesAll && hasSelectingFlags(f):
+			return c.usageError("runs retry --all: takes no flags that select runs")
+		case retriesAll:
+			return c.retryRuns()
 		case len(operands) == 2 && operands[0] == "show":
 			return c.showRun(operands[1], s.Details)
 		case len(operands) == 2 && operands[0] == "cancel":
@@ -94,6 +104,27 @@ func (c *call) actOnRun(operands []string, act func(context.Context, actors.Addr
 	return c.print(answer, func(t *table) { t.line("the run of %s %s", operands[1], did) }, done)
 }
 
+// retryRuns exits with 1 if the policy refused the retry of a blocked run.
+func (c *call) retryRuns() int {
+	count, err := c.admin.RetryRuns(c.ctx)
+	if err != nil {
+		if count.Retried > 0 {
+			fmt.Fprintf(c.stderr, "admin: blocked runs retried before this error: %d\n", count.Retried)
+		}
+		return c.fail(err)
+	}
+	code := done
+	if count.Denied > 0 {
+		code = failed
+	}
+	return c.print(count, func(t *table) {
+		t.line("blocked runs that are tried again now: %d", count.Retried)
+		if count.Denied > 0 {
+			t.line("denied by the policy: %d", count.Denied)
+		}
+	}, code)
+}
+
 func withRunID(act func(context.Context, actors.Address, string) (bool, error), id string) func(context.Context, actors.Address) (bool, error) {
 	return func(ctx context.Context, actor actors.Address) (bool, error) { return act(ctx, actor, id) }
 }
@@ -144,8 +175,12 @@ func (t *table) runs(list []runtime.Run, details bool) {
 	}
 	t.row(header...)
 	for _, r := range list {
+		status := r.Status
+		if r.Blocked {
+			status = runtime.RunBlocked
+		}
 		cells := []any{
-			r.Type + "/" + r.ActorID, r.Workflow, numberOrDash(r.Version), r.Status, stamp(r.StartedAt), stampOrDash(r.EndedAt), waits(r.Waits), stampOrDash(r.WaitsSince),
+			r.Type + "/" + r.ActorID, r.Workflow, numberOrDash(r.Version), status, stamp(r.StartedAt), stampOrDash(r.EndedAt), waits(r.Waits), stampOrDash(r.WaitsSince),
 			cmp.Or(r.ErrorKind, "-"),
 		}
 		if details {
