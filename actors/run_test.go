@@ -495,6 +495,16 @@ func (b *bookings) call(run *Run[booking], effect string) error {
 	return err
 }
 
+func TestF17_EffectThatIsNotNeededIsDroppedWithItsRun(t *testing.T) {
+	s := simulate(t, defineBookings(func(b *bookings, _ *booking, run *Run[booking]) error {
+		b.effects["check"].Start(run, 0)
+		return b.call(run, "ship")
+	}).Type)
+	s.mustTurn("book", None{})
+	s.finish("ship", 1, nil)
+	s.wantEffects()
+}
+
 func TestF21_CompensationWaitsForAnEffectThatWasStarted(t *testing.T) {
 	s := simulate(t, defineBookings(func(b *bookings, state *booking, run *Run[booking]) error {
 		run.OnFailure(func(error) error { return b.call(run, "refund") })

@@ -17,13 +17,13 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// RunBlocked is the RunSelection.Status that selects the unfinished runs with Run.Blocked. No run has it as its Status.
-const RunBlocked actors.RunStatus = "blocked"
+// BlockedRuns is the RunSelection.Status that selects the unfinished runs with Run.Blocked. No run has it as its Status.
+const BlockedRuns actors.RunStatus = "blocked"
 
 // RunSelection selects runs of workflows.
 type RunSelection struct {
 	Type     string           // only of this actor type; "" is any
-	Status   actors.RunStatus // actors.RunUnfinished if "", which includes blocked runs; RunBlocked selects only those
+	Status   actors.RunStatus // actors.RunUnfinished if "", which includes blocked runs; BlockedRuns selects only those
 	WaitsFor string           // only runs that wait for a step or condition with this in its name; "" is any
 	Limit    int              // 100 if zero, at most MaxAdminList
 	After    string           // "" at the beginning, then Runs.Next
@@ -66,7 +66,7 @@ type RunHistory struct {
 	// Of an unfinished run:
 	PausedAt time.Time `json:"paused_at,omitzero"` // when its actor was paused
 	DueAt    time.Time `json:"due_at,omitzero"`    // when the actor's next message is due
-	// FailedAttempts is above zero if the run is blocked: its code has failed so often after a step. ErrorKind and ErrorText say why.
+	// FailedAttempts is above zero if the run is blocked: its code has failed so often. ErrorKind and ErrorText say why.
 	FailedAttempts int `json:"failed_attempts,omitzero"`
 }
 
@@ -93,7 +93,7 @@ type RunStep struct {
 }
 
 // Runs lists runs with one status, the latest first. An actor has one run: the latest. It replays nothing.
-// To fill a page for RunBlocked or WaitsFor, it may read all unfinished runs.
+// To fill a page for BlockedRuns or WaitsFor, it may read all unfinished runs.
 func (a Admin) Runs(ctx context.Context, s RunSelection) (Runs, error) {
 	action := "list"
 	if s.Details {
@@ -112,12 +112,12 @@ func (a Admin) Runs(ctx context.Context, s RunSelection) (Runs, error) {
 	if s.Status == "" {
 		s.Status = actors.RunUnfinished
 	}
-	statuses := []actors.RunStatus{actors.RunUnfinished, RunBlocked, actors.RunCompleted, actors.RunFailed, actors.RunCancelled, actors.RunTerminated}
+	statuses := []actors.RunStatus{actors.RunUnfinished, BlockedRuns, actors.RunCompleted, actors.RunFailed, actors.RunCancelled, actors.RunTerminated}
 	if !slices.Contains(statuses, s.Status) {
 		return Runs{}, &OutOfRange{"status", fmt.Sprintf("%.60q", s.Status), "running, blocked, completed, failed, cancelled or terminated"}
 	}
 	page := store.RunPage{Status: s.Status, Type: s.Type}
-	if s.Status == RunBlocked {
+	if s.Status == BlockedRuns {
 		page.Status = actors.RunUnfinished
 	}
 	if s.After != "" {
@@ -128,7 +128,7 @@ func (a Admin) Runs(ctx context.Context, s RunSelection) (Runs, error) {
 	list := Runs{Runs: []Run{}}
 	last := ""
 	err = a.eachRun(ctx, page, func(r *store.Run, actor ActorStatus) (more bool, err error) {
-		if s.Status == RunBlocked && !actor.Blocked {
+		if s.Status == BlockedRuns && !actor.Blocked {
 			return true, nil
 		}
 		run := describeRun(r, s.Details)
@@ -258,7 +258,7 @@ func (a Admin) CheckRun(ctx context.Context, actor actors.Address) (RunCheck, er
 }
 
 // RetryRun makes the next attempt of a blocked run due now, and reports whether the run was waiting for one. A run is blocked if its code
-// fails after a step. It is tried again without limit, so this only ends the backoff, for example after a fix was deployed.
+// panics or kills its process. It is tried again without limit, so this only ends the backoff, for example after a fix was deployed.
 func (a Admin) RetryRun(ctx context.Context, actor actors.Address) (found bool, err error) {
 	return a.actOnActor(ctx, "retry", "run", actor, func() (bool, error) { return a.retryRun(ctx, actor) })
 }

@@ -239,7 +239,7 @@ func TestF33_BlockedRunsAreFoundBehindPagesOfOthers(t *testing.T) {
 		g := startGames(t, actors.InsecureAllowAll())
 		g.begin(t, "blocked", 2, true)
 		g.begin(t, "waiting", 101, false)
-		g.expectRuns(t, runtime.RunBlocked, 2)
+		g.expectRuns(t, runtime.BlockedRuns, 2)
 		g.expectRuns(t, actors.RunUnfinished, 103)
 	})
 }
@@ -265,11 +265,11 @@ func TestF33_AllBlockedRunsThatThePolicyAllowsAreRetried(t *testing.T) {
 			pass(10 * time.Second)
 		}
 		retry() // runs that fail again are not retried twice
-		g.expectRuns(t, runtime.RunBlocked, 121)
+		g.expectRuns(t, runtime.BlockedRuns, 121)
 		g.fixed.Store(true)
 		retry()
 		g.expectRuns(t, actors.RunCompleted, 120)
-		g.expectRuns(t, runtime.RunBlocked, 1)
+		g.expectRuns(t, runtime.BlockedRuns, 1)
 		const entry = "program retry run done 120 retried, 1 denied"
 		expectAudit(t, g.Admin(), entry, "program retry run game/denied0 refused", entry)
 	})

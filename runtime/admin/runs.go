@@ -177,7 +177,7 @@ func (t *table) runs(list []runtime.Run, details bool) {
 	for _, r := range list {
 		status := r.Status
 		if r.Blocked {
-			status = runtime.RunBlocked
+			status = runtime.BlockedRuns
 		}
 		cells := []any{
 			r.Type + "/" + r.ActorID, r.Workflow, numberOrDash(r.Version), status, stamp(r.StartedAt), stampOrDash(r.EndedAt), waits(r.Waits), stampOrDash(r.WaitsSince),

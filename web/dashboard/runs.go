@@ -201,7 +201,7 @@ func (d runData) verdict(v view) (tone Tone, sentence, explanation string) {
 	case !d.PausedAt.IsZero():
 		return Warn, "Its actor has been paused since " + v.clock(d.PausedAt) + ".", "The run continues when the actor is resumed."
 	case d.FailedAttempts > 0:
-		return Bad, fmt.Sprintf("Blocked: its code fails after a step. Attempt %d %s.", d.FailedAttempts+1, v.dueIn(d.DueAt)), failure
+		return Bad, fmt.Sprintf("Blocked: its code fails. Attempt %d %s.", d.FailedAttempts+1, v.dueIn(d.DueAt)), failure
 	case !d.DueAt.IsZero() && v.Now.Sub(d.DueAt) > stalledAfter:
 		return Warn, "Its next message has waited for " + v.since(d.DueAt) + ".", "No worker has taken it."
 	}

@@ -41,7 +41,7 @@ func runsPage(v view, p runsParams, d runsData) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = sectionTitle("Blocked", "their code fails after a step, and is tried again until it succeeds").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = sectionTitle("Blocked", "their code fails, and is tried again until it succeeds").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
