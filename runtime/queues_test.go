@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -42,7 +43,12 @@ func defineFetches(q *actors.QueueDefinition) *fetches {
 
 // by returns the executor, which notes what runs and calls do.
 func (f *fetches) by(do func(page string) error) actors.Executor {
-	return f.fetch.By(func(_ context.Context, call actors.EffectCall[string]) (actors.None, error) {
+	return f.byCall(func(_ context.Context, call actors.EffectCall[string]) error { return do(call.In) })
+}
+
+// byCall is by for a function that needs the whole call.
+func (f *fetches) byCall(do func(context.Context, actors.EffectCall[string]) error) actors.Executor {
+	return f.fetch.By(func(ctx context.Context, call actors.EffectCall[string]) (actors.None, error) {
 		f.mu.Lock()
 		f.started, f.at = append(f.started, call.In), append(f.at, time.Now())
 		f.now++
@@ -53,7 +59,7 @@ func (f *fetches) by(do func(page string) error) actors.Executor {
 			f.now--
 			f.mu.Unlock()
 		}()
-		return actors.None{}, do(call.In)
+		return actors.None{}, do(ctx, call)
 	})
 }
 
@@ -61,6 +67,18 @@ func (f *fetches) seen() []string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.Clone(f.started)
+}
+
+// startsOf returns when the calls of a customer started, in order.
+func (f *fetches) startsOf(customer string) (starts []time.Time) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for i, page := range f.started {
+		if strings.HasPrefix(page, customer+"/") {
+			starts = append(starts, f.at[i])
+		}
+	}
+	return starts
 }
 
 func (f *fetches) begin(t *testing.T, rt *runtime.Runtime, pages ...string) {
@@ -135,23 +153,61 @@ func TestF26_ProcessesShareTheLimitsOfAQueue(t *testing.T) {
 	})
 }
 
-// F30: an executor that returns RetryAfter stops its partition.
+// slowStops is a store that needs some time to stop a partition, as a database does.
+type slowStops struct{ store.Store }
+
+func (s slowStops) StopPartition(ctx context.Context, queue, partition string, d time.Duration) error {
+	time.Sleep(100 * time.Millisecond)
+	return s.Store.StopPartition(ctx, queue, partition, d)
+}
+
+// F30, W15: an executor returns RetryAfter while 19 other calls of its partition are in progress and more wait. No process starts a call of
+// that partition until the time has passed. Other partitions continue, and the effect loses no attempt.
 func TestF30_RetryAfterStopsThePartition(t *testing.T) {
-	db := openStore(t)
-	f := defineFetches(actors.Queue("api", actors.QueueConfig{PerPartition: actors.Limit{Concurrency: 1}}))
-	var once sync.Once
-	cfg := patient(f)
-	cfg.Effects = []actors.Executor{f.by(func(page string) (err error) {
-		if strings.HasPrefix(page, "ada") {
-			once.Do(func() { err = actors.RetryAfter(time.Hour, errors.New("too many requests")) })
+	inTime(t, func(t *testing.T) {
+		const workers, backlog, wait = 20, 10, 90 * time.Second
+		f := defineFetches(actors.Queue("api", actors.QueueConfig{}))
+		f.fetch.MaxAttempts(1)
+		refuse := make(chan struct{})
+		var refused atomic.Bool
+		cfg := rarePolling(config(f))
+		cfg.QueueWorkers = map[string]int{"api": workers}
+		cfg.Effects = []actors.Executor{f.byCall(func(_ context.Context, call actors.EffectCall[string]) error {
+			if call.Attempt != 1 {
+				t.Errorf("%s has attempt %d, want 1", call.In, call.Attempt)
+			}
+			if refused.CompareAndSwap(false, true) {
+				<-refuse
+				return actors.RetryAfter(wait, errors.New("too many requests"))
+			}
+			time.Sleep(10 * time.Second)
+			return nil
+		})}
+		db := slowStops{openStore(t)}
+		first := start(t, db, cfg)
+		f.begin(t, first.Runtime, pages("ada", workers+backlog)...)
+		pass(time.Second)
+		expectCalls := func(when, customer string, want int) {
+			t.Helper()
+			if n := len(f.startsOf(customer)); n != want {
+				t.Errorf("%s, %d calls of %s have started, want %d", when, n, customer, want)
+			}
 		}
-		return err
-	})}
-	p := start(t, db, cfg)
-	f.begin(t, p.Runtime, append(pages("ada", 3), pages("bob", 9)...)...)
-	eventually(t, "the other customer's pages are fetched", func() bool { return len(f.seen()) == 10 })
-	db.Offset(2 * time.Hour)
-	eventually(t, "all pages are fetched", func() bool { return len(f.seen()) == 13 })
+		expectCalls("before the refusal", "ada", workers)
+
+		close(refuse)
+		pass(time.Second)
+		expectCalls("a second after the refusal", "ada", workers)
+		second := start(t, db, cfg)
+		f.begin(t, second.Runtime, pages("bob", 3)...)
+		pass(wait - time.Second - time.Millisecond - slack(t))
+		expectCalls("just before the wait ends", "ada", workers)
+		expectCalls("just before the wait ends", "bob", 3)
+
+		pass(time.Second + 2*slack(t))
+		expectCalls("after the wait", "ada", workers+backlog+1)
+		pass(10 * time.Second)
+	})
 }
 
 // F32: a limit that can never be met is an error.

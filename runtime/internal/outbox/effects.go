@@ -196,7 +196,8 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	out, err := x.Program.Effects[e.Name].Perform(attempt.Context, actors.EffectAttempt{
 		ID: e.ID, Attempt: e.Attempt, Type: e.Type, ActorID: e.ActorID, Arguments: e.Arguments,
 	})
-	x.freeWorker(e) // it is for the call; many ends can be recorded together
+	x.stopPartition(e, err) // first, or the free worker would start another call of the partition
+	x.freeWorker(e)         // it is for the call; many ends can be recorded together
 	var result json.RawMessage
 	if err == nil {
 		result, err = actors.EncodeDocument("effect result", out, x.ResultBytes)
@@ -205,7 +206,6 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	if meta := x.Emit.Meta(attempt.Context); o.Message != nil && meta != nil {
 		o.Message.Message.Meta = meta
 	}
-	x.stopPartition(e, err)
 	x.Emit.EffectEnded(attempt, e, o, why, x.record(e, o))
 	x.notifyQueue(e)
 }
