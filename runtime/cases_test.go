@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -169,51 +170,106 @@ func TestW11_RunCanBeCancelledAtEachWait(t *testing.T) {
 	}
 }
 
-// W13: however an effect ends, its place in the queue is used again.
-func TestW13_EveryEndFreesItsPlace(t *testing.T) {
-	onEach(t, func(t *testing.T) {
-		f := defineFetches(actors.Queue("api", actors.QueueConfig{Total: actors.Limit{Concurrency: 2}}))
-		cfg := patient(f)
-		cfg.EffectTimeout = 50 * time.Millisecond
-		cfg.Effects = []actors.Executor{f.fetch.By(func(ctx context.Context, call actors.EffectCall[string]) (actors.None, error) {
-			f.mu.Lock()
-			f.started = append(f.started, call.In)
-			f.mu.Unlock()
-			switch call.In {
-			case "a/reject":
-				return actors.None{}, actors.Reject("no", "No.")
-			case "a/fail":
-				return actors.None{}, actors.Permanent(errors.New("it never works"))
-			case "a/panic":
-				if call.Attempt == 1 {
-					panic("a bug")
-				}
-			case "a/hang":
-				if call.Attempt == 1 {
-					<-ctx.Done()
-					return actors.None{}, ctx.Err()
-				}
-			}
-			return actors.None{}, nil
-		})}
-		p := start(t, openStore(t), cfg)
-		if _, err := f.run.Ask(t.Context(), p.Runtime, f.Ref("destroyed"), []string{"a/hang", "a/hang"}); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := f.Ref("destroyed").Destroy(t.Context(), p.Runtime); err != nil {
-			t.Fatal(err)
-		}
-		f.begin(t, p.Runtime, append([]string{"a/reject", "a/fail", "a/panic", "a/hang"}, pages("b", 100)...)...)
-		eventually(t, "all pages are fetched", func() bool {
-			n := 0
-			for _, page := range f.seen() {
-				if page[0] == 'b' {
-					n++
-				}
-			}
-			return n == 100
+// W13, F29: two effects fill a queue with Concurrency 2, and short ones wait behind them. However the two end, both slots are used again, and
+// neither is idle for a second. Polls are a minute apart, so they cannot hide a missing wake-up.
+func TestW13_EveryEndFreesItsSlot(t *testing.T) {
+	for _, end := range []string{
+		"result", "rejection", "error", "permanent error", "panic", "timeout", "cancel", "destroy", "kill", "kill at the last attempt",
+	} {
+		t.Run(end, func(t *testing.T) { inTime(t, func(t *testing.T) { reuseSlotsAfter(t, end) }) })
+	}
+}
+
+func reuseSlotsAfter(t *testing.T, end string) {
+	const long, short = 20 * time.Second, time.Second // how long the two effects take, and each of the others
+	shortOnes := 10
+	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
+		shortOnes = 778
+	}
+	api := actors.Queue("api", actors.QueueConfig{Total: actors.Limit{Concurrency: 2}})
+	f := defineFetches(api)
+	fill, cancel := actors.Workflow[[]string, []actors.None](f.Type, "fill"), actors.Bare(f.Type, "cancel")
+	fill.Handle(func(_ *struct{}, run *actors.Run[struct{}], pages []string) ([]actors.None, error) {
+		return actors.Parallel(run, len(pages), pages, func(run *actors.Run[struct{}], page string) (actors.None, error) {
+			return f.fetch.Call(run, page)
 		})
 	})
+	cancel.Handle(func(_ *struct{}, t *actors.Turn[struct{}]) error {
+		fill.CancelRun(t)
+		return nil
+	})
+	if end == "kill at the last attempt" {
+		f.fetch.MaxAttempts(1)
+	}
+	cfg := rarePolling(config(f))
+	if end == "timeout" {
+		cfg.EffectTimeout = long
+	}
+	cfg.Effects = []actors.Executor{f.byCall(func(ctx context.Context, call actors.EffectCall[string]) error {
+		switch {
+		case strings.HasPrefix(call.In, "short"):
+			time.Sleep(short)
+			return nil
+		case call.Attempt > 1:
+			return nil
+		case end == "timeout":
+			<-ctx.Done()
+			return ctx.Err()
+		}
+		time.Sleep(long)
+		if end == "panic" {
+			panic("a bug")
+		}
+		return map[string]error{
+			"rejection": actors.Reject("no", "No."), "error": errors.New("it is busy"), "permanent error": actors.Permanent(errors.New("it never works")),
+		}[end]
+	})}
+
+	db, ref := openStore(t), f.Ref("long")
+	rt := idle(t, db, cfg)
+	if _, err := fill.Ask(t.Context(), rt, ref, pages("long", 2)); err != nil {
+		t.Fatal(err)
+	}
+	if strings.HasPrefix(end, "kill") { // a killed process leaves claims that it neither renews nor ends
+		claim := &store.QueueClaim{Queue: api.Name, Total: api.Total, Owner: "killed", Slots: 2, Lease: long}
+		if err := db.ClaimQueue(t.Context(), claim); err != nil || len(claim.Claimed) != 2 {
+			t.Fatalf("the killed process has claimed %d effects, %v; want 2", len(claim.Claimed), err)
+		}
+	}
+	ended := time.Now().Add(long + ahead(t)) // a lease ends by the database's clock
+	run(t, rt)
+	pass(time.Second)
+	f.begin(t, rt, pages("short", shortOnes)...)
+	pass(time.Second)
+	if n := len(f.startsOf("short")); n > 0 {
+		t.Fatalf("%d effects have started in a full queue", n)
+	}
+	var err error
+	switch end {
+	case "cancel":
+		err = cancel.Ask(t.Context(), rt, ref)
+	case "destroy":
+		_, err = ref.Destroy(t.Context(), rt)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	pass(long + time.Duration(shortOnes)*short)
+
+	starts := f.startsOf("short")
+	if len(starts) != shortOnes {
+		t.Errorf("%d short effects have started, want %d", len(starts), shortOnes)
+	}
+	free := []time.Time{ended, ended} // when a slot became free, in order
+	for i, at := range starts {
+		if unused := at.Sub(free[i]); unused >= time.Second {
+			t.Fatalf("a slot was idle for %v before short effect %d", unused, i)
+		}
+		if i >= 2 && at.Before(free[i]) {
+			t.Fatalf("short effect %d started while two others were in progress", i)
+		}
+		free = append(free, at.Add(short))
+	}
 }
 
 // W16: a workflow calls many workflows at once, and gets all their results.

@@ -185,6 +185,7 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	if e.Tries() > e.MaxAttempts {
 		x.freeWorker(e)
 		x.giveUpLost(e)
+		x.notifyQueue(e)
 		return
 	}
 	if x.giveBackIfStopped(ctx, e) {
