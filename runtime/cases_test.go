@@ -317,41 +317,74 @@ func TestW16_RunGetsTheResultsOfManyChildren(t *testing.T) {
 	}
 }
 
-// W17: builds with and without a workflow and its queue run together. The older one gives back what it does not know.
+// W17: builds with and without a workflow and its queue run together. The older one knows the effect, but not its limits. The limits hold, every
+// call is answered, and each run sees its decision.
 func TestW17_RunsCompleteBesideAnOlderBuild(t *testing.T) {
-	onEach(t, func(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		const runs, interval = 6, 3 * time.Second
+		var mu sync.Mutex
+		var starts []time.Time
+		inProgress, most := 0, 0
+		charge := func(context.Context, actors.EffectCall[int]) (string, error) {
+			mu.Lock()
+			starts, inProgress, most = append(starts, time.Now()), inProgress+1, max(most, inProgress+1)
+			mu.Unlock()
+			time.Sleep(3 * interval) // so the rate alone would allow three at once
+			mu.Lock()
+			inProgress--
+			mu.Unlock()
+			return "receipt", nil
+		}
 		db := openStore(t)
-		older := actors.Define("purchase", func() purchase { return purchase{} })
-		approve := actors.Bare(older, "approve")
+
+		old := actors.Define("purchase", func() purchase { return purchase{} })
+		approve := actors.Bare(old, "approve")
 		approve.Handle(func(s *purchase, _ *actors.Turn[purchase]) error {
 			s.Approved = true
 			return nil
 		})
-		start(t, db, patient(older))
-		o, paid := definePurchases(nil), &payments{}
-		o.charge.UseQueue(actors.Queue("bank", actors.QueueConfig{Total: actors.Limit{Concurrency: 1}}))
-		cfg := patient(o)
-		cfg.Effects = paid.executors(o, nil)
-		newer := start(t, db, cfg)
-		var runs sync.WaitGroup
-		for i := range 5 {
-			runs.Go(func() {
-				ref := o.Ref(fmt.Sprint(i))
-				_, err := o.place.Tell(t.Context(), newer.Runtime, ref, 100)
-				if err == nil {
-					_, err = o.approve.Tell(t.Context(), newer.Runtime, ref)
+		oldCharge := actors.Effect[int, string](old, "charge")
+		cfg := patient(old)
+		cfg.Effects = []actors.Executor{oldCharge.By(charge)}
+		older := start(t, db, cfg)
+
+		o := definePurchases(nil)
+		o.charge.UseQueue(actors.Queue("bank", actors.QueueConfig{Total: actors.Limit{Rate: 1, Per: interval, Concurrency: 2}}))
+		cfg = patient(o)
+		cfg.Effects = []actors.Executor{o.charge.By(charge), o.refund.By(func(context.Context, actors.EffectCall[int]) (actors.None, error) {
+			return actors.None{}, nil
+		})}
+		newer := []*process{start(t, db, cfg), start(t, db, cfg)}
+
+		var callers sync.WaitGroup
+		for i := range runs {
+			callers.Go(func() {
+				id, rt := fmt.Sprint(i), newer[i%2].Runtime
+				if _, err := o.place.Ask(t.Context(), rt, o.Ref(id), 100); err != nil {
+					t.Errorf("start run %s: %v", id, err)
+				}
+				err := approve.Ask(t.Context(), older.Runtime, old.Ref(id))
+				if waits, ok := errors.AsType[*actors.SetupFailed](err); ok { // the older build has claimed the message and given it back (G10)
+					_, err = o.approve.Wait(t.Context(), rt, waits.Message)
 				}
 				if err != nil {
-					t.Error(err)
+					t.Errorf("approve run %s through the older build: %v", id, err)
+				}
+				if receipt, err := o.place.Result(t.Context(), rt, o.Ref(id)); err != nil || receipt != "receipt" {
+					t.Errorf("run %s ended with %q, %v", id, receipt, err)
 				}
 			})
 		}
-		runs.Wait()
-		for i := range 5 {
-			o.expectStatus(t, newer.Runtime, fmt.Sprint(i), "done")
+		callers.Wait()
+		mu.Lock()
+		defer mu.Unlock()
+		if len(starts) != runs || most != 2 {
+			t.Errorf("%d charges, %d of them at once; want %d and 2", len(starts), most, runs)
 		}
-		if n := paid.charged.Load(); n != 5 {
-			t.Errorf("%d charges, want 5", n)
+		for i := 1; i < len(starts); i++ {
+			if gap := starts[i].Sub(starts[i-1]); gap < interval-ahead(t) {
+				t.Errorf("charge %d started %v after the one before, want at least %v", i, gap, interval)
+			}
 		}
 	})
 }
