@@ -225,8 +225,11 @@ var (
 	confirm = actors.Message[call, int](trips, "confirm")
 	pay     = actors.Effect[call, string](trips, "pay")
 
-	// bank runs two payments at a time. If killed processes kept their slots, the trips would not end.
-	bank = actors.Queue("bank", actors.QueueConfig{Total: actors.Limit{Concurrency: 2}, PerPartition: actors.Limit{Rate: 1000, Burst: 10}})
+	// bank runs two payments at a time. If killed processes kept their slots, the trips would not end. Its rates are below
+	// what the trips ask for, so that payments wait for them.
+	bank = actors.Queue("bank", actors.QueueConfig{
+		Total: actors.Limit{Concurrency: 2, Rate: 30, Burst: 3}, PerPartition: actors.Limit{Rate: 15, Burst: 2},
+	})
 )
 
 // bookings are what a trip pays for.

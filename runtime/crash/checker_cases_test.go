@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 // validRound returns the evidence of a small, correct round: a counter, two accounts with two transfers between them, a notary
@@ -73,6 +74,15 @@ func validRound() evidence {
 		record{Kind: claimLine, Instance: "C", Sequence: 1, Generation: 2}, record{Kind: commitLine, Instance: "C", Sequence: 1, Generation: 2},
 		record{Kind: claimLine, Instance: "C", Sequence: 3, Generation: 2}, record{Kind: commitLine, Instance: "C", Sequence: 3, Generation: 2})
 	return e
+}
+
+// starts returns the records of n effects of a partition. Their claims begin at this interval, and each takes the given time.
+func starts(partition string, n int, interval, takes time.Duration) (all []record) {
+	for i := range int64(n) {
+		from := i * interval.Microseconds()
+		all = append(all, record{Kind: startLine, Partition: partition, From: from, Until: from + takes.Microseconds()})
+	}
+	return all
 }
 
 // edit changes a state in the evidence.
@@ -179,6 +189,18 @@ func TestCheckerFindsEachViolation(t *testing.T) {
 		"a commit twice": {func(e *evidence) {
 			e.records = append(e.records, record{Kind: commitLine, Instance: "C", Sequence: 3, Generation: 2})
 		}, "committed twice"},
+		"a burst above the queue's": {func(e *evidence) {
+			e.records = slices.Concat(e.records, starts("/a", 2, 0, 0), starts("/b", 2, 0, 0))
+		}, "the queue started 4 effects within 0s, its rate allows 3"},
+		"a burst above a partition's": {func(e *evidence) {
+			e.records = slices.Concat(e.records, starts("/a", 3, 0, 0))
+		}, "partition /a started 3 effects within 0s, its rate allows 2"},
+		"a rate that is slightly too high": {func(e *evidence) {
+			e.records = slices.Concat(e.records, starts("/a", 100, 65*time.Millisecond, time.Millisecond))
+		}, "partition /a started"},
+		"a burst during the claim of a stopped process": {func(e *evidence) {
+			e.records = slices.Concat(e.records, starts("/a", 1, 0, time.Minute), starts("/a", 3, 0, 0))
+		}, "partition /a started 3 effects"},
 		"a stale read": {func(e *evidence) { e.records[3].Value, e.view.Messages[1].Result = 0, "0" }, "not linearizable"},
 		"an answer before its time": {func(e *evidence) {
 			e.records[4].At, e.records[5].At = -4, -3 // the second addition ended before the first began
@@ -211,6 +233,21 @@ func TestCheckerAllowsCallsWithoutResult(t *testing.T) {
 		e.records = slices.Delete(e.records, 1, 2)
 		if found := judge(e); (len(found) == 0) != c.valid {
 			t.Errorf("%s: found %q", c.name, found)
+		}
+	}
+}
+
+// A queue may use its whole rate, and the claims of stopped processes may return together.
+func TestCheckerAllowsStartsWithinTheRate(t *testing.T) {
+	interval := bank.PerPartition.Per/time.Duration(bank.PerPartition.Rate) + time.Microsecond
+	for name, records := range map[string][]record{
+		"a burst and then the whole rate": slices.Concat(starts("/a", 1, 0, 0), starts("/a", 100, interval, 0)),
+		"processes that were stopped":     starts("/a", 10, 0, time.Second),
+	} {
+		e := validRound()
+		e.records = append(e.records, records...)
+		if found := judge(e); len(found) > 0 {
+			t.Errorf("%s: found %q", name, found)
 		}
 	}
 }

@@ -143,7 +143,12 @@ func round(t *testing.T, d *database, seed uint64, met map[string]int, disrupt f
 		t.Fatal(f.ended)
 	}
 	f.checkInvariants(t)
-	rt, err := runtime.Open(t.Context(), db, config(d, folder))
+	h, err := openHistory(filepath.Join(folder, "drain.history"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer h.f.Close()
+	rt, err := runtime.Open(t.Context(), startRecorder{db, h}, config(d, folder))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -260,9 +265,9 @@ func (f *fleet) checkRound(t *testing.T) {
 	for _, r := range e.records {
 		kinds[r.Kind]++
 	}
-	t.Logf("%d messages of %d actors, %d calls, %d turns ended, %d effects performed, and: %v",
-		len(v.Messages), len(v.Instances), kinds[callLine], kinds[commitLine]+kinds[failureLine], len(e.stamps), f.happened())
-	if kinds[commitLine] == 0 || len(e.stamps) == 0 || len(f.met) == 0 {
+	t.Logf("%d messages of %d actors, %d calls, %d turns ended, %d effects performed, %d claimed from the queue, and: %v",
+		len(v.Messages), len(v.Instances), kinds[callLine], kinds[commitLine]+kinds[failureLine], len(e.stamps), kinds[startLine], f.happened())
+	if kinds[commitLine] == 0 || len(e.stamps) == 0 || kinds[startLine] == 0 || len(f.met) == 0 {
 		t.Error("too little happened to prove anything")
 	}
 	for _, finding := range judge(e) {

@@ -34,6 +34,11 @@ type record struct {
 	Instance   string `json:"instance,omitempty"`
 	Sequence   int64  `json:"sequence,omitempty"`
 	Generation int64  `json:"generation,omitempty"`
+
+	// Of effects that were claimed from bank: "start". The claim read the database's clock between From and Until, in microseconds.
+	Partition string `json:"partition,omitempty"`
+	From      int64  `json:"from,omitempty"`
+	Until     int64  `json:"until,omitempty"`
 }
 
 // ending is the result of a call as its caller saw it.
@@ -52,6 +57,7 @@ const (
 	claimLine   = "claim"
 	commitLine  = "commit"
 	failureLine = "failure"
+	startLine   = "start"
 )
 
 // history is a file to which one process appends. A write that has returned survives a kill of the process.

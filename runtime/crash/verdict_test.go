@@ -46,6 +46,7 @@ func judge(e evidence) []string {
 	in.checkAcknowledged(calls)
 	in.checkEffects(e.stamps)
 	in.checkFences(e.records)
+	in.checkRates(e.records)
 	in.checkDrained()
 	in.checkLinearizable(calls)
 	return in.list

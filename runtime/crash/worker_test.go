@@ -68,7 +68,7 @@ func (t *task) work(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	p := &points{Store: db, history: h, point: t.Point, stop: t.Stop}
+	p := &points{Store: startRecorder{db, h}, history: h, point: t.Point, stop: t.Stop}
 	p.left.Store(t.Nth)
 	reached = p.reach
 	rt, err := retryTransient(func() (*runtime.Runtime, error) { return runtime.Open(ctx, p, config(find(t.Database), t.Folder)) })
