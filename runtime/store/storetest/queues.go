@@ -133,9 +133,9 @@ var queueTests = []test{
 	}},
 	{"F27/an_effect_that_does_not_start_uses_no_limit", func(w *world) {
 		w.stageMany("a", 3)
-		q := api(actors.Limit{Rate: 100, Per: time.Second, Burst: 100}, actors.Limit{Concurrency: 1})
+		q := api(perHour, actors.Limit{Concurrency: 1})
 		want(w, "claim", w.claimQueue(q), "a")
-		for range 100 {
+		for range 3 {
 			want(w, "blocked", w.claimQueue(q), "")
 		}
 		w.stageMany("b", 1)
