@@ -92,7 +92,7 @@ func (f *fetches) begin(t *testing.T, rt *runtime.Runtime, pages ...string) {
 func TestOperatorSeesQueuesThatWait(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		f := defineFetches(actors.Queue("api", actors.QueueConfig{PerPartition: actors.Limit{Rate: 1, Per: time.Hour}}))
-		cfg := config(f)
+		cfg := rarePolling(config(f))
 		cfg.Effects = []actors.Executor{f.by(func(string) error { return nil })}
 		rt := start(t, openStore(t), cfg)
 		waiting := func(queues int) time.Duration {
