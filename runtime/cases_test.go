@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -170,51 +171,106 @@ func TestW11_RunCanBeCancelledAtEachWait(t *testing.T) {
 	}
 }
 
-// W13: however an effect ends, its place in the queue is used again.
-func TestW13_EveryEndFreesItsPlace(t *testing.T) {
-	onEach(t, func(t *testing.T) {
-		f := defineFetches(actors.Queue("api", actors.QueueConfig{Total: actors.Limit{Concurrency: 2}}))
-		cfg := patient(f)
-		cfg.EffectTimeout = 50 * time.Millisecond
-		cfg.Effects = []actors.Executor{f.fetch.By(func(ctx context.Context, call actors.EffectCall[string]) (actors.None, error) {
-			f.mu.Lock()
-			f.started = append(f.started, call.In)
-			f.mu.Unlock()
-			switch call.In {
-			case "a/reject":
-				return actors.None{}, actors.Reject("no", "No.")
-			case "a/fail":
-				return actors.None{}, actors.Permanent(errors.New("it never works"))
-			case "a/panic":
-				if call.Attempt == 1 {
-					panic("a bug")
-				}
-			case "a/hang":
-				if call.Attempt == 1 {
-					<-ctx.Done()
-					return actors.None{}, ctx.Err()
-				}
-			}
-			return actors.None{}, nil
-		})}
-		p := start(t, openStore(t), cfg)
-		if _, err := f.run.Ask(t.Context(), p.Runtime, f.Ref("destroyed"), []string{"a/hang", "a/hang"}); err != nil {
-			t.Fatal(err)
-		}
-		if _, err := f.Ref("destroyed").Destroy(t.Context(), p.Runtime); err != nil {
-			t.Fatal(err)
-		}
-		f.begin(t, p.Runtime, append([]string{"a/reject", "a/fail", "a/panic", "a/hang"}, pages("b", 100)...)...)
-		eventually(t, "all pages are fetched", func() bool {
-			n := 0
-			for _, page := range f.seen() {
-				if page[0] == 'b' {
-					n++
-				}
-			}
-			return n == 100
+// W13, F29: two effects fill a queue with Concurrency 2, and short ones wait behind them. However the two end, both slots are used again, and
+// neither is idle for a second. Polls are a minute apart, so they cannot hide a missing wake-up.
+func TestW13_EveryEndFreesItsSlot(t *testing.T) {
+	for _, end := range []string{
+		"result", "rejection", "error", "permanent error", "panic", "timeout", "cancel", "destroy", "kill", "kill at the last attempt",
+	} {
+		t.Run(end, func(t *testing.T) { inTime(t, func(t *testing.T) { reuseSlotsAfter(t, end) }) })
+	}
+}
+
+func reuseSlotsAfter(t *testing.T, end string) {
+	const long, short = 20 * time.Second, time.Second // how long the two effects take, and each of the others
+	shortOnes := 10
+	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
+		shortOnes = 778
+	}
+	api := actors.Queue("api", actors.QueueConfig{Total: actors.Limit{Concurrency: 2}})
+	f := defineFetches(api)
+	fill, cancel := actors.Workflow[[]string, []actors.None](f.Type, "fill"), actors.Bare(f.Type, "cancel")
+	fill.Handle(func(_ *struct{}, run *actors.Run[struct{}], pages []string) ([]actors.None, error) {
+		return actors.Parallel(run, len(pages), pages, func(run *actors.Run[struct{}], page string) (actors.None, error) {
+			return f.fetch.Call(run, page)
 		})
 	})
+	cancel.Handle(func(_ *struct{}, t *actors.Turn[struct{}]) error {
+		fill.CancelRun(t)
+		return nil
+	})
+	if end == "kill at the last attempt" {
+		f.fetch.MaxAttempts(1)
+	}
+	cfg := rarePolling(config(f))
+	if end == "timeout" {
+		cfg.EffectTimeout = long
+	}
+	cfg.Effects = []actors.Executor{f.byCall(func(ctx context.Context, call actors.EffectCall[string]) error {
+		switch {
+		case strings.HasPrefix(call.In, "short"):
+			time.Sleep(short)
+			return nil
+		case call.Attempt > 1:
+			return nil
+		case end == "timeout":
+			<-ctx.Done()
+			return ctx.Err()
+		}
+		time.Sleep(long)
+		if end == "panic" {
+			panic("a bug")
+		}
+		return map[string]error{
+			"rejection": actors.Reject("no", "No."), "error": errors.New("it is busy"), "permanent error": actors.Permanent(errors.New("it never works")),
+		}[end]
+	})}
+
+	db, ref := openStore(t), f.Ref("long")
+	rt := idle(t, db, cfg)
+	if _, err := fill.Ask(t.Context(), rt, ref, pages("long", 2)); err != nil {
+		t.Fatal(err)
+	}
+	if strings.HasPrefix(end, "kill") { // a killed process leaves claims that it neither renews nor ends
+		claim := &store.QueueClaim{Queue: api.Name, Total: api.Total, Owner: "killed", Slots: 2, Lease: long}
+		if err := db.ClaimQueue(t.Context(), claim); err != nil || len(claim.Claimed) != 2 {
+			t.Fatalf("the killed process has claimed %d effects, %v; want 2", len(claim.Claimed), err)
+		}
+	}
+	ended := time.Now().Add(long + ahead(t)) // a lease ends by the database's clock
+	run(t, rt)
+	pass(time.Second)
+	f.begin(t, rt, pages("short", shortOnes)...)
+	pass(time.Second)
+	if n := len(f.startsOf("short")); n > 0 {
+		t.Fatalf("%d effects have started in a full queue", n)
+	}
+	var err error
+	switch end {
+	case "cancel":
+		err = cancel.Ask(t.Context(), rt, ref)
+	case "destroy":
+		_, err = ref.Destroy(t.Context(), rt)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	pass(long + time.Duration(shortOnes)*short)
+
+	starts := f.startsOf("short")
+	if len(starts) != shortOnes {
+		t.Errorf("%d short effects have started, want %d", len(starts), shortOnes)
+	}
+	free := []time.Time{ended, ended} // when a slot became free, in order
+	for i, at := range starts {
+		if unused := at.Sub(free[i]); unused >= time.Second {
+			t.Fatalf("a slot was idle for %v before short effect %d", unused, i)
+		}
+		if i >= 2 && at.Before(free[i]) {
+			t.Fatalf("short effect %d started while two others were in progress", i)
+		}
+		free = append(free, at.Add(short))
+	}
 }
 
 // W16: a workflow calls many workflows at once, and gets all their results.
@@ -262,41 +318,74 @@ func TestW16_RunGetsTheResultsOfManyChildren(t *testing.T) {
 	}
 }
 
-// W17: builds with and without a workflow and its queue run together. The older one gives back what it does not know.
+// W17: builds with and without a workflow and its queue run together. The older one knows the effect, but not its limits. The limits hold, every
+// call is answered, and each run sees its decision.
 func TestW17_RunsCompleteBesideAnOlderBuild(t *testing.T) {
-	onEach(t, func(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		const runs, interval = 6, 3 * time.Second
+		var mu sync.Mutex
+		var starts []time.Time
+		inProgress, most := 0, 0
+		charge := func(context.Context, actors.EffectCall[int]) (string, error) {
+			mu.Lock()
+			starts, inProgress, most = append(starts, time.Now()), inProgress+1, max(most, inProgress+1)
+			mu.Unlock()
+			time.Sleep(3 * interval) // so the rate alone would allow three at once
+			mu.Lock()
+			inProgress--
+			mu.Unlock()
+			return "receipt", nil
+		}
 		db := openStore(t)
-		older := actors.Define("purchase", func() purchase { return purchase{} })
-		approve := actors.Bare(older, "approve")
+
+		old := actors.Define("purchase", func() purchase { return purchase{} })
+		approve := actors.Bare(old, "approve")
 		approve.Handle(func(s *purchase, _ *actors.Turn[purchase]) error {
 			s.Approved = true
 			return nil
 		})
-		start(t, db, patient(older))
-		o, paid := definePurchases(nil), &payments{}
-		o.charge.UseQueue(actors.Queue("bank", actors.QueueConfig{Total: actors.Limit{Concurrency: 1}}))
-		cfg := patient(o)
-		cfg.Effects = paid.executors(o, nil)
-		newer := start(t, db, cfg)
-		var runs sync.WaitGroup
-		for i := range 5 {
-			runs.Go(func() {
-				ref := o.Ref(fmt.Sprint(i))
-				_, err := o.place.Tell(t.Context(), newer.Runtime, ref, 100)
-				if err == nil {
-					_, err = o.approve.Tell(t.Context(), newer.Runtime, ref)
+		oldCharge := actors.Effect[int, string](old, "charge")
+		cfg := patient(old)
+		cfg.Effects = []actors.Executor{oldCharge.By(charge)}
+		older := start(t, db, cfg)
+
+		o := definePurchases(nil)
+		o.charge.UseQueue(actors.Queue("bank", actors.QueueConfig{Total: actors.Limit{Rate: 1, Per: interval, Concurrency: 2}}))
+		cfg = patient(o)
+		cfg.Effects = []actors.Executor{o.charge.By(charge), o.refund.By(func(context.Context, actors.EffectCall[int]) (actors.None, error) {
+			return actors.None{}, nil
+		})}
+		newer := []*process{start(t, db, cfg), start(t, db, cfg)}
+
+		var callers sync.WaitGroup
+		for i := range runs {
+			callers.Go(func() {
+				id, rt := fmt.Sprint(i), newer[i%2].Runtime
+				if _, err := o.place.Ask(t.Context(), rt, o.Ref(id), 100); err != nil {
+					t.Errorf("start run %s: %v", id, err)
+				}
+				err := approve.Ask(t.Context(), older.Runtime, old.Ref(id))
+				if waits, ok := errors.AsType[*actors.SetupFailed](err); ok { // the older build has claimed the message and given it back (G10)
+					_, err = o.approve.Wait(t.Context(), rt, waits.Message)
 				}
 				if err != nil {
-					t.Error(err)
+					t.Errorf("approve run %s through the older build: %v", id, err)
+				}
+				if receipt, err := o.place.Result(t.Context(), rt, o.Ref(id)); err != nil || receipt != "receipt" {
+					t.Errorf("run %s ended with %q, %v", id, receipt, err)
 				}
 			})
 		}
-		runs.Wait()
-		for i := range 5 {
-			o.expectStatus(t, newer.Runtime, fmt.Sprint(i), "done")
+		callers.Wait()
+		mu.Lock()
+		defer mu.Unlock()
+		if len(starts) != runs || most != 2 {
+			t.Errorf("%d charges, %d of them at once; want %d and 2", len(starts), most, runs)
 		}
-		if n := paid.charged.Load(); n != 5 {
-			t.Errorf("%d charges, want 5", n)
+		for i := 1; i < len(starts); i++ {
+			if gap := starts[i].Sub(starts[i-1]); gap < interval-ahead(t) {
+				t.Errorf("charge %d started %v after the one before, want at least %v", i, gap, interval)
+			}
 		}
 	})
 }
