@@ -196,7 +196,7 @@ func reuseSlotsAfter(t *testing.T, end string) {
 		})
 	})
 	cancel.Handle(func(_ *struct{}, t *actors.Turn[struct{}]) error {
-		fill.CancelRun(t)
+		fill.CancelRun(t, "the test cancels it")
 		return nil
 	})
 	if end == "kill at the last attempt" {
