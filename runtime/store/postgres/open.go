@@ -115,6 +115,10 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open PostgreSQL: %w", &store.InvalidDSN{Dialect: "postgres", Reason: dsnProblem(err)})
 	}
+	pc.AfterConnect = func(_ context.Context, c *pgx.Conn) error {
+		registerArrayCodecs(c.TypeMap())
+		return nil
+	}
 	var pool *pgxpool.Pool
 	failover(pc, func() { pool.Reset() })
 	pool, err = pgxpool.NewWithConfig(ctx, pc)

@@ -267,7 +267,8 @@ func reminderNames(list []mailbox.ReminderName) []any {
 	}
 }
 
-// column returns a parameter of a statement that writes several rows: one value of each.
+// column returns a parameter of a statement that writes several rows: one value of each. The statements that most flushes use call unnest for
+// each column in a SELECT list. In FROM, the server would first copy each array into a table of its own.
 func column[R, T any](rows []R, value func(R) T) []T {
 	values := make([]T, len(rows))
 	for n, row := range rows {

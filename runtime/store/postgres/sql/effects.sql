@@ -85,7 +85,9 @@ WHERE id = @id::text AND state = 'failed'
 INSERT INTO lockstep.lockstep_effects
 	(id, instance_id, message_id, name, queue, partition_key, priority, weight, arguments, done, failed, max_attempts, meta, owner, attempts, due_at)
 SELECT v.id, v.instance_id, v.message_id, v.name, v.queue, v.partition_key, v.priority, v.weight, v.arguments, v.done, v.failed, v.max_attempts, v.meta, v.owner, v.attempts, v.due_at
-FROM unnest(@id::text[], @instance_id::text[], @message_id::text[], @name::text[], @queue::text[], @partition_key::text[], @priority::bigint[], @weight::bigint[], @arguments::text[], @done::text[], @failed::text[],
-		@max_attempts::bigint[], @meta::text[], @owner::text[], @attempts::bigint[], @due_at::bigint[])
+FROM (SELECT unnest(@id::text[]), unnest(@instance_id::text[]), unnest(@message_id::text[]), unnest(@name::text[]), unnest(@queue::text[]),
+		unnest(@partition_key::text[]), unnest(@priority::bigint[]), unnest(@weight::bigint[]), unnest(@arguments::text[]), unnest(@done::text[]),
+		unnest(@failed::text[]), unnest(@max_attempts::bigint[]), unnest(@meta::text[]), unnest(@owner::text[]), unnest(@attempts::bigint[]),
+		unnest(@due_at::bigint[]))
 	AS v (id, instance_id, message_id, name, queue, partition_key, priority, weight, arguments, done, failed, max_attempts, meta, owner, attempts, due_at)
 WHERE current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'

@@ -24,7 +24,8 @@ LIMIT @limit::bigint
 -- If one of them, an idempotency key or the clock differs, the later statements of the transaction (save.go) change nothing.
 SELECT c.now, set_config('lockstep.changed', CASE WHEN c.now - @now::bigint BETWEEN -20000 AND 1000000
 	AND (SELECT count(*) FROM (
-		SELECT FROM unnest(@id::text[], @head_sequence::bigint[], @next_sequence::bigint[], @owner::text[], @token::text[], @generation::bigint[], @lease_until::bigint[])
+		SELECT FROM (SELECT unnest(@id::text[]), unnest(@head_sequence::bigint[]), unnest(@next_sequence::bigint[]), unnest(@owner::text[]),
+				unnest(@token::text[]), unnest(@generation::bigint[]), unnest(@lease_until::bigint[]))
 				AS v (id, head_sequence, next_sequence, owner, token, generation, lease_until)
 			JOIN lockstep.lockstep_instances i ON i.id = v.id
 		WHERE i.head_sequence = v.head_sequence AND i.next_sequence = v.next_sequence
@@ -32,10 +33,11 @@ SELECT c.now, set_config('lockstep.changed', CASE WHEN c.now - @now::bigint BETW
 			AND i.generation = v.generation AND i.lease_until = v.lease_until AND i.paused_at IS NULL
 			AND (i.owner IS NULL OR i.lease_until > (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
 		FOR NO KEY UPDATE OF i SKIP LOCKED) l) = cardinality(@id::text[])
-	AND (SELECT count(*) FROM unnest(@effect_id::text[], @effect_owner::text[], @effect_attempts::bigint[]) AS v (id, owner, attempts)
+	AND (SELECT count(*) FROM (SELECT unnest(@effect_id::text[]), unnest(@effect_owner::text[]), unnest(@effect_attempts::bigint[]))
+		AS v (id, owner, attempts)
 		CROSS JOIN LATERAL (SELECT o.owner, o.attempts FROM lockstep.lockstep_effects o WHERE o.id = v.id OFFSET 0 FOR UPDATE SKIP LOCKED) e
 		WHERE e.owner = v.owner AND e.attempts = v.attempts) = cardinality(@effect_id::text[])
-	AND NOT EXISTS (SELECT FROM unnest(@key_instance_id::text[], @idempotency_key::text[]) AS k (instance_id, idempotency_key)
+	AND NOT EXISTS (SELECT FROM (SELECT unnest(@key_instance_id::text[]), unnest(@idempotency_key::text[])) AS k (instance_id, idempotency_key)
 		JOIN lockstep.lockstep_messages m ON m.instance_id = k.instance_id AND m.idempotency_key = k.idempotency_key)
 	THEN 'no' ELSE 'yes' END, true) = 'yes'
 FROM (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint AS now OFFSET 0) c
@@ -46,7 +48,8 @@ INSERT INTO lockstep.lockstep_instances
 	(id, actor_type, actor_id, head_sequence, next_sequence, head_id, owner, token, generation, lease_until, active, created_at, last_used_at)
 SELECT v.id, v.actor_type, v.actor_id, 1, v.next_sequence, v.head_id, v.owner, v.token, v.generation, v.lease_until, v.owner IS NOT NULL,
 	@created_at::bigint, @created_at::bigint
-FROM unnest(@id::text[], @actor_type::text[], @actor_id::text[], @next_sequence::bigint[], @head_id::text[], @owner::text[], @token::text[], @generation::bigint[], @lease_until::bigint[])
+FROM (SELECT unnest(@id::text[]), unnest(@actor_type::text[]), unnest(@actor_id::text[]), unnest(@next_sequence::bigint[]), unnest(@head_id::text[]),
+		unnest(@owner::text[]), unnest(@token::text[]), unnest(@generation::bigint[]), unnest(@lease_until::bigint[]))
 	AS v (id, actor_type, actor_id, next_sequence, head_id, owner, token, generation, lease_until)
 WHERE current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
 ORDER BY v.actor_type COLLATE "C", v.actor_id COLLATE "C"
@@ -60,8 +63,10 @@ UPDATE lockstep.lockstep_instances i SET
 	broadcast_message_id = coalesce(v.broadcast_message_id, i.broadcast_message_id), history_id = v.history_id,
 	active = v.owner IS NOT NULL OR v.history_id <> '',
 	state_version = coalesce(v.state_version, i.state_version), state = coalesce(v.state, i.state), last_used_at = @last_used_at::bigint
-FROM unnest(@id::text[], @head_sequence::bigint[], @next_sequence::bigint[], @head_id::text[], @owner::text[], @token::text[], @generation::bigint[], @lease_until::bigint[], @paused_at::bigint[],
-		@revision::bigint[], @message_id::text[], @broadcast_revision::bigint[], @broadcast_message_id::text[], @history_id::text[], @state_version::bigint[], @state::text[], @wanted::boolean[])
+FROM (SELECT unnest(@id::text[]), unnest(@head_sequence::bigint[]), unnest(@next_sequence::bigint[]), unnest(@head_id::text[]),
+		unnest(@owner::text[]), unnest(@token::text[]), unnest(@generation::bigint[]), unnest(@lease_until::bigint[]), unnest(@paused_at::bigint[]),
+		unnest(@revision::bigint[]), unnest(@message_id::text[]), unnest(@broadcast_revision::bigint[]), unnest(@broadcast_message_id::text[]),
+		unnest(@history_id::text[]), unnest(@state_version::bigint[]), unnest(@state::text[]), unnest(@wanted::boolean[]))
 	AS v (id, head_sequence, next_sequence, head_id, owner, token, generation, lease_until, paused_at, revision, message_id,
 		broadcast_revision, broadcast_message_id, history_id, state_version, state, wanted)
 WHERE i.id = v.id AND current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
@@ -73,8 +78,9 @@ INSERT INTO lockstep.lockstep_messages (id, instance_id, sequence, operation, ar
 	attempts, max_attempts, enqueued_at, available_at, status, meta, caller, priority)
 SELECT v.id, v.instance_id, v.sequence, v.operation, v.arguments, v.origin, v.idempotency_key, v.fingerprint,
 	0, v.max_attempts, v.enqueued_at, v.available_at, 'live', v.meta, v.caller, v.priority
-FROM unnest(@id::text[], @instance_id::text[], @sequence::bigint[], @operation::text[], @arguments::text[], @origin::text[], @idempotency_key::text[], @fingerprint::text[],
-		@max_attempts::bigint[], @enqueued_at::bigint[], @available_at::bigint[], @meta::text[], @caller::text[], @priority::bigint[])
+FROM (SELECT unnest(@id::text[]), unnest(@instance_id::text[]), unnest(@sequence::bigint[]), unnest(@operation::text[]), unnest(@arguments::text[]),
+		unnest(@origin::text[]), unnest(@idempotency_key::text[]), unnest(@fingerprint::text[]), unnest(@max_attempts::bigint[]),
+		unnest(@enqueued_at::bigint[]), unnest(@available_at::bigint[]), unnest(@meta::text[]), unnest(@caller::text[]), unnest(@priority::bigint[]))
 	AS v (id, instance_id, sequence, operation, arguments, origin, idempotency_key, fingerprint,
 		max_attempts, enqueued_at, available_at, meta, caller, priority)
 WHERE current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
@@ -88,8 +94,9 @@ UPDATE lockstep.lockstep_messages m SET
 	available_at = coalesce(v.available_at, m.available_at), error_kind = coalesce(v.error_kind, m.error_kind),
 	error_text = coalesce(v.error_text, m.error_text), attempts = m.attempts + v.attempts,
 	history = coalesce(v.history, m.history), history_before = coalesce(v.history_before, m.history_before)
-FROM unnest(@id::text[], @status::text[], @result::text[], @rejection::text[], @finished_at::bigint[], @available_at::bigint[], @error_kind::text[], @error_text::text[], @attempts::bigint[],
-		@history::text[], @history_before::text[])
+FROM (SELECT unnest(@id::text[]), unnest(@status::text[]), unnest(@result::text[]), unnest(@rejection::text[]), unnest(@finished_at::bigint[]),
+		unnest(@available_at::bigint[]), unnest(@error_kind::text[]), unnest(@error_text::text[]), unnest(@attempts::bigint[]),
+		unnest(@history::text[]), unnest(@history_before::text[]))
 	AS v (id, status, result, rejection, finished_at, available_at, error_kind, error_text, attempts, history, history_before)
 	CROSS JOIN LATERAL (SELECT o.ctid FROM lockstep.lockstep_messages o WHERE o.id = v.id AND o.status = 'live' OFFSET 0) x
 WHERE m.ctid = x.ctid
@@ -99,7 +106,8 @@ WHERE m.ctid = x.ctid
 -- The table has one row for each mailbox whose first message waits (G4).
 INSERT INTO lockstep.lockstep_ready (instance_id, actor_type, priority, due_at)
 SELECT v.instance_id, v.actor_type, v.priority, v.due_at
-FROM unnest(@instance_id::text[], @actor_type::text[], @priority::bigint[], @due_at::bigint[]) AS v (instance_id, actor_type, priority, due_at)
+FROM (SELECT unnest(@instance_id::text[]), unnest(@actor_type::text[]), unnest(@priority::bigint[]), unnest(@due_at::bigint[]))
+	AS v (instance_id, actor_type, priority, due_at)
 WHERE current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
 ON CONFLICT (instance_id) DO UPDATE SET priority = excluded.priority, due_at = excluded.due_at
 

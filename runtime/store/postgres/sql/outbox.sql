@@ -71,7 +71,8 @@ ORDER BY v.place
 INSERT INTO lockstep.lockstep_broadcasts (instance_id, id, actor_type, actor_id, revision, previous, message_id, names, shared,
 	owner, claimed_at)
 SELECT v.instance_id, v.id, v.actor_type, v.actor_id, v.revision, v.previous, v.message_id, v.names, v.shared, v.owner, @claimed_at::bigint
-FROM unnest(@instance_id::text[], @id::text[], @actor_type::text[], @actor_id::text[], @revision::bigint[], @previous::bigint[], @message_id::text[], @names::text[], @shared::text[], @owner::text[])
+FROM (SELECT unnest(@instance_id::text[]), unnest(@id::text[]), unnest(@actor_type::text[]), unnest(@actor_id::text[]), unnest(@revision::bigint[]),
+		unnest(@previous::bigint[]), unnest(@message_id::text[]), unnest(@names::text[]), unnest(@shared::text[]), unnest(@owner::text[]))
 	AS v (instance_id, id, actor_type, actor_id, revision, previous, message_id, names, shared, owner)
 WHERE current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
 ON CONFLICT (instance_id) DO UPDATE SET

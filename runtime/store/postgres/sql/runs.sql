@@ -2,8 +2,9 @@
 -- Records runs that turns have started, in place of their actors' last ones, and how runs have ended (F2). If started_at is 0, it is the run of the row.
 INSERT INTO lockstep.lockstep_runs AS r (instance_id, id, actor_type, actor_id, workflow, status, result, rejection, error_kind, error_text, first_sequence, history_id, started_at, ended_at)
 SELECT v.instance_id, v.id, v.actor_type, v.actor_id, v.workflow, v.status, v.result, v.rejection, v.error_kind, v.error_text, v.first_sequence, v.history_id, v.started_at, v.ended_at
-FROM unnest(@instance_id::text[], @id::text[], @actor_type::text[], @actor_id::text[], @workflow::text[], @status::text[], @result::text[], @rejection::text[],
-		@error_kind::text[], @error_text::text[], @first_sequence::bigint[], @history_id::text[], @started_at::bigint[], @ended_at::bigint[])
+FROM (SELECT unnest(@instance_id::text[]), unnest(@id::text[]), unnest(@actor_type::text[]), unnest(@actor_id::text[]), unnest(@workflow::text[]),
+		unnest(@status::text[]), unnest(@result::text[]), unnest(@rejection::text[]), unnest(@error_kind::text[]), unnest(@error_text::text[]),
+		unnest(@first_sequence::bigint[]), unnest(@history_id::text[]), unnest(@started_at::bigint[]), unnest(@ended_at::bigint[]))
 	AS v (instance_id, id, actor_type, actor_id, workflow, status, result, rejection, error_kind, error_text, first_sequence, history_id, started_at, ended_at)
 WHERE current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
 ON CONFLICT (instance_id) DO UPDATE SET
