@@ -239,25 +239,27 @@ func (o *Operation) Decode(arguments json.RawMessage) (in any, err error) {
 	return o.decode(arguments)
 }
 
-// Perform runs the operation's handler. A panic, and a runtime.Goexit, is returned as *Panicked.
+// Perform runs the operation's handler, and then the actor's run as far as it can go. A panic is returned as *Panicked. A runtime.Goexit in the
+// handler ends the goroutine of the caller.
 func (o *Operation) Perform(state any, x *Execution, in any) (out any, err error) {
-	return runIsolated(func() (any, error) {
-		if o.ReadOnly {
-			return o.perform(state, x, in)
-		}
-		if x.Run != nil {
-			x.Run.run.beginTurn(x)
-		}
-		out, err := o.perform(state, x, in)
-		if err != nil || x.err != nil || x.Run == nil {
-			return out, err
-		}
-		x.ContinuesRun = !x.Run.run.isFirstTurn() // before endTurn, in which a condition may panic
-		if err = x.Run.run.endTurn(); err == nil && x.RunTurn == nil {
-			x.ContinuesRun = false
-		}
+	defer catch(&err)
+	if o.ReadOnly {
+		return o.perform(state, x, in)
+	}
+	if x.Run != nil {
+		r := x.Run.run
+		r.unchanged = r.unchanged && IsInternal(o.Name)
+		r.beginTurn(x)
+	}
+	out, err = o.perform(state, x, in)
+	if err != nil || x.err != nil || x.Run == nil {
 		return out, err
-	})
+	}
+	x.ContinuesRun = !x.Run.run.isFirstTurn() // before endTurn, in which a condition may panic
+	if err = x.Run.run.endTurn(); err == nil && x.RunTurn == nil {
+		x.ContinuesRun = false
+	}
+	return out, err
 }
 
 // runIsolated runs work on its own goroutine, so that a runtime.Goexit in application code cannot end the caller's.

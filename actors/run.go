@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/google/uuid"
@@ -54,6 +53,7 @@ type run struct {
 	entry     entry
 	noted     bool   // the entry is needed
 	known     []byte // the state after the last entry, encoded
+	unchanged bool   // no handler has run since, so the state is still that one
 	replaying bool
 
 	// What the code of a newer build has asked for during the replay, and the history lacks. The next turn adds it.
@@ -112,7 +112,7 @@ type RunTurn struct {
 	Part     bool            // the run has continued as new, so the entry begins its history again
 	Turns    int             // in the history
 	Entry    json.RawMessage // for the history
-	Waits    []string
+	State    json.RawMessage // of the actor afterwards, encoded
 	Ended    bool
 	Result   any             // of the function
 	Err      error           // that ended the run
@@ -204,13 +204,16 @@ func (r *run) addLate() {
 func (r *run) endTurn() error {
 	r.addLate()
 	var failed error
-	note := sync.OnceFunc(func() { // the state that the function will see
+	note := func() { // the state that the function will see
 		r.noted = true
+		if r.unchanged {
+			return
+		}
 		doc, err := r.encodeState()
-		if failed = err; !bytes.Equal(doc, r.known) {
+		if failed, r.unchanged = err, true; !bytes.Equal(doc, r.known) {
 			r.entry.State, r.entry.StateVersion = doc, r.workflow.actor.StateVersion()
 		}
-	})
+	}
 	if r.noted {
 		note()
 	}
@@ -237,7 +240,7 @@ func (r *run) endTurn() error {
 	r.entry.Compensations, r.entry.Compensating = len(r.onFailure), r.compensating
 	doc, err := json.Marshal(r.entry)
 	r.x.RunTurn = &RunTurn{
-		ID: r.id, Workflow: r.workflow.Name, Started: r.isFirstTurn(), Part: r.turns == 1 && r.part != nil, Turns: r.turns, Entry: doc, Waits: r.entry.Waits,
+		ID: r.id, Workflow: r.workflow.Name, Started: r.isFirstTurn(), Part: r.turns == 1 && r.part != nil, Turns: r.turns, Entry: doc, State: r.known,
 		Ended: r.ended, Result: r.result, Err: r.err, Caller: r.caller,
 	}
 	return err

@@ -229,8 +229,7 @@ func (a *Actor) Handle(ctx context.Context, t *store.Turn, call Call) (*store.Co
 		},
 		Build: a.cfg.Build, Run: a.run, LatestRun: a.latestRun,
 	}
-	out, err := call.operation.Perform(a.state, x, call.arguments)
-	a.run = x.Run // the message may have started it
+	out, err := a.perform(call, x)
 	if err == nil {
 		err = x.Err()
 	}
@@ -250,13 +249,27 @@ func (a *Actor) Handle(ctx context.Context, t *store.Turn, call Call) (*store.Co
 	return nil, nil, err
 }
 
+// perform calls the handler. It keeps a run that the message has started, also if application code ends this goroutine.
+func (a *Actor) perform(call Call, x *actors.Execution) (any, error) {
+	defer func() { a.run = x.Run }()
+	return call.operation.Perform(a.state, x, call.arguments)
+}
+
+// stateAfter returns the encoded state after a turn. A run has usually encoded it already.
+func (a *Actor) stateAfter(x *actors.Execution) (json.RawMessage, error) {
+	if x.RunTurn != nil && len(x.RunTurn.State) <= a.cfg.StateBytes {
+		return x.RunTurn.State, nil
+	}
+	return a.encode(a.state)
+}
+
 // success returns the commit of a turn whose handler succeeded.
 func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution, out any) (*store.Commit, *Change, error) {
 	result, err := actors.EncodeDocument("result", out, a.cfg.ResultBytes)
 	if err != nil {
 		return nil, nil, err
 	}
-	encoded, err := a.encode(a.state)
+	encoded, err := a.stateAfter(x)
 	if err != nil {
 		return nil, nil, err
 	}
