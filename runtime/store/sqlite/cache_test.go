@@ -55,3 +55,26 @@ func TestG7_FlushSeesWhatOthersWroteSinceTheLastOne(t *testing.T) {
 		})
 	}
 }
+
+func TestG26_FlushSeesThatAnotherProcessHasTakenOverAnEffect(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "store.db")
+	s, other := openFile(t, path), openFile(t, path)
+	e := &store.Enqueue{
+		Message: store.Message{ID: newID(), Type: "cart", ActorID: "a", Operation: "add", Origin: store.FromClient, MaxAttempts: 1},
+		Claim:   &store.Claim{Owner: "p", Token: newID(), Lease: time.Hour},
+	}
+	flushed(t, s, &store.Flush{Enqueues: []*store.Enqueue{e}})
+	effect := store.Effect{ID: newID(), Name: "charge", MaxAttempts: 3, Owner: "p", Lease: time.Minute}
+	flushed(t, s, &store.Flush{Commits: []*store.Commit{{
+		Fence: e.Claimed.Fence, Message: e.Message.ID, Sequence: 1, Status: store.Completed, State: []byte("{}"), Effects: []store.Effect{effect},
+	}}})
+	other.Offset(time.Hour)
+	if taken, err := other.ClaimEffects(t.Context(), "q", map[string]int{"charge": 1}, time.Hour); err != nil || len(taken) != 1 {
+		t.Fatalf("took over %d effects, %v", len(taken), err)
+	}
+	end := &store.EffectOutcome{ID: effect.ID, Instance: e.Message.Instance, Owner: "p", Attempt: 1, Success: true}
+	flushed(t, s, &store.Flush{Effects: []*store.EffectOutcome{end}})
+	if end.Outcome != store.Missing {
+		t.Errorf("the end of the old attempt is %s, want it ignored", end.Outcome)
+	}
+}

@@ -31,7 +31,7 @@ type conn struct {
 	stmts []driver.Stmt
 	count *atomic.Int64
 
-	cache *instanceCache // if its last transaction was a flush
+	cache *rowCache // that its last transaction has left, or nil
 
 	args []driver.NamedValue
 	row  []driver.Value

@@ -129,7 +129,7 @@ func TestPragmasLeaveTheApplicationsPoolUnchanged(t *testing.T) {
 		defer s.Close()
 		err = s.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
 			for pragma, want := range map[string]any{
-				"synchronous": want, "journal_mode": "wal", "busy_timeout": int64(5000), "wal_autocheckpoint": int64(4000),
+				"synchronous": want, "journal_mode": "wal", "busy_timeout": int64(5000), "wal_autocheckpoint": int64(8000),
 				"temp_store": int64(2), "query_only": int64(0),
 			} {
 				var got any

@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
 
 var (
 	effectsWaiting = declare("EffectsWaiting")
 	effectsDue     = declare("EffectsDue")
-	effectClaim    = declare("EffectClaim")
+	effectsClaim   = declare("EffectsClaim")
 	effectRenew    = declare("EffectRenew")
 	effectAgain    = declare("EffectAgain")
 	effectDone     = declare("EffectDone")
@@ -30,22 +31,18 @@ func (s *Store) ClaimEffects(ctx context.Context, owner string, slots map[string
 		return nil, err
 	}
 	err = s.write(ctx, "claim effects", func(w *work) error {
-		taken = nil
+		var ids []string
 		for _, name := range names {
 			err := w.all(effectsDue, func(r row) error {
-				taken = append(taken, readEffect(r))
+				ids = append(ids, r.text(0))
 				return nil
 			}, name, w.Now, slots[name])
 			if err != nil {
 				return err
 			}
 		}
-		for i := range taken {
-			if _, err := w.exec(effectClaim, owner, w.Now+lease.Microseconds(), taken[i].ID); err != nil {
-				return err
-			}
-		}
-		return nil
+		taken, err = w.claimEffects(ids, owner, lease)
+		return err
 	})
 	if err != nil {
 		return nil, err
@@ -53,13 +50,27 @@ func (s *Store) ClaimEffects(ctx context.Context, owner string, slots map[string
 	return taken, nil
 }
 
-// readEffect reads an effect that is about to be claimed.
-func readEffect(r row) store.Effect {
-	return store.Effect{
-		ID: r.text(0), Name: r.text(1), Queue: r.text(1), Arguments: r.doc(2), Done: r.text(3), Failed: r.text(4),
-		MaxAttempts: int(r.int(5)), Meta: r.doc(6), Instance: r.text(7), Type: r.text(8), ActorID: r.text(9),
-		Attempt: int(r.int(10)) + 1, Before: int(r.int(11)),
+// claimEffects claims effects and returns them in the order of ids. Nothing else in the transaction may change instances or effects.
+func (w *work) claimEffects(ids []string, owner string, lease time.Duration) ([]store.Effect, error) {
+	claimed, places := make([]store.Effect, len(ids)), make(map[string]int, len(ids))
+	for n, id := range ids {
+		places[id] = n
 	}
+	return claimed, w.withCache(func() error {
+		if len(ids) == 0 {
+			return nil
+		}
+		return w.all(effectsClaim, func(r row) error {
+			e := store.Effect{
+				ID: r.text(0), Name: r.text(1), Queue: r.text(2), Partition: r.text(3), Arguments: r.doc(4), Done: r.text(5), Failed: r.text(6),
+				MaxAttempts: int(r.int(7)), Meta: r.doc(8), Attempt: int(r.int(9)), Before: int(r.int(10)),
+				Instance: r.text(11), Type: r.text(12), ActorID: r.text(13),
+			}
+			claimed[places[e.ID]] = e
+			w.cacheEffect(e.ID, mailbox.Effect{Instance: e.Instance, Owner: owner, Attempt: e.Attempt})
+			return nil
+		}, owner, w.Now+lease.Microseconds(), list(ids))
+	})
 }
 
 // RenewEffects extends the leases of effects that the owner is running.

@@ -26,7 +26,9 @@ func (s *Store) Flush(ctx context.Context, f *store.Flush) error {
 	if c, err := f.ActionCommit(); c != nil || err != nil {
 		return s.commitAlone(ctx, c, err)
 	}
-	err = s.write(ctx, "flush", func(w *work) error { return w.flushWithCache(f) })
+	err = s.write(ctx, "flush", func(w *work) error {
+		return w.withCache(func() error { return w.flush(f) })
+	})
 	if !refusesContent(err) {
 		return err
 	}

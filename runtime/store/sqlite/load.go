@@ -39,6 +39,9 @@ func (w *work) load(f *store.Flush) error {
 		}
 	}
 	for _, id := range needs.Effects {
+		if w.loadCachedEffect(id) {
+			continue
+		}
 		r, ok, err := w.first(effectMine, id)
 		if err != nil {
 			return err
@@ -61,7 +64,7 @@ func (w *work) loadInstances(ids []string, actors []store.Key) error {
 		return nil
 	}
 	slices.Sort(ids)
-	ids = slices.DeleteFunc(slices.Compact(ids), func(id string) bool { return w.Instance(id) != nil || w.loadCached(id) })
+	ids = slices.DeleteFunc(slices.Compact(ids), func(id string) bool { return w.Instance(id) != nil || w.loadCachedInstance(id) })
 	if len(ids) > 0 {
 		if err := w.all(instancesByID, add, list(ids)); err != nil {
 			return err

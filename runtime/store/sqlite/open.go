@@ -108,6 +108,8 @@ type Store struct {
 	dataVersion int64 // of changesOn
 	changesOn   *conn
 
+	checkpointing atomic.Bool // a checkpoint runs in the background
+
 	offset     atomic.Int64 // microseconds
 	statements atomic.Int64
 	commits    atomic.Int64
@@ -305,7 +307,7 @@ func (s *Store) configure(ctx context.Context, c *conn, reader bool) error {
 	pragmas := []string{
 		fmt.Sprintf("busy_timeout = %d", s.cfg.BusyTimeout.Milliseconds()),
 		fmt.Sprintf("synchronous = %s", s.cfg.Synchronous),
-		"wal_autocheckpoint = 4000",
+		fmt.Sprintf("wal_autocheckpoint = %d", autoCheckpointPages),
 		"journal_size_limit = 67108864", // a WAL that once grew is cut back
 		"foreign_keys = OFF",
 		"temp_store = MEMORY",

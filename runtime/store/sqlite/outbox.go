@@ -44,7 +44,7 @@ func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time
 				return nil
 			})
 		} else {
-			err = w.deliver(due, d)
+			err = w.withCache(func() error { return w.deliver(due, d) })
 		}
 		if err != nil {
 			return err

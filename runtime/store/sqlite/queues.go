@@ -17,7 +17,6 @@ var (
 	queueLimitSet     = declare("QueueLimitSet")
 	queueStop         = declare("QueueStop")
 	queueLimitsForget = declare("QueueLimitsForget")
-	effectRow         = declare("EffectRow")
 )
 
 // ClaimQueue takes due effects of a queue with limits.
@@ -35,24 +34,14 @@ func (s *Store) ClaimQueue(ctx context.Context, q *store.QueueClaim) error {
 			return err
 		}
 		ids, limits := c.Start()
-		for _, id := range ids {
-			r, _, err := w.first(effectRow, id)
-			if err != nil {
-				return err
-			}
-			e := readEffect(r)
-			e.Queue, e.Partition = q.Queue, r.text(12)
-			q.Claimed = append(q.Claimed, e)
-			if _, err := w.exec(effectClaim, q.Owner, w.Now+q.Lease.Microseconds(), id); err != nil {
-				return err
-			}
-		}
 		for _, l := range limits {
 			if _, err := w.exec(queueLimitSet, q.Queue, l.Partition, l.FullAt); err != nil {
 				return err
 			}
 		}
-		return nil
+		var err error
+		q.Claimed, err = w.claimEffects(ids, q.Owner, q.Lease)
+		return err
 	})
 }
 

@@ -153,6 +153,9 @@ func (w *work) saveStaged(c *mailbox.Changes) error {
 			e.Meta, optional(e.Owner), e.Attempts, e.Due); err != nil {
 			return fmt.Errorf("effect %s: %w", e.Name, err)
 		}
+		if e.Owner != "" {
+			w.cacheEffect(e.ID, mailbox.Effect{Instance: e.Instance, Owner: e.Owner, Attempt: e.Attempts})
+		}
 	}
 	for i := range c.Sends {
 		s := &c.Sends[i]

@@ -22,8 +22,8 @@ type work struct {
 	store    *Store
 	repeated bool // new messages may be stored already
 
-	lastCache *instanceCache // that the transaction before has left, or nil
-	cache     *instanceCache // that this one uses and leaves, or nil
+	lastCache *rowCache // that the transaction before has left, or nil
+	cache     *rowCache // that this one uses and leaves, or nil
 }
 
 func newWork(q session, s *Store) *work {
@@ -101,6 +101,7 @@ func (s *Store) transact(ctx context.Context, c *conn, do func(w *work) error) e
 		return err
 	}
 	committed, c.cache = true, w.cache
+	s.checkpointIfDue(c)
 	return nil
 }
 

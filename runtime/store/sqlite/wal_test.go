@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
+	"strings"
 	"testing"
 	"time"
 
@@ -95,6 +97,30 @@ func TestD34_StalledReadersDoNotHoldTheLog(t *testing.T) {
 	}
 }
 
+func TestLogIsCopiedAndReusedWithoutSQLitesOwnCheckpoint(t *testing.T) {
+	s, err := Open(t.Context(), filepath.Join(t.TempDir(), "shop.db"), Config{Synchronous: UnsafeNormal})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	const pageBytes, pagesEach = 4096, 200
+	large := json.RawMessage(`"` + strings.Repeat("x", pagesEach*pageBytes) + `"`)
+	for range 2 * autoCheckpointPages / pagesEach {
+		err := s.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{{Message: store.Message{
+			ID: uuid.Must(uuid.NewV7()).String(), Type: "cart", ActorID: "a", Operation: "add", Arguments: large, Origin: store.FromClient, MaxAttempts: 3,
+		}}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for s.checkpointing.Load() {
+			runtime.Gosched()
+		}
+	}
+	if log, err := s.WriteAheadLog(t.Context()); err != nil || log.Bytes > (checkpointPages+2*pagesEach)*pageBytes {
+		t.Errorf("the log has %d pages, %v; want about %d", log.Bytes/pageBytes, err, checkpointPages)
+	}
+}
+
 // D33: every connection has the store's settings, with eight readers held at once.
 func TestD33_PragmasOnEveryConnection(t *testing.T) {
 	s, err := Open(t.Context(), filepath.Join(t.TempDir(), "shop.db"), Config{Readers: 8})
@@ -104,7 +130,7 @@ func TestD33_PragmasOnEveryConnection(t *testing.T) {
 	defer s.Close()
 	check := func(name string, c *conn, queryOnly int64) {
 		for pragma, want := range map[string]any{
-			"busy_timeout": int64(5000), "synchronous": int64(2), "journal_mode": "wal", "wal_autocheckpoint": int64(4000),
+			"busy_timeout": int64(5000), "synchronous": int64(2), "journal_mode": "wal", "wal_autocheckpoint": int64(8000),
 			"journal_size_limit": int64(67108864), "temp_store": int64(2), "recursive_triggers": int64(0), "query_only": queryOnly,
 		} {
 			if got, err := c.queryValue(t.Context(), "PRAGMA "+pragma); err != nil || got != want {

@@ -10,15 +10,15 @@ WHERE (SELECT e.due_at FROM lockstep_effects e WHERE e.state = 'pending' AND e.q
 
 -- name: EffectsDue
 -- Returns due effects of a queue without limits, the oldest first (G23, G24).
-SELECT e.id, e.name, e.arguments, e.done, e.failed, e.max_attempts, e.meta, e.instance_id, i.actor_type, i.actor_id, e.attempts,
-	e.tried_before
-FROM lockstep_effects e JOIN lockstep_instances i ON i.id = e.instance_id
+SELECT e.id FROM lockstep_effects e
 WHERE e.state = 'pending' AND e.queue = @queue AND e.partition_key = '' AND e.priority = 0 AND e.due_at <= @now
 ORDER BY e.due_at LIMIT @limit
 
--- name: EffectClaim
--- Claims an effect and counts the attempt before it starts (G23).
-UPDATE lockstep_effects SET owner = @owner, due_at = @due_at, attempts = attempts + 1 WHERE id = @id
+-- name: EffectsClaim
+-- Claims effects by their ids, a JSON array, and counts their attempts before they start (G23).
+UPDATE lockstep_effects SET owner = @owner, due_at = @due_at, attempts = attempts + 1 WHERE id IN (SELECT value FROM json_each(@ids))
+RETURNING id, name, queue, partition_key, arguments, done, failed, max_attempts, meta, attempts, tried_before, instance_id,
+	(SELECT i.actor_type FROM lockstep_instances i WHERE i.id = instance_id), (SELECT i.actor_id FROM lockstep_instances i WHERE i.id = instance_id)
 
 -- name: EffectRenew
 -- Extends the lease of an effect that is running (G24). In a queue with limits, only before it has expired, because another

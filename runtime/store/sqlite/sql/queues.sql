@@ -63,9 +63,3 @@ WITH RECURSIVE g (queue, partition_key, priority, due_at) AS (
 		ORDER BY n.queue, n.partition_key, n.priority, n.due_at LIMIT 1)
 	LIMIT @limit)
 SELECT queue, count(*), min(due_at) FROM g GROUP BY queue ORDER BY queue
-
--- name: EffectRow
--- Returns an effect that is about to start.
-SELECT e.id, e.name, e.arguments, e.done, e.failed, e.max_attempts, e.meta, e.instance_id, i.actor_type, i.actor_id, e.attempts,
-	e.tried_before, e.partition_key
-FROM lockstep_effects e JOIN lockstep_instances i ON i.id = e.instance_id WHERE e.id = @id

@@ -41,3 +41,7 @@ PRAGMA data_version
 -- name: LockTx
 -- Takes the write lock of the application's transaction before anything is read (G7).
 DELETE FROM lockstep_tombstones WHERE instance_id = ''
+
+-- name: LogLength
+-- Returns the number of pages in the write-ahead log, in its second column. It copies none of them.
+PRAGMA wal_checkpoint(NOOP)
