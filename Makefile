@@ -46,8 +46,9 @@ client: ## what the browser client is checked with, from npm, and then its types
 	LOCKSTEP_TEST_REQUIRE_NODE=1 go test -count=1 -v -run '^TestClient$$' ./static
 
 BENCHTIME ?= 1s
-bench: ## the benchmarks; BENCHTIME=1x just proves that they run
+bench: ## the benchmarks, and workflows side by side with DBOS and River; BENCHTIME=1x just proves that they run
 	go test -run '^$$' -bench . -benchtime $(BENCHTIME) ./...
+	go -C examples/bench run ./workflows $(if $(filter 1x,$(BENCHTIME)),-workflows 64 -rounds 1)
 
 bench-peers: ## fan-out, memory and storms side by side with centrifuge and Datastar, morphs in Chromium with Turbo's, and live queries on PostgreSQL; ARGS=-quick for a minute
 	npm --prefix examples/bench ci --silent

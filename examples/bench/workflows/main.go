@@ -30,19 +30,23 @@ var engines = map[string]map[string]func(ctx context.Context, address string) (*
 }
 
 func main() {
-	database := flag.String("database", "sqlite", "sqlite or postgres")
-	server := flag.String("server", "postgres://postgres@127.0.0.1:5432/postgres", "a PostgreSQL server, on which databases named lockstep_bench_* are made")
+	database := flag.String("database", "", "sqlite or postgres; both by default")
+	server := flag.String("server", cmp.Or(os.Getenv("LOCKSTEP_TEST_POSTGRES"), "postgres://postgres@127.0.0.1:5432/postgres"),
+		"a PostgreSQL server, on which databases named lockstep_bench_* are made")
 	workflows := flag.Int("workflows", 3000, "in each round")
 	concurrent := flag.Int("concurrent", 64, "workflows at the same time")
-	rounds := flag.Int("rounds", 3, "in which each engine has its turn")
+	rounds := flag.Int("rounds", 5, "in which each engine has its turn")
 	backlog := flag.Bool("backlog", false, "measure a backlog of single jobs on PostgreSQL instead")
 	flag.Parse()
 	slog.SetDefault(slog.New(slog.DiscardHandler))
+	ctx := context.Background()
 	var err error
 	if *backlog {
-		err = measureBacklog(context.Background(), *server, *rounds)
+		err = measureBacklog(ctx, *server, *rounds)
 	} else {
-		err = measure(context.Background(), *database, *server, *workflows, *concurrent, *rounds)
+		for _, name := range chooseDatabases(ctx, *database, *server) {
+			err = errors.Join(err, measure(ctx, name, *server, *workflows, *concurrent, *rounds))
+		}
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "workflows:", err)
@@ -50,7 +54,23 @@ func main() {
 	}
 }
 
-// measure prints the median rate of each engine, and the median of its ratios to Lockstep in the same round.
+// chooseDatabases returns the database that was asked for, or all. Like the tests, it leaves out a server that does not answer, unless that is
+// required.
+func chooseDatabases(ctx context.Context, asked, server string) []string {
+	if asked != "" {
+		return []string{asked}
+	}
+	c, err := pgx.Connect(ctx, server)
+	if err == nil {
+		c.Close(ctx)
+	} else if os.Getenv("LOCKSTEP_TEST_REQUIRE_POSTGRES") != "1" {
+		fmt.Println("PostgreSQL is left out, because its server does not answer. Name another one with -server.")
+		return []string{"sqlite"}
+	}
+	return []string{"sqlite", "postgres"}
+}
+
+// measure prints the median rate of each engine, and how many times as fast Lockstep was in the same round.
 func measure(ctx context.Context, database, server string, n, concurrent, rounds int) error {
 	if engines[database] == nil {
 		return fmt.Errorf("there is no database %q", database)
@@ -68,13 +88,13 @@ func measure(ctx context.Context, database, server string, n, concurrent, rounds
 			rates[name] = append(rates[name], rate)
 		}
 	}
-	fmt.Printf("%-10s %12s %10s\n", database, "workflows/s", "lockstep=1")
+	fmt.Printf("%-10s %12s %20s\n", database, "workflows/s", "lockstep / this one")
 	for _, name := range names {
 		var ratios []float64
 		for i, rate := range rates[name] {
-			ratios = append(ratios, rate/rates["lockstep"][i])
+			ratios = append(ratios, rates["lockstep"][i]/rate)
 		}
-		fmt.Printf("%-10s %12.0f %10.2f\n", name, median(rates[name]), median(ratios))
+		fmt.Printf("%-10s %12.0f %20.2f\n", name, median(rates[name]), median(ratios))
 	}
 	return nil
 }
