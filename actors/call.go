@@ -98,6 +98,15 @@ const cancelled = "$cancelled"
 // endings are the codes of errors that the code of a workflow may compare with. No rejection has such a code.
 var endings = map[string]error{cancelled: ErrCancelled, "$terminated": ErrTerminated, "$destroyed": ErrActorDestroyed}
 
+// Parent returns the actor whose run waits for this one. It is zero if there is none, or if this run has ended.
+func (t *RunTurn) Parent() Address {
+	var c caller
+	if t.Caller == nil || t.Ended || json.Unmarshal(t.Caller, &c) != nil {
+		return Address{}
+	}
+	return Address{Type: c.Type, ID: c.ID}
+}
+
 // isCallOf reports whether a run was started by the call with this step.
 func (r *run) isCallOf(step string) bool {
 	var c caller

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -103,6 +105,63 @@ func TestW16_ManyCallsOfOneTurnAreSpreadOverTime(t *testing.T) {
 			}
 		}))
 	}
+}
+
+// watchedFlushes is slowFlushes that also records the most effects that have ended in one flush, and how many deliveries moved something.
+type watchedFlushes struct {
+	slowFlushes
+	mostEffects, deliveries atomic.Int64
+}
+
+func (w *watchedFlushes) Flush(ctx context.Context, f *store.Flush) error {
+	w.mostEffects.Store(max(w.mostEffects.Load(), int64(len(f.Effects)))) // there is one flush at a time
+	return w.slowFlushes.Flush(ctx, f)
+}
+
+func (w *watchedFlushes) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+	moved, err := w.slowFlushes.Deliver(ctx, limit, mailboxCap, backoff)
+	w.deliveries.Add(int64(min(len(moved), 1)))
+	return moved, err
+}
+
+func TestW16_ChildrenThatEndTogetherFillNoFlush(t *testing.T) {
+	bubble(func(t *testing.T) {
+		const children = 200
+		typ := actors.Define("family", func() seats { return seats{} })
+		work, child := actors.Effect[int, int](typ, "work"), actors.Workflow[int, int](typ, "child")
+		child.Handle(func(_ *seats, run *actors.Run[seats], n int) (int, error) { return work.Call(run, n) })
+		parent := actors.Workflow[[]int, []int](typ, "parent")
+		parent.Handle(func(_ *seats, run *actors.Run[seats], numbers []int) ([]int, error) {
+			return actors.Parallel(run, children, numbers, func(run *actors.Run[seats], n int) (int, error) {
+				return child.Call(run, typ.Ref(fmt.Sprint(n)), n)
+			})
+		})
+		end := make(chan struct{})
+		cfg := patient(typ)
+		cfg.EffectWorkers = children
+		cfg.Effects = []actors.Executor{work.By(func(_ context.Context, call actors.EffectCall[int]) (int, error) {
+			<-end
+			return call.In, nil
+		})}
+		db := &watchedFlushes{slowFlushes: slowFlushes{openStore(t), time.Millisecond}}
+		p := start(t, db, cfg)
+		var numbers []int
+		for n := range children {
+			numbers = append(numbers, n)
+		}
+		if _, err := parent.Ask(t.Context(), p.Runtime, typ.Ref("parent"), numbers); err != nil {
+			t.Fatal(err)
+		}
+		pass(5 * time.Second)
+		db.deliveries.Store(0)
+		close(end)
+		if results, err := parent.Result(t.Context(), p.Runtime, typ.Ref("parent")); err != nil || !slices.Equal(results, numbers) {
+			t.Fatalf("the run ended with %v, %v", results, err)
+		}
+		if most, deliveries := db.mostEffects.Load(), db.deliveries.Load(); most > 4 || deliveries > children/8 {
+			t.Errorf("%d effects ended in one flush, and the answers needed %d deliveries; want at most 4 and %d", most, deliveries, children/8)
+		}
+	})(t)
 }
 
 func TestW16_MessagesForABusyActorCauseNoScans(t *testing.T) {

@@ -53,7 +53,7 @@ func (rt *Runtime) wire() {
 		Shutdown: cfg.Shutdown, ResultBytes: cfg.ResultBytes, Attempts: cfg.Attempts,
 	}
 	rt.mailboxes = &outbox.Mailboxes{
-		Store: db, Tasks: rt.tasks, Notify: rt.notify, Emit: emit, Backoff: wait, Limit: cfg.Mailbox, Attempts: cfg.Attempts,
+		Store: db, Tasks: rt.tasks, Notify: rt.notify, Writer: rt.writer, Emit: emit, Backoff: wait, Limit: cfg.Mailbox, Attempts: cfg.Attempts,
 	}
 	rt.activations = &turns.Activations{
 		Writer: rt.writer, Emit: emit,

@@ -213,6 +213,7 @@ type Change struct {
 
 	RunTurns   int               // in the history of the run, if the commit has a Run
 	RunFailure telemetry.Failure // that ended it
+	Parent     actors.Address    // whose run has called this one, while it is unfinished; otherwise zero
 
 	encoded json.RawMessage
 	values  map[string]json.RawMessage
@@ -288,6 +289,7 @@ func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution,
 			return nil, nil, err
 		}
 		change.RunTurns, change.RunFailure = x.RunTurn.Turns, telemetry.FailureOf(x.RunTurn.Err)
+		change.Parent = x.RunTurn.Parent()
 		c.DroppedEffects = x.DroppedEffects
 		for _, e := range x.CancelledEffects {
 			m := store.Message{ID: ids.New(), Operation: e.Message.Operation, Arguments: e.Message.Arguments, MaxAttempts: a.cfg.Attempts}

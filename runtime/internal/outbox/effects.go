@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -31,6 +32,8 @@ func effectBackoff(n int) time.Duration {
 type Turns interface {
 	// StartClaimed starts the turn of a message, if the flush that stored it has claimed it too. err is that of the flush.
 	StartClaimed(e *store.Enqueue, err error)
+	// Parent returns the actor whose run has called the unfinished run of this one. It is zero if this process knows of none.
+	Parent(actors.Address) actors.Address
 }
 
 // Effects performs the effects that turns emit: those that commits of this process have claimed, and others that are due. All exported
@@ -55,6 +58,7 @@ type Effects struct {
 	Attempts     int // of the messages that report outcomes
 
 	running   running
+	siblings  siblingGates
 	abandoned atomic.Int64
 
 	stops        atomic.Pointer[stops]
@@ -110,9 +114,25 @@ func (x *Effects) claimDue(ctx context.Context, attempts *inflight.Counter, queu
 		x.Tasks.Wake(tasks.Effects, time.Second)
 	}
 	x.running.add(free, claimed)
-	for i := range claimed {
-		x.start(ctx, attempts, &claimed[i])
+	for _, e := range alternateActors(claimed) {
+		x.start(ctx, attempts, e)
 	}
+}
+
+// alternateActors returns the first effect of each actor, then the second of each, and so on. An actor takes one result in each flush. If the
+// results are stored in that order too, the rows that a flush changes are close together.
+func alternateActors(claimed []store.Effect) []*store.Effect {
+	var rounds [][]*store.Effect
+	counts := map[string]int{}
+	for i := range claimed {
+		n := counts[claimed[i].Instance]
+		counts[claimed[i].Instance]++
+		if n == len(rounds) {
+			rounds = append(rounds, nil)
+		}
+		rounds[n] = append(rounds[n], &claimed[i])
+	}
+	return slices.Concat(rounds...)
 }
 
 func (x *Effects) start(ctx context.Context, attempts *inflight.Counter, e *store.Effect) {
@@ -203,7 +223,9 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 		ID: e.ID, Attempt: e.Attempt, Type: e.Type, ActorID: e.ActorID, Arguments: e.Arguments,
 	})
 	x.stopPartition(e, err) // first, or the free worker would start another call of the partition
-	x.freeWorker(e)         // it is for the call; many ends can be recorded together
+	done := x.waitBehindSiblings(e)
+	defer done()
+	x.freeWorker(e) // it is for the call; many ends can be recorded together
 	var result json.RawMessage
 	if err == nil {
 		result, err = actors.EncodeDocument("effect result", out, x.ResultBytes)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/internal/backoff"
+	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/notify"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
@@ -19,6 +20,8 @@ import (
 const (
 	sendBatch     = 200
 	reminderBatch = 100
+	// maxPauseFlushes limits a pause between deliveries to the time of so many flushes.
+	maxPauseFlushes = 8
 )
 
 // Mailboxes fills mailboxes with messages between actors and with reminders. All fields are required.
@@ -26,6 +29,7 @@ type Mailboxes struct {
 	Store    store.Store
 	Tasks    *tasks.Scheduler
 	Notify   *notify.Notifier
+	Writer   *groupcommit.Writer
 	Emit     *telemetry.Emitter
 	Backoff  *backoff.Backoff // while a mailbox is full
 	Limit    int              // unfinished messages of one actor
@@ -50,9 +54,18 @@ func (m *Mailboxes) deliverSends(ctx context.Context) (more bool, err error) {
 	m.Emit.MessagesDelivered(telemetry.SendDelivered, delivered)
 	m.Notify.Delivered(delivered)
 	if err = m.reportRefused(ctx, tasks.Sends, err); err == nil && len(delivered) < sendBatch {
+		m.pauseIfQueued(ctx, delivered)
 		m.Tasks.SetTimerToDue(ctx, tasks.Sends)
 	}
 	return len(delivered) == sendBatch, err
+}
+
+// pauseIfQueued pauses after a delivery whose messages all wait behind others. Their actors need a flush for each of them, so the next messages
+// can gather meanwhile. Otherwise a steady stream to a busy actor would put a transaction between any two flushes (W16).
+func (m *Mailboxes) pauseIfQueued(ctx context.Context, delivered []store.Message) {
+	if len(delivered) > 0 && !slices.ContainsFunc(delivered, func(d store.Message) bool { return !d.Queued }) {
+		tasks.Sleep(ctx, time.Duration(min(len(delivered), maxPauseFlushes))*m.Writer.FlushDuration())
+	}
 }
 
 // FireReminders moves due reminders into mailboxes until ctx ends.

@@ -32,8 +32,9 @@ type activation struct {
 	until     int64     // if a call runs the actor, because no workers run: the sequence of the call's message; otherwise 0
 
 	// The lock of Activations guards these fields.
-	stamp     actors.Stamp // of the committed state that is in memory
-	started   StartedRun   // zero once a turn is about to end it
+	stamp     actors.Stamp   // of the committed state that is in memory
+	started   StartedRun     // zero once a turn is about to end it
+	parent    actors.Address // whose run has called that of this actor, or zero
 	lease     lease
 	renewing  bool // a renewal was not answered yet
 	busy      bool // a turn runs or its end is being committed
@@ -132,6 +133,22 @@ func (l *Activations) RunTerminated(a actors.Address) {
 func (l *Activations) setStartedRun(act *activation, run StartedRun) {
 	l.mu.Lock()
 	act.started = run
+	l.mu.Unlock()
+}
+
+// parent returns the actor whose run has called the unfinished run of this one, if this one is in memory.
+func (l *Activations) parent(a actors.Address) actors.Address {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if act := l.byActor[a]; act != nil {
+		return act.parent
+	}
+	return actors.Address{}
+}
+
+func (l *Activations) setParent(act *activation, parent actors.Address) {
+	l.mu.Lock()
+	act.parent = parent
 	l.mu.Unlock()
 }
 

@@ -93,6 +93,9 @@ func (c *Claimer) RequestClaims(f *store.Flush) {
 // Holds implements groupcommit.Actors.
 func (c *Claimer) Holds(f store.Fence) bool { return c.Runner.Activations.held()[f] }
 
+// Parent implements outbox.Turns.
+func (c *Claimer) Parent(a actors.Address) actors.Address { return c.Runner.Activations.parent(a) }
+
 // StartClaimed starts the turn of a message that was claimed by the flush that stored it. If the message was not claimed, it wakes the
 // workers. err is that of the flush. It is also called, with an error, for a message that is withdrawn after a flush tried to store it.
 func (c *Claimer) StartClaimed(e *store.Enqueue, err error) {

@@ -85,6 +85,9 @@ func (r *Runner) commit(act *activation, t *store.Turn, c *store.Commit, change 
 	c.Fence, c.ClaimNext = act.fence, r.mayContinue(act, t)
 	r.Effects.Claim(c)
 	r.spreadCalls(c.Sends)
+	if c.Run != nil {
+		r.Activations.setParent(act, change.Parent)
+	}
 	if c.Run != nil && c.Run.Status != "" {
 		r.Activations.setStartedRun(act, StartedRun{})
 	}
