@@ -248,18 +248,15 @@ func (o *Operation) Perform(state any, x *Execution, in any) (out any, err error
 	}
 	if x.Run != nil {
 		r := x.Run.run
-		r.unchanged = r.unchanged && IsInternal(o.Name)
+		r.isKnown = r.isKnown && IsInternal(o.Name)
 		r.beginTurn(x)
 	}
 	out, err = o.perform(state, x, in)
 	if err != nil || x.err != nil || x.Run == nil {
 		return out, err
 	}
-	x.ContinuesRun = !x.Run.run.isFirstTurn() // before endTurn, in which a condition may panic
-	if err = x.Run.run.endTurn(); err == nil && x.RunTurn == nil {
-		x.ContinuesRun = false
-	}
-	return out, err
+	x.HandlerActions = len(x.Actions)
+	return out, x.Run.run.endTurn()
 }
 
 // runIsolated runs work on its own goroutine, so that a runtime.Goexit in application code cannot end the caller's.

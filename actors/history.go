@@ -27,7 +27,7 @@ type entry struct {
 
 	// What the function did:
 	Steps  map[string]string `json:"steps,omitempty"`  // that began: path and hash of the arguments, or "" for a timer
-	Passed []string          `json:"passed,omitempty"` // timers whose waits have ended
+	Passed []string          `json:"passed,omitempty"` // waits for a condition or a time that have ended
 	Waits  []string          `json:"waits,omitempty"`  // what the run waits for now, at most maxWaits of it
 	After  string            `json:"after"`            // a hash of the state afterwards
 

@@ -15,7 +15,7 @@ import (
 type IncompatibleRun struct {
 	Workflow string
 	Version  int
-	Missing  []string // steps
+	Missing  []string // steps and waits
 	Ends     bool     // the function of this build ends where the run still waits
 }
 
@@ -57,14 +57,13 @@ func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *A
 	r := newRun(w, entries[0].Version, id, state)
 	r.part = entries[0].Part
 	r.replaying, r.caller, r.priority = true, entries[0].Caller, entries[0].Priority
+	unpassed := map[string]bool{} // waits that have ended in the history, and not in this replay
 	for _, e := range entries {
 		for path, arguments := range e.Steps {
 			r.addStep(&step{path: path, id: r.stepID(path), arguments: arguments, build: e.Build})
 		}
 		for _, path := range e.Passed {
-			if s := r.steps[path]; s != nil {
-				s.passed = true
-			}
+			unpassed[path] = true
 		}
 		maps.Copy(r.records, e.Records)
 	}
@@ -75,12 +74,13 @@ func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *A
 			return nil, false, err
 		}
 		diverged = diverged || !same && entries[n].Build == x.Build
-	}
-	var missing []string
-	for path, s := range r.steps {
-		if !s.requested && (!s.isTimer() || s.passed) { // the function may reach a current wait later, after a new step
-			missing = append(missing, path)
+		for _, path := range r.entry.Passed {
+			delete(unpassed, path)
 		}
+	}
+	missing := r.missingSteps()
+	if !slices.Equal(r.firstWaits(), entries[len(entries)-1].Waits) { // the function would wait again for what has happened already
+		missing = slices.AppendSeq(missing, maps.Keys(unpassed))
 	}
 	if len(missing) > 0 || r.ended {
 		r.tasks.Stop()
@@ -89,6 +89,17 @@ func (d *Definition) Replay(x Execution, state any, history []HistoryTurn) (a *A
 	}
 	r.replaying = false
 	return &ActiveRun{r}, diverged, nil
+}
+
+// missingSteps returns the effects and calls of the history that the function has not asked for. Timers do not count: after a new step, the
+// function reaches its current wait later.
+func (r *run) missingSteps() (paths []string) {
+	for path, s := range r.steps {
+		if !s.requested && !s.isTimer() {
+			paths = append(paths, path)
+		}
+	}
+	return paths
 }
 
 // replayTurn executes what the function did in a turn. It reports whether the state and the waits are the same afterwards.

@@ -20,6 +20,8 @@ func defineStages(stages ...string) *Type[booking] {
 			switch stage {
 			case "approval":
 				_, err = run.AwaitWithTimeout(stage, time.Hour, func() bool { return state.Approved })
+			case "consent": // the same without a timeout
+				err = run.Await(stage, func() bool { return state.Approved })
 			case "pause":
 				err = run.Sleep(stage, time.Hour)
 			default:
@@ -38,7 +40,7 @@ func (s *simulation) pass(stages ...string) {
 	s.t.Helper()
 	for _, stage := range stages {
 		switch stage {
-		case "approval":
+		case "approval", "consent":
 			s.mustTurn("approve", None{})
 		case "pause":
 			s.fire()
@@ -77,6 +79,19 @@ func TestW1_AddedStepStopsOnlyRunsThatHavePassedIt(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+func TestF9_RunIsNotSetBackBeforeAWaitThatHasEnded(t *testing.T) {
+	s := simulate(t, defineStages("consent", "pause"))
+	s.mustTurn("book", None{})
+	s.pass("consent")
+	err := s.deploy("new", defineStages("check", "consent", "pause"))
+	if incompatible, ok := errors.AsType[*IncompatibleRun](err); !ok || !slices.Equal(incompatible.Missing, []string{"consent"}) {
+		t.Errorf("got %v, want an error that names the wait", err)
+	}
+	if err := s.deploy("newer", defineStages("pause")); err != nil {
+		t.Errorf("a build without that wait: %v", err)
 	}
 }
 

@@ -2,6 +2,7 @@ package actors
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -53,7 +54,7 @@ type run struct {
 	entry     entry
 	noted     bool   // the entry is needed
 	known     []byte // the state after the last entry, encoded
-	unchanged bool   // no handler has run since, so the state is still that one
+	isKnown   bool   // the state is still that one, because no handler has run since
 	replaying bool
 
 	// What the code of a newer build has asked for during the replay, and the history lacks. The next turn adds it.
@@ -92,7 +93,6 @@ type step struct {
 	begin     func()
 	cancel    func() // of a call that ends with the run, or nil
 	effect    bool
-	passed    bool // of a timer: the history says that its wait has ended
 
 	done   bool
 	result json.RawMessage
@@ -203,28 +203,27 @@ func (r *run) addLate() {
 // endTurn lets the function go on as far as it can, after the message was handled. The error fails the turn.
 func (r *run) endTurn() error {
 	r.addLate()
-	var failed error
-	note := func() { // the state that the function will see
+	r.x.ContinuesRun = !r.isFirstTurn() // a condition may panic
+	var handlerErr error
+	note := func() {
 		r.noted = true
-		if r.unchanged {
-			return
-		}
-		doc, err := r.encodeState()
-		if failed, r.unchanged = err, true; !bytes.Equal(doc, r.known) {
-			r.entry.State, r.entry.StateVersion = doc, r.workflow.actor.StateVersion()
-		}
+		handlerErr = cmp.Or(handlerErr, r.noteState())
+		r.x.ContinuesRun = handlerErr == nil && !r.isFirstTurn()
 	}
 	if r.noted {
 		note()
 	}
 	err := r.tasks.Run(note)
 	switch {
+	case handlerErr != nil:
+		return handlerErr
 	case err != nil:
 		return err
 	case r.mistake != nil:
 		return r.mistake
-	case failed != nil || !r.noted:
-		return failed
+	case !r.noted:
+		r.x.ContinuesRun = false
+		return nil
 	case r.ended && r.next != nil:
 		return r.continueAsNew()
 	case r.ended && r.err != nil && r.isFirstTurn():
@@ -242,6 +241,19 @@ func (r *run) endTurn() error {
 	r.x.RunTurn = &RunTurn{
 		ID: r.id, Workflow: r.workflow.Name, Started: r.isFirstTurn(), Part: r.turns == 1 && r.part != nil, Turns: r.turns, Entry: doc, State: r.known,
 		Ended: r.ended, Result: r.result, Err: r.err, Caller: r.caller,
+	}
+	return err
+}
+
+// noteState adds the state that the function will see to the entry, if handlers have changed it. It fails if they left one that cannot be stored.
+func (r *run) noteState() error {
+	if r.isKnown {
+		return nil
+	}
+	r.isKnown = true
+	doc, err := r.encodeState()
+	if !bytes.Equal(doc, r.known) {
+		r.entry.State, r.entry.StateVersion = doc, r.workflow.actor.StateVersion()
 	}
 	return err
 }
@@ -269,7 +281,9 @@ func (r *run) continueAsNew() error {
 // firstWaits returns as many of the current waits as an entry names.
 func (r *run) firstWaits() []string { return r.waits[:min(len(r.waits), maxWaits)] }
 
-func (r *run) encodeState() (json.RawMessage, error) { return EncodeDocument("state", r.state, 64<<20) }
+func (r *run) encodeState() (json.RawMessage, error) {
+	return EncodeDocument("state", r.state, cmp.Or(r.x.StateBytes, 64<<20))
+}
 
 func hash(doc []byte) string {
 	sum := sha256.Sum256(doc)
@@ -360,11 +374,15 @@ func (r *run) wait(path string, ready func() bool) {
 
 func (r *run) await(path string, condition func() bool) error {
 	r.wait(path, func() bool { return r.isCancelled() || condition() })
+	r.pass(path)
 	if r.isCancelled() {
 		return r.cancelled
 	}
 	return nil
 }
+
+// pass notes that a wait has ended.
+func (r *run) pass(path string) { r.entry.Passed = append(r.entry.Passed, path) }
 
 func (r *run) isCancelled() bool { return r.cancelled != nil && !r.compensating }
 
@@ -431,7 +449,6 @@ func (r *run) stopTimer(s *step) {
 	if !s.done {
 		r.x.Reminders = append(r.x.Reminders, ReminderIntent{Operation: opTimer, Key: s.id, CatchUp: Latest, Cancel: true})
 	}
-	r.entry.Passed = append(r.entry.Passed, s.path)
 	r.end(s)
 }
 

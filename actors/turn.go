@@ -42,15 +42,16 @@ func (t *Turn[S]) Attempt() int { return t.x.Attempt }
 
 // Execution is a turn as an engine sees it: the handler's inputs and the work that it staged.
 type Execution struct {
-	Context   context.Context
-	Now       time.Time
-	ActorID   string
-	MessageID string
-	Sequence  int64
-	Attempt   int
-	Caller    json.RawMessage // the step of a run that waits for the end of the message, or nil
-	Priority  Priority        // of the message
-	Payload   int             // limit of staged arguments in bytes; zero is MaxPayloadBytes
+	Context    context.Context
+	Now        time.Time
+	ActorID    string
+	MessageID  string
+	Sequence   int64
+	Attempt    int
+	Caller     json.RawMessage // the step of a run that waits for the end of the message, or nil
+	Priority   Priority        // of the message
+	Payload    int             // limit of staged arguments in bytes; zero is MaxPayloadBytes
+	StateBytes int             // limit of the state while a run goes on; zero is 64 MiB
 	// ReadReminders reads the actor's stored schedule.
 	ReadReminders func(ctx context.Context) ([]Reminder, error)
 
@@ -64,8 +65,10 @@ type Execution struct {
 	Reminders []ReminderIntent
 	Actions   []ActionIntent
 	RunTurn   *RunTurn // what the run did, or nil if it did nothing
-	// ContinuesRun reports that the handler has succeeded, and that a run of an earlier turn went on. If the turn fails, the run is the cause.
+	// ContinuesRun reports that the handler has succeeded, and that code of a run from an earlier turn was executed after it.
 	ContinuesRun bool
+	// HandlerActions is how many of Actions the handler has staged, if ContinuesRun is set. The run has staged the others.
+	HandlerActions int
 	// DroppedEffects are ids of effects of a run that has ended. Those that no process performs yet are removed.
 	DroppedEffects []string
 	// CancelledEffects are effects of a run that was cancelled or has failed. Those that no process performs yet are removed, and the run gets the messages.

@@ -159,6 +159,7 @@ func (r *Run[S]) Await(name string, condition func() bool) error {
 func (r *Run[S]) AwaitWithTimeout(name string, d time.Duration, condition func() bool) (bool, error) {
 	path := r.scope.path(name)
 	if r.run.steps[path] == nil && !r.run.isCancelled() && condition() {
+		r.run.pass(path)
 		return true, nil
 	}
 	timer := r.run.request(path, nil, nil, func(s *step) { r.run.setTimer(s, d) })

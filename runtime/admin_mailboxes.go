@@ -27,7 +27,7 @@ const (
 )
 
 // longestBackoff is more than a failed message can wait for its next attempt. That is about a day if its code kills processes.
-const longestBackoff = 36 * time.Hour
+const longestBackoff = 25 * time.Hour
 
 // ActorSelection selects actors. Zero fields select all.
 //

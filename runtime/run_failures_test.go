@@ -3,6 +3,7 @@ package runtime_test
 import (
 	"context"
 	"errors"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -97,21 +98,30 @@ func TestF12_FailingHandlerDoesNotBlockTheRun(t *testing.T) {
 	})(t)
 }
 
-func TestF12_CommitActionCannotRejectTheResultOfAStep(t *testing.T) {
+func TestF12_CommitActionOfARunRejectsNoDecisionOrResult(t *testing.T) {
 	bubble(func(t *testing.T) {
 		typ := actors.Define("game", func() purchase { return purchase{} })
 		play, roll := actors.Workflow[actors.None, int](typ, "play"), actors.Effect[actors.None, int](typ, "roll")
-		score := actors.CommitAction[int](typ, "score")
-		play.Handle(func(_ *purchase, run *actors.Run[purchase], _ actors.None) (int, error) {
+		approve, score := actors.Bare(typ, "approve"), actors.CommitAction[int](typ, "score")
+		approve.Handle(func(s *purchase, _ *actors.Turn[purchase]) error {
+			s.Approved = true
+			return nil
+		})
+		play.Handle(func(s *purchase, run *actors.Run[purchase], _ actors.None) (int, error) {
+			if err := run.Await("approval", func() bool { return s.Approved }); err != nil {
+				return 0, err
+			}
+			score.Stage(run.Turn, 0)
 			n, err := roll.Call(run, actors.None{})
 			score.Stage(run.Turn, n)
 			return n, err
 		})
-		tries := 0
+		tries := map[int]int{}
 		cfg := patient(typ)
+		cfg.Attempts = 1
 		cfg.Effects = []actors.Executor{roll.By(func(context.Context, actors.EffectCall[actors.None]) (int, error) { return 6, nil })}
-		cfg.Actions = []actors.CommitExecutor{score.By("sqlite", func(context.Context, actors.Tx, actors.Committing[int]) error {
-			if tries++; tries == 1 {
+		cfg.Actions = []actors.CommitExecutor{score.By("sqlite", func(_ context.Context, _ actors.Tx, c actors.Committing[int]) error {
+			if tries[c.In]++; tries[c.In] == 1 {
 				return actors.Reject("closed", "The table is closed.")
 			}
 			return nil
@@ -120,16 +130,43 @@ func TestF12_CommitActionCannotRejectTheResultOfAStep(t *testing.T) {
 		if _, err := play.Ask(t.Context(), p.Runtime, typ.Ref("a"), actors.None{}); err != nil {
 			t.Fatal(err)
 		}
+		if err := approve.Ask(t.Context(), p.Runtime, typ.Ref("a")); err != nil {
+			t.Fatal(err)
+		}
 		if n, err := play.Result(t.Context(), p.Runtime, typ.Ref("a")); n != 6 || err != nil {
 			t.Errorf("the run ended with %d, %v", n, err)
 		}
 	})(t)
 }
 
+func TestF12_HandlerThatExceedsALimitDoesNotBlockTheRun(t *testing.T) {
+	for _, tooLarge := range []string{"state", "result"} {
+		t.Run(tooLarge, bubble(func(t *testing.T) {
+			o := defineFragile(new(atomic.Bool))
+			comment := actors.Message[string, string](o.Type, "comment")
+			comment.Handle(func(s *purchase, _ *actors.Turn[purchase], text string) (string, error) {
+				if s.Approved = true; tooLarge == "state" {
+					s.Status, text = text, ""
+				}
+				return text, nil
+			})
+			cfg := patient(o)
+			cfg.StateBytes, cfg.ResultBytes = 1024, 1024
+			p := start(t, openStore(t), cfg)
+			if _, err := o.place.Ask(t.Context(), p.Runtime, o.Ref("a"), 100); err != nil {
+				t.Fatal(err)
+			}
+			_, err := comment.Ask(t.Context(), p.Runtime, o.Ref("a"), strings.Repeat("x", 2000))
+			as[*actors.MessageFailed](t, err)
+		}))
+	}
+}
+
 func TestF21_AttemptThatFailsAfterTheEndOfItsRunIsTheLast(t *testing.T) {
 	for _, end := range []string{"cancel", "terminate"} {
 		t.Run(end, bubble(func(t *testing.T) {
 			o, paid := definePurchases(nil), &payments{}
+			o.charge.UseQueue(actors.Queue("bank", actors.QueueConfig{})) // which RetryAfter stops
 			fail := make(chan struct{})
 			cfg := rarePolling(config(o))
 			cfg.Effects = paid.executors(o, nil)
@@ -152,8 +189,8 @@ func TestF21_AttemptThatFailsAfterTheEndOfItsRunIsTheLast(t *testing.T) {
 				t.Fatal(err)
 			}
 			close(fail)
-			pass(2 * cfg.Poll)
-			events.expect(t, "events long before the next attempt would be due", "run.ended")
+			settle()
+			events.expect(t, "events before any time has passed", "run.ended")
 			pass(2 * time.Hour)
 			if status, err := p.Admin().Status(t.Context()); err != nil || paid.charged.Load() != 1 || status.Counts.EffectsPending != 0 {
 				t.Errorf("%d attempts at the charge, and the status is %+v, %v", paid.charged.Load(), status, err)

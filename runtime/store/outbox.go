@@ -41,8 +41,8 @@ type Effect struct {
 // Tries returns how many of its MaxAttempts the effect has used.
 func (e *Effect) Tries() int { return e.Attempt - e.Before }
 
-// Withdrawn reports whether the effect's run has cancelled or dropped it during an earlier attempt. The store then sets MaxAttempts to 0, and
-// makes the effect due as soon as that attempt has failed. The process that claims it must end it without performing it.
+// Withdrawn reports whether the effect's run has cancelled or dropped it during an earlier attempt. The store then sets MaxAttempts to 0.
+// The process that claims the effect must end it without performing it.
 func (e *Effect) Withdrawn() bool { return e.MaxAttempts == 0 }
 
 // FailedEffect is an effect that was given up.
@@ -81,8 +81,10 @@ type EffectOutcome struct {
 	// Again it is not used.
 	Message *Enqueue
 
-	Outcome Outcome // Missing if the actor was destroyed, or the effect has another owner or attempt now
-	Err     error   // for Refused
+	// Outcome is Missing if the actor was destroyed, or the effect has another owner or attempt now. It is Withdrawn for Again with a
+	// positive Retry, if the effect's run has cancelled or dropped it.
+	Outcome Outcome
+	Err     error // for Refused
 }
 
 // EndedEffects returns the ends of effects in a flush: its own and those of its commits.

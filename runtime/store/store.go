@@ -62,6 +62,8 @@ const (
 	Full Outcome = "full"
 	// Missing: the addressed row does not exist.
 	Missing Outcome = "missing"
+	// Withdrawn: the run of an effect wants no further attempt. Nothing was written, and the effect's owner must end it.
+	Withdrawn Outcome = "withdrawn"
 	// Failed: its action failed, and nothing was written; Err is the action's own error.
 	Failed Outcome = "failed"
 	// Refused: the database refused this item for a reason that is not transient; Err says why.

@@ -14,9 +14,10 @@ type Actions struct {
 	turnContext context.Context // has the span of the turn
 	turn        *store.Turn
 	staged      []actors.ActionIntent
+	firstOfRun  int // index in staged; the code of a run has staged this action and those behind it
 
 	mu   sync.Mutex
-	last string
+	last int // index in staged
 	sent []actors.MessageRef
 }
 
@@ -29,9 +30,9 @@ func (a *Actions) run(ctx context.Context, tx actors.Tx) error {
 	a.sent = nil
 	a.mu.Unlock()
 	ctx = context.WithValue(ctx, actionsKey{}, a)
-	for _, action := range a.staged {
+	for n, action := range a.staged {
 		a.mu.Lock()
-		a.last = action.Name
+		a.last = n
 		a.mu.Unlock()
 		if err := a.runOne(ctx, tx, action); err != nil {
 			return err
@@ -54,11 +55,14 @@ func (a *Actions) runOne(ctx context.Context, tx actors.Tx, action actors.Action
 	})
 }
 
-// Last returns the name of the commit action that ran last.
-func (a *Actions) Last() string {
+// Failed returns the name of the commit action that ran last and failed with err. The error is a *RunError if a run has staged that action.
+func (a *Actions) Failed(err error) (name string, cause error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return a.last
+	if a.last >= a.firstOfRun {
+		err = &RunError{err}
+	}
+	return a.staged[a.last].Name, err
 }
 
 // Sent returns the messages that the commit actions stored. They can run once the turn is committed.

@@ -228,16 +228,20 @@ func (a *Actor) Handle(ctx context.Context, t *store.Turn, call Call) (*store.Co
 		ReadReminders: func(ctx context.Context) ([]actors.Reminder, error) {
 			return a.cfg.Store.RemindersOf(ctx, t.Fence.Instance)
 		},
-		Build: a.cfg.Build, Run: a.run, LatestRun: a.latestRun,
+		StateBytes: a.cfg.StateBytes, Build: a.cfg.Build, Run: a.run, LatestRun: a.latestRun,
 	}
 	out, err := a.perform(call, x)
 	if err == nil {
 		err = x.Err()
 	}
 	if err == nil {
+		result, invalid := actors.EncodeDocument("result", out, a.cfg.ResultBytes)
+		if invalid != nil {
+			return nil, nil, invalid // the handler's mistake, whatever the run did
+		}
 		var c *store.Commit
 		var change *Change
-		if c, change, err = a.success(t, call.operation, x, out); err == nil {
+		if c, change, err = a.success(t, call.operation, x, result); err == nil {
 			return c, change, nil
 		}
 	}
@@ -256,20 +260,16 @@ func (a *Actor) perform(call Call, x *actors.Execution) (any, error) {
 	return call.operation.Perform(a.state, x, call.arguments)
 }
 
-// stateAfter returns the encoded state after a turn. A run has usually encoded it already.
+// stateAfter returns the encoded state after a turn. A run that went on has encoded it already.
 func (a *Actor) stateAfter(x *actors.Execution) (json.RawMessage, error) {
-	if x.RunTurn != nil && len(x.RunTurn.State) <= a.cfg.StateBytes {
+	if x.RunTurn != nil {
 		return x.RunTurn.State, nil
 	}
 	return a.encode(a.state)
 }
 
 // success returns the commit of a turn whose handler succeeded.
-func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution, out any) (*store.Commit, *Change, error) {
-	result, err := actors.EncodeDocument("result", out, a.cfg.ResultBytes)
-	if err != nil {
-		return nil, nil, err
-	}
+func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution, result json.RawMessage) (*store.Commit, *Change, error) {
 	encoded, err := a.stateAfter(x)
 	if err != nil {
 		return nil, nil, err
@@ -406,7 +406,10 @@ func (a *Actor) addStaged(t *store.Turn, c *store.Commit, change *Change, x *act
 		})
 	}
 	if len(x.Actions) > 0 {
-		change.Actions = &Actions{cfg: a.cfg, turnContext: x.Context, turn: t, staged: x.Actions}
+		change.Actions = &Actions{cfg: a.cfg, turnContext: x.Context, turn: t, staged: x.Actions, firstOfRun: len(x.Actions)}
+		if x.ContinuesRun {
+			change.Actions.firstOfRun = x.HandlerActions
+		}
 		c.Action = change.Actions.run
 	}
 	for _, r := range x.Reminders {

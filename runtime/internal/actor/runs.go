@@ -50,6 +50,8 @@ func (a *Actor) runChange(t *actors.RunTurn) (*store.RunChange, error) {
 	c.ErrorKind, c.ErrorText = why.Kind, why.Text
 	if errors.Is(t.Err, actors.ErrCompensationFailed) {
 		c.ErrorKind = store.CompensationFailed
+	} else if c.Status == actors.RunCancelled {
+		c.ErrorKind = string(c.Status) // the Go type would say nothing
 	}
 	return c, err
 }

@@ -113,7 +113,7 @@ func (n *Notifier) SetupFailed(m *store.Message, cause error) {
 	n.Callers.Finish(m.ID, callers.Result{Err: &actors.SetupFailed{Message: callers.RefOf(m), Reason: cause}})
 }
 
-// Recovered notifies about messages whose process died at their last attempt.
+// Recovered reports the dead letters and the blocked runs that a recovery has found.
 func (n *Notifier) Recovered(found *store.Recovered) {
 	n.DeadLetters(found.Dead)
 	for i := range found.Blocked {

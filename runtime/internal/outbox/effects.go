@@ -327,7 +327,10 @@ func (x *Effects) record(e *store.Effect, o *store.EffectOutcome) error {
 	recorded := make(chan error, 1)
 	x.Writer.Submit(&groupcommit.Item{Effect: o, Actor: actors.Address{Type: e.Type, ID: e.ActorID}, Receiver: &pendingOutcome{x.Turns, o, recorded}})
 	err := <-recorded
-	if err == nil && o.Again {
+	switch {
+	case err == nil && o.Outcome == store.Withdrawn:
+		x.endWithdrawn(e)
+	case err == nil && o.Again:
 		x.Tasks.Wake(tasks.Effects, o.Retry)
 	}
 	return err

@@ -110,7 +110,8 @@ func (p *pendingCommit) Flushed(err error) {
 	case err == nil && c.Outcome == store.Done:
 		r.committed(act, t, c, p.change)
 	case err == nil && c.Outcome == store.Failed:
-		go r.failAction(act, t, p.change.Actions.Last(), c.Err)
+		action, cause := p.change.Actions.Failed(c.Err)
+		go r.failAction(act, t, action, cause)
 	case err == nil && c.Outcome == store.Refused:
 		r.fail(act, t, actors.Permanent(fmt.Errorf("the database refused the commit: %w", c.Err)))
 	default:
@@ -329,7 +330,8 @@ func (r *Runner) failAction(act *activation, t *store.Turn, action string, cause
 			r.fail(act, t, actors.NewPanicked(panicked))
 		}
 	}()
-	if rejected, ok := errors.AsType[*actors.Rejected](cause); ok && !actors.IsInternal(t.Operation) { // the result of a step cannot be rejected
+	_, inRun := errors.AsType[*actor.RunError](cause) // the message that has continued a run must not be rejected for it
+	if rejected, ok := errors.AsType[*actors.Rejected](cause); ok && !inRun {
 		c, change, err := act.Reject(t, rejected)
 		if err == nil {
 			ended = true

@@ -102,7 +102,7 @@ func (w *work) lockEffects(outcomes []*store.EffectOutcome) error {
 		}
 	}
 	return w.each(effectsLock, 1, ids, func(r row) error {
-		w.AddEffect(r.text(0), mailbox.Effect{Instance: r.text(1), Owner: r.text(2), Attempt: int(r.int(3))})
+		w.AddEffect(r.text(0), mailbox.Effect{Instance: r.text(1), Owner: r.text(2), Attempt: int(r.int(3)), Withdrawn: r.int(4) == 0})
 		return nil
 	})
 }

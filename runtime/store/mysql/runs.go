@@ -19,7 +19,7 @@ var (
 
 	terminateTimers   = declare("TerminateTimers")
 	terminateEffects  = declare("TerminateEffects")
-	terminateAttempts = declare("TerminateAttempts")
+	terminateWithdraw = declare("TerminateWithdraw")
 )
 
 // saveRuns writes runs that began or ended, and deletes the effects that they no longer need.
@@ -119,7 +119,7 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 		if err := w.Terminate(i, start); err != nil {
 			return err
 		}
-		for _, st := range []statement{terminateTimers, terminateEffects, terminateAttempts} {
+		for _, st := range []statement{terminateTimers, terminateEffects, terminateWithdraw} {
 			if _, err := w.exec(st, i.ID); err != nil {
 				return err
 			}

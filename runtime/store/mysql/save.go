@@ -163,10 +163,10 @@ func (w *work) saveEffects(c *mailbox.Changes) error {
 		done.add(id)
 	}
 	for _, o := range c.EffectsAgain {
-		ended.add(o.ID, "pending", w.Now, w.Now+max(o.Retry, 0).Microseconds(), nil, o.Uncount, optional(o.ErrorKind), optional(o.ErrorText))
+		ended.add(o.ID, "pending", w.Now+max(o.Retry, 0).Microseconds(), nil, o.Uncount, optional(o.ErrorKind), optional(o.ErrorText))
 	}
 	for _, o := range c.EffectsFailed {
-		ended.add(o.ID, "failed", w.Now, w.Now, w.Now, false, o.ErrorKind, o.ErrorText)
+		ended.add(o.ID, "failed", w.Now, w.Now, false, o.ErrorKind, o.ErrorText)
 	}
 	return w.writeAll(done, ended)
 }

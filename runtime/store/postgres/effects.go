@@ -66,7 +66,7 @@ func (w *work) saveEffects(c *mailbox.Changes) {
 		if o.Uncount {
 			uncount = 1
 		}
-		w.exec(effectAgain, o.ID, w.Now, w.Now+max(o.Retry, 0).Microseconds(), uncount, optional(o.ErrorKind), optional(o.ErrorText))
+		w.exec(effectAgain, o.ID, w.Now+max(o.Retry, 0).Microseconds(), uncount, optional(o.ErrorKind), optional(o.ErrorText))
 	}
 	if len(c.EffectsDone) > 0 {
 		w.exec(effectDone, c.EffectsDone)

@@ -220,7 +220,7 @@ func (w *work) loadEffects(ids []string) {
 	w.query(effectsMine, func(rows pgx.Rows) error {
 		var id string
 		var e mailbox.Effect
-		err := rows.Scan(&id, &e.Instance, &e.Owner, &e.Attempt, &e.Busy)
+		err := rows.Scan(&id, &e.Instance, &e.Owner, &e.Attempt, &e.Withdrawn, &e.Busy)
 		w.AddEffect(id, e)
 		return err
 	}, ids)

@@ -18,7 +18,7 @@ var (
 
 	terminateTimers   = declare("TerminateTimers")
 	terminateEffects  = declare("TerminateEffects")
-	terminateAttempts = declare("TerminateAttempts")
+	terminateWithdraw = declare("TerminateWithdraw")
 )
 
 // saveRuns queues the writes for runs that began or ended, and of the effects that they no longer need.
@@ -149,7 +149,7 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 		}
 		w.exec(terminateTimers, i.ID)
 		w.exec(terminateEffects, i.ID)
-		w.exec(terminateAttempts, i.ID)
+		w.exec(terminateWithdraw, i.ID)
 		w.save()
 		return nil
 	})

@@ -59,6 +59,13 @@ func (w *work) cacheEffect(id string, e mailbox.Effect) {
 	}
 }
 
+// uncacheEffect notes that the transaction changes a claimed effect.
+func (w *work) uncacheEffect(id string) {
+	if w.cache != nil {
+		delete(w.cache.effects, id)
+	}
+}
+
 // loadCachedEffect moves an effect whose attempt ends from the cache to the batch, and reports whether it was there.
 func (w *work) loadCachedEffect(id string) bool {
 	if w.cache == nil {
@@ -67,7 +74,7 @@ func (w *work) loadCachedEffect(id string) bool {
 	e, ok := w.cache.effects[id]
 	if ok {
 		w.AddEffect(id, e)
-		delete(w.cache.effects, id)
+		w.uncacheEffect(id)
 	}
 	return ok
 }

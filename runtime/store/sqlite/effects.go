@@ -67,7 +67,7 @@ func (w *work) claimEffects(ids []string, owner string, lease time.Duration) ([]
 				Instance: r.text(11), Type: r.text(12), ActorID: r.text(13),
 			}
 			claimed[places[e.ID]] = e
-			w.cacheEffect(e.ID, mailbox.Effect{Instance: e.Instance, Owner: owner, Attempt: e.Attempt})
+			w.cacheEffect(e.ID, mailbox.Effect{Instance: e.Instance, Owner: owner, Attempt: e.Attempt, Withdrawn: e.Withdrawn()})
 			return nil
 		}, owner, w.Now+lease.Microseconds(), list(ids))
 	})

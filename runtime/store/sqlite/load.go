@@ -47,7 +47,7 @@ func (w *work) load(f *store.Flush) error {
 			return err
 		}
 		if ok {
-			w.AddEffect(id, mailbox.Effect{Instance: r.text(0), Owner: r.text(1), Attempt: int(r.int(2))})
+			w.AddEffect(id, mailbox.Effect{Instance: r.text(0), Owner: r.text(1), Attempt: int(r.int(2)), Withdrawn: r.int(3) == 0})
 		}
 	}
 	return nil

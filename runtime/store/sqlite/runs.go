@@ -20,7 +20,7 @@ var (
 
 	terminateTimers   = declare("TerminateTimers")
 	terminateEffects  = declare("TerminateEffects")
-	terminateAttempts = declare("TerminateAttempts")
+	terminateWithdraw = declare("TerminateWithdraw")
 )
 
 func (w *work) saveRuns(c *mailbox.Changes) error {
@@ -45,6 +45,7 @@ func (w *work) saveRuns(c *mailbox.Changes) error {
 		}
 	}
 	for _, id := range c.EffectsWithdrawn {
+		w.uncacheEffect(id)
 		if _, err := w.exec(effectsWithdraw, w.Now, id); err != nil {
 			return err
 		}
@@ -134,7 +135,7 @@ func (s *Store) Terminate(ctx context.Context, k store.Key) (run string, o store
 		if err := w.Terminate(i, start); err != nil {
 			return err
 		}
-		for _, st := range []statement{terminateTimers, terminateEffects, terminateAttempts} {
+		for _, st := range []statement{terminateTimers, terminateEffects, terminateWithdraw} {
 			if _, err := w.exec(st, i.ID); err != nil {
 				return err
 			}

@@ -187,7 +187,7 @@ func (w *work) saveStaged(c *mailbox.Changes) error {
 
 func (w *work) saveEffects(c *mailbox.Changes) error {
 	for _, o := range c.EffectsAgain {
-		if _, err := w.exec(effectAgain, w.Now, w.Now+max(o.Retry, 0).Microseconds(), o.Uncount, optional(o.ErrorKind), optional(o.ErrorText), o.ID); err != nil {
+		if _, err := w.exec(effectAgain, w.Now+max(o.Retry, 0).Microseconds(), o.Uncount, optional(o.ErrorKind), optional(o.ErrorText), o.ID); err != nil {
 			return err
 		}
 	}

@@ -497,10 +497,12 @@ var runTests = []test{
 				w.must(err)
 			}
 			want(w, end+": claimed during the attempt", len(w.claimEffects("q", 1)), 0)
-			w.finishEffect(&store.EffectOutcome{ID: id, Owner: "p", Attempt: 1, Again: true, Retry: time.Hour})
-			w.advance(time.Second)
+			failed := &store.EffectOutcome{ID: id, Owner: "p", Attempt: 1, Again: true, Retry: time.Hour}
+			w.finishEffect(failed)
+			want(w, end+": another attempt", failed.Outcome, store.Withdrawn)
+			w.advance(lease + time.Second) // the owner dies before it ends the effect
 			again := w.claimEffects("q", 1)
-			want(w, end+": due at once, and withdrawn", len(again) == 1 && again[0].Withdrawn(), true)
+			want(w, end+": withdrawn for the next owner", len(again) == 1 && again[0].Withdrawn(), true)
 			w.finishEffect(&store.EffectOutcome{ID: id, Owner: "q", Attempt: 2, Rejected: true})
 		}
 	}},

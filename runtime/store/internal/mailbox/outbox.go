@@ -19,7 +19,9 @@ func (b *Batch) stage(c *store.Commit, i *Instance) error {
 		b.changes.Effects = append(b.changes.Effects, newEffect(&c.Effects[n], c, b.Now))
 	}
 	b.changes.EffectsDropped = append(b.changes.EffectsDropped, c.DroppedEffects...)
-	b.changes.EffectsWithdrawn = append(b.changes.EffectsWithdrawn, c.DroppedEffects...)
+	for _, id := range c.DroppedEffects {
+		b.withdraw(id)
+	}
 	for n := range c.Sends {
 		s := &c.Sends[n]
 		b.changes.Sends = append(b.changes.Sends, NewSend{
@@ -111,14 +113,24 @@ func (b *Batch) stageBroadcast(c *store.Commit, i *Instance) error {
 
 // Effect is a locked, pending row of effects.
 type Effect struct {
-	Instance string
-	Owner    string
-	Attempt  int
-	Busy     bool // another transaction has locked it
+	Instance  string
+	Owner     string
+	Attempt   int
+	Busy      bool // another transaction has locked it
+	Withdrawn bool // see store.Effect.Withdrawn
 }
 
 // AddEffect adds an effect whose attempt ends.
 func (b *Batch) AddEffect(id string, e Effect) { b.effects[id] = e }
+
+// withdraw leaves an effect no further attempt.
+func (b *Batch) withdraw(id string) {
+	b.changes.EffectsWithdrawn = append(b.changes.EffectsWithdrawn, id)
+	if e, ok := b.effects[id]; ok {
+		e.Withdrawn = true
+		b.effects[id] = e
+	}
+}
 
 // FinishEffect ends an attempt at an effect, if it is still the current one, and enqueues the message that reports the outcome.
 func (b *Batch) FinishEffect(o *store.EffectOutcome) error {
@@ -132,6 +144,10 @@ func (b *Batch) FinishEffect(o *store.EffectOutcome) error {
 		return nil
 	}
 	if !ok || x.Owner != o.Owner || x.Owner != "" && x.Attempt != o.Attempt {
+		return nil
+	}
+	if x.Withdrawn && o.Again && o.Retry > 0 {
+		o.Outcome = store.Withdrawn
 		return nil
 	}
 	if o.Message != nil && !o.Again {

@@ -178,7 +178,7 @@ func (b *Batch) ReleaseOwned(i *Instance, shutdown bool, rec *store.Recovered) e
 // doubles from a minute up to a day. It varies, because other runs were lost with the same process and must not meet this one again.
 func (b *Batch) block(i *Instance, m *Message) {
 	wait := min(time.Minute<<min(m.Attempts-m.MaxAttempts, 11), 24*time.Hour)
-	m.AvailableAt, m.ErrorKind = Time(b.Now).Add(wait+rand.N(wait/4)), store.OwnerLost
+	m.AvailableAt, m.ErrorKind = Time(b.Now).Add(wait-rand.N(wait/4)), store.OwnerLost
 	c := b.change(m.ID)
 	c.AvailableAt, c.ErrorKind, c.ErrorText = Micros(m.AvailableAt), store.OwnerLost, ownerLostText
 	b.wait(i, m)

@@ -58,7 +58,7 @@ func (b *Batch) Commit(c *store.Commit) error {
 			return err
 		}
 		if o.Outcome != store.Done {
-			b.changes.EffectsWithdrawn = append(b.changes.EffectsWithdrawn, o.ID)
+			b.withdraw(o.ID)
 		}
 	}
 	m := b.change(c.Message)

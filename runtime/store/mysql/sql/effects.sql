@@ -31,7 +31,7 @@ WHERE e.owner = @owner AND e.state = 'pending'
 
 -- name: EffectsLock
 -- Locks pending effects and returns their current attempts. No other attempt can end them (G26).
-SELECT e.id, e.instance_id, e.owner, e.attempts FROM lockstep_effects e FORCE INDEX (PRIMARY)
+SELECT e.id, e.instance_id, e.owner, e.attempts, e.max_attempts FROM lockstep_effects e FORCE INDEX (PRIMARY)
 WHERE e.id IN (/*each*/@id/*end*/) AND e.state = 'pending'
 ORDER BY e.id
 FOR UPDATE
@@ -41,13 +41,12 @@ FOR UPDATE
 DELETE e FROM (/*rows*/SELECT CAST(@id AS BINARY) AS k/*end*/) v STRAIGHT_JOIN lockstep_effects e ON e.id = v.k
 
 -- name: EffectsEnd
--- Ends attempts that failed: another one is due later, or the effect is kept for operators (G23). One that its run has withdrawn is due
--- at once, so that it ends (F21).
-UPDATE (/*rows*/SELECT CAST(@id AS BINARY) AS k, CAST(@state AS BINARY) AS state, @now AS now, @due_at AS due_at, @finished_at AS finished_at,
+-- Ends attempts that failed: another one is due later, or the effect is kept for operators (G23).
+UPDATE (/*rows*/SELECT CAST(@id AS BINARY) AS k, CAST(@state AS BINARY) AS state, @due_at AS due_at, @finished_at AS finished_at,
 		@uncounted AS uncounted, CAST(@error_kind AS BINARY) AS error_kind, CAST(@error_text AS BINARY) AS error_text/*end*/) v
 	STRAIGHT_JOIN lockstep_effects e FORCE INDEX (PRIMARY) ON e.id = v.k
-SET e.owner = NULL, e.state = v.state, e.due_at = IF(e.max_attempts = 0, v.now, v.due_at), e.finished_at = v.finished_at,
-	e.attempts = e.attempts - v.uncounted, e.error_kind = v.error_kind, e.error_text = v.error_text
+SET e.owner = NULL, e.state = v.state, e.due_at = v.due_at, e.finished_at = v.finished_at, e.attempts = e.attempts - v.uncounted,
+	e.error_kind = v.error_kind, e.error_text = v.error_text
 
 -- name: EffectsFailed
 -- Lists effects that failed permanently, in the order in which they failed (G23).

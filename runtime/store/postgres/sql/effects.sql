@@ -21,27 +21,27 @@ ORDER BY t.id
 
 -- name: EffectsRenew(ids, owner, offset, lease)
 -- Extends the lease of an effect that is running (G24). In a queue with limits, only before it has expired, because another
--- effect may have its place since (F26).
+-- effect may have its place since (F26). It skips effects that a flush is ending or withdrawing, because the two could deadlock.
 UPDATE lockstep.lockstep_effects SET due_at = (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) + @lease::bigint
 WHERE id = ANY (ARRAY(
 	SELECT e.id FROM lockstep.lockstep_effects e
 	WHERE e.id = ANY (@ids::text[]) AND e.owner = @owner::text AND e.state = 'pending'
 		AND (e.partition_key = '' OR e.due_at > (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
-	ORDER BY e.id FOR UPDATE))
+	FOR UPDATE SKIP LOCKED))
 
 -- name: EffectsMine
 -- Locks effects and returns their current attempts (G26). It does not wait for a row that another transaction has locked, such as one that
 -- destroys the actor. The last column reports such rows.
-SELECT e.id, e.instance_id, coalesce(l.owner, ''), coalesce(l.attempts, 0), l.id IS NULL
+SELECT e.id, e.instance_id, coalesce(l.owner, ''), coalesce(l.attempts, 0), coalesce(l.max_attempts = 0, false), l.id IS NULL
 FROM lockstep.lockstep_effects e LEFT JOIN LATERAL (
-	SELECT x.id, x.owner, x.attempts FROM lockstep.lockstep_effects x
+	SELECT x.id, x.owner, x.attempts, x.max_attempts FROM lockstep.lockstep_effects x
 	WHERE x.id = e.id AND x.state = 'pending' FOR UPDATE SKIP LOCKED) l ON true
 WHERE e.id = ANY (@ids::text[]) AND e.state = 'pending'
 
--- name: EffectAgain(id, now, due_at, attempts, error_kind, error_text)
--- Schedules another attempt of an effect (G23). One that its run has withdrawn is due at once, so that it ends (F21).
-UPDATE lockstep.lockstep_effects SET owner = NULL, due_at = CASE max_attempts WHEN 0 THEN @now::bigint ELSE @due_at::bigint END,
-	attempts = greatest(attempts - @attempts::bigint, 0), error_kind = @error_kind::text, error_text = @error_text::text
+-- name: EffectAgain(id, due_at, attempts, error_kind, error_text)
+-- Schedules another attempt of an effect (G23).
+UPDATE lockstep.lockstep_effects SET owner = NULL, due_at = @due_at::bigint, attempts = greatest(attempts - @attempts::bigint, 0),
+	error_kind = @error_kind::text, error_text = @error_text::text
 WHERE id = @id::text
 
 -- name: EffectDone

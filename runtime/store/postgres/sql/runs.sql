@@ -64,6 +64,6 @@ DELETE FROM lockstep.lockstep_reminders WHERE instance_id = @instance_id::text A
 -- Deletes the effects of a terminated run, unless a process has claimed them (F24).
 DELETE FROM lockstep.lockstep_effects WHERE instance_id = @instance_id::text AND done = '$done' AND owner IS NULL
 
--- name: TerminateAttempts
+-- name: TerminateWithdraw
 -- Leaves the other effects of a terminated run no further attempt (F24).
 UPDATE lockstep.lockstep_effects SET max_attempts = 0 WHERE instance_id = @instance_id::text AND done = '$done'

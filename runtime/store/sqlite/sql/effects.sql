@@ -27,9 +27,8 @@ UPDATE lockstep_effects SET due_at = @due_at
 WHERE id = @id AND owner = @owner AND state = 'pending' AND (partition_key = '' OR due_at > @now)
 
 -- name: EffectAgain
--- Schedules another attempt of an effect (G23). One that its run has withdrawn is due at once, so that it ends (F21).
-UPDATE lockstep_effects SET owner = NULL, due_at = iif(max_attempts = 0, @now, @due_at),
-	attempts = attempts - @attempts, error_kind = @error_kind, error_text = @error_text WHERE id = @id
+-- Schedules another attempt of an effect (G23).
+UPDATE lockstep_effects SET owner = NULL, due_at = @due_at, attempts = attempts - @attempts, error_kind = @error_kind, error_text = @error_text WHERE id = @id
 
 -- name: EffectDone
 -- Deletes an effect that succeeded (G23).
@@ -65,4 +64,4 @@ UPDATE lockstep_effects SET state = 'pending', due_at = @due_at, finished_at = N
 
 -- name: EffectMine
 -- Returns the current attempt of an effect. No other attempt can end it (G26).
-SELECT instance_id, owner, attempts FROM lockstep_effects WHERE id = @id AND state = 'pending'
+SELECT instance_id, owner, attempts, max_attempts FROM lockstep_effects WHERE id = @id AND state = 'pending'
