@@ -145,8 +145,10 @@ func (m *Metrics) Event(_ context.Context, e runtime.Event) {
 	case runtime.ActivationLost:
 		m.turn(&e, "lost")
 		m.trouble.WithLabelValues(e.Type, "lost").Inc()
-	case runtime.ActivationFailed, runtime.RunIncompatible:
+	case runtime.ActivationFailed:
 		m.trouble.WithLabelValues(e.Type, "failed").Inc()
+	case runtime.RunIncompatible:
+		m.trouble.WithLabelValues(e.Type, "incompatible").Inc()
 	case runtime.ActivationUnreleased:
 		m.trouble.WithLabelValues(e.Type, "unreleased").Inc()
 	case runtime.DeadLetterWritten:

@@ -164,6 +164,7 @@ func TestMetricsOfTrouble(t *testing.T) {
 		`lockstep_messages_total{operation="work",outcome="full",type="job"} 1`,
 		`lockstep_activations_total{outcome="lost",type="job"} 1`,
 		`lockstep_activations_total{outcome="failed",type="job"} 1`,
+		`lockstep_activations_total{outcome="incompatible",type="job"} 1`,
 		`lockstep_activations_total{outcome="unreleased",type="job"} 1`,
 		`lockstep_turns_total{operation="work",outcome="lost",type="job"} 1`,
 		`lockstep_effects_total{effect="stamp",outcome="unrecorded"} 1`,

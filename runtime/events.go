@@ -57,7 +57,7 @@ const (
 	DeadLetterRetried EventName = "dead_letter.retried" // by an operator
 
 	EffectCompleted  EventName = "effect.completed"
-	EffectRejected   EventName = "effect.rejected" // by the executor; the actor is notified
+	EffectRejected   EventName = "effect.rejected" // by the executor, or it failed after its run had withdrawn it; the actor is notified
 	EffectRetried    EventName = "effect.retried"
 	EffectFailed     EventName = "effect.failed"    // the last attempt failed; the actor is notified
 	EffectRestarted  EventName = "effect.restarted" // by an operator, after it had failed

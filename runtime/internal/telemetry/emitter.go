@@ -265,6 +265,8 @@ func (e *Emitter) EffectEnded(a Attempt, effect *store.Effect, o *store.EffectOu
 	case unrecorded != nil:
 		kind, outcome, why = EffectUnrecorded, "unrecorded", FailureOf(unrecorded)
 	case o.Success:
+	case o.Outcome == store.Withdrawn:
+		kind, outcome = EffectRejected, "withdrawn"
 	case o.Again && why == (Failure{}): // the attempt did not fail, but was interrupted
 		kind, outcome = EffectHandedBack, "handed_back"
 	case o.Again:
