@@ -4,7 +4,6 @@ package crash
 
 import (
 	"errors"
-	"fmt"
 	"hash/crc32"
 	"time"
 
@@ -209,78 +208,7 @@ func (k *ticker) stop(t *actors.Turn[ticker], key string) {
 	tick.Cancel(t, actors.Key(key))
 }
 
-// trip is booked by a workflow: it pays for the flight, waits a moment, pays for the hotel, and asks another trip for a confirmation. Some trips fail then, and get
-// their money back.
-type trip struct {
-	Paid      map[string][]string `json:"paid"`      // effect ids by call
-	Refunded  map[string][]string `json:"refunded"`  // of calls that have failed, the last payment first
-	Confirmed map[string]int      `json:"confirmed"` // how often this trip has confirmed each call of others
-}
-
-var (
-	trips = actors.Define("trip", func() trip {
-		return trip{Paid: map[string][]string{}, Refunded: map[string][]string{}, Confirmed: map[string]int{}}
-	})
-	book    = actors.Workflow[call, actors.None](trips, "book")
-	confirm = actors.Message[call, int](trips, "confirm")
-	pay     = actors.Effect[call, string](trips, "pay")
-
-	// bank runs two payments at a time. If killed processes kept their slots, the trips would not end. Its rates are below
-	// what the trips ask for, so that payments wait for them.
-	bank = actors.Queue("bank", actors.QueueConfig{
-		Total: actors.Limit{Concurrency: 2, Rate: 30, Burst: 3}, PerPartition: actors.Limit{Rate: 15, Burst: 2},
-	})
-)
-
-// bookings are what a trip pays for.
-var bookings = []string{" flight", " hotel"}
-
-func (p *trip) book(run *actors.Run[trip], in call) (actors.None, error) {
-	var paid []string
-	for _, what := range bookings {
-		run.OnFailure(func(error) error {
-			id, err := pay.Call(run, call{Call: in.Call + what + refund})
-			p.Refunded[in.Call] = append(p.Refunded[in.Call], id)
-			return err
-		})
-		id, err := pay.Call(run, call{Call: in.Call + what})
-		if err != nil {
-			return actors.None{}, err
-		}
-		reached("in a turn")
-		paid = append(paid, id)
-		if err := run.Sleep("pause", 20*time.Millisecond); err != nil {
-			return actors.None{}, err
-		}
-	}
-	times, err := confirm.Call(run, trips.Ref("agency"), in)
-	if err != nil || times != 1 {
-		return actors.None{}, fmt.Errorf("confirmed %d times: %w", times, err)
-	}
-	if fails(in.Call) {
-		return actors.None{}, actors.Reject("strike", "The pilots are on strike.")
-	}
-	p.Paid[in.Call] = paid
-	return actors.None{}, nil
-}
-
-// refund follows the name of a payment that is paid back.
-const refund = " refund"
-
-// fails reports whether the trip of a call fails after it was paid.
-func fails(call string) bool { return crc32.ChecksumIEEE([]byte(call))%5 == 0 }
-
-func (p *trip) confirm(_ *actors.Turn[trip], in call) (int, error) {
-	p.Confirmed[in.Call]++
-	return p.Confirmed[in.Call], nil
-}
-
 func init() {
-	book.Handle((*trip).book)
-	book.AllowRerunAfter(actors.RunCompleted)
-	confirm.Handle((*trip).confirm)
-	pay.UseQueue(bank, actors.PartitionBy(func(in call) string { return in.Call[len(in.Call)-5:] }))
-	pay.MaxAttempts(1_000_000)
 	add.Handle((*counter).add)
 	deposit.Handle((*account).deposit)
 	transfer.Handle((*account).transfer)

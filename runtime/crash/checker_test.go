@@ -106,7 +106,7 @@ func (in *inventory) checkOrder(a *actor) {
 
 // checkApplied checks that the state has every completed message, once and in order, and nothing else.
 func (in *inventory) checkApplied(a *actor) {
-	if a.Type == trips.Name() { // see checkTrips
+	if a.Type == tripType { // see checkTrips
 		return
 	}
 	var want []entry
@@ -239,7 +239,7 @@ func firstDifference(got, want []string) string {
 
 func (in *inventory) ofTrip(instance string) bool {
 	a := in.byID[instance]
-	return a != nil && a.Type == trips.Name()
+	return a != nil && a.Type == tripType
 }
 
 // checkStamps checks that each requested effect has either a row in the outbox or one outcome message.

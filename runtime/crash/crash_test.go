@@ -148,12 +148,16 @@ func round(t *testing.T, d *database, seed uint64, met map[string]int, disrupt f
 		t.Fatal(err)
 	}
 	defer h.f.Close()
-	rt, err := runtime.Open(t.Context(), startRecorder{db, h}, config(d, folder))
-	if err != nil {
-		t.Fatal(err)
+	var last []*runtime.Runtime
+	for _, b := range builds {
+		rt, err := runtime.Open(t.Context(), startRecorder{db, h}, config(d, b, folder))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer rt.Close()
+		last = append(last, rt)
 	}
-	defer rt.Close()
-	f.drain(t, rt)
+	f.drain(t, last)
 	f.checkRound(t)
 	for what, n := range f.met {
 		met[what] += n
@@ -207,20 +211,22 @@ func (f *fleet) checkInvariants(t *testing.T) {
 	}
 }
 
-// drain runs one last runtime, which is not killed, until no work is left.
-func (f *fleet) drain(t *testing.T, rt *runtime.Runtime) {
+// drain runs the last runtimes, which are not killed, until no work is left.
+func (f *fleet) drain(t *testing.T, last []*runtime.Runtime) {
+	var running sync.WaitGroup
+	defer running.Wait()
 	ctx, stop := context.WithCancel(t.Context())
-	ended := make(chan error, 1)
-	go func() { ended <- rt.Run(ctx) }()
-	defer func() {
-		stop()
-		if err := <-ended; err != nil {
-			t.Errorf("run: %v", err)
-		}
-	}()
+	defer stop()
+	for _, rt := range last {
+		running.Go(func() {
+			if err := rt.Run(ctx); err != nil {
+				t.Errorf("run: %v", err)
+			}
+		})
+	}
 	for i := range tickerCount {
 		name := "t" + strconv.Itoa(i)
-		if _, err := silence.Tell(ctx, rt, tickers.Ref(name), call{Call: "silence " + name}); err != nil {
+		if _, err := silence.Tell(ctx, last[0], tickers.Ref(name), call{Call: "silence " + name}); err != nil {
 			t.Fatalf("silence: %v", err)
 		}
 	}

@@ -1,6 +1,6 @@
 // Package crash tests recovery from crashes. Several processes work on one database while they are killed, stopped and continued,
 // at random and at every named point of the transaction map. Then a checker compares the database with the results that callers
-// received. The package contains only tests:
+// received. The processes are of two builds, whose workflows differ by a step. The package contains only tests:
 //
 //	go test ./runtime/crash -run TestCrash -v    # ten seconds on each available database
 //	make crash                                   # every point in turn, and then two minutes, on each

@@ -183,7 +183,7 @@ var rare = map[string]bool{
 func (f *fleet) runWorker(ctx context.Context, random *rand.Rand, a fault, timeout time.Duration, name string) error {
 	t := task{
 		Database: f.d.name, Address: f.address, Folder: f.folder, Name: name, Seed: random.Uint64(), Callers: 4,
-		Point: a.point, Stop: a.stop, Nth: 1 + random.Int64N(12),
+		Point: a.point, Stop: a.stop, Nth: 1 + random.Int64N(12), Build: random.IntN(len(builds)),
 	}
 	if rare[a.point] {
 		t.Nth = 1 + t.Nth%2

@@ -131,15 +131,19 @@ func (in *inventory) checkEffects(all []stamped) {
 	}
 }
 
-// checkTrips checks that each run of a trip has ended and made each payment with one effect. A failed run must have refunded
-// everything. It removes those effects from performed.
+// checkTrips checks that each run of a trip has ended and made each payment, and its insurance, with one effect. A failed run must
+// have refunded everything. It removes those effects from performed.
 func (in *inventory) checkTrips(performed map[string]string) {
 	for _, a := range in.actors {
 		for _, m := range a.messages {
-			if m.Operation != book.Name() || m.Status != "completed" {
+			if m.Operation != bookOperation || m.Status != "completed" {
 				continue
 			}
 			name := in.callOf(m.Operation, m.Arguments)
+			if stored, made := a.trip.Insured[name], performed[name+insurance]; stored != made {
+				in.add("%s: the run of %s has the insurance %q, and %q was made", a.name, name, stored, made)
+			}
+			delete(performed, name+insurance)
 			if !fails(name) {
 				in.checkPayments(a.name, name, "", a.trip.Paid[name], performed)
 				continue

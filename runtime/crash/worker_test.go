@@ -38,6 +38,7 @@ type task struct {
 	Folder   string
 	Name     string // of this process, and of its history
 	Seed     uint64
+	Build    int    // index in builds
 	Point    string // where it stops or kills itself, or ""
 	Nth      int64
 	Stop     bool
@@ -71,7 +72,8 @@ func (t *task) work(ctx context.Context) error {
 	p := &points{Store: startRecorder{db, h}, history: h, point: t.Point, stop: t.Stop}
 	p.left.Store(t.Nth)
 	reached = p.reach
-	rt, err := retryTransient(func() (*runtime.Runtime, error) { return runtime.Open(ctx, p, config(find(t.Database), t.Folder)) })
+	cfg := config(find(t.Database), builds[t.Build], t.Folder)
+	rt, err := retryTransient(func() (*runtime.Runtime, error) { return runtime.Open(ctx, p, cfg) })
 	if err != nil {
 		return err
 	}
@@ -83,7 +85,7 @@ func (t *task) work(ctx context.Context) error {
 	var all sync.WaitGroup
 	for i := range t.Callers {
 		c := &caller{
-			rt: rt, history: h, name: fmt.Sprintf("%s.%d", t.Name, i), random: rand.New(rand.NewPCG(t.Seed, uint64(i))),
+			rt: rt, build: builds[t.Build], history: h, name: fmt.Sprintf("%s.%d", t.Name, i), random: rand.New(rand.NewPCG(t.Seed, uint64(i))),
 		}
 		all.Go(func() {
 			for ctx.Err() == nil {
@@ -109,10 +111,15 @@ func retryTransient[T any](do func() (T, error)) (v T, err error) {
 }
 
 // config returns a configuration in which leases and heartbeats expire after a second, so that a short round has many recoveries.
-func config(d *database, folder string) runtime.Config {
+func config(d *database, b *build, folder string) runtime.Config {
+	perform := appendTo(filepath.Join(folder, stampsFile))
+	effects := []actors.Executor{stamp.By(perform), b.pay.By(perform)}
+	if b.insure != nil {
+		effects = append(effects, b.insure.By(perform))
+	}
 	return runtime.Config{
-		Types:   []actors.AnyType{counters, accounts, notaries, tickers, trips},
-		Effects: []actors.Executor{stamp.By(appendTo(filepath.Join(folder, stampsFile))), pay.By(appendTo(filepath.Join(folder, stampsFile)))},
+		Types:   []actors.AnyType{counters, accounts, notaries, tickers, b.trips},
+		Effects: effects,
 		Actions: []actors.CommitExecutor{d.enter()},
 		Policy:  actors.InsecureAllowAll(),
 		// Turns fail and processes die on purpose. What the test finds would be lost among those lines.
@@ -153,6 +160,7 @@ func appendTo(path string) func(context.Context, actors.EffectCall[call]) (strin
 // caller makes one call after another and records the results.
 type caller struct {
 	rt        actors.Client
+	build     *build
 	history   *history
 	name      string
 	random    *rand.Rand
@@ -197,7 +205,7 @@ func (c *caller) next(ctx context.Context) error {
 		in.By, in.To = 1+c.random.IntN(20), pick("a", accountCount)
 		return invoke(ctx, c, transfer, accounts.Ref(pick("a", accountCount)), in, count)
 	case n < 182:
-		return invoke(ctx, c, book.MessageType, trips.Ref(pick("b", tripCount)), in, nothing)
+		return invoke(ctx, c, c.build.book.MessageType, c.build.trips.Ref(pick("b", tripCount)), in, nothing)
 	case n < 194:
 		return invoke(ctx, c, request, notaries.Ref(pick("n", notaryCount)), in, nothing)
 	case n < 198:
