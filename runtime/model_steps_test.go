@@ -23,6 +23,7 @@ func (w *world) steps() map[string]func(*rapid.T) {
 		"": w.compare, "tell": w.tell, "scan": w.scan, "commit": w.commit, "commit again": w.commit, "fail": w.fail,
 		"release": w.release, "renew": w.renew, "recover": w.recover, "time": w.time, "destroy": w.destroy,
 		"pause": w.pause, "deliver": w.deliver, "fire reminders": w.fireReminders, "claim effects": w.claimEffects, "finish effect": w.finishEffect,
+		"claim from the queue": w.claimQueue, "terminate": w.terminate, "retry run": w.retryRun,
 	}
 }
 
@@ -71,6 +72,7 @@ func (w *world) tell(t *rapid.T) {
 	if claims {
 		same(t, "the state in memory is used", e.Claimed.Cached, cached == "current")
 		same(t, "the state is returned", e.Claimed.Snapshot.State != nil, a.revision > 0 && cached != "current")
+		same(t, "history of what was claimed", e.Claimed.History, a.run.last())
 		w.recordClaim(t, actor, &e.Claimed.Turn, by, false)
 		a.lease.until = w.now + leaseSpan
 	}
@@ -97,6 +99,7 @@ func (w *world) scan(t *rapid.T) {
 		delete(want, got.ActorID)
 		a := w.actors[got.ActorID]
 		same(t, "revision of what was claimed", got.Snapshot.Revision, a.revision)
+		same(t, "history of what was claimed", got.History, a.run.last())
 		w.recordClaim(t, got.ActorID, &got.Turn, by, false)
 		a.lease.until = w.now + leaseSpan
 	}
@@ -118,9 +121,9 @@ func (w *world) commit(t *rapid.T) {
 	a := w.actors[x.actor]
 	c := &store.Commit{
 		Fence: x.fence, Message: x.message.id, Sequence: x.sequence, Status: store.Completed, Result: []byte("1"),
-		ClaimNext: rapid.Bool().Draw(t, "next"),
+		ClaimNext: rapid.Bool().Draw(t, "next"), Run: drawRunChange(t, a, x.message.id),
 	}
-	writes := rapid.Bool().Draw(t, "writes state")
+	writes := c.Run != nil || rapid.Bool().Draw(t, "writes state")
 	var state []string
 	if writes {
 		if a != nil {
@@ -142,6 +145,11 @@ func (w *world) commit(t *rapid.T) {
 	if rapid.Bool().Draw(t, "emits") {
 		c.Effects = append(c.Effects, store.Effect{ID: w.id("e"), Name: "charge", Arguments: []byte("1"), Done: "write", MaxAttempts: 1000})
 	}
+	for _, partition := range draw(t, "queues", "", "x", "xx", "xyz") {
+		c.Effects = append(c.Effects, store.Effect{
+			ID: w.id("e"), Name: "fetch", Queue: modelQueue, Partition: store.PartitionKey(string(partition)), Weight: 1, Done: "write", MaxAttempts: 1000,
+		})
+	}
 	w.flush(t, &store.Flush{Commits: []*store.Commit{c}})
 	if !w.isCurrent(x) {
 		same(t, "a commit of "+x.message.id+" by "+x.fence.Token, c.Outcome, store.Fenced)
@@ -151,6 +159,9 @@ func (w *world) commit(t *rapid.T) {
 	x.message.status = store.Completed
 	if writes {
 		a.state, a.revision, a.writer = state, x.sequence, x.message.id
+	}
+	if c.Run != nil {
+		a.run.apply(c.Run, x.message.id)
 	}
 	for _, r := range c.Reminders {
 		delete(a.reminders, r.Key)
@@ -162,7 +173,7 @@ func (w *world) commit(t *rapid.T) {
 		w.sends = append(w.sends, modelSend{s.ID, s.To.ID, a})
 	}
 	for _, e := range c.Effects {
-		w.effects = append(w.effects, &modelEffect{id: e.ID, due: w.now, of: a})
+		w.effects = append(w.effects, &modelEffect{id: e.ID, partition: e.Partition, due: w.now, of: a})
 	}
 	w.advance(t, x, c.ClaimNext, c.NextTurn)
 }
@@ -218,6 +229,11 @@ func (w *world) renew(t *rapid.T) {
 }
 
 func (w *world) recover(t *rapid.T) {
+	for _, a := range w.actors {
+		if a.claimed && a.box[a.head].attempts > 2*modelLimit {
+			t.Skip("a blocked run would wait for a random time that the model's clock can notice")
+		}
+	}
 	got, err := w.db.Recover(context.Background(), draw(t, "owner", modelOwners...), 1000*time.Hour, 1000*time.Hour)
 	if err != nil {
 		t.Fatal(err)
@@ -227,6 +243,9 @@ func (w *world) recover(t *rapid.T) {
 		if a.claimed && a.lease.until <= w.now {
 			a.claimed = false
 			w.dropExhausted(a)
+			if m := a.blocker(); m != nil {
+				m.due = w.now + 1 // it waits for some minutes
+			}
 		}
 	}
 }
@@ -308,7 +327,7 @@ func (w *world) claimEffects(t *rapid.T) {
 	}
 	due := 0
 	for _, e := range w.effects {
-		if e.due > w.now {
+		if e.due > w.now || e.partition != "" {
 			continue
 		}
 		due++
@@ -316,12 +335,17 @@ func (w *world) claimEffects(t *rapid.T) {
 		if i < 0 {
 			t.Fatalf("effect %s is due and was not claimed", e.id)
 		}
-		e.attempt++
-		same(t, "attempt at "+e.id, got[i].Attempt, e.attempt)
-		e.owner, e.due = by, w.now+effectSpan
-		w.effectClaims, w.owners = append(w.effectClaims, got[i]), append(w.owners, by)
+		w.recordEffectClaim(t, e, got[i], by)
 	}
 	same(t, "claimed effects", len(got), due)
+}
+
+// recordEffectClaim checks and records the claim of an effect.
+func (w *world) recordEffectClaim(t *rapid.T, e *modelEffect, got store.Effect, owner string) {
+	e.attempt++
+	same(t, "attempt at "+e.id, got.Attempt, e.attempt)
+	e.owner, e.due = owner, w.now+effectSpan
+	w.effectClaims, w.owners = append(w.effectClaims, got), append(w.owners, owner)
 }
 
 func (w *world) finishEffect(t *rapid.T) {
@@ -383,8 +407,8 @@ func setFlag(t *testing.T, name, value string) {
 	t.Cleanup(func() { _ = flag.Set(name, before) })
 }
 
-// A store agrees with the model in any interleaving of callers, workers that pause, lapsing leases, destroys, outboxes and
-// reminders. A failure is shrunk to the shortest sequence that rapid finds.
+// A store agrees with the model in any interleaving of callers, workers that pause, lapsing leases, destroys, outboxes,
+// reminders, runs and queues. A failure is shrunk to the shortest sequence that rapid finds.
 func TestStoreAgreesWithTheModel(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		setFlag(t, "rapid.checks", fmt.Sprint(databaseOf(t).worlds(250)))
@@ -403,6 +427,8 @@ func TestModelDetectsBrokenStores(t *testing.T) {
 		"a commit without its fence":   func(s store.Store) store.Store { return &unfencedStore{s, map[string]store.Fence{}} },
 		"a send delivered twice":       func(s store.Store) store.Store { return doubleSendStore{s} },
 		"an occurrence enqueued twice": func(s store.Store) store.Store { return doubleReminderStore{s} },
+		"a queue without its limits":   func(s store.Store) store.Store { return limitlessStore{s} },
+		"a history without its start":  func(s store.Store) store.Store { return forgetfulStore{s} },
 	} {
 		t.Run(name, func(t *testing.T) {
 			onEach(t, func(t *testing.T) {

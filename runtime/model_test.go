@@ -58,10 +58,12 @@ type modelActor struct {
 	revision  int64
 	writer    string // the message of that revision
 	reminders map[string]modelReminder
+	run       modelRun
 }
 
 type modelEffect struct {
 	id, owner    string
+	partition    string // of modelQueue, or "" if it is in no queue
 	attempt, due int
 	of           *modelActor
 }
@@ -204,9 +206,9 @@ func (w *world) recordClaim(t *rapid.T, actor string, turn *store.Turn, owner st
 	w.turns = append(w.turns, modelTurn{turn.Fence, actor, m, turn.Sequence})
 }
 
-// dropExhausted marks head messages without attempts left as dead, and reports whether the new head is due.
+// dropExhausted marks head messages without attempts left as dead, unless the actor has a run. It reports whether the new head is due.
 func (w *world) dropExhausted(a *modelActor) bool {
-	for a.head < len(a.box) && a.box[a.head].attempts >= a.box[a.head].limit {
+	for !a.run.unfinished() && a.head < len(a.box) && a.box[a.head].attempts >= a.box[a.head].limit {
 		a.box[a.head].status = store.Dead
 		a.head++
 	}
@@ -237,6 +239,7 @@ func (w *world) compare(t *rapid.T) {
 		a := w.actors[id]
 		if a == nil {
 			same(t, "instance of "+id, snap.Instance, "")
+			w.compareRun(t, id, modelRun{})
 			continue
 		}
 		same(t, "instance of "+id, snap.Instance, a.instance)
@@ -247,6 +250,7 @@ func (w *world) compare(t *rapid.T) {
 		}
 		same(t, "state of "+id, string(snap.State), want)
 		w.compareMessages(t, a)
+		w.compareRun(t, id, a.run)
 		reminders += len(a.reminders)
 		got, err := w.db.RemindersOf(ctx, a.instance)
 		if err != nil {
@@ -259,7 +263,7 @@ func (w *world) compare(t *rapid.T) {
 		t.Fatal(err)
 	}
 	same(t, "there are sends", !due.Sends.IsZero(), len(w.sends) > 0)
-	same(t, "there are effects", !due.Effects.IsZero(), len(w.effects) > 0)
+	same(t, "there are effects", !due.Effects.IsZero(), slices.ContainsFunc(w.effects, func(e *modelEffect) bool { return e.partition == "" }))
 	same(t, "there are reminders", !due.Reminders.IsZero(), reminders > 0)
 }
 
