@@ -24,7 +24,7 @@ func (e *IncompatibleRun) Error() string {
 		return fmt.Sprintf("this build cannot continue the run of workflow %q, version %d: its function ends where the run waits", e.Workflow, e.Version)
 	}
 	if len(e.Missing) > 0 {
-		return fmt.Sprintf("this build cannot continue the run of workflow %q, version %d: it does not have the steps %s",
+		return fmt.Sprintf("this build cannot continue the run of workflow %q, version %d: its function does not reach %s",
 			e.Workflow, e.Version, strings.Join(e.Missing, ", "))
 	}
 	return fmt.Sprintf("this build does not have version %d of workflow %q", e.Version, e.Workflow)

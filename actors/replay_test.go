@@ -268,7 +268,7 @@ func TestF9_F10_F11_BuildsThatContinueARun(t *testing.T) {
 		{"other arguments in the same build", "b", define(1, pay(6)), "step charge has other arguments"},
 		{"another step is next", "c", define(1, func(run *Run[form], _ *EffectType[form, int, string]) error {
 			return run.Sleep("pause", time.Hour)
-		}), "does not have the steps charge"},
+		}), "does not reach charge"},
 		{"nothing to wait for", "c", define(1, func(*Run[form], *EffectType[form, int, string]) error { return nil }), "ends where the run waits"},
 		{"another version", "c", define(2, pay(5)), "does not have version 1"},
 	} {
