@@ -55,7 +55,10 @@ type stepEnd struct {
 
 // Input returns the shape of the operation's arguments.
 func (o *Operation) Input() Shape {
-	if IsInternal(o.Name) {
+	switch {
+	case o.Name == opResults:
+		return Shape{reflect.TypeFor[[]stepEnd]()}
+	case IsInternal(o.Name):
 		return Shape{reflect.TypeFor[stepEnd]()}
 	}
 	return Shape{o.input}

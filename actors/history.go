@@ -112,17 +112,14 @@ func DescribeSteps(run string, history []HistoryTurn) ([]*RecordedStep, error) {
 		}
 		now := time.UnixMicro(e.Now).UTC()
 		if IsInternal(h.Operation) {
-			var o struct {
-				outcome
-				Args     json.RawMessage `json:"args"`
-				Attempts int             `json:"attempts"`
-			}
-			if err := DecodeDocument("end of a step", h.Arguments, &o); err != nil {
+			ends, err := decodeEnds(h)
+			if err != nil {
 				return nil, err
 			}
-			if s := ids[o.EffectID]; s != nil {
-				s.EndedAt, s.Arguments, s.Attempts, s.Code, s.Message = now, o.Args, o.Attempts, o.Code, o.Message
-				s.Result = o.Result
+			for _, o := range ends {
+				if s := ids[o.EffectID]; s != nil {
+					s.EndedAt, s.Result, s.Arguments, s.Attempts, s.Code, s.Message = now, o.Result, o.Args, o.Attempts, o.Code, o.Message
+				}
 			}
 		}
 		if len(e.Waits) < maxWaits { // otherwise it does not name everything
@@ -142,4 +139,22 @@ func DescribeSteps(run string, history []HistoryTurn) ([]*RecordedStep, error) {
 		}
 	}
 	return list, nil
+}
+
+// recordedEnd is the end of a step, with the fields that only operators need.
+type recordedEnd struct {
+	outcome
+	Args     json.RawMessage `json:"args"`
+	Attempts int             `json:"attempts"`
+}
+
+// decodeEnds reads the ends of steps in a message of the runtime.
+func decodeEnds(h HistoryTurn) ([]recordedEnd, error) {
+	ends := make([]recordedEnd, 1)
+	var into any = &ends[0]
+	if h.Operation == opResults {
+		into = &ends
+	}
+	err := DecodeDocument("end of a step", h.Arguments, into)
+	return ends, err
 }

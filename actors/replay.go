@@ -129,7 +129,7 @@ func (r *run) replayTurn(d *Definition, x Execution, h HistoryTurn, e *entry) (s
 		if r.turns == 1 {
 			r.start(in)
 		} else {
-			r.finish(h.Operation, in.(outcome))
+			r.receive(h.Operation, in)
 		}
 	}
 	if err := r.tasks.Run(nil); err != nil {

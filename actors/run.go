@@ -20,10 +20,11 @@ import (
 
 // The messages that the runtime sends to an actor with a run. No client can call them.
 const (
-	opDone   = "$done"   // an effect or a call has a result
-	opFailed = "$failed" // an effect was given up, or a call failed
-	opTimer  = "$timer"  // a timeout has passed
-	opCancel = "$cancel" // the run that called this one was cancelled, or an operator cancels it
+	opDone    = "$done"    // an effect or a call has a result
+	opResults = "$results" // several have one: the arguments are an array of those of opDone
+	opFailed  = "$failed"  // an effect was given up, or a call failed
+	opTimer   = "$timer"   // a timeout has passed
+	opCancel  = "$cancel"  // the run that called this one was cancelled, or an operator cancels it
 )
 
 // IsInternal reports whether an operation is for the runtime alone.
@@ -486,11 +487,13 @@ type outcome struct {
 
 // runOperations are the messages of the runtime.
 func runOperations() []*Operation {
-	list := []*Operation{newOperation[outcome, None](opDone), newOperation[outcome, None](opFailed), newOperation[outcome, None](opTimer)}
+	list := []*Operation{
+		newOperation[outcome, None](opDone), newOperation[[]outcome, None](opResults), newOperation[outcome, None](opFailed), newOperation[outcome, None](opTimer),
+	}
 	for _, op := range list {
 		op.perform = func(_ any, x *Execution, in any) (any, error) {
 			if x.Run != nil { // otherwise the run has ended
-				x.Run.run.finish(op.Name, in.(outcome))
+				x.Run.run.receive(op.Name, in)
 			}
 			return None{}, nil
 		}
@@ -507,6 +510,18 @@ func runOperations() []*Operation {
 		return None{}, nil
 	}
 	return append(list, cancel)
+}
+
+// receive ends the steps that a message of the runtime names. in is its decoded arguments.
+func (r *run) receive(operation string, in any) {
+	switch in := in.(type) {
+	case outcome:
+		r.finish(operation, in)
+	case []outcome:
+		for _, o := range in {
+			r.finish(opDone, o)
+		}
+	}
 }
 
 // finish ends a step.

@@ -5,12 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -124,42 +126,137 @@ func (w *watchedFlushes) Deliver(ctx context.Context, limit, mailboxCap int, bac
 	return moved, err
 }
 
+// waitingChildren is a run that has called others, all of which wait in a step.
+type waitingChildren struct {
+	db   *watchedFlushes // each takes a millisecond
+	ping func() error    // sends a message to another actor
+	end  func()          // ends the steps, and returns when the parent has all results
+}
+
+func startChildren(t *testing.T, children int) *waitingChildren {
+	typ := actors.Define("family", func() seats { return seats{} })
+	work, child := actors.Effect[int, int](typ, "work"), actors.Workflow[int, int](typ, "child")
+	child.Handle(func(_ *seats, run *actors.Run[seats], n int) (int, error) { return work.Call(run, n) })
+	parent := actors.Workflow[[]int, []int](typ, "parent")
+	parent.Handle(func(_ *seats, run *actors.Run[seats], numbers []int) ([]int, error) {
+		return actors.Parallel(run, children, numbers, func(run *actors.Run[seats], n int) (int, error) {
+			return child.Call(run, typ.Ref(fmt.Sprint(n)), n)
+		})
+	})
+	ping := actors.Bare(typ, "ping")
+	ping.Handle(func(*seats, *actors.Turn[seats]) error { return nil })
+	released := make(chan struct{})
+	cfg := patient(typ)
+	cfg.EffectWorkers = children
+	cfg.Effects = []actors.Executor{work.By(func(_ context.Context, call actors.EffectCall[int]) (int, error) {
+		<-released
+		return call.In, nil
+	})}
+	db := &watchedFlushes{slowFlushes: slowFlushes{openStore(t), time.Millisecond}}
+	p := start(t, db, cfg)
+	var numbers []int
+	for n := range children {
+		numbers = append(numbers, n)
+	}
+	if _, err := parent.Ask(t.Context(), p.Runtime, typ.Ref("parent"), numbers); err != nil {
+		t.Fatal(err)
+	}
+	pass(5 * time.Second)
+	db.deliveries.Store(0)
+	return &waitingChildren{
+		db: db,
+		ping: func() error {
+			_, err := ping.Tell(t.Context(), p.Runtime, typ.Ref("other"))
+			return err
+		},
+		end: func() {
+			close(released)
+			if results, err := parent.Result(t.Context(), p.Runtime, typ.Ref("parent")); err != nil || !slices.Equal(results, numbers) {
+				t.Errorf("the run ended with %v, %v", results, err)
+			}
+		},
+	}
+}
+
 func TestW16_ChildrenThatEndTogetherFillNoFlush(t *testing.T) {
 	bubble(func(t *testing.T) {
 		const children = 200
-		typ := actors.Define("family", func() seats { return seats{} })
-		work, child := actors.Effect[int, int](typ, "work"), actors.Workflow[int, int](typ, "child")
-		child.Handle(func(_ *seats, run *actors.Run[seats], n int) (int, error) { return work.Call(run, n) })
-		parent := actors.Workflow[[]int, []int](typ, "parent")
-		parent.Handle(func(_ *seats, run *actors.Run[seats], numbers []int) ([]int, error) {
-			return actors.Parallel(run, children, numbers, func(run *actors.Run[seats], n int) (int, error) {
-				return child.Call(run, typ.Ref(fmt.Sprint(n)), n)
-			})
-		})
-		end := make(chan struct{})
-		cfg := patient(typ)
-		cfg.EffectWorkers = children
-		cfg.Effects = []actors.Executor{work.By(func(_ context.Context, call actors.EffectCall[int]) (int, error) {
-			<-end
-			return call.In, nil
-		})}
-		db := &watchedFlushes{slowFlushes: slowFlushes{openStore(t), time.Millisecond}}
-		p := start(t, db, cfg)
-		var numbers []int
-		for n := range children {
-			numbers = append(numbers, n)
+		family := startChildren(t, children)
+		family.end()
+		if most, deliveries := family.db.mostEffects.Load(), family.db.deliveries.Load(); most > 4 || deliveries > children/8 {
+			t.Errorf("%d effects ended in one flush, and the answers needed %d deliveries; want at most 4 and %d", most, deliveries, children/8)
 		}
-		if _, err := parent.Ask(t.Context(), p.Runtime, typ.Ref("parent"), numbers); err != nil {
+	})(t)
+}
+
+func TestW16_ChildrenEndSlowerOnlyWhileCallersUseTheFlushes(t *testing.T) {
+	timeToEnd := func(withCaller bool) (took time.Duration) {
+		bubble(func(t *testing.T) {
+			family := startChildren(t, 200)
+			var ended atomic.Bool
+			var caller sync.WaitGroup
+			caller.Go(func() {
+				for withCaller && !ended.Load() {
+					if err := family.ping(); err != nil {
+						t.Error(err)
+						return
+					}
+				}
+			})
+			began := time.Now()
+			family.end()
+			took = time.Since(began)
+			ended.Store(true)
+			caller.Wait()
+		})(t)
+		return took
+	}
+	// The children are 50 groups. Each needs one or two flushes of a millisecond, and pauses for up to ten.
+	if alone, beside := timeToEnd(false), timeToEnd(true); alone > 150*time.Millisecond || beside < 200*time.Millisecond {
+		t.Errorf("the children ended in %v alone and in %v beside a caller, want less than 150 ms and more than 200 ms", alone, beside)
+	}
+}
+
+func TestF16_ResultsThatArriveTogetherNeedFewTurns(t *testing.T) {
+	bubble(func(t *testing.T) {
+		const steps = 200
+		typ := actors.Define("survey", func() seats { return seats{} })
+		square, collect := actors.Effect[int, int](typ, "square"), actors.Workflow[[]int, []int](typ, "collect")
+		collect.Handle(func(_ *seats, run *actors.Run[seats], numbers []int) ([]int, error) {
+			squares, err := actors.Parallel(run, steps, numbers, square.Call)
+			return squares, errors.Join(err, run.Sleep("until it has left the memory", 3*time.Second))
+		})
+		cfg := patient(typ)
+		cfg.EffectWorkers = steps
+		cfg.Effects = []actors.Executor{square.By(func(_ context.Context, call actors.EffectCall[int]) (int, error) { return call.In * call.In, nil })}
+		db := slowFlushes{openStore(t), time.Millisecond}
+		p := start(t, db, cfg)
+		var numbers, squares []int
+		for n := range steps {
+			numbers, squares = append(numbers, n), append(squares, n*n)
+		}
+		if _, err := collect.Ask(t.Context(), p.Runtime, typ.Ref("a"), numbers); err != nil {
 			t.Fatal(err)
 		}
-		pass(5 * time.Second)
-		db.deliveries.Store(0)
-		close(end)
-		if results, err := parent.Result(t.Context(), p.Runtime, typ.Ref("parent")); err != nil || !slices.Equal(results, numbers) {
-			t.Fatalf("the run ended with %v, %v", results, err)
+		pass(time.Second)
+		if err := p.end(); err != nil {
+			t.Fatal(err)
 		}
-		if most, deliveries := db.mostEffects.Load(), db.deliveries.Load(); most > 4 || deliveries > children/8 {
-			t.Errorf("%d effects ended in one flush, and the answers needed %d deliveries; want at most 4 and %d", most, deliveries, children/8)
+		p = start(t, db, cfg)
+		if got, err := collect.Result(t.Context(), p.Runtime, typ.Ref("a")); err != nil || !slices.Equal(got, squares) {
+			t.Fatalf("after a replay the run ended with %v, %v", got, err)
+		}
+		actor := actors.Address{Type: "survey", ID: "a"}
+		if state, err := store.ReadSnapshot(t.Context(), db, actor); err != nil || state.Revision > 10 {
+			t.Errorf("the run took %d turns, want at most 10; %v", state.Revision, err)
+		}
+		run, _, err := p.Admin().Run(t.Context(), actor, true)
+		if err != nil {
+			t.Fatal(err)
+		}
+		n := slices.IndexFunc(run.Steps, func(s runtime.RunStep) bool { return s.Name == "parallel[12]/square" })
+		if n < 0 || string(run.Steps[n].Result) != "144" || run.Steps[n].EndedAt.IsZero() {
+			t.Errorf("operators do not see the result of step 12, which is at %d", n)
 		}
 	})(t)
 }

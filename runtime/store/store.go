@@ -56,6 +56,8 @@ const (
 	Busy Outcome = "busy"
 	// Duplicate: the idempotency key, or the message id itself, was stored before; the item holds that message.
 	Duplicate Outcome = "duplicate"
+	// Joined: the result of a step was added to the message before it (actors.JoinResults), whose sequence the item holds.
+	Joined Outcome = "joined"
 	// Conflict: the idempotency key was used with another operation or other arguments.
 	Conflict Outcome = "conflict"
 	// Full: the mailbox has reached the cap.
@@ -105,7 +107,7 @@ type Message struct {
 	Meta           json.RawMessage // metadata such as the trace parent, or nil
 	Caller         json.RawMessage // the step of a run that waits for the end, for actors.Answer; nil if none does
 	Priority       int             // negative before 0, positive after it
-	Queued         bool            // only from Deliver: it waits behind another message, or for its actor to be resumed
+	Queued         bool            // only from Deliver: it waits behind another message or for its actor to be resumed, or was Joined
 }
 
 // AvailableFrom returns from when a message can run, if the clock shows now; both are in microseconds since the epoch. A message that was not

@@ -29,7 +29,7 @@ const (
 	minRetry = 10 * time.Second
 	// maxFlushSample is the most that one flush counts in FlushDuration, so that a wait for a lock does not distort it.
 	maxFlushSample = 5 * time.Millisecond
-	// flushSamples is about how many flushes count in FlushDuration.
+	// flushSamples is about how many flushes count in FlushDuration and CallerShare.
 	flushSamples = 32
 )
 
@@ -62,6 +62,7 @@ type Writer struct {
 	busyActors  map[actors.Address]bool
 	lastFailed  bool
 	meanFlush   time.Duration    // moving average
+	callerShare float64          // moving average
 	running     inflight.Counter // all these goroutines
 }
 
@@ -144,6 +145,13 @@ func (w *Writer) FlushDuration() time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.meanFlush
+}
+
+// CallerShare returns how many of the last flushes stored messages of callers, from 0 for none to 1 for all.
+func (w *Writer) CallerShare() float64 {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.callerShare
 }
 
 // Wait waits until nothing is being written. It returns false if that takes longer than limit.
@@ -328,6 +336,10 @@ func (w *Writer) flushed(items []*Item, delivered []deliveredBroadcast, took tim
 	recovered := w.lastFailed && err == nil
 	w.lastFailed = err != nil
 	w.meanFlush += (min(took, maxFlushSample) - w.meanFlush) / flushSamples
+	w.callerShare -= w.callerShare / flushSamples
+	if slices.ContainsFunc(items, func(i *Item) bool { return i.Enqueue != nil }) {
+		w.callerShare += 1.0 / flushSamples
+	}
 	if err != nil {
 		w.delivered = append(w.delivered, delivered...)
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -114,25 +113,9 @@ func (x *Effects) claimDue(ctx context.Context, attempts *inflight.Counter, queu
 		x.Tasks.Wake(tasks.Effects, time.Second)
 	}
 	x.running.add(free, claimed)
-	for _, e := range alternateActors(claimed) {
-		x.start(ctx, attempts, e)
-	}
-}
-
-// alternateActors returns the first effect of each actor, then the second of each, and so on. An actor takes one result in each flush. If the
-// results are stored in that order too, the rows that a flush changes are close together.
-func alternateActors(claimed []store.Effect) []*store.Effect {
-	var rounds [][]*store.Effect
-	counts := map[string]int{}
 	for i := range claimed {
-		n := counts[claimed[i].Instance]
-		counts[claimed[i].Instance]++
-		if n == len(rounds) {
-			rounds = append(rounds, nil)
-		}
-		rounds[n] = append(rounds[n], &claimed[i])
+		x.start(ctx, attempts, &claimed[i])
 	}
-	return slices.Concat(rounds...)
 }
 
 func (x *Effects) start(ctx context.Context, attempts *inflight.Counter, e *store.Effect) {
@@ -223,7 +206,7 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 		ID: e.ID, Attempt: e.Attempt, Type: e.Type, ActorID: e.ActorID, Arguments: e.Arguments,
 	})
 	x.stopPartition(e, err) // first, or the free worker would start another call of the partition
-	done := x.waitBehindSiblings(e)
+	done := x.waitBehindSiblings(ctx, e)
 	defer done()
 	x.freeWorker(e) // it is for the call; many ends can be recorded together
 	var result json.RawMessage

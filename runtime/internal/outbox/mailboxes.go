@@ -60,9 +60,12 @@ func (m *Mailboxes) deliverSends(ctx context.Context) (more bool, err error) {
 	return len(delivered) == sendBatch, err
 }
 
-// pauseIfQueued pauses after a delivery whose messages all wait behind others. Their actors need a flush for each of them, so the next messages
-// can gather meanwhile. Otherwise a steady stream to a busy actor would put a transaction between any two flushes (W16).
+// pauseIfQueued pauses after a delivery whose messages wait behind others, or were joined with them. Of several, the first need not wait.
+// The next messages can gather meanwhile. Otherwise a steady stream to one actor would put a transaction between any two flushes (W16).
 func (m *Mailboxes) pauseIfQueued(ctx context.Context, delivered []store.Message) {
+	if len(delivered) > 1 && !delivered[0].Queued {
+		delivered = delivered[1:]
+	}
 	if len(delivered) > 0 && !slices.ContainsFunc(delivered, func(d store.Message) bool { return !d.Queued }) {
 		tasks.Sleep(ctx, time.Duration(min(len(delivered), maxPauseFlushes))*m.Writer.FlushDuration())
 	}

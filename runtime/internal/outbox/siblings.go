@@ -1,24 +1,37 @@
 package outbox
 
 import (
+	"context"
 	"sync"
+	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// siblingsAtOnce is how many ends of effects are recorded at once for the runs that one run has called, its children. If a thousand children
-// end together, they would otherwise fill the flushes for which all other actors wait (W16). Their parent takes only one answer in each flush.
-const siblingsAtOnce = 4
+// The runs that one run has called are its children. If a thousand children end together, they would fill the flushes for which all other
+// actors wait (W16).
+const (
+	// siblingsAtOnce is how many ends of effects are recorded at once for the children of one run.
+	siblingsAtOnce = 4
+	// siblingPauseFlushes is the pause before the next ends, in flushes, if callers use every flush. It shrinks with their share.
+	siblingPauseFlushes = 10
+)
 
 // waitBehindSiblings waits until the end of an effect may be recorded. The caller calls done afterwards. The effect keeps its worker meanwhile,
-// so that few results are only in memory. An effect in a queue with limits does not wait, because it occupies a slot of that queue.
-func (x *Effects) waitBehindSiblings(e *store.Effect) (done func()) {
+// so that few results are only in memory. An effect in a queue with limits does not wait, because it occupies a slot of that queue. When ctx
+// ends, there are no more pauses.
+func (x *Effects) waitBehindSiblings(ctx context.Context, e *store.Effect) (done func()) {
 	parent := x.Turns.Parent(actors.Address{Type: e.Type, ID: e.ActorID})
 	if parent == (actors.Address{}) || e.Partition != "" {
 		return func() {}
 	}
-	return x.siblings.enter(parent)
+	waited, leave := x.siblings.enter(parent)
+	if waited {
+		tasks.Sleep(ctx, time.Duration(siblingPauseFlushes*x.Writer.CallerShare()*float64(x.Writer.FlushDuration())))
+	}
+	return leave
 }
 
 // siblingGates let siblingsAtOnce goroutines pass for each parent, in the order of their arrival. The zero value is ready for use.
@@ -32,7 +45,8 @@ type gate struct {
 	users  int           // those goroutines, and the waiting ones
 }
 
-func (s *siblingGates) enter(parent actors.Address) (leave func()) {
+// enter returns when the caller has passed the gate of a parent. waited reports whether the gate was full.
+func (s *siblingGates) enter(parent actors.Address) (waited bool, leave func()) {
 	s.mu.Lock()
 	if s.byParent == nil {
 		s.byParent = map[actors.Address]*gate{}
@@ -43,10 +57,11 @@ func (s *siblingGates) enter(parent actors.Address) (leave func()) {
 		s.byParent[parent] = g
 	}
 	g.users++
+	waited = g.users > siblingsAtOnce
 	s.mu.Unlock()
 
 	g.inside <- struct{}{}
-	return func() {
+	return waited, func() {
 		<-g.inside
 		s.mu.Lock()
 		defer s.mu.Unlock()

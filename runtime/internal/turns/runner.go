@@ -128,7 +128,7 @@ const (
 )
 
 // spreadCalls delays the calls of a run that makes many at once. Together they would fill the flushes for which all other actors wait (W16).
-// The pace follows the speed of the database, like that of the run, which needs a commit for each answer.
+// The pace follows the speed of the database.
 func (r *Runner) spreadCalls(sends []store.Send) {
 	if len(sends) <= callsAtOnce {
 		return

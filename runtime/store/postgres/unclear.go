@@ -85,8 +85,12 @@ func (s *Store) settle(ctx context.Context, d *unclearFlush) (done bool, err err
 // hasMessages reports whether all messages that a flush adds or commits are stored, and none is a dead letter. The instances alone do not
 // show that: another process changes them in the same way if it adds a message of its own, or gives one up.
 func (w *work) hasMessages(f *store.Flush) (bool, error) {
-	ids := append(column(f.Messages(), func(e *store.Enqueue) string { return e.Message.ID }),
-		column(f.Commits, func(c *store.Commit) string { return c.Message })...)
+	ids := column(f.Commits, func(c *store.Commit) string { return c.Message })
+	for _, e := range f.Messages() {
+		if e.Outcome != store.Joined { // otherwise it has no row
+			ids = append(ids, e.Message.ID)
+		}
+	}
 	missing := len(ids)
 	w.query(loadIDs, func(rows pgx.Rows) error {
 		var m store.Message

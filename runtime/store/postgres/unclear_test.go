@@ -98,3 +98,34 @@ func TestG1_MessageOfAnotherProcessDoesNotConfirmALostFlush(t *testing.T) {
 		t.Error("the flush succeeded, but its message is not stored")
 	}
 }
+
+// The second result has no row of its own, which must not make the flush look lost.
+func TestF16_LostAnswerIsSettledAlthoughResultsShareAMessage(t *testing.T) {
+	schema := openNew(t, asyncCommit).cfg.Schema
+	h := newBlackhole(t)
+	o := open(t, h.dsn(t), postgres.Config{Schema: schema, NoNotify: true, Limit: 2 * time.Second})
+	t.Cleanup(h.end)
+	list := warmActors(t, o, 1)
+	staging, ends := commits(list), &store.Flush{}
+	for _, id := range []string{"first", "second"} {
+		c := staging.Commits[0]
+		c.Effects = append(c.Effects, store.Effect{ID: id, Name: "charge", MaxAttempts: 1, Owner: "bench", Lease: time.Hour})
+		result := list[0].enqueue()
+		result.Message.Operation = "$done"
+		ends.Effects = append(ends.Effects, &store.EffectOutcome{
+			ID: id, Instance: c.Fence.Instance, Owner: "bench", Attempt: 1, Success: true, Message: result,
+		})
+	}
+	flusher(t, o)(staging)
+
+	cut := func(answer []byte) bool { return strings.Contains(string(answer), "COMMIT\x00") }
+	h.cut.Store(&cut)
+	if err := o.Flush(t.Context(), ends); !errors.Is(err, store.ErrUnclear) {
+		t.Fatalf("got %v, want unclear", err)
+	}
+	h.cut.Store(nil)
+	flush(t, o, ends)
+	if turn := ends.Effects[0].Message.Claimed; turn == nil || turn.Operation != "$results" {
+		t.Errorf("the claimed turn is %+v, want one with both results", turn)
+	}
+}

@@ -3,6 +3,7 @@ package storetest
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -84,7 +85,61 @@ func (w *world) answered(code string) {
 	w.done(&a.Turn)
 }
 
+// stepEnd is the end of an effect of a run. Its message has the operation and the arguments.
+func stepEnd(e store.Effect, operation, arguments string) *store.EffectOutcome {
+	m := store.Message{ID: newID(), Operation: operation, Arguments: json.RawMessage(arguments), MaxAttempts: 5}
+	return &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: "p", Attempt: e.Attempt, Success: true, Message: &store.Enqueue{Message: m}}
+}
+
+// drainMailbox completes a claimed turn and the messages behind it. It returns their operations and arguments, a line for each.
+func (w *world) drainMailbox(t *store.Turn) string {
+	w.Helper()
+	var lines []string
+	for t != nil {
+		stored := w.stored(t.ID)
+		want(w, "stored message", stored.Operation+" "+string(stored.Arguments), t.Operation+" "+string(t.Arguments))
+		lines = append(lines, t.Operation+" "+string(t.Arguments))
+		c := finishing(t)
+		c.ClaimNext = true
+		t = w.commit(c).NextTurn
+	}
+	return strings.Join(lines, "\n")
+}
+
 var runTests = []test{
+	{"F16/results_that_are_stored_together_share_a_message", func(w *world) {
+		w.emit("a", 8)
+		e := w.claimEffects("p", 8)
+		ends := []*store.EffectOutcome{
+			stepEnd(e[0], "$done", "0"), stepEnd(e[1], "$done", "1"), stepEnd(e[2], "$done", "2"), stepEnd(e[3], "$done", "3"),
+			stepEnd(e[4], "$failed", "4"), stepEnd(e[5], "$done", "5"), stepEnd(e[6], "$done", "6"),
+		}
+		ends[0].Message.Claim = claim("p")
+		ends[2].Attempt++ // it is not the current one
+		ends[6].Message.Message.Meta = json.RawMessage(`"another trace"`)
+		w.flush(&store.Flush{Effects: ends})
+		later := stepEnd(e[7], "$done", "7")
+		later.Message.Message.Meta = ends[6].Message.Message.Meta
+		w.flush(&store.Flush{Effects: []*store.EffectOutcome{later}})
+		want(w, "messages", w.drainMailbox(&ends[0].Message.Claimed.Turn), "$results [0,1,3]\n$failed 4\n$done 5\n$done 6\n$done 7")
+	}},
+	{"F16/large_results_keep_their_own_messages", func(w *world) {
+		w.emit("a", 2)
+		e, large := w.claimEffects("p", 2), `"`+strings.Repeat("x", 40<<10)+`"`
+		w.flush(&store.Flush{Effects: []*store.EffectOutcome{stepEnd(e[0], "$done", large), stepEnd(e[1], "$done", large)}})
+		want(w, "messages", strings.Count(w.drainMailbox(&w.take("p").Turn), "$done"), 2)
+	}},
+	{"F16/answers_that_are_delivered_together_share_a_message", func(w *world) {
+		w.done(&w.ask("p", "parent").Turn)
+		for n := range 3 {
+			c := finishing(&w.ask("p", fmt.Sprint("child ", n)).Turn)
+			c.Sends = []store.Send{{ID: newID(), To: key("parent"), Message: store.Message{Operation: "$done", Arguments: fmt.Append(nil, n), MaxAttempts: 5}}}
+			w.commit(c)
+		}
+		want(w, "delivered", len(w.deliver(10, 100)), 3)
+		want(w, "delivered again", len(w.deliver(10, 100)), 0)
+		want(w, "messages", w.drainMailbox(&w.take("p").Turn), "$results [0,1,2]")
+	}},
 	{"F5/history_has_the_turns_of_the_run_in_their_order", func(w *world) {
 		first := w.continueRun("a", store.RunChange{Started: true})
 		other := w.ask("p", "a") // of another operation

@@ -167,7 +167,7 @@ func (b *Batch) Changes() *Changes {
 		for n := max(now.head+1, i.stored.next); n < now.next; n++ {
 			c.Queued = append(c.Queued, i.inMemory(n))
 		}
-		i.stored, i.changed, i.requeue = now, false, false
+		i.stored, i.newest, i.changed, i.requeue = now, unwritten{}, false, false
 	}
 	return &c
 }

@@ -61,6 +61,13 @@ type Instance struct {
 
 	stored position   // as the database has it
 	live   []*Message // those live messages that are in memory, in any order
+	newest unwritten  // the last message of the mailbox, until Changes returns it
+}
+
+// unwritten is a new message that the driver has not written yet.
+type unwritten struct {
+	message *Message
+	claimed *store.ClaimedActor // nil if the message waits
 }
 
 // position is what the tables ready and queued, and the attempts of the head, depend on.
@@ -255,7 +262,7 @@ func (i *Instance) StoredHead() int64 { return i.stored.head }
 func (i *Instance) Copy() *Instance {
 	c := *i
 	c.State, c.HasState, c.StateDirty, c.Committed, c.BroadcastMessage = nil, false, false, false, ""
-	c.live, c.changed, c.requeue = nil, false, false
+	c.live, c.newest, c.changed, c.requeue = nil, unwritten{}, false, false
 	return &c
 }
 

@@ -268,7 +268,7 @@ func (b *Batch) deliver(x *Staged, d *Delivery) error {
 		b.changes.Dead = append(b.changes.Dead, Dead{store.DeadLetter{
 			ID: m.ID, Message: m, ErrorKind: "idempotency conflict", ErrorText: text, FailedAt: Time(b.Now),
 		}, ""})
-	case store.Done:
+	case store.Done, store.Joined:
 		e.Message.Queued = !e.Head
 		d.Moved = append(d.Moved, e.Message)
 	}

@@ -1,6 +1,7 @@
 package mailbox
 
 import (
+	"bytes"
 	"fmt"
 	"time"
 
@@ -242,6 +243,9 @@ func (b *Batch) add(e *store.Enqueue, i *Instance, available int64) {
 			return
 		}
 	}
+	if b.joinResults(e, i) {
+		return
+	}
 	depth := int(i.Next - i.Head)
 	if e.Cap > 0 && depth >= e.Cap {
 		e.Outcome, e.Depth = store.Full, depth
@@ -268,6 +272,27 @@ func (b *Batch) add(e *store.Enqueue, i *Instance, available int64) {
 		e.Head = i.Paused == 0
 		b.wait(i, added)
 	}
+	i.newest = unwritten{added, e.Claimed}
+}
+
+// joinResults adds the result of a step to the message before it, if that has results too and is not written yet. It reports whether it did.
+// Results of different traces stay apart, because a turn belongs to one trace.
+func (b *Batch) joinResults(e *store.Enqueue, i *Instance) bool {
+	last, m := i.newest.message, &e.Message
+	if last == nil || !bytes.Equal(last.Meta, m.Meta) {
+		return false
+	}
+	joined, ok := actors.JoinResults(
+		actors.Call{Operation: last.Operation, Arguments: last.Arguments}, actors.Call{Operation: m.Operation, Arguments: m.Arguments})
+	if !ok {
+		return false
+	}
+	last.Operation, last.Arguments = joined.Operation, joined.Arguments
+	if claimed := i.newest.claimed; claimed != nil {
+		claimed.Operation, claimed.Arguments = joined.Operation, joined.Arguments
+	}
+	e.Outcome, m.Instance, m.Sequence = store.Joined, last.Instance, last.Sequence
+	return true
 }
 
 // answer sets the outcome of an enqueue whose id or key is already stored.
