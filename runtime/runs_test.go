@@ -211,7 +211,7 @@ func TestW16_ChildrenEndSlowerOnlyWhileCallersUseTheFlushes(t *testing.T) {
 		})(t)
 		return took
 	}
-	// The children are 50 groups. Each needs one or two flushes of a millisecond, and pauses for up to ten.
+	// The children are 50 groups. Each needs one or two flushes of a millisecond, and pauses for up to twelve.
 	if alone, beside := timeToEnd(false), timeToEnd(true); alone > 150*time.Millisecond || beside < 200*time.Millisecond {
 		t.Errorf("the children ended in %v alone and in %v beside a caller, want less than 150 ms and more than 200 ms", alone, beside)
 	}

@@ -16,7 +16,7 @@ const (
 	// siblingsAtOnce is how many ends of effects are recorded at once for the children of one run.
 	siblingsAtOnce = 4
 	// siblingPauseFlushes is the pause before the next ends, in flushes, if callers use every flush. It shrinks with their share.
-	siblingPauseFlushes = 10
+	siblingPauseFlushes = 12
 )
 
 // waitBehindSiblings waits until the end of an effect may be recorded. The caller calls done afterwards. The effect keeps its worker meanwhile,
