@@ -61,17 +61,15 @@ func (rt *Runtime) drain(ctx context.Context) error {
 
 // describeWork describes the work that is due or running. It returns "" if there is none.
 func (rt *Runtime) describeWork(ctx context.Context) (string, error) {
-	_, claims := rt.work.busy()
-	c, err := rt.DB.Count(ctx, runtime.MaxCount)
-	if err == nil && c.Effects > 0 {
-		c.Effects, err = rt.countStartableEffects(ctx, c)
-	}
+	var c store.Counts
+	var err error
+	performing := rt.work.runningDuring(func() {
+		if c, err = rt.DB.Count(ctx, runtime.MaxCount); err == nil && c.Effects > 0 {
+			c.Effects, err = rt.countStartableEffects(ctx, c)
+		}
+	})
 	if err != nil {
 		return "", fmt.Errorf("count what is due: %w", err)
-	}
-	performing, now := rt.work.busy()
-	if claims != now {
-		performing = max(performing, 1) // an effect that was claimed between the two reads may be in neither count
 	}
 	var parts []string
 	for _, part := range []struct {

@@ -1,10 +1,13 @@
 package runtimetest_test
 
 import (
+	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 )
 
@@ -38,5 +41,28 @@ func TestEffectsOfAStoppedQueueAreDueWhenTheStopEnds(t *testing.T) {
 			t.Fatal(err)
 		}
 		charges.One(t).Succeed("receipt")
+	})
+}
+
+// If the database was read before the effect's end was stored, its counts do not have the message that reports the end.
+func TestDrainCountsAnEffectThatEndsWhileItReadsTheDatabase(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		cfg, answer := config(), make(chan string)
+		cfg.Effects = []actors.Executor{bill.By(func(context.Context, actors.EffectCall[tariff]) (string, error) { return <-answer, nil })}
+		rt := runtimetest.OpenConfig(t, cfg)
+		if _, err := meter.Ask(t.Context(), rt, hall, 1); err != nil {
+			t.Fatal(err)
+		}
+		synctest.Wait()
+		running := rt.RunningDuring(func() {
+			answer <- "receipt"
+			synctest.Wait()
+		})
+		if running != 1 {
+			t.Errorf("Drain counts %d running effects, want 1", running)
+		}
+		if running := rt.RunningDuring(func() {}); running != 0 {
+			t.Errorf("afterwards Drain counts %d running effects", running)
+		}
 	})
 }

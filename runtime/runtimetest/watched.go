@@ -142,6 +142,18 @@ func (w *watched) wait(n int) {
 	w.mu.Unlock()
 }
 
+// runningDuring calls read and returns how many effects were running meanwhile. The database's counts that read sees can miss an effect that
+// is claimed or ends at that moment, and the message that reports its end.
+func (w *watched) runningDuring(read func()) int {
+	before, claimsBefore := w.busy()
+	read()
+	after, claimsAfter := w.busy()
+	if claimsAfter != claimsBefore {
+		return max(before, after, 1)
+	}
+	return max(before, after)
+}
+
 // busy returns the number of running effects, without those that wait for the test, and a counter that increases with every claim.
 func (w *watched) busy() (performing, claims int) {
 	w.mu.Lock()
