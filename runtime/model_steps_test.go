@@ -431,13 +431,11 @@ func TestModelDetectsBrokenStores(t *testing.T) {
 		"a history without its start":  func(s store.Store) store.Store { return forgetfulStore{s} },
 	} {
 		t.Run(name, func(t *testing.T) {
-			onEach(t, func(t *testing.T) {
-				failed, output := fails(t, agrees(worlds(t), wrap))
-				if !failed {
-					t.Fatal("the model finds nothing wrong")
-				}
-				t.Logf("found:\n%s", output)
-			})
+			failed, output := fails(t, agrees(worlds(t), wrap)) // on SQLite, because the defect is in the wrapper
+			if !failed {
+				t.Fatal("the model finds nothing wrong")
+			}
+			t.Logf("found:\n%s", output)
 		})
 	}
 }

@@ -110,12 +110,13 @@ func find() (string, error) {
 		}
 		return found, nil
 	}
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
+	// The headless shell is Chromium without its user interface. A visitor costs a quarter of the CPU time there.
+	for _, name := range []string{"chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"} {
 		if path, err := exec.LookPath(name); err == nil {
 			return path, nil
 		}
 	}
-	return "", fmt.Errorf("no Chromium: put chromium, chromium-browser or google-chrome in PATH, or set %s to its path", pathVar)
+	return "", fmt.Errorf("no Chromium: put chromium-headless-shell, chromium, chromium-browser or google-chrome in PATH, or set %s to its path", pathVar)
 }
 
 // start launches the executable with a new profile, which Browser.close removes.
@@ -126,6 +127,9 @@ func start(path string) (*Browser, error) {
 		chromedp.DisableGPU,
 		chromedp.Flag("disable-quic", true),
 		chromedp.Flag("disable-component-update", true),
+		chromedp.Flag("enable-bfcache", true), // the headless shell has no back/forward cache otherwise
+		// The first two are chromedp's default. The others render the address bar's popup in each window, which doubles its CPU time.
+		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,WebUIOmniboxPopup,WebUIOmniboxAimPopup"),
 		chromedp.Flag("host-resolver-rules", "MAP "+Insecure+" 127.0.0.1"),
 		chromedp.WindowSize(1280, 900),
 	)
