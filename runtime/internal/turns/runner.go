@@ -128,12 +128,13 @@ const (
 )
 
 // spreadCalls delays the calls of a run that makes many at once. Together they would fill the flushes for which all other actors wait (W16).
-// The pace follows the speed of the database.
+// The pace follows the speed of the database, and the pauses grow by half if callers use every flush.
 func (r *Runner) spreadCalls(sends []store.Send) {
 	if len(sends) <= callsAtOnce {
 		return
 	}
-	pause := callGroup * flushesPerCall * r.Writer.FlushDuration()
+	flushes := callGroup * flushesPerCall * (1 + r.Writer.CallerShare()/2)
+	pause := time.Duration(flushes * float64(r.Writer.FlushDuration()))
 	calls, delay := 0, time.Duration(0)
 	for i := range sends {
 		if s := &sends[i]; s.Message.Caller != nil {
