@@ -115,7 +115,7 @@ func press(page *chromiumtest.Page, button, next string) {
 	shown := `document.querySelector("` + next + `")`
 	for end := time.Now().Add(2 * time.Minute); !page.Bool(shown) && time.Now().Before(end); {
 		time.Sleep(time.Second)
-		page.Eval(`document.querySelector("`+button+`")?.click()`, nil)
+		page.Eval(`if (!`+shown+`) document.querySelector("`+button+`")?.click()`, nil) // after a failure, the button would buy again
 	}
 	page.WaitFor(shown)
 }
