@@ -60,10 +60,11 @@ type caller struct {
 	Type string `json:"type"` // of the actor that called
 	ID   string `json:"id"`
 	Step string `json:"step"` // id
+	Done string `json:"done"` // operation that receives the result
 }
 
 func (r *run) callerOf(s *step) json.RawMessage {
-	doc, _ := json.Marshal(caller{r.workflow.actor.Name, r.x.ActorID, s.id}) // a struct of strings can always be encoded
+	doc, _ := json.Marshal(caller{r.workflow.actor.Name, r.x.ActorID, s.id, r.doneOperation()}) // a struct of strings can always be encoded
 	return doc
 }
 
@@ -73,7 +74,7 @@ func Answer(from, result json.RawMessage, end error) (Call, error) {
 	if err := DecodeDocument("caller of a message", from, &c); err != nil {
 		return Call{}, err
 	}
-	operation, o := opDone, outcome{EffectID: c.Step, Result: result}
+	operation, o := c.Done, outcome{EffectID: c.Step, Result: result}
 	if end != nil {
 		operation, o.Result, o.Code = opFailed, nil, failed
 		if rejected, ok := errors.AsType[*Rejected](end); ok {

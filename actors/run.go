@@ -20,11 +20,12 @@ import (
 
 // The messages that the runtime sends to an actor with a run. No client can call them.
 const (
-	opDone    = "$done"    // an effect or a call has a result
-	opResults = "$results" // several have one: the arguments are an array of those of opDone
-	opFailed  = "$failed"  // an effect was given up, or a call failed
-	opTimer   = "$timer"   // a timeout has passed
-	opCancel  = "$cancel"  // the run that called this one was cancelled, or an operator cancels it
+	opDone      = "$done"       // an effect or a call has a result
+	opDoneAlone = "$done_alone" // like opDone, but never joined with others
+	opResults   = "$results"    // several steps have results: the arguments are an array of those of opDone
+	opFailed    = "$failed"     // an effect was given up, or a call failed
+	opTimer     = "$timer"      // a timeout has passed
+	opCancel    = "$cancel"     // the run that called this one was cancelled, or an operator cancels it
 )
 
 // IsInternal reports whether an operation is for the runtime alone.
@@ -488,7 +489,8 @@ type outcome struct {
 // runOperations are the messages of the runtime.
 func runOperations() []*Operation {
 	list := []*Operation{
-		newOperation[outcome, None](opDone), newOperation[[]outcome, None](opResults), newOperation[outcome, None](opFailed), newOperation[outcome, None](opTimer),
+		newOperation[outcome, None](opDone), newOperation[outcome, None](opDoneAlone), newOperation[[]outcome, None](opResults),
+		newOperation[outcome, None](opFailed), newOperation[outcome, None](opTimer),
 	}
 	for _, op := range list {
 		op.perform = func(_ any, x *Execution, in any) (any, error) {

@@ -258,7 +258,7 @@ const maxReasonBytes = 1024
 // Start starts an effect of a workflow without waiting for it. Messages that were bound with Done and Failed are not sent.
 func (e *EffectType[S, In, Out]) Start(run *Run[S], in In) *Future[Out] {
 	intent, err := e.intent(in, run.run.priority, run.x.payloadLimit())
-	intent.Done, intent.Failed = opDone, opFailed
+	intent.Done, intent.Failed = run.run.doneOperation(), opFailed
 	s := run.run.request(run.scope.path(e.def.Name), intent.Arguments, err, func(s *step) {
 		intent.ID = s.id
 		if run.run.compensating {

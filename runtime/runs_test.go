@@ -261,6 +261,49 @@ func TestF16_ResultsThatArriveTogetherNeedFewTurns(t *testing.T) {
 	})(t)
 }
 
+// The commit actions of one turn share the write limit. Together, those of all results would exceed it in every attempt.
+func TestF16_ResultsKeepTheirOwnTurnsIfTheActorHasCommitActions(t *testing.T) {
+	for _, step := range []string{"effect", "call"} {
+		t.Run(step, bubble(func(t *testing.T) {
+			const steps = 12
+			typ := actors.Define("survey", func() seats { return seats{} })
+			fetch, ask := actors.Effect[int, int](typ, "fetch"), actors.Message[int, int](typ, "ask")
+			collect, save := actors.Workflow[int, []int](typ, "collect"), actors.CommitAction[int](typ, "save")
+			ask.Handle(func(_ *seats, _ *actors.Turn[seats], n int) (int, error) { return n, nil })
+			collect.Handle(func(_ *seats, run *actors.Run[seats], steps int) ([]int, error) {
+				numbers := make([]int, steps)
+				for n := range numbers {
+					numbers[n] = n
+				}
+				return actors.Parallel(run, steps, numbers, func(run *actors.Run[seats], n int) (int, error) {
+					defer save.Stage(run.Turn, n)
+					if step == "call" {
+						return ask.Call(run, typ.Ref(fmt.Sprint(n)), n)
+					}
+					return fetch.Call(run, n)
+				})
+			})
+			var saved atomic.Int64
+			cfg := patient(typ)
+			cfg.Effects = []actors.Executor{fetch.By(func(_ context.Context, call actors.EffectCall[int]) (int, error) { return call.In, nil })}
+			cfg.Actions = []actors.CommitExecutor{action(t, save, func(context.Context, appTx, actors.Committing[int]) error {
+				time.Sleep(databaseOf(t).writeLimit / 3)
+				saved.Add(1)
+				return nil
+			})}
+			p := start(t, slowFlushes{openStore(t), time.Millisecond}, cfg)
+			if _, err := collect.Ask(t.Context(), p.Runtime, typ.Ref("a"), steps); err != nil {
+				t.Fatal(err)
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+			defer cancel()
+			if _, err := collect.Result(ctx, p.Runtime, typ.Ref("a")); err != nil || saved.Load() != steps {
+				t.Errorf("the run ended with %v after %d actions, want %d", err, saved.Load(), steps)
+			}
+		}))
+	}
+}
+
 func TestW16_MessagesForABusyActorCauseNoScans(t *testing.T) {
 	bubble(func(t *testing.T) {
 		typ := actors.Define("family", func() seats { return seats{} })

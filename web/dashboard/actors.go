@@ -123,7 +123,8 @@ func actorActivity(v view, a runtime.ActorStatus) templ.Component {
 
 // runMessages has readable names for the messages that the runtime sends to runs.
 var runMessages = map[string]string{
-	"$done": "step succeeded", "$results": "steps succeeded", "$failed": "step failed", "$timer": "timer of the run", "$cancel": "cancel the run",
+	"$done": "step succeeded", "$done_alone": "step succeeded", "$results": "steps succeeded",
+	"$failed": "step failed", "$timer": "timer of the run", "$cancel": "cancel the run",
 }
 
 func operationLabel(operation string) string { return cmp.Or(runMessages[operation], operation) }

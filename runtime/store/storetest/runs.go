@@ -69,7 +69,7 @@ func (w *world) call(source, target string) store.Send {
 	a := w.ask("p", source)
 	c := finishing(&a.Turn)
 	c.Sends = []store.Send{{ID: newID(), To: key(target), Message: store.Message{
-		Operation: "hold", MaxAttempts: 2, Caller: fmt.Appendf(nil, `{"type":%q,"id":%q,"step":"s1"}`, typ, source),
+		Operation: "hold", MaxAttempts: 2, Caller: fmt.Appendf(nil, `{"type":%q,"id":%q,"step":"s1","done":"$done"}`, typ, source),
 	}}}
 	want(w, "call", w.commit(c).Outcome, store.Done)
 	want(w, "delivered", len(w.deliver(10, 100)), 1)

@@ -276,7 +276,7 @@ func (b *Batch) add(e *store.Enqueue, i *Instance, available int64) {
 }
 
 // joinResults adds the result of a step to the message before it, if that has results too and is not written yet. It reports whether it did.
-// Results of different traces stay apart, because a turn belongs to one trace.
+// With tracing, results stay apart, because each turn continues the span of one step.
 func (b *Batch) joinResults(e *store.Enqueue, i *Instance) bool {
 	last, m := i.newest.message, &e.Message
 	if last == nil || !bytes.Equal(last.Meta, m.Meta) {

@@ -62,8 +62,8 @@ DELETE FROM lockstep.lockstep_reminders WHERE instance_id = @instance_id::text A
 
 -- name: TerminateEffects
 -- Deletes the effects of a terminated run, unless a process has claimed them (F24).
-DELETE FROM lockstep.lockstep_effects WHERE instance_id = @instance_id::text AND done = '$done' AND owner IS NULL
+DELETE FROM lockstep.lockstep_effects WHERE instance_id = @instance_id::text AND failed = '$failed' AND owner IS NULL
 
 -- name: TerminateWithdraw
 -- Leaves the other effects of a terminated run no further attempt (F24).
-UPDATE lockstep.lockstep_effects SET max_attempts = 0 WHERE instance_id = @instance_id::text AND done = '$done'
+UPDATE lockstep.lockstep_effects SET max_attempts = 0 WHERE instance_id = @instance_id::text AND failed = '$failed'

@@ -54,8 +54,8 @@ DELETE FROM lockstep_reminders WHERE instance_id = @instance_id AND operation = 
 
 -- name: TerminateEffects
 -- Deletes the effects of a terminated run, unless a process has claimed them (F24).
-DELETE FROM lockstep_effects WHERE instance_id = @instance_id AND done = '$done' AND owner IS NULL
+DELETE FROM lockstep_effects WHERE instance_id = @instance_id AND failed = '$failed' AND owner IS NULL
 
 -- name: TerminateWithdraw
 -- Leaves the other effects of a terminated run no further attempt (F24).
-UPDATE lockstep_effects SET max_attempts = 0 WHERE instance_id = @instance_id AND done = '$done'
+UPDATE lockstep_effects SET max_attempts = 0 WHERE instance_id = @instance_id AND failed = '$failed'
