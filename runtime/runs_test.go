@@ -74,8 +74,8 @@ func (s slowFlushes) Flush(ctx context.Context, f *store.Flush) error {
 }
 
 func TestW16_ManyCallsOfOneTurnAreSpreadOverTime(t *testing.T) {
-	// The 100 calls after the first 16 get the time of four flushes each, but at most 20 ms.
-	for flush, want := range map[time.Duration]time.Duration{time.Millisecond: 400 * time.Millisecond, 50 * time.Millisecond: 2 * time.Second} {
+	// The 100 calls after the first 16 get the time of five flushes each, because a caller has used every second flush. A flush counts as 5 ms at most.
+	for flush, want := range map[time.Duration]time.Duration{time.Millisecond: 500 * time.Millisecond, 50 * time.Millisecond: 2500 * time.Millisecond} {
 		t.Run(fmt.Sprint("flushes of ", flush), bubble(func(t *testing.T) {
 			typ := actors.Define("family", func() seats { return seats{} })
 			clock, parent := actors.Message[int, time.Time](typ, "clock"), actors.Workflow[[]string, []time.Time](typ, "parent")
