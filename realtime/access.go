@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/realtime/internal/guard"
+	"github.com/lockstep-go/lockstep/realtime/internal/topic"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
@@ -109,16 +110,32 @@ func (r *rights) allow(operations ...string) bool {
 		if !asked {
 			err := r.page.hub.access.query(r.ctx, r.actor, name)
 			allowed, r.undecided = err == nil, r.undecided || errors.Is(err, actors.ErrUndecided)
-			if r.answers == nil {
-				r.answers = map[string]bool{}
-			}
-			r.answers[name] = allowed
+			r.note(name, allowed)
 		}
 		if !allowed {
 			return false
 		}
 	}
 	return true
+}
+
+// visible returns HTML as the viewer may see it: shared HTML that contains something refused becomes empty. It also notes what the
+// policy refused while HTML for this viewer alone was rendered.
+func (r *rights) visible(h *topic.HTML) *topic.HTML {
+	for _, name := range h.Refused() {
+		r.note(name, false)
+	}
+	if !r.allow(h.Operations()...) {
+		return h.Emptied()
+	}
+	return h
+}
+
+func (r *rights) note(name string, allowed bool) {
+	if r.answers == nil {
+		r.answers = map[string]bool{}
+	}
+	r.answers[name] = allowed
 }
 
 // refused returns the names that the policy refused, sorted.

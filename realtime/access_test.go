@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -418,4 +419,73 @@ func TestNewNamesAllMistakesOfAConfig(t *testing.T) {
 	if strings.Contains(err.Error(), "fine.example") {
 		t.Errorf("the error blames a good origin:\n%v", err)
 	}
+}
+
+// refuseOperation makes the Query policy refuse one operation to all viewers.
+func (w *testApp) refuseOperation(name string) {
+	w.with(func() {
+		w.allow = func(_ context.Context, r actors.Request) error {
+			if r.Operation == name {
+				return errRefused
+			}
+			return nil
+		}
+	})
+}
+
+// A client chooses the version that it sends. If it claims to be current, the hub renders nothing for the answer, and so does not learn
+// that the parent contains lines which the viewer may not see.
+func TestC4_ClaimedVersionOpensNothingThatIsRefused(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		a := cart("a")
+		w.set(a, "m", 1)
+		w.refuseOperation("line")
+		h := open(t, w)
+		p := h.browse("mallory")
+		p.get("s", a, tParent).token = h.token(p.user, p.session, a, tParent) // a GET leaves the lines out of the token too
+		p.subscribe("s")
+		settle()
+		w.set(a, "m", 2)
+		settle()
+		if got := p.shows("s", tParent); got != wire.Empty(tParent.Name(a)) {
+			t.Errorf("the page shows %q, want an empty target", got)
+		}
+	})
+}
+
+func TestC4_RightEndsAlthoughALaterScopeWasRefusedAlready(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		a := cart("a")
+		p := open(t, w).browse("alice")
+		p.get("first", a, tN)
+		p.get("second", a, tN, tM)
+		p.subscribe("first")
+		settle()
+		w.refuseOperation("n")
+		p.subscribe("second")
+		time.Sleep(time.Minute) // for the next check
+		w.set(a, "n", 2)
+		settle()
+		if got := p.shows("first", tN); got != wire.Empty(tN.Name(a)) {
+			t.Errorf("the first scope shows %q, want an empty target", got)
+		}
+	})
+}
+
+// An answer with HTML ends a poll immediately, so a page would poll without a pause if each answer contained the empty component again.
+func TestPollsDoNotRepeatAHiddenComponent(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		a := cart("a")
+		w.polls = true
+		w.set(a, "m", 1)
+		w.refuseOperation("line")
+		p := open(t, w).browse("alice")
+		p.get("s", a, tParent)
+		p.subscribe("s")
+		time.Sleep(5 * time.Second)
+		answers := slices.DeleteFunc(p.received("ok"), func(f wire.Frame) bool { return len(f.Fragments) == 0 })
+		if len(answers) != 1 {
+			t.Errorf("%d answers contained HTML, want only the first", len(answers))
+		}
+	})
 }

@@ -391,7 +391,13 @@ func (w *testApp) Render(ctx context.Context, r wire.RenderRequest) (wire.Fragme
 	if err != nil {
 		return wire.Fragment{}, err
 	}
-	return wire.Fragment{HTML: fmt.Sprintf(`<p data-ls="%s">%s</p>`, r.Target.Name(r.Actor), text), Nested: inside}, nil
+	f := wire.Fragment{HTML: fmt.Sprintf(`<p data-ls="%s">%s</p>`, r.Target.Name(r.Actor), text), Nested: inside}
+	for _, t := range inside {
+		if p.audience != wire.PerViewer && !slices.Contains(f.Operations, t.Component) {
+			f.Operations = append(f.Operations, t.Component)
+		}
+	}
+	return f, nil
 }
 
 // fresh returns the HTML of a target that a GET by a viewer shows now.

@@ -196,6 +196,53 @@ func TestC1_UpdateInAnAnswerIsNotSentAgain(t *testing.T) {
 	})
 }
 
+// A second scope is answered from the state in which n is 1, while the first one already shows 2. The next update ends at 1 again, so a
+// comparison of the two states finds no change.
+func TestC1_ValueThatReturnsWhileAnotherScopeIsAnswered(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		a := cart("a")
+		w.set(a, "n", 1)
+		p := open(t, w, noCompare).browse("alice")
+		p.get("first", a, tN, tM)
+		p.get("second", a, tGreeting).version = "" // so the answer renders it
+		p.subscribe("first")
+		settle()
+
+		finishAnswer := w.holdRenders("greeting")
+		p.subscribe("second")
+		settle()
+		w.set(a, "n", 2)
+		settle()
+		p.wantFresh("first", tN)
+
+		finishUpdate := w.holdRenders("m")
+		w.set(a, "m", 2)
+		settle()
+		w.set(a, "n", 1)
+		finishAnswer()
+		settle()
+		finishUpdate()
+		settle()
+		p.wantFresh("first", tN, tM)
+		p.wantFresh("second", tGreeting)
+	})
+}
+
+// holdRenders makes the renders of a component wait until release is called.
+func (w *testApp) holdRenders(component string) (release func()) {
+	released := make(chan struct{})
+	w.with(func() {
+		p := w.parts[component]
+		render := p.render
+		p.render = func(ctx context.Context, r wire.RenderRequest, s state) (string, []wire.Target, error) {
+			<-released
+			return render(ctx, r, s)
+		}
+		w.parts[component] = p
+	})
+	return func() { close(released) }
+}
+
 func (w *testApp) tellFirst(late *[]actors.Broadcast) {
 	b := (*late)[0]
 	*late = (*late)[1:]

@@ -61,6 +61,11 @@ type viewing struct {
 	scopes []*scope
 }
 
+// wasRefused reports whether the Query policy refused an operation when one of the scopes was answered.
+func (v *viewing) wasRefused(operation string) bool {
+	return slices.ContainsFunc(v.scopes, func(s *scope) bool { return slices.Contains(s.refused, operation) })
+}
+
 // scopes is sorted by name. Here and in viewings, a map would cost each idle page some hundred bytes more.
 type scopes []*scope
 
@@ -329,24 +334,15 @@ func (p *page) recheckActor(v *viewing) {
 
 // rightsChanged asks the Query policy about each component once, and reports whether an answer differs from that at the subscribe.
 func (p *page) rightsChanged(v *viewing) bool {
-	refused := map[string]bool{}
+	now := rights{page: p, actor: v.Topic.Actor, ctx: v.ctx}
+	changed := !now.allow(v.Operations()...)
 	for _, s := range v.scopes {
-		for _, operation := range v.Operations(s.outer) {
-			refused[operation] = false
-		}
-		for _, operation := range s.refused {
-			refused[operation] = true
-		}
+		changed = changed || slices.ContainsFunc(s.refused, func(operation string) bool { return now.allow(operation) })
 	}
-	for operation, before := range refused {
-		if now := p.hub.access.query(v.ctx, v.Topic.Actor, operation) != nil; now != before && p.ctx.Err() == nil {
-			return true
-		}
-	}
-	return false
+	return changed && p.ctx.Err() == nil
 }
 
-// renderOwn renders components for this viewer, after asking the Query policy.
+// renderOwn renders and queues the targets that topics left to this page, after asking the Query policy.
 func (p *page) renderOwn(todo map[*topic.Subscription]map[*topic.Target]bool) {
 	select {
 	case p.hub.renders <- struct{}{}:
@@ -374,33 +370,40 @@ func (p *page) renderActor(v *viewing, targets map[*topic.Target]bool) {
 	view := v.Topic.Current()
 	var all []*topic.HTML
 	for at := range targets {
-		allowed := rights.allow(at.Operation)
-		if allowed {
-			html, err := p.render(v, view, at)
-			switch {
-			case err == nil:
-				delete(p.failing, ownTarget{v, at})
-				p.forgetFailures()
-				allowed = rights.allow(html.Operations()...)
-				all = append(all, html)
-			case p.ctx.Err() != nil:
-				return
-			case topic.IsTooNew(err):
-				p.endViewing(v, wire.Newer)
-				return
-			default:
-				p.failed(v, at, err)
-			}
+		if !rights.allow(at.Operation) {
+			p.newlyRefused(v)
+			return
 		}
-		if !allowed {
-			if p.ctx.Err() == nil {
-				p.hub.cfg.Metrics.Count(CountDenied, "render", 1)
-				p.subscribeAgain(v)
-			}
+		html, err := p.render(v, view, at)
+		switch {
+		case err == nil:
+			delete(p.failing, ownTarget{v, at})
+			p.forgetFailures()
+			all = append(all, rights.visible(html))
+		case p.ctx.Err() != nil:
+			return
+		case topic.IsTooNew(err):
+			p.endViewing(v, wire.Newer)
+			return
+		default:
+			p.failed(v, at, err)
+		}
+	}
+	for _, operation := range rights.refused() {
+		if !v.wasRefused(operation) {
+			p.newlyRefused(v)
 			return
 		}
 	}
 	v.Deliver(view, all)
+}
+
+// newlyRefused makes the client subscribe again, because the Query policy refused something that it had not refused at the subscribe.
+func (p *page) newlyRefused(v *viewing) {
+	if p.ctx.Err() == nil {
+		p.hub.cfg.Metrics.Count(CountDenied, "render", 1)
+		p.subscribeAgain(v)
+	}
 }
 
 // render renders a target as this viewer sees it.

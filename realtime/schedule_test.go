@@ -55,9 +55,15 @@ func TestC3_RandomSchedules(t *testing.T) {
 	}
 }
 
-// failedOnce are seeds of schedules that found defects. In the first, a page subscribes again while an update is delivered, and a
-// component that no page showed for a moment is part of that update.
-var failedOnce = []uint64{3784439455009994612}
+// failedOnce are seeds of schedules that have failed.
+var failedOnce = []uint64{
+	// A page subscribes again while an update is delivered, and a component that no page showed for a moment is part of that update.
+	3784439455009994612,
+	// A page reads nothing for so long that the hub closes its connection.
+	11603038227507513170,
+	// A value changes and returns while a second scope of the actor is answered.
+	16819747131986911563, 8137228697127919738,
+}
 
 // schedule is a random sequence of steps.
 type schedule struct {
@@ -102,6 +108,13 @@ func (s *schedule) state(id string) state { return decode(s.w.snapshot(cart(id))
 
 func (s *schedule) subscribe(p *page) { p.subscribe("a", "b", "again") }
 
+func (s *schedule) reconnect(p *page) {
+	p.readAgain()
+	p.drop()
+	s.h.attach(p, "session-"+p.user)
+	s.subscribe(p)
+}
+
 // spoil loses, repeats and delays notifications, or replaces them by hints of another process, which may be wrong.
 func (s *schedule) spoil(tell func(actors.Broadcast), b actors.Broadcast) {
 	switch s.rnd.IntN(9) {
@@ -131,6 +144,13 @@ func (s *schedule) run(steps int) {
 	}
 	for _, p := range s.pages {
 		p.readAgain()
+	}
+	synctest.Wait()
+	for _, p := range s.pages {
+		// The hub closes the connection of a page that reads nothing for a long time. A browser then reconnects.
+		if p.ended() != nil && s.h.log.count("reads too slowly") > 0 {
+			s.reconnect(p)
+		}
 	}
 	time.Sleep(2 * time.Second) // one comparison and one second
 	synctest.Wait()
@@ -162,10 +182,7 @@ func (s *schedule) step() {
 		s.w.destroy(a)
 	case 3:
 		log("%s reconnects", p.user)
-		p.readAgain()
-		p.drop()
-		s.h.attach(p, "session-"+p.user)
-		s.subscribe(p)
+		s.reconnect(p)
 	case 4:
 		log("%s subscribes %s again", p.user, id)
 		p.subscribe(id)

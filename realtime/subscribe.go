@@ -244,15 +244,6 @@ func (p *page) authorize(r *request) wire.Reason {
 	for i := range r.parts {
 		part := &r.parts[i]
 		part.Refused = !r.rights.allow(part.Operation)
-		outer := part
-		for outer.Parent > 0 && outer.Audience != wire.PerViewer {
-			outer = &r.parts[outer.Parent-1]
-			if part.Refused && outer.Audience != wire.PerViewer {
-				outer.Refused = true // viewers share its HTML, which contains the part
-			}
-		}
-	}
-	for _, part := range r.parts {
 		if part.Refused && part.Parent == 0 {
 			r.hidden = append(r.hidden, part.Target.Name(actor))
 		}
@@ -286,11 +277,8 @@ func (p *page) answer(r *request) wire.Reason {
 		}
 		h, err := p.render(v, view, at) // a list of the viewer's own also if it is current, so that its next update can be a change
 		switch {
-		case err == nil && !r.rights.allow(h.Operations()...):
-			r.hidden = append(r.hidden, at.Name)
-			v.Hide([]*topic.Target{at})
-			r.scope.outer = slices.DeleteFunc(slices.Clone(r.scope.outer), func(o *topic.Target) bool { return o == at })
 		case err == nil:
+			h = r.rights.visible(h)
 			if html = append(html, h); !current {
 				pieces = h.AppendPiece(pieces)
 			}
@@ -306,6 +294,9 @@ func (p *page) answer(r *request) wire.Reason {
 	if refused := r.rights.refused(); len(refused) > len(r.scope.refused) { // the HTML contains something new
 		r.scope.refused = refused
 		version = wire.Version(snapshot.Stamp, cfg.Build, refused...)
+		if r.Version == version { // otherwise each poll of this page would be answered immediately
+			current, pieces = true, nil
+		}
 	}
 	for _, name := range r.hidden { // the right may have been withdrawn since the page was rendered
 		if current {

@@ -53,6 +53,10 @@ type Fragment struct {
 	// component's own operation and all of these. Other viewers get Empty. It is nil for PerViewer components: for them the
 	// renderer asks the policy, and leaves out what it refuses.
 	Operations []string
+
+	// Refused names what the Query policy refused while a PerViewer component was rendered. Nested also lists the targets that are
+	// empty for this reason.
+	Refused []string
 }
 
 // Empty returns the HTML of a target that shows nothing now, or that the viewer may not see.

@@ -1,6 +1,7 @@
 package topic
 
 import (
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -19,7 +20,6 @@ type difference struct {
 	targets []*Target     // of batch, in its order
 	html    []*HTML       // the same, and the lists
 	lists   []listChange
-	guarded []*Target // contain something that the policies were not asked about
 }
 
 type listChange struct {
@@ -79,15 +79,11 @@ func (u *update) difference(shown *View, ready []*HTML) *difference {
 		var from *lists.Version
 		if u.compares(shown, at) {
 			before, err := shown.Shared(t.topics.ctx, t, at, "")
-			switch {
-			case err != nil:
-			case before.sum == h.sum:
-				continue
-			case slices.Equal(before.Operations(), h.Operations()):
+			if err == nil {
+				if before.sum == h.sum {
+					continue
+				}
 				from = before.list
-			default:
-				d.guarded = append(d.guarded, at)
-				continue
 			}
 		} else if !u.resend[at] {
 			continue
@@ -117,29 +113,49 @@ func (u *update) give(subs []*Subscription, differences map[*View]*difference, l
 		if s.update != u || d == nil { // it has left, or was answered during the update: the next one is for it
 			continue
 		}
-		for _, h := range d.html {
-			if s.shows[h.target] == 0 {
-				continue
-			}
-			s.sent = h.revision
-			if s.showNested(h) {
-				s.regrouped = true
-			}
-		}
-		s.page.Outbox().Update(d.batch.Select(func(i int) bool { return s.shows[d.targets[i]] > 0 }))
-		if len(d.guarded) > 0 {
-			s.page.Render(s, slices.DeleteFunc(slices.Clone(d.guarded), func(at *Target) bool { return s.shows[at] == 0 }))
-		}
-		for _, l := range d.lists {
-			if s.shows[l.target] > 0 {
-				s.updateList(l.HTML, l.from)
-			}
-		}
+		s.take(d)
 		if last && s.view.olderThan(u.to) {
 			s.view = u.to
 		}
 	}
 	return true
+}
+
+// take queues the HTML of a difference that the page shows. HTML that contains something new for the viewer is left to the page, which
+// asks the Query policy first. Topic.mu is held.
+func (s *Subscription) take(d *difference) {
+	for _, h := range d.html {
+		switch {
+		case !s.getsDirectly(h.target):
+		case !s.isAllowed(h):
+			s.sendViaPage(h.target)
+		default:
+			s.sent = h.revision
+			if s.showNested(h) {
+				s.regrouped = true
+			}
+		}
+	}
+	s.page.Outbox().Update(d.batch.Select(func(i int) bool { return s.getsDirectly(d.targets[i]) }))
+	for _, l := range d.lists {
+		if s.getsDirectly(l.target) {
+			s.updateList(l.HTML, l.from)
+		}
+	}
+	if len(s.viaPage) > 0 {
+		s.page.Render(s, slices.Collect(maps.Keys(s.viaPage)))
+	}
+}
+
+// getsDirectly reports whether updates queue the HTML of a target for the page themselves; Topic.mu is held.
+func (s *Subscription) getsDirectly(at *Target) bool { return s.shows[at] > 0 && !s.viaPage[at] }
+
+// sendViaPage makes updates leave a target for all viewers to the page, which sends its whole HTML; Topic.mu is held.
+func (s *Subscription) sendViaPage(at *Target) {
+	if s.viaPage == nil {
+		s.viaPage = map[*Target]bool{}
+	}
+	s.viaPage[at] = true
 }
 
 // updateList queues an update of a list for a page that will show a version of it once all that waits has arrived; Topic.mu is held.
@@ -158,14 +174,16 @@ func (s *Subscription) updateList(h *HTML, from *lists.Version) {
 }
 
 // showNested notes which targets stand inside HTML that the page shows from now on, and reports whether they are others than before.
-// Topic.mu is held.
+// It leaves out those that the viewer may not see. Topic.mu is held.
 func (s *Subscription) showNested(h *HTML) (others bool) {
 	if len(h.nested)+len(s.nested[h.target]) == 0 {
 		return false
 	}
-	inside := make([]*Target, len(h.nested))
-	for i, p := range h.nested {
-		inside[i] = s.Topic.target(p.Target, p.Component)
+	inside := make([]*Target, 0, len(h.nested))
+	for _, p := range h.nested {
+		if !p.Refused {
+			inside = append(inside, s.Topic.target(p.Target, p.Component))
+		}
 	}
 	others = !slices.Equal(inside, s.nested[h.target])
 	s.setNested(h.target, inside)
@@ -175,7 +193,8 @@ func (s *Subscription) showNested(h *HTML) (others bool) {
 // Answer queues the answer to a subscribe, after which the page gets updates. reply contains html, which was rendered from v. It
 // returns false, and queues nothing, if Page.Answer or Page.Refuse was called since the caller got the generation.
 //
-// Other scopes of the page may show a newer view by now. The next update then starts from v, and the page ignores what it has.
+// Other scopes of the page may show a newer view by now, or a part of one. No comparison of two views then finds what the page lacks,
+// so the next update sends all targets.
 func (s *Subscription) Answer(generation int, v *View, html []*HTML, reply *socket.Frame) bool {
 	t := s.Topic
 	t.mu.Lock()
@@ -188,7 +207,12 @@ func (s *Subscription) Answer(generation int, v *View, html []*HTML, reply *sock
 	s.sent = v.Snapshot.Revision
 	behind := v.olderThan(t.current)
 	if otherScopes && behind {
-		s.own, s.ownItems = nil, 0 // other scopes may show newer HTML than this one, so the next update sends all of it
+		s.own, s.ownItems = nil, 0
+		for at := range s.shows {
+			if at.Audience == wire.AllViewers {
+				s.sendViaPage(at)
+			}
+		}
 	}
 	for _, h := range html {
 		s.showNested(h)
@@ -237,6 +261,9 @@ func (s *Subscription) Deliver(v *View, html []*HTML) {
 	}
 	var updates []*outbox.Update
 	for _, h := range html {
+		if s.update != nil && s.update.to == v { // later updates are compared with v
+			delete(s.viaPage, h.target)
+		}
 		var before content
 		if h.target.Audience != wire.AllViewers {
 			before = s.own[h.target]

@@ -71,7 +71,8 @@ type Subscription struct {
 	sent       int64                 // revision of the last HTML or answer, for operators
 	generation int                   // grows when an answer that is under way must not be sent
 	wholeLists bool                  // the client cannot apply changes of lists
-	shows      map[*Target]int       // how many scopes and targets contain the target
+	shows      map[*Target]int       // how many scopes and targets contain the target; the viewer may see all of them
+	viaPage    map[*Target]bool      // targets for all viewers that updates leave to Page.Render, until Deliver has sent their newest HTML
 	nested     map[*Target][]*Target // by parent
 	regrouped  bool                  // since the answer, nested has changed, so the page's tokens do not name all that it shows
 	own        map[*Target]content   // what the page shows of targets that not all viewers share
@@ -179,6 +180,7 @@ func (s *Subscription) remove(at *Target) {
 
 func (s *Subscription) forget(at *Target) {
 	delete(s.shows, at)
+	delete(s.viaPage, at)
 	s.remember(at, content{})
 	delete(at.subs, s)
 	if len(at.subs) == 0 {
@@ -242,23 +244,45 @@ func (s *Subscription) SetWholeLists(whole bool) {
 	s.wholeLists = whole
 }
 
-// Operations returns the names that the Query policy must allow, so that the page may show targets which Show returned. A component of
-// one viewer alone leaves out what the viewer may not see, so only its own name counts.
-func (s *Subscription) Operations(outer []*Target) []string {
+// Operations returns the names that the Query policy must allow for all targets that the page shows, sorted.
+func (s *Subscription) Operations() []string {
 	s.Topic.mu.Lock()
 	defer s.Topic.mu.Unlock()
 	var names []string
-	for len(outer) > 0 {
-		at := outer[0]
-		outer = outer[1:]
+	for at := range s.shows {
 		if !slices.Contains(names, at.Operation) {
 			names = append(names, at.Operation)
 		}
-		if at.Audience != wire.PerViewer {
-			outer = append(outer[:len(outer):len(outer)], s.nested[at]...)
+	}
+	slices.Sort(names)
+	return names
+}
+
+// isAllowed reports whether the viewer is known to be allowed everything inside HTML that viewers share. That is so if the page already
+// shows a target of each operation. Topic.mu is held.
+func (s *Subscription) isAllowed(h *HTML) bool {
+	for _, operation := range h.Operations() {
+		if !s.showsOperation(operation, h.target) {
+			return false
 		}
 	}
-	return names
+	return true
+}
+
+// showsOperation reports whether the page shows a target of an operation. It looks inside parent first, where the target usually is.
+// Topic.mu is held.
+func (s *Subscription) showsOperation(operation string, parent *Target) bool {
+	for _, at := range s.nested[parent] {
+		if at.Operation == operation {
+			return true
+		}
+	}
+	for at := range s.shows {
+		if at.Operation == operation {
+			return true
+		}
+	}
+	return false
 }
 
 // Count returns the number of targets that the page shows of the actor.

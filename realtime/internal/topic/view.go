@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"hash/maphash"
+	"slices"
 	"sync"
 	"time"
 
@@ -116,7 +117,7 @@ func (h *HTML) render(ctx context.Context, t *Topic, at *Target, r wire.RenderRe
 	h.target, h.topic, h.instance, h.revision = at, t, r.Snapshot.Instance, r.Snapshot.Revision
 	for _, inner := range h.fragment.Nested {
 		if c, ok := cfg.Renderer.Describe(t.Actor.Type, inner); ok {
-			h.nested = append(h.nested, Part{Target: inner, Component: c})
+			h.nested = append(h.nested, Part{Target: inner, Component: c, Refused: slices.Contains(h.fragment.Refused, c.Operation)})
 		}
 	}
 	if l := h.fragment.List; l != nil {
@@ -130,6 +131,17 @@ func (h *HTML) render(ctx context.Context, t *Topic, at *Target, r wire.RenderRe
 
 // Operations returns what a viewer must be allowed to see, beside the component itself, to get HTML that viewers share.
 func (h *HTML) Operations() []string { return h.fragment.Operations }
+
+// Refused returns the operations that the Query policy refused while HTML for one viewer was rendered.
+func (h *HTML) Refused() []string { return h.fragment.Refused }
+
+// Emptied returns the HTML for a viewer who may not see everything inside h: the same target without content.
+func (h *HTML) Emptied() *HTML {
+	empty := &HTML{target: h.target, topic: h.topic, instance: h.instance, revision: h.revision}
+	empty.fragment.HTML = wire.Empty(h.target.Name)
+	empty.sum = maphash.String(seed, empty.fragment.HTML)
+	return empty
+}
 
 // Name returns the target's name in pages.
 func (h *HTML) Name() string { return h.target.Name }
