@@ -110,7 +110,7 @@ func (r *rights) allow(operations ...string) bool {
 		if !asked {
 			err := r.page.hub.access.query(r.ctx, r.actor, name)
 			allowed, r.undecided = err == nil, r.undecided || errors.Is(err, actors.ErrUndecided)
-			r.note(name, allowed)
+			r.record(name, allowed)
 		}
 		if !allowed {
 			return false
@@ -119,19 +119,16 @@ func (r *rights) allow(operations ...string) bool {
 	return true
 }
 
-// visible returns HTML as the viewer may see it: shared HTML that contains something refused becomes empty. It also notes what the
-// policy refused while HTML for this viewer alone was rendered.
-func (r *rights) visible(h *topic.HTML) *topic.HTML {
+// allowContent reports whether the viewer may see everything inside HTML. HTML for one viewer contains nothing that is refused; for it,
+// allowContent records what the policy refused during the render.
+func (r *rights) allowContent(h *topic.HTML) bool {
 	for _, name := range h.Refused() {
-		r.note(name, false)
+		r.record(name, false)
 	}
-	if !r.allow(h.Operations()...) {
-		return h.Emptied()
-	}
-	return h
+	return r.allow(h.Operations()...)
 }
 
-func (r *rights) note(name string, allowed bool) {
+func (r *rights) record(name string, allowed bool) {
 	if r.answers == nil {
 		r.answers = map[string]bool{}
 	}

@@ -454,20 +454,52 @@ func TestC4_ClaimedVersionOpensNothingThatIsRefused(t *testing.T) {
 }
 
 func TestC4_RightEndsAlthoughALaterScopeWasRefusedAlready(t *testing.T) {
+	for operation, target := range map[string]wire.Target{"n": tN, "line": tParent} {
+		bubble(t, func(t *testing.T, w *testApp) {
+			a := cart("a")
+			w.set(a, "m", 1)
+			p := open(t, w).browse("alice")
+			p.get("first", a, target)
+			p.get("second", a, target, tM)
+			p.subscribe("first")
+			settle()
+			w.refuseOperation(operation)
+			p.subscribe("second")
+			time.Sleep(time.Minute) // for the next check
+			if got := p.shows("first", target); got != wire.Empty(target.Name(a)) {
+				t.Errorf("%s is refused, and the first scope shows %q", operation, got)
+			}
+		})
+	}
+}
+
+// The hub sends the lines again to a page whose parent was rendered from an older state. Other pages must not pay for that.
+func TestSlowPolicyOfOneViewerCausesNoFramesForOthers(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {
 		a := cart("a")
-		p := open(t, w).browse("alice")
-		p.get("first", a, tN)
-		p.get("second", a, tN, tM)
-		p.subscribe("first")
+		w.allow = func(ctx context.Context, r actors.Request) error {
+			if viewerOf(ctx) == "alice" && r.Operation == "line" {
+				time.Sleep(130 * time.Millisecond)
+			}
+			return nil
+		}
+		w.set(a, "m", 0)
+		h := open(t, w)
+		alice, bob := h.browse("alice"), h.browse("bob")
+		for _, p := range []*page{alice, bob} {
+			p.get("s", a, tParent)
+			p.subscribe("s")
+		}
 		settle()
-		w.refuseOperation("n")
-		p.subscribe("second")
-		time.Sleep(time.Minute) // for the next check
-		w.set(a, "n", 2)
-		settle()
-		if got := p.shows("first", tN); got != wire.Empty(tN.Name(a)) {
-			t.Errorf("the first scope shows %q, want an empty target", got)
+		const commits = 30
+		for i := range commits {
+			w.set(a, "m", 20+i%2)
+			time.Sleep(100 * time.Millisecond)
+		}
+		time.Sleep(2 * time.Second)
+		alice.wantFresh("s", tParent)
+		if n := len(bob.received("f")); n > commits {
+			t.Errorf("the other viewer got %d frames for %d commits", n, commits)
 		}
 	})
 }

@@ -228,6 +228,59 @@ func TestC1_ValueThatReturnsWhileAnotherScopeIsAnswered(t *testing.T) {
 	})
 }
 
+// The hub writes an answer before the updates that wait for a slow reader. So the page ends up with HTML that is newer than the answer.
+func TestC1_PersonalValueThatReturnsWhileItsScopeIsAnsweredAgain(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		a := cart("a")
+		w.set(a, "n", 1)
+		p := open(t, w, noCompare).browse("alice")
+		p.get("first", a, tGreeting)
+		p.get("second", a, tM, tN)
+		p.subscribe("first", "second")
+		settle()
+		p.stopReading()
+		for m := range 2 { // the page reads the first frame, and the second one blocks the writer
+			w.set(a, "m", 5+m)
+			settle()
+		}
+
+		finishUpdate := w.holdRenders("m")
+		w.commit(a, change{set: state{"n": 2, "m": 1}, names: []string{"n", "m"}})
+		settle()
+		p.subscribe("first")
+		settle()
+		w.set(a, "n", 1)
+		finishUpdate()
+		settle()
+		p.readAgain()
+		settle()
+		p.wantFresh("first", tGreeting)
+	})
+}
+
+func TestC1_PersonalComponentThatFailedForASecondScopeIsSentLater(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		a := cart("a")
+		p := open(t, w).browse("alice")
+		p.get("first", a, tGreeting)
+		p.get("second", a, tGreeting)
+		w.set(a, "n", 2)
+		p.subscribe("first")
+		settle()
+		working := w.parts["greeting"]
+		broken := working
+		broken.render = func(context.Context, wire.RenderRequest, state) (string, []wire.Target, error) {
+			return "", nil, errors.New("the component is broken")
+		}
+		w.with(func() { w.parts["greeting"] = broken })
+		p.subscribe("second")
+		settle()
+		w.with(func() { w.parts["greeting"] = working })
+		time.Sleep(5 * time.Second)
+		p.wantFresh("second", tGreeting)
+	})
+}
+
 // holdRenders makes the renders of a component wait until release is called.
 func (w *testApp) holdRenders(component string) (release func()) {
 	released := make(chan struct{})

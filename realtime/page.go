@@ -61,9 +61,19 @@ type viewing struct {
 	scopes []*scope
 }
 
-// wasRefused reports whether the Query policy refused an operation when one of the scopes was answered.
-func (v *viewing) wasRefused(operation string) bool {
-	return slices.ContainsFunc(v.scopes, func(s *scope) bool { return slices.Contains(s.refused, operation) })
+// isComplete reports whether the answers to all scopes contained all their HTML.
+func (v *viewing) isComplete() bool {
+	return !slices.ContainsFunc(v.scopes, func(s *scope) bool { return s.answered && !s.complete })
+}
+
+// addRefused adds operations that the Query policy refused to those of each scope, so that re-checks notice when it allows them.
+func (v *viewing) addRefused(operations []string) {
+	if len(operations) == 0 {
+		return
+	}
+	for _, s := range v.scopes {
+		s.refused = slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.refused, operations))))
+	}
 }
 
 // scopes is sorted by name. Here and in viewings, a map would cost each idle page some hundred bytes more.
@@ -99,6 +109,7 @@ type scope struct {
 	refused []string        // operations that the Query policy refused, sorted
 	stay    Stay            // nil unless the scope shows a place at which the viewer is listed
 
+	answered   bool   // its answer was queued
 	complete   bool   // the answer contained all HTML, and the page has a token that names all targets
 	cancelRead func() // ends the wait for a live query; may be nil
 }
@@ -202,7 +213,7 @@ func (p *page) doTasks() bool {
 		}
 	}
 	if len(now.render) > 0 {
-		p.renderOwn(now.render)
+		p.renderTargets(now.render)
 	}
 	p.flush()
 	return true
@@ -332,7 +343,7 @@ func (p *page) recheckActor(v *viewing) {
 	}
 }
 
-// rightsChanged asks the Query policy about each component once, and reports whether an answer differs from that at the subscribe.
+// rightsChanged reports whether the Query policy now refuses something that the page shows, or allows something that it refused.
 func (p *page) rightsChanged(v *viewing) bool {
 	now := rights{page: p, actor: v.Topic.Actor, ctx: v.ctx}
 	changed := !now.allow(v.Operations()...)
@@ -342,8 +353,8 @@ func (p *page) rightsChanged(v *viewing) bool {
 	return changed && p.ctx.Err() == nil
 }
 
-// renderOwn renders and queues the targets that topics left to this page, after asking the Query policy.
-func (p *page) renderOwn(todo map[*topic.Subscription]map[*topic.Target]bool) {
+// renderTargets renders and queues the targets that topics left to this page, after asking the Query policy.
+func (p *page) renderTargets(todo map[*topic.Subscription]map[*topic.Target]bool) {
 	select {
 	case p.hub.renders <- struct{}{}:
 		defer func() { <-p.hub.renders }()
@@ -371,7 +382,7 @@ func (p *page) renderActor(v *viewing, targets map[*topic.Target]bool) {
 	var all []*topic.HTML
 	for at := range targets {
 		if !rights.allow(at.Operation) {
-			p.newlyRefused(v)
+			p.subscribeAfterDenial(v)
 			return
 		}
 		html, err := p.render(v, view, at)
@@ -379,7 +390,15 @@ func (p *page) renderActor(v *viewing, targets map[*topic.Target]bool) {
 		case err == nil:
 			delete(p.failing, ownTarget{v, at})
 			p.forgetFailures()
-			all = append(all, rights.visible(html))
+			emptied := !rights.allowContent(html)
+			// Only an answer empties or restores a target, together with those around it. An incomplete one may have left it out.
+			if emptied != v.IsEmptied(at) || emptied && !v.isComplete() {
+				p.subscribeAfterDenial(v)
+				return
+			}
+			if !emptied {
+				all = append(all, html)
+			}
 		case p.ctx.Err() != nil:
 			return
 		case topic.IsTooNew(err):
@@ -389,17 +408,12 @@ func (p *page) renderActor(v *viewing, targets map[*topic.Target]bool) {
 			p.failed(v, at, err)
 		}
 	}
-	for _, operation := range rights.refused() {
-		if !v.wasRefused(operation) {
-			p.newlyRefused(v)
-			return
-		}
-	}
+	v.addRefused(rights.refused())
 	v.Deliver(view, all)
 }
 
-// newlyRefused makes the client subscribe again, because the Query policy refused something that it had not refused at the subscribe.
-func (p *page) newlyRefused(v *viewing) {
+// subscribeAfterDenial makes the client subscribe again, because a render found that the viewer may see other targets than before.
+func (p *page) subscribeAfterDenial(v *viewing) {
 	if p.ctx.Err() == nil {
 		p.hub.cfg.Metrics.Count(CountDenied, "render", 1)
 		p.subscribeAgain(v)

@@ -2,6 +2,7 @@ package realtime
 
 import (
 	"context"
+	"slices"
 
 	"github.com/lockstep-go/lockstep/realtime/internal/guard"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
@@ -59,9 +60,9 @@ func (p *page) answerAfterRead(r *request) {
 // returns, the topic makes the page subscribe again.
 func (p *page) answerGone(r *request, view *topic.View, version string) {
 	s, stamp := r.scope, view.Snapshot.Stamp
-	s.complete = true
+	s.answered, s.complete = true, true
 	f := wire.Frame{Type: "ok", Number: s.number, Scope: s.name, Instance: &stamp.Instance, Revision: wire.Rev(stamp.Revision), Version: version, Missing: true}
-	for _, name := range r.hidden {
+	for _, name := range slices.Concat(r.hidden, r.withdrawn) {
 		f.Fragments = append(f.Fragments, wire.Piece{Target: name, Revision: f.Revision, HTML: wire.Empty(name)})
 	}
 	if s.actor.Subscription.Answer(r.generation, view, nil, socket.NewFrame(wire.Encode(f))) && r.Version != version {

@@ -75,6 +75,7 @@ type request struct {
 	generation int
 	rights     rights
 	hidden     []string // names of targets that the viewer may not see
+	withdrawn  []string // names of shared targets whose HTML on the page contains something that the viewer may no longer see
 }
 
 // subscribe answers each scope of a subscribe exactly once.
@@ -246,6 +247,8 @@ func (p *page) authorize(r *request) wire.Reason {
 		part.Refused = !r.rights.allow(part.Operation)
 		if part.Refused && part.Parent == 0 {
 			r.hidden = append(r.hidden, part.Target.Name(actor))
+		} else if part.Refused {
+			r.noteWithdrawn(part)
 		}
 	}
 	if r.rights.undecided {
@@ -253,6 +256,17 @@ func (p *page) authorize(r *request) wire.Reason {
 	}
 	r.scope.refused = r.rights.refused()
 	return ""
+}
+
+// noteWithdrawn adds the outermost target around a refused part to r.withdrawn, if viewers share its HTML.
+func (r *request) noteWithdrawn(part *topic.Part) {
+	for part.Parent > 0 {
+		part = &r.parts[part.Parent-1]
+	}
+	name := part.Target.Name(r.token.Actor)
+	if part.Audience != wire.PerViewer && !part.Refused && !slices.Contains(r.withdrawn, name) {
+		r.withdrawn = append(r.withdrawn, name)
+	}
 }
 
 // answer sends the current state of a scope. It returns why that is impossible, or "".
@@ -268,41 +282,25 @@ func (p *page) answer(r *request) wire.Reason {
 		p.answerGone(r, view, version)
 		return ""
 	}
-	var html []*topic.HTML
-	var pieces []byte
-	current, complete := r.Version == version, true
-	for _, at := range r.scope.outer {
-		if current && (!at.List || at.Audience == wire.AllViewers) {
-			continue
-		}
-		h, err := p.render(v, view, at) // a list of the viewer's own also if it is current, so that its next update can be a change
-		switch {
-		case err == nil:
-			h = r.rights.visible(h)
-			if html = append(html, h); !current {
-				pieces = h.AppendPiece(pieces)
-			}
-		case topic.IsTooNew(err):
-			return wire.Newer
-		case p.ctx.Err() != nil:
-			return wire.Failed
-		default:
-			p.failed(v, at, err)
-			complete = false // the page goes on showing older HTML
-		}
+	// If the policy has refused something, only a render shows which targets are empty for the viewer.
+	current := r.Version == version && !v.hasRefusals()
+	html, complete, reason := p.renderScope(r, view, current)
+	if reason != "" {
+		return reason
 	}
 	if refused := r.rights.refused(); len(refused) > len(r.scope.refused) { // the HTML contains something new
 		r.scope.refused = refused
 		version = wire.Version(snapshot.Stamp, cfg.Build, refused...)
-		if r.Version == version { // otherwise each poll of this page would be answered immediately
-			current, pieces = true, nil
-		}
 	}
-	for _, name := range r.hidden { // the right may have been withdrawn since the page was rendered
-		if current {
-			break
+	current = current || r.Version == version
+	var pieces []byte
+	if !current {
+		for _, h := range html {
+			pieces = h.AppendPiece(pieces)
 		}
-		pieces = wire.AppendPiece(pieces, name, wire.Rev(snapshot.Revision), wire.String(wire.Empty(name)))
+		for _, name := range r.hidden { // the right may have been withdrawn since the page was rendered
+			pieces = wire.AppendPiece(pieces, name, wire.Rev(snapshot.Revision), wire.String(wire.Empty(name)))
+		}
 	}
 	if len(pieces) > cfg.MaxPending {
 		p.tooLarge("bytes of HTML", cfg.MaxPending)
@@ -318,11 +316,66 @@ func (p *page) answer(r *request) wire.Reason {
 	reply := socket.NewFrame(wire.AppendAnswer(make([]byte, 0, len(pieces)+len(renewed)+256), r.scope.number, r.Scope,
 		snapshot.Instance, wire.Rev(snapshot.Revision), version, renewed, pieces))
 	v.SetWholeLists(p.wholeLists)
+	if v.contradictsOtherScopes(r.scope, html) {
+		p.Answer(v.Subscription)
+	}
+	r.scope.answered = true
 	// If it returns false, the topic has called page.Answer or page.Refuse, and that answers the scope.
 	if v.Subscription.Answer(r.generation, view, html, reply) && len(pieces) > 0 {
 		p.hasNews()
 	}
 	return ""
+}
+
+// renderScope renders the outer targets of a scope. If the page is current, it renders only lists of the viewer's own, so that their next
+// update can be a change. complete is false if a target could not be rendered. A reason means that the scope cannot be answered.
+func (p *page) renderScope(r *request, view *topic.View, current bool) (html []*topic.HTML, complete bool, reason wire.Reason) {
+	v := r.scope.actor
+	complete = true
+	for _, at := range r.scope.outer {
+		if current && (!at.List || at.Audience == wire.AllViewers) {
+			continue
+		}
+		h, err := p.render(v, view, at)
+		switch {
+		case err == nil && r.rights.allowContent(h):
+			html = append(html, h)
+		case err == nil:
+			html = append(html, h.Emptied())
+		case topic.IsTooNew(err):
+			return nil, false, wire.Newer
+		case p.ctx.Err() != nil:
+			return nil, false, wire.Failed
+		default:
+			p.failed(v, at, err)
+			complete = false // the scope goes on showing older HTML
+			v.ForgetHTML(at) // which need not be what other scopes show
+			if slices.Contains(r.withdrawn, at.Name) {
+				r.hidden = append(r.hidden, at.Name)
+			}
+		}
+	}
+	return html, complete, ""
+}
+
+// hasRefusals reports whether the Query policy has refused something in one of the scopes.
+func (v *viewing) hasRefusals() bool {
+	return slices.ContainsFunc(v.scopes, func(s *scope) bool { return len(s.refused) > 0 })
+}
+
+// contradictsOtherScopes reports whether the answer to a scope hides something that another scope shows, or the other way round. The
+// subscription has one record of what is hidden, so all its scopes must then be answered again.
+func (v *viewing) contradictsOtherScopes(s *scope, html []*topic.HTML) bool {
+	if !v.hasRefusals() {
+		return false
+	}
+	var outer []*topic.Target
+	for _, other := range v.scopes {
+		if other.answered {
+			outer = append(outer, other.outer...)
+		}
+	}
+	return v.Contradicts(outer, html, s.refused)
 }
 
 // renewToken returns a new token for a scope if the old one ages, or if the scope now contains other targets than it names. Otherwise

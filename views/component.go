@@ -168,6 +168,7 @@ func (c *Component) render(ctx context.Context, w io.Writer, t wire.Target) erro
 	}
 	if !f.scope.allows(ctx, f.page, inside...) { // viewers share the HTML, and this one may not see all that is in it
 		f.scope.forget(before)
+		f.scope.emptied = append(f.scope.emptied, name)
 		el = element{}
 	}
 	return el.write(w, name)

@@ -61,6 +61,7 @@ type scope struct {
 	indexes map[string]int  // of targets, by name
 	uses    int             // how often a target was added, repetitions included
 	allowed map[string]bool // answers of the Query policy, by operation
+	emptied []string        // names of shared components that were left out because of their content
 }
 
 // add records a target inside of another one (frame.parent), and returns its name and its own value for frame.parent.

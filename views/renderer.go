@@ -128,7 +128,7 @@ func (r *Renderer) render(ctx context.Context, q wire.RenderRequest, state *deco
 	if err != nil {
 		return wire.Fragment{}, err
 	}
-	fragment := wire.Fragment{Nested: s.targets, Operations: inside, Refused: s.refused()}
+	fragment := wire.Fragment{Nested: s.targets, Operations: inside, Refused: s.refused(), Emptied: s.emptied}
 	if el.list != nil {
 		if f.shared != nil {
 			kept.bytes += len(q.Snapshot.State) // the items' values refer to it

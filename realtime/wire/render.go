@@ -57,6 +57,10 @@ type Fragment struct {
 	// Refused names what the Query policy refused while a PerViewer component was rendered. Nested also lists the targets that are
 	// empty for this reason.
 	Refused []string
+
+	// Emptied has the names of the shared components inside a PerViewer component that are empty, because they contain something that
+	// the Query policy refused.
+	Emptied []string
 }
 
 // Empty returns the HTML of a target that shows nothing now, or that the viewer may not see.

@@ -5,7 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
+	"maps"
+	"math/rand/v2"
 	"net/http"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -40,15 +44,23 @@ var (
 	setOffer   = actors.Message[offer, actors.None](offers, "set")
 	offerPrice = actors.Shared(offers, "price", func(o offer) string { return o.Price })
 	offerCards = actors.Observable(offers, "card", func(o offer) offerCard { return o.Card })
+	// The first row is long, so that a change of the list is shorter than the list.
+	offerRows     = actors.Observable(offers, "rows", func(o offer) []offerCard { return []offerCard{{Title: strings.Repeat("x", 500)}, o.Card} })
+	offerConstant = actors.Observable(offers, "constant", func(offer) int { return 0 })
 
 	sharedCard   = views.Component1("shared_card", offerCards, showCard)
 	personalCard = views.Component1("personal_card", offerCards, showCard).PerViewer()
-	// personalFrame contains the shared card. It is not rendered again when the card changes.
-	personalFrame = views.Component1("personal_frame", actors.Observable(offers, "nothing", func(offer) int { return 0 }), func(int) templ.Component {
-		return join(templ.Raw("<div>"), sharedCard, templ.Raw("</div>"))
-	}).PerViewer()
+	groupCard    = views.Component1("group_card", offerCards, showCard).By(func(context.Context) string { return "all" })
+	cardList     = views.List("card_list", offerRows, func(c offerCard) string { return c.Title }, showRows, showRow)
 
-	allCards = map[string]templ.Component{"shared": sharedCard, "personal": personalCard, "shared inside personal": personalFrame}
+	// Frames contain the shared card. They are not rendered again when the card changes.
+	sharedFrame   = views.Component1("shared_frame", offerConstant, showFrame)
+	personalFrame = views.Component1("personal_frame", offerConstant, showFrame).PerViewer()
+
+	allCards = map[string]templ.Component{
+		"shared": sharedCard, "personal": personalCard, "group": groupCard, "list": cardList,
+		"shared inside shared": sharedFrame, "shared inside personal": personalFrame,
+	}
 )
 
 func init() {
@@ -63,12 +75,31 @@ func showCard(c offerCard) templ.Component {
 	case c.Broken:
 		return templ.ComponentFunc(func(context.Context, io.Writer) error { return errors.New("the card is broken") })
 	case c.Open:
-		return join(templ.Raw("<p>"+c.Title), views.Value(offerPrice), templ.Raw("</p>"))
+		return element("p", templ.Raw(c.Title), views.Value(offerPrice))
 	}
-	return templ.Raw("<p>" + c.Title + "</p>")
+	return element("p", templ.Raw(c.Title))
 }
 
-// offerSite shows one card of an offer to the manager and to a guest.
+func showFrame(int) templ.Component { return element("div", sharedCard) }
+
+func showRow(c offerCard) templ.Component { return element("li", showCard(c)) }
+
+func showRows() templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		return element("ul", templ.GetChildren(ctx)).Render(ctx, w)
+	})
+}
+
+func element(tag string, content ...templ.Component) templ.Component {
+	return join(templ.Raw("<"+tag+">"), join(content...), templ.Raw("</"+tag+">"))
+}
+
+// offerScope returns a scope of the offer.
+func offerScope(content ...templ.Component) templ.Component {
+	return inside(views.Object(offers.Ref("a")), element("section", content...))
+}
+
+// offerSite shows an offer to the manager and to a guest. The guest has one page with a socket and one that polls.
 type offerSite struct {
 	t              *testing.T
 	rt             *runtimetest.Runtime
@@ -78,8 +109,8 @@ type offerSite struct {
 	guestAllowed   atomic.Bool  // the guest may see the price too
 }
 
-// newOfferSite commits the first state and opens both pages.
-func newOfferSite(t *testing.T, card templ.Component, first offer) *offerSite {
+// newOfferSite commits the first state and opens the pages.
+func newOfferSite(t *testing.T, body templ.Component, first offer) *offerSite {
 	s := &offerSite{t: t}
 	policy := actors.InsecureAllowAll()
 	policy.Query = func(ctx context.Context, r actors.Request) error {
@@ -94,6 +125,7 @@ func newOfferSite(t *testing.T, card templ.Component, first offer) *offerSite {
 	}
 	s.rt = runtimetest.OpenConfig(t, runtime.Config{Types: []actors.AnyType{offers}, Policy: policy})
 	live, err := web.New(s.rt, web.Config{
+		Logger:   slog.New(slog.DiscardHandler),
 		Keys:     [][]byte{[]byte("32 random bytes of your own, here")},
 		Identify: func(r *http.Request) web.Identity { return web.Identity{Principal: r.Header.Get("X-User")} },
 	})
@@ -104,14 +136,14 @@ func newOfferSite(t *testing.T, card templ.Component, first offer) *offerSite {
 	r.Use(withUser, live.Middleware)
 	live.Mount(r)
 	r.Get("/", live.Page(func(*http.Request) (templ.Component, error) {
-		return join(views.Script(), inside(views.Object(offers.Ref("a")), join(templ.Raw("<h1>Offer</h1>"), card))), nil
+		return join(views.Script(), body), nil
 	}))
 	site := webtest.Serve(t, live, r)
 	s.manager, s.guest = site.Visitor(), site.Visitor()
 	s.manager.Header.Set("X-User", "manager")
 	s.guest.Header.Set("X-User", "guest")
 	s.commit(first)
-	s.pages = []*webtest.Page{s.manager.Get("/"), s.guest.Get("/")}
+	s.pages = []*webtest.Page{s.manager.Get("/"), s.guest.Get("/"), s.guest.Get("/", webtest.LongPolling())}
 	time.Sleep(time.Second)
 	return s
 }
@@ -125,7 +157,13 @@ func (s *offerSite) commit(o offer) {
 	time.Sleep(200 * time.Millisecond)
 }
 
-// wantPriceForManagerOnly checks that only the manager has received a price, and that both pages are current.
+// allowGuest grants or withdraws the guest's right to the price, and waits until the hub has asked the policy again.
+func (s *offerSite) allowGuest(allowed bool) {
+	s.guestAllowed.Store(allowed)
+	time.Sleep(30 * time.Second)
+}
+
+// wantPriceForManagerOnly checks that only the manager has received a price, and that all pages are current.
 func (s *offerSite) wantPriceForManagerOnly() {
 	s.t.Helper()
 	time.Sleep(10 * time.Second)
@@ -139,7 +177,7 @@ func (s *offerSite) wantPriceForManagerOnly() {
 	s.wantCurrentPages()
 }
 
-// wantCurrentPages checks that both pages equal a new GET.
+// wantCurrentPages checks that all pages equal a new GET.
 func (s *offerSite) wantCurrentPages() {
 	s.t.Helper()
 	for _, page := range s.pages {
@@ -157,7 +195,7 @@ var closedOffer = offer{offerCard{Title: "closed"}, "0 euros"}
 func onAllCards(t *testing.T, first offer, test func(*testing.T, *offerSite)) {
 	for name, card := range allCards {
 		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) { test(t, newOfferSite(t, card, first)) })
+			synctest.Test(t, func(t *testing.T) { test(t, newOfferSite(t, offerScope(card), first)) })
 		})
 	}
 }
@@ -195,12 +233,10 @@ func TestC4_RefusedValueThatAppearsInAComponentIsNotSent(t *testing.T) {
 func TestC4_RightToAValueInsideAComponentIsCheckedAgain(t *testing.T) {
 	onAllCards(t, closedOffer, func(t *testing.T, s *offerSite) {
 		s.commit(openOffer(1))
-		s.guestAllowed.Store(true)
-		time.Sleep(30 * time.Second) // until the policies were asked again
+		s.allowGuest(true)
 		s.wantCurrentPages()
 
-		s.guestAllowed.Store(false)
-		time.Sleep(30 * time.Second)
+		s.allowGuest(false)
 		s.commit(offer{openOffer(1).Card, "2 euros"})
 		s.wantCurrentPages()
 		if got := s.guest.Received(); !strings.Contains(got, "1 euros") || strings.Contains(got, "2 euros") {
@@ -217,4 +253,114 @@ func TestC1_HiddenComponentReturnsWhenItContainsNothingRefused(t *testing.T) {
 		}
 		s.wantPriceForManagerOnly()
 	})
+}
+
+// The version of a list is a hash of its items, so it can reveal a price that has few possible values.
+func TestC4_HiddenListSendsNothingUntilItReturnsAsAWhole(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newOfferSite(t, offerScope(cardList), openOffer(1))
+		s.commit(openOffer(2))
+		if got := s.guest.Received(); strings.Contains(got, `"t":"f"`) {
+			t.Errorf("the guest has received an update of the hidden list: %s", got)
+		}
+		version := s.pages[0].Find("ul")[0].Attr("data-ls-list")
+		s.commit(closedOffer)
+		s.wantPriceForManagerOnly()
+		if strings.Contains(s.guest.Received(), version) {
+			t.Error("the guest has received the version of the hidden list")
+		}
+	})
+}
+
+func TestC4_WithdrawnValueLeavesAComponentThatCannotBeRendered(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newOfferSite(t, offerScope(sharedCard), openOffer(1))
+		s.allowGuest(true)
+		s.commit(offer{offerCard{Broken: true}, "1 euros"})
+		page := s.pages[1]
+		if got := page.Text("section"); !strings.Contains(got, "1 euros") {
+			t.Fatalf("the guest's page shows %q, want the last card that could be rendered", got)
+		}
+		s.allowGuest(false)
+		if got := page.Text("section"); got != "" {
+			t.Errorf("the guest's page shows %q, want nothing", got)
+		}
+	})
+}
+
+// Each round shows random cards in one or two scopes, and mixes commits, broken cards, a slow policy and changes of the guest's right.
+func TestC1_C4_RandomRightsToAValueInsideComponents(t *testing.T) {
+	seeds := []uint64{
+		16221441771869445849, 14921958492344565868, // two scopes disagree on whether a card is empty
+		11403532130227335354, // a card that failed for one page is then rendered for another one
+		7965630273701720775,  // the token of only one of two scopes names the price
+		10604741165244211579, // a card is empty in one scope, and failed in the answer to the other
+		1131484676512731791,  // a personal card failed in the answer to one of two scopes
+	}
+	for range 10 {
+		seeds = append(seeds, rand.Uint64())
+	}
+	for _, seed := range seeds {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) { runRandomOffers(t, rand.New(rand.NewPCG(seed, 4))) })
+		})
+	}
+}
+
+func runRandomOffers(t *testing.T, random *rand.Rand) {
+	body, layout := randomOfferPage(random)
+	t.Log("scopes:", layout)
+	s := newOfferSite(t, body, closedOffer)
+	current := closedOffer
+	var secrets []string // prices that were never current while the guest had the right
+	for n := 100; n < 120; n++ {
+		switch random.IntN(10) {
+		case 0:
+			t.Log("guest allowed:", !s.guestAllowed.Load())
+			s.policyDelay.Store(0)
+			time.Sleep(time.Second) // so that no decision about an earlier price is still under way
+			secrets = slices.DeleteFunc(secrets, func(price string) bool { return price == current.Price })
+			s.allowGuest(!s.guestAllowed.Load())
+		case 1:
+			delay := time.Duration(random.IntN(500)) * time.Millisecond
+			t.Log("policy takes", delay)
+			s.policyDelay.Store(int64(delay))
+		default:
+			cards := []offerCard{current.Card, closedOffer.Card, closedOffer.Card, openOffer(1).Card, openOffer(2).Card, {Broken: true}}
+			current = offer{cards[random.IntN(len(cards))], fmt.Sprint(n, " euros")}
+			t.Logf("commit %+v", current)
+			s.commit(current)
+			if !s.guestAllowed.Load() {
+				secrets = append(secrets, current.Price)
+			}
+		}
+	}
+	if current.Card.Broken {
+		s.commit(offer{openOffer(1).Card, current.Price})
+	}
+	s.policyDelay.Store(0)
+	time.Sleep(time.Minute) // longer than the pause before a broken card is rendered again
+	s.wantCurrentPages()
+	for _, price := range secrets {
+		if strings.Contains(s.guest.Received(), price) {
+			t.Errorf("the guest has received the price %q", price)
+		}
+	}
+}
+
+// randomOfferPage returns the body of a page, and the names of what each of its scopes shows.
+func randomOfferPage(random *rand.Rand) (body templ.Component, layout [][]string) {
+	choices := maps.Clone(allCards)
+	choices["price"] = views.Value(offerPrice)
+	names := slices.Sorted(maps.Keys(choices))
+	var scopes []templ.Component
+	for range 1 + random.IntN(2) {
+		var content []templ.Component
+		var chosen []string
+		for _, i := range random.Perm(len(names))[:1+random.IntN(2)] {
+			content, chosen = append(content, choices[names[i]]), append(chosen, names[i])
+		}
+		scopes, layout = append(scopes, offerScope(content...)), append(layout, chosen)
+	}
+	return join(scopes...), layout
 }

@@ -79,10 +79,11 @@ func (u *update) difference(shown *View, ready []*HTML) *difference {
 		var from *lists.Version
 		if u.compares(shown, at) {
 			before, err := shown.Shared(t.topics.ctx, t, at, "")
-			if err == nil {
-				if before.sum == h.sum {
-					continue
-				}
+			switch {
+			case err != nil:
+			case before.sum == h.sum:
+				continue
+			case slices.Equal(before.Operations(), h.Operations()): // otherwise a change could name items that a viewer may not see
 				from = before.list
 			}
 		} else if !u.resend[at] {
@@ -113,7 +114,7 @@ func (u *update) give(subs []*Subscription, differences map[*View]*difference, l
 		if s.update != u || d == nil { // it has left, or was answered during the update: the next one is for it
 			continue
 		}
-		s.take(d)
+		s.queueDifference(d, last)
 		if last && s.view.olderThan(u.to) {
 			s.view = u.to
 		}
@@ -121,19 +122,16 @@ func (u *update) give(subs []*Subscription, differences map[*View]*difference, l
 	return true
 }
 
-// take queues the HTML of a difference that the page shows. HTML that contains something new for the viewer is left to the page, which
-// asks the Query policy first. Topic.mu is held.
-func (s *Subscription) take(d *difference) {
+// queueDifference queues the HTML of a difference that the page shows. For HTML that contains something new for the viewer it calls
+// Page.Render instead, which asks the Query policy first. Topic.mu is held.
+func (s *Subscription) queueDifference(d *difference, last bool) {
 	for _, h := range d.html {
 		switch {
 		case !s.getsDirectly(h.target):
-		case !s.isAllowed(h):
-			s.sendViaPage(h.target)
+		case !s.isKnownAllowed(h):
+			mark(&s.indirect, h.target, true)
 		default:
-			s.sent = h.revision
-			if s.showNested(h) {
-				s.regrouped = true
-			}
+			s.noteSent(h)
 		}
 	}
 	s.page.Outbox().Update(d.batch.Select(func(i int) bool { return s.getsDirectly(d.targets[i]) }))
@@ -142,20 +140,17 @@ func (s *Subscription) take(d *difference) {
 			s.updateList(l.HTML, l.from)
 		}
 	}
-	if len(s.viaPage) > 0 {
-		s.page.Render(s, slices.Collect(maps.Keys(s.viaPage)))
+	if len(s.indirect) > 0 {
+		s.page.Render(s, slices.Collect(maps.Keys(s.indirect)))
+	}
+	if last && len(s.emptied) > 0 { // any commit can remove the refused content, also from a component inside the target
+		s.page.Render(s, slices.Collect(maps.Keys(s.emptied)))
 	}
 }
 
 // getsDirectly reports whether updates queue the HTML of a target for the page themselves; Topic.mu is held.
-func (s *Subscription) getsDirectly(at *Target) bool { return s.shows[at] > 0 && !s.viaPage[at] }
-
-// sendViaPage makes updates leave a target for all viewers to the page, which sends its whole HTML; Topic.mu is held.
-func (s *Subscription) sendViaPage(at *Target) {
-	if s.viaPage == nil {
-		s.viaPage = map[*Target]bool{}
-	}
-	s.viaPage[at] = true
+func (s *Subscription) getsDirectly(at *Target) bool {
+	return s.shows[at] > 0 && !s.indirect[at] && !s.emptied[at]
 }
 
 // updateList queues an update of a list for a page that will show a version of it once all that waits has arrived; Topic.mu is held.
@@ -173,16 +168,28 @@ func (s *Subscription) updateList(h *HTML, from *lists.Version) {
 	})
 }
 
+// noteSent records that HTML is queued for the page as an update; Topic.mu is held.
+func (s *Subscription) noteSent(h *HTML) {
+	s.sent = h.revision
+	// If several scopes show the target, s.nested may come from the token of only one of them.
+	if s.showNested(h) || len(h.nested) > 0 && s.shows[h.target] > 1 {
+		s.regrouped = true
+	}
+}
+
 // showNested notes which targets stand inside HTML that the page shows from now on, and reports whether they are others than before.
 // It leaves out those that the viewer may not see. Topic.mu is held.
 func (s *Subscription) showNested(h *HTML) (others bool) {
+	mark(&s.emptied, h.target, h.emptied)
 	if len(h.nested)+len(s.nested[h.target]) == 0 {
 		return false
 	}
 	inside := make([]*Target, 0, len(h.nested))
 	for _, p := range h.nested {
 		if !p.Refused {
-			inside = append(inside, s.Topic.target(p.Target, p.Component))
+			at := s.Topic.target(p.Target, p.Component)
+			mark(&s.emptied, at, slices.Contains(h.fragment.Emptied, at.Name))
+			inside = append(inside, at)
 		}
 	}
 	others = !slices.Equal(inside, s.nested[h.target])
@@ -193,8 +200,8 @@ func (s *Subscription) showNested(h *HTML) (others bool) {
 // Answer queues the answer to a subscribe, after which the page gets updates. reply contains html, which was rendered from v. It
 // returns false, and queues nothing, if Page.Answer or Page.Refuse was called since the caller got the generation.
 //
-// Other scopes of the page may show a newer view by now, or a part of one. No comparison of two views then finds what the page lacks,
-// so the next update sends all targets.
+// If v is no longer current, newer HTML may have been queued for other scopes of the page. The next update then sends all targets
+// without comparing them with v: a value that changed after v and then returned would look unchanged.
 func (s *Subscription) Answer(generation int, v *View, html []*HTML, reply *socket.Frame) bool {
 	t := s.Topic
 	t.mu.Lock()
@@ -206,22 +213,20 @@ func (s *Subscription) Answer(generation int, v *View, html []*HTML, reply *sock
 	s.view, s.update = v, nil
 	s.sent = v.Snapshot.Revision
 	behind := v.olderThan(t.current)
-	if otherScopes && behind {
-		s.own, s.ownItems = nil, 0
-		for at := range s.shows {
-			if at.Audience == wire.AllViewers {
-				s.sendViaPage(at)
-			}
-		}
-	}
 	for _, h := range html {
 		s.showNested(h)
 		switch {
 		case h.target.Audience == wire.AllViewers:
-		case otherScopes && s.shows[h.target] > 1 && (behind || s.own[h.target].sum != h.sum):
+		case otherScopes && s.shows[h.target] > 1 && s.own[h.target].sum != h.sum:
 			s.remember(h.target, content{})
 		default:
 			s.remember(h.target, h.content)
+		}
+	}
+	if otherScopes && behind {
+		s.own, s.ownItems = nil, 0
+		for at := range s.shows {
+			mark(&s.indirect, at, at.Audience == wire.AllViewers)
 		}
 	}
 	s.page.Outbox().Reply(reply)
@@ -251,7 +256,7 @@ func (s *Subscription) Shown() *View {
 	return s.view
 }
 
-// Deliver queues HTML that the page rendered from v for its viewer. The caller flushes the outbox.
+// Deliver queues HTML that Page.Render rendered from v. The caller flushes the outbox.
 func (s *Subscription) Deliver(v *View, html []*HTML) {
 	t := s.Topic
 	t.mu.Lock()
@@ -261,8 +266,8 @@ func (s *Subscription) Deliver(v *View, html []*HTML) {
 	}
 	var updates []*outbox.Update
 	for _, h := range html {
-		if s.update != nil && s.update.to == v { // later updates are compared with v
-			delete(s.viaPage, h.target)
+		if s.update != nil && s.update.to == v { // the page then shows what the next update compares with
+			delete(s.indirect, h.target)
 		}
 		var before content
 		if h.target.Audience != wire.AllViewers {
@@ -271,10 +276,7 @@ func (s *Subscription) Deliver(v *View, html []*HTML) {
 		if s.shows[h.target] == 0 || before.sum == h.sum && before != (content{}) {
 			continue
 		}
-		s.sent = h.revision
-		if s.showNested(h) {
-			s.regrouped = true
-		}
+		s.noteSent(h)
 		if h.target.Audience != wire.AllViewers {
 			s.remember(h.target, h.content)
 		}
@@ -283,12 +285,11 @@ func (s *Subscription) Deliver(v *View, html []*HTML) {
 		} else {
 			updates = append(updates, h.whole())
 		}
-		if len(h.nested) > 0 && v.olderThan(t.current) {
-			for _, at := range s.nested[h.target] { // the page shows them as they were in v
-				t.sendAgain(at)
+		if inside := s.nested[h.target]; len(inside) > 0 && v.olderThan(t.current) { // the page shows them as they were in v
+			for _, at := range inside {
+				mark(&s.indirect, at, at.Audience == wire.AllViewers)
 			}
-			t.late = true
-			t.wake()
+			s.page.Render(s, inside)
 		}
 	}
 	s.page.Outbox().Update(outbox.NewBatch(updates))
@@ -331,7 +332,6 @@ func (t *Topic) recovered(at *Target) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	at.retry = pace.Backoff{}
-	delete(t.resend, at)
 }
 
 // unreadable makes the topic try again in a second, because the database could not be read.

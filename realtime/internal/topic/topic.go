@@ -72,7 +72,8 @@ type Subscription struct {
 	generation int                   // grows when an answer that is under way must not be sent
 	wholeLists bool                  // the client cannot apply changes of lists
 	shows      map[*Target]int       // how many scopes and targets contain the target; the viewer may see all of them
-	viaPage    map[*Target]bool      // targets for all viewers that updates leave to Page.Render, until Deliver has sent their newest HTML
+	indirect   map[*Target]bool      // targets for all viewers whose next HTML comes from Page.Render, which asks the Query policy
+	emptied    map[*Target]bool      // targets that the page shows empty, because they contain something that the viewer may not see
 	nested     map[*Target][]*Target // by parent
 	regrouped  bool                  // since the answer, nested has changed, so the page's tokens do not name all that it shows
 	own        map[*Target]content   // what the page shows of targets that not all viewers share
@@ -180,7 +181,8 @@ func (s *Subscription) remove(at *Target) {
 
 func (s *Subscription) forget(at *Target) {
 	delete(s.shows, at)
-	delete(s.viaPage, at)
+	delete(s.indirect, at)
+	delete(s.emptied, at)
 	s.remember(at, content{})
 	delete(at.subs, s)
 	if len(at.subs) == 0 {
@@ -237,6 +239,13 @@ func (s *Subscription) remember(at *Target, c content) {
 	s.own[at] = c
 }
 
+// ForgetHTML makes Deliver send the next HTML of a target even if it has not changed.
+func (s *Subscription) ForgetHTML(at *Target) {
+	s.Topic.mu.Lock()
+	defer s.Topic.mu.Unlock()
+	s.remember(at, content{})
+}
+
 // SetWholeLists tells whether the client needs whole lists, because it cannot apply changes.
 func (s *Subscription) SetWholeLists(whole bool) {
 	s.Topic.mu.Lock()
@@ -258,9 +267,54 @@ func (s *Subscription) Operations() []string {
 	return names
 }
 
-// isAllowed reports whether the viewer is known to be allowed everything inside HTML that viewers share. That is so if the page already
+// IsEmptied reports whether the page shows a target empty, because it contains something that the viewer may not see.
+func (s *Subscription) IsEmptied(at *Target) bool {
+	s.Topic.mu.Lock()
+	defer s.Topic.mu.Unlock()
+	return s.emptied[at]
+}
+
+// Contradicts reports whether an answer with this HTML and these refused operations differs from what the page shows in the targets outer
+// and inside them: it refuses one of them, or it empties or restores one.
+func (s *Subscription) Contradicts(outer []*Target, html []*HTML, refused []string) bool {
+	emptied := map[string]bool{} // of the answer's targets, by name
+	for _, h := range html {
+		emptied[h.target.Name] = h.emptied
+		for _, p := range h.nested {
+			name := p.Name(s.Topic.Actor)
+			emptied[name] = slices.Contains(h.fragment.Emptied, name)
+		}
+	}
+	s.Topic.mu.Lock()
+	defer s.Topic.mu.Unlock()
+	seen := map[*Target]bool{}
+	for todo := slices.Clone(outer); len(todo) > 0; todo = todo[1:] {
+		at := todo[0]
+		if empty, inAnswer := emptied[at.Name]; inAnswer && empty != s.emptied[at] || slices.Contains(refused, at.Operation) {
+			return true
+		}
+		if !seen[at] {
+			seen[at], todo = true, append(todo, s.nested[at]...)
+		}
+	}
+	return false
+}
+
+// mark puts a target into a set or removes it. An empty set needs no map.
+func mark(set *map[*Target]bool, at *Target, member bool) {
+	switch {
+	case !member:
+		delete(*set, at)
+	case *set == nil:
+		*set = map[*Target]bool{at: true}
+	default:
+		(*set)[at] = true
+	}
+}
+
+// isKnownAllowed reports whether the Query policy has already allowed everything inside HTML that viewers share. It has if the page
 // shows a target of each operation. Topic.mu is held.
-func (s *Subscription) isAllowed(h *HTML) bool {
+func (s *Subscription) isKnownAllowed(h *HTML) bool {
 	for _, operation := range h.Operations() {
 		if !s.showsOperation(operation, h.target) {
 			return false

@@ -197,7 +197,8 @@ func (u *update) selectTargets() {
 			if u.failing == nil {
 				u.failing = map[*Target]bool{}
 			}
-			u.failing[at] = true
+			u.failing[at], u.resend[at] = true, true // a page may lack the HTML although it has not changed
+			delete(u.topic.resend, at)
 		}
 	}
 }

@@ -42,6 +42,7 @@ type HTML struct {
 	revision int64
 	fragment wire.Fragment
 	nested   []Part // the targets inside it
+	emptied  bool   // it stands for HTML that contains something which the viewer may not see
 	content
 
 	done     chan struct{} // closed when it was rendered
@@ -137,7 +138,7 @@ func (h *HTML) Refused() []string { return h.fragment.Refused }
 
 // Emptied returns the HTML for a viewer who may not see everything inside h: the same target without content.
 func (h *HTML) Emptied() *HTML {
-	empty := &HTML{target: h.target, topic: h.topic, instance: h.instance, revision: h.revision}
+	empty := &HTML{target: h.target, topic: h.topic, instance: h.instance, revision: h.revision, emptied: true}
 	empty.fragment.HTML = wire.Empty(h.target.Name)
 	empty.sum = maphash.String(seed, empty.fragment.HTML)
 	return empty
