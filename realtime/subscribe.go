@@ -349,7 +349,7 @@ func (p *page) renderScope(r *request, view *topic.View, current bool) (html []*
 		default:
 			p.failed(v, at, err)
 			complete = false // the scope goes on showing older HTML
-			v.ForgetHTML(at) // which need not be what other scopes show
+			v.ForgetHTML(at) // so that the retry is sent, even if another scope has its HTML
 			if slices.Contains(r.withdrawn, at.Name) {
 				r.hidden = append(r.hidden, at.Name)
 			}

@@ -36,8 +36,10 @@
 //
 // What the policy refuses is left out of the page, and appears when the policy allows it. The policy is asked again when the page
 // connects, at regular intervals, and before each push of a PerViewer component. An if around a component is no substitute: the page asks
-// for updates of what it showed once, and the template is not there to refuse them. An if inside of a PerViewer component is safe. Use it
-// if the decision depends on the state: show the price only to its seller, for example. Only HTML leaves the server, and the values of [Data].
+// for updates of what it showed once, and the template is not there to refuse them. Only HTML leaves the server, and the values of [Data].
+//
+// If the decision depends on the state, use an if inside of a PerViewer component: show the price only to its seller, for example. That
+// component must write the price itself. An if around a [Value] or another component protects nothing there either.
 //
 // The policy cannot remove a part from HTML that viewers share. So a shared component is left out as a whole if it contains something
 // that the viewer may not see.

@@ -83,7 +83,7 @@ func (u *update) difference(shown *View, ready []*HTML) *difference {
 			case err != nil:
 			case before.sum == h.sum:
 				continue
-			case slices.Equal(before.Operations(), h.Operations()): // otherwise a change could name items that a viewer may not see
+			case slices.Equal(before.Operations(), h.Operations()): // a change from other content could name hidden items
 				from = before.list
 			}
 		} else if !u.resend[at] {
