@@ -16,8 +16,6 @@ func TestMetricsOfAHub(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {
 		var f figures
 		h := open(t, w, func(c *realtime.Config) { c.Metrics, c.MaxConnsEach = &f, 1 })
-		synctest.Wait()
-		f.reset() // open connects until the hub serves, and the hub may have closed some of these connections
 		w.set(cart("b"), "n", 1)
 		p, q := h.browse("alice"), h.browse("bob")
 		for _, page := range []*page{p, q} {

@@ -10,6 +10,8 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/http/httptest"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -94,20 +96,25 @@ func open(t testing.TB, w *testApp, set ...func(*realtime.Config)) *testHub {
 	routes.Handle("/", h.hub)
 	routes.Handle("/poll", h.hub.PollHandler())
 	h.dial = serve(t, signedIn(routes))
-	for { // until it serves
-		ws := h.connect("nobody", "")
-		_, _, err := ws.Read(context.Background())
-		ws.CloseNow()
-		if err == nil {
-			break
-		}
-	}
+	h.waitUntilServing()
 	t.Cleanup(func() {
 		if err := h.stop(); err != nil {
 			t.Errorf("Run returned %v", err)
 		}
 	})
 	return h
+}
+
+// waitUntilServing asks with HEAD, because a socket would count against the hub's limits until the hub notices that it was closed.
+func (h *testHub) waitUntilServing() {
+	for {
+		answer := httptest.NewRecorder()
+		h.hub.PollHandler().ServeHTTP(answer, httptest.NewRequest(http.MethodHead, "/poll", nil))
+		if answer.Code == http.StatusNoContent {
+			return
+		}
+		runtime.Gosched()
+	}
 }
 
 // serve serves a handler over pipes until the test ends.
@@ -216,7 +223,8 @@ type page struct {
 	missed  int            // changes that were for another version of a list
 	applied int            // changes of the DOM
 
-	paused chan struct{} // the page reads nothing until this is closed; nil: it reads
+	paused  chan struct{} // the page reads nothing until this is closed; nil: it reads
+	sending chan struct{} // see lockSending
 
 	// Of a page that polls.
 	extra []json.RawMessage
@@ -313,6 +321,7 @@ func (p *page) get(name string, a actors.Address, targets ...wire.Target) *scope
 // subscribe subscribes scopes together.
 func (p *page) subscribe(names ...string) {
 	p.h.t.Helper()
+	defer p.lockSending()()
 	p.mu.Lock()
 	if p.stop == nil {
 		cmd := p.command(names...)
@@ -327,6 +336,18 @@ func (p *page) subscribe(names ...string) {
 		p.again()
 	}
 	p.mu.Unlock()
+}
+
+// lockSending keeps subscribes in the order of their numbers, as the one thread of a browser does. The lock is a channel, because a
+// synctest bubble does not advance its time while a goroutine waits for a mutex.
+func (p *page) lockSending() (unlock func()) {
+	p.mu.Lock()
+	if p.sending == nil {
+		p.sending = make(chan struct{}, 1)
+	}
+	p.mu.Unlock()
+	p.sending <- struct{}{}
+	return func() { <-p.sending }
 }
 
 // command returns the subscribe of scopes; p.mu is held.

@@ -50,12 +50,6 @@ func (f *figures) Render(typ, component string, _ time.Duration, failed bool) {
 	}
 }
 
-func (f *figures) reset() {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	clear(f.now)
-}
-
 func (f *figures) of(name string) int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
