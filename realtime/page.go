@@ -354,7 +354,7 @@ func (p *page) rightsChanged(v *viewing) bool {
 }
 
 // renderTargets renders and queues the targets that topics left to this page, after asking the Query policy.
-func (p *page) renderTargets(todo map[*topic.Subscription]map[*topic.Target]bool) {
+func (p *page) renderTargets(requested map[*topic.Subscription]map[*topic.Target]bool) {
 	select {
 	case p.hub.renders <- struct{}{}:
 		defer func() { <-p.hub.renders }()
@@ -362,7 +362,7 @@ func (p *page) renderTargets(todo map[*topic.Subscription]map[*topic.Target]bool
 		return
 	}
 	for _, v := range slices.Clone(p.actors) {
-		if targets := todo[v.Subscription]; len(targets) > 0 {
+		if targets := requested[v.Subscription]; len(targets) > 0 {
 			p.renderActor(v, targets)
 		}
 	}

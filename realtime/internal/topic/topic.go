@@ -288,13 +288,13 @@ func (s *Subscription) Contradicts(outer []*Target, html []*HTML, refused []stri
 	s.Topic.mu.Lock()
 	defer s.Topic.mu.Unlock()
 	seen := map[*Target]bool{}
-	for todo := slices.Clone(outer); len(todo) > 0; todo = todo[1:] {
-		at := todo[0]
+	for queue := slices.Clone(outer); len(queue) > 0; queue = queue[1:] {
+		at := queue[0]
 		if empty, inAnswer := emptied[at.Name]; inAnswer && empty != s.emptied[at] || slices.Contains(refused, at.Operation) {
 			return true
 		}
 		if !seen[at] {
-			seen[at], todo = true, append(todo, s.nested[at]...)
+			seen[at], queue = true, append(queue, s.nested[at]...)
 		}
 	}
 	return false
