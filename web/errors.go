@@ -26,6 +26,7 @@ type Error struct {
 	Cause      error         // for the log; never sent to the client
 
 	example string // replaces {example} in the Text of a wrong field
+	found   string // the type that a refused file seems to have; a sentence about it precedes the Text
 }
 
 func (e *Error) Error() string {

@@ -51,6 +51,9 @@ func (l *Live) translate(r *http.Request, e *Error) *Error {
 	if out.Field != "" {
 		out.Text = texts.Fill(out.Text, "{label}", out.Label, "{example}", out.example)
 	}
+	if out.found != "" {
+		out.Text = texts.Fill(l.say(r, textFileSeems), "{type}", out.found) + " " + out.Text
+	}
 	if l.cfg.Text != nil {
 		out.Text = cmp.Or(l.cfg.Text(r, &out), out.Text)
 	}

@@ -49,7 +49,7 @@ func (p *post) fieldErrors(rejections ...error) error {
 		}
 	}
 	for _, problem := range p.decoded.Problems {
-		add(Error{Code: problem.Code, Text: problem.Text, Field: clip(problem.Field), Label: clip(problem.Label), example: problem.Example})
+		add(Error{Code: problem.Code, Text: problem.Text, Field: clip(problem.Field), Label: clip(problem.Label), example: problem.Example, found: problem.Found})
 	}
 	for _, err := range rejections {
 		for _, problem := range problemsOf(err) {

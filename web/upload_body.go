@@ -279,7 +279,7 @@ func (b *multipartBody) receive(field, name string, content io.Reader) (bool, er
 	}
 	f, isAccepted := actors.File{Name: uploads.CleanName(name)}, false
 	if f.Type, isAccepted = limits.Detect(head, f.Name); !isAccepted {
-		b.refuseFiles(field, CodeFileType, textFileType, limits.AcceptText)
+		b.refuseType(field, f.Type, head, limits)
 		return false, nil
 	}
 	file := attachment{source: arrived}

@@ -302,7 +302,7 @@ func TestPicturesAreCheckedAndDeletedWithTheirCard(t *testing.T) {
 		}
 		form := ada.Form(addForm).Fill("title", "Tiles").Attach("picture", webtest.File{Name: "tiles.png", Content: []byte("a text")})
 		form.Press("Save")
-		a.wantErrors(form, map[string]string{"picture": "This type of file is not accepted. Accepted types: JPG, PNG, GIF, WEBP."})
+		a.wantErrors(form, map[string]string{"picture": "This file seems to be of the type TXT. This type of file is not accepted. Accepted types: JPG, PNG, GIF, WEBP."})
 		form.Attach("picture", picture(a.t, 1)).Press("Save")
 		ada.Wait(editForm)
 		ada.Form(editForm).Attach("picture", picture(a.t, 2)).Press("Save")

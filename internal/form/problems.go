@@ -14,6 +14,7 @@ type Problem struct {
 	Code    string // "missing" or "invalid"
 	Text    string // a sentence of package texts, which can have the placeholders {label} and {example}
 	Example string // a valid value, the limit that the value exceeds, or the error of a type that decodes itself; never log it
+	Found   string // the type that a refused file seems to have, such as "PNG"
 }
 
 // fault is a problem that is not yet tied to a field. It has one sentence for a field with a label, and one for a field without.

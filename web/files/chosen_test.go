@@ -32,7 +32,7 @@ func TestS24_WrongFileIsReportedWhenItIsChosen(t *testing.T) {
 	p.Goto(server.URL + "/choose")
 	p.WaitFor(`window.Lockstep && picture.accept === "image/*"`)
 	for _, c := range []struct{ parts, want string }{
-		{`"text"`, "This type of file is not accepted. Accepted types: JPG, PNG, GIF, WEBP."},
+		{`"text"`, "This file seems to be of the type TXT. This type of file is not accepted. Accepted types: JPG, PNG, GIF, WEBP."},
 		{gif + `, new Uint8Array(2e6)`, "This file is too large. The limit is 1 MB."},
 		{gif, ""},
 	} {

@@ -17,6 +17,9 @@ import (
 // Head is the number of bytes from which the type of a file is detected. static/upload.js has the same number.
 const Head = 4096
 
+// Unknown is the type of a file whose content is not recognized.
+const Unknown = "application/octet-stream"
+
 // Limits are what the tags of a field allow.
 type Limits struct {
 	Max        int64  // bytes of one file
@@ -59,7 +62,7 @@ func LimitsOf(tag reflect.StructTag, many bool) (Limits, error) {
 				tag.Get("accept"), entry)
 		}
 		l.accept = append(l.accept, typ)
-		if name := nameOf(entry); !slices.Contains(names, name) {
+		if name := NameOf(entry); !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}
@@ -67,8 +70,8 @@ func LimitsOf(tag reflect.StructTag, many bool) (Limits, error) {
 	return l, nil
 }
 
-// nameOf returns what visitors call an entry of the tag accept. Extensions need no translation, so a family is shown as its common ones.
-func nameOf(entry string) string {
+// NameOf returns what visitors call an entry of the tag accept. Extensions need no translation, so a family is shown as its common ones.
+func NameOf(entry string) string {
 	if common, ok := commonFormats[entry]; ok {
 		return common
 	}

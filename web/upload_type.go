@@ -1,0 +1,26 @@
+package web
+
+import (
+	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/web/internal/uploads"
+)
+
+var (
+	textFileSeems   = texts.New("This file seems to be of the type {type}.")
+	textFileEmpty   = texts.New("This file is empty.")
+	textFileUnknown = texts.New("This file is damaged or of an unknown type. Accepted types: {example}.")
+)
+
+// refuseType refuses the files of a field because of the type of one that begins with head. The message says what that file seems to be.
+func (p *post) refuseType(field, typ string, head []byte, limits uploads.Limits) {
+	switch {
+	case len(head) == 0:
+		p.refuseFiles(field, CodeFileType, textFileEmpty, "")
+	case typ == uploads.Unknown:
+		p.refuseFiles(field, CodeFileType, textFileUnknown, limits.AcceptText)
+	default:
+		p.refuseFiles(field, CodeFileType, textFileType, limits.AcceptText)
+		problems := p.attached.problems
+		problems[len(problems)-1].Found = uploads.NameOf(typ)
+	}
+}
