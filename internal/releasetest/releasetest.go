@@ -17,10 +17,11 @@ import (
 	"testing"
 )
 
-// The commits that count as releases, named after the format of their databases.
+// The commits that count as releases, named after the format of their databases and their last migration.
 const (
-	Format1 = "4177aaa"
-	Format2 = "88dba65"
+	Format1           = "4177aaa"
+	Format2           = "88dba65"
+	Format2Migration3 = "8a89a38"
 )
 
 // Tree returns a folder with the files of a commit. All tests share it, so it must not be changed. Its path is the same in
