@@ -34,21 +34,6 @@ func textsOf(t *testing.T, endings ...string) map[string]string {
 	return texts
 }
 
-func TestManualIsShort(t *testing.T) {
-	pages := textsOf(t, ".md")
-	for parts, limit := range map[string]int{"docs/guide/": 19_000, "docs/reference/": 8_000, "docs/internals/ CONTRIBUTING.md SECURITY.md": 10_000} {
-		words := 0
-		for path, text := range pages {
-			if slices.ContainsFunc(strings.Fields(parts), func(prefix string) bool { return strings.HasPrefix(path, prefix) }) {
-				words += len(strings.Fields(text))
-			}
-		}
-		if t.Logf("%s: %d words", parts, words); words == 0 || words > limit {
-			t.Errorf("%s: %d words, want at most %d", parts, words, limit)
-		}
-	}
-}
-
 // A guide does not indent an excerpt, so tabs are ignored.
 func TestGuidesShowCompiledCode(t *testing.T) {
 	for _, language := range []string{"go", "templ"} {

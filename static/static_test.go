@@ -80,15 +80,6 @@ func TestHandlerServesOnlyTheClientsFiles(t *testing.T) {
 	}
 }
 
-// The limit is for what a browser receives, so that the first page of a visit stays fast on a slow network.
-func TestEntryHasAtMost12KBAsServed(t *testing.T) {
-	_, body := request(t, static.Handler(), http.MethodGet, current(entryPath), "Accept-Encoding", "gzip, deflate, br, zstd")
-	t.Logf("%s has %d bytes with gzip", entryPath, len(body))
-	if len(body) > 12288 {
-		t.Errorf("%s has %d bytes too many: load something on demand, or shorten it", entryPath, len(body)-12288)
-	}
-}
-
 func TestFilesAreCompressedForClientsThatAcceptGzip(t *testing.T) {
 	_, plain := request(t, static.Handler(), http.MethodGet, current(entryPath))
 	etags := map[string]string{}

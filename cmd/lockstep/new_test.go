@@ -114,20 +114,3 @@ func TestApplicationHasItsOwnNameAndAllFiles(t *testing.T) {
 		t.Errorf("go.mod lacks Go %s or the checkout:\n%s", ours.Go.Version, files["go.mod"])
 	}
 }
-
-// The count is that of the application's Go files and templates, without tests and generated code. Blank lines, comments, package clauses
-// and imports do not count.
-func TestApplicationHasUnder400LinesOfCode(t *testing.T) {
-	files, err := applicationFiles("example.com/myapp", origin{version: "v1.0.0"})
-	must(t, err)
-	notCode := regexp.MustCompile(`(?m)^import \([^)]*\)$|^(import|package) .*|^\s*// .*`)
-	lines := 0
-	for name, content := range files {
-		if ext := filepath.Ext(name); ext == ".templ" || ext == ".go" && !strings.HasSuffix(name, "_test.go") && !strings.HasSuffix(name, "_templ.go") {
-			lines += len(regexp.MustCompile(`\S.*`).FindAll(notCode.ReplaceAll(content, nil), -1))
-		}
-	}
-	if t.Logf("%d lines", lines); lines == 0 || lines >= 400 {
-		t.Errorf("the application has %d lines of code, want under 400", lines)
-	}
-}

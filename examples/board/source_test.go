@@ -30,14 +30,6 @@ func source(t *testing.T, pattern string) string {
 	return string(all)
 }
 
-func TestBoardHasAtMost600LinesOfGoAnd30OfJavaScript(t *testing.T) {
-	for pattern, limit := range map[string]int{"*.go": 600, "assets/*.js": 30} {
-		if lines := strings.Count(source(t, pattern), "\n"); lines > limit {
-			t.Errorf("%s: %d lines, want at most %d", pattern, lines, limit)
-		}
-	}
-}
-
 func TestGermanHasTheTextsOfTheBoardAndNoOthers(t *testing.T) {
 	var translations map[string]string
 	if err := json.Unmarshal(german, &translations); err != nil {

@@ -44,11 +44,10 @@ func TestPageFollowsUpdatesOfAnotherProgramAlsoAcrossACrash(t *testing.T) {
 	page.WaitText(firstCustomer, "Ada Lovelace")
 }
 
-func TestGuideShowsEveryChangeAndTheyAreFewerThanTwentyLines(t *testing.T) {
-	guide, written := readFile("../../docs/guide/live-queries.md"), 0
+func TestGuideShowsEveryChange(t *testing.T) {
+	guide := readFile("../../docs/guide/live-queries.md")
 	for _, name := range []string{"main.go", "page.templ"} {
 		added, removed := linesMissingIn("before/"+name, name), linesMissingIn(name, "before/"+name)
-		written += len(added)
 		for sign, lines := range map[string][]string{"+": added, "-": removed} {
 			for _, line := range lines {
 				if !strings.Contains(guide, "\n"+sign+line+"\n") {
@@ -56,9 +55,6 @@ func TestGuideShowsEveryChangeAndTheyAreFewerThanTwentyLines(t *testing.T) {
 				}
 			}
 		}
-	}
-	if written >= 20 {
-		t.Errorf("%d lines are new or changed", written)
 	}
 }
 

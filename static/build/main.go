@@ -127,7 +127,7 @@ func (b *builder) bundle(name string) error {
 		MinifyIdentifiers: true,
 		MinifySyntax:      true,
 		LegalComments:     api.LegalCommentsNone,
-		Sourcemap:         api.SourceMapExternal, // static.Handler names it in a header, which costs the entry no bytes
+		Sourcemap:         api.SourceMapExternal, // static.Handler names it in a header
 		Plugins: []api.Plugin{{Name: "modules", Setup: func(p api.PluginBuild) {
 			p.OnResolve(api.OnResolveOptions{Filter: `^\./`}, resolve)
 		}}},

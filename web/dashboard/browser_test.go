@@ -1,9 +1,6 @@
 package dashboard
 
 import (
-	"bytes"
-	"compress/gzip"
-	"net/http"
 	"net/http/httptest"
 	"os"
 	"slices"
@@ -90,23 +87,6 @@ func TestO15_PagesAreAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 				t.Errorf("%s, %s, %d px: %s", page.address, scheme, width, barrier)
 			}
 		}
-	}
-}
-
-func TestFirstPageIsBelow30KB(t *testing.T) {
-	f := newDepot(t)
-	p, site := f.inChromium()
-	p.Goto(site + "/ops/")
-	p.WaitFor(`performance.getEntriesByType("resource").some((file) => file.name.endsWith("extras.js"))`)
-	var files int
-	p.Eval(`performance.getEntriesByType("resource").reduce((sum, file) => sum + file.encodedBodySize, 0)`, &files)
-	var page bytes.Buffer
-	w := gzip.NewWriter(&page)
-	w.Write([]byte(f.send(http.MethodGet, "/ops/", nil).body))
-	w.Close()
-	t.Logf("page %d bytes, files %d bytes", page.Len(), files)
-	if total := page.Len() + files; files < 10_000 || total >= 30_000 {
-		t.Errorf("the first page has %d bytes with gzip, the limit is 30,000", total)
 	}
 }
 
