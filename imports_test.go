@@ -20,6 +20,7 @@ var arrows = map[string][]string{
 	"actors/internal/tasks":     {},
 	"internal/delta":            {},
 	"internal/form":             {"actors", "internal/texts"},
+	"internal/formreport":       {"actors", "internal/pagereport", "internal/rates"},
 	"internal/texts":            {},
 	"internal/human":            {},
 	"internal/rates":            {},

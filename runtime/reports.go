@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/formreport"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
@@ -18,12 +19,16 @@ func (rt *Runtime) ReportPages(hub pagereport.Hub) {
 	rt.self.hubs = append(rt.self.hubs, hub)
 }
 
+// ReportForms returns where package web records what operators see of the forms of this process.
+func (rt *Runtime) ReportForms() *formreport.Registry { return &rt.self.forms }
+
 // QueryFinding implements realtime.Queries.
 func (rt *Runtime) QueryFinding(a actors.Address) pagereport.Finding { return rt.queries.Finding(a) }
 
 // selfReport describes this process. It implements reports.Source.
 type selfReport struct {
-	rt *Runtime
+	rt    *Runtime
+	forms formreport.Registry
 
 	mu   sync.Mutex
 	hubs []pagereport.Hub

@@ -69,7 +69,7 @@ func Action[S, In, Out any](l *Live, message actors.AnyMessage[S, In, Out], targ
 		panic("web: " + what + ": the runtime does not have this actor type: add it to runtime.Config.Types")
 	}
 	e.asksPolicy = true
-	return l.handler(e.serve)
+	return e.watched(m.Type().Name()+"."+m.Name(), e.serve)
 }
 
 // ask is the performer of an Action. With the actor of a request it is also the operation.

@@ -92,6 +92,7 @@ func (why explanation) body() errorBody {
 
 // logFailure logs an error that a developer or operator has to fix.
 func (l *Live) logFailure(r *http.Request, e *Error, err error) {
+	noteError(r, e, err)
 	if e.Status < 500 || errors.Is(err, context.Canceled) {
 		return
 	}

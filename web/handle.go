@@ -20,7 +20,8 @@ func Handle[In, Out any](l *Live, form *views.FormType[In], handle func(w http.R
 	if l == nil || form == nil || handle == nil {
 		panic("web: Handle needs a Live, a form and a function")
 	}
-	return l.handler(newEndpoint[In](l, "Handle of "+form.Name(), call[In, Out]{name: form.Name(), handle: handle}, a, fill).serve)
+	e := newEndpoint[In](l, "Handle of "+form.Name(), call[In, Out]{name: form.Name(), handle: handle}, a, fill)
+	return e.watched(form.Name(), e.serve)
 }
 
 // call is the performer of Handle. With a request it is also the operation.

@@ -203,6 +203,7 @@ func New(rt Runtime, cfg Config) (*Live, error) {
 	if err := errors.Join(errs[:]...); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
 	}
+	l.reportFileStore()
 	return l, nil
 }
 

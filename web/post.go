@@ -77,6 +77,7 @@ type post struct {
 // serve answers a submit, a request for validation, or a request to render the form again.
 func (e *endpoint[In]) serve(w http.ResponseWriter, r *http.Request) {
 	p := &post{route: &e.route, w: w, r: r, contentType: mediaType(r)}
+	p.watch()
 	if err := p.admit(); err != nil {
 		e.live.fail(w, r, err)
 		return

@@ -65,7 +65,8 @@ func Write[Tx, In, Out any](l *Live, form *views.FormType[In], write func(r *htt
 		panic("web: " + what + ": " + err.Error())
 	}
 	t := transaction[Tx, In, Out]{db: db, name: form.Name(), write: write, takesSQL: reflect.TypeFor[*sql.Tx]().AssignableTo(tx)}
-	return l.handler(newEndpoint[In](l, what, t, a, fill).serve)
+	e := newEndpoint[In](l, what, t, a, fill)
+	return e.watched(form.Name(), e.serve)
 }
 
 // TxOf returns the transaction of a function of [Write] as TellTx and MarkChanged take it. Its messages need no Announce:
