@@ -26,6 +26,10 @@ type Outcome struct {
 	// Text are empty. It is "" after a refusal.
 	Rerender string
 	Step     string // the [Step] that the form showed when it was sent
+	// Shown is the form's own record of the boxes, rows and times that it showed when it was sent, or "". Its format is not public.
+	Shown string
+	// UnreadAfter names the field of a refused file if the server has not read the rest of the request. Values then lacks the fields behind it.
+	UnreadAfter string
 
 	wasRead bool     // by OutcomeOf
 	passed  []string // names of the fields and errors before the step that NextStep asks for

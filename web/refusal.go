@@ -134,6 +134,10 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	if p.answer.Again == nil {
 		return nil, nil
 	}
+	if p.attached.unreadAfter != "" && senderOf(p.r) == pageScript { // its form still has the entries that were not read
+		return nil, nil
+	}
+	outcome.Shown, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.attached.unreadAfter
 	outcome.Form, outcome.Values, outcome.Files = p.form.Get(views.FieldForm), p.entries(), p.keptFiles()
 	outcome.Step = p.form.Get(form.FieldStep)
 	page := p.live.pageFor(p.r)

@@ -83,6 +83,8 @@ type attachments struct {
 	problems []form.Problem
 	handles  []string // the answer to an upload of the library's script, in the order of the request
 	handedOn bool     // the visitor gets the handles of the files that arrived
+
+	unreadAfter string // the field at whose file the reading has ended, if other fields can follow it
 }
 
 // attachment is a file in a request.

@@ -229,7 +229,11 @@ func (b *multipartBody) readFile(part *multipart.Part) error {
 	if err != nil || isTaken {
 		return err
 	}
-	return b.skip(content)
+	err = b.skip(content)
+	if errors.Is(err, errCut) && b.r.Header.Get(headerUpload) == "" { // an upload of the library's script has all fields before its files
+		b.attached.unreadAfter = part.FormName()
+	}
+	return err
 }
 
 // skip reads past a file that is refused, or returns errCut. A form without file fields is never read far beyond Config.MaxBody.
