@@ -49,7 +49,8 @@ var shown = setOf(`image/png image/apng image/jpeg image/gif image/webp image/av
 	video/mp4 video/x-m4v video/webm video/ogg video/quicktime`)
 
 // labelled are the downloads that keep their type. A script element ignores Content-Disposition, so all others lose theirs.
-var labelled = setOf(`image/svg+xml image/tiff application/pdf application/zip text/plain text/csv text/vtt text/calendar text/vcard`)
+var labelled = setOf(`image/svg+xml image/tiff application/pdf application/zip
+	text/plain text/markdown text/csv text/tab-separated-values text/vtt text/calendar text/vcard`)
 
 func setOf(list string) map[string]bool {
 	set := map[string]bool{}

@@ -2,9 +2,11 @@ package files_test
 
 import (
 	"net/http"
+	"net/http/httptest"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/web"
+	"github.com/lockstep-go/lockstep/web/files"
 )
 
 func TestS42_RefusalSaysWhatTheFileSeemsToBe(t *testing.T) {
@@ -34,4 +36,18 @@ func TestS42_RefusalSaysWhatTheFileSeemsToBe(t *testing.T) {
 		a.send(request("/add", "Accept-Language", c.language, "Accept", asJSON, "Lockstep-Upload", "probe", "picture", chosen), 422, c.want)
 	}
 	a.has(0, 0)
+}
+
+func TestS42_TextThatResemblesAPageIsStoredAndServedAsText(t *testing.T) {
+	a := openApp(t)
+	const content = `<p align="center"><script>alert(1)</script></p>`
+	a.send(request("/add", "papers", file{"README.MD", content}), 303)
+	stored := a.entries()[0].Papers[0]
+	w := httptest.NewRecorder()
+	if err := files.Serve(w, httptest.NewRequest(http.MethodGet, "/", nil), a.store, stored); err != nil {
+		t.Fatal(err)
+	}
+	if stored.Type != "text/plain" || w.Header().Get("Content-Type") != "text/plain" || w.Body.String() != content {
+		t.Errorf("stored as %s, and served with %v: %s", stored.Type, w.Header(), w.Body)
+	}
 }

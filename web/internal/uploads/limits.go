@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"path"
 	"reflect"
 	"slices"
 	"strconv"
@@ -53,15 +52,14 @@ func LimitsOf(tag reflect.StructTag, many bool) (Limits, error) {
 		}
 	}
 
-	entries := strings.FieldsFunc(strings.ToLower(tag.Get("accept")), func(r rune) bool { return r == ',' || r == ' ' })
 	var names []string
-	for _, entry := range entries {
-		typ := cmp.Or(formats[entry].typ, entry)
-		if !slices.Contains(families, typ) && mimetype.Lookup(typ) == nil {
-			return Limits{}, fmt.Errorf(`accept:%q: %q cannot be detected from a file's content: use a media type such as "image/png", "image/*" or "text/plain"`,
-				tag.Get("accept"), entry)
+	for entry := range strings.FieldsFuncSeq(strings.ToLower(tag.Get("accept")), func(r rune) bool { return r == ',' || r == ' ' }) {
+		types := typesOf(entry)
+		if len(types) == 0 {
+			return Limits{}, fmt.Errorf(`accept:%q: %q is not a known extension or media type: use one such as ".png", "image/png" or "image/*", `+
+				`or "text/plain" for any text and "application/octet-stream" for any other file`, tag.Get("accept"), entry)
 		}
-		l.accept = append(l.accept, typ)
+		l.accept = append(l.accept, types...)
 		if name := NameOf(entry); !slices.Contains(names, name) {
 			names = append(names, name)
 		}
@@ -70,13 +68,35 @@ func LimitsOf(tag reflect.StructTag, many bool) (Limits, error) {
 	return l, nil
 }
 
-// NameOf returns what visitors call an entry of the tag accept. Extensions need no translation, so a family is shown as its common ones.
-func NameOf(entry string) string {
-	if common, ok := commonFormats[entry]; ok {
-		return common
+// typesOf returns the media types that an entry of the tag accept stands for. An entry that is not known has none.
+func typesOf(entry string) []string {
+	var types []string
+	for _, f := range byExtension[entry] {
+		types = append(types, f.typ)
 	}
-	if typ := mimetype.Lookup(entry); typ != nil && typ.Extension() != "" {
-		entry = typ.Extension()
+	if entry == ".md" { // many people write Markdown in a .txt file
+		types = append(types, plain)
+	}
+	typ, _, _ := strings.Cut(entry, ";")
+	if f, ok := byType[typ]; ok {
+		types = append(types, f.typ)
+	}
+	if _, isFamily := families[typ]; isFamily || mimetype.Lookup(typ) != nil {
+		types = append(types, typ)
+	}
+	return types
+}
+
+// NameOf returns what visitors call a media type or an entry of the tag accept. Extensions need no translation, so a family is
+// shown as its common ones.
+func NameOf(entry string) string {
+	if name := cmp.Or(families[entry], withoutExtension[entry]); name != "" {
+		return name
+	}
+	if f, ok := byType[entry]; ok {
+		entry, _, _ = strings.Cut(f.extensions, " ")
+	} else if typ := mimetype.Lookup(entry); typ != nil {
+		entry = cmp.Or(typ.Extension(), entry)
 	}
 	if extension, ok := strings.CutPrefix(entry, "."); ok {
 		return strings.ToUpper(extension)
@@ -84,83 +104,30 @@ func NameOf(entry string) string {
 	return entry
 }
 
-var commonFormats = map[string]string{
-	"image/*": "JPG, PNG, GIF, WEBP", "audio/*": "MP3, WAV, FLAC, OGG", "video/*": "MP4, MOV, WEBM", "text/*": "TXT, CSV",
-	"font/*": "TTF, OTF, WOFF", "application/*": "PDF, DOCX, XLSX, ZIP",
+var families = map[string]string{
+	"*/*":           "",
+	"application/*": "PDF, DOCX, XLSX, ZIP",
+	"audio/*":       "MP3, WAV, FLAC, OGG",
+	"font/*":        "TTF, OTF, WOFF",
+	"image/*":       "JPG, PNG, GIF, WEBP",
+	"message/*":     "EML",
+	"model/*":       "STL, OBJ, GLB",
+	"text/*":        "TXT, CSV",
+	"video/*":       "MP4, MOV, WEBM",
 }
 
-var families = []string{"*/*", "image/*", "audio/*", "video/*", "text/*", "font/*", "application/*"}
+var withoutExtension = map[string]string{ole: "OLE", "application/x-elf": "ELF", "application/x-executable": "ELF"}
 
-// Detect returns the media type of a file that begins with head, and reports whether the limits accept it.
-//
-// The first bytes do not always tell an office document from other archives, or a table from other text. If they show only such a
-// container, and the name has the extension of an accepted format in that container, the file is accepted with the container's type.
+// Detect returns the media type of a file that begins with head, and reports whether the limits accept it. The type is the file's
+// first reading that the limits accept, or else its first reading.
 func (l Limits) Detect(head []byte, name string) (typ string, accepted bool) {
-	detected := mimetype.Detect(head)
-	typ, _, _ = strings.Cut(detected.String(), ";")
-	named := formats[strings.ToLower(path.Ext(name))]
-	return typ, len(l.accept) == 0 || slices.ContainsFunc(l.accept, func(want string) bool {
-		return isOfType(detected, typ, want) || named.container == typ && matches(named.typ, want)
-	})
-}
-
-// isOfType reports whether a file is of a type or of a special case of it, as a table is text. Types that can contain scripts
-// must be wanted by name.
-func isOfType(detected *mimetype.MIME, typ, want string) bool {
-	switch {
-	case want == "*/*", detected.Is(want):
-		return true
-	case typ == "image/svg+xml", typ == "text/html", typ == "application/xhtml+xml":
-		return false
-	case matches(typ, want):
-		return true
-	}
-	for parent := detected.Parent(); parent != nil; parent = parent.Parent() {
-		if parent.Is(want) {
-			return want != "video/mp4" || strings.HasPrefix(typ, "video/") // HEIC and AVIF pictures have the same container
+	readings := readingsOf(head, name)
+	for _, r := range readings {
+		if len(l.accept) == 0 || slices.ContainsFunc(l.accept, r.isWantedBy) {
+			return r.storedType(), true
 		}
 	}
-	return false
-}
-
-func matches(typ, want string) bool {
-	family, wild := strings.CutSuffix(want, "*")
-	return typ == want || wild && strings.HasPrefix(typ, family)
-}
-
-// format is the type of an extension, and the more general type that its first bytes may show.
-type format struct{ typ, container string }
-
-const (
-	zip    = "application/zip"
-	ole    = "application/x-ole-storage"
-	plain  = "text/plain"
-	office = "application/vnd.openxmlformats-officedocument."
-	oasis  = "application/vnd.oasis.opendocument."
-)
-
-// formats does not come from package mime, whose table differs between hosts.
-var formats = map[string]format{
-	".png": {typ: "image/png"}, ".jpg": {typ: "image/jpeg"}, ".jpeg": {typ: "image/jpeg"}, ".gif": {typ: "image/gif"},
-	".webp": {typ: "image/webp"}, ".avif": {typ: "image/avif"}, ".heic": {"image/heic", "image/heif"}, ".heif": {"image/heif", "image/heic"},
-	".bmp": {typ: "image/bmp"}, ".tif": {typ: "image/tiff"}, ".tiff": {typ: "image/tiff"}, ".ico": {typ: "image/x-icon"},
-	".svg": {typ: "image/svg+xml"},
-
-	".mp3": {typ: "audio/mpeg"}, ".wav": {typ: "audio/wav"}, ".flac": {typ: "audio/flac"}, ".ogg": {typ: "audio/ogg"},
-	".m4a": {"audio/x-m4a", "video/mp4"}, ".weba": {"audio/webm", "video/webm"},
-	".mp4": {typ: "video/mp4"}, ".mov": {typ: "video/quicktime"}, ".webm": {typ: "video/webm"}, ".mkv": {typ: "video/matroska"},
-
-	".txt": {typ: plain}, ".md": {typ: plain}, ".csv": {"text/csv", plain}, ".tsv": {"text/tab-separated-values", plain},
-	".json": {typ: "application/json"}, ".xml": {"text/xml", plain}, ".html": {typ: "text/html"}, ".ics": {typ: "text/calendar"},
-	".vcf": {typ: "text/vcard"}, ".rtf": {typ: "text/rtf"},
-
-	".pdf": {typ: "application/pdf"}, ".epub": {"application/epub+zip", zip},
-	".docx": {office + "wordprocessingml.document", zip}, ".xlsx": {office + "spreadsheetml.sheet", zip},
-	".pptx": {office + "presentationml.presentation", zip},
-	".doc":  {"application/msword", ole}, ".xls": {"application/vnd.ms-excel", ole}, ".ppt": {"application/vnd.ms-powerpoint", ole},
-	".odt": {oasis + "text", zip}, ".ods": {oasis + "spreadsheet", zip}, ".odp": {oasis + "presentation", zip},
-
-	".zip": {typ: zip}, ".gz": {typ: "application/gzip"}, ".tar": {typ: "application/x-tar"}, ".7z": {typ: "application/x-7z-compressed"},
+	return readings[0].storedType(), false
 }
 
 // CleanName returns the name of an uploaded file as text of at most 255 bytes, without folders and without characters that control

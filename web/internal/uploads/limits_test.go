@@ -20,7 +20,7 @@ func TestS24_TagsSetTheLimits(t *testing.T) {
 			t.Errorf("%s: got %v", tag, err)
 		}
 	}
-	for extension := range formats {
+	for extension := range byExtension {
 		if _, err := LimitsOf(reflect.StructTag(`accept:"`+extension+`"`), false); err != nil {
 			t.Error(err)
 		}
@@ -46,12 +46,12 @@ func TestS24_TypeComesFromTheContent(t *testing.T) {
 		{".jpg", "a.jpg", png, ""},
 		{"video/mp4", "a.mp4", heic, ""},
 		{".csv", "a", "a,b\n1,2\n3,4\n", "text/csv"},
-		{"text/csv", "a.CSV", "a;b\n1;2,5\n", "text/plain"},
+		{"text/csv", "a.CSV", "a;b\n1;2,5\n", "text/csv"},
 		{"text/csv", "a.txt", "words", ""},
 		{"text/csv", "a.csv", page, ""},
 		{"text/plain", "a", "a,b\n1,2\n3,4\n", "text/csv"},
 		{"text/plain", "a.txt", page, ""},
-		{".docx", "a.docx", archive, "application/zip"},
+		{".docx", "a.docx", archive, docx},
 		{".docx", "a.zip", archive, ""},
 		{".docx", "a.docx", png, ""},
 	} {
