@@ -201,13 +201,38 @@ func receiverOf(v reflect.Value) any {
 // that integers beyond 2^53 stay exact. Unknown fields are ignored: another build may have written them.
 func DecodeDocument(what string, doc []byte, into any) error { return decode(what, doc, into, false) }
 
-// DecodeStrict is DecodeDocument for untrusted input: the text is checked with CheckDocument first, and
-// unknown fields are refused.
+// DecodeStrict is DecodeDocument for untrusted input: the text is checked as by CheckDocument first, and unknown fields are refused.
+// A byte order mark at its start is skipped. The error names the line and column of a mistake in the text, and the key of an unknown field.
 func DecodeStrict(what string, doc []byte, into any, limit int) error {
-	if err := CheckDocument(what, doc, limit); err != nil {
-		return err
+	doc = bytes.TrimPrefix(doc, []byte("\ufeff"))
+	if len(doc) > limit {
+		return &TooLarge{what, len(doc), limit}
+	}
+	if !json.Valid(doc) {
+		return &InvalidDocument{What: what, Reason: "not valid JSON: " + syntaxMistake(doc)}
+	}
+	if reason, offset := scan(doc); reason != "" {
+		return &InvalidDocument{What: what, Reason: reason + position(doc, offset)}
 	}
 	return decode(what, doc, into, true)
+}
+
+// syntaxMistake says where a text stops being JSON. It quotes nothing, because errors are logged.
+func syntaxMistake(doc []byte) string {
+	// With a space at the end, only a document that ends early has an offset beyond its length.
+	err := json.Unmarshal(append(slices.Clip(doc), ' '), new(json.RawMessage))
+	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok && int(syntax.Offset) <= len(doc) {
+		return "unexpected character" + position(doc, int(syntax.Offset)-1)
+	}
+	return "unexpected end" + position(doc, len(doc))
+}
+
+// position returns " at line L, column C" for the byte of a document at an offset. Both count from 1, and columns count characters.
+func position(doc []byte, offset int) string {
+	before := doc[:min(max(offset, 0), len(doc))]
+	line := 1 + bytes.Count(before, []byte("\n"))
+	column := 1 + utf8.RuneCount(before[bytes.LastIndexByte(before, '\n')+1:])
+	return fmt.Sprintf(" at line %d, column %d", line, column)
 }
 
 func decode(what string, doc []byte, into any, strict bool) (err error) {
@@ -224,7 +249,12 @@ func decode(what string, doc []byte, into any, strict bool) (err error) {
 	start := dec.InputOffset()
 	if err := dec.Decode(into); err != nil {
 		removeValues(err)
-		return &InvalidDocument{What: what, Reason: strings.TrimPrefix(err.Error(), "json: ")}
+		reason := strings.TrimPrefix(err.Error(), "json: ")
+		// The offset in the error of an application's UnmarshalJSON would count from the start of its own argument.
+		if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok && strict && !mayKeepInput(reflect.TypeOf(into)) {
+			reason += position(doc, int(mismatch.Offset)-1)
+		}
+		return &InvalidDocument{What: what, Reason: reason}
 	}
 	readAll := dec.InputOffset()-start == int64(len(doc))
 	if readAll && !strict && len(doc) <= maxPooledBytes && !mayKeepInput(reflect.TypeOf(into)) {
@@ -380,14 +410,15 @@ func CheckDocument(what string, doc []byte, limit int) error {
 	if !json.Valid(doc) {
 		return &InvalidDocument{What: what, Reason: "not valid JSON"}
 	}
-	if reason := scan(doc); reason != "" {
+	if reason, _ := scan(doc); reason != "" {
 		return &InvalidDocument{What: what, Reason: reason}
 	}
 	return nil
 }
 
-// scan checks well-formed JSON for defects that encoding/json accepts. It returns the reason, or "".
-func scan(doc []byte) string {
+// scan checks well-formed JSON for defects that encoding/json accepts. It returns the reason, or "". The offset is that of the
+// string or the bracket with the defect.
+func scan(doc []byte) (reason string, offset int) {
 	type level struct {
 		object bool
 		first  int                 // index into keys of this object's first key
@@ -400,7 +431,7 @@ func scan(doc []byte) string {
 		switch c := doc[i]; c {
 		case '{', '[':
 			if len(stack) == MaxDepth {
-				return fmt.Sprintf("nested deeper than %d levels", MaxDepth)
+				return fmt.Sprintf("nested deeper than %d levels", MaxDepth), i
 			}
 			stack = append(stack, level{object: c == '{', first: len(keys)})
 			expectKey = c == '{'
@@ -416,13 +447,13 @@ func scan(doc []byte) string {
 		case '"':
 			end, plain, reason := scanString(doc, i)
 			if reason != "" {
-				return reason
+				return reason, i
 			}
 			if expectKey {
 				key := string(doc[i+1 : end])
 				if !plain {
 					if err := json.Unmarshal(doc[i:end+1], &key); err != nil {
-						return err.Error()
+						return err.Error(), i
 					}
 				}
 				at := &stack[len(stack)-1]
@@ -437,7 +468,7 @@ func scan(doc []byte) string {
 					twice = slices.Contains(keys[at.first:], key)
 				}
 				if twice {
-					return "a key appears twice in one object"
+					return "a key appears twice in one object", i
 				}
 				if at.many != nil {
 					at.many[key] = struct{}{}
@@ -451,7 +482,7 @@ func scan(doc []byte) string {
 			i++
 		}
 	}
-	return ""
+	return "", 0
 }
 
 // scanString checks the string that begins at start and returns the index of its closing quote, and whether it is
