@@ -25,7 +25,8 @@ type Options struct {
 type Result struct {
 	Problems []Problem // one for each field that could not be decoded, in the order of the input's fields
 
-	rows map[string][]int // the ascending indexes of each list, by its form name
+	rows        map[string][]int // the ascending indexes of each list, by its form name
+	longestList int              // the length of the longest of these names
 }
 
 // decoder decodes one request.
@@ -65,6 +66,7 @@ func (s *Schema) Decode(values map[string][]string, o Options, into any) (Result
 			return Result{}, err
 		}
 	}
+	clearClosed(d.input, visits{})
 	d.removeFiles()
 	d.setFiles(files)
 	if s.single && len(d.Problems) == 0 && len(files) == 0 && !hasValue(entries, values) {

@@ -14,6 +14,9 @@
 //
 // The tag label names a field in messages. Without it, the key unit_price becomes "Unit price".
 //
+// The tag form:"server" closes a field, with all that it contains. For a form and for JSON, the input does not have that field, and it is
+// zero after decoding.
+//
 // # Values
 //
 //	string          as it is, with LF for CR LF
@@ -25,7 +28,8 @@
 //	pointer         nil if the value is blank
 //	actors.File     only from Options.Files
 //
-// A type with a method UnmarshalJSON or UnmarshalText decodes itself. The option "string" of a json tag has no effect on a form.
+// A type with a method UnmarshalJSON or UnmarshalText decodes itself. Of its errors, a visitor reads only the message of an actors.Reject.
+// The option "string" of a json tag has no effect on a form.
 //
 // A time without an offset is in Options.Location. A time that the clocks skip there is a problem. For one that they show twice,
 // [time.Date] chooses the offset, because a date field gives the visitor no way to choose.

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
@@ -19,20 +18,22 @@ func isFile(typ reflect.Type) bool {
 	return typ.Kind() == reflect.Struct && typ.ConvertibleTo(fileType)
 }
 
-// Files returns the names of the fields that take files, in alphabetical order. "*" stands for the index of a row.
-func (s *Schema) Files() []string {
-	if !s.holdsFile {
-		return nil
-	}
-	return slices.Sorted(slices.Values(s.root.appendFiles(nil, "", 0)))
-}
+var fileFields = typeSearch{matches: isFile}
 
-func (t *table) appendFiles(all []string, prefix string, depth int) []string {
+// Files returns the names of the fields that take files, in alphabetical order. "*" stands for the index of a row. If a row contains rows
+// of its own type, only the outermost are listed. The caller must not change the result.
+func (s *Schema) Files() []string { return s.files }
+
+// appendFiles appends the names of the files in a table. outer has the tables of the rows around it, and that of the input.
+func (t *table) appendFiles(all []string, prefix string, outer []*table) []string {
+	if len(outer) > maxDepth || slices.Contains(outer, t) {
+		return all
+	}
 	for name, p := range t.places {
 		if p.IsFile {
 			all = append(all, prefix+name)
-		} else if p.row != nil && depth < maxDepth {
-			all = p.row.appendFiles(all, prefix+name+".*.", depth+1)
+		} else if p.row != nil {
+			all = p.row.appendFiles(all, prefix+name+".*.", append(outer, t))
 		}
 	}
 	return all
@@ -77,49 +78,14 @@ func (d *decoder) setFiles(entries []entry) {
 	}
 }
 
-var fileHolders sync.Map // the result of holdsFile by reflect.Type
-
-// holdsFile reports whether a value of typ can contain a file outside of an interface.
-func holdsFile(typ reflect.Type) bool {
-	holds, ok := fileHolders.Load(typ)
-	if !ok {
-		holds = reachesFile(typ, map[reflect.Type]bool{})
-		fileHolders.Store(typ, holds)
-	}
-	return holds.(bool)
-}
-
-func reachesFile(typ reflect.Type, seen map[reflect.Type]bool) bool {
-	if seen[typ] {
-		return false
-	}
-	seen[typ] = true
-	switch typ.Kind() {
-	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
-		return reachesFile(typ.Elem(), seen)
-	case reflect.Struct:
-		for f := range typ.Fields() {
-			if reachesFile(f.Type, seen) {
-				return true
-			}
-		}
-		return isFile(typ)
-	}
-	return false
-}
-
 // removeFiles reports and removes each file that the visitor's values have put into the input. It searches the decoded input and
 // not the request, so it does not matter how a key was spelled, or which UnmarshalJSON has created the file.
 func (d *decoder) removeFiles() {
-	if !d.schema.holdsFile {
+	if !fileFields.finds(d.input.Type()) {
 		return
 	}
-	var path []string
-	if d.schema.single {
-		path = []string{"value"}
-	}
-	search := fileSearch{seen: map[visit]bool{}}
-	search.clear(d.input, path)
+	search := fileSearch{seen: visits{}}
+	search.clear(d.input, d.schema.rootPath())
 	slices.Sort(search.found)
 	for _, name := range slices.Compact(search.found) {
 		d.reportAt(d.FormName(name), notUploaded)
@@ -128,19 +94,14 @@ func (d *decoder) removeFiles() {
 
 // fileSearch finds the files in a value.
 type fileSearch struct {
-	found []string       // the names of those that are not zero
-	seen  map[visit]bool // a type that decodes itself can contain a cycle
-}
-
-type visit struct {
-	typ     reflect.Type
-	address uintptr
+	found []string // the names of those that are not zero
+	seen  visits
 }
 
 // clear sets the files in v to zero, and the pointers to files and the slices of files to nil. A file in an unexported field is only found.
 func (s *fileSearch) clear(v reflect.Value, path []string) {
 	typ := v.Type()
-	if !holdsFile(typ) {
+	if !fileFields.finds(typ) {
 		return
 	}
 	switch v.Kind() {
@@ -153,8 +114,7 @@ func (s *fileSearch) clear(v reflect.Value, path []string) {
 			s.found = append(s.found, strings.Join(path, "."))
 		}
 	case reflect.Pointer:
-		if at := (visit{typ, v.Pointer()}); !v.IsNil() && !s.seen[at] {
-			s.seen[at] = true
+		if s.seen.enter(v) {
 			s.clear(v.Elem(), path)
 		}
 	case reflect.Slice, reflect.Array:
@@ -169,7 +129,7 @@ func (s *fileSearch) clear(v reflect.Value, path []string) {
 	case reflect.Map:
 		before := len(s.found)
 		for key, value := range v.Seq2() {
-			s.clear(value, append(path, fmt.Sprint(key)))
+			s.clear(value, append(path, clip(fmt.Sprint(key))))
 		}
 		if len(s.found) > before && v.CanSet() { // the values of a map cannot be changed in place
 			v.SetZero()

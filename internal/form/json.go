@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
@@ -24,52 +23,33 @@ const (
 	attemptBytes     = 1 << 10 // what the start of a decoder counts as
 )
 
-// DecodeJSON stores a JSON document in the zero input that into points to, by the rules of [actors.DecodeStrict]. The document can begin
-// with a byte order mark. A field with a problem stays zero. Of the options, only Limit applies.
+// DecodeJSON stores a JSON document in the zero input that into points to, by the rules of [actors.DecodeStrict]. A field with a problem
+// stays zero. Of the options, only Limit applies.
 //
 // The error is an *actors.TooLarge, or an *actors.InvalidDocument if the document is wrong as a whole or a type that decodes itself has
-// panicked. A syntax error names its position.
-func (s *Schema) DecodeJSON(document []byte, o Options, into any) (Result, error) {
-	document = bytes.TrimPrefix(document, []byte("\ufeff"))
+// panicked.
+func (s *Schema) DecodeJSON(body []byte, o Options, into any) (Result, error) {
+	document := bytes.TrimPrefix(body, []byte("\ufeff")) // what DecodeStrict reads
 	if _, none := into.(*actors.None); none && len(document) == 0 {
 		return Result{}, nil
 	}
 	d := s.newDecoder(o, into)
 	limit := cmp.Or(o.Limit, math.MaxInt)
-	if refusal := actors.DecodeStrict("arguments", document, into, limit); refusal != nil {
+	if refusal := actors.DecodeStrict("arguments", body, into, limit); refusal != nil {
 		d.input.SetZero()
-		if err := actors.CheckDocument("arguments", document, limit); err != nil {
-			return Result{}, withPosition(err, document)
-		}
 		search := jsonSearch{decoder: d, left: maxSearchedBytes}
-		if !search.run(document) {
+		if actors.CheckDocument("arguments", document, limit) != nil || !search.run(document) {
 			d.input.SetZero()
 			return Result{}, cmp.Or(search.panicked, refusal)
 		}
 	}
+	clearClosed(d.input, visits{})
+	if err := d.reportClosedKeys(document); err != nil {
+		return Result{}, err
+	}
 	d.removeFiles()
 	d.sortProblems()
 	return d.Result, nil
-}
-
-// withPosition adds the position of a syntax error to an error of CheckDocument. It quotes nothing, because errors are logged.
-func withPosition(err error, document []byte) error {
-	invalid, ok := errors.AsType[*actors.InvalidDocument](err)
-	if !ok {
-		return err
-	}
-	// With a space at the end, only a document that ends early has an offset beyond its length.
-	syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(append(slices.Clip(document), ' '), new(json.RawMessage)))
-	if !ok {
-		return err
-	}
-	before, what := document[:syntax.Offset-1], "unexpected character"
-	if len(before) == len(document) {
-		what = "unexpected end"
-	}
-	line := 1 + bytes.Count(before, []byte("\n"))
-	column := 1 + utf8.RuneCount(before[bytes.LastIndexByte(before, '\n')+1:])
-	return &actors.InvalidDocument{What: invalid.What, Reason: fmt.Sprintf("not valid JSON: %s at line %d, column %d", what, line, column)}
 }
 
 // jsonSearch finds the wrong fields of a document that is well-formed, but does not decode. It decodes each member alone, and descends
@@ -143,9 +123,9 @@ func (s *jsonSearch) searchObject(v reflect.Value, document []byte, prefix strin
 		}
 		if v.Kind() == reflect.Map {
 			value := reflect.New(v.Type().Elem()).Elem()
-			s.descend(value, object[key], prefix+key, "")
+			s.descend(value, object[key], prefix+clip(key), "")
 			v.SetMapIndex(reflect.ValueOf(key).Convert(v.Type().Key()), value)
-		} else if m, ok := memberFor(v.Type(), key); ok {
+		} else if m, ok := memberFor(v.Type(), key); ok && !m.closed {
 			s.descend(fieldAt(v, m.Index), object[key], prefix+m.key, m.Tag)
 		} else {
 			s.reportUnknown(prefix+key, unknownField)
@@ -201,18 +181,20 @@ func isBlankJSON(document []byte) bool {
 }
 
 // selfFault returns the fault for a document that a type has refused which decodes itself.
-func (s *jsonSearch) selfFault(typ reflect.Type, document []byte) *fault {
+func (s *jsonSearch) selfFault(typ reflect.Type, document []byte) (f *fault) {
 	if typ == timeType {
 		return notTime.with("2026-03-24T09:05:00Z")
 	}
-	invalid, ok := errors.AsType[*actors.InvalidDocument](actors.DecodeDocument("arguments", document, reflect.New(typ).Interface()))
-	if !ok {
-		return otherJSONType.with(`"text"`)
+	defer func() {
+		if p := recover(); p != nil {
+			s.stopped, s.panicked = true, panicError("arguments", p)
+			f = notValid
+		}
+	}()
+	if refusal := json.Unmarshal(document, reflect.New(typ).Interface()); refusal != nil {
+		return faultOf(refusal)
 	}
-	if invalid.Panic != nil {
-		s.stopped, s.panicked = true, invalid
-	}
-	return refusedByType.with(clip(invalid.Reason))
+	return otherJSONType.with(`"text"`)
 }
 
 // typeFault returns the fault for a document that does not fit a type without methods.

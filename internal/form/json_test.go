@@ -29,9 +29,9 @@ func TestS17_JSONSyntaxErrorNamesItsPosition(t *testing.T) {
 		"\ufeff{'name':1}":             "not valid JSON: unexpected character at line 1, column 2",
 		"{\r\n  \"name\": \"é\",}\r\n": "not valid JSON: unexpected character at line 2, column 15",
 		"{}x":                          "not valid JSON: unexpected character at line 1, column 3",
-		`{"qty":1,"qty":2}`:            "a key appears twice in one object",
-		`{"name":"\u0000"}`:            "a string holds U+0000",
-		`[]`:                           "cannot unmarshal array into Go value of type form.order",
+		`{"qty":1,"qty":2}`:            "a key appears twice in one object at line 1, column 10",
+		`{"name":"\u0000"}`:            "a string holds U+0000 at line 1, column 9",
+		`[]`:                           "cannot unmarshal array into Go value of type form.order at line 1, column 1",
 	} {
 		if _, _, err := decodeJSON[order](document); !isA[*actors.InvalidDocument](err) || err.Error() != "arguments: "+want {
 			t.Errorf("%q: %v, want %s", document, err, want)
@@ -62,13 +62,15 @@ func TestS11_AllWrongFieldsOfJSONAreListed(t *testing.T) {
 		"bill: “Bill” must be a JSON value such as {}.",
 		`lines.1.note: “Note” must be a JSON value such as "text".`,
 		`id: “Id” must be a JSON value such as "12".`,
-		"echo: “Echo” is not valid: no",
+		"echo: “Echo” is not valid.",
 		"extra.b: “extra.b” must be a whole number, such as 12.",
 		"ship.zip: “ship.zip” is not a field of this form.")
 	want := order{Name: "mug", Ship: address{City: "Bonn"}, Extra: map[string]int{"a": 1, "b": 0}, Lines: []line{{Qty: 1}, {}}}
 	if err != nil || !reflect.DeepEqual(in, input{order: want}) {
 		t.Errorf("%+v, %v", in, err)
 	}
+	_, r, _ = decodeJSON[input](`{"level": 4}`)
+	wantProblems(t, r, "level: “Level” is not valid: The highest level is 3.")
 	_, r, _ = decodeJSON[int](`"x"`)
 	wantProblems(t, r, "value: This value must be a JSON value such as 12.")
 	if _, _, err := decodeJSON[input](`{"big": "", "echo": "panic"}`); !isA[*actors.Panicked](err) {
@@ -103,7 +105,7 @@ func FuzzJSON(f *testing.F) {
 			Picture any `json:"picture"` // hides the file, for which the two have different rules
 		}
 		var want input
-		strict := actors.DecodeStrict("arguments", []byte(strings.TrimPrefix(document, "\ufeff")), &want, 1<<20)
+		strict := actors.DecodeStrict("arguments", []byte(document), &want, 1<<20)
 		got, r, err := decodeJSON[input](document)
 		if accepted := err == nil && len(r.Problems) == 0; accepted != (strict == nil) || accepted && !reflect.DeepEqual(got, want) {
 			t.Fatalf("%q: %+v, %s, %v; want %+v, %v", document, got, listed(r), err, want, strict)

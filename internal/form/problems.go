@@ -13,7 +13,7 @@ type Problem struct {
 	Label   string // empty if the input is not a struct
 	Code    string // "missing" or "invalid"
 	Text    string // a sentence of package texts, which can have the placeholders {label} and {example}
-	Example string // a valid value, the limit that the value exceeds, or the error of a type that decodes itself; never log it
+	Example string // a valid value, the limit that the value exceeds, or the message of a type that decodes itself; never log it
 	Found   string // the type that a refused file seems to have, such as "PNG"
 }
 
@@ -42,6 +42,9 @@ var (
 	unsettable = invalid(
 		texts.New("“{label}” cannot be set by a form."),
 		texts.New("This value cannot be set by a form."))
+	notValid = invalid(
+		texts.New("“{label}” is not valid."),
+		texts.New("This value is not valid."))
 	refusedByType = invalid(
 		texts.New("“{label}” is not valid: {example}"),
 		texts.New("This value is not valid: {example}"))
@@ -97,6 +100,11 @@ var (
 		texts.New("“{label}” takes only one file."),
 		texts.New("This field takes only one file."))
 )
+
+// QuotesMessage reports whether the Example of a Problem with this Text is a message of the application, which can be translated.
+func QuotesMessage(text string) bool {
+	return text == refusedByType.labeled || text == refusedByType.unlabeled
+}
 
 // report adds a problem with a field.
 func (r *Result) report(name, label string, f *fault) {

@@ -49,15 +49,19 @@ func (r Result) FormName(field string) string {
 	if len(r.rows) == 0 {
 		return field
 	}
-	parts := strings.Split(field, ".")
-	for i, part := range parts {
-		if position, ok := parseIndex(part); ok {
-			if indexes := r.rows[strings.Join(parts[:i], ".")]; position < len(indexes) {
-				parts[i] = strconv.Itoa(indexes[position])
-			}
+	name, rest := "", field
+	for len(name) <= r.longestList+1 {
+		part, tail, more := strings.Cut(rest, ".")
+		indexes := r.rows[strings.TrimSuffix(name, ".")]
+		if position, ok := parseIndex(part); ok && position < len(indexes) {
+			part = strconv.Itoa(indexes[position])
 		}
+		if !more {
+			return name + part
+		}
+		name, rest = name+part+".", tail
 	}
-	return strings.Join(parts, ".")
+	return name + rest
 }
 
 // addRows records the rows in a form name. It refuses a row beyond the limit of its list, and returns false.
@@ -69,15 +73,14 @@ func (d *decoder) addRows(steps []step) bool {
 			continue
 		}
 		if len(indexes) == maxRows {
-			if !slices.ContainsFunc(d.Problems, func(p Problem) bool { return p.Field == s.name }) {
-				d.report(s.name, s.list.Label, tooManyRows.with(strconv.Itoa(maxRows)))
-			}
+			d.report(s.name, s.list.Label, tooManyRows.with(strconv.Itoa(maxRows))) // sortProblems keeps one for each list
 			return false
 		}
 		if d.rows == nil {
 			d.rows = map[string][]int{}
 		}
 		d.rows[s.name] = slices.Insert(indexes, position, s.index)
+		d.longestList = max(d.longestList, len(s.name))
 	}
 	return true
 }

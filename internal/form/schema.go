@@ -14,9 +14,9 @@ const maxDepth = 8
 
 // Schema maps the names of form fields to the fields of one type of input.
 type Schema struct {
-	root      *table
-	single    bool // the input is not a struct, and is the form field "value"
-	holdsFile bool // the type contains a file at any place, also one that a form cannot name
+	root   *table
+	single bool     // the input is not a struct, and is the form field "value"
+	files  []string // the result of Files
 }
 
 // Field describes a field that a form can set.
@@ -28,7 +28,10 @@ type Field struct {
 }
 
 // table maps the dotted names in the input, or in one row, to their places.
-type table struct{ places map[string]*place }
+type table struct {
+	places  map[string]*place
+	longest int // the length of the longest name
+}
 
 // place is a field, a nested struct or a list of rows.
 type place struct {
@@ -47,12 +50,16 @@ func Of(input reflect.Type) *Schema {
 	if s, ok := schemas.Load(input); ok {
 		return s.(*Schema)
 	}
-	s := &Schema{holdsFile: holdsFile(input)}
+	s := &Schema{}
 	all := tables{}
 	if typ, ok := structOf(input); ok {
 		s.root = all.of(typ)
 	} else {
-		s.root, s.single = &table{map[string]*place{"value": all.newPlace(input)}}, true
+		s.root = &table{places: map[string]*place{"value": all.newPlace(input)}, longest: len("value")}
+		s.single = true
+	}
+	if fileFields.finds(input) {
+		s.files = slices.Sorted(slices.Values(s.root.appendFiles(nil, "", nil)))
 	}
 	schemas.Store(input, s)
 	return s
@@ -73,6 +80,14 @@ func (s *Schema) Label(name string) string {
 		return p.Label
 	}
 	return ""
+}
+
+// rootPath returns the parts of a name that precede those of the input's fields or rows.
+func (s *Schema) rootPath() []string {
+	if s.single {
+		return []string{"value"}
+	}
+	return nil
 }
 
 // find returns the place with a form name, or nil, and the rows that contain it, the outermost first. The place of a row, such as
@@ -100,7 +115,7 @@ func (s *Schema) find(name string) (*place, []step) {
 
 // cutList returns the list of rows with which a name begins, and the text after the list's name and its dot.
 func (t *table) cutList(name string) (list *place, tail string) {
-	for i := 0; i+1 < len(name); i++ {
+	for i := 0; i+1 < len(name) && i <= t.longest; i++ { // each lookup reads the whole prefix
 		if name[i] != '.' || !isDigit(name[i+1]) {
 			continue
 		}
@@ -117,7 +132,7 @@ type tables map[reflect.Type]*table
 func (all tables) of(typ reflect.Type) *table {
 	t, ok := all[typ]
 	if !ok {
-		t = &table{map[string]*place{}}
+		t = &table{places: map[string]*place{}}
 		all[typ] = t
 		all.addFields(t, typ, nil, nil)
 	}
@@ -129,6 +144,9 @@ func (all tables) addFields(t *table, typ reflect.Type, path []string, index []i
 		return
 	}
 	for _, m := range membersOf(typ) {
+		if m.closed {
+			continue
+		}
 		at := append(slices.Clip(path), m.key)
 		p := all.newPlace(m.Type)
 		p.Label, p.Tag, p.marks = cmp.Or(m.Tag.Get("label"), readable(at)), m.Tag, marksOf(m.Tag)
@@ -136,6 +154,7 @@ func (all tables) addFields(t *table, typ reflect.Type, path []string, index []i
 		name := strings.Join(at, ".")
 		if other := t.places[name]; other == nil || other.nested {
 			t.places[name] = p
+			t.longest = max(t.longest, len(name))
 		}
 		if p.nested {
 			all.addFields(t, p.typ, at, p.index)
@@ -164,22 +183,30 @@ type member struct {
 	reflect.StructField
 	key    string
 	tagged bool
+	closed bool // it has the tag form:"server", or is part of an embedded struct with that tag
 }
 
+var members sync.Map // the result of membersOf by reflect.Type
+
 // membersOf returns the fields of a struct, with those of embedded structs. It resolves equal names as encoding/json does: the
-// outermost field wins, then the one with a tag, and otherwise none.
+// outermost field wins, then the one with a tag, and otherwise none. The caller must not change them.
 func membersOf(typ reflect.Type) []member {
-	all := appendMembers(nil, nil, []reflect.Type{typ})
-	return slices.DeleteFunc(slices.Clone(all), func(m member) bool {
+	if known, ok := members.Load(typ); ok {
+		return known.([]member)
+	}
+	all := appendMembers(nil, nil, []reflect.Type{typ}, false)
+	winners := slices.DeleteFunc(slices.Clone(all), func(m member) bool {
 		return slices.ContainsFunc(all, func(other member) bool {
 			wins := len(m.Index) < len(other.Index) || len(m.Index) == len(other.Index) && m.tagged && !other.tagged
 			return other.key == m.key && !wins && !slices.Equal(m.Index, other.Index)
 		})
 	})
+	members.Store(typ, winners)
+	return winners
 }
 
 // appendMembers appends the fields of the last struct in chain. Each struct in chain embeds the next.
-func appendMembers(all []member, index []int, chain []reflect.Type) []member {
+func appendMembers(all []member, index []int, chain []reflect.Type, closed bool) []member {
 	for f := range chain[len(chain)-1].Fields() {
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		f.Index = slices.Concat(index, f.Index)
@@ -187,10 +214,10 @@ func appendMembers(all []member, index []int, chain []reflect.Type) []member {
 		case name == "-":
 		case f.Anonymous && name == "" && nested:
 			if settable := f.IsExported() || f.Type.Kind() != reflect.Pointer; settable && !slices.Contains(chain, inner) {
-				all = appendMembers(all, f.Index, append(slices.Clip(chain), inner))
+				all = appendMembers(all, f.Index, append(slices.Clip(chain), inner), closed || isClosed(f))
 			}
 		case f.IsExported():
-			all = append(all, member{f, cmp.Or(name, f.Name), name != ""})
+			all = append(all, member{f, cmp.Or(name, f.Name), name != "", closed || isClosed(f)})
 		}
 	}
 	return all

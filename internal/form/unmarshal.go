@@ -11,6 +11,9 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
+// maxMessageBytes limits the message of a type that decodes itself, as actors.Problems limits those of Validate.
+const maxMessageBytes = 400
+
 var (
 	jsonUnmarshaler = reflect.TypeFor[json.Unmarshaler]()
 	textUnmarshaler = reflect.TypeFor[encoding.TextUnmarshaler]()
@@ -26,8 +29,7 @@ func decodesItself(typ reflect.Type) bool {
 func unmarshal(v reflect.Value, text string) (f *fault, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			panicked := actors.NewPanicked(p)
-			f, err = nil, &actors.InvalidDocument{What: "form", Reason: "decoding it panicked: " + panicked.Value, Panic: panicked}
+			f, err = nil, panicError("form", p)
 		}
 	}()
 	refusal := callUnmarshalers(v, text)
@@ -40,10 +42,22 @@ func unmarshal(v reflect.Value, text string) (f *fault, err error) {
 	if isBlank(text) {
 		return missing, nil
 	}
-	if rejected, ok := errors.AsType[*actors.Rejected](refusal); ok {
-		return refusedByType.with(clip(rejected.Message)), nil
+	return faultOf(refusal), nil
+}
+
+// panicError returns the error for a panic of a type that decodes itself. Call it in the deferred function that has recovered.
+func panicError(what string, value any) error {
+	panicked := actors.NewPanicked(value)
+	return &actors.InvalidDocument{What: what, Reason: "decoding it panicked: " + panicked.Value, Panic: panicked}
+}
+
+// faultOf returns the fault for the error of a type that decodes itself. Only the message of an actors.Reject is meant for visitors.
+// Other errors are for programmers, and cannot be translated.
+func faultOf(refusal error) *fault {
+	if rejected, ok := errors.AsType[*actors.Rejected](refusal); ok && rejected.Message != "" {
+		return refusedByType.with(actors.CleanText(rejected.Message, maxMessageBytes))
 	}
-	return refusedByType.with(clip(refusal.Error())), nil
+	return notValid
 }
 
 // callUnmarshalers offers text to v in each way that v has, until one accepts it: as a JSON string, as text, and as a JSON number or

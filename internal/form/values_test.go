@@ -239,25 +239,28 @@ func (l *level) UnmarshalJSON(document []byte) error {
 	return nil
 }
 
-// echo refuses each text with that text as its error, or panics.
+// echo refuses each text, or panics. Its message is the text, unless that is "no".
 type echo struct{}
 
 func (*echo) UnmarshalText(text []byte) error {
 	if string(text) == "panic" {
 		panic("echo")
 	}
-	return errors.New(string(text))
+	if string(text) == "no" {
+		return errors.New("echo: no")
+	}
+	return actors.Reject("echo", string(text))
 }
 
 func TestS17_TypesThatDecodeThemselvesReportTheirErrorAtTheField(t *testing.T) {
 	wantResults[netip.Addr](t, Options{}, spellings{
-		"192.0.2.1": {"192.0.2.1", " 192.0.2.1\u00a0"}, `“N” is not valid: ParseAddr("x"): unable to parse IP`: {"x"},
+		"192.0.2.1": {"192.0.2.1", " 192.0.2.1\u00a0"}, "“N” is not valid.": {"x"},
 	})
 	wantResults[*big.Int](t, Options{}, spellings{"123456789012345678901234567890": {"123456789012345678901234567890"}})
 	wantResults[level](t, Options{}, spellings{"2": {"2", "2 "}, "“N” is not valid: The highest level is 3.": {"4"}, "Please enter a value for “N”.": {""}})
 	wantResults[echo](t, Options{}, spellings{
-		"“N” is not valid: {label}\ufffd":                    {"{label}\x1b"},
-		"“N” is not valid: " + strings.Repeat("é", 50) + "…": {strings.Repeat("é", 5000)},
+		"“N” is not valid: {label}\ufffd":               {"{label}\x1b"},
+		"“N” is not valid: " + strings.Repeat("é", 200): {strings.Repeat("é", 5000)},
 	})
 	if raw, err := decodeForm[json.RawMessage]("value=+<5>"); string(raw) != `" <5>"` || err != nil {
 		t.Errorf("UnmarshalJSON got %s, %v", raw, err)

@@ -17,6 +17,9 @@ func New(text string) string {
 	return text
 }
 
+// Has reports whether a text is one of the library's. Only those have placeholders: other texts can quote what a user has entered.
+func Has(text string) bool { return slices.Contains(all, text) }
+
 // All returns the texts in alphabetical order.
 func All() []string { return slices.Compact(slices.Sorted(slices.Values(all))) }
 
