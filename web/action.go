@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
@@ -40,17 +41,25 @@ import (
 //
 // # Values of the server
 //
-// Each fill function can set fields that a visitor must not choose, for example the name of the signed-in user:
+// The struct tag `form:"server"` closes a field for visitors: a form or a JSON document that has it is refused. A fill function sets
+// it, for example to the name of the signed-in user:
+//
+//	type Bid struct {
+//		Bidder string `json:"bidder" form:"server"`
+//		Amount int    `json:"amount"`
+//	}
 //
 //	web.Action(live, PlaceBid, theLot, web.Answer{Next: "/"}, func(r *http.Request, in *Bid) error {
 //		in.Bidder = userOf(r)
 //		return nil
 //	})
 //
-// It runs after the request was decoded, also if fields are wrong and for validation while the user types, so it must change nothing.
-// Such fields need no form field, but a visitor can send them, so fill must set them
-// on every path or return an error. The visitor sees that error as one of target. If a request is repeated, fill must set
-// the same values again: take the time from actors.Turn.Now instead.
+// A visitor can send each field without that tag, also if the form does not have it. Do not use `json:"-"`: a message is stored as JSON,
+// so the actor would get an empty field. Action logs that mistake once.
+//
+// A fill function runs after the request was decoded, also if fields are wrong and for validation while the user types, so it must change
+// nothing. The visitor sees its error as one of target. If a request is repeated, fill must set the same values again: take the time from
+// actors.Turn.Now instead.
 //
 // # Repeated requests
 //
@@ -64,7 +73,7 @@ func Action[S, In, Out any](l *Live, message actors.AnyMessage[S, In, Out], targ
 	}
 	m := message.Message()
 	what := "Action of " + m.Type().Name() + "." + m.Name()
-	e := newEndpoint[In](l, what, ask[S, In, Out]{message: m, target: target}, a, fill)
+	e := newEndpoint[In](l, what, ask[S, In, Out]{message: m, target: target, warnOmitted: new(sync.Once)}, a, fill)
 	if l.rt.Definition(m.Type().Name()) == nil {
 		panic("web: " + what + ": the runtime does not have this actor type: add it to runtime.Config.Types")
 	}
@@ -77,6 +86,8 @@ type ask[S, In, Out any] struct {
 	message *actors.MessageType[S, In, Out]
 	target  func(*http.Request) (actors.Ref[S], error)
 	ref     actors.Ref[S]
+
+	warnOmitted *sync.Once
 }
 
 func (a ask[S, In, Out]) prepare(r *http.Request) (op operation[In], err error) {
@@ -89,6 +100,7 @@ func (a ask[S, In, Out]) request() actors.Request {
 }
 
 func (a ask[S, In, Out]) perform(p *post, in In) (any, error) {
+	p.live.warnAboutOmitted(p.r, a.warnOmitted, in)
 	var options []actors.CallOption
 	if key := p.key(a.message.Name()); key != "" {
 		options = append(options, actors.IdempotencyKey(key))
