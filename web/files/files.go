@@ -35,7 +35,8 @@ import (
 // The methods are called concurrently, also by several processes. What a method has done must be durable and visible to all
 // processes when it returns.
 type Store interface {
-	// Put stores what it reads from content, without holding all of it in memory. If that fails, it leaves no object.
+	// Put stores what it reads from content, without holding all of it in memory. If that fails, it leaves no part of an
+	// object. The content of an upload is an *io.LimitedReader, so a store can know how large it is at most.
 	Put(ctx context.Context, name string, content io.Reader) error
 	// Copy makes an object with the content of another, which appears whole or not at all. The error wraps fs.ErrNotExist if
 	// from does not exist.
@@ -46,7 +47,8 @@ type Store interface {
 	List(ctx context.Context, folder string) ([]string, error)
 	// Delete deletes an object. It returns nil if there is none.
 	Delete(ctx context.Context, name string) error
-	// Sweep deletes the objects of a folder that were written before a time, and what an interrupted Put has left there.
+	// Sweep deletes the objects of a folder that were written before a time, and what an interrupted Put or Copy has left
+	// before that time.
 	Sweep(ctx context.Context, folder string, before time.Time) error
 }
 

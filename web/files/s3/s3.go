@@ -6,11 +6,13 @@
 // The bucket must exist and should be private. The client needs the rights to get, put, delete and list objects, and to list and abort
 // multipart uploads. Lists must show an object as soon as it is written, as those of Amazon S3 do.
 //
-// A submit waits while the server copies its files within the bucket. If a process dies during the copy of a large file, its parts stay:
-// give the bucket a lifecycle rule that aborts incomplete multipart uploads.
+// The store follows the documented rules of Amazon S3, Cloudflare R2 and Google Cloud Storage. It is tested with SeaweedFS, and with
+// mocks of those rules. If the bucket has versions, give it a lifecycle rule that deletes the old ones: each upload leaves one.
 //
-// S3 needs the length of a part before its content. So each running upload has a file in os.TempDir, which holds one part: 5 MiB, and
-// more after the first 5 GiB.
+// A submit waits while the server copies its files within the bucket. Sweep aborts the multipart uploads of a process that has died.
+//
+// S3 needs the length of a part before its content. So each running upload has a file in os.TempDir, which holds one part: 5 MiB, or
+// a 9,000th of the field's tag max if that is more.
 package s3
 
 import (
@@ -23,6 +25,8 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"regexp"
+	"strings"
 	"time"
 
 	"github.com/minio/minio-go/v7"
@@ -31,10 +35,10 @@ import (
 )
 
 const (
-	minPart     = 5 << 20  // the least that S3 accepts
-	copyPart    = 64 << 20 // a submit waits for its copies, so a larger file is copied in concurrent parts
-	copyThreads = 8
-	abortWait   = 30 * time.Second
+	minPart    = 5 << 20         // the least that S3 accepts
+	maxPart    = 5<<30 - minPart // the most that R2 accepts
+	equalParts = 9000            // of the 10,000 that an object can have
+	abortWait  = 30 * time.Second
 )
 
 // New returns a Store that keeps files in a bucket. It sends no request.
@@ -62,51 +66,70 @@ func (s *store) Put(ctx context.Context, name string, content io.Reader) error {
 	}
 	defer func() { _ = spool.Close() }()
 	p := &parts{content: content, spool: spool, buffer: make([]byte, 32<<10)}
+	if limited, ok := content.(*io.LimitedReader); ok {
+		p.limit = limited.N
+	}
 	switch err = p.next(); {
 	case err != nil:
 	case p.last:
 		_, err = s.core.PutObject(ctx, s.bucket, name, p.reader(), p.size, "", p.digest, minio.PutObjectOptions{DisableContentSha256: true})
 	default:
-		err = s.putParts(ctx, name, p)
+		err = s.assemble(ctx, name, func(id string) ([]minio.CompletePart, error) { return s.putParts(ctx, name, id, p) })
 	}
 	return failure("put", err)
 }
 
-// putParts stores the current part and all that follow it as one object.
-func (s *store) putParts(ctx context.Context, name string, p *parts) (err error) {
+// assemble makes an object of the parts that send stores in a multipart upload. If that fails, it deletes the parts.
+func (s *store) assemble(ctx context.Context, name string, send func(id string) ([]minio.CompletePart, error)) error {
 	id, err := s.core.NewMultipartUpload(ctx, s.bucket, name, minio.PutObjectOptions{})
 	if err != nil {
 		return err
 	}
-	defer func() {
-		if err != nil {
-			ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), abortWait)
-			defer cancel()
-			_ = s.core.AbortMultipartUpload(ctx, s.bucket, name, id) // if this fails, Sweep does it
-		}
-	}()
-	var stored []minio.CompletePart
+	stored, err := send(id)
+	if err == nil {
+		_, err = s.core.CompleteMultipartUpload(ctx, s.bucket, name, id, stored, minio.PutObjectOptions{})
+	}
+	if err != nil {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), abortWait)
+		defer cancel()
+		_ = s.core.AbortMultipartUpload(ctx, s.bucket, name, id) // if this fails, Sweep does it
+	}
+	return err
+}
+
+// putParts stores the current part and all that follow it.
+func (s *store) putParts(ctx context.Context, name, id string, p *parts) (stored []minio.CompletePart, _ error) {
 	for p.size > 0 {
 		part, err := s.core.PutObjectPart(ctx, s.bucket, name, id, p.number, p.reader(), p.size,
 			minio.PutObjectPartOptions{Sha256Hex: p.digest, DisableContentSha256: true})
 		if err != nil {
-			return err
+			return nil, err
 		}
 		stored = append(stored, minio.CompletePart{PartNumber: p.number, ETag: part.ETag})
 		if p.last {
 			break
 		}
 		if err := p.next(); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	_, err = s.core.CompleteMultipartUpload(ctx, s.bucket, name, id, stored, minio.PutObjectOptions{})
-	return err
+	return stored, nil
+}
+
+// partSize returns the size of a part, counted from 1, in an object of at most limit bytes. Cloudflare R2 requires that all parts but
+// the last are equal. They grow only if the limit is 0 for unknown, and the object would have too many otherwise.
+func partSize(number int, limit int64) int64 {
+	size := min(max(minPart, limit/equalParts+1), maxPart)
+	if number > equalParts {
+		size <<= 1 + (number-equalParts)/100
+	}
+	return min(size, maxPart)
 }
 
 // parts cuts a stream into parts. The spool has the current one, which the other fields describe.
 type parts struct {
 	content io.Reader
+	limit   int64 // the most bytes that content can have; 0 if that is not known
 	spool   *os.File
 	buffer  []byte
 
@@ -116,31 +139,18 @@ type parts struct {
 	last   bool
 }
 
-// next reads the next part. Parts grow, because an object can have only 10,000.
+// next reads the next part.
 func (p *parts) next() (err error) {
-	limit := int64(minPart) << (p.number / 1024)
+	p.number++
+	full := partSize(p.number, p.limit)
 	hash := sha256.New()
-	p.size, err = io.CopyBuffer(io.MultiWriter(io.NewOffsetWriter(p.spool, 0), hash), io.LimitReader(p.content, limit), p.buffer)
-	p.number, p.digest, p.last = p.number+1, hex.EncodeToString(hash.Sum(nil)), p.size < limit
+	p.size, err = io.CopyBuffer(io.MultiWriter(io.NewOffsetWriter(p.spool, 0), hash), io.LimitReader(p.content, full), p.buffer)
+	p.digest, p.last = hex.EncodeToString(hash.Sum(nil)), p.size < full
 	return err
 }
 
 // reader returns the current part. It can seek, so the client can retry a request.
 func (p *parts) reader() io.Reader { return io.NewSectionReader(p.spool, 0, p.size) }
-
-func (s *store) Copy(ctx context.Context, from, to string) error {
-	info, err := s.client.StatObject(ctx, s.bucket, from, minio.StatObjectOptions{})
-	source, target := minio.CopySrcOptions{Bucket: s.bucket, Object: from}, minio.CopyDestOptions{Bucket: s.bucket, Object: to}
-	switch {
-	case err != nil:
-	case info.Size > copyPart:
-		target.PartSize, target.NumThreads = uint64(max(copyPart, info.Size/9000)), copyThreads
-		_, err = s.client.ComposeObject(ctx, target, source)
-	default:
-		_, err = s.client.CopyObject(ctx, target, source)
-	}
-	return failure("copy", err)
-}
 
 func (s *store) Open(ctx context.Context, name string) (io.ReadSeekCloser, error) {
 	object, err := s.client.GetObject(ctx, s.bucket, name, minio.GetObjectOptions{})
@@ -171,6 +181,9 @@ func (s *store) Delete(ctx context.Context, name string) error {
 	return nil
 }
 
+// nameOfCopy matches the names to which the library copies uploads. Other programs can have multipart uploads in the same bucket.
+var nameOfCopy = regexp.MustCompile(`^[0-9a-f]{40}/[0-9a-f]{16}-[0-9A-Z]+$`)
+
 func (s *store) Sweep(ctx context.Context, folder string, before time.Time) (last error) {
 	for object := range s.client.ListObjectsIter(ctx, s.bucket, minio.ListObjectsOptions{Prefix: folder + "/", Recursive: true}) {
 		if object.Err != nil {
@@ -180,9 +193,9 @@ func (s *store) Sweep(ctx context.Context, folder string, before time.Time) (las
 			last = cmp.Or(s.Delete(ctx, object.Key), last)
 		}
 	}
-	for upload := range s.client.ListIncompleteUploads(ctx, s.bucket, folder+"/", true) {
+	for upload := range s.client.ListIncompleteUploads(ctx, s.bucket, "", true) {
 		err := upload.Err
-		if err == nil {
+		if err == nil && (strings.HasPrefix(upload.Key, folder+"/") || nameOfCopy.MatchString(upload.Key)) {
 			err = s.abortIfOld(ctx, upload, before)
 		}
 		if err != nil && minio.ToErrorResponse(err).Code != minio.NoSuchUpload {

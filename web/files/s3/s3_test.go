@@ -80,10 +80,8 @@ func tryToStart(t *testing.T, weed string) *minio.Client {
 	stop := func() { _ = server.Process.Kill(); <-done }
 	t.Cleanup(stop)
 
-	client, err := minio.New(address, &minio.Options{Creds: credentials.NewStaticV4("test", "secret", ""), Region: "us-east-1"})
-	if err != nil {
-		t.Fatal(err)
-	}
+	client := connect(t, address)
+	var err error
 	for running.Err() == nil {
 		_ = client.MakeBucket(running, bucket, minio.MakeBucketOptions{})
 		if err = s3.New(client, bucket).Put(running, "ready/a", filetest.NewZeros(1<<20)); err == nil {
@@ -96,40 +94,24 @@ func tryToStart(t *testing.T, weed string) *minio.Client {
 	return nil
 }
 
+func connect(t *testing.T, address string) *minio.Client {
+	client, err := minio.New(address, &minio.Options{Creds: credentials.NewStaticV4("test", "secret", ""), Region: "us-east-1"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return client
+}
+
 func TestS23_S3IsAStore(t *testing.T) {
 	client := startSeaweedFS(t)
 	store := s3.New(client, bucket)
 	filetest.Run(t, store)
+	if left := unfinished(t, client); len(left) > 0 {
+		t.Errorf("a failed Put has left the uploads %q", left)
+	}
 
-	t.Run("no upload stays unfinished", func(t *testing.T) {
-		unfinished := func() (n int) {
-			for upload := range client.ListIncompleteUploads(t.Context(), bucket, "", true) {
-				if upload.Err != nil {
-					t.Fatal(upload.Err)
-				}
-				n++
-			}
-			return n
-		}
-		if n := unfinished(); n != 0 {
-			t.Errorf("a failed Put has left %d", n)
-		}
-		core := minio.Core{Client: client}
-		id, err := core.NewMultipartUpload(t.Context(), bucket, "killed/a", minio.PutObjectOptions{})
-		if err == nil {
-			_, err = core.PutObjectPart(t.Context(), bucket, "killed/a", id, 1, strings.NewReader("x"), 1, minio.PutObjectPartOptions{})
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := store.Sweep(t.Context(), "killed", time.Now().Add(-time.Hour)); err != nil || unfinished() != 1 {
-			t.Errorf("Sweep has ended an upload that is running: %v", err)
-		}
-		if err := store.Sweep(t.Context(), "killed", time.Now().Add(time.Hour)); err != nil || unfinished() != 0 {
-			t.Errorf("Sweep has left the upload of a killed process: %v", err)
-		}
-	})
-
+	t.Run("Sweep ends the uploads and copies of a killed process", func(t *testing.T) { testSweep(t, client) })
+	t.Run("other services", func(t *testing.T) { testServices(t, client) })
 	t.Run("a large file needs little memory", func(t *testing.T) {
 		size := int64(21 << 20)
 		if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
