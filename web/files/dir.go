@@ -82,7 +82,11 @@ func (d dir) copyContent(ctx context.Context, from, target string) error {
 	if err := d.Put(ctx, name, content); err != nil {
 		return err
 	}
-	return inFolder(target, func() error { return os.Rename(filepath.Join(string(d), name), target) })
+	written := filepath.Join(string(d), name)
+	if err := inFolder(target, func() error { return os.Rename(written, target) }); err != nil {
+		return errors.Join(err, remove(written))
+	}
+	return nil
 }
 
 func (d dir) Open(_ context.Context, name string) (io.ReadSeekCloser, error) {

@@ -20,6 +20,19 @@ func TestS23_DirIsAStore(t *testing.T) {
 	filetest.Run(t, files.Dir(filepath.Join(t.TempDir(), "not", "yet")))
 }
 
+func TestS25_FailedCopyLeavesNoTemporaryFile(t *testing.T) {
+	root := t.TempDir()
+	store := files.Dir(root)
+	// A directory in the place of the copy fails both the link and the renaming.
+	if err := errors.Join(store.Put(t.Context(), "from/a", strings.NewReader("x")), os.MkdirAll(filepath.Join(root, "to", "a", "b"), 0o700)); err != nil {
+		t.Fatal(err)
+	}
+	err := store.Copy(t.Context(), "from/a", "to/a")
+	if left, _ := store.List(t.Context(), "lockstep-unused"); err == nil || len(left) > 0 {
+		t.Errorf("got %v and the files %q", err, left)
+	}
+}
+
 func TestS24_KeyIsNeverAPath(t *testing.T) {
 	root := t.TempDir()
 	store := files.Dir(filepath.Join(root, "uploads"))

@@ -3,6 +3,7 @@
 package uploads
 
 import (
+	"cmp"
 	"context"
 	"crypto/hmac"
 	"crypto/rand"
@@ -23,7 +24,10 @@ import (
 	"github.com/lockstep-go/lockstep/web/files"
 )
 
-const unused = "lockstep-unused" // the folder of uploads
+const (
+	unused      = "lockstep-unused" // the folder of uploads
+	cleanupWait = 10 * time.Second  // for each answer of the store that is needed to leave nothing behind
+)
 
 // ErrTooLarge means that a file is larger than its field allows.
 var ErrTooLarge = errors.New("the file is too large")
@@ -70,11 +74,12 @@ func (m *Manager) Put(ctx context.Context, owner string, f actors.File, content 
 	u := Upload{File: f, Object: unused + "/" + rand.Text()}
 	hash := sha256.New()
 	source := &limited{content: io.TeeReader(content, hash), limit: limit}
-	err := m.store.Put(ctx, u.Object, source)
+	err := m.store.Put(ctx, u.Object, io.LimitReader(source, limit+2)) // only shows the limit: source fails before it is reached
 	if source.err != nil && source.err != io.EOF {
 		return Upload{}, source.err
 	}
 	if err != nil {
+		m.delete(ctx, u.Object) // the store may have made it without an answer
 		return Upload{}, fmt.Errorf("store file: %w", err)
 	}
 	u.File.Size, u.File.Digest = source.size, hex.EncodeToString(hash.Sum(nil))
@@ -130,7 +135,7 @@ func (m *Manager) Discard(ctx context.Context, u Upload) { m.delete(ctx, u.Objec
 // to one try of a submit. The error wraps fs.ErrNotExist if the file is gone.
 func (m *Manager) Keep(ctx context.Context, u Upload) (string, error) {
 	own := fmt.Sprintf("%s/%016x-%s", u.File.Key, time.Now().UnixNano(), rand.Text())
-	err := m.store.Copy(ctx, u.Object, own)
+	err := m.copy(ctx, u.Object, own)
 	for tries := 0; errors.Is(err, fs.ErrNotExist) && tries < 5; tries++ { // an earlier try of the same submit may have been accepted
 		copies, failure := m.store.List(ctx, u.File.Key)
 		if failure != nil {
@@ -139,13 +144,27 @@ func (m *Manager) Keep(ctx context.Context, u Upload) (string, error) {
 		if len(copies) == 0 {
 			break
 		}
-		err = m.store.Copy(ctx, slices.Max(copies), own)
+		err = m.copy(ctx, slices.Max(copies), own)
 	}
 	if err != nil {
 		m.delete(ctx, own) // the store may have made it without an answer
 		return "", fmt.Errorf("keep file: %w", err)
 	}
 	return own, nil
+}
+
+// copy copies an object. If ctx ends meanwhile, it fails, but first waits a while for the store's answer. A server completes a copy
+// whose request was cancelled, and could do that after the caller has deleted it.
+func (m *Manager) copy(ctx context.Context, from, to string) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	longer, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	stop := context.AfterFunc(ctx, func() { time.AfterFunc(cleanupWait, cancel) })
+	defer stop()
+	err := m.store.Copy(longer, from, to)
+	return cmp.Or(ctx.Err(), err)
 }
 
 // Release deletes the copy of a try that has certainly not committed. Other tries of the same submit have their own copies.
@@ -177,7 +196,7 @@ func (m *Manager) delete(ctx context.Context, name string) {
 }
 
 func detached(ctx context.Context) (context.Context, context.CancelFunc) {
-	return context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
+	return context.WithTimeout(context.WithoutCancel(ctx), cleanupWait)
 }
 
 // Run deletes old uploads until ctx ends. Any number of processes can do that at the same time. If it deletes an upload
