@@ -3,11 +3,11 @@
 // One application, testdata/app, is compiled against each release. It stores every kind of work, and is killed in the middle of
 // turns and effects. The current code then completes that work, on SQLite, PostgreSQL and MySQL.
 //
-// The files testdata/*.sql are databases that this application has left, one for each format and driver. Their test needs no git
-// history. A file never changes, unless the application learns to store more. To write them again with the releases' code,
+// The files testdata/*.sql are databases that this application has left, one for each release and driver. Their test needs no git
+// history. A file never changes, unless the application learns to store more. To write those of one release with its code,
 // which needs pg_dump:
 //
-//	go test ./runtime/upgrade -run TestWriteDumps -write
+//	go test ./runtime/upgrade -run TestWriteDumps/migration3 -write
 //
 // A new release needs an entry in the variable releases, and a file like testdata/app/format2.go for what only it can store.
 //

@@ -18,18 +18,28 @@ import (
 
 // release is a commit whose databases must open.
 type release struct {
-	format int
-	commit string
-	files  []string // of testdata/app that compile against it
+	format    int
+	migration int // the last one that only adds, or 0
+	commit    string
+	files     []string // of testdata/app that compile against it
 }
 
 var (
-	format1  = release{1, releasetest.Format1, []string{"actors.go", "process.go", "writer.go"}}
-	format2  = release{2, releasetest.Format2, []string{"actors.go", "process.go", "writer.go", "format2.go"}}
-	releases = []release{format1, format2}
+	format1    = release{1, 0, releasetest.Format1, []string{"actors.go", "process.go", "writer.go"}}
+	format2    = release{2, 0, releasetest.Format2, []string{"actors.go", "process.go", "writer.go", "format2.go"}}
+	migration3 = release{2, 3, releasetest.Format2Migration3, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go"}}
+
+	releases = []release{format1, format2, migration3}
+	// compatible are the releases whose processes can run beside those of the current code.
+	compatible = releases[1:]
 )
 
-func (r release) name() string { return fmt.Sprint("format", r.format) }
+func (r release) name() string {
+	if r.migration > 0 {
+		return fmt.Sprint("migration", r.migration)
+	}
+	return fmt.Sprint("format", r.format)
+}
 
 // build compiles the application as a main package of the release, and returns the path of the program.
 func (r release) build(t *testing.T) string {

@@ -11,9 +11,15 @@ import (
 // A history is the same document in all databases, so SQLite stands for them.
 func TestU4_Format2ContinuesARunThatTheCurrentCodeHasStored(t *testing.T) {
 	t.Parallel()
-	program, db := format2.build(t), newDatabase(t, "sqlite")
-	format2.load(t, db)
-	w := findWork(t, format2, db)
+	for _, r := range compatible {
+		t.Run(r.name(), r.continueRun)
+	}
+}
+
+func (r release) continueRun(t *testing.T) {
+	program, db := r.build(t), newDatabase(t, "sqlite")
+	r.load(t, db)
+	w := findWork(t, r, db)
 	w.open(t)
 	order := app.Orders.Ref("begun by the current code")
 	ctx, stop := context.WithCancel(t.Context())

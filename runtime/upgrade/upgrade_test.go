@@ -37,7 +37,11 @@ func TestStoredDatabasesOpenAndTheirWorkIsCompleted(t *testing.T) {
 
 func TestProgramsOfReleases(t *testing.T) {
 	t.Parallel()
-	program1, program2 := format1.build(t), format2.build(t)
+	programs := map[string]string{}
+	for _, r := range releases {
+		programs[r.commit] = r.build(t)
+	}
+	program1, program2 := programs[format1.commit], programs[format2.commit]
 
 	t.Run("format1 is migrated once its process is dead", func(t *testing.T) {
 		t.Parallel()
@@ -56,34 +60,37 @@ func TestProgramsOfReleases(t *testing.T) {
 		})
 	})
 
-	t.Run("format2 opens beside its process", func(t *testing.T) {
-		t.Parallel()
-		onEachDatabase(t, func(t *testing.T, db *database) {
-			old := format2.startStoring(t, program2, db)
-			openTwiceAtOnce(t, db)
-			old.hangAndKill(t)
+	for _, r := range compatible {
+		program := programs[r.commit]
+		t.Run(r.name()+" opens beside its process", func(t *testing.T) {
+			t.Parallel()
+			onEachDatabase(t, func(t *testing.T, db *database) {
+				old := r.startStoring(t, program, db)
+				openTwiceAtOnce(t, db)
+				old.hangAndKill(t)
 
-			w := findWork(t, format2, db)
-			db.pass(t, 2*day)
-			w.open(t)
-			w.complete(t, w.runHere)
+				w := findWork(t, r, db)
+				db.pass(t, 2*day)
+				w.open(t)
+				w.complete(t, w.runHere)
+			})
 		})
-	})
 
-	// In the next two tests, the current code only stores messages and reads. The program of format 2 runs all turns and effects.
-	t.Run("format2 works on a database that the current code has created", func(t *testing.T) {
-		t.Parallel()
-		onEachDatabase(t, func(t *testing.T, db *database) {
-			openTwiceAtOnce(t, db)
-			checkFormat1Refuses(t, program1, db)
-			format2.startStoring(t, program2, db).hangAndKill(t)
+		// The current code only stores messages and reads. The release's program runs all turns and effects.
+		t.Run(r.name()+" works on a database that the current code has created", func(t *testing.T) {
+			t.Parallel()
+			onEachDatabase(t, func(t *testing.T, db *database) {
+				openTwiceAtOnce(t, db)
+				checkFormat1Refuses(t, program1, db)
+				r.startStoring(t, program, db).hangAndKill(t)
 
-			w := findWork(t, format2, db)
-			db.pass(t, 2*day)
-			w.open(t)
-			w.complete(t, func(t *testing.T) { start(t, program2, "work", db).await(t, "open") })
+				w := findWork(t, r, db)
+				db.pass(t, 2*day)
+				w.open(t)
+				w.complete(t, func(t *testing.T) { start(t, program, "work", db).await(t, "open") })
+			})
 		})
-	})
+	}
 
 	t.Run("format2 works on a database that was migrated from format1", func(t *testing.T) {
 		t.Parallel()

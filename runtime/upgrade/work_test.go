@@ -91,6 +91,9 @@ func (w *work) complete(t *testing.T, startWorkers func(*testing.T)) {
 	if w.format >= 2 {
 		t.Run("journal and queue", w.checkJournalAndQueue)
 	}
+	if w.migration >= 3 {
+		t.Run("key of a write", w.checkWrite)
+	}
 	_, err := app.Forward.Tell(t.Context(), w.rt, app.Logs.Ref("sender"), app.Forwarding{To: "full", Texts: []string{"sent 5"}})
 	check(t, err)
 
@@ -427,6 +430,13 @@ func (w *work) checkJournalAndQueue(t *testing.T) {
 	audit, err := w.admin.Audit(t.Context(), runtime.AuditSelection{Action: "pause"})
 	check(t, err)
 	equal(t, "pauses in the audit log", len(audit), 5)
+}
+
+// checkWrite repeats the write of the release, and gets its result.
+func (w *work) checkWrite(t *testing.T) {
+	written, err := w.rt.WriteRows(t.Context(), app.Write("repeat"))
+	check(t, err)
+	equal(t, "repeated, digest and result", []any{written.Repeated, written.Digest, string(written.Result)}, []any{true, "first", `"first by Zoë"`})
 }
 
 func (w *work) checkRunAndQueue(t *testing.T) {
