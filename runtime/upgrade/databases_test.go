@@ -2,7 +2,9 @@ package upgrade
 
 import (
 	"cmp"
+	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -63,6 +65,24 @@ func newDatabase(t *testing.T, dialect string) *database {
 	check(t, err)
 	t.Cleanup(func() { check(t, db.sql.Close()) })
 	return db
+}
+
+// openAs makes stores connect to a database of MySQL as a new user with these rights.
+func (db *database) openAs(t *testing.T, rights string) {
+	// Tests of other packages make the whole server read-only for such users while they hold this lock.
+	holder, err := db.sql.Conn(t.Context())
+	check(t, err)
+	_, err = holder.ExecContext(t.Context(), "DO GET_LOCK('lockstep_ordinary_users', 300)")
+	check(t, err)
+	cfg, err := mysql.ParseDSN(db.dsn)
+	check(t, err)
+	cfg.User, cfg.Passwd = storetest.Database("u"), "secret"
+	db.exec(t, fmt.Sprintf("CREATE USER %s IDENTIFIED BY 'secret'; GRANT %s ON %s.* TO %[1]s", cfg.User, rights, cfg.DBName))
+	db.dsn = cfg.FormatDSN()
+	t.Cleanup(func() {
+		_, err := holder.ExecContext(context.WithoutCancel(t.Context()), "DO RELEASE_LOCK('lockstep_ordinary_users'); DROP USER "+cfg.User)
+		check(t, errors.Join(err, holder.Close()))
+	})
 }
 
 func (db *database) exec(t *testing.T, statements string) {

@@ -152,11 +152,14 @@ func checkRefusal(t *testing.T, ctx context.Context, db *database, want string) 
 func TestU3_UpgradeThatCannotBeginLeavesFormat1(t *testing.T) {
 	onEachDatabase(t, func(t *testing.T, db *database) {
 		format1.load(t, db)
-		obstacle := "CREATE TABLE lockstep_format1_ready (id TEXT)"
-		if db.dialect == "postgres" {
-			obstacle = "CREATE VIEW waiting AS SELECT queue FROM lockstep_ready"
+		switch db.dialect {
+		case "sqlite":
+			db.exec(t, "CREATE VIEW lockstep_format1_ready AS SELECT 1")
+		case "postgres":
+			db.exec(t, "CREATE VIEW waiting AS SELECT queue FROM lockstep_ready")
+		case "mysql":
+			db.openAs(t, "SELECT, INSERT, UPDATE, DELETE")
 		}
-		db.exec(t, obstacle)
 		checkRefusal(t, t.Context(), db, "the old release can use it")
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"embed"
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -45,6 +46,7 @@ func (s *Store) migrate(ctx context.Context) error {
 		s.database, err = schema.Ensure(ctx, &schemaConn{store: s, conn: c.Conn()}, schema.Dialect{
 			Files: schemaFiles, Identity: identity, Tables: tablePrefix, Prefix: s.cfg.Prefix, Logger: s.cfg.Logger,
 			CreateVersions: createVersions, InstallationColumn: "database", Format1Version: 4, Transactional: true,
+			Qualifier: pgx.Identifier{s.cfg.Schema}.Sanitize() + ".",
 		})
 		return err
 	})
@@ -71,7 +73,7 @@ func (s *Store) queryRow(ctx context.Context, q querier, text string, args []any
 
 func (s *Store) text(t string) string { return qualify(t, s.cfg.Schema, s.cfg.Prefix) }
 
-// schemaConn is a schema.Conn. It prepares no statement.
+// schemaConn is a schema.Conn and a schema.StepRunner. It prepares no statement.
 type schemaConn struct {
 	store *Store
 	conn  *pgx.Conn
@@ -80,6 +82,30 @@ type schemaConn struct {
 func (c *schemaConn) Exec(ctx context.Context, text string) error {
 	_, err := c.conn.PgConn().Exec(ctx, c.store.text(text)).ReadAll()
 	return err
+}
+
+// The upgrade updates the reminders while they have no primary key. The server refuses that if the table is in a publication and
+// has no other replica identity.
+const (
+	updateReminders = "UPDATE lockstep.lockstep_reminders "
+	hasIdentity     = `SELECT 1 FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
+WHERE n.nspname = $1::text AND c.relname = 'lockstep_reminders'
+	AND (c.relreplident = 'f' OR EXISTS (SELECT FROM pg_catalog.pg_index i WHERE i.indrelid = c.oid AND i.indisreplident))`
+	setIdentity = "ALTER TABLE lockstep.lockstep_reminders REPLICA IDENTITY "
+)
+
+// RunStep gives the reminders a replica identity while they are updated, unless an operator has chosen one that still exists.
+func (c *schemaConn) RunStep(ctx context.Context, statement string) error {
+	if strings.HasPrefix(statement, updateReminders) {
+		chosen, err := c.query(ctx, hasIdentity, c.store.cfg.Schema)
+		if err != nil {
+			return err
+		}
+		if len(chosen) == 0 {
+			statement = setIdentity + "FULL; " + statement + "; " + setIdentity + "DEFAULT"
+		}
+	}
+	return c.Exec(ctx, statement)
 }
 
 func (c *schemaConn) Query(ctx context.Context, text string) ([][]string, error) {

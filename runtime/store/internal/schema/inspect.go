@@ -1,9 +1,9 @@
 package schema
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"strconv"
@@ -19,6 +19,7 @@ func (e *Foreign) Error() string { return fmt.Sprintf("the tables belong to %q",
 
 // state is what a database has. While upgrading is set, its tables may be those of neither format.
 type state struct {
+	tables       layout
 	installation string
 	version      int          // the highest one in schema_migrations, without the mark of an upgrade
 	additions    map[int]bool // versions in additive_schema_migrations
@@ -65,7 +66,7 @@ func (m *migrator) inspect(ctx context.Context) (*state, error) {
 	}
 	// The versions of the formats overlap. Every schema with this column is format 1, or from a commit near it.
 	if _, old := tables["instances"].columns["broadcast_previous"]; old {
-		return found, m.checkFormat1(found, tables)
+		return found, m.checkFormat1(found)
 	}
 	switch {
 	case found.upgrading:
@@ -73,11 +74,16 @@ func (m *migrator) inspect(ctx context.Context) (*state, error) {
 	case found.version > formatVersion:
 		return found, fmt.Errorf("%w: it has version %d, this build knows %d", store.ErrSchemaTooNew, found.version, formatVersion)
 	}
+	if found.version == formatVersion {
+		if names, err := m.leftoversOfAdditions(ctx, found); err != nil || len(names) > 0 {
+			return found, cmp.Or(err, m.refuseLeftovers(names))
+		}
+	}
 	return found, m.refuse(found, "the current format", m.compareCurrent(found, tables))
 }
 
 func (m *migrator) readVersions(ctx context.Context, tables layout) (*state, error) {
-	found := &state{additions: map[int]bool{}}
+	found := &state{tables: tables, additions: map[int]bool{}}
 	versions, ok := tables[versionsTable]
 	if !ok {
 		return found, nil
@@ -124,12 +130,8 @@ func number(text string) int64 {
 }
 
 // checkFormat1 sets found.format1, or refuses tables that only resemble that format.
-func (m *migrator) checkFormat1(found *state, tables layout) error {
-	text, err := fs.ReadFile(m.Files, "upgrade/format1.txt")
-	if err != nil {
-		return err
-	}
-	differences := listedLayout(string(text)).compare(tables, m.Prefix, exactly)
+func (m *migrator) checkFormat1(found *state) error {
+	differences := m.format1.compare(found.tables, m.Prefix, exactly)
 	if found.version != m.Format1Version {
 		differences = append(differences, fmt.Sprintf("its version is not %d", m.Format1Version))
 	}

@@ -22,6 +22,11 @@ func (l layout) table(name string) table {
 	return l[name]
 }
 
+func (l layout) has(name string) bool {
+	_, ok := l[name]
+	return ok
+}
+
 // catalogLayout returns the layout that the rows of Conn.Catalog describe.
 func catalogLayout(rows [][]string, prefix string) layout {
 	l := layout{}

@@ -52,6 +52,12 @@ type RoutineUpdater interface {
 	UpdateRoutines(ctx context.Context) error
 }
 
+// StepRunner is a Conn that has to prepare some statements of the upgrade, whose file cannot change.
+type StepRunner interface {
+	// RunStep is called instead of Exec for each statement of the upgrade. The dialect must be Transactional.
+	RunStep(ctx context.Context, statement string) error
+}
+
 // Dialect describes a driver and one of its stores.
 type Dialect struct {
 	Files    fs.FS
@@ -59,6 +65,8 @@ type Dialect struct {
 	Tables   string // what the name of a table begins with in a statement
 	Prefix   string // what the name of a table or an index begins with in the catalog
 	Logger   *slog.Logger
+
+	Qualifier string // stands before Prefix in a statement that an error suggests to an operator
 
 	CreateVersions     string // creates the table schema_migrations if it is missing
 	InstallationColumn string // of that table
@@ -87,6 +95,7 @@ type migrator struct {
 	Dialect
 	conn       Conn
 	migrations []migration
+	format1    layout
 	heartbeats map[string]int64 // of the processes of format 1, when they were first seen
 }
 
@@ -99,6 +108,11 @@ func Ensure(ctx context.Context, conn Conn, d Dialect) (installation string, err
 	if m.migrations, err = readMigrations(d.Files); err != nil {
 		return "", err
 	}
+	listed, err := fs.ReadFile(d.Files, "upgrade/format1.txt")
+	if err != nil {
+		return "", err
+	}
+	m.format1 = listedLayout(string(listed))
 	for {
 		found, err := m.inspectUnlocked(ctx)
 		switch {

@@ -50,6 +50,7 @@ func (m *migrator) readSteps() (steps []step, err error) {
 // steps. Old processes are looked for again after the mark, because one may have read the versions just before.
 func (m *migrator) upgrade(ctx context.Context) error {
 	var obstacle *oldProcess
+	var leftovers []string
 	var began time.Time // when the steps began
 	err := m.conn.Change(ctx, true, func(ctx context.Context) error {
 		found, err := m.inspectUnlocked(ctx)
@@ -57,6 +58,9 @@ func (m *migrator) upgrade(ctx context.Context) error {
 			return err
 		}
 		if found.format1 {
+			if leftovers = m.leftoversBesideFormat1(found); len(leftovers) > 0 {
+				return m.removeMark(ctx)
+			}
 			obstacle, err = m.findOldProcess(ctx)
 		}
 		switch {
@@ -78,6 +82,8 @@ func (m *migrator) upgrade(ctx context.Context) error {
 	case !began.IsZero():
 		m.Logger.InfoContext(ctx, "upgraded the database to format 2", "took", time.Since(began).Round(time.Millisecond))
 		return nil
+	case len(leftovers) > 0:
+		return fmt.Errorf("upgrade from format 1: %w", m.refuseLeftovers(leftovers))
 	case obstacle == nil:
 		return nil
 	case obstacle.refused:
@@ -127,6 +133,11 @@ func (m *migrator) runSteps(ctx context.Context, found *state) error {
 		done = 1
 	}
 	m.Logger.InfoContext(ctx, "upgrading the database from format 1", "steps", len(steps), "done", done)
+	if done > 0 {
+		if err := m.discardLeftovers(ctx, found, steps[:min(done, len(steps))]); err != nil {
+			return err
+		}
+	}
 	for i := done; i < len(steps); i++ {
 		if i == done || steps[i].topic != steps[i-1].topic {
 			m.Logger.InfoContext(ctx, "upgrading the database", "step", i+1, "of", len(steps), "doing", steps[i].topic)
@@ -144,6 +155,9 @@ func (m *migrator) runSteps(ctx context.Context, found *state) error {
 // runStep runs and records one step. A step that changes rows commits together with its record.
 func (m *migrator) runStep(ctx context.Context, s step, n int) error {
 	defer m.logWhileRunning(ctx, s, n)()
+	if runner, ok := m.conn.(StepRunner); ok {
+		return runner.RunStep(ctx, s.statement)
+	}
 	if m.Transactional {
 		return m.exec(ctx, s.statement)
 	}
