@@ -2,6 +2,7 @@
 
 import { announceFlash } from "./alerts.js";
 import { watchFields } from "./fields.js";
+import { watchFlash } from "./flash.js";
 import { watchHands } from "./hold.js";
 import { watchScopes } from "./scope.js";
 import { choose, flush, loadVisits, watchPage } from "./socket.js";
@@ -28,6 +29,7 @@ if (!page[loaded]) {
 	page[loaded] = true;
 	/** @type {any} */ (window).Lockstep = { submit };
 	const loading = watchForms(); // before anything is awaited: until now, a submit is an ordinary POST
+	watchFlash();
 	try {
 		if (sessionStorage.getItem("lockstep:poll")) await choose(); // WebSockets did not get through before
 	} catch {} // the page may not store anything

@@ -1,6 +1,7 @@
 // Sends one message, repeats it with its key if that can help, and reads the answer. docs/internals/protocol.md lists the answers.
 
 import { dom } from "./dom.js";
+import { nameTab } from "./flash.js";
 import { attribute } from "./html.js";
 import { say, signedLanguage } from "./say.js";
 import { backoff } from "./socket.js";
@@ -65,7 +66,8 @@ export async function post(message, onStored) {
 	const { url, data } = message;
 	const signal = AbortSignal.timeout(PATIENCE + message.bytes / (message.isMultipart ? SENDING : COPYING));
 	data.set("_ls_key", message.key);
-	const request = { method: "POST", headers: headersOf(data, message.from), body: message.isMultipart ? data : encode(data), signal };
+	const headers = { ...headersOf(data, message.from), "Lockstep-Tab": nameTab() };
+	const request = { method: "POST", headers, body: message.isMultipart ? data : encode(data), signal };
 	/** @type {RequestRedirect} */
 	let redirect = "follow";
 	/** @type {Answer | undefined} the answer with status 202, which stands unless a result follows */

@@ -161,6 +161,7 @@ type site struct {
 	mu        sync.Mutex
 	intercept interceptor // of all requests except the client's own files and socket
 	user      string
+	entry     string   // a file that replaces the client's entry, or ""
 	posts     []string // the paths of submits so far
 }
 
@@ -197,6 +198,11 @@ func newSite(t *testing.T, body ...any) *site {
 	r.Get("/download", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) }) // the page stays, as for a file
 	r.Post("/note/{desk}", web.Action(live, addNote, target, web.Answer{Stay: true, Again: page}))
 	r.Post("/last/{desk}", web.Action(live, addNote, target, web.Answer{Next: "/thanks", Again: page, Flash: "Thanks."}))
+	r.Post("/echo", web.Action(live, addNote, target, web.Answer{
+		Next: "/thanks", NextFor: func(r *http.Request, _ any) string { return r.URL.Query().Get("to") },
+		FlashFor: func(r *http.Request, _ any) string { return "Added " + r.PostFormValue("text") },
+	}))
+	r.Handle("/plain", templ.Handler(parts(`<!doctype html><title>Plain</title><link rel="icon" href="/lockstep/none">`, views.Flash())))
 
 	ctx, stop := context.WithCancel(context.Background())
 	var running sync.WaitGroup
@@ -222,6 +228,11 @@ func (s *site) middleware(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Security-Policy", policy)
 		if strings.HasPrefix(r.URL.Path, "/lockstep/") {
+			var entry string
+			if s.set(func() { entry = s.entry }); entry != "" && strings.HasSuffix(r.URL.Path, "/lockstep.js") {
+				http.ServeFile(w, r, entry)
+				return
+			}
 			next.ServeHTTP(w, r)
 			return
 		}

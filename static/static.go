@@ -55,6 +55,9 @@
 // follows, the client does not wait for the commit, and gives the fields autocomplete="off" so that Back does not restore them. It undoes that
 // if the page stays for 1 s or returns from the back/forward cache.
 //
+// The flash message for the next page appears only in the tab of the submit. That needs sessionStorage, and views.Script before views.Flash on
+// the next page. Otherwise the first page that any tab loads has it.
+//
 // After a refusal, the alert quotes texts that the form does not contain any more. An alert appears in the flash region if its form is hidden or
 // has left the page. A page without that region gets one as a popover. Alerts and messages stay until the next submit. A field's error
 // disappears when the form is accepted or reset, when a check finds the field valid, or, without data-ls-validates, when the user changes the
@@ -108,7 +111,7 @@
 //   - The first autofocus field has the focus, or else Tab starts at the top of the element. Screen readers read the title.
 //   - The window shows the top, or the fragment of the address, which also matches :target.
 //   - A redirect is followed. A fragment in its Location is lost, because fetch does not reveal it. That of the link is kept.
-//   - The flash message of the page before is removed. If one waits, the client fetches the page a second time to get it.
+//   - The flash message of the page before is removed. If one of an ordinary handler waits, the client fetches the page a second time.
 //   - A modal dialog is closed, submits on their way continue, and beforeunload does not fire.
 //   - Back and Forward fetch the page again, and restore its scroll position and unsent entries. Passwords, files and fields with
 //     autocomplete="off" stay empty.

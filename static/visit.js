@@ -16,6 +16,7 @@ import { announceTitle, hasSameAssets, hasSameReader, resetFocus, swap } from ".
 
 const ROOT = "[data-ls-visit]";
 const FLASH = "[data-ls-flash]";
+const WAITING = "data-ls-waiting"; // on the flash region, for flash.js
 const RESEND = "[data-ls-resend]"; // offers to send a submit again whose outcome is not known
 const TYPING = 150; // ms after the last key at which a form with data-ls-typing is sent
 const SCROLLED = 150; // ms after scrolling at which the position is saved
@@ -110,6 +111,8 @@ async function go({ url, cause, position }) {
 	isBehind = false;
 	showTitle(page);
 	if (!isBackground) clearFlash();
+	const waiting = !isBackground && page.querySelector(FLASH)?.getAttribute(WAITING);
+	page.querySelector(FLASH)?.removeAttribute(WAITING);
 	const now = show(root, fresh, isSwap ? swap : morph);
 	if (isSwap) arrive(now, !!position);
 	if (position) restore(position, signal);
@@ -118,6 +121,7 @@ async function go({ url, cause, position }) {
 	savePosition();
 	announce(now, "update", { target: "" });
 	announce(now, "visit", { url });
+	if (waiting) document.querySelector(FLASH)?.setAttribute(WAITING, waiting);
 	if (!isBackground && response?.headers.has("Lockstep-Flash")) showFlash(url);
 }
 
@@ -171,7 +175,7 @@ function clearFlash() {
 	if (region?.matches(":is(:popover-open)")) /** @type {HTMLElement} */ (region).hidePopover(); // older browsers ignore what is inside :is
 }
 
-/** Fetches the flash message that waits for a page. Only this request consumes it, so a page that the browser loads gets it too. @param {string} url */
+/** Fetches a flash message that names no tab. Only this request consumes it, so a page that the browser loads gets it too. @param {string} url */
 async function showFlash(url) {
 	if (!document.querySelector(FLASH)) return;
 	const options = /** @type {RequestInit} */ ({ headers: { Accept: "text/html" }, cache: "no-store", redirect: "manual" });

@@ -2,6 +2,7 @@ package views
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"html"
 	"io"
@@ -11,6 +12,8 @@ import (
 
 // Flash is the place for the message of web.Answer.Flash: a live region, <div role="status" data-ls-flash>, with a <p> in it while
 // there is a message. Put it once into the layout of all pages. A message is shown once, and a page with this place is never cached.
+//
+// With JavaScript, the message of a submit appears only in the tab that has sent it. That needs [Script] earlier in the page.
 //
 // Flash cannot be inside of a component, because the message belongs to one visitor and one load of the page.
 func Flash() templ.Component {
@@ -25,13 +28,27 @@ func Flash() templ.Component {
 		if err := f.page.makePrivate(); err != nil {
 			return err
 		}
-		message := ""
+		waiting, message := f.page.waitingFlashes(), ""
 		if f.page.Flash != nil {
 			if text := f.page.Flash(); text != "" {
 				message = "<p>" + html.EscapeString(text) + "</p>"
 			}
 		}
-		_, err := io.WriteString(w, `<div role="status" data-ls-flash>`+message+`</div>`)
+		_, err := io.WriteString(w, `<div role="status" data-ls-flash`+optionalAttribute("data-ls-waiting", waiting)+`>`+message+`</div>`)
 		return err
 	})
+}
+
+// waitingFlashes returns the JSON object from which static/flash.js takes the message of its tab. It returns "" if no message waits, or if
+// the page has no client.
+func (p *rendering) waitingFlashes() string {
+	if !p.hasScript || p.TabFlashes == nil {
+		return ""
+	}
+	byTab := p.TabFlashes()
+	if len(byTab) == 0 {
+		return ""
+	}
+	document, _ := json.Marshal(byTab) // strings can always be encoded
+	return string(document)
 }

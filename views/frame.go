@@ -55,8 +55,9 @@ func (c *frameContext) Value(key any) any {
 type rendering struct {
 	Page
 	pushed      bool
-	objects     int // rendered so far
-	singleReads int // of actors that were not preloaded
+	hasScript   bool // Script was rendered
+	objects     int  // rendered so far
+	singleReads int  // of actors that were not preloaded
 
 	fields      []field  // of the calls of Field so far
 	errorPlaces []string // names in the calls of FieldError so far

@@ -34,6 +34,9 @@ type Page struct {
 	Address string
 	// Flash returns the message that views.Flash shows, and forgets it. It may be nil.
 	Flash func() string
+	// TabFlashes returns the messages that wait for single tabs, by the name of the tab, and leaves them to the client. Flash does not
+	// return one of them afterwards. It may be nil.
+	TabFlashes func() map[string]string
 
 	// Language is that of the whole page and of its updates, or "". Translate is nil if the application has no translations. Script
 	// passes those of ClientTexts, which are in English, to the client.

@@ -17,6 +17,7 @@ func Script() templ.Component {
 		if page == nil {
 			return errors.New("views.Script on a page without the middleware: put live.Middleware of package web before its handler")
 		}
+		page.hasScript = true
 		base, nonce := templ.EscapeString(page.Static), optionalAttribute("nonce", templ.GetNonce(ctx))
 		_, err := io.WriteString(w, `<link rel="stylesheet" href="`+base+`/lockstep.css"`+nonce+`>`+
 			`<script type="module" src="`+base+`/lockstep.js"`+nonce+

@@ -4,6 +4,7 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"net/http"
+	"regexp"
 	"strings"
 
 	"github.com/gorilla/securecookie"
@@ -11,8 +12,17 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
+// A message waits in a cookie. All tabs of a browser share the cookies, so static/flash.js names its tab in a header, and its message gets a
+// cookie of its own.
 const (
-	flashCookie   = "lockstep_flash"
+	flashCookie     = "lockstep_flash"
+	tabCookiePrefix = flashCookie + "_"
+	headerTab       = "Lockstep-Tab"
+)
+
+var tabName = regexp.MustCompile(`^[0-9-]{1,32}$`)
+
+const (
 	flashSeconds  = 120  // for which a message waits for a page
 	maxFlashBytes = 1000 // with which the cookie stays below the 4,096 bytes that browsers keep
 )
@@ -33,38 +43,58 @@ func flashCodecs(keys [][]byte) (codecs []securecookie.Codec) {
 
 // Flash makes views.Flash show a message on the visitor's next page, as Answer.Flash does for a form. Call it in an ordinary handler before
 // it redirects. The message is text, and is cut after 1,000 bytes. It replaces an earlier one, and waits for two minutes. An empty message
-// does nothing.
+// does nothing. If the library's script has sent the request, the message is for that tab only.
 func (l *Live) Flash(w http.ResponseWriter, r *http.Request, message string) {
 	if message == "" {
 		return
 	}
-	value, err := securecookie.EncodeMulti(flashCookie, []byte(actors.CleanText(message, maxFlashBytes)), l.flashes...)
+	name := flashCookie
+	if tab := r.Header.Get(headerTab); tabName.MatchString(tab) {
+		name = tabCookiePrefix + tab
+	}
+	value, err := securecookie.EncodeMulti(name, []byte(actors.CleanText(message, maxFlashBytes)), l.flashes...)
 	if err != nil {
 		l.log.Error("a flash message was dropped", "route", routeOf(r), "error", err)
 		return
 	}
-	setFlashCookie(w, r, value, flashSeconds)
+	setFlashCookie(w, r, name, value, flashSeconds)
 }
 
-func setFlashCookie(w http.ResponseWriter, r *http.Request, value string, seconds int) {
+func setFlashCookie(w http.ResponseWriter, r *http.Request, name, value string, seconds int) {
 	http.SetCookie(w, &http.Cookie{
-		Name: flashCookie, Value: value, Path: "/", MaxAge: seconds, HttpOnly: true, SameSite: http.SameSiteLaxMode,
-		Secure: r.TLS != nil || strings.HasPrefix(r.Header.Get("Origin"), "https://"),
+		Name: name, Value: value, Path: "/", MaxAge: seconds, SameSite: http.SameSiteLaxMode,
+		HttpOnly: name == flashCookie, // the script deletes the cookie of its tab
+		Secure:   r.TLS != nil || strings.HasPrefix(r.Header.Get("Origin"), "https://"),
 	})
 }
 
-// flashReader gives the message of a request to one views.Flash.
+// flashReader gives the messages of a request to one views.Flash.
 type flashReader struct {
-	live  *Live
-	w     http.ResponseWriter
-	r     *http.Request
-	taken bool
+	live       *Live
+	w          http.ResponseWriter
+	r          *http.Request
+	taken      bool
+	leftToTabs bool // the page has the script, which takes the message of its tab
+}
+
+// leaveToTabs returns the translated messages that wait for single tabs, by the name of the tab. Their cookies stay.
+func (f *flashReader) leaveToTabs() map[string]string {
+	f.leftToTabs = true
+	byTab := map[string]string{}
+	for _, cookie := range f.r.Cookies() {
+		if tab, ok := strings.CutPrefix(cookie.Name, tabCookiePrefix); ok {
+			if message := f.open(cookie); message != "" {
+				byTab[tab] = f.live.say(f.r, message)
+			}
+		}
+	}
+	return byTab
 }
 
 // take returns the translated message and deletes its cookie. It returns "" if there is none, or if no visitor will see the response now.
 func (f *flashReader) take() string {
-	cookie, err := f.r.Cookie(flashCookie)
-	if err != nil || f.taken {
+	cookie := f.find()
+	if cookie == nil || f.taken {
 		return ""
 	}
 	if isInBackground(f.r) {
@@ -72,12 +102,28 @@ func (f *flashReader) take() string {
 		return ""
 	}
 	f.taken = true
-	setFlashCookie(f.w, f.r, "", -1)
-	var message []byte
-	if securecookie.DecodeMulti(flashCookie, cookie.Value, &message, f.live.flashes...) != nil {
-		return "" // it is too old, or another program has written it
+	setFlashCookie(f.w, f.r, cookie.Name, "", -1)
+	return f.live.say(f.r, f.open(cookie))
+}
+
+// find returns the cookie whose message the server shows, or nil. A page without the script cannot know its tab, so it gets the newest
+// message of any tab. Browsers send older cookies first.
+func (f *flashReader) find() (newest *http.Cookie) {
+	for _, cookie := range f.r.Cookies() {
+		if cookie.Name == flashCookie || !f.leftToTabs && strings.HasPrefix(cookie.Name, tabCookiePrefix) {
+			newest = cookie
+		}
 	}
-	return f.live.say(f.r, string(message))
+	return newest
+}
+
+// open returns the message in a cookie. It returns "" if the cookie is too old, or if another program has written it.
+func (f *flashReader) open(cookie *http.Cookie) string {
+	var message []byte
+	if securecookie.DecodeMulti(cookie.Name, cookie.Value, &message, f.live.flashes...) != nil {
+		return ""
+	}
+	return string(message)
 }
 
 // isInBackground reports whether a browser or the library's script loads a page that it may never show.

@@ -63,7 +63,8 @@ func (l *Live) suggestPreload(route, typ string) {
 // show answers a request with a page.
 func (l *Live) show(w http.ResponseWriter, r *http.Request, show PageFunc, status int) {
 	page := l.pageFor(r)
-	page.Flash = (&flashReader{live: l, w: w, r: r}).take
+	flash := &flashReader{live: l, w: w, r: r}
+	page.Flash, page.TabFlashes = flash.take, flash.leaveToTabs
 	body := templ.GetBuffer()
 	defer templ.ReleaseBuffer(body)
 	private, err := l.render(r, show, page, body)
@@ -135,7 +136,7 @@ func (l *Live) Middleware(next http.Handler) http.Handler {
 		}
 		out := &noStoreWriter{ResponseWriter: w, live: l, request: r, flash: flashReader{live: l, w: w, r: r}}
 		page := l.pageFor(r)
-		page.Sealed, page.Flash = out.beforeToken, out.takeFlash
+		page.Sealed, page.Flash, page.TabFlashes = out.beforeToken, out.takeFlash, out.flash.leaveToTabs
 		page.Route = func() string { return routeOf(r) }     // of the request below
 		r = r.WithContext(views.WithPage(r.Context(), page)) // an http.ServeMux sets the pattern in this request
 		next.ServeHTTP(out, r)

@@ -1,0 +1,126 @@
+package static_test
+
+import (
+	"fmt"
+	"net/http"
+	"path/filepath"
+	"sync"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/static/chromiumtest"
+)
+
+const (
+	flashText    = `document.querySelector("[data-ls-flash]").textContent`
+	isOnNextPage = `location.pathname === "/thanks" && document.readyState === "complete"`
+)
+
+// holdNextPages holds the requests for /thanks until n have arrived. By then the browser has the cookies of all answers.
+func (s *site) holdNextPages(n int) {
+	all := make(chan struct{})
+	var mu sync.Mutex
+	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if r.URL.Path != "/thanks" || r.URL.Query().Has("again") {
+			next.ServeHTTP(w, r)
+			return
+		}
+		mu.Lock()
+		if n--; n == 0 {
+			close(all)
+		}
+		mu.Unlock()
+		select {
+		case <-all:
+		case <-r.Context().Done():
+		}
+		http.Redirect(w, r, r.RequestURI+"&again", http.StatusSeeOther) // the next request has all cookies
+	})
+}
+
+func TestS20_TabsThatAreAnsweredTogetherShowTheirOwnFlash(t *testing.T) {
+	form := noteForm("n", "a", "/echo")
+	for name, body := range map[string][]any{"load": {form}, "visit": {`<div data-ls-visit="/thanks">`, form, `</div>`}} {
+		t.Run(name, func(t *testing.T) {
+			s := newSite(t, body...)
+			first := inChromium(t)
+			s.open(first)
+			first.Eval(`Lockstep.submit(n.form, {values: {text: "bad"}})`, nil)
+			wantOutcomes(t, first, "refused")
+			second := first.Tab()
+			second.BeforeEveryPage(`if (!sessionStorage.length) Object.assign(sessionStorage, ` + first.String(`JSON.stringify(sessionStorage)`) + `)`) // a duplicate
+			s.open(second)
+			tabs := map[string]*chromiumtest.Page{"<b>tea": first, `"pot"`: second}
+			s.holdNextPages(len(tabs))
+			for text, tab := range tabs {
+				// Chromium would not ask for one address in two tabs at once.
+				tab.Eval(fmt.Sprintf(`n.form.action += "?to=/thanks?%d"; void Lockstep.submit(n.form, {values: {text: %q}})`, len(text), text), nil)
+			}
+			for text, tab := range tabs {
+				tab.WaitFor(isOnNextPage + " && " + flashText)
+				wantJS(t, tab, flashText, "Added "+text)
+				wantJS(t, tab, `String("outcomes" in window)`, map[string]string{"load": "false", "visit": "true"}[name])
+			}
+			for _, tab := range tabs {
+				s.open(tab)
+				wantJS(t, tab, flashText+" + document.cookie", "")
+			}
+		})
+	}
+}
+
+func TestS20_FlashReachesAPageThatAnotherLibraryShows(t *testing.T) {
+	s := newSite(t, noteForm("n", "a", "/echo"))
+	p := inChromium(t)
+	s.open(p)
+	p.Eval(`addEventListener("lockstep:navigate", async (event) => {
+		event.preventDefault()
+		const request = Object.assign(new XMLHttpRequest(), {responseType: "document", onload: () => document.body.replaceWith(request.response.body)})
+		request.open("GET", event.detail.url)
+		request.send()
+	})
+	void Lockstep.submit(n.form, {values: {text: "tea"}})`, nil)
+	p.WaitText("[data-ls-flash]", "Added tea")
+}
+
+func TestS20_FlashReachesTheNextPageWithoutStorageOrClient(t *testing.T) {
+	for name, test := range map[string]struct{ before, action string }{
+		"no storage": {`Object.defineProperty(window, "sessionStorage", {get() { throw new Error("denied") }})`, "/echo"},
+		"no client":  {"", "/echo?to=/plain"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSite(t, noteForm("n", "a", test.action))
+			p := inChromium(t)
+			p.BeforeEveryPage(test.before)
+			s.open(p)
+			p.Eval(`void Lockstep.submit(n.form, {values: {text: "tea"}})`, nil)
+			p.WaitText("[data-ls-flash]", "Added tea")
+			s.open(p)
+			wantJS(t, p, flashText+" + document.cookie", "")
+		})
+	}
+}
+
+// The entry of the release is open. Its modules on demand come from this build, as they do after a deploy.
+func TestS20_OpenPageOfTheLastReleaseGetsItsFlash(t *testing.T) {
+	entry := filepath.Join(releasetest.Tree(t, releasetest.Format2Migration3), "static", "dist", "lockstep.js")
+	form := noteForm("n", "a", "/echo")
+	for name, body := range map[string][]any{"load": {form}, "visit": {`<div data-ls-visit="/thanks">`, form, `</div>`}} {
+		t.Run(name, func(t *testing.T) {
+			s := newSite(t, body...)
+			s.set(func() { s.entry = entry })
+			p := inChromium(t)
+			s.open(p)
+			s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+				if tab := r.Header.Get("Lockstep-Tab"); tab != "" {
+					t.Errorf("the page has the client of this build: it names the tab %s", tab)
+				}
+				next.ServeHTTP(w, r)
+			})
+			p.Eval(`void Lockstep.submit(n.form, {values: {text: "tea"}})`, nil)
+			p.WaitText("[data-ls-flash]", "Added tea")
+			s.open(p)
+			wantJS(t, p, flashText, "")
+		})
+	}
+}
