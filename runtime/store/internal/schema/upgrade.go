@@ -10,7 +10,7 @@ import (
 )
 
 // While an upgrade is unfinished, schema_migrations has a row whose version is upgradeMark plus the number of finished steps.
-// Both releases refuse such a version.
+// Releases 4177aaa and 88dba65 refuse such a version.
 const (
 	upgradeMark = 10000
 	maxSteps    = 1000
