@@ -16,6 +16,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/internal/filetype"
 	"github.com/lockstep-go/lockstep/internal/form"
 )
 
@@ -110,7 +111,8 @@ func acceptOf(input *form.Schema, name string) string {
 		return ""
 	}
 	f, _ := input.Field(name)
-	return strings.Join(strings.Fields(strings.ReplaceAll(f.Tag.Get("accept"), ",", " ")), ",")
+	accept, _ := filetype.ParseAccept(f.Tag.Get("accept")) // the form's handler reports a mistake
+	return accept.Attribute()
 }
 
 // fillFields completes the elements in text that have the attributes of Field.

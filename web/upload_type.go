@@ -1,6 +1,7 @@
 package web
 
 import (
+	"github.com/lockstep-go/lockstep/internal/filetype"
 	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/web/internal/uploads"
 )
@@ -16,11 +17,11 @@ func (p *post) refuseType(field, typ string, head []byte, limits uploads.Limits)
 	switch {
 	case len(head) == 0:
 		p.refuseFiles(field, CodeFileType, textFileEmpty, "")
-	case typ == uploads.Unknown:
-		p.refuseFiles(field, CodeFileType, textFileUnknown, limits.AcceptText)
+	case typ == filetype.Unknown:
+		p.refuseFiles(field, CodeFileType, textFileUnknown, limits.Accept.Names())
 	default:
-		p.refuseFiles(field, CodeFileType, textFileType, limits.AcceptText)
+		p.refuseFiles(field, CodeFileType, textFileType, limits.Accept.Names())
 		problems := p.attached.problems
-		problems[len(problems)-1].Found = uploads.NameOf(typ)
+		problems[len(problems)-1].Found = filetype.NameOf(typ)
 	}
 }

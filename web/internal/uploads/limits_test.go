@@ -20,11 +20,6 @@ func TestS24_TagsSetTheLimits(t *testing.T) {
 			t.Errorf("%s: got %v", tag, err)
 		}
 	}
-	for extension := range byExtension {
-		if _, err := LimitsOf(reflect.StructTag(`accept:"`+extension+`"`), false); err != nil {
-			t.Error(err)
-		}
-	}
 }
 
 func TestS24_TypeComesFromTheContent(t *testing.T) {
@@ -51,7 +46,7 @@ func TestS24_TypeComesFromTheContent(t *testing.T) {
 		{"text/csv", "a.csv", page, ""},
 		{"text/plain", "a", "a,b\n1,2\n3,4\n", "text/csv"},
 		{"text/plain", "a.txt", page, ""},
-		{".docx", "a.docx", archive, docx},
+		{".docx", "a.docx", archive, "application/vnd.openxmlformats-officedocument.wordprocessingml.document"},
 		{".docx", "a.zip", archive, ""},
 		{".docx", "a.docx", png, ""},
 	} {

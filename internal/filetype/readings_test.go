@@ -1,4 +1,4 @@
-package uploads
+package filetype
 
 import (
 	"archive/tar"
@@ -10,7 +10,6 @@ import (
 	"image/png"
 	"io"
 	"path"
-	"reflect"
 	"strings"
 	"testing"
 	"unicode/utf16"
@@ -32,11 +31,11 @@ type sample struct{ name, content, want string }
 // choose returns the type with which a field stores a file, or "" if it refuses the file.
 func choose(t *testing.T, accept, name, content string) string {
 	t.Helper()
-	limits, err := LimitsOf(reflect.StructTag(`accept:"`+accept+`"`), false)
+	field, err := ParseAccept(accept)
 	if err != nil {
 		t.Fatal(err)
 	}
-	typ, accepted := limits.Detect([]byte(content[:min(len(content), Head)]), name)
+	typ, accepted := field.Detect([]byte(content[:min(len(content), Head)]), name)
 	if !accepted {
 		return ""
 	}
