@@ -14,6 +14,7 @@ package actors
 //
 // The first bytes of the content decide whether a file is a page or a program, and which other types it can have. Among those, the
 // extension of the name decides. So any harmless text with the name a.json is application/json, and its reader must check that it is valid.
+// For an extension that the library does not know, a field takes any harmless file with that name.
 //
 // Only an upload sets such a field. Form values and JSON documents cannot.
 type File struct {

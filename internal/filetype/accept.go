@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -21,18 +22,24 @@ const Unknown = "application/octet-stream"
 type Accept struct {
 	entries []string // of the tag, in lower case
 	types   []string // the media types that they stand for, also like "image/*"
+	others  []string // the extensions among them that no format has
 }
+
+var extension = regexp.MustCompile(`^(\.[\w+-]+)+$`)
 
 // ParseAccept reads the value of a tag accept.
 func ParseAccept(tag string) (Accept, error) {
 	a := Accept{entries: strings.Fields(strings.ReplaceAll(strings.ToLower(tag), ",", " "))}
 	for _, entry := range a.entries {
-		types := typesOf(entry)
-		if len(types) == 0 {
-			return Accept{}, fmt.Errorf(`accept:%q: %q is not a known extension or media type: use one such as ".png", "image/png" or "image/*", `+
+		switch types := typesOf(entry); {
+		case len(types) > 0:
+			a.types = append(a.types, types...)
+		case extension.MatchString(entry):
+			a.others = append(a.others, entry)
+		default:
+			return Accept{}, fmt.Errorf(`accept:%q: %q is not an extension or a known media type: use one such as ".png", "image/png" or "image/*", `+
 				`or "text/plain" for any text and "application/octet-stream" for any other file`, tag, entry)
 		}
-		a.types = append(a.types, types...)
 	}
 	return a, nil
 }
@@ -42,11 +49,19 @@ func ParseAccept(tag string) (Accept, error) {
 func (a Accept) Detect(head []byte, name string) (typ string, accepted bool) {
 	readings := readingsOf(head, name)
 	for _, r := range readings {
-		if len(a.types) == 0 || slices.ContainsFunc(a.types, r.isWantedBy) {
+		if len(a.entries) == 0 || slices.ContainsFunc(a.types, r.isWantedBy) {
 			return r.storedType(), true
 		}
 	}
-	return readings[0].storedType(), false
+	return readings[0].storedType(), a.acceptsByName(name, readings[0].typ)
+}
+
+// acceptsByName reports whether a file has an extension of the tag that no format has. Any harmless content can be such a file, and a
+// program only if that is its usual extension.
+func (a Accept) acceptsByName(name, typ string) bool {
+	return !isPage(typ) && slices.ContainsFunc(a.others, func(other string) bool {
+		return strings.HasSuffix(strings.ToLower(name), other) && (!isProgram(typ) || slices.Contains(extensionsOf(typ), other))
+	})
 }
 
 // Names returns the accepted types for visitors.
@@ -134,8 +149,8 @@ func NameOf(entry string) string {
 	if extensions := extensionsOf(entry); len(extensions) > 0 {
 		entry = extensions[0]
 	}
-	if extension, ok := strings.CutPrefix(entry, "."); ok {
-		return strings.ToUpper(extension)
+	if name, ok := strings.CutPrefix(entry, "."); ok {
+		return strings.ToUpper(name)
 	}
 	return entry
 }

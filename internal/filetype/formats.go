@@ -212,6 +212,10 @@ var formats = []format{
 	{extensions: ".ps .eps", typ: "application/postscript", begins: at(0, "%!", "\xc5\xd0\xd3\xc6")},
 	{extensions: ".ai", typ: "application/illustrator", seenAs: []string{pdf, "application/postscript"}},
 
+	// Text with the extension of a document
+	{extensions: ".gv .dot", typ: "text/vnd.graphviz", seenAs: asText},
+	{extensions: ".pub", typ: "text/x-ssh-public-key", seenAs: asText},
+
 	// Maps and models
 	{extensions: ".gpx", typ: "application/gpx+xml", seenAs: asText},
 	{extensions: ".tcx", typ: "application/vnd.garmin.tcx+xml", seenAs: asText},

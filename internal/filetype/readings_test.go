@@ -121,6 +121,8 @@ func TestS42_TextIsAcceptedInEachEncoding(t *testing.T) {
 		{"a.eml", "X-Mozilla-Status: 0001\nMIME-Version: 1.0\n\n" + webPage, "message/rfc822"},
 		{"a.srt", "0\n00:00:01,000 --> 00:00:02,000\nHello\n", "application/x-subrip"},
 		{"a.m3u", "song.mp3\n", "application/vnd.apple.mpegurl"},
+		{"id_ed25519.pub", "ssh-ed25519 AAAA ann@laptop\n", "text/x-ssh-public-key"},
+		{"a.dot", "digraph { a -> b }\n", "text/vnd.graphviz"},
 		{"a.py", "print(1)\n", "text/x-python"},
 		{"a.ts", "let a: number\n", "text/x-typescript"},
 		{"a.csv", "", "text/csv"},
@@ -213,6 +215,8 @@ func TestS42_NameDecidesWithinAContainer(t *testing.T) {
 		{"a.zip", zipOf(t), zip},
 		{"a.doc", compound, "application/msword"},
 		{"a.doc", `{\rtf1\ansi}`, "application/msword"},
+		{"a.dot", `{\rtf1\ansi}`, "application/msword"},
+		{"a.pub", compound, "application/vnd.ms-publisher"},
 		{"a.xls", compound, "application/vnd.ms-excel"},
 		{"a.msg", compound, "application/vnd.ms-outlook"},
 		{"a.tar", tarOf(t, "a.pdf", "%PDF-1.7\n"), "application/x-tar"},
@@ -307,6 +311,18 @@ func TestS42_TagChoosesAmongTheReadings(t *testing.T) {
 		{"", "a", "MZ is Mozambique", plain},
 		{"audio/*", "a.webm", recording, "audio/webm"},
 		{"audio/*", "a.webm", recording + "\x86\x85V_VP8", ""},
+
+		// An extension that no format has takes any harmless file with that name.
+		{".sav", "Survey.SAV", noise, Unknown},
+		{".sketch", "a.sketch", zipOf(t, "document.json"), zip},
+		{".ifc", "a.ifc", "ISO-10303-21;\n", plain},
+		{".tpl", "a.tpl", "<p>Hello</p>", plain},
+		{".pl", "a.pl", "#!/usr/bin/perl\nprint 1;\n", "text/x-perl"},
+		{".sav", "a.txt", noise, ""},
+		{".sav", "a.sav", program, ""},
+		{".sav", "a.sav", "\x7fELF\x02\x01\x01" + strings.Repeat("\x00", 9) + "\x02\x00", ""},
+		{".sav", "a.sav", webPage, ""},
+		{".sav", "a.sav", drawing, ""},
 
 		// Other names of a type.
 		{"text/yaml", "a.yml", "a: 1", "application/yaml"},

@@ -14,7 +14,7 @@ func TestS24_TagsSetTheLimits(t *testing.T) {
 	}
 	for _, tag := range []reflect.StructTag{
 		`max:"0"`, `max:"-1MB"`, `max:"10M"`, `max:"MB"`, `max:"1,5MB"`, `max:"1e30"`, `count:"2"`, `count:"0"`, `count:"few"`,
-		`accept:"png"`, `accept:"image/jpg"`, `accept:".unknown"`, `accept:"images/*"`,
+		`accept:"png"`, `accept:"image/jpg"`, `accept:"*.png"`, `accept:"."`, `accept:"images/*"`,
 	} {
 		if _, err := LimitsOf(tag, false); err == nil || !strings.Contains(err.Error(), string(tag)) {
 			t.Errorf("%s: got %v", tag, err)
