@@ -77,7 +77,8 @@ func Open(ctx context.Context, s Store, f actors.File) (io.ReadSeekCloser, error
 }
 
 // Delete deletes the content of a file. Only the Key of the file is used. It returns nil if the file is deleted already or zero.
-// Call it after the commit that removes the file from the state or the row, for example in an effect.
+// Call it after the commit that removes the file from the state or the row, for example in an effect. The function of
+// web.Handle also calls it before it rejects an input, because Handle keeps its files.
 func Delete(ctx context.Context, s Store, f actors.File) error {
 	copies, err := copiesOf(ctx, s, f)
 	for _, name := range copies {

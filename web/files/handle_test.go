@@ -1,0 +1,49 @@
+package files_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/web"
+	"github.com/lockstep-go/lockstep/web/files"
+)
+
+// gallery shows one picture under each title.
+type gallery struct {
+	store    files.Store
+	pictures map[string]actors.File
+}
+
+func (g *gallery) add(_ http.ResponseWriter, r *http.Request, in Entry) (actors.None, error) {
+	if _, isTaken := g.pictures[in.Title]; isTaken {
+		if err := files.Delete(r.Context(), g.store, in.Picture); err != nil {
+			return actors.None{}, err
+		}
+		return actors.None{}, actors.RejectField("title", "taken", "This title is taken.")
+	}
+	g.pictures[in.Title] = in.Picture
+	return actors.None{}, nil
+}
+
+func openGallery(t *testing.T) (*app, *gallery) {
+	a := openApp(t)
+	g := &gallery{store: a.store, pictures: map[string]actors.File{}}
+	a.Handler = a.live.Middleware(web.Handle(a.live, Loose, g.add, web.Answer{Stay: true}))
+	return a, g
+}
+
+func TestS25_FunctionThatDeletesBeforeARejectionLeavesNothing(t *testing.T) {
+	a, g := openGallery(t)
+	g.pictures["taken"] = actors.File{}
+	a.send(request("/add", "Accept", asJSON, "title", "taken", "picture", picture), 422)
+	a.has(0, 0)
+
+	t.Log("the visitor does not have to upload the file again")
+	handle := a.upload()
+	a.send(request("/add", "Accept", asJSON, "title", "taken", "picture", handle), 422)
+	a.send(request("/add", "Accept", asJSON, "title", "free", "picture", handle), 200)
+	if a.has(0, 1); a.content(g.pictures["free"]) != png {
+		t.Errorf("got %+v", g.pictures)
+	}
+}
