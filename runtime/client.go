@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/submitcall"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
@@ -46,7 +47,7 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 	if len(c.Arguments) > rt.cfg.PayloadBytes {
 		return nil, &actors.TooLarge{What: "arguments", Bytes: len(c.Arguments), Limit: rt.cfg.PayloadBytes}
 	}
-	if !actor.InAction(ctx) {
+	if !actor.InAction(ctx) && (operation.ReadOnly || submitcall.Of(ctx, &c) == nil) {
 		if err := rt.allowed(ctx, operation.ReadOnly, actors.Request{Type: c.Type, ID: c.ID, Operation: c.Operation, Input: c.Input}); err != nil {
 			return nil, err
 		}
@@ -87,6 +88,8 @@ func enqueueError(e *store.Enqueue) error {
 // AskCall implements actors.Client. It stores the message and waits for its result. If the message can run at once, the flush that stores
 // it also claims it, and its turn starts in this process (turns.Claimer.StartClaimed).
 func (rt *Runtime) AskCall(ctx context.Context, c actors.Call) (result json.RawMessage, err error) {
+	submit := submitcall.Of(ctx, &c)
+	submit.Report(submitcall.NotStored)
 	if err := rt.check(ctx, false); err != nil {
 		return nil, err
 	}
@@ -100,8 +103,10 @@ func (rt *Runtime) AskCall(ctx context.Context, c actors.Call) (result json.RawM
 	defer func() { rt.emit.CallEnded(span, &e.Message, err) }()
 	caller := rt.callers.Add(e.Message.ID) // before the message is stored, so that its result is not missed
 	defer rt.callers.Remove(caller)
-	began := time.Now()
-	if err := rt.enqueue(ctx, e, caller); err != nil {
+	began, id := time.Now(), e.Message.ID
+	err = rt.enqueue(ctx, e, caller)
+	submit.Report(submitOutcome(id, e, err))
+	if err != nil {
 		if ctx.Err() != nil && errors.Is(err, actors.ErrOutcomeUnknown) && errors.Is(err, ctx.Err()) {
 			return nil, &actors.AskTimeout{Message: callers.RefOf(&e.Message), Waited: time.Since(began), For: "unknown", Cause: err}
 		}

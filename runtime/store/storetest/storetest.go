@@ -68,7 +68,7 @@ func cases() []test {
 		queueTests,
 		forwarderTests,
 		dueTimeTests,
-		writeTests,
+		writeTests, keyTests,
 	} {
 		all = append(all, part...)
 	}

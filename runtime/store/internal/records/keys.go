@@ -1,0 +1,15 @@
+package records
+
+import (
+	"context"
+
+	"github.com/lockstep-go/lockstep/runtime/store"
+)
+
+var keyFingerprint = declare("KeyFingerprint")
+
+// FindKey returns the fingerprint of the message that has an idempotency key.
+func FindKey(ctx context.Context, db Database, actor store.Key, key string) (fingerprint string, found bool, err error) {
+	query := keyFingerprint.with(Args{"actor_type": actor.Type, "actor_id": actor.ID, "idempotency_key": key})
+	return readOne(ctx, db, "look up a key", func(r Row) string { return r.text(0) }, query)
+}
