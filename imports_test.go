@@ -27,7 +27,7 @@ var arrows = map[string][]string{
 	"internal/rates":            {},
 	"internal/releasetest":      {},
 	"internal/seedtest":         {},
-	"internal/submitcall":       {"actors"},
+	"internal/submitcall":       {},
 	"internal/pagereport":       {"actors", "internal/rates"},
 	"runtime":                   {"actors", "internal/", "runtime/store", "runtime/bus", "runtime/internal/"},
 	"actors/internal/digest":    {},

@@ -47,7 +47,7 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 	if len(c.Arguments) > rt.cfg.PayloadBytes {
 		return nil, &actors.TooLarge{What: "arguments", Bytes: len(c.Arguments), Limit: rt.cfg.PayloadBytes}
 	}
-	if !actor.InAction(ctx) && (operation.ReadOnly || submitcall.Of(ctx, &c) == nil) {
+	if !actor.InAction(ctx) && (operation.ReadOnly || submitcall.Of(ctx, c.Type, c.ID, c.Operation) == nil) {
 		if err := rt.allowed(ctx, operation.ReadOnly, actors.Request{Type: c.Type, ID: c.ID, Operation: c.Operation, Input: c.Input}); err != nil {
 			return nil, err
 		}
@@ -88,7 +88,7 @@ func enqueueError(e *store.Enqueue) error {
 // AskCall implements actors.Client. It stores the message and waits for its result. If the message can run at once, the flush that stores
 // it also claims it, and its turn starts in this process (turns.Claimer.StartClaimed).
 func (rt *Runtime) AskCall(ctx context.Context, c actors.Call) (result json.RawMessage, err error) {
-	submit := submitcall.Of(ctx, &c)
+	submit := submitcall.Of(ctx, c.Type, c.ID, c.Operation)
 	submit.Report(submitcall.NotStored)
 	if err := rt.check(ctx, false); err != nil {
 		return nil, err

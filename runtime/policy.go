@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/submitcall"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
 
@@ -29,6 +30,9 @@ func (rt *Runtime) MaySubscribe(ctx context.Context, r actors.Request) error {
 
 // MayQuery asks the Query policy.
 func (rt *Runtime) MayQuery(ctx context.Context, r actors.Request) error {
+	if submitcall.Of(ctx, r.Type, r.ID, r.Operation) != nil {
+		return rt.MayMessage(ctx, r)
+	}
 	return rt.askToRead(ctx, "Query", rt.cfg.Policy.Query, r)
 }
 

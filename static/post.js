@@ -25,12 +25,13 @@ const MAX_TEXT = 500; // characters of an answer that are shown in a form
 /** @type {Map<string, string>} by form id: the user for whom the server accepts the form, after it has named another one than the page */
 const users = new Map();
 
-/** Returns a random key, with the user for whom the form was rendered. `crypto.randomUUID` is missing on plain HTTP. @param {Element} form */
+/** Returns a random key, with the visitor and the user for whom the form was rendered. `crypto.randomUUID` is missing on plain HTTP. @param {Element} form */
 export function keyFor(form) {
 	const own = dom(form).querySelector("input[name=_ls_key]");
 	const rendered = own ? own.value.split(".")[1] : dom(document.querySelector("[data-ls-user]"))?.dataset.lsUser;
 	const user = users.get(attribute(form, "data-ls-form")) ?? rendered;
-	return crypto.getRandomValues(new Uint32Array(4)).join("-") + (user == null ? "" : "." + user);
+	const visitor = own ? own.value.split(".")[0].split("~")[1] : dom(document.querySelector("[data-ls-visitor]"))?.dataset.lsVisitor;
+	return crypto.getRandomValues(new Uint32Array(4)).join("-") + (visitor ? `~${visitor}` : "") + (user == null ? "" : "." + user);
 }
 
 /** @param {Element} form @param {Element | null} [submitter] */
@@ -130,7 +131,7 @@ export function read(message, status, text, type) {
 		const parsed = JSON.parse(text);
 		json = new URL(parsed.next, location.href) && parsed; // an invalid address is not understood
 	} catch {}
-	const { next, flash, error, user, page } = json ?? {};
+	const { next, flash, error, user, page, unchecked } = json ?? {};
 	if (status < 300) {
 		if (typeof next === "string") return { status: "accepted", next, flash };
 		return { status: "unknown", message: say("The answer was not understood. Please check whether your entries arrived.") };
@@ -139,7 +140,8 @@ export function read(message, status, text, type) {
 	const reason = String(error?.message ?? (isHTML ? "" : text)).trim().slice(0, MAX_TEXT) || `${say("The server did not accept this.")} (${status})`;
 	if (user != null) users.set(message.id, user);
 	// Other refusals, such as that of a rate limiter or of another user, do not show whether an earlier request was stored.
-	const isDefinite = (status === 422 && user == null) || error?.code === "failed" || (status < 500 && !message.mayBeStored);
+	message.mayBeStored ||= error?.code === "not_known";
+	const isDefinite = (status === 422 && user == null && !unchecked) || error?.code === "failed" || (status < 500 && !message.mayBeStored);
 	message.mayBeStored ||= !isDefinite;
 	return { status: isDefinite ? "refused" : "unknown", code: error?.code, message: reason, fields: error?.fields, page: isHTML ? text : page };
 }

@@ -163,7 +163,7 @@ func (c *formComponent) start(ctx context.Context, f frame) (string, error) {
 		if err := f.page.makePrivate(); err != nil {
 			return "", err
 		}
-		b.WriteString(formKeyField + form.Key{User: f.page.User, Page: f.page.Address}.New() + `">`)
+		b.WriteString(formKeyField + form.Key{Visitor: f.page.Visitor, User: f.page.User, Page: f.page.Address}.New() + `">`)
 	}
 	return scripts.String() + b.String(), nil
 }

@@ -29,6 +29,8 @@ type Page struct {
 
 	// User is a tag of the signed-in user for whom the page is rendered, or "". Script passes it to the client.
 	User string
+	// Visitor is the sealed identity of the visitor, or "". It is part of the keys of forms, and Script passes it to the client.
+	Visitor string
 
 	// Address is the path and query of the page, to which a browser without JavaScript returns after a submit. It may be "".
 	Address string

@@ -19,7 +19,7 @@ const FieldRerender = "ls:render"
 // Beginnings of the values of the buttons that change rows.
 const (
 	addRow    = "add:"
-	removeRow = "remove:"
+	removeRow = form.RemoveRow
 )
 
 // Rerender returns the attributes of a button that makes its form render again with web.Answer.Again, with the user's entries and without

@@ -21,7 +21,7 @@ func Script() templ.Component {
 		base, nonce := templ.EscapeString(page.Static), optionalAttribute("nonce", templ.GetNonce(ctx))
 		_, err := io.WriteString(w, `<link rel="stylesheet" href="`+base+`/lockstep.css"`+nonce+`>`+
 			`<script type="module" src="`+base+`/lockstep.js"`+nonce+
-			optionalAttribute("data-ls-user", page.User)+`></script>`+page.languageElement())
+			optionalAttribute("data-ls-user", page.User)+optionalAttribute("data-ls-visitor", page.Visitor)+`></script>`+page.languageElement())
 		return err
 	})
 }

@@ -1,12 +1,14 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
 	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/submitcall"
 )
 
 // Action returns a handler that sends a form or a JSON document as a message to the actor that target returns. Responses:
@@ -91,26 +93,87 @@ type ask[S, In, Out any] struct {
 }
 
 func (a ask[S, In, Out]) prepare(r *http.Request) (op operation[In], err error) {
-	a.ref, err = a.target(r)
-	return a, err
+	if a.ref, err = a.target(r); err != nil {
+		return nil, err
+	}
+	return a, nil
 }
 
 func (a ask[S, In, Out]) request() actors.Request {
 	return actors.Request{Type: a.ref.Type().Name(), ID: a.ref.ID(), Operation: a.message.Name()}
 }
 
+func (a ask[S, In, Out]) keyScope(*http.Request) string { return a.message.Name() }
+
+// call returns the call that sends the input. If that cannot be encoded, the call has no arguments.
+func (a ask[S, In, Out]) call(key string, in In) (c actors.Call, err error) {
+	c = actors.Call{Type: a.ref.Type().Name(), ID: a.ref.ID(), Operation: a.message.Name(), Input: in, IdempotencyKey: key}
+	c.Arguments, err = actors.EncodeDocument("arguments", in, maxDocument)
+	return c, err
+}
+
+// keyFinder is a Runtime that looks up the key of a message. *runtime.Runtime is one.
+type keyFinder interface {
+	FindKey(ctx context.Context, c actors.Call) (isUsed, isEqual bool, err error)
+}
+
+func (a ask[S, In, Out]) findKey(p *post, in In) (keyUse, error) {
+	finder, ok := p.live.rt.(keyFinder)
+	if !ok {
+		return keyUnchecked, nil
+	}
+	keys, err := p.storedKeys()
+	if err != nil || keys.Submit == "" {
+		return keyUnchecked, err
+	}
+	if actors.CheckID(a.ref.ID()) != nil {
+		return keyUnused, nil
+	}
+	call, _ := a.call(keys.Submit, in) // without arguments it equals no message
+	isUsed, isEqual, err := finder.FindKey(p.r.Context(), call)
+	if errors.Is(err, errors.ErrUnsupported) {
+		return keyUnchecked, nil
+	}
+	return useOf(isUsed, isEqual), err
+}
+
 func (a ask[S, In, Out]) perform(p *post, in In) (any, error) {
 	p.live.warnAboutOmitted(p.r, a.warnOmitted, in)
-	var options []actors.CallOption
-	if key := p.key(a.message.Name()); key != "" {
-		options = append(options, actors.IdempotencyKey(key))
+	keys, err := p.storedKeys()
+	if err != nil {
+		p.effect = nothingStored
+		return nil, err
 	}
-	out, err := a.message.Ask(p.r.Context(), p.live.rt, a.ref, in, options...)
+	call, err := a.call(keys.Submit, in)
+	if err = cmp.Or(actors.CheckID(call.ID), err); err != nil {
+		p.effect = nothingStored
+		return nil, err
+	}
+	ctx := p.r.Context()
+	submit := &submitcall.Submit{Type: call.Type, ID: call.ID, Operation: call.Operation}
+	if p.isAllowed {
+		ctx = submitcall.With(ctx, submit)
+	}
+	result, err := p.live.rt.AskCall(ctx, call)
+	if isA[*actors.Rejected](err) && !errors.Is(err, actors.ErrUnauthorized) {
+		p.isAllowed = true // the actor has got the message, whatever askWithoutMethod has found
+	}
+	switch {
+	case submit.Outcome == submitcall.NotStored, isRefusal(err), errors.Is(err, actors.ErrUnauthorized), isA[*actors.MailboxFull](err):
+		p.effect = nothingStored
+	case submit.Outcome == submitcall.Repeated:
+		p.effect = repeated
+	}
 	// A timeout inside of a policy's error belongs to another call, which the policy has made.
 	if t, ok := errors.AsType[*actors.AskTimeout](err); ok &&
 		!errors.Is(err, actors.ErrOutcomeUnknown) && !errors.Is(err, actors.ErrUnauthorized) && !errors.Is(err, context.Canceled) {
 		return nil, &unfinished{t.Message}
 	}
+	if err != nil {
+		return nil, err
+	}
+	var out Out
+	err = actors.DecodeDocument("result", result, &out)
 	return out, err
 }
 

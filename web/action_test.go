@@ -281,7 +281,7 @@ func TestActionRefusesInvalidRequests(t *testing.T) {
 	rt := newFake(fixture.Carts)
 	h := shop(newLive(t, rt, func(c *web.Config) { c.MaxBody = 64 << 10 }))
 	long := "sku=" + strings.Repeat("x", 64<<10)
-	many := strings.Repeat("tags=x&", 1001) + "qty=1"
+	many := strings.Repeat("tags&", 10_000) + "qty=1"
 	for _, tc := range []struct {
 		name, body string
 		headers    header

@@ -57,8 +57,9 @@ const (
 	CodeMissing         = "missing"          // a required field is empty
 	CodeInvalid         = "invalid"          // a field does not fit the message, or a parameter has characters that are not allowed
 	CodeKeyUsed         = "key_used"         // the form was sent before with other values
+	CodeNotKnown        = "not_known"        // the form was sent before, and the request is refused before its values can be compared
 	CodeOtherUser       = "other_user"       // the form was rendered for another user than the one who sent it
-	CodeBusy            = "busy"             // the mailbox of the actor is full, or a visitor asks for validation too often
+	CodeBusy            = "busy"             // the mailbox of the actor is full, or a visitor exceeds Config.MaxChecks
 	CodeUnavailable     = "unavailable"      // the server starts or stops, or the database does not respond
 	CodeUpdating        = "updating"         // a newer version of the program wrote the state of the actor
 	CodeGone            = "gone"             // the actor was destroyed
@@ -78,6 +79,7 @@ var sentences = map[string]string{
 	CodeTooLarge:        texts.New("This request is too large."),
 	CodeInvalid:         texts.New("Please check your entries."),
 	CodeKeyUsed:         texts.New("You already sent this form with other entries. Please check them and send it again."),
+	CodeNotKnown:        texts.New("This form has already been sent, so your entries may be saved. Please check that before you send them again."),
 	CodeOtherUser:       texts.New("You have signed in as another user since this form was opened. Please check your entries and send them again."),
 	CodeBusy:            texts.New("There are too many requests right now. Please try again in a moment."),
 	CodeUnavailable:     texts.New("The server is not available right now. Please try again in a moment."),

@@ -28,6 +28,9 @@ func (l *Live) explain(r *http.Request, err error) explanation {
 	wrong, ok := e.Cause.(*wrongFields) //nolint:errorlint // fieldErrors sets it as the direct cause
 	if !ok {
 		translated := l.translate(r, e)
+		if refused, ok := e.Cause.(*refusedRepeat); ok { //nolint:errorlint // notKnown sets it as the direct cause
+			translated.Text += " " + l.explain(r, refused.reason).whole()
+		}
 		return explanation{Error: translated, isTranslated: translated.Text != e.Text}
 	}
 	var why explanation
@@ -50,6 +53,9 @@ func (l *Live) translate(r *http.Request, e *Error) *Error {
 	out.Text, out.Label = l.say(r, out.Text), l.say(r, out.Label)
 	if out.Field != "" {
 		out.Text = texts.Fill(out.Text, "{label}", out.Label, "{example}", out.example)
+	}
+	if out.Field == "" && out.example != "" {
+		out.Text = texts.Fill(out.Text, "{example}", out.example)
 	}
 	if out.found != "" {
 		out.Text = texts.Fill(l.say(r, textFileSeems), "{type}", out.found) + " " + out.Text
@@ -79,11 +85,13 @@ type errorBody struct {
 	Fields  []actors.Problem `json:"fields,omitempty"`
 }
 
-// refusalBody is the document that programs and the library's script receive for an error. Only the script gets Page and User.
+// refusalBody is the document that programs and the library's script receive for an error. Only the script gets more than Error.
 type refusalBody struct {
 	Error errorBody `json:"error"`
 	Page  string    `json:"page,omitempty"` // of Answer.Again
 	User  *string   `json:"user,omitempty"` // the tag for the form's next key
+	// Unchecked reports that the key was not looked up, so an earlier request with it may be stored.
+	Unchecked bool `json:"unchecked,omitempty"`
 }
 
 func (why explanation) body() errorBody {

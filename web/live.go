@@ -120,6 +120,15 @@ type Config struct {
 	MaxBody  int64         // bytes of a form or JSON document that an Action accepts, without its files, 1 MiB
 	Shutdown time.Duration // for requests to finish when Serve ends, 10 s
 
+	// Limits of forms. Each process counts by itself. A visitor is a principal, or else an address (see Address), or else a session. Visitors
+	// who have none of these share 50 times the limit.
+	MaxValues    int // of one form, 10,000
+	MaxNameBytes int // of the name of a field, 1,000
+	MaxChecks    int // requests of a visitor in 10 s that ask for validation or run Answer.Check, 100
+	// MaxUnusedBytes limits the uploads that a visitor has sent to one handler and that no submit has used, 200 MB. A file counts as at least
+	// 1 MB. The limit is at least twice what the tags of the input allow. If it is reached, the visitor's uploads that are an hour old are deleted.
+	MaxUnusedBytes int64
+
 	// TokenGrace is the age at which a page's token is refused. If it is set, it replaces TokenAge.
 	//
 	// Deprecated: Use TokenAge.
@@ -152,11 +161,12 @@ type Live struct {
 	static  string // address of the files that browsers load
 	mount   string // the base path if At made this Live, otherwise ""
 
-	visitors  *visitors  // nil without Config.Person
-	languages *languages // that Config.Language has returned
-	flashes   []securecookie.Codec
-	checks    *checkCounts
-	uploads   *uploads.Manager // nil without Config.Files
+	visitors   *visitors  // nil without Config.Person
+	languages  *languages // that Config.Language has returned
+	flashes    []securecookie.Codec
+	identities identitySealer
+	limits     *formLimits
+	uploads    *uploads.Manager // nil without Config.Files
 
 	warnScript sync.Once
 	slowRoutes sync.Map // has the routes for which suggestPreload has logged
@@ -167,8 +177,10 @@ func New(rt Runtime, cfg Config) (*Live, error) {
 	if rt == nil {
 		return nil, errors.New("web: New needs a runtime")
 	}
-	l := &Live{rt: rt, cfg: cfg, log: cmp.Or(cfg.Logger, slog.Default()), languages: &languages{}, checks: &checkCounts{}}
+	l := &Live{rt: rt, cfg: cfg, log: cmp.Or(cfg.Logger, slog.Default()), languages: &languages{}, limits: &formLimits{}}
 	l.cfg.MaxBody = cmp.Or(cfg.MaxBody, 1<<20)
+	l.cfg.MaxValues, l.cfg.MaxNameBytes = cmp.Or(cfg.MaxValues, 10_000), cmp.Or(cfg.MaxNameBytes, 1000)
+	l.cfg.MaxChecks, l.cfg.MaxUnusedBytes = cmp.Or(cfg.MaxChecks, 100), cmp.Or(cfg.MaxUnusedBytes, 200e6)
 	l.cfg.Shutdown = cmp.Or(cfg.Shutdown, 10*time.Second)
 	if l.cfg.Identify == nil {
 		l.cfg.Identify = func(*http.Request) Identity { return Identity{} }
@@ -176,7 +188,7 @@ func New(rt Runtime, cfg Config) (*Live, error) {
 	if l.cfg.Location == nil {
 		l.cfg.Location = func(*http.Request) *time.Location { return time.UTC }
 	}
-	var errs [6]error
+	var errs [7]error
 	l.cfg.BasePath, errs[0] = basePath(cfg.BasePath)
 	l.static = l.cfg.BasePath + "/static/" + static.Digest()
 	if l.cfg.Build == "" {
@@ -187,13 +199,16 @@ func New(rt Runtime, cfg Config) (*Live, error) {
 		cfg.Keys = [][]byte{[]byte(rand.Text() + rand.Text())}
 		l.log.Info("web.Config.Keys is empty, so this process made a key: pages that are open load themselves again after a restart")
 	}
-	l.flashes = flashCodecs(cfg.Keys)
+	l.flashes, l.identities = flashCodecs(cfg.Keys), newIdentitySealer(cfg.Keys)
 	if cfg.Files != nil {
 		l.uploads = uploads.New(cfg.Files, cfg.Keys, cmp.Or(cfg.FileAge, 24*time.Hour), l.log)
 	}
 	l.sealer, errs[3] = wire.NewSealer(cfg.Keys, cmp.Or(cfg.TokenGrace, cfg.TokenAge))
 	if cfg.TokenAge < 0 || cfg.TokenGrace < 0 || cfg.Shutdown < 0 || cfg.MaxBody < 0 || cfg.FileAge < 0 {
 		errs[5] = errors.New("Config.TokenAge, TokenGrace, FileAge, Shutdown and MaxBody must not be negative")
+	}
+	if cfg.MaxValues < 0 || cfg.MaxNameBytes < 0 || cfg.MaxChecks < 0 || cfg.MaxUnusedBytes < 0 {
+		errs[6] = errors.New("Config.MaxValues, MaxNameBytes, MaxChecks and MaxUnusedBytes must not be negative")
 	}
 	if l.sealer == nil {
 		errs[4] = views.Check()

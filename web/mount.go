@@ -47,7 +47,7 @@ func (l *Live) At(path string, renderError func(http.ResponseWriter, *http.Reque
 	}
 	at := &Live{rt: l.rt, cfg: l.cfg, log: l.log, sealer: l.sealer, hub: l.hub, origins: l.origins, languages: l.languages, mount: path}
 	at.cfg.BasePath, at.cfg.RenderError = path, renderError
-	at.flashes, at.checks, at.uploads = l.flashes, l.checks, l.uploads
+	at.flashes, at.identities, at.limits, at.uploads = l.flashes, l.identities, l.limits, l.uploads
 	at.static = path + "/static/" + static.Digest()
 	return at, nil
 }

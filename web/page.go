@@ -49,6 +49,7 @@ func (l *Live) pageFor(r *http.Request) views.Page {
 	page := l.page(who)
 	page.ID, page.Route = wire.NewPageID(), func() string { return routeOf(r) }
 	page.Language, page.User, page.Address = l.language(r), form.UserTag(who.Principal), addressOf(r)
+	page.Visitor = l.identities.seal(who)
 	page.ManyReads = l.suggestPreload
 	return page
 }

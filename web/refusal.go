@@ -74,16 +74,14 @@ func errorAbout(list []*Error) error {
 	return &first
 }
 
-// withDecoded returns the error of a fill function, a target or the policy. If fields could not be decoded, it returns those instead,
-// because their zero values may have caused the error.
-func (p *post) withDecoded(err error) error { return cmp.Or(p.fieldErrors(err), err) }
-
 // refuse answers a submit that was not performed, or whose outcome is not known.
 func (p *post) refuse(err error) {
 	if problemsOf(err) != nil {
 		err = p.fieldErrors(err)
 	}
-	if errorOf(err).Status != http.StatusUnprocessableEntity || senderOf(p.r) == program {
+	// The library's script keeps the entries of a submit that is not known. A browser without it needs the page.
+	showsForm := isRefusal(err) || errorOf(err).Code == CodeNotKnown && senderOf(p.r) == browser
+	if !showsForm || senderOf(p.r) == program {
 		p.live.fail(p.w, p.r, err)
 		return
 	}
@@ -96,6 +94,7 @@ func (p *post) refuse(err error) {
 	switch {
 	case senderOf(p.r) == pageScript:
 		answer := refusalBody{Error: why.body(), Page: string(page)}
+		answer.Unchecked = p.kind().isPartOfSubmit() && p.keys.keyScope(p.r) != "" && !p.isKeyChecked
 		if why.Code == CodeOtherUser {
 			answer.User = new(p.user())
 		}
@@ -109,10 +108,6 @@ func (p *post) refuse(err error) {
 
 // rerender answers a request to render the form again. For views.NextStep, wrong is what a submit would be refused for.
 func (p *post) rerender(wrong error) {
-	if err := p.checkUser(); err != nil {
-		p.refuse(err)
-		return
-	}
 	outcome := &views.Outcome{Rerender: cmp.Or(clip(p.form.Get(views.FieldRerender)), "form")}
 	page, err := p.renderAgain(outcome)
 	switch wrong = p.beforeStep(outcome, wrong); {
@@ -129,9 +124,10 @@ func (p *post) rerender(wrong error) {
 	}
 }
 
-// renderAgain returns the page of Answer.Again with an outcome and the visitor's entries, or nil if there is no such page.
+// renderAgain returns the page of Answer.Again with an outcome and the visitor's entries, or nil if there is no such page, or if the
+// visitor may not have it (S33).
 func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
-	if p.answer.Again == nil {
+	if p.answer.Again == nil || !p.isAllowed {
 		return nil, nil
 	}
 	if p.attached.unreadAfter != "" && senderOf(p.r) == pageScript { // its form still has the entries that were not read

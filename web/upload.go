@@ -3,13 +3,12 @@ package web
 import (
 	"cmp"
 	"crypto/rand"
-	"crypto/sha256"
-	"encoding/binary"
 	"encoding/hex"
 	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
+	"math"
 	"net/http"
 	"slices"
 	"strconv"
@@ -18,7 +17,6 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/texts"
-	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web/files"
 	"github.com/lockstep-go/lockstep/web/internal/uploads"
@@ -30,6 +28,7 @@ const (
 	CodeFileType     = "file_type"      // its content is not of a type that the tag accept lists
 	CodeFileCount    = "file_count"     // there are more files than the field takes
 	CodeFileGone     = "file_gone"      // the field has no file, but a handle that is not valid or has expired
+	CodeFileQuota    = "file_quota"     // the visitor's unused uploads have reached Config.MaxUnusedBytes
 )
 
 var (
@@ -38,6 +37,7 @@ var (
 	textFileCount    = texts.New("Please choose at most {example} files.")
 	textOneFile      = texts.New("Please choose only one file.")
 	textFileGone     = texts.New("This file has not arrived or is no longer stored. Please choose it again.")
+	textFileQuota    = texts.New("You have uploaded too many files without sending the form. The limit is {example}. Please try again in an hour.")
 	textNoFiles      = texts.New("“{label}” is a file, which this form does not accept.")
 	textNoFileStore  = texts.New("This site is not set up to store files.")
 )
@@ -62,28 +62,36 @@ func (l *Live) File(find func(*http.Request) (actors.File, error)) http.HandlerF
 	})
 }
 
-// checkFileFields reports whether an input has fields for files. It panics if their tags have a mistake.
-func (l *Live) checkFileFields(what string, input *form.Schema) bool {
-	names := input.Files()
+// checkFileFields finds the fields for files, and how many bytes their uploads may take. It panics if their tags have a mistake.
+func (e *route) checkFileFields() {
+	names := e.input.Files()
+	var oneSubmit float64
 	for _, name := range names {
-		field, _ := input.Field(strings.ReplaceAll(name, ".*.", ".0."))
-		if _, err := uploads.LimitsOf(field.Tag, field.Many); err != nil {
-			panic(fmt.Sprintf("web: %s: field %s: %v", what, name, err))
+		field, _ := e.input.Field(strings.ReplaceAll(name, ".*.", ".0."))
+		limits, err := uploads.LimitsOf(field.Tag, field.Many)
+		if err != nil {
+			panic(fmt.Sprintf("web: %s: field %s: %v", e.what, name, err))
 		}
+		count := float64(limits.Count) * math.Pow(form.MaxRows, float64(strings.Count(name, ".*.")))
+		oneSubmit += min(count, float64(e.live.cfg.MaxValues)) * float64(max(limits.Max, uploads.LeastCharge))
 	}
-	if len(names) > 0 && l.uploads == nil {
-		l.log.Error("a form has a field for files, which are refused: set web.Config.Files", "handler", what, "field", names[0])
+	// Twice the files of a submit leave room to choose each again after a refusal.
+	e.hasFiles, e.unusedBytes = len(names) > 0, max(e.live.cfg.MaxUnusedBytes, int64(min(2*oneSubmit, 1<<55)))
+	if e.hasFiles && e.live.uploads == nil {
+		e.live.log.Error("a form has a field for files, which are refused: set web.Config.Files", "handler", e.what, "field", names[0])
 	}
-	return len(names) > 0
 }
 
 // attachments are the files of one request. A field with a problem has no files.
 type attachments struct {
 	files    map[string][]attachment // by field
 	problems []form.Problem
-	handles  []string // the answer to an upload of the library's script, in the order of the request
-	handedOn bool     // the visitor gets the handles of the files that arrived
+	refused  map[string]bool // the fields of the problems
+	handles  []string        // the answer to an upload of the library's script, in the order of the request
+	handedOn bool            // the visitor gets the handles of the files that arrived
 
+	refusal     error  // of the fileGate: no file is stored
+	isCut       bool   // the reading has ended at a file that is refused
 	unreadAfter string // the field at whose file the reading has ended, if other fields can follow it
 }
 
@@ -110,9 +118,7 @@ func (a *attachments) add(field string, file attachment) {
 	a.files[field] = append(a.files[field], file)
 }
 
-func (a *attachments) isRefused(field string) bool {
-	return slices.ContainsFunc(a.problems, func(p form.Problem) bool { return p.Field == field })
-}
+func (a *attachments) isRefused(field string) bool { return a.refused[field] }
 
 // isAnnounced reports whether a problem is about a file whose content is not known.
 func (a *attachments) isAnnounced(p actors.Problem) bool {
@@ -123,6 +129,10 @@ func (a *attachments) isAnnounced(p actors.Problem) bool {
 func (p *post) refuseFiles(field, code, text, example string) {
 	p.discard(p.attached.files[field], arrived)
 	delete(p.attached.files, field)
+	if p.attached.refused == nil {
+		p.attached.refused = map[string]bool{}
+	}
+	p.attached.refused[field] = true
 	label := cmp.Or(p.input.Label(field), field)
 	p.attached.problems = append(p.attached.problems, form.Problem{Field: field, Label: label, Code: code, Text: text, Example: example})
 }
@@ -187,57 +197,66 @@ func (p *post) openHandle(field, handle string) (uploads.Upload, bool) {
 	if p.live.uploads == nil {
 		return uploads.Upload{}, false
 	}
-	return p.live.uploads.Open(p.ownerOf(field), handle)
+	if u, ok := p.live.uploads.Open(p.ownerOf(p.firstIdentity(), field), handle); ok {
+		return u, true
+	}
+	return p.live.uploads.Open(p.ownerOf(p.live.cfg.Identify(p.r), field), handle)
 }
 
 // ownerOf returns what a handle is bound to: the visitor, the form with its address, and the field.
-func (p *post) ownerOf(field string) string {
-	who := p.live.cfg.Identify(p.r)
+func (p *post) ownerOf(who Identity, field string) string {
 	return digestOf(who.Principal, who.Session, p.what, p.r.URL.Path, field)
+}
+
+// newOwner returns what a new handle is bound to. The script sends its handle with the same key, so that outlasts a sign-in as the key does.
+// Other handles come back with the key of a page that is rendered now.
+func (p *post) newOwner(field string) string {
+	if p.kind() == upload {
+		return p.ownerOf(p.firstIdentity(), field)
+	}
+	return p.ownerOf(p.live.cfg.Identify(p.r), field)
 }
 
 // nameFiles gives the attachments their keys, and returns them for the input. A repeated submit gives the same keys, so it is the
 // same message. Any other submit, field or position gives another, so an application can delete each file by itself.
-func (p *post) nameFiles() map[string][]actors.File {
-	submit := cmp.Or(p.key(p.what), rand.Text())
+func (p *post) nameFiles() (_ map[string][]actors.File, err error) {
+	var keys storedKeys
+	if p.kind() == submit && len(p.attached.files) > 0 {
+		if keys, err = p.storedKeys(); err != nil {
+			return nil, err
+		}
+	}
+	prefix := cmp.Or(keys.Files, rand.Text())
 	named := map[string][]actors.File{}
 	for field, list := range p.attached.files {
 		for i := range list {
 			f := &list[i].File
-			f.Key = digestOf(submit, p.r.URL.RequestURI(), field, strconv.Itoa(i), f.Digest)[:40]
+			f.Key = digestOf(prefix, p.r.URL.RequestURI(), field, strconv.Itoa(i), f.Digest)[:40]
 			named[field] = append(named[field], *f)
 		}
 	}
-	return named
+	return named, nil
 }
 
-func digestOf(parts ...string) string {
-	var text []byte
-	for _, part := range parts {
-		text = append(binary.BigEndian.AppendUint64(text, uint64(len(part))), part...)
-	}
-	sum := sha256.Sum256(text)
-	return hex.EncodeToString(sum[:])
-}
+// digestOf returns hashOf as hexadecimal digits.
+func digestOf(parts ...string) string { return hex.EncodeToString(hashOf(parts...)) }
 
-// performWithFiles performs an operation after its files are safe from the sweeper.
+// performWithFiles performs an operation after its files are safe from the sweeper. A repeat needs no copies: the first request has made them.
 func performWithFiles[In any](p *post, op operation[In], in In) (result any, err error) {
-	if len(p.attached.files) == 0 {
-		return op.perform(p, in)
+	var copies []string
+	if p.effect != repeated {
+		copies, err = p.keepFiles()
 	}
-	ctx, manager := p.r.Context(), p.live.uploads
-	copies, err := p.keepFiles()
-	isUsed := err == nil
-	if isUsed {
+	if err == nil {
 		result, err = op.perform(p, in)
-		_, isUnguarded := op.(unguarded)
-		isUsed = isUnguarded || !changedNothing(err)
+	} else {
+		p.effect = nothingStored
 	}
 	for _, own := range copies {
-		if isUsed {
-			manager.Settle(ctx, own)
+		if p.effect == nothingStored {
+			p.live.uploads.Release(p.r.Context(), own)
 		} else {
-			manager.Release(ctx, own)
+			p.live.uploads.Settle(p.r.Context(), own)
 		}
 	}
 	if err == nil {
@@ -247,25 +266,6 @@ func performWithFiles[In any](p *post, op operation[In], in In) (result any, err
 		p.attached.files = nil
 	}
 	return result, err
-}
-
-// unguarded is an operation without a transaction. It may have stored the description of a file, even if it refuses the submit.
-type unguarded interface{ isUnguarded() }
-
-func (call[In, Out]) isUnguarded() {}
-
-// changedNothing reports whether an operation that has returned err has certainly not committed, and never will. An operator can retry
-// a message that has failed.
-func changedNothing(err error) bool {
-	switch {
-	case isA[*store.WriteFailed](err):
-		return true
-	case err == nil, isA[*actors.MessageFailed](err), errors.Is(err, actors.ErrOutcomeUnknown), errors.Is(err, store.ErrUnclear),
-		errors.Is(err, store.ErrWriteEnded):
-		return false
-	}
-	status := errorOf(err).Status
-	return status == http.StatusUnprocessableEntity || status == http.StatusForbidden || isA[*actors.MailboxFull](err)
 }
 
 // keepFiles makes this try's copy of each file. It returns those that it has made, also with an error.
@@ -285,8 +285,11 @@ func (p *post) keepFiles() (copies []string, _ error) {
 	return copies, nil
 }
 
-// fileErrors returns an Error about the fields whose files were refused, and about no others.
+// fileErrors returns an Error about the fields whose files were refused, and about no others. It returns nil if there are none.
 func (p *post) fileErrors() error {
+	if len(p.attached.problems) == 0 {
+		return nil
+	}
 	p.decoded.Problems = p.attached.problems
 	return p.fieldErrors()
 }

@@ -12,7 +12,6 @@ import (
 	"mime"
 	"mime/multipart"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -36,7 +35,10 @@ const (
 	maxSkip          = 30 * time.Second // for a longer rest, if the browser would not show the refusal otherwise
 )
 
-const lookahead = 2 * 4096 // what a multipart.Reader may have read beyond the current position
+const (
+	lookahead = 2 * 4096 // what a multipart.Reader may have read beyond the current position
+	framing   = 128      // bytes of a part's boundary and header that do not count, so that a form holds as much as one without files
+)
 
 // errCut ends the reading of a request whose file was refused.
 var errCut = errors.New("the rest of the request is not read")
@@ -44,29 +46,6 @@ var errCut = errors.New("the rest of the request is not read")
 // fileGate decides whether a request may store files.
 type fileGate interface {
 	admitFiles(p *post) error
-}
-
-// admitFiles calls the fill functions and asks the policy, with the fields that have arrived.
-func (e *endpoint[In]) admitFiles(p *post) error {
-	var in In
-	values := maps.Clone(p.form)
-	maps.DeleteFunc(values, func(name string, _ []string) bool { field, _ := p.input.Field(name); return field.IsFile })
-	if _, err := p.input.Decode(values, p.options(), &in); err != nil {
-		return err
-	}
-	op, err := e.prepare(p.r, &in)
-	if other := p.checkUser(); other != nil && (err == nil || errorOf(err).Status != http.StatusUnauthorized) {
-		return other
-	}
-	if err != nil {
-		return err
-	}
-	return e.authorize(p.r, op, in)
-}
-
-// isUpload reports whether the request only uploads files, and all of them were accepted.
-func (p *post) isUpload() bool {
-	return p.r.Header.Get(headerUpload) != "" && len(p.attached.problems) == 0
 }
 
 // answerUpload answers with the handle of each file. A probe gets "" for each file that must be sent.
@@ -78,9 +57,8 @@ func (p *post) answerUpload() {
 // multipartBody reads one request of the type multipart/form-data.
 type multipartBody struct {
 	*post
-	gate   fileGate
-	asked  bool  // the gate
-	denial error // of the gate
+	gate  fileGate
+	asked bool // the gate
 
 	read    int64 // bytes of the body
 	content int64 // those of them that are files, and do not count for Config.MaxBody
@@ -93,7 +71,7 @@ type probedFile struct {
 	Handle string `json:"handle"`
 }
 
-// readMultipart fills in the form of the request, and stores its files. Files that are refused are no error, unless that ends the reading.
+// readMultipart fills in the form of the request, and stores its files. Files that are refused are no error.
 func (p *post) readMultipart(gate fileGate) error {
 	b := &multipartBody{post: p, gate: gate}
 	read := b.readStream
@@ -104,10 +82,13 @@ func (p *post) readMultipart(gate fileGate) error {
 	if err != nil && p.r.ProtoMajor == 1 {
 		p.w.Header().Set("Connection", "close") // or the server would wait for more of the body before it answers
 	}
-	if errors.Is(err, errCut) {
-		err = p.fileErrors()
+	if refusal := p.attached.refusal; refusal != nil && !isRefusal(refusal) {
+		return refusal
 	}
-	return cmp.Or(b.denial, err)
+	if p.attached.isCut = errors.Is(err, errCut); p.attached.isCut {
+		return nil
+	}
+	return err
 }
 
 // readParsed takes the files of a form that a middleware has parsed, into memory and temporary files.
@@ -117,6 +98,9 @@ func (b *multipartBody) readParsed() error {
 	}
 	defer func() { _ = b.r.MultipartForm.RemoveAll() }()
 	b.form = b.r.PostForm
+	if err := b.limitForm(); err != nil {
+		return err
+	}
 	for _, field := range slices.Sorted(maps.Keys(b.r.MultipartForm.File)) {
 		for _, header := range b.r.MultipartForm.File[field] {
 			content, err := header.Open()
@@ -135,11 +119,8 @@ func (b *multipartBody) readParsed() error {
 
 func (b *multipartBody) readStream() error {
 	_, params, _ := mime.ParseMediaType(b.r.Header.Get("Content-Type"))
-	if err := b.r.ParseForm(); err != nil { // only the query
-		return unreadable(err)
-	}
-	b.form = b.r.PostForm
-	b.r.MultipartForm = &multipart.Form{Value: map[string][]string{}} // so that FormValue in a fill function reads nothing
+	b.beginForm()
+	b.r.MultipartForm = &multipart.Form{Value: b.form} // so that FormValue in a fill function reads nothing
 	body := io.MultiReader(&meteredBody{bufio.NewReaderSize(b.r.Body, 32<<10), b}, strings.NewReader("\r\n"), tooShort{})
 	parts := multipart.NewReader(body, params["boundary"])
 	for {
@@ -149,8 +130,11 @@ func (b *multipartBody) readStream() error {
 		} else if err != nil {
 			return unreadable(err)
 		}
-		if b.parts++; b.parts > maxValues {
-			return newError(http.StatusRequestEntityTooLarge, CodeTooLarge, fmt.Errorf("a form has more than %d values", maxValues))
+		if b.parts++; b.parts > b.mostValues() {
+			return b.tooManyValues()
+		}
+		if err := b.limitName(part.FormName()); err != nil {
+			return err
 		}
 		if part.FileName() == "" || part.FormName() == "" {
 			err = b.readValue(part)
@@ -170,7 +154,7 @@ func (tooShort) Read([]byte) (int, error) { return 0, io.ErrUnexpectedEOF }
 
 // checkSize returns an error if all that is not a file exceeds Config.MaxBody by more than slack.
 func (b *multipartBody) checkSize(slack int64) error {
-	if limit := b.live.cfg.MaxBody; b.read-b.content-slack > limit {
+	if limit := b.live.cfg.MaxBody; b.read-b.content-int64(b.parts)*framing-slack > limit {
 		return &http.MaxBytesError{Limit: limit}
 	}
 	return nil
@@ -214,9 +198,8 @@ func (b *multipartBody) readValue(part *multipart.Part) error {
 	if _, isKnown := b.input.Field(name); name == "" || isFileInput && len(value) == 0 && !isKnown {
 		return nil
 	}
-	for _, values := range []url.Values{b.r.PostForm, b.r.Form, b.r.MultipartForm.Value} {
-		values.Add(name, string(value))
-	}
+	charset := cmp.Or(charsetOf(http.Header(part.Header)), charsetOf(b.r.Header))
+	b.addValue(charset.decodeText(name), charset.decodeText(string(value)))
 	return nil
 }
 
@@ -290,12 +273,16 @@ func (b *multipartBody) receive(field, name string, content io.Reader) (bool, er
 	if b.r.Header.Get(headerUpload) == uploadProbe {
 		file, err = b.probe(field, f, limits)
 	} else {
-		file.Upload, err = b.live.uploads.Put(b.r.Context(), b.ownerOf(field), f, io.MultiReader(bytes.NewReader(head), content), limits.Max)
+		file.Upload, err = b.put(field, f, io.MultiReader(bytes.NewReader(head), content), limits.Max)
 	}
 	if cause, ok := errors.AsType[*uploads.ReadError](err); ok {
 		return false, unreadable(cause.Err)
 	} else if errors.Is(err, uploads.ErrTooLarge) {
 		b.refuseFiles(field, CodeFileTooLarge, textFileTooLarge, limits.MaxText)
+		return false, nil
+	} else if errors.Is(err, uploads.ErrQuota) {
+		b.warnAboutLimit("MaxUnusedBytes", b.unusedBytes)
+		b.refuseFiles(field, CodeFileQuota, textFileQuota, fmt.Sprint(b.unusedBytes/1e6, " MB"))
 		return false, nil
 	} else if err != nil {
 		return false, newTemporary(CodeUnavailable, err)
@@ -305,12 +292,24 @@ func (b *multipartBody) receive(field, name string, content io.Reader) (bool, er
 	return true, nil
 }
 
+// put stores a file of at most limit bytes, if the visitor's unused uploads leave room for it.
+func (b *multipartBody) put(field string, f actors.File, content io.Reader, limit int64) (uploads.Upload, error) {
+	who := b.live.visitorOf(b.r)
+	share := uploads.Share{Account: digestOf(who.principal, who.stranger, b.what), Bytes: b.unusedBytes * who.shares(), Most: limit}
+	if b.r.ContentLength > 0 {
+		share.Most = min(limit, b.r.ContentLength)
+	}
+	return b.live.uploads.Within(b.r.Context(), share, func() (uploads.Upload, error) {
+		return b.live.uploads.Put(b.r.Context(), b.newOwner(field), f, content, limit)
+	})
+}
+
 // isAdmitted asks the gate before the first file, and reports whether it has agreed.
 func (b *multipartBody) isAdmitted() bool {
 	if !b.asked {
-		b.asked, b.denial = true, b.gate.admitFiles(b.post)
+		b.asked, b.attached.refusal = true, b.gate.admitFiles(b.post)
 	}
-	return b.denial == nil
+	return b.attached.refusal == nil
 }
 
 // probe returns the file that a probe describes. It has a handle if an earlier upload can be used again.

@@ -14,7 +14,6 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/formreport"
 	"github.com/lockstep-go/lockstep/internal/human"
-	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web/files"
 )
 
@@ -101,22 +100,15 @@ func noteError(r *http.Request, e *Error, err error) {
 }
 
 func (w *formWatch) kind() formreport.Kind {
-	p := w.post
-	switch {
-	case p == nil:
+	if w.post == nil {
 		return formreport.Submit
-	case p.isCheck():
-		return formreport.Validation
-	case p.r.Header.Get(headerUpload) == uploadProbe:
-		return formreport.Probe
-	case p.r.Header.Get(headerUpload) != "":
-		return formreport.Upload
-	case p.isNextStep():
-		return formreport.Step
-	case p.form.Has(views.FieldRerender):
-		return formreport.Render
 	}
-	return formreport.Submit
+	return reportedKinds[w.post.kind()]
+}
+
+var reportedKinds = [...]formreport.Kind{
+	submit: formreport.Submit, validation: formreport.Validation, rendering: formreport.Render,
+	nextStep: formreport.Step, probe: formreport.Probe, upload: formreport.Upload,
 }
 
 func (w *formWatch) outcome(r *http.Request) (formreport.Outcome, formreport.Cause) {

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"cmp"
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
@@ -128,16 +127,56 @@ func (t transaction[Tx, In, Out]) request() actors.Request { return t.asked }
 // maxDocument limits the JSON of inputs and results only as a last resort: Config.MaxBody and the runtime have the real limits.
 const maxDocument = 64 << 20
 
+func (t transaction[Tx, In, Out]) keyScope(r *http.Request) string {
+	return t.name + " " + r.URL.RequestURI()
+}
+
+func (t transaction[Tx, In, Out]) findKey(p *post, in In) (keyUse, error) {
+	keys, err := p.storedKeys()
+	if err != nil || keys.Submit == "" {
+		return keyUnchecked, err
+	}
+	written, err := readWritten(p.r.Context(), t.db, keys.Submit)
+	if err != nil {
+		return keyUnchecked, err
+	}
+	input, invalid := actors.EncodeDocument("arguments", in, maxDocument)
+	return useOf(written.Repeated, invalid == nil && p.inputDigest(input).matches(written.Digest)), nil
+}
+
+// errKeyUnused rolls back a transaction that was only meant to find a key.
+var errKeyUnused = errors.New("the key is not stored")
+
+// readWritten returns what is stored under a key, or the zero value. It waits for a transaction that is about to store the key.
+func readWritten(ctx context.Context, db rowWriter, key string) (store.Written, error) {
+	rollBack := func(context.Context, any, actors.Tx) (json.RawMessage, error) { return nil, errKeyUnused }
+	written, err := db.WriteRows(ctx, store.RowsWrite{Key: key, Write: rollBack})
+	if errors.Is(err, errKeyUnused) {
+		return store.Written{}, nil
+	}
+	return written, err
+}
+
 func (t transaction[Tx, In, Out]) perform(p *post, in In) (any, error) {
+	isRepeat := p.effect == repeated
+	p.effect = nothingStored
 	input, err := actors.EncodeDocument("arguments", in, maxDocument)
 	if err != nil {
 		return nil, err
 	}
+	keys, err := p.storedKeys()
+	if err != nil {
+		return nil, err
+	}
+	p.effect = mayBeStored
 	r, digest := p.r, p.inputDigest(input)
 	var last *writeTry
 	written, err := t.db.WriteRows(r.Context(), store.RowsWrite{
-		Key: p.key(t.name + " " + r.URL.RequestURI()), Digest: digest.current(), SQL: t.takesSQL,
+		Key: keys.Submit, Digest: digest.current(), SQL: t.takesSQL,
 		Write: func(ctx context.Context, tx any, forEnqueue actors.Tx) (json.RawMessage, error) {
+			if isRepeat { // the key has expired since findKey, and the input may be one that is refused now
+				return nil, newTemporary(CodeUnavailable, errKeyUnused)
+			}
 			last = &writeTry{tx: forEnqueue}
 			out, err := t.write(r.WithContext(context.WithValue(ctx, writeTryKey{}, last)), tx.(Tx), in)
 			if err != nil {
@@ -148,19 +187,31 @@ func (t transaction[Tx, In, Out]) perform(p *post, in In) (any, error) {
 	})
 	switch {
 	case err != nil:
+		if !mayHaveWritten(err) {
+			p.effect = nothingStored
+		}
 		return nil, writeError(err)
 	case !written.Repeated:
 		for _, work := range last.afterCommit {
 			work(context.WithoutCancel(r.Context()))
 		}
 	case !digest.matches(written.Digest):
+		p.effect = nothingStored
 		return nil, newError(http.StatusUnprocessableEntity, CodeKeyUsed, nil)
+	default:
+		p.effect = repeated
 	}
 	var out Out // the first answer is also made from the stored result, so that a repeat cannot differ from it
 	if err := actors.DecodeDocument("result", written.Result, &out); err != nil {
 		return nil, fmt.Errorf("the transaction has committed: %w", err)
 	}
 	return out, nil
+}
+
+// mayHaveWritten reports whether rows may have been committed although WriteRows has returned err, as store.RowWriter describes.
+func mayHaveWritten(err error) bool {
+	return !isA[*store.WriteFailed](err) &&
+		(errors.Is(err, store.ErrUnclear) || errors.Is(err, actors.ErrOutcomeUnknown) || errors.Is(err, store.ErrWriteEnded))
 }
 
 // writeError returns the error with which a transaction is answered. If its function failed, the visitor learns that nothing was written.
@@ -185,7 +236,7 @@ type inputDigest struct {
 }
 
 func (p *post) inputDigest(input []byte) inputDigest {
-	return inputDigest{p.live.cfg.Keys, cmp.Or(p.form.Get(views.FieldKey), p.r.Header.Get("Idempotency-Key")), input}
+	return inputDigest{p.live.cfg.Keys, p.sentKey(), input}
 }
 
 // current returns the digest to store, or "" for a request without a key.

@@ -13,11 +13,12 @@ const (
 	maxPageBytes = 2000
 )
 
-// Key is what the idempotency key of a form says about the page that contained it. The key's text is RANDOM[.USER[.PAGE]]. A visitor can
-// change all of it: it prevents accidents and proves nothing.
+// Key is what the idempotency key of a form says about the page that contained it. The key's text is RANDOM[~VISITOR][.USER[.PAGE]]. A
+// visitor can change USER and PAGE: they prevent accidents and prove nothing.
 type Key struct {
-	User string // UserTag of the user for whom the page was rendered
-	Page string // path and query of the page
+	Visitor string // the identity for which the page was rendered, as package web has sealed it; it has no dot
+	User    string // UserTag of the user for whom the page was rendered
+	Page    string // path and query of the page
 }
 
 // UserTag returns a short hash of a principal, or "" for an anonymous visitor.
@@ -37,12 +38,14 @@ func (k Key) New() string {
 		k.Page = ""
 	}
 	encode := base64.RawURLEncoding.EncodeToString
-	return strings.TrimRight(encode(random[:])+"."+k.User+"."+encode([]byte(k.Page)), ".")
+	start := strings.TrimSuffix(encode(random[:])+"~"+k.Visitor, "~")
+	return strings.TrimRight(start+"."+k.User+"."+encode([]byte(k.Page)), ".")
 }
 
 // ParseKey returns what the text of a key says. Parts that New has not written are empty.
 func ParseKey(text string) (k Key) {
-	_, rest, _ := strings.Cut(text, ".")
+	start, rest, _ := strings.Cut(text, ".")
+	_, k.Visitor, _ = strings.Cut(start, "~")
 	user, page, _ := strings.Cut(rest, ".")
 	if len(user) == userLength && strings.HasPrefix(user, userPrefix) {
 		k.User = user

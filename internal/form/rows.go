@@ -8,7 +8,7 @@ import (
 
 // Limits of rows.
 const (
-	maxRows        = 1000 // of one list
+	MaxRows        = 1000 // of one list
 	maxIndexDigits = 15   // leaves room to count on, also in JavaScript
 )
 
@@ -72,8 +72,8 @@ func (d *decoder) addRows(steps []step) bool {
 		if known {
 			continue
 		}
-		if len(indexes) == maxRows {
-			d.report(s.name, s.list.Label, tooManyRows.with(strconv.Itoa(maxRows))) // sortProblems keeps one for each list
+		if len(indexes) == MaxRows {
+			d.report(s.name, s.list.Label, tooManyRows.with(strconv.Itoa(MaxRows))) // sortProblems keeps one for each list
 			return false
 		}
 		if d.rows == nil {

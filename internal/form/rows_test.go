@@ -86,7 +86,7 @@ func TestS31_RowsHaveLimits(t *testing.T) {
 		}
 	}
 	var form strings.Builder
-	for i := range maxRows + 2 {
+	for i := range MaxRows + 2 {
 		fmt.Fprintf(&form, "lines.%d.qty=1&", i)
 	}
 	_, r, _ := decodeWith[order](form.String(), Options{})

@@ -5,13 +5,12 @@
 //	if submit.Outcome == submitcall.Repeated {
 package submitcall
 
-import (
-	"context"
-
-	"github.com/lockstep-go/lockstep/actors"
-)
+import "context"
 
 // Submit names a call that the Message policy has already allowed, so the runtime does not ask again.
+//
+// MayQuery asks the Message policy about the call that a Submit names. So that policy can be reached through a wrapper of the runtime that
+// has only the methods of web.Runtime.
 type Submit struct {
 	Type, ID, Operation string
 
@@ -37,9 +36,9 @@ func With(ctx context.Context, s *Submit) context.Context {
 }
 
 // Of returns the submit in ctx if it names this call, or nil. A wrapper of the runtime can make other calls with the same context.
-func Of(ctx context.Context, c *actors.Call) *Submit {
+func Of(ctx context.Context, typ, id, operation string) *Submit {
 	s, _ := ctx.Value(contextKey{}).(*Submit)
-	if s == nil || s.Type != c.Type || s.ID != c.ID || s.Operation != c.Operation {
+	if s == nil || s.Type != typ || s.ID != id || s.Operation != operation {
 		return nil
 	}
 	return s

@@ -99,4 +99,12 @@ var German = map[string]string{
 	"“{label}” takes only one file.":                                                                                "Für „{label}“ ist nur eine Datei erlaubt.",
 	"“{label}” was not uploaded: the browser sent only the name of the file, and not its content.":                  "„{label}“ wurde nicht hochgeladen: Der Browser hat nur den Namen der Datei gesendet, nicht ihren Inhalt.",
 	"“{label}” was sent more than once.":                                                                            "„{label}“ wurde mehrfach gesendet.",
+
+	// Limits and repeats of forms.
+	"This request is too large. The limit is {example} bytes.":                                                        "Diese Anfrage ist zu groß. Erlaubt sind höchstens {example} Bytes.",
+	"This form has too many values. The limit is {example}.":                                                          "Dieses Formular hat zu viele Werte. Erlaubt sind höchstens {example}.",
+	"The name of a field is too long. The limit is {example} bytes.":                                                  "Der Name eines Feldes ist zu lang. Erlaubt sind höchstens {example} Bytes.",
+	"Your entries were checked too often. The limit is {example} times in ten seconds. Please try again in a moment.": "Ihre Eingaben wurden zu oft geprüft. Erlaubt sind {example} Prüfungen in zehn Sekunden. Bitte versuchen Sie es gleich noch einmal.",
+	"You have uploaded too many files without sending the form. The limit is {example}. Please try again in an hour.": "Sie haben zu viele Dateien hochgeladen, ohne das Formular abzusenden. Erlaubt sind höchstens {example}. Bitte versuchen Sie es in einer Stunde noch einmal.",
+	"This form has already been sent, so your entries may be saved. Please check that before you send them again.":    "Dieses Formular wurde bereits gesendet, Ihre Eingaben sind also vielleicht gespeichert. Bitte prüfen Sie das, bevor Sie sie noch einmal senden.",
 }

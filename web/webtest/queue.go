@@ -83,7 +83,7 @@ func (p *Page) sendAgain(earlier, replacement *submit) (all []*attempt) {
 	return all
 }
 
-// newKey returns a random key with the user for whom the form was rendered; the page's lock is held.
+// newKey returns a random key with the visitor and the user for whom the form was rendered; the page's lock is held.
 func (s *submit) newKey() string {
 	user, ok := s.page.formUsers[s.id]
 	if key := s.values().Get(keyField); !ok && key != "" {
@@ -91,7 +91,12 @@ func (s *submit) newKey() string {
 	} else if script := first(s.page.doc, userAttr); !ok && script != nil {
 		user = attr(script, userAttr)
 	}
-	return rand.Text() + "." + user
+	start, _, _ := strings.Cut(s.values().Get(keyField), ".")
+	_, visitor, _ := strings.Cut(start, "~")
+	if script := first(s.page.doc, visitorAttr); start == "" && script != nil {
+		visitor = attr(script, visitorAttr)
+	}
+	return strings.TrimSuffix(rand.Text()+"~"+visitor, "~") + "." + user
 }
 
 // instance returns the instance of the actor around the form, which is "" until its first commit. It returns false outside of any Object.
@@ -202,7 +207,7 @@ func (s *submit) statusOf(r reply, d document) status {
 		return refused
 	case r.StatusCode < 300 && d.Next != nil:
 		return accepted
-	case r.StatusCode < 300:
+	case r.StatusCode < 300, d.Error != nil && d.Error.Code == "not_known", d.Unchecked && s.mayBeStored:
 		return notKnown
 	case r.StatusCode == http.StatusUnprocessableEntity, d.Error != nil && d.Error.Code == "failed", r.StatusCode < 500 && !s.mayBeStored:
 		return refused
@@ -225,7 +230,7 @@ func (a *attempt) end(r reply, d document) {
 	if a.status == accepted {
 		p.unknown = slices.DeleteFunc(p.unknown, func(other *submit) bool { return other.id == a.id })
 	}
-	// The server checks fields before it looks at the key, so such a refusal does not show whether the earlier entries are stored.
+	// A server of 8a89a38 checks fields before it looks at the key, so such a refusal may not show whether the earlier entries are stored.
 	a.isOvertaken = a.isCorrection && a.mayBeStored && d.Error != nil && len(d.Error.Fields) > 0
 	if a.status == notKnown || a.isOvertaken {
 		p.unknown = append(p.unknown, a.submit)

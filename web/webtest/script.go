@@ -34,6 +34,7 @@ type document struct {
 		Message string    `json:"message"`
 		Fields  []problem `json:"fields"`
 	} `json:"error"`
+	Unchecked bool `json:"unchecked"`
 }
 
 type problem struct {

@@ -51,6 +51,7 @@ type Manager struct {
 	age    time.Duration
 	codecs []securecookie.Codec
 	log    *slog.Logger
+	quota  quota
 }
 
 // New returns a Manager whose uploads and handles last for age. The first key seals, and all of them open.
@@ -129,7 +130,10 @@ func (m *Manager) IsUnused(ctx context.Context, u Upload) bool {
 }
 
 // Discard deletes an upload. It does not affect what a submit has kept.
-func (m *Manager) Discard(ctx context.Context, u Upload) { m.delete(ctx, u.Object) }
+func (m *Manager) Discard(ctx context.Context, u Upload) {
+	m.delete(ctx, u.Object)
+	m.quota.forget(u.Object)
+}
 
 // Keep copies an upload into the folder of its File.Key, where nothing sweeps it. It returns the name of the copy, which belongs
 // to one try of a submit. The error wraps fs.ErrNotExist if the file is gone.
@@ -205,6 +209,7 @@ func (m *Manager) Run(ctx context.Context) error {
 	tick := time.NewTicker(min(max(m.age/4, time.Second), time.Hour))
 	defer tick.Stop()
 	for {
+		m.quota.forgetBefore(time.Now().Add(-m.age))
 		if err := m.store.Sweep(ctx, unused, time.Now().Add(-m.age)); err != nil && ctx.Err() == nil {
 			m.log.Warn("unused uploads could not be deleted", "error", err)
 		}

@@ -1,0 +1,302 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/submitcall"
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// submission is one request on its way through the steps of serve. Steps 2 to 4 each record what they object to and let the next one run,
+// because a visitor gets the form back with a refusal only if the fill functions and the policy allow them (S33).
+type submission[In any] struct {
+	*post
+	handler *endpoint[In]
+	in      In
+	op      operation[In] // nil if the target has named no actor
+
+	otherUser error // the form was rendered for another user than its sender
+	rejection error // the first 422 of a fill function
+	denial    error // any other error of a fill function, or one of the decoder, the target or the policy
+}
+
+// serve answers every kind of request to a form. All kinds take these steps in this order, and differ only in those that they skip.
+// docs/internals/architecture.md has the table.
+func (e *endpoint[In]) serve(w http.ResponseWriter, r *http.Request) {
+	s := &submission[In]{post: &post{route: &e.route, w: w, r: r, contentType: mediaType(r)}, handler: e}
+	s.watch()
+	defer s.dropUploads()
+
+	// 1. Origin and limits. If the body has files, admitFiles takes steps 2 to 4 before the first one is stored.
+	if err := s.receive(e); err != nil {
+		s.live.fail(w, r, err)
+		return
+	}
+	kind := s.kind()
+
+	// 2. Sender. 3. Decode and fill. 4. Policy.
+	s.admit()
+	wrong := s.refusal(kind)
+
+	// 5. Key. A repeat gets the first answer, even if it would be refused now (S34). A submit that is performed checks its key in its commit,
+	// so only a 422 needs the key to be looked up, and Validate tells whether one is coming.
+	var invalid error
+	validates := wrong == nil && s.validates(kind)
+	if validates {
+		invalid = actors.Validate(s.in)
+		wrong = s.fieldErrors(invalid)
+	}
+	if s.needsKey(kind, wrong) {
+		if err := s.lookUpKey(wrong); err != nil {
+			s.refuse(err)
+			return
+		}
+	}
+
+	// 6. Validate, and Answer.Check. That is only advice, so a valid submit skips it.
+	switch {
+	case s.effect == repeated:
+		wrong = nil
+	case validates && (wrong != nil || kind != submit):
+		wrong = s.advise(kind, invalid)
+	}
+
+	// 7. Answer.
+	switch {
+	case kind == validation:
+		s.answerCheck(wrong)
+	case kind == nextStep && s.isAllowed && len(s.attached.problems) == 0: // only the page shows which wrong fields count
+		s.rerender(wrong)
+	case wrong != nil:
+		s.refuse(wrong)
+	case kind == rendering:
+		s.rerender(nil)
+	case kind == probe, kind == upload:
+		s.answerUpload()
+	default:
+		s.perform()
+	}
+}
+
+// admit takes steps 2 to 4. It sets isAllowed if the fill functions and the policy allow the visitor.
+func (s *submission[In]) admit() {
+	if !s.isCheck() {
+		s.otherUser = s.checkSender()
+	}
+
+	if s.denial = s.decode(&s.in); s.denial == nil {
+		s.fill()
+	}
+	if s.denial == nil || isRefusal(s.refusal(submit)) { // a 422 needs the target, to look up the key
+		err := s.call(func() (err error) {
+			s.op, err = s.handler.performer.prepare(s.r)
+			return err
+		})
+		s.denial = cmp.Or(s.denial, err)
+	}
+
+	if s.denial == nil {
+		s.denial = s.askPolicy()
+	}
+}
+
+// admitFiles takes steps 2 to 4 with the fields that precede the first file, and returns what they object to.
+func (e *endpoint[In]) admitFiles(p *post) error {
+	early := &submission[In]{post: p.withoutFiles(), handler: e}
+	early.admit()
+	if err := cmp.Or(early.senderRefusal(), early.rejection, early.denial); err != nil || early.isAllowed {
+		return err
+	}
+	return errNoPolicy
+}
+
+// checkSender returns an error if the form was rendered for a signed-in user who is not the sender (S4).
+func (p *post) checkSender() error {
+	switch rendered, sender := form.ParseKey(p.form.Get(views.FieldKey)).User, p.user(); {
+	case rendered == "", rendered == sender:
+		return nil
+	case sender == "":
+		return &Error{Status: http.StatusUnprocessableEntity, Code: CodeOtherUser, Text: textSignedOut}
+	}
+	return newError(http.StatusUnprocessableEntity, CodeOtherUser, nil)
+}
+
+// user returns the tag of the sender in the keys of forms.
+func (p *post) user() string { return form.UserTag(p.live.cfg.Identify(p.r).Principal) }
+
+// fill calls the fill functions until one denies the visitor. It goes on after a 422, because a later one may be what guards the page.
+func (s *submission[In]) fill() {
+	for _, fill := range s.handler.fill {
+		switch err := s.call(func() error { return fill(s.r, &s.in) }); {
+		case isRefusal(err):
+			s.rejection = cmp.Or(s.rejection, err)
+		case err != nil:
+			s.denial = err
+			return
+		}
+	}
+}
+
+// call calls a fill function or the target. Such a function may rely on those before it. So if one of those has failed, its panic is no
+// mistake, and becomes an error.
+func (s *submission[In]) call(f func() error) (err error) {
+	if s.rejection != nil || s.denial != nil {
+		defer func() {
+			if recover() != nil {
+				err = actors.ErrUnauthorized
+			}
+		}()
+	}
+	return f()
+}
+
+// messagePolicy is a Runtime that can ask the Message policy without sending a message. *runtime.Runtime is one.
+type messagePolicy interface {
+	MayMessage(ctx context.Context, r actors.Request) error
+}
+
+var errNoPolicy = errors.New("the Runtime cannot be asked about forms: give it the method MayMessage of *runtime.Runtime")
+
+// askPolicy asks the Message policy about the operation.
+func (s *submission[In]) askPolicy() error {
+	request := s.op.request()
+	request.Input = s.in
+	policy, ok := s.live.rt.(messagePolicy)
+	if !ok {
+		return s.askWithoutMethod(request)
+	}
+	err := policy.MayMessage(s.r.Context(), request)
+	s.isAllowed = err == nil
+	if kind := s.kind(); (kind == rendering || kind == nextStep) && err != nil && errorOf(err).Status == http.StatusForbidden {
+		s.warnPolicy.Do(func() {
+			s.live.log.WarnContext(s.r.Context(), "the Message policy has denied a request to render a form again: "+
+				"if the visitor may use the form, the policy must allow incomplete input", "handler", s.what, "route", routeOf(s.r))
+		})
+	}
+	return err
+}
+
+// askWithoutMethod is askPolicy for a Runtime that lacks MayMessage, such as a wrapper that embeds the interface. That can only take the
+// submits of an Action, whose Ask asks the policy. So the answer decides about the page alone.
+func (s *submission[In]) askWithoutMethod(r actors.Request) error {
+	if !s.handler.asksPolicy || s.kind() != submit {
+		return errNoPolicy
+	}
+	ctx := submitcall.With(s.r.Context(), &submitcall.Submit{Type: r.Type, ID: r.ID, Operation: r.Operation})
+	s.isAllowed = s.live.rt.MayQuery(ctx, r) == nil
+	return nil
+}
+
+// senderRefusal returns the error about another user, unless the application asks the visitor to sign in.
+func (s *submission[In]) senderRefusal() error {
+	if s.denial != nil && errorOf(s.denial).Status == http.StatusUnauthorized {
+		return nil
+	}
+	return s.otherUser
+}
+
+// refusal returns what steps 1 to 4 object to, or nil.
+func (s *submission[In]) refusal(kind kind) error {
+	if err := s.senderRefusal(); err != nil {
+		return err
+	}
+	err := cmp.Or(s.rejection, s.denial, s.attached.refusal)
+	switch {
+	case kind == rendering, kind == nextStep && s.denial != nil: // the input is incomplete, so a fill function's 422 does not count
+		err = cmp.Or(s.denial, s.attached.refusal)
+	case err != nil && kind != probe && kind != upload:
+		// Fields that could not be decoded are zero, which may be the cause. They become the reason, but a denial still withholds the page.
+		err = cmp.Or(s.fieldErrors(err), err)
+	}
+	if err == nil && !s.validates(kind) {
+		return s.fileErrors()
+	}
+	return err
+}
+
+// validates reports whether a request takes step 6. If it does not, only its files can be wrong.
+func (p *post) validates(kind kind) bool {
+	hasWrongFile := len(p.attached.problems) > 0
+	switch {
+	case p.attached.isCut, kind == rendering:
+		return false
+	case kind == nextStep:
+		return !hasWrongFile
+	case kind == probe, kind == upload: // one answer names all wrong fields (S11)
+		return hasWrongFile
+	}
+	return true
+}
+
+// needsKey reports whether a request takes step 5. wrong is what it would be refused for. A submit with files always takes the step, so
+// that a repeat makes no copies.
+func (s *submission[In]) needsKey(kind kind, wrong error) bool {
+	if s.op == nil || !kind.isPartOfSubmit() {
+		return false
+	}
+	return isRefusal(wrong) || wrong == nil && kind == submit && len(s.attached.files) > 0
+}
+
+// lookUpKey finds out whether an earlier request with the key was stored. wrong is the 422 that the request would get, or nil. If the
+// earlier request had the same input, the effect becomes repeated. If it had another, or may have had, lookUpKey returns an error.
+func (s *submission[In]) lookUpKey(wrong error) error {
+	use, err := s.op.findKey(s.post, s.in)
+	if err != nil {
+		return err
+	}
+	s.isKeyChecked = use != keyUnchecked
+	mayAnswer := s.kind() == submit && s.isAllowed && s.otherUser == nil
+	isComparable := s.rejection == nil && s.attached.refusal == nil && len(s.decoded.Problems) == 0
+	switch {
+	case use == keyUnchecked, use == keyUnused:
+		return nil
+	case mayAnswer && use == keyUsedAlike:
+		s.effect = repeated
+		return nil
+	case wrong == nil, mayAnswer && isComparable:
+		return newError(http.StatusUnprocessableEntity, CodeKeyUsed, nil)
+	}
+	return notKnown(wrong)
+}
+
+// advise returns an Error about all wrong fields, including those that Answer.Check finds, or nil.
+func (s *submission[In]) advise(kind kind, invalid error) error {
+	var advice actors.Problems
+	if s.answer.Check != nil && s.isAllowed {
+		var tooOften error
+		if kind != validation { // receive has counted that
+			tooOften = s.limitChecks()
+		}
+		if tooOften == nil {
+			if err := s.answer.Check.run(s.r, s.in, &advice); err != nil {
+				return err
+			}
+		} else if kind != submit { // a submit has wrong fields anyway, and is refused without the advice
+			return tooOften
+		}
+	}
+	return s.fieldErrors(invalid, advice.Err())
+}
+
+// perform performs a submit, or fetches the first answer for a repeat, and answers.
+func (s *submission[In]) perform() {
+	s.isKeyChecked = true
+	result, err := performWithFiles(s.post, s.op, s.in)
+	if stored, ok := errors.AsType[*unfinished](err); ok {
+		s.pending(stored.message)
+	} else if err != nil {
+		s.refuse(err)
+	} else {
+		s.accept(result)
+	}
+}
+
+// isRefusal reports whether err is answered with 422.
+func isRefusal(err error) bool {
+	return err != nil && errorOf(err).Status == http.StatusUnprocessableEntity
+}
