@@ -125,6 +125,8 @@ func (c *formComponent) Render(ctx context.Context, w io.Writer) error {
 	content := templ.GetBuffer()
 	defer templ.ReleaseBuffer(content)
 	fields, places := len(f.page.fields), len(f.page.errorPlaces)
+	f.page.form = &openForm{input: c.input, inComponent: f.target != ""}
+	defer func() { f.page.form = nil }()
 	children := templ.GetChildren(ctx)
 	if err := children.Render(f.in(templ.ClearChildren(ctx)), content); err != nil {
 		return err
@@ -132,12 +134,13 @@ func (c *formComponent) Render(ctx context.Context, w io.Writer) error {
 	if err := f.page.checkNames(c.what, c.input, f.page.fields[fields:], f.page.errorPlaces[places:]); err != nil {
 		return fmt.Errorf("%s: %w", c.what, err)
 	}
-	for i := fields; i < len(f.page.fields); i++ {
-		f.page.fields[i].accept = acceptOf(c.input, f.page.fields[i].name)
-	}
 	content.WriteString("</form>")
-	filled := f.outcome().showKeptFiles(ctx, f.page.fillFields(content.Bytes()))
-	return insert(w, f.outcome().showStep(filled), 0, start+f.outcome().alert(f.page.errorPlaces[places:]))
+	filled, o := f.page.fillFields(content.Bytes()), f.outcome()
+	if len(f.page.fields) > fields || len(f.page.form.lists) > 0 || asksToRerender(filled) {
+		start += f.page.form.record(filled)
+	}
+	start += o.alert(f.page.errorPlaces[places:], o.unreadNotice(ctx, filled))
+	return insert(w, o.showStep(o.showKeptFiles(ctx, filled)), 0, start)
 }
 
 // start returns the start tag and the hidden fields.

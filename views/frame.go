@@ -59,8 +59,10 @@ type rendering struct {
 	objects     int  // rendered so far
 	singleReads int  // of actors that were not preloaded
 
-	fields      []field  // of the calls of Field so far
-	errorPlaces []string // names in the calls of FieldError so far
+	fields      []field   // of the calls of Field so far
+	errorPlaces []string  // names in the calls of FieldError so far
+	form        *openForm // the Form whose content is being rendered, or nil
+	sent        *sentForm // what the form of the Outcome has sent; nil until it is needed
 }
 
 // operations are the names of the components and values inside HTML that viewers share.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/texts"
 )
 
 // Outcome is the reason why a submitted form was refused, or the request to render it again. The form with its id shows it.
@@ -76,24 +77,51 @@ func (o *Outcome) problem(field string) (actors.Problem, bool) {
 	return actors.Problem{}, false
 }
 
-// alert returns the HTML of the reason, without the problems that are shown at the named places. It is "" if nothing is left.
-func (o *Outcome) alert(errorPlaces []string) string {
-	if o == nil || o.Rerender != "" {
-		return ""
-	}
-	text := o.Text
-	if len(o.Problems) > 0 {
-		var rest []string
+// alert returns the HTML of the reason and of a notice, without the problems that are shown at the named places. It is "" if nothing
+// is left.
+func (o *Outcome) alert(errorPlaces []string, notice string) string {
+	var sentences []string
+	switch {
+	case o == nil, o.Rerender != "":
+	case len(o.Problems) == 0:
+		sentences = append(sentences, o.Text)
+	default:
 		for _, p := range o.Problems {
 			if !slices.Contains(errorPlaces, p.Field) {
-				rest = append(rest, p.Message)
+				sentences = append(sentences, p.Message)
 			}
 		}
-		if text = strings.Join(rest, " "); len(rest) == 0 {
-			return ""
+	}
+	if notice != "" {
+		sentences = append(sentences, notice)
+	}
+	if len(sentences) == 0 {
+		return ""
+	}
+	return `<p role="alert" data-ls-outcome>` + html.EscapeString(strings.ToValidUTF8(strings.Join(sentences, " "), "\uFFFD")) + `</p>`
+}
+
+var textUnread = texts.New("What you entered after the file could not be read. Please enter it again.")
+
+// unreadNotice returns what the user is told if the content of the form has fields that the server has not read, or "". The receiver
+// may be nil.
+func (o *Outcome) unreadNotice(ctx context.Context, content []byte) string {
+	if o == nil || o.UnreadAfter == "" {
+		return ""
+	}
+	files, isLast := 0, false // the inputs with the name of the refused file, and whether no other field follows them
+	for c := range controls(content) {
+		if c.name == o.UnreadAfter {
+			files++
+			isLast = files == 1
+		} else if c.kind != "hidden" {
+			isLast = false
 		}
 	}
-	return `<p role="alert" data-ls-outcome>` + html.EscapeString(strings.ToValidUTF8(text, "\uFFFD")) + `</p>`
+	if isLast {
+		return ""
+	}
+	return Translate(ctx, textUnread)
 }
 
 // Reveal makes sure that a rendered page shows the outcome without JavaScript. Package web calls it. It opens the dialog and the details
@@ -107,7 +135,7 @@ func (o *Outcome) Reveal(page []byte) (revealed []byte, hasForm bool, absent []s
 		if o.wasRead || strings.Contains(string(page), html.EscapeString(o.Text)) && o.Form == "" { // the application has written the form
 			return page, true, nil
 		}
-		e.replace(found.body, found.body, o.alert(nil))
+		e.replace(found.body, found.body, o.alert(nil, ""))
 		return e.result(), false, nil
 	}
 	for _, t := range found.around {

@@ -1,8 +1,11 @@
 package views
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"iter"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +18,9 @@ import (
 // FieldRerender is the field with which a form asks to be rendered again. It does not begin with _ls_, because servers of earlier
 // releases ignore such fields and would take the request for a submit.
 const FieldRerender = "ls:render"
+
+// rerenderAttribute marks a field whose change renders its form again.
+const rerenderAttribute = "data-ls-rerender"
 
 // Beginnings of the values of the buttons that change rows.
 const (
@@ -30,7 +36,7 @@ func Rerender(name string) templ.Attributes {
 
 // RerenderOnChange returns the attributes of a field that makes its form render again when the user changes it, for example to fill a
 // select that depends on it. It needs JavaScript: put a [Rerender] button into a <noscript> for other visitors.
-func RerenderOnChange() templ.Attributes { return templ.Attributes{"data-ls-rerender": true} }
+func RerenderOnChange() templ.Attributes { return templ.Attributes{rerenderAttribute: true} }
 
 // Row is one of the repeated rows of a form.
 type Row struct {
@@ -54,54 +60,187 @@ func AddRow(list string) templ.Attributes { return Rerender(addRow + list) }
 //	}
 //	<button { views.AddRow("lines")... }>Add a line</button>
 //
-// At first there is a row for each item. After a submit or one of these buttons, the rows are those that the user has. A row that the
-// user has added has the zero value. Browsers send nothing for a row of unchecked boxes: to keep such a row, give it
-// <input type="hidden" name={ row.Name("") }/>.
+// At first there is a row for each item. After a submit or one of these buttons, the rows are those that the user has, and each has the
+// item that it had, wherever that is in items by then. An item is known by its field ID, or else by the field that its row has in a hidden
+// input, or else by all of its fields. A row that the user has added, or whose item is gone, has the zero value.
+//
+// Browsers send nothing for a row of unchecked boxes: to have such a row in the input, give it <input type="hidden" name={ row.Name("") }/>.
 func Rows[T any](ctx context.Context, list string, items []T) iter.Seq2[Row, T] {
 	return func(yield func(Row, T) bool) {
-		o := frameOf(ctx).outcome()
-		for _, index := range o.rows(list, len(items)) {
-			row := Row{list + "." + strconv.Itoa(index)}
+		f := frameOf(ctx)
+		l := newRowList(f, list, reflect.ValueOf(items))
+		l.rows = f.sent().rowsOf(l)
+		if f.page != nil && f.page.form != nil {
+			f.page.form.lists = append(f.page.form.lists, l)
+		}
+		for _, row := range l.rows {
 			var item T
-			if index >= 0 && index < len(items) && !o.isNewRow(row.name+".") {
-				item = items[index]
+			if row.Position != noItem {
+				item = items[row.Position]
 			}
-			if !yield(row, item) {
+			if !yield(Row{l.rowName(row.Index)}, item) {
 				return
 			}
 		}
 	}
 }
 
-// rows returns the indexes of a list's rows. Rows keep their indexes when one is removed, so that what the user types meanwhile stays in
-// its row. The receiver may be nil.
-func (o *Outcome) rows(list string, initial int) []int {
-	if o == nil || o.isNewRow(list) {
-		indexes := make([]int, initial)
-		for i := range indexes {
-			indexes[i] = i
+// asksToRerender reports whether the content of a form has the attributes of Rerender or RerenderOnChange.
+func asksToRerender(content []byte) bool {
+	return bytes.Contains(content, []byte(FieldRerender)) || bytes.Contains(content, []byte(rerenderAttribute))
+}
+
+// noItem is the position of the item of a row that has none.
+const noItem = -1
+
+// rowList is a call of Rows.
+type rowList struct {
+	name  string
+	items itemKeys
+	rows  []form.ShownRow // with Index and Position
+}
+
+func newRowList(f frame, name string, items reflect.Value) *rowList {
+	l := &rowList{name: name, items: itemKeys{slice: items}}
+	if f.page != nil {
+		l.items.sealer = f.page.Sealer
+	}
+	return l
+}
+
+func (l *rowList) rowName(index int) string { return l.name + "." + strconv.Itoa(index) }
+
+// initialRows returns a row for each item.
+func (l *rowList) initialRows() []form.ShownRow {
+	rows := make([]form.ShownRow, l.items.count())
+	for i := range rows {
+		rows[i] = form.ShownRow{Index: i, Position: i}
+	}
+	return rows
+}
+
+// rowsOf returns the rows of a list that the user has, after the button that was pressed. Rows keep their indexes when one is removed, so
+// that what the user types meanwhile stays in its row. The receiver may be nil.
+func (s *sentForm) rowsOf(l *rowList) []form.ShownRow {
+	if s == nil || s.isInAddedRow(l.name) {
+		return l.initialRows()
+	}
+	var rows []form.ShownRow
+	switch shown, wasShown := s.shown.Lists[l.name]; {
+	case wasShown:
+		rows = s.findItems(l, shown, s.shownRows(l.name, shown))
+	case len(s.names.Rows(l.name)) == 0 && (s.hasRecord || s.UnreadAfter != ""):
+		rows = l.initialRows()
+	default:
+		for _, index := range s.names.Rows(l.name) {
+			rows = append(rows, form.ShownRow{Index: index, Position: l.items.ifPresent(index)})
 		}
-		return indexes
 	}
-	indexes := form.Rows(o.Values, list)
-	if o.Rerender == addRow+list {
-		return append(indexes, nextIndex(indexes))
+	if s.Rerender == addRow+l.name {
+		index := l.items.count() // processes of release 8a89a38 take the index of a row for the position of its item
+		if len(rows) > 0 {
+			index = max(index, rows[len(rows)-1].Index+1)
+		}
+		s.addedRow = l.rowName(index) + "."
+		return append(rows, form.ShownRow{Index: index, Position: noItem})
 	}
-	return slices.DeleteFunc(indexes, func(i int) bool { return o.Rerender == removeRow+list+"."+strconv.Itoa(i) })
+	return slices.DeleteFunc(rows, func(row form.ShownRow) bool { return s.Rerender == removeRow+l.rowName(row.Index) })
 }
 
-// isNewRow reports whether a name belongs to the row that is being added. The receiver may be nil.
-func (o *Outcome) isNewRow(name string) bool {
-	if o == nil {
-		return false
+// shownRows returns what the form has recorded about the rows that it has sent, could not send, or sent without being read. A row that is
+// missing for no such reason was removed by the application's script.
+func (s *sentForm) shownRows(list string, shown form.ShownList) (rows []form.ShownRow) {
+	recorded := shown.ParseRows()
+	for _, index := range s.names.Rows(list) {
+		row, ok := recorded[index]
+		if !ok {
+			row = form.ShownRow{Index: index, Position: index}
+		}
+		rows = append(rows, row)
+		delete(recorded, index)
 	}
-	list, ok := strings.CutPrefix(o.Rerender, addRow)
-	return ok && strings.HasPrefix(name, list+"."+strconv.Itoa(nextIndex(form.Rows(o.Values, list)))+".")
+	for _, row := range recorded {
+		if (row.Silent || s.UnreadAfter != "") && s.unsentRows < maxUnsentRows {
+			rows = append(rows, row)
+			s.unsentRows++
+		}
+	}
+	slices.SortFunc(rows, func(a, b form.ShownRow) int { return cmp.Compare(a.Index, b.Index) })
+	return rows
 }
 
-func nextIndex(indexes []int) int {
-	if len(indexes) == 0 {
-		return 0
+// findItems gives recorded rows the positions that their items have now.
+func (s *sentForm) findItems(l *rowList, shown form.ShownList, rows []form.ShownRow) []form.ShownRow {
+	keys, isComparable := l.items.keysBy(shown.By)
+	found, isTaken := slices.Repeat([]int{noItem}, len(rows)), make([]bool, l.items.count())
+	// pair gives each row that has no item yet the one that choose returns, if that is free.
+	pair := func(choose func(row form.ShownRow) int) {
+		for i, row := range rows {
+			if found[i] != noItem {
+				continue
+			}
+			if at := l.items.ifPresent(choose(row)); at != noItem && !isTaken[at] {
+				found[i], isTaken[at] = at, true
+			}
+		}
 	}
-	return indexes[len(indexes)-1] + 1
+	if isComparable {
+		for i, row := range rows {
+			// The row's own field is newer than the record if an update has changed the rows without the form around them.
+			if entry, ok := s.Values[l.rowName(row.Index)+"."+shown.Hidden]; ok && shown.Hidden != "" {
+				rows[i].Key = l.items.keyOf(first(entry))
+			}
+		}
+		pair(func(row form.ShownRow) int { // an item that has not moved
+			if at := l.items.ifPresent(row.Position); at != noItem && keys[at] == row.Key {
+				return at
+			}
+			return noItem
+		})
+		free := map[string][]int{} // positions by key
+		for at, key := range keys {
+			if key != "" && !isTaken[at] {
+				free[key] = append(free[key], at)
+			}
+		}
+		pair(func(row form.ShownRow) int { // an item that has moved
+			positions := free[row.Key]
+			if len(positions) == 0 {
+				return noItem
+			}
+			free[row.Key] = positions[1:]
+			return positions[0]
+		})
+	}
+	if !isComparable || !shown.Strict && shown.Items == len(keys) {
+		pair(func(row form.ShownRow) int { return row.Position }) // an item that has changed
+	}
+	for i := range rows {
+		rows[i].Position = found[i]
+	}
+	return rows
+}
+
+// record returns what a later request needs to find the items of the rows again. hidden has the hidden inputs of each row, and sending
+// the names that a browser sends in any case.
+func (l *rowList) record(hidden map[string][]control, sending form.Names) form.ShownList {
+	inputs := map[int][]control{} // by the position of the row's item
+	for _, row := range l.rows {
+		if row.Position != noItem {
+			inputs[row.Position] = hidden[l.rowName(row.Index)]
+		}
+	}
+	shown := l.items.chooseKey(inputs)
+	keys, _ := l.items.keysBy(shown.By)
+	sends := sending.Rows(l.name)
+	texts := make([]string, len(l.rows))
+	for i, row := range l.rows {
+		_, isSent := slices.BinarySearch(sends, row.Index)
+		if row.Key, row.Silent = "", !isSent; row.Position != noItem {
+			row.Key = keys[row.Position]
+		}
+		texts[i] = row.String()
+	}
+	shown.Items, shown.Rows = l.items.count(), strings.Join(texts, " ")
+	return shown
 }

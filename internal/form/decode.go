@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"math"
+	"net/url"
 	"reflect"
 	"slices"
 	"strings"
@@ -35,6 +36,9 @@ type decoder struct {
 	Options
 	schema *Schema
 	input  reflect.Value
+
+	shown   string       // the value of FieldShown
+	offsets map[Mark]int // of the times in it; nil until the first time is decoded
 }
 
 func (s *Schema) newDecoder(o Options, into any) *decoder {
@@ -53,6 +57,7 @@ type entry struct {
 // The error is an *actors.TooLarge, or an *actors.InvalidDocument if a type that decodes itself has panicked.
 func (s *Schema) Decode(values map[string][]string, o Options, into any) (Result, error) {
 	d := s.newDecoder(o, into)
+	d.shown = url.Values(values).Get(FieldShown)
 	entries, size := d.findEntries(values)
 	if o.Limit > 0 && size > o.Limit {
 		return Result{}, &actors.TooLarge{What: "form", Bytes: size, Limit: o.Limit}
@@ -116,6 +121,9 @@ func (d *decoder) setEntry(e entry, values []string) error {
 			d.report(e.name, p.Label, textForFile)
 		}
 		return nil
+	}
+	if indirect(p.typ) == timeType {
+		values = d.addOffsets(e.name, values)
 	}
 	v, f, err := d.parseField(p, values)
 	if f != nil {

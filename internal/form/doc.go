@@ -32,7 +32,8 @@
 // The option "string" of a json tag has no effect on a form.
 //
 // A time without an offset is in Options.Location. A time that the clocks skip there is a problem. For one that they show twice,
-// [time.Date] chooses the offset, because a date field gives the visitor no way to choose.
+// [time.Date] chooses the offset, because a date field gives the visitor no way to choose. A time that the visitor has not changed has the
+// offset that the form has recorded in [FieldShown].
 //
 // # Point and comma
 //

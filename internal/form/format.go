@@ -6,45 +6,86 @@ import (
 	"fmt"
 	"math"
 	"reflect"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
 )
 
-// Format returns what a field shows for a value. inputType is the type of an input element, or "select" or "textarea".
-// Decode reads the result back as the same value, as far as the input type can hold it: a date has no time of day.
+// Element is the input, select or textarea that shows a value.
+type Element struct {
+	Type      string // of an input in lower case, or "select" or "textarea"
+	Min, Step string // its attributes of these names
+	Language  string
+	Field     *Field // that decodes it, or nil if that is not known
+}
+
+// Format returns what the element shows for a value. Decode reads the result back as the same value, as far as the element can hold it:
+// a date has no time of day.
 //
 // A slice gives one text for each element. A nil pointer, a zero time and a file give none. A field in which people type gets the decimal
 // mark of the language, and any other field a point. The input types for dates and times have no offset. They show a time in its own
 // location, which therefore has to be the one that Decode gets.
-func Format(value any, inputType, language string) []string {
-	f := formatter{inputType: strings.ToLower(inputType)}
-	if f.isTyped() {
-		f.style.language = language
+func (e Element) Format(value any) []string { return e.appendValue(nil, reflect.ValueOf(value)) }
+
+// At returns the value that one of several fields with the same name shows, and reports whether value is a slice with one for each. It
+// is nil behind the end of the slice.
+func At(value any, position int) (one any, isSlice bool) {
+	v := concrete(reflect.ValueOf(value))
+	switch {
+	case !isList(v):
+		return value, false
+	case position >= v.Len():
+		return nil, true
 	}
-	return f.appendValue(nil, reflect.ValueOf(value))
+	return v.Index(position).Interface(), true
 }
 
-// formatter writes values for one field.
-type formatter struct {
-	inputType string
-	style     numberStyle
+// Respell returns the value of an option or a box as a select would show it, if Decode reads it into the type of like or of its
+// elements. For a bool "yes" becomes "true", and for a float "1.50" becomes "1.5". Any other text is returned as it is.
+func Respell(text string, like any) string {
+	like, _ = At(like, 0)
+	sample := concrete(reflect.ValueOf(like))
+	if !sample.IsValid() || sample.Type() != timeType && decodesItself(sample.Type()) {
+		return text
+	}
+	d, v := decoder{}, reflect.New(sample.Type()).Elem()
+	if t, isTime := reflect.TypeAssert[time.Time](sample); isTime {
+		d.Location = t.Location()
+	}
+	if f, err := d.parseValue(v, text, ""); f != nil || err != nil {
+		return text
+	}
+	if t, isTime := reflect.TypeAssert[time.Time](v); isTime {
+		v = reflect.ValueOf(t.In(d.Location))
+	}
+	return strings.Join(Element{Type: "select"}.appendValue(nil, v), "")
+}
+
+// concrete returns the value behind all pointers and interfaces. It is not valid if one of them is nil.
+func concrete(v reflect.Value) reflect.Value {
+	for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
+		v = v.Elem()
+	}
+	return v
+}
+
+// isList reports whether v is several values of a form.
+func isList(v reflect.Value) bool {
+	return (v.Kind() == reflect.Slice || v.Kind() == reflect.Array) && v.Type() != reflect.TypeFor[[]byte]() && !decodesItself(v.Type())
 }
 
 // isTyped reports whether the field shows its value as plain text that people edit.
-func (f formatter) isTyped() bool {
-	switch f.inputType {
+func (e Element) isTyped() bool {
+	switch e.Type {
 	case "", "text", "search", "tel", "textarea":
 		return true
 	}
 	return false
 }
 
-func (f formatter) appendValue(all []string, v reflect.Value) []string {
-	for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
-		v = v.Elem()
-	}
-	if !v.IsValid() || isFile(v.Type()) {
+func (e Element) appendValue(all []string, v reflect.Value) []string {
+	if v = concrete(v); !v.IsValid() || isFile(v.Type()) {
 		return all
 	}
 	switch value := v.Interface().(type) {
@@ -52,11 +93,11 @@ func (f formatter) appendValue(all []string, v reflect.Value) []string {
 		if value.IsZero() {
 			return all
 		}
-		return append(all, f.formatTime(value))
+		return append(all, e.formatTime(value))
 	case time.Duration:
-		return append(all, f.formatDuration(value))
+		return append(all, e.formatDuration(value))
 	case json.Number:
-		return append(all, f.style.localize(string(value)))
+		return append(all, e.localize(string(value)))
 	case []byte:
 		return append(all, string(value))
 	}
@@ -65,18 +106,18 @@ func (f formatter) appendValue(all []string, v reflect.Value) []string {
 		if text, ok := marshal(v); ok {
 			return append(all, text)
 		}
-	case v.Kind() == reflect.Slice, v.Kind() == reflect.Array:
+	case isList(v):
 		for i := range v.Len() {
-			all = f.appendValue(all, v.Index(i))
+			all = e.appendValue(all, v.Index(i))
 		}
 	default:
-		return append(all, f.formatPlain(v))
+		return append(all, e.formatPlain(v))
 	}
 	return all
 }
 
 // formatPlain writes a value by its kind. Decode could not read what a method String writes.
-func (f formatter) formatPlain(v reflect.Value) string {
+func (e Element) formatPlain(v reflect.Value) string {
 	switch {
 	case v.Kind() == reflect.String:
 		return v.String()
@@ -91,13 +132,13 @@ func (f formatter) formatPlain(v reflect.Value) string {
 		if size := math.Abs(v.Float()); size >= 1e21 || size != 0 && size < 1e-6 { // as in JavaScript
 			notation = 'e'
 		}
-		return f.style.localize(strconv.FormatFloat(v.Float(), notation, -1, v.Type().Bits()))
+		return e.localize(strconv.FormatFloat(v.Float(), notation, -1, v.Type().Bits()))
 	}
 	return fmt.Sprint(v.Interface())
 }
 
-func (f formatter) formatTime(t time.Time) string {
-	switch f.inputType {
+func (e Element) formatTime(t time.Time) string {
+	switch e.Type {
 	case "date":
 		return t.Format(time.DateOnly)
 	case "month":
@@ -106,36 +147,85 @@ func (f formatter) formatTime(t time.Time) string {
 		year, week := t.ISOWeek()
 		return fmt.Sprintf("%04d-W%02d", year, week)
 	case "time":
-		return formatClock(t.Truncate(time.Millisecond)) // browsers discard a value with more digits
+		hour, minute, second := t.Clock()
+		return formatClock(e.roundDown(time.Date(0, 1, 1, hour, minute, second, t.Nanosecond(), time.UTC)))
 	case "datetime-local":
-		return t.Format(time.DateOnly) + "T" + formatClock(t.Truncate(time.Millisecond))
+		wall := e.roundDown(withLocation(t, time.UTC))
+		return wall.Format(time.DateOnly) + "T" + formatClock(wall)
 	}
 	if _, offset := t.Zone(); offset%60 != 0 { // the text of an offset has no seconds
 		t = t.UTC()
 	}
-	if f.isTyped() {
+	if e.isTyped() {
 		return t.Format(time.DateOnly) + " " + formatClock(t) + t.Format(" -07:00")
 	}
 	return t.Format(time.RFC3339Nano)
 }
+
+// roundDown returns a time that a browser accepts in the element. Both are wall clocks in UTC. A browser discards a value with more
+// digits than milliseconds. It counts steps, by default minutes, from the attribute min, and refuses a value between them. Without
+// that attribute it counts from the value.
+func (e Element) roundDown(wall time.Time) time.Time {
+	wall = wall.Truncate(time.Millisecond)
+	base, f := parseTime(e.Min, time.UTC)
+	if f != nil || strings.EqualFold(e.Step, "any") {
+		return wall
+	}
+	step := time.Minute.Milliseconds()
+	if seconds, err := strconv.ParseFloat(e.Step, 64); err == nil && seconds > 0 && seconds < math.MaxInt32 {
+		step = max(1, int64(math.Round(seconds*1000)))
+	}
+	beyond := ((wall.UnixMilli()-base.UnixMilli())%step + step) % step
+	return wall.Add(-time.Duration(beyond) * time.Millisecond)
+}
+
+// localize gives the decimals in a text the mark of the element. If Decode could take that for a separator of thousands, as in 1,234,
+// it adds a zero.
+func (e Element) localize(text string) string {
+	style, possible := numberStyle{language: e.Language}, []marks{localMarks, pointMarks}
+	if e.Field != nil {
+		style.marks = marksOf(e.Field.Tag)
+		possible = []marks{style.marks}
+	}
+	switch {
+	case e.isTyped():
+		text = style.localize(text)
+	case e.Type == "select", e.Type == "radio", e.Type == "checkbox": // the template has written their values
+		return text
+	}
+	found := likeThousands.FindStringSubmatchIndex(text)
+	if found == nil {
+		return text
+	}
+	mark, end := text[found[2]], found[3]
+	for _, m := range possible {
+		if (numberStyle{m, e.Language}).roleOf(mark, false) != beginsDecimals {
+			return text[:end] + "0" + text[end:]
+		}
+	}
+	return text
+}
+
+// likeThousands finds three decimals that could also be a group of thousands, in a number or a duration.
+var likeThousands = regexp.MustCompile(`(?:^|\D)[1-9]\d{0,2}([.,]\d{3})(?:$|[^\deE])`)
 
 // formatClock writes the time of day, with seconds only if it has some.
 func formatClock(t time.Time) string {
 	return strings.TrimSuffix(t.Format("15:04:05.999999999"), ":00")
 }
 
-func (f formatter) formatDuration(d time.Duration) string {
+func (e Element) formatDuration(d time.Duration) string {
 	switch {
-	case f.inputType == "number", f.inputType == "range":
+	case e.Type == "number", e.Type == "range":
 		return strconv.FormatInt(int64(d), 10)
-	case f.inputType == "time" && d >= 0 && d < 24*time.Hour:
-		return formatClock(time.Time{}.Add(d.Truncate(time.Millisecond)))
+	case e.Type == "time" && d >= 0 && d < 24*time.Hour:
+		return e.formatTime(time.Time{}.Add(d))
 	}
 	text := strings.Replace(d.String(), "m0s", "m", 1)
 	if strings.HasSuffix(text, "h0m") {
 		text = strings.TrimSuffix(text, "0m")
 	}
-	return f.style.localize(text)
+	return e.localize(text)
 }
 
 // marshal returns the text of a type that decodes itself, or false if it is null or cannot be encoded.

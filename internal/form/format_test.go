@@ -27,7 +27,7 @@ func TestS12_FormatWritesWhatAnInputTypeAccepts(t *testing.T) {
 		{at, "month", []string{"2027-01"}},
 		{at, "week", []string{"2026-W53"}},
 		{at, "time", []string{"09:05"}},
-		{&at, "DATETIME-LOCAL", []string{"2027-01-02T09:05"}},
+		{&at, "datetime-local", []string{"2027-01-02T09:05"}},
 		{at.Add(1234567890), "datetime-local", []string{"2027-01-02T09:05:01.234"}},
 		{at, "text", []string{"2027-01-02 09:05 +01:00"}},
 		{at, "hidden", []string{"2027-01-02T09:05:00+01:00"}},
@@ -42,7 +42,7 @@ func TestS12_FormatWritesWhatAnInputTypeAccepts(t *testing.T) {
 		{(*int)(nil), "number", nil},
 		{actors.File{Key: "k"}, "text", nil},
 	} {
-		if got := Format(tc.value, tc.inputType, "de"); !slices.Equal(got, tc.want) {
+		if got := (Element{Type: tc.inputType, Language: "de"}).Format(tc.value); !slices.Equal(got, tc.want) {
 			t.Errorf("%v as %s: %q, want %q", tc.value, tc.inputType, got, tc.want)
 		}
 	}
@@ -102,7 +102,7 @@ func TestS16_DecodeReadsWhatFormatWrites(t *testing.T) {
 
 func wantRoundTrip(t *testing.T, value any, inputType string, tag reflect.StructTag, o Options) {
 	t.Helper()
-	shown := Format(value, inputType, o.Language)
+	shown := Element{Type: inputType, Language: o.Language, Field: &Field{Tag: tag}}.Format(value)
 	input := reflect.New(reflect.StructOf([]reflect.StructField{{Name: "N", Type: reflect.TypeOf(value), Tag: tag}}))
 	r, err := Of(input.Type().Elem()).Decode(url.Values{"N": shown}, o, input.Interface())
 	got := input.Elem().Field(0).Interface()

@@ -1,6 +1,7 @@
 package form
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,15 +20,25 @@ type step struct {
 	index int    // in the form
 }
 
-// Rows returns the indexes of the rows of a list that a form has sent, in ascending order.
-func Rows(values map[string][]string, list string) []int {
+// Names are the names of a form's fields in ascending order, so that each of many lists finds its own without reading all.
+type Names []string
+
+// NamesOf returns the keys of a map.
+func NamesOf[V any](fields map[string]V) Names { return slices.Sorted(maps.Keys(fields)) }
+
+// Rows returns the indexes of the rows of a list, in ascending order.
+func (n Names) Rows(list string) []int {
 	var all []int
-	for name := range values {
-		if tail, ok := strings.CutPrefix(name, list+"."); ok {
-			number, _, _ := strings.Cut(tail, ".")
-			if index, ok := parseIndex(number); ok {
-				all = append(all, index)
-			}
+	prefix := list + "."
+	start, _ := slices.BinarySearch(n, prefix)
+	for _, name := range n[start:] {
+		tail, ok := strings.CutPrefix(name, prefix)
+		if !ok {
+			break
+		}
+		number, _, _ := strings.Cut(tail, ".")
+		if index, ok := parseIndex(number); ok {
+			all = append(all, index)
 		}
 	}
 	slices.Sort(all)

@@ -35,7 +35,7 @@ func TestS31_RowsDecodeInTheOrderOfTheirIndexes(t *testing.T) {
 		}
 	}
 	values, _ := url.ParseQuery(form + "&lines.03.qty=1&linesman.1=&lines.x=")
-	if outer, inner := Rows(values, "lines"), Rows(values, "lines.10.parts"); !slices.Equal(outer, []int{2, 7, 10, 11}) || !slices.Equal(inner, []int{4, 5}) {
+	if outer, inner := NamesOf(values).Rows("lines"), NamesOf(values).Rows("lines.10.parts"); !slices.Equal(outer, []int{2, 7, 10, 11}) || !slices.Equal(inner, []int{4, 5}) {
 		t.Errorf("Rows are %v and %v", outer, inner)
 	}
 	if all, err := decodeForm[[]line]("value.4.qty=1"); len(all) != 1 || err != nil {
