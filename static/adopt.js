@@ -2,8 +2,9 @@
 
 import { dom } from "./dom.js";
 import { copyErrors } from "./errors.js";
-import { entered, fieldsOf } from "./fields.js";
+import { entered, fieldsOf, isTick } from "./fields.js";
 import { morph, prepared } from "./morph.js";
+import { RECORD } from "./rows.js";
 import { keepDefaults, restore } from "./values.js";
 
 /** Marks a form whose shape comes from the user's entries. Updates leave it alone until it is accepted or reset. */
@@ -21,8 +22,11 @@ export const valuesOf = (form) => new Map(fieldsOf(form).map((field) => [field, 
  */
 export function adopt(form, fresh, sent) {
 	for (const [field, rendering] of keepDefaults(form, fresh)) {
-		if (field.type !== "file" && sent.get(field) !== String(entered(field))) restore(rendering, entered(field));
+		// An update of a component in the form can have added a box that the form's record lacks. The server takes that for a new one.
+		const mayBeUnknown = isTick(field) && dom(form).contains(field.closest("[data-ls]")?.parentNode ?? null);
+		if (field.type !== "file" && (mayBeUnknown || sent.get(field) !== String(entered(field)))) restore(rendering, entered(field));
 	}
+	dom(form).querySelector(RECORD)?.remove(); // the rows of this rendering have kept their indexes, so none must be renamed
 	copyErrors(form, fresh);
 	copyKey(form, fresh);
 	dom(fresh).toggleAttribute(RESHAPED, dom(form).hasAttribute(RESHAPED));

@@ -6,6 +6,7 @@ import { ENTRIES, entered, isTick, sent } from "./fields.js";
 import { pairFields, takesInput } from "./identity.js";
 import { FORM_STATE, guards, morph } from "./morph.js";
 import { keyOf } from "./pair.js";
+import { followItems } from "./rows.js";
 import { follow, isEdited, isField, pristine, restore } from "./values.js";
 
 const EDITABLE = "[contenteditable]:not([contenteditable=false])";
@@ -35,10 +36,11 @@ const hasInput = (field) => (isField(field) ? isEdited(field) && outdated.get(fi
 /** Reports whether the page contains anything that the user has entered but not sent. */
 export const hasUnsaved = () => all(document.documentElement, ENTRIES).some(hasInput);
 
-/** Copies the outcome and the key of each form into its new rendering, at the same position. */
+/** Copies the outcome and the key of each form into its new rendering, at the same position. The form's rows get the indexes of that rendering. */
 function copyFormState(/** @type {Element} */ current, /** @type {Element} */ fresh) {
 	for (const form of all(fresh, "form[data-ls-form]")) {
 		const old = all(current, `form[data-ls-form="${CSS.escape(dom(form).getAttribute("data-ls-form"))}"]`)[0];
+		if (old) followItems(old, form);
 		const isKey = (/** @type {Element} */ part) => dom(part).localName === "input";
 		const existing = [...dom(form).querySelectorAll(FORM_STATE)].map(isKey);
 		for (const part of dom(old)?.querySelectorAll(FORM_STATE) ?? []) {

@@ -167,8 +167,9 @@ const stopsOf = (form) =>
 
 /** Focuses the first added field, or else what follows the removed ones. @param {HTMLElement[]} before @param {HTMLElement[]} after */
 function moveFocus(before, after) {
-	const added = after.find((element) => !before.includes(element) && !element.matches(BUTTON));
-	const removed = before.findIndex((element) => !after.includes(element) && !element.matches(BUTTON));
+	const [had, has] = [new Set(before), new Set(after)];
+	const added = after.find((element) => !had.has(element) && !element.matches(BUTTON));
+	const removed = before.findIndex((element) => !has.has(element) && !element.matches(BUTTON));
 	(added ?? (removed < 0 ? undefined : (after[removed] ?? after.at(-1))))?.focus();
 }
 

@@ -32,9 +32,6 @@ export function isEdited(field) {
 	return String(entered(field)) !== String(entered(pristine(field))) || !!field.validity?.badInput;
 }
 
-/** Reports whether two renderings are of one field. @param {any} a @param {any} b */
-export const isSameField = (a, b) => a.name === b.name && a.type === b.type && a.type !== "hidden";
-
 /** @param {any} field @param {any} value */
 export function restore(field, value) {
 	if (field.localName === "select") {
@@ -98,11 +95,13 @@ export function resetSent(form, values) {
  * @returns {[any, any][]} the fields that both have, each with its rendering
  */
 export function keepDefaults(form, fresh) {
-	const fields = fieldsOf(form);
+	const identify = (/** @type {any} */ field) => JSON.stringify([field.name, field.type, isTick(field) && field.value]);
+	/** @type {Map<string, any[]>} */
+	const fields = new Map();
+	for (const field of fieldsOf(form)) if (field.type !== "hidden" && !fields.get(identify(field))?.push(field)) fields.set(identify(field), [field]);
 	return fieldsOf(fresh).flatMap((rendering) => {
-		const i = fields.findIndex((field) => isSameField(field, rendering) && (!isTick(field) || field.value === rendering.value));
-		if (i < 0) return [];
-		const [field] = fields.splice(i, 1);
+		const field = fields.get(identify(rendering))?.shift();
+		if (!field) return [];
 		setDefault(rendering, field);
 		return [/** @type {[any, any]} */ ([field, rendering])];
 	});
