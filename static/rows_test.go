@@ -181,7 +181,7 @@ func TestS38_FileThatIsTooLargeEmptiesNoField(t *testing.T) {
 		s.WaitFor(`document.readyState === "complete"`)
 		remark, alert := "ring twice", ""
 		if !s.Bool("window.Lockstep") {
-			remark, alert = "ring", "What you entered after the file could not be read. Please enter it again."
+			remark, alert = "ring", "A file was refused, and the fields after it could not be read. Please enter your changes there again."
 		}
 		wantJS(t, s.Page, `document.querySelector("[data-ls-outcome]")?.textContent ?? ""`, alert)
 		s.Eval(`document.querySelector("#photo").value = ""`, nil)

@@ -101,7 +101,7 @@ func (o *Outcome) alert(errorPlaces []string, notice string) string {
 	return `<p role="alert" data-ls-outcome>` + html.EscapeString(strings.ToValidUTF8(strings.Join(sentences, " "), "\uFFFD")) + `</p>`
 }
 
-var textUnread = texts.New("What you entered after the file could not be read. Please enter it again.")
+var textUnread = texts.New("A file was refused, and the fields after it could not be read. Please enter your changes there again.")
 
 // unreadNotice returns what the user is told if the content of the form has fields that the server has not read, or "". The receiver
 // may be nil.
