@@ -100,7 +100,7 @@ func (l ShownList) ParseRows() map[int]ShownRow {
 	rows := map[int]ShownRow{}
 	for text := range strings.FieldsSeq(l.Rows) {
 		parts := strings.SplitN(text, ".", 4)
-		if len(parts) < 3 || len(rows) > maxRows { // a form can show one more, with the error
+		if len(parts) < 3 || len(rows) > MaxRows { // a form can show one more, with the error
 			continue
 		}
 		index, ok := parseIndex(parts[0])
