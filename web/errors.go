@@ -94,6 +94,22 @@ var (
 	textPending   = texts.New("Your entries have arrived and are being processed.")
 )
 
+// forVisitors has the texts that visitors get in place of the runtime's own rejections, which are written for programmers.
+var forVisitors = map[string]string{
+	"The actor has an unfinished run.":                            texts.New("This is already in progress."),
+	"The actor's last run has ended, and no other may follow it.": texts.New("This has already ended and cannot be started again."),
+}
+
+// Fail uses the name of a status as a text. These are the statuses that applications choose.
+func init() {
+	for _, status := range []int{
+		http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound, http.StatusConflict, http.StatusGone,
+		http.StatusUnprocessableEntity, http.StatusTooManyRequests, http.StatusInternalServerError, http.StatusServiceUnavailable,
+	} {
+		texts.New(http.StatusText(status))
+	}
+}
+
 func newError(status int, code string, cause error) *Error {
 	return &Error{Status: status, Code: code, Text: sentences[code], Cause: cause}
 }
@@ -111,7 +127,8 @@ func errorOf(err error) *Error {
 		return e
 	}
 	if r, ok := errors.AsType[*actors.Rejected](err); ok {
-		return &Error{Status: http.StatusUnprocessableEntity, Code: r.Code, Text: cmp.Or(r.Message, sentences[CodeInvalid]), Cause: err}
+		text := cmp.Or(forVisitors[r.Message], r.Message, sentences[CodeInvalid])
+		return &Error{Status: http.StatusUnprocessableEntity, Code: r.Code, Text: text, Cause: err}
 	}
 	switch {
 	case errors.Is(err, actors.ErrUndecided):

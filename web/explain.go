@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/texts"
 )
 
@@ -50,8 +51,15 @@ func (l *Live) translate(r *http.Request, e *Error) *Error {
 	if out.Status < 400 || out.Status > 599 {
 		out.Status = http.StatusInternalServerError
 	}
-	out.Text, out.Label = l.say(r, out.Text), l.say(r, out.Label)
-	if out.Field != "" {
+	out.Text = l.say(r, e.Text)
+	if !form.QuotesName(e.Text) || e.Label != e.Field {
+		out.Label = l.say(r, e.Label)
+	}
+	if form.QuotesMessage(e.Text) {
+		out.example = l.say(r, e.example)
+	}
+	// A text of the application can quote what a user has entered. If it has no brace, a placeholder is the translator's.
+	if out.Field != "" && (texts.Has(e.Text) || !strings.Contains(e.Text, "{")) {
 		out.Text = texts.Fill(out.Text, "{label}", out.Label, "{example}", out.example)
 	}
 	if out.Field == "" && out.example != "" {

@@ -83,7 +83,8 @@ type Config struct {
 	Language func(*http.Request) string
 	// Translate returns an English text in a language, or "" to keep it. It gets the texts that [Texts] lists, and those that the
 	// application passes to views.Translate. A text is not a format: it can contain %. Placeholders such as {label} are replaced
-	// afterwards. Translate is called concurrently, and must always return the same for equal arguments. If it is nil or has no
+	// afterwards, except in a text of the application that has a brace itself, since it can quote a user.
+	// Translate is called concurrently, and must always return the same for equal arguments. If it is nil or has no
 	// translation, the library's own texts are German in that language, and English in all others.
 	Translate func(language, text string) string
 	// Location returns the time zone in which an Action reads times that a form sends without an offset: those of the input

@@ -106,6 +106,11 @@ func QuotesMessage(text string) bool {
 	return text == refusedByType.labeled || text == refusedByType.unlabeled
 }
 
+// QuotesName reports whether the Label of a Problem with this Text can be a name that a visitor has sent, which must not be translated.
+func QuotesName(text string) bool {
+	return text == unknownField.labeled || text == unwantedFile.labeled
+}
+
 // report adds a problem with a field.
 func (r *Result) report(name, label string, f *fault) {
 	p := Problem{Field: name, Label: label, Code: f.code, Text: f.labeled, Example: f.example}

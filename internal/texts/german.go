@@ -108,4 +108,16 @@ var German = map[string]string{
 	"Your entries were checked too often. The limit is {example} times in ten seconds. Please try again in a moment.": "Ihre Eingaben wurden zu oft geprüft. Erlaubt sind {example} Prüfungen in zehn Sekunden. Bitte versuchen Sie es gleich noch einmal.",
 	"You have uploaded too many files without sending the form. The limit is {example}. Please try again in an hour.": "Sie haben zu viele Dateien hochgeladen, ohne das Formular abzusenden. Erlaubt sind höchstens {example}. Bitte versuchen Sie es in einer Stunde noch einmal.",
 	"This form has already been sent, so your entries may be saved. Please check that before you send them again.":    "Dieses Formular wurde bereits gesendet, Ihre Eingaben sind also vielleicht gespeichert. Bitte prüfen Sie das, bevor Sie sie noch einmal senden.",
+
+	// The names of statuses, for web.Fail without a text.
+	"Bad Request":           "Ungültige Anfrage",
+	"Conflict":              "Konflikt",
+	"Forbidden":             "Nicht erlaubt",
+	"Gone":                  "Nicht mehr vorhanden",
+	"Internal Server Error": "Interner Serverfehler",
+	"Not Found":             "Nicht gefunden",
+	"Service Unavailable":   "Dienst nicht verfügbar",
+	"Too Many Requests":     "Zu viele Anfragen",
+	"Unauthorized":          "Nicht angemeldet",
+	"Unprocessable Entity":  "Die Eingaben können nicht verarbeitet werden",
 }
