@@ -40,7 +40,7 @@ type CardInput struct {
 	Labels  []string    `json:"labels"`
 	Column  int         `json:"column"`
 	Picture actors.File `json:"picture" max:"10MB" accept:"image/*"`
-	Editor  string      `json:"editor"` // set by the server
+	Editor  string      `json:"editor" form:"server"`
 }
 
 // Validate runs while the user types, and again at the submit.

@@ -150,7 +150,11 @@ func TestUsersBidInTheirOwnNameOnly(t *testing.T) {
 		if got := a.visitor("").Get("/lots/vase").Submit("form", url.Values{"amount": {"5"}}).Status; got != http.StatusForbidden {
 			t.Errorf("the bid of a stranger has status %d, want 403", got)
 		}
-		a.visitor("ada").Get("/lots/vase").Submit("form", url.Values{"amount": {"5"}, "bidder": {"bob"}})
+		ada := a.visitor("ada").Get("/lots/vase")
+		if got := ada.Submit("form", url.Values{"amount": {"4"}, "bidder": {"bob"}}).Status; got != http.StatusUnprocessableEntity {
+			t.Errorf("a bid that names its bidder has status %d, want 422", got)
+		}
+		ada.Submit("form", url.Values{"amount": {"5"}})
 		a.visitor("sam").Get("/lots/vase").WaitText("#bidders", "ada")
 	})
 }

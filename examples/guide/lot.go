@@ -21,7 +21,7 @@ type Terms struct {
 
 // Bid is an offer to buy a lot.
 type Bid struct {
-	Bidder string `json:"bidder"`
+	Bidder string `json:"bidder" form:"server"`
 	Amount int    `json:"amount"`
 }
 

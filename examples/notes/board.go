@@ -17,7 +17,7 @@ type Board struct {
 // Note is a note on the board. It is also the input of both messages: Write uses the author and the text, Remove the author and the id.
 type Note struct {
 	ID     string `json:"id"`
-	Author string `json:"author"`
+	Author string `json:"author" form:"server"`
 	Text   string `json:"text"`
 }
 

@@ -75,7 +75,7 @@ func TestOnlyTheAuthorCanRemoveANote(t *testing.T) {
 		}
 
 		id := ada.Find(removeForm + " [name=id]")[0].Attr("value")
-		if status := send(t, bobsBrowser, site.URL("/remove"), Note{ID: id, Author: "ada"}); status != http.StatusUnprocessableEntity {
+		if status := send(t, bobsBrowser, site.URL("/remove"), Note{ID: id}); status != http.StatusUnprocessableEntity {
 			t.Errorf("bob's request to remove ada's note has status %d, want 422", status)
 		}
 		bob.Reload()
@@ -90,7 +90,10 @@ func TestVisitorsCannotChooseTheAuthor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		site := openSite(t)
 		browser, bob := openBoard(site, "bob")
-		send(t, browser, site.URL("/write"), Note{Author: "ada", Text: "I owe bob a coffee."})
+		if status := send(t, browser, site.URL("/write"), Note{Author: "ada", Text: "I owe bob a coffee."}); status != http.StatusUnprocessableEntity {
+			t.Errorf("a note that names its author has status %d, want 422", status)
+		}
+		send(t, browser, site.URL("/write"), Note{Text: "Coffee?"})
 		bob.WaitText("li footer span", "bob")
 	})
 }
@@ -106,7 +109,7 @@ func TestOpenPagesLoseTheirRightsAtSignOut(t *testing.T) {
 		first.Submit(signOutForm, nil)
 		second.WaitNone("form")
 		second.WaitText("li p", "Lunch at noon?")
-		if status := send(t, browser, site.URL("/write"), Note{Author: "ada", Text: "Still here"}); status != http.StatusForbidden {
+		if status := send(t, browser, site.URL("/write"), Note{Text: "Still here"}); status != http.StatusForbidden {
 			t.Errorf("writing after signing out has status %d, want 403", status)
 		}
 	})

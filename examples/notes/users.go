@@ -40,7 +40,7 @@ var policy = actors.Policy{
 	},
 }
 
-// setAuthor overwrites what the request says about the author, because a visitor can send any field.
+// setAuthor sets the field that the tag form:"server" closes for visitors.
 func setAuthor(r *http.Request, in *Note) error {
 	in.Author = userOf(r.Context())
 	return nil

@@ -2,6 +2,7 @@ package form
 
 import (
 	"maps"
+	"math"
 	"reflect"
 	"slices"
 	"strconv"
@@ -15,7 +16,8 @@ func isClosed(f reflect.StructField) bool { return f.Tag.Get("form") == "server"
 
 var closedFields = typeSearch{matches: hasField(isClosed)}
 
-// reportClosedKeys reports the keys of a valid JSON document that name a closed field, as if the input did not have that field.
+// reportClosedKeys reports the keys of a valid JSON document that name a closed field, as if the input did not have that field. It
+// ignores a key with the field's zero value, which a program sends if it encodes the same struct.
 func (d *decoder) reportClosedKeys(document []byte) error {
 	if !closedFields.finds(d.input.Type()) {
 		return nil
@@ -50,12 +52,24 @@ func (d *decoder) findClosedKeys(typ reflect.Type, part any, path []string) {
 			switch m, ok := memberFor(typ, key); {
 			case !ok, len(d.Problems) >= maxJSONProblems:
 			case m.closed:
-				d.reportUnknown(strings.Join(append(path, key), "."), unknownField)
+				if !isZeroJSON(m.Type, object[key]) {
+					d.reportUnknown(strings.Join(append(path, key), "."), unknownField)
+				}
 			default:
 				d.findClosedKeys(m.Type, object[key], append(path, m.key))
 			}
 		}
 	}
+}
+
+// isZeroJSON reports whether a part of a document is null, or what the zero value of typ is encoded as.
+func isZeroJSON(typ reflect.Type, part any) bool {
+	if part == nil {
+		return true
+	}
+	var zero any
+	document, err := actors.EncodeDocument("arguments", reflect.Zero(typ).Interface(), math.MaxInt)
+	return err == nil && actors.DecodeDocument("arguments", document, &zero) == nil && reflect.DeepEqual(part, zero)
 }
 
 // clearClosed sets the closed fields in v to zero. It works on the decoded input and not on the request, so it does not matter how a key

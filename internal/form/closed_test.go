@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"reflect"
 	"testing"
+	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
@@ -79,7 +80,7 @@ func TestS40_JSONCannotSetAFieldOfTheServer(t *testing.T) {
 	}{
 		{`"author":"x"`, "author", review{}},
 		{`"AUTHOR":"x"`, "AUTHOR", review{}},
-		{`"\u0061uthor":null`, "author", review{}},
+		{`"\u0061uthor":"x"`, "author", review{}},
 		{`"author":1`, "author", review{}},
 		{`"hiſtory":[{"stars":1}]`, "hiſtory", review{}},
 		{`"origin":"x","remark":"r"`, "origin", review{audit: audit{Remark: "r"}}},
@@ -105,6 +106,26 @@ func TestS40_JSONCannotSetAFieldOfTheServer(t *testing.T) {
 	wantProblems(t, r, notAField("value.0.paid"))
 	if rows[0] != (score{Stars: 1}) {
 		t.Errorf("an input that is a list: %+v", rows)
+	}
+}
+
+func TestS40_ProgramCanSendTheWholeStruct(t *testing.T) {
+	type comment struct {
+		Text    string    `json:"text"`
+		Author  string    `json:"author" form:"server"`
+		At      time.Time `json:"at" form:"server"`
+		Bill    address   `json:"bill" form:"server"`
+		History []score   `json:"history" form:"server"`
+		Scores  []score   `json:"scores"`
+	}
+	want := comment{Text: "hi", Scores: []score{{Stars: 2}}}
+	document, err := json.Marshal(want)
+	if err != nil {
+		t.Fatal(err)
+	}
+	in, r, err := decodeJSON[comment](string(document))
+	if wantProblems(t, r); err != nil || !reflect.DeepEqual(in, want) {
+		t.Errorf("%s: %+v, %v", document, in, err)
 	}
 }
 

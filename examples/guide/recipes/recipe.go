@@ -27,7 +27,7 @@ type Recipe struct {
 	Wine        string        `json:"wine"`
 	Ingredients []Ingredient  `json:"ingredients"`
 	Photo       actors.File   `json:"photo" max:"5MB" accept:"image/*"`
-	Author      string        `json:"author"`
+	Author      string        `json:"author" form:"server"`
 }
 
 // Ingredient is a row of that form.

@@ -75,7 +75,9 @@ func want[T comparable](t *testing.T, what string, got, want T) {
 func TestPostAppearsForOthersUnderItsAuthor(t *testing.T) {
 	s := openSite(t)
 	ada, ben := s.user("ada").Get("/"), s.user("ben").Get("/")
-	ada.Submit("main form", url.Values{"text": {"<Hello>"}, "author": {"ben"}})
+	forged := ada.Submit("main form", url.Values{"text": {"I am Ben"}, "author": {"ben"}})
+	want(t, "the status of a post that names its author", forged.Status, http.StatusUnprocessableEntity)
+	ada.Submit("main form", url.Values{"text": {"<Hello>"}})
 	ben.WaitText("li", "ada <Hello>")
 }
 

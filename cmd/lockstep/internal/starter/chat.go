@@ -12,7 +12,7 @@ type Room struct{ Posts []Post }
 
 // Post is the input of Say.
 type Post struct {
-	Author string `json:"author"`
+	Author string `json:"author" form:"server"`
 	Text   string `json:"text"`
 }
 
@@ -36,7 +36,7 @@ func (r *Room) Say(_ *actors.Turn[Room], in Post) (actors.None, error) {
 
 func theLobby(*http.Request) (actors.Ref[Room], error) { return Rooms.Ref("lobby"), nil }
 
-// setAuthor overwrites what the request says about the author, because a visitor can send any field.
+// setAuthor sets the field that the tag form:"server" closes for visitors.
 func setAuthor(r *http.Request, in *Post) error {
 	in.Author = userOf(r.Context()).Name
 	return nil
