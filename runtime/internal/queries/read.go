@@ -26,6 +26,7 @@ type reading struct {
 	sum  int64        // of the result's counters
 	at   time.Time    // by the database's clock, if the read has asked the database
 	took time.Duration
+	ran  time.Duration // the part of took in the query's function, without the wait for a connection
 	err  error
 }
 
@@ -40,11 +41,12 @@ func (e *Engine) readRows(r *result) reading {
 	ctx, cancel := context.WithTimeout(e.ctx, readTimeout)
 	defer cancel()
 	began := time.Now()
-	rows, counters, err := read(ctx, r)
-	got := reading{rows: rows, sum: sumOf(counters, r.counters), at: counters.Now, took: time.Since(began)}
-	if got.took >= slowRead && q.source == nil && !q.slowLogged.Swap(true) {
+	var got reading
+	counters, err := read(ctx, r, &got)
+	got.sum, got.at, got.took = sumOf(counters, r.counters), counters.Now, time.Since(began)
+	if got.ran >= slowRead && q.source == nil && !q.slowLogged.Swap(true) {
 		e.cfg.Logger.Warn("a live query is slow, so its pages show changes late: add an index, or read fewer rows",
-			"query", q.Name, "took", got.took.Round(time.Millisecond), "limit", readTimeout)
+			"query", q.Name, "took", got.ran.Round(time.Millisecond), "limit", readTimeout)
 	}
 	switch {
 	case err != nil && ctx.Err() != nil:
@@ -57,47 +59,48 @@ func (e *Engine) readRows(r *result) reading {
 
 // readTables reads rows and counters in one transaction. A query that lists no table with a trigger is not checked for others: it relies
 // on Every or on MarkChanged.
-func (e *Engine) readTables(ctx context.Context, r *result) (rows *actors.Rows, counters store.Counters, err error) {
+func (e *Engine) readTables(ctx context.Context, r *result, got *reading) (store.Counters, error) {
 	q := r.query
 	check := e.cfg.Strict || !q.tablesChecked.Load()
 	found, err := e.cfg.Store.ReadRows(ctx, store.RowsRead{
 		Counters: r.counters, FindTables: check && slices.ContainsFunc(q.tables, hasTrigger), SQL: q.LiveQuery.SQL,
-		Read: func(ctx context.Context, tx any) (err error) {
-			rows, err = r.callFunction(ctx, tx)
-			return cmp.Or(err, ctx.Err()) // a function that ignores rows.Err has returned only some rows
+		Read: func(ctx context.Context, tx any) error {
+			return cmp.Or(r.callFunction(ctx, tx, got), ctx.Err()) // a function that ignores rows.Err has returned only some rows
 		},
 	})
-	if err != nil && rows != nil && !e.cfg.Strict && ctx.Err() == nil { // only the check has failed
+	if err != nil && got.rows != nil && !e.cfg.Strict && ctx.Err() == nil { // only the check has failed
 		e.cfg.Logger.Warn("could not check which tables a live query reads", "query", q.Name, "error", err)
 	} else if err != nil {
-		return nil, counters, err
+		return store.Counters{}, err
 	}
-	return rows, found.Counters, e.checkTables(q, found.Tables)
+	return found.Counters, e.checkTables(q, found.Tables)
 }
 
 // readSource reads a query that takes no transaction. The counters come first, so a change during the read causes another one.
-func (e *Engine) readSource(ctx context.Context, r *result) (rows *actors.Rows, counters store.Counters, err error) {
+func (e *Engine) readSource(ctx context.Context, r *result, got *reading) (counters store.Counters, err error) {
 	counters.Now = time.Now()
 	if len(r.counters) > 0 {
 		if counters, err = e.cfg.Store.Counters(ctx, r.counters); err != nil {
-			return nil, counters, err
+			return counters, err
 		}
 	}
-	rows, err = r.callFunction(ctx, r.query.source)
-	return rows, counters, err
+	return counters, r.callFunction(ctx, r.query.source, got)
 }
 
-// callFunction calls the function of the query with its own copy of the parameters. It returns nil if the row does not exist.
-func (r *result) callFunction(ctx context.Context, tx any) (*actors.Rows, error) {
+// callFunction calls the function of the query with its own copy of the parameters, and sets rows and ran of got.
+func (r *result) callFunction(ctx context.Context, tx any, got *reading) error {
 	parameters, err := r.query.LiveQuery.Decode(r.address.ID)
 	if err != nil {
-		return nil, err
+		return err
 	}
+	began := time.Now()
 	rows, err := r.query.LiveQuery.Read(ctx, tx, parameters)
+	got.ran = time.Since(began)
 	if errors.Is(err, actors.ErrNotFound) {
-		return nil, nil
+		return nil
 	}
-	return rows, err
+	got.rows = rows
+	return err
 }
 
 // checkTables compares the tables that a read has used with those that its query lists.

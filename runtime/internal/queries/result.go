@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// After a read, a result pauses for minPause or for pauseFactor times the read's duration, whichever is longer. For a counted change it
+	// After a read, a result pauses for minPause or for pauseFactor times the duration of its function, whichever is longer. For a counted change it
 	// pauses for minPause less, because the pace of the polls limits those reads too.
 	minPause    = 100 * time.Millisecond
 	pauseFactor = 4
@@ -187,7 +187,7 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 		shared.err, r.lastError, r.shortPauseEnd = got.err, got.err, now.Add(firstRetry)
 		return shared.callers == 0 && r.query.mayLogFailure(now)
 	}
-	pause := max(minPause, pauseFactor*got.took)
+	pause := max(minPause, pauseFactor*got.ran)
 	r.sum, r.failures, r.pauseEnd = got.sum, 0, now.Add(pause-minPause)
 	r.shortPauseEnd = now.Add(min(pause, time.Second))
 	r.due = now.Add(max(pause, r.query.LiveQuery.Every-got.took))
