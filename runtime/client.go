@@ -281,7 +281,7 @@ func (rt *Runtime) wait(ctx context.Context, caller *callers.Caller, m actors.Me
 		case <-timer.C:
 		}
 		pause = min(2*pause, rt.cfg.PollIdle)
-		stored, _, outcome, err := rt.store.Message(ctx, m.ID)
+		stored, outcome, err := rt.readMessage(ctx, caller, m.ID)
 		switch {
 		case err != nil: // it may be temporary; the deadline ends the wait
 		case outcome == store.Missing:
@@ -292,6 +292,17 @@ func (rt *Runtime) wait(ctx context.Context, caller *callers.Caller, m actors.Me
 			}
 		}
 	}
+}
+
+// readMessage reads the message of a caller. It returns the end of a message only if a failover cannot lose it (G35): the process that
+// committed it has announced it, or the store has confirmed it.
+func (rt *Runtime) readMessage(ctx context.Context, caller *callers.Caller, id string) (store.Message, store.Outcome, error) {
+	m, _, outcome, err := rt.store.Message(ctx, id)
+	db, confirms := rt.store.(store.Confirmer)
+	if !confirms || err != nil || outcome == store.Missing || m.Status == store.Live || rt.callers.Announced(caller) {
+		return m, outcome, err
+	}
+	return db.ConfirmMessage(ctx, id)
 }
 
 // runWithoutWorkers runs the actor up to the caller's message in a process where Run does not run.
@@ -356,16 +367,13 @@ func (rt *Runtime) WaitCall(ctx context.Context, ref actors.MessageRef) (json.Ra
 	if unreadable != nil {
 		return nil, unreadable
 	}
-	if done, ok := callers.ResultOf(&m); ok {
-		return done.Value, done.Err
-	}
 	ctx, cancel := rt.withDeadline(ctx)
 	defer cancel()
 	caller := rt.callers.Add(m.ID)
 	defer rt.callers.Remove(caller)
 	rt.callers.Stored(caller, m.ID, m.Instance)
-	// The message may have ended between the read and the wait.
-	if m, _, outcome, err := rt.store.Message(ctx, ref.ID); err == nil {
+	// The message may have ended before the caller was added.
+	if m, outcome, err := rt.readMessage(ctx, caller, ref.ID); err == nil {
 		if outcome == store.Missing {
 			return nil, actors.ErrActorDestroyed
 		}

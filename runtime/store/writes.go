@@ -16,7 +16,8 @@ type RowWriter interface {
 	// stored and does not call w.Write. If another transaction is about to store the key, it waits for that.
 	//
 	// The ctx bounds only the wait for a connection. The error is a *WriteFailed if w.Write failed or the database refused its rows. If
-	// the error wraps ErrUnclear or ErrWriteEnded and is no *WriteFailed, rows may have been committed.
+	// the error wraps ErrUnclear or ErrWriteEnded and is no *WriteFailed, rows may have been committed. A *WriteFailed wraps ErrTransient
+	// if w.Write failed because its connection was lost, or because the database accepted no writes.
 	WriteRows(ctx context.Context, w RowsWrite) (Written, error)
 	// TxTypes returns the types of transaction that RowsWrite.Write can get.
 	TxTypes() []reflect.Type

@@ -33,9 +33,10 @@ type Caller struct {
 	Recheck chan struct{} // another process may have ended the message
 
 	// Guarded by the lock of the list.
-	message  string
-	instance string // of the actor, known once the message is stored
-	removed  bool
+	message   string
+	instance  string // of the actor, known once the message is stored
+	removed   bool
+	announced bool
 }
 
 // NewList returns an empty list.
@@ -145,13 +146,21 @@ func (l *List) Destroyed(instance string) {
 	}
 }
 
-// Recheck makes the callers of a message read it.
+// Recheck makes the callers of a message read it, because another process has announced its end.
 func (l *List) Recheck(message string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, c := range l.byMessage[message] {
+		c.announced = true
 		c.recheck()
 	}
+}
+
+// Announced reports whether Recheck was called for the caller's message. A process announces an end after the server has confirmed its commit.
+func (l *List) Announced(c *Caller) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return c.announced
 }
 
 // RecheckInstance makes all callers of an instance read their messages.

@@ -107,7 +107,9 @@ func (w *work) act(c *store.Commit) error {
 // lend gives the transaction to the action and takes it back. It reports whether the action tried to end it.
 func (w *work) lend(on *sql.Conn, c writes.Action) (ended bool, err error) {
 	limit := w.store.cfg.WriteLimit
-	limited, cancel := context.WithTimeoutCause(w.ctx, limit, &store.WriteLimit{Limit: limit})
+	watched, stop := w.watched(w.ctx, sessionMissing)
+	defer stop()
+	limited, cancel := context.WithTimeoutCause(watched, limit, &store.WriteLimit{Limit: limit})
 	defer cancel()
 	lost := on.Raw(func(raw any) error {
 		dc, ok := raw.(driver.Conn)

@@ -40,9 +40,12 @@
 // # Failover
 //
 // The DSN names one host, so a failover needs a proxy or an address that moves to the new server. A connection of the
-// store's own pool whose server has vanished without closing it is replaced after about three seconds, together with the
+// store's own pools whose server has vanished without closing it is replaced after about three seconds, together with the
 // others. The store gives up a connection only if the server reports that it is not working on the statement. On the pool of an
 // application (New), Config.Limit ends the wait.
+//
+// With semi-synchronous replication, the store acknowledges only what the server has confirmed: see store.Confirmer. The server stops
+// waiting for a replica after rpl_semi_sync_source_timeout, or rpl_semi_sync_master_timeout on MariaDB.
 //
 // # Lifecycle
 //

@@ -173,6 +173,11 @@ func (w *work) flush(f *store.Flush) error {
 	if err := w.save(); err != nil {
 		return err
 	}
+	if mailbox.FoundEarlier(f) {
+		if err := w.confirm(); err != nil {
+			return err
+		}
+	}
 	for _, s := range f.Scans {
 		if err := w.scan(s); err != nil {
 			return fmt.Errorf("scan: %w", err)

@@ -102,6 +102,9 @@ type Store struct {
 	readingAge time.Duration    // maxReadingAge, except in tests
 	generation atomic.Int64     // of the store's own connections; older ones are replaced
 
+	connectLimit time.Duration // see limitHandshake
+	firstConnect atomic.Int64  // how many nanoseconds the first connection took
+
 	flushing    chan struct{} // held by the one flush that is in the database
 	noWaitUntil atomic.Int64  // Unix nanoseconds until when flushes do not wait for locked actors
 	closed      atomic.Bool
@@ -142,11 +145,11 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 	s.db.SetMaxIdleConns(s.cfg.Connections)
 	s.db.SetConnMaxIdleTime(10 * time.Minute)
 	s.db.SetConnMaxLifetime(time.Hour)
-	if s.readers, err = openForApplication(parsed.FormatDSN(), s.RowReaders()); err != nil {
+	if s.readers, err = s.openForApplication(parsed.FormatDSN(), s.RowReaders()); err != nil {
 		s.db.Close()
 		return nil, fmt.Errorf("open MySQL: %w", err)
 	}
-	s.writers, _ = openForApplication(parsed.FormatDSN(), s.cfg.Connections) // the same DSN was just accepted
+	s.writers, _ = s.openForApplication(parsed.FormatDSN(), s.cfg.Connections) // the same DSN was just accepted
 	if err := s.prepare(ctx); err != nil {
 		s.Close()
 		return nil, err
@@ -187,7 +190,7 @@ func (s *Store) connector(c *mysql.Config) (driver.Connector, error) {
 	c.CheckConnLiveness = true
 	c.MaxAllowedPacket = 0 // the server's
 	if c.Timeout == 0 {
-		c.Timeout = 3 * time.Second
+		c.Timeout = connectLimit
 	}
 	c.Logger = &mysql.NopLogger{}
 	if err := c.Apply(mysql.Charset("utf8mb4", "utf8mb4_bin")); err != nil {
@@ -197,37 +200,52 @@ func (s *Store) connector(c *mysql.Config) (driver.Connector, error) {
 	if err != nil {
 		return nil, invalid("the driver does not accept its parameters")
 	}
-	s.connecting = inner
-	return connector{inner, s}, nil
+	s.connecting, s.connectLimit = inner, c.Timeout
+	return connector{Connector: inner, store: s, setsUp: true}, nil
 }
 
-// connector sets up each session as it connects.
+// connector makes the connections of the store's own pools.
 type connector struct {
 	driver.Connector
-	store *Store
+	store  *Store
+	setsUp bool // each session gets the store's settings
 }
 
 func (c connector) Connect(ctx context.Context) (driver.Conn, error) {
-	generation := c.store.generation.Load()
+	generation, began := c.store.generation.Load(), time.Now()
+	ctx, cancel := c.store.limitHandshake(ctx)
+	defer cancel()
 	connected, err := c.Connector.Connect(ctx)
 	if err != nil {
-		return nil, err
+		return nil, withCause(ctx, err)
 	}
 	dc, ok := connected.(driverConn)
 	if !ok {
 		connected.Close()
 		return nil, fmt.Errorf("the MySQL driver's %T lacks a method that the store needs", connected)
 	}
-	wait := driver.NamedValue{Ordinal: 1, Value: c.store.lockWait()}
-	_, err = dc.ExecContext(ctx, c.store.texts.text(sessionSettings), []driver.NamedValue{wait})
-	if err == nil {
-		_, err = dc.ExecContext(ctx, c.store.texts.text(isolationSession), nil)
+	if c.setsUp {
+		if err := c.store.setUpSession(ctx, dc); err != nil {
+			dc.Close()
+			return nil, fmt.Errorf("set up the session: %w", withCause(ctx, err))
+		}
 	}
-	if err != nil {
+	id := listed(ctx, dc, c.store.texts.text(connectionID))
+	if ctx.Err() != nil { // the driver may have closed the connection
 		dc.Close()
-		return nil, fmt.Errorf("set up the session: %w", err)
+		return nil, withCause(ctx, ctx.Err())
 	}
-	return &ownConn{dc, c.store, listed(ctx, dc, c.store.texts.text(connectionID)), generation}, nil
+	c.store.firstConnect.CompareAndSwap(0, int64(time.Since(began)))
+	return &ownConn{dc, c.store, id, generation}, nil
+}
+
+func (s *Store) setUpSession(ctx context.Context, dc driverConn) error {
+	wait := driver.NamedValue{Ordinal: 1, Value: s.lockWait()}
+	_, err := dc.ExecContext(ctx, s.texts.text(sessionSettings), []driver.NamedValue{wait})
+	if err == nil {
+		_, err = dc.ExecContext(ctx, s.texts.text(isolationSession), nil)
+	}
+	return err
 }
 
 func (s *Store) lockWait() int64 { return int64(s.cfg.LockWait / time.Second) }

@@ -81,25 +81,29 @@ func (s *Store) Stamps(ctx context.Context, keys []store.Key) ([]actors.Progress
 
 // Message reads a message, and what a live one waits for.
 func (s *Store) Message(ctx context.Context, id string) (m store.Message, waiting string, o store.Outcome, err error) {
-	type answer struct {
-		m       store.Message
-		waiting string
-		o       store.Outcome
+	found, err := read(ctx, s, "read message "+id, func(q *session) (foundMessage, error) { return q.message(id) })
+	return found.message, found.waiting, found.outcome, err
+}
+
+// foundMessage has the results of Store.Message.
+type foundMessage struct {
+	message store.Message
+	waiting string
+	outcome store.Outcome
+}
+
+func (s *session) message(id string) (foundMessage, error) {
+	r, ok, err := s.first(messageRead, id)
+	if err != nil || !ok {
+		return foundMessage{outcome: store.Missing}, err
 	}
-	a, err := read(ctx, s, "read message "+id, func(q *session) (a answer, err error) {
-		a.o = store.Missing
-		r, ok, err := q.first(messageRead, id)
-		if err != nil || !ok {
-			return a, err
-		}
-		a.o = store.Done
-		readMessage(r, &a.m)
-		if a.m.Status == store.Live {
-			a.waiting = mailbox.WaitsFor(&a.m, r.int(messageColumns), !r.null(messageColumns+1), r.int(messageColumns+2) != 0, r.int(messageColumns+3)+s.offset.Load())
-		}
-		return a, nil
-	})
-	return a.m, a.waiting, a.o, err
+	found := foundMessage{outcome: store.Done}
+	readMessage(r, &found.message)
+	if found.message.Status == store.Live {
+		head, paused, claimed := r.int(messageColumns), !r.null(messageColumns+1), r.int(messageColumns+2) != 0
+		found.waiting = mailbox.WaitsFor(&found.message, head, paused, claimed, r.int(messageColumns+3)+s.store.offset.Load())
+	}
+	return found, nil
 }
 
 // dueTime returns when something is due, or the zero time if the column is null.

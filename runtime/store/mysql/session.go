@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -26,6 +27,8 @@ type session struct {
 	ctx   context.Context
 	bound []any
 	id    int64 // of the connection, see ownConn
+	// unseen is set while the last question about the connection got no answer, or did not find it.
+	unseen atomic.Bool
 
 	lockClock reading // of the last statement, if that was InstancesLock
 }
@@ -34,14 +37,9 @@ type session struct {
 // statement after its client has left. The ctx also ends if the server is not working on the statement.
 func (s *session) limited() (context.Context, context.CancelFunc) {
 	limited, cancel := context.WithTimeoutCause(s.ctx, s.store.cfg.Limit, errLimit)
-	if s.id == 0 {
-		return limited, cancel
-	}
-	ctx, end := context.WithCancelCause(limited)
-	timer := time.AfterFunc(s.store.silence, func() { s.store.examineSilence(ctx, s.id, end) })
+	ctx, stop := s.watched(limited, sessionIdle)
 	return ctx, func() {
-		timer.Stop()
-		end(nil)
+		stop()
 		cancel()
 	}
 }

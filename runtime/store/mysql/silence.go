@@ -9,10 +9,14 @@ import (
 )
 
 // After a failover, or behind a firewall that forgot a connection, a server may never answer and never close the
-// connection either. This file finds such connections of the store's own pool within seconds and replaces them.
+// connection either. This file finds such connections of the store's own pools within seconds and replaces them.
 
-// silenceLimit is how long an answer may take before the store asks the server whether it is working on it.
-const silenceLimit = 2 * time.Second
+const (
+	// silenceLimit is how long an answer may take before the store asks the server whether it is working on it.
+	silenceLimit = 2 * time.Second
+	// connectLimit bounds connecting, if the DSN names no timeout.
+	connectLimit = 3 * time.Second
+)
 
 var (
 	connectionID    = declare("Connection")
@@ -35,7 +39,7 @@ type driverConn interface {
 	driver.NamedValueChecker
 }
 
-// ownConn is a connection of the store's own pool.
+// ownConn is a connection of one of the store's own pools.
 type ownConn struct {
 	driverConn
 	store      *Store
@@ -65,7 +69,7 @@ func listed(ctx context.Context, c driverConn, text string) int64 {
 	return row{id[0]}.int(0)
 }
 
-// connectionOf returns the number of a connection of the store's own pool, and 0 for any other.
+// connectionOf returns the number of a connection of the store's own pools, and 0 for any other.
 func connectionOf(c *sql.Conn) (id int64) {
 	c.Raw(func(dc any) error {
 		if own, ok := dc.(*ownConn); ok {
@@ -76,16 +80,45 @@ func connectionOf(c *sql.Conn) (id int64) {
 	return id
 }
 
-// examineSilence asks the server over a new connection what it does for a connection. If that is nothing, twice in a row,
+// sessionState is what the server does for a connection. A higher value is more suspicious.
+type sessionState int
+
+const (
+	sessionUnknown sessionState = iota // no server answers
+	sessionWorks
+	sessionIdle
+	sessionMissing
+)
+
+// watched returns a ctx that also ends if the state of the connection is suspicious: sessionIdle for a statement of the store, and
+// sessionMissing for application code. The caller calls stop after the answer.
+func (s *session) watched(parent context.Context, suspicious sessionState) (ctx context.Context, stop func()) {
+	if s.id == 0 {
+		return parent, func() {}
+	}
+	ctx, end := context.WithCancelCause(parent)
+	timer := time.AfterFunc(s.store.silence, func() { s.examineSilence(ctx, suspicious, end) })
+	return ctx, func() {
+		timer.Stop()
+		end(nil)
+	}
+}
+
+// examineSilence asks the server over a new connection what it does for a connection. If that is suspicious twice in a row,
 // the server has not got the statement, or its answer was lost: it ends the statement. Then other connections that were
 // made before may be dead too, and are replaced.
-func (s *Store) examineSilence(ctx context.Context, id int64, end context.CancelCauseFunc) {
-	for idle := 0; idle < 2; {
-		wait := s.silence / 4
-		if s.works(ctx, id) {
-			idle, wait = 0, s.silence
+func (s *session) examineSilence(ctx context.Context, suspicious sessionState, end context.CancelCauseFunc) {
+	for times := 0; times < 2; {
+		state := s.store.sessionState(ctx, s.id)
+		if ctx.Err() != nil {
+			return
+		}
+		s.unseen.Store(state == sessionUnknown || state == sessionMissing)
+		wait := s.store.silence / 4
+		if state < suspicious {
+			times, wait = 0, s.store.silence
 		} else {
-			idle++
+			times++
 		}
 		select {
 		case <-ctx.Done():
@@ -93,17 +126,35 @@ func (s *Store) examineSilence(ctx context.Context, id int64, end context.Cancel
 		case <-time.After(wait):
 		}
 	}
-	s.cfg.Logger.Warn("a connection to the database does not answer, and all connections are replaced")
-	s.generation.Add(1)
+	s.store.cfg.Logger.Warn("a connection to the database does not answer, and all connections are replaced")
+	s.store.generation.Add(1)
 	end(errSilent)
 }
 
-// works reports whether the server is executing something for a connection. While no server answers, it reports true.
-func (s *Store) works(ctx context.Context, id int64) bool {
+// sessionState returns what the server does for the connection of that number.
+func (s *Store) sessionState(ctx context.Context, id int64) sessionState {
 	ctx, cancel := context.WithTimeout(ctx, silenceLimit)
 	defer cancel()
 	db := sql.OpenDB(s.connecting)
 	defer db.Close()
-	err := db.QueryRowContext(ctx, s.texts.text(connectionWorks), id).Scan(new(int))
-	return !errors.Is(err, sql.ErrNoRows)
+	var works bool
+	switch err := db.QueryRowContext(ctx, s.texts.text(connectionWorks), id).Scan(&works); {
+	case errors.Is(err, sql.ErrNoRows):
+		return sessionMissing
+	case err != nil:
+		return sessionUnknown
+	case works:
+		return sessionWorks
+	}
+	return sessionIdle
+}
+
+// limitHandshake returns the ctx for making a connection. The driver limits only the dial, which a frozen server still accepts. The limit
+// follows the first connection, which has none, because some servers take seconds to look up a client's name.
+func (s *Store) limitHandshake(ctx context.Context) (context.Context, context.CancelFunc) {
+	first := time.Duration(s.firstConnect.Load())
+	if first == 0 {
+		return ctx, func() {}
+	}
+	return context.WithTimeoutCause(ctx, max(s.connectLimit, 2*first), errSilent)
 }

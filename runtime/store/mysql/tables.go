@@ -61,17 +61,17 @@ func (s *Store) readCounters(q *session, names []string) (store.Counters, error)
 func (s *Store) RowReaders() int { return tables.Readers(s.db.Stats().MaxOpenConnections) }
 
 // openForApplication returns a pool for ReadRows or WriteRows, which connects when it is first used.
-func openForApplication(dsn string, size int) (*sql.DB, error) {
+func (s *Store) openForApplication(dsn string, size int) (*sql.DB, error) {
 	c, err := mysql.ParseDSN(dsn)
 	if err != nil {
 		return nil, err
 	}
 	c.Logger = &mysql.NopLogger{}
-	connector, err := mysql.NewConnector(c)
+	inner, err := mysql.NewConnector(c)
 	if err != nil {
 		return nil, err
 	}
-	db := sql.OpenDB(connector)
+	db := sql.OpenDB(connector{Connector: inner, store: s})
 	db.SetMaxOpenConns(size)
 	db.SetMaxIdleConns(size)
 	db.SetConnMaxIdleTime(time.Minute)
@@ -88,7 +88,7 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 	if err != nil {
 		return result, translate("connect to read rows", err)
 	}
-	q := &session{store: s, q: c, ctx: ctx}
+	q := &session{store: s, q: c, ctx: ctx, id: connectionOf(c)}
 	var lentTo serverSession
 	defer func() {
 		if _, err := q.exec(rollbackWork); err != nil {

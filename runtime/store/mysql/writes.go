@@ -54,7 +54,7 @@ func (s *Store) tryWriteRows(ctx context.Context, rows store.RowsWrite) (store.W
 		return store.Written{}, withCause(waiting, err)
 	}
 	defer func() { _ = c.Close() }()
-	w := &work{session: &session{store: s, q: c, ctx: context.WithoutCancel(ctx)}}
+	w := &work{session: &session{store: s, q: c, ctx: context.WithoutCancel(ctx), id: connectionOf(c)}}
 	written, err := w.writeOnce(c, rows)
 	if err != nil {
 		return store.Written{}, w.undoWrite(c, rows.Key, err)
@@ -75,6 +75,9 @@ func (w *work) writeOnce(on *sql.Conn, rows store.RowsWrite) (none store.Written
 	_, err = w.execInline(writeClaim, rows.Key, rows.Digest, w.store.offset.Load()+rows.Keep.Microseconds())
 	if code(err) == 1062 { // duplicate key; its row is locked against retention
 		first, found, err := w.first(writeRead, rows.Key)
+		if err == nil && found {
+			err = w.confirm()
+		}
 		if err != nil || !found {
 			return none, errors.Join(store.ErrTransient, err)
 		}
@@ -85,6 +88,9 @@ func (w *work) writeOnce(on *sql.Conn, rows store.RowsWrite) (none store.Written
 	}
 	call := &writes.Call{Write: rows, Unwrap: func(tx actors.Tx) any { return tx.(transaction).tx }}
 	ended, err := w.lend(on, call)
+	if w.unseen.Load() {
+		err = writes.Unanswered(err)
+	}
 	if err != nil {
 		return none, err
 	}
@@ -98,11 +104,12 @@ func (w *work) writeOnce(on *sql.Conn, rows store.RowsWrite) (none store.Written
 
 // undoWrite rolls back after an error and returns that. It returns store.ErrWriteEnded instead if the function has committed the key.
 func (w *work) undoWrite(on *sql.Conn, key string, cause error) error {
-	if _, err := w.exec(rollbackWork); err != nil || retiring(cause) {
+	failed, ran := errors.AsType[*store.ActionFailed](cause)
+	if _, err := w.exec(rollbackWork); err != nil || retiring(cause) || ran && classify(failed.Cause) == notWritable {
 		retire(on)
-		return cause
+		return writes.Interrupted(cause)
 	}
-	if _, ran := errors.AsType[*store.ActionFailed](cause); ran {
+	if ran {
 		if stored, found, _ := w.first(writeRead, key); found && stored.null(1) {
 			cause = store.ErrWriteEnded
 		}

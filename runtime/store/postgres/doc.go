@@ -34,9 +34,12 @@
 //
 // # Failover
 //
-// If the DSN names several hosts, the store uses the one that accepts writes. A connection whose server has vanished without
-// closing it is replaced after about three seconds, together with all others of the pool, also if the pool is the
-// application's. The store gives up a connection only if the server says that it is not working on the statement.
+// If the DSN names several hosts, the store uses the one that accepts writes, and tries that one first for its next connections. A
+// connection whose server has vanished without closing it is replaced after about three seconds, together with all others of the pool,
+// also if the pool is the application's. The store gives up a connection only if a server says that it is not working on the statement.
+// It asks all hosts at once.
+//
+// With a synchronous standby, the store acknowledges only what the standby has: see store.Confirmer.
 //
 // An asynchronous standby loses the acknowledged commits that it had not received. The new server may then list messages as claimed by a process
 // that has finished them. That process releases them, after a retried flush or within 5 s, and their turns run again.

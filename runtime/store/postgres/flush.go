@@ -127,6 +127,9 @@ func (w *work) flush(f *store.Flush, how statement) error {
 		if action && f.Commits[0].Outcome != store.Done {
 			return store.ErrActionFenced
 		}
+		if mailbox.FoundEarlier(f) {
+			w.confirmLocked()
+		}
 		w.save()
 	}
 	return w.scanAll(f.Scans)

@@ -60,14 +60,11 @@ var errProxied = errors.New("there is a proxy")
 
 // listen receives notifications on one connection until it fails or ctx ends.
 func (s *Store) listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
-	cfg := s.pool.Config().ConnConfig.Copy()
-	cfg.Tracer = nil
 	connecting, cancel := context.WithTimeout(ctx, bus.Timeout)
 	defer cancel()
-	if prepare := s.pool.Config().BeforeConnect; prepare != nil { // which may fetch a password
-		if err := prepare(connecting, cfg); err != nil {
-			return fmt.Errorf("prepare to connect: %w", err)
-		}
+	cfg, err := s.connConfig(connecting)
+	if err != nil {
+		return fmt.Errorf("prepare to connect: %w", err)
 	}
 	cfg.OnNotification = nil // the application's function would get the hints instead of WaitForNotification
 	conn, err := pgx.ConnectConfig(connecting, cfg)

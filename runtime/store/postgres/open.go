@@ -77,6 +77,8 @@ type Store struct {
 	pool  *pgxpool.Pool
 	own   bool // the pool is the store's, to be closed with it
 	texts []string
+	// template configures all connections outside of pool. It has the settings of that pool.
+	template *pgxpool.Config
 	// appTexts are the statements for application transactions. They differ from texts by a comment, so that a plan made under the
 	// application's settings is not reused under the store's.
 	appTexts []string
@@ -122,21 +124,19 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 		registerArrayCodecs(c.TypeMap())
 		return nil
 	}
-	var pool *pgxpool.Pool
-	failover(pc, func() { pool.Reset() })
-	pool, err = pgxpool.NewWithConfig(ctx, pc)
-	if err != nil {
+	pc.ConnConfig.OnNotice = noteInterruptedWait
+	s := &Store{own: true, template: pc}
+	failover(pc, s.resetPools)
+	if s.pool, err = pgxpool.NewWithConfig(ctx, pc); err != nil {
 		return nil, fmt.Errorf("open PostgreSQL: %w", err)
 	}
-	s, err := New(ctx, pool, c)
-	if err != nil {
-		pool.Close()
+	if err := s.prepare(ctx, c); err != nil {
+		s.pool.Close()
 		if _, connecting := errors.AsType[*pgconn.ConnectError](err); connecting && mayShowPassword(dsn, pc) {
 			return nil, fmt.Errorf("open PostgreSQL: %w", invalid(`the connection failed, and the name of its database contains "@"; `+escapeAdvice))
 		}
 		return nil, err
 	}
-	s.own = true
 	return s, nil
 }
 
@@ -147,26 +147,36 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 // It wraps store.ErrSchemaTooNew if they have a later format. Tables of an earlier format are upgraded, see docs/reference/upgrading.md; only ctx
 // limits how long that takes. The caller closes the store, and after it the pool.
 func New(ctx context.Context, pool *pgxpool.Pool, cfg Config) (*Store, error) {
-	cfg, err := cfg.complete()
-	if err != nil {
-		return nil, fmt.Errorf("open PostgreSQL: %w", err)
+	s := &Store{pool: pool, template: pool.Config()}
+	preferLastHost(s.template)
+	limitCleanup(s.template)
+	if err := s.prepare(ctx, cfg); err != nil {
+		return nil, err
 	}
-	s := &Store{cfg: cfg, pool: pool, silence: silenceLimit, recent: time.Second}
-	s.gatherer = bus.NewGatherer(cfg.Logger, s.notify)
+	return s, nil
+}
+
+// prepare completes a store that has its pool. It checks the server and installs the schema.
+func (s *Store) prepare(ctx context.Context, cfg Config) (err error) {
+	if s.cfg, err = cfg.complete(); err != nil {
+		return fmt.Errorf("open PostgreSQL: %w", err)
+	}
+	s.silence, s.recent = silenceLimit, time.Second
+	s.gatherer = bus.NewGatherer(s.cfg.Logger, s.notify)
 	if err := s.checkServer(ctx); err != nil {
-		return nil, translate("open PostgreSQL", err)
+		return translate("open PostgreSQL", err)
 	}
 	s.texts = qualifyAll(s.cfg.Schema, s.cfg.Prefix)
 	for _, text := range s.texts {
 		s.appTexts = append(s.appTexts, text+"-- in a transaction of the application\n")
 	}
 	if err := s.migrate(ctx); err != nil {
-		return nil, translate("install the schema", err)
+		return translate("install the schema", err)
 	}
 	for _, w := range s.warnings {
 		s.cfg.Logger.Warn("the database's settings weaken durability", "warning", w)
 	}
-	return s, nil
+	return nil
 }
 
 const serverInfo = `SELECT current_setting('server_version_num'), coalesce(current_schema(), ''), pg_backend_pid(),

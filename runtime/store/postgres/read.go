@@ -82,25 +82,35 @@ func addresses(keys []store.Key) (types, ids []string) {
 
 // Message reads a message, and what a live one waits for.
 func (s *Store) Message(ctx context.Context, id string) (m store.Message, waiting string, o store.Outcome, err error) {
-	o = store.Missing
-	err = s.read(ctx, "read message "+id, func(p *pipe) {
-		p.query(messageByID, func(rows pgx.Rows) error {
-			var head, now int64
-			var paused, claimed bool
-			if err := scanMessage(rows, &m, &head, &paused, &claimed, &now); err != nil {
-				return err
-			}
-			o = store.Done
-			if m.Status == store.Live {
-				waiting = mailbox.WaitsFor(&m, head, paused, claimed, now)
-			}
-			return nil
-		}, id, s.offset.Load())
-	})
-	if err != nil {
+	var found foundMessage
+	if err := s.read(ctx, "read message "+id, func(p *pipe) { p.message(id, &found) }); err != nil {
 		return store.Message{}, "", "", err
 	}
-	return m, waiting, o, nil
+	return found.message, found.waiting, found.outcome, nil
+}
+
+// foundMessage has the results of Store.Message.
+type foundMessage struct {
+	message store.Message
+	waiting string
+	outcome store.Outcome
+}
+
+// message queues a read of a message.
+func (p *pipe) message(id string, into *foundMessage) {
+	*into = foundMessage{outcome: store.Missing}
+	p.query(messageByID, func(rows pgx.Rows) error {
+		var head, now int64
+		var paused, claimed bool
+		if err := scanMessage(rows, &into.message, &head, &paused, &claimed, &now); err != nil {
+			return err
+		}
+		into.outcome = store.Done
+		if into.message.Status == store.Live {
+			into.waiting = mailbox.WaitsFor(&into.message, head, paused, claimed, now)
+		}
+		return nil
+	}, id, p.store.offset.Load())
 }
 
 // OldestTransaction implements store.Versioned.

@@ -19,7 +19,7 @@ type reserve struct {
 	closed bool
 }
 
-func (r *reserve) of(pool *pgxpool.Pool, size int) (*pgxpool.Pool, error) {
+func (r *reserve) of(template *pgxpool.Config, size int) (*pgxpool.Pool, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.closed {
@@ -28,13 +28,21 @@ func (r *reserve) of(pool *pgxpool.Pool, size int) (*pgxpool.Pool, error) {
 	if r.pool != nil {
 		return r.pool, nil
 	}
-	cfg := pool.Config()
+	cfg := template.Copy()
 	cfg.MinConns, cfg.MinIdleConns, cfg.MaxConns, cfg.MaxConnIdleTime = 0, 0, int32(size), time.Minute
 	one, err := pgxpool.NewWithConfig(context.Background(), cfg)
 	if err == nil {
 		r.pool = one
 	}
 	return one, err
+}
+
+func (r *reserve) reset() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.pool != nil {
+		r.pool.Reset()
+	}
 }
 
 func (r *reserve) close() {
@@ -58,7 +66,7 @@ func (s *Store) acquire(ctx context.Context, writes bool) (*pgxpool.Conn, error)
 	if err == nil || ctx.Err() != nil || brief.Err() == nil {
 		return c, err
 	}
-	one, err := s.reserve.of(s.pool, 1)
+	one, err := s.reserve.of(s.template, 1)
 	if err != nil {
 		return nil, err
 	}

@@ -2,8 +2,10 @@ package postgres
 
 import (
 	"context"
+	"errors"
 	"net"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -21,30 +23,53 @@ const (
 	connectLimit = 3 * time.Second
 )
 
-const backendState = "SELECT coalesce(state, '') FROM pg_catalog.pg_stat_activity WHERE pid = $1"
+// backendState returns the state of a session. After a failover, a process of the new server may have the same number.
+const backendState = "SELECT coalesce(state, '') FROM pg_catalog.pg_stat_activity WHERE pid = $1 AND usename = session_user AND pid <> pg_backend_pid()"
+
+// sessionState is what the server does for a connection. A higher value is more suspicious.
+type sessionState int
+
+const (
+	sessionUnknown sessionState = iota // no server answers
+	sessionWorks
+	sessionIdle
+	sessionMissing
+)
 
 // watch closes c if the server leaves a request unanswered without working on it. The caller calls stop after the answer.
 func (s *Store) watch(ctx context.Context, c *pgx.Conn) (stop func()) {
+	return s.watchFor(ctx, c, sessionIdle, new(atomic.Bool))
+}
+
+// watchLent closes a connection that application code uses, if the server does not know it. That code may leave it idle. unseen is set while
+// the last question about the connection got no answer, or did not find it.
+func (s *Store) watchLent(ctx context.Context, c *pgx.Conn, unseen *atomic.Bool) (stop func()) {
+	return s.watchFor(ctx, c, sessionMissing, unseen)
+}
+
+func (s *Store) watchFor(ctx context.Context, c *pgx.Conn, suspicious sessionState, unseen *atomic.Bool) (stop func()) {
 	if s.proxied { // the server knows the connection by another number
 		return func() {}
 	}
 	watching, cancel := context.WithCancel(ctx)
-	timer := time.AfterFunc(s.silence, func() { s.examineSilence(watching, c.PgConn()) })
+	timer := time.AfterFunc(s.silence, func() { s.examineSilence(watching, c.PgConn(), suspicious, unseen) })
 	return func() {
 		timer.Stop()
 		cancel()
 	}
 }
 
-// examineSilence asks the server over a new connection what it does for c. If that is nothing, twice in a row, the server
+// examineSilence asks the server over a new connection what it does for c. If that is suspicious twice in a row, the server
 // has not got the request, or c has not got the answer. Then other connections that were made before may be dead too.
-func (s *Store) examineSilence(ctx context.Context, c *pgconn.PgConn) {
-	for idle := 0; idle < 2; {
-		if s.isExecuting(ctx, c.PID()) {
-			idle = 0
+func (s *Store) examineSilence(ctx context.Context, c *pgconn.PgConn, suspicious sessionState, unseen *atomic.Bool) {
+	for times := 0; times < 2; {
+		state := s.sessionState(ctx, c.PID())
+		unseen.Store(state == sessionUnknown || state == sessionMissing)
+		if state < suspicious {
+			times = 0
 			sleep(ctx, s.silence)
 		} else {
-			idle++
+			times++
 			sleep(ctx, s.silence/4)
 		}
 		if ctx.Err() != nil {
@@ -52,30 +77,48 @@ func (s *Store) examineSilence(ctx context.Context, c *pgconn.PgConn) {
 		}
 	}
 	s.cfg.Logger.Warn("a connection to PostgreSQL does not answer, and all connections are replaced")
+	s.resetPools()
 	c.Conn().Close()
-	s.pool.Reset()
 }
 
-// isExecuting reports whether the server is executing something for the connection of that number. While no server answers, it
-// reports true.
-func (s *Store) isExecuting(ctx context.Context, pid uint32) bool {
+// resetPools closes all idle connections, and the others when they are released.
+func (s *Store) resetPools() {
+	s.pool.Reset()
+	s.reserve.reset()
+	s.readers.reset()
+	s.writers.reset()
+}
+
+// sessionState returns what the primary does for the connection of that number.
+func (s *Store) sessionState(ctx context.Context, pid uint32) sessionState {
 	ctx, cancel := context.WithTimeout(ctx, silenceLimit)
 	defer cancel()
-	cfg := s.pool.Config().ConnConfig.Copy()
-	cfg.Tracer = nil
-	if prepare := s.pool.Config().BeforeConnect; prepare != nil { // which may fetch a password
-		if prepare(ctx, cfg) != nil {
-			return true
-		}
-	}
-	c, err := pgx.ConnectConfig(ctx, cfg)
+	cfg, err := s.connConfig(ctx)
 	if err != nil {
-		return true
+		return sessionUnknown
+	}
+	c := connectToAny(ctx, cfg)
+	if c == nil {
+		return sessionUnknown
 	}
 	defer c.Close(ctx)
 	var state string
-	err = c.QueryRow(ctx, backendState, pgx.QueryExecModeExec, int32(pid)).Scan(&state)
-	return err != pgx.ErrNoRows && (err != nil || !strings.HasPrefix(state, "idle"))
+	switch err := c.QueryRow(ctx, backendState, pgx.QueryExecModeExec, int32(pid)).Scan(&state); {
+	case errors.Is(err, pgx.ErrNoRows):
+		return sessionMissing
+	case err != nil:
+		return sessionUnknown
+	case strings.HasPrefix(state, "idle"):
+		return sessionIdle
+	}
+	return sessionWorks
+}
+
+// connConfig returns the configuration for one connection outside the pools.
+func (s *Store) connConfig(ctx context.Context) (*pgx.ConnConfig, error) {
+	cfg := s.template.ConnConfig.Copy()
+	cfg.Tracer = nil
+	return cfg, s.template.BeforeConnect(ctx, cfg) // which may fetch a password
 }
 
 // failover sets up the store's own pool for servers that vanish and are replaced by others.
@@ -84,11 +127,9 @@ func failover(cfg *pgxpool.Config, reset func()) {
 	if c.ConnectTimeout == 0 {
 		c.ConnectTimeout = connectLimit
 	}
-	for _, other := range c.Fallbacks {
-		if (other.Host != c.Host || other.Port != c.Port) && c.ValidateConnect == nil {
-			c.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsReadWrite
-		}
-	}
+	requirePrimary(c)
+	preferLastHost(cfg)
+	limitCleanup(cfg)
 	c.DialFunc = (&net.Dialer{KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: 5 * time.Second, Interval: 2 * time.Second, Count: 3}}).DialContext
 	if cfg.PingTimeout == 0 {
 		cfg.PingTimeout = silenceLimit
@@ -104,7 +145,6 @@ func failover(cfg *pgxpool.Config, reset func()) {
 			return false
 		}
 		if limited.Err() != nil {
-			p.Conn.PgConn().Conn().Close() // otherwise the pool waits 15 s for a graceful close
 			reset()
 		}
 		return true // the pool finds it closed and takes another one

@@ -3,6 +3,7 @@ package postgres
 import (
 	"context"
 	"database/sql"
+	"sync/atomic"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/stdlib"
@@ -59,6 +60,7 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 		return result, translate("connect to read rows", err)
 	}
 	defer c.Close()
+	defer s.watchLent(ctx, c.Conn(), new(atomic.Bool))()
 	s.statements.Add(2) // BEGIN and ROLLBACK
 	tx, err := c.Conn().BeginTx(ctx, pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly})
 	if err != nil {
@@ -88,7 +90,7 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 
 // rowReader returns a connection that serves both pgx and database/sql. Closing it returns it to its pool.
 func (s *Store) rowReader(ctx context.Context) (*stdlib.Conn, error) {
-	pool, err := s.readers.of(s.pool, s.RowReaders())
+	pool, err := s.readers.of(s.template, s.RowReaders())
 	if err != nil {
 		return nil, err
 	}

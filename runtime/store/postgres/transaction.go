@@ -181,11 +181,31 @@ func (p *pipe) end() error {
 	if done == n && p.changed {
 		return errChanged
 	}
-	if done == n { // the commit was answered
-		p.store.commits.Add(1)
-		return nil
+	if done < n {
+		return unclearIfLost(err)
 	}
-	if code(err) == "" && lost(err) && !pgconn.SafeToRetry(err) {
+	p.store.commits.Add(1)
+	if p.waitInterrupted() {
+		return errUnconfirmed
+	}
+	return nil
+}
+
+// autocommit sends statements that write, and that the server commits together because no transaction is open.
+func (p *pipe) autocommit() error {
+	if err := p.sync(); err != nil {
+		return unclearIfLost(err)
+	}
+	if p.waitInterrupted() {
+		return errUnconfirmed
+	}
+	return nil
+}
+
+// unclearIfLost wraps the error of a request that commits in store.ErrUnclear, if the connection broke after the request was sent. That
+// includes an error with which the server or a pooler closes the connection, which does not tell how far the request got.
+func unclearIfLost(err error) error {
+	if errors.Is(err, errBroken) && !pgconn.SafeToRetry(err) {
 		return fmt.Errorf("%w: %w", store.ErrUnclear, err)
 	}
 	return err
@@ -300,7 +320,7 @@ func (s *Store) withConn(ctx context.Context, writes bool, f func(ctx context.Co
 	c, err := s.acquire(waiting, writes)
 	stop()
 	if err != nil {
-		if ctx.Err() == nil && code(err) == "" {
+		if ctx.Err() == nil && (code(err) == "" || errors.Is(err, context.DeadlineExceeded)) { // one host may be silent, and another refuse
 			return fmt.Errorf("%w: %w", store.ErrTransient, err)
 		}
 		return err
@@ -328,10 +348,11 @@ func (s *Store) single(ctx context.Context, doing string, gather func(p *pipe), 
 			p := &pipe{to: c, ctx: ctx, store: s}
 			p.add(settings, nil, "5000")
 			gather(p)
-			err := p.sync()
-			if err != nil && wrote != nil && code(err) == "" && lost(err) && !pgconn.SafeToRetry(err) {
-				return fmt.Errorf("%w: %w", store.ErrUnclear, err)
+			send := p.sync
+			if wrote != nil {
+				send = p.autocommit
 			}
+			err := send()
 			if err != nil {
 				s.abandon(ctx, c)
 			}

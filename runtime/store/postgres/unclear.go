@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -58,19 +59,24 @@ func (s *Store) settle(ctx context.Context, d *unclearFlush) (done bool, err err
 		return true, fmt.Errorf("%w: %w", store.ErrUnclear, err)
 	}
 	var found map[string]*mailbox.Instance
-	hasMessages := false
-	err = s.transact(ctx, "settle a flush", lockTimeout, func(w *work) (err error) {
+	err = s.transact(ctx, "settle a flush", lockTimeout, func(w *work) error {
 		w.lock(lockWait, slices.Sorted(maps.Keys(d.before)), nil) // waits for the backend that may still write the flush
-		hasMessages, err = w.hasMessages(d.flush)
+		hasMessages, err := w.hasMessages(d.flush)
 		found = w.Instances()
+		if done = hasMessages && maps.EqualFunc(found, decided.Instances(), same); done {
+			w.confirmLocked()
+		}
 		return err
 	})
-	done = err == nil && hasMessages && maps.EqualFunc(found, decided.Instances(), same)
+	done = done && err == nil
 	if done {
 		err = s.readClaimedStates(ctx, d.flush)
 	}
 	if !done || err != nil {
 		decided.Revert()
+	}
+	if errors.Is(err, store.ErrUnclear) { // the confirmation got no answer, and can be tried again
+		return true, fmt.Errorf("%w: %w", store.ErrTransient, err)
 	}
 	if err != nil {
 		return true, fmt.Errorf("%w: %w", store.ErrUnclear, err)

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"reflect"
+	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -69,13 +71,19 @@ func (s *Store) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none st
 	}
 	limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.cfg.Limit+s.cfg.WriteLimit)
 	defer cancel()
+	var unseen atomic.Bool
+	stopWatching := s.watchLent(limited, conn.Conn(), &unseen)
 	tx, err := newWriteTx(limited, conn.Conn())
 	if err != nil {
+		stopWatching()
 		_ = conn.Close()
 		return none, err
 	}
 	w := &rowsWrite{RowsWrite: rows, conn: conn, pipe: &pipe{to: tx.working, ctx: limited, store: s, inAppTx: true}}
-	defer func() { w.release(err) }()
+	defer func() {
+		stopWatching() // before another caller can get the connection
+		w.release(err)
+	}()
 	claimed := 0
 	w.pipe.add(writeBegin, nil)
 	w.pipe.counted(writeClaim, &claimed, w.Key, w.Digest, s.offset.Load()+w.Keep.Microseconds())
@@ -83,9 +91,12 @@ func (s *Store) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none st
 		return none, err
 	}
 	if claimed == 0 {
-		return w.rollBackAndRead()
+		return w.rollBackAndRead(true)
 	}
 	call, err := w.call(tx)
+	if unseen.Load() {
+		err = writes.Unanswered(err)
+	}
 	if err != nil {
 		return none, w.undo(err)
 	}
@@ -99,7 +110,7 @@ func (s *Store) rowWriter(ctx context.Context) (_ *stdlib.Conn, err error) {
 	}
 	pool := s.pool
 	if s.own {
-		if pool, err = s.writers.of(s.pool, int(s.pool.Stat().MaxConns())); err != nil {
+		if pool, err = s.writers.of(s.template, int(s.pool.Stat().MaxConns())); err != nil {
 			return nil, err
 		}
 	}
@@ -139,6 +150,8 @@ func (w *rowsWrite) call(tx *writeTx) (*writes.Call, error) {
 		return nil, err
 	}
 	switch server := w.conn.Conn().PgConn(); {
+	case err != nil && (server.IsClosed() || unavailable(err)):
+		return nil, writes.Interrupted(err)
 	case server.TxStatus() == 'I': // by a statement: those that followed have committed by themselves
 		return nil, store.ErrWriteEnded
 	case err != nil:
@@ -151,10 +164,18 @@ func (w *rowsWrite) call(tx *writeTx) (*writes.Call, error) {
 	return call, nil
 }
 
+// unavailable reports whether the function has failed because the server accepts no writes, or lacks a resource such as disk space.
+func unavailable(err error) bool {
+	failed, ok := errors.AsType[*store.ActionFailed](err)
+	return ok && (readOnly(failed.Cause) || strings.HasPrefix(code(failed.Cause), "53"))
+}
+
 // commit stores the result and commits.
 func (w *rowsWrite) commit(call *writes.Call) error {
 	w.pipe.exec(writeFinish, w.Key, string(call.Result))
 	switch err := w.pipe.end(); {
+	case errors.Is(err, store.ErrUnclear):
+		return err
 	case code(err) == "22012": // division_by_zero, see the statement
 		return store.ErrWriteEnded
 	case code(err) != "" && !transient(err) && !readOnly(err): // a deferred constraint or trigger
@@ -164,8 +185,8 @@ func (w *rowsWrite) commit(call *writes.Call) error {
 	}
 }
 
-// rollBackAndRead ends the transaction and returns what is stored under the key.
-func (w *rowsWrite) rollBackAndRead() (store.Written, error) {
+// rollBackAndRead ends the transaction and returns what is stored under the key. With confirm it waits until the standby has that too.
+func (w *rowsWrite) rollBackAndRead(confirm bool) (store.Written, error) {
 	w.pipe.add(rollbackWork, nil) // sent alone, because a failed transaction cannot prepare other statements
 	if err := w.pipe.sync(); err != nil {
 		return store.Written{}, err
@@ -175,7 +196,12 @@ func (w *rowsWrite) rollBackAndRead() (store.Written, error) {
 		found = true
 		return rows.Scan(&digest, &result)
 	}, w.Key)
-	if err := w.pipe.sync(); err != nil {
+	send := w.pipe.sync
+	if confirm {
+		w.pipe.exec(confirmWork)
+		send = w.pipe.autocommit
+	}
+	if err := send(); err != nil {
 		return store.Written{}, err
 	}
 	if !found {
@@ -190,7 +216,7 @@ func (w *rowsWrite) undo(cause error) error {
 	if w.returned != nil {
 		return cause
 	}
-	if _, err := w.rollBackAndRead(); errors.Is(err, store.ErrWriteEnded) {
+	if _, err := w.rollBackAndRead(false); errors.Is(err, store.ErrWriteEnded) {
 		return err
 	}
 	return cause

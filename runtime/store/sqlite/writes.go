@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"reflect"
 
 	lib "modernc.org/sqlite/lib"
@@ -45,8 +46,20 @@ func (s *Store) WriteRows(ctx context.Context, rows store.RowsWrite) (written st
 	switch {
 	case code(err)&0xff == lib.SQLITE_CONSTRAINT: // a deferred one, at the commit
 		return store.Written{}, &store.WriteFailed{Cause: err}
+	case unavailable(err):
+		return store.Written{}, writes.Translate(writes.Interrupted(err))
 	case err != nil:
 		return store.Written{}, writes.Translate(err)
 	}
 	return written, nil
+}
+
+// unavailable reports whether the function has failed because the file cannot be written, such as on a full disk.
+func unavailable(err error) bool {
+	failed, ok := errors.AsType[*store.ActionFailed](err)
+	if !ok {
+		return false
+	}
+	c := code(failed.Cause) & 0xff
+	return c == lib.SQLITE_FULL || c == lib.SQLITE_IOERR || c == lib.SQLITE_READONLY
 }

@@ -171,6 +171,11 @@ func RowByRow[R any](rows []R, part func(R) error, refused func(error) bool, del
 	return nil
 }
 
+// FoundEarlier reports whether a flush answers an enqueue with what an earlier transaction has stored (store.Confirmer).
+func FoundEarlier(f *store.Flush) bool {
+	return slices.ContainsFunc(f.Enqueues, func(e *store.Enqueue) bool { return e.Outcome == store.Duplicate || e.Outcome == store.Conflict })
+}
+
 // AllBusy reports whether other transactions have locked everything that a flush is about.
 func AllBusy(f *store.Flush) bool { return len(f.Scans)+len(f.Delivered) == 0 && All(f, store.Busy) }
 

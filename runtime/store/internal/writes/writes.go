@@ -72,6 +72,31 @@ func Repeated(digest string, result json.RawMessage) (store.Written, error) {
 	return store.Written{Repeated: true, Digest: digest, Result: result}, nil
 }
 
+// Interrupted marks the failure of a function as transient, because its connection was lost or the database accepted no writes. It returns
+// other errors unchanged, and also those of a time limit: drivers close the connection of a statement whose ctx ends.
+func Interrupted(err error) error {
+	failed, ok := errors.AsType[*store.ActionFailed](err)
+	if !ok || failed.Conflict {
+		return err
+	}
+	_, tooSlow := errors.AsType[*store.WriteLimit](failed.Cause)
+	if tooSlow || errors.Is(failed.Cause, context.DeadlineExceeded) || errors.Is(failed.Cause, context.Canceled) {
+		return err
+	}
+	return &store.ActionFailed{Cause: fmt.Errorf("%w: %w", store.ErrTransient, failed.Cause)}
+}
+
+// Unanswered is for a function during which the server stopped answering. It turns the error of the write limit into a transient one, and
+// returns other errors unchanged.
+func Unanswered(err error) error {
+	if failed, ok := errors.AsType[*store.ActionFailed](err); ok {
+		if _, tooSlow := errors.AsType[*store.WriteLimit](failed.Cause); tooSlow {
+			return &store.ActionFailed{Cause: fmt.Errorf("%w: the server does not answer", store.ErrTransient)}
+		}
+	}
+	return err
+}
+
 // Translate turns a *store.ActionFailed into the error of WriteRows. It returns other errors unchanged.
 func Translate(err error) error {
 	failed, ok := errors.AsType[*store.ActionFailed](err)

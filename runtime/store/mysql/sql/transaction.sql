@@ -35,7 +35,7 @@ SELECT id FROM information_schema.processlist WHERE id = CONNECTION_ID()
 
 -- name: ConnectionWorks
 -- Reports whether the server is executing a statement of a connection that does not answer.
-SELECT 1 FROM information_schema.processlist WHERE id = @id AND command <> 'Sleep'
+SELECT command <> 'Sleep' FROM information_schema.processlist WHERE id = @id AND id <> CONNECTION_ID()
 
 -- name: Begin
 -- Transactions make a flush visible as a whole.

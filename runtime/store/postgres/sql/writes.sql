@@ -28,3 +28,12 @@ DELETE FROM lockstep.lockstep_writes WHERE ctid = ANY (ARRAY(
 	WHERE w.expires_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
 	ORDER BY w.expires_at LIMIT @limit::bigint
 	FOR UPDATE SKIP LOCKED))
+
+-- name: Standby
+-- Reports whether commits wait for a synchronous standby (G35).
+SELECT current_setting('synchronous_standby_names') <> '' AND NOT pg_is_in_recovery()
+
+-- name: Confirm
+-- Stores a key that has expired, if commits wait for a standby. The commit of a transaction that has written nothing does not wait (G35).
+INSERT INTO lockstep.lockstep_writes (id, digest, expires_at)
+SELECT gen_random_uuid()::text, 'confirmation', 0 WHERE current_setting('synchronous_standby_names') <> ''
