@@ -7,7 +7,7 @@
 //	live, err := web.New(rt, web.Config{Metrics: m.Hub(), …})
 //	http.Handle("/metrics", m.Handler()) // or prometheus.MustRegister(m)
 //
-// Labels are names from the program's code (actor types, operations, effects) and closed lists. They are never ids, so their number is bounded
+// Labels are names from the program's code (actor types, operations, effects, forms) and closed lists. They are never ids, so their number is bounded
 // and they name no person. docs/reference/events.md lists all metrics. Their names begin with "lockstep_".
 //
 // # Values of labels
@@ -27,6 +27,8 @@
 //	gaps_total                found: news, comparison, silent (another build)
 //	rights_withdrawn_total    found: recheck, render
 //	revocations_total         of: viewer, actor
+//	form_requests_total       kind: submit, validation, render, step, probe, upload
+//	                          outcome: accepted, unfinished, refused, failed, abandoned (see web.FormMetrics)
 //
 // # Alerts to begin with
 //
@@ -62,6 +64,8 @@
 //	revocations_total           twice the usual
 //	render_seconds              p99 > 50 ms: the page's other components wait
 //	render_failures_total       > 0
+//	form_requests_total         failed > 0 for 1 min; unfinished > 0: actors are slow or paused; refused at twice the usual
+//	form_request_seconds        p99 > 1 s with kind="submit"
 //
 // # Concurrency
 //

@@ -6,14 +6,17 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Hub shows what a hub of open pages tells: a realtime.Metrics for web.Config.Metrics. Labels are names of components and
-// actor types, and closed lists.
+// Hub has the metrics of open pages and of forms: a realtime.Metrics and web.FormMetrics for web.Config.Metrics. Labels are names of
+// components, actor types and forms, and closed lists.
 type Hub struct {
 	gauges   map[string]*prometheus.GaugeVec
 	counts   map[string]*prometheus.CounterVec
 	plain    map[string]prometheus.Counter // those of no label, which are counted with every write
 	renders  *prometheus.HistogramVec
 	failures *prometheus.CounterVec
+
+	formRequests *prometheus.CounterVec
+	formTime     *prometheus.HistogramVec
 }
 
 // Hub is for web.Config.Metrics; several hubs of a program may share it.
@@ -43,6 +46,8 @@ func (m *Metrics) newHub() *Hub {
 	}
 	h.renders = m.histogram("render_seconds", "Renders of components for open pages.", "type", "component")
 	h.failures = m.counter("render_failures_total", "Renders that failed and are tried again.", "type", "component")
+	h.formRequests = m.counter("form_requests_total", "Requests to the handlers of forms.", "form", "kind", "outcome")
+	h.formTime = m.histogram("form_request_seconds", "From the end of a request's body to its answer.", "form", "kind")
 	return h
 }
 
@@ -74,4 +79,10 @@ func (h *Hub) Render(typ, component string, took time.Duration, failed bool) {
 	if failed {
 		h.failures.WithLabelValues(typ, component).Inc()
 	}
+}
+
+// FormRequest implements web.FormMetrics.
+func (h *Hub) FormRequest(form, kind, outcome string, took time.Duration) {
+	h.formRequests.WithLabelValues(form, kind, outcome).Inc()
+	h.formTime.WithLabelValues(form, kind).Observe(took.Seconds())
 }

@@ -7,9 +7,13 @@ import (
 
 	"github.com/lockstep-go/lockstep/metrics"
 	"github.com/lockstep-go/lockstep/realtime"
+	"github.com/lockstep-go/lockstep/web"
 )
 
-var _ realtime.Metrics = (*metrics.Hub)(nil)
+var (
+	_ realtime.Metrics = (*metrics.Hub)(nil)
+	_ web.FormMetrics  = (*metrics.Hub)(nil)
+)
 
 // Each figure that a hub tells has its metric, and those that this package does not know do no harm.
 func TestMetricsOfAHub(t *testing.T) {
@@ -30,7 +34,9 @@ func TestMetricsOfAHub(t *testing.T) {
 	}
 	h.Render("cart", "summary", time.Second, false)
 	h.Render("cart", "summary", time.Second, true)
+	h.FormRequest("cart.add", "submit", "failed", time.Second)
 	expect(t, scrape(t, m),
+		`lockstep_form_requests_total{form="cart.add",kind="submit",outcome="failed"} 1`, `lockstep_form_request_seconds_sum{form="cart.add",kind="submit"} 1`,
 		`lockstep_connections 2`, `lockstep_subscriptions 3`, `lockstep_topics 4`, `lockstep_subscribes_waiting 5`,
 		`lockstep_frames_total 1`, `lockstep_frame_bytes_total 2`, `lockstep_fragments_conflated_total 3`,
 		`lockstep_connections_closed_total{reason="why"} 4`, `lockstep_subscribes_refused_total{reason="why"} 5`,

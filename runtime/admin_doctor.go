@@ -51,11 +51,16 @@ const (
 	lateWarn = time.Minute
 	// openWarn is how long a transaction may be open before Doctor warns.
 	openWarn = 5 * time.Minute
+	// reuseChecksFor is how long Checks returns the last result.
+	reuseChecksFor = 15 * time.Second
 )
 
 // Doctor checks the configuration, the database and what the processes on it do. To check that writing works, it writes a heartbeat
 // and processes one message on a temporary actor. Doctor returns an error only if the call is refused. Failed checks are in the
 // report.
+//
+// If web.New was called with a file store, Doctor writes, copies, reads and deletes a file. With a context from WaitForReports, it also has the result
+// of that test in each running process whose forms take files.
 //
 // The temporary actor has the type "lockstep:doctor". Doctor deletes it with its history, and also what a killed Doctor has left.
 func (a Admin) Doctor(ctx context.Context) (Report, error) {
@@ -66,13 +71,13 @@ func (a Admin) Doctor(ctx context.Context) (Report, error) {
 	return a.diagnose(ctx, true), nil
 }
 
-// Checks is Doctor without the checks that write, for callers that ask often. If this process has run Doctor or Checks within the last minute, it returns
+// Checks is Doctor without the checks that write, for callers that ask often. If this process has run Doctor or Checks within the last 15 s, it returns
 // that result.
 func (a Admin) Checks(ctx context.Context) (Report, error) {
 	if err := a.may(ctx, "diagnose", "runtime", ""); err != nil {
 		return Report{}, err
 	}
-	if last := a.rt.checked.Load(); last != nil && time.Since(last.At) < time.Minute {
+	if last := a.rt.checked.Load(); last != nil && time.Since(last.At) < reuseChecksFor {
 		return Report{Checks: slices.Clone(last.Checks), At: last.At}, nil
 	}
 	return a.diagnose(ctx, false), nil
@@ -94,6 +99,9 @@ func (a Admin) diagnose(ctx context.Context, write bool) Report {
 	a.checkProcesses(ctx, r, write)
 	a.checkWork(ctx, r)
 	a.checkTriggers(ctx, r)
+	if write {
+		a.checkFiles(ctx, r)
+	}
 	if ctx.Err() == nil {
 		a.rt.checked.Store(&Report{Checks: slices.Clone(r.Checks), At: r.At})
 	}
@@ -346,7 +354,7 @@ func (a Admin) checkHistory(r *Report, s Status) {
 		r.add("history", Pass, "finished messages are kept forever")
 	case !s.Retention.OverdueSince.IsZero() && late > 2*every:
 		r.add("history", Warn, "finished messages should have been deleted %s ago: no process runs, or retention fails", late.Round(time.Minute))
-	case s.Retention.Failures > 0:
+	case a.rt.retention.Stats().Failing:
 		r.add("history", Warn, "%d passes of retention failed in this process", s.Retention.Failures)
 	default:
 		r.add("history", Pass, "finished messages are deleted in time")

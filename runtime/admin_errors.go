@@ -3,6 +3,7 @@ package runtime
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
@@ -33,7 +34,9 @@ func (k ProblemKind) ErrorRight() actors.AdminRequest {
 		return inspect("dead_letter")
 	case ProblemFailingQuery:
 		return inspect("connection")
-	case ProblemDatabaseDown, ProblemDatabaseRefuses, ProblemFailingPart: // Doctor quotes the database, too
+	case ProblemFailingForm:
+		return inspect("form")
+	case ProblemDatabaseDown, ProblemDatabaseRefuses, ProblemFailingPart, ProblemFileStore: // Doctor quotes these errors, too
 		return actors.AdminRequest{Action: "diagnose", Resource: "runtime"}
 	}
 	return actors.AdminRequest{}
@@ -42,9 +45,22 @@ func (k ProblemKind) ErrorRight() actors.AdminRequest {
 // ReadErrors sets the ErrorText of those problems whose ErrorRight the policy allows, and leaves the others as they are. As everywhere, the
 // text of an application's error is only shown if the audit log could record that. The problems must come from this process.
 func (a Admin) ReadErrors(ctx context.Context, problems []Problem) error {
+	return a.readErrors(ctx, problems)
+}
+
+// readErrors asks about each right once, because the audit log may be slow to record an inspection.
+func (a Admin) readErrors(ctx context.Context, problems []Problem, except ...ProblemKind) error {
+	allowed := map[actors.AdminRequest]bool{}
 	for i := range problems {
 		p := &problems[i]
-		if p.source == nil || !a.mayReadError(ctx, p.Kind.ErrorRight()) {
+		if p.source == nil || slices.Contains(except, p.Kind) {
+			continue
+		}
+		right := p.Kind.ErrorRight()
+		if _, asked := allowed[right]; !asked {
+			allowed[right] = a.mayReadError(ctx, right)
+		}
+		if !allowed[right] {
 			continue
 		}
 		text, err := a.errorText(ctx, p.source)

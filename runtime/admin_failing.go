@@ -146,9 +146,15 @@ func (s *survey) failingDeliveries(g failingGroup, kind ProblemKind, part, one, 
 
 func hasBeen(n int) string { return human.Plural(n, "has been", "have been") }
 
-// readReported collects the failures that only the processes know. Of those that several report, it keeps the oldest.
-func (s *survey) readReported(ctx context.Context) error {
-	all, _, err := s.admin.rt.watcher.Collect(ctx)
+// readReports collects what only the processes know. Of the failures that several report, it keeps the oldest.
+func (s *survey) readReports(ctx context.Context) error {
+	all, missing, err := s.admin.collectWithFileTests(ctx)
+	s.reports, s.Rates = all, ratesOf(all, len(missing))
+	s.Incomplete = len(missing) > 0 || slices.ContainsFunc(all, awaitsFileTest)
+	if n := len(missing); n > 0 && waitsForReports(ctx) {
+		p := Problem{Kind: ProblemNoReport, Detail: "Failures of forms, file stores and live queries may be missing from this list."}
+		s.add(p, "%s %s not reported.", human.Number(n), human.Plural(n, "process has", "processes have"))
+	}
 	for _, r := range all {
 		s.reported = append(s.reported, r.Failing...)
 	}

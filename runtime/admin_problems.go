@@ -47,6 +47,11 @@ const (
 	ProblemLongPause     ProblemKind = "long_pause"    // Type, ActorID
 	ProblemCheck         ProblemKind = "check"         // Name: the check of Doctor
 
+	// A form is named "type.message" if its handler is web.Action, and otherwise as in views.DefineForm.
+	ProblemFailingForm ProblemKind = "failing_form" // Name: the form, ErrorKind
+	ProblemFileStore   ProblemKind = "file_store"   // ErrorKind
+	ProblemNoReport    ProblemKind = "no_report"    // only with a context from WaitForReports
+
 	ProblemDatabaseDown    ProblemKind = "database_down"
 	ProblemDatabaseRefuses ProblemKind = "database_refuses_writes"
 
@@ -85,13 +90,21 @@ type Overview struct {
 	Processes []Process
 	Rates     Rates
 	Causes    []Cause // of all open dead letters
+
+	// Incomplete reports that a process has not reported yet, or is still testing its file store. There may be more problems then.
+	Incomplete bool
 }
 
 // Problems returns what needs attention, the worst first. Of problems with single actors it returns five of each kind. It asks the policy about
 // "show runtime". Work that is still tried again, and the database, have their ErrorText if the policy allows that: see ReadErrors.
 //
-// Only the process in which they fail knows about actors that cannot be activated, stopped runs and live queries. A program that asks once
-// learns those of other processes with a context from WaitForReports.
+// Only the process in which they fail knows about forms, file stores, actors that cannot be activated, stopped runs and live queries. A program that
+// asks once learns those of other processes with a context from WaitForReports.
+//
+// A form is a problem if a request got a status of 500 or above, has waited for 30 s, or was stored but not handled in time. That ends with the next
+// request of the same kind that works, or 15 s after the last failure if there were several. Without such a request, it ends after 15 minutes for status
+// 500, and after one minute for status 503 and timeouts. A call makes each process that has a form with files write a test file, at most every 10 s
+// while that works.
 //
 // Work that is still retried is a problem if it is older than 30 s and still fails. After one failed attempt it is a warning at most. That covers
 // effects, also those that actors.RetryAfter postpones, messages, and the sends and reminders that a mailbox does not accept. The search needs a
@@ -111,13 +124,12 @@ func (a Admin) Overview(ctx context.Context) (Overview, error) {
 	if err := s.run(ctx); err != nil {
 		return Overview{}, fmt.Errorf("look for problems: %w", err)
 	}
-	for i, p := range s.Problems {
-		if a.unchecked || p.Kind == ProblemDeadLetters || p.Kind == ProblemFailedEffects { // what was given up has lists of its own
-			continue
-		}
-		if err := a.ReadErrors(ctx, s.Problems[i:i+1]); err != nil {
-			return Overview{}, err
-		}
+	if a.unchecked {
+		return s.Overview, nil
+	}
+	err := a.readErrors(ctx, s.Problems, ProblemDeadLetters, ProblemFailedEffects) // what was given up has lists of its own
+	if err != nil {
+		return Overview{}, err
 	}
 	return s.Overview, nil
 }
@@ -131,8 +143,8 @@ func (s *survey) run(ctx context.Context) error {
 		return err
 	}
 	for _, step := range []func(context.Context) error{
-		s.read, s.readReported, s.deadLetters, s.failedEffects, s.blockedRuns, s.failingWork, s.reportedFailures, s.lateMessages, s.queues,
-		s.longPauses, s.checks,
+		s.readReports, s.read, s.fileStores, s.failingForms, s.deadLetters, s.failedEffects, s.blockedRuns, s.failingWork, s.reportedFailures,
+		s.lateMessages, s.queues, s.longPauses, s.checks,
 	} {
 		if err := step(ctx); err != nil {
 			return err
@@ -158,6 +170,7 @@ func (p Problem) rank() (rank int) {
 type survey struct {
 	Overview
 	admin    Admin
+	reports  []reports.Report
 	reported []reports.Failing
 }
 
@@ -175,10 +188,7 @@ func (s *survey) readStatus(ctx context.Context) (err error) {
 	if s.Status, err = s.admin.Status(ctx); err != nil {
 		return err
 	}
-	if s.Processes, err = s.admin.Processes(ctx); err != nil {
-		return err
-	}
-	s.Rates, err = s.admin.Rates(ctx)
+	s.Processes, err = s.admin.Processes(ctx)
 	return err
 }
 
@@ -397,7 +407,7 @@ func (s *survey) longPauses(ctx context.Context) error {
 // checks leaves out the texts of the checks, which can quote the database and need the right to diagnose.
 func (s *survey) checks(ctx context.Context) error {
 	report, err := s.admin.Checks(ctx)
-	reported := []string{"workers", "stale", "backlog", "outboxes", "dead letters", "runs"} // by other problems, which are newer and more exact
+	reported := []string{"workers", "stale", "backlog", "outboxes", "dead letters", "runs", "files"} // by other problems, which are newer and more exact
 	if s.has(ProblemDatabaseRefuses) {
 		reported = append(reported, "process", "write", "round trip")
 	}

@@ -35,6 +35,7 @@ type Rates struct {
 	Updates  Rate            `json:"updates"`  // writes of new HTML to a page; durations begin when the process learns of the commit
 	Types    map[string]Rate `json:"types"`    // Turns by actor type
 	Queues   map[string]Rate `json:"queues"`   // Effects by queue; an effect without limits is in a queue of its own name
+	Forms    map[string]Rate `json:"forms"`    // submits by form, with its name as in ProblemFailingForm; Rejected are those with a status of 4xx
 	Load     Load            `json:"load"`
 	Missing  int             `json:"missing"` // live processes whose report has not arrived
 }
@@ -99,14 +100,18 @@ func (a Admin) Rates(ctx context.Context) (Rates, error) {
 	if err != nil {
 		return Rates{}, err
 	}
+	return ratesOf(all, len(missing)), nil
+}
+
+func ratesOf(all []reports.Report, missing int) Rates {
 	h := lastHourOf(all)
 	types := h.byName(rates.Turns)
 	maps.DeleteFunc(types, func(name string, _ Rate) bool { return strings.HasPrefix(name, "lockstep:") }) // the runtime's own actors
 	return Rates{
 		Since:    h.now.Truncate(time.Minute).Add(-(rates.Minutes - 1) * time.Minute),
 		Accepted: h.total(rates.Accepted), Turns: h.total(rates.Turns), Effects: h.total(rates.Effects), Updates: h.updates(),
-		Types: types, Queues: h.byName(rates.Effects), Load: loadOf(all...), Missing: len(missing),
-	}, nil
+		Types: types, Queues: h.byName(rates.Effects), Forms: h.byName(rates.Submits), Load: loadOf(all...), Missing: missing,
+	}
 }
 
 // Loads returns the load of each process whose report has arrived (see Rates), by its id. It asks the policy about "list process".
@@ -163,6 +168,8 @@ func WaitForReports(ctx context.Context) context.Context {
 	return context.WithValue(ctx, waitForReportsKey{}, true)
 }
 
+func waitsForReports(ctx context.Context) bool { return ctx.Value(waitForReportsKey{}) != nil }
+
 // collect returns the reports of all processes, and the ids of the live processes that are missing.
 func (a Admin) collect(ctx context.Context, questions ...pagereport.Question) (all []reports.Report, missing []string, err error) {
 	err = awaitReports(ctx, func() (bool, error) {
@@ -175,7 +182,7 @@ func (a Admin) collect(ctx context.Context, questions ...pagereport.Question) (a
 // awaitReports calls read. If ctx is from WaitForReports, it repeats that until the result is complete or the time is over.
 func awaitReports(ctx context.Context, read func() (complete bool, err error)) error {
 	for began := time.Now(); ctx.Err() == nil; tasks.Sleep(ctx, reports.ReuseFor) {
-		if complete, err := read(); complete || err != nil || ctx.Value(waitForReportsKey{}) == nil || time.Since(began) >= reportWait {
+		if complete, err := read(); complete || err != nil || !waitsForReports(ctx) || time.Since(began) >= reportWait {
 			return err
 		}
 	}

@@ -2,12 +2,14 @@ package runtime
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/formreport"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
+	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
@@ -34,20 +36,27 @@ type selfReport struct {
 	hubs []pagereport.Hub
 }
 
+// A report has a check of the triggers that is at most this old. One that answers questions about pages needs a newer one, because it says
+// whether they are current.
+const (
+	triggersAge         = 10 * time.Second
+	triggersAgeForPages = time.Second
+)
+
 func (s *selfReport) Report(ctx context.Context, questions []pagereport.Question) reports.Report {
-	s.mu.Lock()
-	hubs := s.hubs
-	s.mu.Unlock()
-	r := reports.Report{Load: s.load(), Queries: s.queries(), Failing: s.failing(), Answers: map[string][]pagereport.Answer{}}
-	r.Rates = append(s.rt.emit.Rates.Series(time.Now()), s.rt.queries.Rates.Series(time.Now())...)
-	for _, hub := range hubs {
-		pages, series := hub.Activity()
-		r.Load.Pages += pages
-		r.Rates = append(r.Rates, series...)
+	if len(questions) > 0 {
+		s.rt.queries.RefreshTriggers(ctx, triggersAgeForPages)
+	} else {
+		s.rt.queries.RefreshTriggers(ctx, triggersAge)
 	}
+	files := s.forms.Files.Status(ctx) // first, because a store that works again ends failures of forms
+	r := reports.Report{
+		Queries: s.queries(), Failing: s.failing(), Forms: s.forms.Statuses(), Files: files, Load: s.load(), Answers: map[string][]pagereport.Answer{},
+	}
+	r.Load.Pages, r.Rates = s.activity()
 	for _, q := range questions {
 		var answers []pagereport.Answer
-		for _, hub := range hubs {
+		for _, hub := range s.allHubs() {
 			a := hub.Answer(ctx, q)
 			if a.Detail != nil && s.rt.program.Types[a.Detail.Actor.Type] == nil {
 				a.Detail.Actor.ID = "" // that of a live query consists of its arguments
@@ -57,6 +66,29 @@ func (s *selfReport) Report(ctx context.Context, questions []pagereport.Question
 		r.Answers[reports.KeyOf(q)] = answers
 	}
 	return r
+}
+
+func (s *selfReport) Rates() []rates.Series {
+	_, series := s.activity()
+	return series
+}
+
+// activity returns the number of open pages, and all rates.
+func (s *selfReport) activity() (pages int, series []rates.Series) {
+	now := time.Now()
+	series = slices.Concat(s.rt.emit.Rates.Series(now), s.rt.queries.Rates.Series(now), s.forms.Rates.Series(now))
+	for _, hub := range s.allHubs() {
+		open, more := hub.Activity()
+		pages += open
+		series = append(series, more...)
+	}
+	return pages, series
+}
+
+func (s *selfReport) allHubs() []pagereport.Hub {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.hubs
 }
 
 func (s *selfReport) load() *reports.Load {

@@ -214,6 +214,7 @@ func TestD56_RetentionFailuresAreReported(t *testing.T) {
 		if messageExists(t, db, m.ID) {
 			t.Error("it is still there")
 		}
+		expectCheck(t, diagnosis(t, rt.Runtime), "history", runtime.Pass, "deleted in time")
 		if s, err = rt.Admin().Status(t.Context()); err != nil || !s.Retention.OverdueSince.IsZero() || s.Retention.Passes == 0 {
 			t.Errorf("%+v, %v", s.Retention, err)
 		}

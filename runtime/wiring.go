@@ -80,6 +80,7 @@ func (rt *Runtime) wire() {
 	rt.reporter = &reports.Reporter{Store: db, Source: rt.self, Emit: emit, Process: process}
 	rt.watcher = reports.NewWatcher(reports.WatcherConfig{
 		Store: db, Source: rt.self, Notify: rt.notify, Process: process, SingleOwner: cfg.SingleOwner, Silent: cfg.silentAfter(),
+		InRun: registry.IsInRun,
 	})
 	rt.retrier = retries.Retrier{Store: db, Notify: rt.notify, Emit: emit, Mailbox: cfg.Mailbox}
 	rt.retention = &retention.Retention{

@@ -167,6 +167,7 @@ func (a ask[S, In, Out]) perform(p *post, in In) (any, error) {
 	// A timeout inside of a policy's error belongs to another call, which the policy has made.
 	if t, ok := errors.AsType[*actors.AskTimeout](err); ok &&
 		!errors.Is(err, actors.ErrOutcomeUnknown) && !errors.Is(err, actors.ErrUnauthorized) && !errors.Is(err, context.Canceled) {
+		noteUnfinished(p.r, err)
 		return nil, &unfinished{t.Message}
 	}
 	if err != nil {

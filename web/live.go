@@ -114,7 +114,7 @@ type Config struct {
 	// Tracer creates a span for each request to a Page or an Action, unless the application's own middleware has created one.
 	// If runtime.Config.Tracer is set too, the trace includes the messages that the request caused. Nil: no spans.
 	Tracer trace.TracerProvider
-	// Metrics receives the metrics of the hub. Package metrics has an implementation. Nil: no metrics.
+	// Metrics receives the metrics of the hub, and those of forms if it implements FormMetrics. Package metrics has an implementation. Nil: no metrics.
 	Metrics realtime.Metrics
 
 	TokenAge time.Duration // how long a page that sleeps can continue without loading itself again, 7 days

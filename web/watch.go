@@ -22,13 +22,13 @@ type FormMetrics interface {
 	// FormRequest is called concurrently, after each request to a handler of Action, Write or Handle. It must return quickly.
 	//
 	// The form is "type.message" for an Action, and otherwise the name that views.DefineForm got. The kind is submit, validation, render,
-	// step, probe or upload. The outcome is accepted, refused (status 4xx), failed (5xx) or abandoned (the visitor has left). The duration
-	// begins when the server has read the body.
+	// step, probe or upload. The outcome is accepted, unfinished (stored, but not handled in time), refused (status 4xx), failed (5xx, or the
+	// visitor left after waiting for 4 s) or abandoned (the visitor left earlier). The duration begins when the server has read the body.
 	FormRequest(form, kind, outcome string, took time.Duration)
 }
 
 // patience is the wait after which a request has failed if its visitor leaves. A proxy or a browser may give up before the server does.
-const patience = 10 * time.Second
+const patience = 4 * time.Second
 
 // formReporter is a Runtime that shows forms to operators. *runtime.Runtime is one.
 type formReporter interface{ ReportForms() *formreport.Registry }
@@ -99,6 +99,11 @@ func noteError(r *http.Request, e *Error, err error) {
 	}
 }
 
+// noteUnfinished records that the message of a request is stored, and that its turn did not end in time.
+func noteUnfinished(r *http.Request, err error) {
+	noteError(r, &Error{Status: formreport.StatusUnfinished}, err)
+}
+
 func (w *formWatch) kind() formreport.Kind {
 	if w.post == nil {
 		return formreport.Submit
@@ -113,11 +118,11 @@ var reportedKinds = [...]formreport.Kind{
 
 func (w *formWatch) outcome(r *http.Request) (formreport.Outcome, formreport.Cause) {
 	status := max(w.status, w.answer.status)
-	hasLeft := errors.Is(r.Context().Err(), context.Canceled) && errors.Is(w.err, context.Canceled)
+	hasLeft := errors.Is(r.Context().Err(), context.Canceled) && w.err != nil // drivers have errors of their own for a cancelled statement
 	switch {
 	case hasLeft && w.Waited() >= patience:
 		err := fmt.Errorf("the visitor left after %s without an answer: %w", human.Duration(w.Waited()), w.err)
-		return formreport.Failed, formreport.CauseOf(0, err)
+		return formreport.Failed, formreport.CauseOf(formreport.StatusNone, err)
 	case hasLeft, status == 0: // the handler has aborted the request if there is no status
 		return formreport.Abandoned, formreport.Cause{}
 	case status >= http.StatusInternalServerError && w.status >= http.StatusInternalServerError:
@@ -126,6 +131,8 @@ func (w *formWatch) outcome(r *http.Request) (formreport.Outcome, formreport.Cau
 		return formreport.Failed, formreport.Cause{Status: status}
 	case status >= http.StatusBadRequest:
 		return formreport.Refused, formreport.Cause{}
+	case w.status == formreport.StatusUnfinished:
+		return formreport.Unfinished, formreport.CauseOf(w.status, w.err)
 	}
 	return formreport.Accepted, formreport.Cause{}
 }

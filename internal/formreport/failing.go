@@ -17,8 +17,12 @@ const (
 	remembered = 15 * time.Minute
 )
 
-// statusUnavailable is http.StatusServiceUnavailable. The runtime does not link net/http.
-const statusUnavailable = 503
+// The statuses of a Cause that are special. The runtime does not link net/http.
+const (
+	StatusNone        = 0 // the visitor left without an answer
+	StatusUnfinished  = 202
+	statusUnavailable = 503
+)
 
 // Status describes the latest requests of one kind to a form, or its requests that hang. Durations are the time since an event.
 type Status struct {
@@ -33,12 +37,11 @@ type Status struct {
 	Cause
 }
 
-// After returns the status as it is some time later.
-func (s Status) After(d time.Duration) Status {
+// Age makes the status describe a time that is later by d.
+func (s *Status) Age(d time.Duration) {
 	s.Worked += d
 	s.First += d
 	s.Last += d
-	return s
 }
 
 // Failure is a form that fails, in all processes together.
@@ -51,8 +54,10 @@ type Failure struct {
 	Cause                     // of that request
 }
 
-// Urgent reports whether requests hang, or have failed repeatedly until a moment ago.
-func (f Failure) Urgent() bool { return f.Hanging > 0 || f.Failures > 1 && f.Last < recent }
+// Urgent reports whether requests hang, or have failed repeatedly until a moment ago. An unfinished submit is not lost, so it is not urgent.
+func (f Failure) Urgent() bool {
+	return f.Hanging > 0 || f.Failures > 1 && f.Last < recent && f.Status != StatusUnfinished
+}
 
 // Failing returns the forms that fail, in the order of their names.
 func Failing(all []Status) []Failure {
@@ -97,7 +102,7 @@ func (s Status) stillFails(worked time.Duration) bool {
 		return false
 	case worked <= s.Last:
 		return s.Failures > 1 && s.Last < calm
-	case s.Status == statusUnavailable || s.Status == 0: // such causes pass, and have problems of their own while they last
+	case s.Status == statusUnavailable || s.Status == StatusNone || s.Status == StatusUnfinished: // such causes pass by themselves
 		return s.Last < recent
 	}
 	return s.Last < remembered

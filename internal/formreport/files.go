@@ -10,12 +10,12 @@ import (
 )
 
 const (
-	// trustFor is how long a file that was written shows that the store works.
-	trustFor = 20 * time.Second
-	// retryAfter is how long an error shows that it does not.
-	retryAfter = 2 * time.Second
-	// writeLimit is how long the test of a store may take.
-	writeLimit = 10 * time.Second
+	// testEvery is how long the result of a test describes the stores.
+	testEvery = 10 * time.Second
+	// writeLimit is how long a test may take.
+	writeLimit = 5 * time.Second
+	// statusWait is how long after the start of a test Status waits for it.
+	statusWait = time.Second
 )
 
 // FileStore is a store for the files of forms.
@@ -24,29 +24,30 @@ type FileStore interface {
 	WriteTestFile(ctx context.Context) error
 }
 
-// Files tests the file stores of a process, but only when it is asked. The zero value has no store. It is safe for concurrent use.
+// Files tests the file stores of a process, but only when it is asked. At most one test runs, because a store may ignore its context. The zero
+// value has no store. It is safe for concurrent use.
 type Files struct {
-	mu     sync.Mutex
-	stores []FileStore
-	forms  []string      // that take files
-	done   chan struct{} // is closed when the running test ends; nil if none runs
-	began  time.Time     // of the latest test
+	mu      sync.Mutex
+	stores  []FileStore
+	forms   []string      // that take files, sorted
+	running chan struct{} // is closed when the test ends; nil if none runs
+	began   time.Time     // of the latest test
 
-	// The result of the latest test that has ended.
-	ended        time.Time
-	err          error
-	failingSince time.Time
+	// Of the tests that have ended.
+	ended  time.Time
+	err    error     // of the last one
+	mended time.Time // when one last passed after one that failed
 }
 
 // FilesStatus is the result of a test of the file stores.
 type FilesStatus struct {
-	Forms     []string      `json:"forms,omitempty"`   // that take files
-	Pending   bool          `json:"pending,omitempty"` // a test runs, so the rest describes an earlier one, or none
-	Failed    bool          `json:"failed,omitempty"`
-	For       time.Duration `json:"for_ns,omitempty"` // since the first test that failed
-	ErrorKind string        `json:"error_kind,omitempty"`
-	ErrorText string        `json:"error_text,omitempty"`
+	Forms   []string `json:"forms,omitempty"`   // that take files
+	Pending bool     `json:"pending,omitempty"` // there is no recent result yet
+	Failure Cause    `json:"failure,omitzero"`
 }
+
+// Failed reports whether a file could not be written.
+func (s FilesStatus) Failed() bool { return s.Failure != Cause{} }
 
 // Add adds a store.
 func (f *Files) Add(store FileStore) {
@@ -64,39 +65,43 @@ func (f *Files) AddForm(name string) {
 	}
 }
 
-// Test returns the status of the stores, or nil if there is nothing to test. It writes a file if the last result is old and a form takes
-// files, or if now is set. It waits for that until ctx ends.
-func (f *Files) Test(ctx context.Context, now bool) *FilesStatus {
-	done, exists := f.start(ctx, now)
-	if !exists {
+// Status returns the result of a recent test, and starts one if that is due. It waits for at most a second. It returns nil if no form takes files.
+func (f *Files) Status(ctx context.Context) *FilesStatus {
+	f.mu.Lock()
+	unused := len(f.forms) == 0
+	f.mu.Unlock()
+	if unused {
 		return nil
 	}
-	if done != nil {
+	return f.test(ctx, testEvery, statusWait)
+}
+
+// Test writes a file now, and waits for the result. It returns nil if there is no store.
+func (f *Files) Test(ctx context.Context) *FilesStatus { return f.test(ctx, 0, writeLimit) }
+
+// test starts a test unless the last result is younger than maxAge, and waits until the test has ended or has run for wait.
+func (f *Files) test(ctx context.Context, maxAge, wait time.Duration) *FilesStatus {
+	f.mu.Lock()
+	if len(f.stores) == 0 {
+		f.mu.Unlock()
+		return nil
+	}
+	if f.running == nil && (time.Since(f.ended) >= maxAge || f.err != nil && time.Since(f.ended) >= statusWait) {
+		f.running = make(chan struct{})
+		f.began = time.Now()
+		go f.run(context.WithoutCancel(ctx), f.stores)
+	}
+	running, until := f.running, f.began.Add(wait)
+	f.mu.Unlock()
+
+	if running != nil {
 		select {
-		case <-done:
+		case <-running:
+		case <-time.After(time.Until(until)):
 		case <-ctx.Done():
 		}
 	}
 	return f.status()
-}
-
-// start starts a test if one is due. It returns the channel of the running test, or nil, and reports whether there is something to test.
-func (f *Files) start(ctx context.Context, now bool) (done <-chan struct{}, exists bool) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if len(f.stores) == 0 || len(f.forms) == 0 && !now {
-		return nil, false
-	}
-	if f.done != nil && time.Since(f.began) > retryAfter { // callers do not wait again for a store that hangs
-		return nil, true
-	}
-	age := time.Since(f.ended)
-	if f.done == nil && (now || age >= trustFor || f.err != nil && age >= retryAfter) {
-		f.done = make(chan struct{})
-		f.began = time.Now()
-		go f.run(context.WithoutCancel(ctx), f.stores)
-	}
-	return f.done, true
 }
 
 func (f *Files) run(ctx context.Context, stores []FileStore) {
@@ -109,29 +114,36 @@ func (f *Files) run(ctx context.Context, stores []FileStore) {
 
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.err == nil {
-		f.failingSince = f.began
+	f.ended = time.Now()
+	if f.err != nil && err == nil {
+		f.mended = f.ended
 	}
 	f.err = err
-	f.ended = time.Now()
-	close(f.done)
-	f.done = nil
+	close(f.running)
+	f.running = nil
 }
 
 func (f *Files) status() *FilesStatus {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	s := &FilesStatus{Forms: slices.Clone(f.forms), Pending: f.done != nil}
-	err, since := f.err, f.failingSince
-	if s.Pending && time.Since(f.began) > writeLimit { // a directory ignores the context
-		s.Pending = false
-		err, since = fmt.Errorf("no answer within %s: %w", writeLimit, context.DeadlineExceeded), f.began
-	}
-	if err != nil {
-		cause := CauseOf(0, err)
-		s.Failed = true
-		s.For = time.Since(since)
-		s.ErrorKind, s.ErrorText = cause.ErrorKind, cause.ErrorText
+	s := &FilesStatus{Forms: slices.Clone(f.forms)}
+	switch {
+	case f.running != nil && time.Since(f.began) >= writeLimit:
+		s.Failure = CauseOf(0, fmt.Errorf("no answer within %s: %w", writeLimit, context.DeadlineExceeded))
+	case f.running != nil && time.Since(f.ended) > 2*testEvery:
+		s.Pending = true
+	case f.err != nil:
+		s.Failure = CauseOf(0, f.err)
 	}
 	return s
+}
+
+// mendedFor returns when the stores last began to work again, or zero if the form takes no files.
+func (f *Files) mendedFor(form string) time.Time {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if !slices.Contains(f.forms, form) {
+		return time.Time{}
+	}
+	return f.mended
 }

@@ -35,10 +35,11 @@ type Outcome string
 
 // The outcomes of requests.
 const (
-	Accepted  Outcome = "accepted"
-	Refused   Outcome = "refused"   // with a status of 4xx
-	Failed    Outcome = "failed"    // with a status of 5xx, or the visitor left after a long wait
-	Abandoned Outcome = "abandoned" // the visitor left
+	Accepted   Outcome = "accepted"
+	Unfinished Outcome = "unfinished" // the message is stored, and its turn did not end in time
+	Refused    Outcome = "refused"    // with a status of 4xx
+	Failed     Outcome = "failed"     // with a status of 5xx, or the visitor left after a long wait
+	Abandoned  Outcome = "abandoned"  // the visitor left
 )
 
 // Registry has the forms of a process. The zero value is empty. It is safe for concurrent use.
@@ -69,7 +70,7 @@ func (r *Registry) Statuses() (list []Status) {
 	forms := slices.Collect(maps.Values(r.forms))
 	r.mu.Unlock()
 	for _, f := range forms {
-		list = append(list, f.statuses(time.Now())...)
+		list = append(list, f.statuses(time.Now(), r.Files.mendedFor(f.name))...)
 	}
 	return list
 }
@@ -94,7 +95,7 @@ type history struct {
 
 // Cause is why a request failed.
 type Cause struct {
-	Status    int    `json:"status,omitempty"` // 0 if the request got no answer
+	Status    int    `json:"status,omitempty"` // of the answer, or StatusNone
 	ErrorKind string `json:"error_kind,omitempty"`
 	ErrorText string `json:"error_text,omitempty"`
 }
@@ -140,15 +141,13 @@ func (r *Request) Waited() time.Duration {
 	return time.Since(r.began) - since
 }
 
-// End records the end of a request. The cause counts only if the request has failed.
+// End records the end of a request. The cause counts only if the request has failed or is unfinished.
 func (r *Request) End(kind Kind, outcome Outcome, cause Cause) {
 	f := r.form
 	now := time.Now()
 	if kind == Submit {
 		counted := rates.Outcome{Took: r.Waited(), Rejected: outcome == Refused, Failed: outcome == Failed}
 		f.rates.Counter(rates.Key{Kind: rates.Submits, Name: f.name}).Observe(now, counted)
-	} else if outcome == Failed {
-		f.rates.Counter(rates.Key{Kind: rates.FormFailures, Name: f.name}).Add(now, 1)
 	}
 
 	f.mu.Lock()
@@ -158,7 +157,7 @@ func (r *Request) End(kind Kind, outcome Outcome, cause Cause) {
 	switch outcome {
 	case Accepted:
 		h.worked = now
-	case Failed:
+	case Failed, Unfinished:
 		if !h.continues(now) {
 			h.first = now
 			h.failures = 0
@@ -180,11 +179,12 @@ func (h history) continues(now time.Time) bool {
 	return now.Sub(h.last) < remembered
 }
 
-func (f *Form) statuses(now time.Time) (list []Status) {
+// statuses takes a file store that works again, since mended, as a request that has worked.
+func (f *Form) statuses(now, mended time.Time) (list []Status) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for kind, h := range f.kinds {
-		s := Status{Form: f.name, Kind: kind, Worked: min(now.Sub(h.worked), remembered)}
+		s := Status{Form: f.name, Kind: kind, Worked: min(now.Sub(h.worked), now.Sub(mended), remembered)}
 		if now.Sub(h.last) < remembered {
 			s.Failures = h.failures
 			s.First = now.Sub(h.first)

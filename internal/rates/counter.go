@@ -24,9 +24,7 @@ const (
 	Reads      Kind = "reads"      // of live queries, by name
 	Updates    Kind = "updates"    // writes of new HTML to a page, by route
 	Deliveries Kind = "deliveries" // of a commit to all pages that show its actor; no name
-
-	Submits      Kind = "submits"       // by form
-	FormFailures Kind = "form_failures" // of the requests that are no submits, by form
+	Submits    Kind = "submits"    // by form
 )
 
 // Key names a counter. Its texts are names in the program's code, never ids, so the number of keys is limited.

@@ -33,8 +33,6 @@ type call struct {
 	json   bool
 	stdout io.Writer
 	stderr io.Writer
-
-	hasQueries bool // the program has live queries
 }
 
 // commands returns all subcommands in the order of the usage text.
@@ -42,11 +40,11 @@ func commands() []command {
 	return []command{
 		{"problems", "", "say what needs attention, the worst first", problems},
 		{"find", "TEXT", "find a message or run by its id, and actors by the beginning of theirs", find},
-		{"doctor", "", "check configuration, database, clock, processes and backlog", doctor},
+		{"doctor", "", "check configuration, database, clock, processes, backlog and file store", doctor},
 		{"status", "", "count what waits, and since when", status},
 		{"processes", "", "list the processes on this database", processes},
 		{"load", "", "show how busy each process is", load},
-		{"rates", "", "count messages, turns, effects and page updates of the last hour", rates},
+		{"rates", "", "count submits, messages, turns, effects and page updates of the last hour", rates},
 		{"pages", "[explain|reconnect|revoke ID]", "list live pages; explain why one is stale, reconnect it, or revoke its session", pages},
 		{"open-pages", "TYPE/ID", "count the live pages that show an actor", openPages},
 		{"live-queries", "", "list live queries with their reads and errors", liveQueries},
@@ -83,7 +81,7 @@ func commands() []command {
 
 // Command runs one subcommand and returns the exit code for the process.
 func Command(ctx context.Context, rt *runtime.Runtime, args []string, stdout, stderr io.Writer) int {
-	c := &call{ctx: ctx, admin: rt.Admin(), stdout: stdout, stderr: stderr, hasQueries: len(rt.LiveQueries()) > 0}
+	c := &call{ctx: ctx, admin: rt.Admin(), stdout: stdout, stderr: stderr}
 	for _, arg := range args {
 		if !utf8.ValidString(arg) || strings.ContainsRune(arg, 0) { // PostgreSQL and MySQL fail on such a text
 			return c.usageError("the argument %.60q must be UTF-8 without NUL", arg)
@@ -182,7 +180,7 @@ func (c *call) fail(err error) int {
 
 func doctor(*flag.FlagSet) func(*call, []string) int {
 	return func(c *call, _ []string) int {
-		report, err := c.admin.Doctor(c.ctx)
+		report, err := c.admin.Doctor(runtime.WaitForReports(c.ctx))
 		if err != nil {
 			return c.fail(err)
 		}

@@ -27,6 +27,9 @@ func rates(*flag.FlagSet) func(*call, []string) int {
 func (t *table) rates(r runtime.Rates) {
 	row := func(what string, r runtime.Rate) { t.row(what, r.PerSecond, r.Count, r.Rejected, r.Failed, p99(r)) }
 	t.row("WHAT", "PER SECOND", "LAST HOUR", "REJECTED", "FAILED", "P99")
+	for _, name := range slices.Sorted(maps.Keys(r.Forms)) {
+		row("submits of "+name, r.Forms[name])
+	}
 	row("messages accepted", r.Accepted)
 	for _, name := range slices.Sorted(maps.Keys(r.Types)) {
 		row("turns of "+name, r.Types[name])

@@ -11,7 +11,7 @@ import (
 func problems(f *flag.FlagSet) func(*call, []string) int {
 	details := f.Bool("details", false, "also with the last errors of work that was given up, which may contain anything")
 	return func(c *call, _ []string) int {
-		list, err := c.problems()
+		list, err := c.admin.Problems(runtime.WaitForReports(c.ctx))
 		if err == nil && *details {
 			err = c.admin.ReadErrors(c.ctx, list)
 		}
@@ -24,15 +24,6 @@ func problems(f *flag.FlagSet) func(*call, []string) int {
 		}
 		return c.print(map[string]any{"problems": list}, func(t *table) { t.problems(list) }, code)
 	}
-}
-
-// problems waits for the reports of other processes only if they can have something to add, because that takes seconds without a bus.
-func (c *call) problems() ([]runtime.Problem, error) {
-	o, err := c.admin.Overview(c.ctx)
-	if counts := o.Status.Counts; o.Rates.Missing > 0 && (c.hasQueries || counts.Ready+counts.EffectsPending > 0) {
-		return c.admin.Problems(runtime.WaitForReports(c.ctx))
-	}
-	return o.Problems, err
 }
 
 func (t *table) problems(list []runtime.Problem) {

@@ -21,7 +21,7 @@ func TestDeadLetterIsReportedAsProblemAndFound(t *testing.T) {
 		want(0, `warn  The check "durability" does not pass`, "problems")
 		s.broken.Store(true)
 		id := s.tell("b", 1)
-		want(1, "fail  1 till.sell message was given up since 00:00:00.", "problems")
+		want(1, "fail  1 till.sell message was given up since 00:00:05.", "problems")
 		want(1, `"kind": "dead_letters"`, "problems", "--json")
 
 		want(0, "message  till/b  sell", "find", id)

@@ -132,6 +132,30 @@ func TestRowsKeepTheirPlaceWhileTheListIsInUse(t *testing.T) {
 	p.Quiet()
 }
 
+func TestO19_OverviewWithoutUpdatesShowsNoGreenTick(t *testing.T) {
+	o := newOffice(t)
+	server := httptest.NewServer(o.web.router)
+	t.Cleanup(server.Close)
+	p := chromiumtest.Open(t).Visitor(t)
+	const tick, warning = `document.querySelector(".notes .is-good .i")?.checkVisibility({ visibilityProperty: true })`, `document.querySelector(".if-stale").checkVisibility()`
+	const current, stale = tick + " && !" + warning, "!" + tick + " && " + warning
+	p.Goto(server.URL + "/ops/")
+	for _, set := range []func(bool){func(bool) { p.Keys("p") }, p.Offline, o.db.counts.fails.Store} {
+		p.WaitFor(allConnected + " && " + current)
+		set(true)
+		p.WaitFor(stale)
+		set(false)
+	}
+	p.WaitFor(current)
+
+	p.SetJavaScript(false)
+	p.Goto(server.URL + "/ops/")
+	p.Eval(`document.getAnimations().forEach((a) => a.finish())`, nil)
+	if p.Bool(tick) {
+		t.Error("a page without JavaScript keeps its tick")
+	}
+}
+
 func TestPausedAndHiddenPagesUnsubscribe(t *testing.T) {
 	f := newFixture(t, depotConfig())
 	p, site := f.inChromium()

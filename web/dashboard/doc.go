@@ -33,7 +33,7 @@
 //
 // The overview names up to eight problems. Amber needs attention soon, and red needs it now. Times are UTC, by the database's clock, and counts stop
 // at 10,000. If the database does not answer or takes no writes, the overview says why and recovers by itself, and pages that need the database
-// answer with status 503. A killed process is shown as crashed once another one has found it dead.
+// answer with status 503. An overview that gets no updates, or lacks the report of a process, says so and shows no green tick. A killed process is shown as crashed once another one has found it dead.
 //
 // With ".json" after its path, a page returns its rows under the same policy: /ops/dead-letters.json?q=type:order, or /ops/.json for the overview.
 // HEAD of the overview returns 200 without a read. A page shows the first 32 KiB of a document, and its JSON has all of it.

@@ -343,10 +343,19 @@ func TestO12_TableWithoutTriggersIsNamed(t *testing.T) {
 		}))
 		a.must(a.web.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{newestPoster}}))
 		a.web.site.Visitor().Get("/posters")
-		sheet := a.worker.site.Visitor().Get("/ops/pages?page=" + a.pageOf("mara").ID)
-		time.Sleep(70 * time.Second) // triggers are checked once a minute
+		page := a.pageOf("mara").ID
+		expectParts(t, a.command("pages", "explain", page), "Table posters has no triggers.")
+		sheet := a.worker.site.Visitor().Get("/ops/pages?page=" + page)
+		time.Sleep(5 * time.Second)
 		expectParts(t, sheet.Text("#stale"), "Table posters has no triggers.", "the live query newest_poster")
 		expectParts(t, sheet.Text("#queries"), "no triggers: posters")
+
+		a.must(a.InstallTriggers(t.Context(), []store.Table{{Name: "posters"}}))
+		time.Sleep(5 * time.Second)
+		expectParts(t, sheet.Text("#stale"), "The page is current.")
+		a.must(a.DropTriggers(t.Context(), nil)) // as a migration does that rebuilds the table
+		time.Sleep(5 * time.Second)
+		expectParts(t, sheet.Text("#stale"), "Table posters has no triggers.")
 	})
 }
 

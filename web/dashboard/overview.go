@@ -3,6 +3,7 @@ package dashboard
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -22,6 +23,7 @@ func init() {
 		inspect: needs[struct{}]("list", "audit"), // for the latest actions
 		errorRights: []Access{
 			inspectEffects, inspectActors, inspectRuns, inspectLetters, runtime.ProblemFailingQuery.ErrorRight(), runtime.ProblemDatabaseDown.ErrorRight(),
+			runtime.ProblemFailingForm.ErrorRight(),
 		},
 		duringOutage: func(s source, down runtime.Problem) overview {
 			o := overview{Problems: []runtime.Problem{down}, down: true}
@@ -33,6 +35,7 @@ func init() {
 
 type overview struct {
 	Problems    []runtime.Problem     `json:"problems"`
+	Incomplete  bool                  `json:"incomplete,omitzero"` // there may be more problems
 	Status      runtime.Status        `json:"status"`
 	Rates       runtime.Rates         `json:"rates"`
 	Types       []overviewType        `json:"types"`
@@ -62,7 +65,7 @@ func readOverview(ctx context.Context, s source, _ struct{}) (overview, error) {
 	if err != nil {
 		return overview{}, err
 	}
-	o := overview{Problems: all.Problems, Status: all.Status, Rates: all.Rates}
+	o := overview{Problems: all.Problems, Incomplete: all.Incomplete, Status: all.Status, Rates: all.Rates}
 	if err := o.readErrors(ctx, s); err != nil {
 		return o, err
 	}
@@ -85,8 +88,13 @@ func readOverview(ctx context.Context, s source, _ struct{}) (overview, error) {
 // readErrors adds the error texts that the operators may read. While the database takes no writes, the audit log cannot record inspections.
 func (o *overview) readErrors(ctx context.Context, s source) error {
 	refuses := o.has(runtime.ProblemDatabaseRefuses)
+	allowed := map[Access]bool{} // each right is asked about once, because that takes a second while commits hang
 	for i, p := range o.Problems[:min(len(o.Problems), overviewProblems)] {
-		if right := p.Kind.ErrorRight(); refuses && right.Action == "inspect" || !s.mayShowError(right) {
+		right := p.Kind.ErrorRight()
+		if _, asked := allowed[right]; !asked {
+			allowed[right] = (!refuses || right.Action != "inspect") && s.mayShowError(right)
+		}
+		if !allowed[right] {
 			continue
 		}
 		if err := s.admin.ReadErrors(ctx, o.Problems[i:i+1]); err != nil {
@@ -176,7 +184,7 @@ func publicProblem(p runtime.Problem) runtime.Problem {
 		p.Text = "A run of type " + p.Type + " cannot continue."
 	case runtime.ProblemFailingSetup:
 		p.Text = "An actor of type " + p.Type + " cannot be activated."
-	case runtime.ProblemDeadLetters, runtime.ProblemFailingEffects:
+	case runtime.ProblemDeadLetters, runtime.ProblemFailingEffects, runtime.ProblemFailingForm:
 		p.Detail = "" // it can name a build
 	}
 	return p
@@ -195,7 +203,7 @@ func pageThatHelps(p runtime.Problem) (label, path string, query []string) {
 		return "Open waiting actors", "/actors", []string{"state", string(runtime.ActorsWaiting)}
 	case runtime.ProblemLateReminders:
 		return "Open reminders", "/reminders", []string{"late", "1"}
-	case runtime.ProblemDatabaseDown, runtime.ProblemDatabaseRefuses, runtime.ProblemFailingPart:
+	case runtime.ProblemDatabaseDown, runtime.ProblemDatabaseRefuses, runtime.ProblemFailingPart, runtime.ProblemFailingForm, runtime.ProblemFileStore:
 		return "", "", nil
 	case runtime.ProblemFailingQuery:
 		return "Open live pages", "/pages", nil
@@ -265,6 +273,9 @@ func (o overview) toneOf(kinds ...runtime.ProblemKind) Tone {
 func (o overview) has(kinds ...runtime.ProblemKind) bool {
 	return slices.ContainsFunc(o.Problems, func(p runtime.Problem) bool { return slices.Contains(kinds, p.Kind) })
 }
+
+// forms returns the names of the forms that had submits in the last hour.
+func (o overview) forms() []string { return slices.Sorted(maps.Keys(o.Rates.Forms)) }
 
 func (o overview) graph(r runtime.Rate) []float64 {
 	return r.Minutes[min(o.firstMinute, len(r.Minutes)):]

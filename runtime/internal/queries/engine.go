@@ -97,6 +97,7 @@ func (e *Engine) Add(g Group) error {
 	}
 	e.queries.Store(&all)
 	if len(e.Tables()) > 0 {
+		e.triggers.checked = time.Time{} // the last check lacks the new tables
 		signal(e.triggers.needed)
 	}
 	return nil

@@ -147,7 +147,9 @@ func (r *result) read() {
 		return
 	}
 	defer close(shared.done)
+	overdue := time.AfterFunc(readTimeout+time.Second, r.reportOverdue)
 	got := e.readRows(r)
+	overdue.Stop()
 	if e.ctx.Err() != nil {
 		shared.err = actors.ErrClosed
 		return
@@ -210,6 +212,17 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 func (r *result) reportFailing() {
 	for _, f := range r.followers {
 		f.failing(r.failures > 0)
+	}
+}
+
+// reportOverdue tells the followers that a read has not returned at its time limit. A function or a driver may ignore its context.
+func (r *result) reportOverdue() {
+	r.engine.mu.Lock()
+	defer r.engine.mu.Unlock()
+	if r.reading && time.Since(r.began) > readTimeout {
+		for _, f := range r.followers {
+			f.failing(true)
+		}
 	}
 }
 

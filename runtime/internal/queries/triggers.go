@@ -13,6 +13,7 @@ const (
 	checkEvery         = time.Minute     // how often triggers are checked while pages are open
 	mergeEvery         = 5 * time.Minute // how often the counters of ended sessions are merged
 	maintenanceTimeout = 30 * time.Second
+	refreshTimeout     = 2 * time.Second // of a check for which an operator waits
 )
 
 // triggers is what an engine knows about the triggers of its tables.
@@ -20,6 +21,7 @@ type triggers struct {
 	needed  chan struct{} // receives when a query with tables was added
 	late    chan struct{} // holds one value for the first read, which closes it
 	missing []string      // tables, at the last check; guarded by Engine.mu
+	checked time.Time     // when the last check began; guarded by Engine.mu
 	absent  bool          // one of those could not have triggers, usually because it did not exist; guarded by Engine.mu
 }
 
@@ -75,6 +77,9 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 	if !slices.ContainsFunc(tables, hasTrigger) {
 		return
 	}
+	e.mu.Lock()
+	e.triggers.checked = time.Now()
+	e.mu.Unlock()
 	missing, err := e.cfg.Store.MissingTriggers(ctx, tables)
 	if err != nil {
 		e.cfg.Logger.Warn("could not check the triggers of live queries", "error", err)
@@ -98,6 +103,18 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 			e.cfg.Logger.Warn("a table has no triggers, so pages show its changes late: set Config.InstallTriggers, or run what \"admin triggers\" prints",
 				"table", trigger.Table, "sql", strings.Join(trigger.Statements, ";\n"))
 		}
+	}
+}
+
+// RefreshTriggers checks the triggers if the last check is older than maxAge, so that Status and Finding describe the present.
+func (e *Engine) RefreshTriggers(ctx context.Context, maxAge time.Duration) {
+	e.mu.Lock()
+	due := time.Since(e.triggers.checked) >= maxAge
+	e.mu.Unlock()
+	if due {
+		ctx, cancel := context.WithTimeout(ctx, refreshTimeout)
+		defer cancel()
+		e.checkTriggers(ctx)
 	}
 }
 

@@ -34,6 +34,9 @@ func MetadataOf(p store.Process) (m Metadata) {
 	return m
 }
 
+// IsInRun reports whether a process has recorded that it is in Runtime.Run.
+func IsInRun(p store.Process) bool { return MetadataOf(p).Phase == InRun }
+
 // Enter records a new phase. If that fails, the next heartbeat or Leave records it.
 func (r *Registry) Enter(ctx context.Context, phase Phase) {
 	r.phase.Store(&phase)

@@ -1,4 +1,4 @@
-// Package reports lets a process see what the others have in memory: rates, load and open pages.
+// Package reports lets a process see what the others have in memory: rates, load, forms and open pages.
 //
 // A process whose operator looks at these marks its row in the registry as watching, together with its questions about pages ([Watcher]). The others
 // find the mark in the query with which they look for dead processes, or get a hint. While there is a mark, each of them writes a report every two
@@ -19,6 +19,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/formreport"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/internal/rates"
 )
@@ -37,6 +38,8 @@ const (
 type Source interface {
 	// Report returns a new report with the answers to the questions.
 	Report(ctx context.Context, questions []pagereport.Question) Report
+	// Rates returns the Rates of a report. Unlike Report, it uses neither the database nor the file store.
+	Rates() []rates.Series
 }
 
 // Report is what a process reports about itself.
@@ -49,6 +52,10 @@ type Report struct {
 	Load    *Load          `json:"load,omitempty"` // nil if the report is not current
 	Queries []Query        `json:"queries,omitempty"`
 	Failing []Failing      `json:"failing,omitempty"`
+
+	Forms []formreport.Status     `json:"forms,omitempty"`
+	Files *formreport.FilesStatus `json:"files,omitempty"` // nil if no form takes files
+
 	// Answers has an answer of each hub of the process, by the KeyOf the question.
 	Answers map[string][]pagereport.Answer `json:"answers,omitempty"`
 }

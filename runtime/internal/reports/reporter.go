@@ -98,13 +98,18 @@ func (r *Reporter) report(ctx context.Context, reportedBefore bool) (reported bo
 	if err != nil || len(watches) == 0 && !reportedBefore {
 		return false, err
 	}
-	report := r.Source.Report(ctx, questionsOf(watches))
-	if len(watches) == 0 {
-		report = report.history()
+	var report Report
+	if len(watches) > 0 {
+		report = r.Source.Report(ctx, questionsOf(watches))
+	} else {
+		report = r.history()
 	}
 	err = r.Store.WriteReport(ctx, r.Process, report.encode())
 	return err == nil && len(watches) > 0, err
 }
+
+// history returns a report that has only what stays true when it gets old.
+func (r *Reporter) history() Report { return Report{Rates: r.Source.Rates()}.history() }
 
 // questionsOf returns each question of the watching processes once. It ignores what this build cannot read.
 func questionsOf(watches []json.RawMessage) (all []pagereport.Question) {
@@ -127,7 +132,7 @@ func questionsOf(watches []json.RawMessage) (all []pagereport.Question) {
 func (r *Reporter) WriteLast(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
-	if report := r.Source.Report(ctx, nil).history(); len(report.Rates) > 0 {
+	if report := r.history(); len(report.Rates) > 0 {
 		_ = r.Store.WriteReport(ctx, r.Process, report.encode())
 	}
 }

@@ -30,9 +30,10 @@ type WatcherConfig struct {
 	Store       store.Store
 	Source      Source
 	Notify      *notify.Notifier
-	Process     string        // id of this process
-	SingleOwner bool          // there are no other processes
-	Silent      time.Duration // no report is expected of a process whose heartbeat is older
+	Process     string                   // id of this process
+	SingleOwner bool                     // there are no other processes
+	Silent      time.Duration            // no report is expected of a process whose heartbeat is older
+	InRun       func(store.Process) bool // nor of one that is not in Runtime.Run
 }
 
 // Watcher collects the reports of all processes. It is safe for concurrent use.
@@ -130,13 +131,16 @@ func (w *Watcher) read(ctx context.Context) (others []other, err error) {
 		return nil, err
 	}
 	for _, p := range processes {
-		o := other{alive: p.State == "running" && now.Sub(p.BeatAt) <= w.Silent}
+		o := other{alive: p.State == "running" && now.Sub(p.BeatAt) <= w.Silent && w.InRun(p)}
 		last, reported := stored[p.ID]
 		if p.ID == w.Process || !o.alive && !reported {
 			continue
 		}
 		if o.Report = decode(last.Data); p.State == "stopped" || now.Sub(last.At) > currentFor {
 			o.Report = o.history()
+		}
+		for i := range o.Forms {
+			o.Forms[i].Age(now.Sub(last.At))
 		}
 		o.Process, o.Host = p.ID, p.Host
 		others = append(others, o)

@@ -49,6 +49,7 @@ type Retention struct {
 type Stats struct {
 	Passes   int64 // that did not fail
 	Failures int64 // passes that failed
+	Failing  bool  // the last pass failed
 	Messages int64
 	Actors   int64
 	LastPass time.Time // that did not fail, by this host's clock
@@ -125,9 +126,11 @@ func (r *Retention) pass(ctx context.Context) error {
 	switch {
 	case err == nil:
 		r.stats.Passes++
+		r.stats.Failing = false
 		r.stats.LastPass = time.Now()
 	case ctx.Err() == nil:
 		r.stats.Failures++
+		r.stats.Failing = true
 	}
 	return err
 }

@@ -25,6 +25,7 @@ var (
 	ownedEffects    = declare("OwnedEffects")
 	ownedBroadcasts = declare("OwnedBroadcasts")
 	expiredClaims   = declare("ExpiredClaims")
+	commitLocally   = declare("CommitLocally")
 )
 
 const (
@@ -45,6 +46,7 @@ func (s *Store) Register(ctx context.Context, p store.Process) error {
 		started = new(mailbox.Micros(p.StartedAt))
 	}
 	return s.single(ctx, "register process "+p.ID, func(q *pipe) {
+		q.add(commitLocally, nil)
 		q.exec(processRegister, p.ID, p.Kind, p.Host, p.PID, document(p.Metadata), started, state, s.offset.Load())
 	}, func() bool { return true })
 }
@@ -53,6 +55,7 @@ func (s *Store) Register(ctx context.Context, p store.Process) error {
 func (s *Store) Beat(ctx context.Context, id, state string) (store.Outcome, error) {
 	n := 0
 	err := s.single(ctx, "beat of process "+id, func(p *pipe) {
+		p.add(commitLocally, nil)
 		p.counted(processBeat, &n, id, state, s.offset.Load())
 	}, func() bool { return n > 0 })
 	if err != nil || n == 1 {
@@ -138,6 +141,7 @@ func (s *Store) Recover(ctx context.Context, self string, stale, retain time.Dur
 	}
 	pruned, inactive := 0, 0
 	err = s.single(ctx, "clean up after recovery", func(p *pipe) {
+		p.add(commitLocally, nil)
 		p.counted(processPrune, &pruned, s.offset.Load(), retain.Microseconds())
 		p.counted(markInactive, &inactive, s.offset.Load(), activeFor.Microseconds())
 	}, func() bool { return pruned+inactive > 0 })
@@ -182,6 +186,9 @@ func (s *Store) releaseWork(ctx context.Context, id string, stale *time.Duration
 // other transactions have locked.
 func (w *work) releaseBatch(id string, stale *time.Duration, oneByOne bool, rec *store.Recovered) (more bool, left int, err error) {
 	there, beat := false, int64(0)
+	if stale == nil {
+		w.add(commitLocally, nil) // if a failover loses this, recovery releases the work
+	}
 	w.query(processLock, func(rows pgx.Rows) error {
 		there = true
 		return rows.Scan(&beat)

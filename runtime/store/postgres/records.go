@@ -52,7 +52,12 @@ func (db recordsDB) Write(ctx context.Context, doing string, q records.Query) (c
 	if err != nil {
 		return 0, fmt.Errorf("%s: %w", doing, err)
 	}
-	err = db.store.single(ctx, doing, func(p *pipe) { p.counted(st, &changed, args...) }, func() bool { return changed > 0 })
+	err = db.store.single(ctx, doing, func(p *pipe) {
+		if q.Local {
+			p.add(commitLocally, nil)
+		}
+		p.counted(st, &changed, args...)
+	}, func() bool { return changed > 0 })
 	if err != nil {
 		return 0, err
 	}
@@ -116,8 +121,12 @@ func (tx recordsTx) Write(q records.Query) (changed int, err error) {
 
 func (tx recordsTx) Queue(q records.Query) error {
 	st, args, err := tx.db.bind(q)
-	if err == nil {
-		tx.pipe.exec(st, args...)
+	if err != nil {
+		return err
 	}
-	return err
+	if q.Local {
+		tx.pipe.add(commitLocally, nil)
+	}
+	tx.pipe.exec(st, args...)
+	return nil
 }

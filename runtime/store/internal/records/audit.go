@@ -24,11 +24,12 @@ var (
 // AddAudit stores an entry unless its key exists, and returns the entry with that key.
 func AddAudit(ctx context.Context, db Database, e store.AuditEntry) (stored store.AuditEntry, err error) {
 	err = db.Transact(ctx, "add an audit entry", func(tx Tx) error {
-		err := tx.Queue(auditAdd.with(Args{
+		add := auditAdd.with(Args{
 			"id": e.ID, "request_key": e.Key, "operator": e.Operator, "via": e.Via, "kind": e.Kind, "action": e.Action, "resource": e.Resource,
 			"resource_id": e.ResourceID, "reason": e.Reason, "detail": e.Detail, "arguments": e.Arguments, "outcome": e.Outcome,
-		}))
-		if err != nil {
+		})
+		add.Local = e.Kind == "view" // of an error's text, which may be that commits hang
+		if err := tx.Queue(add); err != nil {
 			return err
 		}
 		rows, err := tx.Read(auditByKey.with(Args{"request_key": e.Key}))

@@ -28,12 +28,16 @@ func Statements() []Statement { return slices.Clone(statements) }
 type Query struct {
 	Statement Statement
 	Args      Args
+	// Local lets the transaction commit without waiting for a standby. It is for what operators need to see that such commits hang.
+	Local bool
 }
 
 // Args are arguments by the names of their parameters. A []string is a list, or a column of rows. All of one query have the same length.
 type Args map[string]any
 
-func (s Statement) with(args Args) Query { return Query{s, args} }
+func (s Statement) with(args Args) Query { return Query{Statement: s, Args: args} }
+
+func (s Statement) locally(args Args) Query { return Query{Statement: s, Args: args, Local: true} }
 
 // Values returns the argument for each parameter, with times and durations in microseconds. It takes those that the query lacks from clock.
 func (q Query) Values(parameters []string, clock Args) ([]any, error) {

@@ -17,7 +17,7 @@ var (
 
 // Watch marks a process as watching.
 func Watch(ctx context.Context, db Database, process string, d time.Duration, questions json.RawMessage) error {
-	_, err := db.Write(ctx, "watch", watchWrite.with(Args{"id": process, "duration": d, "questions": questions}))
+	_, err := db.Write(ctx, "watch", watchWrite.locally(Args{"id": process, "duration": d, "questions": questions}))
 	return err
 }
 
@@ -29,7 +29,7 @@ func Watches(ctx context.Context, db Database, self string) ([]json.RawMessage, 
 
 // WriteReport replaces the report of a process.
 func WriteReport(ctx context.Context, db Database, process string, data []byte) error {
-	_, err := db.Write(ctx, "write a report", reportWrite.with(Args{"process": process, "report": data}))
+	_, err := db.Write(ctx, "write a report", reportWrite.locally(Args{"process": process, "report": data}))
 	return err
 }
 

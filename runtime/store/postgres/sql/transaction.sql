@@ -11,6 +11,10 @@ SELECT database FROM lockstep.lockstep_schema_migrations WHERE version = 1
 -- Sends a hint to other processes. It does not wait for the disk, because a lost hint only delays work until the next poll (G20).
 SELECT set_config('synchronous_commit', 'off', true), pg_notify(@channel::text, @payload::text)
 
+-- name: CommitLocally
+-- Lets the transaction commit without waiting for a standby, so that operators can look at a database whose other commits hang (O18). A standby that has a later commit also has this one.
+SELECT set_config('synchronous_commit', 'local', true)
+
 -- name: Begin
 -- Begins a transaction in which each statement sees what was committed before it, whatever the connection's default is (G7).
 BEGIN ISOLATION LEVEL READ COMMITTED
