@@ -1,5 +1,5 @@
-// Package dashboard serves live pages for operators from the application's own binary. They show what actors, workflows, queues, pages and
-// processes do, name problems first, and let operators act.
+// Package dashboard serves live pages for operators from the application's own binary. They show what actors, workflows, queues, forms,
+// pages and processes do, name problems first, and let operators act.
 //
 //	r.Group(func(r chi.Router) {
 //		r.Use(requireStaff) // the application's own sign-in
@@ -67,7 +67,8 @@
 //
 // While no page is open, the dashboard executes no statement and has no goroutine. An open page is a live query that is read every two
 // seconds, and the numbers of its menu every four, in each process that serves it. Operators with the same rights share these reads. A paused page
-// is not read, nor is one whose tab has been hidden for a minute. The page of a run reads its whole history.
+// is not read, nor is one whose tab has been hidden for a minute. The page of a run reads its whole history. While any page is open, each
+// process checks the triggers of its live queries every 10 s, and writes a test file as often if it has a form with files.
 //
 // # Inside the package
 //
