@@ -27,11 +27,16 @@ export function showWaitingFlash() {
 	const text = JSON.parse(region?.getAttribute(WAITING) ?? "{}")[tab];
 	region?.removeAttribute(WAITING);
 	if (text && isWaiting()) {
-		document.cookie = cookieName() + "=; path=/; max-age=0";
+		dropFlash();
 		showFlash(text);
 	}
 	if (isWaiting()) observer.observe(document, { subtree: true, childList: true, attributeFilter: [WAITING] });
 	else observer.disconnect();
+}
+
+/** Deletes the message that waits for this tab. */
+export function dropFlash() {
+	if (isWaiting()) document.cookie = cookieName() + "=; path=/; max-age=0";
 }
 
 const isWaiting = () => !!tab && document.cookie.includes(cookieName() + "=");

@@ -101,6 +101,28 @@ func TestS20_FlashReachesTheNextPageWithoutStorageOrClient(t *testing.T) {
 	}
 }
 
+func TestS20_RejectionEndsTheFlashOfASubmitThatWasPending(t *testing.T) {
+	s := newSite(t, noteForm("n", "a", "/echo"))
+	p := inChromium(t)
+	s.open(p)
+	var first sync.Once
+	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		serve := next.ServeHTTP
+		first.Do(func() {
+			serve = func(w http.ResponseWriter, r *http.Request) {
+				s.live.Flash(w, r, "Being processed.")
+				w.WriteHeader(http.StatusAccepted)
+				fmt.Fprint(w, `{"next":"/thanks"}`)
+			}
+		})
+		serve(w, r)
+	})
+	p.Eval(`void Lockstep.submit(n.form, {values: {text: "bad"}})`, nil)
+	wantOutcomes(t, p, "refused")
+	s.open(p)
+	wantJS(t, p, flashText, "")
+}
+
 // The entry of the release is open. Its modules on demand come from this build, as they do after a deploy.
 func TestS20_OpenPageOfTheLastReleaseGetsItsFlash(t *testing.T) {
 	entry := filepath.Join(releasetest.Tree(t, releasetest.Format2Migration3), "static", "dist", "lockstep.js")

@@ -154,9 +154,10 @@ func noteForm(id, deskID, action string) templ.Component {
 type interceptor func(w http.ResponseWriter, r *http.Request, next http.Handler)
 
 type site struct {
-	t   *testing.T
-	url string
-	rt  *runtime.Runtime
+	t    *testing.T
+	url  string
+	rt   *runtime.Runtime
+	live *web.Live
 
 	mu        sync.Mutex
 	intercept interceptor // of all requests except the client's own files and socket
@@ -214,7 +215,7 @@ func newSite(t *testing.T, body ...any) *site {
 		srv.CloseClientConnections()
 		srv.Close()
 	})
-	s.url = srv.URL
+	s.url, s.live = srv.URL, live
 	return s
 }
 

@@ -5,7 +5,7 @@ import { RESEND, alert, clearAlerts, findForm, isOnPath, showFlash } from "./ale
 import { dom } from "./dom.js";
 import { announce } from "./events.js";
 import { ENTRIES, entered, fieldsOf, isTick } from "./fields.js";
-import { showWaitingFlash } from "./flash.js";
+import { dropFlash, showWaitingFlash } from "./flash.js";
 import { untilFree } from "./hold.js";
 import { attribute, SCOPE } from "./html.js";
 import { expect } from "./pending.js";
@@ -137,6 +137,7 @@ async function run(message, meanwhile) {
 	const answer = (message.answer = await send(message));
 	const { page, flash, leave, ...outcome } = answer;
 	const isAccepted = answer.status === "accepted";
+	if (message.isStored && !isAccepted) dropFlash(); // it says that the message is being processed
 	showWaitingFlash();
 	if (last === message && !(isAccepted && hadEntries)) last = undefined; // entries stay until the page shows the commit
 

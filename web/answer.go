@@ -32,6 +32,8 @@ type Answer struct {
 	Stay bool
 
 	// Flash is a message that views.Flash shows once after an accepted submit, also on the next page. Config.Translate translates it.
+	// A visitor without JavaScript gets a notice of the library in its place if the submit was a repeat, or is stored and not handled yet. That
+	// also appears without Flash, and at the start of a page that has no views.Flash.
 	Flash string
 	// FlashFor returns the message if it depends on the request or on the result. Flash is used if it returns "".
 	FlashFor func(r *http.Request, result any) string
@@ -96,12 +98,16 @@ func (p *post) next(result any) string {
 }
 
 // flash returns the message about an accepted submit. One that is stored and not handled yet has a message of the library, because it can
-// still be rejected.
+// still be rejected. So has a repeat without the library's script: it comes from Back or a double click, whereas the script repeats a submit
+// whose answer it has not got.
 func (p *post) flash(status int, result any) string {
-	if status == http.StatusAccepted && (p.answer.Flash != "" || p.answer.FlashFor != nil) {
+	isBrowser := senderOf(p.r) == browser
+	switch {
+	case status == http.StatusAccepted && (isBrowser || p.answer.Flash != "" || p.answer.FlashFor != nil):
 		return textPending
-	}
-	if p.answer.FlashFor != nil {
+	case p.effect == repeated && isBrowser:
+		return textRepeated
+	case p.answer.FlashFor != nil:
 		return cmp.Or(p.answer.FlashFor(p.r, result), p.answer.Flash)
 	}
 	return p.answer.Flash

@@ -91,7 +91,6 @@ var sentences = map[string]string{
 
 var (
 	textSignedOut = texts.New("You have been signed out since this form was opened. Please sign in and send your entries again.")
-	textPending   = texts.New("Your entries have arrived and are being processed.")
 )
 
 // forVisitors has the texts that visitors get in place of the runtime's own rejections, which are written for programmers.

@@ -73,7 +73,7 @@ func (l *Live) show(w http.ResponseWriter, r *http.Request, show PageFunc, statu
 		l.fail(w, r, err)
 		return
 	}
-	l.writePage(w, r, status, body.Bytes(), private)
+	l.writePage(w, r, status, flash.withNotice(body.Bytes()), private)
 }
 
 // render renders a page into body, and reports whether it is for one visitor only.
@@ -135,12 +135,13 @@ func (l *Live) Middleware(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
-		out := &noStoreWriter{ResponseWriter: w, live: l, request: r, flash: flashReader{live: l, w: w, r: r}}
+		out := &noStoreWriter{ResponseWriter: w, live: l, request: r, flash: flashReader{live: l, w: w, r: r}, body: noticeWriter{w: w}}
 		page := l.pageFor(r)
 		page.Sealed, page.Flash, page.TabFlashes = out.beforeToken, out.takeFlash, out.flash.leaveToTabs
 		page.Route = func() string { return routeOf(r) }     // of the request below
 		r = r.WithContext(views.WithPage(r.Context(), page)) // an http.ServeMux sets the pattern in this request
 		next.ServeHTTP(out, r)
+		out.body.end()
 	})
 	withHead := middleware.GetHead(h)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -152,12 +153,13 @@ func (l *Live) Middleware(next http.Handler) http.Handler {
 	})
 }
 
-// noStoreWriter sets Cache-Control on a response that contains a token.
+// noStoreWriter sets Cache-Control on a response that contains a token, and adds a notice that waits for a page.
 type noStoreWriter struct {
 	http.ResponseWriter
 	live     *Live
 	request  *http.Request
 	flash    flashReader
+	body     noticeWriter
 	hasToken bool
 	begun    bool // the header was written
 }
@@ -179,9 +181,13 @@ func (w *noStoreWriter) takeFlash() string {
 	return w.flash.take()
 }
 
-func (w *noStoreWriter) WriteHeader(status int) {
+func (w *noStoreWriter) WriteHeader(status int) { w.begin(status, nil) }
+
+// begin writes the header. start is the beginning of the content, or nil.
+func (w *noStoreWriter) begin(status int, start []byte) {
 	if !w.begun && status >= 200 {
 		w.begun = true
+		w.body.begin(&w.flash, status, start)
 		if w.hasToken {
 			w.live.forbidCaching(w.Header(), w.request)
 		}
@@ -191,9 +197,9 @@ func (w *noStoreWriter) WriteHeader(status int) {
 
 func (w *noStoreWriter) Write(b []byte) (int, error) {
 	if !w.begun {
-		w.WriteHeader(http.StatusOK)
+		w.begin(http.StatusOK, b)
 	}
-	return w.ResponseWriter.Write(b)
+	return w.body.Write(b)
 }
 
 // FlushError is called by http.ResponseController.
