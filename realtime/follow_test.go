@@ -281,6 +281,58 @@ func TestC1_PersonalComponentThatFailedForASecondScopeIsSentLater(t *testing.T) 
 	})
 }
 
+// The answer to the second scope has the HTML that the first one still lacks. The retry must not take it for what both show.
+func TestC1_ComponentThatFailedForAFirstScopeIsSentLater(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		a := cart("a")
+		w.set(a, "m", 1)
+		p := open(t, w).browse("alice")
+		p.get("first", a, tM)
+		p.get("second", a, tM)
+		p.subscribe("first")
+		settle()
+		working := w.parts["m"]
+		broken := working
+		broken.render = func(context.Context, wire.RenderRequest, state) (string, []wire.Target, error) {
+			return "", nil, errors.New("the component is broken")
+		}
+		w.with(func() { w.parts["m"] = broken })
+		w.set(a, "m", 2)
+		time.Sleep(750 * time.Millisecond) // the hub has forgotten the failure, and has not retried yet
+		w.with(func() { w.parts["m"] = working })
+		p.subscribe("second")
+		time.Sleep(5 * time.Second)
+		p.wantFresh("first", tM)
+		p.wantFresh("second", tM)
+	})
+}
+
+// A personal component can render other HTML from the same state, so two scopes can show different HTML. The next update reaches both.
+func TestC1_PersonalComponentThatDiffersBetweenScopesIsSentAgain(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		a := cart("a")
+		greet := func(text string) {
+			greeting := w.parts["greeting"]
+			greeting.render = func(context.Context, wire.RenderRequest, state) (string, []wire.Target, error) { return text, nil, nil }
+			w.with(func() { w.parts["greeting"] = greeting })
+		}
+		greet("Good morning")
+		w.set(a, "n", 1)
+		p := open(t, w).browse("alice")
+		p.get("first", a, tGreeting).version = "" // so the answer renders it
+		p.get("second", a, tGreeting).version = ""
+		p.subscribe("first")
+		settle()
+		greet("Good evening")
+		p.subscribe("second")
+		settle()
+		w.set(a, "n", 2)
+		settle()
+		p.wantFresh("first", tGreeting)
+		p.wantFresh("second", tGreeting)
+	})
+}
+
 // holdRenders makes the renders of a component wait until release is called.
 func (w *testApp) holdRenders(component string) (release func()) {
 	released := make(chan struct{})

@@ -123,6 +123,13 @@ func TestC1_ComparisonWaitsForBroadcastsOnTheirWay(t *testing.T) {
 				synctest.Wait()
 			}
 		},
+		"behind a slow render": func(w *testApp) {
+			defer w.holdRenders(tN.Component)()
+			w.set(cart("a"), "n", 2)
+			synctest.Wait()
+			w.set(cart("a"), "n", 3)
+			time.Sleep(2 * time.Second) // for two comparisons
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			onBothTransports(t, func(t *testing.T, w *testApp) {
