@@ -93,6 +93,7 @@ type deployedSite struct {
 	*webtest.Site
 	db        *database
 	builds    int
+	keys      [][]byte // nil: pageKeys
 	loads     atomic.Int64
 	firstPage string // replaces the page at its first load, unless it is ""
 }
@@ -100,7 +101,10 @@ type deployedSite struct {
 func (s *deployedSite) deploy(b build) {
 	t := s.db.t
 	s.builds++
-	live, err := web.New(s.db.start(b.query).rt, web.Config{Keys: pageKeys, Build: fmt.Sprint(s.builds)})
+	if s.keys == nil {
+		s.keys = pageKeys
+	}
+	live, err := web.New(s.db.start(b.query).rt, web.Config{Keys: s.keys, Build: fmt.Sprint(s.builds)})
 	must(t, err)
 	mux := http.NewServeMux()
 	mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler()))
@@ -160,6 +164,69 @@ func TestU6_PageWithOtherParametersLoadsAgainAndNeverGetsOtherRows(t *testing.T)
 					}
 					if loads := int(site.loads.Load()); loads != c.loads || p.Status() != "connected" {
 						t.Errorf("the page is %s after %d loads, want connected after %d", p.Status(), loads, c.loads)
+					}
+				})
+			})
+		}
+	}
+}
+
+// namedBuild shows the orders of Bob in a live query and a component with these names.
+func namedBuild(query, component string) build {
+	q := livequery.New(query, func(ctx context.Context, tx *sql.Tx, customer int) ([]order, error) {
+		return selectOrders(ctx, tx, fmt.Sprint("c.id = ", customer))
+	}, "orders", "customers")
+	return build{q, object(q.With(2), views.Component1(component, q, func(all []order) templ.Component {
+		return paragraph(fmt.Sprintf("%d %s %s;", all[0].id, all[0].status, all[0].customer))
+	}))}
+}
+
+type tally struct{ N int }
+
+// actorBuild has an actor type of the name that other builds give their live query. The function show returns its Object's content.
+func actorBuild(show func(*actors.Type[tally]) templ.Component) build {
+	typ := actors.Define("own_orders", func() tally { return tally{} })
+	return build{typ, object(typ.Ref("bob"), show(typ))}
+}
+
+func TestU6_PageReloadsOnceIfADeployChangesWhatItShows(t *testing.T) {
+	count := func(s tally) int { return s.N }
+	value := func(typ *actors.Type[tally]) templ.Component { return views.Value(actors.Shared(typ, "count", count)) }
+	rows := func(typ *actors.Type[tally]) templ.Component {
+		return views.Component1("rows", actors.Observable(typ, "count", count), func(int) templ.Component { return paragraph("none") })
+	}
+	after := namedBuild("own_orders", "rows")
+	for name, before := range map[string]build{
+		"renamed component":       namedBuild("own_orders", "lines"),
+		"renamed query":           namedBuild("my_orders", "rows"),
+		"component was keyed":     keyedBuild(byCustomer{2}, func(p byCustomer) int { return p.Customer }, false),
+		"other parameters":        queryBuild(byCustomer{2}, func(p byCustomer) int { return p.Customer }),
+		"removed value":           actorBuild(value),
+		"query was an actor type": actorBuild(rows),
+	} {
+		for way, c := range map[string]struct {
+			keys    [][]byte
+			options []webtest.Option
+			loads   int64
+		}{
+			"socket":      {keys: pageKeys, loads: 2},
+			"poll":        {keys: pageKeys, options: []webtest.Option{webtest.LongPolling()}, loads: 2},
+			"another key": {keys: [][]byte{[]byte(strings.Repeat("k", 32))}, loads: 3}, // one is the fresh copy
+		} {
+			t.Run(name+"/"+way, func(t *testing.T) {
+				onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+					site := &deployedSite{db: db}
+					site.deploy(before)
+					p := site.Visitor().Get("/", c.options...)
+					site.keys = c.keys
+					site.deploy(after)
+					pass(5 * time.Second)
+					db.exec("UPDATE orders SET status = 'paid'")
+					p.WaitText("body", "2 paid Bob;")
+					db.exec("UPDATE orders SET status = 'sent'")
+					p.WaitText("body", "2 sent Bob;")
+					if loads := site.loads.Load(); loads != c.loads {
+						t.Errorf("%d loads, want %d", loads, c.loads)
 					}
 				})
 			})

@@ -36,7 +36,7 @@ func TestR09_R14_EveryScopeIsAnsweredOnce(t *testing.T) {
 			t.Fatalf("to repeat this run: go test ./realtime -run EveryScope -seed %d", s)
 		}
 	}
-	for _, reason := range []wire.Reason{"", wire.Denied, wire.BadToken, wire.Unknown, wire.Stale, wire.Limit, wire.Failed} {
+	for _, reason := range []wire.Reason{"", wire.Denied, wire.BadToken, wire.Stale, wire.Limit, wire.Failed} {
 		if answers[string(reason)] == 0 && rounds > 5 {
 			t.Errorf("no scope was answered %q, so the test is too weak: %v", reason, answers)
 		}
@@ -79,7 +79,6 @@ func newAsker(t *testing.T, w *testApp, rnd *rand.Rand) *asker {
 		func() string { return seal(a.h.sealer, 0, tN, tStaff, tParent) },
 		func() string { return "forged" },
 		func() string { s := good(); return s[:len(s)/2] },
-		func() string { return seal(a.h.sealer, 0, wire.Target{Component: "renamed"}) },
 		func() string { return seal(other, 0, tN) },
 		func() string { return seal(a.h.sealer, 30*24*time.Hour, tN) },
 	}

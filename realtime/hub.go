@@ -32,6 +32,7 @@ type Hub struct {
 	polls   polls
 	outbox  outbox.Config
 	hello   *socket.Frame
+	started time.Time
 
 	rates    rates.Set
 	departed departures
@@ -55,6 +56,7 @@ type Hub struct {
 
 func newHub(c Config, o origin.Set) *Hub {
 	h := &Hub{cfg: c, origins: o, access: newAccess(c), answers: make(chan struct{}, c.Resyncs), checks: make(chan struct{}, c.Resyncs), renders: make(chan struct{}, 2*c.Resyncs)}
+	h.started = time.Now()
 	h.ctx, h.stop = context.WithCancel(context.Background())
 	h.topics = topic.New(h.ctx, topic.Config{
 		Source: c.Source, Queries: c.Queries, Renderer: c.Renderer, Logger: c.Logger, Metrics: c.Metrics,

@@ -46,7 +46,7 @@ const (
 	ClosedDrained  = "drained"  // Run ended
 	ClosedFull     = "full"     // Config.MaxConns was reached
 	ClosedEach     = "each"     // Config.MaxConnsEach was reached
-	ClosedVersion  = "version"  // the client speaks another version of the protocol
+	ClosedVersion  = "version"  // the client speaks another version of the protocol, or its page does not fit this build
 	ClosedEarly    = "early"    // before Run or after it
 )
 

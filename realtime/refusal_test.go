@@ -32,15 +32,13 @@ func TestC8_R14_TokensAreRefusedWithAReason(t *testing.T) {
 			token string
 			want  wire.Reason
 		}{
-			"empty":             {"", wire.BadToken},
-			"tampered":          {string(flipped), wire.BadToken},
-			"truncated":         {good[:len(good)-5], wire.BadToken},
-			"foreign key":       {seal(foreign, 0, cart("a"), tN), wire.Stale},
-			"too old":           {seal(h.sealer, 8*24*time.Hour, cart("a"), tN), wire.Stale},
-			"another viewer":    {h.token("bob", "session-bob", cart("a"), tN), wire.Stale},
-			"another session":   {h.token("alice", "session-9", cart("a"), tN), wire.Stale},
-			"unknown component": {seal(h.sealer, 0, cart("a"), wire.Target{Component: "renamed"}), wire.Unknown},
-			"unknown type":      {seal(h.sealer, 0, actors.Address{Type: "gone", ID: "a"}, tN), wire.Unknown},
+			"empty":           {"", wire.BadToken},
+			"tampered":        {string(flipped), wire.BadToken},
+			"truncated":       {good[:len(good)-5], wire.BadToken},
+			"foreign key":     {seal(foreign, 0, cart("a"), tN), wire.Stale},
+			"too old":         {seal(h.sealer, 8*24*time.Hour, cart("a"), tN), wire.Stale},
+			"another viewer":  {h.token("bob", "session-bob", cart("a"), tN), wire.Stale},
+			"another session": {h.token("alice", "session-9", cart("a"), tN), wire.Stale},
 		} {
 			want[name] = c.want
 			p.get(name, cart("a"), tN).token = c.token

@@ -227,11 +227,16 @@ func (p *page) admit(r *request, number int64) wire.Reason {
 		}
 		component, ok := cfg.Renderer.Describe(r.token.Actor.Type, target)
 		if !ok {
+			p.closeOutdated(r.token, target.Component)
 			return wire.Unknown
 		}
 		parts = append(parts, topic.Part{Target: target, Component: component, Language: r.token.Language})
 	}
-	if p.closeIfParametersChanged(r.token) || r.token.MayNest {
+	if current, changed := p.hub.changedParameters(r.token); changed {
+		p.closeOutdated(r.token, current)
+		return wire.Stale
+	}
+	if r.token.MayNest {
 		return wire.Stale
 	}
 	// A right that is withdrawn from here on ends the subscription, and the answer is not sent.

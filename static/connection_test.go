@@ -56,7 +56,7 @@ func TestR13_ClientReconnectsWithinTheTimeThatTheServerNames(t *testing.T) {
 }
 
 func TestR14_RefusedScopesAreNotSubscribedAgain(t *testing.T) {
-	reasons := map[string]string{"bad_token": "gone", "unknown": "gone", "denied": "denied", "limit": "denied", "bad_request": "gone", "of_a_later_version": "gone"}
+	reasons := map[string]string{"bad_token": "gone", "denied": "denied", "limit": "denied", "bad_request": "gone", "of_a_later_version": "gone"}
 	var body strings.Builder
 	for reason := range reasons {
 		body.WriteString(scope(reason, "1", `<b data-ls="`+reason+`">1</b>`))
@@ -80,10 +80,10 @@ func TestR14_RefusedScopesAreNotSubscribedAgain(t *testing.T) {
 	st.live("A", "2", "k", `<b data-ls="k">2</b>`)
 	p.WaitText("[data-ls=k]", "2")
 	st.closeAll(1012, "20")
-	subs := st.awaitSubs(8)
+	subs := st.awaitSubs(7)
 	p.WaitFor(ofA)
-	if len(subs) != 8 || subs[7].Token != "A@1" {
-		t.Errorf("after a restart: %+v", subs[7:])
+	if len(subs) != 7 || subs[6].Token != "A@1" {
+		t.Errorf("after a restart: %+v", subs[6:])
 	}
 	p.Quiet()
 }

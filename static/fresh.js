@@ -4,27 +4,40 @@ import { languageOf } from "./language.js";
 
 const KEPT = 1000; // ms for which the copy serves further scopes; later ones may need tokens of another key
 
-/** @type {Promise<Element[] | null> | undefined} the scopes of the copy that no scope has taken yet, or null if the viewer must sign in */
+/**
+ * @typedef {object} Copy
+ * @property {Element[]} scopes that no scope of the page has taken yet
+ * @property {string} [otherBuild] that has rendered the copy, if it is not the page's
+ */
+
+/** @type {Promise<Copy | null> | undefined} null if the viewer must sign in */
 let copy;
 /** @type {Set<string>} the names of the scopes that have asked for the copy */
 let askers = new Set();
 let address = ""; // of the copy; a visit changes that of the page
 
-/** @param {(html: string) => Document} parsePage */
-async function loadScopes(parsePage) {
+/** @param {Document} page @returns {string} the build that has rendered it, or "" for release 8a89a38 and earlier ones */
+const buildOf = (page) => page.querySelector("meta[name=lockstep-build]")?.getAttribute("content") ?? "";
+
+/** @param {(html: string) => Document} parsePage @returns {Promise<Copy | null>} */
+async function loadCopy(parsePage) {
 	const response = await fetch(location.href, { headers: { Accept: "text/html", "Lockstep-Background": "1" }, cache: "no-store", redirect: "manual" });
 	if (response.type === "opaqueredirect" || response.status === 401 || response.status === 403) return null;
 	if (response.status >= 500) throw new Error(response.statusText);
-	if (!response.ok) return [];
+	if (!response.ok) return { scopes: [] };
 	const page = parsePage(await response.text());
 	const [own, other] = [document, page].map(languageOf);
-	if (own && !other) throw new Error("The server has no languages."); // during a deploy, the next one may have them
-	return own && own !== other ? [] : [...page.querySelectorAll("[data-ls-scope]")];
+	const build = buildOf(page);
+	if (own && !other && !build) throw new Error("The server has no languages."); // during a deploy, the next one may have them
+	return {
+		scopes: own && own !== other ? [] : [...page.querySelectorAll("[data-ls-scope]")],
+		otherBuild: build === buildOf(document) ? undefined : build,
+	};
 }
 
 /**
  * Returns the first scope of the copy that shows one of these targets and that no other scope has taken. A copy in another language than
- * the page has none.
+ * the page has none. If the copy of another build has none, the deploy has changed the names, and the page reloads.
  * @param {string} asker the name of the scope that needs it
  * @param {Set<string>} names
  * @param {(html: string) => Document} parsePage
@@ -32,19 +45,41 @@ async function loadScopes(parsePage) {
  */
 export async function findScope(asker, names, parsePage) {
 	if (!copy || address !== location.href || askers.has(asker)) { // a scope asks again if the server has restarted again
-		const mine = (copy = loadScopes(parsePage));
+		const mine = (copy = loadCopy(parsePage));
 		const forget = () => void (copy === mine && (copy = undefined));
 		copy.then(() => setTimeout(forget, KEPT), forget);
 		askers = new Set();
 		address = location.href;
 	}
 	askers.add(asker);
-	const scopes = await copy;
-	if (!scopes) return "denied";
+	const found = await copy;
+	if (!found) return "denied";
+	const { scopes, otherBuild } = found;
 	const shows = (/** @type {Element} */ scope) =>
 		[scope, ...scope.querySelectorAll("[data-ls]")].some(
 			(part) => names.has(part.getAttribute("data-ls") ?? "") && part.closest("[data-ls-scope]") === scope,
 		);
 	const i = scopes.findIndex(shows);
-	return i < 0 ? "gone" : scopes.splice(i, 1)[0];
+	if (i >= 0) return scopes.splice(i, 1)[0];
+	if (otherBuild !== undefined) await reloadOnce(otherBuild);
+	return "gone";
+}
+
+/**
+ * Reloads the page when it has no unsaved input. The page's entry may be of an earlier release, so this uses only modules on demand.
+ * @param {string} build
+ */
+async function reloadOnce(build) {
+	const hasUnsaved = await import("./input.js").then((m) => m.hasUnsaved, () => mayHaveUnsaved);
+	const { reload } = await import("./extras.js");
+	await reload(import("./reload.js"), build, hasUnsaved);
+}
+
+/** Replaces hasUnsaved if input.js cannot be loaded, as with the entry of release 88dba65. In doubt, it reports unsaved input. */
+function mayHaveUnsaved() {
+	return [...document.querySelectorAll("input,textarea,select,[contenteditable]")].some((/** @type {any} */ field) => {
+		if (field.isContentEditable) return true;
+		if (field.options) return [...field.options].some((option) => option.selected !== option.defaultSelected);
+		return /^(checkbox|radio)$/.test(field.type) ? field.checked !== field.defaultChecked : field.value !== field.defaultValue;
+	});
 }

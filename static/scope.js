@@ -8,7 +8,7 @@ import { isHeld, untilFree } from "./hold.js";
 import { keepingFocus, morph, same } from "./morph.js";
 import { all, insert, move } from "./pair.js";
 import { holds, watchTemplates } from "./pending.js";
-import { announceStatus, extras, flush, idle, interrupted, join, leave, loaded, reconnect, scopes as subscribed, subscribe } from "./socket.js";
+import { announceStatus, extras, flush, idle, interrupted, join, leave, loaded, reconnect, reloadOnce, scopes as subscribed, subscribe } from "./socket.js";
 
 const PLACE = "[data-ls]"; // an element that shows a target
 const SCOPE_OR_PLACE = SCOPE + "," + PLACE;
@@ -242,6 +242,7 @@ export class Scope {
 		} else {
 			this.end(reason === "denied" || reason === "limit" ? "denied" : "gone");
 			if (reason === "limit") this.#later(60000);
+			if (reason === "unknown") reloadOnce(); // a server of release 8a89a38 or earlier lacks a component; later ones close the connection
 		}
 	}
 

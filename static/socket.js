@@ -29,6 +29,7 @@ let socket;
 let transport = () => WebSocket;
 let connectedAt = 0; // when the first frame of this connection came, or 0
 let heartbeat = 0; // ms
+let build = ""; // of the server
 let attempt = 0;
 let count = 0; // of subscribes
 let syncs = 0; // the number of the newest sync
@@ -130,7 +131,7 @@ async function lost(code = 1006, reason = "") {
 	drop();
 	if (code === 4426) {
 		finish("outdated", "gone");
-		return void extras((m) => m.reload(import("./reload.js"), reason, hasUnsaved));
+		return void reloadOnce(reason);
 	}
 	if (!wanted()) return;
 	interrupted();
@@ -142,6 +143,9 @@ async function lost(code = 1006, reason = "") {
 	clearTimeout(retryTimer);
 	retryTimer = setTimeout(connect, Math.random() * within || backoff(attempt++));
 }
+
+/** Reloads the page when it has no unsaved input, unless it has done so for this version of the server. @param {string} [version] */
+export const reloadOnce = (version = build) => extras((m) => m.reload(import("./reload.js"), version, hasUnsaved));
 
 /** Opens another connection, which has the browser's newest cookies. One that is just opening has them: another scope has asked for it. */
 export const reconnect = () => connectedAt && lost(1012);
@@ -202,6 +206,7 @@ function receive(data) {
 function hello(frame) {
 	connectedAt ||= performance.now();
 	heartbeat = frame.heartbeat;
+	build = frame.build;
 	canSync = frame.sync;
 	keepAlive();
 	show("connected");

@@ -75,6 +75,21 @@ func TestR25_ReloadWaitsForUnsavedInputAndCanBePrevented(t *testing.T) {
 	p.Quiet()
 }
 
+// Release 8a89a38 answers "unknown" to a new page that shows a new component, during a rolling deploy or after a rollback.
+func TestU6_PageReloadsOnceIfAnOlderServerLacksAComponent(t *testing.T) {
+	st := newStub(t, scope("A", "1", `<b data-ls="a">1</b>`)+scope("B", "1", `<b data-ls="b">1</b>`))
+	st.answerWith(func(h heard) []frame { return []frame{{T: "no", N: h.N, S: h.S, Reason: "unknown"}} })
+	p := chromiumtest.Open(t).Visitor(t)
+	p.BeforeEveryPage(`Math.random = () => 0.02; sessionStorage.loads = Number(sessionStorage.loads ?? 0) + 1`)
+	p.Goto(st.url)
+	p.WaitFor(`sessionStorage.loads > 1 && ` + scopeStatuses + ` === "gone,gone"`)
+	p.Eval(`new Promise(r => setTimeout(r, 500))`, nil)
+	if st.visits() != 2 {
+		t.Errorf("%d loads, want 2", st.visits())
+	}
+	p.Quiet()
+}
+
 // Such a page could not know that it was already reloaded.
 func TestR49_PageThatCannotStoreAnythingIsNotReloaded(t *testing.T) {
 	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
@@ -104,7 +119,7 @@ func TestScopesAndPageAnnounceTheirStatus(t *testing.T) {
 	st.closeAll(1011, "")
 	p.WaitFor(`document.documentElement.dataset.lsStatus === "reconnecting"`)
 	st.answerWith(func(h heard) []frame {
-		if reason := map[string]string{"B@1": "denied", "C@1": "unknown"}[h.Token]; reason != "" {
+		if reason := map[string]string{"B@1": "denied", "C@1": "bad_token"}[h.Token]; reason != "" {
 			return []frame{{T: "no", N: h.N, S: h.S, Reason: reason}}
 		}
 		return []frame{ok(h)}

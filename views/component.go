@@ -39,8 +39,8 @@ type Component struct {
 
 // Component1 creates a component of one observable and adds it to the observable's actor type. The function show is usually a
 // templ template. It must not change its arguments. If it shows text or several elements, they get a <lockstep-part> around them,
-// which has no box. Tokens of open pages contain the name: if you rename a component, pages that
-// an older build rendered no longer update it.
+// which has no box. Tokens of open pages contain the name: if a deploy renames or removes a component, the pages
+// that show it load again.
 func Component1[S, A any](name string, a actors.Observed[S, A], show func(A) templ.Component) *Component {
 	return newComponent(name, nil, []observed[S]{a}, func(_ json.RawMessage, v []any) (templ.Component, error) {
 		return show(as[A](v[0])), nil

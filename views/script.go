@@ -10,7 +10,7 @@ import (
 )
 
 // Script loads the client, a module script and a small stylesheet. Write it in the page's <head>. If there is a templ.WithNonce, both
-// have its nonce. If the page has a language or translations, Script passes them to the client in a <meta> element.
+// have its nonce. Script passes the page's build to the client in a <meta> element, and likewise its language and translations.
 func Script() templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		page := frameOf(ctx).page
@@ -21,9 +21,15 @@ func Script() templ.Component {
 		base, nonce := templ.EscapeString(page.Static), optionalAttribute("nonce", templ.GetNonce(ctx))
 		_, err := io.WriteString(w, `<link rel="stylesheet" href="`+base+`/lockstep.css"`+nonce+`>`+
 			`<script type="module" src="`+base+`/lockstep.js"`+nonce+
-			optionalAttribute("data-ls-user", page.User)+optionalAttribute("data-ls-visitor", page.Visitor)+`></script>`+page.languageElement())
+			optionalAttribute("data-ls-user", page.User)+optionalAttribute("data-ls-visitor", page.Visitor)+`></script>`+
+			page.buildElement()+page.languageElement())
 		return err
 	})
+}
+
+// buildElement returns the element by which static/fresh.js recognizes a page of another build.
+func (p *Page) buildElement() string {
+	return `<meta name="lockstep-build" content="` + templ.EscapeString(p.Build) + `">`
 }
 
 // languageElement returns the element that static/say.js and static/language.js read, or "" if the page needs none. It is a <meta>,

@@ -280,7 +280,7 @@ func TestS27_FormIsAnsweredInTheLanguageOfItsPage(t *testing.T) {
 
 func TestS28_ScriptPassesOnlyTranslationsThatExist(t *testing.T) {
 	plain := get(t, languageRoutes(newLive(t, newFake())), "/", header{"Accept-Language": "de"}).Body.String()
-	if !strings.HasSuffix(plain, `/lockstep.js"></script>|`) {
+	if !strings.Contains(plain, "/lockstep.js") || strings.Contains(plain, "lockstep-language") {
 		t.Errorf("without languages, Script writes %s", plain)
 	}
 	h := languageRoutes(newLive(t, newFake(), withLanguages))

@@ -100,69 +100,73 @@ func (p oldPage) wantModulesToLink(release string) {
 // Each page may follow the deploy or reload itself once, so this test stays valid when the protocol, the client or the tokens
 // change. The pages differ in which modules the old client has to load from the new server.
 func TestU6_OpenPagesFollowADeployOrReloadOnce(t *testing.T) {
-	const release, product = releasetest.Format2, "/product/morning-mug"
-	for _, name := range []string{"tokens stay valid", "tokens are refused"} {
-		t.Run(name, func(t *testing.T) {
-			b := chromiumtest.Open(t)
-			old := startRelease(t, release)
-			ada := old.guest(t).add("morning-mug", "1").until("/cart", "Reserved until")
-			form := openOldPage(ada, b, "with a form", product, "")
-			list := openOldPage(ada, b, "with a list", "/cart", "")
-			polling := openOldPage(ada, b, "that polls", product, blockSockets)
-			blocked := openOldPage(ada, b, "that begins to poll", product, "")
-			outdated := openOldPage(ada, b, "with a retired protocol", product, "")
-			pages := []oldPage{form, list, polling, blocked, outdated}
-			if form.Bool(hasLoaded("forms.js")) || list.Bool(hasLoaded("list.js")) || blocked.Bool(hasLoaded("poll.js")) {
-				t.Fatal("a module was loaded before the deploy, so the test would not load it from the new server")
-			}
-			blocked.Eval(blockSockets+"; true", nil)
-			outdated.Eval(retireProtocol+"; true", nil)
+	for _, release := range []string{releasetest.Format2, releasetest.Format2Migration3} {
+		t.Run(release+"/tokens stay valid", func(t *testing.T) { deployWithOpenPages(t, release, false) })
+		t.Run(release+"/tokens are refused", func(t *testing.T) { deployWithOpenPages(t, release, true) })
+	}
+}
 
-			old.kill()
-			for _, p := range pages {
-				p.WaitFor(`document.documentElement.dataset.lsStatus === "reconnecting"`)
-			}
-			if name == "tokens are refused" {
-				old.execSQL(t, "DELETE FROM page_key") // the new shop creates another key
-			}
-			// The new shop is a process that is killed at the end, because a shutdown would wait for the browser's connections.
-			shop := &killable{old.testShop, &processtest.Server{Addr: strings.TrimPrefix(old.URL, "http://")}, t}
-			t.Cleanup(shop.Kill)
-			shop.start()
-			shop.guest(t).add("morning-mug", "5").until(product, "30 left")
-			for _, p := range pages {
-				p.wantCurrent()
-			}
-			if loads := outdated.String(`sessionStorage.loads`); loads != "2" {
-				t.Errorf("the page %s was loaded %s times, want 2", outdated.name, loads)
-			}
+// deployWithOpenPages replaces the shop of a release by that of the working tree while pages are open.
+func deployWithOpenPages(t *testing.T, release string, refusesTokens bool) {
+	const product = "/product/morning-mug"
+	b := chromiumtest.Open(t)
+	old := startRelease(t, release)
+	ada := old.guest(t).add("morning-mug", "1").until("/cart", "Reserved until")
+	form := openOldPage(ada, b, "with a form", product, "")
+	list := openOldPage(ada, b, "with a list", "/cart", "")
+	polling := openOldPage(ada, b, "that polls", product, blockSockets)
+	blocked := openOldPage(ada, b, "that begins to poll", product, "")
+	outdated := openOldPage(ada, b, "with a retired protocol", product, "")
+	pages := []oldPage{form, list, polling, blocked, outdated}
+	if form.Bool(hasLoaded("forms.js")) || list.Bool(hasLoaded("list.js")) || blocked.Bool(hasLoaded("poll.js")) {
+		t.Fatal("a module was loaded before the deploy, so the test would not load it from the new server")
+	}
+	blocked.Eval(blockSockets+"; true", nil)
+	outdated.Eval(retireProtocol+"; true", nil)
 
-			// The first submit of a form and the first change of a list happen after the deploy.
-			loads := form.String(`sessionStorage.loads`)
-			form.Click(".buy button")
-			shows(form.Page, ".count span", "2")
-			if form.String(`sessionStorage.loads`) != loads {
-				t.Fatalf("the form left the page for %s, want it sent by the client", form.String("location.pathname"))
+	old.kill()
+	for _, p := range pages {
+		p.WaitFor(`document.documentElement.dataset.lsStatus === "reconnecting"`)
+	}
+	if refusesTokens {
+		old.execSQL(t, "DELETE FROM page_key") // the new shop creates another key
+	}
+	// The new shop is a process that is killed at the end, because a shutdown would wait for the browser's connections.
+	shop := &killable{old.testShop, &processtest.Server{Addr: strings.TrimPrefix(old.URL, "http://")}, t}
+	t.Cleanup(shop.Kill)
+	shop.start()
+	shop.guest(t).add("morning-mug", "5").until(product, "30 left")
+	for _, p := range pages {
+		p.wantCurrent()
+	}
+	if loads := outdated.String(`sessionStorage.loads`); loads != "2" {
+		t.Errorf("the page %s was loaded %s times, want 2", outdated.name, loads)
+	}
+
+	// The first submit of a form and the first change of a list happen after the deploy.
+	loads := form.String(`sessionStorage.loads`)
+	form.Click(".buy button")
+	shows(form.Page, ".count span", "2")
+	if form.String(`sessionStorage.loads`) != loads {
+		t.Fatalf("the form left the page for %s, want it sent by the client", form.String("location.pathname"))
+	}
+	ada.add("espresso-cup", "1")
+	shows(list.Page, "#line-espresso-cup .state", "Reserved until")
+	list.Click(`button[aria-label="Remove Espresso cup"]`)
+	list.WaitFor(`!document.querySelector("#line-espresso-cup")`)
+	for _, p := range pages {
+		if p != list {
+			shows(p.Page, ".about .left", "29 left")
+		}
+		p.WaitText(".count span", "2")
+		p.wantCurrent()
+	}
+	form.wantModulesToLink(release)
+	for _, p := range pages {
+		for _, r := range p.Reports() {
+			if r.Kind == chromiumtest.Exception {
+				t.Errorf("a script failed: %s", r.Text)
 			}
-			ada.add("espresso-cup", "1")
-			shows(list.Page, "#line-espresso-cup .state", "Reserved until")
-			list.Click(`button[aria-label="Remove Espresso cup"]`)
-			list.WaitFor(`!document.querySelector("#line-espresso-cup")`)
-			for _, p := range pages {
-				if p != list {
-					shows(p.Page, ".about .left", "29 left")
-				}
-				p.WaitText(".count span", "2")
-				p.wantCurrent()
-			}
-			form.wantModulesToLink(release)
-			for _, p := range pages {
-				for _, r := range p.Reports() {
-					if r.Kind == chromiumtest.Exception {
-						t.Errorf("a script failed: %s", r.Text)
-					}
-				}
-			}
-		})
+		}
 	}
 }

@@ -97,6 +97,6 @@ func (r Reason) Retry() bool { return r == Later || r == Undecided || r == Newer
 const (
 	CloseProtocol = 4400 // too many frames that are not commands
 	CloseStalled  = 4408 // no answer to a heartbeat, or a client that reads too slowly
-	CloseVersion  = 4426 // another version of the protocol, or of the parameters in a token
+	CloseVersion  = 4426 // another version of the protocol, or a token that this build cannot serve
 	CloseTooMany  = 4429 // too many connections of one user, session or address
 )

@@ -1,1 +1,1 @@
-function n(t,s,a){let e="lockstep:reloaded:"+t,o=()=>{s()?setTimeout(o,1e3):a()&&(sessionStorage.setItem(e,"1"),location.reload())};try{sessionStorage.getItem(e)||setTimeout(o,Math.random()*5e3)}catch{}}export{n as reloadFor};
+var o=!1;function a(s,n,r){let e="lockstep:reloaded:"+s,t=()=>{n()?setTimeout(t,1e3):r()&&(sessionStorage.setItem(e,"1"),location.reload())};try{if(o||sessionStorage.getItem(e))return;o=!0,setTimeout(t,Math.random()*5e3)}catch{}}export{a as reloadFor};

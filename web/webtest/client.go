@@ -464,12 +464,16 @@ func (s *scope) takeFrom(text string, err error) {
 	var fresh *html.Node
 	if err == nil {
 		doc := parsePage(text)
+		build := buildOf(doc)
 		switch own, other := languageOf(s.client.page.doc), languageOf(doc); {
 		case own == "" || own == other:
 			fresh = mostSimilar(s.node, elements(doc, isScope))
-		case other == "": // during a deploy, the next server may have languages
+		case other == "" && build == "": // during a deploy, the next server may have languages
 			s.refuse(&wire.Frame{Reason: wire.Failed, Retry: true})
 			return
+		}
+		if fresh == nil && build != buildOf(s.client.page.doc) {
+			s.client.page.outdatedBy = "build " + build
 		}
 	}
 	if fresh == nil {

@@ -95,9 +95,20 @@ func textOf(n *html.Node, attribute string) string {
 }
 
 // languageElement returns the element in which views.Script names the language of a page, or nil.
-func languageElement(doc *html.Node) *html.Node {
+func languageElement(doc *html.Node) *html.Node { return metaElement(doc, "lockstep-language") }
+
+// buildOf returns the build that has rendered a page, or "".
+func buildOf(doc *html.Node) string {
+	if meta := metaElement(doc, "lockstep-build"); meta != nil {
+		return attr(meta, "content")
+	}
+	return ""
+}
+
+// metaElement returns the first meta element with a name, or nil.
+func metaElement(doc *html.Node, name string) *html.Node {
 	for n := range below(doc) {
-		if n.DataAtom == atom.Meta && attr(n, "name") == "lockstep-language" {
+		if n.DataAtom == atom.Meta && attr(n, "name") == name {
 			return n
 		}
 	}
