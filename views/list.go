@@ -9,6 +9,7 @@ import (
 	"io"
 	"reflect"
 	"strings"
+	"time"
 
 	"github.com/a-h/templ"
 
@@ -65,6 +66,8 @@ type keptItems struct {
 	byKey any // map[string]*keptItem[T]
 	round int // counts the pushes
 	bytes int // estimated memory, without the values
+
+	pushed time.Time // last, set by listCache
 }
 
 type keptItem[T any] struct {

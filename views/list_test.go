@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/a-h/templ"
 
@@ -102,6 +104,38 @@ func TestPushOfAListRendersOnlyChangedItems(t *testing.T) {
 			t.Errorf("pushed %+v, %v; a new renderer returns %+v", f.List, err, fresh.List)
 		}
 	}
+}
+
+// Otherwise the lists of pages that have left would stay in memory.
+func TestRendererForgetsListsThatAreNoLongerPushed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		renders := 0
+		ul := func() templ.Component {
+			return markup("<ul>@Items</ul>", map[string]templ.Component{"Items": children})
+		}
+		list := views.List(fresh("forgotten"), Items, Item.Key, ul, func(Item) templ.Component {
+			renders++
+			return templ.Raw("<li></li>")
+		})
+		left := wire.Target{Component: strings.TrimPrefix(list.String(), "component cart.")}
+		s := carts("a", Cart{Lines: map[string]int{"mug": 1}})
+		r := pusher(t, s)
+		pushOften := func(target wire.Target) {
+			for range 10 {
+				if _, err := push(t, r, s, cartA, target, Viewer{}); err != nil {
+					t.Fatal(err)
+				}
+				time.Sleep(30 * time.Second)
+			}
+		}
+		if pushOften(left); renders != 1 {
+			t.Errorf("a list that is in use had its item rendered %d times, want 1", renders)
+		}
+		pushOften(rowsTarget)
+		if pushOften(left); renders != 2 {
+			t.Errorf("after five minutes without a push, the item was rendered %d times in all, want 2", renders)
+		}
+	})
 }
 
 // children renders what templ calls { children... }.

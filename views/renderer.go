@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/a-h/templ"
 
@@ -159,15 +160,19 @@ func (r *Renderer) render(ctx context.Context, q wire.RenderRequest, state *deco
 	return fragment, nil
 }
 
-// listCacheBytes limits the estimated memory of a listCache.
-const listCacheBytes = 64 << 20
+const (
+	listCacheBytes = 64 << 20    // limits the estimated memory of a listCache
+	keptListBytes  = 500         // about how much a list needs there, beside its items and the texts of its key
+	keepListFor    = time.Minute // after its last push, at least
+)
 
 // listCache keeps the items of lists, so that a push renders only those that changed. Its user takes the items out and puts them
-// back, so that two goroutines never share them.
+// back, so that two goroutines never share them. The cache does not learn when the last page of a list leaves, so it forgets lists by age.
 type listCache struct {
 	mu    sync.Mutex
 	lists map[listKey]*keptItems
 	bytes int
+	swept time.Time
 }
 
 type listKey struct{ target, language, group string }
@@ -184,12 +189,15 @@ func (c *listCache) take(key listKey) *keptItems {
 
 // put keeps the items of a list. If that is too much, it removes others at random.
 func (c *listCache) put(key listKey, items *keptItems) {
+	items.bytes += keptListBytes + len(key.language) + len(key.group)
+	items.pushed = time.Now()
 	if items.bytes > listCacheBytes/2 {
 		return
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.remove(key) // another goroutine may have rendered the same list
+	c.sweep(items.pushed)
 	for other := range c.lists {
 		if c.bytes+items.bytes <= listCacheBytes {
 			break
@@ -201,6 +209,19 @@ func (c *listCache) put(key listKey, items *keptItems) {
 	}
 	c.lists[key] = items
 	c.bytes += items.bytes
+}
+
+// sweep removes the lists that were not pushed for keepListFor. It looks at them once in that time.
+func (c *listCache) sweep(now time.Time) {
+	if now.Sub(c.swept) < keepListFor {
+		return
+	}
+	c.swept = now
+	for key, items := range c.lists {
+		if now.Sub(items.pushed) > keepListFor {
+			c.remove(key)
+		}
+	}
 }
 
 func (c *listCache) remove(key listKey) *keptItems {
