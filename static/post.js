@@ -30,7 +30,7 @@ export function keyFor(form) {
 	const own = dom(form).querySelector("input[name=_ls_key]");
 	const rendered = own ? own.value.split(".")[1] : dom(document.querySelector("[data-ls-user]"))?.dataset.lsUser;
 	const user = users.get(attribute(form, "data-ls-form")) ?? rendered;
-	const visitor = own ? own.value.split(".")[0].split("~")[1] : dom(document.querySelector("[data-ls-visitor]"))?.dataset.lsVisitor;
+	const visitor = own ? own.value.split(".")[0].split("~")[1] : document.querySelector("meta[name=lockstep-visitor]")?.getAttribute("content");
 	return crypto.getRandomValues(new Uint32Array(4)).join("-") + (visitor ? `~${visitor}` : "") + (user == null ? "" : "." + user);
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 // Script loads the client, a module script and a small stylesheet. Write it in the page's <head>. If there is a templ.WithNonce, both
-// have its nonce. Script passes the page's build to the client in a <meta> element, and likewise its language and translations.
+// have its nonce. Script passes the page's build to the client in a <meta> element, and likewise its language, translations and sealed visitor.
 func Script() templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		page := frameOf(ctx).page
@@ -21,8 +21,7 @@ func Script() templ.Component {
 		base, nonce := templ.EscapeString(page.Static), optionalAttribute("nonce", templ.GetNonce(ctx))
 		_, err := io.WriteString(w, `<link rel="stylesheet" href="`+base+`/lockstep.css"`+nonce+`>`+
 			`<script type="module" src="`+base+`/lockstep.js"`+nonce+
-			optionalAttribute("data-ls-user", page.User)+optionalAttribute("data-ls-visitor", page.Visitor)+`></script>`+
-			page.buildElement()+page.languageElement())
+			optionalAttribute("data-ls-user", page.User)+`></script>`+page.buildElement()+page.languageElement()+page.visitorElement())
 		return err
 	})
 }
@@ -44,6 +43,15 @@ func (p *Page) languageElement() string {
 	}
 	return `<meta name="lockstep-language" content="` + templ.EscapeString(p.Language) + `"` +
 		optionalAttribute("data-ls-signed", signed) + optionalAttribute("data-ls-texts", translations) + `>`
+}
+
+// visitorElement returns the element from which static/post.js completes the key of a pushed form, or "". It is no attribute of the script,
+// because a visit loads a page whose scripts differ.
+func (p *Page) visitorElement() string {
+	if p.Visitor == "" {
+		return ""
+	}
+	return `<meta name="lockstep-visitor" content="` + templ.EscapeString(p.Visitor) + `">`
 }
 
 // optionalAttribute returns an attribute with a space before it, or "" if its value is empty.

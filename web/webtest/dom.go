@@ -28,7 +28,6 @@ const (
 	errorAttr     = "data-ls-error"
 	flashAttr     = "data-ls-flash"
 	userAttr      = "data-ls-user"
-	visitorAttr   = "data-ls-visitor"
 	validatesAttr = "data-ls-validates"
 	rerenderAttr  = "data-ls-rerender"
 	keyField      = "_ls_key"

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"golang.org/x/net/html"
 )
 
 // This file decides when the client sends a submit, with which key and how often, as static/queue.js and static/post.js do.
@@ -93,8 +95,9 @@ func (s *submit) newKey() string {
 	}
 	start, _, _ := strings.Cut(s.values().Get(keyField), ".")
 	_, visitor, _ := strings.Cut(start, "~")
-	if script := first(s.page.doc, visitorAttr); start == "" && script != nil {
-		visitor = attr(script, visitorAttr)
+	isVisitor := func(n *html.Node) bool { return n.Data == "meta" && attr(n, "name") == "lockstep-visitor" }
+	if metas := elements(s.page.doc, isVisitor); start == "" && len(metas) > 0 {
+		visitor = attr(metas[0], "content")
 	}
 	return strings.TrimSuffix(rand.Text()+"~"+visitor, "~") + "." + user
 }
