@@ -99,13 +99,13 @@ func (p *post) makeKeys() (storedKeys, error) {
 	sender := p.live.cfg.Identify(p.r)
 	sealed, isSealed := p.sealedIdentity()
 	switch {
-	case p.sentKey() == "":
+	case p.sentKey() == "", p.keys.keyScope(p.r) == "": // each call of a Handle gets its own files, because it may delete them
 		return storedKeys{}, nil
 	case isSealed && sealed.Principal == sender.Principal:
 		return p.keysOf(sealed), nil
 	case isSealed && p.checkSender() != nil: // the request is refused, and the keys only show whether the first user's was stored
 		return p.keysOf(sealed), nil
-	case sender.Principal == "", sender.Session == "", p.keys.keyScope(p.r) == "":
+	case sender.Principal == "", sender.Session == "":
 		return p.keysOf(sender), nil
 	}
 	return p.firstKeys(sender)

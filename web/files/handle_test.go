@@ -47,3 +47,13 @@ func TestS25_FunctionThatDeletesBeforeARejectionLeavesNothing(t *testing.T) {
 		t.Errorf("got %+v", g.pictures)
 	}
 }
+
+func TestS25_FunctionThatRejectsARepeatDeletesOnlyItsOwnFile(t *testing.T) {
+	a, g := openGallery(t)
+	for _, status := range []int{200, 422} {
+		a.send(request("/add", "Accept", asJSON, "_ls_key", "same", "title", "first", "picture", picture), status)
+	}
+	if a.has(0, 1); a.content(g.pictures["first"]) != png {
+		t.Errorf("got %+v", g.pictures)
+	}
+}
