@@ -16,6 +16,7 @@ import (
 //   - accepted: 303 to the next page, see [Answer]. A program gets 200 and {"result":…}.
 //   - rejected by the actor, or fields are wrong, or the same form was sent before with other entries: 422 with the page of
 //     Answer.Again. A program gets {"error":{"code","message","fields":[{"field","code","message"}]}}.
+//   - the form was sent before, and is now refused before its entries can be compared: 409 with the code "not_known".
 //   - the actor did not finish in time: the same as accepted, since the message is stored and will be handled. A program
 //     gets 202 and {"pending":{"id":…}}.
 //   - the database has not confirmed the message: 503 with Retry-After. The message may be stored, so the client sends it again
@@ -60,14 +61,21 @@ import (
 // so the actor would get an empty field. Action logs that mistake once.
 //
 // A fill function runs after the request was decoded, also if fields are wrong and for validation while the user types, so it must change
-// nothing. The visitor sees its error as one of target. If a request is repeated, fill must set the same values again: take the time from
-// actors.Turn.Now instead.
+// nothing. If a request is repeated, it must set the same values again: take the time from actors.Turn.Now instead.
+//
+// # Access
+//
+// Every request runs the fill functions, target and the Message policy, in this order. That includes validation, uploads and rendering
+// again, so they must allow incomplete input. An error with status 422, such as that of actors.Reject, refuses the entries. Any other error
+// denies the visitor. The page of Answer.Again is rendered only if nothing denies the visitor, target succeeds and the policy allows them.
 //
 // # Repeated requests
 //
 // A form of views.Form has a key, so that a form that is sent twice is handled once. Programs send their key in the header
-// Idempotency-Key. The stored key is a hash of the visitor's Identity, the key and the name of the message. A form that was
-// rendered for a signed-in user is refused if its sender is another user, or has signed out.
+// Idempotency-Key. A key belongs to the visitor's Identity.Principal and to the name of the message, and outlasts another sign-in. That costs a
+// second commit if a signed-in sender with a session has a key that no form has made. A repeat gets the first answer, even if a fill
+// function or Validate would refuse it now. A form that was rendered for a signed-in user is refused if its sender is another user, or has
+// signed out.
 func Action[S, In, Out any](l *Live, message actors.AnyMessage[S, In, Out], target func(*http.Request) (actors.Ref[S], error), a Answer,
 	fill ...func(r *http.Request, in *In) error) http.HandlerFunc {
 	if l == nil || target == nil {

@@ -48,7 +48,7 @@ type Identity = realtime.Identity
 
 // Config configures a Live. The comments name the defaults of fields that are zero.
 type Config struct {
-	// Keys encrypt the tokens in pages, and flash messages. Each has at least 32 random bytes. The first one encrypts, all of them decrypt: keep an old key in
+	// Keys encrypt the tokens in pages, the sessions in the keys of forms, and flash messages. Each has at least 32 random bytes. The first one encrypts, all of them decrypt: keep an old key in
 	// the list until the pages that use it are closed (TokenAge), and for as long as [Write] keeps the keys of forms.
 	// Without keys, the process makes one, and open pages load themselves again
 	// after a restart. If several processes serve a site, they need the same keys.
@@ -62,7 +62,7 @@ type Config struct {
 	// Person returns how the visitor in ctx appears in a views.Presence. It is called when such a page is rendered and when it subscribes.
 	// A visitor without an ID sees the others and is not listed. Nil: pages cannot show presence.
 	Person func(ctx context.Context) views.Person
-	// Address returns the network address of a visitor, to limit the connections of strangers. Nil: realtime.ClientAddress, which
+	// Address returns the network address of a visitor, to limit the connections, checks and uploads of strangers. Nil: realtime.ClientAddress, which
 	// takes all private addresses for proxies. realtime.AddressBehind names the proxies.
 	Address func(*http.Request) string
 	// Subscribe wraps the Subscribe policy. The first middleware is the outermost. Policies and components of the viewer see the values

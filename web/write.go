@@ -40,8 +40,8 @@ import (
 //
 // # Repeated requests
 //
-// The key of the form, or the header Idempotency-Key, commits with the rows. It is scoped by the visitor's Identity, the form and the
-// address, and kept for runtime.Config.MessageRetention. If the request is sent again to any process, the function is not called, and the
+// The key of the form, or the header Idempotency-Key, commits with the rows. It belongs to the visitor, as for [Action], to the form and to the
+// address, and is kept for runtime.Config.MessageRetention. If the request is sent again to any process, the function is not called, and the
 // answer is the first one. A repeat waits while the first request runs. A request without a key is always performed. If the database does
 // not confirm the commit, the answer is 503, and the client sends the request again.
 //
