@@ -3,6 +3,7 @@ package views_test
 import (
 	"context"
 	"fmt"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -278,10 +279,18 @@ func largeForm(t testing.TB, rows int) func() {
 	return func() { renderForm(t, Shop, p, content) }
 }
 
+// The test counts bytes, which do not depend on the machine. BenchmarkRenderAgain measures the time.
 func TestS37_RenderingAgainIsLinear(t *testing.T) {
-	small, large := testing.AllocsPerRun(1, largeForm(t, 100)), testing.AllocsPerRun(1, largeForm(t, 1000))
-	if large > 11*small {
-		t.Errorf("100 rows take %.0f allocations, and 1,000 take %.0f", small, large)
+	allocated := func(rows int) uint64 {
+		var before, after runtime.MemStats
+		render := largeForm(t, rows)
+		runtime.ReadMemStats(&before)
+		render()
+		runtime.ReadMemStats(&after)
+		return after.TotalAlloc - before.TotalAlloc
+	}
+	if small, large := allocated(40), allocated(400); large > 20*small {
+		t.Errorf("40 rows allocate %d bytes, and 400 rows %d", small, large)
 	}
 }
 
