@@ -186,7 +186,7 @@ func TestS39_RowsFollowTheirItems(t *testing.T) {
 		left int
 		code string
 	}
-	before, after := []*stock{{1, "a"}, {2, "b"}, {3, "c"}}, []*stock{{1, "d"}, {2, "c"}, {3, "b"}}
+	before, after := []*stock{{left: 1, code: "a"}, {2, "b"}, {3, "c"}}, []*stock{{1, "d"}, {2, "c"}, {3, "b"}}
 	withCode := func(row views.Row, s *stock) string {
 		if s == nil {
 			return ""
