@@ -81,7 +81,7 @@ func TestG36_WorkContinuesAfterThePrimaryFreezes(t *testing.T) {
 
 // freezeUnderLoad returns how long after the promotion each kind of work continued.
 func freezeUnderLoad(t *testing.T, f failover, delay time.Duration) map[string]time.Duration {
-	t.Cleanup(func() { f.db.Close() })
+	t.Cleanup(func() { _ = f.db.Close() })
 	f.primary.exec("CREATE TABLE notes (n int)")
 	o := defineLines()
 	lowest := livequery.New("lowest", func(ctx context.Context, tx *sql.Tx, _ int) (n int, err error) {

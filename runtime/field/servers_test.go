@@ -39,14 +39,14 @@ func newServer(t *testing.T) *server {
 		t.Fatal(err)
 	}
 	listener := must(net.Listen("tcp", "127.0.0.1:0"))
-	defer listener.Close()
+	defer func() { _ = listener.Close() }()
 	s := &server{t: t, folder: folder, port: listener.Addr().(*net.TCPAddr).Port}
 	t.Cleanup(func() {
 		s.kill()
 		if log, _ := os.ReadFile(s.file("log")); t.Failed() {
 			t.Logf("end of the log of the server on port %d:\n%s", s.port, log[max(0, len(log)-2000):])
 		}
-		os.RemoveAll(folder)
+		_ = os.RemoveAll(folder)
 	})
 	if account := serverAccount(); account != nil {
 		if err := os.Chown(folder, int(account.Uid), int(account.Gid)); err != nil {
@@ -104,7 +104,7 @@ func (s *server) run(command ...string) {
 func (s *server) start() {
 	s.t.Helper()
 	log := must(os.OpenFile(s.file("log"), os.O_CREATE|os.O_WRONLY|os.O_APPEND, 0o644))
-	defer log.Close()
+	defer func() { _ = log.Close() }()
 	cmd := s.prepare(s.command...)
 	cmd.Stdout, cmd.Stderr = log, log
 	if err := cmd.Start(); err != nil {
@@ -192,7 +192,7 @@ func startPostgresPair(t *testing.T) (primary, standby *server) {
 			"-c", "shared_buffers=16MB", "-c", "dynamic_shared_memory_type=mmap", "-c", "wal_retrieve_retry_interval=50ms",
 		}
 		s.sql = must(sql.Open("pgx", postgresDSN(s)))
-		t.Cleanup(func() { s.sql.Close() })
+		t.Cleanup(func() { _ = s.sql.Close() })
 		s.start()
 	}
 	primary, standby = newServer(t), newServer(t)
@@ -232,9 +232,9 @@ func startMariaPair(t *testing.T) (primary, replica *server) {
 		s.sql = must(sql.Open("mysql", "root@tcp("+s.address()+")/"))
 		s.start()
 		s.exec("SET STATEMENT sql_log_bin = 0 FOR CREATE DATABASE lockstep_field")
-		s.sql.Close()
+		_ = s.sql.Close()
 		s.sql = must(sql.Open("mysql", mariaDSN(s.address())))
-		t.Cleanup(func() { s.sql.Close() })
+		t.Cleanup(func() { _ = s.sql.Close() })
 	}
 	primary.exec("SET GLOBAL rpl_semi_sync_master_enabled = 1")
 	replica.exec(fmt.Sprintf("CHANGE MASTER TO master_host = '127.0.0.1', master_port = %d, master_user = 'root'", primary.port))
@@ -252,7 +252,7 @@ type movingAddress struct {
 func newMovingAddress(t *testing.T, to *server) *movingAddress {
 	a := &movingAddress{Listener: must(net.Listen("tcp", "127.0.0.1:0"))}
 	a.to.Store(to)
-	t.Cleanup(func() { a.Close() })
+	t.Cleanup(func() { _ = a.Close() })
 	go func() {
 		for {
 			in, err := a.Accept()
@@ -266,13 +266,13 @@ func newMovingAddress(t *testing.T, to *server) *movingAddress {
 }
 
 func (a *movingAddress) forward(in net.Conn) {
-	defer in.Close()
+	defer func() { _ = in.Close() }()
 	out, err := net.Dial("tcp", a.to.Load().address())
 	if err != nil {
 		return
 	}
 	go func() {
-		defer out.Close()
+		defer func() { _ = out.Close() }()
 		_, _ = io.Copy(out, in)
 	}()
 	_, _ = io.Copy(in, out)

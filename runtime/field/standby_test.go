@@ -58,8 +58,8 @@ func (r *replicated) process(t *testing.T, typ actors.AnyType) (*runtime.Runtime
 	db := must(r.open())
 	rt := must(runtime.Open(t.Context(), db, runtime.Config{Types: []actors.AnyType{typ}, Policy: actors.InsecureAllowAll(), AskTimeout: patience}))
 	t.Cleanup(func() {
-		rt.Close()
-		db.Close()
+		_ = rt.Close()
+		_ = db.Close()
 	})
 	return rt, db
 }
