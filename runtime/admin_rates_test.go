@@ -164,7 +164,7 @@ func TestO16_ReportsAndQuestionsOfOtherBuildsAreIgnored(t *testing.T) {
 			"more-fields":  packed(`{"format":1,"load":{"pages":3,"new":1},"rates":[{"kind":"new","minutes":[1]},{"kind":"turns"}]}`),
 		} {
 			for _, err := range []error{
-				db.Register(t.Context(), store.Process{ID: id}),
+				db.Register(t.Context(), store.Process{ID: id, Metadata: []byte(`{"run":"running"}`)}),
 				db.WriteReport(t.Context(), id, report),
 				db.Watch(t.Context(), id, time.Minute, json.RawMessage(`{"new":true}`)),
 			} {
