@@ -36,6 +36,7 @@ export function showWaitingFlash() {
 
 /** Deletes the message that waits for this tab. */
 export function dropFlash() {
+	// biome-ignore lint/suspicious/noDocumentCookie: the Cookie Store API is missing on plain HTTP
 	if (isWaiting()) document.cookie = cookieName() + "=; path=/; max-age=0";
 }
 

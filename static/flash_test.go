@@ -112,7 +112,7 @@ func TestS20_RejectionEndsTheFlashOfASubmitThatWasPending(t *testing.T) {
 			serve = func(w http.ResponseWriter, r *http.Request) {
 				s.live.Flash(w, r, "Being processed.")
 				w.WriteHeader(http.StatusAccepted)
-				fmt.Fprint(w, `{"next":"/thanks"}`)
+				_, _ = fmt.Fprint(w, `{"next":"/thanks"}`)
 			}
 		})
 		serve(w, r)

@@ -56,11 +56,11 @@ func nextPages(live *web.Live) map[string]http.Handler {
 		"templ.Handler":       live.Middleware(templ.Handler(markup(head, rest))),
 		"a length": plain(func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Length", strconv.Itoa(len(head+rest)))
-			io.WriteString(w, head+rest)
+			_, _ = io.WriteString(w, head+rest)
 		}),
 		"several writes": plain(func(w http.ResponseWriter, _ *http.Request) {
-			io.WriteString(w, head)
-			io.WriteString(w, rest)
+			_, _ = io.WriteString(w, head)
+			_, _ = io.WriteString(w, rest)
 		}),
 	}
 }
@@ -138,7 +138,7 @@ func TestNoticeLeavesOtherResponsesAlone(t *testing.T) {
 	} {
 		w := get(t, live.Middleware(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set(tc.name, tc.value)
-			io.WriteString(w, content)
+			_, _ = io.WriteString(w, content)
 		})), "/", tc.request)
 		if got := body(w); got != content || strings.Contains(w.Header().Get("Set-Cookie"), "lockstep_flash") {
 			t.Errorf("%s: %s: the response is %q with %v", tc.name, tc.value, got, w.Header())
