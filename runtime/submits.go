@@ -38,11 +38,11 @@ func (rt *Runtime) FindKey(ctx context.Context, c actors.Call) (isUsed, isEqual 
 func submitOutcome(id string, e *store.Enqueue, err error) submitcall.Outcome {
 	switch {
 	case errors.Is(err, actors.ErrOutcomeUnknown):
-		return submitcall.Unknown
+		return submitcall.MayBeStored
 	case err != nil:
 		return submitcall.NotStored
 	case e.Message.ID != id: // a flush that was sent again finds its own message
 		return submitcall.Repeated
 	}
-	return submitcall.Stored
+	return submitcall.MayBeStored
 }

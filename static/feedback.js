@@ -51,8 +51,9 @@ export function refuse(message, answer) {
 		quoteEntries(message);
 	}
 	const text = errors.size ? unplaced.map(([, text]) => text).join(" ") : reason;
-	if (text) alert(message, text, answer.status === "unknown");
-	if (reason && findForm(message)) watchRemoval(message, reason, answer.status === "unknown");
+	const canResend = answer.status === "unknown" && !answer.leave; // that offer would make the browser ask before it leaves
+	if (text) alert(message, text, canResend);
+	if (reason && findForm(message)) watchRemoval(message, reason, canResend);
 	return reason;
 }
 

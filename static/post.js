@@ -23,7 +23,7 @@ const MAX_TEXT = 500; // characters of an answer that are shown in a form
 /** @typedef {import("./submit.js").Outcome & Directions} Answer */
 
 /** @type {Map<string, string>} by form id: the user for whom the server accepts the form, after it has named another one than the page */
-const users = new Map();
+export const users = new Map();
 
 /** Returns a random key, with the visitor and the user for whom the form was rendered. `crypto.randomUUID` is missing on plain HTTP. @param {Element} form */
 export function keyFor(form) {
@@ -33,6 +33,9 @@ export function keyFor(form) {
 	const visitor = own ? own.value.split(".")[0].split("~")[1] : document.querySelector("meta[name=lockstep-visitor]")?.getAttribute("content");
 	return crypto.getRandomValues(new Uint32Array(4)).join("-") + (visitor ? `~${visitor}` : "") + (user == null ? "" : "." + user);
 }
+
+/** @type {Map<string, string>} by form id: the key of a submit that may have been stored before the user signed in, for the form's next one */
+export const keptKeys = new Map();
 
 /** @param {Element} form @param {Element | null} [submitter] */
 export const addressOf = (form, submitter) => new URL(submitter?.getAttribute("formaction") ?? attribute(form, "action"), document.baseURI);
@@ -55,8 +58,8 @@ export const encode = (data) => new URLSearchParams([...data].map(([name, value]
 /** @returns {Answer & {message: string}} */
 export const unanswered = () => ({ status: "unknown", message: say("The server could not be reached, so this may not have been saved.") });
 
-/** @param {() => unknown} leave @param {string} [page] @returns {Answer} */
-const redirected = (leave, page) => ({ status: "refused", code: "redirect", message: say("Please sign in again."), leave, page });
+/** @param {boolean | undefined} mayBeStored @param {() => unknown} leave @param {string} [page] @returns {Answer} */
+const redirected = (mayBeStored, leave, page) => ({ status: mayBeStored ? "unknown" : "refused", code: "redirect", message: say("Please sign in again."), leave, page });
 
 /**
  * @param {Message} message
@@ -79,8 +82,8 @@ export async function post(message, onStored) {
 			const { status } = response;
 			if (response.redirected || !status) {
 				if (stored) return stored;
-				if (status) return redirected(() => location.assign(response.url), await response.text());
-				return redirected(() => import("./redirect.js").then((m) => m.postByBrowser(message)));
+				if (status) return redirected(message.mayBeStored, () => location.assign(response.url), await response.text());
+				return redirected(false, () => import("./redirect.js").then((m) => m.postByBrowser(message))); // the browser goes on with its key
 			}
 			if (status < 502 || status > 504) {
 				const answer = read(message, status, await response.text(), response.headers.get("Content-Type"));
@@ -92,7 +95,7 @@ export async function post(message, onStored) {
 			}
 		} catch {
 			const leave = redirect === "follow" && !stored && (await findSignIn(url, signal).catch(() => {}));
-			if (leave) return redirected(leave);
+			if (leave) return redirected(message.mayBeStored, leave);
 			redirect = "manual";
 		}
 		message.mayBeStored = true;

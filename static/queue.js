@@ -75,6 +75,7 @@ async function upload(message) {
 	const { form, url, data, key } = message;
 	const result = await import("./upload.js").then((m) => m.upload({ form, url, data, key, headers: headersOf(data) })).catch(() => {});
 	if (!result) return unanswered();
-	if (result.status !== 200) return result.status ? read(message, result.status, result.text) : { status: "refused", code: "cancelled" };
+	if (!result.status) return message.mayBeStored ? unanswered() : { status: "refused", code: "cancelled" };
+	if (result.status !== 200) return read(message, result.status, result.text);
 	message.isMultipart = false;
 }

@@ -9,7 +9,7 @@ import { fieldsOf } from "./fields.js";
 import { untilFree } from "./hold.js";
 import { parsePage } from "./html.js";
 import { focusNear, keepers } from "./morph.js";
-import { addressOf, encode, headersOf, keyFor } from "./post.js";
+import { addressOf, encode, headersOf, keyFor, users } from "./post.js";
 import { say } from "./say.js";
 
 const FIELD = "ls:render";
@@ -72,7 +72,8 @@ async function send(ref, queue) {
 	let form = findForm(ref);
 	if (!form) return;
 	const sent = valuesOf(form);
-	const { page, error } = await post(form, request).catch(() => ({}));
+	const { page, error, user } = await post(form, request).catch(() => ({}));
+	if (user != null) users.set(ref.id, user);
 	while (dom(findForm(ref))?.ariaBusy) await nextOutcome(); // an accepted submit resets the form, and ends this queue
 	await untilFree(findForm(ref) ?? form);
 	form = findForm(ref);

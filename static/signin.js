@@ -2,7 +2,7 @@
 
 import { alert, findForm, formIn } from "./alerts.js";
 import { entered, fieldsOf, isTick } from "./fields.js";
-import { keyFor } from "./post.js";
+import { keptKeys, keyFor } from "./post.js";
 import { say } from "./say.js";
 import { isEdited, restore } from "./values.js";
 
@@ -10,7 +10,14 @@ const ITEM = "lockstep:entries"; // the entry loads this module if the tab has i
 const KEPT = 30 * 60 * 1000; // ms
 const SECRET = "[type=password],[type=hidden],[type=file],[autocomplete*=password],[autocomplete*=cc-],[autocomplete*=one-time-code]";
 
-/** @typedef {{id: string, user: string, until: number, entries: [string, unknown][]}} Draft entries are values by the names of nameAll */
+/**
+ * @typedef {object} Draft
+ * @property {string} id of the form
+ * @property {string} user
+ * @property {number} until
+ * @property {[string, unknown][]} entries values by the names of nameAll
+ * @property {string} [key] of the submit, if that may be stored
+ */
 
 /** @param {HTMLFormElement} form */
 const userOf = (form) => keyFor(form).split(".")[1] ?? "";
@@ -40,17 +47,18 @@ export function storeEntries(message) {
 	const form = findForm(message) ?? message.form;
 	/** @type {Draft["entries"]} */
 	const entries = [...nameAll(form)].filter(([, field]) => isEdited(field)).map(([name, field]) => [name, entered(field)]);
-	const draft = { id: message.id, user: userOf(form), until: Date.now() + KEPT, entries };
+	const draft = { id: message.id, user: userOf(form), until: Date.now() + KEPT, entries, key: message.mayBeStored ? message.key : undefined };
 	if (entries[0]) update((drafts) => [...drafts.filter(({ id }) => id !== message.id), draft]);
 }
 
 /** Puts the stored entries into the forms of this page. Those of another user are dropped. */
 export function restoreEntries() {
 	update((drafts) =>
-		drafts.filter(({ id, user, entries }) => {
+		drafts.filter(({ id, user, entries, key }) => {
 			const form = formIn(document, id);
 			if (!form || (user && !userOf(form))) return true; // the user has not signed in yet
 			if (user && user !== userOf(form)) return false;
+			if (key) keptKeys.set(id, key);
 			const fields = nameAll(form);
 			for (const [name, value] of entries) if (fields.has(name) && !isEdited(fields.get(name))) restore(fields.get(name), value);
 			const lacking = entries.flatMap(([name, value]) => (!fields.has(name) && typeof value === "string" ? value : []));

@@ -9,7 +9,7 @@ import { dropFlash, showWaitingFlash } from "./flash.js";
 import { untilFree } from "./hold.js";
 import { attribute, SCOPE } from "./html.js";
 import { expect } from "./pending.js";
-import { addressOf, keyFor, unanswered } from "./post.js";
+import { addressOf, keptKeys, keyFor, unanswered } from "./post.js";
 import { findUnknown, send, takeUnknown } from "./queue.js";
 
 /**
@@ -45,6 +45,7 @@ import { findUnknown, send, takeUnknown } from "./queue.js";
  * @property {unknown} [isOvertaken] it is not known, and a later message of its queue got an answer
  * @property {boolean} [isFollowed] its form was submitted again
  * @property {boolean} [isTypedOver] the user has changed its form since
+ * @property {boolean} [keepsPage] it is sent again without what the user has changed since, which the next page would discard
  */
 
 const FORM = "form[data-ls-form]";
@@ -102,10 +103,11 @@ export function submit(form, { values, meanwhile, submitter } = {}) {
 		from: location.pathname + location.search,
 		isMultipart: /^multipart/i.test(submitter?.getAttribute("formenctype") ?? attribute(form, "enctype")),
 		values: new Map(fieldsOf(form).map((field) => [field, String(entered(field))])),
-		key: earlier?.key ?? keyFor(form),
-		mayBeStored: earlier?.mayBeStored,
+		key: earlier?.key ?? keptKeys.get(id) ?? keyFor(form),
+		mayBeStored: earlier?.mayBeStored ?? keptKeys.has(id),
 		isCorrection: earlier && (earlier.isCorrection || earlier.text !== text),
 	};
+	keptKeys.delete(id);
 	if (!earlier) start(message, meanwhile);
 	else for (const other of takeUnknown(earlier)) other === earlier ? start(message, meanwhile) : start(other);
 	last = message;
@@ -143,9 +145,9 @@ async function run(message, meanwhile) {
 
 	const target = isAccepted && targetOf(message, answer.next);
 	const shown = isAccepted ? expected.shown() : expected.drop();
-	if (!isAccepted) failed.add(message.id);
-	else if (target) next = target;
-	else goOn();
+	if (!isAccepted || (target && message.keepsPage)) failed.add(message.id);
+	if (target) next = target;
+	else if (isAccepted) goOn();
 	const needsFeedback = hadEntries || page || answer.code || dom(form()).matches("[data-ls-closes],[data-ls-reshaped]");
 	const feedback = needsFeedback && (await loadFeedback());
 	if (isAccepted) {
@@ -218,7 +220,10 @@ const loadForShape = (root) => dom(root).querySelector('[name="ls:render"],[data
 /** @param {any} event */
 function onClick({ target }) {
 	const message = dom(target).matches?.(RESEND) && findUnknown(({ id }) => id === target.value);
-	if (message) for (const one of takeUnknown(message)) start(one);
+	for (const one of message ? takeUnknown(message) : []) {
+		one.keepsPage = one.isTypedOver;
+		start(one);
+	}
 }
 
 /**

@@ -113,7 +113,7 @@ function refusal(status, text, type) {
 /** Refuses a file that was changed or removed after it was chosen. @param {string} field @returns {Answer} */
 function unreadable(field) {
 	const error = { code: "file_gone", message: say("This file could not be read. Please choose it again.") };
-	return { status: 422, text: JSON.stringify({ error: { ...error, fields: [{ field, ...error }] } }) };
+	return { status: 422, text: JSON.stringify({ error: { ...error, fields: [{ field, ...error }] }, unchecked: true }) };
 }
 
 /**

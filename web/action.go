@@ -125,19 +125,15 @@ type keyFinder interface {
 	FindKey(ctx context.Context, c actors.Call) (isUsed, isEqual bool, err error)
 }
 
-func (a ask[S, In, Out]) findKey(p *post, in In) (keyUse, error) {
+func (a ask[S, In, Out]) findKey(p *post, key string, in In) (keyUse, error) {
 	finder, ok := p.live.rt.(keyFinder)
 	if !ok {
 		return keyUnchecked, nil
 	}
-	keys, err := p.storedKeys()
-	if err != nil || keys.Submit == "" {
-		return keyUnchecked, err
-	}
 	if actors.CheckID(a.ref.ID()) != nil {
 		return keyUnused, nil
 	}
-	call, _ := a.call(keys.Submit, in) // without arguments it equals no message
+	call, _ := a.call(key, in) // without arguments it equals no message
 	isUsed, isEqual, err := finder.FindKey(p.r.Context(), call)
 	if errors.Is(err, errors.ErrUnsupported) {
 		return keyUnchecked, nil

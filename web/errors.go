@@ -79,7 +79,7 @@ var sentences = map[string]string{
 	CodeTooLarge:        texts.New("This request is too large."),
 	CodeInvalid:         texts.New("Please check your entries."),
 	CodeKeyUsed:         texts.New("You already sent this form with other entries. Please check them and send it again."),
-	CodeNotKnown:        texts.New("This form has already been sent, so your entries may be saved. Please check that before you send them again."),
+	CodeNotKnown:        texts.New("This form has already been sent, so your entries may be saved. Please check that first."),
 	CodeOtherUser:       texts.New("You have signed in as another user since this form was opened. Please check your entries and send them again."),
 	CodeBusy:            texts.New("There are too many requests right now. Please try again in a moment."),
 	CodeUnavailable:     texts.New("The server is not available right now. Please try again in a moment."),
@@ -90,7 +90,8 @@ var sentences = map[string]string{
 }
 
 var (
-	textSignedOut = texts.New("You have been signed out since this form was opened. Please sign in and send your entries again.")
+	textFirstMayBeSaved = texts.New("What you sent first may be saved already.")
+	textSignedOut       = texts.New("You have been signed out since this form was opened. Please sign in and send your entries again.")
 )
 
 // forVisitors has the texts that visitors get in place of the runtime's own rejections, which are written for programmers.

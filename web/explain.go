@@ -68,6 +68,9 @@ func (l *Live) translate(r *http.Request, e *Error) *Error {
 	if out.found != "" {
 		out.Text = texts.Fill(l.say(r, textFileSeems), "{type}", out.found) + " " + out.Text
 	}
+	if e.Text == sentences[CodeKeyUsed] { // a sentence of its own, so that translations of the first stay valid
+		out.Text += " " + l.say(r, textFirstMayBeSaved)
+	}
 	if l.cfg.Text != nil {
 		out.Text = cmp.Or(l.cfg.Text(r, &out), out.Text)
 	}
@@ -159,7 +162,9 @@ func (l *Live) writeErrorPage(w http.ResponseWriter, r *http.Request, why explan
 		lang = ` lang="` + html.EscapeString(language) + `"`
 	}
 	w.WriteHeader(why.Status)
-	const page = "<!doctype html><html%s><head><meta charset=\"utf-8\"><title>%d</title></head><body><h1>%s</h1></body></html>\n"
+	const page = `<!doctype html><html%s><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">` +
+		`<meta name="color-scheme" content="light dark"><title>%d</title></head>` +
+		`<body style="font: 0.75rem/1.4 system-ui; max-width: 40rem; margin: 15vh auto; padding: 0 1rem"><h1>%s</h1></body></html>` + "\n"
 	_, _ = fmt.Fprintf(w, page, lang, why.Status, html.EscapeString(why.Text)) // the client may have left
 }
 

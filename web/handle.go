@@ -40,7 +40,7 @@ func (c call[In, Out]) request() actors.Request { return c.asked }
 
 func (call[In, Out]) keyScope(*http.Request) string { return "" }
 
-func (call[In, Out]) findKey(*post, In) (keyUse, error) { return keyUnchecked, nil }
+func (call[In, Out]) findKey(*post, string, In) (keyUse, error) { return keyUnchecked, nil }
 
 // perform leaves the effect open: the function may have stored the description of a file, even if it refuses the submit.
 func (c call[In, Out]) perform(p *post, in In) (any, error) { return c.handle(p.w, p.r, in) }

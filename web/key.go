@@ -53,8 +53,11 @@ type refusedRepeat struct{ reason error }
 
 func (*refusedRepeat) Error() string { return "the key is used, and the input cannot be compared" }
 
-// notKnown returns the Error for a request whose key is used, and which would otherwise be refused for a reason.
+// notKnown returns the Error for a request whose key is used. reason is what it would otherwise be refused for, or nil.
 func notKnown(reason error) error {
+	if reason == nil {
+		return newError(http.StatusConflict, CodeNotKnown, nil)
+	}
 	return newError(http.StatusConflict, CodeNotKnown, &refusedRepeat{reason})
 }
 
@@ -69,18 +72,43 @@ func (p *post) sentKey() string {
 	return cmp.Or(p.form.Get(views.FieldKey), p.r.Header.Get("Idempotency-Key"))
 }
 
-// sealedIdentity returns the visitor for whom the form was rendered, and reports whether its key names one.
-func (p *post) sealedIdentity() (Identity, bool) {
-	return p.live.identities.open(form.ParseKey(p.form.Get(views.FieldKey)).Visitor)
+// senders are the identities that a request has to do with.
+type senders struct {
+	now      Identity // of the request
+	sealed   Identity // for which the form was rendered
+	isSealed bool     // the key names one
+	key      string   // from which sealed was taken
 }
 
-// firstIdentity returns the sender, with the session in which the form was rendered if that is known.
-func (p *post) firstIdentity() Identity {
-	sender := p.live.cfg.Identify(p.r)
-	if sealed, ok := p.sealedIdentity(); ok && sealed.Principal == sender.Principal {
-		return sealed
+// identify returns the identities of the request. It finds them again if the key has arrived since, behind a file.
+func (p *post) identify() senders {
+	if p.senders == nil || p.senders.key != p.sentKey() {
+		p.senders = &senders{now: p.live.cfg.Identify(p.r), key: p.sentKey()}
+		p.senders.sealed, p.senders.isSealed = p.live.identities.open(form.ParseKey(p.form.Get(views.FieldKey)).Visitor)
 	}
-	return sender
+	return *p.senders
+}
+
+// first returns the sender, with the session in which the form was rendered if that is known. Two visitors who have not signed in are
+// the same person if they have the same form.
+func (s senders) first() Identity {
+	if s.isSealed && s.sealed.Principal == s.now.Principal {
+		return s.sealed
+	}
+	return s.now
+}
+
+// otherKey returns a second hash under which an earlier request may be stored, or "".
+func (p *post) otherKey() string {
+	switch who := p.identify(); {
+	case !who.isSealed, p.keys.keyScope(p.r) == "":
+		return ""
+	case who.first().Session != who.now.Session: // by a process of 8a89a38, which knows only the present session
+		return p.keysOf(who.now).Submit
+	case who.sealed.Principal == "" && who.now.Principal != "": // before the visitor signed in
+		return p.keysOf(who.sealed).Submit
+	}
+	return ""
 }
 
 // storedKeys returns the hashes of the request's key. They differ between people and between operations, even if their keys are the same.
@@ -96,19 +124,18 @@ func (p *post) storedKeys() (storedKeys, error) {
 }
 
 func (p *post) makeKeys() (storedKeys, error) {
-	sender := p.live.cfg.Identify(p.r)
-	sealed, isSealed := p.sealedIdentity()
+	who := p.identify()
 	switch {
 	case p.sentKey() == "", p.keys.keyScope(p.r) == "": // each call of a Handle gets its own files, because it may delete them
 		return storedKeys{}, nil
-	case isSealed && sealed.Principal == sender.Principal:
-		return p.keysOf(sealed), nil
-	case isSealed && p.checkSender() != nil: // the request is refused, and the keys only show whether the first user's was stored
-		return p.keysOf(sealed), nil
-	case sender.Principal == "", sender.Session == "":
-		return p.keysOf(sender), nil
+	case who.isSealed && who.sealed.Principal == who.now.Principal:
+		return p.keysOf(who.sealed), nil
+	case who.isSealed && p.checkSender() != nil: // the request is refused, and the keys only show whether the first user's was stored
+		return p.keysOf(who.sealed), nil
+	case who.now.Principal == "", who.now.Session == "":
+		return p.keysOf(who.now), nil
 	}
-	return p.firstKeys(sender)
+	return p.firstKeys(who.now)
 }
 
 func (p *post) keysOf(who Identity) storedKeys {

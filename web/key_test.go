@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/url"
@@ -199,4 +200,53 @@ func TestS25_FileIsDeletedIfNothingCanHaveCommittedAndARepeatMakesNoCopy(t *test
 			t.Errorf("%s: a submit and its repeat have made %d copies", path, counted.copies)
 		}
 	}
+}
+
+func TestS34_EntryThatCannotBeReadIsNotTakenForARepeat(t *testing.T) {
+	s, ada := newTicketSite(t, "sqlite"), as("ada", "1")
+	for _, path := range keyedPaths {
+		values := s.newForm(ada)
+		wantAnswer(t, "without stars and file", s.send(path, values, ada), 200, "")
+		wantAnswer(t, "a number", s.send(path, changed(values, "stars", "4,5x"), ada), 409, "whole number")
+		wantAnswer(t, "a handle", s.send(path, changed(values, "file", "expired"), ada), 409, "choose it again")
+		wantAnswer(t, "a file", s.sendFile(path, values, strings.Repeat("x", 2000), withoutScript(ada)), 409, "too large")
+	}
+}
+
+func TestS35_RepeatAfterTheFirstSignInIsStoredOnce(t *testing.T) {
+	s := newTicketSite(t, "sqlite")
+	for i, path := range keyedPaths {
+		values := s.newForm(as("", "1"))
+		for _, h := range []header{as("", "1"), as("ada", "2")} {
+			wantAnswer(t, path, s.send(path, values, h), 200, "")
+		}
+		s.wantStored(i+1, 0)
+	}
+}
+
+func TestS36_KeysOfADeniedVisitorAreLookedUpAtALimitedRate(t *testing.T) {
+	s := newTicketSite(t, "sqlite", func(c *web.Config) { c.MaxChecks = 1 })
+	for range 100 { // a slow machine can begin several windows
+		if s.send("/write", url.Values{"zzz": {"1"}, "_ls_key": {"k"}}, as("mallory", "1")).Code == 429 {
+			return
+		}
+	}
+	t.Error("no request has reached the limit")
+}
+
+// retryingRuntime repeats each call, by when the context has ended.
+type retryingRuntime struct{ *runtime.Runtime }
+
+func (r retryingRuntime) AskCall(ctx context.Context, c actors.Call) (json.RawMessage, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	_, _ = r.Runtime.AskCall(ctx, c)
+	cancel()
+	return r.Runtime.AskCall(ctx, c)
+}
+
+func TestS25_FileStaysIfAWrapperRepeatsAStoredCallInVain(t *testing.T) {
+	s := newTicketSite(t, "sqlite")
+	s.serve(retryingRuntime{s.rt.Runtime})
+	wantAnswer(t, "the submit", s.sendFile("/action", s.newForm(asScript), "content", asScript), 503, "")
+	s.wantStored(1, 1)
 }

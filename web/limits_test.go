@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"runtime"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -158,4 +159,32 @@ func TestS36_UnusedUploadsOfAVisitorAreLimited(t *testing.T) {
 		many := &ticketSite{t: t, Handler: web.Handle(process(1), addSheets, acceptAny[sheets], web.Answer{Stay: true})}
 		want("if the tags allow more", many.uploadsUntilRefused(visitor), 8)
 	})
+}
+
+type attachedRows struct {
+	Rows []sheet `json:"rows"`
+}
+
+var addAttachedRows = views.DefineForm[attachedRows]("attached_rows")
+
+func TestS36_DescriptionsOfAProbeAreParsedOnce(t *testing.T) {
+	live := newLive(t, runtimetest.Open(t, tills).Runtime, func(c *web.Config) { c.Files = files.Dir(t.TempDir()) })
+	h := web.Handle(live, addAttachedRows, acceptAny[attachedRows], web.Answer{Stay: true})
+	allocated := func(end string) uint64 {
+		const part = "--b\r\nContent-Disposition: form-data; name="
+		var text strings.Builder
+		text.WriteString(part + "_ls_files\r\n\r\n[" + strings.Repeat(" ", 500_000) + end + "\r\n")
+		for i := range 300 {
+			fmt.Fprintf(&text, "%srows.%d.file; filename=a.txt\r\n\r\nx\r\n", part, i)
+		}
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		w := post(t, h, "/", text.String()+"--b--", with(asScript, "Content-Type", "multipart/form-data; boundary=b", "Lockstep-Upload", "probe"))
+		runtime.ReadMemStats(&after)
+		wantAnswer(t, "a probe", w, 200, "handles")
+		return after.TotalAlloc - before.TotalAlloc
+	}
+	if valid, broken := allocated("]"), allocated(""); broken > 4*valid {
+		t.Errorf("a probe allocates %d bytes, and %d if its JSON is broken", valid, broken)
+	}
 }

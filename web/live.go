@@ -125,7 +125,7 @@ type Config struct {
 	// who have none of these share 50 times the limit.
 	MaxValues    int // of one form, 10,000
 	MaxNameBytes int // of the name of a field, 1,000
-	MaxChecks    int // requests of a visitor in 10 s that ask for validation or run Answer.Check, 100
+	MaxChecks    int // requests of a visitor in 10 s that ask for validation, run Answer.Check, or have their key looked up after a denial, 100
 	// MaxUnusedBytes limits the uploads that a visitor has sent to one handler and that no submit has used, 200 MB. A file counts as at least
 	// 1 MB. The limit is at least twice what the tags of the input allow. If it is reached, the visitor's uploads that are an hour old are deleted.
 	MaxUnusedBytes int64

@@ -22,8 +22,8 @@ type performer[In any] interface {
 type operation[In any] interface {
 	// request returns what the Message policy is asked about, without the input.
 	request() actors.Request
-	// findKey looks up the key of the request, and performs nothing.
-	findKey(p *post, in In) (keyUse, error)
+	// findKey looks up one of the storedKeys, and performs nothing.
+	findKey(p *post, key string, in In) (keyUse, error)
 	// perform does the work and returns its result. It sets p.effect if it knows more than that something may be stored.
 	perform(p *post, in In) (result any, err error)
 }
@@ -74,6 +74,7 @@ type post struct {
 	document    []byte      // the JSON document
 	decoded     form.Result // has the fields that could not be decoded
 	attached    attachments
+	senders     *senders    // nil until identify has found them
 	stored      *storedKeys // nil until storedKeys has made them
 
 	isAllowed    bool // the fill functions and the policy have allowed the visitor, who may therefore get the page of Answer.Again

@@ -87,6 +87,7 @@ func (p *post) refuse(err error) {
 	}
 	why := p.live.explain(p.r, err)
 	outcome := &views.Outcome{Code: why.Code, Text: why.Text, Field: why.Field, Details: detailsOf(why.Error), Problems: why.fields}
+	p.mentionDroppedFiles(outcome)
 	page, renderErr := p.renderAgain(outcome)
 	if renderErr != nil {
 		p.live.logFailure(p.r, errorOf(renderErr), renderErr)
@@ -106,8 +107,21 @@ func (p *post) refuse(err error) {
 	}
 }
 
-// rerender answers a request to render the form again. For views.NextStep, wrong is what a submit would be refused for.
-func (p *post) rerender(wrong error) {
+// mentionDroppedFiles adds to an outcome that the form has lost files for another reason than their own. The library's script still has them.
+func (p *post) mentionDroppedFiles(o *views.Outcome) {
+	hasDropped := p.attached.refusal != nil || o.Code == CodeOtherUser && len(p.attached.problems) > 0
+	if !hasDropped || senderOf(p.r) != browser {
+		return
+	}
+	text := p.live.say(p.r, textFilesDropped)
+	if o.Text += " " + text; len(o.Problems) > 0 {
+		o.Problems = append(slices.Clip(o.Problems), actors.Problem{Code: CodeFileGone, Message: text})
+	}
+}
+
+// rerender answers a request to render the form again. For views.NextStep, wrong is what a submit would be refused for. The rejection
+// of a fill function is the answer if the page has no form any more, and may be nil.
+func (p *post) rerender(wrong, rejection error) {
 	outcome := &views.Outcome{Rerender: cmp.Or(clip(p.form.Get(views.FieldRerender)), "form")}
 	page, err := p.renderAgain(outcome)
 	switch wrong = p.beforeStep(outcome, wrong); {
@@ -115,6 +129,8 @@ func (p *post) rerender(wrong error) {
 		p.live.fail(p.w, p.r, err)
 	case wrong != nil:
 		p.refuse(wrong)
+	case page == nil && rejection != nil:
+		p.refuse(rejection)
 	case page == nil:
 		p.live.fail(p.w, p.r, errors.New("a form asks to be rendered again: its handler needs an Answer.Again whose page has the form"))
 	case senderOf(p.r) == pageScript:

@@ -174,7 +174,7 @@ func TestS32_FormIsRenderedAgainWithItsEntriesAndStoresNothing(t *testing.T) {
 
 		page = parsed(t, replyOf(t, body(post(t, s, path, entries+"&ls:render=add:guests", asScript))).Page)
 		page.expect(t, guests, "value", "Bob", "x", "", "0")
-		page.expect(t, "button", "value", "remove:guests.0", "remove:guests.1", "add:guests")
+		page.expect(t, "button", "value", "remove:guests.0", "remove:guests.2", "add:guests") // the index 1 is that of Cy (S39)
 		if w.Code != 200 || len(s.members()) != 0 {
 			t.Errorf("%s: status %d, stored %v", path, w.Code, s.members())
 		}

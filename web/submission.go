@@ -71,11 +71,11 @@ func (e *endpoint[In]) serve(w http.ResponseWriter, r *http.Request) {
 	case kind == validation:
 		s.answerCheck(wrong)
 	case kind == nextStep && s.isAllowed && len(s.attached.problems) == 0: // only the page shows which wrong fields count
-		s.rerender(wrong)
+		s.rerender(wrong, s.rejection)
 	case wrong != nil:
 		s.refuse(wrong)
 	case kind == rendering:
-		s.rerender(nil)
+		s.rerender(nil, s.rejection)
 	case kind == probe, kind == upload:
 		s.answerUpload()
 	default:
@@ -127,7 +127,7 @@ func (p *post) checkSender() error {
 }
 
 // user returns the tag of the sender in the keys of forms.
-func (p *post) user() string { return form.UserTag(p.live.cfg.Identify(p.r).Principal) }
+func (p *post) user() string { return form.UserTag(p.identify().now.Principal) }
 
 // fill calls the fill functions until one denies the visitor. It goes on after a 422, because a later one may be what guards the page.
 func (s *submission[In]) fill() {
@@ -233,35 +233,57 @@ func (p *post) validates(kind kind) bool {
 	return true
 }
 
-// needsKey reports whether a request takes step 5. wrong is what it would be refused for. A submit with files always takes the step, so
-// that a repeat makes no copies.
+// needsKey reports whether a request takes step 5. wrong is what it would be refused for. A valid submit takes the step if it has
+// files, so that a repeat makes no copies, or a second hash, which its commit does not check.
 func (s *submission[In]) needsKey(kind kind, wrong error) bool {
-	if s.op == nil || !kind.isPartOfSubmit() {
+	if s.op == nil || !kind.isPartOfSubmit() || s.sentKey() == "" || s.keys.keyScope(s.r) == "" {
 		return false
 	}
-	return isRefusal(wrong) || wrong == nil && kind == submit && len(s.attached.files) > 0
+	return isRefusal(wrong) || wrong == nil && kind == submit && (len(s.attached.files) > 0 || s.otherKey() != "")
 }
 
 // lookUpKey finds out whether an earlier request with the key was stored. wrong is the 422 that the request would get, or nil. If the
 // earlier request had the same input, the effect becomes repeated. If it had another, or may have had, lookUpKey returns an error.
 func (s *submission[In]) lookUpKey(wrong error) error {
-	use, err := s.op.findKey(s.post, s.in)
+	if !s.isAllowed { // the lookup of a Write takes a transaction
+		if err := s.limitChecks(); err != nil {
+			return err
+		}
+	}
+	use, hasSameFileKeys, err := s.findKey()
 	if err != nil {
 		return err
 	}
 	s.isKeyChecked = use != keyUnchecked
-	mayAnswer := s.kind() == submit && s.isAllowed && s.otherUser == nil
-	isComparable := s.rejection == nil && s.attached.refusal == nil && len(s.decoded.Problems) == 0
+	// An entry that could not be read is zero in the input, so an equal input would prove nothing.
+	isComparable := s.kind() == submit && s.isAllowed && s.otherUser == nil && s.attached.refusal == nil && len(s.decoded.Problems) == 0
 	switch {
 	case use == keyUnchecked, use == keyUnused:
 		return nil
-	case mayAnswer && use == keyUsedAlike:
+	case isComparable && use == keyUsedAlike:
 		s.effect = repeated
 		return nil
-	case wrong == nil, mayAnswer && isComparable:
+	case hasSameFileKeys && (wrong == nil || isComparable && s.rejection == nil): // a fill function that rejects may have left a field unset
 		return newError(http.StatusUnprocessableEntity, CodeKeyUsed, nil)
 	}
 	return notKnown(wrong)
+}
+
+// findKey looks up the hashes of the key. If the second one is used, that becomes the request's, but its files keep the keys of the first.
+func (s *submission[In]) findKey() (use keyUse, hasSameFileKeys bool, err error) {
+	keys, err := s.storedKeys()
+	if err != nil {
+		return keyUnchecked, false, err
+	}
+	use, err = s.op.findKey(s.post, keys.Submit, s.in)
+	other := s.otherKey()
+	if err != nil || use != keyUnused || other == "" {
+		return use, true, err
+	}
+	if use, err = s.op.findKey(s.post, other, s.in); use == keyUsedAlike {
+		s.stored.Submit = other
+	}
+	return use, len(s.attached.files) == 0, err
 }
 
 // advise returns an Error about all wrong fields, including those that Answer.Check finds, or nil.

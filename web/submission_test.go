@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/a-h/templ"
+
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -174,4 +176,38 @@ func TestS3_SubmitAsksThePolicyOnce(t *testing.T) {
 			t.Errorf("%s: %s", path, steps)
 		}
 	}
+}
+
+func TestS15_RenderingGetsTheRejectionIfThePageHasLostTheForm(t *testing.T) {
+	s := newTicketSite(t, "sqlite")
+	s.fillErr = errClosedTicket
+	values := changed(s.newForm(asScript), "_ls_form", "one that the page does not have")
+	wantAnswer(t, "Add", s.sendKind("rendering", "/write", values, asScript), 422, "This ticket is closed.")
+}
+
+func TestS15_BrowserIsToldIfItsFormHasLostAFile(t *testing.T) {
+	s, ada := newTicketSite(t, "sqlite"), withoutScript(as("ada", "1"))
+	const again = "Please choose your files again."
+	values := s.newForm(ada)
+	kept := changed(values, "_ls_kept.file", s.upload("/write", values, ada).Get("file"))
+	wantAnswer(t, "a kept file of another user", s.send("/write", kept, with(ada, "X-User", "bob")), 422, again)
+	s.fillErr = errClosedTicket
+	wantAnswer(t, "a rejection before the file", s.sendFile("/write", values, "content", ada), 422, again)
+	s.fillErr = actors.RejectField("text", "no", "No.")
+	wantAnswer(t, "a rejection at a field", s.sendFile("/write", values, "content", ada), 422, again)
+}
+
+func TestS26_KeptFileOutlastsAReplacementThatIsRefused(t *testing.T) {
+	s, ada := newTicketSite(t, "sqlite"), withoutScript(as("ada", "1"))
+	form := objectWith(commentForm.Form("/"), `<input type="file" name="file">`)
+	page := func(*http.Request) (templ.Component, error) { return form, nil }
+	values, _ := url.ParseQuery(hiddenOf(parsed(t, body(get(t, s.live.Page(page), "/", ada)))))
+	s.Handler = web.Handle(s.live, commentForm, acceptAny[comment], web.Answer{Stay: true, Again: page})
+	handles := parsed(t, body(s.sendFile("/", values, "content", ada))).values("[data-ls-kept] input", "value")
+	if len(handles) != 1 {
+		t.Fatalf("the first refusal keeps %q", handles)
+	}
+	w := s.sendFile("/", changed(values, "text", "hello", "_ls_kept.file", handles[0]), strings.Repeat("x", 2000), ada)
+	wantAnswer(t, "the replacement", w, 422, "too large")
+	parsed(t, body(w)).expect(t, "[data-ls-kept] input", "value", handles[0])
 }

@@ -38,6 +38,7 @@ var (
 	textOneFile      = texts.New("Please choose only one file.")
 	textFileGone     = texts.New("This file has not arrived or is no longer stored. Please choose it again.")
 	textFileQuota    = texts.New("You have uploaded too many files without sending the form. The limit is {example}. Please try again in an hour.")
+	textFilesDropped = texts.New("Please choose your files again.")
 	textNoFiles      = texts.New("“{label}” is a file, which this form does not accept.")
 	textNoFileStore  = texts.New("This site is not set up to store files.")
 )
@@ -82,7 +83,7 @@ func (e *route) checkFileFields() {
 	}
 }
 
-// attachments are the files of one request. A field with a problem has no files.
+// attachments are the files of one request. A field with a problem has none but those that an earlier refusal has kept.
 type attachments struct {
 	files    map[string][]attachment // by field
 	problems []form.Problem
@@ -178,8 +179,9 @@ func (p *post) openHandles() {
 
 func (p *post) openField(field string, limits uploads.Limits, values []string, source fileSource) {
 	p.form[field] = []string{""}
+	outlastsRefusal := source == kept && p.attached.isRefused(field) // of the file that was to replace it
 	for _, value := range values {
-		if value == "" || p.attached.isRefused(field) || !p.hasRoom(field, limits) {
+		if value == "" || p.attached.isRefused(field) && !outlastsRefusal || !p.hasRoom(field, limits) {
 			continue
 		}
 		switch u, ok := p.openHandle(field, value); {
@@ -197,10 +199,10 @@ func (p *post) openHandle(field, handle string) (uploads.Upload, bool) {
 	if p.live.uploads == nil {
 		return uploads.Upload{}, false
 	}
-	if u, ok := p.live.uploads.Open(p.ownerOf(p.firstIdentity(), field), handle); ok {
+	if u, ok := p.live.uploads.Open(p.ownerOf(p.identify().first(), field), handle); ok {
 		return u, true
 	}
-	return p.live.uploads.Open(p.ownerOf(p.live.cfg.Identify(p.r), field), handle)
+	return p.live.uploads.Open(p.ownerOf(p.identify().now, field), handle)
 }
 
 // ownerOf returns what a handle is bound to: the visitor, the form with its address, and the field.
@@ -212,9 +214,9 @@ func (p *post) ownerOf(who Identity, field string) string {
 // Other handles come back with the key of a page that is rendered now.
 func (p *post) newOwner(field string) string {
 	if p.kind() == upload {
-		return p.ownerOf(p.firstIdentity(), field)
+		return p.ownerOf(p.identify().first(), field)
 	}
-	return p.ownerOf(p.live.cfg.Identify(p.r), field)
+	return p.ownerOf(p.identify().now, field)
 }
 
 // nameFiles gives the attachments their keys, and returns them for the input. A repeated submit gives the same keys, so it is the

@@ -63,7 +63,9 @@ type multipartBody struct {
 	read    int64 // bytes of the body
 	content int64 // those of them that are files, and do not count for Config.MaxBody
 	parts   int
-	probed  []probedFile // what is left of fieldProbe
+
+	hasProbed bool         // fieldProbe was parsed
+	probed    []probedFile // what is left of it
 }
 
 type probedFile struct {
@@ -314,7 +316,8 @@ func (b *multipartBody) isAdmitted() bool {
 
 // probe returns the file that a probe describes. It has a handle if an earlier upload can be used again.
 func (b *multipartBody) probe(field string, f actors.File, limits uploads.Limits) (attachment, error) {
-	if b.probed == nil {
+	if !b.hasProbed {
+		b.hasProbed = true
 		_ = json.Unmarshal([]byte(b.form.Get(fieldProbe)), &b.probed) // the upload itself finds a size that is missing or wrong
 	}
 	var described probedFile

@@ -131,12 +131,8 @@ func (t transaction[Tx, In, Out]) keyScope(r *http.Request) string {
 	return t.name + " " + r.URL.RequestURI()
 }
 
-func (t transaction[Tx, In, Out]) findKey(p *post, in In) (keyUse, error) {
-	keys, err := p.storedKeys()
-	if err != nil || keys.Submit == "" {
-		return keyUnchecked, err
-	}
-	written, err := readWritten(p.r.Context(), t.db, keys.Submit)
+func (t transaction[Tx, In, Out]) findKey(p *post, key string, in In) (keyUse, error) {
+	written, err := readWritten(p.r.Context(), t.db, key)
 	if err != nil {
 		return keyUnchecked, err
 	}

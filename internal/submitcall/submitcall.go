@@ -20,12 +20,12 @@ type Submit struct {
 // Outcome is what a call has stored.
 type Outcome int
 
-// The outcomes.
+// The outcomes. If a wrapper of the runtime repeats the call, the highest one counts.
 const (
-	Unknown   Outcome = iota // the message may be stored
-	NotStored                // the message is not stored, and never will be
-	Stored                   // this call has stored the message
-	Repeated                 // an earlier call with the same key has stored it
+	NotReported Outcome = iota // the Runtime is not that of package runtime
+	NotStored                  // the message is not stored, and never will be
+	Repeated                   // an earlier request with the same key has stored it
+	MayBeStored                // this call has stored the message, or may have
 )
 
 type contextKey struct{}
@@ -44,9 +44,9 @@ func Of(ctx context.Context, typ, id, operation string) *Submit {
 	return s
 }
 
-// Report sets the outcome. The receiver may be nil.
+// Report records an outcome. The receiver may be nil.
 func (s *Submit) Report(o Outcome) {
 	if s != nil {
-		s.Outcome = o
+		s.Outcome = max(s.Outcome, o)
 	}
 }

@@ -108,7 +108,9 @@ var German = map[string]string{
 	"The name of a field is too long. The limit is {example} bytes.":                                                  "Der Name eines Feldes ist zu lang. Erlaubt sind höchstens {example} Bytes.",
 	"Your entries were checked too often. The limit is {example} times in ten seconds. Please try again in a moment.": "Ihre Eingaben wurden zu oft geprüft. Erlaubt sind {example} Prüfungen in zehn Sekunden. Bitte versuchen Sie es gleich noch einmal.",
 	"You have uploaded too many files without sending the form. The limit is {example}. Please try again in an hour.": "Sie haben zu viele Dateien hochgeladen, ohne das Formular abzusenden. Erlaubt sind höchstens {example}. Bitte versuchen Sie es in einer Stunde noch einmal.",
-	"This form has already been sent, so your entries may be saved. Please check that before you send them again.":    "Dieses Formular wurde bereits gesendet, Ihre Eingaben sind also vielleicht gespeichert. Bitte prüfen Sie das, bevor Sie sie noch einmal senden.",
+	"This form has already been sent, so your entries may be saved. Please check that first.":                         "Dieses Formular wurde bereits gesendet, Ihre Eingaben sind also vielleicht gespeichert. Bitte prüfen Sie das zuerst.",
+	"What you sent first may be saved already.":                                                                       "Was Sie zuerst gesendet haben, ist vielleicht schon gespeichert.",
+	"Please choose your files again.":                                                                                 "Bitte wählen Sie Ihre Dateien noch einmal aus.",
 
 	// The names of statuses, for web.Fail without a text.
 	"Bad Request":           "Ungültige Anfrage",

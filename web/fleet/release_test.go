@@ -3,11 +3,13 @@ package fleet
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
 	"mime/multipart"
 	"net/http"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -45,7 +47,8 @@ func (p deskProcess) request(t *testing.T, method, path string, body io.Reader, 
 	t.Helper()
 	r, _ := http.NewRequestWithContext(t.Context(), method, string(p)+path, body)
 	r.Header = header
-	for name, value := range map[string]string{"Origin": string(p), "Accept": "application/json", "X-User": "ada", "X-Session": "first"} {
+	session := cmp.Or(header.Get("X-Session"), "first")
+	for name, value := range map[string]string{"Origin": string(p), "Accept": "application/json", "X-User": "ada", "X-Session": session} {
 		r.Header.Set(name, value)
 	}
 	response, err := http.DefaultClient.Do(r)
@@ -121,5 +124,14 @@ func TestS35_RepeatIsStoredOnceBetweenThisBuildAndTheLastRelease(t *testing.T) {
 	}
 	if stored, _ := filepath.Glob(filepath.Join(folder, "files", "*", "*")); len(stored) != total {
 		t.Errorf("%d submits have left the files %q", total, stored)
+	}
+
+	for _, path := range []string{"/action", "/write"} { // the page is from an earlier session than both requests
+		form := url.Values{"_ls_key": {current.newKey(t)}, "text": {"hello"}}.Encode()
+		header := http.Header{"Content-Type": {"application/x-www-form-urlencoded"}, "X-Session": {"second"}}
+		first := old.request(t, http.MethodPost, path, strings.NewReader(form), header)
+		if repeat := current.request(t, http.MethodPost, path, strings.NewReader(form), header); !bytes.Equal(first, repeat) {
+			t.Errorf("%s answers %s, and then %s", path, first, repeat)
+		}
 	}
 }

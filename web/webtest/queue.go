@@ -206,6 +206,8 @@ func (s *submit) statusOf(r reply, d document) status {
 	switch {
 	case r.Response == nil:
 		return notKnown
+	case r.isRedirected() && s.mayBeStored:
+		return notKnown
 	case r.isRedirected():
 		return refused
 	case r.StatusCode < 300 && d.Next != nil:

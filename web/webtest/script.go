@@ -106,6 +106,11 @@ func (s *submit) validate() {
 // rerender shows the form as the server renders it from its entries.
 func (s *submit) rerender() Answer {
 	r, d := s.ask()
+	if d.User != nil {
+		s.page.mu.Lock()
+		s.page.formUsers[s.id] = *d.User
+		s.page.mu.Unlock()
+	}
 	isNextStep := strings.HasPrefix(s.values().Get(rerenderField), "next:")
 	if isNextStep && d.Error != nil && len(d.Error.Fields) > 0 {
 		return Answer{Status: r.StatusCode, Text: s.showRefusal(r, d)}
