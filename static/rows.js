@@ -8,7 +8,7 @@ export const RECORD = "input[name=_ls_shown]";
 const FIELDS = "input[name],textarea[name],select[name]";
 const GONE = "gone:"; // begins a name that no rendering has
 
-/** @typedef {{by: string, strict?: boolean, rows: string}} List */
+/** @typedef {{hidden?: string[], strict?: boolean, rows: string}} List */
 
 /**
  * Gives the fields in the rows of a form the names that the rows of the same items have in its new rendering. The update then pairs them.
@@ -18,7 +18,7 @@ const GONE = "gone:"; // begins a name that no rendering has
 export function followItems(form, fresh) {
 	const [before, after] = [form, fresh].map((one) => dom(one).querySelector(RECORD)?.value);
 	if (!before || !after || before === after) return;
-	const rows = moveRows(JSON.parse(before).lists ?? {}, JSON.parse(after).lists ?? {});
+	const rows = moveRows(JSON.parse(before).lists ?? {}, JSON.parse(after).lists ?? {}, hiddenOf(form), hiddenOf(fresh));
 	const moved = all(form, FIELDS).map((field) => ({ field, name: rename(field.name, rows) })).filter(({ field, name }) => field.name !== name);
 	if (!moved.length) return;
 	const ids = new Map(all(fresh, FIELDS).map((field) => [identify(field), field.id]));
@@ -29,28 +29,46 @@ export function followItems(form, fresh) {
 	}
 }
 
+/** @param {Element} form @returns {Map<string, string>} the first value of each name of a hidden input */
+const hiddenOf = (form) => new Map(all(form, "input[type=hidden]").reverse().map((field) => [field.name, field.value]));
+
 /** @param {any} field */
 const identify = (field) => field.name + (/^(checkbox|radio)$/.test(field.type) ? "=" + field.value : "");
 
 /**
  * @param {Record<string, List>} before an outer list precedes those in its rows
  * @param {Record<string, List>} after
+ * @param {Map<string, string>} oldValues of the hidden inputs
+ * @param {Map<string, string>} newValues
  * @returns {Map<string, string>} the new name of each row
  */
-function moveRows(before, after) {
+function moveRows(before, after, oldValues, newValues) {
 	const rows = new Map();
 	for (const [name, list] of Object.entries(before)) {
 		const newName = rename(name, rows);
-		if (after[newName]?.by !== list.by) continue;
-		for (const [index, newIndex] of pairRows(keysOf(list), keysOf(after[newName]), !!list.strict)) {
+		const newList = after[newName];
+		if (!newList) continue;
+		const hidden = list.hidden ?? newList.hidden; // unlike the recorded keys, these mean the same in both renderings
+		const [oldKeys, newKeys] = [keysOf(name, list, hidden, oldValues), keysOf(newName, newList, hidden, newValues)];
+		for (const [index, newIndex] of pairRows(oldKeys, newKeys, !!list.strict)) {
 			rows.set(`${name}.${index}`, newIndex === undefined ? `${GONE}${name}.${index}` : `${newName}.${newIndex}`);
 		}
 	}
 	return rows;
 }
 
-/** @param {List} list @returns {Map<string, string>} the key of each row's item by the row's index; "" for an item that is not stored yet */
-const keysOf = (list) => new Map(list.rows.split(" ").filter(Boolean).map((row) => row.split(".")).map(([index, , key]) => [index, key]));
+/**
+ * @param {string} name
+ * @param {List} list
+ * @param {string[] | undefined} hidden the inputs of a row that identify its item
+ * @param {Map<string, string>} values of the hidden inputs
+ * @returns {Map<string, string>} the key of each row's item by the row's index; "" for an item that is not stored yet
+ */
+function keysOf(name, list, hidden, values) {
+	const rows = list.rows.split(" ").filter(Boolean).map((row) => row.split("."));
+	const shownKey = (/** @type {string} */ index) => JSON.stringify(hidden?.map((field) => values.get(`${name}.${index}.${field}`)));
+	return new Map(rows.map(([index, , key]) => [index, key && hidden ? shownKey(index) : key]));
+}
 
 /**
  * @param {Map<string, string>} before

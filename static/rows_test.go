@@ -3,6 +3,7 @@ package static_test
 import (
 	"context"
 	"fmt"
+	"io"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -40,6 +41,10 @@ type basketGood struct {
 	Name string `json:"name"`
 }
 
+type goodsChoice struct {
+	Names []string `json:"names"`
+}
+
 var (
 	baskets     = actors.Define("basket", func() basket { return basket{} })
 	saveBasket  = actors.Message[basket, int](baskets, "save")
@@ -47,7 +52,17 @@ var (
 	basketView  = views.Component1("basket", wholeBasket, func(b basket) templ.Component {
 		return parts(`<div><p id="stored">`, b.summary(), `</p>`, within(views.Form(saveBasket, "/save"), b.fields), `</div>`)
 	})
-	berlin, _ = time.LoadLocation("Europe/Berlin") // time/tzdata has it
+	basketChoices = views.Component1("choices", wholeBasket, func(b basket) templ.Component {
+		return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+			all := []any{`<p>`}
+			for _, good := range b.Goods {
+				all = append(all, `<label><input type="checkbox" id="`, good.Name, `" value="`, good.Name, `"`, views.Field(ctx, "names", true), `>`, good.Name, `</label>`)
+			}
+			return parts(append(all, `</p>`)...).Render(ctx, w)
+		})
+	})
+	chooseGoods = views.DefineForm[goodsChoice]("choose_goods")
+	berlin, _   = time.LoadLocation("Europe/Berlin") // time/tzdata has it
 )
 
 func init() {
@@ -82,6 +97,7 @@ type basketSite struct {
 	t      *testing.T
 	rt     *runtime.Runtime
 	stored basket
+	url    string
 }
 
 // withAndWithoutScript runs a test in a page with a stored basket. Its time is the first 02:30 of a night, and has seconds.
@@ -104,11 +120,19 @@ func openBasket(t *testing.T, hasScript bool) *basketSite {
 	page := func(*http.Request) (templ.Component, error) {
 		return parts(`<!doctype html><html lang="en"><title>Basket</title>`, views.Script(), `<body>`, within(views.Object(baskets.Ref("a")), basketView)), nil
 	}
+	choices := func(*http.Request) (templ.Component, error) { // a component inside of a form
+		chosen := within(chooseGoods.Form("/choices"), func(ctx context.Context) templ.Component {
+			return parts(within(views.Object(baskets.Ref("a")), basketChoices), `<button id="update"`, views.Rerender("x"), `>Update</button><p id="was">`, views.Was(ctx, "names"), `</p>`)
+		})
+		return parts(`<!doctype html><html lang="en"><title>Choices</title>`, views.Script(), `<body>`, chosen), nil
+	}
 	r := chi.NewRouter()
 	r.Use(live.Middleware)
 	live.Mount(r)
 	r.Get("/", live.Page(page))
 	r.Post("/save", web.Action(live, saveBasket, func(*http.Request) (actors.Ref[basket], error) { return baskets.Ref("a"), nil }, web.Answer{Stay: true, Again: page}))
+	r.Get("/choices", live.Page(choices))
+	r.Post("/choices", web.Handle(live, chooseGoods, func(http.ResponseWriter, *http.Request, goodsChoice) (int, error) { return 0, nil }, web.Answer{Stay: true, Again: choices}))
 	ctx, stop := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { _ = live.Run(ctx) }) // the pages show whether it runs
@@ -119,6 +143,7 @@ func openBasket(t *testing.T, hasScript bool) *basketSite {
 		server.CloseClientConnections()
 		server.Close()
 	})
+	s.url = server.URL
 	s.SetJavaScript(hasScript)
 	if s.Goto(server.URL); hasScript {
 		connected(s.Page)
@@ -212,4 +237,25 @@ func TestS39_EntryStaysWithItsItemInUpdates(t *testing.T) {
 	s.Keys("%")
 	s.save("00:30:00 ring true false [{3 eggs} {4 tea} {2 milk 2%}]")
 	s.Quiet()
+}
+
+func TestS38_BoxFromAnUpdateStaysUnchecked(t *testing.T) {
+	s := openBasket(t, true)
+	s.Goto(s.url + "/choices")
+	connected(s.Page)
+	s.Click("#flour")
+	s.store(basketGood{3, "eggs"}, basketGood{1, "flour"}, basketGood{2, "milk"}, basketGood{4, "tea"})
+	s.WaitFor(`document.querySelector("#tea")`)
+	s.Click("#eggs")
+	s.Click("#update")
+	s.WaitText("#was", "milk")
+	wantJS(t, s.Page, `[...document.querySelectorAll(":checked")].map(box => box.value).join()`, "milk,tea")
+}
+
+// Two goods with one id are known by all their fields, and not by the id.
+func TestS39_EntryStaysWithItsItemIfTheKeyChanges(t *testing.T) {
+	s := openBasket(t, true)
+	s.Type(".row + .row input[id]", "!")
+	s.store(basketGood{2, "milk"}, basketGood{3, "eggs"}, basketGood{3, "tea"})
+	waitJS(s.Page, basketRows, "2:milk! 3:eggs 3:tea")
 }

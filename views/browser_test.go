@@ -133,10 +133,11 @@ func (r request) String() string {
 func (r request) press(button string) views.Page {
 	values := r.values()
 	o := &views.Outcome{Form: values.Get(views.FieldForm), Shown: values.Get(form.FieldShown), Rerender: button, Values: values}
+	o.ShownBoxes = values[form.FieldBox]
 	if button == "" {
 		o.Text = "No."
 	}
-	for _, name := range []string{views.FieldForm, views.FieldKey, form.FieldShown} {
+	for _, name := range []string{views.FieldForm, views.FieldKey, form.FieldShown, form.FieldBox} {
 		values.Del(name)
 	}
 	return views.Page{Outcome: o}

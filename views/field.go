@@ -50,9 +50,14 @@ func Field(ctx context.Context, name string, value any) templ.Attributes {
 	}
 	f.page.fields = append(f.page.fields, field{
 		name: name, value: value, language: Language(ctx), sent: f.sent(), form: f.page.form, inObject: f.scope != nil,
-		isUpdatedAlone: f.target != "" && (f.page.form == nil || !f.page.form.inComponent),
+		isUpdatedAlone: f.isUpdatedAlone(),
 	})
 	return templ.Attributes{"name": name, fieldMarker: strconv.Itoa(len(f.page.fields) - 1)}
+}
+
+// isUpdatedAlone reports whether the frame is in a component that updates render without the form around it.
+func (f frame) isUpdatedAlone() bool {
+	return f.target != "" && (f.page.form == nil || !f.page.form.inComponent || f.page.form.scope != f.scope)
 }
 
 // FieldError is the place in a [Form] for the error of a field. It is an empty <span data-ls-error> while there is none. The name can

@@ -64,6 +64,8 @@ func (p *rendering) fillFields(text []byte) []byte {
 		name := string(t.name)
 		if name == "select" {
 			w.isSelected = nil
+		} else if name == "form" {
+			w.inOwnForm = !t.closing
 		}
 		if w.disabled.pass(text, t); t.closing {
 			continue
@@ -83,6 +85,7 @@ func (p *rendering) fillFields(text []byte) []byte {
 type fieldWriter struct {
 	editor
 	disabled   disabledArea
+	inOwnForm  bool                        // the text has a form element around the current tag
 	shown      map[string]int              // by name: the fields so far that show one value of a slice each
 	sending    map[string]int              // those of them that are not disabled
 	choices    map[sliceID]map[string]bool // the texts of the slices that groups of boxes show
@@ -109,6 +112,7 @@ func (w *fieldWriter) writeField(t tag, f field) {
 		w.isSelected = w.chooseOption(t, f)
 	case selectMultiple:
 		w.isSelected = w.chooseOptions(f)
+		w.recordBox(t, f, "")
 	case "textarea":
 		w.change(t, add, remove...)
 		w.writeTextarea(t, f)
@@ -123,6 +127,9 @@ func (w *fieldWriter) writeField(t tag, f field) {
 			remove = append(remove, "checked")
 			add += flag(" checked", checked)
 		}
+		if kind == "checkbox" && w.isCheckedAtFirst(t, f) {
+			w.recordBox(t, f, boxValue(w.text, t))
+		}
 	default:
 		if c := w.nextContent(t, f, kind); !c.isKept {
 			remove = append(remove, "value")
@@ -133,6 +140,23 @@ func (w *fieldWriter) writeField(t tag, f field) {
 		}
 	}
 	w.change(t, add, remove...)
+}
+
+// recordBox writes form.FieldBox before a box or a select with several choices, if updates render it without its form's record.
+func (w *fieldWriter) recordBox(t tag, f field, value string) {
+	if f.isUpdatedAlone && !w.inOwnForm && !w.disabled.includes(w.text, t) {
+		w.replace(t.start, t.start, `<input type="hidden" name="`+form.FieldBox+`" value="`+string(boxMark(f.name, value))+`" autocomplete="off">`)
+	}
+}
+
+// isCheckedAtFirst reports whether a checkbox is checked in a form without an outcome.
+func (w *fieldWriter) isCheckedAtFirst(t tag, f field) bool {
+	f.sent = nil
+	checked, ok := w.isChecked(t, f, "checkbox")
+	if !ok {
+		_, checked = t.attribute(w.text, "checked")
+	}
+	return checked
 }
 
 // content is what a field with one value shows.
@@ -244,10 +268,28 @@ func (w *fieldWriter) chooseOption(t tag, f field) func(string) bool {
 	switch {
 	case c.isKept:
 		return nil
-	case c.isEntry, c.text == "":
+	case c.isEntry && w.hasOption(t, c.text):
 		return func(option string) bool { return option == c.text }
+	case f.value == nil:
+		return nil
+	case c.initial == "":
+		return func(option string) bool { return option == "" }
 	}
 	return w.chosenBy(c.value)
+}
+
+// hasOption reports whether the select that begins with a tag has an option with a value.
+func (w *fieldWriter) hasOption(start tag, value string) bool {
+	text := w.text[start.end:]
+	for t := range tags(text) {
+		if string(t.name) == "select" {
+			break
+		}
+		if string(t.name) == "option" && !t.closing && optionValue(text, t) == value {
+			return true
+		}
+	}
+	return false
 }
 
 // chooseOptions is chooseOption for a select with several choices.
@@ -281,13 +323,17 @@ func (w *fieldWriter) chosenBy(value any) func(string) bool {
 }
 
 func (w *fieldWriter) writeOption(t tag) {
-	value, ok := t.attribute(w.text, "value")
-	if !ok {
-		label, _, _ := bytes.Cut(w.text[t.end:], []byte("<"))
-		isBlank := func(r rune) bool { return r < 0x80 && isSpace(byte(r)) }
-		value = strings.Join(strings.FieldsFunc(html.UnescapeString(string(label)), isBlank), " ")
+	w.change(t, flag(" selected", w.isSelected(optionValue(w.text, t))), "selected")
+}
+
+// optionValue returns what a browser sends for an option.
+func optionValue(text []byte, t tag) string {
+	if value, ok := t.attribute(text, "value"); ok {
+		return value
 	}
-	w.change(t, flag(" selected", w.isSelected(value)), "selected")
+	label, _, _ := bytes.Cut(text[t.end:], []byte("<"))
+	isBlank := func(r rune) bool { return r < 0x80 && isSpace(byte(r)) }
+	return strings.Join(strings.FieldsFunc(html.UnescapeString(string(label)), isBlank), " ")
 }
 
 // flag returns an attribute if it is set, and "" otherwise.

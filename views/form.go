@@ -125,7 +125,7 @@ func (c *formComponent) Render(ctx context.Context, w io.Writer) error {
 	content := templ.GetBuffer()
 	defer templ.ReleaseBuffer(content)
 	fields, places := len(f.page.fields), len(f.page.errorPlaces)
-	f.page.form = &openForm{input: c.input, inComponent: f.target != ""}
+	f.page.form = &openForm{input: c.input, inComponent: f.target != "", scope: f.scope}
 	defer func() { f.page.form = nil }()
 	children := templ.GetChildren(ctx)
 	if err := children.Render(f.in(templ.ClearChildren(ctx)), content); err != nil {

@@ -29,6 +29,8 @@ type Outcome struct {
 	Step     string // the [Step] that the form showed when it was sent
 	// Shown is the form's own record of the boxes, rows and times that it showed when it was sent, or "". Its format is not public.
 	Shown string
+	// ShownBoxes adds to that record the boxes of components inside of the form, which updates change without it.
+	ShownBoxes []string
 	// UnreadAfter names the field of a refused file if the server has not read the rest of the request. Values then lacks the fields behind it.
 	UnreadAfter string
 

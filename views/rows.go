@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"iter"
+	"maps"
 	"reflect"
 	"slices"
 	"strconv"
@@ -61,8 +62,8 @@ func AddRow(list string) templ.Attributes { return Rerender(addRow + list) }
 //	<button { views.AddRow("lines")... }>Add a line</button>
 //
 // At first there is a row for each item. After a submit or one of these buttons, the rows are those that the user has, and each has the
-// item that it had, wherever that is in items by then. An item is known by its field ID, or else by the field that its row has in a hidden
-// input, or else by all of its fields. A row that the user has added, or whose item is gone, has the zero value.
+// item that it had, wherever that is in items by then. An item is known by its field ID, or else by all fields that its row has in hidden
+// inputs, or else by all of its fields. A row that the user has added, or whose item is gone, has the zero value.
 //
 // Browsers send nothing for a row of unchecked boxes: to have such a row in the input, give it <input type="hidden" name={ row.Name("") }/>.
 func Rows[T any](ctx context.Context, list string, items []T) iter.Seq2[Row, T] {
@@ -98,12 +99,14 @@ type rowList struct {
 	name  string
 	items itemKeys
 	rows  []form.ShownRow // with Index and Position
+
+	isUpdatedAlone bool // see frame.isUpdatedAlone
 }
 
 func newRowList(f frame, name string, items reflect.Value) *rowList {
 	l := &rowList{name: name, items: itemKeys{slice: items}}
 	if f.page != nil {
-		l.items.sealer = f.page.Sealer
+		l.items.sealer, l.isUpdatedAlone = f.page.Sealer, f.isUpdatedAlone()
 	}
 	return l
 }
@@ -171,7 +174,7 @@ func (s *sentForm) shownRows(list string, shown form.ShownList) (rows []form.Sho
 
 // findItems gives recorded rows the positions that their items have now.
 func (s *sentForm) findItems(l *rowList, shown form.ShownList, rows []form.ShownRow) []form.ShownRow {
-	keys, isComparable := l.items.keysBy(shown.By)
+	paths, isComparable := l.items.pathsOf(shown.By)
 	found, isTaken := slices.Repeat([]int{noItem}, len(rows)), make([]bool, l.items.count())
 	// pair gives each row that has no item yet the one that choose returns, if that is free.
 	pair := func(choose func(row form.ShownRow) int) {
@@ -185,10 +188,14 @@ func (s *sentForm) findItems(l *rowList, shown form.ShownList, rows []form.Shown
 		}
 	}
 	if isComparable {
+		keys := l.items.keysBy(paths)
 		for i, row := range rows {
-			// The row's own field is newer than the record if an update has changed the rows without the form around them.
-			if entry, ok := s.Values[l.rowName(row.Index)+"."+shown.Hidden]; ok && shown.Hidden != "" {
-				rows[i].Key = l.items.keyOf(first(entry))
+			// The row's own fields are newer than the record if an update has changed the rows without the form around them. They
+			// also outlast Config.Keys.
+			entries := func(name string) []string { return s.Values[l.rowName(row.Index)+"."+name] }
+			isMissing := func(name string) bool { return len(entries(name)) == 0 }
+			if len(paths) > 0 && len(shown.Hidden) == len(paths) && !slices.ContainsFunc(shown.Hidden, isMissing) {
+				rows[i].Key = l.items.keyOf(paths, func(part int) string { return entries(shown.Hidden[part])[0] })
 			}
 		}
 		pair(func(row form.ShownRow) int { // an item that has not moved
@@ -212,7 +219,7 @@ func (s *sentForm) findItems(l *rowList, shown form.ShownList, rows []form.Shown
 			return positions[0]
 		})
 	}
-	if !isComparable || !shown.Strict && shown.Items == len(keys) {
+	if !shown.Strict && shown.Items == l.items.count() {
 		pair(func(row form.ShownRow) int { return row.Position }) // an item that has changed
 	}
 	for i := range rows {
@@ -224,14 +231,8 @@ func (s *sentForm) findItems(l *rowList, shown form.ShownList, rows []form.Shown
 // record returns what a later request needs to find the items of the rows again. hidden has the hidden inputs of each row, and sending
 // the names that a browser sends in any case.
 func (l *rowList) record(hidden map[string][]control, sending form.Names) form.ShownList {
-	inputs := map[int][]control{} // by the position of the row's item
-	for _, row := range l.rows {
-		if row.Position != noItem {
-			inputs[row.Position] = hidden[l.rowName(row.Index)]
-		}
-	}
-	shown := l.items.chooseKey(inputs)
-	keys, _ := l.items.keysBy(shown.By)
+	paths, shown := l.items.chooseKey(l.hiddenInputs(hidden), l.isUpdatedAlone)
+	keys := l.items.keysBy(paths)
 	sends := sending.Rows(l.name)
 	texts := make([]string, len(l.rows))
 	for i, row := range l.rows {
@@ -243,4 +244,24 @@ func (l *rowList) record(hidden map[string][]control, sending form.Names) form.S
 	}
 	shown.Items, shown.Rows = l.items.count(), strings.Join(texts, " ")
 	return shown
+}
+
+// hiddenInputs returns the hidden inputs of the rows that have items, by name, without those that are zero in all of them.
+func (l *rowList) hiddenInputs(hidden map[string][]control) map[string]hiddenInput {
+	inputs := map[string]hiddenInput{}
+	for _, row := range l.rows {
+		if row.Position == noItem {
+			continue
+		}
+		for _, c := range slices.Backward(hidden[l.rowName(row.Index)]) { // the first of a name counts
+			if inputs[c.name] == nil {
+				inputs[c.name] = hiddenInput{}
+			}
+			inputs[c.name][row.Position] = c.value
+		}
+	}
+	maps.DeleteFunc(inputs, func(_ string, input hiddenInput) bool {
+		return input.all(func(_ int, value string) bool { return isZeroText(value) })
+	})
+	return inputs
 }

@@ -17,6 +17,7 @@ import (
 type openForm struct {
 	input       *form.Schema
 	inComponent bool
+	scope       *scope // around the form
 	lists       []*rowList
 	times       map[int][]byte // marks by offset
 }
@@ -152,7 +153,7 @@ func controls(content []byte) iter.Seq[control] {
 				c.value, _ = t.attribute(content, "value")
 			}
 			c.name, _ = t.attribute(content, "name")
-			if c.name != "" && !disabled.includes(content, t) && !yield(c) {
+			if c.name != "" && c.name != form.FieldBox && !disabled.includes(content, t) && !yield(c) {
 				return
 			}
 		}
@@ -225,6 +226,9 @@ func newSentForm(o *Outcome) *sentForm {
 			break
 		}
 		s.arrived[mark] = true
+	}
+	for _, mark := range o.ShownBoxes {
+		s.arrived[form.Mark(mark)] = true
 	}
 	for name, values := range o.Values {
 		for _, value := range values {

@@ -149,7 +149,7 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	if p.attached.unreadAfter != "" && senderOf(p.r) == pageScript { // its form still has the entries that were not read
 		return nil, nil
 	}
-	outcome.Shown, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.attached.unreadAfter
+	outcome.Shown, outcome.ShownBoxes, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.form[form.FieldBox], p.attached.unreadAfter
 	outcome.Form, outcome.Values, outcome.Files = p.form.Get(views.FieldForm), p.entries(), p.keptFiles()
 	outcome.Step = p.form.Get(form.FieldStep)
 	page := p.live.pageFor(p.r)

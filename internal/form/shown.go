@@ -15,6 +15,9 @@ import (
 // FieldShown is the hidden field in which a form records what it shows.
 const FieldShown = "_ls_shown"
 
+// FieldBox is a hidden field with the Mark of the box that follows it. An update can add a box to a form and leave [FieldShown] as it is.
+const FieldBox = "_ls_box"
+
 // Shown is the value of [FieldShown]: what a form's other values do not say about it. A browser sends nothing for an unchecked box, no
 // item with a row, and no offset with a time. A visitor can change the record, and gains nothing that the fields themselves do not allow.
 // static/rows.js reads Lists too.
@@ -72,11 +75,11 @@ func (m Marks) All() iter.Seq[Mark] {
 
 // ShownList says which item each row of a list shows.
 type ShownList struct {
-	By     string `json:"by"`               // names the part of an item from which the keys were made
-	Hidden string `json:"hidden,omitempty"` // the hidden field of a row that has this part as its value
-	Strict bool   `json:"strict,omitempty"` // an item with another key is another item, and not a changed one
-	Items  int    `json:"items"`            // how many the template had
-	Rows   string `json:"rows"`             // each ShownRow, with spaces between them
+	By     Marks    `json:"by,omitempty"`     // the parts of an item from which the keys were made; none means all
+	Hidden []string `json:"hidden,omitempty"` // for each of these parts, the hidden field of a row that has it as its value
+	Strict bool     `json:"strict,omitempty"` // an item with another key is another item, and not a changed one
+	Items  int      `json:"items"`            // how many the template had
+	Rows   string   `json:"rows"`             // each ShownRow, with spaces between them
 }
 
 // ShownRow is a row of a ShownList.
