@@ -62,7 +62,7 @@ var arrows = map[string][]string{
 	"web":                       {"actors", "internal/", "runtime", "runtime/store", "realtime", "realtime/origin", "realtime/wire", "views", "static", "web/"},
 	"web/files":                 {"actors", "web/files"},
 	"web/dashboard":             {"actors", "internal/", "livequery", "runtime", "realtime", "realtime/wire", "views", "web"},
-	"web/webtest":               {"internal/delta", "realtime/wire", "web"}, // a page without a browser: it speaks the protocol and links no database
+	"web/webtest":               {"internal/delta", "internal/form", "realtime/wire", "web"}, // a page without a browser: it speaks the protocol and links no database
 	"metrics":                   {"runtime"},
 	"static":                    {},
 	"static/chromiumtest":       {},

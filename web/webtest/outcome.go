@@ -115,6 +115,7 @@ func (p *Page) keepForms(shown, fresh *html.Node) {
 			continue
 		case state != nil:
 			state.rendered = nil
+			state.followItems(old, form)
 		}
 		keepAlerts(old, form)
 	}

@@ -121,6 +121,9 @@ func (s *submit) rerender() Answer {
 		case isShown:
 			state.reshaped = true
 			forgetAbsent(form, state)
+			if list := rowButton.FindStringSubmatch(s.values().Get(rerenderField)); list != nil {
+				state.clearError(form, list[1]) // it is about the rows that the list had
+			}
 			if isNextStep {
 				forgetPassed(form, state)
 			}
