@@ -122,7 +122,7 @@ func openBasket(t *testing.T, hasScript bool) *basketSite {
 	}
 	choices := func(*http.Request) (templ.Component, error) { // a component inside of a form
 		chosen := within(chooseGoods.Form("/choices"), func(ctx context.Context) templ.Component {
-			return parts(within(views.Object(baskets.Ref("a")), basketChoices), `<button id="update"`, views.Rerender("x"), `>Update</button><p id="was">`, views.Was(ctx, "names"), `</p>`)
+			return parts(within(views.Object(baskets.Ref("a")), basketChoices), `<p id="was">`, views.Was(ctx, "names"), `</p>`)
 		})
 		return parts(`<!doctype html><html lang="en"><title>Choices</title>`, views.Script(), `<body>`, chosen), nil
 	}
@@ -132,7 +132,10 @@ func openBasket(t *testing.T, hasScript bool) *basketSite {
 	r.Get("/", live.Page(page))
 	r.Post("/save", web.Action(live, saveBasket, func(*http.Request) (actors.Ref[basket], error) { return baskets.Ref("a"), nil }, web.Answer{Stay: true, Again: page}))
 	r.Get("/choices", live.Page(choices))
-	r.Post("/choices", web.Handle(live, chooseGoods, func(http.ResponseWriter, *http.Request, goodsChoice) (int, error) { return 0, nil }, web.Answer{Stay: true, Again: choices}))
+	refuse := func(http.ResponseWriter, *http.Request, goodsChoice) (int, error) {
+		return 0, actors.Reject("no", "No.")
+	}
+	r.Post("/choices", web.Handle(live, chooseGoods, refuse, web.Answer{Stay: true, Again: choices}))
 	ctx, stop := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { _ = live.Run(ctx) }) // the pages show whether it runs
@@ -247,7 +250,7 @@ func TestS38_BoxFromAnUpdateStaysUnchecked(t *testing.T) {
 	s.store(basketGood{3, "eggs"}, basketGood{1, "flour"}, basketGood{2, "milk"}, basketGood{4, "tea"})
 	s.WaitFor(`document.querySelector("#tea")`)
 	s.Click("#eggs")
-	s.Click("#update")
+	s.Eval(`document.querySelector("form").submit()`, nil) // without the client, so that the page has only what the server renders
 	s.WaitText("#was", "milk")
 	wantJS(t, s.Page, `[...document.querySelectorAll(":checked")].map(box => box.value).join()`, "milk,tea")
 }
