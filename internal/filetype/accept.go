@@ -56,11 +56,12 @@ func (a Accept) Detect(head []byte, name string) (typ string, accepted bool) {
 	return readings[0].storedType(), a.acceptsByName(name, readings[0].typ)
 }
 
-// acceptsByName reports whether a file has an extension of the tag that no format has. Any harmless content can be such a file, and a
-// program only if that is its usual extension.
+// acceptsByName reports whether a file has an extension of the tag that no format has. Any text or other harmless content can be such a
+// file, and a binary program only if that is its usual extension.
 func (a Accept) acceptsByName(name, typ string) bool {
+	isBinaryProgram := isProgram(typ) && !isA(typ, plain)
 	return !isPage(typ) && slices.ContainsFunc(a.others, func(other string) bool {
-		return strings.HasSuffix(strings.ToLower(name), other) && (!isProgram(typ) || slices.Contains(extensionsOf(typ), other))
+		return strings.HasSuffix(strings.ToLower(name), other) && (!isBinaryProgram || slices.Contains(extensionsOf(typ), other))
 	})
 }
 

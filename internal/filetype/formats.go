@@ -18,6 +18,9 @@ type format struct {
 
 func (f format) isText() bool { return slices.Contains(f.seenAs, plain) }
 
+// isTemplate reports whether the files are source code that can begin like a page.
+func (f format) isTemplate() bool { return !isPage(f.typ) && slices.Contains(f.seenAs, html) }
+
 // names returns a type and the format's aliases.
 func (f format) names(typ string) []string { return append(strings.Fields(f.aliases), typ) }
 
@@ -27,6 +30,7 @@ const (
 	mp4     = "video/mp4"
 	ole     = "application/x-ole-storage"
 	pdf     = "application/pdf"
+	php     = "text/x-php"
 	plain   = "text/plain"
 	script  = "text/javascript"
 	styles  = "text/css"
@@ -56,13 +60,16 @@ var (
 	asASF     = []string{"video/x-ms-asf"}
 	asMovie   = []string{mp4, "video/quicktime", "video/x-m4v", "video/3gpp", "video/3gpp2", "audio/mp4", "audio/x-m4a"}
 
+	asTemplate = []string{plain, html, php}
+
 	// A document with a password is in the old container.
 	asWord       = []string{zip, ole, docx}
 	asExcel      = []string{zip, ole, xlsx}
 	asPowerPoint = []string{zip, ole, pptx}
-	// The detector guesses among these, and documents contain each other. Word also keeps RTF in a .doc file.
+	// The detector guesses among these, and documents contain each other. Programs also export RTF and XML as .doc, and any text as .xls.
 	asOldOffice = []string{ole, "application/msword", "application/vnd.ms-excel", "application/vnd.ms-powerpoint"}
-	asOldWord   = append([]string{"text/rtf"}, asOldOffice...)
+	asOldWord   = append([]string{"text/rtf", xml}, asOldOffice...)
+	asOldExcel  = append([]string{plain}, asOldOffice...)
 )
 
 // formats does not come from package mime, whose table differs between hosts. If an extension has several formats, the first that
@@ -167,7 +174,9 @@ var formats = []format{
 	{extensions: ".diff .patch", typ: "text/x-diff", aliases: "text/x-patch", seenAs: asText},
 	{extensions: ".py", typ: "text/x-python", seenAs: asText},
 	{extensions: ".rb", typ: "text/x-ruby", seenAs: asText},
-	{extensions: ".php", typ: "text/x-php", seenAs: asText},
+	{extensions: ".php .phtml", typ: php, seenAs: asTemplate},
+	{extensions: ".vue .svelte .astro .jsp .asp .aspx .cshtml .razor .erb .ejs", typ: plain, seenAs: asTemplate},
+	{extensions: ".tpl .tmpl .gohtml .hbs .mustache .twig .liquid .njk .jinja .j2", typ: plain, seenAs: asTemplate},
 	{extensions: ".sh", typ: "text/x-shellscript", seenAs: asText},
 	{extensions: ".c .h .cpp .hpp .cs .go .java .kt .r .rs .swift", typ: plain, seenAs: asText},
 
@@ -189,7 +198,7 @@ var formats = []format{
 	{extensions: ".pptm", typ: "application/vnd.ms-powerpoint.presentation.macroenabled.12", seenAs: asPowerPoint},
 	{extensions: ".vsdx", typ: "application/vnd.ms-visio.drawing.main+xml", seenAs: asZip},
 	{extensions: ".doc .dot", typ: "application/msword", seenAs: asOldWord},
-	{extensions: ".xls .xlt", typ: "application/vnd.ms-excel", seenAs: asOldOffice},
+	{extensions: ".xls .xlt", typ: "application/vnd.ms-excel", seenAs: asOldExcel},
 	{extensions: ".ppt .pps .pot", typ: "application/vnd.ms-powerpoint", seenAs: asOldOffice},
 	{extensions: ".msg", typ: "application/vnd.ms-outlook", seenAs: asOldOffice},
 	{extensions: ".pub", typ: "application/vnd.ms-publisher", seenAs: asOldOffice},
@@ -258,7 +267,7 @@ var formats = []format{
 	// Programs
 	{extensions: ".exe .dll", typ: exe, aliases: "application/x-msdownload"},
 	{extensions: ".msi", typ: "application/x-ms-installer", seenAs: []string{ole}},
-	{extensions: ".jar", typ: "application/java-archive", seenAs: asZip},
+	{extensions: ".jar .war .ear", typ: "application/java-archive", seenAs: asZip},
 	{extensions: ".apk", typ: "application/vnd.android.package-archive", seenAs: []string{zip, "application/java-archive"}},
 	{extensions: ".deb", typ: "application/vnd.debian.binary-package"},
 	{extensions: ".rpm", typ: "application/x-rpm"},

@@ -75,7 +75,7 @@ type content struct {
 	typ           string
 	unlikely      []string // other types that the bytes allow
 	isText        bool
-	resemblesHTML bool // it begins with a comment or a common tag, but is no page
+	resemblesHTML bool // it begins with a comment or a tag, but is no page
 }
 
 // examine finds the type of the content. It uses the formats of the file's extension only where the bytes leave a doubt.
@@ -127,22 +127,31 @@ func (c *content) examineText(text []byte, named []format) {
 	isXML := c.typ == svg || isA(c.typ, xml) // with a declaration or a namespace
 	switch {
 	case isProgram(c.typ):
+	case isMarkup && slices.ContainsFunc(named, format.isTemplate):
+		c.readAsText()
 	case root == "svg" && (isXML || bytes.Contains(text, []byte("http://www.w3.org/2000/svg"))):
 		c.typ = svg
 	case isMarkup && (root == "svg" || root == "") && hasType(named, svg): // a licence can be longer than the head
 		c.typ = svg
 	case root == "html" && isXML && (isPage(c.typ) || bytes.Contains(text, []byte("http://www.w3.org/1999/xhtml"))):
 		c.typ = xhtml
-	case !isXML && slices.Contains([]string{"html", "head", "body", "script"}, root):
+	case root == "html" && !isXML:
 		c.typ = html
 	case isMarkup && (hasType(named, html) || hasType(named, xhtml)):
 		c.typ = html
 	case c.typ == html:
-		c.typ, c.resemblesHTML = plain, true
-		c.unlikely = append(c.unlikely, html)
+		c.readAsText()
 	case isPage(c.typ):
 		c.typ = xml
 	}
+}
+
+// readAsText makes markup a text that only resembles a page. A tag that names HTML still accepts what the detector has taken for that.
+func (c *content) readAsText() {
+	if c.typ == html {
+		c.unlikely = append(c.unlikely, html)
+	}
+	c.typ, c.resemblesHTML = plain, true
 }
 
 // fits reports whether the content can be a file of a format.
@@ -210,6 +219,6 @@ func isPage(typ string) bool { return typ == html || typ == xhtml || typ == svg 
 func isProgram(typ string) bool {
 	return isA(typ, "application/x-elf") || slices.Contains([]string{
 		exe, "application/x-mach-binary", "application/x-ms-installer", "application/java-archive", "application/vnd.android.package-archive",
-		script, "text/x-lua", "text/x-perl", "text/x-php", "text/x-python", "text/x-ruby", "text/x-shellscript", "text/x-tcl",
+		script, "text/x-lua", "text/x-perl", php, "text/x-python", "text/x-ruby", "text/x-shellscript", "text/x-tcl",
 	}, typ)
 }

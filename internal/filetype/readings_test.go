@@ -98,6 +98,22 @@ func TestS42_TextIsAcceptedInEachEncoding(t *testing.T) {
 		{"a.md", "# Müller\n", "text/markdown"},
 		{"a.md", "A PDF begins with `%PDF-`.\n", "text/markdown"},
 		{"a.md", comment + "# Title\n", plain},
+		{"a.md", "<script setup>\nimport A from './A.vue'\n</script>\n\n# Title\n", plain},
+		{"a.csv", "<script>,b\n1,2\n", plain},
+		{"a.xml", "<body><p>A letter</p></body>", xml},
+		{"a.vue", "<script setup>\nlet a\n</script>\n<template></template>", plain},
+		{"a.svelte", drawing, plain},
+		{"a.php", "<!DOCTYPE html>\n<html><?php echo 1; ?>", plain},
+		{"a.erb", declaration + webPage, plain},
+		{"a.phtml", "<?php echo 1;", "text/x-php"},
+		{"a.bash", "#!/bin/bash\necho hi\n", "text/x-shellscript"},
+		{"a.zsh", "#!/bin/zsh\necho hi\n", "text/x-shellscript"},
+		{"a.pm", "#!/usr/bin/perl\nuse strict;\n", "text/x-perl"},
+		{"a.cgi", "#!/usr/bin/env python\nprint(1)\n", "text/x-python"},
+		{"a.xls", declaration + `<Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet">`, "application/vnd.ms-excel"},
+		{"a.xls", "Date\tAmount\n2026-01-01\t5\n", "application/vnd.ms-excel"},
+		{"a.xls", "<table><tr><td>5</td></tr></table>", plain},
+		{"a.doc", declaration + "<w:wordDocument/>", "application/msword"},
 		{"a.md", `<p align="center"><img src="logo.png"></p>`, plain},
 		{"a.csv", "name\tcity\nMüller\tBonn\n", "text/csv"},
 		{"a.csv", "name;price\nMüller;1,5\n", "text/csv"},
@@ -213,6 +229,7 @@ func TestS42_NameDecidesWithinAContainer(t *testing.T) {
 		{"a.pages", zipOf(t, "Index/Document.iwa"), "application/vnd.apple.pages"},
 		{"a.zip", zipOf(t, "word/list.txt"), zip},
 		{"a.zip", zipOf(t), zip},
+		{"a.war", zipOf(t, "META-INF/MANIFEST.MF"), "application/java-archive"},
 		{"a.doc", compound, "application/msword"},
 		{"a.doc", `{\rtf1\ansi}`, "application/msword"},
 		{"a.dot", `{\rtf1\ansi}`, "application/msword"},
@@ -246,11 +263,10 @@ func TestS42_NameDecidesWithinAContainer(t *testing.T) {
 }
 
 func TestS42_PagesMustBeNamedInTheTag(t *testing.T) {
-	const others = "image/*,text/*,application/*,text/plain,application/octet-stream,.xml,.md,.csv,.json,.png,.gpx,.eml"
+	const others = "image/*,text/*,application/*,text/plain,application/octet-stream,.xml,.md,.csv,.json,.png,.gpx,.eml,.php,.vue,.xls,.bash"
 	for page, want := range map[string]string{
 		webPage:                            html,
 		comment + "\n<HTML lang=de>":       html,
-		"<script>alert(1)</script>":        html,
 		declaration + webPage:              xhtml,
 		drawing:                            svg,
 		comment + drawing:                  svg,
@@ -259,7 +275,7 @@ func TestS42_PagesMustBeNamedInTheTag(t *testing.T) {
 		`<s:svg xmlns:s="http://www.w3.org/2000/svg"/>`: svg,
 	} {
 		for _, content := range savedAs(page) {
-			for _, name := range []string{"a", "a.txt", "a.md", "a.csv", "a.json", "a.xml", "a.gpx", "a.png"} {
+			for _, name := range []string{"a", "a.txt", "a.md", "a.csv", "a.json", "a.xml", "a.gpx", "a.png", "a.xls", "a.bash"} {
 				if got := choose(t, others, name, content); got != "" {
 					t.Errorf("%s with %.40q is accepted as %s", name, content, got)
 				}
@@ -292,6 +308,11 @@ func TestS42_TagChoosesAmongTheReadings(t *testing.T) {
 		{"image/*", "a.dxf", "words", ""},
 		{"image/*", "a.gif", "\uFEFFGIF89a", ""},
 		{"text/*", "a.html", "<p>A page</p>", ""},
+		{"text/*,.php,.vue", "a.html", "<script>alert(1)</script>", ""},
+		{"text/*,.php,.vue", "a.html", webPage, ""},
+		{"text/*,.php,.vue", "a.svg", drawing, ""},
+		{"image/*", "a.svelte", drawing, ""},
+		{".xls", "a.xls", program, ""},
 		{".zip", "a.zip", zipOf(t, "classes.dex"), "application/vnd.android.package-archive"},
 		{"application/*", "a.csv", "MZ,Mozambique\n", "text/csv"},
 
@@ -300,6 +321,7 @@ func TestS42_TagChoosesAmongTheReadings(t *testing.T) {
 		{"text/*", "a.css", "a {}", plain},
 		{".js", "a.js", "alert(1)", script},
 		{"", "README", "<p>Hello</p>", plain},
+		{"", "a", "<script>alert(1)</script>", plain},
 		{"text/markdown", "a.md", "<p>Hello</p>", plain},
 		{"text/html", "a", "<p>Hello</p>", html},
 
