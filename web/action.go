@@ -57,6 +57,9 @@ import (
 //		return nil
 //	})
 //
+// The tag does not close a field whose own name in forms is server, in upper or lower case, because Gin and Echo name such a field with
+// it. To close that field, put it into an embedded struct that has the tag, or give it another name in JSON.
+//
 // A visitor can send each field without that tag, also if the form does not have it. Do not use `json:"-"`: a message is stored as JSON,
 // so the actor would get an empty field. Action logs that mistake once.
 //

@@ -1,6 +1,7 @@
 package form
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"reflect"
@@ -11,8 +12,18 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// isClosed reports whether only the server may set a field.
-func isClosed(f reflect.StructField) bool { return f.Tag.Get("form") == "server" }
+// isClosed reports whether only the server may set a field. Gin and Echo read a field's name from the same tag, so it does not close a
+// field that is named server.
+func isClosed(f reflect.StructField) bool {
+	if f.Tag.Get("form") != "server" {
+		return false
+	}
+	name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+	if _, nested := structOf(f.Type); f.Anonymous && name == "" && nested { // it has no name in forms
+		return true
+	}
+	return !strings.EqualFold(cmp.Or(name, f.Name), "server")
+}
 
 var closedFields = typeSearch{matches: hasField(isClosed)}
 

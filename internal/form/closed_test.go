@@ -109,6 +109,39 @@ func TestS40_JSONCannotSetAFieldOfTheServer(t *testing.T) {
 	}
 }
 
+// Gin and Echo read a field's name from the tag form, so a struct that is shared with them can have form:"server".
+func TestS40_FieldNamedServerStaysOpen(t *testing.T) {
+	type relay struct {
+		Server string `form:"server"`
+	}
+	type Server struct{ Port string }
+	type settings struct {
+		Host    string `json:"server,omitempty" form:"server"`
+		Relay   relay  `json:"relay"`
+		Renamed struct {
+			Server string `json:"host" form:"server"`
+		} `json:"renamed"`
+		Embedded struct {
+			relay  `form:"server"`
+			Server `form:"server"`
+		} `json:"embedded"`
+	}
+	want := settings{Host: "a", Relay: relay{"b"}}
+	if in, err := decodeForm[settings]("server=a&relay.Server=b"); err != nil || in != want {
+		t.Errorf("from a form: %+v, %v", in, err)
+	}
+	in, r, err := decodeJSON[settings](`{"server":"a","relay":{"server":"b"}}`)
+	if wantProblems(t, r); err != nil || in != want {
+		t.Errorf("from JSON: %+v, %v", in, err)
+	}
+	for _, name := range []string{"renamed.host", "embedded.Server", "embedded.Port"} {
+		in, r, _ := decodeWith[settings](name+"=x", Options{})
+		if wantProblems(t, r, notAField(name)); in != (settings{}) {
+			t.Errorf("%s: %+v", name, in)
+		}
+	}
+}
+
 func TestS40_ProgramCanSendTheWholeStruct(t *testing.T) {
 	type comment struct {
 		Text    string    `json:"text"`

@@ -15,7 +15,7 @@
 // The tag label names a field in messages. Without it, the key unit_price becomes "Unit price".
 //
 // The tag form:"server" closes a field, with all that it contains. For a form and for JSON, the input does not have that field, and it is
-// zero after decoding.
+// zero after decoding. The tag does not close a field whose own name is server, in upper or lower case.
 //
 // # Values
 //
