@@ -299,7 +299,7 @@ func (rt *Runtime) wait(ctx context.Context, caller *callers.Caller, m actors.Me
 func (rt *Runtime) readMessage(ctx context.Context, caller *callers.Caller, id string) (store.Message, store.Outcome, error) {
 	m, _, outcome, err := rt.store.Message(ctx, id)
 	db, confirms := rt.store.(store.Confirmer)
-	if !confirms || err != nil || outcome == store.Missing || m.Status == store.Live || rt.callers.Announced(caller) {
+	if !confirms || err != nil || outcome == store.Missing || m.Status == store.Live || rt.callers.Announced(caller) == id {
 		return m, outcome, err
 	}
 	return db.ConfirmMessage(ctx, id)

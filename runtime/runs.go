@@ -35,9 +35,13 @@ func (rt *Runtime) waitForRun(ctx context.Context, a actors.Address, workflow st
 	began := time.Now()
 	pause := max(2*rt.cfg.Poll, rt.callers.ReadInterval(rt.cfg.PollIdle)) // only the ends of other processes are found by reading
 	var known store.Run
+	announced := "" // id of a run whose end another process has announced
 	for {
 		caller := rt.callers.AddForRun(a) // before the run is read, so that its end is not missed
 		run, outcome, err := rt.latestRun(ctx, a, workflow, known.ID == "" && !endsWithin(ctx, 2*pause))
+		if err == nil && run.Workflow == workflow && run.Status != actors.RunUnfinished && run.ID != announced {
+			run, outcome = rt.confirmRun(ctx, a, run)
+		}
 		switch {
 		case err != nil && known.ID == "":
 			rt.callers.Remove(caller)
@@ -64,6 +68,7 @@ func (rt *Runtime) waitForRun(ctx context.Context, a actors.Address, workflow st
 		case <-ctx.Done():
 		}
 		rt.callers.Remove(caller)
+		announced = rt.callers.Announced(caller)
 		switch {
 		case ended.Run == known.ID:
 			return ended.Value, ended.Err
@@ -81,6 +86,21 @@ func (rt *Runtime) latestRun(ctx context.Context, a actors.Address, workflow str
 		return store.Run{ID: run.ID, Instance: run.Instance, Workflow: run.Workflow, Status: actors.RunUnfinished}, store.Done, nil
 	}
 	return rt.store.LatestRun(ctx, a)
+}
+
+// confirmRun reads a run that has ended again, so that a failover cannot lose its end (G35). If the store does not confirm it, the run counts
+// as unfinished, and the caller waits until its deadline.
+func (rt *Runtime) confirmRun(ctx context.Context, a actors.Address, ended store.Run) (store.Run, store.Outcome) {
+	db, confirms := rt.store.(store.Confirmer)
+	if !confirms {
+		return ended, store.Done
+	}
+	run, outcome, err := db.ConfirmRun(ctx, a)
+	if err != nil {
+		ended.Status = actors.RunUnfinished
+		return ended, store.Done
+	}
+	return run, outcome
 }
 
 // endsWithin reports whether the deadline of ctx is less than d away.

@@ -102,9 +102,15 @@ func TestG35_NoCallIsAcknowledgedBeforeTheStandbyHasIt(t *testing.T) {
 
 func findUnconfirmedCommits(t *testing.T, r *replicated) {
 	ctx, o := t.Context(), defineLines()
-	running, finish := make(chan struct{}, 2), make(chan struct{})
+	running, finish := make(chan struct{}, 10), make(chan struct{})
 	held := actors.Message[string, int](o.Type, "held")
 	held.Handle(func(*order, *actors.Turn[order], string) (int, error) {
+		running <- struct{}{}
+		<-finish
+		return 7, nil
+	})
+	flow := actors.Workflow[string, int](o.Type, "flow")
+	flow.Handle(func(*order, *actors.Run[order], string) (int, error) {
 		running <- struct{}{}
 		<-finish
 		return 7, nil
@@ -123,16 +129,30 @@ func findUnconfirmedCommits(t *testing.T, r *replicated) {
 		_, err := rt.WaitCall(ctx, stored)
 		return err
 	}
+	start := func(rt *runtime.Runtime) error {
+		_, err := flow.Ask(ctx, rt, o.Ref("run"), "tea", actors.IdempotencyKey("k"))
+		return err
+	}
+	result := func(rt *runtime.Runtime) error {
+		_, err := flow.Result(ctx, rt, o.Ref("run"))
+		return err
+	}
+	destroy := func(rt *runtime.Runtime) error {
+		_, err := rt.DestroyCall(ctx, "order", "old")
+		return err
+	}
+	setup, _ := r.process(t, o.Type)
+	must(o.add.Ask(ctx, setup, o.Ref("old"), "tea"))
 
 	// Each call has its own process, so that it does not wait behind another one.
 	var calls sync.WaitGroup
-	answered := make(chan string, 10)
+	answered := make(chan string, 20)
 	prepare := func(name string, call func(*runtime.Runtime) error) (begin func()) {
 		rt, _ := r.process(t, o.Type)
 		return func() {
 			calls.Go(func() {
 				err := call(rt)
-				for errors.Is(err, actors.ErrOutcomeUnknown) { // as a form does after 503
+				for errors.Is(err, actors.ErrOutcomeUnknown) || errors.Is(err, store.ErrUnclear) { // as a form does after 503
 					err = call(rt)
 				}
 				if err != nil {
@@ -143,16 +163,19 @@ func findUnconfirmedCommits(t *testing.T, r *replicated) {
 		}
 	}
 	firstAsk, firstTell, firstWrite := prepare("Ask", ask), prepare("Tell", tell), prepare("Write", write)
+	firstStart, firstDestroy := prepare("the start of a workflow", start), prepare("Destroy", destroy)
 	earlyWait := prepare("a call that waits for the turn", await)
 	repeats := []func(){
 		prepare("a repeat of Ask", ask), prepare("a repeat of Tell", tell), prepare("a repeat of Write", write),
-		prepare("a call that finds the turn's result", await),
+		prepare("a call that finds the turn's result", await), prepare("Result of a workflow", result), prepare("a repeat of Destroy", destroy),
 	}
 
 	firstAsk()
 	<-running
+	firstStart()
+	<-running
 	stored = actors.MessageRef{Type: "order", ActorID: "asked", Operation: "held"}
-	if err := r.primary.sql.QueryRow("SELECT id FROM lockstep_messages").Scan(&stored.ID); err != nil {
+	if err := r.primary.sql.QueryRow("SELECT id FROM lockstep_messages WHERE operation = 'held'").Scan(&stored.ID); err != nil {
 		t.Fatal(err)
 	}
 	earlyWait()
@@ -160,8 +183,10 @@ func findUnconfirmedCommits(t *testing.T, r *replicated) {
 	close(finish)
 	firstTell()
 	firstWrite()
-	const complete = `SELECT (SELECT count(*) FROM notes) = 1 AND (SELECT count(*) FROM lockstep_messages) = 2
-		AND (SELECT count(*) FROM lockstep_messages WHERE status = 'completed') = 1`
+	firstDestroy()
+	const complete = `SELECT (SELECT count(*) FROM notes) = 1 AND (SELECT count(*) FROM lockstep_instances WHERE actor_id = 'old') = 0
+		AND (SELECT count(*) FROM lockstep_messages WHERE operation = 'add' AND status <> 'completed') = 1
+		AND (SELECT count(*) FROM lockstep_messages WHERE operation <> 'add' AND status = 'completed') = 2`
 	eventually(t, "the primary shows the commits", patience, func() (shown bool) {
 		r.expose()
 		return r.primary.sql.QueryRow(complete).Scan(&shown) == nil && shown

@@ -36,7 +36,7 @@ type Caller struct {
 	message   string
 	instance  string // of the actor, known once the message is stored
 	removed   bool
-	announced bool
+	announced string // id of the message or run whose end was announced last
 }
 
 // NewList returns an empty list.
@@ -127,8 +127,8 @@ func (l *List) RunEnded(of actors.Address, run *store.RunChange) {
 	l.Finish(runOf(of), ResultOfRun(run))
 }
 
-// RecheckRun makes the calls that wait for an actor's run read it.
-func (l *List) RecheckRun(of actors.Address) { l.Recheck(runOf(of)) }
+// RecheckRun makes the calls that wait for an actor's run read it, because another process has announced the end of a run.
+func (l *List) RecheckRun(of actors.Address, run string) { l.announce(runOf(of), run) }
 
 // Destroyed gives actors.ErrActorDestroyed to all callers of an instance.
 func (l *List) Destroyed(instance string) {
@@ -147,17 +147,20 @@ func (l *List) Destroyed(instance string) {
 }
 
 // Recheck makes the callers of a message read it, because another process has announced its end.
-func (l *List) Recheck(message string) {
+func (l *List) Recheck(message string) { l.announce(message, message) }
+
+func (l *List) announce(key, id string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, c := range l.byMessage[message] {
-		c.announced = true
+	for _, c := range l.byMessage[key] {
+		c.announced = id
 		c.recheck()
 	}
 }
 
-// Announced reports whether Recheck was called for the caller's message. A process announces an end after the server has confirmed its commit.
-func (l *List) Announced(c *Caller) bool {
+// Announced returns the id of the message or run whose end was announced to the caller, or "". A process announces an end after the server
+// has confirmed its commit.
+func (l *List) Announced(c *Caller) string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return c.announced

@@ -88,7 +88,7 @@ func (l *listener) receive(from string, hints []bus.Hint) {
 			case h.ID == "":
 				signal(l.ended)
 			case h.Actor.Type != "":
-				l.Callers.RecheckRun(h.Actor)
+				l.Callers.RecheckRun(h.Actor, h.ID)
 			default:
 				l.Callers.Recheck(h.ID)
 			}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 )
 
 // With semi-synchronous replication, a commit can be visible although no replica has it: after a restart, after its session was killed, and
@@ -28,6 +29,22 @@ func (s *Store) ConfirmMessage(ctx context.Context, id string) (store.Message, s
 		return found, s.transact(newWork(q), (*work).writeExpiredKey)
 	})
 	return found.message, found.outcome, err
+}
+
+// ConfirmRun implements store.Confirmer.
+func (s *Store) ConfirmRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
+	type foundRun struct {
+		run     store.Run
+		outcome store.Outcome
+	}
+	found, err := read(ctx, s, "confirm a run", func(q *session) (found foundRun, err error) {
+		found.run, found.outcome, err = records.LatestRunIn(&recordsTx{session: q}, k)
+		if err != nil || !q.waitsForReplica() {
+			return found, err
+		}
+		return found, s.transact(newWork(q), (*work).writeExpiredKey)
+	})
+	return found.run, found.outcome, err
 }
 
 // confirm makes the commit of this transaction wait until the replica has all that the transaction has read.

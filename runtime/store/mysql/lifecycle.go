@@ -64,8 +64,11 @@ func (s *Store) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, er
 	err = s.write(ctx, "destroy an actor", func(w *work) error {
 		d = store.Destroyed{}
 		i, err := w.lockActor(k)
-		if err != nil || i == nil {
+		if err != nil {
 			return err
+		}
+		if i == nil { // the replica may lack an earlier Destroy
+			return w.confirm()
 		}
 		d = store.Destroyed{Existed: true, Instance: i.ID}
 		if err := w.answerWaited(i.ID); err != nil {

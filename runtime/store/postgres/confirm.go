@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 )
 
 // A commit is invisible while it waits for a synchronous standby. If a cancel request, the end of its session or a restart interrupts the
@@ -52,6 +53,47 @@ func (s *Store) confirmMessage(ctx context.Context, id string, found *foundMessa
 	}
 	return s.transact(ctx, "confirm message "+id, lockTimeout, func(w *work) error {
 		w.message(id, found)
+		w.exec(confirmWork)
+		return nil
+	})
+}
+
+// ConfirmRun implements store.Confirmer.
+func (s *Store) ConfirmRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
+	var found foundRun
+	done := make(chan error, 1)
+	go func() { done <- s.confirmRun(ctx, k, &found) }()
+	select {
+	case err := <-done:
+		return found.run, found.outcome, err
+	case <-ctx.Done():
+		return store.Run{}, "", fmt.Errorf("confirm a run: %w", ctx.Err())
+	}
+}
+
+// foundRun has the results of Store.LatestRun.
+type foundRun struct {
+	run     store.Run
+	outcome store.Outcome
+}
+
+// confirmRun is like confirmMessage. It asks for the standby first, because a later answer could be that of a promoted server.
+func (s *Store) confirmRun(ctx context.Context, k store.Key, found *foundRun) error {
+	hasStandby := false
+	err := s.read(ctx, "confirm a run", func(p *pipe) {
+		p.query(standbyRead, func(rows pgx.Rows) error { return rows.Scan(&hasStandby) })
+	})
+	if err != nil {
+		return err
+	}
+	if !hasStandby {
+		found.run, found.outcome, err = s.LatestRun(ctx, k)
+		return err
+	}
+	return s.transact(ctx, "confirm a run", lockTimeout, func(w *work) (err error) {
+		if found.run, found.outcome, err = records.LatestRunIn(recordsTx{recordsDB{s}, w.pipe}, k); err != nil {
+			return err
+		}
 		w.exec(confirmWork)
 		return nil
 	})

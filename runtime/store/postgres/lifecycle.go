@@ -67,8 +67,12 @@ func (s *Store) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, er
 			return rows.Scan(&m.ID, &m.Instance, &m.MaxAttempts, (*[]byte)(&m.Caller))
 		}, k.Type, k.ID)
 		w.clock(&w.Now)
-		if err := w.sync(); err != nil || !d.Existed {
+		if err := w.sync(); err != nil {
 			return err
+		}
+		if !d.Existed { // the standby may lack an earlier Destroy
+			w.exec(confirmWork)
+			return nil
 		}
 		w.destroy(d.Instance)
 		if err := w.Destroyed(waited); err != nil {

@@ -40,6 +40,15 @@ func LatestRun(ctx context.Context, db Database, k store.Key) (store.Run, store.
 	return run, store.Done, nil
 }
 
+// LatestRunIn is LatestRun within a transaction.
+func LatestRunIn(tx Tx, k store.Key) (store.Run, store.Outcome, error) {
+	rows, err := tx.Read(runOf.with(Args{"actor_type": k.Type, "actor_id": k.ID}))
+	if err != nil || len(rows) == 0 {
+		return store.Run{}, store.Missing, err
+	}
+	return scanRun(rows[0]), store.Done, nil
+}
+
 // Runs lists runs without their results.
 func Runs(ctx context.Context, db Database, p store.RunPage) ([]store.Run, error) {
 	return readAll(ctx, db, "list runs", scanRun, runsRead.with(Args{
