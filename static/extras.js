@@ -8,6 +8,8 @@ import { say } from "./say.js"; // and of this one
 export { expand } from "./difference.js"; // until it is loaded, a difference makes its scopes subscribe again
 export { keepNewer } from "./nested.js"; // until it is loaded, new HTML makes the scopes in it subscribe again
 
+const READING = 10000; // ms for which a reload waits after the answer to a submit
+
 /** @param {EventTarget} target @param {string} type @param {object} [detail] @param {EventInit} [options] @returns {boolean} false if a listener cancelled it */
 const announce = (target, type, detail, options) => target.dispatchEvent(new CustomEvent("lockstep:" + type, { bubbles: true, detail, ...options }));
 
@@ -27,8 +29,16 @@ export function greet(frame) {
  * @param {() => boolean} isUnsaved
  */
 export async function reload(module, version, isUnsaved) {
+	let unread = 0; // answers whose next page is loading, or whose message the user may be reading
+	const onAccepted = (/** @type {any} */ { detail }) => {
+		if (!detail.next && !document.querySelector("[data-ls-flash]>*")) return;
+		unread++;
+		setTimeout(() => unread--, READING);
+	};
+	addEventListener("lockstep:accepted", onAccepted, true);
+	const isSubmitting = () => unread > 0 || !!document.querySelector("form[data-ls-form][aria-busy],[data-ls-resend]");
 	const { reloadFor } = await module;
-	reloadFor(version, isUnsaved, () => announce(document, "reload", {}, { cancelable: true }));
+	reloadFor(version, () => isUnsaved() || isSubmitting(), () => announce(document, "reload", {}, { cancelable: true }));
 }
 
 let failures = 0; // connections that ended before their first frame although the server could be reached

@@ -34,7 +34,7 @@ export function keyFor(form) {
 	return crypto.getRandomValues(new Uint32Array(4)).join("-") + (visitor ? `~${visitor}` : "") + (user == null ? "" : "." + user);
 }
 
-/** @type {Map<string, string>} by form id: the key of a submit that may have been stored before the user signed in, for the form's next one */
+/** @type {Map<string, string>} by form id: the key of a submit that was sent before the user signed in, for the form's next one */
 export const keptKeys = new Map();
 
 /** @param {Element} form @param {Element | null} [submitter] */
@@ -83,7 +83,7 @@ export async function post(message, onStored) {
 			if (response.redirected || !status) {
 				if (stored) return stored;
 				if (status) return redirected(message.mayBeStored, () => location.assign(response.url), await response.text());
-				return redirected(false, () => import("./redirect.js").then((m) => m.postByBrowser(message))); // the browser goes on with its key
+				return redirected(message.mayBeStored, () => import("./redirect.js").then((m) => m.postByBrowser(message)));
 			}
 			if (status < 502 || status > 504) {
 				const answer = read(message, status, await response.text(), response.headers.get("Content-Type"));

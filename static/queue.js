@@ -51,7 +51,7 @@ export async function send(message) {
 		for (const other of unknown) other.isOvertaken ||= isSameQueue(other, message);
 		if (answer.status === "accepted") unknown = unknown.filter(({ id }) => id !== message.id);
 	}
-	// A server of 8a89a38 checks fields before it looks at the key, so this refusal may not show whether the earlier entries are stored.
+	// The form shows only the wrong fields, and not whether the earlier entries are stored. The next try finds that out.
 	message.isOvertaken = message.isCorrection && message.mayBeStored && answer.fields?.[0];
 	if (answer.status === "unknown" || message.isOvertaken) unknown.push(message);
 	return answer;

@@ -1,6 +1,7 @@
 // Keeps the entries of a form in the tab while the user signs in, and puts them back when the form is shown again. feedback.js imports it.
 
 import { alert, findForm, formIn } from "./alerts.js";
+import { dom } from "./dom.js";
 import { entered, fieldsOf, isTick } from "./fields.js";
 import { keptKeys, keyFor } from "./post.js";
 import { say } from "./say.js";
@@ -8,6 +9,7 @@ import { isEdited, restore } from "./values.js";
 
 const ITEM = "lockstep:entries"; // the entry loads this module if the tab has it
 const KEPT = 30 * 60 * 1000; // ms
+const ROW = /^.*\.\d+\./; // the part of a name that names the innermost row
 const SECRET = "[type=password],[type=hidden],[type=file],[autocomplete*=password],[autocomplete*=cc-],[autocomplete*=one-time-code]";
 
 /**
@@ -16,17 +18,41 @@ const SECRET = "[type=password],[type=hidden],[type=file],[autocomplete*=passwor
  * @property {string} user
  * @property {number} until
  * @property {[string, unknown][]} entries values by the names of nameAll
- * @property {string} [key] of the submit, if that may be stored
+ * @property {string} [key] of the submit, which may be stored
+ * @property {string} [address] of the page
+ * @property {number} [record] a hash of the form's hidden values
  */
 
 /** @param {HTMLFormElement} form */
 const userOf = (form) => keyFor(form).split(".")[1] ?? "";
 
-/** Returns the fields that may be stored, by names that also distinguish fields of one name. @param {HTMLFormElement} form @returns {Map<string, any>} */
+/** Returns the application's hidden fields, which say what a form or a row is about. @param {HTMLFormElement} form @returns {HTMLInputElement[]} */
+const hiddenOf = (form) => [...dom(form).querySelectorAll("input[type=hidden][name]:not([name^=_ls_],[name*=csrf i])")];
+
+/** Returns a short hash, so that no hidden value is stored. @param {string} text */
+const hash = (text, start = 0) => [...text].reduce((sum, letter) => (Math.imul(sum, 31) + letter.charCodeAt(0)) | 0, start);
+
+/** @param {HTMLFormElement} form */
+const recordOf = (form) => hash(JSON.stringify(hiddenOf(form).flatMap(({ name, value }) => (ROW.test(name) ? [] : [name, value]))));
+
+const addressNow = () => location.pathname + location.search;
+
+/**
+ * Returns the fields that may be stored, by names that also distinguish fields of one name. A row with hidden values is named after
+ * those, because its item can have another index after the sign-in.
+ * @param {HTMLFormElement} form
+ * @returns {Map<string, any>}
+ */
 function nameAll(form) {
+	const items = new Map();
+	for (const { name, value } of hiddenOf(form)) {
+		const row = ROW.exec(name)?.[0];
+		if (row && value) items.set(row, hash(`${value}\n`, items.get(row)));
+	}
+	const nameRow = (/** @type {string} */ row) => (items.has(row) ? `${row.replace(/\.\d+\./g, "..")}${items.get(row)}.` : row);
 	const named = new Map();
 	for (const field of fieldsOf(form).filter((field) => !field.matches(SECRET))) {
-		let name = JSON.stringify([field.name, isTick(field) && field.value]);
+		let name = JSON.stringify([field.name.replace(ROW, nameRow), isTick(field) && field.value]);
 		while (named.has(name)) name += "+";
 		named.set(name, field);
 	}
@@ -42,22 +68,23 @@ function update(change) {
 	} catch {}
 }
 
-/** Stores what the user has entered in a form, except secrets and files. @param {import("./submit.js").Message} message */
+/** Stores what the user has entered in a form, except secrets and files, and the key of its submit. @param {import("./submit.js").Message} message */
 export function storeEntries(message) {
 	const form = findForm(message) ?? message.form;
 	/** @type {Draft["entries"]} */
 	const entries = [...nameAll(form)].filter(([, field]) => isEdited(field)).map(([name, field]) => [name, entered(field)]);
-	const draft = { id: message.id, user: userOf(form), until: Date.now() + KEPT, entries, key: message.mayBeStored ? message.key : undefined };
-	if (entries[0]) update((drafts) => [...drafts.filter(({ id }) => id !== message.id), draft]);
+	const draft = { id: message.id, user: userOf(form), until: Date.now() + KEPT, entries, key: message.key, address: addressNow(), record: recordOf(form) };
+	if (entries[0] || message.mayBeStored) update((drafts) => [...drafts.filter(({ id }) => id !== message.id), draft]);
 }
 
 /** Puts the stored entries into the forms of this page. Those of another user are dropped. */
 export function restoreEntries() {
 	update((drafts) =>
-		drafts.filter(({ id, user, entries, key }) => {
+		drafts.filter(({ id, user, entries, key, address, record }) => {
 			const form = formIn(document, id);
 			if (!form || (user && !userOf(form))) return true; // the user has not signed in yet
 			if (user && user !== userOf(form)) return false;
+			if (address && address !== addressNow() && record !== recordOf(form)) return true; // the same form for another record
 			if (key) keptKeys.set(id, key);
 			const fields = nameAll(form);
 			for (const [name, value] of entries) if (fields.has(name) && !isEdited(fields.get(name))) restore(fields.get(name), value);

@@ -58,7 +58,9 @@ let lastChoice = 0;
 function chosenFiles({ form, data }) {
 	/** @type {File[]} FormData can have copies of these */
 	const inInputs = [...dom(form).querySelectorAll("input[type=file]")].flatMap((input) => [...input.files]);
-	return [...data].flatMap(([name, file]) => {
+	// Behind a middleware that parses the form, the server answers in the order of the names.
+	const byName = [...data].sort(([a], [b]) => Number(a > b) - Number(a < b));
+	return byName.flatMap(([name, file]) => {
 		if (!(file instanceof File) || !file.name) return [];
 		const alike = inInputs.filter((f) => f.name === file.name && f.size === file.size && f.lastModified === file.lastModified);
 		const choice = alike.length === 1 ? alike[0] : file;

@@ -166,7 +166,11 @@ func (c *formComponent) start(ctx context.Context, f frame) (string, error) {
 		if err := f.page.makePrivate(); err != nil {
 			return "", err
 		}
-		b.WriteString(formKeyField + form.Key{Visitor: f.page.Visitor, User: f.page.User, Page: f.page.Address}.New() + `">`)
+		key := form.Key{Visitor: f.page.Visitor, User: f.page.User, Page: f.page.Address}.New()
+		if o := f.outcome(); o != nil && o.Key != "" {
+			key = templ.EscapeString(o.Key)
+		}
+		b.WriteString(formKeyField + key + `">`)
 	}
 	return scripts.String() + b.String(), nil
 }

@@ -27,6 +27,8 @@ type Outcome struct {
 	// Text are empty. It is "" after a refusal.
 	Rerender string
 	Step     string // the [Step] that the form showed when it was sent
+	// Key is the idempotency key that the form keeps because an earlier submit has used it. If it is "", the form gets a new one.
+	Key string
 	// Shown is the form's own record of the boxes, rows and times that it showed when it was sent, or "". Its format is not public.
 	Shown string
 	// ShownBoxes adds to that record the boxes of components inside of the form, which updates change without it.

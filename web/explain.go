@@ -35,6 +35,9 @@ func (l *Live) explain(r *http.Request, err error) explanation {
 		return explanation{Error: translated, isTranslated: translated.Text != e.Text}
 	}
 	var why explanation
+	if e.Field == "" && e.Code == CodeKeyUsed {
+		why.Error = l.translate(r, e)
+	}
 	for _, e := range wrong.list {
 		translated := l.translate(r, e)
 		why.Error = cmp.Or(why.Error, translated)
@@ -81,8 +84,10 @@ func (l *Live) translate(r *http.Request, e *Error) *Error {
 func (why explanation) whole() string {
 	var text strings.Builder
 	text.WriteString(why.Text)
-	for _, problem := range why.fields[min(1, len(why.fields)):] {
-		text.WriteString(" " + problem.Message)
+	for i, problem := range why.fields {
+		if i > 0 || problem.Message != why.Text {
+			text.WriteString(" " + problem.Message)
+		}
 	}
 	return text.String()
 }

@@ -20,7 +20,7 @@ import (
 
 // A key belongs to the person (S35). What the database stores is a hash that includes a session, because release 8a89a38 computes that and can
 // run beside this build. So a repeat after another sign-in must find the first session. The key of a form carries it, sealed. For other
-// keys, the database remembers it.
+// keys, and without Config.Keys, the database remembers it.
 
 // keyScoper is a performer that knows what its keys are for.
 type keyScoper interface {
@@ -59,6 +59,14 @@ func notKnown(reason error) error {
 		return newError(http.StatusConflict, CodeNotKnown, nil)
 	}
 	return newError(http.StatusConflict, CodeNotKnown, &refusedRepeat{reason})
+}
+
+// keyUsed returns the Error for a request whose key is used for another input. It also names the wrong fields, which may be nil.
+func keyUsed(fields *wrongFields) error {
+	if fields == nil {
+		return newError(http.StatusUnprocessableEntity, CodeKeyUsed, nil)
+	}
+	return newError(http.StatusUnprocessableEntity, CodeKeyUsed, fields)
 }
 
 // storedKeys are the hashes of a request's key. Both are "" if it has none.
@@ -100,12 +108,13 @@ func (s senders) first() Identity {
 
 // otherKey returns a second hash under which an earlier request may be stored, or "".
 func (p *post) otherKey() string {
-	switch who := p.identify(); {
-	case !who.isSealed, p.keys.keyScope(p.r) == "":
+	who, key := p.identify(), form.ParseKey(p.form.Get(views.FieldKey))
+	switch {
+	case p.keys.keyScope(p.r) == "":
 		return ""
 	case who.first().Session != who.now.Session: // by a process of 8a89a38, which knows only the present session
 		return p.keysOf(who.now).Submit
-	case who.sealed.Principal == "" && who.now.Principal != "": // before the visitor signed in
+	case who.now.Principal != "" && who.sealed.Principal == "" && key.User == "" && key.IsRandom: // before the visitor signed in
 		return p.keysOf(who.sealed).Submit
 	}
 	return ""
@@ -128,14 +137,14 @@ func (p *post) makeKeys() (storedKeys, error) {
 	switch {
 	case p.sentKey() == "", p.keys.keyScope(p.r) == "": // each call of a Handle gets its own files, because it may delete them
 		return storedKeys{}, nil
-	case who.isSealed && who.sealed.Principal == who.now.Principal:
+	case who.isSealed && who.sealed.Principal == who.now.Principal && len(p.live.cfg.Keys) > 0: // otherwise no other process opens the seal
 		return p.keysOf(who.sealed), nil
 	case who.isSealed && p.checkSender() != nil: // the request is refused, and the keys only show whether the first user's was stored
 		return p.keysOf(who.sealed), nil
 	case who.now.Principal == "", who.now.Session == "":
-		return p.keysOf(who.now), nil
+		return p.keysOf(who.first()), nil
 	}
-	return p.firstKeys(who.now)
+	return p.firstKeys(who.first())
 }
 
 func (p *post) keysOf(who Identity) storedKeys {

@@ -14,7 +14,6 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
-	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
 
@@ -23,7 +22,7 @@ func TestS34_S35_BrowserLearnsTheTruthAboutARepeat(t *testing.T) {
 	b, s := chromiumtest.Open(t), newTicketSite(t, "sqlite")
 	form := objectWith(commentForm.Form("/action"), `<input name="text" value="hello">`)
 	page := s.live.Page(func(*http.Request) (templ.Component, error) {
-		return markup(`<!doctype html><html><head><link rel="icon" href="data:,">`, views.Script(), "</head><body>", form, "</body></html>"), nil
+		return withClient(form), nil
 	})
 	var mu sync.Mutex
 	var afterLoss func()
@@ -96,7 +95,7 @@ func openLossySite(t *testing.T, fields string) *lossySite {
 	s.mode.Store(working)
 	form := objectWith(commentForm.Form("/action"), fields+`<button id="send">Send</button>`)
 	page := s.live.Page(func(*http.Request) (templ.Component, error) {
-		return markup(`<!doctype html><html><head><link rel="icon" href="data:,">`, views.Script(), "</head><body>", form, "</body></html>"), nil
+		return withClient(form), nil
 	})
 	s.BeforeEveryPage(`window.ended = [];
 		for (const status of ["accepted", "refused", "unknown"]) addEventListener("lockstep:" + status, () => ended.push(status), true)`)

@@ -215,12 +215,41 @@ func TestS34_EntryThatCannotBeReadIsNotTakenForARepeat(t *testing.T) {
 
 func TestS35_RepeatAfterTheFirstSignInIsStoredOnce(t *testing.T) {
 	s := newTicketSite(t, "sqlite")
-	for i, path := range keyedPaths {
-		values := s.newForm(as("", "1"))
-		for _, h := range []header{as("", "1"), as("ada", "2")} {
-			wantAnswer(t, path, s.send(path, values, h), 200, "")
+	for _, stranger := range []header{as("", "1"), as("", "")} {
+		for _, path := range keyedPaths {
+			values := s.newForm(stranger)
+			for _, h := range []header{stranger, as("ada", "2")} {
+				wantAnswer(t, path, s.send(path, values, h), 200, "")
+			}
 		}
+	}
+	s.wantStored(4, 0)
+}
+
+func TestS35_RepeatIsStoredOnceAfterARestartWithoutKeys(t *testing.T) {
+	withoutKeys := func(c *web.Config) { c.Keys = nil }
+	s := newTicketSite(t, "sqlite", withoutKeys)
+	for i, path := range keyedPaths {
+		values := s.newForm(as("ada", "1"))
+		wantAnswer(t, path, s.send(path, values, as("ada", "1")), 200, "")
+		s.serve(s.rt.Runtime, withoutKeys)
+		wantAnswer(t, path, s.send(path, values, as("ada", "2")), 200, "")
 		s.wantStored(i+1, 0)
+	}
+}
+
+func TestS34_PageKeepsAUsedKeyUntilItSaysThatTheEntriesDiffer(t *testing.T) {
+	s, ada := newTicketSite(t, "sqlite"), withoutScript(as("ada", "1"))
+	values := s.newForm(ada)
+	wantAnswer(t, "first", s.send("/write", values, ada), 303, "")
+	for _, tc := range []struct {
+		name, value string
+		isKept      bool
+	}{{"stars", "many", true}, {"text", "", true}, {"text", "other", false}} {
+		keys := parsed(t, body(s.send("/write", changed(values, tc.name, tc.value), ada))).values("[name=_ls_key]", "value")
+		if len(keys) != 1 || (keys[0] == values.Get("_ls_key")) != tc.isKept {
+			t.Errorf("with %s=%s the page has the keys %q", tc.name, tc.value, keys)
+		}
 	}
 }
 

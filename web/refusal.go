@@ -87,6 +87,10 @@ func (p *post) refuse(err error) {
 	}
 	why := p.live.explain(p.r, err)
 	outcome := &views.Outcome{Code: why.Code, Text: why.Text, Field: why.Field, Details: detailsOf(why.Error), Problems: why.fields}
+	// The next submit must be compared with the stored one, unless the page says that the entries differ. Wrong fields take the place of that text.
+	if senderOf(p.r) == browser && (why.Code == CodeNotKnown || why.Code == CodeKeyUsed && len(why.fields) > 0) {
+		outcome.Key = p.form.Get(views.FieldKey)
+	}
 	p.mentionDroppedFiles(outcome)
 	page, renderErr := p.renderAgain(outcome)
 	if renderErr != nil {

@@ -209,7 +209,7 @@ func (s *submission[In]) refusal(kind kind) error {
 	switch {
 	case kind == rendering, kind == nextStep && s.denial != nil: // the input is incomplete, so a fill function's 422 does not count
 		err = cmp.Or(s.denial, s.attached.refusal)
-	case err != nil && kind != probe && kind != upload:
+	case err != nil && kind != probe && kind != upload && !isAboutNoEntry(s.denial):
 		// Fields that could not be decoded are zero, which may be the cause. They become the reason, but a denial still withholds the page.
 		err = cmp.Or(s.fieldErrors(err), err)
 	}
@@ -264,7 +264,8 @@ func (s *submission[In]) lookUpKey(wrong error) error {
 		s.effect = repeated
 		return nil
 	case hasSameFileKeys && (wrong == nil || isComparable && s.rejection == nil): // a fill function that rejects may have left a field unset
-		return newError(http.StatusUnprocessableEntity, CodeKeyUsed, nil)
+		fields, _ := errors.AsType[*wrongFields](wrong)
+		return keyUsed(fields)
 	}
 	return notKnown(wrong)
 }
@@ -316,6 +317,11 @@ func (s *submission[In]) perform() {
 	} else {
 		s.accept(result)
 	}
+}
+
+// isAboutNoEntry reports whether an error cannot have been caused by the input: the visitor must sign in, or try again later.
+func isAboutNoEntry(err error) bool {
+	return err != nil && (errorOf(err).Status == http.StatusUnauthorized || errorOf(err).Status == http.StatusServiceUnavailable)
 }
 
 // isRefusal reports whether err is answered with 422.

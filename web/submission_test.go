@@ -211,3 +211,9 @@ func TestS26_KeptFileOutlastsAReplacementThatIsRefused(t *testing.T) {
 	wantAnswer(t, "the replacement", w, 422, "too large")
 	parsed(t, body(w)).expect(t, "[data-ls-kept] input", "value", handles[0])
 }
+
+func TestS33_WrongFieldDoesNotHideThatTheVisitorMustSignIn(t *testing.T) {
+	s := newTicketSite(t, "sqlite")
+	s.fillErr = web.Fail(http.StatusUnauthorized, "sign_in", "Please sign in.")
+	wantAnswer(t, "an expired handle", s.send("/write", url.Values{"file": {"expired"}}, asScript), 401, "Please sign in.")
+}

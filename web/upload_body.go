@@ -105,6 +105,9 @@ func (b *multipartBody) readParsed() error {
 	}
 	for _, field := range slices.Sorted(maps.Keys(b.r.MultipartForm.File)) {
 		for _, header := range b.r.MultipartForm.File[field] {
+			if b.ignores(field) {
+				continue
+			}
 			content, err := header.Open()
 			if err != nil {
 				return fmt.Errorf("open a file that a middleware has parsed: %w", err)
@@ -206,7 +209,7 @@ func (b *multipartBody) readValue(part *multipart.Part) error {
 }
 
 func (b *multipartBody) readFile(part *multipart.Part) error {
-	if _, isKnown := b.input.Field(part.FormName()); !isKnown && slices.Contains(b.live.cfg.IgnoredFields, part.FormName()) {
+	if b.ignores(part.FormName()) {
 		return nil // NextPart skips it
 	}
 	content := meteredFile{part, b}
@@ -316,14 +319,7 @@ func (b *multipartBody) isAdmitted() bool {
 
 // probe returns the file that a probe describes. It has a handle if an earlier upload can be used again.
 func (b *multipartBody) probe(field string, f actors.File, limits uploads.Limits) (attachment, error) {
-	if !b.hasProbed {
-		b.hasProbed = true
-		_ = json.Unmarshal([]byte(b.form.Get(fieldProbe)), &b.probed) // the upload itself finds a size that is missing or wrong
-	}
-	var described probedFile
-	if len(b.probed) > 0 {
-		described, b.probed = b.probed[0], b.probed[1:]
-	}
+	described := b.nextProbed()
 	if f.Size = described.Size; f.Size > limits.Max {
 		return attachment{}, uploads.ErrTooLarge
 	}
@@ -331,4 +327,26 @@ func (b *multipartBody) probe(field string, f actors.File, limits uploads.Limits
 		return attachment{u, uploaded}, nil
 	}
 	return attachment{uploads.Upload{File: f}, announced}, nil
+}
+
+// nextProbed returns the description of the next file of a probe.
+func (b *multipartBody) nextProbed() (described probedFile) {
+	if !b.hasProbed {
+		b.hasProbed = true
+		_ = json.Unmarshal([]byte(b.form.Get(fieldProbe)), &b.probed) // the upload itself finds a size that is missing or wrong
+	}
+	if len(b.probed) > 0 {
+		described, b.probed = b.probed[0], b.probed[1:]
+	}
+	return described
+}
+
+// ignores reports whether a file belongs to other middleware. Such a file keeps its place among the descriptions and the handles.
+func (b *multipartBody) ignores(field string) bool {
+	if _, isKnown := b.input.Field(field); isKnown || !slices.Contains(b.live.cfg.IgnoredFields, field) {
+		return false
+	}
+	b.nextProbed()
+	b.attached.handles = append(b.attached.handles, "")
+	return true
 }

@@ -10,15 +10,17 @@ import (
 const (
 	userPrefix   = "~" // distinguishes a user's tag from a part of a key that an application has made
 	userLength   = len(userPrefix) + 12
+	randomLength = 22 // characters of 128 bits
 	maxPageBytes = 2000
 )
 
 // Key is what the idempotency key of a form says about the page that contained it. The key's text is RANDOM[~VISITOR][.USER[.PAGE]]. A
 // visitor can change USER and PAGE: they prevent accidents and prove nothing.
 type Key struct {
-	Visitor string // the identity for which the page was rendered, as package web has sealed it; it has no dot
-	User    string // UserTag of the user for whom the page was rendered
-	Page    string // path and query of the page
+	IsRandom bool   // RANDOM is as long as the library makes it, so no other visitor has the same key
+	Visitor  string // the identity for which the page was rendered, as package web has sealed it; it has no dot
+	User     string // UserTag of the user for whom the page was rendered
+	Page     string // path and query of the page
 }
 
 // UserTag returns a short hash of a principal, or "" for an anonymous visitor.
@@ -45,7 +47,8 @@ func (k Key) New() string {
 // ParseKey returns what the text of a key says. Parts that New has not written are empty.
 func ParseKey(text string) (k Key) {
 	start, rest, _ := strings.Cut(text, ".")
-	_, k.Visitor, _ = strings.Cut(start, "~")
+	random, visitor, _ := strings.Cut(start, "~")
+	k.IsRandom, k.Visitor = len(random) >= randomLength, visitor
 	user, page, _ := strings.Cut(rest, ".")
 	if len(user) == userLength && strings.HasPrefix(user, userPrefix) {
 		k.User = user

@@ -235,7 +235,7 @@ func (a *attempt) end(r reply, d document) {
 	if a.status == accepted {
 		p.unknown = slices.DeleteFunc(p.unknown, func(other *submit) bool { return other.id == a.id })
 	}
-	// A server of 8a89a38 checks fields before it looks at the key, so such a refusal may not show whether the earlier entries are stored.
+	// The form shows only the wrong fields, and not whether the earlier entries are stored. The next try finds that out.
 	a.isOvertaken = a.isCorrection && a.mayBeStored && d.Error != nil && len(d.Error.Fields) > 0
 	if a.status == notKnown || a.isOvertaken {
 		p.unknown = append(p.unknown, a.submit)

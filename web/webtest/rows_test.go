@@ -55,7 +55,9 @@ func withChildren(c, children templ.Component) templ.Component {
 func (t trip) fields(ctx context.Context, w io.Writer) error {
 	var all []templ.Component
 	element := func(start string, attributes templ.Attributes, end string) {
-		inner := templ.ComponentFunc(func(ctx context.Context, w io.Writer) error { return templruntime.RenderAttributes(ctx, w, io.Discard, "input", attributes) })
+		inner := templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+			return templruntime.RenderAttributes(ctx, w, io.Discard, "input", attributes)
+		})
 		all = append(all, templ.Raw(start), inner, templ.Raw(end))
 	}
 	for row, c := range views.Rows(ctx, "costs", t.Costs) {

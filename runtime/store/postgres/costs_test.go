@@ -73,10 +73,10 @@ oldest effects                        2       0      1             2       0    
 retry                                12       1      4            12       1      4
 pause                                 9       1      3             9       1      3
 revoke                                6       1      2             6       1      2
-register                              4       1      2             4       1      2
-beat                                  2       1      1             2       1      1
-recover, leases over                 15       2      5            15       2      5
-leave                                15       1      6            15       1      6
+register                              5       1      2             5       1      2
+beat                                  3       1      1             3       1      1
+recover, leases over                 16       2      5            16       2      5
+leave                                16       1      6            16       1      6
 destroy                              18       1      2            18       1      2
 sweep                                 6       1      3             6       1      3
 `
