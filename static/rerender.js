@@ -73,7 +73,6 @@ async function send(ref, queue) {
 	if (!form) return;
 	const sent = valuesOf(form);
 	const { page, error, user } = await post(form, request).catch(() => ({}));
-	if (user != null) users.set(ref.id, user);
 	while (dom(findForm(ref))?.ariaBusy) await nextOutcome(); // an accepted submit resets the form, and ends this queue
 	await untilFree(findForm(ref) ?? form);
 	form = findForm(ref);
@@ -85,6 +84,7 @@ async function send(ref, queue) {
 		if (request.isQuiet) return;
 		const text = error?.message ?? say("The form could not be updated. Your entries are still here: try again.");
 		failures.set(form, text);
+		if (user != null) users.set(ref.id, user); // only now that the user is told
 		return alert(ref, text);
 	}
 	if (error) for (const paragraph of dom(fresh).querySelectorAll("[data-ls-outcome]")) paragraph.remove(); // showWrong adds its own

@@ -26,8 +26,8 @@ const SECRET = "[type=password],[type=hidden],[type=file],[autocomplete*=passwor
 /** @param {HTMLFormElement} form */
 const userOf = (form) => keyFor(form).split(".")[1] ?? "";
 
-/** Returns the application's hidden fields, which say what a form or a row is about. @param {HTMLFormElement} form @returns {HTMLInputElement[]} */
-const hiddenOf = (form) => [...dom(form).querySelectorAll("input[type=hidden][name]:not([name^=_ls_],[name*=csrf i])")];
+/** Returns the application's hidden fields, which say what a form or a row is about, without those that change with the session. @param {HTMLFormElement} form @returns {HTMLInputElement[]} */
+const hiddenOf = (form) => [...dom(form).querySelectorAll("input[type=hidden][name]:not([name^=_ls_],[name*=csrf i],[name*=token i],[name*=nonce i])")];
 
 /** Returns a short hash, so that no hidden value is stored. @param {string} text */
 const hash = (text, start = 0) => [...text].reduce((sum, letter) => (Math.imul(sum, 31) + letter.charCodeAt(0)) | 0, start);
@@ -49,10 +49,11 @@ function nameAll(form) {
 		const row = ROW.exec(name)?.[0];
 		if (row && value) items.set(row, hash(`${value}\n`, items.get(row)));
 	}
-	const nameRow = (/** @type {string} */ row) => (items.has(row) ? `${row.replace(/\.\d+\./g, "..")}${items.get(row)}.` : row);
+	/** @param {string} name */
+	const withItems = (name) => name.replace(/\.\d+\./g, (index, at) => `.${items.get(name.slice(0, at) + index) ?? index}.`);
 	const named = new Map();
 	for (const field of fieldsOf(form).filter((field) => !field.matches(SECRET))) {
-		let name = JSON.stringify([field.name.replace(ROW, nameRow), isTick(field) && field.value]);
+		let name = JSON.stringify([withItems(field.name), isTick(field) && field.value]);
 		while (named.has(name)) name += "+";
 		named.set(name, field);
 	}
@@ -84,9 +85,10 @@ export function restoreEntries() {
 			const form = formIn(document, id);
 			if (!form || (user && !userOf(form))) return true; // the user has not signed in yet
 			if (user && user !== userOf(form)) return false;
-			if (address && address !== addressNow() && record !== recordOf(form)) return true; // the same form for another record
+			const isOtherRecord = address && record !== recordOf(form);
+			if (isOtherRecord && address !== addressNow()) return true; // the user may still return to theirs
 			if (key) keptKeys.set(id, key);
-			const fields = nameAll(form);
+			const fields = isOtherRecord ? new Map() : nameAll(form); // the entries are then only quoted
 			for (const [name, value] of entries) if (fields.has(name) && !isEdited(fields.get(name))) restore(fields.get(name), value);
 			const lacking = entries.flatMap(([name, value]) => (!fields.has(name) && typeof value === "string" ? value : []));
 			if (lacking[0]) alert({ form }, say("You had entered: {entries}").replace("{entries}", () => lacking.join(" · ")));

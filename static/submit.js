@@ -105,7 +105,7 @@ export function submit(form, { values, meanwhile, submitter } = {}) {
 		values: new Map(fieldsOf(form).map((field) => [field, String(entered(field))])),
 		key: earlier?.key ?? keptKeys.get(id) ?? keyFor(form),
 		mayBeStored: earlier?.mayBeStored ?? keptKeys.has(id),
-		isCorrection: earlier && (earlier.isCorrection || earlier.text !== text),
+		isCorrection: earlier ? earlier.isCorrection || earlier.text !== text : keptKeys.has(id), // entries that return can be incomplete
 	};
 	keptKeys.delete(id);
 	if (!earlier) start(message, meanwhile);

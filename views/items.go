@@ -149,7 +149,7 @@ func (k *itemKeys) chooseKey(inputs map[string]hiddenInput, isUpdatedAlone bool)
 		if paths == nil {
 			paths = k.paths[i : i+1]
 		}
-	} else if !mayHaveComputedID {
+	} else if !mayHaveComputedID || slices.ContainsFunc(shown, k.looksLikeID) {
 		for _, p := range shown {
 			paths, names = append(paths, p.path), append(names, p.input)
 		}
@@ -162,6 +162,14 @@ func (k *itemKeys) chooseKey(inputs map[string]hiddenInput, isUpdatedAlone bool)
 		list.By += form.Marks(pathMark(path))
 	}
 	return paths, list
+}
+
+// looksLikeID reports whether a part tells several items apart under its own name. A version can do that by chance, and with one item, so
+// can the id of the parent.
+func (k *itemKeys) looksLikeID(p shownPart) bool {
+	name := strings.ToLower(p.path)
+	isVersion := strings.Contains(name, "version") || strings.Contains(name, "revision")
+	return p.isNamed() && !isVersion && k.count() > 1 && k.isUnique([]string{p.path})
 }
 
 // shownParts returns the parts that the rows have in hidden inputs, and reports whether another input may be an id. Values can be equal by

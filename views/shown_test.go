@@ -304,3 +304,14 @@ func BenchmarkRenderAgain(b *testing.B) {
 		})
 	}
 }
+
+func TestS39_FormattedHiddenValueDoesNotHideTheID(t *testing.T) {
+	type line struct {
+		Code         string
+		Cents, Stock int
+	}
+	fields := func(row views.Row, l line) string {
+		return hidden(row.Name("code"), l.Code) + hidden(row.Name("name"), fmt.Sprintf("%.2f", float64(l.Cents)/100))
+	}
+	wantFollowed(t, []line{{"a", 150, 5}, {"b", 250, 5}, {"c", 350, 5}}, []line{{"a", 150, 5}, {"b", 250, 4}, {"c", 350, 5}}, fields, "code", "a:1 b:2 c:3")
+}

@@ -101,20 +101,20 @@ const (
 )
 
 func plainTrials(random *rand.Rand) []trial {
-	word := ""
+	var word strings.Builder
 	for range random.IntN(6) {
-		word += pick(random, " ", "<", `"`, "&amp;", "</textarea>", "1,5", "ä", "😀", "\t", string(rune(0xa0+random.IntN(0xd000))))
+		word.WriteString(pick(random, " ", "<", `"`, "&amp;", "</textarea>", "1,5", "ä", "😀", "\t", string(rune(0xa0+random.IntN(0xd000)))))
 	}
 	n, yes := random.IntN(100), random.IntN(2) == 0
 	decimals := float64(random.IntN(2e6)-1e6) / 1000
 	span := time.Duration(random.IntN(200_000)) * time.Millisecond
 	return slices.Concat(
-		in(anyText, "Text", word),
-		in("textarea,type=hidden", "Text", "\n"+word+"\n\n"),
-		[]trial{{field: "Text", value: "\r\n" + word, element: "textarea", want: "\n" + word}},
-		in(anyChoice, "Text", word, "other", word, "last"),
-		in(anyText, "Texts", []string{word, "", "last"}),
-		in("select multiple,type=checkbox", "Texts", []string{word, "last"}, "other", word, "last"),
+		in(anyText, "Text", word.String()),
+		in("textarea,type=hidden", "Text", "\n"+word.String()+"\n\n"),
+		[]trial{{field: "Text", value: "\r\n" + word.String(), element: "textarea", want: "\n" + word.String()}},
+		in(anyChoice, "Text", word.String(), "other", word.String(), "last"),
+		in(anyText, "Texts", []string{word.String(), "", "last"}),
+		in("select multiple,type=checkbox", "Texts", []string{word.String(), "last"}, "other", word.String(), "last"),
 		in(anyText+",type=number", "Int", int64(random.Uint64())>>random.IntN(64)),
 		in(anyNumber+",type=range", "Uint", uint8(n)),
 		in(anyChoice, "Uint", uint8(n), "200", fmt.Sprintf("%03d", n)),

@@ -103,15 +103,17 @@ func (p *post) next(result any) string {
 // whose answer it has not got.
 func (p *post) flash(status int, result any) string {
 	isBrowser := senderOf(p.r) == browser
-	switch {
-	case status == http.StatusAccepted && (isBrowser || p.answer.Flash != "" || p.answer.FlashFor != nil):
+	if status == http.StatusAccepted && (isBrowser || p.answer.Flash != "" || p.answer.FlashFor != nil) {
 		return textPending
-	case p.effect == repeated && isBrowser:
-		return textRepeated
-	case p.answer.FlashFor != nil:
-		return cmp.Or(p.answer.FlashFor(p.r, result), p.answer.Flash)
 	}
-	return p.answer.Flash
+	message := p.answer.Flash
+	if p.answer.FlashFor != nil {
+		message = cmp.Or(p.answer.FlashFor(p.r, result), message)
+	}
+	if p.effect == repeated && isBrowser { // after a double click, the user has not seen the first message
+		return strings.TrimSpace(textRepeated + " " + message)
+	}
+	return message
 }
 
 // stays reports whether the library's script keeps its page if it gets an address.

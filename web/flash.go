@@ -103,7 +103,7 @@ func (f *flashReader) take() string {
 	}
 	f.taken = true
 	setFlashCookie(f.w, f.r, cookie.Name, "", -1)
-	return f.live.say(f.r, f.open(cookie))
+	return f.live.sayFlash(f.r, f.open(cookie))
 }
 
 // find returns the cookie whose message the server shows, or nil. A page without the script cannot know its tab, so it gets the newest

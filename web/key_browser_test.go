@@ -194,3 +194,22 @@ func TestS4_AnotherUserIsToldOnceAlsoByARendering(t *testing.T) {
 	s.Click("#send")
 	s.WaitFor(`ended.join() === "accepted"`)
 }
+
+func TestS4_RenderingThatTheUserHasNotAskedForDoesNotChangeTheUser(t *testing.T) {
+	s := openLossySite(t, `<input name="text"><button name="ls:render" value="more">More</button>`)
+	s.mode.Store(anotherUser)
+	// An update of a form whose rows were changed makes the client ask for a rendering.
+	s.Eval(`{
+		const src = document.querySelector("script").src, form = document.forms[0], fresh = form.cloneNode(true), json = Response.prototype.json;
+		Response.prototype.json = function () {
+			return json.call(this).finally(() => setTimeout(() => (window.answered = true)));
+		};
+		void Promise.all([import(src), import(new URL("rerender.js", src))]).then(([client]) => {
+			form.setAttribute("data-ls-reshaped", "");
+			client.morph(form, fresh);
+		});
+	}; 0`, nil)
+	s.WaitFor(`!!window.answered`)
+	s.Click("#send")
+	s.WaitFor(`ended.join() === "refused" && document.body.innerText.includes("as another user")`)
+}

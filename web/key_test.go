@@ -245,8 +245,12 @@ func TestS34_PageKeepsAUsedKeyUntilItSaysThatTheEntriesDiffer(t *testing.T) {
 	for _, tc := range []struct {
 		name, value string
 		isKept      bool
-	}{{"stars", "many", true}, {"text", "", true}, {"text", "other", false}} {
-		keys := parsed(t, body(s.send("/write", changed(values, tc.name, tc.value), ada))).values("[name=_ls_key]", "value")
+	}{{"stars", "many", true}, {"text", "", false}, {"text", "other", false}} {
+		w := s.send("/write", changed(values, tc.name, tc.value), ada)
+		if !strings.Contains(w.Body.String(), "may be saved") {
+			t.Errorf("with %s=%s the page does not mention the first submit: %s", tc.name, tc.value, w.Body)
+		}
+		keys := parsed(t, body(w)).values("[name=_ls_key]", "value")
 		if len(keys) != 1 || (keys[0] == values.Get("_ls_key")) != tc.isKept {
 			t.Errorf("with %s=%s the page has the keys %q", tc.name, tc.value, keys)
 		}

@@ -25,12 +25,23 @@ func (f *flashReader) takeNotice() []byte {
 		return nil
 	}
 	message := f.open(cookie)
+	if strings.HasPrefix(message, textRepeated) {
+		message = textRepeated // the page has no place for the application's message
+	}
 	if message != textPending && message != textRepeated {
 		return nil
 	}
 	setFlashCookie(f.w, f.r, flashCookie, "", -1)
 	f.live.forbidCaching(f.w.Header(), f.r)
 	return []byte(`<div role="status" data-ls-flash><p>` + html.EscapeString(f.live.say(f.r, message)) + `</p></div>`)
+}
+
+// sayFlash translates the message of a cookie. The notice of a repeat can have the application's message behind it, which is shown first.
+func (l *Live) sayFlash(r *http.Request, message string) string {
+	if own, ok := strings.CutPrefix(message, textRepeated+" "); ok {
+		return l.say(r, own) + " " + l.say(r, textRepeated)
+	}
+	return l.say(r, message)
 }
 
 func setsFlashCookie(header string) bool { return strings.HasPrefix(header, flashCookie+"=") }

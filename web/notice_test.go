@@ -75,7 +75,7 @@ func wantNotice(t *testing.T, live *web.Live, answer *httptest.ResponseRecorder,
 		w := get(t, h, "/", cookieOf(answer))
 		text := body(w)
 		page := parsed(t, text)
-		if got := page.values("body [role=status] > p", ""); fmt.Sprint(got) != "["+notice+"]" || len(page.values("h1", "")) != 1 {
+		if got := page.values("body [role=status] > p", ""); len(got) != 1 || !strings.HasSuffix(got[0], notice) || len(page.values("h1", "")) != 1 {
 			t.Errorf("%s: want %q in %s", kind, notice, text)
 		}
 		if first := page.values("body > :first-child", "role"); first[0] != "status" && kind != "no body tag" && kind != "several writes" {
@@ -100,7 +100,10 @@ func TestS18_BrowserIsToldThatASubmitWasARepeat(t *testing.T) {
 			parsed(t, body(get(t, nextPages(live)["views.Flash"], "/", first))).expect(t, "[role=status]", "", answer.Flash)
 			parsed(t, body(get(t, nextPages(live)["Page"], "/", first))).expect(t, "[role=status]", "")
 
-			wantNotice(t, live, post(t, h, "/", entries, nil), noticeOfRepeat)
+			repeat := post(t, h, "/", entries, nil)
+			wantNotice(t, live, repeat, noticeOfRepeat)
+			both := strings.TrimSpace(answer.Flash + " " + noticeOfRepeat)
+			parsed(t, body(get(t, nextPages(live)["views.Flash"], "/", cookieOf(repeat)))).expect(t, "[role=status]", "", both)
 
 			// The script repeats a submit if the answer was lost, so its user has seen no success yet.
 			if got := replyOf(t, body(post(t, h, "/", entries, with(asScript, "Lockstep-Page", "/")))).Flash; got != answer.Flash {

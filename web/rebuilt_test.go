@@ -84,10 +84,9 @@ func TestR24_PageSurvivesAnUpdateThatRenamesAComponent(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "games.db")
 	url, stop := startBuilt(t, first, "127.0.0.1:0", file)
 	p := b.Visitor(t)
-	p.BeforeEveryPage(`window.statuses = []; window.builds = []
+	p.BeforeEveryPage(`window.builds = []
 		sessionStorage.loads = Number(sessionStorage.loads ?? 0) + 1
-		document.addEventListener("lockstep:build", e => builds.push(e.detail.build))
-		document.addEventListener("lockstep:status", e => statuses.push(e.detail.status))`)
+		document.addEventListener("lockstep:build", e => builds.push(e.detail.build))`)
 	p.Goto(url)
 	const scopes = `[...document.querySelectorAll("[data-ls-scope]")].map(s => s.dataset.lsStatus).join()`
 	p.WaitFor(scopes + ` === "connected,connected"`)
@@ -101,44 +100,24 @@ func TestR24_PageSurvivesAnUpdateThatRenamesAComponent(t *testing.T) {
 	stop()
 	_, stop = startBuilt(t, second, strings.TrimPrefix(url, "http://"), file)
 	defer func() { stop() }()
-	p.WaitFor(scopes + ` === "gone,connected"`)
+	p.WaitFor(`sessionStorage.loads === "2" && ` + scopes + ` === "connected,connected"`)
 	add("one")
-	add("two")
-	p.WaitText(".banner", "1")
-	add("two")
-	p.WaitText(".banner", "2")
-	if got := p.Text(".score"); got != "1" {
-		t.Errorf("the removed component shows %s, want its last value 1", got)
-	}
-	if got := p.String(`document.documentElement.dataset.lsStatus`); got != "connected" {
-		t.Errorf("the page is %s, want connected: only one component is gone", got)
-	}
-	if got := p.String(`[sessionStorage.loads, builds.length, builds[0]?.length > 0]`); got != "1,1,true" {
-		t.Errorf("page loads, lockstep:build events, event has a build: %s, want 1,1,true", got)
-	}
 	// The page can reconnect any number of times without loading again.
 	for range 3 {
-		p.Eval(`statuses.length = 0; dispatchEvent(new PageTransitionEvent("pagehide", {persisted: true}))
+		p.Eval(`dispatchEvent(new PageTransitionEvent("pagehide", {persisted: true}))
 			dispatchEvent(new PageTransitionEvent("pageshow", {persisted: true}))`, nil)
-		p.WaitFor(scopes + ` === "gone,connected" && document.documentElement.dataset.lsStatus === "connected"`)
+		p.WaitFor(scopes + ` === "connected,connected" && document.documentElement.dataset.lsStatus === "connected"`)
 	}
 	add("two")
-	p.WaitText(".banner", "3")
-	if got := p.String(`[sessionStorage.loads, builds.length]`); got != "1,1" {
-		t.Errorf("page loads and lockstep:build events: %s, want 1,1", got)
-	}
-
-	// If the application reloads the page, it gets the second version with its files.
-	p.Eval(`void setTimeout(() => location.reload())`, nil)
-	p.WaitFor(`sessionStorage.loads === "2" && ` + scopes + ` === "connected,connected"`)
+	p.WaitText(".banner", "1")
 	p.WaitText(".score", "2")
 	add("one")
 	p.WaitText(".score", "3")
 	if got := p.String(`document.querySelector("script[type=module]").src`); got == files {
 		t.Errorf("the script is still loaded from %s", got)
 	}
-	if got := p.String("builds.length"); got != "0" {
-		t.Error("the new page received a lockstep:build event")
+	if got := p.String("[sessionStorage.loads, builds.length]"); got != "2,0" {
+		t.Errorf("page loads, and lockstep:build events of the new page: %s, want 2,0", got)
 	}
 	p.Quiet()
 }

@@ -87,9 +87,11 @@ func (p *post) refuse(err error) {
 	}
 	why := p.live.explain(p.r, err)
 	outcome := &views.Outcome{Code: why.Code, Text: why.Text, Field: why.Field, Details: detailsOf(why.Error), Problems: why.fields}
-	// The next submit must be compared with the stored one, unless the page says that the entries differ. Wrong fields take the place of that text.
-	if senderOf(p.r) == browser && (why.Code == CodeNotKnown || why.Code == CodeKeyUsed && len(why.fields) > 0) {
+	switch isBrowser := senderOf(p.r) == browser; {
+	case isBrowser && why.Code == CodeNotKnown: // the next submit must be compared with the stored one
 		outcome.Key = p.form.Get(views.FieldKey)
+	case isBrowser && why.Code == CodeKeyUsed && len(why.fields) > 0: // a form with wrong fields shows only those
+		outcome.Problems = append(slices.Clip(why.fields), actors.Problem{Code: why.Code, Message: why.Text})
 	}
 	p.mentionDroppedFiles(outcome)
 	page, renderErr := p.renderAgain(outcome)

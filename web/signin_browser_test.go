@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"fmt"
 	"io"
 	"net/http"
 	"strings"
@@ -19,15 +20,13 @@ func withClient(parts ...any) templ.Component {
 	return markup(`<!doctype html><html><head><link rel="icon" href="data:,">`, views.Script(), "</head><body>", markup(parts...), "</body></html>")
 }
 
-func TestS39_EntriesThatReturnAfterASignInStayWithTheirRowAndRecord(t *testing.T) {
+// signInBetween types into a field of a form at /edit?id=1, and is sent to a sign-in page. The function that it returns opens an address
+// whose form has other fields, and waits until the client has looked for entries.
+func signInBetween(t *testing.T, before, field string) (p *chromiumtest.Page, reopen func(address, fields string)) {
 	s, p := newTicketSite(t, "sqlite"), chromiumtest.Open(t).Visitor(t)
-	var items atomic.Value
-	page := s.live.Page(func(r *http.Request) (templ.Component, error) {
-		fields := []any{`<input type="hidden" name="text" value="`, escaped(r.FormValue("id")), `"><button id="send">Send</button>`}
-		for i, item := range strings.Fields(items.Load().(string)) {
-			fields = append(fields, `<input type="hidden" name="rows.`, i, `.A" value="`, item, `"><input name="rows.`, i, `.B">`)
-		}
-		return withClient(objectWith(commentForm.Form("/save"), fields...)), nil
+	var shown atomic.Value
+	page := s.live.Page(func(*http.Request) (templ.Component, error) {
+		return withClient(objectWith(commentForm.Form("/save"), shown.Load(), `<button id="send">Send</button>`)), nil
 	})
 	site := serve(t, s.live, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
@@ -41,23 +40,64 @@ func TestS39_EntriesThatReturnAfterASignInStayWithTheirRowAndRecord(t *testing.T
 			http.StripPrefix("/lockstep", s.live.Handler()).ServeHTTP(w, r)
 		}
 	})).URL
-	const rows = `[...document.querySelectorAll("[name^=rows]")].map((field) => field.value).join()`
-
-	items.Store("milk sugar salt")
-	p.Goto(site + "/edit?id=1")
-	p.WaitFor(`!!window.Lockstep`)
-	p.Type(`[name="rows.1.B"]`, "sweet")
+	reopen = func(address, fields string) {
+		shown.Store(fields)
+		p.Goto(site + address)
+		p.WaitFor(`!!window.Lockstep`)
+		p.Eval(`void import(new URL("feedback.js", document.querySelector("script").src)).then(() => (window.looked = true))`, nil)
+		p.WaitFor(`!!window.looked`)
+	}
+	reopen("/edit?id=1", before)
+	p.Type(`[name="`+field+`"]`, "typed")
 	p.Click("#send")
 	p.WaitFor(`!!document.querySelector("#back")`)
+	return p, reopen
+}
 
-	// A page that takes the entries removes them from the tab, so the third page shows whether the second has.
-	p.Goto(site + "/edit?id=2")
-	p.WaitFor(`!!window.Lockstep`)
-	p.Eval(`void import(new URL("feedback.js", document.querySelector("script").src)).then(() => (window.looked = true))`, nil)
-	p.WaitFor(`!!window.looked`)
-	items.Store("sugar salt")
-	p.Goto(site + "/edit?id=1")
-	p.WaitFor(rows + ` === "sugar,sweet,salt,"`)
+const inputValues = `[...document.querySelectorAll("input:not([name^=_ls_])")].map((field) => field.value).join()`
+
+func TestS39_EntriesThatReturnAfterASignInStayWithTheirRow(t *testing.T) {
+	products := func(names ...string) string {
+		var text strings.Builder
+		for i, name := range names {
+			fmt.Fprintf(&text, `<input type="hidden" name="rows.%[1]d.id" value="%[2]s">`+
+				`<input type="hidden" name="rows.%[1]d.sizes.0.size" value="M"><input name="rows.%[1]d.sizes.0.qty">`, i, name)
+		}
+		return text.String()
+	}
+	p, reopen := signInBetween(t, products("cap", "shirt", "coat"), "rows.1.sizes.0.qty")
+	reopen("/edit?id=1", products("shirt", "coat"))
+	p.WaitFor(inputValues + ` === "shirt,M,typed,coat,M,"`)
+}
+
+func TestS10_EntriesThatReturnAfterASignInStayWithTheirRecord(t *testing.T) {
+	record := func(id string) string { return `<input type="hidden" name="id" value="` + id + `"><input name="text">` }
+	p, reopen := signInBetween(t, record("1"), "text")
+	reopen("/edit?id=2", record("2"))
+	p.WaitFor(inputValues + ` === "2,"`)
+	reopen("/edit?id=1", record("1"))
+	p.WaitFor(inputValues + ` === "1,typed"`)
+
+	p, reopen = signInBetween(t, record("1"), "text")
+	reopen("/edit?id=1", record("2"))
+	p.WaitFor(inputValues + ` === "2," && document.body.innerText.includes("You had entered: typed")`)
+}
+
+// Entries return without passwords and files, so the first submit after the sign-in can have a wrong field.
+func TestS35_KeyOutlastsAWrongFieldAfterASignIn(t *testing.T) {
+	s := openLossySite(t, `<input name="text" type="password"><span data-ls-error="text"></span>`)
+	s.mode.Store(losingAndEnding)
+	s.Click("#send")
+	s.WaitFor(`!!document.querySelector("#back")`)
+	s.mode.Store(signedInAgain)
+	s.Click("#back")
+	s.WaitFor(`document.body.innerText.includes("may not have been sent")`)
+	s.Click("#send")
+	s.WaitFor(`ended.join() === "refused"`)
+	s.Type("[name=text]", "hello")
+	s.Click("#send")
+	s.WaitFor(`ended.join() === "refused,accepted"`)
+	s.wantStored(1, 0)
 }
 
 func TestS35_FormWithoutEntriesKeepsItsKeyOverASignIn(t *testing.T) {
