@@ -62,7 +62,7 @@ export function alert(ref, text, canResend) {
 /** Removes the alerts of a form and the messages of the flash region, except offers to send another form again. @param {FormRef} ref */
 export function clearAlerts(ref) {
 	const form = dom(findForm(ref));
-	for (const paragraph of [...(form?.querySelectorAll("[data-ls-outcome]") ?? []), ...document.querySelectorAll(FLASH + ">*")]) {
+	for (const paragraph of [...(form?.querySelectorAll("[data-ls-outcome]") ?? []), ...document.querySelectorAll(`${FLASH}>*`)]) {
 		const button = paragraph.querySelector(RESEND);
 		if (!button || button.value === ref.id) paragraph.remove();
 	}
@@ -70,6 +70,6 @@ export function clearAlerts(ref) {
 
 /** Makes screen readers read a message that came with the page: they announce only what changes in a live region. Called once. */
 export function announceFlash() {
-	const paragraph = document.querySelector(FLASH + ">p");
+	const paragraph = document.querySelector(`${FLASH}>p`);
 	if (paragraph) setTimeout(() => paragraph.replaceWith(paragraph.cloneNode(true)), SETTLED);
 }

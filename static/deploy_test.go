@@ -85,7 +85,7 @@ func withOlderClients(t *testing.T, build http.Handler, releases ...string) http
 		if release := r.FormValue("release"); release != "" {
 			html = buildElement.ReplaceAllString(strings.Replace(html, static.Digest()+"/lockstep.js", release+"/lockstep.js", 1), "")
 		}
-		fmt.Fprint(w, html)
+		_, _ = fmt.Fprint(w, html)
 	})
 	return mux
 }

@@ -8,7 +8,7 @@ const STORED = "lockstep:tab"; // passes the name to the next document of the ta
 
 let tab = "";
 
-const cookieName = () => "lockstep_flash_" + tab;
+const cookieName = () => `lockstep_flash_${tab}`;
 const observer = new MutationObserver(showWaitingFlash);
 
 /** Returns the value of the header Lockstep-Tab. It is "" if the next page could not know the name, and the server then shows the message. */
@@ -37,10 +37,10 @@ export function showWaitingFlash() {
 /** Deletes the message that waits for this tab. */
 export function dropFlash() {
 	// biome-ignore lint/suspicious/noDocumentCookie: the Cookie Store API is missing on plain HTTP
-	if (isWaiting()) document.cookie = cookieName() + "=; path=/; max-age=0";
+	if (isWaiting()) document.cookie = `${cookieName()}=; path=/; max-age=0`;
 }
 
-const isWaiting = () => !!tab && document.cookie.includes(cookieName() + "=");
+const isWaiting = () => !!tab && document.cookie.includes(`${cookieName()}=`);
 
 /** Shows the message that the previous page of this tab has left. Called once. */
 export function watchFlash() {

@@ -31,7 +31,7 @@ export function keyFor(form) {
 	const rendered = own ? own.value.split(".")[1] : dom(document.querySelector("[data-ls-user]"))?.dataset.lsUser;
 	const user = users.get(attribute(form, "data-ls-form")) ?? rendered;
 	const visitor = own ? own.value.split(".")[0].split("~")[1] : document.querySelector("meta[name=lockstep-visitor]")?.getAttribute("content");
-	return crypto.getRandomValues(new Uint32Array(4)).join("-") + (visitor ? `~${visitor}` : "") + (user == null ? "" : "." + user);
+	return crypto.getRandomValues(new Uint32Array(4)).join("-") + (visitor ? `~${visitor}` : "") + (user == null ? "" : `.${user}`);
 }
 
 /** @type {Map<string, string>} by form id: the key of a submit that was sent before the user signed in, for the form's next one */

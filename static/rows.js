@@ -33,7 +33,7 @@ export function followItems(form, fresh) {
 const hiddenOf = (form) => new Map(all(form, "input[type=hidden]").reverse().map((field) => [field.name, field.value]));
 
 /** @param {any} field */
-const identify = (field) => field.name + (/^(checkbox|radio)$/.test(field.type) ? "=" + field.value : "");
+const identify = (field) => field.name + (/^(checkbox|radio)$/.test(field.type) ? `=${field.value}` : "");
 
 /**
  * @param {Record<string, List>} before an outer list precedes those in its rows

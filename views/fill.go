@@ -62,9 +62,10 @@ func (p *rendering) fillFields(text []byte) []byte {
 	w := fieldWriter{editor: editor{text: text}, shown: map[string]int{}, sending: map[string]int{}, choices: map[sliceID]map[string]bool{}}
 	for t := range tags(text) {
 		name := string(t.name)
-		if name == "select" {
+		switch name {
+		case "select":
 			w.isSelected = nil
-		} else if name == "form" {
+		case "form":
 			w.inOwnForm = !t.closing
 		}
 		if w.disabled.pass(text, t); t.closing {

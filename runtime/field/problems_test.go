@@ -28,7 +28,7 @@ func TestO18_ProblemsNamesAFormWhoseCommitsWaitForAStandby(t *testing.T) {
 	log := slog.New(slog.DiscardHandler)
 	cfg := runtime.Config{Policy: actors.InsecureAllowAll(), Logger: log}
 	db := must(postgres.Open(t.Context(), postgresDSN(primary), postgres.Config{Limit: 3 * time.Second, Logger: log}))
-	t.Cleanup(func() { db.Close() })
+	t.Cleanup(func() { _ = db.Close() })
 	live := must(web.New(startOn(t, db, cfg).Runtime, web.Config{Build: "test", Logger: log}))
 	save := web.Write(live, remarkForm, func(*http.Request, *sql.Tx, string) (int, error) { return 1, nil }, web.Answer{Stay: true})
 	submit := func() int {
@@ -40,9 +40,9 @@ func TestO18_ProblemsNamesAFormWhoseCommitsWaitForAStandby(t *testing.T) {
 	}
 	problems := func() string {
 		db := must(postgres.Open(t.Context(), postgresDSN(primary), postgres.Config{Limit: patience, Logger: log}))
-		defer db.Close()
+		defer func() { _ = db.Close() }()
 		rt := must(runtime.Open(t.Context(), db, cfg))
-		defer rt.Close()
+		defer func() { _ = rt.Close() }()
 		var out strings.Builder
 		admin.Command(t.Context(), rt, []string{"problems"}, &out, &out)
 		return out.String()

@@ -126,7 +126,7 @@ type officeProcess struct {
 func newOffice(t *testing.T) *office {
 	db, err := sqlite.Open(t.Context(), ":memory:")
 	failOn(t, err)
-	t.Cleanup(func() { db.Close() })
+	t.Cleanup(func() { _ = db.Close() })
 	o := &office{t: t, db: &faultyDatabase{Store: db}, folder: t.TempDir()}
 	o.files = &faultyFiles{Store: files.Dir(o.folder)}
 	o.web = o.start(o.files)
@@ -180,7 +180,7 @@ func (o *office) FormRequest(form, kind, outcome string, _ time.Duration) {
 func (o *office) command(s files.Store, args ...string) string {
 	synctest.Wait()
 	p := o.open(s)
-	defer p.Close()
+	defer func() { _ = p.Close() }()
 	var out strings.Builder
 	code := admin.Command(o.t.Context(), p.Runtime, args, &out, &out)
 	return fmt.Sprint(strings.Join(strings.Fields(out.String()), " "), " exit ", code)
@@ -217,7 +217,7 @@ func (o *office) submitScan() int {
 	form := multipart.NewWriter(&body)
 	file, err := form.CreateFormFile("file", "scan.txt")
 	failOn(o.t, err)
-	fmt.Fprint(file, "a scan")
+	_, _ = fmt.Fprint(file, "a scan")
 	failOn(o.t, form.Close())
 	return o.send(o.t.Context(), "/scans", form.FormDataContentType(), &body)
 }
@@ -379,7 +379,7 @@ func TestO19_OverviewIsNotGreenWhileAReportIsMissing(t *testing.T) {
 		o := newOffice(t)
 		other := o.start(nil)
 		client := o.open(nil) // does not run, so no report is expected
-		defer client.Close()
+		defer func() { _ = client.Close() }()
 		o.db.reports.fails.Store(true)
 		time.Sleep(time.Second)
 		p := other.site.Visitor().Get("/ops")
