@@ -17,7 +17,7 @@ export { parsePage } from "./html.js";
 export { FORM_STATE, focusNear, guards, keepers, morph, prepared } from "./morph.js";
 export { backoff, scopes, send } from "./socket.js";
 export { keyOf, shape } from "./pair.js";
-export { addressOf, encode, headersOf, keptKeys, keyFor, users } from "./post.js";
+export { addressOf, encode, headersOf, keyFor } from "./post.js";
 
 // For applications. Their scripts find it as Lockstep.submit, because the address of this module changes with each build.
 export { submit };

@@ -3,6 +3,7 @@
 import { dom } from "./dom.js";
 import { nameTab } from "./flash.js";
 import { attribute } from "./html.js";
+import { users } from "./keys.js";
 import { say, signedLanguage } from "./say.js";
 import { backoff } from "./socket.js";
 
@@ -22,20 +23,14 @@ const MAX_TEXT = 500; // characters of an answer that are shown in a form
  */
 /** @typedef {import("./submit.js").Outcome & Directions} Answer */
 
-/** @type {Map<string, string>} by form id: the user for whom the server accepts the form, after it has named another one than the page */
-export const users = new Map();
-
 /** Returns a random key, with the visitor and the user for whom the form was rendered. `crypto.randomUUID` is missing on plain HTTP. @param {Element} form */
 export function keyFor(form) {
 	const own = dom(form).querySelector("input[name=_ls_key]");
 	const rendered = own ? own.value.split(".")[1] : dom(document.querySelector("[data-ls-user]"))?.dataset.lsUser;
-	const user = users.get(attribute(form, "data-ls-form")) ?? rendered;
+	const user = users().get(attribute(form, "data-ls-form")) ?? rendered;
 	const visitor = own ? own.value.split(".")[0].split("~")[1] : document.querySelector("meta[name=lockstep-visitor]")?.getAttribute("content");
 	return crypto.getRandomValues(new Uint32Array(4)).join("-") + (visitor ? `~${visitor}` : "") + (user == null ? "" : `.${user}`);
 }
-
-/** @type {Map<string, string>} by form id: the key of a submit that was sent before the user signed in, for the form's next one */
-export const keptKeys = new Map();
 
 /** @param {Element} form @param {Element | null} [submitter] */
 export const addressOf = (form, submitter) => new URL(submitter?.getAttribute("formaction") ?? attribute(form, "action"), document.baseURI);
@@ -141,7 +136,7 @@ export function read(message, status, text, type) {
 	}
 	const isHTML = /html/.test(type ?? ""); // feedback.js finds the reason in it
 	const reason = String(error?.message ?? (isHTML ? "" : text)).trim().slice(0, MAX_TEXT) || `${say("The server did not accept this.")} (${status})`;
-	if (user != null) users.set(message.id, user);
+	if (user != null) users().set(message.id, user);
 	// Other refusals, such as that of a rate limiter or of another user, do not show whether an earlier request was stored.
 	message.mayBeStored ||= error?.code === "not_known";
 	const isDefinite = (status === 422 && user == null && !unchecked) || error?.code === "failed" || (status < 500 && !message.mayBeStored);

@@ -9,7 +9,8 @@ import { fieldsOf } from "./fields.js";
 import { untilFree } from "./hold.js";
 import { parsePage } from "./html.js";
 import { focusNear, keepers } from "./morph.js";
-import { addressOf, encode, headersOf, keyFor, users } from "./post.js";
+import { users } from "./keys.js";
+import { addressOf, encode, headersOf, keyFor } from "./post.js";
 import { say } from "./say.js";
 
 const FIELD = "ls:render";
@@ -84,7 +85,7 @@ async function send(ref, queue) {
 		if (request.isQuiet) return;
 		const text = error?.message ?? say("The form could not be updated. Your entries are still here: try again.");
 		failures.set(form, text);
-		if (user != null) users.set(ref.id, user); // only now that the user is told
+		if (user != null) users().set(ref.id, user); // only now that the user is told
 		return alert(ref, text);
 	}
 	if (error) for (const paragraph of dom(fresh).querySelectorAll("[data-ls-outcome]")) paragraph.remove(); // showWrong adds its own

@@ -3,7 +3,8 @@
 import { alert, findForm, formIn } from "./alerts.js";
 import { dom } from "./dom.js";
 import { entered, fieldsOf, isTick } from "./fields.js";
-import { keptKeys, keyFor } from "./post.js";
+import { keptKeys } from "./keys.js";
+import { keyFor } from "./post.js";
 import { say } from "./say.js";
 import { isEdited, restore } from "./values.js";
 
@@ -87,7 +88,7 @@ export function restoreEntries() {
 			if (user && user !== userOf(form)) return false;
 			const isOtherRecord = address && record !== recordOf(form);
 			if (isOtherRecord && address !== addressNow()) return true; // the user may still return to theirs
-			if (key) keptKeys.set(id, key);
+			if (key) keptKeys().set(id, key);
 			const fields = isOtherRecord ? new Map() : nameAll(form); // the entries are then only quoted
 			for (const [name, value] of entries) if (fields.has(name) && !isEdited(fields.get(name))) restore(fields.get(name), value);
 			const lacking = entries.flatMap(([name, value]) => (!fields.has(name) && typeof value === "string" ? value : []));

@@ -8,8 +8,9 @@ import { ENTRIES, entered, fieldsOf, isTick } from "./fields.js";
 import { dropFlash, showWaitingFlash } from "./flash.js";
 import { untilFree } from "./hold.js";
 import { attribute, SCOPE } from "./html.js";
+import { keptKeys } from "./keys.js";
 import { expect } from "./pending.js";
-import { addressOf, keptKeys, keyFor, unanswered } from "./post.js";
+import { addressOf, keyFor, unanswered } from "./post.js";
 import { findUnknown, send, takeUnknown } from "./queue.js";
 
 /**
@@ -103,11 +104,11 @@ export function submit(form, { values, meanwhile, submitter } = {}) {
 		from: location.pathname + location.search,
 		isMultipart: /^multipart/i.test(submitter?.getAttribute("formenctype") ?? attribute(form, "enctype")),
 		values: new Map(fieldsOf(form).map((field) => [field, String(entered(field))])),
-		key: earlier?.key ?? keptKeys.get(id) ?? keyFor(form),
-		mayBeStored: earlier?.mayBeStored ?? keptKeys.has(id),
-		isCorrection: earlier ? earlier.isCorrection || earlier.text !== text : keptKeys.has(id), // entries that return can be incomplete
+		key: earlier?.key ?? keptKeys().get(id) ?? keyFor(form),
+		mayBeStored: earlier?.mayBeStored ?? keptKeys().has(id),
+		isCorrection: earlier ? earlier.isCorrection || earlier.text !== text : keptKeys().has(id), // entries that return can be incomplete
 	};
-	keptKeys.delete(id);
+	keptKeys().delete(id);
 	if (!earlier) start(message, meanwhile);
 	else for (const other of takeUnknown(earlier)) other === earlier ? start(message, meanwhile) : start(other);
 	last = message;

@@ -19,8 +19,8 @@ import (
 
 const entry = "lockstep.js"
 
-// copied are small modules without state. Each file gets its own copy, so that it also works with an entry that is older than the module.
-var copied = []string{"dom.js", "say.js"}
+// copied are small modules without state of their own. Each file gets its own copy, so that it also works with an entry that is older than the module.
+var copied = []string{"dom.js", "keys.js", "say.js"}
 
 // forOlderEntries are modules that the entry does not import. Pages with the entry of an earlier release load them during a deploy.
 var forOlderEntries = []string{"forms.js"}
