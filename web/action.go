@@ -76,9 +76,9 @@ import (
 //
 // A form of views.Form has a key, so that a form that is sent twice is handled once. Programs send their key in the header
 // Idempotency-Key. A key belongs to the visitor's Identity.Principal and to the name of the message, and outlasts another sign-in. That costs a
-// second commit if a signed-in sender with a session has a key that no form has made, or if Config.Keys is empty. A repeat gets the first answer, even if a fill
-// function or Validate would refuse it now. A form that was rendered for a signed-in user is refused if its sender is another user, or has
-// signed out.
+// second commit if a signed-in sender with a session has a key that no form has made, or if Config.Keys is empty. A repeat gets the
+// first answer, even if a fill function or Validate would refuse it now. A form that was rendered for a signed-in user is refused if its
+// sender is another user, or has signed out.
 func Action[S, In, Out any](l *Live, message actors.AnyMessage[S, In, Out], target func(*http.Request) (actors.Ref[S], error), a Answer,
 	fill ...func(r *http.Request, in *In) error) http.HandlerFunc {
 	if l == nil || target == nil {

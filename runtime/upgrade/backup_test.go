@@ -61,7 +61,11 @@ func commandsOfTheGuide(t *testing.T, db *database) (backup, restore string) {
 	out, err := exec.CommandContext(t.Context(), strings.Fields(backup)[0], "--version").Output()
 	tool, major := string(out), regexp.MustCompile(`\d+`).FindString
 	if err != nil || product == "MySQL" && strings.Contains(tool, "MariaDB") || product == "PostgreSQL" && major(tool) != major(server) {
-		t.Skipf("%q needs the tools of %s %s: found %q, %v", backup, product, server, tool, err)
+		end := t.Skipf
+		if os.Getenv("LOCKSTEP_TEST_REQUIRE_BACKUPS") == "1" {
+			end = t.Fatalf
+		}
+		end("%q needs the tools of %s %s: found %q, %v", backup, product, server, tool, err)
 	}
 	return backup, restore
 }
