@@ -1,7 +1,6 @@
 package static_test
 
 import (
-	"net/http"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
@@ -9,9 +8,6 @@ import (
 
 const (
 	showsBehind = notice + `.includes("out of date")`
-
-	// awaitExtras waits for the module that a page loads when it has connected.
-	awaitExtras = `import(new URL("extras.js", document.querySelector("script[src$='/lockstep.js']").src)).then(() => true)`
 )
 
 func TestClientAppliesTheGoldenFramesAboutBeingBehind(t *testing.T) {
@@ -72,19 +68,4 @@ func TestC1_TargetThatReturnsToANestedScopeBecomesCurrent(t *testing.T) {
 	p.WaitText("b", "new")
 	connected(p)
 	p.Quiet()
-}
-
-func TestC1_NestedScopeIsCurrentAfterOlderHTMLWithoutExtras(t *testing.T) {
-	parent := func(r string) string {
-		return `<div data-ls="p"><u>` + r + `</u>` + scope("B", r, `<b data-ls="b">old</b>`) + `</div>`
-	}
-	st := newStub(t, scope("A", "1", parent("1")))
-	st.mux.Handle("GET /lockstep/static/{digest}/extras.js", http.NotFoundHandler())
-	p := st.visit()
-	st.live("B", "4", "b", `<b data-ls="b">new</b>`)
-	p.WaitText("b", "new")
-	st.answerWith(func(h heard) []frame { return []frame{ok(h, fragment{"b", "4", `<b data-ls="b">new</b>`})} })
-	st.live("A", "2", "p", parent("2"))
-	p.WaitText("u", "2")
-	p.WaitText("b", "new")
 }

@@ -33,12 +33,8 @@ func TestP5_TypingIsReportedOnceInTwoSecondsToTheNearestPlace(t *testing.T) {
 		typing, ended := golden(t, "client-do"), `{"t":"do","s":"s1","d":""}`
 		p.Goto(st.url)
 		connected(p)
-		p.Eval(`window.now = 0; performance.now = () => now; addEventListener("submit", (event) => event.preventDefault());
-			import(new URL("extras.js", document.querySelector("script[type=module]").src)).then(() => true)`, nil)
+		p.Eval(`window.now = 0; performance.now = () => now; addEventListener("submit", (event) => event.preventDefault())`, nil)
 		p.Type("#plain", "a")
-		if p.Bool(`performance.getEntriesByType("resource").some(({ name }) => name.endsWith("doing.js"))`) {
-			t.Error("doing.js was loaded before it was needed")
-		}
 		p.Type("#refused", "a")
 		p.Type("textarea", "hello")
 		expect(typing)

@@ -10,7 +10,6 @@ import (
 
 	"github.com/a-h/templ"
 
-	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -88,7 +87,6 @@ func TestS14_ValidationShowsErrorsAtFieldsThatTheUserHasLeft(t *testing.T) {
 	s.open(p)
 	p.Click("#add")
 	p.WaitFor(`document.activeElement.name === "lines.0.item"`)
-	p.WaitFor(`performance.getEntriesByType("resource").some(r => r.name.endsWith("/validate.js"))`)
 	p.Click("#ticks") // a click elsewhere leaves no untouched field
 	s.takePosts()
 
@@ -212,22 +210,4 @@ func TestS19_FormOutsideOfComponentsShowsTheStoredValues(t *testing.T) {
 	release()
 	wantOutcomes(t, p, "accepted")
 	wantJS(t, p, `[title.value, `+equalsFreshGET+`]`, "TEAPOT,true")
-}
-
-func TestFormIsSentAndRefusedWithoutModulesOnDemand(t *testing.T) {
-	st, p := newStub(t, fmt.Sprintf(action, "", "1", "")), inChromium(t)
-	st.mux.HandleFunc("GET /lockstep/static/"+static.Digest()+"/feedback.js", http.NotFound)
-	st.mux.Handle("POST /act", &posts{answer: func(w http.ResponseWriter, n int) {
-		if n > 1 {
-			next("")(w, n)
-			return
-		}
-		w.WriteHeader(http.StatusUnprocessableEntity)
-		_, _ = fmt.Fprint(w, `{"error":{"code":"many","message":"Too many.","fields":[{"field":"qty","message":"Too many."}]}}`)
-	}})
-	p.Goto(st.url)
-	p.Type("#qty", "2\r")
-	p.WaitText("form [role=alert]", "Too many.")
-	p.Click("#go")
-	p.WaitFor(`qty.value === "1" && !document.querySelector("[role=alert]")`)
 }

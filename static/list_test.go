@@ -38,7 +38,7 @@ func TestChangeOfAListKeepsFocusAndEntries(t *testing.T) {
 	st.patch("1", "2", []string{"c"},
 		change{K: "b", A: new(""), H: row("b", "TWO")},
 		change{K: "d", A: new("b"), H: row("d", "four")})
-	p.WaitText(`[data-ls-item=d] td`, "four") // list.js is loaded now
+	p.WaitText(`[data-ls-item=d] td`, "four")
 	state := `[...document.querySelectorAll("tbody tr")].map(r => r.cells[0].textContent + r.querySelector("input").value).join() + " " +
 		[nodes[1].querySelector("input") === document.activeElement, document.activeElement.selectionStart, nodes[0].isConnected, nodes[1].isConnected, nodes[2].isConnected]`
 	if got, want := p.String(state), "TWO142,four1,onedraft true,1,true,true,false"; got != want {
@@ -149,7 +149,7 @@ func TestListEqualsTheServersAfterRandomChanges(t *testing.T) {
 	p := st.visit()
 	order, shown["i0"] = []string{"i0"}, text("i0", 2)
 	st.patch("1", "2", nil, change{K: "i0", A: new(""), H: shown["i0"]})
-	p.WaitText("ul", "i0 at 2") // list.js is loaded now
+	p.WaitText("ul", "i0 at 2")
 	for r := 3; r < 80; r++ {
 		var gone []string
 		var d []change

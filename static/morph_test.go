@@ -12,17 +12,14 @@ import (
 	"github.com/lockstep-go/lockstep/static"
 )
 
-// openWithCases opens a page that has loaded a module of testdata as window.cases, and the client's module for input.
+// openWithCases opens a page that has loaded a module of testdata as window.cases.
 func openWithCases(t *testing.T, p window, module string) {
 	t.Helper()
 	st := newStub(t, `<input id="field">`)
 	folder := "/lockstep/static/" + static.Digest() + "/"
 	st.mux.HandleFunc("GET "+folder+module, func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, "testdata/"+module) })
 	p.Goto(st.url)
-	p.Eval(`(async () => {
-		await (await import("`+folder+`lockstep.js")).untilFree(document.body)
-		window.cases = await import("`+folder+module+`")
-	})()`, nil)
+	p.Eval(`import("`+folder+module+`").then((cases) => void (window.cases = cases))`, nil)
 }
 
 // After an update, a page behaves like a fresh load, plus what the user has done.
@@ -110,7 +107,6 @@ func checkRowsStayInTheWindow(t *testing.T, p window) {
 		p.Goto(st.url)
 		connected(p)
 		const frames = `new Promise(r => requestAnimationFrame(() => requestAnimationFrame(r)))`
-		p.Eval(`CSS.supports("overflow-anchor:auto") || import(new URL("anchor.js", document.scripts[0].src)).then(() => {})`, nil)
 		p.Eval(prepare+`; row100.scrollIntoView(); `+frames, nil)
 		p.Eval(`window.was = row100.getBoundingClientRect().top`, nil)
 		check := func(what, gone string) {
@@ -147,19 +143,4 @@ func TestOpenSelectDelaysOnlyItsOptions(t *testing.T) {
 	p.Keys(kb.Escape)
 	p.WaitText("#sel", "ay")
 	p.Quiet()
-}
-
-func TestR51InputStaysIfItsModuleCannotBeLoaded(t *testing.T) {
-	html := func(n int) string {
-		return fmt.Sprintf(`<div data-ls="k"><u>%d</u><input id="i" value="%[1]d"></div>`, n)
-	}
-	st := newStub(t, scope("A", "1", html(1)))
-	st.mux.Handle("GET /lockstep/static/"+static.Digest()+"/input.js", http.NotFoundHandler())
-	p := st.visit()
-	p.Type("#i", " mine")
-	st.live("A", "2", "k", html(2))
-	p.WaitText("u", "2")
-	if got := p.String(`i.value`); got != "1 mine" {
-		t.Errorf("value = %q, want 1 mine", got)
-	}
 }

@@ -33,7 +33,6 @@ func visitChild(t *testing.T, body string) (*child, *chromiumtest.Page) {
 		return []frame{answer}
 	})
 	p := c.st.visit()
-	p.Eval(awaitExtras, nil)
 	return c, p
 }
 

@@ -15,7 +15,6 @@ const notice = `(document.querySelector("[role=status]")?.innerText ?? "")`
 func TestPageShowsWhyItGetsNoUpdates(t *testing.T) {
 	st := newStub(t, `<p>text</p>`+scope("A", "1", `<b data-ls="k">1</b>`)+scope("B", "1", `<b data-ls="k">1</b>`))
 	p := st.visit()
-	p.WaitFor("performance.getEntriesByType('resource').some(r => r.name.endsWith('/extras.js'))") // it cannot be loaded without a connection
 	if p.Bool(notice) {
 		t.Errorf("a connected page shows %s", p.String(notice))
 	}

@@ -70,7 +70,7 @@ func writeBoard(w http.ResponseWriter, r *http.Request) {
 func (st *stub) openBoard(p window, name string) {
 	p.Goto(st.url + "/boards/" + name)
 	connected(p)
-	p.Eval(`import(location.origin + "/lockstep/static/`+static.Digest()+`/visit.js").then(() => window.marked = true)`, nil)
+	p.Eval(`window.marked = true`, nil)
 }
 
 // awaitBoard waits until the marked document shows a board.
@@ -123,7 +123,6 @@ func TestS29_LinkToAnotherPathChangesThePageAsALoadWould(t *testing.T) {
 
 		p.Eval(`void setTimeout(() => location.reload())`, nil)
 		p.WaitFor(`!window.marked && history.state?.lockstep && ` + atFragment)
-		p.Eval(`import(location.origin + "/lockstep/static/`+static.Digest()+`/visit.js").then(() => {})`, nil)
 		p.Eval(goBack, nil)
 		p.WaitFor(`document.title === "board 1" && Math.round(scrollY) === 500`)
 		p.Quiet()

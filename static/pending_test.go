@@ -280,20 +280,13 @@ func TestS19_S21_S22_PendingChanges(t *testing.T) {
 			k.WaitFor(`!!net.received[0]`)
 		}
 		k.rest(1)
-		k.want(`[columns(), loaded().includes("poll.js")]`, "m1 o1 late | m2 o2 | m3 o3,true")
+		k.want(`[columns(), performance.getEntriesByType("resource").some(({ name }) => name.endsWith("/poll"))]`, "m1 o1 late | m2 o2 | m3 o3,true")
 	})
 
-	run("a Pending that an update brings is loaded before the click", func() {
-		k.show("plain-liked")
-		k.Eval(`other({do: "like"})`, nil)
-		k.WaitFor(`loaded().includes("meanwhile.js")`)
-	})
-
-	run("a page without Pending loads nothing for it, and undoes a change without a network", func() {
+	run("a page without Pending undoes a change without a network", func() {
 		k.show("plain")
 		k.do(`submit($("#move form"), {do: "tick"})`)
 		k.rest(1)
-		k.want(`loaded().includes("meanwhile.js")`, "false")
 		p.Offline(true)
 		k.do(`net.requests.close(); window.look = () => $("#free").outerHTML
 			window.edit = () => submit($("#move form"), {do: "tick"}, {meanwhile() {
@@ -307,7 +300,7 @@ func TestS19_S21_S22_PendingChanges(t *testing.T) {
 		p.Offline(false)
 		k.rest(1)
 
-		// The module that could not be loaded is tried again, so other components do not wait.
+		// Other components do not wait.
 		k.do(`net.requests.close(); edit()`)
 		k.Eval(`other({do: "tick"})`, nil)
 		k.WaitText("#ticks", "2")

@@ -208,7 +208,6 @@ func TestR61_NestedScopeSubscribesAgainOnlyForAnotherActor(t *testing.T) {
 	parent := func(head, nested string) string { return `<div data-ls="p"><u>` + head + `</u>` + nested + `</div>` }
 	st := newStub(t, scope("A", "1", parent("1", inner("B", "1", "b1")))+fenceScope)
 	p := st.visit()
-	p.Eval(awaitExtras, nil)
 	st.live("B", "4", "b", `<b data-ls="b">b4</b>`)
 	p.WaitText("[data-ls=b]", "b4")
 	// For the same actor the subscription stays, also with a new token, and so does newer HTML.

@@ -18,7 +18,6 @@ func testRowsOfATableAreScopes(t *testing.T, p window) {
 	st := newStub(t, scope("L", "1", `<table><tbody data-ls="k" data-ls-list="1">`+row("A", "1", "a1")+row("B", "1", "b1")+`</tbody></table>`)+fenceScope)
 	p.Goto(st.url)
 	connected(p)
-	p.Eval(awaitExtras, nil)
 	const shown = `[...document.querySelectorAll("tbody > tr")].map(r => r.textContent).join()`
 	st.live("A", "2", "kA", `<b data-ls="kA">a2</b>`)
 	st.fence(p)

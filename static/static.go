@@ -142,7 +142,6 @@ import (
 	"bytes"
 	"compress/gzip"
 	"crypto/sha256"
-	"embed"
 	"encoding/hex"
 	"fmt"
 	"io/fs"
@@ -162,11 +161,6 @@ const Entry = "lockstep.js"
 // Style is a small stylesheet: the element lockstep-scope has no box, and errors, messages and notices have a default look. Pages link it,
 // so that it also applies before the client runs and without it.
 const Style = "lockstep.css"
-
-//go:generate go run ./build .
-
-//go:embed dist lockstep.css
-var embedded embed.FS
 
 // contentTypes are written out because the host's own table may differ or be empty.
 var contentTypes = map[string]string{
@@ -194,7 +188,7 @@ var load = sync.OnceValue(func() map[string]file {
 		if err != nil || entry.IsDir() {
 			return err
 		}
-		body, err := embedded.ReadFile(name)
+		body, err := fs.ReadFile(embedded, name)
 		if err != nil {
 			return err
 		}

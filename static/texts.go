@@ -11,7 +11,7 @@ import (
 // Texts returns the texts that the client shows to visitors, in English and in alphabetical order. It reads them from the source of
 // the client at each call, so keep the result.
 func Texts() []string {
-	call := regexp.MustCompile(`\bsay\(\s*("(?:[^"\\]|\\.)*")`)
+	call := regexp.MustCompile(`\btranslate\(\s*("(?:[^"\\]|\\.)*")`)
 	var texts []string
 	for _, source := range sources() {
 		for _, match := range call.FindAllStringSubmatch(source, -1) {
@@ -29,7 +29,7 @@ func sources() (modules []string) {
 	names, _ := fs.Glob(embedded, "dist/*.map") // the pattern is valid
 	for _, name := range names {
 		var sourceMap struct{ SourcesContent []string }
-		document, err := embedded.ReadFile(name)
+		document, err := fs.ReadFile(embedded, name)
 		if err == nil {
 			err = json.Unmarshal(document, &sourceMap)
 		}

@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-go/lockstep/static"
 )
 
-func TestS28_TextsHasTheArgumentOfEachCallOfSay(t *testing.T) {
-	modules, err := filepath.Glob("*.js")
+func TestS28_TextsHasTheArgumentOfEachCallOfTranslate(t *testing.T) {
+	modules, err := filepath.Glob("src/*/*.js")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -23,11 +23,11 @@ func TestS28_TextsHasTheArgumentOfEachCallOfSay(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, call := range regexp.MustCompile(`\bsay\(\s*`).FindAllIndex(source, -1) {
+		for _, call := range regexp.MustCompile(`\btranslate\(\s*`).FindAllIndex(source, -1) {
 			rest := string(source[call[1]:])
 			literal, _ := strconv.QuotedPrefix(rest)
 			if !strings.HasPrefix(literal, `"`) || !strings.HasPrefix(strings.TrimLeft(rest[len(literal):], " \t\n,"), ")") {
-				t.Errorf("%s: the argument of say(%.40s must be one literal in double quotes", name, rest)
+				t.Errorf("%s: the argument of translate(%.40s must be one literal in double quotes", name, rest)
 			}
 			text, _ := strconv.Unquote(literal)
 			said = append(said, text)
@@ -39,18 +39,15 @@ func TestS28_TextsHasTheArgumentOfEachCallOfSay(t *testing.T) {
 	}
 }
 
-// A sentence outside of say would stay English on every page.
-func TestS28_ClientHasNoSentenceForVisitorsOutsideOfSay(t *testing.T) {
-	modules, err := filepath.Glob("*.js")
+// A sentence outside of translate would stay English on every page.
+func TestS28_ClientHasNoSentenceForVisitorsOutsideOfTranslate(t *testing.T) {
+	modules, err := filepath.Glob("src/*/*.js")
 	if err != nil {
 		t.Fatal(err)
 	}
-	sentence := regexp.MustCompile("(say\\(\\s*)?[\"`][A-Z][a-z]+ [^\"`]*[.…?][\"`]")
+	sentence := regexp.MustCompile("(translate\\(\\s*)?[\"`][A-Z][a-z]+ [^\"`]*[.…?][\"`]")
 	forDevelopers := regexp.MustCompile(`^\s*(//|/?\*)|console\.|Error\(|const advice`)
 	for _, name := range modules {
-		if name == "forms.js" { // only pages of release 88dba65 load it, and they have no translations
-			continue
-		}
 		source, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
@@ -58,7 +55,7 @@ func TestS28_ClientHasNoSentenceForVisitorsOutsideOfSay(t *testing.T) {
 		for line := range strings.Lines(string(source)) {
 			for _, match := range sentence.FindAllStringSubmatch(line, -1) {
 				if match[1] == "" && !forDevelopers.MatchString(line) {
-					t.Errorf("%s: %s is not passed to say", name, match[0])
+					t.Errorf("%s: %s is not passed to translate", name, match[0])
 				}
 			}
 		}

@@ -57,7 +57,7 @@ func listPage(name, text string) string {
 func awaitList(p window) {
 	p.WaitFor(`document.querySelector("table")`)
 	connected(p)
-	p.Eval(`import(location.origin + "/lockstep/static/`+static.Digest()+`/visit.js").then(() => window.marked = true)`, nil)
+	p.Eval(`window.marked = true`, nil)
 }
 
 func (st *stub) openList(p window) {

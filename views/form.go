@@ -51,6 +51,12 @@ func FormValidates() FormOption { return func(f *formTag) { f.behavior += " data
 // FormClosesDialog closes the <dialog> around the form when its submit was accepted and the page shows the change.
 func FormClosesDialog() FormOption { return func(f *formTag) { f.behavior += " data-ls-closes" } }
 
+// FormCountsEachClick makes each click a submit of its own, as "+1" or a toggle needs it. Without this option, a click that repeats the
+// previous one is ignored until the form is ready again.
+func FormCountsEachClick() FormOption {
+	return func(f *formTag) { f.behavior += " data-ls-each-click" }
+}
+
 // Form is a form that sends message to the actor of the Object around it, by POST to action, where web.Action handles it. Its fields
 // have the names of the message's JSON. If the message is refused, the form shows why, and [Field] shows what the user had entered.
 // If a component is shown in several places, so are its forms, and all of them show the outcome.

@@ -26,12 +26,12 @@ func Script() templ.Component {
 	})
 }
 
-// buildElement returns the element by which static/fresh.js recognizes a page of another build.
+// buildElement returns the element by which the client recognizes a page of another build.
 func (p *Page) buildElement() string {
 	return `<meta name="lockstep-build" content="` + templ.EscapeString(p.Build) + `">`
 }
 
-// languageElement returns the element that static/say.js and static/language.js read, or "" if the page needs none. It is a <meta>,
+// languageElement returns the element that the client reads, or "" if the page needs none. It is a <meta>,
 // because Turbo replaces those when it shows another page, and keeps scripts.
 func (p *Page) languageElement() string {
 	translations, signed := p.clientTranslations(), ""
@@ -45,7 +45,7 @@ func (p *Page) languageElement() string {
 		optionalAttribute("data-ls-signed", signed) + optionalAttribute("data-ls-texts", translations) + `>`
 }
 
-// visitorElement returns the element from which static/post.js completes the key of a pushed form, or "". It is no attribute of the script,
+// visitorElement returns the element from which the client completes the key of a pushed form, or "". It is no attribute of the script,
 // because a visit loads a page whose scripts differ.
 func (p *Page) visitorElement() string {
 	if p.Visitor == "" {

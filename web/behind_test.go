@@ -66,7 +66,6 @@ func openRecorded(t *testing.T, b *chromiumtest.Browser, url, script string) *ch
 	p.BeforeEveryPage(recordPage + ";" + script)
 	p.Goto(url)
 	p.WaitFor(allConnected)
-	p.Eval(`import(new URL("extras.js", document.querySelector("script[type=module]").src)).then(() => {})`, nil)
 	return p
 }
 

@@ -132,7 +132,6 @@ func TestPageContinuesAfterARestartWithAnotherKey(t *testing.T) {
 	p := b.Visitor(t)
 	p.Goto(srv.URL)
 	p.WaitFor(allConnected)
-	p.WaitFor("performance.getEntriesByType('resource').some(r => r.name.endsWith('/extras.js'))") // it cannot be loaded without a connection
 	p.Type("input", "draft")
 	for n := range 2 {
 		stop()

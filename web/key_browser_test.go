@@ -204,7 +204,7 @@ func TestS4_RenderingThatTheUserHasNotAskedForDoesNotChangeTheUser(t *testing.T)
 		Response.prototype.json = function () {
 			return json.call(this).finally(() => setTimeout(() => (window.answered = true)));
 		};
-		void Promise.all([import(src), import(new URL("rerender.js", src))]).then(([client]) => {
+		void import(src).then((client) => {
 			form.setAttribute("data-ls-reshaped", "");
 			client.morph(form, fresh);
 		});

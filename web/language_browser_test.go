@@ -84,7 +84,6 @@ func TestS27_S28_BrowserShowsOnlyTheLanguageOfItsPage(t *testing.T) {
 	p.WaitText(".shared", "shared fr 3")
 
 	p.WaitFor(allConnected)
-	p.Eval(`import(new URL("visit.js", document.querySelector("script[type=module]").src)).then(() => {})`, nil)
 	p.Eval(`void (window.isSamePage = document.cookie = "language=de")`, nil)
 	p.Click("a")
 	p.WaitText(".shared", "geteilt de 3")

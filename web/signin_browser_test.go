@@ -44,8 +44,6 @@ func signInBetween(t *testing.T, before, field string) (p *chromiumtest.Page, re
 		shown.Store(fields)
 		p.Goto(site + address)
 		p.WaitFor(`!!window.Lockstep`)
-		p.Eval(`void import(new URL("feedback.js", document.querySelector("script").src)).then(() => (window.looked = true))`, nil)
-		p.WaitFor(`!!window.looked`)
 	}
 	reopen("/edit?id=1", before)
 	p.Type(`[name="`+field+`"]`, "typed")

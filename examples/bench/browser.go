@@ -78,7 +78,7 @@ func serveBrowser(ctx context.Context, page *livePage, modules fs.FS) (addr stri
 	r := chi.NewRouter()
 	r.Use(precise, page.live.Middleware)
 	page.routes(r)
-	r.Handle("/client/*", http.StripPrefix("/client", http.FileServer(http.Dir("../../static"))))
+	r.Handle("/client/*", http.StripPrefix("/client", http.FileServer(http.Dir("../../static/src"))))
 	r.Handle("/modules/*", http.StripPrefix("/modules", http.FileServerFS(modules)))
 	r.Handle("/*", http.FileServerFS(files))
 	ctx, cancel := context.WithCancel(ctx)

@@ -31,7 +31,6 @@ func (d testDesk) window(name, path string) *chromiumtest.Page {
 // awaitClient waits until the page is live and has the modules that it loads on demand.
 func awaitClient(p *chromiumtest.Page) {
 	p.WaitFor(`[...document.querySelectorAll("html, [data-ls-scope]")].every(e => e.dataset.lsStatus === "connected")`)
-	p.Eval(`Promise.all(["visit.js", "extras.js"].map(name => import(new URL(name, document.scripts[0].src)))).then(() => {})`, nil)
 }
 
 func TestTwoAgentsWorkOnATicketInTheirBrowsers(t *testing.T) {

@@ -34,9 +34,8 @@ func (g *guest) window(b *chromiumtest.Browser) *chromiumtest.Page {
 	return p
 }
 
-// connected is true if everything on the page is live. Without extras.js, which is loaded last, a page cannot show that it reconnects.
+// connected is true if everything on the page is live.
 const connected = `document.documentElement.dataset.lsStatus === "connected" &&
-	performance.getEntriesByType("resource").some(r => r.name.endsWith("/extras.js")) &&
 	[...document.querySelectorAll("[data-ls-scope]")].every(s => s.dataset.lsStatus === "connected")`
 
 // visit opens a page and waits until it is live.

@@ -81,15 +81,12 @@
 
 	let entry;
 	let nonce = 0;
-	/** Waits until the page is live, and has loaded what its templates and fields need. */
+	/** Waits until the page is live. */
 	async function ready() {
 		entry = await import($("script[type=module]").src);
 		await until(() => $$("[data-ls-scope]").every((scope) => scope.dataset.lsStatus === "connected"));
-		if ($("[data-ls-meanwhile]")) await until(() => loaded().includes("meanwhile.js"));
-		for (const name of loaded()) await import(new URL(name, $("script[type=module]").src));
 		await sleep(0);
 	}
-	const loaded = () => performance.getEntriesByType("resource").map(({ name }) => name.split("/").pop()).filter((name) => name.endsWith(".js"));
 	const submit = (form, values, options) => entry.submit(form, { values: { nonce: ++nonce, ...values }, ...options });
 	function move(id, column, values) {
 		const [card, target] = [$(`#${id}`), $(`#${column}`)];
@@ -238,5 +235,5 @@
 	}
 	const events = [];
 	for (const type of ["accepted", "refused", "unknown"]) addEventListener(`lockstep:${type}`, () => events.push(`${type}: ${window.look?.()}`));
-	Object.assign(window, { $, $$, net, fire, until, disconnect, other, ready, loaded, submit, move, cards, columns, difference, openNetwork, storm, events });
+	Object.assign(window, { $, $$, net, fire, until, disconnect, other, ready, submit, move, cards, columns, difference, openNetwork, storm, events });
 }

@@ -5,7 +5,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 	"github.com/lockstep-go/lockstep/web/webtest"
@@ -22,16 +23,9 @@ import (
 )
 
 func TestFormsShowTheSameTextsAsInABrowser(t *testing.T) {
-	var client []byte
-	for _, name := range []string{"post.js", "rerender.js"} {
-		text, err := os.ReadFile("../../static/" + name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		client = append(client, text...)
-	}
+	client := static.Texts()
 	for _, text := range webtest.Texts {
-		if !strings.Contains(string(client), fmt.Sprintf("%q", text)) {
+		if !slices.Contains(client, text) {
 			t.Errorf("the client does not have the text %q", text)
 		}
 	}

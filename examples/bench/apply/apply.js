@@ -2,8 +2,8 @@
 
 import * as Turbo from "@hotwired/turbo";
 import { Idiomorph } from "/modules/idiomorph/dist/idiomorph.esm.js";
-import { parse } from "/client/html.js";
-import { morph, same } from "/client/morph.js";
+import { parse } from "/client/page/html.js";
+import { morph, same } from "/client/updates/morph.js";
 
 Turbo.session.drive = false;
 

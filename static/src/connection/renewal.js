@@ -1,0 +1,67 @@
+// A fresh copy of the page, for scopes whose token the server no longer accepts.
+
+import { parsePage } from "../page/html.js";
+import { reload } from "./notice.js";
+import { languageOf } from "../page/language.js";
+
+const KEPT = 1000; // ms for which the copy serves further scopes; later ones may need tokens of another key
+
+/**
+ * @typedef {object} Copy
+ * @property {Element[]} scopes that no scope of the page has taken yet
+ * @property {string} [otherBuild] that has rendered the copy, if it is not the page's
+ */
+
+/** @type {Promise<Copy | null> | undefined} null if the viewer must sign in */
+let copy;
+/** @type {Set<string>} the names of the scopes that have asked for the copy */
+let askers = new Set();
+let address = ""; // of the copy; a visit changes that of the page
+
+/** @param {Document} page @returns {string} the build that has rendered it, or "" for release 8a89a38 and earlier ones */
+const buildOf = (page) => page.querySelector("meta[name=lockstep-build]")?.getAttribute("content") ?? "";
+
+/** @returns {Promise<Copy | null>} */
+async function loadCopy() {
+	const response = await fetch(location.href, { headers: { Accept: "text/html", "Lockstep-Background": "1" }, cache: "no-store", redirect: "manual" });
+	if (response.type === "opaqueredirect" || response.status === 401 || response.status === 403) return null;
+	if (response.status >= 500) throw new Error(response.statusText);
+	if (!response.ok) return { scopes: [] };
+	const page = parsePage(await response.text());
+	const [own, other] = [document, page].map(languageOf);
+	const build = buildOf(page);
+	if (own && !other && !build) throw new Error("The server has no languages."); // during a deploy, the next one may have them
+	return {
+		scopes: own && own !== other ? [] : [...page.querySelectorAll("[data-ls-scope]")],
+		otherBuild: build === buildOf(document) ? undefined : build,
+	};
+}
+
+/**
+ * Returns the first scope of the copy that shows one of these targets and that no other scope has taken. A copy in another language than
+ * the page has none. If the copy of another build has none, the deploy has changed the names, and the page reloads.
+ * @param {string} asker the name of the scope that needs it
+ * @param {Set<string>} names
+ * @returns {Promise<Element | string>} the scope, or the status "denied" or "gone"; rejected if the server could not be reached
+ */
+export async function findScope(asker, names) {
+	if (!copy || address !== location.href || askers.has(asker)) { // a scope asks again if the server has restarted again
+		const mine = (copy = loadCopy());
+		const forget = () => void (copy === mine && (copy = undefined));
+		copy.then(() => setTimeout(forget, KEPT), forget);
+		askers = new Set();
+		address = location.href;
+	}
+	askers.add(asker);
+	const found = await copy;
+	if (!found) return "denied";
+	const { scopes, otherBuild } = found;
+	const shows = (/** @type {Element} */ scope) =>
+		[scope, ...scope.querySelectorAll("[data-ls]")].some(
+			(part) => names.has(part.getAttribute("data-ls") ?? "") && part.closest("[data-ls-scope]") === scope,
+		);
+	const i = scopes.findIndex(shows);
+	if (i >= 0) return scopes.splice(i, 1)[0];
+	if (otherBuild !== undefined) await reload(otherBuild);
+	return "gone";
+}

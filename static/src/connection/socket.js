@@ -1,0 +1,306 @@
+// The page's connection to the server. It opens with the first scope, closes after the last one, and reconnects by itself. Where
+// WebSockets do not get through, poll.js replaces them with something that has the same methods.
+
+import { announce } from "../page/events.js";
+import { backoff } from "./backoff.js";
+import { examine, findOwner, greet, reload, update } from "./notice.js";
+import { choose } from "./poll.js";
+
+/** @typedef {import("../updates/scope.js").Scope} Scope */
+/** @typedef {Pick<WebSocket, "readyState" | "onopen" | "onmessage" | "onclose" | "send" | "close">} Transport */
+
+/** Where the server is mounted: two levels above this module, whatever the page's own address is. */
+const base = new URL("../../", import.meta.url);
+
+const PROTOCOLS = ["lockstep.v1", "lockstep"]; // this version, and the name by which a server of any version can answer
+const MAX_FRAME = 120000; // bytes; the server accepts 128 KiB
+const COLLECT = 10; // ms in which subscribes are put into one frame
+const LOOK = 10; // ms between two looks at whether the page is current
+const GRACE = 1000; // ms of interruption that are not shown
+const VISITING = 30000; // ms for which a page without scopes keeps its connection if a visit can lead to one with scopes
+const LEAVING = 10000; // ms in which another page may replace this one, and no interruption is shown
+const LASTED = 10000; // ms after which the backoff starts from the beginning
+
+/** @type {Map<string, Scope>} the scopes in the page */
+export const scopes = new Map();
+/** @type {Set<Scope>} those that are about to subscribe */
+const asking = new Set();
+/** @type {Transport | undefined} */
+let socket;
+/** @type {() => new (url: URL, protocols: string[]) => Transport} */
+let transport = choose();
+let connectedAt = 0; // when the first frame of this connection came, or 0
+let heartbeat = 0; // ms
+let build = ""; // of the server
+let attempt = 0;
+let count = 0; // of subscribes
+let syncs = 0; // the number of the newest sync
+let synced = 0; // the number of the newest one that was answered
+/** @type {boolean | undefined} the server answers syncs */
+let canSync;
+let over = ""; // the status of every scope if the page must not reconnect
+let away = false; // the page is being left, or is in the back/forward cache
+let leaving = 0; // LEAVING for that long after the user began to leave
+/** @typedef {ReturnType<typeof setTimeout> | undefined} Timer */
+let askTimer = /** @type {Timer} */ (undefined);
+let retryTimer = /** @type {Timer} */ (undefined);
+let aliveTimer = /** @type {Timer} */ (undefined);
+let graceTimer = /** @type {Timer} */ (undefined);
+let idleTimer = /** @type {Timer} */ (undefined);
+
+const { dataset } = document.documentElement;
+
+/**
+ * Announces the status of the page or of a scope. Unless a listener prevents it, the default notice follows.
+ * @param {EventTarget} target
+ * @param {string} status
+ * @param {boolean} matters to the notice
+ */
+export function announceStatus(target, status, matters) {
+	const allowed = announce(target, "status", { status }, { bubbles: target === document, cancelable: true });
+	if (matters) update(target, allowed ? status : "");
+}
+
+/** @param {string} status */
+function show(status) {
+	if (dataset.lsStatus === status) return;
+	dataset.lsStatus = status;
+	announceStatus(document, status, status !== "connecting");
+}
+
+/** Shows an interruption if it lasts for a while from now on. */
+function showLater() {
+	clearTimeout(graceTimer);
+	graceTimer = setTimeout(() => {
+		graceTimer = undefined;
+		if (leaving || !wanted()) return;
+		if (!connectedAt) show(navigator.onLine ? "reconnecting" : "offline");
+		scopes.forEach((scope) => scope.late());
+	}, GRACE);
+}
+
+/** Something does not get updates now. */
+export const interrupted = () => graceTimer ?? showLater();
+
+const wanted = () => !over && !away && [...scopes.values()].some((scope) => !scope.ended);
+
+function connect() {
+	clearTimeout(retryTimer);
+	retryTimer = undefined;
+	if (socket || !wanted()) return;
+	if ((dataset.lsStatus ?? "denied") === "denied") show("connecting");
+	try {
+		const mine = (socket = new (transport())(new URL("socket", base.href.replace("http", "ws")), PROTOCOLS));
+		// A connection that was given up may still deliver events: they are ignored.
+		mine.onopen = () => mine === socket && (scopes.forEach((scope) => scope.ended || asking.add(scope)), ask());
+		mine.onmessage = ({ data }) => mine === socket && receive(data);
+		mine.onclose = ({ code, reason }) => mine === socket && lost(code, reason);
+		heartbeat = 10000; // until the server names it
+		keepAlive();
+	} catch {
+		lost(); // a policy forbids WebSockets, which some browsers report in this way
+	}
+}
+
+function drop() {
+	clearTimeout(aliveTimer);
+	const old = socket;
+	socket = undefined;
+	connectedAt = 0;
+	scopes.forEach((scope) => (scope.answered = false));
+	old?.close();
+}
+
+async function lost(code = 1006, reason = "") {
+	const early = !connectedAt;
+	if (!early && performance.now() - connectedAt >= LASTED) attempt = 0;
+	drop();
+	if (code === 4426) {
+		finish("outdated", "gone");
+		return void reloadOnce(reason);
+	}
+	if (!wanted()) return;
+	interrupted();
+	const answer = early && code === 1006 && (await examine(base).catch(() => {}));
+	if (answer && answer !== "denied") transport = answer;
+	if (socket || !wanted()) return;
+	if (answer === "denied") return finish(answer, answer);
+	const within = Math.min(+reason || 0, 300000); // codes with which the server names no time have other reasons
+	clearTimeout(retryTimer);
+	retryTimer = setTimeout(connect, Math.random() * within || backoff(attempt++));
+}
+
+/** Reloads the page when it has no unsaved input, unless it has done so for this version of the server. @param {string} [version] */
+export const reloadOnce = (version = build) => reload(version).catch(() => {});
+
+/** Opens another connection, which has the browser's newest cookies. One that is just opening has them: another scope has asked for it. */
+export const reconnect = () => connectedAt && lost(1012);
+
+/** @param {string} status of the page @param {string} ofScopes */
+function finish(status, ofScopes) {
+	over = ofScopes;
+	setTimeout(() => {
+		scopes.forEach((scope) => scope.end(over));
+		show(status);
+	}, leaving);
+}
+
+/** The connection is alive. It is checked when nothing arrives for a heartbeat and one more second. */
+function keepAlive() {
+	clearTimeout(aliveTimer);
+	aliveTimer = setTimeout(check, heartbeat + 1000);
+}
+
+/**
+ * Gives the connection up if nothing arrives within 3 s. There are several timers, because those of a page that was stopped fire before
+ * it handles what arrived meanwhile.
+ */
+function check(seconds = 3) {
+	clearTimeout(aliveTimer);
+	if (seconds === 3) send({ t: "ping" });
+	aliveTimer = setTimeout(() => (seconds > 1 ? check(seconds - 1) : lost()), 1000);
+}
+
+/** @param {object} frame */
+export const send = (frame) => socket?.readyState === 1 && socket.send(JSON.stringify(frame));
+
+/** @param {string} data */
+function receive(data) {
+	keepAlive();
+	try {
+		const frame = JSON.parse(data);
+		const scope = scopes.get(frame.s);
+		const current = scope?.n === frame.n && scope;
+		if (frame.t === "ping") send({ t: "pong" });
+		else if (frame.t === "hello") hello(frame);
+		else if (frame.t === "synced") synced = frame.n;
+		else if (frame.t === "ok" && current) current.answer(frame);
+		else if (frame.t === "no" && current) current.refused(frame);
+		else if (frame.t === "behind" && current) current.report(frame);
+		else if (frame.t === "f" || frame.t === "l" || frame[0]) {
+			if (![...scopes.values()].filter((scope) => scope.live(frame))[0]) findOwner(scopes, frame.i);
+		}
+	} catch (error) {
+		reportError(error); // the next frame may be better
+	}
+}
+
+/** @param {any} frame */
+function hello(frame) {
+	connectedAt ||= performance.now();
+	heartbeat = frame.heartbeat;
+	build = frame.build;
+	canSync = frame.sync;
+	keepAlive();
+	show("connected");
+	showLater(); // if scopes get no answer
+	greet(frame);
+}
+
+/**
+ * Subscribes a scope, together with others of the same moment, now or as soon as there is a connection.
+ * @param {Scope} scope
+ */
+export function subscribe(scope) {
+	scope.answered = false;
+	scope.n = 0; // an answer that is on its way is for HTML that the scope may no longer show
+	asking.add(scope);
+	askTimer ??= setTimeout(ask, COLLECT);
+}
+
+function ask() {
+	clearTimeout(askTimer);
+	askTimer = undefined;
+	const all = [...asking].filter((scope) => scopes.has(scope.s) && !scope.ended);
+	asking.clear();
+	if (socket?.readyState === 1) sendSubscribes(all);
+	else if (!retryTimer) connect(); // a new scope is no reason to reconnect earlier
+}
+
+/** Sends subscribes in one frame, or in as many as the limit needs. @param {Scope[]} all */
+function sendSubscribes(all) {
+	if (!all[0]) return;
+	const n = ++count;
+	const text = JSON.stringify({ t: "sub", n, lists: true, diffs: true, scopes: all.map((scope) => ((scope.n = n), scope.ask())) });
+	if (text.length <= MAX_FRAME || !all[1]) return socket?.send(text);
+	const half = all.length >> 1;
+	sendSubscribes(all.slice(0, half));
+	sendSubscribes(all.slice(half));
+}
+
+/** @param {Scope} scope one that came into the page */
+export function join(scope) {
+	clearTimeout(idleTimer);
+	scopes.set(scope.s, scope);
+	if (over) scope.end(over);
+	else subscribe(scope);
+}
+
+/** @param {Scope} scope one that left the page */
+export function leave(scope) {
+	scopes.delete(scope.s);
+	send({ t: "unsub", s: scope.s });
+	update(scope.element, ""); // the notice is not about it any more
+	idle();
+}
+
+/** Closes a connection that no scope needs. It waits a moment, because what replaces the last scope may be on its way. */
+export function idle() {
+	clearTimeout(idleTimer);
+	idleTimer = setTimeout(() => {
+		if (wanted() || away || over) return;
+		clearTimeout(retryTimer);
+		retryTimer = undefined;
+		drop();
+		if ([...scopes.values()].some((scope) => scope.ended === "denied")) show("denied");
+		else delete dataset.lsStatus;
+	}, document.querySelector('[data-ls-visit*="/"]') ? VISITING : GRACE);
+}
+
+/** Follows what the browser knows about the page and its network. Called once. */
+export function watchPage() {
+	const wake = () => {
+		connect();
+		if (connectedAt) check();
+	};
+	addEventListener("online", wake);
+	addEventListener("offline", interrupted);
+	document.addEventListener("visibilitychange", () => document.hidden || wake());
+	addEventListener("beforeunload", () => {
+		leaving = LEAVING;
+		setTimeout(() => {
+			leaving = 0;
+			interrupted();
+		}, LEAVING);
+	});
+	addEventListener("pagehide", () => {
+		away = true;
+		showLater(); // after the page returned
+		drop(); // an open socket would keep the page out of the back/forward cache
+	});
+	addEventListener("pageshow", (event) => {
+		if (!event.persisted) return;
+		away = false;
+		connect();
+	});
+}
+
+/** Applies updates that had to wait. */
+export const flush = () => scopes.forEach((scope) => scope.flush());
+
+/**
+ * Waits until the page has all that was committed before the call, also through interruptions. It does not wait if the page gets no updates,
+ * or if its server does not answer syncs.
+ */
+export async function untilCurrent() {
+	let mine = 0;
+	let covered = 0; // the newest subscribe before that sync; each connection begins with one
+	while (wanted()) {
+		if (connectedAt && ![...scopes.values()].some((scope) => scope.busy)) {
+			if (!canSync || (covered === count && synced >= mine)) return;
+			if (covered !== count) send({ t: "sync", n: (mine = ++syncs) });
+			covered = count;
+		}
+		await new Promise((resolve) => setTimeout(resolve, connectedAt ? LOOK : GRACE / 2));
+	}
+}

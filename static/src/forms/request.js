@@ -1,0 +1,38 @@
+// What all POSTs of a form have in common: the address, the key, the headers and the encoding.
+
+import { dom } from "../page/dom.js";
+import { attribute } from "../page/html.js";
+import { signedLanguage } from "../page/translate.js";
+
+/** @type {Map<string, string>} by form id: the user for whom the server accepts the form, after it has named another one than the page */
+export const users = new Map();
+
+/** @type {Map<string, string>} by form id: the key of a submit that was sent before the user signed in, for the form's next one */
+export const keptKeys = new Map();
+
+/** Returns a random key, with the visitor and the user for whom the form was rendered. `crypto.randomUUID` is missing on plain HTTP. @param {Element} form */
+export function keyFor(form) {
+	const own = dom(form).querySelector("input[name=_ls_key]");
+	const rendered = own ? own.value.split(".")[1] : dom(document.querySelector("[data-ls-user]"))?.dataset.lsUser;
+	const user = users.get(attribute(form, "data-ls-form")) ?? rendered;
+	const visitor = own ? own.value.split(".")[0].split("~")[1] : document.querySelector("meta[name=lockstep-visitor]")?.getAttribute("content");
+	return crypto.getRandomValues(new Uint32Array(4)).join("-") + (visitor ? `~${visitor}` : "") + (user == null ? "" : `.${user}`);
+}
+
+/** @param {Element} form @param {Element | null} [submitter] */
+export const addressOf = (form, submitter) => new URL(submitter?.getAttribute("formaction") ?? attribute(form, "action"), document.baseURI);
+
+/** Returns the headers of every POST of a form. @param {FormData} data @returns {Record<string, string>} */
+export function headersOf(data, page = location.pathname + location.search) {
+	const token = [...data].find(([name, value]) => /csrf/i.test(name) && /^[!-~]+$/.test(String(value)));
+	return {
+		Accept: "application/json, text/html",
+		"Lockstep-Action": "1",
+		"Lockstep-Page": page,
+		"Lockstep-Language": signedLanguage(),
+		...(token && { "X-CSRF-Token": String(token[1]) }),
+	};
+}
+
+/** Returns the fields of a form with the names of files in place of their contents. @param {FormData} data */
+export const encode = (data) => new URLSearchParams([...data].map(([name, value]) => [name, value instanceof File ? value.name : value]));

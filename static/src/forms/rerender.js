@@ -1,0 +1,221 @@
+// Has a form rendered again with its entries, without a submit: to add or remove a row, to fill a select that depends on another,
+// or to show another step.
+
+import { RESHAPED, adopt } from "./adopt.js";
+import { snapshotOf } from "../fields/snapshot.js";
+import { alert, findForm, formIn } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors } from "../fields/errors.js";
+import { fieldsOf } from "../fields/fields.js";
+import { untilFree } from "../updates/waiting.js";
+import { parsePage } from "../page/html.js";
+import { focusNear, keepers } from "../updates/morph.js";
+import { addressOf, encode, headersOf, keyFor, users } from "./request.js";
+import { translate } from "../page/translate.js";
+
+const FIELD = "ls:render";
+const BUTTON = `[name="${FIELD}"]`;
+const NEXT = "next:"; // begins the value of a button that leads to the next step
+const SHAPE_BUTTON = `${BUTTON}:not([value^="${NEXT}"])`;
+const WRONG = "[aria-invalid=true]";
+const ROW_BUTTON = /^(?:add|remove):(.*?)(?:\.\d+)?$/; // the value of such a button, with the name of its list
+const PATIENCE = 30000; // ms
+
+/**
+ * @typedef {object} Request
+ * @property {string} name what the server is told: the value of the button, or the name of the field
+ * @property {URL} url
+ * @property {Element | null} [focused] for a button: the element that had the focus when it was pressed
+ * @property {boolean} [isQuiet] the user has not asked for it
+ */
+
+/** @type {Map<string, Request[]>} by form id: the request that is being sent, and those that follow it */
+const queues = new Map();
+/** @type {WeakMap<Element, string>} the HTML of each form in the newest update that left it alone */
+const updates = new WeakMap();
+/** @type {WeakMap<Element, string>} the text of the alert that a form shows about its last request */
+const failures = new WeakMap();
+
+/** Handles the press of a button. @param {HTMLFormElement} form @param {HTMLButtonElement} button */
+export function rerender(form, button) {
+	// The request has no files, so the server would not find their errors again.
+	const file = button.value.startsWith(NEXT) && [...(shownStep(form)?.querySelectorAll(`[type=file]${WRONG}`) ?? [])].find((input) => input.files[0]);
+	if (file) file.focus();
+	else enqueue(form, { name: button.value, url: addressOf(form, button), focused: document.activeElement });
+}
+
+/** @param {Element} form @returns {any} */
+const shownStep = (form) => dom(form).querySelector(`${STEP}:not([hidden])`);
+
+/**
+ * Sends the requests of a form one after the other, each with the entries and rows that the form has then. Two clicks add two rows, and
+ * answers cannot overtake each other.
+ * @param {HTMLFormElement} form
+ * @param {Request} request
+ */
+async function enqueue(form, request) {
+	const id = idOf(form);
+	const running = queues.get(id);
+	if (running) {
+		if (request.focused || !running.slice(1).some(({ name }) => name === request.name)) running.push(request);
+		return;
+	}
+	const queue = [request];
+	queues.set(id, queue);
+	for (; queues.get(id) === queue && queue[0]; queue.shift()) await send({ form, id }, queue);
+	if (queues.get(id) === queue) queues.delete(id);
+}
+
+/** Sends the first request of a queue, and shows the answer unless the form was reset meanwhile. @param {{form: HTMLFormElement, id: string}} ref @param {Request[]} queue */
+async function send(ref, queue) {
+	const [request] = queue;
+	let form = findForm(ref);
+	if (!form) return;
+	const sent = snapshotOf(form);
+	const { page, error, user } = await post(form, request).catch(() => ({}));
+	while (dom(findForm(ref))?.ariaBusy) await nextOutcome(); // an accepted submit resets the form, and ends this queue
+	await untilFree(findForm(ref) ?? form);
+	form = findForm(ref);
+	if (!form || queues.get(ref.id) !== queue) return;
+	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]")) if (paragraph.textContent === failures.get(form)) paragraph.remove();
+	const isNext = request.name.startsWith(NEXT);
+	const fresh = (!error || (isNext && error.fields)) && page && formIn(parsePage(page), ref.id);
+	if (!fresh) {
+		if (request.isQuiet) return;
+		const text = error?.message ?? translate("The form could not be updated. Your entries are still here: try again.");
+		failures.set(form, text);
+		if (user != null) users.set(ref.id, user); // only now that the user is told
+		return alert(ref, text);
+	}
+	if (error) for (const paragraph of dom(fresh).querySelectorAll("[data-ls-outcome]")) paragraph.remove(); // showWrong adds its own
+	const before = stopsOf(form);
+	const stepBefore = shownStep(form)?.dataset.lsStep;
+	const mayMoveFocus = request.focused === document.activeElement && [...snapshotOf(form)].every(([field, value]) => sent.get(field) === value);
+	form = adopt(form, fresh, sent);
+	dom(form).setAttribute(RESHAPED, "");
+	const list = ROW_BUTTON.exec(request.name)?.[1];
+	if (list) showErrors(form, new Map([...errorsOf(form)].filter(([name]) => name !== list))); // its error is about the rows that it had
+	const step = shownStep(form);
+	if (error) showWrong(form, toErrors(error.fields));
+	else if (step?.dataset.lsStep !== stepBefore) enterStep(form, step, isNext);
+	else if (mayMoveFocus) moveFocus(before, stopsOf(form));
+}
+
+/** Shows the errors that keep the user from the next step. @param {HTMLFormElement} form @param {import("../fields/errors.js").Errors} errors */
+function showWrong(form, errors) {
+	showErrors(form, errors, true);
+	stopsOf(form).find((field) => field.matches(WRONG))?.focus();
+	const placed = placesOf(form).map((place) => place.dataset.lsError);
+	const text = [...errors].flatMap(([name, text]) => (placed.includes(name) ? [] : text)).join(" ");
+	if (!text) return;
+	failures.set(form, text);
+	alert({ form }, text);
+}
+
+/** Moves the focus into a step that has just been shown. @param {HTMLFormElement} form @param {HTMLElement} step @param {boolean} isChecked the fields before it are valid */
+function enterStep(form, step, isChecked) {
+	if (isChecked) {
+		const errors = errorsOf(form);
+		for (const element of [...fieldsOf(form), ...placesOf(form)]) {
+			if (step.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_PRECEDING) errors.delete(element.dataset.lsError ?? element.name);
+		}
+		showErrors(form, errors);
+	}
+	const fields = stopsOf(step).filter((element) => !element.matches(BUTTON));
+	const field = fields.find((field) => field.matches(WRONG)) ?? fields[0];
+	if (field) field.focus();
+	else focusNear(step);
+	if (step.getBoundingClientRect().top < 0 && !field?.matches(WRONG)) step.scrollIntoView();
+}
+
+/** Shows the first step with an error. A refusal that has no page has not done that. @param {any} event */
+function onRefused({ target: form }) {
+	if (!dom(form).matches?.(FORM) || !shownStep(form)) return;
+	dom(form).setAttribute(RESHAPED, "");
+	const step = dom(form).querySelector(`${STEP} :is(${WRONG},[data-ls-error]:not(:empty))`)?.closest(STEP);
+	if (step?.hidden) enqueue(form, { name: step.dataset.lsStep, url: addressOf(form) });
+}
+
+let isShaping = false; // the user's last single click was on a button that renders its form again
+
+/** Ignores the second click of a double click on such a button. Another button can be under the pointer by then. @param {any} event */
+function onMouse(event) {
+	if (event.detail === 1) isShaping = !!dom(event.target).closest?.(BUTTON);
+	if (event.detail < 2 || !isShaping) return;
+	event.preventDefault();
+	event.stopPropagation();
+}
+
+const nextOutcome = () =>
+	new Promise((resolve) => {
+		for (const type of ["accepted", "refused", "unknown"]) addEventListener(`lockstep:${type}`, resolve, { once: true, capture: true });
+	});
+
+/** @param {HTMLFormElement} form @param {Request} request @returns {Promise<any>} the JSON of the answer */
+async function post(form, { name, url }) {
+	const data = new FormData(form);
+	data.set(FIELD, name);
+	data.set("_ls_key", keyFor(form));
+	const signal = AbortSignal.timeout(PATIENCE);
+	return (await (await fetch(url, { method: "POST", headers: headersOf(data), body: encode(data), redirect: "manual", signal })).json()) ?? {};
+}
+
+/** Returns the elements of a form that can get the focus after its shape has changed. @param {Element} form @returns {HTMLElement[]} */
+const stopsOf = (form) =>
+	[...dom(form).querySelectorAll(`input:not([type=hidden],${BUTTON}),select,textarea,${BUTTON}[value^="add:"]`)].filter(
+		(element) => !element.disabled && element.checkVisibility?.() !== false,
+	);
+
+/** Focuses the first added field, or else what follows the removed ones. @param {HTMLElement[]} before @param {HTMLElement[]} after */
+function moveFocus(before, after) {
+	const [had, has] = [new Set(before), new Set(after)];
+	const added = after.find((element) => !had.has(element) && !element.matches(BUTTON));
+	const removed = before.findIndex((element) => !has.has(element) && !element.matches(BUTTON));
+	(added ?? (removed < 0 ? undefined : (after[removed] ?? after.at(-1))))?.focus();
+}
+
+/** Lets Enter in a field submit the form. The browser would press the first button, also if that one adds or removes a row. @param {any} event */
+function onKeyPress(event) {
+	const { form } = event.target;
+	if (event.key !== "Enter" || event.defaultPrevented || !dom(form)?.matches(FORM)) return;
+	if (!event.target.matches("input:not([type=submit],[type=button],[type=reset],[type=image],[type=file],[type=color])")) return;
+	const buttons = [...document.querySelectorAll("button,input")].filter((/** @type {any} */ one) => one.form === form && /^(submit|image)$/.test(one.type));
+	if (!buttons[0]?.matches(SHAPE_BUTTON)) return;
+	event.preventDefault();
+	const button = /** @type {HTMLElement | undefined} */ (buttons.find((one) => !one.matches(SHAPE_BUTTON)));
+	if (button) button.click();
+	else dom(form).requestSubmit();
+}
+
+/** @param {any} event */
+function onChange({ target }) {
+	const { form } = target;
+	if (dom(form)?.matches(FORM) && target.matches("[data-ls-rerender]")) enqueue(form, { name: target.name, url: addressOf(form) });
+}
+
+/** Follows the buttons and fields that render their form again. Called once. */
+export function watchRerenders() {
+	// An update is rendered without the user's rows. The form therefore stays as it is, and is rendered again if the update would have changed it.
+	keepers.unshift((current, fresh) => {
+		for (const [form, rendering] of pairForms(current, fresh)) {
+			if (!dom(form).hasAttribute(RESHAPED)) continue;
+			const html = dom(rendering).innerHTML;
+			if (updates.get(form) !== html && !dom(form).ariaBusy) enqueue(form, { name: "update", url: addressOf(form), isQuiet: true });
+			updates.set(form, html);
+			dom(rendering).replaceChildren(...[...dom(form).childNodes].map((node) => dom(rendering).ownerDocument.importNode(node, true)));
+			dom(rendering).setAttribute(RESHAPED, "");
+		}
+	});
+	addEventListener("keypress", onKeyPress); // its default action presses the button; the application's listeners can prevent it
+	addEventListener("change", onChange, true);
+	for (const type of ["mousedown", "click"]) addEventListener(type, onMouse, true);
+	addEventListener("lockstep:refused", onRefused, true);
+	addEventListener("reset", ({ target, defaultPrevented }) => defaultPrevented || queues.delete(idOf(/** @type {Element} */ (target))));
+
+	// A page that was rendered after a refusal without JavaScript has the user's rows and step.
+	for (const form of document.querySelectorAll(FORM)) {
+		if (dom(form).querySelector(STEP)?.hidden) dom(form).setAttribute(RESHAPED, "");
+		const isRefused = errorsOf(form).size || dom(form).querySelector("[data-ls-outcome]");
+		if (isRefused && (dom(form).querySelector(BUTTON) || fieldsOf(form).some((field) => field.matches("[data-ls-rerender]")))) dom(form).setAttribute(RESHAPED, "");
+	}
+}

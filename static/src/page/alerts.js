@@ -1,0 +1,75 @@
+// Shows texts to the user, so that screen readers read them too: an alert in a form, or a message in the page's flash region.
+
+import { dom } from "./dom.js";
+import { translate } from "./translate.js";
+
+/** Selects the button that sends the messages of a form again. Its value is the form's id. */
+export const RESEND = "[data-ls-resend]";
+const FLASH = "[data-ls-flash]";
+const SETTLED = 500; // ms after the start at which screen readers know the page's live regions
+
+/** @typedef {{form: HTMLFormElement, id?: string, from?: string}} FormRef a form, its id and the address of its page */
+
+/** @param {ParentNode} root @param {string} id @returns {HTMLFormElement | null} */
+export const formIn = (root, id) => root.querySelector(`form[data-ls-form="${CSS.escape(id)}"]`);
+
+/** Reports whether the user is still on the path of an address. A visit can lead to another one. @param {string} [address] */
+export const isOnPath = (address) => !address || address.split("?")[0] === location.pathname;
+
+/** Returns a form as the page has it now, also if an update has replaced it. @param {FormRef} ref */
+export const findForm = ({ form, id = "", from }) => (dom(form).isConnected ? form : isOnPath(from) ? formIn(document, id) : null);
+
+/** @param {string} name @param {Record<string, string>} attributes @returns {HTMLElement} */
+function create(name, attributes, text = "") {
+	const element = document.createElement(name);
+	for (const name in attributes) element.setAttribute(name, attributes[name]);
+	element.textContent = text;
+	return element;
+}
+
+/** Adds a paragraph, in place of one with the same text. @param {any} parent @param {Element} paragraph @param {"append" | "prepend"} how */
+function put(parent, paragraph, how) {
+	for (const other of [...dom(parent).children]) if (other.isEqualNode(paragraph)) other.remove();
+	dom(parent)[how](paragraph);
+}
+
+/** Adds a paragraph to the flash region. A page that has none gets a notice, which a click or Escape closes. @param {HTMLElement} paragraph */
+function addToFlash(paragraph) {
+	/** @type {HTMLElement} */
+	const region = document.querySelector(FLASH) ?? document.body.appendChild(create("div", { "data-ls-flash": "", popover: "", role: "alert" }));
+	put(region, paragraph, "append");
+	if (region.popover) region.togglePopover(true);
+	return paragraph;
+}
+
+/** Shows a message in the flash region until the next submit. @param {string} text @returns {HTMLElement} its paragraph */
+export const showFlash = (text) => addToFlash(create("p", {}, text));
+
+/**
+ * Shows a text at the start of a form, or in the flash region if the user cannot see the form.
+ * @param {FormRef} ref
+ * @param {string} text
+ * @param {unknown} [canResend] adds a button that sends the form's messages again
+ */
+export function alert(ref, text, canResend) {
+	const paragraph = create("p", { role: "alert", "data-ls-outcome": "" }, text);
+	if (canResend) paragraph.append(" ", create("button", { type: "button", "data-ls-resend": "", value: ref.id ?? "" }, translate("Send again")));
+	const form = findForm(ref);
+	if (form) put(form, paragraph, "prepend");
+	if (!form || paragraph.checkVisibility?.() === false) addToFlash(paragraph);
+}
+
+/** Removes the alerts of a form and the messages of the flash region, except offers to send another form again. @param {FormRef} ref */
+export function clearAlerts(ref) {
+	const form = dom(findForm(ref));
+	for (const paragraph of [...(form?.querySelectorAll("[data-ls-outcome]") ?? []), ...document.querySelectorAll(`${FLASH}>*`)]) {
+		const button = paragraph.querySelector(RESEND);
+		if (!button || button.value === ref.id) paragraph.remove();
+	}
+}
+
+/** Makes screen readers read a message that came with the page: they announce only what changes in a live region. Called once. */
+export function announceFlash() {
+	const paragraph = document.querySelector(`${FLASH}>p`);
+	if (paragraph) setTimeout(() => paragraph.replaceWith(paragraph.cloneNode(true)), SETTLED);
+}

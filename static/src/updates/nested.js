@@ -1,0 +1,39 @@
+// Scopes inside the HTML of another scope. Their actor may have changed since that HTML was rendered.
+
+import { dom } from "../page/dom.js";
+
+const SCOPE = "[data-ls-scope]";
+const PLACE = "[data-ls]";
+
+/** @typedef {import("./scope.js").Rendered} Rendered */
+
+/** @param {Element} element @param {string} name */
+const attribute = (element, name) => dom(element).getAttribute(name) ?? "";
+
+/**
+ * Replaces each place of a scope in new HTML with what the page shows, if that is newer. It notes the revision of each in html.nested.
+ * @param {DocumentFragment | Element} box has the new HTML
+ * @param {Rendered} html
+ * @param {WeakMap<any, import("./scope.js").Scope>} scopes by element
+ * @param {WeakMap<any, any>} revisions of the places in the page
+ */
+export function keepNewer(box, { nested, newest }, scopes, revisions) {
+	const targets = [...box.querySelectorAll(PLACE)].filter((target) => dom(target).closest(SCOPE));
+	if (!newest.size && targets[0]) {
+		for (const place of document.querySelectorAll(PLACE)) {
+			const key = `${scopes.get(dom(place).closest(SCOPE))?.instance} ${attribute(place, "data-ls")}`;
+			if (!(revisions.get(newest.get(key)) >= revisions.get(place))) newest.set(key, place);
+		}
+	}
+	for (const target of targets) {
+		if (!box.contains(target)) continue; // it was inside one that was replaced
+		const scope = /** @type {Element} */ (dom(target).closest(SCOPE));
+		const name = attribute(target, "data-ls");
+		const rendered = BigInt(attribute(scope, "data-ls-revision"));
+		const place = newest.get(`${attribute(scope, "data-ls-instance")} ${name}`);
+		if (revisions.get(place) > rendered) {
+			dom(target).replaceWith(target.ownerDocument.importNode(place, true)); // the document of new HTML is inert
+			for (const inner of [place, ...dom(place).querySelectorAll(PLACE)]) nested.set(attribute(inner, "data-ls"), revisions.get(inner));
+		} else nested.set(name, rendered);
+	}
+}

@@ -1,0 +1,417 @@
+// Scopes: elements that show one actor each, and the revision of everything in them. A scope is an element with
+// the attribute data-ls-scope, so any element can be one, also a row of a table.
+
+import { all, dom } from "../page/dom.js";
+import { announce } from "../page/events.js";
+import { SCOPE, attribute, own, parse } from "../page/html.js";
+import { isHeld, untilFree } from "./waiting.js";
+import { morph, same } from "./morph.js";
+import { patchList } from "./list.js";
+import { keepNewer } from "./nested.js";
+import { expand } from "../connection/difference.js";
+import { findScope } from "../connection/renewal.js";
+import { reportNoPlace } from "../connection/notice.js";
+import { holds } from "./pending.js";
+import { announceStatus, idle, interrupted, join, leave, reconnect, reloadOnce, scopes as subscribed, subscribe } from "../connection/socket.js";
+
+const PLACE = "[data-ls]"; // an element that shows a target
+const SCOPE_OR_PLACE = SCOPE + "," + PLACE;
+const STATUS = "data-ls-status";
+const MANY = 500; // changes of the page after which one search of the whole page is faster than one for each change
+const OF_SCOPE = ["data-ls-scope", "data-ls-instance", "data-ls-revision", "data-ls-version", STATUS];
+
+/** @typedef {{i: string, r: string, k: string, h?: string, b?: string, v?: string, x?: string[], d?: any[]}} Update an f frame, or an l frame, which has v */
+
+/**
+ * @typedef {object} Rendered what is known about new HTML
+ * @property {string} k the target that it is for
+ * @property {bigint} revision
+ * @property {Map<string, bigint>} nested the revision of each target of the scopes inside it
+ * @property {Map<string, any>} newest the newest place of each target in the page, by instance and name
+ */
+
+/** @type {WeakMap<any, any>} the revision of the HTML that a place shows, a bigint */
+const revisions = new WeakMap();
+/** @type {WeakMap<any, Scope>} */
+const scopes = new WeakMap();
+const spread = 1 + Math.random() / 2; // the same for all scopes, so that those that are refused together ask again together
+let count = 0;
+
+/** @param {Element} place @returns {string} the name of its target */
+const nameOf = (place) => attribute(place, "data-ls");
+/** @param {Element} element a scope */
+const instanceOf = (element) => attribute(element, "data-ls-instance");
+/** @param {Element} element @returns {bigint} the revision that a scope was rendered from */
+const renderedFrom = (element) => BigInt(attribute(element, "data-ls-revision"));
+
+/** @param {any} node @returns {Scope | undefined} the scope that it belongs to, created on first access */
+function ownerOf(node) {
+	const element = dom(node).closest?.(SCOPE);
+	if (element && !scopes.has(element)) scopes.set(element, new Scope(element));
+	return scopes.get(element);
+}
+
+/** @type {MutationObserver} */
+let observer;
+
+/** Finds scopes that are added to the page or removed from it, by this client or by another script. Called once. */
+export function watchScopes() {
+	observer = new MutationObserver((records) => follow(records));
+	observer.observe(document, { childList: true, subtree: true, attributeFilter: ["data-ls", "data-ls-scope", "data-ls-paused", STATUS], attributeOldValue: true });
+	for (const element of document.querySelectorAll(SCOPE)) ownerOf(element)?.settle(element);
+}
+
+/** @param {any} nodes @returns {Element[]} the scopes and places in them */
+const scopesAndPlaces = (nodes) =>
+	[...nodes].flatMap((node) => {
+		const hasAny = dom(node).nodeType === 1 && (dom(node).matches(SCOPE_OR_PLACE) || dom(node).querySelector(SCOPE_OR_PLACE));
+		return hasAny ? all(node, SCOPE_OR_PLACE) : [];
+	});
+
+/** @param {any[]} records changes of the page @param {boolean} [ours] an update made them, and not another script */
+function follow(records, ours) {
+	if (records.length > MANY) {
+		records = [{ target: document, addedNodes: [document.documentElement], removedNodes: [] }];
+		subscribed.forEach((scope) => scope.settle(scope.element)); // also those that are not in the page any more
+	}
+	for (const { target, attributeName, oldValue, addedNodes, removedNodes } of records) {
+		const removed = scopesAndPlaces(removedNodes);
+		const added = scopesAndPlaces(attributeName === "data-ls-paused" ? [target] : addedNodes);
+		for (const element of [target, ...removed, ...added]) (scopes.get(element) ?? ownerOf(element))?.settle(element);
+		if (!ours) for (const name of [oldValue, ...removed.map(nameOf)]) ownerOf(target)?.lost.add(name);
+	}
+}
+
+/** Runs a change of the page that an update makes. @param {() => void} run */
+function change(run) {
+	follow(observer.takeRecords());
+	run();
+	follow(observer.takeRecords(), true);
+}
+
+export class Scope {
+	s = "s" + ++count; // its name in frames
+	n = 0; // the number of its newest subscribe
+	answered = false; // on this connection
+	ended = ""; // "denied" or "gone": it is not subscribed any more
+	/** @type {Set<string>} targets whose element another script removed */
+	lost = new Set();
+	instance = "";
+	version = ""; // that it shows, or "" if it shows anything else
+	overtaken = false; // a parent's HTML brought something newer than its subscription did, or of unknown age
+	#token = ""; // of the newest subscribe
+	/** @type {Set<string>} the targets that the subscription covers */
+	#names = new Set();
+	/** @type {Map<string, Update[]>} of each target that must wait, for example because the user presses a button in it: its newest HTML and later changes of its list */
+	#held = new Map();
+	/** @type {Map<string, Update>} the last f frame of each target, from which the next difference starts */
+	#bases = new Map();
+	/** @type {Set<string>} targets whose newest HTML it could not show, and "" while the server reports that it is behind */
+	#behind = new Set();
+	#status = ""; // that it has shown last
+	#joined = false;
+	#renewed = false; // its token comes from a fresh copy of the page, and was not accepted yet
+	#tries = 0;
+	#wasRefused = false;
+
+	/** @param {Element} element */
+	constructor(element) {
+		this.element = element;
+		this.#token = attribute(element, "data-ls-scope");
+		this.#read();
+	}
+
+	/** Takes the state from the element's attributes. */
+	#read() {
+		this.instance = instanceOf(this.element);
+		this.version = attribute(this.element, "data-ls-version");
+		for (const place of own(this.element, PLACE)) revisions.set(place, renderedFrom(this.element));
+	}
+
+	/**
+	 * Subscribes if the element came into the page or its pause ended, and unsubscribes if it left or was paused. A move within one task is
+	 * neither. If a parent's HTML or another script made the element show something else, it subscribes again.
+	 * @param {Element} changed an element in the scope, or the scope
+	 */
+	settle(changed) {
+		const { element } = this;
+		const here = dom(element).isConnected && dom(element).matches(SCOPE);
+		const status = dom(element).closest("[data-ls-paused]") ? "paused" : "connecting";
+		const isLive = here && status !== "paused";
+		const rewritten = this.#status && !dom(element).hasAttribute(STATUS); // by another script's morph
+		if (isLive !== this.#joined) {
+			this.#joined = isLive;
+			this.answered = false;
+			this.#reset();
+			if (isLive) {
+				this.#show(status);
+				join(this);
+			} else leave(this);
+		}
+		if (!here) return;
+		if (!isLive) this.#show(status);
+		if (rewritten || attribute(element, "data-ls-scope") !== this.#token) {
+			this.#token = attribute(element, "data-ls-scope");
+			const isSame = this.answered && !rewritten && !this.overtaken && this.instance && this.instance === instanceOf(element);
+			const covered = this.#names;
+			this.ask(); // a target that left the scope misses updates, so it is not covered when it returns
+			if (isSame && [...this.#names].every((name) => covered.has(name))) return;
+			this.#read();
+			this.#behind.clear();
+			this.#reset();
+			this.#show(status);
+			this.resync();
+		} else if (dom(changed).matches(PLACE) && !revisions.has(changed)) {
+			revisions.set(changed, 0n); // another script inserted HTML of any age
+			this.resync();
+		}
+	}
+
+	/** @param {boolean} [keepsHeld] */
+	#reset(keepsHeld) {
+		this.ended = "";
+		this.overtaken = false;
+		this.#renewed = false;
+		this.#tries = 0;
+		if (!keepsHeld) this.#held.clear();
+	}
+
+	/** Reports whether the scope is about to get or to apply HTML, apart from what pending changes hold. One whose subscribe fails is not. */
+	get busy() {
+		return !(this.answered || this.ended || this.#tries) || ![...this.#held.keys()].every(holds);
+	}
+
+	/** Asks for all HTML. */
+	resync() {
+		this.version = "";
+		interrupted();
+		subscribe(this);
+	}
+
+	/** What a subscribe says about this scope. */
+	ask() {
+		this.#names = new Set(own(this.element, PLACE).map(nameOf));
+		return { s: this.s, token: this.#token, v: this.version };
+	}
+
+	/** @param {string} status */
+	#show(status) {
+		const before = attribute(this.element, STATUS);
+		this.#status = status;
+		if (before === status) return;
+		dom(this.element).setAttribute(STATUS, status);
+		announceStatus(this.element, status, /denied|gone|behind|reconnecting/.test(before + status));
+	}
+
+	/** Shows an interruption that has lasted for a while. */
+	late() {
+		if (!this.answered && (this.#status === "connected" || (this.#status === "connecting" && this.#wasRefused))) this.#show("reconnecting");
+	}
+
+	/** Shows whether a scope that gets updates is current. */
+	#showProgress() {
+		if (this.answered && this.#status !== "gone") this.#show(this.#behind.size ? "behind" : "connected");
+	}
+
+	/** @param {{behind?: boolean}} frame in which the server reports whether the scope misses a commit */
+	report({ behind }) {
+		if (behind) this.#behind.add("");
+		else this.#behind.delete("");
+		this.#showProgress();
+	}
+
+	/** @param {string} status */
+	end(status) {
+		this.ended = status;
+		this.answered = false;
+		this.#show(status);
+		idle();
+	}
+
+	/** @param {{reason?: string, retry?: boolean, after?: number}} frame */
+	refused({ reason, retry, after = 0 }) {
+		this.answered = false;
+		this.#wasRefused = true;
+		interrupted();
+		if (reason === "stale" && !this.#renewed) this.#renew();
+		else if (reason === "stale" && this.#tries++ < 2) {
+			// The user has changed since the page connected: the copy was loaded with newer cookies than the connection has.
+			this.#renewed = false;
+			this.#later(1000, reconnect);
+		} else if (retry) {
+			this.#later((after || Math.min(30000, 500 * 2 ** this.#tries++)) * spread);
+		} else {
+			this.end(reason === "denied" || reason === "limit" ? "denied" : "gone");
+			if (reason === "limit") this.#later(60000);
+			if (reason === "unknown") reloadOnce(); // a server of release 8a89a38 or earlier lacks a component; later ones close the connection
+		}
+	}
+
+	/** Subscribes or reconnects after a while. @param {number} wait @param {(scope: Scope) => void} run */
+	#later(wait, run = subscribe) {
+		const { n } = this;
+		setTimeout(() => {
+			if (!this.#joined || this.n !== n || this.answered) return;
+			this.ended = "";
+			run(this);
+		}, wait);
+	}
+
+	/** Takes its place in a fresh copy of the page, because the server no longer accepts its token. */
+	async #renew() {
+		const { n } = this;
+		const tries = this.#tries;
+		const fresh = await findScope(this.s, this.#names).catch(() => null);
+		await untilFree(this.element);
+		if (this.n !== n || !this.#joined) return;
+		if (!fresh) return this.refused({ retry: true });
+		if (typeof fresh === "string") return this.end(fresh);
+		change(() => this.#morph(this.element, fresh));
+		announce(this.element, "update", { target: "", revision: attribute(fresh, "data-ls-revision") });
+		this.#renewed = true;
+		this.#tries = tries;
+		this.resync();
+	}
+
+	/** @param {{i: string, r: string, v: string, token?: string, f: any[], missing?: boolean, behind?: boolean}} frame the answer to its newest subscribe */
+	answer({ i, r, v, token, f, missing, behind }) {
+		// Higher revisions belong to another instance, or the database has lost them.
+		const limit = i === this.instance ? BigInt(r) : 0n;
+		for (const place of own(this.element, PLACE)) if (revisions.get(place) > limit) revisions.set(place, limit);
+		this.instance = i;
+		this.answered = true;
+		this.#reset(!f[0]); // a poll names the version that the scope shows after its held updates
+		if (token) dom(this.element).setAttribute("data-ls-scope", (this.#token = token));
+		for (const fragment of f) this.#put({ i, ...fragment }, true);
+		this.#status = ""; // it may have been "gone"
+		if (missing) this.#show("gone");
+		this.report({ behind });
+		this.version = this.#held.size || this.#behind.size ? "" : v;
+	}
+
+	/**
+	 * @param {any} frame an update or a difference, for all scopes
+	 * @returns {boolean} the scope knows its target
+	 */
+	live(frame) {
+		const k = frame.k ?? frame[0];
+		if (!this.#names.has(k) && !this.lost.has(k) && !this.#behind.has(k)) return false;
+		if (!this.answered) return true;
+		const update = frame.k ? frame : expand(this.#bases.get(k), frame);
+		if (!update || (update.v && this.#behind.has(k))) this.resync();
+		else if (update.i === this.instance) {
+			this.#bases.set(k, update);
+			this.#put(update);
+			this.#showProgress();
+		}
+		return true;
+	}
+
+	/** Applies what had to wait. */
+	flush() {
+		const updates = [...this.#held.values()].flat();
+		this.#held.clear();
+		for (const update of updates) this.#put(update);
+		this.#showProgress();
+	}
+
+	/**
+	 * Applies an update to each place of its target that does not show a higher revision.
+	 * @param {Update} update
+	 * @param {boolean} [answer] it is part of an answer, which is applied whatever the places show
+	 */
+	#put(update, answer) {
+		const { k, b, v } = update;
+		const revision = BigInt(update.r);
+		const waiting = this.#held.get(k) ?? [];
+		if (BigInt(waiting.at(-1)?.r ?? 0) > revision) return; // a newer one waits
+		const hold = () => this.#held.set(k, v ? [...waiting, update] : [update]);
+		const places = own(this.element, `[data-ls="${CSS.escape(k)}"]`);
+		const hasFailed = this.#behind.delete(k);
+		this.#held.delete(k);
+		if (holds(k)) hold(); // also if the pending change has removed its place
+		else if (!places[0]) {
+			if (!this.lost.has(k)) this.#behind.add(k);
+			reportNoPlace(this.element, k, this.lost.has(k));
+		}
+		for (const place of places) {
+			if (!answer && revision < revisions.get(place)) continue;
+			const version = attribute(place, "data-ls-list");
+			try {
+				if (holds(k) || isHeld(place)) {
+					if (answer) revisions.set(place, 0n);
+					hold();
+				} else if (!v || version === b) this.#update(place, update, revision);
+				else if (version === v) revisions.set(place, revision);
+				else return this.resync();
+			} catch (error) {
+				reportError(error);
+				for (const part of all(place, PLACE)) revisions.set(part, 0n); // also those that it has inserted before it failed
+				if (answer || hasFailed) this.#behind.add(k);
+				else this.resync();
+			}
+		}
+	}
+
+	/** @param {Element} place @param {Update} update @param {bigint} revision */
+	#update(place, update, revision) {
+		if (!dom(place).isConnected) return; // an event listener removed it
+		const { k, r, h } = update;
+		const html = { k, revision, nested: new Map(), newest: new Map() };
+		const fresh = h && this.#parse(h, dom(place).parentElement, html);
+		if (h) {
+			if (place === this.element) for (const name of OF_SCOPE) dom(fresh).setAttribute(name, attribute(place, name));
+			if (same(place, fresh)) return this.#setRevisions([place], html);
+		}
+		const detail = { target: k, revision: r };
+		if (!announce(place, "before-update", detail, { cancelable: true })) return;
+		this.version = "";
+		/** @type {Element[] | undefined} */
+		let changed;
+		change(() => {
+			if (h) changed = [(place = this.#morph(place, fresh))];
+			else {
+				const parseItem = (/** @type {string} */ text) => this.#parse(text, place, html);
+				changed = patchList(place, update, parseItem);
+				revisions.set(place, revision);
+			}
+			this.#setRevisions(changed ?? [], html);
+		});
+		if (!changed) return this.resync();
+		announce(place, "update", detail);
+	}
+
+	/**
+	 * Parses HTML for this scope.
+	 * @param {string} text
+	 * @param {Element | null} parent the element that will contain the HTML
+	 * @param {Rendered} html
+	 * @returns {any}
+	 */
+	#parse(text, parent, html) {
+		const box = parse(text, parent);
+		if (box.children[1]) this.#behind.add(html.k); // the parser has moved content out of the root, as it does with a div in a p
+		keepNewer(box, html, scopes, revisions);
+		return box.firstElementChild;
+	}
+
+	/** @param {Element[]} changed elements that show new HTML @param {Rendered} html */
+	#setRevisions(changed, { revision, nested }) {
+		for (const place of changed.flatMap((element) => all(element, PLACE))) {
+			const owner = /** @type {Scope} */ (scopes.get(dom(place).closest(SCOPE)) ?? {});
+			const now = owner === this ? revision : (nested.get(nameOf(place)) ?? 0n);
+			if (owner !== this) {
+				owner.version = "";
+				owner.overtaken ||= now > revisions.get(place);
+			}
+			revisions.set(place, now);
+		}
+	}
+
+	/** @param {Element} shown @param {Element} fresh @returns {Element} what is shown now */
+	#morph(shown, fresh) {
+		const now = morph(shown, fresh);
+		if (shown === this.element) scopes.set((this.element = now), this);
+		return now;
+	}
+}

@@ -1,0 +1,163 @@
+// Long lists. The children of an element with data-ls-more are its parts. The part with the link to the next page is replaced by that
+// page's parts when the user comes near it, and parts that are far from the window are paused. visit.js imports this module.
+
+import { dom } from "../page/dom.js";
+import { announce } from "../page/events.js";
+import { parsePage } from "../page/html.js";
+import { isSameLanguage } from "../page/language.js";
+import { backoff } from "../connection/backoff.js";
+
+const LIST = "[data-ls-more]";
+const LINK = "a[rel~=next][href]";
+export const PART = LIST + " > :not(caption,colgroup,thead,tfoot)";
+const NEXT = PART + LINK.slice(1) + "," + PART + " " + LINK; // the link is a part, or is in one
+const SETTLE = 5; // frames until parts with content-visibility have their real height after scrolling
+
+/** @type {WeakMap<Element, number>} for each part that was added: the number of its page, from 1 */
+const added = new WeakMap();
+/** @type {WeakMap<Element, {url: string, done: Promise<boolean>}>} the running request of each link */
+const requests = new WeakMap();
+let failures = 0; // of requests, in a row
+
+const lists = (page = document) => [...page.querySelectorAll(LIST)];
+const partsOf = (/** @type {Element} */ list) => [...list.children].filter((child) => dom(child).matches(PART));
+const allParts = () => lists().flatMap(partsOf);
+
+/**
+ * Fetches a page of the site. The request consumes no flash message, because its answer may never be shown.
+ * @param {string} url
+ * @param {AbortSignal} [signal]
+ * @param {RequestRedirect} [redirect]
+ * @returns {Promise<{response: Response, page?: Document}>} no page for a redirect, a refusal, a file or another language; rejected if
+ *     another try may help
+ */
+export async function fetchPage(url, signal, redirect = "manual") {
+	const response = await fetch(url, { headers: { Accept: "text/html", "Lockstep-Background": "1" }, redirect, mode: "same-origin", signal });
+	const header = (/** @type {string} */ name) => response.headers.get(name) ?? "";
+	const isPage = response.ok && /^text\/html/.test(header("Content-Type")) && !/^attachment/i.test(header("Content-Disposition"));
+	const page = isPage && parsePage(await response.text());
+	if (page) return isSameLanguage(page) ? { response, page } : { response };
+	response.body?.cancel();
+	if (response.status >= 500 || response.status === 429) throw new Error(response.statusText);
+	return { response };
+}
+
+const nearLinks = new IntersectionObserver(
+	(entries) => entries.forEach(({ isIntersecting, target }) => isIntersecting && loadNext(/** @type {HTMLAnchorElement} */ (target))),
+	{ rootMargin: "100%" },
+);
+
+// A part without a box has no position, so it is never paused.
+const nearParts = new IntersectionObserver(
+	(entries) => entries.forEach(({ isIntersecting, target, boundingClientRect: box }) => pause(target, !isIntersecting && box.width + box.height > 0)),
+	{ rootMargin: "300%" },
+);
+
+const pause = (/** @type {Element} */ part, /** @type {boolean} */ isPaused) => part.toggleAttribute("data-ls-paused", isPaused);
+
+/** Observes the parts and links that the page has now. Each is reported once, even if it has not moved. */
+export function observeLists() {
+	nearLinks.disconnect();
+	nearParts.disconnect();
+	for (const part of allParts()) nearParts.observe(part);
+	for (const link of document.querySelectorAll(NEXT)) nearLinks.observe(link);
+}
+
+/** Adds the page of a link, unless that is in progress. @param {HTMLAnchorElement} link @returns {Promise<boolean>} false if it failed */
+function loadNext(link) {
+	let request = requests.get(link);
+	if (request?.url !== link.href) {
+		const done = replaceLink(link).finally(() => requests.get(link) === request && requests.delete(link));
+		requests.set(link, (request = { url: link.href, done }));
+	}
+	return request.done;
+}
+
+/** @param {HTMLAnchorElement} link */
+async function replaceLink(link) {
+	const url = link.href;
+	const part = link.closest(PART);
+	if (!part?.isConnected) return true;
+	part.ariaBusy = "true";
+	const page = (await fetchPage(url).catch(() => void setTimeout(observeLists, backoff(++failures))))?.page;
+	part.ariaBusy = null;
+	if (!link.isConnected || link.href !== url) return true; // the page shows another list now
+	const list = /** @type {Element} */ (part.parentElement);
+	const fresh = page && lists(page)[lists().indexOf(list)];
+	if (!fresh) return false;
+	failures = 0;
+	const parts = partsOf(fresh).map((child) => document.importNode(child, true));
+	for (const child of parts) {
+		added.set(child, (added.get(part) ?? 0) + 1);
+		pause(child, true); // until its position is known, so that pages that are restored above the window never subscribe
+	}
+	const hadFocus = part.contains(document.activeElement);
+	part.after(...parts);
+	if (hadFocus) focusPart(/** @type {HTMLElement} */ (parts[0] ?? list));
+	part.remove();
+	for (const child of parts) announce(child, "update", { target: "" });
+	return true;
+}
+
+/** Lets the keyboard and screen readers continue with the new rows. @param {HTMLElement} part */
+function focusPart(part) {
+	const first = /** @type {HTMLElement | null} */ (part.querySelector("a[href],:enabled:not([type=hidden])"));
+	if (!first) {
+		part.tabIndex = -1;
+		part.toggleAttribute("data-ls-focus", true); // updates keep the tabindex
+	}
+	(first ?? part).focus({ preventScroll: true });
+}
+
+/** Handles a click, and reports whether the link leads to the next page of a list. @param {HTMLAnchorElement} link */
+export function followNext(link) {
+	if (!link.matches(NEXT)) return false;
+	loadNext(link).then((ok) => ok || location.assign(link.href)); // the browser shows what is wrong
+	return true;
+}
+
+/** Returns for each list how many added pages it needs to reach the end of the window. */
+export const countPages = () =>
+	lists().map((list) => Math.max(0, ...partsOf(list).map((part) => (part.getBoundingClientRect().top < innerHeight && added.get(part)) || 0)));
+
+/** Adds pages until each list has as many as countPages returned, or has no more. @param {number[]} counts @param {AbortSignal} signal */
+export async function restorePages(counts, signal) {
+	for (const [i, list] of lists().entries()) {
+		while (!signal.aborted && list.isConnected) {
+			const link = /** @type {HTMLAnchorElement | null} */ (list.querySelector(NEXT));
+			if (!link || (added.get(link.closest(PART) ?? link) ?? 0) >= (counts[i] ?? 0) || !(await loadNext(link))) break;
+		}
+	}
+}
+
+/** @typedef {{part: number, top: number}} Anchor the index of a part among those of all lists, and its position in the window */
+
+/** @returns {Anchor | undefined} the part at the window's upper edge */
+export function findAnchor() {
+	const boxes = allParts().map((part) => part.getBoundingClientRect());
+	const part = boxes.findIndex(({ top, bottom }) => top <= 0 && bottom > 0);
+	return boxes[part] && { part, top: boxes[part].top };
+}
+
+/** Scrolls a part to where it was, whatever the heights of the parts above it are now. @param {Anchor} anchor @param {AbortSignal} signal */
+export async function scrollToAnchor({ part, top }, signal) {
+	const element = allParts()[part];
+	for (let frame = 0; frame < SETTLE && element?.isConnected && !signal.aborted; frame++) {
+		const box = element.getBoundingClientRect();
+		scrollBy({ top: box.top - Math.max(top, 1 - box.height), behavior: "instant" });
+		await new Promise(requestAnimationFrame);
+	}
+}
+
+/** Removes the pages that were added to the lists in an element. @param {Element} root */
+export function removePages(root) {
+	for (const part of root.querySelectorAll(PART)) if (added.has(part)) part.remove();
+}
+
+/** Follows the page's lists, including those that are inserted later. Called once. */
+export function watchLists() {
+	const matters = (/** @type {any} */ node) => dom(node).matches?.([LIST, PART, LINK]) || dom(node).querySelector?.([LIST, LINK]);
+	const observer = new MutationObserver((records) => records.some(({ addedNodes }) => [...addedNodes].some(matters)) && observeLists());
+	observer.observe(document, { childList: true, subtree: true });
+	observeLists();
+}
