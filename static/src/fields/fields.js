@@ -36,6 +36,23 @@ export const entered = (/** @type {any} */ field) =>
 /** @param {ParentNode} form `form.elements` can be hidden by a control of that name @returns {Field[]} */
 export const fieldsOf = (form) => [...dom(form).querySelectorAll(FIELDS)];
 
+/**
+ * Returns the form that a target belongs to: itself, the form that owns a native control, or else the form that a custom element
+ * names in its attribute form, or the form around it. The property `form` of a custom element can be anything, and is not read.
+ * @param {EventTarget | null | undefined} target
+ * @returns {HTMLFormElement | null}
+ */
+export function formOf(target) {
+	if (target instanceof HTMLFormElement) return target;
+	if (!(target instanceof Element)) return null;
+	if (target.matches(`${FIELDS},button,fieldset,output,object`)) {
+		return /** @type {HTMLInputElement} */ (target).form ?? null;
+	}
+	const id = target.localName.includes("-") && target.getAttribute("form");
+	const form = id ? dom(document).getElementById(id) : target.closest("form");
+	return form instanceof HTMLFormElement ? form : null;
+}
+
 /** Starts to follow what the user enters and toggles. Called once. */
 export function watchFields() {
 	toggles.observe(document, { subtree: true, attributeFilter: ["open"], attributeOldValue: true });
