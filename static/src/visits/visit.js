@@ -44,6 +44,7 @@ let isRestoring = false; // the page does not show the position of its history e
 let isBehind = false; // Back or Forward has chosen an entry whose page is not shown yet
 let isJumping = false; // this module is making the browser go to a fragment
 let isComposing = false; // an input method is writing into a form with data-ls-typing
+let isAwaited = false; // a submit waits for the end of the running visit
 let inputs = 0; // counts what the user enters into filters
 let gestures = 0; // counts the user's attempts to scroll or click
 let renewedAt = -RENEW;
@@ -69,8 +70,21 @@ const covers = (url) => isOwnPath(url) || (url.origin === location.origin && pre
 /** Reports whether a link or form that leads to an address starts a visit. The browser scrolls to fragments of this page. @param {Address} url */
 const isVisit = (url) => covers(url) && (!url.href.includes("#") || (!!prefixes()[0] && !(isOwnPath(url) && url.search === location.search)));
 
-/** Ends the visit that is running or about to start. @returns {AbortSignal} for the next one */
+/** Notifies a submit that the visit to its next page has ended. @param {boolean} byBrowser the browser loads a page */
+function reportEnd(byBrowser) {
+	if (!isAwaited) return;
+	isAwaited = false;
+	dispatchEvent(new CustomEvent("lockstep-visit-end", { detail: { byBrowser } }));
+}
+
+/** Ends the running visit without starting another. @returns {AbortSignal} */
 function cancel() {
+	reportEnd(false);
+	return supersede();
+}
+
+/** Ends the visit that is running or about to start. @returns {AbortSignal} for the next one */
+function supersede() {
 	clearTimeout(typingTimer);
 	newest.abort();
 	newest = new AbortController();
@@ -81,7 +95,7 @@ function cancel() {
 
 /** Shows the page of an address. If that is not possible, the browser loads it and shows what is wrong. @param {Visit} visit */
 async function go({ url, cause, position }) {
-	const signal = cancel();
+	const signal = supersede();
 	const inputsBefore = inputs;
 	const isBackground = cause === "typing" || cause === "renewal";
 	isRestoring = !!position;
@@ -119,6 +133,7 @@ async function go({ url, cause, position }) {
 	else if (!isSwap && isAboveWindow(cause === "link" ? now : now.querySelector("[data-ls-more]"))) now.scrollIntoView({ behavior: "instant" });
 	if (!position && !isBackground && target.hash) jumpToFragment();
 	savePosition();
+	reportEnd(false);
 	announce(now, "update", { target: "" });
 	announce(now, "visit", { url });
 	if (waiting) document.querySelector(FLASH)?.setAttribute(WAITING, waiting);
@@ -148,6 +163,7 @@ function leave(url, hasEntry) {
 	write(-Infinity);
 	dropChange();
 	const isFragment = url.includes("#") && url.split("#")[0] === location.href.split("#")[0]; // assign would only scroll
+	reportEnd(true);
 	if (hasEntry || isFragment) location.reload();
 	else location.assign(url);
 }
@@ -314,6 +330,8 @@ function onNavigate(event) {
 	const url = new URL(event.detail.url, location.href);
 	if (event.defaultPrevented || !prefixes()[0] || !isVisit(url)) return;
 	event.preventDefault();
+	isAwaited = true;
+	dispatchEvent(new CustomEvent("lockstep-visit-start"));
 	go({ url: url.href, cause: "next" });
 }
 
