@@ -155,7 +155,7 @@ import (
 	"time"
 )
 
-// Entry is the file that a page names in its script element; it imports the others by relative addresses.
+// Entry is the file that a page names in its script element. It contains the whole client, except for reload.js.
 const Entry = "lockstep.js"
 
 // Style is a small stylesheet: the element lockstep-scope has no box, and errors, messages and notices have a default look. Pages link it,
@@ -169,10 +169,17 @@ var contentTypes = map[string]string{
 	".map": "application/json",
 }
 
-// file is one file of the client. It is compressed when a client first requests it.
+// client is one build of the browser client. Pages that it runs in request its files below its digest.
+type client struct {
+	digest string
+	files  map[string]file // by name
+}
+
+// file is one file of a client. It is compressed when a browser first requests it.
 type file struct {
-	plain encoded
-	gzip  func() encoded
+	plain        encoded
+	gzip         func() encoded
+	hasSourceMap bool
 }
 
 // encoded is a response body with its own strong ETag, so that a client never joins ranges of two encodings.
@@ -181,25 +188,62 @@ type encoded struct {
 	etag string
 }
 
-// load returns the embedded files by name.
-var load = sync.OnceValue(func() map[string]file {
-	files := map[string]file{}
-	err := fs.WalkDir(embedded, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		body, err := fs.ReadFile(embedded, name)
-		if err != nil {
-			return err
-		}
-		files[path.Base(name)] = file{newEncoded(body), sync.OnceValue(func() encoded { return newEncoded(compress(body)) })}
-		return nil
-	})
+// currentClient returns the client of this build.
+var currentClient = sync.OnceValue(func() client {
+	files := loadFiles("dist")
+	files[Style] = loadFile(Style)
+	sum := sha256.New()
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		fmt.Fprintln(sum, name, files[name].plain.etag)
+	}
+	return client{hex.EncodeToString(sum.Sum(nil))[:16], files}
+})
+
+// loadFiles returns the files of an embedded folder by name.
+func loadFiles(folder string) map[string]file {
+	entries, err := fs.ReadDir(embedded, folder)
 	if err != nil {
 		panic(err) // embedded files are always readable
 	}
+	files := map[string]file{}
+	for _, entry := range entries {
+		files[entry.Name()] = loadFile(path.Join(folder, entry.Name()))
+	}
 	return files
-})
+}
+
+func loadFile(name string) file {
+	body, err := fs.ReadFile(embedded, name)
+	if err != nil {
+		panic(err) // embedded files are always readable
+	}
+	_, err = fs.Stat(embedded, name+".map")
+	return file{
+		plain:        newEncoded(body),
+		gzip:         sync.OnceValue(func() encoded { return newEncoded(compress(body)) }),
+		hasSourceMap: err == nil,
+	}
+}
+
+// findClient returns the client that answers the request for a file below a digest: the one with that digest if it has the
+// file, or else the newest one that has it.
+//
+// The current digest needs that fallback too. During a rolling deploy, a page of this build can get its entry from a process
+// of an earlier release, and that entry requests its modules below the digest of the page.
+func findClient(digest, name string) (newest client, found bool) {
+	for _, c := range append([]client{currentClient()}, frozenClients()...) {
+		if _, ok := c.files[name]; !ok {
+			continue
+		}
+		if c.digest == digest {
+			return c, true
+		}
+		if !found {
+			newest, found = c, true
+		}
+	}
+	return newest, found
+}
 
 func newEncoded(body []byte) encoded {
 	sum := sha256.Sum256(body)
@@ -214,21 +258,15 @@ func compress(body []byte) []byte {
 	return compressed.Bytes()
 }
 
-// Digest identifies this build of the client: a short hexadecimal digest of the names and contents of the served files.
-func Digest() string { return digest() }
+// Digest identifies this build of the client: a short hexadecimal digest of the names and contents of its files. It does not
+// cover the files that are served for earlier releases.
+func Digest() string { return currentClient().digest }
 
-var digest = sync.OnceValue(func() string {
-	sum := sha256.New()
-	files := load()
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		fmt.Fprintln(sum, name, files[name].plain.etag)
-	}
-	return hex.EncodeToString(sum.Sum(nil))[:16]
-})
-
-// Handler serves /DIGEST/FILE. Browsers and proxies may keep files of the current digest for a year. Below any other digest
-// the current file is served with no-cache, so that a page of an older build still finds a client. Everything else is 404.
-// Mount it with http.StripPrefix.
+// Handler serves /DIGEST/FILE. Mount it with http.StripPrefix.
+//
+// Browsers and proxies may keep the files of this build below its digest for a year. The same holds for the files of the earlier
+// releases whose pages load modules on demand, each below its own digest. Any other request gets the newest file of that name
+// with no-cache, so that a page of another build still finds a client. An unknown name is 404.
 //
 // Responses contain no cookies, even if a session middleware surrounds the handler. They are written to the server's own
 // ResponseWriter, which the handler finds through the Unwrap methods of the middleware's, so middleware cannot record or change
@@ -237,11 +275,12 @@ var digest = sync.OnceValue(func() string {
 func Handler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		dir, name, ok := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
-		file, found := load()[name]
+		source, found := findClient(dir, name)
 		if !ok || dir == "" || !found {
 			http.NotFound(w, r)
 			return
 		}
+		file := source.files[name]
 		header := w.Header()
 		access := "private"
 		encodedOutside := header.Get("Content-Encoding") != ""
@@ -251,14 +290,14 @@ func Handler() http.Handler {
 			header["Vary"] = slices.DeleteFunc(header["Vary"], func(v string) bool { return strings.EqualFold(v, "Cookie") })
 		}
 		caching := "no-cache"
-		if dir == Digest() {
+		if dir == source.digest {
 			caching = "max-age=31536000, immutable"
 		}
 		header.Set("Cache-Control", access+", "+caching)
 		header.Set("Content-Type", contentTypes[path.Ext(name)])
 		header.Set("X-Content-Type-Options", "nosniff")
 		header.Add("Vary", "Accept-Encoding")
-		if _, ok := load()[name+".map"]; ok {
+		if file.hasSourceMap {
 			header.Set("SourceMap", name+".map")
 		}
 		response := file.plain

@@ -6,7 +6,6 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -60,7 +59,7 @@ func TestHandlerServesOnlyTheClientsFiles(t *testing.T) {
 		caching, kind, sourceMap string
 	}{
 		{current("lockstep.js"), 200, long, javaScript, "lockstep.js.map"},
-		{current("list.js"), 200, long, javaScript, "list.js.map"},
+		{current("reload.js"), 200, long, javaScript, "reload.js.map"},
 		{current("lockstep.css"), 200, long, "text/css; charset=utf-8", ""},
 		{current("lockstep.js.map"), 200, long, "application/json", ""},
 		{"/0123456789abcdef/lockstep.js", 200, "public, no-cache", javaScript, "lockstep.js.map"},
@@ -210,21 +209,21 @@ func TestFilesArePrivateIfAMiddlewareCanAddCookiesLater(t *testing.T) {
 }
 
 func TestModulesWorkUnderAStrictContentSecurityPolicy(t *testing.T) {
-	entries, err := os.ReadDir(".")
-	if err != nil {
-		t.Fatal(err)
-	}
 	refused := regexp.MustCompile(`\beval\(|new Function|document\.write|\.outerHTML\s*=[^=]|setAttribute\("style"|javascript:`)
-	for _, e := range entries {
-		if !strings.HasSuffix(e.Name(), ".js") {
-			continue
+	for name, source := range clientModules(t) {
+		if found := refused.FindString(source); found != "" {
+			t.Errorf("%s: %s", name, found)
 		}
-		body, err := os.ReadFile(e.Name())
-		if err != nil {
-			t.Fatal(err)
-		}
-		if found := refused.FindString(string(body)); found != "" {
-			t.Errorf("%s: %s", e.Name(), found)
-		}
+	}
+}
+
+// The limit reveals an accident, such as a bundled library. Raise it if the client has grown for a reason, and never shorten
+// code for it.
+func TestClientStaysBelow60KBWithGzip(t *testing.T) {
+	const limit = 60_000
+	response, body := request(t, static.Handler(), http.MethodGet, current(static.Entry), "Accept-Encoding", "gzip")
+	t.Logf("%s has %d bytes with gzip, and %d without", static.Entry, len(body), len(decompress(t, body)))
+	if response.StatusCode != http.StatusOK || len(body) > limit {
+		t.Errorf("%s: status %d and %d bytes, want at most %d", static.Entry, response.StatusCode, len(body), limit)
 	}
 }
