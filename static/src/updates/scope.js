@@ -415,3 +415,14 @@ export class Scope {
 		return now;
 	}
 }
+
+/**
+ * Replaces each place of a fetched page with a copy of what this page shows, if that is newer.
+ * @param {Element} fetched the html element of the fetched page
+ * @returns {Map<string, bigint>} the revision that each target has there afterwards
+ */
+export function keepNewerPlaces(fetched) {
+	const html = { k: "", revision: 0n, nested: new Map(), newest: new Map() };
+	keepNewer(fetched, html, scopes, revisions);
+	return html.nested;
+}
