@@ -23,6 +23,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
+	"github.com/lockstep-go/lockstep/web/files"
 )
 
 // This file has an application with forms on the real server. Its middleware can hold, drop and answer requests.
@@ -50,6 +51,11 @@ type note struct {
 	Text string `json:"text"`
 }
 
+type attachment struct {
+	Text string      `json:"text"`
+	File actors.File `json:"file"`
+}
+
 type desk struct {
 	Order order    `json:"order"`
 	Notes []string `json:"notes"`
@@ -60,6 +66,7 @@ var (
 	desks     = actors.Define("desk", func() desk { return desk{} })
 	saveOrder = actors.Message[order, int](desks, "save")
 	addNote   = actors.Message[note, int](desks, "note")
+	attach    = actors.Message[attachment, int](desks, "attach")
 	tickDesk  = actors.Message[int, int](desks, "tick")
 	wholeDesk = actors.Shared(desks, "whole", func(d desk) desk { return d })
 
@@ -86,6 +93,10 @@ func init() {
 			return 0, actors.Reject("bad", "Not this note.")
 		}
 		d.Notes = append(d.Notes, in.Text)
+		return 0, nil
+	})
+	attach.Handle(func(d *desk, _ *actors.Turn[desk], in attachment) (int, error) {
+		d.Notes = append(d.Notes, in.Text+":"+in.File.Name)
 		return 0, nil
 	})
 	tickDesk.Handle(func(d *desk, _ *actors.Turn[desk], _ int) (int, error) { d.Ticks++; return d.Ticks, nil })
@@ -169,11 +180,12 @@ type site struct {
 // newSite serves these parts at "/".
 func newSite(t *testing.T, body ...any) *site {
 	s := &site{t: t, rt: runtimetest.Open(t, desks).Runtime}
-	live, err := web.New(s.rt, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) web.Identity {
+	identify := func(*http.Request) web.Identity {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		return web.Identity{Principal: s.user, Session: "one"}
-	}})
+	}
+	live, err := web.New(s.rt, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: identify, Files: files.Dir(t.TempDir())})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -198,6 +210,7 @@ func newSite(t *testing.T, body ...any) *site {
 	}))
 	r.Get("/download", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) }) // the page stays, as for a file
 	r.Post("/note/{desk}", web.Action(live, addNote, target, web.Answer{Stay: true, Again: page}))
+	r.Post("/attach", web.Action(live, attach, target, web.Answer{Stay: true, Again: page}))
 	r.Post("/last/{desk}", web.Action(live, addNote, target, web.Answer{Next: "/thanks", Again: page, Flash: "Thanks."}))
 	r.Post("/echo", web.Action(live, addNote, target, web.Answer{
 		Next: "/thanks", NextFor: func(r *http.Request, _ any) string { return r.URL.Query().Get("to") },
@@ -294,9 +307,12 @@ func (s *site) holdFirst(matches func(*http.Request) bool) (arrived, release fun
 }
 
 // loseAnswers answers each submit as a proxy without a server does. If isStored, the server handles it first.
-func (s *site) loseAnswers(isStored bool) {
+func (s *site) loseAnswers(isStored bool) { s.loseAnswersTo(isSubmit, isStored) }
+
+// loseAnswersTo is loseAnswers for the requests that match.
+func (s *site) loseAnswersTo(matches func(*http.Request) bool, isStored bool) {
 	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		if !isSubmit(r) {
+		if !matches(r) {
 			next.ServeHTTP(w, r)
 			return
 		}

@@ -1,0 +1,149 @@
+package static_test
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/a-h/templ"
+	"github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/chromedp"
+
+	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// This file tests answers to a submit that do not come straight from an Action: redirects, downloads and failed copies of the page.
+
+func TestS8_SubmitThatServeMuxRedirectsEndsWithTheAnswerOfItsHandler(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		s := newSite(t, noteForm("x", "a", "/orders"))
+		s.open(p)
+		s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			mux := http.NewServeMux()
+			mux.Handle("GET /{$}", next)
+			mux.HandleFunc("POST /orders/", func(w http.ResponseWriter, r *http.Request) {
+				r.URL.Path = "/note/a"
+				next.ServeHTTP(w, r)
+			})
+			mux.ServeHTTP(w, r)
+		})
+		const shown = `[location.pathname, x.value, x.form.querySelector("[role=alert]")?.textContent]`
+		sendNote(p, "x", "A")
+		wantOutcomes(t, p, "accepted")
+		wantJS(t, p, shown, "/,,")
+		if got := s.takePosts(); got != "/orders /orders/" {
+			t.Errorf("the POSTs were %q", got)
+		}
+		sendNote(p, "x", "bad")
+		wantOutcomes(t, p, "refused")
+		wantJS(t, p, shown, "/,bad,Not this note.")
+		s.wantNotes("a", "A")
+	})
+}
+
+func TestS19_FormShowsTheSavedValueIfACopyOfThePageFails(t *testing.T) {
+	for name, fail := range map[string]func(http.ResponseWriter){
+		"status 502": func(w http.ResponseWriter) { w.WriteHeader(http.StatusBadGateway) },
+		"cut off":    func(w http.ResponseWriter) { w.Header().Set("Content-Length", "1000") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, p := editorSite(t, "/note/a", false), inChromium(t)
+			s.open(p)
+			var hasFailed atomic.Bool
+			s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+				if r.Header.Get("Lockstep-Background") != "" && hasFailed.CompareAndSwap(false, true) {
+					fail(w)
+					return
+				}
+				next.ServeHTTP(w, r)
+			})
+			enter(p, "#text", "new\r")
+			wantOutcomes(t, p, "accepted")
+			wantJS(t, p, editorState, "new,")
+			if !hasFailed.Load() {
+				t.Error("the client has not asked for a copy of the page")
+			}
+			s.wantNotes("a", "old", "new")
+		})
+	}
+}
+
+func TestS43_ButtonThatAnswersWithADownloadSavesTheFile(t *testing.T) {
+	for _, c := range []struct{ contentType, content string }{
+		{"text/csv", "a,b\n"},
+		{"application/octet-stream", "\x00\xff\xfe\x80"},
+		{"application/json", `{"next":"/thanks"}`},
+	} {
+		t.Run(c.contentType, func(t *testing.T) {
+			s := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(addNote, "/note/a"), func(ctx context.Context) templ.Component {
+				return parts(noteFields("x")(ctx), `<button id="download" formaction="/export">Export</button>`)
+			})))
+			p := inChromium(t)
+			folder := saveDownloads(t, p)
+			s.open(p)
+			s.serveExport(c.contentType, c.content)
+			p.Type("#x", "A")
+			p.Click("#download")
+			wantOutcomes(t, p, "accepted")
+			wantDownload(t, folder, c.content)
+			wantJS(t, p, `[location.pathname, x.value, x.form.ariaBusy, document.querySelectorAll("[role=alert]").length]`, "/,A,,0")
+			p.Click("#x-go")
+			wantOutcomes(t, p, "accepted")
+			s.wantNotes("a", "A")
+			if got := s.takePosts(); got != "/export /note/a" {
+				t.Errorf("the POSTs were %q", got)
+			}
+			p.Quiet()
+		})
+	}
+}
+
+const exportName = "notes 1.dat"
+
+// serveExport answers each request for /export with a download.
+func (s *site) serveExport(contentType, content string) {
+	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if r.URL.Path != "/export" {
+			next.ServeHTTP(w, r)
+			return
+		}
+		w.Header().Set("Content-Type", contentType)
+		w.Header().Set("Content-Disposition", fmt.Sprintf("attachment; filename=%q", exportName))
+		_, _ = fmt.Fprint(w, content)
+	})
+}
+
+// saveDownloads returns the folder in which a window saves its downloads.
+func saveDownloads(t *testing.T, p *chromiumtest.Page) string {
+	folder := t.TempDir()
+	p.Do(chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
+		c := chromedp.FromContext(ctx)
+		_, err := cdp.Call(ctx, c.Browser, browser.SetDownloadBehavior, browser.SetDownloadBehaviorParams{
+			Behavior: browser.SetDownloadBehaviorBehaviorAllow, BrowserContextID: c.BrowserContextID, DownloadPath: folder,
+		})
+		return err
+	}))
+	return folder
+}
+
+// wantDownload waits until a folder has the file of serveExport.
+func wantDownload(t *testing.T, folder, want string) {
+	t.Helper()
+	for end := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
+		got, err := os.ReadFile(filepath.Join(folder, exportName))
+		if string(got) == want {
+			return
+		}
+		if time.Now().After(end) {
+			saved, _ := os.ReadDir(folder) // only for the message
+			t.Fatalf("the download has %q (%v), want %q; the folder has %v", got, err, want, saved)
+		}
+	}
+}

@@ -1,0 +1,339 @@
+package static_test
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// This file tests a form from the first click until it is ready again.
+
+// editorSite has the form of an edit page, outside of components. Its field #text shows the last note of desk a, at first "old", and its
+// button is #save. The form of the button #buy has no field. If hasVisits, the client visits the next page.
+func editorSite(t *testing.T, action string, hasVisits bool) *site {
+	var s *site
+	root := `<div>`
+	if hasVisits {
+		root = `<div data-ls-visit="/">`
+	}
+	s = newSite(t, root, within(views.Object(desks.Ref("a")), `<h1>Note</h1>`,
+		within(views.Form(addNote, action, views.FormKey("edit")), func(ctx context.Context) templ.Component {
+			notes := s.desk("a").Notes
+			return parts(`<input id="text"`, views.Field(ctx, "text", notes[len(notes)-1]), `><button id="save">Save</button>`)
+		}),
+		buttonForm("buy", action)), `</div>`)
+	if _, err := addNote.Ask(t.Context(), s.rt, desks.Ref("a"), note{Text: "old"}); err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// buttonForm has only a button, which adds its id as a note.
+func buttonForm(id, action string, opts ...views.FormOption) templ.Component {
+	return within(views.Form(addNote, action, append(opts, views.FormKey(id))...), noteButton(id))
+}
+
+func noteButton(id string) string {
+	return fmt.Sprintf(`<button id=%[1]q name="text" value=%[1]q>%[1]s</button>`, id)
+}
+
+// editorState is an expression for the entry of editorSite and whether its form is busy.
+const editorState = `[text.value, text.form.ariaBusy]`
+
+// holdNextPage holds all GETs of /thanks until the page requests /release. A GET of /loading returns when the first one has arrived. A test
+// cannot use the window meanwhile, because browsers delay its commands during a navigation.
+func (s *site) holdNextPage() {
+	came, gate := make(chan struct{}), make(chan struct{})
+	arrive, release := sync.OnceFunc(func() { close(came) }), sync.OnceFunc(func() { close(gate) })
+	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		wait := func(until chan struct{}) {
+			select {
+			case <-until:
+			case <-r.Context().Done():
+			}
+		}
+		switch r.URL.Path {
+		case "/loading":
+			wait(came)
+		case "/release":
+			release()
+		case "/thanks":
+			arrive()
+			wait(gate)
+			next.ServeHTTP(w, r)
+		default:
+			next.ServeHTTP(w, r)
+		}
+	})
+}
+
+// clickAndWhileLoading clicks a button, and runs a script in the page while holdNextPage holds the next one. The script can await sleep(ms).
+func clickAndWhileLoading(p window, button, script string) {
+	p.Eval(`void setTimeout(async () => {
+		const sleep = ms => new Promise(resolve => setTimeout(resolve, ms))
+		const get = path => fetch(path, {cache: "no-store", keepalive: true}).catch(() => sleep(20).then(() => get(path))) // a navigation can end requests
+		`+button+`.click()
+		await get("/loading")
+		`+script+`
+		await get("/release")
+	})`, nil)
+}
+
+// openWithLimits is open for a test that needs the client's limits on time.
+func (s *site) openWithLimits(p window) {
+	p.Goto(s.url)
+	connected(p)
+}
+
+func TestS43_ClickWhileTheNextPageLoadsIsTheSameSubmit(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		for _, c := range []struct {
+			button, stored string
+			hasVisits      bool
+		}{{"save", "new", false}, {"save", "new", true}, {"buy", "buy", false}, {"buy", "buy", true}} {
+			s := editorSite(t, "/last/a", c.hasVisits)
+			s.open(p)
+			s.holdNextPage()
+			if c.button == "save" {
+				enter(p, "#text", "new")
+			}
+			p.Eval(`window.isFirstDocument = true`, nil)
+			clickAndWhileLoading(p, c.button, `
+				const seen = []
+				for (const ms of [0, 200, 1200]) {
+					await sleep(ms)
+					seen.push([text.value, `+c.button+`.form.ariaBusy])
+					`+c.button+`.click()
+				}
+				await sleep(200)
+				sessionStorage.seen = seen.join(" ")`)
+			p.WaitFor(`location.pathname === "/thanks" && document.readyState === "complete"`)
+			connected(p)
+			want := map[string]string{"save": "new,true", "buy": "old,true"}[c.button]
+			if got := p.String(`sessionStorage.seen`); got != strings.Join(slices.Repeat([]string{want}, 3), " ") {
+				t.Errorf("%+v: entry and aria-busy were %q while the page was loading, want always %q", c, got, want)
+			}
+			wantJS(t, p, `!!window.isFirstDocument`, fmt.Sprint(c.hasVisits))
+			s.wantNotes("a", "old", c.stored)
+			waitJS(p, `document.querySelectorAll("[aria-busy]").length`, "0")
+		}
+	})
+}
+
+// wantReadyEditor checks that the form of editorSite has the stored note "new", and that the next click is another submit.
+func wantReadyEditor(s *site, p window) {
+	s.t.Helper()
+	waitJS(p, editorState, "new,")
+	s.wantNotes("a", "old", "new")
+	s.interceptWith(nil)
+	p.Eval(`addEventListener("lockstep:navigate", e => { e.preventDefault(); window.isSaved = true }, true)`, nil)
+	p.Click("#save")
+	p.WaitFor(`window.isSaved`)
+	s.wantNotes("a", "old", "new", "new")
+}
+
+func TestS43_FormIsReadyAfterTheUserStopsTheNextPage(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		s := editorSite(t, "/last/a", false)
+		s.openWithLimits(p)
+		s.holdNextPage()
+		enter(p, "#text", "new")
+		clickAndWhileLoading(p, "save", `stop(); window.isStopped = true; return`)
+		p.WaitFor(`window.isStopped`)
+		wantReadyEditor(s, p)
+	})
+}
+
+func TestS43_FormIsReadyAfterAScriptPreventsTheNextPage(t *testing.T) {
+	for _, hasVisits := range []bool{false, true} {
+		s, p := editorSite(t, "/last/a", hasVisits), inChromium(t)
+		s.openWithLimits(p)
+		p.Eval(`document.addEventListener("lockstep:navigate", e => { e.preventDefault(); window.isPrevented = true })`, nil)
+		enter(p, "#text", "new\r")
+		p.WaitFor(`window.isPrevented`)
+		wantReadyEditor(s, p)
+	}
+}
+
+func TestS43_FormIsReadyAfterADownloadAsNextPage(t *testing.T) {
+	for _, hasVisits := range []bool{false, true} {
+		s, p := editorSite(t, "/echo?to=/export", hasVisits), inChromium(t)
+		folder := saveDownloads(t, p)
+		s.openWithLimits(p)
+		s.serveExport("text/csv", "a,b\n")
+		enter(p, "#text", "new\r")
+		wantDownload(t, folder, "a,b\n")
+		wantReadyEditor(s, p)
+	}
+}
+
+func TestS43_FormIsReadyAfterBack(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		for _, hasVisits := range []bool{false, true} {
+			s := editorSite(t, "/last/a", hasVisits)
+			s.openWithLimits(p)
+			enter(p, "#text", "new")
+			p.Click("#save")
+			p.WaitFor(`location.pathname === "/thanks" && document.readyState === "complete"`)
+			connected(p)
+			p.Eval(`window.text.id = "left"; void setTimeout(() => history.back())`, nil)
+			p.WaitFor(`location.pathname === "/" && document.readyState === "complete" && window.text`)
+			connected(p)
+			wantReadyEditor(s, p)
+		}
+	})
+}
+
+func TestS43_JoinLeaveJoinAreThreeSubmits(t *testing.T) {
+	for name, forms := range membershipForms() {
+		t.Run(name, func(t *testing.T) {
+			s, p := newSite(t, forms), inChromium(t)
+			s.open(p)
+			arrived, release := s.holdFirst(isSubmit)
+			for _, button := range []string{"#join", "#join", "#leave", "#leave", "#join", "#join"} {
+				p.Click(button)
+			}
+			arrived()
+			release()
+			wantOutcomes(t, p, "accepted", "accepted", "accepted")
+			waitJS(p, `[join.form.ariaBusy, leave.form.ariaBusy]`, ",")
+			s.wantNotes("a", "join", "leave", "join")
+		})
+	}
+}
+
+// A submit of another actor is in another queue, so the first one is still the last of its own.
+func TestS43_SubmitOfAnotherQueueDoesNotSeparateEqualSubmits(t *testing.T) {
+	s, p := notesSite(t), inChromium(t)
+	s.open(p)
+	arrived, release := s.holdFirst(isSubmit)
+	sendNote(p, "x", "A")
+	arrived()
+	sendNote(p, "z", "other")
+	wantOutcomes(t, p, "accepted")
+	p.Click("#x-go")
+	release()
+	waitJS(p, `[x.value, x.form.ariaBusy]`, ",")
+	s.wantNotes("a", "A")
+}
+
+func TestS43_EqualSubmitIsTheSameWhileTheFirstIsUploading(t *testing.T) {
+	s, p := attachmentSite(t), inChromium(t)
+	s.open(p)
+	chooseAttachment(p)
+	arrived, release := s.holdFirst(func(r *http.Request) bool { return r.Header.Get("Lockstep-Upload") == "store" })
+	p.Click("#send")
+	arrived()
+	p.Click("#other")
+	wantOutcomes(t, p, "accepted")
+	p.Click("#send")
+	wantJS(t, p, `[text.value, file.files.length, send.form.ariaBusy]`, "scan,1,true")
+	release()
+	waitJS(p, `[text.value, file.files.length, send.form.ariaBusy]`, ",0,")
+	s.wantNotes("a", "other", "scan:a.txt")
+}
+
+var twiceShownView = views.Component1("twice", wholeDesk, func(d desk) templ.Component {
+	return parts(`<div><b>`, len(d.Notes), `</b>`, within(views.Form(addNote, "/note/a"), func(ctx context.Context) templ.Component {
+		return parts(`<input`, views.Field(ctx, "text", ""), `><button>Send</button>`)
+	}), `</div>`)
+})
+
+func TestS43_EachPlaceOfAFormEndsItsOwnSubmit(t *testing.T) {
+	s := newSite(t, within(views.Object(desks.Ref("a")), `<div><section id="upper">`, twiceShownView, `</section><section id="lower">`, twiceShownView, `</section></div>`))
+	p := inChromium(t)
+	s.tick("a")
+	s.open(p)
+	wantJS(t, p, `document.forms[0].dataset.lsForm === document.forms[1].dataset.lsForm`, "true")
+	const places = `[...document.forms].map(f => [f.text.value, f.ariaBusy, f.querySelector("[role=alert]")?.textContent].join()).join("|")`
+	sendBoth := func(upper, lower string) {
+		arrived, release := s.holdFirst(isSubmit)
+		enter(p, "#upper [name=text]", upper+"\r")
+		arrived()
+		enter(p, "#lower [name=text]", lower+"\r")
+		wantJS(t, p, places, upper+",true,|"+lower+",true,")
+		release()
+	}
+	sendBoth("A", "B")
+	wantOutcomes(t, p, "accepted", "accepted")
+	waitJS(p, places, ",,|,,")
+	sendBoth("bad", "C")
+	wantOutcomes(t, p, "refused", "accepted")
+	waitJS(p, places, "bad,,Not this note.|,,")
+	s.wantNotes("a", "A", "B", "C")
+}
+
+func TestS43_BusyFormLooksBusyUnlessTheApplicationOverridesIt(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		s := notesSite(t)
+		s.open(p)
+		const opacity = `getComputedStyle(document.querySelector("#x-go")).opacity`
+		const isAtRest = `document.getAnimations().every(a => a.playState === "finished")`
+		arrived, release := s.holdFirst(isSubmit)
+		sendNote(p, "x", "A")
+		arrived()
+		p.WaitFor(isAtRest + ` && ` + opacity + ` < 0.9`)
+		wantJS(t, p, `getComputedStyle(document.querySelector("#y-go")).opacity`, "1")
+
+		p.Eval(`const sheet = new CSSStyleSheet(); sheet.replaceSync("[aria-busy] button { opacity: 1 }"); document.adoptedStyleSheets = [sheet]`, nil)
+		p.WaitFor(isAtRest)
+		wantJS(t, p, opacity, "1")
+
+		p.Eval(`document.adoptedStyleSheets = []`, nil)
+		release()
+		wantOutcomes(t, p, "accepted")
+		waitJS(p, opacity, "1")
+	})
+}
+
+var likesView = views.Component1("likes", wholeDesk, func(d desk) templ.Component {
+	return parts(`<div><b id="likes">`, len(d.Notes), `</b>`, within(views.Form(addNote, "/note/a", views.FormCountsEachClick()),
+		noteButton("like"), within(views.Pending(views.PendingAtEnd("#likes")), `<i>+</i>`)), `</div>`)
+})
+
+func TestS45_EachClickCountsOnlyWithTheOption(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		s := newSite(t, within(views.Object(desks.Ref("a")), likesView), within(views.Object(desks.Ref("b")), buttonForm("buy", "/note/b")))
+		s.tick("a")
+		s.tick("b")
+		s.open(p)
+		clickThrice := func(button, shown string) {
+			arrived, release := s.holdFirst(isSubmit)
+			for range 3 {
+				p.Click(button)
+			}
+			arrived()
+			p.WaitText("#likes", shown)
+			release()
+			p.WaitFor(`!document.querySelector("[aria-busy]")`)
+		}
+		clickThrice("#like", "0+++")
+		wantOutcomes(t, p, "accepted", "accepted", "accepted")
+		s.wantNotes("a", "like", "like", "like")
+		clickThrice("#buy", "3")
+		wantOutcomes(t, p, "accepted")
+		s.wantNotes("b", "buy")
+	})
+}
+
+func TestS45_ClicksThatAreNotKnownAreSentAgainOnceEach(t *testing.T) {
+	s, p := newSite(t, within(views.Object(desks.Ref("a")), likesView)), inChromium(t)
+	s.tick("a")
+	s.open(p)
+	s.loseAnswers(true)
+	p.Eval(`for (let i = 0; i < 3; i++) document.querySelector("#like").click()`, nil)
+	wantOutcomes(t, p, "unknown", "unknown", "unknown")
+	s.interceptWith(nil)
+	p.Click("[data-ls-resend]")
+	wantOutcomes(t, p, "accepted", "accepted", "accepted")
+	s.wantNotes("a", "like", "like", "like")
+	p.WaitText("#likes", "3")
+}
