@@ -221,6 +221,7 @@ func TestScriptsGetEachValueOfDataOnce(t *testing.T) {
 		document.addEventListener("lockstep:data", e => events.push([e.detail.name, JSON.stringify(e.detail.value), e.detail.revision].join(" ")))`)
 	p.Goto(st.url)
 	p.WaitFor(`events.join("; ") === 'chart {"n":1,"text":"<b>"} 1; inner [1] 1'`)
+	connected(p)
 	st.live("A", "2", "k", data(`{"n":2}`))
 	st.live("A", "2", "k", data(`{"n":2}`)) // the same frame
 	st.live("A", "3", "k", data(`{"n":2}`)) // the same value

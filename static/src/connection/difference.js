@@ -1,11 +1,12 @@
-// Differences: frames that describe the new HTML of a target by parts of its last HTML. Package internal/delta writes them.
+// Differences: frames that describe the new HTML of a target by parts of its last HTML. Package internal/delta writes
+// them.
 
-/** @typedef {import("../updates/scope.js").Update} Update */
+/** @import { Difference, Update } from "./subscriber.js" */
 
 /**
  * Returns the f frame that a difference stands for, or nothing if it was made from other HTML.
  * @param {Update | undefined} base the last f frame of the target
- * @param {any[]} difference target, revision, checksum, and pieces: a string, or the start and the length of a part of the base
+ * @param {Difference} difference each piece is a string, or the start and the length of a part of the base
  * @returns {Update | undefined}
  */
 export function expand(base, [, r, checksum, ...pieces]) {
@@ -13,7 +14,7 @@ export function expand(base, [, r, checksum, ...pieces]) {
 	let h = "";
 	for (let i = 0; i < pieces.length; i++) {
 		const piece = pieces[i];
-		h += typeof piece === "string" ? piece : base.h.slice(piece, piece + pieces[++i]);
+		h += typeof piece === "string" ? piece : base.h.slice(piece, piece + Number(pieces[++i]));
 	}
 	let sum = 2166136261; // FNV-1a of the UTF-16 code units, without the highest four bits
 	for (let i = 0; i < h.length; i++) sum = Math.imul(sum ^ h.charCodeAt(i), 16777619);

@@ -1,8 +1,8 @@
 // A fresh copy of the page, for scopes whose token the server no longer accepts.
 
 import { parsePage } from "../page/html.js";
-import { reload } from "./notice.js";
 import { languageOf } from "../page/language.js";
+import { reloadOnce } from "./deploy.js";
 
 const KEPT = 1000; // ms for which the copy serves further scopes; later ones may need tokens of another key
 
@@ -62,6 +62,6 @@ export async function findScope(asker, names) {
 		);
 	const i = scopes.findIndex(shows);
 	if (i >= 0) return scopes.splice(i, 1)[0];
-	if (otherBuild !== undefined) await reload(otherBuild);
+	if (otherBuild !== undefined) await reloadOnce(otherBuild);
 	return "gone";
 }

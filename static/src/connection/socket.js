@@ -1,12 +1,13 @@
-// The page's connection to the server. It opens with the first scope, closes after the last one, and reconnects by itself. Where
-// WebSockets do not get through, poll.js replaces them with something that has the same methods.
+// The page's connection to the server. It opens with the first scope, closes after the last one, and reconnects by
+// itself. If WebSockets do not get through, poll.js replaces them with something that has the same methods.
 
-import { announce } from "../page/events.js";
 import { backoff } from "./backoff.js";
-import { examine, findOwner, greet, reload, update } from "./notice.js";
+import { noteBuild, reloadOnce } from "./deploy.js";
+import { diagnose, forgetFailures } from "./diagnosis.js";
+import { announceStatus } from "./notice.js";
 import { choose } from "./poll.js";
 
-/** @typedef {import("../updates/scope.js").Scope} Scope */
+/** @import { Difference, Subscriber, Update } from "./subscriber.js" */
 /** @typedef {Pick<WebSocket, "readyState" | "onopen" | "onmessage" | "onclose" | "send" | "close">} Transport */
 
 /** Where the server is mounted: two levels above this module, whatever the page's own address is. */
@@ -17,13 +18,14 @@ const MAX_FRAME = 120000; // bytes; the server accepts 128 KiB
 const COLLECT = 10; // ms in which subscribes are put into one frame
 const LOOK = 10; // ms between two looks at whether the page is current
 const GRACE = 1000; // ms of interruption that are not shown
-const VISITING = 30000; // ms for which a page without scopes keeps its connection if a visit can lead to one with scopes
+// ms for which a page without scopes keeps its connection if a visit can lead to one with scopes
+const VISITING = 30000;
 const LEAVING = 10000; // ms in which another page may replace this one, and no interruption is shown
 const LASTED = 10000; // ms after which the backoff starts from the beginning
 
-/** @type {Map<string, Scope>} the scopes in the page */
-export const scopes = new Map();
-/** @type {Set<Scope>} those that are about to subscribe */
+/** @type {Map<string, Subscriber>} the scopes in the page */
+const scopes = new Map();
+/** @type {Set<Subscriber>} those that are about to subscribe */
 const asking = new Set();
 /** @type {Transport | undefined} */
 let socket;
@@ -31,7 +33,6 @@ let socket;
 let transport = choose();
 let connectedAt = 0; // when the first frame of this connection came, or 0
 let heartbeat = 0; // ms
-let build = ""; // of the server
 let attempt = 0;
 let count = 0; // of subscribes
 let syncs = 0; // the number of the newest sync
@@ -50,17 +51,6 @@ let idleTimer = /** @type {Timer} */ (undefined);
 
 const { dataset } = document.documentElement;
 
-/**
- * Announces the status of the page or of a scope. Unless a listener prevents it, the default notice follows.
- * @param {EventTarget} target
- * @param {string} status
- * @param {boolean} matters to the notice
- */
-export function announceStatus(target, status, matters) {
-	const allowed = announce(target, "status", { status }, { bubbles: target === document, cancelable: true });
-	if (matters) update(target, allowed ? status : "");
-}
-
 /** @param {string} status */
 function show(status) {
 	if (dataset.lsStatus === status) return;
@@ -75,7 +65,7 @@ function showLater() {
 		graceTimer = undefined;
 		if (leaving || !wanted()) return;
 		if (!connectedAt) show(navigator.onLine ? "reconnecting" : "offline");
-		scopes.forEach((scope) => scope.late());
+		for (const scope of scopes.values()) scope.showInterruption();
 	}, GRACE);
 }
 
@@ -90,9 +80,14 @@ function connect() {
 	if (socket || !wanted()) return;
 	if ((dataset.lsStatus ?? "denied") === "denied") show("connecting");
 	try {
-		const mine = (socket = new (transport())(new URL("socket", base.href.replace("http", "ws")), PROTOCOLS));
+		const mine = new (transport())(new URL("socket", base.href.replace("http", "ws")), PROTOCOLS);
+		socket = mine;
 		// A connection that was given up may still deliver events: they are ignored.
-		mine.onopen = () => mine === socket && (scopes.forEach((scope) => scope.ended || asking.add(scope)), ask());
+		mine.onopen = () => {
+			if (mine !== socket) return;
+			for (const scope of scopes.values()) if (!scope.ended) asking.add(scope);
+			ask();
+		};
 		mine.onmessage = ({ data }) => mine === socket && receive(data);
 		mine.onclose = ({ code, reason }) => mine === socket && lost(code, reason);
 		heartbeat = 10000; // until the server names it
@@ -107,7 +102,7 @@ function drop() {
 	const old = socket;
 	socket = undefined;
 	connectedAt = 0;
-	scopes.forEach((scope) => (scope.answered = false));
+	for (const scope of scopes.values()) scope.answered = false;
 	old?.close();
 }
 
@@ -117,30 +112,31 @@ async function lost(code = 1006, reason = "") {
 	drop();
 	if (code === 4426) {
 		finish("outdated", "gone");
-		return void reloadOnce(reason);
+		reloadOnce(reason).catch(() => {}); // the notice offers the reload
+		return;
 	}
 	if (!wanted()) return;
 	interrupted();
-	const answer = early && code === 1006 && (await examine(base).catch(() => {}));
-	if (answer && answer !== "denied") transport = answer;
+	const cause = early && code === 1006 ? await diagnose(base) : "unknown";
+	if (cause === "blocked") transport = choose(true);
 	if (socket || !wanted()) return;
-	if (answer === "denied") return finish(answer, answer);
+	if (cause === "denied") return finish("denied", "denied");
 	const within = Math.min(+reason || 0, 300000); // codes with which the server names no time have other reasons
 	clearTimeout(retryTimer);
 	retryTimer = setTimeout(connect, Math.random() * within || backoff(attempt++));
 }
 
-/** Reloads the page when it has no unsaved input, unless it has done so for this version of the server. @param {string} [version] */
-export const reloadOnce = (version = build) => reload(version).catch(() => {});
-
-/** Opens another connection, which has the browser's newest cookies. One that is just opening has them: another scope has asked for it. */
+/**
+ * Opens another connection, which has the browser's newest cookies. One that is just opening has them: another scope
+ * has asked for it.
+ */
 export const reconnect = () => connectedAt && lost(1012);
 
 /** @param {string} status of the page @param {string} ofScopes */
 function finish(status, ofScopes) {
 	over = ofScopes;
 	setTimeout(() => {
-		scopes.forEach((scope) => scope.end(over));
+		for (const scope of scopes.values()) scope.end(over);
 		show(status);
 	}, leaving);
 }
@@ -152,8 +148,8 @@ function keepAlive() {
 }
 
 /**
- * Gives the connection up if nothing arrives within 3 s. There are several timers, because those of a page that was stopped fire before
- * it handles what arrived meanwhile.
+ * Gives the connection up if nothing arrives within 3 s. There are several timers, because those of a page that was
+ * stopped fire before it handles what arrived meanwhile.
  */
 function check(seconds = 3) {
 	clearTimeout(aliveTimer);
@@ -177,29 +173,38 @@ function receive(data) {
 		else if (frame.t === "ok" && current) current.answer(frame);
 		else if (frame.t === "no" && current) current.refused(frame);
 		else if (frame.t === "behind" && current) current.report(frame);
-		else if (frame.t === "f" || frame.t === "l" || frame[0]) {
-			if (![...scopes.values()].filter((scope) => scope.live(frame))[0]) findOwner(scopes, frame.i);
-		}
+		else if (frame.t === "f" || frame.t === "l" || frame[0]) deliver(frame);
 	} catch (error) {
 		reportError(error); // the next frame may be better
 	}
 }
 
-/** @param {any} frame */
+/**
+ * Passes an update to all scopes. If none knows its target, the scopes of its instance ask for all HTML. The answers
+ * show which one lacks a place.
+ * @param {Update | Difference} frame
+ */
+function deliver(frame) {
+	const all = [...scopes.values()];
+	if (all.filter((scope) => scope.receive(frame)).length > 0 || Array.isArray(frame)) return;
+	for (const scope of all) if (scope.answered && scope.instance === frame.i) scope.resync();
+}
+
+/** @param {{heartbeat: number, build: string, sync?: boolean}} frame */
 function hello(frame) {
 	connectedAt ||= performance.now();
 	heartbeat = frame.heartbeat;
-	build = frame.build;
 	canSync = frame.sync;
 	keepAlive();
 	show("connected");
 	showLater(); // if scopes get no answer
-	greet(frame);
+	forgetFailures();
+	noteBuild(frame.build);
 }
 
 /**
  * Subscribes a scope, together with others of the same moment, now or as soon as there is a connection.
- * @param {Scope} scope
+ * @param {Subscriber} scope
  */
 export function subscribe(scope) {
 	scope.answered = false;
@@ -217,18 +222,19 @@ function ask() {
 	else if (!retryTimer) connect(); // a new scope is no reason to reconnect earlier
 }
 
-/** Sends subscribes in one frame, or in as many as the limit needs. @param {Scope[]} all */
+/** Sends subscribes in one frame, or in as many as the limit needs. @param {Subscriber[]} all */
 function sendSubscribes(all) {
 	if (!all[0]) return;
 	const n = ++count;
-	const text = JSON.stringify({ t: "sub", n, lists: true, diffs: true, scopes: all.map((scope) => ((scope.n = n), scope.ask())) });
+	for (const scope of all) scope.n = n;
+	const text = JSON.stringify({ t: "sub", n, lists: true, diffs: true, scopes: all.map((scope) => scope.ask()) });
 	if (text.length <= MAX_FRAME || !all[1]) return socket?.send(text);
 	const half = all.length >> 1;
 	sendSubscribes(all.slice(0, half));
 	sendSubscribes(all.slice(half));
 }
 
-/** @param {Scope} scope one that came into the page */
+/** @param {Subscriber} scope one that came into the page */
 export function join(scope) {
 	clearTimeout(idleTimer);
 	scopes.set(scope.s, scope);
@@ -236,25 +242,27 @@ export function join(scope) {
 	else subscribe(scope);
 }
 
-/** @param {Scope} scope one that left the page */
+/** @param {Subscriber} scope one that left the page */
 export function leave(scope) {
 	scopes.delete(scope.s);
 	send({ t: "unsub", s: scope.s });
-	update(scope.element, ""); // the notice is not about it any more
 	idle();
 }
 
-/** Closes a connection that no scope needs. It waits a moment, because what replaces the last scope may be on its way. */
+/** Closes a connection that no scope needs. It waits a moment, because the next scope may be on its way. */
 export function idle() {
 	clearTimeout(idleTimer);
-	idleTimer = setTimeout(() => {
-		if (wanted() || away || over) return;
-		clearTimeout(retryTimer);
-		retryTimer = undefined;
-		drop();
-		if ([...scopes.values()].some((scope) => scope.ended === "denied")) show("denied");
-		else delete dataset.lsStatus;
-	}, document.querySelector('[data-ls-visit*="/"]') ? VISITING : GRACE);
+	idleTimer = setTimeout(
+		() => {
+			if (wanted() || away || over) return;
+			clearTimeout(retryTimer);
+			retryTimer = undefined;
+			drop();
+			if ([...scopes.values()].some((scope) => scope.ended === "denied")) show("denied");
+			else delete dataset.lsStatus;
+		},
+		document.querySelector('[data-ls-visit*="/"]') ? VISITING : GRACE,
+	);
 }
 
 /** Follows what the browser knows about the page and its network. Called once. */
@@ -285,12 +293,9 @@ export function watchPage() {
 	});
 }
 
-/** Applies updates that had to wait. */
-export const flush = () => scopes.forEach((scope) => scope.flush());
-
 /**
- * Waits until the page has all that was committed before the call, also through interruptions. It does not wait if the page gets no updates,
- * or if its server does not answer syncs.
+ * Waits until the page has all that was committed before the call, also through interruptions. It does not wait if the
+ * page gets no updates, or if its server does not answer syncs.
  */
 export async function untilCurrent() {
 	let mine = 0;
@@ -298,7 +303,10 @@ export async function untilCurrent() {
 	while (wanted()) {
 		if (connectedAt && ![...scopes.values()].some((scope) => scope.busy)) {
 			if (!canSync || (covered === count && synced >= mine)) return;
-			if (covered !== count) send({ t: "sync", n: (mine = ++syncs) });
+			if (covered !== count) {
+				mine = ++syncs;
+				send({ t: "sync", n: mine });
+			}
 			covered = count;
 		}
 		await new Promise((resolve) => setTimeout(resolve, connectedAt ? LOOK : GRACE / 2));

@@ -1,4 +1,5 @@
-// A control hides the property of its form that has the same name: with <input name="remove">, form.remove is that input.
+// A control hides the property of its form that has the same name: with <input name="remove">, form.remove is that
+// input.
 
 /** @type {ProxyHandler<HTMLFormElement>} */
 const unhidden = {
@@ -9,7 +10,8 @@ const unhidden = {
 };
 
 /**
- * Returns an object through which the properties and methods of any node can be read. It cannot be passed in place of the node.
+ * Returns an object through which the properties and methods of any node can be read. It cannot be passed in place of
+ * the node.
  * @param {any} node
  * @returns {any}
  */
@@ -21,4 +23,7 @@ export const dom = (node) => (node instanceof HTMLFormElement ? new Proxy(node, 
  * @param {string} selector
  * @returns {any[]}
  */
-export const all = (root, selector) => [...(dom(root).matches(selector) ? [root] : []), ...dom(root).querySelectorAll(selector)];
+export const all = (root, selector) => [
+	...(dom(root).matches(selector) ? [root] : []),
+	...dom(root).querySelectorAll(selector),
+];

@@ -1,4 +1,5 @@
-// The language of a page. A page that is fetched later can have another one, for example if the user has changed it in another tab.
+// The language of a page. A page that is fetched later can have another one, for example if the user has changed it in
+// another tab.
 
 /** @param {Document} page @returns {string} its language, or "" if the application has no languages */
 export const languageOf = (page) => page.querySelector("meta[name=lockstep-language]")?.getAttribute("content") ?? "";

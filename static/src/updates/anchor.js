@@ -1,11 +1,11 @@
-// Keeps what the user is reading in its place when an update changes the height of something above it. Browsers with scroll anchoring
-// (overflow-anchor) do this themselves.
+// Keeps what the user is reading in its place when an update changes the height of something above it. Browsers with
+// scroll anchoring (overflow-anchor) do this themselves.
 
 import { dom } from "../page/dom.js";
-import { guards } from "./morph.js";
 
 const ANCHORS = 5; // elements whose movement is compared, because the update can remove or reorder some of them
 
+const isNative = CSS.supports("overflow-anchor:auto");
 /** @type {Set<Element>} the elements that were scrolled */
 const scrolled = new Set();
 
@@ -41,14 +41,20 @@ function findAnchors(parent, edge, end, found) {
  * @param {Element} root
  * @returns {() => void} restores the position of the visible content in the window
  */
-function keepPosition(root) {
+export function keepPosition(root) {
+	if (isNative) return () => {};
 	for (const element of scrolled) if (!dom(element).isConnected) scrolled.delete(element);
 	const related = [...scrolled].filter((element) => dom(element).contains(root) || dom(root).contains(element));
 	const positions = [...related, document.scrollingElement ?? document.documentElement].map((scroller) => {
 		const { scrollTop, scrollLeft, clientHeight } = dom(scroller);
 		const edge = edgeOf(scroller);
 		const anchors = scrollTop > 0 ? findAnchors(scroller, edge, edge + clientHeight, []) : [];
-		return { scroller, scrollTop, scrollLeft, anchors: anchors.map((element) => ({ element, top: topOf(element) - edge })) };
+		return {
+			scroller,
+			scrollTop,
+			scrollLeft,
+			anchors: anchors.map((element) => ({ element, top: topOf(element) - edge })),
+		};
 	});
 	return () => {
 		for (const { scroller, scrollTop, scrollLeft, anchors } of positions) {
@@ -62,14 +68,17 @@ function keepPosition(root) {
 			const now = dom(scroller);
 			const top = shift === undefined ? scrollTop : now.scrollTop + shift;
 			// An element that was moved has lost its position.
-			if (Math.abs(top - now.scrollTop) >= 1 || scrollLeft !== now.scrollLeft) now.scrollTo({ top, left: scrollLeft, behavior: "instant" });
+			if (Math.abs(top - now.scrollTop) >= 1 || scrollLeft !== now.scrollLeft)
+				now.scrollTo({ top, left: scrollLeft, behavior: "instant" });
 		}
 	};
 }
 
 /** Follows which elements are scrolled, if the browser has no scroll anchoring. Called once. */
 export function watchScrolling() {
-	if (CSS.supports("overflow-anchor:auto")) return;
-	addEventListener("scroll", ({ target }) => target instanceof Element && scrolled.add(target), { capture: true, passive: true });
-	guards.push(keepPosition);
+	if (isNative) return;
+	addEventListener("scroll", ({ target }) => target instanceof Element && scrolled.add(target), {
+		capture: true,
+		passive: true,
+	});
 }

@@ -1,7 +1,8 @@
 // Changes of lists: some items of a list are removed, inserted, moved or replaced, and the others stay as they are.
 
 import { dom } from "../page/dom.js";
-import { keepingFocus, morph, same } from "./morph.js";
+import { keepingFocus } from "./focus.js";
+import { morph, same } from "./morph.js";
 import { insert, move } from "./pair.js";
 
 /** @typedef {{k: string, a?: string, h?: string}} Change an item, the item before it ("" if it becomes the first), its HTML */

@@ -2,9 +2,14 @@
 
 import { dom } from "../page/dom.js";
 import { TOGGLED, toggles } from "../fields/fields.js";
-import { FORM_STATE, Input, keepChoices, passFocus, receive } from "./input.js";
+import { keepingFocus } from "./focus.js";
+import { FORM_STATE, Input, receive } from "./input.js";
 import { SCOPE, attribute, inert } from "../page/html.js";
 import { MOVABLE, insert, kind, move, pair, shape } from "./pair.js";
+import { withoutChanges } from "./pending.js";
+import { delayRendering, dropRenderings } from "./waiting.js";
+
+export { focusNear } from "./focus.js";
 
 /** Attributes that only the page has, by selector: an update does not change them. */
 const PAGE_ATTRIBUTES = [
@@ -18,7 +23,7 @@ const PAGE_ATTRIBUTES = [
 ];
 
 /** Attributes that can differ between two equal renderings. The last one is what SCOPE selects. */
-const IGNORED = [...PAGE_ATTRIBUTES, ...["revision", "version", "scope"].map((name) => [SCOPE, "data-ls-" + name])];
+const IGNORED = [...PAGE_ATTRIBUTES, ...["revision", "version", "scope"].map((name) => [SCOPE, `data-ls-${name}`])];
 
 const LOOSE = [...new Set([FORM_STATE, "[data-ls-keep]", ...IGNORED.map(([selector]) => selector)])];
 const NEEDS_COPY = LOOSE.join();
@@ -29,9 +34,11 @@ function comparable(element) {
 	const box = inert.createElement("div");
 	box.append(inert.importNode(element, true));
 	for (const part of box.querySelectorAll(FORM_STATE)) dom(part).remove();
-	for (const part of box.querySelectorAll("[data-ls-keep]")) dom(part).replaceWith(inert.createElement(dom(part).localName));
+	for (const part of box.querySelectorAll("[data-ls-keep]"))
+		dom(part).replaceWith(inert.createElement(dom(part).localName));
 	const opened = [...box.querySelectorAll(`[${TOGGLED}=true]`)];
-	for (const [selector, name] of IGNORED) for (const part of box.querySelectorAll(selector)) dom(part).removeAttribute(name);
+	for (const [selector, name] of IGNORED)
+		for (const part of box.querySelectorAll(selector)) dom(part).removeAttribute(name);
 	for (const part of opened) part.setAttribute("open", "");
 	box.normalize();
 	return box;
@@ -39,10 +46,17 @@ function comparable(element) {
 
 const hasTemplate = (/** @type {any} */ node) => node.localName === "template" || node.querySelector?.("template");
 
-/** Reports whether two nodes are equal, including the contents of templates, which isEqualNode ignores. @param {any} a @param {any} b */
+/**
+ * Reports whether two nodes are equal, including the contents of templates, which isEqualNode ignores.
+ * @param {Node} a
+ * @param {Node} b
+ */
 const isEqual = (a, b) => dom(a).isEqualNode(b) && (!hasTemplate(dom(a)) || dom(a).outerHTML === dom(b).outerHTML);
 
-/** @type {((current: Element, fresh: Element) => void)[]} other modules add functions that copy what only the page has into a new rendering */
+/**
+ * Later parts add functions that copy what only the page has into a new rendering.
+ * @type {((current: Element, fresh: Element) => void)[]}
+ */
 export const keepers = [];
 /** @type {WeakSet<Element>} renderings that the keepers have seen, or must not change */
 export const prepared = new WeakSet();
@@ -54,24 +68,27 @@ function prepare(current, fresh) {
 }
 
 /**
- * Reports whether an element already shows its new rendering. Comparing copies is slow, so a scope whose new rendering differs only in its
- * own scope attributes counts as changed: scope.js makes those equal before it asks.
+ * Reports whether an element already shows its new rendering. Comparing copies is slow, so a scope whose new rendering
+ * differs only in its own scope attributes counts as changed: scope.js makes those equal before it asks.
  * @param {Element} current
  * @param {Element} fresh
  */
 export function same(current, fresh) {
 	prepare(current, fresh);
-	const needsCopy = (/** @type {Element} */ root) => dom(root).matches(ROOT_NEEDS_COPY) || dom(root).querySelector(NEEDS_COPY);
-	const isSame = isEqual(current, fresh) || ([current, fresh].some(needsCopy) && isEqual(comparable(current), comparable(fresh)));
+	const needsCopy = (/** @type {Element} */ root) =>
+		dom(root).matches(ROOT_NEEDS_COPY) || dom(root).querySelector(NEEDS_COPY);
+	const isSame =
+		isEqual(current, fresh) || ([current, fresh].some(needsCopy) && isEqual(comparable(current), comparable(fresh)));
 	if (isSame) {
-		dropWaiting(current);
+		dropRenderings(current);
 		receive(current, fresh);
 	}
 	return isSame;
 }
 
 /** @param {Element} element @param {string} name */
-const isPages = (element, name) => PAGE_ATTRIBUTES.some(([selector, other]) => other === name && element.matches(selector));
+const isPages = (element, name) =>
+	PAGE_ATTRIBUTES.some(([selector, other]) => other === name && element.matches(selector));
 
 /** @param {Element} element @param {Element} rendering */
 function setAttributes(element, rendering) {
@@ -81,64 +98,14 @@ function setAttributes(element, rendering) {
 	if (current.getAttribute(TOGGLED) === String(!fresh.hasAttribute("open"))) current.removeAttribute(TOGGLED);
 	for (const node of fresh.attributes) {
 		// The parser accepts names that setAttribute refuses, such as @click.
-		if (current.getAttribute(node.name) !== node.value && !isPages(current, node.name)) current.setAttributeNode(document.importNode(node));
+		if (current.getAttribute(node.name) !== node.value && !isPages(current, node.name))
+			current.setAttributeNode(document.importNode(node));
 	}
 	for (const { name } of [...current.attributes]) {
 		if (fresh.hasAttribute(name) || isPages(current, name)) continue;
 		if (name === "open") current.close?.(); // a modal dialog would still block the page
 		current.removeAttribute(name);
 	}
-}
-
-/** Focuses the nearest ancestor that accepts the focus, with a temporary tabindex if necessary. @param {Element | null} element */
-export function focusNear(element) {
-	for (; element && element !== document.documentElement; element = dom(element).parentElement) {
-		const target = dom(element);
-		const temporary = !target.hasAttribute("tabindex");
-		const restore = () => ["data-ls-focus", "tabindex"].forEach((name) => target.removeAttribute(name));
-		if (temporary) {
-			target.setAttribute("tabindex", -1);
-			target.setAttribute("data-ls-focus", "");
-		}
-		target.focus({ preventScroll: true });
-		if (document.activeElement === element) {
-			if (temporary) target.addEventListener("blur", restore, { once: true });
-			return;
-		}
-		if (temporary) restore();
-	}
-}
-
-/** @type {((root: Element) => () => void)[]} other modules add functions that note something before a change, and return what restores it */
-export const guards = [keepChoices, passFocus];
-let depth = 0; // of changes inside changes
-
-/**
- * Runs a change below an element, and restores the focus and what the guards keep.
- * @param {Element} root
- * @param {() => Element} change returns the element that replaces root, or root
- */
-export function keepingFocus(root, change) {
-	const active = /** @type {any} */ (document.activeElement);
-	const ancestors = [];
-	if (dom(root).contains(active)) for (let element = active; element; element = dom(element).parentElement) ancestors.push(element);
-	const { selectionStart, selectionEnd, selectionDirection } = dom(active) ?? {};
-	const ends = depth ? [] : guards.map((guard) => guard(root));
-	let result = root;
-	depth++;
-	try {
-		result = change();
-	} finally {
-		depth--;
-	}
-	if (ancestors[0] && document.activeElement !== active) {
-		if (dom(active).isConnected) {
-			dom(active).focus({ preventScroll: true });
-			if (selectionStart != null) active.setSelectionRange(selectionStart, selectionEnd, selectionDirection);
-		} else focusNear(ancestors.find((element) => dom(result).contains(element)) ?? result);
-	}
-	for (const end of ends) end();
-	return result;
 }
 
 /**
@@ -149,74 +116,46 @@ export function keepingFocus(root, change) {
  */
 export function morph(current, fresh) {
 	prepare(current, fresh);
-	const result = keepingFocus(current, () => {
-		dropWaiting(current);
-		const input = new Input(current, fresh);
-		/** Updates the only child that differs, or pairs all children. @param {any} current @param {any} fresh */
-		function children(current, fresh) {
-			const olds = [...dom(current).childNodes];
-			const news = [...dom(fresh).childNodes];
-			const [old, more] = olds.filter((old, i) => !news[i] || !isEqual(old, news[i]));
-			const now = news[olds.indexOf(old)];
-			if (more || news[olds.length] || input.isUnsure(old) || !now?.localName || kind(old) !== kind(now)) pair(current, fresh, isEqual, update, input);
-			else update(old, now);
-		}
-		/** @param {any} current @param {any} fresh */
-		function update(current, fresh, updateChildren = children) {
-			if (dom(current).hasAttribute("data-ls-keep") && dom(fresh).hasAttribute("data-ls-keep")) return;
-			if (dom(fresh).matches("[data-ls-flash]:empty")) return; // a message stays while a visit changes the page around it
-			const reason = input.defers(current, fresh);
-			if (reason && reason !== "draft") wait(current, fresh);
-			if (reason) return;
-			setAttributes(current, fresh);
-			if (current instanceof HTMLTemplateElement) updateChildren(current.content, fresh.content);
-			else updateChildren(current, fresh);
-		}
-		let root = current;
-		const isOther = attribute(current, "id") && attribute(current, "id") !== attribute(fresh, "id");
-		if (isOther || shape(current) !== shape(fresh)) {
-			const inherits = !isOther && [current, fresh].every((element) => dom(element).querySelector(MOVABLE));
-			root = insert(fresh, !inherits, (copy) => dom(current).before(copy));
-			if (inherits) for (const child of [...dom(current).childNodes]) move(root, child, null);
-			dom(current).remove();
-			if (!inherits) return root;
-		}
-		if (!isEqual(root, fresh)) update(root, fresh);
-		input.finish();
-		return root;
-	});
+	const result = keepingFocus(current, () => withoutChanges(current, () => morphRoot(current, fresh)));
 	toggles.takeRecords(); // what this update opened or closed is not the user's choice
 	return result;
 }
 
-const POLL = 100; // ms; no event reports that the user has closed a select
-/** @type {Map<Element, Element>} the newest rendering of open selects and of focused contenteditable elements */
-const waiting = new Map();
-let isPolling = false;
-
-/** @param {Element} element @param {Element} fresh */
-function wait(element, fresh) {
-	waiting.set(element, fresh);
-	poll();
-}
-
-/** @param {Element} current has a newer rendering */
-function dropWaiting(current) {
-	for (const element of waiting.keys()) if (dom(current).contains(element)) waiting.delete(element);
-}
-
-/** Applies the renderings that had to wait. */
-function catchUp() {
-	isPolling = false;
-	for (const [element, fresh] of [...waiting]) {
-		if (!dom(element).isConnected) waiting.delete(element);
-		else if (!(element.localName === "select" ? element.matches(":is(select:open)") : dom(element).contains(document.activeElement))) morph(element, fresh);
+/** @param {Element} current @param {Element} fresh @returns {Element} the element in the page */
+function morphRoot(current, fresh) {
+	dropRenderings(current);
+	const input = new Input(current, fresh);
+	/** Updates the only child that differs, or pairs all children. @param {any} current @param {any} fresh */
+	function children(current, fresh) {
+		const olds = [...dom(current).childNodes];
+		const news = [...dom(fresh).childNodes];
+		const [old, more] = olds.filter((old, i) => !news[i] || !isEqual(old, news[i]));
+		const now = news[olds.indexOf(old)];
+		if (more || news[olds.length] || input.isUnsure(old) || !now?.localName || kind(old) !== kind(now))
+			pair(current, fresh, isEqual, update, input);
+		else update(old, now);
 	}
-	poll();
-}
-
-function poll() {
-	if (isPolling || !waiting.size) return;
-	isPolling = true;
-	setTimeout(catchUp, POLL);
+	/** @param {any} current @param {any} fresh */
+	function update(current, fresh, updateChildren = children) {
+		if (dom(current).hasAttribute("data-ls-keep") && dom(fresh).hasAttribute("data-ls-keep")) return;
+		if (dom(fresh).matches("[data-ls-flash]:empty")) return; // a message stays while a visit changes the page around it
+		const reason = input.defers(current, fresh);
+		if (reason && reason !== "draft") delayRendering(current, reason, () => morph(current, fresh));
+		if (reason) return;
+		setAttributes(current, fresh);
+		if (current instanceof HTMLTemplateElement) updateChildren(current.content, fresh.content);
+		else updateChildren(current, fresh);
+	}
+	let root = current;
+	const isOther = attribute(current, "id") && attribute(current, "id") !== attribute(fresh, "id");
+	if (isOther || shape(current) !== shape(fresh)) {
+		const inherits = !isOther && [current, fresh].every((element) => dom(element).querySelector(MOVABLE));
+		root = insert(fresh, !inherits, (copy) => dom(current).before(copy));
+		if (inherits) for (const child of [...dom(current).childNodes]) move(root, child, null);
+		dom(current).remove();
+		if (!inherits) return root;
+	}
+	if (!isEqual(root, fresh)) update(root, fresh);
+	input.finish();
+	return root;
 }

@@ -1,20 +1,24 @@
 // Scopes inside the HTML of another scope. Their actor may have changed since that HTML was rendered.
 
 import { dom } from "../page/dom.js";
+import { attribute, SCOPE } from "../page/html.js";
 
-const SCOPE = "[data-ls-scope]";
 const PLACE = "[data-ls]";
 
-/** @typedef {import("./scope.js").Rendered} Rendered */
-
-/** @param {Element} element @param {string} name */
-const attribute = (element, name) => dom(element).getAttribute(name) ?? "";
+/**
+ * @typedef {object} Rendered what is known about new HTML
+ * @property {string} k the target that it is for
+ * @property {bigint} revision
+ * @property {Map<string, bigint>} nested the revision of each target of the scopes inside it
+ * @property {Map<string, any>} newest the newest place of each target in the page, by instance and name
+ */
 
 /**
- * Replaces each place of a scope in new HTML with what the page shows, if that is newer. It notes the revision of each in html.nested.
+ * Replaces each place of a scope in new HTML with what the page shows, if that is newer. It notes the revision of each
+ * in html.nested.
  * @param {DocumentFragment | Element} box has the new HTML
  * @param {Rendered} html
- * @param {WeakMap<any, import("./scope.js").Scope>} scopes by element
+ * @param {WeakMap<Element, {instance: string}>} scopes by element
  * @param {WeakMap<any, any>} revisions of the places in the page
  */
 export function keepNewer(box, { nested, newest }, scopes, revisions) {
@@ -33,7 +37,8 @@ export function keepNewer(box, { nested, newest }, scopes, revisions) {
 		const place = newest.get(`${attribute(scope, "data-ls-instance")} ${name}`);
 		if (revisions.get(place) > rendered) {
 			dom(target).replaceWith(target.ownerDocument.importNode(place, true)); // the document of new HTML is inert
-			for (const inner of [place, ...dom(place).querySelectorAll(PLACE)]) nested.set(attribute(inner, "data-ls"), revisions.get(inner));
+			for (const inner of [place, ...dom(place).querySelectorAll(PLACE)])
+				nested.set(attribute(inner, "data-ls"), revisions.get(inner));
 		} else nested.set(name, rendered);
 	}
 }

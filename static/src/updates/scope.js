@@ -4,37 +4,35 @@
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { SCOPE, attribute, own, parse } from "../page/html.js";
-import { isHeld, untilFree } from "./waiting.js";
+import { delayUpdates, dropUpdates, reasonToDelay, untilFree, waitingTargets, waitingUpdates } from "./waiting.js";
 import { morph, same } from "./morph.js";
 import { patchList } from "./list.js";
 import { keepNewer } from "./nested.js";
 import { expand } from "../connection/difference.js";
 import { findScope } from "../connection/renewal.js";
-import { reportNoPlace } from "../connection/notice.js";
-import { holds } from "./pending.js";
-import { announceStatus, idle, interrupted, join, leave, reconnect, reloadOnce, scopes as subscribed, subscribe } from "../connection/socket.js";
+import { reloadOnce } from "../connection/deploy.js";
+import { announceStatus, forgetStatus } from "../connection/notice.js";
+import { reportNoPlace } from "./warnings.js";
+import { idle, interrupted, join, leave, reconnect, subscribe } from "../connection/socket.js";
 
 const PLACE = "[data-ls]"; // an element that shows a target
-const SCOPE_OR_PLACE = SCOPE + "," + PLACE;
+const SCOPE_OR_PLACE = `${SCOPE},${PLACE}`;
 const STATUS = "data-ls-status";
 const MANY = 500; // changes of the page after which one search of the whole page is faster than one for each change
 const OF_SCOPE = ["data-ls-scope", "data-ls-instance", "data-ls-revision", "data-ls-version", STATUS];
 
-/** @typedef {{i: string, r: string, k: string, h?: string, b?: string, v?: string, x?: string[], d?: any[]}} Update an f frame, or an l frame, which has v */
-
-/**
- * @typedef {object} Rendered what is known about new HTML
- * @property {string} k the target that it is for
- * @property {bigint} revision
- * @property {Map<string, bigint>} nested the revision of each target of the scopes inside it
- * @property {Map<string, any>} newest the newest place of each target in the page, by instance and name
- */
+/** @import { Answer, Difference, Refusal, Subscriber, Update } from "../connection/subscriber.js" */
+/** @import { Rendered } from "./nested.js" */
+/** @import { Reason } from "./waiting.js" */
 
 /** @type {WeakMap<any, any>} the revision of the HTML that a place shows, a bigint */
 const revisions = new WeakMap();
 /** @type {WeakMap<any, Scope>} */
 const scopes = new WeakMap();
-const spread = 1 + Math.random() / 2; // the same for all scopes, so that those that are refused together ask again together
+/** @type {Set<Scope>} the scopes that are in the page and not paused */
+export const liveScopes = new Set();
+// The same for all scopes, so that those that are refused together ask again together.
+const spread = 1 + Math.random() / 2;
 let count = 0;
 
 /** @param {Element} place @returns {string} the name of its target */
@@ -51,20 +49,29 @@ function ownerOf(node) {
 	return scopes.get(element);
 }
 
+/** @param {Element} place @returns {bigint | undefined} the revision that it shows, or 0 if that is not known */
+export const revisionOf = (place) => revisions.get(place);
+
 /** @type {MutationObserver} */
 let observer;
 
 /** Finds scopes that are added to the page or removed from it, by this client or by another script. Called once. */
 export function watchScopes() {
 	observer = new MutationObserver((records) => follow(records));
-	observer.observe(document, { childList: true, subtree: true, attributeFilter: ["data-ls", "data-ls-scope", "data-ls-paused", STATUS], attributeOldValue: true });
+	observer.observe(document, {
+		childList: true,
+		subtree: true,
+		attributeFilter: ["data-ls", "data-ls-scope", "data-ls-paused", STATUS],
+		attributeOldValue: true,
+	});
 	for (const element of document.querySelectorAll(SCOPE)) ownerOf(element)?.settle(element);
 }
 
 /** @param {any} nodes @returns {Element[]} the scopes and places in them */
 const scopesAndPlaces = (nodes) =>
 	[...nodes].flatMap((node) => {
-		const hasAny = dom(node).nodeType === 1 && (dom(node).matches(SCOPE_OR_PLACE) || dom(node).querySelector(SCOPE_OR_PLACE));
+		const hasAny =
+			dom(node).nodeType === 1 && (dom(node).matches(SCOPE_OR_PLACE) || dom(node).querySelector(SCOPE_OR_PLACE));
 		return hasAny ? all(node, SCOPE_OR_PLACE) : [];
 	});
 
@@ -72,7 +79,7 @@ const scopesAndPlaces = (nodes) =>
 function follow(records, ours) {
 	if (records.length > MANY) {
 		records = [{ target: document, addedNodes: [document.documentElement], removedNodes: [] }];
-		subscribed.forEach((scope) => scope.settle(scope.element)); // also those that are not in the page any more
+		for (const scope of liveScopes) scope.settle(scope.element); // also those that are not in the page any more
 	}
 	for (const { target, attributeName, oldValue, addedNodes, removedNodes } of records) {
 		const removed = scopesAndPlaces(removedNodes);
@@ -89,8 +96,9 @@ function change(run) {
 	follow(observer.takeRecords(), true);
 }
 
+/** @implements {Subscriber} */
 export class Scope {
-	s = "s" + ++count; // its name in frames
+	s = `s${++count}`; // its name in frames
 	n = 0; // the number of its newest subscribe
 	answered = false; // on this connection
 	ended = ""; // "denied" or "gone": it is not subscribed any more
@@ -102,14 +110,11 @@ export class Scope {
 	#token = ""; // of the newest subscribe
 	/** @type {Set<string>} the targets that the subscription covers */
 	#names = new Set();
-	/** @type {Map<string, Update[]>} of each target that must wait, for example because the user presses a button in it: its newest HTML and later changes of its list */
-	#held = new Map();
 	/** @type {Map<string, Update>} the last f frame of each target, from which the next difference starts */
 	#bases = new Map();
-	/** @type {Set<string>} targets whose newest HTML it could not show, and "" while the server reports that it is behind */
+	/** @type {Set<string>} targets whose newest HTML it could not show, and "" while the server reports it as behind */
 	#behind = new Set();
 	#status = ""; // that it has shown last
-	#joined = false;
 	#renewed = false; // its token comes from a fresh copy of the page, and was not accepted yet
 	#tries = 0;
 	#wasRefused = false;
@@ -129,8 +134,9 @@ export class Scope {
 	}
 
 	/**
-	 * Subscribes if the element came into the page or its pause ended, and unsubscribes if it left or was paused. A move within one task is
-	 * neither. If a parent's HTML or another script made the element show something else, it subscribes again.
+	 * Subscribes if the element came into the page or its pause ended, and unsubscribes if it left or was paused. A move
+	 * within one task is neither. If a parent's HTML or another script made the element show something else, it
+	 * subscribes again.
 	 * @param {Element} changed an element in the scope, or the scope
 	 */
 	settle(changed) {
@@ -139,20 +145,25 @@ export class Scope {
 		const status = dom(element).closest("[data-ls-paused]") ? "paused" : "connecting";
 		const isLive = here && status !== "paused";
 		const rewritten = this.#status && !dom(element).hasAttribute(STATUS); // by another script's morph
-		if (isLive !== this.#joined) {
-			this.#joined = isLive;
+		if (isLive !== liveScopes.has(this)) {
 			this.answered = false;
 			this.#reset();
 			if (isLive) {
+				liveScopes.add(this);
 				this.#show(status);
 				join(this);
-			} else leave(this);
+			} else {
+				liveScopes.delete(this);
+				leave(this);
+				forgetStatus(element);
+			}
 		}
 		if (!here) return;
 		if (!isLive) this.#show(status);
 		if (rewritten || attribute(element, "data-ls-scope") !== this.#token) {
 			this.#token = attribute(element, "data-ls-scope");
-			const isSame = this.answered && !rewritten && !this.overtaken && this.instance && this.instance === instanceOf(element);
+			const isSame =
+				this.answered && !rewritten && !this.overtaken && this.instance && this.instance === instanceOf(element);
 			const covered = this.#names;
 			this.ask(); // a target that left the scope misses updates, so it is not covered when it returns
 			if (isSame && [...this.#names].every((name) => covered.has(name))) return;
@@ -167,18 +178,22 @@ export class Scope {
 		}
 	}
 
-	/** @param {boolean} [keepsHeld] */
-	#reset(keepsHeld) {
+	/** @param {boolean} [keepsWaiting] */
+	#reset(keepsWaiting) {
 		this.ended = "";
 		this.overtaken = false;
 		this.#renewed = false;
 		this.#tries = 0;
-		if (!keepsHeld) this.#held.clear();
+		if (!keepsWaiting) dropUpdates(this);
 	}
 
-	/** Reports whether the scope is about to get or to apply HTML, apart from what pending changes hold. One whose subscribe fails is not. */
+	/**
+	 * Reports whether the scope is about to get or to apply HTML, apart from updates that wait for pending changes. One
+	 * whose subscribe fails is not.
+	 */
 	get busy() {
-		return !(this.answered || this.ended || this.#tries) || ![...this.#held.keys()].every(holds);
+		if (!this.answered && !this.ended && !this.#tries) return true;
+		return waitingTargets(this).some((target) => reasonToDelay(target) !== "pending change");
 	}
 
 	/** Asks for all HTML. */
@@ -204,8 +219,9 @@ export class Scope {
 	}
 
 	/** Shows an interruption that has lasted for a while. */
-	late() {
-		if (!this.answered && (this.#status === "connected" || (this.#status === "connecting" && this.#wasRefused))) this.#show("reconnecting");
+	showInterruption() {
+		if (!this.answered && (this.#status === "connected" || (this.#status === "connecting" && this.#wasRefused)))
+			this.#show("reconnecting");
 	}
 
 	/** Shows whether a scope that gets updates is current. */
@@ -228,7 +244,7 @@ export class Scope {
 		idle();
 	}
 
-	/** @param {{reason?: string, retry?: boolean, after?: number}} frame */
+	/** @param {Refusal} frame */
 	refused({ reason, retry, after = 0 }) {
 		this.answered = false;
 		this.#wasRefused = true;
@@ -243,7 +259,8 @@ export class Scope {
 		} else {
 			this.end(reason === "denied" || reason === "limit" ? "denied" : "gone");
 			if (reason === "limit") this.#later(60000);
-			if (reason === "unknown") reloadOnce(); // a server of release 8a89a38 or earlier lacks a component; later ones close the connection
+			// A server of release 8a89a38 or earlier lacks a component. Later ones close the connection.
+			if (reason === "unknown") reloadOnce().catch(() => {});
 		}
 	}
 
@@ -251,7 +268,7 @@ export class Scope {
 	#later(wait, run = subscribe) {
 		const { n } = this;
 		setTimeout(() => {
-			if (!this.#joined || this.n !== n || this.answered) return;
+			if (!liveScopes.has(this) || this.n !== n || this.answered) return;
 			this.ended = "";
 			run(this);
 		}, wait);
@@ -263,7 +280,7 @@ export class Scope {
 		const tries = this.#tries;
 		const fresh = await findScope(this.s, this.#names).catch(() => null);
 		await untilFree(this.element);
-		if (this.n !== n || !this.#joined) return;
+		if (this.n !== n || !liveScopes.has(this)) return;
 		if (!fresh) return this.refused({ retry: true });
 		if (typeof fresh === "string") return this.end(fresh);
 		change(() => this.#morph(this.element, fresh));
@@ -273,31 +290,34 @@ export class Scope {
 		this.resync();
 	}
 
-	/** @param {{i: string, r: string, v: string, token?: string, f: any[], missing?: boolean, behind?: boolean}} frame the answer to its newest subscribe */
+	/** @param {Answer} frame the answer to its newest subscribe */
 	answer({ i, r, v, token, f, missing, behind }) {
 		// Higher revisions belong to another instance, or the database has lost them.
 		const limit = i === this.instance ? BigInt(r) : 0n;
 		for (const place of own(this.element, PLACE)) if (revisions.get(place) > limit) revisions.set(place, limit);
 		this.instance = i;
 		this.answered = true;
-		this.#reset(!f[0]); // a poll names the version that the scope shows after its held updates
-		if (token) dom(this.element).setAttribute("data-ls-scope", (this.#token = token));
+		this.#reset(!f[0]); // a poll names the version that the scope shows after the updates that wait
+		if (token) {
+			this.#token = token;
+			dom(this.element).setAttribute("data-ls-scope", token);
+		}
 		for (const fragment of f) this.#put({ i, ...fragment }, true);
 		this.#status = ""; // it may have been "gone"
 		if (missing) this.#show("gone");
 		this.report({ behind });
-		this.version = this.#held.size || this.#behind.size ? "" : v;
+		this.version = waitingTargets(this).length || this.#behind.size ? "" : v;
 	}
 
 	/**
-	 * @param {any} frame an update or a difference, for all scopes
+	 * @param {Update | Difference} frame for all scopes
 	 * @returns {boolean} the scope knows its target
 	 */
-	live(frame) {
-		const k = frame.k ?? frame[0];
+	receive(frame) {
+		const k = Array.isArray(frame) ? frame[0] : frame.k;
 		if (!this.#names.has(k) && !this.lost.has(k) && !this.#behind.has(k)) return false;
 		if (!this.answered) return true;
-		const update = frame.k ? frame : expand(this.#bases.get(k), frame);
+		const update = Array.isArray(frame) ? expand(this.#bases.get(k), frame) : frame;
 		if (!update || (update.v && this.#behind.has(k))) this.resync();
 		else if (update.i === this.instance) {
 			this.#bases.set(k, update);
@@ -307,10 +327,8 @@ export class Scope {
 		return true;
 	}
 
-	/** Applies what had to wait. */
-	flush() {
-		const updates = [...this.#held.values()].flat();
-		this.#held.clear();
+	/** @param {Update[]} updates that had to wait */
+	retry(updates) {
 		for (const update of updates) this.#put(update);
 		this.#showProgress();
 	}
@@ -323,13 +341,14 @@ export class Scope {
 	#put(update, answer) {
 		const { k, b, v } = update;
 		const revision = BigInt(update.r);
-		const waiting = this.#held.get(k) ?? [];
+		const waiting = waitingUpdates(this, k);
 		if (BigInt(waiting.at(-1)?.r ?? 0) > revision) return; // a newer one waits
-		const hold = () => this.#held.set(k, v ? [...waiting, update] : [update]);
+		const delay = (/** @type {Reason} */ reason) => delayUpdates(this, k, v ? [...waiting, update] : [update], reason);
 		const places = own(this.element, `[data-ls="${CSS.escape(k)}"]`);
 		const hasFailed = this.#behind.delete(k);
-		this.#held.delete(k);
-		if (holds(k)) hold(); // also if the pending change has removed its place
+		dropUpdates(this, k);
+		const reasonOfTarget = reasonToDelay(k);
+		if (reasonOfTarget) delay(reasonOfTarget);
 		else if (!places[0]) {
 			if (!this.lost.has(k)) this.#behind.add(k);
 			reportNoPlace(this.element, k, this.lost.has(k));
@@ -338,15 +357,17 @@ export class Scope {
 			if (!answer && revision < revisions.get(place)) continue;
 			const version = attribute(place, "data-ls-list");
 			try {
-				if (holds(k) || isHeld(place)) {
+				const reason = reasonToDelay(k, place);
+				if (reason) {
 					if (answer) revisions.set(place, 0n);
-					hold();
+					delay(reason);
 				} else if (!v || version === b) this.#update(place, update, revision);
 				else if (version === v) revisions.set(place, revision);
 				else return this.resync();
 			} catch (error) {
 				reportError(error);
-				for (const part of all(place, PLACE)) revisions.set(part, 0n); // also those that it has inserted before it failed
+				// This includes the places that it has inserted before it failed.
+				for (const part of all(place, PLACE)) revisions.set(part, 0n);
 				if (answer || hasFailed) this.#behind.add(k);
 				else this.resync();
 			}
@@ -369,8 +390,10 @@ export class Scope {
 		/** @type {Element[] | undefined} */
 		let changed;
 		change(() => {
-			if (h) changed = [(place = this.#morph(place, fresh))];
-			else {
+			if (h) {
+				place = this.#morph(place, fresh);
+				changed = [place];
+			} else {
 				const parseItem = (/** @type {string} */ text) => this.#parse(text, place, html);
 				changed = patchList(place, update, parseItem);
 				revisions.set(place, revision);
@@ -390,7 +413,8 @@ export class Scope {
 	 */
 	#parse(text, parent, html) {
 		const box = parse(text, parent);
-		if (box.children[1]) this.#behind.add(html.k); // the parser has moved content out of the root, as it does with a div in a p
+		// The parser has moved content out of the root, as it does with a div in a p.
+		if (box.children[1]) this.#behind.add(html.k);
 		keepNewer(box, html, scopes, revisions);
 		return box.firstElementChild;
 	}
@@ -411,7 +435,10 @@ export class Scope {
 	/** @param {Element} shown @param {Element} fresh @returns {Element} what is shown now */
 	#morph(shown, fresh) {
 		const now = morph(shown, fresh);
-		if (shown === this.element) scopes.set((this.element = now), this);
+		if (shown === this.element) {
+			this.element = now;
+			scopes.set(now, this);
+		}
 		return now;
 	}
 }

@@ -9,7 +9,7 @@ const KEPT = /^(id|name|value|type|form.*|data-ls.*)$/;
 /** @type {WeakMap<Element, Element>} what each template has shown last in the place of another element */
 const replacements = new WeakMap();
 
-/** @param {import("./pending.js").Change} change */
+/** @param {{form: HTMLFormElement, data: FormData, submitter?: Element | null}} submit */
 export function showTemplates({ form, data, submitter }) {
 	const id = CSS.escape(dom(form).getAttribute("data-ls-form") ?? "");
 	const current = dom(form).isConnected ? form : document.querySelector(`form[data-ls-form="${id}"]`);
@@ -17,7 +17,8 @@ export function showTemplates({ form, data, submitter }) {
 		const selector = template.getAttribute("data-ls-at");
 		const how = template.getAttribute("data-ls-meanwhile");
 		const shown = replacements.get(template);
-		const place = shown && dom(shown).isConnected ? shown : selector ? nearest(current, selector) : template.previousElementSibling;
+		const place =
+			shown && dom(shown).isConnected ? shown : selector ? nearest(current, selector) : template.previousElementSibling;
 		if (!place) {
 			const reason = selector ? `no element matches ${selector}` : "no element is before it";
 			console.warn(`Lockstep: views.Pending shows nothing, because ${reason}, in`, current);
@@ -31,7 +32,8 @@ export function showTemplates({ form, data, submitter }) {
 }
 
 /**
- * Returns the element for a selector that is nearest to a form: the first match in the smallest element around the form that has one.
+ * Returns the element for a selector that is nearest to a form: the first match in the smallest element around the form
+ * that has one.
  * @param {Element | null} around
  * @param {string} selector
  */
@@ -51,7 +53,10 @@ function nearest(around, selector) {
 function isOtherButton(element, submitter, data) {
 	if (!dom(element).matches("button,input") || element.type !== "submit" || element === submitter) return false;
 	if (!submitter) return !!element.name && !data.getAll(element.name).includes(element.value);
-	return submitter.isConnected || ["name", "value", "formaction"].some((name) => element.getAttribute(name) !== submitter.getAttribute(name));
+	return (
+		submitter.isConnected ||
+		["name", "value", "formaction"].some((name) => element.getAttribute(name) !== submitter.getAttribute(name))
+	);
 }
 
 /**
@@ -68,22 +73,24 @@ function fill(template, form, data) {
 	for (const slot of all(content, "[data-ls-entered]")) {
 		const name = slot.getAttribute("data-ls-entered");
 		const options = [...dom(form).querySelectorAll(`select[name="${CSS.escape(name)}"] option`)];
-		const text = (/** @type {FormDataEntryValue} */ value) => (value instanceof File ? value.name : (options.find((option) => option.value === value)?.label ?? value));
+		const text = (/** @type {FormDataEntryValue} */ value) =>
+			value instanceof File ? value.name : (options.find((option) => option.value === value)?.label ?? value);
 		slot.textContent = data.getAll(name).map(text).join(", ");
 	}
 	return content;
 }
 
 /**
- * Shows content in the place of an element. A button that becomes a button stays the same element, so that it keeps the focus. Any other
- * element is only hidden: its fields stay in their form, and its scopes stay subscribed.
+ * Shows content in the place of an element. A button that becomes a button stays the same element, so that it keeps the
+ * focus. Any other element is only hidden: its fields stay in their form, and its scopes stay subscribed.
  * @param {any} element
  * @param {Element | undefined} content
  * @param {Element} template
  */
 function replace(element, content, template) {
 	if (element instanceof HTMLButtonElement && content instanceof HTMLButtonElement) {
-		for (const { name } of [...element.attributes]) if (!KEPT.test(name) && !content.hasAttribute(name)) element.removeAttribute(name);
+		for (const { name } of [...element.attributes])
+			if (!KEPT.test(name) && !content.hasAttribute(name)) element.removeAttribute(name);
 		for (const attribute of content.attributes) element.setAttributeNode(document.importNode(attribute));
 		element.replaceChildren(...content.childNodes);
 		return;

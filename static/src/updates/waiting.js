@@ -1,68 +1,264 @@
-// Makes updates wait while they would disturb the user: between pressing a button and its click, while an input method
-// composes text, and while a select around the element is open.
+// Decides what waits and why, and keeps all that waits: updates from the server, renderings of single elements, and
+// code that is about to change the page. Each is tried again when a reason may have ended.
 
 import { dom } from "../page/dom.js";
+import { isChanged } from "./changes.js";
 
-/** @type {{node: Node} | null} */
-let pressed = null;
-/** @type {{node: Node} | null} */
-let composing = null;
-let applyUpdates = () => {};
-/** @type {(() => void)[]} */
-const waiting = [];
-/** @type {ReturnType<typeof setTimeout> | undefined} */
-let retry;
+/** @import { Update } from "../connection/subscriber.js" */
 
-/** Tries the updates again that had to wait. */
-export function resume() {
-	applyUpdates();
-	for (const resolve of waiting.splice(0)) resolve();
+/**
+ * Why something waits:
+ *
+ * - "pressed": the user has pressed something in the element, and its click has not been handled yet.
+ * - "composing": an input method composes text in the element.
+ * - "open select": the element is an open select, or is inside of one.
+ * - "focused editor": the element is contenteditable and has the focus. Only its own rendering waits.
+ * - "pending change": a pending change is in or around the target. Only updates wait.
+ *
+ * @typedef {"pressed" | "composing" | "open select" | "focused editor" | "pending change"} Reason
+ */
+
+/**
+ * @typedef {object} Receiver a scope
+ * @property {(updates: Update[]) => void} retry applies updates that have waited, or delays them again
+ */
+
+/**
+ * @typedef {object} WaitingUpdates of one target in one scope
+ * @property {"updates"} kind
+ * @property {Reason} reason
+ * @property {Receiver} receiver
+ * @property {string} target
+ * @property {Update[]} updates its newest HTML and later changes of its list. It is empty if they were dropped, so that
+ * the deadline also applies to those that replace them.
+ * @property {Deadline} [deadline] while the reason is "pending change"
+ */
+
+/** @typedef {{isOld: boolean, timers: ReturnType<typeof setTimeout>[]}} Deadline */
+/** @typedef {{kind: "rendering", reason: Reason, element: Element, apply: () => void}} WaitingRendering */
+/** @typedef {{kind: "caller", reason: Reason, resolve: () => void}} WaitingCaller of untilFree */
+/** @typedef {WaitingUpdates | WaitingRendering | WaitingCaller} Waiter */
+
+const POLL = 100; // ms between two looks at the reasons whose end no event reports
+const TAP = 350; // ms within which the click follows a touch
+const LIMIT = 9000; // ms for which the updates of a target wait for pending changes
+const OLD = 5000; // ms after which they take the next good moment
+
+/** @type {Set<Waiter>} in the order of the newest arrival, because an older parent must not follow its newer child */
+const waiting = new Set();
+
+/** @type {{node: Node} | undefined} */
+let pressed;
+/** @type {{node: Node} | undefined} */
+let composing;
+let isPolling = false;
+/** @type {(target: string) => void} */
+let onOverdue = () => {};
+
+/** Browsers that do not know :open ignore what is inside :is. @param {Element | null} element */
+const isOpenSelect = (element) => !!dom(element)?.matches(":is(select:open)");
+
+/**
+ * Returns why a change of an element would disturb the user.
+ * @param {Element} element
+ * @returns {Reason | undefined}
+ */
+export function reasonToWait(element) {
+	const select = isOpenSelect(document.activeElement) ? document.activeElement : null;
+	if (select?.contains(element)) return "open select";
+	// The press that opens a select is never released in some browsers.
+	if (pressed && !select && dom(element).contains(pressed.node)) return "pressed";
+	if (composing && dom(element).contains(composing.node)) return "composing";
 }
 
 /**
- * Reports whether an update of the element has to wait.
- * @param {Element} element
+ * Returns why an update of a target cannot be applied yet.
+ * @param {string} target
+ * @param {Element} [place] the target has none if a pending change has removed it
+ * @returns {Reason | undefined}
  */
-export function isHeld(element) {
-	const active = document.activeElement;
-	const select = dom(active)?.matches(":is(select:open)") ? active : null; // browsers that do not know :open ignore what is inside :is
-	if (select?.contains(element)) {
-		clearTimeout(retry);
-		retry = setTimeout(resume, 100); // no event reports that the user has closed it
-		return true;
-	}
-	// The press that opens a select is never released in some browsers.
-	return [!select && pressed?.node, composing?.node].some((node) => node && dom(element).contains(node));
+export function reasonToDelay(target, place) {
+	return isChanged(target) ? "pending change" : place && reasonToWait(place);
 }
 
-/** Waits until the element can be updated. @param {Element} element */
+/** Waits until the element can be changed. @param {Element} element */
 export async function untilFree(element) {
-	while (isHeld(element)) await new Promise((/** @type {(value?: any) => void} */ resolve) => waiting.push(resolve));
+	for (let reason = reasonToWait(element); reason; reason = reasonToWait(element)) {
+		await new Promise((resolve) => add({ kind: "caller", reason, resolve: () => resolve(undefined) }));
+	}
 }
 
-/** @param {() => void} apply is called when updates that had to wait can be tried again */
-export function watchHands(apply) {
-	applyUpdates = apply;
-	/** @param {number} wait long enough for the click's own handlers to run first */
-	const release = (wait) => {
-		const mine = pressed;
-		if (mine) setTimeout(() => pressed === mine && ((pressed = null), resume()), wait);
+/** @param {Waiter} waiter */
+function add(waiter) {
+	waiting.delete(waiter);
+	waiting.add(waiter);
+	if (needsPolling(waiter)) pollSoon();
+}
+
+/** @param {Waiter} waiter */
+const needsPolling = ({ reason }) => reason === "open select" || reason === "focused editor";
+
+function pollSoon() {
+	if (isPolling) return;
+	isPolling = true;
+	setTimeout(() => {
+		isPolling = false;
+		resume();
+	}, POLL);
+}
+
+/** Tries everything again. */
+function resume() {
+	resumeUpdates();
+	for (const waiter of [...waiting]) {
+		if (waiter.kind === "rendering") resumeRendering(waiter);
+		else if (waiter.kind === "caller" && waiting.delete(waiter)) waiter.resolve();
+	}
+}
+
+// Updates
+
+const allUpdates = () => [...waiting].filter((waiter) => waiter.kind === "updates");
+
+/** @param {Receiver} receiver @param {string} target */
+const findUpdates = (receiver, target) =>
+	allUpdates().find((waiter) => waiter.receiver === receiver && waiter.target === target);
+
+/** Returns the updates of a target that wait, the oldest first. @param {Receiver} receiver @param {string} target */
+export const waitingUpdates = (receiver, target) => findUpdates(receiver, target)?.updates ?? [];
+
+/** Returns the targets of a scope that have updates waiting. @param {Receiver} receiver */
+export const waitingTargets = (receiver) =>
+	allUpdates()
+		.filter((waiter) => waiter.receiver === receiver && waiter.updates.length > 0)
+		.map(({ target }) => target);
+
+/** Reports whether updates of a target have waited long for pending changes. @param {string} target */
+export const hasWaitedLong = (target) =>
+	allUpdates().some((waiter) => waiter.target === target && waiter.deadline?.isOld);
+
+/**
+ * Makes updates wait, in place of those of the target that wait already.
+ * @param {Receiver} receiver
+ * @param {string} target
+ * @param {Update[]} updates
+ * @param {Reason} reason
+ */
+export function delayUpdates(receiver, target, updates, reason) {
+	const waiter = findUpdates(receiver, target) ?? { kind: "updates", reason, receiver, target, updates };
+	waiter.updates = updates;
+	waiter.reason = reason;
+	if (reason === "pending change") waiter.deadline ??= startDeadline(target);
+	else stopDeadline(waiter);
+	add(waiter);
+}
+
+/** @param {Receiver} receiver @param {string} [target] by default, all of its targets */
+export function dropUpdates(receiver, target) {
+	for (const waiter of allUpdates()) {
+		if (waiter.receiver === receiver && (target === undefined || waiter.target === target)) waiter.updates = [];
+	}
+}
+
+/** Tries the updates again. Those that can be applied are in the page when it returns. */
+export function resumeUpdates() {
+	for (const waiter of allUpdates()) {
+		const updates = waiter.updates.splice(0);
+		if (updates.length > 0) waiter.receiver.retry(updates);
+		if (waiter.updates.length > 0) continue;
+		stopDeadline(waiter);
+		waiting.delete(waiter);
+	}
+}
+
+/** @param {string} target @returns {Deadline} */
+function startDeadline(target) {
+	const age = () => {
+		deadline.isOld = true;
 	};
-	/** @type {Record<string, (event: any) => void>} */
-	const handlers = {
-		pointerdown: (event) => (pressed = { node: event.target }),
-		click: () => release(0),
-		// After a mouse's pointerup the click follows in the same task. After a touch it comes later, or never.
-		pointerup: (event) => release(event.pointerType === "mouse" ? 0 : 350),
-		pointercancel: () => release(0),
-		// The button was released outside of the page.
-		pointermove: (event) => event.buttons || release(0),
-		blur: (event) => event.target === window && release(0),
-		compositionstart: (event) => (composing = { node: event.target }),
-		compositionend: () => {
-			const mine = composing;
-			setTimeout(() => composing === mine && ((composing = null), resume())); // after the field's own handlers
-		},
+	const deadline = { isOld: false, timers: [setTimeout(age, OLD), setTimeout(() => onOverdue(target), LIMIT)] };
+	return deadline;
+}
+
+/** @param {WaitingUpdates} waiter */
+function stopDeadline(waiter) {
+	for (const timer of waiter.deadline?.timers ?? []) clearTimeout(timer);
+	waiter.deadline = undefined;
+}
+
+// Renderings
+
+/**
+ * Makes the rendering of one element wait, while the update around it is applied.
+ * @param {Element} element
+ * @param {"open select" | "focused editor"} reason
+ * @param {() => void} apply
+ */
+export function delayRendering(element, reason, apply) {
+	add({ kind: "rendering", reason, element, apply });
+}
+
+/** @param {Element} root has a newer rendering than those that wait in it */
+export function dropRenderings(root) {
+	for (const waiter of waiting) {
+		if (waiter.kind === "rendering" && dom(root).contains(waiter.element)) waiting.delete(waiter);
+	}
+}
+
+/** @param {WaitingRendering} waiter */
+function resumeRendering(waiter) {
+	const { element, reason } = waiter;
+	const lasts = reason === "open select" ? isOpenSelect(element) : dom(element).contains(document.activeElement);
+	if (lasts) pollSoon();
+	else if (waiting.delete(waiter) && dom(element).isConnected) waiter.apply();
+}
+
+// The user's hands
+
+/** @param {number} [delay] in ms, long enough for the click's own handlers to run first */
+function endPress(delay = 0) {
+	const press = pressed;
+	if (!press) return;
+	setTimeout(() => {
+		if (pressed !== press) return;
+		pressed = undefined;
+		resume();
+	}, delay);
+}
+
+function endComposition() {
+	const composition = composing;
+	// The field's own handlers run first.
+	setTimeout(() => {
+		if (composing !== composition) return;
+		composing = undefined;
+		resume();
+	});
+}
+
+/**
+ * Follows presses and compositions. Called once.
+ * @param {(target: string) => void} makeWay is called when the updates of a target may not wait any longer for pending
+ * changes
+ */
+export function watchWaiting(makeWay) {
+	onOverdue = makeWay;
+	/** @param {Event} event */
+	const startPress = ({ target }) => {
+		pressed = { node: /** @type {Node} */ (target) };
 	};
-	for (const type in handlers) addEventListener(type, handlers[type], true);
+	/** @param {Event} event */
+	const startComposition = ({ target }) => {
+		composing = { node: /** @type {Node} */ (target) };
+	};
+	addEventListener("pointerdown", startPress, true);
+	addEventListener("click", () => endPress(), true);
+	// After a mouse's pointerup the click follows in the same task. After a touch it comes later, or never.
+	addEventListener("pointerup", (event) => endPress(event.pointerType === "mouse" ? 0 : TAP), true);
+	addEventListener("pointercancel", () => endPress(), true);
+	// The button was released outside of the page.
+	addEventListener("pointermove", (event) => event.buttons || endPress(), true);
+	addEventListener("blur", (event) => event.target === window && endPress(), true);
+	addEventListener("compositionstart", startComposition, true);
+	addEventListener("compositionend", endComposition, true);
 }

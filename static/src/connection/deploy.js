@@ -1,0 +1,46 @@
+// What a page does when its server has another build or another version of the protocol.
+
+import { announce } from "../page/events.js";
+
+const READING = 10000; // ms for which a reload waits after the answer to a submit
+
+/** Reports whether the page contains entries that a reload would lose. */
+let hasUnsaved = () => false;
+let build = ""; // of the server
+let unread = 0; // answers whose next page is loading, or whose flash message the user may be reading
+
+/** @param {() => boolean} report reports whether a reload would lose entries */
+export function protectEntries(report) {
+	hasUnsaved = report;
+}
+
+/**
+ * Notifies the application if a connection has reached another build than the one before it.
+ * @param {string} reached
+ */
+export function noteBuild(reached) {
+	const before = build;
+	build = reached;
+	if (before && before !== build) announce(document, "build", { build });
+}
+
+/** @param {Event} event */
+function onAccepted(event) {
+	if (!(/** @type {CustomEvent} */ (event).detail.next) && !document.querySelector("[data-ls-flash]>*")) return;
+	unread++;
+	setTimeout(() => unread--, READING);
+}
+
+const isSubmitting = () => unread > 0 || !!document.querySelector("form[data-ls-form][aria-busy],[data-ls-resend]");
+
+/**
+ * Reloads the page when that loses nothing, unless it has done so for this version of the server. The server's own
+ * reload.js decides when. The promise is rejected if that cannot be loaded.
+ * @param {string} [version]
+ */
+export async function reloadOnce(version = build) {
+	addEventListener("lockstep:accepted", onAccepted, true);
+	const { reloadFor } = await import("./reload.js");
+	const isAllowed = () => announce(document, "reload", {}, { cancelable: true });
+	reloadFor(version, () => hasUnsaved() || isSubmitting(), isAllowed);
+}

@@ -1,0 +1,31 @@
+// Finds out why a connection ended before its first frame. Browsers do not report that.
+
+const TIMEOUT = 5000; // ms
+const BLOCKED = 2; // failures after which the transport is taken to be the reason
+
+let failures = 0; // connections that ended before their first frame although the server could be reached
+
+/** Forgets earlier failures, because a connection has got its first frame. */
+export function forgetFailures() {
+	failures = 0;
+}
+
+/**
+ * Asks the server over HTTP, through the same middleware as the connection.
+ * @param {URL} base where the server is mounted
+ * @returns {Promise<"denied" | "blocked" | "unknown">} "denied" if the viewer must sign in, and "blocked" if the
+ * transport does not get through
+ */
+export async function diagnose(base) {
+	const response = await fetch(new URL("poll", base), {
+		method: "HEAD",
+		cache: "no-store",
+		redirect: "manual",
+		signal: AbortSignal.timeout(TIMEOUT),
+	}).catch(() => undefined);
+	if (!response) return "unknown";
+	if (response.type === "opaqueredirect" || response.status === 401 || response.status === 403) return "denied";
+	if (!response.ok || ++failures < BLOCKED) return "unknown";
+	failures = 0;
+	return "blocked";
+}

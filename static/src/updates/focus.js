@@ -1,0 +1,73 @@
+// Keeps the focus, the caret, chosen radio buttons and the scroll position while the page changes.
+
+import { dom } from "../page/dom.js";
+import { keepPosition } from "./anchor.js";
+import { keepChoices, passFocus } from "./input.js";
+
+let depth = 0; // of changes inside changes
+
+/**
+ * Runs a change below an element, and restores what the user had before.
+ * @param {Element} root
+ * @param {() => Element} change returns the element that replaces root, or root
+ */
+export function keepingFocus(root, change) {
+	const restoreFocus = keepFocus(root);
+	const restores = depth > 0 ? [] : [keepChoices(), passFocus(), keepPosition(root)];
+	let result = root;
+	depth++;
+	try {
+		result = change();
+	} finally {
+		depth--;
+	}
+	restoreFocus(result);
+	for (const restore of restores) restore();
+	return result;
+}
+
+/**
+ * Notes the focus and the selection of a field, if they are in an element.
+ * @param {Element} root
+ * @returns {(result: Element) => void} restores them, or focuses what is left around them
+ */
+function keepFocus(root) {
+	const active = document.activeElement;
+	if (!dom(root).contains(active)) return () => {};
+	/** @type {Element[]} */
+	const ancestors = [];
+	for (let element = active; element; element = dom(element).parentElement) ancestors.push(element);
+	const { selectionStart, selectionEnd, selectionDirection } = dom(active);
+	return (result) => {
+		if (document.activeElement === active) return;
+		if (dom(active).isConnected) {
+			dom(active).focus({ preventScroll: true });
+			if (selectionStart != null) dom(active).setSelectionRange(selectionStart, selectionEnd, selectionDirection);
+		} else focusNear(ancestors.find((element) => dom(result).contains(element)) ?? result);
+	};
+}
+
+/**
+ * Focuses the nearest ancestor that accepts the focus, with a temporary tabindex if necessary.
+ * @param {Element | null} element
+ */
+export function focusNear(element) {
+	for (; element && element !== document.documentElement; element = dom(element).parentElement) {
+		const target = dom(element);
+		const temporary = !target.hasAttribute("tabindex");
+		const restore = () => {
+			target.removeAttribute("data-ls-focus");
+			target.removeAttribute("tabindex");
+		};
+		if (temporary) {
+			target.setAttribute("tabindex", -1);
+			target.setAttribute("data-ls-focus", "");
+		}
+		target.focus({ preventScroll: true });
+		if (document.activeElement === element) {
+			if (temporary) target.addEventListener("blur", restore, { once: true });
+			return;
+		}
+		if (temporary) restore();
+	}
+}
