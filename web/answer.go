@@ -70,15 +70,21 @@ func (p *post) pending(m actors.MessageRef) {
 func (p *post) goOn(status int, result any) {
 	next, flash := p.next(result), p.flash(status, result)
 	sender := senderOf(p.r)
+	answer := struct {
+		Flash    string `json:"flash,omitzero"`
+		Next     string `json:"next"`
+		Repeated bool   `json:"repeated,omitzero"` // other submits may have undone its effect since (S44)
+	}{Next: next, Repeated: sender == pageScript && p.effect == repeated}
 	if sender == pageScript && flash != "" && p.stays(next) {
-		writeJSON(p.w, status, map[string]string{"next": next, "flash": p.live.say(p.r, flash)})
+		answer.Flash = p.live.say(p.r, flash)
+		writeJSON(p.w, status, answer)
 		return
 	}
 	if sender != oldScript || next != "" { // that script shows no message, and a later page must not
 		p.live.Flash(p.w, p.r, flash)
 	}
 	if sender != browser {
-		writeJSON(p.w, status, map[string]string{"next": next})
+		writeJSON(p.w, status, answer)
 		return
 	}
 	p.w.Header().Set("Cache-Control", "no-store")

@@ -1,11 +1,16 @@
 // What a form does apart from its submit: validation, rendering again, uploads, and how it shows an answer.
 
-import { watchFeedback } from "./feedback.js";
+import { watchResets } from "./acceptance.js";
+import { watchErrors } from "./refusal.js";
 import { watchRerenders } from "./rerender.js";
+import { restoreEntries } from "./signin.js";
 import { watchValidation } from "./validate.js";
 
 export function startForms() {
-	watchFeedback();
+	watchResets();
+	watchErrors();
+	addEventListener("lockstep:visit", restoreEntries);
+	restoreEntries();
 	watchRerenders();
 	watchValidation();
 }

@@ -15,12 +15,19 @@ export function keyFor(form) {
 	const own = dom(form).querySelector("input[name=_ls_key]");
 	const rendered = own ? own.value.split(".")[1] : dom(document.querySelector("[data-ls-user]"))?.dataset.lsUser;
 	const user = users.get(attribute(form, "data-ls-form")) ?? rendered;
-	const visitor = own ? own.value.split(".")[0].split("~")[1] : document.querySelector("meta[name=lockstep-visitor]")?.getAttribute("content");
-	return crypto.getRandomValues(new Uint32Array(4)).join("-") + (visitor ? `~${visitor}` : "") + (user == null ? "" : `.${user}`);
+	const visitor = own
+		? own.value.split(".")[0].split("~")[1]
+		: document.querySelector("meta[name=lockstep-visitor]")?.getAttribute("content");
+	return (
+		crypto.getRandomValues(new Uint32Array(4)).join("-") +
+		(visitor ? `~${visitor}` : "") +
+		(user == null ? "" : `.${user}`)
+	);
 }
 
 /** @param {Element} form @param {Element | null} [submitter] */
-export const addressOf = (form, submitter) => new URL(submitter?.getAttribute("formaction") ?? attribute(form, "action"), document.baseURI);
+export const addressOf = (form, submitter) =>
+	new URL(submitter?.getAttribute("formaction") ?? attribute(form, "action"), document.baseURI);
 
 /** Returns the headers of every POST of a form. @param {FormData} data @returns {Record<string, string>} */
 export function headersOf(data, page = location.pathname + location.search) {
@@ -35,4 +42,17 @@ export function headersOf(data, page = location.pathname + location.search) {
 }
 
 /** Returns the fields of a form with the names of files in place of their contents. @param {FormData} data */
-export const encode = (data) => new URLSearchParams([...data].map(([name, value]) => [name, value instanceof File ? value.name : value]));
+export const encode = (data) =>
+	new URLSearchParams([...data].map(([name, value]) => [name, value instanceof File ? value.name : value]));
+
+/**
+ * Sends a POST that stores nothing. It follows a redirect within the site, because the form's handler can be behind it.
+ * @param {URL | string} url
+ * @param {RequestInit} options
+ * @returns {Promise<Response>} with status 0 if a redirect leads to another origin
+ */
+export async function ask(url, options) {
+	const response = await fetch(url, { ...options, method: "POST", redirect: "manual" });
+	if (response.type !== "opaqueredirect") return response;
+	return fetch(url, { ...options, method: "POST", mode: "same-origin" }).catch(() => response);
+}

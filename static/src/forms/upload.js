@@ -1,10 +1,11 @@
-// Uploads the files of a submit, which then names them by handles. Loaded when a form with a chosen file is submitted.
+// Uploads the files of a submit, which then names them by handles.
 //
 // An upload is two requests to the form's address. The probe has the fields, and the size and the first bytes of each file. It
 // gets the refusals, because a browser may not read an answer while it is sending. The second request has the files.
 
 import { dom } from "../page/dom.js";
 import { translate } from "../page/translate.js";
+import { ask } from "./request.js";
 
 const HEAD = 4096; // bytes from which the server detects a file's type
 const STALL = 120_000; // ms without progress after which an upload has no answer
@@ -46,8 +47,14 @@ export async function upload(submit) {
  * @returns {Promise<string | undefined>} the error at that field
  */
 export async function errorOf(submit, name) {
-	const refused = await probe(submit, chosenFiles(submit).filter((chosen) => chosen.name === name), AbortSignal.timeout(STALL));
-	return refused && JSON.parse(refused.text).error.fields.find((/** @type {any} */ { field }) => field === name)?.message;
+	const refused = await probe(
+		submit,
+		chosenFiles(submit).filter((chosen) => chosen.name === name),
+		AbortSignal.timeout(STALL),
+	);
+	return (
+		refused && JSON.parse(refused.text).error.fields.find((/** @type {any} */ { field }) => field === name)?.message
+	);
 }
 
 /** @type {WeakMap<File, number>} a file that is chosen again is another object, and can have another content */
@@ -62,7 +69,9 @@ function chosenFiles({ form, data }) {
 	const byName = [...data].sort(([a], [b]) => Number(a > b) - Number(a < b));
 	return byName.flatMap(([name, file]) => {
 		if (!(file instanceof File) || !file.name) return [];
-		const alike = inInputs.filter((f) => f.name === file.name && f.size === file.size && f.lastModified === file.lastModified);
+		const alike = inInputs.filter(
+			(f) => f.name === file.name && f.size === file.size && f.lastModified === file.lastModified,
+		);
 		const choice = alike.length === 1 ? alike[0] : file;
 		if (!choices.has(choice)) choices.set(choice, ++lastChoice);
 		const id = `${choices.get(choice)} ${name}`;
@@ -89,14 +98,19 @@ async function probe(submit, chosen, signal) {
 	const body = fieldsOf(submit);
 	body.set("_ls_files", JSON.stringify(chosen.map(({ file, handle }) => ({ size: file.size, handle }))));
 	for (const { name, file } of chosen) {
-		const head = await file.slice(0, HEAD).arrayBuffer().catch(() => null);
+		const head = await file
+			.slice(0, HEAD)
+			.arrayBuffer()
+			.catch(() => null);
 		if (!head) return unreadable(name);
 		body.append(name, new Blob([head]), file.name);
 	}
 	const headers = { ...submit.headers, "Lockstep-Upload": "probe" };
-	const response = await fetch(submit.url, { method: "POST", headers, body, signal, redirect: "manual" });
+	const response = await ask(submit.url, { headers, body, signal });
 	const text = await response.text();
-	if (response.status >= 400) return refusal(response.status, text, response.headers.get("Content-Type"));
+	const type = response.headers.get("Content-Type");
+	const isOtherPage = response.redirected && !/json/.test(type ?? "") && response.status < 500; // such as a sign-in
+	if (response.status >= 400 && !isOtherPage) return refusal(response.status, text, type);
 	takeHandles(chosen, text);
 }
 
@@ -132,7 +146,8 @@ async function store(submit, chosen, progress) {
 	for (const { name, file } of missing) body.append(name, file);
 	const request = new XMLHttpRequest();
 	request.open("POST", submit.url);
-	for (const [name, value] of Object.entries({ ...submit.headers, "Lockstep-Upload": "store" })) request.setRequestHeader(name, value);
+	for (const [name, value] of Object.entries({ ...submit.headers, "Lockstep-Upload": "store" }))
+		request.setRequestHeader(name, value);
 	const abort = () => request.abort();
 	let stalled = setTimeout(abort, STALL);
 	request.upload.onprogress = ({ loaded, total }) => {
@@ -148,7 +163,8 @@ async function store(submit, chosen, progress) {
 	});
 	clearTimeout(stalled);
 	if (!request.status) throw new Error("no answer");
-	if (request.status >= 400) return refusal(request.status, request.responseText, request.getResponseHeader("Content-Type"));
+	if (request.status >= 400)
+		return refusal(request.status, request.responseText, request.getResponseHeader("Content-Type"));
 	takeHandles(missing, request.responseText);
 }
 
@@ -206,7 +222,10 @@ class Progress {
 	/** Reports whether an update of the page has reset the elements. Another upload of the same form does not. */
 	#isReset() {
 		const bar = dom(this.#form).querySelector("progress[data-ls-progress]");
-		return dom(this.#form).querySelector("[data-ls-progress][hidden],[data-ls-cancel][hidden]") || (this.#fraction && bar && !bar.value);
+		return (
+			dom(this.#form).querySelector("[data-ls-progress][hidden],[data-ls-cancel][hidden]") ||
+			(this.#fraction && bar && !bar.value)
+		);
 	}
 
 	end() {

@@ -3,12 +3,21 @@
 import { dom } from "./dom.js";
 import { translate } from "./translate.js";
 
-/** Selects the button that sends the messages of a form again. Its value is the form's id. */
+/** Selects the button that sends the submits of a form again. Its value is the form's id. */
 export const RESEND = "[data-ls-resend]";
 const FLASH = "[data-ls-flash]";
 const SETTLED = 500; // ms after the start at which screen readers know the page's live regions
 
-/** @typedef {{form: HTMLFormElement, id?: string, from?: string}} FormRef a form, its id and the address of its page */
+/**
+ * @typedef {object} FormRef
+ * @property {HTMLFormElement} form
+ * @property {string} [id] of the form
+ * @property {string} [from] the address of its page
+ * @property {Element[]} [twins] the other places that showed a form with this id
+ */
+
+/** @param {ParentNode} root @param {string} id @returns {HTMLFormElement[]} */
+export const formsIn = (root, id) => [...dom(root).querySelectorAll(`form[data-ls-form="${CSS.escape(id)}"]`)];
 
 /** @param {ParentNode} root @param {string} id @returns {HTMLFormElement | null} */
 export const formIn = (root, id) => root.querySelector(`form[data-ls-form="${CSS.escape(id)}"]`);
@@ -17,7 +26,10 @@ export const formIn = (root, id) => root.querySelector(`form[data-ls-form="${CSS
 export const isOnPath = (address) => !address || address.split("?")[0] === location.pathname;
 
 /** Returns a form as the page has it now, also if an update has replaced it. @param {FormRef} ref */
-export const findForm = ({ form, id = "", from }) => (dom(form).isConnected ? form : isOnPath(from) ? formIn(document, id) : null);
+export function findForm({ form, id = "", from, twins = [] }) {
+	if (dom(form).isConnected) return form;
+	return (isOnPath(from) && formsIn(document, id).find((other) => !twins.includes(other))) || null;
+}
 
 /** @param {string} name @param {Record<string, string>} attributes @returns {HTMLElement} */
 function create(name, attributes, text = "") {
@@ -36,7 +48,9 @@ function put(parent, paragraph, how) {
 /** Adds a paragraph to the flash region. A page that has none gets a notice, which a click or Escape closes. @param {HTMLElement} paragraph */
 function addToFlash(paragraph) {
 	/** @type {HTMLElement} */
-	const region = document.querySelector(FLASH) ?? document.body.appendChild(create("div", { "data-ls-flash": "", popover: "", role: "alert" }));
+	const region =
+		document.querySelector(FLASH) ??
+		document.body.appendChild(create("div", { "data-ls-flash": "", popover: "", role: "alert" }));
 	put(region, paragraph, "append");
 	if (region.popover) region.togglePopover(true);
 	return paragraph;
@@ -49,20 +63,33 @@ export const showFlash = (text) => addToFlash(create("p", {}, text));
  * Shows a text at the start of a form, or in the flash region if the user cannot see the form.
  * @param {FormRef} ref
  * @param {string} text
- * @param {unknown} [canResend] adds a button that sends the form's messages again
+ * @param {Record<string, string>} [button] the attributes of a button after the text
+ * @param {string} [label] of that button
+ * @returns {HTMLElement} the paragraph
  */
-export function alert(ref, text, canResend) {
+export function alert(ref, text, button, label) {
 	const paragraph = create("p", { role: "alert", "data-ls-outcome": "" }, text);
-	if (canResend) paragraph.append(" ", create("button", { type: "button", "data-ls-resend": "", value: ref.id ?? "" }, translate("Send again")));
+	if (button) paragraph.append(" ", create("button", { type: "button", ...button }, label));
 	const form = findForm(ref);
 	if (form) put(form, paragraph, "prepend");
 	if (!form || paragraph.checkVisibility?.() === false) addToFlash(paragraph);
+	return paragraph;
 }
+
+/** Shows an alert with a button that sends the form's submits again. @param {FormRef} ref @param {string} text */
+export const offerResend = (ref, text) =>
+	alert(ref, text, { "data-ls-resend": "", value: ref.id ?? "" }, translate("Send again"));
+
+/** @param {URL} url @param {string} text */
+export const linkTo = (url, text) => create("a", { href: url.href }, text);
 
 /** Removes the alerts of a form and the messages of the flash region, except offers to send another form again. @param {FormRef} ref */
 export function clearAlerts(ref) {
 	const form = dom(findForm(ref));
-	for (const paragraph of [...(form?.querySelectorAll("[data-ls-outcome]") ?? []), ...document.querySelectorAll(`${FLASH}>*`)]) {
+	for (const paragraph of [
+		...(form?.querySelectorAll("[data-ls-outcome]") ?? []),
+		...document.querySelectorAll(`${FLASH}>*`),
+	]) {
 		const button = paragraph.querySelector(RESEND);
 		if (!button || button.value === ref.id) paragraph.remove();
 	}

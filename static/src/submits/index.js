@@ -1,4 +1,4 @@
-// Submits: their states, their order, their keys and their requests.
+// Submits: their states, order and keys (machine.js), their requests, and the way to the page that follows them.
 
 import { watchForms } from "./submit.js";
 

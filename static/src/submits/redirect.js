@@ -1,10 +1,33 @@
-// The last way to follow a redirect that fetch cannot follow. Loaded if only the POST of a form is redirected, and no GET.
+// Redirects to another origin, which fetch reports as it reports a lost network.
 
-/** Lets the browser send a message, with its key, and show the answer. @param {import("./submit.js").Message} message */
-export function postByBrowser({ url, data }) {
+/**
+ * Finds out whether a POST has failed because it was redirected to another origin. Middleware that redirects the POST
+ * usually does the same with a GET of the page or of the form's address.
+ * @param {URL} url of the form
+ * @param {AbortSignal} signal
+ * @returns {Promise<(() => void) | undefined>} what follows the redirect
+ */
+export async function findSignIn(url, signal) {
+	for (const address of [location.href, url]) {
+		const get = (/** @type {RequestRedirect} */ redirect) =>
+			fetch(address, { redirect, signal, cache: "no-store", headers: { "Lockstep-Background": "1" } });
+		if ((await get("manual")).status) continue;
+		const isFollowed = await get("follow").catch(() => signal.aborted);
+		if (!isFollowed) return () => (address === url ? location.assign(url) : location.reload());
+	}
+}
+
+/**
+ * Lets the browser send a submit and show the answer. It is the last way to follow a redirect of the POST alone.
+ * @param {URL} url
+ * @param {FormData} data with the key
+ */
+export function postByBrowser(url, data) {
 	const form = Object.assign(document.createElement("form"), { method: "post", action: url.href, hidden: true });
-	for (const [name, value] of data) {
-		Node.prototype.appendChild.call(form, Object.assign(document.createElement("input"), { type: "hidden", name, value: value instanceof File ? value.name : value }));
+	for (const [name, entry] of data) {
+		const value = entry instanceof File ? entry.name : entry;
+		const input = Object.assign(document.createElement("input"), { type: "hidden", name, value });
+		Node.prototype.appendChild.call(form, input);
 	}
 	HTMLFormElement.prototype.submit.call(document.body.appendChild(form)); // a control can hide form.submit
 }

@@ -1,233 +1,254 @@
-// Turns a submit into a message, and ends it in one outcome: accepted, refused or not known. queue.js decides when it is sent, and
-// post.js sends it. Forms that this module does not take are ordinary POSTs.
+// Connects the page with the states of its submits: it turns what happens into events for machine.js, and carries out the
+// commands. Forms that this module does not take are ordinary POSTs.
 
-import { RESEND, alert, clearAlerts, findForm, isOnPath, showFlash } from "../page/alerts.js";
-import { dom } from "../page/dom.js";
-import { announce } from "../page/events.js";
-import { ENTRIES, entered, fieldsOf, isTick } from "../fields/fields.js";
-import { snapshotOf } from "../fields/snapshot.js";
-import { dropFlash, showWaitingFlash } from "../page/flash.js";
-import { untilFree } from "../updates/waiting.js";
-import { attribute, SCOPE } from "../page/html.js";
-import { accept, offer, refuse } from "../forms/feedback.js";
+import { ENTRIES, formOf } from "../fields/fields.js";
+import { resetSent } from "../fields/snapshot.js";
+import { preventRestoring } from "../forms/acceptance.js";
+import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
 import { rerender } from "../forms/rerender.js";
-import { expect } from "../updates/pending.js";
-import { addressOf, keptKeys, keyFor } from "../forms/request.js";
-import { findUnknown, send, takeUnknown } from "./queue.js";
+import { findForm, linkTo, RESEND, showFlash } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { dropFlash, showWaitingFlash } from "../page/flash.js";
+import { attribute, SCOPE } from "../page/html.js";
+import { translate } from "../page/translate.js";
+import { untilFree } from "../updates/waiting.js";
+import { unanswered } from "./answer.js";
+import { save } from "./download.js";
+import { Departure } from "./leaving.js";
+import { isBusy, isUnanswered, START, step } from "./machine.js";
+import { Submission } from "./submission.js";
 
-/**
- * @typedef {object} Outcome how a submit has ended
- * @property {"accepted" | "refused" | "unknown"} status
- * @property {string} [next] the address that follows an accepted submit
- * @property {string} [code] why it was refused
- * @property {string} [message] the same for the user
- * @property {{field: string, code: string, message: string}[]} [fields] the wrong fields
- */
-
-/**
- * @typedef {object} Message a submitted form
- * @property {HTMLFormElement} form
- * @property {HTMLElement | null} [submitter] the button that was pressed
- * @property {string} id of the form
- * @property {Element | null} scope the Object around the form
- * @property {URL} url
- * @property {string} from the address of the page
- * @property {FormData} data without the key
- * @property {boolean} isMultipart
- * @property {number} bytes of its files
- * @property {string} key the idempotency key
- * @property {string} text equal for messages with the same form, address, button and values
- * @property {string | false} origin equal for messages that differ only in what the user has entered; false if a script gave values
- * @property {import("../fields/snapshot.js").Snapshot} values what each field contained
- * @property {Promise<Outcome>} [outcome]
- * @property {import("./post.js").Answer} [answer]
- * @property {Promise<boolean>} [isKnown] set when it joins its queue, and resolved when the next message can follow or never will
- * @property {boolean} [isStored] the server has stored it, and has no result yet
- * @property {boolean} [mayBeStored] a request with its key got no answer
- * @property {boolean} [isCorrection] it has the key of a message with other entries
- * @property {unknown} [isOvertaken] it is not known, and a later message of its queue got an answer
- * @property {boolean} [isFollowed] its form was submitted again
- * @property {boolean} [isTypedOver] the user has changed its form since
- * @property {boolean} [keepsPage] it is sent again without what the user has changed since, which the next page would discard
- */
+/** @typedef {import("./machine.js").Submit} Submit */
+/** @typedef {import("./submission.js").Outcome} Outcome */
 
 const FORM = "form[data-ls-form]";
 
-/** @type {Set<Message>} messages that have not ended, oldest first */
-const open = new Set();
-/** @type {Map<string, Message>} the last message of each form, until its outcome is known */
-const newest = new Map();
-/** @type {Message | undefined} the newest message, while an equal one is a double click */
-let last;
-/** @type {(() => unknown) | URL | undefined} where the page goes when all messages have an answer */
-let next;
-/** @type {Set<string>} forms whose messages were not accepted while others were open: leaving would hide the reason */
-const failed = new Set();
-
-/** Reports whether a field may differ from its rendering. A select always may. @param {HTMLFormElement} form */
-const hasEntries = (form) => fieldsOf(form).some((field) => entered(field) !== (isTick(field) ? field.defaultChecked : field.defaultValue));
+let state = START;
+/** @type {Map<number, Submission>} by the ids of the state's submits */
+const submissions = new Map();
+/** @type {Map<number, Submission>} those that the user can do again, by the value of that button */
+const repeatable = new Map();
+/** @type {Set<HTMLFormElement>} */
+let busyForms = new Set();
+/** @type {Departure | undefined} */
+let departure;
+/** @type {WeakMap<Element, number>} stand for elements in the state */
+const numbers = new WeakMap();
+let count = 0;
 
 /**
  * Sends a form of views.Form as a submit by the user does, without the browser's validation and without a submit event.
  * @param {HTMLFormElement} form
- * @param {object} [options]
- * @param {Record<string, any>} [options.values] replace the fields of these names; an array is several values
- * @param {() => void} [options.meanwhile] changes the page until it shows the commit; it can be called several times
- * @param {HTMLElement | null} [options.submitter] the button
+ * @param {import("./submission.js").Options} [options]
  * @returns {Promise<Outcome>} never rejected
  */
-export function submit(form, { values, meanwhile, submitter } = {}) {
-	const id = attribute(form, "data-ls-form");
-	const url = addressOf(form, submitter);
-	const data = new FormData(form, submitter);
-	data.delete("_ls_key");
-	for (const name in values) {
-		data.delete(name);
-		for (const value of [values[name]].flat()) data.append(name, value);
-	}
-	const text = JSON.stringify([id, url, ...data], (_, value) => (value instanceof File ? value.name && [value.name, value.size, value.lastModified] : value));
-	if (last?.text === text) return /** @type {Promise<Outcome>} */ (last.outcome);
-	const origin = !values && [id, url, dom(submitter)?.name, dom(submitter)?.value].join();
-	const earlier = findUnknown((message) => message.text === text) ?? findUnknown((message) => origin && message.origin === origin);
-	/** @type {Message} */
-	const message = {
-		form,
-		submitter,
-		id,
-		url,
-		data,
-		text,
-		origin,
-		bytes: 0,
-		scope: dom(form).closest(SCOPE),
-		from: location.pathname + location.search,
-		isMultipart: /^multipart/i.test(submitter?.getAttribute("formenctype") ?? attribute(form, "enctype")),
-		values: snapshotOf(form),
-		key: earlier?.key ?? keptKeys.get(id) ?? keyFor(form),
-		mayBeStored: earlier?.mayBeStored ?? keptKeys.has(id),
-		isCorrection: earlier ? earlier.isCorrection || earlier.text !== text : keptKeys.has(id), // entries that return can be incomplete
+export const submit = (form, options = {}) =>
+	click(new Submission(form, options), dom(form).hasAttribute("data-ls-each-click"));
+
+/** @param {Submission} submission @param {boolean} counts see Event in machine.js @returns {Promise<Outcome>} */
+function click(submission, counts) {
+	const { form, content, action, needsUpload } = submission;
+	const scope = dom(form).closest(SCOPE);
+	const keptKey = keptKeys.get(submission.id);
+	keptKeys.delete(submission.id);
+	/** @type {import("./machine.js").Click} */
+	const click = {
+		place: placeOf(form),
+		object: scope && { scope: numberOf(scope), instance: attribute(scope, "data-ls-instance") },
+		content,
+		action,
+		key: keptKey ?? keyFor(form),
+		doubt: keptKey ? "other entries" : "none", // entries that return after a sign-in can be incomplete
+		needsUpload,
 	};
-	keptKeys.delete(id);
-	if (!earlier) start(message, meanwhile);
-	else for (const other of takeUnknown(earlier)) other === earlier ? start(message, meanwhile) : start(other);
-	last = message;
-	return /** @type {Promise<Outcome>} */ (message.outcome);
-}
-
-/** @param {Message} message @param {() => void} [meanwhile] */
-function start(message, meanwhile) {
-	clearAlerts(message);
-	failed.delete(message.id);
-	const previous = newest.get(message.id);
-	if (previous) previous.isFollowed = true;
-	message.answer = message.isFollowed = undefined; // it may be sent again
-	newest.set(message.id, message);
-	open.add(message);
-	markBusy();
-	message.outcome = run(message, meanwhile);
-}
-
-function markBusy() {
-	for (const message of open) dom(findForm(message))?.setAttribute("aria-busy", "true");
-}
-
-/** @param {Message} message @param {() => void} [meanwhile] @returns {Promise<Outcome>} */
-async function run(message, meanwhile) {
-	const form = () => findForm(message) ?? message.form;
-	const hadEntries = hasEntries(form());
-	const expected = expect(form(), message.data, meanwhile, message.submitter);
-	const answer = (message.answer = await send(message));
-	const { page, flash, leave, ...outcome } = answer;
-	const isAccepted = answer.status === "accepted";
-	if (message.isStored && !isAccepted) dropFlash(); // it says that the message is being processed
-	showWaitingFlash();
-	if (last === message && !(isAccepted && hadEntries)) last = undefined; // entries stay until the page shows the commit
-
-	const target = isAccepted && targetOf(message, answer.next);
-	const shown = isAccepted ? expected.shown() : expected.drop();
-	if (!isAccepted || (target && message.keepsPage)) failed.add(message.id);
-	if (target) next = target;
-	else if (isAccepted) goOn();
-	const needsFeedback = hadEntries || page || answer.code || dom(form()).matches("[data-ls-closes],[data-ls-reshaped]");
-	const feedback = needsFeedback && { accept, refuse };
-	if (isAccepted) {
-		const until = target ? undefined : shown;
-		await (feedback ? feedback.accept(message, until) : until);
-		if (!feedback && !message.isFollowed && !message.isTypedOver) dom(form()).reset();
-	} else await untilFree(form());
-
-	open.delete(message);
-	if (answer.status !== "unknown" && !message.isFollowed) newest.delete(message.id);
-	if (last === message) last = undefined;
-	// Screen readers can skip an alert that is inserted into a busy form.
-	if (![...open].some(({ id }) => id === message.id)) dom(form()).removeAttribute("aria-busy");
-	if (flash) showFlash(flash);
-	if (leave) next = leave;
-	// Without feedback.js a redirect would lose the entries. The offer to send them again makes the browser ask first.
-	if (feedback && !isAccepted) outcome.message = feedback.refuse(message, answer);
-	else if (answer.message) alert(message, answer.message, answer.status === "unknown" || (leave && hadEntries));
-	announce(findForm(message) ?? document, answer.status, outcome);
-	goOn();
+	let { outcome } = submission.current;
+	const next = step(state, { type: "click", id: ++count, click, counts });
+	for (const command of next.commands) {
+		if (command.type === "take") submissions.set(command.id, submission);
+		if (command.type !== "ignore") continue;
+		const first = /** @type {Submission} */ (submissions.get(command.id));
+		outcome = first.current.outcome;
+		// Another place that shows the form has made the first submit, and resets only itself.
+		if (first.element !== form)
+			outcome.then(({ status }) => status === "accepted" && resetSent(form, submission.snapshot));
+	}
+	advance(next);
 	return outcome;
 }
 
-/** Returns the page that follows a message, or undefined if the page stays. @param {Message} message */
-function targetOf({ from }, address = "") {
-	const url = new URL(address, location.href);
-	const stays = url.origin === location.origin && [from, location.pathname + location.search].includes(url.pathname + url.search);
-	if (address && isOnPath(from) && /^https?:$/.test(url.protocol) && (!stays || url.hash)) return url;
+/** @param {Element} element */
+function numberOf(element) {
+	if (!numbers.has(element)) numbers.set(element, ++count);
+	return Number(numbers.get(element));
 }
 
-/** Goes to the next page once all messages have an answer. */
-function goOn() {
-	if ([...open].some((message) => !message.answer)) return;
-	const target = next;
-	const hasFailed = failed.size;
-	next = undefined;
-	if (!open.size) failed.clear();
-	if (!(target instanceof URL)) return target?.();
-	if (hasFailed) offer(target);
-	else if (announce(document, "navigate", { url: target.href }, { cancelable: true })) location.assign(target);
+/** A form that an update has put in the place of a submitted one is the same place. @param {HTMLFormElement} form */
+const placeOf = (form) =>
+	state.submits.find(({ id }) => submissions.get(id)?.element === form)?.place ?? numberOf(form);
+
+/** @param {number} id */
+const submitOf = (id) => state.submits.find((submit) => submit.id === id);
+
+/** @param {import("./machine.js").Event} event */
+const dispatch = (event) => advance(step(state, event));
+
+/** Takes the next state, and carries out its commands. These can cause further events. @param {ReturnType<typeof step>} next */
+function advance({ state: next, commands }) {
+	state = next;
+	showBusy();
+	const tasks = commands.map((command) => {
+		if (command.type === "halt") return () => departure?.halt();
+		const [submit, submission] = [submitOf(command.id), submissions.get(command.id)];
+		return () => submit && submission && perform(command, submit, submission);
+	});
+	for (const id of submissions.keys()) if (!submitOf(id)) submissions.delete(id);
+	for (const task of tasks) task();
 }
 
-/** @param {SubmitEvent} event */
-async function onSubmit(event) {
-	const form = /** @type {HTMLFormElement} */ (event.target);
-	const { submitter } = event;
-	if (event.defaultPrevented || !dom(form).matches(FORM + "[method=post i]:not([target])")) return;
-	if (addressOf(form, submitter).origin !== location.origin || submitter?.matches("[formmethod],[formtarget]")) return;
-	event.preventDefault();
-	if (dom(submitter)?.name !== "ls:render") return submit(form, { submitter });
-	rerender(form, /** @type {HTMLButtonElement} */ (submitter));
-}
-
-/** Loads what a form needs when the user begins to fill it in. @param {any} event */
-function onUse({ target, type }) {
-	const { form } = target;
-	if (!dom(form)?.matches?.(FORM) || !target.matches(ENTRIES)) return;
-	const message = type === "input" && newest.get(attribute(form, "data-ls-form"));
-	if (message) message.isTypedOver = true;
-}
-
-/** @param {any} event */
-function onClick({ target }) {
-	const message = dom(target).matches?.(RESEND) && findUnknown(({ id }) => id === target.value);
-	for (const one of message ? takeUnknown(message) : []) {
-		one.keepsPage = one.isTypedOver;
-		start(one);
+/** @param {import("./machine.js").Command} command @param {Submit} submit @param {Submission} submission */
+async function perform(command, { id, key }, submission) {
+	/** @param {import("./answer.js").Answer | undefined} answer undefined after an upload */
+	const receive = (answer) => {
+		if (!answer) return dispatch({ type: "uploaded", id });
+		submission.current.answer = answer;
+		if (answer.user != null) users.set(submission.id, answer.user);
+		const wasStored = submitOf(id)?.state === "stored";
+		if (wasStored && answer.next === undefined) dropFlash(); // it says that the submit is being processed
+		dispatch({ type: "reply", id, reply: answer.reply, isRepeat: answer.isRepeat });
+	};
+	const { answer } = submission.current;
+	const next = submission.nextPage(answer);
+	switch (command.type) {
+		case "begin":
+			for (const other of submissions.values())
+				if (other.element === submission.element) other.current.isOffered = false;
+			return submission.begin();
+		case "upload":
+			return receive(await submission.upload(key).catch(unanswered));
+		case "post":
+			return receive(await submission.post(key, (type) => dispatch({ type, id })).catch(unanswered));
+		case "conclude":
+			if (command.status === "accepted") return concludeAccepted(id, submission, command.wasDoneBefore);
+			return concludeFailed(id, submission, command.status);
+		case "reset":
+			return reset(id, submission);
+		case "offer":
+			if (next) showFlash(translate("Your other entries were saved.")).append(" ", linkTo(next, translate("Continue")));
+			return;
+		case "go":
+			departure = new Departure(() => dispatch({ type: "stay" }));
+			if (answer.leave) departure.load(answer.leave, answer.location ? new URL(answer.location) : undefined);
+			else if (next) departure.toNext(next);
+			else dispatch({ type: "stay" }); // a visit has led to another path meanwhile
 	}
 }
 
-/**
- * Sends the page's forms, including later ones. Called once.
- */
+/** @param {number} id @param {Submission} submission @param {boolean} wasDoneBefore */
+async function concludeAccepted(id, submission, wasDoneBefore) {
+	const { current } = submission;
+	if (wasDoneBefore) dropFlash(); // it would say that the submit has had its effect now
+	showWaitingFlash();
+	if (current.answer.file) {
+		current.change?.drop();
+		save(current.answer.file);
+		dispatch({ type: "shown", id });
+		return submission.reportAccepted();
+	}
+	current.shown = current.change?.shown() ?? current.shown;
+	if (submitOf(id)?.state === "leaving") {
+		submission.reportAccepted();
+		return dispatch({ type: "depart", id });
+	}
+	await reset(id, submission);
+	if (!wasDoneBefore) return submission.reportAccepted();
+	repeatable.set(id, submission);
+	submission.reportDoneBefore(id);
+}
+
+/** @param {number} id @param {Submission} submission */
+async function reset(id, submission) {
+	await submission.reset(() => submitOf(id)?.since ?? "submit").catch(reportError);
+	dispatch({ type: "shown", id });
+}
+
+/** @param {number} id @param {Submission} submission @param {"refused" | "unknown"} status */
+async function concludeFailed(id, submission, status) {
+	const { current } = submission;
+	showWaitingFlash();
+	current.change?.drop();
+	await untilFree(submission.element);
+	const submit = submitOf(id);
+	const successor = submissions.get(id)?.current;
+	if (!submit || successor !== current) {
+		// The user has sent it again before the page could show this outcome.
+		return current.end(findForm(submission), { status, message: current.answer.message });
+	}
+	dispatch({ type: "shown", id }); // screen readers can skip an alert that is inserted into a busy form
+	submission.reportFailure(status, submit.key, submit.since);
+	if (current.answer.leave) dispatch({ type: "depart", id });
+}
+
+/** Marks the forms of the open submits, and only those. */
+function showBusy() {
+	const formsOf = (/** @type {Submit[]} */ submits) =>
+		submits.flatMap(({ id }) => {
+			const submission = submissions.get(id);
+			return (submission && findForm(submission)) ?? [];
+		});
+	const forms = new Set(formsOf(state.submits.filter(isBusy)));
+	for (const form of busyForms) if (!forms.has(form)) dom(form).removeAttribute("aria-busy");
+	for (const form of forms) if (!dom(form).ariaBusy) dom(form).setAttribute("aria-busy", "true");
+	busyForms = forms;
+	preventRestoring(formsOf(state.submits.filter((submit) => submit.state === "leaving")));
+}
+
+/** An update can replace a busy form, or change its hidden values. A further click is then still the same submit. */
+function onUpdate() {
+	showBusy();
+	for (const { id, since } of state.submits.filter((submit) => submit.state === "leaving")) {
+		const content = since === "nothing" && submissions.get(id)?.contentNow();
+		if (content) dispatch({ type: "update", id, content });
+	}
+}
+
+/** @param {SubmitEvent} event */
+function onSubmit(event) {
+	const form = /** @type {HTMLFormElement} */ (event.target);
+	const { submitter } = event;
+	if (event.defaultPrevented || !dom(form).matches(`${FORM}[method=post i]:not([target])`)) return;
+	if (addressOf(form, submitter).origin !== location.origin || submitter?.matches("[formmethod],[formtarget]")) return;
+	event.preventDefault();
+	if (dom(submitter)?.name === "ls:render") rerender(form, /** @type {HTMLButtonElement} */ (submitter));
+	else submit(form, { submitter });
+}
+
+/** @param {Event} event */
+function onInput({ target }) {
+	const form = state.submits[0] && dom(target).matches?.(ENTRIES) && formOf(target);
+	if (form) dispatch({ type: "edit", place: placeOf(form) });
+}
+
+/** @param {MouseEvent} event */
+function onClick({ target }) {
+	if (!(target instanceof HTMLButtonElement)) return;
+	if (target.matches(RESEND)) {
+		const isMeant = (/** @type {Submission} */ one) =>
+			one.current.isOffered && one.id === target.value && (!target.form || target.form === one.element);
+		dispatch({ type: "resend", ids: [...submissions].flatMap(([id, one]) => (isMeant(one) ? id : [])) });
+	} else if (target.matches("[data-ls-repeat]")) {
+		const original = repeatable.get(Number(target.value));
+		repeatable.delete(Number(target.value));
+		if (original) click(original.again(), true);
+	}
+}
+
+/** Sends the page's forms, including later ones. Called once. */
 export function watchForms() {
 	addEventListener("submit", onSubmit); // on window, after the application's listeners, which can prevent it
-	addEventListener("focusin", onUse, true);
-	addEventListener("input", onUse, true);
+	addEventListener("input", onInput, true);
 	addEventListener("click", onClick);
-	addEventListener("lockstep:update", markBusy, true); // an update can replace a form
+	addEventListener("lockstep:update", onUpdate, true);
 	addEventListener("beforeunload", (event) => {
-		if ([...open].some(({ answer, isStored }) => !answer && !isStored) || document.querySelector(RESEND)) event.preventDefault();
+		if (state.submits.some(isUnanswered) || document.querySelector(RESEND)) event.preventDefault();
 	});
 }

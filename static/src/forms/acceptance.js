@@ -1,0 +1,186 @@
+// Shows the stored values in a form after its submit was accepted, or after the user has reset it.
+
+import { backoff } from "../connection/backoff.js";
+import { copyErrors, FORM, idOf, pairForms, setRefused, showErrors } from "../fields/errors.js";
+import { fieldsOf } from "../fields/fields.js";
+import { resetSent } from "../fields/snapshot.js";
+import { isEdited } from "../fields/values.js";
+import { findForm, formsIn } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { parsePage } from "../page/html.js";
+import { isSameLanguage } from "../page/language.js";
+import { focusNear, keepers, morph, prepared } from "../updates/morph.js";
+import { untilFree } from "../updates/waiting.js";
+import { copyKey, RESHAPED } from "./adopt.js";
+
+const PATIENCE = 10000; // ms for a fresh copy of the page
+
+/** @typedef {import("../page/alerts.js").FormRef & {snapshot: import("../fields/snapshot.js").Snapshot}} Sent */
+/** @typedef {(form: HTMLFormElement) => void} ShowCopy */
+
+/** @type {WeakMap<Element, number>} how many updates have brought a rendering of a form whose shape they may change */
+const renderings = new WeakMap();
+/** @type {WeakMap<Element, AbortController>} ends the requests for a form's copy when a newer one is needed */
+const loads = new WeakMap();
+/** @type {Map<Element, string | null>} the fields that a browser must not restore, with their own autocomplete */
+const hints = new Map();
+
+const isReshaped = (/** @type {Element} */ form) => dom(form).hasAttribute(RESHAPED);
+
+/**
+ * Makes an accepted form equal to a fresh load of the page, and closes its dialog. What the user has entered since the
+ * submit stays. If the stored values cannot be loaded in time, the form keeps its entries until they arrive.
+ * @param {Sent} sent
+ * @param {Promise<unknown>} shown resolved when the page shows the commit
+ * @param {() => "nothing" | "edit" | "submit"} since returns what the user has done with the form since
+ */
+export async function showAcceptance(sent, shown, since) {
+	const current = () => findForm(sent) ?? sent.form;
+	const isInComponent = dom(current()).closest("[data-ls]");
+	// An earlier copy could be older than the updates.
+	if (isInComponent || dom(current()).querySelector("[data-ls]")) await shown;
+	const wasReshaped = isReshaped(current());
+	const needsCopy = wasReshaped ? since() === "nothing" : !isInComponent && fieldsOf(current()).some(isEdited);
+	const copy = needsCopy && since() !== "submit" && findForm(sent) ? loadCopy(current()) : undefined;
+	const isLate = copy && (await Promise.race([copy.then(() => false), pause(PATIENCE).then(() => true)]));
+	const showCopy = isLate ? undefined : await copy;
+	await shown;
+	await untilFree(current());
+	const form = current();
+	if (wasReshaped && since() !== "nothing") {
+		dom(form).setAttribute(RESHAPED, ""); // the user goes on with these rows, for which the page has no stored values
+		if (since() === "edit") showErrors(form, new Map());
+		return;
+	}
+	if (since() === "submit") return;
+	for (const kept of dom(form).querySelectorAll("[data-ls-kept]")) kept.remove(); // the handle of a kept file is used up
+	// Without a copy, a reset would show the values from before the submit.
+	const wouldShowOld = copy && !showCopy && (isLate || fieldsOf(form).some((one) => isEdited(one) && one.defaultValue));
+	if (wouldShowOld) showErrors(form, new Map());
+	else reset(form, sent, showCopy);
+	if (isLate) resetLater(form, sent, copy);
+	if (since() === "nothing" && dom(form).hasAttribute("data-ls-closes")) closeDialog(form);
+}
+
+/** @param {number} wait ms */
+const pause = (wait) => new Promise((resolve) => setTimeout(resolve, wait));
+
+/** @param {HTMLFormElement} form @param {Sent} sent @param {ShowCopy} [showCopy] */
+function reset(form, { snapshot }, showCopy) {
+	const active = /** @type {HTMLInputElement} */ (document.activeElement);
+	const { value, selectionStart, selectionEnd } = dom(active);
+	resetSent(form, snapshot);
+	showCopy?.(form);
+	if (selectionStart == null || !dom(form).contains(active)) return;
+	// A field that shows its stored value has the caret at its start.
+	if (active.value === value) active.setSelectionRange(selectionStart, selectionEnd);
+	else active.setSelectionRange(active.value.length, active.value.length);
+}
+
+/**
+ * Resets a form when its copy arrives, unless the user has gone on with its entries.
+ * @param {HTMLFormElement} form
+ * @param {Sent} sent
+ * @param {Promise<ShowCopy | undefined>} copy
+ */
+async function resetLater(form, sent, copy) {
+	const load = loads.get(form);
+	const options = { signal: load?.signal };
+	for (const type of ["input", "lockstep:refused", "lockstep:unknown"]) {
+		dom(form).addEventListener(type, () => load?.abort(), options);
+	}
+	const showCopy = await copy;
+	await untilFree(form);
+	if (showCopy && !load?.signal.aborted && !dom(form).ariaBusy) reset(form, sent, showCopy);
+	load?.abort();
+}
+
+/**
+ * Loads the page again for the form's rendering, also through an outage, and lets updates change the form's shape.
+ * @param {HTMLFormElement} form
+ * @returns {Promise<ShowCopy | undefined>} shows the rendering, unless an update has brought one meanwhile
+ */
+async function loadCopy(form) {
+	dom(form).removeAttribute(RESHAPED);
+	const count = renderings.get(form);
+	const index = formsIn(document, idOf(form)).indexOf(form);
+	const load = new AbortController();
+	loads.get(form)?.abort();
+	loads.set(form, load);
+	let html = await fetchOwnPage();
+	for (let tries = 0; html === undefined && dom(form).isConnected && !load.signal.aborted; tries++) {
+		await pause(backoff(tries));
+		html = await fetchOwnPage();
+	}
+	const page = parsePage(html ?? "");
+	const copies = isSameLanguage(page) ? formsIn(page, idOf(form)) : [];
+	const fresh = copies[index] ?? copies[0];
+	if (!fresh) return;
+	return (now) => {
+		if (renderings.get(now) !== count || isReshaped(now)) return;
+		prepared.add(fresh);
+		copyKey(now, fresh);
+		copyErrors(now, fresh);
+		morph(now, fresh);
+	};
+}
+
+/** @returns {Promise<string | undefined>} undefined if another try may help */
+async function fetchOwnPage() {
+	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
+	try {
+		const response = await fetch(location.href, { headers, cache: "no-store", signal: AbortSignal.timeout(PATIENCE) });
+		if (response.status < 500 && response.status !== 429) return await response.text();
+	} catch {}
+}
+
+/** @param {Element} form */
+function closeDialog(form) {
+	const dialog = dom(form).closest("dialog[open]");
+	const hadFocus = dialog?.contains(document.activeElement) || dialog?.matches(":modal");
+	dialog?.close();
+	// The browser returns the focus, unless an update has removed the element that had it.
+	const isLost = document.activeElement === document.body || dialog?.contains(document.activeElement);
+	if (hadFocus && isLost) focusNear(dialog.parentElement);
+}
+
+/**
+ * Gives the fields of these forms autocomplete="off", and takes it from those of earlier calls. After Back, a browser
+ * would otherwise restore the entries of an accepted submit over the stored values.
+ * @param {HTMLFormElement[]} forms whose next page is loading
+ */
+export function preventRestoring(forms) {
+	const fields = new Set(forms.flatMap(fieldsOf));
+	for (const [field, hint] of hints) {
+		if (fields.has(field)) continue;
+		hints.delete(field);
+		if (hint === null) field.removeAttribute("autocomplete");
+		else field.setAttribute("autocomplete", hint);
+	}
+	for (const field of fields) {
+		if (!hints.has(field)) hints.set(field, field.getAttribute("autocomplete"));
+		field.setAttribute("autocomplete", "off");
+	}
+}
+
+/** @param {Event} event */
+async function onReset({ target, defaultPrevented }) {
+	const form = /** @type {HTMLFormElement} */ (target);
+	if (defaultPrevented || !dom(form).matches?.(FORM)) return;
+	showErrors(form, new Map());
+	setRefused(form);
+	if (dom(form).ariaBusy) return; // an accepted submit resets it, and the alert about an earlier one stays
+	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]")) paragraph.remove();
+	if (!isReshaped(form)) return;
+	const showCopy = await loadCopy(form);
+	await untilFree(form);
+	showCopy?.(form);
+}
+
+/** Follows resets, and the updates that make a copy of the page unnecessary. Called once. */
+export function watchResets() {
+	keepers.push((current, fresh) => {
+		for (const [form] of pairForms(current, fresh)) renderings.set(form, (renderings.get(form) ?? 0) + 1);
+	});
+	addEventListener("reset", onReset); // after the application's listeners, which can prevent it
+}

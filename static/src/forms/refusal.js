@@ -1,0 +1,155 @@
+// Shows why a submit was not accepted, keeps its errors through updates, and removes each when its field is changed.
+
+import { copyErrors, errorsOf, FORM, pairForms, placesOf, setRefused, showErrors, toErrors } from "../fields/errors.js";
+import { ENTRIES, fieldsOf, formOf } from "../fields/fields.js";
+import { lostTexts } from "../fields/snapshot.js";
+import { isEdited } from "../fields/values.js";
+import { alert, findForm, formIn, formsIn, offerResend } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { parsePage } from "../page/html.js";
+import { translate } from "../page/translate.js";
+import { keepers } from "../updates/morph.js";
+import { adopt, copyKey } from "./adopt.js";
+import { storeEntries } from "./signin.js";
+
+const MAX_TEXT = 500; // characters of an error page that are shown in a form
+const READING = 5000; // ms in which the user reads a reason
+
+/**
+ * @typedef {object} Sent
+ * @property {HTMLFormElement} form
+ * @property {string} id of the form
+ * @property {string} from the address of its page
+ * @property {URL} url
+ * @property {HTMLElement | null} [submitter]
+ * @property {import("../fields/snapshot.js").Snapshot} snapshot
+ */
+
+/**
+ * @typedef {object} Refusal
+ * @property {"refused" | "unknown"} status
+ * @property {string} key of the submit
+ * @property {"nothing" | "edit" | "submit"} since what the user has done with the form since the submit
+ * @property {string} [code]
+ * @property {string} [message]
+ * @property {{field: string, message: string}[]} [fields]
+ * @property {string} [page] HTML with the refused form, an error page, or the page to which a redirect leads
+ * @property {unknown} [leave] is set if a redirect follows
+ */
+
+const isVisible = (/** @type {Element} */ element) => dom(element).checkVisibility?.() !== false;
+
+/** @param {Sent} sent @param {Refusal} refusal @returns {string | undefined} the reason */
+export function showRefusal(sent, refusal) {
+	const form = findForm(sent);
+	const page = refusal.page ? parsePage(refusal.page) : undefined;
+	const fresh =
+		page && (formsIn(page, sent.id)[formsIn(document, sent.id).indexOf(form ?? sent.form)] ?? formIn(page, sent.id));
+	const reason = (page && !refusal.code && reasonIn(fresh || page)) || refusal.message;
+	const errors = toErrors(refusal.fields ?? []);
+	let unplaced = [...errors];
+	if (refusal.leave) {
+		const { id, from } = sent;
+		const mayBeStored = refusal.status === "unknown";
+		// If the page has the form, the application's own handler has taken the entries.
+		if (!fresh) storeEntries({ form: form ?? sent.form, id, from, key: refusal.key, mayBeStored });
+		if (page) return; // that page need not be one for signing in
+	} else if (refusal.status === "refused" && refusal.code !== "cancelled") {
+		if (form && refusal.since !== "submit") {
+			const now = fresh ? adoptRefused(form, fresh, sent) : form;
+			setRefused(now, sent);
+			if (fresh || errors.size) showErrors(now, errors);
+			if (errors.size) pointAtError(now, refusal.since === "edit");
+			const visible = new Set(placesOf(now).flatMap((place) => (isVisible(place) ? place.dataset.lsError : [])));
+			unplaced = unplaced.filter(([name]) => !visible.has(name));
+		}
+		quoteEntries(sent, refusal);
+	}
+	const text = errors.size ? unplaced.map(([, text]) => text).join(" ") : reason;
+	// The offer would make the browser ask before it follows a redirect.
+	const show = refusal.status === "unknown" && !refusal.leave ? offerResend : alert;
+	if (text) show(sent, text);
+	if (reason && findForm(sent)) {
+		watchRemoval(sent, () => {
+			quoteEntries(sent, refusal);
+			show(sent, reason);
+		});
+	}
+	return reason;
+}
+
+/** @param {HTMLFormElement} form @param {HTMLFormElement} fresh its rendering by Answer.Again @param {Sent} sent */
+function adoptRefused(form, fresh, { snapshot }) {
+	// showRefusal adds the alert to the earlier ones.
+	for (const paragraph of dom(fresh).querySelectorAll("[data-ls-outcome]")) paragraph.remove();
+	return adopt(form, fresh, snapshot);
+}
+
+/**
+ * Shows a reason again if an update removes its form before the user can have read it. The commit that removes a form is
+ * often the reason.
+ * @param {Sent} sent
+ * @param {() => void} showAgain
+ */
+function watchRemoval(sent, showAgain) {
+	const watch = new AbortController();
+	const options = { signal: watch.signal };
+	const onUpdate = (/** @type {Event} */ event) => {
+		if (!(/** @type {CustomEvent} */ (event).detail.target) || findForm(sent)) return;
+		watch.abort();
+		showAgain();
+	};
+	addEventListener("lockstep:update", onUpdate, options);
+	for (const type of ["submit", "lockstep:accepted"]) addEventListener(type, () => watch.abort(), options);
+	setTimeout(() => watch.abort(), READING);
+}
+
+/** Finds the reason of a refusal in HTML. A page with more than a message does not tell it. @param {ParentNode} root */
+function reasonIn(root) {
+	const isMessage = root instanceof Document && !root.querySelector("a,form,script");
+	const element = dom(root).querySelector("[data-ls-outcome]") ?? (isMessage ? root.body : null);
+	return element?.textContent.trim().replace(/\s+/g, " ").slice(0, MAX_TEXT);
+}
+
+/** Shows the texts that the form has lost, so that the user can copy them. @param {Sent} sent @param {Refusal} refusal */
+function quoteEntries(sent, { since }) {
+	const texts = lostTexts(sent.snapshot, findForm(sent), since === "submit").join(" · ");
+	const sentence = translate("You had entered: {entries}").replace("{entries}", () => texts);
+	if (texts) alert(sent, sentence);
+}
+
+/**
+ * Gives the focus to the first wrong field, whose error screen readers then read. If the field has the focus already, or
+ * the user has gone on to type, the error is read as an alert.
+ * @param {HTMLFormElement} form
+ * @param {boolean} isEditedSince
+ */
+function pointAtError(form, isEditedSince) {
+	const field = fieldsOf(form).find((field) => field.ariaInvalid === "true" && isVisible(field) && !field.disabled);
+	const active = document.activeElement;
+	const isTyping = dom(active).matches(ENTRIES) && (isEditedSince || !dom(form).contains(active));
+	if (!isTyping) field?.focus();
+	if (document.activeElement !== active) return;
+	const place = placesOf(form).find((place) => place.textContent);
+	place?.setAttribute("role", "alert");
+	place?.replaceChildren(place.textContent ?? "");
+}
+
+/** Removes the error of a field that the user changes, unless validate.js asks the server. @param {Event} event */
+function onInput({ target }) {
+	const form = formOf(target);
+	if (!form || !dom(form).matches(`${FORM}:not([data-ls-validates])`)) return;
+	const errors = errorsOf(form);
+	if (errors.delete(dom(target).name)) showErrors(form, errors);
+}
+
+/** Called once. */
+export function watchErrors() {
+	keepers.push((current, fresh) => {
+		for (const [form, rendering] of pairForms(current, fresh)) {
+			copyErrors(form, rendering);
+			if (fieldsOf(form).some(isEdited)) copyKey(form, rendering);
+		}
+	});
+	addEventListener("input", onInput, true);
+}

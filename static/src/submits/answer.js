@@ -1,0 +1,71 @@
+// Reads the answer to a submit: of this release, of an earlier one, of an application's own handler or of a proxy.
+// docs/internals/protocol.md lists the answers.
+
+import { translate } from "../page/translate.js";
+
+const MAX_TEXT = 500; // characters of an answer that are shown in a form
+
+/**
+ * @typedef {object} Answer
+ * @property {import("./machine.js").Reply} reply
+ * @property {boolean} [isRepeat] the server had stored the submit before this request
+ * @property {string} [next] the address that follows an accepted submit
+ * @property {string} [flash]
+ * @property {File} [file] that the user has asked for
+ * @property {string} [code] why it was not accepted
+ * @property {string} [message] the same for the user
+ * @property {{field: string, code: string, message: string}[]} [fields] the wrong fields
+ * @property {string} [user] who is signed in, if the form was rendered for another one
+ * @property {string} [page] HTML with the refused form, an error page, or the page to which a redirect leads
+ * @property {string} [location] to which a redirect leads, if it is known
+ * @property {() => void} [leave] follows a redirect
+ */
+
+/** @returns {Answer} */
+export const unanswered = () => ({
+	reply: "none",
+	message: translate("The server could not be reached, so this may not have been saved."),
+});
+
+/** @param {() => void} leave @returns {Answer} */
+export const redirected = (leave) => ({
+	reply: "redirect",
+	code: "redirect",
+	message: translate("Please sign in again."),
+	leave,
+});
+
+/** Returns the JSON of an answer that a handler of the library has written. @param {string} text */
+export function parseAnswer(text) {
+	try {
+		const json = JSON.parse(text);
+		const hasNext = typeof json.next === "string" && new URL(json.next, location.href); // throws if it is invalid
+		if (hasNext || json.error?.code || json.error?.message) return json;
+	} catch {}
+}
+
+/**
+ * @param {number} status
+ * @param {string} text
+ * @param {string | null} [type] of the content
+ * @returns {Answer}
+ */
+export function readAnswer(status, text, type) {
+	const { next, flash, repeated, error, user, page, unchecked } = parseAnswer(text) ?? {};
+	if (status < 300) {
+		if (typeof next === "string") return { reply: "accepted", next, flash, isRepeat: repeated === true };
+		return {
+			reply: "unclear",
+			message: translate("The answer was not understood. Please check whether your entries arrived."),
+		};
+	}
+	const isHTML = /html/.test(type ?? ""); // forms/refusal.js finds the reason in it
+	const reason = String(error?.message ?? (isHTML ? "" : text)).trim();
+	const message = reason.slice(0, MAX_TEXT) || `${translate("The server did not accept this.")} (${status})`;
+	const refusal = { code: error?.code, message, fields: error?.fields, user, page: isHTML ? text : page };
+	if ((status === 422 && user == null && !unchecked) || error?.code === "failed") {
+		return { ...refusal, reply: error?.fields?.[0] ? "wrong fields" : "rejected" };
+	}
+	// Other refusals, such as that of a rate limiter or of another user, do not show whether an earlier request was stored.
+	return { ...refusal, reply: status < 500 && error?.code !== "not_known" ? "declined" : "unclear" };
+}

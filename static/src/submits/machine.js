@@ -1,0 +1,338 @@
+// The states of the page's submits, and all decisions about them: which click is a new submit, which key it has, when it
+// is sent, and when the page is left. `step` has no DOM, timers or network, and machine.test.js explores it in Node.
+//
+//     filling → uploading → queued → sent → accepted → filling
+//                                     ↓   ↘ leaving → accepted (the page stays, or returns)
+//                                  stored ↘ refused → filling, or unsettled → queued (corrected, with its key)
+//                                         ↘ redirected → filling
+//                                         ↘ unknown → queued (sent again, with its key)
+//
+// A form that the user is filling in has no submit.
+
+/**
+ * @typedef {"uploading" | "queued" | "sent" | "stored" | "accepted" | "leaving" | "redirected" | "refused" | "unknown"
+ *     | "unsettled"} Phase
+ * stored: the server has answered 202 and has no result yet. accepted and refused last until the page shows that.
+ * unsettled: a correction had wrong fields, so it is still not known whether the entries before it are stored.
+ */
+
+/**
+ * @typedef {object} Click what is known about a submit when it is made
+ * @property {number} place the element that shows the form
+ * @property {{scope: number, instance: string} | null} object around the form; the instance is "" until the first commit
+ * @property {string} content equal for the same form, address, button and values
+ * @property {string} action equal if only the entries differ; "" if other entries cannot be a correction
+ * @property {string} key the idempotency key
+ * @property {"none" | "same entries" | "other entries"} doubt what a request with this key had whose result is not known
+ * @property {boolean} needsUpload
+ */
+
+/**
+ * @typedef {object} Progress
+ * @property {number} id stays if the submit is sent again or corrected
+ * @property {Phase} state
+ * @property {boolean} isLast no other submit has joined its queue after it
+ * @property {"no" | "by request" | "by answer"} passed whether another submit of its queue went on while it was not known
+ * @property {"nothing" | "edit" | "submit"} since what the user has done with its form since
+ * @property {boolean} mayLeave false if it was sent again without later entries, which the next page would discard
+ */
+
+/** @typedef {Click & Progress} Submit */
+
+/**
+ * @typedef {object} State
+ * @property {Submit[]} submits in the order of their queues
+ * @property {number[]} failed places whose submit was not accepted while others were open: leaving would hide the reason
+ * @property {{id: number, isUnderWay: boolean} | null} exit the submit whose answer leads to another page
+ */
+
+/**
+ * @typedef {"accepted" | "next page" | "rejected" | "wrong fields" | "declined" | "redirect" | "unclear" | "none"} Reply
+ * rejected and wrong fields: the server has looked at the key. declined: this request was not carried out, but an
+ * earlier one can have been. unclear: it may have been carried out. none: the client has given up.
+ */
+
+/**
+ * @typedef {{type: "click", id: number, click: Click, counts: boolean}
+ *     | {type: "resend", ids: number[]}
+ *     | {type: "edit", place: number}
+ *     | {type: "update", id: number, content: string}
+ *     | {type: "uploaded" | "lost" | "stored" | "shown" | "depart", id: number}
+ *     | {type: "reply", id: number, reply: Reply, isRepeat?: boolean}
+ *     | {type: "stay"}} Event
+ * counts: the click is a submit of its own, even if it equals another. update: the server has changed the form. lost: a
+ * request got no answer. depart: the application knows the outcome, so its page can follow. stay: it has not followed.
+ */
+
+/**
+ * @typedef {{type: "take" | "ignore" | "begin" | "upload" | "post" | "reset" | "go" | "offer", id: number}
+ *     | {type: "conclude", id: number, status: "accepted" | "refused" | "unknown", wasDoneBefore: boolean}
+ *     | {type: "halt"}} Command
+ * take: the click has become this submit. ignore: it repeats this one. reset: the page of an accepted submit stays.
+ * offer: show a link in place of going to the next page. halt: stop loading that page.
+ */
+
+/** @type {State} */
+export const START = { submits: [], failed: [], exit: null };
+
+/** Reports whether a submit makes its form busy. @param {Submit} submit */
+export const isBusy = ({ state }) => state !== "unknown" && state !== "unsettled";
+
+/** Reports whether a submit could be lost if the page were left. @param {Submit} submit */
+export const isUnanswered = ({ state }) => state === "uploading" || state === "queued" || state === "sent";
+
+/**
+ * Returns the state after an event, and what the page has to do, in order. It does not change its arguments.
+ * @param {State} before
+ * @param {Event} event
+ * @returns {{state: State, commands: Command[]}}
+ */
+export function step(before, event) {
+	const next = new Step(before);
+	next.handle(event);
+	next.sendDue();
+	next.leaveIfDue();
+	const { submits, failed, exit, commands } = next;
+	return { state: { submits, failed: submits.some(isBusy) ? failed : [], exit }, commands };
+}
+
+/**
+ * The submits of one actor form a queue, and so do those outside of all Objects. An actor has no instance until its
+ * first commit, so its submits share a queue with those of all actors.
+ * @param {Click} a
+ * @param {Click} b
+ */
+function sharesQueue({ object: a }, { object: b }) {
+	if (!a || !b) return a === b;
+	return a.instance === b.instance || a.scope === b.scope || !a.instance || !b.instance;
+}
+
+/** A copy of the state while one event changes it. */
+class Step {
+	/** @type {Command[]} */
+	commands = [];
+
+	/** @param {State} state */
+	constructor({ submits, failed, exit }) {
+		this.submits = submits.map((submit) => ({ ...submit }));
+		this.failed = failed;
+		this.exit = exit;
+	}
+
+	/** @param {Event} event */
+	handle(event) {
+		if (event.type === "click") return this.#click(event.id, event.click, event.counts);
+		if (event.type === "resend") return this.#resend(this.submits.filter(({ id }) => event.ids.includes(id)));
+		if (event.type === "edit") return this.#edit(event.place);
+		if (event.type === "stay") return this.#stay();
+		const submit = this.submits.find(({ id }) => id === event.id);
+		if (!submit) return;
+		switch (event.type) {
+			case "update":
+				submit.content = event.content;
+				return;
+			case "uploaded":
+				submit.needsUpload = false;
+				return this.#enqueue(submit);
+			case "lost":
+				return addDoubt(submit);
+			case "stored":
+				submit.state = "stored";
+				return;
+			case "reply":
+				return this.#reply(submit, event.reply, !!event.isRepeat);
+			case "shown":
+				if (submit.state === "accepted" || submit.state === "refused") this.#remove(submit);
+				return;
+			case "depart":
+				if (/^(leaving|redirected|unknown)$/.test(submit.state)) this.exit = { id: submit.id, isUnderWay: false };
+		}
+	}
+
+	/** @param {number} id @param {Click} click @param {boolean} counts */
+	#click(id, click, counts) {
+		const equal = this.submits.filter(({ content }) => content === click.content);
+		const first = equal.find((other) => isBusy(other) && (other.isLast || other.state === "uploading"));
+		if (first && !counts) {
+			this.commands.push({ type: "ignore", id: first.id });
+			return;
+		}
+		const isCorrected = (/** @type {Submit} */ other) =>
+			!isBusy(other) && click.action && other.action === click.action && other.place === click.place;
+		const earlier = equal.filter((other) => !isBusy(other)).pop() ?? this.submits.filter(isCorrected).pop();
+		if (earlier && !counts) {
+			const doubt = earlier.doubt === "none" || equal.includes(earlier) ? earlier.doubt : "other entries";
+			Object.assign(earlier, click, { key: earlier.key, doubt, since: "nothing" });
+			this.commands.push({ type: "take", id: earlier.id });
+			return this.#resend([earlier]);
+		}
+		// A click that counts does not pass the earlier clicks that are not known.
+		if (earlier?.state === "unknown" && earlier.passed !== "by answer") this.#resend([earlier]);
+		this.commands.push({ type: "take", id });
+		this.#begin({ ...click, id, state: "queued", isLast: true, passed: "no", since: "nothing", mayLeave: true });
+	}
+
+	/**
+	 * Sends submits again, and with them all that are not known in their queues, unless the user has gone on without those.
+	 * @param {Submit[]} chosen
+	 */
+	#resend(chosen) {
+		const idle = chosen.filter((submit) => !isBusy(submit));
+		const isIncluded = (/** @type {Submit} */ other) =>
+			other.state === "unknown" && other.passed !== "by answer" && idle.some((submit) => sharesQueue(submit, other));
+		for (const submit of this.submits.filter((other) => idle.includes(other) || isIncluded(other))) {
+			if (submit.passed !== "no") submit.passed = submit.doubt === "none" ? "no" : "by request";
+			if (this.exit?.id === submit.id) this.#cancelExit();
+			submit.mayLeave = !this.submits.some(({ place, since }) => place === submit.place && since === "edit");
+			this.#begin(submit);
+		}
+	}
+
+	/** @param {Submit} submit */
+	#begin(submit) {
+		if (this.exit?.isUnderWay) {
+			this.commands.push({ type: "halt" }); // the next page would end the request, and hide its outcome
+			this.exit = { id: this.exit.id, isUnderWay: false };
+		}
+		if (submit.since === "nothing") {
+			for (const other of this.submits) if (other !== submit && other.place === submit.place) other.since = "submit";
+		}
+		this.failed = this.failed.filter((place) => place !== submit.place);
+		this.commands.push({ type: "begin", id: submit.id });
+		if (!submit.needsUpload) return this.#enqueue(submit);
+		this.#moveToEnd(submit);
+		submit.state = "uploading";
+		this.commands.push({ type: "upload", id: submit.id });
+	}
+
+	/** @param {Submit} submit */
+	#enqueue(submit) {
+		this.#moveToEnd(submit);
+		for (const other of this.#othersInQueue(submit)) other.isLast = false;
+		submit.isLast = true;
+		submit.state = "queued";
+	}
+
+	/** Sends each submit that has no unanswered one before it. */
+	sendDue() {
+		for (const submit of this.submits) {
+			if (submit.state !== "queued" || this.#predecessors(submit).length) continue;
+			for (const other of this.#othersInQueue(submit)) {
+				const mayRepeat = other.doubt !== "none" && other.state !== "stored";
+				if (mayRepeat && other.passed === "no") other.passed = "by request";
+			}
+			submit.state = "sent";
+			this.commands.push({ type: "post", id: submit.id });
+		}
+	}
+
+	/** @param {Submit} submit @param {Reply} reply @param {boolean} isRepeat the server had the key already */
+	#reply(submit, reply, isRepeat) {
+		if (reply === "unclear") addDoubt(submit);
+		const isNotPerformed = reply === "declined" || reply === "redirect";
+		if (reply === "none" || reply === "unclear" || (isNotPerformed && submit.doubt !== "none")) {
+			return this.#becomeUnknown(submit);
+		}
+		for (const other of this.#othersInQueue(submit)) if (other.state === "unknown") other.passed = "by answer";
+		if (reply === "accepted" || reply === "next page") return this.#accept(submit, reply === "next page", isRepeat);
+		if (reply === "redirect") submit.state = "redirected";
+		else submit.state = reply === "wrong fields" && submit.doubt === "other entries" ? "unsettled" : "refused";
+		this.#fail(submit, "refused");
+	}
+
+	/** @param {Submit} submit @param {boolean} hasNextPage @param {boolean} isRepeat */
+	#accept(submit, hasNextPage, isRepeat) {
+		// Its effect lies before that of other submits, which may have undone it.
+		const wasDoneBefore = isRepeat && submit.passed !== "no";
+		submit.state = hasNextPage && !wasDoneBefore ? "leaving" : "accepted";
+		if (wasDoneBefore || (hasNextPage && !submit.mayLeave)) this.failed = [...this.failed, submit.place];
+		for (const other of this.submits.filter((other) => !isBusy(other) && other.place === submit.place)) {
+			if (submit.since === "submit") continue;
+			if (other.state === "unsettled") this.#remove(other);
+			else other.action = ""; // the form is reset, so later entries are no correction
+		}
+		this.commands.push({ type: "conclude", id: submit.id, status: "accepted", wasDoneBefore });
+	}
+
+	/** The submits that wait for one that is not known are not sent, and are not known either. @param {Submit} submit */
+	#becomeUnknown(submit) {
+		const behind = this.submits.filter(
+			(other) => other.state === "queued" && this.#predecessors(other).includes(submit),
+		);
+		submit.state = "unknown";
+		this.#fail(submit, "unknown");
+		for (const other of behind) if (other.state === "queued") this.#becomeUnknown(other);
+	}
+
+	/** @param {Submit} submit @param {"refused" | "unknown"} status */
+	#fail({ id, place }, status) {
+		this.failed = [...this.failed, place];
+		this.commands.push({ type: "conclude", id, status, wasDoneBefore: false });
+	}
+
+	/** @param {number} place */
+	#edit(place) {
+		for (const submit of this.submits) if (submit.place === place && submit.since === "nothing") submit.since = "edit";
+	}
+
+	/** Goes to the next page once all submits have a result. */
+	leaveIfDue() {
+		if (!this.exit || this.exit.isUnderWay) return;
+		if (this.submits.some((submit) => isUnanswered(submit) || submit.state === "stored")) return;
+		const { id } = this.exit;
+		if (this.failed.length && this.submits.some((submit) => submit.id === id && submit.state === "leaving")) {
+			this.commands.push({ type: "offer", id });
+			this.#endExit();
+		} else {
+			this.exit = { id, isUnderWay: true };
+			this.commands.push({ type: "go", id });
+		}
+	}
+
+	#stay() {
+		if (this.exit?.isUnderWay) this.#endExit();
+	}
+
+	#cancelExit() {
+		if (this.exit?.isUnderWay) this.commands.push({ type: "halt" });
+		this.#endExit();
+	}
+
+	/** Ends the submits that have waited for another page. */
+	#endExit() {
+		this.exit = null;
+		for (const submit of this.submits) {
+			if (submit.state === "redirected") this.#remove(submit);
+			if (submit.state !== "leaving") continue;
+			submit.state = "accepted";
+			this.commands.push({ type: "reset", id: submit.id });
+		}
+	}
+
+	/** Returns the submits that must have an answer before this one is sent. @param {Submit} submit */
+	#predecessors(submit) {
+		const before = this.submits.slice(0, this.submits.indexOf(submit));
+		return before.filter((other) => (other.state === "queued" || other.state === "sent") && sharesQueue(other, submit));
+	}
+
+	/** @param {Submit} submit */
+	#othersInQueue(submit) {
+		return this.submits.filter((other) => other !== submit && sharesQueue(other, submit));
+	}
+
+	/** @param {Submit} submit */
+	#remove(submit) {
+		this.submits = this.submits.filter((other) => other !== submit);
+	}
+
+	/** @param {Submit} submit */
+	#moveToEnd(submit) {
+		this.#remove(submit);
+		this.submits.push(submit);
+	}
+}
+
+/** Notes that a request of a submit may have been carried out. @param {Submit} submit */
+function addDoubt(submit) {
+	if (submit.doubt === "none") submit.doubt = "same entries";
+}

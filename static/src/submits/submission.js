@@ -1,0 +1,217 @@
+// What the page knows about one submit apart from its state: its form, its data, its requests, and how it shows the answer.
+
+import { snapshotOf } from "../fields/snapshot.js";
+import { showAcceptance } from "../forms/acceptance.js";
+import { showRefusal } from "../forms/refusal.js";
+import { addressOf, headersOf } from "../forms/request.js";
+import { upload } from "../forms/upload.js";
+import { alert, clearAlerts, findForm, formsIn, isOnPath, linkTo, showFlash } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { announce } from "../page/events.js";
+import { attribute } from "../page/html.js";
+import { translate } from "../page/translate.js";
+import { expect } from "../updates/pending.js";
+import { readAnswer, unanswered } from "./answer.js";
+import { post } from "./post.js";
+
+/** @typedef {import("./answer.js").Answer} Answer */
+/** @typedef {import("./machine.js").Submit["since"]} Since */
+
+/**
+ * @typedef {object} Outcome how a submit has ended
+ * @property {"accepted" | "refused" | "unknown"} status
+ * @property {string} [next] the address that follows an accepted submit
+ * @property {string} [code] why it was refused; "repeated" if it was accepted before other submits, and not again
+ * @property {string} [message] the same for the user
+ * @property {{field: string, code: string, message: string}[]} [fields] the wrong fields
+ */
+
+/**
+ * @typedef {object} Options
+ * @property {Record<string, any>} [values] replace the fields of these names; an array is several values
+ * @property {() => void} [meanwhile] changes the page until it shows the commit; it can be called several times
+ * @property {HTMLElement | null} [submitter] the button
+ */
+
+export class Submission {
+	/** @type {Try} */
+	current = new Try();
+	/** @type {FormData | undefined} the data with handles in place of files */
+	#uploaded;
+	#options;
+
+	/**
+	 * @param {HTMLFormElement} form
+	 * @param {Options} options
+	 * @param {{url: URL, from: string, data: FormData}} [original] is sent once more, without the form's entries
+	 */
+	constructor(form, options, original) {
+		const { submitter } = options;
+		this.#options = options;
+		this.form = form;
+		this.submitter = submitter;
+		this.id = attribute(form, "data-ls-form");
+		this.twins = formsIn(document, this.id).filter((other) => other !== form);
+		this.url = original?.url ?? addressOf(form, submitter);
+		this.from = original?.from ?? location.pathname + location.search;
+		this.data = original?.data ?? dataOf(form, options); // without the key
+		this.snapshot = snapshotOf(original ? document.createElement("form") : form);
+		this.isMultipart = /^multipart/i.test(submitter?.getAttribute("formenctype") ?? attribute(form, "enctype"));
+		// Click in machine.js explains these two.
+		this.content = this.#describe(this.data);
+		const button = [dom(submitter)?.name, dom(submitter)?.value];
+		this.action = options.values || original ? "" : JSON.stringify([this.id, this.url, button]);
+	}
+
+	/** Returns a new submit with the same data. @returns {Submission} */
+	again() {
+		return new Submission(this.element, this.#options, this);
+	}
+
+	/** The form as the page has it now, or else as it was. */
+	get element() {
+		return findForm(this) ?? this.form;
+	}
+
+	get needsUpload() {
+		return !!filesOf(this.data)[0] && dom(this.form).hasAttribute("data-ls-files");
+	}
+
+	/** Returns the content that the same click would have now, after an update of the form. */
+	contentNow() {
+		const { name, value } = dom(this.submitter) ?? {};
+		const isSame = (/** @type {any} */ one) =>
+			one.form === this.element && /^(submit|image)$/.test(one.type) && one.name === name && one.value === value;
+		const buttons = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("button,input")]);
+		const submitter = this.submitter && buttons.find(isSame);
+		return this.#describe(dataOf(this.element, { ...this.#options, submitter }));
+	}
+
+	/** @param {FormData} data */
+	#describe(data) {
+		const describeFile = (/** @type {File} */ file) => file.name && [file.name, file.size, file.lastModified];
+		return JSON.stringify([this.id, this.url, ...data], (_, one) => (one instanceof File ? describeFile(one) : one));
+	}
+
+	/** Removes the alerts about earlier submits, and shows the pending change. */
+	begin() {
+		const isFirst = !this.current.change;
+		if (!isFirst) this.current = new Try();
+		clearAlerts(this);
+		this.current.change = expect(
+			this.element,
+			this.data,
+			isFirst ? this.#options.meanwhile : undefined,
+			this.submitter,
+		);
+	}
+
+	/** Exchanges the files for handles. @param {string} key @returns {Promise<Answer | undefined>} unless that succeeded */
+	async upload(key) {
+		const data = copyOf(this.data);
+		const result = await upload({ form: this.element, url: this.url, data, key, headers: headersOf(data) });
+		if (!result) return unanswered();
+		if (!result.status) return { reply: "declined", code: "cancelled" };
+		if (result.status !== 200) return readAnswer(result.status, result.text);
+		this.#uploaded = data;
+	}
+
+	/** @param {string} key @param {Parameters<typeof post>[1]} notify @returns {Promise<Answer>} */
+	async post(key, notify) {
+		const data = copyOf(this.#uploaded ?? this.data);
+		data.set("_ls_key", key);
+		const bytes = filesOf(this.data).reduce((sum, { size }) => sum + size, 0);
+		const isMultipart = this.isMultipart && !this.#uploaded;
+		const answer = await post({ url: this.url, from: this.from, data, isMultipart, bytes }, notify);
+		return answer.reply === "accepted" && this.nextPage(answer) ? { ...answer, reply: "next page" } : answer;
+	}
+
+	/** Returns the page that follows an accepted submit, or undefined if this page stays. @param {Answer} answer */
+	nextPage({ next }) {
+		if (!next || !isOnPath(this.from)) return;
+		const url = new URL(next, location.href);
+		const here = [this.from, location.pathname + location.search];
+		const stays = url.origin === location.origin && here.includes(url.pathname + url.search);
+		if (/^https?:$/.test(url.protocol) && (!stays || url.hash)) return url;
+	}
+
+	/** Waits until the page shows the commit, and resets the form. @param {() => Since} since */
+	reset(since) {
+		return showAcceptance(this, this.current.shown, since);
+	}
+
+	/** Reports an accepted submit to the user and the application. */
+	reportAccepted() {
+		const { next, flash } = this.current.answer;
+		if (flash) showFlash(flash);
+		this.current.end(findForm(this), { status: "accepted", next });
+	}
+
+	/** Reports that the submit was carried out before later ones, and offers to do it again. @param {number} id */
+	reportDoneBefore(id) {
+		const { answer } = this.current;
+		const message = translate("This had already been saved earlier, and was not done a second time.");
+		const paragraph = alert(this, message, { "data-ls-repeat": "", value: String(id) }, translate("Do it again"));
+		const next = this.nextPage(answer);
+		if (next) paragraph.append(" ", linkTo(next, translate("Continue")));
+		this.current.end(findForm(this), { status: "accepted", next: answer.next, code: "repeated", message });
+	}
+
+	/**
+	 * Reports a submit that was not accepted.
+	 * @param {"refused" | "unknown"} status
+	 * @param {string} key
+	 * @param {Since} since
+	 */
+	reportFailure(status, key, since) {
+		const { answer } = this.current;
+		const { code, fields, message } = status === "unknown" && answer.code === "cancelled" ? unanswered() : answer;
+		const reason = showRefusal(this, { ...answer, code, message, status, key, since });
+		this.current.isOffered = status === "unknown" && !answer.leave;
+		this.current.end(findForm(this), { status, code, message: reason, fields });
+	}
+}
+
+/** The time from a click or "Send again" until its outcome. */
+class Try {
+	/** @type {Answer} a submit behind one that is not known never gets another */
+	answer = unanswered();
+	/** @type {ReturnType<typeof expect> | undefined} */
+	change;
+	/** @type {Promise<unknown>} after an acceptance: resolved when the page shows the commit */
+	shown = Promise.resolve();
+	isOffered = false; // the page has a button that sends the submit again
+	/** @type {(outcome: Outcome) => void} */
+	#resolve = () => {};
+	/** @type {Promise<Outcome>} */
+	outcome = new Promise((resolve) => {
+		this.#resolve = resolve;
+	});
+
+	/** @param {HTMLFormElement | null} form @param {Outcome} outcome */
+	end(form, outcome) {
+		this.#resolve(outcome);
+		announce(form ?? document, outcome.status, outcome);
+	}
+}
+
+/** @param {HTMLFormElement} form @param {Options} options */
+function dataOf(form, { values, submitter }) {
+	const data = new FormData(form, submitter);
+	data.delete("_ls_key");
+	for (const name in values) {
+		data.delete(name);
+		for (const value of [values[name]].flat()) data.append(name, value);
+	}
+	return data;
+}
+
+/** @param {FormData} data */
+function copyOf(data) {
+	const copy = new FormData();
+	for (const [name, value] of data) copy.append(name, value);
+	return copy;
+}
+
+/** @param {FormData} data */
+const filesOf = (data) => [...data.values()].filter((value) => value instanceof File).filter((file) => file.name);
