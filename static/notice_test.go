@@ -103,3 +103,29 @@ func TestNoticeCoversNothingThatCannotBeScrolledIntoView(t *testing.T) {
 		p.Quiet()
 	}
 }
+
+func TestR25_ReloadWaitsWhileAFormIsBusy(t *testing.T) {
+	st := newStub(t, scope("A", "1", "")+`<form id="order" data-ls-form="f" aria-busy="true"></form>`)
+	p := chromiumtest.Open(t).Visitor(t)
+	// The reload is tried after a random time, here 1 ms, and again every second. The test runs those timers.
+	p.BeforeEveryPage(`Math.random = () => 0.0002; window.asked = 0
+		document.addEventListener("lockstep:reload", e => { asked++; e.preventDefault() })
+		const set = setTimeout
+		window.setTimeout = (f, ms) => ms === 1 ? set(() => {
+			const outer = setTimeout
+			window.setTimeout = again => window.again = again
+			f()
+			window.setTimeout = outer
+			window.tried = true
+		}) : set(f, ms)`)
+	p.Goto(st.url)
+	connected(p)
+	st.closeAll(4426, "lockstep.v9")
+	p.WaitFor(`window.tried === true`)
+	if p.Bool(`asked > 0`) {
+		t.Fatal("the page was about to reload while a form was busy")
+	}
+	p.Eval(`order.removeAttribute("aria-busy"); again()`, nil)
+	p.WaitFor(`asked === 1`)
+	p.Quiet()
+}

@@ -212,6 +212,17 @@ func TestS19_S21_S22_PendingChanges(t *testing.T) {
 		k.rest(2)
 	})
 
+	run("the time that updates have waited outlasts a reconnect", func() {
+		k.do(`net.requests.close(); move("m1", "b"); move("m1", "c")`)
+		k.commit(`{do: "add", title: "late"}`, "late")
+		k.do(`fire(5000); net.received.length = 0; disconnect()`)
+		k.WaitFor(`net.received.some(text => text.includes('"ok"') && text.includes("late"))`)
+		k.passRequest()
+		k.WaitFor(`events[0]`)
+		k.want(`events`, "accepted: o1 late | m2 o2 | m3 o3 m1")
+		k.rest(2)
+	})
+
 	run("an independent change ends by itself", func() {
 		k.do(`net.requests.close(); $("#top .like").click(); move("m1", "b")`)
 		k.passRequest()

@@ -44,5 +44,5 @@ export function watchData() {
 	// document.readyState is "interactive" both before and after DOMContentLoaded.
 	const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
 	if (document.readyState === "complete" || navigation?.domContentLoadedEventStart) setTimeout(start);
-	else addEventListener("DOMContentLoaded", () => setTimeout(start), { once: true, capture: true });
+	else addEventListener("DOMContentLoaded", () => setTimeout(start), { once: true });
 }
