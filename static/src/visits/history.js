@@ -1,5 +1,5 @@
 // Entries of the history. Safari throws after 100 changes in 30 seconds, so this module makes at most 50 and leaves the rest to the
-// application. A change that has to wait, or that the browser refuses, is merged with later ones and written then. visit.js imports it.
+// application. A change that has to wait, or that the browser refuses, is merged with later ones and written then.
 
 const BURST = 20; // changes that are written without waiting
 const PACE = 1000; // ms for each further change
@@ -46,7 +46,8 @@ export function write(spare) {
 	clearTimeout(timer);
 	const { from, url, isNew, position } = change();
 	const isMove = isNew || url !== from;
-	if (!isMove && (!position || JSON.stringify(position) === JSON.stringify(history.state?.lockstep))) return dropChange();
+	if (!isMove && (!position || JSON.stringify(position) === JSON.stringify(history.state?.lockstep)))
+		return dropChange();
 	const now = performance.now();
 	const delay = paidUntil - now - (BURST - 1 - (spare ?? (isMove ? 0 : RESERVE))) * PACE;
 	if (delay <= 0) {

@@ -1,5 +1,5 @@
 // Long lists. The children of an element with data-ls-more are its parts. The part with the link to the next page is replaced by that
-// page's parts when the user comes near it, and parts that are far from the window are paused. visit.js imports this module.
+// page's parts when the user comes near it, and parts that are far from the window are paused.
 
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";

@@ -1,74 +1,101 @@
-// Visits: in an element with data-ls-visit, links and GET forms do not leave the document. The other page is fetched. If it has the same
-// path, it is morphed into place. If it has another one, which the attribute must list, it replaces the element's content. Pages with
-// data-ls-visit or data-ls-more load this module.
+// A visit fetches a page and shows it without leaving the document. A page with the same path is morphed into place.
+// A page with another path, and the page after a submit, replaces the content of the root. At most one visit runs:
+//
+//   idle → delayed → fetching → restoring → idle
+//
+// Only typing is delayed, and only a visit with a position restores it. Each phase ends early if another visit starts.
 
-import { address, dropChange, setEntry, setPosition, write } from "./history.js";
-import { dom } from "../page/dom.js";
-import { restoreDrafts, saveDrafts } from "./drafts.js";
-import { announce } from "../page/events.js";
-import { sent } from "../fields/fields.js";
-import { untilFree } from "../updates/waiting.js";
-import { parsePage } from "../page/html.js";
-import { PART, countPages, fetchPage, findAnchor, followNext, observeLists, removePages, restorePages, scrollToAnchor, watchLists } from "./paging.js";
-import { morph } from "../updates/morph.js";
 import { backoff } from "../connection/backoff.js";
-import { announceTitle, hasSameAssets, hasSameReader, resetFocus, swap } from "./swap.js";
+import { RESEND } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { announce } from "../page/events.js";
+import { untilFree } from "../updates/waiting.js";
+import { covers, findRoot, isOwnPath, listsPaths, withoutFragment } from "./addresses.js";
+import { restoreDrafts, saveDrafts } from "./drafts.js";
+import { resetFilters } from "./filters.js";
+import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash.js";
+import { address, dropChange, setEntry, write } from "./history.js";
+import { keepNewerHTML } from "./newer.js";
+import { fetchPage } from "./paging.js";
+import {
+	beginRestoring,
+	endRestoring,
+	restorePosition,
+	saveBeforeLeaving,
+	savePosition,
+	setShown,
+	shownAddress,
+} from "./position.js";
+import { hideLoading, showLoading } from "./progress.js";
+import { fits } from "./served.js";
+import { closeOverlays, revealStart, rewindBoxes, showPage } from "./show.js";
+import { announceTitle, resetFocus } from "./swap.js";
 
-const ROOT = "[data-ls-visit]";
-const FLASH = "[data-ls-flash]";
-const WAITING = "data-ls-waiting"; // on the flash region, for flash.js
-const RESEND = "[data-ls-resend]"; // offers to send a submit again whose outcome is not known
 const TYPING = 150; // ms after the last key at which a form with data-ls-typing is sent
-const SCROLLED = 150; // ms after scrolling at which the position is saved
-const RENEW = 60000; // ms between two visits that replace pages of a list which get no more updates
 
-/**
- * @typedef {object} Position
- * @property {number} y how far the window is scrolled
- * @property {number[]} pages that each list needs for that
- * @property {import("./paging.js").Anchor} [anchor] replaces y if its part exists
- * @property {string} [path] of the page that was shown; another script may have given its entry another address
- */
+/** @typedef {import("./position.js").Position} Position */
 
 /**
  * @typedef {object} Visit
  * @property {string} url
- * @property {"link" | "form" | "next" | "typing" | "history" | "renewal"} cause
- * @property {Position} [position] to restore; the address is already that of the visit
+ * @property {"link" | "form" | "choice" | "typing" | "next" | "history" | "renewal"} cause "choice" and "typing" are
+ *     changes in a form with data-ls-typing, "next" follows a submit, and "renewal" replaces expired pages of a list
+ * @property {Position} [position] to restore; the current history entry is already that of the visit
+ * @property {boolean} [isComposing] an input method is writing into the form
+ * @property {boolean} [keepsFilters] the user has changed a filter since the visit began
  */
 
-let newest = new AbortController(); // of the newest visit
-let shown = new URL(location.href); // the address of what the page shows
+/**
+ * @typedef {object} Fetched
+ * @property {URL} url after redirects
+ * @property {Response} response
+ * @property {Document} page
+ * @property {import("./served.js").Change} change
+ */
+
+/** @type {{phase: "idle" | "delayed" | "fetching" | "restoring", visit?: Visit, controller?: AbortController}} */
+let state = { phase: "idle" };
+let isAwaited = false; // a submit waits for the end of the visit to its next page, or of one that has replaced it
 let isSearching = false; // typing created the current history entry, so more typing replaces it
-let isRestoring = false; // the page does not show the position of its history entry yet
-let isBehind = false; // Back or Forward has chosen an entry whose page is not shown yet
 let isJumping = false; // this module is making the browser go to a fragment
-let isComposing = false; // an input method is writing into a form with data-ls-typing
-let isAwaited = false; // a submit waits for the end of the running visit
-let inputs = 0; // counts what the user enters into filters
-let gestures = 0; // counts the user's attempts to scroll or click
-let renewedAt = -RENEW;
-let typingTimer = 0;
-let scrollTimer = 0;
 
-const findRoot = (page = document) => page.querySelector(ROOT);
-const currentPosition = () => ({ y: scrollY, pages: countPages(), anchor: findAnchor(), path: shown.pathname });
+/** Reports whether the user has not asked to leave the page, so that an outage must not replace it. */
+const isBackground = (/** @type {Visit} */ { cause }) => cause === "typing" || cause === "renewal";
 
-/** @typedef {Pick<URL, "href" | "origin" | "pathname" | "search">} Address a URL, a link or the location */
+/** Reports whether the page is on its way to the position of its history entry. */
+export const isRestoring = () => state.phase === "restoring" || !!state.visit?.position;
 
-const isOwnPath = (/** @type {Address} */ url) => url.origin === location.origin && url.pathname === location.pathname;
+/** Reports whether the current history entry is that of a search that the user has typed. */
+export const isInSearch = () => isSearching;
 
-/** @returns {string[]} the paths that the attribute lists, each with a slash at its end */
-function prefixes() {
-	const words = String(dom(findRoot())?.getAttribute("data-ls-visit")).split(/\s+/);
-	return words.filter((word) => word[0] === "/").map((path) => new URL(location.origin + path).pathname.replace(/\/?$/, "/"));
+/** Reports whether a popstate event is caused by a visit to a fragment. */
+export const isOwnJump = () => isJumping;
+
+export function endSearch() {
+	isSearching = false;
 }
 
-/** Reports whether an address has the page's own path, or is at or below one that the attribute lists. @param {Address} url */
-const covers = (url) => isOwnPath(url) || (url.origin === location.origin && prefixes().some((path) => (url.pathname + "/").startsWith(path)));
+/** Makes the running visit keep what the user has just entered into a filter. */
+export function keepFilters() {
+	if (state.visit) state.visit.keepsFilters = true;
+}
 
-/** Reports whether a link or form that leads to an address starts a visit. The browser scrolls to fragments of this page. @param {Address} url */
-const isVisit = (url) => covers(url) && (!url.href.includes("#") || (!!prefixes()[0] && !(isOwnPath(url) && url.search === location.search)));
+/**
+ * Ends the current phase.
+ * @param {typeof state.phase} phase
+ * @param {Visit} [visit]
+ * @returns {AbortSignal} is aborted when the new phase ends early
+ */
+function enter(phase, visit) {
+	const controller = new AbortController();
+	state.controller?.abort();
+	state = { phase, visit, controller };
+	endRestoring();
+	if (visit?.position) beginRestoring();
+	if (phase === "fetching") showLoading(visit?.cause !== "renewal");
+	else hideLoading();
+	return controller.signal;
+}
 
 /** Notifies a submit that the visit to its next page has ended. @param {boolean} byBrowser the browser loads a page */
 function reportEnd(byBrowser) {
@@ -77,320 +104,180 @@ function reportEnd(byBrowser) {
 	dispatchEvent(new CustomEvent("lockstep-visit-end", { detail: { byBrowser } }));
 }
 
-/** Ends the running visit without starting another. @returns {AbortSignal} */
-function cancel() {
+/** Ends the running visit without starting another. */
+export function cancel() {
+	enter("idle");
 	reportEnd(false);
-	return supersede();
 }
 
-/** Ends the visit that is running or about to start. @returns {AbortSignal} for the next one */
-function supersede() {
-	clearTimeout(typingTimer);
-	newest.abort();
-	newest = new AbortController();
-	isRestoring = false;
-	findRoot()?.removeAttribute("data-ls-loading");
-	return newest.signal;
+/** Starts a visit unless the user types on. @param {Visit} visit */
+export function goAfterTyping(visit) {
+	const signal = enter("delayed", visit);
+	setTimeout(() => signal.aborted || go(visit), TYPING);
 }
 
-/** Shows the page of an address. If that is not possible, the browser loads it and shows what is wrong. @param {Visit} visit */
-async function go({ url, cause, position }) {
-	const signal = supersede();
-	const inputsBefore = inputs;
-	const isBackground = cause === "typing" || cause === "renewal";
-	isRestoring = !!position;
-	findRoot()?.toggleAttribute("data-ls-loading", true);
-	const { response, page } = (await load(url, signal, isBackground)) ?? {};
-	if (response?.redirected) url = response.url + new URL(url).hash;
-	const target = new URL(url);
-	const isSwap = cause === "next" || (target.pathname !== shown.pathname && (cause === "history" || !!prefixes()[0]));
-	const fits = page && covers(target) && hasSameReader(page) && (!isSwap || (await canSwap(page, url, signal)));
-	if (!isSwap && !(cause === "typing" && isComposing)) await untilFree(document.body); // keyboards of phones compose every word
+/** Visits the page that follows a submit, and notifies the submit of the start and the end. @param {string} url */
+export function goToNext(url) {
+	isAwaited = true;
+	dispatchEvent(new CustomEvent("lockstep-visit-start"));
+	go({ url, cause: "next" });
+}
+
+/**
+ * Shows the page of an address. If that is not possible, the browser loads it and shows what is wrong.
+ * @param {Visit} visit
+ */
+export async function go(visit) {
+	const from = shownAddress();
+	const signal = enter("fetching", visit);
+	const { response, page } = (await fetchFor(visit, signal)) ?? {};
+	const url = new URL(response?.redirected ? response.url + new URL(visit.url).hash : visit.url);
+	const change = changeFor(visit, from, url);
+	const candidate = { url: url.href, change, isBackground: isBackground(visit), followsSubmit: visit.cause === "next" };
+	const isFit = page && covers(url) && (await fits({ ...candidate, page }, signal));
+	// Keyboards of phones compose every word.
+	if (change === "morph" && !visit.isComposing) await untilFree(document.body);
 	if (signal.aborted) return;
+
 	const root = findRoot();
-	const losesSubmit = document.querySelector(isSwap ? RESEND : `${FLASH} ${RESEND}`); // before a load, the browser asks the user
-	const fresh = fits && !losesSubmit && findRoot(page);
-	root?.removeAttribute("data-ls-loading");
-	if (!root || !fresh) return leave(url, !!position);
-
-	if (isSwap && !position) saveBeforeLeaving();
-	if (!position) setAddress(url, cause);
-	else if (response?.redirected) setEntry(url, false);
-	if (isSwap) write(-Infinity); // the relative addresses in the page need its own
-	if (isSwap && !isOwnPath(target)) return leave(url, !!position); // the browser has refused
-
-	if (isSwap) saveDrafts(root, shown);
-	else if ((cause === "link" || cause === "history") && inputs === inputsBefore) resetFilters(root);
-	shown = target;
-	isBehind = false;
-	showTitle(page);
-	if (!isBackground) clearFlash();
-	const waiting = !isBackground && page.querySelector(FLASH)?.getAttribute(WAITING);
-	page.querySelector(FLASH)?.removeAttribute(WAITING);
-	const now = show(root, fresh, isSwap ? swap : morph);
-	if (isSwap) arrive(now, !!position);
-	if (position) restore(position, signal);
-	else if (!isSwap && isAboveWindow(cause === "link" ? now : now.querySelector("[data-ls-more]"))) now.scrollIntoView({ behavior: "instant" });
-	if (!position && !isBackground && target.hash) jumpToFragment();
-	savePosition();
-	reportEnd(false);
-	announce(now, "update", { target: "" });
-	announce(now, "visit", { url });
-	if (waiting) document.querySelector(FLASH)?.setAttribute(WAITING, waiting);
-	if (!isBackground && response?.headers.has("Lockstep-Flash")) showFlash(url);
+	// Before a load, the browser asks the user.
+	const losesSubmit = document.querySelector(change === "swap" ? RESEND : `${FLASH} ${RESEND}`);
+	if (!root || !response || !isFit || losesSubmit) return leave(visit, url, page);
+	const fetched = { url, response, page, change };
+	if (!writeEntry(visit, fetched)) return leave(visit, url, page);
+	enter("idle");
+	try {
+		arrive(visit, fetched, root);
+	} catch (error) {
+		cancel();
+		throw error;
+	}
 }
 
-/** @param {string} url @param {AbortSignal} signal @param {boolean} isBackground the user did not ask to leave, so an outage must not replace the page */
-async function load(url, signal, isBackground) {
+/** @param {Visit} visit @param {AbortSignal} signal */
+async function fetchFor(visit, signal) {
+	const redirect = !isBackground(visit) && listsPaths() ? "follow" : "manual";
 	for (let tries = 1; !signal.aborted; tries++) {
 		try {
-			return await fetchPage(url, signal, !isBackground && prefixes()[0] ? "follow" : "manual");
+			return await fetchPage(visit.url, signal, redirect);
 		} catch {
-			if (!isBackground) return;
+			if (!isBackground(visit)) return;
 			await new Promise((resolve) => setTimeout(resolve, backoff(tries)));
 		}
 	}
 }
 
-/** Reports whether a page would work in this document as it does after a load. @param {Document} page @param {string} url @param {AbortSignal} signal */
-const canSwap = (page, url, signal) =>
-	!/outdated|denied/.test(document.documentElement.dataset.lsStatus ?? "") && // this document does not connect again
-	dom(findRoot(page))?.localName === dom(findRoot())?.localName &&
-	hasSameAssets(page, url, signal).catch(() => false);
-
-/** Lets the browser load an address. @param {string} url @param {boolean} hasEntry the current history entry is that of the visit */
-function leave(url, hasEntry) {
-	write(-Infinity);
-	dropChange();
-	const isFragment = url.includes("#") && url.split("#")[0] === location.href.split("#")[0]; // assign would only scroll
-	reportEnd(true);
-	if (hasEntry || isFragment) location.reload();
-	else location.assign(url);
-}
-
-/** Does what a browser does after a load. @param {Element} root @param {boolean} isReturn by Back or Forward */
-function arrive(root, isReturn) {
-	scrollTo({ top: 0, left: 0, behavior: "instant" });
-	if (isReturn) restoreDrafts(root, shown);
-	resetFocus(root, !isReturn && !shown.hash);
-	announceTitle();
-}
-
-/** Makes the browser go to the fragment of the address. Unlike scrolling, that also sets :target and the place at which Tab starts. */
-function jumpToFragment() {
-	write(-Infinity);
-	if (location.href !== shown.href) return; // the browser has refused the address, and would load it
-	isJumping = true;
-	location.replace(shown);
-	isJumping = false;
-}
-
-function clearFlash() {
-	const region = document.querySelector(FLASH);
-	region?.replaceChildren();
-	if (region?.matches(":is(:popover-open)")) /** @type {HTMLElement} */ (region).hidePopover(); // older browsers ignore what is inside :is
-}
-
-/** Fetches a flash message that names no tab. Only this request consumes it, so a page that the browser loads gets it too. @param {string} url */
-async function showFlash(url) {
-	if (!document.querySelector(FLASH)) return;
-	const options = /** @type {RequestInit} */ ({ headers: { Accept: "text/html" }, cache: "no-store", redirect: "manual" });
-	const html = await fetch(url, options).then((response) => response.text()).catch(() => "");
-	const flash = parsePage(html).querySelector(FLASH);
-	if (flash?.hasChildNodes()) document.querySelector(FLASH)?.replaceChildren(...flash.childNodes);
-}
-
-/** Adds a history entry. One search is one entry, however many keys it took. @param {string} url @param {Visit["cause"]} cause */
-function setAddress(url, cause) {
-	if (url === address()) return;
-	const isNew = !(cause === "typing" && isSearching);
-	if (isNew) savePosition(1); // the new entry needs a change too
-	setEntry(url, isNew);
-	isSearching = cause === "typing";
-}
-
-/** Lets the fields of filters take the values of the next rendering, even if they have the focus. @param {Element} root */
-function resetFilters(root) {
-	for (const form of root.querySelectorAll("form")) {
-		if (!filterAddress(form)) continue;
-		HTMLFormElement.prototype.reset.call(form); // a control can hide form.reset
-		for (const field of dom(form).querySelectorAll("input,textarea,select")) sent.add(field);
-	}
-}
-
-/** @param {Element} root @param {Element} fresh @param {typeof morph} change @returns {Element} the root that the page has now */
-function show(root, fresh, change) {
-	const notice = root.querySelector(".ls-notice");
-	notice?.remove();
-	removePages(root); // pairing thousands of rows would take long
-	const now = change(root, fresh);
-	if (notice) document.body.append(notice);
-	// The fetched HTML may be older than what the page showed. A scope that loses its status subscribes again.
-	for (const scope of [now, ...now.querySelectorAll("[data-ls-scope]")]) scope.removeAttribute("data-ls-status");
-	observeLists();
-	return now;
-}
-
-/** Takes the title of a page, with its attributes, because a title can be a scope. @param {Document} page */
-function showTitle(page) {
-	const [title, fresh] = [document, page].map(({ head }) => head.querySelector("title"));
-	if (title) morph(title, fresh ?? page.createElement("title")).removeAttribute("data-ls-status");
-	else if (fresh) document.head.append(document.importNode(fresh, true));
-}
-
-const isAboveWindow = (/** @type {Element | null} */ element) => element && element.getBoundingClientRect().top < 0;
-
-/** @param {number} [spare] see write in entries.js */
-function savePosition(spare) {
-	clearTimeout(scrollTimer);
-	if (isRestoring || isBehind) return;
-	if (history.scrollRestoration !== "manual") history.scrollRestoration = "manual"; // the browser would scroll before the pages are there
-	setPosition(currentPosition(), spare);
-}
-
-/** Completes the history entry without waiting, because the user may be leaving it. */
-function saveBeforeLeaving() {
-	savePosition();
-	write(-Infinity);
-}
-
-/** Loads the pages of a position and scrolls to it, unless the user has begun to use the page. @param {Position} position @param {AbortSignal} signal */
-async function restore({ y, pages, anchor }, signal) {
-	const gesturesBefore = gestures;
-	isRestoring = true;
-	await restorePages(pages, signal);
-	if (signal.aborted) return;
-	isRestoring = false;
-	if (gestures !== gesturesBefore) return;
-	scrollTo({ top: y, behavior: "instant" });
-	if (anchor) scrollToAnchor(anchor, signal);
-}
-
-function restoreSaved() {
-	const signal = cancel();
-	if (history.state?.lockstep) restore(history.state.lockstep, signal);
+/** @param {Visit} visit @param {URL} from @param {URL} to @returns {import("./served.js").Change} */
+function changeFor({ cause }, from, to) {
+	const isOtherPath = to.pathname !== from.pathname && (cause === "history" || listsPaths());
+	return cause === "next" || isOtherPath ? "swap" : "morph";
 }
 
 /**
- * Returns the address that a form leads to, or undefined if sending the form is not a visit.
- * @param {HTMLFormElement} form
- * @param {HTMLElement | null} [submitter]
+ * Gives a visit its history entry. One search is one history entry, however many keys it took.
+ * @param {Visit} visit
+ * @param {Fetched} fetched
+ * @returns {boolean} false if the browser has refused an address that the page needs
  */
-function addressOf(form, submitter) {
-	const setting = (/** @type {string} */ name) => submitter?.getAttribute("form" + name) ?? dom(form).getAttribute(name) ?? "";
-	const url = new URL(setting("action") || location.href.split("#")[0], document.baseURI);
-	if (!dom(form).closest(ROOT) || !/^(get)?$/i.test(setting("method")) || setting("target") || !covers(url)) return;
-	url.search = String(new URLSearchParams(/** @type {any} */ (new FormData(form, submitter))));
-	if (!url.hash || isVisit(url)) return url.href;
+function writeEntry({ cause, position }, { url, response, change }) {
+	if (position) {
+		if (response.redirected) setEntry(url.href, false);
+	} else if (url.href !== address()) {
+		const isNew = !(cause === "typing" && isSearching);
+		if (change === "swap") saveBeforeLeaving();
+		else if (isNew) savePosition(1); // the new history entry needs a change too
+		setEntry(url.href, isNew);
+		isSearching = cause === "typing";
+	}
+	if (change === "morph") return true;
+	write(-Infinity); // the relative addresses in the page need its own
+	return isOwnPath(url);
 }
 
-/** Returns the address that a form leads to if it is a filter of this page. @param {HTMLFormElement} form */
-function filterAddress(form) {
-	const url = addressOf(form);
-	return url && isOwnPath(new URL(url)) && url;
+/**
+ * Shows a fetched page, and does what a browser does after a load.
+ * @param {Visit} visit
+ * @param {Fetched} fetched
+ * @param {Element} oldRoot
+ */
+function arrive(visit, { url, response, page, change }, oldRoot) {
+	const { cause, position } = visit;
+	const isAsked = !isBackground(visit);
+	const isOtherView = cause === "link" || cause === "history";
+	const waitingFlash = takeWaitingFlash(page);
+	keepNewerHTML(page);
+	if (change === "swap") saveDrafts(oldRoot, shownAddress());
+	else if (isOtherView && !visit.keepsFilters) resetFilters(oldRoot, page);
+	if (isAsked) {
+		clearFlash();
+		if (cause !== "choice") closeOverlays(oldRoot);
+	}
+	setShown(url);
+	const root = showPage(oldRoot, page, change);
+
+	if (change === "swap") {
+		scrollTo({ top: 0, left: 0, behavior: "instant" });
+		if (position) restoreDrafts(root, url);
+		resetFocus(root, !position && !url.hash);
+		announceTitle();
+	} else {
+		if (isOtherView) rewindBoxes(root);
+		if (!position) revealStart(root, cause === "link" ? root : dom(root).querySelector("[data-ls-more]"));
+	}
+	if (position) restore(position);
+	else if (isAsked && url.hash) jumpToFragment(url);
+	savePosition();
+
+	reportEnd(false);
+	announce(root, "update", { target: "" });
+	announce(root, "visit", { url: url.href });
+	if (isAsked) showFlash(response, waitingFlash);
 }
 
-/** @param {MouseEvent} event */
-function onClick(event) {
-	const link = /** @type {Element} */ (event.target).closest?.("a[href]:not([target],[download])");
-	const isPlain = !(event.defaultPrevented || event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey);
-	if (!(link instanceof HTMLAnchorElement) || !isPlain) return;
-	if (followNext(link)) event.preventDefault();
-	else if (link.closest(ROOT) && isVisit(link)) {
-		event.preventDefault();
-		go({ url: link.href, cause: "link" });
-	} else saveBeforeLeaving(); // Safari on iOS has no beforeunload
+/** Returns to a position in the page that is shown, in place of the running visit. @param {Position} position */
+export async function restore(position) {
+	const signal = enter("restoring");
+	await restorePosition(position, signal);
+	if (!signal.aborted) state.phase = "idle"; // the signal still ends the scrolling to an anchor
 }
 
-/** @param {SubmitEvent} event */
-function onSubmit(event) {
-	const form = /** @type {HTMLFormElement} */ (event.target);
-	const url = !event.defaultPrevented && addressOf(form, event.submitter);
-	if (!url) return event.defaultPrevented || saveBeforeLeaving();
-	event.preventDefault();
-	go({ url, cause: isSearching && dom(form).hasAttribute("data-ls-typing") && isOwnPath(new URL(url)) ? "typing" : "form" });
+/**
+ * Makes the browser go to the fragment of the address. Unlike scrolling, that also sets :target and the place at which
+ * Tab starts.
+ * @param {URL} url
+ */
+function jumpToFragment(url) {
+	write(-Infinity);
+	if (location.href !== url.href) return; // the browser has refused the address, and would load it
+	isJumping = true;
+	location.replace(url);
+	isJumping = false;
 }
 
-/** @param {any} event */
-function onInput(event) {
-	const { form } = event.target;
-	const url = form && filterAddress(form);
-	if (!url) return;
-	inputs++;
-	if (!dom(form).hasAttribute("data-ls-typing")) return;
-	cancel(); // its answer would be for other text than the field has
-	isComposing = event.isComposing;
-	if (dom(form).matches(":invalid")) return;
-	if (event.target.matches("select,[type=checkbox],[type=radio]")) go({ url, cause: "form" });
-	else typingTimer = setTimeout(() => go({ url, cause: "typing" }), TYPING);
-}
-
-/** Visits the page that follows a submit. @param {any} event */
-function onNavigate(event) {
-	const url = new URL(event.detail.url, location.href);
-	if (event.defaultPrevented || !prefixes()[0] || !isVisit(url)) return;
-	event.preventDefault();
-	isAwaited = true;
-	dispatchEvent(new CustomEvent("lockstep-visit-start"));
-	go({ url: url.href, cause: "next" });
-}
-
-function onPopState() {
-	if (isJumping) return;
-	clearTimeout(scrollTimer);
+/**
+ * Lets the browser load the page of a visit.
+ * @param {Visit} visit
+ * @param {URL} url
+ * @param {Document} [page] what the visit has fetched
+ */
+function leave({ position }, url, page) {
+	enter("idle");
+	if (position) beginRestoring(); // the next document needs the saved position
+	write(-Infinity);
 	dropChange();
-	isSearching = false;
-	/** @type {Position | undefined} */
-	const position = history.state?.lockstep;
-	const isOtherPage = isOwnPath(shown) ? location.search !== shown.search : position?.path ? position.path !== shown.pathname : !!prefixes()[0];
-	isBehind = isOtherPage && !!findRoot();
-	if (isBehind) go({ url: location.href, cause: "history", position: position ?? { y: 0, pages: [] } });
-	else if (isOwnPath(shown)) restoreSaved();
-	else cancel(); // the entry belongs to another script
-}
-
-/** Loads a list again if the token of a page has expired. The copy that renews other scopes has only the first page. @param {any} event */
-function onStatus(event) {
-	if (event.detail.status !== "gone" || !event.target.matches(PART) || !event.target.closest(ROOT)) return;
-	if (performance.now() - renewedAt >= RENEW && !isRestoring) {
-		renewedAt = performance.now();
-		go({ url: address(), cause: "renewal", position: currentPosition() });
+	reportEnd(true);
+	const onlyScrolls = url.href.includes("#") && withoutFragment(url.href) === withoutFragment(location.href);
+	if (!position && !onlyScrolls) return location.assign(url);
+	if (!position || (page && findRoot(page))) return location.reload(); // a reload keeps the saved position
+	// After a reload, the other history entries of this document would belong to a page without visits, such as an error
+	// page, and Back would change only the address. A history entry that is replaced by one with another address gets a
+	// document of its own.
+	const shown = shownAddress();
+	const isOther = withoutFragment(shown.href) !== withoutFragment(url.href);
+	try {
+		history.replaceState(history.state, "", isOther ? shown : `${url.search || "?"}&`);
+	} catch {
+		return location.reload(); // the application's own calls can exceed the limit of the history
 	}
-	if (isRestoring) event.preventDefault(); // the default notice is not needed
-}
-
-/** Follows links, forms and the history. */
-function start() {
-	// These listeners are on window, so they run after the application's, which can prevent a visit.
-	addEventListener("click", onClick);
-	addEventListener("submit", onSubmit);
-	addEventListener("input", onInput);
-	addEventListener("lockstep:navigate", onNavigate);
-	addEventListener("popstate", onPopState);
-	addEventListener("lockstep:status", onStatus, true);
-	addEventListener("pageshow", (event) => event.persisted && onPopState());
-	addEventListener("beforeunload", () => {
-		saveBeforeLeaving();
-		if (!isRestoring) cancel(); // a request that the browser ends must not start another navigation
-	});
-	addEventListener("scroll", () => {
-		clearTimeout(scrollTimer);
-		scrollTimer = setTimeout(() => savePosition(), SCROLLED);
-	});
-	for (const type of ["wheel", "keydown", "pointerdown"]) addEventListener(type, () => gestures++, { capture: true, passive: true });
-
-	watchLists();
-	restoreSaved();
-}
-
-/** Starts visits as soon as the page has an element for them. Called once. */
-export function watchVisits() {
-	const observer = new MutationObserver(look);
-	function look() {
-		if (!document.querySelector("[data-ls-visit],[data-ls-more]")) return;
-		observer.disconnect();
-		start();
-	}
-	observer.observe(document, { childList: true, subtree: true });
-	look();
+	location.replace(url);
 }

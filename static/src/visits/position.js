@@ -1,0 +1,110 @@
+// Saves in each history entry how far its page is scrolled, and returns there after Back, Forward and a reload.
+
+import { setPosition, write } from "./history.js";
+import { countPages, findAnchor, restorePages, scrollToAnchor } from "./paging.js";
+
+const SCROLLED = 150; // ms after scrolling at which the position is saved
+
+/**
+ * @typedef {object} Position
+ * @property {number} y how far the window is scrolled
+ * @property {number} [x]
+ * @property {number[]} pages that each list needs for that
+ * @property {import("./paging.js").Anchor} [anchor] replaces y if its part exists
+ * @property {string} [path] of the page that was shown; another script may have given its history entry another address
+ */
+
+/**
+ * What the page shows of the current history entry. Only in the state "current" is its position that of the entry.
+ * - "behind": Back or Forward has chosen the history entry, and its page is not shown yet.
+ * - "restoring": its page is shown or being renewed, and is not scrolled to its position yet.
+ * @type {"behind" | "restoring" | "current"}
+ */
+let state = "current";
+/** @type {URL | undefined} */
+let shown;
+let gestures = 0; // counts the user's attempts to scroll or click
+let timer = 0;
+
+/** Reports whether the page has visits or lists. The history of other pages is left to the browser. */
+export const keepsPositions = () => !!shown || !!document.querySelector("[data-ls-visit],[data-ls-more]");
+
+/** Returns the address of what the page shows. The first call takes it from the browser. */
+export function shownAddress() {
+	shown ??= new URL(location.href);
+	return shown;
+}
+
+/** @param {URL} url of the page that is shown from now on */
+export function setShown(url) {
+	shown = url;
+	state = "current";
+}
+
+/** @param {boolean} isBehind Back or Forward has chosen the history entry of another page */
+export function changeEntry(isBehind) {
+	clearTimeout(timer);
+	state = isBehind ? "behind" : "current";
+}
+
+/** Keeps the position in the history entry until it is restored or the restoring is given up. */
+export function beginRestoring() {
+	if (state === "current") state = "restoring";
+}
+
+export function endRestoring() {
+	if (state === "restoring") state = "current";
+}
+
+/** @returns {Position} */
+export function currentPosition() {
+	return { x: scrollX, y: scrollY, pages: countPages(), anchor: findAnchor(), path: shownAddress().pathname };
+}
+
+/** @returns {Position | undefined} that of the current history entry */
+export const savedPosition = () => history.state?.lockstep;
+
+/** @param {number} [spare] see write in history.js */
+export function savePosition(spare) {
+	clearTimeout(timer);
+	if (state !== "current" || !keepsPositions()) return;
+	// The browser would scroll before the pages are there.
+	if (history.scrollRestoration !== "manual") history.scrollRestoration = "manual";
+	setPosition(currentPosition(), spare);
+}
+
+/** Saves the position when the scrolling has ended. */
+export function saveSoon() {
+	clearTimeout(timer);
+	timer = setTimeout(() => savePosition(), SCROLLED);
+}
+
+/** Completes the history entry without waiting, because the user may be leaving it. */
+export function saveBeforeLeaving() {
+	savePosition();
+	write(-Infinity);
+}
+
+/**
+ * Loads the pages of a position and scrolls to it, unless the user has begun to use the page.
+ * @param {Position} position
+ * @param {AbortSignal} signal
+ */
+export async function restorePosition({ x, y, pages, anchor }, signal) {
+	const gesturesBefore = gestures;
+	beginRestoring();
+	await restorePages(pages, signal);
+	if (signal.aborted) return;
+	endRestoring();
+	if (gestures !== gesturesBefore) return;
+	scrollTo({ left: x, top: y, behavior: "instant" });
+	if (anchor) scrollToAnchor(anchor, signal);
+}
+
+/** Called once. */
+export function watchPosition() {
+	addEventListener("scroll", saveSoon);
+	for (const type of ["wheel", "keydown", "pointerdown"]) {
+		addEventListener(type, () => gestures++, { capture: true, passive: true });
+	}
+}

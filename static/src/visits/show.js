@@ -1,0 +1,84 @@
+// Changes the document into a fetched page, and resets what a load would reset.
+
+import { all, dom } from "../page/dom.js";
+import { morph } from "../updates/morph.js";
+import { findRoot } from "./addresses.js";
+import { observeLists, removePages } from "./paging.js";
+import { DATA, takeFrame } from "./served.js";
+import { swap } from "./swap.js";
+
+const METADATA = `meta[name],meta[property],link:is([rel~=icon],[rel~=canonical],[rel~=alternate]),${DATA}`;
+
+/**
+ * Shows the head, the frame and the root of a page. The browser already has its address.
+ * @param {Element} root
+ * @param {Document} page is consumed
+ * @param {import("./served.js").Change} change
+ * @returns {Element} the root that the document has afterwards
+ */
+export function showPage(root, page, change) {
+	const fresh = /** @type {Element} */ (findRoot(page));
+	showTitle(page);
+	showMetadata(page);
+	takeFrame(page);
+	const notice = dom(root).querySelector(".ls-notice");
+	notice?.remove();
+	removePages(root); // pairing thousands of rows would take long
+	const now = change === "swap" ? swap(root, fresh) : morph(root, fresh);
+	if (notice) document.body.append(notice);
+	// The fetched HTML may lack updates. A scope that loses its status subscribes again.
+	for (const scope of all(now, "[data-ls-scope]")) dom(scope).removeAttribute("data-ls-status");
+	observeLists();
+	return now;
+}
+
+/** Takes the title of a page, with its attributes, because a title can be a scope. @param {Document} page */
+function showTitle(page) {
+	const [title, fresh] = [document, page].map(({ head }) => head.querySelector("title"));
+	if (title) morph(title, fresh ?? page.createElement("title")).removeAttribute("data-ls-status");
+	else if (fresh) document.head.append(document.importNode(fresh, true));
+}
+
+/** Replaces the metadata in the head. @param {Document} page */
+function showMetadata(page) {
+	const missing = new Map(all(page.head, METADATA).map((element) => [element.outerHTML, element]));
+	for (const element of all(document.head, METADATA)) if (!missing.delete(element.outerHTML)) element.remove();
+	for (const element of missing.values()) document.head.append(document.importNode(element, true));
+}
+
+/**
+ * Closes the dialogs and popovers that would cover the next page. Outside of the root, that is only what the user could
+ * not leave open while using the page.
+ * @param {Element} root
+ */
+export function closeOverlays(root) {
+	for (const dialog of all(document.documentElement, "dialog[open]")) {
+		const wasOpenedLater = dom(root).contains(dialog) && dialog.matches("[data-ls-toggled=false]");
+		if (wasOpenedLater || dialog.matches(":modal")) dialog.close();
+	}
+	// Older browsers ignore what is inside :is.
+	for (const popover of all(document.documentElement, "[popover]:is(:popover-open)")) {
+		if (dom(root).contains(popover) || dom(popover).popover !== "manual") dom(popover).togglePopover(false);
+	}
+}
+
+/**
+ * Scrolls the boxes that a morph has kept to their start.
+ * @param {Element} root
+ */
+export function rewindBoxes(root) {
+	const boxes = all(root, ":not(html,input,textarea,select,[data-ls-keep],[data-ls-keep] *)").map(dom);
+	for (const box of boxes) {
+		const isScrolled = box.scrollTop || box.scrollLeft;
+		if (isScrolled && box !== document.scrollingElement) box.scrollTo({ top: 0, left: 0, behavior: "instant" });
+	}
+}
+
+/**
+ * Scrolls to the start of the root if an element begins above the window.
+ * @param {Element} root
+ * @param {Element | null} element
+ */
+export function revealStart(root, element) {
+	if (element && dom(element).getBoundingClientRect().top < 0) dom(root).scrollIntoView({ behavior: "instant" });
+}

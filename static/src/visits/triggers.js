@@ -1,0 +1,168 @@
+// Starts visits: from links, GET forms, typing, accepted submits, Back and Forward, and expired pages of a list. Each
+// listener looks for the root when its event comes, so a page without visits is not observed.
+
+import { formOf } from "../fields/fields.js";
+import { dom } from "../page/dom.js";
+import {
+	addressOf,
+	filterAddress,
+	findRoot,
+	isOwnPath,
+	isVisit,
+	listsPaths,
+	ROOT,
+	withoutFragment,
+} from "./addresses.js";
+import { address, dropChange } from "./history.js";
+import { followNext, PART } from "./paging.js";
+import {
+	changeEntry,
+	currentPosition,
+	keepsPositions,
+	saveBeforeLeaving,
+	savedPosition,
+	saveSoon,
+	setShown,
+	shownAddress,
+	watchPosition,
+} from "./position.js";
+import {
+	cancel,
+	endSearch,
+	go,
+	goAfterTyping,
+	goToNext,
+	isInSearch,
+	isOwnJump,
+	isRestoring,
+	keepFilters,
+	restore,
+} from "./visit.js";
+
+const RENEW = 60000; // ms between two visits that replace pages of a list which get no more updates
+
+let renewedAt = -RENEW;
+
+/**
+ * Called once.
+ * @param {string} loadedFrom the address from which the browser has loaded the document
+ */
+export function watchTriggers(loadedFrom) {
+	// These listeners are on window, so they run after the application's, which can prevent a visit.
+	addEventListener("click", onClick);
+	addEventListener("submit", onSubmit);
+	addEventListener("input", onInput);
+	addEventListener("lockstep:navigate", onNavigate);
+	addEventListener("lockstep:status", onStatus, true);
+	addEventListener("popstate", onPopState);
+	addEventListener("pageshow", (event) => event.persisted && onPopState());
+	addEventListener("beforeunload", () => {
+		saveBeforeLeaving();
+		if (!isRestoring()) cancel(); // a request that the browser ends must not start another navigation
+	});
+	watchPosition();
+	if (savedPosition() && findRoot() && withoutFragment(loadedFrom) !== withoutFragment(location.href)) {
+		// The user has gone Back or Forward while the document was loading.
+		setShown(new URL(loadedFrom));
+		onPopState();
+	} else resumeEntry();
+}
+
+/** Takes over the history entry with which the document was loaded. */
+function resumeEntry() {
+	const position = savedPosition();
+	if (keepsPositions()) {
+		shownAddress();
+		if (position) restore(position);
+	} else if (position) {
+		// The page had a root or a list, which a script may be about to insert again.
+		const observer = new MutationObserver(() => {
+			if (!keepsPositions()) return;
+			observer.disconnect();
+			resumeEntry();
+		});
+		observer.observe(document, { childList: true, subtree: true });
+	}
+}
+
+/** @param {MouseEvent} event */
+function onClick(event) {
+	const link = dom(event.target).closest?.("a[href]:not([target],[download])");
+	const isModified = event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey;
+	if (!(link instanceof HTMLAnchorElement) || event.defaultPrevented || isModified) return;
+	if (followNext(link)) event.preventDefault();
+	else if (link.closest(ROOT) && isVisit(link)) {
+		event.preventDefault();
+		go({ url: link.href, cause: "link" });
+	} else saveBeforeLeaving(); // Safari on iOS has no beforeunload
+}
+
+/** @param {SubmitEvent} event */
+function onSubmit(event) {
+	if (event.defaultPrevented || !(event.target instanceof HTMLFormElement)) return;
+	const url = addressOf(event.target, event.submitter);
+	if (!url) return saveBeforeLeaving();
+	event.preventDefault();
+	const endsSearch = isInSearch() && dom(event.target).hasAttribute("data-ls-typing") && isOwnPath(new URL(url));
+	go({ url, cause: endsSearch ? "typing" : "form" });
+}
+
+/** @param {Event} event */
+function onInput(event) {
+	const form = formOf(event.target);
+	const url = form && filterAddress(form);
+	if (!url) return;
+	keepFilters();
+	if (!dom(form).hasAttribute("data-ls-typing")) return;
+	// The answer to the running visit would be for other text than the field has.
+	if (dom(form).matches(":invalid")) cancel();
+	else if (dom(event.target).matches("select,[type=checkbox],[type=radio]")) go({ url, cause: "choice" });
+	else goAfterTyping({ url, cause: "typing", isComposing: event instanceof InputEvent && event.isComposing });
+}
+
+/** Visits the page that follows a submit. @param {Event} event */
+function onNavigate(event) {
+	const url = new URL(/** @type {CustomEvent} */ (event).detail.url, location.href);
+	if (event.defaultPrevented || !listsPaths() || !isVisit(url)) return;
+	event.preventDefault();
+	goToNext(url.href);
+}
+
+function onPopState() {
+	if (isOwnJump() || !keepsPositions()) return;
+	dropChange();
+	endSearch();
+	const position = savedPosition();
+	const isBehind = isOtherPage(position) && !!findRoot();
+	changeEntry(isBehind);
+	if (isBehind) return void go({ url: location.href, cause: "history", position: position ?? { y: 0, pages: [] } });
+	cancel();
+	if (!isOwnPath(shownAddress())) return; // the history entry belongs to another script
+	if (position) restore(position);
+	else saveSoon(); // a link to a fragment has added the history entry, and may scroll nothing
+}
+
+/**
+ * Reports whether the current history entry is that of another page than the one that is shown.
+ * @param {import("./position.js").Position} [position] of the history entry
+ */
+function isOtherPage(position) {
+	const shown = shownAddress();
+	if (isOwnPath(shown)) return location.search !== shown.search;
+	return position?.path ? position.path !== shown.pathname : listsPaths();
+}
+
+/**
+ * Loads a list again if the token of a page has expired. The copy that renews other scopes has only the first page.
+ * @param {Event} event
+ */
+function onStatus(event) {
+	const part = dom(event.target);
+	if (/** @type {CustomEvent} */ (event).detail.status !== "gone" || !part.matches?.(PART) || !part.closest(ROOT))
+		return;
+	if (performance.now() - renewedAt >= RENEW && !isRestoring()) {
+		renewedAt = performance.now();
+		go({ url: address(), cause: "renewal", position: currentPosition() });
+	}
+	if (isRestoring()) event.preventDefault(); // the default notice is not needed
+}
