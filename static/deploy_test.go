@@ -6,8 +6,6 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
-	"path"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"sync"
@@ -72,18 +70,16 @@ func withOlderClients(t *testing.T, build http.Handler, releases ...string) http
 	buildElement := regexp.MustCompile(`<meta name="lockstep-build"[^>]*>`)
 	mux := http.NewServeMux()
 	mux.Handle("/", build)
+	digests := map[string]string{}
 	for _, release := range releases {
-		folder := filepath.Join(releasetest.Tree(t, release), "static", "dist")
-		mux.HandleFunc("/lockstep/static/"+release+"/", func(w http.ResponseWriter, r *http.Request) {
-			http.ServeFile(w, r, filepath.Join(folder, path.Base(r.URL.Path)))
-		})
+		_, digests[release] = releasedClient(t, release)
 	}
 	mux.HandleFunc("/{$}", func(w http.ResponseWriter, r *http.Request) {
 		page := httptest.NewRecorder()
 		build.ServeHTTP(page, r)
 		html := page.Body.String()
 		if release := r.FormValue("release"); release != "" {
-			html = buildElement.ReplaceAllString(strings.Replace(html, static.Digest()+"/lockstep.js", release+"/lockstep.js", 1), "")
+			html = buildElement.ReplaceAllString(strings.ReplaceAll(html, "/static/"+static.Digest(), "/static/"+digests[release]), "")
 		}
 		_, _ = fmt.Fprint(w, html)
 	})

@@ -123,7 +123,7 @@ func TestS20_RejectionEndsTheFlashOfASubmitThatWasPending(t *testing.T) {
 	wantJS(t, p, flashText, "")
 }
 
-// The entry of the release is open. Its modules on demand come from this build, as they do after a deploy.
+// The page runs the entry of the release. This build serves its further modules and answers its submit, as after a deploy.
 func TestS20_OpenPageOfTheLastReleaseGetsItsFlash(t *testing.T) {
 	entry := filepath.Join(releasetest.Tree(t, releasetest.Format2Migration3), "static", "dist", "lockstep.js")
 	form := noteForm("n", "a", "/echo")

@@ -1,6 +1,8 @@
 package static_test
 
 import (
+	"io"
+	"net/http"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
@@ -73,6 +75,34 @@ func TestR25_ReloadWaitsForUnsavedInputAndCanBePrevented(t *testing.T) {
 	p.Goto(st.url) // nothing was tried yet
 	st.await("the reload", func() bool { return st.visits() == 3 })
 	p.Quiet()
+}
+
+func TestU6_ReloadWaitsWhileTheUserReadsTheAnswerToASubmit(t *testing.T) {
+	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`)+
+		`<div data-ls-flash></div><form method="post" action="/draw" data-ls-form="f"><button id="send">Draw a number</button></form>`)
+	st.mux.HandleFunc("POST /draw", func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = io.WriteString(w, `{"next":"","flash":"Your number is 4711."}`)
+	})
+	st.mux.HandleFunc("GET /lockstep/static/{digest}/reload.js", func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", javaScript)
+		_, _ = io.WriteString(w, `export const reloadFor = (version, isUnsaved) => { window.reloadWaits = isUnsaved }`)
+	})
+	p := st.visit()
+	// The test decides when the timers of ten seconds end.
+	p.Eval(`window.timers = []
+		const setRealTimeout = setTimeout
+		window.setTimeout = (f, ms) => ms === 10000 ? timers.push(f) : setRealTimeout(f, ms)
+		addEventListener("lockstep:accepted", () => window.isAccepted = true, true)`, nil)
+	st.closeAll(4426, "lockstep.v9")
+	p.WaitFor(`window.reloadWaits?.() === false`)
+	p.Click("#send")
+	p.WaitFor(`window.isAccepted === true && !document.querySelector("[aria-busy]")`)
+	p.WaitText("[data-ls-flash]", "Your number is 4711.")
+	if !p.Bool(`reloadWaits()`) {
+		t.Error("the page would reload while it shows the message")
+	}
+	p.Eval(`void timers.forEach(f => f())`, nil)
+	p.WaitFor(`!reloadWaits()`)
 }
 
 // Release 8a89a38 answers "unknown" to a new page that shows a new component, during a rolling deploy or after a rollback.

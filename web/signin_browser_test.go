@@ -112,25 +112,6 @@ func TestS35_FormWithoutEntriesKeepsItsKeyOverASignIn(t *testing.T) {
 	s.wantStored(1, 0)
 }
 
-func TestU6_ReloadWaitsWhileTheUserReadsTheAnswerToASubmit(t *testing.T) {
-	s := openLossySite(t, `<input name="text">`)
-	s.Handler = web.Handle(s.live, commentForm, acceptAny[comment], web.Answer{Stay: true, Flash: "Your number is 4711."})
-	// The test keeps the timers of ten seconds, and gives the module a stand-in for reload.js.
-	s.Eval(`window.timers = [];
-		const wait = setTimeout;
-		window.setTimeout = (f, ms) => (ms === 10000 ? timers.push(f) : wait(f, ms));
-		void import(new URL("extras.js", document.querySelector("script").src))
-			.then((m) => m.reload({ reloadFor: (_, waits) => (window.waits = waits) }, "b", () => false))`, nil)
-	s.WaitFor(`window.waits?.() === false`)
-	s.Click("#send")
-	s.WaitFor(`ended.join() === "accepted"`)
-	if !s.Bool(`waits()`) {
-		t.Error("the page would reload while it shows the message")
-	}
-	s.Eval(`void timers.forEach((f) => f())`, nil)
-	s.WaitFor(`!waits()`)
-}
-
 func TestS23_HandlesReachTheirFieldsBehindOtherMiddleware(t *testing.T) {
 	s := openLossySite(t, `<input name="text"><input type="file" name="rows.1.file"><input type="file" name="rows.0.file"><input type="file" name="other">`)
 	s.serve(s.rt.Runtime, func(c *web.Config) { c.IgnoredFields = []string{"text", "other"} })

@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -49,8 +50,8 @@ type oldPage struct {
 	name string
 }
 
-// openOldPage opens a page in a window with an empty cache. Modules that the client loads on demand therefore come from the
-// server that runs at that time.
+// openOldPage opens a page in a window with an empty cache. Modules that the client of a release loads on demand therefore
+// come from the server that runs at that time.
 func openOldPage(g *guest, b *chromiumtest.Browser, name, path, script string) oldPage {
 	g.t.Helper()
 	p := oldPage{g.window(b), g.t, name}
@@ -73,8 +74,8 @@ func (p oldPage) wantCurrent() {
 	}
 }
 
-// wantModulesToLink imports each module that the client of a release can load on demand. The import fails if the server no
-// longer has the module, or if the module needs an export that the page's client lacks. A page that has reloaded needs none of them.
+// wantModulesToLink imports each module that the client of a release can load on demand. The import fails if the server
+// lacks the module, or if the module needs an export that the page's client lacks. A page that has reloaded needs none of them.
 func (p oldPage) wantModulesToLink(release string) {
 	p.t.Helper()
 	modules, err := filepath.Glob(filepath.Join(releasetest.Tree(p.t, release), "static", "dist", "*.js"))
@@ -168,5 +169,53 @@ func deployWithOpenPages(t *testing.T, release string, refusesTokens bool) {
 				t.Errorf("a script failed: %s", r.Text)
 			}
 		}
+	}
+}
+
+// rollBack starts the program of the release again, with its address and database. No other shop may be running.
+func (s *releasedShop) rollBack(t *testing.T) {
+	t.Helper()
+	cmd := exec.Command(s.program, "-addr", strings.TrimPrefix(s.URL, "http://"), "-db", "sqlite:"+s.DB, "-admin-password", password)
+	cmd.Stdout, cmd.Stderr = t.Output(), t.Output()
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		_ = cmd.Process.Kill() // the process may have ended already
+		_ = cmd.Wait()         // reports the signal
+	})
+	s.waitUntilReady(t)
+}
+
+// Release 88dba65 answers a refused submit with a whole page, and has no validation while the user types.
+func TestU6_WrongFieldIsNamedAfterARollback(t *testing.T) {
+	for _, release := range []string{releasetest.Format2, releasetest.Format2Migration3} {
+		t.Run(release, func(t *testing.T) {
+			b := chromiumtest.Open(t)
+			old := startRelease(t, release)
+			ada := old.guest(t).add("morning-mug", "1").until("/cart", "Reserved until")
+			old.kill()
+			shop := &killable{old.testShop, &processtest.Server{Addr: strings.TrimPrefix(old.URL, "http://")}, t}
+			t.Cleanup(shop.Kill)
+			shop.start()
+			p := ada.window(b)
+			p.BeforeEveryPage(countLoads + ";" + shortBackoff + `; addEventListener("lockstep:refused", () => window.isRefused = true, true)`)
+			p.Goto(shop.URL + "/checkout")
+			p.WaitFor(allLive)
+			for _, field := range []string{"#name", "#street", "#postcode", "#city"} {
+				p.Type(field, "Ada")
+			}
+
+			shop.Kill()
+			old.rollBack(t)
+			p.Type("#email", "ada at home")
+			p.Click("button.pay")
+			p.WaitFor(`window.isRefused === true`)
+			shows(p, "form.fields", "Enter an e-mail address like ada@example.org.")
+			p.WaitFor(`[...document.querySelectorAll("[aria-invalid=true]")].map(field => field.name).join() === "email"`)
+			if got := p.String(`[city.value, email.value, sessionStorage.loads].join()`); got != "Ada,ada at home,1" {
+				t.Errorf("two entries and the number of loads are %q", got)
+			}
+		})
 	}
 }
