@@ -15,23 +15,20 @@ try {
 	until = Number(sessionStorage.getItem(KEY));
 } catch {} // the page may not store anything
 
-/**
- * Returns what chooses the transport of each new connection.
- * @param {boolean} [failed] the current transport did not work, so the other one is next
- * @returns {() => any}
- */
-export function choose(failed) {
-	if (failed) {
-		until = until > Date.now() ? 0 : Date.now() + AGAIN;
-		try {
-			sessionStorage.setItem(KEY, String(until));
-		} catch {}
-	}
-	return () => (until > Date.now() ? Poll : WebSocket);
+/** Returns the class of the next connection. */
+export const chooseTransport = () => (until > Date.now() ? Poll : WebSocket);
+
+/** Makes the next connections use the other transport, because the current one does not get through. */
+export function switchTransport() {
+	until = until > Date.now() ? 0 : Date.now() + AGAIN;
+	try {
+		sessionStorage.setItem(KEY, String(until));
+	} catch {} // the page may not store anything
 }
 
 /** Has the methods and events of a WebSocket that the client uses. */
-export class Poll {
+class Poll {
+	/** @type {WebSocket["readyState"]} */
 	readyState = 0;
 	/** @type {(() => void) | null} */
 	onopen = null;

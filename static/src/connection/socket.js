@@ -5,7 +5,7 @@ import { backoff } from "./backoff.js";
 import { noteBuild, reloadOnce } from "./deploy.js";
 import { diagnose, forgetFailures } from "./diagnosis.js";
 import { announceStatus } from "./notice.js";
-import { choose } from "./poll.js";
+import { chooseTransport, switchTransport } from "./poll.js";
 
 /** @import { Difference, Subscriber, Update } from "./subscriber.js" */
 /** @typedef {Pick<WebSocket, "readyState" | "onopen" | "onmessage" | "onclose" | "send" | "close">} Transport */
@@ -29,8 +29,6 @@ const scopes = new Map();
 const asking = new Set();
 /** @type {Transport | undefined} */
 let socket;
-/** @type {() => new (url: URL, protocols: string[]) => Transport} */
-let transport = choose();
 let connectedAt = 0; // when the first frame of this connection came, or 0
 let heartbeat = 0; // ms
 let attempt = 0;
@@ -80,7 +78,8 @@ function connect() {
 	if (socket || !wanted()) return;
 	if ((dataset.lsStatus ?? "denied") === "denied") show("connecting");
 	try {
-		const mine = new (transport())(new URL("socket", base.href.replace("http", "ws")), PROTOCOLS);
+		/** @type {Transport} */
+		const mine = new (chooseTransport())(new URL("socket", base.href.replace("http", "ws")), PROTOCOLS);
 		socket = mine;
 		// A connection that was given up may still deliver events: they are ignored.
 		mine.onopen = () => {
@@ -118,7 +117,7 @@ async function lost(code = 1006, reason = "") {
 	if (!wanted()) return;
 	interrupted();
 	const cause = early && code === 1006 ? await diagnose(base) : "unknown";
-	if (cause === "blocked") transport = choose(true);
+	if (cause === "blocked") switchTransport();
 	if (socket || !wanted()) return;
 	if (cause === "denied") return finish("denied", "denied");
 	const within = Math.min(+reason || 0, 300000); // codes with which the server names no time have other reasons
