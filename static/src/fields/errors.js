@@ -1,24 +1,27 @@
-// Reads and writes the errors at the fields of a form, in the markup of views.Field and views.FieldError. The page itself is the only
-// record of them, so each module that is loaded on demand can have a copy of this one.
+// Reads and writes the errors at the fields of a form, in the markup of views.Field and views.FieldError. The page
+// itself is the only record of them.
 
 import { all, dom } from "../page/dom.js";
 import { fieldsOf } from "./fields.js";
+import { groupBy } from "./identity.js";
 
-/** @typedef {Map<string, string>} Errors texts by the names of fields; "" for a wrong field whose text is in the form's alert */
+/** @typedef {Map<string, string>} Errors texts by the names of fields; "" if the text is in the form's alert */
 
 export const FORM = "form[data-ls-form]";
 export const STEP = "[data-ls-step]";
-const REFUSED = Symbol.for("lockstep.refused");
 
 /** @typedef {{url: URL, submitter?: any}} Refused the address and the button of a submit */
 
-/** Notes which submit the errors of a form are about, or forgets it. @param {any} form @param {Refused} [message] */
-export function setRefused(form, message) {
-	form[REFUSED] = message && { url: message.url, submitter: message.submitter };
+/** @type {WeakMap<Element, Refused | undefined>} */
+const refusals = new WeakMap();
+
+/** Notes which submit the errors of a form are about, or forgets it. @param {Element} form @param {Refused} [submit] */
+export function setRefused(form, submit) {
+	refusals.set(form, submit && { url: submit.url, submitter: submit.submitter });
 }
 
-/** @param {any} form @returns {Refused | undefined} */
-export const refusedOf = (form) => form[REFUSED];
+/** @param {Element} form */
+export const refusedOf = (form) => refusals.get(form);
 
 /** @param {Element} form @returns {string} */
 export const idOf = (form) => dom(form).getAttribute("data-ls-form");
@@ -32,13 +35,22 @@ const errorID = (form, name) => `ls-${idOf(form)}-${name.replaceAll(" ", "%20")}
 /** @param {Element} field */
 const descriptionsOf = (field) => field.getAttribute("aria-describedby")?.split(/\s+/) ?? [];
 
-/** Returns the first error of each field in a list of the server. @param {{field: string, message: string}[]} fields @returns {Errors} */
-export const toErrors = (fields) => new Map(fields.map(({ field }) => [field, fields.find((other) => other.field === field)?.message ?? ""]));
+/**
+ * Returns the first error of each field in a list of the server.
+ * @param {{field: string, message: string}[]} fields
+ * @returns {Errors}
+ */
+export function toErrors(fields) {
+	const errors = new Map();
+	for (const { field, message } of fields) if (!errors.has(field)) errors.set(field, message ?? "");
+	return errors;
+}
 
 /** @param {Element} form @returns {Errors} what it shows */
 export function errorsOf(form) {
 	const errors = new Map();
-	for (const field of fieldsOf(form)) if (descriptionsOf(field).includes(errorID(form, field.name))) errors.set(field.name, "");
+	for (const field of fieldsOf(form))
+		if (descriptionsOf(field).includes(errorID(form, field.name))) errors.set(field.name, "");
 	for (const place of placesOf(form)) if (place.textContent) errors.set(place.dataset.lsError, place.textContent);
 	return errors;
 }
@@ -64,19 +76,29 @@ export function showErrors(form, errors, isAloud) {
 		const isWrong = errors.has(field.name) && field.type !== "hidden";
 		if (isWrong === descriptions.includes(id)) continue;
 		setAttribute(field, "aria-invalid", isWrong ? "true" : "");
-		setAttribute(field, "aria-describedby", (isWrong ? [id, ...descriptions] : descriptions.filter((other) => other !== id)).join(" "));
+		setAttribute(
+			field,
+			"aria-describedby",
+			(isWrong ? [id, ...descriptions] : descriptions.filter((other) => other !== id)).join(" "),
+		);
 	}
 }
 
 /** Gives a rendering the errors that its form shows. @param {Element} form @param {Element} fresh */
 export function copyErrors(form, fresh) {
 	showErrors(fresh, errorsOf(form));
-	const aloud = placesOf(form).filter((place) => place.role === "alert").map((place) => place.dataset.lsError);
-	for (const place of placesOf(fresh)) if (aloud.includes(place.dataset.lsError)) place.setAttribute("role", "alert");
+	const aloud = new Set(placesOf(form).flatMap((place) => (place.role === "alert" ? place.dataset.lsError : [])));
+	for (const place of placesOf(fresh)) if (aloud.has(place.dataset.lsError)) place.setAttribute("role", "alert");
 }
 
-/** Sets an attribute, or removes it if the value is empty. @param {Element} element @param {string} name @param {string} value */
-const setAttribute = (element, name, value) => (value ? element.setAttribute(name, value) : element.removeAttribute(name));
+/**
+ * Sets an attribute, or removes it if the value is empty.
+ * @param {Element} element
+ * @param {string} name
+ * @param {string} value
+ */
+const setAttribute = (element, name, value) =>
+	value ? element.setAttribute(name, value) : element.removeAttribute(name);
 
 /**
  * Returns the forms in an element, each with its new rendering.
@@ -85,9 +107,7 @@ const setAttribute = (element, name, value) => (value ? element.setAttribute(nam
  * @returns {[HTMLFormElement, HTMLFormElement][]}
  */
 export function pairForms(current, fresh) {
-	/** @type {Map<string, HTMLFormElement[]>} a component can be shown several times */
-	const olds = new Map();
-	for (const form of all(current, FORM)) olds.set(idOf(form), [...(olds.get(idOf(form)) ?? []), form]);
+	const olds = groupBy(all(current, FORM), idOf); // a component can be shown several times
 	return all(fresh, FORM).flatMap((rendering) => {
 		const form = olds.get(idOf(rendering))?.shift();
 		return form ? [/** @type {[HTMLFormElement, HTMLFormElement]} */ ([form, rendering])] : [];

@@ -4,29 +4,48 @@ import { dom } from "../page/dom.js";
 
 /** @typedef {any} Field an input, textarea or select, each of which has other properties */
 
-/** @type {WeakSet<any>} fields that the user has sent and not edited since: updates apply even if they have the focus */
-export const sent = new WeakSet();
+/** @typedef {string | boolean | string[]} Value a text, whether a box is checked, or the chosen options */
 
-/** This attribute marks a details or dialog that was opened or closed after its last rendering. Its value says whether it was rendered open. */
+/**
+ * This attribute marks a details or dialog that was opened or closed after its last rendering. Its value says whether
+ * it was rendered open.
+ */
 export const TOGGLED = "data-ls-toggled";
 
 /** Sees every change of an open attribute. The parser's are none. */
 export const toggles = new MutationObserver((records) => {
 	for (const { target, oldValue } of records) {
 		const element = /** @type {Element} */ (target);
-		if (dom(element).matches(`:is(details,dialog):not([${TOGGLED}])`)) element.setAttribute(TOGGLED, String(oldValue !== null));
+		if (dom(element).matches(`:is(details,dialog):not([${TOGGLED}])`))
+			element.setAttribute(TOGGLED, String(oldValue !== null));
 	}
 });
 
 const FIELDS = "input,textarea,select";
+/** Selects editors, which are elements whose content the user can edit. */
+export const EDITOR = "[contenteditable]:not([contenteditable=false])";
 /** Selects everything that the user can enter something into. */
-export const ENTRIES = FIELDS + ",[contenteditable]:not([contenteditable=false])";
+export const ENTRIES = `${FIELDS},${EDITOR}`;
 
-/** @param {Field} field */
-export const isTick = (field) => /^(checkbox|radio)$/.test(field.type);
+/**
+ * Reports whether a target is an input, textarea or select. The properties `type`, `name`, `value` and `options` of any
+ * other element can mean anything.
+ * @param {unknown} target
+ */
+export const isField = (target) =>
+	target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement;
 
-/** Returns a field's value, which restore accepts. */
-export const entered = (/** @type {any} */ field) =>
+/** Returns the name of a field or of a web component, or "". @param {Element} element @returns {string} */
+export function nameOf(element) {
+	const { name } = dom(element);
+	return typeof name === "string" ? name : (dom(element).getAttribute("name") ?? "");
+}
+
+/** Reports whether a field is a checkbox or a radio button. @param {Field} field */
+export const isTick = (field) => field instanceof HTMLInputElement && /^(checkbox|radio)$/.test(field.type);
+
+/** Returns a field's value, which restore accepts. @param {Field} field @returns {Value} */
+export const entered = (field) =>
 	field.localName === "select"
 		? [...field.selectedOptions].map((option) => option.value)
 		: isTick(field)
@@ -37,8 +56,9 @@ export const entered = (/** @type {any} */ field) =>
 export const fieldsOf = (form) => [...dom(form).querySelectorAll(FIELDS)];
 
 /**
- * Returns the form that a target belongs to: itself, the form that owns a native control, or else the form that a custom element
- * names in its attribute form, or the form around it. The property `form` of a custom element can be anything, and is not read.
+ * Returns the form that a target belongs to: itself, the form that owns a native control, or else the form that a
+ * custom element names in its attribute form, or the form around it. The property `form` of a custom element can be
+ * anything, and is not read.
  * @param {EventTarget | null | undefined} target
  * @returns {HTMLFormElement | null}
  */
@@ -53,7 +73,7 @@ export function formOf(target) {
 	return form instanceof HTMLFormElement ? form : null;
 }
 
-/** Starts to follow what the user enters and toggles. Called once. */
-export function watchFields() {
+/** Starts to follow what the user opens and closes. Called once. */
+export function watchToggles() {
 	toggles.observe(document, { subtree: true, attributeFilter: ["open"], attributeOldValue: true });
 }

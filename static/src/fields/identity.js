@@ -1,153 +1,112 @@
-// Decides which field of a new rendering is which field of the page, if they have no id. A field is known by its type and name, by the
-// value of a checkbox or radio button, and by what it belongs to.
+// Decides which field of one rendering is which field of another.
+//
+// The rule is sameFields: two fields are the same if they have the same kind and the same owner. Fields that are alike
+// in both are told apart by their rows. How much of the owner can be compared depends on what lies between the renderings:
+//
+//   an update   pairFields     the forms around the field, up to the nearest element with an identity
+//   an answer   pairEchoed     nothing, because the server has rendered the form from its own fields, in their order
+//   a visit     pairDescribed  its id, its list item, its form and that form's hidden values
+//   a sign-in   pairDescribed  the item of its row; the caller has found the form
 
 import { all, dom } from "../page/dom.js";
-import { ENTRIES, isTick } from "./fields.js";
 import { keyOf } from "../page/identities.js";
+import { ENTRIES, fieldsOf, formOf, isField, isTick } from "./fields.js";
+
+/** @typedef {import("./fields.js").Field} Field */
+/** @typedef {"visit" | "sign-in"} Occasion why a rendering is gone before the next one is there */
+
+/**
+ * @typedef {object} Row what surrounds a field. The strings are digests.
+ * @property {number} height how far above the field it is
+ * @property {string} beginning its hidden values, its links, the field's label and its first text
+ * @property {string} content the same with all texts
+ * @property {string} value with which the field was rendered
+ * @property {"words" | "number" | "nothing"} beginsWith
+ */
+
+/**
+ * @typedef {object} Description identifies a field without its rendering. It is JSON and has no hidden values.
+ * @property {string} identity its kind and its owner
+ * @property {Row} [row] if other fields have the same identity
+ */
 
 const LIST = "[data-ls-list]";
+const IDENTIFIED = "[data-ls],[data-ls-instance],[data-ls-item],[data-ls-form]";
+const ROW_NAME = /^.*\.\d+\./; // the part of a name that names the innermost row of views.Rows
 
-/** @param {Element} element */
-const parentOf = (element) => dom(element).parentElement;
+/**
+ * Returns what makes a field another field if it changes. All editors are of one kind.
+ * @param {Element} field
+ * @param {string} [name] in place of its own
+ */
+export const kindOfField = (field, name) =>
+	isField(field) ? [field.type, name ?? field.name, isTick(field) && field.value].join() : "";
 
-/** Returns what makes a field another field if it changes. @param {any} field */
-export const kindOfField = (field) => [field.type, field.name, isTick(field) && field.value].join();
+/** Reports whether the user can enter something into an element that updates may touch. @param {Element} element */
+export const takesInput = (element) =>
+	element instanceof HTMLElement &&
+	!(element instanceof HTMLInputElement && /^(hidden|submit|reset|button|image)$/.test(element.type)) &&
+	!dom(element).closest("[data-ls-keep]");
 
-/** Reports whether the user can enter something into an element that updates may touch. @param {any} field */
-export const takesInput = (field) =>
-	field instanceof HTMLElement && !/^(hidden|submit|reset|button|image)$/.test(dom(field).type) && !dom(field).closest("[data-ls-keep]");
-
-/** Returns the hidden values in an element. Those of views.Form are left out, because they change with the filter. @param {Element} element */
-const hiddenValues = (element) => all(element, "input[type=hidden]:not([name^=_ls_])").map((input) => [input.name, input.value]);
-
-/** Returns the texts of a row, without those that the user can edit. @param {Element} row */
-function textsOf(row) {
-	const texts = [];
-	const walker = document.createTreeWalker(row, NodeFilter.SHOW_TEXT);
-	while (walker.nextNode()) {
-		const text = walker.currentNode.nodeValue?.trim();
-		if (text && !dom(walker.currentNode.parentNode).closest(`${ENTRIES},[data-ls-outcome]`)) texts.push(text);
+/**
+ * Pairs the fields of two renderings, which are grouped by kind and owner.
+ * @template Old
+ * @param {Map<string, Old[]>} before
+ * @param {Map<string, Field[]>} after
+ * @param {(olds: Old[], news: Field[]) => Iterable<[number, number]>} pairAlike returns new indexes with their old ones
+ * @returns {[Old, Field][]}
+ */
+function sameFields(before, after, pairAlike) {
+	/** @type {[Old, Field][]} */
+	const pairs = [];
+	for (const [identity, news] of after) {
+		const olds = before.get(identity);
+		if (olds?.length === 1 && news.length === 1) pairs.push([olds[0], news[0]]);
+		else if (olds) for (const [fresh, old] of pairAlike(olds, news)) pairs.push([olds[old], news[fresh]]);
 	}
-	return texts;
-}
-
-/** Returns the text in front of a field that has no row of its own. @param {Element} field */
-function textBefore(field) {
-	let node = dom(field).previousSibling;
-	while (node && (node.nodeType === Node.COMMENT_NODE || !dom(node).textContent.trim())) node = dom(node).previousSibling;
-	return node && !dom(node).matches?.(ENTRIES) ? dom(node).textContent.trim() : "";
+	return pairs;
 }
 
 /**
- * Returns what a field belongs to: the forms around it, up to the nearest element with an identity.
- *
- * The names of a list, of its items and of the scope around it change with the list's filter. If the other rendering does not have
- * them, an item is identified by its content, and a form by its action.
- * @param {any} field
- * @param {Element} root
- * @param {Set<string | undefined>} others the identities in the other rendering
+ * Pairs fields that only their rows distinguish. Rows are the same if they show the same, or begin with words that no
+ * other row begins with. If no row was added, removed or moved, any equal beginning is enough. Otherwise a field stays
+ * without a partner: its text is lost, but is not sent for another row.
+ * @param {Row[]} before
+ * @param {Row[]} after
+ * @returns {Map<number, number>} the old index by the new one
  */
-function ownerOf(field, root, others) {
-	const isReplaced = (/** @type {any} */ list) => list && list !== root && dom(root).contains(list) && !others.has(keyOf(list));
-	const hasReplacedList = (/** @type {Element | null} */ element) => element && all(element, LIST).some(isReplaced);
-	const path = [dom(field).getAttribute("form")];
-	let isKnown = field.type === "search"; // whether the field is known without the names of a list
-	let posted = {}; // what its form sends with it
-	for (let element = field; element !== root; element = parentOf(element)) {
-		const { id, localName, method } = dom(element);
-		const key = keyOf(element);
-		if (key && (id || others.has(key))) return [path, key];
-		if (localName === "form") {
-			const action = dom(element).getAttribute("action");
-			path.push(action);
-			isKnown ||= !!action || method !== "post"; // without an action, it posts to whatever the page shows
-			if (method === "post") posted = hiddenValues(element);
-		}
-		if (!key) continue;
-		if (isReplaced(dom(parentOf(element)).closest(LIST))) {
-			if (!dom(element).hasAttribute("data-ls-item")) continue;
-			path.push(textsOf(element), hiddenValues(element), linksOf(element));
-			isKnown = true;
-		} else if (isKnown && hasReplacedList(localName === "form" ? dom(element).closest("[data-ls-scope]") : element)) path.push(posted);
-		else return [path, key];
-	}
-	return path;
-}
-
-/** @param {Element} row */
-const linksOf = (row) => all(row, "a[href]").map((link) => link.getAttribute("href").split("?")[0]); // the query can repeat the filter
-
-/** @template T @param {T[]} items @param {(item: T, index: number) => unknown} describe @returns {Map<string, T[]>} */
-function groupBy(items, describe) {
-	const groups = new Map();
-	items.forEach((item, i) => {
-		const key = JSON.stringify(describe(item, i));
-		if (!groups.get(key)?.push(item)) groups.set(key, [item]);
-	});
-	return groups;
-}
-
-/** Returns how far above each of these fields its row is: the largest element that contains none of the others. @param {Element[]} fields */
-function rowHeight(fields) {
-	let lowest = Infinity;
-	for (let i = 1; i < fields.length; i++) {
-		for (const [field, other] of [[fields[i], fields[i - 1]], [fields[i - 1], fields[i]]]) {
-			let height = 0;
-			for (let row = parentOf(field); height < lowest && !dom(row).contains(other); row = parentOf(row)) height++;
-			lowest = height;
-		}
-	}
-	return lowest;
-}
-
-/**
- * Pairs fields that only their rows distinguish. Rows are the same if they show the same, or begin with words that no other row begins
- * with. If no row was added, removed or moved, any equal beginning is enough. Otherwise a field stays without a partner: its text is
- * lost, but is not sent for another row.
- * @param {Element[]} olds
- * @param {Element[]} news
- * @param {Element[]} roots
- * @param {Map<Element, Element>} pairs
- */
-function pairByRows(olds, news, roots, pairs) {
-	const height = Math.min(rowHeight(olds), rowHeight(news));
-	const describe = (/** @type {any} */ field) => {
-		let row = field;
-		for (let i = 0; i < height && !roots.includes(row); i++) row = parentOf(row);
-		const texts = textsOf(row);
-		const about = [hiddenValues(row), linksOf(row), dom(field).getAttribute("aria-label"), dom(field).getAttribute("placeholder")];
-		return { field, about, texts: texts.length ? texts : [textBefore(row)], value: field.defaultValue };
-	};
-	const [before, after] = [olds.map(describe), news.map(describe)];
-	const taken = new Set();
-	const take = (/** @type {Element} */ fresh, /** @type {Element} */ old) => {
-		pairs.set(fresh, old);
-		taken.add(old);
-	};
+function pairRows(before, after) {
+	/** @type {Map<number, number>} */
+	const pairs = new Map();
+	const [olds, news] = [[...before.keys()], [...after.keys()]];
+	const hasSameLength = before.length === after.length;
 	for (const withValue of [true, false]) {
-		const content = (/** @type {ReturnType<typeof describe>} */ row) => [row.about, row.texts, withValue && row.value];
-		const candidates = groupBy(before.filter(({ field }) => !taken.has(field)), content);
-		for (const [key, rows] of groupBy(after.filter(({ field }) => !pairs.has(field)), content)) {
+		const content = (/** @type {Row} */ row) => (withValue ? `${row.content} ${row.value}` : row.content);
+		const taken = new Set(pairs.values());
+		const free = olds.filter((i) => !taken.has(i));
+		const unpaired = news.filter((i) => !pairs.has(i));
+		const candidates = groupBy(free, (i) => content(before[i]));
+		for (const [key, indexes] of groupBy(unpaired, (i) => content(after[i]))) {
+			const differOnlyInValue = after[indexes[0]].beginsWith === "nothing";
+			if (!withValue && !hasSameLength && differOnlyInValue) continue;
 			const alike = candidates.get(key) ?? [];
-			if (!withValue && olds.length !== news.length && !rows[0].texts[0]) continue; // only their values distinguish them
-			rows.slice(0, alike.length).forEach(({ field }, i) => void take(field, alike[i].field));
+			for (const [i, fresh] of indexes.slice(0, alike.length).entries()) pairs.set(fresh, alike[i]);
 		}
 	}
-	const beginning = (/** @type {ReturnType<typeof describe>} */ row) => JSON.stringify([row.about, row.texts[0]]);
-	const byBeginning = groupBy(before, beginning);
-	for (const [key, [row, second]] of groupBy(after, beginning)) {
-		const [old, other] = byBeginning.get(key) ?? [];
-		const isName = /\p{L}/u.test(row.texts[0]); // a number can be the row's position
-		if (isName && old && !second && !other) take(row.field, old.field);
+	const byBeginning = groupBy(olds, (i) => before[i].beginning);
+	for (const [key, indexes] of groupBy(news, (i) => after[i].beginning)) {
+		const alike = byBeginning.get(key);
+		const isName = after[indexes[0]].beginsWith === "words"; // a number can be the row's position
+		if (isName && indexes.length === 1 && alike?.length === 1) pairs.set(indexes[0], alike[0]);
 	}
-	if (olds.length !== news.length || news.some((fresh, i) => pairs.has(fresh) && pairs.get(fresh) !== olds[i])) return;
-	after.forEach((row, i) => {
-		if (beginning(row) === beginning(before[i])) take(row.field, olds[i]);
-	});
+	if (hasSameLength && [...pairs].every(([fresh, old]) => fresh === old)) {
+		for (const i of news) if (after[i].beginning === before[i].beginning) pairs.set(i, i);
+	}
+	return pairs;
 }
 
 /**
- * Adds the fields that two renderings have in common to the pairs of elements with the same identity.
+ * Adds the fields that the page and its update have in common to the pairs of elements with the same identity.
  * @param {Element} root
  * @param {Element} freshRoot
  * @param {Map<Element, Element>} pairs the elements of the page by their new renderings
@@ -162,13 +121,309 @@ export function pairFields(root, freshRoot, pairs) {
 		for (const [i, field] of dom(current).querySelectorAll(ENTRIES).entries()) pairs.set(news[i], field);
 	}
 	const paired = new Set([...pairs.keys(), ...pairs.values()]);
-	const fields = roots.map((root) => [...dom(root).querySelectorAll(ENTRIES)].filter((field) => !paired.has(field) && takesInput(field)));
+	const fields = roots.map((root) =>
+		[...dom(root).querySelectorAll(ENTRIES)].filter((field) => !paired.has(field) && takesInput(field)),
+	);
 	if (!fields[0].length || !fields[1].length) return;
-	const keys = roots.map((root) => new Set([...dom(root).querySelectorAll("[data-ls],[data-ls-instance],[data-ls-item],[data-ls-form]")].map(keyOf)));
-	const [before, after] = roots.map((root, i) => groupBy(fields[i], (field) => [field.nodeName, kindOfField(field), ownerOf(field, root, keys[1 - i])]));
-	for (const [key, news] of after) {
-		const olds = before.get(key);
-		if (olds?.length === 1 && news.length === 1) pairs.set(news[0], olds[0]);
-		else if (olds) pairByRows(olds, news, roots, pairs);
+	const renderings = roots.map((root) => new Rendering(root, "update"));
+	const [before, after] = renderings.map((rendering, i) =>
+		groupBy(fields[i], (field) => identityOf(field, rendering.ownerInUpdate(field, renderings[1 - i]))),
+	);
+	const same = sameFields(before, after, (olds, news) => {
+		const height = Math.min(rowHeight(olds), rowHeight(news));
+		return pairRows(renderings[0].rowsOf(olds, height), renderings[1].rowsOf(news, height));
+	});
+	for (const [field, fresh] of same) pairs.set(fresh, field);
+}
+
+/**
+ * Returns the fields of a form, each with its field in the rendering that the server has made from the form's entries.
+ * @param {Element} form
+ * @param {Element} fresh
+ * @returns {[Field, Field][]}
+ */
+export function pairEchoed(form, fresh) {
+	const [before, after] = [form, fresh].map((root) => {
+		const shown = fieldsOf(root).filter((field) => field.type !== "hidden");
+		return groupBy(shown, (field) => identityOf(field, []));
+	});
+	return sameFields(before, after, (olds, news) => olds.slice(0, news.length).map((_, i) => [i, i]));
+}
+
+/**
+ * Describes fields, so that pairDescribed finds them in a later rendering.
+ * @param {Element} root
+ * @param {Field[]} fields
+ * @param {Set<Field>} wanted the result has these fields, and those that are like them
+ * @param {Occasion} occasion
+ * @returns {[Field, Description][]}
+ */
+export function describeFields(root, fields, wanted, occasion) {
+	const rendering = new Rendering(root, occasion);
+	/** @type {[Field, Description][]} */
+	const described = [];
+	for (const [identity, alike] of groupBy(fields, (field) => rendering.lastingIdentity(field))) {
+		if (!alike.some((field) => wanted.has(field))) continue;
+		const rows = alike.length > 1 ? rendering.rowsOf(alike, rowHeight(alike)) : [];
+		for (const [i, field] of alike.entries()) described.push([field, { identity, row: rows[i] }]);
 	}
+	return described;
+}
+
+/**
+ * Returns the field that each description of an earlier rendering stands for, if it is among these fields.
+ * @template {Description} T
+ * @param {T[]} descriptions
+ * @param {Element} root
+ * @param {Field[]} fields
+ * @param {Occasion} occasion
+ * @returns {Map<T, Field>}
+ */
+export function pairDescribed(descriptions, root, fields, occasion) {
+	const rendering = new Rendering(root, occasion);
+	const before = groupBy(descriptions, ({ identity }) => identity);
+	const after = groupBy(fields, (field) => rendering.lastingIdentity(field));
+	const same = sameFields(before, after, (olds, news) => {
+		const rows = olds.flatMap(({ row }) => row ?? []);
+		return rows.length ? pairRows(rows, rendering.rowsOf(news, Math.min(rows[0].height, rowHeight(news)))) : [];
+	});
+	return new Map(same);
+}
+
+/**
+ * Returns what the hidden values of a form say about it.
+ * @param {Element} form
+ * @param {Occasion | "update"} occasion
+ * @returns {{subject: string, withItems: (name: string) => string}} a digest of the values outside of rows, and a
+ *   function that replaces the index of each row in a name by a digest of the row's values. The index of an item can change.
+ */
+export function readHidden(form, occasion) {
+	const byRow = groupBy(hiddenInputs(form, occasion), ({ name }) => ROW_NAME.exec(name)?.[0] ?? "");
+	/** @type {Map<string, string>} */
+	const items = new Map();
+	for (const [row, hidden] of byRow) {
+		const values = hidden.map(({ value }) => value).filter(Boolean);
+		if (row && values.length) items.set(row, digest(values));
+	}
+	return {
+		subject: digest((byRow.get("") ?? []).map(({ name, value }) => [name, value])),
+		withItems: (name) =>
+			name.replace(/\.\d+\./g, (index, at) => {
+				const item = items.get(name.slice(0, at) + index);
+				return item ? `.#${item}.` : index;
+			}),
+	};
+}
+
+/** @param {Element} field @param {unknown[]} owner @param {string} [name] in place of the field's own */
+const identityOf = (field, owner, name) => JSON.stringify([dom(field).nodeName, kindOfField(field, name), owner]);
+
+/** Reads the owners and rows of the fields below an element. It reads an element once, however many fields it has. */
+class Rendering {
+	#root;
+	#occasion;
+	/** @type {Set<string | undefined> | undefined} the identities of its elements */
+	#keys;
+
+	/** @param {Element} root @param {Occasion | "update"} occasion */
+	constructor(root, occasion) {
+		this.#root = root;
+		this.#occasion = occasion;
+	}
+
+	#hiddenIn = remembered((element) =>
+		digest(hiddenInputs(element, this.#occasion).map(({ name, value }) => [name, value])),
+	);
+
+	#summaryOf = remembered((element) => {
+		const texts = textsOf(element);
+		const about = digest([this.#hiddenIn(element), linksOf(element)]);
+		return { about, first: texts[0], texts: texts.length ? digest(texts) : undefined };
+	});
+
+	#hiddenOfForm = remembered((form) => readHidden(form, this.#occasion));
+
+	/** @type {Map<Element, boolean>} */
+	#hasReplacedList = new Map();
+	/** @type {Map<Node, string>} */
+	#textsBefore = new Map();
+
+	/** Reports whether it has an element with the identity of this one. @param {Element} element */
+	has(element) {
+		this.#keys ??= new Set([...dom(this.#root).querySelectorAll(IDENTIFIED)].map(keyOf));
+		return this.#keys.has(keyOf(element));
+	}
+
+	/**
+	 * Returns what a field belongs to: the forms around it, up to the nearest element with an identity.
+	 *
+	 * The names of a list, of its items and of the scope around it change with the list's filter. If the other rendering
+	 * does not have them, an item is identified by its content, and a form by its action.
+	 * @param {Element} field
+	 * @param {Rendering} other is the same in all calls
+	 */
+	ownerInUpdate(field, other) {
+		const root = this.#root;
+		const isReplaced = (/** @type {Element | null} */ list) =>
+			!!list && list !== root && dom(root).contains(list) && !other.has(list);
+		const hasReplacedList = (/** @type {Element | null} */ element) => {
+			if (!element) return false;
+			if (!this.#hasReplacedList.has(element)) this.#hasReplacedList.set(element, all(element, LIST).some(isReplaced));
+			return this.#hasReplacedList.get(element);
+		};
+		const path = [dom(field).getAttribute("form")];
+		let isKnown = isField(field) && field.type === "search"; // whether the field is known without the names of a list
+		/** @type {Element | undefined} the form that posts hidden values with it */
+		let sender;
+		for (let element = field; element !== root; element = parentOf(element)) {
+			const key = keyOf(element);
+			if (key && (dom(element).getAttribute("id") || other.has(element))) return [path, key];
+			const isForm = element instanceof HTMLFormElement;
+			if (isForm) {
+				const action = dom(element).getAttribute("action");
+				const posts = dom(element).method === "post";
+				path.push(action);
+				isKnown ||= !!action || !posts; // without an action, it posts to whatever the page shows
+				if (posts) sender = element;
+			}
+			if (!key) continue;
+			if (isReplaced(dom(parentOf(element)).closest(LIST))) {
+				if (!dom(element).hasAttribute("data-ls-item")) continue;
+				const { about, texts } = this.#summaryOf(element);
+				path.push(about, texts);
+				isKnown = true;
+			} else if (isKnown && hasReplacedList(isForm ? dom(element).closest("[data-ls-scope]") : element)) {
+				path.push(sender && this.#hiddenIn(sender));
+			} else return [path, key];
+		}
+		return path;
+	}
+
+	/** Returns the kind and owner by which a field is found after a visit or a sign-in. @param {Field} field */
+	lastingIdentity(field) {
+		const form = this.#occasion === "sign-in" ? this.#root : formOf(field);
+		const hidden = form && this.#hiddenOfForm(form);
+		const name = hidden?.withItems(field.name) ?? field.name;
+		if (this.#occasion === "sign-in") return identityOf(field, [], name);
+		const owner = [
+			dom(field.closest("[data-ls-item]"))?.getAttribute("data-ls-item"),
+			dom(form)?.getAttribute("action"),
+			dom(form)?.getAttribute("data-ls-form"),
+		];
+		// The id of a field in a row can have the row's index, and the other rows say nothing about its item.
+		if (name !== field.name) owner.push(hidden?.subject);
+		else owner.push(field.id, form && this.#hiddenIn(form));
+		return identityOf(field, owner, name);
+	}
+
+	/** @param {Element[]} fields @param {number} height @returns {Row[]} */
+	rowsOf(fields, height) {
+		return fields.map((field) => {
+			let row = field;
+			for (let i = 0; i < height && row !== this.#root; i++) row = parentOf(row);
+			const summary = this.#summaryOf(row);
+			const first = summary.first ?? this.#textBefore(row);
+			const about = [summary.about, dom(field).getAttribute("aria-label"), dom(field).getAttribute("placeholder")];
+			return {
+				height,
+				beginning: digest([about, first]),
+				content: digest([about, summary.texts ?? digest([first])]),
+				value: digest(isField(field) && "defaultValue" in field ? field.defaultValue : ""),
+				beginsWith: /\p{L}/u.test(first) ? "words" : first ? "number" : "nothing",
+			};
+		});
+	}
+
+	/** Returns the nearest text in front of a row that has none. @param {Element} row @returns {string} */
+	#textBefore(row) {
+		const isBlank = (/** @type {Node} */ node) => node instanceof Comment || !dom(node).textContent.trim();
+		let node = dom(row).previousSibling;
+		while (node && isBlank(node) && !this.#textsBefore.has(node)) node = dom(node).previousSibling;
+		let text = "";
+		if (node && isBlank(node)) text = this.#textsBefore.get(node) ?? "";
+		else if (node && !dom(node).matches?.(ENTRIES)) text = dom(node).textContent.trim();
+		this.#textsBefore.set(row, text);
+		return text;
+	}
+}
+
+/** @param {Element} element @returns {Element} */
+const parentOf = (element) => dom(element).parentElement;
+
+/**
+ * Returns how far above each of these fields its row is: the largest element that contains none of the others.
+ * @param {Element[]} fields
+ */
+function rowHeight(fields) {
+	let lowest = Infinity;
+	/** @param {Element} field @param {Element} other */
+	const lower = (field, other) => {
+		let height = 0;
+		for (let row = parentOf(field); height < lowest && !dom(row).contains(other); row = parentOf(row)) height++;
+		lowest = height;
+	};
+	for (let i = 1; i < fields.length; i++) {
+		lower(fields[i], fields[i - 1]);
+		lower(fields[i - 1], fields[i]);
+	}
+	return lowest;
+}
+
+/**
+ * Returns the hidden inputs that say what a form or a row is about. Those of views.Form change with the filter, and
+ * tokens with the session.
+ * @param {Element} element
+ * @param {Occasion | "update"} occasion
+ * @returns {HTMLInputElement[]}
+ */
+function hiddenInputs(element, occasion) {
+	const hidden = "input[type=hidden]:not([name^=_ls_],[name*=csrf i])";
+	return all(element, occasion === "sign-in" ? `${hidden}[name]:not([name*=token i],[name*=nonce i])` : hidden);
+}
+
+/** Returns the texts of a row, without errors and without those that the user can edit. @param {Element} row */
+function textsOf(row) {
+	const texts = [];
+	const walker = document.createTreeWalker(row, NodeFilter.SHOW_TEXT);
+	while (walker.nextNode()) {
+		const { nodeValue, parentNode } = walker.currentNode;
+		const text = nodeValue?.trim();
+		if (text && !dom(parentNode).closest(`${ENTRIES},[data-ls-outcome],[data-ls-error]`)) texts.push(text);
+	}
+	return texts;
+}
+
+/** Returns the addresses of a row's links without their queries, which can repeat the filter. @param {Element} row */
+const linksOf = (row) => all(row, "a[href]").map((link) => link.getAttribute("href").split("?")[0]);
+
+/** Returns a hash of 64 bits for a JSON value. It is short, and does not show the value. @param {unknown} value */
+function digest(value) {
+	const text = JSON.stringify(value);
+	let [low, high] = [1, 2];
+	for (let i = 0; i < text.length; i++) {
+		low = Math.imul(low ^ text.charCodeAt(i), 0x01000193);
+		high = Math.imul(high ^ (high >>> 15) ^ text.charCodeAt(i), 0x5bd1e995);
+	}
+	return `${(high >>> 0).toString(36)}-${(low >>> 0).toString(36)}`;
+}
+
+/** Returns a function that calls read once for each element. @template T @param {(element: Element) => T} read */
+function remembered(read) {
+	/** @type {Map<Element, T>} */
+	const results = new Map();
+	return (/** @type {Element} */ element) => {
+		if (!results.has(element)) results.set(element, read(element));
+		return /** @type {T} */ (results.get(element));
+	};
+}
+
+/** @template T, Key @param {T[]} items @param {(item: T) => Key} keyFor @returns {Map<Key, T[]>} */
+export function groupBy(items, keyFor) {
+	const groups = new Map();
+	for (const item of items) {
+		const key = keyFor(item);
+		if (groups.has(key)) groups.get(key).push(item);
+		else groups.set(key, [item]);
+	}
+	return groups;
 }

@@ -1,39 +1,44 @@
-// Keeps what the user has entered in a row of views.Rows with that row's item. The names of a row's fields have its index, which an update
-// changes if it adds, removes or moves items. input.js imports this module.
+// Keeps what the user has entered in a row of views.Rows with that row's item. The names of a row's fields have its
+// index, which an update changes if it adds, removes or moves items. The fields are renamed before they are paired.
 
 import { all, dom } from "../page/dom.js";
+import { kindOfField } from "./identity.js";
 
 /** Selects the hidden field in which a form records what it shows. internal/form/shown.go defines its value. */
-export const RECORD = "input[name=_ls_shown]";
+export const SHOWN = "input[name=_ls_shown]";
 const FIELDS = "input[name],textarea[name],select[name]";
 const GONE = "gone:"; // begins a name that no rendering has
 
 /** @typedef {{hidden?: string[], strict?: boolean, rows: string}} List */
 
 /**
- * Gives the fields in the rows of a form the names that the rows of the same items have in its new rendering. The update then pairs them.
+ * Gives the fields in the rows of a form the names that the rows of the same items have in its new rendering.
  * @param {Element} form
  * @param {Element} fresh
  */
 export function followItems(form, fresh) {
-	const [before, after] = [form, fresh].map((one) => dom(one).querySelector(RECORD)?.value);
+	const [before, after] = [form, fresh].map((one) => dom(one).querySelector(SHOWN)?.value);
 	if (!before || !after || before === after) return;
 	const rows = moveRows(JSON.parse(before).lists ?? {}, JSON.parse(after).lists ?? {}, hiddenOf(form), hiddenOf(fresh));
-	const moved = all(form, FIELDS).map((field) => ({ field, name: rename(field.name, rows) })).filter(({ field, name }) => field.name !== name);
+	const moved = all(form, FIELDS)
+		.map((field) => ({ field, name: rename(field.name, rows) }))
+		.filter(({ field, name }) => field.name !== name);
 	if (!moved.length) return;
-	const ids = new Map(all(fresh, FIELDS).map((field) => [identify(field), field.id]));
+	const ids = new Map(all(fresh, FIELDS).map((field) => [kindOfField(field), field.id]));
 	for (const { field, name } of moved) field.name = GONE + name; // a radio button would uncheck the one that still has its new name
 	for (const { field, name } of moved) {
 		field.name = name;
-		if (field.id) field.id = ids.get(identify(field)) ?? ""; // it can have the index too
+		if (field.id) field.id = ids.get(kindOfField(field)) ?? ""; // it can have the index too
 	}
 }
 
 /** @param {Element} form @returns {Map<string, string>} the first value of each name of a hidden input */
-const hiddenOf = (form) => new Map(all(form, "input[type=hidden]").reverse().map((field) => [field.name, field.value]));
-
-/** @param {any} field */
-const identify = (field) => field.name + (/^(checkbox|radio)$/.test(field.type) ? `=${field.value}` : "");
+const hiddenOf = (form) =>
+	new Map(
+		all(form, "input[type=hidden]")
+			.reverse()
+			.map((field) => [field.name, field.value]),
+	);
 
 /**
  * @param {Record<string, List>} before an outer list precedes those in its rows
@@ -50,7 +55,7 @@ function moveRows(before, after, oldValues, newValues) {
 		if (!newList) continue;
 		const hidden = list.hidden ?? newList.hidden; // unlike the recorded keys, these mean the same in both renderings
 		const [oldKeys, newKeys] = [keysOf(name, list, hidden, oldValues), keysOf(newName, newList, hidden, newValues)];
-		for (const [index, newIndex] of pairRows(oldKeys, newKeys, !!list.strict)) {
+		for (const [index, newIndex] of pairItems(oldKeys, newKeys, !!list.strict)) {
 			rows.set(`${name}.${index}`, newIndex === undefined ? `${GONE}${name}.${index}` : `${newName}.${newIndex}`);
 		}
 	}
@@ -65,8 +70,12 @@ function moveRows(before, after, oldValues, newValues) {
  * @returns {Map<string, string>} the key of each row's item by the row's index; "" for an item that is not stored yet
  */
 function keysOf(name, list, hidden, values) {
-	const rows = list.rows.split(" ").filter(Boolean).map((row) => row.split("."));
-	const shownKey = (/** @type {string} */ index) => JSON.stringify(hidden?.map((field) => values.get(`${name}.${index}.${field}`)));
+	const rows = list.rows
+		.split(" ")
+		.filter(Boolean)
+		.map((row) => row.split("."));
+	const shownKey = (/** @type {string} */ index) =>
+		JSON.stringify(hidden?.map((field) => values.get(`${name}.${index}.${field}`)));
 	return new Map(rows.map(([index, , key]) => [index, key && hidden ? shownKey(index) : key]));
 }
 
@@ -76,13 +85,17 @@ function keysOf(name, list, hidden, values) {
  * @param {boolean} isStrict an item with another key is another item, and not a changed one
  * @returns {[string, string | undefined][]} each index with the one that its item has now
  */
-function pairRows(before, after, isStrict) {
+function pairItems(before, after, isStrict) {
 	/** @type {Map<string, string[]>} the indexes of the items that have moved or are new, by key */
 	const free = new Map();
-	for (const [index, key] of after) if (key && before.get(index) !== key && !free.get(key)?.push(index)) free.set(key, [index]);
-	const pairs = new Map([...before].map(([index, key]) => [index, after.get(index) === key ? index : free.get(key)?.shift()]));
+	for (const [index, key] of after)
+		if (key && before.get(index) !== key && !free.get(key)?.push(index)) free.set(key, [index]);
+	const pairs = new Map(
+		[...before].map(([index, key]) => [index, after.get(index) === key ? index : free.get(key)?.shift()]),
+	);
 	const taken = new Set(pairs.values());
-	const mayHaveChanged = (/** @type {string} */ index) => after.has(index) && !taken.has(index) && !(isStrict && before.get(index));
+	const mayHaveChanged = (/** @type {string} */ index) =>
+		after.has(index) && !taken.has(index) && !(isStrict && before.get(index));
 	return [...pairs].map(([index, newIndex]) => [index, newIndex ?? (mayHaveChanged(index) ? index : undefined)]);
 }
 

@@ -1,33 +1,50 @@
 // What the fields of a form contained when a request was made.
 
 import { dom } from "../page/dom.js";
-import { entered, fieldsOf, isTick, sent } from "./fields.js";
-import { restore } from "./values.js";
+import { takeEntries } from "./entries.js";
+import { entered, fieldsOf, isTick } from "./fields.js";
+import { groupBy } from "./identity.js";
+import { markSent, recordOf } from "./record.js";
+import { isSameValue, restore } from "./values.js";
 
-/** @typedef {Map<Element, string>} Snapshot */
+/** @typedef {import("./fields.js").Field} Field */
+/** @typedef {Map<Field, import("./entries.js").Entry>} Snapshot only this module reads it */
 
 /** @param {Element} form @returns {Snapshot} */
-export const snapshotOf = (form) => new Map(fieldsOf(form).map((field) => [field, String(entered(field))]));
+export const snapshotOf = (form) => takeEntries(fieldsOf(form));
+
+/** Reports whether a field is new or has another value than in a snapshot. @param {Field} field @param {Snapshot} snapshot */
+export function isChangedSince(field, snapshot) {
+	const entry = snapshot.get(field);
+	return !entry || !isSameValue(entry.value, entered(field));
+}
 
 /**
  * Resets a form, except for fields that the user has changed since it was submitted.
  * @param {HTMLFormElement} form
- * @param {Snapshot} values what was submitted
+ * @param {Snapshot} snapshot what was submitted
  * @returns {boolean} whether a field had another value before
  */
-export function resetSent(form, values) {
-	const fields = fieldsOf(form);
-	const before = fields.map(entered);
+export function resetSent(form, snapshot) {
+	const before = fieldsOf(form).map((field) => ({
+		field,
+		value: entered(field),
+		isSent: !isChangedSince(field, snapshot),
+	}));
 	dom(form).reset();
-	let changed = false;
-	fields.forEach((field, i) => {
-		if (values.get(field) === String(before[i])) {
-			sent.add(field);
-			changed ||= String(entered(field)) !== String(before[i]);
-		} else if (field.type !== "file") restore(field, before[i]);
-	});
-	return changed;
+	let hasChanged = false;
+	for (const { field, value, isSent } of before) {
+		if (isSent) {
+			markSent(field);
+			hasChanged ||= !isSameValue(entered(field), value);
+		} else if (field.type !== "file") restore(field, value);
+	}
+	return hasChanged;
 }
+
+/** Reports whether a field has a text that the page may show. @param {Field} field */
+const isQuotable = (field) =>
+	!isTick(field) && !recordOf(field).isPassword && !/^(hidden|password|file|submit|button|reset)$/.test(field.type);
 
 /**
  * Returns the texts that the user had entered and that a form does not contain any more.
@@ -37,11 +54,11 @@ export function resetSent(form, values) {
  * @returns {string[]}
  */
 export function lostTexts(snapshot, form, mustBeEqual) {
-	return [...snapshot].flatMap(([element, value]) => {
-		const field = /** @type {HTMLInputElement} */ (element);
-		const isText = field.localName !== "select" && !isTick(field) && !/^(hidden|password|file|submit|button|reset)$/.test(field.type);
-		const now = form && fieldsOf(form).filter((other) => other.name === field.name);
-		const isKept = now?.some((other) => (mustBeEqual ? other.value === value : other.value.includes(value)));
-		return isText && value && value !== field.defaultValue && !isKept ? value : [];
+	const byName = groupBy(form ? fieldsOf(form) : [], (field) => field.name);
+	const texts = new Map([...byName].map(([name, fields]) => [name, new Set(fields.map((field) => field.value))]));
+	return [...snapshot].flatMap(([field, { value }]) => {
+		if (typeof value !== "string" || !value || value === field.defaultValue || !isQuotable(field)) return [];
+		const now = texts.get(field.name) ?? new Set();
+		return now.has(value) || (!mustBeEqual && [...now].some((text) => text.includes(value))) ? [] : value;
 	});
 }

@@ -2,11 +2,11 @@
 // or to show another step.
 
 import { RESHAPED, adopt } from "./adopt.js";
-import { snapshotOf } from "../fields/snapshot.js";
+import { isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { alert, findForm, formIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors } from "../fields/errors.js";
-import { fieldsOf } from "../fields/fields.js";
+import { fieldsOf, formOf, nameOf } from "../fields/fields.js";
 import { untilFree } from "../updates/waiting.js";
 import { parsePage } from "../page/html.js";
 import { focusNear, keepers } from "../updates/morph.js";
@@ -39,7 +39,9 @@ const failures = new WeakMap();
 /** Handles the press of a button. @param {HTMLFormElement} form @param {HTMLButtonElement} button */
 export function rerender(form, button) {
 	// The request has no files, so the server would not find their errors again.
-	const file = button.value.startsWith(NEXT) && [...(shownStep(form)?.querySelectorAll(`[type=file]${WRONG}`) ?? [])].find((input) => input.files[0]);
+	const file =
+		button.value.startsWith(NEXT) &&
+		[...(shownStep(form)?.querySelectorAll(`[type=file]${WRONG}`) ?? [])].find((input) => input.files[0]);
 	if (file) file.focus();
 	else enqueue(form, { name: button.value, url: addressOf(form, button), focused: document.activeElement });
 }
@@ -77,7 +79,8 @@ async function send(ref, queue) {
 	await untilFree(findForm(ref) ?? form);
 	form = findForm(ref);
 	if (!form || queues.get(ref.id) !== queue) return;
-	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]")) if (paragraph.textContent === failures.get(form)) paragraph.remove();
+	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]"))
+		if (paragraph.textContent === failures.get(form)) paragraph.remove();
 	const isNext = request.name.startsWith(NEXT);
 	const fresh = (!error || (isNext && error.fields)) && page && formIn(parsePage(page), ref.id);
 	if (!fresh) {
@@ -90,7 +93,8 @@ async function send(ref, queue) {
 	if (error) for (const paragraph of dom(fresh).querySelectorAll("[data-ls-outcome]")) paragraph.remove(); // showWrong adds its own
 	const before = stopsOf(form);
 	const stepBefore = shownStep(form)?.dataset.lsStep;
-	const mayMoveFocus = request.focused === document.activeElement && [...snapshotOf(form)].every(([field, value]) => sent.get(field) === value);
+	const mayMoveFocus =
+		request.focused === document.activeElement && !fieldsOf(form).some((field) => isChangedSince(field, sent));
 	form = adopt(form, fresh, sent);
 	dom(form).setAttribute(RESHAPED, "");
 	const list = ROW_BUTTON.exec(request.name)?.[1];
@@ -104,9 +108,11 @@ async function send(ref, queue) {
 /** Shows the errors that keep the user from the next step. @param {HTMLFormElement} form @param {import("../fields/errors.js").Errors} errors */
 function showWrong(form, errors) {
 	showErrors(form, errors, true);
-	stopsOf(form).find((field) => field.matches(WRONG))?.focus();
-	const placed = placesOf(form).map((place) => place.dataset.lsError);
-	const text = [...errors].flatMap(([name, text]) => (placed.includes(name) ? [] : text)).join(" ");
+	stopsOf(form)
+		.find((field) => field.matches(WRONG))
+		?.focus();
+	const placed = new Set(placesOf(form).map((place) => place.dataset.lsError));
+	const text = [...errors].flatMap(([name, text]) => (placed.has(name) ? [] : text)).join(" ");
 	if (!text) return;
 	failures.set(form, text);
 	alert({ form }, text);
@@ -116,8 +122,9 @@ function showWrong(form, errors) {
 function enterStep(form, step, isChecked) {
 	if (isChecked) {
 		const errors = errorsOf(form);
-		for (const element of [...fieldsOf(form), ...placesOf(form)]) {
-			if (step.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_PRECEDING) errors.delete(element.dataset.lsError ?? element.name);
+		for (const element of dom(form).querySelectorAll(`${STEP},input,textarea,select,[data-ls-error]`)) {
+			if (element === step) break;
+			if (!element.matches(STEP)) errors.delete(element.dataset.lsError ?? element.name);
 		}
 		showErrors(form, errors);
 	}
@@ -148,7 +155,8 @@ function onMouse(event) {
 
 const nextOutcome = () =>
 	new Promise((resolve) => {
-		for (const type of ["accepted", "refused", "unknown"]) addEventListener(`lockstep:${type}`, resolve, { once: true, capture: true });
+		for (const type of ["accepted", "refused", "unknown"])
+			addEventListener(`lockstep:${type}`, resolve, { once: true, capture: true });
 	});
 
 /** @param {HTMLFormElement} form @param {Request} request @returns {Promise<any>} the JSON of the answer */
@@ -157,7 +165,11 @@ async function post(form, { name, url }) {
 	data.set(FIELD, name);
 	data.set("_ls_key", keyFor(form));
 	const signal = AbortSignal.timeout(PATIENCE);
-	return (await (await fetch(url, { method: "POST", headers: headersOf(data), body: encode(data), redirect: "manual", signal })).json()) ?? {};
+	return (
+		(await (
+			await fetch(url, { method: "POST", headers: headersOf(data), body: encode(data), redirect: "manual", signal })
+		).json()) ?? {}
+	);
 }
 
 /** Returns the elements of a form that can get the focus after its shape has changed. @param {Element} form @returns {HTMLElement[]} */
@@ -176,10 +188,15 @@ function moveFocus(before, after) {
 
 /** Lets Enter in a field submit the form. The browser would press the first button, also if that one adds or removes a row. @param {any} event */
 function onKeyPress(event) {
-	const { form } = event.target;
+	const form = formOf(event.target);
 	if (event.key !== "Enter" || event.defaultPrevented || !dom(form)?.matches(FORM)) return;
-	if (!event.target.matches("input:not([type=submit],[type=button],[type=reset],[type=image],[type=file],[type=color])")) return;
-	const buttons = [...document.querySelectorAll("button,input")].filter((/** @type {any} */ one) => one.form === form && /^(submit|image)$/.test(one.type));
+	if (
+		!event.target.matches("input:not([type=submit],[type=button],[type=reset],[type=image],[type=file],[type=color])")
+	)
+		return;
+	const buttons = [...document.querySelectorAll("button,input")].filter(
+		(/** @type {any} */ one) => formOf(one) === form && /^(submit|image)$/.test(one.type),
+	);
 	if (!buttons[0]?.matches(SHAPE_BUTTON)) return;
 	event.preventDefault();
 	const button = /** @type {HTMLElement | undefined} */ (buttons.find((one) => !one.matches(SHAPE_BUTTON)));
@@ -189,8 +206,9 @@ function onKeyPress(event) {
 
 /** @param {any} event */
 function onChange({ target }) {
-	const { form } = target;
-	if (dom(form)?.matches(FORM) && target.matches("[data-ls-rerender]")) enqueue(form, { name: target.name, url: addressOf(form) });
+	const form = formOf(target);
+	if (form && dom(form).matches(FORM) && dom(target).matches("[data-ls-rerender]"))
+		enqueue(form, { name: nameOf(target), url: addressOf(form) });
 }
 
 /** Follows the buttons and fields that render their form again. Called once. */
@@ -200,9 +218,12 @@ export function watchRerenders() {
 		for (const [form, rendering] of pairForms(current, fresh)) {
 			if (!dom(form).hasAttribute(RESHAPED)) continue;
 			const html = dom(rendering).innerHTML;
-			if (updates.get(form) !== html && !dom(form).ariaBusy) enqueue(form, { name: "update", url: addressOf(form), isQuiet: true });
+			if (updates.get(form) !== html && !dom(form).ariaBusy)
+				enqueue(form, { name: "update", url: addressOf(form), isQuiet: true });
 			updates.set(form, html);
-			dom(rendering).replaceChildren(...[...dom(form).childNodes].map((node) => dom(rendering).ownerDocument.importNode(node, true)));
+			dom(rendering).replaceChildren(
+				...[...dom(form).childNodes].map((node) => dom(rendering).ownerDocument.importNode(node, true)),
+			);
 			dom(rendering).setAttribute(RESHAPED, "");
 		}
 	});
@@ -210,12 +231,18 @@ export function watchRerenders() {
 	addEventListener("change", onChange, true);
 	for (const type of ["mousedown", "click"]) addEventListener(type, onMouse, true);
 	addEventListener("lockstep:refused", onRefused, true);
-	addEventListener("reset", ({ target, defaultPrevented }) => defaultPrevented || queues.delete(idOf(/** @type {Element} */ (target))));
+	addEventListener("reset", ({ target, defaultPrevented }) => {
+		if (target instanceof HTMLFormElement && !defaultPrevented) queues.delete(idOf(target));
+	});
 
 	// A page that was rendered after a refusal without JavaScript has the user's rows and step.
 	for (const form of document.querySelectorAll(FORM)) {
 		if (dom(form).querySelector(STEP)?.hidden) dom(form).setAttribute(RESHAPED, "");
 		const isRefused = errorsOf(form).size || dom(form).querySelector("[data-ls-outcome]");
-		if (isRefused && (dom(form).querySelector(BUTTON) || fieldsOf(form).some((field) => field.matches("[data-ls-rerender]")))) dom(form).setAttribute(RESHAPED, "");
+		if (
+			isRefused &&
+			(dom(form).querySelector(BUTTON) || fieldsOf(form).some((field) => field.matches("[data-ls-rerender]")))
+		)
+			dom(form).setAttribute(RESHAPED, "");
 	}
 }

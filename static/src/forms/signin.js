@@ -1,61 +1,54 @@
 // Keeps the entries of a form in the tab while the user signs in, and puts them back when the form is shown again.
 
+import { putEntries, putValues, savedFieldsOf, saveEntries } from "../fields/entries.js";
+import { entered, isTick } from "../fields/fields.js";
+import { readHidden } from "../fields/identity.js";
+import { hasEntry } from "../fields/record.js";
 import { alert, findForm, formIn } from "../page/alerts.js";
-import { dom } from "../page/dom.js";
-import { entered, fieldsOf, isTick } from "../fields/fields.js";
-import { keptKeys, keyFor } from "./request.js";
 import { translate } from "../page/translate.js";
-import { isEdited, restore } from "../fields/values.js";
+import { keptKeys, keyFor } from "./request.js";
+
+/** @typedef {import("../fields/fields.js").Value} Value */
 
 const ITEM = "lockstep:entries";
 const KEPT = 30 * 60 * 1000; // ms
-const ROW = /^.*\.\d+\./; // the part of a name that names the innermost row
-const SECRET = "[type=password],[type=hidden],[type=file],[autocomplete*=password],[autocomplete*=cc-],[autocomplete*=one-time-code]";
 
 /**
- * @typedef {object} Draft
+ * @typedef {object} Draft During a deploy, a page of release 8a89a38 can store or read it. That release has only the
+ *   first four properties.
  * @property {string} id of the form
  * @property {string} user
  * @property {number} until
- * @property {[string, unknown][]} entries values by the names of nameAll
+ * @property {[string, Value][]} entries the values by the names of namesIn8a89a38
+ * @property {import("../fields/entries.js").SavedEntry[]} [saved] the same entries
  * @property {string} [key] of the submit, which may be stored
  * @property {string} [address] of the page
- * @property {number} [record] a hash of the form's hidden values
+ * @property {string} [subject] a digest of the hidden values that say what the form is about
  */
 
 /** @param {HTMLFormElement} form */
 const userOf = (form) => keyFor(form).split(".")[1] ?? "";
 
-/** Returns the application's hidden fields, which say what a form or a row is about, without those that change with the session. @param {HTMLFormElement} form @returns {HTMLInputElement[]} */
-const hiddenOf = (form) => [...dom(form).querySelectorAll("input[type=hidden][name]:not([name^=_ls_],[name*=csrf i],[name*=token i],[name*=nonce i])")];
-
-/** Returns a short hash, so that no hidden value is stored. @param {string} text */
-const hash = (text, start = 0) => [...text].reduce((sum, letter) => (Math.imul(sum, 31) + letter.charCodeAt(0)) | 0, start);
-
 /** @param {HTMLFormElement} form */
-const recordOf = (form) => hash(JSON.stringify(hiddenOf(form).flatMap(({ name, value }) => (ROW.test(name) ? [] : [name, value]))));
+const subjectOf = (form) => readHidden(form, "sign-in").subject;
 
 const addressNow = () => location.pathname + location.search;
 
 /**
- * Returns the fields that may be stored, by names that also distinguish fields of one name. A row with hidden values is named after
- * those, because its item can have another index after the sign-in.
+ * Returns the fields of a form by the names under which release 8a89a38 stores their values. That release knows a row
+ * only by its index. A row with hidden values gets another name, so that its entries are quoted and reach no other item.
  * @param {HTMLFormElement} form
- * @returns {Map<string, any>}
+ * @returns {Map<string, import("../fields/fields.js").Field>}
  */
-function nameAll(form) {
-	const items = new Map();
-	for (const { name, value } of hiddenOf(form)) {
-		const row = ROW.exec(name)?.[0];
-		if (row && value) items.set(row, hash(`${value}\n`, items.get(row)));
-	}
-	/** @param {string} name */
-	const withItems = (name) => name.replace(/\.\d+\./g, (index, at) => `.${items.get(name.slice(0, at) + index) ?? index}.`);
+function namesIn8a89a38(form) {
+	const { withItems } = readHidden(form, "sign-in");
 	const named = new Map();
-	for (const field of fieldsOf(form).filter((field) => !field.matches(SECRET))) {
-		let name = JSON.stringify([withItems(field.name), isTick(field) && field.value]);
-		while (named.has(name)) name += "+";
-		named.set(name, field);
+	const counts = new Map();
+	for (const field of savedFieldsOf(form, "sign-in")) {
+		const name = JSON.stringify([withItems(field.name), isTick(field) && field.value]);
+		const count = counts.get(name) ?? 0;
+		counts.set(name, count + 1);
+		named.set(name + "+".repeat(count), field);
 	}
 	return named;
 }
@@ -63,37 +56,64 @@ function nameAll(form) {
 /** Changes the stored drafts, if the page may store anything. @param {(drafts: Draft[]) => Draft[]} change */
 function update(change) {
 	try {
-		const drafts = change(JSON.parse(sessionStorage.getItem(ITEM) ?? "[]").filter((/** @type {Draft} */ { until }) => until > Date.now()));
-		if (drafts[0]) sessionStorage.setItem(ITEM, JSON.stringify(drafts));
+		/** @type {Draft[]} */
+		const stored = JSON.parse(sessionStorage.getItem(ITEM) ?? "[]");
+		const drafts = change(stored.filter(({ until }) => until > Date.now()));
+		if (drafts.length) sessionStorage.setItem(ITEM, JSON.stringify(drafts));
 		else sessionStorage.removeItem(ITEM);
 	} catch {}
 }
 
-/** Stores what the user has entered in a form, except secrets and files, and the key of its submit. @param {{form: HTMLFormElement, id: string, from: string, key: string, mayBeStored?: boolean}} message */
-export function storeEntries(message) {
-	const form = findForm(message) ?? message.form;
-	/** @type {Draft["entries"]} */
-	const entries = [...nameAll(form)].filter(([, field]) => isEdited(field)).map(([name, field]) => [name, entered(field)]);
-	const draft = { id: message.id, user: userOf(form), until: Date.now() + KEPT, entries, key: message.key, address: addressNow(), record: recordOf(form) };
-	if (entries[0] || message.mayBeStored) update((drafts) => [...drafts.filter(({ id }) => id !== message.id), draft]);
+/**
+ * Stores what the user has entered in a form, except secrets and files, and the key of its submit.
+ * @param {{form: HTMLFormElement, id: string, from: string, key: string, mayBeStored?: boolean}} submit
+ */
+export function storeEntries(submit) {
+	const form = findForm(submit) ?? submit.form;
+	const saved = saveEntries(form, "sign-in");
+	if (!saved.length && !submit.mayBeStored) return;
+	const edited = [...namesIn8a89a38(form)].filter(([, field]) => hasEntry(field));
+	/** @type {Draft} */
+	const draft = {
+		id: submit.id,
+		user: userOf(form),
+		until: Date.now() + KEPT,
+		entries: edited.map(([name, field]) => [name, entered(field)]),
+		saved,
+		key: submit.key,
+		address: addressNow(),
+		subject: subjectOf(form),
+	};
+	update((drafts) => [...drafts.filter(({ id }) => id !== submit.id), draft]);
 }
 
 /** Puts the stored entries into the forms of this page. Those of another user are dropped. */
 export function restoreEntries() {
-	update((drafts) =>
-		drafts.filter(({ id, user, entries, key, address, record }) => {
-			const form = formIn(document, id);
-			if (!form || (user && !userOf(form))) return true; // the user has not signed in yet
-			if (user && user !== userOf(form)) return false;
-			const isOtherRecord = address && record !== recordOf(form);
-			if (isOtherRecord && address !== addressNow()) return true; // the user may still return to theirs
-			if (key) keptKeys.set(id, key);
-			const fields = isOtherRecord ? new Map() : nameAll(form); // the entries are then only quoted
-			for (const [name, value] of entries) if (fields.has(name) && !isEdited(fields.get(name))) restore(fields.get(name), value);
-			const lacking = entries.flatMap(([name, value]) => (!fields.has(name) && typeof value === "string" ? value : []));
-			if (lacking[0]) alert({ form }, translate("You had entered: {entries}").replace("{entries}", () => lacking.join(" · ")));
-			alert({ form }, translate("This form may not have been sent. Please check your entries and send it again."));
-			return false;
-		}),
-	);
+	update((drafts) => drafts.filter((draft) => !useDraft(draft)));
+}
+
+/** Shows a draft in its form. @param {Draft} draft @returns {boolean} false if it must be kept for another page */
+function useDraft(draft) {
+	const { id, user, key, address, subject } = draft;
+	const form = formIn(document, id);
+	if (!form || (user && !userOf(form))) return false; // the user has not signed in yet
+	if (user && user !== userOf(form)) return true;
+	const hasOtherSubject = address && subject !== subjectOf(form);
+	if (hasOtherSubject && address !== addressNow()) return false; // the user may still return to theirs
+	if (key) keptKeys.set(id, key);
+	const unplaced = hasOtherSubject ? draft.entries.map(([, value]) => value) : putDraft(form, draft);
+	const texts = unplaced.filter((value) => value && typeof value === "string").join(" · ");
+	if (texts) {
+		const quote = translate("You had entered: {entries}").replace("{entries}", () => texts);
+		alert({ form }, quote);
+	}
+	alert({ form }, translate("This form may not have been sent. Please check your entries and send it again."));
+	return true;
+}
+
+/** @param {HTMLFormElement} form @param {Draft} draft @returns {Value[]} the values whose fields the form lacks */
+function putDraft(form, { saved, entries }) {
+	if (saved) return putEntries(form, saved, "sign-in");
+	const fields = namesIn8a89a38(form);
+	return putValues(entries.map(([name, value]) => ({ field: fields.get(name), value })));
 }

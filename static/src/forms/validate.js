@@ -2,7 +2,7 @@
 
 import { dom } from "../page/dom.js";
 import { STEP, errorsOf, placesOf, refusedOf, showErrors, toErrors } from "../fields/errors.js";
-import { ENTRIES, fieldsOf } from "../fields/fields.js";
+import { fieldsOf, formOf, isField, nameOf } from "../fields/fields.js";
 import { untilFree } from "../updates/waiting.js";
 import { addressOf, encode, headersOf, keyFor } from "./request.js";
 import { errorOf } from "./upload.js";
@@ -29,7 +29,7 @@ class Validation {
 	#timer = 0;
 	#form;
 
-	/** @param {HTMLFormElement} form it can have errors and entries from before this module was loaded */
+	/** @param {HTMLFormElement} form it can have errors that came with the page */
 	constructor(form) {
 		this.#form = form;
 		if (errorsOf(form).size) this.refused();
@@ -45,12 +45,13 @@ class Validation {
 	/**
 	 * A field counts as left if the user has changed it, or has passed it on the way to another field. A click elsewhere does not make an
 	 * untouched field wrong.
-	 * @param {any} field
-	 * @param {any} next the element that gets the focus
+	 * @param {import("../fields/fields.js").Field} field
+	 * @param {EventTarget | null} next the element that gets the focus
 	 */
 	left(field, next) {
-		const isPassed = next?.form === this.#form && next.matches(ENTRIES);
-		if ((isPassed && next.name === field.name) || !(isPassed || this.#changed.has(field.name) || isEdited(field))) return;
+		const isPassed = isField(next) && formOf(next) === this.#form;
+		if ((isPassed && next.name === field.name) || !(isPassed || this.#changed.has(field.name) || isEdited(field)))
+			return;
 		this.#left.add(field.name);
 		this.#checkAfter(0);
 	}
@@ -86,7 +87,8 @@ class Validation {
 	/** Drops the answer that is on its way, because it is for other entries. @param {number} wait ms */
 	#checkAfter(wait) {
 		this.stop();
-		if (this.#isSubmitted || this.#left.size || errorsOf(this.#form).size) this.#timer = setTimeout(() => this.#check(), wait);
+		if (this.#isSubmitted || this.#left.size || errorsOf(this.#form).size)
+			this.#timer = setTimeout(() => this.#check(), wait);
 	}
 
 	async #check() {
@@ -97,15 +99,15 @@ class Validation {
 		await untilFree(document.body); // an error can move any button away under the pointer
 		if (signal.aborted || dom(form).ariaBusy) return;
 		if (dom(form).checkVisibility?.() === false) return this.#left.clear(); // the user has closed its dialog
-		const files = fieldsOf(form).filter((field) => field.type === "file").map((field) => field.name); // a check has no files
+		const files = new Set(fieldsOf(form).flatMap((field) => (field.type === "file" ? field.name : []))); // never checked
 		const before = errorsOf(form);
 		for (const name of before.keys()) this.#left.add(name);
 		for (const name of this.#refused.keys()) if (!before.has(name)) this.#refused.delete(name); // a passed step or a changed list has removed it
 		const shown = new Map(this.#refused);
 		if (errors) {
-			const places = placesOf(form).map((place) => place.dataset.lsError);
+			const places = new Set(placesOf(form).map((place) => place.dataset.lsError));
 			for (const [name, text] of errors) {
-				if (files.includes(name) || !places.includes(name) || !(this.#isSubmitted || this.#left.has(name))) continue;
+				if (files.has(name) || !places.has(name) || !(this.#isSubmitted || this.#left.has(name))) continue;
 				if (this.#refused.get(name) === text) this.#refused.delete(name);
 				shown.set(name, text);
 			}
@@ -146,16 +148,17 @@ function validationOf(form) {
 	return validations.get(form);
 }
 
-/** @param {any} field */
-const checkFiles = (field) => field.type === "file" && dom(field.form)?.hasAttribute("data-ls-files") && validationOf(field.form)?.chose(field);
-
 /** @type {Record<string, (event: any) => void>} */
 const handlers = {
-	input: ({ target }) => validationOf(target.form)?.typed(target.name),
-	change: ({ target }) => checkFiles(target),
+	input: ({ target }) => validationOf(formOf(target))?.typed(nameOf(target)),
+	change({ target }) {
+		if (!(target instanceof HTMLInputElement) || target.type !== "file") return;
+		const form = formOf(target);
+		if (dom(form)?.hasAttribute("data-ls-files")) validationOf(form)?.chose(target);
+	},
 	focusout({ target, relatedTarget }) {
 		// The field stays the active element if the user goes to another window.
-		if (target.form && target.matches(ENTRIES) && document.activeElement !== target) validationOf(target.form)?.left(target, relatedTarget);
+		if (isField(target) && document.activeElement !== target) validationOf(formOf(target))?.left(target, relatedTarget);
 	},
 	submit: ({ target }) => validations.get(target)?.stop(),
 	"lockstep:refused": ({ target, detail }) => detail.fields?.[0] && validationOf(target)?.refused(),
@@ -165,13 +168,10 @@ const handlers = {
 	},
 };
 
-/** Checks the forms with data-ls-validates, including later ones. Called once. */
+/**
+ * Checks the forms with data-ls-validates, including later ones. A value that the browser has restored is checked when
+ * the user leaves its field. Called once.
+ */
 export function watchValidation() {
 	for (const type in handlers) addEventListener(type, handlers[type], true);
-	for (const form of document.querySelectorAll(VALIDATES)) {
-		for (const field of fieldsOf(form).filter(isEdited)) {
-			if (field !== document.activeElement) validationOf(form)?.left(field, null);
-			checkFiles(field); // a file that is dropped on its field is the first use of the form
-		}
-	}
 }

@@ -3,7 +3,6 @@
 
 import { watchScrolling } from "./anchor.js";
 import { watchData } from "./data.js";
-import { watchInput } from "./input.js";
 import { makeWay, watchPending } from "./pending.js";
 import { watchPresence } from "./presence.js";
 import { watchScopes } from "./scope.js";
@@ -12,7 +11,6 @@ import { watchWaiting } from "./waiting.js";
 export function startUpdates() {
 	watchWaiting(makeWay);
 	watchPending();
-	watchInput();
 	watchScrolling();
 	watchScopes();
 	watchPresence();

@@ -1,45 +1,46 @@
 // Keeps what the user has entered while an update changes the fields around it.
 
+import { takeEntries } from "../fields/entries.js";
+import { FORM, idOf } from "../fields/errors.js";
+import { EDITOR, ENTRIES, entered, formOf, isField, isTick } from "../fields/fields.js";
+import { groupBy, pairFields, takesInput } from "../fields/identity.js";
+import { hasEntry, recordOf } from "../fields/record.js";
+import { followItems } from "../fields/rows.js";
+import { follow, isSameValue, pristine, restore } from "../fields/values.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
-import { ENTRIES, entered, isTick, sent } from "../fields/fields.js";
-import { pairFields, takesInput } from "../fields/identity.js";
 import { keyOf } from "../page/identities.js";
-import { followItems } from "../fields/rows.js";
-import { follow, isEdited, isField, pristine, restore } from "../fields/values.js";
 
-export const FORM_STATE = "input[name=_ls_key],[data-ls-outcome]"; // only full page renders contain these; pushed forms never do
-const EDITABLE = "[contenteditable]:not([contenteditable=false])";
+/** @typedef {import("../fields/fields.js").Field} Field */
 
-/** @type {WeakMap<any, string>} the value of a focused field without an edit, which shows its new default when it loses the focus */
-const outdated = new WeakMap();
-/** @type {WeakSet<any>} fields that the user has typed in: their value does not follow their value attribute */
-const typed = new WeakSet();
-/** @type {WeakSet<Element>} contenteditable elements that the user has typed in, until a rendering contains the text */
-const drafts = new WeakSet();
-/** @type {WeakMap<Element, string>} the rendered HTML in a contenteditable element */
-const rendered = new WeakMap();
+/** Selects what only a whole page has in a form. The forms of updates never have it. */
+export const FORM_STATE = "input[name=_ls_key],[data-ls-outcome]";
 
 const hasFocus = (/** @type {Element} */ element) => dom(element).contains(document.activeElement);
-const isOpen = (/** @type {Element} */ field) => field.matches(":is(select:open)"); // browsers that do not know :open ignore what is inside :is
-/** Returns where a field or contenteditable element is sent. @param {any} field @returns {string} */
-const actionOf = (field) => dom(isField(field) ? field.form : dom(field).closest("form"))?.getAttribute("action") ?? "";
+/** Browsers that do not know :open ignore what is inside :is. @param {Element} field */
+const isOpen = (field) => field.matches(":is(select:open)");
+/** Returns where a field or an editor is sent. @param {Element} element @returns {string} */
+const actionOf = (element) => dom(formOf(element))?.getAttribute("action") ?? "";
 const words = (/** @type {Element} */ element) => dom(element).textContent.replace(/\s+/g, "");
 
-/** Reports whether a field or contenteditable element contains something that the user has entered. @param {Element} field */
-const hasInput = (field) => (isField(field) ? isEdited(field) && outdated.get(field) !== String(entered(field)) : drafts.has(field));
-
 /** Reports whether the page contains anything that the user has entered but not sent. */
-export const hasUnsaved = () => all(document.documentElement, ENTRIES).some(hasInput);
+export const hasUnsaved = () => all(document.documentElement, ENTRIES).some(hasEntry);
 
-/** Copies the outcome and the key of each form into its new rendering, at the same position. The form's rows get the indexes of that rendering. */
-function copyFormState(/** @type {Element} */ current, /** @type {Element} */ fresh) {
-	for (const form of all(fresh, "form[data-ls-form]")) {
-		const old = all(current, `form[data-ls-form="${CSS.escape(dom(form).getAttribute("data-ls-form"))}"]`)[0];
-		if (old) followItems(old, form);
+/**
+ * Copies the outcome and the key of each form into its new rendering, at the same position. The form's rows get the
+ * indexes of that rendering.
+ * @param {Element} current
+ * @param {Element} fresh
+ */
+function copyFormState(current, fresh) {
+	const olds = groupBy(all(current, FORM), idOf);
+	for (const form of all(fresh, FORM)) {
+		const old = olds.get(idOf(form))?.[0];
+		if (!old) continue;
+		followItems(old, form);
 		const isKey = (/** @type {Element} */ part) => dom(part).localName === "input";
 		const existing = [...dom(form).querySelectorAll(FORM_STATE)].map(isKey);
-		for (const part of dom(old)?.querySelectorAll(FORM_STATE) ?? []) {
+		for (const part of dom(old).querySelectorAll(FORM_STATE)) {
 			if (existing.includes(isKey(part))) continue;
 			const position = part.parentNode === old ? [...dom(old).childNodes].indexOf(part) : 0;
 			dom(form).insertBefore(dom(fresh).ownerDocument.importNode(part, true), dom(form).childNodes[position] ?? null);
@@ -48,49 +49,54 @@ function copyFormState(/** @type {Element} */ current, /** @type {Element} */ fr
 }
 
 /**
- * Takes note of a new rendering, also of one that changes nothing. A draft that it contains is saved.
+ * Takes note of a new rendering, also of one that changes nothing. The text of an editor is saved if it contains it.
  * @param {Element} current
  * @param {Element} fresh
  */
 export function receive(current, fresh) {
-	for (const host of all(current, EDITABLE).filter((host) => drafts.has(host))) {
-		const isSaved = (/** @type {Element} */ other) =>
-			other.id === host.id && (other.innerHTML === host.innerHTML || (other.innerHTML !== rendered.get(host) && words(other) === words(host)));
-		if (host.innerHTML !== rendered.get(host) && !all(fresh, EDITABLE).some(isSaved)) continue;
-		drafts.delete(host);
-		rendered.set(host, host.innerHTML);
+	const editors = all(current, EDITOR).filter((editor) => !isField(editor) && hasEntry(editor));
+	if (!editors.length) return;
+	const renderings = groupBy(all(fresh, EDITOR), (other) => other.id);
+	for (const editor of editors) {
+		const record = recordOf(editor);
+		const html = editor.innerHTML;
+		const hasText = (/** @type {Element} */ other) =>
+			other.innerHTML === html || (other.innerHTML !== record.renderedHTML && words(other) === words(editor));
+		if (html !== record.renderedHTML && !renderings.get(editor.id)?.some(hasText)) continue;
+		record.state = "untouched";
+		record.renderedHTML = html;
 	}
 }
 
 /** What the user has entered in an element before one update of it. */
 export class Input {
-	/** @type {Map<any, {value: any, edited: boolean, before: string}>} edited and focused fields, with their value and their default */
-	#fields = new Map();
-	/** @type {Element[]} those fields, and contenteditable elements with a draft or the focus */
-	touched = [];
-	/** @type {[Element, Element][]} the fields that the update changes, with their renderings */
-	#updated = [];
+	/** @type {Set<Element>} the fields and editors that have an entry or the focus */
+	touched;
+	/** What the touched fields contain. */
+	#entries;
 	/** @type {Map<Element, string>} the action of the form of each touched element */
-	#actions = new Map();
+	#actions;
+	/** @type {[Field, Field][]} the fields that the update changes, with their renderings */
+	#updated = [];
 
 	/** @param {Element} current @param {Element} fresh */
 	constructor(current, fresh) {
 		copyFormState(current, fresh);
 		receive(current, fresh);
-		for (const field of all(current, ENTRIES)) {
-			const edited = hasInput(field);
-			if (!(edited || hasFocus(field)) || !takesInput(field)) continue;
-			this.touched.push(field);
-			this.#actions.set(field, actionOf(field));
-			if (isField(field)) this.#fields.set(field, { value: entered(field), edited, before: String(entered(pristine(field))) });
-		}
+		const touched = all(current, ENTRIES).filter((one) => (hasEntry(one) || hasFocus(one)) && takesInput(one));
+		this.touched = new Set(touched);
+		this.#entries = takeEntries(touched.filter(isField));
+		this.#actions = new Map(touched.map((element) => [element, actionOf(element)]));
 	}
 
 	pairFields = pairFields;
 
-	/** Reports whether only its siblings show what a node becomes, because it contains input and has no identity. @param {Node} [node] */
+	/**
+	 * Reports whether only its siblings show what a node becomes, because it contains entries and has no identity.
+	 * @param {Node} [node]
+	 */
 	isUnsure(node) {
-		return !!node && !keyOf(node) && this.touched.some((field) => dom(node).contains(field));
+		return !!node && !keyOf(node) && [...this.touched].some((field) => dom(node).contains(field));
 	}
 
 	/**
@@ -109,103 +115,131 @@ export class Input {
 	/** Ends the update. Fields get their values only now, when all options and limits are in place. */
 	finish() {
 		for (const [field, fresh] of this.#updated) this.#settle(field, fresh);
-		for (const field of this.#fields.keys()) {
+		for (const field of this.#entries.keys()) {
 			if (!this.#hasOtherAction(field)) continue;
-			outdated.delete(field);
+			recordOf(field).outdated = undefined;
 			if (field.validity.badInput) field.value = ""; // its value is empty, although it shows text
-			follow(field, field.type === "file" ? { value: "" } : pristine(field));
+			if (field.type === "file") field.value = "";
+			else follow(field, pristine(field));
 		}
 	}
 
-	/** Reports whether what the user has entered would be sent to another address than before the update. @param {Element} element */
+	/** Reports whether an entry would be sent to another address than before the update. @param {Element} element */
 	#hasOtherAction(element) {
 		return this.#actions.has(element) && dom(element).isConnected && this.#actions.get(element) !== actionOf(element);
 	}
 
 	/**
 	 * Prepares an element for its update, and returns why it must stay as it is for now.
-	 * @param {any} element
-	 * @param {any} fresh
-	 * @returns {"open select" | "focused editor" | "draft" | undefined} the rendering is dropped for a draft, and waits for the others
+	 * @param {Element} element
+	 * @param {Element} fresh
+	 * @returns {"open select" | "focused editor" | "draft" | undefined} the rendering is dropped for a draft, which is
+	 *   an editor with an entry, and waits for the others
 	 */
 	defers(element, fresh) {
 		if (isField(element)) {
 			if (element === document.activeElement && isOpen(element)) return "open select";
 			this.#updated.push([element, fresh]);
+			const followsDefault = this.#held(element)?.isByUser === false && recordOf(element).state !== "typed";
 			// After an assignment, a new default changes neither the text nor the selection.
-			if (this.#isHeld(element) && !typed.has(element) && !element.matches("select,[type=file]") && !this.#fields.get(element)?.edited) {
-				restoreText(element, element.value);
-			}
+			if (followsDefault && !element.matches("select,[type=file]")) restoreText(element, element.value);
 			return;
 		}
-		if (!this.touched.includes(element)) return;
-		if (!dom(fresh).matches(EDITABLE) || this.#hasOtherAction(element)) {
-			drafts.delete(element);
+		if (!this.touched.has(element)) return;
+		const record = recordOf(element);
+		if (!dom(fresh).matches(EDITOR) || this.#hasOtherAction(element)) {
+			record.state = "untouched";
 			return;
 		}
-		if (!drafts.has(element)) return "focused editor";
-		if (rendered.get(element) !== fresh.innerHTML) announce(element, "conflict", { value: fresh.innerHTML });
-		rendered.set(element, fresh.innerHTML);
+		if (record.state !== "typed") return "focused editor";
+		if (record.renderedHTML !== fresh.innerHTML) announce(element, "conflict", { value: fresh.innerHTML });
+		record.renderedHTML = fresh.innerHTML;
 		return "draft";
 	}
 
-	/** Reports whether a field keeps its value. keepChoices handles radio buttons. @param {any} field */
-	#isHeld(field) {
-		const state = this.#fields.get(field);
-		return state && !this.#hasOtherAction(field) && field.type !== "radio" && (state.edited || !(isTick(field) || sent.has(field)));
+	/** Returns the entry of a field if the field keeps it. keepChoices handles radio buttons. @param {Field} field */
+	#held(field) {
+		const entry = this.#entries.get(field);
+		if (!entry || this.#hasOtherAction(field) || field.type === "radio") return undefined;
+		return entry.isByUser || !(isTick(field) || recordOf(field).state === "sent") ? entry : undefined;
 	}
 
 	/**
-	 * Ends the update of a field: it gets the user's value or its new default. If both changed, the application is notified.
-	 * @param {any} field
-	 * @param {any} fresh
+	 * Ends the update of a field: it gets the user's value or its new default. If both have changed, the application is
+	 * notified.
+	 * @param {Field} field
+	 * @param {Field} fresh
 	 */
 	#settle(field, fresh) {
-		const state = this.#isHeld(field) && this.#fields.get(field);
-		outdated.delete(field);
-		if (!state) return follow(field, fresh);
-		const { value, edited, before } = state;
+		const entry = this.#held(field);
+		const record = recordOf(field);
+		record.outdated = undefined;
+		if (!entry) return follow(field, fresh);
+		const { value, rendered, isByUser } = entry;
 		let isLost = false;
-		if (field.localName === "select") {
-			const offered = [...field.options].filter((option) => !option.closest("option[disabled],optgroup[disabled]")).map((option) => option.value);
-			const left = value.filter((/** @type {string} */ choice) => offered.includes(choice));
-			isLost = left.length < value.length;
-			if (isLost && !left.length) follow(field, fresh);
-			else if (!left.length) field.selectedIndex = -1;
-			else if (String(entered(field)) !== String(left)) restore(field, left);
-		} else if (isTick(field)) field.checked = value;
+		if (Array.isArray(value)) isLost = !restoreOptions(field, fresh, value);
+		else if (typeof value === "boolean") field.checked = value;
 		else if (field.value !== value) restoreText(field, value);
 		const now = entered(fresh);
-		if (!edited) outdated.set(field, String(entered(field)));
-		else if (isLost || ![before, String(value)].includes(String(now))) announce(field, "conflict", { value: now });
+		if (!isByUser) record.outdated = entered(field);
+		else if (isLost || !(isSameValue(now, rendered) || isSameValue(now, value))) {
+			announce(field, "conflict", { value: now });
+		}
 	}
 }
 
-/** Sets the text of a field and keeps its selection. @param {any} field @param {string} text */
+/**
+ * Chooses those options of a select that it still offers, or the rendered ones if it offers none of them.
+ * @param {HTMLSelectElement} select
+ * @param {HTMLSelectElement} fresh
+ * @param {string[]} chosen
+ * @returns {boolean} whether it offers all of them
+ */
+function restoreOptions(select, fresh, chosen) {
+	const enabled = [...select.options].filter((option) => !option.closest("option[disabled],optgroup[disabled]"));
+	const offered = new Set(enabled.map((option) => option.value));
+	const left = chosen.filter((choice) => offered.has(choice));
+	if (!chosen.length) select.selectedIndex = -1;
+	else if (!left.length) follow(select, fresh);
+	else if (!isSameValue(entered(select), left)) restore(select, left);
+	return left.length === chosen.length;
+}
+
+/** Sets the text of a field and keeps its selection. @param {Field} field @param {string} text */
 function restoreText(field, text) {
 	const { selectionStart, selectionEnd, selectionDirection } = field;
 	field.value = text;
 	if (selectionStart != null) field.setSelectionRange(selectionStart, selectionEnd, selectionDirection);
 }
 
-/** @param {string} name @param {HTMLFormElement | null} form @returns {HTMLInputElement[]} */
-const radioGroup = (name, form) =>
-	all(document.documentElement, `input[type=radio][name="${CSS.escape(name)}"]`).filter((button) => button.form === form);
+/** Returns a function that finds a group of the radio buttons that the page has at this moment. */
+function radioGroups() {
+	/** @type {HTMLInputElement[]} */
+	const buttons = all(document.documentElement, "input[type=radio][name]");
+	const byForm = groupBy(buttons, formOf);
+	const groups = new Map([...byForm].map(([form, inForm]) => [form, groupBy(inForm, ({ name }) => name)]));
+	return (/** @type {HTMLFormElement | null} */ form, /** @type {string} */ name) => groups.get(form)?.get(name) ?? [];
+}
 
 /**
- * Keeps the radio buttons that the user has chosen. A change anywhere in the page can uncheck them, by adding a checked button to their group.
+ * Keeps the radio buttons that the user has chosen. A change anywhere in the page can uncheck them, by adding a checked
+ * button to their group.
  * @returns {() => void} ends the change
  */
 export function keepChoices() {
+	const chosenButtons = all(document.documentElement, "input[type=radio]:checked:not([checked])");
+	if (!chosenButtons.length) return () => {};
 	const defaultOf = (/** @type {HTMLInputElement[]} */ group) => group.filter((button) => button.defaultChecked).pop();
-	const choices = all(document.documentElement, "input[type=radio]:checked:not([checked])").map((button) => {
-		const { name, form } = button;
-		return { button, name, form, action: actionOf(button), before: defaultOf(radioGroup(name, form))?.value };
+	const groupBefore = radioGroups();
+	const choices = chosenButtons.map((button) => {
+		const [name, form] = [button.name, formOf(button)];
+		return { button, name, form, action: actionOf(button), before: defaultOf(groupBefore(form, name))?.value };
 	});
 	return () => {
+		const groupAfter = radioGroups();
 		for (const { button, name, form, action, before } of choices) {
 			const isKept = button.isConnected;
-			const group = radioGroup(name, isKept ? button.form : form);
+			const group = groupAfter(isKept ? formOf(button) : form, name);
 			const now = defaultOf(group);
 			const chosen = isKept && actionOf(button) === action ? button : now;
 			if (chosen && !chosen.checked) chosen.checked = true;
@@ -225,38 +259,4 @@ export function passFocus() {
 		const successor = active && isField(active) && !active.isConnected && document.getElementById(active.id);
 		if (successor && isField(successor)) successor.focus({ preventScroll: true });
 	};
-}
-
-/** Remembers the rendering of a contenteditable element before the user edits it. @param {any} element */
-function remember(element) {
-	if (dom(element)?.matches?.(EDITABLE) && !drafts.has(element)) rendered.set(element, element.innerHTML);
-}
-
-/** @type {Record<string, (target: any) => void>} */
-const handlers = {
-	focusin: remember,
-	input(field) {
-		typed.add(field);
-		sent.delete(field);
-		const host = dom(field).closest?.(EDITABLE);
-		if (host) drafts.add(host);
-		outdated.delete(field);
-	},
-	focusout(field) {
-		sent.delete(field);
-		if (outdated.has(field) && outdated.get(field) === String(entered(field))) follow(field, pristine(field));
-		outdated.delete(field);
-	},
-	reset(form) {
-		for (const element of all(form, ENTRIES)) {
-			drafts.delete(element);
-			typed.delete(element);
-		}
-	},
-};
-
-/** Follows what the user enters. Called once. */
-export function watchInput() {
-	for (const type in handlers) addEventListener(type, ({ target }) => handlers[type](target), true);
-	remember(document.activeElement);
 }

@@ -1,6 +1,6 @@
 // Filters are GET forms to the page's own path. After a link, Back or Forward, they show the values of the new address.
 
-import { sent } from "../fields/fields.js";
+import { markSent } from "../fields/record.js";
 import { dom } from "../page/dom.js";
 import { morph } from "../updates/morph.js";
 import { filterAddress, findRoot } from "./addresses.js";
@@ -14,7 +14,7 @@ export function resetFilters(root, page) {
 	for (const form of dom(root).querySelectorAll("form")) {
 		if (!filterAddress(form)) continue;
 		dom(form).reset();
-		for (const field of dom(form).elements) sent.add(field);
+		for (const field of dom(form).elements) markSent(field);
 		const fresh = fieldsOutsideRoot(page, form);
 		for (const [i, field] of fieldsOutsideRoot(document, form).entries()) {
 			if (fresh[i]?.getAttribute("name") === field.getAttribute("name")) morph(field, fresh[i]);

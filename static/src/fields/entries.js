@@ -1,0 +1,93 @@
+// Takes what the user has entered from fields, and puts it back: into the same elements, or as JSON into another
+// rendering of their form or page.
+
+import { all, dom } from "../page/dom.js";
+import { entered, formOf, isField } from "./fields.js";
+import { describeFields, pairDescribed } from "./identity.js";
+import { hasEntry, recordOf } from "./record.js";
+import { renderedValue, restore } from "./values.js";
+
+/** @typedef {import("./fields.js").Field} Field */
+/** @typedef {import("./fields.js").Value} Value */
+/** @typedef {import("./identity.js").Occasion} Occasion */
+
+/**
+ * @typedef {object} Entry what a field contains at one moment
+ * @property {Value} value
+ * @property {Value} rendered
+ * @property {boolean} isByUser the user has entered the value
+ */
+
+/**
+ * @typedef {import("./identity.js").Description & {value?: Value}} SavedEntry an entry as JSON. It has no value if it
+ *   only stands for a field that is like one with an entry.
+ */
+
+/** Returns what these fields contain. @param {Field[]} fields @returns {Map<Field, Entry>} */
+export function takeEntries(fields) {
+	return new Map(
+		fields.map((field) => [
+			field,
+			{ value: entered(field), rendered: renderedValue(field), isByUser: hasEntry(field) },
+		]),
+	);
+}
+
+const NEVER_SAVED = "[type=hidden],[type=password],[type=file],[autocomplete*=password i]";
+
+/** @type {Record<Occasion, (field: Field) => boolean>} */
+const isLeftOut = {
+	// The entries of a busy form are being sent.
+	visit: (field) =>
+		[field, formOf(field)].some((one) => dom(one)?.matches("[autocomplete=off i],form[aria-busy=true]")),
+	// These entries are written to the tab's storage.
+	"sign-in": (field) => field.matches("[autocomplete*=cc- i],[autocomplete*=one-time-code i]"),
+};
+
+/** Returns the fields whose entries may be saved. @param {Element} root @param {Occasion} occasion @returns {Field[]} */
+export const savedFieldsOf = (root, occasion) =>
+	all(root, `:is(input,textarea,select):not(${NEVER_SAVED})`).filter(
+		(field) => isField(field) && !recordOf(field).isPassword && !isLeftOut[occasion](field),
+	);
+
+/**
+ * Returns what the user has entered in a form or page as JSON, without secrets, files and hidden values.
+ * @param {Element} root
+ * @param {Occasion} occasion
+ * @returns {SavedEntry[]} empty if the user has entered nothing
+ */
+export function saveEntries(root, occasion) {
+	const fields = savedFieldsOf(root, occasion);
+	const edited = new Set(fields.filter(hasEntry));
+	if (!edited.size) return [];
+	return describeFields(root, fields, edited, occasion).map(([field, description]) =>
+		edited.has(field) ? { ...description, value: entered(field) } : description,
+	);
+}
+
+/**
+ * Puts saved entries into the same fields of another rendering.
+ * @param {Element} root
+ * @param {SavedEntry[]} entries
+ * @param {Occasion} occasion for which they were saved
+ * @returns {Value[]} the values whose fields it does not have
+ */
+export function putEntries(root, entries, occasion) {
+	const fields = pairDescribed(entries, root, savedFieldsOf(root, occasion), occasion);
+	return putValues(entries.map((entry) => ({ field: fields.get(entry), value: entry.value })));
+}
+
+/**
+ * Gives each field its value, unless the user has entered another one meanwhile.
+ * @param {{field?: Field, value?: Value}[]} values
+ * @returns {Value[]} those without a field
+ */
+export function putValues(values) {
+	const unplaced = [];
+	for (const { field, value } of values) {
+		if (value === undefined) continue;
+		if (!field) unplaced.push(value);
+		else if (!hasEntry(field)) restore(field, value);
+	}
+	return unplaced;
+}

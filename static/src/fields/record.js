@@ -1,0 +1,88 @@
+// The record of each field and editor: what was rendered, and what the user has done with it. The element itself has its
+// value, and a field has its rendered value as its default. The record has all that the element does not tell.
+
+import { all, dom } from "../page/dom.js";
+import { EDITOR, ENTRIES, entered, isField } from "./fields.js";
+import { follow, isEdited, isSameValue, pristine } from "./values.js";
+
+/**
+ * @typedef {object} FieldRecord
+ * @property {"untouched" | "typed" | "sent"} state
+ *   - typed: the user has changed it. That ends with a reset, and for an editor when a rendering contains its text.
+ *   - sent: the user has sent it, and has neither changed nor left it since. Updates apply even if it has the focus.
+ * @property {string} [renderedHTML] the content of an editor, as the server has last rendered it
+ * @property {import("./fields.js").Value} [outdated] an earlier rendered value, which a field shows until it loses the
+ *   focus. It is no entry.
+ * @property {boolean} [isPassword] it stays one if a button shows its text by changing its type
+ */
+
+/** @type {WeakMap<Element, FieldRecord>} */
+const records = new WeakMap();
+
+/** Returns the record of a field or an editor, which the caller may change. @param {Element} element */
+export function recordOf(element) {
+	let record = records.get(element);
+	if (!record) {
+		record = { state: "untouched" };
+		records.set(element, record);
+	}
+	return record;
+}
+
+/** Lets the next update change a field even if it has the focus. @param {Element} field */
+export function markSent(field) {
+	recordOf(field).state = "sent";
+}
+
+/** @param {Element} field */
+function showsOutdated(field) {
+	const outdated = records.get(field)?.outdated;
+	return outdated !== undefined && isSameValue(outdated, entered(field));
+}
+
+/** Reports whether a field or an editor contains something that the user has entered. @param {Element} element */
+export const hasEntry = (element) =>
+	isField(element) ? isEdited(element) && !showsOutdated(element) : records.get(element)?.state === "typed";
+
+/** Notes what a field or an editor is before the user changes it. @param {Element} element */
+function onFocus(element) {
+	if (dom(element).matches("input[type=password]")) recordOf(element).isPassword = true;
+	if (dom(element).matches(EDITOR) && !hasEntry(element)) recordOf(element).renderedHTML = dom(element).innerHTML;
+}
+
+/** @param {Element} element */
+function onInput(element) {
+	const editor = dom(element).closest(EDITOR);
+	if (editor) recordOf(editor).state = "typed";
+	if (!isField(element)) return;
+	const record = recordOf(element);
+	record.state = "typed";
+	record.outdated = undefined;
+	record.isPassword ||= element.type === "password";
+}
+
+/** @param {Element} element */
+function onLeave(element) {
+	const record = records.get(element);
+	if (!record) return;
+	if (record.state === "sent") record.state = "untouched";
+	if (showsOutdated(element)) follow(element, pristine(element));
+	record.outdated = undefined;
+}
+
+/** @param {Element} form */
+function onReset(form) {
+	for (const element of all(form, ENTRIES)) {
+		const record = records.get(element);
+		if (record?.state === "typed") record.state = "untouched";
+	}
+}
+
+/** Follows what the user does with fields and editors. Called once. */
+export function watchRecords() {
+	const handlers = { focusin: onFocus, input: onInput, focusout: onLeave, reset: onReset };
+	for (const [type, handle] of Object.entries(handlers)) {
+		addEventListener(type, ({ target }) => target instanceof Element && handle(target), true);
+	}
+	if (document.activeElement) onFocus(document.activeElement);
+}
