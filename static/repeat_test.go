@@ -78,7 +78,7 @@ func TestS44_OvertakenSubmitThatWasNotStoredIsAcceptedWithItsKey(t *testing.T) {
 
 // attachmentSite has a form with the fields #text and #file and the buttons #send and #cancel, and a form with the button #other.
 func attachmentSite(t *testing.T) *site {
-	s := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(attach, "/attach"), func(ctx context.Context) templ.Component {
+	s := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(attach, "/attach/a"), func(ctx context.Context) templ.Component {
 		return parts(`<input id="text"`, views.Field(ctx, "text", ""), `><input id="file" type="file"`, views.Field(ctx, "file", nil), `>`,
 			`<button id="send">Send</button><button id="cancel" type="button" data-ls-cancel hidden>Cancel</button>`)
 	}), buttonForm("other", "/note/a")))

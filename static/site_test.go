@@ -96,6 +96,9 @@ func init() {
 		return 0, nil
 	})
 	attach.Handle(func(d *desk, _ *actors.Turn[desk], in attachment) (int, error) {
+		if strings.HasPrefix(in.Text, "bad") {
+			return 0, actors.Reject("bad", "Not this note.")
+		}
 		d.Notes = append(d.Notes, in.Text+":"+in.File.Name)
 		return 0, nil
 	})
@@ -210,7 +213,7 @@ func newSite(t *testing.T, body ...any) *site {
 	}))
 	r.Get("/download", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) }) // the page stays, as for a file
 	r.Post("/note/{desk}", web.Action(live, addNote, target, web.Answer{Stay: true, Again: page}))
-	r.Post("/attach", web.Action(live, attach, target, web.Answer{Stay: true, Again: page}))
+	r.Post("/attach/{desk}", web.Action(live, attach, target, web.Answer{Stay: true, Again: page}))
 	r.Post("/last/{desk}", web.Action(live, addNote, target, web.Answer{Next: "/thanks", Again: page, Flash: "Thanks."}))
 	r.Post("/echo", web.Action(live, addNote, target, web.Answer{
 		Next: "/thanks", NextFor: func(r *http.Request, _ any) string { return r.URL.Query().Get("to") },
