@@ -19,7 +19,7 @@ func textsOf(t *testing.T, endings ...string) map[string]string {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (d.Name() == "node_modules" || d.Name() == ".git" || d.Name() == "dist"):
+		case d.IsDir() && (d.Name() == "node_modules" || d.Name() == ".git" || d.Name() == "dist" || d.Name() == "frozen"):
 			return filepath.SkipDir
 		case !d.IsDir() && slices.Contains(endings, filepath.Ext(path)):
 			text, err := os.ReadFile(path)

@@ -75,11 +75,18 @@ func TestU6_FrozenFilesEqualThoseOfTheirRelease(t *testing.T) {
 			t.Errorf("static/frozen/%s differs from the files of that release", release)
 		}
 	}
+	later, _ := releasedClient(t, "39d69d7")
+	for name, body := range readFolder(t, "frozen/corrected") {
+		if !bytes.Equal(body, later[name]) {
+			t.Errorf("static/frozen/corrected/%s differs from the file of commit 39d69d7", name)
+		}
+	}
 }
 
 func TestU6_PagesOfAReleaseGetItsOwnFiles(t *testing.T) {
 	for _, release := range releasesWithModules {
 		files, digest := releasedClient(t, release)
+		maps.Copy(files, readFolder(t, "frozen/corrected"))
 		for name, body := range files {
 			wantFile(t, "/"+digest+"/"+name, body, "public, max-age=31536000, immutable")
 		}
@@ -93,6 +100,7 @@ func TestU6_ModuleThatAClientLacksComesFromTheNewestReleaseAndIsRevalidated(t *t
 		files, _ := releasedClient(t, release)
 		maps.Copy(newest, files)
 	}
+	maps.Copy(newest, readFolder(t, "frozen/corrected"))
 	oldest, oldestDigest := releasedClient(t, releasesWithModules[0])
 	for name, body := range newest {
 		if name == static.Entry || name == static.Style || name == "reload.js" {
