@@ -44,7 +44,12 @@ const isLeftOut = {
 	"sign-in": (field) => field.matches("[autocomplete*=cc- i],[autocomplete*=one-time-code i]"),
 };
 
-/** Returns the fields whose entries may be saved. @param {Element} root @param {Occasion} occasion @returns {Field[]} */
+/**
+ * Returns the fields whose entries may be saved.
+ * @param {Element} root
+ * @param {Occasion} occasion
+ * @returns {Field[]}
+ */
 export const savedFieldsOf = (root, occasion) =>
 	all(root, `:is(input,textarea,select):not(${NEVER_SAVED})`).filter(
 		(field) => isField(field) && !recordOf(field).isPassword && !isLeftOut[occasion](field),

@@ -1,7 +1,8 @@
 // Decides which field of one rendering is which field of another.
 //
 // The rule is sameFields: two fields are the same if they have the same kind and the same owner. Fields that are alike
-// in both are told apart by their rows. How much of the owner can be compared depends on what lies between the renderings:
+// in both are told apart by their rows. How much of the owner can be compared depends on what lies between the
+// renderings:
 //
 //   an update   pairFields     the forms around the field, up to the nearest element with an identity
 //   an answer   pairEchoed     nothing, because the server has rendered the form from its own fields, in their order
@@ -195,7 +196,8 @@ export function pairDescribed(descriptions, root, fields, occasion) {
  * @param {Element} form
  * @param {Occasion | "update"} occasion
  * @returns {{subject: string, withItems: (name: string) => string}} a digest of the values outside of rows, and a
- *   function that replaces the index of each row in a name by a digest of the row's values. The index of an item can change.
+ *   function that replaces the index of each row in a name by a digest of the row's values. The index of an item can
+ *   change.
  */
 export function readHidden(form, occasion) {
 	const byRow = groupBy(hiddenInputs(form, occasion), ({ name }) => ROW_NAME.exec(name)?.[0] ?? "");

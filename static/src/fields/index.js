@@ -1,4 +1,4 @@
-// What the user has entered into each field, which field of another rendering is the same one, and the errors at fields.
+// What the user has entered into each field, which field of another rendering is the same, and the errors at fields.
 //
 // record.js has the one record of each field, and identity.js the one rule for "the same field". entries.js takes
 // entries from fields and puts them back. Updates, answers to submits, visits and sign-in all use these three.

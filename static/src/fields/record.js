@@ -1,5 +1,5 @@
-// The record of each field and editor: what was rendered, and what the user has done with it. The element itself has its
-// value, and a field has its rendered value as its default. The record has all that the element does not tell.
+// The record of each field and editor: what was rendered, and what the user has done with it. The element itself has
+// its value, and a field has its rendered value as its default. The record has all that the element does not tell.
 
 import { all, dom } from "../page/dom.js";
 import { EDITOR, ENTRIES, entered, isField } from "./fields.js";

@@ -25,7 +25,8 @@ export function followItems(form, fresh) {
 		.filter(({ field, name }) => field.name !== name);
 	if (!moved.length) return;
 	const ids = new Map(all(fresh, FIELDS).map((field) => [kindOfField(field), field.id]));
-	for (const { field, name } of moved) field.name = GONE + name; // a radio button would uncheck the one that still has its new name
+	// A radio button would uncheck the one that still has its new name.
+	for (const { field, name } of moved) field.name = GONE + name;
 	for (const { field, name } of moved) {
 		field.name = name;
 		if (field.id) field.id = ids.get(kindOfField(field)) ?? ""; // it can have the index too

@@ -13,7 +13,11 @@ import { isSameValue, restore } from "./values.js";
 /** @param {Element} form @returns {Snapshot} */
 export const snapshotOf = (form) => takeEntries(fieldsOf(form));
 
-/** Reports whether a field is new or has another value than in a snapshot. @param {Field} field @param {Snapshot} snapshot */
+/**
+ * Reports whether a field is new or has another value than in a snapshot.
+ * @param {Field} field
+ * @param {Snapshot} snapshot
+ */
 export function isChangedSince(field, snapshot) {
 	const entry = snapshot.get(field);
 	return !entry || !isSameValue(entry.value, entered(field));

@@ -28,7 +28,10 @@ function isPlainlyDefault(field) {
 	return field.size <= 1 && [...field.options].every((option, i) => option.selected === isDefault(option, i));
 }
 
-/** Returns the value with which a field was rendered. A copy is slow, and most fields need none. @param {Field} field */
+/**
+ * Returns the value with which a field was rendered. A copy is slow, and most fields need none.
+ * @param {Field} field
+ */
 export const renderedValue = (field) => entered(isPlainlyDefault(field) ? field : pristine(field));
 
 /** Reports whether two values of a field are equal. @param {Value} a @param {Value} b */
@@ -41,7 +44,11 @@ export const isSameValue = (a, b) => String(a) === String(b);
  */
 export const isEdited = (field) => !isSameValue(entered(field), renderedValue(field)) || !!field.validity?.badInput;
 
-/** Gives a field a value. A select that has none of the options stays as it is. @param {Field} field @param {Value} value */
+/**
+ * Gives a field a value. A select that has none of the options stays as it is.
+ * @param {Field} field
+ * @param {Value} value
+ */
 export function restore(field, value) {
 	if (field instanceof HTMLSelectElement) {
 		const chosen = new Set([value].flat());

@@ -1,5 +1,5 @@
-// Has a form rendered again with its entries, without a submit: to add or remove a row, to fill a select that depends on another,
-// or to show another step.
+// Has a form rendered again with its entries, without a submit: to add or remove a row, to fill a select that depends
+// on another, or to show another step.
 
 import { RESHAPED, adopt } from "./adopt.js";
 import { isChangedSince, snapshotOf } from "../fields/snapshot.js";
@@ -50,8 +50,8 @@ export function rerender(form, button) {
 const shownStep = (form) => dom(form).querySelector(`${STEP}:not([hidden])`);
 
 /**
- * Sends the requests of a form one after the other, each with the entries and rows that the form has then. Two clicks add two rows, and
- * answers cannot overtake each other.
+ * Sends the requests of a form one after the other, each with the entries and rows that the form has then. Two clicks
+ * add two rows, and answers cannot overtake each other.
  * @param {HTMLFormElement} form
  * @param {Request} request
  */
@@ -68,7 +68,11 @@ async function enqueue(form, request) {
 	if (queues.get(id) === queue) queues.delete(id);
 }
 
-/** Sends the first request of a queue, and shows the answer unless the form was reset meanwhile. @param {{form: HTMLFormElement, id: string}} ref @param {Request[]} queue */
+/**
+ * Sends the first request of a queue, and shows the answer unless the form was reset meanwhile.
+ * @param {{form: HTMLFormElement, id: string}} ref
+ * @param {Request[]} queue
+ */
 async function send(ref, queue) {
 	const [request] = queue;
 	let form = findForm(ref);
@@ -90,7 +94,8 @@ async function send(ref, queue) {
 		if (user != null) users.set(ref.id, user); // only now that the user is told
 		return alert(ref, text);
 	}
-	if (error) for (const paragraph of dom(fresh).querySelectorAll("[data-ls-outcome]")) paragraph.remove(); // showWrong adds its own
+	// showWrong adds its own.
+	if (error) for (const paragraph of dom(fresh).querySelectorAll("[data-ls-outcome]")) paragraph.remove();
 	const before = stopsOf(form);
 	const stepBefore = shownStep(form)?.dataset.lsStep;
 	const mayMoveFocus =
@@ -98,14 +103,19 @@ async function send(ref, queue) {
 	form = adopt(form, fresh, sent);
 	dom(form).setAttribute(RESHAPED, "");
 	const list = ROW_BUTTON.exec(request.name)?.[1];
-	if (list) showErrors(form, new Map([...errorsOf(form)].filter(([name]) => name !== list))); // its error is about the rows that it had
+	// Its error is about the rows that it had.
+	if (list) showErrors(form, new Map([...errorsOf(form)].filter(([name]) => name !== list)));
 	const step = shownStep(form);
 	if (error) showWrong(form, toErrors(error.fields));
 	else if (step?.dataset.lsStep !== stepBefore) enterStep(form, step, isNext);
 	else if (mayMoveFocus) moveFocus(before, stopsOf(form));
 }
 
-/** Shows the errors that keep the user from the next step. @param {HTMLFormElement} form @param {import("../fields/errors.js").Errors} errors */
+/**
+ * Shows the errors that keep the user from the next step.
+ * @param {HTMLFormElement} form
+ * @param {import("../fields/errors.js").Errors} errors
+ */
 function showWrong(form, errors) {
 	showErrors(form, errors, true);
 	stopsOf(form)
@@ -118,7 +128,12 @@ function showWrong(form, errors) {
 	alert({ form }, text);
 }
 
-/** Moves the focus into a step that has just been shown. @param {HTMLFormElement} form @param {HTMLElement} step @param {boolean} isChecked the fields before it are valid */
+/**
+ * Moves the focus into a step that has just been shown.
+ * @param {HTMLFormElement} form
+ * @param {HTMLElement} step
+ * @param {boolean} isChecked the fields before it are valid
+ */
 function enterStep(form, step, isChecked) {
 	if (isChecked) {
 		const errors = errorsOf(form);
@@ -145,7 +160,10 @@ function onRefused({ target: form }) {
 
 let isShaping = false; // the user's last single click was on a button that renders its form again
 
-/** Ignores the second click of a double click on such a button. Another button can be under the pointer by then. @param {any} event */
+/**
+ * Ignores the second click of a double click on such a button. Another button can be under the pointer by then.
+ * @param {any} event
+ */
 function onMouse(event) {
 	if (event.detail === 1) isShaping = !!dom(event.target).closest?.(BUTTON);
 	if (event.detail < 2 || !isShaping) return;
@@ -172,13 +190,21 @@ async function post(form, { name, url }) {
 	);
 }
 
-/** Returns the elements of a form that can get the focus after its shape has changed. @param {Element} form @returns {HTMLElement[]} */
+/**
+ * Returns the elements of a form that can get the focus after its shape has changed.
+ * @param {Element} form
+ * @returns {HTMLElement[]}
+ */
 const stopsOf = (form) =>
 	[...dom(form).querySelectorAll(`input:not([type=hidden],${BUTTON}),select,textarea,${BUTTON}[value^="add:"]`)].filter(
 		(element) => !element.disabled && element.checkVisibility?.() !== false,
 	);
 
-/** Focuses the first added field, or else what follows the removed ones. @param {HTMLElement[]} before @param {HTMLElement[]} after */
+/**
+ * Focuses the first added field, or else what follows the removed ones.
+ * @param {HTMLElement[]} before
+ * @param {HTMLElement[]} after
+ */
 function moveFocus(before, after) {
 	const [had, has] = [new Set(before), new Set(after)];
 	const added = after.find((element) => !had.has(element) && !element.matches(BUTTON));
@@ -186,7 +212,11 @@ function moveFocus(before, after) {
 	(added ?? (removed < 0 ? undefined : (after[removed] ?? after.at(-1))))?.focus();
 }
 
-/** Lets Enter in a field submit the form. The browser would press the first button, also if that one adds or removes a row. @param {any} event */
+/**
+ * Lets Enter in a field submit the form. The browser would press the first button, also if that one adds or removes a
+ * row.
+ * @param {any} event
+ */
 function onKeyPress(event) {
 	const form = formOf(event.target);
 	if (event.key !== "Enter" || event.defaultPrevented || !dom(form)?.matches(FORM)) return;
@@ -213,7 +243,8 @@ function onChange({ target }) {
 
 /** Follows the buttons and fields that render their form again. Called once. */
 export function watchRerenders() {
-	// An update is rendered without the user's rows. The form therefore stays as it is, and is rendered again if the update would have changed it.
+	// An update is rendered without the user's rows. The form therefore stays as it is, and is rendered again if the
+	// update would have changed it.
 	keepers.unshift((current, fresh) => {
 		for (const [form, rendering] of pairForms(current, fresh)) {
 			if (!dom(form).hasAttribute(RESHAPED)) continue;
@@ -227,7 +258,8 @@ export function watchRerenders() {
 			dom(rendering).setAttribute(RESHAPED, "");
 		}
 	});
-	addEventListener("keypress", onKeyPress); // its default action presses the button; the application's listeners can prevent it
+	// Its default action presses the button; the application's listeners can prevent it.
+	addEventListener("keypress", onKeyPress);
 	addEventListener("change", onChange, true);
 	for (const type of ["mousedown", "click"]) addEventListener(type, onMouse, true);
 	addEventListener("lockstep:refused", onRefused, true);

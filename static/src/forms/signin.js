@@ -36,7 +36,8 @@ const addressNow = () => location.pathname + location.search;
 
 /**
  * Returns the fields of a form by the names under which release 8a89a38 stores their values. That release knows a row
- * only by its index. A row with hidden values gets another name, so that its entries are quoted and reach no other item.
+ * only by its index. A row with hidden values gets another name, so that its entries are quoted and reach no other
+ * item.
  * @param {HTMLFormElement} form
  * @returns {Map<string, import("../fields/fields.js").Field>}
  */

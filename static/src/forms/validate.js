@@ -20,7 +20,10 @@ class Validation {
 	#left = new Set();
 	/** @type {Set<string>} fields that the user has changed since the last answer to a submit */
 	#changed = new Set();
-	/** @type {Errors} errors of a submit that checks do not find, such as those of the handler: each stays until its field is changed */
+	/**
+	 * @type {Errors} errors of a submit that checks do not find, such as those of the handler: each stays until its field
+	 * is changed
+	 */
 	#refused = new Map();
 	#isSubmitted = false;
 	/** @type {{body: string, errors: Errors} | undefined} the newest answer, with the entries that it is for */
@@ -43,8 +46,8 @@ class Validation {
 	}
 
 	/**
-	 * A field counts as left if the user has changed it, or has passed it on the way to another field. A click elsewhere does not make an
-	 * untouched field wrong.
+	 * A field counts as left if the user has changed it, or has passed it on the way to another field. A click elsewhere
+	 * does not make an untouched field wrong.
 	 * @param {import("../fields/fields.js").Field} field
 	 * @param {EventTarget | null} next the element that gets the focus
 	 */
@@ -99,10 +102,12 @@ class Validation {
 		await untilFree(document.body); // an error can move any button away under the pointer
 		if (signal.aborted || dom(form).ariaBusy) return;
 		if (dom(form).checkVisibility?.() === false) return this.#left.clear(); // the user has closed its dialog
-		const files = new Set(fieldsOf(form).flatMap((field) => (field.type === "file" ? field.name : []))); // never checked
+		// A check has no files.
+		const files = new Set(fieldsOf(form).flatMap((field) => (field.type === "file" ? field.name : [])));
 		const before = errorsOf(form);
 		for (const name of before.keys()) this.#left.add(name);
-		for (const name of this.#refused.keys()) if (!before.has(name)) this.#refused.delete(name); // a passed step or a changed list has removed it
+		// A passed step or a changed list has removed it.
+		for (const name of this.#refused.keys()) if (!before.has(name)) this.#refused.delete(name);
 		const shown = new Map(this.#refused);
 		if (errors) {
 			const places = new Set(placesOf(form).map((place) => place.dataset.lsError));
@@ -119,7 +124,8 @@ class Validation {
 	async #ask(signal) {
 		const data = new FormData(this.#form);
 		data.delete("_ls_key");
-		const { url = addressOf(this.#form), submitter } = refusedOf(this.#form) ?? {}; // what is valid can depend on the button
+		// What is valid can depend on the button.
+		const { url = addressOf(this.#form), submitter } = refusedOf(this.#form) ?? {};
 		if (submitter?.name) data.append(submitter.name, submitter.value);
 		const body = String(encode(data));
 		if (this.#checked?.body === body) return this.#checked.errors;

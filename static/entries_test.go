@@ -1,0 +1,165 @@
+package static_test
+
+import (
+	"context"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// defineComponent defines x-input, whose properties have the names of a field's and other meanings, as in Shoelace.
+const defineComponent = `customElements.define("x-input", class extends HTMLElement {
+	form = ""
+	type = "checkbox"
+	name = "custom"
+	value = {}
+	options = 3
+	constructor() {
+		super()
+		this.attachShadow({mode: "open", delegatesFocus: true}).append(document.createElement("input"))
+	}
+})`
+
+func TestWebComponentWithPropertiesOfAFieldCausesNoException(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		s := newSite(t, `<div data-ls-visit="/">`, within(views.Object(desks.Ref("a")), orderView), `<form id="filter" data-ls-typing></form></div>`)
+		s.open(p)
+		p.Click("#add")
+		p.WaitFor(`document.activeElement.name === "lines.0.item"`)
+		p.Eval(defineComponent+`
+			window.problems = []
+			addEventListener("error", (event) => problems.push(event.message))
+			addEventListener("unhandledrejection", (event) => problems.push(String(event.reason)))`, nil)
+		for _, parent := range []string{"title.form", "filter", "document.body"} {
+			for _, form := range []string{"", "filter"} {
+				p.Eval(`void `+parent+`.append(Object.assign(document.createElement("x-input"), {form: "`+form+`"}))`, nil)
+				p.Click("x-input")
+				p.Keys("ab\r")
+				wantJS(t, p, `document.querySelector("x-input").shadowRoot.firstChild.value`, "ab")
+				p.Click("#password")
+				p.Eval(`{
+					const component = document.querySelector("x-input")
+					for (const type of ["change", "reset"]) component.dispatchEvent(new Event(type, {bubbles: true}))
+					component.remove()
+				}`, nil)
+			}
+		}
+		enter(p, "#title", "long")
+		p.Type(".row input", "tea\r")
+		wantOutcomes(t, p, "accepted")
+		wantJS(t, p, `problems.join()`, "")
+		p.Quiet()
+	})
+}
+
+func TestS14_RestoredValueHasNoErrorUntilTheUserLeavesItsField(t *testing.T) {
+	s, p := orderSite(t), inChromium(t)
+	// A browser restores values before the client starts, and Chromium sends events for them afterwards. Timers fire at
+	// once, so that a check would be counted before the test goes on.
+	p.BeforeEveryPage(`{
+		document.addEventListener("readystatechange", () => { if (document.readyState === "interactive") title.value = "x" })
+		addEventListener("load", () => ["input", "change"].forEach((type) => title.dispatchEvent(new Event(type, {bubbles: true}))))
+		const later = setTimeout, send = fetch
+		window.setTimeout = (f, ms) => later(f, ms === 300 ? 0 : ms)
+		window.checks = 0
+		window.fetch = (url, options) => (checks += options?.method === "POST", send(url, options))
+	}`)
+	s.open(p)
+	p.WaitFor(`document.readyState === "complete"`)
+	s.push(p)
+	wantJS(t, p, `[title.value, checks, `+shownErrors+`]`, "x,0,")
+	p.Click("#title")
+	p.Click("#password")
+	waitJS(p, shownErrors, "title: Enter <3> letters.")
+}
+
+const (
+	storedDrafts = `sessionStorage["lockstep:entries"]`
+	noteValues   = `[...document.querySelectorAll("form :is(input,select):not([type=hidden])")].map((f) => f.type === "checkbox" ? f.checked : f.value)`
+)
+
+// openNoteForm opens a form with these fields. Its submits lead to a sign-in page.
+func openNoteForm(t *testing.T, fields string) (*site, window) {
+	s := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(addNote, "/note/a"), fields, `<button id="send">Send</button>`)))
+	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if isSubmit(r) {
+			http.Redirect(w, r, "/plain", http.StatusSeeOther)
+		} else {
+			next.ServeHTTP(w, r)
+		}
+	})
+	p := inChromium(t)
+	s.open(p)
+	return s, p
+}
+
+func TestS10_DraftForASignInHasNoSecretsAndNoHiddenValues(t *testing.T) {
+	s, p := openNoteForm(t, `<input type="hidden" name="id" value="private 1"><input id="text" name="text">
+		<p>Ann <input type="hidden" name="who" value="private 2"><input name="tag"></p>
+		<p>Bob <input type="hidden" name="who" value="private 3"><input id="bob" name="tag"></p>
+		<input type="hidden" name="rows.0.id" value="private 4"><input id="row" name="rows.0.qty">
+		<input id="word" name="word" type="password"><input id="shown" name="shown" type="password">
+		<input id="card" name="card" autocomplete="cc-number"><input id="code" name="code" autocomplete="one-time-code">`)
+	for _, id := range []string{"word", "shown", "card", "code"} {
+		p.Type("#"+id, "private")
+	}
+	p.Eval(`shown.type = "text"`, nil)
+	for _, id := range []string{"text", "bob", "row"} {
+		p.Type("#"+id, id)
+	}
+	p.Click("#send")
+	p.WaitFor(`document.title === "Plain"`)
+	if draft := p.String(storedDrafts); strings.Contains(draft, "private") {
+		t.Errorf("the tab has stored %s", draft)
+	}
+	// Release 8a89a38 reads these, if a process of it serves the next page.
+	wantJS(t, p, `JSON.parse(`+storedDrafts+`)[0].entries.slice(0, 2).join(" ")`, `["text",false],text ["tag",false]+,bob`)
+	s.open(p)
+	wantJS(t, p, noteValues, "text,,bob,row,,,,")
+}
+
+func TestS10_DraftOfRelease8a89a38ComesBack(t *testing.T) {
+	s, p := openNoteForm(t, `<input type="hidden" name="id" value="7"><input name="text"><input name="tag"><input name="tag">
+		<input type="checkbox" name="box" value="a"><select name="size"><option>S<option>M</select><input name="lines.0.item">
+		<input type="hidden" name="rows.0.id" value="3"><input name="rows.0.qty">`)
+	p.Eval(storedDrafts+` = JSON.stringify([{id: document.forms[0].dataset.lsForm, user: "", until: Date.now() + 1e6, entries: [
+		['["text",false]', "hello"], ['["tag",false]+', "second"], ['["box","a"]', true], ['["size",false]', ["M"]],
+		['["lines.0.item",false]', "tea"], ['["rows.0.qty",false]', "12"],
+	]}])`, nil)
+	s.open(p)
+	wantJS(t, p, noteValues, "hello,,second,true,M,tea,")
+	wantJS(t, p, `document.forms[0].innerText.includes("You had entered: 12")`, "true") // its row can have another item
+}
+
+func TestS29_EntriesReturnToTheirRowsAfterBack(t *testing.T) {
+	names := []string{"Ann", "Bob", "Cy"}
+	var s *site
+	s = newSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a>`, within(views.Object(desks.Ref("a"))),
+		func(context.Context) templ.Component {
+			var alike, indexed []any
+			s.set(func() {
+				for i, name := range names {
+					alike = append(alike, `<p>`, name, `<input class="`, name, `" name="note"></p>`)
+					indexed = append(indexed, `<input type="hidden" name="rows.`, i, `.id" value="`, name, `">`,
+						`<input class="row-`, name, `" id="qty`, i, `" name="rows.`, i, `.qty">`)
+				}
+			})
+			return parts(`<form method="post">`, parts(alike...), `</form><form method="post">`, parts(indexed...), `</form>`)
+		}, `</div>`)
+	p := inChromium(t)
+	p.Goto(s.url)
+	p.Eval(`window.visits = 0; addEventListener("lockstep:visit", () => visits++)`, nil)
+	for _, field := range []string{"Ann", "Cy", "row-Ann", "row-Cy"} {
+		p.Type("."+field, field)
+	}
+	p.Click("#away")
+	p.WaitFor(`visits === 1`)
+	s.set(func() { names = []string{"Cy", "Dan", "Bob"} })
+	p.Eval(goBack, nil)
+	p.WaitFor(`visits === 2`)
+	wantJS(t, p, noteValues, "Cy,,,row-Cy,,")
+}
