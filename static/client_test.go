@@ -13,6 +13,15 @@ func TestClient(t *testing.T) {
 	}
 }
 
+// Node explores all states of the submits of two forms. src/submits/machine.test.js has the models of the user and the server.
+func TestS43_S44_S45_InEveryStateASubmitIsStoredOnceAndInOrderOrIsReported(t *testing.T) {
+	npm(t)
+	out, err := exec.CommandContext(t.Context(), "node", "--test", "src/submits/machine.test.js").CombinedOutput()
+	if err != nil {
+		t.Errorf("node: %v\n%s", err, out)
+	}
+}
+
 // npm is the folder with what package.json names. Where it or node is missing the test is skipped, or fails if
 // LOCKSTEP_TEST_REQUIRE_NODE=1.
 func npm(t *testing.T) string {

@@ -244,7 +244,7 @@ func TestS10_RedirectLeadsToTheSignInPageAndKeepsTheEntries(t *testing.T) {
 			{"same origin", "/door", isSubmit, 1},
 			{"whole site", provider.URL, func(*http.Request) bool { return true }, 1},
 			{"address of the form", provider.URL, func(r *http.Request) bool { return r.URL.Path != "/" }, 1},
-			{"POST only", provider.URL, isSubmit, 3},
+			{"POST only", provider.URL, isSubmit, 4},
 		} {
 			s.open(p)
 			s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {

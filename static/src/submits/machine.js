@@ -145,7 +145,7 @@ class Step {
 				if (submit.state === "accepted" || submit.state === "refused") this.#remove(submit);
 				return;
 			case "depart":
-				if (/^(leaving|redirected|unknown)$/.test(submit.state)) this.exit = { id: submit.id, isUnderWay: false };
+				return this.#depart(submit);
 		}
 	}
 
@@ -201,6 +201,7 @@ class Step {
 		this.commands.push({ type: "begin", id: submit.id });
 		if (!submit.needsUpload) return this.#enqueue(submit);
 		this.#moveToEnd(submit);
+		submit.isLast = true;
 		submit.state = "uploading";
 		this.commands.push({ type: "upload", id: submit.id });
 	}
@@ -275,12 +276,26 @@ class Step {
 		for (const submit of this.submits) if (submit.place === place && submit.since === "nothing") submit.since = "edit";
 	}
 
+	/** The newest next page counts, but a redirect precedes it: it usually leads to a sign-in. @param {Submit} submit */
+	#depart({ id, state }) {
+		const isRedirect = state === "redirected" || state === "unknown";
+		const mayFollow = state === "leaving" && (!this.exit || this.#isNextPage(this.exit.id));
+		if (isRedirect || mayFollow) this.exit = { id, isUnderWay: false };
+	}
+
+	/** @param {number} id of the submit that leads to another page */
+	#isNextPage(id) {
+		return this.submits.some((submit) => submit.id === id && submit.state === "leaving");
+	}
+
 	/** Goes to the next page once all submits have a result. */
 	leaveIfDue() {
 		if (!this.exit || this.exit.isUnderWay) return;
 		if (this.submits.some((submit) => isUnanswered(submit) || submit.state === "stored")) return;
 		const { id } = this.exit;
-		if (this.failed.length && this.submits.some((submit) => submit.id === id && submit.state === "leaving")) {
+		const isNextPage = this.#isNextPage(id);
+		if (isNextPage && this.submits.some(({ state }) => state === "redirected")) return; // that one is about to depart
+		if (isNextPage && this.failed.length) {
 			this.commands.push({ type: "offer", id });
 			this.#endExit();
 		} else {

@@ -106,7 +106,8 @@ function advance({ state: next, commands }) {
 }
 
 /** @param {import("./machine.js").Command} command @param {Submit} submit @param {Submission} submission */
-async function perform(command, { id, key }, submission) {
+async function perform(command, submit, submission) {
+	const { id, key } = submit;
 	/** @param {import("./answer.js").Answer | undefined} answer undefined after an upload */
 	const receive = (answer) => {
 		if (!answer) return dispatch({ type: "uploaded", id });
@@ -129,7 +130,7 @@ async function perform(command, { id, key }, submission) {
 			return receive(await submission.post(key, (type) => dispatch({ type, id })).catch(unanswered));
 		case "conclude":
 			if (command.status === "accepted") return concludeAccepted(id, submission, command.wasDoneBefore);
-			return concludeFailed(id, submission, command.status);
+			return concludeFailed(submit, submission, command.status);
 		case "reset":
 			return reset(id, submission);
 		case "offer":
@@ -171,20 +172,20 @@ async function reset(id, submission) {
 	dispatch({ type: "shown", id });
 }
 
-/** @param {number} id @param {Submission} submission @param {"refused" | "unknown"} status */
-async function concludeFailed(id, submission, status) {
+/** @param {Submit} submit @param {Submission} submission @param {"refused" | "unknown"} status */
+async function concludeFailed(submit, submission, status) {
+	const { id, key } = submit;
 	const { current } = submission;
 	showWaitingFlash();
 	current.change?.drop();
 	await untilFree(submission.element);
-	const submit = submitOf(id);
-	const successor = submissions.get(id)?.current;
-	if (!submit || successor !== current) {
+	if ((submissions.get(id) ?? submission).current !== current) {
 		// The user has sent it again before the page could show this outcome.
 		return current.end(findForm(submission), { status, message: current.answer.message });
 	}
+	const { since } = submitOf(id) ?? submit;
 	dispatch({ type: "shown", id }); // screen readers can skip an alert that is inserted into a busy form
-	submission.reportFailure(status, submit.key, submit.since);
+	submission.reportFailure(status, key, since);
 	if (current.answer.leave) dispatch({ type: "depart", id });
 }
 
