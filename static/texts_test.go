@@ -46,8 +46,11 @@ func TestS28_ClientHasNoSentenceForVisitorsOutsideOfTranslate(t *testing.T) {
 		t.Fatal(err)
 	}
 	sentence := regexp.MustCompile("(translate\\(\\s*)?[\"`][A-Z][a-z]+ [^\"`]*[.…?][\"`]")
-	forDevelopers := regexp.MustCompile(`^\s*(//|/?\*)|console\.|Error\(|const advice`)
+	forDevelopers := regexp.MustCompile(`^\s*(//|/?\*)|console\.|Error\(`)
 	for _, name := range modules {
+		if filepath.Base(name) == "warnings.js" { // it writes only to the console
+			continue
+		}
 		source, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)

@@ -9,7 +9,8 @@ import { findForm, formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
 import { isSameLanguage } from "../page/language.js";
-import { focusNear, keepers, morph, prepared } from "../updates/morph.js";
+import { focusNear } from "../updates/focus.js";
+import { keepers, morph, prepared } from "../updates/morph.js";
 import { untilFree } from "../updates/waiting.js";
 import { copyKey, RESHAPED } from "./adopt.js";
 
