@@ -79,7 +79,7 @@ async function send(ref, queue) {
 	if (!form) return;
 	const sent = snapshotOf(form);
 	const { page, error, user } = await post(form, request).catch(() => ({}));
-	while (dom(findForm(ref))?.ariaBusy) await nextOutcome(); // an accepted submit resets the form, and ends this queue
+	while (dom(findForm(ref))?.ariaBusy) await nextChange(); // an accepted submit resets the form, and ends this queue
 	await untilFree(findForm(ref) ?? form);
 	form = findForm(ref);
 	if (!form || queues.get(ref.id) !== queue) return;
@@ -171,10 +171,11 @@ function onMouse(event) {
 	event.stopPropagation();
 }
 
-const nextOutcome = () =>
+/** Waits until a form may have stopped being busy. No event reports the end of a navigation that is cancelled. */
+const nextChange = () =>
 	new Promise((resolve) => {
-		for (const type of ["accepted", "refused", "unknown"])
-			addEventListener(`lockstep:${type}`, resolve, { once: true, capture: true });
+		const observer = new MutationObserver(() => resolve(observer.disconnect()));
+		observer.observe(document, { subtree: true, childList: true, attributeFilter: ["aria-busy"] });
 	});
 
 /** @param {HTMLFormElement} form @param {Request} request @returns {Promise<any>} the JSON of the answer */
