@@ -75,10 +75,11 @@ export function rewindBoxes(root) {
 }
 
 /**
- * Scrolls to the start of the root if an element begins above the window.
+ * Scrolls to the start of the root if an element begins above the window. The body starts where a loaded page does.
  * @param {Element} root
  * @param {Element | null} element
  */
 export function revealStart(root, element) {
-	if (element && dom(element).getBoundingClientRect().top < 0) dom(root).scrollIntoView({ behavior: "instant" });
+	if (root === document.body && element === root) scrollTo({ top: 0, left: 0, behavior: "instant" });
+	else if (element && dom(element).getBoundingClientRect().top < 0) dom(root).scrollIntoView({ behavior: "instant" });
 }

@@ -35,11 +35,11 @@ export function swap(root, fresh) {
 /**
  * Gives the focus to the first autofocus element that accepts it, or lets Tab start at the root.
  * @param {Element} root
- * @param {boolean} autofocus
+ * @param {{autofocus: boolean, preventScroll: boolean}} options
  */
-export function resetFocus(root, autofocus) {
+export function resetFocus(root, { autofocus, preventScroll }) {
 	for (const element of autofocus ? all(root, "[autofocus]") : []) {
-		dom(element).focus();
+		dom(element).focus({ preventScroll });
 		if (document.activeElement === element) return;
 	}
 	const start = dom(root);

@@ -218,7 +218,7 @@ function arrive(visit, { url, response, page, change }, oldRoot) {
 	if (change === "swap") {
 		scrollTo({ top: 0, left: 0, behavior: "instant" });
 		if (position) restoreDrafts(root, url);
-		resetFocus(root, !position && !url.hash);
+		resetFocus(root, { autofocus: !url.hash, preventScroll: !!position });
 		announceTitle();
 	} else {
 		if (isOtherView) rewindBoxes(root);
