@@ -187,7 +187,8 @@ func (s *releasedShop) rollBack(t *testing.T) {
 	s.waitUntilReady(t)
 }
 
-// Release 88dba65 answers a refused submit with a whole page, and has no validation while the user types.
+// The user first touches the form after the rollback, so the client must not need a file that the release lacks. Release
+// 88dba65 answers a refused submit with a whole page, and has no validation while the user types.
 func TestU6_WrongFieldIsNamedAfterARollback(t *testing.T) {
 	for _, release := range []string{releasetest.Format2, releasetest.Format2Migration3} {
 		t.Run(release, func(t *testing.T) {
@@ -202,12 +203,12 @@ func TestU6_WrongFieldIsNamedAfterARollback(t *testing.T) {
 			p.BeforeEveryPage(countLoads + ";" + shortBackoff + `; addEventListener("lockstep:refused", () => window.isRefused = true, true)`)
 			p.Goto(shop.URL + "/checkout")
 			p.WaitFor(allLive)
-			for _, field := range []string{"#name", "#street", "#postcode", "#city"} {
-				p.Type(field, "Ada")
-			}
 
 			shop.Kill()
 			old.rollBack(t)
+			for _, field := range []string{"#name", "#street", "#postcode", "#city"} {
+				p.Type(field, "Ada")
+			}
 			p.Type("#email", "ada at home")
 			p.Click("button.pay")
 			p.WaitFor(`window.isRefused === true`)
