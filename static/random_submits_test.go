@@ -60,8 +60,7 @@ func numberFromEnv(t *testing.T, name string, fallback int) int {
 //
 //	enter FORM ok|bad   types a new text and clicks; the server refuses a bad one
 //	click FORM          clicks without typing
-//	resend N            presses the Nth "Send again"
-//	repeat              accepts the offer to do a submit again that was a repeat
+//	press N             presses the Nth of the buttons "Send again" and "Do it again"
 //	cancel              cancels the uploads
 //	back                lets the next page arrive, and goes back
 //	hold WHAT           holds requests, answers or uploads
@@ -70,7 +69,7 @@ func numberFromEnv(t *testing.T, name string, fallback int) int {
 //	until MOMENT        releases, and waits for an outcome, for the page to be leaving, or for all forms to be ready
 //	wait MS
 //
-// Afterwards the network heals, and the user presses each "Send again".
+// Afterwards the network heals, and the user presses each of these buttons.
 type clickSchedule struct {
 	Seed        int      `json:"seed"`
 	HasVisits   bool     `json:"hasVisits"`
@@ -107,12 +106,16 @@ func drawClicks(seed int) clickSchedule {
 		} else {
 			add("click", form)
 		}
+		if r.IntN(3) == 0 { // an outcome that is not known stays, so that other submits overtake it
+			add("until outcome")
+			continue
+		}
 		for range r.IntN(4) {
 			if form == "upload" && r.IntN(3) == 0 {
 				add("cancel")
 			}
 			add(draw("wait 0", "wait "+strconv.Itoa(r.IntN(20)), "until outcome", "until outcome", "until leaving", "until leaving", "until ready", "release"))
-			add(draw("click "+form, "click "+form, "click "+form, "resend "+draw("0", "1"), "repeat", "back"))
+			add(draw("click "+form, "click "+form, "click "+form, "press 0", "press 1", "back"))
 		}
 	}
 	return s
@@ -167,7 +170,7 @@ type intent struct {
 	IsTold           bool // its form showed an alert, or the user cancelled it
 	IsConfirmed      bool // its form ended as accepted, without an alert
 	IsOvertaken      bool // the user began another submit after the alert
-	IsAbandoned      bool // the user agreed to leave the page without its answer, or clicked on a page that was being unloaded
+	IsAbandoned      bool // the user agreed to leave the page without its answer
 }
 
 func (i intent) mustBeStored() bool { return i.IsConfirmed || !i.IsTold && !i.IsAbandoned }
@@ -286,9 +289,9 @@ func (c *clickServer) body(ctx context.Context) templ.Component {
 func (c *clickServer) route(w http.ResponseWriter, r *http.Request, next http.Handler) {
 	switch path := r.URL.Path; {
 	case path == "/user/page":
-		// Without allow-modals, the browser leaves the application without asking.
+		// Without allow-modals, the browser leaves the application without asking. A small frame is cheap to paint.
 		_, _ = fmt.Fprint(w, `<!doctype html><title>User</title><link rel="icon" href="/lockstep/none">
-			<iframe src="/plain" sandbox="allow-scripts allow-same-origin allow-forms"></iframe><script type="module" src="/user/script"></script>`)
+			<iframe src="/plain" width="1" height="1" sandbox="allow-scripts allow-same-origin allow-forms"></iframe><script type="module" src="/user/script"></script>`)
 	case path == "/user/script":
 		http.ServeFile(w, r, "testdata/random_submits.js")
 	case path == "/user/schedule":

@@ -8,6 +8,7 @@ const frame = /** @type {HTMLIFrameElement} */ (document.querySelector("iframe")
 /** The forms of desk b. All others belong to desk a. */
 const OF_DESK_B = ["far"];
 const WITH_NEXT_PAGE = ["edit", "buy"];
+const OFFERS = "[data-ls-resend], form [data-ls-repeat]";
 const UPLOAD = "upload";
 const COUNTED = "like";
 
@@ -84,9 +85,9 @@ class Round {
 		await this.#settle();
 		await this.#goBack();
 		await this.#settle();
-		for (let presses = 0; this.#find("[data-ls-resend]"); presses++) {
-			if (presses > this.intents.length) throw new Error("Send again does not end");
-			this.#sendAgain(this.#find("[data-ls-resend]"));
+		for (let presses = 0; this.#find(OFFERS); presses++) {
+			if (presses > 2 * this.#schedule.steps.length) throw new Error("the offers do not end");
+			this.#press(0);
 			await this.#settle();
 			await this.#goBack();
 			await this.#settle();
@@ -104,12 +105,8 @@ class Round {
 			case "click":
 				await this.#goBack();
 				return this.#click(name);
-			case "resend": {
-				const buttons = this.#document.querySelectorAll("[data-ls-resend]");
-				return buttons[0] && this.#sendAgain(buttons[Number(name) % buttons.length]);
-			}
-			case "repeat":
-				return this.#repeat();
+			case "press":
+				return this.#press(Number(name));
 			case "cancel":
 				return this.#cancel();
 			case "hold":
@@ -158,6 +155,11 @@ class Round {
 		return this.#form(name)?.getAttribute("aria-busy") === "true";
 	}
 
+	/** @param {string} name */
+	#openOf(name) {
+		return [...this.#open].filter(({ form }) => form === name);
+	}
+
 	/** Returns the alert that the user connects with a form. @param {string} name */
 	#alertOf(name) {
 		return (this.#form(name) ?? this.#find("[data-ls-flash]"))?.querySelector("[role=alert]");
@@ -167,7 +169,8 @@ class Round {
 	async #until(what, isDone) {
 		const end = performance.now() + PATIENCE;
 		while (!isDone()) {
-			if (performance.now() > end) throw new Error(`waited in vain for ${what}:\n${frame.contentDocument.body?.innerHTML}`);
+			if (performance.now() > end)
+				throw new Error(`waited in vain for ${what}:\n${frame.contentDocument.body?.innerHTML}`);
 			await sleep(1);
 		}
 	}
@@ -222,6 +225,12 @@ class Round {
 		this.#page = "shown";
 		for (const memory of [this.#open, this.#latest, this.#lastOfQueue]) memory.clear();
 		view.Math.random = () => 0.995; // shortens the client's backoff
+		const stop = view.stop;
+		view.stop = () => {
+			this.#note("  stopped");
+			this.#page = "shown";
+			stop.call(view);
+		};
 		for (const type of ["accepted", "refused", "unknown"]) {
 			view.addEventListener(`lockstep:${type}`, (event) => this.#onOutcome(event));
 		}
@@ -237,13 +246,20 @@ class Round {
 			if (event.defaultPrevented) for (const intent of this.#open) intent.isAbandoned = true;
 		});
 		view.addEventListener("error", (event) => this.problems.push(`exception: ${event.error?.stack} ${event.message}`));
-		view.addEventListener("unhandledrejection", ({ reason }) => this.problems.push(`rejection: ${reason} ${reason?.stack}`));
-		new MutationObserver(() => this.#look()).observe(page, { subtree: true, childList: true, attributeFilter: ["aria-busy"] });
+		view.addEventListener("unhandledrejection", ({ reason }) =>
+			this.problems.push(`rejection: ${reason} ${reason?.stack}`),
+		);
+		new MutationObserver(() => this.#look()).observe(page, {
+			subtree: true,
+			childList: true,
+			attributeFilter: ["aria-busy"],
+		});
 	}
 
 	#onNavigate() {
 		this.#note("  navigate");
-		if (!WITH_NEXT_PAGE.some((name) => this.#isBusy(name))) this.problems.push("no form is busy while the next page loads");
+		if (!WITH_NEXT_PAGE.some((name) => this.#isBusy(name)))
+			this.problems.push("no form is busy while the next page loads");
 		if (this.#page !== "unloading") this.#page = this.#schedule.hasVisits ? "visiting" : "unloading";
 	}
 
@@ -251,12 +267,14 @@ class Round {
 	#onOutcome({ target, detail }) {
 		const name = this.#nameOf(target);
 		const alert = this.#alertOf(name);
-		this.#note(`  ${name ?? "document"} ${detail.status} ${detail.code ?? ""} ${alert ? `"${alert.textContent}"` : ""}`);
+		this.#note(
+			`  ${name ?? "document"} ${detail.status} ${detail.code ?? ""} ${alert ? `"${alert.textContent}"` : ""}`,
+		);
 		this.#outcomes++;
 		const intent = this.#latest.get(name);
-		if (detail.status === "accepted" && intent && !alert && !intent.isCancelled && !this.#isBusy(name)) {
+		const isItsOutcome = !this.#isBusy(name) || this.#openOf(name).length === 1;
+		if (detail.status === "accepted" && intent && isItsOutcome && !alert && !intent.isCancelled)
 			intent.isConfirmed = true;
-		}
 		if (!name && alert) for (const open of this.#open) open.isTold = true;
 		this.#look();
 	}
@@ -290,13 +308,18 @@ class Round {
 		const latest = this.#latest.get(name);
 		const isEqual = !!latest && latest.text === text && name !== COUNTED;
 		const press = () => form.querySelector("button.send").click();
-		if (isBusy && latest && !isFilled && text !== latest.text) {
+		const mayBeReset = name === UPLOAD && this.#openOf(name).length > 1; // a later upload can end first
+		if (isBusy && latest && !isFilled && !mayBeReset && text !== latest.text) {
 			this.problems.push(`the busy form ${name} shows "${text}" in place of "${latest.text}"`);
 		}
 		if (!text || (name === UPLOAD && !form.elements.file.files[0])) return;
 		const desk = OF_DESK_B.includes(name) ? "b" : "a";
 		const isLast = this.#lastOfQueue.get(desk) === name;
-		if (isEqual && isBusy && isLast && !latest.isCancelled) {
+		if (isEqual && isBusy && latest.isCancelled) {
+			this.#note(`  click of ${text} while it is being cancelled`); // it either ends with the upload or starts another one
+			return press();
+		}
+		if (isEqual && isBusy && isLast) {
 			this.#note(`  second click of ${text}${this.#page === "shown" ? "" : " while leaving"}`);
 			return press();
 		}
@@ -330,7 +353,9 @@ class Round {
 
 	/** Allows for submits of other forms that are sent again together with one, and may follow it. @param {Intent} intent */
 	#checkLast({ form, desk }) {
-		const isOtherBusy = [...this.#latest.values()].some((other) => other.desk === desk && other.form !== form && this.#isBusy(other.form));
+		const isOtherBusy = [...this.#latest.values()].some(
+			(other) => other.desk === desk && other.form !== form && this.#isBusy(other.form),
+		);
 		if (isOtherBusy) this.#lastOfQueue.delete(desk);
 	}
 
@@ -338,9 +363,16 @@ class Round {
 	#send(intent, press) {
 		for (const open of this.#open) if (this.#form(open.form) && !this.#isBusy(open.form)) this.#open.delete(open);
 		this.#lastOfQueue.delete(intent.desk);
-		intent.isAbandoned ||= this.#page === "unloading";
 		press();
 		this.#open.add(intent);
+	}
+
+	/** @param {number} number */
+	#press(number) {
+		const buttons = this.#document.querySelectorAll(OFFERS);
+		const button = buttons[number % buttons.length];
+		if (button?.matches("[data-ls-repeat]")) this.#repeat(button);
+		else if (button) this.#sendAgain(button);
 	}
 
 	/** @param {HTMLButtonElement} button */
@@ -353,11 +385,9 @@ class Round {
 		button.click();
 	}
 
-	#repeat() {
-		const button = this.#find("form [data-ls-repeat]");
-		const earlier = this.#latest.get(this.#nameOf(button?.closest("form")));
-		if (!earlier) return;
-		const { form, desk, text, isUpload } = earlier;
+	/** @param {HTMLButtonElement} button */
+	#repeat(button) {
+		const { form, desk, text, isUpload } = this.#latest.get(this.#nameOf(button.form));
 		this.#note(`  wants ${text} once more`);
 		this.#intend({ form, desk, text, isUpload }, () => button.click());
 	}
