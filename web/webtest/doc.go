@@ -35,8 +35,8 @@
 // # Limits
 //
 // A Page knows the protocol and the DOM. It runs no JavaScript, has no layout and no focus, shows no views.Pending, and cannot
-// type while an update arrives. It sends files in one request with their form, and its alerts have no button "Send again". Test those in a
-// real browser.
+// type while an update arrives. It sends files in one request with their form, and its alerts have no buttons "Send again" and "Do it
+// again". [Form.Press] returns when the form is ready again, so a test cannot click a busy form. Test those in a real browser.
 //
 // # Concurrency
 //

@@ -11,9 +11,10 @@ import (
 
 // entry is one submit of a schedule.
 type entry struct {
-	N    int
-	Form string
-	Kind string
+	N     int
+	Form  string
+	Kind  string
+	Twice bool // it is sent with a double click
 
 	tab, step int
 	log       []report // of its tab
@@ -24,7 +25,8 @@ type entry struct {
 // report is something that has happened in a tab.
 type report struct {
 	N     int    // of the entry, or 0 if the page does not say which one it is
-	What  string // the visitor's "submit" or "again", or an outcome: accepted, pending (stored and not handled yet), refused or unknown
+	What  string // the visitor's "submit" or "again", or an outcome: accepted, repeated, pending (not handled yet), refused or unknown
+	Began int    // how many reports the log had when the entry was sent for this outcome, or 0 if the page does not say
 	Shown string // the alerts and errors of the form at an outcome
 }
 
@@ -69,7 +71,7 @@ func (e entry) places() []string {
 // mustPrecede reports whether an entry must be stored before a later one. A visitor who has been told that it is not known can go on
 // without it, and send it again afterwards.
 func (e entry) mustPrecede(later entry) bool {
-	accepted, unknown := e.first("accepted", "pending"), e.first("unknown")
+	accepted, unknown := e.first("accepted", "repeated", "pending"), e.first("unknown")
 	switch {
 	case e.tab != later.tab || e.Form[0] != later.Form[0] || accepted < 0:
 		return false
@@ -79,6 +81,12 @@ func (e entry) mustPrecede(later entry) bool {
 	// Entries that waited behind it keep their order if the visitor does nothing but send them again.
 	actions := slices.DeleteFunc(slices.Clone(e.log[min(unknown, accepted):accepted]), func(r report) bool { return !r.isAction() })
 	return e.step == later.step && len(actions) == 1 && actions[0].What == "again"
+}
+
+// hidesRepeat reports whether an entry was plainly accepted although it was last sent after the acceptance of another one of its queue.
+func (e entry) hidesRepeat(other entry) bool {
+	own, others := e.first("accepted"), other.first("accepted")
+	return e.tab == other.tab && e.Form[0] == other.Form[0] && own >= 0 && others >= 0 && others < e.log[own].Began
 }
 
 // checkEntries returns the rules that the entries break, and counts their outcomes.
@@ -93,7 +101,7 @@ func checkEntries(entries []entry, stored map[string][]int, counts map[string]in
 			continue
 		}
 		for _, at := range e.outcomes {
-			if r := e.log[at]; (r.What == "refused" || r.What == "unknown") && r.Shown == "" {
+			if r := e.log[at]; (r.What == "refused" || r.What == "unknown" || r.What == "repeated") && r.Shown == "" {
 				fail(e, "was %s, and its form shows nothing", r.What)
 			}
 		}
@@ -111,7 +119,7 @@ func checkEntries(entries []entry, stored map[string][]int, counts map[string]in
 		switch {
 		case isStored && (e.first("refused") >= 0 || !e.isValid()):
 			fail(e, "was refused and is stored")
-		case !isStored && (e.first("accepted") >= 0 || e.first("pending") >= 0 && e.isValid()):
+		case !isStored && (e.first("accepted", "repeated") >= 0 || e.first("pending") >= 0 && e.isValid()):
 			fail(e, "was accepted and is not stored")
 		}
 		for _, later := range entries[i+1:] {
@@ -119,6 +127,11 @@ func checkEntries(entries []entry, stored map[string][]int, counts map[string]in
 				if counts["ordered pairs"]++; at < slices.Index(own, e.N) {
 					fail(e, "is stored after entry %d", later.N)
 				}
+			}
+		}
+		for _, other := range entries {
+			if isStored && slices.Index(own, other.N) > slices.Index(own, e.N) && e.hidesRepeat(other) {
+				fail(e, "was reported as done after entry %d, and is stored before it", other.N)
 			}
 		}
 		counts[e.summary(isStored)]++

@@ -63,7 +63,7 @@ func (s *Site) Handler() http.Handler { return *s.handler.Load() }
 func (s *Site) SetHandler(h http.Handler) { s.handler.Store(&h) }
 
 // Texts are what a page shows in a form by itself.
-var Texts = []string{unreachable, notUnderstood, notUpdated}
+var Texts = []string{unreachable, notUnderstood, notUpdated, doneBefore}
 
 // ReportTo makes a page report its failures to another test.
 func (p *Page) ReportTo(t testing.TB) { p.t = t }
@@ -72,8 +72,25 @@ func (p *Page) ReportTo(t testing.TB) { p.t = t }
 type Attempt struct{ attempt *attempt }
 
 // Start is Submit without waiting. It also returns the attempts of the submits that are sent again with it.
-func (f *Form) Start() []Attempt {
-	s := f.prepare("", nil)
+func (f *Form) Start() []Attempt { return f.Click(1) }
+
+// Click is Start with several clicks, all before the first answer.
+func (f *Form) Click(times int) (all []Attempt) {
+	var clicks []*submit
+	for range times {
+		clicks = append(clicks, watched(f.prepare("", nil)))
+	}
+	f.page.mu.Lock()
+	defer f.page.mu.Unlock()
+	for _, s := range clicks {
+		_, begun := s.start()
+		all = append(all, exported(begun)...)
+	}
+	return all
+}
+
+// watched makes a submit note what its form shows at each outcome.
+func watched(s *submit) *submit {
 	s.onChange = func(form *html.Node) {
 		for _, a := range s.page.attempts { // an attempt stays in this list until it has shown its outcome
 			if a.submit == s && isClosed(a.released) {
@@ -81,7 +98,7 @@ func (f *Form) Start() []Attempt {
 			}
 		}
 	}
-	return exported(s.start())
+	return s
 }
 
 // shown has a text for each *attempt, until Attempt.Shown takes it.
@@ -100,6 +117,18 @@ func (f *Form) SendAgain() []Attempt {
 	return nil
 }
 
+// DoAgain does what the button "Do it again" does in a browser, after an attempt that was done before.
+func (a Attempt) DoAgain() []Attempt {
+	p := a.attempt.page
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	s := *a.attempt.submit
+	s.parts, s.origin, s.counts = slices.Clone(s.parts), "", true
+	s.mayBeStored, s.isCorrection = false, false
+	_, begun := watched(&s).start()
+	return exported(begun)
+}
+
 func exported(attempts []*attempt) (all []Attempt) {
 	for _, a := range attempts {
 		all = append(all, Attempt{a})
@@ -107,10 +136,13 @@ func exported(attempts []*attempt) (all []Attempt) {
 	return all
 }
 
-// Wait returns the value of a field that was sent, and how the submit has ended.
+// Wait returns the value of a field that was sent, and how the submit has ended. The status is "repeated" if it was done before.
 func (a Attempt) Wait(field string) (value, status string, answer Answer) {
 	<-a.attempt.done
-	return a.attempt.values().Get(field), string(a.attempt.status), a.attempt.answer
+	if status = string(a.attempt.status); a.attempt.status == accepted && a.attempt.wasDoneBefore {
+		status = "repeated"
+	}
+	return a.attempt.values().Get(field), status, a.attempt.answer
 }
 
 // Shown returns the alert and the errors that the form showed at the attempt's outcome. A later submit may have removed them.

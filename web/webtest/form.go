@@ -13,8 +13,9 @@ import (
 // Answer is the server's answer to a form.
 type Answer struct {
 	Status int    // 0 if there was none
-	Next   string // the page that follows, if the submit was accepted
+	Next   string // the page that follows, if the submit was accepted; the form's own page if that stays
 	Text   string // the body; of a refusal in JSON, the page in it or else the reason
+	File   *File  // that the browser saves, or nil; the page then stays, and the form keeps its entries
 }
 
 // Form is a form of a page, as a visitor uses it. It finds its element again for each call, so it outlasts updates and loads of the page.
@@ -27,10 +28,10 @@ type Form struct {
 	css  string
 }
 
-// File is a file that a visitor chooses.
+// File is a file that a visitor chooses or downloads.
 type File struct {
 	Name    string
-	Type    string // that the browser claims; "" is application/octet-stream
+	Type    string // that its sender claims; "" is application/octet-stream
 	Content []byte
 }
 
@@ -133,7 +134,9 @@ func (f *Form) fields(form *html.Node, name string) []*html.Node {
 // form again. The test fails unless exactly one enabled submit button fits.
 //
 // If the page stays, Press returns when it shows the commit, or after 10 seconds without that. If the server cannot be reached, the form
-// reports that. The next submit with the same button then has the same key.
+// reports that. The next submit with the same button then has the same key. If the first one was stored and other submits have passed it,
+// the form's alert reports that, and no flash or next page follows. With views.FormCountsEachClick, the next submit has a key of its own,
+// and the first one is sent again before it.
 func (f *Form) Press(button string) Answer {
 	f.page.t.Helper()
 	return f.prepare(button, nil).send()

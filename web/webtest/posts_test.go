@@ -18,6 +18,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/bus"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/web/webtest/testdata/ledger"
 )
@@ -33,9 +34,13 @@ var faultsOfPosts = []string{
 	"delay-answer",  // the answer arrives after a while
 	"die",           // its process is killed before the answer leaves
 	"limit",         // a rate limiter refuses it
+	"move",          // a proxy answers 307
 }
 
-const aWhile = 700 * time.Millisecond
+const (
+	aWhile = 700 * time.Millisecond
+	moved  = "&moved" // ends the query of a POST that was redirected
+)
 
 // postNetwork is the network between tabs and the two processes of a boardApp. It gives a tab's POSTs to the processes in turn, and
 // disturbs them.
@@ -51,6 +56,7 @@ type postNetwork struct {
 }
 
 func newPostNetwork(t *testing.T) *postNetwork {
+	t.Cleanup(func() { time.Sleep(5 * bus.Window) }) // a bubble cannot end while the last hints wait
 	n := &postNetwork{app: startApp(t, actors.InsecureAllowAll(), ledger.SlowTurn/2), restarting: make(chan struct{}, 1), counts: map[string]int{}}
 	if err := n.transact(func(tx *sql.Tx) error { _, err := tx.Exec(ledger.Schema); return err }); err != nil {
 		t.Fatal(err)
@@ -113,6 +119,10 @@ func (n *postNetwork) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	process, fault := n.next(slices.Index(pageIDs, id))
+	var isMoved bool
+	if r.URL.RawQuery, isMoved = strings.CutSuffix(r.URL.RawQuery, moved); isMoved && fault == "limit" {
+		fault = "" // the client takes a text behind a redirect for another page
+	}
 	deliver := func(process int, after time.Duration) <-chan *httptest.ResponseRecorder {
 		copied := r.Clone(context.Background())
 		copied.Body = io.NopCloser(bytes.NewReader(body))
@@ -129,6 +139,9 @@ func (n *postNetwork) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		panic(http.ErrAbortHandler)
 	case "limit":
 		http.Error(w, "Too many requests.", http.StatusTooManyRequests)
+		return
+	case "move":
+		http.Redirect(w, r, r.URL.Path+"?"+r.URL.RawQuery+moved, http.StatusTemporaryRedirect)
 		return
 	case "late":
 		deliver(process, aWhile)

@@ -1,6 +1,7 @@
 package webtest
 
 import (
+	"bytes"
 	"crypto/rand"
 	"net/http"
 	"slices"
@@ -10,7 +11,8 @@ import (
 	"golang.org/x/net/html"
 )
 
-// This file decides when the client sends a submit, with which key and how often, as static/queue.js and static/post.js do.
+// This file decides when the client sends a submit, with which key and how often, as machine.js and post.js in
+// static/src/submits do.
 
 const (
 	retries    = 3 // of a request without an answer
@@ -28,6 +30,15 @@ const (
 	notKnown status = "unknown"
 )
 
+// passing is how far the other submits of a queue have gone on while one was not known. They may have undone its effect.
+type passing int
+
+const (
+	notPassed       passing = iota
+	passedByRequest         // another one was sent
+	passedByAnswer          // another one got an answer, so this one is only sent again if the visitor asks for it
+)
+
 // attempt is a submit from the moment at which the visitor sends it until its outcome. A submit that is sent again has another attempt.
 // The fields below done are valid when it is closed.
 type attempt struct {
@@ -35,38 +46,68 @@ type attempt struct {
 	before   []*attempt    // of its queue
 	released chan struct{} // closed when the next one of the queue can follow, or never will
 	isKnown  bool          // valid then
+	isLast   bool          // no other has joined its queue since
 	followed bool          // its form was submitted again before it ended
 
-	done   chan struct{}
-	status status
-	answer Answer
-	leave  func() // shows the next page, or is nil; it can fail the test, so it is for the test's goroutine
+	done          chan struct{}
+	status        status
+	wasDoneBefore bool // the server had stored it before other submits of its queue went on
+	answer        Answer
+	leave         func() // shows the next page, or is nil; it can fail the test, so it is for the test's goroutine
 }
 
-// start begins to send a submit. If its form has one that is not known, it takes the key and the place of that one, and the others of
-// that queue are sent again too. It returns all attempts in their order.
-func (s *submit) start() []*attempt {
+// start begins to send a submit; the page's lock is held. If it repeats or corrects one that is not known, it takes the key and the place
+// of that one, and the others of that queue are sent again too. It returns the submit's attempt, and all that it has begun in their order.
+// A second click begins none, and has the attempt of the first.
+func (s *submit) start() (own *attempt, all []*attempt) {
 	p := s.page
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	for _, earlier := range slices.Backward(p.unknown) {
-		if earlier.origin == s.origin {
-			s.isCorrection = earlier.isCorrection || earlier.entries() != s.entries()
-			s.mayBeStored = earlier.mayBeStored
-			s.set(keyField, earlier.values().Get(keyField))
-			return p.sendAgain(earlier, s)
+	for _, a := range p.attempts {
+		if isBusy := a.status == "" || a.status == accepted; isBusy && a.isLast && a.equals(s) && !s.counts {
+			return a, nil
 		}
 	}
+	earlier := s.findUnknown()
+	if earlier != nil && !s.counts {
+		s.isCorrection = earlier.mayBeStored && (earlier.isCorrection || !earlier.equals(s))
+		s.mayBeStored, s.passed = earlier.mayBeStored, earlier.passed
+		s.set(keyField, earlier.values().Get(keyField))
+		all = p.sendAgain(earlier, s)
+		return all[slices.IndexFunc(all, func(a *attempt) bool { return a.submit == s })], all
+	}
+	if earlier != nil && earlier.waitsForQueue() { // a click that counts does not pass the earlier ones
+		all = p.sendAgain(earlier, earlier)
+	}
 	s.set(keyField, s.newKey())
-	return []*attempt{s.enqueue()}
+	own = s.enqueue()
+	return own, append(all, own)
 }
 
-// entries returns a text that is equal for submits with the same values.
-func (s *submit) entries() string {
-	values := s.values()
-	values.Del(keyField)
-	return values.Encode()
+// findUnknown returns the newest submit that is not known and equals s, or else the newest that s corrects, or nil.
+func (s *submit) findUnknown() (corrected *submit) {
+	for _, earlier := range slices.Backward(s.page.unknown) {
+		if earlier.equals(s) {
+			return earlier
+		}
+		if corrected == nil && earlier.origin != "" && earlier.origin == s.origin {
+			corrected = earlier
+		}
+	}
+	return corrected
 }
+
+// equals reports whether two submits have the same form, address, values and files.
+func (s *submit) equals(other *submit) bool {
+	entries := func(parts []part) []part {
+		return slices.DeleteFunc(slices.Clone(parts), func(p part) bool { return p.name == keyField })
+	}
+	isEqual := func(a, b part) bool {
+		return a.name == b.name && a.value == b.value && (a.file == nil || b.file == nil || bytes.Equal(a.file.Content, b.file.Content))
+	}
+	return s.id == other.id && s.action.String() == other.action.String() && slices.EqualFunc(entries(s.parts), entries(other.parts), isEqual)
+}
+
+// waitsForQueue reports whether a submit that is not known is sent again with the others of its queue.
+func (s *submit) waitsForQueue() bool { return !s.isUnsettled && s.passed != passedByAnswer }
 
 // sendAgain sends a submit in the place of one that is not known, and with it the others of its queue, unless the visitor has gone on
 // without them.
@@ -75,7 +116,7 @@ func (p *Page) sendAgain(earlier, replacement *submit) (all []*attempt) {
 		switch {
 		case other == earlier:
 			all = append(all, replacement.enqueue())
-		case !other.isOvertaken && other.sharesQueue(earlier):
+		case other.waitsForQueue() && other.sharesQueue(earlier):
 			all = append(all, other.enqueue())
 		default:
 			return false
@@ -124,14 +165,19 @@ func (s *submit) sharesQueue(other *submit) bool {
 // enqueue begins an attempt, and removes the messages about earlier ones; the page's lock is held.
 func (s *submit) enqueue() *attempt {
 	p := s.page
-	a := &attempt{submit: s, released: make(chan struct{}), done: make(chan struct{})}
+	a := &attempt{submit: s, isLast: true, released: make(chan struct{}), done: make(chan struct{})}
 	for _, other := range p.attempts {
 		other.followed = other.followed || other.id == s.id
+		other.isLast = other.isLast && !other.sharesQueue(s)
 		if other.sharesQueue(s) && !isClosed(other.released) {
 			a.before = append(a.before, other)
 		}
 	}
-	s.isOvertaken, p.attempts = false, append(p.attempts, a)
+	s.passed = min(s.passed, passedByRequest)
+	if !s.mayBeStored {
+		s.passed = notPassed
+	}
+	s.isUnsettled, p.attempts = false, append(p.attempts, a)
 	if form := formOf(p.doc, s.id); form != nil {
 		showAlert(form, "")
 	}
@@ -158,11 +204,13 @@ func (a *attempt) run() {
 		maySend = maySend && other.isKnown
 	}
 	var r reply
+	isRepeat := false
 	if maySend {
-		r = a.exchange()
+		a.passOthers()
+		r, isRepeat = a.exchange()
 	}
 	d := r.document()
-	a.end(r, d)
+	a.end(r, d, isRepeat)
 	a.show(r, d)
 	p := a.page
 	p.mu.Lock()
@@ -170,33 +218,55 @@ func (a *attempt) run() {
 	p.attempts = slices.DeleteFunc(p.attempts, func(other *attempt) bool { return other == a })
 }
 
-// exchange sends the submit until the server answers. The reply has no Response if that did not happen.
-func (a *attempt) exchange() (stored reply) {
+// passOthers notes that a submit is sent before those of its queue that may be stored already.
+func (a *attempt) passOthers() {
+	p := a.page
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	others := slices.Clone(p.unknown)
+	for _, other := range p.attempts {
+		if other != a && !isClosed(other.released) {
+			others = append(others, other.submit)
+		}
+	}
+	for _, other := range others {
+		if other.mayBeStored && other.sharesQueue(a.submit) {
+			other.passed = max(other.passed, passedByRequest)
+		}
+	}
+}
+
+// exchange sends the submit until the server answers. The reply has no Response if that did not happen. isRepeat reports whether the server
+// had the key before its first answer.
+func (a *attempt) exchange() (stored reply, isRepeat bool) {
 	p := a.page
 	end := time.Now().Add(allTries)
 	for try := 0; ; try++ {
 		r, err := a.post()
+		if stored.Response == nil {
+			isRepeat = r.document().Repeated
+		}
 		limit := retries
 		switch {
 		case err != nil, r.StatusCode >= http.StatusBadGateway && r.StatusCode <= http.StatusGatewayTimeout:
-		case r.StatusCode == http.StatusAccepted && a.statusOf(r, r.document()) == accepted && a.waits:
+		case r.StatusCode == http.StatusAccepted && r.document().Next != nil && a.waits:
 			stored = r
 			p.mu.Lock()
 			a.release(true)
 			p.mu.Unlock()
 		case stored.Response == nil, a.statusOf(r, r.document()) != notKnown && !r.isRedirected():
-			return r
+			return r, isRepeat
 		}
 		if stored.Response != nil {
 			limit = asks
 		}
-		a.mayBeStored = true
-		if try >= limit || time.Now().After(end) || p.t.Context().Err() != nil {
-			return stored
-		}
 		p.mu.Lock()
+		a.mayBeStored = true
 		wait := p.backoff(try)
 		p.mu.Unlock()
+		if try >= limit || time.Now().After(end) || p.t.Context().Err() != nil {
+			return stored, isRepeat
+		}
 		time.Sleep(wait)
 	}
 }
@@ -210,9 +280,9 @@ func (s *submit) statusOf(r reply, d document) status {
 		return notKnown
 	case r.isRedirected():
 		return refused
-	case r.StatusCode < 300 && d.Next != nil:
+	case r.isDownload(), r.StatusCode < 300 && d.Next != nil:
 		return accepted
-	case r.StatusCode < 300, d.Error != nil && d.Error.Code == "not_known", d.Unchecked && s.mayBeStored:
+	case r.StatusCode < 300, d.Error != nil && d.Error.Code == "not_known", (d.Unchecked || d.User != nil) && s.mayBeStored:
 		return notKnown
 	case r.StatusCode == http.StatusUnprocessableEntity, d.Error != nil && d.Error.Code == "failed", r.StatusCode < 500 && !s.mayBeStored:
 		return refused
@@ -221,23 +291,29 @@ func (s *submit) statusOf(r reply, d document) status {
 }
 
 // end notes the outcome, and lets the queue go on.
-func (a *attempt) end(r reply, d document) {
+func (a *attempt) end(r reply, d document, isRepeat bool) {
 	p := a.page
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	a.status = a.statusOf(r, d)
 	a.mayBeStored = a.mayBeStored || a.status == notKnown && r.Response != nil
-	if a.status != notKnown {
-		for _, other := range p.unknown {
-			other.isOvertaken = other.isOvertaken || other.sharesQueue(a.submit)
+	for _, other := range p.unknown {
+		if a.status != notKnown && !other.isUnsettled && other.sharesQueue(a.submit) {
+			other.passed = passedByAnswer
 		}
 	}
-	if a.status == accepted {
-		p.unknown = slices.DeleteFunc(p.unknown, func(other *submit) bool { return other.id == a.id })
+	if a.status == accepted && !a.followed { // the form is reset, so later entries are no correction
+		p.unknown = slices.DeleteFunc(p.unknown, func(other *submit) bool { return other.id == a.id && other.isUnsettled })
+		for _, other := range p.unknown {
+			if other.id == a.id {
+				other.origin = ""
+			}
+		}
 	}
+	a.wasDoneBefore = isRepeat && a.passed != notPassed
 	// The form shows only the wrong fields, and not whether the earlier entries are stored. The next try finds that out.
-	a.isOvertaken = a.isCorrection && a.mayBeStored && d.Error != nil && len(d.Error.Fields) > 0
-	if a.status == notKnown || a.isOvertaken {
+	a.isUnsettled = a.status == refused && a.isCorrection && d.Error != nil && len(d.Error.Fields) > 0
+	if a.status == notKnown || a.isUnsettled {
 		p.unknown = append(p.unknown, a.submit)
 	}
 	if d.User != nil {
@@ -257,11 +333,12 @@ func (a *attempt) release(isKnown bool) {
 // byClient sends a submit, and returns when it and those that were sent again with it have ended.
 func (s *submit) byClient() Answer {
 	s.page.t.Helper()
-	attempts := s.start()
-	for _, a := range attempts {
+	s.page.mu.Lock()
+	own, all := s.start()
+	s.page.mu.Unlock()
+	for _, a := range append(all, own) {
 		<-a.done
 	}
-	own := attempts[slices.IndexFunc(attempts, func(a *attempt) bool { return a.submit == s })]
 	if own.leave != nil {
 		own.leave()
 	}

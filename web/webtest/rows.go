@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/form"
 )
 
-// This file keeps the entries in a row of views.Rows with that row's item, as static/rows.js does.
+// This file keeps the entries in a row of views.Rows with that row's item, as static/src/fields/rows.js does.
 
 // rowButton matches the value of a button that adds or removes a row, with the name of its list.
 var rowButton = regexp.MustCompile(`^(?:add|remove):(.*?)(?:\.\d+)?$`)

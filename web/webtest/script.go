@@ -3,23 +3,32 @@ package webtest
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"maps"
 	"net/http"
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
 )
 
-// This file shows the answers to the client's requests in their form, as static/feedback.js, validate.js and rerender.js do.
+// This file shows the answers to the client's requests in their form, as acceptance.js, refusal.js, validate.js and rerender.js in
+// static/src/forms do.
 
 // What the client shows in a form.
 const (
 	unreachable   = "The server could not be reached, so this may not have been saved."
 	notUpdated    = "The form could not be updated. Your entries are still here: try again."
 	notUnderstood = "The answer was not understood. Please check whether your entries arrived."
+	doneBefore    = "This had already been saved earlier, and was not done a second time."
+)
+
+const (
+	flashCookie = "lockstep_flash"
+	untilLoaded = 10 * time.Second // for which an accepted form waits for its stored values
 )
 
 // document is the JSON with which the server answers the client. Each kind of answer has some of the fields.
@@ -35,6 +44,7 @@ type document struct {
 		Fields  []problem `json:"fields"`
 	} `json:"error"`
 	Unchecked bool `json:"unchecked"`
+	Repeated  bool `json:"repeated"`
 }
 
 type problem struct {
@@ -44,7 +54,7 @@ type problem struct {
 
 // document returns the JSON of a reply, which is empty if it has none. A page of an application's own handler is in its Page.
 func (r reply) document() (d document) {
-	if r.Response == nil {
+	if r.Response == nil || r.isDownload() {
 		return d
 	}
 	if json.Unmarshal([]byte(r.text), &d) != nil {
@@ -161,12 +171,14 @@ func (a *attempt) show(r reply, d document) {
 	}
 	a.answer = Answer{Status: r.StatusCode, Text: r.text}
 	switch {
-	case r.isRedirected() && r.StatusCode == http.StatusOK: // by middleware, for example to the sign-in page
+	case r.isDownload():
+		a.answer = a.download(r)
+	case r.isRedirected() && r.StatusCode == http.StatusOK && r.Request.Method == http.MethodGet: // for example to the sign-in page
 		a.leave = func() { a.answer = a.open(r) }
 	case r.isRedirected():
 		a.goTo(r.Request.URL)
 	case a.status == accepted:
-		a.showAcceptance(d)
+		a.showAcceptance(r, d)
 	case r.StatusCode < 300:
 		a.alert(notUnderstood)
 	default:
@@ -183,13 +195,18 @@ func (s *submit) alert(text string) {
 	s.change(func(form *html.Node, _ *formState) { showAlert(form, text) })
 }
 
-// showAcceptance resets the form and shows the flash, unless another page follows.
-func (a *attempt) showAcceptance(d document) {
+// showAcceptance resets the form and shows the flash, unless another page follows. A submit that was done before gets an alert in
+// place of both.
+func (a *attempt) showAcceptance(r reply, d document) {
 	p := a.page
 	next, err := a.address.Parse(*d.Next)
 	if err != nil {
 		a.alert(notUnderstood)
 		return
+	}
+	if a.wasDoneBefore {
+		next, d.Flash = &a.address, ""
+		p.dropFlash(r)
 	}
 	if next.Host == a.address.Host && next.RequestURI() != a.address.RequestURI() {
 		a.goTo(next)
@@ -199,47 +216,94 @@ func (a *attempt) showAcceptance(d document) {
 	if a.waits {
 		p.untilCurrent()
 	}
-	needsDefaults := false
-	a.change(func(form *html.Node, state *formState) {
-		if a.followed {
-			return
-		}
-		if state.rendered != nil {
-			takeContent(form, state.rendered)
-		}
-		showErrors(form, nil)
-		delete(p.forms, a.id)
-		needsDefaults = !isInComponent(form) && a.differsFrom(form)
-	})
-	if needsDefaults {
-		a.loadDefaults()
+	a.reset()
+	if a.wasDoneBefore {
+		a.alert(doneBefore)
+		return
+	}
+	for _, other := range a.before {
+		<-other.done // the flash of the last submit stays
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	showFlash(p.doc, d.Flash)
 }
 
-// differsFrom reports whether the submit had other values than the HTML of a form.
-func (s *submit) differsFrom(form *html.Node) bool {
-	sent, defaults := s.values(), valuesOf(partsOf(form, nil, &formState{}))
-	return slices.ContainsFunc(controlsOf(form), func(n *html.Node) bool {
-		return !isButton(n) && !isHidden(n) && !slices.Equal(sent[attr(n, "name")], defaults[attr(n, "name")])
+// dropFlash deletes the message that a reply has left for the next page.
+func (p *Page) dropFlash(r reply) {
+	for _, cookie := range r.Cookies() {
+		if cookie.Name == flashCookie {
+			cookie.MaxAge = -1
+			p.visitor.client.Jar.SetCookies(r.Request.URL, []*http.Cookie{cookie})
+		}
+	}
+}
+
+// reset shows the stored values in an accepted form. A form that no update changes gets them from a new GET. If that fails, the form keeps
+// its entries, because its HTML has the values from before the submit.
+func (a *attempt) reset() {
+	var replaced []string
+	a.change(func(form *html.Node, state *formState) {
+		if !a.followed && !isInComponent(form) {
+			replaced = a.replacedIn(form)
+			if state.rendered != nil {
+				replaced = append(replaced, a.replacedIn(state.rendered)...)
+			}
+		}
+	})
+	var fresh *html.Node
+	isLate := false
+	if len(replaced) > 0 {
+		fresh, isLate = a.loadForm()
+	}
+	a.change(func(form *html.Node, state *formState) {
+		switch {
+		case a.followed:
+			return
+		case fresh != nil:
+			keepAlerts(form, fresh)
+			takeContent(form, fresh)
+		case isLate, strings.Join(replaced, "") != "":
+			for _, kept := range elements(form, func(n *html.Node) bool { return has(n, keptAttr) }) {
+				kept.Parent.RemoveChild(kept) // the handle of a kept file is used up
+			}
+			state.refuse(nil)
+			showErrors(form, nil)
+			return
+		case state.rendered != nil:
+			takeContent(form, state.rendered)
+		}
+		showErrors(form, nil)
+		delete(a.page.forms, a.id)
 	})
 }
 
-// loadDefaults gives a form that no update changes the values of a new GET.
-func (s *submit) loadDefaults() {
+// replacedIn returns the value that the HTML of a form has for each field in which the submit had another one.
+func (s *submit) replacedIn(form *html.Node) (replaced []string) {
+	sent, defaults := s.values(), valuesOf(partsOf(form, nil, &formState{}))
+	for _, n := range controlsOf(form) {
+		if name := attr(n, "name"); !isButton(n) && !isHidden(n) && !slices.Equal(sent[name], defaults[name]) {
+			replaced = append(replaced, strings.Join(defaults[name], ""))
+		}
+	}
+	return replaced
+}
+
+// loadForm returns the form as a new GET has it, or nil. It retries during an outage. isLate reports whether that has lasted too long.
+func (s *submit) loadForm() (fresh *html.Node, isLate bool) {
 	p := s.page
-	text, _, err := p.visitor.get(p.t.Context(), p.visitor.client, s.address.String(), inBackground)
-	if err != nil {
-		return
+	end := time.Now().Add(untilLoaded)
+	for try := 0; time.Now().Before(end) && p.t.Context().Err() == nil; try++ {
+		text, _, err := p.visitor.get(p.t.Context(), p.visitor.client, s.address.String(), inBackground)
+		if bad, ok := errors.AsType[*badStatus](err); err == nil || ok && bad.code < 500 && bad.code != http.StatusTooManyRequests {
+			return formOf(parsePage(text), s.id), false
+		}
+		p.mu.Lock()
+		wait := p.backoff(try)
+		p.mu.Unlock()
+		time.Sleep(min(wait, time.Until(end)))
 	}
-	if fresh := formOf(parsePage(text), s.id); fresh != nil {
-		s.change(func(form *html.Node, _ *formState) {
-			keepAlerts(form, fresh)
-			takeContent(form, fresh)
-		})
-	}
+	return nil, true
 }
 
 // showRefusal shows the reason why a submit was not accepted, and returns the text for the Answer.

@@ -6,10 +6,12 @@ import (
 	"context"
 	"io"
 	"maps"
+	"mime"
 	"mime/multipart"
 	"net/http"
 	"net/textproto"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -39,12 +41,14 @@ type submit struct {
 	id     string      // of the views.Form
 	header http.Header // that the client adds
 	scope  *html.Node  // around the form, or nil
-	origin string      // equal for submits that differ only in the visitor's entries
+	origin string      // equal for submits that differ only in the visitor's entries; "" if other entries cannot be a correction
 	waits  bool        // for the result of a stored message, and until the page shows the commit
+	counts bool        // it is a submit of its own, even if it equals another
 
 	mayBeStored  bool // a request with its key got no answer
-	isCorrection bool // it has the key of a submit with other entries
-	isOvertaken  bool // it is not known, and a later submit of its queue got an answer
+	isCorrection bool // that request had other entries
+	isUnsettled  bool // it is a correction with wrong fields, so it is still not known whether those entries are stored
+	passed       passing
 
 	onChange func(form *html.Node) // for this package's tests: called with the page's lock after an outcome has changed the form
 }
@@ -55,7 +59,29 @@ type reply struct {
 	text string
 }
 
-func (r reply) isRedirected() bool { return r.Request.Method != http.MethodPost }
+// isRedirected reports whether a redirect has led to another page. After 307 and 308 the POST is repeated, so the reply can be that of the
+// form's handler.
+func (r reply) isRedirected() bool {
+	d := r.document()
+	return r.Request.Response != nil && r.StatusCode < 500 && d.Next == nil && d.Error == nil && !r.isDownload()
+}
+
+// shownType matches the content types of pages and messages.
+var shownType = regexp.MustCompile(`(?i)^$|html|json|^text/plain`)
+
+// isDownload reports whether a reply is a file that the browser saves.
+func (r reply) isDownload() bool {
+	isAttachment := strings.HasPrefix(strings.ToLower(r.Header.Get("Content-Disposition")), "attachment")
+	return r.StatusCode < 300 && (isAttachment || !shownType.MatchString(r.Header.Get("Content-Type")))
+}
+
+// download returns the Answer for a reply that is a file.
+func (s *submit) download(r reply) Answer {
+	_, params, _ := mime.ParseMediaType(r.Header.Get("Content-Disposition")) // without a valid name, that of the address applies
+	name := cmp.Or(params["filename"], r.Request.URL.Path[strings.LastIndex(r.Request.URL.Path, "/")+1:])
+	file := &File{Name: name, Type: r.Header.Get("Content-Type"), Content: []byte(r.text)}
+	return Answer{Status: r.StatusCode, Next: s.address.RequestURI(), Text: r.text, File: file}
+}
 
 // newSubmit returns the submit of a form by a button, which may be nil; p.mu is held.
 func (p *Page) newSubmit(form, submitter *html.Node) *submit {
@@ -77,7 +103,7 @@ func (p *Page) newSubmit(form, submitter *html.Node) *submit {
 		live: p.client != nil && has(form, formAttr) && !isSetByButton("method") && !isSetByButton("target"),
 	}
 	if s.live {
-		s.header, s.scope, s.waits = p.clientHeader(form), scopeAround(form), true
+		s.header, s.scope, s.waits, s.counts = p.clientHeader(form), scopeAround(form), true, has(form, eachClickAttr)
 		s.origin = s.id + " " + action.String()
 		if submitter != nil {
 			s.origin += " " + attr(submitter, "name") + "=" + attr(submitter, "value")
@@ -130,6 +156,9 @@ func (s *submit) send() Answer {
 	if err != nil {
 		p.t.Fatalf("webtest: %v", err)
 	}
+	if r.isDownload() {
+		return s.download(r)
+	}
 	return s.open(r)
 }
 
@@ -137,7 +166,7 @@ func (s *submit) send() Answer {
 func (s *submit) open(r reply) Answer {
 	s.page.t.Helper()
 	a := Answer{Status: r.StatusCode, Text: r.text}
-	if r.isRedirected() {
+	if r.Request.Method != http.MethodPost {
 		a.Next = r.Request.URL.RequestURI()
 	}
 	s.page.open(r.text, r.Request.URL)

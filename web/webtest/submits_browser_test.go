@@ -54,21 +54,24 @@ const recordOutcomes = `
 	window.running = 0;
 	const reports = new WeakMap();
 	for (const status of ["accepted", "refused", "unknown"]) addEventListener("lockstep:" + status, ({ target, detail }) => {
-		const text = (status === "accepted" ? document.querySelector("[data-ls-flash] > :last-child")?.textContent : detail.message) ?? "";
+		const isRepeat = detail.code === "repeated";
+		const text = (status === "accepted" && !isRepeat ? document.querySelector("[data-ls-flash] > :last-child")?.textContent : detail.message) ?? "";
 		const N = Number(/#(\d+)/.exec(text)?.[1] ?? 0);
 		const Shown = [...target.querySelectorAll("[data-ls-outcome],[data-ls-error]")].map((element) => element.textContent).join("");
-		log.push({ N, What: status === "accepted" && !N ? "pending" : status, Shown });
+		log.push({ N, What: isRepeat ? "repeated" : status === "accepted" && !N ? "pending" : status, Shown });
 		reports.set(detail, log.at(-1));
 	});
-	window.enter = ({ N, Form, Kind }) => {
+	window.enter = ({ N, Form, Kind, Twice }) => {
 		const form = document.getElementById(Form);
 		for (const [name, value] of [["n", N], ["kind", Kind]]) {
 			form.elements[name].value = value;
 			form.elements[name].dispatchEvent(new Event("input", { bubbles: true }));
 		}
 		log.push({ N, What: "submit" });
+		const knowsAll = !running && !log.some(({ What }) => What === "unknown");
 		running++;
 		Lockstep.submit(form).then((outcome) => ((reports.get(outcome).N = N), running--));
+		if (Twice && knowsAll) Lockstep.submit(form);
 	};
 	window.again = (id) => {
 		const button = document.querySelector("#" + id + " [data-ls-resend]");

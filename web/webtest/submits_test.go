@@ -21,8 +21,9 @@ import (
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
-// S1, S6, S8: whatever happens to requests, answers and processes, an accepted submit is stored once and in order, a refused one is not
-// stored, and the form reports each other one. A failure prints the shortest schedule that fails. Keep it in keptSubmits.
+// S1, S6, S8, S43, S44: whatever happens to requests, answers and processes, an accepted submit is stored once and in order, a refused
+// one is not stored, and the form reports each other one. A double click is one submit, and the repeat of a submit that others have passed
+// is reported as such. A failure prints the shortest schedule that fails. Keep it in keptSubmits.
 //
 // Search longer with LOCKSTEP_TEST_SUBMITS=10000.
 func TestS6_RandomSubmitsHappenOnceAndInOrder(t *testing.T) {
@@ -73,6 +74,19 @@ var keptSubmits = map[string]string{
 		net 0 lose-answer 1
 		net 0 limit 1
 		submit 0 a1:ok a3:ok a2:invalid`,
+	"double clicks and redirects": `
+		net 0 move 1
+		net 0 lose-answer 1
+		net 0 move 2
+		double 0 a1:ok
+		double 1 t1:ok`,
+	"passed, and sent again": `
+		net 0 lose-answer 1
+		net 0 limit 1
+		submit 0 t1:ok
+		wait 4000
+		submit 0 t2:ok
+		wait 300`,
 }
 
 // discardLogs hides what the processes log about the failures that a test causes.
@@ -85,6 +99,7 @@ func discardLogs(t *testing.T) {
 // A schedule of submits has these steps. Tabs 0 and 1 belong to one visitor, and tab 2 to another.
 //
 //	submit TAB FORM:KIND...  fills in these forms and submits them, without waiting for an answer; ledger.Entry has the kinds
+//	double TAB FORM:KIND...  is like submit, with double clicks unless a submit of the tab may be not known
 //	again TAB FORM           presses "Send again" in the form, or else in the next one that has that button
 //	net TAB FAULT COUNT      disturbs that many POSTs of the tab, after those that are disturbed already; see faultsOfPosts
 //	cut TAB                  breaks the tab's socket
@@ -100,19 +115,22 @@ var (
 func isWrite(form string) bool { return form == "a3" || form[0] == 't' }
 
 func drawSubmits(t *rapid.T) schedule {
-	verbs := []string{"submit", "submit", "net", "net", "wait", "again"}
+	verbs := []string{"submit", "submit", "double", "pass", "net", "net", "wait", "again"}
 	verbs = append(verbs, rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"kill", "restart", "cut"}), 0, 2, rapid.ID).Draw(t, "trouble")...)
 	tabs := pageIDs[:rapid.IntRange(1, 3).Draw(t, "tabs")]
-	return rapid.SliceOfN(rapid.Custom(func(t *rapid.T) string {
+	steps := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) string {
 		draw := func(from ...string) string { return " " + rapid.SampledFrom(from).Draw(t, "word") }
 		switch verb := draw(verbs...)[1:]; verb {
-		case "submit":
+		case "submit", "double":
 			var line strings.Builder
 			line.WriteString(verb + draw(tabs...))
 			for range rapid.IntRange(1, 3).Draw(t, "forms") {
 				line.WriteString(draw(ledgerForms...) + ":" + draw(entryKinds...)[1:])
 			}
 			return line.String()
+		case "pass": // single steps seldom leave a submit stored and not known, and then let another one pass it
+			const steps = "net%[1]s lose-answer 1\nnet%[1]s limit 1\nsubmit%[1]s%[2]s:ok\nwait 4000\nsubmit%[1]s%[3]s:ok"
+			return fmt.Sprintf(steps, draw(tabs...), draw(ledgerForms...), draw(ledgerForms...))
 		case "again":
 			return verb + draw(tabs...) + draw(ledgerForms...)
 		case "net":
@@ -125,13 +143,14 @@ func drawSubmits(t *rapid.T) schedule {
 			return verb + draw("0", "1")
 		}
 	}), 5, 16).Draw(t, "schedule")
+	return parseSchedule(strings.Join(steps, "\n"))
 }
 
 // tabs returns how many tabs a schedule of submits needs.
 func (s schedule) tabs() int {
 	count := 1
 	for _, line := range s {
-		if word := strings.Fields(line); slices.Contains([]string{"submit", "again", "cut"}, word[0]) {
+		if word := strings.Fields(line); slices.Contains([]string{"submit", "double", "again", "cut"}, word[0]) {
 			count = max(count, slices.Index(pageIDs, word[1])+1)
 		}
 	}
@@ -160,11 +179,11 @@ func playSubmits(s schedule, net *postNetwork, v tabs, settle func(), counts map
 		word := strings.Fields(line)
 		n, _ := strconv.Atoi(word[1])
 		switch word[0] {
-		case "submit":
+		case "submit", "double":
 			first := len(entries)
 			for _, field := range word[2:] {
 				form, kind, _ := strings.Cut(field, ":")
-				entries = append(entries, entry{N: len(entries) + 1, Form: form, Kind: kind, tab: n, step: step})
+				entries = append(entries, entry{N: len(entries) + 1, Form: form, Kind: kind, Twice: word[0] == "double", tab: n, step: step})
 			}
 			v.submit(n, entries[first:])
 		case "again":
@@ -228,39 +247,59 @@ type headlessTabs struct {
 	pages []*webtest.Page
 	open  sync.WaitGroup
 
-	mu  sync.Mutex
-	log [3][]report
+	mu      sync.Mutex
+	log     [3][]report
+	running [3]int // attempts without a report
 }
 
-func (h *headlessTabs) note(tab int, r report) {
+// note adds a report to the log, and returns the length of that.
+func (h *headlessTabs) note(tab int, r report) int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.log[tab] = append(h.log[tab], r)
+	if !r.isAction() {
+		h.running[tab]--
+	}
+	return len(h.log[tab])
 }
 
 func (h *headlessTabs) submit(tab int, entries []entry) {
 	for _, e := range entries {
 		form := h.pages[tab].Form("#" + e.Form)
-		h.note(tab, report{N: e.N, What: "submit"})
-		h.watch(tab, form.Fill("n", strconv.Itoa(e.N)).Fill("kind", e.Kind).Start())
+		clicks := 1
+		if e.Twice && h.knowsAll(tab) {
+			clicks = 2
+		}
+		began := h.note(tab, report{N: e.N, What: "submit"})
+		h.watch(tab, began, form.Fill("n", strconv.Itoa(e.N)).Fill("kind", e.Kind).Click(clicks))
 	}
+}
+
+// knowsAll reports whether all submits of a tab have ended and were known. Otherwise a click can send others again behind its own submit,
+// which makes a second click a new one.
+func (h *headlessTabs) knowsAll(tab int) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.running[tab] == 0 && !slices.ContainsFunc(h.log[tab], func(r report) bool { return r.What == "unknown" })
 }
 
 func (h *headlessTabs) again(tab int, form string) bool {
 	attempts := h.pages[tab].Form("#" + form).SendAgain()
 	if len(attempts) > 0 {
-		h.note(tab, report{What: "again"})
-		h.watch(tab, attempts)
+		h.watch(tab, h.note(tab, report{What: "again"}), attempts)
 	}
 	return len(attempts) > 0
 }
 
 // watch notes how attempts end, and what their forms show then.
-func (h *headlessTabs) watch(tab int, attempts []webtest.Attempt) {
+func (h *headlessTabs) watch(tab, began int, attempts []webtest.Attempt) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.running[tab] += len(attempts)
 	for _, a := range attempts {
 		h.open.Go(func() {
 			value, status, answer := a.Wait("n")
-			r := report{What: status, Shown: a.Shown()}
+			r := report{What: status, Began: began, Shown: a.Shown()}
 			r.N, _ = strconv.Atoi(value)
 			if answer.Status == http.StatusAccepted {
 				r.What = "pending"
