@@ -149,3 +149,14 @@ func TestFormAttributesAreEscaped(t *testing.T) {
 		t.Errorf("the form's tag is wrong: %s", text)
 	}
 }
+
+func TestS45_OnlyFormCountsEachClickMarksAForm(t *testing.T) {
+	s := carts("a", Cart{Status: "open"})
+	marked := regexp.MustCompile(`<form [^>]*\bdata-ls-each-click[ >]`)
+	if text := render(t, s, Viewer{}, cart("a", views.Form(Add, "/cart/add", views.FormCountsEachClick()))); !marked.MatchString(text) {
+		t.Errorf("the form lacks the attribute: %s", text)
+	}
+	if text := render(t, s, Viewer{}, cart("a", views.Form(Add, "/cart/add"))); marked.MatchString(text) {
+		t.Errorf("a form without the option has the attribute: %s", text)
+	}
+}

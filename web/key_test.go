@@ -283,3 +283,28 @@ func TestS25_FileStaysIfAWrapperRepeatsAStoredCallInVain(t *testing.T) {
 	wantAnswer(t, "the submit", s.sendFile("/action", s.newForm(asScript), "content", asScript), 503, "")
 	s.wantStored(1, 1)
 }
+
+func TestS44_OnlyTheScriptIsToldOfARepeat(t *testing.T) {
+	s, ada := newTicketSite(t, "sqlite"), as("ada", "1")
+	for _, path := range ticketPaths {
+		for sender, h := range map[string]header{
+			"script":     ada,
+			"old script": with(ada, "Lockstep-Page", ""),
+			"browser":    withoutScript(ada),
+			"program":    with(withoutScript(ada), "Accept", "application/json"),
+		} {
+			values := s.newForm(ada)
+			first, repeat := s.send(path, values, h), s.send(path, values, h)
+			if first.Code >= 400 || strings.Contains(first.Body.String(), "repeated") {
+				t.Errorf("%s, %s: the first answer is %d %s", path, sender, first.Code, first.Body)
+			}
+			want := first.Body.String()
+			if sender == "script" && path != "/handle" { // Handle runs its function again
+				want = `{"next":"","repeated":true}` + "\n"
+			}
+			if repeat.Code != first.Code || repeat.Body.String() != want {
+				t.Errorf("%s, %s: the second answer is %d %s, want %d %s", path, sender, repeat.Code, repeat.Body, first.Code, want)
+			}
+		}
+	}
+}

@@ -55,7 +55,8 @@ const recordOutcomes = `
 	const reports = new WeakMap();
 	for (const status of ["accepted", "refused", "unknown"]) addEventListener("lockstep:" + status, ({ target, detail }) => {
 		const isRepeat = detail.code === "repeated";
-		const text = (status === "accepted" && !isRepeat ? document.querySelector("[data-ls-flash] > :last-child")?.textContent : detail.message) ?? "";
+		const flash = document.querySelector("[data-ls-flash] > :last-child")?.textContent;
+		const text = (status === "accepted" && !isRepeat ? flash : detail.message) ?? "";
 		const N = Number(/#(\d+)/.exec(text)?.[1] ?? 0);
 		const Shown = [...target.querySelectorAll("[data-ls-outcome],[data-ls-error]")].map((element) => element.textContent).join("");
 		log.push({ N, What: isRepeat ? "repeated" : status === "accepted" && !N ? "pending" : status, Shown });
