@@ -20,9 +20,7 @@ export function pristine(field) {
 /** Reports whether a field has its default, if that shows without a copy. @param {Field} field */
 function isPlainlyDefault(field) {
 	if (field.multiple) return false;
-	if (!(field instanceof HTMLSelectElement)) {
-		return entered(field) === (isTick(field) ? field.defaultChecked : field.defaultValue);
-	}
+	if (!(field instanceof HTMLSelectElement)) return field.value === field.defaultValue;
 	const isDefault = (/** @type {HTMLOptionElement} */ option, /** @type {number} */ i) =>
 		option.defaultSelected || (i === 0 && !field.querySelector("[selected]"));
 	return field.size <= 1 && [...field.options].every((option, i) => option.selected === isDefault(option, i));
@@ -31,8 +29,14 @@ function isPlainlyDefault(field) {
 /**
  * Returns the value with which a field was rendered. A copy is slow, and most fields need none.
  * @param {Field} field
+ * @returns {Value}
  */
-export const renderedValue = (field) => entered(isPlainlyDefault(field) ? field : pristine(field));
+export function renderedValue(field) {
+	if (isTick(field)) return field.defaultChecked;
+	const isText = /^(text|search|tel|password|textarea)$/.test(field.type);
+	if (isText && !/[\r\n]/.test(field.defaultValue)) return field.defaultValue; // the browser changes only line breaks
+	return entered(isPlainlyDefault(field) ? field : pristine(field));
+}
 
 /** Reports whether two values of a field are equal. @param {Value} a @param {Value} b */
 export const isSameValue = (a, b) => String(a) === String(b);
