@@ -48,6 +48,22 @@ func TestS8_SubmitThatServeMuxRedirectsEndsWithTheAnswerOfItsHandler(t *testing.
 	})
 }
 
+func TestS14_S32_ValidationAndRenderingAgainFollowARedirectToTheHandler(t *testing.T) {
+	s, p := orderSite(t), inChromium(t)
+	s.open(p)
+	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if r.Method == http.MethodPost && !r.URL.Query().Has("moved") {
+			http.Redirect(w, r, r.URL.Path+"?moved", http.StatusTemporaryRedirect)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+	p.Type("#title", "t\t")
+	p.WaitText("[data-ls-error=title]", "Enter <3> letters.")
+	p.Click("#add")
+	p.WaitFor(`document.activeElement.name === "lines.0.item"`)
+}
+
 func TestS19_FormShowsTheSavedValueIfACopyOfThePageFails(t *testing.T) {
 	for name, fail := range map[string]func(http.ResponseWriter){
 		"status 502": func(w http.ResponseWriter) { w.WriteHeader(http.StatusBadGateway) },

@@ -39,7 +39,7 @@ func Flash() templ.Component {
 	})
 }
 
-// waitingFlashes returns the JSON object from which static/flash.js takes the message of its tab. It returns "" if no message waits, or if
+// waitingFlashes returns the JSON object from which the client takes the message of its tab. It returns "" if no message waits, or if
 // the page has no client.
 func (p *rendering) waitingFlashes() string {
 	if !p.hasScript || p.TabFlashes == nil {

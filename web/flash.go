@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-// A message waits in a cookie. All tabs of a browser share the cookies, so static/flash.js names its tab in a header, and its message gets a
+// A message waits in a cookie. All tabs of a browser share the cookies, so the client names its tab in a header, and its message gets a
 // cookie of its own.
 const (
 	flashCookie     = "lockstep_flash"

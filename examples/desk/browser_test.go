@@ -28,7 +28,7 @@ func (d testDesk) window(name, path string) *chromiumtest.Page {
 	return p
 }
 
-// awaitClient waits until the page is live and has the modules that it loads on demand.
+// awaitClient waits until the page is live.
 func awaitClient(p *chromiumtest.Page) {
 	p.WaitFor(`[...document.querySelectorAll("html, [data-ls-scope]")].every(e => e.dataset.lsStatus === "connected")`)
 }

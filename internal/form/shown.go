@@ -20,7 +20,7 @@ const FieldBox = "_ls_box"
 
 // Shown is the value of [FieldShown]: what a form's other values do not say about it. A browser sends nothing for an unchecked box, no
 // item with a row, and no offset with a time. A visitor can change the record, and gains nothing that the fields themselves do not allow.
-// static/rows.js reads Lists too.
+// static/src/fields/rows.js reads Lists too.
 type Shown struct {
 	// Fields has the fields whose absence from a request means that they are empty, and the file inputs, in the order of the form.
 	Fields Marks                `json:"fields,omitempty"`

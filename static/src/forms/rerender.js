@@ -9,8 +9,9 @@ import { FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors }
 import { fieldsOf, formOf, nameOf } from "../fields/fields.js";
 import { untilFree } from "../updates/waiting.js";
 import { parsePage } from "../page/html.js";
-import { focusNear, keepers } from "../updates/morph.js";
-import { addressOf, encode, headersOf, keyFor, users } from "./request.js";
+import { focusNear } from "../updates/focus.js";
+import { keepers } from "../updates/morph.js";
+import { addressOf, ask, encode, headersOf, keyFor, users } from "./request.js";
 import { translate } from "../page/translate.js";
 
 const FIELD = "ls:render";
@@ -184,11 +185,8 @@ async function post(form, { name, url }) {
 	data.set(FIELD, name);
 	data.set("_ls_key", keyFor(form));
 	const signal = AbortSignal.timeout(PATIENCE);
-	return (
-		(await (
-			await fetch(url, { method: "POST", headers: headersOf(data), body: encode(data), redirect: "manual", signal })
-		).json()) ?? {}
-	);
+	const response = await ask(url, { headers: headersOf(data), body: encode(data), signal });
+	return (await response.json()) ?? {};
 }
 
 /**

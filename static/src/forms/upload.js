@@ -97,11 +97,11 @@ function fieldsOf({ data, key }) {
 async function probe(submit, chosen, signal) {
 	const body = fieldsOf(submit);
 	body.set("_ls_files", JSON.stringify(chosen.map(({ file, handle }) => ({ size: file.size, handle }))));
+	/** @type {Promise<null>} a file on a network drive can take long to read */
+	const aborted = new Promise((resolve) => signal.addEventListener("abort", () => resolve(null)));
 	for (const { name, file } of chosen) {
-		const head = await file
-			.slice(0, HEAD)
-			.arrayBuffer()
-			.catch(() => null);
+		const head = await Promise.race([file.slice(0, HEAD).arrayBuffer(), aborted]).catch(() => null);
+		signal.throwIfAborted();
 		if (!head) return unreadable(name);
 		body.append(name, new Blob([head]), file.name);
 	}

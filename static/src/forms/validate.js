@@ -4,7 +4,7 @@ import { dom } from "../page/dom.js";
 import { STEP, errorsOf, placesOf, refusedOf, showErrors, toErrors } from "../fields/errors.js";
 import { fieldsOf, formOf, isField, nameOf } from "../fields/fields.js";
 import { untilFree } from "../updates/waiting.js";
-import { addressOf, encode, headersOf, keyFor } from "./request.js";
+import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
 import { errorOf } from "./upload.js";
 import { isEdited } from "../fields/values.js";
 
@@ -130,11 +130,9 @@ class Validation {
 		const body = String(encode(data));
 		if (this.#checked?.body === body) return this.#checked.errors;
 		if (dom(this.#form).ariaBusy) return;
-		const response = await fetch(url, {
-			method: "POST",
+		const response = await ask(url, {
 			headers: { ...headersOf(data), "Content-Type": "application/x-lockstep-check" },
 			body: `${body}&${new URLSearchParams({ _ls_key: keyFor(this.#form) })}`,
-			redirect: "manual",
 			signal,
 		});
 		if (response.status === 429) this.#checkAfter(LIMITED);

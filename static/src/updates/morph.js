@@ -9,8 +9,6 @@ import { MOVABLE, insert, kind, move, pair, shape } from "./pair.js";
 import { withoutChanges } from "./pending.js";
 import { delayRendering, dropRenderings } from "./waiting.js";
 
-export { focusNear } from "./focus.js";
-
 /** Attributes that only the page has, by selector: an update does not change them. */
 const PAGE_ATTRIBUTES = [
 	[SCOPE, "data-ls-status"],
