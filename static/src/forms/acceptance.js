@@ -2,7 +2,7 @@
 
 import { backoff } from "../connection/backoff.js";
 import { copyErrors, FORM, idOf, pairForms, setRefused, showErrors } from "../fields/errors.js";
-import { fieldsOf } from "../fields/fields.js";
+import { fieldsOf, isField } from "../fields/fields.js";
 import { resetSent } from "../fields/snapshot.js";
 import { isEdited } from "../fields/values.js";
 import { findForm, formsIn } from "../page/alerts.js";
@@ -72,7 +72,7 @@ function reset(form, { snapshot }, showCopy) {
 	const { value, selectionStart, selectionEnd } = dom(active);
 	resetSent(form, snapshot);
 	showCopy?.(form);
-	if (selectionStart == null || !dom(form).contains(active)) return;
+	if (!isField(active) || selectionStart == null || !dom(form).contains(active)) return;
 	// A field that shows its stored value has the caret at its start.
 	if (active.value === value) active.setSelectionRange(selectionStart, selectionEnd);
 	else active.setSelectionRange(active.value.length, active.value.length);
