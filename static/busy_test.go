@@ -337,3 +337,25 @@ func TestS45_ClicksThatAreNotKnownAreSentAgainOnceEach(t *testing.T) {
 	s.wantNotes("a", "like", "like", "like")
 	p.WaitText("#likes", "3")
 }
+
+func TestS43_NextPageIsVisitedOnceIfAnotherSubmitOutlastsTheVisit(t *testing.T) {
+	s, p := newSite(t, `<div data-ls-visit="/">`, noteForm("x", "a", "/note/a"), noteForm("w", "b", "/last/b"), `</div>`), inChromium(t)
+	s.tick("a")
+	s.tick("b")
+	s.open(p)
+	p.Eval(`window.navigations = 0; addEventListener("lockstep:navigate", () => navigations++, true)`, nil)
+	pageArrived, releasePage := s.holdFirst(func(r *http.Request) bool { return r.URL.Path == "/thanks" })
+	sendNote(p, "w", "last")
+	pageArrived()
+	submitArrived, releaseSubmit := s.holdFirst(isSubmit)
+	sendNote(p, "x", "A")
+	submitArrived()
+	releasePage()
+	p.WaitFor(`location.pathname === "/thanks"`)
+	p.Eval(`window.isBack = false; addEventListener("lockstep:visit", () => { isBack = true }); history.back()`, nil)
+	p.WaitFor(`isBack`)
+	releaseSubmit()
+	wantOutcomes(t, p, "accepted", "accepted")
+	wantJS(t, p, `[location.pathname, navigations]`, "/,1")
+	s.wantNotes("a", "A")
+}

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,8 +18,13 @@ import (
 	"time"
 
 	"github.com/a-h/templ"
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
+	"github.com/chromedp/cdproto/dom"
+	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/chromedp"
 
-	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/firefoxtest"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -27,21 +33,30 @@ import (
 //
 // LOCKSTEP_TEST_ROUNDS sets the number of rounds in each browser, and LOCKSTEP_TEST_SEED the seed of the first one.
 func TestS43_RandomClicksAreStoredOnceAndInOrder(t *testing.T) {
-	alwaysInEachBrowser(t, func(t *testing.T, p window) {
-		rounds := 12
-		if _, isChromium := p.(*chromiumtest.Page); isChromium {
-			rounds = 30
-			if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-				rounds = 2000
-			}
-		}
+	draw := func(rounds int) (schedules []clickSchedule) {
 		first := numberFromEnv(t, "LOCKSTEP_TEST_SEED", 1)
-		var schedules []clickSchedule
 		for i := range numberFromEnv(t, "LOCKSTEP_TEST_ROUNDS", rounds) {
 			schedules = append(schedules, drawClicks(first+i))
 		}
-		playClicks(t, p, schedules)
+		return schedules
+	}
+	short, long := draw(12), draw(30)
+	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
+		long = draw(2000)
+	}
+	t.Run("Chromium", func(t *testing.T) {
+		windows := min(runtime.GOMAXPROCS(0), 4)
+		for share := range slices.Chunk(long, max(100, (len(long)+windows-1)/windows)) {
+			t.Run(fmt.Sprint("from seed ", share[0].Seed), func(t *testing.T) {
+				t.Parallel()
+				p := inChromium(t)
+				p.Do(chromedp.Func(stopInspecting))
+				playClicks(t, p, share)
+			})
+		}
 	})
+	t.Run("Firefox", func(t *testing.T) { playClicks(t, firefoxtest.Open(t).Visitor(t), short) })
+	inWebKit(t, func(t *testing.T, p window) { playClicks(t, p, short) })
 }
 
 func numberFromEnv(t *testing.T, name string, fallback int) int {
@@ -74,7 +89,7 @@ type clickSchedule struct {
 	Seed        int      `json:"seed"`
 	HasVisits   bool     `json:"hasVisits"`
 	Steps       []string `json:"steps"`
-	hasSlowPage bool     // the next page is held until the user waits for it
+	HasSlowPage bool     `json:"hasSlowPage"` // the next page is held until the user waits for it
 }
 
 var (
@@ -86,7 +101,7 @@ var (
 func drawClicks(seed int) clickSchedule {
 	r := rand.New(rand.NewPCG(uint64(seed), 0))
 	draw := func(from ...string) string { return from[r.IntN(len(from))] }
-	s := clickSchedule{Seed: seed, HasVisits: r.IntN(2) == 0, hasSlowPage: r.IntN(4) > 0}
+	s := clickSchedule{Seed: seed, HasVisits: r.IntN(2) == 0, HasSlowPage: r.IntN(4) > 0}
 	add := func(words ...string) { s.Steps = append(s.Steps, strings.Join(words, " ")) }
 
 	var forms []string // few, so that their submits meet
@@ -252,7 +267,7 @@ func playClicks(t *testing.T, p window, schedules []clickSchedule) {
 		select {
 		case verdict := <-c.verdicts:
 			if verdict != "" {
-				t.Errorf("LOCKSTEP_TEST_SEED=%d (visits: %t, slow page: %t)\n%s", s.Seed, s.HasVisits, s.hasSlowPage, verdict)
+				t.Errorf("LOCKSTEP_TEST_SEED=%d (visits: %t, slow page: %t)\n%s", s.Seed, s.HasVisits, s.HasSlowPage, verdict)
 				failures++
 			}
 		case <-time.After(5 * time.Minute):
@@ -266,6 +281,16 @@ func playClicks(t *testing.T, p window, schedules []clickSchedule) {
 	c.lock.Lock()
 	defer c.lock.Unlock()
 	t.Log(c.counts)
+}
+
+// stopInspecting ends the reports of Chromium about each request, node and style sheet, which make rounds slow.
+func stopInspecting(ctx context.Context, target *chromedp.Target) error {
+	for _, disable := range []cdp.Command[cdp.Empty, cdp.Empty]{network.Disable, css.Disable, dom.Disable} {
+		if _, err := cdp.Call(ctx, target, disable, cdp.Empty{}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func deskOfRound(number int, name string) string { return name + strconv.Itoa(number) }
@@ -368,7 +393,7 @@ func (c *clickServer) changeNetwork(command networkCommand) bool {
 }
 
 func (c *clickServer) holdPageIfSlow() {
-	if c.schedules[c.current].hasSlowPage {
+	if c.schedules[c.current].HasSlowPage {
 		c.closeGate("page")
 	}
 }

@@ -1,5 +1,5 @@
-// The user of TestS43_RandomClicksAreStoredOnceAndInOrder. It plays each round to the application in the page's frame, and reports
-// what it intended and what it was told. It knows only what a user sees, and the client's documented events.
+// The user of TestS43_RandomClicksAreStoredOnceAndInOrder. It plays each round to the application in the page's frame,
+// and reports what it intended and what it was told. It knows only what a user sees, and the client's events.
 
 const PATIENCE = 60000; // ms after which a wait fails the round
 const LATE = 10000; // ms for which a submit that has outlived its page may be missing
@@ -8,7 +8,6 @@ const frame = /** @type {HTMLIFrameElement} */ (document.querySelector("iframe")
 /** The forms of desk b. All others belong to desk a. */
 const OF_DESK_B = ["far"];
 const WITH_NEXT_PAGE = ["edit", "buy"];
-const OFFERS = "[data-ls-resend], form [data-ls-repeat]";
 const UPLOAD = "upload";
 const COUNTED = "like";
 
@@ -23,6 +22,7 @@ const COUNTED = "like";
  * @property {boolean} [isConfirmed]
  * @property {boolean} [isOvertaken]
  * @property {boolean} [isAbandoned]
+ * @property {boolean} [mayBeAccepted] its form has reported an acceptance since, which can be that of another submit
  * @property {boolean} [isCancelled] the user has cancelled its newest upload
  */
 
@@ -58,13 +58,16 @@ class Round {
 	#page = "unloading";
 	/** @type {Document | undefined} */
 	#document;
+	/** @type {() => void} ends the pause of #until */
+	#wake = () => {};
+	#isHolding = false;
 	#outcomes = 0;
 	#typed = 0;
 	#commands = 0;
 	#start = performance.now();
 	#schedule;
 
-	/** @param {{seed: number, hasVisits: boolean, steps: string[]}} schedule */
+	/** @param {{seed: number, hasVisits: boolean, hasSlowPage: boolean, steps: string[]}} schedule */
 	constructor(schedule) {
 		this.#schedule = schedule;
 	}
@@ -85,7 +88,7 @@ class Round {
 		await this.#settle();
 		await this.#goBack();
 		await this.#settle();
-		for (let presses = 0; this.#find(OFFERS); presses++) {
+		for (let presses = 0; this.#offers()[0]; presses++) {
 			if (presses > 2 * this.#schedule.steps.length) throw new Error("the offers do not end");
 			this.#press(0);
 			await this.#settle();
@@ -126,12 +129,17 @@ class Round {
 	}
 
 	/** @param {string[]} words */
-	#network(...words) {
-		return call("network", { number: ++this.#commands, words });
+	async #network(...words) {
+		const [verb] = words;
+		if (verb === "release" && !this.#isHolding) return;
+		if (verb === "hold" || verb === "release") this.#isHolding = verb === "hold";
+		if (verb.startsWith("arrive") && !this.#schedule.hasSlowPage) return;
+		await call("network", { number: ++this.#commands, words });
 	}
 
 	/** @param {string} text */
 	#note(text) {
+		this.#wake();
 		this.trace.push(`${Math.round(performance.now() - this.#start)} ms: ${text}`);
 	}
 
@@ -156,8 +164,8 @@ class Round {
 	}
 
 	/** @param {string} name */
-	#openOf(name) {
-		return [...this.#open].filter(({ form }) => form === name);
+	#unconfirmedOf(name) {
+		return this.intents.filter(({ form, isConfirmed }) => form === name && !isConfirmed);
 	}
 
 	/** Returns the alert that the user connects with a form. @param {string} name */
@@ -171,7 +179,11 @@ class Round {
 		while (!isDone()) {
 			if (performance.now() > end)
 				throw new Error(`waited in vain for ${what}:\n${frame.contentDocument.body?.innerHTML}`);
-			await sleep(1);
+			await new Promise((resolve) => {
+				this.#wake = resolve;
+				setTimeout(resolve, 100);
+			});
+			await sleep(0); // a user does not act within a task of the client
 		}
 	}
 
@@ -272,21 +284,29 @@ class Round {
 		);
 		this.#outcomes++;
 		const intent = this.#latest.get(name);
-		const isItsOutcome = !this.#isBusy(name) || this.#openOf(name).length === 1;
+		const isItsOutcome = !this.#isBusy(name) || this.#unconfirmedOf(name).length === 1;
 		if (detail.status === "accepted" && intent && isItsOutcome && !alert && !intent.isCancelled)
 			intent.isConfirmed = true;
+		for (const one of this.#latest.values()) {
+			one.mayBeAccepted ||= detail.status === "accepted" && (!name || one.form === name);
+		}
 		if (!name && alert) for (const open of this.#open) open.isTold = true;
 		this.#look();
 	}
 
 	/** Takes note of alerts. */
 	#look() {
+		this.#wake();
 		for (const intent of this.#open) {
 			if (this.#alertOf(intent.form)) intent.isTold = true;
 		}
 	}
 
-	/** Types a text that no other submit has. The server refuses those of the kind "bad". @param {string} name @param {string} kind */
+	/**
+	 * Types a text that no other submit has. The server refuses those of the kind "bad".
+	 * @param {string} name
+	 * @param {string} kind
+	 */
 	#fill(name, kind) {
 		const { elements } = this.#form(name);
 		const view = frame.contentWindow;
@@ -308,7 +328,7 @@ class Round {
 		const latest = this.#latest.get(name);
 		const isEqual = !!latest && latest.text === text && name !== COUNTED;
 		const press = () => form.querySelector("button.send").click();
-		const mayBeReset = name === UPLOAD && this.#openOf(name).length > 1; // a later upload can end first
+		const mayBeReset = name === UPLOAD && this.#unconfirmedOf(name).length > 1; // a later upload can end first
 		if (isBusy && latest && !isFilled && !mayBeReset && text !== latest.text) {
 			this.problems.push(`the busy form ${name} shows "${text}" in place of "${latest.text}"`);
 		}
@@ -324,7 +344,7 @@ class Round {
 			return press();
 		}
 		const isNewest = latest === this.intents.findLast((intent) => intent.desk === desk);
-		if (isEqual && !isBusy && latest.isTold && !latest.isConfirmed && (hasField || isNewest)) {
+		if (isEqual && !isBusy && latest.isTold && !latest.mayBeAccepted && (hasField || isNewest)) {
 			this.#note(`  tries ${text} again`);
 			return this.#retry(latest, press);
 		}
@@ -345,13 +365,16 @@ class Round {
 
 	/** @param {Intent} intent @param {() => void} press */
 	#retry(intent, press) {
-		intent.isCancelled = false;
+		intent.isCancelled = intent.mayBeAccepted = false;
 		this.#send(intent, press);
 		this.#lastOfQueue.set(intent.desk, intent.form);
 		this.#checkLast(intent);
 	}
 
-	/** Allows for submits of other forms that are sent again together with one, and may follow it. @param {Intent} intent */
+	/**
+	 * Allows for submits of other forms that are sent again together with one, and may follow it.
+	 * @param {Intent} intent
+	 */
 	#checkLast({ form, desk }) {
 		const isOtherBusy = [...this.#latest.values()].some(
 			(other) => other.desk === desk && other.form !== form && this.#isBusy(other.form),
@@ -367,9 +390,18 @@ class Round {
 		this.#open.add(intent);
 	}
 
+	/** Returns the buttons of alerts, without each "Do it again" that could mean several texts. */
+	#offers() {
+		const isClear = (/** @type {HTMLButtonElement} */ { form }) =>
+			new Set(this.intents.filter((one) => one.isTold && one.form === this.#nameOf(form)).map(({ text }) => text))
+				.size === 1;
+		const repeats = [...this.#document.querySelectorAll("form [data-ls-repeat]")].filter(isClear);
+		return [...this.#document.querySelectorAll("[data-ls-resend]"), ...repeats];
+	}
+
 	/** @param {number} number */
 	#press(number) {
-		const buttons = this.#document.querySelectorAll(OFFERS);
+		const buttons = this.#offers();
 		const button = buttons[number % buttons.length];
 		if (button?.matches("[data-ls-repeat]")) this.#repeat(button);
 		else if (button) this.#sendAgain(button);
@@ -387,7 +419,9 @@ class Round {
 
 	/** @param {HTMLButtonElement} button */
 	#repeat(button) {
-		const { form, desk, text, isUpload } = this.#latest.get(this.#nameOf(button.form));
+		const { form, desk, text, isUpload } = this.intents.find(
+			(one) => one.isTold && one.form === this.#nameOf(button.form),
+		);
 		this.#note(`  wants ${text} once more`);
 		this.#intend({ form, desk, text, isUpload }, () => button.click());
 	}
