@@ -58,3 +58,16 @@ func TestP6_DeniedListOfPeopleIsHidden(t *testing.T) {
 	st.sendText(golden(t, "server-no-denied"))
 	p.WaitFor(`!document.querySelector("b").checkVisibility()`)
 }
+
+func TestP5_SubmitEndsTheTypingInAWebComponent(t *testing.T) {
+	st := newStub(t, place("room")+`<form><x-input data-ls-doing="typing"></x-input><button>Send</button></form>`)
+	p := st.visit()
+	p.Eval(defineComponent+`; addEventListener("submit", (event) => event.preventDefault())`, nil)
+	p.Click("x-input")
+	p.Keys("a")
+	p.Click("button")
+	st.await("the end of the activity", func() (hasEnded bool) {
+		st.set(func(st *stub) { hasEnded = slices.Contains(st.texts, `{"t":"do","s":"s1","d":""}`) })
+		return hasEnded
+	})
+}

@@ -163,3 +163,66 @@ func TestS29_EntriesReturnToTheirRowsAfterBack(t *testing.T) {
 	p.WaitFor(`visits === 2`)
 	wantJS(t, p, noteValues, "Cy,,,row-Cy,,")
 }
+
+// openWithVisits opens a page with these fields. The function that it returns runs a script, and waits for its visit.
+func openWithVisits(t *testing.T, fields string) (window, func(js string)) {
+	s := newSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a><a id="filter" href="/?q=1">Filter</a>`,
+		within(views.Object(desks.Ref("a"))), `<form method="post">`, fields, `</form></div>`)
+	p := inChromium(t)
+	p.Goto(s.url)
+	p.Eval(`addEventListener("lockstep:visit", () => window.hasArrived = true)`, nil)
+	return p, func(js string) {
+		p.Eval(`window.hasArrived = false; `+js, nil)
+		p.WaitFor(`hasArrived`)
+	}
+}
+
+func TestS29_EmptiedSelectIsEmptyAfterBack(t *testing.T) {
+	p, visit := openWithVisits(t, `<select id="tags" name="tags" multiple><option selected>a<option>b</select>`)
+	visit(`tags.selectedIndex = -1; away.click()`)
+	visit(goBack)
+	wantJS(t, p, `tags.selectedOptions.length`, "0")
+}
+
+func TestS29_EntryThatWasRemovedAfterBackDoesNotReturn(t *testing.T) {
+	p, visit := openWithVisits(t, `<input id="text" name="text">`)
+	p.Type("#text", "once")
+	visit(`away.click()`)
+	visit(goBack)
+	wantJS(t, p, `text.value`, "once")
+	visit(`text.form.reset(); filter.click()`)
+	visit(`away.click()`)
+	visit(`history.go(-2)`)
+	wantJS(t, p, `location.search + text.value`, "")
+}
+
+func TestR51_EntriesMadeDuringASubmitSurviveItsAcceptance(t *testing.T) {
+	form := views.Form(addNote, "/note/a", views.FormAttrs(templ.Attributes{"id": "f"}))
+	s := newSite(t, within(views.Object(desks.Ref("a")), within(form, noteFields("n"),
+		`<input id="file" type="file"><select id="tags" multiple><option selected>a</select>`)), `<input id="outside" form="f">`)
+	p := inChromium(t)
+	s.open(p)
+	arrived, release := s.holdFirst(isSubmit)
+	p.Type("#n", "first\r")
+	arrived()
+	p.Type("#outside", "second")
+	p.Eval(`{
+		const choice = new DataTransfer()
+		choice.items.add(new File(["text"], "second.txt"))
+		file.files = choice.files
+		tags.selectedIndex = -1
+	}`, nil)
+	release()
+	wantOutcomes(t, p, "accepted")
+	p.WaitFor(`n.value === ""`)
+	wantJS(t, p, `[outside.value, file.files[0]?.name, tags.value]`, "second,second.txt,")
+}
+
+func TestR50_WebComponentWithASelectionKeepsTheFocusWhenItMoves(t *testing.T) {
+	const component, others = `<x-input id="x" tabindex="0">x</x-input>`, `<p id="a"></p><p id="b"></p>`
+	p, update := openRows(t, component+others)
+	p.Eval(`delete Element.prototype.moveBefore; x.selectionStart = 0; x.focus()`, nil)
+	update(others + component)
+	wantJS(t, p, `document.activeElement.id`, "x")
+	p.Quiet()
+}

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -261,4 +262,73 @@ func TestS39_EntryStaysWithItsItemIfTheKeyChanges(t *testing.T) {
 	s.Type(".row + .row input[id]", "!")
 	s.store(basketGood{2, "milk"}, basketGood{3, "eggs"}, basketGood{3, "tea"})
 	waitJS(s.Page, basketRows, "2:milk! 3:eggs 3:tea")
+}
+
+func TestS39_EntryStaysWithItsItemIfAnUpdateOvertakesAnAnswer(t *testing.T) {
+	s := openBasket(t, true)
+	s.Type(".row input[id]", "!")
+	s.Eval(`{
+		const send = fetch
+		window.fetch = (...request) => send(...request).then((answer) => new Promise((resolve) => window.release = () => resolve(answer)))
+	}`, nil)
+	s.Click("#add")
+	s.WaitFor(`window.release`)
+	s.store(basketGood{3, "eggs"}, basketGood{2, "milk"}, basketGood{1, "flour"})
+	waitJS(s.Page, basketRows, "3:eggs 2:milk 1:flour!")
+	s.Type(".row input[id]", "?")
+	s.Type(".row + .row + .row input[id]", "!")
+	s.Eval(`release()`, nil)
+	s.WaitFor(`document.querySelector("[data-ls-reshaped]")`)
+	wantJS(t, s.Page, basketRows, "1:flour!! 2:milk 0:")
+}
+
+// rowsForm returns a form with a row for each item. In row, # stands for the index and @ for the item.
+func rowsForm(row string, items ...string) string {
+	var keys []string
+	var rows strings.Builder
+	for i, item := range items {
+		keys = append(keys, fmt.Sprintf("%d..%s", i, item))
+		rows.WriteString(strings.NewReplacer("#", fmt.Sprint(i), "@", item).Replace(row))
+	}
+	return fmt.Sprintf(`<form data-ls-form="f">%s<input type="hidden" name="_ls_shown" value='{"lists":{"rows":{"strict":true,"rows":"%s"}}}'></form>`,
+		rows.String(), strings.Join(keys, " "))
+}
+
+// openRows opens a component. The function that it returns updates the component, and waits until the page shows that.
+func openRows(t *testing.T, inner string) (*chromiumtest.Page, func(inner string)) {
+	st := newStub(t, scope("A", "1", `<div data-ls="k">`+inner+`</div>`)+fenceScope)
+	p := st.visit()
+	return p, func(inner string) {
+		st.live("A", "2", "k", `<div data-ls="k">`+inner+`</div>`)
+		st.fence(p)
+	}
+}
+
+func TestS39_ChosenRadioButtonStaysWithItsItem(t *testing.T) {
+	const row = `<p><input type="radio" name="rows.#.size" value="S" checked><input type="radio" class="@" name="rows.#.size" value="L"></p>`
+	p, update := openRows(t, rowsForm(row, "tea", "milk"))
+	p.Click(".tea")
+	p.Click(".milk")
+	watch(p, "form")
+	update(rowsForm(row, "eggs", "tea"))
+	wantJS(t, p, `[...document.querySelectorAll(":checked")].map((button) => button.value)`, "S,L")
+	wantJS(t, p, `changes.includes("conflict")`, "false")
+}
+
+func TestS39_EntryStaysWithItsItemInAFormThatIsShownTwice(t *testing.T) {
+	const row = `<p><input name="rows.#.name" value="@"></p>`
+	p, update := openRows(t, strings.Repeat(rowsForm(row, "tea", "milk"), 2))
+	p.Type("form [value=tea]", "1")
+	p.Type("form + form [value=milk]", "2")
+	update(strings.Repeat(rowsForm(row, "milk", "tea"), 2))
+	wantJS(t, p, noteValues, "milk,tea1,milk2,tea")
+}
+
+func TestS39_ErrorStaysWithItsItemInUpdates(t *testing.T) {
+	const row = `<p><input name="rows.#.name" value="@"><span data-ls-error="rows.#.name"></span></p>`
+	p, update := openRows(t, rowsForm(row, "tea", "milk"))
+	p.Eval(`document.querySelector("span").textContent = "Sold out."`, nil)
+	update(rowsForm(row, "eggs", "milk", "tea"))
+	wantJS(t, p, `[...document.querySelectorAll("span")].map((place) => place.textContent)`, ",,Sold out.")
+	wantJS(t, p, `[...document.querySelectorAll("[aria-invalid]")].map((field) => field.value)`, "tea")
 }

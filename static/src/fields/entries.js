@@ -13,6 +13,7 @@ import { renderedValue, restore } from "./values.js";
 
 /**
  * @typedef {object} Entry what a field contains at one moment
+ * @property {string} name
  * @property {Value} value
  * @property {Value} rendered
  * @property {boolean} isByUser the user has entered the value
@@ -28,7 +29,7 @@ export function takeEntries(fields) {
 	return new Map(
 		fields.map((field) => [
 			field,
-			{ value: entered(field), rendered: renderedValue(field), isByUser: hasEntry(field) },
+			{ name: field.name, value: entered(field), rendered: renderedValue(field), isByUser: hasEntry(field) },
 		]),
 	);
 }

@@ -2,12 +2,14 @@
 // index, which an update changes if it adds, removes or moves items. The fields are renamed before they are paired.
 
 import { all, dom } from "../page/dom.js";
+import { errorsOf, showErrors } from "./errors.js";
 import { kindOfField } from "./identity.js";
 
 /** Selects the hidden field in which a form records what it shows. internal/form/shown.go defines its value. */
 export const SHOWN = "input[name=_ls_shown]";
 const FIELDS = "input[name],textarea[name],select[name]";
 const GONE = "gone:"; // begins a name that no rendering has
+const ROW = /^.*\.\d+(?=\.|$)/; // the part of a name that names its innermost row
 
 /** @typedef {{hidden?: string[], strict?: boolean, rows: string}} List */
 
@@ -20,10 +22,38 @@ export function followItems(form, fresh) {
 	const [before, after] = [form, fresh].map((one) => dom(one).querySelector(SHOWN)?.value);
 	if (!before || !after || before === after) return;
 	const rows = moveRows(JSON.parse(before).lists ?? {}, JSON.parse(after).lists ?? {}, hiddenOf(form), hiddenOf(fresh));
+	renameRows(form, fresh, rows);
+}
+
+/**
+ * Gives the fields in the rows of a form the names that they had in a request, because its answer has those. A row that
+ * an update has added since then is none of the answer's.
+ * @param {Element} form
+ * @param {Element} fresh the answer
+ * @param {Map<Element, string>} names of the fields when the request was made
+ */
+export function returnRows(form, fresh, names) {
+	const rowOf = (name = "") => ROW.exec(name)?.[0];
+	const rows = new Map();
+	for (const field of all(form, FIELDS)) {
+		const [row, sentRow] = [rowOf(field.name), rowOf(names.get(field))];
+		if (row && (sentRow || !rows.has(row))) rows.set(row, sentRow ?? GONE + row);
+	}
+	renameRows(form, fresh, rows);
+}
+
+/**
+ * Renames the fields of a form, and the errors that its rendering has got from it.
+ * @param {Element} form
+ * @param {Element} fresh
+ * @param {Map<string, string>} rows the new name of each row
+ */
+function renameRows(form, fresh, rows) {
 	const moved = all(form, FIELDS)
 		.map((field) => ({ field, name: rename(field.name, rows) }))
 		.filter(({ field, name }) => field.name !== name);
 	if (!moved.length) return;
+	showErrors(fresh, new Map([...errorsOf(form)].map(([name, text]) => [rename(name, rows), text])));
 	const ids = new Map(all(fresh, FIELDS).map((field) => [kindOfField(field), field.id]));
 	// A radio button would uncheck the one that still has its new name.
 	for (const { field, name } of moved) field.name = GONE + name;

@@ -2,7 +2,7 @@
 
 import { dom } from "../page/dom.js";
 import { takeEntries } from "./entries.js";
-import { entered, fieldsOf, isTick } from "./fields.js";
+import { entered, fieldsOf, isField, isTick } from "./fields.js";
 import { groupBy } from "./identity.js";
 import { markSent, recordOf } from "./record.js";
 import { isSameValue, restore } from "./values.js";
@@ -10,8 +10,14 @@ import { isSameValue, restore } from "./values.js";
 /** @typedef {import("./fields.js").Field} Field */
 /** @typedef {Map<Field, import("./entries.js").Entry>} Snapshot only this module reads it */
 
+/** Returns the fields in a form, and those that name it in their attribute form. @param {Element} form @returns {Field[]} */
+const allFieldsOf = (form) => [...new Set([...fieldsOf(form), ...dom(form).elements])].filter(isField);
+
 /** @param {Element} form @returns {Snapshot} */
-export const snapshotOf = (form) => takeEntries(fieldsOf(form));
+export const snapshotOf = (form) => takeEntries(allFieldsOf(form));
+
+/** Returns the name that each field had. @param {Snapshot} snapshot @returns {Map<Field, string>} */
+export const namesIn = (snapshot) => new Map([...snapshot].map(([field, { name }]) => [field, name]));
 
 /**
  * Reports whether a field is new or has another value than in a snapshot.
@@ -30,20 +36,29 @@ export function isChangedSince(field, snapshot) {
  * @returns {boolean} whether a field had another value before
  */
 export function resetSent(form, snapshot) {
-	const before = fieldsOf(form).map((field) => ({
+	const before = allFieldsOf(form).map((field) => ({
 		field,
 		value: entered(field),
+		files: [...(field.files ?? [])],
 		isSent: !isChangedSince(field, snapshot),
 	}));
 	dom(form).reset();
 	let hasChanged = false;
-	for (const { field, value, isSent } of before) {
+	for (const { field, value, files, isSent } of before) {
 		if (isSent) {
 			markSent(field);
 			hasChanged ||= !isSameValue(entered(field), value);
-		} else if (field.type !== "file") restore(field, value);
+		} else if (field.type === "file") choose(field, files);
+		else restore(field, value);
 	}
 	return hasChanged;
+}
+
+/** @param {HTMLInputElement} field @param {File[]} files */
+function choose(field, files) {
+	const choice = new DataTransfer();
+	for (const file of files) choice.items.add(file);
+	field.files = choice.files;
 }
 
 /** Reports whether a field has a text that the page may show. @param {Field} field */
@@ -58,7 +73,7 @@ const isQuotable = (field) =>
  * @returns {string[]}
  */
 export function lostTexts(snapshot, form, mustBeEqual) {
-	const byName = groupBy(form ? fieldsOf(form) : [], (field) => field.name);
+	const byName = groupBy(form ? allFieldsOf(form) : [], (field) => field.name);
 	const texts = new Map([...byName].map(([name, fields]) => [name, new Set(fields.map((field) => field.value))]));
 	return [...snapshot].flatMap(([field, { value }]) => {
 		if (typeof value !== "string" || !value || value === field.defaultValue || !isQuotable(field)) return [];

@@ -49,7 +49,7 @@ export const isSameValue = (a, b) => String(a) === String(b);
 export const isEdited = (field) => !isSameValue(entered(field), renderedValue(field)) || !!field.validity?.badInput;
 
 /**
- * Gives a field a value. A select that has none of the options stays as it is.
+ * Gives a field a value. A select that has none of the chosen options stays as it is.
  * @param {Field} field
  * @param {Value} value
  */
@@ -57,7 +57,8 @@ export function restore(field, value) {
 	if (field instanceof HTMLSelectElement) {
 		const chosen = new Set([value].flat());
 		const options = [...field.options];
-		if (!options.some((option) => chosen.has(option.value))) return;
+		const isEmptied = field.multiple && !chosen.size;
+		if (!isEmptied && !options.some((option) => chosen.has(option.value))) return;
 		for (const option of options) option.selected = chosen.has(option.value);
 	} else if (isTick(field)) field.checked = value;
 	else if (field.value !== value) field.value = value;

@@ -6,8 +6,8 @@ import { copyErrors } from "../fields/errors.js";
 import { entered, isTick } from "../fields/fields.js";
 import { morph, prepared } from "../updates/morph.js";
 import { pairEchoed } from "../fields/identity.js";
-import { SHOWN } from "../fields/rows.js";
-import { isChangedSince } from "../fields/snapshot.js";
+import { returnRows, SHOWN } from "../fields/rows.js";
+import { isChangedSince, namesIn } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
 
 /** Marks a form whose shape comes from the user's entries. Updates leave it alone until it is accepted or reset. */
@@ -22,6 +22,9 @@ export const RESHAPED = "data-ls-reshaped";
  * @returns {HTMLFormElement} the form that the page has now
  */
 export function adopt(form, fresh, sent) {
+	copyErrors(form, fresh);
+	const shown = dom(form).querySelector(SHOWN);
+	if (shown && isChangedSince(shown, sent)) returnRows(form, fresh, namesIn(sent)); // an update can have moved them
 	for (const [field, rendering] of pairEchoed(form, fresh)) {
 		// With the page's defaults, the echoed values count as entries: later updates keep them, and a reset removes them.
 		setDefault(rendering, field);
@@ -29,8 +32,7 @@ export function adopt(form, fresh, sent) {
 		const mayBeUnknown = isTick(field) && dom(form).contains(field.closest("[data-ls]")?.parentNode ?? null);
 		if (field.type !== "file" && (mayBeUnknown || isChangedSince(field, sent))) restore(rendering, entered(field));
 	}
-	dom(form).querySelector(SHOWN)?.remove(); // the rows have kept their indexes, so none must be renamed
-	copyErrors(form, fresh);
+	shown?.remove(); // the rows have the indexes of the rendering, so none must be renamed
 	copyKey(form, fresh);
 	dom(fresh).toggleAttribute(RESHAPED, dom(form).hasAttribute(RESHAPED));
 	prepared.add(fresh);

@@ -1,5 +1,6 @@
 // Keeps the focus, the caret, chosen radio buttons and the scroll position while the page changes.
 
+import { isField } from "../fields/fields.js";
 import { dom } from "../page/dom.js";
 import { keepPosition } from "./anchor.js";
 import { keepChoices, passFocus } from "./input.js";
@@ -37,7 +38,7 @@ function keepFocus(root) {
 	/** @type {Element[]} */
 	const ancestors = [];
 	for (let element = active; element; element = dom(element).parentElement) ancestors.push(element);
-	const { selectionStart, selectionEnd, selectionDirection } = dom(active);
+	const { selectionStart, selectionEnd, selectionDirection } = isField(active) ? dom(active) : {};
 	return (result) => {
 		if (document.activeElement === active) return;
 		if (dom(active).isConnected) {

@@ -1,7 +1,7 @@
 // Keeps what the user has entered while an update changes the fields around it.
 
 import { takeEntries } from "../fields/entries.js";
-import { FORM, idOf } from "../fields/errors.js";
+import { FORM, idOf, pairForms } from "../fields/errors.js";
 import { EDITOR, ENTRIES, entered, formOf, isField, isTick } from "../fields/fields.js";
 import { groupBy, pairFields, takesInput } from "../fields/identity.js";
 import { hasEntry, recordOf } from "../fields/record.js";
@@ -34,10 +34,11 @@ export const hasUnsaved = () => all(document.documentElement, ENTRIES).some(hasE
  */
 function copyFormState(current, fresh) {
 	const olds = groupBy(all(current, FORM), idOf);
+	const pairs = new Map(pairForms(current, fresh).map(([old, form]) => [form, old]));
 	for (const form of all(fresh, FORM)) {
-		const old = olds.get(idOf(form))?.[0];
+		const old = pairs.get(form) ?? olds.get(idOf(form))?.[0]; // a further copy of a form needs a key too
 		if (!old) continue;
-		followItems(old, form);
+		if (pairs.has(form)) followItems(old, form);
 		const isKey = (/** @type {Element} */ part) => dom(part).localName === "input";
 		const existing = [...dom(form).querySelectorAll(FORM_STATE)].map(isKey);
 		for (const part of dom(old).querySelectorAll(FORM_STATE)) {
@@ -232,14 +233,14 @@ export function keepChoices() {
 	const defaultOf = (/** @type {HTMLInputElement[]} */ group) => group.filter((button) => button.defaultChecked).pop();
 	const groupBefore = radioGroups();
 	const choices = chosenButtons.map((button) => {
-		const [name, form] = [button.name, formOf(button)];
-		return { button, name, form, action: actionOf(button), before: defaultOf(groupBefore(form, name))?.value };
+		const form = formOf(button);
+		return { button, form, action: actionOf(button), before: defaultOf(groupBefore(form, button.name))?.value };
 	});
 	return () => {
 		const groupAfter = radioGroups();
-		for (const { button, name, form, action, before } of choices) {
+		for (const { button, form, action, before } of choices) {
 			const isKept = button.isConnected;
-			const group = groupAfter(isKept ? formOf(button) : form, name);
+			const group = groupAfter(isKept ? formOf(button) : form, button.name); // the name changes if its row moves
 			const now = defaultOf(group);
 			const chosen = isKept && actionOf(button) === action ? button : now;
 			if (chosen && !chosen.checked) chosen.checked = true;

@@ -1,5 +1,6 @@
 // Reports that the user writes in a field with data-ls-doing, so that other pages can show "Ada is typing".
 
+import { formOf } from "../fields/fields.js";
 import { dom } from "../page/dom.js";
 import { send } from "../connection/socket.js";
 import { liveScopes } from "./scope.js";
@@ -73,7 +74,7 @@ export function watchPresence() {
 		(/** @type {any} */ { target }) => target.closest?.("[data-ls-doing]") && report(target),
 		true,
 	);
-	addEventListener("submit", ({ target }) => end((field) => (field.form ?? field.closest("form")) === target), true);
+	addEventListener("submit", ({ target }) => end((field) => formOf(field) === target), true);
 	// A list that another script inserts announces its status.
 	for (const type of ["update", "status"])
 		document.addEventListener(`lockstep:${type}`, (event) => markViewer(event.target), true);

@@ -16,5 +16,6 @@ export function saveDrafts(root, { pathname, search }) {
 /** @param {Element} root @param {URL} url of the page that it shows */
 export function restoreDrafts(root, { pathname, search }) {
 	const entries = pages.get(pathname + search);
+	pages.delete(pathname + search); // they may be sent, and the page may be left from another address
 	if (entries) putEntries(root, entries, "visit");
 }
