@@ -31,6 +31,9 @@ func (e *endpoint[In]) serve(w http.ResponseWriter, r *http.Request) {
 	s := &submission[In]{post: &post{route: &e.route, w: w, r: r, contentType: mediaType(r)}, handler: e}
 	s.watch()
 	defer s.dropUploads()
+	if senderOf(r) == pageScript {
+		w.Header().Set("Lockstep-Answer", "1") // after a redirect, the script cannot tell otherwise whose answer it has
+	}
 
 	// 1. Origin and limits. If the body has files, admitFiles takes steps 2 to 4 before the first one is stored.
 	if err := s.receive(e); err != nil {

@@ -64,7 +64,7 @@ export function showRefusal(sent, refusal) {
 			unplaced = unplaced.filter(([name]) => !visible.has(name));
 		}
 		quoteEntries(sent, refusal);
-	}
+	} else if (refusal.status === "unknown" && form !== sent.form) quoteEntries(sent, refusal);
 	const text = errors.size ? unplaced.map(([, text]) => text).join(" ") : reason;
 	// The offer would make the browser ask before it follows a redirect.
 	const show = refusal.status === "unknown" && !refusal.leave ? offerResend : alert;

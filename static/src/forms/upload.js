@@ -20,14 +20,18 @@ const uploaded = new WeakMap();
 /**
  * Stores the chosen files of a form with data-ls-files, and replaces them in data by their handles.
  * @param {Submit} submit
+ * @param {() => HTMLFormElement} findForm returns the form as the page has it now
  * @returns {Promise<Answer | null>} status 200 if the submit can go on, null if the server did not answer
  */
-export async function upload(submit) {
+export async function upload(submit, findForm) {
 	const { form, data } = submit;
 	const chosen = chosenFiles(submit);
-	const progress = new Progress(form);
+	const progress = new Progress(findForm);
+	const probing = new AbortController();
+	for (const signal of [progress.signal, AbortSignal.timeout(STALL)])
+		signal.addEventListener("abort", () => probing.abort());
 	try {
-		const refused = (await probe(submit, chosen, progress.signal)) ?? (await store(submit, chosen, progress));
+		const refused = (await probe(submit, chosen, probing.signal)) ?? (await store(submit, chosen, progress));
 		if (refused) return [502, 503, 504].includes(refused.status) ? null : refused;
 	} catch {
 		return progress.signal.aborted ? { status: 0, text: "" } : null;
@@ -195,18 +199,25 @@ class Progress {
 	#updates = new MutationObserver(() => this.#isReset() && this.show(this.#fraction));
 	signal = this.#cancel.signal;
 
-	/** @param {HTMLFormElement} form */
-	constructor(form) {
-		this.#form = form;
-		/** @param {Event} event */
-		const onClick = (event) => {
-			if (!dom(event.target).closest("[data-ls-cancel]")) return;
+	/** @param {() => HTMLFormElement} findForm */
+	constructor(findForm) {
+		this.#form = findForm();
+		const options = { signal: this.#ended.signal, capture: true };
+		const onClick = (/** @type {Event} */ event) => {
+			if (!dom(this.#form).contains(event.target) || !dom(event.target).closest("[data-ls-cancel]")) return;
 			event.preventDefault(); // a button without a type would submit the form
 			this.#cancel.abort();
 		};
-		dom(form).addEventListener("click", onClick, { signal: this.#ended.signal });
+		addEventListener("click", onClick, options);
+		addEventListener("lockstep:update", () => findForm() !== this.#form && this.#attach(findForm()), options);
+		this.#attach(this.#form);
+	}
+
+	/** @param {HTMLFormElement} form */
+	#attach(form) {
+		this.#form = form;
 		this.#updates.observe(form, { subtree: true, childList: true, attributeFilter: ["hidden", "value"] });
-		this.show(0);
+		this.show(this.#fraction);
 	}
 
 	/** @param {number} fraction of the bytes that are sent */

@@ -17,7 +17,6 @@ const MAX_TEXT = 500; // characters of an answer that are shown in a form
  * @property {{field: string, code: string, message: string}[]} [fields] the wrong fields
  * @property {string} [user] who is signed in, if the form was rendered for another one
  * @property {string} [page] HTML with the refused form, an error page, or the page to which a redirect leads
- * @property {string} [location] to which a redirect leads, if it is known
  * @property {() => void} [leave] follows a redirect
  */
 
@@ -35,8 +34,8 @@ export const redirected = (leave) => ({
 	leave,
 });
 
-/** Returns the JSON of an answer that a handler of the library has written. @param {string} text */
-export function parseAnswer(text) {
+/** Returns the JSON of an answer, if it has the shape of the protocol. @param {string} text */
+function parseAnswer(text) {
 	try {
 		const json = JSON.parse(text);
 		const hasNext = typeof json.next === "string" && new URL(json.next, location.href); // throws if it is invalid

@@ -2,11 +2,8 @@
 // only through the Navigation API, and a download not at all.
 
 import { announce } from "../page/events.js";
-import { isDownload } from "./download.js";
 
-const SUSPECT = 1000; // ms after which the client asks what kind of answer the next address has
-const OVERDUE = 10000; // ms after that answer at which the browser would have shown the page
-const UNKNOWN = 30000; // ms for which the form waits if the client cannot ask
+const PATIENCE = 10000; // ms after which a page that is still there probably stays
 
 /** One attempt to leave the page. */
 export class Departure {
@@ -14,7 +11,10 @@ export class Departure {
 	#isLoading = false; // by the browser, and not by a visit
 	#onStay;
 
-	/** @param {() => void} onStay is called at most once: if the page stays, returns, or a visit has replaced it */
+	/**
+	 * @param {(isCertain: boolean) => void} onStay is called at most once: if the page stays, returns, or a visit has
+	 *     replaced it. If it is not certain, the next page can still come.
+	 */
 	constructor(onStay) {
 		this.#onStay = onStay;
 	}
@@ -26,20 +26,21 @@ export class Departure {
 			isVisit = true;
 		});
 		this.#on(window, "lockstep-visit-end", (event) => {
-			if (/** @type {CustomEvent} */ (event).detail.byBrowser) queueMicrotask(() => this.#watchLoad(url));
-			else this.#stay();
+			if (/** @type {CustomEvent} */ (event).detail.byBrowser) queueMicrotask(() => this.#watchLoad());
+			else this.#stay(true);
 		});
-		const isAllowed = announce(document, "navigate", { url: url.href }, { cancelable: true });
-		if (isAllowed) this.load(() => location.assign(url), url);
-		else if (!isVisit) this.#stay();
+		if (!announce(document, "navigate", { url: url.href }, { cancelable: true })) {
+			if (!isVisit) this.#stay(true);
+		} else if (url.hash && url.href.split("#")[0] === location.href.split("#")[0]) {
+			location.assign(url);
+			this.#stay(true);
+		} else this.load(() => location.assign(url));
 	}
 
-	/** @param {() => void} start makes the browser load another page @param {URL} [url] of that page, if it is known */
-	load(start, url) {
-		const isFragment = url?.hash && url.href.split("#")[0] === location.href.split("#")[0];
+	/** @param {() => void} start makes the browser load another page */
+	load(start) {
 		start();
-		if (isFragment) this.#stay();
-		else this.#watchLoad(url);
+		this.#watchLoad();
 	}
 
 	/** Stops the load, and ends the attempt without a call of onStay. */
@@ -48,47 +49,29 @@ export class Departure {
 		if (this.#isLoading) stop();
 	}
 
-	/** @param {URL} [url] */
-	#watchLoad(url) {
+	#watchLoad() {
 		const navigation = /** @type {{navigation?: EventTarget}} */ (window).navigation;
 		this.#isLoading = true;
-		this.#on(window, "pageshow", (event) => /** @type {PageTransitionEvent} */ (event).persisted && this.#stay());
-		// A load is also cancelled by another one, which the form then waits for.
-		let others = 0;
-		this.#on(navigation, "navigate", (event) => {
-			if (!(/** @type {any} */ (event).destination.sameDocument)) others++;
-		});
+		this.#on(window, "pageshow", (event) => /** @type {PageTransitionEvent} */ (event).persisted && this.#stay(true));
+		// The error also precedes each further navigation, even history.replaceState, which lets the load go on.
+		let navigations = 0;
+		this.#on(navigation, "navigate", () => navigations++);
 		this.#on(navigation, "navigateerror", () => {
-			const before = others;
-			this.#after(0, () => others === before && this.#stay());
+			const before = navigations;
+			setTimeout(() => navigations === before && this.#stay(true));
 		});
-		if (url?.origin === location.origin) this.#after(SUSPECT, () => this.#examine(url));
-		else this.#after(UNKNOWN, () => this.#stay());
+		setTimeout(() => this.#stay(false), PATIENCE);
 	}
 
-	/** Requests the next page once more. Its headers show whether it replaces this one. @param {URL} url */
-	async #examine(url) {
-		const headers = { Accept: "text/html", "Lockstep-Background": "1" };
-		const signal = this.#watch.signal;
-		const response = await fetch(url, { headers, cache: "no-store", mode: "same-origin", signal }).catch(() => {});
-		response?.body?.cancel().catch(() => {});
-		if (response && (response.status === 204 || isDownload(response))) this.#stay();
-		else this.#after(response && !("navigation" in window) ? OVERDUE : UNKNOWN, () => this.#stay());
-	}
-
-	#stay() {
+	/** @param {boolean} isCertain */
+	#stay(isCertain) {
 		if (this.#watch.signal.aborted) return;
 		this.#watch.abort();
-		this.#onStay();
+		this.#onStay(isCertain);
 	}
 
 	/** @param {EventTarget | undefined} target @param {string} type @param {(event: Event) => unknown} listener */
 	#on(target, type, listener) {
 		target?.addEventListener(type, listener, { signal: this.#watch.signal });
-	}
-
-	/** @param {number} wait ms @param {() => unknown} run */
-	#after(wait, run) {
-		setTimeout(() => this.#watch.signal.aborted || run(), wait);
 	}
 }

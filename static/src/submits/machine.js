@@ -13,7 +13,8 @@
  * @typedef {"uploading" | "queued" | "sent" | "stored" | "accepted" | "leaving" | "redirected" | "refused" | "unknown"
  *     | "unsettled"} Phase
  * stored: the server has answered 202 and has no result yet. accepted and refused last until the page shows that.
- * unsettled: a correction had wrong fields, so it is still not known whether the entries before it are stored.
+ * unsettled: the form is ready and has no alert, but the key is still needed. A correction had wrong fields, so it is not
+ * known whether the entries before it are stored. Or the next page of an accepted submit may still be loading.
  */
 
 /**
@@ -31,7 +32,8 @@
  * @typedef {object} Progress
  * @property {number} id stays if the submit is sent again or corrected
  * @property {Phase} state
- * @property {boolean} isLast no other submit has joined its queue after it
+ * @property {string} contentNow that the same click would have after the updates of its form
+ * @property {boolean} isLast the user has made no other submit in its queue since
  * @property {"no" | "by request" | "by answer"} passed whether another submit of its queue went on while it was not known
  * @property {"nothing" | "edit" | "submit"} since what the user has done with its form since
  * @property {boolean} mayLeave false if it was sent again without later entries, which the next page would discard
@@ -47,7 +49,7 @@
  */
 
 /**
- * @typedef {"accepted" | "next page" | "rejected" | "wrong fields" | "declined" | "redirect" | "unclear" | "none"} Reply
+ * @typedef {"accepted" | "next page" | "file" | "rejected" | "wrong fields" | "declined" | "redirect" | "unclear" | "none"} Reply
  * rejected and wrong fields: the server has looked at the key. declined: this request was not carried out, but an
  * earlier one can have been. unclear: it may have been carried out. none: the client has given up.
  */
@@ -57,11 +59,12 @@
  *     | {type: "resend", ids: number[]}
  *     | {type: "edit", place: number}
  *     | {type: "update", id: number, content: string}
- *     | {type: "uploaded" | "lost" | "stored" | "shown" | "depart", id: number}
+ *     | {type: "uploaded" | "lost" | "stored" | "shown" | "depart" | "emptied" | "expired", id: number}
  *     | {type: "reply", id: number, reply: Reply, isRepeat?: boolean}
- *     | {type: "stay"}} Event
+ *     | {type: "stay", isCertain: boolean}} Event
  * counts: the click is a submit of its own, even if it equals another. update: the server has changed the form. lost: a
  * request got no answer. depart: the application knows the outcome, so its page can follow. stay: it has not followed.
+ * emptied: its form has lost the entries. expired: its next page cannot be loading any more.
  */
 
 /**
@@ -124,25 +127,35 @@ class Step {
 		if (event.type === "click") return this.#click(event.id, event.click, event.counts);
 		if (event.type === "resend") return this.#resend(this.submits.filter(({ id }) => event.ids.includes(id)));
 		if (event.type === "edit") return this.#edit(event.place);
-		if (event.type === "stay") return this.#stay();
+		if (event.type === "stay") return this.#stay(event.isCertain);
 		const submit = this.submits.find(({ id }) => id === event.id);
 		if (!submit) return;
 		switch (event.type) {
 			case "update":
-				submit.content = event.content;
+				submit.contentNow = event.content;
 				return;
 			case "uploaded":
 				submit.needsUpload = false;
+				submit.isLast = true;
 				return this.#enqueue(submit);
 			case "lost":
-				return addDoubt(submit);
+				if (submit.state === "sent") this.#addDoubt(submit);
+				return;
 			case "stored":
+				if (submit.state === "sent") this.#pass(submit);
 				submit.state = "stored";
 				return;
 			case "reply":
 				return this.#reply(submit, event.reply, !!event.isRepeat);
 			case "shown":
-				if (submit.state === "accepted" || submit.state === "refused") this.#remove(submit);
+				if (submit.state === "accepted" && submit.doubt !== "none") submit.state = "unsettled";
+				else if (submit.state === "accepted" || submit.state === "refused") this.#remove(submit);
+				return;
+			case "emptied":
+				submit.action = "";
+				return;
+			case "expired":
+				if (submit.state === "unsettled" && submit.doubt === "same entries") this.#remove(submit);
 				return;
 			case "depart":
 				return this.#depart(submit);
@@ -151,8 +164,10 @@ class Step {
 
 	/** @param {number} id @param {Click} click @param {boolean} counts */
 	#click(id, click, counts) {
-		const equal = this.submits.filter(({ content }) => content === click.content);
-		const first = equal.find((other) => isBusy(other) && (other.isLast || other.state === "uploading"));
+		const equal = this.submits.filter(
+			({ content, contentNow }) => click.content === content || click.content === contentNow,
+		);
+		const first = equal.filter((other) => isBusy(other) && (other.isLast || other.state === "uploading")).pop();
 		if (first && !counts) {
 			this.commands.push({ type: "ignore", id: first.id });
 			return;
@@ -161,15 +176,25 @@ class Step {
 			!isBusy(other) && click.action && other.action === click.action && other.place === click.place;
 		const earlier = equal.filter((other) => !isBusy(other)).pop() ?? this.submits.filter(isCorrected).pop();
 		if (earlier && !counts) {
-			const doubt = earlier.doubt === "none" || equal.includes(earlier) ? earlier.doubt : "other entries";
-			Object.assign(earlier, click, { key: earlier.key, doubt, since: "nothing" });
+			const doubt = earlier.doubt === "none" || earlier.content === click.content ? earlier.doubt : "other entries";
+			Object.assign(earlier, click, { key: earlier.key, contentNow: click.content, doubt, since: "nothing" });
 			this.commands.push({ type: "take", id: earlier.id });
 			return this.#resend([earlier]);
 		}
 		// A click that counts does not pass the earlier clicks that are not known.
 		if (earlier?.state === "unknown" && earlier.passed !== "by answer") this.#resend([earlier]);
 		this.commands.push({ type: "take", id });
-		this.#begin({ ...click, id, state: "queued", isLast: true, passed: "no", since: "nothing", mayLeave: true });
+		/** @type {Progress} */
+		const progress = {
+			id,
+			state: "queued",
+			contentNow: click.content,
+			isLast: true,
+			passed: "no",
+			since: "nothing",
+			mayLeave: true,
+		};
+		this.#begin({ ...click, ...progress });
 	}
 
 	/**
@@ -186,6 +211,7 @@ class Step {
 			submit.mayLeave = !this.submits.some(({ place, since }) => place === submit.place && since === "edit");
 			this.#begin(submit);
 		}
+		for (const submit of idle) submit.isLast = true; // the others were not clicked, so a double click is still one
 	}
 
 	/** @param {Submit} submit */
@@ -198,10 +224,11 @@ class Step {
 			for (const other of this.submits) if (other !== submit && other.place === submit.place) other.since = "submit";
 		}
 		this.failed = this.failed.filter((place) => place !== submit.place);
+		for (const other of this.#othersInQueue(submit)) other.isLast = false;
+		submit.isLast = true;
 		this.commands.push({ type: "begin", id: submit.id });
 		if (!submit.needsUpload) return this.#enqueue(submit);
 		this.#moveToEnd(submit);
-		submit.isLast = true;
 		submit.state = "uploading";
 		this.commands.push({ type: "upload", id: submit.id });
 	}
@@ -209,19 +236,13 @@ class Step {
 	/** @param {Submit} submit */
 	#enqueue(submit) {
 		this.#moveToEnd(submit);
-		for (const other of this.#othersInQueue(submit)) other.isLast = false;
-		submit.isLast = true;
 		submit.state = "queued";
 	}
 
 	/** Sends each submit that has no unanswered one before it. */
 	sendDue() {
 		for (const submit of this.submits) {
-			if (submit.state !== "queued" || this.#predecessors(submit).length) continue;
-			for (const other of this.#othersInQueue(submit)) {
-				const mayRepeat = other.doubt !== "none" && other.state !== "stored";
-				if (mayRepeat && other.passed === "no") other.passed = "by request";
-			}
+			if (submit.state !== "queued" || this.submits.some((other) => this.#precedes(other, submit))) continue;
 			submit.state = "sent";
 			this.commands.push({ type: "post", id: submit.id });
 		}
@@ -229,12 +250,19 @@ class Step {
 
 	/** @param {Submit} submit @param {Reply} reply @param {boolean} isRepeat the server had the key already */
 	#reply(submit, reply, isRepeat) {
-		if (reply === "unclear") addDoubt(submit);
+		if (reply === "unclear") this.#addDoubt(submit);
 		const isNotPerformed = reply === "declined" || reply === "redirect";
 		if (reply === "none" || reply === "unclear" || (isNotPerformed && submit.doubt !== "none")) {
 			return this.#becomeUnknown(submit);
 		}
-		for (const other of this.#othersInQueue(submit)) if (other.state === "unknown") other.passed = "by answer";
+		if (reply === "file") {
+			Object.assign(submit, { state: "accepted", doubt: "none" }); // the form keeps its entries
+			this.commands.push({ type: "conclude", id: submit.id, status: "accepted", wasDoneBefore: false });
+			return;
+		}
+		if (submit.state !== "uploading") {
+			for (const other of this.#othersInQueue(submit)) if (other.state === "unknown") other.passed = "by answer";
+		}
 		if (reply === "accepted" || reply === "next page") return this.#accept(submit, reply === "next page", isRepeat);
 		if (reply === "redirect") submit.state = "redirected";
 		else submit.state = reply === "wrong fields" && submit.doubt === "other entries" ? "unsettled" : "refused";
@@ -245,6 +273,8 @@ class Step {
 	#accept(submit, hasNextPage, isRepeat) {
 		// Its effect lies before that of other submits, which may have undone it.
 		const wasDoneBefore = isRepeat && submit.passed !== "no";
+		if (!isRepeat && submit.state === "sent") this.#pass(submit);
+		submit.doubt = "none";
 		submit.state = hasNextPage && !wasDoneBefore ? "leaving" : "accepted";
 		if (wasDoneBefore || (hasNextPage && !submit.mayLeave)) this.failed = [...this.failed, submit.place];
 		for (const other of this.submits.filter((other) => !isBusy(other) && other.place === submit.place)) {
@@ -257,9 +287,7 @@ class Step {
 
 	/** The submits that wait for one that is not known are not sent, and are not known either. @param {Submit} submit */
 	#becomeUnknown(submit) {
-		const behind = this.submits.filter(
-			(other) => other.state === "queued" && this.#predecessors(other).includes(submit),
-		);
+		const behind = this.submits.filter((other) => other.state === "queued" && this.#precedes(submit, other));
 		submit.state = "unknown";
 		this.#fail(submit, "unknown");
 		for (const other of behind) if (other.state === "queued") this.#becomeUnknown(other);
@@ -304,8 +332,14 @@ class Step {
 		}
 	}
 
-	#stay() {
-		if (this.exit?.isUnderWay) this.#endExit();
+	/** @param {boolean} isCertain if not, an equal submit is reported as a repeat until this one has expired */
+	#stay(isCertain) {
+		if (!this.exit?.isUnderWay) return;
+		for (const submit of isCertain ? [] : this.submits) {
+			if (submit.state === "leaving")
+				Object.assign(submit, { doubt: "same entries", passed: "by request", action: "" });
+		}
+		this.#endExit();
 	}
 
 	#cancelExit() {
@@ -324,10 +358,23 @@ class Step {
 		}
 	}
 
-	/** Returns the submits that must have an answer before this one is sent. @param {Submit} submit */
-	#predecessors(submit) {
-		const before = this.submits.slice(0, this.submits.indexOf(submit));
-		return before.filter((other) => (other.state === "queued" || other.state === "sent") && sharesQueue(other, submit));
+	/** Reports whether a submit must have an answer before a later one is sent. @param {Submit} a @param {Submit} b */
+	#precedes(a, b) {
+		if ((a.state !== "queued" && a.state !== "sent") || !sharesQueue(a, b)) return false;
+		return this.submits.indexOf(a) < this.submits.indexOf(b);
+	}
+
+	/** Notes that a request may have been carried out. @param {Submit} submit */
+	#addDoubt(submit) {
+		if (submit.doubt === "none") submit.doubt = "same entries";
+		this.#pass(submit);
+	}
+
+	/** Notes that a submit may have had its effect after those that are not known. @param {Submit} submit */
+	#pass(submit) {
+		for (const other of this.#othersInQueue(submit)) {
+			if (other.doubt !== "none" && other.state !== "stored" && other.passed === "no") other.passed = "by request";
+		}
 	}
 
 	/** @param {Submit} submit */
@@ -345,9 +392,4 @@ class Step {
 		this.#remove(submit);
 		this.submits.push(submit);
 	}
-}
-
-/** Notes that a request of a submit may have been carried out. @param {Submit} submit */
-function addDoubt(submit) {
-	if (submit.doubt === "none") submit.doubt = "same entries";
 }

@@ -51,7 +51,7 @@ class World {
 			if (this.meaningOf(form).intent || this.intents.length < this.site.submits)
 				yield [`click ${form}`, (w) => w.click(form)];
 			const ids = this.intents.filter((one) => one.form === form && one.isOffered).map(({ id }) => id);
-			if (ids.length) yield [`send ${ids} again`, (w) => w.dispatch({ type: "resend", ids })];
+			if (ids.length) yield [`send ${ids} again`, (w) => w.resend(ids)];
 		}
 		yield ["edit", (w) => w.edit()];
 		if (this.page === "loading") {
@@ -69,10 +69,10 @@ class World {
 		if (this.site[form].counts) return {};
 		const own = this.intents.filter((intent) => intent.form === form);
 		const equal = own.filter((intent) => intent.text === this.entries[form]);
-		const first = equal.find((intent) => intent.isBusy && (intent.isLast || intent.task === "upload"));
-		if (first) return { intent: first, isDouble: true };
 		const position = (intent) => this.client.submits.indexOf(this.submitOf(intent));
 		const newest = (intents) => intents.sort((a, b) => position(a) - position(b)).at(-1);
+		const first = newest(equal.filter((intent) => intent.isBusy && (intent.isLast || intent.task === "upload")));
+		if (first) return { intent: first, isDouble: true };
 		const isOpen = (intent) => intent.told === "unknown" || intent.told === "corrected";
 		return { intent: newest(equal.filter(isOpen)) ?? newest(own.filter((one) => isOpen(one) && !one.isReset)) };
 	}
@@ -97,6 +97,12 @@ class World {
 		const [taken] = this.dispatch({ type: "click", id, click, counts }).filter(({ type }) => /take|ignore/.test(type));
 		assert.equal(taken.type, isDouble ? "ignore" : "take");
 		assert.equal(taken.id, intent?.id ?? id, "the click is taken for another submit");
+		if (!isDouble) this.intents[taken.id].isLast = true;
+	}
+
+	resend(ids) {
+		this.dispatch({ type: "resend", ids });
+		for (const id of ids) this.intents[id].isLast = true;
 	}
 
 	edit() {
@@ -113,7 +119,7 @@ class World {
 		this.page = "open";
 		for (const intent of this.intents)
 			if (intent.task === "redirect") Object.assign(intent, { task: "", isBusy: false });
-		this.dispatch({ type: "stay" });
+		this.dispatch({ type: "stay", isCertain: true });
 	}
 
 	submitOf({ id }) {
@@ -140,7 +146,7 @@ class World {
 			case "begin":
 				for (const other of this.intents) if (other.form === intent.form) other.isOffered = false;
 				Object.assign(intent, { told: "", task: "", isBusy: true, isLast: true });
-				if (!this.submitOf(intent).needsUpload) this.join(intent);
+				this.join(intent);
 				return;
 			case "upload":
 			case "post":
@@ -294,7 +300,7 @@ const TASKS = {
 	upload: {
 		uploaded(world, intent) {
 			intent.task = "";
-			world.join(intent);
+			intent.isLast = true;
 			world.dispatch({ type: "uploaded", id: intent.id });
 		},
 		cancelled: (world, intent) => world.reply(intent, "declined"),

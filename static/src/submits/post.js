@@ -3,13 +3,14 @@
 import { backoff } from "../connection/backoff.js";
 import { encode, headersOf } from "../forms/request.js";
 import { nameTab } from "../page/flash.js";
-import { parseAnswer, readAnswer, redirected, unanswered } from "./answer.js";
+import { readAnswer, redirected, unanswered } from "./answer.js";
 import { isDownload, readFile } from "./download.js";
-import { findSignIn, postByBrowser } from "./redirect.js";
+import { findSignIn, leavesOrigin, postByBrowser } from "./redirect.js";
 
 const RETRIES = 3;
 const ASKS = 5; // further requests for the result of a stored submit
 const PATIENCE = 30000; // ms for all requests of a submit, without its files
+const DOWNLOADING = 600000; // ms for an answer that is a file
 const SENDING = 10; // bytes in a ms at which files are sent at least
 const COPYING = 5000; // the same for uploaded files, which the server copies within its store
 
@@ -26,7 +27,7 @@ const COPYING = 5000; // the same for uploaded files, which the server copies wi
 
 /**
  * @param {Post} submit
- * @param {(type: "lost" | "stored") => void} notify is called if a request got no answer, or the answer 202
+ * @param {(type: "lost" | "stored") => void} notify is called if a request got no answer, or one whose result is yet to come
  * @returns {Promise<Answer>}
  */
 export async function post({ url, from, data, isMultipart, bytes }, notify) {
@@ -44,13 +45,15 @@ export async function post({ url, from, data, isMultipart, bytes }, notify) {
 		try {
 			let response = await fetch(url, { ...options, redirect });
 			if (response.type === "opaqueredirect") {
-				const followed = await fetch(url, options).catch(() => {});
-				if (!followed) return stored ?? redirected(() => postByBrowser(url, data));
-				response = followed;
+				if (await leavesOrigin(url, limit)) return stored ?? redirected(() => postByBrowser(url, data));
+				redirect = "follow";
+				response = await fetch(url, options);
 			}
 			if (isDownload(response)) {
-				limit.removeEventListener("abort", abort); // a large file takes its time
-				return { reply: "accepted", next: "", file: await readFile(response) };
+				notify("stored");
+				limit.removeEventListener("abort", abort);
+				AbortSignal.timeout(DOWNLOADING).addEventListener("abort", abort);
+				return await readFile(response).then((file) => ({ reply: "file", next: "", file }), unanswered);
 			}
 			const answer = await answerOf(response);
 			if (response.status === 202 && answer?.reply === "accepted") {
@@ -73,11 +76,13 @@ export async function post({ url, from, data, isMultipart, bytes }, notify) {
 /** @param {Response} response @returns {Promise<Answer | undefined>} undefined if a gateway has not reached the server */
 async function answerOf(response) {
 	const { status, url, headers } = response;
-	if (status >= 502 && status <= 504) return;
-	const text = await response.text();
-	// After 307 and 308 the browser has repeated the POST, so the answer is that of the form's handler.
-	if (response.redirected && status < 500 && !parseAnswer(text)) {
-		return { ...redirected(() => location.assign(url)), page: text, location: url };
+	const type = headers.get("Content-Type") ?? "";
+	// After 307 and 308 the browser has repeated the POST, and after other redirects it has got a page. fetch hides which.
+	if (response.redirected && !headers.has("Lockstep-Answer")) {
+		const text = await response.text();
+		const isPage = status < 400 || status === 401 || (status < 500 && /html/.test(type));
+		if (isPage) return { ...redirected(() => location.assign(url)), page: text };
+		return { ...readAnswer(status, text, type), reply: "unclear" };
 	}
-	return readAnswer(status, text, headers.get("Content-Type"));
+	if (status < 502 || status > 504) return readAnswer(status, await response.text(), type);
 }

@@ -1,5 +1,7 @@
 // Redirects to another origin, which fetch reports as it reports a lost network.
 
+const REPORTED = 100; // ms within which a browser reports why it has blocked a request
+
 /**
  * Finds out whether a POST has failed because it was redirected to another origin. Middleware that redirects the POST
  * usually does the same with a GET of the page or of the form's address.
@@ -15,6 +17,23 @@ export async function findSignIn(url, signal) {
 		const isFollowed = await get("follow").catch(() => signal.aborted);
 		if (!isFollowed) return () => (address === url ? location.assign(url) : location.reload());
 	}
+}
+
+/**
+ * Reports whether the redirect of a POST leads to another origin. It asks with an empty request, which no form accepts.
+ * @param {URL} url of the form
+ * @param {AbortSignal} signal
+ */
+export async function leavesOrigin(url, signal) {
+	let isForbidden = false; // the page's Content-Security-Policy allows no request to that origin
+	const onViolation = (/** @type {SecurityPolicyViolationEvent} */ event) => {
+		isForbidden ||= event.effectiveDirective === "connect-src" && event.disposition === "enforce";
+	};
+	addEventListener("securitypolicyviolation", onViolation);
+	const response = await fetch(url, { method: "POST", body: "", mode: "no-cors", signal }).catch(() => {});
+	if (!response) await new Promise((resolve) => setTimeout(resolve, REPORTED));
+	removeEventListener("securitypolicyviolation", onViolation);
+	return response?.type === "opaque" || isForbidden;
 }
 
 /**

@@ -1,6 +1,6 @@
 // What the page knows about one submit apart from its state: its form, its data, its requests, and how it shows the answer.
 
-import { snapshotOf } from "../fields/snapshot.js";
+import { lostTexts, snapshotOf } from "../fields/snapshot.js";
 import { showAcceptance } from "../forms/acceptance.js";
 import { showRefusal } from "../forms/refusal.js";
 import { addressOf, headersOf } from "../forms/request.js";
@@ -39,6 +39,8 @@ export class Submission {
 	/** @type {FormData | undefined} the data with handles in place of files */
 	#uploaded;
 	#options;
+	/** @type {Submission | undefined} the submit of the same form that was open when this one was made */
+	previous;
 
 	/**
 	 * @param {HTMLFormElement} form
@@ -77,13 +79,19 @@ export class Submission {
 		return !!filesOf(this.data)[0] && dom(this.form).hasAttribute("data-ls-files");
 	}
 
-	/** Returns the content that the same click would have now, after an update of the form. */
+	/** Reports whether the page has replaced the form by one without its texts, as a visit does. */
+	get isEmptied() {
+		return this.element !== this.form && lostTexts(this.snapshot, this.element, false).length > 0;
+	}
+
+	/** Returns the content that the same click would have now, after an update of the form, if it can be repeated. */
 	contentNow() {
 		const { name, value } = dom(this.submitter) ?? {};
 		const isSame = (/** @type {any} */ one) =>
 			one.form === this.element && /^(submit|image)$/.test(one.type) && one.name === name && one.value === value;
 		const buttons = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("button,input")]);
 		const submitter = this.submitter && buttons.find(isSame);
+		if (!this.action || (this.submitter && !submitter)) return;
 		return this.#describe(dataOf(this.element, { ...this.#options, submitter }));
 	}
 
@@ -109,7 +117,10 @@ export class Submission {
 	/** Exchanges the files for handles. @param {string} key @returns {Promise<Answer | undefined>} unless that succeeded */
 	async upload(key) {
 		const data = copyOf(this.data);
-		const result = await upload({ form: this.element, url: this.url, data, key, headers: headersOf(data) });
+		const result = await upload(
+			{ form: this.element, url: this.url, data, key, headers: headersOf(data) },
+			() => this.element,
+		);
 		if (!result) return unanswered();
 		if (!result.status) return { reply: "declined", code: "cancelled" };
 		if (result.status !== 200) return readAnswer(result.status, result.text);

@@ -22,6 +22,7 @@ import { Submission } from "./submission.js";
 /** @typedef {import("./submission.js").Outcome} Outcome */
 
 const FORM = "form[data-ls-form]";
+const LOADING = 50000; // ms for which a next page may still come after its form is ready again
 
 let state = START;
 /** @type {Map<number, Submission>} by the ids of the state's submits */
@@ -61,6 +62,8 @@ function click(submission, counts) {
 		doubt: keptKey ? "other entries" : "none", // entries that return after a sign-in can be incomplete
 		needsUpload,
 	};
+	const previous = state.submits.filter((other) => isBusy(other) && other.place === click.place).pop();
+	submission.previous = previous && submissions.get(previous.id);
 	let { outcome } = submission.current;
 	const next = step(state, { type: "click", id: ++count, click, counts });
 	for (const command of next.commands) {
@@ -137,11 +140,27 @@ async function perform(command, submit, submission) {
 			if (next) showFlash(translate("Your other entries were saved.")).append(" ", linkTo(next, translate("Continue")));
 			return;
 		case "go":
-			departure = new Departure(() => dispatch({ type: "stay" }));
-			if (answer.leave) departure.load(answer.leave, answer.location ? new URL(answer.location) : undefined);
+			departure = new Departure(stay);
+			if (answer.leave) departure.load(answer.leave);
 			else if (next) departure.toNext(next);
-			else dispatch({ type: "stay" }); // a visit has led to another path meanwhile
+			else stay(true); // a visit has led to another path meanwhile
 	}
+}
+
+/** @param {boolean} isCertain see Departure */
+function stay(isCertain) {
+	for (const { id } of isCertain ? [] : state.submits.filter((submit) => submit.state === "leaving")) {
+		setTimeout(() => dispatch({ type: "expired", id }), LOADING);
+	}
+	dispatch({ type: "stay", isCertain });
+}
+
+/** Resets a form for an earlier submit, which has left that to a download. @param {Submission} download */
+async function resetForPrevious({ previous }) {
+	if (!previous || (await previous.current.outcome).status !== "accepted" || previous.current.answer.file) return;
+	const isAfter = (/** @type {Submit} */ { id }) =>
+		submissions.get(id) !== previous && submissions.get(id)?.element === previous.element;
+	await previous.reset(() => (state.submits.some(isAfter) ? "submit" : "edit"));
 }
 
 /** @param {number} id @param {Submission} submission @param {boolean} wasDoneBefore */
@@ -153,6 +172,7 @@ async function concludeAccepted(id, submission, wasDoneBefore) {
 		current.change?.drop();
 		save(current.answer.file);
 		dispatch({ type: "shown", id });
+		resetForPrevious(submission);
 		return submission.reportAccepted();
 	}
 	current.shown = current.change?.shown() ?? current.shown;
@@ -185,6 +205,7 @@ async function concludeFailed(submit, submission, status) {
 	}
 	const { since } = submitOf(id) ?? submit;
 	dispatch({ type: "shown", id }); // screen readers can skip an alert that is inserted into a busy form
+	if (submission.isEmptied) dispatch({ type: "emptied", id });
 	submission.reportFailure(status, key, since);
 	if (current.answer.leave) dispatch({ type: "depart", id });
 }
@@ -204,10 +225,12 @@ function showBusy() {
 }
 
 /** An update can replace a busy form, or change its hidden values. A further click is then still the same submit. */
-function onUpdate() {
+function onUpdate(/** @type {Event} */ { target }) {
 	showBusy();
-	for (const { id, since } of state.submits.filter((submit) => submit.state === "leaving")) {
-		const content = since === "nothing" && submissions.get(id)?.contentNow();
+	for (const { id } of state.submits.filter((submit) => isBusy(submit) && submit.since === "nothing")) {
+		const submission = /** @type {Submission} */ (submissions.get(id));
+		const isChanged = dom(target).contains(submission.element) || dom(submission.element).contains(target);
+		const content = isChanged && submission.contentNow();
 		if (content) dispatch({ type: "update", id, content });
 	}
 }
