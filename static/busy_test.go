@@ -87,10 +87,11 @@ func clickAndWhileLoading(p window, button, script string) {
 	})`, nil)
 }
 
-// openWithLimits is open for a test that needs the client's limits on time.
+// openWithLimits is open for a test that needs the client's limits on time. A next page that has not come by then cannot come any more.
 func (s *site) openWithLimits(p window) {
 	p.Goto(s.url)
 	connected(p)
+	p.Eval(`{ const real = setTimeout; window.setTimeout = (f, ms) => real(f, ms === 50000 ? 0 : ms) }; 0`, nil)
 }
 
 func TestS43_ClickWhileTheNextPageLoadsIsTheSameSubmit(t *testing.T) {

@@ -155,6 +155,7 @@ class Step {
 				submit.action = "";
 				return;
 			case "expired":
+				if (submit.state === "accepted") submit.doubt = "none";
 				if (submit.state === "unsettled" && submit.doubt === "same entries") this.#remove(submit);
 				return;
 			case "depart":

@@ -15,6 +15,13 @@ const SITES = {
 	"each click counts": [{ queue: 1, counts: true }, { queue: 1 }],
 };
 
+// The other sites get two submits, because each has millions of states with three.
+const WITH_THREE = [
+	"one queue",
+	"each click counts",
+	...(process.env.LOCKSTEP_TEST_FULL === "1" ? ["a next page"] : []),
+];
+
 /**
  * The client, the user and the server at one moment.
  *
@@ -56,7 +63,8 @@ class World {
 		yield ["edit", (w) => w.edit()];
 		if (this.page === "loading") {
 			yield ["page left", (w) => w.leave()];
-			yield ["page stays", (w) => w.stay()];
+			yield ["page stays", (w) => w.stay(true)];
+			yield ["page is overdue", (w) => w.stay(false)];
 		}
 		for (const { id, task } of this.intents) {
 			for (const [name, run] of Object.entries(TASKS[task] ?? {}))
@@ -73,7 +81,7 @@ class World {
 		const newest = (intents) => intents.sort((a, b) => position(a) - position(b)).at(-1);
 		const first = newest(equal.filter((intent) => intent.isBusy && (intent.isLast || intent.task === "upload")));
 		if (first) return { intent: first, isDouble: true };
-		const isOpen = (intent) => intent.told === "unknown" || intent.told === "corrected";
+		const isOpen = (intent) => /unknown|corrected|overdue/.test(intent.told);
 		return { intent: newest(equal.filter(isOpen)) ?? newest(own.filter((one) => isOpen(one) && !one.isReset)) };
 	}
 
@@ -115,11 +123,12 @@ class World {
 		for (const { id, told } of this.intents) assert.ok(told, `the page is gone without an outcome of ${id}`);
 	}
 
-	stay() {
+	stay(isCertain) {
 		this.page = "open";
+		for (const intent of this.intents) if (intent.task === "leave" && !isCertain) intent.isOverdue = true;
 		for (const intent of this.intents)
 			if (intent.task === "redirect") Object.assign(intent, { task: "", isBusy: false });
-		this.dispatch({ type: "stay", isCertain: true });
+		this.dispatch({ type: "stay", isCertain });
 	}
 
 	submitOf({ id }) {
@@ -196,7 +205,7 @@ class World {
 			for (const other of since === "submit" ? [] : this.intents) {
 				if (other.form !== intent.form || other.isBusy) continue;
 				if (other.told === "unknown") other.isReset = true;
-				if (other.told === "corrected") other.told = "refused";
+				if (/corrected|overdue/.test(other.told)) other.told = "final";
 			}
 		}
 	}
@@ -273,7 +282,7 @@ class World {
 				exit?.id === id && `exit ${exit.isUnderWay}`,
 			);
 			if (isBusy) parts.push(isLast, intent.isLast, canLeave && mayLeave);
-			if (/^(accepted|refused|leaving|redirected)$/.test(state)) continue;
+			if (/^(accepted|refused|redirected)$/.test(state) && !intent.isOverdue) continue;
 			const rows = this.log.filter((row) => this.sharesQueue(this.intents[row.id], intent));
 			const index = rows.findIndex((row) => row.id === id);
 			parts.push(doubt, passed, !action, needsUpload, !!intent.isOffered, !!intent.isReset, !!intent.was202);
@@ -338,6 +347,7 @@ const TASKS = {
 		shown(world, intent) {
 			if (intent.told === "accepted" && world.submitOf(intent).since === "nothing") world.entries[intent.form] = 0;
 			Object.assign(intent, { task: "", isBusy: false });
+			if (intent.isOverdue) Object.assign(intent, { told: "overdue", isOverdue: false, isReset: true, wasLate: true });
 			world.dispatch({ type: "shown", id: intent.id });
 		},
 	},
@@ -373,8 +383,7 @@ const stepsOf = (path) => (path ? [...stepsOf(path.before), path.name] : []);
 
 for (const [name, site] of Object.entries(SITES)) {
 	test(`each submit is stored once and in order, or is reported: ${name}`, (t) => {
-		// The short run has three submits on the first site, and two on the others.
-		const submits = name === "one queue" || process.env.LOCKSTEP_TEST_FULL === "1" ? 3 : 2;
+		const submits = WITH_THREE.includes(name) ? 3 : 2;
 		const { states, phases } = explore(Object.assign(site, { submits }));
 		t.diagnostic(`${states} states with ${submits} submits`);
 		const expected = ["queued", "sent", "stored", "accepted", "refused", "unknown"];
