@@ -226,3 +226,24 @@ func TestR50_WebComponentWithASelectionKeepsTheFocusWhenItMoves(t *testing.T) {
 	wantJS(t, p, `document.activeElement.id`, "x")
 	p.Quiet()
 }
+
+func TestS39_EntryInARowWithoutHiddenValuesReturnsToItsItemAfterBack(t *testing.T) {
+	s := newSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a>`, within(views.Object(desks.Ref("a")), orderView), `</div>`)
+	store := func(lines ...orderLine) {
+		if _, err := saveOrder.Ask(t.Context(), s.rt, desks.Ref("a"), order{Title: "long", Lines: lines}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	store(orderLine{"tea"}, orderLine{"milk"}, orderLine{"eggs"})
+	p := inChromium(t)
+	s.open(p)
+	p.Eval(`window.visits = 0; addEventListener("lockstep:visit", () => visits++)`, nil)
+	p.Type("[value=tea]", "1")
+	p.Type("[value=eggs]", "2")
+	p.Eval(`away.click()`, nil)
+	p.WaitFor(`visits === 1`)
+	store(orderLine{"milk"}, orderLine{"eggs"})
+	p.Eval(goBack, nil)
+	p.WaitFor(`visits === 2`)
+	wantJS(t, p, `[...document.querySelectorAll(".row input")].map((field) => field.value)`, "milk,eggs2")
+}

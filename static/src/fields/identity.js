@@ -11,7 +11,7 @@
 
 import { all, dom } from "../page/dom.js";
 import { keyOf } from "../page/identities.js";
-import { ENTRIES, fieldsOf, formOf, isField, isTick } from "./fields.js";
+import { ENTRIES, fieldsOf, formOf, isField, isTick, SHOWN } from "./fields.js";
 
 /** @typedef {import("./fields.js").Field} Field */
 /** @typedef {"visit" | "sign-in"} Occasion why a rendering is gone before the next one is there */
@@ -195,14 +195,14 @@ export function pairDescribed(descriptions, root, fields, occasion) {
  * Returns what the hidden values of a form say about it.
  * @param {Element} form
  * @param {Occasion | "update"} occasion
+ * @param {Map<string, string>} [keys] stand for the values of rows that have none
  * @returns {{subject: string, withItems: (name: string) => string}} a digest of the values outside of rows, and a
  *   function that replaces the index of each row in a name by a digest of the row's values. The index of an item can
  *   change.
  */
-export function readHidden(form, occasion) {
+export function readHidden(form, occasion, keys) {
 	const byRow = groupBy(hiddenInputs(form, occasion), ({ name }) => ROW_NAME.exec(name)?.[0] ?? "");
-	/** @type {Map<string, string>} */
-	const items = new Map();
+	const items = new Map(keys);
 	for (const [row, hidden] of byRow) {
 		const values = hidden.map(({ value }) => value).filter(Boolean);
 		if (row && values.length) items.set(row, digest(values));
@@ -215,6 +215,23 @@ export function readHidden(form, occasion) {
 				return item ? `.#${item}.` : index;
 			}),
 	};
+}
+
+/**
+ * Returns the keys that a form records for the stored items of its rows, by their part of a name.
+ * @param {Element} form
+ */
+function keysOfRows(form) {
+	/** @type {Record<string, {rows: string}>} */
+	const lists = JSON.parse(dom(form).querySelector(SHOWN)?.value || "{}").lists ?? {};
+	/** @type {Map<string, string>} */
+	const keys = new Map();
+	for (const [name, { rows }] of Object.entries(lists)) {
+		for (const [index, , key] of rows.split(" ").map((row) => row.split("."))) {
+			if (key) keys.set(`${name}.${index}.`, key);
+		}
+	}
+	return keys;
 }
 
 /** @param {Element} field @param {unknown[]} owner @param {string} [name] in place of the field's own */
@@ -243,7 +260,7 @@ class Rendering {
 		return { about, first: texts[0], texts: texts.length ? digest(texts) : undefined };
 	});
 
-	#hiddenOfForm = remembered((form) => readHidden(form, this.#occasion));
+	#hiddenOfForm = remembered((form) => readHidden(form, this.#occasion, keysOfRows(form)));
 
 	/** @type {Map<Element, boolean>} */
 	#hasReplacedList = new Map();

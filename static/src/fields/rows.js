@@ -3,10 +3,9 @@
 
 import { all, dom } from "../page/dom.js";
 import { errorsOf, showErrors } from "./errors.js";
+import { SHOWN } from "./fields.js";
 import { kindOfField } from "./identity.js";
 
-/** Selects the hidden field in which a form records what it shows. internal/form/shown.go defines its value. */
-export const SHOWN = "input[name=_ls_shown]";
 const FIELDS = "input[name],textarea[name],select[name]";
 const GONE = "gone:"; // begins a name that no rendering has
 const ROW = /^.*\.\d+(?=\.|$)/; // the part of a name that names its innermost row

@@ -10,7 +10,11 @@ import { isSameValue, restore } from "./values.js";
 /** @typedef {import("./fields.js").Field} Field */
 /** @typedef {Map<Field, import("./entries.js").Entry>} Snapshot only this module reads it */
 
-/** Returns the fields in a form, and those that name it in their attribute form. @param {Element} form @returns {Field[]} */
+/**
+ * Returns the fields in a form, and those that name it in their attribute form.
+ * @param {Element} form
+ * @returns {Field[]}
+ */
 const allFieldsOf = (form) => [...new Set([...fieldsOf(form), ...dom(form).elements])].filter(isField);
 
 /** @param {Element} form @returns {Snapshot} */

@@ -3,10 +3,10 @@
 
 import { dom } from "../page/dom.js";
 import { copyErrors } from "../fields/errors.js";
-import { entered, isTick } from "../fields/fields.js";
+import { entered, isTick, SHOWN } from "../fields/fields.js";
 import { morph, prepared } from "../updates/morph.js";
 import { pairEchoed } from "../fields/identity.js";
-import { returnRows, SHOWN } from "../fields/rows.js";
+import { returnRows } from "../fields/rows.js";
 import { isChangedSince, namesIn } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
 
