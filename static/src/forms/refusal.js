@@ -63,15 +63,15 @@ export function showRefusal(sent, refusal) {
 			const visible = new Set(placesOf(now).flatMap((place) => (isVisible(place) ? place.dataset.lsError : [])));
 			unplaced = unplaced.filter(([name]) => !visible.has(name));
 		}
-		quoteEntries(sent, refusal);
-	} else if (refusal.status === "unknown" && form !== sent.form) quoteEntries(sent, refusal);
+		quoteEntries(sent, refusal.since);
+	} else if (refusal.status === "unknown" && form !== sent.form) quoteEntries(sent, refusal.since);
 	const text = errors.size ? unplaced.map(([, text]) => text).join(" ") : reason;
 	// The offer would make the browser ask before it follows a redirect.
 	const show = refusal.status === "unknown" && !refusal.leave ? offerResend : alert;
 	if (text) show(sent, text);
 	if (reason && findForm(sent)) {
 		watchRemoval(sent, () => {
-			quoteEntries(sent, refusal);
+			quoteEntries(sent, refusal.since);
 			show(sent, reason);
 		});
 	}
@@ -111,8 +111,8 @@ function reasonIn(root) {
 	return element?.textContent.trim().replace(/\s+/g, " ").slice(0, MAX_TEXT);
 }
 
-/** Shows the texts that the form has lost, so that the user can copy them. @param {Sent} sent @param {Refusal} refusal */
-function quoteEntries(sent, { since }) {
+/** Shows the texts that the form has lost, for the user to copy. @param {Sent} sent @param {Refusal["since"]} since */
+export function quoteEntries(sent, since) {
 	const texts = lostTexts(sent.snapshot, findForm(sent), since === "submit").join(" · ");
 	const sentence = translate("You had entered: {entries}").replace("{entries}", () => texts);
 	if (texts) alert(sent, sentence);

@@ -43,10 +43,21 @@ export class Departure {
 		this.#watchLoad();
 	}
 
-	/** Stops the load, and ends the attempt without a call of onStay. */
+	/** Reports whether a visit to the page is running. */
+	get isVisiting() {
+		return !this.#isLoading && !this.#watch.signal.aborted;
+	}
+
+	/** Stops the browser's load, and ends the attempt then. A visit goes on, because submits outlast it. */
 	halt() {
+		if (!this.#isLoading || this.#watch.signal.aborted) return;
+		this.abandon();
+		stop();
+	}
+
+	/** Ends the attempt without a call of onStay. */
+	abandon() {
 		this.#watch.abort();
-		if (this.#isLoading) stop();
 	}
 
 	#watchLoad() {

@@ -63,7 +63,7 @@
  *     | {type: "reply", id: number, reply: Reply, isRepeat?: boolean}
  *     | {type: "stay", isCertain: boolean}} Event
  * counts: the click is a submit of its own, even if it equals another. update: the server has changed the form. lost: a
- * request got no answer. depart: the application knows the outcome, so its page can follow. stay: it has not followed.
+ * request got no answer. depart: the entries are kept, so a redirect can follow. stay: the other page has not come.
  * emptied: its form has lost the entries. expired: its next page cannot be loading any more.
  */
 
@@ -159,7 +159,7 @@ class Step {
 				if (submit.state === "unsettled" && submit.doubt === "same entries") this.#remove(submit);
 				return;
 			case "depart":
-				return this.#depart(submit);
+				if (/^(redirected|unknown)$/.test(submit.state)) this.exit = { id: submit.id, isUnderWay: false };
 		}
 	}
 
@@ -277,6 +277,10 @@ class Step {
 		if (!isRepeat && submit.state === "sent") this.#pass(submit);
 		submit.doubt = "none";
 		submit.state = hasNextPage && !wasDoneBefore ? "leaving" : "accepted";
+		// The newest next page counts, but a redirect precedes it: it usually leads to a sign-in.
+		if (submit.state === "leaving" && (!this.exit || this.#isNextPage(this.exit.id))) {
+			this.exit = { id: submit.id, isUnderWay: false };
+		}
 		if (wasDoneBefore || (hasNextPage && !submit.mayLeave)) this.failed = [...this.failed, submit.place];
 		for (const other of this.submits.filter((other) => !isBusy(other) && other.place === submit.place)) {
 			if (submit.since === "submit") continue;
@@ -305,13 +309,6 @@ class Step {
 		for (const submit of this.submits) if (submit.place === place && submit.since === "nothing") submit.since = "edit";
 	}
 
-	/** The newest next page counts, but a redirect precedes it: it usually leads to a sign-in. @param {Submit} submit */
-	#depart({ id, state }) {
-		const isRedirect = state === "redirected" || state === "unknown";
-		const mayFollow = state === "leaving" && (!this.exit || this.#isNextPage(this.exit.id));
-		if (isRedirect || mayFollow) this.exit = { id, isUnderWay: false };
-	}
-
 	/** @param {number} id of the submit that leads to another page */
 	#isNextPage(id) {
 		return this.submits.some((submit) => submit.id === id && submit.state === "leaving");
@@ -335,7 +332,8 @@ class Step {
 
 	/** @param {boolean} isCertain if not, an equal submit is reported as a repeat until this one has expired */
 	#stay(isCertain) {
-		if (!this.exit?.isUnderWay) return;
+		// A further submit does not halt a visit, so that can end while the exit waits.
+		if (!this.exit || !(this.exit.isUnderWay || this.#isNextPage(this.exit.id))) return;
 		for (const submit of isCertain ? [] : this.submits) {
 			if (submit.state === "leaving")
 				Object.assign(submit, { doubt: "same entries", passed: "by request", action: "" });

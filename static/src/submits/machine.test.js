@@ -144,7 +144,7 @@ class World {
 		this.client = state;
 		for (const command of commands) this.perform(command, this.intents[command.id]);
 		for (const { type, id } of commands) {
-			if (type === "conclude" && /^(leave|redirect|follow)$/.test(this.intents[id].task))
+			if (type === "conclude" && /^(redirect|follow)$/.test(this.intents[id].task))
 				this.dispatch({ type: "depart", id });
 		}
 		return commands;
@@ -201,7 +201,7 @@ class World {
 				wasDoneBefore || intent.was202 || !later.length,
 				"a submit seems to follow one that was stored after it",
 			);
-			if (state === "leaving") intent.task = "leave";
+			if (reply === "accepted" && this.site[intent.form].hasNext && !wasDoneBefore) intent.task = "leave";
 			for (const other of since === "submit" ? [] : this.intents) {
 				if (other.form !== intent.form || other.isBusy) continue;
 				if (other.told === "unknown") other.isReset = true;

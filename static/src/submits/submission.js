@@ -2,7 +2,7 @@
 
 import { lostTexts, snapshotOf } from "../fields/snapshot.js";
 import { showAcceptance } from "../forms/acceptance.js";
-import { showRefusal } from "../forms/refusal.js";
+import { quoteEntries, showRefusal } from "../forms/refusal.js";
 import { addressOf, headersOf } from "../forms/request.js";
 import { upload } from "../forms/upload.js";
 import { alert, clearAlerts, findForm, formsIn, isOnPath, linkTo, showFlash } from "../page/alerts.js";
@@ -162,6 +162,7 @@ export class Submission {
 	reportDoneBefore(id) {
 		const { answer } = this.current;
 		const message = translate("This had already been saved earlier, and was not done a second time.");
+		quoteEntries(this, "submit");
 		const paragraph = alert(this, message, { "data-ls-repeat": "", value: String(id) }, translate("Do it again"));
 		const next = this.nextPage(answer);
 		if (next) paragraph.append(" ", linkTo(next, translate("Continue")));

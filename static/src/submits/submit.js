@@ -31,8 +31,8 @@ const submissions = new Map();
 const repeatable = new Map();
 /** @type {Set<HTMLFormElement>} */
 let busyForms = new Set();
-/** @type {Departure | undefined} */
-let departure;
+/** @type {{id: number, departure: Departure} | undefined} the newest attempt to leave the page, and its submit */
+let exit;
 /** @type {WeakMap<Element, number>} stand for elements in the state */
 const numbers = new WeakMap();
 let count = 0;
@@ -100,7 +100,7 @@ function advance({ state: next, commands }) {
 	state = next;
 	showBusy();
 	const tasks = commands.map((command) => {
-		if (command.type === "halt") return () => departure?.halt();
+		if (command.type === "halt") return () => exit?.departure.halt();
 		const [submit, submission] = [submitOf(command.id), submissions.get(command.id)];
 		return () => submit && submission && perform(command, submit, submission);
 	});
@@ -120,8 +120,7 @@ async function perform(command, submit, submission) {
 		if (wasStored && answer.next === undefined) dropFlash(); // it says that the submit is being processed
 		dispatch({ type: "reply", id, reply: answer.reply, isRepeat: answer.isRepeat });
 	};
-	const { answer } = submission.current;
-	const next = submission.nextPage(answer);
+	const next = submission.nextPage(submission.current.answer);
 	switch (command.type) {
 		case "begin":
 			for (const other of submissions.values())
@@ -140,11 +139,21 @@ async function perform(command, submit, submission) {
 			if (next) showFlash(translate("Your other entries were saved.")).append(" ", linkTo(next, translate("Continue")));
 			return;
 		case "go":
-			departure = new Departure(stay);
-			if (answer.leave) departure.load(answer.leave);
-			else if (next) departure.toNext(next);
-			else stay(true); // a visit has led to another path meanwhile
+			return go(id, submission);
 	}
+}
+
+/** @param {number} id @param {Submission} submission whose answer leads to another page */
+function go(id, submission) {
+	// A listener for the outcome can have made another submit.
+	if (!state.exit?.isUnderWay || (exit?.id === id && exit.departure.isVisiting)) return;
+	exit?.departure.abandon();
+	exit = { id, departure: new Departure(stay) };
+	const { answer } = submission.current;
+	const next = submission.nextPage(answer);
+	if (answer.leave) exit.departure.load(answer.leave);
+	else if (next) exit.departure.toNext(next);
+	else stay(true); // a visit has led to another path meanwhile
 }
 
 /** @param {boolean} isCertain see Departure */
@@ -176,10 +185,7 @@ async function concludeAccepted(id, submission, wasDoneBefore) {
 		return submission.reportAccepted();
 	}
 	current.shown = current.change?.shown() ?? current.shown;
-	if (submitOf(id)?.state === "leaving") {
-		submission.reportAccepted();
-		return dispatch({ type: "depart", id });
-	}
+	if (current.answer.reply === "next page" && !wasDoneBefore) return submission.reportAccepted();
 	await reset(id, submission);
 	if (!wasDoneBefore) return submission.reportAccepted();
 	repeatable.set(id, submission);
