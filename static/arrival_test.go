@@ -306,9 +306,92 @@ func TestS29_SubmitLearnsHowTheVisitToItsNextPageEnds(t *testing.T) {
 		{`next("/p/one")`, "start,one false"},
 		{`next("/p/two"); document.body.appendChild(Object.assign(document.createElement("a"), {href: "three"})).click()`, "start,three false"},
 		{`next("/p/four"); location.hash = "part"`, "start,three false"},
+		{`next("/p/five"); location.assign("/p/file")`, "start,three true"},
 		{`next("/p/file")`, "start,three true"},
 	} {
 		p.Eval(`events.length = 0; `+c.js, nil)
 		waitJS(p, `events`, c.want)
 	}
+}
+
+func TestS29_ExpiredPageOfAListDoesNotCancelAVisit(t *testing.T) {
+	st, p := newListSite(t, nil), inChromium(t)
+	st.openList(p)
+	p.Eval(`red.click()
+		document.querySelector("tbody").dispatchEvent(new CustomEvent("lockstep:status", {detail: {status: "gone"}}))`, nil)
+	p.WaitFor(`!document.querySelector("[data-ls-loading]")`)
+	wantJS(t, p, `[window.marked, location.search, document.title]`, "true,?q=red,list red")
+}
+
+func TestS29_TypingIntoAFilterDoesNotCancelBack(t *testing.T) {
+	for name, c := range map[string]struct{ from, text string }{
+		"invalid text": {"home?q=1", "x"},
+		"other path":   {"list", "1"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			st, p := newLayoutSite(t, func(string, *http.Request) *layout {
+				return &layout{body: `<form data-ls-typing><input id="q" name="q" pattern="[0-9]*"></form>`}
+			}), inChromium(t)
+			st.openLayout(p, "home")
+			followLink(p, c.from)
+			awaitHeading(p, strings.Replace(c.from, "?q=", "", 1))
+			p.Eval(`window.text = Response.prototype.text;`+holdPages+goBack, nil)
+			p.WaitFor(`window.deliver`)
+			p.Eval(`Response.prototype.text = text`, nil)
+			p.Type("#q", c.text)
+			p.Eval(`deliver()`, nil)
+			awaitHeading(p, "home")
+			wantJS(t, p, `location.href`, st.url+"/p/home")
+		})
+	}
+}
+
+func TestS29_SamePathChangesInPlaceIfAssetsDifferInEachDocument(t *testing.T) {
+	var requests atomic.Int32
+	st, p := newLayoutSite(t, func(name string, r *http.Request) *layout {
+		head := `<link id="late" rel="stylesheet" href="/a/red.css" media="print">`
+		if name == "token" {
+			head += fmt.Sprintf(`<script>window.token = %d</script>`, requests.Add(1))
+		}
+		if r.FormValue("q") == "chart" {
+			head += `<script>drawChart()</script>`
+		}
+		return &layout{head: head}
+	}), inChromium(t)
+	for name, script := range map[string]string{"token": ``, "media": `late.media = "all"`} {
+		st.openLayout(p, name)
+		p.Eval(script, nil)
+		followLink(p, "?q=1")
+		p.WaitText("h1", name+"1")
+		wantJS(t, p, `!!window.marked`, "true")
+		followLink(p, "?q=chart")
+		p.WaitText("h1", name+"chart")
+		wantJS(t, p, `!!window.marked`, "false")
+	}
+}
+
+func TestS29_FilterChangesInPlaceIfItsResultsHaveOtherInlineScripts(t *testing.T) {
+	st, p := newLayoutSite(t, func(_ string, r *http.Request) *layout {
+		results := map[string]string{"": `<script>function select() {}</script>`, "chart": `<script src="/a/chart.js"></script>`}
+		return &layout{body: `<form><button id="none" name="q" value="none">none</button><button id="chart" name="q" value="chart">chart</button></form>
+			<form method="post"><input id="draft" name="draft"></form>` + results[r.FormValue("q")]}
+	}), inChromium(t)
+	st.openLayout(p, "list")
+	p.Type("#draft", "half")
+	p.Click("#none")
+	p.WaitText("h1", "listnone")
+	wantJS(t, p, `[window.marked, draft.value, document.activeElement.id]`, "true,half,none")
+	p.Click("#chart")
+	waitJS(p, `[window.marked, document.body.className]`, ",chart")
+}
+
+func TestS29_FilterInADialogKeepsItOpen(t *testing.T) {
+	st, p := newLayoutSite(t, func(string, *http.Request) *layout {
+		return &layout{body: `<dialog id="modal"><form><input id="q" name="q"></form></dialog>`}
+	}), inChromium(t)
+	st.openLayout(p, "list")
+	p.Eval(`modal.showModal()`, nil)
+	p.Type("#q", "cat\r")
+	awaitHeading(p, "listcat")
+	wantJS(t, p, `[modal.open, document.activeElement.id]`, "true,q")
 }

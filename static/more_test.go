@@ -101,6 +101,20 @@ func TestLatePageOfAnotherFilterIsNotAdded(t *testing.T) {
 	p.Quiet()
 }
 
+func TestL6_PageOfAnotherUserIsNotAdded(t *testing.T) {
+	st, p := newListSite(t, func(w http.ResponseWriter, r *http.Request) bool {
+		if r.FormValue("page") == "" {
+			return false
+		}
+		_, _ = fmt.Fprint(w, `<!doctype html><html lang="en"><script data-ls-user="bob"></script><table data-ls-more>`+listPage("bob", "bob")+`</table>`)
+		return true
+	}), inChromium(t)
+	st.openList(p)
+	p.Eval(`document.querySelector("[rel=next]").click()`, nil)
+	p.WaitFor(`document.querySelector("[data-ls=kbob]")`)
+	wantJS(t, p, `[window.marked, location.search]`, ",?q=&page=1")
+}
+
 func TestListIsLoadedAgainIfTheTokenOfALaterPageHasExpired(t *testing.T) {
 	st, p := newListSite(t, nil), chromiumtest.Open(t).Visitor(t)
 	st.openList(p)

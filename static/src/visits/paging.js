@@ -23,6 +23,9 @@ const lists = (page = document) => [...page.querySelectorAll(LIST)];
 const partsOf = (/** @type {Element} */ list) => [...list.children].filter((child) => dom(child).matches(PART));
 const allParts = () => lists().flatMap(partsOf);
 
+/** @param {Document} page @returns {string} the user for whom it was rendered, or "" */
+export const userOf = (page) => page.querySelector("script[data-ls-user]")?.getAttribute("data-ls-user") ?? "";
+
 /**
  * Fetches a page of the site. The request consumes no flash message, because its answer may never be shown.
  * @param {string} url
@@ -83,7 +86,9 @@ async function replaceLink(link) {
 	part.ariaBusy = null;
 	if (!link.isConnected || link.href !== url) return true; // the page shows another list now
 	const list = /** @type {Element} */ (part.parentElement);
-	const fresh = page && lists(page)[lists().indexOf(list)];
+	// Another user can have signed in in another tab. A page that has only the list names no user.
+	const isForUser = page && ["", userOf(document)].includes(userOf(page));
+	const fresh = isForUser && lists(page)[lists().indexOf(list)];
 	if (!fresh) return false;
 	failures = 0;
 	const parts = partsOf(fresh).map((child) => document.importNode(child, true));

@@ -5,7 +5,7 @@
 import { dom } from "../page/dom.js";
 import { findRoot, ROOT } from "./addresses.js";
 import { changeFrame, copyFrameTo, frameOf, includesFrame } from "./attributes.js";
-import { fetchPage } from "./paging.js";
+import { fetchPage, userOf } from "./paging.js";
 
 export const DATA = "script[type*=json i]"; // never runs
 export const STYLES = "style,link[rel~=stylesheet i]";
@@ -16,7 +16,8 @@ const MORPHED = `${ROOT} :is(${STYLES}):not([nonce])`;
 
 /** @typedef {import("./attributes.js").Frame} Frame */
 /** @typedef {"swap" | "morph"} Change how the root becomes that of another page */
-/** @typedef {Record<Change, string[]>} Assets those that must be equal for each kind of change */
+/** @typedef {{text: string, file: string}} Asset what describe returns, and its address or "" if it is inline */
+/** @typedef {Record<Change, Asset[]>} Assets those that must be equal for each kind of change */
 
 /**
  * @typedef {object} Loaded the document as it was loaded
@@ -52,7 +53,7 @@ function hasEarlierScripts() {
 /** Returns for whom a page was rendered: the user and the language. @param {Document} page */
 function readerOf(page) {
 	const { lang, dir } = page.documentElement;
-	return JSON.stringify([page.querySelector("script[data-ls-user]")?.getAttribute("data-ls-user") ?? "", lang, dir]);
+	return JSON.stringify([userOf(page), lang, dir]);
 }
 
 /**
@@ -70,8 +71,14 @@ export function describe(asset, url) {
 /** @param {Document} page @param {string} url @returns {Assets} */
 function assetsOf(page, url) {
 	const assets = [...page.querySelectorAll(ASSETS)];
+	/** @param {Element} asset */
+	const fileOf = (asset) => {
+		const address = asset.getAttribute("src") ?? asset.getAttribute("href");
+		return address === null ? "" : new URL(address, url).href;
+	};
 	/** @param {Element[]} some */
-	const describeAll = (some) => [...new Set(some.map((asset) => describe(asset, url)))];
+	const describeAll = (some) =>
+		[...new Map(some.map((asset) => [describe(asset, url), fileOf(asset)]))].map(([text, file]) => ({ text, file }));
 	return { swap: describeAll(assets), morph: describeAll(assets.filter((asset) => !asset.matches(MORPHED))) };
 }
 
@@ -89,6 +96,7 @@ async function fetchCopy(signal) {
  * @property {string} url
  * @property {Change} change
  * @property {boolean} isBackground the user has not asked to leave, so a load would interrupt them
+ * @property {boolean} isFilter a GET form leads to the page's own path
  * @property {boolean} followsSubmit
  */
 
@@ -102,24 +110,34 @@ export async function fits(candidate, signal) {
 	if (!findRoot(page) || readerOf(page) !== loaded.reader) return false;
 	if (change === "swap" && dom(findRoot(page)).localName !== dom(findRoot())?.localName) return false;
 	const isDisconnected = /outdated|denied/.test(document.documentElement.dataset.lsStatus ?? ""); // permanently
-	const hasAssets = await hasSameAssets(candidate, signal).catch(() => false); // an address can be malformed
-	if (!isBackground && (isDisconnected || !hasAssets)) return false;
+	const hasAssets = await hasSameAssets(candidate, signal).catch(() => isBackground); // an address can be malformed
+	if (!hasAssets || (isDisconnected && !isBackground)) return false;
 	servedFrame ??= await findServedFrame(candidate, signal);
 	return !!servedFrame;
 }
 
 /**
- * Reports whether a page has the scripts and style sheets with which this document was loaded.
+ * Reports whether a page has the scripts and style sheets with which this document was loaded. A page with the same
+ * path also fits if it differs as the second copy does: by a token in an inline script, or an attribute that a script
+ * has changed.
  * @param {Candidate} candidate
  * @param {AbortSignal} signal
  */
-async function hasSameAssets({ page, url, change, isBackground }, signal) {
+async function hasSameAssets({ page, url, change, isBackground, isFilter }, signal) {
 	loaded.assets ??= assetsOf(document, loaded.url);
-	const present = loaded.assets[change];
-	const wanted = assetsOf(page, url)[change];
-	if (String(present) === String(wanted)) return true;
-	if (isBackground || !wanted.every((asset) => present.includes(asset))) return false;
-	return String((await fetchCopy(signal))?.assets[change]) === String(wanted);
+	if (isBackground && change === "morph") return true;
+	// The results of a filter can have inline assets, which are not worth the user's focus and entries.
+	const select = (/** @type {Assets} */ assets) => assets[change].filter(({ file }) => file || !isFilter);
+	const present = select(loaded.assets);
+	const wanted = select(assetsOf(page, url));
+	const texts = new Set(present.map(({ text }) => text));
+	const files = new Set(["", ...present.map(({ file }) => file)]);
+	/** @param {Asset[]} assets */
+	const outline = (assets) => JSON.stringify(assets.map(({ text, file }) => (texts.has(text) ? text : file)));
+	if (outline(present) === outline(wanted)) return true;
+	if (!wanted.every(({ text, file }) => (change === "swap" ? texts.has(text) : files.has(file)))) return false;
+	const copy = await fetchCopy(signal);
+	return !!copy && outline(select(copy.assets)) === outline(wanted);
 }
 
 /**

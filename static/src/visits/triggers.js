@@ -32,6 +32,7 @@ import {
 	go,
 	goAfterTyping,
 	goToNext,
+	isIdle,
 	isInSearch,
 	isOwnJump,
 	isRestoring,
@@ -58,7 +59,7 @@ export function watchTriggers(loadedFrom) {
 	addEventListener("pageshow", (event) => event.persisted && onPopState());
 	addEventListener("beforeunload", () => {
 		saveBeforeLeaving();
-		if (!isRestoring()) cancel(); // a request that the browser ends must not start another navigation
+		if (!isRestoring()) cancel(true); // a request that the browser ends must not start another navigation
 	});
 	watchPosition();
 	if (savedPosition() && findRoot() && withoutFragment(loadedFrom) !== withoutFragment(location.href)) {
@@ -112,11 +113,13 @@ function onInput(event) {
 	const form = formOf(event.target);
 	const url = form && filterAddress(form);
 	if (!url) return;
+	if (isRestoring() && !isOwnPath(shownAddress())) return; // after Back, the form is one of the page before
 	keepFilters();
 	if (!dom(form).hasAttribute("data-ls-typing")) return;
-	// The answer to the running visit would be for other text than the field has.
-	if (dom(form).matches(":invalid")) cancel();
-	else if (dom(event.target).matches("select,[type=checkbox],[type=radio]")) go({ url, cause: "choice" });
+	if (dom(form).matches(":invalid")) {
+		// The answer to the running visit would be for other text than the field has. After Back, the address needs it.
+		if (!isRestoring()) cancel();
+	} else if (dom(event.target).matches("select,[type=checkbox],[type=radio]")) go({ url, cause: "choice" });
 	else goAfterTyping({ url, cause: "typing", isComposing: event instanceof InputEvent && event.isComposing });
 }
 
@@ -160,7 +163,8 @@ function onStatus(event) {
 	const part = dom(event.target);
 	if (/** @type {CustomEvent} */ (event).detail.status !== "gone" || !part.matches?.(PART) || !part.closest(ROOT))
 		return;
-	if (performance.now() - renewedAt >= RENEW && !isRestoring()) {
+	// A visit that is running brings new tokens too.
+	if (performance.now() - renewedAt >= RENEW && isIdle()) {
 		renewedAt = performance.now();
 		go({ url: address(), cause: "renewal", position: currentPosition() });
 	}

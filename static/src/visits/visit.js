@@ -62,6 +62,9 @@ let isJumping = false; // this module is making the browser go to a fragment
 /** Reports whether the user has not asked to leave the page, so that an outage must not replace it. */
 const isBackground = (/** @type {Visit} */ { cause }) => cause === "typing" || cause === "renewal";
 
+/** Reports whether no visit is running. */
+export const isIdle = () => state.phase === "idle";
+
 /** Reports whether the page is on its way to the position of its history entry. */
 export const isRestoring = () => state.phase === "restoring" || !!state.visit?.position;
 
@@ -104,10 +107,10 @@ function reportEnd(byBrowser) {
 	dispatchEvent(new CustomEvent("lockstep-visit-end", { detail: { byBrowser } }));
 }
 
-/** Ends the running visit without starting another. */
-export function cancel() {
+/** Ends the running visit without starting another. @param {boolean} [byBrowser] the browser loads a page instead */
+export function cancel(byBrowser = false) {
 	enter("idle");
-	reportEnd(false);
+	reportEnd(byBrowser);
 }
 
 /** Starts a visit unless the user types on. @param {Visit} visit */
@@ -133,7 +136,13 @@ export async function go(visit) {
 	const { response, page } = (await fetchFor(visit, signal)) ?? {};
 	const url = new URL(response?.redirected ? response.url + new URL(visit.url).hash : visit.url);
 	const change = changeFor(visit, from, url);
-	const candidate = { url: url.href, change, isBackground: isBackground(visit), followsSubmit: visit.cause === "next" };
+	const candidate = {
+		url: url.href,
+		change,
+		isBackground: isBackground(visit),
+		isFilter: change === "morph" && (visit.cause === "form" || visit.cause === "choice"),
+		followsSubmit: visit.cause === "next",
+	};
 	const isFit = page && covers(url) && (await fits({ ...candidate, page }, signal));
 	// Keyboards of phones compose every word.
 	if (change === "morph" && !visit.isComposing) await untilFree(document.body);
@@ -208,10 +217,8 @@ function arrive(visit, { url, response, page, change }, oldRoot) {
 	keepNewerHTML(page);
 	if (change === "swap") saveDrafts(oldRoot, shownAddress());
 	else if (isOtherView && !visit.keepsFilters) resetFilters(oldRoot, page);
-	if (isAsked) {
-		clearFlash();
-		if (cause !== "choice") closeOverlays(oldRoot);
-	}
+	if (isAsked) clearFlash();
+	if (change === "swap" || isOtherView) closeOverlays(oldRoot);
 	setShown(url);
 	const root = showPage(oldRoot, page, change);
 
