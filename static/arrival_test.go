@@ -395,3 +395,18 @@ func TestS29_FilterInADialogKeepsItOpen(t *testing.T) {
 	awaitHeading(p, "listcat")
 	wantJS(t, p, `[modal.open, document.activeElement.id]`, "true,q")
 }
+
+func TestS29_DownloadDoesNotCancelBack(t *testing.T) {
+	st, p := newLayoutSite(t, func(string, *http.Request) *layout { return &layout{} }), inChromium(t)
+	st.mux.HandleFunc("GET /p/file", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
+	st.openLayout(p, "home")
+	followLink(p, "other")
+	awaitHeading(p, "other")
+	p.Eval(`window.text = Response.prototype.text;`+holdPages+goBack, nil)
+	p.WaitFor(`window.deliver`)
+	p.Eval(`Response.prototype.text = text`, nil)
+	followLink(p, "file")
+	p.Eval(`deliver()`, nil)
+	awaitHeading(p, "home")
+	wantJS(t, p, `location.pathname`, "/p/home")
+}

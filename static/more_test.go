@@ -130,3 +130,17 @@ func TestListIsLoadedAgainIfTheTokenOfALaterPageHasExpired(t *testing.T) {
 	p.WaitFor(`document.querySelector("tbody:last-child").dataset.lsStatus === "connected" && !document.querySelector(".ls-notice p")`)
 	p.Quiet()
 }
+
+func TestPageWithoutListsIsNotSearchedForEachNewRow(t *testing.T) {
+	st, p := newStub(t, `<div id="rows"></div>`), inChromium(t)
+	p.Goto(st.url + "/")
+	p.WaitFor(`document.readyState === "complete"`)
+	p.Eval(`window.searches = 0
+		const find = Element.prototype.querySelector
+		Element.prototype.querySelector = function (selector) {
+			searches += String(selector).includes("data-ls-more")
+			return find.call(this, selector)
+		}
+		for (let i = 0; i < 1000; i++) rows.append(document.createElement("p"))`, nil)
+	wantJS(t, p, `searches`, "0")
+}

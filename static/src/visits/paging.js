@@ -12,6 +12,7 @@ const LINK = "a[rel~=next][href]";
 export const PART = LIST + " > :not(caption,colgroup,thead,tfoot)";
 const NEXT = PART + LINK.slice(1) + "," + PART + " " + LINK; // the link is a part, or is in one
 const SETTLE = 5; // frames until parts with content-visibility have their real height after scrolling
+const MANY = 100; // added nodes from which one search of the document is cheaper than a search of each
 
 /** @type {WeakMap<Element, number>} for each part that was added: the number of its page, from 1 */
 const added = new WeakMap();
@@ -162,7 +163,11 @@ export function removePages(root) {
 /** Follows the page's lists, including those that are inserted later. Called once. */
 export function watchLists() {
 	const matters = (/** @type {any} */ node) => dom(node).matches?.([LIST, PART, LINK]) || dom(node).querySelector?.([LIST, LINK]);
-	const observer = new MutationObserver((records) => records.some(({ addedNodes }) => [...addedNodes].some(matters)) && observeLists());
+	const observer = new MutationObserver((records) => {
+		const nodes = records.flatMap(({ addedNodes }) => [...addedNodes]);
+		if (nodes.length >= MANY && !document.querySelector(LIST)) return;
+		if (nodes.some(matters)) observeLists();
+	});
 	observer.observe(document, { childList: true, subtree: true });
 	observeLists();
 }

@@ -47,6 +47,9 @@ export function changeEntry(isBehind) {
 	state = isBehind ? "behind" : "current";
 }
 
+/** Reports whether Back or Forward has chosen a history entry whose page is not shown yet. */
+export const awaitsPage = () => state === "behind";
+
 /** Keeps the position in the history entry until it is restored or the restoring is given up. */
 export function beginRestoring() {
 	if (state === "current") state = "restoring";

@@ -31,6 +31,7 @@ import {
 	endSearch,
 	go,
 	goAfterTyping,
+	goToEntry,
 	goToNext,
 	isIdle,
 	isInSearch,
@@ -138,7 +139,7 @@ function onPopState() {
 	const position = savedPosition();
 	const isBehind = isOtherPage(position) && !!findRoot();
 	changeEntry(isBehind);
-	if (isBehind) return void go({ url: location.href, cause: "history", position: position ?? { y: 0, pages: [] } });
+	if (isBehind) return goToEntry();
 	cancel();
 	if (!isOwnPath(shownAddress())) return; // the history entry belongs to another script
 	if (position) restore(position);

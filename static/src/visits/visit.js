@@ -18,10 +18,12 @@ import { address, dropChange, setEntry, write } from "./history.js";
 import { keepNewerHTML } from "./newer.js";
 import { fetchPage } from "./paging.js";
 import {
+	awaitsPage,
 	beginRestoring,
 	endRestoring,
 	restorePosition,
 	saveBeforeLeaving,
+	savedPosition,
 	savePosition,
 	setShown,
 	shownAddress,
@@ -124,6 +126,11 @@ export function goToNext(url) {
 	isAwaited = true;
 	dispatchEvent(new CustomEvent("lockstep-visit-start"));
 	go({ url, cause: "next" });
+}
+
+/** Visits the page of the history entry that Back or Forward has chosen. */
+export function goToEntry() {
+	go({ url: location.href, cause: "history", position: savedPosition() ?? { y: 0, pages: [] } });
 }
 
 /**
@@ -274,7 +281,11 @@ function leave({ position }, url, page) {
 	dropChange();
 	reportEnd(true);
 	const onlyScrolls = url.href.includes("#") && withoutFragment(url.href) === withoutFragment(location.href);
-	if (!position && !onlyScrolls) return location.assign(url);
+	if (!position && !onlyScrolls) {
+		location.assign(url);
+		if (awaitsPage()) goToEntry(); // this visit has replaced that of Back, and the document stays after a download
+		return;
+	}
 	if (!position || (page && findRoot(page))) return location.reload(); // a reload keeps the saved position
 	// After a reload, the other history entries of this document would belong to a page without visits, such as an error
 	// page, and Back would change only the address. A history entry that is replaced by one with another address gets a
