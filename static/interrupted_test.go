@@ -119,7 +119,7 @@ func TestS43_CommitBeforeTheAnswerDoesNotSeparateTwoClicks(t *testing.T) {
 		p.Click("#buy")
 		p.WaitText("#count", "1")
 		wantJS(t, p, `buy.form.ariaBusy`, "true")
-		p.Click("#buy")
+		p.Eval(`buy.dispatchEvent(new MouseEvent("click", {bubbles: true, cancelable: true, detail: 2}))`, nil)
 		p.Eval(`void fetch("/answer")`, nil)
 		p.WaitFor(noFormIsBusy)
 		s.wantNotes("a", "after 0")

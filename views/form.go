@@ -61,7 +61,7 @@ func FormCountsEachClick() FormOption {
 // have the names of the message's JSON. If the message is refused, the form shows why, and [Field] shows what the user had entered.
 // If a component is shown in several places, so are its forms, and all of them show the outcome.
 //
-// If the same form is sent twice, for example by a double click, the message is handled once. After it was accepted, the form can be used
+// If the same form is sent again before it is ready, for example by a double click, the message is handled once. After it was accepted, the form can be used
 // for the next message.
 func Form[S, In, Out any](message actors.AnyMessage[S, In, Out], action string, opts ...FormOption) templ.Component {
 	m := message.Message()

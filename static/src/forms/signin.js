@@ -118,3 +118,8 @@ function putDraft(form, { saved, entries }) {
 	const fields = namesIn8a89a38(form);
 	return putValues(entries.map(([name, value]) => ({ field: fields.get(name), value })));
 }
+
+/** Forgets the stored entries of a form, because it was sent after all. @param {string} id of the form */
+export function dropEntries(id) {
+	update((drafts) => drafts.filter((draft) => draft.id !== id));
+}

@@ -13,6 +13,7 @@ const SETTLED = 500; // ms after the start at which screen readers know the page
  * @property {HTMLFormElement} form
  * @property {string} [id] of the form
  * @property {string} [from] the address of its page
+ * @property {string} [record] the result of recordOf at that address
  * @property {Element[]} [twins] the other places that showed a form with this id
  */
 
@@ -26,9 +27,19 @@ export const formIn = (root, id) => root.querySelector(`form[data-ls-form="${CSS
 export const isOnPath = (address) => !address || address.split("?")[0] === location.pathname;
 
 /** Returns a form as the page has it now, also if an update has replaced it. @param {FormRef} ref */
-export function findForm({ form, id = "", from, twins = [] }) {
-	if (dom(form).isConnected) return form;
-	return (isOnPath(from) && formsIn(document, id).find((other) => !twins.includes(other))) || null;
+export function findForm({ form, id = "", from, record, twins = [] }) {
+	if (!dom(form).isConnected && !isOnPath(from)) return null;
+	const now = dom(form).isConnected ? form : formsIn(document, id).find((other) => !twins.includes(other));
+	if (!now) return null;
+	// A visit to the same path keeps the element, also if it is about another record then.
+	const isOther = record !== undefined && from !== location.pathname + location.search && record !== recordOf(now);
+	return isOther ? null : now;
+}
+
+/** Returns the hidden values that say what a form is about. @param {HTMLFormElement} form */
+export function recordOf(form) {
+	const inputs = dom(form).querySelectorAll("input[type=hidden]:not([name^=_ls_],[name*=csrf i],[name*=token i])");
+	return JSON.stringify([...inputs].map(({ name, value }) => [name, value]));
 }
 
 /** @param {string} name @param {Record<string, string>} attributes @returns {HTMLElement} */
@@ -91,7 +102,10 @@ export function clearAlerts(ref) {
 		...document.querySelectorAll(`${FLASH}>*`),
 	]) {
 		const button = paragraph.querySelector(RESEND);
-		if (!button || button.value === ref.id) paragraph.remove();
+		// An offer in the flash region is about this form only if the user cannot see the form.
+		const isOwn =
+			button?.value === ref.id && (form?.contains(paragraph) || !form || form.checkVisibility?.() === false);
+		if (!button || isOwn) paragraph.remove();
 	}
 }
 

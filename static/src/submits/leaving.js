@@ -50,13 +50,14 @@ export class Departure {
 
 	/** Stops the browser's load, and ends the attempt then. A visit goes on, because submits outlast it. */
 	halt() {
-		if (!this.#isLoading || this.#watch.signal.aborted) return;
+		if (!this.#isLoading) return;
 		this.abandon();
 		stop();
 	}
 
 	/** Ends the attempt without a call of onStay. */
 	abandon() {
+		this.#isLoading = false;
 		this.#watch.abort();
 	}
 
@@ -78,6 +79,7 @@ export class Departure {
 	#stay(isCertain) {
 		if (this.#watch.signal.aborted) return;
 		this.#watch.abort();
+		this.#isLoading &&= !isCertain;
 		this.#onStay(isCertain);
 	}
 

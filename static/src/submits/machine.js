@@ -59,12 +59,12 @@
  *     | {type: "resend", ids: number[]}
  *     | {type: "edit", place: number}
  *     | {type: "update", id: number, content: string}
- *     | {type: "uploaded" | "lost" | "stored" | "shown" | "depart" | "emptied" | "expired", id: number}
+ *     | {type: "uploaded" | "lost" | "stored" | "shown" | "depart" | "emptied" | "withdrawn" | "expired", id: number}
  *     | {type: "reply", id: number, reply: Reply, isRepeat?: boolean}
  *     | {type: "stay", isCertain: boolean}} Event
  * counts: the click is a submit of its own, even if it equals another. update: the server has changed the form. lost: a
  * request got no answer. depart: the entries are kept, so a redirect can follow. stay: the other page has not come.
- * emptied: its form has lost the entries. expired: its next page cannot be loading any more.
+ * emptied: its form has lost the entries. withdrawn: the user has reset it. expired: its next page cannot be loading any more.
  */
 
 /**
@@ -154,6 +154,9 @@ class Step {
 			case "emptied":
 				submit.action = "";
 				return;
+			case "withdrawn":
+				if (submit.state === "unknown") submit.passed = "by answer"; // no other submit takes it along
+				return;
 			case "expired":
 				if (submit.state === "accepted") submit.doubt = "none";
 				if (submit.state === "unsettled" && submit.doubt === "same entries") this.#remove(submit);
@@ -165,9 +168,10 @@ class Step {
 
 	/** @param {number} id @param {Click} click @param {boolean} counts */
 	#click(id, click, counts) {
-		const equal = this.submits.filter(
-			({ content, contentNow }) => click.content === content || click.content === contentNow,
-		);
+		// An update can also have made the form one for another record. That matters unless the page is being left.
+		const isEqual = (/** @type {Submit} */ { state, content, contentNow }) =>
+			click.content === content || (click.content === contentNow && (state === "leaving" || state === "unsettled"));
+		const equal = this.submits.filter(isEqual);
 		const first = equal.filter((other) => isBusy(other) && (other.isLast || other.state === "uploading")).pop();
 		if (first && !counts) {
 			this.commands.push({ type: "ignore", id: first.id });
@@ -180,10 +184,12 @@ class Step {
 			const doubt = earlier.doubt === "none" || earlier.content === click.content ? earlier.doubt : "other entries";
 			Object.assign(earlier, click, { key: earlier.key, contentNow: click.content, doubt, since: "nothing" });
 			this.commands.push({ type: "take", id: earlier.id });
-			return this.#resend([earlier]);
+			this.#resend([earlier]);
+			earlier.isLast = true; // the others were not clicked, so a double click is still one
+			return;
 		}
 		// A click that counts does not pass the earlier clicks that are not known.
-		if (earlier?.state === "unknown" && earlier.passed !== "by answer") this.#resend([earlier]);
+		if (earlier?.state === "unknown") this.#resend([earlier]);
 		this.commands.push({ type: "take", id });
 		/** @type {Progress} */
 		const progress = {
@@ -200,19 +206,23 @@ class Step {
 
 	/**
 	 * Sends submits again, and with them all that are not known in their queues, unless the user has gone on without those.
+	 * Those of the same button are always included, because they share one offer.
 	 * @param {Submit[]} chosen
 	 */
 	#resend(chosen) {
 		const idle = chosen.filter((submit) => !isBusy(submit));
+		const goesWith = (/** @type {Submit} */ other, /** @type {Submit} */ submit) =>
+			other.passed === "by answer"
+				? other.place === submit.place && other.action !== "" && other.action === submit.action
+				: sharesQueue(other, submit);
 		const isIncluded = (/** @type {Submit} */ other) =>
-			other.state === "unknown" && other.passed !== "by answer" && idle.some((submit) => sharesQueue(submit, other));
+			other.state === "unknown" && idle.some((submit) => goesWith(other, submit));
 		for (const submit of this.submits.filter((other) => idle.includes(other) || isIncluded(other))) {
 			if (submit.passed !== "no") submit.passed = submit.doubt === "none" ? "no" : "by request";
 			if (this.exit?.id === submit.id) this.#cancelExit();
 			submit.mayLeave = !this.submits.some(({ place, since }) => place === submit.place && since === "edit");
 			this.#begin(submit);
 		}
-		for (const submit of idle) submit.isLast = true; // the others were not clicked, so a double click is still one
 	}
 
 	/** @param {Submit} submit */

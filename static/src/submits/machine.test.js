@@ -58,7 +58,7 @@ class World {
 			if (this.meaningOf(form).intent || this.intents.length < this.site.submits)
 				yield [`click ${form}`, (w) => w.click(form)];
 			const ids = this.intents.filter((one) => one.form === form && one.isOffered).map(({ id }) => id);
-			if (ids.length) yield [`send ${ids} again`, (w) => w.resend(ids)];
+			if (ids.length) yield [`send ${ids} again`, (w) => w.dispatch({ type: "resend", ids })];
 		}
 		yield ["edit", (w) => w.edit()];
 		if (this.page === "loading") {
@@ -106,11 +106,6 @@ class World {
 		assert.equal(taken.type, isDouble ? "ignore" : "take");
 		assert.equal(taken.id, intent?.id ?? id, "the click is taken for another submit");
 		if (!isDouble) this.intents[taken.id].isLast = true;
-	}
-
-	resend(ids) {
-		this.dispatch({ type: "resend", ids });
-		for (const id of ids) this.intents[id].isLast = true;
 	}
 
 	edit() {

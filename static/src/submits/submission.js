@@ -5,7 +5,17 @@ import { showAcceptance } from "../forms/acceptance.js";
 import { quoteEntries, showRefusal } from "../forms/refusal.js";
 import { addressOf, headersOf } from "../forms/request.js";
 import { upload } from "../forms/upload.js";
-import { alert, clearAlerts, findForm, formsIn, isOnPath, linkTo, showFlash } from "../page/alerts.js";
+import {
+	alert,
+	clearAlerts,
+	findForm,
+	formsIn,
+	isOnPath,
+	linkTo,
+	offerResend,
+	recordOf,
+	showFlash,
+} from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { attribute } from "../page/html.js";
@@ -41,6 +51,9 @@ export class Submission {
 	#options;
 	/** @type {Submission | undefined} the submit of the same form that was open when this one was made */
 	previous;
+	/** @type {string | undefined} the key from before a sign-in, if this submit has taken it */
+	keptKey;
+	hasLeft = false; // a visit has led to another path since it was sent, so its next page does not follow
 
 	/**
 	 * @param {HTMLFormElement} form
@@ -53,6 +66,7 @@ export class Submission {
 		this.form = form;
 		this.submitter = submitter;
 		this.id = attribute(form, "data-ls-form");
+		this.record = recordOf(form);
 		this.twins = formsIn(document, this.id).filter((other) => other !== form);
 		this.url = original?.url ?? addressOf(form, submitter);
 		this.from = original?.from ?? location.pathname + location.search;
@@ -105,6 +119,7 @@ export class Submission {
 	begin() {
 		const isFirst = !this.current.change;
 		if (!isFirst) this.current = new Try();
+		this.hasLeft = false;
 		clearAlerts(this);
 		this.current.change = expect(
 			this.element,
@@ -139,7 +154,7 @@ export class Submission {
 
 	/** Returns the page that follows an accepted submit, or undefined if this page stays. @param {Answer} answer */
 	nextPage({ next }) {
-		if (!next || !isOnPath(this.from)) return;
+		if (!next || this.hasLeft || !isOnPath(this.from)) return;
 		const url = new URL(next, location.href);
 		const here = [this.from, location.pathname + location.search];
 		const stays = url.origin === location.origin && here.includes(url.pathname + url.search);
@@ -149,6 +164,12 @@ export class Submission {
 	/** Waits until the page shows the commit, and resets the form. @param {() => Since} since */
 	reset(since) {
 		return showAcceptance(this, this.current.shown, since);
+	}
+
+	/** Shows the offer of a submit that is not known once more. */
+	offerAgain() {
+		offerResend(this, this.current.answer.message ?? "");
+		this.current.isOffered = true;
 	}
 
 	/** Reports an accepted submit to the user and the application. */

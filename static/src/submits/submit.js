@@ -6,7 +6,8 @@ import { resetSent } from "../fields/snapshot.js";
 import { preventRestoring } from "../forms/acceptance.js";
 import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
 import { rerender } from "../forms/rerender.js";
-import { findForm, linkTo, RESEND, showFlash } from "../page/alerts.js";
+import { dropEntries } from "../forms/signin.js";
+import { findForm, isOnPath, linkTo, RESEND, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { dropFlash, showWaitingFlash } from "../page/flash.js";
 import { attribute, SCOPE } from "../page/html.js";
@@ -22,6 +23,9 @@ import { Submission } from "./submission.js";
 /** @typedef {import("./submission.js").Outcome} Outcome */
 
 const FORM = "form[data-ls-form]";
+const BUSY_BUTTON =
+	`${FORM}[aria-busy]:not([data-ls-each-click]) ` +
+	':is(button:not([type=button],[type=reset],[name="ls:render"],[data-ls-cancel]),input[type=submit])';
 const LOADING = 50000; // ms for which a next page may still come after its form is ready again
 
 let state = START;
@@ -36,6 +40,7 @@ let exit;
 /** @type {WeakMap<Element, number>} stand for elements in the state */
 const numbers = new WeakMap();
 let count = 0;
+let overdueUntil = 0; // the time until which a next page may still come, although its form is ready
 
 /**
  * Sends a form of views.Form as a submit by the user does, without the browser's validation and without a submit event.
@@ -52,6 +57,7 @@ function click(submission, counts) {
 	const scope = dom(form).closest(SCOPE);
 	const keptKey = keptKeys.get(submission.id);
 	keptKeys.delete(submission.id);
+	submission.keptKey = keptKey;
 	/** @type {import("./machine.js").Click} */
 	const click = {
 		place: placeOf(form),
@@ -85,9 +91,14 @@ function numberOf(element) {
 	return Number(numbers.get(element));
 }
 
-/** A form that an update has put in the place of a submitted one is the same place. @param {HTMLFormElement} form */
-const placeOf = (form) =>
-	state.submits.find(({ id }) => submissions.get(id)?.element === form)?.place ?? numberOf(form);
+/** A form that replaces a submitted one is the same place, and one for another record is not. @param {HTMLFormElement} form */
+const placeOf = (form) => state.submits.find((submit) => formOfSubmit(submit) === form)?.place ?? ++count;
+
+/** @param {Submit} submit */
+function formOfSubmit({ id }) {
+	const submission = submissions.get(id);
+	return submission && findForm(submission);
+}
 
 /** @param {number} id */
 const submitOf = (id) => state.submits.find((submit) => submit.id === id);
@@ -123,8 +134,9 @@ async function perform(command, submit, submission) {
 	const next = submission.nextPage(submission.current.answer);
 	switch (command.type) {
 		case "begin":
+			if (performance.now() < overdueUntil) exit?.departure.halt(); // that page would end the request
 			for (const other of submissions.values())
-				if (other.element === submission.element) other.current.isOffered = false;
+				if (findForm(other) === submission.element) other.current.isOffered = false;
 			return submission.begin();
 		case "upload":
 			return receive(await submission.upload(key).catch(unanswered));
@@ -158,18 +170,32 @@ function go(id, submission) {
 
 /** @param {boolean} isCertain see Departure */
 function stay(isCertain) {
+	if (!isCertain) overdueUntil = performance.now() + LOADING;
 	for (const { id } of isCertain ? [] : state.submits.filter((submit) => submit.state === "leaving")) {
 		setTimeout(() => dispatch({ type: "expired", id }), LOADING);
 	}
 	dispatch({ type: "stay", isCertain });
 }
 
-/** Resets a form for an earlier submit, which has left that to a download. @param {Submission} download */
-async function resetForPrevious({ previous }) {
-	if (!previous || (await previous.current.outcome).status !== "accepted" || previous.current.answer.file) return;
-	const isAfter = (/** @type {Submit} */ { id }) =>
-		submissions.get(id) !== previous && submissions.get(id)?.element === previous.element;
-	await previous.reset(() => (state.submits.some(isAfter) ? "submit" : "edit"));
+/**
+ * Saves a file. Its submit has stored nothing, so it gives back what it has taken from the form's other submits.
+ * @param {number} id
+ * @param {Submission} download
+ * @param {File} file
+ */
+async function concludeDownload(id, download, file) {
+	const { previous, keptKey } = download;
+	download.current.change?.drop();
+	save(file);
+	if (keptKey) keptKeys.set(download.id, keptKey);
+	const others = () => state.submits.filter((other) => other.id !== id && formOfSubmit(other) === download.element);
+	if (previous && (await previous.current.outcome).status === "accepted" && !previous.current.answer.file) {
+		const isLater = (/** @type {Submit} */ other) => submissions.get(other.id) !== previous;
+		await previous.reset(() => (others().some(isLater) ? "submit" : "edit")).catch(reportError);
+	}
+	dispatch({ type: "shown", id });
+	for (const other of others()) if (other.state === "unknown" && other.action) submissions.get(other.id)?.offerAgain();
+	download.reportAccepted();
 }
 
 /** @param {number} id @param {Submission} submission @param {boolean} wasDoneBefore */
@@ -177,13 +203,8 @@ async function concludeAccepted(id, submission, wasDoneBefore) {
 	const { current } = submission;
 	if (wasDoneBefore) dropFlash(); // it would say that the submit has had its effect now
 	showWaitingFlash();
-	if (current.answer.file) {
-		current.change?.drop();
-		save(current.answer.file);
-		dispatch({ type: "shown", id });
-		resetForPrevious(submission);
-		return submission.reportAccepted();
-	}
+	if (current.answer.file) return concludeDownload(id, submission, current.answer.file);
+	dropEntries(submission.id);
 	current.shown = current.change?.shown() ?? current.shown;
 	if (current.answer.reply === "next page" && !wasDoneBefore) return submission.reportAccepted();
 	await reset(id, submission);
@@ -218,11 +239,7 @@ async function concludeFailed(submit, submission, status) {
 
 /** Marks the forms of the open submits, and only those. */
 function showBusy() {
-	const formsOf = (/** @type {Submit[]} */ submits) =>
-		submits.flatMap(({ id }) => {
-			const submission = submissions.get(id);
-			return (submission && findForm(submission)) ?? [];
-		});
+	const formsOf = (/** @type {Submit[]} */ submits) => submits.flatMap((submit) => formOfSubmit(submit) ?? []);
 	const forms = new Set(formsOf(state.submits.filter(isBusy)));
 	for (const form of busyForms) if (!forms.has(form)) dom(form).removeAttribute("aria-busy");
 	for (const form of forms) if (!dom(form).ariaBusy) dom(form).setAttribute("aria-busy", "true");
@@ -231,13 +248,25 @@ function showBusy() {
 }
 
 /** An update can replace a busy form, or change its hidden values. A further click is then still the same submit. */
-function onUpdate(/** @type {Event} */ { target }) {
+function onUpdate(/** @type {Event} */ event) {
+	const { target, detail } = /** @type {CustomEvent} */ (event);
 	showBusy();
+	if (!detail.target) return; // a visit shows what the user has asked for
 	for (const { id } of state.submits.filter((submit) => isBusy(submit) && submit.since === "nothing")) {
 		const submission = /** @type {Submission} */ (submissions.get(id));
 		const isChanged = dom(target).contains(submission.element) || dom(submission.element).contains(target);
 		const content = isChanged && submission.contentNow();
 		if (content) dispatch({ type: "update", id, content });
+	}
+}
+
+/** The offer of a submit moves to the flash region if its form is about another record now. */
+function onVisit() {
+	for (const submission of submissions.values()) {
+		submission.hasLeft ||= !isOnPath(submission.from);
+		if (!submission.current.isOffered || findForm(submission)) continue;
+		for (const paragraph of dom(submission.form).querySelectorAll("[data-ls-outcome]")) paragraph.remove();
+		submission.offerAgain();
 	}
 }
 
@@ -259,11 +288,15 @@ function onInput({ target }) {
 }
 
 /** @param {MouseEvent} event */
-function onClick({ target }) {
+function onClick(event) {
+	const { target } = event;
+	// The commit of the first click can have changed the form's hidden values already.
+	if (event.detail > 1 && dom(target).closest?.(BUSY_BUTTON)) return event.preventDefault();
 	if (!(target instanceof HTMLButtonElement)) return;
 	if (target.matches(RESEND)) {
 		const isMeant = (/** @type {Submission} */ one) =>
 			one.current.isOffered && one.id === target.value && (!target.form || target.form === one.element);
+		if (!target.form) target.parentElement?.remove();
 		dispatch({ type: "resend", ids: [...submissions].flatMap(([id, one]) => (isMeant(one) ? id : [])) });
 	} else if (target.matches("[data-ls-repeat]")) {
 		const original = repeatable.get(Number(target.value));
@@ -272,11 +305,21 @@ function onClick({ target }) {
 	}
 }
 
+/** @param {Event} event */
+function onReset({ target, defaultPrevented }) {
+	if (defaultPrevented || dom(target).ariaBusy) return;
+	for (const { id } of state.submits.filter((submit) => formOfSubmit(submit) === target)) {
+		dispatch({ type: "withdrawn", id });
+	}
+}
+
 /** Sends the page's forms, including later ones. Called once. */
 export function watchForms() {
 	addEventListener("submit", onSubmit); // on window, after the application's listeners, which can prevent it
 	addEventListener("input", onInput, true);
 	addEventListener("click", onClick);
+	addEventListener("reset", onReset);
+	addEventListener("lockstep:visit", onVisit, true);
 	addEventListener("lockstep:update", onUpdate, true);
 	addEventListener("beforeunload", (event) => {
 		if (state.submits.some(isUnanswered) || document.querySelector(RESEND)) event.preventDefault();
