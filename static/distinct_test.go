@@ -17,21 +17,21 @@ import (
 
 var (
 	// pickerView has a form whose value a script sets.
-	pickerView = views.Component1("distinct-picker", wholeDesk, func(d desk) templ.Component {
+	pickerView = views.Component1("distinct_picker", wholeDesk, func(d desk) templ.Component {
 		return parts(`<div><i id="ticks">`, d.Ticks, `</i>`, within(views.Form(addNote, "/note/a"),
 			`<input id="picked" type="hidden" name="text" value="none"><button id="go">Go</button>`), `</div>`)
 	})
 	// datePickerView has a visible field whose value a script sets.
-	datePickerView = views.Component1("distinct-date", wholeDesk, func(d desk) templ.Component {
+	datePickerView = views.Component1("distinct_date", wholeDesk, func(d desk) templ.Component {
 		return parts(`<div><i id="ticks">`, d.Ticks, `</i>`, within(views.Form(addNote, "/note/a"), noteFields("x")), `</div>`)
 	})
 	// inboxView has one row, which each tick replaces by that of another item.
-	inboxView = views.Component1("distinct-inbox", wholeDesk, func(d desk) templ.Component {
+	inboxView = views.Component1("distinct_inbox", wholeDesk, func(d desk) templ.Component {
 		return parts(`<div><i id="ticks">`, d.Ticks, `</i><ul><li id="item`, d.Ticks, `">`,
 			within(views.Form(addNote, "/note/a", views.FormAttrs(templ.Attributes{"id": fmt.Sprint("form", d.Ticks)})),
 				`<input type="hidden" name="text" value="item `, d.Ticks, `"><button id="approve`, d.Ticks, `">Approve</button>`), `</li></ul></div>`)
 	})
-	ticksView = views.Component1("distinct-ticks", wholeDesk, func(d desk) templ.Component { return parts(`<i id="ticks">`, d.Ticks, `</i>`) })
+	ticksView = views.Component1("distinct_ticks", wholeDesk, func(d desk) templ.Component { return parts(`<i id="ticks">`, d.Ticks, `</i>`) })
 )
 
 func TestS9_ValueThatAScriptSetsIsNoDoubleClick(t *testing.T) {
