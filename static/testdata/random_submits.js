@@ -249,6 +249,7 @@ class Round {
 		view.addEventListener("lockstep:navigate", () => this.#onNavigate(), true);
 		view.addEventListener("lockstep:visit", () => {
 			this.#note(`  visited ${view.location.pathname}`);
+			for (const intent of this.#latest.values()) intent.hasLostItsPage = true;
 			if (this.#page === "visiting") this.#page = "shown";
 		});
 		view.addEventListener("beforeunload", (event) => {
@@ -284,7 +285,8 @@ class Round {
 		);
 		this.#outcomes++;
 		const intent = this.#latest.get(name);
-		const isItsOutcome = !this.#isBusy(name) || this.#unconfirmedOf(name).length === 1;
+		// After an alert, "Send again" can be about an earlier submit of the form.
+		const isItsOutcome = (!this.#isBusy(name) && !intent?.isTold) || this.#unconfirmedOf(name).length === 1;
 		if (detail.status === "accepted" && intent && isItsOutcome && !alert && !intent.isCancelled)
 			intent.isConfirmed = true;
 		for (const one of this.#latest.values()) {
@@ -329,7 +331,7 @@ class Round {
 		const isEqual = !!latest && latest.text === text && name !== COUNTED;
 		const press = () => form.querySelector("button.send").click();
 		const mayBeReset = name === UPLOAD && this.#unconfirmedOf(name).length > 1; // a later upload can end first
-		if (isBusy && latest && !isFilled && !mayBeReset && text !== latest.text) {
+		if (isBusy && latest && !latest.hasLostItsPage && !isFilled && !mayBeReset && text !== latest.text) {
 			this.problems.push(`the busy form ${name} shows "${text}" in place of "${latest.text}"`);
 		}
 		if (!text || (name === UPLOAD && !form.elements.file.files[0])) return;
