@@ -22,6 +22,7 @@ const COUNTED = "like";
  * @property {boolean} [isConfirmed]
  * @property {boolean} [isOvertaken]
  * @property {boolean} [isAbandoned]
+ * @property {boolean} [hasLostItsPage] a visit has replaced its form by one without its entries
  * @property {boolean} [mayBeAccepted] its form has reported an acceptance since, which can be that of another submit
  * @property {boolean} [isCancelled] the user has cancelled its newest upload
  */

@@ -23,7 +23,11 @@ const buildOf = (page) => page.querySelector("meta[name=lockstep-build]")?.getAt
 
 /** @returns {Promise<Copy | null>} */
 async function loadCopy() {
-	const response = await fetch(location.href, { headers: { Accept: "text/html", "Lockstep-Background": "1" }, cache: "no-store", redirect: "manual" });
+	const response = await fetch(location.href, {
+		headers: { Accept: "text/html", "Lockstep-Background": "1" },
+		cache: "no-store",
+		redirect: "manual",
+	});
 	if (response.type === "opaqueredirect" || response.status === 401 || response.status === 403) return null;
 	if (response.status >= 500) throw new Error(response.statusText);
 	if (!response.ok) return { scopes: [] };
@@ -45,9 +49,13 @@ async function loadCopy() {
  * @returns {Promise<Element | string>} the scope, or the status "denied" or "gone"; rejected if the server could not be reached
  */
 export async function findScope(asker, names) {
-	if (!copy || address !== location.href || askers.has(asker)) { // a scope asks again if the server has restarted again
-		const mine = (copy = loadCopy());
-		const forget = () => void (copy === mine && (copy = undefined));
+	if (!copy || address !== location.href || askers.has(asker)) {
+		// a scope asks again if the server has restarted again
+		const mine = loadCopy();
+		const forget = () => {
+			if (copy === mine) copy = undefined;
+		};
+		copy = mine;
 		copy.then(() => setTimeout(forget, KEPT), forget);
 		askers = new Set();
 		address = location.href;
