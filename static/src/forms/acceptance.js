@@ -48,6 +48,7 @@ export async function showAcceptance(sent, shown, since) {
 	await shown;
 	await untilFree(current());
 	const form = current();
+	if (dom(form).isConnected && !findForm(sent)) return; // it is about another record now
 	if (wasReshaped && since() !== "nothing") {
 		dom(form).setAttribute(RESHAPED, ""); // the user goes on with these rows, for which the page has no stored values
 		if (since() === "edit") showErrors(form, new Map());

@@ -119,7 +119,7 @@ function putDraft(form, { saved, entries }) {
 	return putValues(entries.map(([name, value]) => ({ field: fields.get(name), value })));
 }
 
-/** Forgets the stored entries of a form, because it was sent after all. @param {string} id of the form */
-export function dropEntries(id) {
-	update((drafts) => drafts.filter((draft) => draft.id !== id));
+/** Forgets the stored entries of a submit that was accepted after all. @param {string} id of its form @param {string} [key] */
+export function dropEntries(id, key) {
+	update((drafts) => drafts.filter((draft) => draft.id !== id || draft.key !== key));
 }

@@ -13,7 +13,7 @@ const SETTLED = 500; // ms after the start at which screen readers know the page
  * @property {HTMLFormElement} form
  * @property {string} [id] of the form
  * @property {string} [from] the address of its page
- * @property {string} [record] the result of recordOf at that address
+ * @property {string} [subject] the result of subjectOf at that address
  * @property {Element[]} [twins] the other places that showed a form with this id
  */
 
@@ -27,17 +27,17 @@ export const formIn = (root, id) => root.querySelector(`form[data-ls-form="${CSS
 export const isOnPath = (address) => !address || address.split("?")[0] === location.pathname;
 
 /** Returns a form as the page has it now, also if an update has replaced it. @param {FormRef} ref */
-export function findForm({ form, id = "", from, record, twins = [] }) {
+export function findForm({ form, id = "", from, subject, twins = [] }) {
 	if (!dom(form).isConnected && !isOnPath(from)) return null;
 	const now = dom(form).isConnected ? form : formsIn(document, id).find((other) => !twins.includes(other));
 	if (!now) return null;
 	// A visit to the same path keeps the element, also if it is about another record then.
-	const isOther = record !== undefined && from !== location.pathname + location.search && record !== recordOf(now);
+	const isOther = subject !== undefined && from !== location.pathname + location.search && subject !== subjectOf(now);
 	return isOther ? null : now;
 }
 
 /** Returns the hidden values that say what a form is about. @param {HTMLFormElement} form */
-export function recordOf(form) {
+export function subjectOf(form) {
 	const inputs = dom(form).querySelectorAll("input[type=hidden]:not([name^=_ls_],[name*=csrf i],[name*=token i])");
 	return JSON.stringify([...inputs].map(({ name, value }) => [name, value]));
 }
@@ -94,7 +94,7 @@ export const offerResend = (ref, text) =>
 /** @param {URL} url @param {string} text */
 export const linkTo = (url, text) => create("a", { href: url.href }, text);
 
-/** Removes the alerts of a form and the messages of the flash region, except offers to send another form again. @param {FormRef} ref */
+/** Removes the alerts of a form and the messages of the flash region, except its offers to send a submit again. @param {FormRef} ref */
 export function clearAlerts(ref) {
 	const form = dom(findForm(ref));
 	for (const paragraph of [
@@ -102,10 +102,7 @@ export function clearAlerts(ref) {
 		...document.querySelectorAll(`${FLASH}>*`),
 	]) {
 		const button = paragraph.querySelector(RESEND);
-		// An offer in the flash region is about this form only if the user cannot see the form.
-		const isOwn =
-			button?.value === ref.id && (form?.contains(paragraph) || !form || form.checkVisibility?.() === false);
-		if (!button || isOwn) paragraph.remove();
+		if (!button || form?.contains(paragraph)) paragraph.remove();
 	}
 }
 

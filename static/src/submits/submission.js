@@ -13,7 +13,7 @@ import {
 	isOnPath,
 	linkTo,
 	offerResend,
-	recordOf,
+	subjectOf,
 	showFlash,
 } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
@@ -53,6 +53,7 @@ export class Submission {
 	previous;
 	/** @type {string | undefined} the key from before a sign-in, if this submit has taken it */
 	keptKey;
+	isAboutOther = false; // a visit has made its form one for another record
 	hasLeft = false; // a visit has led to another path since it was sent, so its next page does not follow
 
 	/**
@@ -66,7 +67,7 @@ export class Submission {
 		this.form = form;
 		this.submitter = submitter;
 		this.id = attribute(form, "data-ls-form");
-		this.record = recordOf(form);
+		this.subject = subjectOf(form);
 		this.twins = formsIn(document, this.id).filter((other) => other !== form);
 		this.url = original?.url ?? addressOf(form, submitter);
 		this.from = original?.from ?? location.pathname + location.search;

@@ -7,7 +7,7 @@ import { preventRestoring } from "../forms/acceptance.js";
 import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
 import { rerender } from "../forms/rerender.js";
 import { dropEntries } from "../forms/signin.js";
-import { findForm, isOnPath, linkTo, RESEND, showFlash } from "../page/alerts.js";
+import { findForm, isOnPath, linkTo, RESEND, subjectOf, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { dropFlash, showWaitingFlash } from "../page/flash.js";
 import { attribute, SCOPE } from "../page/html.js";
@@ -71,9 +71,14 @@ function click(submission, counts) {
 	const previous = state.submits.filter((other) => isBusy(other) && other.place === click.place).pop();
 	submission.previous = previous && submissions.get(previous.id);
 	let { outcome } = submission.current;
+	/** @type {Submission | undefined} */
+	let replaced;
 	const next = step(state, { type: "click", id: ++count, click, counts });
 	for (const command of next.commands) {
-		if (command.type === "take") submissions.set(command.id, submission);
+		if (command.type === "take") {
+			replaced = submissions.get(command.id);
+			submissions.set(command.id, submission);
+		}
 		if (command.type !== "ignore") continue;
 		const first = /** @type {Submission} */ (submissions.get(command.id));
 		outcome = first.current.outcome;
@@ -82,6 +87,10 @@ function click(submission, counts) {
 			outcome.then(({ status }) => status === "accepted" && resetSent(form, submission.snapshot));
 	}
 	advance(next);
+	// Other hidden values can be a correction or another record, which the user must not take for saved.
+	const warning =
+		replaced?.current.isOffered && replaced.subject !== submission.subject && replaced.current.answer.message;
+	if (warning) showFlash(warning);
 	return outcome;
 }
 
@@ -134,9 +143,11 @@ async function perform(command, submit, submission) {
 	const next = submission.nextPage(submission.current.answer);
 	switch (command.type) {
 		case "begin":
+			submission.current.isOffered = false;
 			if (performance.now() < overdueUntil) exit?.departure.halt(); // that page would end the request
 			for (const other of submissions.values())
 				if (findForm(other) === submission.element) other.current.isOffered = false;
+			removeStaleOffers();
 			return submission.begin();
 		case "upload":
 			return receive(await submission.upload(key).catch(unanswered));
@@ -204,7 +215,7 @@ async function concludeAccepted(id, submission, wasDoneBefore) {
 	if (wasDoneBefore) dropFlash(); // it would say that the submit has had its effect now
 	showWaitingFlash();
 	if (current.answer.file) return concludeDownload(id, submission, current.answer.file);
-	dropEntries(submission.id);
+	dropEntries(submission.id, submitOf(id)?.key);
 	current.shown = current.change?.shown() ?? current.shown;
 	if (current.answer.reply === "next page" && !wasDoneBefore) return submission.reportAccepted();
 	await reset(id, submission);
@@ -237,6 +248,14 @@ async function concludeFailed(submit, submission, status) {
 	if (current.answer.leave) dispatch({ type: "depart", id });
 }
 
+/** Removes the offers in the flash region whose submits were sent again or replaced. */
+function removeStaleOffers() {
+	const offered = [...submissions.values()].filter((one) => one.current.isOffered).map(({ id }) => id);
+	for (const button of document.querySelectorAll(`[data-ls-flash] ${RESEND}`)) {
+		if (!offered.includes(attribute(button, "value"))) button.parentElement?.remove();
+	}
+}
+
 /** Marks the forms of the open submits, and only those. */
 function showBusy() {
 	const formsOf = (/** @type {Submit[]} */ submits) => submits.flatMap((submit) => formOfSubmit(submit) ?? []);
@@ -250,6 +269,11 @@ function showBusy() {
 /** An update can replace a busy form, or change its hidden values. A further click is then still the same submit. */
 function onUpdate(/** @type {Event} */ event) {
 	const { target, detail } = /** @type {CustomEvent} */ (event);
+	for (const one of submissions.values()) {
+		if (!detail.target) one.isAboutOther = !findForm(one);
+		const form = detail.target && !one.isAboutOther && findForm({ ...one, subject: undefined });
+		if (form) one.subject = subjectOf(form);
+	}
 	showBusy();
 	if (!detail.target) return; // a visit shows what the user has asked for
 	for (const { id } of state.submits.filter((submit) => isBusy(submit) && submit.since === "nothing")) {
@@ -291,12 +315,16 @@ function onInput({ target }) {
 function onClick(event) {
 	const { target } = event;
 	// The commit of the first click can have changed the form's hidden values already.
-	if (event.detail > 1 && dom(target).closest?.(BUSY_BUTTON)) return event.preventDefault();
+	const submitter = event.detail > 1 && dom(target).closest?.(BUSY_BUTTON);
+	if (submitter?.form) {
+		const { content } = new Submission(submitter.form, { submitter });
+		const isSame = (/** @type {Submit} */ one) => isBusy(one) && one.isLast && one.contentNow === content;
+		if (state.submits.some(isSame)) return event.preventDefault();
+	}
 	if (!(target instanceof HTMLButtonElement)) return;
 	if (target.matches(RESEND)) {
 		const isMeant = (/** @type {Submission} */ one) =>
 			one.current.isOffered && one.id === target.value && (!target.form || target.form === one.element);
-		if (!target.form) target.parentElement?.remove();
 		dispatch({ type: "resend", ids: [...submissions].flatMap(([id, one]) => (isMeant(one) ? id : [])) });
 	} else if (target.matches("[data-ls-repeat]")) {
 		const original = repeatable.get(Number(target.value));
