@@ -22,7 +22,7 @@ const COUNTED = "like";
  * @property {boolean} [isConfirmed]
  * @property {boolean} [isOvertaken]
  * @property {boolean} [isAbandoned]
- * @property {boolean} [hasLostItsPage] a visit has replaced its form by one without its entries
+ * @property {boolean} [isNotInForm] its form lacks its entries, after a visit or for "Do it again"
  * @property {boolean} [mayBeAccepted] its form has reported an acceptance since, which can be that of another submit
  * @property {boolean} [isCancelled] the user has cancelled its newest upload
  */
@@ -250,7 +250,7 @@ class Round {
 		view.addEventListener("lockstep:navigate", () => this.#onNavigate(), true);
 		view.addEventListener("lockstep:visit", () => {
 			this.#note(`  visited ${view.location.pathname}`);
-			for (const intent of this.#latest.values()) intent.hasLostItsPage = true;
+			for (const intent of this.#latest.values()) intent.isNotInForm = true;
 			if (this.#page === "visiting") this.#page = "shown";
 		});
 		view.addEventListener("beforeunload", (event) => {
@@ -332,7 +332,7 @@ class Round {
 		const isEqual = !!latest && latest.text === text && name !== COUNTED;
 		const press = () => form.querySelector("button.send").click();
 		const mayBeReset = name === UPLOAD && this.#unconfirmedOf(name).length > 1; // a later upload can end first
-		if (isBusy && latest && !latest.hasLostItsPage && !isFilled && !mayBeReset && text !== latest.text) {
+		if (isBusy && latest && !latest.isNotInForm && !isFilled && !mayBeReset && text !== latest.text) {
 			this.problems.push(`the busy form ${name} shows "${text}" in place of "${latest.text}"`);
 		}
 		if (!text || (name === UPLOAD && !form.elements.file.files[0])) return;
@@ -426,7 +426,7 @@ class Round {
 			(one) => one.isTold && one.form === this.#nameOf(button.form),
 		);
 		this.#note(`  wants ${text} once more`);
-		this.#intend({ form, desk, text, isUpload }, () => button.click());
+		this.#intend({ form, desk, text, isUpload, isNotInForm: true }, () => button.click());
 	}
 
 	#cancel() {
