@@ -13,6 +13,7 @@ import { follow, isEdited, isSameValue, pristine } from "./values.js";
  * @property {string} [renderedHTML] the content of an editor, as the server has last rendered it
  * @property {import("./fields.js").Value} [outdated] an earlier rendered value, which a field shows until it loses the
  *   focus. It is no entry.
+ * @property {string} [renderedHidden] the rendered value of a hidden input that a script has changed
  * @property {boolean} [isPassword] it stays one if a button shows its text by changing its type
  */
 
@@ -43,6 +44,22 @@ function showsOutdated(field) {
 /** Reports whether a field or an editor contains something that the user has entered. @param {Element} element */
 export const hasEntry = (element) =>
 	isField(element) ? isEdited(element) && !showsOutdated(element) : records.get(element)?.state === "typed";
+
+/**
+ * Gives a field its rendered value in place of what the user or a script has put into it. It dispatches no event.
+ * @param {import("./fields.js").Field} field
+ */
+export function discardEntry(field) {
+	const record = recordOf(field);
+	record.state = "untouched";
+	record.outdated = undefined;
+	if (field.type === "hidden") field.value = record.renderedHidden ?? field.value;
+	else if (field.type === "file") field.value = "";
+	else {
+		if (field.validity.badInput) field.value = ""; // its value is empty, although it shows text
+		follow(field, pristine(field));
+	}
+}
 
 /** Notes what a field or an editor is before the user changes it. @param {Element} element */
 function onFocus(element) {

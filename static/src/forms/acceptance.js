@@ -1,26 +1,20 @@
 // Shows the stored values in a form after its submit was accepted, or after the user has reset it.
 
-import { backoff } from "../connection/backoff.js";
-import { copyErrors, FORM, idOf, pairForms, setRefused, showErrors } from "../fields/errors.js";
+import { copyErrors, FORM, setRefused, showErrors } from "../fields/errors.js";
 import { fieldsOf, isField } from "../fields/fields.js";
 import { resetSent } from "../fields/snapshot.js";
 import { isEdited } from "../fields/values.js";
-import { findForm, formsIn } from "../page/alerts.js";
+import { findForm } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
-import { parsePage } from "../page/html.js";
-import { isSameLanguage } from "../page/language.js";
 import { focusNear } from "../updates/focus.js";
-import { keepers, morph, prepared } from "../updates/morph.js";
+import { morph, prepared } from "../updates/morph.js";
 import { untilFree } from "../updates/waiting.js";
 import { copyKey, RESHAPED } from "./adopt.js";
-
-const PATIENCE = 10000; // ms for a fresh copy of the page
+import { fetchCopy, PATIENCE, pause, renderingsOf } from "./copy.js";
 
 /** @typedef {import("../page/alerts.js").FormRef & {snapshot: import("../fields/snapshot.js").Snapshot}} Sent */
 /** @typedef {(form: HTMLFormElement) => void} ShowCopy */
 
-/** @type {WeakMap<Element, number>} how many updates have brought a rendering of a form whose shape they may change */
-const renderings = new WeakMap();
 /** @type {WeakMap<Element, AbortController>} ends the requests for a form's copy when a newer one is needed */
 const loads = new WeakMap();
 /** @type {Map<Element, string | null>} the fields that a browser must not restore, with their own autocomplete */
@@ -64,9 +58,6 @@ export async function showAcceptance(sent, shown, since) {
 	if (since() === "nothing" && dom(form).hasAttribute("data-ls-closes")) closeDialog(form);
 }
 
-/** @param {number} wait ms */
-const pause = (wait) => new Promise((resolve) => setTimeout(resolve, wait));
-
 /** @param {HTMLFormElement} form @param {Sent} sent @param {ShowCopy} [showCopy] */
 function reset(form, { snapshot }, showCopy) {
 	const active = /** @type {HTMLInputElement} */ (document.activeElement);
@@ -104,36 +95,19 @@ async function resetLater(form, sent, copy) {
  */
 async function loadCopy(form) {
 	dom(form).removeAttribute(RESHAPED);
-	const count = renderings.get(form);
-	const index = formsIn(document, idOf(form)).indexOf(form);
+	const count = renderingsOf(form);
 	const load = new AbortController();
 	loads.get(form)?.abort();
 	loads.set(form, load);
-	let html = await fetchOwnPage();
-	for (let tries = 0; html === undefined && dom(form).isConnected && !load.signal.aborted; tries++) {
-		await pause(backoff(tries));
-		html = await fetchOwnPage();
-	}
-	const page = parsePage(html ?? "");
-	const copies = isSameLanguage(page) ? formsIn(page, idOf(form)) : [];
-	const fresh = copies[index] ?? copies[0];
+	const fresh = await fetchCopy(form, load.signal);
 	if (!fresh) return;
 	return (now) => {
-		if (renderings.get(now) !== count || isReshaped(now)) return;
+		if (renderingsOf(now) !== count || isReshaped(now)) return;
 		prepared.add(fresh);
 		copyKey(now, fresh);
 		copyErrors(now, fresh);
 		morph(now, fresh);
 	};
-}
-
-/** @returns {Promise<string | undefined>} undefined if another try may help */
-async function fetchOwnPage() {
-	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
-	try {
-		const response = await fetch(location.href, { headers, cache: "no-store", signal: AbortSignal.timeout(PATIENCE) });
-		if (response.status < 500 && response.status !== 429) return await response.text();
-	} catch {}
 }
 
 /** @param {Element} form */
@@ -179,10 +153,7 @@ async function onReset({ target, defaultPrevented }) {
 	showCopy?.(form);
 }
 
-/** Follows resets, and the updates that make a copy of the page unnecessary. Called once. */
+/** Follows resets. Called once. */
 export function watchResets() {
-	keepers.push((current, fresh) => {
-		for (const [form] of pairForms(current, fresh)) renderings.set(form, (renderings.get(form) ?? 0) + 1);
-	});
 	addEventListener("reset", onReset); // after the application's listeners, which can prevent it
 }

@@ -14,6 +14,13 @@ import { restore, setDefault } from "../fields/values.js";
 export const RESHAPED = "data-ls-reshaped";
 
 /**
+ * Functions that adopt calls just before its morph, in place of the keepers. The form's rows then have the names of the
+ * rendering.
+ * @type {((form: HTMLFormElement, fresh: HTMLFormElement) => void)[]}
+ */
+export const adoptHooks = [];
+
+/**
  * Keeps the form's errors, its defaults, its key, which names the user for whom it was rendered, and all that the user
  * has entered.
  * @param {HTMLFormElement} form
@@ -35,6 +42,7 @@ export function adopt(form, fresh, sent) {
 	shown?.remove(); // the rows have the indexes of the rendering, so none must be renamed
 	copyKey(form, fresh);
 	dom(fresh).toggleAttribute(RESHAPED, dom(form).hasAttribute(RESHAPED));
+	for (const hook of adoptHooks) hook(form, fresh);
 	prepared.add(fresh);
 	return /** @type {HTMLFormElement} */ (morph(form, fresh));
 }

@@ -1,12 +1,14 @@
 // What a form does apart from its submit: validation, rendering again, uploads, and how it shows an answer.
 
 import { watchResets } from "./acceptance.js";
+import { watchRenderings } from "./copy.js";
 import { watchErrors } from "./refusal.js";
 import { watchRerenders } from "./rerender.js";
 import { restoreEntries } from "./signin.js";
 import { watchValidation } from "./validate.js";
 
 export function startForms() {
+	watchRenderings();
 	watchResets();
 	watchErrors();
 	addEventListener("lockstep:visit", restoreEntries);

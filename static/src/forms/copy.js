@@ -1,0 +1,70 @@
+// Loads the page again, for a rendering of a form that has the stored values and none of the user's entries.
+
+import { backoff } from "../connection/backoff.js";
+import { idOf, pairForms } from "../fields/errors.js";
+import { formsIn } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { parsePage } from "../page/html.js";
+import { isSameLanguage } from "../page/language.js";
+import { keepers, morph } from "../updates/morph.js";
+import { untilFree } from "../updates/waiting.js";
+
+export const PATIENCE = 10000; // ms for a fresh copy of the page
+
+/** @type {WeakMap<Element, number>} */
+const counts = new WeakMap();
+
+/** Returns how many updates have brought a rendering of a form. @param {Element} form */
+export const renderingsOf = (form) => counts.get(form) ?? 0;
+
+/** @param {number} wait ms */
+export const pause = (wait) => new Promise((resolve) => setTimeout(resolve, wait));
+
+/**
+ * Returns the rendering of a form in a fresh copy of the page. It retries through an outage while the form is in the
+ * page.
+ * @param {HTMLFormElement} form
+ * @param {AbortSignal} [signal] ends the retries
+ * @returns {Promise<HTMLFormElement | undefined>} undefined if the page does not have the form any more
+ */
+export async function fetchCopy(form, signal) {
+	const index = formsIn(document, idOf(form)).indexOf(form);
+	let html = await fetchOwnPage();
+	for (let tries = 0; html === undefined && dom(form).isConnected && !signal?.aborted; tries++) {
+		await pause(backoff(tries));
+		html = await fetchOwnPage();
+	}
+	const page = parsePage(html ?? "");
+	const copies = isSameLanguage(page) ? formsIn(page, idOf(form)) : [];
+	return copies[index] ?? copies[0];
+}
+
+/**
+ * Loads a form's rendering and shows it like an update, unless an update has brought one meanwhile.
+ * @param {HTMLFormElement} form
+ * @param {AbortSignal} [signal] drops the rendering
+ * @returns {Promise<boolean>} whether the form has got a rendering since the call
+ */
+export async function refresh(form, signal) {
+	const count = renderingsOf(form);
+	const fresh = await fetchCopy(form, signal);
+	await untilFree(form);
+	if (fresh && !signal?.aborted && dom(form).isConnected && renderingsOf(form) === count) morph(form, fresh);
+	return renderingsOf(form) !== count;
+}
+
+/** @returns {Promise<string | undefined>} undefined if another try may help */
+async function fetchOwnPage() {
+	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
+	try {
+		const response = await fetch(location.href, { headers, cache: "no-store", signal: AbortSignal.timeout(PATIENCE) });
+		if (response.status < 500 && response.status !== 429) return await response.text();
+	} catch {}
+}
+
+/** Counts the updates that make a copy of the page unnecessary. Called once. */
+export function watchRenderings() {
+	keepers.push((current, fresh) => {
+		for (const [form] of pairForms(current, fresh)) counts.set(form, renderingsOf(form) + 1);
+	});
+}
