@@ -34,7 +34,8 @@ type Component struct {
 	renders atomic.Uint32 // that left the state unchanged
 	values  valueReads
 
-	gotChildren atomic.Bool // and has logged that
+	gotChildren   atomic.Bool // and has logged that
+	hasShadowRoot atomic.Bool // and has logged that
 }
 
 // Component1 creates a component of one observable and adds it to the observable's actor type. The function show is usually a
@@ -229,6 +230,7 @@ func (c *Component) element(ctx context.Context, f frame, t wire.Target, name st
 	if err != nil {
 		return element{}, err
 	}
+	c.reportShadowRoot(f.page, el)
 	c.renders.Add(1)
 	return el, nil
 }
