@@ -12,21 +12,24 @@ import { startUpdates } from "./updates/index.js";
 import { startVisits } from "./visits/index.js";
 import { submit } from "./submits/submit.js";
 import { hasUnsaved } from "./updates/input.js";
+import { watch } from "./updates/widgets.js";
 
 // For "lockstep dev", which shows a changed template with the page's own client.
+export { remember } from "./page/base.js";
 export { announce } from "./page/events.js";
 export { parsePage } from "./page/html.js";
 export { morph } from "./updates/morph.js";
 export { untilFree } from "./updates/waiting.js";
-// For applications. Their scripts find it as Lockstep.submit, because the address of this module changes with each build.
-export { submit };
+// For applications. Their scripts find them in the global Lockstep, because the address of this module changes with
+// each build.
+export { submit, watch };
 
 const page = /** @type {any} */ (document);
 const loaded = Symbol.for("lockstep");
 
 if (!page[loaded]) {
 	page[loaded] = true;
-	/** @type {any} */ (window).Lockstep = { submit };
+	/** @type {any} */ (window).Lockstep = { submit, watch };
 	startPage();
 	startFields();
 	startConnection(hasUnsaved);

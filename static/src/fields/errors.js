@@ -1,6 +1,7 @@
 // Reads and writes the errors at the fields of a form, in the markup of views.Field and views.FieldError. The page
 // itself is the only record of them.
 
+import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { fieldsOf } from "./fields.js";
 import { groupBy } from "./identity.js";
@@ -107,7 +108,7 @@ const setAttribute = (element, name, value) =>
  * @returns {[HTMLFormElement, HTMLFormElement][]}
  */
 export function pairForms(current, fresh) {
-	const olds = groupBy(all(current, FORM), idOf); // a component can be shown several times
+	const olds = groupBy(allWithPortals(current, FORM), idOf); // a component can be shown several times
 	return all(fresh, FORM).flatMap((rendering) => {
 		const form = olds.get(idOf(rendering))?.shift();
 		return form ? [/** @type {[HTMLFormElement, HTMLFormElement]} */ ([form, rendering])] : [];

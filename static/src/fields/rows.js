@@ -1,6 +1,7 @@
 // Keeps what the user has entered in a row of views.Rows with that row's item. The names of a row's fields have its
 // index, which an update changes if it adds, removes or moves items. The fields are renamed before they are paired.
 
+import { baseOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { errorsOf, showErrors } from "./errors.js";
 import { SHOWN } from "./fields.js";
@@ -55,8 +56,11 @@ function renameRows(form, fresh, rows) {
 	showErrors(fresh, new Map([...errorsOf(form)].map(([name, text]) => [rename(name, rows), text])));
 	const ids = new Map(all(fresh, FIELDS).map((field) => [kindOfField(field), field.id]));
 	// A radio button would uncheck the one that still has its new name.
-	for (const { field, name } of moved) field.name = GONE + name;
-	for (const { field, name } of moved) {
+	const renamed = moved.flatMap(({ field, name }) =>
+		[field, baseOf(field) ?? []].flat().map((one) => ({ field: one, name })),
+	);
+	for (const { field, name } of renamed) field.name = GONE + name;
+	for (const { field, name } of renamed) {
 		field.name = name;
 		if (field.id) field.id = ids.get(kindOfField(field)) ?? ""; // it can have the index too
 	}

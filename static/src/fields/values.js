@@ -83,6 +83,12 @@ export function setDefault(field, other) {
 
 /** Gives a field the value of its rendering, which has the same options. @param {Field} field @param {Field} fresh */
 export function follow(field, fresh) {
-	if (!(field instanceof HTMLSelectElement)) restore(field, entered(fresh));
-	else for (const [i, option] of [...field.options].entries()) option.selected = fresh.options[i]?.selected;
+	if (!(field instanceof HTMLSelectElement)) return restore(field, entered(fresh));
+	const options = [...field.options];
+	const chosen = new Set([entered(fresh)].flat());
+	// A widget can have added options, or changed their order.
+	const hasSameOrder = options.every((option, i) => option.value === fresh.options[i]?.value);
+	for (const [i, option] of options.entries()) {
+		option.selected = hasSameOrder ? fresh.options[i].selected : chosen.has(option.value);
+	}
 }

@@ -1,10 +1,12 @@
 // Changes a form into the rendering that the server has made from its entries, after a refusal or when it is
 // rendered again.
 
+import { twinOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { copyErrors } from "../fields/errors.js";
 import { entered, isTick, SHOWN } from "../fields/fields.js";
 import { morph, prepared } from "../updates/morph.js";
+import { renderingOf } from "../updates/tree.js";
 import { pairEchoed } from "../fields/identity.js";
 import { returnRows } from "../fields/rows.js";
 import { isChangedSince, namesIn } from "../fields/snapshot.js";
@@ -32,9 +34,11 @@ export function adopt(form, fresh, sent) {
 	copyErrors(form, fresh);
 	const shown = dom(form).querySelector(SHOWN);
 	if (shown && isChangedSince(shown, sent)) returnRows(form, fresh, namesIn(sent)); // an update can have moved them
-	for (const [field, rendering] of pairEchoed(form, fresh)) {
+	const rendered = renderingOf(form); // widgets add fields, and change their types and defaults
+	for (const [old, rendering] of pairEchoed(rendered, fresh)) {
+		const field = rendered === form ? old : twinOf(old);
 		// With the page's defaults, the echoed values count as entries: later updates keep them, and a reset removes them.
-		setDefault(rendering, field);
+		setDefault(rendering, old);
 		// An update of a component in the form can have added a box that SHOWN lacks. The server takes that for a new one.
 		const mayBeUnknown = isTick(field) && dom(form).contains(field.closest("[data-ls]")?.parentNode ?? null);
 		if (field.type !== "file" && (mayBeUnknown || isChangedSince(field, sent))) restore(rendering, entered(field));

@@ -4,6 +4,7 @@
 import { RESHAPED, adopt } from "./adopt.js";
 import { isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { alert, findForm, formIn } from "../page/alerts.js";
+import { isMerged } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors } from "../fields/errors.js";
 import { fieldsOf, formOf, nameOf } from "../fields/fields.js";
@@ -11,6 +12,7 @@ import { untilFree } from "../updates/waiting.js";
 import { parsePage } from "../page/html.js";
 import { focusNear } from "../updates/focus.js";
 import { keepers } from "../updates/morph.js";
+import { renderingOf } from "../updates/tree.js";
 import { addressOf, ask, encode, headersOf, keyFor, users } from "./request.js";
 import { translate } from "../page/translate.js";
 
@@ -252,7 +254,9 @@ export function watchRerenders() {
 				enqueue(form, { name: "update", url: addressOf(form), isQuiet: true });
 			updates.set(form, html);
 			dom(rendering).replaceChildren(
-				...[...dom(form).childNodes].map((node) => dom(rendering).ownerDocument.importNode(node, true)),
+				...[...dom(isMerged(form) ? renderingOf(form) : form).childNodes].map((node) =>
+					dom(rendering).ownerDocument.importNode(node, true),
+				),
 			);
 			dom(rendering).setAttribute(RESHAPED, "");
 		}

@@ -71,7 +71,7 @@ export function receive(current, fresh) {
 
 /** What the user has entered in an element before one update of it. */
 export class Input {
-	/** @type {Set<Element>} the fields and editors that have an entry or the focus */
+	/** @type {Set<Element>} the fields and editors in the root that have an entry or the focus */
 	touched;
 	/** What the touched fields contain. */
 	#entries;
@@ -80,12 +80,18 @@ export class Input {
 	/** @type {[Field, Field][]} the fields that the update changes, with their renderings */
 	#updated = [];
 
-	/** @param {Element} current @param {Element} fresh */
-	constructor(current, fresh) {
+	/**
+	 * @param {Element} root an element of the page, or its base
+	 * @param {Element} fresh
+	 * @param {(element: Element) => Element} shown returns the element of the page for one in root
+	 */
+	constructor(root, fresh, shown) {
+		const current = shown(root);
 		copyFormState(current, fresh);
 		receive(current, fresh);
-		const touched = all(current, ENTRIES).filter((one) => (hasEntry(one) || hasFocus(one)) && takesInput(one));
-		this.touched = new Set(touched);
+		const isTouched = (/** @type {Element} */ one) => (hasEntry(shown(one)) || hasFocus(shown(one))) && takesInput(one);
+		this.touched = new Set(all(root, ENTRIES).filter(isTouched));
+		const touched = [...this.touched].map(shown);
 		this.#entries = takeEntries(touched.filter(isField));
 		this.#actions = new Map(touched.map((element) => [element, actionOf(element)]));
 	}
@@ -146,7 +152,7 @@ export class Input {
 			if (followsDefault && !element.matches("select,[type=file]")) restoreText(element, element.value);
 			return;
 		}
-		if (!this.touched.has(element)) return;
+		if (!this.#actions.has(element)) return;
 		const record = recordOf(element);
 		if (!dom(fresh).matches(EDITOR) || this.#hasOtherAction(element)) {
 			record.state = "untouched";

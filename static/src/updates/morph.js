@@ -1,24 +1,19 @@
-// Changes an element of the page into its new rendering, and keeps what the user is doing in it.
+// Changes an element of the page into its new rendering, and keeps what the user is doing in it. The same steps change
+// the page itself, or in a merge its base: tree.js chooses.
 
-import { dom } from "../page/dom.js";
 import { TOGGLED, toggles } from "../fields/fields.js";
-import { keepingFocus } from "./focus.js";
-import { FORM_STATE, Input, receive } from "./input.js";
+import { dom } from "../page/dom.js";
 import { SCOPE, attribute, inert } from "../page/html.js";
-import { MOVABLE, insert, kind, move, pair, shape } from "./pair.js";
+import { keyOf } from "../page/identities.js";
+import { keepingFocus } from "./focus.js";
+import { keepIDs } from "./ids.js";
+import { FORM_STATE, Input, receive } from "./input.js";
+import { PAGE_ATTRIBUTES, childrenOf } from "./nodes.js";
+import { MOVABLE, kind, pair, shape } from "./pair.js";
 import { withoutChanges } from "./pending.js";
+import { renderingOf, treeOf } from "./tree.js";
+import { isOtherRow } from "./unkeyed.js";
 import { delayRendering, dropRenderings } from "./waiting.js";
-
-/** Attributes that only the page has, by selector: an update does not change them. */
-const PAGE_ATTRIBUTES = [
-	[SCOPE, "data-ls-status"],
-	["[data-ls-paused]", "data-ls-paused"],
-	["form[data-ls-form]", "aria-busy"],
-	[`[${TOGGLED}]`, "open"],
-	[`[${TOGGLED}]`, TOGGLED],
-	["[data-ls-focus]", "tabindex"],
-	["[data-ls-focus]", "data-ls-focus"],
-];
 
 /** Attributes that can differ between two equal renderings. The last one is what SCOPE selects. */
 const IGNORED = [...PAGE_ATTRIBUTES, ...["revision", "version", "scope"].map((name) => [SCOPE, `data-ls-${name}`])];
@@ -58,10 +53,14 @@ const isEqual = (a, b) => dom(a).isEqualNode(b) && (!hasTemplate(dom(a)) || dom(
 export const keepers = [];
 /** @type {WeakSet<Element>} renderings that the keepers have seen, or must not change */
 export const prepared = new WeakSet();
+/** @type {WeakSet<Element>} renderings that have the random ids of the page */
+const renamed = new WeakSet();
 
 /** @param {Element} current @param {Element} fresh */
 function prepare(current, fresh) {
+	if (!renamed.has(fresh)) keepIDs(current, fresh);
 	if (!prepared.has(fresh)) for (const keep of keepers) keep(current, fresh);
+	renamed.add(fresh);
 	prepared.add(fresh);
 }
 
@@ -75,35 +74,13 @@ export function same(current, fresh) {
 	prepare(current, fresh);
 	const needsCopy = (/** @type {Element} */ root) =>
 		dom(root).matches(ROOT_NEEDS_COPY) || dom(root).querySelector(NEEDS_COPY);
-	const isSame =
-		isEqual(current, fresh) || ([current, fresh].some(needsCopy) && isEqual(comparable(current), comparable(fresh)));
+	const old = renderingOf(current);
+	const isSame = isEqual(old, fresh) || ([old, fresh].some(needsCopy) && isEqual(comparable(old), comparable(fresh)));
 	if (isSame) {
 		dropRenderings(current);
 		receive(current, fresh);
 	}
 	return isSame;
-}
-
-/** @param {Element} element @param {string} name */
-const isPages = (element, name) =>
-	PAGE_ATTRIBUTES.some(([selector, other]) => other === name && element.matches(selector));
-
-/** @param {Element} element @param {Element} rendering */
-function setAttributes(element, rendering) {
-	const current = dom(element);
-	const fresh = dom(rendering);
-	// The rendering changed since the user opened or closed the element, so the new rendering applies.
-	if (current.getAttribute(TOGGLED) === String(!fresh.hasAttribute("open"))) current.removeAttribute(TOGGLED);
-	for (const node of fresh.attributes) {
-		// The parser accepts names that setAttribute refuses, such as @click.
-		if (current.getAttribute(node.name) !== node.value && !isPages(current, node.name))
-			current.setAttributeNode(document.importNode(node));
-	}
-	for (const { name } of [...current.attributes]) {
-		if (fresh.hasAttribute(name) || isPages(current, name)) continue;
-		if (name === "open") current.close?.(); // a modal dialog would still block the page
-		current.removeAttribute(name);
-	}
 }
 
 /**
@@ -122,38 +99,37 @@ export function morph(current, fresh) {
 /** @param {Element} current @param {Element} fresh @returns {Element} the element in the page */
 function morphRoot(current, fresh) {
 	dropRenderings(current);
-	const input = new Input(current, fresh);
+	const tree = treeOf(current);
+	const input = new Input(tree.root, fresh, tree.shown);
 	/** Updates the only child that differs, or pairs all children. @param {any} current @param {any} fresh */
 	function children(current, fresh) {
-		const olds = [...dom(current).childNodes];
-		const news = [...dom(fresh).childNodes];
+		const [olds, news] = [childrenOf(current), childrenOf(fresh)];
 		const [old, more] = olds.filter((old, i) => !news[i] || !isEqual(old, news[i]));
 		const now = news[olds.indexOf(old)];
-		if (more || news[olds.length] || input.isUnsure(old) || !now?.localName || kind(old) !== kind(now))
-			pair(current, fresh, isEqual, update, input);
-		else update(old, now);
+		const isOnlyChange = !more && !news[olds.length] && !!now?.localName && kind(old) === kind(now);
+		if (isOnlyChange && !input.isUnsure(old) && !(tree.isBase && !keyOf(old) && isOtherRow(old, now))) update(old, now);
+		else pair(current, fresh, isEqual, update, tree, input);
 	}
 	/** @param {any} current @param {any} fresh */
 	function update(current, fresh, updateChildren = children) {
 		if (dom(current).hasAttribute("data-ls-keep") && dom(fresh).hasAttribute("data-ls-keep")) return;
 		if (dom(fresh).matches("[data-ls-flash]:empty")) return; // a message stays while a visit changes the page around it
-		const reason = input.defers(current, fresh);
-		if (reason && reason !== "draft") delayRendering(current, reason, () => morph(current, fresh));
+		const shown = tree.shown(current);
+		const reason = shown && input.defers(shown, fresh);
+		if (reason && reason !== "draft") delayRendering(shown, reason, () => morph(shown, fresh));
 		if (reason) return;
-		setAttributes(current, fresh);
-		if (current instanceof HTMLTemplateElement) updateChildren(current.content, fresh.content);
+		tree.enter(current);
+		tree.setAttributes(current, fresh);
+		if (current instanceof HTMLTemplateElement) tree.setContent(current, fresh);
 		else updateChildren(current, fresh);
 	}
-	let root = current;
-	const isOther = attribute(current, "id") && attribute(current, "id") !== attribute(fresh, "id");
-	if (isOther || shape(current) !== shape(fresh)) {
-		const inherits = !isOther && [current, fresh].every((element) => dom(element).querySelector(MOVABLE));
-		root = insert(fresh, !inherits, (copy) => dom(current).before(copy));
-		if (inherits) for (const child of [...dom(current).childNodes]) move(root, child, null);
-		dom(current).remove();
-		if (!inherits) return root;
-	}
-	if (!isEqual(root, fresh)) update(root, fresh);
+	const old = tree.root;
+	const isOther = attribute(old, "id") && attribute(old, "id") !== attribute(fresh, "id");
+	const isReplaced = isOther || shape(old) !== shape(fresh);
+	const inherits = !isOther && [old, fresh].every((element) => isReplaced && dom(element).querySelector(MOVABLE));
+	if (isReplaced) tree.replaceRoot(fresh, inherits);
+	if ((!isReplaced || inherits) && !isEqual(tree.root, fresh)) update(tree.root, fresh);
+	tree.finish();
 	input.finish();
-	return root;
+	return tree.shown(tree.root);
 }

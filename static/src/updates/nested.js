@@ -2,6 +2,7 @@
 
 import { dom } from "../page/dom.js";
 import { attribute, SCOPE } from "../page/html.js";
+import { renderingOf } from "./tree.js";
 
 const PLACE = "[data-ls]";
 
@@ -36,7 +37,7 @@ export function keepNewer(box, { nested, newest }, scopes, revisions) {
 		const rendered = BigInt(attribute(scope, "data-ls-revision"));
 		const place = newest.get(`${attribute(scope, "data-ls-instance")} ${name}`);
 		if (revisions.get(place) > rendered) {
-			dom(target).replaceWith(target.ownerDocument.importNode(place, true)); // the document of new HTML is inert
+			dom(target).replaceWith(target.ownerDocument.importNode(renderingOf(place), true)); // the document of new HTML is inert
 			for (const inner of [place, ...dom(place).querySelectorAll(PLACE)])
 				nested.set(attribute(inner, "data-ls"), revisions.get(inner));
 		} else nested.set(name, rendered);

@@ -5,8 +5,10 @@ import { all, dom } from "../page/dom.js";
 import { IDENTITIES, keyOf } from "../page/identities.js";
 import { ENTRIES } from "../fields/fields.js";
 import { kindOfField } from "../fields/identity.js";
+import { childrenOf } from "./nodes.js";
+import { pairUnkeyed } from "./unkeyed.js";
 
-/** @typedef {any} Current a node of the page */
+/** @typedef {any} Current a node of the page, or of its base */
 /** @typedef {any} Fresh a node of the new rendering, which is only read */
 
 const IDENTIFIED = [...IDENTITIES, "data-ls-keep"].map((name) => `[${name}]`).join();
@@ -92,28 +94,6 @@ function common(a, b) {
 	return pairs;
 }
 
-/** Moves a node, if possible with moveBefore, which does not interrupt media, frames and scrolling. */
-export function move(/** @type {Current} */ parent, /** @type {Current} */ node, /** @type {Current} */ before) {
-	const into = dom(parent);
-	if (into.moveBefore && into.isConnected && dom(node).isConnected) into.moveBefore(node, before);
-	else into.insertBefore(node, before);
-}
-
-/**
- * Inserts a copy of a rendered node into the page. An autofocus attribute in it does not move the focus.
- * @param {Fresh} fresh
- * @param {boolean} deep
- * @param {(copy: any) => void} put
- */
-export function insert(fresh, deep, put) {
-	const copy = document.importNode(fresh, deep);
-	const focused = copy instanceof Element ? all(copy, "[autofocus]") : [];
-	for (const element of focused) dom(element).removeAttribute("autofocus");
-	put(copy);
-	for (const element of focused) dom(element).setAttribute("autofocus", "");
-	return copy;
-}
-
 /**
  * Changes the children of an element into those of its new rendering.
  * @param {Element} root
@@ -121,9 +101,10 @@ export function insert(fresh, deep, put) {
  * @param {(a: Node, b: Node) => boolean} isEqual
  * @param {(current: Current, fresh: Fresh, children: (current: Current, fresh: Fresh) => void) => void} update changes an
  *     element below root into its rendering, and calls children for what is in it
+ * @param {Pick<import("./nodes.js").Tree, "isBase" | "insert" | "move" | "remove" | "setText">} tree to which root belongs
  * @param {import("./input.js").Input} [input] what the user has entered
  */
-export function pair(root, freshRoot, isEqual, update, input) {
+export function pair(root, freshRoot, isEqual, update, tree, input) {
 	/** @type {Map<Fresh, Current>} elements with the same identity */
 	const identified = new Map();
 	/** @type {Map<Fresh, Current>} elements that contain those */
@@ -159,18 +140,20 @@ export function pair(root, freshRoot, isEqual, update, input) {
 			if (identified.has(fresh)) pairs.set(fresh, identified.get(fresh));
 			else if (free.delete(container)) pairs.set(fresh, container);
 		}
-		const a = news.filter((fresh) => !pairs.has(fresh));
-		const b = [...free];
+		const isCompared = (/** @type {Node} */ node) => !tree.isBase || node instanceof Element;
+		const a = news.filter((fresh) => !pairs.has(fresh) && isCompared(fresh));
+		const b = [...free].filter(isCompared);
 		while (a.length && b.length && isEqual(b[0], a[0])) pairs.set(a.shift(), b.shift());
 		while (a.length && b.length && isEqual(b.at(-1), a.at(-1))) pairs.set(a.pop(), b.pop());
-		for (const [i, j] of common(a.slice(0, MAX_COMPARED).map(kind), b.slice(0, MAX_COMPARED).map(kind))) pairs.set(a[i], b[j]);
+		if (tree.isBase) pairUnkeyed({ olds, news, free: b, unpaired: a, kind }, pairs);
+		else for (const [i, j] of common(a.slice(0, MAX_COMPARED).map(kind), b.slice(0, MAX_COMPARED).map(kind))) pairs.set(a[i], b[j]);
 		return pairs;
 	}
 
 	/** @param {Current} parent @param {Fresh} fresh */
 	function children(parent, fresh) {
-		const olds = [...dom(parent).childNodes];
-		const news = [...dom(fresh).childNodes];
+		const olds = childrenOf(parent);
+		const news = childrenOf(fresh);
 		const pairs = match(olds, news);
 		const positions = new Map(olds.map((old, i) => [old, i]));
 		const unmoved = increasing(news.map((node) => positions.get(pairs.get(node)) ?? -1));
@@ -179,24 +162,24 @@ export function pair(root, freshRoot, isEqual, update, input) {
 			let current = pairs.get(news[i]);
 			if (!current) {
 				const receives = contains(news[i], identified); // existing elements move into it
-				current = insert(news[i], !receives, (copy) => dom(parent).insertBefore(copy, next));
+				current = tree.insert(parent, news[i], !receives, next);
 				if (receives) pairs.set(news[i], current);
-			} else if (!unmoved.has(i)) move(parent, current, next);
+			} else if (!unmoved.has(i)) tree.move(parent, current, next);
 			placed.add(current);
 			next = current;
 		}
 		for (const old of olds) {
 			if (placed.has(old)) continue;
 			if (contains(old, reserved)) leftovers.add(old);
-			else dom(old).remove();
+			else tree.remove(old);
 		}
 		for (const [node, current] of pairs) {
 			if (!(current instanceof Element)) {
-				if (current.nodeValue !== node.nodeValue) current.nodeValue = node.nodeValue;
+				if (current.nodeValue !== node.nodeValue) tree.setText(current, node.nodeValue);
 			} else if (!isEqual(current, node) || input?.hasOtherFields(current, node, identified, reserved)) update(current, node, children);
 		}
 	}
 
 	children(root, freshRoot);
-	for (const node of leftovers) if (!placed.has(node)) dom(node).remove();
+	for (const node of leftovers) if (!placed.has(node)) tree.remove(node);
 }

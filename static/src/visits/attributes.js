@@ -1,6 +1,7 @@
 // Gives the html and body elements what the server has changed in their attributes. Scripts set attributes and classes
 // there once for each document, so all else stays.
 
+import { changeAttributes, changeClasses, changeStyle } from "../page/attributes.js";
 import { inert } from "../page/html.js";
 
 /** @typedef {HTMLElement[]} Frame the html and the body element of a page, without their content */
@@ -44,37 +45,10 @@ export function includesFrame(frame, other) {
  */
 export function changeFrame(before, after) {
 	for (const [i, element] of elementsOf(document).entries()) {
-		changeAttributes(element, before[i], after[i]);
+		// A strict policy forbids setting the style attribute.
+		changeAttributes(element, before[i], after[i], (name) => isOwn(name) || name === "class" || name === "style");
 		changeClasses(element, before[i].classList, after[i].classList);
 		changeStyle(element, before[i].style, after[i].style);
-	}
-}
-
-/** @param {Element} element @param {Element} before @param {Element} after */
-function changeAttributes(element, before, after) {
-	for (const name of new Set([...before.getAttributeNames(), ...after.getAttributeNames()])) {
-		if (isOwn(name) || name === "class" || name === "style") continue;
-		if (before.getAttribute(name) === after.getAttribute(name)) continue;
-		const attribute = after.getAttributeNode(name);
-		// The parser accepts names that setAttribute refuses, such as @click.
-		if (attribute) element.setAttributeNode(document.importNode(attribute));
-		else element.removeAttribute(name);
-	}
-}
-
-/** @param {Element} element @param {DOMTokenList} before @param {DOMTokenList} after */
-function changeClasses(element, before, after) {
-	for (const name of [...before, ...after]) {
-		if (before.contains(name) !== after.contains(name)) element.classList.toggle(name, after.contains(name));
-	}
-}
-
-/** @param {HTMLElement} element @param {CSSStyleDeclaration} before @param {CSSStyleDeclaration} after */
-function changeStyle(element, before, after) {
-	for (const name of [...before, ...after]) {
-		const [value, priority] = [after.getPropertyValue(name), after.getPropertyPriority(name)];
-		if (value === before.getPropertyValue(name) && priority === before.getPropertyPriority(name)) continue;
-		element.style.setProperty(name, value, priority); // an empty value removes the property
 	}
 }
 

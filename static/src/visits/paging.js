@@ -6,6 +6,7 @@ import { announce } from "../page/events.js";
 import { parsePage } from "../page/html.js";
 import { isSameLanguage } from "../page/language.js";
 import { backoff } from "../connection/backoff.js";
+import { replaceElement } from "../updates/tree.js";
 
 const LIST = "[data-ls-more]";
 const LINK = "a[rel~=next][href]";
@@ -92,15 +93,13 @@ async function replaceLink(link) {
 	const fresh = isForUser && lists(page)[lists().indexOf(list)];
 	if (!fresh) return false;
 	failures = 0;
-	const parts = partsOf(fresh).map((child) => document.importNode(child, true));
+	const hadFocus = part.contains(document.activeElement);
+	const parts = replaceElement(part, partsOf(fresh));
 	for (const child of parts) {
 		added.set(child, (added.get(part) ?? 0) + 1);
 		pause(child, true); // until its position is known, so that pages that are restored above the window never subscribe
 	}
-	const hadFocus = part.contains(document.activeElement);
-	part.after(...parts);
 	if (hadFocus) focusPart(/** @type {HTMLElement} */ (parts[0] ?? list));
-	part.remove();
 	for (const child of parts) announce(child, "update", { target: "" });
 	return true;
 }
@@ -157,7 +156,7 @@ export async function scrollToAnchor({ part, top }, signal) {
 
 /** Removes the pages that were added to the lists in an element. @param {Element} root */
 export function removePages(root) {
-	for (const part of root.querySelectorAll(PART)) if (added.has(part)) part.remove();
+	for (const part of root.querySelectorAll(PART)) if (added.has(part)) replaceElement(part, []);
 }
 
 /** Follows the page's lists, including those that are inserted later. Called once. */

@@ -3,11 +3,11 @@
 // lacks, a second copy from the server shows where that came from.
 
 import { dom } from "../page/dom.js";
+import { DATA, hasEarlierScripts } from "../page/scripts.js";
 import { findRoot, ROOT } from "./addresses.js";
 import { changeFrame, copyFrameTo, frameOf, includesFrame } from "./attributes.js";
 import { fetchPage, userOf } from "./paging.js";
 
-export const DATA = "script[type*=json i]"; // never runs
 export const STYLES = "style,link[rel~=stylesheet i]";
 /** Selects what takes effect only in a load, or cannot be undone. */
 const ASSETS = `script:not(${DATA}),${STYLES},base,meta[http-equiv]`;
@@ -38,16 +38,6 @@ let servedFrame;
 export function noteLoadedPage() {
 	const isUntouched = !hasEarlierScripts();
 	loaded = { url: location.href, reader: readerOf(document), frame: frameOf(document), isUntouched };
-}
-
-/** Reports whether a script of the page may have run before the client. */
-function hasEarlierScripts() {
-	const scripts = /** @type {HTMLScriptElement[]} */ ([...document.querySelectorAll(`script:not(${DATA})`)]);
-	const client = scripts.findIndex(({ src }) => src === import.meta.url);
-	return scripts.some(({ type, src, defer, async }, i) => {
-		const isDeferred = !async && (type === "module" || (src && defer));
-		return i !== client && type !== "importmap" && (client < 0 || i < client || !isDeferred);
-	});
 }
 
 /** Returns for whom a page was rendered: the user and the language. @param {Document} page */

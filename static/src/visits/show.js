@@ -1,10 +1,11 @@
 // Changes the document into a fetched page, and resets what a load would reset.
 
 import { all, dom } from "../page/dom.js";
+import { DATA } from "../page/scripts.js";
 import { morph } from "../updates/morph.js";
 import { findRoot } from "./addresses.js";
 import { observeLists, removePages } from "./paging.js";
-import { DATA, takeFrame } from "./served.js";
+import { takeFrame } from "./served.js";
 import { swap } from "./swap.js";
 
 const METADATA = `meta[name],meta[property],link:is([rel~=icon],[rel~=canonical],[rel~=alternate]),${DATA}`;

@@ -2,7 +2,12 @@
 // typed, opened or toggled appears on the other page.
 
 import { all, dom } from "../page/dom.js";
+import { inert } from "../page/html.js";
 import { morph } from "../updates/morph.js";
+import { childrenOf, removeNode } from "../updates/nodes.js";
+import { rememberContent } from "../updates/refresh.js";
+import { treeOfChildren } from "../updates/tree.js";
+import { noteAdded } from "../updates/widgets.js";
 import { describe, STYLES } from "./served.js";
 
 const ANNOUNCE = 100; // ms; screen readers announce what changes in a region that they already know
@@ -17,19 +22,29 @@ let announcer;
  * @returns {Element} the root that the page has now
  */
 export function swap(root, fresh) {
-	const copy = document.importNode(fresh, true);
 	const styles = new Map(all(root, STYLES).map((style) => [describe(style, location.href), style]));
+	empty(root);
+	const now = morph(root, dom(fresh).cloneNode());
+	const copy = inert.importNode(fresh, true); // its custom elements start only when it has a base
 	// The styles of this document have its nonce.
 	for (const style of all(copy, STYLES)) style.replaceWith(styles.get(describe(style, location.href)) ?? style);
+	rememberContent(now, copy);
 	// The browser would focus one of these later, and scroll away from a restored position.
 	const autofocused = all(copy, "[autofocus]");
 	for (const element of autofocused) dom(element).removeAttribute("autofocus");
-	dom(root).replaceChildren();
-	const now = morph(root, dom(fresh).cloneNode());
+	for (const child of dom(copy).children) noteAdded(child);
 	dom(now).replaceChildren(...dom(copy).childNodes);
 	dom(now).scrollTo({ top: 0, left: 0, behavior: "instant" });
 	for (const element of autofocused) dom(element).setAttribute("autofocus", "");
 	return now;
+}
+
+/** Removes what the server and scripts have put into an element, and its parts in portals. @param {Element} root */
+function empty(root) {
+	const tree = treeOfChildren(root);
+	for (const child of childrenOf(tree.root)) tree.remove(child);
+	tree.finish();
+	for (const child of childrenOf(root)) removeNode(child);
 }
 
 /**

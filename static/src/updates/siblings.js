@@ -1,0 +1,111 @@
+// Finds the children of a base element in the page, where scripts may have wrapped, moved, replaced or removed them.
+
+import { baseOf, twinOf } from "../page/base.js";
+import { dom } from "../page/dom.js";
+import { canReplace } from "./traces.js";
+
+/**
+ * @typedef {object} Gap neighbours in the base whose twins are lost
+ * @property {any[]} nodes of the base
+ * @property {Node[]} substitutes what scripts have put in their place
+ */
+
+export class Siblings {
+	/** The twin of their parent. */
+	home;
+	#nodes;
+	/** @type {Map<Node, number>} for each wrapper of a script: how many of the twins it contains */
+	#wrappers = new Map();
+
+	/** @param {Node} parent of the base @param {any[]} nodes its children when the page last showed them */
+	constructor(parent, nodes) {
+		this.home = twinOf(parent);
+		this.#nodes = nodes;
+		for (const node of nodes) {
+			const twin = twinOf(node);
+			if (dom(twin)?.parentNode === this.home) continue;
+			for (const wrapper of this.#wrappersOf(twin) ?? []) {
+				this.#wrappers.set(wrapper, (this.#wrappers.get(wrapper) ?? 0) + 1);
+			}
+		}
+	}
+
+	/** Returns the elements between a twin and the home, or undefined if it is elsewhere. @param {Node} [twin] */
+	#wrappersOf(twin) {
+		const wrappers = [];
+		for (let above = dom(twin)?.parentNode; above !== this.home; above = dom(above).parentNode) {
+			if (!above || baseOf(above)) return;
+			wrappers.push(above);
+		}
+		return wrappers;
+	}
+
+	/**
+	 * Returns what stands for a node among its siblings: its twin, or a wrapper that contains no other one.
+	 * @param {Node} node of the base
+	 * @returns {any} undefined if the twin is removed, or in a portal
+	 */
+	slotOf(node) {
+		const twin = twinOf(node);
+		if (dom(twin)?.parentNode === this.home) return twin;
+		const wrappers = this.#wrappersOf(twin);
+		return wrappers && (wrappers.filter((wrapper) => this.#wrappers.get(wrapper) === 1).at(-1) ?? twin);
+	}
+
+	/** The element to which a new last child is added: the home, or a script's wrapper around all of the twins. */
+	get container() {
+		if (!this.#wrappers.size) return this.home;
+		const count = this.#nodes.filter((node) => this.slotOf(node)).length;
+		return [...this.#wrappers].find(([, twins]) => twins === count && count > 1)?.[0] ?? this.home;
+	}
+
+	/** Reports whether scripts have left the twins in their order. */
+	get areInOrder() {
+		if (this.#wrappers.size) return false;
+		const twins = this.#nodes.map(twinOf).filter((twin) => dom(twin)?.parentNode === this.home);
+		let found = 0;
+		for (let node = dom(this.home).firstChild; node; node = dom(node).nextSibling) if (node === twins[found]) found++;
+		return found === twins.length;
+	}
+
+	/**
+	 * Returns the gaps between the twins.
+	 * @param {(node: any) => boolean} isLost
+	 * @returns {Gap[]}
+	 */
+	findGaps(isLost) {
+		const gaps = [];
+		let lost = [];
+		let previous;
+		for (const node of this.#nodes) {
+			if (isLost(node)) {
+				lost.push(node);
+				continue;
+			}
+			const slot = this.slotOf(node);
+			if (slot && lost.length) gaps.push(this.#gapOf(lost.splice(0), previous, slot));
+			previous = slot ?? previous;
+		}
+		if (lost.length) gaps.push(this.#gapOf(lost, previous));
+		return gaps;
+	}
+
+	/** @param {any[]} nodes @param {Node} [previous] the slots around them @param {Node} [next] @returns {Gap} */
+	#gapOf(nodes, previous, next) {
+		const lost = nodes.map(twinOf);
+		const isInGap = (/** @type {any} */ node) =>
+			node && !this.#wrappers.has(node) && (!dom(baseOf(node))?.parentNode || nodes.includes(baseOf(node)));
+		const { firstChild, lastChild } = dom(this.container);
+		const [forward, backward] = [[], []].map((list) => /** @type {Node[]} */ (list));
+		for (let node = previous ? dom(previous).nextSibling : firstChild; isInGap(node); node = dom(node).nextSibling) {
+			forward.push(node);
+		}
+		for (let node = next ? dom(next).previousSibling : lastChild; isInGap(node); node = dom(node).previousSibling) {
+			backward.push(node);
+		}
+		// A text that a script has changed is lost, but still in the page.
+		const texts = lost.filter((twin) => dom(twin)?.isConnected);
+		const found = [...new Set([...forward, ...backward.reverse(), ...texts])];
+		return { nodes, substitutes: found.filter((node) => texts.includes(node) || canReplace(node, lost)) };
+	}
+}
