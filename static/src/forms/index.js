@@ -1,9 +1,11 @@
-// What a form does apart from its submit: validation, rendering again, uploads, and how it shows an answer.
+// What a form does apart from its submit: validation, rendering again, uploads, edits, and how it shows an answer.
 
 import { watchResets } from "./acceptance.js";
 import { watchRenderings } from "./copy.js";
+import { watchEdits } from "./edits.js";
 import { watchErrors } from "./refusal.js";
 import { watchRerenders } from "./rerender.js";
+import { watchRestoring } from "./restored.js";
 import { restoreEntries } from "./signin.js";
 import { watchValidation } from "./validate.js";
 
@@ -15,4 +17,6 @@ export function startForms() {
 	restoreEntries();
 	watchRerenders();
 	watchValidation();
+	watchEdits();
+	watchRestoring();
 }

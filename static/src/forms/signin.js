@@ -7,6 +7,7 @@ import { hasEntry } from "../fields/record.js";
 import { alert, findForm, formIn } from "../page/alerts.js";
 import { translate } from "../page/translate.js";
 import { keptKeys, keyFor } from "./request.js";
+import { restoreBases, saveBases } from "./restored.js";
 
 /** @typedef {import("../fields/fields.js").Value} Value */
 
@@ -21,6 +22,7 @@ const KEPT = 30 * 60 * 1000; // ms
  * @property {number} until
  * @property {[string, Value][]} entries the values by the names of namesIn8a89a38
  * @property {import("../fields/entries.js").SavedEntry[]} [saved] the same entries
+ * @property {import("./restored.js").SavedBases[]} [bases] of the entries in an edit form
  * @property {string} [key] of the submit, which may be stored
  * @property {string} [address] of the page
  * @property {string} [subject] a digest of the hidden values that say what the form is about
@@ -81,6 +83,7 @@ export function storeEntries(submit) {
 		until: Date.now() + KEPT,
 		entries: edited.map(([name, field]) => [name, entered(field)]),
 		saved,
+		bases: saveBases(form),
 		key: submit.key,
 		address: addressNow(),
 		subject: subjectOf(form),
@@ -103,6 +106,7 @@ function useDraft(draft) {
 	if (hasOtherSubject && address !== addressNow()) return false; // the user may still return to theirs
 	if (key) keptKeys.set(id, key);
 	const unplaced = hasOtherSubject ? draft.entries.map(([, value]) => value) : putDraft(form, draft);
+	restoreBases(form, draft.bases ?? []);
 	const texts = unplaced.filter((value) => value && typeof value === "string").join(" · ");
 	if (texts) {
 		const quote = translate("You had entered: {entries}").replace("{entries}", () => texts);

@@ -11,10 +11,11 @@ const MAX_TEXT = 500; // characters of an answer that are shown in a form
  * @property {boolean} [isRepeat] the server had stored the submit before this request
  * @property {string} [next] the address that follows an accepted submit
  * @property {string} [flash]
+ * @property {Record<string, string>} [bases] of an edit: a token for each value that it has changed
  * @property {File} [file] that the user has asked for
  * @property {string} [code] why it was not accepted
  * @property {string} [message] the same for the user
- * @property {{field: string, code: string, message: string}[]} [fields] the wrong fields
+ * @property {{field: string, code: string, message: string, base?: string}[]} [fields] the wrong fields
  * @property {string} [user] who is signed in, if the form was rendered for another one
  * @property {string} [page] HTML with the refused form, an error page, or the page to which a redirect leads
  * @property {() => void} [leave] follows a redirect
@@ -50,9 +51,9 @@ function parseAnswer(text) {
  * @returns {Answer}
  */
 export function readAnswer(status, text, type) {
-	const { next, flash, repeated, error, user, page, unchecked } = parseAnswer(text) ?? {};
+	const { next, flash, bases, repeated, error, user, page, unchecked } = parseAnswer(text) ?? {};
 	if (status < 300) {
-		if (typeof next === "string") return { reply: "accepted", next, flash, isRepeat: repeated === true };
+		if (typeof next === "string") return { reply: "accepted", next, flash, bases, isRepeat: repeated === true };
 		return {
 			reply: "unclear",
 			message: translate("The answer was not understood. Please check whether your entries arrived."),

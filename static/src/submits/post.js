@@ -27,7 +27,8 @@ const COPYING = 5000; // the same for uploaded files, which the server copies wi
 
 /**
  * @param {Post} submit
- * @param {(type: "lost" | "stored") => void} notify is called if a request got no answer, or one whose result is yet to come
+ * @param {(type: "lost" | "stored", answer?: Answer) => void} notify is called if a request got no answer, or one whose
+ *     result is yet to come
  * @returns {Promise<Answer>}
  */
 export async function post({ url, from, data, isMultipart, bytes }, notify) {
@@ -58,7 +59,7 @@ export async function post({ url, from, data, isMultipart, bytes }, notify) {
 			const answer = await answerOf(response);
 			if (response.status === 202 && answer?.reply === "accepted") {
 				stored ??= answer;
-				notify("stored");
+				notify("stored", answer);
 			} else if (answer && (!stored || /^(accepted|rejected|wrong fields)$/.test(answer.reply))) {
 				return stored ? { ...answer, isRepeat: stored.isRepeat } : answer;
 			} else if (stored && answer?.leave) return stored;

@@ -2,8 +2,10 @@
 
 import { lostTexts, snapshotOf } from "../fields/snapshot.js";
 import { showAcceptance } from "../forms/acceptance.js";
+import { BASE } from "../forms/controls.js";
 import { quoteEntries, showRefusal } from "../forms/refusal.js";
 import { addressOf, headersOf } from "../forms/request.js";
+import { Save } from "../forms/save.js";
 import { upload } from "../forms/upload.js";
 import {
 	alert,
@@ -72,6 +74,7 @@ export class Submission {
 		this.url = original?.url ?? addressOf(form, submitter);
 		this.from = original?.from ?? location.pathname + location.search;
 		this.data = original?.data ?? dataOf(form, options); // without the key
+		this.save = new Save(form, this.data, original ? [...this.data.keys()] : Object.keys(options.values ?? {}));
 		this.snapshot = snapshotOf(original ? document.createElement("form") : form);
 		this.isMultipart = /^multipart/i.test(submitter?.getAttribute("formenctype") ?? attribute(form, "enctype"));
 		// Click in machine.js explains these two.
@@ -110,10 +113,11 @@ export class Submission {
 		return this.#describe(dataOf(this.element, { ...this.#options, submitter }));
 	}
 
-	/** @param {FormData} data */
+	/** The tokens of an edit form are left out, because the commit of a submit changes them. @param {FormData} data */
 	#describe(data) {
+		const values = [...data].filter(([name]) => !name.startsWith(BASE));
 		const describeFile = (/** @type {File} */ file) => file.name && [file.name, file.size, file.lastModified];
-		return JSON.stringify([this.id, this.url, ...data], (_, one) => (one instanceof File ? describeFile(one) : one));
+		return JSON.stringify([this.id, this.url, ...values], (_, one) => (one instanceof File ? describeFile(one) : one));
 	}
 
 	/** Removes the alerts about earlier submits, and shows the pending change. */
@@ -121,6 +125,7 @@ export class Submission {
 		const isFirst = !this.current.change;
 		if (!isFirst) this.current = new Try();
 		this.hasLeft = false;
+		this.save.begin();
 		clearAlerts(this);
 		this.current.change = expect(
 			this.element,
@@ -147,6 +152,7 @@ export class Submission {
 	async post(key, notify) {
 		const data = copyOf(this.#uploaded ?? this.data);
 		data.set("_ls_key", key);
+		this.save.send(data);
 		const bytes = filesOf(this.data).reduce((sum, { size }) => sum + size, 0);
 		const isMultipart = this.isMultipart && !this.#uploaded;
 		const answer = await post({ url: this.url, from: this.from, data, isMultipart, bytes }, notify);
@@ -177,6 +183,7 @@ export class Submission {
 	reportAccepted() {
 		const { next, flash } = this.current.answer;
 		if (flash) showFlash(flash);
+		this.save.end(this.element);
 		this.current.end(findForm(this), { status: "accepted", next });
 	}
 
@@ -184,6 +191,7 @@ export class Submission {
 	reportDoneBefore(id) {
 		const { answer } = this.current;
 		const message = translate("This had already been saved earlier, and was not done a second time.");
+		this.save.end(this.element);
 		quoteEntries(this, "submit");
 		const paragraph = alert(this, message, { "data-ls-repeat": "", value: String(id) }, translate("Do it again"));
 		const next = this.nextPage(answer);
@@ -201,6 +209,7 @@ export class Submission {
 		const { answer } = this.current;
 		const { code, fields, message } = status === "unknown" && answer.code === "cancelled" ? unanswered() : answer;
 		const reason = showRefusal(this, { ...answer, code, message, status, key, since });
+		if (status === "refused") this.save.showRefusal(this.element, fields ?? []).catch(reportError);
 		this.current.isOffered = status === "unknown" && !answer.leave;
 		this.current.end(findForm(this), { status, code, message: reason, fields });
 	}

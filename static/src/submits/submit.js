@@ -78,6 +78,9 @@ function click(submission, counts) {
 		if (command.type === "take") {
 			replaced = submissions.get(command.id);
 			submissions.set(command.id, submission);
+			// Wrong fields show that these entries are not stored, and the user can have resolved a conflict since.
+			const isRepeat = replaced?.content === content && replaced.current.answer.reply !== "wrong fields";
+			if (replaced && isRepeat) submission.save.repeat(replaced.save);
 		}
 		if (command.type !== "ignore") continue;
 		const first = /** @type {Submission} */ (submissions.get(command.id));
@@ -112,6 +115,12 @@ function formOfSubmit({ id }) {
 /** @param {number} id */
 const submitOf = (id) => state.submits.find((submit) => submit.id === id);
 
+/** Returns the edits of the submits that follow one in the queues. @param {number} id */
+function savesAfter(id) {
+	const later = state.submits.slice(state.submits.findIndex((submit) => submit.id === id) + 1);
+	return later.flatMap((submit) => submissions.get(submit.id)?.save ?? []);
+}
+
 /** @param {import("./machine.js").Event} event */
 const dispatch = (event) => advance(step(state, event));
 
@@ -131,10 +140,18 @@ function advance({ state: next, commands }) {
 /** @param {import("./machine.js").Command} command @param {Submit} submit @param {Submission} submission */
 async function perform(command, submit, submission) {
 	const { id, key } = submit;
+	/** Runs before the next submit is sent. @param {import("./answer.js").Answer} [answer] */
+	const takeBases = (answer) => answer?.bases && submission.save.accept(answer.bases, savesAfter(id));
+	/** @type {Parameters<Submission["post"]>[1]} */
+	const notify = (type, answer) => {
+		takeBases(answer);
+		dispatch({ type, id });
+	};
 	/** @param {import("./answer.js").Answer | undefined} answer undefined after an upload */
 	const receive = (answer) => {
 		if (!answer) return dispatch({ type: "uploaded", id });
 		submission.current.answer = answer;
+		takeBases(answer);
 		if (answer.user != null) users.set(submission.id, answer.user);
 		const wasStored = submitOf(id)?.state === "stored";
 		if (wasStored && answer.next === undefined) dropFlash(); // it says that the submit is being processed
@@ -152,7 +169,7 @@ async function perform(command, submit, submission) {
 		case "upload":
 			return receive(await submission.upload(key).catch(unanswered));
 		case "post":
-			return receive(await submission.post(key, (type) => dispatch({ type, id })).catch(unanswered));
+			return receive(await submission.post(key, notify).catch(unanswered));
 		case "conclude":
 			if (command.status === "accepted") return concludeAccepted(id, submission, command.wasDoneBefore);
 			return concludeFailed(submit, submission, command.status);
@@ -236,6 +253,7 @@ async function concludeFailed(submit, submission, status) {
 	const { current } = submission;
 	showWaitingFlash();
 	current.change?.drop();
+	submission.save.fail(status, savesAfter(id));
 	await untilFree(submission.element);
 	if ((submissions.get(id) ?? submission).current !== current) {
 		// The user has sent it again before the page could show this outcome.

@@ -2,20 +2,26 @@
 // same after a load. The entries stay in memory.
 
 import { putEntries, saveEntries } from "../fields/entries.js";
+import { restoreBases, saveBases } from "../forms/restored.js";
 
-/** @type {Map<string, import("../fields/entries.js").SavedEntry[]>} by the address of their page */
+/** @import { SavedEntry } from "../fields/entries.js" */
+/** @import { SavedBases } from "../forms/restored.js" */
+
+/** @type {Map<string, {entries: SavedEntry[], bases: SavedBases[]}>} by the address of their page */
 const pages = new Map();
 
 /** @param {Element} root @param {URL} url of the page that it shows */
 export function saveDrafts(root, { pathname, search }) {
 	const entries = saveEntries(root, "visit");
-	if (entries.length) pages.set(pathname + search, entries);
+	if (entries.length) pages.set(pathname + search, { entries, bases: saveBases(root) });
 	else pages.delete(pathname + search);
 }
 
 /** @param {Element} root @param {URL} url of the page that it shows */
 export function restoreDrafts(root, { pathname, search }) {
-	const entries = pages.get(pathname + search);
+	const draft = pages.get(pathname + search);
 	pages.delete(pathname + search); // they may be sent, and the page may be left from another address
-	if (entries) putEntries(root, entries, "visit");
+	if (!draft) return;
+	putEntries(root, draft.entries, "visit");
+	restoreBases(root, draft.bases);
 }

@@ -1,0 +1,194 @@
+// The base of each field of an edit form: the token of the rendering on which the user began to edit it.
+//
+// One rule moves a base: if a field shows what the newest rendering shows, it has the token of that rendering. So a
+// field with an entry keeps its token, and so does one that shows an outdated value. Apart from that, only the user's
+// own save and the user's choice in a conflict replace it.
+
+import { fieldsOf, isField } from "../fields/fields.js";
+import { hasEntry } from "../fields/record.js";
+import { dom } from "../page/dom.js";
+import { attribute } from "../page/html.js";
+import { RESHAPED } from "./adopt.js";
+import { controlsOf, copyAsRendered, storedOf, tokenInputsOf, valuesOf } from "./controls.js";
+
+/** @import { Rendering } from "./controls.js" */
+
+/** @type {WeakMap<Element, Map<string, Base>>} by form, and by the name of the field */
+const byForm = new WeakMap();
+/** @type {WeakMap<Element, Base>} an update can move a control with its entry into another form element */
+const byControl = new WeakMap();
+
+export class Base {
+	/** @type {Set<object>} the open submits that change the field. A rendering can be from before or after each. */
+	saves = new Set();
+	/** @type {Set<string>} the values of submits whose answer was lost */
+	unanswered = new Set();
+	/**
+	 * @type {{found?: string, isUnseen?: boolean} | undefined} the server has reported a conflict for this token. found is
+	 * its token for the stored value. isUnseen: no rendering has a token for that value.
+	 */
+	refusal;
+	/** @type {Set<string>} the stored values that the user has replaced, although a rendering can still show them */
+	#replaced = new Set();
+	/** @type {string | undefined} what the field showed before a change by the page that is under way */
+	#before;
+	/** What the field showed when it got its token. */
+	#original;
+
+	/** @param {HTMLFormElement} form @param {string} name @param {Rendering} rendering that the page has */
+	constructor(form, name, rendering) {
+		this.form = form;
+		this.action = attribute(form, "action");
+		this.name = name;
+		/** What a request sends. */
+		this.token = rendering.token;
+		/** What the hidden input had at the last look. */
+		this.inPage = rendering.token;
+		this.newest = rendering;
+		this.#original = rendering.values;
+	}
+
+	/** What the field shows. */
+	get values() {
+		return valuesOf(this.form, this.name);
+	}
+
+	/** Reports whether the user has changed the field. Removed rows and web components have no entries. */
+	get isChanged() {
+		const controls = controlsOf(this.form, this.name);
+		if (controls.some(hasEntry)) return true;
+		return (dom(this.form).hasAttribute(RESHAPED) || !controls.every(isField)) && this.values !== this.#original;
+	}
+
+	/** Reports whether the newest rendering is about another stored value than the token. */
+	get #isOvertaken() {
+		return storedOf(this.newest.token) !== storedOf(this.token);
+	}
+
+	/** Reports whether the newest rendering is older than the token. */
+	get #isAhead() {
+		return this.#isOvertaken && this.#replaced.has(storedOf(this.newest.token));
+	}
+
+	/** Reports whether the user has to choose between their entry and the newest rendering. */
+	get hasConflict() {
+		const isByOther = this.#isOvertaken && !this.#isAhead && (!this.saves.size || !!this.refusal);
+		return (isByOther || !!this.refusal?.isUnseen) && this.values !== this.newest.values && this.isChanged;
+	}
+
+	/** Notes that an update or a reset is about to change the field, and not the user. */
+	expectChange() {
+		this.#before ??= this.values;
+	}
+
+	/** Takes the token of the newest rendering if the field shows that, or if that shows a submit without an answer. */
+	settle() {
+		const { values, newest } = this;
+		const isSetByPage = this.#before !== undefined && this.#before !== values;
+		const mayBeOlder = this.saves.size > 0 || this.#isAhead;
+		const isOwnSave = this.#isOvertaken && !this.#isAhead && this.unanswered.has(newest.values);
+		this.#before = undefined;
+		if (isOwnSave || (values === newest.values && (isSetByPage || !mayBeOlder))) this.#takeNewest();
+		if (!mayBeOlder) this.#replaced.clear();
+	}
+
+	#takeNewest() {
+		if (this.#isOvertaken) this.unanswered.clear();
+		this.token = this.newest.token;
+		this.#original = this.newest.values;
+		this.refusal = undefined;
+	}
+
+	/** Takes a token for a value that is newer than the page may show. @param {string} token @param {string} values */
+	advance(token, values) {
+		this.#replaced.add(storedOf(this.token));
+		this.#replaced.delete(storedOf(token));
+		this.unanswered.clear();
+		this.token = token;
+		this.#original = values;
+		this.refusal = undefined;
+	}
+
+	/** Takes the token of the newest rendering if a reset has returned to that, even if it is older than an own save. */
+	reset() {
+		if (this.values === this.newest.values) this.#takeNewest();
+	}
+
+	/** Ends a conflict, because the user has seen the newest rendering and has chosen. */
+	resolve() {
+		const found = this.refusal?.isUnseen && this.refusal.found;
+		this.advance(found || this.newest.token, this.newest.values);
+		if (found) this.#replaced.add(storedOf(this.newest.token));
+	}
+
+	/**
+	 * Takes note of a rendering that was made after a refusal, and is therefore not older than any own save. If it is
+	 * about the value of the token, the template shows a transformed value, and no rendering has a token that is accepted.
+	 * @param {string} token of that rendering
+	 */
+	confirm(token) {
+		if (storedOf(token) === storedOf(this.newest.token)) this.#replaced.delete(storedOf(token));
+		if (this.refusal) this.refusal.isUnseen = storedOf(token) === storedOf(this.token);
+	}
+}
+
+/** Reports whether the fields of a form can show anything else than its hidden tokens say. @param {Element} form */
+export const isInUse = (form) =>
+	byForm.has(form) || dom(form).contains(document.activeElement) || fieldsOf(form).some(hasEntry);
+
+/**
+ * Returns the bases of an edit form. A rendering that the page has got without `receive` is read from the page.
+ * @param {HTMLFormElement} form
+ * @returns {Map<string, Base>} by the names of the fields
+ */
+export function basesOf(form) {
+	const known = byForm.get(form);
+	const read = readerOf(form);
+	/** @type {Map<string, Base>} */
+	const bases = new Map();
+	for (const [name, { value: token }] of tokenInputsOf(form)) {
+		const controls = controlsOf(form, name);
+		const candidates = [known?.get(name), ...controls.map((control) => byControl.get(control))];
+		const base =
+			candidates.find((one) => one?.name === name && one.action === attribute(form, "action")) ??
+			new Base(form, name, read(name, token));
+		if (token !== base.inPage && token !== base.newest.token) base.newest = read(name, token);
+		base.inPage = token;
+		base.form = form;
+		for (const control of controls) byControl.set(control, base);
+		bases.set(name, base);
+	}
+	byForm.set(form, bases);
+	return bases;
+}
+
+/** Returns the bases of an edit form, as they are for what it shows now. @param {HTMLFormElement} form */
+export function settledBasesOf(form) {
+	const bases = basesOf(form);
+	for (const base of bases.values()) base.settle();
+	return bases;
+}
+
+/**
+ * Takes note of the newest rendering of some fields.
+ * @param {Iterable<Base>} bases
+ * @param {Element} fresh their form, rendered from the stored record
+ */
+export function receive(bases, fresh) {
+	const inputs = tokenInputsOf(fresh);
+	const read = readerOf(fresh);
+	for (const base of bases) {
+		const token = inputs.get(base.name)?.value;
+		if (token && token !== base.newest.token) base.newest = read(base.name, token);
+	}
+}
+
+/** Returns a function that reads the rendering of a field. It copies the form at most once. @param {Element} form */
+function readerOf(form) {
+	/** @type {HTMLFormElement | undefined} */
+	let copy;
+	return (/** @type {string} */ name, /** @type {string} */ token) => {
+		copy ??= copyAsRendered(form);
+		return { token, values: valuesOf(copy, name), form: copy };
+	};
+}

@@ -1,0 +1,125 @@
+// Carries out the user's choice in a conflict.
+
+import { idOf } from "../fields/errors.js";
+import { isField, isTick, nameOf, SHOWN } from "../fields/fields.js";
+import { groupBy, kindOfField } from "../fields/identity.js";
+import { discardEntry } from "../fields/record.js";
+import { snapshotOf } from "../fields/snapshot.js";
+import { setDefault } from "../fields/values.js";
+import { alert, formIn } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { parsePage } from "../page/html.js";
+import { translate } from "../page/translate.js";
+import { untilFree } from "../updates/waiting.js";
+import { adopt, RESHAPED } from "./adopt.js";
+import { showConflicts } from "./conflict.js";
+import { BASE, belongsTo, controlsOf, textsOf } from "./controls.js";
+import { PATIENCE } from "./copy.js";
+import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
+
+/** @import { Base } from "./bases.js" */
+/** @import { Rendering } from "./controls.js" */
+
+/** Lets the next submit replace the stored value that the user has seen. @param {Base} base */
+export function keepMine(base) {
+	// After a reset, the field must show the value of its new token.
+	for (const [control, saved] of pairControls(base, base.newest)) {
+		if (isField(control) && control.type !== "hidden") setDefault(control, saved);
+	}
+	base.resolve();
+	finish(base);
+}
+
+/** Replaces the user's entry by the stored value. @param {Base} base */
+export async function useSaved(base) {
+	const { form, name, newest } = base;
+	if (shapeOf(form, name) !== shapeOf(newest.form, name) && !(await renderWith(base, newest))) {
+		alert({ form }, translate("The form could not be updated. Your entries are still here: try again."));
+		return;
+	}
+	base.expectChange();
+	for (const [control, saved] of pairControls(base, newest)) takeValue(control, saved);
+	finish(base);
+}
+
+/** Ends the conflict, and notifies the application's widgets and its autosave as if the user had entered the value. @param {Base} base */
+function finish({ form, name }) {
+	showConflicts(form);
+	const controls = controlsOf(form, name);
+	const control = controls.find((one) => one.checked) ?? controls.find((one) => one.type !== "hidden") ?? controls[0];
+	for (const type of ["input", "change"]) control?.dispatchEvent(new Event(type, { bubbles: true }));
+}
+
+/** @param {any} control @param {any} saved its rendering */
+function takeValue(control, saved) {
+	if (!isField(control)) {
+		if (typeof control.checked === "boolean") control.checked = saved.hasAttribute("checked");
+		else control.value = saved.getAttribute("value") ?? "";
+		return;
+	}
+	if (control.type !== "hidden") setDefault(control, saved);
+	discardEntry(control);
+	if (control.type === "hidden") control.value = saved.value;
+}
+
+/** Returns the controls of a field with those of a rendering. @param {Base} base @param {Rendering} rendering @returns {[any, any][]} */
+function pairControls({ form, name }, rendering) {
+	const kindOf = (/** @type {Element} */ control) => kindOfField(control) || nameOf(control);
+	const saved = groupBy(controlsOf(rendering.form, name), kindOf);
+	return controlsOf(form, name).flatMap((control) => {
+		const other = saved.get(kindOf(control))?.shift();
+		return other ? [[control, other]] : [];
+	});
+}
+
+/** Returns a text that is equal if a field has the same rows and options. @param {Element} form @param {string} name */
+function shapeOf(form, name) {
+	const optionsOf = (/** @type {any} */ one) =>
+		[...(isField(one) ? (dom(one).options ?? []) : [])].map(({ value }) => value);
+	return JSON.stringify(
+		controlsOf(form, name).map((one) => [nameOf(one), isTick(one) && one.value, optionsOf(one).sort()]),
+	);
+}
+
+/**
+ * Has the server render the form with the stored rows of one field, and with the user's entries in all others.
+ * @param {Base} base
+ * @param {Rendering} saved
+ * @returns {Promise<boolean>} whether the form shows that rendering
+ */
+async function renderWith({ form, name }, saved) {
+	const data = new FormData(form);
+	const sent = snapshotOf(form);
+	for (const key of new Set(data.keys())) if (belongsTo(key, name)) data.delete(key);
+	for (const control of controlsOf(saved.form, name)) {
+		for (const text of textsOf(control)) data.append(nameOf(control), text);
+	}
+	data.set(BASE + name, saved.token);
+	data.set("_ls_shown", mixShown(form, saved.form, name));
+	data.set("ls:render", "update");
+	data.set("_ls_key", keyFor(form));
+	const options = { headers: headersOf(data), body: encode(data), signal: AbortSignal.timeout(PATIENCE) };
+	const answer = await ask(addressOf(form), options)
+		.then((response) => response.json())
+		.catch(() => {});
+	const fresh = answer?.page && !answer.error && formIn(parsePage(answer.page), idOf(form));
+	await untilFree(form);
+	if (!fresh || !dom(form).isConnected) return false;
+	dom(adopt(form, fresh, sent)).setAttribute(RESHAPED, "");
+	return true;
+}
+
+/**
+ * Returns a form's record of what it shows, with the lists of one field from another rendering.
+ * @param {Element} form
+ * @param {Element} other
+ * @param {string} name
+ */
+function mixShown(form, other, name) {
+	const [own, others] = [form, other].map((one) => JSON.parse(dom(one).querySelector(SHOWN)?.value || "{}"));
+	const lists = [
+		...Object.entries(own.lists ?? {}).filter(([list]) => !belongsTo(list, name)),
+		...Object.entries(others.lists ?? {}).filter(([list]) => belongsTo(list, name)),
+	];
+	return JSON.stringify({ ...own, lists: Object.fromEntries(lists) });
+}

@@ -1,0 +1,76 @@
+// Reads the edit fields of a form or of a rendering: their tokens, their controls and what those show.
+// docs/internals/protocol.md describes the tokens.
+
+import { entered, fieldsOf, isField, isTick, nameOf } from "../fields/fields.js";
+import { renderedValue, restore } from "../fields/values.js";
+import { dom } from "../page/dom.js";
+import { inert } from "../page/html.js";
+
+/** Selects the forms whose input is an actors.Edit. */
+export const EDIT = "form[data-ls-edit]";
+/** Begins the name of the hidden input that has a field's token. */
+export const BASE = "_ls_base:";
+
+const WITHOUT_BASE = /^(password|file|submit|reset|button|image)$/;
+
+/**
+ * @typedef {object} Rendering one edit field as the server has rendered it from the stored record
+ * @property {string} token
+ * @property {string} values the result of valuesOf
+ * @property {HTMLFormElement} form an inert copy of the form around it, which is never changed
+ */
+
+/** Returns the part of a token that is equal for equal stored values. @param {string} token */
+export const storedOf = (token) => token.split(".")[0];
+
+/**
+ * Returns the hidden inputs with the tokens of a form, except those of passwords and files.
+ * @param {Element} form
+ * @returns {Map<string, HTMLInputElement>} by the names of the fields
+ */
+export function tokenInputsOf(form) {
+	const inputs = [...dom(form).querySelectorAll(`input[name^="${BASE}"]`)].filter(({ value }) => storedOf(value));
+	return new Map(inputs.map((input) => [input.name.slice(BASE.length), input]));
+}
+
+/** Reports whether a control's name is that of an edit field or of a part of it. @param {string} own @param {string} name */
+export const belongsTo = (own, name) => own === name || own.startsWith(`${name}.`);
+
+/**
+ * Returns the inputs, textareas, selects and web components of an edit field.
+ * @param {Element} form
+ * @param {string} name
+ * @returns {any[]}
+ */
+export function controlsOf(form, name) {
+	const named = [...dom(form).querySelectorAll(`[name="${CSS.escape(name)}"],[name^="${CSS.escape(name)}."]`)];
+	return named.filter((one) => (isField(one) ? !WITHOUT_BASE.test(one.type) : one.localName.includes("-")));
+}
+
+/** Returns what a control would send. A web component in a rendering has only attributes. @param {any} control */
+export function textsOf(control) {
+	if (isTick(control)) return control.checked ? [control.value] : [];
+	if (isField(control)) return [entered(control)].flat().map(String);
+	const isChecked = control.checked ?? control.hasAttribute("checked");
+	return [String(control.value ?? control.getAttribute("value") ?? ""), ...(isChecked ? ["on"] : [])];
+}
+
+/**
+ * Returns a text that is equal if an edit field shows the same. Like a token, it ignores white space around a value.
+ * @param {Element} form
+ * @param {string} name
+ */
+export function valuesOf(form, name) {
+	const valuesOfControl = (/** @type {Element} */ one) => textsOf(one).map((text) => [nameOf(one), text.trim()]);
+	return JSON.stringify(controlsOf(form, name).flatMap(valuesOfControl));
+}
+
+/** Returns an inert copy of a form without the user's entries. @param {Element} form @returns {HTMLFormElement} */
+export function copyAsRendered(form) {
+	const copy = /** @type {HTMLFormElement} */ (inert.importNode(form, true));
+	const fields = fieldsOf(form);
+	for (const [i, field] of fieldsOf(copy).entries()) {
+		if (isField(field) && !WITHOUT_BASE.test(field.type)) restore(field, renderedValue(fields[i]));
+	}
+	return copy;
+}

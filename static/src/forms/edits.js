@@ -1,0 +1,104 @@
+// Connects the bases and conflicts of edit forms with what happens in the page.
+
+import { pairForms } from "../fields/errors.js";
+import { formOf } from "../fields/fields.js";
+import { all, dom } from "../page/dom.js";
+import { attribute } from "../page/html.js";
+import { keepers } from "../updates/morph.js";
+import { adoptHooks } from "./adopt.js";
+import { basesOf, isInUse, receive, settledBasesOf } from "./bases.js";
+import { keepMine, useSaved } from "./choice.js";
+import { CONFLICT, copyConflicts, showConflicts } from "./conflict.js";
+import { BASE, EDIT, tokenInputsOf } from "./controls.js";
+
+/** @param {EventTarget | null} target @returns {HTMLFormElement | undefined} */
+function editFormOf(target) {
+	const form = formOf(target);
+	return form && dom(form).matches(EDIT) ? form : undefined;
+}
+
+/**
+ * Looks at a form before and after the page changes it in this task.
+ * @param {HTMLFormElement} form
+ */
+function followChange(form) {
+	for (const base of settledBasesOf(form).values()) base.expectChange();
+	queueMicrotask(() => {
+		const forms = dom(form).isConnected ? [form] : all(document.documentElement, EDIT).filter(isInUse);
+		for (const one of forms) showConflicts(one);
+	});
+}
+
+/** @param {Element} current @param {Element} fresh */
+function onRendering(current, fresh) {
+	const around = dom(current).parentElement;
+	const forms = [dom(around)?.closest(EDIT), ...all(current, EDIT)].filter((form) => form && isInUse(form));
+	for (const form of forms) followChange(form);
+	for (const [form, rendering] of forms[0] ? pairForms(current, fresh) : []) {
+		if (!forms.includes(form) || attribute(form, "action") !== attribute(rendering, "action")) continue;
+		receive(basesOf(form).values(), rendering);
+		copyConflicts(form, rendering);
+	}
+}
+
+/** An echo has the tokens that were sent, and is no rendering of the record. @param {HTMLFormElement} form @param {HTMLFormElement} fresh */
+function onEcho(form, fresh) {
+	if (!dom(form).matches(EDIT)) return;
+	const own = tokenInputsOf(form);
+	for (const [name, input] of tokenInputsOf(fresh)) input.value = own.get(name)?.value ?? input.value;
+	copyConflicts(form, fresh);
+	queueMicrotask(() => showConflicts(form));
+}
+
+/** Puts the bases into every request of a form, also one by the browser or another library. @param {FormDataEvent} event */
+function onFormData({ target, formData }) {
+	const form = editFormOf(target);
+	for (const [name, { token }] of form ? settledBasesOf(form) : []) {
+		if (formData.has(BASE + name)) formData.set(BASE + name, token);
+	}
+}
+
+/** @param {Event} event */
+function onReset({ target }) {
+	const form = editFormOf(target);
+	if (!form) return;
+	followChange(form);
+	if (dom(form).ariaBusy) return;
+	// After a click on a reset button, microtasks run before the fields change.
+	const before = [...basesOf(form).values()];
+	setTimeout(() => {
+		for (const base of before) base.reset();
+		showConflicts(form);
+	});
+}
+
+/** @param {Event} event */
+function onClick({ target }) {
+	const button = dom(target).closest?.(`${CONFLICT} [data-ls-choice]`);
+	const form = editFormOf(button);
+	const base = form && basesOf(form).get(attribute(button.closest(CONFLICT), "data-ls-conflict"));
+	if (!base) return;
+	if (attribute(button, "data-ls-choice") === "mine") keepMine(base);
+	else useSaved(base);
+}
+
+/** Follows the page's edit forms, including later ones. Called once, after all that add a first keeper. */
+export function watchEdits() {
+	keepers.unshift(onRendering); // the others change the rendering
+	adoptHooks.push(onEcho);
+	// A rendering that no keeper has seen changes the tokens, and a widget changes its hidden input without an event.
+	const hiddenValues = new MutationObserver((records) => {
+		for (const form of new Set(records.map(({ target }) => editFormOf(target)))) if (form) showConflicts(form);
+	});
+	const look = (/** @type {Event} */ { target }) => {
+		const form = editFormOf(target) ?? dom(target).closest?.(EDIT);
+		if (!form) return;
+		hiddenValues.observe(form, { subtree: true, attributeFilter: ["value"] });
+		queueMicrotask(() => showConflicts(form)); // the focus can also move in the middle of an update
+	};
+	for (const type of ["pointerdown", "focusin", "focusout", "input", "change", "submit"])
+		addEventListener(type, look, true);
+	addEventListener("formdata", /** @type {EventListener} */ (onFormData), true);
+	addEventListener("reset", onReset, true);
+	addEventListener("click", onClick);
+}
