@@ -5,11 +5,14 @@
 // renderings:
 //
 //   an update   pairFields     the forms around the field, up to the nearest element with an identity
+//   an update   pairHidden     the same, for hidden inputs
+//   an update   pairNamed      nothing, because the caller has found the form; the update is not shown
 //   an answer   pairEchoed     nothing, because the server has rendered the form from its own fields, in their order
 //   a visit     pairDescribed  its id, its list item, its form and that form's hidden values
 //   a sign-in   pairDescribed  the item of its row; the caller has found the form
 
 import { all, dom } from "../page/dom.js";
+import { hiddenRecordOf, isHidden, isRenderedHidden, renderedHidden } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
 import { ENTRIES, fieldsOf, formOf, isField, isTick, SHOWN } from "./fields.js";
 
@@ -42,6 +45,10 @@ const ROW_NAME = /^.*\.\d+\./; // the part of a name that names the innermost ro
  */
 export const kindOfField = (field, name) =>
 	isField(field) ? [field.type, name ?? field.name, isTick(field) && field.value].join() : "";
+
+/** Returns the kind with which a field was rendered. @param {Element} field @param {string} [name] */
+const renderedKind = (field, name) =>
+	isHidden(field) ? [hiddenRecordOf(field).type, name ?? field.name, false].join() : kindOfField(field, name);
 
 /** Reports whether the user can enter something into an element that updates may touch. @param {Element} element */
 export const takesInput = (element) =>
@@ -126,29 +133,74 @@ export function pairFields(root, freshRoot, pairs) {
 		[...dom(root).querySelectorAll(ENTRIES)].filter((field) => !paired.has(field) && takesInput(field)),
 	);
 	if (!fields[0].length || !fields[1].length) return;
+	for (const [field, fresh] of pairByOwner(roots, fields)) pairs.set(fresh, field);
+}
+
+/**
+ * Returns hidden inputs of the page, each with its input in an update. That can be a visible one which a script hides.
+ * @param {Element} root
+ * @param {Field[]} inputs all hidden inputs in root
+ * @param {Element} freshRoot
+ * @param {Field[]} wanted the result has only inputs with the names of these
+ * @returns {[Field, Field][]}
+ */
+export function pairHidden(root, inputs, freshRoot, wanted) {
+	if (!wanted.length) return [];
+	const names = new Set(wanted.map(({ name }) => name));
+	const fields = [inputs, all(freshRoot, "input")].map((some) => some.filter(({ name }) => names.has(name)));
+	return pairByOwner([root, freshRoot], fields);
+}
+
+/**
+ * @param {Element[]} roots an element of the page and its update
+ * @param {Field[][]} fields of each
+ * @returns {[Field, Field][]}
+ */
+function pairByOwner(roots, fields) {
 	const renderings = roots.map((root) => new Rendering(root, "update"));
 	const [before, after] = renderings.map((rendering, i) =>
 		groupBy(fields[i], (field) => identityOf(field, rendering.ownerInUpdate(field, renderings[1 - i]))),
 	);
-	const same = sameFields(before, after, (olds, news) => {
-		const height = Math.min(rowHeight(olds), rowHeight(news));
-		return pairRows(renderings[0].rowsOf(olds, height), renderings[1].rowsOf(news, height));
-	});
-	for (const [field, fresh] of same) pairs.set(fresh, field);
+	return sameFields(before, after, byRows(renderings));
+}
+
+/** @param {Rendering[]} renderings @returns {(olds: Field[], news: Field[]) => Map<number, number>} */
+const byRows = (renderings) => (olds, news) => {
+	const height = Math.min(rowHeight(olds), rowHeight(news));
+	return pairRows(renderings[0].rowsOf(olds, height), renderings[1].rowsOf(news, height));
+};
+
+/**
+ * Returns the named fields of a form or a part of it, each with its field in a rendering of the same form.
+ * @param {Element} root
+ * @param {Element} fresh
+ * @param {(name: string) => string} rename returns the name that a field has in the rendering
+ * @returns {[Field, Field][]}
+ */
+export function pairNamed(root, fresh, rename) {
+	const [olds, news] = [root, fresh].map((one) => fieldsOf(one).filter(({ name }) => name));
+	const before = groupBy(olds, (field) => identityOf(field, [], rename(field.name)));
+	const after = groupBy(news, (field) => identityOf(field, []));
+	return sameFields(before, after, byRows([root, fresh].map((one) => new Rendering(one, "update"))));
 }
 
 /**
  * Returns the fields of a form, each with its field in the rendering that the server has made from the form's entries.
+ * Lockstep's own inputs are left out.
  * @param {Element} form
  * @param {Element} fresh
  * @returns {[Field, Field][]}
  */
 export function pairEchoed(form, fresh) {
 	const [before, after] = [form, fresh].map((root) => {
-		const shown = fieldsOf(root).filter((field) => field.type !== "hidden");
+		const shown = fieldsOf(root).filter(({ name }) => !name.startsWith("_ls_"));
 		return groupBy(shown, (field) => identityOf(field, []));
 	});
-	return sameFields(before, after, (olds, news) => olds.slice(0, news.length).map((_, i) => [i, i]));
+	return sameFields(before, after, (olds, news) => {
+		// Hidden inputs that are alike say what their rows are about, and must not get each other's values.
+		if (isHidden(news[0]) && olds.length !== news.length) return [];
+		return olds.slice(0, news.length).map((_, i) => [i, i]);
+	});
 }
 
 /**
@@ -235,7 +287,7 @@ function keysOfRows(form) {
 }
 
 /** @param {Element} field @param {unknown[]} owner @param {string} [name] in place of the field's own */
-const identityOf = (field, owner, name) => JSON.stringify([dom(field).nodeName, kindOfField(field, name), owner]);
+const identityOf = (field, owner, name) => JSON.stringify([dom(field).nodeName, renderedKind(field, name), owner]);
 
 /** Reads the owners and rows of the fields below an element. It reads an element once, however many fields it has. */
 class Rendering {
@@ -347,7 +399,7 @@ class Rendering {
 				height,
 				beginning: digest([about, first]),
 				content: digest([about, summary.texts ?? digest([first])]),
-				value: digest(isField(field) && "defaultValue" in field ? field.defaultValue : ""),
+				value: digest(defaultOf(field)),
 				beginsWith: /\p{L}/u.test(first) ? "words" : first ? "number" : "nothing",
 			};
 		});
@@ -365,6 +417,10 @@ class Rendering {
 		return text;
 	}
 }
+
+/** @param {Field} field @returns {string} */
+const defaultOf = (field) =>
+	isHidden(field) ? renderedHidden(field) : (isField(field) && dom(field).defaultValue) || "";
 
 /** @param {Element} element @returns {Element} */
 const parentOf = (element) => dom(element).parentElement;
@@ -389,15 +445,17 @@ function rowHeight(fields) {
 }
 
 /**
- * Returns the hidden inputs that say what a form or a row is about. Those of views.Form change with the filter, and
- * tokens with the session.
+ * Returns the hidden inputs that say what a form or a row is about, as they were rendered. Those of views.Form change
+ * with the filter, and tokens with the session.
  * @param {Element} element
  * @param {Occasion | "update"} occasion
- * @returns {HTMLInputElement[]}
+ * @returns {{name: string, value: string}[]}
  */
 function hiddenInputs(element, occasion) {
 	const hidden = "input[type=hidden]:not([name^=_ls_],[name*=csrf i])";
-	return all(element, occasion === "sign-in" ? `${hidden}[name]:not([name*=token i],[name*=nonce i])` : hidden);
+	return all(element, occasion === "sign-in" ? `${hidden}[name]:not([name*=token i],[name*=nonce i])` : hidden)
+		.filter(isRenderedHidden)
+		.map((input) => ({ name: input.name, value: renderedHidden(input) }));
 }
 
 /** Returns the texts of a row, without errors and without those that the user can edit. @param {Element} row */

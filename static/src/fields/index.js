@@ -4,9 +4,11 @@
 // entries from fields and puts them back. Updates, answers to submits, visits and sign-in all use these three.
 
 import { watchToggles } from "./fields.js";
+import { watchHiddenEntries } from "./hidden.js";
 import { watchRecords } from "./record.js";
 
 export function startFields() {
 	watchToggles();
 	watchRecords();
+	watchHiddenEntries();
 }

@@ -2,8 +2,10 @@
 // its value, and a field has its rendered value as its default. The record has all that the element does not tell.
 
 import { all, dom } from "../page/dom.js";
+import { announce } from "../page/events.js";
 import { EDITOR, ENTRIES, entered, isField } from "./fields.js";
-import { follow, isEdited, isSameValue, pristine } from "./values.js";
+import { discardHidden } from "./hidden.js";
+import { follow, isEdited, isSameValue, pristine, renderedValue } from "./values.js";
 
 /**
  * @typedef {object} FieldRecord
@@ -13,7 +15,8 @@ import { follow, isEdited, isSameValue, pristine } from "./values.js";
  * @property {string} [renderedHTML] the content of an editor, as the server has last rendered it
  * @property {import("./fields.js").Value} [outdated] an earlier rendered value, which a field shows until it loses the
  *   focus. It is no entry.
- * @property {string} [renderedHidden] the rendered value of a hidden input that a script has changed
+ * @property {import("./fields.js").Value} [early] a value from an update that still waits. It is no entry.
+ * @property {string[]} [sent] the values that it has sent, as sent.js keeps them
  * @property {boolean} [isPassword] it stays one if a button shows its text by changing its type
  */
 
@@ -35,15 +38,23 @@ export function markSent(field) {
 	recordOf(field).state = "sent";
 }
 
-/** @param {Element} field */
-function showsOutdated(field) {
+/** Reports whether a field shows an earlier rendered value. @param {Element} field */
+export function showsOutdated(field) {
 	const outdated = records.get(field)?.outdated;
 	return outdated !== undefined && isSameValue(outdated, entered(field));
 }
 
+/** Reports whether a field shows a value from an update that still waits. @param {Element} field */
+export function showsEarly(field) {
+	const early = records.get(field)?.early;
+	return early !== undefined && isSameValue(early, entered(field));
+}
+
 /** Reports whether a field or an editor contains something that the user has entered. @param {Element} element */
 export const hasEntry = (element) =>
-	isField(element) ? isEdited(element) && !showsOutdated(element) : records.get(element)?.state === "typed";
+	isField(element)
+		? isEdited(element) && !showsOutdated(element) && !showsEarly(element)
+		: records.get(element)?.state === "typed";
 
 /**
  * Gives a field its rendered value in place of what the user or a script has put into it. It dispatches no event.
@@ -53,7 +64,8 @@ export function discardEntry(field) {
 	const record = recordOf(field);
 	record.state = "untouched";
 	record.outdated = undefined;
-	if (field.type === "hidden") field.value = record.renderedHidden ?? field.value;
+	record.early = undefined;
+	if (field.type === "hidden") discardHidden(field);
 	else if (field.type === "file") field.value = "";
 	else {
 		if (field.validity.badInput) field.value = ""; // its value is empty, although it shows text
@@ -73,9 +85,15 @@ function onInput(element) {
 	if (editor) recordOf(editor).state = "typed";
 	if (!isField(element)) return;
 	const record = recordOf(element);
+	const { outdated } = record;
 	record.state = "typed";
 	record.outdated = undefined;
+	record.early = undefined;
 	record.isPassword ||= element.type === "password";
+	if (outdated === undefined) return;
+	// The user has begun to change a value that the server has replaced.
+	const value = renderedValue(element);
+	if (!isSameValue(value, outdated) && !isSameValue(value, entered(element))) announce(element, "conflict", { value });
 }
 
 /** @param {Element} element */

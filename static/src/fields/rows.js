@@ -3,6 +3,7 @@
 
 import { baseOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
+import { renderedHidden } from "../page/hidden.js";
 import { errorsOf, showErrors } from "./errors.js";
 import { SHOWN } from "./fields.js";
 import { kindOfField } from "./identity.js";
@@ -23,6 +24,24 @@ export function followItems(form, fresh) {
 	if (!before || !after || before === after) return;
 	const rows = moveRows(JSON.parse(before).lists ?? {}, JSON.parse(after).lists ?? {}, hiddenOf(form), hiddenOf(fresh));
 	renameRows(form, fresh, rows);
+}
+
+/**
+ * Returns a function that tells which name a field of a form has in another rendering. A row that the user has added
+ * is none of that rendering's.
+ * @param {Element} form
+ * @param {Element} fresh
+ * @returns {(name: string) => string}
+ */
+export function namesInRendering(form, fresh) {
+	const [before, after] = [form, fresh].map((one) => JSON.parse(dom(one).querySelector(SHOWN)?.value || "{}").lists);
+	const rows = moveRows(before ?? {}, after ?? {}, hiddenOf(form), hiddenOf(fresh));
+	for (const [name, list] of Object.entries(before ?? {})) {
+		for (const [index, key] of keysOf(name, list, undefined, new Map())) {
+			if (!key) rows.set(`${name}.${index}`, `${GONE}${name}.${index}`);
+		}
+	}
+	return (name) => rename(name, rows);
 }
 
 /**
@@ -71,7 +90,7 @@ const hiddenOf = (form) =>
 	new Map(
 		all(form, "input[type=hidden]")
 			.reverse()
-			.map((field) => [field.name, field.value]),
+			.map((field) => [field.name, renderedHidden(field)]),
 	);
 
 /**

@@ -1,10 +1,13 @@
 // What the fields of a form contained when a request was made.
 
 import { dom } from "../page/dom.js";
+import { isHidden } from "../page/hidden.js";
 import { takeEntries } from "./entries.js";
-import { entered, fieldsOf, isField, isTick } from "./fields.js";
+import { EDITOR, entered, fieldsOf, isField, isTick } from "./fields.js";
+import { enterHidden } from "./hidden.js";
 import { groupBy } from "./identity.js";
-import { markSent, recordOf } from "./record.js";
+import { discardEntry, hasEntry, markSent, recordOf } from "./record.js";
+import { noteSent } from "./sent.js";
 import { isSameValue, restore } from "./values.js";
 
 /** @typedef {import("./fields.js").Field} Field */
@@ -15,10 +18,23 @@ import { isSameValue, restore } from "./values.js";
  * @param {Element} form
  * @returns {Field[]}
  */
-const allFieldsOf = (form) => [...new Set([...fieldsOf(form), ...dom(form).elements])].filter(isField);
+export const allFieldsOf = (form) => [...new Set([...fieldsOf(form), ...dom(form).elements])].filter(isField);
 
 /** @param {Element} form @returns {Snapshot} */
 export const snapshotOf = (form) => takeEntries(allFieldsOf(form));
+
+/** Notes that the fields and editors of a form are being sent. @param {Element} form */
+export const noteSubmit = (form) => noteSent([...allFieldsOf(form), ...dom(form).querySelectorAll(EDITOR)]);
+
+/** Returns the value that a field had. @param {Field} field @param {Snapshot} snapshot */
+export const valueIn = (field, snapshot) => snapshot.get(field)?.value;
+
+/** Returns what scripts had put into the hidden inputs, as a text to compare. @param {Snapshot} snapshot */
+export function scriptedIn(snapshot) {
+	const isScripted = (/** @type {Field} */ field) =>
+		isHidden(field) && !/csrf|token/i.test(field.name) && valueIn(field, snapshot) !== snapshot.get(field)?.rendered;
+	return JSON.stringify([...snapshot].flatMap(([field, { name, value }]) => (isScripted(field) ? [name, value] : [])));
+}
 
 /** Returns the name that each field had. @param {Snapshot} snapshot @returns {Map<Field, string>} */
 export const namesIn = (snapshot) => new Map([...snapshot].map(([field, { name }]) => [field, name]));
@@ -45,14 +61,19 @@ export function resetSent(form, snapshot) {
 		value: entered(field),
 		files: [...(field.files ?? [])],
 		isSent: !isChangedSince(field, snapshot),
+		isHiddenEntry: isHidden(field) && hasEntry(field),
 	}));
-	dom(form).reset();
+	// An editor such as Trix empties itself on a reset, and would lose what the user has written since.
+	if (before.some((one) => one.isHiddenEntry && !one.isSent) && dom(form).querySelector(EDITOR)) {
+		for (const { field, isSent } of before) if (isSent && !isHidden(field)) discardEntry(field);
+	} else dom(form).reset();
 	let hasChanged = false;
-	for (const { field, value, files, isSent } of before) {
+	for (const { field, value, files, isSent, isHiddenEntry } of before) {
 		if (isSent) {
 			markSent(field);
 			hasChanged ||= !isSameValue(entered(field), value);
 		} else if (field.type === "file") choose(field, files);
+		else if (isHiddenEntry) enterHidden(field, String(value));
 		else restore(field, value);
 	}
 	return hasChanged;

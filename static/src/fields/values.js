@@ -1,6 +1,8 @@
 // Compares and sets the values of fields.
 
+import { renderedHidden } from "../page/hidden.js";
 import { entered, isTick } from "./fields.js";
+import { hasHiddenEntry } from "./hidden.js";
 
 /** @typedef {import("./fields.js").Field} Field */
 /** @typedef {import("./fields.js").Value} Value */
@@ -33,20 +35,25 @@ function isPlainlyDefault(field) {
  */
 export function renderedValue(field) {
 	if (isTick(field)) return field.defaultChecked;
+	if (field.type === "hidden") return renderedHidden(field);
 	const isText = /^(text|search|tel|password|textarea)$/.test(field.type);
 	if (isText && !/[\r\n]/.test(field.defaultValue)) return field.defaultValue; // the browser changes only line breaks
 	return entered(isPlainlyDefault(field) ? field : pristine(field));
 }
 
 /** Reports whether two values of a field are equal. @param {Value} a @param {Value} b */
-export const isSameValue = (a, b) => String(a) === String(b);
+export const isSameValue = (a, b) =>
+	Array.isArray(a) && Array.isArray(b) ? a.length === b.length && a.every((one, i) => one === b[i]) : a === b;
 
 /**
- * Reports whether the value differs from the rendered one.
+ * Reports whether the value differs from the rendered one. In a hidden input, only a change by the user counts.
  * @param {Field} field
  * @returns {boolean}
  */
-export const isEdited = (field) => !isSameValue(entered(field), renderedValue(field)) || !!field.validity?.badInput;
+export const isEdited = (field) =>
+	field.type === "hidden"
+		? hasHiddenEntry(field)
+		: !isSameValue(entered(field), renderedValue(field)) || !!field.validity?.badInput;
 
 /**
  * Gives a field a value. A select that has none of the chosen options stays as it is.

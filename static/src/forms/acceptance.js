@@ -3,7 +3,7 @@
 import { copyErrors, FORM, setRefused, showErrors } from "../fields/errors.js";
 import { fieldsOf, isField } from "../fields/fields.js";
 import { resetSent } from "../fields/snapshot.js";
-import { isEdited } from "../fields/values.js";
+import { isEdited, renderedValue } from "../fields/values.js";
 import { findForm } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { focusNear } from "../updates/focus.js";
@@ -21,6 +21,8 @@ const loads = new WeakMap();
 const hints = new Map();
 
 const isReshaped = (/** @type {Element} */ form) => dom(form).hasAttribute(RESHAPED);
+const hasEditedDefault = (/** @type {HTMLInputElement} */ field) =>
+	isEdited(field) && (field.type === "hidden" ? renderedValue(field) : field.defaultValue);
 
 /**
  * Makes an accepted form equal to a fresh load of the page, and closes its dialog. What the user has entered since the
@@ -51,11 +53,12 @@ export async function showAcceptance(sent, shown, since) {
 	if (since() === "submit") return;
 	for (const kept of dom(form).querySelectorAll("[data-ls-kept]")) kept.remove(); // the handle of a kept file is used up
 	// Without a copy, a reset would show the values from before the submit.
-	const wouldShowOld = copy && !showCopy && (isLate || fieldsOf(form).some((one) => isEdited(one) && one.defaultValue));
+	const wouldShowOld = copy && !showCopy && (isLate || fieldsOf(form).some(hasEditedDefault));
+	const closes = since() === "nothing" && dom(form).hasAttribute("data-ls-closes"); // a widget can report its reset as input
 	if (wouldShowOld) showErrors(form, new Map());
 	else reset(form, sent, showCopy);
 	if (isLate) resetLater(form, sent, copy);
-	if (since() === "nothing" && dom(form).hasAttribute("data-ls-closes")) closeDialog(form);
+	if (closes) closeDialog(form);
 }
 
 /** @param {HTMLFormElement} form @param {Sent} sent @param {ShowCopy} [showCopy] */
@@ -63,6 +66,7 @@ function reset(form, { snapshot }, showCopy) {
 	const active = /** @type {HTMLInputElement} */ (document.activeElement);
 	const { value, selectionStart, selectionEnd } = dom(active);
 	resetSent(form, snapshot);
+	showErrors(form, new Map());
 	showCopy?.(form);
 	if (!isField(active) || selectionStart == null || !dom(form).contains(active)) return;
 	// A field that shows its stored value has the caret at its start.

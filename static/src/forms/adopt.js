@@ -11,6 +11,7 @@ import { pairEchoed } from "../fields/identity.js";
 import { returnRows } from "../fields/rows.js";
 import { isChangedSince, namesIn } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
+import { undoHiddenEchoes } from "./echo.js";
 
 /** Marks a form whose shape comes from the user's entries. Updates leave it alone until it is accepted or reset. */
 export const RESHAPED = "data-ls-reshaped";
@@ -35,8 +36,14 @@ export function adopt(form, fresh, sent) {
 	const shown = dom(form).querySelector(SHOWN);
 	if (shown && isChangedSince(shown, sent)) returnRows(form, fresh, namesIn(sent)); // an update can have moved them
 	const rendered = renderingOf(form); // widgets add fields, and change their types and defaults
-	for (const [old, rendering] of pairEchoed(rendered, fresh)) {
-		const field = rendered === form ? old : twinOf(old);
+	const pairs = pairEchoed(rendered, fresh).map(([old, rendering]) => ({
+		old,
+		rendering,
+		field: rendered === form ? old : twinOf(old),
+	}));
+	undoHiddenEchoes(form, fresh, pairs, sent);
+	for (const { old, rendering, field } of pairs) {
+		if (field.type === "hidden") continue;
 		// With the page's defaults, the echoed values count as entries: later updates keep them, and a reset removes them.
 		setDefault(rendering, old);
 		// An update of a component in the form can have added a box that SHOWN lacks. The server takes that for a new one.

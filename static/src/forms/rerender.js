@@ -9,9 +9,12 @@ import { dom } from "../page/dom.js";
 import { FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors } from "../fields/errors.js";
 import { fieldsOf, formOf, nameOf } from "../fields/fields.js";
 import { untilFree } from "../updates/waiting.js";
+import { importRendered } from "../page/hidden.js";
 import { parsePage } from "../page/html.js";
 import { focusNear } from "../updates/focus.js";
-import { keepers } from "../updates/morph.js";
+import { keepers, morph } from "../updates/morph.js";
+import { markEchoed, takeNewerValues } from "../updates/newest.js";
+import { showNewest } from "../updates/requests.js";
 import { renderingOf } from "../updates/tree.js";
 import { addressOf, ask, encode, headersOf, keyFor, users } from "./request.js";
 import { translate } from "../page/translate.js";
@@ -36,6 +39,8 @@ const PATIENCE = 30000; // ms
 const queues = new Map();
 /** @type {WeakMap<Element, string>} the HTML of each form in the newest update that left it alone */
 const updates = new WeakMap();
+/** @type {WeakMap<Element, Element | undefined>} that update, if it has values for options that the form lacks */
+const unfinished = new WeakMap();
 /** @type {WeakMap<Element, string>} the text of the alert that a form shows about its last request */
 const failures = new WeakMap();
 
@@ -80,6 +85,7 @@ async function send(ref, queue) {
 	const [request] = queue;
 	let form = findForm(ref);
 	if (!form) return;
+	showNewest(form);
 	const sent = snapshotOf(form);
 	const { page, error, user } = await post(form, request).catch(() => ({}));
 	while (dom(findForm(ref))?.ariaBusy) await nextChange(); // an accepted submit resets the form, and ends this queue
@@ -105,6 +111,8 @@ async function send(ref, queue) {
 		request.focused === document.activeElement && !fieldsOf(form).some((field) => isChangedSince(field, sent));
 	form = adopt(form, fresh, sent);
 	dom(form).setAttribute(RESHAPED, "");
+	const update = request.isQuiet && unfinished.get(form);
+	if (update) morph(form, dom(update).cloneNode(true));
 	const list = ROW_BUTTON.exec(request.name)?.[1];
 	// Its error is about the rows that it had.
 	if (list) showErrors(form, new Map([...errorsOf(form)].filter(([name]) => name !== list)));
@@ -244,8 +252,8 @@ function onChange({ target }) {
 
 /** Follows the buttons and fields that render their form again. Called once. */
 export function watchRerenders() {
-	// An update is rendered without the user's rows. The form therefore stays as it is, and is rendered again if the
-	// update would have changed it.
+	// An update is rendered without the user's rows. The form therefore takes only its values, and is rendered again if
+	// the update would have changed it.
 	keepers.unshift((current, fresh) => {
 		for (const [form, rendering] of pairForms(current, fresh)) {
 			if (!dom(form).hasAttribute(RESHAPED)) continue;
@@ -253,11 +261,13 @@ export function watchRerenders() {
 			if (updates.get(form) !== html && !dom(form).ariaBusy)
 				enqueue(form, { name: "update", url: addressOf(form), isQuiet: true });
 			updates.set(form, html);
+			const update = dom(rendering).cloneNode(true);
 			dom(rendering).replaceChildren(
 				...[...dom(isMerged(form) ? renderingOf(form) : form).childNodes].map((node) =>
-					dom(rendering).ownerDocument.importNode(node, true),
+					importRendered(node, dom(rendering).ownerDocument),
 				),
 			);
+			unfinished.set(form, takeNewerValues(form, rendering, update) ? undefined : update);
 			dom(rendering).setAttribute(RESHAPED, "");
 		}
 	});
@@ -279,5 +289,6 @@ export function watchRerenders() {
 			(dom(form).querySelector(BUTTON) || fieldsOf(form).some((field) => field.matches("[data-ls-rerender]")))
 		)
 			dom(form).setAttribute(RESHAPED, "");
+		if (dom(form).hasAttribute(RESHAPED)) markEchoed(form);
 	}
 }

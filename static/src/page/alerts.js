@@ -1,6 +1,7 @@
 // Shows texts to the user, so that screen readers read them too: an alert in a form, or a message in the page's flash region.
 
 import { dom } from "./dom.js";
+import { isRenderedHidden, renderedHidden } from "./hidden.js";
 import { translate } from "./translate.js";
 
 /** Selects the button that sends the submits of a form again. Its value is the form's id. */
@@ -36,10 +37,10 @@ export function findForm({ form, id = "", from, subject, twins = [] }) {
 	return isOther ? null : now;
 }
 
-/** Returns the hidden values that say what a form is about. @param {HTMLFormElement} form */
+/** Returns the rendered hidden values that say what a form is about. @param {HTMLFormElement} form */
 export function subjectOf(form) {
 	const inputs = dom(form).querySelectorAll("input[type=hidden]:not([name^=_ls_],[name*=csrf i],[name*=token i])");
-	return JSON.stringify([...inputs].map(({ name, value }) => [name, value]));
+	return JSON.stringify([...inputs].filter(isRenderedHidden).map((input) => [input.name, renderedHidden(input)]));
 }
 
 /** @param {string} name @param {Record<string, string>} attributes @returns {HTMLElement} */

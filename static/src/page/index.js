@@ -3,8 +3,10 @@
 
 import { announceFlash } from "./alerts.js";
 import { watchFlash } from "./flash.js";
+import { watchHidden } from "./hidden.js";
 
 export function startPage() {
+	watchHidden();
 	watchFlash();
 	announceFlash();
 }

@@ -2,7 +2,7 @@
 // commands. Forms that this module does not take are ordinary POSTs.
 
 import { ENTRIES, formOf } from "../fields/fields.js";
-import { resetSent } from "../fields/snapshot.js";
+import { noteSubmit, resetSent, scriptedIn } from "../fields/snapshot.js";
 import { preventRestoring } from "../forms/acceptance.js";
 import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
 import { rerender } from "../forms/rerender.js";
@@ -54,6 +54,7 @@ export const submit = (form, options = {}) =>
 /** @param {Submission} submission @param {boolean} counts see Event in machine.js @returns {Promise<Outcome>} */
 function click(submission, counts) {
 	const { form, content, action, needsUpload } = submission;
+	noteSubmit(form);
 	const scope = dom(form).closest(SCOPE);
 	const keptKey = keptKeys.get(submission.id);
 	keptKeys.delete(submission.id);
@@ -91,8 +92,9 @@ function click(submission, counts) {
 	}
 	advance(next);
 	// Other hidden values can be a correction or another record, which the user must not take for saved.
+	const hiddenOf = (/** @type {Submission} */ one) => one.subject + scriptedIn(one.snapshot);
 	const warning =
-		replaced?.current.isOffered && replaced.subject !== submission.subject && replaced.current.answer.message;
+		replaced?.current.isOffered && hiddenOf(replaced) !== hiddenOf(submission) && replaced.current.answer.message;
 	if (warning) showFlash(warning);
 	return outcome;
 }

@@ -3,6 +3,7 @@
 
 import { watchScrolling } from "./anchor.js";
 import { watchData } from "./data.js";
+import { watchRequests } from "./requests.js";
 import { makeWay, watchPending } from "./pending.js";
 import { watchPresence } from "./presence.js";
 import { rememberPage } from "./refresh.js";
@@ -19,4 +20,5 @@ export function startUpdates() {
 	watchScopes();
 	watchPresence();
 	watchData();
+	watchRequests();
 }

@@ -6,10 +6,14 @@ import { EDITOR, ENTRIES, entered, formOf, isField, isTick } from "../fields/fie
 import { groupBy, pairFields, takesInput } from "../fields/identity.js";
 import { hasEntry, recordOf } from "../fields/record.js";
 import { followItems } from "../fields/rows.js";
+import { hasSent, reportConflict } from "../fields/sent.js";
 import { follow, isSameValue, pristine, restore } from "../fields/values.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
+import { isHidden } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
+import { HiddenValues, receiveHidden } from "./hidden.js";
+import { dropEarly, noteDeferred } from "./newest.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */
 
@@ -50,11 +54,18 @@ function copyFormState(current, fresh) {
 }
 
 /**
- * Takes note of a new rendering, also of one that changes nothing. The text of an editor is saved if it contains it.
+ * Takes note of a new rendering that changes nothing.
  * @param {Element} current
  * @param {Element} fresh
  */
 export function receive(current, fresh) {
+	dropEarly(current);
+	receiveTexts(current, fresh);
+	receiveHidden(current);
+}
+
+/** The text of an editor is saved if a new rendering contains it. @param {Element} current @param {Element} fresh */
+function receiveTexts(current, fresh) {
 	const editors = all(current, EDITOR).filter((editor) => !isField(editor) && hasEntry(editor));
 	if (!editors.length) return;
 	const renderings = groupBy(all(fresh, EDITOR), (other) => other.id);
@@ -79,6 +90,7 @@ export class Input {
 	#actions;
 	/** @type {[Field, Field][]} the fields that the update changes, with their renderings */
 	#updated = [];
+	#hidden;
 
 	/**
 	 * @param {Element} root an element of the page, or its base
@@ -88,8 +100,11 @@ export class Input {
 	constructor(root, fresh, shown) {
 		const current = shown(root);
 		copyFormState(current, fresh);
-		receive(current, fresh);
-		const isTouched = (/** @type {Element} */ one) => (hasEntry(shown(one)) || hasFocus(shown(one))) && takesInput(one);
+		dropEarly(current);
+		receiveTexts(current, fresh);
+		this.#hidden = new HiddenValues(root, fresh, shown);
+		const isTouched = (/** @type {Element} */ one) =>
+			takesInput(one) && !isHidden(shown(one)) && (hasEntry(shown(one)) || hasFocus(shown(one)));
 		this.touched = new Set(all(root, ENTRIES).filter(isTouched));
 		const touched = [...this.touched].map(shown);
 		this.#entries = takeEntries(touched.filter(isField));
@@ -121,6 +136,7 @@ export class Input {
 
 	/** Ends the update. Fields get their values only now, when all options and limits are in place. */
 	finish() {
+		this.#hidden.finish();
 		for (const [field, fresh] of this.#updated) this.#settle(field, fresh);
 		for (const field of this.#entries.keys()) {
 			if (!this.#hasOtherAction(field)) continue;
@@ -144,8 +160,12 @@ export class Input {
 	 *   an editor with an entry, and waits for the others
 	 */
 	defers(element, fresh) {
+		if (isHidden(element)) return void this.#hidden.update(element, fresh);
 		if (isField(element)) {
-			if (element === document.activeElement && isOpen(element)) return "open select";
+			if (element === document.activeElement && isOpen(element)) {
+				noteDeferred(element, fresh);
+				return "open select";
+			}
 			this.#updated.push([element, fresh]);
 			const followsDefault = this.#held(element)?.isByUser === false && recordOf(element).state !== "typed";
 			// After an assignment, a new default changes neither the text nor the selection.
@@ -159,7 +179,7 @@ export class Input {
 			return;
 		}
 		if (record.state !== "typed") return "focused editor";
-		if (record.renderedHTML !== fresh.innerHTML) announce(element, "conflict", { value: fresh.innerHTML });
+		if (record.renderedHTML !== fresh.innerHTML) reportConflict(element, fresh.innerHTML);
 		record.renderedHTML = fresh.innerHTML;
 		return "draft";
 	}
@@ -188,10 +208,10 @@ export class Input {
 		else if (typeof value === "boolean") field.checked = value;
 		else if (field.value !== value) restoreText(field, value);
 		const now = entered(fresh);
-		if (!isByUser) record.outdated = entered(field);
-		else if (isLost || !(isSameValue(now, rendered) || isSameValue(now, value))) {
-			announce(field, "conflict", { value: now });
-		}
+		// The user can have removed what they have sent, so that the field has its old default again.
+		if (!isByUser && !(record.state === "typed" && hasSent(field, now))) record.outdated = entered(field);
+		else if (isLost) announce(field, "conflict", { value: now });
+		else if (!isSameValue(now, rendered) && !isSameValue(now, value)) reportConflict(field, now);
 	}
 }
 
@@ -251,7 +271,8 @@ export function keepChoices() {
 			const chosen = isKept && actionOf(button) === action ? button : now;
 			if (chosen && !chosen.checked) chosen.checked = true;
 			const hasConflict = !isKept || (now && now !== button && now.value !== before);
-			if (hasConflict && group[0]) announce(now ?? group[0], "conflict", { value: !!now });
+			if (hasConflict && group[0] && !(isKept && hasSent(now, true)))
+				announce(now ?? group[0], "conflict", { value: !!now });
 		}
 	};
 }

@@ -1,0 +1,141 @@
+package static_test
+
+import (
+	"context"
+	"fmt"
+	"testing"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// widgetView has a form whose city and country are hidden. The button #pick stands for a widget.
+var widgetView = views.Component1("hidden_widget", wholeDesk, func(d desk) templ.Component {
+	return parts(`<div><i id="ticks">`, d.Ticks, `</i>`, widgetForm(d.Order), `</div>`)
+})
+
+func widgetForm(o order) templ.Component {
+	return within(views.Form(saveOrder, "/order"), func(ctx context.Context) templ.Component {
+		return parts(`<input id="title"`, views.Field(ctx, "title", o.Title), `>`, views.FieldError("title"),
+			`<input id="city" type="hidden"`, views.Field(ctx, "city", o.City), `><input id="zone" type="hidden" name="country">`,
+			`<button id="pick" type="button">Pick</button><button id="add"`, views.AddRow("lines"), `>Add</button>`,
+			`<button id="save">Save</button><button id="undo" type="reset">Undo</button>`)
+	})
+}
+
+// pickCity makes a click on an element put a city into the hidden input.
+func pickCity(p window, selector, city string) {
+	p.Eval(fmt.Sprintf(`document.querySelector(%q).addEventListener("click", () => { city.value = %q }, {once: true})`, selector, city), nil)
+	p.Click(selector)
+}
+
+// storeOrder saves an order as another user does, and does not wait for the page.
+func (s *site) storeOrder(o order) {
+	s.t.Helper()
+	if _, err := saveOrder.Ask(s.t.Context(), s.rt, desks.Ref("a"), o); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func (s *site) wantStored(want string) {
+	s.t.Helper()
+	o := s.desk("a").Order
+	if got := fmt.Sprint(o.Title, ",", o.City, ",", o.Country); got != want {
+		s.t.Errorf("the stored title, city and country are %q, want %q", got, want)
+	}
+}
+
+const countConflicts = `window.conflicts = []; addEventListener("lockstep:conflict", (e) => conflicts.push(e.target.name + "=" + e.detail.value))`
+
+// inBothModes runs a test without the merge and with it. The test puts the attribute on an element around its page.
+func inBothModes(t *testing.T, test func(t *testing.T, p window, attribute string)) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		for _, attribute := range []string{"", "data-ls-merge"} {
+			t.Run(attribute, func(t *testing.T) { test(t, p, attribute) })
+		}
+	})
+}
+
+func TestK5_ValueOfAScriptSurvivesPushesAndRefusals(t *testing.T) {
+	inBothModes(t, func(t *testing.T, p window, attribute string) {
+		s := newSite(t, `<button id="popup">Popup</button><div `, attribute, `>`, within(views.Object(desks.Ref("a")), widgetView), `</div>`)
+		s.tick("a")
+		s.open(p)
+		p.Eval(countConflicts+`; zone.value = "Vienna"`, nil)
+		const values = `[city.value, zone.value]`
+
+		pickCity(p, "#pick", "Graz")
+		s.push(p)
+		wantJS(t, p, values, "Graz,Vienna")
+		p.Click("#save")
+		wantOutcomes(t, p, "refused")
+		s.push(p)
+		wantJS(t, p, values, "Graz,Vienna")
+		p.Click("#undo")
+		wantJS(t, p, values, ",Vienna")
+
+		// The popup is the first thing that the user touches after the reset.
+		pickCity(p, "#popup", "Linz")
+		p.Eval(`undo.form.reset()`, nil)
+		wantJS(t, p, values, ",Vienna")
+
+		// The user goes on while the submit is under way.
+		pickCity(p, "#pick", "Linz")
+		p.Type("#title", "abc")
+		arrived, release := s.holdFirst(isSubmit)
+		p.Click("#save")
+		arrived()
+		pickCity(p, "#pick", "Linz and Wels")
+		release()
+		wantOutcomes(t, p, "accepted")
+		s.wantStored("ABC,Linz,Vienna")
+		s.push(p)
+		wantJS(t, p, values, "Linz and Wels,Vienna")
+
+		// A form that was rendered again gets a copy of itself in each update.
+		p.Click("#add")
+		p.WaitFor(`save.form.hasAttribute("data-ls-reshaped")`)
+		s.push(p)
+		s.push(p)
+		wantJS(t, p, values, "Linz and Wels,Vienna")
+		p.Click("#undo")
+		wantJS(t, p, values, "Linz,Vienna")
+
+		pickCity(p, "#pick", "Steyr")
+		s.storeOrder(order{Title: "abc", City: "Bonn"})
+		s.push(p)
+		wantJS(t, p, values, "Bonn,Vienna")
+		wantJS(t, p, `conflicts`, "")
+	})
+}
+
+func TestK5_AcceptanceClearsOnlyWhatTheUserHasEntered(t *testing.T) {
+	s, p := newSite(t, within(views.Object(desks.Ref("a")), widgetForm(order{}))), inChromium(t)
+	s.open(p)
+	p.Eval(`zone.value = "Vienna"`, nil)
+	pickCity(p, "#pick", "Graz")
+	p.Click("#save")
+	wantOutcomes(t, p, "refused")
+	p.Type("#title", "abc")
+	p.Click("#save")
+	wantOutcomes(t, p, "accepted")
+	s.wantStored("ABC,Graz,Vienna")
+	wantJS(t, p, `[title.value, city.value, zone.value]`, ",,Vienna")
+}
+
+func TestK5_HiddenValueStaysWithItsRecord(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		openWithCases(t, p, "hidden_cases.js")
+		p.WaitFor(`window.cases`)
+		var count int
+		p.Eval(`cases.count`, &count)
+		for i := range count {
+			p.Eval(fmt.Sprintf(`cases.show(%d)`, i), nil)
+			p.Click("#pick")
+			if problem := p.String(fmt.Sprintf(`cases.check(%d)`, i)); problem != "" {
+				t.Error(problem)
+			}
+		}
+	})
+}

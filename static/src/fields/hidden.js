@@ -1,0 +1,94 @@
+// Decides which values that scripts have put into hidden inputs are entries of the user. A widget writes its value
+// after the user has begun to use the form. A time zone or a token is there before.
+
+import { dom } from "../page/dom.js";
+import { hiddenRecordOf, isHidden } from "../page/hidden.js";
+import { formOf } from "./fields.js";
+
+/** Selects the hidden inputs of the application. */
+export const HIDDEN = "input[type=hidden]:not([name^=_ls_])";
+
+const NEVER_ENTRY = "[name^=_ls_],[name*=csrf i]";
+const GESTURES = "pointerdown mousedown pointerup mouseup touchend click keydown beforeinput input change drop";
+
+/** @type {Event | undefined} the last event that the user has caused */
+let gesture;
+
+/** Reports whether a hidden input has a value that the user has entered through a widget. @param {HTMLInputElement} input */
+export function hasHiddenEntry(input) {
+	const { rendered, beforeUse } = hiddenRecordOf(input);
+	return beforeUse !== undefined && input.value !== beforeUse && input.value !== rendered;
+}
+
+/** Gives a hidden input a value as an entry of the user. @param {HTMLInputElement} input @param {string} value */
+export function enterHidden(input, value) {
+	const record = hiddenRecordOf(input);
+	record.beforeUse = record.rendered;
+	if (input.value !== value) input.value = value;
+}
+
+/** Gives a hidden input its rendered value. @param {HTMLInputElement} input */
+export function discardHidden(input) {
+	const record = hiddenRecordOf(input);
+	record.beforeUse = undefined;
+	if (input.value !== record.rendered) input.value = record.rendered;
+}
+
+/** @param {HTMLFormElement} form @returns {HTMLInputElement[]} its hidden inputs that can have an entry */
+const inputsOf = (form) => [...dom(form).elements].filter((one) => isHidden(one) && !one.matches(NEVER_ENTRY));
+
+/** @param {Event} event */
+function onGesture(event) {
+	// A browser that restores values sends events for them, before the user has done anything.
+	if (!event.isTrusted || (/^(input|change)$/.test(event.type) && !gesture)) return;
+	gesture = event;
+	const form = formOf(event.target);
+	for (const input of form ? inputsOf(form) : []) hiddenRecordOf(input).beforeUse ??= input.value;
+}
+
+/**
+ * Counts it as use of a form if a listener for a gesture elsewhere changes its inputs, as that of a popup or a map does.
+ * A button that opens the form only prepares it.
+ * @param {MutationRecord[]} changes
+ */
+function onChanges(changes) {
+	if (!gesture?.eventPhase) return;
+	for (const { target: input, oldValue } of changes) {
+		if (!isHidden(input) || !input.form || input.matches(NEVER_ENTRY)) continue;
+		const overlay = input.closest("dialog,[popover]");
+		const isOpener = overlay && !gesture.composedPath().includes(overlay);
+		if (isOpener || dom(input.form).checkVisibility?.() === false) continue;
+		hiddenRecordOf(input).beforeUse ??= oldValue ?? "";
+	}
+}
+
+/** @type {WeakMap<Event, Map<HTMLInputElement, string>>} the entries of a form before the listeners for its reset */
+const resets = new WeakMap();
+
+/** @param {Event} event */
+function beforeReset(event) {
+	if (!(event.target instanceof HTMLFormElement)) return;
+	const entered = inputsOf(event.target).filter(hasHiddenEntry);
+	resets.set(event, new Map(entered.map((input) => [input, input.value])));
+}
+
+/** Clears the entries, except in widgets that have reset themselves or that updates leave alone. @param {Event} event */
+function afterReset(event) {
+	if (event.defaultPrevented || !(event.target instanceof HTMLFormElement)) return;
+	for (const input of inputsOf(event.target)) {
+		if (resets.get(event)?.get(input) === input.value && !input.closest("[data-ls-keep]")) discardHidden(input);
+		else hiddenRecordOf(input).beforeUse = undefined;
+	}
+}
+
+/** Follows the use and the resets of forms. Called once. */
+export function watchHiddenEntries() {
+	for (const type of GESTURES.split(" ")) addEventListener(type, onGesture, { capture: true, passive: true });
+	new MutationObserver(onChanges).observe(document, {
+		subtree: true,
+		attributeFilter: ["value"],
+		attributeOldValue: true,
+	});
+	addEventListener("reset", beforeReset, true);
+	addEventListener("reset", afterReset); // after the application's listeners, which can prevent it
+}

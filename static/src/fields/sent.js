@@ -1,0 +1,50 @@
+// The values that each field has sent. A rendering with such a value shows the user's own save, which is no conflict.
+
+import { announce } from "../page/events.js";
+import { entered, isField } from "./fields.js";
+import { recordOf } from "./record.js";
+
+/** @typedef {import("./fields.js").Field} Field */
+/** @typedef {import("./fields.js").Value} Value */
+
+const REMEMBERED = 20; // values of one field
+
+/**
+ * Returns a text that is equal for a value and what handlers commonly store for it: they trim it, change its case or
+ * its line breaks, and parse numbers.
+ * @param {Field} field
+ * @param {Value} value
+ */
+function normalize(field, value) {
+	if (typeof value !== "string") return JSON.stringify(value);
+	if (field.type === "number" && value) return String(Number(value));
+	return value.trim().replace(/\s+/g, " ").toLowerCase();
+}
+
+/** Notes that these fields or editors are being sent. @param {Iterable<Field>} fields */
+export function noteSent(fields) {
+	for (const field of fields) {
+		const record = recordOf(field);
+		if (record.isPassword || /^(password|file)$/.test(field.type)) continue;
+		const value = normalize(field, isField(field) ? entered(field) : field.innerHTML);
+		record.sent = [...(record.sent ?? []).filter((other) => other !== value), value].slice(-REMEMBERED);
+	}
+}
+
+/** Reports whether a field has sent a value. @param {Field} field @param {Value} value */
+export const hasSent = (field, value) => !!recordOf(field).sent?.includes(normalize(field, value));
+
+/** Reports whether a field has been sent, and has another value since. @param {Field} field */
+export function isChangedSinceSent(field) {
+	const last = recordOf(field).sent?.at(-1);
+	return last !== undefined && last !== normalize(field, entered(field));
+}
+
+/**
+ * Notifies the application that the server has another value than the user, unless that is the user's own save.
+ * @param {Field} field
+ * @param {Value} value of the server
+ */
+export function reportConflict(field, value) {
+	if (!hasSent(field, value)) announce(field, "conflict", { value });
+}

@@ -1,0 +1,127 @@
+// Gives the untouched fields of a form the newest values that the page has received, before a request reads them (E6).
+
+import { FORM } from "../fields/errors.js";
+import { entered, isField, isTick } from "../fields/fields.js";
+import { discardEntry, showsEarly, showsOutdated } from "../fields/record.js";
+import { allFieldsOf, noteSubmit } from "../fields/snapshot.js";
+import { isSameValue } from "../fields/values.js";
+import { all, dom } from "../page/dom.js";
+import { renderedHidden } from "../page/hidden.js";
+import { attribute, own, parse, SCOPE } from "../page/html.js";
+import { keyOf } from "../page/identities.js";
+import { isShown, showDeferredValue, showEarlyValues } from "./newest.js";
+import { liveScopes } from "./scope.js";
+import { waitingTargets, waitingUpdates } from "./waiting.js";
+
+/** @typedef {import("../fields/fields.js").Field} Field */
+
+/** Matches the names of hidden inputs that change while their form is about the same record, and those in rows. */
+const NO_SUBJECT = /^_ls_|csrf|token|nonce|version|revision|^rev$|etag|updated|modified|\.\d+(\.|$)/i;
+
+/**
+ * Shows the newest values in the untouched fields of a form.
+ * @param {HTMLFormElement} form
+ * @returns {Field[]} the fields that have another value now
+ */
+export function showNewest(form) {
+	const before = new Map(allFieldsOf(form).map((field) => [field, entered(field)]));
+	const early = new Set(showDeferredValue(form));
+	for (const [root, fresh] of waitingRenderings(form)) {
+		for (const field of showEarlyValues(form, root, fresh)) early.add(field);
+	}
+	for (const field of before.keys()) {
+		if (!early.has(field) && (showsOutdated(field) || showsEarly(field))) discardEntry(field);
+	}
+	return [...before].flatMap(([field, value]) => (isSameValue(value, entered(field)) ? [] : [field]));
+}
+
+/**
+ * Returns the form or its parts for which an update waits, each with its rendering in that update.
+ * @param {HTMLFormElement} form
+ * @returns {Generator<[Element, Element]>}
+ */
+function* waitingRenderings(form) {
+	for (const scope of liveScopes) {
+		for (const target of waitingTargets(scope)) {
+			for (const place of own(scope.element, `[data-ls="${CSS.escape(target)}"]`)) {
+				for (const update of waitingUpdates(scope, target)) {
+					for (const [element, html] of partsOf(place, update)) yield* renderingIn(form, element, html, scope.element);
+				}
+			}
+		}
+	}
+}
+
+/**
+ * Returns the elements for which an update has HTML: its place, or items of its list.
+ * @param {Element} place
+ * @param {{h?: string, d?: {k: string, h?: string}[]}} update
+ * @returns {[Element, string][]}
+ */
+function partsOf(place, { h, d = [] }) {
+	if (h) return [[place, h]];
+	const items = new Map(d.map((change) => [change.k, change.h]));
+	return [...dom(place).children].flatMap((item) => {
+		const html = items.get(attribute(item, "data-ls-item"));
+		return html ? [/** @type {[Element, string]} */ ([item, html])] : [];
+	});
+}
+
+/**
+ * Finds a form, or the part of it that an element is, in new HTML for that element. A rendering for another record is
+ * left out, because the user sends the record that they see.
+ * @param {HTMLFormElement} form
+ * @param {Element} element
+ * @param {string} html
+ * @param {Element} scope of the update. Its HTML for an inner scope can be older than the page.
+ * @returns {[Element, Element][]}
+ */
+function renderingIn(form, element, html, scope) {
+	const isAround = dom(element).contains(form) && dom(form).closest(SCOPE) === scope;
+	if (!isAround && !dom(form).contains(element)) return [];
+	const fresh = parse(html, dom(element).parentElement).firstElementChild;
+	if (!fresh) return [];
+	if (!isAround) return describe(element) === describe(fresh) ? [[element, fresh]] : [];
+	const description = describe(form);
+	const [olds, news] = [element, fresh].map((root) => all(root, "form").filter((one) => describe(one) === description));
+	return olds.length === 1 && news.length === 1 ? [[form, news[0]]] : [];
+}
+
+/** Returns what says which record a form or a part of it is about. @param {Element} element */
+function describe(element) {
+	const isSubject = (/** @type {HTMLInputElement} */ input) => !isShown(input) && !NO_SUBJECT.test(input.name);
+	const hidden = all(element, "input[type=hidden]").filter(isSubject);
+	return JSON.stringify([
+		keyOf(element),
+		attribute(element, "action"),
+		dom(dom(element).closest("[data-ls-item]"))?.getAttribute("data-ls-item"),
+		hidden.map((input) => [input.name, renderedHidden(input)]),
+	]);
+}
+
+/** Returns what a field adds to the data of its form. @param {Field} field @returns {string[]} */
+function valuesOf(field) {
+	if (field.matches(":disabled")) return [];
+	if (isTick(field)) return field.checked ? [field.value] : [];
+	return [entered(field)].flat().map(String);
+}
+
+/** Corrects data that the browser has just read from a form, for any request of any script. @param {Event} event */
+function onFormData(event) {
+	const { target: form, formData } = /** @type {FormDataEvent & {target: HTMLFormElement}} */ (event);
+	for (const name of new Set(showNewest(form).map((field) => field.name))) {
+		const fields = [...dom(form).elements].filter((field) => isField(field) && field.name === name);
+		const [first, ...others] = name ? fields.flatMap(valuesOf) : [];
+		if (first === undefined) formData.delete(name);
+		else formData.set(name, first);
+		for (const value of others) formData.append(name, value);
+	}
+	if (!dom(form).matches(FORM)) noteSubmit(form); // another script sends it
+}
+
+/** Follows the requests of all forms. Called once. */
+export function watchRequests() {
+	// Listeners of the application can read the fields themselves.
+	addEventListener("submit", ({ target }) => target instanceof HTMLFormElement && showNewest(target), true);
+	addEventListener("formdata", onFormData, true);
+}
