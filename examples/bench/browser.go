@@ -20,8 +20,9 @@ import (
 //go:embed apply
 var pages embed.FS
 
-// measureMorphs runs the pages in Chromium and prints what they found.
-func measureMorphs(ctx context.Context, out io.Writer, small bool) error {
+// measureMorphs runs the pages in Chromium and prints what they found. If baseline is not empty, the client in that folder of sources
+// takes part too.
+func measureMorphs(ctx context.Context, out io.Writer, small bool, baseline string) error {
 	chromium := ""
 	for _, name := range []string{os.Getenv("LOCKSTEP_TEST_CHROMIUM"), "chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"} {
 		if path, err := exec.LookPath(name); err == nil {
@@ -42,7 +43,7 @@ func measureMorphs(ctx context.Context, out io.Writer, small bool) error {
 		return err
 	}
 	defer page.close()
-	addr, stop, err := serveBrowser(ctx, page, modules)
+	addr, stop, err := serveBrowser(ctx, page, modules, baseline)
 	if err != nil {
 		return err
 	}
@@ -53,20 +54,23 @@ func measureMorphs(ctx context.Context, out io.Writer, small bool) error {
 	defer free()
 	tab, end := chromedp.NewContext(allocator)
 	defer end()
-	tab, cancel := context.WithTimeout(tab, 3*time.Minute)
+	tab, cancel := context.WithTimeout(tab, 10*time.Minute)
 	defer cancel()
 	runs, publishes := 300, 100
 	if small {
 		runs, publishes = 50, 20
 	}
-	if err := applies(tab, out, addr, runs); err != nil {
+	if err := applies(tab, out, addr, runs, baseline != ""); err != nil {
+		return err
+	}
+	if err := firstCopies(tab, out, addr); err != nil {
 		return err
 	}
 	return arrivals(tab, out, addr, page, publishes)
 }
 
 // serveBrowser serves the pages, the client's modules one by one, and those of npm.
-func serveBrowser(ctx context.Context, page *livePage, modules fs.FS) (addr string, stop func(), err error) {
+func serveBrowser(ctx context.Context, page *livePage, modules fs.FS, baseline string) (addr string, stop func(), err error) {
 	files, err := fs.Sub(pages, "apply")
 	if err != nil {
 		return "", nil, err
@@ -79,6 +83,9 @@ func serveBrowser(ctx context.Context, page *livePage, modules fs.FS) (addr stri
 	r.Use(precise, page.live.Middleware)
 	page.routes(r)
 	r.Handle("/client/*", http.StripPrefix("/client", http.FileServer(http.Dir("../../static/src"))))
+	if baseline != "" {
+		r.Handle("/baseline/*", http.StripPrefix("/baseline", http.FileServer(http.Dir(baseline))))
+	}
 	r.Handle("/modules/*", http.StripPrefix("/modules", http.FileServerFS(modules)))
 	r.Handle("/*", http.FileServerFS(files))
 	ctx, cancel := context.WithCancel(ctx)
@@ -96,28 +103,41 @@ func precise(next http.Handler) http.Handler {
 	})
 }
 
-// applies prints what it takes to apply one changed part.
-func applies(tab context.Context, out io.Writer, addr string, runs int) error {
-	if err := open(tab, "http://"+addr+"/page.html", "globalThis.measure !== undefined"); err != nil {
+// applied is what one way needs for one fragment, in ms.
+type applied struct {
+	Fragment, Way        string
+	Bytes                int
+	Apply, Least, Layout float64
+}
+
+// applies prints what it takes to apply an update. It compares each way with Turbo's, and with our morph or that of the baseline.
+func applies(tab context.Context, out io.Writer, addr string, runs int, hasBaseline bool) error {
+	url, reference := "http://"+addr+"/page.html", "lockstep"
+	if hasBaseline {
+		url, reference = url+"?baseline", "baseline"
+	}
+	if err := open(tab, url, "globalThis.measure !== undefined"); err != nil {
 		return err
 	}
-	found, err := evaluate[[]struct {
-		Fragment, Way string
-		Bytes         int
-		Apply, Layout float64
-	}](tab, fmt.Sprintf("measure(%d)", runs))
+	found, err := evaluate[[]applied](tab, fmt.Sprintf("measure(%d)", runs))
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(out, "\nOne changed part applied, median of %d:\n\n| fragment | way | apply ms | layout ms | apply / Turbo's |\n| --- | --- | ---: | ---: | ---: |\n", runs)
-	turbo := map[string]float64{}
+	fmt.Fprintf(out, "\nAn update applied, median of %d:\n\n", runs)
+	fmt.Fprintf(out, "| fragment | way | apply ms | layout ms | apply / Turbo's | apply / %[1]s's | least / %[1]s's |\n", reference)
+	fmt.Fprintln(out, "| --- | --- | ---: | ---: | ---: | ---: | ---: |")
+	turbo, ours := map[string]applied{}, map[string]applied{}
 	for _, f := range found {
-		if f.Way == "turbo" {
-			turbo[f.Fragment] = f.Apply
+		switch f.Way {
+		case "turbo":
+			turbo[f.Fragment] = f
+		case reference:
+			ours[f.Fragment] = f
 		}
 	}
 	for _, f := range found {
-		fmt.Fprintf(out, "| %s, %d B | %s | %.3f | %.3f | %.2f |\n", f.Fragment, f.Bytes, f.Way, f.Apply, f.Layout, f.Apply/turbo[f.Fragment])
+		fmt.Fprintf(out, "| %s, %d B | %s | %.3f | %.3f | %.2f | %.2f | %.2f |\n", f.Fragment, f.Bytes, f.Way, f.Apply, f.Layout,
+			f.Apply/turbo[f.Fragment].Apply, f.Apply/ours[f.Fragment].Apply, f.Least/ours[f.Fragment].Least)
 	}
 	return nil
 }

@@ -54,6 +54,7 @@ func bench(ctx context.Context, args []string, out io.Writer) error {
 	against := flags.String("peers", "", "measure these alone, names separated by commas")
 	servers := flags.Bool("servers", true, "measure the servers")
 	browser := flags.Bool("browser", true, "measure the morphs, in Chromium")
+	baseline := flags.String("baseline", "", "a copy of static/src from another commit, whose morph takes turns with the others")
 	differences := flags.Bool("differences", true, "in the measures of speed and memory, clients of Lockstep and centrifuge ask for differences")
 	if err := flags.Parse(args); err != nil {
 		return err
@@ -96,7 +97,7 @@ func bench(ctx context.Context, args []string, out io.Writer) error {
 		}
 	}
 	if *browser {
-		if err := measureMorphs(ctx, out, *small); err != nil {
+		if err := measureMorphs(ctx, out, *small, *baseline); err != nil {
 			return err
 		}
 	}
