@@ -9,6 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static"
 )
 
@@ -16,8 +17,20 @@ import (
 func openWithCases(t *testing.T, p window, module string) {
 	t.Helper()
 	st := newStub(t, `<input id="field">`)
+	st.openWithCases(p, module)
+}
+
+// openWithCases opens the stub's page and loads a module as window.cases. The module can import the client and the others of testdata.
+func (st *stub) openWithCases(p window, module string) {
+	st.t.Helper()
+	files, err := os.ReadDir("testdata")
+	if err != nil {
+		st.t.Fatal(err)
+	}
 	folder := "/lockstep/static/" + static.Digest() + "/"
-	st.mux.HandleFunc("GET "+folder+module, func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, "testdata/"+module) })
+	for _, file := range files {
+		st.mux.HandleFunc("GET "+folder+file.Name(), func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, "testdata/"+file.Name()) })
+	}
 	p.Goto(st.url)
 	p.Eval(`import("`+folder+module+`").then((cases) => void (window.cases = cases))`, nil)
 }
@@ -26,7 +39,7 @@ func openWithCases(t *testing.T, p window, module string) {
 func TestR51UpdateIsAFreshLoadPlusTheUsersInput(t *testing.T) {
 	alwaysInEachBrowser(t, func(t *testing.T, p window) {
 		checkKnownCases(t, p)
-		checkRandomCases(t, p)
+		checkRandomCases(t, p, "plain")
 		checkAnyNameWorks(t, p)
 		checkRowsStayInTheWindow(t, p)
 	})
@@ -41,26 +54,32 @@ func checkKnownCases(t *testing.T, p window) {
 	}
 }
 
-func checkRandomCases(t *testing.T, p window) {
-	const batch = 50
-	count := 150
+// randomCases returns the number of cases in a random test of updates.
+func randomCases() int {
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		count = 20000
+		return 20000
 	}
+	return 150
+}
+
+// checkRandomCases runs the cases of testdata/morph_random.js in one of its modes.
+func checkRandomCases(t *testing.T, p window, mode string) {
+	const batch = 50
+	first, count := int(seedtest.Seed(t)), randomCases()
 	openWithCases(t, p, "morph_random.js")
 	kept, focused := 0, 0
-	for seed := 0; seed < count; seed += batch {
+	for done := 0; done < count; {
 		var got struct {
 			Problems              []string
 			Failed, Kept, Focused int
 		}
-		p.Eval(fmt.Sprintf(`cases.runCases(%d, %d)`, seed, batch), &got)
+		p.Eval(fmt.Sprintf(`cases.runCases(%d, %d, %q)`, first+done, batch, mode), &got)
 		if got.Failed > 0 {
 			t.Errorf("%d of %d cases fail:\n%s", got.Failed, batch, strings.Join(got.Problems, "\n"))
 			return
 		}
 		kept, focused = kept+got.Kept, focused+got.Focused
-		if done := seed + batch; done%2000 == 0 {
+		if done += batch; done%2000 == 0 {
 			t.Logf("%d cases have passed", done)
 		}
 	}

@@ -1,12 +1,14 @@
 // Updates random pages with random input in them, and compares each with a fresh load plus what the user has done.
 
-import { morph, parsePage } from "./lockstep.js";
+import { morph, parsePage, remember } from "./lockstep.js";
 
 const HIDING = ["remove", "attributes", "matches", "childNodes", "parentNode", "parentElement", "id", "nodeType", "nodeName", "localName",
 	"getAttribute", "hasAttribute", "isEqualNode", "querySelector", "querySelectorAll", "closest", "contains", "insertBefore", "moveBefore",
 	"isConnected", "firstChild", "namespaceURI", "action", "method", "type", "reset", "content", "before", "textContent", "previousSibling"];
 const ATTRIBUTES = ["class", "title", "hx-on:click", ":class", "@click", "x-on:keyup.enter", "[prop]"];
 const BLOCKS = ["div", "section", "fieldset", "article"];
+/** The values of data-ls-merge that the root and other elements can have, by the mode of a case. */
+const MODES = { plain: {}, merge: { root: [""] }, mixed: { root: ["", "", undefined], others: ["", "false", undefined, undefined] } };
 const FIELDS = "input,textarea,select";
 
 /**
@@ -16,10 +18,11 @@ const FIELDS = "input,textarea,select";
 class Model {
 	count = 0;
 
-	constructor(seed) {
+	constructor(seed, mode) {
 		this.state = seed;
+		this.mode = mode;
 		this.names = [...HIDING];
-		this.root = { tag: "main", attributes: {}, children: this.nodes(3, false, 2) };
+		this.root = { tag: "main", attributes: this.merging(mode.root), children: this.nodes(3, false, 2) };
 	}
 
 	/** Returns an integer below n (mulberry32). */
@@ -35,6 +38,7 @@ class Model {
 	put = (items, item) => items.splice(this.random(items.length + 1), 0, item);
 	name = () => (this.names.length && this.random(2) ? this.take(this.names) : `n${++this.count}`);
 	key = () => (this.random(3) ? "" : `${this.pick(["id", "data-ls"])}="k${++this.count}"`);
+	merging = (values) => (values ? { "data-ls-merge": this.pick(values) } : {});
 	nodes = (depth, inForm, least = 0) => Array.from({ length: least + this.random(4) }, () => this.node(depth, inForm));
 
 	field(type = this.pick(["text", "text", "textarea", "checkbox", "select", "radio"]), name = this.name()) {
@@ -67,7 +71,7 @@ class Model {
 		}
 		const isForm = choice < 9 && !inForm;
 		const tag = isForm ? "form" : choice === 9 ? "svg" : this.pick(BLOCKS);
-		const attributes = isForm ? { action: `/f${++this.count}` } : {};
+		const attributes = { ...(isForm && { action: `/f${++this.count}` }), ...this.merging(this.mode.others) };
 		return { tag, key: this.key(), attributes, link: this.random(2) ? "" : `a${++this.count}`, children: this.nodes(depth - 1, inForm || isForm) };
 	}
 
@@ -90,6 +94,7 @@ class Model {
 			this.put(this.pick(this.parents().filter(({ inForm }) => !(inForm && hasForm))).node.children, moved);
 		} else if (choice === 4) children[children.indexOf(child)] = { tag: this.pick([...BLOCKS, "svg"]), attributes: {}, children: [child] };
 		else if (choice === 5 && parent.tag !== "form") parent.tag = this.pick(parent === this.root ? BLOCKS : [...BLOCKS, "svg"]);
+		else if (choice === 6 && this.mode.others && this.random(2)) Object.assign(parent.attributes, this.merging(this.mode.others));
 		else if (choice === 6) parent.attributes[this.pick(ATTRIBUTES)] = this.pick(["", "x", "y", undefined]);
 		else if (child.rows) for (let n = 1 + this.random(3); n--; ) this.editRows(child);
 		else if (child.type) this.editField(child);
@@ -173,11 +178,12 @@ function enter(model, controls, input) {
 }
 
 /** Runs one case of two updates, and returns what is wrong. */
-function run(seed, totals) {
-	const model = new Model(seed);
+function run(seed, mode, totals) {
+	const model = new Model(seed, MODES[mode]);
 	let before = model.render();
 	let root = document.importNode(parse(before.html), true);
 	document.body.replaceChildren(root);
+	for (const element of document.querySelectorAll(`[data-ls-merge=""]:not([data-ls-merge=""] *)`)) remember(element);
 	const locate = ({ controls }) => {
 		for (const [i, element] of [...root.querySelectorAll(FIELDS)].entries()) controls[i].element = element;
 	};
@@ -188,7 +194,7 @@ function run(seed, totals) {
 		for (const { group, field } of before.controls) if (input.get(group) === defaultOf(field)) input.delete(group); // no edit
 		for (let n = 1 + model.random(6); n--; ) model.edit();
 		const after = model.render();
-		const problem = (what) => `seed ${seed}, update ${round + 1}: ${what}\nfrom ${before.html}\nto   ${after.html}\ngot  ${root.outerHTML}`;
+		const problem = (what) => `${mode}, seed ${seed}, update ${round + 1}: ${what}\nfrom ${before.html}\nto   ${after.html}\ngot  ${root.outerHTML}`;
 		const fresh = parse(after.html);
 		const want = fresh.cloneNode(true);
 		try {
@@ -225,11 +231,11 @@ function run(seed, totals) {
 	}
 }
 
-/** Runs the cases of these seeds. Returns the first problems, and how much was checked. */
-export function runCases(from, count) {
+/** Runs the cases of these seeds in one of the MODES. Returns the first problems, and how much was checked. */
+export function runCases(from, count, mode) {
 	const totals = { problems: [], failed: 0, kept: 0, focused: 0 };
 	for (let seed = from; seed < from + count; seed++) {
-		const problem = run(seed, totals);
+		const problem = run(seed, mode, totals);
 		if (problem && totals.failed++ < 2) totals.problems.push(problem);
 	}
 	return totals;
