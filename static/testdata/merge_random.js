@@ -57,6 +57,7 @@ async function run(seed, steps, update, totals) {
 	for (const { number, kind } of steps) {
 		if (kind === "server") server.change(new Dice(seed, number));
 		else if (ACTIONS.includes(kind)) lines.push(`script ${script.run(kind, new Dice(seed, number))}`);
+		if (number % 4) await null; // most actions are reported to observers alone
 		if (kind !== "update") continue;
 		const to = server.render();
 		lines.push(`page   ${document.body.innerHTML}`, `server ${to.html}`);
