@@ -3,6 +3,7 @@ package static_test
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"testing"
 
 	"github.com/a-h/templ"
@@ -138,4 +139,69 @@ func TestK5_HiddenValueStaysWithItsRecord(t *testing.T) {
 			}
 		}
 	})
+}
+
+// editorScript starts a widget that copies its hidden input once, as Trix does, and a date picker that hides its input.
+const editorScript = `addEventListener("DOMContentLoaded", () => {
+	Lockstep.watch("#editor", (editor) => {
+		editor.textContent = city.value
+		editor.addEventListener("input", () => { city.value = editor.textContent })
+		city.form.addEventListener("reset", () => { editor.textContent = city.value = "" })
+	})
+	Lockstep.watch("#date", (input) => { input.type = "hidden" })
+})`
+
+func editorForm() templ.Component {
+	return within(views.Object(desks.Ref("a")), within(views.Form(saveOrder, "/order"),
+		`<input id="title" name="title"><input id="date" name="country"><input id="token" type="hidden" name="password">`,
+		`<div data-ls-whole><input id="city" type="hidden" name="city"><p id="editor" contenteditable>x</p></div><button id="save">Save</button>`))
+}
+
+func TestK5_EditorKeepsWhatIsWrittenAfterTheSubmit(t *testing.T) {
+	s, p := newSite(t, editorForm()), inChromium(t)
+	p.BeforeEveryPage(editorScript)
+	s.open(p)
+	p.Type("#title", "abc")
+	p.Type("#editor", "one")
+	arrived, release := s.holdFirst(isSubmit)
+	p.Click("#save")
+	arrived()
+	p.Click("#editor")
+	p.Keys("two")
+	release()
+	wantOutcomes(t, p, "accepted")
+	s.wantStored("ABC,one,")
+	wantJS(t, p, `[title.value, editor.textContent, city.value]`, ",onetwo,onetwo")
+}
+
+func TestK5_EntriesOfWidgetsReturnWithOtherDrafts(t *testing.T) {
+	s, p := newSite(t, `<div data-ls-visit="/ /thanks"><a id="away" href="/thanks">Away</a>`, editorForm(), `</div>`), inChromium(t)
+	p.BeforeEveryPage(editorScript)
+	s.open(p)
+	p.Type("#editor", "text")
+	p.Eval(`date.value = "May 1"; token.value = "private"`, nil)
+	const values = `[editor.textContent, city.value, date.value, token.value]`
+
+	p.Eval(`window.visits = 0; addEventListener("lockstep:visit", () => visits++)`, nil)
+	p.Click("#away")
+	p.WaitFor(`window.visits === 1`)
+	wantJS(t, p, values, ",,,")
+	p.Eval(`history.back()`, nil)
+	p.WaitFor(`window.visits === 2`)
+	wantJS(t, p, values, "text,text,May 1,")
+
+	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if isSubmit(r) {
+			http.Redirect(w, r, "/plain", http.StatusSeeOther)
+		} else {
+			next.ServeHTTP(w, r)
+		}
+	})
+	p.Click("#title")
+	p.Eval(`token.value = "private"`, nil)
+	p.Click("#save")
+	p.WaitFor(`document.title === "Plain"`)
+	wantJS(t, p, storedDrafts+`.includes("private")`, "false")
+	s.open(p)
+	wantJS(t, p, values, "text,text,May 1,")
 }

@@ -1,8 +1,11 @@
 // Takes what the user has entered from fields, and puts it back: into the same elements, or as JSON into another
 // rendering of their form or page.
 
+import { baseOf, WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
+import { isHidden, isRenderedHidden } from "../page/hidden.js";
 import { entered, formOf, isField } from "./fields.js";
+import { enterHidden } from "./hidden.js";
 import { describeFields, pairDescribed } from "./identity.js";
 import { hasEntry, recordOf } from "./record.js";
 import { renderedValue, restore } from "./values.js";
@@ -20,8 +23,8 @@ import { renderedValue, restore } from "./values.js";
  */
 
 /**
- * @typedef {import("./identity.js").Description & {value?: Value}} SavedEntry an entry as JSON. It has no value if it
- *   only stands for a field that is like one with an entry.
+ * @typedef {import("./identity.js").Description & {value?: Value, isHidden?: boolean}} SavedEntry an entry as JSON. It
+ *   has no value if it only stands for a field that is like one with an entry.
  */
 
 /** Returns what these fields contain. @param {Field[]} fields @returns {Map<Field, Entry>} */
@@ -34,7 +37,25 @@ export function takeEntries(fields) {
 	);
 }
 
-const NEVER_SAVED = "[type=hidden],[type=password],[type=file],[autocomplete*=password i]";
+const NEVER_SAVED = "[type=password],[type=file],[autocomplete*=password i]";
+const SECRET_NAME = /^_ls_|csrf|token|nonce|captcha|secret|password/i;
+
+/**
+ * Reports whether a hidden input holds the data of a widget, which shows that data when it starts. Any other hidden value
+ * could return without the user seeing it.
+ * @param {HTMLInputElement} input
+ */
+const isWidgetData = (input) =>
+	!SECRET_NAME.test(input.name) && (!isRenderedHidden(input) || !!(baseOf(input) && input.closest(WHOLE)));
+
+/** Reports whether the widget of a hidden input has read its value already. @param {HTMLInputElement} input */
+function hasStarted(input) {
+	const isUpgraded = (/** @type {Element} */ element) => {
+		const type = customElements.get(dom(element).localName);
+		return !!type && element instanceof type;
+	};
+	return !isRenderedHidden(input) || all(input.closest(WHOLE) ?? input, "*").some(isUpgraded);
+}
 
 /** @type {Record<Occasion, (field: Field) => boolean>} */
 const isLeftOut = {
@@ -53,11 +74,16 @@ const isLeftOut = {
  */
 export const savedFieldsOf = (root, occasion) =>
 	all(root, `:is(input,textarea,select):not(${NEVER_SAVED})`).filter(
-		(field) => isField(field) && !recordOf(field).isPassword && !isLeftOut[occasion](field),
+		(field) =>
+			isField(field) &&
+			!recordOf(field).isPassword &&
+			!isLeftOut[occasion](field) &&
+			(!isHidden(field) || isWidgetData(field)),
 	);
 
 /**
- * Returns what the user has entered in a form or page as JSON, without secrets, files and hidden values.
+ * Returns what the user has entered in a form or page as JSON, without secrets, files, and hidden values
+ * other than those of widgets.
  * @param {Element} root
  * @param {Occasion} occasion
  * @returns {SavedEntry[]} empty if the user has entered nothing
@@ -67,7 +93,7 @@ export function saveEntries(root, occasion) {
 	const edited = new Set(fields.filter(hasEntry));
 	if (!edited.size) return [];
 	return describeFields(root, fields, edited, occasion).map(([field, description]) =>
-		edited.has(field) ? { ...description, value: entered(field) } : description,
+		edited.has(field) ? { ...description, value: entered(field), isHidden: isHidden(field) || undefined } : description,
 	);
 }
 
@@ -80,20 +106,21 @@ export function saveEntries(root, occasion) {
  */
 export function putEntries(root, entries, occasion) {
 	const fields = pairDescribed(entries, root, savedFieldsOf(root, occasion), occasion);
-	return putValues(entries.map((entry) => ({ field: fields.get(entry), value: entry.value })));
+	return putValues(entries.map((entry) => ({ ...entry, field: fields.get(entry) })));
 }
 
 /**
  * Gives each field its value, unless the user has entered another one meanwhile.
- * @param {{field?: Field, value?: Value}[]} values
- * @returns {Value[]} those without a field
+ * @param {{field?: Field, value?: Value, isHidden?: boolean}[]} values
+ * @returns {Value[]} those without a field that would show them
  */
 export function putValues(values) {
 	const unplaced = [];
-	for (const { field, value } of values) {
-		if (value === undefined) continue;
-		if (!field) unplaced.push(value);
-		else if (!hasEntry(field)) restore(field, value);
+	for (const { field, value, isHidden: wasHidden } of values) {
+		if (value === undefined || (field && hasEntry(field))) continue;
+		if (!field || (isHidden(field) && hasStarted(field))) unplaced.push(value);
+		else if (wasHidden || isHidden(field)) enterHidden(field, String(value));
+		else restore(field, value);
 	}
 	return unplaced;
 }

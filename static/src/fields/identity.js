@@ -12,7 +12,7 @@
 //   a sign-in   pairDescribed  the item of its row; the caller has found the form
 
 import { all, dom } from "../page/dom.js";
-import { hiddenRecordOf, isHidden, isRenderedHidden, renderedHidden } from "../page/hidden.js";
+import { isHidden, isRenderedHidden, renderedHidden, renderedType } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
 import { ENTRIES, fieldsOf, formOf, isField, isTick, SHOWN } from "./fields.js";
 
@@ -48,7 +48,7 @@ export const kindOfField = (field, name) =>
 
 /** Returns the kind with which a field was rendered. @param {Element} field @param {string} [name] */
 const renderedKind = (field, name) =>
-	isHidden(field) ? [hiddenRecordOf(field).type, name ?? field.name, false].join() : kindOfField(field, name);
+	isHidden(field) ? [renderedType(field), name ?? field.name, false].join() : kindOfField(field, name);
 
 /** Reports whether the user can enter something into an element that updates may touch. @param {Element} element */
 export const takesInput = (element) =>

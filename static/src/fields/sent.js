@@ -27,8 +27,19 @@ export function noteSent(fields) {
 		const record = recordOf(field);
 		if (record.isPassword || /^(password|file)$/.test(field.type)) continue;
 		const value = normalize(field, isField(field) ? entered(field) : field.innerHTML);
-		record.sent = [...(record.sent ?? []).filter((other) => other !== value), value].slice(-REMEMBERED);
+		if (record.sent?.at(-1) !== value) record.sent = [...(record.sent ?? []), value].slice(-REMEMBERED);
 	}
+}
+
+/**
+ * Forgets what a field has sent before a value that the server shows now. If an earlier value returns, another person
+ * has saved it.
+ * @param {Field} field
+ * @param {Value} value
+ */
+export function noteStored(field, value) {
+	const record = recordOf(field);
+	record.sent = record.sent?.slice(Math.max(record.sent.indexOf(normalize(field, value)), 0));
 }
 
 /** Reports whether a field has sent a value. @param {Field} field @param {Value} value */

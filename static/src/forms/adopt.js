@@ -41,7 +41,7 @@ export function adopt(form, fresh, sent) {
 		rendering,
 		field: rendered === form ? old : twinOf(old),
 	}));
-	undoHiddenEchoes(form, fresh, pairs, sent);
+	undoHiddenEchoes(fresh, pairs, sent);
 	for (const { old, rendering, field } of pairs) {
 		if (field.type === "hidden") continue;
 		// With the page's defaults, the echoed values count as entries: later updates keep them, and a reset removes them.

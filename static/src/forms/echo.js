@@ -2,22 +2,19 @@
 // the page can have newer values in them.
 
 import { valueIn } from "../fields/snapshot.js";
-import { all } from "../page/dom.js";
 import { hiddenRecordOf, isHidden, renderedHidden } from "../page/hidden.js";
 import { setHiddenPairs } from "../updates/hidden.js";
-import { BASE } from "../updates/newest.js";
 
 /** A request and the parser of its answer change line breaks. @param {unknown} value */
 const withoutReturns = (value) => String(value).replaceAll("\r", "");
 
 /**
  * Gives the hidden inputs of an answer the rendered values of the page, unless the server has changed them.
- * @param {HTMLFormElement} form
  * @param {HTMLFormElement} fresh the answer
  * @param {{field: any, rendering: any}[]} pairs the fields of the form with those of the answer
  * @param {import("../fields/snapshot.js").Snapshot} sent
  */
-export function undoHiddenEchoes(form, fresh, pairs, sent) {
+export function undoHiddenEchoes(fresh, pairs, sent) {
 	const hidden = new Map(
 		pairs.filter(({ field }) => isHidden(field)).map(({ field, rendering }) => [field, rendering]),
 	);
@@ -29,7 +26,4 @@ export function undoHiddenEchoes(form, fresh, pairs, sent) {
 		else hiddenRecordOf(input).isFromAnswer = true;
 	}
 	setHiddenPairs(fresh, hidden);
-	// The fields keep the defaults of the page, so an edit form keeps the bases that belong to them.
-	const bases = new Map(all(form, BASE).map(({ name, value }) => [name, value]));
-	for (const base of all(fresh, BASE)) base.value = bases.get(base.name) ?? base.value;
 }

@@ -34,12 +34,18 @@ function noteChanges(changes) {
 	}
 }
 
-/** Returns the record of a hidden input or of its base, which the caller may change. @param {HTMLInputElement} node */
-export function hiddenRecordOf(node) {
+/** Returns the record of a hidden input or of its base. @param {HTMLInputElement} node @returns {HiddenRecord} */
+function read(node) {
 	const input = twinOf(node) ?? node;
 	noteChanges(observer?.takeRecords() ?? []);
-	if (!records.has(input)) records.set(input, { rendered: input.value, type: input.type });
-	return /** @type {HiddenRecord} */ (records.get(input));
+	return records.get(input) ?? { rendered: input.value, type: input.type };
+}
+
+/** Returns the record of a hidden input of the page, which the caller may change. @param {HTMLInputElement} input */
+export function hiddenRecordOf(input) {
+	const record = read(input);
+	records.set(input, record);
+	return record;
 }
 
 /** @param {HTMLInputElement} input @param {HiddenRecord} record */
@@ -48,10 +54,13 @@ export function setHiddenRecord(input, record) {
 }
 
 /** Returns the value with which a hidden input was rendered. @param {HTMLInputElement} input */
-export const renderedHidden = (input) => (input.name.startsWith("_ls_") ? input.value : hiddenRecordOf(input).rendered);
+export const renderedHidden = (input) => (input.name.startsWith("_ls_") ? input.value : read(input).rendered);
+
+/** Returns the type with which a hidden input was rendered. @param {HTMLInputElement} input */
+export const renderedType = (input) => read(input).type;
 
 /** Reports whether the server has hidden an input, and not a script. @param {HTMLInputElement} input */
-export const isRenderedHidden = (input) => hiddenRecordOf(input).type === "hidden";
+export const isRenderedHidden = (input) => renderedType(input) === "hidden";
 
 /** Gives the hidden inputs in a base their rendered values, before it gets a new twin. @param {Node} base */
 export function undoScripts(base) {
@@ -73,7 +82,7 @@ export function importRendered(node, into) {
 	const copies = all(copy, "input[type=hidden]");
 	for (const [i, input] of all(node, "input[type=hidden]").entries()) {
 		const rendered = renderedHidden(input);
-		if (!isRenderedHidden(input)) copies[i].type = hiddenRecordOf(input).type;
+		if (!isRenderedHidden(input)) copies[i].type = renderedType(input);
 		if (input.value !== rendered) copies[i].setAttribute("value", rendered);
 	}
 	return copy;

@@ -146,10 +146,12 @@ function pass(input, fresh) {
 	const rendered = fresh.getAttribute("value") ?? "";
 	if (rendered === old.rendered) return { input, base, value: input.value, record: old, hasConflict: false };
 	// A form that is being sent can get what the handler has made of its earlier value.
-	const isWrittenSince = isChangedSinceSent(input) && (hasSent(input, rendered) || dom(input.form).ariaBusy);
+	const isBusy = !!dom(input.form).ariaBusy;
+	const isWrittenSince = isChangedSinceSent(input) && (hasSent(input, rendered) || isBusy);
 	const isProtected = input.closest(WHOLE) || dom(input.form).hasAttribute("data-ls-edit");
 	// The user can have removed what they have sent, so that the input has its old rendered value again.
-	const isEntry = hasEntry(input) || (old.beforeUse !== undefined && isWrittenSince && hasSent(input, rendered));
+	const isTakenBack = isBusy && old.beforeUse !== undefined && isWrittenSince && hasSent(input, rendered);
+	const isEntry = hasEntry(input) || isTakenBack;
 	const stays = isEntry && !!(isProtected || isWrittenSince) && input.value !== rendered;
 	const record = { ...old, rendered, beforeUse: stays ? rendered : undefined };
 	return { input, base, value: stays ? input.value : rendered, record, hasConflict: stays };
@@ -159,7 +161,10 @@ function pass(input, fresh) {
 function takeRendering(input, fresh) {
 	const old = hiddenRecordOf(input);
 	const rendered = fresh.getAttribute("value") ?? "";
-	if (old.rendered !== rendered) setHiddenRecord(input, { rendered, type: fresh.type });
+	if (old.rendered !== rendered) {
+		setHiddenRecord(input, { rendered, type: fresh.type });
+		recordOf(input).sent = undefined; // it differs from what it has sent, but the user has not changed it
+	}
 	if (input.value !== rendered) input.value = rendered;
 }
 

@@ -6,7 +6,7 @@ import { EDITOR, ENTRIES, entered, formOf, isField, isTick } from "../fields/fie
 import { groupBy, pairFields, takesInput } from "../fields/identity.js";
 import { hasEntry, recordOf } from "../fields/record.js";
 import { followItems } from "../fields/rows.js";
-import { hasSent, reportConflict } from "../fields/sent.js";
+import { hasSent, noteStored, reportConflict } from "../fields/sent.js";
 import { follow, isSameValue, pristine, restore } from "../fields/values.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
@@ -208,6 +208,7 @@ export class Input {
 		else if (typeof value === "boolean") field.checked = value;
 		else if (field.value !== value) restoreText(field, value);
 		const now = entered(fresh);
+		if (!isSameValue(now, rendered)) noteStored(field, now);
 		// The user can have removed what they have sent, so that the field has its old default again.
 		if (!isByUser && !(record.state === "typed" && hasSent(field, now))) record.outdated = entered(field);
 		else if (isLost) announce(field, "conflict", { value: now });

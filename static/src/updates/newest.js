@@ -9,7 +9,7 @@ import { hasSent } from "../fields/sent.js";
 import { isSameValue, renderedValue, restore, setDefault } from "../fields/values.js";
 import { WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { hiddenRecordOf, isHidden, isRenderedHidden, setHiddenRecord } from "../page/hidden.js";
+import { hiddenRecordOf, isHidden, isRenderedHidden } from "../page/hidden.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */
 
@@ -23,7 +23,7 @@ import { hiddenRecordOf, isHidden, isRenderedHidden, setHiddenRecord } from "../
 
 const PREFIX = "_ls_base:";
 /** Selects the inputs in which an edit form has the base of each field. */
-export const BASE = `input[name^="${PREFIX}"]`;
+const BASE = `input[name^="${PREFIX}"]`;
 
 /** @type {WeakSet<Element>} forms whose defaults are entries, because the page is the answer to a submit */
 const echoed = new WeakSet();
@@ -121,7 +121,6 @@ export function takeNewerValues(form, copy, update) {
 			if (derived.has(field.name) || isSameValue(renderedValue(field), rendered)) continue;
 			setDefault(field, fresh);
 			restore(field, rendered);
-			if (isHidden(field)) setHiddenRecord(field, { rendered: field.value, type: "hidden" });
 		}
 	}
 	return fitting.length === groups.length;
