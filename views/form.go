@@ -1,6 +1,7 @@
 package views
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
@@ -15,6 +16,7 @@ import (
 	templruntime "github.com/a-h/templ/runtime"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/edit"
 	"github.com/lockstep-go/lockstep/internal/form"
 )
 
@@ -98,11 +100,14 @@ type formComponent struct {
 	what   string             // for errors
 	def    *actors.Definition // nil for a FormType
 	input  *form.Schema
+	record reflect.Type // T if the input is an actors.Edit[T], otherwise nil
 	action string
 }
 
 func newForm[In any](name, what, action string, opts []FormOption) *formComponent {
-	c := &formComponent{name: name, what: what, input: form.Of(reflect.TypeFor[In]()), action: action}
+	input := reflect.TypeFor[In]()
+	c := &formComponent{name: name, what: what, record: edit.RecordOf(input), action: action}
+	c.input = form.Of(cmp.Or(c.record, input))
 	for _, opt := range opts {
 		opt(&c.formTag)
 	}
@@ -141,7 +146,17 @@ func (c *formComponent) Render(ctx context.Context, w io.Writer) error {
 		return fmt.Errorf("%s: %w", c.what, err)
 	}
 	content.WriteString("</form>")
-	filled, o := f.page.fillFields(content.Bytes()), f.outcome()
+	var filled []byte
+	if c.record == nil {
+		filled = f.page.fillFields(content.Bytes())
+	} else {
+		var tokens string
+		if filled, tokens, err = c.editIn(f, children).complete(ctx, content.Bytes(), fields); err != nil {
+			return fmt.Errorf("%s: %w", c.what, err)
+		}
+		start += tokens
+	}
+	o := f.outcome()
 	if len(f.page.fields) > fields || len(f.page.form.lists) > 0 || asksToRerender(filled) {
 		start += f.page.form.record(filled)
 	}
@@ -164,6 +179,7 @@ func (c *formComponent) start(ctx context.Context, f frame) (string, error) {
 	var b, scripts strings.Builder // templ defines an attribute's script before the element
 	b.WriteString(`<form method="post" action="` + templ.EscapeString(string(templ.URL(c.action))) + `" data-ls-form="` + f.form + `"`)
 	b.WriteString(c.behavior + flag(` enctype="multipart/form-data"`, needsEnctype) + flag(" data-ls-files", hasFiles))
+	b.WriteString(flag(" data-ls-edit", c.record != nil))
 	if err := templruntime.RenderAttributes(ctx, &b, &scripts, "form", c.attributes); err != nil {
 		return "", err
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/editform"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
@@ -59,10 +60,11 @@ type rendering struct {
 	objects     int  // rendered so far
 	singleReads int  // of actors that were not preloaded
 
-	fields      []field   // of the calls of Field so far
-	errorPlaces []string  // names in the calls of FieldError so far
-	form        *openForm // the Form whose content is being rendered, or nil
-	sent        *sentForm // what the form of the Outcome has sent; nil until it is needed
+	fields      []field           // of the calls of Field so far
+	errorPlaces []string          // names in the calls of FieldError so far
+	form        *openForm         // the Form whose content is being rendered, or nil
+	sent        *sentForm         // what the form of the Outcome has sent; nil until it is needed
+	edit        *editform.Request // the request of the Outcome if its form is an edit form, otherwise nil
 }
 
 // operations are the names of the components and values inside HTML that viewers share.

@@ -70,7 +70,11 @@ func Rows[T any](ctx context.Context, list string, items []T) iter.Seq2[Row, T] 
 	return func(yield func(Row, T) bool) {
 		f := frameOf(ctx)
 		l := newRowList(f, list, reflect.ValueOf(items))
-		l.rows = f.sent().rowsOf(l)
+		sent := f.sent()
+		if sent != nil && f.page.edit.IsReset(list) {
+			sent = nil
+		}
+		l.rows = sent.rowsOf(l)
 		if f.page != nil && f.page.form != nil {
 			f.page.form.lists = append(f.page.form.lists, l)
 		}

@@ -66,13 +66,7 @@ func (f *openForm) recordLists(hidden []control, sending map[string]int) map[str
 	if len(f.lists) == 0 {
 		return nil
 	}
-	byRow := map[string][]control{} // with their names in the row
-	for _, c := range hidden {
-		if row, field, ok := cutRow(c.name); ok {
-			c.name = field
-			byRow[row] = append(byRow[row], c)
-		}
-	}
+	byRow := hiddenByRow(hidden)
 	lists, names := map[string]form.ShownList{}, form.NamesOf(sending)
 	for _, l := range f.lists {
 		if _, isRepeated := lists[l.name]; !isRepeated && l.items.count()+len(l.rows) > 0 {
@@ -80,6 +74,18 @@ func (f *openForm) recordLists(hidden []control, sending map[string]int) map[str
 		}
 	}
 	return lists
+}
+
+// hiddenByRow returns the hidden inputs among controls by the name of their row, with their names in the row.
+func hiddenByRow(all []control) map[string][]control {
+	byRow := map[string][]control{}
+	for _, c := range all {
+		if row, field, ok := cutRow(c.name); ok && c.kind == "hidden" {
+			c.name = field
+			byRow[row] = append(byRow[row], c)
+		}
+	}
+	return byRow
 }
 
 // cutRow divides the name of a field into that of its innermost row and the rest.

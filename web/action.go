@@ -110,6 +110,8 @@ func (a ask[S, In, Out]) prepare(r *http.Request) (op operation[In], err error) 
 	return a, nil
 }
 
+func (a ask[S, In, Out]) formName() string { return a.message.Type().Name() + "." + a.message.Name() }
+
 func (a ask[S, In, Out]) request() actors.Request {
 	return actors.Request{Type: a.ref.Type().Name(), ID: a.ref.ID(), Operation: a.message.Name()}
 }

@@ -41,6 +41,11 @@ type Answer struct {
 
 	// Check finds wrong fields with the help of the database, while the user types. [CheckWith] makes one.
 	Check Check
+
+	// Editable lists the fields that a program may change with JSON if the input is an actors.Edit. The name of a nested struct stands for
+	// all of its fields, and that of a list for all fields of its rows that are not closed. By default there are none, because JSON has no
+	// sealed list of fields, and every visitor who may use the form can send it. It has no effect on forms.
+	Editable []string
 }
 
 // accept answers a submit that was performed.
@@ -71,10 +76,11 @@ func (p *post) goOn(status int, result any) {
 	next, flash := p.next(result), p.flash(status, result)
 	sender := senderOf(p.r)
 	answer := struct {
-		Flash    string `json:"flash,omitzero"`
-		Next     string `json:"next"`
-		Repeated bool   `json:"repeated,omitzero"` // other submits may have undone its effect since (S44)
-	}{Next: next, Repeated: sender == pageScript && p.effect == repeated}
+		Bases    map[string]string `json:"bases,omitempty"`
+		Flash    string            `json:"flash,omitzero"`
+		Next     string            `json:"next"`
+		Repeated bool              `json:"repeated,omitzero"` // other submits may have undone its effect since (S44)
+	}{Bases: p.bases, Next: next, Repeated: sender == pageScript && p.effect == repeated}
 	if sender == pageScript && flash != "" && p.stays(next) {
 		answer.Flash = p.live.say(p.r, flash)
 		writeJSON(p.w, status, answer)

@@ -120,7 +120,7 @@ func (p *post) withoutFiles() *post {
 		field, _ := p.input.Field(strings.TrimPrefix(name, views.FieldKept))
 		return field.IsFile
 	})
-	return &post{route: p.route, w: p.w, r: p.r, contentType: p.contentType, form: values}
+	return &post{route: p.route, w: p.w, r: p.r, contentType: p.contentType, form: values, isPartial: true}
 }
 
 // decode stores the body in the input that into points to. Fields that cannot be decoded are no error: they are in p.decoded.
@@ -144,6 +144,9 @@ func (p *post) decodeDocument(into any) (err error) {
 	if _, none := into.(*actors.None); none && len(p.document) == 0 {
 		return nil
 	}
+	if p.edits != nil {
+		return p.decodeEditDocument(into)
+	}
 	p.decoded, err = p.input.DecodeJSON(p.document, p.options(), into)
 	return err
 }
@@ -156,7 +159,11 @@ func (p *post) decodeForm(into any) (err error) {
 			return err
 		}
 	}
-	p.decoded, err = p.input.Decode(p.form, options, into)
+	if p.edits != nil {
+		err = p.decodeEditForm(options, into)
+	} else {
+		p.decoded, err = p.input.Decode(p.form, options, into)
+	}
 	p.decoded.Problems = slices.Concat(p.attached.problems, p.decoded.Problems) // the first problem of a field is shown
 	return err
 }

@@ -192,7 +192,7 @@ func (l *Live) recoverPanics(h http.HandlerFunc) http.HandlerFunc {
 // detailsOf returns the details of an actors.RejectWith, or nil.
 func detailsOf(e *Error) json.RawMessage {
 	if r, ok := errors.AsType[*actors.Rejected](e.Cause); ok {
-		return r.Details
+		return withoutDigests(r)
 	}
 	return nil
 }

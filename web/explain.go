@@ -94,11 +94,17 @@ func (why explanation) whole() string {
 
 // errorBody is the JSON of an error.
 type errorBody struct {
-	Code    string           `json:"code"`
-	Message string           `json:"message"`
-	Field   string           `json:"field,omitempty"`
-	Details json.RawMessage  `json:"details,omitempty"`
-	Fields  []actors.Problem `json:"fields,omitempty"`
+	Code    string          `json:"code"`
+	Message string          `json:"message"`
+	Field   string          `json:"field,omitempty"`
+	Details json.RawMessage `json:"details,omitempty"`
+	Fields  []fieldBody     `json:"fields,omitempty"`
+}
+
+// fieldBody is the JSON of a wrong field.
+type fieldBody struct {
+	actors.Problem
+	Base string `json:"base,omitempty"` // of a conflict, for the library's script: a token for the value that Apply has found
 }
 
 // refusalBody is the document that programs and the library's script receive for an error. Only the script gets more than Error.
@@ -111,7 +117,11 @@ type refusalBody struct {
 }
 
 func (why explanation) body() errorBody {
-	return errorBody{why.Code, why.Text, why.Field, detailsOf(why.Error), why.fields}
+	body := errorBody{Code: why.Code, Message: why.Text, Field: why.Field, Details: detailsOf(why.Error)}
+	for _, problem := range why.fields {
+		body.Fields = append(body.Fields, fieldBody{Problem: problem})
+	}
+	return body
 }
 
 // logFailure logs an error that a developer or operator has to fix.

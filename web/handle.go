@@ -36,6 +36,8 @@ func (c call[In, Out]) prepare(r *http.Request) (operation[In], error) {
 	return c, nil
 }
 
+func (c call[In, Out]) formName() string { return c.name }
+
 func (c call[In, Out]) request() actors.Request { return c.asked }
 
 func (call[In, Out]) keyScope(*http.Request) string { return "" }

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/editform"
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -14,6 +15,8 @@ import (
 // performer is what Action, Write and Handle differ in.
 type performer[In any] interface {
 	keyScoper
+	// formName returns that of the form, or that of the message after its actor type and a dot.
+	formName() string
 	// prepare returns the operation that a request asks for. It changes nothing.
 	prepare(r *http.Request) (operation[In], error)
 }
@@ -33,6 +36,7 @@ type route struct {
 	live        *Live
 	answer      Answer
 	input       *form.Schema
+	edits       *editform.Form // nil unless the input is an actors.Edit
 	keys        keyScoper
 	what        string // names the handler
 	hasFiles    bool   // the input has fields for files
@@ -60,6 +64,7 @@ func newEndpoint[In any](l *Live, what string, p performer[In], a Answer, fill [
 		panic("web: " + what + ": Answer.Check takes a " + a.Check.input().String() + ", but the input is a " + input.String())
 	}
 	e := &endpoint[In]{route: route{live: l, answer: a, input: form.Of(input), keys: p, what: what}, performer: p, fill: fill}
+	e.checkEdit(input, p.formName())
 	e.checkFileFields()
 	return e
 }
@@ -69,10 +74,13 @@ type post struct {
 	*route
 	w           http.ResponseWriter
 	r           *http.Request
-	contentType string      // of the body, without parameters
-	form        url.Values  // nil for a JSON document
-	document    []byte      // the JSON document
-	decoded     form.Result // has the fields that could not be decoded
+	contentType string            // of the body, without parameters
+	form        url.Values        // nil for a JSON document
+	document    []byte            // the JSON document
+	decoded     form.Result       // has the fields that could not be decoded
+	edit        *editform.Request // nil unless a form with an actors.Edit was decoded
+	bases       map[string]string // the tokens for the values of an accepted edit, by field
+	isPartial   bool              // the form has only the values before its first file
 	attached    attachments
 	senders     *senders    // nil until identify has found them
 	stored      *storedKeys // nil until storedKeys has made them

@@ -12,6 +12,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/editform"
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -54,7 +55,7 @@ func (p *post) fieldErrors(rejections ...error) error {
 	for _, err := range rejections {
 		for _, problem := range problemsOf(err) {
 			name := p.decoded.FormName(problem.Field)
-			e := Error{Code: problem.Code, Text: cmp.Or(problem.Message, sentences[CodeInvalid]), Field: name, Label: p.input.Label(name)}
+			e := Error{Code: problem.Code, Text: messageOf(problem), Field: name, Label: p.input.Label(name)}
 			if own, ok := errors.AsType[*Error](err); ok {
 				e.Label, e.Cause = cmp.Or(own.Label, e.Label), own.Cause
 			}
@@ -76,6 +77,7 @@ func errorAbout(list []*Error) error {
 
 // refuse answers a submit that was not performed, or whose outcome is not known.
 func (p *post) refuse(err error) {
+	found := p.noteConflicts(err)
 	if problemsOf(err) != nil {
 		err = p.fieldErrors(err)
 	}
@@ -101,6 +103,9 @@ func (p *post) refuse(err error) {
 	switch {
 	case senderOf(p.r) == pageScript:
 		answer := refusalBody{Error: why.body(), Page: string(page)}
+		for i, field := range answer.Error.Fields {
+			answer.Error.Fields[i].Base = found[field.Field]
+		}
 		answer.Unchecked = p.kind().isPartOfSubmit() && p.keys.keyScope(p.r) != "" && !p.isKeyChecked
 		if why.Code == CodeOtherUser {
 			answer.User = new(p.user())
@@ -162,7 +167,7 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	page.Outcome, page.Address = outcome, p.pageOfForm()
 	body := templ.GetBuffer()
 	defer templ.ReleaseBuffer(body)
-	r := p.r.WithContext(context.WithValue(p.r.Context(), formPageKey{}, page.Address))
+	r := p.r.WithContext(context.WithValue(editform.WithRequest(p.r.Context(), p.edit), formPageKey{}, page.Address))
 	if _, err := p.live.render(r, p.answer.Again, page, body); err != nil {
 		return nil, err
 	}
@@ -211,7 +216,7 @@ func (p *post) warnAboutAgain(ctx context.Context, hasForm bool, absent []string
 func (p *post) entries() map[string][]string {
 	all := map[string][]string{}
 	for name, values := range p.form {
-		if strings.HasPrefix(name, "_ls_") || name == "submit" || name == views.FieldRerender {
+		if strings.HasPrefix(name, "_ls_") || name == "submit" || name == views.FieldRerender || p.edit.IsReset(name) {
 			continue
 		}
 		for _, v := range values {

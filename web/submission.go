@@ -51,7 +51,7 @@ func (e *endpoint[In]) serve(w http.ResponseWriter, r *http.Request) {
 	var invalid error
 	validates := wrong == nil && s.validates(kind)
 	if validates {
-		invalid = actors.Validate(s.in)
+		invalid = s.validate(kind)
 		wrong = s.fieldErrors(invalid)
 	}
 	if s.needsKey(kind, wrong) {
@@ -314,10 +314,12 @@ func (s *submission[In]) perform() {
 	s.isKeyChecked = true
 	result, err := performWithFiles(s.post, s.op, s.in)
 	if stored, ok := errors.AsType[*unfinished](err); ok {
+		s.makeBases(&s.in)
 		s.pending(stored.message)
 	} else if err != nil {
 		s.refuse(err)
 	} else {
+		s.makeBases(&s.in)
 		s.accept(result)
 	}
 }

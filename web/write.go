@@ -122,6 +122,8 @@ func (t transaction[Tx, In, Out]) prepare(r *http.Request) (operation[In], error
 	return t, nil
 }
 
+func (t transaction[Tx, In, Out]) formName() string { return t.name }
+
 func (t transaction[Tx, In, Out]) request() actors.Request { return t.asked }
 
 // maxDocument limits the JSON of inputs and results only as a last resort: Config.MaxBody and the runtime have the real limits.

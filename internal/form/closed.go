@@ -1,7 +1,6 @@
 package form
 
 import (
-	"cmp"
 	"maps"
 	"math"
 	"reflect"
@@ -10,22 +9,10 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/member"
 )
 
-// isClosed reports whether only the server may set a field. Gin and Echo read a field's name from the same tag, so it does not close a
-// field that is named server.
-func isClosed(f reflect.StructField) bool {
-	if f.Tag.Get("form") != "server" {
-		return false
-	}
-	name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-	if _, nested := structOf(f.Type); f.Anonymous && name == "" && nested { // it has no name in forms
-		return true
-	}
-	return !strings.EqualFold(cmp.Or(name, f.Name), "server")
-}
-
-var closedFields = typeSearch{matches: hasField(isClosed)}
+var closedFields = typeSearch{matches: hasField(member.IsClosed)}
 
 // reportClosedKeys reports the keys of a valid JSON document that name a closed field, as if the input did not have that field. It
 // ignores a key with the field's zero value, which a program sends if it encodes the same struct.
@@ -43,7 +30,7 @@ func (d *decoder) reportClosedKeys(document []byte) error {
 
 // findClosedKeys searches the part of a document that is decoded into a value of typ.
 func (d *decoder) findClosedKeys(typ reflect.Type, part any, path []string) {
-	typ = indirect(typ)
+	typ = member.Indirect(typ)
 	if !closedFields.finds(typ) {
 		return
 	}
@@ -60,14 +47,14 @@ func (d *decoder) findClosedKeys(typ reflect.Type, part any, path []string) {
 		}
 	case reflect.Struct:
 		for _, key := range slices.Sorted(maps.Keys(object)) {
-			switch m, ok := memberFor(typ, key); {
+			switch m, ok := member.For(typ, key); {
 			case !ok, len(d.Problems) >= maxJSONProblems:
-			case m.closed:
+			case m.Closed:
 				if !isZeroJSON(m.Type, object[key]) {
 					d.reportUnknown(strings.Join(append(path, key), "."), unknownField)
 				}
 			default:
-				d.findClosedKeys(m.Type, object[key], append(path, m.key))
+				d.findClosedKeys(m.Type, object[key], append(path, m.Key))
 			}
 		}
 	}
@@ -92,7 +79,7 @@ func clearClosed(v reflect.Value, seen visits) {
 	switch v.Kind() {
 	case reflect.Struct:
 		for f, field := range v.Fields() {
-			if isClosed(f) {
+			if member.IsClosed(f) {
 				setZero(field)
 			} else {
 				clearClosed(field, seen)

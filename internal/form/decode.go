@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/member"
 )
 
 // Options describe the request whose values are decoded.
@@ -122,7 +123,7 @@ func (d *decoder) setEntry(e entry, values []string) error {
 		}
 		return nil
 	}
-	if indirect(p.typ) == timeType {
+	if member.Indirect(p.typ) == timeType {
 		values = d.addOffsets(e.name, values)
 	}
 	v, f, err := d.parseField(p, values)

@@ -8,17 +8,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/member"
 )
 
-var fileType = reflect.TypeFor[actors.File]()
-
-// isFile reports whether typ is actors.File or is defined as one.
-func isFile(typ reflect.Type) bool {
-	return typ.Kind() == reflect.Struct && typ.ConvertibleTo(fileType)
-}
-
-var fileFields = typeSearch{matches: isFile}
+var fileFields = typeSearch{matches: member.IsFile}
 
 // Files returns the names of the fields that take files, in alphabetical order. "*" stands for the index of a row. If a row contains rows
 // of its own type, only the outermost are listed. The caller must not change the result.
@@ -69,7 +62,7 @@ func (d *decoder) setFiles(entries []entry) {
 		field := fieldAt(row, p.index)
 		for _, file := range files {
 			v := reflect.New(p.typ).Elem()
-			allocate(v).Set(reflect.ValueOf(file).Convert(indirect(p.typ)))
+			allocate(v).Set(reflect.ValueOf(file).Convert(member.Indirect(p.typ)))
 			if p.Many {
 				v = reflect.Append(field, v)
 			}
@@ -106,7 +99,7 @@ func (s *fileSearch) clear(v reflect.Value, path []string) {
 	}
 	switch v.Kind() {
 	case reflect.Struct:
-		if !isFile(typ) {
+		if !member.IsFile(typ) {
 			for f, field := range v.Fields() {
 				s.clear(field, appendKey(path, f))
 			}
@@ -120,7 +113,7 @@ func (s *fileSearch) clear(v reflect.Value, path []string) {
 	case reflect.Slice, reflect.Array:
 		typ = typ.Elem()
 		for i := range v.Len() {
-			if isFile(indirect(typ)) {
+			if member.IsFile(member.Indirect(typ)) {
 				s.clear(v.Index(i), path)
 			} else {
 				s.clear(v.Index(i), append(path, strconv.Itoa(i)))
@@ -135,7 +128,7 @@ func (s *fileSearch) clear(v reflect.Value, path []string) {
 			v.SetZero()
 		}
 	}
-	if isFile(indirect(typ)) && v.CanSet() {
+	if member.IsFile(member.Indirect(typ)) && v.CanSet() {
 		v.SetZero()
 	}
 }
@@ -146,7 +139,7 @@ func appendKey(path []string, f reflect.StructField) []string {
 	if name != "" {
 		return append(path, name)
 	}
-	if _, nested := structOf(f.Type); nested && f.Anonymous {
+	if _, nested := member.StructOf(f.Type); nested && f.Anonymous {
 		return path
 	}
 	return append(path, f.Name)

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/member"
 )
 
 // Element is the input, select or textarea that shows a value.
@@ -46,7 +48,7 @@ func At(value any, position int) (one any, isSlice bool) {
 func Respell(text string, like any) string {
 	like, _ = At(like, 0)
 	sample := concrete(reflect.ValueOf(like))
-	if !sample.IsValid() || sample.Type() != timeType && decodesItself(sample.Type()) {
+	if !sample.IsValid() || sample.Type() != timeType && member.DecodesItself(sample.Type()) {
 		return text
 	}
 	d, v := decoder{}, reflect.New(sample.Type()).Elem()
@@ -72,7 +74,7 @@ func concrete(v reflect.Value) reflect.Value {
 
 // isList reports whether v is several values of a form.
 func isList(v reflect.Value) bool {
-	return (v.Kind() == reflect.Slice || v.Kind() == reflect.Array) && v.Type() != reflect.TypeFor[[]byte]() && !decodesItself(v.Type())
+	return (v.Kind() == reflect.Slice || v.Kind() == reflect.Array) && v.Type() != reflect.TypeFor[[]byte]() && !member.DecodesItself(v.Type())
 }
 
 // isTyped reports whether the field shows its value as plain text that people edit.
@@ -85,7 +87,7 @@ func (e Element) isTyped() bool {
 }
 
 func (e Element) appendValue(all []string, v reflect.Value) []string {
-	if v = concrete(v); !v.IsValid() || isFile(v.Type()) {
+	if v = concrete(v); !v.IsValid() || member.IsFile(v.Type()) {
 		return all
 	}
 	switch value := v.Interface().(type) {
@@ -102,7 +104,7 @@ func (e Element) appendValue(all []string, v reflect.Value) []string {
 		return append(all, string(value))
 	}
 	switch {
-	case decodesItself(v.Type()):
+	case member.DecodesItself(v.Type()):
 		if text, ok := marshal(v); ok {
 			return append(all, text)
 		}

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/member"
 )
 
 // Limits of the search for the wrong fields of a document. A document that exceeds one is refused with the problems found so far.
@@ -92,13 +93,13 @@ func (s *jsonSearch) fails(v reflect.Value, document []byte) bool {
 // descend finds out why v has refused a document. What is wrong stays zero in v.
 func (s *jsonSearch) descend(v reflect.Value, document []byte, name string, tag reflect.StructTag) {
 	v.SetZero()
-	typ := indirect(v.Type())
+	typ := member.Indirect(v.Type())
 	switch {
-	case isFile(typ) || typ.Kind() == reflect.Slice && isFile(indirect(typ.Elem())):
+	case member.IsFile(typ) || typ.Kind() == reflect.Slice && member.IsFile(member.Indirect(typ.Elem())):
 		if !isBlankJSON(document) {
 			s.reportAt(name, notUploaded)
 		}
-	case decodesItself(typ):
+	case member.DecodesItself(typ):
 		s.reportAt(name, s.selfFault(typ, document))
 	case document[0] == '{' && (typ.Kind() == reflect.Struct || isStringMap(typ)):
 		s.searchObject(allocate(v), document, name+".")
@@ -125,8 +126,8 @@ func (s *jsonSearch) searchObject(v reflect.Value, document []byte, prefix strin
 			value := reflect.New(v.Type().Elem()).Elem()
 			s.descend(value, object[key], prefix+clip(key), "")
 			v.SetMapIndex(reflect.ValueOf(key).Convert(v.Type().Key()), value)
-		} else if m, ok := memberFor(v.Type(), key); ok && !m.closed {
-			s.descend(fieldAt(v, m.Index), object[key], prefix+m.key, m.Tag)
+		} else if m, ok := member.For(v.Type(), key); ok && !m.Closed {
+			s.descend(fieldAt(v, m.Index), object[key], prefix+m.Key, m.Tag)
 		} else {
 			s.reportUnknown(prefix+key, unknownField)
 		}
@@ -138,7 +139,7 @@ func (s *jsonSearch) searchList(v reflect.Value, document []byte, name string) {
 	var elements []json.RawMessage
 	_ = json.Unmarshal(document, &elements) // it is a well-formed array
 	v.Set(reflect.MakeSlice(v.Type(), len(elements), len(elements)))
-	_, isRow := structOf(v.Type().Elem())
+	_, isRow := member.StructOf(v.Type().Elem())
 	before := len(s.Problems)
 	for i, element := range elements {
 		switch {
@@ -154,21 +155,8 @@ func (s *jsonSearch) searchList(v reflect.Value, document []byte, name string) {
 	}
 }
 
-// memberFor returns the field of a struct for a key. As in encoding/json, case matters only if several fields match.
-func memberFor(typ reflect.Type, key string) (member, bool) {
-	all := membersOf(typ)
-	i := slices.IndexFunc(all, func(m member) bool { return m.key == key })
-	if i < 0 {
-		i = slices.IndexFunc(all, func(m member) bool { return strings.EqualFold(m.key, key) })
-	}
-	if i < 0 {
-		return member{}, false
-	}
-	return all[i], true
-}
-
 func isStringMap(typ reflect.Type) bool {
-	return typ.Kind() == reflect.Map && typ.Key().Kind() == reflect.String && !decodesItself(typ.Key())
+	return typ.Kind() == reflect.Map && typ.Key().Kind() == reflect.String && !member.DecodesItself(typ.Key())
 }
 
 // isBlankJSON reports whether a document is a blank string, or an array of those.

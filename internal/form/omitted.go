@@ -4,6 +4,8 @@ import (
 	"encoding"
 	"encoding/json"
 	"reflect"
+
+	"github.com/lockstep-go/lockstep/internal/member"
 )
 
 var (
@@ -52,12 +54,12 @@ func findOmitted(v reflect.Value, seen visits) string {
 
 // isOmitted reports whether encoding/json leaves out a field.
 func isOmitted(f reflect.StructField) bool {
-	embedsStruct := f.Anonymous && indirect(f.Type).Kind() == reflect.Struct
+	embedsStruct := f.Anonymous && member.Indirect(f.Type).Kind() == reflect.Struct
 	return f.Tag.Get("json") == "-" || !f.IsExported() && !embedsStruct
 }
 
 // hasOwnJSON reports whether methods of typ decide what its JSON contains.
 func hasOwnJSON(typ reflect.Type) bool {
 	p := reflect.PointerTo(typ)
-	return decodesItself(typ) || p.Implements(jsonMarshaler) || p.Implements(textMarshaler)
+	return member.DecodesItself(typ) || p.Implements(jsonMarshaler) || p.Implements(textMarshaler)
 }

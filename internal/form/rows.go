@@ -37,7 +37,7 @@ func (n Names) Rows(list string) []int {
 			break
 		}
 		number, _, _ := strings.Cut(tail, ".")
-		if index, ok := parseIndex(number); ok {
+		if index, ok := ParseIndex(number); ok {
 			all = append(all, index)
 		}
 	}
@@ -45,8 +45,8 @@ func (n Names) Rows(list string) []int {
 	return slices.Compact(all)
 }
 
-// parseIndex reads the index of a row. Each index has one spelling, so two names never mean the same field.
-func parseIndex(text string) (int, bool) {
+// ParseIndex reads the index of a row. Each index has one spelling, so two names never mean the same field.
+func ParseIndex(text string) (int, bool) {
 	if !isDigits(text) || len(text) > maxIndexDigits || text[0] == '0' && text != "0" {
 		return 0, false
 	}
@@ -64,7 +64,7 @@ func (r Result) FormName(field string) string {
 	for len(name) <= r.longestList+1 {
 		part, tail, more := strings.Cut(rest, ".")
 		indexes := r.rows[strings.TrimSuffix(name, ".")]
-		if position, ok := parseIndex(part); ok && position < len(indexes) {
+		if position, ok := ParseIndex(part); ok && position < len(indexes) {
 			part = strconv.Itoa(indexes[position])
 		}
 		if !more {

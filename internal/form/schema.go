@@ -7,10 +7,11 @@ import (
 	"strings"
 	"sync"
 	"unicode"
+
+	"github.com/lockstep-go/lockstep/internal/member"
 )
 
-// maxDepth limits the nesting of structs, and that of rows.
-const maxDepth = 8
+const maxDepth = member.MaxDepth
 
 // Schema maps the names of form fields to the fields of one type of input.
 type Schema struct {
@@ -52,7 +53,7 @@ func Of(input reflect.Type) *Schema {
 	}
 	s := &Schema{}
 	all := tables{}
-	if typ, ok := structOf(input); ok {
+	if typ, ok := member.StructOf(input); ok {
 		s.root = all.of(typ)
 	} else {
 		s.root = &table{places: map[string]*place{"value": all.newPlace(input)}, longest: len("value")}
@@ -101,7 +102,7 @@ func (s *Schema) find(name string) (*place, []step) {
 		}
 		list, tail := t.cutList(rest)
 		number, inner, more := strings.Cut(tail, ".")
-		index, ok := parseIndex(number)
+		index, ok := ParseIndex(number)
 		if !ok || len(steps) == maxDepth {
 			return nil, nil
 		}
@@ -143,11 +144,11 @@ func (all tables) addFields(t *table, typ reflect.Type, path []string, index []i
 	if len(path) > maxDepth {
 		return
 	}
-	for _, m := range membersOf(typ) {
-		if m.closed {
+	for _, m := range member.Of(typ) {
+		if m.Closed {
 			continue
 		}
-		at := append(slices.Clip(path), m.key)
+		at := append(slices.Clip(path), m.Key)
 		p := all.newPlace(m.Type)
 		p.Label, p.Tag, p.marks = cmp.Or(m.Tag.Get("label"), readable(at)), m.Tag, marksOf(m.Tag)
 		p.index = slices.Concat(index, m.Index)
@@ -164,77 +165,18 @@ func (all tables) addFields(t *table, typ reflect.Type, path []string, index []i
 
 func (all tables) newPlace(typ reflect.Type) *place {
 	p := &place{typ: typ}
-	if typ.Kind() == reflect.Slice && !decodesItself(typ) && (typ.Elem().Kind() != reflect.Uint8 || decodesItself(typ.Elem())) {
+	if member.IsMany(typ) {
 		p.typ, p.Many = typ.Elem(), true
 	}
-	switch inner, ok := structOf(p.typ); {
+	switch inner, ok := member.StructOf(p.typ); {
 	case ok && p.Many:
 		p.row = all.of(inner)
 	case ok:
 		p.typ, p.nested = inner, true
 	default:
-		p.IsFile = isFile(indirect(p.typ))
+		p.IsFile = member.IsFile(member.Indirect(p.typ))
 	}
 	return p
-}
-
-// member is a field of a struct as encoding/json sees it. Its Index leads through embedded structs.
-type member struct {
-	reflect.StructField
-	key    string
-	tagged bool
-	closed bool // it has the tag form:"server", or is part of an embedded struct with that tag
-}
-
-var members sync.Map // the result of membersOf by reflect.Type
-
-// membersOf returns the fields of a struct, with those of embedded structs. It resolves equal names as encoding/json does: the
-// outermost field wins, then the one with a tag, and otherwise none. The caller must not change them.
-func membersOf(typ reflect.Type) []member {
-	if known, ok := members.Load(typ); ok {
-		return known.([]member)
-	}
-	all := appendMembers(nil, nil, []reflect.Type{typ}, false)
-	winners := slices.DeleteFunc(slices.Clone(all), func(m member) bool {
-		return slices.ContainsFunc(all, func(other member) bool {
-			wins := len(m.Index) < len(other.Index) || len(m.Index) == len(other.Index) && m.tagged && !other.tagged
-			return other.key == m.key && !wins && !slices.Equal(m.Index, other.Index)
-		})
-	})
-	members.Store(typ, winners)
-	return winners
-}
-
-// appendMembers appends the fields of the last struct in chain. Each struct in chain embeds the next.
-func appendMembers(all []member, index []int, chain []reflect.Type, closed bool) []member {
-	for f := range chain[len(chain)-1].Fields() {
-		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-		f.Index = slices.Concat(index, f.Index)
-		switch inner, nested := structOf(f.Type); {
-		case name == "-":
-		case f.Anonymous && name == "" && nested:
-			if settable := f.IsExported() || f.Type.Kind() != reflect.Pointer; settable && !slices.Contains(chain, inner) {
-				all = appendMembers(all, f.Index, append(slices.Clip(chain), inner), closed || isClosed(f))
-			}
-		case f.IsExported():
-			all = append(all, member{f, cmp.Or(name, f.Name), name != "", closed || isClosed(f)})
-		}
-	}
-	return all
-}
-
-// structOf returns the struct that typ is or points to, and reports whether a form sets its fields one by one.
-func structOf(typ reflect.Type) (reflect.Type, bool) {
-	typ = indirect(typ)
-	return typ, typ.Kind() == reflect.Struct && !decodesItself(typ) && !isFile(typ)
-}
-
-// indirect returns the type behind all pointers.
-func indirect(typ reflect.Type) reflect.Type {
-	for typ.Kind() == reflect.Pointer {
-		typ = typ.Elem()
-	}
-	return typ
 }
 
 // readable turns the JSON keys of a field into a label: unit_price and unitPrice become "Unit price".

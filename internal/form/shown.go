@@ -106,7 +106,7 @@ func (l ShownList) ParseRows() map[int]ShownRow {
 		if len(parts) < 3 || len(rows) > MaxRows { // a form can show one more, with the error
 			continue
 		}
-		index, ok := parseIndex(parts[0])
+		index, ok := ParseIndex(parts[0])
 		if position, err := strconv.Atoi(parts[1]); ok && err == nil {
 			rows[index] = ShownRow{Index: index, Position: position, Key: parts[2], Silent: len(parts) == 4}
 		}

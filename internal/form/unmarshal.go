@@ -14,17 +14,6 @@ import (
 // maxMessageBytes limits the message of a type that decodes itself, as actors.Problems limits those of Validate.
 const maxMessageBytes = 400
 
-var (
-	jsonUnmarshaler = reflect.TypeFor[json.Unmarshaler]()
-	textUnmarshaler = reflect.TypeFor[encoding.TextUnmarshaler]()
-)
-
-// decodesItself reports whether typ has a method UnmarshalJSON or UnmarshalText.
-func decodesItself(typ reflect.Type) bool {
-	p := reflect.PointerTo(indirect(typ))
-	return p.Implements(jsonUnmarshaler) || p.Implements(textUnmarshaler)
-}
-
 // unmarshal passes text to a type that decodes itself. If the type refuses it, it gets the text again without the spaces around it.
 func unmarshal(v reflect.Value, text string) (f *fault, err error) {
 	defer func() {

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"github.com/lockstep-go/lockstep/internal/member"
 )
 
 var (
@@ -32,7 +34,7 @@ func (d *decoder) parseField(p *place, values []string) (v reflect.Value, f *fau
 	text := values[0]
 	if len(values) > 1 {
 		var ok bool
-		if text, ok = checkedValue(values); !ok || indirect(p.typ).Kind() != reflect.Bool {
+		if text, ok = checkedValue(values); !ok || member.Indirect(p.typ).Kind() != reflect.Bool {
 			return v, repeated, nil
 		}
 	}
@@ -51,7 +53,7 @@ func (d *decoder) parseValue(v reflect.Value, text string, m marks) (*fault, err
 	}
 	text = strings.ReplaceAll(text, "\r\n", "\n") // browsers send the line ends of a textarea as CR LF
 	switch typ := v.Type(); {
-	case typ != timeType && decodesItself(typ):
+	case typ != timeType && member.DecodesItself(typ):
 		return unmarshal(v, text)
 	case typ != numberType && v.Kind() == reflect.String:
 		v.SetString(text)
@@ -104,4 +106,17 @@ func checkedValue(values []string) (string, bool) {
 		return "", false
 	}
 	return values[1-hidden], true
+}
+
+// Parse returns the texts of a field as Decode stores them, with times in UTC. The result is not valid if they are wrong or mean nil.
+func (s *Schema) Parse(name string, texts []string, language string) reflect.Value {
+	p, _ := s.find(name)
+	if p == nil || len(texts) == 0 {
+		return reflect.Value{}
+	}
+	d := decoder{Options: Options{Location: time.UTC, Language: language}}
+	if v, f, err := d.parseField(p, texts); f == nil && err == nil {
+		return v
+	}
+	return reflect.Value{}
 }

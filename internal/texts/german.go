@@ -114,6 +114,18 @@ var German = map[string]string{
 	"What you sent first may be saved already.":                                                                       "Was Sie zuerst gesendet haben, ist vielleicht schon gespeichert.",
 	"Please choose your files again.":                                                                                 "Bitte wählen Sie Ihre Dateien noch einmal aus.",
 
+	// Edit forms.
+	"Someone else has saved: {value}": "Jemand anderes hat gespeichert: {value}",
+	"Keep mine":                       "Meine Eingabe behalten",
+	"Use the saved value":             "Gespeicherten Wert übernehmen",
+	"(empty)":                         "(leer)",
+	"Yes":                             "Ja",
+	"No":                              "Nein",
+	"Someone else has changed “{label}” in the meantime.":                                           "Jemand anderes hat „{label}“ inzwischen geändert.",
+	"This form was out of date. Please check “{label}” and send it again.":                          "Dieses Formular war nicht mehr aktuell. Bitte prüfen Sie „{label}“ und senden Sie es erneut.",
+	"“{label}” cannot be changed in this form.":                                                     "„{label}“ kann in diesem Formular nicht geändert werden.",
+	"“{label}” cannot be changed with JSON. The application has to list it in web.Answer.Editable.": "„{label}“ kann nicht mit JSON geändert werden. Die Anwendung muss es in web.Answer.Editable aufführen.",
+
 	// The names of statuses, for web.Fail without a text.
 	"Bad Request":           "Ungültige Anfrage",
 	"Conflict":              "Konflikt",

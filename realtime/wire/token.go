@@ -63,6 +63,7 @@ type Sealer struct {
 	keys    []sealKey // the current one first
 	viewers sync.Pool // of hash.Hash, keyed
 	age     time.Duration
+	forms   [][]byte // the result of FormKeys
 }
 
 type sealKey struct {
@@ -95,6 +96,7 @@ func NewSealer(keys [][]byte, age time.Duration) (*Sealer, error) {
 			return nil, fmt.Errorf("key %d: %w", i+1, err)
 		}
 		s.keys = append(s.keys, sealKey{hex.EncodeToString(derive(key, "id")[:4]), aead})
+		s.forms = append(s.forms, derive(key, "edit form"))
 	}
 	viewer := derive(keys[0], "viewer")
 	s.viewers.New = func() any { return hmac.New(sha256.New, viewer) }
@@ -118,6 +120,10 @@ func (s *Sealer) Viewer(principal, session string) string {
 	mac.Write(append(append(who, principal...), session...))
 	return base64.RawURLEncoding.EncodeToString(mac.Sum(buf[:0])[:12])
 }
+
+// FormKeys returns the keys with which packages views and web seal the fields of edit forms, the current one first. They serve no other
+// purpose. The caller must not change them.
+func (s *Sealer) FormKeys() [][]byte { return s.forms }
 
 // SignLanguage returns a language with a proof that a server has rendered a page in it.
 func (s *Sealer) SignLanguage(language string) string {

@@ -1,0 +1,121 @@
+package actors
+
+import (
+	"encoding/json"
+	"fmt"
+	"reflect"
+
+	"github.com/lockstep-go/lockstep/internal/edit"
+)
+
+// CodeConflict is the code of a [Problem] with a field that someone else has changed since the user began to edit it.
+const CodeConflict = "conflict"
+
+// Edit is what a user has changed in a record of the struct type T. As the input of a form or a message, it has the fields of T, and lets
+// several people edit one record without a version column:
+//
+//	var EditClient = views.DefineForm[actors.Edit[Client]]("edit_client")
+//
+// Fields have the names of T's JSON. Each field of a nested struct counts alone ("address.city"), and a slice is one field. A visitor can
+// change only what the form has rendered, see views.Field, and a program only what web.Answer.Editable lists. An Edit must be the whole
+// input: package web refuses a handler whose input contains one.
+//
+// The zero Edit changes nothing. Copies of an Edit are independent of each other.
+type Edit[T any] struct{ editHolder[T] }
+
+// editHolder gives the embedded field a name that is not exported.
+type editHolder[T any] = edit.Holder[T]
+
+// NewEdit returns the edit that turns before into after, for callers in Go and for tests. It includes closed fields, but none that JSON
+// leaves out. It keeps no reference to its arguments.
+func NewEdit[T any](before, after T) Edit[T] {
+	changes := edit.New()
+	for _, f := range edit.FieldsOf(reflect.TypeFor[T]()).All {
+		changes.Compare(f, reflect.ValueOf(before), reflect.ValueOf(after), edit.Precision{})
+	}
+	var e Edit[T]
+	*edit.In(&e) = changes
+	return e
+}
+
+// Apply sets the changed fields in a record, and leaves all others as they are. Call it with the stored record, in the turn or under the
+// lock in which that is written. If it returns an error, the record and all that it points to are unchanged.
+//
+// A field is in conflict if its stored value is neither the one on which the user began to edit it, nor the one that they have entered.
+// The error is then a *Rejected with a [Problem] of [CodeConflict] for each such field, and names no value. Times are compared as instants,
+// and strings without the white space around them. Without a conflict, Apply returns the problems that [Validate] finds in the merged record.
+//
+// A list of rows is in conflict if anything in it has changed. Otherwise each row that showed a stored item keeps the fields that the user
+// has not changed.
+func (e Edit[T]) Apply(record *T) error {
+	if record == nil || reflect.TypeFor[T]().Kind() != reflect.Struct {
+		return Permanent(fmt.Errorf("apply an edit: it needs a pointer to a struct, and has a %T that is nil or points to none", record))
+	}
+	merged := *record
+	if conflicts := edit.In(&e).Merge(reflect.ValueOf(&merged).Elem()); len(conflicts) > 0 {
+		return rejectConflicts(conflicts)
+	}
+	if err := Validate(merged); err != nil {
+		return err
+	}
+	*record = merged
+	return nil
+}
+
+// rejectConflicts returns a rejection whose problems also have a digest of the stored value, with which package web lets the user resolve them.
+func rejectConflicts(conflicts []edit.Conflict) error {
+	type detail struct {
+		Problem
+		Found *edit.Base `json:"found"`
+	}
+	var list []detail
+	for _, c := range conflicts[:min(len(conflicts), maxProblems)] {
+		list = append(list, detail{Problem{c.Field, CodeConflict, edit.ConflictText}, c.Found})
+	}
+	details, err := json.Marshal(list)
+	if err != nil {
+		return Permanent(err)
+	}
+	return &Rejected{Code: CodeInvalidFields, Message: edit.ConflictText, Details: details}
+}
+
+// Value returns a new record with the fields that were sent or set, also the unchanged ones. The others are zero. It is meant for policies,
+// checks and the id in a hidden input. A visitor can send any value for a field that is not closed, so check such an id as in any form, and
+// store only what Apply returns.
+func (e Edit[T]) Value() T {
+	var record T
+	edit.In(&e).Fill(reflect.ValueOf(&record).Elem())
+	return record
+}
+
+// Changed reports whether the user has changed a field, or Set was called for it. For a nested struct it reports whether that is so for one of
+// its fields. It returns false for any other name, including one inside of a list.
+func (e Edit[T]) Changed(field string) bool { return edit.In(&e).Changed(field) }
+
+// Set makes Apply set a field or a nested struct, whatever is stored and whatever the user has entered. It is meant for fill functions, and
+// also takes a closed field and a zero value. It returns an error if T has no such field, or if that cannot hold the value. Nil is the zero value.
+//
+// A field of T with the tag json:"-" has its name in Go. It reaches the function of a web.Write or web.Handle, but no actor.
+func (e *Edit[T]) Set(field string, value any) error {
+	next, err := edit.In(e).With(reflect.TypeFor[T](), field, value)
+	if err != nil {
+		return Permanent(fmt.Errorf("set %q in an edit: %w", field, err))
+	}
+	*edit.In(e) = next
+	return nil
+}
+
+// MarshalJSON returns the form in which a message stores the edit. That is not what a program sends to a handler of package web.
+func (e Edit[T]) MarshalJSON() ([]byte, error) { return edit.In(&e).Marshal(reflect.TypeFor[T]()) }
+
+// UnmarshalJSON reads what MarshalJSON has written. Never give it a visitor's JSON, which could then set any field.
+func (e *Edit[T]) UnmarshalJSON(text []byte) error {
+	if string(text) == "null" {
+		return nil
+	}
+	read, err := edit.Unmarshal(reflect.TypeFor[T](), text)
+	if err == nil {
+		*edit.In(e) = read
+	}
+	return err
+}

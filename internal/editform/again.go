@@ -1,0 +1,158 @@
+package editform
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/edit"
+	"github.com/lockstep-go/lockstep/internal/texts"
+)
+
+// Again is what a form has if it is rendered with the entries of a request.
+type Again struct {
+	Hidden    []Hidden
+	Conflicts []Conflict
+	Fresh     map[string]bool // the fields that show the value of the template, and not the entry
+}
+
+// Conflict is a field at which the user has to choose between their value and the stored one.
+type Conflict struct {
+	Field  string
+	Stored string // as text
+	Token  string // for FieldMine
+}
+
+// placeholder is the token of a field that was changed without one. It is not authentic, so the user has to resolve a conflict.
+const placeholder = "-.-"
+
+// NeedsStoredRows reports whether Rendering.Again needs a rendering without the rows of the request.
+func (q *Request) NeedsStoredRows() bool {
+	for name, field := range q.fields {
+		if _, isConflict := q.conflicts[name]; field.Row != nil && (isConflict || field.state == unsealed) {
+			return true
+		}
+	}
+	return false
+}
+
+// Again returns the tokens and the conflicts of a form that answers a request. A field keeps its entry together with its token. The
+// rendering stored has the stored rows of the lists, see Request.NeedsStoredRows. The function translate gets texts of the library.
+func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) string) Again {
+	again := Again{Fresh: map[string]bool{}}
+	for _, f := range edit.FieldsOf(r.form.Record).All {
+		now, sent := r.fields[f.Name], q.fields[f.Name]
+		if now == nil {
+			continue
+		}
+		fresh := token{r.addresses, *now}
+		var text string
+		switch {
+		case sent == nil:
+			text = r.form.write(f.Name, fresh)
+		case sent.state == reset, f.Row == nil && (now.IsFixed || sent.token.IsFixed):
+			text, again.Fresh[f.Name] = r.form.write(f.Name, fresh), true
+		case sent.state == unsealed && (now.Base == nil || stored.isKnownTo(q, f.Name)), sent.token.IsFixed && !now.IsFixed:
+			text = r.form.write(f.Name, fresh)
+		default:
+			text = sent.text
+			if mine, isConflict := q.tokenToKeep(f.Name, fresh); isConflict {
+				again.Conflicts = append(again.Conflicts, Conflict{f.Name, stored.textOf(f.Name, translate), r.form.write(f.Name, mine)})
+			}
+		}
+		again.Hidden = append(again.Hidden, Hidden{FieldBase + f.Name, text})
+	}
+	for _, row := range r.rows {
+		if row, isNeeded := q.withoutKnownCells(row); isNeeded && !again.Fresh[r.form.FieldOf(row.Name)] {
+			again.Hidden = append(again.Hidden, Hidden{FieldRow, r.form.seal(FieldRow, "", row)})
+		}
+	}
+	return again
+}
+
+// isKnownTo reports whether a field shows what the sender of a request has been shown, or what they have entered.
+func (r *Rendering) isKnownTo(q *Request, name string) bool {
+	now := r.fields[name]
+	return now != nil && (now.Untouched == q.fields[name].token.Untouched || now.Untouched.has(q.values[name].hash(asSent)))
+}
+
+// tokenToKeep returns the token with which the user keeps their value, and reports whether a field is in conflict.
+func (q *Request) tokenToKeep(name string, fresh token) (token, bool) {
+	sent := q.fields[name]
+	found, isConflict := q.conflicts[name]
+	if found != nil && sent.token.Base != nil && fresh.Base != nil && *fresh.Base == *sent.token.Base {
+		fresh.Base = found // the template shows another value than the stored one, so no rendering has its base
+	}
+	return fresh, isConflict || sent.state == unsealed
+}
+
+// withoutKnownCells returns the token of a row with the fields that the token of its list lacks, and reports whether there are any. A field
+// that an earlier token of the row has described stays as it was.
+func (q *Request) withoutKnownCells(row rowToken) (rowToken, bool) {
+	row.Cells = maps.Clone(row.Cells)
+	earlier := q.rowTokens[row.Name]
+	for name, cell := range row.Cells {
+		if known := q.listed[row.Name+"."+name]; !row.IsAdded && known != nil && (!known.IsFixed || cell.IsFixed) {
+			delete(row.Cells, name)
+		} else if was := earlier.Cells[name]; was != nil && was.IsFixed == cell.IsFixed && earlier.Sum == row.Sum {
+			row.Cells[name] = was
+		}
+	}
+	return row, len(row.Cells) > 0
+}
+
+var (
+	textEmpty = texts.New("(empty)")
+	textYes   = texts.New("Yes")
+	textNo    = texts.New("No")
+)
+
+// textOf returns what a field shows, for a person to read.
+func (r *Rendering) textOf(name string, translate func(string) string) string {
+	f := edit.FieldsOf(r.form.Record).Named(name)
+	if text := textOf(f, r.controls[name], false, translate); text != "" {
+		return text
+	}
+	return translate(textEmpty)
+}
+
+func textOf(f *edit.Field, n *node[Control], isInRow bool, translate func(string) string) string {
+	if n == nil {
+		return ""
+	}
+	var parts []string
+	for _, index := range n.indexes() {
+		var cells []string
+		for _, cell := range edit.FieldsOf(f.Row).All {
+			cells = append(cells, textOf(cell, n.rows[index][cell.Name], true, translate))
+		}
+		parts = append(parts, joinFilled(cells, ", "))
+	}
+	if f.Row != nil {
+		return joinFilled(parts, "; ")
+	}
+	controls := slices.DeleteFunc(slices.Clone(n.values), func(c Control) bool { return c.Kind == "hidden" })
+	if len(controls) == 0 && !isInRow {
+		controls = n.values
+	}
+	for _, c := range controls {
+		switch {
+		case c.isSecret(), c.isButton():
+		case c.Kind == "checkbox" && len(controls) == 1 && c.IsChecked:
+			parts = append(parts, translate(textYes))
+		case c.Kind == "checkbox" && len(controls) == 1:
+			parts = append(parts, translate(textNo))
+		case c.Kind == "select":
+			for _, option := range c.selected(asWritten) {
+				parts = append(parts, option.Label)
+			}
+		case !c.isBox() || c.IsChecked:
+			parts = append(parts, c.Value)
+		}
+	}
+	return joinFilled(parts, ", ")
+}
+
+func joinFilled(parts []string, separator string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return strings.TrimSpace(part) == "" }), separator)
+}

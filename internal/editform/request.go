@@ -1,0 +1,327 @@
+package editform
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+	"net/url"
+	"reflect"
+	"slices"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/edit"
+	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/texts"
+)
+
+// Options describe a request of an edit form.
+type Options struct {
+	form.Options
+	Address   *url.URL // as it has arrived
+	BasePath  string   // at which browsers reach the library; a proxy can have stripped its beginning from Address
+	IsPartial bool     // the end of the request has not been read, so a missing value means nothing
+}
+
+// Request is a decoded request of an edit form.
+type Request struct {
+	Edit   edit.Edit
+	Result form.Result // without the problems of untouched fields
+
+	form      Form
+	options   Options
+	values    group[string]
+	shown     form.Shown
+	addresses map[form.Mark]bool
+	fields    map[string]*sentField
+	rowTokens map[string]rowToken
+	listed    map[string]*seen      // the fields of rows that the token of their list describes, by name in the form
+	untouched map[string]bool       // by name in the form
+	conflicts map[string]*edit.Base // what Apply has found, or nil, by field
+}
+
+// sentField is a field of the record for which a request has a token or a value.
+type sentField struct {
+	*edit.Field
+	text  string // of the token
+	token token  // has only Untouched unless the state is sealed
+	state fieldState
+	saved *seen // the field as it is submitted, if the user has changed it
+}
+
+type fieldState int
+
+const (
+	sealed   fieldState = iota
+	reset               // the user wants the stored value, or has not touched a field whose token is not valid
+	unsealed            // the user has changed it, and its token is missing or not valid
+)
+
+var (
+	textNotEditable = texts.New("“{label}” cannot be changed in this form.")
+	textOutOfDate   = texts.New("This form was out of date. Please check “{label}” and send it again.")
+)
+
+// Decode compares the values of a form with its tokens. Its errors are those of form.Schema.Decode.
+func (f Form) Decode(values url.Values, o Options) (*Request, error) {
+	q := &Request{
+		Edit: edit.New(), form: f, options: o, values: group[string]{}, fields: map[string]*sentField{}, rowTokens: map[string]rowToken{},
+		listed: map[string]*seen{}, untouched: map[string]bool{},
+	}
+	values = maps.Clone(values)
+	q.shown, _ = form.ParseShown(values.Get(form.FieldShown))
+	q.addSilentRows(values)
+	q.readValues(values)
+	q.readTokens(values)
+
+	record := reflect.New(f.Record)
+	var err error
+	if q.Result, err = form.Of(f.Record).Decode(values, o.Options, record.Interface()); err != nil {
+		return nil, err
+	}
+	undecoded := q.Result.Problems
+	q.Result.Problems = nil
+	for _, field := range edit.FieldsOf(f.Record).All {
+		if sent := q.fields[field.Name]; sent != nil {
+			q.addField(sent, field.Get(record))
+		}
+	}
+	q.Result.Problems = append(q.Result.Problems, slices.DeleteFunc(undecoded, func(p form.Problem) bool {
+		return q.untouched[p.Field] || q.IsReset(p.Field) && q.isField(p.Field)
+	})...)
+	return q, nil
+}
+
+func (q *Request) isField(name string) bool { return form.Of(q.form.Record).Label(name) != "" }
+
+// addSilentRows adds the rows for which a browser sends nothing, such as one of unchecked boxes. Otherwise they would count as removed.
+func (q *Request) addSilentRows(values url.Values) {
+	for list, shown := range q.shown.Lists {
+		if !q.isField(list) {
+			continue
+		}
+		for index, row := range shown.ParseRows() {
+			if name := rowName(list, index); row.Silent && !values.Has(name) {
+				values.Set(name, "")
+			}
+		}
+	}
+}
+
+func (q *Request) readValues(values url.Values) {
+	for name, texts := range values {
+		if len(texts) == 0 {
+			continue
+		}
+		if n := q.values.at(q.form.Record, name); n != nil {
+			n.values = texts
+		}
+	}
+	for name, files := range q.options.Files {
+		if len(files) == 0 {
+			continue
+		}
+		if n := q.values.at(q.form.Record, name); n != nil {
+			n.values = []string{"a file"} // an untouched input sends ""
+		}
+	}
+}
+
+func (q *Request) readTokens(values url.Values) {
+	fields, ids := edit.FieldsOf(q.form.Record), []string{""}
+	if id := fields.ID(); id != nil {
+		ids = append(ids, comparableText(values.Get(id.Name)))
+	}
+	q.addresses = marksOfRequest(q.options.Address, q.options.BasePath, ids...)
+	for _, f := range fields.All {
+		sent := &sentField{Field: f, text: values.Get(FieldBase + f.Name)}
+		choice := values.Get(FieldChoice + f.Name)
+		if choice == KeepMine {
+			sent.text = cmp.Or(values.Get(FieldMine+f.Name), sent.text)
+		}
+		n := q.values[f.Name]
+		if f.IsClosed || n == nil && sent.text == "" {
+			continue
+		}
+		t, isAuthentic := q.form.read(f.Name, sent.text)
+		switch isValid := isAuthentic && q.isAddressed(t.Addresses); {
+		case choice == UseSaved:
+			sent.state = reset
+		case isValid:
+			sent.token = t
+		case t.Untouched.has(n.hash(asSent)), n == nil && q.options.IsPartial:
+			sent.state = reset
+		default:
+			sent.state, sent.token.Untouched = unsealed, t.Untouched
+		}
+		q.fields[f.Name] = sent
+	}
+	for _, text := range values[FieldRow] {
+		var row rowToken
+		if q.form.open(FieldRow, "", text, &row) && q.isAddressed(row.Addresses) {
+			q.rowTokens[row.Name] = row
+		}
+	}
+}
+
+// isAddressed reports whether the request has come to one of the addresses of a token.
+func (q *Request) isAddressed(addresses form.Marks) bool {
+	for mark := range addresses.All() {
+		if q.addresses[mark] {
+			return true
+		}
+	}
+	return false
+}
+
+// addField adds a field of the record to the edit, or refuses it.
+func (q *Request) addField(sent *sentField, value reflect.Value) {
+	n := q.values[sent.Name]
+	switch {
+	case sent.state == unsealed && sent.text == "":
+		sent.text = placeholder
+		q.refuse(sent.Name, "invalid", textNotEditable)
+		return
+	case sent.state == unsealed:
+		q.refuse(sent.Name, actors.CodeConflict, textOutOfDate)
+	case sent.state == sealed:
+		if change := q.compare(sent.Name, sent.Field, &sent.token.seen, n, value); change != nil {
+			sent.saved = change.saved
+			q.Edit.Values[sent.Name], q.Edit.Changes[sent.Name] = change.value, edit.Change{Base: sent.token.Base, List: change.list}
+			return
+		}
+	}
+	if n != nil {
+		q.Edit.Values[sent.Name] = value
+	}
+}
+
+func (q *Request) refuse(name, code, text string) {
+	q.Result.Problems = append(q.Result.Problems, form.Problem{Field: name, Label: form.Of(q.form.Record).Label(name), Code: code, Text: text})
+}
+
+// change is what the user has done to a field of the record or of a row.
+type change struct {
+	value reflect.Value
+	list  *edit.List // nil unless the field is a list of rows
+	saved *seen      // the field as it is submitted
+}
+
+// compare returns the change of a field, or nil if there is none or it is refused.
+func (q *Request) compare(name string, f *edit.Field, was *seen, n *node[string], value reflect.Value) *change {
+	var c *change
+	switch {
+	case n == nil && (!was.CanVanish || q.options.IsPartial):
+	case f.Row != nil:
+		c = q.compareList(name, f, was, n, value)
+	case was.Untouched.has(n.hash(asSent)):
+		q.untouched[name] = true
+	default:
+		c = &change{value: withUnoffered(f, value, was), saved: new(*was)}
+		if was.Base != nil {
+			c.saved.Base = new(was.Base.BaseOf(f, c.value))
+		}
+	}
+	switch {
+	case c == nil:
+	case was.IsFixed:
+		q.refuse(name, "invalid", textNotEditable)
+		return nil
+	default:
+		c.saved.Untouched = n.hash(asSent)
+	}
+	return c
+}
+
+// withUnoffered returns a slice with the elements that the user could not switch off.
+func withUnoffered(f *edit.Field, slice reflect.Value, was *seen) reflect.Value {
+	kept := reflect.New(f.Type)
+	if was.Unoffered == nil || f.Type.Kind() != reflect.Slice || json.Unmarshal(was.Unoffered, kept.Interface()) != nil {
+		return slice
+	}
+	all, isSent := reflect.AppendSlice(reflect.Zero(f.Type), slice), map[edit.Sum]bool{}
+	sumOf := func(slice reflect.Value, i int) edit.Sum { return edit.Precision{}.Sum(f, slice.Slice(i, i+1)) }
+	for i := range slice.Len() {
+		isSent[sumOf(slice, i)] = true
+	}
+	for i := range kept.Elem().Len() {
+		if !isSent[sumOf(kept.Elem(), i)] {
+			all = reflect.Append(all, kept.Elem().Index(i))
+		}
+	}
+	return all
+}
+
+// IsReset reports whether a name in the form belongs to a field that shows the stored value if the form is rendered again. The receiver
+// may be nil.
+func (q *Request) IsReset(name string) bool {
+	if q == nil {
+		return false
+	}
+	sent := q.fields[q.form.FieldOf(name)]
+	return sent != nil && sent.state == reset
+}
+
+// Bases returns a token for each field that the user has changed, with the submitted value as its base. applied is the edit after the fill
+// functions. The receiver may be nil.
+func (q *Request) Bases(applied edit.Edit) map[string]string {
+	if q == nil {
+		return nil
+	}
+	bases := map[string]string{}
+	for name, sent := range q.fields {
+		value, isApplied := applied.Values[name]
+		switch {
+		case sent.saved == nil, !isApplied:
+		case sent.saved.Base == nil: // a password or a file is empty again
+			bases[name] = sent.text
+		case sent.Row == nil:
+			sent.saved.Base = new(sent.saved.Base.BaseOf(sent.Field, value))
+			fallthrough
+		default:
+			bases[name] = q.form.write(name, token{sent.token.Addresses, *sent.saved})
+		}
+	}
+	return bases
+}
+
+// NoteConflicts records the conflicts of a rejection for the rendering of the form. It returns a token for each, with the base that Apply
+// has found. The receiver may be nil.
+func (q *Request) NoteConflicts(rejected *actors.Rejected) map[string]string {
+	var details []edit.Conflict
+	if q == nil || json.Unmarshal(rejected.Details, &details) != nil {
+		return nil
+	}
+	tokens := map[string]string{}
+	q.conflicts = map[string]*edit.Base{}
+	for i, problem := range rejected.Problems() {
+		sent, found := q.fields[problem.Field], details[i].Found
+		if problem.Code != actors.CodeConflict || sent == nil || sent.saved == nil {
+			continue
+		}
+		if q.conflicts[problem.Field] = found; found != nil {
+			t := sent.token
+			t.Base = found
+			tokens[problem.Field] = q.form.write(problem.Field, t)
+		}
+	}
+	return tokens
+}
+
+// IsChanged reports whether a name of a problem is that of a changed field, of a part of one, or of a struct with one.
+func (f Form) IsChanged(e edit.Edit, name string) bool {
+	return e.Changed(cmp.Or(f.FieldOf(name), name))
+}
+
+type contextKey struct{}
+
+// WithRequest returns a context in which package views finds the request that it renders a form for. The request may be nil.
+func WithRequest(ctx context.Context, q *Request) context.Context {
+	return context.WithValue(ctx, contextKey{}, q)
+}
+
+// RequestOf returns the request in a context, or nil.
+func RequestOf(ctx context.Context) *Request {
+	q, _ := ctx.Value(contextKey{}).(*Request)
+	return q
+}

@@ -1,0 +1,188 @@
+package editform
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+
+	"github.com/lockstep-go/lockstep/internal/edit"
+)
+
+// compareList returns the change of a list of rows, or nil. It makes the fields of added rows zero that a visitor cannot set.
+func (q *Request) compareList(name string, f *edit.Field, was *seen, n *node[string], value reflect.Value) *change {
+	indexes := n.indexes()
+	if len(indexes) != value.Len() { // the decoder has refused rows beyond its limit
+		return nil
+	}
+	positions := q.pairRows(name, f, was, n, indexes)
+	c := &change{value: value, list: &edit.List{Rows: make([]edit.Row, len(indexes))}, saved: &seen{CanVanish: true, IsSaved: true}}
+	recorded, columns := q.shown.Lists[name].ParseRows(), columnsOf(was)
+	isKept, isChanged := make([]bool, len(was.Rows)), false
+	sums, last := make([]edit.Sum, len(indexes)), -1
+	for i, index := range indexes {
+		row := sentRow{name: rowName(name, index), list: f, values: n.rows[index], value: value.Index(i)}
+		var saved seenRow
+		if position := positions[i]; position < 0 {
+			saved, isChanged = q.checkAddedRow(row, columns), true
+		} else {
+			c.list.Rows[i].Item, isKept[position] = &edit.Item{Sum: was.Rows[position].Sum, Position: position}, true
+			saved, c.list.Rows[i].Changed = q.compareRow(row, was.Rows[position])
+			isChanged, last = isChanged || len(c.list.Rows[i].Changed) > 0 || position < last, position
+		}
+		saved.Index, saved.Key = index, recorded[index].Key
+		c.saved.Rows, sums[i] = append(c.saved.Rows, saved), saved.Sum
+	}
+	for position, row := range was.Rows {
+		if !isKept[position] {
+			c.list.Removed, isChanged = append(c.list.Removed, edit.Item{Sum: row.Sum, Position: position}), true
+		}
+	}
+	c.list.Result = edit.ListSum(sums)
+	c.saved.Base = &edit.Base{Sum: c.list.Result}
+	if !isChanged {
+		return nil
+	}
+	return c
+}
+
+// sentRow is a row of a request.
+type sentRow struct {
+	name   string
+	list   *edit.Field
+	values group[string]
+	value  reflect.Value // decoded
+}
+
+// compareRow returns a row that shows a stored item as it is submitted, and its changed fields.
+func (q *Request) compareRow(row sentRow, was seenRow) (saved seenRow, changed map[string]*edit.List) {
+	saved, changed = seenRow{Sum: was.Sum, Cells: map[string]*seen{}}, map[string]*edit.List{}
+	maps.Copy(saved.Cells, was.Cells)
+	if own := q.rowTokens[row.name]; !own.IsAdded && own.Sum == was.Sum {
+		maps.Copy(saved.Cells, own.Cells)
+	}
+	for _, f := range edit.FieldsOf(row.list.Row).All {
+		name, cell := row.name+"."+f.Name, saved.Cells[f.Name]
+		q.listed[name] = was.Cells[f.Name]
+		if cell == nil {
+			if row.values[f.Name] != nil {
+				q.refuse(name, "invalid", textNotEditable)
+			}
+			continue
+		}
+		c := q.compare(name, f, cell, row.values[f.Name], f.Get(row.value))
+		if c == nil {
+			continue
+		}
+		f.Set(row.value, c.value)
+		saved.Sum += edit.CellSum(f.Name, c.saved.Base.Sum) - edit.CellSum(f.Name, cell.Base.Sum)
+		saved.Cells[f.Name], changed[f.Name] = c.saved, c.list
+	}
+	return saved, changed
+}
+
+// checkAddedRow refuses the fields that a visitor cannot set in a row without an item, and returns the row as it is submitted. If the
+// application's script has added the row, it has no token, and takes the columns of the other rows.
+func (q *Request) checkAddedRow(row sentRow, columns map[string]*seen) seenRow {
+	saved := seenRow{Cells: map[string]*seen{}}
+	if own := q.rowTokens[row.name]; own.IsAdded {
+		columns = own.Cells
+	}
+	for _, f := range edit.FieldsOf(row.list.Row).All {
+		name, column, n := row.name+"."+f.Name, columns[f.Name], row.values[f.Name]
+		if column == nil {
+			if n != nil {
+				q.refuse(name, "invalid", textNotEditable)
+			}
+			continue
+		}
+		cell := &seen{IsFixed: column.IsFixed, CanVanish: column.CanVanish}
+		switch {
+		case n == nil:
+		case f.Row != nil:
+			if c := q.compareList(name, f, &seen{}, n, f.Get(row.value)); c != nil {
+				cell = c.saved
+			}
+		case !column.IsFixed, column.Untouched.has(n.hash(asSent)):
+		case f.IsID: // that of an item which is gone, or of a row that a script has copied
+			f.Set(row.value, reflect.Zero(f.Type))
+			q.untouched[name] = true
+		default:
+			q.refuse(name, "invalid", textNotEditable)
+		}
+		cell.Base, cell.Untouched = new(edit.Precision{}.BaseOf(f, f.Get(row.value))), n.hash(asSent)
+		saved.Cells[f.Name] = cell
+	}
+	saved.Sum = edit.Precision{}.RowSum(row.list, row.value)
+	return saved
+}
+
+// columnsOf returns the fields that the rows of a list have. A field is fixed unless the user can change it in one of them.
+func columnsOf(list *seen) map[string]*seen {
+	columns := map[string]*seen{}
+	for _, row := range list.Rows {
+		for name, cell := range row.Cells {
+			if columns[name] == nil || !cell.IsFixed {
+				columns[name] = &seen{IsFixed: cell.IsFixed, CanVanish: cell.CanVanish}
+			}
+		}
+	}
+	return columns
+}
+
+// pairRows returns for each sent row the position of its item in the token, or -1. The indexes of the rows can be newer than the token, so
+// ids and the keys in the form's record count first. A visitor can write that record, but no item is given to two rows.
+func (q *Request) pairRows(name string, f *edit.Field, was *seen, n *node[string], indexes []int) []int {
+	shown := q.shown.Lists[name]
+	recorded := shown.ParseRows()
+	positions, isTaken := slices.Repeat([]int{-1}, len(indexes)), make([]bool, len(was.Rows))
+	byID, byKey, byIndex := map[hashes]int{}, map[string][]int{}, map[int]int{}
+	id := edit.FieldsOf(f.Row).ID()
+	for position, row := range was.Rows {
+		byIndex[row.Index], byKey[row.Key] = position, append(byKey[row.Key], position)
+		if id != nil && row.Cells[id.Name] != nil && row.Cells[id.Name].IsFixed && row.Cells[id.Name].Base.Sum != 0 {
+			byID[row.Cells[id.Name].Untouched[:hashLength]] = position
+		}
+	}
+	// pair gives each row that has no item yet the one that choose returns, if that is free.
+	pair := func(choose func(index int) (position int, ok bool)) {
+		for i, index := range indexes {
+			if positions[i] >= 0 {
+				continue
+			}
+			if at, ok := choose(index); ok && at >= 0 && at < len(isTaken) && !isTaken[at] {
+				positions[i], isTaken[at] = at, true
+			}
+		}
+	}
+	pair(func(index int) (int, bool) { // the same id
+		if len(byID) == 0 || n.rows[index][id.Name] == nil {
+			return 0, false
+		}
+		at, ok := byID[n.rows[index][id.Name].hash(asSent)]
+		return at, ok
+	})
+	pair(func(index int) (int, bool) { // an item that has not moved
+		at, ok := byIndex[index]
+		return at, ok && recorded[index].Key != "" && was.Rows[at].Key == recorded[index].Key
+	})
+	pair(func(index int) (int, bool) { // an item that has moved
+		key := recorded[index].Key
+		for key != "" && len(byKey[key]) > 0 {
+			at := byKey[key][0]
+			if byKey[key] = byKey[key][1:]; !isTaken[at] {
+				return at, true
+			}
+		}
+		return 0, false
+	})
+	pair(func(index int) (int, bool) { // an item whose key has changed
+		row, ok := recorded[index]
+		return row.Position, ok && shown.Items == len(was.Rows) && (!shown.Strict || was.IsSaved || row.Key == "")
+	})
+	pair(func(index int) (int, bool) { // a row that was added and is saved, or that the record lacks
+		at, ok := byIndex[index]
+		row, isRecorded := recorded[index]
+		return at, ok && (!isRecorded || was.IsSaved && row.Key == "" && was.Rows[at].Key == "")
+	})
+	return positions
+}

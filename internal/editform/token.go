@@ -1,0 +1,182 @@
+package editform
+
+import (
+	"bytes"
+	"compress/flate"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/binary"
+	"encoding/json"
+	"io"
+	"reflect"
+	"strings"
+	"sync"
+
+	"github.com/lockstep-go/lockstep/internal/edit"
+	"github.com/lockstep-go/lockstep/internal/form"
+)
+
+// Names of the hidden fields and radio buttons of an edit form. A field's name follows those that end with a colon.
+const (
+	FieldBase   = "_ls_base:"   // the field's token
+	FieldChoice = "_ls_choice:" // KeepMine or UseSaved
+	FieldMine   = "_ls_mine:"   // the token that KeepMine stands for
+	FieldRow    = "_ls_row"     // the token of a row that the token of its list does not describe
+)
+
+// The ways to resolve a conflict.
+const (
+	KeepMine = "mine"
+	UseSaved = "saved"
+)
+
+// Form is one type of edit form.
+type Form struct {
+	Name   string       // of the message with its actor type, or of the views.FormType
+	Record reflect.Type // a struct
+	Keys   [][]byte     // the first one seals, and all open
+}
+
+// seen is a field as a form has shown it.
+type seen struct {
+	Base      *edit.Base      `json:"b,omitempty"` // nil for a password, a file or a button
+	Untouched hashes          `json:"u,omitempty"` // of what a browser sends if the user leaves it alone
+	IsFixed   bool            `json:"f,omitempty"` // the user cannot change it
+	CanVanish bool            `json:"v,omitempty"` // a browser sends nothing if the user empties it
+	Unoffered json.RawMessage `json:"k,omitempty"` // the elements of a slice for which the user has no box or option
+	Rows      []seenRow       `json:"r,omitempty"` // of a list, one for each item
+	IsSaved   bool            `json:"s,omitempty"` // the rows are those of a submit, and have its keys
+}
+
+// seenRow is an item of a list, or a row that the user has added.
+type seenRow struct {
+	Index int              `json:"i"`           // in the names of its fields, or noRow
+	Key   string           `json:"k,omitempty"` // as in form.ShownRow
+	Sum   edit.Sum         `json:"s"`
+	Cells map[string]*seen `json:"c,omitempty"`
+}
+
+const noRow = -1
+
+// token is the content of a FieldBase. Its text is STORED.UNTOUCHED~SEALED:
+//
+//	STORED     a keyed hash of the base, which the client compares
+//	UNTOUCHED  readable without a key, so that a form whose key is lost still shows which fields the user has changed
+//	SEALED     the rest. It is encrypted, because the digest of a list includes fields that the page does not show.
+type token struct {
+	Addresses form.Marks `json:"a"` // to which the form can be sent; its action is the first
+	seen
+}
+
+// rowToken is the content of a FieldRow.
+type rowToken struct {
+	Addresses form.Marks `json:"a"`
+	Name      string     `json:"n"`
+	IsAdded   bool       `json:"d,omitempty"`
+	seenRow
+}
+
+var spelling = base64.RawURLEncoding.Strict()
+
+// write returns the text of the token of a field.
+func (f Form) write(name string, t token) string {
+	var stored []byte
+	if t.Base != nil {
+		base, _ := json.Marshal(t.Base) // it has only numbers and strings
+		stored = mac(f.Keys[0], "stored", f.Name, name, firstMark(t.Addresses), string(base))[:9]
+	}
+	untouched := string(t.Untouched)
+	t.Untouched = ""
+	return spelling.EncodeToString(stored) + "." + untouched + "~" + f.seal(FieldBase+name, untouched, t)
+}
+
+// read returns the token of a field, and reports whether it is authentic. Otherwise it has only Untouched.
+func (f Form) read(name, text string) (t token, ok bool) {
+	_, rest, _ := strings.Cut(text, ".")
+	untouched, sealed, _ := strings.Cut(rest, "~")
+	ok = f.open(FieldBase+name, untouched, sealed, &t)
+	t.Untouched = hashes(untouched)
+	return t, ok
+}
+
+func firstMark(marks form.Marks) string {
+	for mark := range marks.All() {
+		return string(mark)
+	}
+	return ""
+}
+
+// seal encrypts content, and binds it to a name and a text. Its MAC is the initialization vector, so equal content gives equal results.
+func (f Form) seal(name, text string, content any) string {
+	plain, _ := json.Marshal(content) // it has only numbers, strings and valid JSON
+	plain = compress(plain)
+	tag := mac(f.Keys[0], "seal", f.Name, name, text, string(plain))[:aes.BlockSize]
+	return spelling.EncodeToString(append(tag, crypt(f.Keys[0], tag, plain)...))
+}
+
+// open is the reverse of seal. It reports whether the text is authentic.
+func (f Form) open(name, text, sealed string, content any) bool {
+	raw, err := spelling.DecodeString(sealed)
+	if err != nil || len(raw) <= aes.BlockSize {
+		return false
+	}
+	tag := raw[:aes.BlockSize]
+	for _, key := range f.Keys {
+		plain := crypt(key, tag, raw[aes.BlockSize:])
+		if hmac.Equal(tag, mac(key, "seal", f.Name, name, text, string(plain))[:aes.BlockSize]) {
+			return json.NewDecoder(decompress(plain)).Decode(content) == nil
+		}
+	}
+	return false
+}
+
+// mac returns a keyed hash that differs for all lists of texts.
+func mac(key []byte, parts ...string) []byte {
+	h := hmac.New(sha256.New, key)
+	for _, part := range parts {
+		h.Write(append(binary.BigEndian.AppendUint64(nil, uint64(len(part))), part...))
+	}
+	return h.Sum(nil)
+}
+
+// crypt encrypts or decrypts a text.
+func crypt(key, vector, text []byte) []byte {
+	block, _ := aes.NewCipher(mac(key, "cipher")) // the length of the key is valid
+	out := make([]byte, len(text))
+	cipher.NewCTR(block, vector).XORKeyStream(out, text)
+	return out
+}
+
+const (
+	compressFrom   = 256 // bytes of JSON
+	compressedMark = 0   // the first byte of compressed JSON
+)
+
+// compressors has writers of more than 1 MB each.
+var compressors = sync.Pool{New: func() any {
+	w, _ := flate.NewWriter(nil, flate.BestSpeed) // the level is valid
+	return w
+}}
+
+func compress(document []byte) []byte {
+	if len(document) < compressFrom {
+		return document
+	}
+	out := bytes.NewBuffer([]byte{compressedMark})
+	w := compressors.Get().(*flate.Writer)
+	defer compressors.Put(w)
+	w.Reset(out)
+	_, _ = w.Write(document) // a bytes.Buffer accepts everything
+	_ = w.Close()
+	return out.Bytes()
+}
+
+func decompress(text []byte) io.Reader {
+	if text[0] == compressedMark {
+		return flate.NewReader(bytes.NewReader(text[1:]))
+	}
+	return bytes.NewReader(text)
+}

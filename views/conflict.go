@@ -1,0 +1,80 @@
+package views
+
+import (
+	"html"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/editform"
+	"github.com/lockstep-go/lockstep/internal/texts"
+)
+
+var (
+	textSomeoneSaved = texts.New("Someone else has saved: {value}")
+	textKeepMine     = texts.New("Keep mine")
+	textUseSaved     = texts.New("Use the saved value")
+)
+
+// showConflicts adds the choice of each conflict to the content of a form. It follows the field's error, or else its last control and the
+// label around that.
+func (e editForm) showConflicts(content []byte, conflicts []editform.Conflict) []byte {
+	if len(conflicts) == 0 {
+		return content
+	}
+	places := e.conflictPlaces(content)
+	place := func(c editform.Conflict) int {
+		if at, ok := places[c.Field]; ok {
+			return at
+		}
+		return len(content) - len("</form>")
+	}
+	slices.SortStableFunc(conflicts, func(a, b editform.Conflict) int { return place(a) - place(b) })
+	out := editor{text: content}
+	for _, c := range conflicts {
+		out.replace(place(c), place(c), e.conflictElement(c))
+	}
+	return out.result()
+}
+
+// conflictPlaces returns for each field the index in the content at which its conflict is shown.
+func (e editForm) conflictPlaces(content []byte) map[string]int {
+	places, hasError := map[string]int{}, map[string]bool{}
+	var waiting []string // for the end of the element that is open
+	until := ""
+	for t := range tags(content) {
+		element := string(t.name)
+		errorName, isError := t.attribute(content, errorAttribute)
+		name, _ := t.attribute(content, "name")
+		switch field := e.tokens.FieldOf(name); {
+		case t.closing:
+		case isError:
+			waiting, hasError[errorName] = append(waiting, errorName), true
+		case field != "" && !hasError[field]:
+			waiting = append(waiting, field)
+		}
+		if until == "" && !t.closing && (element == "label" || len(waiting) > 0 && element != "input") {
+			until = element
+		} else if t.closing && element == until {
+			until = ""
+		}
+		if until == "" {
+			for _, field := range waiting {
+				places[field] = t.end
+			}
+			waiting = nil
+		}
+	}
+	return places
+}
+
+func (e editForm) conflictElement(c editform.Conflict) string {
+	say := func(text string) string { return html.EscapeString(e.frame.page.translate(text)) }
+	choice := func(value, text string) string {
+		return ` <label><input type="radio" name="` + html.EscapeString(editform.FieldChoice+c.Field) + `" value="` + value + `" autocomplete="off"> ` +
+			say(text) + `</label>`
+	}
+	stored := `<q>` + html.EscapeString(strings.ToValidUTF8(c.Stored, "\uFFFD")) + `</q>`
+	return `<span data-ls-conflict="` + html.EscapeString(c.Field) + `" role="group"><span>` + texts.Fill(say(textSomeoneSaved), "{value}", stored) +
+		`</span>` + choice(editform.KeepMine, textKeepMine) + choice(editform.UseSaved, textUseSaved) +
+		hiddenInputs([]editform.Hidden{{Name: editform.FieldMine + c.Field, Value: c.Token}}) + `</span>`
+}

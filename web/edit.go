@@ -1,0 +1,137 @@
+package web
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"net/url"
+	"reflect"
+	"slices"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/edit"
+	"github.com/lockstep-go/lockstep/internal/editform"
+	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/member"
+	"github.com/lockstep-go/lockstep/internal/texts"
+)
+
+var textConflict = texts.New("Someone else has changed “{label}” in the meantime.")
+
+// checkEdit prepares the route if its input is an actors.Edit. It panics if the input or Answer.Editable has a mistake.
+func (e *route) checkEdit(input reflect.Type, formName string) {
+	record := edit.RecordOf(input)
+	if edit.IsInside(cmp.Or(record, input)) {
+		panic("web: " + e.what + ": the input contains an actors.Edit or points to one: make the Edit itself the input, " +
+			"and put further values into its record or into the address")
+	}
+	if record == nil {
+		if len(e.answer.Editable) > 0 {
+			panic("web: " + e.what + ": Answer.Editable needs an input that is an actors.Edit")
+		}
+		return
+	}
+	if inner, ok := member.StructOf(record); !ok || inner != record {
+		panic("web: " + e.what + ": an actors.Edit needs a struct without UnmarshalJSON and UnmarshalText, and has a " + record.String())
+	}
+	e.input, e.edits = form.Of(record), &editform.Form{Name: formName, Record: record, Keys: e.live.sealer.FormKeys()}
+	if err := e.edits.CheckEditable(e.answer.Editable); err != nil {
+		panic("web: " + e.what + ": Answer.Editable: " + err.Error())
+	}
+}
+
+// decodeEditForm stores the changes of a form in the actors.Edit that into points to.
+func (p *post) decodeEditForm(options form.Options, into any) (err error) {
+	address, err := url.ParseRequestURI(addressOf(p.r))
+	if err != nil {
+		address = p.r.URL
+	}
+	p.edit, err = p.edits.Decode(p.form, editform.Options{
+		Options: options, Address: address, BasePath: p.live.cfg.BasePath, IsPartial: p.isPartial || p.attached.isCut,
+	})
+	if err == nil {
+		*edit.In(into.(edit.Holding)), p.decoded = p.edit.Edit, p.edit.Result
+	}
+	return err
+}
+
+// decodeEditDocument stores the changes of a program in the actors.Edit that into points to.
+func (p *post) decodeEditDocument(into any) (err error) {
+	*edit.In(into.(edit.Holding)), p.decoded, err = p.edits.DecodeJSON(p.document, p.options(), p.answer.Editable)
+	return err
+}
+
+// validate returns the problems that the input finds in itself. Only Apply can decide about an edit, because the record lacks the fields that
+// were not sent. So an edit gets advice on its changed fields, and only if that cannot be the reason why a submit is refused.
+func (s *submission[In]) validate(kind kind) error {
+	if s.edits == nil {
+		return actors.Validate(s.in)
+	}
+	if kind == submit && len(s.decoded.Problems) == 0 {
+		return nil
+	}
+	changes, _ := edit.Of(s.in)
+	var advice actors.Problems
+	for _, problem := range problemsInPart(changes, s.edits.Record) {
+		if s.edits.IsChanged(changes, problem.Field) {
+			advice.Add(problem.Field, problem.Code, problem.Message)
+		}
+	}
+	return advice.Err()
+}
+
+// problemsInPart returns what Validate finds in a record that has only the values of an edit. It may rely on the others, so if it panics,
+// there is no advice.
+func problemsInPart(changes edit.Edit, typ reflect.Type) (list []actors.Problem) {
+	record := reflect.New(typ)
+	validator, ok := record.Interface().(actors.Validator)
+	if !ok {
+		return nil
+	}
+	defer func() { _ = recover() }()
+	changes.Fill(record.Elem())
+	var problems actors.Problems
+	validator.Validate(&problems)
+	return problemsOf(problems.Err())
+}
+
+// makeBases makes the tokens with which the library's script goes on after its edit was accepted. in points to the input.
+func (p *post) makeBases(in any) {
+	if p.edit != nil && senderOf(p.r) == pageScript {
+		p.bases = p.edit.Bases(*edit.In(in.(edit.Holding)))
+	}
+}
+
+// noteConflicts prepares the form for the conflicts that err names. It returns a token for what Apply has found in each field.
+func (p *post) noteConflicts(err error) map[string]string {
+	if rejected, ok := errors.AsType[*actors.Rejected](err); ok {
+		return p.edit.NoteConflicts(rejected)
+	}
+	return nil
+}
+
+// messageOf returns the text that a visitor gets for a problem.
+func messageOf(problem actors.Problem) string {
+	if problem.Code == actors.CodeConflict && problem.Message == edit.ConflictText {
+		return textConflict
+	}
+	return cmp.Or(problem.Message, sentences[CodeInvalid])
+}
+
+// withoutDigests returns the details of a rejection. Those of conflicts lose the digests of the stored values.
+func withoutDigests(r *actors.Rejected) json.RawMessage {
+	problems := r.Problems()
+	if !slices.ContainsFunc(problems, func(p actors.Problem) bool { return p.Code == actors.CodeConflict }) {
+		return r.Details
+	}
+	details, _ := json.Marshal(problems) // they have only strings
+	return details
+}
+
+// omittedInEdit returns the name of a field that is set in an actors.Edit and that its JSON leaves out, or "".
+func omittedInEdit(in any) string {
+	if changes, record := edit.Of(in); record != nil {
+		return changes.Omitted(record)
+	}
+	return ""
+}
