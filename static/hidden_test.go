@@ -1,6 +1,7 @@
 package static_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -204,4 +205,29 @@ func TestK5_EntriesOfWidgetsReturnWithOtherDrafts(t *testing.T) {
 	wantJS(t, p, storedDrafts+`.includes("private")`, "false")
 	s.open(p)
 	wantJS(t, p, values, "text,text,May 1,")
+}
+
+// componentView has a web component as its city.
+var componentView = views.Component1("hidden_component", wholeDesk, func(d desk) templ.Component {
+	return parts(`<div><i id="ticks">`, d.Ticks, `</i>`, within(views.Form(saveOrder, "/order"), func(ctx context.Context) templ.Component {
+		return parts(`<x-city id="city" name="city" value="`, cmp.Or(views.Was(ctx, "city"), d.Order.City), `"></x-city><button id="save">Save</button>`)
+	}), `</div>`)
+})
+
+func TestK5_WebComponentKeepsItsValueAfterAnEchoAndAPush(t *testing.T) {
+	inBothModes(t, func(t *testing.T, p window, attribute string) {
+		s := newSite(t, `<div `, attribute, `>`, within(views.Object(desks.Ref("a")), componentView), `</div>`)
+		s.tick("a")
+		s.open(p)
+		p.Eval(`customElements.define("x-city", class extends HTMLElement {
+			static observedAttributes = ["value"]
+			attributeChangedCallback(name, old, value) { this.value = value }
+		})
+		addEventListener("formdata", ({formData}) => formData.set("city", city.value))
+		city.value = "Graz"`, nil)
+		p.Click("#save")
+		wantOutcomes(t, p, "refused")
+		s.push(p)
+		wantJS(t, p, `city.value`, "Graz")
+	})
 }

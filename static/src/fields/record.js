@@ -1,9 +1,10 @@
 // The record of each field and editor: what was rendered, and what the user has done with it. The element itself has
 // its value, and a field has its rendered value as its default. The record has all that the element does not tell.
 
+import { baseOf, isMerged } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
-import { EDITOR, ENTRIES, entered, isField } from "./fields.js";
+import { EDITOR, ENTRIES, entered, isField, nameOf } from "./fields.js";
 import { discardHidden } from "./hidden.js";
 import { follow, isEdited, isSameValue, pristine, renderedValue } from "./values.js";
 
@@ -50,10 +51,14 @@ export function showsEarly(field) {
 	return early !== undefined && isSameValue(early, entered(field));
 }
 
+/** Reports whether a field is a widget's own display, such as the formatted date of a picker. @param {Element} field */
+const isDisplay = (field) =>
+	!nameOf(field) && records.get(field)?.state !== "typed" && !baseOf(field) && isMerged(field);
+
 /** Reports whether a field or an editor contains something that the user has entered. @param {Element} element */
 export const hasEntry = (element) =>
 	isField(element)
-		? isEdited(element) && !showsOutdated(element) && !showsEarly(element)
+		? isEdited(element) && !showsOutdated(element) && !showsEarly(element) && !isDisplay(element)
 		: records.get(element)?.state === "typed";
 
 /**

@@ -20,8 +20,22 @@ import { isSameValue, restore } from "./values.js";
  */
 export const allFieldsOf = (form) => [...new Set([...fieldsOf(form), ...dom(form).elements])].filter(isField);
 
+/** @type {WeakMap<Snapshot, Map<Element, {value: unknown, checked: unknown}>>} what the web components contained */
+const components = new WeakMap();
+
+/** Returns the web components in a form that have a name. @param {Element} form @returns {any[]} */
+export const componentsOf = (form) =>
+	[...dom(form).querySelectorAll("[name]")].filter((element) => dom(element).localName.includes("-"));
+
 /** @param {Element} form @returns {Snapshot} */
-export const snapshotOf = (form) => takeEntries(allFieldsOf(form));
+export function snapshotOf(form) {
+	const snapshot = takeEntries(allFieldsOf(form));
+	components.set(snapshot, new Map(componentsOf(form).map((one) => [one, { value: one.value, checked: one.checked }])));
+	return snapshot;
+}
+
+/** Returns what a web component contained. @param {Element} component @param {Snapshot} snapshot */
+export const stateIn = (component, snapshot) => components.get(snapshot)?.get(component);
 
 /** Notes that the fields and editors of a form are being sent. @param {Element} form */
 export const noteSubmit = (form) => noteSent([...allFieldsOf(form), ...dom(form).querySelectorAll(EDITOR)]);

@@ -11,7 +11,7 @@ import { pairEchoed } from "../fields/identity.js";
 import { returnRows } from "../fields/rows.js";
 import { isChangedSince, namesIn } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
-import { undoHiddenEchoes } from "./echo.js";
+import { undoComponentEchoes, undoHiddenEchoes } from "./echo.js";
 
 /** Marks a form whose shape comes from the user's entries. Updates leave it alone until it is accepted or reset. */
 export const RESHAPED = "data-ls-reshaped";
@@ -42,6 +42,7 @@ export function adopt(form, fresh, sent) {
 		field: rendered === form ? old : twinOf(old),
 	}));
 	undoHiddenEchoes(fresh, pairs, sent);
+	undoComponentEchoes(rendered, fresh, sent);
 	for (const { old, rendering, field } of pairs) {
 		if (field.type === "hidden") continue;
 		// With the page's defaults, the echoed values count as entries: later updates keep them, and a reset removes them.

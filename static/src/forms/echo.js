@@ -1,7 +1,9 @@
-// A refusal or a rendering again repeats the hidden values of its request. The server has not changed those inputs, and
-// the page can have newer values in them.
+// A refusal or a rendering again repeats the values of its request. Hidden inputs and web components have no default
+// beside their value, so the page would take such an echo for a change by the server.
 
-import { valueIn } from "../fields/snapshot.js";
+import { groupBy } from "../fields/identity.js";
+import { componentsOf, stateIn, valueIn } from "../fields/snapshot.js";
+import { twinOf } from "../page/base.js";
 import { hiddenRecordOf, isHidden, renderedHidden } from "../page/hidden.js";
 import { setHiddenPairs } from "../updates/hidden.js";
 
@@ -26,4 +28,30 @@ export function undoHiddenEchoes(fresh, pairs, sent) {
 		else hiddenRecordOf(input).isFromAnswer = true;
 	}
 	setHiddenPairs(fresh, hidden);
+}
+
+/**
+ * Gives the web components of an answer the attributes value and checked of the page, unless the server has changed them.
+ * The next update would otherwise set them back, and the components would drop what the user has entered.
+ * @param {Element} rendered the form or its base
+ * @param {HTMLFormElement} fresh the answer
+ * @param {import("../fields/snapshot.js").Snapshot} sent
+ */
+export function undoComponentEchoes(rendered, fresh, sent) {
+	const kindOf = (/** @type {Element} */ one) => `${one.localName} ${one.getAttribute("name")}`;
+	const [olds, news] = [rendered, fresh].map((root) => groupBy(componentsOf(root), kindOf));
+	for (const [kind, renderings] of news) {
+		const alike = olds.get(kind);
+		if (alike?.length !== renderings.length) continue;
+		for (const [i, old] of alike.entries()) {
+			const rendering = renderings[i];
+			const state = stateIn(twinOf(old) ?? old, sent);
+			if (!state) continue;
+			if (state.checked === rendering.hasAttribute("checked"))
+				rendering.toggleAttribute("checked", old.hasAttribute("checked"));
+			if (withoutReturns(state.value) !== withoutReturns(rendering.getAttribute("value") ?? "")) continue;
+			if (old.hasAttribute("value")) rendering.setAttribute("value", old.getAttribute("value"));
+			else rendering.removeAttribute("value");
+		}
+	}
 }
