@@ -50,7 +50,7 @@ export function undoComponentEchoes(rendered, fresh, sent) {
 			if (state.checked === rendering.hasAttribute("checked"))
 				rendering.toggleAttribute("checked", old.hasAttribute("checked"));
 			if (withoutReturns(state.value) !== withoutReturns(rendering.getAttribute("value") ?? "")) continue;
-			if (old.hasAttribute("value")) rendering.setAttribute("value", old.getAttribute("value"));
+			if (old.hasAttribute("value")) rendering.setAttribute("value", old.getAttribute("value") ?? "");
 			else rendering.removeAttribute("value");
 		}
 	}
