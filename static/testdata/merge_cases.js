@@ -324,6 +324,22 @@ const cases = {
 		"<p>2</p>",
 		"<p>2</p>",
 	),
+	"K2: a clone that has replaced an element goes also in a portal": merging(
+		"<p>1</p>",
+		() => {
+			$("p").replaceWith($("p").cloneNode(true));
+			document.body.append($("p"));
+		},
+		"<p>2</p>",
+		"<p>2</p>",
+	),
+	async "K1: an element stays if it moves into one that comes back"() {
+		show("<div id=a></div><p id=b></p>");
+		$("#a").remove();
+		$("#b").title = "mine";
+		await update("<div id=a><p id=b></p></div>");
+		return [$("#a > #b").title, "mine"];
+	},
 	"K2: an element changes in its portal": merging(
 		"<div><p>1</p></div>",
 		() => document.body.append($("p")),

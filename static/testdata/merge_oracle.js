@@ -19,6 +19,7 @@ export class Violation extends Error {
 const tokensIn = (text) => text.match(/[we]\d+x\d+z/g) ?? [];
 const parse = (html) => parsePage(html).body.firstElementChild;
 const elementsOfPage = () => nodesIn(document.body, NodeFilter.SHOW_ELEMENT);
+const isOfScript = (node) => node.matches?.("[data-s],[data-copy]") ?? /s\d/.test(node.data);
 const hostOf = (node) => node.parentElement.closest("[data-n]");
 
 /** Returns the server's tokens below a node, in their order. Those of an element's key are left out. */
@@ -45,19 +46,22 @@ function factsOf(element) {
 const countOf = (tokens, token) => tokens.filter((other) => other === token).length;
 
 /**
- * Returns the names of the elements that the client must recognize: those with a key, those whose parent is certain and
- * has the same children as before, and unchanged ones in a certain parent.
+ * Returns the names of the elements that the client must recognize. Those are all with a key, and in a certain parent:
+ * unchanged elements, rows that begin with the same text, and other elements if the parent has the same children.
  * @param {Rendering} from
  * @param {Rendering} to
  */
 function certainElements(from, to) {
+	const isRow = (html) => html.startsWith("<article");
+	const beginningOf = (n, { elements }) => elements.get(n).html.match(/>([^<]+)/)?.[1];
+	const beginsAlike = (n) => !!beginningOf(n, to) && beginningOf(n, from) === beginningOf(n, to);
 	const certain = new Set(["root"]);
 	for (const { n, key, parent, html } of to.elements.values()) {
 		const old = from.elements.get(n);
 		if (!old || !parent) continue;
 		const hasStayed = certain.has(parent) && old.parent === parent && !to.crossed.has(parent);
-		if (hasStayed && (!to.rearranged.has(parent) || old.html === html)) certain.add(n);
-		else if (key) certain.add(n);
+		const isRecognizable = isRow(html) ? beginsAlike(n) : !to.rearranged.has(parent);
+		if (key || (hasStayed && (old.html === html || isRecognizable))) certain.add(n);
 	}
 	return certain;
 }
@@ -81,6 +85,7 @@ export class Oracle {
 				facts: factsOf(element),
 				parent: element.parentNode,
 				additions: [...element.childNodes].filter((node) => node.dataset?.s && !node.hasChildNodes()),
+				hasOwnChildren: [...element.childNodes].some(isOfScript),
 				isOriginal: this.isOriginal(element),
 			});
 		}
@@ -188,8 +193,8 @@ export class Oracle {
 			const host = this.before.get(old?.parent);
 			if (this.shown.has(n) || !this.certain.has(n) || old.html !== now.html || old.parent !== now.parent) continue;
 			if (host?.element !== parent || !host.isOriginal || !this.certain.has(now.parent)) continue;
-			if (to.rearranged.has(now.parent) || script.overwritten.has(parent)) continue;
-			if ([...parent.childNodes].some((node) => node.dataset?.s || /s\d/.test(node.data ?? ""))) continue; // may replace it
+			if (to.rearranged.has(now.parent) || script.overwritten.has(parent) || script.hasReplacedInPortal) continue;
+			if (host.hasOwnChildren) continue; // one of them can have replaced it
 			if (tokensBelow(document.body, { withCopies: false }).includes(n))
 				throw new Violation("K1 removed one is back", n);
 			totals.kept++;

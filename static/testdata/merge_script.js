@@ -53,6 +53,7 @@ export class Script {
 	/** @type {Map<string, Element>} the parents of the elements that it has only removed, by the name of the element */
 	dismissed = new Map();
 	hasReordered = false;
+	hasReplacedInPortal = false;
 
 	/** @param {Element} root @param {Element} portal */
 	constructor(root, portal) {
@@ -71,8 +72,7 @@ export class Script {
 
 	pickElement = (dice) => this.pick(dice, (node) => node.dataset?.n);
 	pickText = (dice) => this.pick(dice, (node) => node.data);
-	/** Returns a node that has a parent of the server. */
-	pickChild = (dice, fits = () => true) => this.pick(dice, (node) => hostOf(node.parentNode) && fits(node));
+	pickChild = (dice, fits = () => true) => this.pick(dice, (node) => node !== this.root && fits(node));
 	pickChildElement = (dice) => this.pickChild(dice, (node) => node.dataset?.n);
 
 	create(dice, tag = "i") {
@@ -83,7 +83,8 @@ export class Script {
 
 	disturb(node, ...sets) {
 		const host = (node.closest ? node : node.parentElement).closest("[data-n]");
-		for (const set of [this.disturbed, ...sets]) set.add(host);
+		if (!host && sets.length) this.hasReplacedInPortal = true;
+		for (const set of host ? [this.disturbed, ...sets] : []) set.add(host);
 	}
 
 	add(dice) {

@@ -38,8 +38,10 @@ export class BaseTree {
 	#missing = new Set();
 	/** @type {Map<Node, Siblings>} by parent */
 	#siblings = new Map();
-	/** @type {Map<Node, Node>} where the substitutes begin that stay, by the first node that they stand for */
+	/** @type {Map<Node, Node | undefined>} where the substitutes begin that stay, by the first node that they stand for */
 	#substitutes = new Map();
+	/** @type {Map<Node, Set<string>>} the keys of the new twins, by the twin of their parent */
+	#newKeys = new Map();
 	#wholes;
 
 	/** @param {Element} root */
@@ -110,6 +112,8 @@ export class BaseTree {
 			this.#open(one);
 		}
 		if (!this.#oldParents.has(node)) this.#oldParents.set(node, from);
+		// The update does not enter an element that equals its new rendering once this node has left it.
+		for (let above = from; above && above !== this.root; above = dom(above).parentNode) this.#changed.add(above);
 		dom(parent).insertBefore(node, next);
 	}
 
@@ -153,6 +157,7 @@ export class BaseTree {
 		const parents = [...this.#oldChildren.keys()].map((parent) => ({ parent, depth: depthOf(parent) }));
 		for (const { parent } of parents.sort((a, b) => a.depth - b.depth)) this.#arrange(parent);
 		for (const [node, parent] of this.#removed) removeTwin(node, parent && this.#siblings.get(parent)?.slotOf(node));
+		for (const [home, keys] of this.#newKeys) removeCopies(home, keys);
 	}
 
 	/** Reports whether a script has removed or replaced the twin of a node, or has changed its text. @param {any} node */
@@ -176,7 +181,7 @@ export class BaseTree {
 		this.#siblings.set(parent, siblings);
 		const gaps = siblings.findGaps((node) => this.#isLost(node));
 		const isReordered = gaps.length && this.#isReordered(parent);
-		for (const { nodes, substitutes } of gaps) {
+		for (const { nodes, substitutes, start } of gaps) {
 			const isUntouched = (/** @type {any} */ node, /** @type {number} */ i) =>
 				dom(node).parentNode === parent &&
 				!this.#missing.has(node) &&
@@ -184,7 +189,7 @@ export class BaseTree {
 				(i === 0 || dom(node).previousSibling === nodes[i - 1]);
 			if (!substitutes.length) {
 				for (const node of nodes) if (this.#oldParents.has(node)) this.#missing.add(node);
-			} else if (!isReordered && nodes.every(isUntouched)) this.#substitutes.set(nodes[0], substitutes[0]);
+			} else if (!isReordered && nodes.every(isUntouched)) this.#substitutes.set(nodes[0], start);
 			else {
 				for (const substitute of substitutes) removeTwin(undefined, substitute);
 				for (const node of nodes) this.#missing.add(node);
@@ -209,17 +214,17 @@ export class BaseTree {
 		if (!home || home !== siblings.home) return; // it has got a new twin with all of its content
 		const sortsAll = this.#isReordered(parent) && !siblings.areInOrder;
 		const { container } = siblings;
-		const keyed = new Map(); // the keys of the new twins
+		const keys = new Set();
 		let next = null;
 		for (let node = dom(parent).lastChild; node; node = dom(node).previousSibling) {
 			const into = next ? dom(next).parentNode : container;
 			const from = this.#oldParents.get(node);
-			const isNew = !twinOf(node) || this.#missing.has(node) || (from && dom(twinOf(node)).contains(into));
+			const isNew = !twinOf(node) || this.#missing.has(node) || (from && !canMove(twinOf(node), into));
 			let slot = this.#substitutes.get(node) ?? siblings.slotOf(node);
 			if (isNew) {
 				const old = slot;
 				slot = this.#create(node, into, next ?? null, old);
-				if (keyOf(node)) keyed.set(keyOf(node), slot);
+				if (keyOf(node)) keys.add(keyOf(node));
 			} else if (from && from !== parent) {
 				slot = this.#siblings.get(from)?.slotOf(node) ?? twinOf(node);
 				move(into, slot, next);
@@ -228,7 +233,7 @@ export class BaseTree {
 			}
 			next = slot ?? next;
 		}
-		if (keyed.size) removeCopies(home, keyed);
+		if (keys.size) this.#newKeys.set(home, keys);
 	}
 
 	/**
@@ -240,14 +245,46 @@ export class BaseTree {
 	 */
 	#create(node, into, next, slot) {
 		const isBack = !!twinOf(node);
+		const arrivals = isBack ? this.#setArrivalsAside(node, into) : [];
 		if (isBack) removeTwin(node, slot);
 		const twin = createTwin(node, { isShallow: this.#shallow.has(node), isBack });
 		this.#missing.delete(node);
 		insertQuietly(into, twin, dom(next)?.parentNode === into ? next : null);
 		noteAdded(twin);
+		for (const { arrival, shown, marker } of arrivals) {
+			move(twinOf(marker).parentNode, shown, twinOf(marker));
+			twinOf(marker).remove();
+			marker.replaceWith(arrival);
+		}
 		return twin;
 	}
+
+	/**
+	 * Replaces by markers the elements that the server has moved into a node that comes back, so that they keep their twins.
+	 * @param {Node} node
+	 * @param {Node} into gets the node's new twin
+	 */
+	#setArrivalsAside(node, into) {
+		const arrivals = [];
+		for (const arrival of this.#oldParents.size && node instanceof Element ? dom(node).querySelectorAll("*") : []) {
+			const from = this.#oldParents.get(arrival);
+			if (!from || !dom(node).contains(arrival) || this.#missing.has(arrival)) continue;
+			const shown = this.#siblings.get(from)?.slotOf(arrival) ?? twinOf(arrival);
+			if (!shown || !canMove(shown, into)) continue;
+			const marker = inert.createComment("");
+			dom(arrival).replaceWith(marker);
+			arrivals.push({ arrival, shown, marker });
+		}
+		return arrivals;
+	}
 }
+
+/**
+ * Reports whether a twin can move into an element. One that a script has removed with its parent has no widgets any more.
+ * @param {Node} twin
+ * @param {Node} into
+ */
+const canMove = (twin, into) => !dom(twin).contains(into) && (dom(twin).isConnected || !dom(into).isConnected);
 
 /** @param {Node} node */
 function depthOf(node) {

@@ -4,6 +4,7 @@ import { TOGGLED } from "../fields/fields.js";
 import { twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { SCOPE } from "../page/html.js";
+import { substitutesOf } from "./substitutes.js";
 import { noteRemoving } from "./widgets.js";
 
 /**
@@ -86,14 +87,14 @@ export function removeNode(node) {
 }
 
 /**
- * Removes the parts of a removed element that scripts have moved out of it.
+ * Removes the parts of a removed element that scripts have moved out of it, and their substitutes.
  * @param {Node} base of that element
  */
 export function removePortals(base) {
-	for (let part = dom(base).firstChild; part; part = dom(part).nextSibling) {
-		if (dom(twinOf(part))?.isConnected) removeNode(twinOf(part));
-		removePortals(part);
-	}
+	const twins = [];
+	const walker = document.createTreeWalker(base);
+	while (walker.nextNode()) twins.push(twinOf(walker.currentNode));
+	for (const node of [...twins, ...substitutesOf(twins)]) if (dom(node)?.isConnected) removeNode(node);
 }
 
 /** Changes only the range of a text that differs, so that a selection stays. @param {CharacterData} node @param {string} text */

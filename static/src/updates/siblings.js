@@ -2,12 +2,14 @@
 
 import { baseOf, twinOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
+import { substitutesOf } from "./substitutes.js";
 import { canReplace } from "./traces.js";
 
 /**
  * @typedef {object} Gap neighbours in the base whose twins are lost
  * @property {any[]} nodes of the base
  * @property {Node[]} substitutes what scripts have put in their place
+ * @property {Node} [start] the first substitute among the siblings, because scripts can move those elsewhere too
  */
 
 export class Siblings {
@@ -16,6 +18,8 @@ export class Siblings {
 	#nodes;
 	/** @type {Map<Node, number>} for each wrapper of a script: how many of the twins it contains */
 	#wrappers = new Map();
+	/** @type {Set<Node>} the wrappers that also contain a substitute */
+	#mixed = new Set();
 
 	/** @param {Node} parent of the base @param {any[]} nodes its children when the page last showed them */
 	constructor(parent, nodes) {
@@ -28,6 +32,8 @@ export class Siblings {
 				this.#wrappers.set(wrapper, (this.#wrappers.get(wrapper) ?? 0) + 1);
 			}
 		}
+		if (!this.#wrappers.size) return;
+		this.#mixed = new Set(substitutesOf(nodes.map(twinOf)).flatMap((node) => this.#wrappersOf(node) ?? []));
 	}
 
 	/** Returns the elements between a twin and the home, or undefined if it is elsewhere. @param {Node} [twin] */
@@ -49,7 +55,8 @@ export class Siblings {
 		const twin = twinOf(node);
 		if (dom(twin)?.parentNode === this.home) return twin;
 		const wrappers = this.#wrappersOf(twin);
-		return wrappers && (wrappers.filter((wrapper) => this.#wrappers.get(wrapper) === 1).at(-1) ?? twin);
+		const isOwn = (/** @type {Node} */ wrapper) => this.#wrappers.get(wrapper) === 1 && !this.#mixed.has(wrapper);
+		return wrappers && (wrappers.filter(isOwn).at(-1) ?? twin);
 	}
 
 	/** The element to which a new last child is added: the home, or a script's wrapper around all of the twins. */
@@ -90,11 +97,17 @@ export class Siblings {
 		return gaps;
 	}
 
+	/** Reports whether a script has added a node. A node that the update removes has no parent in the base either. @param {Node} node */
+	#isOfScript(node) {
+		const base = baseOf(node);
+		return !base || (!dom(base).parentNode && !this.#nodes.includes(base));
+	}
+
 	/** @param {any[]} nodes @param {Node} [previous] the slots around them @param {Node} [next] @returns {Gap} */
 	#gapOf(nodes, previous, next) {
 		const lost = nodes.map(twinOf);
 		const isInGap = (/** @type {any} */ node) =>
-			node && !this.#wrappers.has(node) && (!dom(baseOf(node))?.parentNode || nodes.includes(baseOf(node)));
+			node && !this.#wrappers.has(node) && (this.#isOfScript(node) || nodes.includes(baseOf(node)));
 		const { firstChild, lastChild } = dom(this.container);
 		const [forward, backward] = [[], []].map((list) => /** @type {Node[]} */ (list));
 		for (let node = previous ? dom(previous).nextSibling : firstChild; isInGap(node); node = dom(node).nextSibling) {
@@ -106,6 +119,9 @@ export class Siblings {
 		// A text that a script has changed is lost, but still in the page.
 		const texts = lost.filter((twin) => dom(twin)?.isConnected);
 		const found = [...new Set([...forward, ...backward.reverse(), ...texts])];
-		return { nodes, substitutes: found.filter((node) => texts.includes(node) || canReplace(node, lost)) };
+		const inPlace = found.filter((node) => texts.includes(node) || canReplace(node, lost));
+		const followed = substitutesOf(lost).filter((node) => !this.#wrappers.has(node));
+		const substitutes = [...new Set([...inPlace, ...followed])];
+		return { nodes, substitutes, start: substitutes.find((node) => this.#wrappersOf(node)) };
 	}
 }

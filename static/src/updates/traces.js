@@ -3,6 +3,7 @@
 
 import { MERGED, baseOf, isMerged, rememberAll } from "../page/base.js";
 import { dom } from "../page/dom.js";
+import { noteSubstitutes } from "./substitutes.js";
 
 /** Selects what an update can change in HTML that another script has inserted, such as htmx. */
 const UPDATED = "[data-ls-scope],[data-ls],form[data-ls-form]";
@@ -30,6 +31,7 @@ export function noteMutations() {
 /** @param {MutationRecord[]} records */
 function note(records) {
 	now++;
+	noteSubstitutes(records);
 	for (const { type, target, addedNodes, removedNodes } of records) {
 		if (type === "characterData") noteLoss(target, target.nodeValue !== baseOf(target)?.nodeValue, now);
 		// A script's wrapper stands for the node that it had.

@@ -39,9 +39,12 @@ export function removeTwin(base, slot) {
 	const shown = slot ?? twinOf(base);
 	if (!shown) return;
 	const replaced = base instanceof Element ? all(base, "[id]").filter((part) => !dom(twinOf(part))?.isConnected) : [];
-	if (shown instanceof Element) returnGuests(shown, base);
+	if (shown instanceof Element && dom(shown).isConnected) returnGuests(shown, base);
 	removeNode(shown);
-	if (base) removePortals(base);
+	if (base) {
+		dom(twinOf(base))?.remove(); // a widget that ends can take its element out of its wrapper
+		removePortals(base);
+	}
 	for (const part of replaced) {
 		const copy = document.getElementById(dom(part).getAttribute("id"));
 		if (copy && isMerged(copy) && !dom(baseOf(copy))?.parentNode) removeNode(copy);
@@ -68,11 +71,11 @@ function returnGuests(element, base) {
 /**
  * Removes what scripts have shown in advance of new twins, such as a card that the user has dragged here.
  * @param {Node} home
- * @param {Map<string, Node>} twins by key
+ * @param {Set<string>} keys of those twins
  */
-export function removeCopies(home, twins) {
+export function removeCopies(home, keys) {
 	for (const child of childrenOf(home)) {
 		const isForeign = dom(baseOf(child))?.parentNode !== baseOf(home);
-		if (isForeign && twins.has(keyOf(child) ?? "")) removeNode(child);
+		if (isForeign && keys.has(keyOf(child) ?? "")) removeNode(child);
 	}
 }

@@ -1,0 +1,58 @@
+// Follows what scripts put in the place of twins: a clone, new HTML, the second half of a split text. So an update finds
+// such a substitute also after a script has wrapped it or moved it elsewhere.
+
+import { baseOf } from "../page/base.js";
+import { dom } from "../page/dom.js";
+
+/**
+ * For a twin, what has replaced it. The twins that were replaced at once share one set, and so do the nodes in that set.
+ * @type {WeakMap<Node, Set<Node>>}
+ */
+const groups = new WeakMap();
+
+/** Returns the substitutes of some twins that are in the page. @param {Node[]} twins @returns {Node[]} */
+export function substitutesOf(twins) {
+	const nodes = new Set(twins.map((twin) => groups.get(twin) ?? []));
+	return [...nodes].flatMap((group) => [...group]).filter((node) => dom(node).isConnected);
+}
+
+/** @param {MutationRecord[]} records one batch */
+export function noteSubstitutes(records) {
+	const edited = new Set(records.filter(({ type }) => type === "characterData").map(({ target }) => target));
+	for (const { target, addedNodes, removedNodes, previousSibling } of records) {
+		if (addedNodes.length && removedNodes.length) join([...removedNodes], [...addedNodes]);
+		else if (previousSibling && edited.has(previousSibling) && addedNodes[0] instanceof Text) {
+			join([previousSibling], [addedNodes[0]]);
+		}
+		if (removedNodes.length && !baseOf(target)) noteDeparture(target, removedNodes);
+	}
+}
+
+/** Makes nodes the substitutes of the twins that others are or stand for. @param {Node[]} replaced @param {Node[]} added */
+function join(replaced, added) {
+	const originals = replaced.filter(isReplaced);
+	const substitutes = added.filter((node) => !baseOf(node));
+	if (!originals.length || !substitutes.length) return;
+	const earlier = [...new Set(originals.map((node) => groups.get(node)))].filter((group) => !!group);
+	const group = earlier[0] ?? new Set();
+	for (const node of originals) groups.set(node, groups.get(node) ?? group);
+	for (const one of new Set([group, ...earlier])) {
+		for (const node of one) if (!dom(node).isConnected) one.delete(node);
+		for (const node of substitutes) one.add(node);
+	}
+	for (const node of substitutes) groups.set(node, group);
+}
+
+/** Reports whether a node is a substitute, or a twin that no longer shows its base. @param {Node} node */
+function isReplaced(node) {
+	const base = baseOf(node);
+	return base ? !dom(node).isConnected || dom(node).nodeValue !== dom(base).nodeValue : groups.has(node);
+}
+
+/** Follows the nodes that a script moves out of a substitute. @param {Node} parent @param {NodeList} nodes */
+function noteDeparture(parent, nodes) {
+	const moved = [...nodes].filter((node) => dom(node).isConnected);
+	for (let above = moved.length ? parent : null; above && !baseOf(above); above = dom(above).parentNode) {
+		if (groups.has(above)) return join([above], moved);
+	}
+}
