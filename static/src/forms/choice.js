@@ -1,16 +1,19 @@
 // Carries out the user's choice in a conflict.
 
 import { idOf } from "../fields/errors.js";
-import { isField, isTick, nameOf, SHOWN } from "../fields/fields.js";
+import { entered, isField, isTick, nameOf, SHOWN } from "../fields/fields.js";
 import { groupBy, kindOfField } from "../fields/identity.js";
 import { discardEntry } from "../fields/record.js";
 import { snapshotOf } from "../fields/snapshot.js";
-import { setDefault } from "../fields/values.js";
+import { restore, setDefault } from "../fields/values.js";
 import { alert, formIn } from "../page/alerts.js";
+import { baseOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
+import { hiddenRecordOf, isHidden } from "../page/hidden.js";
 import { parsePage } from "../page/html.js";
 import { translate } from "../page/translate.js";
 import { untilFree } from "../updates/waiting.js";
+import { rebuildWholes } from "../updates/whole.js";
 import { adopt, RESHAPED } from "./adopt.js";
 import { showConflicts } from "./conflict.js";
 import { BASE, belongsTo, controlsOf, textsOf } from "./controls.js";
@@ -24,7 +27,7 @@ import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
 export function keepMine(base) {
 	// After a reset, the field must show the value of its new token.
 	for (const [control, saved] of pairControls(base, base.newest)) {
-		if (isField(control) && control.type !== "hidden") setDefault(control, saved);
+		if (isField(control)) takeDefault(control, saved);
 	}
 	base.resolve();
 	finish(base);
@@ -39,6 +42,7 @@ export async function useSaved(base) {
 	}
 	base.expectChange();
 	for (const [control, saved] of pairControls(base, newest)) takeValue(control, saved);
+	for (const control of controlsOf(form, name)) rebuildWholes(control);
 	finish(base);
 }
 
@@ -57,9 +61,22 @@ function takeValue(control, saved) {
 		else control.value = saved.getAttribute("value") ?? "";
 		return;
 	}
-	if (control.type !== "hidden") setDefault(control, saved);
+	takeDefault(control, saved);
 	discardEntry(control);
-	if (control.type === "hidden") control.value = saved.value;
+}
+
+/**
+ * Makes the stored value a field's default, if no update has done that yet.
+ * @param {any} field
+ * @param {any} saved its rendering
+ */
+function takeDefault(field, saved) {
+	if (isHidden(field)) hiddenRecordOf(field).rendered = saved.value;
+	else setDefault(field, saved);
+	const rendered = baseOf(field); // a widget is built again from this
+	if (!rendered) return;
+	setDefault(rendered, saved);
+	restore(rendered, entered(saved));
 }
 
 /** Returns the controls of a field with those of a rendering. @param {Base} base @param {Rendering} rendering @returns {[any, any][]} */

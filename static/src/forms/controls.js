@@ -2,6 +2,7 @@
 // docs/internals/protocol.md describes the tokens.
 
 import { entered, fieldsOf, isField, isTick, nameOf } from "../fields/fields.js";
+import { showsEarly } from "../fields/record.js";
 import { renderedValue, restore } from "../fields/values.js";
 import { dom } from "../page/dom.js";
 import { inert } from "../page/html.js";
@@ -69,8 +70,10 @@ export function valuesOf(form, name) {
 export function copyAsRendered(form) {
 	const copy = /** @type {HTMLFormElement} */ (inert.importNode(form, true));
 	const fields = fieldsOf(form);
+	// The hidden token follows a value that a field has taken from an update that waits.
+	const received = (/** @type {Element} */ field) => (showsEarly(field) ? entered(field) : renderedValue(field));
 	for (const [i, field] of fieldsOf(copy).entries()) {
-		if (isField(field) && !WITHOUT_BASE.test(field.type)) restore(field, renderedValue(fields[i]));
+		if (isField(field) && !WITHOUT_BASE.test(field.type)) restore(field, received(fields[i]));
 	}
 	return copy;
 }

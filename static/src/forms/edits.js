@@ -2,6 +2,7 @@
 
 import { pairForms } from "../fields/errors.js";
 import { formOf } from "../fields/fields.js";
+import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { keepers } from "../updates/morph.js";
@@ -32,7 +33,7 @@ function followChange(form) {
 /** @param {Element} current @param {Element} fresh */
 function onRendering(current, fresh) {
 	const around = dom(current).parentElement;
-	const forms = [dom(around)?.closest(EDIT), ...all(current, EDIT)].filter((form) => form && isInUse(form));
+	const forms = [dom(around)?.closest(EDIT), ...allWithPortals(current, EDIT)].filter((form) => form && isInUse(form));
 	for (const form of forms) followChange(form);
 	for (const [form, rendering] of forms[0] ? pairForms(current, fresh) : []) {
 		if (!forms.includes(form) || attribute(form, "action") !== attribute(rendering, "action")) continue;
