@@ -12,7 +12,7 @@ import (
 
 // Equal waits until everything live on the page equals what a new GET by the same visitor returns, and fails the test if that does not
 // happen. It does not compare what is different each time (tokens and keys of forms), elements that updates do not touch, and what
-// only this page has: the entries, errors, alerts and added rows of its forms. It leaves a flash message for the visitor's next page.
+// only this page has: the entries, errors, conflicts, alerts and added rows of its forms. It leaves a flash message for the visitor's next page.
 // While other goroutines commit changes, it can wait for them to finish.
 func (p *Page) Equal() {
 	p.t.Helper()

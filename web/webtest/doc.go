@@ -27,6 +27,9 @@
 // [Form.Alert] and [Page.Flash] return what the visitor then reads. With [Visitor.Load] in place of [Visitor.Get], the same test runs
 // without JavaScript. [Page.Submit] sends given values in one call.
 //
+// If two visitors change one field of a form for an actors.Edit, [Form.Conflicts] returns the stored value that the second one is shown.
+// [Form.KeepMine] and [Form.UseSaved] make their choice.
+//
 // # Bad networks
 //
 // [Page.Cut], [Page.Freeze], [Page.DropNext], [Page.RepeatNext] and [Page.ReorderNext] disturb the connection of a page. [Site.Restart]

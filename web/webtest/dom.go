@@ -233,8 +233,8 @@ func clone(n *html.Node) *html.Node {
 	return c
 }
 
-// essence returns the HTML of a node without what may differ between two equal renderings: tokens and versions, the keys, alerts and errors
-// of forms, and the content of elements that updates do not touch.
+// essence returns the HTML of a node without what may differ between two equal renderings: tokens and versions, the keys, alerts, errors
+// and conflicts of forms, and the content of elements that updates do not touch.
 func essence(n *html.Node) string {
 	c := clone(n)
 	reduce(c)
@@ -249,7 +249,7 @@ func reduce(n *html.Node) {
 		next := child.NextSibling
 		switch {
 		case child.Type != html.ElementNode:
-		case has(child, outcomeAttr), child.DataAtom == atom.Input && attr(child, "name") == keyField:
+		case has(child, outcomeAttr), isConflict(child), child.DataAtom == atom.Input && attr(child, "name") == keyField:
 			n.RemoveChild(child)
 		case has(child, keepAttr):
 			replace(child, &html.Node{Type: html.ElementNode, Data: child.Data, DataAtom: child.DataAtom})

@@ -21,3 +21,18 @@ func ExampleForm() {
 	page.WaitText("output", "1")
 	page.Equal()
 }
+
+// Two visitors change the same field. The second one reads what the first one has saved, and keeps their own value.
+func ExampleForm_Conflicts() {
+	var t *testing.T // of the test
+	site := serveContact(t)
+	ada, ben := site.Visitor().Get("/live").Form("form"), site.Visitor().Get("/live").Form("form")
+
+	ben.Fill("name", "Ada King")
+	ada.Fill("name", "Ada Lovelace").Press("Save")
+	ben.Press("Save") // is refused
+	if got := ben.Conflicts()["name"]; got != "Ada Lovelace" {
+		t.Errorf("the form shows the stored name %q", got)
+	}
+	ben.KeepMine("name").Press("Save")
+}

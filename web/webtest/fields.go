@@ -34,6 +34,14 @@ func controlsOf(form *html.Node) []*html.Node {
 	})
 }
 
+// controlsNamed returns the enabled fields of a form that have a name.
+func controlsNamed(form *html.Node, name string) []*html.Node {
+	return slices.DeleteFunc(controlsOf(form), func(n *html.Node) bool { return isButton(n) || attr(n, "name") != name })
+}
+
+// isOfLibrary reports whether a name is that of a field which the library adds to forms.
+func isOfLibrary(name string) bool { return strings.HasPrefix(name, "_ls_") }
+
 // isDisabled reports whether a control or a fieldset around it is disabled. That does not apply to the controls in its legend.
 func isDisabled(n *html.Node) bool {
 	for inner := n; inner.Parent != nil; inner = inner.Parent {

@@ -57,7 +57,8 @@ func (f *Form) element() *html.Node {
 }
 
 // Fill enters a value into the field with a name, and leaves the field. For a select, radio buttons and checkboxes, the values are those
-// to choose, and all others are cleared. The test fails if a visitor could not enter them.
+// to choose, and all others are cleared. The test fails if a visitor could not enter them. The value of a hidden input stays until
+// an update changes that input or the form is accepted.
 //
 // On a connected page, Fill returns when the form shows the result of views.FormValidates or views.RerenderOnChange.
 func (f *Form) Fill(name string, values ...string) *Form {
@@ -80,6 +81,7 @@ func (f *Form) enter(name string, values []string) *submit {
 		p.t.Fatalf("webtest: field %q of %s %s", name, f.css, mistake)
 	}
 	state := p.stateOf(form)
+	state.beginEdit(form, name)
 	state.entries[name] = slices.Clone(values)
 	s := p.newSubmit(form, nil)
 	if !s.live {
@@ -122,7 +124,7 @@ func (f *Form) Attach(name string, files ...File) *Form {
 // fields returns the enabled fields with a name. If there are none, the test fails.
 func (f *Form) fields(form *html.Node, name string) []*html.Node {
 	f.page.t.Helper()
-	fields := slices.DeleteFunc(controlsOf(form), func(n *html.Node) bool { return isButton(n) || attr(n, "name") != name })
+	fields := controlsNamed(form, name)
 	if len(fields) == 0 {
 		f.page.t.Fatalf("webtest: %s has no enabled field %q", f.css, name)
 	}
@@ -174,6 +176,11 @@ func (f *Form) prepare(button string, fields url.Values) *submit {
 	if button != "" {
 		submitter = f.button(form, button)
 	}
+	if submitter != nil && attr(submitter, "name") == rerenderField {
+		if list := rowButton.FindStringSubmatch(attr(submitter, "value")); list != nil {
+			p.stateOf(form).beginEdit(form, list[1])
+		}
+	}
 	p.endActivities(form)
 	s := p.newSubmit(form, submitter)
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
@@ -213,7 +220,7 @@ func (f *Form) Values() url.Values {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	values := p.newSubmit(f.element(), nil).values()
-	maps.DeleteFunc(values, func(name string, _ []string) bool { return strings.HasPrefix(name, "_ls_") })
+	maps.DeleteFunc(values, func(name string, _ []string) bool { return isOfLibrary(name) })
 	return values
 }
 

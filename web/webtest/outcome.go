@@ -27,6 +27,13 @@ type formState struct {
 	// While the page shows the form of an answer, rendered is the form of the last GET or update. Otherwise it is nil.
 	rendered *html.Node
 	reshaped bool // the form was rendered again, so updates do not replace it
+
+	bases  map[string]*base // of the fields of an edit form that the visitor has begun to edit
+	newest *html.Node       // the last rendering of an edit form from an update or after a conflict, or nil
+}
+
+func newFormState() *formState {
+	return &formState{entries: url.Values{}, files: map[string][]File{}, bases: map[string]*base{}}
 }
 
 // refuse notes the errors of a submit.
@@ -47,7 +54,7 @@ func (s *formState) clearError(form *html.Node, name string) {
 func (p *Page) stateOf(form *html.Node) *formState {
 	id := p.idOf(form)
 	if p.forms[id] == nil {
-		p.forms[id] = &formState{entries: url.Values{}, files: map[string][]File{}}
+		p.forms[id] = newFormState()
 	}
 	return p.forms[id]
 }
@@ -83,7 +90,7 @@ func (p *Page) adoptErrors() {
 	}
 }
 
-// restoreErrors shows the errors of forms again after an update, and forgets the forms that have left the page.
+// restoreErrors shows the errors and conflicts of forms again after an update, and forgets the forms that have left the page.
 func (p *Page) restoreErrors() {
 	if len(p.forms) == 0 {
 		return
@@ -96,6 +103,7 @@ func (p *Page) restoreErrors() {
 			if len(state.errors) > 0 {
 				showErrors(form, state.errors)
 			}
+			p.showConflicts(form, state)
 		}
 	}
 	p.forms = present
@@ -110,12 +118,18 @@ func (p *Page) keepForms(shown, fresh *html.Node) {
 		case form == nil:
 			continue
 		case state != nil && state.reshaped:
+			earlier := state.pristine(old)
+			state.noteRendering(old, form)
 			state.rendered = clone(form)
+			state.followUntouched(old, earlier)
 			takeContent(form, old)
 			continue
 		case state != nil:
+			earlier := hiddenValues(state.pristine(old))
+			state.noteRendering(old, form)
 			state.rendered = nil
-			state.followItems(old, form)
+			rows := state.followItems(old, form)
+			state.forgetReplacedHidden(form, renameAll(earlier, rows))
 		}
 		keepAlerts(old, form)
 	}

@@ -252,7 +252,7 @@ func (a *attempt) exchange() (stored reply, isRepeat bool) {
 		case r.StatusCode == http.StatusAccepted && r.document().Next != nil && a.waits:
 			stored = r
 			p.mu.Lock()
-			a.release(true)
+			a.release(true, r.document().Bases)
 			p.mu.Unlock()
 		case stored.Response == nil, a.statusOf(r, r.document()) != notKnown && !r.isRedirected():
 			return r, isRepeat
@@ -319,12 +319,17 @@ func (a *attempt) end(r reply, d document, isRepeat bool) {
 	if d.User != nil {
 		p.formUsers[a.id] = *d.User
 	}
-	a.release(a.status != notKnown)
+	if form := formOf(p.doc, a.id); form != nil && a.status == accepted {
+		p.stateOf(form).takeBases(form, a.values(), d.Bases)
+	}
+	a.release(a.status != notKnown, d.Bases)
 }
 
-// release lets the next attempt of the queue begin, unless that has happened; the page's lock is held.
-func (a *attempt) release(isKnown bool) {
+// release lets the next attempt of the queue begin, unless that has happened; the page's lock is held. The bases are those of
+// the answer.
+func (a *attempt) release(isKnown bool, bases map[string]string) {
 	if !isClosed(a.released) {
+		a.passBases(bases)
 		a.isKnown = isKnown
 		close(a.released)
 	}
@@ -346,7 +351,8 @@ func (s *submit) byClient() Answer {
 }
 
 // untilCurrent waits until the page has all that was committed before the call. It does not wait if the page gets no updates.
-func (p *Page) untilCurrent() {
+// It returns false if the wait has lasted too long.
+func (p *Page) untilCurrent() bool {
 	deadline := time.NewTimer(untilShown)
 	defer deadline.Stop()
 	var mine, covered int64 // the number of the sync, and that of the newest subscribe before it
@@ -361,12 +367,12 @@ func (p *Page) untilCurrent() {
 		}
 		p.mu.Unlock()
 		if isCurrent {
-			return
+			return true
 		}
 		select {
 		case <-changed:
 		case <-deadline.C:
-			return
+			return false
 		}
 	}
 }

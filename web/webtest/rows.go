@@ -21,10 +21,17 @@ var rowButton = regexp.MustCompile(`^(?:add|remove):(.*?)(?:\.\d+)?$`)
 const goneRow = "gone:"
 
 // followItems gives the entries in the rows of a form the names that the rows of the same items have in its new rendering.
-func (s *formState) followItems(shown, fresh *html.Node) {
+// It returns those names.
+func (s *formState) followItems(shown, fresh *html.Node) rowNames {
+	rows := renameRows(shown, fresh)
+	s.entries, s.files = renameAll(s.entries, rows), renameAll(s.files, rows)
+	return rows
+}
+
+// renameRows returns the name that the item of each row of a form has in another rendering.
+func renameRows(shown, fresh *html.Node) rowNames {
 	oldValues, newValues := hiddenValues(shown), hiddenValues(fresh)
-	before, _ := form.ParseShown(oldValues[form.FieldShown])
-	after, _ := form.ParseShown(newValues[form.FieldShown])
+	before, after := shownIn(shown), shownIn(fresh)
 	rows := rowNames{}
 	for _, name := range slices.Sorted(maps.Keys(before.Lists)) { // an outer list precedes those in its rows
 		list, newName := before.Lists[name], rows.rename(name)
@@ -46,7 +53,18 @@ func (s *formState) followItems(shown, fresh *html.Node) {
 			}
 		}
 	}
-	s.entries, s.files = renameAll(s.entries, rows), renameAll(s.files, rows)
+	return rows
+}
+
+// shownIn returns a form's record of what it shows, which is empty if the form has none.
+func shownIn(n *html.Node) form.Shown {
+	shown, _ := form.ParseShown(hiddenValues(n)[form.FieldShown])
+	return shown
+}
+
+// isInRow reports whether a name is that of a list of rows in a form, or of something in one.
+func isInRow(n *html.Node, name string) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Keys(shownIn(n).Lists)), func(list string) bool { return belongsTo(name, list) })
 }
 
 // hiddenValues returns the first value of each name of a hidden input.

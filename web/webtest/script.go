@@ -45,11 +45,15 @@ type document struct {
 	} `json:"error"`
 	Unchecked bool `json:"unchecked"`
 	Repeated  bool `json:"repeated"`
+
+	Bases map[string]string `json:"bases"` // the tokens of the values that an edit has saved, by field
 }
 
 type problem struct {
 	Field   string `json:"field"`
+	Code    string `json:"code"`
 	Message string `json:"message"`
+	Base    string `json:"base"` // of a conflict
 }
 
 // document returns the JSON of a reply, which is empty if it has none. A page of an application's own handler is in its Page.
@@ -138,6 +142,7 @@ func (s *submit) rerender() Answer {
 				forgetPassed(form, state)
 			}
 			showErrors(form, state.errors)
+			s.page.showConflicts(form, state)
 		case d.Error != nil:
 			showAlert(form, d.Error.Message)
 		default:
@@ -213,10 +218,7 @@ func (a *attempt) showAcceptance(r reply, d document) {
 		return
 	}
 	a.answer.Next = next.RequestURI()
-	if a.waits {
-		p.untilCurrent()
-	}
-	a.reset()
+	a.reset(a.waits && p.untilCurrent())
 	if a.wasDoneBefore {
 		a.alert(doneBefore)
 		return
@@ -240,8 +242,8 @@ func (p *Page) dropFlash(r reply) {
 }
 
 // reset shows the stored values in an accepted form. A form that no update changes gets them from a new GET. If that fails, the form keeps
-// its entries, because its HTML has the values from before the submit.
-func (a *attempt) reset() {
+// its entries, because its HTML has the values from before the submit. isCurrent reports whether the page shows the commit.
+func (a *attempt) reset(isCurrent bool) {
 	var replaced []string
 	a.change(func(form *html.Node, state *formState) {
 		if !a.followed && !isInComponent(form) {
@@ -269,18 +271,23 @@ func (a *attempt) reset() {
 			}
 			state.refuse(nil)
 			showErrors(form, nil)
+			removeConflicts(form)
 			return
 		case state.rendered != nil:
 			takeContent(form, state.rendered)
 		}
 		showErrors(form, nil)
+		removeConflicts(form)
 		delete(a.page.forms, a.id)
+		if !isCurrent && isInComponent(form) {
+			a.page.forms[a.id] = state.awaitSaved(form)
+		}
 	})
 }
 
 // replacedIn returns the value that the HTML of a form has for each field in which the submit had another one.
 func (s *submit) replacedIn(form *html.Node) (replaced []string) {
-	sent, defaults := s.values(), valuesOf(partsOf(form, nil, &formState{}))
+	sent, defaults := s.values(), defaultsOf(form)
 	for _, n := range controlsOf(form) {
 		if name := attr(n, "name"); !isButton(n) && !isHidden(n) && !slices.Equal(sent[name], defaults[name]) {
 			replaced = append(replaced, strings.Join(defaults[name], ""))
@@ -334,11 +341,13 @@ func (s *submit) showRefusal(r reply, d document) string {
 		switch {
 		case isShown:
 		case len(problems) > 0:
-			showAlert(form, messagesOf(slices.DeleteFunc(problems, func(p problem) bool { return shown[p.Field] != "" })))
+			showAlert(form, messagesOf(slices.DeleteFunc(slices.Clone(problems), func(p problem) bool { return shown[p.Field] != "" })))
 		default:
 			showAlert(form, cmp.Or(reason, http.StatusText(r.StatusCode)))
 		}
+		s.page.showConflicts(form, state)
 	})
+	s.showRefusedConflicts(problems)
 	if d.Error == nil {
 		return r.text
 	}
@@ -355,12 +364,15 @@ func (s *submit) showForm(page string) bool {
 		if state.rendered == nil {
 			state.rendered = clone(form)
 			showAlert(state.rendered, "")
+			removeConflicts(state.rendered)
 		}
 		fresh = clone(fresh)
 		if s.purpose == rerendering {
 			keepAlerts(form, fresh)
 		}
+		removeConflicts(fresh) // the client shows its own
 		replace(form, fresh)
+		state.followUntouched(fresh, s.rendered)
 		s.page.updates++
 		if len(elements(fresh, isTarget)) > 0 && s.page.client != nil {
 			s.page.subscribeAgain(fresh) // the server does not know what they show

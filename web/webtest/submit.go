@@ -45,6 +45,8 @@ type submit struct {
 	waits  bool        // for the result of a stored message, and until the page shows the commit
 	counts bool        // it is a submit of its own, even if it equals another
 
+	rendered *html.Node // the form as its last GET or update had rendered it
+
 	mayBeStored  bool // a request with its key got no answer
 	isCorrection bool // that request had other entries
 	isUnsettled  bool // it is a correction with wrong fields, so it is still not known whether those entries are stored
@@ -97,13 +99,20 @@ func (p *Page) newSubmit(form, submitter *html.Node) *submit {
 	if err != nil {
 		p.t.Fatalf("webtest: action of a form on %s: %v", p.address.RequestURI(), err)
 	}
+	state := p.stateOf(form)
 	s := &submit{
-		page: p, address: *p.address, action: action, parts: partsOf(form, submitter, p.stateOf(form)), id: attr(form, formAttr),
+		page: p, address: *p.address, action: action, parts: partsOf(form, submitter, state), id: attr(form, formAttr),
 		isPost: strings.EqualFold(setting("method"), "post"), multipart: strings.EqualFold(setting("enctype"), "multipart/form-data"),
 		live: p.client != nil && has(form, formAttr) && !isSetByButton("method") && !isSetByButton("target"),
 	}
 	if s.live {
 		s.header, s.scope, s.waits, s.counts = p.clientHeader(form), scopeAround(form), true, has(form, eachClickAttr)
+		s.rendered = clone(state.pristine(form))
+		for field, b := range state.bases {
+			if s.values().Has(basePrefix + field) {
+				s.set(basePrefix+field, b.token)
+			}
+		}
 		s.origin = s.id + " " + action.String()
 		if submitter != nil {
 			s.origin += " " + attr(submitter, "name") + "=" + attr(submitter, "value")
