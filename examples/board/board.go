@@ -81,6 +81,7 @@ var (
 	Boards = actors.Define("board", func() Board { return Board{} })
 	Create = actors.Message[BoardInput, actors.None](Boards, "create")
 	Save   = actors.Message[CardInput, actors.None](Boards, "save")
+	Edit   = actors.Message[actors.Edit[CardInput], actors.None](Boards, "edit")
 	Move   = actors.Message[Placement, actors.None](Boards, "move")
 	Delete = actors.Message[CardID, actors.None](Boards, "delete")
 	Remind = actors.Message[CardID, actors.None](Boards, "remind")
@@ -95,6 +96,7 @@ var (
 func init() {
 	Create.Handle((*Board).Create)
 	Save.Handle((*Board).Save)
+	Edit.Handle((*Board).Edit)
 	Move.Handle((*Board).Move)
 	Delete.Handle((*Board).Delete)
 	Remind.Handle((*Board).Remind)
@@ -117,7 +119,22 @@ func (b *Board) Create(t *actors.Turn[Board], in BoardInput) (actors.None, error
 	return actors.None{}, nil
 }
 
-// Save adds or changes a card. A card keeps its picture unless the input has another one.
+// Edit sets the fields of a card that the user has changed. If another user has changed one of them too, it changes nothing.
+func (b *Board) Edit(t *actors.Turn[Board], edit actors.Edit[CardInput]) (actors.None, error) {
+	cards, id := b.Cards(), edit.Value().ID
+	i := slices.IndexFunc(cards, func(c Card) bool { return c.ID == id })
+	if i < 0 {
+		return actors.None{}, errNoCard
+	}
+	in := cards[i].CardInput
+	in.Picture = actors.File{} // Save expects only a new one
+	if err := edit.Apply(&in); err != nil {
+		return actors.None{}, err
+	}
+	return b.Save(t, in)
+}
+
+// Save adds a card, or replaces all fields of one. A card keeps its picture unless the input has another one.
 func (b *Board) Save(t *actors.Turn[Board], in CardInput) (actors.None, error) {
 	old, position, exists := b.take(in.ID)
 	switch {

@@ -71,6 +71,7 @@ func (s *site) routes() http.Handler {
 	users.Get("/boards/{board}", live.Page(s.showBoard))
 	users.Post("/boards/{board}", web.Action(live, Create, theBoard, web.Answer{NextFor: ownPath, Again: showHome, Flash: "Board created."}))
 	users.Post("/boards/{board}/save", web.Action(live, Save, theBoard, stay("Card saved."), setEditor))
+	users.Post("/boards/{board}/cards/{card}/save", web.Action(live, Edit, theBoard, stay("Card saved."), setCardAndEditor))
 	users.Post("/boards/{board}/move", web.Action(live, Move, theBoard, stay("Card moved.")))
 	users.Post("/boards/{board}/delete", web.Action(live, Delete, theBoard, stay("Card deleted.")))
 	users.Get("/boards/{board}/pictures/{digest}", live.File(s.findPicture))
@@ -80,6 +81,13 @@ func (s *site) routes() http.Handler {
 func setEditor(r *http.Request, in *CardInput) error {
 	in.Editor = userOf(r.Context())
 	return nil
+}
+
+func setCardAndEditor(r *http.Request, edit *actors.Edit[CardInput]) error {
+	if err := edit.Set("id", r.PathValue("card")); err != nil {
+		return err
+	}
+	return edit.Set("editor", userOf(r.Context()))
 }
 
 func showSignIn(*http.Request) (templ.Component, error) { return signInPage(), nil }

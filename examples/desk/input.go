@@ -10,10 +10,11 @@ import (
 )
 
 const (
-	maxForm   = 64 << 10 // bytes; a character takes up to 12 in a form
-	maxReply  = 5000     // characters
-	maxSearch = 100
-	maxName   = 100
+	maxForm    = 64 << 10 // bytes; a character takes up to 12 in a form
+	maxReply   = 5000     // characters
+	maxSearch  = 100
+	maxName    = 100
+	maxSubject = 200
 )
 
 // nameLimit adds the limit to the text about a form that is too large.

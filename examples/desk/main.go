@@ -76,6 +76,7 @@ func (d *desk) routes() http.Handler {
 		r.Get("/", d.live.Page(d.showList))
 		r.Get("/tickets/{id}", d.live.Page(d.showTicket))
 		r.Post("/tickets/{id}/reply", web.Write(d.live, AddReply, d.insertReply, d.backToTicket("Reply sent.")))
+		r.Post("/tickets/{id}/edit", web.Write(d.live, EditTicket, saveTicket, d.backToTicket("Ticket saved.")))
 		r.Post("/tickets/{id}/take", web.Write(d.live, ChangeTicket, d.take, d.backToTicket("The ticket is yours.")))
 		r.Post("/tickets/{id}/close", web.Write(d.live, ChangeTicket, setStatus("closed"), d.backToTicket("Ticket closed.")))
 		r.Post("/tickets/{id}/reopen", web.Write(d.live, ChangeTicket, setStatus("open"), d.backToTicket("Ticket reopened.")))

@@ -22,6 +22,7 @@ var (
 	Threads = livequery.New("thread", readThread, "tickets", "replies")
 
 	AddReply     = views.DefineForm[ReplyInput]("add_reply")
+	EditTicket   = views.DefineForm[actors.Edit[TicketInput]]("edit_ticket")
 	ChangeTicket = views.DefineForm[actors.None]("change_ticket") // the address of its button names the change
 )
 
@@ -112,6 +113,40 @@ func (d *desk) insertReply(r *http.Request, tx *sql.Tx, in ReplyInput) (replyID 
 		return 0, errChanged
 	}
 	return replyID, err
+}
+
+// TicketInput has the columns of a ticket that agents can edit.
+type TicketInput struct {
+	Subject  string `json:"subject"`
+	Priority int    `json:"priority"`
+}
+
+// Validate runs in Apply, on the ticket with the agent's changes.
+func (in TicketInput) Validate(p *actors.Problems) {
+	problem := textProblem("subject", in.Subject, maxSubject)
+	p.Check("subject", strings.TrimSpace(in.Subject) != "", "bad_subject", "Enter a subject.")
+	p.Check("subject", problem == "", "bad_subject", problem)
+	p.Check("priority", priorities[in.Priority] != "", "bad_priority", "Choose one of the three priorities.")
+}
+
+// saveTicket stores the fields that the agent has changed. If another agent has changed one of them too, it stores nothing.
+func saveTicket(r *http.Request, tx *sql.Tx, edit actors.Edit[TicketInput]) (actors.None, error) {
+	// This reads and locks the row like SELECT … FOR UPDATE, which SQLite does not have.
+	const lock = `UPDATE tickets SET subject = subject WHERE id = $1 RETURNING subject, priority`
+	var ticket TicketInput
+	err := tx.QueryRowContext(r.Context(), lock, ticketOf(r)).Scan(&ticket.Subject, &ticket.Priority)
+	if errors.Is(err, sql.ErrNoRows) {
+		return actors.None{}, errChanged
+	}
+	if err != nil {
+		return actors.None{}, err
+	}
+	if err := edit.Apply(&ticket); err != nil {
+		return actors.None{}, err
+	}
+	const update = `UPDATE tickets SET subject = $2, priority = $3 WHERE id = $1`
+	_, err = tx.ExecContext(r.Context(), update, ticketOf(r), strings.TrimSpace(ticket.Subject), ticket.Priority)
+	return actors.None{}, err
 }
 
 func setStatus(status string) func(*http.Request, *sql.Tx, actors.None) (actors.None, error) {
