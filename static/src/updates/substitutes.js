@@ -51,7 +51,7 @@ function isReplaced(node) {
 
 /** Follows the nodes that a script moves out of a substitute. @param {Node} parent @param {NodeList} nodes */
 function noteDeparture(parent, nodes) {
-	const moved = [...nodes].filter((node) => dom(node).isConnected);
+	const moved = [...nodes].filter((node) => dom(node).isConnected && !groups.has(node));
 	for (let above = moved.length ? parent : null; above && !baseOf(above); above = dom(above).parentNode) {
 		if (groups.has(above)) return join([above], moved);
 	}
