@@ -41,9 +41,7 @@ func firstCopy(tab context.Context, addr string, rows int) (cost copyCost, err e
 	if err := open(tab, "http://"+addr+"/page.html", "globalThis.firstCopy !== undefined"); err != nil {
 		return cost, err
 	}
-	// The first frames allocate memory that is not the copy's.
-	const frames = `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(true))))`
-	if _, err := evaluate[bool](tab, fmt.Sprintf("firstCopy.load(%d), %s", rows, frames)); err != nil {
+	if _, err := evaluate[bool](tab, fmt.Sprintf("firstCopy.load(%d)", rows)); err != nil {
 		return cost, err
 	}
 	before, err := heapSize(tab)

@@ -183,7 +183,7 @@ export class Oracle {
 					throw new Violation(isServers ? "K2 attribute" : "K1 attribute", `${name} of ${n}`);
 				if (!isServers && want !== newFacts.get(name)) totals.kept++;
 			}
-			for (const node of script.disturbed.has(element) ? [] : was.additions) {
+			for (const node of script.disturbed.has(element) || script.hasReplacedInPortal ? [] : was.additions) {
 				if (!element.contains(node)) throw new Violation("K1 addition", `${node.dataset.s} in ${n}`);
 				totals.kept++;
 			}

@@ -1,40 +1,7 @@
-// Times what each morph needs to bring one changed part of a fragment into the page.
+// Times what each morph needs to bring a changed fragment into the page, and what the merge needs for its first copy.
 
-import * as Turbo from "@hotwired/turbo";
-import { Idiomorph } from "/modules/idiomorph/dist/idiomorph.esm.js";
-import { remember } from "/client/page/base.js";
-
-Turbo.session.drive = false;
-
-const stage = /** @type {HTMLElement} */ (document.getElementById("stage"));
-
-/** @param {string} html */
-function template(html) {
-	const template = document.createElement("template");
-	template.innerHTML = html;
-	return template.content;
-}
-
-/** Returns how the client in a folder of sources applies HTML to a place of a scope. @param {string} folder */
-async function wayOf(folder) {
-	const { parse } = await import(`${folder}/page/html.js`);
-	const { morph, same } = await import(`${folder}/updates/morph.js`);
-	return (shown, html) => {
-		const fresh = parse(html).firstElementChild;
-		if (!same(shown, fresh)) morph(shown, fresh);
-	};
-}
-
-const lockstep = await wayOf("/client");
-
-/** How each brings HTML into the page: ours as its scopes do, Turbo's as its stream action "replace" with method "morph". */
-const ways = {
-	lockstep,
-	"lockstep, merge": lockstep,
-	...(location.search === "?baseline" && { baseline: await wayOf("/baseline") }),
-	turbo: (shown, html) => Turbo.morphElements(shown, template(html)),
-	idiomorph: (shown, html) => Idiomorph.morph(shown, template(html).firstElementChild, { morphStyle: "outerHTML" }),
-};
+const MERGE = "lockstep, merge";
+const WAYS = ["lockstep", MERGE, ...(location.search === "?baseline" ? ["baseline"] : []), "turbo", "idiomorph"];
 
 const row = (i, number) => `<tr id="row-${i}"><td>Product ${i}</td><td class="number">${number}</td><td>in ${i % 5} days</td></tr>`;
 const table = (length, rowAt) => `<table id="shown"><tbody>${Array.from({ length }, (_, i) => rowAt(i)).join("")}</tbody></table>`;
@@ -49,24 +16,14 @@ const fragments = {
 	"200-row table, all rows change": (n) => table(200, (i) => row(i, n)),
 };
 
-/** Returns an element that shows HTML, with its base if it merges. @param {string} html @param {boolean} merges */
-function placeWith(html, merges) {
-	const place = document.createElement("div");
-	place.innerHTML = html;
-	stage.replaceChildren(place);
-	place.toggleAttribute("data-ls-merge", merges);
-	if (merges) remember(place);
-	return place;
+/** Returns the window of a new frame in which a way shows HTML. way.js has its functions. */
+async function open(way, html) {
+	const frame = Object.assign(document.createElement("iframe"), { src: "/way.html", width: 780, height: 100 });
+	await new Promise((loaded) => document.body.appendChild(frame).addEventListener("load", loaded));
+	await frame.contentWindow.load(way, html);
+	return frame.contentWindow;
 }
 
-/** Returns how many ms a function takes. @param {() => unknown} run */
-function time(run) {
-	const begun = performance.now();
-	run();
-	return performance.now() - begun;
-}
-
-const layOut = () => stage.getBoundingClientRect();
 const median = (/** @type {number[]} */ of) => of.sort((a, b) => a - b)[of.length >> 1];
 const breath = () => new Promise((done) => setTimeout(done));
 
@@ -78,17 +35,18 @@ const breath = () => new Promise((done) => setTimeout(done));
 async function measure(runs) {
 	const results = [];
 	for (const [fragment, html] of Object.entries(fragments)) {
-		const turns = Object.keys(ways).map((way) => ({ way, place: placeWith(html(0), way.endsWith("merge")), apply: [], layout: [] }));
+		document.body.replaceChildren();
+		const turns = [];
+		for (const way of WAYS) turns.push({ way, page: await open(way, html(0)), apply: [], layout: [] });
+		for (const { page } of turns) await page.timeStart();
 		for (let run = 1; run <= runs * 1.2; run++) {
-			if (run % 10 === 0) await breath(); // so that observers and the collector have their turn outside of what is timed
+			if (run % 10 === 0) await breath(); // so that the collector has its turn outside of what is timed
 			const next = html(run);
 			for (const i of turns.keys()) {
-				const { way, place, apply, layout } = turns[(i + run) % turns.length];
-				stage.replaceChildren(place);
-				layOut();
-				const applied = time(() => ways[way](place.firstElementChild, next));
-				const laidOut = time(layOut);
-				if (place.innerHTML !== next) throw new Error(`${way} shows something else than the ${fragment}`);
+				const { way, page, apply, layout } = turns[(i + run) % turns.length];
+				const applied = await page.timeApply("shown", next);
+				const laidOut = await page.timeLayout();
+				if (page.shownHTML() !== next) throw new Error(`${way} shows something else than the ${fragment}`);
 				if (run <= runs * 0.2) continue; // until the engine has compiled it
 				apply.push(applied);
 				layout.push(laidOut);
@@ -103,13 +61,14 @@ async function measure(runs) {
 
 /** The steps of a page with data-ls-merge and a table of some rows. The last two return their time in ms. */
 const firstCopy = {
-	load(rows) {
-		const html = table(rows, (i) => row(i, 7));
-		placeWith(html, false).toggleAttribute("data-ls-merge");
-		layOut();
+	async load(rows) {
+		await open(MERGE, table(rows, (i) => row(i, 7)));
+		// The first frames allocate memory that is not the copy's.
+		for (let n = 2; n--; ) await new Promise(requestAnimationFrame);
+		return true;
 	},
-	copy: () => time(() => remember(stage.firstElementChild)),
-	update: () => time(() => lockstep(document.getElementById("row-50"), row(50, 8))),
+	copy: () => frames[0].timeStart(),
+	update: () => frames[0].timeApply("row-50", row(50, 8)),
 };
 
 Object.assign(globalThis, { measure, firstCopy });

@@ -1,0 +1,66 @@
+// One way to bring HTML into a page. Each way has a document of its own, so that it pays only for its own observers.
+
+const stage = /** @type {HTMLElement} */ (document.getElementById("stage"));
+
+/** @param {string} html */
+function template(html) {
+	const template = document.createElement("template");
+	template.innerHTML = html;
+	return template.content;
+}
+
+/** Returns how the client in a folder of sources applies HTML to a place of a scope. @param {string} folder */
+async function clientIn(folder) {
+	const { parse } = await import(`${folder}/page/html.js`);
+	const { morph, same } = await import(`${folder}/updates/morph.js`);
+	return (shown, html) => {
+		const fresh = parse(html).firstElementChild;
+		if (!same(shown, fresh)) morph(shown, fresh);
+	};
+}
+
+/** Each loads its code, and returns how it applies HTML. Turbo does it as its stream action "replace" with method "morph". */
+const ways = {
+	lockstep: () => clientIn("/client"),
+	"lockstep, merge": async () => {
+		stage.toggleAttribute("data-ls-merge");
+		start = (await import("/client/updates/refresh.js")).rememberPage;
+		return clientIn("/client");
+	},
+	baseline: () => clientIn("/baseline"),
+	turbo: async () => {
+		const Turbo = await import("@hotwired/turbo");
+		Turbo.session.drive = false;
+		return (shown, html) => Turbo.morphElements(shown, template(html));
+	},
+	idiomorph: async () => {
+		const { Idiomorph } = await import("/modules/idiomorph/dist/idiomorph.esm.js");
+		return (shown, html) => Idiomorph.morph(shown, template(html).firstElementChild, { morphStyle: "outerHTML" });
+	},
+};
+
+/** What the way does when a page starts. */
+let start = () => {};
+let apply;
+
+/** Returns how many ms a function takes, with the observers that its changes call. @param {() => unknown} run */
+async function time(run) {
+	const begun = performance.now();
+	await run();
+	return performance.now() - begun;
+}
+
+const layOut = () => stage.getBoundingClientRect();
+
+Object.assign(globalThis, {
+	/** Loads a way, and shows the first HTML. */
+	async load(way, html) {
+		apply = await ways[way]();
+		stage.innerHTML = html;
+		layOut();
+	},
+	timeStart: () => time(start),
+	timeApply: (id, html) => time(() => apply(document.getElementById(id), html)),
+	timeLayout: () => time(layOut),
+	shownHTML: () => stage.innerHTML,
+});
