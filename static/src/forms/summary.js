@@ -10,7 +10,7 @@ import { controlsOf, textsOf } from "./controls.js";
 const NOT_LABEL = "select,textarea,button,[data-ls-error],[data-ls-conflict]";
 
 /**
- * Returns what an edit field shows: the labels of options and boxes, and a line for each row of a list.
+ * Returns what an edit field shows: the labels of options and boxes, and each row of a list.
  * @param {Element} form
  * @param {string} name
  */
@@ -21,8 +21,8 @@ export function describeValue(form, name) {
 		return visible[0].checked ? translate("Yes") : translate("No");
 	}
 	const rows = groupBy(visible[0] ? visible : controls, (control) => nameOf(control).slice(name.length).split(".")[1]);
-	const lines = [...rows.values()].map((row) => row.flatMap((control) => wordsOf(form, control)).filter(Boolean));
-	return lines.flatMap((words) => (words[0] ? words.join(", ") : [])).join("\n");
+	const texts = [...rows.values()].map((row) => row.flatMap((control) => wordsOf(form, control)).filter(Boolean));
+	return texts.flatMap((words) => (words[0] ? words.join(", ") : [])).join("; ");
 }
 
 /** Returns what the user knows an edit field as, or "". @param {Element} form @param {string} name */

@@ -64,7 +64,9 @@ export function readAnswer(status, text, type) {
 	const message = reason.slice(0, MAX_TEXT) || `${translate("The server did not accept this.")} (${status})`;
 	const refusal = { code: error?.code, message, fields: error?.fields, user, page: isHTML ? text : page };
 	if ((status === 422 && user == null && !unchecked) || error?.code === "failed") {
-		return { ...refusal, reply: error?.fields?.[0] ? "wrong fields" : "rejected" };
+		// The handler finds the conflict of an edit, so no earlier request with this key was stored.
+		const isByCheck = error?.fields?.[0] && !error.fields.some((/** @type {any} */ field) => field.base);
+		return { ...refusal, reply: isByCheck ? "wrong fields" : "rejected" };
 	}
 	// Other refusals, such as that of a rate limiter or of another user, do not show whether an earlier request was stored.
 	return { ...refusal, reply: status < 500 && error?.code !== "not_known" ? "declined" : "unclear" };
