@@ -11,6 +11,7 @@
 //   a visit     pairDescribed  its id, its list item, its form and that form's hidden values
 //   a sign-in   pairDescribed  the item of its row; the caller has found the form
 
+import { baseOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { isHidden, isRenderedHidden, renderedHidden, renderedType } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
@@ -376,14 +377,15 @@ class Rendering {
 		const hidden = form && this.#hiddenOfForm(form);
 		const name = hidden?.withItems(field.name) ?? field.name;
 		if (this.#occasion === "sign-in") return identityOf(field, [], name);
+		const rendered = baseOf(field) ?? field; // widgets give ids to fields, and move them out of their items
 		const owner = [
-			dom(field.closest("[data-ls-item]"))?.getAttribute("data-ls-item"),
+			dom(rendered.closest("[data-ls-item]") ?? field.closest("[data-ls-item]"))?.getAttribute("data-ls-item"),
 			dom(form)?.getAttribute("action"),
 			dom(form)?.getAttribute("data-ls-form"),
 		];
 		// The id of a field in a row can have the row's index, and the other rows say nothing about its item.
 		if (name !== field.name) owner.push(hidden?.subject);
-		else owner.push(field.id, form && this.#hiddenIn(form));
+		else owner.push(rendered.id, form && this.#hiddenIn(form));
 		return identityOf(field, owner, name);
 	}
 

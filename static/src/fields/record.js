@@ -4,6 +4,7 @@
 import { baseOf, isMerged } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
+import { hasCustomEntry } from "./custom.js";
 import { EDITOR, ENTRIES, entered, isField, nameOf } from "./fields.js";
 import { discardHidden } from "./hidden.js";
 import { follow, isEdited, isSameValue, pristine, renderedValue } from "./values.js";
@@ -55,11 +56,11 @@ export function showsEarly(field) {
 const isDisplay = (field) =>
 	!nameOf(field) && records.get(field)?.state !== "typed" && !baseOf(field) && isMerged(field);
 
-/** Reports whether a field or an editor contains something that the user has entered. @param {Element} element */
+/** Reports whether a field, an editor or a kit's control contains an entry of the user. @param {Element} element */
 export const hasEntry = (element) =>
 	isField(element)
 		? isEdited(element) && !showsOutdated(element) && !showsEarly(element) && !isDisplay(element)
-		: records.get(element)?.state === "typed";
+		: records.get(element)?.state === "typed" || hasCustomEntry(element);
 
 /**
  * Gives a field its rendered value in place of what the user or a script has put into it. It dispatches no event.

@@ -1,6 +1,7 @@
 // The values that each field has sent. A rendering with such a value shows the user's own save, which is no conflict.
 
 import { announce } from "../page/events.js";
+import { customValue, isCustom } from "./custom.js";
 import { entered, isField } from "./fields.js";
 import { recordOf } from "./record.js";
 
@@ -21,12 +22,18 @@ function normalize(field, value) {
 	return value.trim().replace(/\s+/g, " ").toLowerCase();
 }
 
+/** @param {Field} field can be an editor or a kit's control @returns {Value} */
+function contentOf(field) {
+	if (isField(field)) return entered(field);
+	return isCustom(field) ? customValue(field) : field.innerHTML;
+}
+
 /** Notes that these fields or editors are being sent. @param {Iterable<Field>} fields */
 export function noteSent(fields) {
 	for (const field of fields) {
 		const record = recordOf(field);
 		if (record.isPassword || /^(password|file)$/.test(field.type)) continue;
-		const value = normalize(field, isField(field) ? entered(field) : field.innerHTML);
+		const value = normalize(field, contentOf(field));
 		if (record.sent?.at(-1) !== value) record.sent = [...(record.sent ?? []), value].slice(-REMEMBERED);
 	}
 }

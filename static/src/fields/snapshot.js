@@ -1,7 +1,9 @@
 // What the fields of a form contained when a request was made.
 
+import { WHOLE } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
+import { customsIn, enterCustom, propertyOf, showRendered } from "./custom.js";
 import { takeEntries } from "./entries.js";
 import { EDITOR, entered, fieldsOf, isField, isTick } from "./fields.js";
 import { enterHidden } from "./hidden.js";
@@ -38,7 +40,8 @@ export function snapshotOf(form) {
 export const stateIn = (component, snapshot) => components.get(snapshot)?.get(component);
 
 /** Notes that the fields and editors of a form are being sent. @param {Element} form */
-export const noteSubmit = (form) => noteSent([...allFieldsOf(form), ...dom(form).querySelectorAll(EDITOR)]);
+export const noteSubmit = (form) =>
+	noteSent([...allFieldsOf(form), ...dom(form).querySelectorAll(EDITOR), ...customsIn(form)]);
 
 /** Returns the value that a field had. @param {Field} field @param {Snapshot} snapshot */
 export const valueIn = (field, snapshot) => snapshot.get(field)?.value;
@@ -77,10 +80,16 @@ export function resetSent(form, snapshot) {
 		isSent: !isChangedSince(field, snapshot),
 		isHiddenEntry: isHidden(field) && hasEntry(field),
 	}));
+	const customEntries = customEntriesSince(form, snapshot);
 	// An editor such as Trix empties itself on a reset, and would lose what the user has written since.
 	if (before.some((one) => one.isHiddenEntry && !one.isSent) && dom(form).querySelector(EDITOR)) {
-		for (const { field, isSent } of before) if (isSent && !isHidden(field)) discardEntry(field);
+		for (const { field, isSent, isHiddenEntry } of before) {
+			// A field without a name can be the display of a widget, and only a wrapper shows a new hidden value.
+			if (isSent && field.name && (!isHidden(field) || (isHiddenEntry && field.closest(WHOLE)))) discardEntry(field);
+		}
+		for (const control of customsIn(form).filter(hasEntry)) showRendered(control);
 	} else dom(form).reset();
+	for (const [control, value] of customEntries) enterCustom(control, value);
 	let hasChanged = false;
 	for (const { field, value, files, isSent, isHiddenEntry } of before) {
 		if (isSent) {
@@ -91,6 +100,18 @@ export function resetSent(form, snapshot) {
 		else restore(field, value);
 	}
 	return hasChanged;
+}
+
+/** Returns what the user has entered in a kit's controls since a snapshot. @param {Element} form @param {Snapshot} snapshot */
+function customEntriesSince(form, snapshot) {
+	const entries = new Map();
+	for (const control of customsIn(form).filter(hasEntry)) {
+		const property = propertyOf(control);
+		if (String(control[property]) !== String(stateIn(control, snapshot)?.[property])) {
+			entries.set(control, control[property]);
+		}
+	}
+	return entries;
 }
 
 /** @param {HTMLInputElement} field @param {File[]} files */

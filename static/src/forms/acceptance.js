@@ -1,14 +1,16 @@
 // Shows the stored values in a form after its submit was accepted, or after the user has reset it.
 
+import { customsIn, hasCustomEntry } from "../fields/custom.js";
 import { copyErrors, FORM, setRefused, showErrors } from "../fields/errors.js";
 import { fieldsOf, isField } from "../fields/fields.js";
-import { resetSent } from "../fields/snapshot.js";
+import { allFieldsOf, resetSent } from "../fields/snapshot.js";
 import { isEdited, renderedValue } from "../fields/values.js";
 import { findForm } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { focusNear } from "../updates/focus.js";
 import { morph, prepared } from "../updates/morph.js";
 import { untilFree } from "../updates/waiting.js";
+import { expectReset } from "../updates/whole.js";
 import { copyKey, RESHAPED } from "./adopt.js";
 import { fetchCopy, PATIENCE, pause, renderingsOf } from "./copy.js";
 
@@ -21,6 +23,8 @@ const loads = new WeakMap();
 const hints = new Map();
 
 const isReshaped = (/** @type {Element} */ form) => dom(form).hasAttribute(RESHAPED);
+const hasEdits = (/** @type {Element} */ form) =>
+	allFieldsOf(form).some(isEdited) || customsIn(form).some(hasCustomEntry);
 const hasEditedDefault = (/** @type {HTMLInputElement} */ field) =>
 	isEdited(field) && (field.type === "hidden" ? renderedValue(field) : field.defaultValue);
 
@@ -37,7 +41,7 @@ export async function showAcceptance(sent, shown, since) {
 	// An earlier copy could be older than the updates.
 	if (isInComponent || dom(current()).querySelector("[data-ls]")) await shown;
 	const wasReshaped = isReshaped(current());
-	const needsCopy = wasReshaped ? since() === "nothing" : !isInComponent && fieldsOf(current()).some(isEdited);
+	const needsCopy = wasReshaped ? since() === "nothing" : !isInComponent && hasEdits(current());
 	const copy = needsCopy && since() !== "submit" && findForm(sent) ? loadCopy(current()) : undefined;
 	const isLate = copy && (await Promise.race([copy.then(() => false), pause(PATIENCE).then(() => true)]));
 	const showCopy = isLate ? undefined : await copy;
@@ -65,7 +69,9 @@ export async function showAcceptance(sent, shown, since) {
 function reset(form, { snapshot }, showCopy) {
 	const active = /** @type {HTMLInputElement} */ (document.activeElement);
 	const { value, selectionStart, selectionEnd } = dom(active);
+	const rebuildWholes = expectReset(form); // there is no reset event if the user has written on in an editor
 	resetSent(form, snapshot);
+	rebuildWholes();
 	showErrors(form, new Map());
 	showCopy?.(form);
 	if (!isField(active) || selectionStart == null || !dom(form).contains(active)) return;

@@ -1,5 +1,6 @@
 // Keeps what the user has entered while an update changes the fields around it.
 
+import { customsIn, isCustom } from "../fields/custom.js";
 import { takeEntries } from "../fields/entries.js";
 import { FORM, idOf, pairForms } from "../fields/errors.js";
 import { EDITOR, ENTRIES, entered, formOf, isField, isTick } from "../fields/fields.js";
@@ -12,6 +13,7 @@ import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { isHidden } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
+import { CustomValues } from "./custom.js";
 import { HiddenValues, receiveHidden } from "./hidden.js";
 import { dropEarly, noteDeferred } from "./newest.js";
 
@@ -28,7 +30,10 @@ const actionOf = (element) => dom(formOf(element))?.getAttribute("action") ?? ""
 const words = (/** @type {Element} */ element) => dom(element).textContent.replace(/\s+/g, "");
 
 /** Reports whether the page contains anything that the user has entered but not sent. */
-export const hasUnsaved = () => all(document.documentElement, ENTRIES).some(hasEntry);
+export function hasUnsaved() {
+	const page = document.documentElement;
+	return [...all(page, ENTRIES), ...customsIn(page)].some(hasEntry);
+}
 
 /**
  * Copies the outcome and the key of each form into its new rendering, at the same position. The form's rows get the
@@ -91,6 +96,7 @@ export class Input {
 	/** @type {[Field, Field][]} the fields that the update changes, with their renderings */
 	#updated = [];
 	#hidden;
+	#customs = new CustomValues();
 
 	/**
 	 * @param {Element} root an element of the page, or its base
@@ -137,6 +143,7 @@ export class Input {
 	/** Ends the update. Fields get their values only now, when all options and limits are in place. */
 	finish() {
 		this.#hidden.finish();
+		this.#customs.finish();
 		for (const [field, fresh] of this.#updated) this.#settle(field, fresh);
 		for (const field of this.#entries.keys()) {
 			if (!this.#hasOtherAction(field)) continue;
@@ -161,6 +168,7 @@ export class Input {
 	 */
 	defers(element, fresh) {
 		if (isHidden(element)) return void this.#hidden.update(element, fresh);
+		if (isCustom(element)) return void this.#customs.update(element, fresh);
 		if (isField(element)) {
 			if (element === document.activeElement && isOpen(element)) {
 				noteDeferred(element, fresh);

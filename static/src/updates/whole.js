@@ -1,7 +1,8 @@
 // Builds the wrappers with data-ls-whole again. A widget that copies its data would otherwise show one value and hold
 // another. A wrapper that holds an entry stays, and its fields report the conflict.
 
-import { ENTRIES, entered, isField } from "../fields/fields.js";
+import { customsIn } from "../fields/custom.js";
+import { EDITOR, ENTRIES, entered, isField } from "../fields/fields.js";
 import { hasEntry } from "../fields/record.js";
 import { WHOLE, allWithPortals, baseOf, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
@@ -19,6 +20,9 @@ const due = new Map();
 
 /** Returns the rendered fields and editors of a wrapper. @param {Element} whole @returns {Element[]} */
 const fieldsIn = (whole) => all(baseOf(whole), ENTRIES).flatMap((field) => twinOf(field) ?? []);
+
+/** @param {Element} whole */
+const holdsEntry = (whole) => [...fieldsIn(whole), ...customsIn(whole)].some(hasEntry);
 
 /** @param {Element} whole */
 const valuesIn = (whole) => JSON.stringify(fieldsIn(whole).filter(isField).map(entered));
@@ -80,7 +84,7 @@ function rebuildDue() {
 	isScheduled = false;
 	for (const [whole, values] of due) {
 		if (!dom(whole).isConnected || !dom(baseOf(whole))?.matches(WHOLE)) due.delete(whole);
-		else if (!fieldsIn(whole).some(hasEntry) && !isUsedAndCurrent(whole, values)) {
+		else if (!holdsEntry(whole) && !isUsedAndCurrent(whole, values)) {
 			due.delete(whole);
 			keepingFocus(whole, () => rebuild(whole));
 		}
@@ -92,6 +96,7 @@ const isUsedAndCurrent = (whole, values) => dom(whole).contains(document.activeE
 
 /** @param {Element} whole @returns {Element} its successor */
 function rebuild(whole) {
+	const returnFocus = noteFocus(whole);
 	const base = refreshBase(whole);
 	const marker = new Comment();
 	dom(whole).before(marker);
@@ -100,22 +105,49 @@ function rebuild(whole) {
 	insertQuietly(marker.parentNode, twin, marker);
 	marker.remove();
 	noteAdded(twin);
+	queueMicrotask(() => returnFocus(twin)); // after its widget has started
 	return twin;
+}
+
+/**
+ * Notes which part of a widget has the focus. Its script makes the same parts again.
+ * @param {Element} whole
+ * @returns {(successor: Element) => void} gives the focus to that part of the successor, unless a script has moved it on
+ */
+function noteFocus(whole) {
+	const active = document.activeElement;
+	if (!dom(whole).contains(active)) return () => {};
+	const tag = CSS.escape(dom(active).localName);
+	const index = all(whole, tag).indexOf(active);
+	return (successor) => {
+		const part = all(successor, tag)[index];
+		if (!part || document.activeElement !== successor) return;
+		dom(part).focus({ preventScroll: true });
+		if (dom(part).matches(EDITOR)) getSelection()?.collapse(part, dom(part).childNodes.length);
+	};
+}
+
+/**
+ * Is called before the fields of a form get their defaults.
+ * @param {Element} form
+ * @returns {() => void} builds its wrappers again afterwards
+ */
+export function expectReset(form) {
+	const wholes = wholesOf(form).map((whole) => ({ whole, values: valuesIn(whole) }));
+	return () => {
+		for (const { whole, values } of wholes) {
+			if (baseOf(whole) && !isUsedAndCurrent(whole, values)) due.set(whole, undefined);
+		}
+		if (due.size) schedule();
+	};
 }
 
 /** @param {Event} event */
 function onReset(event) {
-	const form = /** @type {Element} */ (event.target);
-	const wholes = wholesOf(form).map((whole) => ({ whole, values: valuesIn(whole) }));
-	const afterReset = () => {
-		if (event.defaultPrevented) return;
-		for (const { whole, values } of wholes) {
-			if (baseOf(whole) && !isUsedAndCurrent(whole, values)) due.set(whole, undefined);
-		}
-		rebuildDue();
-	};
+	const rebuildAll = expectReset(/** @type {Element} */ (event.target));
+	const afterReset = () => event.defaultPrevented || rebuildAll();
 	// After a click on a reset button, microtasks run before the fields are reset.
-	if (wholes.length) queueMicrotask(() => (event.eventPhase ? setTimeout(afterReset) : afterReset()));
+	queueMicrotask(() => (event.eventPhase ? setTimeout(afterReset) : afterReset()));
 }
 
 /** Follows resets, and the focus that keeps a wrapper from being built. Called once. */
