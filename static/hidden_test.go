@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
+	"net/http/httptest"
 	"testing"
 
 	"github.com/a-h/templ"
@@ -230,4 +232,72 @@ func TestK5_WebComponentKeepsItsValueAfterAnEchoAndAPush(t *testing.T) {
 		s.push(p)
 		wantJS(t, p, `city.value`, "Graz")
 	})
+}
+
+// startsOnce defines an editor that reads its hidden input when it enters the page. After a reset it returns to that value.
+const startsOnce = `addEventListener("DOMContentLoaded", () => customElements.define("x-editor", class extends HTMLElement {
+	connectedCallback() {
+		const input = this.previousElementSibling, start = input.value
+		this.textContent = "[" + start + "]"
+		this.addEventListener("click", () => { input.value += "!" })
+		input.form.addEventListener("reset", () => queueMicrotask(() => { input.value = start }))
+	}
+}))`
+
+var editorView = views.Component1("hidden_editor", wholeDesk, func(d desk) templ.Component {
+	return parts(`<div>`, within(views.Form(saveOrder, "/order"), func(ctx context.Context) templ.Component {
+		return parts(`<div data-ls-whole><input id="title" type="hidden"`, views.Field(ctx, "title", d.Order.Title), `><x-editor></x-editor></div>`,
+			`<button id="save">Save</button>`)
+	}), `</div>`)
+})
+
+func TestK5_WidgetStartsWithItsDraftOrTheStoredValue(t *testing.T) {
+	s := newSite(t, `<div data-ls-visit="/ /thanks"><a id="away" href="/thanks">Away</a>`, within(views.Object(desks.Ref("a")), editorView), `</div>`)
+	s.storeOrder(order{Title: "old"})
+	p := inChromium(t)
+	p.BeforeEveryPage(startsOnce)
+	s.open(p)
+	p.Eval(`window.visits = 0; addEventListener("lockstep:visit", () => visits++)`, nil)
+	const values = `[document.querySelector("x-editor").textContent, title.value]`
+
+	p.Click("x-editor")
+	p.Click("#away")
+	p.WaitFor(`visits === 1`)
+	wantJS(t, p, values, "[OLD],OLD")
+	p.Eval(`history.back()`, nil)
+	p.WaitFor(`visits === 2`)
+	wantJS(t, p, values, "[OLD!],OLD!")
+
+	connected(p)
+	p.Eval(`title.value = "new"`, nil)
+	p.Click("#save")
+	wantOutcomes(t, p, "accepted")
+	wantJS(t, p, values, "[NEW],NEW")
+}
+
+func TestK5_VisitDoesNotCopyAHiddenValueWithANewerComponent(t *testing.T) {
+	s := newSite(t, `<div data-ls-visit="/ /thanks"><a id="away" href="/thanks">Away</a>`, within(views.Object(desks.Ref("a")), widgetView), `</div>`)
+	s.tick("a")
+	p := inChromium(t)
+	s.open(p)
+	pickCity(p, "#pick", "Graz")
+	rendered, gate := make(chan struct{}), make(chan struct{})
+	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		answer := httptest.NewRecorder()
+		next.ServeHTTP(answer, r)
+		close(rendered)
+		<-gate
+		maps.Copy(w.Header(), answer.Header())
+		if _, err := answer.Body.WriteTo(w); err != nil {
+			t.Error(err)
+		}
+	})
+	p.Click("#away")
+	<-rendered
+	s.interceptWith(nil)
+	s.push(p)
+	p.Eval(`addEventListener("lockstep:visit", () => { window.arrivedWith = [ticks.textContent, city.value] })`, nil)
+	close(gate)
+	p.WaitFor(`window.arrivedWith`)
+	wantJS(t, p, `arrivedWith`, "2,")
 }

@@ -1,6 +1,7 @@
 // Scopes inside the HTML of another scope. Their actor may have changed since that HTML was rendered.
 
 import { dom } from "../page/dom.js";
+import { importRendered } from "../page/hidden.js";
 import { attribute, SCOPE } from "../page/html.js";
 import { renderingOf } from "./tree.js";
 
@@ -37,7 +38,7 @@ export function keepNewer(box, { nested, newest }, scopes, revisions) {
 		const rendered = BigInt(attribute(scope, "data-ls-revision"));
 		const place = newest.get(`${attribute(scope, "data-ls-instance")} ${name}`);
 		if (revisions.get(place) > rendered) {
-			dom(target).replaceWith(target.ownerDocument.importNode(renderingOf(place), true)); // the document of new HTML is inert
+			dom(target).replaceWith(importRendered(renderingOf(place), target.ownerDocument)); // the document of new HTML is inert
 			for (const inner of [place, ...dom(place).querySelectorAll(PLACE)])
 				nested.set(attribute(inner, "data-ls"), revisions.get(inner));
 		} else nested.set(name, rendered);

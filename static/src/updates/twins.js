@@ -3,6 +3,7 @@
 import { follow, pristine } from "../fields/values.js";
 import { baseOf, isMerged, tie, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
+import { undoScripts } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
 import { childrenOf, move, removeNode, removePortals } from "./nodes.js";
 
@@ -13,6 +14,7 @@ import { childrenOf, move, removeNode, removePortals } from "./nodes.js";
  * @returns {any}
  */
 export function createTwin(base, { isShallow, isBack } = {}) {
+	if (isBack) undoScripts(base);
 	const twin = dom(base).cloneNode(!isShallow);
 	if (isShallow) tieAlone(base, twin);
 	else tie(base, twin);

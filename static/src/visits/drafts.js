@@ -17,6 +17,15 @@ export function saveDrafts(root, { pathname, search }) {
 	else pages.delete(pathname + search);
 }
 
+/**
+ * Puts the drafts into content that is about to enter the page, where custom elements read their fields only once.
+ * @param {Element} content
+ */
+export function prepareDrafts(content) {
+	const { entries } = pages.get(location.pathname + location.search) ?? {};
+	if (entries) putEntries(content, entries, "visit");
+}
+
 /** @param {Element} root @param {URL} url of the page that it shows */
 export function restoreDrafts(root, { pathname, search }) {
 	const draft = pages.get(pathname + search);

@@ -8,6 +8,7 @@ import { childrenOf, removeNode } from "../updates/nodes.js";
 import { rememberContent } from "../updates/refresh.js";
 import { treeOfChildren } from "../updates/tree.js";
 import { noteAdded } from "../updates/widgets.js";
+import { prepareDrafts } from "./drafts.js";
 import { describe, STYLES } from "./served.js";
 
 const ANNOUNCE = 100; // ms; screen readers announce what changes in a region that they already know
@@ -19,9 +20,10 @@ let announcer;
  * Replaces what is in the root. The browser already has the address of the other page.
  * @param {Element} root stays if possible, because scripts listen to the body
  * @param {Element} fresh
+ * @param {boolean} isReturn the user has gone Back or Forward
  * @returns {Element} the root that the page has now
  */
-export function swap(root, fresh) {
+export function swap(root, fresh, isReturn) {
 	const styles = new Map(all(root, STYLES).map((style) => [describe(style, location.href), style]));
 	empty(root);
 	const now = morph(root, dom(fresh).cloneNode());
@@ -29,6 +31,7 @@ export function swap(root, fresh) {
 	// The styles of this document have its nonce.
 	for (const style of all(copy, STYLES)) style.replaceWith(styles.get(describe(style, location.href)) ?? style);
 	rememberContent(now, copy);
+	if (isReturn) prepareDrafts(copy);
 	// The browser would focus one of these later, and scroll away from a restored position.
 	const autofocused = all(copy, "[autofocus]");
 	for (const element of autofocused) dom(element).removeAttribute("autofocus");

@@ -227,7 +227,7 @@ function arrive(visit, { url, response, page, change }, oldRoot) {
 	if (isAsked) clearFlash();
 	if (change === "swap" || isOtherView) closeOverlays(oldRoot);
 	setShown(url);
-	const root = showPage(oldRoot, page, change);
+	const root = showPage(oldRoot, page, change, !!position);
 
 	if (change === "swap") {
 		scrollTo({ top: 0, left: 0, behavior: "instant" });
