@@ -164,8 +164,10 @@ func (r *editRound) typeInto(e *editor, field string) string {
 		field.select()
 		const before = field.value
 		document.execCommand("insertText", false, %q)
+		// Without JavaScript, a choice is a radio button that stays checked until the submit.
+		if (edit.querySelector("[name='_ls_choice:%[2]s']:checked")) edit["_ls_choice:%[2]s"].value = "mine"
 		return before
-	})(document.querySelector(%q))`, text, editedControls[field]))
+	})(document.querySelector(%[3]q))`, text, field, editedControls[field]))
 	r.locked(func() { e.seen[before] = true })
 	r.log(e, "types %s over %s", text, before)
 	return text
@@ -299,7 +301,8 @@ func (r *editRound) checkSubmit(e *editor, recorded *httptest.ResponseRecorder, 
 	for _, field := range editedFields {
 		old, now := before[field], after[field]
 		r.stored[now] = true
-		if isAccepted && isOwn(sent[field]) && !r.stored[sent[field]] {
+		isGivenUp := form.Get("_ls_choice:"+field) == "saved"
+		if isAccepted && !isGivenUp && isOwn(sent[field]) && !r.stored[sent[field]] {
 			r.t.Errorf("%s was accepted and is not stored", sent[field])
 		}
 		if old == now {

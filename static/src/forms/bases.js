@@ -4,8 +4,9 @@
 // field with an entry keeps its token, and so does one that shows an outdated value. Apart from that, only the user's
 // own save and the user's choice in a conflict replace it.
 
-import { fieldsOf, isField } from "../fields/fields.js";
+import { isField } from "../fields/fields.js";
 import { hasEntry } from "../fields/record.js";
+import { allFieldsOf } from "../fields/snapshot.js";
 import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { RESHAPED } from "./adopt.js";
@@ -134,7 +135,7 @@ export class Base {
 
 /** Reports whether the fields of a form can show anything else than its hidden tokens say. @param {Element} form */
 export const isInUse = (form) =>
-	byForm.has(form) || dom(form).contains(document.activeElement) || fieldsOf(form).some(hasEntry);
+	byForm.has(form) || dom(form).contains(document.activeElement) || allFieldsOf(form).some(hasEntry);
 
 /**
  * Returns the bases of an edit form. A rendering that the page has got without `receive` is read from the page.

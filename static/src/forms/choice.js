@@ -81,7 +81,8 @@ function takeDefault(field, saved) {
 
 /** Returns the controls of a field with those of a rendering. @param {Base} base @param {Rendering} rendering @returns {[any, any][]} */
 function pairControls({ form, name }, rendering) {
-	const kindOf = (/** @type {Element} */ control) => kindOfField(control) || nameOf(control);
+	// A date picker changes the type of its input.
+	const kindOf = (/** @type {Element} */ control) => (isTick(control) ? kindOfField(control) : nameOf(control));
 	const saved = groupBy(controlsOf(rendering.form, name), kindOf);
 	return controlsOf(form, name).flatMap((control) => {
 		const other = saved.get(kindOf(control))?.shift();

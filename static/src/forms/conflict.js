@@ -78,7 +78,8 @@ function focusField(form, name) {
  */
 function anchorOf(form, name) {
 	const place = placesOf(form).find((place) => place.dataset.lsError === name);
-	const last = place ?? controlsOf(form, name).at(-1) ?? tokenInputsOf(form).get(name);
+	const inside = controlsOf(form, name).filter((control) => dom(form).contains(control));
+	const last = place ?? inside.at(-1) ?? tokenInputsOf(form).get(name);
 	const wrappers = ["[data-ls-whole]", "label"].map((selector) => last?.closest(selector));
 	return wrappers.find((wrapper) => wrapper && wrapper !== form && dom(form).contains(wrapper)) ?? last;
 }

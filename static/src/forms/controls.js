@@ -4,6 +4,7 @@
 import { entered, fieldsOf, isField, isTick, nameOf } from "../fields/fields.js";
 import { showsEarly } from "../fields/record.js";
 import { renderedValue, restore } from "../fields/values.js";
+import { allWithPortals } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { inert } from "../page/html.js";
 
@@ -44,7 +45,9 @@ export const belongsTo = (own, name) => own === name || own.startsWith(`${name}.
  * @returns {any[]}
  */
 export function controlsOf(form, name) {
-	const named = [...dom(form).querySelectorAll(`[name="${CSS.escape(name)}"],[name^="${CSS.escape(name)}."]`)];
+	const named = allWithPortals(form, `[name="${CSS.escape(name)}"],[name^="${CSS.escape(name)}."]`).filter(
+		(one) => one !== form,
+	);
 	return named.filter((one) => (isField(one) ? !WITHOUT_BASE.test(one.type) : one.localName.includes("-")));
 }
 
@@ -69,9 +72,10 @@ export function valuesOf(form, name) {
 /** Returns an inert copy of a form without the user's entries. @param {Element} form @returns {HTMLFormElement} */
 export function copyAsRendered(form) {
 	const copy = /** @type {HTMLFormElement} */ (inert.importNode(form, true));
-	const fields = fieldsOf(form);
 	// The hidden token follows a value that a field has taken from an update that waits.
 	const received = (/** @type {Element} */ field) => (showsEarly(field) ? entered(field) : renderedValue(field));
+	const fields = allWithPortals(form, "input,textarea,select");
+	for (const field of fields) if (!dom(form).contains(field)) dom(copy).append(inert.importNode(field, true));
 	for (const [i, field] of fieldsOf(copy).entries()) {
 		if (isField(field) && !WITHOUT_BASE.test(field.type)) restore(field, received(fields[i]));
 	}
