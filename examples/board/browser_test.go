@@ -12,6 +12,8 @@ import (
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
+const connected = `document.documentElement.dataset.lsStatus === "connected"`
+
 // The long test with three browsers, latency and killed servers is in static/internal/boardtest.
 func TestMainPathInChromiumHasNoBarriers(t *testing.T) {
 	p := chromiumtest.Open(t).Visitor(t)
@@ -27,7 +29,6 @@ func TestMainPathInChromiumHasNoBarriers(t *testing.T) {
 		}
 		server.Close()
 	})
-	const connected = `document.documentElement.dataset.lsStatus === "connected"`
 	p.Viewport(1200, 800)
 
 	p.Goto(server.URL)
@@ -57,6 +58,13 @@ func TestMainPathInChromiumHasNoBarriers(t *testing.T) {
 	p.Keys(kb.ArrowRight)
 	p.WaitText(`[data-column="2"] .card:not(.unsaved) .title`, "Tiles")
 
+	other := chromiumtest.Open(t).Visitor(t)
+	other.Goto(server.URL)
+	other.Type("[name=user]", "ben\t"+password+"\r")
+	other.WaitFor(`location.pathname === "/" && ` + connected)
+	other.Goto(p.String(`location.href`))
+	editOneCard(t, p, other)
+
 	p.Viewport(360, 740)
 	p.Click(".title")
 	p.WaitFor(`document.querySelector("dialog:modal .delete")`)
@@ -74,6 +82,32 @@ func TestMainPathInChromiumHasNoBarriers(t *testing.T) {
 	p.Goto(server.URL + "/boards/none")
 	checkAccessibility(t, p, "error")
 	p.Quiet()
+}
+
+// editOneCard lets two users change the same fields of a card. The first one keeps their title, and takes the other's price.
+func editOneCard(t *testing.T, first, second *chromiumtest.Page) {
+	t.Helper()
+	for i, p := range []*chromiumtest.Page{first, second} {
+		p.WaitFor(connected)
+		p.Click(".title")
+		p.Eval(`document.querySelector("dialog[open] [name=title]").select()`, nil)
+		p.Keys([]string{"Blue tiles", "Red tiles"}[i])
+		p.Type("dialog[open] [name=price]", []string{"12", "15"}[i])
+	}
+	second.Keys("\r")
+	first.WaitText("[data-ls-conflict=title] q", "Red tiles")
+	checkAccessibility(t, first, "conflict")
+	first.Keys("\r")
+	first.WaitFor(`document.querySelector("dialog[open] [name=title][aria-invalid]")`)
+	first.Viewport(360, 740)
+	checkAccessibility(t, first, "phone-conflict")
+	first.Click("[data-ls-conflict=title] [data-ls-choice=mine]")
+	first.Click("[data-ls-conflict=price] [data-ls-choice=saved]")
+	first.Click("dialog[open] .actions button")
+	second.WaitText(".card .title", "Blue tiles")
+	second.WaitText(".card b", "€15.00")
+	first.WaitFor(`!document.querySelector("dialog[open], [data-ls-conflict]")`)
+	second.Quiet()
 }
 
 // checkAccessibility runs axe-core in both color schemes. If LOCKSTEP_SCREENSHOT names a folder, it puts pictures of the page there.
