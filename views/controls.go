@@ -2,6 +2,7 @@ package views
 
 import (
 	"bytes"
+	"cmp"
 	"html"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 func readControls(content []byte, inObject bool, shown *editform.Content) {
 	var disabled disabledArea
 	var inSelect, inDisabledGroup bool
+	labels := labelsOfBoxes(content)
 	for t := range tags(content) {
 		disabled.pass(content, t)
 		has := func(name string) bool { _, ok := t.attribute(content, name); return ok }
@@ -35,7 +37,7 @@ func readControls(content []byte, inObject bool, shown *editform.Content) {
 			if c.Kind == "textarea" && !inObject { // browsers drop the first line end; in an Object, scope.finish doubles it
 				c.Value = strings.TrimPrefix(c.Value, "\n")
 			}
-			c.IsDisabled = disabled.includes(content, t)
+			c.Label, c.IsDisabled = labels[t.start], disabled.includes(content, t)
 			inSelect, inDisabledGroup = c.Kind == "select", false
 			shown.Controls = append(shown.Controls, c)
 			if action, ok := t.attribute(content, "formaction"); ok {
@@ -46,6 +48,45 @@ func readControls(content []byte, inObject bool, shown *editform.Content) {
 			}
 		}
 	}
+}
+
+// labelsOfBoxes returns the labels of the checkboxes and radio buttons in the content of a form, by the index at which their tag begins.
+func labelsOfBoxes(content []byte) map[int]string {
+	labels, byID, ids := map[int]string{}, map[string]string{}, map[int]string{}
+	var label struct {
+		isOpen bool
+		target string // its attribute for
+		text   []byte
+		boxes  []int
+	}
+	last := 0
+	for t := range tags(content) {
+		if label.isOpen {
+			label.text = append(label.text, content[last:t.start]...)
+		}
+		last = t.end
+		switch kind := kindOf(content, t); {
+		case string(t.name) == "label" && t.closing:
+			text := strings.Join(strings.Fields(html.UnescapeString(string(label.text))), " ")
+			for _, at := range label.boxes {
+				labels[at] = cmp.Or(labels[at], text)
+			}
+			label.isOpen, byID[label.target] = false, text
+		case string(t.name) == "label":
+			label.target, _ = t.attribute(content, "for")
+			label.isOpen, label.text, label.boxes = true, nil, nil
+		case kind == "checkbox", kind == "radio":
+			labels[t.start], _ = t.attribute(content, "aria-label")
+			ids[t.start], _ = t.attribute(content, "id")
+			label.boxes = append(label.boxes, t.start)
+		}
+	}
+	for at, id := range ids {
+		if id != "" {
+			labels[at] = cmp.Or(labels[at], byID[id])
+		}
+	}
+	return labels
 }
 
 // resizedList returns the list to which a button with a value adds a row, or from which it removes one. It returns "" for other buttons.
@@ -62,7 +103,6 @@ func resizedList(value string) string {
 // controlAt returns the control that begins with a tag, without its options, and reports whether a browser can send that element.
 func controlAt(content []byte, t tag) (c editform.Control, ok bool) {
 	c.Kind = kindOf(content, t)
-	texts := map[string]*string{"name": &c.Name, "value": &c.Value, "min": &c.Min, "max": &c.Max, "step": &c.Step, "size": &c.Size}
 	switch element := string(t.name); {
 	case submits(content, t):
 		c.Kind = "submit"
@@ -75,17 +115,36 @@ func controlAt(content []byte, t tag) (c editform.Control, ok bool) {
 	case c.Kind == "", c.Kind == "button", c.Kind == "reset":
 		return c, false
 	}
-	for name, text := range texts {
-		*text, _ = t.attribute(content, name)
-	}
+	c.Name, _ = t.attribute(content, "name")
+	c.Value, _ = t.attribute(content, "value")
 	_, c.IsChecked = t.attribute(content, "checked")
 	_, c.IsReadOnly = t.attribute(content, "readonly")
 	_, c.IsMultiple = t.attribute(content, "multiple")
 	switch c.Kind {
+	case "range":
+		c.Min, _ = t.attribute(content, "min")
+		c.Max, _ = t.attribute(content, "max")
+		c.Step, _ = t.attribute(content, "step")
+	case "select":
+		c.Size, _ = t.attribute(content, "size")
 	case "checkbox", "radio":
 		c.Value = boxValue(content, t)
 	case "textarea":
 		c.Value = html.UnescapeString(string(content[t.end : t.end+textLength(content[t.end:], t.name)]))
 	}
 	return c, true
+}
+
+// settleValues gives the colors and ranges in the content of an edit form values that all browsers send as they are.
+func settleValues(content []byte) []byte {
+	e := editor{text: content}
+	for t := range tags(content) {
+		if kind := kindOf(content, t); t.closing || kind != "color" && kind != "range" {
+			continue
+		}
+		if c, _ := controlAt(content, t); c.Name != "" {
+			e.change(t, ` value="`+c.SettledValue()+`"`, "value")
+		}
+	}
+	return e.result()
 }

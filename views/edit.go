@@ -12,6 +12,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/internal/editform"
+	"github.com/lockstep-go/lockstep/internal/form"
 )
 
 // editForm is a form whose input is an actors.Edit, while it is rendered.
@@ -35,23 +36,23 @@ func (c *formComponent) editIn(f frame, children templ.Component) editForm {
 
 // complete fills the fields of the form's content, which are those of the page from an index on. It returns the content, and the hidden
 // inputs that precede it.
-func (e editForm) complete(ctx context.Context, content []byte, firstField int) (filled []byte, hidden string, _ error) {
+func (e editForm) complete(ctx context.Context, content []byte, firstField int) (filled []byte, hidden []editform.Hidden, _ error) {
 	page := e.frame.page
 	rendering, filled := e.describe(content, firstField)
 	if err := e.check(rendering, page.fields[firstField:]); err != nil {
-		return nil, "", err
+		return nil, nil, err
 	}
 	if e.frame.outcome() == nil || page.edit == nil {
 		if e.frame.outcome() != nil {
 			filled = page.fillFields(content)
 		}
-		return filled, hiddenInputs(rendering.Tokens()), nil
+		return settleValues(filled), rendering.Tokens(), nil
 	}
 	stored := rendering
 	if page.edit.NeedsStoredRows() {
 		var err error
 		if stored, err = e.describeStored(ctx); err != nil {
-			return nil, "", err
+			return nil, nil, err
 		}
 	}
 	again := rendering.Again(page.edit, stored, page.translate)
@@ -60,7 +61,7 @@ func (e editForm) complete(ctx context.Context, content []byte, firstField int) 
 			page.fields[i].sent = nil
 		}
 	}
-	return e.showConflicts(page.fillFields(content), again.Conflicts), hiddenInputs(again.Hidden), nil
+	return e.showConflicts(settleValues(page.fillFields(content)), again.Conflicts), again.Hidden, nil
 }
 
 // describe returns what the form shows without the entries of a request, and that content.
@@ -84,6 +85,12 @@ func (e editForm) describe(content []byte, firstField int) (*editform.Rendering,
 	}
 	filled := pristine.fillFields(content)
 	readControls(filled, e.frame.scope != nil, &shown)
+	page.form.emptySelects = map[string]bool{}
+	for _, c := range shown.Controls {
+		if c.IsEmptySelect() {
+			page.form.emptySelects[c.Name] = true
+		}
+	}
 	byRow := hiddenByRow(slices.Collect(controls(filled)))
 	for _, l := range page.form.lists {
 		paths, _ := l.items.chooseKey(l.hiddenInputs(byRow), l.isUpdatedAlone)
@@ -124,6 +131,19 @@ func (e editForm) check(rendering *editform.Rendering, fields []field) error {
 	}
 	return nil
 }
+
+// withTokens adds the tokens to the start of a form, which ends with its hidden fields.
+//
+// After Back, Chromium restores what the user had typed into the page that it has loaded again. That would give the entries the tokens of a
+// record that the user has not seen. It knows a form by the names of its first two fields, so the first name changes with the tokens.
+func withTokens(start string, tokens []editform.Hidden) string {
+	inputs := hiddenInputs(tokens)
+	first := strings.LastIndex(start, formIDField)
+	return start[:first] + hiddenInputs([]editform.Hidden{{Name: fieldRendering + string(form.MarkOf(inputs, ""))}}) + start[first:] + inputs
+}
+
+// fieldRendering begins the name of the first field of an edit form. Nothing reads its value.
+const fieldRendering = "_ls_rendering:"
 
 // hiddenInputs returns the HTML of tokens. A browser would restore those of an earlier visit into fields without autocomplete="off".
 func hiddenInputs(inputs []editform.Hidden) string {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/edit"
+	"github.com/lockstep-go/lockstep/internal/editform"
 	"github.com/lockstep-go/lockstep/internal/form"
 )
 
@@ -25,6 +26,9 @@ const (
 	FieldForm = "_ls_form" // the form's id
 	FieldKey  = "_ls_key"  // an idempotency key, in full pages only
 )
+
+// formIDField is the start of the hidden field with a form's id, up to its value.
+const formIDField = `<input type="hidden" name="` + FieldForm + `" value="`
 
 // formKeyField is the start of the hidden field with a form's key, up to its value.
 const formKeyField = `<input type="hidden" name="` + FieldKey + `" value="`
@@ -65,6 +69,21 @@ func FormCountsEachClick() FormOption {
 //
 // If the same form is sent again before it is ready, for example by a double click, the message is handled once. After it was accepted, the form can be used
 // for the next message.
+//
+// # Edit forms
+//
+// If the input is an actors.Edit[T], the form has the fields of T. It seals the fields that it renders and the values that they show, so
+// that the handler gets only what the user has changed. These rules apply:
+//
+//   - A visitor cannot change a field that the form lacks, one that is disabled or readonly, or the hidden input of a field named id. A
+//     script can change other hidden inputs. The seal does not expire and is not tied to a user, so the Message policy decides who may edit.
+//   - The seal is valid for the form's name, its action or the formaction of one of its buttons, and its hidden id. Of a relative action
+//     only the given end counts, so name the record in the action.
+//   - Give [Field] the value that the record has. It may be formatted as a date, or as a number with two or more decimals. If the template
+//     shows any other value than the stored one, the user has to confirm each change of that field as a conflict.
+//   - A list of rows must come from [Rows] with the record's slice. No field may be in a component that is updated without the form. For
+//     both mistakes the render fails in tests, and a program logs a warning.
+//   - An input for a color that is not written in hexadecimal shows black.
 func Form[S, In, Out any](message actors.AnyMessage[S, In, Out], action string, opts ...FormOption) templ.Component {
 	m := message.Message()
 	def := m.Type().Definition()
@@ -150,11 +169,11 @@ func (c *formComponent) Render(ctx context.Context, w io.Writer) error {
 	if c.record == nil {
 		filled = f.page.fillFields(content.Bytes())
 	} else {
-		var tokens string
+		var tokens []editform.Hidden
 		if filled, tokens, err = c.editIn(f, children).complete(ctx, content.Bytes(), fields); err != nil {
 			return fmt.Errorf("%s: %w", c.what, err)
 		}
-		start += tokens
+		start = withTokens(start, tokens)
 	}
 	o := f.outcome()
 	if len(f.page.fields) > fields || len(f.page.form.lists) > 0 || asksToRerender(filled) {
@@ -183,7 +202,7 @@ func (c *formComponent) start(ctx context.Context, f frame) (string, error) {
 	if err := templruntime.RenderAttributes(ctx, &b, &scripts, "form", c.attributes); err != nil {
 		return "", err
 	}
-	b.WriteString(`><input type="hidden" name="` + FieldForm + `" value="` + f.form + `">`)
+	b.WriteString(`>` + formIDField + f.form + `">`)
 	if !f.page.pushed {
 		if err := f.page.makePrivate(); err != nil {
 			return "", err

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"html"
 	"iter"
+	"maps"
 	"strconv"
 	"strings"
 
@@ -15,11 +16,12 @@ import (
 
 // openForm is a Form while its content is rendered.
 type openForm struct {
-	input       *form.Schema
-	inComponent bool
-	scope       *scope // around the form
-	lists       []*rowList
-	times       map[int][]byte // marks by offset
+	input        *form.Schema
+	inComponent  bool
+	scope        *scope // around the form
+	lists        []*rowList
+	times        map[int][]byte  // marks by offset
+	emptySelects map[string]bool // of an edit form: the names of the selects for which a browser may send nothing
 }
 
 // addTime records the offset of a time that the form shows.
@@ -53,6 +55,7 @@ func (f *openForm) record(content []byte) string {
 			}
 		}
 	}
+	maps.DeleteFunc(sending, func(name string, _ int) bool { return f.emptySelects[name] })
 	shown := form.Shown{Fields: form.Marks(marks.String()), Lists: f.recordLists(hidden, sending), Times: map[int]form.Marks{}}
 	for offset, times := range f.times {
 		shown.Times[offset] = form.Marks(times)

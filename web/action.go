@@ -37,6 +37,15 @@ import (
 // actors.Validator). Error messages call a field by its struct tag, `label:"Quantity"`. Without one, the field unit_price is called
 // "Unit price".
 //
+// # Edits
+//
+// If the input is an actors.Edit[T], the fields are those of T, and the handler gets the ones that the user has changed; see views.Form. A
+// program sends {"from":{"email":"old"},"to":{"email":"new"}}, and may change only what Answer.Editable lists. A field that "from" lacks
+// counts as zero there. A conflict is a wrong field with the code actors.CodeConflict.
+//
+// Edit.Apply runs T's Validate on the merged record. While the user types and for views.NextStep, Validate gets only the fields that were
+// sent, and only its problems at changed fields count. Action panics if an Edit is a part of the input, or if T is not a struct.
+//
 // # New actors
 //
 // A form that creates an actor is in the Object of the actor that it will create. The id must stay the same if the form is sent again, so put

@@ -53,11 +53,12 @@ type patronHome struct {
 }
 
 type patronLoan struct {
-	ID    int     `json:"id"`
-	Title string  `json:"title"`
-	Fee   float64 `json:"fee"`
-	Shelf string  `json:"shelf"`
-	Cost  int     `json:"cost" form:"server"`
+	ID    int          `json:"id"`
+	Title string       `json:"title"`
+	Fee   float64      `json:"fee"`
+	Shelf string       `json:"shelf"`
+	Cost  int          `json:"cost" form:"server"`
+	Parts []patronLoan `json:"parts"`
 	note  string
 }
 
@@ -130,6 +131,7 @@ type editSite struct {
 	action  string
 	answer  web.Answer
 	fill    []func(*http.Request, *patronEdit) error
+	get     web.PageFunc
 	post    http.Handler // nil is a web.Handle
 
 	mu     sync.Mutex
@@ -138,7 +140,7 @@ type editSite struct {
 
 func newEditSite(t *testing.T, record patron, content func(*editTemplate, patron)) *editSite {
 	s := &editSite{t: t, rt: runtimetest.Open(t, patrons), record: record, content: content, form: editPatron, action: "/patrons/1"}
-	s.answer = web.Answer{Stay: true, Again: s.page}
+	s.get, s.answer = s.page, web.Answer{Stay: true, Again: s.page}
 	s.restart(web.Config{})
 	return s
 }
@@ -174,7 +176,7 @@ func (s *editSite) save(_ http.ResponseWriter, _ *http.Request, e patronEdit) (_
 func (s *editSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case r.Method == http.MethodGet:
-		s.live.Page(s.page)(w, r)
+		s.live.Page(s.get)(w, r)
 	case s.post != nil:
 		s.post.ServeHTTP(w, r)
 	default:

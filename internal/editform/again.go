@@ -1,6 +1,7 @@
 package editform
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -52,10 +53,10 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 			text = r.form.write(f.Name, fresh)
 		case sent.state == reset, f.Row == nil && (now.IsFixed || sent.token.IsFixed):
 			text, again.Fresh[f.Name] = r.form.write(f.Name, fresh), true
-		case sent.state == unsealed && (now.Base == nil || stored.isKnownTo(q, f.Name)), sent.token.IsFixed && !now.IsFixed:
+		case sent.state == unsealed && (now.Base == nil || stored.isKnownTo(q, f.Name)):
 			text = r.form.write(f.Name, fresh)
 		default:
-			text = sent.text
+			text = r.echo(sent, now)
 			if mine, isConflict := q.tokenToKeep(f.Name, fresh); isConflict {
 				again.Conflicts = append(again.Conflicts, Conflict{f.Name, stored.textOf(f.Name, translate), r.form.write(f.Name, mine)})
 			}
@@ -68,6 +69,19 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 		}
 	}
 	return again
+}
+
+// echo returns the token that a request has sent for a field. It adds what the form offers only now: further buttons, or changes of a list.
+func (r *Rendering) echo(sent *sentField, now *seen) string {
+	t := sent.token
+	hasNewButtons := t.Addresses != r.addresses && firstMark(t.Addresses) == firstMark(r.addresses)
+	if !hasNewButtons && (!t.IsFixed || now.IsFixed) {
+		return sent.text
+	}
+	if t.IsFixed = t.IsFixed && now.IsFixed; hasNewButtons {
+		t.Addresses = r.addresses
+	}
+	return r.form.write(sent.Name, t)
 }
 
 // isKnownTo reports whether a field shows what the sender of a request has been shown, or what they have entered.
@@ -92,7 +106,7 @@ func (q *Request) withoutKnownCells(row rowToken) (rowToken, bool) {
 	row.Cells = maps.Clone(row.Cells)
 	earlier := q.rowTokens[row.Name]
 	for name, cell := range row.Cells {
-		if known := q.listed[row.Name+"."+name]; !row.IsAdded && known != nil && (!known.IsFixed || cell.IsFixed) {
+		if known := q.listed[row.Name+"."+name]; !row.IsAdded && known != nil && known.IsFixed == cell.IsFixed {
 			delete(row.Cells, name)
 		} else if was := earlier.Cells[name]; was != nil && was.IsFixed == cell.IsFixed && earlier.Sum == row.Sum {
 			row.Cells[name] = was
@@ -147,7 +161,7 @@ func textOf(f *edit.Field, n *node[Control], isInRow bool, translate func(string
 				parts = append(parts, option.Label)
 			}
 		case !c.isBox() || c.IsChecked:
-			parts = append(parts, c.Value)
+			parts = append(parts, cmp.Or(c.Label, c.Value))
 		}
 	}
 	return joinFilled(parts, ", ")

@@ -7,6 +7,9 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
+
+	"golang.org/x/net/idna"
 )
 
 // Control is an element of a form that has a name.
@@ -15,6 +18,7 @@ type Control struct {
 	// Kind is the type of an input in lower case, "textarea", "select", "submit" for a button, or "custom" for a custom element.
 	Kind    string
 	Value   string
+	Label   string   // of a checkbox or a radio button, or ""
 	Options []Option // of a select
 
 	IsChecked, IsDisabled, IsReadOnly, IsMultiple bool
@@ -31,10 +35,10 @@ type Option struct {
 type reading int
 
 const (
-	asBrowser reading = iota // by the value sanitization of the HTML standard
-	asWritten                // by a client that sanitizes nothing, or by a browser that lacks the type of input
-	asEnabled                // by a browser after a script has enabled it
-	asModern                 // by a browser that reads colors as CSS does
+	asBrowser  reading = iota // by the value sanitization of the HTML standard
+	asWritten                 // by a client that sanitizes nothing, or by a browser that lacks the type of input
+	asEnabled                 // by a browser after a script has enabled it
+	asChromium                // which writes the domains of e-mail addresses in ASCII
 	readings
 )
 
@@ -91,12 +95,19 @@ const asciiSpace = " \t\n\f\r"
 var (
 	noLineEnds  = strings.NewReplacer("\r", "", "\n", "")
 	validNumber = regexp.MustCompile(`^-?(\d+(\.\d+)?|\.\d+)([eE][-+]?\d+)?$`)
-	validWeek   = regexp.MustCompile(`^\d{4,}-W(0[1-9]|[1-4]\d|5[0-3])$`)
+	validWeek   = regexp.MustCompile(`^(\d{4,})-W(\d\d)$`)
 	validClock  = regexp.MustCompile(`^([01]\d|2[0-3]):[0-5]\d(:[0-5]\d(\.\d{1,3})?)?$`)
 	validColor  = regexp.MustCompile(`^#[0-9a-f]{6}$`)
 	shortColor  = regexp.MustCompile(`^#([0-9a-f])([0-9a-f])([0-9a-f])[0-9a-f]?$`)
 	alphaColor  = regexp.MustCompile(`^(#[0-9a-f]{6})[0-9a-f]{2}$`)
 )
+
+// SettledValue returns the value that a form must write into a color or a range. Browsers differ in what they make of other values,
+// so the server could not tell whether the user has changed them.
+func (c Control) SettledValue() string { return c.sanitized(asBrowser) }
+
+// IsEmptySelect reports whether the control is a select for which a browser sends nothing.
+func (c Control) IsEmptySelect() bool { return c.Kind == "select" && len(c.selected(asBrowser)) == 0 }
 
 // sanitized returns the value that a browser gives an input.
 func (c Control) sanitized(r reading) string {
@@ -105,20 +116,22 @@ func (c Control) sanitized(r reading) string {
 		return c.Value
 	case "file":
 		return ""
-	case "url", "email":
-		return sanitizeAddresses(noLineEnds.Replace(c.Value), c.IsMultiple)
+	case "url":
+		return strings.Trim(noLineEnds.Replace(c.Value), asciiSpace)
+	case "email":
+		return sanitizeAddresses(noLineEnds.Replace(c.Value), c.IsMultiple, r)
 	case "number":
-		return validOrEmpty(c.Value, validNumber.MatchString(c.Value))
+		return validOrEmpty(c.Value, !math.IsNaN(numberOr(c.Value, math.NaN())))
 	case "range":
 		return c.sanitizeRange()
 	case "color":
-		return sanitizeColor(c.Value, r)
+		return sanitizeColor(c.Value)
 	case "date":
 		return validOrEmpty(c.Value, isDate(c.Value))
 	case "month":
 		return validOrEmpty(c.Value, isDate(c.Value+"-01"))
 	case "week":
-		return validOrEmpty(c.Value, validWeek.MatchString(c.Value))
+		return validOrEmpty(c.Value, isWeek(c.Value))
 	case "time":
 		return validOrEmpty(c.Value, validClock.MatchString(c.Value))
 	case "datetime-local":
@@ -139,23 +152,37 @@ func isDate(text string) bool {
 	return err == nil && t.Year() > 0
 }
 
-func sanitizeAddresses(value string, isMultiple bool) string {
-	if !isMultiple {
-		return strings.Trim(value, asciiSpace)
+func isWeek(text string) bool {
+	m := validWeek.FindStringSubmatch(text)
+	if m == nil {
+		return false
 	}
-	addresses := strings.Split(value, ",")
+	year, week := int(numberOr(m[1], 0)), int(numberOr(m[2], 0))
+	_, last := time.Date(year, time.December, 28, 0, 0, 0, 0, time.UTC).ISOWeek()
+	return year > 0 && week > 0 && week <= last
+}
+
+func sanitizeAddresses(value string, isMultiple bool, r reading) string {
+	addresses := []string{value}
+	if isMultiple {
+		addresses = strings.Split(value, ",")
+	}
 	for i, address := range addresses {
 		addresses[i] = strings.Trim(address, asciiSpace)
+		user, domain, _ := strings.Cut(addresses[i], "@")
+		if r != asChromium || !strings.ContainsFunc(domain, func(r rune) bool { return r > unicode.MaxASCII }) {
+			continue
+		}
+		if ascii, err := idna.Lookup.ToASCII(domain); err == nil {
+			addresses[i] = user + "@" + ascii
+		}
 	}
 	return strings.Join(addresses, ",")
 }
 
-func sanitizeColor(value string, r reading) string {
-	value = strings.ToLower(value)
-	if r == asModern {
-		value = shortColor.ReplaceAllString(strings.Trim(value, asciiSpace), "#$1$1$2$2$3$3")
-		value = alphaColor.ReplaceAllString(value, "$1")
-	}
+func sanitizeColor(value string) string {
+	value = shortColor.ReplaceAllString(strings.ToLower(strings.Trim(value, asciiSpace)), "#$1$1$2$2$3$3")
+	value = alphaColor.ReplaceAllString(value, "$1")
 	if !validColor.MatchString(value) {
 		return "#000000"
 	}
@@ -194,12 +221,15 @@ func (c Control) sanitizeRange() string {
 			value = withoutNoise(value + step)
 		}
 	}
-	return strconv.FormatFloat(value, 'f', -1, 64)
+	return strconv.FormatFloat(withoutNoise(value), 'f', -1, 64)
 }
 
 // withoutNoise removes the error of binary arithmetic, because browsers compute in decimals.
 func withoutNoise(number float64) float64 {
-	return numberOr(strconv.FormatFloat(number, 'f', 10, 64), number) + 0 // the addition turns -0 into 0
+	if math.Abs(number) < 1e-6 { // they would write it with an exponent
+		return 0
+	}
+	return numberOr(strconv.FormatFloat(number, 'e', 11, 64), number)
 }
 
 func numberOr(text string, fallback float64) float64 {

@@ -107,7 +107,7 @@ func (r *Rendering) describeGroup(prefix string, typ reflect.Type, controls grou
 }
 
 func (r *Rendering) describeField(name string, f *edit.Field, n *node[Control], item reflect.Value) *seen {
-	s := &seen{IsFixed: isFixed(f, n.values)}
+	s := &seen{IsFixed: isFixed(f, n.values), IsSecret: slices.ContainsFunc(n.values, Control.isSecret)}
 	s.CanVanish = slices.ContainsFunc(n.values, func(c Control) bool {
 		return !c.IsDisabled && (c.isChoice() || member.IsMany(f.Type) && !c.isSecret() && !c.isButton() && c.Kind != "radio")
 	})
@@ -115,7 +115,7 @@ func (r *Rendering) describeField(name string, f *edit.Field, n *node[Control], 
 		return s
 	}
 	value, precision := r.shownValue(name, f, n.values)
-	if !item.IsValid() && !slices.ContainsFunc(n.values, Control.isSecret) {
+	if !item.IsValid() && !s.IsSecret {
 		s.Base = new(precision.BaseOf(f, value))
 	}
 	s.Unoffered = unoffered(f, value, n.values)

@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/edit"
@@ -214,7 +215,7 @@ func (q *Request) compare(name string, f *edit.Field, was *seen, n *node[string]
 	case n == nil && (!was.CanVanish || q.options.IsPartial):
 	case f.Row != nil:
 		c = q.compareList(name, f, was, n, value)
-	case was.Untouched.has(n.hash(asSent)):
+	case was.Untouched.has(n.hash(asSent)), was.IsSecret && (n == nil || strings.Join(n.values, "") == ""):
 		q.untouched[name] = true
 	default:
 		c = &change{value: withUnoffered(f, value, was), saved: new(*was)}

@@ -95,7 +95,7 @@ func (q *Request) checkAddedRow(row sentRow, columns map[string]*seen) seenRow {
 			}
 			continue
 		}
-		cell := &seen{IsFixed: column.IsFixed, CanVanish: column.CanVanish}
+		cell := column.withoutValue()
 		switch {
 		case n == nil:
 		case f.Row != nil:
@@ -116,13 +116,18 @@ func (q *Request) checkAddedRow(row sentRow, columns map[string]*seen) seenRow {
 	return saved
 }
 
+// withoutValue returns what another row has in common with a field.
+func (s *seen) withoutValue() *seen {
+	return &seen{IsFixed: s.IsFixed, IsSecret: s.IsSecret, CanVanish: s.CanVanish}
+}
+
 // columnsOf returns the fields that the rows of a list have. A field is fixed unless the user can change it in one of them.
 func columnsOf(list *seen) map[string]*seen {
 	columns := map[string]*seen{}
 	for _, row := range list.Rows {
 		for name, cell := range row.Cells {
 			if columns[name] == nil || !cell.IsFixed {
-				columns[name] = &seen{IsFixed: cell.IsFixed, CanVanish: cell.CanVanish}
+				columns[name] = cell.withoutValue()
 			}
 		}
 	}
@@ -175,9 +180,10 @@ func (q *Request) pairRows(name string, f *edit.Field, was *seen, n *node[string
 		}
 		return 0, false
 	})
-	pair(func(index int) (int, bool) { // an item whose key has changed
+	areKeysOfAnotherKind := len(byID) == 0 && !slices.Contains(isTaken, true) // after a rotation of web.Config.Keys, for example
+	pair(func(index int) (int, bool) {                                        // an item whose key has changed
 		row, ok := recorded[index]
-		return row.Position, ok && shown.Items == len(was.Rows) && (!shown.Strict || was.IsSaved || row.Key == "")
+		return row.Position, ok && shown.Items == len(was.Rows) && (!shown.Strict || was.IsSaved || row.Key == "" || areKeysOfAnotherKind)
 	})
 	pair(func(index int) (int, bool) { // a row that was added and is saved, or that the record lacks
 		at, ok := byIndex[index]

@@ -45,6 +45,7 @@ type seen struct {
 	Base      *edit.Base      `json:"b,omitempty"` // nil for a password, a file or a button
 	Untouched hashes          `json:"u,omitempty"` // of what a browser sends if the user leaves it alone
 	IsFixed   bool            `json:"f,omitempty"` // the user cannot change it
+	IsSecret  bool            `json:"p,omitempty"` // a password or a file, which is untouched whenever it is empty
 	CanVanish bool            `json:"v,omitempty"` // a browser sends nothing if the user empties it
 	Unoffered json.RawMessage `json:"k,omitempty"` // the elements of a slice for which the user has no box or option
 	Rows      []seenRow       `json:"r,omitempty"` // of a list, one for each item
