@@ -107,7 +107,7 @@ func (r *editRound) run(pages []*chromiumtest.Page, steps int) {
 		r.locked(func() { r.editors = append(r.editors, e) })
 		r.log(e, "opens %s, JavaScript: %t", e.path, e.hasJS)
 		p.SetJavaScript(e.hasJS)
-		p.Goto(r.s.url + e.path)
+		awaitNextPage(p, func() { p.Goto(r.s.url + e.path) })
 		p.Eval(fmt.Sprintf(`document.cookie = "editor=%s"`, e.name), nil)
 		if e.hasJS && e.path == "/live" {
 			connected(p)
@@ -179,9 +179,13 @@ func (r *editRound) submit(e *editor) {
 		e.p.Eval(`edit.requestSubmit()`, nil)
 		return
 	}
-	e.p.Eval(`document.body.id = "old"`, nil)
-	e.p.Click("#save")
-	e.p.WaitFor(`document.readyState === "complete" && document.body.id === ""`)
+	awaitNextPage(e.p, func() { e.p.Click("#save") })
+}
+
+func awaitNextPage(p window, leave func()) {
+	p.Eval(`document.body.id = "old"`, nil)
+	leave()
+	p.WaitFor(`document.readyState === "complete" && document.body.id === ""`)
 }
 
 // choose makes one choice in all conflicts that the page shows.
