@@ -97,9 +97,18 @@ export function removePortals(base) {
 	for (const node of [...twins, ...substitutesOf(twins)]) if (dom(node)?.isConnected) removeNode(node);
 }
 
-/** Changes only the range of a text that differs, so that a selection stays. @param {CharacterData} node @param {string} text */
+/**
+ * Changes only the range of a text that differs, so that a selection stays. A lone number is replaced as a whole, because
+ * Chromium lays out a changed range at once, and a table can have hundreds of them.
+ * @param {CharacterData} node
+ * @param {string} text
+ */
 export function editText(node, text) {
 	const old = node.data;
+	if (!/[\p{L}\s]/u.test(old)) {
+		node.data = text;
+		return;
+	}
 	const shorter = Math.min(old.length, text.length);
 	let start = 0;
 	while (start < shorter && old[start] === text[start]) start++;

@@ -7,6 +7,7 @@ import { MERGED, baseOf, isMerged, remember, rememberAll, tie, twinOf } from "..
 import { all, dom } from "../page/dom.js";
 import { SCOPE, inert } from "../page/html.js";
 import { hasEarlierScripts } from "../page/scripts.js";
+import { findRare } from "../page/search.js";
 import { childrenOf } from "./nodes.js";
 import { noteMutations, watchMutations } from "./traces.js";
 
@@ -83,7 +84,7 @@ export function refreshBase(element) {
 /** @param {Element} element has a base @param {string} unmerged selects the parts that are copied again */
 function refresh(element, unmerged) {
 	const base = baseOf(element);
-	for (const part of dom(base).querySelectorAll(unmerged)) {
+	for (const part of findRare(base, unmerged)) {
 		const twin = twinOf(part);
 		if (!dom(base).contains(part)) continue; // it was in an earlier one
 		if (dom(twin)?.isConnected) {
@@ -91,11 +92,12 @@ function refresh(element, unmerged) {
 			if (!isCurrent && (unmerged === UNMERGED || !isMerged(twin) || dom(part).matches(UNMERGED))) copyAgain(twin);
 		} else if (dom(part).matches(ADDED) && dom(twinOf(dom(part).parentNode))?.isConnected) dom(part).remove();
 	}
-	const parts = all(base, HAS_UNMERGED_ATTRIBUTES).filter(twinOf);
+	const root = dom(base).matches(HAS_UNMERGED_ATTRIBUTES) ? [base] : [];
+	const parts = [...root, ...findRare(base, HAS_UNMERGED_ATTRIBUTES)].filter(twinOf);
 	for (const part of parts) copyAttributes(part, twinOf(part));
 	const forms = parts.filter((part) => dom(part).matches(FORM));
 	const portals = forms.map(twinOf).filter((form) => !dom(element).contains(form));
-	for (const root of [element, ...portals]) addOwnNodes(root);
+	for (const shown of [element, ...portals]) addOwnNodes(shown);
 	for (const form of forms) copyErrors(twinOf(form), form);
 	return base;
 }
@@ -112,7 +114,7 @@ function copyAttributes(base, twin) {
 
 /** Adds to the base what the client has added to the forms in an element. @param {Element} root */
 function addOwnNodes(root) {
-	for (const node of dom(root).querySelectorAll(ADDED)) {
+	for (const node of findRare(root, ADDED)) {
 		if (baseOf(node) || !baseOf(node.closest(FORM))) continue;
 		let slot = node; // the node, or a script's wrapper around it
 		while (!baseOf(dom(slot).parentNode)) slot = dom(slot).parentNode;

@@ -3,6 +3,7 @@
 import { changeAttributes } from "../page/attributes.js";
 import { MERGED, baseOf, isMerged, remember, rememberAll, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
+import { findRare } from "../page/search.js";
 import { BaseTree } from "./merge.js";
 import { editText, insertQuietly, move, removeNode, removePortals, staysOn } from "./nodes.js";
 import { formsOutsideComponents, isOutsideComponents, refreshBase } from "./refresh.js";
@@ -11,7 +12,7 @@ import { noteAdded, noteAltered } from "./widgets.js";
 /** @typedef {import("./nodes.js").Tree} Tree */
 
 /** Reports whether an update of an element needs its base. @param {Element} element */
-const needsBase = (element) => isMerged(element) || isOutsideComponents(element) || dom(element).querySelector(MERGED);
+const needsBase = (element) => isMerged(element) || isOutsideComponents(element) || findRare(element, MERGED)[0];
 
 /** Returns what an update compares with an element's new rendering. @param {Element} element @returns {Element} */
 export const renderingOf = (element) => (needsBase(element) ? refreshBase(element) : element);

@@ -58,9 +58,19 @@ export function isOtherRow(old, fresh) {
  */
 export function pairUnkeyed(children, pairs) {
 	const { free, unpaired, kind } = children;
-	const kinds = new Set(unpaired.length ? free.map(kind) : []);
-	if (kinds.size && unpaired.some((element) => kinds.has(kind(element)))) pairElements(children, pairs);
+	if (isOnlyChange(children)) pairs.set(unpaired[0], free[0]);
+	else if (free.length && unpaired.length) {
+		const kinds = new Set(free.map(kind));
+		if (unpaired.some((element) => kinds.has(kind(element)))) pairElements(children, pairs);
+	}
 	pairTexts(children, pairs);
+}
+
+/** Reports whether one element has changed in its position, which is the most common case. @param {Children} children */
+function isOnlyChange({ olds, news, free, unpaired, kind }) {
+	if (free.length !== 1 || unpaired.length !== 1) return false;
+	const [old, fresh] = [free[0], unpaired[0]];
+	return olds.indexOf(old) === news.indexOf(fresh) && kind(old) === kind(fresh) && !isOtherRow(old, fresh);
 }
 
 /**
