@@ -227,6 +227,19 @@ const cases = {
 		update("<div><a id=x></a><svg></svg></div>");
 		return [[inside, $("#x") instanceof HTMLElement], "true,true"];
 	},
+	"a choice of two options is not that of one with a comma"() {
+		const options = (text) => `<form>${text}<select name=s multiple><option selected>a,b<option>a<option>b</select></form>`;
+		show(options("1"));
+		for (const option of $("select").options) option.selected = !option.selected;
+		update(options("2").replace("multiple", "multiple class=wide"));
+		return [sent(), "s=a&s=b"];
+	},
+	"a plain form sends the newest value of its focused field"() {
+		show("<form><input name=a value=old></form>");
+		focus($("input"));
+		update("<form><input name=a value=new></form>");
+		return [[values(), sent(), values()], "old,a=new,new"];
+	},
 	"a video gets another source": loading("<video preload=none><source src=/frame?1></video>", "<video preload=none><source src=/frame?2></video>", true),
 	"a video gets another class": loading("<video></video>", "<video class=wide></video>", false),
 	"a frame gets a sandbox": loading("<iframe></iframe>", "<iframe sandbox=allow-scripts></iframe>", true),
