@@ -249,7 +249,7 @@ func (tab *editTab) show(page string) {
 		case isSelected:
 			name, _ = attr(n.Parent, "name")
 			tab.values.Add(name, n.FirstChild.Data)
-		case !hasName, isDisabled, n.Data == "button", n.Data == "select", (kind == "checkbox" || kind == "radio") && !isChecked:
+		case !hasName, isDisabled, n.Data == "meta", n.Data == "button", n.Data == "select", (kind == "checkbox" || kind == "radio") && !isChecked:
 		case kind == "checkbox" && !hasValue:
 			tab.values.Add(name, "on")
 		case n.Data == "textarea" && n.FirstChild != nil:

@@ -3,7 +3,6 @@ package web_test
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"database/sql"
 	"encoding/json"
 	"errors"
@@ -79,7 +78,7 @@ func TestE1_ValuesThatTheTemplateFormatsStayAndCanBeEdited(t *testing.T) {
 		w.field(`<input @>`, "name", p.Name)
 		w.field(`<input @>`, "rate", fmt.Sprintf("%.2f", p.Rate))
 		w.field(`<input type="date" @>`, "due", p.Due.Format(time.DateOnly))
-		w.WriteString(fmt.Sprintf(`<input name="level" value="%d">`, p.Level))
+		w.WriteString(`<input name="level" value="` + fmt.Sprint(p.Level) + `">`)
 	})
 	late := s.open()
 	s.open().set("name", "Bea").submit(303)
@@ -399,11 +398,9 @@ func TestE5_ActionSendsAnEdit(t *testing.T) {
 	s, ref := newEditSite(t, patron{}, nil), patrons.Ref("1")
 	page := func(*http.Request) (templ.Component, error) {
 		form := formAround(views.Form(changePatron, s.action), runtimetest.Snapshot(t, s.rt, ref), nameAndEmail)
-		return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-			return views.Object(ref).Render(templ.WithChildren(ctx, form), w)
-		}), nil
+		return withChild(views.Object(ref), form), nil
 	}
-	s.post = web.Action(s.live, changePatron, func(*http.Request) (actors.Ref[patron], error) { return ref, nil }, web.Answer{Stay: true, Again: page})
+	s.post = web.Action(s.live, changePatron, firstPatron, web.Answer{Stay: true, Again: page})
 	s.get = page
 	_, err := changePatron.Ask(t.Context(), s.rt, ref, patronEdit{})
 	mustWork(t, err)
