@@ -88,7 +88,9 @@ func (s scene) listOf(wrapper string) string {
 // write adds a text to the end of the paragraph in Trix, and returns the HTML of that paragraph.
 func (s scene) write(row, html, text string) string {
 	s.t.Helper()
-	s.Click(row + " trix-editor") // below the text, so the caret is at its end
+	s.Click(row + " trix-editor")
+	// Browsers differ in where a click below the text puts the caret.
+	s.Eval(`(({editor}) => editor.setSelectedRange(editor.getDocument().getLength() - 1))(document.activeElement)`, nil)
 	s.Keys(text)
 	if html == "" {
 		html = "<div></div>"
