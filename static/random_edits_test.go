@@ -77,8 +77,8 @@ func TestE2_RandomEditsOverwriteNothingThatTheUserHasNotSeen(t *testing.T) {
 		if t.Failed() {
 			t.Fatalf("round %d", i)
 		}
+		t.Logf("round %d: %d stored changes, %d refusals", i, r.commits, r.refusals)
 	}
-	t.Logf("%d stored changes, %d refusals", commits, refusals)
 	if commits < rounds || refusals == 0 {
 		t.Errorf("%d stored changes and %d refusals prove too little", commits, refusals)
 	}
