@@ -15,6 +15,7 @@ import { hasHiddenEntry } from "./hidden.js";
 export function pristine(field) {
 	const form = document.createElement("form"); // a document without a window resets no forms
 	const copy = form.appendChild(field.cloneNode(true));
+	copy.removeAttribute("form"); // Firefox would not reset a field that names another form
 	HTMLFormElement.prototype.reset.call(form); // the field can be called "reset" and hide form.reset
 	return copy;
 }
