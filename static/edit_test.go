@@ -7,6 +7,8 @@ import (
 	"net/http/httptest"
 	"os"
 	"testing"
+
+	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
 // withEditSite runs a test with one window for all of its cases. With LOCKSTEP_TEST_FULL=1 it also runs without data-ls-merge.
@@ -277,8 +279,10 @@ func TestE2_RestoredEntryKeepsItsBase(t *testing.T) {
 		back := func() { p.Eval(`history.back()`, nil) }
 		check("/plain", func() { p.Click("#away") }, back)
 
-		// The browser restores the fields itself. The listener keeps the page out of its cache.
-		check("/live", func() { p.Eval(`addEventListener("unload", () => {}); location.assign("/other")`, nil) }, back)
+		// Chromium restores the fields itself, and Firefox does not on these pages. The listener keeps the page out of its cache.
+		if _, isChromium := p.(*chromiumtest.Page); isChromium {
+			check("/live", func() { p.Eval(`addEventListener("unload", () => {}); location.assign("/other")`, nil) }, back)
+		}
 
 		signIn := func() {
 			s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
