@@ -1,12 +1,14 @@
 package static_test
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"log/slog"
 	"maps"
 	"net/http"
 	"net/http/httptest"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -147,7 +149,7 @@ func newEditSite(t *testing.T, isMerged bool) editSite {
 	}
 	target := func(*http.Request) (actors.Ref[contactCard], error) { return theCard, nil }
 	r := chi.NewRouter()
-	r.Use(s.middleware, live.Middleware)
+	r.Use(s.middleware, withoutRenderingName, live.Middleware)
 	live.Mount(r)
 	for _, path := range []string{"/live", "/plain", "/bare", "/other"} {
 		r.Get(path, live.Page(page))
@@ -168,6 +170,23 @@ func newEditSite(t *testing.T, isMerged bool) editSite {
 	})
 	s.url, s.live = srv.URL, live
 	return s
+}
+
+// withoutRenderingName gives the first field of an edit form a constant name, if the address has the parameter "restores".
+func withoutRenderingName(next http.Handler) http.Handler {
+	name := regexp.MustCompile(`_ls_rendering:[^"]*`)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !r.URL.Query().Has("restores") {
+			next.ServeHTTP(w, r)
+			return
+		}
+		r.Header.Del("Accept-Encoding")
+		recorded := httptest.NewRecorder()
+		next.ServeHTTP(recorded, r)
+		recorded.Body = bytes.NewBufferString(name.ReplaceAllString(recorded.Body.String(), "_ls_rendering:"))
+		recorded.Header().Del("Content-Length")
+		replay(w, recorded)
+	})
 }
 
 // editProbes prepares each page. It lists the outcomes of submits in outcomes, and each value that a conflict has shown in conflictsSeen.
@@ -206,7 +225,7 @@ func (s editSite) load(p window, path string) {
 	s.t.Helper()
 	p.Goto(s.url + path)
 	p.WaitFor(`window.Lockstep`)
-	if path == "/live" {
+	if strings.HasPrefix(path, "/live") {
 		connected(p)
 	}
 }

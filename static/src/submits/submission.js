@@ -242,6 +242,8 @@ class Try {
 function dataOf(form, { values, submitter }) {
 	const data = new FormData(form, submitter);
 	data.delete("_ls_key");
+	// This name changes with the tokens of an edit form, so a repeat would differ from its submit.
+	for (const name of [...data.keys()]) if (name.startsWith("_ls_rendering:")) data.delete(name);
 	for (const name in values) {
 		data.delete(name);
 		for (const value of [values[name]].flat()) data.append(name, value);
