@@ -1,7 +1,8 @@
 // Decides which values that scripts have put into hidden inputs are entries of the user. A widget writes its value
 // after the user has begun to use the form. A time zone or a token is there before.
 
-import { dom } from "../page/dom.js";
+import { baseOf, isMerged, WHOLE } from "../page/base.js";
+import { all, dom } from "../page/dom.js";
 import { hiddenRecordOf, isHidden } from "../page/hidden.js";
 import { formOf } from "./fields.js";
 
@@ -13,6 +14,8 @@ const GESTURES = "pointerdown mousedown pointerup mouseup touchend click keydown
 
 /** @type {Event | undefined} the last event that the user has caused */
 let gesture;
+/** @type {WeakMap<Element, WeakSet<Element>>} the elements of each form when the user began to use it */
+const firstElements = new WeakMap();
 
 /** Reports whether a hidden input has a value that the user has entered through a widget. @param {HTMLInputElement} input */
 export function hasHiddenEntry(input) {
@@ -43,7 +46,29 @@ function onGesture(event) {
 	if (!event.isTrusted || (/^(input|change)$/.test(event.type) && !gesture)) return;
 	gesture = event;
 	const form = formOf(event.target);
-	for (const input of form ? inputsOf(form) : []) hiddenRecordOf(input).beforeUse ??= input.value;
+	if (!form) return;
+	for (const input of inputsOf(form)) hiddenRecordOf(input).beforeUse ??= input.value;
+	if (baseOf(form) && !isMerged(form) && !firstElements.has(form)) firstElements.set(form, new WeakSet(all(form, "*")));
+}
+
+/**
+ * Returns the entries that a script has added to a form as further hidden inputs, such as tags or attachments. A form
+ * with data-ls-merge has none, because all that scripts add to it is theirs to remove.
+ * @param {HTMLFormElement} form
+ * @returns {{input: HTMLInputElement, element: Element}[]} the element is the input, or what was added around it
+ */
+export function addedEntriesOf(form) {
+	const first = firstElements.get(form);
+	if (!first) return [];
+	const mustStay = (/** @type {Element} */ one) =>
+		baseOf(one) || one.matches("input:not([type=hidden]),select,textarea");
+	return inputsOf(form).flatMap((input) => {
+		if (first.has(input) || !input.value || !dom(form).contains(input) || input.closest(`${WHOLE},[data-ls-keep]`))
+			return [];
+		let element = /** @type {Element} */ (input);
+		while (!first.has(dom(element).parentElement)) element = dom(element).parentElement;
+		return all(element, "*").some(mustStay) ? [] : [{ input, element }];
+	});
 }
 
 /**

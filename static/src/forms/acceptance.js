@@ -3,12 +3,14 @@
 import { customsIn, hasCustomEntry } from "../fields/custom.js";
 import { copyErrors, FORM, setRefused, showErrors } from "../fields/errors.js";
 import { fieldsOf, isField } from "../fields/fields.js";
-import { allFieldsOf, resetSent } from "../fields/snapshot.js";
+import { addedEntriesOf } from "../fields/hidden.js";
+import { allFieldsOf, isChangedSince, resetSent } from "../fields/snapshot.js";
 import { isEdited, renderedValue } from "../fields/values.js";
 import { findForm } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { focusNear } from "../updates/focus.js";
 import { morph, prepared } from "../updates/morph.js";
+import { removeNode } from "../updates/nodes.js";
 import { untilFree } from "../updates/waiting.js";
 import { expectReset } from "../updates/whole.js";
 import { copyKey, RESHAPED } from "./adopt.js";
@@ -23,8 +25,8 @@ const loads = new WeakMap();
 const hints = new Map();
 
 const isReshaped = (/** @type {Element} */ form) => dom(form).hasAttribute(RESHAPED);
-const hasEdits = (/** @type {Element} */ form) =>
-	allFieldsOf(form).some(isEdited) || customsIn(form).some(hasCustomEntry);
+const hasEdits = (/** @type {HTMLFormElement} */ form) =>
+	allFieldsOf(form).some(isEdited) || customsIn(form).some(hasCustomEntry) || addedEntriesOf(form).length > 0;
 const hasEditedDefault = (/** @type {HTMLInputElement} */ field) =>
 	isEdited(field) && (field.type === "hidden" ? renderedValue(field) : field.defaultValue);
 
@@ -70,6 +72,7 @@ function reset(form, { snapshot }, showCopy) {
 	const active = /** @type {HTMLInputElement} */ (document.activeElement);
 	const { value, selectionStart, selectionEnd } = dom(active);
 	const rebuildWholes = expectReset(form); // there is no reset event if the user has written on in an editor
+	for (const { input, element } of addedEntriesOf(form)) if (!isChangedSince(input, snapshot)) removeNode(element);
 	resetSent(form, snapshot);
 	rebuildWholes();
 	showErrors(form, new Map());

@@ -5,6 +5,7 @@ import { twinOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { copyErrors } from "../fields/errors.js";
 import { entered, isTick, SHOWN } from "../fields/fields.js";
+import { additionsOf } from "../updates/additions.js";
 import { morph, prepared } from "../updates/morph.js";
 import { renderingOf } from "../updates/tree.js";
 import { pairEchoed } from "../fields/identity.js";
@@ -56,7 +57,11 @@ export function adopt(form, fresh, sent) {
 	dom(fresh).toggleAttribute(RESHAPED, dom(form).hasAttribute(RESHAPED));
 	for (const hook of adoptHooks) hook(form, fresh);
 	prepared.add(fresh);
-	return /** @type {HTMLFormElement} */ (morph(form, fresh));
+	const added = rendered === form ? [] : additionsOf(form);
+	const now = /** @type {HTMLFormElement} */ (morph(form, fresh));
+	// The server's fields or options have replaced those of a script, and no update has them.
+	if (added.some((element) => !element.isConnected)) dom(now).setAttribute(RESHAPED, "");
+	return now;
 }
 
 /**

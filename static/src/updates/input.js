@@ -13,6 +13,7 @@ import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { isHidden } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
+import { Additions } from "./additions.js";
 import { CustomValues } from "./custom.js";
 import { HiddenValues, receiveHidden } from "./hidden.js";
 import { dropEarly, noteDeferred } from "./newest.js";
@@ -97,6 +98,8 @@ export class Input {
 	#updated = [];
 	#hidden;
 	#customs = new CustomValues();
+	/** @type {Additions | undefined} in a merge */
+	#additions;
 
 	/**
 	 * @param {Element} root an element of the page, or its base
@@ -109,6 +112,7 @@ export class Input {
 		dropEarly(current);
 		receiveTexts(current, fresh);
 		this.#hidden = new HiddenValues(root, fresh, shown);
+		if (root !== current) this.#additions = new Additions(current);
 		const isTouched = (/** @type {Element} */ one) =>
 			takesInput(one) && !isHidden(shown(one)) && (hasEntry(shown(one)) || hasFocus(shown(one)));
 		this.touched = new Set(all(root, ENTRIES).filter(isTouched));
@@ -144,6 +148,7 @@ export class Input {
 	finish() {
 		this.#hidden.finish();
 		this.#customs.finish();
+		this.#additions?.replaceOptions();
 		for (const [field, fresh] of this.#updated) this.#settle(field, fresh);
 		for (const field of this.#entries.keys()) {
 			if (!this.#hasOtherAction(field)) continue;
@@ -152,6 +157,7 @@ export class Input {
 			if (field.type === "file") field.value = "";
 			else follow(field, pristine(field));
 		}
+		this.#additions?.replaceFields();
 	}
 
 	/** Reports whether an entry would be sent to another address than before the update. @param {Element} element */
@@ -209,7 +215,10 @@ export class Input {
 		const entry = this.#held(field);
 		const record = recordOf(field);
 		record.outdated = undefined;
-		if (!entry) return follow(field, fresh);
+		if (!entry) {
+			noteStored(field, entered(fresh));
+			return follow(field, fresh);
+		}
 		const { value, rendered, isByUser } = entry;
 		let isLost = false;
 		if (Array.isArray(value)) isLost = !restoreOptions(field, fresh, value);
