@@ -188,3 +188,29 @@ func TestE3_OwnAutosaveIsNoConflict(t *testing.T) {
 	s.deliver(p, newAddress)
 	wantJS(t, p, `conflicts`, "title=NEW")
 }
+
+func TestE6_FormInAPortalSendsTheValuesOfAnUpdateThatWaits(t *testing.T) {
+	p := inChromium(t)
+	s := openAddress(t, p, "data-ls-merge")
+	p.Eval(`document.body.append(save.form)`, nil)
+	arrived, release := s.holdFirst(isSubmit)
+	p.Eval(`void Lockstep.submit(save.form, {values: {title: "x"}, meanwhile: () => { ticks.textContent = "saving" }})`, nil)
+	arrived()
+	s.deliver(p, newAddress)
+	enter(p, "#title", "mine")
+	p.Keys("\r")
+	release()
+	wantOutcomes(t, p, "refused", "accepted")
+	s.wantStored("MINE,Bonn,de")
+}
+
+func TestE3_ValueThatTheUserOnceSentIsAConflictIfAnotherRestoresIt(t *testing.T) {
+	p := inChromium(t)
+	s := openAddress(t, p, "")
+	p.Click("#save")
+	wantOutcomes(t, p, "accepted")
+	s.deliver(p, newAddress)
+	enter(p, "#title", "mine")
+	s.deliver(p, oldAddress)
+	wantJS(t, p, `conflicts`, "title=OLD")
+}

@@ -1,5 +1,6 @@
 // The values that each field has sent. A rendering with such a value shows the user's own save, which is no conflict.
 
+import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { customValue, isCustom } from "./custom.js";
 import { entered, isField } from "./fields.js";
@@ -46,7 +47,10 @@ export function noteSent(fields) {
  */
 export function noteStored(field, value) {
 	const record = recordOf(field);
-	record.sent = record.sent?.slice(Math.max(record.sent.indexOf(normalize(field, value)), 0));
+	if (!record.sent) return;
+	const index = record.sent.indexOf(normalize(field, value));
+	if (index >= 0) record.sent = record.sent.slice(index);
+	else if (!dom(field.form)?.ariaBusy) record.sent = undefined; // the commit of an open submit can still follow
 }
 
 /** Reports whether a field has sent a value. @param {Field} field @param {Value} value */

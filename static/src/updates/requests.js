@@ -5,6 +5,7 @@ import { entered, isField, isTick } from "../fields/fields.js";
 import { discardEntry, showsEarly, showsOutdated } from "../fields/record.js";
 import { allFieldsOf, noteSubmit } from "../fields/snapshot.js";
 import { isSameValue } from "../fields/values.js";
+import { allWithPortals, baseOf, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { renderedHidden } from "../page/hidden.js";
 import { attribute, own, parse, SCOPE } from "../page/html.js";
@@ -77,15 +78,25 @@ function partsOf(place, { h, d = [] }) {
  * @returns {[Element, Element][]}
  */
 function renderingIn(form, element, html, scope) {
-	const isAround = dom(element).contains(form) && dom(form).closest(SCOPE) === scope;
+	const isAround = allWithPortals(element, "form").includes(form) && renderedIn(form, SCOPE) === scope;
 	if (!isAround && !dom(form).contains(element)) return [];
 	const fresh = parse(html, dom(element).parentElement).firstElementChild;
 	if (!fresh) return [];
 	if (!isAround) return describe(element) === describe(fresh) ? [[element, fresh]] : [];
 	const description = describe(form);
-	const [olds, news] = [element, fresh].map((root) => all(root, "form").filter((one) => describe(one) === description));
+	const isAlike = (/** @type {Element} */ one) => describe(one) === description;
+	const [olds, news] = [element, fresh].map((root) => allWithPortals(root, "form").filter(isAlike));
 	return olds.length === 1 && news.length === 1 ? [[form, news[0]]] : [];
 }
+
+/**
+ * Returns the nearest matching element in which the server has rendered another one. A script can have moved that out.
+ * @param {Element} element
+ * @param {string} selector
+ * @returns {Element | undefined}
+ */
+const renderedIn = (element, selector) =>
+	twinOf(dom(baseOf(element))?.closest(selector)) ?? dom(element).closest(selector);
 
 /** Returns what says which record a form or a part of it is about. @param {Element} element */
 function describe(element) {
@@ -94,7 +105,7 @@ function describe(element) {
 	return JSON.stringify([
 		keyOf(element),
 		attribute(element, "action"),
-		dom(dom(element).closest("[data-ls-item]"))?.getAttribute("data-ls-item"),
+		dom(renderedIn(element, "[data-ls-item]"))?.getAttribute("data-ls-item"),
 		hidden.map((input) => [input.name, renderedHidden(input)]),
 	]);
 }
