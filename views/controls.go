@@ -45,6 +45,9 @@ func readControls(content []byte, inObject bool, shown *editform.Content) {
 			}
 			if c.Name == FieldRerender && !c.IsDisabled {
 				shown.Resized[resizedList(c.Value)] = true
+				if row, ok := strings.CutPrefix(c.Value, removeRow); ok {
+					shown.Removable[row] = true
+				}
 			}
 		}
 	}

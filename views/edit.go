@@ -49,7 +49,7 @@ func (e editForm) complete(ctx context.Context, content []byte, firstField int) 
 		return settleValues(filled), rendering.Tokens(), nil
 	}
 	stored := rendering
-	if page.edit.NeedsStoredRows() {
+	if rendering.NeedsStoredRows(page.edit) {
 		var err error
 		if stored, err = e.describeStored(ctx); err != nil {
 			return nil, nil, err
@@ -68,7 +68,8 @@ func (e editForm) complete(ctx context.Context, content []byte, firstField int) 
 func (e editForm) describe(content []byte, firstField int) (*editform.Rendering, []byte) {
 	page := e.frame.page
 	shown := editform.Content{
-		Actions: []string{e.action}, Values: map[string]any{}, Lists: map[string]editform.List{}, Resized: map[string]bool{}, Language: page.Language,
+		Actions: []string{e.action}, Values: map[string]any{}, Lists: map[string]editform.List{}, Language: page.Language,
+		Resized: map[string]bool{}, Removable: map[string]bool{},
 	}
 	pristine := &rendering{fields: page.fields}
 	if e.frame.outcome() != nil {

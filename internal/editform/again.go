@@ -27,10 +27,11 @@ type Conflict struct {
 // placeholder is the token of a field that was changed without one. It is not authentic, so the user has to resolve a conflict.
 const placeholder = "-.-"
 
-// NeedsStoredRows reports whether Rendering.Again needs a rendering without the rows of the request.
-func (q *Request) NeedsStoredRows() bool {
-	for name, field := range q.fields {
-		if _, isConflict := q.conflicts[name]; field.Row != nil && (isConflict || field.state == unsealed) {
+// NeedsStoredRows reports whether Again needs a rendering without the rows of the request.
+func (r *Rendering) NeedsStoredRows(q *Request) bool {
+	for name, now := range r.fields {
+		sent, isList := q.fields[name], edit.FieldsOf(r.form.Record).Named(name).Row != nil
+		if _, isConflict := q.conflicts[name]; isList && (isConflict || sent == nil && len(now.Rows) > 0 || sent != nil && sent.state == unsealed) {
 			return true
 		}
 	}
@@ -38,7 +39,7 @@ func (q *Request) NeedsStoredRows() bool {
 }
 
 // Again returns the tokens and the conflicts of a form that answers a request. A field keeps its entry together with its token. The
-// rendering stored has the stored rows of the lists, see Request.NeedsStoredRows. The function translate gets texts of the library.
+// rendering stored has the stored rows of the lists, see NeedsStoredRows. The function translate gets texts of the library.
 func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) string) Again {
 	again := Again{Fresh: map[string]bool{}}
 	for _, f := range edit.FieldsOf(r.form.Record).All {
@@ -46,6 +47,7 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 		if now == nil {
 			continue
 		}
+		now.copySkipped(stored.fields[f.Name])
 		fresh := token{r.addresses, *now}
 		var text string
 		switch {
@@ -69,6 +71,18 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 		}
 	}
 	return again
+}
+
+// copySkipped marks the items of a list that a request has no row for, and that the template skips when it shows all. stored may be nil.
+func (s *seen) copySkipped(stored *seen) {
+	if stored == nil || len(stored.Rows) != len(s.Rows) {
+		return
+	}
+	for i, row := range s.Rows {
+		if row.Index == noRow {
+			s.Rows[i].IsSkipped = stored.Rows[i].IsSkipped
+		}
+	}
 }
 
 // echo returns the token that a request has sent for a field. It adds what the form offers only now: further buttons, or changes of a list.

@@ -15,12 +15,13 @@ import (
 
 // Content is what a template has rendered in a form, with the values of the template and not the entries of a request.
 type Content struct {
-	Actions  []string // of the form, and then of its buttons
-	Controls []Control
-	Values   map[string]any  // that views.Field was given, by name
-	Lists    map[string]List // that views.Rows was given, by name
-	Resized  map[string]bool // the lists that have a button to add or remove a row
-	Language string
+	Actions   []string // of the form, and then of its buttons
+	Controls  []Control
+	Values    map[string]any  // that views.Field was given, by name
+	Lists     map[string]List // that views.Rows was given, by name
+	Resized   map[string]bool // the lists that have a button to add or remove a row
+	Removable map[string]bool // the rows that have a button to remove them
+	Language  string
 }
 
 // List is a call of views.Rows.
@@ -239,6 +240,7 @@ func (r *Rendering) describeList(name string, f *edit.Field, n *node[Control]) *
 		}
 		prefix := rowName(name, shown.Index)
 		row.Index, row.Cells = shown.Index, r.describeGroup(prefix+".", f.Row, n.rows[shown.Index], item)
+		row.IsSkipped = len(row.Cells) == 0 && !r.content.Removable[prefix]
 		for cell := range maps.Values(row.Cells) {
 			s.IsFixed = s.IsFixed && cell.IsFixed
 		}

@@ -33,7 +33,12 @@ func (q *Request) compareList(name string, f *edit.Field, was *seen, n *node[str
 		c.saved.Rows, sums[i] = append(c.saved.Rows, saved), saved.Sum
 	}
 	for position, row := range was.Rows {
-		if !isKept[position] {
+		switch {
+		case isKept[position]:
+		case row.IsSkipped: // edit.Edit.Merge puts it at the end
+			row.Index = noRow
+			c.saved.Rows, sums = append(c.saved.Rows, row), append(sums, row.Sum)
+		default:
 			c.list.Removed, isChanged = append(c.list.Removed, edit.Item{Sum: row.Sum, Position: position}), true
 		}
 	}
@@ -55,7 +60,7 @@ type sentRow struct {
 
 // compareRow returns a row that shows a stored item as it is submitted, and its changed fields.
 func (q *Request) compareRow(row sentRow, was seenRow) (saved seenRow, changed map[string]*edit.List) {
-	saved, changed = seenRow{Sum: was.Sum, Cells: map[string]*seen{}}, map[string]*edit.List{}
+	saved, changed = seenRow{Sum: was.Sum, Cells: map[string]*seen{}, IsSkipped: was.IsSkipped}, map[string]*edit.List{}
 	maps.Copy(saved.Cells, was.Cells)
 	if own := q.rowTokens[row.name]; !own.IsAdded && own.Sum == was.Sum {
 		maps.Copy(saved.Cells, own.Cells)

@@ -58,6 +58,8 @@ type seenRow struct {
 	Key   string           `json:"k,omitempty"` // as in form.ShownRow
 	Sum   edit.Sum         `json:"s"`
 	Cells map[string]*seen `json:"c,omitempty"`
+
+	IsSkipped bool `json:"x,omitempty"` // the template shows neither a field of it nor a button to remove it, so it always stays
 }
 
 const noRow = -1

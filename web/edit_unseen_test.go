@@ -1,0 +1,30 @@
+package web_test
+
+import (
+	"testing"
+
+	"github.com/lockstep-go/lockstep/views"
+)
+
+func TestE4_RowsThatTheTemplateSkipsAreNeverRemoved(t *testing.T) {
+	s := newEditSite(t, withLoans(loanA, loanB), func(w *editTemplate, p patron) {
+		for row, loan := range views.Rows(w.ctx, "loans", p.Loans) {
+			if loan.ID == loanA.ID {
+				w.field(`<input @>`, row.Name("title"), loan.Title)
+			} else if loan.Title == "Removable" {
+				w.with(`<button @>Remove</button>`, row.Remove())
+			}
+		}
+	})
+	s.open().set("_ls_shown").set("loans.0.title", "A2").submit(303)
+	s.want(withLoans(retitled(loanA, "A2"), loanB))
+
+	tab := s.open().set("loans.0.title", "A3")
+	s.change(func(p *patron) { p.Loans = []patronLoan{loanA, loanB, loanC} })
+	tab.submit(422).set("_ls_choice:loans", "mine").submit(303)
+	s.want(withLoans(retitled(loanA, "A3"), loanB, loanC))
+
+	s.change(func(p *patron) { p.Loans = []patronLoan{loanA, retitled(loanB, "Removable"), loanC} })
+	s.open().press("remove:loans.1").submit(303)
+	s.want(withLoans(loanA, loanC))
+}
