@@ -105,14 +105,14 @@ type rowList struct {
 	rows  []form.ShownRow // with Index and Position
 
 	isUpdatedAlone bool // see frame.isUpdatedAlone
-	isInEdit       bool // it is rendered for the request of an edit form
+	hasOtherKeys   bool // it is rendered for the request of an edit form that was sealed with other web.Config.Keys
 }
 
 func newRowList(f frame, name string, items reflect.Value) *rowList {
 	l := &rowList{name: name, items: itemKeys{slice: items}}
 	if f.page != nil {
 		l.items.sealer, l.isUpdatedAlone = f.page.Sealer, f.isUpdatedAlone()
-		l.isInEdit = f.page.edit != nil
+		l.hasOtherKeys = f.page.edit.HasOtherKeys(name)
 	}
 	return l
 }
@@ -226,7 +226,7 @@ func (s *sentForm) findItems(l *rowList, shown form.ShownList, rows []form.Shown
 		})
 	}
 	// An edit would replace the items of rows that have none. So if web.Config.Keys has changed all keys, it goes by the positions.
-	hasLostKeys := l.isInEdit && len(shown.Hidden) == 0 && !slices.Contains(isTaken, true)
+	hasLostKeys := l.hasOtherKeys && len(shown.Hidden) == 0 && !slices.Contains(isTaken, true)
 	if (!shown.Strict || hasLostKeys) && shown.Items == l.items.count() {
 		pair(func(row form.ShownRow) int { return row.Position }) // an item that has changed
 	}

@@ -28,3 +28,13 @@ func TestE4_RowsThatTheTemplateSkipsAreNeverRemoved(t *testing.T) {
 	s.open().press("remove:loans.1").submit(303)
 	s.want(withLoans(loanA, loanC))
 }
+
+func TestE2_KeepMineGivesNoRowToAnotherItem(t *testing.T) {
+	withAndWithoutIDs(t, func(t *testing.T, content func(*editTemplate, patron)) {
+		s := newEditSite(t, withLoans(loanA), content)
+		tab := s.open().set("loans.0.title", "Mine")
+		s.change(func(p *patron) { p.Loans = []patronLoan{loanC} })
+		tab.submit(422).set("_ls_choice:loans", "mine").submit(303)
+		s.want(withLoans(patronLoan{Title: "Mine", Fee: 1.23}))
+	})
+}

@@ -48,6 +48,8 @@ type sentField struct {
 	token token  // has only Untouched unless the state is sealed
 	state fieldState
 	saved *seen // the field as it is submitted, if the user has changed it
+
+	hasCurrentKey bool // its token is sealed with the first of Form.Keys
 }
 
 type fieldState int
@@ -145,6 +147,7 @@ func (q *Request) readTokens(values url.Values) {
 			continue
 		}
 		t, isAuthentic := q.form.read(f.Name, sent.text)
+		sent.hasCurrentKey = isAuthentic && q.form.hasCurrentKey(f.Name, sent.text)
 		switch isValid := isAuthentic && q.isAddressed(t.Addresses); {
 		case choice == UseSaved:
 			sent.state = reset
@@ -261,6 +264,15 @@ func (q *Request) IsReset(name string) bool {
 	}
 	sent := q.fields[q.form.FieldOf(name)]
 	return sent != nil && sent.state == reset
+}
+
+// HasOtherKeys reports whether a name in the form belongs to a field whose token was not sealed with the current key. The receiver may be nil.
+func (q *Request) HasOtherKeys(name string) bool {
+	if q == nil {
+		return false
+	}
+	sent := q.fields[q.form.FieldOf(name)]
+	return sent != nil && !sent.hasCurrentKey
 }
 
 // Bases returns a token for each field that the user has changed, with the submitted value as its base. applied is the edit after the fill

@@ -105,6 +105,16 @@ func (f Form) read(name, text string) (t token, ok bool) {
 	return t, ok
 }
 
+// hasCurrentKey reports whether an authentic token is sealed with the first key.
+func (f Form) hasCurrentKey(name, text string) bool {
+	if len(f.Keys) == 1 {
+		return true
+	}
+	f.Keys = f.Keys[:1]
+	_, ok := f.read(name, text)
+	return ok
+}
+
 func firstMark(marks form.Marks) string {
 	for mark := range marks.All() {
 		return string(mark)
