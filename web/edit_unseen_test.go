@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
 )
 
 func TestE4_RowsThatTheTemplateSkipsAreNeverRemoved(t *testing.T) {
@@ -37,4 +38,23 @@ func TestE2_KeepMineGivesNoRowToAnotherItem(t *testing.T) {
 		tab.submit(422).set("_ls_choice:loans", "mine").submit(303)
 		s.want(withLoans(patronLoan{Title: "Mine", Fee: 1.23}))
 	})
+}
+
+func TestE2_KeepMineWorksIfAReadOnlyFieldOfARowHasChanged(t *testing.T) {
+	for _, restarts := range []bool{false, true} {
+		s := newEditSite(t, withLoans(loanA), func(w *editTemplate, p patron) {
+			for row, loan := range views.Rows(w.ctx, "loans", p.Loans) {
+				w.field(`<input @>`, row.Name("title"), loan.Title)
+				w.field(`<input readonly @>`, row.Name("shelf"), loan.Shelf)
+			}
+		})
+		tab, moved := s.open().set("loans.0.title", "Mine"), loanA
+		moved.Shelf = "s9"
+		s.change(func(p *patron) { p.Loans = []patronLoan{moved} })
+		if restarts {
+			s.restart(web.Config{})
+		}
+		tab.submit(422).submit(422, "<q>A, s9</q>").set("_ls_choice:loans", "mine").submit(303)
+		s.want(withLoans(retitled(moved, "Mine")))
+	}
 }

@@ -48,6 +48,9 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 			continue
 		}
 		now.copySkipped(stored.fields[f.Name])
+		if _, isConflict := q.conflicts[f.Name]; isConflict || sent != nil && sent.state == unsealed {
+			now.allowEchoes(q.values[f.Name])
+		}
 		fresh := token{r.addresses, *now}
 		var text string
 		switch {
@@ -81,6 +84,23 @@ func (s *seen) copySkipped(stored *seen) {
 	for i, row := range s.Rows {
 		if row.Index == noRow {
 			s.Rows[i].IsSkipped = stored.Rows[i].IsSkipped
+		}
+	}
+}
+
+// allowEchoes makes the sent values of the fixed fields in the stored rows of a list count as untouched. The form shows these older values,
+// and the user could not correct them. sent may be nil.
+func (s *seen) allowEchoes(sent *node[string]) {
+	if sent == nil {
+		return
+	}
+	for _, row := range s.Rows {
+		for name, cell := range row.Cells {
+			values := sent.rows[row.Index][name]
+			cell.allowEchoes(values)
+			if hash := values.hash(asSent); cell.IsFixed && !cell.Untouched.has(hash) {
+				cell.Untouched += hash
+			}
 		}
 	}
 }
