@@ -151,3 +151,14 @@ func settleValues(content []byte) []byte {
 	}
 	return e.result()
 }
+
+// withEmptyOptions makes an empty option the first one of the selects that have one of the names.
+func withEmptyOptions(content []byte, names map[string]bool) []byte {
+	e := editor{text: content}
+	for t := range tags(content) {
+		if name, _ := t.attribute(content, "name"); !t.closing && string(t.name) == "select" && names[name] {
+			e.replace(t.end, t.end, `<option value=""></option>`)
+		}
+	}
+	return e.result()
+}

@@ -39,6 +39,10 @@ func (c *formComponent) editIn(f frame, children templ.Component) editForm {
 func (e editForm) complete(ctx context.Context, content []byte, firstField int) (filled []byte, hidden []editform.Hidden, _ error) {
 	page := e.frame.page
 	rendering, filled := e.describe(content, firstField)
+	if names := rendering.SelectsWithoutValue(); len(names) > 0 {
+		content = withEmptyOptions(content, names)
+		rendering, filled = e.describe(content, firstField)
+	}
 	if err := e.check(rendering, page.fields[firstField:]); err != nil {
 		return nil, nil, err
 	}

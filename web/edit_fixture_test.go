@@ -248,7 +248,10 @@ func (tab *editTab) show(page string) {
 		switch _, isDisabled := attr(n, "disabled"); {
 		case isSelected:
 			name, _ = attr(n.Parent, "name")
-			tab.values.Add(name, n.FirstChild.Data)
+			if !hasValue {
+				value = n.FirstChild.Data
+			}
+			tab.values.Add(name, value)
 		case !hasName, isDisabled, n.Data == "meta", n.Data == "button", n.Data == "select", (kind == "checkbox" || kind == "radio") && !isChecked:
 		case kind == "checkbox" && !hasValue:
 			tab.values.Add(name, "on")

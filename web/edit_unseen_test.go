@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/views"
@@ -56,5 +57,21 @@ func TestE2_KeepMineWorksIfAReadOnlyFieldOfARowHasChanged(t *testing.T) {
 		}
 		tab.submit(422).submit(422, "<q>A, s9</q>").set("_ls_choice:loans", "mine").submit(303)
 		s.want(withLoans(retitled(moved, "Mine")))
+	}
+}
+
+func TestE1_FirstOptionCanBeChosenIfNoneIsStored(t *testing.T) {
+	record := patron{Name: "Ada", Color: "retired"}
+	s := newEditSite(t, record, func(w *editTemplate, p patron) {
+		w.field(`<input @>`, "name", p.Name)
+		w.field(`<select @><option>red</option><option>blue</option></select>`, "color", p.Color)
+		w.field(`<select @><option>1</option><option>2</option></select>`, "level", p.Level)
+	})
+	s.open().set("color", "").set("level", "").set("name", "").submit(422).set("color", "").set("level", "").set("name", "Bea").submit(303)
+	s.want(patron{Name: "Bea", Color: "retired"})
+	s.open().set("color", "red").set("level", "1").submit(303)
+	s.want(patron{Name: "Bea", Color: "red", Level: 1})
+	if page := s.open().html; strings.Contains(page, `<option value=""`) {
+		t.Errorf("a select with its stored value has an empty option: %s", page)
 	}
 }

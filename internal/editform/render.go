@@ -249,6 +249,22 @@ func (r *Rendering) describeList(name string, f *edit.Field, n *node[Control]) *
 	return s
 }
 
+// SelectsWithoutValue returns the fields of the record whose select has no option for their value, so that a browser shows another one.
+// That would count as untouched, and the user could never choose it.
+func (r *Rendering) SelectsWithoutValue() map[string]bool {
+	names := map[string]bool{}
+	for _, f := range edit.FieldsOf(r.form.Record).All {
+		n := r.controls[f.Name]
+		if n == nil || len(n.values) != 1 || n.values[0].IsDisabled || member.IsMany(f.Type) {
+			continue
+		}
+		if shown := n.values[0].selected(asBrowser); len(shown) == 1 && !shown[0].IsSelected && shown[0].Value != "" {
+			names[f.Name] = true
+		}
+	}
+	return names
+}
+
 // Hidden is a hidden input.
 type Hidden struct{ Name, Value string }
 
