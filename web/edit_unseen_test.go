@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 
@@ -74,4 +75,26 @@ func TestE1_FirstOptionCanBeChosenIfNoneIsStored(t *testing.T) {
 	if page := s.open().html; strings.Contains(page, `<option value=""`) {
 		t.Errorf("a select with its stored value has an empty option: %s", page)
 	}
+}
+
+func TestE4_NestedStructCanBeSetToNil(t *testing.T) {
+	s := newEditSite(t, patron{Name: "Ada", Home: &patronHome{"Bonn", "Main"}}, nameAndEmail)
+	s.answer.Editable = []string{"home"}
+	for _, tc := range []struct {
+		document string
+		want     *patronHome
+	}{
+		{`{"from":{"home":{"city":"Bonn","street":"Main"}},"to":{"home":{"city":"","street":""}}}`, &patronHome{}},
+		{`{"from":{},"to":{"home":{"city":"Ulm"}}}`, &patronHome{City: "Ulm"}},
+		{`{"from":{"home":{"city":"Ulm"}},"to":{"home":null}}`, nil},
+	} {
+		if w := s.send("/", "application/json", tc.document); w.Code != http.StatusOK {
+			t.Fatalf("%s: %d %s", tc.document, w.Code, w.Body)
+		}
+		s.want(patron{Name: "Ada", Home: tc.want})
+	}
+	s.change(func(p *patron) { p.Home = &patronHome{"Bonn", "Main"} })
+	s.fill = append(s.fill, func(_ *http.Request, e *patronEdit) error { return e.Set("home", nil) })
+	s.open().submit(303)
+	s.want(patron{Name: "Ada"})
 }

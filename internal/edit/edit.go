@@ -27,6 +27,9 @@ func New() Edit { return Edit{map[string]reflect.Value{}, map[string]Change{}} }
 type Change struct {
 	Base *Base `json:"base,omitempty"` // nil if the value replaces any stored one
 	List *List `json:"list,omitempty"` // nil if the value replaces the field as a whole
+
+	// Nil names a nested struct around the field whose pointer becomes nil, unless one of its fields has a value afterwards.
+	Nil string `json:"nil,omitempty"`
 }
 
 // Holder is what actors.Edit embeds, so that the library reaches its changes and applications do not.
@@ -142,7 +145,7 @@ func (e Edit) With(record reflect.Type, name string, value any) (Edit, error) {
 	maps.Copy(next.Changes, e.Changes)
 	for f := range fields.WithOmitted() {
 		if f.Name == name || strings.HasPrefix(f.Name, name+".") {
-			next.Values[f.Name], next.Changes[f.Name] = f.Get(whole), Change{}
+			next.Values[f.Name], next.Changes[f.Name] = f.Get(whole), Change{Nil: f.nilAround(whole)}
 		}
 	}
 	return next, nil

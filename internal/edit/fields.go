@@ -131,6 +131,17 @@ func (f *Field) Get(record reflect.Value) reflect.Value {
 	return v
 }
 
+// nilAround returns the name of the outermost nested struct around the field that is a nil pointer in a record, or "".
+func (f *Field) nilAround(record reflect.Value) string {
+	fields := FieldsOf(member.Indirect(record.Type()))
+	for i, c := range f.Name {
+		if outer := fields.settable[f.Name[:i]]; c == '.' && outer != nil && outer.Type.Kind() == reflect.Pointer && outer.Get(record).IsNil() {
+			return outer.Name
+		}
+	}
+	return ""
+}
+
 // Set sets the field in a record or a row. It replaces each struct that a pointer on the way leads to with a copy, so that it does not change
 // another record which shares that struct. A zero value leaves a nil pointer on the way nil.
 func (f *Field) Set(record, value reflect.Value) {

@@ -2,6 +2,8 @@ package edit
 
 import (
 	"reflect"
+	"slices"
+	"strings"
 )
 
 // List says what has become of the rows of a list.
@@ -53,7 +55,21 @@ func (e Edit) Merge(record reflect.Value) (conflicts []Conflict) {
 			conflicts = append(conflicts, Conflict{f.Name, &found})
 		}
 	}
+	for _, change := range e.Changes {
+		dropIfEmpty(record, change.Nil)
+	}
 	return conflicts
+}
+
+// dropIfEmpty makes the nested struct with a name zero if all its fields are. It ignores a name that the record does not have.
+func dropIfEmpty(record reflect.Value, name string) {
+	fields := FieldsOf(record.Type())
+	hasValue := func(f *Field) bool {
+		return strings.HasPrefix(f.Name, name+".") && Precision{}.Sum(f, f.Get(record)) != 0
+	}
+	if nested := fields.settable[name]; nested != nil && fields.Named(name) == nil && !slices.ContainsFunc(fields.All, hasValue) {
+		nested.Set(record, reflect.Zero(nested.Type))
+	}
 }
 
 // merge returns the new value of a field. The receiver may be nil.
