@@ -89,8 +89,13 @@ func (e Edit[T]) Value() T {
 }
 
 // Changed reports whether the user has changed a field, or Set was called for it. For a nested struct it reports whether that is so for one of
-// its fields. It returns false for any other name, including one inside of a list.
-func (e Edit[T]) Changed(field string) bool { return edit.In(&e).Changed(field) }
+// its fields. It panics for any other name, including one inside of a list, so that a misspelt name in a policy allows nothing.
+func (e Edit[T]) Changed(field string) bool {
+	if record := reflect.TypeFor[T](); !edit.FieldsOf(record).Has(field) {
+		panic(fmt.Sprintf("actors: Edit.Changed: %s has no field %q: fields have the names of its JSON, and a list is one field", record, field))
+	}
+	return edit.In(&e).Changed(field)
+}
 
 // Set makes Apply set a field or a nested struct, whatever is stored and whatever the user has entered. It is meant for fill functions, and
 // also takes a closed field and a zero value. It returns an error if T has no such field, or if that cannot hold the value. Nil is the zero value.

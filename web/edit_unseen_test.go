@@ -98,3 +98,15 @@ func TestE4_NestedStructCanBeSetToNil(t *testing.T) {
 	s.open().submit(303)
 	s.want(patron{Name: "Ada"})
 }
+
+func TestE4_MisspeltNameInChangedLetsNothingPass(t *testing.T) {
+	s := newEditSite(t, patron{Name: "Ada"}, nameAndEmail)
+	s.fill = append(s.fill, func(_ *http.Request, e *patronEdit) error {
+		if e.Changed("Email") {
+			return &web.Error{Status: http.StatusForbidden}
+		}
+		return nil
+	})
+	s.open().set("email", "new").submit(500)
+	s.want(patron{Name: "Ada"})
+}

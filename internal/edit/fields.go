@@ -92,6 +92,9 @@ func (all *Fields) WithOmitted() iter.Seq[*Field] {
 // Named returns the field with a name, or nil.
 func (all *Fields) Named(name string) *Field { return all.byName[name] }
 
+// Has reports whether a name is that of a field, of one that JSON leaves out, or of a nested struct.
+func (all *Fields) Has(name string) bool { return all.settable[name] != nil }
+
 // ID returns the field that identifies the record or the row, or nil.
 func (all *Fields) ID() *Field {
 	if i := slices.IndexFunc(all.All, func(f *Field) bool { return f.IsID }); i >= 0 {
