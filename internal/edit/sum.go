@@ -1,6 +1,7 @@
 package edit
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -121,11 +122,31 @@ func (p Precision) valueSum(v reflect.Value, depth int) Sum {
 		}
 		return ListSum(elements)
 	}
-	text, err := marshal(v)
-	if err != nil { // NaN, for example
-		text = fmt.Append(nil, v)
+	text := textOf(v)
+	if v.Kind() == reflect.Struct && isTextOfZero(text, v.Type()) { // a decimal 0 can have allocated its digits
+		return 0
 	}
 	return hash(text)
+}
+
+// textOf returns the JSON of a value, or another text if that does not tell values apart.
+func textOf(v reflect.Value) []byte {
+	text, err := marshal(v)
+	if err != nil { // NaN, for example
+		return fmt.Append(nil, v)
+	}
+	if string(text) == "{}" { // it may have only unexported fields
+		if s, ok := reflect.TypeAssert[fmt.Stringer](clone(v, 0).Addr()); ok {
+			return []byte(s.String())
+		}
+	}
+	return text
+}
+
+// isTextOfZero reports whether textOf returns a text for the zero value of a type. It returns false if the type's methods panic for that.
+func isTextOfZero(text []byte, typ reflect.Type) bool {
+	defer func() { _ = recover() }()
+	return bytes.Equal(text, textOf(reflect.Zero(typ)))
 }
 
 func (p Precision) roundedSum(number float64) Sum {
