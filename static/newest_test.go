@@ -214,3 +214,17 @@ func TestE3_ValueThatTheUserOnceSentIsAConflictIfAnotherRestoresIt(t *testing.T)
 	s.deliver(p, oldAddress)
 	wantJS(t, p, `conflicts`, "title=OLD")
 }
+
+func TestE6_SubmitThatWaitsForAnEarlierOneSendsTheNewestValues(t *testing.T) {
+	p := inChromium(t)
+	s := openAddress(t, p, "")
+	arrived, release := s.holdFirst(isSubmit)
+	enter(p, "#title", "x")
+	p.Keys("\r")
+	arrived()
+	p.Keys("yz\r")
+	s.deliver(p, newAddress)
+	release()
+	wantOutcomes(t, p, "refused", "accepted")
+	s.wantStored("XYZ,Bonn,de")
+}

@@ -2,7 +2,7 @@
 
 import { lostTexts, snapshotOf } from "../fields/snapshot.js";
 import { showAcceptance } from "../forms/acceptance.js";
-import { BASE } from "../forms/controls.js";
+import { BASE, EDIT } from "../forms/controls.js";
 import { quoteEntries, showRefusal } from "../forms/refusal.js";
 import { addressOf, headersOf } from "../forms/request.js";
 import { Save } from "../forms/save.js";
@@ -23,6 +23,7 @@ import { announce } from "../page/events.js";
 import { attribute } from "../page/html.js";
 import { translate } from "../page/translate.js";
 import { expect } from "../updates/pending.js";
+import { followUntouched } from "../updates/requests.js";
 import { readAnswer, unanswered } from "./answer.js";
 import { post } from "./post.js";
 
@@ -55,6 +56,11 @@ export class Submission {
 	previous;
 	/** @type {string | undefined} the key from before a sign-in, if this submit has taken it */
 	keptKey;
+	/**
+	 * @type {((data: FormData) => void) | undefined} gives untouched fields their newest values. It is removed when a
+	 * request with the key may have been made, because a repeat must have the same data.
+	 */
+	catchUp;
 	isAboutOther = false; // a visit has made its form one for another record
 	hasLeft = false; // a visit has led to another path since it was sent, so its next page does not follow
 
@@ -75,6 +81,8 @@ export class Submission {
 		this.from = original?.from ?? location.pathname + location.search;
 		this.data = original?.data ?? dataOf(form, options); // without the key
 		this.save = new Save(form, this.data, original ? [...this.data.keys()] : Object.keys(options.values ?? {}));
+		// The server ignores the untouched fields of an edit form.
+		if (!original && !dom(form).matches(EDIT)) this.catchUp = followUntouched(form, Object.keys(options.values ?? {}));
 		this.snapshot = snapshotOf(original ? document.createElement("form") : form);
 		this.isMultipart = /^multipart/i.test(submitter?.getAttribute("formenctype") ?? attribute(form, "enctype"));
 		// Click in machine.js explains these two.
@@ -150,6 +158,8 @@ export class Submission {
 
 	/** @param {string} key @param {Parameters<typeof post>[1]} notify @returns {Promise<Answer>} */
 	async post(key, notify) {
+		for (const one of [this.data, this.#uploaded]) if (one && !this.keptKey) this.catchUp?.(one);
+		this.catchUp = undefined;
 		const data = copyOf(this.#uploaded ?? this.data);
 		data.set("_ls_key", key);
 		this.save.send(data);

@@ -79,6 +79,7 @@ function click(submission, counts) {
 		if (command.type === "take") {
 			replaced = submissions.get(command.id);
 			submissions.set(command.id, submission);
+			if (replaced && !replaced.catchUp) submission.catchUp = undefined;
 			// Wrong fields show that these entries are not stored, and the user can have resolved a conflict since.
 			const isRepeat = replaced?.content === content && replaced.current.answer.reply !== "wrong fields";
 			if (replaced && isRepeat) submission.save.repeat(replaced.save);

@@ -2,7 +2,8 @@
 
 import { FORM } from "../fields/errors.js";
 import { entered, isField, isTick } from "../fields/fields.js";
-import { discardEntry, showsEarly, showsOutdated } from "../fields/record.js";
+import { groupBy } from "../fields/identity.js";
+import { discardEntry, hasEntry, recordOf, showsEarly, showsOutdated } from "../fields/record.js";
 import { allFieldsOf, noteSubmit } from "../fields/snapshot.js";
 import { isSameValue } from "../fields/values.js";
 import { allWithPortals, baseOf, twinOf } from "../page/base.js";
@@ -117,16 +118,49 @@ function valuesOf(field) {
 	return [entered(field)].flat().map(String);
 }
 
+/**
+ * Replaces the values of a name in the data of a form by those that its fields have now.
+ * @param {FormData} data
+ * @param {HTMLFormElement} form
+ * @param {string} name
+ */
+function readAgain(data, form, name) {
+	const fields = [...dom(form).elements].filter((field) => isField(field) && field.name === name);
+	const [first, ...others] = name ? fields.flatMap(valuesOf) : [];
+	if (first === undefined) data.delete(name);
+	else data.set(name, first);
+	for (const value of others) data.append(name, value);
+}
+
+/**
+ * Notes the untouched fields of a form whose request can have to wait, behind another one or for its files.
+ * @param {HTMLFormElement} form
+ * @param {string[]} given the names whose values do not come from the form
+ * @returns {(data: FormData) => void} gives the data the values that these fields have got meanwhile
+ */
+export function followUntouched(form, given) {
+	const isUntouched = (/** @type {Field} */ field) => !hasEntry(field) && recordOf(field).state !== "typed";
+	// The offset of a datetime-local is in the form's record, which must stay that of its rows.
+	const canFollow = (/** @type {Field} */ field) =>
+		isUntouched(field) && isShown(field) && !/^(file|datetime-local)$/.test(field.type);
+	const groups = [...groupBy(allFieldsOf(form), (field) => field.name)]
+		.filter(([name, fields]) => !given.includes(name) && fields.every(canFollow))
+		.map(([name, fields]) => ({ name, fields, values: JSON.stringify(fields.map(entered)) }));
+	const subject = describe(form);
+	return (data) => {
+		if (!groups.length || !dom(form).isConnected || describe(form) !== subject) return;
+		showNewest(form);
+		for (const { name, fields, values } of groups) {
+			const isSame = fields.every((field) => field.isConnected && field.name === name && isUntouched(field));
+			if (isSame && JSON.stringify(fields.map(entered)) !== values) readAgain(data, form, name);
+		}
+	};
+}
+
 /** Corrects data that the browser has just read from a form, for any request of any script. @param {Event} event */
 function onFormData(event) {
 	const { target: form, formData } = /** @type {FormDataEvent & {target: HTMLFormElement}} */ (event);
-	for (const name of new Set(showNewest(form).map((field) => field.name))) {
-		const fields = [...dom(form).elements].filter((field) => isField(field) && field.name === name);
-		const [first, ...others] = name ? fields.flatMap(valuesOf) : [];
-		if (first === undefined) formData.delete(name);
-		else formData.set(name, first);
-		for (const value of others) formData.append(name, value);
-	}
+	for (const name of new Set(showNewest(form).map((field) => field.name))) readAgain(formData, form, name);
 	if (!dom(form).matches(FORM)) noteSubmit(form); // another script sends it
 }
 

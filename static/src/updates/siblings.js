@@ -82,7 +82,7 @@ export class Siblings {
 	 */
 	findGaps(isLost) {
 		const gaps = [];
-		let lost = [];
+		const lost = [];
 		let previous;
 		for (const node of this.#nodes) {
 			if (isLost(node)) {
