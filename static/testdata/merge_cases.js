@@ -371,6 +371,15 @@ const cases = {
 	"K2: state moves with its plain row": opening(plainRow, "abc", "cab", "b"),
 	"K2: state goes with its plain row": opening(plainRow, "abc", "ac", ""),
 	"K2: state goes with its plain row if another comes elsewhere": opening(plainRow, "abc", "acd", ""),
+	async "K2: state goes with a plain row that begins with a number"() {
+		const table = (number, name) => `<table><tr><td>${number}</td><td>${name}</td></tr></table>`;
+		show(table(12, "Ada"));
+		$("tr").classList.add("open");
+		await update(table(12, "Ada Lovelace"));
+		const renamed = texts(".open");
+		await update(table(13, "Bob"));
+		return [`${renamed}|${texts(".open")}`, "12Ada Lovelace|"];
+	},
 
 	...wholeCases("with the merge", "data-ls-merge"),
 	...wholeCases("without the merge", ""),
@@ -430,6 +439,14 @@ const cases = {
 		const button = $("button");
 		await update(`<div data-ls-whole>${menu("a")}</div>`);
 		return [button.isConnected, true];
+	},
+	async "K6: the ids in a template stay too"() {
+		const dialog = (id) => `<button aria-controls=${id}></button><template><dialog id=${id}></dialog></template>`;
+		show(dialog("id-1"), RANDOM_IDS);
+		const template = $("template");
+		await update(dialog("id-2"));
+		const ids = [$("button").getAttribute("aria-controls"), $("template").content.firstChild.id];
+		return [[template.isConnected, ids], "true,id-1,id-1"];
 	},
 	async "K6: an id that does not match makes another element"() {
 		show("<p id=order-1></p>", RANDOM_IDS);

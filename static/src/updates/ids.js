@@ -35,13 +35,21 @@ function patternOf(element) {
 const attributesOf = (element) =>
 	[...dom(element).attributes].filter(({ name }) => !/^(data-ls($|-)|value$|action$|src$)/.test(name));
 
+/** Returns all elements of a tree, also those in templates. @param {Element} root @returns {Element[]} */
+function elementsIn(root) {
+	const elements = all(root, "*");
+	const templates = elements.filter((element) => element instanceof HTMLTemplateElement);
+	return [...elements, ...templates.flatMap(({ content }) => [...content.children].flatMap(elementsIn))];
+}
+
 /**
- * Returns a copy without the random ids, and those of each of its elements.
+ * Returns a copy without the random ids, and those of each of its elements. Its templates have their content as children.
  * @param {Element} root
  * @param {RegExp} pattern
  */
 function withoutIDs(root, pattern) {
 	const copy = inert.importNode(root, true);
+	for (const element of elementsIn(copy)) if (element instanceof HTMLTemplateElement) element.append(element.content);
 	/** @type {Map<Element, Map<string, string[]>>} by element and attribute */
 	const ids = new Map();
 	for (const element of all(copy, "*")) {
@@ -82,7 +90,7 @@ export function keepIDs(current, fresh) {
 			}
 		}
 	}
-	for (const attribute of all(fresh, "*").flatMap(attributesOf)) {
+	for (const attribute of elementsIn(fresh).flatMap(attributesOf)) {
 		const value = attribute.value.replace(pattern, (id) => names.get(id) ?? id);
 		if (value !== attribute.value) attribute.value = value;
 	}

@@ -5,15 +5,16 @@ import { groupBy } from "../fields/identity.js";
 import { dom } from "../page/dom.js";
 
 const ROW = "li,tr,article";
+/** Selects the elements whose texts say nothing about which row they are in. */
+const VOLATILE = "textarea,select,[data-ls-error],[data-ls-outcome]";
+const LETTER = /\p{L}/u;
 
-/** Returns the first text in an element. @param {Element} element */
-function beginningOf(element) {
+/** Returns the first text in an element that matches a pattern. @param {Element} element */
+function beginningOf(element, pattern = /./) {
 	const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
 	while (walker.nextNode()) {
-		const text = walker.currentNode.nodeValue?.trim();
-		if (text && !dom(walker.currentNode.parentNode).closest("textarea,select,[data-ls-error],[data-ls-outcome]")) {
-			return text;
-		}
+		const text = walker.currentNode.nodeValue?.trim() ?? "";
+		if (pattern.test(text) && !dom(walker.currentNode.parentNode).closest(VOLATILE)) return text;
 	}
 	return "";
 }
@@ -33,13 +34,13 @@ function isRow(element) {
 
 /**
  * Reports whether a rendering shows another row than an element in the same position, because it begins with other words.
- * Numbers are counts more often than names.
+ * Numbers are counts more often than names, so the words after a changed one decide.
  * @param {Element} old
  * @param {Element} fresh
  */
 export function isOtherRow(old, fresh) {
-	const wordsOf = (/** @type {Element} */ element) => beginningOf(element).replace(/\P{L}/gu, "");
-	return isRow(old) && isRow(fresh) && wordsOf(old) !== wordsOf(fresh);
+	const wordsOf = (/** @type {Element} */ element) => beginningOf(element, LETTER).replace(/\P{L}/gu, "");
+	return isRow(old) && isRow(fresh) && beginningOf(old) !== beginningOf(fresh) && wordsOf(old) !== wordsOf(fresh);
 }
 
 /**
@@ -124,7 +125,7 @@ function pairElements({ olds, news, free, kind }, pairs) {
 		(element) => dom(element).outerHTML,
 		() => true,
 	);
-	pairBy((element) => (/\p{L}/u.test(beginningOf(element)) ? kind(element) + beginningOf(element) : ""), areSingle);
+	pairBy((element) => (LETTER.test(beginningOf(element)) ? kind(element) + beginningOf(element) : ""), areSingle);
 	pairBy((element, anchor) => `${kind(element)} ${classOf(element)} ${anchor}`, areSame);
 	pairBy((element, anchor) => `${kind(element)} ${anchor}`, areSame);
 }
