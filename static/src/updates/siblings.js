@@ -84,16 +84,17 @@ export class Siblings {
 		const gaps = [];
 		const lost = [];
 		let previous;
+		const { container } = this;
 		for (const node of this.#nodes) {
 			if (isLost(node)) {
 				lost.push(node);
 				continue;
 			}
 			const slot = this.slotOf(node);
-			if (slot && lost.length) gaps.push(this.#gapOf(lost.splice(0), previous, slot));
+			if (slot && lost.length) gaps.push(this.#gapOf(container, lost.splice(0), previous, slot));
 			previous = slot ?? previous;
 		}
-		if (lost.length) gaps.push(this.#gapOf(lost, previous));
+		if (lost.length) gaps.push(this.#gapOf(container, lost, previous));
 		return gaps;
 	}
 
@@ -103,12 +104,18 @@ export class Siblings {
 		return !base || (!dom(base).parentNode && !this.#nodes.includes(base));
 	}
 
-	/** @param {any[]} nodes @param {Node} [previous] the slots around them @param {Node} [next] @returns {Gap} */
-	#gapOf(nodes, previous, next) {
+	/**
+	 * @param {Node} container
+	 * @param {any[]} nodes
+	 * @param {Node} [previous] the slots around them
+	 * @param {Node} [next]
+	 * @returns {Gap}
+	 */
+	#gapOf(container, nodes, previous, next) {
 		const lost = nodes.map(twinOf);
 		const isInGap = (/** @type {any} */ node) =>
 			node && !this.#wrappers.has(node) && (this.#isOfScript(node) || nodes.includes(baseOf(node)));
-		const { firstChild, lastChild } = dom(this.container);
+		const { firstChild, lastChild } = dom(container);
 		const [forward, backward] = [[], []].map((list) => /** @type {Node[]} */ (list));
 		for (let node = previous ? dom(previous).nextSibling : firstChild; isInGap(node); node = dom(node).nextSibling) {
 			forward.push(node);
