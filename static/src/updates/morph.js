@@ -2,6 +2,7 @@
 // the page itself, or in a merge its base: tree.js chooses.
 
 import { TOGGLED, toggles } from "../fields/fields.js";
+import { MERGED, baseOf, remember } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { SCOPE, attribute, inert } from "../page/html.js";
 import { keyOf } from "../page/identities.js";
@@ -58,6 +59,8 @@ const renamed = new WeakSet();
 
 /** @param {Element} current @param {Element} fresh */
 function prepare(current, fresh) {
+	// A base from before the merge was turned on has not followed the page.
+	if (dom(baseOf(current))?.matches(MERGED) === false && dom(current).matches(MERGED)) remember(current);
 	if (!renamed.has(fresh)) keepIDs(current, fresh);
 	if (!prepared.has(fresh)) for (const keep of keepers) keep(current, fresh);
 	renamed.add(fresh);
@@ -101,6 +104,8 @@ function morphRoot(current, fresh) {
 	dropRenderings(current);
 	const tree = treeOf(current);
 	const input = new Input(tree.root, fresh, tree.shown);
+	/** @type {Element[]} the elements for which this update turns the merge on */
+	const switched = [];
 	/** Updates the only child that differs, or pairs all children. @param {any} current @param {any} fresh */
 	function children(current, fresh) {
 		const [olds, news] = [childrenOf(current), childrenOf(fresh)];
@@ -118,6 +123,7 @@ function morphRoot(current, fresh) {
 		const reason = shown && input.defers(shown, fresh);
 		if (reason && reason !== "draft") delayRendering(shown, reason, () => morph(shown, fresh));
 		if (reason) return;
+		if (!tree.isBase && dom(fresh).matches(MERGED)) switched.push(current);
 		tree.enter(current);
 		tree.setAttributes(current, fresh);
 		if (current instanceof HTMLTemplateElement) tree.setContent(current, fresh);
@@ -130,6 +136,7 @@ function morphRoot(current, fresh) {
 	if (isReplaced) tree.replaceRoot(fresh, inherits);
 	if ((!isReplaced || inherits) && !isEqual(tree.root, fresh)) update(tree.root, fresh);
 	tree.finish();
+	for (const element of switched) remember(element);
 	input.finish();
 	return tree.shown(tree.root);
 }
