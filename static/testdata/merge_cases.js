@@ -383,6 +383,33 @@ const cases = {
 
 	...wholeCases("with the merge", "data-ls-merge"),
 	...wholeCases("without the merge", ""),
+	async "K3: a wrapper is built again if its widget wraps it"() {
+		show("<p data-ls-whole>1</p>");
+		const stop = window.Lockstep.watch("p", (element) => {
+			wrap(element);
+			return () => element.parentNode.replaceWith(element);
+		});
+		cleanups.push(stop);
+		await update("<p data-ls-whole>2</p>");
+		return [texts("main > section > p"), "2"];
+	},
+	async "K2: an element is current if the merge is turned off and on again"() {
+		show("<div data-ls-whole>1</div>", "");
+		await update("<div>2</div>");
+		await update("<div data-ls-whole>3</div>");
+		await update("<div data-ls-whole>2</div>");
+		return [texts("main"), "2"];
+	},
+	async "K2: a page is current if a visit turns the merge on again"() {
+		show("<p>1</p>");
+		mode = "";
+		await update("<p>2</p>");
+		await update("<p>3</p>");
+		mode = "data-ls-merge";
+		$("main").toggleAttribute(mode); // a visit changes the attributes of the body first
+		await update("<p>2</p>");
+		return [texts("main"), "2"];
+	},
 
 	async "K4: the top element of each subtree is announced while it is in the page"() {
 		show("<p id=a><b id=a1></b></p><p id=b></p><p id=c></p>");

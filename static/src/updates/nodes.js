@@ -80,9 +80,15 @@ export function insertQuietly(parent, node, next) {
 	for (const element of focused) dom(element).setAttribute("autofocus", "");
 }
 
-/** Removes a node from the page, after scripts have ended their widgets. @param {Node} node */
-export function removeNode(node) {
+/**
+ * Removes a node from the page, after scripts have ended their widgets.
+ * @param {Node} node
+ * @param {Node} [marker] takes its place. A widget that ends can take the node out of a wrapper first.
+ */
+export function removeNode(node, marker) {
+	if (marker) dom(node).before(marker);
 	noteRemoving(node);
+	if (marker && dom(node).isConnected) dom(node).before(marker);
 	dom(node).remove();
 }
 

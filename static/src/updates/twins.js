@@ -36,13 +36,14 @@ function tieAlone(base, twin) {
  * Removes all that shows a base node: its twin, its parts in portals, and the copies by which scripts have replaced parts.
  * @param {any} base undefined for a node of a script
  * @param {Node | null} [slot] stands for the twin among its siblings
+ * @param {Node} [marker] takes its place
  */
-export function removeTwin(base, slot) {
+export function removeTwin(base, slot, marker) {
 	const shown = slot ?? twinOf(base);
 	if (!shown) return;
 	const replaced = base instanceof Element ? all(base, "[id]").filter((part) => !dom(twinOf(part))?.isConnected) : [];
 	if (shown instanceof Element && dom(shown).isConnected) returnGuests(shown, base);
-	removeNode(shown);
+	removeNode(shown, marker);
 	if (base) {
 		dom(twinOf(base))?.remove(); // a widget that ends can take its element out of its wrapper
 		removePortals(base);

@@ -99,8 +99,7 @@ function rebuild(whole) {
 	const returnFocus = noteFocus(whole);
 	const base = refreshBase(whole);
 	const marker = new Comment();
-	dom(whole).before(marker);
-	removeTwin(base);
+	removeTwin(base, whole, marker);
 	const twin = createTwin(base, { isBack: true });
 	insertQuietly(marker.parentNode, twin, marker);
 	marker.remove();
