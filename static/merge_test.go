@@ -199,6 +199,16 @@ func TestK1_PendingChangesWorkWithTheMerge(t *testing.T) {
 		k.do(`for (const card of $$("[title=mine]")) card.removeAttribute("title")`)
 		k.rest(2)
 
+		// An element that a pending change has removed returns with its widget, although another one has started since.
+		k.do(`window.widgets = new Set()
+			Lockstep.watch("li", (card) => { widgets.add(card); return () => widgets.delete(card) })
+			net.requests.close()
+			submit($("#move form"), {card: "m3", column: "a", refuse: 1}, {meanwhile: () => $("#m3").remove()})`)
+		k.commit(`{do: "add", title: "later"}`, "later")
+		k.WaitFor(`columns().includes("later")`)
+		k.rest(1)
+		k.want(`widgets.has($("#m3"))`, "true")
+
 		seed := seedtest.Seed(t)
 		k.show(fmt.Sprint("storm", seed))
 		k.do(fmt.Sprintf(`window.state = storm(%d, 60)`, seed))

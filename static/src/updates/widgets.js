@@ -2,6 +2,7 @@
 
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
+import { shownChanges } from "./changes.js";
 
 /**
  * @typedef {object} Watcher
@@ -86,13 +87,17 @@ function announceChanges() {
 		const { selector, started } = watcher;
 		const matches = (/** @type {Element} */ element) => dom(element).matches(selector);
 		// Other scripts remove elements without an event.
-		for (const element of started.keys()) if (!dom(element).isConnected) endWidget(watcher, element);
+		for (const element of started.keys()) if (isGone(element)) endWidget(watcher, element);
 		for (const element of others) if (started.has(element) && !matches(element)) endWidget(watcher, element);
 		const elements = [...others.filter(matches), ...tops.flatMap((top) => all(top, selector))];
 		for (const element of elements) startWidget(watcher, element);
 	}
 	for (const top of tops) if (dom(top).isConnected) announce(top, "added");
 }
+
+/** Reports whether an element has left the page, and does not return when a pending change is undone. @param {Element} element */
+const isGone = (element) =>
+	!dom(element).isConnected && !shownChanges().some(({ nodes }) => nodes.has(dom(element).getRootNode()));
 
 /** Reports whether an added element is in no other one. @param {Element} element */
 function isTop(element) {
