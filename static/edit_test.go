@@ -130,7 +130,7 @@ func TestE2_WidgetsHaveConflictsAndShowTheChosenValue(t *testing.T) {
 				attributeChangedCallback(_, old, value) { if (!this.#isDirty) this.#internals.setFormValue(this.#value = value) }
 			})`, nil)
 			p.Click("#picker")
-			p.Eval(`document.querySelector("nick-field").value = "Annie"`, nil)
+			p.Eval(`{ const nick = document.querySelector("nick-field"); nick.click(); nick.value = "Annie" }`, nil)
 			s.pushChange(p, func(c *contact) { c.Color, c.Nick = "green", "Nan" })
 			saveEdit(t, p, "refused")
 			waitConflicts(p, "color=green,nick=Nan")
