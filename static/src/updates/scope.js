@@ -1,6 +1,7 @@
 // Scopes: elements that show one actor each, and the revision of everything in them. A scope is an element with
 // the attribute data-ls-scope, so any element can be one, also a row of a table.
 
+import { baseOf, remember, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { SCOPE, attribute, own, parse } from "../page/html.js";
@@ -14,6 +15,7 @@ import { reloadOnce } from "../connection/deploy.js";
 import { announceStatus, forgetStatus } from "../connection/notice.js";
 import { reportNoPlace } from "./warnings.js";
 import { idle, interrupted, join, leave, reconnect, subscribe } from "../connection/socket.js";
+import { aroundRebuilds } from "./whole.js";
 
 const PLACE = "[data-ls]"; // an element that shows a target
 const SCOPE_OR_PLACE = `${SCOPE},${PLACE}`;
@@ -52,11 +54,37 @@ function ownerOf(node) {
 /** @param {Element} place @returns {bigint | undefined} the revision that it shows, or 0 if that is not known */
 export const revisionOf = (place) => revisions.get(place);
 
+/** @type {WeakSet<Element>} the scopes whose status this client has removed */
+const fetched = new WeakSet();
+
+/** Makes a scope that shows fetched HTML subscribe again. @param {Element} element */
+export function subscribeAgain(element) {
+	if (dom(element).hasAttribute(STATUS)) fetched.add(element);
+	dom(element).removeAttribute(STATUS);
+}
+
+/** Passes what is known about a scope or a place to a copy that replaces it. @param {Element} old @param {Element} copy */
+function passOn(old, copy) {
+	if (revisions.has(old)) revisions.set(copy, revisions.get(old));
+	const scope = scopes.get(old);
+	if (!scope) return;
+	scopes.delete(old);
+	scopes.set(copy, scope);
+	scope.element = copy;
+}
+
 /** @type {MutationObserver} */
 let observer;
 
 /** Finds scopes that are added to the page or removed from it, by this client or by another script. Called once. */
 export function watchScopes() {
+	aroundRebuilds((base, rebuild) => {
+		const parts = all(base, SCOPE_OR_PLACE).map((part) => ({ part, old: twinOf(part) }));
+		change(() => {
+			rebuild();
+			for (const { part, old } of parts) passOn(old, twinOf(part));
+		});
+	});
 	observer = new MutationObserver((records) => follow(records));
 	observer.observe(document, {
 		childList: true,
@@ -145,6 +173,8 @@ export class Scope {
 		const status = dom(element).closest("[data-ls-paused]") ? "paused" : "connecting";
 		const isLive = here && status !== "paused";
 		const rewritten = this.#status && !dom(element).hasAttribute(STATUS); // by another script's morph
+		// That morph has not changed the base, which would then hide what is out of date.
+		if (rewritten && !fetched.delete(element) && baseOf(element)) remember(element);
 		if (isLive !== liveScopes.has(this)) {
 			this.answered = false;
 			this.#reset();

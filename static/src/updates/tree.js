@@ -48,6 +48,16 @@ export function replaceElement(element, renderings) {
 	return nodes.map(tree.shown);
 }
 
+/** Removes children of an element of the page, in one change. @param {Element} parent @param {Element[]} children */
+export function removeChildren(parent, children) {
+	const tree = treeOfChildren(parent);
+	for (const child of children) {
+		if (tree.nodeOf(child)) tree.remove(tree.nodeOf(child));
+		else removeNode(child);
+	}
+	tree.finish();
+}
+
 /** Changes the page itself, which undoes what scripts have changed. @implements {Tree} */
 class PageTree {
 	isBase = false;

@@ -94,15 +94,25 @@ function rebuildDue() {
 /** Reports whether the user is in a widget that shows the values that it holds. @param {Element} whole @param {string} [values] */
 const isUsedAndCurrent = (whole, values) => dom(whole).contains(document.activeElement) && values === valuesIn(whole);
 
+/** @type {(base: Element, rebuild: () => void) => void} */
+let around = (_, rebuild) => rebuild();
+
+/** Lets a function run each rebuilding, so that it can follow the elements that are replaced. @param {typeof around} run */
+export function aroundRebuilds(run) {
+	around = run;
+}
+
 /** @param {Element} whole @returns {Element} its successor */
 function rebuild(whole) {
 	const returnFocus = noteFocus(whole);
 	const base = refreshBase(whole);
 	const marker = new Comment();
-	removeTwin(base, whole, marker);
-	const twin = createTwin(base, { isBack: true });
-	insertQuietly(marker.parentNode, twin, marker);
-	marker.remove();
+	around(base, () => {
+		removeTwin(base, whole, marker);
+		insertQuietly(marker.parentNode, createTwin(base, { isBack: true }), marker);
+		marker.remove();
+	});
+	const twin = twinOf(base);
 	noteAdded(twin);
 	queueMicrotask(() => returnFocus(twin)); // after its widget has started
 	return twin;

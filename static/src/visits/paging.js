@@ -1,12 +1,12 @@
 // Long lists. The children of an element with data-ls-more are its parts. The part with the link to the next page is replaced by that
 // page's parts when the user comes near it, and parts that are far from the window are paused.
 
-import { dom } from "../page/dom.js";
+import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { parsePage } from "../page/html.js";
 import { isSameLanguage } from "../page/language.js";
 import { backoff } from "../connection/backoff.js";
-import { replaceElement } from "../updates/tree.js";
+import { removeChildren, replaceElement } from "../updates/tree.js";
 
 const LIST = "[data-ls-more]";
 const LINK = "a[rel~=next][href]";
@@ -156,7 +156,10 @@ export async function scrollToAnchor({ part, top }, signal) {
 
 /** Removes the pages that were added to the lists in an element. @param {Element} root */
 export function removePages(root) {
-	for (const part of root.querySelectorAll(PART)) if (added.has(part)) replaceElement(part, []);
+	for (const list of all(root, LIST)) {
+		const parts = partsOf(list).filter((part) => added.has(part));
+		if (parts.length) removeChildren(list, parts);
+	}
 }
 
 /** Follows the page's lists, including those that are inserted later. Called once. */

@@ -3,6 +3,7 @@
 import { all, dom } from "../page/dom.js";
 import { DATA } from "../page/scripts.js";
 import { morph } from "../updates/morph.js";
+import { subscribeAgain } from "../updates/scope.js";
 import { findRoot } from "./addresses.js";
 import { observeLists, removePages } from "./paging.js";
 import { takeFrame } from "./served.js";
@@ -28,8 +29,8 @@ export function showPage(root, page, change, isReturn) {
 	removePages(root); // pairing thousands of rows would take long
 	const now = change === "swap" ? swap(root, fresh, isReturn) : morph(root, fresh);
 	if (notice) document.body.append(notice);
-	// The fetched HTML may lack updates. A scope that loses its status subscribes again.
-	for (const scope of all(now, "[data-ls-scope]")) dom(scope).removeAttribute("data-ls-status");
+	// The fetched HTML may lack updates.
+	for (const scope of all(now, "[data-ls-scope]")) subscribeAgain(scope);
 	observeLists();
 	return now;
 }

@@ -1,0 +1,73 @@
+package static_test
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/static"
+)
+
+func TestK3_RebuiltComponentKeepsItsSubscription(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		whole := func(text string) string { return `<p data-ls="k" data-ls-whole><b>` + text + `</b></p>` }
+		inner := func(text string) string { return `<p data-ls="c"><b>` + text + `</b></p>` }
+		st := openWithWidgets(t, p, scope("A", "1", whole("a"))+`<div data-ls-whole>`+scope("B", "1", inner("x"))+`</div>`)
+		subscribes := st.count("sub")
+		for i, texts := range [][2]string{{"b", "y"}, {"c", "z"}} {
+			st.live("A", fmt.Sprint(i+2), "k", whole(texts[0]))
+			st.live("B", fmt.Sprint(i+2), "c", inner(texts[1]))
+			st.fence(p)
+		}
+		st.fence(p)
+		wantWidgets(t, p, "c(c)z(z)", "+a +b +c +x +y +z -a -b -x -y")
+		if n := st.count("sub"); n != subscribes {
+			t.Errorf("%d subscribes, want %d", n, subscribes)
+		}
+		p.Quiet()
+	})
+}
+
+func TestK2_ComponentIsCurrentAfterAnotherLibraryHasMorphedIt(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		st := openWithWidgets(t, p, scope("A", "1", `<p data-ls="k">old</p>`))
+		st.live("A", "2", "k", `<p data-ls="k">new</p>`)
+		st.fence(p)
+		// This is what htmx and Turbo do when they morph older HTML into the page.
+		p.Eval(`document.querySelector("p").firstChild.data = "old"
+			document.querySelector("main > *").removeAttribute("data-ls-status")`, nil)
+		connected(p)
+		st.live("A", "2", "k", `<p data-ls="k">new</p>`)
+		st.fence(p)
+		wantWidgets(t, p, "new", "")
+		p.Quiet()
+	})
+}
+
+func TestK1_VisitKeepsWidgetsInComponentsAndDropsAddedPages(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		st := newStub(t, "")
+		st.mux.HandleFunc("GET /list", func(w http.ResponseWriter, r *http.Request) {
+			rows := `<li><a rel="next" href="?page=2">more</a></li>`
+			if r.FormValue("page") == "2" {
+				rows = strings.Repeat(`<li>row</li>`, 2000)
+			} else if r.FormValue("q") != "" {
+				rows = `<li>found</li>`
+			}
+			fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>list</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
+				</head><body data-ls-visit data-ls-merge><a id="find" href="?q=1">find</a><main>%s<ul data-ls-more>%s</ul></main>%s</body></html>`,
+				static.Digest(), scope("A", "1", `<p data-ls="k"><b>a</b>1</p>`), rows, fenceScope)
+		})
+		p.Goto(st.url + "/list")
+		p.WaitFor(`document.querySelectorAll("li").length === 2000`)
+		p.Eval(startWidgets, nil)
+		p.Click("#find")
+		p.WaitText("ul", "found")
+		connected(p)
+		st.live("A", "2", "k", `<p data-ls="k"><b>a</b>2</p>`)
+		st.fence(p)
+		wantWidgets(t, p, "a(a)2found", "+a")
+		p.Quiet()
+	})
+}
