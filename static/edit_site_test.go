@@ -2,6 +2,7 @@ package static_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -33,8 +34,10 @@ type contact struct {
 	Role   string         `json:"role"`
 	Plan   string         `json:"plan"`
 	Active bool           `json:"active"`
-	Color  string         `json:"color"` // in a hidden input
-	Nick   string         `json:"nick"`  // in a web component
+	Color  string         `json:"color"`  // in a hidden input
+	Nick   string         `json:"nick"`   // in a web component
+	Editor string         `json:"editor"` // read-only
+	Mailed bool           `json:"mailed"` // disabled for an owner
 	Phones []contactPhone `json:"phones"`
 	Tags   []contactTag   `json:"tags"`
 }
@@ -106,7 +109,10 @@ func contactForm(c contact, action string) templ.Component {
 		}
 		all = append(all, `</fieldset><p><label><input type="checkbox" id="f-active"`, views.Field(ctx, "active", c.Active), `> Active</label></p>`,
 			`<p data-ls-whole><input type="hidden" id="f-color"`, views.Field(ctx, "color", c.Color), `><button type="button" id="picker">Color</button></p>`,
-			`<p><nick-field`, views.Field(ctx, "nick", c.Nick), `></nick-field></p><fieldset><legend>Phones</legend>`)
+			`<p><nick-field`, views.Field(ctx, "nick", c.Nick), `></nick-field></p>`,
+			`<p><input readonly aria-label="Editor" id="f-editor"`, views.Field(ctx, "editor", c.Editor), `>`,
+			`<input type="checkbox" aria-label="Mailed" id="f-mailed"`, views.Field(ctx, "mailed", c.Mailed),
+			templ.Attributes{"disabled": cmp.Or(views.Was(ctx, "role"), c.Role) == "o"}, `></p><fieldset><legend>Phones</legend>`)
 		for row, phone := range views.Rows(ctx, "phones", c.Phones) {
 			all = append(all, `<p><input class="phone" aria-label="Number"`, views.Field(ctx, row.Name("number"), phone.Number), `> <button class="remove"`, row.Remove(), `>Remove</button></p>`)
 		}

@@ -29,6 +29,8 @@ export class Base {
 	 * its token for the stored value. isUnseen: no rendering has a token for that value.
 	 */
 	refusal;
+	/** How often the user has kept their entry in a conflict. */
+	choices = 0;
 	/** @type {Set<string>} the stored values that the user has replaced, although a rendering can still show them */
 	#replaced = new Set();
 	/** @type {string | undefined} what the field showed before a change by the page that is under way */
@@ -74,7 +76,11 @@ export class Base {
 	/** Reports whether the user has to choose between their entry and the newest rendering. */
 	get hasConflict() {
 		const isByOther = this.#isOvertaken && !this.#isAhead && (!this.saves.size || !!this.refusal);
-		return (isByOther || !!this.refusal?.isUnseen) && this.values !== this.newest.values && this.isChanged;
+		return (
+			(isByOther || !!this.refusal?.isUnseen) &&
+			this.values !== this.newest.values &&
+			(!!this.refusal || this.isChanged)
+		);
 	}
 
 	/** Notes that an update or a reset is about to change the field, and not the user. */
@@ -95,9 +101,19 @@ export class Base {
 
 	#takeNewest() {
 		if (this.#isOvertaken) this.unanswered.clear();
-		this.token = this.newest.token;
+		// An update is rendered without the entries that have locked or unlocked a field, so an amended token stays.
+		if (this.#isOvertaken || !dom(this.form).hasAttribute(RESHAPED)) this.token = this.newest.token;
 		this.#original = this.newest.values;
 		this.refusal = undefined;
+	}
+
+	/**
+	 * Takes the token of an echo if it is about the same stored value. The entries can have locked or unlocked the field,
+	 * or have added a button with another address.
+	 * @param {string} token
+	 */
+	amend(token) {
+		if (storedOf(token) === storedOf(this.token)) this.token = token;
 	}
 
 	/** Takes a token for a value that is newer than the page may show. @param {string} token @param {string} values */
@@ -117,6 +133,7 @@ export class Base {
 
 	/** Ends a conflict, because the user has seen the newest rendering and has chosen. */
 	resolve() {
+		this.choices++;
 		const found = this.refusal?.isUnseen && this.refusal.found;
 		this.advance(found || this.newest.token, this.newest.values);
 		if (found) this.#replaced.add(storedOf(this.newest.token));

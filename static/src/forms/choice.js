@@ -25,10 +25,12 @@ import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
 
 /** Lets the next submit replace the stored value that the user has seen. @param {Base} base */
 export function keepMine(base) {
+	const chosen = controlsOf(base.form, base.name).find((control) => control.checked);
 	// After a reset, the field must show the value of its new token.
 	for (const [control, saved] of pairControls(base, base.newest)) {
 		if (isField(control)) takeDefault(control, saved);
 	}
+	if (chosen) chosen.checked = true; // the new default of another radio button has unchecked it
 	base.resolve();
 	finish(base);
 }

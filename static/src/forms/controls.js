@@ -2,10 +2,11 @@
 // docs/internals/protocol.md describes the tokens.
 
 import { entered, fieldsOf, isField, isTick, nameOf } from "../fields/fields.js";
-import { showsEarly } from "../fields/record.js";
+import { hasEntry, showsEarly } from "../fields/record.js";
 import { renderedValue, restore } from "../fields/values.js";
-import { allWithPortals } from "../page/base.js";
+import { allWithPortals, WHOLE } from "../page/base.js";
 import { dom } from "../page/dom.js";
+import { isHidden } from "../page/hidden.js";
 import { inert } from "../page/html.js";
 
 /** Selects the forms whose input is an actors.Edit. */
@@ -51,10 +52,30 @@ export function controlsOf(form, name) {
 	return named.filter((one) => (isField(one) ? !WITHOUT_BASE.test(one.type) : one.localName.includes("-")));
 }
 
+/** @type {WeakMap<Element, string | null>} the first value that a widget has written into an input, unless it was an entry */
+const firstValues = new WeakMap();
+
+/** Takes note that the value of an input was set. @param {any} input */
+export function noteWritten(input) {
+	if (firstValues.has(input) || !isHidden(input) || !input.closest(WHOLE)) return;
+	firstValues.set(input, hasEntry(input) ? null : input.value);
+}
+
+/**
+ * Returns the rendered value of a hidden input that its widget has only rewritten when it started, as an editor does
+ * with stored HTML. An empty input has nothing to rewrite, so a value in it is the widget's suggestion.
+ * @param {any} control
+ * @returns {string} "" for any other control
+ */
+export const originalOf = (control) =>
+	firstValues.has(control) && firstValues.get(control) === control.value && !hasEntry(control)
+		? String(renderedValue(control))
+		: "";
+
 /** Returns what a control would send. A web component in a rendering has only attributes. @param {any} control */
 export function textsOf(control) {
 	if (isTick(control)) return control.checked ? [control.value] : [];
-	if (isField(control)) return [entered(control)].flat().map(String);
+	if (isField(control)) return [originalOf(control) || entered(control)].flat().map(String);
 	const isChecked = control.checked ?? control.hasAttribute("checked");
 	return [String(control.value ?? control.getAttribute("value") ?? ""), ...(isChecked ? ["on"] : [])];
 }

@@ -10,7 +10,7 @@ import { adoptHooks } from "./adopt.js";
 import { basesOf, isInUse, receive, settledBasesOf } from "./bases.js";
 import { keepMine, useSaved } from "./choice.js";
 import { CONFLICT, copyConflicts, showConflicts } from "./conflict.js";
-import { BASE, EDIT, tokenInputsOf } from "./controls.js";
+import { BASE, controlsOf, EDIT, noteWritten, originalOf, tokenInputsOf } from "./controls.js";
 
 /** @param {EventTarget | null} target @returns {HTMLFormElement | undefined} */
 function editFormOf(target) {
@@ -46,7 +46,11 @@ function onRendering(current, fresh) {
 function onEcho(form, fresh) {
 	if (!dom(form).matches(EDIT)) return;
 	const own = tokenInputsOf(form);
-	for (const [name, input] of tokenInputsOf(fresh)) input.value = own.get(name)?.value ?? input.value;
+	const bases = basesOf(form);
+	for (const [name, input] of tokenInputsOf(fresh)) {
+		bases.get(name)?.amend(input.value);
+		input.value = own.get(name)?.value ?? input.value;
+	}
 	copyConflicts(form, fresh);
 	queueMicrotask(() => showConflicts(form));
 }
@@ -54,8 +58,12 @@ function onEcho(form, fresh) {
 /** Puts the bases into every request of a form, also one by the browser or another library. @param {FormDataEvent} event */
 function onFormData({ target, formData }) {
 	const form = editFormOf(target);
-	for (const [name, { token }] of form ? settledBasesOf(form) : []) {
+	if (!form) return;
+	for (const [name, { token }] of settledBasesOf(form)) {
 		if (formData.has(BASE + name)) formData.set(BASE + name, token);
+		for (const input of controlsOf(form, name).filter(originalOf)) {
+			if (formData.getAll(input.name).length === 1) formData.set(input.name, originalOf(input));
+		}
 	}
 }
 
@@ -88,14 +96,14 @@ export function watchEdits() {
 	keepers.unshift(onRendering); // the others change the rendering
 	adoptHooks.push(onEcho);
 	// A rendering that no keeper has seen changes the tokens, and a widget changes its hidden input without an event.
-	const hiddenValues = new MutationObserver((records) => {
-		for (const form of new Set(records.map(({ target }) => editFormOf(target)))) if (form) showConflicts(form);
-	});
+	new MutationObserver((records) => {
+		for (const { target } of records) noteWritten(target);
+		const forms = new Set(records.map(({ target }) => editFormOf(target)));
+		for (const form of forms) if (form && isInUse(form)) showConflicts(form);
+	}).observe(document, { subtree: true, attributeFilter: ["value"] });
 	const look = (/** @type {Event} */ { target }) => {
 		const form = editFormOf(target) ?? dom(target).closest?.(EDIT);
-		if (!form) return;
-		hiddenValues.observe(form, { subtree: true, attributeFilter: ["value"] });
-		queueMicrotask(() => showConflicts(form)); // the focus can also move in the middle of an update
+		if (form) queueMicrotask(() => showConflicts(form)); // the focus can also move in the middle of an update
 	};
 	for (const type of ["pointerdown", "focusin", "focusout", "input", "change", "submit"])
 		addEventListener(type, look, true);

@@ -3,7 +3,7 @@
 import { dom } from "../page/dom.js";
 import { basesOf, receive } from "./bases.js";
 import { showConflicts } from "./conflict.js";
-import { BASE, belongsTo, EDIT, tokenInputsOf } from "./controls.js";
+import { BASE, belongsTo, EDIT, storedOf, tokenInputsOf } from "./controls.js";
 import { fetchCopy, refresh } from "./copy.js";
 
 /** @import { Base } from "./bases.js" */
@@ -17,6 +17,8 @@ export class Save {
 	#fields = new Map();
 	/** @type {Record<string, string>} the tokens that the server has made for the submitted values */
 	#accepted = {};
+	/** A submit with the same entries is another one if the user has kept one of them in a conflict since. */
+	choices = 0;
 	#isSent = false; // from then on its tokens stay, because a repeat must have the same data
 
 	/**
@@ -28,7 +30,9 @@ export class Save {
 		for (const [name, base] of dom(form).matches(EDIT) ? basesOf(form) : []) {
 			const token = String(data.get(BASE + name) ?? "");
 			const isGiven = given.some((other) => belongsTo(other, name));
-			const isChange = !isGiven && !base.hasConflict && (base.isChanged || token !== base.newest.token);
+			const isChange =
+				!isGiven && !base.hasConflict && (base.isChanged || storedOf(token) !== storedOf(base.newest.token));
+			this.choices += base.choices;
 			if (token) this.#fields.set(name, { base, token, values: base.values, isChange, isGiven });
 		}
 	}
@@ -104,7 +108,8 @@ export class Save {
 		const refused = wrong.flatMap(({ field, code, base: found }) => {
 			const own = this.#fields.get(field);
 			if (code !== "conflict" || !own || own.base.token !== own.token) return []; // the user has chosen meanwhile
-			own.base.refusal = { ...own.base.refusal, found };
+			// A choice must not be about another value until the page shows that.
+			own.base.refusal = { found, isUnseen: own.base.refusal?.isUnseen && own.base.refusal.found === found };
 			return own.base;
 		});
 		const mayBeStored = [...this.#fields.values()].some(({ base }) => base.unanswered.size);

@@ -125,7 +125,9 @@ export class Submission {
 	#describe(data) {
 		const values = [...data].filter(([name]) => !name.startsWith(BASE));
 		const describeFile = (/** @type {File} */ file) => file.name && [file.name, file.size, file.lastModified];
-		return JSON.stringify([this.id, this.url, ...values], (_, one) => (one instanceof File ? describeFile(one) : one));
+		return JSON.stringify([this.id, this.url, this.save.choices, ...values], (_, one) =>
+			one instanceof File ? describeFile(one) : one,
+		);
 	}
 
 	/** Removes the alerts about earlier submits, and shows the pending change. */
