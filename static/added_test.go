@@ -92,3 +92,98 @@ func TestK5_AcceptanceRemovesHiddenInputsThatTheUserHasAdded(t *testing.T) {
 	s.wantStored("ABC,,Vienna")
 	wantJS(t, p, `[lines.textContent, new FormData(save.form).has("password"), save.form.country.value]`, ",false,Vienna")
 }
+
+// recordSent lists what each submit has sent for a name in window.sent.
+func recordSent(name string) string {
+	return fmt.Sprintf(`window.sent = []; addEventListener("submit", ({target}) => sent.push(new FormData(target).getAll(%q).join("+")));`, name)
+}
+
+func TestK5_RefusalRemovesTheTokenThatAScriptAddsToEachSubmit(t *testing.T) {
+	s, p := newSite(t, within(views.Object(desks.Ref("a")), linesForm(order{}), laterTicksView)), inChromium(t)
+	s.open(p)
+	p.Eval(defineAdd+recordSent("password")+`let count = 0
+		const addToken = () => add(save.form, "input", {type: "hidden", name: "password", value: ++count})
+		more.onclick = () => { add(save.form, "input", {type: "hidden", name: "country", value: "at"}) }
+		save.form.onsubmit = () => { addToken() }
+		window.askProvider = () => {
+			save.form.onsubmit = null
+			save.onclick = (event) => { event.preventDefault(); setTimeout(() => { addToken(); save.form.requestSubmit() }) }
+		}`, nil)
+	p.Click("#more")
+	p.Click("#save")
+	wantOutcomes(t, p, "refused")
+	p.Eval(`askProvider()`, nil)
+	p.Click("#save")
+	wantOutcomes(t, p, "refused")
+	p.Type("#title", "abc")
+	p.Click("#save")
+	wantOutcomes(t, p, "accepted")
+	wantJS(t, p, `sent`, "1,2,3")
+	s.wantStored("ABC,,at")
+}
+
+// addsProducts adds up to two rows, each with an item and a hidden value.
+const addsProducts = defineAdd + `more.onclick = () => {
+	const index = lines.children.length, row = add(lines, "p")
+	add(row, "input", {name: "lines." + index + ".item", defaultValue: "nails"})
+	add(row, "input", {name: ["country", "password"][index], type: "hidden", value: "box"})
+}`
+
+func TestK5_AcceptanceRemovesRowsThatTheUserHasAdded(t *testing.T) {
+	s, p := newSite(t, within(views.Object(desks.Ref("a")), linesForm(order{}), laterTicksView)), inChromium(t)
+	s.open(p)
+	p.Eval(addsProducts, nil)
+	p.Type("#title", "abc")
+	p.Click("#more")
+	p.Click("#more")
+	arrived, release := s.holdFirst(isSubmit)
+	p.Click("#save")
+	arrived()
+	enter(p, "#lines p:last-child input", "glue")
+	release()
+	wantOutcomes(t, p, "accepted")
+	wantJS(t, p, shownLines, "lines.1.item=glue")
+}
+
+var productsView = views.Component1("added_products", wholeDesk, func(d desk) templ.Component {
+	all := []any{`<div id="lines">`}
+	for i, line := range d.Order.Lines {
+		all = append(all, `<p><input name="lines.`, i, `.item" value="`, line.Item, `"><input name="country" type="hidden" value="box"></p>`)
+	}
+	return parts(`<div>`, within(views.Form(saveOrder, "/order"), append(all, `</div><button id="more" type="button">More</button>`)...), `</div>`)
+})
+
+func TestK5_RowOfAnotherUserDoesNotReplaceThatOfAScript(t *testing.T) {
+	s, p := newSite(t, `<div data-ls-merge>`, within(views.Object(desks.Ref("a")), productsView, laterTicksView), `</div>`), inChromium(t)
+	s.tick("a")
+	s.open(p)
+	p.Eval(addsProducts, nil)
+	p.Click("#more")
+	enter(p, "#lines input", "mine")
+	s.deliver(p, order{Title: "abc", Lines: []orderLine{{Item: "theirs"}}})
+	wantJS(t, p, `[...lines.children].map((row) => row.firstChild.value + " " + row.lastChild.value).sort()`, "mine box,theirs box")
+}
+
+func TestK5_FileInARowOfAScriptSurvivesARefusal(t *testing.T) {
+	form := within(views.Form(attach, "/attach/a"), func(ctx context.Context) templ.Component {
+		all := []any{`<div id="lines">`}
+		if views.Was(ctx, "text") != "" {
+			all = append(all, `<p><input`, views.Field(ctx, "text", ""), `><input type="file" name="file"></p>`)
+		}
+		return parts(append(all, `</div><button id="save">Save</button>`)...)
+	})
+	s, p := newSite(t, within(views.Object(desks.Ref("a")), form, laterTicksView)), inChromium(t)
+	s.open(p)
+	p.Eval(defineAdd+`const row = add(lines, "p"), choice = new DataTransfer()
+		choice.items.add(new File(["text"], "a.txt"))
+		add(row, "input", {name: "text"})
+		add(row, "input", {name: "file", type: "file"}).files = choice.files`, nil)
+	p.Type("#lines input", "bad")
+	p.Click("#save")
+	wantOutcomes(t, p, "refused")
+	wantJS(t, p, `lines.children.length`, "1")
+	enter(p, "#lines input", "good")
+	p.Click("#save")
+	wantOutcomes(t, p, "accepted")
+	s.wantNotes("a", "good:a.txt")
+}

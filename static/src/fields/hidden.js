@@ -10,12 +10,17 @@ import { formOf } from "./fields.js";
 export const HIDDEN = "input[type=hidden]:not([name^=_ls_])";
 
 const NEVER_ENTRY = "[name^=_ls_],[name*=csrf i]";
+const SUBMITTER = "button:not([type=button],[type=reset]),input:is([type=submit],[type=image])";
 const GESTURES = "pointerdown mousedown pointerup mouseup touchend click keydown beforeinput input change drop";
 
 /** @type {Event | undefined} the last event that the user has caused */
 let gesture;
 /** @type {WeakMap<Element, WeakSet<Element>>} the elements of each form when the user began to use it */
 const firstElements = new WeakMap();
+/** @type {WeakMap<Element, Set<Element>>} the hidden inputs of each form when its submit began, until the user goes on */
+const beforeSubmit = new WeakMap();
+/** @type {WeakSet<Element>} the hidden inputs that scripts have added during a submit */
+const forSubmit = new WeakSet();
 
 /** Reports whether a hidden input has a value that the user has entered through a widget. @param {HTMLInputElement} input */
 export function hasHiddenEntry(input) {
@@ -47,27 +52,52 @@ function onGesture(event) {
 	gesture = event;
 	const form = formOf(event.target);
 	if (!form) return;
+	beforeSubmit.delete(form);
+	if (event.type === "click" && dom(event.target).closest(SUBMITTER)) onSubmit(event);
 	for (const input of inputsOf(form)) hiddenRecordOf(input).beforeUse ??= input.value;
 	if (baseOf(form) && !isMerged(form) && !firstElements.has(form)) firstElements.set(form, new WeakSet(all(form, "*")));
 }
 
+/** A script can stop a submit, and send the form later. @param {Event} event */
+function onSubmit({ target }) {
+	const form = formOf(target);
+	if (form && !beforeSubmit.has(form)) beforeSubmit.set(form, new Set(inputsOf(form)));
+}
+
 /**
- * Returns the entries that a script has added to a form as further hidden inputs, such as tags or attachments. A form
+ * Returns the hidden inputs that scripts have added for this submit or an earlier one, such as the token of a payment
+ * provider. The next submit gets new ones. A form with data-ls-merge has none.
+ * @param {HTMLFormElement} form
+ * @returns {HTMLInputElement[]}
+ */
+export function addedForSubmit(form) {
+	const before = beforeSubmit.get(form);
+	if (!before || !baseOf(form) || isMerged(form)) return [];
+	const added = inputsOf(form).filter((input) => !baseOf(input) && !input.closest(`${WHOLE},[data-ls-keep]`));
+	for (const input of added) if (!before.has(input)) forSubmit.add(input);
+	return added.filter((input) => forSubmit.has(input));
+}
+
+/**
+ * Returns the entries that a script has added to a form as further hidden inputs, such as tags, or in rows. A form
  * with data-ls-merge has none, because all that scripts add to it is theirs to remove.
  * @param {HTMLFormElement} form
- * @returns {{input: HTMLInputElement, element: Element}[]} the element is the input, or what was added around it
+ * @returns {Element[]} for each the input, or what was added around it
  */
 export function addedEntriesOf(form) {
 	const first = firstElements.get(form);
 	if (!first) return [];
-	const mustStay = (/** @type {Element} */ one) =>
-		baseOf(one) || one.matches("input:not([type=hidden]),select,textarea");
+	const mustStay = (/** @type {Element} */ element) => {
+		const controls = all(element, "input:not([type=hidden]),select,textarea");
+		const isWidget = controls.length > 0 && !controls.some(({ name }) => name);
+		return isWidget || all(element, "*").some(baseOf);
+	};
 	return inputsOf(form).flatMap((input) => {
 		if (first.has(input) || !input.value || !dom(form).contains(input) || input.closest(`${WHOLE},[data-ls-keep]`))
 			return [];
 		let element = /** @type {Element} */ (input);
 		while (!first.has(dom(element).parentElement)) element = dom(element).parentElement;
-		return all(element, "*").some(mustStay) ? [] : [{ input, element }];
+		return mustStay(element) ? [] : [element];
 	});
 }
 
@@ -114,6 +144,7 @@ export function watchHiddenEntries() {
 		attributeFilter: ["value"],
 		attributeOldValue: true,
 	});
+	addEventListener("submit", onSubmit, true);
 	addEventListener("reset", beforeReset, true);
 	addEventListener("reset", afterReset); // after the application's listeners, which can prevent it
 }

@@ -6,7 +6,7 @@ import { isHidden } from "../page/hidden.js";
 import { customsIn, enterCustom, propertyOf, showRendered } from "./custom.js";
 import { takeEntries } from "./entries.js";
 import { EDITOR, entered, fieldsOf, isField, isTick } from "./fields.js";
-import { enterHidden } from "./hidden.js";
+import { addedForSubmit, enterHidden } from "./hidden.js";
 import { groupBy } from "./identity.js";
 import { discardEntry, hasEntry, markSent, recordOf } from "./record.js";
 import { noteSent } from "./sent.js";
@@ -24,17 +24,23 @@ export const allFieldsOf = (form) => [...new Set([...fieldsOf(form), ...dom(form
 
 /** @type {WeakMap<Snapshot, Map<Element, {value: unknown, checked: unknown}>>} what the web components contained */
 const components = new WeakMap();
+/** @type {WeakMap<Snapshot, Element[]>} */
+const additions = new WeakMap();
 
 /** Returns the web components in a form that have a name. @param {Element} form @returns {any[]} */
 export const componentsOf = (form) =>
 	[...dom(form).querySelectorAll("[name]")].filter((element) => dom(element).localName.includes("-"));
 
-/** @param {Element} form @returns {Snapshot} */
+/** @param {HTMLFormElement} form @returns {Snapshot} */
 export function snapshotOf(form) {
 	const snapshot = takeEntries(allFieldsOf(form));
 	components.set(snapshot, new Map(componentsOf(form).map((one) => [one, { value: one.value, checked: one.checked }])));
+	additions.set(snapshot, addedForSubmit(form));
 	return snapshot;
 }
+
+/** Returns the hidden inputs that scripts had added for single submits. @param {Snapshot} snapshot */
+export const addedFor = (snapshot) => additions.get(snapshot) ?? [];
 
 /** Returns what a web component contained. @param {Element} component @param {Snapshot} snapshot */
 export const stateIn = (component, snapshot) => components.get(snapshot)?.get(component);
@@ -45,6 +51,9 @@ export const noteSubmit = (form) =>
 
 /** Returns the value that a field had. @param {Field} field @param {Snapshot} snapshot */
 export const valueIn = (field, snapshot) => snapshot.get(field)?.value;
+
+/** Returns the value with which a field was rendered then. @param {Field} field @param {Snapshot} snapshot */
+export const renderedIn = (field, snapshot) => snapshot.get(field)?.rendered;
 
 /** Returns what scripts had put into the hidden inputs, as a text to compare. @param {Snapshot} snapshot */
 export function scriptedIn(snapshot) {

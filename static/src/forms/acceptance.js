@@ -7,7 +7,7 @@ import { addedEntriesOf } from "../fields/hidden.js";
 import { allFieldsOf, isChangedSince, resetSent } from "../fields/snapshot.js";
 import { isEdited, renderedValue } from "../fields/values.js";
 import { findForm } from "../page/alerts.js";
-import { dom } from "../page/dom.js";
+import { all, dom } from "../page/dom.js";
 import { focusNear } from "../updates/focus.js";
 import { morph, prepared } from "../updates/morph.js";
 import { removeNode } from "../updates/nodes.js";
@@ -72,7 +72,9 @@ function reset(form, { snapshot }, showCopy) {
 	const active = /** @type {HTMLInputElement} */ (document.activeElement);
 	const { value, selectionStart, selectionEnd } = dom(active);
 	const rebuildWholes = expectReset(form); // there is no reset event if the user has written on in an editor
-	for (const { input, element } of addedEntriesOf(form)) if (!isChangedSince(input, snapshot)) removeNode(element);
+	for (const element of new Set(addedEntriesOf(form))) {
+		if (!all(element, "input,select,textarea").some((field) => isChangedSince(field, snapshot))) removeNode(element);
+	}
 	resetSent(form, snapshot);
 	rebuildWholes();
 	showErrors(form, new Map());

@@ -7,10 +7,11 @@ import { copyErrors } from "../fields/errors.js";
 import { entered, isTick, SHOWN } from "../fields/fields.js";
 import { additionsOf } from "../updates/additions.js";
 import { morph, prepared } from "../updates/morph.js";
+import { removeNode } from "../updates/nodes.js";
 import { renderingOf } from "../updates/tree.js";
 import { pairEchoed } from "../fields/identity.js";
 import { returnRows } from "../fields/rows.js";
-import { isChangedSince, namesIn } from "../fields/snapshot.js";
+import { addedFor, isChangedSince, namesIn } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
 import { undoComponentEchoes, undoHiddenEchoes } from "./echo.js";
 
@@ -34,6 +35,7 @@ export const adoptHooks = [];
  */
 export function adopt(form, fresh, sent) {
 	copyErrors(form, fresh);
+	for (const input of addedFor(sent)) if (!isChangedSince(input, sent)) removeNode(input);
 	const shown = dom(form).querySelector(SHOWN);
 	if (shown && isChangedSince(shown, sent)) returnRows(form, fresh, namesIn(sent)); // an update can have moved them
 	const rendered = renderingOf(form); // widgets add fields, and change their types and defaults

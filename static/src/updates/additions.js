@@ -23,9 +23,11 @@ export const additionsOf = (form) => all(form, SENDING).filter((element) => !bas
 export class Additions {
 	/** @type {{form: Element, added: any[], bases: Set<Element>}[]} */
 	#forms = [];
+	#isAnswer;
 
-	/** @param {Element} root */
-	constructor(root) {
+	/** @param {Element} root @param {boolean} isAnswer the server has made the rendering from the form's entries */
+	constructor(root, isAnswer) {
+		this.#isAnswer = isAnswer;
 		const around = dom(dom(root).parentElement)?.closest("form");
 		for (const form of around ? [around] : allWithPortals(root, "form")) {
 			const added = baseOf(form) ? additionsOf(form) : [];
@@ -47,7 +49,16 @@ export class Additions {
 	/** Removes the fields that the merge has added a second time. */
 	replaceFields() {
 		for (const { added, arrived } of this.#changes()) {
-			for (const [field, echo] of pairEchoes(added.filter(isField), arrived.filter(isField))) replace(field, echo);
+			const unpaired = groupBy(arrived.filter(isField), (field) => kindOfField(field));
+			const pairs = pairEchoes(added.filter(isField), unpaired);
+			for (const [row, inRow] of groupBy(pairs, (pair) => rowOf(...pair))) {
+				const echoes = new Map(inRow);
+				const others = all(row, SENDING).filter((field) => isField(field) && !echoes.has(field));
+				const partners = new Map(others.map((field) => [field, unpaired.get(kindOfField(field))?.shift()]));
+				// The row of another user can have the same names, and some equal values.
+				const isForeign = others.some((field) => !recordOf(field).sent && partners.get(field)?.value);
+				if (this.#isAnswer || !isForeign) replaceRow(row, echoes, partners);
+			}
 		}
 	}
 
@@ -62,9 +73,12 @@ export class Additions {
 
 const isOption = (/** @type {Element} */ element) => element instanceof HTMLOptionElement;
 
-/** @param {Field[]} added by scripts @param {Field[]} arrived from the server @returns {[Field, Field][]} */
-function pairEchoes(added, arrived) {
-	const byKind = groupBy(arrived, (field) => kindOfField(field));
+/**
+ * @param {Field[]} added by scripts
+ * @param {Map<string, Field[]>} byKind the fields that have arrived from the server. It loses those that are paired.
+ * @returns {[Field, Field][]}
+ */
+function pairEchoes(added, byKind) {
 	return added.flatMap((field) => {
 		const alike = byKind.get(kindOfField(field)) ?? [];
 		const index = alike.findIndex((one) => isSameValue(entered(one), entered(field)) || hasSent(field, entered(one)));
@@ -72,22 +86,47 @@ function pairEchoes(added, arrived) {
 	});
 }
 
-/** Gives an echo what the user has done with a field since it was sent. @param {Field} field @param {Field} echo */
-function replace(field, echo) {
-	if (isChangedSinceSent(field) && (hasEntry(field) || isTick(field))) {
-		if (isHidden(echo)) enterHidden(echo, field.value);
-		else restore(echo, entered(field));
+/**
+ * Removes what a script has added around some fields that have an echo, unless that would lose its other fields.
+ * @param {Element} row
+ * @param {Map<Field, Field>} echoes by those fields
+ * @param {Map<Field, Field | undefined>} partners by its other fields: those of the server with their names
+ */
+function replaceRow(row, echoes, partners) {
+	for (const [field, partner] of partners) {
+		if (!partner) continue;
+		// No answer repeats a file or a password. The rendering for a busy form shows what is stored.
+		const isMissing = !partner.value && !dom(partner.form)?.ariaBusy;
+		if (isMissing || isChangedSinceSent(field)) enter(partner, field);
+		takeOver(field, partner);
 	}
+	for (const [field, echo] of echoes) {
+		if (isChangedSinceSent(field) && (hasEntry(field) || isTick(field))) enter(echo, field);
+		takeOver(field, echo);
+	}
+	const others = [...partners.keys()];
+	const wouldLose = others.some((field) => !partners.get(field) && hasEntry(field));
+	const replaced = [...echoes.keys(), ...others.filter((field) => partners.get(field))];
+	for (const element of wouldLose ? replaced : [row]) if (element.isConnected) removeNode(element);
+}
+
+/** Gives a field of the server the value of a script's field. @param {Field} echo @param {Field} field */
+function enter(echo, field) {
+	if (isHidden(echo)) enterHidden(echo, field.value);
+	else if (echo.type === "file") echo.files = field.files;
+	else restore(echo, entered(field));
+}
+
+/** Gives an echo what a field has sent, and its focus. @param {Field} field @param {Field} echo */
+function takeOver(field, echo) {
 	recordOf(echo).sent = recordOf(field).sent;
-	if (field === document.activeElement) {
-		const { selectionStart, selectionEnd } = field;
-		// The update ends by moving a lost focus to an ancestor.
-		queueMicrotask(() => {
-			echo.focus({ preventScroll: true });
-			if (selectionStart != null) echo.setSelectionRange(selectionStart, selectionEnd);
-		});
-	}
-	if (field.isConnected) removeNode(rowOf(field, echo));
+	if (field !== document.activeElement) return;
+	const { selectionStart, selectionEnd } = field;
+	// The update ends by moving a lost focus to an ancestor.
+	queueMicrotask(() => {
+		echo.focus({ preventScroll: true });
+		if (selectionStart != null) echo.setSelectionRange(selectionStart, selectionEnd);
+	});
 }
 
 /**

@@ -34,6 +34,9 @@ export function setHiddenPairs(fresh, pairs) {
 	knownPairs.set(fresh, pairs);
 }
 
+/** Reports whether the server has made a rendering from the entries of its form. @param {Element} fresh */
+export const isAnswer = (fresh) => knownPairs.has(fresh);
+
 /** Takes note that the server has rendered the values that the hidden inputs in an element have. @param {Element} root */
 export function receiveHidden(root) {
 	for (const input of allWithPortals(root, HIDDEN)) {

@@ -9,13 +9,14 @@ import { hasEntry, recordOf } from "../fields/record.js";
 import { followItems } from "../fields/rows.js";
 import { hasSent, noteStored, reportConflict } from "../fields/sent.js";
 import { follow, isSameValue, pristine, restore } from "../fields/values.js";
+import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { isHidden } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
 import { Additions } from "./additions.js";
 import { CustomValues } from "./custom.js";
-import { HiddenValues, receiveHidden } from "./hidden.js";
+import { HiddenValues, isAnswer, receiveHidden } from "./hidden.js";
 import { dropEarly, noteDeferred } from "./newest.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */
@@ -72,7 +73,7 @@ export function receive(current, fresh) {
 
 /** The text of an editor is saved if a new rendering contains it. @param {Element} current @param {Element} fresh */
 function receiveTexts(current, fresh) {
-	const editors = all(current, EDITOR).filter((editor) => !isField(editor) && hasEntry(editor));
+	const editors = allWithPortals(current, EDITOR).filter((editor) => !isField(editor) && hasEntry(editor));
 	if (!editors.length) return;
 	const renderings = groupBy(all(fresh, EDITOR), (other) => other.id);
 	for (const editor of editors) {
@@ -112,7 +113,7 @@ export class Input {
 		dropEarly(current);
 		receiveTexts(current, fresh);
 		this.#hidden = new HiddenValues(root, fresh, shown);
-		if (root !== current) this.#additions = new Additions(current);
+		if (root !== current) this.#additions = new Additions(current, isAnswer(fresh));
 		const isTouched = (/** @type {Element} */ one) =>
 			takesInput(one) && !isHidden(shown(one)) && (hasEntry(shown(one)) || hasFocus(shown(one)));
 		this.touched = new Set(all(root, ENTRIES).filter(isTouched));
