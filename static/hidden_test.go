@@ -301,3 +301,58 @@ func TestK5_VisitDoesNotCopyAHiddenValueWithANewerComponent(t *testing.T) {
 	p.WaitFor(`window.arrivedWith`)
 	wantJS(t, p, `arrivedWith`, "2,")
 }
+
+// versionView has a hidden version that a refusal does not echo.
+var versionView = views.Component1("hidden_version", wholeDesk, func(d desk) templ.Component {
+	return parts(`<div><i id="ticks">`, d.Ticks, `</i>`, within(views.Form(saveOrder, "/order"),
+		`<input id="version" type="hidden" name="city" value="`, d.Ticks, `"><button id="save">Save</button>`), `</div>`)
+})
+
+func TestE6_SlowRefusalDoesNotBringBackAnOlderHiddenValue(t *testing.T) {
+	inBothModes(t, func(t *testing.T, p window, attribute string) {
+		s := newSite(t, `<div `, attribute, `>`, within(views.Object(desks.Ref("a")), versionView), `</div>`)
+		s.tick("a")
+		s.open(p)
+		rendered, gate := make(chan struct{}), make(chan struct{})
+		s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			if _, err := tickDesk.Ask(r.Context(), s.rt, desks.Ref("a"), 1); err != nil {
+				t.Error(err)
+			}
+			answer := httptest.NewRecorder()
+			next.ServeHTTP(answer, r)
+			close(rendered)
+			<-gate
+			maps.Copy(w.Header(), answer.Header())
+			w.WriteHeader(answer.Code)
+			if _, err := answer.Body.WriteTo(w); err != nil {
+				t.Error(err)
+			}
+		})
+		p.Click("#save")
+		<-rendered
+		s.interceptWith(nil)
+		s.push(p)
+		close(gate)
+		wantOutcomes(t, p, "refused")
+		wantJS(t, p, `version.value`, "3")
+	})
+}
+
+func TestK5_PasswordThatAWidgetHidesIsNotStoredForASignIn(t *testing.T) {
+	form := within(views.Form(saveOrder, "/order"), `<input id="title" name="title"><input id="pin" type="password" name="city"><button id="save">Save</button>`)
+	s, p := newSite(t, within(views.Object(desks.Ref("a")), form, laterTicksView)), inChromium(t)
+	s.open(p)
+	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if isSubmit(r) {
+			http.Redirect(w, r, "/plain", http.StatusSeeOther)
+		} else {
+			next.ServeHTTP(w, r)
+		}
+	})
+	p.Eval(`pin.type = "hidden"`, nil)
+	p.Type("#title", "public")
+	p.Eval(`pin.value = "private"`, nil)
+	p.Click("#save")
+	p.WaitFor(`document.title === "Plain"`)
+	wantJS(t, p, `["public", "private"].map((text) => `+storedDrafts+`.includes(text))`, "true,false")
+}

@@ -3,7 +3,7 @@
 
 import { baseOf, WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { isHidden, isRenderedHidden } from "../page/hidden.js";
+import { isHidden, isRenderedHidden, renderedType } from "../page/hidden.js";
 import { entered, formOf, isField } from "./fields.js";
 import { enterHidden } from "./hidden.js";
 import { describeFields, pairDescribed } from "./identity.js";
@@ -46,7 +46,9 @@ const SECRET_NAME = /^_ls_|csrf|token|nonce|captcha|secret|password/i;
  * @param {HTMLInputElement} input
  */
 const isWidgetData = (input) =>
-	!SECRET_NAME.test(input.name) && (!isRenderedHidden(input) || !!(baseOf(input) && input.closest(WHOLE)));
+	!SECRET_NAME.test(input.name) &&
+	renderedType(input) !== "password" &&
+	(!isRenderedHidden(input) || !!(baseOf(input) && input.closest(WHOLE)));
 
 /** Reports whether the widget of a hidden input has read its value already. @param {HTMLInputElement} input */
 function hasStarted(input) {

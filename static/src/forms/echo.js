@@ -2,7 +2,7 @@
 // beside their value, so the page would take such an echo for a change by the server.
 
 import { groupBy } from "../fields/identity.js";
-import { componentsOf, stateIn, valueIn } from "../fields/snapshot.js";
+import { componentsOf, renderedIn, stateIn, valueIn } from "../fields/snapshot.js";
 import { twinOf } from "../page/base.js";
 import { hiddenRecordOf, isHidden, renderedHidden } from "../page/hidden.js";
 import { setHiddenPairs } from "../updates/hidden.js";
@@ -11,7 +11,8 @@ import { setHiddenPairs } from "../updates/hidden.js";
 const withoutReturns = (value) => String(value).replaceAll("\r", "");
 
 /**
- * Gives the hidden inputs of an answer the rendered values of the page, unless the server has changed them.
+ * Gives the hidden inputs of an answer the rendered values of the page, unless the server has changed them. An update
+ * that has changed an input since the request can be newer than the answer, and a later update follows if it is not.
  * @param {HTMLFormElement} fresh the answer
  * @param {{field: any, rendering: any}[]} pairs the fields of the form with those of the answer
  * @param {import("../fields/snapshot.js").Snapshot} sent
@@ -24,7 +25,9 @@ export function undoHiddenEchoes(fresh, pairs, sent) {
 		const value = rendering.getAttribute("value") ?? "";
 		const rendered = renderedHidden(input);
 		if (value === rendered) continue;
-		if (withoutReturns(value) === withoutReturns(valueIn(input, sent))) rendering.setAttribute("value", rendered);
+		const isEcho = withoutReturns(value) === withoutReturns(valueIn(input, sent));
+		const isOvertaken = !hiddenRecordOf(input).isFromAnswer && (renderedIn(input, sent) ?? rendered) !== rendered;
+		if (isEcho || isOvertaken) rendering.setAttribute("value", rendered);
 		else hiddenRecordOf(input).isFromAnswer = true;
 	}
 	setHiddenPairs(fresh, hidden);
