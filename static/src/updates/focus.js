@@ -2,6 +2,7 @@
 
 import { isField } from "../fields/fields.js";
 import { dom } from "../page/dom.js";
+import { containsWithPortals } from "../page/portals.js";
 import { keepPosition } from "./anchor.js";
 import { keepChoices, passFocus } from "./input.js";
 
@@ -34,7 +35,7 @@ export function keepingFocus(root, change) {
  */
 function keepFocus(root) {
 	const active = document.activeElement;
-	if (!dom(root).contains(active)) return () => {};
+	if (!containsWithPortals(root, active)) return () => {};
 	/** @type {Element[]} */
 	const ancestors = [];
 	for (let element = active; element; element = dom(element).parentElement) ancestors.push(element);
@@ -44,7 +45,10 @@ function keepFocus(root) {
 		if (dom(active).isConnected) {
 			dom(active).focus({ preventScroll: true });
 			if (selectionStart != null) dom(active).setSelectionRange(selectionStart, selectionEnd, selectionDirection);
-		} else focusNear(ancestors.find((element) => dom(result).contains(element)) ?? result);
+		} else {
+			const left = ancestors.filter((element) => dom(element).isConnected);
+			focusNear(left.find((element) => containsWithPortals(result, element)) ?? result);
+		}
 	};
 }
 

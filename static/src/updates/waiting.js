@@ -2,6 +2,7 @@
 // code that is about to change the page. Each is tried again when a reason may have ended.
 
 import { dom } from "../page/dom.js";
+import { containsWithPortals } from "../page/portals.js";
 import { isChanged } from "./changes.js";
 
 /** @import { Update } from "../connection/subscriber.js" */
@@ -67,8 +68,8 @@ export function reasonToWait(element) {
 	const select = isOpenSelect(document.activeElement) ? document.activeElement : null;
 	if (select?.contains(element)) return "open select";
 	// The press that opens a select is never released in some browsers.
-	if (pressed && !select && dom(element).contains(pressed.node)) return "pressed";
-	if (composing && dom(element).contains(composing.node)) return "composing";
+	if (pressed && !select && containsWithPortals(element, pressed.node)) return "pressed";
+	if (composing && containsWithPortals(element, composing.node)) return "composing";
 }
 
 /**
@@ -201,7 +202,7 @@ export function delayRendering(element, reason, apply) {
 /** @param {Element} root has a newer rendering than those that wait in it */
 export function dropRenderings(root) {
 	for (const waiter of waiting) {
-		if (waiter.kind === "rendering" && dom(root).contains(waiter.element)) waiting.delete(waiter);
+		if (waiter.kind === "rendering" && containsWithPortals(root, waiter.element)) waiting.delete(waiter);
 	}
 }
 
