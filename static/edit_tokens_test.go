@@ -82,6 +82,17 @@ func TestE1_FieldThatAnAnswerLocksOrUnlocksCanBeSent(t *testing.T) {
 			saveEdit(t, p, "accepted")
 			s.wantStored(func(c *contact) { c.Role = "w" })
 		}
+
+		// The answer has newer values for the fields that were locked.
+		s.change(func(c *contact) { c.Role = "o" })
+		s.load(p, "/plain")
+		s.change(func(c *contact) { c.Mailed, c.Editor = true, "Bo" })
+		chooseRole("w", "false")
+		wantJS(t, p, `edit.mailed.checked`, "true")
+		p.Click("#f-mailed")
+		saveEdit(t, p, "accepted")
+		s.wantStored(func(c *contact) { c.Role, c.Editor = "w", "Bo" })
+		wantJS(t, p, `conflictsSeen`, "")
 	})
 }
 

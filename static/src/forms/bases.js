@@ -109,11 +109,16 @@ export class Base {
 
 	/**
 	 * Takes the token of an echo if it is about the same stored value. The entries can have locked or unlocked the field,
-	 * or have added a button with another address.
+	 * or have added a button with another address. A field that is or was locked can also get a newer value with its token.
 	 * @param {string} token
+	 * @param {Element} echo which the form is about to show
 	 */
-	amend(token) {
+	amend(token, echo) {
+		const values = valuesOf(echo, this.name);
+		const isList = controlsOf(echo, this.name)[0]?.name !== this.name;
 		if (storedOf(token) === storedOf(this.token)) this.token = token;
+		else if (!isList && values !== this.values)
+			queueMicrotask(() => values === this.values && this.advance(token, values));
 	}
 
 	/** Takes a token for a value that is newer than the page may show. @param {string} token @param {string} values */

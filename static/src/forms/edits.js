@@ -48,7 +48,7 @@ function onEcho(form, fresh) {
 	const own = tokenInputsOf(form);
 	const bases = basesOf(form);
 	for (const [name, input] of tokenInputsOf(fresh)) {
-		bases.get(name)?.amend(input.value);
+		bases.get(name)?.amend(input.value, fresh);
 		input.value = own.get(name)?.value ?? input.value;
 	}
 	copyConflicts(form, fresh);
