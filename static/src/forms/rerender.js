@@ -16,6 +16,7 @@ import { keepers, morph } from "../updates/morph.js";
 import { markEchoed, takeNewerValues } from "../updates/newest.js";
 import { showNewest } from "../updates/requests.js";
 import { renderingOf } from "../updates/tree.js";
+import { removesEditedRow } from "./lists.js";
 import { addressOf, ask, encode, headersOf, keyFor, users } from "./request.js";
 import { translate } from "../page/translate.js";
 
@@ -253,10 +254,10 @@ function onChange({ target }) {
 /** Follows the buttons and fields that render their form again. Called once. */
 export function watchRerenders() {
 	// An update is rendered without the user's rows. The form therefore takes only its values, and is rendered again if
-	// the update would have changed it.
+	// the update would have changed it. The same keeps a row with an entry that another person has removed.
 	keepers.unshift((current, fresh) => {
 		for (const [form, rendering] of pairForms(current, fresh)) {
-			if (!dom(form).hasAttribute(RESHAPED)) continue;
+			if (!dom(form).hasAttribute(RESHAPED) && !removesEditedRow(form, rendering)) continue;
 			const html = dom(rendering).innerHTML;
 			if (updates.get(form) !== html && !dom(form).ariaBusy)
 				enqueue(form, { name: "update", url: addressOf(form), isQuiet: true });
