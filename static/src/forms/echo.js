@@ -2,7 +2,7 @@
 // beside their value, so the page would take such an echo for a change by the server.
 
 import { groupBy } from "../fields/identity.js";
-import { componentsOf, renderedIn, stateIn, valueIn } from "../fields/snapshot.js";
+import { componentsOf, namesIn, renderedIn, stateIn, valueIn } from "../fields/snapshot.js";
 import { twinOf } from "../page/base.js";
 import { hiddenRecordOf, isHidden, renderedHidden } from "../page/hidden.js";
 import { setHiddenPairs } from "../updates/hidden.js";
@@ -21,12 +21,17 @@ export function undoHiddenEchoes(fresh, pairs, sent) {
 	const hidden = new Map(
 		pairs.filter(({ field }) => isHidden(field)).map(({ field, rendering }) => [field, rendering]),
 	);
+	const names = namesIn(sent);
+	const sentByName = groupBy([...names.keys()], (field) => names.get(field));
 	for (const [input, rendering] of hidden) {
 		const value = rendering.getAttribute("value") ?? "";
 		const rendered = renderedHidden(input);
 		if (value === rendered) continue;
-		const isEcho = withoutReturns(value) === withoutReturns(valueIn(input, sent));
-		const isOvertaken = !hiddenRecordOf(input).isFromAnswer && (renderedIn(input, sent) ?? rendered) !== rendered;
+		// If an update has built a data-ls-whole again since the request, another element has sent the value.
+		const senders = names.has(input) ? [input] : (sentByName.get(rendering.name) ?? []);
+		const isEcho = senders.some((sender) => withoutReturns(value) === withoutReturns(valueIn(sender, sent)));
+		const isOvertaken =
+			!hiddenRecordOf(input).isFromAnswer && senders.some((sender) => renderedIn(sender, sent) !== rendered);
 		if (isEcho || isOvertaken) rendering.setAttribute("value", rendered);
 		else hiddenRecordOf(input).isFromAnswer = true;
 	}
@@ -49,10 +54,10 @@ export function undoComponentEchoes(rendered, fresh, sent) {
 		for (const [i, old] of alike.entries()) {
 			const rendering = renderings[i];
 			const state = stateIn(twinOf(old) ?? old, sent);
-			if (!state) continue;
-			if (state.checked === rendering.hasAttribute("checked"))
+			const isNewer = !state; // an update has built it since the request
+			if (isNewer || state.checked === rendering.hasAttribute("checked"))
 				rendering.toggleAttribute("checked", old.hasAttribute("checked"));
-			if (withoutReturns(state.value) !== withoutReturns(rendering.getAttribute("value") ?? "")) continue;
+			if (!isNewer && withoutReturns(state.value) !== withoutReturns(rendering.getAttribute("value") ?? "")) continue;
 			if (old.hasAttribute("value")) rendering.setAttribute("value", old.getAttribute("value") ?? "");
 			else rendering.removeAttribute("value");
 		}

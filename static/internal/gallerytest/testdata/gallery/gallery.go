@@ -31,6 +31,17 @@ type Product struct {
 	Nickname string   `json:"nickname"` // Shoelace's input
 	Grade    string   `json:"grade"`    // Shoelace's select
 	Urgent   bool     `json:"urgent"`   // Shoelace's switch
+	Parts    []Part   `json:"parts"`    // rows, only in edit forms
+}
+
+// Part is a row of a product's list.
+type Part struct {
+	Name string `json:"name"`
+}
+
+// tagOptions returns the usual tags, and those that a user has created for the product.
+func (p Product) tagOptions() []string {
+	return slices.Compact(slices.Sorted(slices.Values(append([]string{"gift", "new", "sale"}, p.Tags...))))
 }
 
 // Validate refuses the title "taken".

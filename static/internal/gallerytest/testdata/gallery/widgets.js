@@ -9,7 +9,7 @@ import "/npm/@shoelace-style/shoelace/cdn/components/switch/switch.js";
 Lockstep.watch("[x-data]", (element) => () => Alpine.destroyTree(element));
 
 Lockstep.watch("select[name]", (select) => {
-	const widget = new TomSelect(select, { dropdownParent: select.dataset.dropdownParent });
+	const widget = new TomSelect(select, { create: select.multiple, dropdownParent: select.dataset.dropdownParent });
 	return () => widget.destroy();
 });
 
