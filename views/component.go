@@ -222,7 +222,7 @@ func (c *Component) element(ctx context.Context, f frame, t wire.Target, name st
 	if c.list != nil {
 		el.list, err = c.list.render(isolated(ctx, f), f, name, values[0], kept)
 	} else {
-		el, err = c.plainElement(isolated(ctx, f), f.page, t.Params, values, out)
+		el, err = c.plainElement(isolated(ctx, f), f, t.Params, values, out)
 	}
 	if err == nil && before != nil {
 		err = state.unchangedSince(before, c.name)
@@ -245,7 +245,7 @@ func (c *Component) stateBefore(state *decodedState) (json.RawMessage, error) {
 }
 
 // plainElement renders a component that is not a list.
-func (c *Component) plainElement(ctx context.Context, page *rendering, params json.RawMessage, values []any, out *bytes.Buffer) (element, error) {
+func (c *Component) plainElement(ctx context.Context, f frame, params json.RawMessage, values []any, out *bytes.Buffer) (element, error) {
 	content, err := c.template(params, values)
 	if content == nil || err != nil {
 		return element{}, err
@@ -253,7 +253,7 @@ func (c *Component) plainElement(ctx context.Context, page *rendering, params js
 	if err := content.Render(ctx, out); err != nil {
 		return element{}, err
 	}
-	return partOf(validText(page.fillFields(out.Bytes())))
+	return partOf(validText(f.fillComponent(out.Bytes())))
 }
 
 func validText(text []byte) []byte {

@@ -38,11 +38,7 @@ func (c *formComponent) editIn(f frame, children templ.Component) editForm {
 // inputs that precede it.
 func (e editForm) complete(ctx context.Context, content []byte, firstField int) (filled []byte, hidden []editform.Hidden, _ error) {
 	page := e.frame.page
-	rendering, filled := e.describe(content, firstField)
-	if names := rendering.SelectsWithoutValue(); len(names) > 0 {
-		content = withEmptyOptions(content, names)
-		rendering, filled = e.describe(content, firstField)
-	}
+	content, rendering, filled := e.describeWithOptions(content, firstField)
 	if err := e.check(rendering, page.fields[firstField:]); err != nil {
 		return nil, nil, err
 	}
@@ -53,7 +49,7 @@ func (e editForm) complete(ctx context.Context, content []byte, firstField int) 
 		return settleValues(filled), rendering.Tokens(), nil
 	}
 	stored := rendering
-	if rendering.NeedsStoredRows(page.edit) {
+	if rendering.NeedsStored(page.edit) {
 		var err error
 		if stored, err = e.describeStored(ctx); err != nil {
 			return nil, nil, err
@@ -66,6 +62,16 @@ func (e editForm) complete(ctx context.Context, content []byte, firstField int) 
 		}
 	}
 	return e.showConflicts(settleValues(page.fillFields(content)), again.Conflicts), again.Hidden, nil
+}
+
+// describeWithOptions is describe after each select has got an option for its stored value. It first returns the content with these.
+func (e editForm) describeWithOptions(content []byte, firstField int) ([]byte, *editform.Rendering, []byte) {
+	rendering, filled := e.describe(content, firstField)
+	if names := rendering.SelectsWithoutValue(); len(names) > 0 {
+		content = withEmptyOptions(content, names)
+		rendering, filled = e.describe(content, firstField)
+	}
+	return content, rendering, filled
 }
 
 // describe returns what the form shows without the entries of a request, and that content.
@@ -104,7 +110,7 @@ func (e editForm) describe(content []byte, firstField int) (*editform.Rendering,
 	return e.tokens.Render(shown), filled
 }
 
-// describeStored renders the content of the form a second time, with the stored rows in place of the user's.
+// describeStored renders the content of the form a second time, without the rows and the entries of the request.
 func (e editForm) describeStored(ctx context.Context) (*editform.Rendering, error) {
 	page := *e.frame.page
 	page.Outcome, page.fields, page.errorPlaces = nil, nil, nil
@@ -114,7 +120,7 @@ func (e editForm) describeStored(ctx context.Context) (*editform.Rendering, erro
 	if err := e.children.Render(e.frame.in(templ.ClearChildren(ctx)), &content); err != nil {
 		return nil, err
 	}
-	stored, _ := e.describe(content.Bytes(), 0)
+	_, stored, _ := e.describeWithOptions(content.Bytes(), 0)
 	return stored, nil
 }
 

@@ -54,6 +54,15 @@ func (f field) accept() string {
 	return accept.Attribute()
 }
 
+// fillComponent completes the fields in the HTML of a component. It leaves them to an edit form around it that answers a request, because
+// that must first read them without the entries.
+func (f frame) fillComponent(text []byte) []byte {
+	if f.page.edit != nil && f.form != "" && f.outcome() != nil {
+		return text
+	}
+	return f.page.fillFields(text)
+}
+
 // fillFields completes the elements in text that have the attributes of Field.
 func (p *rendering) fillFields(text []byte) []byte {
 	if len(p.fields) == 0 || !bytes.Contains(text, []byte(fieldMarker)) {

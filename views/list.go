@@ -230,7 +230,7 @@ func (l *listOf[T]) renderItem(ctx context.Context, f frame, name string, value 
 	if err := l.item(value).Render(ctx, out); err != nil {
 		return "", err
 	}
-	root, err := rootOf(validText(f.page.fillFields(out.Bytes())))
+	root, err := rootOf(validText(f.fillComponent(out.Bytes())))
 	if err != nil {
 		return "", err
 	}

@@ -27,19 +27,25 @@ type Conflict struct {
 // placeholder is the token of a field that was changed without one. It is not authentic, so the user has to resolve a conflict.
 const placeholder = "-.-"
 
-// NeedsStoredRows reports whether Again needs a rendering without the rows of the request.
-func (r *Rendering) NeedsStoredRows(q *Request) bool {
+// NeedsStored reports whether Again needs a rendering without the request. Its rows replace the stored ones, and a template can show its
+// entries with views.Was.
+func (r *Rendering) NeedsStored(q *Request) bool {
 	for name, now := range r.fields {
-		sent, isList := q.fields[name], edit.FieldsOf(r.form.Record).Named(name).Row != nil
-		if _, isConflict := q.conflicts[name]; isList && (isConflict || sent == nil && len(now.Rows) > 0 || sent != nil && sent.state == unsealed) {
+		if q.isDisputed(name) || q.fields[name] == nil && len(now.Rows) > 0 {
 			return true
 		}
 	}
 	return false
 }
 
+// isDisputed reports whether the user has changed a field that is in conflict, or that has no valid token.
+func (q *Request) isDisputed(name string) bool {
+	_, isConflict := q.conflicts[name]
+	return isConflict || q.fields[name] != nil && q.fields[name].state == unsealed
+}
+
 // Again returns the tokens and the conflicts of a form that answers a request. A field keeps its entry together with its token. The
-// rendering stored has the stored rows of the lists, see NeedsStoredRows. The function translate gets texts of the library.
+// rendering stored is the one without the request, see NeedsStored. The function translate gets texts of the library.
 func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) string) Again {
 	again := Again{Fresh: map[string]bool{}}
 	for _, f := range edit.FieldsOf(r.form.Record).All {
@@ -48,7 +54,13 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 			continue
 		}
 		now.copySkipped(stored.fields[f.Name])
-		if _, isConflict := q.conflicts[f.Name]; isConflict || sent != nil && sent.state == unsealed {
+		pristine := stored
+		if s := stored.fields[f.Name]; f.Row == nil && (s == nil || s.IsFixed != now.IsFixed) { // an entry has added or enabled the field
+			pristine = r
+		} else if f.Row == nil && q.isDisputed(f.Name) {
+			now.Base, now.Untouched = s.Base, s.Untouched
+		}
+		if q.isDisputed(f.Name) {
 			now.allowEchoes(q.values[f.Name])
 		}
 		fresh := token{r.addresses, *now}
@@ -58,12 +70,12 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 			text = r.form.write(f.Name, fresh)
 		case sent.state == reset, f.Row == nil && (now.IsFixed || sent.token.IsFixed):
 			text, again.Fresh[f.Name] = r.form.write(f.Name, fresh), true
-		case sent.state == unsealed && (now.Base == nil || stored.isKnownTo(q, f.Name)):
+		case sent.state == unsealed && (now.Base == nil || pristine.isKnownTo(q, f.Name)):
 			text = r.form.write(f.Name, fresh)
 		default:
 			text = r.echo(sent, now)
 			if mine, isConflict := q.tokenToKeep(f.Name, fresh); isConflict {
-				again.Conflicts = append(again.Conflicts, Conflict{f.Name, stored.textOf(f.Name, translate), r.form.write(f.Name, mine)})
+				again.Conflicts = append(again.Conflicts, Conflict{f.Name, pristine.textOf(f.Name, translate), r.form.write(f.Name, mine)})
 			}
 		}
 		again.Hidden = append(again.Hidden, Hidden{FieldBase + f.Name, text})
@@ -127,11 +139,11 @@ func (r *Rendering) isKnownTo(q *Request, name string) bool {
 // tokenToKeep returns the token with which the user keeps their value, and reports whether a field is in conflict.
 func (q *Request) tokenToKeep(name string, fresh token) (token, bool) {
 	sent := q.fields[name]
-	found, isConflict := q.conflicts[name]
+	found := q.conflicts[name]
 	if found != nil && sent.token.Base != nil && fresh.Base != nil && *fresh.Base == *sent.token.Base {
 		fresh.Base = found // the template shows another value than the stored one, so no rendering has its base
 	}
-	return fresh, isConflict || sent.state == unsealed
+	return fresh, q.isDisputed(name)
 }
 
 // withoutKnownCells returns the token of a row with the fields that the token of its list lacks, and reports whether there are any. A field
