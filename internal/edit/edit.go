@@ -4,7 +4,6 @@
 package edit
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -190,7 +189,7 @@ func (e Edit) Marshal(record reflect.Type) ([]byte, error) {
 		if !ok {
 			continue
 		}
-		text, err := marshal(value)
+		text, err := json.Marshal(storedValue(value, 0))
 		if err != nil {
 			return nil, fmt.Errorf("field %s: %w", f.Name, err)
 		}
@@ -200,13 +199,6 @@ func (e Edit) Marshal(record reflect.Type) ([]byte, error) {
 		}
 	}
 	return json.Marshal(doc)
-}
-
-// marshal returns the JSON of a value. It also calls methods that have pointer receivers.
-func marshal(v reflect.Value) ([]byte, error) {
-	p := reflect.New(v.Type())
-	p.Elem().Set(v)
-	return json.Marshal(p.Interface())
 }
 
 // Unmarshal reads what Marshal has written. It ignores fields that the record does not have, because another build may have written them.
@@ -224,13 +216,11 @@ func Unmarshal(record reflect.Type, text []byte) (Edit, error) {
 		if !ok {
 			continue
 		}
-		value := reflect.New(f.Type)
-		decoder := json.NewDecoder(bytes.NewReader(raw))
-		decoder.UseNumber()
-		if err := decoder.Decode(value.Interface()); err != nil {
+		value, err := readValue(f.Type, raw)
+		if err != nil {
 			return Edit{}, err
 		}
-		e.Values[f.Name] = value.Elem()
+		e.Values[f.Name] = value
 		if change, ok := doc.Changes[f.Name]; ok {
 			e.Changes[f.Name] = change
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
+	"encoding/json"
 	"fmt"
 	"reflect"
 	"strconv"
@@ -131,7 +132,7 @@ func (p Precision) valueSum(v reflect.Value, depth int) Sum {
 
 // textOf returns the JSON of a value, or another text if that does not tell values apart.
 func textOf(v reflect.Value) []byte {
-	text, err := marshal(v)
+	text, err := json.Marshal(addressOf(v))
 	if err != nil { // NaN, for example
 		return fmt.Append(nil, v)
 	}
