@@ -83,8 +83,8 @@ func FormCountsEachClick() FormOption {
 //     shows any other value than the stored one, the user has to confirm each change of that field as a conflict.
 //   - A list of rows must come from [Rows] with the record's slice. No field may be in a component that is updated without the form. For
 //     both mistakes the render fails in tests, and a program logs a warning.
-//   - An input for a color that is not written in hexadecimal shows black. Outside of rows, a select that has no option for its value gets
-//     an empty one, which leaves the value as it is.
+//   - An input for a color that is not written in hexadecimal shows black. A select that has no option for its stored value gets an empty
+//     one, which leaves the value as it is.
 func Form[S, In, Out any](message actors.AnyMessage[S, In, Out], action string, opts ...FormOption) templ.Component {
 	m := message.Message()
 	def := m.Type().Definition()

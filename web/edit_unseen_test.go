@@ -110,3 +110,35 @@ func TestE4_MisspeltNameInChangedLetsNothingPass(t *testing.T) {
 	s.open().set("email", "new").submit(500)
 	s.want(patron{Name: "Ada"})
 }
+
+func TestE2_KeepMineWorksIfARowWithAReadOnlyFieldIsGone(t *testing.T) {
+	s := newEditSite(t, withLoans(loanA, loanB), func(w *editTemplate, p patron) {
+		for row, loan := range views.Rows(w.ctx, "loans", p.Loans) {
+			w.field(`<input type="hidden" @>`, row.Name("id"), loan.ID)
+			w.field(`<input @>`, row.Name("title"), loan.Title)
+			w.field(`<input readonly @>`, row.Name("shelf"), loan.Shelf)
+		}
+	})
+	tab := s.open().set("loans.1.title", "Mine")
+	s.change(func(p *patron) { p.Loans = []patronLoan{loanA} })
+	tab.submit(422).set("_ls_choice:loans", "mine").submit(303)
+	s.want(withLoans(loanA, patronLoan{Title: "Mine"}))
+}
+
+func TestE1_FirstOptionCanBeChosenInARow(t *testing.T) {
+	s := newEditSite(t, withLoans(loanA, loanB), func(w *editTemplate, p patron) {
+		for row, loan := range views.Rows(w.ctx, "loans", p.Loans) {
+			w.field(`<select @><option>new</option><option>old</option></select>`, row.Name("shelf"), loan.Shelf)
+		}
+		w.with(`<button @>Add</button>`, views.AddRow("loans"))
+	})
+	s.open().set("loans.0.shelf", "new").set("loans.1.shelf", "").submit(303)
+	moved := loanA
+	moved.Shelf = "new"
+	s.want(withLoans(moved, loanB))
+
+	tab := s.open().set("loans.1.shelf", "").press("add:loans")
+	if count := strings.Count(tab.html, `<option value=""`); count != 1 {
+		t.Errorf("%d selects have an empty option, and the added row needs none: %s", count, tab.html)
+	}
+}

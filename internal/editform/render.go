@@ -249,20 +249,32 @@ func (r *Rendering) describeList(name string, f *edit.Field, n *node[Control]) *
 	return s
 }
 
-// SelectsWithoutValue returns the fields of the record whose select has no option for their value, so that a browser shows another one.
+// SelectsWithoutValue returns the names of the selects that have no option for their stored value, so that a browser shows another one.
 // That would count as untouched, and the user could never choose it.
 func (r *Rendering) SelectsWithoutValue() map[string]bool {
 	names := map[string]bool{}
-	for _, f := range edit.FieldsOf(r.form.Record).All {
-		n := r.controls[f.Name]
-		if n == nil || len(n.values) != 1 || n.values[0].IsDisabled || member.IsMany(f.Type) {
-			continue
-		}
-		if shown := n.values[0].selected(asBrowser); len(shown) == 1 && !shown[0].IsSelected && shown[0].Value != "" {
-			names[f.Name] = true
+	r.findSelectsWithoutValue(names, "", r.form.Record, r.controls)
+	return names
+}
+
+// findSelectsWithoutValue adds those of the record or of a row. It skips added rows, because all their values are stored.
+func (r *Rendering) findSelectsWithoutValue(names map[string]bool, prefix string, typ reflect.Type, controls group[Control]) {
+	for _, f := range edit.FieldsOf(typ).All {
+		name, n := prefix+f.Name, controls[f.Name]
+		switch {
+		case n == nil:
+		case f.Row != nil:
+			for _, row := range r.content.Lists[name].Rows {
+				if row.Position >= 0 {
+					r.findSelectsWithoutValue(names, rowName(name, row.Index)+".", f.Row, n.rows[row.Index])
+				}
+			}
+		case len(n.values) == 1 && !n.values[0].IsDisabled && !member.IsMany(f.Type):
+			if shown := n.values[0].selected(asBrowser); len(shown) == 1 && !shown[0].IsSelected && shown[0].Value != "" {
+				names[name] = true
+			}
 		}
 	}
-	return names
 }
 
 // Hidden is a hidden input.

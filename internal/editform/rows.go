@@ -85,8 +85,8 @@ func (q *Request) compareRow(row sentRow, was seenRow) (saved seenRow, changed m
 	return saved, changed
 }
 
-// checkAddedRow refuses the fields that a visitor cannot set in a row without an item, and returns the row as it is submitted. If the
-// application's script has added the row, it has no token, and takes the columns of the other rows.
+// checkAddedRow returns a row without an item as it is submitted. It refuses fields that the form lacks, and empties those that a visitor
+// cannot set. If the application's script has added the row, it has no token, and takes the columns of the other rows.
 func (q *Request) checkAddedRow(row sentRow, columns map[string]*seen) seenRow {
 	saved := seenRow{Cells: map[string]*seen{}}
 	if own := q.rowTokens[row.name]; own.IsAdded {
@@ -108,11 +108,9 @@ func (q *Request) checkAddedRow(row sentRow, columns map[string]*seen) seenRow {
 				cell = c.saved
 			}
 		case !column.IsFixed, column.Untouched.has(n.hash(asSent)):
-		case f.IsID: // that of an item which is gone, or of a row that a script has copied
+		default: // the value of an item which is gone, or of a row that a script has copied; the user could not correct it
 			f.Set(row.value, reflect.Zero(f.Type))
 			q.untouched[name] = true
-		default:
-			q.refuse(name, "invalid", textNotEditable)
 		}
 		cell.Base, cell.Untouched = new(edit.Precision{}.BaseOf(f, f.Get(row.value))), n.hash(asSent)
 		saved.Cells[f.Name] = cell
