@@ -260,7 +260,7 @@ export function watchRerenders() {
 			if (!dom(form).hasAttribute(RESHAPED) && !removesEditedRow(form, rendering)) continue;
 			const html = dom(rendering).innerHTML;
 			if (updates.get(form) !== html && !dom(form).ariaBusy)
-				enqueue(form, { name: "update", url: addressOf(form), isQuiet: true });
+				queueMicrotask(() => enqueue(form, { name: "update", url: addressOf(form), isQuiet: true })); // with the update's values
 			updates.set(form, html);
 			const update = dom(rendering).cloneNode(true);
 			dom(rendering).replaceChildren(
