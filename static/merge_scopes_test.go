@@ -71,3 +71,43 @@ func TestK1_VisitKeepsWidgetsInComponentsAndDropsAddedPages(t *testing.T) {
 		p.Quiet()
 	})
 }
+
+func TestK2_ComponentInAPortalGetsItsUpdates(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		inner := func(text string) string { return `<p data-ls="c">` + text + `</p>` }
+		outer := func(revision, text string) string {
+			return `<div data-ls="p">` + revision + scope("B", revision, `<aside>`+inner(text)+`</aside>`) + `</div>`
+		}
+		st := openWithWidgets(t, p, scope("A", "1", outer("1", "a")))
+		p.Eval(`document.querySelector("main").append(document.querySelector("aside"))`, nil)
+		st.live("B", "3", "c", inner("c"))
+		st.fence(p)
+		wantWidgets(t, p, "1c", "")
+
+		st.live("A", "2", "p", outer("2", "b")) // has an older child than the page
+		st.fence(p)
+		wantWidgets(t, p, "2c", "")
+		connected(p)
+		st.live("B", "4", "c", inner("d"))
+		st.fence(p)
+		wantWidgets(t, p, "2d", "")
+		p.Quiet()
+	})
+}
+
+func TestK1_WidgetsStayAfterDevHasShownAChangedTemplate(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		st := openWithWidgets(t, p, scope("A", "1", `<p data-ls="k"><b>a</b>1</p>`))
+		// These are the steps of cmd/lockstep/internal/dev/refresh.js.
+		p.Eval(`import(document.querySelector("script[src$='/lockstep.js']").src).then(async (client) => {
+			client.morph(document.body, client.parsePage(await (await fetch(location.href)).text()).body)
+			for (const scope of document.querySelectorAll("[data-ls-scope]")) scope.removeAttribute("data-ls-status")
+			client.announce(document.body, "update", {target: ""})
+		})`, nil)
+		connected(p)
+		st.live("A", "2", "k", `<p data-ls="k"><b>a</b>2</p>`)
+		st.fence(p)
+		wantWidgets(t, p, "a(a)2", "+a")
+		p.Quiet()
+	})
+}

@@ -1,8 +1,10 @@
 // Scopes inside the HTML of another scope. Their actor may have changed since that HTML was rendered.
 
+import { allWithPortals } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { importRendered } from "../page/hidden.js";
 import { attribute, SCOPE } from "../page/html.js";
+import { scopeOf } from "./places.js";
 import { renderingOf } from "./tree.js";
 
 const PLACE = "[data-ls]";
@@ -27,7 +29,7 @@ export function keepNewer(box, { nested, newest }, scopes, revisions) {
 	const targets = [...box.querySelectorAll(PLACE)].filter((target) => dom(target).closest(SCOPE));
 	if (!newest.size && targets[0]) {
 		for (const place of document.querySelectorAll(PLACE)) {
-			const key = `${scopes.get(dom(place).closest(SCOPE))?.instance} ${attribute(place, "data-ls")}`;
+			const key = `${scopes.get(scopeOf(place))?.instance} ${attribute(place, "data-ls")}`;
 			if (!(revisions.get(newest.get(key)) >= revisions.get(place))) newest.set(key, place);
 		}
 	}
@@ -39,8 +41,7 @@ export function keepNewer(box, { nested, newest }, scopes, revisions) {
 		const place = newest.get(`${attribute(scope, "data-ls-instance")} ${name}`);
 		if (revisions.get(place) > rendered) {
 			dom(target).replaceWith(importRendered(renderingOf(place), target.ownerDocument)); // the document of new HTML is inert
-			for (const inner of [place, ...dom(place).querySelectorAll(PLACE)])
-				nested.set(attribute(inner, "data-ls"), revisions.get(inner));
+			for (const inner of allWithPortals(place, PLACE)) nested.set(attribute(inner, "data-ls"), revisions.get(inner));
 		} else nested.set(name, rendered);
 	}
 }

@@ -1,14 +1,15 @@
 // Scopes: elements that show one actor each, and the revision of everything in them. A scope is an element with
 // the attribute data-ls-scope, so any element can be one, also a row of a table.
 
-import { baseOf, remember, twinOf } from "../page/base.js";
+import { allWithPortals, baseOf, remember, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
-import { SCOPE, attribute, own, parse } from "../page/html.js";
+import { SCOPE, attribute, parse } from "../page/html.js";
 import { delayUpdates, dropUpdates, reasonToDelay, untilFree, waitingTargets, waitingUpdates } from "./waiting.js";
 import { morph, same } from "./morph.js";
 import { patchList } from "./list.js";
 import { keepNewer } from "./nested.js";
+import { inScope, scopeOf } from "./places.js";
 import { expand } from "../connection/difference.js";
 import { findScope } from "../connection/renewal.js";
 import { reloadOnce } from "../connection/deploy.js";
@@ -46,7 +47,7 @@ const renderedFrom = (element) => BigInt(attribute(element, "data-ls-revision"))
 
 /** @param {any} node @returns {Scope | undefined} the scope that it belongs to, created on first access */
 function ownerOf(node) {
-	const element = dom(node).closest?.(SCOPE);
+	const element = scopeOf(node);
 	if (element && !scopes.has(element)) scopes.set(element, new Scope(element));
 	return scopes.get(element);
 }
@@ -84,6 +85,11 @@ export function watchScopes() {
 			rebuild();
 			for (const { part, old } of parts) passOn(old, twinOf(part));
 		});
+	});
+	// "lockstep dev" morphs the body with this client, removes the status of each scope, and then announces an update.
+	document.addEventListener("lockstep:update", ({ target }) => {
+		if (target !== document.body) return;
+		for (const element of document.querySelectorAll(`${SCOPE}:not([${STATUS}])`)) fetched.add(element);
 	});
 	observer = new MutationObserver((records) => follow(records));
 	observer.observe(document, {
@@ -158,7 +164,7 @@ export class Scope {
 	#read() {
 		this.instance = instanceOf(this.element);
 		this.version = attribute(this.element, "data-ls-version");
-		for (const place of own(this.element, PLACE)) revisions.set(place, renderedFrom(this.element));
+		for (const place of inScope(this.element, PLACE)) revisions.set(place, renderedFrom(this.element));
 	}
 
 	/**
@@ -235,7 +241,7 @@ export class Scope {
 
 	/** What a subscribe says about this scope. */
 	ask() {
-		this.#names = new Set(own(this.element, PLACE).map(nameOf));
+		this.#names = new Set(inScope(this.element, PLACE).map(nameOf));
 		return { s: this.s, token: this.#token, v: this.version };
 	}
 
@@ -324,7 +330,7 @@ export class Scope {
 	answer({ i, r, v, token, f, missing, behind }) {
 		// Higher revisions belong to another instance, or the database has lost them.
 		const limit = i === this.instance ? BigInt(r) : 0n;
-		for (const place of own(this.element, PLACE)) if (revisions.get(place) > limit) revisions.set(place, limit);
+		for (const place of inScope(this.element, PLACE)) if (revisions.get(place) > limit) revisions.set(place, limit);
 		this.instance = i;
 		this.answered = true;
 		this.#reset(!f[0]); // a poll names the version that the scope shows after the updates that wait
@@ -374,7 +380,7 @@ export class Scope {
 		const waiting = waitingUpdates(this, k);
 		if (BigInt(waiting.at(-1)?.r ?? 0) > revision) return; // a newer one waits
 		const delay = (/** @type {Reason} */ reason) => delayUpdates(this, k, v ? [...waiting, update] : [update], reason);
-		const places = own(this.element, `[data-ls="${CSS.escape(k)}"]`);
+		const places = inScope(this.element, `[data-ls="${CSS.escape(k)}"]`);
 		const hasFailed = this.#behind.delete(k);
 		dropUpdates(this, k);
 		const reasonOfTarget = reasonToDelay(k);
@@ -451,8 +457,8 @@ export class Scope {
 
 	/** @param {Element[]} changed elements that show new HTML @param {Rendered} html */
 	#setRevisions(changed, { revision, nested }) {
-		for (const place of changed.flatMap((element) => all(element, PLACE))) {
-			const owner = /** @type {Scope} */ (scopes.get(dom(place).closest(SCOPE)) ?? {});
+		for (const place of changed.flatMap((element) => allWithPortals(element, PLACE))) {
+			const owner = /** @type {Scope} */ (scopes.get(scopeOf(place)) ?? {});
 			const now = owner === this ? revision : (nested.get(nameOf(place)) ?? 0n);
 			if (owner !== this) {
 				owner.version = "";
