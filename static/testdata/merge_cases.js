@@ -383,6 +383,17 @@ const cases = {
 
 	...wholeCases("with the merge", "data-ls-merge"),
 	...wholeCases("without the merge", ""),
+	async "K2: an editor's draft does not pass to the form of another record"() {
+		const form = (n) => `<form id=f${n} action=/${n}><p id=editor contenteditable>text ${n}</p></form>`;
+		show(form(1));
+		focus($("p"));
+		$("p").textContent = "mine";
+		$("p").dispatchEvent(new Event("input", { bubbles: true }));
+		await update(`${form(1)}<hr>`);
+		const kept = texts("p");
+		await update(form(2));
+		return [[kept, texts("p")], "mine,text 2"];
+	},
 	async "K3: a wrapper is built again if its widget wraps it"() {
 		show("<p data-ls-whole>1</p>");
 		const stop = window.Lockstep.watch("p", (element) => {
@@ -474,6 +485,13 @@ const cases = {
 		await update(dialog("id-2"));
 		const ids = [$("button").getAttribute("aria-controls"), $("template").content.firstChild.id];
 		return [[template.isConnected, ids], "true,id-1,id-1"];
+	},
+	async "K6: a style sheet keeps matching its element"() {
+		const chart = (id) => `<div data-ls-whole><style>#${id} { order: 7 }</style><p id=${id}></p></div>`;
+		show(chart("id-1"), RANDOM_IDS);
+		const element = $("p");
+		await update(chart("id-2"));
+		return [[element.isConnected, $("style").textContent.includes($("p").id)], "true,true"];
 	},
 	async "K6: an id that does not match makes another element"() {
 		show("<p id=order-1></p>", RANDOM_IDS);

@@ -35,6 +35,9 @@ function patternOf(element) {
 const attributesOf = (element) =>
 	[...dom(element).attributes].filter(({ name }) => !/^(data-ls($|-)|value$|action$|src$)/.test(name));
 
+/** Returns the texts of a style sheet or a script, which can name ids too. @param {Element} element @returns {Node[]} */
+const codeOf = (element) => (dom(element).matches("style,script") ? [...dom(element).childNodes] : []);
+
 /** Returns all elements of a tree, also those in templates. @param {Element} root @returns {Element[]} */
 function elementsIn(root) {
 	const elements = all(root, "*");
@@ -90,8 +93,8 @@ export function keepIDs(current, fresh) {
 			}
 		}
 	}
-	for (const attribute of elementsIn(fresh).flatMap(attributesOf)) {
-		const value = attribute.value.replace(pattern, (id) => names.get(id) ?? id);
-		if (value !== attribute.value) attribute.value = value;
+	for (const node of elementsIn(fresh).flatMap((element) => [...attributesOf(element), ...codeOf(element)])) {
+		const value = node.nodeValue?.replace(pattern, (id) => names.get(id) ?? id) ?? null;
+		if (value !== node.nodeValue) node.nodeValue = value;
 	}
 }

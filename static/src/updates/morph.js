@@ -12,7 +12,7 @@ import { FORM_STATE, Input, receive } from "./input.js";
 import { PAGE_ATTRIBUTES, childrenOf } from "./nodes.js";
 import { MOVABLE, kind, pair, shape } from "./pair.js";
 import { withoutChanges } from "./pending.js";
-import { renderingOf, treeOf } from "./tree.js";
+import { renderingOf, replaceElement, treeOf } from "./tree.js";
 import { isOtherRow } from "./unkeyed.js";
 import { delayRendering, dropRenderings } from "./waiting.js";
 
@@ -106,6 +106,8 @@ function morphRoot(current, fresh) {
 	const input = new Input(tree.root, fresh, tree.shown);
 	/** @type {Element[]} the elements for which this update turns the merge on */
 	const switched = [];
+	/** @type {Map<Element, Element>} the editors that keep their entry in a merge, with their renderings */
+	const drafts = new Map();
 	/** Updates the only child that differs, or pairs all children. @param {any} current @param {any} fresh */
 	function children(current, fresh) {
 		const [olds, news] = [childrenOf(current), childrenOf(fresh)];
@@ -122,6 +124,7 @@ function morphRoot(current, fresh) {
 		const shown = tree.shown(current);
 		const reason = shown && input.defers(shown, fresh);
 		if (reason && reason !== "draft") delayRendering(shown, reason, () => morph(shown, fresh));
+		if (reason === "draft" && tree.isBase) drafts.set(shown, fresh);
 		if (reason) return;
 		if (!tree.isBase && dom(fresh).matches(MERGED)) switched.push(current);
 		tree.enter(current);
@@ -136,6 +139,8 @@ function morphRoot(current, fresh) {
 	if (isReplaced) tree.replaceRoot(fresh, inherits);
 	if ((!isReplaced || inherits) && !isEqual(tree.root, fresh)) update(tree.root, fresh);
 	tree.finish();
+	// Only now does the page show whether an editor has moved into a form that is about something else.
+	for (const [editor, fresh] of drafts) if (!input.defers(editor, fresh)) replaceElement(editor, [fresh]);
 	for (const element of switched) remember(element);
 	input.finish();
 	return tree.shown(tree.root);
