@@ -220,6 +220,18 @@ const cases = {
 		"<p></p>",
 		"<p class=mine></p>",
 	),
+	"K1: a flash message stays if its neighbors change": merging(
+		"<div data-ls-flash></div><div>a</div>",
+		() => $("div").append(create("p", "Saved")),
+		"<div data-ls-flash></div><div>b</div><div>c</div>",
+		"<div data-ls-flash=><p>Saved</p></div><div>b</div><div>c</div>",
+	),
+	"K1: a flash message does not make its container another one": merging(
+		"<article><div data-ls-flash></div>a</article>",
+		() => $("div").append(create("p", "Saved")),
+		"<article><div data-ls-flash></div>a</article><hr>",
+		"<article><div data-ls-flash=><p>Saved</p></div>a</article><hr>",
+	),
 	async "K1: style properties merge one by one"() {
 		show(`<p style="color: red; top: 1px; left: 1px; margin: 1px"></p>`);
 		Object.assign($("p").style, { display: "none", top: "9px" });

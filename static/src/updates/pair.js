@@ -11,7 +11,7 @@ import { pairUnkeyed } from "./unkeyed.js";
 /** @typedef {any} Current a node of the page, or of its base */
 /** @typedef {any} Fresh a node of the new rendering, which is only read */
 
-const IDENTIFIED = [...IDENTITIES, "data-ls-keep"].map((name) => `[${name}]`).join();
+const IDENTIFIED = [...IDENTITIES, "data-ls-keep", "data-ls-flash"].map((name) => `[${name}]`).join();
 export const MOVABLE = IDENTIFIED + "," + ENTRIES; // elements that are found again under another parent
 const MAX_COMPARED = 2000; // siblings without an identity that are compared with each other
 
@@ -21,7 +21,8 @@ function identities(root) {
 	const found = new Map();
 	for (const element of dom(root).querySelectorAll(IDENTIFIED)) {
 		if (dom(dom(element).parentElement)?.closest("[data-ls-keep]")) continue;
-		const key = keyOf(element) ?? (dom(element).hasAttribute("data-ls-keep") && "keep" + kept++);
+		const isFlash = dom(element).hasAttribute("data-ls-flash");
+		const key = keyOf(element) ?? (isFlash ? "flash" : dom(element).hasAttribute("data-ls-keep") && "keep" + kept++);
 		if (key) found.set(key, found.has(key) ? null : element);
 	}
 	return found;
