@@ -8,9 +8,14 @@ import { findRare } from "../page/search.js";
 /** Returns the element of the scope in which a node was rendered. @param {any} node @returns {any} */
 export function scopeOf(node) {
 	if (!(node instanceof Element)) return;
-	const base = dom(baseOf(node));
-	const start = base && isMerged(node) ? twinOf(base.closest(SCOPE) ?? base.getRootNode()) : node;
-	return dom(start ?? node).closest(SCOPE);
+	if (!baseOf(node) || !isMerged(node)) return dom(node).closest(SCOPE);
+	// The page decides what is a scope, because a script can make an element one.
+	let twin = node;
+	for (let base = baseOf(node); base; base = dom(base).parentElement) {
+		twin = twinOf(base) ?? twin;
+		if (dom(twin).matches(SCOPE)) return twin;
+	}
+	return dom(twin).closest(SCOPE) ?? dom(node).closest(SCOPE);
 }
 
 /**
