@@ -13,12 +13,9 @@ func TestE6_UntouchedWidgetsFollowTheServerInAFormWithTheUsersRows(t *testing.T)
 		s.Type("#a .parts input", "Lid")
 
 		// The push changes the values. Only the answer to the request that it causes shows the visitors.
-		theirs := rowA
-		theirs.Visitors, theirs.Size, theirs.Color, theirs.Notes = 7, changedA.Size, changedA.Color, changedA.Notes
-		theirs.Ordered, theirs.Due = changedA.Ordered, changedA.Due
-		s.store(theirs, rowB)
-		s.expectRows("after the other user's save", theirs, rowB)
-		s.save(theirs.Product)
+		s.store(changedA, rowB)
+		s.expectRows("after the other user's save", changedA, rowB)
+		s.save(changedA.Product)
 		if got := s.stored()[0].Parts; len(got) != 1 || got[0].Name != "Lid" {
 			s.t.Errorf("stored parts: %v, want Lid", got)
 		}
@@ -51,6 +48,7 @@ func TestE2_ConflictsOfWidgetsHaveNamesAndShowNoMarkup(t *testing.T) {
 		s.write("#a", rowA.Notes, "!")
 		s.pickDay("#a .due", 22)
 		s.Click("#a .sizes [value=M]")
+		s.typeNickname("#a", "3")
 		s.Click("#a .parts button")
 		s.WaitFor(`document.querySelector("#a .parts input")`)
 		s.Type("#a .parts input", "Lid")
@@ -58,8 +56,8 @@ func TestE2_ConflictsOfWidgetsHaveNamesAndShowNoMarkup(t *testing.T) {
 		theirs.Notes = "<div><strong>White</strong> &amp; blue<br>glaze</div><ul><li>matt</li><li>thin</li></ul>"
 		theirs.Parts = []gallery.Part{{Name: "Handle"}}
 		s.store(theirs, rowB)
-		s.WaitFor(`document.querySelectorAll("[data-ls-conflict]").length === 5`)
+		s.WaitFor(`document.querySelectorAll("[data-ls-conflict]").length === 6`)
 		s.expect("conflicts", `[...document.querySelectorAll("[data-ls-conflict]")].map(one => one.ariaLabel + "=" + one.querySelector("q").textContent).join()`,
-			"size=L,Color=blue,Notes=White & blue glaze matt thin,Due=2030-05-13,Part=Handle")
+			"size=L,Color=blue,Notes=White & blue glaze matt thin,Due=2030-05-13,nickname=Cuppy,Part=Handle")
 	})
 }

@@ -6,10 +6,12 @@ import { groupBy, pairNamed } from "../fields/identity.js";
 import { hasEntry, recordOf, showsEarly } from "../fields/record.js";
 import { namesInRendering } from "../fields/rows.js";
 import { hasSent } from "../fields/sent.js";
+import { componentsOf } from "../fields/snapshot.js";
 import { isSameValue, renderedValue, restore, setDefault } from "../fields/values.js";
 import { WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { hiddenRecordOf, isHidden, isRenderedHidden } from "../page/hidden.js";
+import { attribute } from "../page/html.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */
 
@@ -123,7 +125,27 @@ export function takeNewerValues(form, copy, update) {
 			restore(field, rendered);
 		}
 	}
+	takeNewerComponents(copy, update);
 	return fitting.length === groups.length;
+}
+
+/**
+ * Gives each web component that is a field of an edit form the value and the base that an update has for it.
+ * @param {HTMLFormElement} copy
+ * @param {HTMLFormElement} update
+ */
+function takeNewerComponents(copy, update) {
+	const nameOf = (/** @type {Element} */ one) => one.getAttribute("name");
+	const [olds, news] = [copy, update].map((form) => groupBy([...componentsOf(form), ...all(form, BASE)], nameOf));
+	for (const [name, [component, other]] of olds) {
+		const [base, freshBase] = [olds, news].map((named) => named.get(PREFIX + name)?.[0]);
+		const fresh = news.get(name)?.[0];
+		if (other || !fresh || !base || !freshBase) continue;
+		base.setAttribute("value", attribute(freshBase, "value"));
+		component.toggleAttribute("checked", fresh.hasAttribute("checked"));
+		if (fresh.hasAttribute("value")) component.setAttribute("value", attribute(fresh, "value"));
+		else component.removeAttribute("value");
+	}
 }
 
 /**
