@@ -187,3 +187,41 @@ func TestK5_FileInARowOfAScriptSurvivesARefusal(t *testing.T) {
 	wantOutcomes(t, p, "accepted")
 	s.wantNotes("a", "good:a.txt")
 }
+
+// detailView has one form element for the record that the stored city names.
+var detailView = views.Component1("added_detail", wholeDesk, func(d desk) templ.Component {
+	return parts(`<div><form id="detail" method="post" action="/`, d.Order.City, `"><x-note id="note" name="note" value=""></x-note>`,
+		`<div id="lines"></div><button id="more" type="button">More</button></form></div>`)
+})
+
+func TestK2_EntriesOfScriptsDoNotPassToAnotherAction(t *testing.T) {
+	s, p := newSite(t, `<div data-ls-merge>`, within(views.Object(desks.Ref("a")), detailView, laterTicksView), `</div>`), inChromium(t)
+	s.storeOrder(order{Title: "abc", City: "one"})
+	s.open(p)
+	p.Eval(addsProducts+`
+		add(detail, "input", {type: "hidden", name: "zone", value: "Vienna"})
+		customElements.define("x-note", class extends HTMLElement { value = "" })
+		note.textContent = "Note"
+		note.onclick = () => { note.value = "mine" }`, nil)
+	p.Click("#note")
+	p.Click("#more")
+	const values = `[note.value, ...new FormData(detail).values()]`
+	s.deliver(p, order{Title: "new", City: "one"})
+	wantJS(t, p, values, "mine,nails,box,Vienna")
+	s.deliver(p, order{Title: "new", City: "two"})
+	wantJS(t, p, values, ",Vienna")
+}
+
+func TestK5_RefusalEnablesWhatAScriptHasDisabledForTheSubmit(t *testing.T) {
+	form := within(views.Form(saveOrder, "/order"), `<fieldset id="set"><input name="title"><button id="save">Save</button></fieldset>`)
+	s, p := newSite(t, within(views.Object(desks.Ref("a")), form, laterTicksView)), inChromium(t)
+	s.open(p)
+	p.Eval(`save.form.onsubmit = () => { setTimeout(() => { set.disabled = true }) }`, nil)
+	arrived, release := s.holdFirst(isSubmit)
+	p.Click("#save")
+	arrived()
+	p.WaitFor(`set.disabled`)
+	release()
+	wantOutcomes(t, p, "refused")
+	wantJS(t, p, `set.disabled`, "false")
+}

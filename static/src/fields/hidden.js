@@ -55,8 +55,11 @@ function onGesture(event) {
 	beforeSubmit.delete(form);
 	if (event.type === "click" && dom(event.target).closest(SUBMITTER)) onSubmit(event);
 	for (const input of inputsOf(form)) hiddenRecordOf(input).beforeUse ??= input.value;
-	if (baseOf(form) && !isMerged(form) && !firstElements.has(form)) firstElements.set(form, new WeakSet(all(form, "*")));
+	if (baseOf(form) && !firstElements.has(form)) firstElements.set(form, new WeakSet(all(form, "*")));
 }
+
+/** Reports whether an element has come after the user began to use a form. @param {Element} form @param {Element} element */
+export const isAddedInUse = (form, element) => firstElements.get(form)?.has(element) === false;
 
 /** A script can stop a submit, and send the form later. @param {Event} event */
 function onSubmit({ target }) {
@@ -86,7 +89,7 @@ export function addedForSubmit(form) {
  */
 export function addedEntriesOf(form) {
 	const first = firstElements.get(form);
-	if (!first) return [];
+	if (!first || isMerged(form)) return [];
 	const mustStay = (/** @type {Element} */ element) => {
 		const controls = all(element, "input:not([type=hidden]),select,textarea");
 		const isWidget = controls.length > 0 && !controls.some(({ name }) => name);

@@ -65,7 +65,7 @@ export class Additions {
 	/** Returns for each form what scripts had added, and what the merge has added. */
 	#changes() {
 		return this.#forms.map(({ form, added, bases }) => ({
-			added,
+			added: added.filter((element) => dom(form).contains(element)),
 			arrived: all(form, SENDING).filter((element) => baseOf(element) && !bases.has(baseOf(element))),
 		}));
 	}

@@ -14,6 +14,7 @@ import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { isHidden } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
+import { dropScriptedEntries, getsOtherAction } from "./action.js";
 import { Additions } from "./additions.js";
 import { CustomValues } from "./custom.js";
 import { HiddenValues, isAnswer, receiveHidden } from "./hidden.js";
@@ -101,6 +102,8 @@ export class Input {
 	#customs = new CustomValues();
 	/** @type {Additions | undefined} in a merge */
 	#additions;
+	/** @type {Element[]} the forms that get another action */
+	#otherForms = [];
 
 	/**
 	 * @param {Element} root an element of the page, or its base
@@ -158,6 +161,7 @@ export class Input {
 			if (field.type === "file") field.value = "";
 			else follow(field, pristine(field));
 		}
+		for (const form of this.#otherForms) dropScriptedEntries(form);
 		this.#additions?.replaceFields();
 	}
 
@@ -174,6 +178,7 @@ export class Input {
 	 *   an editor with an entry, and waits for the others
 	 */
 	defers(element, fresh) {
+		if (getsOtherAction(element, fresh)) this.#otherForms.push(element);
 		if (isHidden(element)) return void this.#hidden.update(element, fresh);
 		if (isCustom(element)) return void this.#customs.update(element, fresh);
 		if (isField(element)) {

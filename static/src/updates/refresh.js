@@ -78,7 +78,16 @@ export function refreshBase(element) {
 	noteMutations();
 	if (!baseOf(element)) return copyAgain(element);
 	if (merges && !dom(baseOf(element)).matches(UNMERGED)) return refresh(element, UNMERGED);
-	return !merges && isOutsideComponents(element) ? refresh(element, UNMERGED_IN_FORM) : copyAgain(element);
+	if (merges || !isOutsideComponents(element)) return copyAgain(element);
+	copyDisabled(element);
+	return refresh(element, UNMERGED_IN_FORM);
+}
+
+/** Scripts disable a form during its submit, and rely on a refusal to undo that. @param {Element} form has a base */
+function copyDisabled(form) {
+	for (const control of all(form, ":is(fieldset,input,select,textarea,button)[disabled]")) {
+		if (!isMerged(control)) dom(baseOf(control))?.setAttribute("disabled", control.getAttribute("disabled"));
+	}
 }
 
 /** @param {Element} element has a base @param {string} unmerged selects the parts that are copied again */
