@@ -34,7 +34,7 @@ func NewEdit[T any](before, after T) Edit[T] {
 		changes.Compare(f, reflect.ValueOf(before), reflect.ValueOf(after), edit.Precision{})
 	}
 	var e Edit[T]
-	*edit.In(&e) = changes
+	*edit.In(&e.editHolder) = changes
 	return e
 }
 
@@ -52,7 +52,7 @@ func (e Edit[T]) Apply(record *T) error {
 		return Permanent(fmt.Errorf("apply an edit: it needs a pointer to a struct, and has a %T that is nil or points to none", record))
 	}
 	merged := *record
-	if conflicts := edit.In(&e).Merge(reflect.ValueOf(&merged).Elem()); len(conflicts) > 0 {
+	if conflicts := edit.In(&e.editHolder).Merge(reflect.ValueOf(&merged).Elem()); len(conflicts) > 0 {
 		return rejectConflicts(conflicts)
 	}
 	if err := Validate(merged); err != nil {
@@ -80,11 +80,11 @@ func rejectConflicts(conflicts []edit.Conflict) error {
 }
 
 // Value returns a new record with the fields that were sent or set, also the unchanged ones. The others are zero. It is meant for policies,
-// checks and the id in a hidden input. A visitor can send any value for a field that is not closed, so check such an id as in any form, and
-// store only what Apply returns.
+// checks and the id in a hidden input. It has no field that the form has not rendered, except that a visitor can send any id. So check that
+// as in any form, and store only what Apply returns.
 func (e Edit[T]) Value() T {
 	var record T
-	edit.In(&e).Fill(reflect.ValueOf(&record).Elem())
+	edit.In(&e.editHolder).Fill(reflect.ValueOf(&record).Elem())
 	return record
 }
 
@@ -94,7 +94,7 @@ func (e Edit[T]) Changed(field string) bool {
 	if record := reflect.TypeFor[T](); !edit.FieldsOf(record).Has(field) {
 		panic(fmt.Sprintf("actors: Edit.Changed: %s has no field %q: fields have the names of its JSON, and a list is one field", record, field))
 	}
-	return edit.In(&e).Changed(field)
+	return edit.In(&e.editHolder).Changed(field)
 }
 
 // Set makes Apply set a field or a nested struct, whatever is stored and whatever the user has entered. It is meant for fill functions, and
@@ -102,16 +102,16 @@ func (e Edit[T]) Changed(field string) bool {
 //
 // A field of T with the tag json:"-" has its name in Go. It reaches the function of a web.Write or web.Handle, but no actor.
 func (e *Edit[T]) Set(field string, value any) error {
-	next, err := edit.In(e).With(reflect.TypeFor[T](), field, value)
+	next, err := edit.In(&e.editHolder).With(reflect.TypeFor[T](), field, value)
 	if err != nil {
 		return Permanent(fmt.Errorf("set %q in an edit: %w", field, err))
 	}
-	*edit.In(e) = next
+	*edit.In(&e.editHolder) = next
 	return nil
 }
 
 // MarshalJSON returns the form in which a message stores the edit. That is not what a program sends to a handler of package web.
-func (e Edit[T]) MarshalJSON() ([]byte, error) { return edit.In(&e).Marshal(reflect.TypeFor[T]()) }
+func (e Edit[T]) MarshalJSON() ([]byte, error) { return edit.In(&e.editHolder).Marshal(reflect.TypeFor[T]()) }
 
 // UnmarshalJSON reads what MarshalJSON has written. Never give it a visitor's JSON, which could then set any field.
 func (e *Edit[T]) UnmarshalJSON(text []byte) error {
@@ -120,7 +120,7 @@ func (e *Edit[T]) UnmarshalJSON(text []byte) error {
 	}
 	read, err := edit.Unmarshal(reflect.TypeFor[T](), text)
 	if err == nil {
-		*edit.In(e) = read
+		*edit.In(&e.editHolder) = read
 	}
 	return err
 }

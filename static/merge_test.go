@@ -121,7 +121,7 @@ func checkMergeOfVisitsAndPages(t *testing.T, p window) {
 			rows = `<li ` + attributes("A", "1") + ` data-ls="k"><b>more</b>1</li>`
 		}
 		w.Header().Set("Content-Security-Policy", policy)
-		fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>%s%s</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
+		_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>%s%s</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
 			</head><body data-ls-visit="/list" data-ls-merge><a id="blue" href="?q=blue">blue</a>
 			<a id="other" href="/list/other?page=2">other</a><main><ul data-ls-more>%s</ul></main>%s</body></html>`,
 			name, q, static.Digest(), rows, fenceScope)

@@ -142,3 +142,16 @@ func TestE1_FirstOptionCanBeChosenInARow(t *testing.T) {
 		t.Errorf("%d selects have an empty option, and the added row needs none: %s", count, tab.html)
 	}
 }
+
+func TestE4_FillFunctionGetsNoValueForAFieldThatTheFormLacks(t *testing.T) {
+	s := newEditSite(t, patron{Name: "Ada"}, nameAndEmail)
+	s.fill = append(s.fill, func(_ *http.Request, e *patronEdit) error {
+		if password := e.Value().Password; password != "" {
+			return e.Set("Hash", "hash of "+password)
+		}
+		return nil
+	})
+	s.restart(web.Config{})
+	s.open().set("name", "Bea").set("password", "x").set("_ls_choice:password", "saved").submit(303)
+	s.want(patron{Name: "Bea"})
+}

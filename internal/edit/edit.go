@@ -168,7 +168,8 @@ func convert(value any, typ reflect.Type) (reflect.Value, bool) {
 		result.Set(v.Convert(typ))
 	case isNumber(v) && isNumber(result):
 		result.Set(v.Convert(typ))
-		return result, result.Convert(v.Type()).Equal(v) && !(result.CanUint() && v.CanInt() && v.Int() < 0)
+		losesSign := result.CanUint() && v.CanInt() && v.Int() < 0
+		return result, result.Convert(v.Type()).Equal(v) && !losesSign
 	default:
 		return result, false
 	}

@@ -195,7 +195,8 @@ func (q *Request) addField(sent *sentField, value reflect.Value) {
 			return
 		}
 	}
-	if n != nil {
+	// No token vouches for the value of a field that is reset. The policy needs the id all the same.
+	if n != nil && (sent.state != reset || sent.Field == edit.FieldsOf(q.form.Record).ID()) {
 		q.Edit.Values[sent.Name] = value
 	}
 }
