@@ -8,6 +8,7 @@ import { allFieldsOf, isChangedSince, resetSent } from "../fields/snapshot.js";
 import { isEdited, renderedValue } from "../fields/values.js";
 import { findForm } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
+import { renderedIn } from "../page/portals.js";
 import { focusNear } from "../updates/focus.js";
 import { morph, prepared } from "../updates/morph.js";
 import { removeNode } from "../updates/nodes.js";
@@ -39,7 +40,7 @@ const hasEditedDefault = (/** @type {HTMLInputElement} */ field) =>
  */
 export async function showAcceptance(sent, shown, since) {
 	const current = () => findForm(sent) ?? sent.form;
-	const isInComponent = dom(current()).closest("[data-ls]");
+	const isInComponent = renderedIn(current(), "[data-ls]");
 	// An earlier copy could be older than the updates.
 	if (isInComponent || dom(current()).querySelector("[data-ls]")) await shown;
 	const wasReshaped = isReshaped(current());

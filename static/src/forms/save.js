@@ -1,6 +1,7 @@
 // The tokens of one submit of an edit form, and what its answer means for the form's bases.
 
 import { dom } from "../page/dom.js";
+import { renderedIn } from "../page/portals.js";
 import { basesOf, receive } from "./bases.js";
 import { showConflicts } from "./conflict.js";
 import { BASE, belongsTo, EDIT, storedOf, tokenInputsOf } from "./controls.js";
@@ -118,7 +119,7 @@ export class Save {
 	}
 }
 
-const isLive = (/** @type {Element} */ form) => !!dom(form).closest("[data-ls]");
+const isLive = (/** @type {Element} */ form) => !!renderedIn(form, "[data-ls]");
 
 /** @param {HTMLFormElement} form @param {Base[]} refused */
 async function loadStored(form, refused) {

@@ -1,6 +1,6 @@
 // Parses HTML without running or loading anything in it.
 
-import { all, dom } from "./dom.js";
+import { dom } from "./dom.js";
 
 /** Selects the elements that show one actor. */
 export const SCOPE = "[data-ls-scope]";
@@ -50,13 +50,6 @@ export function parse(html, parent) {
 
 /** @param {string} html a whole page */
 export const parsePage = (html) => disarm(new DOMParser().parseFromString(trusted(html), "text/html"));
-
-/**
- * Returns the elements that belong to a scope and not to a scope inside it.
- * @param {Element} scope
- * @param {string} selector
- */
-export const own = (scope, selector) => all(scope, selector).filter((part) => dom(part).closest(SCOPE) === scope);
 
 /** @param {Element} element @param {string} name @returns {string} the attribute's value, or "" */
 export const attribute = (element, name) => dom(element).getAttribute(name) ?? "";

@@ -1,6 +1,6 @@
 // Scripts move parts of an element elsewhere, such as a modal to the body. The base tells where they were rendered.
 
-import { baseOf } from "./base.js";
+import { baseOf, twinOf } from "./base.js";
 import { dom } from "./dom.js";
 
 /**
@@ -16,3 +16,12 @@ export function containsWithPortals(root, node) {
 	}
 	return false;
 }
+
+/**
+ * Returns the nearest matching element in which the server has rendered another one. A script can have moved that out.
+ * @param {Element} element
+ * @param {string} selector
+ * @returns {Element | undefined}
+ */
+export const renderedIn = (element, selector) =>
+	twinOf(dom(baseOf(element))?.closest(selector)) ?? dom(element).closest(selector);

@@ -10,8 +10,9 @@ import { dropEntries } from "../forms/signin.js";
 import { findForm, isOnPath, linkTo, RESEND, subjectOf, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { dropFlash, showWaitingFlash } from "../page/flash.js";
-import { attribute, SCOPE } from "../page/html.js";
+import { attribute } from "../page/html.js";
 import { translate } from "../page/translate.js";
+import { scopeOf } from "../updates/places.js";
 import { untilFree } from "../updates/waiting.js";
 import { unanswered } from "./answer.js";
 import { save } from "./download.js";
@@ -55,7 +56,7 @@ export const submit = (form, options = {}) =>
 function click(submission, counts) {
 	const { form, content, action, needsUpload } = submission;
 	noteSubmit(form);
-	const scope = dom(form).closest(SCOPE);
+	const scope = scopeOf(form);
 	const keptKey = keptKeys.get(submission.id);
 	keptKeys.delete(submission.id);
 	submission.keptKey = keptKey;

@@ -6,12 +6,14 @@ import { groupBy } from "../fields/identity.js";
 import { discardEntry, hasEntry, recordOf, showsEarly, showsOutdated } from "../fields/record.js";
 import { allFieldsOf, noteSubmit } from "../fields/snapshot.js";
 import { isSameValue } from "../fields/values.js";
-import { allWithPortals, baseOf, twinOf } from "../page/base.js";
+import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { renderedHidden } from "../page/hidden.js";
-import { attribute, own, parse, SCOPE } from "../page/html.js";
+import { attribute, parse } from "../page/html.js";
 import { keyOf } from "../page/identities.js";
+import { renderedIn } from "../page/portals.js";
 import { isShown, showDeferredValue, showEarlyValues } from "./newest.js";
+import { inScope, scopeOf } from "./places.js";
 import { liveScopes } from "./scope.js";
 import { waitingTargets, waitingUpdates } from "./waiting.js";
 
@@ -45,7 +47,7 @@ export function showNewest(form) {
 function* waitingRenderings(form) {
 	for (const scope of liveScopes) {
 		for (const target of waitingTargets(scope)) {
-			for (const place of own(scope.element, `[data-ls="${CSS.escape(target)}"]`)) {
+			for (const place of inScope(scope.element, `[data-ls="${CSS.escape(target)}"]`)) {
 				for (const update of waitingUpdates(scope, target)) {
 					for (const [element, html] of partsOf(place, update)) yield* renderingIn(form, element, html, scope.element);
 				}
@@ -79,7 +81,7 @@ function partsOf(place, { h, d = [] }) {
  * @returns {[Element, Element][]}
  */
 function renderingIn(form, element, html, scope) {
-	const isAround = allWithPortals(element, "form").includes(form) && renderedIn(form, SCOPE) === scope;
+	const isAround = allWithPortals(element, "form").includes(form) && scopeOf(form) === scope;
 	if (!isAround && !dom(form).contains(element)) return [];
 	const fresh = parse(html, dom(element).parentElement).firstElementChild;
 	if (!fresh) return [];
@@ -89,15 +91,6 @@ function renderingIn(form, element, html, scope) {
 	const [olds, news] = [element, fresh].map((root) => allWithPortals(root, "form").filter(isAlike));
 	return olds.length === 1 && news.length === 1 ? [[form, news[0]]] : [];
 }
-
-/**
- * Returns the nearest matching element in which the server has rendered another one. A script can have moved that out.
- * @param {Element} element
- * @param {string} selector
- * @returns {Element | undefined}
- */
-const renderedIn = (element, selector) =>
-	twinOf(dom(baseOf(element))?.closest(selector)) ?? dom(element).closest(selector);
 
 /** Returns what says which record a form or a part of it is about. @param {Element} element */
 function describe(element) {
