@@ -11,7 +11,7 @@ import (
 )
 
 // testdata/merge_cases.js has the cases, for the rules K1 to K4 and K6.
-func TestK1_UpdatesKeepWhatScriptsDid(t *testing.T) {
+func TestK1_K2_K3_K4_K6_UpdatesKeepWhatScriptsDid(t *testing.T) {
 	alwaysInEachBrowser(t, func(t *testing.T, p window) {
 		openMergeCases(t, p, "merge_cases.js")
 		var problems []string
