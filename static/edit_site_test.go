@@ -36,7 +36,9 @@ type contact struct {
 	Active bool           `json:"active"`
 	Color  string         `json:"color"`  // in a hidden input
 	Nick   string         `json:"nick"`   // in a web component
-	Editor string         `json:"editor"` // read-only
+	Editor string         `json:"editor"` // read-only unless More is checked
+	Desk   string         `json:"desk"`   // missing unless More is checked
+	More   bool           `json:"more"`   // only the user's entry has an effect
 	Mailed bool           `json:"mailed"` // disabled for an owner
 	Phones []contactPhone `json:"phones"`
 	Tags   []contactTag   `json:"tags"`
@@ -101,6 +103,7 @@ func contactForm(c contact, action string) templ.Component {
 		text := func(label, name, value string) templ.Component {
 			return parts(`<p><label>`, label, ` <input id="f-`, name, `"`, views.Field(ctx, name, value), `></label>`, views.FieldError(name), `</p>`)
 		}
+		hasMore := views.Was(ctx, "more") != ""
 		all := []any{text("Name", "name", c.Name), text("Email", "email", c.Email), text("Code", "code", strings.ToUpper(c.Code)),
 			`<p><label>Role <select id="f-role"`, views.Field(ctx, "role", c.Role), `><option value="r">Reader</option><option value="w">Writer</option>`,
 			`<option value="o">Owner</option></select></label></p><fieldset><legend>Plan</legend>`}
@@ -110,7 +113,7 @@ func contactForm(c contact, action string) templ.Component {
 		all = append(all, `</fieldset><p><label><input type="checkbox" id="f-active"`, views.Field(ctx, "active", c.Active), `> Active</label></p>`,
 			`<p data-ls-whole><input type="hidden" id="f-color"`, views.Field(ctx, "color", c.Color), `><button type="button" id="picker">Color</button></p>`,
 			`<p><nick-field`, views.Field(ctx, "nick", c.Nick), `></nick-field></p>`,
-			`<p><input readonly aria-label="Editor" id="f-editor"`, views.Field(ctx, "editor", c.Editor), `>`,
+			`<p><input aria-label="Editor" id="f-editor"`, views.Field(ctx, "editor", c.Editor), templ.Attributes{"readonly": !hasMore}, `>`,
 			`<input type="checkbox" aria-label="Mailed" id="f-mailed"`, views.Field(ctx, "mailed", c.Mailed),
 			templ.Attributes{"disabled": cmp.Or(views.Was(ctx, "role"), c.Role) == "o"}, `></p><fieldset><legend>Phones</legend>`)
 		for row, phone := range views.Rows(ctx, "phones", c.Phones) {
@@ -120,7 +123,12 @@ func contactForm(c contact, action string) templ.Component {
 		for row, tag := range views.Rows(ctx, "tags", c.Tags) {
 			all = append(all, `<input class="tag" aria-label="Tag"`, views.Field(ctx, row.Name("text"), tag.Text), `>`)
 		}
-		return parts(append(all, `<button id="add-tag"`, views.AddRow("tags"), `>Add</button></p><button id="save">Save</button> <button id="undo" type="reset">Undo</button>`)...)
+		all = append(all, `<button id="add-tag"`, views.AddRow("tags"), `>Add</button>`,
+			`<input type="checkbox" aria-label="More" id="f-more" data-ls-rerender`, views.Field(ctx, "more", c.More), `></p>`)
+		if hasMore {
+			all = append(all, text("Desk", "desk", c.Desk))
+		}
+		return parts(append(all, `<button id="save">Save</button> <button id="undo" type="reset">Undo</button>`)...)
 	})
 }
 

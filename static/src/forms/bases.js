@@ -10,7 +10,7 @@ import { allFieldsOf } from "../fields/snapshot.js";
 import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { RESHAPED } from "./adopt.js";
-import { controlsOf, copyAsRendered, storedOf, tokenInputsOf, valuesOf } from "./controls.js";
+import { controlsOf, copyAsRendered, isLocked, storedOf, tokenInputsOf, valuesOf } from "./controls.js";
 
 /** @import { Rendering } from "./controls.js" */
 
@@ -47,6 +47,8 @@ export class Base {
 		this.token = rendering.token;
 		/** What the hidden input had at the last look. */
 		this.inPage = rendering.token;
+		/** @type {string | undefined} the token in the last rendering that was received, which can lack the field */
+		this.received = undefined;
 		this.newest = rendering;
 		this.#original = rendering.values;
 	}
@@ -79,7 +81,9 @@ export class Base {
 		return (
 			(isByOther || !!this.refusal?.isUnseen) &&
 			this.values !== this.newest.values &&
-			(!!this.refusal || this.isChanged)
+			(!!this.refusal || this.isChanged) &&
+			// The token of a locked field allows no change. After a refusal, Save loads one for the unlocked field.
+			(!isLocked(this.newest.form, this.name) || isLocked(this.form, this.name))
 		);
 	}
 
@@ -175,7 +179,7 @@ export function basesOf(form) {
 		const base =
 			candidates.find((one) => one?.name === name && one.action === attribute(form, "action")) ??
 			new Base(form, name, read(name, token));
-		if (token !== base.inPage && token !== base.newest.token) base.newest = read(name, token);
+		if (![base.inPage, base.received, base.newest.token].includes(token)) base.newest = read(name, token);
 		base.inPage = token;
 		base.form = form;
 		for (const control of controls) byControl.set(control, base);
@@ -196,13 +200,18 @@ export function settledBasesOf(form) {
  * Takes note of the newest rendering of some fields.
  * @param {Iterable<Base>} bases
  * @param {Element} fresh their form, rendered from the stored record
+ * @param {boolean} [hasEntries] the other fields of fresh have the user's entries
  */
-export function receive(bases, fresh) {
+export function receive(bases, fresh, hasEntries = false) {
 	const inputs = tokenInputsOf(fresh);
 	const read = readerOf(fresh);
 	for (const base of bases) {
 		const token = inputs.get(base.name)?.value;
-		if (token && token !== base.newest.token) base.newest = read(base.name, token);
+		base.received = token;
+		if (!token || token === base.newest.token) continue;
+		const fitsBetter = base.newest.hasEntries && !hasEntries && dom(base.form).hasAttribute(RESHAPED);
+		if (fitsBetter && storedOf(token) === storedOf(base.newest.token)) continue;
+		base.newest = { ...read(base.name, token), hasEntries };
 	}
 }
 

@@ -3,7 +3,8 @@
 import { idOf } from "../fields/errors.js";
 import { entered, isField, isTick, nameOf, SHOWN } from "../fields/fields.js";
 import { groupBy, kindOfField } from "../fields/identity.js";
-import { discardEntry } from "../fields/record.js";
+import { discardEntry, hasEntry, recordOf } from "../fields/record.js";
+import { hasSent } from "../fields/sent.js";
 import { snapshotOf } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
 import { alert, formIn } from "../page/alerts.js";
@@ -33,6 +34,19 @@ export function keepMine(base) {
 	if (chosen) chosen.checked = true; // the new default of another radio button has unchecked it
 	base.resolve();
 	finish(base);
+}
+
+/**
+ * Makes a value an entry if the user has returned to it after a submit, and the newest rendering shows that submit. The
+ * field has its old default, so an update would take it for untouched.
+ * @param {Base} base
+ */
+export function keepTakenBack(base) {
+	if ((!base.saves.size && !base.unanswered.size) || base.values === base.newest.values) return;
+	for (const [control, saved] of pairControls(base, base.newest)) {
+		if (!isField(control) || hasEntry(control) || recordOf(control).state === "untouched") continue;
+		if (hasSent(control, entered(saved))) takeDefault(control, saved);
+	}
 }
 
 /** Replaces the user's entry by the stored value. @param {Base} base */
@@ -116,17 +130,27 @@ async function renderWith({ form, name }, saved) {
 	}
 	data.set(BASE + name, saved.token);
 	data.set("_ls_shown", mixShown(form, saved.form, name));
+	const fresh = await fetchEcho(form, data);
+	await untilFree(form);
+	if (!fresh || !dom(form).isConnected) return false;
+	dom(adopt(form, fresh, sent)).setAttribute(RESHAPED, "");
+	return true;
+}
+
+/**
+ * Has the server render a form with some entries, without a submit.
+ * @param {HTMLFormElement} form
+ * @param {FormData} data
+ * @returns {Promise<HTMLFormElement | null>}
+ */
+export async function fetchEcho(form, data) {
 	data.set("ls:render", "update");
 	data.set("_ls_key", keyFor(form));
 	const options = { headers: headersOf(data), body: encode(data), signal: AbortSignal.timeout(PATIENCE) };
 	const answer = await ask(addressOf(form), options)
 		.then((response) => response.json())
 		.catch(() => {});
-	const fresh = answer?.page && !answer.error && formIn(parsePage(answer.page), idOf(form));
-	await untilFree(form);
-	if (!fresh || !dom(form).isConnected) return false;
-	dom(adopt(form, fresh, sent)).setAttribute(RESHAPED, "");
-	return true;
+	return answer?.page && !answer.error ? formIn(parsePage(answer.page), idOf(form)) : null;
 }
 
 /**

@@ -21,6 +21,7 @@ const WITHOUT_BASE = /^(password|file|submit|reset|button|image)$/;
  * @property {string} token
  * @property {string} values the result of valuesOf
  * @property {HTMLFormElement} form an inert copy of the form around it, which is never changed
+ * @property {boolean} [hasEntries] the other fields of that form have the user's entries
  */
 
 /** Returns the part of a token that is equal for equal stored values. @param {string} token */
@@ -50,6 +51,12 @@ export function controlsOf(form, name) {
 		(one) => one !== form,
 	);
 	return named.filter((one) => (isField(one) ? !WITHOUT_BASE.test(one.type) : one.localName.includes("-")));
+}
+
+/** Reports whether a field has visible controls, and the user can change none. @param {Element} form @param {string} name */
+export function isLocked(form, name) {
+	const visible = controlsOf(form, name).filter((control) => control.type !== "hidden");
+	return visible.length > 0 && visible.every((control) => control.matches(":disabled,[readonly]"));
 }
 
 /** @type {WeakMap<Element, string | null>} the first value that a widget has written into an input, unless it was an entry */

@@ -8,7 +8,7 @@ import { attribute } from "../page/html.js";
 import { keepers } from "../updates/morph.js";
 import { adoptHooks } from "./adopt.js";
 import { basesOf, isInUse, receive, settledBasesOf } from "./bases.js";
-import { keepMine, useSaved } from "./choice.js";
+import { keepMine, keepTakenBack, useSaved } from "./choice.js";
 import { CONFLICT, copyConflicts, showConflicts } from "./conflict.js";
 import { BASE, controlsOf, EDIT, noteWritten, originalOf, tokenInputsOf } from "./controls.js";
 
@@ -37,7 +37,9 @@ function onRendering(current, fresh) {
 	for (const form of forms) followChange(form);
 	for (const [form, rendering] of forms[0] ? pairForms(current, fresh) : []) {
 		if (!forms.includes(form) || attribute(form, "action") !== attribute(rendering, "action")) continue;
-		receive(basesOf(form).values(), rendering);
+		const bases = [...basesOf(form).values()];
+		receive(bases, rendering);
+		for (const base of bases) keepTakenBack(base);
 		copyConflicts(form, rendering);
 	}
 }

@@ -3,8 +3,9 @@
 import { dom } from "../page/dom.js";
 import { renderedIn } from "../page/portals.js";
 import { basesOf, receive } from "./bases.js";
+import { fetchEcho } from "./choice.js";
 import { showConflicts } from "./conflict.js";
-import { BASE, belongsTo, EDIT, storedOf, tokenInputsOf } from "./controls.js";
+import { BASE, belongsTo, EDIT, isLocked, storedOf, tokenInputsOf } from "./controls.js";
 import { fetchCopy, refresh } from "./copy.js";
 
 /** @import { Base } from "./bases.js" */
@@ -125,7 +126,7 @@ const isLive = (/** @type {Element} */ form) => !!renderedIn(form, "[data-ls]");
 async function loadStored(form, refused) {
 	const before = refused.map((base) => ({ base, token: base.newest.token, refusal: base.refusal }));
 	/** @type {(base: Base) => string | undefined} */
-	let tokenOf = (base) => base.newest.token;
+	let tokenOf = (base) => base.received;
 	if (isLive(form)) {
 		// Only updates change a component, because they have an order. One that comes meanwhile can be newer than the copy.
 		const copy = await fetchCopy(form);
@@ -134,9 +135,28 @@ async function loadStored(form, refused) {
 		receive(unchanged, copy);
 		tokenOf = (base) => tokenInputsOf(copy).get(base.name)?.value;
 	} else if (!(await refresh(form))) return;
+	const isUnlocked = (/** @type {Base} */ { newest, name }) => isLocked(newest.form, name) && !isLocked(form, name);
+	const dependent = refused.filter((base) => !tokenOf(base) || base.newest.hasEntries || isUnlocked(base));
+	const echoed = await loadWithEntries(form, dependent);
 	for (const { base, refusal } of before) {
-		const token = tokenOf(base);
+		const token = dependent.includes(base) ? echoed.get(base.name)?.value : tokenOf(base);
 		if (token && base.refusal === refusal) base.confirm(token);
 	}
 	showConflicts(form);
+}
+
+/**
+ * Loads the stored values of fields that only the user's other entries add to a form, or unlock.
+ * @param {HTMLFormElement} form
+ * @param {Base[]} bases
+ * @returns {Promise<Map<string, HTMLInputElement>>} the inputs with the tokens of that rendering
+ */
+async function loadWithEntries(form, bases) {
+	if (!bases.length) return new Map();
+	const data = new FormData(form);
+	for (const { name } of bases) data.set(`_ls_choice:${name}`, "saved");
+	const echo = await fetchEcho(form, data);
+	if (!echo) return new Map();
+	receive(bases, echo, true);
+	return tokenInputsOf(echo);
 }
