@@ -44,7 +44,8 @@ func (q *Request) compareList(name string, f *edit.Field, was *seen, n *node[str
 	}
 	c.list.Result = edit.ListSum(sums)
 	c.saved.Base = &edit.Base{Sum: c.list.Result}
-	if !isChanged {
+	// A form that is rendered again takes a row for an added one if another person has changed or removed its item.
+	if !isChanged || was.Untouched.has(n.hash(asSent)) {
 		return nil
 	}
 	return c
