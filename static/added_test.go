@@ -210,18 +210,69 @@ func TestK2_EntriesOfScriptsDoNotPassToAnotherAction(t *testing.T) {
 	wantJS(t, p, values, "mine,nails,box,Vienna")
 	s.deliver(p, order{Title: "new", City: "two"})
 	wantJS(t, p, values, ",Vienna")
+
+	p.Eval(`detail.action = "/three"`, nil) // the entries that follow are made for this address
+	p.Click("#note")
+	p.Click("#more")
+	s.deliver(p, order{Title: "new", City: "three"})
+	wantJS(t, p, values, "mine,nails,box,Vienna")
+}
+
+// sizeView has a widget in one form element for the record that the stored city names.
+var sizeView = views.Component1("added_size", wholeDesk, func(d desk) templ.Component {
+	return parts(`<div><form id="detail" method="post" action="/`, d.Order.City, `"><div data-ls-whole>`,
+		`<select id="size" name="size"><option>small</option><option>large</option></select></div></form></div>`)
+})
+
+func TestK3_WidgetShowsNoChoiceThatWasMadeForAnotherAction(t *testing.T) {
+	inBothModes(t, func(t *testing.T, p window, attribute string) {
+		s := newSite(t, `<div `+attribute+`>`, within(views.Object(desks.Ref("a")), sizeView, laterTicksView), `</div>`)
+		s.storeOrder(order{Title: "abc", City: "one"})
+		s.open(p)
+		p.Eval(defineAdd+`void Lockstep.watch("#size", (select) => {
+			const picker = add(select.parentNode, "button", {id: "picker", type: "button", textContent: select.value})
+			picker.onclick = () => { picker.textContent = select.value = "large" }
+		})`, nil)
+		p.Click("#picker")
+		s.deliver(p, order{Title: "new", City: "one"})
+		wantJS(t, p, `[picker.textContent, size.value]`, "large,large")
+		s.deliver(p, order{Title: "new", City: "two"})
+		wantJS(t, p, `[picker.textContent, size.value]`, "small,small")
+	})
 }
 
 func TestK5_RefusalEnablesWhatAScriptHasDisabledForTheSubmit(t *testing.T) {
-	form := within(views.Form(saveOrder, "/order"), `<fieldset id="set"><input name="title"><button id="save">Save</button></fieldset>`)
+	form := within(views.Form(saveOrder, "/order"), `<fieldset id="set"><input id="title" name="title"><input id="city" name="city"><button id="save">Save</button></fieldset>`)
 	s, p := newSite(t, within(views.Object(desks.Ref("a")), form, laterTicksView)), inChromium(t)
 	s.open(p)
-	p.Eval(`save.form.onsubmit = () => { setTimeout(() => { set.disabled = true }) }`, nil)
+	p.Eval(`city.readOnly = true // as a date picker does
+		save.form.onsubmit = () => { setTimeout(() => { set.disabled = title.readOnly = save.form.inert = true }) }`, nil)
 	arrived, release := s.holdFirst(isSubmit)
 	p.Click("#save")
 	arrived()
 	p.WaitFor(`set.disabled`)
 	release()
 	wantOutcomes(t, p, "refused")
-	wantJS(t, p, `set.disabled`, "false")
+	wantJS(t, p, `[set.disabled, title.readOnly, save.form.inert, city.readOnly]`, "false,false,false,true")
+}
+
+// cartView has a row with a hidden input once the order has a city.
+var cartView = views.Component1("added_cart", wholeDesk, func(d desk) templ.Component {
+	if d.Order.City == "" {
+		return parts(`<div id="cart"></div>`)
+	}
+	return parts(`<div id="cart"><p><input type="hidden" name="city" value="`, d.Order.City, `">`, d.Order.City, `</p></div>`)
+})
+
+func TestK5_AcceptanceKeepsTheRowsOfAComponentInTheForm(t *testing.T) {
+	form := within(views.Form(saveOrder, "/order"), `<input id="title" name="title">`, cartView, `<button id="save">Save</button>`)
+	s, p := newSite(t, within(views.Object(desks.Ref("a")), form, laterTicksView)), inChromium(t)
+	s.open(p)
+	p.Type("#title", "abc")
+	s.deliver(p, order{Title: "new", City: "Graz"})
+	p.Eval(`window.row = cart.firstChild; null`, nil)
+	p.Click("#save")
+	wantOutcomes(t, p, "accepted")
+	s.wantStored("ABC,Graz,")
+	wantJS(t, p, `[cart.textContent, row.isConnected]`, "Graz,true")
 }

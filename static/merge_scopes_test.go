@@ -111,3 +111,27 @@ func TestK1_WidgetsStayAfterDevHasShownAChangedTemplate(t *testing.T) {
 		p.Quiet()
 	})
 }
+
+func TestK1_NodeOfAScriptStaysInAMergeThatWasTurnedOnLater(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		st := newStub(t, "")
+		page := func(attribute, body string) http.HandlerFunc {
+			return func(w http.ResponseWriter, _ *http.Request) {
+				fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>page</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
+					</head><body data-ls-visit="/" %s>%s</body></html>`, static.Digest(), attribute, body)
+			}
+		}
+		st.mux.HandleFunc("GET /plain", page("", `<a id="next" href="/merged">next</a>`))
+		st.mux.HandleFunc("GET /merged", page("data-ls-merge", scope("A", "1", `<p id="note" data-ls="k"><b>a</b></p>`)+fenceScope))
+		p.Goto(st.url + "/plain")
+		p.Eval(`window.isVisit = true`, nil)
+		p.Click("#next")
+		p.WaitText("#note", "a")
+		connected(p)
+		p.Eval(`note.append(Object.assign(document.createElement("i"), {textContent: "mine"}))`, nil)
+		p.Eval(`note.querySelector("b").remove()`, nil)
+		st.live("A", "2", "k", `<p id="note" data-ls="k"><b>b</b></p>`)
+		st.fence(p)
+		wantJS(t, p, `[isVisit, ...[...note.children].map((child) => child.textContent).sort()]`, "true,b,mine")
+	})
+}

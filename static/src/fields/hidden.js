@@ -5,6 +5,7 @@ import { baseOf, isMerged, WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { hiddenRecordOf, isHidden } from "../page/hidden.js";
 import { formOf } from "./fields.js";
+import { noteFirstLocks } from "./locks.js";
 
 /** Selects the hidden inputs of the application. */
 export const HIDDEN = "input[type=hidden]:not([name^=_ls_])";
@@ -52,6 +53,7 @@ function onGesture(event) {
 	gesture = event;
 	const form = formOf(event.target);
 	if (!form) return;
+	noteFirstLocks(form);
 	beforeSubmit.delete(form);
 	if (event.type === "click" && dom(event.target).closest(SUBMITTER)) onSubmit(event);
 	for (const input of inputsOf(form)) hiddenRecordOf(input).beforeUse ??= input.value;
@@ -64,7 +66,9 @@ export const isAddedInUse = (form, element) => firstElements.get(form)?.has(elem
 /** A script can stop a submit, and send the form later. @param {Event} event */
 function onSubmit({ target }) {
 	const form = formOf(target);
-	if (form && !beforeSubmit.has(form)) beforeSubmit.set(form, new Set(inputsOf(form)));
+	if (!form) return;
+	noteFirstLocks(form);
+	if (!beforeSubmit.has(form)) beforeSubmit.set(form, new Set(inputsOf(form)));
 }
 
 /**
@@ -98,6 +102,7 @@ export function addedEntriesOf(form) {
 	return inputsOf(form).flatMap((input) => {
 		if (first.has(input) || !input.value || !dom(form).contains(input) || input.closest(`${WHOLE},[data-ls-keep]`))
 			return [];
+		if (dom(form).contains(input.closest("[data-ls]")?.parentNode ?? null)) return []; // an update can have added it
 		let element = /** @type {Element} */ (input);
 		while (!first.has(dom(element).parentElement)) element = dom(element).parentElement;
 		return mustStay(element) ? [] : [element];

@@ -10,14 +10,14 @@ import { additionsOf } from "./additions.js";
 import { removeNode } from "./nodes.js";
 
 /**
- * Reports whether an element is a form with a base, to which the server gives another action.
+ * Reports whether an element is a form with a base, to which the server gives an action that no script has given it before.
  * @param {Element} element
  * @param {Element} fresh
  */
 export const getsOtherAction = (element, fresh) =>
 	element instanceof HTMLFormElement &&
 	!!baseOf(element) &&
-	dom(baseOf(element)).getAttribute("action") !== dom(fresh).getAttribute("action");
+	[baseOf(element), element].every((form) => dom(form).getAttribute("action") !== dom(fresh).getAttribute("action"));
 
 /** Clears the controls of kits, and removes the fields that scripts have added for the user. @param {Element} form */
 export function dropScriptedEntries(form) {

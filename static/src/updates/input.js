@@ -92,6 +92,8 @@ function receiveTexts(current, fresh) {
 export class Input {
 	/** @type {Set<Element>} the fields and editors in the root that have an entry or the focus */
 	touched;
+	/** @type {Field[]} the fields that have lost their entry, because their form has another action */
+	cleared = [];
 	/** What the touched fields contain. */
 	#entries;
 	/** @type {Map<Element, string>} the action of the form of each touched element */
@@ -156,6 +158,7 @@ export class Input {
 		for (const [field, fresh] of this.#updated) this.#settle(field, fresh);
 		for (const field of this.#entries.keys()) {
 			if (!this.#hasOtherAction(field)) continue;
+			this.cleared.push(field);
 			recordOf(field).outdated = undefined;
 			if (field.validity.badInput) field.value = ""; // its value is empty, although it shows text
 			if (field.type === "file") field.value = "";

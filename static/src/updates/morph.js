@@ -12,9 +12,11 @@ import { FORM_STATE, Input, receive } from "./input.js";
 import { PAGE_ATTRIBUTES, childrenOf } from "./nodes.js";
 import { MOVABLE, kind, pair, shape } from "./pair.js";
 import { withoutChanges } from "./pending.js";
+import { watchMutations } from "./traces.js";
 import { renderingOf, replaceElement, treeOf } from "./tree.js";
 import { isOtherRow } from "./unkeyed.js";
 import { delayRendering, dropRenderings } from "./waiting.js";
+import { rebuildWholes } from "./whole.js";
 
 /** Attributes that can differ between two equal renderings. The last one is what SCOPE selects. */
 const IGNORED = [...PAGE_ATTRIBUTES, ...["revision", "version", "scope"].map((name) => [SCOPE, `data-ls-${name}`])];
@@ -142,6 +144,8 @@ function morphRoot(current, fresh) {
 	// Only now does the page show whether an editor has moved into a form that is about something else.
 	for (const [editor, fresh] of drafts) if (!input.defers(editor, fresh)) replaceElement(editor, [fresh]);
 	for (const element of switched) remember(element);
+	if (switched.length) watchMutations();
 	input.finish();
+	for (const field of input.cleared) rebuildWholes(field);
 	return tree.shown(tree.root);
 }

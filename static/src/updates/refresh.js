@@ -3,7 +3,8 @@
 
 import { FORM, copyErrors } from "../fields/errors.js";
 import { EDITOR } from "../fields/fields.js";
-import { MERGED, baseOf, isMerged, remember, rememberAll, tie, twinOf } from "../page/base.js";
+import { locksOf } from "../fields/locks.js";
+import { MERGED, baseOf, isMerged, remember, tie, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { SCOPE, inert } from "../page/html.js";
 import { hasEarlierScripts } from "../page/scripts.js";
@@ -62,9 +63,16 @@ export function rememberContent(root, box) {
 
 /** @param {Element} root */
 function rememberIn(root) {
-	rememberAll(root, MERGED);
+	rememberMerged(root);
 	for (const form of formsOutsideComponents(root)) remember(form);
-	if (all(root, MERGED).length) watchMutations();
+}
+
+/** Takes the bases of the elements in new HTML that turn the merge on. @param {Element} root */
+export function rememberMerged(root) {
+	for (const element of all(root, MERGED)) {
+		if (!baseOf(element)) remember(element);
+		watchMutations();
+	}
 }
 
 /**
@@ -79,14 +87,14 @@ export function refreshBase(element) {
 	if (!baseOf(element)) return copyAgain(element);
 	if (merges && !dom(baseOf(element)).matches(UNMERGED)) return refresh(element, UNMERGED);
 	if (merges || !isOutsideComponents(element)) return copyAgain(element);
-	copyDisabled(element);
+	copyLocks(element);
 	return refresh(element, UNMERGED_IN_FORM);
 }
 
-/** Scripts disable a form during its submit, and rely on a refusal to undo that. @param {Element} form has a base */
-function copyDisabled(form) {
-	for (const control of all(form, ":is(fieldset,input,select,textarea,button)[disabled]")) {
-		if (!isMerged(control)) dom(baseOf(control))?.setAttribute("disabled", control.getAttribute("disabled"));
+/** Scripts lock a form during its submit, and rely on a refusal to undo that. @param {Element} form has a base */
+function copyLocks(form) {
+	for (const [element, name] of locksOf(form)) {
+		if (!isMerged(element)) dom(baseOf(element))?.setAttribute(name, dom(element).getAttribute(name));
 	}
 }
 

@@ -1,12 +1,12 @@
 // Chooses what an update compares with the new rendering, and changes into it: the page itself, or else its base.
 
 import { changeAttributes } from "../page/attributes.js";
-import { MERGED, baseOf, isMerged, remember, rememberAll, twinOf } from "../page/base.js";
+import { MERGED, baseOf, isMerged, remember, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { findRare } from "../page/search.js";
 import { BaseTree } from "./merge.js";
 import { editText, insertQuietly, move, removeNode, removePortals, staysOn } from "./nodes.js";
-import { formsOutsideComponents, isOutsideComponents, refreshBase } from "./refresh.js";
+import { formsOutsideComponents, isOutsideComponents, refreshBase, rememberMerged } from "./refresh.js";
 import { noteAdded, noteAltered } from "./widgets.js";
 
 /** @typedef {import("./nodes.js").Tree} Tree */
@@ -92,7 +92,7 @@ class PageTree {
 	/** @param {any} parent @param {any} fresh @param {boolean} deep @param {any} next */
 	insert(parent, fresh, deep, next) {
 		const copy = document.importNode(fresh, deep);
-		if (deep && copy instanceof Element) rememberAll(copy, MERGED);
+		if (deep && copy instanceof Element) rememberMerged(copy);
 		insertQuietly(parent, copy, next);
 		noteAdded(copy);
 		if (deep && copy instanceof Element) this.#changed.push(copy);
