@@ -237,8 +237,9 @@ func (s editSite) start(p window, path string) {
 
 func (s editSite) load(p window, path string) {
 	s.t.Helper()
+	p.Eval(`window.isLeft = true`, nil) // in Firefox, Goto can return while the earlier page is still there
 	p.Goto(s.url + path)
-	p.WaitFor(`window.Lockstep`)
+	p.WaitFor(`!window.isLeft && window.Lockstep`)
 	if strings.HasPrefix(path, "/live") {
 		connected(p)
 	}
