@@ -23,7 +23,6 @@ func (d testDesk) window(name, path string) *chromiumtest.Page {
 	p.Goto(d.URL("/"))
 	p.Click("[value=" + name + "]")
 	p.WaitText("h1", "My tickets")
-	p.WaitFor(`document.readyState === "complete"`) // or Goto would return at the load event of this page
 	p.Goto(d.URL(path))
 	awaitClient(p)
 	return p

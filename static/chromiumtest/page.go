@@ -78,7 +78,13 @@ func (p *Page) Do(steps ...chromedp.Action[chromedp.Void]) {
 // Goto opens a URL and returns after the page's load event.
 func (p *Page) Goto(url string) {
 	p.t.Helper()
+	var before float64
+	isKnown := p.eval(`performance.timeOrigin`, &before) == nil
 	p.Do(chromedp.Navigate(url))
+	// Navigate can return at a late event of the page before. An address with a fragment can keep the document.
+	if isKnown && !strings.Contains(url, "#") {
+		p.WaitFor(fmt.Sprintf(`performance.timeOrigin !== %v && document.readyState === "complete"`, before))
+	}
 }
 
 // Eval evaluates JavaScript in the page, awaits it if it is a promise, and decodes its value as JSON into `into`,
