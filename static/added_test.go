@@ -246,14 +246,14 @@ func TestK5_RefusalEnablesWhatAScriptHasDisabledForTheSubmit(t *testing.T) {
 	s, p := newSite(t, within(views.Object(desks.Ref("a")), form, laterTicksView)), inChromium(t)
 	s.open(p)
 	p.Eval(`city.readOnly = true // as a date picker does
-		save.form.onsubmit = () => { setTimeout(() => { set.disabled = title.readOnly = save.form.inert = true }) }`, nil)
+		save.form.onsubmit = () => { setTimeout(() => { set.disabled = title.readOnly = save.form.inert = true; save.form.className = "loading" }) }`, nil)
 	arrived, release := s.holdFirst(isSubmit)
 	p.Click("#save")
 	arrived()
 	p.WaitFor(`set.disabled`)
 	release()
 	wantOutcomes(t, p, "refused")
-	wantJS(t, p, `[set.disabled, title.readOnly, save.form.inert, city.readOnly]`, "false,false,false,true")
+	wantJS(t, p, `[set.disabled, title.readOnly, save.form.inert, city.readOnly, save.form.className]`, "false,false,false,true,")
 }
 
 // cartView has a row with a hidden input once the order has a city.

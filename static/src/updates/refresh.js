@@ -86,13 +86,14 @@ export function refreshBase(element) {
 	noteMutations();
 	if (!baseOf(element)) return copyAgain(element);
 	if (merges && !dom(baseOf(element)).matches(UNMERGED)) return refresh(element, UNMERGED);
-	if (merges || !isOutsideComponents(element)) return copyAgain(element);
+	if (merges || !isOutsideComponents(element) || dom(element).matches(UNMERGED)) return copyAgain(element);
 	copyLocks(element);
 	return refresh(element, UNMERGED_IN_FORM);
 }
 
 /** Scripts lock a form during its submit, and rely on a refusal to undo that. @param {Element} form has a base */
 function copyLocks(form) {
+	copyAttributes(baseOf(form), form, ["class", "style"]); // such as a class that covers it with a spinner
 	for (const [element, name] of locksOf(form)) {
 		if (!isMerged(element)) dom(baseOf(element))?.setAttribute(name, dom(element).getAttribute(name));
 	}
@@ -111,7 +112,7 @@ function refresh(element, unmerged) {
 	}
 	const root = dom(base).matches(HAS_UNMERGED_ATTRIBUTES) ? [base] : [];
 	const parts = [...root, ...findRare(base, HAS_UNMERGED_ATTRIBUTES)].filter(twinOf);
-	for (const part of parts) copyAttributes(part, twinOf(part));
+	for (const part of parts) copyAttributes(part, twinOf(part), unmergedAttributesOf(part));
 	const forms = parts.filter((part) => dom(part).matches(FORM));
 	const portals = forms.map(twinOf).filter((form) => !dom(element).contains(form));
 	for (const shown of [element, ...portals]) addOwnNodes(shown);
@@ -119,13 +120,19 @@ function refresh(element, unmerged) {
 	return base;
 }
 
-/** @param {Element} base @param {Element} twin */
-function copyAttributes(base, twin) {
-	const names = UNMERGED_ATTRIBUTES.flatMap(([selector, names]) => (dom(base).matches(selector) ? names : []));
+/** @param {Element} element */
+const unmergedAttributesOf = (element) =>
+	UNMERGED_ATTRIBUTES.flatMap(([selector, names]) => (dom(element).matches(selector) ? names : []));
+
+/** @param {Element} base @param {Element} twin @param {string[]} names */
+function copyAttributes(base, twin, names) {
 	for (const name of names) {
 		const value = dom(twin).getAttribute(name);
+		if (value === dom(base).getAttribute(name)) continue;
 		if (value === null) dom(base).removeAttribute(name);
-		else if (value !== dom(base).getAttribute(name)) dom(base).setAttribute(name, value);
+		else if (name === "style")
+			dom(base).style.cssText = value; // a strict policy forbids setting the attribute
+		else dom(base).setAttribute(name, value);
 	}
 }
 
