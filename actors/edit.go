@@ -111,7 +111,9 @@ func (e *Edit[T]) Set(field string, value any) error {
 }
 
 // MarshalJSON returns the form in which a message stores the edit. That is not what a program sends to a handler of package web.
-func (e Edit[T]) MarshalJSON() ([]byte, error) { return edit.In(&e.editHolder).Marshal(reflect.TypeFor[T]()) }
+func (e Edit[T]) MarshalJSON() ([]byte, error) {
+	return edit.In(&e.editHolder).Marshal(reflect.TypeFor[T]())
+}
 
 // UnmarshalJSON reads what MarshalJSON has written. Never give it a visitor's JSON, which could then set any field.
 func (e *Edit[T]) UnmarshalJSON(text []byte) error {
