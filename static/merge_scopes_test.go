@@ -55,7 +55,7 @@ func TestK1_VisitKeepsWidgetsInComponentsAndDropsAddedPages(t *testing.T) {
 			} else if r.FormValue("q") != "" {
 				rows = `<li>found</li>`
 			}
-			fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>list</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
+			_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>list</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
 				</head><body data-ls-visit data-ls-merge><a id="find" href="?q=1">find</a><main>%s<ul data-ls-more>%s</ul></main>%s</body></html>`,
 				static.Digest(), scope("A", "1", `<p data-ls="k"><b>a</b>1</p>`), rows, fenceScope)
 		})
@@ -117,7 +117,7 @@ func TestK1_NodeOfAScriptStaysInAMergeThatWasTurnedOnLater(t *testing.T) {
 		st := newStub(t, "")
 		page := func(attribute, body string) http.HandlerFunc {
 			return func(w http.ResponseWriter, _ *http.Request) {
-				fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>page</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
+				_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>page</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
 					</head><body data-ls-visit="/" %s>%s</body></html>`, static.Digest(), attribute, body)
 			}
 		}

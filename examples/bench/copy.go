@@ -21,8 +21,8 @@ type copyCost struct {
 // the code is not compiled yet at a real start either.
 func firstCopies(tab context.Context, out io.Writer, addr string) error {
 	const rounds = 5
-	fmt.Fprintf(out, "\nThe first copy of a table with data-ls-merge, median of %d:\n\n", rounds)
-	fmt.Fprintln(out, "| rows | copy ms | first update of a row ms | KiB |\n| ---: | ---: | ---: | ---: |")
+	_, _ = fmt.Fprintf(out, "\nThe first copy of a table with data-ls-merge, median of %d:\n\n", rounds)
+	_, _ = fmt.Fprintln(out, "| rows | copy ms | first update of a row ms | KiB |\n| ---: | ---: | ---: | ---: |")
 	for _, rows := range []int{100, 1000, 10_000} {
 		var copies, updates, sizes []float64
 		for range rounds {
@@ -32,7 +32,7 @@ func firstCopies(tab context.Context, out io.Writer, addr string) error {
 			}
 			copies, updates, sizes = append(copies, cost.copy), append(updates, cost.update), append(sizes, cost.bytes)
 		}
-		fmt.Fprintf(out, "| %d | %.1f | %.1f | %.0f |\n", rows, median(copies), median(updates), median(sizes)/1024)
+		_, _ = fmt.Fprintf(out, "| %d | %.1f | %.1f | %.0f |\n", rows, median(copies), median(updates), median(sizes)/1024)
 	}
 	return nil
 }
