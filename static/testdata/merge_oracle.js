@@ -84,7 +84,7 @@ export class Oracle {
 				html: element.outerHTML,
 				facts: factsOf(element),
 				parent: element.parentNode,
-				additions: [...element.childNodes].filter((node) => node.dataset?.s && !node.hasChildNodes()),
+				additions: [...element.childNodes].filter((node) => node.dataset?.s && !node.isWrapper && !node.hasChildNodes()),
 				hasOwnChildren: [...element.childNodes].some(isOfScript),
 				isOriginal: this.isOriginal(element),
 			});

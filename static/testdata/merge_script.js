@@ -164,6 +164,7 @@ export class Script {
 		const first = this.pickChild(dice);
 		if (!first) return;
 		const wrapper = this.create(dice, "div");
+		wrapper.isWrapper = true; // it can go with what it has wrapped, also after a script has emptied it
 		first.before(wrapper);
 		for (let n = 1 + dice.below(3); n-- && wrapper.nextSibling; ) wrapper.append(wrapper.nextSibling);
 		return wrapper;

@@ -2,7 +2,7 @@
 
 import { baseOf, twinOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { substitutesOf } from "./substitutes.js";
+import { isSubstitute, substitutesOf } from "./substitutes.js";
 import { canReplace } from "./traces.js";
 
 /**
@@ -126,9 +126,15 @@ export class Siblings {
 		// A text that a script has changed is lost, but still in the page.
 		const texts = lost.filter((twin) => dom(twin)?.isConnected);
 		const found = [...new Set([...forward, ...backward.reverse(), ...texts])];
-		const inPlace = found.filter((node) => texts.includes(node) || canReplace(node, lost));
+		// A known substitute belongs to its own twin, also if a script has moved it into this gap.
+		const inPlace = found.filter((node) => texts.includes(node) || (!isSubstitute(node) && canReplace(node, lost)));
 		const followed = substitutesOf(lost).filter((node) => !this.#wrappers.has(node));
-		const substitutes = [...new Set([...inPlace, ...followed])];
-		return { nodes, substitutes, start: substitutes.find((node) => this.#wrappersOf(node)) };
+		const known = new Set([...inPlace, ...followed]);
+		const substitutes = [...known];
+		// The search of the gap ends at a wrapper around a changed text, which begins it.
+		const candidates = [...found, ...followed];
+		if (texts[0] === lost[0] && this.#wrappersOf(texts[0])?.length) candidates.unshift(texts[0]);
+		const isStart = (/** @type {Node} */ node) => known.has(node) && this.#wrappersOf(node);
+		return { nodes, substitutes, start: candidates.find(isStart) };
 	}
 }

@@ -16,6 +16,9 @@ export function substitutesOf(twins) {
 	return [...nodes].flatMap((group) => [...group]).filter((node) => dom(node).isConnected);
 }
 
+/** Reports whether a node of a script is known to stand for a twin. @param {Node} node */
+export const isSubstitute = (node) => groups.has(node);
+
 /** @param {MutationRecord[]} records one batch */
 export function noteSubstitutes(records) {
 	const edited = new Set(records.filter(({ type }) => type === "characterData").map(({ target }) => target));
