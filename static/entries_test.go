@@ -34,6 +34,10 @@ func TestWebComponentWithPropertiesOfAFieldCausesNoException(t *testing.T) {
 			window.problems = []
 			addEventListener("error", (event) => problems.push(event.message))
 			addEventListener("unhandledrejection", (event) => problems.push(String(event.reason)))`, nil)
+		// Typing in the filter starts a visit after 300 ms, which removes the component. It waits for the end of the loop.
+		p.Eval(`window.held = []
+			window.later = setTimeout.bind(window)
+			window.setTimeout = (f, ms) => ms === 300 ? void held.push(f) : later(f, ms)`, nil)
 		for _, parent := range []string{"title.form", "filter", "document.body"} {
 			for _, form := range []string{"", "filter"} {
 				p.Eval(`void `+parent+`.append(Object.assign(document.createElement("x-input"), {form: "`+form+`"}))`, nil)
@@ -48,6 +52,10 @@ func TestWebComponentWithPropertiesOfAFieldCausesNoException(t *testing.T) {
 				}`, nil)
 			}
 		}
+		p.Eval(`addEventListener("lockstep:visit", () => { window.isVisited = true })
+			window.setTimeout = later
+			held.forEach((f) => f())`, nil)
+		p.WaitFor(`window.isVisited`)
 		enter(p, "#title", "long")
 		p.Type(".row input", "tea\r")
 		wantOutcomes(t, p, "accepted")

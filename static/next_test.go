@@ -34,7 +34,7 @@ func TestS19_FormShowsTheStoredValuesAfterBackAndIfItsPageStays(t *testing.T) {
 		p.Click("#de")
 		p.Click("#leave")
 		p.WaitFor(`location.pathname === "/thanks" && document.readyState === "complete"`)
-		p.Eval(`history.back()`, nil)
+		p.Eval(goBack, nil)
 		p.WaitFor(`location.pathname === "/" && document.readyState === "complete"`)
 		connected(p)
 		waitJS(p, shown, "TEA,name,false,true,")

@@ -84,7 +84,7 @@ func TestS10_DraftOutlastsASubmitForAnotherRecord(t *testing.T) {
 			p.WaitFor(`location.pathname === "/plain"`)
 			s.interceptWith(nil)
 			item.Store("2")
-			p.Eval(`location.assign("/?item=2")`, nil)
+			p.Eval(`void setTimeout(() => location.assign("/?item=2"))`, nil)
 			p.WaitFor(`window.item?.value === "2" && window.Lockstep && document.readyState === "complete"`)
 			if hasSubmit {
 				// The test's message has no field id.

@@ -251,7 +251,7 @@ func TestS38_BoxFromAnUpdateStaysUnchecked(t *testing.T) {
 	s.store(basketGood{3, "eggs"}, basketGood{1, "flour"}, basketGood{2, "milk"}, basketGood{4, "tea"})
 	s.WaitFor(`document.querySelector("#tea")`)
 	s.Click("#eggs")
-	s.Eval(`document.querySelector("form").submit()`, nil) // without the client, so that the page has only what the server renders
+	s.Eval(`void setTimeout(() => document.querySelector("form").submit())`, nil) // without the client, so that the page has only what the server renders
 	s.WaitText("#was", "milk")
 	wantJS(t, s.Page, `[...document.querySelectorAll(":checked")].map(box => box.value).join()`, "milk,tea")
 }

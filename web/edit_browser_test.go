@@ -119,7 +119,7 @@ func TestE2_BackWithoutJavaScriptOverwritesNothingUnseen(t *testing.T) {
 		p.Click("a")
 		p.WaitFor(`location.pathname === "/away"`)
 		s.change(meanwhile)
-		p.Eval(`history.back()`, nil)
+		p.Eval(`void setTimeout(() => history.back())`, nil)
 		p.WaitFor(`location.pathname === "/page" && document.readyState === "complete"`)
 		p.WaitFor(fmt.Sprintf(`document.querySelector("[name=email]").value.replace("!", "+").includes(%q)`, want))
 	}

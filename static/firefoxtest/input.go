@@ -60,7 +60,7 @@ var special = map[rune]string{'\b': "\uE003", '\t': "\uE004", '\r': "\uE007", '\
 // Keys types into the element that has the focus. The text may contain \b, \t, \r and \x1b for backspace, tab, return and escape.
 func (p *Page) Keys(keys string) {
 	p.t.Helper()
-	var actions []map[string]any
+	actions := []map[string]any{} // the driver refuses null
 	for _, key := range keys {
 		name, ok := special[key]
 		if !ok {

@@ -77,7 +77,8 @@ func (w *windows) repeat(i, n int)  { w.proxies[i].repeat(n) }
 func (w *windows) reorder(i, n int) { w.proxies[i].reorder(n) }
 
 func (w *windows) reload(i int) {
-	w.pages[i].Eval(`location.reload()`, nil)
+	w.pages[i].Eval(`window.isOld = true; void setTimeout(() => location.reload())`, nil)
+	w.pages[i].WaitFor(`!window.isOld`)
 	w.pages[i].WaitFor(isConnected)
 }
 
