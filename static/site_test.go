@@ -60,6 +60,7 @@ type desk struct {
 	Order order    `json:"order"`
 	Notes []string `json:"notes"`
 	Ticks int      `json:"ticks"`
+	Paper paper    `json:"paper,omitzero"`
 }
 
 var (
@@ -214,6 +215,7 @@ func newSite(t *testing.T, body ...any) *site {
 	r.Get("/download", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) }) // the page stays, as for a file
 	r.Post("/note/{desk}", web.Action(live, addNote, target, web.Answer{Stay: true, Again: page}))
 	r.Post("/attach/{desk}", web.Action(live, attach, target, web.Answer{Stay: true, Again: page}))
+	r.Post("/paper", web.Action(live, editPaper, target, web.Answer{Stay: true, Again: page}))
 	r.Post("/last/{desk}", web.Action(live, addNote, target, web.Answer{Next: "/thanks", Again: page, Flash: "Thanks."}))
 	r.Post("/echo", web.Action(live, addNote, target, web.Answer{
 		Next: "/thanks", NextFor: func(r *http.Request, _ any) string { return r.URL.Query().Get("to") },

@@ -88,11 +88,14 @@ async function send(ref, queue) {
 	if (!form) return;
 	showNewest(form);
 	const sent = snapshotOf(form);
+	const stepBefore = shownStep(form)?.dataset.lsStep;
 	const { page, error, user } = await post(form, request).catch(() => ({}));
 	while (dom(findForm(ref))?.ariaBusy) await nextChange(); // an accepted submit resets the form, and ends this queue
 	await untilFree(findForm(ref) ?? form);
 	form = findForm(ref);
 	if (!form || queues.get(ref.id) !== queue) return;
+	// A refusal has led to the step with an error, which this answer would hide.
+	if (shownStep(form)?.dataset.lsStep !== stepBefore) return send(ref, queue);
 	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]"))
 		if (paragraph.textContent === failures.get(form)) paragraph.remove();
 	const isNext = request.name.startsWith(NEXT);
@@ -107,7 +110,6 @@ async function send(ref, queue) {
 	// showWrong adds its own.
 	if (error) for (const paragraph of dom(fresh).querySelectorAll("[data-ls-outcome]")) paragraph.remove();
 	const before = stopsOf(form);
-	const stepBefore = shownStep(form)?.dataset.lsStep;
 	const mayMoveFocus =
 		request.focused === document.activeElement && !fieldsOf(form).some((field) => isChangedSince(field, sent));
 	form = adopt(form, fresh, sent);
