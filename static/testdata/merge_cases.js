@@ -345,6 +345,65 @@ const cases = {
 		"<p>2</p>",
 		"<p>2</p>",
 	),
+	"K2: a part of a clone goes also if it was moved to a portal and replaced there": merging(
+		"<div id=a><p>1</p></div>",
+		() => {
+			$("#a").replaceWith($("#a").cloneNode(true));
+			document.body.append($("p"));
+			$("p").replaceWith($("p").cloneNode(true));
+		},
+		"<div id=a><p>1</p>2</div>",
+		"<div id=a><p>1</p>2</div>",
+	),
+	"K2: a part of a clone goes also if its parent was replaced after it had left": merging(
+		"<div id=a><div><p>1</p></div></div>",
+		() => {
+			$("#a").replaceWith($("#a").cloneNode(true));
+			document.body.append($("p"));
+			$("#a div").replaceWith(create("div"));
+		},
+		"<div id=a><div><p>2</p></div></div>",
+		"<div id=a><div><p>2</p></div></div>",
+	),
+	async "K1: a copy with the id of an element stays if it is older than the element's removal"() {
+		show("<div id=a></div><div id=b><p id=c></p>1</div>");
+		$("#a").append($("#c").cloneNode());
+		await pause();
+		$("#b").remove();
+		await update("<div id=a></div><div id=b><p id=c></p>2</div>");
+		return [$$("p").length, 2];
+	},
+	"K2: a new last child follows a clone that is behind a wrapper": merging(
+		"<p id=a></p><p id=b></p><p id=c></p>",
+		() => {
+			$("#c").replaceWith($("#c").cloneNode());
+			$("main").prepend(create("div"));
+			$("div").append($("#a"), $("#b"));
+		},
+		"<p id=a></p><p id=b></p><p id=c></p><p id=d></p>",
+		"<div><p id=a></p><p id=b></p></div><p id=c></p><p id=d></p>",
+	),
+	async "K2: a radio group has its default if the chosen button goes and the form is wrapped"() {
+		const buttons = (...values) => values.map((value) => `<input type=radio name=t value=${value}>`).join("");
+		const got = [];
+		for (const attributes of ["data-ls-merge", ""]) {
+			show(`<form>${buttons("a checked", "b")}</form>`, attributes);
+			$("[value=b]").click();
+			await update(`<div><div><form>${buttons("a checked")}</form></div></div>`);
+			got.push($(":checked")?.value);
+		}
+		return [got, "a,a"];
+	},
+	async "K2: a new default of a radio group is checked if the old one moves in after it"() {
+		const button = (value, checked = "") => `<input type=radio name=t value=${value} ${checked}>`;
+		const got = [];
+		for (const attributes of ["data-ls-merge", ""]) {
+			show(`<form><div>${button("a", "checked")}</div></form><b></b>`, attributes);
+			await update(`<section><form><p>${button("a")}</p>${button("b", "checked")}</form></section>`);
+			got.push($(":checked")?.value);
+		}
+		return [got, "b,b"];
+	},
 	async "K1: an element stays if it moves into one that comes back"() {
 		show("<div id=a></div><p id=b></p>");
 		$("#a").remove();

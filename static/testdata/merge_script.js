@@ -202,7 +202,9 @@ export class Script {
 
 	moveToPortal(dice) {
 		const element = this.pickChildElement(dice);
-		if (element) this.portal.append(element);
+		if (!element) return;
+		element.home ??= element.parentNode; // it loses a child if the element is removed from the portal
+		this.portal.append(element);
 		return element;
 	}
 
@@ -218,6 +220,7 @@ export class Script {
 		const node = this.pickChild(dice);
 		if (!node) return;
 		this.disturb(node.parentNode);
+		for (const part of [node, ...nodesIn(node)]) if (part.home) this.disturb(part.home);
 		if (node.dataset?.n && node.parentNode.dataset.n) this.dismissed.set(node.dataset.n, node.parentNode);
 		node.remove();
 		return node;

@@ -4,7 +4,7 @@ import { isField } from "../fields/fields.js";
 import { dom } from "../page/dom.js";
 import { containsWithPortals } from "../page/portals.js";
 import { keepPosition } from "./anchor.js";
-import { keepChoices, passFocus } from "./input.js";
+import { keepChoices, keepDefaults, passFocus } from "./input.js";
 
 let depth = 0; // of changes inside changes
 
@@ -15,7 +15,7 @@ let depth = 0; // of changes inside changes
  */
 export function keepingFocus(root, change) {
 	const restoreFocus = keepFocus(root);
-	const restores = depth > 0 ? [] : [keepChoices(), passFocus(), keepPosition(root)];
+	const restores = depth > 0 ? [] : [keepChoices(), keepDefaults(), passFocus(), keepPosition(root)];
 	let result = root;
 	depth++;
 	try {

@@ -275,6 +275,28 @@ function radioGroups() {
 	return (/** @type {HTMLFormElement | null} */ form, /** @type {string} */ name) => groups.get(form)?.get(name) ?? [];
 }
 
+/** @param {HTMLInputElement[]} group of radio buttons */
+const defaultOf = (group) => group.filter((button) => button.defaultChecked).pop();
+
+/**
+ * Keeps a checked button in the groups that show their default. If the old default moves after the new one was added,
+ * it unchecks the new one before it loses its own check.
+ * @returns {() => void} ends the change
+ */
+export function keepDefaults() {
+	const defaults = all(document.documentElement, "input[type=radio][checked]:checked");
+	return () => {
+		const unchecked = defaults.filter((button) => button.isConnected && !button.checked);
+		if (!unchecked.length) return;
+		const groupOf = radioGroups();
+		for (const button of unchecked) {
+			const group = groupOf(formOf(button), button.name);
+			const now = defaultOf(group);
+			if (now && !group.some((one) => one.checked)) now.checked = true;
+		}
+	};
+}
+
 /**
  * Keeps the radio buttons that the user has chosen. A change anywhere in the page can uncheck them, by adding a checked
  * button to their group.
@@ -283,17 +305,19 @@ function radioGroups() {
 export function keepChoices() {
 	const chosenButtons = all(document.documentElement, "input[type=radio]:checked:not([checked])");
 	if (!chosenButtons.length) return () => {};
-	const defaultOf = (/** @type {HTMLInputElement[]} */ group) => group.filter((button) => button.defaultChecked).pop();
 	const groupBefore = radioGroups();
 	const choices = chosenButtons.map((button) => {
 		const form = formOf(button);
-		return { button, form, action: actionOf(button), before: defaultOf(groupBefore(form, button.name))?.value };
+		const others = groupBefore(form, button.name);
+		return { button, form, others, action: actionOf(button), before: defaultOf(others)?.value };
 	});
 	return () => {
 		const groupAfter = radioGroups();
-		for (const { button, form, action, before } of choices) {
+		for (const { button, form, others, action, before } of choices) {
 			const isKept = button.isConnected;
-			const group = groupAfter(isKept ? formOf(button) : form, button.name); // the name changes if its row moves
+			// The name changes if its row moves, and the buttons can have moved into a new form element.
+			const member = isKept ? button : others.find((other) => other.isConnected);
+			const group = member ? groupAfter(formOf(member), member.name) : groupAfter(form, button.name);
 			const now = defaultOf(group);
 			const chosen = isKept && actionOf(button) === action ? button : now;
 			if (chosen && !chosen.checked) chosen.checked = true;

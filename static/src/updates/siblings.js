@@ -59,11 +59,14 @@ export class Siblings {
 		return wrappers && (wrappers.filter(isOwn).at(-1) ?? twin);
 	}
 
-	/** The element to which a new last child is added: the home, or a script's wrapper around all of the twins. */
+	/** The element to which a new last child is added: the home, or a script's wrapper around all that shows the nodes. */
 	get container() {
 		if (!this.#wrappers.size) return this.home;
 		const count = this.#nodes.filter((node) => this.slotOf(node)).length;
-		return [...this.#wrappers].find(([, twins]) => twins === count && count > 1)?.[0] ?? this.home;
+		const substitutes = substitutesOf(this.#nodes.map(twinOf)).filter((node) => this.#wrappersOf(node));
+		const hasAll = (/** @type {[Node, number]} */ [wrapper, twins]) =>
+			twins === count && count > 1 && substitutes.every((node) => dom(wrapper).contains(node));
+		return [...this.#wrappers].find(hasAll)?.[0] ?? this.home;
 	}
 
 	/** Reports whether scripts have left the twins in their order. */

@@ -19,15 +19,27 @@ export function substitutesOf(twins) {
 /** Reports whether a node of a script is known to stand for a twin. @param {Node} node */
 export const isSubstitute = (node) => groups.has(node);
 
+/**
+ * @typedef {object} Batch what the page no longer shows when the browser reports several mutations at once
+ * @property {Set<Node>} added the nodes that were added, also those that have gone again
+ * @property {Map<Node, Node>} lastParents for each removed node
+ */
+
 /** @param {MutationRecord[]} records one batch */
 export function noteSubstitutes(records) {
 	const edited = new Set(records.filter(({ type }) => type === "characterData").map(({ target }) => target));
+	/** @type {Batch} */
+	const batch = { added: new Set(), lastParents: new Map() };
+	for (const { target, addedNodes, removedNodes } of records) {
+		for (const node of addedNodes) batch.added.add(node);
+		for (const node of removedNodes) batch.lastParents.set(node, target);
+	}
 	for (const { target, addedNodes, removedNodes, previousSibling } of records) {
 		if (addedNodes.length && removedNodes.length) join([...removedNodes], [...addedNodes]);
 		else if (previousSibling && edited.has(previousSibling) && addedNodes[0] instanceof Text) {
 			join([previousSibling], [addedNodes[0]]);
 		}
-		if (removedNodes.length && !baseOf(target)) noteDeparture(target, removedNodes);
+		if (removedNodes.length && !baseOf(target)) noteDeparture(target, removedNodes, batch);
 	}
 }
 
@@ -52,10 +64,18 @@ function isReplaced(node) {
 	return base ? !dom(node).isConnected || dom(node).nodeValue !== dom(base).nodeValue : groups.has(node);
 }
 
-/** Follows the nodes that a script moves out of a substitute. @param {Node} parent @param {NodeList} nodes */
-function noteDeparture(parent, nodes) {
-	const moved = [...nodes].filter((node) => dom(node).isConnected && !groups.has(node));
-	for (let above = moved.length ? parent : null; above && !baseOf(above); above = dom(above).parentNode) {
+/**
+ * Follows the nodes that a script moves out of a substitute.
+ * @param {Node} parent
+ * @param {NodeList} nodes have left the parent
+ * @param {Batch} batch
+ */
+function noteDeparture(parent, nodes, { added, lastParents }) {
+	const moved = [...nodes].filter((node) => (dom(node).isConnected || added.has(node)) && !groups.has(node));
+	const passed = new Set(); // a script can have put a node's last parent into that node
+	let above = moved.length ? parent : undefined;
+	for (; above && !baseOf(above) && !passed.has(above); above = dom(above).parentNode ?? lastParents.get(above)) {
 		if (groups.has(above)) return join([above], moved);
+		passed.add(above);
 	}
 }

@@ -6,6 +6,7 @@ import { all, dom } from "../page/dom.js";
 import { undoScripts } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
 import { childrenOf, move, removeNode, removePortals } from "./nodes.js";
+import { canReplace } from "./traces.js";
 
 /**
  * Returns a new twin for a base node. It is tied before it enters the page, where custom elements can change it.
@@ -41,16 +42,18 @@ function tieAlone(base, twin) {
 export function removeTwin(base, slot, marker) {
 	const shown = slot ?? twinOf(base);
 	if (!shown) return;
-	const replaced = base instanceof Element ? all(base, "[id]").filter((part) => !dom(twinOf(part))?.isConnected) : [];
+	const replaced = (base instanceof Element ? all(base, "[id]") : [])
+		.filter((part) => !dom(twinOf(part))?.isConnected)
+		.map((part) => ({ part, lost: dom(twinOf(part))?.getRootNode() })); // the node that a script has removed
 	if (shown instanceof Element && dom(shown).isConnected) returnGuests(shown, base);
 	removeNode(shown, marker);
 	if (base) {
 		dom(twinOf(base))?.remove(); // a widget that ends can take its element out of its wrapper
 		removePortals(base);
 	}
-	for (const part of replaced) {
+	for (const { part, lost } of replaced) {
 		const copy = document.getElementById(dom(part).getAttribute("id"));
-		if (copy && isMerged(copy) && !dom(baseOf(copy))?.parentNode) removeNode(copy);
+		if (copy && isMerged(copy) && !dom(baseOf(copy))?.parentNode && canReplace(copy, [lost])) removeNode(copy);
 	}
 }
 
