@@ -373,6 +373,15 @@ const cases = {
 		await update("<div id=a></div><div id=b><p id=c></p>2</div>");
 		return [$$("p").length, 2];
 	},
+	async "K1: HTML that has replaced a merged element stays if an update removes a part of it"() {
+		show("<p></p>");
+		await update("<p>1</p>");
+		show("<section><div><b></b></div></section><p data-ls-merge></p>", "");
+		$("section").append($("b"));
+		await pause();
+		await update("<p data-ls-merge></p>");
+		return [document.body.innerHTML, '<main><p data-ls-merge=""></p></main>'];
+	},
 	"K2: a new last child follows a clone that is behind a wrapper": merging(
 		"<p id=a></p><p id=b></p><p id=c></p>",
 		() => {

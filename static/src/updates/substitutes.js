@@ -4,15 +4,14 @@
 import { baseOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
 
-/**
- * For a twin, what has replaced it. The twins that were replaced at once share one set, and so do the nodes in that set.
- * @type {WeakMap<Node, Set<Node>>}
- */
+/** @type {WeakMap<Node, Set<Node>>} for a twin, what has replaced it. Twins that were replaced at once share one set. */
+const replacements = new WeakMap();
+/** @type {WeakMap<Node, Set<Node>>} for a substitute, its set. It can get a base later, and then be a twin too. */
 const groups = new WeakMap();
 
 /** Returns the substitutes of some twins that are in the page. @param {Node[]} twins @returns {Node[]} */
 export function substitutesOf(twins) {
-	const nodes = new Set(twins.map((twin) => groups.get(twin) ?? []));
+	const nodes = new Set(twins.map((twin) => replacements.get(twin) ?? []));
 	return [...nodes].flatMap((group) => [...group]).filter((node) => dom(node).isConnected);
 }
 
@@ -48,10 +47,11 @@ function join(replaced, added) {
 	const originals = replaced.filter(isReplaced);
 	const substitutes = added.filter((node) => !baseOf(node));
 	if (!originals.length || !substitutes.length) return;
-	const earlier = [...new Set(originals.map((node) => groups.get(node)))].filter((group) => !!group);
+	const earlier = originals.flatMap((node) => (baseOf(node) ? replacements : groups).get(node) ?? []);
 	const group = earlier[0] ?? new Set();
-	for (const node of originals) groups.set(node, groups.get(node) ?? group);
-	for (const one of new Set([group, ...earlier])) {
+	for (const twin of originals.filter(baseOf)) if (!replacements.has(twin)) replacements.set(twin, group);
+	const outer = originals.flatMap((node) => groups.get(node) ?? []);
+	for (const one of new Set([group, ...earlier, ...outer])) {
 		for (const node of one) if (!dom(node).isConnected) one.delete(node);
 		for (const node of substitutes) one.add(node);
 	}
