@@ -282,7 +282,9 @@ func TestE2_RestoredEntryKeepsItsBase(t *testing.T) {
 		// Chromium restores the fields itself, and Firefox does not on these pages. The listener keeps the page out of its cache.
 		if _, isChromium := p.(*chromiumtest.Page); isChromium {
 			// The name of the form's first field keeps Chromium from restoring a changed record. Other browsers need not heed it.
-			check("/live?restores", func() { p.Eval(`addEventListener("unload", () => {}); void setTimeout(() => location.assign("/other"))`, nil) }, back)
+			check("/live?restores", func() {
+				p.Eval(`addEventListener("unload", () => {}); void setTimeout(() => location.assign("/other"))`, nil)
+			}, back)
 		}
 
 		signIn := func() {
