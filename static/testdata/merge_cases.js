@@ -355,6 +355,16 @@ const cases = {
 		"<div id=a><p>1</p>2</div>",
 		"<div id=a><p>1</p>2</div>",
 	),
+	"K2: a part of a clone goes also if its parent has followed it to a portal": merging(
+		"<div id=a><div><p>1</p></div></div>",
+		() => {
+			$("#a").replaceWith($("#a").cloneNode(true));
+			document.body.append($("p"));
+			document.body.append($("#a div"));
+		},
+		"<div id=a><div><p>2</p></div></div>",
+		"<div id=a><div><p>2</p></div></div>",
+	),
 	"K2: a part of a clone goes also if its parent was replaced after it had left": merging(
 		"<div id=a><div><p>1</p></div></div>",
 		() => {

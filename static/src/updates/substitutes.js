@@ -22,18 +22,24 @@ export const isSubstitute = (node) => groups.has(node);
  * @typedef {object} Batch what the page no longer shows when the browser reports several mutations at once
  * @property {Set<Node>} added the nodes that were added, also those that have gone again
  * @property {Map<Node, Node>} lastParents for each removed node
+ * @property {Map<Node, Node[]>} parentsToLeave for each node, the parents that it leaves after the present mutation
  */
 
 /** @param {MutationRecord[]} records one batch */
 export function noteSubstitutes(records) {
 	const edited = new Set(records.filter(({ type }) => type === "characterData").map(({ target }) => target));
 	/** @type {Batch} */
-	const batch = { added: new Set(), lastParents: new Map() };
+	const batch = { added: new Set(), lastParents: new Map(), parentsToLeave: new Map() };
 	for (const { target, addedNodes, removedNodes } of records) {
 		for (const node of addedNodes) batch.added.add(node);
-		for (const node of removedNodes) batch.lastParents.set(node, target);
+		for (const node of removedNodes) {
+			batch.lastParents.set(node, target);
+			if (!batch.parentsToLeave.has(node)) batch.parentsToLeave.set(node, []);
+			batch.parentsToLeave.get(node)?.push(target);
+		}
 	}
 	for (const { target, addedNodes, removedNodes, previousSibling } of records) {
+		for (const node of removedNodes) batch.parentsToLeave.get(node)?.shift();
 		if (addedNodes.length && removedNodes.length) join([...removedNodes], [...addedNodes]);
 		else if (previousSibling && edited.has(previousSibling) && addedNodes[0] instanceof Text) {
 			join([previousSibling], [addedNodes[0]]);
@@ -70,12 +76,13 @@ function isReplaced(node) {
  * @param {NodeList} nodes have left the parent
  * @param {Batch} batch
  */
-function noteDeparture(parent, nodes, { added, lastParents }) {
+function noteDeparture(parent, nodes, { added, lastParents, parentsToLeave }) {
 	const moved = [...nodes].filter((node) => (dom(node).isConnected || added.has(node)) && !groups.has(node));
 	const passed = new Set(); // a script can have put a node's last parent into that node
 	let above = moved.length ? parent : undefined;
-	for (; above && !baseOf(above) && !passed.has(above); above = dom(above).parentNode ?? lastParents.get(above)) {
+	while (above && !baseOf(above) && !passed.has(above)) {
 		if (groups.has(above)) return join([above], moved);
 		passed.add(above);
+		above = parentsToLeave.get(above)?.[0] ?? dom(above).parentNode ?? lastParents.get(above);
 	}
 }
