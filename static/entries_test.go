@@ -34,10 +34,10 @@ func TestWebComponentWithPropertiesOfAFieldCausesNoException(t *testing.T) {
 			window.problems = []
 			addEventListener("error", (event) => problems.push(event.message))
 			addEventListener("unhandledrejection", (event) => problems.push(String(event.reason)))`, nil)
-		// Typing in the filter starts a visit after 300 ms, which removes the component. It waits for the end of the loop.
+		// Typing in the filter starts a visit after 150 ms, which removes the component. It waits for the end of the loop.
 		p.Eval(`window.held = []
 			window.later = setTimeout.bind(window)
-			window.setTimeout = (f, ms) => ms === 300 ? void held.push(f) : later(f, ms)`, nil)
+			window.setTimeout = (f, ms) => ms === 150 ? void held.push(f) : later(f, ms)`, nil)
 		for _, parent := range []string{"title.form", "filter", "document.body"} {
 			for _, form := range []string{"", "filter"} {
 				p.Eval(`void `+parent+`.append(Object.assign(document.createElement("x-input"), {form: "`+form+`"}))`, nil)
