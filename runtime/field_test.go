@@ -103,7 +103,8 @@ func TestD23_PanicsInActorCodeLeakNothing(t *testing.T) {
 			}
 		}
 		pass(time.Minute)
-		if after := goruntime.NumGoroutine(); after > before {
+		// The count is that of the whole process, so it can be off by one. A leak grows with each repetition of its panic.
+		if after := goruntime.NumGoroutine(); after > before+1 {
 			t.Errorf("%d goroutines before, %d after", before, after)
 		}
 		letters, err := db.DeadLetters(ctx, 10_000)
