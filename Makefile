@@ -82,6 +82,7 @@ screenshot: ## the README's pictures, taken from the running shop; takes seven m
 
 generate: ## templates to Go, and the browser client's modules to the files that are served
 	go tool templ generate
+	go tool templ generate -path cmd/lockstep/_starter/myapp
 	go generate ./static
 
 lint: ## golangci-lint, Biome and tsc on the files that were added after 88dba65; PACKAGES=./web/... for some

@@ -24,14 +24,14 @@ const (
 	lockstepModule = "github.com/lockstep-go/lockstep"
 	goVersion      = "1.26.0"
 
-	starterFolder = "internal/starter"
+	starterFolder = "_starter/myapp"
 	starterName   = "myapp" // stands for the application's name in the starter's files
 )
 
-// starter has the files of an application. The patterns leave out the database and the key that running it in place creates.
+// starter has the files of an application. The go command ignores a folder whose name begins with an underscore, so their imports stay
+// out of Lockstep's go.mod. A go.mod in the folder would keep it out of the module's zip.
 //
-//go:embed internal/starter/*.go internal/starter/*.templ internal/starter/assets internal/starter/migrations
-//go:embed internal/starter/README.md internal/starter/*file internal/starter/.*ignore
+//go:embed all:_starter
 var starter embed.FS
 
 // runNew is the command "new".
@@ -150,7 +150,6 @@ func applicationFiles(modulePath string, from origin) (map[string][]byte, error)
 	replacer := strings.NewReplacer(
 		"-t "+starterName, "-t "+dockerName(name), "-v "+starterName, "-v "+dockerName(name)+"-data", "/data "+starterName, "/data "+dockerName(name),
 		starterName, name,
-		"cmd/lockstep/"+starterFolder+"/", "", // generated code has the paths of its templates
 	)
 	err := fs.WalkDir(starter, starterFolder, func(file string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
