@@ -24,7 +24,7 @@ type AdminRequest struct {
 	ResourceID string
 }
 
-// Policy decides who may do what. Each function returns nil to allow a request and an error to deny it. A function that is
+// Policy decides who may do what. [Rules] builds one from typed rules. Each function returns nil to allow a request and an error to deny it. A function that is
 // nil denies every request, and one that panics denies that request. The runtime logs denied access: a function that is
 // nil as a warning with the name of its field. A function that could not look up a right returns an error that wraps ErrUndecided.
 //

@@ -46,9 +46,10 @@ const (
 	MessageDuplicate EventName = "message.duplicate" // its idempotency key was used before
 	MessageRefused   EventName = "message.refused"   // Outcome "full", "conflict", "refused", or "failed" if the flush failed
 
-	PolicyMissing  EventName = "policy.missing"  // access denied: the function of actors.Policy that Policy names is nil
-	PolicyRefused  EventName = "policy.refused"  // access denied by the policy
-	PolicyPanicked EventName = "policy.panicked" // access denied because the policy panicked
+	PolicyMissing  EventName = "policy.missing"      // access denied: the function of actors.Policy that Policy names is nil
+	RuleMissing    EventName = "policy.rule_missing" // access denied: actors.Rules has no rule for it, and the log names the line to add
+	PolicyRefused  EventName = "policy.refused"      // access denied by the policy
+	PolicyPanicked EventName = "policy.panicked"     // access denied because the policy panicked
 
 	TurnCompleted  EventName = "turn.completed"   // committed
 	TurnRejected   EventName = "turn.rejected"    // committed as a rejection

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/internal/submitcall"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
@@ -66,7 +67,9 @@ func (rt *Runtime) ask(ctx context.Context, name string, policy func(context.Con
 	if err == nil {
 		return nil
 	}
-	if ctx.Err() == nil { // otherwise the caller left before the policy could decide
+	if missing, ok := errors.AsType[*rule.Missing](err); ok {
+		rt.emit.AccessDenied(ctx, telemetry.RuleMissing, name, r, telemetry.Failure{Text: missing.Advice})
+	} else if ctx.Err() == nil { // otherwise the caller left before the policy could decide
 		rt.emit.AccessDenied(ctx, telemetry.PolicyRefused, name, r, telemetry.Failure{})
 	}
 	if errors.Is(err, actors.ErrUnauthorized) {

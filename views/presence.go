@@ -12,6 +12,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/livequery"
 )
 
@@ -25,7 +26,7 @@ type Person struct {
 	You   bool   // this is the viewer
 }
 
-// Place is where people are present, such as "order 7". The Query and Subscribe policies get it as the Input of a request.
+// Place is where people are present, such as "order 7". [PlaceReaders] decides who may be there. A Policy gets it as the Input of a request.
 type Place string
 
 // People is a list of who is at a place. Presence creates one.
@@ -166,7 +167,7 @@ type Visitors interface {
 
 // places is the live query behind all Presence components. The stores count its topic when they write. A lease of 15 seconds expires without
 // a write, so the query is also read by the clock, early enough for the limit of 20 seconds (P3).
-var places = livequery.New("lockstep_presence", readPeople, "topic:presence").Key("topic:presence", "place").Every(4 * time.Second)
+var places = livequery.New(rule.PlacesType, readPeople, "topic:presence").Key("topic:presence", "place").Every(4 * time.Second)
 
 func readPeople(ctx context.Context, v Visitors, place Place) ([]Person, error) {
 	return v.People(ctx, place)

@@ -95,7 +95,7 @@ func Action[S, In, Out any](l *Live, message actors.AnyMessage[S, In, Out], targ
 	}
 	m := message.Message()
 	what := "Action of " + m.Type().Name() + "." + m.Name()
-	e := newEndpoint[In](l, what, ask[S, In, Out]{message: m, target: target, warnOmitted: new(sync.Once)}, a, fill)
+	e := newEndpoint[In](l, what, ask[S, In, Out]{message: m, target: target, warnOmitted: new(sync.Once)}, withResult[Out](a, what), fill)
 	if l.rt.Definition(m.Type().Name()) == nil {
 		panic("web: " + what + ": the runtime does not have this actor type: add it to runtime.Config.Types")
 	}

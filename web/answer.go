@@ -16,12 +16,12 @@ import (
 // headerPage is the header in which the library's script names the path and query of its page.
 const headerPage = "Lockstep-Page"
 
-// Answer configures what a visitor sees after a submit. One of Stay, Next and NextFor must be set.
+// Answer configures what a visitor sees after a submit. One of Stay, Next, NextFor and NextFrom must be set.
 type Answer struct {
 	// Next is the address of the page that follows an accepted submit. If that page is already open, the browser stays on
 	// it and nothing is reloaded. An address on another site needs its scheme: one like //other.example is refused and logged.
 	Next string
-	// NextFor returns the address if it depends on the request or on the result of the handler. The result is nil if the
+	// NextFor returns the address if it depends on the request. It also gets the result of the handler, or nil if the
 	// handler has not finished yet. Next is used if NextFor returns "" or a refused address.
 	NextFor func(r *http.Request, result any) string
 	// Again renders the page that contains the form, usually with the function that Page has. It is called with the POST
@@ -46,6 +46,11 @@ type Answer struct {
 	// all of its fields, and that of a list for all fields of its rows that are not closed. By default there are none, because JSON has no
 	// sealed list of fields, and every visitor who may use the form can send it. It has no effect on forms.
 	Editable []string
+
+	// NextFrom is NextFor for an address that depends on the result, which it gets with its type. [Result] makes one.
+	NextFrom ResultText
+	// FlashFrom is FlashFor for a message that depends on the result. [Result] makes one.
+	FlashFrom ResultText
 }
 
 // accept answers a submit that was performed.

@@ -12,7 +12,7 @@ import (
 // actors.FormRequest with the name of the form.
 //
 // The function may set headers and cookies, and must not write a status or a body. It refuses the input with actors.Reject,
-// actors.RejectField or [Fail]. Its result goes to Answer.NextFor, and to programs as JSON.
+// actors.RejectField or [Fail]. Its result goes to Answer.NextFrom, and to programs as JSON.
 //
 // If a request is repeated, the function runs again. Use Action or [Write] for work that must happen once.
 func Handle[In, Out any](l *Live, form *views.FormType[In], handle func(w http.ResponseWriter, r *http.Request, in In) (Out, error), a Answer,
@@ -20,8 +20,21 @@ func Handle[In, Out any](l *Live, form *views.FormType[In], handle func(w http.R
 	if l == nil || form == nil || handle == nil {
 		panic("web: Handle needs a Live, a form and a function")
 	}
-	e := newEndpoint[In](l, "Handle of "+form.Name(), call[In, Out]{name: form.Name(), handle: handle}, a, fill)
+	what := "Handle of " + form.Name()
+	e := newEndpoint[In](l, what, call[In, Out]{name: form.Name(), handle: handle}, withResult[Out](a, what), fill)
+	e.formType = form
 	return e.watched(form.Name(), e.serve)
+}
+
+// HandleCommand is [Handle] for a function that returns only an error.
+func HandleCommand[In any](l *Live, form *views.FormType[In], handle func(w http.ResponseWriter, r *http.Request, in In) error, a Answer,
+	fill ...func(r *http.Request, in *In) error) http.HandlerFunc {
+	if handle == nil {
+		panic("web: HandleCommand needs a function")
+	}
+	return Handle(l, form, func(w http.ResponseWriter, r *http.Request, in In) (actors.None, error) {
+		return actors.None{}, handle(w, r, in)
+	}, a, fill...)
 }
 
 // call is the performer of Handle. With a request it is also the operation.

@@ -21,6 +21,14 @@ import (
 // PageFunc returns the component of a page. An error is answered with an error page.
 type PageFunc func(*http.Request) (templ.Component, error)
 
+// Show returns the PageFunc of a template that needs no arguments: live.Page(web.Show(home)). The template finds the user in its ctx.
+func Show(template func() templ.Component) PageFunc {
+	if template == nil {
+		panic("web: Show needs a template")
+	}
+	return func(*http.Request) (templ.Component, error) { return template(), nil }
+}
+
 // Page returns a handler that serves a page, to GET and HEAD. It renders the page into memory first, so that an error is
 // answered with an error page and its status: that of an *Error, 403 if a policy denies a read, 404 for an id that no actor
 // can have or a row that a live query does not find, and 500 for other errors and panics, which are logged.

@@ -34,6 +34,7 @@ type operation[In any] interface {
 // route is what all requests to one handler of forms share.
 type route struct {
 	live        *Live
+	formType    any // the *views.FormType; nil for an Action
 	answer      Answer
 	input       *form.Schema
 	edits       *editform.Form // nil unless the input is an actors.Edit

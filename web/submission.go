@@ -173,7 +173,7 @@ func (s *submission[In]) askPolicy() error {
 	if !ok {
 		return s.askWithoutMethod(request)
 	}
-	err := policy.MayMessage(s.r.Context(), request)
+	err := policy.MayMessage(s.policyContext(), request)
 	s.isAllowed = err == nil
 	if kind := s.kind(); (kind == rendering || kind == nextStep) && err != nil && errorOf(err).Status == http.StatusForbidden {
 		s.warnPolicy.Do(func() {

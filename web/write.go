@@ -27,7 +27,7 @@ import (
 // Tx is *sql.Tx, or pgx.Tx on PostgreSQL, or an interface that one of them implements. Write panics if the database has no such
 // transaction. The connection has the settings of the application's pool or address, including its isolation level.
 //
-// If the function returns nil, the transaction commits, and the result goes to Answer.NextFor and to programs. JSON must preserve the
+// If the function returns nil, the transaction commits, and the result goes to Answer.NextFrom and to programs. JSON must preserve the
 // result. If the function returns an error or panics, nothing is written. It refuses the input with actors.Reject, actors.RejectField or
 // [Fail]. Other errors are logged, and have status 500 and the code "failed". The function must not end the transaction.
 //
@@ -64,8 +64,18 @@ func Write[Tx, In, Out any](l *Live, form *views.FormType[In], write func(r *htt
 		panic("web: " + what + ": " + err.Error())
 	}
 	t := transaction[Tx, In, Out]{db: db, name: form.Name(), write: write, takesSQL: reflect.TypeFor[*sql.Tx]().AssignableTo(tx)}
-	e := newEndpoint[In](l, what, t, a, fill)
+	e := newEndpoint[In](l, what, t, withResult[Out](a, what), fill)
+	e.formType = form
 	return e.watched(form.Name(), e.serve)
+}
+
+// WriteCommand is [Write] for a function that returns only an error.
+func WriteCommand[Tx, In any](l *Live, form *views.FormType[In], write func(r *http.Request, tx Tx, in In) error, a Answer,
+	fill ...func(r *http.Request, in *In) error) http.HandlerFunc {
+	if write == nil {
+		panic("web: WriteCommand needs a function")
+	}
+	return Write(l, form, func(r *http.Request, tx Tx, in In) (actors.None, error) { return actors.None{}, write(r, tx, in) }, a, fill...)
 }
 
 // TxOf returns the transaction of a function of [Write] as TellTx and MarkChanged take it. Its messages need no Announce:

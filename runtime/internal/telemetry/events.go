@@ -57,6 +57,7 @@ var (
 	MessageDuplicate      = define("message.duplicate", slog.LevelDebug, "a message was already stored")
 	MessageRefused        = define("message.refused", slog.LevelDebug, "a message was not stored")
 	PolicyMissing         = define("policy.missing", slog.LevelWarn, "access was denied because this function of actors.Policy is not set")
+	RuleMissing           = define("policy.rule_missing", slog.LevelWarn, "access was denied because the policy has no rule for this")
 	PolicyRefused         = define("policy.refused", slog.LevelInfo, "access was denied by the policy")
 	PolicyPanicked        = define("policy.panicked", slog.LevelError, "access was denied because the policy panicked")
 	TurnCompleted         = define("turn.completed", slog.LevelDebug, "a turn committed")

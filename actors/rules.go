@@ -1,0 +1,204 @@
+package actors
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/lockstep-go/lockstep/internal/rule"
+)
+
+// Rule decides who may do one thing, such as reading the actors of a type or sending a message. The methods Readers, Senders, Destroyers and
+// Public create rules, and so do [Operators], [Otherwise], web.Senders and views.PlaceReaders.
+//
+// The function of a rule is one of a [Policy]: it returns nil to allow a request, finds the user in the context, and must be safe for
+// concurrent use. If it cannot look up a right, it returns an error that wraps ErrUndecided.
+type Rule = rule.Rule
+
+// Rules returns a policy that asks the rule for each request:
+//
+//	var policy = actors.Rules(
+//		Rooms.Readers(isMember),
+//		Say.Senders(mayPost),
+//		SignIn.Public(),
+//	)
+//
+// What has no rule is denied, and the runtime logs the line to add. Calls with a context of [AsServer] need no rule.
+//
+// Rules panics if two rules decide about the same thing, or if a rule has no function.
+func Rules(rules ...Rule) Policy {
+	set := newRuleSet(rules)
+	return Policy{
+		Message:    unlessServer(set.maySend),
+		Query:      unlessServer(set.mayQuery),
+		Destroy:    unlessServer(set.mayDestroy),
+		Subscribe:  unlessServer(set.maySubscribe),
+		Administer: unlessServer(set.mayOperate),
+	}
+}
+
+// AllowIf returns the answer of a rule: nil if ok is true, and otherwise ErrUnauthorized.
+func AllowIf(ok bool) error {
+	if !ok {
+		return ErrUnauthorized
+	}
+	return nil
+}
+
+// AsServer returns a context for calls that the application makes in its own name, for example in an executor, a job or a webhook whose
+// signature it has checked. A policy of [Rules] allows all that is asked with it:
+//
+//	_, err := MarkPaid.Tell(actors.AsServer(ctx), rt, order, payment)
+//
+// Write it at the call. A page that is rendered with such a context shows everything, so never make it the context of a request or of an
+// http.Server. Any other Policy is asked as usual, unless it is given to Rules with [Otherwise].
+func AsServer(ctx context.Context) context.Context { return context.WithValue(ctx, serverKey{}, true) }
+
+type serverKey struct{}
+
+func unlessServer[R any](decide func(context.Context, R) error) func(context.Context, R) error {
+	return func(ctx context.Context, r R) error {
+		if ctx.Value(serverKey{}) != nil {
+			return nil
+		}
+		return decide(ctx, r)
+	}
+}
+
+// Operators returns the rule for the dashboard and for the methods of runtime.Admin.
+func Operators(allow func(ctx context.Context, r AdminRequest) error) Rule {
+	subject := rule.Subject{Right: rule.Operate}
+	if allow == nil {
+		return rule.New(subject, nil)
+	}
+	return rule.New(subject, rule.ByInput(func(ctx context.Context, _ string, r AdminRequest) error { return allow(ctx, r) }))
+}
+
+// Otherwise returns a rule that asks an existing policy about all that has no other rule, so that an application can move to rules in steps.
+//
+// Once an actor type or a live query has a rule for its readers, the policy is not asked about its components, values and queries any more.
+// Give the components that it refuses their rules in the same step.
+func Otherwise(policy Policy) Rule { return rule.NewFallback(policy) }
+
+// Readers returns the rule for who may read an actor of the type: its pages and their updates, its snapshot, its queries and the results of
+// its workflows. The function gets the id of the actor. A component can have a rule in addition.
+func (t *Type[S]) Readers(allow func(ctx context.Context, id string) error) Rule {
+	return rule.New(rule.Subject{Right: rule.Read, Type: t.Name()}, rule.ByID(allow))
+}
+
+// Public returns a rule that lets every visitor read all actors of the type. It allows no message.
+func (t *Type[S]) Public() Rule {
+	return rule.New(rule.Subject{Right: rule.Read, Type: t.Name()}, rule.Allow)
+}
+
+// Destroyers returns the rule for who may call [Ref.Destroy]. The function gets the id of the actor.
+func (t *Type[S]) Destroyers(allow func(ctx context.Context, id string) error) Rule {
+	return rule.New(rule.Subject{Right: rule.Destroy, Type: t.Name()}, rule.ByID(allow))
+}
+
+// Senders returns the rule for who may send the message with a form, Ask or Tell. The function gets the id of the actor and the input. A form
+// also asks it while the user types, so it must allow incomplete input. Messages between actors and reminders need no rule.
+func (m *MessageType[S, In, Out]) Senders(allow func(ctx context.Context, id string, in In) error) Rule {
+	return rule.New(m.senders(), rule.ByInput(allow))
+}
+
+// Senders is MessageType.Senders for a message without input.
+func (m *BareType[S]) Senders(allow func(ctx context.Context, id string) error) Rule {
+	return rule.New(m.senders(), rule.ByID(allow))
+}
+
+// Public returns a rule that lets every visitor send the message to each actor that a route addresses.
+func (m *MessageType[S, In, Out]) Public() Rule { return rule.New(m.senders(), rule.Allow) }
+
+func (m *MessageType[S, In, Out]) senders() rule.Subject {
+	return rule.Subject{Right: rule.Send, Type: m.typ.Name(), Name: m.op.Name}
+}
+
+// ruleSet has the functions of a policy that Rules has made. It does not change after newRuleSet.
+type ruleSet struct {
+	rules     map[rule.Subject]rule.Func
+	otherwise Policy
+}
+
+func newRuleSet(rules []Rule) *ruleSet {
+	set := &ruleSet{rules: map[rule.Subject]rule.Func{}}
+	for i, r := range rules {
+		subject, decide, policy := rule.Parts(r)
+		if _, twice := set.rules[subject]; twice {
+			panic(fmt.Sprintf("actors: Rules has two rules for %v: join them in one function", subject))
+		}
+		switch {
+		case subject.Right == "":
+			panic(fmt.Sprintf("actors: rule %d of Rules is empty", i+1))
+		case policy != nil:
+			set.otherwise = policy.(Policy)
+		case decide == nil:
+			panic(fmt.Sprintf("actors: the rule for %v has a nil function", subject))
+		}
+		set.rules[subject] = decide
+	}
+	return set
+}
+
+func (s *ruleSet) maySend(ctx context.Context, r Request) error {
+	return s.ask(ctx, rule.Subject{Right: rule.Send, Type: r.Type, Name: r.Operation}, s.otherwise.Message, r)
+}
+
+func (s *ruleSet) maySubscribe(ctx context.Context, r Request) error {
+	return s.ask(ctx, rule.Subject{Right: rule.Read, Type: r.Type}, s.otherwise.Subscribe, r)
+}
+
+// mayQuery asks the rule of the actor, and then that of the component, if the operation is one that has a rule.
+func (s *ruleSet) mayQuery(ctx context.Context, r Request) error {
+	if err := s.ask(ctx, rule.Subject{Right: rule.Read, Type: r.Type}, s.otherwise.Query, r); err != nil {
+		return err
+	}
+	if decide := s.rules[rule.Subject{Right: rule.Read, Type: r.Type, Name: r.Operation}]; decide != nil && r.Operation != "" {
+		return decide(ctx, r.ID, r.Input)
+	}
+	return nil
+}
+
+func (s *ruleSet) mayDestroy(ctx context.Context, r Request) error {
+	return s.ask(ctx, rule.Subject{Right: rule.Destroy, Type: r.Type}, s.otherwise.Destroy, r)
+}
+
+func (s *ruleSet) mayOperate(ctx context.Context, r AdminRequest) error {
+	if decide := s.rules[rule.Subject{Right: rule.Operate}]; decide != nil {
+		return decide(ctx, "", r)
+	}
+	if s.otherwise.Administer != nil {
+		return s.otherwise.Administer(ctx, r)
+	}
+	return rule.MissingOperators()
+}
+
+// ask asks the rule for a subject. If there is none, it asks the function of the policy of Otherwise, which may be nil.
+func (s *ruleSet) ask(ctx context.Context, subject rule.Subject, otherwise func(context.Context, Request) error, r Request) error {
+	if decide := s.rules[subject]; decide != nil {
+		return decide(ctx, r.ID, r.Input)
+	}
+	if otherwise != nil {
+		return otherwise(ctx, r)
+	}
+	return missingRule(subject.Right, r)
+}
+
+// missingRule returns the error that names the rule which a request lacks.
+func missingRule(right rule.Right, r Request) *rule.Missing {
+	// A live query is always asked about as a whole before any of its components. An actor has an input only in a query with a name.
+	isLiveQuery := r.Input != nil && (r.Operation == "" || r.Operation == SnapshotOp)
+	_, isBare := r.Input.(None)
+	switch {
+	case right == rule.Destroy:
+		return rule.MissingDestroyers(r.Type)
+	case right == rule.Read && isLiveQuery:
+		return rule.MissingQueryReaders(r.Type, r.Input)
+	case right == rule.Read:
+		return rule.MissingReaders(r.Type)
+	case r.Type == FormRequest:
+		return rule.MissingFormSenders(r.Operation, r.Input)
+	case isBare:
+		return rule.MissingSenders(r.Operation, nil)
+	}
+	return rule.MissingSenders(r.Operation, r.Input)
+}
