@@ -51,7 +51,7 @@ var arrows = map[string][]string{
 	"runtime/store/storetest":   {"actors", "runtime/store"},
 	"runtime/benchtest":         {"actors", "runtime", "runtime/store"},
 	"runtime/upgrade":           {},
-	"runtime/runtimetest":       {"actors", "runtime", "runtime/store", "runtime/store/sqlite"},
+	"runtime/runtimetest":       {"actors", "runtime", "runtime/internal/program", "runtime/store", "runtime/store/sqlite"},
 	"realtime":                  {"actors", "internal/", "realtime/origin", "realtime/wire", "realtime/internal/"},
 	"realtime/internal/guard":   {"actors"},
 	"realtime/internal/lists":   {"realtime/wire"},
@@ -79,7 +79,7 @@ var arrows = map[string][]string{
 // engine are the packages below runtime/internal. Each may import those before it, as the table in docs/internals/architecture.md says.
 var engine = []string{
 	"ids", "inflight", "snapshots", "program", "telemetry", "backoff", "callers", "tasks", "groupcommit", "notify", "outbox", "journal",
-	"actor", "turns", "registry", "reports", "retention", "retries", "queries",
+	"actor", "turns", "registry", "reports", "retention", "retries", "jobs", "queries",
 }
 
 func init() {

@@ -19,6 +19,7 @@ type Call struct {
 	Priority       Priority
 
 	keyed bool // IdempotencyKey was used, so an empty key is an error
+	job   bool // a JobType has made the call
 }
 
 // MessageRef identifies a stored message. It grants no permission: each wait for the message is authorized again.

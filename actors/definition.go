@@ -12,7 +12,8 @@ import (
 // Type. It is read-only once a runtime has opened with it.
 type Definition struct {
 	Name      string
-	LiveQuery *LiveQuery // nil for a type of actors
+	LiveQuery *LiveQuery     // nil for a type of actors
+	Job       *JobDefinition // nil unless the actors are jobs
 
 	stateType   reflect.Type
 	aliased     bool // state holds maps, slices or pointers, so a reader could change it

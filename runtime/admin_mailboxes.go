@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -121,7 +122,7 @@ func (a Admin) describeActors(ctx context.Context, found []store.ListedActor) ([
 	statuses, err := a.rt.store.ActorStatuses(ctx, instances)
 	slices.SortFunc(statuses, func(a, b store.ActorStatus) int { return places[a.Instance] - places[b.Instance] })
 	for _, s := range statuses {
-		if s.Type != BulkRetryType { // it is not an actor of the application
+		if s.Type != BulkRetryType && s.Type != program.ScheduleType { // it is not an actor of the application
 			list = append(list, describeActor(s))
 		}
 	}

@@ -145,7 +145,7 @@ func (a Admin) pruneActors(ctx context.Context, o PruneOptions, pass *retention.
 		pass.Rules = retention.Rules{Types: map[string]retention.Ages{o.Type: {Actors: o.Age}}}
 	}
 	expires := slices.ContainsFunc(a.rt.program.TypeNames, func(typ string) bool {
-		return pass.Rules.ActorAge(typ) > 0 && (o.Type == "" || o.Type == typ)
+		return (pass.Rules.ActorAge(typ) > 0 || a.rt.program.IsJob(typ)) && (o.Type == "" || o.Type == typ)
 	})
 	if !expires {
 		return errors.New("no age is given, and by its configuration this program keeps these actors forever")

@@ -36,18 +36,21 @@ func (rt *Runtime) check(ctx context.Context, allowInTurn bool) error {
 
 // message checks a call and returns its message. It asks the policy before anything is read.
 func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, error) {
+	if err := rt.program.CheckJob(c); err != nil {
+		return nil, err
+	}
 	def := rt.program.Types[c.Type]
 	if def == nil {
 		return nil, &actors.UnknownType{Type: c.Type}
 	}
 	operation := def.Operation(c.Operation)
-	if operation == nil || actors.IsInternal(c.Operation) {
+	if operation == nil || actors.IsInternal(c.Operation) || def.Job != nil && !c.IsJob() {
 		return nil, &actors.UnknownOperation{Type: c.Type, Operation: c.Operation}
 	}
 	if len(c.Arguments) > rt.cfg.PayloadBytes {
 		return nil, &actors.TooLarge{What: "arguments", Bytes: len(c.Arguments), Limit: rt.cfg.PayloadBytes}
 	}
-	if !actor.InAction(ctx) && (operation.ReadOnly || submitcall.Of(ctx, c.Type, c.ID, c.Operation) == nil) {
+	if !c.IsJob() && !actor.InAction(ctx) && (operation.ReadOnly || submitcall.Of(ctx, c.Type, c.ID, c.Operation) == nil) {
 		if err := rt.allowed(ctx, operation.ReadOnly, actors.Request{Type: c.Type, ID: c.ID, Operation: c.Operation, Input: c.Input}); err != nil {
 			return nil, err
 		}
@@ -58,6 +61,9 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 			Origin: store.FromClient, IdempotencyKey: c.IdempotencyKey, MaxAttempts: rt.cfg.Attempts, Priority: int(c.Priority),
 		},
 		When: c.When, Cap: rt.cfg.Mailbox,
+	}
+	if c.IsJob() && c.ID == "" {
+		e.Message.ActorID = e.Message.ID
 	}
 	if c.IdempotencyKey != "" {
 		fingerprint, err := ids.Fingerprint(c.Operation, c.Arguments)
@@ -126,8 +132,11 @@ func (rt *Runtime) withDeadline(ctx context.Context) (context.Context, context.C
 	return context.WithTimeout(ctx, rt.cfg.AskTimeout)
 }
 
-// TellCall implements actors.Client.
+// TellCall implements actors.Client. In the function of WriteRows, a job joins the transaction.
 func (rt *Runtime) TellCall(ctx context.Context, c actors.Call) (actors.MessageRef, error) {
+	if tx := txOfWrite(ctx); tx != nil && c.IsJob() {
+		return rt.TellTxCall(ctx, tx, c)
+	}
 	if err := rt.check(ctx, false); err != nil {
 		return actors.MessageRef{}, err
 	}
@@ -416,8 +425,12 @@ func (rt *Runtime) TellTxCall(ctx context.Context, tx actors.Tx, c actors.Call) 
 // Announce notifies the workers about messages that TellTx stored. Call it after their transaction was committed. Otherwise the messages
 // wait for the next poll. With Config.SingleOwner, polling ends a minute after the last TellTx.
 func (rt *Runtime) Announce(messages ...actors.MessageRef) {
+	announced := map[string]bool{}
 	for _, m := range messages {
-		rt.notify.WorkForAll(tasks.Messages, m.Type, 0)
+		if !announced[m.Type] {
+			announced[m.Type] = true
+			rt.notify.WorkForAll(tasks.Messages, m.Type, 0)
+		}
 	}
 }
 

@@ -24,6 +24,8 @@ type Config struct {
 	// Types are all actor types and live queries of the program; Effects perform every effect that they emit.
 	Types   []actors.AnyType
 	Effects []actors.Executor
+	// Jobs perform the jobs of the program: see actors.Job. A job needs no entry in Types or Effects, and no rule in the Policy.
+	Jobs []actors.JobExecutor
 	// Actions perform every commit action that the types have, on the database that the runtime opens with.
 	Actions []actors.CommitExecutor
 	// Policy decides about every call from outside. A nil function denies access.
@@ -63,7 +65,7 @@ type Config struct {
 
 	AskTimeout time.Duration // 5 s: how long Ask waits if ctx has no deadline
 	Workers    int           // 256: turns in flight at once
-	// EffectWorkers is how many effects of one name run at once (16): a service that does not answer delays no others.
+	// EffectWorkers is how many effects or jobs of one name run at once (16): a service that does not answer delays no others.
 	// EffectTimeout is how long one attempt may take (1 min).
 	EffectWorkers int
 	EffectTimeout time.Duration

@@ -45,6 +45,8 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	start(tasks.Effects.String(), rt.effects.Run)
 	start(tasks.Sweep.String(), rt.retention.Sweep)
 	start(tasks.LostClaims.String(), rt.claimer.ReleaseLost)
+	start(tasks.FinishedJobs.String(), rt.retention.DeleteFinishedJobs)
+	start("schedules", rt.schedules.Run)
 	start("polling", rt.tasks.Run)
 	start("hints", rt.notify.Listen)
 	start("housekeeping", rt.registry.Run)

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
+	"github.com/lockstep-go/lockstep/runtime/internal/jobs"
 	"github.com/lockstep-go/lockstep/runtime/internal/notify"
 	"github.com/lockstep-go/lockstep/runtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
@@ -54,6 +55,7 @@ type Runtime struct {
 	watcher     *reports.Watcher
 	retention   *retention.Retention
 	retrier     retries.Retrier
+	schedules   jobs.Scheduler
 
 	recentViews, recentRefusals recentEntries // of the audit log
 
@@ -71,11 +73,13 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	cfg = cfg.withDefaults()
 	var own QueryGroup
 	cfg.Types, own.Queries = splitTypes(cfg.Types)
+	var badJobs error
+	cfg.Types, cfg.Effects, badJobs = program.WithJobs(cfg.Types, cfg.Effects, cfg.Jobs)
 	defined, err := program.New(cfg.Types, cfg.Effects, cfg.Actions, db.Dialect())
 	rt := &Runtime{store: db, cfg: cfg, id: ids.New(), program: defined}
-	err = errors.Join(err, defined.AddOwnType(rt.retrier.Define()))
+	err = errors.Join(badJobs, err, defined.AddOwnType(rt.retrier.Define()), defined.AddOwnType(rt.schedules.Define()))
 	rt.queries = queries.New(queries.Config{Store: db, Logger: cfg.Logger, InstallTriggers: cfg.InstallTriggers, Strict: testing.Testing()})
-	if err := errors.Join(cfg.validate(), err, rt.AddQueries(own), rt.checkQueues(), rt.checkJournals(), rt.checkLimits()); err != nil {
+	if err := errors.Join(cfg.validate(), err, rt.AddQueries(own), rt.checkQueues(), defined.CheckSchedules(cfg.PayloadBytes), rt.checkJournals(), rt.checkLimits()); err != nil {
 		return nil, err
 	}
 	rt.wire()
@@ -102,7 +106,7 @@ func (rt *Runtime) Definition(typ string) *actors.Definition {
 	return rt.program.Types[typ]
 }
 
-// TypeNames returns the names of the actor types, sorted.
+// TypeNames returns the names of the actor types, sorted. Those of jobs begin with "job:".
 func (rt *Runtime) TypeNames() []string { return slices.Clone(rt.program.TypeNames) }
 
 // Ready reports whether Run is running.

@@ -67,7 +67,7 @@ func (rt *Runtime) wire() {
 		},
 		Actors: &actor.Config{
 			PayloadBytes: cfg.PayloadBytes, ResultBytes: cfg.ResultBytes, StateBytes: cfg.StateBytes, Journals: cfg.journalLimits(),
-			Attempts: cfg.Attempts, EffectAttempts: outbox.EffectAttempts, Actions: defined.Actions, Store: db, Emit: emit, Build: codeOf(defined.Build().Version, process),
+			Attempts: cfg.Attempts, EffectAttempts: outbox.EffectAttempts, Actions: defined.Actions, Program: defined, Store: db, Emit: emit, Build: codeOf(defined.Build().Version, process),
 		},
 	}
 	rt.writer.Actors, rt.effects.Turns = rt.claimer, rt.claimer
@@ -87,4 +87,7 @@ func (rt *Runtime) wire() {
 		Store: db, Program: defined, Tasks: rt.tasks, Notify: rt.notify, Emit: emit, Activations: rt.activations,
 		Rules: cfg.retentionRules(), Every: cfg.RetentionEvery, Batch: cfg.RetentionBatch, Lease: cfg.Lease, SweepTimeout: cfg.Heartbeat,
 	}
+	rt.effects.Finisher = rt.retention
+	rt.schedules.Store, rt.schedules.Program, rt.schedules.Writer, rt.schedules.Notify = db, defined, rt.writer, rt.notify
+	rt.schedules.SingleOwner = cfg.SingleOwner
 }

@@ -62,7 +62,7 @@ func (rt *Runtime) WriteRows(ctx context.Context, w store.RowsWrite) (store.Writ
 	}
 	write := w.Write
 	w.Write = func(ctx context.Context, tx any, forEnqueue actors.Tx) (json.RawMessage, error) {
-		result, err := write(ctx, tx, forEnqueue)
+		result, err := write(context.WithValue(ctx, txOfWriteKey{}, forEnqueue), tx, forEnqueue)
 		if err == nil && len(result) > rt.cfg.ResultBytes {
 			return nil, fmt.Errorf("the result has %d bytes, and Config.ResultBytes is %d", len(result), rt.cfg.ResultBytes)
 		}
@@ -79,6 +79,15 @@ func (rt *Runtime) WriteRows(ctx context.Context, w store.RowsWrite) (store.Writ
 	rt.notify.RowsWritten()
 	rt.Announce(sent.all()...)
 	return written, err
+}
+
+// txOfWriteKey is the key of the actors.Tx in the ctx of the function of WriteRows.
+type txOfWriteKey struct{}
+
+// txOfWrite returns the transaction if ctx is that of the function of WriteRows, and otherwise nil.
+func txOfWrite(ctx context.Context) actors.Tx {
+	tx, _ := ctx.Value(txOfWriteKey{}).(actors.Tx)
+	return tx
 }
 
 // sentInWrite are the messages that the function of WriteRows has stored with TellTx, in any of its tries.

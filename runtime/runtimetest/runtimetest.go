@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
@@ -20,14 +21,15 @@ type Runtime struct {
 	// tables of live queries before the first page is opened: their triggers are installed then.
 	DB *sqlite.Store
 
-	bubble bool          // the clock is that of a testing/synctest bubble
-	ahead  time.Duration // how far the database's clock is ahead of the program's
-	types  []string
-	queues []string
-	work   *watched
-	fuse   *fuse
-	staged map[string]*stagedEffect // by name of the effect
-	ended  <-chan struct{}          // closed when the context of Run ends
+	bubble    bool          // the clock is that of a testing/synctest bubble
+	ahead     time.Duration // how far the database's clock is ahead of the program's
+	types     []string
+	queues    []string
+	repeating []string // names of the jobs that have schedules
+	work      *watched
+	fuse      *fuse
+	staged    map[string]*stagedEffect // by name of the effect
+	ended     <-chan struct{}          // closed when the context of Run ends
 }
 
 // Open opens a Runtime with these types that allows every request (actors.InsecureAllowAll), on a database of its
@@ -81,14 +83,21 @@ func OpenConfig(t testing.TB, cfg runtime.Config) *Runtime {
 			t.Error(err)
 		}
 	})
+	rt.awaitSchedules(t)
 	return rt
 }
 
 // stage makes the effects that have no executor wait for the test.
 func (rt *Runtime) stage(cfg *runtime.Config) {
 	cfg.Effects = slices.Clone(cfg.Effects)
-	for _, typ := range cfg.Types {
+	// runtime.Open reports the mistakes.
+	types, performed, _ := program.WithJobs(cfg.Types, cfg.Effects, cfg.Jobs)
+	rt.types = append(rt.types, program.ScheduleType)
+	for _, typ := range types {
 		def := typ.Definition()
+		if def.Job != nil && len(def.Job.Schedules) > 0 {
+			rt.repeating = append(rt.repeating, def.Job.Name)
+		}
 		if def.LiveQuery != nil {
 			continue
 		}
@@ -104,11 +113,12 @@ func (rt *Runtime) stage(cfg *runtime.Config) {
 			if !slices.Contains(rt.queues, queue) {
 				rt.queues = append(rt.queues, queue)
 			}
-			if slices.ContainsFunc(cfg.Effects, func(x actors.Executor) bool { return x.Name == name }) {
+			if slices.ContainsFunc(performed, func(x actors.Executor) bool { return x.Name == name }) {
 				continue
 			}
 			s := &stagedEffect{rt: rt}
 			rt.staged[name] = s
+			performed = append(performed, effect.By(s.perform))
 			cfg.Effects = append(cfg.Effects, effect.By(s.perform))
 		}
 	}

@@ -16,12 +16,14 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/journal"
+	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // Config has what all actors of a runtime share.
 type Config struct {
+	Program        *program.Program
 	PayloadBytes   int // limits of runtime.Config
 	ResultBytes    int
 	StateBytes     int
@@ -205,6 +207,9 @@ func (a *Actor) observe(state any, encoded json.RawMessage) (map[string]json.Raw
 	return values, nil
 }
 
+// IsJob reports whether the actor is a job, which gets no second message.
+func (a *Actor) IsJob() bool { return a.def.Job != nil }
+
 // Change is what a commit changes about its actor in memory, and what the caller of the message gets.
 type Change struct {
 	Result  callers.Result
@@ -377,6 +382,9 @@ func (a *Actor) broadcast(values map[string]json.RawMessage, changed bool) *stor
 // addStaged adds what the handler staged to the commit.
 func (a *Actor) addStaged(t *store.Turn, c *store.Commit, change *Change, x *actors.Execution) error {
 	for _, s := range x.Sends {
+		if err := a.cfg.Program.CheckJob(s); err != nil {
+			return actors.Permanent(err)
+		}
 		if len(s.Arguments) > a.cfg.PayloadBytes {
 			return &actors.TooLarge{What: "arguments", Bytes: len(s.Arguments), Limit: a.cfg.PayloadBytes}
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
+	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -51,6 +52,7 @@ func handle(t *testing.T, a *actor.Actor, sequence int64, argument string) (*sto
 
 func newCounter(state string) *actor.Actor {
 	cfg := &actor.Config{
+		Program:      &program.Program{},
 		PayloadBytes: 1000, ResultBytes: 1000, StateBytes: 1000,
 		Emit: telemetry.New(slog.New(slog.DiscardHandler), nil, nil),
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"sync/atomic"
 	"time"
 
@@ -35,16 +36,26 @@ type Turns interface {
 	Parent(actors.Address) actors.Address
 }
 
+// Finisher is notified about effects that no longer exist.
+type Finisher interface {
+	// EffectFinished is called after the success or the rejection of an effect was committed.
+	EffectFinished(e *store.Effect)
+}
+
+// unknownEffectDelay is how long an effect waits after a process has claimed it that cannot perform it.
+const unknownEffectDelay = 5 * time.Second
+
 // Effects performs the effects that turns emit: those that commits of this process have claimed, and others that are due. All exported
 // fields must be set before it is used.
 type Effects struct {
-	Store   store.Store
-	Program *program.Program
-	Tasks   *tasks.Scheduler
-	Notify  *notify.Notifier
-	Writer  *groupcommit.Writer
-	Emit    *telemetry.Emitter
-	Turns   Turns
+	Store    store.Store
+	Program  *program.Program
+	Tasks    *tasks.Scheduler
+	Notify   *notify.Notifier
+	Writer   *groupcommit.Writer
+	Emit     *telemetry.Emitter
+	Turns    Turns
+	Finisher Finisher
 
 	Process      string         // id of this process
 	Workers      int            // attempts of one name, or of one queue, at once
@@ -199,6 +210,11 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	if x.giveBackIfStopped(ctx, e) {
 		return
 	}
+	if _, known := x.Program.Effects[e.Name]; !known {
+		x.freeWorker(e)
+		x.leaveToOtherBuild(e)
+		return
+	}
 	limited, cancel := context.WithTimeout(ctx, x.Timeout)
 	defer cancel()
 	attempt := x.Emit.EffectStarted(limited, e)
@@ -268,6 +284,14 @@ func (x *Effects) endWithdrawn(e *store.Effect) {
 	x.notifyQueue(e)
 }
 
+// leaveToOtherBuild returns an effect that this build lacks. It was claimed because it shares a queue with one that this build has. It loses no attempt.
+func (x *Effects) leaveToOtherBuild(e *store.Effect) {
+	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: x.Process, Attempt: e.Attempt, Again: true, Uncount: true, Retry: unknownEffectDelay}
+	err := errors.Join(fmt.Errorf("effect %q waits for a process that has its executor", e.Name), x.record(e, o))
+	x.Emit.PartFailed(context.Background(), "queue "+e.Queue, err, unknownEffectDelay)
+	x.notifyQueue(e)
+}
+
 // giveUpLost ends an effect whose last attempt was lost with its process. It is not known whether that attempt succeeded outside.
 func (x *Effects) giveUpLost(e *store.Effect) {
 	o := &store.EffectOutcome{
@@ -315,6 +339,8 @@ func (x *Effects) record(e *store.Effect, o *store.EffectOutcome) error {
 		x.endWithdrawn(e)
 	case err == nil && o.Again:
 		x.Tasks.Wake(tasks.Effects, o.Retry)
+	case err == nil && o.Outcome == store.Done && (o.Success || o.Rejected):
+		x.Finisher.EffectFinished(e)
 	}
 	return err
 }

@@ -31,6 +31,9 @@ type Program struct {
 	QueueNames   []string // sorted
 
 	Actions map[string]actors.CommitExecutor
+
+	JobTypes  []string              // those of TypeNames that are jobs
+	Schedules map[string][]Schedule // by the name of the job
 }
 
 // New indexes the parts of a program. The error joins all mistakes: what is defined twice, what does not fit, and what has no executor.
@@ -38,7 +41,7 @@ func New(types []actors.AnyType, effects []actors.Executor, actions []actors.Com
 	p := &Program{
 		Types: map[string]*actors.Definition{}, Effects: map[string]actors.Executor{}, Queues: map[string]*actors.QueueDefinition{}, Actions: map[string]actors.CommitExecutor{},
 	}
-	return p, errors.Join(p.addTypes(types), p.addEffects(effects), p.addActions(actions, dialect))
+	return p, errors.Join(p.addTypes(types), p.addJobs(), p.addEffects(effects), p.addActions(actions, dialect))
 }
 
 func (p *Program) addTypes(types []actors.AnyType) error {
@@ -90,7 +93,9 @@ func (p *Program) addEffects(executors []actors.Executor) error {
 		}
 	}
 	for name := range emitted {
-		if _, ok := p.Effects[name]; !ok {
+		if _, ok := p.Effects[name]; !ok && p.IsJob(actors.JobPrefix+name) {
+			problems = append(problems, fmt.Errorf("job %q has no executor: add one to Config.Jobs", name))
+		} else if !ok {
 			problems = append(problems, fmt.Errorf("effect %q has no executor: add one to Config.Effects", name))
 		}
 	}

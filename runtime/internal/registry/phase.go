@@ -23,7 +23,8 @@ const (
 // Metadata is what a process stores about itself in its row.
 type Metadata struct {
 	program.Build
-	Phase Phase `json:"run,omitempty"`
+	Phase     Phase    `json:"run,omitempty"`
+	Schedules []string `json:"schedules,omitempty"` // ids of the schedules of its jobs
 }
 
 // MetadataOf returns the metadata of a process. What this build cannot read is left out.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -98,20 +99,28 @@ func (r *Retention) forget(ctx context.Context, p *Pass, chosen map[string][]str
 	return nil
 }
 
-// Actors destroys actors that were not used for long, of all types whose actors expire.
+// Actors destroys actors that were not used for long, of all types whose actors expire. It also destroys those of finished jobs, and of schedules that have
+// ended.
 func (r *Retention) Actors(ctx context.Context, p *Pass) error {
 	for _, typ := range r.Program.TypeNames {
-		if p.Rules.ActorAge(typ) > 0 && (p.Type == "" || p.Type == typ) {
-			if err := r.actorsOf(ctx, p, typ); err != nil {
+		age := p.Rules.ActorAge(typ)
+		if r.Program.IsJob(typ) && age <= 0 {
+			age = leftJobAge
+		}
+		if age > 0 && (p.Type == "" || p.Type == typ) {
+			if err := r.actorsOf(ctx, p, typ, age); err != nil {
 				return err
 			}
 		}
 	}
-	return nil
+	if p.Type != "" || len(r.Program.JobTypes) == 0 {
+		return nil
+	}
+	return r.actorsOf(ctx, p, program.ScheduleType, program.EndedScheduleAge)
 }
 
 // actorsOf walks the actors of a type once.
-func (r *Retention) actorsOf(ctx context.Context, p *Pass, typ string) error {
+func (r *Retention) actorsOf(ctx context.Context, p *Pass, typ string, age time.Duration) error {
 	now, err := r.Store.Now(ctx)
 	if err != nil {
 		return err
@@ -121,8 +130,12 @@ func (r *Retention) actorsOf(ctx context.Context, p *Pass, typ string) error {
 	for end := false; !end && !p.More; {
 		began, limit := time.Now(), min(pace.Batch, maxExpired)
 		page, err := r.Store.Instances(ctx, typ, after, limit)
+		candidates := page
+		if err == nil && r.Program.IsJob(typ) {
+			candidates, err = r.withoutUnfinishedJobs(ctx, page, now, p.Rules.MessageAge(typ))
+		}
 		if err == nil {
-			err = r.expire(ctx, p, typ, p.chooseUnused(page, now, p.Rules.ActorAge(typ)))
+			err = r.expire(ctx, p, typ, p.chooseUnused(candidates, now, age), age)
 		}
 		if err == nil {
 			if end = len(page) < limit; len(page) > 0 {
@@ -151,12 +164,12 @@ func (p *Pass) chooseUnused(page []store.Instance, now time.Time, age time.Durat
 	return unused
 }
 
-func (r *Retention) expire(ctx context.Context, p *Pass, typ string, unused []string) error {
+func (r *Retention) expire(ctx context.Context, p *Pass, typ string, unused []string, age time.Duration) error {
 	if !p.Execute || len(unused) == 0 {
 		p.add(typ, len(unused))
 		return nil
 	}
-	expired, err := r.Store.Expire(ctx, unused, p.Rules.ActorAge(typ))
+	expired, err := r.Store.Expire(ctx, unused, age)
 	for i := range expired {
 		r.Destroyed(expired[i].Key, expired[i].ID)
 		r.Emit.ActorEvent(ctx, telemetry.ActorExpired, expired[i].Key, nil)

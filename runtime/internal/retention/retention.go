@@ -1,5 +1,5 @@
-// Package retention deletes what was kept long enough: finished messages, effects that were given up, unused actors, and the
-// history of destroyed actors.
+// Package retention deletes what was kept long enough: finished messages, effects that were given up, unused actors, finished
+// jobs, and the history of destroyed actors.
 //
 // It deletes in small transactions with pauses between them, so that live work does not notice.
 //
@@ -40,6 +40,8 @@ type Retention struct {
 	Batch        int           // the most messages of one transaction
 	Lease        time.Duration
 	SweepTimeout time.Duration // for what Destroyed deletes itself
+
+	finished finishedJobs
 
 	mu    sync.Mutex
 	stats Stats

@@ -30,16 +30,17 @@ type Task int
 
 // The background tasks.
 const (
-	Messages   Task = iota // claims actors whose next message is due, and starts their turns
-	Effects                // performs effects
-	Reminders              // moves due reminders into mailboxes
-	Sends                  // moves messages between actors into mailboxes
-	Sweep                  // deletes the history of destroyed actors
-	LostClaims             // gives back messages that this process has claimed without knowing it
+	Messages     Task = iota // claims actors whose next message is due, and starts their turns
+	Effects                  // performs effects
+	Reminders                // moves due reminders into mailboxes
+	Sends                    // moves messages between actors into mailboxes
+	Sweep                    // deletes the history of destroyed actors
+	LostClaims               // gives back messages that this process has claimed without knowing it
+	FinishedJobs             // deletes the actors of the jobs that this process has finished
 	count
 )
 
-var names = [count]string{"work", "effects", "reminders", "sends", "sweep", "claims"}
+var names = [count]string{"work", "effects", "reminders", "sends", "sweep", "claims", "jobs"}
 
 // String returns the name by which events and the log call the task.
 func (t Task) String() string { return names[t] }

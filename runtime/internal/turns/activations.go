@@ -209,6 +209,10 @@ func (l *Activations) setIdle(act *activation) {
 		l.bytes += size - act.bytes
 		act.bytes = size
 		act.idle = l.idle.PushBack(act)
+		if act.IsJob() { // a burst of jobs must not push other actors out of memory
+			dropped = append(dropped, act)
+			l.remove(act)
+		}
 		for len(l.byActor) > l.MaxCount || l.bytes > l.MaxBytes {
 			oldest := l.idle.Front()
 			if oldest == nil {

@@ -1,0 +1,224 @@
+package actors
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"strings"
+)
+
+// JobType is background work that belongs to no actor, such as sending an e-mail. Its input is an In.
+type JobType[In any] struct {
+	typ    *Type[JobState]
+	effect *EffectType[JobState, In, None]
+}
+
+// Job defines a job:
+//
+//	var SendMail = actors.Job[Mail]("send_mail")
+//
+// Put the result of [JobType.By] into runtime.Config.Jobs. Then add jobs with [JobType.Enqueue], from a handler with [JobType.Emit], or on a
+// schedule with [JobType.Repeat]. That is the server's own act, so no policy is asked. Jobs have no order and no result.
+//
+// The name is stored with each job and never changes: a letter followed by letters, digits and underscores, at most 60 bytes. No effect or
+// queue may have the same name. The input is stored as JSON, and operators can read it, so pass an id in place of a secret.
+//
+// Each job is a short-lived actor of the type "job:" plus the name, which emits one effect of the name. So it has the workers, retries and queues of
+// effects, and operators find it among those. The runtime deletes the actor when the job has finished.
+func Job[In any](name string) *JobType[In] {
+	typ := Define("job", func() JobState { return JobState{} })
+	typ.def.Name, typ.def.Job = JobPrefix+name, &JobDefinition{Name: name}
+	if most := MaxNameBytes - len(JobPrefix); len(name) > most {
+		typ.def.problem("the name of a job must be 1 to %d bytes, has %d", most, len(name))
+	}
+	j := &JobType[In]{typ, Effect[In, None](typ, name)}
+	run := newOperation[In, None](JobOperation)
+	// The arguments stay encoded, so that an older build does not drop the fields of a newer one.
+	run.decode = func(doc json.RawMessage) (any, error) { return doc, nil }
+	run.perform = func(state any, x *Execution, doc any) (any, error) {
+		j.start(state.(*JobState), x, doc.(json.RawMessage))
+		return None{}, nil
+	}
+	typ.def.addOperation(run)
+	return j
+}
+
+// Name is the name that was given to Job.
+func (j *JobType[In]) Name() string { return j.typ.def.Job.Name }
+
+// JobCall is one attempt at a job.
+type JobCall[In any] struct {
+	ID      string // the same for every attempt; use it as the idempotency key of the service
+	Attempt int    // from 1; an attempt that ended with RetryAfter is not counted
+	In      In
+}
+
+// By returns an executor that calls perform, for runtime.Config.Jobs. The function may run more than once for one job, and at the same time for
+// different jobs. Its ctx ends after runtime.Config.EffectTimeout and at shutdown.
+//
+// If it returns an error or panics, the job is tried again: see MaxAttempts and RetryAfter. After the last attempt, or an error of Permanent, the
+// job is given up, and operators can retry it. An error of Reject ends the job without that.
+func (j *JobType[In]) By(perform func(ctx context.Context, job JobCall[In]) error) JobExecutor {
+	if perform == nil {
+		return JobExecutor{}
+	}
+	return JobExecutor{j.typ.def, j.effect.By(func(ctx context.Context, call EffectCall[In]) (None, error) {
+		return None{}, perform(ctx, JobCall[In]{call.ID, call.Attempt, call.In})
+	})}
+}
+
+// MaxAttempts sets how often a job is tried before it is given up, as EffectType.MaxAttempts does: 36 times by default, which takes about a
+// day. Call it in init.
+func (j *JobType[In]) MaxAttempts(n int) { j.effect.MaxAttempts(n) }
+
+// UseQueue puts the jobs into a queue, which they can share with other jobs and with effects. Call it in init.
+func (j *JobType[In]) UseQueue(q *QueueDefinition, opts ...QueueOption[In]) {
+	j.effect.UseQueue(q, opts...)
+}
+
+// Repeat enqueues a job with this input at each time of a Daily or Cron, once in all processes together. Call it in init, and once for each schedule
+// if there are several. A mistake is an error when a runtime opens.
+//
+// If times have passed while no process ran, one job is enqueued for all of them. A job does not wait for the one before it. The schedule ends when
+// no running process has it any more, so change or remove the call and deploy.
+func (j *JobType[In]) Repeat(when When, in In) {
+	doc, err := EncodeDocument("job arguments", in, 64<<20) // the runtime knows the configured limit
+	if err == nil {
+		err = when.check()
+	}
+	switch {
+	case err != nil:
+		j.typ.def.problem("Repeat: %w", err)
+	case when.calendar == "":
+		j.typ.def.problem("Repeat needs a Daily or a Cron")
+	default:
+		j.typ.def.Job.Schedules = append(j.typ.def.Job.Schedules, JobSchedule{when, doc})
+	}
+}
+
+// Enqueue stores a job, and returns once it is durable. With the context of the request that the function of web.Write gets, the job is part of that
+// transaction: it runs only if that commits.
+//
+// The option Available delays the job, and no other. With IdempotencyKey, a repeated call stores nothing, also if the first job has finished; a key
+// belongs to the JobType. HighPriority and LowPriority order the jobs of a queue's partition. The errors are those of MessageType.Tell, except
+// *MailboxFull and ErrUnauthorized.
+func (j *JobType[In]) Enqueue(ctx context.Context, c Client, in In, opts ...CallOption) error {
+	call, err := j.newValidCall(in, opts)
+	if err != nil {
+		return err
+	}
+	_, err = c.TellCall(ctx, call)
+	return err
+}
+
+// EnqueueTx is Enqueue inside the application's own transaction: the job exists if and when tx commits, and starts after the next poll. Transactions
+// wait for each other only if they use the same IdempotencyKey.
+func (j *JobType[In]) EnqueueTx(ctx context.Context, c Client, tx Tx, in In, opts ...CallOption) error {
+	call, err := j.newValidCall(in, opts)
+	if err != nil {
+		return err
+	}
+	_, err = c.TellTxCall(ctx, tx, call)
+	return err
+}
+
+// Emit stages a job on a turn of any actor: it is stored with that turn's commit. The options are those of Enqueue. A mistake fails the turn, as with
+// MessageType.Send. The actor does not learn how the job ends: use an Effect for that.
+func (j *JobType[In]) Emit(t AnyTurn, in In, opts ...CallOption) {
+	x := t.execution()
+	call, err := j.newCall(in, opts)
+	if call.ID == "" {
+		call.ID = fmt.Sprintf("%s-%d", x.MessageID, len(x.Sends))
+	}
+	x.stage(err, func() { x.Sends = append(x.Sends, call) })
+}
+
+func (j *JobType[In]) newValidCall(in In, opts []CallOption) (Call, error) {
+	if err := Validate(in); err != nil {
+		return Call{}, err
+	}
+	return j.newCall(in, opts)
+}
+
+// newCall returns the message that starts a job. Its ID is "" unless it has an idempotency key.
+func (j *JobType[In]) newCall(in In, opts []CallOption) (Call, error) {
+	call, err := newCall(j.typ.Ref("new"), JobOperation, in, opts)
+	call.ID, call.job = "", true
+	if call.keyed {
+		sum := sha256.Sum256([]byte(call.IdempotencyKey))
+		call.ID = keyedJobPrefix + hex.EncodeToString(sum[:16])
+	}
+	if err == nil && j.effect.def.Queue != nil { // the caller gets the error of a wrong weight or partition
+		_, err = j.effect.intent(in, call.Priority, 64<<20)
+	}
+	return call, err
+}
+
+// start emits the effect of a job. If the arguments do not fit this build's input or queue, the effect has no partition and the weight 1. Its
+// executor then reports what is wrong, so operators find every job that has failed in one list.
+func (j *JobType[In]) start(s *JobState, x *Execution, arguments json.RawMessage) {
+	def := j.effect.def
+	intent := EffectIntent{Name: def.Name, MaxAttempts: def.MaxAttempts}
+	if def.Queue != nil {
+		intent.Queue, intent.Priority, intent.Weight = def.Queue.Name, x.Priority, 1
+		var in In
+		if DecodeDocument("job arguments", arguments, &in) == nil {
+			if queued, err := j.effect.intent(in, x.Priority, 64<<20); err == nil {
+				intent = queued
+			}
+		}
+	}
+	intent.ID, intent.Arguments = x.MessageID, arguments
+	x.Effects = append(x.Effects, intent)
+	s.Effects = append(s.Effects, intent.ID)
+}
+
+// Definition returns the type of the job's actors. It lets a test list a job among its types: see runtimetest.StagedJobs.
+func (j *JobType[In]) Definition() *Definition { return j.typ.def }
+
+// JobExecutor performs the jobs of one name. JobType.By makes it.
+type JobExecutor struct {
+	def    *Definition
+	effect Executor
+}
+
+// Definition returns the type of the job's actors, or nil if the executor has no function. It is for the runtime.
+func (x JobExecutor) Definition() *Definition { return x.def }
+
+// Effect returns the executor of the job's effect. It is for the runtime.
+func (x JobExecutor) Effect() Executor { return x.effect }
+
+// JobDefinition is for the runtime: it is a job without its type parameter.
+type JobDefinition struct {
+	Name      string
+	Schedules []JobSchedule
+}
+
+// JobSchedule is for the runtime: it is a call of JobType.Repeat.
+type JobSchedule struct {
+	When      When
+	Arguments json.RawMessage
+}
+
+// JobState is for the runtime: it is the state of a job's actor.
+type JobState struct {
+	// Effects are the ids of the effects that the actor has emitted. There are several only if an idempotency key was used again after it had expired.
+	Effects []string `json:"effects"`
+}
+
+// JobPrefix and JobOperation are for the runtime: they begin the name of a job's actor type, and name the one message of that type.
+const (
+	JobPrefix    = "job:"
+	JobOperation = "run"
+)
+
+const keyedJobPrefix = "key-"
+
+// IsKeyedJob is for the runtime: it reports whether the id of a job's actor is made from an idempotency key, which the actor has to keep.
+func IsKeyedJob(actorID string) bool { return strings.HasPrefix(actorID, keyedJobPrefix) }
+
+// IsJob is for the runtime: it reports whether a JobType has made the call. No other call may reach a job's actor. If the ID is "", the runtime
+// chooses a new one.
+func (c Call) IsJob() bool { return c.job }

@@ -1,0 +1,109 @@
+package runtime_test
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/store"
+)
+
+// deploys runs builds of a program whose job repeats. The clock of a bubble starts at midnight.
+type deploys struct {
+	t   *testing.T
+	db  store.Store
+	ran record // the time of each job, to the ten minutes before it
+}
+
+// start runs a build in which the job has these schedules.
+func (d *deploys) start(expressions ...string) *process {
+	d.t.Helper()
+	job := actors.Job[actors.None]("report")
+	for _, expression := range expressions {
+		job.Repeat(actors.Cron(expression, time.UTC), actors.None{})
+	}
+	cfg := rarePolling(config())
+	cfg.Jobs = []actors.JobExecutor{job.By(func(context.Context, actors.JobCall[actors.None]) error {
+		d.ran.add(time.Now().Add(time.Minute).UTC().Truncate(10 * time.Minute).Format("15:04"))
+		return nil
+	})}
+	return start(d.t, d.db, cfg)
+}
+
+func (d *deploys) stop(p *process) {
+	d.t.Helper()
+	if err := p.end(); err != nil {
+		d.t.Fatal(err)
+	}
+	if err := p.Close(); err != nil {
+		d.t.Fatal(err)
+	}
+}
+
+// expectSchedules compares the calendars that operators see.
+func (d *deploys) expectSchedules(p *process, want ...string) {
+	d.t.Helper()
+	reminders, err := p.Admin().Reminders(d.t.Context(), runtime.ReminderSelection{})
+	if err != nil {
+		d.t.Fatal(err)
+	}
+	var calendars record
+	for _, r := range reminders {
+		calendars.add(r.Calendar)
+	}
+	calendars.expect(d.t, "schedules", want...)
+}
+
+func TestJ5_OccurrenceGetsOneJobInAllProcessesAndAfterRestarts(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		d := &deploys{t: t, db: openStore(t)}
+		a, b := d.start("*/20 * * * *"), d.start("*/20 * * * *")
+		pass(25 * time.Minute)
+		d.stop(a)
+		a = d.start("*/20 * * * *")
+		pass(25 * time.Minute)
+		d.stop(a)
+		d.stop(b)
+		pass(time.Hour) // three occurrences are missed
+		d.start("*/20 * * * *")
+		pass(15 * time.Minute)
+		d.ran.expect(t, "jobs", "00:20", "00:40", "01:50", "02:00")
+	})
+}
+
+func TestJ5_DeployChangesASchedule(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		d := &deploys{t: t, db: openStore(t)}
+		old := d.start("20,50 * * * *", "@yearly")
+		pass(5 * time.Minute)
+		current := d.start("20,40 * * * *")
+		pass(20 * time.Minute) // both have 00:20
+		d.stop(old)
+		old = d.start("20,50 * * * *", "@yearly") // the last process to start has the old build
+		pass(5 * time.Minute)
+		d.stop(old)
+		pass(55 * time.Minute)
+		d.ran.expect(t, "jobs", "00:20", "00:40", "01:20")
+		d.expectSchedules(current, "UTC 20,40 * * * *")
+	})
+}
+
+func TestJ5_ScheduleEndsWithItsJobAndContinuesIfThatReturns(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		d := &deploys{t: t, db: openStore(t)}
+		with, without := d.start("*/20 * * * *"), start(t, d.db, rarePolling(config()))
+		pass(45 * time.Minute)
+		d.ran.expect(t, "jobs beside a program that lacks them", "00:20", "00:40")
+		d.stop(with)
+		pass(45 * time.Minute)
+		d.expectSchedules(without)
+		if waiting, err := d.db.Instances(t.Context(), "job:report", "", 10); err != nil || len(waiting) > 0 {
+			t.Errorf("%d jobs wait for a build that is gone (%v)", len(waiting), err)
+		}
+		d.start("*/20 * * * *")
+		pass(15 * time.Minute)
+		d.ran.expect(t, "jobs", "00:20", "00:40", "01:30", "01:40")
+	})
+}
