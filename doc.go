@@ -6,7 +6,7 @@
 //
 // Applications use these packages:
 //
-//   - actors: actor types with their messages, queries, observables, reminders, effects and workflows, and policies
+//   - actors: actor types with their messages, queries, observables, reminders, effects and workflows; jobs; rules
 //   - livequery: queries on the application's own tables that pages follow
 //   - views: templ components that stay current, forms and presence
 //   - web: handlers for pages and forms, and the connections of open pages

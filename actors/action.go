@@ -14,7 +14,7 @@ type CommitActionType[S, In any] struct {
 	def *CommitActionDefinition
 }
 
-// CommitActionDefinition is a commit action without its type parameters.
+// CommitActionDefinition is a commit action without its type parameters. It is for the runtime.
 type CommitActionDefinition struct{ Name string }
 
 // Committing is the input of a commit action, with the turn that staged it.
@@ -50,7 +50,7 @@ func (a *CommitActionType[S, In]) Stage(t *Turn[S], in In) {
 	t.x.stage(err, func() { t.x.Actions = append(t.x.Actions, ActionIntent{a.def.Name, doc}) })
 }
 
-// ActionIntent is a staged commit action.
+// ActionIntent is a staged commit action. It is for the runtime.
 type ActionIntent struct {
 	Name      string
 	Arguments json.RawMessage
@@ -65,7 +65,7 @@ type CommitExecutor struct {
 	run func(ctx context.Context, tx Tx, a CommitAttempt) error
 }
 
-// CommitAttempt is a Committing with its arguments encoded.
+// CommitAttempt is a Committing with its arguments encoded. It is for the runtime.
 type CommitAttempt struct {
 	MessageID  string
 	Type       string

@@ -63,7 +63,7 @@ func invalidCalendar(expression, reason string) string {
 func (w When) Calendar() string { return w.calendar }
 
 // ParseCalendar returns the Daily or Cron of a stored form, such as Reminder.Calendar. It returns an *InvalidSchedule if this build
-// cannot read it, if this host cannot load its location, or if no day matches it.
+// cannot read it, if this host cannot load its location, or if no day matches it. It is for the runtime.
 func ParseCalendar(stored string) (When, error) {
 	if err := checkCalendar(stored); err != nil {
 		return When{}, err
@@ -72,7 +72,7 @@ func ParseCalendar(stored string) (When, error) {
 }
 
 // NextOccurrence returns the first occurrence of a stored Daily or Cron after t. If it cannot be read, that is a day later. Use
-// ParseCalendar and When.From to get an error instead.
+// ParseCalendar and When.From to get an error instead. It is for the runtime.
 func NextOccurrence(stored string, t time.Time) time.Time {
 	c, err := parseCalendar(stored)
 	if err != nil {

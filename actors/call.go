@@ -77,6 +77,7 @@ func (r *run) callerOf(s *step) json.RawMessage {
 }
 
 // Answer returns the message that reports the end of a call to the run that made it: a result, or the error. from is Call.Caller.
+// It is for the runtime.
 func Answer(from, result json.RawMessage, end error) (Call, error) {
 	var c caller
 	if err := DecodeDocument("caller of a message", from, &c); err != nil {
@@ -122,7 +123,7 @@ func (r *run) isCallOf(step string) bool {
 	return r.caller != nil && json.Unmarshal(r.caller, &c) == nil && c.Step == step
 }
 
-// CancelRun returns the call with which an operator cancels the unfinished run of an actor.
+// CancelRun returns the call with which an operator cancels the unfinished run of an actor. It is for the runtime.
 func CancelRun(a Address) Call {
 	return Call{Type: a.Type, ID: a.ID, Operation: opCancel, Arguments: json.RawMessage(`{"effect_id":""}`)}
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Call is one message or query on its way to an actor, with its arguments encoded.
+// Call is one message or query on its way to an actor, with its arguments encoded. It is for the runtime.
 type Call struct {
 	Type           string
 	ID             string
@@ -45,13 +45,13 @@ type Stamp struct {
 	Digest   string `json:"d,omitempty"` // of the result of a live query; "" for an actor
 }
 
-// Progress holds an actor's latest broadcast and committed revision.
+// Progress holds an actor's latest broadcast and committed revision. It is for the runtime.
 type Progress struct {
 	Stamp           // of its last broadcast
 	Committed int64 // revision of its state; higher than the broadcast's if commits changed nothing that pages follow
 }
 
-// Snapshot is an actor's committed state as stored, or the result of a live query.
+// Snapshot is an actor's committed state as stored, or the result of a live query. It is for the runtime.
 type Snapshot struct {
 	Stamp
 	Version   int             // of the state
@@ -100,7 +100,7 @@ type Reminder struct {
 type Address struct{ Type, ID string }
 
 // Broadcast describes what changed in one commit, or in several that were merged. It names no recipients. It covers
-// the revisions in (Previous, Revision].
+// the revisions in (Previous, Revision]. It is for the runtime.
 type Broadcast struct {
 	ID       string
 	Actor    Address

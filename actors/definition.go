@@ -9,7 +9,7 @@ import (
 )
 
 // Definition is an actor type without its type parameter: what an engine and the views need of it. Applications use
-// Type. It is read-only once a runtime has opened with it.
+// Type. It is read-only once a runtime has opened with it. It is for the runtime.
 type Definition struct {
 	Name      string
 	LiveQuery *LiveQuery     // nil for a type of actors
@@ -32,7 +32,7 @@ type Definition struct {
 	problems    []error
 }
 
-// Operation is a message or a query without its type parameters.
+// Operation is a message or a query without its type parameters. It is for the runtime.
 type Operation struct {
 	Name     string
 	ReadOnly bool
@@ -43,7 +43,7 @@ type Operation struct {
 	perform func(state any, x *Execution, in any) (any, error)
 }
 
-// Projection is an observable without its type parameters.
+// Projection is an observable without its type parameters. It is for the runtime.
 type Projection struct {
 	Name   string
 	Shared bool // its value may be stored and sent to every subscriber
@@ -294,7 +294,7 @@ func catch(err *error) {
 }
 
 // CleanText makes any text storable everywhere: valid UTF-8, no control characters but newline and tab, at most limit
-// bytes.
+// bytes. It is for the runtime.
 func CleanText(s string, limit int) string {
 	s = strings.ToValidUTF8(s, "\uFFFD")
 	s = strings.Map(func(r rune) rune {

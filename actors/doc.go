@@ -1,5 +1,5 @@
-// Package actors has the building blocks of a Lockstep application: actor types and their messages, queries,
-// observables and effects, references to single actors, and the turn in which a handler runs.
+// Package actors has the building blocks of a Lockstep application: actors with their messages, work in the background, and the rules for
+// who may do what.
 //
 // An actor is a durable object addressed by type and id. Its state is a plain struct kept as JSON in the
 // application's database; its operations are that struct's methods. The variables above them are its whole protocol:
@@ -8,22 +8,34 @@
 //		N int `json:"n"`
 //	}
 //
-//	func (c *Counter) Add(t *actors.Turn[Counter], by int) (int, error) {
+//	func (c *Counter) Add(t *actors.Turn[Counter], by int) error {
 //		c.N += by
-//		return c.N, nil
+//		return nil
 //	}
 //
 //	var (
 //		Counters = actors.Define("counter", func() Counter { return Counter{} })
-//		Add      = actors.Message[int, int](Counters, "add")
+//		Add      = actors.Command(Counters, "add", (*Counter).Add)
 //	)
 //
-//	func init() { Add.Handle((*Counter).Add) }
+//	var policy = actors.Rules(Counters.Public(), Add.Public())
 //
-//	n, err := Add.Ask(ctx, rt, Counters.Ref("visits"), 1)
+//	err := Add.Ask(ctx, rt, Counters.Ref("visits"), 1)
 //
-// Most applications need [Define], [Message], [Bare], [Shared], [Observable], [Query], [Effect], [Turn], [Reject] and [Policy]. The types
-// that end in Definition or Intent are for packages that run actors.
+// # Where to begin
+//
+// Applications use about twenty names:
+//
+//   - An actor: [Define] makes its type, a [Ref] addresses it, and its handlers get a [Turn].
+//   - Its messages: [Command] and [BareCommand], or [Message] for a handler with a result.
+//   - What pages show of it: [Observable] and [Shared].
+//   - Refusals: [Reject] and [RejectField] in a handler, [Problems] in a Validate method.
+//   - Inputs of forms: [Edit] and [File].
+//   - Work in the background: a [Job], an [Effect] of an actor, or a [Workflow]. [In], [At] and [Cron] say when.
+//   - Rights: [Rules], [AllowIf] and [AsServer].
+//
+// Most other names are the results and options of these, or errors. The rest is exported for the packages that run and show actors. Their
+// comments say "It is for the runtime", and applications do not need them.
 //
 // This package stores nothing and starts nothing: the rt above is a [Client], which package runtime implements.
 //

@@ -17,7 +17,7 @@ type EffectType[S, In, Out any] struct {
 	queueing queueing[In]
 }
 
-// EffectDefinition is an effect without its type parameters.
+// EffectDefinition is an effect without its type parameters. It is for the runtime.
 type EffectDefinition struct {
 	Name   string
 	Done   string // operation of the actor that receives the result, or ""
@@ -118,7 +118,7 @@ type Executor struct {
 	run           func(ctx context.Context, e EffectAttempt) (any, error)
 }
 
-// EffectAttempt is an EffectCall with its arguments encoded.
+// EffectAttempt is an EffectCall with its arguments encoded. It is for the runtime.
 type EffectAttempt struct {
 	ID        string
 	Attempt   int
@@ -177,7 +177,7 @@ func RetryAfter(d time.Duration, err error) error {
 	return retryAfter{err, min(max(d, MinRetryAfter), MaxRetryAfter)}
 }
 
-// RetryDelay returns the wait that err asks for, if it was made with RetryAfter and is not final.
+// RetryDelay returns the wait that err asks for, if it was made with RetryAfter and is not final. It is for the runtime.
 func RetryDelay(err error) (wait time.Duration, ok bool) {
 	r, ok := errors.AsType[retryAfter](err)
 	if _, rejected := errors.AsType[*Rejected](err); !ok || rejected || IsPermanent(err) {
@@ -200,12 +200,12 @@ func (d *EffectDefinition) Same(other *EffectDefinition) bool {
 }
 
 // EffectResult encodes the arguments of an effect's success message, for an engine that does not know its types. It checks
-// neither size nor depth: args and result were checked already, and wrapping them must not lose the outcome.
+// neither size nor depth: args and result were checked already, and wrapping them must not lose the outcome. It is for the runtime.
 func EffectResult(id string, args json.RawMessage, attempts int, result json.RawMessage) (json.RawMessage, error) {
 	return encodeOutcome(Done[json.RawMessage, json.RawMessage]{id, args, attempts, result})
 }
 
-// EffectFailure is EffectResult for the final failure.
+// EffectFailure is EffectResult for the final failure. It is for the runtime.
 func EffectFailure(id string, args json.RawMessage, attempts int, code, message string) (json.RawMessage, error) {
 	return encodeOutcome(Failed[json.RawMessage]{id, args, attempts, CleanText(code, MaxNameBytes), CleanText(message, 8<<10)})
 }

@@ -258,7 +258,7 @@ type Panicked struct {
 func (e *Panicked) Error() string { return "panic: " + e.Value }
 
 // NewPanicked returns the error for a recovered panic. Call it in the deferred function that recovered: the stack is
-// that of the panic. A nil value stands for runtime.Goexit, since a recovered panic(nil) is not nil.
+// that of the panic. A nil value stands for runtime.Goexit, since a recovered panic(nil) is not nil. It is for the runtime.
 func NewPanicked(value any) *Panicked {
 	text := "runtime.Goexit"
 	if value != nil {

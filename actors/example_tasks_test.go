@@ -286,15 +286,14 @@ func ExampleRef_Destroy() {
 	// {500} <nil>
 }
 
-// Users may send messages to their own account. The functions that the policy lacks deny every request.
-func ExamplePolicy() {
+// Users may withdraw from their own account, and the application from all. What has no rule is denied.
+func ExampleRules() {
 	type userKey struct{}
-	policy := actors.Policy{Message: func(ctx context.Context, r actors.Request) error {
-		if r.Type == Accounts.Name() && r.ID == ctx.Value(userKey{}) {
-			return nil
-		}
-		return actors.ErrUnauthorized
-	}}
+	policy := actors.Rules(
+		Withdraw.Senders(func(ctx context.Context, account string, _ int64) error {
+			return actors.AllowIf(account == ctx.Value(userKey{}))
+		}),
+	)
 	rt, _, stop := startRuntime(runtime.Config{Types: []actors.AnyType{Accounts}, Policy: policy})
 	defer stop()
 
@@ -302,9 +301,11 @@ func ExamplePolicy() {
 	fmt.Println(Withdraw.Ask(asAda, rt, Accounts.Ref("ada"), 200))
 	_, err := Withdraw.Ask(asAda, rt, Accounts.Ref("bob"), 200)
 	fmt.Println(errors.Is(err, actors.ErrUnauthorized))
+	fmt.Println(Withdraw.Ask(actors.AsServer(context.Background()), rt, Accounts.Ref("bob"), 100))
 	// Output:
 	// 300 <nil>
 	// true
+	// 400 <nil>
 }
 
 // All processes together send one mail at a time, and at most 100 a second.

@@ -61,7 +61,7 @@ func (d *Definition) Unknown(doc, encoded json.RawMessage) json.RawMessage {
 }
 
 // AddMissing returns the JSON object doc with those members of the JSON object more at its end whose keys doc lacks. It
-// returns doc itself if there are none, or if doc is another kind of value.
+// returns doc itself if there are none, or if doc is another kind of value. It is for the runtime.
 func AddMissing(doc, more json.RawMessage) json.RawMessage {
 	if !isObject(doc) {
 		return doc

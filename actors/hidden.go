@@ -11,10 +11,10 @@ import (
 )
 
 // Shape describes the JSON of a Go type, for tools that show documents to operators or make forms for them. The zero Shape is that of a
-// type which this build does not know.
+// type which this build does not know. It is for the runtime.
 type Shape struct{ Type reflect.Type }
 
-// Field is a field of a struct as it appears in JSON.
+// Field is a field of a struct as it appears in JSON. It is for the runtime.
 type Field struct {
 	Shape
 	Name   string // its key

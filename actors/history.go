@@ -39,7 +39,7 @@ type entry struct {
 // maxWaits limits what an entry names, so that a run with a thousand steps in progress does not store a thousand names in each of a thousand turns.
 const maxWaits = 20
 
-// HistoryTurn is a stored turn of a run: its message, and the entry that it added to the history.
+// HistoryTurn is a stored turn of a run: its message, and the entry that it added to the history. It is for the runtime.
 type HistoryTurn struct {
 	MessageID string
 	Sequence  int64
@@ -48,7 +48,7 @@ type HistoryTurn struct {
 	Entry     json.RawMessage
 }
 
-// RecordedTurn is what operators see of a turn in a history.
+// RecordedTurn is what operators see of a turn in a history. It is for the runtime.
 type RecordedTurn struct {
 	At      time.Time
 	Version int      // of the workflow
@@ -59,7 +59,7 @@ type RecordedTurn struct {
 	Compensating  bool // these functions have begun
 }
 
-// DescribeEntry reads what a turn has added to the history of its run.
+// DescribeEntry reads what a turn has added to the history of its run. It is for the runtime.
 func DescribeEntry(doc json.RawMessage) (RecordedTurn, error) {
 	var e entry
 	err := DecodeDocument("history of a run", doc, &e)
@@ -68,7 +68,7 @@ func DescribeEntry(doc json.RawMessage) (RecordedTurn, error) {
 	}, err
 }
 
-// RecordedStep is what operators see of a step, or of a condition that the run has waited for.
+// RecordedStep is what operators see of a step, or of a condition that the run has waited for. It is for the runtime.
 type RecordedStep struct {
 	ID          string // that of the effect, if it is one
 	Path        string
@@ -96,7 +96,7 @@ func (s *RecordedStep) Target() (name, actorType string) {
 }
 
 // DescribeSteps reads the steps of a run from its history, in the order in which they began. It executes nothing. If the beginning of the history was deleted,
-// the steps that have ended there are missing.
+// the steps that have ended there are missing. It is for the runtime.
 func DescribeSteps(run string, history []HistoryTurn) ([]*RecordedStep, error) {
 	list := []*RecordedStep{}
 	paths, ids := map[string]*RecordedStep{}, map[string]*RecordedStep{}

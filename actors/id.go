@@ -28,7 +28,7 @@ func (e *InvalidID) Error() string {
 // Ids are compared byte by byte: case, accents and trailing spaces make different ids. The error is an *InvalidID.
 func CheckID(id string) error { return checkKey("actor id", id) }
 
-// CheckKey is CheckID for an idempotency key or a reminder key; what names it in the error.
+// CheckKey is CheckID for an idempotency key or a reminder key; what names it in the error. It is for the runtime.
 func CheckKey(what, key string) error { return checkKey(what, key) }
 
 func checkKey(what, s string) error {

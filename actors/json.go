@@ -59,7 +59,7 @@ const maxPooledBytes = 64 << 10
 var encodeBuffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
 // EncodeDocument turns v into the JSON text that is stored, byte for byte. The error is an *InvalidDocument (which
-// names the path of a NaN or infinity) or a *TooLarge; a panic of a MarshalJSON is an *InvalidDocument too.
+// names the path of a NaN or infinity) or a *TooLarge; a panic of a MarshalJSON is an *InvalidDocument too. It is for the runtime.
 func EncodeDocument(what string, v any, limit int) (doc json.RawMessage, err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -198,11 +198,12 @@ func receiverOf(v reflect.Value) any {
 }
 
 // DecodeDocument reads a stored document into a zero value; numbers in fields of type any become json.Number, so
-// that integers beyond 2^53 stay exact. Unknown fields are ignored: another build may have written them.
+// that integers beyond 2^53 stay exact. Unknown fields are ignored: another build may have written them. It is for the runtime.
 func DecodeDocument(what string, doc []byte, into any) error { return decode(what, doc, into, false) }
 
 // DecodeStrict is DecodeDocument for untrusted input: the text is checked as by CheckDocument first, and unknown fields are refused.
 // A byte order mark at its start is skipped. The error names the line and column of a mistake in the text, and the key of an unknown field.
+// It is for the runtime.
 func DecodeStrict(what string, doc []byte, into any, limit int) error {
 	doc = bytes.TrimPrefix(doc, []byte("\ufeff"))
 	if len(doc) > limit {
@@ -326,7 +327,7 @@ func removeValues(err error) {
 	}
 }
 
-// Canonical is the form in which two documents are compared: keys sorted, no white space, numbers as written.
+// Canonical is the form in which two documents are compared: keys sorted, no white space, numbers as written. It is for the runtime.
 func Canonical(doc []byte) ([]byte, error) {
 	if !json.Valid(doc) { // a decoder would take the first of several values
 		return nil, &InvalidDocument{What: "document", Reason: "not valid JSON"}
@@ -402,7 +403,7 @@ func fieldPath(field reflect.StructField, path string) (string, bool) {
 
 // CheckDocument returns an error unless doc is one JSON value that can be stored: well-formed, at most limit bytes and MaxDepth
 // levels, without duplicate keys, U+0000, lone surrogates and invalid UTF-8. The error is an *InvalidDocument or a
-// *TooLarge.
+// *TooLarge. It is for the runtime.
 func CheckDocument(what string, doc []byte, limit int) error {
 	if len(doc) > limit {
 		return &TooLarge{what, len(doc), limit}

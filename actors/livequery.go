@@ -21,7 +21,7 @@ var ErrNotFound = errors.New("the row does not exist")
 // LiveQuery is a live query without its type parameters: what a runtime needs of it. Applications use package livequery.
 //
 // To pages and policies, a live query is a type without messages. Its state is the result of a function, and its id is the JSON of the
-// function's parameters.
+// function's parameters. It is for the runtime.
 type LiveQuery struct {
 	Tables []string
 	Keys   map[string]LiveQueryKey // by table
@@ -35,13 +35,13 @@ type LiveQuery struct {
 	Problems []error
 }
 
-// LiveQueryKey describes which rows of a table a live query reads: those with one value in a column.
+// LiveQueryKey describes which rows of a table a live query reads: those with one value in a column. It is for the runtime.
 type LiveQueryKey struct {
 	Column string
 	Value  func(parameters any) (string, error)
 }
 
-// DefineLiveQuery returns the type of a live query whose result is a T. Applications use livequery.New.
+// DefineLiveQuery returns the type of a live query whose result is a T. It is for the runtime: applications use livequery.New.
 func DefineLiveQuery[T any](name string, q *LiveQuery) *Type[T] {
 	result := reflect.TypeFor[T]()
 	d := &Definition{Name: name, LiveQuery: q, stateType: result, aliased: aliases(result, 0)}
@@ -52,6 +52,7 @@ func DefineLiveQuery[T any](name string, q *LiveQuery) *Type[T] {
 }
 
 // LiveQueryRef addresses the result of a live query for one value of its parameters. Applications use livequery.Query.With.
+// It is for the runtime.
 func LiveQueryRef[T any](t *Type[T], parameters any) Ref[T] {
 	doc, err := EncodeDocument("parameters of live query "+t.def.Name, parameters, MaxParameterBytes)
 	return Ref[T]{typ: t, id: string(doc), err: err}
@@ -91,7 +92,7 @@ func (q *LiveQuery) Read(ctx context.Context, tx, parameters any) (*Rows, error)
 	return &Rows{Value: value, Digest: sum}, nil
 }
 
-// Rows is the result of a live query. All its viewers share it, so it must not be changed.
+// Rows is the result of a live query. All its viewers share it, so it must not be changed. It is for the runtime.
 type Rows struct {
 	Value  any    // a pointer to what the function returned
 	Digest string // equal digests mean equal values

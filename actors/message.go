@@ -19,7 +19,7 @@ type MessageType[S, In, Out any] struct {
 }
 
 // Message adds a message to a type. Bind its handler in init: in the variable block a handler that sends or schedules
-// its own message would be an initialization cycle.
+// its own message would be an initialization cycle. [Command] is shorter for other handlers that have no result.
 func Message[In, Out, S any](t *Type[S], name string) *MessageType[S, In, Out] {
 	op := newOperation[In, Out](name)
 	t.def.addOperation(op)
@@ -57,7 +57,7 @@ func (m *MessageType[S, In, Out]) Type() *Type[S] { return m.typ }
 // Message returns m, so that a function can accept both a MessageType and a BareType.
 func (m *MessageType[S, In, Out]) Message() *MessageType[S, In, Out] { return m }
 
-// AnyMessage is a MessageType or a BareType.
+// AnyMessage is a MessageType, a CommandType or a BareType.
 type AnyMessage[S, In, Out any] interface {
 	Message() *MessageType[S, In, Out]
 }

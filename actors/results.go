@@ -17,7 +17,7 @@ func (r *run) doneOperation() string {
 // JoinResults returns one message with the results of two that follow each other in a mailbox, for an engine. It returns false unless both report
 // that steps have succeeded, and they are small enough together. A run needs a commit for each message, so a fan-out ends much sooner this way.
 //
-// first may be the result of an earlier call, whose memory is used again.
+// first may be the result of an earlier call, whose memory is used again. It is for the runtime.
 func JoinResults(first, next Call) (Call, bool) {
 	if next.Operation != opDone || len(first.Arguments)+len(next.Arguments) > maxResultsBytes {
 		return Call{}, false

@@ -15,7 +15,7 @@ type Revocation struct {
 }
 
 // Revoked is a Revocation as it is stored and published. It holds hashes, so the database and the bus do not reveal session
-// ids. An empty field matches all values.
+// ids. An empty field matches all values. It is for the runtime.
 type Revoked struct {
 	Position  int64  // in the order in which they were committed, without gaps
 	ID        string // of the revocation

@@ -28,7 +28,7 @@ const (
 	opCancel    = "$cancel"     // the run that called this one was cancelled, or an operator cancels it
 )
 
-// IsInternal reports whether an operation is for the runtime alone.
+// IsInternal reports whether an operation is for the runtime alone. It is for the runtime.
 func IsInternal(operation string) bool { return strings.HasPrefix(operation, "$") }
 
 // run is an unfinished run in memory. Its function waits between two turns of the actor.
@@ -107,10 +107,10 @@ type step struct {
 
 func (s *step) isTimer() bool { return s.arguments == "" }
 
-// ActiveRun is a run in memory, for an engine. It belongs to the activation of its actor.
+// ActiveRun is a run in memory. It belongs to the activation of its actor. It is for the runtime.
 type ActiveRun struct{ run *run }
 
-// RunTurn is what a turn did with the run of its actor.
+// RunTurn is what a turn did with the run of its actor. It is for the runtime.
 type RunTurn struct {
 	ID       string // of the run: that of its start message
 	Workflow string
@@ -433,7 +433,7 @@ func (r *run) cancelEffect(s *step) {
 	r.x.CancelledEffects = append(r.x.CancelledEffects, CancelledEffect{s.id, Call{Operation: opFailed, Arguments: EffectCancelled(s.id)}})
 }
 
-// EffectCancelled encodes the arguments of the failure message for an effect that its run has cancelled.
+// EffectCancelled encodes the arguments of the failure message for an effect that its run has cancelled. It is for the runtime.
 func EffectCancelled(id string) json.RawMessage {
 	doc, _ := json.Marshal(outcome{EffectID: id, Code: cancelled}) // a struct of strings can always be encoded
 	return doc

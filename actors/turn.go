@@ -40,7 +40,7 @@ func (t *Turn[S]) Sequence() int64 { return t.x.Sequence }
 // Attempt is 1 at the first try.
 func (t *Turn[S]) Attempt() int { return t.x.Attempt }
 
-// Execution is a turn as an engine sees it: the handler's inputs and the work that it staged.
+// Execution has a turn's two sides: the handler's inputs and the work that it staged. It is for the runtime.
 type Execution struct {
 	Context    context.Context
 	Now        time.Time
@@ -83,13 +83,13 @@ type Execution struct {
 	err    error
 }
 
-// CancelledEffect is an effect, and the message that reports its removal to the run.
+// CancelledEffect is an effect, and the message that reports its removal to the run. It is for the runtime.
 type CancelledEffect struct {
 	ID      string
 	Message Call
 }
 
-// EffectIntent is a staged effect.
+// EffectIntent is a staged effect. It is for the runtime.
 type EffectIntent struct {
 	Name        string
 	Arguments   json.RawMessage
@@ -104,7 +104,7 @@ type EffectIntent struct {
 	Weight    int
 }
 
-// ReminderIntent is a staged reminder, or the removal of one.
+// ReminderIntent is a staged reminder, or the removal of one. It is for the runtime.
 type ReminderIntent struct {
 	Operation string
 	Key       string
@@ -185,18 +185,18 @@ func (x *Execution) findReminder(operation, key string) (Reminder, bool, error) 
 
 type turnKey struct{}
 
-// WithTurn marks a ctx as an actor's turn; an engine puts the result into Execution.Context.
+// WithTurn marks a ctx as an actor's turn; an engine puts the result into Execution.Context. It is for the runtime.
 func WithTurn(ctx context.Context) context.Context { return context.WithValue(ctx, turnKey{}, true) }
 
-// InTurn reports whether ctx is, or derives from, a turn's.
+// InTurn reports whether ctx is, or derives from, a turn's. It is for the runtime.
 func InTurn(ctx context.Context) bool { return ctx.Value(turnKey{}) != nil }
 
 type transactionKey struct{}
 
-// WithTransaction marks a ctx as inside a transaction that a store handed out; every call except TellTx refuses it.
+// WithTransaction marks a ctx as inside a transaction that a store handed out; every call except TellTx refuses it. It is for the runtime.
 func WithTransaction(ctx context.Context) context.Context {
 	return context.WithValue(ctx, transactionKey{}, true)
 }
 
-// InTransaction reports whether ctx is, or derives from, one of WithTransaction.
+// InTransaction reports whether ctx is, or derives from, one of WithTransaction. It is for the runtime.
 func InTransaction(ctx context.Context) bool { return ctx.Value(transactionKey{}) != nil }

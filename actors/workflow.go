@@ -22,7 +22,7 @@ type WorkflowType[S, In, Out any] struct {
 	def *WorkflowDefinition
 }
 
-// WorkflowDefinition is a workflow without its type parameters.
+// WorkflowDefinition is a workflow without its type parameters. It is for the runtime.
 type WorkflowDefinition struct {
 	Name string
 

@@ -18,8 +18,8 @@
 //
 // # Access
 //
-// The Query and Subscribe policies decide who may see a result. In their request, Type is the name of the query and Input is the
-// parameters. Viewers share results, so the function's context has no values. To show the rows of one user, make the user a parameter and
+// The rule of [Query.Readers] decides who may see a result. An actors.Policy of functions gets the name of the query as the Type of its
+// request, and the parameters as the Input. Viewers share results, so the function's context has no values. To show the rows of one user, make the user a parameter and
 // let the policy compare it with the session.
 //
 // # Slow reads

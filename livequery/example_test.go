@@ -19,15 +19,10 @@ func countOrders(ctx context.Context, tx *sql.Tx, customer int64) (n int, err er
 // customerOf stands for the application's lookup of the session.
 func customerOf(context.Context) int64 { return 7 }
 
-// mayRead lets customers see their own orders only.
-func mayRead(ctx context.Context, r actors.Request) error {
-	if r.Type == MyOrders.Name() && r.Input == customerOf(ctx) {
-		return nil
-	}
-	return actors.ErrUnauthorized
-}
-
-var policy = actors.Policy{Query: mayRead, Subscribe: mayRead}
+// Customers see their own orders only.
+var policy = actors.Rules(
+	MyOrders.Readers(func(ctx context.Context, customer int64) error { return actors.AllowIf(customer == customerOf(ctx)) }),
+)
 
 // The runtime asks the policy with the value that a page passes to MyOrders.With.
 func Example_policy() {

@@ -11,7 +11,8 @@ import (
 	"github.com/lockstep-go/lockstep/internal/submitcall"
 )
 
-// Action returns a handler that sends a form or a JSON document as a message to the actor that target returns. Responses:
+// Action returns a handler that sends a form or a JSON document as a message to the actor that target returns, usually [To] or
+// [ByPath]. Responses:
 //
 //   - accepted: 303 to the next page, see [Answer]. A program gets 200 and {"result":…}.
 //   - rejected by the actor, or fields are wrong, or the same form was sent before with other entries: 422 with the page of
@@ -61,7 +62,7 @@ import (
 //		Amount int    `json:"amount"`
 //	}
 //
-//	web.Action(live, PlaceBid, theLot, web.Answer{Next: "/"}, func(r *http.Request, in *Bid) error {
+//	web.Action(live, PlaceBid, web.ByPath(Lots, "id"), web.Answer{Next: "/"}, func(r *http.Request, in *Bid) error {
 //		in.Bidder = userOf(r)
 //		return nil
 //	})

@@ -8,8 +8,8 @@ import (
 )
 
 // Handle returns a handler that decodes a form or a JSON document and calls a function with it, for work that is neither a message nor a
-// transaction, such as a sign-in. Fields, fill functions and responses are those of [Action]. The Message policy is asked about an
-// actors.FormRequest with the name of the form.
+// transaction, such as a sign-in. Fields, fill functions and responses are those of [Action]. The rule of [Senders] decides who
+// may send it. An actors.Policy of functions is asked about an actors.FormRequest with the name of the form.
 //
 // The function may set headers and cookies, and must not write a status or a body. It refuses the input with actors.Reject,
 // actors.RejectField or [Fail]. Its result goes to Answer.NextFrom, and to programs as JSON.

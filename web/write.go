@@ -19,8 +19,8 @@ import (
 )
 
 // Write returns a handler that decodes a form or a JSON document and calls a function with it, in a transaction of the application's
-// database. Fields, fill functions and responses are those of [Action]. The Message policy is asked about an actors.FormRequest with the
-// name of the form.
+// database. Fields, fill functions and responses are those of [Action]. The rule of [Senders] decides who may send it. An actors.Policy
+// of functions is asked about an actors.FormRequest with the name of the form.
 //
 // # The function
 //

@@ -101,13 +101,13 @@ func (a *auction) visitor(name string) *webtest.Visitor {
 
 func (a *auction) bid(name string, amount int) {
 	a.t.Helper()
-	_, err := PlaceBid.Ask(withUser(a.t.Context(), User{Name: name}), a.rt, vase, Bid{name, amount})
+	err := PlaceBid.Ask(withUser(a.t.Context(), User{Name: name}), a.rt, vase, Bid{name, amount})
 	a.check(err)
 }
 
 func (a *auction) setTerms(terms Terms) {
 	a.t.Helper()
-	_, err := SetTerms.Ask(withUser(a.t.Context(), User{Staff: true}), a.rt, vase, terms)
+	err := consign(a.t.Context(), a.rt, vase.ID(), terms)
 	a.check(err)
 }
 

@@ -29,8 +29,8 @@ const maxBids = 100 // the whole state is stored with each message, so it has to
 
 var (
 	Lots     = actors.Define("lot", func() Lot { return Lot{} })
-	PlaceBid = actors.Message[Bid, actors.None](Lots, "place_bid")
-	SetTerms = actors.Message[Terms, actors.None](Lots, "set_terms")
+	PlaceBid = actors.Command(Lots, "place_bid", (*Lot).PlaceBid)
+	SetTerms = actors.Command(Lots, "set_terms", (*Lot).SetTerms)
 )
 
 var (
@@ -38,11 +38,6 @@ var (
 	Bids     = actors.Observable(Lots, "bids", func(l Lot) []Bid { return l.Bids })
 	LotTerms = actors.Observable(Lots, "terms", func(l Lot) Terms { return l.Terms })
 )
-
-func init() {
-	PlaceBid.Handle((*Lot).PlaceBid)
-	SetTerms.Handle((*Lot).SetTerms)
-}
 
 // Price returns the highest bid, or 0.
 func (l Lot) Price() int {
@@ -53,16 +48,16 @@ func (l Lot) Price() int {
 }
 
 // PlaceBid accepts a bid that is higher than all others.
-func (l *Lot) PlaceBid(_ *actors.Turn[Lot], in Bid) (actors.None, error) {
+func (l *Lot) PlaceBid(_ *actors.Turn[Lot], in Bid) error {
 	if in.Amount <= l.Price() {
-		return actors.None{}, actors.Reject("too_low", fmt.Sprintf("Bid more than %d.", l.Price()))
+		return actors.Reject("too_low", fmt.Sprintf("Bid more than %d.", l.Price()))
 	}
 	l.Bids = append([]Bid{in}, l.Bids[:min(len(l.Bids), maxBids-1)]...)
-	return actors.None{}, nil
+	return nil
 }
 
 // SetTerms replaces the seller and the reserve.
-func (l *Lot) SetTerms(_ *actors.Turn[Lot], in Terms) (actors.None, error) {
+func (l *Lot) SetTerms(_ *actors.Turn[Lot], in Terms) error {
 	l.Terms = in
-	return actors.None{}, nil
+	return nil
 }

@@ -88,7 +88,7 @@ func TestIfAroundANestedObjectDoesNotEndUpdates(t *testing.T) {
 		page.DropNext(1)
 		a.setTerms(Terms{Seller: "bob"})
 		time.Sleep(time.Second)
-		_, err := PlaceBid.Ask(withUser(t.Context(), User{Name: "bob"}), a.rt, otherLot, Bid{"bob", 47114711})
+		err := PlaceBid.Ask(withUser(t.Context(), User{Name: "bob"}), a.rt, otherLot, Bid{"bob", 47114711})
 		a.check(err)
 		time.Sleep(time.Second)
 		if !strings.Contains(ada.Received(), "47114711") {

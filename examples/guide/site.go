@@ -44,26 +44,24 @@ func userOf(ctx context.Context) User {
 	return u
 }
 
-var policy = actors.Policy{Message: maySend, Query: mayRead, Subscribe: mayRead}
+var policy = actors.Rules(
+	Lots.Public(),            // every visitor may see every lot
+	Bidders.Readers(isStaff), // but not this component
+	PlaceBid.Senders(inOwnName),
+	SetTerms.Senders(func(ctx context.Context, lot string, _ Terms) error { return isStaff(ctx, lot) }),
+)
 
-// mayRead lets all visitors see lots, and only staff the component "bidders".
-func mayRead(ctx context.Context, r actors.Request) error {
-	if r.Type == Lots.Name() && (r.Operation != "bidders" || userOf(ctx).Staff) {
-		return nil
-	}
-	return actors.ErrUnauthorized
+func isStaff(ctx context.Context, _ string) error { return actors.AllowIf(userOf(ctx).Staff) }
+
+// inOwnName lets users bid on every lot, in their own name.
+func inOwnName(ctx context.Context, _ string, bid Bid) error {
+	name := userOf(ctx).Name
+	return actors.AllowIf(name != "" && bid.Bidder == name)
 }
 
-// maySend lets users bid in their own name, and staff set the terms.
-func maySend(ctx context.Context, r actors.Request) error {
-	user := userOf(ctx)
-	if bid, ok := r.Input.(Bid); ok && user.Name != "" && bid.Bidder == user.Name {
-		return nil
-	}
-	if r.Type == Lots.Name() && r.Operation == SetTerms.Name() && user.Staff {
-		return nil
-	}
-	return actors.ErrUnauthorized
+// consign puts up a lot for a seller whom the auction house has accepted.
+func consign(ctx context.Context, rt actors.Client, lot string, terms Terms) error {
+	return SetTerms.Ask(actors.AsServer(ctx), rt, Lots.Ref(lot), terms)
 }
 
 func identify(r *http.Request) web.Identity {
@@ -98,18 +96,15 @@ func routes(live *web.Live, users accounts) chi.Router {
 	r.Use(users.Sessions)
 	live.Mount(r) // behind the sessions, so that connections have a user too
 	r.Get("/lots/{id}", live.Page(showLot))
-	r.Post("/lots/{id}/bid", web.Action(live, PlaceBid, theLot, web.Answer{NextFor: lotURL, Again: showLot}, setBidder))
+	r.Post("/lots/{id}/bid", web.Action(live, PlaceBid, web.ByPath(Lots, "id"), web.Answer{NextFor: lotURL, Again: showLot}, setBidder))
 	r.Get("/lots", live.Page(compareLots))
 	return r
 }
 
-func theLot(r *http.Request) (actors.Ref[Lot], error) { return Lots.Ref(chi.URLParam(r, "id")), nil }
-
-func lotURL(r *http.Request, _ any) string { return "/lots/" + chi.URLParam(r, "id") }
+func lotURL(r *http.Request, _ any) string { return "/lots/" + r.PathValue("id") }
 
 func showLot(r *http.Request) (templ.Component, error) {
-	lot, err := theLot(r)
-	return lotPage(lot), err
+	return lotPage(Lots.Ref(r.PathValue("id"))), nil
 }
 
 func compareLots(r *http.Request) (templ.Component, error) { return lotList(r.URL.Query()["id"]), nil }

@@ -3,11 +3,9 @@ package main
 import (
 	"context"
 	"log"
-	"net/http"
 	"os"
 	"os/signal"
 
-	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -29,27 +27,24 @@ func (c Counter) Value() int { return c.N }
 
 var (
 	Counters = actors.Define("counter", func() Counter { return Counter{} })
-	Increase = actors.Bare(Counters, "increase")
+	Increase = actors.BareCommand(Counters, "increase", (*Counter).Increase)
 	Value    = actors.Shared(Counters, "value", Counter.Value) // pages can show it
 )
-
-func init() { Increase.Handle((*Counter).Increase) }
-
-func clicks(*http.Request) (actors.Ref[Counter], error) { return Counters.Ref("clicks"), nil }
 
 func main() {
 	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt) // ends the program properly after Ctrl+C
 	db, err := sqlite.Open(ctx, "hello.db")
 	check(err)
-	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Counters}, Policy: actors.InsecureAllowAll()})
+	policy := actors.Rules(Counters.Public(), Increase.Public()) // what has no rule is denied
+	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Counters}, Policy: policy})
 	check(err)
 	live, err := web.New(rt, web.Config{})
 	check(err)
 
 	r := chi.NewRouter()
 	live.Mount(r)
-	r.Get("/", live.Page(func(*http.Request) (templ.Component, error) { return page(), nil }))
-	r.Post("/increase", web.Action(live, Increase, clicks, web.Answer{Next: "/"}))
+	r.Get("/", live.Page(web.Show(page)))
+	r.Post("/increase", web.Action(live, Increase, web.To(Counters.Ref("clicks")), web.Answer{Next: "/"}))
 	log.Print("open http://127.0.0.1:8080 in two windows")
 	check(live.Serve(ctx, "127.0.0.1:8080", r))
 }

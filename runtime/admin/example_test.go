@@ -12,20 +12,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
-type commandLineKey struct{}
-
-// asOperator marks a context as that of the command line. No request can set this value.
-func asOperator(ctx context.Context) context.Context {
-	return context.WithValue(ctx, commandLineKey{}, true)
-}
-
-func onlyCommandLine(ctx context.Context, _ actors.AdminRequest) error {
-	if ctx.Value(commandLineKey{}) == nil {
-		return actors.ErrUnauthorized
-	}
-	return nil
-}
-
 // A program runs "shop admin pause cart/alice". It would pass os.Args[2:], close the runtime and the database, and exit with the code.
 func ExampleCommand() {
 	ctx, args := context.Background(), []string{"pause", "cart/alice"}
@@ -35,13 +21,13 @@ func ExampleCommand() {
 	}
 	defer func() { _ = db.Close() }()
 	carts := actors.Define("cart", func() struct{} { return struct{}{} })
-	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{carts}, Policy: actors.Policy{Administer: onlyCommandLine}})
+	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{carts}, Policy: actors.Rules()})
 	if err != nil {
 		log.Fatal(err)
 	}
 	defer func() { _ = rt.Close() }()
 
-	code := admin.Command(asOperator(ctx), rt, args, os.Stdout, os.Stderr)
+	code := admin.Command(actors.AsServer(ctx), rt, args, os.Stdout, os.Stderr)
 	fmt.Println("exit code", code)
 	// Output:
 	// there is no cart/alice: it was never used, or was destroyed

@@ -41,10 +41,7 @@ func requireStaff(next http.Handler) http.Handler {
 
 func mayAdminister(ctx context.Context, r actors.AdminRequest) error {
 	role := roleOf(ctx) // look it up: the ctx of an open page is as old as its connection
-	if role == "operator" || role == "support" && (r.Action == "list" || r.Action == "show") {
-		return nil
-	}
-	return actors.ErrUnauthorized
+	return actors.AllowIf(role == "operator" || role == "support" && (r.Action == "list" || r.Action == "show"))
 }
 
 // Operators may do everything. Support may look at everything but arguments, results, states and error texts.
@@ -56,7 +53,7 @@ func ExampleMount() {
 	}
 	defer func() { _ = db.Close() }()
 	carts := actors.Define("cart", func() struct{} { return struct{}{} })
-	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{carts}, Policy: actors.Policy{Administer: mayAdminister}})
+	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{carts}, Policy: actors.Rules(actors.Operators(mayAdminister))})
 	if err != nil {
 		log.Fatal(err)
 	}

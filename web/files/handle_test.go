@@ -15,21 +15,21 @@ type gallery struct {
 	pictures map[string]actors.File
 }
 
-func (g *gallery) add(_ http.ResponseWriter, r *http.Request, in Entry) (actors.None, error) {
+func (g *gallery) add(_ http.ResponseWriter, r *http.Request, in Entry) error {
 	if _, isTaken := g.pictures[in.Title]; isTaken {
 		if err := files.Delete(r.Context(), g.store, in.Picture); err != nil {
-			return actors.None{}, err
+			return err
 		}
-		return actors.None{}, actors.RejectField("title", "taken", "This title is taken.")
+		return actors.RejectField("title", "taken", "This title is taken.")
 	}
 	g.pictures[in.Title] = in.Picture
-	return actors.None{}, nil
+	return nil
 }
 
 func openGallery(t *testing.T) (*app, *gallery) {
 	a := openApp(t)
 	g := &gallery{store: a.store, pictures: map[string]actors.File{}}
-	a.Handler = a.live.Middleware(web.Handle(a.live, Loose, g.add, web.Answer{Stay: true}))
+	a.Handler = a.live.Middleware(web.HandleCommand(a.live, Loose, g.add, web.Answer{Stay: true}))
 	return a, g
 }
 

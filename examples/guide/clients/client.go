@@ -41,15 +41,15 @@ func (c Client) Validate(p *actors.Problems) {
 // EditClient is a form that changes a stored client.
 var EditClient = views.DefineForm[actors.Edit[Client]]("edit_client")
 
-func saveClient(r *http.Request, tx *sql.Tx, edit actors.Edit[Client]) (actors.None, error) {
+func saveClient(r *http.Request, tx *sql.Tx, edit actors.Edit[Client]) error {
 	client, err := lockClient(r.Context(), tx, r.PathValue("id"))
 	if err != nil {
-		return actors.None{}, err
+		return err
 	}
 	if err := edit.Apply(&client); err != nil { // sets what the user has changed
-		return actors.None{}, err // errors at the fields that another person has changed too
+		return err // errors at the fields that another person has changed too
 	}
-	return actors.None{}, updateClient(r.Context(), tx, client)
+	return updateClient(r.Context(), tx, client)
 }
 
 func setEditor(r *http.Request, edit *actors.Edit[Client]) error {

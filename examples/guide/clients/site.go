@@ -30,7 +30,7 @@ func routes(live *web.Live, libraries fs.FS) http.Handler {
 	r.Handle("/assets/*", http.FileServerFS(assets))
 	r.Handle("/tom-select/*", http.FileServerFS(libraries))
 	r.Get("/clients/{id}", live.Page(showClient))
-	r.Post("/clients/{id}", web.Write(live, EditClient, saveClient, web.Answer{Stay: true, Again: showClient}, setEditor))
+	r.Post("/clients/{id}", web.WriteCommand(live, EditClient, saveClient, web.Answer{Stay: true, Again: showClient}, setEditor))
 	return r
 }
 

@@ -24,18 +24,20 @@ type Comment struct {
 // The actor, its message and its observable.
 var (
 	Threads    = actors.Define("thread", func() Thread { return Thread{} })
-	AddComment = actors.Message[Comment, actors.None](Threads, "add_comment")
+	AddComment = actors.Command(Threads, "add_comment", (*Thread).AddComment)
 	Comments   = actors.Observable(Threads, "comments", func(t Thread) []Comment { return t.Comments })
 )
+
+// AddComment stores a comment.
+func (t *Thread) AddComment(_ *actors.Turn[Thread], in Comment) error {
+	t.Comments = append(t.Comments, in)
+	return nil
+}
 
 var rules = validator.New()
 
 func init() {
 	rules.RegisterTagNameFunc(func(f reflect.StructField) string { return strings.Split(f.Tag.Get("json"), ",")[0] })
-	AddComment.Handle(func(t *Thread, _ *actors.Turn[Thread], in Comment) (actors.None, error) {
-		t.Comments = append(t.Comments, in)
-		return actors.None{}, nil
-	})
 }
 
 var messages = map[string]string{"required": "Enter a text.", "max": "This text is too long.", "email": "Enter an address like ada@example.com."}

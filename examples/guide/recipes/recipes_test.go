@@ -50,8 +50,6 @@ func serve(t *testing.T) *webtest.Site {
 	must(pool.ExecContext(ctx, schema))
 	db := must(sqlite.New(ctx, pool, sqlite.Config{}))
 	t.Cleanup(func() { _ = db.Close() })
-	policy := actors.InsecureAllowAll()
-	policy.Message = maySend
 	rt := must(runtime.Open(ctx, db, runtime.Config{
 		Types: []actors.AnyType{Threads, Stored}, InstallTriggers: true, Policy: policy, Logger: slog.New(slog.DiscardHandler),
 	}))

@@ -47,19 +47,22 @@ type Credentials struct {
 // SignIn is a form that is neither a message nor a transaction.
 var SignIn = views.DefineForm[Credentials]("sign_in")
 
-func (s *site) signIn(w http.ResponseWriter, _ *http.Request, in Credentials) (actors.None, error) {
+func (s *site) signIn(w http.ResponseWriter, _ *http.Request, in Credentials) error {
 	if !s.users.SignIn(w, in.Name, in.Password) {
-		return actors.None{}, actors.RejectField("password", "wrong", "The name or the password is wrong.")
+		return actors.RejectField("password", "wrong", "The name or the password is wrong.")
 	}
-	return actors.None{}, nil
+	return nil
 }
 
-func maySend(ctx context.Context, r actors.Request) error {
-	if r.Type == actors.FormRequest && r.Operation == SignIn.Name() || userOf(ctx) != "" {
-		return nil
-	}
-	return actors.ErrUnauthorized
-}
+var policy = actors.Rules(
+	SignIn.Public(),
+	web.Senders(AddRecipe, func(r *http.Request, _ Recipe) error { return isSignedIn(r.Context()) }),
+	AddComment.Senders(func(ctx context.Context, _ string, _ Comment) error { return isSignedIn(ctx) }),
+	Stored.Public(),
+	Threads.Public(),
+)
+
+func isSignedIn(ctx context.Context) error { return actors.AllowIf(userOf(ctx) != "") }
 
 var (
 	supported = []language.Tag{language.English, language.German} // the first one is the default
@@ -85,26 +88,24 @@ func (s *site) routes(live *web.Live) chi.Router {
 	r := chi.NewRouter()
 	r.Use(s.users.Sessions)
 	live.Mount(r)
-	r.Get("/sign-in", live.Page(showSignIn))
+	r.Get("/sign-in", live.Page(web.Show(signInPage)))
 	r.Get("/new", live.Page(showNew))
 	r.Get("/guided", live.Page(showGuided))
 	r.Get("/recipes/{id}", live.Page(showRecipe))
 	r.Get("/recipes/{id}/photo", live.File(s.findPhoto))
 	r.Post("/recipes", web.Write(live, AddRecipe, insertRecipe, web.Answer{
-		NextFor: func(_ *http.Request, id any) string { return fmt.Sprint("/recipes/", id) },
-		Again:   showNew,
-		Flash:   "Your recipe is online.",
-		Check:   web.CheckWith(s.titleIsFree),
+		NextFrom: web.Result(func(_ *http.Request, id int64) string { return fmt.Sprint("/recipes/", id) }),
+		Again:    showNew,
+		Flash:    "Your recipe is online.",
+		Check:    web.CheckWith(s.titleIsFree),
 	}, setAuthor))
-	r.Post("/recipes/{id}/comments", web.Action(live, AddComment, theThread, web.Answer{Stay: true, Again: showRecipe}))
-	r.Post("/sign-in", web.Handle(live, SignIn, s.signIn, web.Answer{Next: "/new", Again: showSignIn}))
+	r.Post("/recipes/{id}/comments", web.Action(live, AddComment, web.ByPath(Threads, "id"), web.Answer{Stay: true, Again: showRecipe}))
+	r.Post("/sign-in", web.HandleCommand(live, SignIn, s.signIn, web.Answer{Next: "/new", Again: web.Show(signInPage)}))
 	r.Post("/guided", web.Write(live, AddRecipe, insertRecipe, web.Answer{
 		Next: "/new", Again: showGuided, Flash: "Your recipe is online.", Check: web.CheckWith(s.titleIsFree),
 	}, setAuthor))
 	return r
 }
-
-func showSignIn(*http.Request) (templ.Component, error) { return signInPage(), nil }
 
 func showNew(*http.Request) (templ.Component, error) {
 	return newPage(Recipe{Time: 30 * time.Minute, Course: "main", Ingredients: make([]Ingredient, 1)}), nil
@@ -116,10 +117,6 @@ func showGuided(*http.Request) (templ.Component, error) {
 
 func showRecipe(r *http.Request) (templ.Component, error) {
 	return recipePage(chi.URLParam(r, "id")), nil
-}
-
-func theThread(r *http.Request) (actors.Ref[Thread], error) {
-	return Threads.Ref(chi.URLParam(r, "id")), nil
 }
 
 func (s *site) findPhoto(r *http.Request) (actors.File, error) {

@@ -24,13 +24,10 @@ type Rental struct {
 var (
 	Bikes  = actors.Define("bike", func() Bike { return Bike{} })
 	Rent   = actors.Message[Rental, int](Bikes, "rent")
-	Return = actors.Bare(Bikes, "return")
+	Return = actors.BareCommand(Bikes, "return", (*Bike).Return)
 )
 
-func init() {
-	Rent.Handle((*Bike).Rent)
-	Return.Handle((*Bike).Return)
-}
+func init() { Rent.Handle((*Bike).Rent) }
 
 // Rent gives the bike to a rider and returns the number of the ride.
 func (b *Bike) Rent(t *actors.Turn[Bike], in Rental) (int, error) {
@@ -67,11 +64,9 @@ type Mail struct {
 }
 
 var (
-	Remind   = actors.Bare(Bikes, "remind")
+	Remind   = actors.BareCommand(Bikes, "remind", (*Bike).Remind)
 	SendMail = actors.Effect[Mail, actors.None](Bikes, "send_mail")
 )
-
-func init() { Remind.Handle((*Bike).Remind) }
 
 func remindTomorrow(t *actors.Turn[Bike], zone string) error {
 	location, err := time.LoadLocation(zone)
@@ -115,13 +110,11 @@ type Rider struct {
 
 var (
 	Riders    = actors.Define("rider", func() Rider { return Rider{} })
-	AddPoints = actors.Message[int, actors.None](Riders, "add_points")
+	AddPoints = actors.Command(Riders, "add_points", (*Rider).AddPoints)
 )
 
-func init() { AddPoints.Handle((*Rider).AddPoints) }
-
 // AddPoints rewards the rider.
-func (r *Rider) AddPoints(_ *actors.Turn[Rider], points int) (actors.None, error) {
+func (r *Rider) AddPoints(_ *actors.Turn[Rider], points int) error {
 	r.Points += points
-	return actors.None{}, nil
+	return nil
 }

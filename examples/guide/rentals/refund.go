@@ -21,14 +21,11 @@ type Request struct {
 var (
 	Refunds  = actors.Define("refund", func() Refund { return Refund{} })
 	Pay      = actors.Workflow[Request, string](Refunds, "pay")
-	Decide   = actors.Message[string, actors.None](Refunds, "decide")
+	Decide   = actors.Command(Refunds, "decide", (*Refund).Decide)
 	Transfer = actors.Effect[Request, string](Refunds, "transfer")
 )
 
-func init() {
-	Pay.Handle((*Refund).Pay)
-	Decide.Handle((*Refund).Decide)
-}
+func init() { Pay.Handle((*Refund).Pay) }
 
 func (r *Refund) Pay(run *actors.Run[Refund], in Request) (string, error) {
 	*r = Refund{Status: "waits for approval"} // an earlier run may have failed
@@ -47,9 +44,9 @@ func (r *Refund) Pay(run *actors.Run[Refund], in Request) (string, error) {
 	return Transfer.Call(run, in)
 }
 
-func (r *Refund) Decide(_ *actors.Turn[Refund], decision string) (actors.None, error) {
+func (r *Refund) Decide(_ *actors.Turn[Refund], decision string) error {
 	r.Decision = decision
-	return actors.None{}, nil
+	return nil
 }
 
 // Book creates the entry with a key in the accounting system, and Void removes it.

@@ -23,7 +23,7 @@ func requested(t *testing.T) (*runtimetest.Runtime, actors.Ref[Refund]) {
 // booked returns a runtime with a refund that waits for its transfer.
 func booked(t *testing.T) (*runtimetest.Runtime, actors.Ref[Refund]) {
 	rt, refund := requested(t)
-	_, err := Decide.Ask(t.Context(), rt, refund, "approved")
+	err := Decide.Ask(t.Context(), rt, refund, "approved")
 	check(t, err)
 	runtimetest.Staged(rt, Book).One(t).Succeed(actors.None{})
 	return rt, refund

@@ -43,13 +43,10 @@ func routes(live *web.Live) http.Handler {
 	r := chi.NewRouter()
 	live.Mount(r)
 	r.Get("/bikes/{id}", live.Page(showBike))
-	r.Post("/bikes/{id}/rent", web.Action(live, Rent, theBike, web.Answer{Stay: true, Again: showBike}))
+	r.Post("/bikes/{id}/rent", web.Action(live, Rent, web.ByPath(Bikes, "id"), web.Answer{Stay: true, Again: showBike}))
 	return r
 }
 
-func theBike(r *http.Request) (actors.Ref[Bike], error) { return Bikes.Ref(chi.URLParam(r, "id")), nil }
-
 func showBike(r *http.Request) (templ.Component, error) {
-	bike, err := theBike(r)
-	return bikePage(bike), err
+	return bikePage(Bikes.Ref(r.PathValue("id"))), nil
 }
