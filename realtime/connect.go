@@ -51,6 +51,7 @@ func (p *page) connect(r *http.Request, t outbox.Transport) {
 // middleware, which decides who the visitor is. It answers 403 to a missing or foreign Origin, 426 to a request that is not an upgrade,
 // and 501, with a log entry, if middleware hides the network connection.
 func (h *Hub) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	h.fallback.reach(socketRequested)
 	switch {
 	case r.ProtoMajor != 1:
 		http.Error(w, "a WebSocket is opened over HTTP/1.1", http.StatusHTTPVersionNotSupported)
@@ -81,6 +82,7 @@ func (h *Hub) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if err != nil {
 		return
 	}
+	h.fallback.reach(socketAccepted)
 	p.connect(r, s)
 	if s.Subprotocol() != wire.Subprotocol {
 		h.cfg.Metrics.Count(CountClosed, ClosedVersion, 1)
@@ -113,6 +115,7 @@ func (p *page) read(s *socket.Socket) {
 			}
 			return
 		}
+		p.hub.fallback.reach(socketUsed)
 		if string(text) == `{"t":"pong"}` || p.out.Over() {
 			p.notes.ponged()
 			p.clocks.hear(false)

@@ -45,6 +45,7 @@ type Hub struct {
 
 	closing   atomic.Int64 // connections that are refused and wait for the client's answer
 	warnProxy sync.Once
+	fallback  fallback
 
 	identified    atomic.Bool // a visitor who is not a stranger has connected
 	warnStrangers sync.Once

@@ -72,6 +72,7 @@ func (h *Hub) PollHandler() http.Handler {
 		w.Header().Set("Cache-Control", "private, no-store")
 		switch {
 		case r.Method == http.MethodHead && h.clients.isServing():
+			h.fallback.logRefusal(h.cfg.Logger, r)
 			w.WriteHeader(http.StatusNoContent)
 		case r.Method == http.MethodHead:
 			w.Header().Set("Retry-After", "1")
@@ -81,6 +82,7 @@ func (h *Hub) PollHandler() http.Handler {
 			http.Error(w, "a poll is a POST", http.StatusMethodNotAllowed)
 		case h.allowOrigin(w, r):
 			if body, ok := h.readPoll(w, r); ok {
+				h.fallback.logPoll(h.cfg.Logger)
 				h.poll(w, r, body)
 			}
 		}
@@ -114,6 +116,8 @@ func (h *Hub) readPoll(w http.ResponseWriter, r *http.Request) (body pollRequest
 
 // poll answers a poll when there is news, or when its time is over.
 func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
+	// Over HTTP/2, the WriteTimeout of the application's server would end the poll while it waits.
+	http.NewResponseController(w).SetWriteDeadline(time.Now().Add(maxPollWait + pollBodyTime))
 	t := &poll{news: make(chan struct{}, 1), over: make(chan struct{})}
 	revocations := h.revoked.count.Load()
 	p := h.newPage(r)

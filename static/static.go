@@ -184,20 +184,31 @@ func Handler() http.Handler {
 	})
 }
 
-// serverWriter returns the HTTP server's own ResponseWriter, or nil if a middleware hides it.
+// serverWriter returns the HTTP server's own ResponseWriter, or nil if a middleware hides it. It does not bypass Gin's, because Gin
+// writes a second status after a handler that has not used it.
 func serverWriter(w http.ResponseWriter) http.ResponseWriter {
-	for {
-		wrapper, ok := w.(interface{ Unwrap() http.ResponseWriter })
-		if !ok {
-			break
+	wrapper, wraps := w.(interface{ Unwrap() http.ResponseWriter })
+	if _, isGin := w.(interface{ WriteHeaderNow() }); isGin && wraps {
+		if isServer(wrapper.Unwrap()) {
+			return w
 		}
-		w = wrapper.Unwrap()
-	}
-	// Only a server's writer can set deadlines of its connection. A middleware's without Unwrap cannot.
-	if _, ok := w.(interface{ SetWriteDeadline(time.Time) error }); !ok {
 		return nil
 	}
-	return w
+	if wraps {
+		return serverWriter(wrapper.Unwrap())
+	}
+	if isServer(w) {
+		return w
+	}
+	return nil
+}
+
+// isServer reports whether w is the HTTP server's own ResponseWriter. That can set deadlines of its connection, and a middleware's
+// without Unwrap cannot.
+func isServer(w http.ResponseWriter) bool {
+	_, wraps := w.(interface{ Unwrap() http.ResponseWriter })
+	_, hasDeadlines := w.(interface{ SetWriteDeadline(time.Time) error })
+	return hasDeadlines && !wraps
 }
 
 // acceptsGzip reports whether the request names gzip as an encoding, with a weight other than 0.

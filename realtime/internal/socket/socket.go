@@ -31,7 +31,7 @@ type Socket struct {
 // Accept upgrades a request. The caller has checked the Origin. If it fails, the request has been answered. The error wraps
 // ErrNoHijack if middleware hides the network connection.
 //
-// If nothing wraps the ResponseWriter, the answer to the upgrade is written together with the first frame.
+// If nothing wraps the ResponseWriter, or middleware compresses responses, the answer to the upgrade is written together with the first frame.
 func Accept(w http.ResponseWriter, r *http.Request, maxMessage int64, subprotocols ...string) (*Socket, error) {
 	h := &hijacker{ResponseWriter: w}
 	ws, err := websocket.Accept(h, r, &websocket.AcceptOptions{

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"runtime"
+	"strings"
 )
 
 // ErrNoHijack is returned if middleware hides the network connection that a socket needs.
@@ -33,13 +35,48 @@ type hijacker struct {
 }
 
 // WriteHeader leaves the answer to an upgrade to conn, which writes it with the first frame: one system call less for each page that
-// reconnects. If middleware wraps the ResponseWriter, it may want to see the status, so the answer is written normally.
+// reconnects. If middleware wraps the ResponseWriter, it may want to see the status, for a log or to renew a cookie. Then the answer
+// is written through it, and flushed, because some wrappers keep the status until the body begins, as Gin's does.
+//
+// Middleware that compresses does not see the status. Its Flush would begin a compressed body, and Echo's writes the status again
+// after the handler.
 func (h *hijacker) WriteHeader(status int) {
-	_, wrapped := h.ResponseWriter.(interface{ Unwrap() http.ResponseWriter })
-	h.deferred = status == http.StatusSwitchingProtocols && !wrapped
-	if !h.deferred {
+	if status != http.StatusSwitchingProtocols {
 		h.ResponseWriter.WriteHeader(status)
+		return
 	}
+	_, wrapped := h.ResponseWriter.(interface{ Unwrap() http.ResponseWriter })
+	h.deferred = !wrapped || mayCompress(h.Header())
+	if h.deferred {
+		return
+	}
+	h.ResponseWriter.WriteHeader(status)
+	_ = tryWrapper(http.NewResponseController(h.ResponseWriter).Flush) // the server's Hijack flushes, too
+}
+
+// mayCompress reports whether middleware has announced that it chooses the encoding of the response.
+func mayCompress(h http.Header) bool {
+	for _, vary := range h.Values("Vary") {
+		if strings.Contains(strings.ToLower(vary), "accept-encoding") {
+			return true
+		}
+	}
+	return false
+}
+
+// tryWrapper calls a method of a ResponseWriter. It returns http.ErrNotSupported if that panics because the ResponseWriter inside
+// lacks the method. Gin's does so if its engine is wrapped by middleware that has only Unwrap, such as that of scs.
+func tryWrapper(method func() error) (err error) {
+	defer func() {
+		switch p := recover().(type) {
+		case nil:
+		case *runtime.TypeAssertionError:
+			err = http.ErrNotSupported
+		default:
+			panic(p)
+		}
+	}()
+	return method()
 }
 
 func (h *hijacker) Hijack() (net.Conn, *bufio.ReadWriter, error) {
@@ -67,7 +104,11 @@ func hijack(w http.ResponseWriter) (nc net.Conn, rw *bufio.ReadWriter, err error
 	err = http.ErrNotSupported
 	for {
 		if h, ok := w.(http.Hijacker); ok {
-			if nc, rw, err = h.Hijack(); err == nil {
+			err = tryWrapper(func() (err error) {
+				nc, rw, err = h.Hijack()
+				return err
+			})
+			if err == nil {
 				return nc, rw, nil
 			}
 		}
@@ -88,4 +129,4 @@ func switchingProtocols(h http.Header) []byte {
 }
 
 // bodyHeaders describe a body, which this answer does not have. Middleware may have set them.
-var bodyHeaders = map[string]bool{"Content-Length": true, "Transfer-Encoding": true}
+var bodyHeaders = map[string]bool{"Content-Encoding": true, "Content-Length": true, "Transfer-Encoding": true}

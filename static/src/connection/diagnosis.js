@@ -4,6 +4,12 @@ const TIMEOUT = 5000; // ms
 const BLOCKED = 2; // failures after which the transport is taken to be the reason
 
 let failures = 0; // connections that ended before their first frame although the server could be reached
+let refusal = 0; // the status of a poll that failed, until the server was told
+
+/** Keeps the status of a failed poll for the server's log. @param {number} status */
+export function noteRefusal(status) {
+	refusal = status;
+}
 
 /** Forgets earlier failures, because a connection has got its first frame. */
 export function forgetFailures() {
@@ -17,8 +23,11 @@ export function forgetFailures() {
  * transport does not get through
  */
 export async function diagnose(base) {
+	const headers = refusal ? { "Lockstep-Refused": String(refusal) } : undefined;
+	refusal = 0;
 	const response = await fetch(new URL("poll", base), {
 		method: "HEAD",
+		headers,
 		cache: "no-store",
 		redirect: "manual",
 		signal: AbortSignal.timeout(TIMEOUT),

@@ -1,5 +1,7 @@
 // Long polling, for networks through which WebSockets do not get. It takes over after two of them failed.
 
+import { noteRefusal } from "./diagnosis.js";
+
 const KEY = "lockstep:poll"; // in the tab's storage: until when long polling replaces WebSockets
 const AGAIN = 600000; // ms after which a WebSocket is tried again
 const WAIT = 15000; // ms that the server waits for news
@@ -127,6 +129,7 @@ class Poll {
 			redirect: "manual",
 			signal,
 		});
+		if (!response.ok) noteRefusal(response.status);
 		return response.ok ? response.json() : null;
 	}
 
