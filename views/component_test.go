@@ -163,7 +163,6 @@ func TestMistakesNameTheFix(t *testing.T) {
 		{try(t.Context(), Summary), "component cart.summary on a page without the middleware"},
 		{try(t.Context(), views.Value(Count)), "value cart.count on a page without the middleware"},
 		{try(t.Context(), views.Object(Carts.Ref("a"))), "views.Object of a cart on a page without the middleware"},
-		{try(t.Context(), views.Script()), "views.Script on a page without the middleware"},
 		{inCart(views.Form(Add, "/x", views.FormAttrs(templ.Attributes{"Method": "get"}))), "attribute method is set by views.Form"},
 		{inOddity(SharedWithMine), "component odd.grumpy depends on the viewer, but is inside component odd.shared_with_mine, whose HTML viewers share: make that one PerViewer"},
 		{inOddity(SharedWithObject), "views.Object of a stock inside component odd.shared_with_object: viewers share the HTML of that component, and some may not see the object. Make the component PerViewer"},

@@ -15,13 +15,14 @@ import (
 //
 // With JavaScript, the message of a submit appears only in the tab that has sent it. That needs [Script] earlier in the page.
 //
-// Flash cannot be inside of a component, because the message belongs to one visitor and one load of the page.
+// Flash cannot be inside of a component, because the message belongs to one visitor and one load of the page. On a page that is
+// rendered without package web, it writes nothing, and a message waits for the next page that can show it.
 func Flash() templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		f := frameOf(ctx)
 		switch {
 		case f.page == nil:
-			return errors.New("views.Flash on a page without the middleware: put live.Middleware of package web before its handler")
+			return nil
 		case f.within != nil:
 			return errors.New("views.Flash inside " + f.within.String() + ": put it into the layout of the page, outside of all components")
 		}

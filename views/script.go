@@ -3,7 +3,6 @@ package views
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"io"
 
 	"github.com/a-h/templ"
@@ -11,11 +10,13 @@ import (
 
 // Script loads the client, a module script and a small stylesheet. Write it in the page's <head>. If there is a templ.WithNonce, both
 // have its nonce. Script passes the page's build to the client in a <meta> element, and likewise its language, translations and sealed visitor.
+//
+// On a page that is rendered without package web, Script writes nothing. So live pages can share their layout with other pages.
 func Script() templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		page := frameOf(ctx).page
 		if page == nil {
-			return errors.New("views.Script on a page without the middleware: put live.Middleware of package web before its handler")
+			return nil
 		}
 		page.hasScript = true
 		base, nonce := templ.EscapeString(page.Static), optionalAttribute("nonce", templ.GetNonce(ctx))
