@@ -78,6 +78,7 @@ func TestR47_NothingIsCarriedOutAfterTheRefusal(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {
 		h := open(t, w)
 		token := h.token("raw", "", cart("a"), tN)
+		h.pollWith("") // the first poll is logged
 		for name, commands := range map[string]string{
 			"invalid commands": repeated("0", 3000) + "," + string(subscribeFrame(1, "s", token)),
 			"pings":            repeated(`{"t":"ping"}`, 3000) + "," + string(subscribeFrame(1, "s", token)),
@@ -189,7 +190,7 @@ func TestLogSaysHowManyEqualLinesItLeftOut(t *testing.T) {
 		h.pollWith(subscribeAll(100, token))
 		time.Sleep(time.Minute)
 		h.pollWith(subscribeAll(1, token))
-		if h.log.count("\n") != 4 || h.log.count("omitted=97") != 1 {
+		if h.log.count("a policy failed") != 4 || h.log.count("omitted=97") != 1 {
 			t.Errorf("the log of 101 failures should have four lines and count the other 97:\n%.1000s", h.log)
 		}
 	})
