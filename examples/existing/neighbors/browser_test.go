@@ -52,12 +52,11 @@ func TestBrowserValidatesUploadsAndFollows(t *testing.T) {
 			page.WaitText("[data-ls-error=topic]", "Enter at least three letters.")
 			page.Type("[name=topic]", "ea")
 			page.WaitText("[data-ls-error=topic]", "")
-			page.Bool(`{
+			page.Bool(`(() => {
 				const chosen = new DataTransfer();
 				chosen.items.add(new File(["green"], "menu.txt"));
 				document.querySelector("[name=notes]").files = chosen.files;
-				true
-			}`)
+			})()`)
 			page.Click("button")
 			page.WaitText("h1", "ada in lobby: tea with menu.txt")
 			if log := s.log.String(); strings.Contains(log, "no request for a socket has arrived") != test.polls || strings.Contains(log, "uses long polling") != test.polls {

@@ -47,7 +47,8 @@ type stack func(handlers) http.Handler
 func openSite(t *testing.T, route stack, show web.PageFunc) *site {
 	s := &site{}
 	rt := runtimetest.OpenConfig(t, runtime.Config{
-		Types: []actors.AnyType{Rooms},
+		Types:  []actors.AnyType{Rooms},
+		Logger: slog.New(slog.DiscardHandler),
 		Policy: actors.Rules(Rooms.Readers(isUser), SetTopic.Senders(func(ctx context.Context, room string, _ Change) error {
 			return isUser(ctx, room)
 		})),
@@ -89,7 +90,8 @@ func isUser(ctx context.Context, _ string) error { return actors.AllowIf(userOf(
 // user returns a visitor who has signed in.
 func (s *site) user(name string) *webtest.Visitor {
 	v := s.Visitor()
-	v.Header.Set("Cookie", "user="+name)
+	address, _ := url.Parse(s.URL("/")) // httptest has made it
+	v.Client().Jar.SetCookies(address, []*http.Cookie{{Name: "user", Value: name}})
 	return v
 }
 

@@ -1,0 +1,65 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"os"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+func openLockstep(ctx context.Context, db store.Store) (*runtime.Runtime, *web.Live, error) {
+	rt, err := runtime.Open(ctx, db, runtime.Config{
+		Types:           []actors.AnyType{Tasks},
+		Policy:          policy,
+		InstallTriggers: true,
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	live, err := web.New(rt, web.Config{
+		Keys: [][]byte{[]byte(os.Getenv("SECRET_KEY"))},
+		Identify: func(r *http.Request) web.Identity {
+			return web.Identity{Principal: userOf(r.Context())}
+		},
+	})
+	return rt, live, err
+}
+
+// serve runs until ctx ends or a part fails. It stops the server first, then the open pages, then the runtime.
+func serve(ctx context.Context, server *http.Server, rt *runtime.Runtime, live *web.Live) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	stopRuntime := start(rt.Run, stop)
+	stopPages := start(live.Run, stop)
+	waitForServer := start(func(context.Context) error { return server.ListenAndServe() }, stop)
+	<-ctx.Done()
+
+	limit, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	defer cancel()
+	shutdownErr := server.Shutdown(limit)
+	serveErr := waitForServer()
+	if errors.Is(serveErr, http.ErrServerClosed) {
+		serveErr = nil
+	}
+	return errors.Join(serveErr, shutdownErr, stopPages(), stopRuntime())
+}
+
+// start calls run in a goroutine, and ended after it. The returned function cancels run and waits for its error.
+func start(run func(context.Context) error, ended func()) func() error {
+	ctx, cancel := context.WithCancel(context.Background())
+	result := make(chan error, 1)
+	go func() {
+		result <- run(ctx)
+		ended()
+	}()
+	return func() error {
+		cancel()
+		return <-result
+	}
+}
