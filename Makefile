@@ -1,28 +1,39 @@
 # The commands people run; CI runs the same ones.
 
-.PHONY: run test race crash newest full browser client bench bench-peers verify lint generate fuzz mutate screenshot
+.PHONY: run test race crash newest latest full browser client bench bench-peers verify tidy lint generate fuzz mutate screenshot
 
 run: ## the shop, on an SQLite file in this folder: http://127.0.0.1:8080
 	go run ./examples/shop
+
+# folders_with FILE lists the folders that have such a file, except those that the go command ignores.
+folders_with = $(sort $(patsubst %/$(1),%,$(shell find . \( -name .git -o -name node_modules -o -name testdata -o -name '_*' \) -prune -o -name $(1) -print)))
+MODULES = $(call folders_with,go.mod)
+# In each of these folders, the pattern "work" matches all packages of the workspace's modules.
+WORKSPACES = $(call folders_with,go.work)
+# each FOLDERS,COMMAND runs a command in each folder, and fails at the end if one has failed.
+each = status=0; for folder in $(1); do (cd $$folder && $(2)) || { echo "failed in $$folder" >&2; status=1; }; done; exit $$status
 
 # Packages that are tested at the same time. Most of the time they wait for databases and browsers.
 PARALLEL ?= 8
 # The go command starts packages in the order of its arguments. With the longest first, none runs alone at the end.
 LONGEST = ./static ./runtime ./examples/shop ./runtime/store/mysql ./runtime/store/postgres ./web/webtest ./web/dashboard \
-	./runtime/field ./runtime/crash ./livequery ./cmd/... ./web ./web/files/s3
-PACKAGES ?= $(LONGEST) ./...
+	./runtime/field ./runtime/crash ./runtime/model ./livequery ./cmd/... ./web ./web/files/s3
 # "make verify" runs vet. Some tests wait on three databases at once.
 TESTFLAGS = -vet=off -parallel 3 -timeout 45m
 test: ## all tests; those that need a browser or a server which is not there are skipped with a message
+ifdef PACKAGES
 	go test -p $(PARALLEL) $(TESTFLAGS) $(PACKAGES)
+else
+	@$(call each,$(WORKSPACES),go test -p $(PARALLEL) $(TESTFLAGS) $$([ $$folder != . ] || echo $(LONGEST)) work)
+endif
 
 # Browsers, other processes and the suites of the servers are too slow for the race detector.
-SLOW = '/lockstep$$|/(static|cmd|examples|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
+SLOW = '^hello$$|/lockstep$$|/(static|cmd|examples|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
 RACEFLAGS ?= -short
 race: ## the packages with concurrency under the race detector, with fewer random rounds
-	go test -race $(UNWATCHED) -p 4 $(TESTFLAGS) $(RACEFLAGS) $$(go list $(PACKAGES) | grep -vE $(SLOW))
+	go test -race $(UNWATCHED) -p 4 $(TESTFLAGS) $(RACEFLAGS) $$(go list $(or $(PACKAGES),$(LONGEST) work) | grep -vE $(SLOW)) $(if $(PACKAGES),,./examples/internal/neighbors)
 
 CRASH ?= 2m
 CRASH_ON ?= sqlite postgres mysql
@@ -33,14 +44,18 @@ NEWEST ?= /tmp/lockstep-newest
 newest: ## the tests of the server databases on the newest MySQL and PostgreSQL, which .ci/newest downloads into the folder NEWEST
 	eval "$$(.ci/newest $(NEWEST))" && go test -p 1 -count=1 -timeout 0 ./runtime/store/mysql ./runtime/store/postgres ./runtime/field ./runtime/crash ./runtime/upgrade
 
+latest: ## the tests with the latest version of each dependency, in a copy of the tree; go.mod names the oldest versions
+	.ci/latest $(MAKE) test
+
 full: CRASH = 1h
 full: FUZZTIME = 10m
-full: ## a night's work: every case at the size it states, CRASH on each database, each benchmark once, each fuzz target for FUZZTIME
-	LOCKSTEP_TEST_FULL=1 go test -p 1 -count=1 -timeout 0 ./...
+full: ## a night's work: every case at the size it states, CRASH on each database, each benchmark once, each fuzz target for FUZZTIME, the latest dependencies
+	LOCKSTEP_TEST_FULL=1 $(MAKE) test PARALLEL=1 TESTFLAGS='-count=1 -timeout 0'
 	$(MAKE) race RACEFLAGS='-count=1 -timeout 0'
 	$(MAKE) crash CRASH=$(CRASH) CRASH_ON="$(CRASH_ON)"
 	$(MAKE) bench BENCHTIME=1x
 	$(MAKE) fuzz FUZZTIME=$(FUZZTIME)
+	$(MAKE) latest
 	$(MAKE) newest
 
 browser: ## only what drives a real Chromium, Firefox or WebKit, which must be there
@@ -52,7 +67,7 @@ client: ## what the browser client is checked with, from npm, and then its types
 
 BENCHTIME ?= 1s
 bench: ## the benchmarks, and workflows side by side with DBOS and River; BENCHTIME=1x just proves that they run
-	go test -run '^$$' -bench . -benchtime $(BENCHTIME) ./...
+	go test -run '^$$' -bench . -benchtime $(BENCHTIME) work
 	go -C examples/bench run ./workflows $(if $(filter 1x,$(BENCHTIME)),-workflows 64 -rounds 1)
 
 bench-peers: ## fan-out, memory and storms side by side with centrifuge and Datastar, morphs in Chromium with Turbo's, and live queries and the whole loop on PostgreSQL; ARGS=-quick for a minute
@@ -65,9 +80,9 @@ FUZZTIME ?= 10s
 # Where the time ends at a bad moment the go command takes its own deadline for a failure, without an input: once more, then.
 fuzz: ## each fuzz target for FUZZTIME
 	@set -e; for pkg in $$(grep -rl --include='*_test.go' '^func Fuzz' . | xargs dirname | sort -u); do \
-		for target in $$(go test -list '^Fuzz' $$pkg | grep '^Fuzz' || true); do \
+		for target in $$(go -C $$pkg test -list '^Fuzz' | grep '^Fuzz' || true); do \
 			echo "fuzz $$pkg $$target"; \
-			fuzz="go test -run ^$$ -fuzz ^$$target$$ -fuzztime $(FUZZTIME) $$pkg"; \
+			fuzz="go -C $$pkg test -run ^$$ -fuzz ^$$target$$ -fuzztime $(FUZZTIME)"; \
 			out=$$($$fuzz 2>&1) && echo "$$out" || { echo "$$out"; \
 				echo "$$out" | grep -q '^    context deadline exceeded$$' && $$fuzz || exit 1; }; \
 		done; \
@@ -83,22 +98,20 @@ screenshot: ## the README's pictures, taken from the running shop; takes seven m
 generate: ## templates to Go, and the browser client's modules to the files that are served
 	go tool templ generate
 	go tool templ generate -path cmd/lockstep/_starter/myapp
-	go generate ./static
+	@$(call each,$(WORKSPACES),go generate work)
+
+tidy: ## go mod tidy in each module, also after a change of the library's go.mod
+	@$(call each,$(MODULES),go mod tidy)
 
 lint: ## golangci-lint, Biome and tsc on the files that were added after 88dba65; PACKAGES=./web/... for some
 	@.ci/lint $(PACKAGES)
 
-verify: ## what a reviewer would ask first: formatting, vet, linters, SQL grammar, modernizers, tidy modules, generated files, compatibility with the releases
+verify: ## what a reviewer would ask first: formatting, vet, linters, modernizers, tidy modules, generated files, compatibility with the releases
 	@test -z "$$(gofmt -l . | tee /dev/stderr)"
-	go vet ./...
+	@$(call each,$(WORKSPACES),go vet work)
 	.ci/lint
-	go -C runtime/store/mysql/grammar test ./...
-	@test -z "$$(go fix -diff ./... 2>/dev/null | tee /dev/stderr)"
-	go mod tidy -diff
-	go -C examples/hello mod tidy -diff
-	go -C examples/bench mod tidy -diff
-	go -C .ci/apidiff mod tidy -diff
-	go -C .ci/golangci mod tidy -diff
+	@$(call each,$(WORKSPACES),test -z "$$(go fix -diff work 2>/dev/null | tee /dev/stderr)")
+	@$(call each,$(MODULES),go mod tidy -diff)
 	@before=$$(git ls-files -z '*_templ.go' static/dist | xargs -0 sha256sum); $(MAKE) -s generate >/dev/null 2>&1; \
 	after=$$(git ls-files -z '*_templ.go' static/dist | xargs -0 sha256sum); \
 	test "$$before" = "$$after" || { echo "generated files are out of date: commit what make generate writes" >&2; exit 1; }

@@ -74,6 +74,9 @@ var arrows = map[string][]string{
 	"static/internal":           {},
 	"cmd":                       {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "cmd/"},
 	"examples":                  {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "examples/"},
+
+	"internal/spantest":           {},
+	"runtime/internal/servertest": {"runtime/store/storetest"},
 }
 
 // engine are the packages below runtime/internal. Each may import those before it, as the table in docs/internals/architecture.md says.
@@ -105,15 +108,15 @@ var forbidden = map[string][]string{
 // drivers may be imported only below the folder named.
 var drivers = map[string]string{
 	"modernc.org/sqlite":              "runtime/store/sqlite examples cmd",
-	"github.com/jackc/pgx":            "runtime/store/postgres examples cmd",
-	"github.com/go-sql-driver/mysql":  "runtime/store/mysql",
+	"github.com/jackc/pgx":            "runtime/store/postgres runtime/internal/servertest examples cmd",
+	"github.com/go-sql-driver/mysql":  "runtime/store/mysql runtime/internal/servertest",
 	"github.com/prometheus":           "metrics",
-	"go.opentelemetry.io":             "runtime web",
+	"go.opentelemetry.io":             "runtime web internal/spantest",
 	"github.com/nats-io":              "runtime/bus/nats",
 	"github.com/redis":                "runtime/bus/redis",
 	"github.com/coder/websocket":      "realtime web cmd static/firefoxtest", // its protocol runs over a socket
 	"golang.org/x/crypto":             "realtime/wire cmd",
-	"github.com/evanw/esbuild":        "static/build static/internal/webkittest",
+	"github.com/evanw/esbuild":        "static/build",
 	"github.com/minio":                "web/files/s3",
 	"github.com/gorilla/securecookie": "web examples",
 	"github.com/go-chi/chi":           "web examples cmd",
@@ -129,7 +132,7 @@ type listed struct {
 
 func listPackages(t *testing.T) (all []listed) {
 	t.Helper()
-	out, err := exec.Command("go", "list", "-e", "-json=ImportPath,Imports,Deps", "./...").Output()
+	out, err := exec.Command("go", "list", "-e", "-json=ImportPath,Imports,Deps", "work").Output()
 	if err != nil {
 		t.Fatalf("go list: %v", err)
 	}
@@ -141,7 +144,9 @@ func listPackages(t *testing.T) (all []listed) {
 		} else if err != nil {
 			t.Fatal(err)
 		}
-		all = append(all, p)
+		if _, mine := ours(p.ImportPath); mine { // examples/hello has the module path of an application
+			all = append(all, p)
+		}
 	}
 	if len(all) < 5 {
 		t.Fatalf("go list knows only %d packages", len(all))

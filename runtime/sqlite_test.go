@@ -14,12 +14,9 @@ import (
 // inSQLite is in memory unless a test needs durability. It uses the clock of this process.
 var inSQLite = &database{
 	name: "sqlite", durabilityWarning: "in memory", statements: 18, ownsTransactions: true, locks: true, writeLimit: 2 * time.Second,
-	missing: func() error { return nil },
-	clean:   func(int) error { return nil },
 	begin: func(ctx context.Context, db store.Store, f func(ctx context.Context, tx appTx) error) error {
 		return db.(*sqlite.Store).Write(ctx, func(ctx context.Context, tx *sql.Tx) error { return f(ctx, sqlAppTx{tx, sqlite.Tx}) })
 	},
-	drop: func() {},
 	open: func(t testing.TB, _, n int, durable bool) (stores []store.Store) {
 		path := ":memory:"
 		if durable {

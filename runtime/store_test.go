@@ -2,7 +2,6 @@ package runtime_test
 
 import (
 	"context"
-	"hash/fnv"
 	"os"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/internal/servertest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -34,10 +34,8 @@ type database struct {
 	writeLimit time.Duration
 	// statements is the maximum number of statements of a warm call.
 	statements int64
-	// missing returns an error if there is no server. clean empties the databases up to number n. drop runs after all tests.
-	missing func() error
-	clean   func(n int) error
-	drop    func()
+	// server is nil for SQLite.
+	server *servertest.Server
 
 	// State of the running test:
 	opened int           // databases
@@ -74,11 +72,9 @@ func (d *database) scale(n int) int {
 // the tests, selected by their names.
 func onEach(t *testing.T, test func(t *testing.T)) {
 	t.Helper()
-	for i, d := range databases {
+	for _, d := range databases {
 		t.Run(d.name, func(t *testing.T) {
-			if !sampled(t.Name(), i) {
-				t.Skip("not in the sample of tests that run on a server; LOCKSTEP_TEST_FULL=1 runs them all")
-			}
+			skipOutsideSample(t, d)
 			on(t, d, test)
 		})
 	}
@@ -92,23 +88,17 @@ func onlyOn(t *testing.T, d *database, test func(t *testing.T)) {
 
 func on(t *testing.T, d *database, test func(t *testing.T)) {
 	t.Helper()
-	if err := d.missing(); err != nil {
-		if os.Getenv("LOCKSTEP_TEST_REQUIRE_"+strings.ToUpper(d.name)) == "1" {
-			t.Fatalf("%s is required: %v", d.name, err)
-		}
-		t.Skipf("no server, see LOCKSTEP_TEST_%s: %v", strings.ToUpper(d.name), err)
+	defer func() { d.opened, d.clocks = 0, nil }()
+	if d.server != nil {
+		d.server.Require(t)
+		defer func() {
+			if err := d.server.Empty(d.opened); err != nil {
+				t.Errorf("empty the databases for the next test: %v", err)
+			}
+		}()
 	}
-	defer func() {
-		if err := d.clean(d.opened); err != nil {
-			t.Errorf("empty the databases for the next test: %v", err)
-		}
-		d.opened, d.clocks = 0, nil
-	}()
 	test(t)
 }
-
-// Each server runs one in sampleOf tests.
-const sampleOf = 3
 
 // slowOnServers are tests that check the runtime's own timing with thousands of statements. They are in no server's sample.
 var slowOnServers = []string{
@@ -120,16 +110,16 @@ var slowOnServers = []string{
 	"TestG34_ActorsExpireOnlyIfConfigured",
 }
 
-func sampled(name string, database int) bool {
-	if database == 0 || os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		return true
+func skipOutsideSample(t *testing.T, d *database) {
+	t.Helper()
+	if d.server == nil {
+		return
 	}
-	if test, _, _ := strings.Cut(name, "/"); slices.Contains(slowOnServers, test) {
-		return false
+	test, _, _ := strings.Cut(t.Name(), "/")
+	if slices.Contains(slowOnServers, test) && os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
+		t.Skip("slow on a server; LOCKSTEP_TEST_FULL=1 runs it")
 	}
-	h := fnv.New32a()
-	h.Write([]byte(name[:strings.LastIndex(name, "/")]))
-	return (int(h.Sum32()>>8)+database)%sampleOf == 0
+	d.server.SkipOutsideSample(t)
 }
 
 // openStore opens a fresh database.

@@ -9,27 +9,26 @@ import (
 	"testing"
 	"time"
 
-	sdktrace "go.opentelemetry.io/otel/sdk/trace"
-	"go.opentelemetry.io/otel/sdk/trace/tracetest"
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/spantest"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
 // traced gives a configuration a tracer whose spans can be read.
-func traced(cfg runtime.Config) (runtime.Config, *tracetest.InMemoryExporter) {
-	spans := tracetest.NewInMemoryExporter()
-	cfg.Tracer = sdktrace.NewTracerProvider(sdktrace.WithSyncer(spans))
+func traced(cfg runtime.Config) (runtime.Config, *spantest.Recorder) {
+	spans := &spantest.Recorder{}
+	cfg.Tracer = spans
 	return cfg, spans
 }
 
 // spanOf waits for the n-th ended span of that name.
-func spanOf(t *testing.T, spans *tracetest.InMemoryExporter, name string, n int) (found tracetest.SpanStub) {
+func spanOf(t *testing.T, spans *spantest.Recorder, name string, n int) (found spantest.Span) {
 	t.Helper()
 	eventually(t, "span "+name, func() bool {
 		left := n
-		for _, s := range spans.GetSpans() {
+		for _, s := range spans.Ended() {
 			if s.Name == name {
 				if left == 0 {
 					found = s
@@ -43,7 +42,7 @@ func spanOf(t *testing.T, spans *tracetest.InMemoryExporter, name string, n int)
 	return found
 }
 
-func expectChild(t *testing.T, of, child tracetest.SpanStub) {
+func expectChild(t *testing.T, of, child spantest.Span) {
 	t.Helper()
 	if child.Parent.SpanID() != of.SpanContext.SpanID() || child.SpanContext.TraceID() != of.SpanContext.TraceID() {
 		t.Errorf("%s of trace %s has the parent %s; want %s of trace %s", child.Name, child.SpanContext.TraceID(), child.Parent.SpanID(), of.SpanContext.SpanID(), of.SpanContext.TraceID())
@@ -144,7 +143,7 @@ func TestCommitActionSpansBelongToTheirTurn(t *testing.T) {
 		expectChild(t, turn, spanOf(t, spans, "action enter", attempt))
 		expectChild(t, turn, spanOf(t, spans, "action check", attempt))
 	}
-	if check := spanOf(t, spans, "action check", 0); check.Status.Description != "*errors.errorString" || len(check.Events) > 0 {
+	if check := spanOf(t, spans, "action check", 0); check.Status != "*errors.errorString" || len(check.Events) > 0 {
 		t.Errorf("the failed action's span has the status %+v", check.Status)
 	}
 	var ran []string
@@ -169,7 +168,7 @@ func TestNothingIsTracedWithoutATracer(t *testing.T) {
 		})
 		db := openStore(t)
 		rt := start(t, db, config(p))
-		ctx, end := sdktrace.NewTracerProvider().Tracer("test").Start(t.Context(), "application")
+		ctx, end := new(spantest.Recorder).Tracer("test").Start(t.Context(), "application")
 		defer end.End()
 		m, err := p.write.Tell(ctx, rt, p.Ref("a"), "x")
 		if err != nil {

@@ -7,10 +7,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"regexp"
-	"strings"
 	"testing"
-
-	"github.com/alexedwards/scs/v2"
 
 	"github.com/lockstep-go/lockstep/static"
 )
@@ -139,71 +136,6 @@ func TestRangesAndRevalidationApplyToTheChosenEncoding(t *testing.T) {
 		}
 		if head, none := get(http.MethodHead); head.StatusCode != http.StatusOK || len(none) != 0 || head.Header.Get("ETag") != etag {
 			t.Errorf("%s: HEAD is answered with %d, %v", accept, head.StatusCode, head.Header)
-		}
-	}
-}
-
-// A proxy that stored a public response with a cookie would give one visitor's session to others.
-func TestFilesHaveNoCookiesBehindASessionMiddleware(t *testing.T) {
-	sessions := scs.New()
-	visit := func(next http.Handler) http.Handler { // creates a session for each new visitor
-		return sessions.LoadAndSave(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			http.SetCookie(w, &http.Cookie{Name: "seen", Value: "1"})
-			sessions.Put(r.Context(), "cart", "new")
-			next.ServeHTTP(w, r)
-		}))
-	}
-	page := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { io.WriteString(w, "page") })
-	if response, _ := request(t, visit(page), http.MethodGet, "/"); len(response.Cookies()) != 2 {
-		t.Fatalf("the middleware sets the cookies %v on a page, want two", response.Cookies())
-	}
-	for _, path := range []string{current("lockstep.js"), current("lockstep.css"), "/old/lockstep.js"} {
-		for _, method := range []string{http.MethodGet, http.MethodHead} {
-			response, _ := request(t, visit(static.Handler()), method, path)
-			h := response.Header
-			if len(response.Cookies()) != 0 || h.Get("Vary") != "Accept-Encoding" || !strings.HasPrefix(h.Get("Cache-Control"), "public, ") {
-				t.Errorf("%s %s: %v", method, path, h)
-			}
-		}
-	}
-}
-
-// buffer is a middleware's writer without an Unwrap method.
-type buffer struct {
-	http.ResponseWriter
-	status int
-	body   bytes.Buffer
-}
-
-func (b *buffer) WriteHeader(status int)            { b.status = status }
-func (b *buffer) Write(p []byte) (n int, err error) { return b.body.Write(p) }
-
-func buffered(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		b := &buffer{ResponseWriter: w, status: http.StatusOK}
-		next.ServeHTTP(b, r)
-		w.WriteHeader(b.status)
-		w.Write(b.body.Bytes())
-	})
-}
-
-func TestFilesArePrivateIfAMiddlewareCanAddCookiesLater(t *testing.T) {
-	sessions := scs.New()
-	visit := func(next http.Handler) http.Handler {
-		return sessions.LoadAndSave(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			sessions.Put(r.Context(), "cart", "new")
-			next.ServeHTTP(w, r)
-		}))
-	}
-	for name, h := range map[string]http.Handler{
-		"the buffer is inside":  visit(buffered(static.Handler())),
-		"the buffer is outside": buffered(visit(static.Handler())),
-	} {
-		for path, caching := range map[string]string{current(entryPath): "private, max-age=31536000, immutable", "/old/lockstep.js": "private, no-cache"} {
-			response, body := request(t, h, http.MethodGet, path)
-			if got := response.Header.Get("Cache-Control"); !strings.HasPrefix(got, caching) || response.StatusCode != 200 || len(body) == 0 {
-				t.Errorf("%s: %s has %d bytes and Cache-Control %q, want %q", name, path, len(body), got, caching)
-			}
 		}
 	}
 }

@@ -13,10 +13,9 @@ import (
 
 	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
-	sdktrace "go.opentelemetry.io/otel/sdk/trace"
-	"go.opentelemetry.io/otel/sdk/trace/tracetest"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/spantest"
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/views/testdata/fixture"
 	"github.com/lockstep-go/lockstep/web"
@@ -111,9 +110,9 @@ func TestServeMuxWorksAloneAndInsideOfChi(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				spans, rt := tracetest.NewSpanRecorder(), newFake(fixture.Carts)
+				spans, rt := &spantest.Recorder{}, newFake(fixture.Carts)
 				live := newLive(t, rt, func(cfg *web.Config) {
-					cfg.BasePath, cfg.Tracer = c.prefix+"/lockstep", sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(spans))
+					cfg.BasePath, cfg.Tracer = c.prefix+"/lockstep", spans
 				})
 				mux := http.NewServeMux()
 				mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler()))
@@ -136,7 +135,7 @@ func TestServeMuxWorksAloneAndInsideOfChi(t *testing.T) {
 				post(t, routes, c.prefix+"/add", "", nil)
 				var names []string
 				for _, span := range spans.Ended() {
-					names = append(names, span.Name())
+					names = append(names, span.Name)
 				}
 				if got, want := fmt.Sprintf("%q", names), `["GET /cart/{cart}" "GET /cart/{cart}" "POST /add"]`; got != want {
 					t.Errorf("the spans are %s, want %s", got, want)

@@ -2,62 +2,21 @@ package webtest_test
 
 import (
 	"errors"
-	"flag"
 	"fmt"
-	"os"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"pgregory.net/rapid"
-
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
 // C1, C2, C3: whatever happens to commits, notifications, frames, connections and processes, each page ends like a new GET by the same
 // visitor. A failure prints the shortest schedule that fails. Keep it: put it into a file of testdata/schedules.
 //
-// Search longer with: go test ./web/webtest -run TestC3_RandomSchedulesEndLikeANewGET -timeout 0 -rapid.checks=100000
+// Search longer with LOCKSTEP_TEST_SCHEDULES=100000.
 func TestC3_RandomSchedulesEndLikeANewGET(t *testing.T) {
-	checks := flag.Lookup("rapid.checks")
-	switch {
-	case checks.Value.String() != checks.DefValue:
-	case os.Getenv("LOCKSTEP_TEST_FULL") == "1":
-		setFlag(t, "rapid.checks", "5000")
-	case testing.Short():
-		setFlag(t, "rapid.checks", "10")
-	default:
-		setFlag(t, "rapid.checks", "300")
-	}
-	checkProperty(t, func(rt *rapid.T) {
-		s := drawSchedule(rt)
-		if err := playToHeadless(t, s); err != nil {
-			rt.Fatalf("%v\nafter\n%v", err, s)
-		}
-	})
-}
-
-// checkProperty runs rapid from the test's seed, unless -rapid.seed names another one.
-func checkProperty(t *testing.T, property func(*rapid.T)) {
-	t.Helper()
-	if flag.Lookup("rapid.seed").Value.String() == "0" {
-		setFlag(t, "rapid.seed", fmt.Sprint(seedtest.Seed(t)))
-	}
-	setFlag(t, "rapid.nofailfile", "true")
-	setFlag(t, "rapid.shrinktime", "10s")
-	rapid.Check(t, property)
-}
-
-func setFlag(t *testing.T, name, value string) {
-	t.Helper()
-	f := flag.Lookup(name)
-	before := f.Value.String()
-	if err := f.Value.Set(value); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { f.Value.Set(before) })
+	search(t, rounds(t, "LOCKSTEP_TEST_SCHEDULES", 300, 5000), drawSchedule, func(s schedule) error { return playToHeadless(t, s) })
 }
 
 // C3: the schedules of testdata/schedules, each of which once found a fault or covers a rule.

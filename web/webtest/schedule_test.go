@@ -2,6 +2,7 @@ package webtest_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -9,8 +10,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"pgregory.net/rapid"
 
 	"github.com/lockstep-go/lockstep/web/webtest/testdata/board"
 )
@@ -87,35 +86,36 @@ var (
 )
 
 // drawSchedule returns a random schedule. Most are short, because a fault usually needs only a few steps in the right order.
-func drawSchedule(t *rapid.T) schedule {
-	kinds := rapid.SliceOfNDistinct(rapid.SampledFrom(trouble), 0, 3, rapid.ID).Draw(t, "trouble")
+func drawSchedule(r *rand.Rand) (s schedule) {
+	kinds := someOf(r, 3, trouble...)
 	if slices.Contains(kinds, "freeze") {
 		kinds = append(kinds, "thaw")
 	}
-	commits := rapid.SampledFrom([][]string{{"set"}, {"put", "put", "move", "take"}, {"set", "put", "put", "take"}}).Draw(t, "commits")
+	commits := oneOf(r, []string{"set"}, []string{"put", "put", "move", "take"}, []string{"set", "put", "put", "take"})
 	kinds = append(slices.Repeat(commits, len(kinds)/2+1), kinds...)
-	two := rapid.Bool().Draw(t, "two processes")
-	longest := rapid.SampledFrom([]int{8, 8, 8, 30}).Draw(t, "longest")
-	s := schedule(rapid.SliceOfN(rapid.Custom(func(t *rapid.T) string { return drawStep(t, kinds, two) }), 2, longest).Draw(t, "schedule"))
-	// The first commit of an actor makes pages subscribe again, which repairs what went wrong before.
-	if rapid.Bool().Draw(t, "prepared") {
-		s = slices.Insert(s, 0, "set a rows 2", "wait 700")
+	if oneOf(r, false, true) {
+		s = append(s, "poll "+oneOf(r, pageIDs...))
 	}
 	// A hurried run cannot be repeated exactly. In the longest pause, a page polls twice.
-	if pace := rapid.SampledFrom([]string{"", "", "pause 150", "pause 3500", "hurry"}).Draw(t, "pace"); pace != "" {
-		s = slices.Insert(s, 0, pace)
+	if pace := oneOf(r, "", "", "pause 150", "pause 3500", "hurry"); pace != "" {
+		s = append(s, pace)
 	}
-	if polls := rapid.SliceOfNDistinct(rapid.SampledFrom(pageIDs), 0, 1, rapid.ID).Draw(t, "polls"); len(polls) > 0 {
-		s = slices.Insert(s, 0, "poll "+polls[0])
+	// The first commit of an actor makes pages subscribe again, which repairs what went wrong before.
+	if oneOf(r, false, true) {
+		s = append(s, "set a rows 2", "wait 700")
+	}
+	twoProcesses := oneOf(r, false, true)
+	for range between(r, 2, oneOf(r, 8, 8, 8, 30)) {
+		s = append(s, drawStep(r, kinds, twoProcesses))
 	}
 	return s
 }
 
-func drawStep(t *rapid.T, kinds []string, two bool) string {
-	verb := rapid.SampledFrom(kinds).Draw(t, "verb")
+func drawStep(r *rand.Rand, kinds []string, twoProcesses bool) string {
+	verb := oneOf(r, kinds...)
 	words := []any{verb}
-	draw := func(from []string) { words = append(words, rapid.SampledFrom(from).Draw(t, "name")) }
-	number := func(least, most int) { words = append(words, rapid.IntRange(least, most).Draw(t, "number")) }
+	draw := func(from []string) { words = append(words, oneOf(r, from...)) }
+	number := func(least, most int) { words = append(words, between(r, least, most)) }
 	shelf := func() { draw([]string{"a", "a", "a", "b", "c"}) } // every page shows a
 	switch verb {
 	case "set":
@@ -132,11 +132,11 @@ func drawStep(t *rapid.T, kinds []string, two bool) string {
 	case "destroy":
 		shelf()
 	case "show":
-		for _, id := range rapid.SliceOfNDistinct(rapid.SampledFrom(shelfIDs), 0, 3, rapid.ID).Draw(t, "shelves") {
+		for _, id := range someOf(r, 3, shelfIDs...) {
 			words = append(words, id)
 		}
 	case "wait":
-		words = append(words, rapid.SampledFrom([]int{1, 20, 120, 700, 3000}).Draw(t, "ms"))
+		words = append(words, oneOf(r, 1, 20, 120, 700, 3000))
 	}
 	if slices.Contains(pageSteps, verb) {
 		draw(pageIDs)
@@ -144,7 +144,7 @@ func drawStep(t *rapid.T, kinds []string, two bool) string {
 	if slices.Contains(counted, verb) {
 		number(1, 8)
 	}
-	if two && verb != "wait" && !slices.Contains(pageSteps, verb) && rapid.Bool().Draw(t, "second process") {
+	if twoProcesses && verb != "wait" && !slices.Contains(pageSteps, verb) && oneOf(r, false, true) {
 		words = append(words, "@1")
 	}
 	return strings.TrimSpace(fmt.Sprintln(words...))

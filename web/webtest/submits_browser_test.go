@@ -3,13 +3,12 @@ package webtest_test
 import (
 	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"net/http/httptest"
 	"os"
 	"strconv"
 	"testing"
 	"time"
-
-	"pgregory.net/rapid"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
@@ -32,7 +31,7 @@ func TestS6_SubmitsInChromium(t *testing.T) {
 		seeds = 2
 	}
 	for seed := range seeds {
-		all[fmt.Sprint("seed ", seed)] = rapid.Custom(drawSubmits).Example(seed)
+		all[fmt.Sprint("seed ", seed)] = drawSubmits(rand.New(rand.NewPCG(uint64(seed), 0)))
 	}
 	for name, s := range all {
 		t.Run(name, func(t *testing.T) {

@@ -1,12 +1,11 @@
 package webtest_test
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"log/slog"
+	"math/rand/v2"
 	"net/http"
-	"os"
 	"runtime/debug"
 	"slices"
 	"strconv"
@@ -15,8 +14,6 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"pgregory.net/rapid"
 
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
@@ -27,23 +24,10 @@ import (
 //
 // Search longer with LOCKSTEP_TEST_SUBMITS=10000.
 func TestS6_RandomSubmitsHappenOnceAndInOrder(t *testing.T) {
-	rounds := "60"
-	switch {
-	case os.Getenv("LOCKSTEP_TEST_FULL") == "1":
-		rounds = "10000"
-	case testing.Short():
-		rounds = "10"
-	}
-	setFlag(t, "rapid.checks", cmp.Or(os.Getenv("LOCKSTEP_TEST_SUBMITS"), rounds))
 	discardLogs(t)
 	defer debug.SetGCPercent(debug.SetGCPercent(800)) // rounds leave much garbage and keep little
 	counts := map[string]int{}
-	checkProperty(t, func(rt *rapid.T) {
-		s := drawSubmits(rt)
-		if err := submitFromHeadless(t, s, counts); err != nil {
-			rt.Fatalf("%v\nafter\n%v", err, s)
-		}
-	})
+	search(t, rounds(t, "LOCKSTEP_TEST_SUBMITS", 60, 10000), drawSubmits, func(s schedule) error { return submitFromHeadless(t, s, counts) })
 	t.Log(counts)
 }
 
@@ -114,36 +98,40 @@ var (
 
 func isWrite(form string) bool { return form == "a3" || form[0] == 't' }
 
-func drawSubmits(t *rapid.T) schedule {
+func drawSubmits(r *rand.Rand) schedule {
 	verbs := []string{"submit", "submit", "double", "pass", "net", "net", "wait", "again"}
-	verbs = append(verbs, rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"kill", "restart", "cut"}), 0, 2, rapid.ID).Draw(t, "trouble")...)
-	tabs := pageIDs[:rapid.IntRange(1, 3).Draw(t, "tabs")]
-	steps := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) string {
-		draw := func(from ...string) string { return " " + rapid.SampledFrom(from).Draw(t, "word") }
-		switch verb := draw(verbs...)[1:]; verb {
-		case "submit", "double":
-			var line strings.Builder
-			line.WriteString(verb + draw(tabs...))
-			for range rapid.IntRange(1, 3).Draw(t, "forms") {
-				line.WriteString(draw(ledgerForms...) + ":" + draw(entryKinds...)[1:])
-			}
-			return line.String()
-		case "pass": // single steps seldom leave a submit stored and not known, and then let another one pass it
-			const steps = "net%[1]s lose-answer 1\nnet%[1]s limit 1\nsubmit%[1]s%[2]s:ok\nwait 4000\nsubmit%[1]s%[3]s:ok"
-			return fmt.Sprintf(steps, draw(tabs...), draw(ledgerForms...), draw(ledgerForms...))
-		case "again":
-			return verb + draw(tabs...) + draw(ledgerForms...)
-		case "net":
-			return verb + draw(tabs...) + draw(faultsOfPosts...) + draw("4", "1", "2")
-		case "cut":
-			return verb + draw(tabs...)
-		case "wait":
-			return verb + draw("300", "4000", "1", "40")
-		default:
-			return verb + draw("0", "1")
-		}
-	}), 5, 16).Draw(t, "schedule")
+	verbs = append(verbs, someOf(r, 2, "kill", "restart", "cut")...)
+	tabs := pageIDs[:between(r, 1, 3)]
+	var steps []string
+	for range between(r, 5, 16) {
+		steps = append(steps, drawSubmitStep(r, oneOf(r, verbs...), oneOf(r, tabs...)))
+	}
 	return parseSchedule(strings.Join(steps, "\n"))
+}
+
+func drawSubmitStep(r *rand.Rand, verb, tab string) string {
+	words := []string{verb}
+	switch verb {
+	case "submit", "double":
+		words = append(words, tab)
+		for range between(r, 1, 3) {
+			words = append(words, oneOf(r, ledgerForms...)+":"+oneOf(r, entryKinds...))
+		}
+	case "pass": // single steps seldom leave a submit stored and not known, and then let another one pass it
+		const steps = "net %[1]s lose-answer 1\nnet %[1]s limit 1\nsubmit %[1]s %[2]s:ok\nwait 4000\nsubmit %[1]s %[3]s:ok"
+		return fmt.Sprintf(steps, tab, oneOf(r, ledgerForms...), oneOf(r, ledgerForms...))
+	case "again":
+		words = append(words, tab, oneOf(r, ledgerForms...))
+	case "net":
+		words = append(words, tab, oneOf(r, faultsOfPosts...), oneOf(r, "4", "1", "2"))
+	case "cut":
+		words = append(words, tab)
+	case "wait":
+		words = append(words, oneOf(r, "300", "4000", "1", "40"))
+	default:
+		words = append(words, oneOf(r, "0", "1"))
+	}
+	return strings.Join(words, " ")
 }
 
 // tabs returns how many tabs a schedule of submits needs.

@@ -59,6 +59,9 @@ func Visitor(t testing.TB) *Page {
 		}
 		t.Skip(err)
 	}
+	if _, err := sharedRewriter(); err != nil { // compiling it must not count against the time limit of a script
+		t.Fatal(err)
+	}
 	p := &Page{t: t, proxy: startProxy(t)}
 	if p.session, err = startSession(t, browser, p.proxy.address); err != nil {
 		t.Fatalf("start WebKit: %v", err)

@@ -63,8 +63,12 @@ func (p *Page) eval(js string, into any) error {
 }
 
 func (p *Page) evalContext(ctx context.Context, js string, into any) error {
+	body, err := functionBody(js)
+	if err != nil {
+		return err
+	}
 	var doc string
-	err := call(ctx, p.session+"/execute/sync", map[string]any{"script": functionBody(js), "args": []any{}}, &doc)
+	err = call(ctx, p.session+"/execute/sync", map[string]any{"script": body, "args": []any{}}, &doc)
 	if err != nil || into == nil {
 		return err
 	}

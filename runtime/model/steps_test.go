@@ -1,4 +1,4 @@
-package runtime_test
+package model_test
 
 import (
 	"context"
@@ -429,7 +429,7 @@ func searchForDefect(t *testing.T) {
 // reminders, runs and queues. A failure is shrunk to the shortest sequence that rapid finds.
 func TestStoreAgreesWithTheModel(t *testing.T) {
 	onEach(t, func(t *testing.T) {
-		setFlag(t, "rapid.checks", fmt.Sprint(databaseOf(t).worlds(250)))
+		setFlag(t, "rapid.checks", fmt.Sprint(checks(t, 250)))
 		setFlag(t, "rapid.steps", "50")
 		seedRapid(t)
 		rapid.Check(t, agrees(worlds(t), func(s store.Store) store.Store { return s }))

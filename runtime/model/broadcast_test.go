@@ -1,4 +1,4 @@
-package runtime_test
+package model_test
 
 import (
 	"context"
@@ -182,7 +182,7 @@ func commitShelf(t *rapid.T, w *world, state *shelf) *store.Commit {
 
 func TestBroadcastsCanBeFollowed(t *testing.T) {
 	onEach(t, func(t *testing.T) {
-		setFlag(t, "rapid.checks", fmt.Sprint(databaseOf(t).worlds(50)))
+		setFlag(t, "rapid.checks", fmt.Sprint(checks(t, 50)))
 		seedRapid(t)
 		rapid.Check(t, following(worlds(t), none))
 	})

@@ -1,4 +1,4 @@
-package runtime_test
+package model_test
 
 import (
 	"context"
@@ -84,7 +84,7 @@ var registerModel = porcupine.Model{
 // recordHistory calls registers concurrently through several clients, and returns the calls and their answers. Some callers give
 // up early. Their messages take effect at any later time, and the database knows the answers, or they were never stored and are
 // left out.
-func recordHistory(t *testing.T, r *registers, clients []*process, name string, callers, calls int) []porcupine.Operation {
+func recordHistory(t *testing.T, r *registers, clients []*runtime.Runtime, name string, callers, calls int) []porcupine.Operation {
 	t.Helper()
 	var mu sync.Mutex
 	var history []porcupine.Operation
@@ -94,7 +94,7 @@ func recordHistory(t *testing.T, r *registers, clients []*process, name string, 
 	for c := range callers {
 		all.Go(func() {
 			random := rand.New(rand.NewPCG(1, uint64(c)))
-			rt := clients[c%len(clients)].Runtime
+			rt := clients[c%len(clients)]
 			for i := range calls {
 				q := registerCall{id: fmt.Sprint(name, random.IntN(3)), reads: random.IntN(3) == 0}
 				q.change = change{Exchange: random.IntN(2) == 0, From: random.IntN(4), To: random.IntN(4)}
@@ -170,11 +170,35 @@ func linearizable(t *testing.T, history []porcupine.Operation) porcupine.CheckRe
 	return got
 }
 
-// uncachedConfig configures a runtime that releases its activations as soon as they are idle.
-func uncachedConfig(r *registers) runtime.Config {
-	cfg := config(r)
-	cfg.Idle, cfg.PassMessages, cfg.Poll, cfg.PollIdle = -1, 5, 5*time.Millisecond, 20*time.Millisecond
-	return cfg
+// callsOfEach returns how many calls each caller makes: half as many on a server.
+func callsOfEach(t *testing.T) int {
+	if serverOf(t) != nil {
+		return 30
+	}
+	return 60
+}
+
+// start runs a runtime until the test ends. The runtime releases its activations as soon as they are idle.
+func start(t *testing.T, db store.Store, r *registers) *runtime.Runtime {
+	t.Helper()
+	rt, err := runtime.Open(t.Context(), db, runtime.Config{
+		Types: []actors.AnyType{r}, Policy: actors.InsecureAllowAll(), Logger: discard,
+		Idle: -1, PassMessages: 5, Poll: 5 * time.Millisecond, PollIdle: 20 * time.Millisecond,
+	})
+	if err != nil {
+		t.Fatalf("open runtime: %v", err)
+	}
+	ended := make(chan error, 1)
+	go func() { ended <- rt.Run(t.Context()) }()
+	t.Cleanup(func() {
+		if err := errors.Join(<-ended, rt.Close()); err != nil {
+			t.Errorf("stop runtime: %v", err)
+		}
+	})
+	for !rt.Ready() {
+		time.Sleep(time.Millisecond)
+	}
+	return rt
 }
 
 // G20: concurrent calls from two processes on one database are linearizable, even if some callers give up. Package crash checks
@@ -183,8 +207,8 @@ func TestAskIsLinearizable(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		r := defineRegisters()
 		stores := openShared(t, 2)
-		clients := []*process{start(t, stores[0], uncachedConfig(r)), start(t, stores[1], uncachedConfig(r))}
-		if got := linearizable(t, recordHistory(t, r, clients, "r", 8, databaseOf(t).scale(60))); got != porcupine.Ok {
+		clients := []*runtime.Runtime{start(t, stores[0], r), start(t, stores[1], r)}
+		if got := linearizable(t, recordHistory(t, r, clients, "r", 8, callsOfEach(t))); got != porcupine.Ok {
 			t.Errorf("the history is %s", got)
 		}
 	})
@@ -229,12 +253,12 @@ func TestLinearizabilityFindsStaleState(t *testing.T) {
 	onEach(t, func(t *testing.T) {
 		r := defineRegisters()
 		stores := openShared(t, 2)
-		clients := []*process{
-			start(t, &staleStore{Store: stores[0], before: map[string]actors.Snapshot{}}, uncachedConfig(r)),
-			start(t, stores[1], uncachedConfig(r)),
+		clients := []*runtime.Runtime{
+			start(t, &staleStore{Store: stores[0], before: map[string]actors.Snapshot{}}, r),
+			start(t, stores[1], r),
 		}
 		for i := range 5 { // one history may hide the stale state by chance
-			if linearizable(t, recordHistory(t, r, clients, fmt.Sprint("r", i, "-"), 8, databaseOf(t).scale(60))) == porcupine.Illegal {
+			if linearizable(t, recordHistory(t, r, clients, fmt.Sprint("r", i, "-"), 8, callsOfEach(t))) == porcupine.Illegal {
 				return
 			}
 		}

@@ -1,4 +1,4 @@
-package runtime_test
+package model_test
 
 import (
 	"context"
@@ -103,21 +103,21 @@ var (
 // the same one.
 func worlds(t *testing.T) func() (store.Store, error) {
 	t.Helper()
-	d := databaseOf(t)
+	server := serverOf(t)
 	var db store.Store
 	return func() (store.Store, error) {
-		if db != nil && d != inSQLite {
+		if db != nil && server != nil {
 			db.Offset(0)
-			return db, d.clean(d.opened)
+			return db, server.Empty(1)
 		}
 		db = openStore(t)
 		return db, nil
 	}
 }
 
-// worlds returns how many of n checks a test runs: a tenth on a server, unless LOCKSTEP_TEST_FULL is 1.
-func (d *database) worlds(n int) int {
-	if d == inSQLite || os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
+// checks returns how many of n checks a test runs: a tenth on a server, unless LOCKSTEP_TEST_FULL is 1.
+func checks(t *testing.T, n int) int {
+	if serverOf(t) == nil || os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		return n
 	}
 	return n / 10

@@ -1,4 +1,4 @@
-package web_test
+package neighbors_test
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"sync"
@@ -125,7 +126,13 @@ func observe(t *testing.T, level slog.Level) *observed {
 			w.mu.Unlock()
 		},
 	})
-	live := newLive(t, w.rt.Runtime, func(c *web.Config) { c.Tracer, c.Logger = provider, log })
+	live, err := web.New(w.rt.Runtime, web.Config{
+		Keys: [][]byte{[]byte("0123456789abcdef0123456789abcdef")}, Build: "test", Tracer: provider, Logger: log,
+		Identify: func(*http.Request) web.Identity { return web.Identity{Session: canary + "-session"} },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 	r := chi.NewRouter()
 	parcelOf := func(*http.Request) (actors.Ref[parcel], error) { return parcels.Ref(canary + "-parcel"), nil }
 	r.Post("/place/{id}", web.Action(live, place, parcelOf, web.Answer{Next: "/"}))
@@ -133,6 +140,37 @@ func observe(t *testing.T, level slog.Level) *observed {
 	r.Post("/stumble", web.Action(live, stumble, parcelOf, web.Answer{Next: "/"}))
 	w.h = r
 	return w
+}
+
+// post submits a form. The headers are pairs of a name and a value.
+func post(h http.Handler, path, body string, headers ...string) *httptest.ResponseRecorder {
+	r := httptest.NewRequest(http.MethodPost, path, strings.NewReader(body))
+	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	r.Header.Set("Origin", "http://example.com")
+	for pair := range slices.Chunk(headers, 2) {
+		r.Header.Set(pair[0], pair[1])
+	}
+	w := httptest.NewRecorder()
+	h.ServeHTTP(w, r)
+	return w
+}
+
+// lockedBuffer is a log that a test can read while the program writes to it.
+type lockedBuffer struct {
+	mu   sync.Mutex
+	text strings.Builder
+}
+
+func (l *lockedBuffer) Write(p []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.Write(p)
+}
+
+func (l *lockedBuffer) String() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.String()
 }
 
 // tree returns the spans of the trace whose root has a name, as sorted lines "child < parent".
@@ -184,7 +222,7 @@ func (w *observed) eventually(t *testing.T, root string, want ...string) {
 
 func TestTraceOfARequestIncludesEverythingItCaused(t *testing.T) {
 	w := observe(t, slog.LevelDebug)
-	if got := post(t, w.h, "/place/"+canary+"?q="+canary, "note="+canary, with(ada, "Idempotency-Key", canary)); got.Code != 303 {
+	if got := post(w.h, "/place/"+canary+"?q="+canary, "note="+canary, "Idempotency-Key", canary); got.Code != 303 {
 		t.Fatalf("status %d", got.Code)
 	}
 	w.eventually(t, "POST /place/{id}",
@@ -202,8 +240,8 @@ func TestTraceOfARequestIncludesEverythingItCaused(t *testing.T) {
 
 func TestTraceOfAFailureHasTheKindOfErrorOnly(t *testing.T) {
 	w := observe(t, slog.LevelDebug)
-	post(t, w.h, "/refuse", "note="+canary, ada)
-	post(t, w.h, "/stumble", "note="+canary, ada)
+	post(w.h, "/refuse", "note="+canary)
+	post(w.h, "/stumble", "note="+canary)
 	w.eventually(t, "POST /refuse",
 		"POST /refuse 422 < ",
 		"ask parcel.refuse rejected < POST /refuse",
@@ -226,7 +264,7 @@ func TestTraceContinuesTheSpanOfTheApplication(t *testing.T) {
 		defer span.End()
 		w.h.ServeHTTP(rw, r.WithContext(ctx))
 	})
-	post(t, h, "/refuse", "note=x", ada)
+	post(h, "/refuse", "note=x")
 	w.eventually(t, "application",
 		"application < ",
 		"ask parcel.refuse rejected < application",
@@ -237,8 +275,8 @@ func TestTraceContinuesTheSpanOfTheApplication(t *testing.T) {
 func TestHealthyProgramLogsNothingAtInfo(t *testing.T) {
 	w := observe(t, slog.LevelInfo)
 	w.charge.Do(func() {}) // the card is accepted at the first attempt
-	post(t, w.h, "/place/1", "note=x", ada)
-	post(t, w.h, "/refuse", "note=x", ada)
+	post(w.h, "/place/1", "note=x")
+	post(w.h, "/refuse", "note=x")
 	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
 		if p, err := parcels.Ref(canary+"-parcel").Snapshot(t.Context(), w.rt); err == nil && p.Paid {
 			break
