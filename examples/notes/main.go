@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
+	"slices"
 
-	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -29,6 +29,9 @@ func main() {
 	check(live.Serve(ctx, "127.0.0.1:8080", routes(live)))
 }
 
+// policy denies all that has no rule.
+var policy = actors.Rules(slices.Concat(boardRules, userRules)...)
+
 // webConfig accepts only small forms. Text replaces a message of the library, here to name the limit.
 var webConfig = web.Config{Identify: identify, MaxBody: 64 << 10, Text: func(_ *http.Request, e *web.Error) string {
 	if e.Code == web.CodeTooLarge {
@@ -42,20 +45,15 @@ func routes(live *web.Live) http.Handler {
 	r.Use(http.NewCrossOriginProtection().Handler) // other websites cannot sign a visitor in or out
 	r.Use(sessions.LoadAndSave)
 	live.Mount(r) // after the sessions, because the connections of open pages need to know the user, too
+	showBoard, showSignIn := web.Show(boardPage), web.Show(signInPage)
 	r.Get("/", live.Page(showBoard))
-	r.Post("/write", web.Action(live, Write, theBoard, web.Answer{Next: "/", Again: showBoard}, setAuthor))
-	r.Post("/remove", web.Action(live, Remove, theBoard, web.Answer{Next: "/", Again: showBoard}, setAuthor))
+	r.Post("/write", web.Action(live, Write, web.To(board), web.Answer{Next: "/", Again: showBoard}, setAuthor))
+	r.Post("/remove", web.Action(live, Remove, web.To(board), web.Answer{Next: "/", Again: showBoard}, setAuthor))
 	r.Get("/sign-in", live.Page(showSignIn))
-	r.Post("/sign-in", revokePreviousUser(live, web.Handle(live, SignIn, signIn, web.Answer{Next: "/", Again: showSignIn})))
+	r.Post("/sign-in", revokePreviousUser(live, web.HandleCommand(live, SignIn, signIn, web.Answer{Next: "/", Again: showSignIn})))
 	r.Post("/sign-out", revokePreviousUser(live, signOut))
 	return r
 }
-
-func theBoard(*http.Request) (actors.Ref[Board], error) { return board, nil }
-
-func showBoard(*http.Request) (templ.Component, error) { return boardPage(), nil }
-
-func showSignIn(*http.Request) (templ.Component, error) { return signInPage(), nil }
 
 func check(err error) {
 	if err != nil {

@@ -27,27 +27,16 @@ func userOf(ctx context.Context) string { return sessions.GetString(ctx, "user")
 // identify returns who opened a page, so that revokePreviousUser can close the page's connection.
 func identify(r *http.Request) web.Identity { return web.Identity{Principal: userOf(r.Context())} }
 
-// policy lets all visitors read the board and sign in. Only signed-in users can change the board, and only in their own name.
-var policy = actors.Policy{
-	Query:     func(context.Context, actors.Request) error { return nil },
-	Subscribe: func(context.Context, actors.Request) error { return nil },
-	Message: func(ctx context.Context, r actors.Request) error {
-		note, _ := r.Input.(Note)
-		if r.Type == actors.FormRequest || note.Author != "" && note.Author == userOf(ctx) {
-			return nil
-		}
-		return errors.New("not signed in as the author")
-	},
-}
-
 // setAuthor sets the field that the tag form:"server" closes for visitors.
 func setAuthor(r *http.Request, in *Note) error {
 	in.Author = userOf(r.Context())
 	return nil
 }
 
-// SignIn is a form that sends no message to an actor. web.Handle passes its input to signIn.
+// SignIn is a form that sends no message to an actor. web.HandleCommand passes its input to signIn.
 var SignIn = views.DefineForm[Credentials]("sign_in")
+
+var userRules = []actors.Rule{SignIn.Public()}
 
 // Credentials is the input of SignIn.
 type Credentials struct {
@@ -61,13 +50,13 @@ func (in Credentials) Validate(p *actors.Problems) {
 }
 
 // signIn trusts the name that the visitor enters. A real application checks a password here.
-func signIn(_ http.ResponseWriter, r *http.Request, in Credentials) (actors.None, error) {
+func signIn(_ http.ResponseWriter, r *http.Request, in Credentials) error {
 	// The session gets a new id, in case another person knows the old one.
 	if err := sessions.RenewToken(r.Context()); err != nil {
-		return actors.None{}, err
+		return err
 	}
 	sessions.Put(r.Context(), "user", strings.TrimSpace(in.Name))
-	return actors.None{}, nil
+	return nil
 }
 
 // signOut ends the session of this browser.
