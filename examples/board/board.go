@@ -79,12 +79,12 @@ func checkName(p *actors.Problems, field, name string) {
 
 var (
 	Boards = actors.Define("board", func() Board { return Board{} })
-	Create = actors.Message[BoardInput, actors.None](Boards, "create")
-	Save   = actors.Message[CardInput, actors.None](Boards, "save")
-	Edit   = actors.Message[actors.Edit[CardInput], actors.None](Boards, "edit")
-	Move   = actors.Message[Placement, actors.None](Boards, "move")
-	Delete = actors.Message[CardID, actors.None](Boards, "delete")
-	Remind = actors.Message[CardID, actors.None](Boards, "remind")
+	Create = actors.Command(Boards, "create", (*Board).Create)
+	Save   = actors.Command(Boards, "save", (*Board).Save)
+	Edit   = actors.Command(Boards, "edit", (*Board).Edit)
+	Move   = actors.Command(Boards, "move", (*Board).Move)
+	Delete = actors.Command(Boards, "delete", (*Board).Delete)
+	Remind = actors.Command(Boards, "remind", (*Board).Remind)
 
 	DeletePicture = actors.Effect[actors.File, actors.None](Boards, "delete_picture")
 	BoardColumns  = actors.Observable(Boards, "columns", func(b Board) Columns { return b.Columns })
@@ -93,13 +93,14 @@ var (
 	errNoCard = actors.Reject("no_card", "This card has been deleted.")
 )
 
-func init() {
-	Create.Handle((*Board).Create)
-	Save.Handle((*Board).Save)
-	Edit.Handle((*Board).Edit)
-	Move.Handle((*Board).Move)
-	Delete.Handle((*Board).Delete)
-	Remind.Handle((*Board).Remind)
+// boardRules let signed-in users see and change all boards. Remind has no rule, because only the board itself sends it.
+var boardRules = []actors.Rule{
+	Boards.Readers(isSignedIn),
+	Save.Senders(fromUser),
+	Edit.Senders(fromUser),
+	Move.Senders(fromUser),
+	Create.Senders(fromManager),
+	Delete.Senders(fromManager),
 }
 
 // Cards returns all cards, in an order that a move does not change.
@@ -110,40 +111,40 @@ func (b Board) Cards() []Card {
 }
 
 // Create names the board and adds it to the directory.
-func (b *Board) Create(t *actors.Turn[Board], in BoardInput) (actors.None, error) {
+func (b *Board) Create(t *actors.Turn[Board], in BoardInput) error {
 	if b.Name != "" {
-		return actors.None{}, actors.Reject("exists", "This board exists already.")
+		return actors.Reject("exists", "This board exists already.")
 	}
 	b.Name = strings.TrimSpace(in.Name)
 	Register.Send(t, directory, Entry{ID: t.ID(), Name: b.Name})
-	return actors.None{}, nil
+	return nil
 }
 
 // Edit sets the fields of a card that the user has changed. If another user has changed one of them too, it changes nothing.
-func (b *Board) Edit(t *actors.Turn[Board], edit actors.Edit[CardInput]) (actors.None, error) {
+func (b *Board) Edit(t *actors.Turn[Board], edit actors.Edit[CardInput]) error {
 	cards, id := b.Cards(), edit.Value().ID
 	i := slices.IndexFunc(cards, func(c Card) bool { return c.ID == id })
 	if i < 0 {
-		return actors.None{}, errNoCard
+		return errNoCard
 	}
 	in := cards[i].CardInput
 	in.Picture = actors.File{} // Save expects only a new one
 	if err := edit.Apply(&in); err != nil {
-		return actors.None{}, err
+		return err
 	}
 	return b.Save(t, in)
 }
 
 // Save adds a card, or replaces all fields of one. A card keeps its picture unless the input has another one.
-func (b *Board) Save(t *actors.Turn[Board], in CardInput) (actors.None, error) {
+func (b *Board) Save(t *actors.Turn[Board], in CardInput) error {
 	old, position, exists := b.take(in.ID)
 	switch {
 	case b.Name == "":
-		return actors.None{}, actors.Reject("no_board", "This board does not exist.")
+		return actors.Reject("no_board", "This board does not exist.")
 	case in.ID != "" && !exists:
-		return actors.None{}, errNoCard
+		return errNoCard
 	case len(b.Cards()) >= maxCards:
-		return actors.None{}, actors.Reject("full", "A board can have at most 100 cards.")
+		return actors.Reject("full", "A board can have at most 100 cards.")
 	}
 	card := Card{CardInput: in}
 	card.Title = strings.TrimSpace(in.Title)
@@ -167,41 +168,41 @@ func (b *Board) Save(t *actors.Turn[Board], in CardInput) (actors.None, error) {
 	if !exists || old.Column != card.Column {
 		position = maxCards
 	}
-	return actors.None{}, b.put(card, position)
+	return b.put(card, position)
 }
 
 // Move puts a card into another place.
-func (b *Board) Move(_ *actors.Turn[Board], in Placement) (actors.None, error) {
+func (b *Board) Move(_ *actors.Turn[Board], in Placement) error {
 	card, _, exists := b.take(in.ID)
 	if !exists {
-		return actors.None{}, errNoCard
+		return errNoCard
 	}
 	card.Column = in.Column
-	return actors.None{}, b.put(card, in.Position)
+	return b.put(card, in.Position)
 }
 
 // Delete deletes a card with its reminder and its picture.
-func (b *Board) Delete(t *actors.Turn[Board], in CardID) (actors.None, error) {
+func (b *Board) Delete(t *actors.Turn[Board], in CardID) error {
 	card, _, exists := b.take(in.ID)
 	if !exists {
-		return actors.None{}, errNoCard
+		return errNoCard
 	}
 	Remind.Cancel(t, actors.Key(card.ID))
 	DeletePicture.Emit(t, card.Picture)
-	return actors.None{}, nil
+	return nil
 }
 
 // Remind marks a card as due, and notifies all users unless it is done.
-func (b *Board) Remind(t *actors.Turn[Board], in CardID) (actors.None, error) {
+func (b *Board) Remind(t *actors.Turn[Board], in CardID) error {
 	card, position, exists := b.take(in.ID)
 	if !exists {
-		return actors.None{}, nil
+		return nil
 	}
 	card.IsDue = true
 	if !card.IsDone() {
 		notify(t, "", Notice{Text: "Due now: %s", Card: card.Title, Board: Entry{t.ID(), b.Name}})
 	}
-	return actors.None{}, b.put(card, position)
+	return b.put(card, position)
 }
 
 // IsDone reports whether the card is in the last column.

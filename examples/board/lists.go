@@ -1,6 +1,10 @@
 package main
 
-import "github.com/lockstep-go/lockstep/actors"
+import (
+	"context"
+
+	"github.com/lockstep-go/lockstep/actors"
+)
 
 const maxNotices = 50
 
@@ -29,30 +33,45 @@ type Notice struct {
 
 var (
 	Directories = actors.Define("directory", func() Directory { return Directory{} })
-	Register    = actors.Message[Entry, actors.None](Directories, "register")
+	Register    = actors.Command(Directories, "register", (*Directory).Register)
 	Entries     = actors.Observable(Directories, "entries", func(d Directory) []Entry { return d.Boards })
 
 	Inboxes  = actors.Define("inbox", func() Inbox { return Inbox{} })
-	Notify   = actors.Message[Notice, actors.None](Inboxes, "notify")
-	MarkRead = actors.Message[actors.None, actors.None](Inboxes, "mark_read")
+	Notify   = actors.Command(Inboxes, "notify", (*Inbox).Notify)
+	MarkRead = actors.BareCommand(Inboxes, "mark_read", (*Inbox).MarkRead)
 	Unread   = actors.Observable(Inboxes, "unread", func(i Inbox) []Notice { return i.Unread })
 
 	directory = Directories.Ref("all")
 )
 
-func init() {
-	Register.Handle(func(d *Directory, _ *actors.Turn[Directory], in Entry) (actors.None, error) {
-		d.Boards = append(d.Boards, in)
-		return actors.None{}, nil
-	})
-	Notify.Handle(func(i *Inbox, _ *actors.Turn[Inbox], in Notice) (actors.None, error) {
-		i.Unread = append([]Notice{in}, i.Unread[:min(len(i.Unread), maxNotices-1)]...)
-		return actors.None{}, nil
-	})
-	MarkRead.Handle(func(i *Inbox, _ *actors.Turn[Inbox], _ actors.None) (actors.None, error) {
-		i.Unread = nil
-		return actors.None{}, nil
-	})
+// listRules let signed-in users see the directory and use their own inbox. Register and Notify have no rules, because only boards send them.
+var listRules = []actors.Rule{
+	Directories.Readers(isSignedIn),
+	Inboxes.Readers(ownsInbox),
+	MarkRead.Senders(ownsInbox),
+}
+
+func ownsInbox(ctx context.Context, id string) error {
+	user := userOf(ctx)
+	return actors.AllowIf(user != "" && user == id)
+}
+
+// Register adds a board to the directory.
+func (d *Directory) Register(_ *actors.Turn[Directory], in Entry) error {
+	d.Boards = append(d.Boards, in)
+	return nil
+}
+
+// Notify adds a notice, and drops the oldest one if the inbox is full.
+func (i *Inbox) Notify(_ *actors.Turn[Inbox], in Notice) error {
+	i.Unread = append([]Notice{in}, i.Unread[:min(len(i.Unread), maxNotices-1)]...)
+	return nil
+}
+
+// MarkRead empties the inbox.
+func (i *Inbox) MarkRead(*actors.Turn[Inbox]) error {
+	i.Unread = nil
+	return nil
 }
 
 // notify sends a notice to all users but one.

@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"embed"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/a-h/templ"
@@ -26,6 +27,9 @@ type site struct {
 	rt   web.Runtime
 	live *web.Live
 }
+
+// policy denies all that has no rule.
+var policy = actors.Rules(slices.Concat(boardRules, listRules, userRules)...)
 
 func runtimeConfig(pictures files.Store) runtime.Config {
 	deleteFile := DeletePicture.By(func(ctx context.Context, call actors.EffectCall[actors.File]) (actors.None, error) {
@@ -57,11 +61,11 @@ func (s *site) routes() http.Handler {
 	live.Mount(r) // after the sessions, because the connections of open pages need to know the user, too
 	r.NotFound(live.Page(func(*http.Request) (templ.Component, error) { return nil, actors.ErrNotFound }))
 	r.Handle("/assets/*", http.FileServerFS(assets))
-	r.Get("/sign-in", live.Page(showSignIn))
-	r.Post("/sign-in", web.Handle(live, SignIn, s.signIn, web.Answer{Next: "/", Again: showSignIn}))
-	r.Post("/sign-out", web.Handle(live, SignOut, s.signOut, web.Answer{Next: "/sign-in", Flash: "You have signed out."}))
+	r.Get("/sign-in", live.Page(web.Show(signInPage)))
+	r.Post("/sign-in", web.HandleCommand(live, SignIn, s.signIn, web.Answer{Next: "/", Again: web.Show(signInPage)}))
+	r.Post("/sign-out", web.HandleCommand(live, SignOut, s.signOut, web.Answer{Next: "/sign-in", Flash: "You have signed out."}))
 
-	theBoard := func(r *http.Request) (actors.Ref[Board], error) { return Boards.Ref(r.PathValue("board")), nil }
+	theBoard := web.ByPath(Boards, "board")
 	theInbox := func(r *http.Request) (actors.Ref[Inbox], error) { return Inboxes.Ref(userOf(r.Context())), nil }
 	ownPath := func(r *http.Request, _ any) string { return r.URL.EscapedPath() }
 	stay := func(flash string) web.Answer { return web.Answer{Stay: true, Again: s.showBoard, Flash: flash} }
@@ -89,8 +93,6 @@ func setCardAndEditor(r *http.Request, edit *actors.Edit[CardInput]) error {
 	}
 	return edit.Set("editor", userOf(r.Context()))
 }
-
-func showSignIn(*http.Request) (templ.Component, error) { return signInPage(), nil }
 
 // showHome chooses the id of the next board. It is part of the form's address, so a form that is sent twice creates one board.
 func showHome(r *http.Request) (templ.Component, error) {

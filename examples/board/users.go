@@ -28,6 +28,8 @@ var (
 	SignOut = views.DefineForm[actors.None]("sign_out")
 )
 
+var userRules = []actors.Rule{SignIn.Public(), SignOut.Public()}
+
 // Credentials is what the sign-in form sends.
 type Credentials struct {
 	User     string `json:"user"`
@@ -39,25 +41,15 @@ func userOf(ctx context.Context) string { return sessions.GetString(ctx, "user")
 
 func roleOf(ctx context.Context) string { return roles[userOf(ctx)] }
 
-var policy = actors.Policy{Query: mayRead, Subscribe: mayRead, Message: maySend}
+// isSignedIn is the rule for the actors that all users may read.
+func isSignedIn(ctx context.Context, _ string) error { return actors.AllowIf(userOf(ctx) != "") }
 
-// mayRead lets signed-in users see all boards and their own inbox.
-func mayRead(ctx context.Context, r actors.Request) error {
-	if user := userOf(ctx); user == "" || r.Type == Inboxes.Name() && r.ID != user {
-		return actors.ErrUnauthorized
-	}
-	return nil
-}
+// fromUser is the rule for the messages that all users may send.
+func fromUser[In any](ctx context.Context, id string, _ In) error { return isSignedIn(ctx, id) }
 
-// maySend lets all visitors sign in, and users change what they may see, as far as their role allows.
-func maySend(ctx context.Context, r actors.Request) error {
-	if r.Type == actors.FormRequest {
-		return nil
-	}
-	if (r.Operation == Create.Name() || r.Operation == Delete.Name()) && roleOf(ctx) != manager {
-		return actors.ErrUnauthorized
-	}
-	return mayRead(ctx, r)
+// fromManager is the rule for the messages that only managers may send.
+func fromManager[In any](ctx context.Context, _ string, _ In) error {
+	return actors.AllowIf(roleOf(ctx) == manager)
 }
 
 // requireUser sends visitors who are not signed in to the sign-in page.
@@ -73,19 +65,19 @@ func requireUser(next http.Handler) http.Handler {
 
 func identify(r *http.Request) web.Identity { return web.Identity{Principal: userOf(r.Context())} }
 
-func (s *site) signIn(_ http.ResponseWriter, r *http.Request, in Credentials) (actors.None, error) {
+func (s *site) signIn(_ http.ResponseWriter, r *http.Request, in Credentials) error {
 	user := strings.ToLower(strings.TrimSpace(in.User))
 	var p actors.Problems
 	p.Check("user", roles[user] != "", "unknown_user", "Enter ada or ben.")
 	p.Check("password", in.Password == password, "wrong_password", "This password is wrong.")
 	if err := p.Err(); err != nil {
-		return actors.None{}, err
+		return err
 	}
-	return actors.None{}, s.setUser(r.Context(), user)
+	return s.setUser(r.Context(), user)
 }
 
-func (s *site) signOut(_ http.ResponseWriter, r *http.Request, _ actors.None) (actors.None, error) {
-	return actors.None{}, s.setUser(r.Context(), "")
+func (s *site) signOut(_ http.ResponseWriter, r *http.Request, _ actors.None) error {
+	return s.setUser(r.Context(), "")
 }
 
 // setUser replaces the session by one of another user. The open pages of the previous user connect again, and lose their access if they
