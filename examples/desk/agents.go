@@ -13,6 +13,8 @@ import (
 
 var ChangeAgent = views.DefineForm[AgentInput]("change_agent")
 
+var agentRules = []actors.Rule{ChangeAgent.Public()}
+
 var errNoAccess = web.Fail(http.StatusForbidden, "no_access", "You can only work on your own tickets.")
 
 // agent returns the name of the agent who has signed in, or "".
@@ -26,39 +28,8 @@ func (d *desk) person(ctx context.Context) views.Person {
 	return views.Person{ID: d.agent(ctx), Name: d.agent(ctx)}
 }
 
-// maySee is the policy of all live queries. It is asked again while a page is open, so it looks the rights up in the database.
-func (d *desk) maySee(ctx context.Context, r actors.Request) error {
-	switch in := r.Input.(type) {
-	case Filter:
-		return d.checkAgent(ctx, `name = $2`, in.Assignee)
-	case TicketID:
-		return d.mayWorkOn(ctx, in)
-	case views.Place:
-		var id TicketID
-		if _, err := fmt.Sscanf(string(in), ticketPlace, &id); err == nil {
-			return d.mayWorkOn(ctx, id)
-		}
-	}
-	return errNoAccess
-}
-
-// maySubmit is the policy of all forms. The ID of its request is the path to which the form was sent.
-func (d *desk) maySubmit(ctx context.Context, r actors.Request) error {
-	if r.Operation == ChangeAgent.Name() {
-		return nil
-	}
-	var id TicketID
-	if _, err := fmt.Sscanf(r.ID, "/tickets/%d/", &id); err != nil {
-		return errNoAccess
-	}
-	return d.mayWorkOn(ctx, id)
-}
-
-func (d *desk) mayWorkOn(ctx context.Context, id TicketID) error {
-	return d.checkAgent(ctx, `name = (SELECT assignee FROM tickets WHERE id = $2)`, id)
-}
-
-// checkAgent returns errNoAccess unless the agent sees all tickets or meets a condition.
+// checkAgent returns errNoAccess unless the agent sees all tickets or meets a condition. Rules are asked again while a page is open, so it
+// looks the rights up in the database.
 func (d *desk) checkAgent(ctx context.Context, condition string, value any) error {
 	var allowed bool
 	query := `SELECT EXISTS (SELECT 1 FROM agents WHERE name = $1 AND (sees_all OR ` + condition + `))`

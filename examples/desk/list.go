@@ -13,6 +13,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -25,6 +26,20 @@ var (
 	MyTickets = livequery.New("my_tickets", listTickets, "tickets").Key("tickets", "assignee")
 	MyCount   = livequery.New("my_count", countTickets, "tickets").Key("tickets", "assignee")
 )
+
+func (d *desk) listRules() []actors.Rule {
+	return []actors.Rule{
+		AllTickets.Readers(d.mayList),
+		AllCount.Readers(d.mayList),
+		MyTickets.Readers(d.mayList),
+		MyCount.Readers(d.mayList),
+	}
+}
+
+// mayList lets agents list their own tickets. Some agents see all tickets.
+func (d *desk) mayList(ctx context.Context, f Filter) error {
+	return d.checkAgent(ctx, `name = $2`, f.Assignee)
+}
 
 const pageSize = 100
 

@@ -10,8 +10,8 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
+	"slices"
 
-	"github.com/a-h/templ"
 	"github.com/alexedwards/scs/v2"
 	"github.com/go-chi/chi/v5"
 
@@ -53,7 +53,7 @@ func newDesk(ctx context.Context, db *sql.DB, st store.Store) (*desk, error) {
 	d := &desk{db: db, sessions: scs.New()}
 	rt, err := runtime.Open(ctx, st, runtime.Config{
 		Types:           []actors.AnyType{AllTickets, AllCount, MyTickets, MyCount, Threads},
-		Policy:          actors.Policy{Query: d.maySee, Subscribe: d.maySee, Message: d.maySubmit},
+		Policy:          actors.Rules(slices.Concat(agentRules, d.listRules(), d.ticketRules())...),
 		InstallTriggers: true, // they count the changes of the tables, whichever program makes them
 	})
 	if err != nil {
@@ -68,18 +68,18 @@ func (d *desk) routes() http.Handler {
 	r.Use(http.NewCrossOriginProtection().Handler, acceptScripts, contentSecurityPolicy, d.sessions.LoadAndSave)
 	d.live.Mount(r) // after the sessions, because the connections of open pages need to know the agent, too
 	r.Handle("/desk.css", http.FileServerFS(files))
-	r.Get("/sign-in", d.live.Page(func(*http.Request) (templ.Component, error) { return signInPage(), nil }))
-	toResult := web.Answer{NextFor: func(_ *http.Request, next any) string { return next.(string) }}
+	r.Get("/sign-in", d.live.Page(web.Show(signInPage)))
+	toResult := web.Answer{NextFrom: web.Result(func(_ *http.Request, next string) string { return next })}
 	r.With(d.revokePreviousAgent).Post("/session", web.Handle(d.live, ChangeAgent, d.changeAgent, toResult))
 	r.Group(func(r chi.Router) {
 		r.Use(d.requireAgent)
 		r.Get("/", d.live.Page(d.showList))
 		r.Get("/tickets/{id}", d.live.Page(d.showTicket))
 		r.Post("/tickets/{id}/reply", web.Write(d.live, AddReply, d.insertReply, d.backToTicket("Reply sent.")))
-		r.Post("/tickets/{id}/edit", web.Write(d.live, EditTicket, saveTicket, d.backToTicket("Ticket saved.")))
+		r.Post("/tickets/{id}/edit", web.WriteCommand(d.live, EditTicket, saveTicket, d.backToTicket("Ticket saved.")))
 		r.Post("/tickets/{id}/take", web.Write(d.live, ChangeTicket, d.take, d.backToTicket("The ticket is yours.")))
-		r.Post("/tickets/{id}/close", web.Write(d.live, ChangeTicket, setStatus("closed"), d.backToTicket("Ticket closed.")))
-		r.Post("/tickets/{id}/reopen", web.Write(d.live, ChangeTicket, setStatus("open"), d.backToTicket("Ticket reopened.")))
+		r.Post("/tickets/{id}/close", web.WriteCommand(d.live, ChangeTicket, setStatus("closed"), d.backToTicket("Ticket closed.")))
+		r.Post("/tickets/{id}/reopen", web.WriteCommand(d.live, ChangeTicket, setStatus("open"), d.backToTicket("Ticket reopened.")))
 	})
 	return r
 }

@@ -31,8 +31,42 @@ const (
 	ticketPlace   = "ticket %d" // where the agents who look at a ticket are present
 )
 
-// TicketID is a type of its own, so that the policy can tell it from other parameters.
+// ticketRules give the same agents the right to read a ticket, to be present at it, and to change it.
+func (d *desk) ticketRules() []actors.Rule {
+	return []actors.Rule{
+		Threads.Readers(d.mayWorkOn),
+		views.PlaceReaders(d.mayBeAt),
+		web.Senders(AddReply, func(r *http.Request, _ ReplyInput) error { return d.mayChange(r) }),
+		web.Senders(EditTicket, func(r *http.Request, _ actors.Edit[TicketInput]) error { return d.mayChange(r) }),
+		web.Senders(ChangeTicket, func(r *http.Request, _ actors.None) error { return d.mayChange(r) }),
+	}
+}
+
+// mayWorkOn allows the assignee of a ticket, and the agents who see all tickets.
+func (d *desk) mayWorkOn(ctx context.Context, id TicketID) error {
+	return d.checkAgent(ctx, `name = (SELECT assignee FROM tickets WHERE id = $2)`, id)
+}
+
+func (d *desk) mayBeAt(ctx context.Context, place string) error {
+	var id TicketID
+	if _, err := fmt.Sscanf(place, ticketPlace, &id); err != nil {
+		return errNoAccess
+	}
+	return d.mayWorkOn(ctx, id)
+}
+
+func (d *desk) mayChange(r *http.Request) error {
+	id := ticketOf(r)
+	if id == noTicket {
+		return errNoAccess
+	}
+	return d.mayWorkOn(r.Context(), id)
+}
+
+// TicketID is the number of a ticket.
 type TicketID int64
+
+const noTicket TicketID = 0
 
 // URL returns the address of the ticket's page.
 func (id TicketID) URL() string { return fmt.Sprintf("/tickets/%d", id) }
@@ -80,9 +114,12 @@ func readThread(ctx context.Context, tx *sql.Tx, id TicketID) (t Thread, err err
 	return t, rows.Err()
 }
 
-// ticketOf returns the id in the path. If that is not a number, it returns one that no ticket has.
+// ticketOf returns the id in the path, or noTicket if that is not a number.
 func ticketOf(r *http.Request) TicketID {
-	id, _ := strconv.ParseInt(r.PathValue("id"), 10, 64)
+	id, err := strconv.ParseInt(r.PathValue("id"), 10, 64)
+	if err != nil {
+		return noTicket
+	}
 	return TicketID(id)
 }
 
@@ -130,29 +167,29 @@ func (in TicketInput) Validate(p *actors.Problems) {
 }
 
 // saveTicket stores the fields that the agent has changed. If another agent has changed one of them too, it stores nothing.
-func saveTicket(r *http.Request, tx *sql.Tx, edit actors.Edit[TicketInput]) (actors.None, error) {
+func saveTicket(r *http.Request, tx *sql.Tx, edit actors.Edit[TicketInput]) error {
 	// This reads and locks the row like SELECT … FOR UPDATE, which SQLite does not have.
 	const lock = `UPDATE tickets SET subject = subject WHERE id = $1 RETURNING subject, priority`
 	var ticket TicketInput
 	err := tx.QueryRowContext(r.Context(), lock, ticketOf(r)).Scan(&ticket.Subject, &ticket.Priority)
 	if errors.Is(err, sql.ErrNoRows) {
-		return actors.None{}, errChanged
+		return errChanged
 	}
 	if err != nil {
-		return actors.None{}, err
+		return err
 	}
 	if err := edit.Apply(&ticket); err != nil {
-		return actors.None{}, err
+		return err
 	}
 	const update = `UPDATE tickets SET subject = $2, priority = $3 WHERE id = $1`
 	_, err = tx.ExecContext(r.Context(), update, ticketOf(r), strings.TrimSpace(ticket.Subject), ticket.Priority)
-	return actors.None{}, err
+	return err
 }
 
-func setStatus(status string) func(*http.Request, *sql.Tx, actors.None) (actors.None, error) {
-	return func(r *http.Request, tx *sql.Tx, none actors.None) (actors.None, error) {
+func setStatus(status string) func(*http.Request, *sql.Tx, actors.None) error {
+	return func(r *http.Request, tx *sql.Tx, _ actors.None) error {
 		_, err := tx.ExecContext(r.Context(), `UPDATE tickets SET status = $2 WHERE id = $1`, ticketOf(r), status)
-		return none, err
+		return err
 	}
 }
 
