@@ -30,7 +30,7 @@ func main() {
 	rt, err := runtime.Open(ctx, db, config(time.Second))
 	check(err)
 	if flag.Arg(0) == "admin" { // such as: go run ./examples/purchases admin runs
-		code := admin.Command(ctx, rt, flag.Args()[1:], os.Stdout, os.Stderr)
+		code := admin.Command(actors.AsServer(ctx), rt, flag.Args()[1:], os.Stdout, os.Stderr)
 		check(rt.Close())
 		os.Exit(code)
 	}
@@ -43,9 +43,8 @@ func main() {
 // webConfig accepts only small forms. A message is stored before its handler can reject it.
 var webConfig = web.Config{MaxBody: 4 << 10}
 
-// config lets all visitors do everything. The notes show how to add users and rights.
 func config(pause time.Duration) runtime.Config {
-	return runtime.Config{Types: []actors.AnyType{Purchases, Budgets}, Effects: executors(pause), Policy: actors.InsecureAllowAll()}
+	return runtime.Config{Types: []actors.AnyType{Purchases, Budgets}, Effects: executors(pause), Policy: policy}
 }
 
 // routes gives each purchase an address of its own, which can be sent to the colleague who approves it.
@@ -55,21 +54,17 @@ func routes(live *web.Live) http.Handler {
 	r.Get("/", func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/purchases/"+uuid.NewString()+"/", http.StatusSeeOther)
 	})
+	thePurchase := web.ByPath(Purchases, "id")
 	same := web.Answer{NextFor: func(r *http.Request, _ any) string { return "/purchases/" + r.PathValue("id") + "/" }, Again: showPurchase}
 	r.Get("/purchases/{id}/", live.Page(showPurchase))
-	r.Post("/purchases/{id}/buy", web.Action(live, Buy, purchaseOf, same))
-	r.Post("/purchases/{id}/decide", web.Action(live, Decide, purchaseOf, same))
-	r.Post("/purchases/{id}/cancel", web.Action(live, Cancel, purchaseOf, same))
+	r.Post("/purchases/{id}/buy", web.Action(live, Buy, thePurchase, same))
+	r.Post("/purchases/{id}/decide", web.Action(live, Decide, thePurchase, same))
+	r.Post("/purchases/{id}/cancel", web.Action(live, Cancel, thePurchase, same))
 	return r
 }
 
-func purchaseOf(r *http.Request) (actors.Ref[Purchase], error) {
-	return Purchases.Ref(r.PathValue("id")), nil
-}
-
 func showPurchase(r *http.Request) (templ.Component, error) {
-	purchase, err := purchaseOf(r)
-	return purchasePage(purchase), err
+	return purchasePage(Purchases.Ref(r.PathValue("id"))), nil
 }
 
 func check(err error) {

@@ -51,8 +51,8 @@ const (
 var (
 	Purchases = actors.Define("purchase", func() Purchase { return Purchase{} })
 	Buy       = actors.Workflow[Order, string](Purchases, "buy")
-	Decide    = actors.Message[string, actors.None](Purchases, "decide")
-	Cancel    = actors.Bare(Purchases, "cancel")
+	Decide    = actors.Command(Purchases, "decide", (*Purchase).Decide)
+	Cancel    = actors.BareCommand(Purchases, "cancel", (*Purchase).Cancel)
 	Progress  = actors.Observable(Purchases, "progress", func(p Purchase) Purchase { return p })
 
 	AskPrice   = actors.Effect[Question, Offer](Purchases, "ask_price")
@@ -68,10 +68,17 @@ var (
 	team    = Budgets.Ref("team")
 )
 
+// policy lets all visitors who know the address of a purchase see and change it. Only purchases use the budget, so it has no rule. The
+// notes example shows how to add users and rights.
+var policy = actors.Rules(
+	Purchases.Public(),
+	Buy.Public(),
+	Decide.Public(),
+	Cancel.Public(),
+)
+
 func init() {
 	Buy.Handle((*Purchase).Buy)
-	Decide.Handle((*Purchase).Decide)
-	Cancel.Handle((*Purchase).Cancel)
 	Spend.Handle((*Budget).Spend)
 	AskPrice.UseQueue(Suppliers, actors.PartitionBy(func(q Question) string { return q.Supplier }))
 }
@@ -153,15 +160,15 @@ func reason(cause error) string {
 }
 
 // Decide approves or declines a purchase that waits for that.
-func (p *Purchase) Decide(_ *actors.Turn[Purchase], decision string) (actors.None, error) {
+func (p *Purchase) Decide(_ *actors.Turn[Purchase], decision string) error {
 	if p.Status != Waiting {
-		return actors.None{}, actors.Reject("not_waiting", "This purchase does not wait for a decision.")
+		return actors.Reject("not_waiting", "This purchase does not wait for a decision.")
 	}
 	if decision != "approve" && decision != "decline" {
-		return actors.None{}, actors.Reject("unknown_decision", "Approve or decline the purchase.")
+		return actors.Reject("unknown_decision", "Approve or decline the purchase.")
 	}
 	p.Decision = decision
-	return actors.None{}, nil
+	return nil
 }
 
 // Cancel cancels the purchase, unless the order is being placed.

@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/web"
 	"github.com/lockstep-go/lockstep/web/webtest"
@@ -27,7 +28,7 @@ func openPurchase(t *testing.T, item string) (*runtimetest.Runtime, *webtest.Pag
 // expectBudget compares what the team has left.
 func expectBudget(t *testing.T, rt *runtimetest.Runtime, want int) {
 	t.Helper()
-	b, err := team.Snapshot(t.Context(), rt)
+	b, err := team.Snapshot(actors.AsServer(t.Context()), rt)
 	if err != nil || b.Left != want {
 		t.Errorf("the team has €%d left, want €%d (%v)", b.Left, want, err)
 	}
