@@ -72,6 +72,7 @@ func TestAdminCommandsWorkWithAndWithoutARunningShop(t *testing.T) {
 	k.says(0, []string{"prune"}, "0 messages", "would be deleted")
 	k.says(2, []string{"pause", "mug/morning-mug"}, `unknown actor type "mug"`)
 	k.says(1, []string{"pause", "stock/chipped-mug"}, "there is no stock/chipped-mug")
+	k.says(1, []string{"tell", "stock/morning-mug", "restock", `{"qty": 5}`}, actors.ErrUnauthorized.Error())
 
 	// A paused stock does not answer carts until it is resumed.
 	k.says(0, []string{"pause", "stock/morning-mug"}, "paused stock/morning-mug")
@@ -114,13 +115,13 @@ func TestOnlyStaffAndTheAdminCommandMayAdministerActors(t *testing.T) {
 	}
 	former := withVisitor(t.Context(), Visitor{Cart: "boss", StaffUntil: time.Now().Add(-time.Second)})
 	for who, ctx := range map[string]context.Context{
-		"no visitor": t.Context(), "former staff": former, "the seeder": withSystemRole(t.Context(), seeder), "the cashier": withSystemRole(t.Context(), cashier),
+		"no visitor": t.Context(), "former staff": former, "a shopper": shopper(t, "eve"),
 	} {
 		if ask(ctx) == nil {
 			t.Errorf("%s may administer actors", who)
 		}
 	}
-	if err := ask(withSystemRole(t.Context(), operator)); err != nil {
+	if err := ask(asOperator(t.Context())); err != nil {
 		t.Errorf("the admin command: %v", err)
 	}
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -106,14 +107,14 @@ var (
 	Add      = actors.Message[AddItem, int](Carts, "add")
 	Change   = actors.Message[ChangeItem, int](Carts, "change")
 	Remove   = actors.Message[RemoveItem, int](Carts, "remove")
-	Renew    = actors.Bare(Carts, "renew")
+	Renew    = actors.BareCommand(Carts, "renew", (*Cart).Renew)
 	CheckOut = actors.Message[Checkout, string](Carts, "check_out")
 
 	// Stocks and orders send these.
-	Held    = actors.Message[HeldItem, actors.None](Carts, "held")
-	SoldOut = actors.Message[Refusal, actors.None](Carts, "sold_out")
-	Expired = actors.Message[ExpiredItem, actors.None](Carts, "expired")
-	Ended   = actors.Message[OrderEnd, actors.None](Carts, "ended")
+	Held    = actors.Command(Carts, "held", (*Cart).Held)
+	SoldOut = actors.Command(Carts, "sold_out", (*Cart).SoldOut)
+	Expired = actors.Command(Carts, "expired", (*Cart).Expired)
+	Ended   = actors.Command(Carts, "ended", (*Cart).Ended)
 
 	Count     = actors.Shared(Carts, "count", Cart.Count)
 	Contents  = actors.Observable(Carts, "contents", Cart.Contents)
@@ -125,13 +126,25 @@ func init() {
 	Add.Handle((*Cart).Add)
 	Change.Handle((*Cart).Change)
 	Remove.Handle((*Cart).Remove)
-	Renew.Handle((*Cart).Renew)
 	CheckOut.Handle((*Cart).CheckOut)
-	Held.Handle((*Cart).Held)
-	SoldOut.Handle((*Cart).SoldOut)
-	Expired.Handle((*Cart).Expired)
-	Ended.Handle((*Cart).Ended)
 }
+
+// cartRules let visitors see and change their own cart. The messages of stocks and orders have no rule, so a visitor cannot send them.
+var cartRules = []actors.Rule{
+	Carts.Readers(ownsCart),
+	Add.Senders(fromCartOwner),
+	Change.Senders(fromCartOwner),
+	Remove.Senders(fromCartOwner),
+	Renew.Senders(ownsCart),
+	CheckOut.Senders(fromCartOwner),
+}
+
+func ownsCart(ctx context.Context, id string) error {
+	cart := visitorOf(ctx).Cart
+	return actors.AllowIf(cart != "" && cart == id)
+}
+
+func fromCartOwner[In any](ctx context.Context, id string, _ In) error { return ownsCart(ctx, id) }
 
 // Count returns the number of pieces in the cart, without those that the shop does not have.
 func (c Cart) Count() (n int) {
@@ -253,16 +266,16 @@ func (c *Cart) Renew(t *actors.Turn[Cart]) error {
 }
 
 // Held handles a stock's answer that goods are reserved.
-func (c *Cart) Held(t *actors.Turn[Cart], in HeldItem) (actors.None, error) {
+func (c *Cart) Held(t *actors.Turn[Cart], in HeldItem) error {
 	if l := c.answered(in.SKU, in.Request); l != nil {
 		l.Name, l.Price, l.Qty = in.Name, in.Price, in.Qty
 		l.State, l.Until, l.Note = LineHeld, in.Until, ""
 	}
-	return actors.None{}, nil
+	return nil
 }
 
 // SoldOut handles a stock's answer that there are too few pieces. The cart keeps what it held before.
-func (c *Cart) SoldOut(t *actors.Turn[Cart], in Refusal) (actors.None, error) {
+func (c *Cart) SoldOut(t *actors.Turn[Cart], in Refusal) error {
 	l := c.answered(in.SKU, in.Request)
 	switch {
 	case l == nil:
@@ -274,15 +287,15 @@ func (c *Cart) SoldOut(t *actors.Turn[Cart], in Refusal) (actors.None, error) {
 	default:
 		l.State, l.Note = LineRefused, "Sold out. Another customer has just taken the last one."
 	}
-	return actors.None{}, nil
+	return nil
 }
 
 // Expired handles the end of a reservation.
-func (c *Cart) Expired(t *actors.Turn[Cart], in ExpiredItem) (actors.None, error) {
+func (c *Cart) Expired(t *actors.Turn[Cart], in ExpiredItem) error {
 	if l := c.answered(in.SKU, in.Request); l != nil && c.Paying == "" {
 		l.State, l.Note = LineExpired, "The reservation ended after 30 minutes."
 	}
-	return actors.None{}, nil
+	return nil
 }
 
 var errPaying = actors.Reject("paying", "Your order is being paid. You can change the cart when the payment has finished.")

@@ -97,26 +97,26 @@ func (c *Cart) CheckOut(t *actors.Turn[Cart], in Checkout) (string, error) {
 
 // Ended handles the end of an order. If it was paid, the cart is emptied. Otherwise the goods are free again, and the
 // shopper can reserve them once more.
-func (c *Cart) Ended(t *actors.Turn[Cart], in OrderEnd) (actors.None, error) {
+func (c *Cart) Ended(t *actors.Turn[Cart], in OrderEnd) error {
 	for i := range c.Orders {
 		if c.Orders[i].ID == in.Order {
 			c.Orders[i].Status = in.Status
 		}
 	}
 	if c.Paying != in.Order {
-		return actors.None{}, nil
+		return nil
 	}
 	c.Paying = ""
 	if in.Status == OrderPaid {
 		c.Lines = nil
-		return actors.None{}, nil
+		return nil
 	}
 	c.Notice, c.FailedOrder = in.Text, in.Order
 	for i := range c.Lines {
 		l := &c.Lines[i]
 		l.State, l.Note = LineExpired, "The reservation ended with the order."
 	}
-	return actors.None{}, nil
+	return nil
 }
 
 // newOrderID returns a random id that begins with orderPrefix.
@@ -126,7 +126,7 @@ func newOrderID(cart string) string {
 	return orderPrefix(cart) + base32.StdEncoding.EncodeToString(random[:])
 }
 
-// orderPrefix returns the start of the ids of a cart's orders. It is a hash of the cart's id, so the policy knows from an
+// orderPrefix returns the start of the ids of a cart's orders. It is a hash of the cart's id, so mayReadOrder knows from an
 // order's id whose order it is, and the order's address does not reveal the cart's id.
 func orderPrefix(cart string) string {
 	sum := sha256.Sum256([]byte("orders of " + cart))

@@ -12,7 +12,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/runtime"
@@ -84,7 +83,7 @@ func (w *workers) supervise(ctx context.Context) error {
 
 // demoRoutes adds the public dashboard and the target of its button.
 func (s *site) demoRoutes(r chi.Router) {
-	page := func(*http.Request) (templ.Component, error) { return demoPage(), nil }
+	page := web.Show(demoPage)
 	dashboard.Mount(r, "/demo", s.rt, s.live, dashboard.Name(shopName), dashboard.Public(), dashboard.Page("Kill a process", "kill", showDemo, page))
 	r.Post("/kill-worker", s.killWorker)
 }

@@ -236,7 +236,7 @@ func runAdmin(ctx context.Context, cfg config, out, problems io.Writer, log *slo
 		return 0, fmt.Errorf("open runtime: %w", err)
 	}
 	defer rt.Close()
-	return admin.Command(withSystemRole(ctx, operator), rt, cfg.admin, out, problems), nil
+	return admin.Command(asOperator(ctx), rt, cfg.admin, out, problems), nil
 }
 
 // databasePath returns the path in the setting -db.

@@ -31,17 +31,17 @@ var (
 	})
 	office = Offices.Ref("main")
 
-	StockChanged = actors.Message[StockReport, actors.None](Offices, "stock_changed")
-	SetPayments  = actors.Message[PaymentChoice, actors.None](Offices, "set_payments")
+	StockChanged = actors.Command(Offices, "stock_changed", (*Office).StockChanged)
+	SetPayments  = actors.Command(Offices, "set_payments", (*Office).SetPayments)
 	Configure    = actors.Effect[PaymentChoice, actors.None](Offices, "configure_payments")
 
 	LowStock = actors.Observable(Offices, "low_stock", Office.LowStock)
 	Payments = actors.Observable(Offices, "payments", func(o Office) PaymentMode { return o.Payments })
 )
 
-func init() {
-	StockChanged.Handle((*Office).StockChanged)
-	SetPayments.Handle((*Office).SetPayments)
+var officeRules = []actors.Rule{
+	Offices.Readers(staffMayRead),
+	SetPayments.Senders(fromStaff),
 }
 
 // LowStock returns the products with few or no free pieces, the fewest first.
@@ -55,23 +55,23 @@ func (o Office) LowStock() []StockReport {
 }
 
 // StockChanged updates the list of products with low stock.
-func (o *Office) StockChanged(t *actors.Turn[Office], in StockReport) (actors.None, error) {
+func (o *Office) StockChanged(t *actors.Turn[Office], in StockReport) error {
 	if in.Left > lowStock {
 		delete(o.Low, in.SKU)
 	} else {
 		o.Low[in.SKU] = in
 	}
-	return actors.None{}, nil
+	return nil
 }
 
 // SetPayments changes how the payment service behaves. The effect notifies the service after the commit.
-func (o *Office) SetPayments(t *actors.Turn[Office], in PaymentChoice) (actors.None, error) {
+func (o *Office) SetPayments(t *actors.Turn[Office], in PaymentChoice) error {
 	if !in.Mode.Valid() {
-		return actors.None{}, actors.Reject("mode", "Choose one of the listed options.")
+		return actors.Reject("mode", "Choose one of the listed options.")
 	}
 	if in.Mode != o.Payments {
 		o.Payments = in.Mode
 		Configure.Emit(t, in)
 	}
-	return actors.None{}, nil
+	return nil
 }

@@ -1,8 +1,10 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -81,9 +83,9 @@ var (
 	Orders = actors.Define("order", func() Order { return Order{} })
 
 	Place   = actors.Workflow[PlaceOrder, actors.None](Orders, "place")
-	Kept    = actors.Message[StockAnswer, actors.None](Orders, "kept")
-	Gone    = actors.Message[StockAnswer, actors.None](Orders, "gone")
-	Confirm = actors.Message[Receipt, actors.None](Orders, "confirm") // from the payment service's own notices
+	Kept    = actors.Command(Orders, "kept", (*Order).Kept)
+	Gone    = actors.Command(Orders, "gone", (*Order).Gone)
+	Confirm = actors.Command(Orders, "confirm", (*Order).Confirm) // from the payment service's own notices
 
 	Charge = actors.Effect[ChargeCard, Receipt](Orders, "charge_card")
 	Void   = actors.Effect[VoidCharge, actors.None](Orders, "void_charge")
@@ -93,10 +95,17 @@ var (
 
 func init() {
 	Place.Handle((*Order).Place)
-	Kept.Handle((*Order).Kept)
-	Gone.Handle((*Order).Gone)
-	Confirm.Handle((*Order).Confirm)
 	Charge.MaxAttempts(5) // a customer waits, and the goods are reserved
+}
+
+// orderRules have no senders: only other actors and the shop itself send messages to an order.
+var orderRules = []actors.Rule{Orders.Readers(mayReadOrder)}
+
+// mayReadOrder allows administrators, and the visitor whose cart has placed the order.
+func mayReadOrder(ctx context.Context, id string) error {
+	visitor := visitorOf(ctx)
+	isOwn := visitor.Cart != "" && strings.HasPrefix(id, orderPrefix(visitor.Cart))
+	return actors.AllowIf(isOwn || visitor.IsStaff())
 }
 
 // Place is the life of an order: it reserves the goods, charges the card and sells the goods.
@@ -169,35 +178,35 @@ func (o *Order) void(run *actors.Run[Order], charge VoidCharge) error {
 }
 
 // Kept handles a stock's answer that the goods are reserved.
-func (o *Order) Kept(t *actors.Turn[Order], in StockAnswer) (actors.None, error) {
+func (o *Order) Kept(t *actors.Turn[Order], in StockAnswer) error {
 	if o.Status.Final() { // the order ended before this answer arrived
 		GiveBack.Send(t, Stocks.Ref(in.SKU), OrderItem{Order: t.ID()})
-		return actors.None{}, nil
+		return nil
 	}
 	for i := range o.Lines {
 		o.Lines[i].Kept = o.Lines[i].Kept || o.Lines[i].SKU == in.SKU
 	}
-	return actors.None{}, nil
+	return nil
 }
 
 // Gone handles a stock's answer that the goods are sold out. This happens if the reservation expired just before.
-func (o *Order) Gone(_ *actors.Turn[Order], in StockAnswer) (actors.None, error) {
+func (o *Order) Gone(_ *actors.Turn[Order], in StockAnswer) error {
 	for i := range o.Lines {
 		o.Lines[i].Gone = o.Lines[i].Gone || o.Lines[i].SKU == in.SKU
 	}
-	return actors.None{}, nil
+	return nil
 }
 
 // Confirm handles a notice of the payment service about a charge. The same notice may arrive several times, and before the answer to the
 // charge.
-func (o *Order) Confirm(_ *actors.Turn[Order], in Receipt) (actors.None, error) {
+func (o *Order) Confirm(_ *actors.Turn[Order], in Receipt) error {
 	if in.Amount != o.Total {
-		return actors.None{}, actors.Reject("amount", "The amount of the receipt is not that of the order.")
+		return actors.Reject("amount", "The amount of the receipt is not that of the order.")
 	}
 	if o.Status == OrderPaying {
 		o.Receipt = in
 	}
-	return actors.None{}, nil
+	return nil
 }
 
 // sell ends the order after its payment.

@@ -18,6 +18,11 @@ var (
 	Totals       = livequery.New("order_totals", orderTotals, "orders")
 )
 
+var orderListRules = []actors.Rule{
+	LatestOrders.Readers(staffMayRead),
+	Totals.Readers(staffMayRead),
+}
+
 // listedOrders is the number of orders that the back office shows.
 const listedOrders = 60
 

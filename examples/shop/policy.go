@@ -2,88 +2,41 @@ package main
 
 import (
 	"context"
-	"errors"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
 
-var errForbidden = errors.New("the shop's policy does not allow this")
+// policy joins the rules, which stand beside what they protect. All visitors see the stock, use their own cart, and see their own orders.
+// Administrators also use the back office and the dashboard. What has no rule is denied.
+//
+// Messages between actors need no rule. Neither do the calls that the shop makes with actors.AsServer: at its start, and for a notice of the
+// payment service.
+var policy = actors.Rules(slices.Concat(stockRules, cartRules, orderRules, orderListRules, officeRules, signInRules, operatorRules)...)
 
-type systemRoleKey struct{}
-
-// systemRole names a part of this program that calls actors itself. The program sets it in a context; a request cannot.
-type systemRole string
-
-const (
-	seeder   systemRole = "seeder"   // adds the products of the catalogue and adopts old orders at start
-	cashier  systemRole = "cashier"  // passes on what the payment service reports
-	operator systemRole = "operator" // runs "shop admin" on the shop's machine
-)
-
-func withSystemRole(ctx context.Context, role systemRole) context.Context {
-	return context.WithValue(ctx, systemRoleKey{}, role)
+// operatorRules let administrators use the dashboard, and operators "shop admin". All visitors may see the page of the public demo.
+var operatorRules = []actors.Rule{
+	actors.Operators(func(ctx context.Context, r actors.AdminRequest) error {
+		return actors.AllowIf(visitorOf(ctx).IsStaff() || isOperator(ctx) || r == showDemo)
+	}),
 }
 
-func systemRoleOf(ctx context.Context) systemRole {
-	role, _ := ctx.Value(systemRoleKey{}).(systemRole)
-	return role
+type operatorKey struct{}
+
+// asOperator returns the context for "shop admin". With actors.AsServer, the command "tell" could send every message, such as the
+// confirmation of a payment.
+func asOperator(ctx context.Context) context.Context {
+	return context.WithValue(ctx, operatorKey{}, true)
 }
 
-// policy decides who may do what. All visitors see the stock, use their own cart, and see their own orders. Administrators also
-// use the back office and the dashboard. Everything else is denied.
-var policy = actors.Policy{
-	Message:   func(ctx context.Context, r actors.Request) error { return allowIf(maySend(ctx, r)) },
-	Query:     func(ctx context.Context, r actors.Request) error { return allowIf(mayRead(ctx, r)) },
-	Subscribe: func(ctx context.Context, r actors.Request) error { return allowIf(mayRead(ctx, r)) },
-	Administer: func(ctx context.Context, r actors.AdminRequest) error {
-		return allowIf(systemRoleOf(ctx) == operator || visitorOf(ctx).IsStaff() || r == showDemo)
-	},
+func isOperator(ctx context.Context) bool { return ctx.Value(operatorKey{}) != nil }
+
+// staffMayRead is the rule for the actors, components and live queries that only administrators see.
+func staffMayRead[ID any](ctx context.Context, _ ID) error {
+	return actors.AllowIf(visitorOf(ctx).IsStaff())
 }
 
-func allowIf(allowed bool) error {
-	if allowed {
-		return nil
-	}
-	return errForbidden
-}
-
-func maySend(ctx context.Context, r actors.Request) bool {
-	visitor, role := visitorOf(ctx), systemRoleOf(ctx)
-	switch r.Type {
-	case actors.FormRequest:
-		return r.Operation == SignIn.Name()
-	case Carts.Name():
-		return r.ID == visitor.Cart && slices.Contains(shopping, r.Operation)
-	case Stocks.Name():
-		return r.Operation == Introduce.Name() && role == seeder || r.Operation == Restock.Name() && visitor.IsStaff()
-	case Orders.Name():
-		return r.Operation == Confirm.Name() && role == cashier || r.Operation == Adopt.Name() && role == seeder
-	case Offices.Name():
-		return r.Operation == SetPayments.Name() && (visitor.IsStaff() || role == seeder)
-	}
-	return false
-}
-
-// shopping lists the messages that shoppers send to their cart. The others come from stocks and orders: no policy is asked
-// about messages between actors.
-var shopping = []string{Add.Name(), Change.Name(), Remove.Name(), Renew.Name(), CheckOut.Name()}
-
-// mayRead reports whether the visitor may see an actor, or the component of it that r.Operation names.
-func mayRead(ctx context.Context, r actors.Request) bool {
-	visitor := visitorOf(ctx)
-	switch r.Type {
-	case Stocks.Name():
-		return r.Operation != "levels" || visitor.IsStaff()
-	case Carts.Name():
-		return r.ID == visitor.Cart
-	case Orders.Name():
-		return visitor.IsStaff() || visitor.Cart != "" && strings.HasPrefix(r.ID, orderPrefix(visitor.Cart))
-	case Offices.Name():
-		return visitor.IsStaff() || systemRoleOf(ctx) == seeder
-	case LatestOrders.Name(), Totals.Name():
-		return visitor.IsStaff()
-	}
-	return false
+// fromStaff is the rule for the messages that only administrators send.
+func fromStaff[In any](ctx context.Context, _ string, _ In) error {
+	return actors.AllowIf(visitorOf(ctx).IsStaff())
 }

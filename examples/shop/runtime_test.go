@@ -147,12 +147,10 @@ func TestPolicyDeniesWhatIsNotForShoppers(t *testing.T) {
 				return err
 			},
 			"sending an answer of a stock": func() error {
-				_, err := Held.Ask(eve, rt, Carts.Ref("eve"), HeldItem{SKU: "morning-mug", Qty: 9})
-				return err
+				return Held.Ask(eve, rt, Carts.Ref("eve"), HeldItem{SKU: "morning-mug", Qty: 9})
 			},
 			"confirming the payment of her order": func() error {
-				_, err := Confirm.Ask(eve, rt, Orders.Ref(newOrderID("eve")), Receipt{})
-				return err
+				return Confirm.Ask(eve, rt, Orders.Ref(newOrderID("eve")), Receipt{})
 			},
 			"holding goods without a cart": func() error {
 				_, err := Hold.Ask(eve, rt, Stocks.Ref("morning-mug"), HoldItem{Cart: "eve", Qty: 9})

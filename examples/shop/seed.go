@@ -9,10 +9,9 @@ import (
 
 // seed introduces new and changed products of the catalogue to their stocks before the shop opens.
 func seed(ctx context.Context, rt actors.Client, c *Catalogue) error {
-	ctx = withSystemRole(ctx, seeder)
 	for _, p := range c.Products {
 		ref := Stocks.Ref(p.SKU)
-		stock, err := ref.Snapshot(ctx, rt)
+		stock, err := ref.Snapshot(actors.AsServer(ctx), rt)
 		if err != nil {
 			return fmt.Errorf("read stock of %s: %w", p.SKU, err)
 		}
@@ -20,7 +19,7 @@ func seed(ctx context.Context, rt actors.Client, c *Catalogue) error {
 			continue
 		}
 		in := Introduction{Name: p.Name, Price: p.Price, Quantity: p.Quantity}
-		if _, err := Introduce.Ask(ctx, rt, ref, in); err != nil {
+		if err := Introduce.Ask(actors.AsServer(ctx), rt, ref, in); err != nil {
 			return fmt.Errorf("introduce %s: %w", p.SKU, err)
 		}
 	}
@@ -30,14 +29,13 @@ func seed(ctx context.Context, rt actors.Client, c *Catalogue) error {
 // setPayments stores the chosen behavior of the payment service and returns it. If chosen is "", it returns the behavior
 // that was set in the back office.
 func setPayments(ctx context.Context, rt actors.Client, chosen PaymentMode) (PaymentMode, error) {
-	ctx = withSystemRole(ctx, seeder)
 	if chosen != "" {
-		if _, err := SetPayments.Ask(ctx, rt, office, PaymentChoice{Mode: chosen}); err != nil {
+		if err := SetPayments.Ask(actors.AsServer(ctx), rt, office, PaymentChoice{Mode: chosen}); err != nil {
 			return "", fmt.Errorf("set payments: %w", err)
 		}
 		return chosen, nil
 	}
-	state, err := office.Snapshot(ctx, rt)
+	state, err := office.Snapshot(actors.AsServer(ctx), rt)
 	if err != nil {
 		return "", fmt.Errorf("read the back office: %w", err)
 	}

@@ -21,6 +21,8 @@ import (
 // SignIn is the form with the administrator's password.
 var SignIn = views.DefineForm[Credentials]("sign_in")
 
+var signInRules = []actors.Rule{SignIn.Public()}
+
 // Credentials is the input of SignIn.
 type Credentials struct {
 	Password string `json:"password"`

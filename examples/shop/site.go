@@ -102,13 +102,14 @@ func (s *site) pages(r chi.Router) {
 	r.Post("/cart/renew", web.Action(s.live, Renew, myCart, web.Answer{Next: "/cart", Again: s.cartPage}))
 	r.Post("/checkout", web.Action(s.live, CheckOut, myCart, web.Answer{Next: "/orders/latest", Again: s.checkoutPage}))
 
-	toResult := func(_ *http.Request, next any) string { return next.(string) }
+	showSignIn := web.Show(signInPage)
+	toResult := web.Result(func(_ *http.Request, next string) string { return next })
 	r.Get("/sign-in", s.live.Page(showSignIn))
-	r.Post("/sign-in", s.revokeOldSession(web.Handle(s.live, SignIn, s.signIn, web.Answer{NextFor: toResult, Again: showSignIn})))
+	r.Post("/sign-in", s.revokeOldSession(web.Handle(s.live, SignIn, s.signIn, web.Answer{NextFrom: toResult, Again: showSignIn})))
 	r.Post("/sign-out", s.revokeOldSession(s.signOut))
 	r.With(s.staffOnly).Get("/admin", s.live.Page(s.officePage))
-	r.Post("/admin/payments", web.Action(s.live, SetPayments, theOffice, web.Answer{Stay: true, Again: s.officePage}))
-	r.Post("/admin/restock/{sku}", web.Action(s.live, Restock, stockOfPath, web.Answer{Stay: true, Again: s.officePage}))
+	r.Post("/admin/payments", web.Action(s.live, SetPayments, web.To(office), web.Answer{Stay: true, Again: s.officePage}))
+	r.Post("/admin/restock/{sku}", web.Action(s.live, Restock, web.ByPath(Stocks, "sku"), web.Answer{Stay: true, Again: s.officePage}))
 }
 
 var notFound = web.Fail(http.StatusNotFound, web.CodeNotFound, "The address may be mistyped, or the product is no longer sold.")
@@ -123,12 +124,6 @@ func (s *site) isSold(_ *http.Request, in *AddItem) error {
 		return notFound
 	}
 	return nil
-}
-
-func theOffice(*http.Request) (actors.Ref[Office], error) { return office, nil }
-
-func stockOfPath(r *http.Request) (actors.Ref[Stock], error) {
-	return Stocks.Ref(chi.URLParam(r, "sku")), nil
 }
 
 // cartWithoutScript sends a browser without JavaScript to the cart. It would load its page again and show the top of it, without the
@@ -234,8 +229,6 @@ func (s *site) latestOrder(w http.ResponseWriter, r *http.Request) {
 	redirect(w, r, next)
 }
 
-func showSignIn(*http.Request) (templ.Component, error) { return signInPage(), nil }
-
 func (s *site) officePage(r *http.Request) (templ.Component, error) {
 	products, p := paginate(web.PageURL(r).Query(), s.catalogue.Products)
 	return officePage(s.frame(r, "Back office"), products, p), nil
@@ -258,7 +251,7 @@ func (s *site) paymentNotice(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "the notice is not valid JSON", http.StatusBadRequest)
 		return
 	}
-	if _, err := Confirm.Tell(withSystemRole(r.Context(), cashier), s.rt, Orders.Ref(in.Order), in.Receipt); err != nil {
+	if _, err := Confirm.Tell(actors.AsServer(r.Context()), s.rt, Orders.Ref(in.Order), in.Receipt); err != nil {
 		http.Error(w, "try again later", http.StatusServiceUnavailable)
 		return
 	}

@@ -76,14 +76,14 @@ var (
 		return Stock{Held: map[string]Claim{}, Kept: map[string]int{}, Reported: lowStock + 1}
 	})
 
-	Introduce = actors.Message[Introduction, actors.None](Stocks, "introduce")
+	Introduce = actors.Command(Stocks, "introduce", (*Stock).Introduce)
 	Restock   = actors.Message[Delivery, int](Stocks, "restock")
 	Hold      = actors.Message[HoldItem, int](Stocks, "hold")
-	Release   = actors.Message[ReleaseItem, actors.None](Stocks, "release")
-	Expire    = actors.Message[ExpireItem, actors.None](Stocks, "expire")
-	Keep      = actors.Message[KeepItem, actors.None](Stocks, "keep")
-	GiveBack  = actors.Message[OrderItem, actors.None](Stocks, "give_back")
-	Sell      = actors.Message[OrderItem, actors.None](Stocks, "sell")
+	Release   = actors.Command(Stocks, "release", (*Stock).Release)
+	Expire    = actors.Command(Stocks, "expire", (*Stock).Expire)
+	Keep      = actors.Command(Stocks, "keep", (*Stock).Keep)
+	GiveBack  = actors.Command(Stocks, "give_back", (*Stock).GiveBack)
+	Sell      = actors.Command(Stocks, "sell", (*Stock).Sell)
 
 	Free    = actors.Shared(Stocks, "free", Stock.Free)         // public: the value itself may be sent to other processes
 	Levels  = actors.Observable(Stocks, "levels", Stock.Levels) // for administrators: other processes read it from the database
@@ -91,14 +91,15 @@ var (
 )
 
 func init() {
-	Introduce.Handle((*Stock).Introduce)
 	Restock.Handle((*Stock).Restock)
 	Hold.Handle((*Stock).Hold)
-	Release.Handle((*Stock).Release)
-	Expire.Handle((*Stock).Expire)
-	Keep.Handle((*Stock).Keep)
-	GiveBack.Handle((*Stock).GiveBack)
-	Sell.Handle((*Stock).Sell)
+}
+
+// stockRules let all visitors see the stock. Only administrators see how much of it is in carts and orders, and add deliveries.
+var stockRules = []actors.Rule{
+	Stocks.Public(),
+	StockLevels.Readers(staffMayRead),
+	Restock.Senders(fromStaff),
 }
 
 // Free returns how many pieces can still be put into a cart.
@@ -130,13 +131,13 @@ func (s Stock) Levels() Level {
 
 // Introduce sets name and price. Only the first call adds the quantity, so the shop can introduce its products at every
 // start.
-func (s *Stock) Introduce(t *actors.Turn[Stock], in Introduction) (actors.None, error) {
+func (s *Stock) Introduce(t *actors.Turn[Stock], in Introduction) error {
 	if s.Name == "" {
 		s.OnHand += in.Quantity
 	}
 	s.Name, s.Price = in.Name, in.Price
 	s.changed(t)
-	return actors.None{}, nil
+	return nil
 }
 
 // Restock adds delivered goods and returns how many pieces are free now.
@@ -173,56 +174,56 @@ func (s *Stock) Hold(t *actors.Turn[Stock], in HoldItem) (int, error) {
 }
 
 // Release returns what a cart holds.
-func (s *Stock) Release(t *actors.Turn[Stock], in ReleaseItem) (actors.None, error) {
+func (s *Stock) Release(t *actors.Turn[Stock], in ReleaseItem) error {
 	delete(s.Held, in.Cart)
 	Expire.Cancel(t, actors.Key(in.Cart))
 	s.changed(t)
-	return actors.None{}, nil
+	return nil
 }
 
 // Expire returns what a cart has held for half an hour. It ignores reminders of holds that were renewed since.
-func (s *Stock) Expire(t *actors.Turn[Stock], in ExpireItem) (actors.None, error) {
+func (s *Stock) Expire(t *actors.Turn[Stock], in ExpireItem) error {
 	if claim, ok := s.Held[in.Cart]; !ok || claim.Request != in.Request {
-		return actors.None{}, nil
+		return nil
 	}
 	delete(s.Held, in.Cart)
 	Expired.Send(t, Carts.Ref(in.Cart), ExpiredItem{SKU: t.ID(), Request: in.Request})
 	s.changed(t)
-	return actors.None{}, nil
+	return nil
 }
 
 // Keep moves goods from a cart to its order. It also succeeds if the hold has just expired and the goods are still free.
-func (s *Stock) Keep(t *actors.Turn[Stock], in KeepItem) (actors.None, error) {
+func (s *Stock) Keep(t *actors.Turn[Stock], in KeepItem) error {
 	if _, again := s.Kept[in.Order]; again {
-		return actors.None{}, nil
+		return nil
 	}
 	if in.Qty < 1 || in.Qty > s.Held[in.Cart].Qty+s.Free() {
 		Gone.Send(t, Orders.Ref(in.Order), StockAnswer{SKU: t.ID()})
-		return actors.None{}, nil
+		return nil
 	}
 	delete(s.Held, in.Cart)
 	Expire.Cancel(t, actors.Key(in.Cart))
 	s.Kept[in.Order] = in.Qty
 	Kept.Send(t, Orders.Ref(in.Order), StockAnswer{SKU: t.ID()})
 	s.changed(t)
-	return actors.None{}, nil
+	return nil
 }
 
 // GiveBack returns an order's goods.
-func (s *Stock) GiveBack(t *actors.Turn[Stock], in OrderItem) (actors.None, error) {
+func (s *Stock) GiveBack(t *actors.Turn[Stock], in OrderItem) error {
 	delete(s.Kept, in.Order)
 	s.changed(t)
-	return actors.None{}, nil
+	return nil
 }
 
 // Sell removes an order's goods from the stock. A second call finds nothing to remove.
-func (s *Stock) Sell(t *actors.Turn[Stock], in OrderItem) (actors.None, error) {
+func (s *Stock) Sell(t *actors.Turn[Stock], in OrderItem) error {
 	qty := s.Kept[in.Order]
 	delete(s.Kept, in.Order)
 	s.OnHand -= qty
 	s.Sold += qty
 	s.changed(t)
-	return actors.None{}, nil
+	return nil
 }
 
 // changed adds the number of free pieces to the history. It reports low stock to the back office, and also its end.

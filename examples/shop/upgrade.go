@@ -121,42 +121,43 @@ type oldExpiredItem struct {
 
 // These messages may wait in a mailbox, in a reminder, or as the outcome of an effect.
 var (
-	oldExpire       = actors.Message[oldExpireItem, actors.None](Stocks, "lapse")
-	oldExpired      = actors.Message[oldExpiredItem, actors.None](Carts, "lapsed")
-	oldStockChanged = actors.Message[StockReport, actors.None](Offices, "shelf_news")
-	oldOrderChanged = actors.Message[OrderRow, actors.None](Offices, "order_news")
-	oldCharged      = actors.Message[actors.Done[ChargeCard, Receipt], actors.None](Orders, "paid")
-	oldChargeFailed = actors.Message[actors.Failed[ChargeCard], actors.None](Orders, "unpaid")
-	oldVoid         = actors.Message[VoidCharge, actors.None](Orders, "void")
-	oldVoidFailed   = actors.Message[actors.Failed[VoidCharge], actors.None](Orders, "unvoided")
+	_               = actors.Command(Stocks, "lapse", (*Stock).oldExpire)
+	_               = actors.Command(Carts, "lapsed", (*Cart).oldExpired)
+	_               = actors.Command(Offices, "shelf_news", (*Office).StockChanged)
+	_               = actors.Command(Offices, "order_news", (*Office).oldOrderChanged)
+	_               = actors.Command(Orders, "paid", (*Order).charged)
+	oldChargeFailed = actors.Command(Orders, "unpaid", (*Order).chargeFailed)
+	oldVoid         = actors.Command(Orders, "void", (*Order).oldVoid)
+	oldVoidFailed   = actors.Command(Orders, "unvoided", (*Order).oldVoidFailed)
 )
 
 // Adopt takes over an order of the first version.
 var Adopt = actors.Workflow[actors.None, actors.None](Orders, "adopt")
 
 func init() {
-	oldExpire.Handle(func(s *Stock, t *actors.Turn[Stock], in oldExpireItem) (actors.None, error) {
-		return s.Expire(t, ExpireItem(in))
-	})
-	oldExpired.Handle(func(c *Cart, t *actors.Turn[Cart], in oldExpiredItem) (actors.None, error) {
-		return c.Expired(t, ExpiredItem(in))
-	})
-	oldStockChanged.Handle((*Office).StockChanged)
-	oldOrderChanged.Handle(func(*Office, *actors.Turn[Office], OrderRow) (actors.None, error) {
-		return actors.None{}, nil // Adopt saves the order's row
-	})
-	oldCharged.Handle((*Order).charged)
-	oldChargeFailed.Handle((*Order).chargeFailed)
-	oldVoid.Handle(func(_ *Order, t *actors.Turn[Order], in VoidCharge) (actors.None, error) {
-		Void.Emit(t, in)
-		return actors.None{}, nil
-	})
-	oldVoidFailed.Handle(func(_ *Order, t *actors.Turn[Order], in actors.Failed[VoidCharge]) (actors.None, error) {
-		oldVoid.Schedule(t, actors.In(time.Minute), in.Args)
-		return actors.None{}, nil
-	})
 	Void.Failed(oldVoidFailed) // not sent for the steps of a workflow
 	Adopt.Handle((*Order).Adopt)
+}
+
+func (s *Stock) oldExpire(t *actors.Turn[Stock], in oldExpireItem) error {
+	return s.Expire(t, ExpireItem(in))
+}
+
+func (c *Cart) oldExpired(t *actors.Turn[Cart], in oldExpiredItem) error {
+	return c.Expired(t, ExpiredItem(in))
+}
+
+// oldOrderChanged does nothing, because Adopt saves the order's row.
+func (*Office) oldOrderChanged(*actors.Turn[Office], OrderRow) error { return nil }
+
+func (*Order) oldVoid(t *actors.Turn[Order], in VoidCharge) error {
+	Void.Emit(t, in)
+	return nil
+}
+
+func (*Order) oldVoidFailed(t *actors.Turn[Order], in actors.Failed[VoidCharge]) error {
+	oldVoid.Schedule(t, actors.In(time.Minute), in.Args)
+	return nil
 }
 
 // Adopt saves the order's row for the back office, and continues an order that waits for its goods. An order that waits for the
@@ -173,16 +174,16 @@ func (o *Order) Adopt(run *actors.Run[Order], _ actors.None) (actors.None, error
 }
 
 // charged handles the success of a charge that the first version has emitted.
-func (o *Order) charged(t *actors.Turn[Order], in actors.Done[ChargeCard, Receipt]) (actors.None, error) {
+func (o *Order) charged(t *actors.Turn[Order], in actors.Done[ChargeCard, Receipt]) error {
 	if o.Status == OrderPaying {
 		o.Receipt = in.Result
 		o.sell(t)
 	}
-	return actors.None{}, nil
+	return nil
 }
 
 // chargeFailed handles the failure of a charge that the first version has emitted.
-func (o *Order) chargeFailed(t *actors.Turn[Order], in actors.Failed[ChargeCard]) (actors.None, error) {
+func (o *Order) chargeFailed(t *actors.Turn[Order], in actors.Failed[ChargeCard]) error {
 	switch {
 	case o.Status != OrderPaying:
 	case o.Receipt.ID != "": // a notice has confirmed the charge
@@ -193,7 +194,7 @@ func (o *Order) chargeFailed(t *actors.Turn[Order], in actors.Failed[ChargeCard]
 		o.fail(t, OrderFailed, paymentUnanswered)
 		Void.Emit(t, VoidCharge{Charge: in.EffectID})
 	}
-	return actors.None{}, nil
+	return nil
 }
 
 // adoptOrders sends Adopt to each order that has no row in the table "orders". It does so once for a database. If it is
@@ -203,9 +204,8 @@ func adoptOrders(ctx context.Context, db *sql.DB, rt *runtime.Runtime) error {
 	if err := db.QueryRowContext(ctx, "SELECT count(*) FROM upgrades WHERE name = 'adopt_orders'").Scan(&done); err != nil || done {
 		return err
 	}
-	ctx = withSystemRole(ctx, operator)
 	for page := (runtime.ActorSelection{Type: Orders.Name()}); ; {
-		list, err := rt.Admin().ListActors(ctx, page)
+		list, err := rt.Admin().ListActors(actors.AsServer(ctx), page)
 		if err != nil {
 			return err
 		}
@@ -227,7 +227,7 @@ func adoptOrder(ctx context.Context, db *sql.DB, rt *runtime.Runtime, id string)
 	if err := db.QueryRowContext(ctx, "SELECT count(*) FROM orders WHERE id = ?", id).Scan(&listed); err != nil || listed {
 		return err
 	}
-	_, err := Adopt.Tell(withSystemRole(ctx, seeder), rt, Orders.Ref(id), actors.None{}, actors.IdempotencyKey(Adopt.Name()))
+	_, err := Adopt.Tell(actors.AsServer(ctx), rt, Orders.Ref(id), actors.None{}, actors.IdempotencyKey(Adopt.Name()))
 	return err
 }
 
