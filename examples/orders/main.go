@@ -46,7 +46,7 @@ func main() {
 	ctx := context.Background()
 	pool := must(pgxpool.New(ctx, os.Getenv("DATABASE_URL")))
 	store := must(postgres.New(ctx, pool, postgres.Config{}))
-	rt := must(runtime.Open(ctx, store, runtime.Config{Types: []actors.AnyType{Orders}, InstallTriggers: true, Policy: actors.InsecureAllowAll()}))
+	rt := must(runtime.Open(ctx, store, runtime.Config{Types: []actors.AnyType{Orders}, InstallTriggers: true, Policy: actors.Rules(Orders.Public())}))
 	live := must(web.New(rt, web.Config{}))
 
 	mux := http.NewServeMux()
