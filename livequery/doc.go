@@ -19,8 +19,9 @@
 // # Access
 //
 // The rule of [Query.Readers] decides who may see a result. An actors.Policy of functions gets the name of the query as the Type of its
-// request, and the parameters as the Input. Viewers share results, so the function's context has no values. To show the rows of one user, make the user a parameter and
-// let the policy compare it with the session.
+// request, and the parameters as the Input. Viewers share results, so the function's context has no values. To show the rows of one user,
+// make the user a parameter and let the policy compare it with the session. For row-level security, the function itself calls SET LOCAL ROLE
+// or set_config with that parameter: a hook of the pool gets no request.
 //
 // # Slow reads
 //

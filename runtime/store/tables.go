@@ -113,6 +113,9 @@ type RowsResult struct {
 	// Tables are the sorted base tables that Read used, also through views, without those of the store. A table that has counters
 	// in the RowsRead is spelled as it is there. The list is empty if Read failed.
 	Tables []string
+	// WithoutTenant are those tables whose row-level security probably hid rows by mistake: a policy depends on the session, the pool has
+	// a hook that could set it up, and Read has changed neither the role nor a setting. Only PostgreSQL fills it, with FindTables.
+	WithoutTenant []string
 }
 
 // Trigger is the DDL that creates or drops the triggers for one table and key.

@@ -73,7 +73,7 @@ func (e *Engine) readTables(ctx context.Context, r *result, got *reading) (store
 	} else if err != nil {
 		return store.Counters{}, err
 	}
-	return found.Counters, e.checkTables(q, found.Tables)
+	return found.Counters, cmp.Or(e.checkTables(q, found.Tables), e.checkTenant(q, found.WithoutTenant))
 }
 
 // readSource reads a query that takes no transaction. The counters come first, so a change during the read causes another one.
@@ -115,6 +115,22 @@ func (e *Engine) checkTables(q *Query, used []string) error {
 		return fmt.Errorf("it reads %q, whose changes its pages would miss: add that to the tables in livequery.New", unlisted)
 	case first:
 		e.cfg.Logger.Error("a live query reads tables whose changes its pages miss: add them in livequery.New", "query", q.Name, "tables", unlisted)
+	}
+	return nil
+}
+
+// tenantAdvice is the fix for a query that relies on a hook of the pool for row-level security.
+const tenantAdvice = "a hook of the pool gets no request from a live query: make the tenant a parameter, and call set_config or SET LOCAL ROLE " +
+	"in the query's function"
+
+// checkTenant reports the tables that a read has used under row-level security without choosing a tenant.
+func (e *Engine) checkTenant(q *Query, tables []string) error {
+	switch {
+	case len(tables) == 0:
+	case e.cfg.Strict:
+		return fmt.Errorf("row-level security hides rows of %q, because %s", tables, tenantAdvice)
+	default:
+		e.cfg.Logger.Error("row-level security hides rows from a live query, because "+tenantAdvice, "query", q.Name, "tables", tables)
 	}
 	return nil
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"strconv"
-	"sync/atomic"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -13,7 +12,11 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-var settingsDefault = declare("SettingsDefault")
+var (
+	settingsDefault = declare("SettingsDefault")
+	actionSavepoint = declare("ActionSavepoint")
+	actionRelease   = declare("ActionRelease")
+)
 
 // Action performs a commit action with a function that gets the transaction in which the turn commits:
 //
@@ -30,6 +33,9 @@ var settingsDefault = declare("SettingsDefault")
 // The function must not end the transaction: Commit and Rollback fail the attempt. The store cannot intercept COMMIT and
 // ROLLBACK sent as statements. They make the message a dead letter at once, and what they committed stays.
 //
+// The function may use SET LOCAL ROLE and set_config. They also hold for the later actions of the turn, but the store's own statements
+// keep its role. [WithSQL] turns the transaction into a *sql.Tx.
+//
 // The function may run again for the same message after a rollback. After a deadlock or a serialization failure, it runs again at once.
 func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx context.Context, tx pgx.Tx, c actors.Committing[In]) error) actors.CommitExecutor {
 	if do == nil {
@@ -44,22 +50,6 @@ func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx conte
 	})
 }
 
-// actionTx is the transaction that a commit action gets. It is a savepoint in the store's transaction, and the action cannot end it.
-type actionTx struct {
-	pgx.Tx
-	ended *atomic.Bool
-}
-
-func (l actionTx) Commit(context.Context) error {
-	l.ended.Store(true)
-	return store.ErrActionEnded
-}
-
-func (l actionTx) Rollback(context.Context) error {
-	l.ended.Store(true)
-	return store.ErrActionEnded
-}
-
 // runAction locks the instance of c and runs its action if the fence holds. Otherwise c.Outcome has the reason. The caller
 // loads its rows afterwards, because the action may have sent messages.
 func (w *work) runAction(c *store.Commit, how statement) error {
@@ -67,40 +57,35 @@ func (w *work) runAction(c *store.Commit, how statement) error {
 	if !ok {
 		return fmt.Errorf("a commit action on a %T", w.to)
 	}
-	w.forget() // drops the queued BEGIN: the action needs a pgx.Tx
-	outer, err := conn.BeginTx(w.ctx, pgx.TxOptions{IsoLevel: pgx.ReadCommitted, AccessMode: pgx.ReadWrite})
+	tx, err := newWriteTx(w.ctx, conn.Conn(), store.ErrActionEnded) // BEGIN is still queued
 	if err != nil {
 		return err
 	}
-	applySettings := func() { w.add(settings, nil, strconv.FormatInt(w.timeout.Milliseconds(), 10)) }
-	applySettings()
 	check := newWork(w.pipe)
 	check.lock(how, []string{c.Fence.Instance}, nil)
 	check.query(settingsDefault, nil)
+	check.add(roleNote, nil)
+	check.add(actionSavepoint, nil)
 	if err := check.sync(); err != nil {
 		return err
 	}
 	if c.Outcome = check.Holds(c); c.Outcome != store.Done {
 		return nil
 	}
-	if err := w.lend(conn, outer, c); err != nil {
+	if err := w.lend(conn, tx, c); err != nil {
 		return err
 	}
-	applySettings()
+	w.add(settings, nil, strconv.FormatInt(w.timeout.Milliseconds(), 10))
 	return nil
 }
 
-// lend gives the transaction to the action and takes it back.
-func (w *work) lend(conn *pgxpool.Conn, outer pgx.Tx, c *store.Commit) error {
+// lend gives the transaction to the action and takes it back, with the store's role.
+func (w *work) lend(conn *pgxpool.Conn, tx *writeTx, c *store.Commit) error {
 	limit := w.store.cfg.WriteLimit
 	limited, cancel := context.WithTimeoutCause(w.ctx, limit, &store.WriteLimit{Limit: limit})
 	defer cancel()
-	inner, err := outer.Begin(w.ctx)
-	if err != nil {
-		return err
-	}
-	ended := &atomic.Bool{}
-	returned, err := c.Act(limited, Tx(actionTx{inner, ended}), actionError)
+	returned, err := c.Act(limited, Tx(tx), actionError)
+	ended := tx.close()
 	select {
 	case <-returned:
 	default:
@@ -110,10 +95,12 @@ func (w *work) lend(conn *pgxpool.Conn, outer pgx.Tx, c *store.Commit) error {
 	if err != nil {
 		return err
 	}
-	if ended.Load() {
+	if ended {
 		return &store.ActionFailed{Cause: store.ErrActionEnded}
 	}
-	err = inner.Commit(w.ctx)
+	w.add(actionRelease, nil)
+	w.add(roleTake, nil)
+	err = w.sync()
 	switch code(err) {
 	case "25P02": // in_failed_sql_transaction
 		return &store.ActionFailed{Cause: fmt.Errorf("%w: a statement failed", store.ErrActionEnded)}

@@ -27,6 +27,13 @@
 // example an open application transaction that enqueued to it, its items are Busy and the other items proceed. A flush waits
 // briefly for a lock only if it has nothing else to write.
 //
+// # Roles
+//
+// A commit action, a live query and the function of web.Write may call SET LOCAL ROLE and set_config, for row-level security. The role needs no
+// right on the store's tables: the store's statements in that transaction, including those of TellTx and MarkChanged, run with the role
+// that the connection had before. Deferred triggers run with the application's role. In a transaction that the application has begun
+// itself, TellTx and MarkChanged run with the current role.
+//
 // # Errors
 //
 // The store returns the errors of package store, *Pooler, *ServerTooOld and *ForeignSchema. Warnings are of type *WeakCommit.

@@ -44,11 +44,10 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 }
 
 func (s *Store) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) error {
-	w := newWork(&pipe{to: tx, ctx: ctx, store: s, inAppTx: true})
 	claim := e.Claim
 	e.Claim = nil
 	defer func() { e.Claim = claim }()
-	err := w.tryPart(func(w *work) error {
+	return s.joinTx(ctx, tx, func(w *work) error {
 		database := ""
 		w.query(databaseRead, func(rows pgx.Rows) error { return rows.Scan(&database) })
 		w.load(&store.Flush{Enqueues: []*store.Enqueue{e}}, lockWait)
@@ -64,8 +63,4 @@ func (s *Store) enqueueTx(ctx context.Context, tx pgx.Tx, e *store.Enqueue) erro
 		w.save()
 		return w.sync()
 	})
-	if err != nil {
-		w.sync() // releases the savepoint of tryPart
-	}
-	return err
 }

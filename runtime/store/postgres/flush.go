@@ -132,6 +132,9 @@ func (w *work) flush(f *store.Flush, how statement) error {
 		}
 		w.save()
 	}
+	if action {
+		w.add(roleReturn, nil)
+	}
 	return w.scanAll(f.Scans)
 }
 

@@ -96,6 +96,8 @@ type Store struct {
 	flushes    atomic.Int64 // under way
 	waitAgain  atomic.Int64 // until when, in nanoseconds, no flush waits for busy instances
 
+	schemaHidden atomic.Bool // a function of WriteRows has switched to a role without USAGE on the schema
+
 	gatherer *bus.Gatherer
 	reserve  reserve
 	readers  reserve // for ReadRows

@@ -85,6 +85,9 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 	}
 	s.statements.Add(1)
 	err = s.queryRow(ctx, tx, lockedTables, []any{r.Counters, s.cfg.Schema, s.cfg.Prefix}, &result.Tables)
+	if err == nil && s.hasAcquireHook() {
+		result.WithoutTenant, err = s.findTablesWithoutTenant(ctx, tx)
+	}
 	return result, translate("find the tables that were read", err)
 }
 
@@ -130,8 +133,7 @@ func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) erro
 	if err := (store.Table{Name: name}).Validate(); err != nil {
 		return err
 	}
-	w := newWork(&pipe{to: t.tx, ctx: ctx, store: s, inAppTx: true})
-	err := w.tryPart(func(w *work) error {
+	err := s.joinTx(ctx, t.tx, func(w *work) error {
 		database := ""
 		w.query(databaseRead, func(rows pgx.Rows) error { return rows.Scan(&database) })
 		w.exec(counterAdd, name)
@@ -141,9 +143,6 @@ func (s *Store) MarkChanged(ctx context.Context, tx actors.Tx, name string) erro
 		}
 		return err
 	})
-	if err != nil {
-		w.sync() // releases the savepoint of tryPart
-	}
 	return translate("mark as changed", err)
 }
 

@@ -45,7 +45,7 @@ func (s *Store) WriteRows(ctx context.Context, rows store.RowsWrite) (store.Writ
 		if err == nil {
 			return written, nil
 		}
-		lostRace := conflict(err) || actionError(err) == store.ConflictError || errors.Is(err, errKeyExpired)
+		lostRace := conflict(err) || actionError(err) == store.ConflictError || errors.Is(err, errKeyExpired) || errors.Is(err, errSchemaHidden)
 		if again := lostRace && try < writeTries || stale(err) && try == 1; !again || ctx.Err() != nil {
 			return store.Written{}, writes.Translate(translate("write rows", err))
 		}
@@ -53,7 +53,10 @@ func (s *Store) WriteRows(ctx context.Context, rows store.RowsWrite) (store.Writ
 	}
 }
 
-var errKeyExpired = fmt.Errorf("%w: the key was deleted while it was read", store.ErrTransient)
+var (
+	errKeyExpired   = fmt.Errorf("%w: the key was deleted while it was read", store.ErrTransient)
+	errSchemaHidden = fmt.Errorf("%w: the role of the function may not use the store's schema", store.ErrTransient)
+)
 
 // rowsWrite is one try of WriteRows.
 type rowsWrite struct {
@@ -73,7 +76,7 @@ func (s *Store) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none st
 	defer cancel()
 	var unseen atomic.Bool
 	stopWatching := s.watchLent(limited, conn.Conn(), &unseen)
-	tx, err := newWriteTx(limited, conn.Conn())
+	tx, err := newWriteTx(limited, conn.Conn(), store.ErrWriteEnded)
 	if err != nil {
 		stopWatching()
 		_ = conn.Close()
@@ -86,6 +89,7 @@ func (s *Store) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none st
 	}()
 	claimed := 0
 	w.pipe.add(writeBegin, nil)
+	w.pipe.add(roleNote, nil)
 	w.pipe.counted(writeClaim, &claimed, w.Key, w.Digest, s.offset.Load()+w.Keep.Microseconds())
 	if err := w.pipe.sync(); err != nil {
 		return none, err
@@ -170,12 +174,25 @@ func unavailable(err error) bool {
 	return ok && (readOnly(failed.Cause) || strings.HasPrefix(code(failed.Cause), "53"))
 }
 
-// commit stores the result and commits.
+// commit stores the result with the store's role, and commits. That takes one round trip. If a function's role turns out to lack USAGE on
+// the store's schema, that write is tried again, and all later ones switch the role in a round trip of its own.
 func (w *rowsWrite) commit(call *writes.Call) error {
+	schemaHidden := &w.pipe.store.schemaHidden
+	takesRoleFirst := schemaHidden.Load()
+	w.pipe.add(roleTake, nil)
+	if takesRoleFirst {
+		if err := w.pipe.sync(); err != nil {
+			return err
+		}
+	}
 	w.pipe.exec(writeFinish, w.Key, string(call.Result))
+	w.pipe.add(roleReturn, nil)
 	switch err := w.pipe.end(); {
 	case errors.Is(err, store.ErrUnclear):
 		return err
+	case deniedAtParse(err) && !takesRoleFirst:
+		schemaHidden.Store(true)
+		return errSchemaHidden
 	case code(err) == "22012": // division_by_zero, see the statement
 		return store.ErrWriteEnded
 	case code(err) != "" && !transient(err) && !readOnly(err): // a deferred constraint or trigger

@@ -7,16 +7,15 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// writeTx is the pgx.Tx that the function of WriteRows gets. The store begins and ends the transaction in batches with its own statements,
-// which a Tx of pgx cannot do. The function cannot end it, and cannot use it after it has returned.
+// writeTx is the pgx.Tx that a commit action or the function of WriteRows gets. The store begins and ends the transaction in batches with
+// its own statements, which a Tx of pgx cannot do. The function cannot end it, and cannot use it after it has returned.
 type writeTx struct {
 	handles
-	ended  atomic.Bool // the function has called Commit or Rollback
-	closed atomic.Bool
+	refusal error       // of Commit and Rollback
+	ended   atomic.Bool // the function has called Commit or Rollback
+	closed  atomic.Bool
 }
 
 // handles are two values of pgx.Tx that a connection keeps. Their BEGIN and COMMIT were empty statements. The first runs statements in
@@ -25,10 +24,10 @@ type handles struct{ working, refusing pgx.Tx }
 
 const handlesKey = "github.com/lockstep-go/lockstep/runtime/store/postgres.handles"
 
-func newWriteTx(ctx context.Context, c *pgx.Conn) (_ *writeTx, err error) {
+func newWriteTx(ctx context.Context, c *pgx.Conn, refusal error) (_ *writeTx, err error) {
 	h, ok := c.PgConn().CustomData()[handlesKey].(handles)
 	if ok {
-		return &writeTx{handles: h}, nil
+		return &writeTx{handles: h, refusal: refusal}, nil
 	}
 	empty := pgx.TxOptions{BeginQuery: ";", CommitQuery: ";"}
 	if h.working, err = c.BeginTx(ctx, empty); err == nil {
@@ -41,7 +40,7 @@ func newWriteTx(ctx context.Context, c *pgx.Conn) (_ *writeTx, err error) {
 		return nil, errors.Join(errBroken, err)
 	}
 	c.PgConn().CustomData()[handlesKey] = h
-	return &writeTx{handles: h}, nil
+	return &writeTx{handles: h, refusal: refusal}, nil
 }
 
 // close makes all further calls fail. It reports whether the function has tried to end the transaction.
@@ -61,7 +60,7 @@ func (t *writeTx) Commit(ctx context.Context) error { return t.Rollback(ctx) }
 
 func (t *writeTx) Rollback(context.Context) error {
 	t.ended.Store(true)
-	return store.ErrWriteEnded
+	return t.refusal
 }
 
 func (t *writeTx) Begin(ctx context.Context) (pgx.Tx, error) { return t.current().Begin(ctx) }

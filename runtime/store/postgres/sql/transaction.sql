@@ -39,6 +39,14 @@ RELEASE SAVEPOINT lockstep_item
 -- Savepoints let one refused item of a flush be rolled back alone (G12).
 ROLLBACK TO SAVEPOINT lockstep_item
 
+-- name: ActionSavepoint
+-- Marks the transaction that a commit action gets (G12).
+SAVEPOINT lockstep_action
+
+-- name: ActionRelease
+-- Fails if the commit action has ended its transaction, or ignored an error (G12).
+RELEASE SAVEPOINT lockstep_action
+
 -- name: Settings
 -- Makes plans use the indexes whatever the statistics say. They are made once and not compiled, which would take longer than they run. All settings end with the transaction.
 SELECT set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true), set_config('enable_bitmapscan', 'off', true),
