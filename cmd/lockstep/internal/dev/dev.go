@@ -2,8 +2,8 @@
 // saved change and each error.
 //
 // The browser talks to a reverse proxy on a loopback address. The application listens behind it, on the address in its environment
-// variable ADDR. The proxy adds a script to pages, which morphs a page into a fresh copy of itself after a change. The application and the
-// library have no development mode, so a deployed program contains none of this.
+// variable ADDR. LOCKSTEP_DEV_URL has the address for the browser, for links in e-mails. The proxy adds a script to pages, which morphs a
+// page into a fresh copy of itself after a change. The library has no development mode, so a deployed program contains none of this.
 //
 // What a save costs depends on what it changes:
 //

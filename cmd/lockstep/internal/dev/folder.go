@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
-	"github.com/a-h/templ/cmd/templ/generatecmd/watcher"
 	"github.com/fsnotify/fsnotify"
 )
 
@@ -25,7 +25,7 @@ var (
 	embedPattern   = regexp.MustCompile("\"[^\"]*\"|`[^`]*`|\\S+")
 )
 
-// folder finds the files of which the application is built. An event of templ's watcher is only a reason to scan the folder again, so
+// folder finds the files of which the application is built. An event of the watcher is only a reason to scan the folder again, so
 // it does not matter how an editor saves, or in which order a folder and its files appear. Names are relative and have forward slashes.
 type folder struct {
 	root   string
@@ -38,31 +38,17 @@ type folder struct {
 
 // watchFolder starts to watch root and the folders in it. The caller must call close.
 func watchFolder(ctx context.Context, root string, stderr io.Writer) (*folder, error) {
-	ctx, cancel := context.WithCancel(ctx)
-	events, errs := make(chan fsnotify.Event, 256), make(chan error)
-	w, err := watcher.Recursive(ctx, regexp.MustCompile(""), nil, nil, events, errs)
+	w, err := newWatcher(root, stderr)
 	if err != nil {
-		cancel()
 		return nil, err
 	}
-	go func() {
-		for err := range errs {
-			if !os.IsNotExist(err) { // a folder was removed before it could be watched
-				_, _ = fmt.Fprintln(stderr, "lockstep dev: watch:", err)
-			}
-		}
-	}()
-	f := &folder{root: root, events: events, close: func() {
+	ctx, cancel := context.WithCancel(ctx)
+	var running sync.WaitGroup
+	running.Go(func() { w.run(ctx) })
+	return &folder{root: root, events: w.events, close: func() {
 		cancel()
-		_ = w.Close()
-		close(errs)
-	}}
-	// Without the separator, the watcher skips a root whose name begins with a dot or an underscore.
-	if err := w.Add(root + string(filepath.Separator)); err != nil {
-		f.close()
-		return nil, err
-	}
-	return f, nil
+		running.Wait()
+	}}, nil
 }
 
 // isAffected reports whether an event, or one that waits behind it, can have changed the result of scan. Writes to a database have not.
@@ -176,7 +162,7 @@ func isTemporary(name string) bool {
 	return strings.HasPrefix(base, ".") || strings.HasPrefix(base, "#") || strings.HasSuffix(base, "~")
 }
 
-// isSkipped reports whether templ's watcher ignores a folder of this name.
+// isSkipped reports whether a folder of this name is left out, as "templ generate" does.
 func isSkipped(base string) bool {
 	return base == "vendor" || base == "node_modules" || strings.HasPrefix(base, ".") || strings.HasPrefix(base, "_")
 }

@@ -166,7 +166,7 @@ func (l *loop) start() error {
 	}
 	cmd := exec.Command(l.binary, l.args...)
 	cmd.Dir = l.root
-	cmd.Env = append(append(cmd.Environ(), env...), "ADDR="+addr)
+	cmd.Env = append(append(cmd.Environ(), env...), "ADDR="+addr, "LOCKSTEP_DEV_URL=http://"+l.public)
 	out := &output{root: l.root, templates: l.templates, board: l.board, addresses: strings.NewReplacer(addr, l.public)}
 	l.app, err = startProcess(cmd, addr, out, l.stdout, l.stderr)
 	return err
