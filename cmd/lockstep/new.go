@@ -28,10 +28,26 @@ const (
 	starterName   = "myapp" // stands for the application's name in the starter's files
 )
 
+// starterRequires has the versions with which the starter is tested, of the modules that it imports. The next version of
+// go-mail needs a later Go than goVersion.
+const starterRequires = `require (
+	github.com/alexedwards/argon2id v1.0.0
+	github.com/alexedwards/scs/v2 v2.9.0
+	github.com/go-chi/chi/v5 v5.5.0
+	github.com/jackc/pgx/v5 v5.13.0
+	github.com/pressly/goose/v3 v3.30.2
+	github.com/wneessen/go-mail v0.8.1
+	golang.org/x/crypto v0.61.0
+	golang.org/x/net v0.64.0
+	golang.org/x/text v0.45.0
+)
+
+`
+
 // starter has the files of an application. The go command ignores a folder whose name begins with an underscore, so their imports stay
 // out of Lockstep's go.mod. A go.mod in the folder would keep it out of the module's zip.
 //
-//go:embed all:_starter
+//go:embed all:_starter/myapp
 var starter embed.FS
 
 // runNew is the command "new".
@@ -140,6 +156,7 @@ func findOrigin(ctx context.Context) (origin, error) {
 // applicationFiles returns the content of an application's files by their paths. "go mod tidy" has to complete its go.mod.
 func applicationFiles(modulePath string, from origin) (map[string][]byte, error) {
 	goMod := fmt.Sprintf("module %s\n\ngo %s\n\ntool (\n\tgithub.com/a-h/templ/cmd/templ\n\t%s/cmd/lockstep\n)\n\n", modulePath, goVersion, lockstepModule)
+	goMod += starterRequires
 	if from.checkout != "" {
 		goMod += fmt.Sprintf("require %s v0.0.0\n\nreplace %[1]s => %s\n", lockstepModule, modfile.AutoQuote(from.checkout))
 	} else {
@@ -148,7 +165,9 @@ func applicationFiles(modulePath string, from origin) (map[string][]byte, error)
 	files := map[string][]byte{"go.mod": []byte(goMod), "go.sum": nil}
 	name := nameOf(modulePath)
 	replacer := strings.NewReplacer(
-		"-t "+starterName, "-t "+dockerName(name), "-v "+starterName, "-v "+dockerName(name)+"-data", "/data "+starterName, "/data "+dockerName(name),
+		"-t "+starterName, "-t "+dockerName(name),
+		"-v "+starterName, "-v "+dockerName(name)+"-data",
+		"/data "+starterName, "/data "+dockerName(name),
 		starterName, name,
 	)
 	err := fs.WalkDir(starter, starterFolder, func(file string, entry fs.DirEntry, err error) error {

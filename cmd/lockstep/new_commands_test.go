@@ -5,6 +5,8 @@ package main
 import (
 	"bytes"
 	"cmp"
+	"context"
+	"errors"
 	"io"
 	"maps"
 	"net"
@@ -14,6 +16,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -24,6 +27,7 @@ import (
 	"golang.org/x/mod/module"
 	"golang.org/x/mod/zip"
 
+	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
@@ -31,7 +35,10 @@ import (
 // These tests run the commands of the README and the tutorial outside of the checkout. Go gets Lockstep from a zip or a git repository
 // that is made of the checkout's files, and other modules from the module cache.
 
-const published = "v0.99.0"
+const (
+	published = "v0.99.0"
+	password  = "correct horse battery"
+)
 
 func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	t.Parallel()
@@ -53,14 +60,14 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	s.createAndUse(regexp.QuoteMeta(published))
 	key := readFile(t, s.dir, "data/secret.key")
 
-	applyTutorial(t, s.dir)
-	s.run("make test build")
+	applyDiffs(t, s.dir, "guide/tutorial.md")
+	s.run("make build && go test -run 'Note|HTTPS'")
 	server := s.serve()
 	page := server.Visitor().Get("/sign-in")
-	page.Form("main form").Fill("name", "ada").Fill("password", "correct horse").Submit()
+	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
 	page.WaitText("li", "ada Hello")
 	addLink(page)
-	if out := s.run("bin/myapp admin grant ada && bin/myapp admin status --json"); !strings.Contains(out, "{") {
+	if out := s.run("bin/myapp admin grant ada@example.com && bin/myapp admin status --json"); !strings.Contains(out, "{") {
 		t.Errorf("admin status prints %q", out)
 	}
 	page.Reload()
@@ -69,26 +76,18 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	if info, err := os.Stat(filepath.Join(s.dir, "data/secret.key")); err != nil || info.Mode() != 0o600 || readFile(t, s.dir, "data/secret.key") != key {
 		t.Errorf("the key has changed or is not private: %v, %v", info, err)
 	}
-	if out := s.run("git init -q && git status --short"); strings.Contains(out, "data") || strings.Contains(out, "bin") {
+	if out := s.run("git init -q && git status --short"); strings.Contains(out, "data/") || strings.Contains(out, "bin/") {
 		t.Errorf("git does not ignore the key or the program:\n%s", out)
 	}
 
 	t.Run("PostgreSQL", func(t *testing.T) {
-		address := cmp.Or(os.Getenv("LOCKSTEP_TEST_POSTGRES"), "postgres://postgres@127.0.0.1:5432/postgres")
-		database := storetest.Empty(t, "pgx", address, "starter")
-		s.t, s.env["SECRET_KEYS"] = t, strings.Repeat("k", 32)
-		parsed, err := url.Parse(address)
-		must(t, err)
-		parsed.Path = database
-		s.env["DATABASE_URL"] = parsed.String()
+		s.t, s.env["SECRET_KEYS"], s.env["DATABASE_URL"] = t, strings.Repeat("k", 32), emptyPostgres(t)
 		s.run("rm -r data")
 		server := s.serve()
-		addLink(registerAndChat(server.Site))
-		s.run("bin/myapp admin grant ada")
+		addLink(registerAndChat(server.Site, server.process))
+		s.run("bin/myapp admin grant ada@example.com")
 		server.stop()
-		if files := s.run("ls data"); files != "" {
-			t.Errorf("the program has written %s", files)
-		}
+		s.run("test ! -e data")
 	})
 }
 
@@ -102,14 +101,54 @@ func TestNewFromAGitRepository(t *testing.T) {
 	s.createAndUse(`v0\.0\.0-\d{14}-[0-9a-f]{12}`)
 }
 
-func TestNewFromACheckout(t *testing.T) {
+// The starter's own tests run together with those in _starter/checks. ".ci/lint" lints such an application.
+func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 	t.Parallel()
 	s := newShell(t)
-	s.env["GOMODCACHE"], s.env["GOFLAGS"] = s.moduleCache, ""
+	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, "", ""
 	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new shop "$PWD"`)
 	if got := s.run("go list -deps -test ./... tool >/dev/null && go list -m -f {{.Dir}} " + lockstepModule); got != s.checkout+"\n" {
 		t.Errorf("the application uses the Lockstep in %s", got)
 	}
+	if !slices.Contains(strings.Fields(s.run("go list -deps")), "time/tzdata") {
+		t.Error("the program has no time zones, and neither has its image")
+	}
+	must(t, os.CopyFS(s.dir, os.DirFS("_starter/checks")))
+	s.run("go test -c -o bin/tests && bin/tests")
+	t.Run("PostgreSQL", func(t *testing.T) {
+		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
+		s.run("bin/tests")
+	})
+}
+
+// An application of the starter of 8a89a38 passes its tests with this Lockstep, also after the changes that upgrading.md recommends.
+func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
+	t.Parallel()
+	s := newShell(t)
+	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, "", ""
+	earlier := filepath.Join(releasetest.Tree(t, releasetest.Format2Migration3), "cmd/lockstep/internal/starter")
+	must(t, os.CopyFS(s.dir, os.DirFS(earlier)))
+	files, err := applicationFiles("example.com/myapp", origin{checkout: s.checkout})
+	must(t, err)
+	must(t, os.WriteFile(filepath.Join(s.dir, "go.mod"), files["go.mod"], 0o666))
+	s.run("go mod tidy && go test")
+
+	applyDiffs(t, s.dir, "reference/upgrading.md")
+	must(t, os.CopyFS(s.dir, os.DirFS("_starter/upgraded")))
+	s.run("go test -c -o bin/tests && bin/tests")
+	t.Run("PostgreSQL", func(t *testing.T) {
+		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
+		s.run("bin/tests -test.run PostgreSQL")
+	})
+}
+
+// emptyPostgres returns the address of a new database, or skips the test.
+func emptyPostgres(t *testing.T) string {
+	address := cmp.Or(os.Getenv("LOCKSTEP_TEST_POSTGRES"), "postgres://postgres@127.0.0.1:5432/postgres")
+	parsed, err := url.Parse(address)
+	must(t, err)
+	parsed.Path = storetest.Empty(t, "pgx", address, "starter")
+	return parsed.String()
 }
 
 // shell runs commands in a folder, without the network.
@@ -121,13 +160,21 @@ type shell struct {
 	moduleCache string // the real one
 }
 
-// fillModuleCache downloads what only "go mod tidy" reads, if the module cache lacks it.
-var fillModuleCache = sync.OnceFunc(func() { _ = exec.Command("go", "mod", "tidy", "-diff").Run() })
+// fillModuleCache downloads the modules of the starter, and what only "go mod tidy" reads, if the module cache lacks them.
+var fillModuleCache = sync.OnceValue(func() error {
+	_ = exec.Command("go", "mod", "tidy", "-diff").Run() // "make verify" checks the result
+	folder, err := os.MkdirTemp("", "lockstep-starter-")
+	if err != nil {
+		return err
+	}
+	err = runNew(context.Background(), []string{"example.com/myapp", folder}, io.Discard, os.Stderr)
+	return errors.Join(err, os.RemoveAll(folder))
+})
 
 // newShell returns a shell with a module cache of its own, so that the made-up versions of Lockstep do not reach the real one. All other
 // modules in it are links.
 func newShell(t *testing.T) *shell {
-	fillModuleCache()
+	must(t, fillModuleCache())
 	checkout, err := filepath.Abs("../..")
 	must(t, err)
 	s := &shell{t: t, dir: t.TempDir(), checkout: checkout}
@@ -147,7 +194,7 @@ func newShell(t *testing.T) *shell {
 		"GOMODCACHE": cache, "GOPROXY": "file://" + filepath.Join(cache, "cache/download"), "GOFLAGS": "-modcacherw",
 		"GOSUMDB": "off", "GONOPROXY": "none", "GOTOOLCHAIN": "local", "GOWORK": "off", "GIT_ALLOW_PROTOCOL": "file",
 		"GODEBUG":      "goindex=0", // an index of modules under temporary paths would never be used again
-		"DATABASE_URL": "", "SECRET_KEYS": "", "ORIGINS": "", "MAKEFLAGS": "",
+		"DATABASE_URL": "", "TEST_DATABASE_URL": "", "SECRET_KEYS": "", "ORIGINS": "", "BASE_URL": "", "SMTP_URL": "", "MAKEFLAGS": "",
 	}
 	return s
 }
@@ -209,15 +256,23 @@ func (s *shell) createAndUse(versionPattern string) {
 		found = regexp.MustCompile(`running at (http://\S+)`).FindStringSubmatch(dev.output())
 		return found != nil
 	})
-	registerAndChat(webtest.At(t, found[1])).Close()
+	registerAndChat(webtest.At(t, found[1]), dev).Close()
 	_ = dev.end(syscall.SIGINT) // make reports the interrupt as a failure
 }
 
-// registerAndChat registers ada, and waits until another of her windows shows a post. It returns that window.
-func registerAndChat(site *webtest.Site) *webtest.Page {
+// registerAndChat registers ada with the link that the program prints, and waits until another of her windows shows a post. It returns
+// that window.
+func registerAndChat(site *webtest.Site, program *process) *webtest.Page {
 	ada := site.Visitor()
 	page := ada.Get("/register")
-	page.Form("main form").Fill("name", "ada").Fill("password", "correct horse").Submit()
+	page.Form("main form").Fill("email", "ada@example.com").Submit()
+	var link []string
+	program.waitUntil(func() bool {
+		link = regexp.MustCompile(regexp.QuoteMeta(site.URL("")) + `(/link\S+)\n`).FindStringSubmatch(program.output())
+		return link != nil
+	})
+	page.Goto(link[1])
+	page.Form("main form").Fill("name", "ada").Fill("password", password).Submit()
 	other := ada.Get("/")
 	page.Form("main form").Fill("text", "Hello").Submit()
 	other.WaitText("li", "ada Hello")
@@ -229,13 +284,13 @@ func registerAndChat(site *webtest.Site) *webtest.Page {
 func addLink(page *webtest.Page) {
 	page.Goto("/notes")
 	page.Form("main form").Fill("text", "Read this").Fill("link", "https://example.com").Submit()
-	page.WaitText("li a", "Open")
+	page.WaitText(`li a[href="https://example.com"]`, "Open")
 }
 
-// applyTutorial applies the tutorial's diff blocks. Each begins with "+++ FILE", and "@@" separates its changes. A change that only adds
+// applyDiffs applies the diff blocks of a page in docs. Each begins with "+++ FILE", and "@@" separates its changes. A change that only adds
 // lines is appended.
-func applyTutorial(t *testing.T, dir string) {
-	blocks := regexp.MustCompile("(?s)```diff\n\\+\\+\\+ (\\S+)\n(.*?)```").FindAllStringSubmatch(readFile(t, "../../docs/guide/tutorial.md"), -1)
+func applyDiffs(t *testing.T, dir, page string) {
+	blocks := regexp.MustCompile("(?s)```diff\n\\+\\+\\+ (\\S+)\n(.*?)```").FindAllStringSubmatch(readFile(t, "../../docs", page), -1)
 	for _, block := range blocks {
 		file := filepath.Join(dir, block[1])
 		content, _ := os.ReadFile(file) // the block may create it
@@ -254,7 +309,7 @@ func applyTutorial(t *testing.T, dir string) {
 			} else if n := bytes.Count(content, before); n == 1 {
 				content = bytes.Replace(content, before, after, 1)
 			} else {
-				t.Fatalf("%s contains these lines of the tutorial %d times:\n%s", block[1], n, before)
+				t.Fatalf("%s contains these lines of %s %d times:\n%s", block[1], page, n, before)
 			}
 		}
 		must(t, os.WriteFile(file, content, 0o666))
@@ -335,8 +390,9 @@ func (s *shell) serve() server {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	must(s.t, err)
 	s.env["ADDR"] = ln.Addr().String()
+	s.env["BASE_URL"] = "http://" + s.env["ADDR"]
 	must(s.t, ln.Close())
-	site, p := webtest.At(s.t, "http://"+s.env["ADDR"]), s.start("exec bin/myapp")
+	site, p := webtest.At(s.t, s.env["BASE_URL"]), s.start("exec bin/myapp")
 	p.waitUntil(func() bool {
 		response, err := http.Get(site.URL("/healthz"))
 		if err != nil {

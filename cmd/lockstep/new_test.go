@@ -103,7 +103,7 @@ func TestApplicationHasItsOwnNameAndAllFiles(t *testing.T) {
 			t.Errorf("%s is not embedded", entry.Name())
 		}
 	}
-	if want := "docker build -t my-shop . && docker run -p 8080:8080 -v my-shop-data:/app/data my-shop\n"; !strings.Contains(string(files["README.md"]), want) {
+	if want := "docker build -t my-shop . && docker run -p 127.0.0.1:8080:8080 -e BASE_URL=http://127.0.0.1:8080 -v my-shop-data:/app/data my-shop\n"; !strings.Contains(string(files["README.md"]), want) {
 		t.Errorf("README.md lacks %q", want)
 	}
 	theirs, err := modfile.Parse("go.mod", files["go.mod"], nil)

@@ -1,104 +1,120 @@
 package main
 
 import (
-	"bytes"
 	"context"
-	"crypto/rand"
-	"database/sql"
-	"embed"
 	"errors"
-	"io/fs"
-	"log"
-	"net/url"
-	"os"
-	"strings"
+	"fmt"
+	"net/http"
+	"slices"
 
-	_ "github.com/jackc/pgx/v5/stdlib"
+	"github.com/a-h/templ"
+	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/store"
-	"github.com/lockstep-go/lockstep/runtime/store/postgres"
-	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 	"github.com/lockstep-go/lockstep/web"
 )
 
 // types are all actor types and live queries.
-var types = []actors.AnyType{Rooms, Notes}
+var types = []actors.AnyType{Rooms, Notes, OneNote}
 
-//go:embed migrations
-var migrations embed.FS
+// policy has the rules of all features. What has no rule is denied, and the log names the line to add.
+var policy = actors.Rules(slices.Concat(signInRules, linkRules, adminRules, chatRules, noteRules)...)
 
-// app holds what the handlers share.
+// app holds what handlers and jobs share.
 type app struct {
-	db    *sql.DB     // the application's connections
-	store store.Store // Lockstep's connections to the same database
-	rt    *runtime.Runtime
-	live  *web.Live
+	config config
+	db     *database
+	rt     *runtime.Runtime
+	// routes sets these. A command for operators has neither.
+	live     *web.Live
+	sessions *sessions
 }
 
-// openApp opens a SQLite file or a PostgreSQL database, and applies the migrations.
-func openApp(ctx context.Context, database string, keys [][]byte) *app {
-	a, lock, err := &app{}, "", error(nil)
-	if strings.HasPrefix(database, "postgres://") || strings.HasPrefix(database, "postgresql://") {
-		lock = "SELECT pg_advisory_xact_lock(1);" // processes that start together migrate one after another
-		a.store, err = postgres.Open(ctx, database)
-		check("open DATABASE_URL", err)
-		a.db, err = sql.Open("pgx", database)
-	} else {
-		a.store, err = sqlite.Open(ctx, database, sqlite.Config{ForeignKeys: true})
-		check("open DATABASE_URL", err)
-		file, _ := sqlite.File(database) // Open has checked the address
-		a.db, err = sql.Open("sqlite", "file:"+url.PathEscape(file)+"?_pragma=busy_timeout(5000)&_pragma=foreign_keys(1)&_txlock=immediate")
-	}
-	check("open DATABASE_URL", err)
-	a.db.SetMaxOpenConns(8)
-	migrate(ctx, a.db, lock)
-	a.rt, err = runtime.Open(ctx, a.store, runtime.Config{Types: types, Policy: policy, InstallTriggers: true})
-	check("start", err)
-	a.live, err = web.New(a.rt, web.Config{Keys: keys, Identify: identify, Origins: strings.Fields(os.Getenv("ORIGINS"))})
-	check("start", err)
-	return a
-}
-
-func (a *app) close() error { return errors.Join(a.rt.Close(), a.store.Close(), a.db.Close()) }
-
-// migrate applies the files in migrations that the database has not seen, in the order of their names and in one transaction.
-// An empty file does not count as applied, because "make dev" restarts the program as soon as an editor creates one.
-func migrate(ctx context.Context, db *sql.DB, lock string) {
-	tx, err := db.BeginTx(ctx, nil)
-	check("migrate", err)
-	_, err = tx.ExecContext(ctx, lock+`CREATE TABLE IF NOT EXISTS migrations (name text PRIMARY KEY)`)
-	check("migrate", err)
-	names, _ := fs.Glob(migrations, "migrations/*.sql")
-	for _, name := range names {
-		script, _ := migrations.ReadFile(name)
-		const record = `INSERT INTO migrations SELECT $1 WHERE $2 ON CONFLICT DO NOTHING RETURNING name`
-		if err := tx.QueryRowContext(ctx, record, name, len(bytes.TrimSpace(script)) > 0).Scan(&name); !errors.Is(err, sql.ErrNoRows) {
-			_, failed := tx.ExecContext(ctx, string(script))
-			check(name, errors.Join(err, failed))
-		}
-	}
-	check("migrate", tx.Commit())
-}
-
-// loadKeys returns the keys that encrypt the tokens in pages: those in SECRET_KEYS, or else those of a file that it creates once.
-func loadKeys() [][]byte {
-	if keys := os.Getenv("SECRET_KEYS"); keys != "" {
-		return bytes.Fields([]byte(keys))
-	}
-	keys, err := os.ReadFile("data/secret.key")
-	if errors.Is(err, fs.ErrNotExist) {
-		keys = []byte(rand.Text() + rand.Text())
-		err = os.WriteFile("data/secret.key", keys, 0o600)
-	}
-	check("SECRET_KEYS is not set", err)
-	return bytes.Fields(keys)
-}
-
-// check ends the program after an error. Handlers return their errors instead.
-func check(step string, err error) {
+// openApp opens the database, applies the migrations and opens the runtime. The caller closes the app.
+func openApp(ctx context.Context, cfg config) (*app, error) {
+	db, err := openDatabase(ctx, cfg.databaseURL)
 	if err != nil {
-		log.Fatal(step, ": ", err)
+		return nil, err
 	}
+	a := &app{config: cfg, db: db}
+	a.rt, err = runtime.Open(ctx, db.store, runtime.Config{
+		Types:           types,
+		Policy:          policy,
+		InstallTriggers: true,
+		Jobs: []actors.JobExecutor{
+			SendLink.By(a.sendLink),
+			SendResetNotice.By(a.sendResetNotice),
+			DeleteExpired.By(a.deleteExpired),
+		},
+	})
+	if err != nil {
+		return nil, errors.Join(fmt.Errorf("open the runtime: %w", err), db.close())
+	}
+	return a, nil
+}
+
+func (a *app) close() error {
+	return errors.Join(a.rt.Close(), a.db.close())
+}
+
+// routes returns the handler of the whole site. Call it once.
+func (a *app) routes() (http.Handler, error) {
+	live, err := web.New(a.rt, web.Config{
+		Keys:        a.config.keys,
+		Origins:     []string{a.config.baseURL},
+		Address:     a.config.clientAddress,
+		Identify:    identify,
+		RenderError: a.renderError,
+	})
+	if err != nil {
+		return nil, fmt.Errorf("check BASE_URL and SECRET_KEYS: %w", err)
+	}
+	a.live = live
+	a.sessions = newSessions(a.db, a.config)
+
+	root := chi.NewRouter()
+	root.Use(a.setSecurityHeaders)
+	root.Get("/assets/*", serveAsset)
+	root.Get("/healthz", a.checkHealth)
+
+	visitors := root.With(a.sessions.LoadAndSave, a.sessions.loadUser)
+	visitors.NotFound(live.Page(showNotFound))
+	live.Mount(visitors) // behind the sessions, because the connections of open pages have a user too
+	a.signInRoutes(visitors)
+	a.linkRoutes(visitors)
+
+	users := visitors.With(requireUser)
+	a.chatRoutes(users)
+	a.noteRoutes(users)
+	a.adminRoutes(users)
+	return root, nil
+}
+
+func (a *app) setSecurityHeaders(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		header := w.Header()
+		header.Set("Content-Security-Policy", "default-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'")
+		header.Set("Referrer-Policy", "same-origin")
+		header.Set("X-Content-Type-Options", "nosniff")
+		if a.config.isHTTPS() {
+			header.Set("Strict-Transport-Security", "max-age=31536000")
+		}
+		next.ServeHTTP(w, r)
+	})
+}
+
+// checkHealth tells a load balancer whether this process can serve pages.
+func (a *app) checkHealth(w http.ResponseWriter, r *http.Request) {
+	if !a.rt.Ready() || a.db.PingContext(r.Context()) != nil {
+		w.WriteHeader(http.StatusServiceUnavailable)
+	}
+}
+
+func (a *app) renderError(w http.ResponseWriter, r *http.Request, e *web.Error) {
+	a.live.Render(w, r, e.Status, errorPage(http.StatusText(e.Status), e.Text))
+}
+
+func showNotFound(*http.Request) (templ.Component, error) {
+	return nil, actors.ErrNotFound
 }

@@ -2,67 +2,167 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	"net/http"
 	"net/url"
+	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
+	"time"
 
-	"golang.org/x/crypto/bcrypt"
-
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
-const password = "correct horse"
+const password = "correct horse battery"
+
+// endedPage selects the parts of a page that get no more updates.
+const endedPage = "[data-ls-status=denied], [data-ls-status=gone]"
 
 // site is the application on an empty database. Its visitors need no browser.
 type site struct {
 	*webtest.Site
 	*app
+	t       *testing.T
+	mailbox mailbox
+}
+
+// mailbox is a mailer that keeps the e-mails for the test.
+type mailbox chan message
+
+func (m mailbox) send(_ context.Context, sent message) error {
+	m <- sent
+	return nil
 }
 
 func openSite(t *testing.T) site {
-	hashCost = bcrypt.MinCost
-	a := openApp(t.Context(), filepath.Join(t.TempDir(), "app.db"), [][]byte{[]byte(strings.Repeat("k", 32))})
+	return openSiteOn(t, emptyDatabase(t))
+}
+
+func openSiteOn(t *testing.T, databaseURL string) site {
+	mails := make(mailbox, 100)
+	a, err := openApp(t.Context(), config{
+		baseURL:       "http://site.example",
+		databaseURL:   databaseURL,
+		keys:          [][]byte{[]byte(strings.Repeat("k", 32))},
+		mailer:        mails,
+		clientAddress: addressInHeader("Test-Address"),
+	})
+	must(t, err)
 	ctx, stop := context.WithCancel(context.Background())
 	stopped := make(chan error)
 	go func() { stopped <- a.rt.Run(ctx) }()
 	t.Cleanup(func() {
 		stop()
-		want(t, "stop", <-stopped, nil)
-		want(t, "close", a.close(), nil)
+		must(t, <-stopped)
+		must(t, a.close())
 	})
-	return site{webtest.Serve(t, a.live, a.routes()), a}
+	handler, err := a.routes()
+	must(t, err)
+	return site{Site: webtest.Serve(t, a.live, handler), app: a, t: t, mailbox: mails}
 }
 
-// user registers, and returns the user's browser.
+// emptyDatabase returns the address of a SQLite file, or of a new schema in the PostgreSQL database that TEST_DATABASE_URL names.
+func emptyDatabase(t *testing.T) string {
+	address := os.Getenv("TEST_DATABASE_URL")
+	if address == "" {
+		return filepath.Join(t.TempDir(), "app.db")
+	}
+	pool, err := postgresPool(address)
+	must(t, err)
+	schema := "test_" + strings.ToLower(rand.Text())
+	_, err = pool.Exec(`CREATE SCHEMA ` + schema)
+	must(t, err)
+	t.Cleanup(func() {
+		_, err := pool.Exec(`DROP SCHEMA ` + schema + ` CASCADE`)
+		must(t, err)
+		must(t, pool.Close())
+	})
+	parsed, err := url.Parse(address)
+	must(t, err)
+	query := parsed.Query()
+	query.Set("search_path", schema)
+	parsed.RawQuery = query.Encode()
+	return parsed.String()
+}
+
+// user registers NAME@example.com, and returns the user's browser.
 func (s site) user(name string) *webtest.Visitor {
+	s.t.Helper()
 	browser := s.Visitor()
-	page := browser.Get("/register")
+	browser.Get("/register").Form("main form").Fill("email", name+"@example.com").Submit()
+	page := browser.Get(s.nextLink())
 	page.Form("main form").Fill("name", name).Fill("password", password).Submit()
 	page.WaitText("h1", "Chat")
 	return browser
 }
 
-// trySignIn returns the errors that another browser shows after signing in, or "".
-func (s site) trySignIn(name, password string) string {
-	form := s.Visitor().Get("/sign-in").Form("main form").Fill("name", name).Fill("password", password)
-	if form.Submit().Next == "/" {
-		return ""
+// from returns a new browser with a network address.
+func (s site) from(address string) *webtest.Visitor {
+	browser := s.Visitor()
+	browser.Header = http.Header{"Test-Address": {address}}
+	return browser
+}
+
+func (s site) nextMail() message {
+	s.t.Helper()
+	select {
+	case sent := <-s.mailbox:
+		return sent
+	case <-time.After(time.Minute):
+		s.t.Fatal("no e-mail was sent")
+		return message{}
 	}
-	return form.Errors()["password"] + form.Alert()
+}
+
+// nextLink waits for an e-mail, and returns the path of its link.
+func (s site) nextLink() string {
+	s.t.Helper()
+	body := s.nextMail().body
+	found := regexp.MustCompile(`(?m)^http://site\.example(/link\S+)$`).FindStringSubmatch(body)
+	if found == nil {
+		s.t.Fatalf("the e-mail has no link:\n%s", body)
+	}
+	return found[1]
 }
 
 // get returns the response to a request, after redirects and without its body.
-func (s site) get(t *testing.T, browser *webtest.Visitor, path string) *http.Response {
-	t.Helper()
+func (s site) get(browser *webtest.Visitor, path string) *http.Response {
+	s.t.Helper()
 	response, err := browser.Client().Get(s.URL(path))
+	must(s.t, err)
+	must(s.t, response.Body.Close())
+	return response
+}
+
+// post sends JSON as a program does, and returns the status.
+func (s site) post(browser *webtest.Visitor, path, json string) int {
+	s.t.Helper()
+	response, err := browser.Client().Post(s.URL(path), "application/json", strings.NewReader(json))
+	must(s.t, err)
+	must(s.t, response.Body.Close())
+	return response.StatusCode
+}
+
+func (s site) exec(statement string) {
+	s.t.Helper()
+	must(s.t, s.db.exec(s.t.Context(), statement))
+}
+
+// count returns the number of rows in a table, which a WHERE clause may follow.
+func (s site) count(table string) int {
+	s.t.Helper()
+	var count int
+	must(s.t, s.db.QueryRow(`SELECT count(*) FROM `+table).Scan(&count))
+	return count
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
 	if err != nil {
 		t.Fatal(err)
 	}
-	_ = response.Body.Close()
-	return response
 }
 
 func want[T comparable](t *testing.T, what string, got, want T) {
@@ -72,92 +172,34 @@ func want[T comparable](t *testing.T, what string, got, want T) {
 	}
 }
 
-func TestPostAppearsForOthersUnderItsAuthor(t *testing.T) {
-	s := openSite(t)
-	ada, ben := s.user("ada").Get("/"), s.user("ben").Get("/")
-	forged := ada.Submit("main form", url.Values{"text": {"I am Ben"}, "author": {"ben"}})
-	want(t, "the status of a post that names its author", forged.Status, http.StatusUnprocessableEntity)
-	ada.Submit("main form", url.Values{"text": {"<Hello>"}})
-	ben.WaitText("li", "ada <Hello>")
-}
-
-func TestNoteAppearsOnlyForItsOwner(t *testing.T) {
-	s := openSite(t)
-	ada, ben := s.user("ada"), s.user("ben")
-	otherWindow := ada.Get("/notes")
-	ada.Get("/notes").Form("main form").Fill("text", "Buy milk").Submit()
-	otherWindow.WaitText("li", "Buy milk")
-	want(t, "ben's notes", len(ben.Get("/notes").Find("li")), 0)
-}
-
-func TestBlankNoteIsRefused(t *testing.T) {
-	form := openSite(t).user("ada").Get("/notes").Form("main form").Fill("text", " ")
-	form.Submit()
-	want(t, "error", form.Errors()["text"], "Enter 1 to 500 characters.")
-}
-
 func TestVisitorCannotReadOrWrite(t *testing.T) {
 	s := openSite(t)
-	want(t, "page", s.Visitor().Get("/notes").URL(), "/sign-in")
-	for _, path := range []string{"/chat", "/notes"} {
-		response, err := s.Visitor().Client().Post(s.URL(path), "application/json", strings.NewReader(`{"text": "Hello"}`))
-		if err != nil {
-			t.Fatal(err)
-		}
-		_ = response.Body.Close()
-		want(t, path, response.StatusCode, http.StatusForbidden)
-	}
-}
-
-func TestNameIsTakenInAnyCase(t *testing.T) {
-	s := openSite(t)
-	s.user("ada")
-	form := s.Visitor().Get("/register").Form("main form").Fill("name", "Ada ").Fill("password", "another password")
-	form.Submit()
-	want(t, "error", form.Errors()["name"], "This name is taken.")
-	want(t, "sign-in", s.trySignIn("ADA", password), "")
-}
-
-func TestGuessingIsLimited(t *testing.T) {
-	s := openSite(t)
-	s.user("ada")
-	for range 10 {
-		want(t, "guess", s.trySignIn("ada", "another password"), "The name or the password is wrong.")
-	}
-	want(t, "after ten guesses", s.trySignIn("ada", password), "Too many attempts. Try again in ten minutes.")
-	_, err := s.db.Exec(`UPDATE attempts SET expires = expires - 601`)
-	want(t, "update", err, nil)
-	want(t, "ten minutes later", s.trySignIn("ada", password), "")
-}
-
-func TestSignOutEndsOpenPages(t *testing.T) {
-	ada := openSite(t).user("ada")
-	otherWindow := ada.Get("/notes")
-	ada.Get("/").Form("header form").Submit()
-	otherWindow.Wait("[data-ls-status=denied], [data-ls-status=gone]")
-	want(t, "page", ada.Get("/notes").URL(), "/sign-in")
-}
-
-func TestSessionExpires(t *testing.T) {
-	s := openSite(t)
-	ada := s.user("ada")
-	_, err := s.db.Exec(`UPDATE sessions SET expires = expires - 31*24*3600`)
-	want(t, "update", err, nil)
-	want(t, "page", ada.Get("/notes").URL(), "/sign-in")
-}
-
-func TestPolicyKeepsNotesFromOtherUsers(t *testing.T) {
-	request := actors.Request{Type: Notes.Name(), Input: "ada"}
-	want(t, "ada may", maySee(withUser(t.Context(), User{Name: "ada"}), request) == nil, true)
-	want(t, "ben may", maySee(withUser(t.Context(), User{Name: "ben"}), request) == nil, false)
+	want(t, "chat", s.Visitor().Get("/").URL(), "/sign-in")
+	want(t, "notes", s.Visitor().Get("/notes").URL(), "/sign-in?next=%2Fnotes")
+	want(t, "post", s.post(s.Visitor(), "/chat", `{"text": "Hello"}`), http.StatusForbidden)
+	want(t, "note", s.post(s.Visitor(), "/notes", `{"text": "Hello"}`), http.StatusForbidden)
+	want(t, "unknown page", s.get(s.Visitor(), "/nothing").StatusCode, http.StatusNotFound)
 }
 
 func TestOnlyAdminsGetTheDashboard(t *testing.T) {
 	s := openSite(t)
 	ada := s.user("ada")
-	want(t, "at first", s.get(t, ada, "/ops/").StatusCode, http.StatusForbidden)
-	want(t, "grant", s.setAdmin(t.Context(), "ada", true), nil)
-	want(t, "after grant", s.get(t, ada, "/ops/").StatusCode, http.StatusOK)
-	want(t, "revoke", s.setAdmin(t.Context(), "ada", false), nil)
-	want(t, "after revoke", s.get(t, ada, "/ops/").StatusCode, http.StatusForbidden)
+	want(t, "at first", s.get(ada, "/ops/").StatusCode, http.StatusForbidden)
+	must(t, s.setAdmin(t.Context(), "Ada@example.com", true))
+	want(t, "after grant", s.get(ada, "/ops/").StatusCode, http.StatusOK)
+	must(t, s.setAdmin(t.Context(), "ada@example.com", false))
+	want(t, "after revoke", s.get(ada, "/ops/").StatusCode, http.StatusForbidden)
+}
+
+func TestAssetsAreCachedUnderTheirVersion(t *testing.T) {
+	s := openSite(t)
+	browser := s.Visitor()
+	sheet := browser.Get("/sign-in").Find("link[rel=stylesheet]")[0].Attr("href")
+	response := s.get(browser, sheet)
+	want(t, "current version", response.Header.Get("Cache-Control"), "public, max-age=31536000, immutable")
+	want(t, "other version", s.get(browser, "/assets/app.css?v=old").Header.Get("Cache-Control"), "no-cache")
+	want(t, "folder", s.get(browser, "/assets/").StatusCode, http.StatusNotFound)
+
+	browser.Header = http.Header{"If-None-Match": {response.Header.Get("ETag")}}
+	want(t, "unchanged", s.get(browser, "/assets/app.css").StatusCode, http.StatusNotModified)
 }

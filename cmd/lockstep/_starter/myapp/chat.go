@@ -1,14 +1,23 @@
 package main
 
 import (
+	"context"
 	"net/http"
-	"strings"
+	"slices"
+
+	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/web"
 )
 
-// Room is the state of an actor. It is stored as JSON with each message, so it keeps only the latest posts.
-type Room struct{ Posts []Post }
+// maxPosts limits a room, because its state is stored as JSON with each message.
+const maxPosts = 50
+
+// Room is the state of an actor.
+type Room struct {
+	Posts []Post `json:"posts"` // the newest first
+}
 
 // Post is the input of Say.
 type Post struct {
@@ -16,28 +25,46 @@ type Post struct {
 	Text   string `json:"text"`
 }
 
+func (in Post) Validate(p *actors.Problems) {
+	p.Check("text", isText(in.Text, 500), "length", "Enter 1 to 500 characters.")
+}
+
 var (
 	Rooms = actors.Define("room", func() Room { return Room{} })
-	Say   = actors.Message[Post, actors.None](Rooms, "say")
+	Say   = actors.Command(Rooms, "say", (*Room).Say)
 	Posts = actors.Observable(Rooms, "posts", func(r Room) []Post { return r.Posts })
+
+	lobby = Rooms.Ref("lobby")
 )
 
-func init() { Say.Handle((*Room).Say) }
-
-func (in Post) Validate(p *actors.Problems) {
-	p.Check("text", strings.TrimSpace(in.Text) != "" && len([]rune(in.Text)) <= 500, "length", "Enter 1 to 500 characters.")
+var chatRules = []actors.Rule{
+	Rooms.Readers(func(ctx context.Context, _ string) error {
+		return actors.AllowIf(isSignedIn(ctx))
+	}),
+	Say.Senders(func(ctx context.Context, _ string, _ Post) error {
+		return actors.AllowIf(isSignedIn(ctx))
+	}),
 }
 
-// Say adds a post. The messages of one room are handled one after another, so it needs no lock.
-func (r *Room) Say(_ *actors.Turn[Room], in Post) (actors.None, error) {
-	r.Posts = append([]Post{in}, r.Posts[:min(len(r.Posts), 49)]...)
-	return actors.None{}, nil
+func (a *app) chatRoutes(r chi.Router) {
+	r.Get("/", a.live.Page(web.Show(chatPage)))
+	r.Post("/chat", web.Action(a.live, Say, web.To(lobby), web.Answer{
+		Stay:  true,
+		Again: web.Show(chatPage),
+	}, setAuthor))
 }
-
-func theLobby(*http.Request) (actors.Ref[Room], error) { return Rooms.Ref("lobby"), nil }
 
 // setAuthor sets the field that the tag form:"server" closes for visitors.
 func setAuthor(r *http.Request, in *Post) error {
 	in.Author = userOf(r.Context()).Name
+	return nil
+}
+
+// Say adds a post. The messages of one room are handled one after another, so it needs no lock.
+func (r *Room) Say(_ *actors.Turn[Room], in Post) error {
+	r.Posts = slices.Insert(r.Posts, 0, in)
+	if len(r.Posts) > maxPosts {
+		r.Posts = r.Posts[:maxPosts]
+	}
 	return nil
 }

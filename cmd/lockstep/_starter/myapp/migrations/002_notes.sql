@@ -1,3 +1,4 @@
+-- +goose Up
 CREATE TABLE notes (
 	id      text PRIMARY KEY,
 	owner   text NOT NULL REFERENCES users ON DELETE CASCADE,

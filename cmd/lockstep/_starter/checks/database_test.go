@@ -1,0 +1,189 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"io/fs"
+	"net"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"testing/fstest"
+
+	"github.com/jackc/pgx/v5/pgproto3"
+)
+
+// serializableDatabase returns an empty database whose default isolation level is SERIALIZABLE, as SQLite's always is.
+func serializableDatabase(t *testing.T) string {
+	address := emptyDatabase(t)
+	if isPostgres(address) {
+		address += "&default_transaction_isolation=serializable"
+	}
+	return address
+}
+
+// withMigrations returns the application's migrations, followed by scripts.
+func withMigrations(t *testing.T, scripts ...string) fs.FS {
+	files := fstest.MapFS{}
+	names, err := fs.Glob(migrations, "migrations/*.sql")
+	must(t, err)
+	for _, name := range names {
+		content, err := migrations.ReadFile(name)
+		must(t, err)
+		files[name] = &fstest.MapFile{Data: content}
+	}
+	for i, script := range scripts {
+		files[fmt.Sprintf("migrations/%d_test.sql", 900+i)] = &fstest.MapFile{Data: []byte(script)}
+	}
+	return files
+}
+
+// rebuildUsers follows the procedure of https://www.sqlite.org/lang_altertable.html#otheralter.
+const rebuildUsers = `
+CREATE TABLE new_users (
+	id text PRIMARY KEY, email text NOT NULL UNIQUE, name text NOT NULL DEFAULT '' CHECK (length(name) < 99),
+	password_hash text NOT NULL DEFAULT '', password_version integer NOT NULL DEFAULT 0, admin boolean NOT NULL DEFAULT false, created bigint NOT NULL
+);
+INSERT INTO new_users SELECT * FROM users;
+DROP TABLE users;
+ALTER TABLE new_users RENAME TO users;
+`
+
+const rebuildNotes = `
+CREATE TABLE new_notes (id text PRIMARY KEY, owner text NOT NULL REFERENCES users ON DELETE CASCADE, created bigint NOT NULL, text text NOT NULL);
+INSERT INTO new_notes SELECT * FROM notes;
+DROP TABLE notes;
+ALTER TABLE new_notes RENAME TO notes;
+`
+
+func TestSQLiteRebuildKeepsNotesAndSessions(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "app.db")
+	s := openSiteOn(t, file)
+	ada := s.user("ada")
+	addNote(ada, "Buy milk")
+
+	must(t, migrate(t.Context(), file, withMigrations(t,
+		"-- +goose NO TRANSACTION\n-- +goose Up\nPRAGMA foreign_keys=OFF;\nBEGIN;"+rebuildUsers+"PRAGMA foreign_key_check;\nCOMMIT;\nPRAGMA foreign_keys=ON;",
+		"-- +goose Up"+rebuildUsers,
+		"-- +goose Up\nPRAGMA foreign_keys=OFF;"+rebuildUsers+rebuildNotes+"PRAGMA foreign_keys=ON;",
+	)))
+	want(t, "rebuilt", s.count(`sqlite_schema WHERE name = 'users' AND sql LIKE '%CHECK%'`), 1)
+	want(t, "notes", s.count("notes"), 1)
+	want(t, "the note in ada's session", ada.Get("/notes").Text("li span"), "Buy milk")
+
+	openSiteOn(t, file)
+	want(t, "the next start installs the triggers", s.count(`sqlite_schema WHERE type = 'trigger' AND tbl_name = 'notes'`) > 0, true)
+	s.exec(`DELETE FROM users`)
+	want(t, "notes of a deleted user", s.count("notes"), 0)
+}
+
+func TestSQLiteMigrationThatBreaksAForeignKeyIsRolledBack(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "app.db")
+	s := openSiteOn(t, file)
+	addNote(s.user("ada"), "Buy milk")
+	err := migrate(t.Context(), file, withMigrations(t, "-- +goose Up\nDELETE FROM users;"))
+	wantError(t, err, "900_test.sql")
+	wantError(t, err, "refers to a missing row of users")
+	want(t, "users", s.count("users"), 1)
+}
+
+func TestMigrationWithoutAStatementWaits(t *testing.T) {
+	address := emptyDatabase(t)
+	s := openSiteOn(t, address)
+	for _, script := range []string{"", "-- +goose Up\n\n-- later\n", "-- +goose Up\nCREATE TABLE tags (name text);"} {
+		must(t, migrate(t.Context(), address, withMigrations(t, script)))
+	}
+	want(t, "tags", s.count("tags"), 0)
+	must(t, migrate(t.Context(), address, migrations)) // an earlier build starts after a rollback
+}
+
+func TestProcessesThatStartTogetherMigrateOnce(t *testing.T) {
+	address := serializableDatabase(t)
+	scripts := []string{"-- +goose Up\nCREATE TABLE runs (n integer);", "-- +goose Up\nINSERT INTO runs VALUES (1);"}
+	if isPostgres(address) {
+		scripts = append(scripts, "-- +goose NO TRANSACTION\n-- +goose Up\nCREATE INDEX CONCURRENTLY runs_by_n ON runs (n);")
+	}
+	files := withMigrations(t, scripts...)
+	var starting sync.WaitGroup
+	for range 4 {
+		starting.Go(func() { want(t, "migrate", migrate(t.Context(), address, files), nil) })
+	}
+	starting.Wait()
+	want(t, "runs", openSiteOn(t, address).count("runs"), 1)
+}
+
+func TestApplicationsStartTogether(t *testing.T) {
+	address := serializableDatabase(t)
+	var starting sync.WaitGroup
+	for range 4 {
+		starting.Go(func() {
+			a, err := openApp(t.Context(), config{databaseURL: address})
+			want(t, "open", err, nil)
+			if err == nil {
+				want(t, "close", a.close(), nil)
+			}
+		})
+	}
+	starting.Wait()
+	addNote(openSiteOn(t, address).user("ada"), "Buy milk")
+}
+
+func TestPostgreSQLAddressMayHaveAPoolSizeAndAStandbyFirst(t *testing.T) {
+	if os.Getenv("TEST_DATABASE_URL") == "" {
+		t.Skip("TEST_DATABASE_URL is not set")
+	}
+	address, err := url.Parse(emptyDatabase(t))
+	must(t, err)
+	address.Host = startStandby(t, address.Host) + "," + address.Host
+	address.RawQuery += "&pool_max_conns=2&sslmode=disable"
+	s := openSiteOn(t, address.String())
+	addNote(s.user("ada"), "Buy milk")
+	want(t, "connections", s.db.Stats().MaxOpenConnections, 2)
+}
+
+// startStandby returns the address of a proxy whose sessions on the primary are read-only, as those of a standby are.
+func startStandby(t *testing.T, primary string) string {
+	if !strings.Contains(primary, ":") {
+		primary += ":5432"
+	}
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	t.Cleanup(func() { _ = listener.Close() })
+	go func() {
+		for {
+			client, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			go forwardReadOnly(client, primary)
+		}
+	}()
+	return listener.Addr().String()
+}
+
+func forwardReadOnly(client net.Conn, primary string) {
+	defer func() { _ = client.Close() }()
+	first, _ := pgproto3.NewBackend(client, client).ReceiveStartupMessage()
+	startup, ok := first.(*pgproto3.StartupMessage)
+	if !ok {
+		return
+	}
+	startup.Parameters["default_transaction_read_only"] = "on"
+	encoded, err := startup.Encode(nil)
+	if err != nil {
+		return
+	}
+	server, err := net.Dial("tcp", primary)
+	if err != nil {
+		return
+	}
+	go func() {
+		_, _ = io.Copy(server, io.MultiReader(bytes.NewReader(encoded), client))
+		_ = server.Close()
+	}()
+	_, _ = io.Copy(client, server)
+}

@@ -1,0 +1,227 @@
+package main
+
+// The files in this folder test the starter beyond what its users would keep. TestNewFromACheckoutPassesItsTests copies them into a new application.
+
+import (
+	"bytes"
+	"context"
+	"log/slog"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+	"testing"
+)
+
+// production returns the settings of a deployed site, with changes.
+func production(t *testing.T, changes map[string]string) func(string) string {
+	env := map[string]string{
+		"BASE_URL":     "https://site.example",
+		"DATABASE_URL": filepath.Join(t.TempDir(), "app.db"),
+		"SMTP_URL":     "smtp://mail.example",
+		"MAIL_FROM":    "Site <hello@site.example>",
+	}
+	maps.Copy(env, changes)
+	return func(name string) string { return env[name] }
+}
+
+func wantError(t *testing.T, err error, text string) {
+	t.Helper()
+	if err == nil || !strings.Contains(err.Error(), text) {
+		t.Errorf("the error is %v, want one with %q", err, text)
+	}
+}
+
+func TestUnsafeSettingsAreRefused(t *testing.T) {
+	for _, c := range []struct{ name, value, text string }{
+		{"BASE_URL", "", "BASE_URL is not set"},
+		{"BASE_URL", "site.example", "a scheme and a host"},
+		{"BASE_URL", "https://site.example/app", "a scheme and a host"},
+		{"BASE_URL", "http://site.example", "must begin with https://"},
+		{"DATABASE_URL", "postgres://db.example/app", "SECRET_KEYS is not set"},
+		{"SMTP_URL", "", "SMTP_URL is not set"},
+		{"SMTP_URL", "smtp://user:hunter/2@mail.example", "%2F"},
+		{"SMTP_URL", "smtp://user:12#hunter@mail.example", "%23"},
+		{"SMTP_URL", "imap://user:hunter2@mail.example", "smtp:// or smtps://"},
+		{"MAIL_FROM", "", "MAIL_FROM"},
+		{"TRUSTED_PROXIES", "cloudflare", `"cloudflare"`},
+	} {
+		_, err := loadConfig(production(t, map[string]string{c.name: c.value}))
+		wantError(t, err, c.text)
+		if err != nil && strings.Contains(err.Error(), "hunter") {
+			t.Errorf("the error has the password: %v", err)
+		}
+	}
+}
+
+func TestPortIsUsedUnlessAddrIsSet(t *testing.T) {
+	want(t, "default", listenAddress(production(t, nil)), "127.0.0.1:8080")
+	want(t, "PORT", listenAddress(production(t, map[string]string{"PORT": "3000"})), ":3000")
+	want(t, "both", listenAddress(production(t, map[string]string{"PORT": "3000", "ADDR": "127.0.0.1:1"})), "127.0.0.1:1")
+}
+
+func TestProcessesThatStartTogetherGetOneKey(t *testing.T) {
+	folder := filepath.Join(t.TempDir(), "data")
+	keys := make([]string, 8)
+	var starting sync.WaitGroup
+	for i := range keys {
+		starting.Go(func() {
+			found, err := readKeyFile(folder)
+			want(t, "error", err, nil)
+			keys[i] = string(bytes.Join(found, nil))
+		})
+	}
+	starting.Wait()
+	for _, key := range keys {
+		want(t, "key", key, keys[0])
+	}
+	entries, err := os.ReadDir(folder)
+	must(t, err)
+	want(t, "files", len(entries), 1)
+}
+
+func TestClientAddressIsFoundBehindProxies(t *testing.T) {
+	for _, c := range []struct{ setting, value, peer, header, content, address string }{
+		{"", "", "203.0.113.7:1", "X-Forwarded-For", "192.0.2.1", "203.0.113.7"},
+		{"", "", "203.0.113.7:1", "Fly-Client-IP", "192.0.2.1", "203.0.113.7"},
+		{"", "", "10.0.0.1:1", "X-Forwarded-For", "192.0.2.1, 203.0.113.7", "203.0.113.7"},
+		{"", "", "127.0.0.1:1", "Other", "", ""},
+		{"TRUSTED_PROXIES", "198.51.100.0/24, 192.0.2.9", "10.0.0.1:1", "X-Forwarded-For", "192.0.2.1, 203.0.113.7, 198.51.100.3", "203.0.113.7"},
+		{"FLY_APP_NAME", "app", "172.16.0.1:1", "Fly-Client-IP", "203.0.113.7", "203.0.113.7"},
+		{"CLIENT_IP_HEADER", "CF-Connecting-IP", "198.51.100.3:1", "CF-Connecting-IP", "2001:db8::1:2", "2001:db8::/64"},
+	} {
+		cfg, err := loadConfig(production(t, map[string]string{c.setting: c.value}))
+		must(t, err)
+		r := httptest.NewRequest(http.MethodGet, "/", nil)
+		r.RemoteAddr = c.peer
+		r.Header.Set(c.header, c.content)
+		want(t, c.setting+" "+c.header+": "+c.content, cfg.clientAddress(r), c.address)
+	}
+}
+
+// syncBuffer collects the log.
+type syncBuffer struct {
+	mu   sync.Mutex
+	text strings.Builder
+}
+
+func (b *syncBuffer) Write(p []byte) (int, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.text.Write(p)
+}
+
+func (b *syncBuffer) String() string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.text.String()
+}
+
+func TestDeployedSiteMailsItsOwnAddressAndKeepsSecrets(t *testing.T) {
+	var logged syncBuffer
+	defer slog.SetDefault(slog.Default())
+	slog.SetDefault(slog.New(slog.NewTextHandler(&logged, &slog.HandlerOptions{Level: slog.LevelDebug})))
+
+	server := startSMTP(t, nil)
+	cfg, err := loadConfig(production(t, map[string]string{"SMTP_URL": "smtp://" + server.address}))
+	must(t, err)
+	a, err := openApp(t.Context(), cfg)
+	must(t, err)
+	handler, err := a.routes()
+	must(t, err)
+	ctx, stop := context.WithCancel(t.Context())
+	stopped := make(chan error)
+	go func() { stopped <- a.rt.Run(ctx) }()
+	defer func() {
+		stop()
+		must(t, <-stopped)
+		must(t, a.close())
+	}()
+
+	var cookies []*http.Cookie
+	send := func(method, path, body string) int {
+		r := httptest.NewRequest(method, "http://other.example"+path, strings.NewReader(body))
+		r.Header.Set("Content-Type", "application/json")
+		r.Header.Set("Origin", "null")
+		r.Header.Set("Sec-Fetch-Site", "same-origin")
+		r.Header.Set("X-Forwarded-Host", "other.example")
+		for _, cookie := range cookies {
+			r.AddCookie(cookie)
+		}
+		w := httptest.NewRecorder()
+		handler.ServeHTTP(w, r)
+		cookies = append(cookies, w.Result().Cookies()...)
+		return w.Code
+	}
+	want(t, "register", send(http.MethodPost, "/register", `{"email": "ada@example.com"}`), http.StatusOK)
+	body := (<-server.received).body
+	_, rest, found := strings.Cut(body, "https://site.example/link?token=")
+	if !found {
+		t.Fatalf("the e-mail has no link to BASE_URL:\n%s", body)
+	}
+	token := strings.Fields(rest)[0]
+	send(http.MethodGet, "/link?token="+token, "")
+	choice := `{"email": "ada@example.com", "name": "Ada", "password": "` + password + `"}`
+	want(t, "password", send(http.MethodPost, "/password", choice), http.StatusOK)
+
+	secrets := []string{token, password}
+	names := map[string]bool{}
+	for _, cookie := range cookies {
+		names[cookie.Name] = true
+		want(t, cookie.Name+" is Secure and HttpOnly", cookie.Secure && cookie.HttpOnly, true)
+		if cookie.Value != "" {
+			secrets = append(secrets, cookie.Value)
+		}
+	}
+	want(t, "session cookie", names["__Host-session"], true)
+
+	stored := logged.String()
+	for _, suffix := range []string{"", "-wal"} {
+		content, err := os.ReadFile(cfg.databaseURL + suffix)
+		must(t, err)
+		stored += string(content)
+	}
+	for _, secret := range secrets {
+		want(t, "the log or the database has "+secret, strings.Contains(stored, secret), false)
+	}
+}
+
+// The memory that a sign-in allocates shows that it has computed a hash, however fast the machine is.
+func TestUnknownAddressCostsAHashToo(t *testing.T) {
+	s := openSite(t)
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	s.post(s.Visitor(), "/sign-in", `{"email": "eve@example.com", "password": "guess"}`)
+	runtime.ReadMemStats(&after)
+	if allocated := after.TotalAlloc - before.TotalAlloc; allocated < 19<<20 {
+		t.Errorf("the sign-in has allocated %d bytes, less than a hash does", allocated)
+	}
+}
+
+func TestConcurrentGuessesCannotExceedTheLimit(t *testing.T) {
+	s := openSiteOn(t, serializableDatabase(t))
+	statuses := make(chan int, 20)
+	for range cap(statuses) {
+		go func() {
+			statuses <- s.post(s.from("203.0.113.1"), "/sign-in", `{"email": "ada@example.com", "password": "guess"}`)
+		}()
+	}
+	counts := map[int]int{}
+	for range cap(statuses) {
+		counts[<-statuses]++
+	}
+	want(t, "checked", counts[http.StatusUnprocessableEntity], 10)
+	want(t, "refused", counts[http.StatusTooManyRequests], 10)
+}
+
+func TestTextThatPostgreSQLCannotStoreIsRefused(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	want(t, "note", s.post(ada, "/notes", `{"text": "a\u0000b"}`), http.StatusUnprocessableEntity)
+	want(t, "address", s.post(ada, "/register", `{"email": "a\u0000b@example.com"}`), http.StatusUnprocessableEntity)
+	want(t, "path", s.get(ada, "/notes/a%00%ff").StatusCode, http.StatusNotFound)
+}

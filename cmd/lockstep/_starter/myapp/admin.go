@@ -1,0 +1,69 @@
+package main
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+
+	"github.com/go-chi/chi/v5"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/admin"
+	"github.com/lockstep-go/lockstep/web/dashboard"
+)
+
+var adminRules = []actors.Rule{
+	actors.Operators(func(ctx context.Context, _ actors.AdminRequest) error {
+		return actors.AllowIf(userOf(ctx).Admin)
+	}),
+}
+
+func (a *app) adminRoutes(r chi.Router) {
+	dashboard.Mount(r, "/ops", a.rt, a.live, dashboard.Name(appName))
+}
+
+// exitCode is the error of a command that has printed its problem already.
+type exitCode int
+
+func (c exitCode) Error() string {
+	return fmt.Sprintf("exit code %d", int(c))
+}
+
+// runAdmin runs a command for operators. Of the settings it needs only DATABASE_URL.
+func runAdmin(ctx context.Context, args []string) (err error) {
+	a, err := openApp(ctx, config{databaseURL: databaseURL(os.Getenv)})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, a.close()) }()
+
+	command := args[0]
+	if command == "grant" || command == "revoke" {
+		if len(args) != 2 {
+			return fmt.Errorf("usage: admin %s EMAIL", command)
+		}
+		return a.setAdmin(ctx, args[1], command == "grant")
+	}
+	operator := withUser(ctx, User{Admin: true}) // a person who can run this command has the database anyway
+	if code := admin.Command(operator, a.rt, args, os.Stdout, os.Stderr); code != 0 {
+		return exitCode(code)
+	}
+	return nil
+}
+
+// setAdmin gives a user the dashboard or takes it away, also on open pages.
+func (a *app) setAdmin(ctx context.Context, email string, isAdmin bool) error {
+	var id string
+	err := a.db.QueryRowContext(ctx, `UPDATE users SET admin = $1 WHERE email = $2 RETURNING id`, isAdmin, normalizeEmail(email)).Scan(&id)
+	if errors.Is(err, sql.ErrNoRows) {
+		return fmt.Errorf("no user has registered with the address %q", email)
+	}
+	if err != nil {
+		return err
+	}
+	slog.Info("changed the right to open the dashboard at /ops", "user", id, "admin", isAdmin)
+	return a.rt.Revoke(ctx, actors.Revocation{Principal: id})
+}

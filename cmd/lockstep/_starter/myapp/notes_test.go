@@ -1,0 +1,68 @@
+package main
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/web/webtest"
+)
+
+// addNote returns the path of the new note's page.
+func addNote(browser *webtest.Visitor, text string) string {
+	page := browser.Get("/notes")
+	page.Form("main form").Fill("text", text).Submit()
+	page.WaitText("li span", text)
+	return page.Find("li a")[0].Attr("href")
+}
+
+func TestNoteAppearsInOtherWindows(t *testing.T) {
+	ada := openSite(t).user("ada")
+	otherWindow := ada.Get("/notes")
+	addNote(ada, "Buy milk")
+	otherWindow.WaitText("li span", "Buy milk")
+}
+
+func TestBlankNoteIsRefused(t *testing.T) {
+	form := openSite(t).user("ada").Get("/notes").Form("main form")
+	form.Fill("text", " ").Submit()
+	want(t, "error", form.Errors()["text"], "Enter 1 to 500 characters.")
+}
+
+func TestEditsInTwoWindowsDoNotOverwriteEachOther(t *testing.T) {
+	ada := openSite(t).user("ada")
+	path := addNote(ada, "Buy milk")
+	list := ada.Get("/notes")
+	slow := ada.Load(path).Form("main form").Fill("text", "Buy tea")
+
+	ada.Get(path).Form("main form").Fill("text", "Buy bread").Submit()
+	list.WaitText("li span", "Buy bread")
+
+	slow.Submit()
+	want(t, "conflict", slow.Conflicts()["text"], "Buy bread")
+	slow.KeepMine("text").Submit()
+	list.WaitText("li span", "Buy tea")
+}
+
+func TestDeletedNoteLeavesTheList(t *testing.T) {
+	ada := openSite(t).user("ada")
+	path := addNote(ada, "Buy milk")
+	list := ada.Get("/notes")
+	ada.Get(path).Form(`form[action$="/delete"]`).Submit()
+	list.WaitNone("li")
+}
+
+func TestNoteIsOnlyForItsOwner(t *testing.T) {
+	s := openSite(t)
+	path := addNote(s.user("ada"), "Buy milk")
+	ben := s.user("ben")
+	want(t, "ben's notes", len(ben.Get("/notes").Find("li")), 0)
+	want(t, "ben reads", s.get(ben, path).StatusCode, http.StatusNotFound)
+	want(t, "ben edits", s.post(ben, path, `{"from": {}, "to": {}}`), http.StatusNotFound)
+	s.post(ben, path+"/delete", `{}`)
+	want(t, "notes after ben's delete", s.count("notes"), 1)
+
+	request := actors.Request{Type: Notes.Name(), Input: "ada"}
+	want(t, "the policy allows the owner", policy.Subscribe(withUser(t.Context(), User{ID: "ada"}), request) == nil, true)
+	want(t, "the policy allows another", policy.Subscribe(withUser(t.Context(), User{ID: "ben"}), request) == nil, false)
+}

@@ -1,0 +1,56 @@
+package main
+
+import (
+	"fmt"
+	"net/http"
+	"net/netip"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/realtime"
+)
+
+// privateNetworks have the proxies that need no setting, such as nginx on this machine or the load balancer of a cluster.
+const privateNetworks = "127.0.0.0/8 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10 169.254.0.0/16 ::1/128 fc00::/7 fe80::/10"
+
+// loadClientAddress returns the function that finds a visitor's network address behind proxies. Without it, all visitors of a proxy
+// would share one limit of attempts.
+func loadClientAddress(getenv func(string) string) (func(*http.Request) string, error) {
+	if header := getenv("CLIENT_IP_HEADER"); header != "" {
+		return addressInHeader(header), nil
+	}
+	trusted := strings.ReplaceAll(getenv("TRUSTED_PROXIES"), ",", " ")
+	if trusted == "" && getenv("FLY_APP_NAME") != "" {
+		return addressInHeader("Fly-Client-IP"), nil // on Fly.io, X-Forwarded-For ends with the application's own public address
+	}
+	var proxies []netip.Prefix
+	for text := range strings.FieldsSeq(privateNetworks + " " + trusted) {
+		network, err := parseNetwork(text)
+		if err != nil {
+			return nil, fmt.Errorf("TRUSTED_PROXIES contains %q, which is not an address or a network like 203.0.113.0/24", text)
+		}
+		proxies = append(proxies, network)
+	}
+	return realtime.AddressBehind(proxies...), nil
+}
+
+func parseNetwork(text string) (netip.Prefix, error) {
+	if addr, err := netip.ParseAddr(text); err == nil {
+		return addr.Prefix(addr.BitLen())
+	}
+	return netip.ParsePrefix(text)
+}
+
+// addressInHeader returns a function that trusts a header, which the proxy must set in every request.
+func addressInHeader(name string) func(*http.Request) string {
+	return func(r *http.Request) string {
+		addr, err := netip.ParseAddr(r.Header.Get(name))
+		if err != nil {
+			return realtime.ClientAddress(r)
+		}
+		addr = addr.Unmap()
+		if addr.Is6() {
+			return netip.PrefixFrom(addr, 64).Masked().String() // one visitor has all addresses of such a network
+		}
+		return addr.String()
+	}
+}

@@ -1,0 +1,116 @@
+package main
+
+import (
+	"fmt"
+	"net/url"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/web/webtest"
+)
+
+const (
+	wrongPassword = "The e-mail address or the password is wrong."
+	tooMany       = "Too many attempts. Try again in 15 minutes."
+)
+
+// trySignIn returns the errors that the browser shows after signing in, or "".
+func trySignIn(browser *webtest.Visitor, email, password string) string {
+	form := browser.Get("/sign-in").Form("main form")
+	if form.Fill("email", email).Fill("password", password).Submit().Next == "/" {
+		return ""
+	}
+	return form.Errors()["email"] + form.Errors()["password"] + form.Alert()
+}
+
+func TestUnknownAddressGetsTheAnswerOfAWrongPassword(t *testing.T) {
+	s := openSite(t)
+	s.user("ada")
+	want(t, "wrong password", trySignIn(s.Visitor(), "ada@example.com", "guess"), wrongPassword)
+	want(t, "unknown address", trySignIn(s.Visitor(), "eve@example.com", "guess"), wrongPassword)
+	want(t, "right password", trySignIn(s.Visitor(), " Ada@Example.com ", password), "")
+}
+
+func TestSignInLeadsBackOnlyToThisSite(t *testing.T) {
+	s := openSite(t)
+	s.user("ada")
+	page := s.Visitor().Load("/notes?sort=new")
+	page.Form("main form").Fill("email", "ada@example.com").Fill("password", "typo").Submit()
+	page.Form("main form").Fill("password", password).Submit()
+	want(t, "page", page.URL(), "/notes?sort=new")
+
+	for _, next := range []string{"https://other.example", "//other.example", `/\other.example`, "/\t/other.example", "/.//other.example"} {
+		page := s.Visitor().Get("/sign-in?next=" + url.QueryEscape(next))
+		want(t, next, page.Find("main form")[0].Attr("action"), "/sign-in")
+	}
+}
+
+func TestStrangerIsLimitedAndDoesNotLockTheUserOut(t *testing.T) {
+	s := openSite(t)
+	s.user("ada")
+	stranger := s.from("203.0.113.1")
+	for range 10 {
+		want(t, "guess", trySignIn(stranger, "ada@example.com", "guess"), wrongPassword)
+	}
+	want(t, "stranger", trySignIn(stranger, "ada@example.com", password), tooMany)
+	want(t, "ada in a new browser", trySignIn(s.from("203.0.113.2"), "ada@example.com", password), "")
+
+	s.exec(`UPDATE attempts SET expires = expires - 15*60`)
+	want(t, "15 minutes later", trySignIn(stranger, "ada@example.com", password), "")
+}
+
+func TestManyStrangersDoNotLockOutAKnownBrowser(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	ben := s.user("ben")
+	ada.Get("/").Form("header form").Submit()
+	for i := range 50 {
+		s.post(s.from(fmt.Sprint("203.0.113.", i)), "/sign-in", `{"email": "ada@example.com", "password": "guess"}`)
+	}
+	want(t, "another address", trySignIn(s.from("198.51.100.1"), "ada@example.com", password), tooMany)
+	want(t, "ben's browser", trySignIn(ben, "ada@example.com", password), tooMany)
+	want(t, "ada's browser", trySignIn(ada, "ada@example.com", password), "")
+}
+
+func TestSuccessfulSignInsUseUpNoLimit(t *testing.T) {
+	s := openSite(t)
+	s.user("ada")
+	for range 11 {
+		want(t, "sign-in", trySignIn(s.from("203.0.113.1"), "ada@example.com", password), "")
+	}
+}
+
+func TestSignOutEndsOpenPages(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	otherWindow := ada.Get("/notes")
+	ada.Get("/").Form("header form").Submit()
+	otherWindow.Wait(endedPage)
+	want(t, "page", ada.Get("/").URL(), "/sign-in")
+	want(t, "sessions", s.count("sessions"), 0)
+}
+
+func TestSessionExpires(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	s.exec(`UPDATE sessions SET expires = expires - 14*24*3600`)
+	want(t, "page", ada.Get("/").URL(), "/sign-in")
+}
+
+func TestEmailAddressHasOneSpelling(t *testing.T) {
+	for typed, stored := range map[string]string{
+		" Ada@Example.COM\u00a0":          "ada@example.com",
+		"\u200bada@example.com":           "ada@example.com",
+		"Ada Byron <ada@example.com>":     "ada@example.com",
+		"ａｄａ＠ｅｘａｍｐｌｅ.com":                 "ada@example.com",
+		"o'hara+shop@mail.example.com":    "o'hara+shop@mail.example.com",
+		"José@Bücher.example":             "josé@xn--bcher-kva.example",
+		"ada":                             "",
+		"ada@example":                     "",
+		"ada@example,com":                 "",
+		"ada@example.com, eve@example.io": "",
+		"ada@example.com\r\nBcc: e@x.io":  "",
+		`"a@b"@example.com`:               "",
+	} {
+		want(t, typed, normalizeEmail(typed), stored)
+	}
+}

@@ -1,0 +1,17 @@
+package main
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"github.com/lockstep-go/lockstep/actors"
+)
+
+// isText reports whether a text is not blank, has at most limit characters, and can be stored: PostgreSQL refuses the character NUL.
+func isText(text string, limit int) bool {
+	return strings.TrimSpace(text) != "" && utf8.RuneCountInString(text) <= limit && !strings.ContainsRune(text, 0)
+}
+
+func checkEmail(p *actors.Problems, typed string) {
+	p.Check("email", normalizeEmail(typed) != "", "not_email", "Enter an e-mail address, like ada@example.com.")
+}
