@@ -1,6 +1,6 @@
 // Command lockstep creates an application, and runs it during development.
 //
-//	lockstep new MODULE [FOLDER]   creates an application with sign-in and two live pages
+//	lockstep new MODULE [FOLDER]   creates an application with accounts, a chat and notes
 //	lockstep dev                   runs the application in this folder, and shows each saved change in open pages
 //
 // It needs no installation:
