@@ -103,8 +103,10 @@ func TestMigrationWithoutAStatementWaits(t *testing.T) {
 
 func TestProcessesThatStartTogetherMigrateOnce(t *testing.T) {
 	address := serializableDatabase(t)
+	must(t, migrate(t.Context(), address, migrations)) // on an empty database, goose's own retries keep the processes apart
 	scripts := []string{"-- +goose Up\nCREATE TABLE runs (n integer);", "-- +goose Up\nINSERT INTO runs VALUES (1);"}
 	if isPostgres(address) {
+		scripts[0] += "\nSELECT pg_sleep(0.3);"
 		scripts = append(scripts, "-- +goose NO TRANSACTION\n-- +goose Up\nCREATE INDEX CONCURRENTLY runs_by_n ON runs (n);")
 	}
 	files := withMigrations(t, scripts...)
