@@ -429,7 +429,9 @@ func TestR20_CopiesOfAPageThatALibraryRestoresAreSubscribed(t *testing.T) {
 			await new Promise(r => setTimeout(r, 20))
 			main.replaceChildren(...copy.childNodes)
 		})()`, nil)
-		st.awaitSubs(2 + i)
+		if st.awaitSubs(2 + i)[1+i].First {
+			t.Error("a copy, which can show a pending change, has not asked for all HTML")
+		}
 	}
 	connected(p)
 	subs, unsubs := st.count("sub"), st.count("unsub")

@@ -6,7 +6,9 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )
 
@@ -101,15 +103,76 @@ func TestHtmxPatternsOfTheDocsWork(t *testing.T) {
 		}
 		p.Quiet()
 	})
-	t.Run("attributes in updates", func(t *testing.T) {
-		st, p := htmxPage(t, `<div id="out"></div>`+scope("A", "1", `<div data-ls="k"></div>`), `<p>More</p>`)
-		p.Eval(documented(t, `document.addEventListener("lockstep:update", (event) => htmx.process(event.target));`), nil)
-		st.live("A", "2", "k", `<div data-ls="k"><button hx-get="/part" hx-target="#out">Details</button></div>`)
-		p.WaitText("button", "Details")
-		p.Click("button")
-		p.WaitText("#out", "More")
-		p.Quiet()
-	})
+}
+
+func TestHtmxFollowsAttributesThatUpdatesAddAndChange(t *testing.T) {
+	// The button #later has no attribute of htmx at first, and #gone has none later.
+	component := func(item int) string {
+		later, gone, loader := "", ` hx-post="/sent/gone"`, ""
+		if item > 101 {
+			later, gone = ` hx-post="/sent/later"`, ""
+			loader = fmt.Sprintf(`<p class="c%d" hx-post="/sent/load" hx-trigger="load" hx-swap="none"></p>`, item)
+		}
+		return fmt.Sprintf(`<div data-ls="k"><b>%[1]d</b>
+			<button id="delete" hx-post="/sent/delete/%[1]d" hx-swap="none" hx-on:click="clicks.push(%[1]d)">Delete</button>
+			<button id="later"%[2]s hx-swap="none">Later</button><button id="gone"%[3]s hx-swap="none">Gone</button>
+			<a id="link" href="/sent/link/%[1]d" hx-boost="true" hx-swap="none" hx-push-url="false">Open</a>%[4]s</div>`, item, later, gone, loader)
+	}
+	for _, n := range htmxVersions {
+		for _, mode := range []string{"plain", "data-ls-merge"} {
+			t.Run(n.name+"/"+mode, func(t *testing.T) {
+				st := newStub(t, "")
+				st.mux.Handle("GET /npm/", http.StripPrefix("/npm/", http.FileServer(http.Dir(npm(t)))))
+				st.mux.HandleFunc("GET /page", func(w http.ResponseWriter, _ *http.Request) {
+					fmt.Fprintf(w, `<!doctype html><title>Items</title><link rel="icon" href="data:,"><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
+						<body %s>%s`, static.Digest(), mode, scope("A", "1", component(100)))
+				})
+				sent := make(chan string, 100)
+				st.mux.HandleFunc("/sent/", func(_ http.ResponseWriter, r *http.Request) { sent <- strings.TrimPrefix(r.URL.Path, "/sent/") })
+				wantSent := func(want string) {
+					t.Helper()
+					select {
+					case got := <-sent:
+						if got != want {
+							t.Fatalf("htmx has sent %s, want %s", got, want)
+						}
+					case <-time.After(20 * time.Second):
+						t.Fatalf("htmx has not sent %s", want)
+					}
+				}
+				p := chromiumtest.Open(t).Visitor(t)
+				p.Goto(st.url + "/page")
+				connected(p)
+				update := func(item int) {
+					st.live("A", fmt.Sprint(item), "k", component(item))
+					p.WaitText("b", fmt.Sprint(item))
+				}
+				click := func(selector, want string) {
+					t.Helper()
+					p.Click(selector)
+					wantSent(want)
+				}
+
+				update(101) // htmx comes later than the client and its first update
+				p.Eval(fmt.Sprintf(`window.clicks = []; document.head.append(document.createRange().createContextualFragment(%q))`, n.script), nil)
+				p.WaitFor(`link._htmx || link["htmx-internal-data"]?.boosted`)
+				click("#delete", "delete/101")
+				update(102)
+				wantSent("load")
+				update(103)
+				update(104)
+				p.Click("#gone")
+				click("#delete", "delete/104")
+				click("#later", "later")
+				click("#link", "link/104")
+				wantJS(t, p, "clicks.join()", "101,104")
+				if len(sent) > 0 {
+					t.Errorf("htmx has also sent %s", <-sent)
+				}
+				p.Quiet()
+			})
+		}
+	}
 }
 
 func TestEachRowHasOneSubscriptionAfterHtmxReplacesOneAndAScriptMoves500(t *testing.T) {

@@ -177,25 +177,38 @@ func TestHtmxAndTurboCanReplaceLiveParts(t *testing.T) {
 	p.Quiet()
 }
 
-// Without data-turbo="false", Turbo sends the form, and the client does not send it again.
-func TestTurboCanSendForms(t *testing.T) {
-	st := newStub(t, "")
-	form := `<form data-ls-form="f1" method="post" action="/act"><input type="hidden" name="_ls_key" value="key1"><button>Go</button></form>`
-	serveWithOthers(t, st, map[string]string{"page": scope("A", "1", `<b data-ls="k">1</b>`) + form, "next": scope("A", "2", `<b data-ls="k">2</b>`)})
-	sent := make(chan string, 10)
-	st.mux.HandleFunc("POST /act", func(w http.ResponseWriter, r *http.Request) {
-		sent <- r.Header.Get("Lockstep-Action") + r.PostFormValue("_ls_key")
-		http.Redirect(w, r, "/with/next", http.StatusSeeOther)
-	})
-	p := chromiumtest.Open(t).Visitor(t)
-	p.Goto(st.url + "/with/page")
-	connected(p)
-	p.Click("button")
-	p.WaitText("[data-ls=k]", "2")
-	connected(p)
-	st.await("the new page's subscription alone", func() bool { return st.subscribed() == "A@2" })
-	if got := <-sent; got != "key1" || len(sent) != 0 {
-		t.Errorf("the server received %q and %d more", got, len(sent))
+func TestR20BoostedLinksKeepOneSubscriptionForEachScope(t *testing.T) {
+	for _, n := range htmxVersions {
+		t.Run(n.name, func(t *testing.T) {
+			st := newStub(t, "")
+			st.mux.Handle("GET /npm/", http.StripPrefix("/npm/", http.FileServer(http.Dir(npm(t)))))
+			st.mux.HandleFunc("GET /page/{name}", func(w http.ResponseWriter, r *http.Request) {
+				name := r.PathValue("name")
+				fmt.Fprintf(w, `<!doctype html><html><head><title>Page</title><link rel="icon" href="data:,">
+					<script type="module" src="/lockstep/static/%s/lockstep.js"></script>%s</head>
+					<body %s><h1>%s</h1><a id="home" href="/page/B">B</a>%s</body></html>`, static.Digest(), n.script, n.body, name,
+					scope(name, "1", `<b data-ls="k`+name+`">1</b>`)+scope("C", "1", `<i data-ls="kC">1</i>`))
+			})
+			p := chromiumtest.Open(t).Visitor(t)
+			p.Goto(st.url + "/page/A")
+			shows := func(name, revision string) {
+				t.Helper()
+				awaitPage(p, name)
+				st.await("the subscriptions of page "+name, func() bool { return st.subscribed() == name+"@1 C@1" })
+				st.live(name, revision, "k"+name, `<b data-ls="k`+name+`">`+revision+`</b>`)
+				p.WaitText("b", revision)
+			}
+			shows("A", "2")
+			p.Click("#home")
+			shows("B", "3")
+			p.Eval(`history.back()`, nil)
+			shows("A", "4")
+			p.Eval(`history.forward()`, nil)
+			shows("B", "5")
+			if n := st.sockets(); n != 1 {
+				t.Errorf("%d sockets, want 1: htmx does not leave the page", n)
+			}
+			p.Quiet()
+		})
 	}
-	p.Quiet()
 }

@@ -10,6 +10,9 @@ export const users = new Map();
 /** @type {Map<string, string>} by form id: the key of a submit that was sent before the user signed in, for the form's next one */
 export const keptKeys = new Map();
 
+/** @type {Map<unknown, Record<string, string>>} by form id: the headers that the application has given to htmx or Turbo */
+export const addedHeaders = new Map();
+
 /** Returns a random key, with the visitor and the user for whom the form was rendered. `crypto.randomUUID` is missing on plain HTTP. @param {Element} form */
 export function keyFor(form) {
 	const own = dom(form).querySelector("input[name=_ls_key]");
@@ -32,12 +35,15 @@ export const addressOf = (form, submitter) =>
 /** Returns the headers of every POST of a form. @param {FormData} data @returns {Record<string, string>} */
 export function headersOf(data, page = location.pathname + location.search) {
 	const token = [...data].find(([name, value]) => /csrf/i.test(name) && /^[!-~]+$/.test(String(value)));
+	const added = addedHeaders.get(data.get("_ls_form")) ?? {};
+	const hasToken = Object.keys(added).some((name) => /^x-csrf-token$/i.test(name));
 	return {
+		...added,
 		Accept: "application/json, text/html",
 		"Lockstep-Action": "1",
 		"Lockstep-Page": page,
 		"Lockstep-Language": signedLanguage(),
-		...(token && { "X-CSRF-Token": String(token[1]) }),
+		...(token && !hasToken && { "X-CSRF-Token": String(token[1]) }),
 	};
 }
 

@@ -44,7 +44,17 @@ import { post } from "./post.js";
  * @property {Record<string, any>} [values] replace the fields of these names; an array is several values
  * @property {() => void} [meanwhile] changes the page until it shows the commit; it can be called several times
  * @property {HTMLElement | null} [submitter] the button
+ * @property {Sequel} [sequel] only for neighbours.js
  */
+
+/**
+ * @typedef {object} Sequel how htmx or Turbo shows what follows an accepted submit. isHere: that is the open page.
+ * @property {string} [pageOfForm] follows if the answer names no page; by default it is the open one
+ * @property {(isHere: boolean) => boolean} shows reports whether the library shows a page, and not this client
+ * @property {(url: URL, isHere: boolean) => Promise<unknown>} show
+ */
+
+const SWAPPING = 60000; // ms after which htmx or Turbo has probably given up a page
 
 export class Submission {
 	/** @type {Try} */
@@ -173,11 +183,38 @@ export class Submission {
 
 	/** Returns the page that follows an accepted submit, or undefined if this page stays. @param {Answer} answer */
 	nextPage({ next }) {
-		if (!next || this.hasLeft || !isOnPath(this.from)) return;
-		const url = new URL(next, location.href);
+		if (next === undefined || this.hasLeft || !isOnPath(this.from)) return;
+		const url = new URL(next || this.#options.sequel?.pageOfForm || "", location.href);
+		if (this.#hasSequel(url)) return url;
+		if (next && /^https?:$/.test(url.protocol) && (!this.#isHere(url) || url.hash)) return url;
+	}
+
+	/** @param {URL} url */
+	#isHere(url) {
 		const here = [this.from, location.pathname + location.search];
-		const stays = url.origin === location.origin && here.includes(url.pathname + url.search);
-		if (/^https?:$/.test(url.protocol) && (!stays || url.hash)) return url;
+		return url.origin === location.origin && here.includes(url.pathname + url.search);
+	}
+
+	/** @param {URL} url */
+	#hasSequel(url) {
+		return url.origin === location.origin && !!this.#options.sequel?.shows(this.#isHere(url));
+	}
+
+	/** Lets htmx or Turbo show the next page. @param {URL} url @returns {Promise<void> | undefined} unless neither does */
+	showSequel(url) {
+		if (!this.#hasSequel(url)) return;
+		// The swap can remove this submit's flash message, and the alerts of submits that fail meanwhile.
+		const messages = [this.current.answer.flash];
+		const watch = new AbortController();
+		const onFailure = (/** @type {Event} */ event) => messages.push(/** @type {CustomEvent} */ (event).detail.message);
+		for (const type of ["lockstep:refused", "lockstep:unknown"]) {
+			addEventListener(type, onFailure, { signal: watch.signal });
+		}
+		setTimeout(() => watch.abort(), SWAPPING);
+		return this.#options.sequel?.show(url, this.#isHere(url)).then(() => {
+			watch.abort();
+			for (const message of messages) if (message) showFlash(message);
+		});
 	}
 
 	/** Waits until the page shows the commit, and resets the form. @param {() => Since} since */

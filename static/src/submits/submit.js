@@ -195,7 +195,9 @@ function go(id, submission) {
 	exit = { id, departure: new Departure(stay) };
 	const { answer } = submission.current;
 	const next = submission.nextPage(answer);
+	const sequel = next && submission.showSequel(next);
 	if (answer.leave) exit.departure.load(answer.leave);
+	else if (sequel) exit.departure.waitFor(sequel);
 	else if (next) exit.departure.toNext(next);
 	else stay(true); // a visit has led to another path meanwhile
 }
@@ -288,6 +290,13 @@ function showBusy() {
 	preventRestoring(formsOf(state.submits.filter((submit) => submit.state === "leaving")));
 }
 
+/** Corrects the marks in a copy of the page that another library has restored. */
+export function refreshBusy() {
+	for (const form of document.querySelectorAll(`${FORM}[aria-busy]`))
+		busyForms.add(/** @type {HTMLFormElement} */ (form));
+	showBusy();
+}
+
 /** An update can replace a busy form, or change its hidden values. A further click is then still the same submit. */
 function onUpdate(/** @type {Event} */ event) {
 	const { target, detail } = /** @type {CustomEvent} */ (event);
@@ -320,11 +329,22 @@ function onVisit() {
 function onSubmit(event) {
 	const form = /** @type {HTMLFormElement} */ (event.target);
 	const { submitter } = event;
-	if (event.defaultPrevented || !dom(form).matches(`${FORM}[method=post i]:not([target])`)) return;
-	if (addressOf(form, submitter).origin !== location.origin || submitter?.matches("[formmethod],[formtarget]")) return;
+	if (event.defaultPrevented || !isOwnSubmit(form, submitter)) return;
 	event.preventDefault();
+	send(form, { submitter });
+}
+
+/** Reports whether this client sends a form. @param {HTMLFormElement} form @param {HTMLElement | null} [submitter] */
+export const isOwnSubmit = (form, submitter) =>
+	dom(form).matches(`${FORM}[method=post i]:not([target])`) &&
+	addressOf(form, submitter).origin === location.origin &&
+	!submitter?.matches("[formmethod],[formtarget]");
+
+/** Submits a form, or renders it again. @param {HTMLFormElement} form @param {import("./submission.js").Options} options */
+export function send(form, options) {
+	const { submitter } = options;
 	if (dom(submitter)?.name === "ls:render") rerender(form, /** @type {HTMLButtonElement} */ (submitter));
-	else submit(form, { submitter });
+	else submit(form, options);
 }
 
 /** @param {Event} event */

@@ -62,7 +62,7 @@ export class BaseTree {
 	setAttributes(element, fresh) {
 		const twin = twinOf(element);
 		this.#wholes.noteAttributes(element, fresh);
-		if (twin && changeAttributes(twin, element, fresh, staysOn(twin, fresh)).length) noteAltered(twin);
+		if (twin) noteAltered(twin, changeAttributes(twin, element, fresh, staysOn(twin, fresh)));
 		changeAttributes(element, element, fresh);
 	}
 

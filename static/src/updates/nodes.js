@@ -4,6 +4,7 @@ import { TOGGLED } from "../fields/fields.js";
 import { twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { SCOPE } from "../page/html.js";
+import { isHtmxState } from "./htmx.js";
 import { substitutesOf } from "./substitutes.js";
 import { noteRemoving } from "./widgets.js";
 
@@ -45,7 +46,8 @@ export function staysOn(element, fresh) {
 	const shown = dom(element);
 	// The rendering changed since the user opened or closed the element, so the new rendering applies.
 	if (shown.getAttribute(TOGGLED) === String(!dom(fresh).hasAttribute("open"))) shown.removeAttribute(TOGGLED);
-	return (name) => PAGE_ATTRIBUTES.some(([selector, other]) => other === name && shown.matches(selector));
+	return (name) =>
+		isHtmxState(name) || PAGE_ATTRIBUTES.some(([selector, other]) => other === name && shown.matches(selector));
 }
 
 /** Returns the children of a node. It is faster than a copy of childNodes. @param {Node} parent @returns {any[]} */

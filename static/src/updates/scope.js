@@ -158,6 +158,8 @@ export class Scope {
 		this.element = element;
 		this.#token = attribute(element, "data-ls-scope");
 		this.#read();
+		// A copy that htmx or Turbo restores after Back can show a pending change that was refused since.
+		if (dom(element).hasAttribute(STATUS)) this.version = "";
 	}
 
 	/** Takes the state from the element's attributes. */

@@ -81,7 +81,7 @@ class PageTree {
 
 	/** @param {Element} element @param {Element} fresh */
 	setAttributes(element, fresh) {
-		if (changeAttributes(element, element, fresh, staysOn(element, fresh)).length) noteAltered(element);
+		noteAltered(element, changeAttributes(element, element, fresh, staysOn(element, fresh)));
 	}
 
 	/** @param {HTMLTemplateElement} template @param {HTMLTemplateElement} fresh */

@@ -3,6 +3,7 @@
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { shownChanges } from "./changes.js";
+import { noteForHtmx, processWithHtmx } from "./htmx.js";
 
 /**
  * @typedef {object} Watcher
@@ -66,8 +67,14 @@ export function noteAdded(node) {
 	schedule();
 }
 
-/** Starts or ends the widgets of an element that may match other selectors now. @param {Element} element */
-export function noteAltered(element) {
+/**
+ * Starts or ends the widgets of an element that may match other selectors now.
+ * @param {Element} element
+ * @param {string[]} names of the attributes that have changed, if any
+ */
+export function noteAltered(element, names) {
+	if (!names.length) return;
+	if (noteForHtmx(element, names)) schedule();
 	if (!watchers.size) return;
 	altered.add(element);
 	schedule();
@@ -83,6 +90,7 @@ function announceChanges() {
 	isScheduled = false;
 	added.clear();
 	altered.clear();
+	processWithHtmx(tops);
 	for (const watcher of watchers) {
 		const { selector, started } = watcher;
 		const matches = (/** @type {Element} */ element) => dom(element).matches(selector);
