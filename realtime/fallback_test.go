@@ -58,7 +58,7 @@ func TestSocketConnectsBehindMiddlewareThatHoldsTheStatusBack(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%s: %v", name, err)
 			}
-			defer ws.CloseNow()
+			defer func() { _ = ws.CloseNow() }()
 			if encoding := answer.Header.Get("Content-Encoding"); encoding != "" {
 				t.Errorf("%s: the answer has the encoding %q", name, encoding)
 			}
@@ -96,7 +96,7 @@ func TestLongPollingIsLoggedWithItsLikelyCauseOnceAnHour(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		ws.CloseNow()
+		_ = ws.CloseNow()
 		wantCause("does not reach the browser")
 
 		p := h.browse("alice")
@@ -129,8 +129,8 @@ func TestPollOutlastsTheWriteTimeoutOfAServerOfHTTP2(t *testing.T) {
 		protocols.SetUnencryptedHTTP2(true)
 		listener := newPipes()
 		server := &http.Server{Handler: h.hub.PollHandler(), Protocols: &protocols, WriteTimeout: 5 * time.Second}
-		go server.Serve(listener)
-		defer server.Close()
+		go func() { _ = server.Serve(listener) }()
+		defer func() { _ = server.Close() }()
 		transport := &http.Transport{DialContext: listener.dial, Protocols: &protocols}
 		defer transport.CloseIdleConnections()
 
@@ -141,7 +141,7 @@ func TestPollOutlastsTheWriteTimeoutOfAServerOfHTTP2(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer answer.Body.Close()
+		defer func() { _ = answer.Body.Close() }()
 		if text, err := io.ReadAll(answer.Body); err != nil || !contains(string(text), `"t":"hello"`) {
 			t.Errorf("the poll got %q, %v", text, err)
 		}

@@ -169,7 +169,7 @@ func get(t *testing.T, v *webtest.Visitor, address string) (status int, body str
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer response.Body.Close()
+	defer func() { _ = response.Body.Close() }()
 	text, err := io.ReadAll(response.Body)
 	if err != nil {
 		t.Fatal(err)

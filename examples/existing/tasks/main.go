@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"log"
 	"net/http"
@@ -26,7 +27,7 @@ func main() {
 	}
 }
 
-func run(address, dsn string) error {
+func run(address, dsn string) (err error) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := openDatabase(ctx, dsn); err != nil { // GORM and goose, as before
@@ -37,7 +38,7 @@ func run(address, dsn string) error {
 	if err != nil {
 		return err
 	}
-	defer db.Close()
+	defer func() { err = errors.Join(err, db.Close()) }()
 	rt, live, err := openLockstep(ctx, db)
 	if err != nil {
 		return err

@@ -41,7 +41,7 @@ func startApp(t *testing.T) *app {
 	if a.psql, err = pgx.Connect(t.Context(), database.String()); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { a.psql.Close(t.Context()) })
+	t.Cleanup(func() { _ = a.psql.Close(t.Context()) })
 	a.exec(`INSERT INTO sessions VALUES ('ada', 'ada'), ('bob', 'bob'), ('eve', 'eve')`)
 	a.exec(`INSERT INTO members VALUES ('garden', 'ada'), ('garden', 'bob'), ('shed', 'eve')`)
 	return a
@@ -72,7 +72,7 @@ func (a *app) status(v *webtest.Visitor, method, path string) int {
 	if err != nil {
 		a.t.Fatal(err)
 	}
-	response.Body.Close()
+	_ = response.Body.Close()
 	return response.StatusCode
 }
 
