@@ -72,7 +72,7 @@ func openTenants(t *testing.T, mode string, configure func(*pgxpool.Config)) *te
 	if a.Store, err = postgres.New(t.Context(), a.pool, postgres.Config{Schema: a.owner, NoNotify: true, Limit: time.Minute, WriteLimit: 30 * time.Second}); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { a.Close() })
+	t.Cleanup(func() { _ = a.Close() })
 	return a
 }
 

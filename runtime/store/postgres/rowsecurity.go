@@ -35,8 +35,7 @@ const tablesWithSessionPolicies = `SELECT ARRAY(
 
 // hasAcquireHook reports whether the pool calls the application each time it hands out a connection.
 func (s *Store) hasAcquireHook() bool {
-	//lint:ignore SA1019 applications still set it
-	return s.template.PrepareConn != nil || s.template.BeforeAcquire != nil
+	return s.template.PrepareConn != nil || s.template.BeforeAcquire != nil //nolint:staticcheck // deprecated, but applications still set it
 }
 
 // findTablesWithoutTenant returns store.RowsResult.WithoutTenant for a function that has just read in tx. It may roll tx back, which

@@ -25,12 +25,12 @@ func allValues(t *testing.T, prepare func(string) (*sql.Stmt, error), count int)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer statement.Close()
+	defer func() { _ = statement.Close() }()
 	rows, err := statement.Query("é", count)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer rows.Close()
+	defer func() { _ = rows.Close() }()
 	names, err := rows.Columns()
 	if err != nil {
 		t.Fatal(err)
@@ -56,7 +56,7 @@ func TestWithSQLReturnsTheValuesOfTheDriverOfPgx(t *testing.T) {
 	for _, mode := range []string{"cache_statement", "exec", "simple_protocol"} {
 		p := pool(t, dsn(t, "default_query_exec_mode="+mode))
 		db := stdlib.OpenDBFromPool(p)
-		defer db.Close()
+		defer func() { _ = db.Close() }()
 		err := pgx.BeginFunc(t.Context(), p, func(tx pgx.Tx) error {
 			return postgres.WithSQL(t.Context(), tx, func(tx *sql.Tx) error {
 				for _, count := range []int{0, 2} {
