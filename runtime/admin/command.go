@@ -53,6 +53,7 @@ func commands() []command {
 		{"causes", "", "count dead letters by actor type, operation and kind of error", causes},
 		{"retry-many", "", "count the dead letters that match; --execute retries them all in the background", retryMany},
 		{"retries", "[stop ID]", "show the progress of such retries, or stop one", bulkRetries},
+		{"jobs", "", "list the jobs with their backlogs and schedules", jobs},
 		{"queues", "[QUEUE]", "list the queues of effects, or the partitions of one", queues},
 		{"stop-queue", "QUEUE", "let no effect of a queue start for a while", stopQueue},
 		{"start-queue", "QUEUE", "let a stopped queue go on", startQueue},

@@ -90,7 +90,7 @@ func parseTellParams(r *http.Request) (tellParams, error) {
 
 // operations returns the selected operation, and all of the actor's type.
 func (p tellParams) operations(s source) (selected *actors.Operation, all []*actors.Operation, err error) {
-	if def := s.rt.Definition(p.Type); def != nil {
+	if def := s.rt.Definition(p.Type); def != nil && !p.isJob() {
 		all = def.Operations()
 	}
 	i := slices.IndexFunc(all, func(o *actors.Operation) bool { return p.operation == "" || o.Name == p.operation })

@@ -24,6 +24,7 @@ var tabGroups = [][]tab{
 	{
 		{"Actors", "/actors", "a", false},
 		{"Workflow runs", "/runs", "w", false},
+		{"Jobs", jobsPath, "j", false},
 		{"Queues", "/queues", "q", true},
 		{"Reminders", "/reminders", "r", false},
 		{"Dead letters", "/dead-letters", "d", false},

@@ -607,7 +607,7 @@ func letterPage(v view, id string, l runtime.DeadLetter) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			if l.Type != runtime.BulkRetryType {
+			if l.Type != runtime.BulkRetryType && l.Type != runtime.JobScheduleType {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 36, "<a class=\"button\" href=\"")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
