@@ -179,14 +179,14 @@ func TestDeployedSiteMailsItsOwnAddressAndKeepsSecrets(t *testing.T) {
 	}
 	want(t, "session cookie", names["__Host-session"], true)
 
-	stored := logged.String()
+	stored := []byte(logged.String())
 	for _, suffix := range []string{"", "-wal"} {
 		content, err := os.ReadFile(cfg.databaseURL + suffix)
 		must(t, err)
-		stored += string(content)
+		stored = append(stored, content...)
 	}
 	for _, secret := range secrets {
-		want(t, "the log or the database has "+secret, strings.Contains(stored, secret), false)
+		want(t, "the log or the database has "+secret, bytes.Contains(stored, []byte(secret)), false)
 	}
 }
 
