@@ -32,16 +32,15 @@ type Paper struct {
 
 var (
 	Papers  = actors.Define("paper", func() Paper { return Paper{} })
-	Publish = actors.Message[News, actors.None](Papers, "publish")
+	Publish = actors.Command(Papers, "publish", (*Paper).Publish)
 	Last    = actors.Observable(Papers, "last", func(p Paper) News { return p.Last })
 	List    = views.Component1("list", Last, func(n News) templ.Component { return templ.Raw(list("lockstep", n)) })
 )
 
-func init() {
-	Publish.Handle(func(p *Paper, _ *actors.Turn[Paper], n News) (actors.None, error) {
-		p.Last = n
-		return actors.None{}, nil
-	})
+// Publish replaces the news.
+func (p *Paper) Publish(_ *actors.Turn[Paper], n News) error {
+	p.Last = n
+	return nil
 }
 
 // list is about 3 KB of which one item is news.
@@ -121,7 +120,7 @@ func (p *livePage) routes(r chi.Router) {
 // publish publishes the n-th news both ways, apart from each other.
 func (p *livePage) publish(ctx context.Context, n int) error {
 	now := func() News { return News{N: n, At: float64(time.Now().UnixMicro()) / 1000} }
-	if _, err := Publish.Ask(ctx, p.rt, Papers.Ref("daily"), now()); err != nil {
+	if err := Publish.Ask(ctx, p.rt, Papers.Ref("daily"), now()); err != nil {
 		return err
 	}
 	time.Sleep(rest / 2)

@@ -40,17 +40,16 @@ type Line struct{ K int }
 
 var (
 	Boards = actors.Define("board", func() Board { return Board{} })
-	Change = actors.Message[int, actors.None](Boards, "change") // to fragments of a size
+	Change = actors.Command(Boards, "change", (*Board).Change)
 	Shows  = actors.Observable(Boards, "shows", func(b Board) Shown { return b.Shows })
 	Lines  = views.Keyed1("line", Shows, func(l Line, s Shown) templ.Component { return templ.Raw(fragment(l.K, s.N, s.Size)) })
 	Number = views.Component1("number", Shows, func(s Shown) templ.Component { return templ.Raw(oneNumber(s.N, s.Size)) })
 )
 
-func init() {
-	Change.Handle(func(b *Board, _ *actors.Turn[Board], size int) (actors.None, error) {
-		b.Shows = Shown{N: b.Shows.N + 1, Size: size}
-		return actors.None{}, nil
-	})
+// Change gives the board new fragments of a size.
+func (b *Board) Change(_ *actors.Turn[Board], size int) error {
+	b.Shows = Shown{N: b.Shows.N + 1, Size: size}
+	return nil
 }
 
 // boardPage shows a board, with one component or with all of them.
@@ -101,8 +100,7 @@ func serveLockstep(ctx context.Context, ln net.Listener) (func(string, int) erro
 		}
 	}()
 	return func(page string, size int) error {
-		_, err := Change.Ask(ctx, rt, Boards.Ref(page), size)
-		return err
+		return Change.Ask(ctx, rt, Boards.Ref(page), size)
 	}, nil
 }
 

@@ -23,8 +23,8 @@ type auction struct {
 
 var (
 	auctions     = actors.Define("auction", func() auction { return auction{} })
-	openAuction  = actors.Bare(auctions, "open")
-	placeBid     = actors.Message[bid, actors.None](auctions, "bid")
+	openAuction  = actors.BareCommand(auctions, "open", (*auction).open)
+	placeBid     = actors.Command(auctions, "bid", (*auction).placeBid)
 	auctionLots  = actors.Observable(auctions, "lots", func(a auction) []lot { return a.Lots })
 	auctionTable = views.Component1("table", auctionLots, lotTable)
 
@@ -33,16 +33,15 @@ var (
 	bidForm  = views.DefineForm[bid]("bid")
 )
 
-func init() {
-	openAuction.Handle(func(a *auction, _ *actors.Turn[auction]) error {
-		a.Lots = freshLots()
-		return nil
-	})
-	placeBid.Handle(func(a *auction, _ *actors.Turn[auction], in bid) (actors.None, error) {
-		l := &a.Lots[in.Lot]
-		l.Cents, l.Bidder, l.Bids = in.Cents, in.Bidder, l.Bids+1
-		return actors.None{}, nil
-	})
+func (a *auction) open(*actors.Turn[auction]) error {
+	a.Lots = freshLots()
+	return nil
+}
+
+func (a *auction) placeBid(_ *actors.Turn[auction], in bid) error {
+	l := &a.Lots[in.Lot]
+	l.Cents, l.Bidder, l.Bids = in.Cents, in.Bidder, l.Bids+1
+	return nil
 }
 
 func serveActor(ctx context.Context, listener net.Listener, mux *http.ServeMux) error {
@@ -51,7 +50,7 @@ func serveActor(ctx context.Context, listener net.Listener, mux *http.ServeMux) 
 	if err := openAuction.Ask(ctx, rt, ref); err != nil {
 		return err
 	}
-	mux.Handle("POST /bid", web.Action(live, placeBid, func(*http.Request) (actors.Ref[auction], error) { return ref, nil }, web.Answer{Stay: true}))
+	mux.Handle("POST /bid", web.Action(live, placeBid, web.To(ref), web.Answer{Stay: true}))
 	return live.ServeListener(ctx, listener, mux)
 }
 
@@ -61,13 +60,13 @@ func serveLiveQuery(ctx context.Context, listener net.Listener, mux *http.ServeM
 		return err
 	}
 	_, live := mountLive(ctx, db, mux, lotRows, livePage(views.Object(lotRows.With(struct{}{})), rowTable))
-	mux.Handle("POST /bid", web.Write(live, bidForm, writeBid, web.Answer{Stay: true}))
+	mux.Handle("POST /bid", web.WriteCommand(live, bidForm, writeBid, web.Answer{Stay: true}))
 	return live.ServeListener(ctx, listener, mux)
 }
 
-func writeBid(r *http.Request, tx pgx.Tx, in bid) (actors.None, error) {
+func writeBid(r *http.Request, tx pgx.Tx, in bid) error {
 	_, err := tx.Exec(r.Context(), updateLot, in.Lot, in.Cents, in.Bidder)
-	return actors.None{}, err
+	return err
 }
 
 // mountLive opens a runtime with default settings, and serves its hub and a page.
