@@ -11,7 +11,8 @@ import (
 // Public create rules, and so do [Operators], [Otherwise], web.Senders and views.PlaceReaders.
 //
 // The function of a rule is one of a [Policy]: it returns nil to allow a request, finds the user in the context, and must be safe for
-// concurrent use. If it cannot look up a right, it returns an error that wraps ErrUndecided.
+// concurrent use. If it cannot look up a right, it returns an error that wraps ErrUndecided. It reads actors with [AsServer]: a rule that is
+// asked about its own call denies it.
 type Rule = rule.Rule
 
 // Rules returns a policy that asks the rule for each request:
@@ -49,15 +50,13 @@ func AllowIf(ok bool) error {
 //
 //	_, err := MarkPaid.Tell(actors.AsServer(ctx), rt, order, payment)
 //
-// Write it at the call. A page that is rendered with such a context shows everything, so never make it the context of a request or of an
-// http.Server. Any other Policy is asked as usual, unless it is given to Rules with [Otherwise].
-func AsServer(ctx context.Context) context.Context { return context.WithValue(ctx, serverKey{}, true) }
-
-type serverKey struct{}
+// Write it at the call. Pages, forms and the dashboard ignore it in the context of their request, because they act for a visitor. Any other
+// Policy is asked as usual, unless it is given to Rules with [Otherwise].
+func AsServer(ctx context.Context) context.Context { return rule.AsServer(ctx) }
 
 func unlessServer[R any](decide func(context.Context, R) error) func(context.Context, R) error {
 	return func(ctx context.Context, r R) error {
-		if ctx.Value(serverKey{}) != nil {
+		if rule.IsServer(ctx) {
 			return nil
 		}
 		return decide(ctx, r)
@@ -75,12 +74,13 @@ func Operators(allow func(ctx context.Context, r AdminRequest) error) Rule {
 
 // Otherwise returns a rule that asks an existing policy about all that has no other rule, so that an application can move to rules in steps.
 //
-// Once an actor type or a live query has a rule for its readers, the policy is not asked about its components, values and queries any more.
-// Give the components that it refuses their rules in the same step.
+// Once an actor type or a live query has a rule for its readers, the policy is not asked about its components, values, queries and
+// results of workflows any more. Give those that it refuses their rules in the same step: each has a method Readers.
 func Otherwise(policy Policy) Rule { return rule.NewFallback(policy) }
 
 // Readers returns the rule for who may read an actor of the type: its pages and their updates, its snapshot, its queries and the results of
-// its workflows. The function gets the id of the actor. A component can have a rule in addition.
+// its workflows. The function gets the id of the actor. Each of these parts can have a rule in addition. The
+// function is called for the actor and again for each part that a page shows, so cache a lookup that is expensive.
 func (t *Type[S]) Readers(allow func(ctx context.Context, id string) error) Rule {
 	return rule.New(rule.Subject{Right: rule.Read, Type: t.Name()}, rule.ByID(allow))
 }
@@ -88,6 +88,31 @@ func (t *Type[S]) Readers(allow func(ctx context.Context, id string) error) Rule
 // Public returns a rule that lets every visitor read all actors of the type. It allows no message.
 func (t *Type[S]) Public() Rule {
 	return rule.New(rule.Subject{Right: rule.Read, Type: t.Name()}, rule.Allow)
+}
+
+// Readers returns a rule for who may see the views.Value of the observable, in addition to the rule of the actor type. It does not protect
+// components that show the observable. A component, a value, a query and a workflow of one type share a rule if they have the same name.
+func (o *SharedType[S, V]) Readers(allow func(ctx context.Context, id string) error) Rule {
+	return o.typ.partReaders(o.Name(), allow)
+}
+
+// Readers returns a rule for who may ask the query, in addition to the rule of the actor type.
+func (q *QueryType[S, In, Out]) Readers(allow func(ctx context.Context, id string) error) Rule {
+	return q.typ.partReaders(q.Name(), allow)
+}
+
+// Readers is QueryType.Readers.
+func (q *BareQuery[S, Out]) Readers(allow func(ctx context.Context, id string) error) Rule {
+	return q.q.Readers(allow)
+}
+
+// Readers returns a rule for who may get the Result of the workflow, in addition to the rule of the actor type.
+func (w *WorkflowType[S, In, Out]) Readers(allow func(ctx context.Context, id string) error) Rule {
+	return w.typ.partReaders(w.Name(), allow)
+}
+
+func (t *Type[S]) partReaders(name string, allow func(ctx context.Context, id string) error) Rule {
+	return rule.New(rule.Subject{Right: rule.Read, Type: t.Name(), Name: name}, rule.ByID(allow))
 }
 
 // Destroyers returns the rule for who may call [Ref.Destroy]. The function gets the id of the actor.
@@ -134,9 +159,27 @@ func newRuleSet(rules []Rule) *ruleSet {
 		case decide == nil:
 			panic(fmt.Sprintf("actors: the rule for %v has a nil function", subject))
 		}
-		set.rules[subject] = decide
+		set.rules[subject] = withoutRecursion(subject, decide)
 	}
 	return set
+}
+
+// runningRule is the key in the context of a rule's function.
+type runningRule struct {
+	subject rule.Subject
+	id      string
+}
+
+// withoutRecursion returns a function that denies what decide itself asks about its own subject and id. Otherwise a rule that reads its
+// actor with the visitor's context would overflow the stack, which ends the process.
+func withoutRecursion(subject rule.Subject, decide rule.Func) rule.Func {
+	return func(ctx context.Context, id string, input any) error {
+		key := runningRule{subject, id}
+		if ctx.Value(key) != nil {
+			return &rule.Missing{Advice: fmt.Sprintf("the rule for %v makes a call that needs this rule: make that call with actors.AsServer(ctx)", subject)}
+		}
+		return decide(context.WithValue(ctx, key, true), id, input)
+	}
 }
 
 func (s *ruleSet) maySend(ctx context.Context, r Request) error {
@@ -147,15 +190,19 @@ func (s *ruleSet) maySubscribe(ctx context.Context, r Request) error {
 	return s.ask(ctx, rule.Subject{Right: rule.Read, Type: r.Type}, s.otherwise.Subscribe, r)
 }
 
-// mayQuery asks the rule of the actor, and then that of the component, if the operation is one that has a rule.
+// mayQuery asks the rule of the actor, and then that of the component, value, query or workflow, if it has one.
 func (s *ruleSet) mayQuery(ctx context.Context, r Request) error {
-	if err := s.ask(ctx, rule.Subject{Right: rule.Read, Type: r.Type}, s.otherwise.Query, r); err != nil {
+	actor := rule.Subject{Right: rule.Read, Type: r.Type}
+	decide := s.rules[rule.Subject{Right: rule.Read, Type: r.Type, Name: r.Operation}]
+	if decide == nil || r.Operation == "" {
+		return s.ask(ctx, actor, s.otherwise.Query, r)
+	}
+	whole := r
+	whole.Operation = SnapshotOp // the policy of Otherwise does not decide about a part that has a rule
+	if err := s.ask(ctx, actor, s.otherwise.Query, whole); err != nil {
 		return err
 	}
-	if decide := s.rules[rule.Subject{Right: rule.Read, Type: r.Type, Name: r.Operation}]; decide != nil && r.Operation != "" {
-		return decide(ctx, r.ID, r.Input)
-	}
-	return nil
+	return decide(ctx, r.ID, r.Input)
 }
 
 func (s *ruleSet) mayDestroy(ctx context.Context, r Request) error {
@@ -187,7 +234,7 @@ func (s *ruleSet) ask(ctx context.Context, subject rule.Subject, otherwise func(
 func missingRule(right rule.Right, r Request) *rule.Missing {
 	// A live query is always asked about as a whole before any of its components. An actor has an input only in a query with a name.
 	isLiveQuery := r.Input != nil && (r.Operation == "" || r.Operation == SnapshotOp)
-	_, isBare := r.Input.(None)
+	_, isNone := r.Input.(None)
 	switch {
 	case right == rule.Destroy:
 		return rule.MissingDestroyers(r.Type)
@@ -197,8 +244,8 @@ func missingRule(right rule.Right, r Request) *rule.Missing {
 		return rule.MissingReaders(r.Type)
 	case r.Type == FormRequest:
 		return rule.MissingFormSenders(r.Operation, r.Input)
-	case isBare:
-		return rule.MissingSenders(r.Operation, nil)
+	case isNone:
+		return rule.MissingBareSenders(r.Operation)
 	}
 	return rule.MissingSenders(r.Operation, r.Input)
 }

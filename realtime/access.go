@@ -6,6 +6,7 @@ import (
 	"log/slog"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/internal/guard"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
@@ -29,6 +30,7 @@ func newAccess(c Config) access {
 
 // askPolicies is the innermost SubscribeFunc.
 func (a *access) askPolicies(ctx context.Context, r actors.Request) error {
+	ctx = rule.AsVisitor(ctx)
 	if a.wrapped {
 		if seen, ok := ctx.Value(seenKey{}).(*context.Context); ok {
 			*seen = ctx
@@ -71,7 +73,7 @@ func (a *access) query(ctx context.Context, actor actors.Address, operation stri
 }
 
 func (a *access) ask(ctx context.Context, r actors.Request, f SubscribeFunc) error {
-	err := guard.Call(ctx, callTimeout, func(ctx context.Context) error { return f(ctx, r) })
+	err := guard.Call(rule.AsVisitor(ctx), callTimeout, func(ctx context.Context) error { return f(ctx, r) })
 	if err != nil && !errors.Is(err, actors.ErrUnauthorized) && ctx.Err() == nil {
 		guard.Log(a.log, "a policy failed, which refuses", err, "type", r.Type, "operation", r.Operation)
 	}

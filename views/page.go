@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/editform"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
@@ -82,5 +83,5 @@ func (p *Page) logger() *slog.Logger { return cmp.Or(p.Logger, slog.Default()) }
 
 // WithPage returns a context for one render of a page.
 func WithPage(ctx context.Context, p Page) context.Context {
-	return frame{page: &rendering{Page: p, edit: editform.RequestOf(ctx)}, forms: &formCounter{}}.in(ctx)
+	return frame{page: &rendering{Page: p, edit: editform.RequestOf(ctx)}, forms: &formCounter{}}.in(rule.AsVisitor(ctx))
 }

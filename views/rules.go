@@ -9,7 +9,8 @@ import (
 )
 
 // Readers returns a rule for who may see the component, for actors.Rules. It applies in addition to the rule of the actor type or the live
-// query. A page leaves the component out while the rule refuses. Other components that show the same observables are not affected.
+// query. A page leaves the component out while the rule refuses. Other components that show the same observables are not affected,
+// but a views.Value, query or workflow with the name of the component shares its rule.
 //
 // The function gets the id of the actor. For a live query it gets the parameters: a string as it is, and any other value as JSON.
 func (c *Component) Readers(allow func(ctx context.Context, id string) error) actors.Rule {

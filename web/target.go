@@ -3,6 +3,10 @@ package web
 import (
 	"fmt"
 	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
@@ -16,7 +20,10 @@ func To[S any](ref actors.Ref[S]) func(*http.Request) (actors.Ref[S], error) {
 //
 //	r.Post("/boards/{board}/cards", web.Action(live, AddCard, web.ByPath(Boards, "board"), answer))
 //
-// The id is what r.PathValue returns. The visitor chooses it, so the rule of the message must check it. A parameter that is missing or empty
+// The id is the value of the parameter without its percent-encoding, which chi leaves in r.PathValue if the path has a character such as an
+// escaped slash. A page can call the target too, to get the same id.
+//
+// The visitor chooses the id, so the rule of the message must check it. A parameter that is missing or empty
 // is a mistake in the route: the answer is 500, and the log names it.
 func ByPath[S any](t *actors.Type[S], parameter string) func(*http.Request) (actors.Ref[S], error) {
 	return func(r *http.Request) (actors.Ref[S], error) {
@@ -25,6 +32,17 @@ func ByPath[S any](t *actors.Type[S], parameter string) func(*http.Request) (act
 			return actors.Ref[S]{}, fmt.Errorf("web.ByPath: the path has no parameter %q: "+
 				"correct the name, or with a router that is neither chi nor net/http, call r.SetPathValue", parameter)
 		}
-		return t.Ref(id), nil
+		return t.Ref(unescaped(r, parameter, id)), nil
 	}
+}
+
+// unescaped decodes the value of a parameter if chi has taken it from the escaped path, which it does if that is not the default encoding.
+func unescaped(r *http.Request, parameter, value string) string {
+	if !strings.Contains(r.URL.RawPath, value) || chi.URLParam(r, parameter) != value {
+		return value
+	}
+	if decoded, err := url.PathUnescape(value); err == nil {
+		return decoded
+	}
+	return value
 }

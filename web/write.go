@@ -80,7 +80,9 @@ func WriteCommand[Tx, In any](l *Live, form *views.FormType[In], write func(r *h
 
 // TxOf returns the transaction of a function of [Write] as TellTx and MarkChanged take it. Its messages need no Announce:
 //
-//	_, err := Notify.TellTx(r.Context(), rt, web.TxOf(r), inbox, in)
+//	_, err := Notify.TellTx(actors.AsServer(r.Context()), rt, web.TxOf(r), inbox, in)
+//
+// Without AsServer, the message needs a rule that allows the visitor. That rule cannot read actors, because it runs inside the transaction.
 //
 // It panics unless r is the request that such a function got.
 func TxOf(r *http.Request) actors.Tx { return tryOf(r, "TxOf").tx }

@@ -12,6 +12,7 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -68,7 +69,7 @@ func (d *dashboard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "same-origin")
 
-	ctx := runtime.WithOperator(r.Context(), d.operator(r))
+	ctx := runtime.WithOperator(rule.AsVisitor(r.Context()), d.operator(r))
 	r = r.Clone(context.WithValue(ctx, chi.RouteCtxKey, nil)) // the application's routing ends here
 	switch path := d.pathOf(r); {
 	case strings.HasPrefix(path, livePath+"/"):

@@ -9,6 +9,7 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"strings"
 	"sync"
@@ -17,6 +18,7 @@ import (
 	"testing/synctest"
 
 	"github.com/a-h/templ"
+	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
@@ -46,6 +48,8 @@ var (
 		return nil
 	})
 	mottos     = actors.Observable(teams, "motto", func(s team) string { return s.Motto })
+	mottoValue = actors.Shared(teams, "motto_value", func(s team) string { return s.Motto })
+	mottoQuery = actors.Query(teams, "motto_query", func(s team) string { return s.Motto })
 	mottoView  = views.Component1("motto_view", mottos, paragraph("motto", ""))
 	budgetView = views.Component1("budget_view", mottos, paragraph("budget", "secret budget of "))
 
@@ -137,6 +141,9 @@ func (app *tenants) routes(live *web.Live) http.Handler {
 		return enclosing(views.Object(teams.Ref(id)), mottoView, budgetView)
 	}))
 	mux.Handle("GET /invoices/{team}", page(func(id string) templ.Component { return enclosing(views.Object(invoices.With(id)), invoiceView) }))
+	mux.Handle("GET /value/{team}", page(func(id string) templ.Component {
+		return enclosing(views.Object(teams.Ref(id)), views.Value(mottoValue))
+	}))
 	mux.Handle("GET /here/{team}", page(room.Viewers.At))
 	mux.Handle("GET /invite", page(func(string) templ.Component { return templ.Join(views.Flash(), invite.Form("/counted")) }))
 	mux.Handle("POST /teams/{team}/motto", web.Action(live, setMotto, web.ByPath(teams, "team"), stay))
@@ -149,7 +156,8 @@ func (app *tenants) routes(live *web.Live) http.Handler {
 		FlashFrom: web.Result(func(_ *http.Request, n int32) string { return fmt.Sprint("Invitation ", n) }),
 	}))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		mux.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), memberKey{}, r.Header.Get("X-User"))))
+		ctx := actors.AsServer(r.Context()) // as careless middleware would leave it; pages and forms must ignore that
+		mux.ServeHTTP(w, r.WithContext(context.WithValue(ctx, memberKey{}, r.Header.Get("X-User"))))
 	})
 }
 
@@ -402,6 +410,65 @@ func TestResultMakesTheNextAddressAndIsCheckedAtTheStart(t *testing.T) {
 		} {
 			if got := panicOf(func() { web.Action(app.live, setMotto, web.To(teams.Ref("ada")), answer) }); !strings.Contains(got, want) {
 				t.Errorf("got the panic %q, want one with %q", got, want)
+			}
+		}
+	})
+}
+
+func TestA1_ValuesAndQueriesHaveRules(t *testing.T) {
+	withTenants(t, actors.Rules(teams.Public(), mottoValue.Readers(isMember), mottoQuery.Readers(isMember)), func(t *testing.T, app *tenants) {
+		for user, want := range map[string]bool{"ada": true, "bob": false} {
+			visitor := app.user(user)
+			visitor.Get("/value/ada")
+			_, err := mottoQuery.Ask(context.WithValue(t.Context(), memberKey{}, user), app.rt, teams.Ref("ada"))
+			if sees := strings.Contains(visitor.Received(), "first"); sees != want || (err == nil) != want {
+				t.Errorf("%s sees the value: %v, and gets %v from the query", user, sees, err)
+			}
+		}
+	})
+}
+
+func TestA1_ExistingPolicyIsNotAskedAboutAComponentWithARule(t *testing.T) {
+	old := func(_ context.Context, r actors.Request) error { return actors.AllowIf(r.Operation != "budget_view") }
+	policy := actors.Rules(budgetView.Readers(isMember), actors.Otherwise(actors.Policy{Query: old, Subscribe: old}))
+	withTenants(t, policy, func(_ *testing.T, app *tenants) {
+		app.user("ada").Get("/teams/ada").WaitText("#budget", "secret budget of first")
+	})
+}
+
+func TestRuleThatReadsItsActorForTheVisitorDeniesAndLogsTheFix(t *testing.T) {
+	var rt actors.Client
+	policy := actors.Rules(teams.Readers(func(ctx context.Context, id string) error {
+		if id == "careful" {
+			ctx = actors.AsServer(ctx)
+		}
+		_, err := teams.Ref(id).Snapshot(ctx, rt)
+		return err
+	}))
+	withTenants(t, policy, func(t *testing.T, app *tenants) {
+		rt = app.rt
+		app.expect(200, "ada", "GET /teams/careful", "")
+		app.expect(403, "ada", "GET /teams/ada", "")
+		if !strings.Contains(app.log.String(), "make that call with actors.AsServer") {
+			t.Errorf("the log does not name the fix:\n%s", app.log)
+		}
+	})
+}
+
+func TestByPathDecodesIDsWithEachRouter(t *testing.T) {
+	withTenants(t, actors.InsecureAllowAll(), func(t *testing.T, app *tenants) {
+		action := web.Action(app.live, setMotto, web.ByPath(teams, "team"), web.Answer{Stay: true})
+		mux, router := http.NewServeMux(), chi.NewRouter()
+		mux.Handle("POST /teams/{team}/motto", action)
+		router.Post("/teams/{team}/motto", action)
+		for name, handler := range map[string]http.Handler{"net/http": mux, "chi": router} {
+			for _, id := range []string{"a b", "acme/7", "Smith, John", "100%41", "100%41/b"} {
+				r := httptest.NewRequest(http.MethodPost, "/teams/"+url.PathEscape(id)+"/motto", strings.NewReader(`{"text":"`+name+`"}`))
+				r.Header.Set("Content-Type", "application/json")
+				handler.ServeHTTP(httptest.NewRecorder(), r)
+				if got := app.mottoOf(id); got != name {
+					t.Errorf("with %s, the motto of %q is %q", name, id, got)
+				}
 			}
 		}
 	})
