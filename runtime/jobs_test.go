@@ -93,6 +93,25 @@ func TestJ1_JobIsStoredWithItsTurnOrTransaction(t *testing.T) {
 	})
 }
 
+func TestJ1_JobOutlastsTheActorThatEmittedIt(t *testing.T) {
+	onEach(t, func(t *testing.T) {
+		const accounts = 20 // a Destroy often comes before the job has left its actor's outbox
+		m := defineMails()
+		p := definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
+			m.Emit(turn, line)
+			return nil
+		})
+		rt := start(t, openStore(t), m.config(nil, p))
+		for range accounts {
+			p.ask(t, rt.Runtime, "account", "goodbye")
+			if _, err := p.Ref("account").Destroy(t.Context(), rt); err != nil {
+				t.Fatal(err)
+			}
+		}
+		eventually(t, "all jobs are done", func() bool { return len(m.sent.all()) == accounts })
+	})
+}
+
 func TestJ1_AttemptsOfAJobHaveOneID(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		m := defineMails()

@@ -36,8 +36,8 @@ DELETE FROM lockstep.lockstep_reminders WHERE instance_id = @instance_id::text
 DELETE FROM lockstep.lockstep_effects WHERE instance_id = @instance_id::text
 
 -- name: DestroySends
--- Deletes messages that a destroyed actor has sent, but not the ends of calls, for which other runs wait (G28, F14).
-DELETE FROM lockstep.lockstep_sends WHERE instance_id = @instance_id::text AND operation NOT LIKE '$%'
+-- Deletes messages that a destroyed actor has sent, but not its jobs, and not the ends of calls, for which other runs wait (G28, J1, F14).
+DELETE FROM lockstep.lockstep_sends WHERE instance_id = @instance_id::text AND operation NOT LIKE '$%' AND target_type NOT LIKE 'job:%'
 
 -- name: DestroySendsWake
 -- Makes the remaining sends of a destroyed actor due. They may have waited for deleted ones.
