@@ -3,9 +3,11 @@ package tenants
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"net/http"
 	"net/url"
 	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -29,6 +31,7 @@ var must = sitetest.Must
 
 // app is the running application. Its account is no superuser, and its pool is small, so that the tenants share connections.
 type app struct {
+	logFile string
 	*webtest.Site
 	t    *testing.T
 	pool *pgxpool.Pool
@@ -67,12 +70,17 @@ func start(t *testing.T, cfg *pgxpool.Config, query actors.AnyType, policy actor
 	db, err := postgres.New(t.Context(), pool, postgres.Config{})
 	must(t, err)
 	t.Cleanup(func() { must(t, db.Close()) })
-	rt, err := runtime.Open(t.Context(), db, runtime.Config{Types: []actors.AnyType{query}, Policy: policy, InstallTriggers: true})
+	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	must(t, err)
+	t.Cleanup(func() { must(t, log.Close()) })
+	rt, err := runtime.Open(t.Context(), db, runtime.Config{
+		Types: []actors.AnyType{query}, Policy: policy, InstallTriggers: true, Logger: slog.New(slog.NewTextHandler(log, nil)),
+	})
 	must(t, err)
 	t.Cleanup(func() { must(t, rt.Close()) })
 	live, err := web.New(rt, web.Config{Keys: [][]byte{make([]byte, 32)}})
 	must(t, err)
-	a := &app{t: t, pool: pool, rt: rt, live: live, mux: Routes(live)}
+	a := &app{t: t, pool: pool, rt: rt, live: live, mux: Routes(live), logFile: log.Name()}
 	a.Site = sitetest.Serve(t, live, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if cookie, err := r.Cookie("tenant"); err == nil {
 			tenant, _ := strconv.ParseInt(cookie.Value, 10, 64)
@@ -157,8 +165,9 @@ func TestHookOfThePoolServesWritesAndIsReportedForLiveQueries(t *testing.T) {
 	must(t, a.pool.QueryRow(WithTenant(t.Context(), 7), "SELECT body FROM notes WHERE tenant_id = 7").Scan(&body))
 
 	status := a.status(a.member("7"), "/count", templ.Join(views.Script(), views.Object(relying.With(struct{}{}))))
-	err := a.rt.LiveQueries()[0].LastError
-	if status != http.StatusInternalServerError || err == nil || !strings.Contains(err.Error(), "make the tenant a parameter") {
-		t.Errorf("the page has status %d, and the query has the error %v", status, err)
+	log, err := os.ReadFile(a.logFile)
+	must(t, err)
+	if status != http.StatusOK || !strings.Contains(string(log), "make the tenant a parameter") {
+		t.Errorf("the page has status %d, and the log is:\n%s", status, log)
 	}
 }

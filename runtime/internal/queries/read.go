@@ -73,7 +73,8 @@ func (e *Engine) readTables(ctx context.Context, r *result, got *reading) (store
 	} else if err != nil {
 		return store.Counters{}, err
 	}
-	return found.Counters, cmp.Or(e.checkTables(q, found.Tables), e.checkTenant(q, found.WithoutTenant))
+	e.warnAboutTenant(q, found.WithoutTenant)
+	return found.Counters, e.checkTables(q, found.Tables)
 }
 
 // readSource reads a query that takes no transaction. The counters come first, so a change during the read causes another one.
@@ -123,16 +124,12 @@ func (e *Engine) checkTables(q *Query, used []string) error {
 const tenantAdvice = "a hook of the pool gets no request from a live query: make the tenant a parameter, and call set_config or SET LOCAL ROLE " +
 	"in the query's function"
 
-// checkTenant reports the tables that a read has used under row-level security without choosing a tenant.
-func (e *Engine) checkTenant(q *Query, tables []string) error {
-	switch {
-	case len(tables) == 0:
-	case e.cfg.Strict:
-		return fmt.Errorf("row-level security hides rows of %q, because %s", tables, tenantAdvice)
-	default:
-		e.cfg.Logger.Error("row-level security hides rows from a live query, because "+tenantAdvice, "query", q.Name, "tables", tables)
+// warnAboutTenant logs the tables that a read has used under row-level security without choosing a tenant. That fails no read, not even in a
+// test, because the connection may have a fixed tenant, and the pool's hook another purpose.
+func (e *Engine) warnAboutTenant(q *Query, tables []string) {
+	if len(tables) > 0 {
+		e.cfg.Logger.Warn("row-level security may hide rows from a live query, because "+tenantAdvice, "query", q.Name, "tables", tables)
 	}
-	return nil
 }
 
 // hasTrigger reports whether t is a real table, and not a name such as "topic:prices".
