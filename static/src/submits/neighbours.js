@@ -31,6 +31,9 @@ const OWN_HEADER = /^(hx-|turbo-|accept$|content-type$)/i;
 /** @type {WeakMap<EventTarget, HTMLElement | null>} the button of each form's last submit */
 const submitters = new WeakMap();
 
+/** @type {Promise<unknown>} the last swap by htmx. Each waits for the one before it, because htmx drops some concurrent ones. */
+let lastSwap = Promise.resolve();
+
 /** Handles the last event of htmx 1 and 2. @param {any} event */
 function onHtmx2Request(event) {
 	const { requestConfig, target } = event.detail;
@@ -90,6 +93,7 @@ function takeFromHtmx(event, request) {
 	const form = dom(source).closest(FORM) ?? source.form;
 	const submitter = request.submitter ?? (source !== form && source.type === "submit" ? source : null);
 	if (event.defaultPrevented || !form || !/^post$/i.test(method) || !isOwnSubmit(form, submitter)) return;
+	if (source !== form && !submitter) return; // the request of a field, such as a check of its value
 	const addresses = [addressOf(form), addressOf(form, submitter)].map(({ href }) => href.split("#")[0]);
 	if (!addresses.includes(new URL(address, document.baseURI).href.split("#")[0])) return;
 	event.preventDefault();
@@ -126,12 +130,18 @@ function htmxSequel(form, { source, headers, placement, push }) {
 	if (!htmx || (target === source && !swap && !select)) return;
 	const changesAddress = push ? String(push) !== "false" : isBoosted;
 	const isLive = isBoosted && !!scopeOf(form);
+	const fetchAndSwap = async (/** @type {URL} */ url) => {
+		const now = dom(target)?.isConnected ? target : document.getElementById(target ? attribute(target, "id") : "");
+		if (now) await htmx.ajax("GET", url.href, { ...placement, target: now, headers });
+	};
 	return {
+		isPart: !changesAddress && target !== document.body,
 		pageOfForm: isBoosted ? undefined : renderedAt(form),
 		shows: (isHere) => (isHere ? !isLive : !changesAddress),
-		async show(url) {
-			const now = dom(target)?.isConnected ? target : document.getElementById(target ? attribute(target, "id") : "");
-			if (now) await htmx.ajax("GET", url.href, { ...placement, target: now, headers });
+		show(url) {
+			const swapped = lastSwap.then(() => fetchAndSwap(url));
+			lastSwap = swapped.catch(() => {}); // htmx reports its errors
+			return swapped;
 		},
 	};
 }
@@ -154,6 +164,7 @@ function turboSequel(form, frame) {
 	Turbo.cache.clear(); // as Turbo does for its own submits
 	const isLive = !frame && !!scopeOf(form);
 	return {
+		isPart: !!frame,
 		pageOfForm: frame && renderedAt(form),
 		shows: (isHere) => !isHere || !isLive,
 		show: (url, isHere) =>

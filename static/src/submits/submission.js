@@ -49,6 +49,7 @@ import { post } from "./post.js";
 
 /**
  * @typedef {object} Sequel how htmx or Turbo shows what follows an accepted submit. isHere: that is the open page.
+ * @property {boolean} isPart it changes only a part of the page, so the next page of a later submit does not replace it
  * @property {string} [pageOfForm] follows if the answer names no page; by default it is the open one
  * @property {(isHere: boolean) => boolean} shows reports whether the library shows a page, and not this client
  * @property {(url: URL, isHere: boolean) => Promise<unknown>} show
@@ -200,6 +201,13 @@ export class Submission {
 		return url.origin === location.origin && !!this.#options.sequel?.shows(this.#isHere(url));
 	}
 
+	/** Lets htmx or Turbo swap the form's target, without waiting for other submits. */
+	showPart() {
+		const next = this.nextPage(this.current.answer);
+		if (!next || !this.#options.sequel?.isPart) return;
+		this.current.part = this.showSequel(next)?.catch(() => {}); // that library reports its errors
+	}
+
 	/** Lets htmx or Turbo show the next page. @param {URL} url @returns {Promise<void> | undefined} unless neither does */
 	showSequel(url) {
 		if (!this.#hasSequel(url)) return;
@@ -272,6 +280,8 @@ class Try {
 	change;
 	/** @type {Promise<unknown>} after an acceptance: resolved when the page shows the commit */
 	shown = Promise.resolve();
+	/** @type {Promise<void> | undefined} after an acceptance: resolved when htmx or Turbo has swapped the form's target */
+	part;
 	isOffered = false; // the page has a button that sends the submit again
 	/** @type {(outcome: Outcome) => void} */
 	#resolve = () => {};

@@ -180,7 +180,8 @@ async function perform(command, submit, submission) {
 		case "reset":
 			return reset(id, submission);
 		case "offer":
-			if (next) showFlash(translate("Your other entries were saved.")).append(" ", linkTo(next, translate("Continue")));
+			if (!next || submission.current.part) return;
+			showFlash(translate("Your other entries were saved.")).append(" ", linkTo(next, translate("Continue")));
 			return;
 		case "go":
 			return go(id, submission);
@@ -195,7 +196,7 @@ function go(id, submission) {
 	exit = { id, departure: new Departure(stay) };
 	const { answer } = submission.current;
 	const next = submission.nextPage(answer);
-	const sequel = next && submission.showSequel(next);
+	const sequel = submission.current.part ?? (next && submission.showSequel(next));
 	if (answer.leave) exit.departure.load(answer.leave);
 	else if (sequel) exit.departure.waitFor(sequel);
 	else if (next) exit.departure.toNext(next);
@@ -240,7 +241,10 @@ async function concludeAccepted(id, submission, wasDoneBefore) {
 	if (current.answer.file) return concludeDownload(id, submission, current.answer.file);
 	dropEntries(submission.id, submitOf(id)?.key);
 	current.shown = current.change?.shown() ?? current.shown;
-	if (current.answer.reply === "next page" && !wasDoneBefore) return submission.reportAccepted();
+	if (current.answer.reply === "next page" && !wasDoneBefore) {
+		if (submitOf(id)?.mayLeave) submission.showPart();
+		return submission.reportAccepted();
+	}
 	await reset(id, submission);
 	if (!wasDoneBefore) return submission.reportAccepted();
 	repeatable.set(id, submission);

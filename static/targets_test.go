@@ -1,0 +1,89 @@
+package static_test
+
+import (
+	"fmt"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"testing"
+
+	"github.com/a-h/templ"
+	"github.com/go-chi/chi/v5"
+
+	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+// This file tests forms whose attributes name the element in which htmx shows the result.
+
+// openTargetPage shows a body beside htmx. A submit of /note leads to /item, which has the note's text. Requests that htmx itself
+// sends to /note get the text "checked".
+func openTargetPage(t *testing.T, n neighbour, body templ.Component) *chromiumtest.Page {
+	live, err := web.New(runtimetest.Open(t, desks).Runtime, web.Config{
+		Logger:   slog.New(slog.DiscardHandler),
+		Identify: func(*http.Request) web.Identity { return web.Identity{} },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	save := web.Handle(live, handleNote, func(_ http.ResponseWriter, _ *http.Request, in note) (string, error) {
+		return in.Text, nil
+	}, web.Answer{NextFrom: web.Result(func(_ *http.Request, text string) string { return "/item/" + text })})
+
+	r := chi.NewRouter()
+	live.Mount(r)
+	r.Handle("/npm/*", http.StripPrefix("/npm/", http.FileServer(http.Dir(npm(t)))))
+	r.Get("/", live.Page(func(*http.Request) (templ.Component, error) {
+		return parts(`<!doctype html><html lang="en"><head><title>Items</title><link rel="icon" href="data:,">`, views.Script(), n.script,
+			`</head><body `, n.body, `><h1>Items</h1><a id="home" href="/">Home</a><p id="items"></p>`, body, `</body></html>`), nil
+	}))
+	r.Get("/item/{text}", func(w http.ResponseWriter, r *http.Request) {
+		fmt.Fprintf(w, `<b>%s</b>`, templ.EscapeString(r.PathValue("text")))
+	})
+	r.Post("/note", func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("HX-Request") != "" {
+			fmt.Fprint(w, "checked")
+			return
+		}
+		save(w, r)
+	})
+	srv := httptest.NewServer(r)
+	t.Cleanup(func() {
+		srv.CloseClientConnections()
+		srv.Close()
+	})
+	p := chromiumtest.Open(t).Visitor(t)
+	p.Goto(srv.URL)
+	awaitPage(p, "Items")
+	return p
+}
+
+func TestEachOfSeveralQuickSubmitsGetsItsSwap(t *testing.T) {
+	appends := views.FormAttrs(templ.Attributes{"hx-post": "/note", "hx-target": "#items", "hx-swap": "beforeend"})
+	form := func(text string) templ.Component {
+		return within(handleNote.Form("/note", views.FormKey(text), appends), parts(`<button name="text" value="`, text, `">Add</button>`))
+	}
+	for _, n := range htmxVersions {
+		t.Run(n.name, func(t *testing.T) {
+			p := openTargetPage(t, n, parts(form("a"), form("b"), form("c"), form("d")))
+			p.Eval(`for (const button of document.querySelectorAll("button")) button.click()`, nil)
+			awaitReady(p)
+			wantJS(t, p, `document.querySelector("#items").textContent`, "abcd")
+		})
+	}
+}
+
+func TestRequestOfAFieldStaysWithHtmx(t *testing.T) {
+	form := within(handleNote.Form("/note"), parts(
+		`<input type="checkbox" name="text" value="saved" hx-post="/note" hx-trigger="change" hx-target="#items" hx-swap="beforeend">`))
+	for _, n := range htmxVersions {
+		t.Run(n.name, func(t *testing.T) {
+			p := openTargetPage(t, n, form)
+			p.Click("[type=checkbox]")
+			p.WaitFor(`document.querySelector("#items").textContent`)
+			wantJS(t, p, `document.querySelector("#items").textContent`, "checked")
+		})
+	}
+}
