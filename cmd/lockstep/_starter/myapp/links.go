@@ -100,17 +100,18 @@ func (a *app) register(r *http.Request, tx *sql.Tx, in LinkRequest) error {
 	if _, err := tx.ExecContext(r.Context(), insert, rand.Text(), email, time.Now().Unix()); err != nil {
 		return fmt.Errorf("create the account: %w", err)
 	}
-	return a.requestLink(r, tx, email)
+	return a.requestLink(r, tx, "registrations", email)
 }
 
 func (a *app) forgotPassword(r *http.Request, tx *sql.Tx, in LinkRequest) error {
-	return a.requestLink(r, tx, normalizeEmail(in.Email))
+	return a.requestLink(r, tx, "resets", normalizeEmail(in.Email))
 }
 
 // requestLink enqueues the e-mail in the form's transaction. An unknown address gets a job too, so that its answer takes as long.
-func (a *app) requestLink(r *http.Request, tx *sql.Tx, email string) error {
+// Each purpose has its own limit, because resets for an unknown address send nothing, and must not keep its owner from registering.
+func (a *app) requestLink(r *http.Request, tx *sql.Tx, purpose, email string) error {
 	ctx := r.Context()
-	limits := []limit{{key: "links for " + email, attempts: 3}}
+	limits := []limit{{key: purpose + " for " + email, attempts: 3}}
 	if address := a.config.clientAddress(r); address != "" {
 		limits = append(limits, limit{key: "links from " + address, attempts: 30})
 	}

@@ -81,8 +81,17 @@ func TestMailboxCannotBeFlooded(t *testing.T) {
 	for range 3 {
 		want(t, "page", s.requestLink("/register", "ada@example.com").URL(), "/link-sent")
 	}
-	want(t, "fourth request", s.requestLink("/forgot-password", "ada@example.com").Form("main form").Alert(), tooMany)
+	want(t, "fourth request", s.requestLink("/register", "ada@example.com").Form("main form").Alert(), tooMany)
 	want(t, "first link", s.Visitor().Get(s.nextLink()).Text("h1"), "Choose a password")
+}
+
+func TestResetsForAnUnknownAddressDoNotBlockItsRegistration(t *testing.T) {
+	s := openSite(t)
+	for range 3 {
+		s.requestLink("/forgot-password", "ada@example.com")
+	}
+	want(t, "fourth reset", s.requestLink("/forgot-password", "ada@example.com").Form("main form").Alert(), tooMany)
+	want(t, "registration", s.requestLink("/register", "ada@example.com").URL(), "/link-sent")
 }
 
 func TestPasswordIsLongAndMayHaveAnyCharacters(t *testing.T) {
