@@ -101,11 +101,11 @@ func newBoostedSite(t *testing.T, n neighbour) boostedSite {
 	contactPage := layout("contact", func() templ.Component { return within(views.Object(theCard), contactView) })
 	part := layout("part", func() templ.Component {
 		return parts(`<turbo-frame id="frame" src="/fragment" hx-get="/fragment" hx-trigger="load" hx-swap="outerHTML"></turbo-frame>`,
-			within(writeNote.Form("/write", views.FormKey("bare"), views.FormAttrs(templ.Attributes{"hx-post": "/write"})), noteFields("bare")))
+			within(writeNote.Form("/write", views.FormKey("bare")), noteFields("bare")))
 	})
 	fragment := func(*http.Request) (templ.Component, error) {
 		swaps := views.FormAttrs(templ.Attributes{
-			"id": "part-form", "hx-post": "/write", "hx-target": "#rows", "hx-select": "#rows", "hx-swap": "outerHTML", "hx-vals": `{"suffix":"!"}`,
+			"id": "part-form", "hx-push-url": "false", "hx-target": "#rows", "hx-select": "#rows", "hx-swap": "outerHTML", "hx-vals": `{"suffix":"!"}`,
 			n.disables: "#part",
 		})
 		return parts(`<turbo-frame id="frame">`, rows(), within(writeNote.Form("/write", swaps), noteFields("part")), `</turbo-frame>`), nil
@@ -311,6 +311,52 @@ func TestRefusalOutlastsTheSwapThatFollowsAnEarlierSubmit(t *testing.T) {
 	})
 }
 
+func TestSlowPageAfterASubmitDoesNotReplaceALaterPage(t *testing.T) {
+	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, n neighbour) {
+		arrived, release := s.holdFirst(func(r *http.Request) bool { return r.Method == http.MethodGet && r.URL.Path == "/" })
+		submitNote(p, "write", "one")
+		arrived()
+		p.Click("#contact")
+		awaitPage(p, "contact")
+		release()
+		p.WaitText("[data-ls-flash]", "Written.") // follows the end of the slow request
+		wantJS(t, p, `location.pathname + " " + document.querySelector("h1").textContent`, "/contact contact")
+	})
+}
+
+func TestBoostedFormsGetTheEventsOfTheirLibrary(t *testing.T) {
+	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, n neighbour) {
+		p.Eval(`window.seen = [];
+			for (const [type, describe] of Object.entries({
+				"htmx:afterRequest": (detail) => detail.successful,
+				"htmx:after:request": (detail) => detail.ctx.response.status === 200,
+				"turbo:submit-start": (detail) => detail.formSubmission.submitter.id,
+				"turbo:submit-end": (detail) => detail.success,
+			})) for (const form of document.forms) form.addEventListener(type, (event) => seen.push(describe(event.detail)))`, nil)
+		var want []string
+		wantEvents := func(form, success string) {
+			t.Helper()
+			if n.isTurbo() {
+				want = append(want, form+"-go")
+			}
+			want = append(want, success)
+			p.WaitFor(fmt.Sprintf(`seen.length >= %d`, len(want)))
+			awaitReady(p)
+			wantJS(t, p, `seen.join()`, strings.Join(want, ","))
+		}
+		submitNote(p, "actor", "bad")
+		wantEvents("actor", "false")
+		s.loseAnswers(true)
+		submitNote(p, "actor", "one")
+		wantEvents("actor", "false")
+		s.interceptWith(nil)
+		p.Click("[data-ls-resend]")
+		wantEvents("actor", "true")
+		submitNote(p, "write", "two")
+		wantEvents("write", "true")
+	})
+}
+
 func TestBoostedEditFormShowsErrorsRowsAndConflicts(t *testing.T) {
 	besideEachNeighbour(t, "/contact", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
 		retype(p, "#f-email", "bad")
@@ -376,11 +422,8 @@ func TestFormWithATargetOrInAFrameShowsRefusalsAndSwapsAfterAnAcceptance(t *test
 			awaitReady(p)
 			wantJS(t, p, `[part.value, bare.value, location.pathname].join()`, ",draft,/part")
 		}
-		p.Click("#bare-go")
-		p.WaitFor(`bare.value === ""`)
-		awaitReady(p)
 		wantJS(t, p, `document.querySelectorAll("h1").length`, "1")
-		if got, want := s.rows(), strings.Join(want, ",")+",draft"; got != want {
+		if got, want := s.rows(), strings.Join(want, ","); got != want {
 			t.Errorf("stored %q, want %q", got, want)
 		}
 	})

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static"
@@ -173,6 +174,36 @@ func TestHtmxAndTurboCanReplaceLiveParts(t *testing.T) {
 	}
 	if len(sent) != 0 {
 		t.Errorf("%d messages too many", len(sent))
+	}
+	p.Quiet()
+}
+
+// The application's own handler answers with a redirect. Its next page is fetched once, because it can have a flash message.
+func TestTurboShowsThePageToWhichAFormRedirects(t *testing.T) {
+	st := newStub(t, "")
+	form := `<form data-ls-form="f1" method="post" action="/act"><input type="hidden" name="_ls_key" value="key1"><button>Go</button></form>`
+	serveWithOthers(t, st, map[string]string{"page": scope("A", "1", `<b data-ls="k">1</b>`) + form, "next": scope("A", "2", `<b data-ls="k">2</b>`)})
+	var posts, gets atomic.Int32
+	st.mux.HandleFunc("GET /done", func(w http.ResponseWriter, r *http.Request) {
+		gets.Add(1)
+		r.URL.Path = "/with/next"
+		st.mux.ServeHTTP(w, r)
+	})
+	st.mux.HandleFunc("POST /act", func(w http.ResponseWriter, r *http.Request) {
+		posts.Add(1)
+		http.Redirect(w, r, "/done", http.StatusSeeOther)
+	})
+	p := chromiumtest.Open(t).Visitor(t)
+	p.Goto(st.url + "/with/page")
+	connected(p)
+	p.Eval(`addEventListener("turbo:submit-end", (event) => window.success = event.detail.success)`, nil)
+	p.Click("button")
+	p.WaitText("[data-ls=k]", "2")
+	connected(p)
+	st.await("the new page's subscription alone", func() bool { return st.subscribed() == "A@2" })
+	wantJS(t, p, `[location.pathname, window.success].join()`, "/done,true")
+	if posts.Load() != 1 || gets.Load() != 1 {
+		t.Errorf("the server received %d submits and %d requests for the next page, want one of each", posts.Load(), gets.Load())
 	}
 	p.Quiet()
 }

@@ -1,6 +1,7 @@
 package static_test
 
 import (
+	"database/sql"
 	"fmt"
 	"log/slog"
 	"net/http"
@@ -10,6 +11,7 @@ import (
 	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/views"
@@ -18,8 +20,8 @@ import (
 
 // This file tests forms whose attributes name the element in which htmx shows the result.
 
-// openTargetPage shows a body beside htmx. A submit of /note leads to /item, which has the note's text. Requests that htmx itself
-// sends to /note get the text "checked".
+// openTargetPage shows a body beside htmx. A submit of /note leads to /item, which has the note's text, unless that is "bad".
+// /check answers with the headers and the field text of its request.
 func openTargetPage(t *testing.T, n neighbour, body templ.Component) *chromiumtest.Page {
 	live, err := web.New(runtimetest.Open(t, desks).Runtime, web.Config{
 		Logger:   slog.New(slog.DiscardHandler),
@@ -28,7 +30,10 @@ func openTargetPage(t *testing.T, n neighbour, body templ.Component) *chromiumte
 	if err != nil {
 		t.Fatal(err)
 	}
-	save := web.Handle(live, handleNote, func(_ http.ResponseWriter, _ *http.Request, in note) (string, error) {
+	save := web.Write(live, handleNote, func(_ *http.Request, _ *sql.Tx, in note) (string, error) {
+		if in.Text == "bad" {
+			return "", actors.Reject("bad", "Not this note.")
+		}
 		return in.Text, nil
 	}, web.Answer{NextFrom: web.Result(func(_ *http.Request, text string) string { return "/item/" + text })})
 
@@ -37,17 +42,15 @@ func openTargetPage(t *testing.T, n neighbour, body templ.Component) *chromiumte
 	r.Handle("/npm/*", http.StripPrefix("/npm/", http.FileServer(http.Dir(npm(t)))))
 	r.Get("/", live.Page(func(*http.Request) (templ.Component, error) {
 		return parts(`<!doctype html><html lang="en"><head><title>Items</title><link rel="icon" href="data:,">`, views.Script(), n.script,
-			`</head><body `, n.body, `><h1>Items</h1><a id="home" href="/">Home</a><p id="items"></p>`, body, `</body></html>`), nil
+			`</head><body `, n.body, `><h1>Items</h1><a id="home" href="/">Home</a><a id="away" href="/item/away">Away</a><p id="items"></p>`, body, `</body></html>`), nil
 	}))
 	r.Get("/item/{text}", func(w http.ResponseWriter, r *http.Request) {
 		fmt.Fprintf(w, `<b>%s</b>`, templ.EscapeString(r.PathValue("text")))
 	})
-	r.Post("/note", func(w http.ResponseWriter, r *http.Request) {
-		if r.Header.Get("HX-Request") != "" {
-			fmt.Fprint(w, "checked")
-			return
-		}
-		save(w, r)
+	r.Post("/note", save)
+	r.Post("/check", func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("HX-Trigger", "checked")
+		fmt.Fprint(w, templ.EscapeString("htmx="+r.Header.Get("HX-Request")+" text="+r.PostFormValue("text")))
 	})
 	srv := httptest.NewServer(r)
 	t.Cleanup(func() {
@@ -61,7 +64,7 @@ func openTargetPage(t *testing.T, n neighbour, body templ.Component) *chromiumte
 }
 
 func TestEachOfSeveralQuickSubmitsGetsItsSwap(t *testing.T) {
-	appends := views.FormAttrs(templ.Attributes{"hx-post": "/note", "hx-target": "#items", "hx-swap": "beforeend"})
+	appends := views.FormAttrs(templ.Attributes{"hx-push-url": "false", "hx-target": "#items", "hx-swap": "beforeend"})
 	form := func(text string) templ.Component {
 		return within(handleNote.Form("/note", views.FormKey(text), appends), parts(`<button name="text" value="`, text, `">Add</button>`))
 	}
@@ -76,14 +79,50 @@ func TestEachOfSeveralQuickSubmitsGetsItsSwap(t *testing.T) {
 }
 
 func TestRequestOfAFieldStaysWithHtmx(t *testing.T) {
-	form := within(handleNote.Form("/note"), parts(
-		`<input type="checkbox" name="text" value="saved" hx-post="/note" hx-trigger="change" hx-target="#items" hx-swap="beforeend">`))
+	form := within(handleNote.Form("/check"), parts(
+		`<input type="checkbox" name="text" value="saved" hx-post="/check" hx-trigger="change" hx-target="#items" hx-swap="beforeend">`))
 	for _, n := range htmxVersions {
 		t.Run(n.name, func(t *testing.T) {
 			p := openTargetPage(t, n, form)
 			p.Click("[type=checkbox]")
 			p.WaitFor(`document.querySelector("#items").textContent`)
-			wantJS(t, p, `document.querySelector("#items").textContent`, "checked")
+			wantJS(t, p, `document.querySelector("#items").textContent`, "htmx=true text=saved")
+		})
+	}
+}
+
+func TestFormWithHxPostStaysWithHtmx(t *testing.T) {
+	form := within(handleNote.Form("/check", views.FormAttrs(templ.Attributes{"hx-post": "/check", "hx-target": "#items"})),
+		parts(`<button name="text" value="a">Add</button>`))
+	for _, n := range htmxVersions {
+		t.Run(n.name, func(t *testing.T) {
+			p := openTargetPage(t, n, form)
+			p.Eval(`window.seen = [];
+				for (const type of ["checked", "htmx:afterRequest", "htmx:after:request"]) addEventListener(type, () => seen.push(type))`, nil)
+			p.Click("button")
+			p.WaitText("#items", "htmx=true text=a")
+			p.WaitFor(`seen.length === 2 && seen.includes("checked")`)
+		})
+	}
+}
+
+func TestFormWithHxPostShowsRefusalsAndWorksAfterBack(t *testing.T) {
+	appends := views.FormAttrs(templ.Attributes{"hx-post": "/note", "hx-target": "#items", "hx-swap": "beforeend"})
+	for _, n := range htmxVersions {
+		t.Run(n.name, func(t *testing.T) {
+			p := openTargetPage(t, n, within(handleNote.Form("/note", appends), noteFields("note")))
+			submitNote(p, "note", "bad")
+			p.WaitFor(`document.body.textContent.split("Not this note.").length === 2`)
+			submitNote(p, "note", "one")
+			p.WaitText("#items b", "one")
+			wantJS(t, p, `document.querySelectorAll("form [role=alert]").length`, "0")
+
+			p.Click("#away")
+			p.WaitFor(`!document.querySelector("form")`)
+			p.Eval(`history.back()`, nil)
+			awaitPage(p, "Items")
+			submitNote(p, "note", "two")
+			p.WaitText("#items b:last-child", "two")
 		})
 	}
 }

@@ -46,7 +46,7 @@ func run(address, dsn string) (err error) {
 
 	router := gin.Default()
 	router.Static("/assets", "assets")
-	router.GET("/about", gin.WrapH(templ.Handler(layout("About"))))
+	router.GET("/about", wrap(live.Middleware(templ.Handler(layout("About")))))
 	signedIn := router.Group("/", authenticate)
 	signedIn.DELETE("/tasks/:id", deleteTask)
 	addLiveRoutes(signedIn, live)

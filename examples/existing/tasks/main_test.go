@@ -129,7 +129,9 @@ func TestOnlyMembersSeeAndChangeAProject(t *testing.T) {
 	if received := bob.Received(); strings.Contains(received, "Surprise") || strings.Contains(received, "Dig") {
 		t.Error("a former member has received a task")
 	}
-	if got := a.site.Visitor().Load("/about").Text("h1"); got != "About" {
-		t.Errorf("the page without Lockstep has the heading %q", got)
+	about := a.site.Visitor().Load("/about")
+	if got := about.Text("h1"); got != "About" {
+		t.Errorf("the page without live parts has the heading %q", got)
 	}
+	about.Wait(`head script[src$="/lockstep.js"]`) // a boosted link to a live page does not load it
 }

@@ -105,7 +105,7 @@ function watchRemoval(sent, showAgain) {
 }
 
 /** Finds the reason of a refusal in HTML. A page with more than a message does not tell it. @param {ParentNode} root */
-function reasonIn(root) {
+export function reasonIn(root) {
 	const isMessage = root instanceof Document && !root.querySelector("a,form,script");
 	const element = dom(root).querySelector("[data-ls-outcome]") ?? (isMessage ? root.body : null);
 	return element?.textContent.trim().replace(/\s+/g, " ").slice(0, MAX_TEXT);

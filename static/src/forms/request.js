@@ -13,7 +13,10 @@ export const keptKeys = new Map();
 /** @type {Map<unknown, Record<string, string>>} by form id: the headers that the application has given to htmx or Turbo */
 export const addedHeaders = new Map();
 
-/** Returns a random key, with the visitor and the user for whom the form was rendered. `crypto.randomUUID` is missing on plain HTTP. @param {Element} form */
+/** Returns the first part of a new key. `crypto.randomUUID` is missing on plain HTTP. */
+export const randomPart = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
+/** Returns a random key, with the visitor and the user for whom the form was rendered. @param {Element} form */
 export function keyFor(form) {
 	const own = dom(form).querySelector("input[name=_ls_key]");
 	const rendered = own ? own.value.split(".")[1] : dom(document.querySelector("[data-ls-user]"))?.dataset.lsUser;
@@ -21,11 +24,7 @@ export function keyFor(form) {
 	const visitor = own
 		? own.value.split(".")[0].split("~")[1]
 		: document.querySelector("meta[name=lockstep-visitor]")?.getAttribute("content");
-	return (
-		crypto.getRandomValues(new Uint32Array(4)).join("-") +
-		(visitor ? `~${visitor}` : "") +
-		(user == null ? "" : `.${user}`)
-	);
+	return randomPart() + (visitor ? `~${visitor}` : "") + (user == null ? "" : `.${user}`);
 }
 
 /** @param {Element} form @param {Element | null} [submitter] */

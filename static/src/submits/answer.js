@@ -18,6 +18,7 @@ const MAX_TEXT = 500; // characters of an answer that are shown in a form
  * @property {{field: string, code: string, message: string, base?: string}[]} [fields] the wrong fields
  * @property {string} [user] who is signed in, if the form was rendered for another one
  * @property {string} [page] HTML with the refused form, an error page, or the page to which a redirect leads
+ * @property {string} [pageAddress] of that page, after a redirect
  * @property {() => void} [leave] follows a redirect
  */
 

@@ -1,21 +1,21 @@
-// Sends the forms that htmx or Turbo is about to send. Their own request would reuse the key of the rendering, and they
-// would drop a refusal or a lost answer. The client takes over at their last event before the request, so their triggers,
-// confirmations, headers and values still apply. After an acceptance, they show what they would have shown after the
-// redirect.
+// Sends the forms that hx-boost or Turbo is about to send. Their own request would reuse the key of the rendering, and
+// they would drop a refusal or a lost answer. The client takes over at their last event before the request, so their
+// triggers, confirmations, headers and values still apply. After an acceptance, they show what they would have shown
+// after the redirect. A form with hx-post stays with htmx: see hxpost.js.
 
-import { FORM } from "../fields/errors.js";
 import { addedHeaders, addressOf } from "../forms/request.js";
 import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { findHtmx } from "../updates/htmx.js";
 import { scopeOf } from "../updates/places.js";
+import { htmx2Observer, htmx4Observer, turboObserver } from "./observers.js";
 import { isOwnSubmit, refreshBusy, send } from "./submit.js";
 
 /** @typedef {import("./submission.js").Sequel} Sequel */
 
 /**
  * @typedef {object} HtmxRequest what the versions of htmx have in common
- * @property {any} source the element that has triggered it
+ * @property {any} form the element that has triggered it, which can also be a link
  * @property {HTMLElement | null} [submitter]
  * @property {string} method
  * @property {string} address
@@ -23,6 +23,7 @@ import { isOwnSubmit, refreshBusy, send } from "./submit.js";
  * @property {[string, unknown][]} entries
  * @property {{target?: Element, swap?: string, select?: string, selectOOB?: string}} placement of the answer
  * @property {string} [push] the value of hx-push-url
+ * @property {import("./submission.js").Observer} observer
  */
 
 /** Matches the headers that describe the other library's request, and do not come from the application. */
@@ -39,16 +40,16 @@ function onHtmx2Request(event) {
 	const { requestConfig, target } = event.detail;
 	if (!requestConfig) return; // htmx 4 imitates the event for older listeners
 	const { verb, path, headers, parameters, formData, triggeringEvent } = requestConfig;
-	const source = event.target;
+	const form = event.target;
 	const inherited = (/** @type {string} */ name) => {
-		const owner = dom(dom(source).closest(`[${name}],[data-${name}]`));
+		const owner = dom(dom(form).closest(`[${name}],[data-${name}]`));
 		const value = owner?.getAttribute(name) ?? owner?.getAttribute(`data-${name}`);
 		return value === "unset" ? undefined : value;
 	};
 	/** @type {(entry: [string, unknown]) => [string, unknown][]} */
 	const flatten = ([name, values]) => [values].flat().map((value) => [name, value]);
 	const sendForm = takeFromHtmx(event, {
-		source,
+		form,
 		submitter: triggeringEvent?.submitter,
 		method: verb,
 		address: path,
@@ -61,6 +62,7 @@ function onHtmx2Request(event) {
 			selectOOB: inherited("hx-select-oob"),
 		},
 		push: inherited("hx-push-url"),
+		observer: htmx2Observer(form, event.detail),
 	});
 	sendForm?.();
 }
@@ -69,37 +71,36 @@ function onHtmx2Request(event) {
 function onHtmx4Request(event) {
 	const { sourceElement, request, target, swap, select, selectOOB, push } = event.detail.ctx;
 	const sendForm = takeFromHtmx(event, {
-		source: sourceElement,
+		form: sourceElement,
 		submitter: request.submitter,
 		method: request.method,
 		address: request.action,
 		headers: request.headers,
 		entries: request.body instanceof FormData || request.body instanceof URLSearchParams ? [...request.body] : [],
-		placement: { target, swap: swap === findHtmx()?.config.defaultSwap ? undefined : swap, select, selectOOB },
+		placement: { target, swap, select, selectOOB },
 		push,
+		observer: htmx4Observer(sourceElement, event.detail.ctx),
 	});
 	// The fields of hx-disable are disabled until just after this event.
 	if (sendForm) addEventListener("htmx:finally:request", () => queueMicrotask(sendForm), { once: true });
 }
 
 /**
- * Cancels a request of htmx if it is the submit of a form of views.Form.
+ * Cancels a request of htmx if it is the boosted submit of a form of views.Form.
  * @param {Event} event
  * @param {HtmxRequest} request
  * @returns {(() => void) | undefined} sends the form
  */
 function takeFromHtmx(event, request) {
-	const { source, method, address, headers, entries } = request;
-	const form = dom(source).closest(FORM) ?? source.form;
-	const submitter = request.submitter ?? (source !== form && source.type === "submit" ? source : null);
-	if (event.defaultPrevented || !form || !/^post$/i.test(method) || !isOwnSubmit(form, submitter)) return;
-	if (source !== form && !submitter) return; // the request of a field, such as a check of its value
+	const { form, submitter = null, method, address, headers, entries, observer } = request;
+	if (event.defaultPrevented || !headers["HX-Boosted"] || !/^post$/i.test(method)) return;
+	if (!isOwnSubmit(form, submitter)) return;
 	const addresses = [addressOf(form), addressOf(form, submitter)].map(({ href }) => href.split("#")[0]);
 	if (!addresses.includes(new URL(address, document.baseURI).href.split("#")[0])) return;
 	event.preventDefault();
 	keepHeaders(form, headers);
 	return () =>
-		send(form, { submitter, values: addedValues(form, submitter, entries), sequel: htmxSequel(form, request) });
+		send(form, { submitter, values: addedValues(form, submitter, entries), sequel: htmxSequel(request), observer });
 }
 
 /**
@@ -121,29 +122,47 @@ function addedValues(form, submitter, entries) {
 	return added.size ? Object.fromEntries(added) : undefined;
 }
 
-/** @param {HTMLFormElement} form @param {HtmxRequest} request @returns {Sequel | undefined} */
-function htmxSequel(form, { source, headers, placement, push }) {
-	const htmx = findHtmx();
-	const isBoosted = !!headers["HX-Boosted"];
-	const { target, swap, select } = placement;
-	// By default, htmx would put the whole next page into the form.
-	if (!htmx || (target === source && !swap && !select)) return;
-	const changesAddress = push ? String(push) !== "false" : isBoosted;
-	const isLive = isBoosted && !!scopeOf(form);
-	const fetchAndSwap = async (/** @type {URL} */ url) => {
-		const now = dom(target)?.isConnected ? target : document.getElementById(target ? attribute(target, "id") : "");
-		if (now) await htmx.ajax("GET", url.href, { ...placement, target: now, headers });
-	};
+/** @param {HtmxRequest} request @returns {Sequel | undefined} */
+function htmxSequel(request) {
+	const { form, placement, push } = request;
+	if (!findHtmx()) return;
+	const changesAddress = String(push) !== "false";
+	const isLive = !!scopeOf(form);
+	const isPart = !changesAddress && placement.target !== document.body;
 	return {
-		isPart: !changesAddress && target !== document.body,
-		pageOfForm: isBoosted ? undefined : renderedAt(form),
+		isPart,
+		pageOfForm: isPart ? renderedAt(form) : undefined,
 		shows: (isHere) => (isHere ? !isLive : !changesAddress),
 		show(url) {
-			const swapped = lastSwap.then(() => fetchAndSwap(url));
+			const page = openPage();
+			const swapped = lastSwap.then(() => fetchAndSwap(url, request, page));
 			lastSwap = swapped.catch(() => {}); // htmx reports its errors
 			return swapped;
 		},
 	};
+}
+
+const openPage = () => location.pathname + location.search;
+
+/** Lets htmx swap in an address, unless the user has left a page. @param {URL} url @param {HtmxRequest} request @param {string} page */
+async function fetchAndSwap(url, request, page) {
+	const { target } = request.placement;
+	const now = dom(target)?.isConnected ? target : document.getElementById(target ? attribute(target, "id") : "");
+	if (!now || openPage() !== page) return;
+	const headers = { ...request.headers }; // this object identifies the request in the events of htmx
+	const watch = new AbortController();
+	const dropIfLeft = (/** @type {any} */ event) => {
+		const options = event.detail.etc ?? event.detail.ctx;
+		if (options?.headers === headers && openPage() !== page) event.preventDefault();
+	};
+	for (const type of ["htmx:beforeOnLoad", "htmx:after:request"]) {
+		addEventListener(type, dropIfLeft, { capture: true, signal: watch.signal });
+	}
+	try {
+		await findHtmx().ajax("GET", url.href, { ...request.placement, target: now, headers });
+	} finally {
+		watch.abort();
+	}
 }
 
 /** Handles the last event of Turbo, which then waits for a call of resume that never comes. @param {any} event */
@@ -154,7 +173,8 @@ function onTurboRequest(event) {
 	event.preventDefault();
 	const { headers } = event.detail.fetchOptions;
 	keepHeaders(form, headers);
-	send(form, { submitter, sequel: turboSequel(form, headers["Turbo-Frame"]) });
+	const observer = turboObserver(form, submitter, event.detail);
+	send(form, { submitter, sequel: turboSequel(form, headers["Turbo-Frame"]), observer });
 }
 
 /** @param {HTMLFormElement} form @param {string} [frame] the id of the form's target @returns {Sequel | undefined} */
@@ -163,16 +183,18 @@ function turboSequel(form, frame) {
 	if (!Turbo) return;
 	Turbo.cache.clear(); // as Turbo does for its own submits
 	const isLive = !frame && !!scopeOf(form);
+	const visit = (/** @type {URL} */ url, /** @type {object} */ options) =>
+		new Promise((resolve) => {
+			addEventListener(frame ? "turbo:frame-load" : "turbo:load", resolve, { once: true });
+			Turbo.visit(url.href, frame ? { frame } : { ...options, shouldCacheSnapshot: false });
+		});
 	return {
 		isPart: !!frame,
 		pageOfForm: frame && renderedAt(form),
 		shows: (isHere) => !isHere || !isLive,
-		show: (url, isHere) =>
-			new Promise((resolve) => {
-				addEventListener(frame ? "turbo:frame-load" : "turbo:load", resolve, { once: true });
-				const action = isHere ? "replace" : "advance";
-				Turbo.visit(url.href, frame ? { frame } : { action, shouldCacheSnapshot: false });
-			}),
+		show: (url, isHere) => visit(url, { action: isHere ? "replace" : "advance" }),
+		// A second request would miss a message that the application shows once.
+		showFetched: (url, responseHTML) => visit(url, { response: { statusCode: 200, responseHTML } }),
 	};
 }
 

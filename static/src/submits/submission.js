@@ -45,6 +45,14 @@ import { post } from "./post.js";
  * @property {() => void} [meanwhile] changes the page until it shows the commit; it can be called several times
  * @property {HTMLElement | null} [submitter] the button
  * @property {Sequel} [sequel] only for neighbours.js
+ * @property {Observer} [observer] only for neighbours.js
+ */
+
+/**
+ * @typedef {object} Observer dispatches the events that htmx or Turbo has for its own submits
+ * @property {() => boolean} [start] reports whether the page lets the submit start
+ * @property {(outcome: Outcome) => void} end
+ * @property {() => void} [rendered] is called in place of both if the button only renders the form again
  */
 
 /**
@@ -53,6 +61,7 @@ import { post } from "./post.js";
  * @property {string} [pageOfForm] follows if the answer names no page; by default it is the open one
  * @property {(isHere: boolean) => boolean} shows reports whether the library shows a page, and not this client
  * @property {(url: URL, isHere: boolean) => Promise<unknown>} show
+ * @property {(url: URL, html: string) => Promise<unknown>} [showFetched] shows the page to which a redirect has led
  */
 
 const SWAPPING = 60000; // ms after which htmx or Turbo has probably given up a page
@@ -144,7 +153,11 @@ export class Submission {
 	/** Removes the alerts about earlier submits, and shows the pending change. */
 	begin() {
 		const isFirst = !this.current.change;
-		if (!isFirst) this.current = new Try();
+		if (!isFirst) {
+			this.current = new Try();
+			this.#options.observer?.start?.();
+			this.current.outcome.then(this.#options.observer?.end);
+		}
 		this.hasLeft = false;
 		this.save.begin();
 		clearAlerts(this);
@@ -223,6 +236,12 @@ export class Submission {
 			watch.abort();
 			for (const message of messages) if (message) showFlash(message);
 		});
+	}
+
+	/** Lets Turbo show the page to which a redirect has led. @returns {Promise<unknown> | undefined} unless it does not */
+	showRedirect() {
+		const { page, pageAddress } = this.current.answer;
+		if (page && pageAddress) return this.#options.sequel?.showFetched?.(new URL(pageAddress), page);
 	}
 
 	/** Waits until the page shows the commit, and resets the form. @param {() => Since} since */

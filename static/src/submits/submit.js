@@ -197,7 +197,9 @@ function go(id, submission) {
 	const { answer } = submission.current;
 	const next = submission.nextPage(answer);
 	const sequel = submission.current.part ?? (next && submission.showSequel(next));
-	if (answer.leave) exit.departure.load(answer.leave);
+	const redirect = submission.showRedirect();
+	if (redirect) exit.departure.waitFor(redirect);
+	else if (answer.leave) exit.departure.load(answer.leave);
 	else if (sequel) exit.departure.waitFor(sequel);
 	else if (next) exit.departure.toNext(next);
 	else stay(true); // a visit has led to another path meanwhile
@@ -346,9 +348,15 @@ export const isOwnSubmit = (form, submitter) =>
 
 /** Submits a form, or renders it again. @param {HTMLFormElement} form @param {import("./submission.js").Options} options */
 export function send(form, options) {
-	const { submitter } = options;
-	if (dom(submitter)?.name === "ls:render") rerender(form, /** @type {HTMLButtonElement} */ (submitter));
-	else submit(form, options);
+	const { submitter, observer } = options;
+	if (dom(submitter)?.name === "ls:render") {
+		rerender(form, /** @type {HTMLButtonElement} */ (submitter));
+		if (observer?.rendered) setTimeout(observer.rendered);
+		return;
+	}
+	const submission = new Submission(form, options); // first, because a listener for the start can disable fields
+	if (observer?.start?.() === false) return;
+	click(submission, dom(form).hasAttribute("data-ls-each-click")).then(observer?.end);
 }
 
 /** @param {Event} event */
