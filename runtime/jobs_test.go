@@ -203,7 +203,7 @@ func TestJ3_KeyOfAJobHoldsUntilItsRetentionEnds(t *testing.T) {
 		pass(45 * time.Minute)
 		m.enqueue(t, rt, "a", key)
 		p.ask(t, rt.Runtime, "p", "a")
-		as[*actors.IdempotencyConflict](t, m.Enqueue(t.Context(), rt, "b", key))
+		_ = as[*actors.IdempotencyConflict](t, m.Enqueue(t.Context(), rt, "b", key))
 		pass(45 * time.Minute)
 		m.expect(t, "after repeats", "a")
 		if left := storedJobs(t, db); len(left) > 0 {
@@ -336,9 +336,9 @@ func TestJ7_OnlyItsHandleEnqueuesAJob(t *testing.T) {
 
 		rt := start(t, db, m.config(nil))
 		_, err := rt.TellCall(t.Context(), actors.Call{Type: "job:mail", ID: "x", Operation: "run", Arguments: json.RawMessage(`"by name"`)})
-		as[*actors.UnknownOperation](t, err)
+		_ = as[*actors.UnknownOperation](t, err)
 		_, err = rt.Admin().Tell(t.Context(), actors.Address{Type: "job:mail", ID: "x"}, "run", json.RawMessage(`"by an operator"`))
-		as[*actors.UnknownOperation](t, err)
+		_ = as[*actors.UnknownOperation](t, err)
 		pass(time.Second)
 		m.expect(t, "at the end", "without a policy")
 	})
@@ -357,7 +357,7 @@ func TestJobsKeepTheLimitsOfTheirQueue(t *testing.T) {
 		m.expect(t, "in the first period", "a1", "b1")
 		pass(10 * time.Second)
 		m.expect(t, "in the second period", "a1", "a2", "b1")
-		as[*actors.InvalidID](t, m.Enqueue(t.Context(), rt, "1")) // its partition is empty
+		_ = as[*actors.InvalidID](t, m.Enqueue(t.Context(), rt, "1")) // its partition is empty
 	})
 }
 
@@ -373,7 +373,7 @@ func TestJobThatIsNotRegisteredIsRefusedWithTheFix(t *testing.T) {
 		t.Errorf("Enqueue: %v, want an error that names Config.Jobs", err)
 	}
 	_, err := p.write.Ask(t.Context(), rt, p.Ref("a"), "a")
-	as[*actors.MessageFailed](t, err)
+	_ = as[*actors.MessageFailed](t, err)
 	letters, err := db.DeadLetters(t.Context(), 10)
 	if err != nil || len(letters) != 1 || !strings.Contains(letters[0].ErrorText, "Config.Jobs") {
 		t.Errorf("dead letters: %+v, %v, want one that names Config.Jobs", letters, err)

@@ -45,12 +45,12 @@ func openTargetPage(t *testing.T, n neighbour, body templ.Component) *chromiumte
 			`</head><body `, n.body, `><h1>Items</h1><a id="home" href="/">Home</a><a id="away" href="/item/away">Away</a><p id="items"></p>`, body, `</body></html>`), nil
 	}))
 	r.Get("/item/{text}", func(w http.ResponseWriter, r *http.Request) {
-		fmt.Fprintf(w, `<b>%s</b>`, templ.EscapeString(r.PathValue("text")))
+		_, _ = fmt.Fprintf(w, `<b>%s</b>`, templ.EscapeString(r.PathValue("text")))
 	})
 	r.Post("/note", save)
 	r.Post("/check", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("HX-Trigger", "checked")
-		fmt.Fprint(w, templ.EscapeString("htmx="+r.Header.Get("HX-Request")+" text="+r.PostFormValue("text")))
+		_, _ = fmt.Fprint(w, templ.EscapeString("htmx="+r.Header.Get("HX-Request")+" text="+r.PostFormValue("text")))
 	})
 	srv := httptest.NewServer(r)
 	t.Cleanup(func() {
