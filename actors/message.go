@@ -131,7 +131,8 @@ func (m *MessageType[S, In, Out]) TellTx(ctx context.Context, c Client, tx Tx, r
 	return c.TellTxCall(ctx, tx, call)
 }
 
-// Wait waits for a stored message's result as Ask does; the caller is authorized again.
+// Wait waits for a stored message's result as Ask does; the caller is authorized again. If the message is not stored any more, the error wraps
+// ErrUnauthorized and ErrUnknownMessage. A rule of Senders that needs the input is not asked then.
 func (m *MessageType[S, In, Out]) Wait(ctx context.Context, c Client, ref MessageRef) (Out, error) {
 	var out Out
 	doc, err := c.WaitCall(ctx, ref)

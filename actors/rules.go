@@ -50,8 +50,9 @@ func AllowIf(ok bool) error {
 //
 //	_, err := MarkPaid.Tell(actors.AsServer(ctx), rt, order, payment)
 //
-// Write it at the call. Pages, forms and the dashboard ignore it in the context of their request, because they act for a visitor. Any other
-// Policy is asked as usual, unless it is given to Rules with [Otherwise].
+// Write it at the call. Pages, forms, files, connections and the dashboard act for a visitor, so they remove it from the context of their
+// request before they call your functions. Objects and components ignore it. Any other Policy is asked as usual, unless it is given to Rules
+// with [Otherwise].
 func AsServer(ctx context.Context) context.Context { return rule.AsServer(ctx) }
 
 func unlessServer[R any](decide func(context.Context, R) error) func(context.Context, R) error {
@@ -194,7 +195,8 @@ func (s *ruleSet) maySubscribe(ctx context.Context, r Request) error {
 func (s *ruleSet) mayQuery(ctx context.Context, r Request) error {
 	actor := rule.Subject{Right: rule.Read, Type: r.Type}
 	decide := s.rules[rule.Subject{Right: rule.Read, Type: r.Type, Name: r.Operation}]
-	if decide == nil || r.Operation == "" {
+	lacksRule := s.rules[actor] == nil && s.otherwise.Query == nil
+	if decide == nil || r.Operation == "" || lacksRule {
 		return s.ask(ctx, actor, s.otherwise.Query, r)
 	}
 	whole := r

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/origin"
@@ -42,7 +43,8 @@ func (h *Hub) newPage(r *http.Request) *page {
 
 // connect gives the page its connection.
 func (p *page) connect(r *http.Request, t outbox.Transport) {
-	ctx, cancel := context.WithCancel(context.WithoutCancel(p.hub.cfg.Detach(p.hub.cfg.ViewerContext(r))))
+	viewer := rule.AsVisitor(p.hub.cfg.Detach(p.hub.cfg.ViewerContext(r)))
+	ctx, cancel := context.WithCancel(context.WithoutCancel(viewer))
 	p.ctx, p.transport = ctx, t
 	p.out = outbox.New(&p.hub.outbox, t, cancel)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/internal/submitcall"
 	"github.com/lockstep-go/lockstep/runtime/internal/actor"
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
@@ -367,13 +368,12 @@ func (rt *Runtime) WaitCall(ctx context.Context, ref actors.MessageRef) (json.Ra
 	if genuine {
 		request.Input, unreadable = operation.Decode(m.Arguments)
 	}
-	if err := rt.allowed(ctx, operation.ReadOnly, request); err != nil {
-		return nil, err
-	}
-	if !genuine {
+	switch err := rt.allowed(ctx, operation.ReadOnly, request); {
+	case !genuine && (err == nil || errors.Is(err, rule.ErrNoInput)): // a typed rule cannot decide about a message that is gone
 		return nil, fmt.Errorf("%w: %w", actors.ErrUnauthorized, actors.ErrUnknownMessage)
-	}
-	if unreadable != nil {
+	case err != nil:
+		return nil, err
+	case unreadable != nil:
 		return nil, unreadable
 	}
 	ctx, cancel := rt.withDeadline(ctx)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/editform"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
@@ -112,7 +113,7 @@ func (s *scope) allows(ctx context.Context, page *rendering, names ...string) bo
 	for _, name := range names {
 		allowed, known := s.allowed.get(name)
 		if !known {
-			allowed = page.Reader.MayQuery(ctx, actors.Request{Type: s.actor.Type, ID: s.actor.ID, Operation: name}) == nil
+			allowed = page.Reader.MayQuery(rule.AsVisitor(ctx), actors.Request{Type: s.actor.Type, ID: s.actor.ID, Operation: name}) == nil
 			s.allowed.add(name, allowed)
 		}
 		all = all && allowed

@@ -9,6 +9,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
@@ -86,6 +87,7 @@ func (p *rendering) readMany(ctx context.Context, of []actors.Address) (map[acto
 
 // read returns the snapshot for an Object, after it has asked the Query policy.
 func (f *frame) read(ctx context.Context, def *actors.Definition, id string) (actors.Snapshot, error) {
+	ctx = rule.AsVisitor(ctx)
 	for p := f.preloaded; p != nil; p = p.outer {
 		if snap, ok := p.snapshots[actors.Address{Type: def.Name, ID: id}]; ok {
 			return snap, f.page.Reader.MayQuery(ctx, actors.Request{Type: def.Name, ID: id, Operation: actors.SnapshotOp})

@@ -137,6 +137,7 @@ func (p *People) render(ctx context.Context, w io.Writer, place string) error {
 	}
 	ref := places.With(Place(place))
 	at := actors.Address{Type: places.Definition().Name, ID: ref.ID()}
+	ctx = rule.AsVisitor(ctx)
 	if !f.page.Visitors.MayFollow(ctx, at) || f.page.Reader.MayQuery(ctx, actors.Request{Type: at.Type, ID: at.ID, Operation: p.list.c.name}) != nil {
 		return presenceElement("", p.show(nil)).Render(ctx, w)
 	}

@@ -34,9 +34,8 @@ func Senders[In any](form *views.FormType[In], allow func(r *http.Request, in In
 
 // policyContext returns the context with which the Message policy is asked about a request.
 func (p *post) policyContext() context.Context {
-	ctx := rule.AsVisitor(p.r.Context())
 	if p.formType == nil {
-		return ctx
+		return p.r.Context()
 	}
-	return rule.WithSubmit(ctx, rule.Submit{Form: p.formType, Request: p.r})
+	return rule.WithSubmit(p.r.Context(), rule.Submit{Form: p.formType, Request: p.r})
 }

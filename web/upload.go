@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web/files"
@@ -51,7 +52,7 @@ func (l *Live) File(find func(*http.Request) (actors.File, error)) http.HandlerF
 		panic("web: File needs a function and Config.Files")
 	}
 	return l.handler(func(w http.ResponseWriter, r *http.Request) {
-		f, err := find(r)
+		f, err := find(r.WithContext(rule.AsVisitor(r.Context())))
 		if err == nil {
 			if err = files.Serve(w, r, l.cfg.Files, f); errors.Is(err, fs.ErrNotExist) {
 				err = newError(http.StatusNotFound, CodeNotFound, err)

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/formreport"
 	"github.com/lockstep-go/lockstep/internal/human"
+	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/web/files"
 )
 
@@ -54,7 +55,7 @@ func (e *route) watched(name string, serve http.HandlerFunc) http.HandlerFunc {
 
 	return l.traced(func(w http.ResponseWriter, r *http.Request) {
 		watch := &formWatch{Request: form.Begin(), answer: statusWriter{ResponseWriter: w}}
-		r = r.WithContext(context.WithValue(r.Context(), formWatchKey{}, watch))
+		r = r.WithContext(context.WithValue(rule.AsVisitor(r.Context()), formWatchKey{}, watch))
 		if r.Body != nil && r.Body != http.NoBody {
 			r.Body = watchedBody{r.Body, watch.Request}
 		}

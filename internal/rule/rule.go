@@ -4,6 +4,7 @@ package rule
 
 import (
 	"context"
+	"errors"
 	"fmt"
 )
 
@@ -69,6 +70,9 @@ func ByID(decide func(ctx context.Context, id string) error) Func {
 	return func(ctx context.Context, id string, _ any) error { return decide(ctx, id) }
 }
 
+// ErrNoInput is the refusal of a rule that could not be asked, because its function needs an input.
+var ErrNoInput = errors.New("the request has no input")
+
 // ByInput returns the Func of a function with a typed input, or nil if that is nil. An input of another type is refused, so that the function
 // never decides about a zero value in place of the real one.
 func ByInput[In any](decide func(ctx context.Context, id string, in In) error) Func {
@@ -77,10 +81,12 @@ func ByInput[In any](decide func(ctx context.Context, id string, in In) error) F
 	}
 	return func(ctx context.Context, id string, input any) error {
 		in, ok := input.(In)
-		isNilInterface := input == nil && any(in) == nil
-		if !ok && !isNilInterface {
-			return fmt.Errorf("the rule takes a %T, but the input is a %T", in, input)
+		switch {
+		case ok, input == nil && any(in) == nil: // In may be an interface
+			return decide(ctx, id, in)
+		case input == nil:
+			return fmt.Errorf("the rule takes a %T: %w", in, ErrNoInput)
 		}
-		return decide(ctx, id, in)
+		return fmt.Errorf("the rule takes a %T, but the input is a %T", in, input)
 	}
 }

@@ -50,6 +50,7 @@ var (
 	mottos     = actors.Observable(teams, "motto", func(s team) string { return s.Motto })
 	mottoValue = actors.Shared(teams, "motto_value", func(s team) string { return s.Motto })
 	mottoQuery = actors.Query(teams, "motto_query", func(s team) string { return s.Motto })
+	mottoHas   = actors.QueryWith(teams, "motto_has", func(s team, word string) (bool, error) { return strings.Contains(s.Motto, word), nil })
 	mottoView  = views.Component1("motto_view", mottos, paragraph("motto", ""))
 	budgetView = views.Component1("budget_view", mottos, paragraph("budget", "secret budget of "))
 
@@ -84,6 +85,7 @@ type tenants struct {
 	t       *testing.T
 	rt      *runtimetest.Runtime
 	live    *web.Live
+	mux     *http.ServeMux
 	log     *sharedLog
 	invited atomic.Int32
 }
@@ -136,6 +138,7 @@ func (app *tenants) routes(live *web.Live) http.Handler {
 	stay := web.Answer{Stay: true}
 
 	mux := http.NewServeMux()
+	app.mux = mux
 	mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler()))
 	mux.Handle("GET /teams/{team}", page(func(id string) templ.Component {
 		return enclosing(views.Object(teams.Ref(id)), mottoView, budgetView)
@@ -304,8 +307,7 @@ func TestA1_WhatHasNoRuleIsDeniedAndTheLogNamesTheLine(t *testing.T) {
 }
 
 func TestA1_ExistingPolicyIsAskedOnlyAboutWhatHasNoRule(t *testing.T) {
-	never := func(context.Context, string) error { return actors.ErrUnauthorized }
-	policy := actors.Rules(actors.Otherwise(actors.InsecureAllowAll()), invoices.Readers(isMember), clearMotto.Senders(never), budgetView.Readers(never))
+	policy := actors.Rules(actors.Otherwise(actors.InsecureAllowAll()), invoices.Readers(isMember), clearMotto.Senders(isNobody), budgetView.Readers(isNobody))
 	withTenants(t, policy, func(t *testing.T, app *tenants) {
 		app.expect(403, "bob", "GET /invoices/ada", "")
 		app.expect(403, "bob", "POST /teams/ada/clear", `{}`)
@@ -470,6 +472,38 @@ func TestByPathDecodesIDsWithEachRouter(t *testing.T) {
 					t.Errorf("with %s, the motto of %q is %q", name, id, got)
 				}
 			}
+		}
+	})
+}
+
+func TestWaitReportsAnUnknownMessageUnderATypedRule(t *testing.T) {
+	policy := actors.Rules(setMotto.Senders(func(ctx context.Context, id string, _ motto) error { return isMember(ctx, id) }))
+	withTenants(t, policy, func(t *testing.T, app *tenants) {
+		ada, bob := context.WithValue(t.Context(), memberKey{}, "ada"), context.WithValue(t.Context(), memberKey{}, "bob")
+		sent, err := setMotto.Tell(ada, app.rt, teams.Ref("ada"), motto{"second"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := setMotto.Wait(ada, app.rt, sent); err != nil {
+			t.Errorf("the sender waits: %v", err)
+		}
+		if _, err := setMotto.Wait(bob, app.rt, sent); !errors.Is(err, actors.ErrUnauthorized) || errors.Is(err, actors.ErrUnknownMessage) {
+			t.Errorf("another user waits: %v", err)
+		}
+		if _, err := teams.Ref("ada").Destroy(actors.AsServer(ada), app.rt); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := setMotto.Wait(ada, app.rt, sent); !errors.Is(err, actors.ErrUnauthorized) || !errors.Is(err, actors.ErrUnknownMessage) {
+			t.Errorf("the sender waits for a message that is gone: %v", err)
+		}
+	})
+}
+
+func TestA1_LogNamesTheRuleOfTheActorForAQueryWithInput(t *testing.T) {
+	withTenants(t, actors.Rules(mottoHas.Readers(isMember)), func(t *testing.T, app *tenants) {
+		_, err := mottoHas.Ask(t.Context(), app.rt, teams.Ref("ada"), "first")
+		if !errors.Is(err, actors.ErrUnauthorized) || !strings.Contains(app.log.String(), "Teams.Readers(func(ctx context.Context, id string) error") {
+			t.Errorf("got %v and the log:\n%s", err, app.log)
 		}
 	})
 }
