@@ -21,7 +21,7 @@ func To[S any](ref actors.Ref[S]) func(*http.Request) (actors.Ref[S], error) {
 //	r.Post("/boards/{board}/cards", web.Action(live, AddCard, web.ByPath(Boards, "board"), answer))
 //
 // The id is the value of the parameter without its percent-encoding, which chi leaves in r.PathValue if the path has a character such as an
-// escaped slash. A page can call the target too, to get the same id.
+// escaped slash. So let the page and the fill functions call the target too, unless the application generates its ids.
 //
 // The visitor chooses the id, so the rule of the message must check it. A parameter that is missing or empty
 // is a mistake in the route: the answer is 500, and the log names it.

@@ -131,6 +131,17 @@ func TestBidChangesAllPartsOfOtherPages(t *testing.T) {
 	})
 }
 
+func TestPageAndFormAddressOneLotIfItsIDIsEscaped(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a := openAuction(t)
+		for _, path := range []string{"/lots/Ada's%20vase", "/lots/7%2Fb"} {
+			page := a.visitor("ada").Get(path)
+			page.Submit("form", url.Values{"amount": {"200"}})
+			page.WaitText("h1", "Highest bid: 200")
+		}
+	})
+}
+
 func TestPreloadedLotsStayCurrent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := openAuction(t)

@@ -54,7 +54,6 @@ func routes(live *web.Live) http.Handler {
 	r.Get("/", func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/purchases/"+uuid.NewString()+"/", http.StatusSeeOther)
 	})
-	thePurchase := web.ByPath(Purchases, "id")
 	same := web.Answer{NextFor: func(r *http.Request, _ any) string { return "/purchases/" + r.PathValue("id") + "/" }, Again: showPurchase}
 	r.Get("/purchases/{id}/", live.Page(showPurchase))
 	r.Post("/purchases/{id}/buy", web.Action(live, Buy, thePurchase, same))
@@ -63,8 +62,11 @@ func routes(live *web.Live) http.Handler {
 	return r
 }
 
+var thePurchase = web.ByPath(Purchases, "id")
+
 func showPurchase(r *http.Request) (templ.Component, error) {
-	return purchasePage(Purchases.Ref(r.PathValue("id"))), nil
+	purchase, err := thePurchase(r)
+	return purchasePage(purchase), err
 }
 
 func check(err error) {

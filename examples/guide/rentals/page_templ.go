@@ -10,6 +10,8 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"net/url"
+
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -77,7 +79,7 @@ func bikePage(bike actors.Ref[Bike]) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = views.Form(Rent, "/bikes/"+views.ID(ctx)+"/rent").Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = views.Form(Rent, "/bikes/"+url.PathEscape(views.ID(ctx))+"/rent").Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

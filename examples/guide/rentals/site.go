@@ -43,10 +43,13 @@ func routes(live *web.Live) http.Handler {
 	r := chi.NewRouter()
 	live.Mount(r)
 	r.Get("/bikes/{id}", live.Page(showBike))
-	r.Post("/bikes/{id}/rent", web.Action(live, Rent, web.ByPath(Bikes, "id"), web.Answer{Stay: true, Again: showBike}))
+	r.Post("/bikes/{id}/rent", web.Action(live, Rent, theBike, web.Answer{Stay: true, Again: showBike}))
 	return r
 }
 
+var theBike = web.ByPath(Bikes, "id")
+
 func showBike(r *http.Request) (templ.Component, error) {
-	return bikePage(Bikes.Ref(r.PathValue("id"))), nil
+	bike, err := theBike(r)
+	return bikePage(bike), err
 }
