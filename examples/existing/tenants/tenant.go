@@ -3,9 +3,12 @@ package tenants
 
 import (
 	"context"
+	"net/http"
 	"strconv"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/lockstep-go/lockstep/web"
 )
 
 // tenantRole is subject to the policies, and has no right on Lockstep's tables.
@@ -30,4 +33,13 @@ func WithTenant(ctx context.Context, tenant int64) context.Context {
 func tenantOf(ctx context.Context) int64 {
 	tenant, _ := ctx.Value(tenantKey{}).(int64)
 	return tenant
+}
+
+// Identify is web.Config.Identify. An application with users adds the user's id to the principal.
+func Identify(r *http.Request) web.Identity {
+	tenant := tenantOf(r.Context())
+	if tenant == 0 {
+		return web.Identity{}
+	}
+	return web.Identity{Principal: strconv.FormatInt(tenant, 10)}
 }

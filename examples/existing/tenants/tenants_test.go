@@ -78,7 +78,7 @@ func start(t *testing.T, cfg *pgxpool.Config, query actors.AnyType, policy actor
 	})
 	must(t, err)
 	t.Cleanup(func() { must(t, rt.Close()) })
-	live, err := web.New(rt, web.Config{Keys: [][]byte{make([]byte, 32)}})
+	live, err := web.New(rt, web.Config{Identify: Identify, Keys: [][]byte{make([]byte, 32)}})
 	must(t, err)
 	a := &app{t: t, pool: pool, rt: rt, live: live, mux: Routes(live), logFile: log.Name()}
 	a.Site = sitetest.Serve(t, live, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -92,11 +92,15 @@ func start(t *testing.T, cfg *pgxpool.Config, query actors.AnyType, policy actor
 }
 
 func (a *app) member(tenant string) *webtest.Visitor {
+	visitor := a.Visitor()
+	a.choose(visitor, tenant)
+	return visitor
+}
+
+func (a *app) choose(visitor *webtest.Visitor, tenant string) {
 	address, err := url.Parse(a.URL("/"))
 	must(a.t, err)
-	visitor := a.Visitor()
 	visitor.Client().Jar.SetCookies(address, []*http.Cookie{{Name: "tenant", Value: tenant}})
-	return visitor
 }
 
 // status returns the status with which a visitor gets a page that has this content.
@@ -141,6 +145,29 @@ func TestTenantsReceiveNoByteOfEachOther(t *testing.T) {
 			t.Error("a connection of the pool has kept a tenant")
 		}
 		conn.Release()
+	}
+}
+
+func TestFormOfOneTenantIsNotStoredForAnother(t *testing.T) {
+	a := start(t, createDatabase(t), Notes, Policy)
+	visitor := a.member("1")
+	form := visitor.Load("/").Form("form").Fill("body", "acme-secret")
+	a.choose(visitor, "2") // in another tab
+	form.Submit()
+	if notes := a.member("2").Load("/").Find("li"); len(notes) > 0 {
+		t.Error("the other tenant has the note")
+	}
+}
+
+func TestTenantsMayUseTheSameIdempotencyKey(t *testing.T) {
+	a := start(t, createDatabase(t), Notes, Policy)
+	for _, tenant := range []string{"1", "2"} {
+		program := a.member(tenant)
+		program.Header.Set("Idempotency-Key", "import-1")
+		sitetest.Post(t, program, a.URL("/notes"), url.Values{"body": {"hello"}})
+		if notes := a.member(tenant).Load("/").Find("li"); len(notes) != 1 {
+			t.Errorf("tenant %s has %d notes, want 1", tenant, len(notes))
+		}
 	}
 }
 
