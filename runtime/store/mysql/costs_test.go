@@ -2,12 +2,14 @@ package mysql_test
 
 import (
 	"context"
+	"fmt"
 	"net"
 	"sync/atomic"
 	"testing"
 
 	driver "github.com/go-sql-driver/mysql"
 
+	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
@@ -80,7 +82,8 @@ destroy                              17       1     17            17       1    
 sweep                                 8       1      8             8       1      8
 `
 
-func TestCosts(t *testing.T) {
+// counted returns a fresh store and the number of its round trips.
+func counted(t *testing.T) (opened, *atomic.Int64) {
 	needServer(t)
 	var trips atomic.Int64
 	driver.RegisterDialContext("counted", func(ctx context.Context, address string) (net.Conn, error) {
@@ -91,7 +94,40 @@ func TestCosts(t *testing.T) {
 	c.Net = "counted"
 	s := fresh(t, c)
 	mysql.UseOldReadings(s.Store)
+	return s, &trips
+}
+
+func TestCosts(t *testing.T) {
+	s, trips := counted(t)
 	if got := storetest.Costs(t, s, trips.Load); got != costs[1:] {
 		t.Errorf("operations cost\n%s\nwant\n%s", got, costs[1:])
+	}
+}
+
+func TestActorsWithOneMessageAreDeletedTogether(t *testing.T) {
+	const n = 150
+	s, trips := counted(t)
+	var instances []string
+	commits, releases := &store.Flush{}, &store.Flush{}
+	for i := range n {
+		a := claimActor(t, s, fmt.Sprint("a", i))
+		instances = append(instances, a.Fence.Instance)
+		commits.Commits = append(commits.Commits, commitFor(a))
+		releases.Releases = append(releases.Releases, &store.Release{Fence: a.Fence, Tried: a.ID})
+	}
+	mustFlush(t, s, commits)
+	mustFlush(t, s, releases)
+	before := trips.Load()
+	if expired, err := s.Expire(t.Context(), instances, 0); err != nil || len(expired) != n {
+		t.Fatalf("%d actors have expired (%v), want %d", len(expired), err, n)
+	}
+	if swept, err := s.Sweep(t.Context(), 500); err != nil || swept != n {
+		t.Fatalf("%d messages were swept (%v), want %d", swept, err, n)
+	}
+	if got := trips.Load() - before; got >= n {
+		t.Errorf("deleting %d actors takes %d round trips", n, got)
+	}
+	if left, err := s.Finished(t.Context(), 0, store.Finished{}, n); err != nil || len(left) > 0 {
+		t.Errorf("%d messages are left (%v)", len(left), err)
 	}
 }

@@ -2,6 +2,7 @@ package mysql
 
 import (
 	"context"
+	"slices"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
@@ -101,21 +102,27 @@ func (w *work) answerWaited(instance string) error {
 	return w.Destroyed(waited)
 }
 
-// destroy ends a locked instance.
-func (w *work) destroy(instance string) error {
-	if _, err := w.exec(tombstone, instance, instance); err != nil {
-		return err
-	}
-	for _, st := range append([]statement{destroy}, destroyLeftovers...) {
-		if _, err := w.exec(st, instance); err != nil {
+// destroy ends locked instances. Each table takes one statement for all of them.
+func (w *work) destroy(instances ...string) error {
+	for ids := range slices.Chunk(values(slices.Sorted(slices.Values(instances))), maxRows) {
+		if _, err := w.execText(w.store.texts.text(tombstone, len(ids), len(ids)), slices.Concat(ids, ids)); err != nil {
 			return err
+		}
+		for _, st := range append([]statement{destroy}, destroyLeftovers...) {
+			if _, err := w.many(st, 1, ids); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
 }
 
 // tombstoneRow names the next message to delete from the history of a destroyed instance.
-type tombstoneRow struct{ instance, message string }
+type tombstoneRow struct {
+	instance, message string
+	sequence          int64  // of the message, or 0 if it does not exist
+	previous          string // the message before it, or ""
+}
 
 // Sweep deletes up to limit rows of the history of destroyed instances.
 func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
@@ -123,18 +130,25 @@ func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
 		return 0, err
 	}
 	err = s.write(ctx, "sweep", func(w *work) error {
-		swept = 0
-		var found []tombstoneRow
+		var short, long []tombstoneRow
 		err := w.all(tombstones, func(r row) error {
-			found = append(found, tombstoneRow{r.text(0), r.text(1)})
+			if t := (tombstoneRow{r.text(0), r.text(1), r.int(2), r.text(3)}); t.previous == "" {
+				short = append(short, t)
+			} else {
+				long = append(long, t)
+			}
 			return nil
 		}, max(min(limit, maxRows), 1))
-		for _, t := range found {
+		if err != nil {
+			return err
+		}
+		swept, err = w.sweepShort(short)
+		for _, t := range long {
 			if err != nil || swept >= limit {
 				break
 			}
 			var n int
-			n, err = w.sweep(t, min(limit-swept, 500))
+			n, err = w.sweepLong(t, min(limit-swept, 500))
 			swept += n
 		}
 		return err
@@ -145,29 +159,45 @@ func (s *Store) Sweep(ctx context.Context, limit int) (swept int, err error) {
 	return swept, nil
 }
 
-// sweep deletes the messages of a destroyed actor, the newest first. The tombstone then names the next message to delete.
-func (w *work) sweep(t tombstoneRow, limit int) (swept int, err error) {
+// sweepShort deletes histories of at most one message, such as those of jobs, all together.
+func (w *work) sweepShort(found []tombstoneRow) (swept int, err error) {
+	var ids, places, ended []any
+	for _, t := range found {
+		ended = append(ended, t.instance, t.message)
+		if t.sequence != 0 {
+			ids, places = append(ids, t.message), append(places, t.instance, t.sequence)
+		}
+	}
+	return len(ids), w.deleteHistory(ids, places, ended)
+}
+
+// sweepLong deletes the messages of a destroyed actor, the newest first. The tombstone then names the next message to delete.
+func (w *work) sweepLong(t tombstoneRow, limit int) (swept int, err error) {
 	var ids, places []any
 	next := ""
-	if t.message != "" {
-		err = w.all(sweepRead, func(r row) error {
-			ids, places, next = append(ids, r.text(0)), append(places, t.instance, r.int(1)), r.text(2)
-			return nil
-		}, t.message, t.instance, t.instance, limit)
-	}
+	err = w.all(sweepRead, func(r row) error {
+		ids, places, next = append(ids, r.text(0)), append(places, t.instance, r.int(1)), r.text(2)
+		return nil
+	}, t.message, t.instance, t.instance, limit)
 	if err == nil {
-		_, err = w.many(historyDelete, 1, ids)
-	}
-	if err == nil {
-		_, err = w.many(queuedDelete, 2, places)
-	}
-	if err == nil {
-		_, err = w.exec(tombstoneDelete, t.instance, t.message)
+		err = w.deleteHistory(ids, places, []any{t.instance, t.message})
 	}
 	if err == nil && len(ids) == limit && next != "" { // otherwise it is the end, or retention was there before
 		_, err = w.exec(tombstoneMove, t.instance, next)
 	}
 	return len(ids), err
+}
+
+// deleteHistory deletes messages, their places in mailboxes, and the tombstones that led to them.
+func (w *work) deleteHistory(ids, places, ended []any) error {
+	if _, err := w.many(historyDelete, 1, ids); err != nil {
+		return err
+	}
+	if _, err := w.many(queuedDelete, 2, places); err != nil {
+		return err
+	}
+	_, err := w.many(tombstoneDelete, 2, ended)
+	return err
 }
 
 func readDeadLetter(r row) store.DeadLetter {

@@ -49,12 +49,11 @@ func (s *Store) Expire(ctx context.Context, instances []string, age time.Duratio
 		if expired, err = records.Expired(&recordsTx{w.session, w.Now}, locked, w.Now-age.Microseconds()); err != nil {
 			return err
 		}
+		var ids []string
 		for _, i := range expired {
-			if err := w.destroy(i.ID); err != nil {
-				return err
-			}
+			ids = append(ids, i.ID)
 		}
-		return nil
+		return w.destroy(ids...)
 	})
 	if err != nil {
 		return nil, err

@@ -26,7 +26,8 @@ INSERT INTO lockstep_paused (instance_id, paused_at) VALUES (@instance_id, @paus
 
 -- name: PausedDelete
 -- Removes an actor that was resumed or destroyed from the list of the paused ones.
-DELETE FROM lockstep_paused WHERE instance_id = @instance_id
+DELETE p FROM (/*rows*/SELECT CAST(@instance_id AS BINARY) AS k/*end*/) v
+	STRAIGHT_JOIN lockstep_paused p FORCE INDEX (PRIMARY) ON p.instance_id = v.k
 
 -- name: WaitingActors
 -- Lists actors whose first message waits, by its due time. The outer conditions apply to a limited window of them.

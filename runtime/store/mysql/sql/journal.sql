@@ -24,4 +24,5 @@ DELETE e FROM lockstep_journal e FORCE INDEX (PRIMARY) WHERE /*any*/(e.instance_
 
 -- name: DestroyJournal
 -- Deletes the journal of a destroyed actor (O11).
-DELETE FROM lockstep_journal WHERE instance_id = @instance_id
+DELETE j FROM (/*rows*/SELECT CAST(@instance_id AS BINARY) AS k/*end*/) v
+	STRAIGHT_JOIN lockstep_journal j FORCE INDEX (PRIMARY) ON j.instance_id = v.k

@@ -49,7 +49,8 @@ ORDER BY h.n
 
 -- name: DestroyRun
 -- Deletes what a destroyed actor left behind, so that it cannot act any more (F24).
-DELETE FROM lockstep_runs WHERE instance_id = @instance_id
+DELETE r FROM (/*rows*/SELECT CAST(@instance_id AS BINARY) AS k/*end*/) v
+	STRAIGHT_JOIN lockstep_runs r FORCE INDEX (PRIMARY) ON r.instance_id = v.k
 
 -- name: TerminateTimers
 -- Deletes the timers of a terminated run (F24).
