@@ -107,3 +107,37 @@ func TestJ5_ScheduleEndsWithItsJobAndContinuesIfThatReturns(t *testing.T) {
 		d.ran.expect(t, "jobs", "00:20", "00:40", "01:30", "01:40")
 	})
 }
+
+func TestJ5_OccurrenceInTheDowntimeOfADeployThatChangesTheScheduleGetsAJob(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		d := &deploys{t: t, db: openStore(t)}
+		p := d.start("20 * * * *", "20 0 * * *")
+		pass(15 * time.Minute)
+		d.stop(p)
+		pass(10 * time.Minute)
+		p = d.start("20 */2 * * *", "50 * * * *")
+		pass(30 * time.Minute)
+		d.stop(p)
+		pass(10 * time.Minute) // nothing is missed
+		d.start("0,40 * * * *")
+		pass(20 * time.Minute)
+		d.ran.expect(t, "jobs", "00:20", "00:50")
+	})
+}
+
+func TestJ5_OccurrenceInTheDowntimeOfADeployThatChangesTheInputGetsTheNewOne(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		d, before, after := &deploys{t: t, db: openStore(t)}, defineMails(), defineMails()
+		before.Repeat(actors.Daily("00:20", time.UTC), "old")
+		after.Repeat(actors.Daily("00:20", time.UTC), "new")
+		after.Repeat(actors.Daily("00:20", time.UTC), "new too")
+		after.Repeat(actors.Daily("00:10", time.UTC), "unrelated")
+		p := start(t, d.db, rarePolling(before.config(nil)))
+		pass(5 * time.Minute)
+		d.stop(p)
+		pass(20 * time.Minute)
+		start(t, d.db, rarePolling(after.config(nil)))
+		pass(10 * time.Minute)
+		after.expect(t, "after the deploy", "new", "new too")
+	})
+}

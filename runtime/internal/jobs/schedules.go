@@ -78,11 +78,14 @@ func (s *Scheduler) update(st *state, t *actors.Turn[state], schedules []program
 	maps.DeleteFunc(st.Schedules, func(_ string, x *schedule) bool {
 		return !x.EndedAt.IsZero() && t.Now().Sub(x.EndedAt) > program.EndedScheduleAge
 	})
+	if err := s.endDropped(st, t); err != nil {
+		return actors.None{}, err
+	}
 	for _, wanted := range schedules {
-		x := st.Schedules[wanted.ID]
-		if x != nil && x.EndedAt.IsZero() {
+		if !st.lacks(wanted) {
 			continue
 		}
+		x := st.Schedules[wanted.ID]
 		when, err := actors.ParseCalendar(wanted.Calendar)
 		if err != nil {
 			return actors.None{}, err
@@ -93,29 +96,57 @@ func (s *Scheduler) update(st *state, t *actors.Turn[state], schedules []program
 		}
 		x.EndedAt = time.Time{}
 		s.due.Schedule(t, when, x.ID, actors.Key(x.ID))
-		st.enqueueIfDue(t, x)
+		if x.due(t.Now()) {
+			st.enqueue(t, x.Schedule)
+		}
 	}
-	return actors.None{}, s.endDropped(st, t)
+	return actors.None{}, nil
 }
 
 func (s *Scheduler) handleDue(st *state, t *actors.Turn[state], id string) (actors.None, error) {
 	if err := s.endDropped(st, t); err != nil {
 		return actors.None{}, err
 	}
-	if x := st.Schedules[id]; x != nil && x.EndedAt.IsZero() {
-		st.enqueueIfDue(t, x)
+	if x := st.Schedules[id]; x != nil && x.EndedAt.IsZero() && x.due(t.Now()) {
+		st.enqueue(t, x.Schedule)
 	}
 	return actors.None{}, nil
+}
+
+// lacks reports whether a schedule has not started, or has ended.
+func (st *state) lacks(wanted program.Schedule) bool {
+	x := st.Schedules[wanted.ID]
+	return x == nil || !x.EndedAt.IsZero()
 }
 
 // endDropped ends the schedules that no live process has.
 func (s *Scheduler) endDropped(st *state, t *actors.Turn[state]) error {
 	dropped, err := s.dropped(t.Context(), st)
+	st.enqueueMissed(t, dropped, s.Program.Schedules[t.ID()])
 	for _, x := range dropped {
 		x.EndedAt = t.Now()
 		s.due.Cancel(t, actors.Key(x.ID))
 	}
 	return err
+}
+
+// enqueueMissed serves the occurrences of dropped schedules that fell into the downtime of a deploy. Each new schedule gets a job if a dropped one with
+// the same arguments or the same calendar has missed an occurrence.
+func (st *state) enqueueMissed(t *actors.Turn[state], dropped []*schedule, own []program.Schedule) {
+	missed := slices.DeleteFunc(slices.Clone(dropped), func(x *schedule) bool { return !x.due(t.Now()) })
+	served := map[string]bool{} // by fingerprint
+	for _, next := range own {
+		for _, x := range missed {
+			if !st.lacks(next) || x.Fingerprint != next.Fingerprint && x.Calendar != next.Calendar {
+				continue
+			}
+			x.Since = t.Now() // so a rollback does not repeat the job
+			if !served[next.Fingerprint] {
+				served[next.Fingerprint] = true
+				st.enqueue(t, next)
+			}
+		}
+	}
 }
 
 // dropped returns the schedules that have not ended, and that no live process has.
@@ -140,12 +171,15 @@ func (s *Scheduler) dropped(ctx context.Context, st *state) ([]*schedule, error)
 	return foreign, nil
 }
 
-// enqueueIfDue stages a job if the schedule has an occurrence without one. The job also serves the other schedules with the same arguments, so an
-// occurrence that the old and the new schedule of a deploy have in common gets one job.
-func (st *state) enqueueIfDue(t *actors.Turn[state], x *schedule) {
-	if when, err := actors.ParseCalendar(x.Calendar); err == nil && when.From(x.Since).After(t.Now()) {
-		return
-	}
+// due reports whether the schedule has an occurrence without a job.
+func (x *schedule) due(now time.Time) bool {
+	when, err := actors.ParseCalendar(x.Calendar)
+	return err != nil || !when.From(x.Since).After(now)
+}
+
+// enqueue stages a job. It serves all schedules with the same arguments, so an occurrence that the old and the new schedule of a deploy have in
+// common gets one job.
+func (st *state) enqueue(t *actors.Turn[state], x program.Schedule) {
 	for _, other := range st.Schedules {
 		if other.Fingerprint == x.Fingerprint {
 			other.Since = t.Now()
@@ -218,8 +252,7 @@ func (s *Scheduler) outdated(ctx context.Context) (names []string, err error) {
 		if err != nil {
 			return nil, err
 		}
-		lacks := func(own program.Schedule) bool { x := st.Schedules[own.ID]; return x == nil || !x.EndedAt.IsZero() }
-		if len(dropped) > 0 || slices.ContainsFunc(s.Program.Schedules[name], lacks) {
+		if len(dropped) > 0 || slices.ContainsFunc(s.Program.Schedules[name], st.lacks) {
 			names = append(names, name)
 		}
 	}
