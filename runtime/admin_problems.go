@@ -364,6 +364,9 @@ func (s *survey) queues(ctx context.Context) error {
 	for _, q := range s.Status.Queues {
 		if stopped[q.Name].IsZero() && s.exceeds(q.WaitingSince, effectWaitBound) {
 			p := Problem{Kind: ProblemLateEffects, Name: q.Name, Since: q.WaitingSince, Detail: allBusy(s.Rates.Load.Queues[q.Name])}
+			if !s.admin.HasQueue(q.Name) {
+				p.Detail = "This build has no queue of that name. Its effects and jobs wait for a build that has."
+			}
 			s.add(p, "Effects in queue %s have waited for %s.", q.Name, s.age(q.WaitingSince))
 		}
 	}

@@ -16,6 +16,9 @@ type QueueClaim struct {
 	Slots int           // effects that the owner can start
 	Lease time.Duration // how long it has them, as in ClaimEffects
 
+	// Skip has the names of effects that the owner leaves to other processes. They use none of its slots and none of the rate, and hold up no others.
+	Skip []string
+
 	// After is the partition after which the claim begins, or "". ClaimQueue sets it for the next claim, so that partitions take turns. It is "" again
 	// after the last one.
 	After string

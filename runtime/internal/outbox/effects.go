@@ -42,9 +42,6 @@ type Finisher interface {
 	EffectFinished(e *store.Effect)
 }
 
-// unknownEffectDelay is how long an effect waits after a process has claimed it that cannot perform it.
-const unknownEffectDelay = 5 * time.Second
-
 // Effects performs the effects that turns emit: those that commits of this process have claimed, and others that are due. All exported
 // fields must be set before it is used.
 type Effects struct {
@@ -210,7 +207,7 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	if x.giveBackIfStopped(ctx, e) {
 		return
 	}
-	if _, known := x.Program.Effects[e.Name]; !known {
+	if x.lacksJob(e) {
 		x.freeWorker(e)
 		x.leaveToOtherBuild(e)
 		return
@@ -218,9 +215,7 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	limited, cancel := context.WithTimeout(ctx, x.Timeout)
 	defer cancel()
 	attempt := x.Emit.EffectStarted(limited, e)
-	out, err := x.Program.Effects[e.Name].Perform(attempt.Context, actors.EffectAttempt{
-		ID: e.ID, Attempt: e.Attempt, Type: e.Type, ActorID: e.ActorID, Arguments: e.Arguments,
-	})
+	out, err := x.execute(attempt.Context, e)
 	x.stopPartition(e, err) // first, or the free worker would start another call of the partition
 	done := x.waitBehindSiblings(ctx, e)
 	defer done()
@@ -235,6 +230,15 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	}
 	x.Emit.EffectEnded(attempt, e, o, why, x.record(e, o))
 	x.notifyQueue(e)
+}
+
+// execute calls the executor of an effect. A build can claim an effect that it lacks if that shares a queue with one that it has.
+func (x *Effects) execute(ctx context.Context, e *store.Effect) (any, error) {
+	executor, ok := x.Program.Effects[e.Name]
+	if !ok {
+		return nil, fmt.Errorf("effect %q has no executor in this build", e.Name)
+	}
+	return executor.Perform(ctx, actors.EffectAttempt{ID: e.ID, Attempt: e.Attempt, Type: e.Type, ActorID: e.ActorID, Arguments: e.Arguments})
 }
 
 // freeWorker lets another effect of the same queue start.
@@ -281,14 +285,6 @@ func (x *Effects) endWithdrawn(e *store.Effect) {
 	if err := x.record(e, o); err != nil {
 		x.Emit.PartFailed(context.Background(), tasks.Effects.String(), err, x.Lease)
 	}
-	x.notifyQueue(e)
-}
-
-// leaveToOtherBuild returns an effect that this build lacks. It was claimed because it shares a queue with one that this build has. It loses no attempt.
-func (x *Effects) leaveToOtherBuild(e *store.Effect) {
-	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: x.Process, Attempt: e.Attempt, Again: true, Uncount: true, Retry: unknownEffectDelay}
-	err := errors.Join(fmt.Errorf("effect %q waits for a process that has its executor", e.Name), x.record(e, o))
-	x.Emit.PartFailed(context.Background(), "queue "+e.Queue, err, unknownEffectDelay)
 	x.notifyQueue(e)
 }
 

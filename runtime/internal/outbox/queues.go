@@ -2,6 +2,10 @@ package outbox
 
 import (
 	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -14,7 +18,10 @@ import (
 // busyRetry is the delay before the next claim from a queue that another process had locked.
 const busyRetry = 5 * time.Millisecond
 
-// queues are the claims from the queues with limits, by name. Each remembers which partition is next.
+// leftJobDelay is how long a job waits that was left to another build. Without it, a store that ignores QueueClaim.Skip would be claimed from in a loop.
+const leftJobDelay = time.Second
+
+// queues are the claims from the queues with limits, by name. Each remembers which partition is next, and which jobs this build lacks.
 type queues map[string]*store.QueueClaim
 
 func newQueues(x *Effects) queues {
@@ -76,8 +83,26 @@ func (x *Effects) claimQueue(ctx context.Context, attempts *inflight.Counter, q 
 	}
 	x.running.add(map[string]int{q.Queue: n}, claimed)
 	for i := range claimed {
-		x.start(ctx, attempts, &claimed[i])
+		e := &claimed[i]
+		if x.lacksJob(e) && !slices.Contains(q.Skip, e.Name) {
+			q.Skip = append(q.Skip, e.Name)
+		}
+		x.start(ctx, attempts, e)
 	}
+}
+
+// lacksJob reports whether an effect is a job for which this build has no executor. It was claimed because it shares a queue with other work.
+func (x *Effects) lacksJob(e *store.Effect) bool {
+	_, known := x.Program.Effects[e.Name]
+	return !known && strings.HasPrefix(e.Type, actors.JobPrefix)
+}
+
+// leaveToOtherBuild returns a job that this build lacks to its queue. It loses no attempt, and later claims of this process skip its name.
+func (x *Effects) leaveToOtherBuild(e *store.Effect) {
+	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: x.Process, Attempt: e.Attempt, Again: true, Uncount: true, Retry: leftJobDelay}
+	err := errors.Join(fmt.Errorf("job %q waits for a process that has it in Config.Jobs", e.Name), x.record(e, o))
+	x.Emit.PartFailed(context.Background(), "queue "+e.Queue, err, 0)
+	x.notifyQueue(e)
 }
 
 // stopPartition stops the partition of an effect in all processes, if its executor returned actors.RetryAfter (F30).

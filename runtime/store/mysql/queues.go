@@ -3,6 +3,7 @@ package mysql
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -81,15 +82,15 @@ func (w *work) readQueue(c *queue.Claim) error {
 	limits := []any{c.Queue, ""}
 	for _, p := range c.Partitions {
 		limits = append(limits, c.Queue, p)
-		if len(firstDue[p]) >= c.PerPartitionRead() {
+		if len(firstDue[p]) >= c.PerPartitionRead() && len(c.Skip) == 0 {
 			c.Waiting = append(c.Waiting, firstDue[p]...)
 			continue
 		}
 		for _, priority := range queue.Priorities {
-			due = append(due, c.Queue, p, priority, c.PerPartitionRead())
+			due = append(due, c.Queue, p, priority, strings.Join(c.Skip, ","), c.PerPartitionRead())
 		}
 	}
-	err = w.each(queueDue, 4, due, func(r row) error {
+	err = w.each(queueDue, 5, due, func(r row) error {
 		c.Waiting = append(c.Waiting, readWaiting(r))
 		return nil
 	})

@@ -83,7 +83,7 @@ func (w *work) readQueue(c *queue.Claim) error {
 		err := rows.Scan(&e.ID, &e.Partition, &e.Priority, &e.Due, &e.Weight)
 		c.Waiting = append(c.Waiting, e)
 		return err
-	}, c.Queue, c.Partitions, queue.Priorities, c.PerPartitionRead())
+	}, c.Queue, c.Partitions, queue.Priorities, append([]string{}, c.Skip...), c.PerPartitionRead())
 	if c.CountsInProgress() {
 		w.query(queueInProgress, func(rows pgx.Rows) error {
 			var p string

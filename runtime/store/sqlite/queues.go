@@ -58,7 +58,7 @@ func (w *work) readQueue(c *queue.Claim) error {
 		err := w.all(queueDue, func(r row) error {
 			c.Waiting = append(c.Waiting, queue.Waiting{ID: r.text(0), Partition: p, Priority: int(r.int(1)), Due: r.int(2), Weight: int(r.int(3))})
 			return nil
-		}, c.Queue, p, c.PerPartitionRead())
+		}, c.Queue, p, list(append([]string{}, c.Skip...)), c.PerPartitionRead())
 		if err != nil {
 			return err
 		}

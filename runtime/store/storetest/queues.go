@@ -225,6 +225,21 @@ var queueTests = []test{
 			want(w, "effect", q.Claimed[0].ID, e.ID)
 		}
 	}},
+	{"J6/skipped_effects_use_no_rate_and_hold_up_no_others", func(w *world) {
+		foreign := []store.Effect{queuedEffect("a", -1, 1), queuedEffect("a", 0, 1), queuedEffect("a", 0, 1), queuedEffect("b", 0, 1)}
+		for i := range foreign {
+			foreign[i].Name = "fetch_all"
+		}
+		w.stageEffects(foreign...)
+		w.advance(time.Second)
+		own := w.stageMany("a", 1)
+		q := api(perHour, noLimit)
+		q.Skip, q.Slots = []string{"other", "fetch_all"}, 2
+		want(w, "claimed", w.claimQueue(q), "a")
+		want(w, "effect", q.Claimed[0].ID, own[0].ID)
+		want(w, "claimed next", w.claimQueue(q), "")
+		want(w, "claimed by another owner", w.claimQueue(api(perHour, noLimit)), "a")
+	}},
 	{"F35/limits_that_are_not_needed_are_deleted", func(w *world) {
 		w.stageMany("a", 5)
 		q := api(noLimit, perHour)

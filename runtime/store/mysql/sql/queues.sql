@@ -30,9 +30,9 @@ SELECT g.queue, COUNT(*), MIN(g.due_at) FROM (
 GROUP BY g.queue ORDER BY g.queue
 
 -- name: QueueDue
--- Returns the effects of each partition that are due first, for each priority (F31).
+-- Returns the effects of each partition that are due first, for each priority, without those that the claim skips (F31, J6).
 /*rows*/(SELECT e.id, e.partition_key, e.priority, e.due_at, e.weight FROM lockstep_effects e FORCE INDEX (lockstep_effects_queue)
-WHERE e.state = 'pending' AND e.queue = @queue AND e.partition_key = @partition_key AND e.priority = @priority
+WHERE e.state = 'pending' AND e.queue = @queue AND e.partition_key = @partition_key AND e.priority = @priority AND FIND_IN_SET(e.name, CAST(@skip AS BINARY)) = 0
 ORDER BY e.due_at LIMIT @limit)/*end*/
 
 -- name: QueueInProgress

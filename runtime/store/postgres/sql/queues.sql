@@ -25,12 +25,12 @@ WITH RECURSIVE g AS (
 		ORDER BY e.queue, e.partition_key, e.priority, e.due_at LIMIT 1) n)
 SELECT f.queue, count(*), min(f.due_at) FROM (SELECT g.queue, g.due_at FROM g LIMIT @limit::bigint) f GROUP BY f.queue ORDER BY f.queue
 
--- name: QueueDue(queue, partitions, priorities, limit)
--- Returns the effects of each partition that are due first, for each priority (F31).
+-- name: QueueDue(queue, partitions, priorities, skip, limit)
+-- Returns the effects of each partition that are due first, for each priority, without those that the claim skips (F31, J6).
 SELECT w.id, w.partition_key, w.priority, w.due_at, w.weight
 FROM unnest(@partitions::text[]) AS p (k) CROSS JOIN unnest(@priorities::bigint[]) AS r (priority) CROSS JOIN LATERAL (
 	SELECT e.id, e.partition_key, e.priority, e.due_at, e.weight FROM lockstep.lockstep_effects e
-	WHERE e.state = 'pending' AND e.queue = @queue::text AND e.partition_key = p.k AND e.priority = r.priority
+	WHERE e.state = 'pending' AND e.queue = @queue::text AND e.partition_key = p.k AND e.priority = r.priority AND e.name <> ALL (@skip::text[])
 	ORDER BY e.queue, e.partition_key, e.priority, e.due_at LIMIT @limit::bigint) w
 
 -- name: QueueInProgress

@@ -15,15 +15,18 @@ WITH RECURSIVE p (k) AS (
 SELECT k FROM p WHERE k IS NOT NULL
 
 -- name: QueueDue
--- Returns the effects of a partition that are due first, for each priority (F31).
+-- Returns the effects of a partition that are due first, for each priority, without those that the claim skips (F31, J6).
 SELECT * FROM (SELECT id, priority, due_at, weight FROM lockstep_effects
-	WHERE state = 'pending' AND queue = @queue AND partition_key = @partition_key AND priority = -1 ORDER BY due_at LIMIT @limit)
+	WHERE state = 'pending' AND queue = @queue AND partition_key = @partition_key AND priority = -1
+		AND name NOT IN (SELECT value FROM json_each(@skip)) ORDER BY due_at LIMIT @limit)
 UNION ALL
 SELECT * FROM (SELECT id, priority, due_at, weight FROM lockstep_effects
-	WHERE state = 'pending' AND queue = @queue AND partition_key = @partition_key AND priority = 0 ORDER BY due_at LIMIT @limit)
+	WHERE state = 'pending' AND queue = @queue AND partition_key = @partition_key AND priority = 0
+		AND name NOT IN (SELECT value FROM json_each(@skip)) ORDER BY due_at LIMIT @limit)
 UNION ALL
 SELECT * FROM (SELECT id, priority, due_at, weight FROM lockstep_effects
-	WHERE state = 'pending' AND queue = @queue AND partition_key = @partition_key AND priority = 1 ORDER BY due_at LIMIT @limit)
+	WHERE state = 'pending' AND queue = @queue AND partition_key = @partition_key AND priority = 1
+		AND name NOT IN (SELECT value FROM json_each(@skip)) ORDER BY due_at LIMIT @limit)
 
 -- name: QueueInProgress
 -- Counts the effects of a queue that are in progress, by partition (F26). Claimed effects of all queues are few.
