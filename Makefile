@@ -1,6 +1,6 @@
 # The commands people run; CI runs the same ones.
 
-.PHONY: run test race crash newest latest full browser client bench bench-peers verify tidy lint generate fuzz mutate screenshot
+.PHONY: run test race crash newest latest old-gin full browser client bench bench-peers verify tidy lint generate fuzz mutate screenshot
 
 run: ## the shop, on an SQLite file in this folder: http://127.0.0.1:8080
 	go run ./examples/shop
@@ -47,6 +47,11 @@ newest: ## the tests of the server databases on the newest MySQL and PostgreSQL,
 latest: ## the tests with the latest version of each dependency, in a copy of the tree; go.mod names the oldest versions
 	.ci/latest $(MAKE) test
 
+old-gin: ## the recipes for existing applications with Gin 1.10, whose response writer differs from that of later versions
+	copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && cd examples/existing && cp go.mod go.sum "$$copy" && \
+	export GOWORK=off GOFLAGS="-mod=mod -modfile=$$copy/go.mod" && \
+	go get github.com/gin-gonic/gin@v1.10.1 github.com/gin-contrib/gzip@v1.2.3 && go test $(TESTFLAGS) ./neighbors ./tasks
+
 full: CRASH = 1h
 full: FUZZTIME = 10m
 full: ## a night's work: every case at the size it states, CRASH on each database, each benchmark once, each fuzz target for FUZZTIME, the latest dependencies
@@ -56,6 +61,7 @@ full: ## a night's work: every case at the size it states, CRASH on each databas
 	$(MAKE) bench BENCHTIME=1x
 	$(MAKE) fuzz FUZZTIME=$(FUZZTIME)
 	$(MAKE) latest
+	$(MAKE) old-gin
 	$(MAKE) newest
 
 browser: ## only what drives a real Chromium, Firefox or WebKit, which must be there
