@@ -47,6 +47,27 @@ func deliverTo(inbox chan<- string) func(context.Context, actors.EffectCall[stri
 	}
 }
 
+// A command has a handler that returns only an error. Ask returns it after the commit.
+func ExampleCommand() {
+	type Seat struct{ Guest string }
+	seats := actors.Define("seat", func() Seat { return Seat{} })
+	reserve := actors.Command(seats, "reserve", func(s *Seat, _ *actors.Turn[Seat], guest string) error {
+		if s.Guest != "" {
+			return actors.Reject("taken", "the seat is taken")
+		}
+		s.Guest = guest
+		return nil
+	})
+	rt, _, stop := startRuntime(runtime.Config{Types: []actors.AnyType{seats}})
+	defer stop()
+
+	fmt.Println(reserve.Ask(context.Background(), rt, seats.Ref("7"), "ada"))
+	fmt.Println(reserve.Ask(context.Background(), rt, seats.Ref("7"), "bob"))
+	// Output:
+	// <nil>
+	// taken: the seat is taken
+}
+
 // Ask returns the handler's result after the commit. Each account begins with 500 cents.
 func ExampleMessageType_Ask() {
 	ctx := context.Background()
@@ -112,24 +133,21 @@ func ExampleMessageType_TellTx() {
 func ExampleMessageType_Send() {
 	type Member struct{ Invitations int }
 	members := actors.Define("member", func() Member { return Member{} })
-	invite := actors.Message[string, actors.None](members, "invite")
-	invited := actors.Message[string, actors.None](members, "invited")
 	mail := actors.Effect[string, actors.None](members, "mail")
-	invite.Handle(func(m *Member, t *actors.Turn[Member], friend string) (actors.None, error) {
+	invited := actors.Command(members, "invited", func(_ *Member, t *actors.Turn[Member], by string) error {
+		mail.Emit(t, by+" has invited "+t.ID())
+		return nil
+	})
+	invite := actors.Command(members, "invite", func(m *Member, t *actors.Turn[Member], friend string) error {
 		m.Invitations++
 		invited.Send(t, members.Ref(friend), t.ID())
-		return actors.None{}, nil
-	})
-	invited.Handle(func(_ *Member, t *actors.Turn[Member], by string) (actors.None, error) {
-		mail.Emit(t, by+" has invited "+t.ID())
-		return actors.None{}, nil
+		return nil
 	})
 	inbox := make(chan string, 1)
 	rt, _, stop := startRuntime(runtime.Config{Types: []actors.AnyType{members}, Effects: []actors.Executor{mail.By(deliverTo(inbox))}})
 	defer stop()
 
-	_, err := invite.Ask(context.Background(), rt, members.Ref("ada"), "bob")
-	exitOn(err)
+	exitOn(invite.Ask(context.Background(), rt, members.Ref("ada"), "bob"))
 	fmt.Println(<-inbox)
 	// Output: ada has invited bob
 }
@@ -138,23 +156,20 @@ func ExampleMessageType_Send() {
 func ExampleMessageType_Schedule() {
 	type Timer struct{}
 	timers := actors.Define("timer", func() Timer { return Timer{} })
-	set := actors.Message[time.Duration, actors.None](timers, "set")
-	ring := actors.Message[string, actors.None](timers, "ring")
 	mail := actors.Effect[string, actors.None](timers, "mail")
-	set.Handle(func(_ *Timer, t *actors.Turn[Timer], d time.Duration) (actors.None, error) {
-		ring.Schedule(t, actors.In(d), "The tea is ready.")
-		return actors.None{}, nil
-	})
-	ring.Handle(func(_ *Timer, t *actors.Turn[Timer], text string) (actors.None, error) {
+	ring := actors.Command(timers, "ring", func(_ *Timer, t *actors.Turn[Timer], text string) error {
 		mail.Emit(t, text)
-		return actors.None{}, nil
+		return nil
+	})
+	set := actors.Command(timers, "set", func(_ *Timer, t *actors.Turn[Timer], d time.Duration) error {
+		ring.Schedule(t, actors.In(d), "The tea is ready.")
+		return nil
 	})
 	inbox := make(chan string, 1)
 	rt, _, stop := startRuntime(runtime.Config{Types: []actors.AnyType{timers}, Effects: []actors.Executor{mail.By(deliverTo(inbox))}})
 	defer stop()
 
-	_, err := set.Ask(context.Background(), rt, timers.Ref("tea"), 10*time.Millisecond)
-	exitOn(err)
+	exitOn(set.Ask(context.Background(), rt, timers.Ref("tea"), 10*time.Millisecond))
 	fmt.Println(<-inbox)
 	// Output: The tea is ready.
 }
@@ -186,12 +201,11 @@ func ExampleDaily() {
 func ExampleEffect() {
 	type User struct{ Email string }
 	users := actors.Define("user", func() User { return User{} })
-	signUp := actors.Message[string, actors.None](users, "sign_up")
 	welcome := actors.Effect[string, actors.None](users, "welcome")
-	signUp.Handle(func(u *User, t *actors.Turn[User], email string) (actors.None, error) {
+	signUp := actors.Command(users, "sign_up", func(u *User, t *actors.Turn[User], email string) error {
 		u.Email = email
 		welcome.Emit(t, email)
-		return actors.None{}, nil
+		return nil
 	})
 	inbox := make(chan string, 1)
 	executor := welcome.By(func(_ context.Context, call actors.EffectCall[string]) (actors.None, error) {
@@ -201,8 +215,7 @@ func ExampleEffect() {
 	rt, _, stop := startRuntime(runtime.Config{Types: []actors.AnyType{users}, Effects: []actors.Executor{executor}})
 	defer stop()
 
-	_, err := signUp.Ask(context.Background(), rt, users.Ref("ada"), "ada@example.com")
-	exitOn(err)
+	exitOn(signUp.Ask(context.Background(), rt, users.Ref("ada"), "ada@example.com"))
 	fmt.Println(<-inbox)
 	// Output: Welcome, ada@example.com
 }
@@ -211,9 +224,8 @@ func ExampleEffect() {
 func ExampleQuery() {
 	type Poll struct{ Votes int }
 	polls := actors.Define("poll", func() Poll { return Poll{} })
-	vote := actors.Bare(polls, "vote")
 	votes := actors.Query(polls, "votes", func(p Poll) int { return p.Votes })
-	vote.Handle(func(p *Poll, _ *actors.Turn[Poll]) error {
+	vote := actors.BareCommand(polls, "vote", func(p *Poll, _ *actors.Turn[Poll]) error {
 		p.Votes++
 		return nil
 	})
@@ -312,21 +324,19 @@ func ExampleRules() {
 func ExampleQueue() {
 	type Newsletter struct{}
 	newsletters := actors.Define("newsletter", func() Newsletter { return Newsletter{} })
-	publish := actors.Message[[]string, actors.None](newsletters, "publish")
 	mail := actors.Effect[string, actors.None](newsletters, "mail")
 	mail.UseQueue(actors.Queue("smtp", actors.QueueConfig{Total: actors.Limit{Rate: 100, Per: time.Second, Concurrency: 1}}))
-	publish.Handle(func(_ *Newsletter, t *actors.Turn[Newsletter], readers []string) (actors.None, error) {
+	publish := actors.Command(newsletters, "publish", func(_ *Newsletter, t *actors.Turn[Newsletter], readers []string) error {
 		for _, reader := range readers {
 			mail.Emit(t, reader)
 		}
-		return actors.None{}, nil
+		return nil
 	})
 	inbox := make(chan string, 2)
 	rt, _, stop := startRuntime(runtime.Config{Types: []actors.AnyType{newsletters}, Effects: []actors.Executor{mail.By(deliverTo(inbox))}})
 	defer stop()
 
-	_, err := publish.Ask(context.Background(), rt, newsletters.Ref("may"), []string{"ada", "bob"})
-	exitOn(err)
+	exitOn(publish.Ask(context.Background(), rt, newsletters.Ref("may"), []string{"ada", "bob"}))
 	fmt.Println(<-inbox)
 	fmt.Println(<-inbox)
 	// Unordered output:
@@ -339,7 +349,6 @@ func ExampleWorkflow() {
 	type Expense struct{ Approved bool }
 	expenses := actors.Define("expense", func() Expense { return Expense{} })
 	claim := actors.Workflow[int, string](expenses, "claim")
-	approve := actors.Bare(expenses, "approve")
 	transfer := actors.Effect[int, string](expenses, "transfer")
 	claim.Handle(func(e *Expense, run *actors.Run[Expense], cents int) (string, error) {
 		if err := run.Await("approval", func() bool { return e.Approved }); err != nil {
@@ -347,7 +356,7 @@ func ExampleWorkflow() {
 		}
 		return transfer.Call(run, cents)
 	})
-	approve.Handle(func(e *Expense, _ *actors.Turn[Expense]) error {
+	approve := actors.BareCommand(expenses, "approve", func(e *Expense, _ *actors.Turn[Expense]) error {
 		e.Approved = true
 		return nil
 	})

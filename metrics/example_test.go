@@ -37,7 +37,7 @@ func Example() {
 	}
 	defer func() { _ = db.Close() }()
 	types := []actors.AnyType{actors.Define("cart", func() struct{} { return struct{}{} })}
-	policy := actors.Policy{Administer: onlyOperators}
+	policy := actors.Rules(actors.Operators(onlyOperators))
 
 	m := metrics.New()
 	rt, err := runtime.Open(ctx, db, runtime.Config{Types: types, Policy: policy, Events: m.Event})

@@ -3,7 +3,6 @@ package web_test
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"net/http/httptest"
 	"strings"
 
@@ -27,7 +26,7 @@ func Example() {
 	defer db.Close()
 	rt, err := runtime.Open(ctx, db, runtime.Config{
 		Types:  []actors.AnyType{fixture.Carts, fixture.Stocks},
-		Policy: actors.InsecureAllowAll(),
+		Policy: actors.Rules(fixture.Carts.Public(), fixture.Stocks.Public(), fixture.Add.Public()),
 	})
 	if err != nil {
 		panic(err)
@@ -37,13 +36,13 @@ func Example() {
 	if err != nil {
 		panic(err)
 	}
-	cartPage := func(*http.Request) (templ.Component, error) { return fixture.CartPage(fixture.Carts.Ref("mine")), nil }
-	myCart := func(*http.Request) (actors.Ref[fixture.Cart], error) { return fixture.Carts.Ref("mine"), nil }
+	cart := fixture.Carts.Ref("mine")
+	cartPage := web.Show(func() templ.Component { return fixture.CartPage(cart) })
 	r := chi.NewRouter()
 	r.Use(live.Middleware)
 	live.Mount(r)
 	r.Get("/cart", live.Page(cartPage))
-	r.Post("/cart/add", web.Action(live, fixture.Add, myCart, web.Answer{Next: "/cart", Again: cartPage}))
+	r.Post("/cart/add", web.Action(live, fixture.Add, web.To(cart), web.Answer{Next: "/cart", Again: cartPage}))
 
 	add := httptest.NewRequest("POST", "https://shop.example/cart/add", strings.NewReader("sku=mug&qty=2"))
 	add.Header.Set("Content-Type", "application/x-www-form-urlencoded")

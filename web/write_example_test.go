@@ -41,7 +41,7 @@ func ExampleWrite() {
 	if err != nil {
 		panic(err)
 	}
-	rt, err := runtime.Open(ctx, db, runtime.Config{Policy: actors.InsecureAllowAll()})
+	rt, err := runtime.Open(ctx, db, runtime.Config{Policy: actors.Rules(AddComment.Public())})
 	if err != nil {
 		panic(err)
 	}
@@ -51,7 +51,7 @@ func ExampleWrite() {
 		panic(err)
 	}
 	handler := web.Write(live, AddComment, insertComment, web.Answer{
-		NextFor: func(_ *http.Request, id any) string { return fmt.Sprint("/comments/", id) },
+		NextFrom: web.Result(func(_ *http.Request, id int64) string { return fmt.Sprint("/comments/", id) }),
 	})
 
 	for _, key := range []string{"first", "first", "second"} {

@@ -24,31 +24,26 @@ type Price struct {
 
 var (
 	Seats    = actors.Define("seat", func() Seat { return Seat{} })
-	Reserve  = actors.Message[string, actors.None](Seats, "reserve")
-	Expire   = actors.Bare(Seats, "expire")
-	Pay      = actors.Bare(Seats, "pay")
-	Paid     = actors.Message[actors.Done[Price, string], actors.None](Seats, "paid")
-	Declined = actors.Message[actors.Failed[Price], actors.None](Seats, "declined")
+	Reserve  = actors.Command(Seats, "reserve", (*Seat).Reserve)
+	Expire   = actors.BareCommand(Seats, "expire", (*Seat).Expire)
+	Pay      = actors.BareCommand(Seats, "pay", (*Seat).Pay)
+	Paid     = actors.Command(Seats, "paid", (*Seat).Paid)
+	Declined = actors.Command(Seats, "declined", (*Seat).Declined)
 	Charge   = actors.Effect[Price, string](Seats, "charge_card")
 )
 
 func init() {
-	Reserve.Handle((*Seat).Reserve)
-	Expire.Handle((*Seat).Expire)
-	Pay.Handle((*Seat).Pay)
-	Paid.Handle((*Seat).Paid)
-	Declined.Handle((*Seat).Declined)
 	Charge.Done(Paid)
 	Charge.Failed(Declined)
 }
 
-func (s *Seat) Reserve(t *actors.Turn[Seat], guest string) (actors.None, error) {
+func (s *Seat) Reserve(t *actors.Turn[Seat], guest string) error {
 	if s.For != "" {
-		return actors.None{}, actors.Reject("taken", "the seat is already reserved")
+		return actors.Reject("taken", "the seat is already reserved")
 	}
 	s.For = guest
 	Expire.Schedule(t, actors.In(15*time.Minute))
-	return actors.None{}, nil
+	return nil
 }
 
 func (s *Seat) Expire(*actors.Turn[Seat]) error {
@@ -62,21 +57,21 @@ func (s *Seat) Pay(t *actors.Turn[Seat]) error {
 	return nil
 }
 
-func (s *Seat) Paid(_ *actors.Turn[Seat], in actors.Done[Price, string]) (actors.None, error) {
+func (s *Seat) Paid(_ *actors.Turn[Seat], in actors.Done[Price, string]) error {
 	s.Ticket = in.Result
-	return actors.None{}, nil
+	return nil
 }
 
-func (s *Seat) Declined(*actors.Turn[Seat], actors.Failed[Price]) (actors.None, error) {
+func (s *Seat) Declined(*actors.Turn[Seat], actors.Failed[Price]) error {
 	s.For = ""
-	return actors.None{}, nil
+	return nil
 }
 
 // reserved is a runtime in which ada has seat 7.
 func reserved(t *testing.T) (*runtimetest.Runtime, actors.Ref[Seat]) {
 	t.Helper()
 	rt, seat := runtimetest.Open(t, Seats), Seats.Ref("7")
-	if _, err := Reserve.Ask(t.Context(), rt, seat, "ada"); err != nil {
+	if err := Reserve.Ask(t.Context(), rt, seat, "ada"); err != nil {
 		t.Fatal(err)
 	}
 	return rt, seat

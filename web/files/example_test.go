@@ -19,6 +19,11 @@ import (
 
 type Profile struct{ Photo actors.File }
 
+func (p *Profile) SetPhoto(_ *actors.Turn[Profile], in NewPhoto) error {
+	p.Photo = in.Photo
+	return nil
+}
+
 type NewPhoto struct {
 	Photo actors.File `json:"photo" max:"5MB" accept:"image/*"`
 }
@@ -29,15 +34,8 @@ func (in NewPhoto) Validate(p *actors.Problems) {
 
 var (
 	Profiles = actors.Define("profile", func() Profile { return Profile{} })
-	SetPhoto = actors.Message[NewPhoto, actors.None](Profiles, "set_photo")
+	SetPhoto = actors.Command(Profiles, "set_photo", (*Profile).SetPhoto)
 )
-
-func init() {
-	SetPhoto.Handle(func(p *Profile, _ *actors.Turn[Profile], in NewPhoto) (actors.None, error) {
-		p.Photo = in.Photo
-		return actors.None{}, nil
-	})
-}
 
 // A form uploads a photo, the actor keeps its description, and a second route serves it.
 func Example() {
@@ -66,7 +64,7 @@ func Example() {
 	}
 	mine := Profiles.Ref("ann")
 	mux := http.NewServeMux()
-	mux.Handle("POST /photo", web.Action(live, SetPhoto, func(*http.Request) (actors.Ref[Profile], error) { return mine, nil }, web.Answer{Stay: true}))
+	mux.Handle("POST /photo", web.Action(live, SetPhoto, web.To(mine), web.Answer{Stay: true}))
 	mux.Handle("GET /photo", live.File(func(r *http.Request) (actors.File, error) {
 		profile, err := mine.Snapshot(r.Context(), rt) // asks the Query policy
 		return profile.Photo, err
