@@ -35,12 +35,6 @@ type neighbour struct {
 
 func (n neighbour) isTurbo() bool { return n.name == "Turbo" }
 
-// suffixedNote has a field that no form renders. hx-vals adds it.
-type suffixedNote struct {
-	Text   string `json:"text"`
-	Suffix string `json:"suffix"`
-}
-
 var (
 	htmxVersions = []neighbour{
 		{"htmx 2", `<script src="/npm/htmx2/dist/htmx.js"></script>`, `hx-boost="true" hx-headers='{"X-CSRF-Token":"secret"}'`, "hx-disabled-elt"},
@@ -49,19 +43,23 @@ var (
 	turbo = neighbour{"Turbo", `<meta name="csrf-token" content="secret"><meta name="turbo-prefetch" content="false">` +
 		`<script type="module" src="/npm/@hotwired/turbo/dist/turbo.es2017-esm.js"></script>`, "", "data-none"}
 
-	writeNote  = views.DefineForm[suffixedNote]("write_note")
+	writeNote  = views.DefineForm[note]("write_note")
 	handleNote = views.DefineForm[note]("handle_note")
 
 	boostedNotes = views.Component1("boosted_notes", wholeDesk, func(d desk) templ.Component {
-		return parts(`<div><b id="notes">`, strings.Join(d.Notes, ","), `</b>`,
-			within(views.Form(addNote, "/note", formID("pushed")), noteFields("pushed")), `</div>`)
+		later := templ.Component(templ.NopComponent)
+		if len(d.Notes) > 0 { // an update adds it, so it has no key
+			later = within(views.Form(addNote, "/note", formID("pushed")), noteFields("pushed"))
+		}
+		return parts(`<div><b id="notes">`, strings.Join(d.Notes, ","), `</b>`, later, `</div>`)
 	})
 )
 
 func formID(id string) views.FormOption { return views.FormAttrs(templ.Attributes{"id": id + "-form"}) }
 
-// boostedSite has forms of each kind at "/", an edit form at /contact, and at /part a fragment with a form that has a target.
-// The table notes appears in #rows, which is not live.
+// boostedSite has forms of each kind at "/", and an edit form at /contact. Those of web.Write have no Answer.Again. The form "stays"
+// remains on the page after an acceptance: it has hx-post without a swap, and its Turbo target is an empty frame. The table notes appears
+// in #rows, which is not live.
 type boostedSite struct {
 	editSite
 	db *sqlite.Store
@@ -76,7 +74,11 @@ func newBoostedSite(t *testing.T, n neighbour) boostedSite {
 	if err := s.exec(`CREATE TABLE notes (text TEXT)`); err != nil {
 		t.Fatal(err)
 	}
-	live, err := web.New(s.rt, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) web.Identity { return web.Identity{} }})
+	live, err := web.New(s.rt, web.Config{
+		Logger:        slog.New(slog.DiscardHandler),
+		Identify:      func(*http.Request) web.Identity { return web.Identity{} },
+		IgnoredFields: []string{"_csrf"},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,35 +91,25 @@ func newBoostedSite(t *testing.T, n neighbour) boostedSite {
 	}
 	rows := func() templ.Component { return parts(`<p id="rows">`, s.rows(), `</p>`) }
 	home := layout("home", func() templ.Component {
-		asks := views.FormAttrs(templ.Attributes{"hx-confirm": "Sure?", "data-turbo-confirm": "Sure?"})
-		return parts(rows(),
+		stays := views.FormAttrs(templ.Attributes{"id": "stays-form", "hx-post": "/note", "hx-swap": "none", "data-turbo-frame": "empty"})
+		own := views.FormAttrs(templ.Attributes{"hx-boost": "false", "data-turbo": "false"})
+		selects := views.FormAttrs(templ.Attributes{
+			"id": "part-form", "hx-push-url": "false", "hx-target": "#rows", "hx-select": "#rows", "hx-swap": "outerHTML", n.disables: "#part",
+			"hx-status:4xx": "swap:none", // htmx 4 would remove the target, because a refusal lacks it
+		})
+		return parts(
 			within(views.Object(desks.Ref("a")), boostedNotes,
 				within(views.Form(addNote, "/note", formID("actor")), noteFields("actor")),
-				within(views.Form(addNote, "/note", asks), noteFields("asks")),
-				within(views.Form(addNote, "/last", formID("last")), noteFields("last"))),
+				within(views.Form(addNote, "/note", stays), noteFields("stays")),
+				within(views.Form(addNote, "/note", own), noteFields("own"), `<input type="hidden" name="_csrf" value="secret">`)),
 			within(writeNote.Form("/write", formID("write")), noteFields("write")),
-			within(handleNote.Form("/handle", formID("handle")), noteFields("handle")))
+			`<turbo-frame id="empty"></turbo-frame><turbo-frame id="frame">`, rows(),
+			within(writeNote.Form("/write", selects), noteFields("part")),
+			within(handleNote.Form("/handle", formID("handle")), noteFields("handle"), views.FieldError("text")), `</turbo-frame>`)
 	})
 	contactPage := layout("contact", func() templ.Component { return within(views.Object(theCard), contactView) })
-	part := layout("part", func() templ.Component {
-		return parts(`<turbo-frame id="frame" src="/fragment" hx-get="/fragment" hx-trigger="load" hx-swap="outerHTML"></turbo-frame>`,
-			within(writeNote.Form("/write", views.FormKey("bare")), noteFields("bare")))
-	})
-	fragment := func(*http.Request) (templ.Component, error) {
-		swaps := views.FormAttrs(templ.Attributes{
-			"id": "part-form", "hx-push-url": "false", "hx-target": "#rows", "hx-select": "#rows", "hx-swap": "outerHTML", "hx-vals": `{"suffix":"!"}`,
-			n.disables: "#part",
-		})
-		return parts(`<turbo-frame id="frame">`, rows(), within(writeNote.Form("/write", swaps), noteFields("part")), `</turbo-frame>`), nil
-	}
 	theDesk := func(*http.Request) (actors.Ref[desk], error) { return desks.Ref("a"), nil }
 	card := func(*http.Request) (actors.Ref[contactCard], error) { return theCard, nil }
-	refuseBad := func(text string) error {
-		if strings.HasPrefix(text, "bad") {
-			return actors.Reject("bad", "Not this note.")
-		}
-		return nil
-	}
 
 	r := chi.NewRouter()
 	r.Use(s.middleware, requireToken, live.Middleware)
@@ -125,21 +117,18 @@ func newBoostedSite(t *testing.T, n neighbour) boostedSite {
 	r.Handle("/npm/*", http.StripPrefix("/npm/", http.FileServer(http.Dir(npm(t)))))
 	r.Get("/", live.Page(home))
 	r.Get("/contact", live.Page(contactPage))
-	r.Get("/part", live.Page(part))
-	r.Get("/fragment", live.Page(fragment))
 	r.Post("/note", web.Action(live, addNote, theDesk, web.Answer{Stay: true, Again: home, Flash: "Noted."}))
-	r.Post("/last", web.Action(live, addNote, theDesk, web.Answer{Next: "/contact", Again: home, Flash: "Thanks."}))
 	r.Post("/live", web.Action(live, editContact, card, web.Answer{Stay: true, Again: contactPage}))
-	r.Post("/write", web.Write(live, writeNote, func(r *http.Request, tx *sql.Tx, in suffixedNote) (int, error) {
-		if err := refuseBad(in.Text); err != nil {
-			return 0, err
+	r.Post("/write", web.Write(live, writeNote, func(r *http.Request, tx *sql.Tx, in note) (int, error) {
+		if in.Text == "bad" {
+			return 0, actors.Reject("bad", "Not this note.")
 		}
-		_, err := tx.ExecContext(r.Context(), `INSERT INTO notes VALUES (?)`, in.Text+in.Suffix)
+		_, err := tx.ExecContext(r.Context(), `INSERT INTO notes VALUES (?)`, in.Text)
 		return 0, err
 	}, web.Answer{Stay: true, Flash: "Written."}))
 	r.Post("/handle", web.Handle(live, handleNote, func(_ http.ResponseWriter, _ *http.Request, in note) (int, error) {
-		if err := refuseBad(in.Text); err != nil {
-			return 0, err
+		if in.Text == "bad" {
+			return 0, &web.Error{Status: http.StatusUnprocessableEntity, Code: "bad", Field: "text", Text: "Not this note."}
 		}
 		return 0, s.exec(`INSERT INTO notes VALUES (?)`, in.Text)
 	}, web.Answer{Next: "/", Again: home, Flash: "Handled."}))
@@ -188,20 +177,32 @@ func (s boostedSite) rows() string {
 	return rows
 }
 
+// countOpenSubmits counts the requests of the libraries in openSubmits. Those of Turbo end when it has shown their redirect.
+const countOpenSubmits = `window.openSubmits = 0;
+	for (const type of ["htmx:beforeSend", "htmx:before:request", "turbo:submit-start"]) addEventListener(type, (event) => {
+		openSubmits++;
+		event.detail.xhr?.addEventListener("loadend", () => openSubmits--);
+	});
+	addEventListener("htmx:finally:request", () => setTimeout(() => openSubmits--));
+	addEventListener("turbo:submit-end", ({detail}) => {
+		if (!detail.success) return openSubmits--;
+		const shown = detail.formSubmission.fetchRequest.headers["Turbo-Frame"] ? "turbo:frame-load" : "turbo:load";
+		addEventListener(shown, () => openSubmits--, {once: true});
+	})`
+
 // besideEachNeighbour runs a test with each version of htmx and with Turbo, in a window that shows the page at path.
 func besideEachNeighbour(t *testing.T, path string, test func(t *testing.T, s boostedSite, p *chromiumtest.Page, n neighbour)) {
 	for _, n := range append([]neighbour{turbo}, htmxVersions...) {
 		t.Run(n.name, func(t *testing.T) {
 			s := newBoostedSite(t, n)
 			p := chromiumtest.Open(t).Visitor(t)
-			p.BeforeEveryPage(impatient)
+			p.BeforeEveryPage(countOpenSubmits)
 			p.Goto(s.url + path)
 			awaitPage(p, "")
-			p.Eval(`window.isSameDocument = true`, nil)
 			test(t, s, p, n)
 			for _, r := range p.Reports() {
-				// Turbo does not handle the rejected promise of a cancelled visit.
-				if r.Kind == chromiumtest.Exception && !strings.Contains(r.Text, "AbortError") {
+				// Turbo does not handle the rejected promise of a cancelled or failed request.
+				if r.Kind == chromiumtest.Exception && !strings.Contains(r.Text, "AbortError") && !strings.Contains(r.Text, "Failed to fetch") {
 					t.Errorf("the page threw %s", r.Text)
 				}
 			}
@@ -216,9 +217,9 @@ func awaitPage(p window, heading string) {
 		(window.Turbo || document.querySelector("#home")._htmx || document.querySelector("#home")["htmx-internal-data"]?.boosted)`, heading))
 }
 
-// awaitReady waits until no form is busy.
+// awaitReady waits until no submit is open.
 func awaitReady(p window) {
-	p.WaitFor(`!document.querySelector("form[aria-busy]")`)
+	p.WaitFor(`!window.openSubmits && !document.querySelector("form[aria-busy]")`)
 	awaitPage(p, "")
 }
 
@@ -227,204 +228,252 @@ func submitNote(p window, id, text string) {
 	p.Click("#" + id + "-go")
 }
 
-func TestBoostedFormsShowRefusalsAndStoreValidSubmitsOnce(t *testing.T) {
-	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
-		for _, form := range []struct{ id, list, want, flash string }{
-			{"pushed", "#notes", "pushed", "Noted."},
-			{"actor", "#notes", "pushed,actor", "Noted."},
-			{"write", "#rows", "write", "Written."},
-			{"handle", "#rows", "write,handle", "Handled."},
-		} {
-			submitNote(p, form.id, "bad")
-			p.WaitText("#"+form.id+"-form [role=alert]", "Not this note.")
-			wantJS(t, p, fmt.Sprintf(`document.getElementById(%q).value + location.pathname`, form.id), "bad/")
-			s.takePosts()
+// wantOnce waits until the page has a text, and checks that it has it once when the library has finished.
+func wantOnce(t *testing.T, p window, text string) {
+	t.Helper()
+	p.WaitFor(fmt.Sprintf(`document.body.innerText.includes(%q) && !openSubmits`, text))
+	wantJS(t, p, fmt.Sprintf(`document.body.innerText.split(%q).length - 1`, text), "1")
+}
 
-			arrived, release := s.holdFirst(isSubmit)
-			submitNote(p, form.id, form.id)
-			arrived()
-			p.Click("#" + form.id + "-go")
-			release()
-			p.WaitText(form.list, form.want)
-			awaitReady(p)
-			p.WaitText("[data-ls-flash]", form.flash)
-			wantJS(t, p, fmt.Sprintf(`document.getElementById(%q).value + document.querySelectorAll("form [role=alert]").length`, form.id), "0")
-			if posts := s.takePosts(); strings.Contains(posts, " ") {
-				t.Errorf("a double click in the form %s has sent %s", form.id, posts)
+// awaitNotes waits until the live list has these notes and no submit is open, and checks that no others are stored.
+func (s boostedSite) awaitNotes(p window, notes ...string) {
+	s.t.Helper()
+	p.WaitText("#notes", strings.Join(notes, ","))
+	awaitReady(p)
+	s.wantNotes("a", notes...)
+}
+
+func TestBoostedSubmitsAreRequestsOfTheirLibrary(t *testing.T) {
+	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, n neighbour) {
+		headers := make(chan http.Header, 1)
+		s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			if isSubmit(r) {
+				headers <- r.Header
 			}
+			next.ServeHTTP(w, r)
+		})
+		submitNote(p, "part", "one")
+		p.WaitText("#rows", "one")
+		name, want := "HX-Request", "true"
+		if n.isTurbo() {
+			name, want = "Turbo-Frame", "frame"
 		}
-		s.wantNotes("a", "pushed", "actor")
-		wantJS(t, p, "window.isSameDocument", "true")
+		if got := <-headers; got.Get(name) != want || got.Get("Lockstep-Action") != "" {
+			t.Errorf("the submit has the headers %v, want %s: %s and no Lockstep-Action", got, name, want)
+		}
 	})
 }
 
-func TestBoostedFormsWorkAfterBackAndForward(t *testing.T) {
+func TestBoostedFormsShowARefusalOnceAndStoreTheCorrection(t *testing.T) {
 	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
+		for _, form := range []struct{ id, place, list, want string }{
+			{"actor", "[role=alert]", "#notes", "actor"},
+			{"pushed", "[role=alert]", "#notes", "actor,pushed"},
+			{"stays", "[role=alert]", "#notes", "actor,pushed,stays"},
+			{"handle", "[data-ls-error]", "#rows", "handle"},
+			{"part", "[role=alert]", "#rows", "handle,part"},
+		} {
+			for range 2 {
+				submitNote(p, form.id, "bad")
+				p.WaitText("#"+form.id+"-form "+form.place, "Not this note.")
+				wantOnce(t, p, "Not this note.")
+				awaitReady(p)
+				wantJS(t, p, fmt.Sprintf(`document.getElementById(%q).value`, form.id), "bad")
+			}
+			submitNote(p, form.id, form.id)
+			p.WaitText(form.list, form.want)
+			awaitReady(p)
+			wantJS(t, p, `document.body.innerText.includes("Not this note.")`, "false")
+		}
+	})
+}
+
+func TestDroppedRefusalAppearsAtItsField(t *testing.T) {
+	s := newBoostedSite(t, htmxVersions[0])
+	p := chromiumtest.Open(t).Visitor(t)
+	p.Goto(s.url)
+	awaitPage(p, "home")
+	submitNote(p, "actor", "bad")
+	p.WaitText("#actor-form [role=alert]", "Not this note.")
+	submitNote(p, "handle", "bad") // the page has this text already
+	p.WaitText("#handle-form [data-ls-error]", "Not this note.")
+	wantJS(t, p, `[document.activeElement.id, handle.value, handle.ariaInvalid].join()`, "handle,bad,true")
+}
+
+func TestBoostedFormsShowRefusalsOfEachStatus(t *testing.T) {
+	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
+		for _, refusal := range []struct {
+			status           int
+			kind, body, want string
+		}{
+			{http.StatusForbidden, "text/html", "<h1>You may not.</h1>", "You may not."},
+			{http.StatusConflict, "text/html", `<a href="/">A whole page</a>`, "The server did not accept this. (409)"},
+			{http.StatusRequestEntityTooLarge, "text/plain", "", "The server did not accept this. (413)"},
+			{http.StatusTooManyRequests, "text/plain", "Slow down.", "Slow down."},
+			{http.StatusInternalServerError, "text/html", "<h1>It went wrong.</h1>", "It went wrong."},
+			{http.StatusBadGateway, "text/html", "<h1>Bad Gateway</h1>", "may not have been saved"},
+			{http.StatusServiceUnavailable, "text/html", "<h1>Try later.</h1>", "Try later."},
+		} {
+			s.interceptWith(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+				w.Header().Set("Content-Type", refusal.kind)
+				w.WriteHeader(refusal.status)
+				_, _ = fmt.Fprint(w, refusal.body)
+			})
+			submitNote(p, "stays", "one")
+			wantOnce(t, p, refusal.want)
+			wantJS(t, p, `document.querySelectorAll("#stays-form [role=alert]").length`, "1")
+		}
+		s.interceptWith(nil)
+		submitNote(p, "stays", "two")
+		s.awaitNotes(p, "two")
+	})
+}
+
+// Without Answer.Again, the answer is a page with only the reason. htmx 2 drops it, and the others show it in place of the body.
+func TestBoostedFormWithoutAgainShowsItsRefusal(t *testing.T) {
+	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, n neighbour) {
+		submitNote(p, "write", "bad")
+		wantOnce(t, p, "Not this note.")
+		if !n.isTurbo() {
+			return
+		}
+		p.Eval(`Turbo.visit("/")`, nil)
+		awaitPage(p, "home")
+		// For a server error, Turbo replaces the head too.
+		s.interceptWith(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+			w.WriteHeader(http.StatusInternalServerError)
+			_, _ = fmt.Fprint(w, "<!doctype html><h1>It went wrong.</h1>")
+		})
 		submitNote(p, "actor", "one")
-		p.WaitText("#notes", "one")
-		awaitReady(p)
-		// The copy of the page is taken while a form is busy.
+		wantOnce(t, p, "It went wrong.")
+		s.interceptWith(nil)
+		p.Eval(`Turbo.visit("/")`, nil)
+		awaitPage(p, "home")
+		submitNote(p, "stays", "one")
+		s.awaitNotes(p, "one")
+		// Turbo reloads the page if an answer lacks the tracked elements.
+		p.Eval(`document.querySelector("head script").dataset.turboTrack = "reload"; window.isOld = true`, nil)
+		submitNote(p, "write", "bad")
+		p.WaitFor(`!window.isOld && document.querySelector("[data-ls-flash]")?.textContent === "Not this note."`)
+		awaitPage(p, "home")
+		submitNote(p, "stays", "two")
+		s.awaitNotes(p, "one", "two")
+	})
+}
+
+func TestBoostedFormReportsATimeout(t *testing.T) {
+	for _, n := range htmxVersions {
+		t.Run(n.name, func(t *testing.T) {
+			s := newBoostedSite(t, n)
+			p := chromiumtest.Open(t).Visitor(t)
+			p.Goto(s.url)
+			awaitPage(p, "home")
+			s.holdFirst(isSubmit)
+			p.Eval(`void Object.assign(htmx.config, {timeout: 50, defaultTimeout: 50})`, nil)
+			submitNote(p, "actor", "one")
+			p.WaitFor(`document.querySelector("#actor-form [role=alert]")?.textContent.includes("may not have been saved")`)
+		})
+	}
+}
+
+func TestBoostedFormThatStaysStoresEachSubmitOnce(t *testing.T) {
+	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
 		arrived, release := s.holdFirst(isSubmit)
-		submitNote(p, "actor", "bad")
+		submitNote(p, "stays", "one")
 		arrived()
-		p.Click("#contact")
+		p.Eval(`document.querySelector("#stays-form").requestSubmit()`, nil) // htmx queues it, and Turbo cancels the first
+		release()
+		s.awaitNotes(p, "one")
+
+		submitNote(p, "stays", "two")
+		s.awaitNotes(p, "one", "two")
+		// The second click of a double click can come after the answer.
+		p.Eval(`document.querySelector("#stays-go").dispatchEvent(new MouseEvent("click", {bubbles: true, cancelable: true, detail: 2}))`, nil)
+		s.awaitNotes(p, "one", "two")
+		p.Click("#stays-go")
+		s.awaitNotes(p, "one", "two", "two")
+	})
+}
+
+func TestBoostedFormReportsALostAnswerAndStoresItsRepeatOnce(t *testing.T) {
+	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
+		var want []string
+		lose := func(id string) {
+			s.interceptWith(func(_ http.ResponseWriter, r *http.Request, next http.Handler) {
+				next.ServeHTTP(httptest.NewRecorder(), r)
+				panic(http.ErrAbortHandler)
+			})
+			submitNote(p, id, id)
+			p.WaitFor(fmt.Sprintf(`document.querySelector("#%s-form [role=alert]")?.textContent.includes("may not have been saved")`, id))
+			want = append(want, id)
+			s.awaitNotes(p, want...)
+			s.interceptWith(nil)
+		}
+		for _, id := range []string{"stays", "pushed", "actor"} {
+			lose(id)
+			p.Click("#" + id + "-go")
+			s.awaitNotes(p, want...)
+			wantJS(t, p, `document.querySelectorAll("form [role=alert]").length`, "0")
+		}
+
+		lose("stays")
+		submitNote(p, "stays", "changed")
+		wantOnce(t, p, "You already sent this form with other entries.")
+		p.Click("#stays-go")
+		s.awaitNotes(p, append(want, "changed")...)
+	})
+}
+
+func TestBoostedFormsWorkAfterBack(t *testing.T) {
+	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
+		var want []string
+		for _, id := range []string{"stays", "actor", "stays", "actor"} {
+			submitNote(p, id, fmt.Sprint(id, len(want)))
+			want = append(want, fmt.Sprint(id, len(want)))
+			s.awaitNotes(p, want...)
+			p.Click("#contact")
+			awaitPage(p, "contact")
+			p.Eval(`history.back()`, nil)
+			awaitPage(p, "home")
+		}
+	})
+}
+
+func TestFormThatOptsOutIsSentByTheClientAndNotBusyAfterBack(t *testing.T) {
+	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
+		arrived, release := s.holdFirst(func(r *http.Request) bool { return r.Header.Get("Lockstep-Action") == "1" })
+		submitNote(p, "own", "bad")
+		arrived()
+		p.Click("#contact") // the copy of the page has a busy form
 		awaitPage(p, "contact")
 		release()
 		p.WaitFor(`document.querySelector("[data-ls-flash]").textContent.includes("Not this note.")`)
-		s.pushChange(p, func(c *contact) { c.Name = "Bea" })
-		if _, err := addNote.Ask(t.Context(), s.rt, desks.Ref("a"), note{"away"}); err != nil {
-			t.Fatal(err)
-		}
-
 		p.Eval(`history.back()`, nil)
 		awaitPage(p, "home")
-		p.WaitText("#notes", "one,away")
 		awaitReady(p)
-		submitNote(p, "actor", "two")
-		p.WaitText("#notes", "one,away,two")
-		awaitReady(p)
-
-		s.change(func(c *contact) { c.Name = "Cy" })
-		p.Eval(`history.forward()`, nil)
-		awaitPage(p, "contact")
-		s.awaitPush(p)
-		retype(p, "#f-email", "cy@new")
-		p.Click("#save")
-		p.WaitText("#commits", "3")
-		s.wantStored(func(c *contact) { c.Name, c.Email = "Cy", "cy@new" })
-		wantJS(t, p, "window.isSameDocument", "true")
+		submitNote(p, "own", "one")
+		s.awaitNotes(p, "one")
 	})
 }
 
-func TestRefusalOutlastsTheSwapThatFollowsAnEarlierSubmit(t *testing.T) {
-	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, n neighbour) {
-		arrived, release := s.holdFirst(func(r *http.Request) bool { return r.Method == http.MethodGet && r.URL.Path == "/" })
-		submitNote(p, "write", "one")
-		arrived()
-		submitNote(p, "actor", "bad")
-		p.WaitText("#actor-form [role=alert]", "Not this note.")
-		release()
-		if !n.isTurbo() { // a submit cancels Turbo's visit
-			p.WaitText("#rows", "one")
-		}
-		p.WaitFor(`document.body.textContent.includes("Not this note.")`)
-	})
-}
-
-func TestSlowPageAfterASubmitDoesNotReplaceALaterPage(t *testing.T) {
-	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, n neighbour) {
-		arrived, release := s.holdFirst(func(r *http.Request) bool { return r.Method == http.MethodGet && r.URL.Path == "/" })
-		submitNote(p, "write", "one")
-		arrived()
-		p.Click("#contact")
-		awaitPage(p, "contact")
-		release()
-		p.WaitText("[data-ls-flash]", "Written.") // follows the end of the slow request
-		wantJS(t, p, `location.pathname + " " + document.querySelector("h1").textContent`, "/contact contact")
-	})
-}
-
-func TestBoostedFormsGetTheEventsOfTheirLibrary(t *testing.T) {
-	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, n neighbour) {
-		p.Eval(`window.seen = [];
-			for (const [type, describe] of Object.entries({
-				"htmx:afterRequest": (detail) => detail.successful,
-				"htmx:after:request": (detail) => detail.ctx.response.status === 200,
-				"turbo:submit-start": (detail) => detail.formSubmission.submitter.id,
-				"turbo:submit-end": (detail) => detail.success,
-			})) for (const form of document.forms) form.addEventListener(type, (event) => seen.push(describe(event.detail)))`, nil)
-		var want []string
-		wantEvents := func(form, success string) {
-			t.Helper()
-			if n.isTurbo() {
-				want = append(want, form+"-go")
-			}
-			want = append(want, success)
-			p.WaitFor(fmt.Sprintf(`seen.length >= %d`, len(want)))
-			awaitReady(p)
-			wantJS(t, p, `seen.join()`, strings.Join(want, ","))
-		}
-		submitNote(p, "actor", "bad")
-		wantEvents("actor", "false")
-		s.loseAnswers(true)
-		submitNote(p, "actor", "one")
-		wantEvents("actor", "false")
-		s.interceptWith(nil)
-		p.Click("[data-ls-resend]")
-		wantEvents("actor", "true")
-		submitNote(p, "write", "two")
-		wantEvents("write", "true")
-	})
-}
-
-func TestBoostedEditFormShowsErrorsRowsAndConflicts(t *testing.T) {
+func TestBoostedEditFormShowsErrorsAndConflicts(t *testing.T) {
 	besideEachNeighbour(t, "/contact", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
 		retype(p, "#f-email", "bad")
 		p.Click("#save")
-		p.WaitText("[data-ls-error=email]", "Enter an address.")
+		wantOnce(t, p, "Enter an address.")
+		awaitReady(p)
+
 		retype(p, "#f-email", "mine@new")
-		s.pushChange(p, func(c *contact) { c.Email = "theirs@new" })
-		waitConflicts(p, "email=theirs@new")
-		chooseInConflict(p, "email", "mine")
-		p.Click("#add-phone")
-		p.WaitFor(`document.querySelectorAll(".phone").length === 3`)
-		p.Keys("3")
+		arrived, release := s.holdFirst(isSubmit)
+		p.Click("#save")
+		arrived()
+		s.change(func(c *contact) { c.Email = "theirs@new" })
+		release()
+		p.WaitFor(`openSubmits === 0 && document.querySelector("[data-ls-conflict=email]")?.textContent.includes("theirs@new")`)
+		awaitReady(p)
+		p.Click(`[data-ls-conflict=email] :is([data-ls-choice=mine],[value=mine])`)
 		p.Click("#save")
 		p.WaitText("#commits", "2")
-		s.wantStored(func(c *contact) { c.Email, c.Phones = "mine@new", append(c.Phones, contactPhone{"3"}) })
-	})
-}
-
-func TestBoostedFormAsksFirstRepeatsALostSubmitAndGoesToItsNextPage(t *testing.T) {
-	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
-		p.Eval(`window.asked = 0; window.confirm = () => ++asked > 1`, nil)
-		submitNote(p, "asks", "no")
-		p.WaitFor(`asked === 1`)
-		submitNote(p, "asks", "yes")
-		p.WaitText("#notes", "yes")
-		awaitReady(p)
-
-		s.loseAnswers(true)
-		submitNote(p, "last", "lost")
-		p.WaitFor(`document.querySelector("#last-form [data-ls-resend]")`)
-		s.interceptWith(nil)
-		p.Click("[data-ls-resend]")
-		awaitPage(p, "contact")
-		p.WaitText("[data-ls-flash]", "Thanks.")
-		wantJS(t, p, "location.pathname", "/contact")
-		s.wantNotes("a", "yes", "lost")
-
-		p.Eval(`history.back()`, nil)
-		awaitPage(p, "home")
-		awaitReady(p)
-		submitNote(p, "last", "again")
-		awaitPage(p, "contact")
-		s.wantNotes("a", "yes", "lost", "again")
-	})
-}
-
-func TestFormWithATargetOrInAFrameShowsRefusalsAndSwapsAfterAnAcceptance(t *testing.T) {
-	besideEachNeighbour(t, "/part", func(t *testing.T, s boostedSite, p *chromiumtest.Page, n neighbour) {
-		suffix := "!" // from hx-vals
-		if n.isTurbo() {
-			suffix = ""
-		}
-		p.WaitFor(`document.querySelector("#part")`)
-		awaitReady(p)
-		p.Type("#bare", "draft")
-		submitNote(p, "part", "bad")
-		p.WaitText("#part-form [role=alert]", "Not this note.")
-		var want []string
-		for _, text := range []string{"one", "two"} {
-			submitNote(p, "part", text)
-			want = append(want, text+suffix)
-			p.WaitText("#rows", strings.Join(want, ","))
-			awaitReady(p)
-			wantJS(t, p, `[part.value, bare.value, location.pathname].join()`, ",draft,/part")
-		}
-		wantJS(t, p, `document.querySelectorAll("h1").length`, "1")
-		if got, want := s.rows(), strings.Join(want, ","); got != want {
-			t.Errorf("stored %q, want %q", got, want)
-		}
+		s.wantStored(func(c *contact) { c.Email = "mine@new" })
 	})
 }

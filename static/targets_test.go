@@ -63,21 +63,6 @@ func openTargetPage(t *testing.T, n neighbour, body templ.Component) *chromiumte
 	return p
 }
 
-func TestEachOfSeveralQuickSubmitsGetsItsSwap(t *testing.T) {
-	appends := views.FormAttrs(templ.Attributes{"hx-push-url": "false", "hx-target": "#items", "hx-swap": "beforeend"})
-	form := func(text string) templ.Component {
-		return within(handleNote.Form("/note", views.FormKey(text), appends), parts(`<button name="text" value="`, text, `">Add</button>`))
-	}
-	for _, n := range htmxVersions {
-		t.Run(n.name, func(t *testing.T) {
-			p := openTargetPage(t, n, parts(form("a"), form("b"), form("c"), form("d")))
-			p.Eval(`for (const button of document.querySelectorAll("button")) button.click()`, nil)
-			awaitReady(p)
-			wantJS(t, p, `document.querySelector("#items").textContent`, "abcd")
-		})
-	}
-}
-
 func TestRequestOfAFieldStaysWithHtmx(t *testing.T) {
 	form := within(handleNote.Form("/check"), parts(
 		`<input type="checkbox" name="text" value="saved" hx-post="/check" hx-trigger="change" hx-target="#items" hx-swap="beforeend">`))

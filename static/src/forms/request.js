@@ -10,9 +10,6 @@ export const users = new Map();
 /** @type {Map<string, string>} by form id: the key of a submit that was sent before the user signed in, for the form's next one */
 export const keptKeys = new Map();
 
-/** @type {Map<unknown, Record<string, string>>} by form id: the headers that the application has given to htmx or Turbo */
-export const addedHeaders = new Map();
-
 /** Returns the first part of a new key. `crypto.randomUUID` is missing on plain HTTP. */
 export const randomPart = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
 
@@ -34,15 +31,12 @@ export const addressOf = (form, submitter) =>
 /** Returns the headers of every POST of a form. @param {FormData} data @returns {Record<string, string>} */
 export function headersOf(data, page = location.pathname + location.search) {
 	const token = [...data].find(([name, value]) => /csrf/i.test(name) && /^[!-~]+$/.test(String(value)));
-	const added = addedHeaders.get(data.get("_ls_form")) ?? {};
-	const hasToken = Object.keys(added).some((name) => /^x-csrf-token$/i.test(name));
 	return {
-		...added,
 		Accept: "application/json, text/html",
 		"Lockstep-Action": "1",
 		"Lockstep-Page": page,
 		"Lockstep-Language": signedLanguage(),
-		...(token && !hasToken && { "X-CSRF-Token": String(token[1]) }),
+		...(token && { "X-CSRF-Token": String(token[1]) }),
 	};
 }
 

@@ -18,7 +18,6 @@ const MAX_TEXT = 500; // characters of an answer that are shown in a form
  * @property {{field: string, code: string, message: string, base?: string}[]} [fields] the wrong fields
  * @property {string} [user] who is signed in, if the form was rendered for another one
  * @property {string} [page] HTML with the refused form, an error page, or the page to which a redirect leads
- * @property {string} [pageAddress] of that page, after a redirect
  * @property {() => void} [leave] follows a redirect
  */
 
@@ -26,6 +25,12 @@ const MAX_TEXT = 500; // characters of an answer that are shown in a form
 export const unanswered = () => ({
 	reply: "none",
 	message: translate("The server could not be reached, so this may not have been saved."),
+});
+
+/** @returns {Answer} */
+export const unclear = () => ({
+	reply: "unclear",
+	message: translate("The answer was not understood. Please check whether your entries arrived."),
 });
 
 /** @param {() => void} leave @returns {Answer} */
@@ -55,10 +60,7 @@ export function readAnswer(status, text, type) {
 	const { next, flash, bases, repeated, error, user, page, unchecked } = parseAnswer(text) ?? {};
 	if (status < 300) {
 		if (typeof next === "string") return { reply: "accepted", next, flash, bases, isRepeat: repeated === true };
-		return {
-			reply: "unclear",
-			message: translate("The answer was not understood. Please check whether your entries arrived."),
-		};
+		return unclear();
 	}
 	const isHTML = /html/.test(type ?? ""); // forms/refusal.js finds the reason in it
 	const reason = String(error?.message ?? (isHTML ? "" : text)).trim();

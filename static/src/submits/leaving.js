@@ -37,13 +37,6 @@ export class Departure {
 		} else this.load(() => location.assign(url));
 	}
 
-	/** Waits until another library has shown the next page in this document. @param {Promise<unknown>} shown */
-	async waitFor(shown) {
-		setTimeout(() => this.#stay(true), PATIENCE);
-		await shown.catch(() => {}); // that library reports its errors
-		this.#stay(true);
-	}
-
 	/** @param {() => void} start makes the browser load another page */
 	load(start) {
 		start();

@@ -82,7 +82,7 @@ async function answerOf(response) {
 	if (response.redirected && !headers.has("Lockstep-Answer")) {
 		const text = await response.text();
 		const isPage = status < 400 || status === 401 || (status < 500 && /html/.test(type));
-		if (isPage) return { ...redirected(() => location.assign(url)), page: text, pageAddress: url };
+		if (isPage) return { ...redirected(() => location.assign(url)), page: text };
 		return { ...readAnswer(status, text, type), reply: "unclear" };
 	}
 	if (status < 502 || status > 504) return readAnswer(status, await response.text(), type);

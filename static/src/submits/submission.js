@@ -44,27 +44,7 @@ import { post } from "./post.js";
  * @property {Record<string, any>} [values] replace the fields of these names; an array is several values
  * @property {() => void} [meanwhile] changes the page until it shows the commit; it can be called several times
  * @property {HTMLElement | null} [submitter] the button
- * @property {Sequel} [sequel] only for neighbours.js
- * @property {Observer} [observer] only for neighbours.js
  */
-
-/**
- * @typedef {object} Observer dispatches the events that htmx or Turbo has for its own submits
- * @property {() => boolean} [start] reports whether the page lets the submit start
- * @property {(outcome: Outcome) => void} end
- * @property {() => void} [rendered] is called in place of both if the button only renders the form again
- */
-
-/**
- * @typedef {object} Sequel how htmx or Turbo shows what follows an accepted submit. isHere: that is the open page.
- * @property {boolean} isPart it changes only a part of the page, so the next page of a later submit does not replace it
- * @property {string} [pageOfForm] follows if the answer names no page; by default it is the open one
- * @property {(isHere: boolean) => boolean} shows reports whether the library shows a page, and not this client
- * @property {(url: URL, isHere: boolean) => Promise<unknown>} show
- * @property {(url: URL, html: string) => Promise<unknown>} [showFetched] shows the page to which a redirect has led
- */
-
-const SWAPPING = 60000; // ms after which htmx or Turbo has probably given up a page
 
 export class Submission {
 	/** @type {Try} */
@@ -153,11 +133,7 @@ export class Submission {
 	/** Removes the alerts about earlier submits, and shows the pending change. */
 	begin() {
 		const isFirst = !this.current.change;
-		if (!isFirst) {
-			this.current = new Try();
-			this.#options.observer?.start?.();
-			this.current.outcome.then(this.#options.observer?.end);
-		}
+		if (!isFirst) this.current = new Try();
 		this.hasLeft = false;
 		this.save.begin();
 		clearAlerts(this);
@@ -197,51 +173,11 @@ export class Submission {
 
 	/** Returns the page that follows an accepted submit, or undefined if this page stays. @param {Answer} answer */
 	nextPage({ next }) {
-		if (next === undefined || this.hasLeft || !isOnPath(this.from)) return;
-		const url = new URL(next || this.#options.sequel?.pageOfForm || "", location.href);
-		if (this.#hasSequel(url)) return url;
-		if (next && /^https?:$/.test(url.protocol) && (!this.#isHere(url) || url.hash)) return url;
-	}
-
-	/** @param {URL} url */
-	#isHere(url) {
+		if (!next || this.hasLeft || !isOnPath(this.from)) return;
+		const url = new URL(next, location.href);
 		const here = [this.from, location.pathname + location.search];
-		return url.origin === location.origin && here.includes(url.pathname + url.search);
-	}
-
-	/** @param {URL} url */
-	#hasSequel(url) {
-		return url.origin === location.origin && !!this.#options.sequel?.shows(this.#isHere(url));
-	}
-
-	/** Lets htmx or Turbo swap the form's target, without waiting for other submits. */
-	showPart() {
-		const next = this.nextPage(this.current.answer);
-		if (!next || !this.#options.sequel?.isPart) return;
-		this.current.part = this.showSequel(next)?.catch(() => {}); // that library reports its errors
-	}
-
-	/** Lets htmx or Turbo show the next page. @param {URL} url @returns {Promise<void> | undefined} unless neither does */
-	showSequel(url) {
-		if (!this.#hasSequel(url)) return;
-		// The swap can remove this submit's flash message, and the alerts of submits that fail meanwhile.
-		const messages = [this.current.answer.flash];
-		const watch = new AbortController();
-		const onFailure = (/** @type {Event} */ event) => messages.push(/** @type {CustomEvent} */ (event).detail.message);
-		for (const type of ["lockstep:refused", "lockstep:unknown"]) {
-			addEventListener(type, onFailure, { signal: watch.signal });
-		}
-		setTimeout(() => watch.abort(), SWAPPING);
-		return this.#options.sequel?.show(url, this.#isHere(url)).then(() => {
-			watch.abort();
-			for (const message of messages) if (message) showFlash(message);
-		});
-	}
-
-	/** Lets Turbo show the page to which a redirect has led. @returns {Promise<unknown> | undefined} unless it does not */
-	showRedirect() {
-		const { page, pageAddress } = this.current.answer;
-		if (page && pageAddress) return this.#options.sequel?.showFetched?.(new URL(pageAddress), page);
+		const stays = url.origin === location.origin && here.includes(url.pathname + url.search);
+		if (/^https?:$/.test(url.protocol) && (!stays || url.hash)) return url;
 	}
 
 	/** Waits until the page shows the commit, and resets the form. @param {() => Since} since */
@@ -299,8 +235,6 @@ class Try {
 	change;
 	/** @type {Promise<unknown>} after an acceptance: resolved when the page shows the commit */
 	shown = Promise.resolve();
-	/** @type {Promise<void> | undefined} after an acceptance: resolved when htmx or Turbo has swapped the form's target */
-	part;
 	isOffered = false; // the page has a button that sends the submit again
 	/** @type {(outcome: Outcome) => void} */
 	#resolve = () => {};

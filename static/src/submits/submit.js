@@ -180,8 +180,7 @@ async function perform(command, submit, submission) {
 		case "reset":
 			return reset(id, submission);
 		case "offer":
-			if (!next || submission.current.part) return;
-			showFlash(translate("Your other entries were saved.")).append(" ", linkTo(next, translate("Continue")));
+			if (next) showFlash(translate("Your other entries were saved.")).append(" ", linkTo(next, translate("Continue")));
 			return;
 		case "go":
 			return go(id, submission);
@@ -196,11 +195,7 @@ function go(id, submission) {
 	exit = { id, departure: new Departure(stay) };
 	const { answer } = submission.current;
 	const next = submission.nextPage(answer);
-	const sequel = submission.current.part ?? (next && submission.showSequel(next));
-	const redirect = submission.showRedirect();
-	if (redirect) exit.departure.waitFor(redirect);
-	else if (answer.leave) exit.departure.load(answer.leave);
-	else if (sequel) exit.departure.waitFor(sequel);
+	if (answer.leave) exit.departure.load(answer.leave);
 	else if (next) exit.departure.toNext(next);
 	else stay(true); // a visit has led to another path meanwhile
 }
@@ -243,10 +238,7 @@ async function concludeAccepted(id, submission, wasDoneBefore) {
 	if (current.answer.file) return concludeDownload(id, submission, current.answer.file);
 	dropEntries(submission.id, submitOf(id)?.key);
 	current.shown = current.change?.shown() ?? current.shown;
-	if (current.answer.reply === "next page" && !wasDoneBefore) {
-		if (submitOf(id)?.mayLeave) submission.showPart();
-		return submission.reportAccepted();
-	}
+	if (current.answer.reply === "next page" && !wasDoneBefore) return submission.reportAccepted();
 	await reset(id, submission);
 	if (!wasDoneBefore) return submission.reportAccepted();
 	repeatable.set(id, submission);
@@ -335,28 +327,11 @@ function onVisit() {
 function onSubmit(event) {
 	const form = /** @type {HTMLFormElement} */ (event.target);
 	const { submitter } = event;
-	if (event.defaultPrevented || !isOwnSubmit(form, submitter)) return;
+	if (event.defaultPrevented || !dom(form).matches(`${FORM}[method=post i]:not([target])`)) return;
+	if (addressOf(form, submitter).origin !== location.origin || submitter?.matches("[formmethod],[formtarget]")) return;
 	event.preventDefault();
-	send(form, { submitter });
-}
-
-/** Reports whether this client sends a form. @param {HTMLFormElement} form @param {HTMLElement | null} [submitter] */
-export const isOwnSubmit = (form, submitter) =>
-	dom(form).matches(`${FORM}[method=post i]:not([target])`) &&
-	addressOf(form, submitter).origin === location.origin &&
-	!submitter?.matches("[formmethod],[formtarget]");
-
-/** Submits a form, or renders it again. @param {HTMLFormElement} form @param {import("./submission.js").Options} options */
-export function send(form, options) {
-	const { submitter, observer } = options;
-	if (dom(submitter)?.name === "ls:render") {
-		rerender(form, /** @type {HTMLButtonElement} */ (submitter));
-		if (observer?.rendered) setTimeout(observer.rendered);
-		return;
-	}
-	const submission = new Submission(form, options); // first, because a listener for the start can disable fields
-	if (observer?.start?.() === false) return;
-	click(submission, dom(form).hasAttribute("data-ls-each-click")).then(observer?.end);
+	if (dom(submitter)?.name === "ls:render") rerender(form, /** @type {HTMLButtonElement} */ (submitter));
+	else submit(form, { submitter });
 }
 
 /** @param {Event} event */

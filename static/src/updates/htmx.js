@@ -12,7 +12,7 @@ const REVEALED = "data-hx-revealed";
 const outdated = new Set();
 
 /** Returns htmx if the page has it. If it is loaded later, it reads the whole page itself. @returns {any} */
-export function findHtmx() {
+function findHtmx() {
 	const { htmx } = /** @type {any} */ (window);
 	return typeof htmx?.process === "function" ? htmx : undefined; // an element with that id is a global too
 }

@@ -1,0 +1,162 @@
+// A submit that htmx or Turbo sends as an ordinary POST. The client gives it a key, and shows a refusal or a lost answer
+// if the page does not. The request and the swap stay with that library.
+
+import { errorsOf, FORM, idOf, showErrors } from "../fields/errors.js";
+import { allFieldsOf, isChangedSince, snapshotOf } from "../fields/snapshot.js";
+import { copyKey } from "../forms/adopt.js";
+import { reasonIn, showRefusal } from "../forms/refusal.js";
+import { keyFor, randomPart } from "../forms/request.js";
+import { alert, clearAlerts, findForm, formIn } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { parsePage } from "../page/html.js";
+import { readAnswer, unanswered, unclear } from "./answer.js";
+
+/**
+ * @typedef {object} Request
+ * @property {any} source the element that has triggered it
+ * @property {string} method
+ * @property {string} address
+ * @property {unknown} data its fields, which the library has yet to encode
+ * @property {Event} [trigger] can be older than the request, because htmx queues requests
+ */
+
+/**
+ * @typedef {object} Response
+ * @property {number} status 0 if the answer was lost
+ * @property {string} [text]
+ * @property {string | null} [type] of the content
+ * @property {boolean} [isRedirected]
+ */
+
+const RANDOM = /^[^~.]+/; // the first part of a key
+const NO_ENTRY = /^_ls_|csrf/i;
+
+/** @type {Map<string, OrdinarySubmit>} by form id, so that it outlasts swaps and Back */
+const lastSubmits = new Map();
+/** @type {string | undefined} the id of the form whose button has just got the second click of a double click */
+let doubleClicked;
+
+/** @param {number} status */
+export const isAccepted = (status) => status > 0 && status < 400;
+
+/** @param {MouseEvent} event */
+export function noteClick({ target, detail }) {
+	const form = detail > 1 && dom(target).closest?.("button,input[type=submit]")?.form;
+	doubleClicked = form ? idOf(form) : undefined;
+}
+
+/** Begins a submit if a request is the POST of a form of views.Form, and not that of a field. @param {Request} request */
+export function beginSubmit(request) {
+	const { source, method, data } = request;
+	const form = dom(source)?.matches?.("button,input[type=submit]") && source.type === "submit" ? source.form : source;
+	const hasFields = data instanceof FormData || data instanceof URLSearchParams;
+	if (dom(form)?.matches?.(FORM) && /^post$/i.test(method) && hasFields) return new OrdinarySubmit(form, data, request);
+}
+
+export class OrdinarySubmit {
+	/**
+	 * @type {"open" | "settled" | "failed" | "unknown"} settled: it is stored or rejected. failed: the server has answered
+	 * 500, and may keep that outcome for the key. It stays open if the library cancels its request.
+	 */
+	#state = "open";
+	#endedAt = 0;
+	#content;
+	/** @type {OrdinarySubmit | undefined} the form's next submit */
+	#next;
+	/** @type {WeakMap<Node, string>} what the page showed before the request */
+	#oldTexts;
+
+	/** @param {HTMLFormElement} form @param {FormData | URLSearchParams} data @param {Request} request */
+	constructor(form, data, { address, trigger }) {
+		this.form = form;
+		this.id = idOf(form);
+		this.from = location.pathname + location.search;
+		this.url = new URL(address, document.baseURI);
+		this.snapshot = snapshotOf(form);
+		const entries = [...data].filter(([name]) => !NO_ENTRY.test(name));
+		this.#content = JSON.stringify([this.url, entries], (_, one) => (one instanceof File ? [one.name, one.size] : one));
+
+		// An earlier submit can have used the rendered key, and a form that an update has added has none.
+		const rendered = dom(form).querySelector("input[name=_ls_key]")?.value;
+		const newKey = rendered?.replace(RANDOM, randomPart()) ?? keyFor(form);
+		const last = lastSubmits.get(this.id);
+		/** @type {string} */
+		this.key = last && this.#repeats(last, trigger) ? last.key : newKey;
+		// The application can have left the key out, or replaced it.
+		if (data.has("_ls_form") && data.get("_ls_key") === (rendered ?? null)) data.set("_ls_key", this.key);
+		if (!data.has("ls:render")) lastSubmits.set(this.id, this);
+		if (last) last.#next = this;
+		doubleClicked = undefined;
+
+		clearAlerts(this);
+		showErrors(form, new Map());
+		this.#oldTexts = new WeakMap(textNodes().map((node) => [node, node.data]));
+	}
+
+	/** Reports whether the server must compare this submit with the form's last one. @param {OrdinarySubmit} last @param {Event} [trigger] */
+	#repeats(last, trigger) {
+		const isEqual = this.#content === last.#content;
+		if (last.#state === "unknown" || (last.#state === "failed" && isEqual)) return true;
+		if (dom(this.form).hasAttribute("data-ls-each-click")) return false;
+		const wasOpen = last.#state === "open" || (!!trigger && trigger.timeStamp < last.#endedAt);
+		return doubleClicked === this.id || (wasOpen && isEqual);
+	}
+
+	/** Takes note of the answer. A refusal such as 429 does not show whether the key is used. @param {number} status */
+	end(status) {
+		this.#endedAt = performance.now();
+		if (status === 500) this.#state = "failed";
+		else this.#state = isAccepted(status) || status === 422 ? "settled" : "unknown";
+	}
+
+	/**
+	 * Shows a refusal or a lost answer, unless the page shows it. Call it after the library's swap.
+	 * @param {Response} response
+	 * @returns {string | undefined} what it has shown
+	 */
+	report({ status, text = "", type, isRedirected }) {
+		if (isAccepted(status) || this.#next?.key === this.key) return; // a repeat reports the outcome of both
+		if (!status) return this.#alert(unanswered().message);
+
+		const answer = readAnswer(status, text, type);
+		const page = answer.page ? parsePage(answer.page) : undefined;
+		const fresh = page && formIn(page, this.id);
+		const errors = fresh ? [...errorsOf(fresh)].map(([field, message]) => ({ field, message })) : (answer.fields ?? []);
+		const reason = fresh ? reasonIn(fresh) : page ? reasonIn(page) || page.body.textContent : answer.message;
+		if (this.#areShown([reason, ...errors.map(({ message }) => message)])) return;
+		if (status === 502 || status === 504) return this.#alert(unanswered().message);
+		if (isRedirected && status !== 422) return this.#alert(unclear().message); // the next page has failed
+
+		const form = findForm(this);
+		if (form && fresh) copyKey(fresh, form); // as a swap would, because another user can have signed in
+		const isEdited = allFieldsOf(this.form).some((field) => isChangedSince(field, this.snapshot));
+		const since = this.#next ? "submit" : isEdited ? "edit" : "nothing";
+		// showRefusal shows no reason beside errors, but the page's alert has those that lack a place.
+		if (fresh && errors.length) this.#alert(reason);
+		return showRefusal(this, { ...answer, fields: errors, status: "refused", key: this.key, since });
+	}
+
+	/** Reports whether a swap or a script has added texts to the page since the request. @param {(string | undefined)[]} texts */
+	#areShown(texts) {
+		const newNodes = textNodes().filter((node) => this.#oldTexts.get(node) !== node.data);
+		const added = withoutSpaces(newNodes.map((node) => node.data).join(""));
+		const wanted = texts.map(withoutSpaces).filter(Boolean);
+		return wanted.length > 0 && wanted.every((text) => added.includes(text));
+	}
+
+	/** @param {string} [text] */
+	#alert(text) {
+		if (text) alert(this, text);
+		return text;
+	}
+}
+
+const withoutSpaces = (text = "") => text.replace(/\s+/g, "");
+
+/** Returns the text nodes of the body. */
+function textNodes() {
+	const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+	const nodes = [];
+	while (walker.nextNode()) nodes.push(/** @type {Text} */ (walker.currentNode));
+	return nodes;
+}
