@@ -35,12 +35,14 @@ const NO_ENTRY = /^_ls_|csrf/i;
 const lastSubmits = new Map();
 /** @type {string | undefined} the id of the form whose button has just got the second click of a double click */
 let doubleClicked;
+let firstClickAt = 0; // the time of its first click, which need not have caused a request
 
 /** @param {number} status */
 export const isAccepted = (status) => status > 0 && status < 400;
 
 /** @param {MouseEvent} event */
-export function noteClick({ target, detail }) {
+export function noteClick({ target, detail, timeStamp }) {
+	if (detail < 2) firstClickAt = timeStamp;
 	const form = detail > 1 && dom(target).closest?.("button,input[type=submit]")?.form;
 	doubleClicked = form ? idOf(form) : undefined;
 }
@@ -59,6 +61,7 @@ export class OrdinarySubmit {
 	 * 500, and may keep that outcome for the key. It stays open if the library cancels its request.
 	 */
 	#state = "open";
+	#startedAt = performance.now();
 	#endedAt = 0;
 	#content;
 	/** @type {OrdinarySubmit | undefined} the form's next submit */
@@ -99,7 +102,7 @@ export class OrdinarySubmit {
 		if (last.#state === "unknown" || (last.#state === "failed" && isEqual)) return true;
 		if (dom(this.form).hasAttribute("data-ls-each-click")) return false;
 		const wasOpen = last.#state === "open" || (!!trigger && trigger.timeStamp < last.#endedAt);
-		return doubleClicked === this.id || (wasOpen && isEqual);
+		return (doubleClicked === this.id && last.#startedAt >= firstClickAt) || (wasOpen && isEqual);
 	}
 
 	/** Takes note of the answer. A refusal such as 429 does not show whether the key is used. @param {number} status */
