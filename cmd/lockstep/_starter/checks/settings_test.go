@@ -5,7 +5,6 @@ package main
 import (
 	"bytes"
 	"context"
-	"log/slog"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -43,6 +42,9 @@ func TestUnsafeSettingsAreRefused(t *testing.T) {
 		{"BASE_URL", "https://site.example/app", "a scheme and a host"},
 		{"BASE_URL", "http://site.example", "must begin with https://"},
 		{"DATABASE_URL", "postgres://db.example/app", "SECRET_KEYS is not set"},
+		{"DATABASE_URL", `"postgres://user:hunter2@db.example/app"`, "DATABASE_URL"}, // docker run --env-file keeps the quotes
+		{"DATABASE_URL", `"postgres://db.example/app"`, "DATABASE_URL"},
+		{"DATABASE_URL", "host=db.example password=hunter2", "DATABASE_URL"},
 		{"SMTP_URL", "", "SMTP_URL is not set"},
 		{"SMTP_URL", "smtp://user:hunter/2@mail.example", "%2F"},
 		{"SMTP_URL", "smtp://user:12#hunter@mail.example", "%23"},
@@ -122,10 +124,7 @@ func (b *syncBuffer) String() string {
 }
 
 func TestDeployedSiteMailsItsOwnAddressAndKeepsSecrets(t *testing.T) {
-	var logged syncBuffer
-	defer slog.SetDefault(slog.Default())
-	slog.SetDefault(slog.New(slog.NewTextHandler(&logged, &slog.HandlerOptions{Level: slog.LevelDebug})))
-
+	logged := captureLog(t)
 	server := startSMTP(t, nil)
 	cfg, err := loadConfig(production(t, map[string]string{"SMTP_URL": "smtp://" + server.address}))
 	must(t, err)

@@ -32,6 +32,10 @@ type delivery struct {
 func startSMTP(t *testing.T, secure *tls.Config) *smtpServer {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
+	return serveSMTP(t, listener, secure)
+}
+
+func serveSMTP(t *testing.T, listener net.Listener, secure *tls.Config) *smtpServer {
 	t.Cleanup(func() { _ = listener.Close() })
 	s := &smtpServer{address: listener.Addr().String(), tls: secure, received: make(chan delivery, 10)}
 	go func() {
@@ -50,6 +54,7 @@ func (s *smtpServer) converse(conn net.Conn) {
 	defer func() { _ = conn.Close() }()
 	text := textproto.NewConn(conn)
 	var d delivery
+	_, d.encrypted = conn.(*tls.Conn)
 	for reply := "220 ready"; text.PrintfLine("%s", reply) == nil; {
 		line, err := text.ReadLine()
 		if err != nil {
@@ -76,7 +81,7 @@ func (s *smtpServer) converse(conn net.Conn) {
 		case "RCPT":
 			d.recipient = argument
 			if strings.Contains(argument, "gone@") {
-				reply = "550 no such user"
+				reply = "550 no such user as gone@example.com"
 			}
 		case "DATA":
 			_ = text.PrintfLine("354 go on")
@@ -100,7 +105,9 @@ func TestSMTPDeliversWithTheLoginOfItsAddress(t *testing.T) {
 	must(t, mailer.send(t.Context(), message{to: "josé@example.com", subject: "Grüße", body: "Schön.\n"}))
 	want(t, "delivery", <-server.received, delivery{login: "\x00me@site.example\x00p/ss", recipient: "TO:<josé@example.com>", body: "Schön.\n"})
 
-	wantError(t, mailer.send(t.Context(), message{to: "gone@example.com", subject: "Hello", body: "Hello"}), "550")
+	err = mailer.send(t.Context(), message{to: "gone@example.com", subject: "Hello", body: "Hello"})
+	wantError(t, err, "no such user")
+	want(t, "the error, which is logged, has the address", strings.Contains(err.Error(), "gone@"), false)
 }
 
 // remoteMailer returns a mailer for smtp://example.com, whose connections all go to the server of the test.
@@ -129,4 +136,26 @@ func TestSMTPToAnotherMachineRequiresTLS(t *testing.T) {
 	wantError(t, remoteMailer(t, secure, nil).send(t.Context(), hello), "certificate")
 	must(t, remoteMailer(t, secure, roots).send(t.Context(), hello))
 	want(t, "delivery", <-secure.received, delivery{login: "\x00me\x00secret", recipient: "TO:<ada@example.com>", body: "Hello\n", encrypted: true})
+}
+
+func TestSMTPSBeginsWithTLS(t *testing.T) {
+	certified := httptest.NewTLSServer(nil) // its certificate is for 127.0.0.1 too
+	defer certified.Close()
+	roots := x509.NewCertPool()
+	roots.AddCert(certified.Certificate())
+	listener, err := tls.Listen("tcp", "127.0.0.1:0", &tls.Config{Certificates: certified.TLS.Certificates})
+	must(t, err)
+	server := serveSMTP(t, listener, nil)
+	hello := message{to: "ada@example.com", subject: "Hello", body: "Hello\n"}
+
+	mailer, err := newSMTPMailer("smtps://me:secret@"+server.address, "hello@site.example")
+	must(t, err)
+	wantError(t, mailer.send(t.Context(), hello), "certificate")
+	must(t, mailer.client.SetTLSConfig(&tls.Config{ServerName: "127.0.0.1", RootCAs: roots}))
+	must(t, mailer.send(t.Context(), hello))
+	want(t, "delivery", <-server.received, delivery{login: "\x00me\x00secret", recipient: "TO:<ada@example.com>", body: "Hello\n", encrypted: true})
+
+	mailer, err = newSMTPMailer("smtps://mail.example", "hello@site.example")
+	must(t, err)
+	want(t, "default port", mailer.client.ServerAddr(), "mail.example:465")
 }

@@ -57,7 +57,13 @@ func runAdmin(ctx context.Context, args []string) (err error) {
 // setAdmin gives a user the dashboard or takes it away, also on open pages.
 func (a *app) setAdmin(ctx context.Context, email string, isAdmin bool) error {
 	var id string
-	err := a.db.QueryRowContext(ctx, `UPDATE users SET admin = $1 WHERE email = $2 RETURNING id`, isAdmin, normalizeEmail(email)).Scan(&id)
+	err := a.transactWithJobs(ctx, func(ctx context.Context, tx *sql.Tx) error {
+		const update = `UPDATE users SET admin = $1 WHERE email = $2 RETURNING id`
+		if err := tx.QueryRowContext(ctx, update, isAdmin, normalizeEmail(email)).Scan(&id); err != nil {
+			return err
+		}
+		return EndPages.Enqueue(ctx, a.rt, OpenPages{UserID: id})
+	})
 	if errors.Is(err, sql.ErrNoRows) {
 		return fmt.Errorf("no user has registered with the address %q", email)
 	}
@@ -65,5 +71,5 @@ func (a *app) setAdmin(ctx context.Context, email string, isAdmin bool) error {
 		return err
 	}
 	slog.Info("changed the right to open the dashboard at /ops", "user", id, "admin", isAdmin)
-	return a.rt.Revoke(ctx, actors.Revocation{Principal: id})
+	return nil
 }

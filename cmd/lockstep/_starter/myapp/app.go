@@ -19,7 +19,7 @@ import (
 var types = []actors.AnyType{Rooms, Notes, OneNote}
 
 // policy has the rules of all features. What has no rule is denied, and the log names the line to add.
-var policy = actors.Rules(slices.Concat(signInRules, linkRules, adminRules, chatRules, noteRules)...)
+var policy = actors.Rules(slices.Concat(signInRules, linkRules, passwordRules, adminRules, chatRules, noteRules)...)
 
 // app holds what handlers and jobs share.
 type app struct {
@@ -44,7 +44,8 @@ func openApp(ctx context.Context, cfg config) (*app, error) {
 		InstallTriggers: true,
 		Jobs: []actors.JobExecutor{
 			SendLink.By(a.sendLink),
-			SendResetNotice.By(a.sendResetNotice),
+			SendPasswordNotice.By(a.sendPasswordNotice),
+			EndPages.By(a.endPages),
 			DeleteExpired.By(a.deleteExpired),
 		},
 	})
@@ -85,6 +86,7 @@ func (a *app) routes() (http.Handler, error) {
 	a.linkRoutes(visitors)
 
 	users := visitors.With(requireUser)
+	a.passwordRoutes(users)
 	a.chatRoutes(users)
 	a.noteRoutes(users)
 	a.adminRoutes(users)

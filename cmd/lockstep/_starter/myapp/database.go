@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"database/sql"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/url"
@@ -15,6 +16,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 	"github.com/jackc/pgx/v5/stdlib"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
@@ -62,6 +64,18 @@ func (db *database) transact(ctx context.Context, work func(*sql.Tx) error) erro
 		return err
 	}
 	return tx.Commit()
+}
+
+// transactWithJobs calls work in a transaction like that of web.Write. Jobs that work enqueues with its context commit with its rows.
+// After a conflict with another transaction, work runs again.
+func (a *app) transactWithJobs(ctx context.Context, work func(context.Context, *sql.Tx) error) error {
+	_, err := a.rt.WriteRows(ctx, store.RowsWrite{
+		SQL: true,
+		Write: func(ctx context.Context, tx any, _ actors.Tx) (json.RawMessage, error) {
+			return json.RawMessage("null"), work(ctx, tx.(*sql.Tx))
+		},
+	})
+	return err
 }
 
 // exec runs one statement with the isolation level of transact.

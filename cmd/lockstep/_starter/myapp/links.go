@@ -12,7 +12,6 @@ import (
 	"net/http"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
@@ -46,15 +45,13 @@ type NewPassword struct {
 }
 
 func (in NewPassword) Validate(p *actors.Problems) {
-	length := utf8.RuneCountInString(normalizePassword(in.Password))
-	p.Check("password", length >= 15, "too_short", "Enter at least 15 characters. A few words make a good password.")
-	p.Check("password", length <= 256, "too_long", "Enter at most 256 characters.")
-	p.Check("password", !strings.EqualFold(in.Password, in.Email), "is_email", "The password must not be your e-mail address.")
+	checkNewPassword(p, in.Password, in.Email)
 }
 
-// Recipient is the input of the jobs. It is stored, and operators can read it, so it must not contain a token.
-type Recipient struct {
-	UserID string `json:"user_id"`
+// LinkOrder is the input of SendLink. It is stored, and operators can read it, so it must not contain a token.
+type LinkOrder struct {
+	UserID          string `json:"user_id"`
+	PasswordVersion int    `json:"password_version"` // when the link was requested
 }
 
 var (
@@ -62,8 +59,7 @@ var (
 	ForgotPassword = views.DefineForm[LinkRequest]("forgot_password")
 	ChoosePassword = views.DefineForm[NewPassword]("choose_password")
 
-	SendLink        = actors.Job[Recipient]("send_link")
-	SendResetNotice = actors.Job[Recipient]("send_reset_notice")
+	SendLink = actors.Job[LinkOrder]("send_link")
 )
 
 var linkRules = []actors.Rule{
@@ -111,18 +107,18 @@ func (a *app) forgotPassword(r *http.Request, tx *sql.Tx, in LinkRequest) error 
 // Each purpose has its own limit, because resets for an unknown address send nothing, and must not keep its owner from registering.
 func (a *app) requestLink(r *http.Request, tx *sql.Tx, purpose, email string) error {
 	ctx := r.Context()
-	limits := []limit{{key: purpose + " for " + email, attempts: 3}}
+	limits := []limit{{name: purpose + " by account", key: email, attempts: 3}}
 	if address := a.config.clientAddress(r); address != "" {
-		limits = append(limits, limit{key: "links from " + address, attempts: 30})
+		limits = append(limits, limit{name: "links by address", key: address, attempts: 30})
 	}
-	if err := countAttempt(ctx, tx, limits); err != nil {
+	if err := a.countAttempt(r, tx, limits); err != nil {
 		return err
 	}
 	acc, err := scanAccount(tx.QueryRowContext(ctx, selectAccount+`WHERE email = $1`, email))
 	if err != nil && !errors.Is(err, sql.ErrNoRows) {
 		return fmt.Errorf("find the account: %w", err)
 	}
-	return SendLink.Enqueue(ctx, a.rt, Recipient{UserID: acc.id})
+	return SendLink.Enqueue(ctx, a.rt, LinkOrder{UserID: acc.id, PasswordVersion: acc.passwordVersion})
 }
 
 func (a *app) showLinkSent(*http.Request) (templ.Component, error) {
@@ -144,25 +140,20 @@ const resetText = `You have an account with this address. Open this link within 
 If you have not asked for it, you can ignore this e-mail. Your password stays as it is.
 `
 
-const noticeText = `The password of your account was changed, and all browsers were signed out.
-
-If that was not you, secure your mailbox, and then choose a new password:
-
-%s
-`
-
 // sendLink makes a token and mails it. Earlier links stay valid, so a stranger's request cannot cancel the one that the user has.
-func (a *app) sendLink(ctx context.Context, job actors.JobCall[Recipient]) error {
-	acc, err := scanAccount(a.db.QueryRowContext(ctx, selectAccount+`WHERE id = $1`, job.In.UserID))
+// If the password has changed while the job waited, it sends nothing.
+func (a *app) sendLink(ctx context.Context, job actors.JobCall[LinkOrder]) error {
+	const find = selectAccount + `WHERE id = $1 AND password_version = $2`
+	acc, err := scanAccount(a.db.QueryRowContext(ctx, find, job.In.UserID, job.In.PasswordVersion))
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil
 	}
 	if err != nil {
 		return fmt.Errorf("find the account: %w", err)
 	}
-	const insert = `INSERT INTO links (token_hash, user_id, expires) VALUES ($1, $2, $3)`
+	const insert = `INSERT INTO links (token_hash, user_id, password_version, expires) VALUES ($1, $2, $3, $4)`
 	token := rand.Text()
-	if err := a.db.exec(ctx, insert, digest(token), acc.id, time.Now().Add(linkLifetime).Unix()); err != nil {
+	if err := a.db.exec(ctx, insert, digest(token), acc.id, acc.passwordVersion, time.Now().Add(linkLifetime).Unix()); err != nil {
 		return fmt.Errorf("store the link: %w", err)
 	}
 	link := a.config.baseURL + "/link?token=" + token
@@ -170,21 +161,6 @@ func (a *app) sendLink(ctx context.Context, job actors.JobCall[Recipient]) error
 		return a.config.mailer.send(ctx, message{to: acc.email, subject: "Welcome to " + appName, body: fmt.Sprintf(welcomeText, link)})
 	}
 	return a.config.mailer.send(ctx, message{to: acc.email, subject: "Your password for " + appName, body: fmt.Sprintf(resetText, link)})
-}
-
-func (a *app) sendResetNotice(ctx context.Context, job actors.JobCall[Recipient]) error {
-	acc, err := scanAccount(a.db.QueryRowContext(ctx, selectAccount+`WHERE id = $1`, job.In.UserID))
-	if errors.Is(err, sql.ErrNoRows) {
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("find the account: %w", err)
-	}
-	return a.config.mailer.send(ctx, message{
-		to:      acc.email,
-		subject: "Your password for " + appName + " was changed",
-		body:    fmt.Sprintf(noticeText, a.config.baseURL+"/forgot-password"),
-	})
 }
 
 // openLink moves the token from the address into a cookie, so that no page has it in its address and no Referer header repeats it.
@@ -197,7 +173,7 @@ func (a *app) openLink(w http.ResponseWriter, r *http.Request) {
 
 // accountOfLink returns the account of the link that the visitor has opened, or errLinkExpired.
 func (a *app) accountOfLink(r *http.Request) (account, error) {
-	const find = selectAccount + `WHERE id = (SELECT user_id FROM links WHERE token_hash = $1 AND expires > $2)`
+	const find = selectAccount + `WHERE (id, password_version) = (SELECT user_id, password_version FROM links WHERE token_hash = $1 AND expires > $2)`
 	acc, err := scanAccount(a.db.QueryRowContext(r.Context(), find, digest(a.cookie(r, linkCookie)), time.Now().Unix()))
 	if errors.Is(err, sql.ErrNoRows) {
 		return account{}, errLinkExpired
@@ -231,63 +207,16 @@ func (a *app) choosePassword(w http.ResponseWriter, r *http.Request, in NewPassw
 		}
 		acc.name = strings.TrimSpace(in.Name)
 	}
-	hash, err := hashPassword(r.Context(), in.Password)
-	if err != nil {
-		return fmt.Errorf("hash the password: %w", err)
-	}
-
-	ctx := context.WithoutCancel(r.Context()) // once the password is stored, the rest must follow
-	err = a.db.transact(ctx, func(tx *sql.Tx) error {
-		return storePassword(ctx, tx, acc, hash)
-	})
+	changed, err := a.setPassword(r, acc, in.Password)
 	if err != nil {
 		return err
 	}
-	acc.passwordVersion++
 	a.setCookie(w, linkCookie, "", -time.Second)
+	if err := a.rememberBrowser(w, r, changed); err != nil {
+		return err
+	}
 	if acc.isNew() {
-		err = a.startSession(ctx, acc)
-	} else {
-		err = a.finishReset(ctx, acc)
+		return a.startSession(r.Context(), changed)
 	}
-	if err != nil {
-		return err
-	}
-	return a.rememberBrowser(w, r, acc)
-}
-
-// storePassword ends all sessions, links and known browsers of the account. If two requests use a link at once, the version stops one.
-func storePassword(ctx context.Context, tx *sql.Tx, acc account, hash string) error {
-	const update = `
-		UPDATE users SET name = $1, password_hash = $2, password_version = password_version + 1
-		WHERE id = $3 AND password_version = $4`
-	result, err := tx.ExecContext(ctx, update, acc.name, hash, acc.id, acc.passwordVersion)
-	if err != nil {
-		return fmt.Errorf("store the password: %w", err)
-	}
-	changed, err := result.RowsAffected()
-	if err != nil {
-		return fmt.Errorf("store the password: %w", err)
-	}
-	if changed == 0 {
-		return errLinkExpired
-	}
-	if _, err := tx.ExecContext(ctx, `DELETE FROM links WHERE user_id = $1`, acc.id); err != nil {
-		return fmt.Errorf("delete the links: %w", err)
-	}
-	if _, err := tx.ExecContext(ctx, `DELETE FROM browsers WHERE user_id = $1`, acc.id); err != nil {
-		return fmt.Errorf("delete the known browsers: %w", err)
-	}
-	return nil
-}
-
-// finishReset ends the user's open pages in all processes, and notifies the user.
-func (a *app) finishReset(ctx context.Context, acc account) error {
-	if err := a.rt.Revoke(ctx, actors.Revocation{Principal: acc.id}); err != nil {
-		return err
-	}
-	if err := SendResetNotice.Enqueue(ctx, a.rt, Recipient{UserID: acc.id}); err != nil {
-		return err
-	}
-	return a.endSession(ctx) // another user may have signed in in this browser
+	return a.endSession(r.Context()) // another user may have signed in in this browser
 }

@@ -52,6 +52,19 @@ func TestLinkWorksOnceAndEndsTheOthers(t *testing.T) {
 	want(t, "other link", s.Visitor().Get(second).Text("h1"), "This link has expired")
 }
 
+func TestJobThatIsLateForAResetSendsNoLink(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	acc, err := scanAccount(s.db.QueryRow(selectAccount))
+	must(t, err)
+	late := actors.JobCall[LinkOrder]{In: LinkOrder{UserID: acc.id, PasswordVersion: acc.passwordVersion}}
+	want(t, "change", tryChange(ada, password, newPassword), "")
+	s.nextMail() // the notice
+
+	must(t, s.sendLink(t.Context(), late))
+	want(t, "e-mails", len(s.mailbox), 0)
+}
+
 func TestLinkIsStoredAsAHashAndExpires(t *testing.T) {
 	s := openSite(t)
 	s.requestLink("/register", "ada@example.com")

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"os"
 	"strconv"
+	"strings"
 
 	"github.com/wneessen/go-mail"
 
@@ -112,12 +113,13 @@ func (s *smtpMailer) send(ctx context.Context, m message) error {
 	msg.SetBodyString(mail.TypeTextPlain, m.body)
 
 	err := s.client.DialAndSendWithContext(ctx, msg)
-	if msg.IsDelivered() {
+	if err == nil || msg.IsDelivered() {
 		return nil // an error at the end of the connection is no reason to send it again
 	}
+	failure := errors.New(strings.ReplaceAll(err.Error(), m.to, "RECIPIENT")) // the error of a job is logged
 	refusal, ok := errors.AsType[*mail.SendError](err)
 	if ok && refusal.Reason == mail.ErrSMTPRcptTo && refusal.ErrorCode() >= 500 {
-		return actors.Permanent(err) // the server will never accept this recipient
+		return actors.Permanent(failure) // the server will never accept this recipient
 	}
-	return err
+	return failure
 }

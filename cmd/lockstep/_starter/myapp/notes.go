@@ -5,7 +5,11 @@ import (
 	"crypto/rand"
 	"database/sql"
 	"errors"
+	"fmt"
+	"math"
 	"net/http"
+	"net/url"
+	"strconv"
 	"time"
 
 	"github.com/a-h/templ"
@@ -16,6 +20,8 @@ import (
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
+
+const notesPerPage = 100
 
 // Note is a row of the table notes, and the input of its forms.
 type Note struct {
@@ -33,6 +39,23 @@ type NoteKey struct {
 	ID    string `json:"id"`
 }
 
+// NoteCursor names a page of a user's notes by its first note. Unlike a page's number, it stays right when notes are added or deleted.
+type NoteCursor struct {
+	Owner   string `json:"owner"`
+	Created int64  `json:"created"` // 0 for the page with the newest notes
+	ID      string `json:"id"`
+}
+
+func (c NoteCursor) isFirst() bool {
+	return c.Created == 0
+}
+
+// NotePage is the result of Notes.
+type NotePage struct {
+	Notes []Note // the newest first
+	Older string // the address of the next page, or ""
+}
+
 var (
 	// A live query is read again when any program changes rows of the owner.
 	Notes   = livequery.New("notes", listNotes, "notes").Key("notes", "owner")
@@ -44,7 +67,9 @@ var (
 )
 
 var noteRules = []actors.Rule{
-	Notes.Readers(isOwner),
+	Notes.Readers(func(ctx context.Context, from NoteCursor) error {
+		return isOwner(ctx, from.Owner)
+	}),
 	OneNote.Readers(func(ctx context.Context, key NoteKey) error {
 		return isOwner(ctx, key.Owner)
 	}),
@@ -57,17 +82,12 @@ func isOwner(ctx context.Context, owner string) error {
 	return actors.AllowIf(isSignedIn(ctx) && owner == userOf(ctx).ID)
 }
 
-// anyUser is the rule of a form whose handler changes only the rows of the user who sends it.
-func anyUser[In any](r *http.Request, _ In) error {
-	return actors.AllowIf(isSignedIn(r.Context()))
-}
-
 func (a *app) noteRoutes(r chi.Router) {
 	const notePath = "/notes/{id:[A-Za-z0-9_-]+}"
-	r.Get("/notes", a.live.Page(web.Show(notesPage)))
+	r.Get("/notes", a.live.Page(showNotes))
 	r.Post("/notes", web.WriteCommand(a.live, AddNote, insertNote, web.Answer{
 		Stay:  true,
-		Again: web.Show(notesPage),
+		Again: showNotes,
 	}))
 	r.Get(notePath, a.live.Page(showNote))
 	r.Post(notePath, web.WriteCommand(a.live, EditNote, updateNote, web.Answer{
@@ -85,27 +105,53 @@ func noteKeyOf(r *http.Request) NoteKey {
 	return NoteKey{Owner: userOf(r.Context()).ID, ID: r.PathValue("id")}
 }
 
+func showNotes(r *http.Request) (templ.Component, error) {
+	from := NoteCursor{Owner: userOf(r.Context()).ID}
+	query := r.URL.Query()
+	if query.Has("created") {
+		created, err := strconv.ParseInt(query.Get("created"), 10, 64)
+		if err != nil {
+			return nil, actors.ErrNotFound
+		}
+		from.Created = created
+		from.ID = query.Get("id")
+	}
+	return notesPage(from), nil
+}
+
 func showNote(r *http.Request) (templ.Component, error) {
 	return notePage(noteKeyOf(r)), nil
 }
 
-func listNotes(ctx context.Context, tx *sql.Tx, owner string) ([]Note, error) {
-	const list = `SELECT id, text FROM notes WHERE owner = $1 ORDER BY created DESC LIMIT 100`
-	rows, err := tx.QueryContext(ctx, list, owner)
+// listNotes reads one note more than a page has, because the next page begins with it.
+func listNotes(ctx context.Context, tx *sql.Tx, from NoteCursor) (NotePage, error) {
+	const list = `
+		SELECT created, id, text FROM notes
+		WHERE owner = $1 AND (created, id) <= ($2, $3)
+		ORDER BY created DESC, id DESC LIMIT $4`
+	if from.isFirst() {
+		from.Created = math.MaxInt64
+	}
+	rows, err := tx.QueryContext(ctx, list, from.Owner, from.Created, from.ID, notesPerPage+1)
 	if err != nil {
-		return nil, err
+		return NotePage{}, err
 	}
 	defer func() { _ = rows.Close() }() // rows.Err reports the errors
 
-	var notes []Note
+	var page NotePage
 	for rows.Next() {
+		var created int64
 		var note Note
-		if err := rows.Scan(&note.ID, &note.Text); err != nil {
-			return nil, err
+		if err := rows.Scan(&created, &note.ID, &note.Text); err != nil {
+			return NotePage{}, err
 		}
-		notes = append(notes, note)
+		if len(page.Notes) < notesPerPage {
+			page.Notes = append(page.Notes, note)
+		} else {
+			page.Older = fmt.Sprintf("/notes?created=%d&id=%s", created, url.QueryEscape(note.ID))
+		}
 	}
-	return notes, rows.Err()
+	return page, rows.Err()
 }
 
 // readNote returns sql.ErrNoRows for a missing note, which gives a page the status 404.

@@ -62,7 +62,33 @@ func TestNoteIsOnlyForItsOwner(t *testing.T) {
 	s.post(ben, path+"/delete", `{}`)
 	want(t, "notes after ben's delete", s.count("notes"), 1)
 
-	request := actors.Request{Type: Notes.Name(), Input: "ada"}
+	request := actors.Request{Type: Notes.Name(), Input: NoteCursor{Owner: "ada"}}
 	want(t, "the policy allows the owner", policy.Subscribe(withUser(t.Context(), User{ID: "ada"}), request) == nil, true)
 	want(t, "the policy allows another", policy.Subscribe(withUser(t.Context(), User{ID: "ben"}), request) == nil, false)
+}
+
+func TestOlderNotesAreOnFurtherPages(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	// All of them have the same time, as after an import.
+	s.exec(`
+		WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < 200)
+		INSERT INTO notes (id, owner, created, text) SELECT 'id' || n, users.id, 1, 'Note ' || n FROM numbers, users`)
+	page := ada.Get("/notes")
+	page.Form("main form").Fill("text", "The newest").Submit()
+	page.WaitText("li:first-child span", "The newest")
+
+	seen := map[string]bool{}
+	for _, size := range []int{100, 100, 1} {
+		notes := page.Find("li")
+		want(t, "notes on the page", len(notes), size)
+		for _, note := range notes {
+			seen[note.Attr("id")] = true
+		}
+		if older := page.Find("a[rel=next]"); len(older) > 0 {
+			page.Goto(older[0].Attr("href"))
+		}
+	}
+	want(t, "different notes", len(seen), 201)
+	want(t, "links after the last page", len(page.Find("a[rel=next]")), 0)
 }

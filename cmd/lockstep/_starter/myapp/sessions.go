@@ -21,10 +21,11 @@ const sessionLifetime = 14 * 24 * time.Hour
 // User is the sender of a request. It is zero for a visitor who has not signed in.
 type User struct {
 	ID    string
+	Email string
 	Name  string
 	Admin bool
 
-	Session        string // identifies this sign-in, and is no secret
+	Session        string // the hash of the session's token, which is no secret
 	SessionExpires time.Time
 }
 
@@ -47,6 +48,11 @@ func isSignedIn(ctx context.Context) bool {
 func identify(r *http.Request) web.Identity {
 	user := userOf(r.Context())
 	return web.Identity{Principal: user.ID, Session: user.Session, Expires: user.SessionExpires}
+}
+
+// anyUser is the rule of a form whose handler changes only the rows of the user who sends it.
+func anyUser[In any](r *http.Request, _ In) error {
+	return actors.AllowIf(isSignedIn(r.Context()))
 }
 
 // requireUser sends visitors to the sign-in page, and from there back. It is a convenience: the rules protect the data.
@@ -77,7 +83,6 @@ type sessions struct {
 func newSessions(db *database, cfg config) *sessions {
 	manager := scs.New()
 	manager.Store = sessionStore{db}
-	manager.HashTokenInStore = true
 	manager.Lifetime = sessionLifetime
 	manager.Cookie.Name = cfg.cookieName("session")
 	manager.Cookie.Secure = cfg.isHTTPS()
@@ -110,9 +115,9 @@ func (s *sessions) findUser(ctx context.Context) (User, error) {
 	if id == "" {
 		return User{}, nil
 	}
-	const find = `SELECT name, admin FROM users WHERE id = $1 AND password_version = $2`
+	const find = `SELECT email, name, admin FROM users WHERE id = $1 AND password_version = $2`
 	user := User{ID: id, Session: digest(s.Token(ctx)), SessionExpires: s.Deadline(ctx)}
-	err := s.db.QueryRowContext(ctx, find, id, s.GetInt(ctx, "password_version")).Scan(&user.Name, &user.Admin)
+	err := s.db.QueryRowContext(ctx, find, id, s.GetInt(ctx, "password_version")).Scan(&user.Email, &user.Name, &user.Admin)
 	if errors.Is(err, sql.ErrNoRows) {
 		return User{}, nil
 	}
@@ -132,28 +137,51 @@ func (a *app) startSession(ctx context.Context, acc account) error {
 	return nil
 }
 
-// endSession deletes the visitor's session, and ends its open pages in all processes.
+// endSession ends the visitor's session and its open pages.
 func (a *app) endSession(ctx context.Context) error {
 	ctx = context.WithoutCancel(ctx) // also if the visitor does not wait for the answer
-	if err := a.sessions.Destroy(ctx); err != nil {
-		return fmt.Errorf("delete the session: %w", err)
+	if session := userOf(ctx).Session; session != "" {
+		err := a.transactWithJobs(ctx, func(ctx context.Context, tx *sql.Tx) error {
+			if _, err := tx.ExecContext(ctx, expireSession, session); err != nil {
+				return err
+			}
+			return EndPages.Enqueue(ctx, a.rt, OpenPages{Session: session})
+		})
+		if err != nil {
+			return fmt.Errorf("end the session: %w", err)
+		}
 	}
-	if !isSignedIn(ctx) {
-		return nil
-	}
-	return a.rt.Revoke(ctx, actors.Revocation{Session: userOf(ctx).Session})
+	return a.sessions.Destroy(ctx)
 }
 
-// sessionStore keeps the sessions of scs in SQLite or PostgreSQL. It gets the hashes of their tokens.
+// OpenPages names the open pages of a user, or those of one session.
+type OpenPages struct {
+	UserID  string `json:"user_id"`
+	Session string `json:"session"`
+}
+
+// EndPages makes open pages connect again, so that they lose the rights that their user has lost. Enqueue it in the transaction that
+// takes a right away.
+var EndPages = actors.Job[OpenPages]("end_pages")
+
+func (a *app) endPages(ctx context.Context, job actors.JobCall[OpenPages]) error {
+	return a.rt.Revoke(ctx, actors.Revocation{Principal: job.In.UserID, Session: job.In.Session})
+}
+
+// expireSession keeps the row until the next cleanup. Otherwise a slow request that changes the session would create it again.
+const expireSession = `UPDATE sessions SET expires = 0 WHERE token_hash = $1`
+
+// sessionStore keeps the sessions of scs in SQLite or PostgreSQL, under the hashes of their tokens.
 type sessionStore struct {
 	db *database
 }
 
 var _ scs.CtxStore = sessionStore{}
 
-func (s sessionStore) FindCtx(ctx context.Context, hash string) ([]byte, bool, error) {
+func (s sessionStore) FindCtx(ctx context.Context, token string) ([]byte, bool, error) {
+	const find = `SELECT data FROM sessions WHERE token_hash = $1 AND expires > $2`
 	var data []byte
-	err := s.db.QueryRowContext(ctx, `SELECT data FROM sessions WHERE token_hash = $1 AND expires > $2`, hash, time.Now().Unix()).Scan(&data)
+	err := s.db.QueryRowContext(ctx, find, digest(token), time.Now().Unix()).Scan(&data)
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil, false, nil
 	}
@@ -163,27 +191,27 @@ func (s sessionStore) FindCtx(ctx context.Context, hash string) ([]byte, bool, e
 	return data, true, nil
 }
 
-func (s sessionStore) CommitCtx(ctx context.Context, hash string, data []byte, expires time.Time) error {
+func (s sessionStore) CommitCtx(ctx context.Context, token string, data []byte, expires time.Time) error {
 	const save = `
 		INSERT INTO sessions (token_hash, data, expires) VALUES ($1, $2, $3)
-		ON CONFLICT (token_hash) DO UPDATE SET data = excluded.data, expires = excluded.expires`
-	return s.db.exec(ctx, save, hash, data, expires.Unix())
+		ON CONFLICT (token_hash) DO UPDATE SET data = excluded.data, expires = excluded.expires WHERE sessions.expires > 0`
+	return s.db.exec(ctx, save, digest(token), data, expires.Unix())
 }
 
-func (s sessionStore) DeleteCtx(ctx context.Context, hash string) error {
-	return s.db.exec(ctx, `DELETE FROM sessions WHERE token_hash = $1`, hash)
+func (s sessionStore) DeleteCtx(ctx context.Context, token string) error {
+	return s.db.exec(ctx, expireSession, digest(token))
 }
 
 // scs requires these three methods too, but calls those with a context.
 
-func (s sessionStore) Find(hash string) ([]byte, bool, error) {
-	return s.FindCtx(context.Background(), hash)
+func (s sessionStore) Find(token string) ([]byte, bool, error) {
+	return s.FindCtx(context.Background(), token)
 }
 
-func (s sessionStore) Commit(hash string, data []byte, expires time.Time) error {
-	return s.CommitCtx(context.Background(), hash, data, expires)
+func (s sessionStore) Commit(token string, data []byte, expires time.Time) error {
+	return s.CommitCtx(context.Background(), token, data, expires)
 }
 
-func (s sessionStore) Delete(hash string) error {
-	return s.DeleteCtx(context.Background(), hash)
+func (s sessionStore) Delete(token string) error {
+	return s.DeleteCtx(context.Background(), token)
 }

@@ -6,6 +6,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net/http"
 	"net/url"
 	"strings"
@@ -81,31 +82,19 @@ func (a *app) signIn(w http.ResponseWriter, r *http.Request, in Credentials) err
 	if err != nil {
 		return err
 	}
-	err = a.db.transact(ctx, func(tx *sql.Tx) error {
-		return countAttempt(ctx, tx, limits)
-	})
-	if err != nil {
-		return err
-	}
-
 	acc, err := scanAccount(a.db.QueryRowContext(ctx, selectAccount+`WHERE email = $1`, email))
 	if err != nil && !errors.Is(err, sql.ErrNoRows) {
 		return fmt.Errorf("find the account: %w", err)
 	}
-	correct, err := acc.hasPassword(ctx, in.Password)
+	correct, err := a.guessPassword(r, acc, in.Password, limits)
 	if err != nil {
-		return fmt.Errorf("check the password: %w", err)
+		return err
 	}
 	if !correct {
 		return actors.RejectField("password", "wrong", "The e-mail address or the password is wrong.")
 	}
 
-	err = a.db.transact(ctx, func(tx *sql.Tx) error {
-		return refundAttempt(ctx, tx, limits)
-	})
-	if err != nil {
-		return err
-	}
+	slog.Info("signed in", "user", acc.id, "address", a.config.clientAddress(r))
 	if err := a.rememberBrowser(w, r, acc); err != nil {
 		return err
 	}
@@ -114,6 +103,33 @@ func (a *app) signIn(w http.ResponseWriter, r *http.Request, in Credentials) err
 
 func (a *app) signOut(_ http.ResponseWriter, r *http.Request, _ actors.None) error {
 	return a.endSession(r.Context())
+}
+
+// guessPassword reports whether a password is the account's. A wrong one counts against the limits, and is logged. The log has the id of
+// the account and not what was typed, because people type passwords into the wrong field.
+func (a *app) guessPassword(r *http.Request, acc account, password string, limits []limit) (bool, error) {
+	ctx := r.Context()
+	err := a.db.transact(ctx, func(tx *sql.Tx) error {
+		return a.countAttempt(r, tx, limits)
+	})
+	if err != nil {
+		return false, err
+	}
+	correct, err := acc.hasPassword(ctx, password)
+	if err != nil {
+		return false, fmt.Errorf("check the password: %w", err)
+	}
+	if !correct {
+		slog.Warn("wrong password", "user", acc.id, "address", a.config.clientAddress(r))
+		return false, nil
+	}
+	err = a.db.transact(ctx, func(tx *sql.Tx) error {
+		return refundAttempt(ctx, tx, limits)
+	})
+	if err != nil {
+		return false, err
+	}
+	return true, nil
 }
 
 // guessLimits returns the limits on wrong passwords. They cannot lock a user out: one stranger uses up only the limits of their own
@@ -126,13 +142,13 @@ func (a *app) guessLimits(r *http.Request, email string) ([]limit, error) {
 		return nil, err
 	}
 	if known {
-		return []limit{{key: "guesses in browser " + browser, attempts: 10}}, nil
+		return []limit{{name: "guesses by browser", key: browser, attempts: 10}}, nil
 	}
-	limits := []limit{{key: "guesses for " + email, attempts: 50}}
+	limits := []limit{{name: "guesses by account", key: email, attempts: 50}}
 	if address := a.config.clientAddress(r); address != "" {
 		limits = append(limits,
-			limit{key: "guesses from " + address + " for " + email, attempts: 10},
-			limit{key: "guesses from " + address, attempts: 100},
+			limit{name: "guesses by address and account", key: address + " " + email, attempts: 10},
+			limit{name: "guesses by address", key: address, attempts: 100},
 		)
 	}
 	return limits, nil
@@ -140,7 +156,8 @@ func (a *app) guessLimits(r *http.Request, email string) ([]limit, error) {
 
 func (a *app) isKnownBrowser(ctx context.Context, token, email string) (bool, error) {
 	const find = `
-		SELECT count(*) > 0 FROM browsers JOIN users ON users.id = browsers.user_id
+		SELECT count(*) > 0 FROM browsers
+		JOIN users ON users.id = browsers.user_id AND users.password_version = browsers.password_version
 		WHERE token_hash = $1 AND email = $2 AND expires > $3`
 	var known bool
 	if err := a.db.QueryRowContext(ctx, find, digest(token), email, time.Now().Unix()).Scan(&known); err != nil {
@@ -155,9 +172,9 @@ func (a *app) rememberBrowser(w http.ResponseWriter, r *http.Request, acc accoun
 	if err := a.db.exec(ctx, `DELETE FROM browsers WHERE token_hash = $1`, digest(a.cookie(r, browserCookie))); err != nil {
 		return fmt.Errorf("delete the browser's previous token: %w", err)
 	}
-	const insert = `INSERT INTO browsers (token_hash, user_id, expires) VALUES ($1, $2, $3)`
+	const insert = `INSERT INTO browsers (token_hash, user_id, password_version, expires) VALUES ($1, $2, $3, $4)`
 	token := rand.Text()
-	if err := a.db.exec(ctx, insert, digest(token), acc.id, time.Now().Add(browserLifetime).Unix()); err != nil {
+	if err := a.db.exec(ctx, insert, digest(token), acc.id, acc.passwordVersion, time.Now().Add(browserLifetime).Unix()); err != nil {
 		return fmt.Errorf("remember the browser: %w", err)
 	}
 	a.setCookie(w, browserCookie, token, browserLifetime)

@@ -86,7 +86,7 @@ func TestSignOutEndsOpenPages(t *testing.T) {
 	ada.Get("/").Form("header form").Submit()
 	otherWindow.Wait(endedPage)
 	want(t, "page", ada.Get("/").URL(), "/sign-in")
-	want(t, "sessions", s.count("sessions"), 0)
+	want(t, "sessions", s.count("sessions WHERE expires > 0"), 0)
 }
 
 func TestSessionExpires(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+	"log/slog"
 	"net/http"
 	"time"
 
@@ -15,13 +16,18 @@ const attemptWindow = 15 * time.Minute
 
 // limit allows a number of attempts with one key in each attemptWindow.
 type limit struct {
-	key      string
+	name     string // for the log
+	key      string // such as an e-mail address; it is not logged
 	attempts int
+}
+
+func (l limit) hash() string {
+	return digest(l.name + " " + l.key)
 }
 
 // countAttempt counts an attempt against each limit. If one is used up, it returns an error for the visitor. The caller then rolls the
 // transaction back, so a refused attempt does not use up the other limits.
-func countAttempt(ctx context.Context, tx *sql.Tx, limits []limit) error {
+func (a *app) countAttempt(r *http.Request, tx *sql.Tx, limits []limit) error {
 	const increase = `
 		INSERT INTO attempts (key_hash, count, expires) VALUES ($1, 1, $3)
 		ON CONFLICT (key_hash) DO UPDATE SET
@@ -31,11 +37,12 @@ func countAttempt(ctx context.Context, tx *sql.Tx, limits []limit) error {
 	now := time.Now()
 	for _, l := range limits {
 		var count int
-		err := tx.QueryRowContext(ctx, increase, digest(l.key), now.Unix(), now.Add(attemptWindow).Unix()).Scan(&count)
+		err := tx.QueryRowContext(r.Context(), increase, l.hash(), now.Unix(), now.Add(attemptWindow).Unix()).Scan(&count)
 		if err != nil {
 			return fmt.Errorf("count an attempt: %w", err)
 		}
 		if count > l.attempts {
+			slog.Warn("too many attempts", "limit", l.name, "address", a.config.clientAddress(r))
 			text := fmt.Sprintf("Too many attempts. Try again in %.0f minutes.", attemptWindow.Minutes())
 			return web.Fail(http.StatusTooManyRequests, "attempts", text)
 		}
@@ -46,7 +53,7 @@ func countAttempt(ctx context.Context, tx *sql.Tx, limits []limit) error {
 // refundAttempt takes back an attempt that has succeeded. Attempts are counted in advance, so that concurrent ones cannot exceed a limit.
 func refundAttempt(ctx context.Context, tx *sql.Tx, limits []limit) error {
 	for _, l := range limits {
-		_, err := tx.ExecContext(ctx, `UPDATE attempts SET count = count - 1 WHERE key_hash = $1 AND count > 0`, digest(l.key))
+		_, err := tx.ExecContext(ctx, `UPDATE attempts SET count = count - 1 WHERE key_hash = $1 AND count > 0`, l.hash())
 		if err != nil {
 			return fmt.Errorf("refund an attempt: %w", err)
 		}

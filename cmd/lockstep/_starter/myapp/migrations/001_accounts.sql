@@ -7,7 +7,7 @@ CREATE TABLE users (
 	email            text NOT NULL UNIQUE,       -- as normalizeEmail returns it
 	name             text NOT NULL DEFAULT '',   -- what other users see
 	password_hash    text NOT NULL DEFAULT '',   -- empty until the user has used a link from an e-mail
-	password_version integer NOT NULL DEFAULT 0, -- a session is valid only for the version with which it began
+	password_version integer NOT NULL DEFAULT 0, -- sessions, links and known browsers are valid for one version
 	admin            boolean NOT NULL DEFAULT false,
 	created          bigint NOT NULL
 );
@@ -21,17 +21,19 @@ CREATE TABLE sessions (
 
 -- Links in e-mails, with which a user chooses a password.
 CREATE TABLE links (
-	token_hash text PRIMARY KEY,
-	user_id    text NOT NULL REFERENCES users ON DELETE CASCADE,
-	expires    bigint NOT NULL
+	token_hash       text PRIMARY KEY,
+	user_id          text NOT NULL REFERENCES users ON DELETE CASCADE,
+	password_version integer NOT NULL,
+	expires          bigint NOT NULL
 );
 CREATE INDEX links_by_user ON links (user_id);
 
 -- Browsers in which a user has signed in. The wrong guesses of strangers do not count against them.
 CREATE TABLE browsers (
-	token_hash text PRIMARY KEY,
-	user_id    text NOT NULL REFERENCES users ON DELETE CASCADE,
-	expires    bigint NOT NULL
+	token_hash       text PRIMARY KEY,
+	user_id          text NOT NULL REFERENCES users ON DELETE CASCADE,
+	password_version integer NOT NULL,
+	expires          bigint NOT NULL
 );
 CREATE INDEX browsers_by_user ON browsers (user_id);
 

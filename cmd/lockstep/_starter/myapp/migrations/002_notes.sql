@@ -5,4 +5,4 @@ CREATE TABLE notes (
 	created bigint NOT NULL, -- Unix microseconds
 	text    text NOT NULL
 );
-CREATE INDEX notes_by_owner ON notes (owner, created);
+CREATE INDEX notes_by_owner ON notes (owner, created, id);

@@ -1,0 +1,136 @@
+package main
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"strings"
+	"testing"
+	"time"
+)
+
+// captureLog collects the log until the test ends.
+func captureLog(t *testing.T) *syncBuffer {
+	var logged syncBuffer
+	before := slog.Default()
+	t.Cleanup(func() { slog.SetDefault(before) })
+	slog.SetDefault(slog.New(slog.NewTextHandler(&logged, &slog.HandlerOptions{Level: slog.LevelDebug})))
+	return &logged
+}
+
+// Revoke fails while its table is away, which stands for a crash after the commit. The open page is in another process.
+func TestPagesEndAlthoughRevokeFailsAtFirst(t *testing.T) {
+	for _, cause := range []string{"reset", "sign-out"} {
+		t.Run(cause, func(t *testing.T) {
+			address := emptyDatabase(t)
+			s := openSiteOn(t, address)
+			ada := s.user("ada")
+			s.requestLink("/forgot-password", "ada@example.com")
+			link := s.nextLink()
+
+			other := openSiteOn(t, address)
+			sameBrowser := other.Visitor()
+			here, err := url.Parse(s.URL("/"))
+			must(t, err)
+			there, err := url.Parse(other.URL("/"))
+			must(t, err)
+			sameBrowser.Client().Jar.SetCookies(there, ada.Client().Jar.Cookies(here))
+			openPage := sameBrowser.Get("/notes")
+			want(t, "page", openPage.URL(), "/notes")
+
+			s.exec(`ALTER TABLE lockstep_revocations RENAME TO away`)
+			if cause == "reset" {
+				form := s.Visitor().Load(link).Form("main form")
+				want(t, "next page", form.Fill("password", newPassword).Submit().Next, "/sign-in")
+			} else {
+				want(t, "status", s.post(ada, "/sign-out", `{}`), http.StatusOK)
+			}
+			s.exec(`ALTER TABLE away RENAME TO lockstep_revocations`)
+			openPage.Wait(endedPage)
+			if cause == "reset" {
+				select {
+				case <-s.mailbox:
+				case <-other.mailbox:
+				case <-time.After(time.Minute):
+					t.Error("the user got no notice")
+				}
+			}
+		})
+	}
+}
+
+func TestSlowRequestDoesNotUndoASignOut(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	address, err := url.Parse(s.URL("/"))
+	must(t, err)
+	cookies := ada.Client().Jar.Cookies(address)
+	r := httptest.NewRequest(http.MethodGet, "/", nil)
+	for _, cookie := range cookies {
+		r.AddCookie(cookie)
+	}
+	slow := http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		s.post(ada, "/sign-out", `{}`)
+		s.sessions.Put(r.Context(), "theme", "dark")
+	})
+	s.sessions.LoadAndSave(slow).ServeHTTP(httptest.NewRecorder(), r)
+
+	ada.Client().Jar.SetCookies(address, cookies) // as the slow request's answer does
+	want(t, "page", ada.Get("/").URL(), "/sign-in")
+}
+
+// A sign-in that has checked the old password may finish after the reset.
+func TestBrowserOfAnEarlierPasswordIsNotKnown(t *testing.T) {
+	s := openSite(t)
+	s.user("ada")
+	before, err := scanAccount(s.db.QueryRow(selectAccount))
+	must(t, err)
+	s.requestLink("/forgot-password", "ada@example.com")
+	s.Visitor().Get(s.nextLink()).Form("main form").Fill("password", newPassword).Submit()
+
+	w := httptest.NewRecorder()
+	must(t, s.rememberBrowser(w, httptest.NewRequest(http.MethodPost, "/", nil), before))
+	known, err := s.isKnownBrowser(context.Background(), w.Result().Cookies()[0].Value, before.email)
+	must(t, err)
+	want(t, "known", known, false)
+}
+
+func TestLogHasFailedSignInsAndLimitsButNothingTyped(t *testing.T) {
+	logged := captureLog(t)
+	s := openSite(t)
+	s.user("ada")
+	acc, err := scanAccount(s.db.QueryRow(selectAccount))
+	must(t, err)
+	stranger := s.from("203.0.113.1")
+	trySignIn(stranger, "typed@example.com", "typed password")
+	for range 11 {
+		trySignIn(stranger, "ada@example.com", "typed password")
+	}
+	for range 4 {
+		s.requestLink("/forgot-password", "typed@example.com")
+	}
+	trySignIn(s.from("203.0.113.2"), "ada@example.com", password)
+
+	for line, times := range map[string]int{
+		`WARN msg="wrong password" user="" address=203.0.113.1`:                                   1,
+		`WARN msg="wrong password" user=` + acc.id + ` address=203.0.113.1`:                       10,
+		`WARN msg="too many attempts" limit="guesses by address and account" address=203.0.113.1`: 1,
+		`WARN msg="too many attempts" limit="resets by account"`:                                  1,
+		`INFO msg="signed in" user=` + acc.id + ` address=203.0.113.2`:                            1,
+		`INFO msg="stored a password" user=` + acc.id:                                             1,
+		"typed":        0,
+		"@example.com": 0,
+		password:       0,
+	} {
+		want(t, line, strings.Count(logged.String(), line), times)
+	}
+}
+
+func TestRefusedFormDoesNotSendAPasswordBack(t *testing.T) {
+	ada := openSite(t).user("ada")
+	ada.Load("/sign-in").Form("main form").Fill("email", "ada@example.com").Fill("password", "typed-secret").Submit()
+	ada.Load("/change-password").Form("main form").Fill("current", "typed-secret").Fill("password", "another-typed-secret").Submit()
+	want(t, "a page has a password", strings.Contains(ada.Received(), "typed-secret"), false)
+}

@@ -1,0 +1,49 @@
+package main
+
+import (
+	"testing"
+
+	"github.com/lockstep-go/lockstep/web/webtest"
+)
+
+// tryChange returns the errors that the browser shows after changing the password, or "".
+func tryChange(browser *webtest.Visitor, current, next string) string {
+	form := browser.Get("/change-password").Form("main form")
+	if form.Fill("current", current).Fill("password", next).Submit().Next == "/" {
+		return ""
+	}
+	return form.Errors()["current"] + form.Errors()["password"] + form.Alert()
+}
+
+func TestChangeOfPasswordEndsOtherSessionsAndLinks(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	thief := s.Visitor()
+	trySignIn(thief, "ada@example.com", password)
+	openPage := thief.Get("/notes")
+	s.requestLink("/forgot-password", "ada@example.com")
+	link := s.nextLink()
+
+	want(t, "change", tryChange(ada, password, newPassword), "")
+	want(t, "this session", ada.Get("/").URL(), "/")
+	openPage.Wait(endedPage)
+	want(t, "other session", thief.Get("/").URL(), "/sign-in")
+	want(t, "link", s.Visitor().Get(link).Text("h1"), "This link has expired")
+	want(t, "notice", s.nextMail().subject, "Your password for "+appName+" was changed")
+	want(t, "old password", trySignIn(s.Visitor(), "ada@example.com", password), wrongPassword)
+	want(t, "new password", trySignIn(s.Visitor(), "ada@example.com", newPassword), "")
+}
+
+func TestStolenSessionCannotGuessThePassword(t *testing.T) {
+	s := openSite(t)
+	thief := s.user("ada")
+	for range 10 {
+		want(t, "guess", tryChange(thief, "guess", newPassword), "This password is wrong.")
+	}
+	want(t, "eleventh guess", tryChange(thief, password, newPassword), tooMany)
+
+	ada := s.Visitor()
+	want(t, "sign-in", trySignIn(ada, "ada@example.com", password), "")
+	want(t, "short password", tryChange(ada, password, "short"), "Enter at least 15 characters. A few words make a good password.")
+	want(t, "change in another session", tryChange(ada, password, newPassword), "")
+}
