@@ -117,7 +117,7 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 	s.run("go test -c -o bin/tests && bin/tests")
 	t.Run("PostgreSQL", func(t *testing.T) {
 		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
-		s.run("bin/tests")
+		s.runWithoutSkips("bin/tests -test.v")
 	})
 }
 
@@ -138,7 +138,7 @@ func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 	s.run("go test -c -o bin/tests && bin/tests")
 	t.Run("PostgreSQL", func(t *testing.T) {
 		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
-		s.run("bin/tests -test.run PostgreSQL")
+		s.runWithoutSkips("bin/tests -test.v -test.run PostgreSQL")
 	})
 }
 
@@ -216,6 +216,14 @@ func (s *shell) run(script string) string {
 		s.t.Fatalf("%s: %v\n%s", script, err, out)
 	}
 	return string(out)
+}
+
+// runWithoutSkips runs verbose tests. At least one must pass, and none may be skipped.
+func (s *shell) runWithoutSkips(script string) {
+	s.t.Helper()
+	if out := s.run(script); strings.Contains(out, "--- SKIP") || !strings.Contains(out, "--- PASS") {
+		s.t.Errorf("%s has skipped tests:\n%s", script, out)
+	}
 }
 
 // commitCheckout returns a repository with one commit, which has the files of the checkout as they are.

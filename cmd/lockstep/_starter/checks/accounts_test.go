@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -133,4 +134,18 @@ func TestRefusedFormDoesNotSendAPasswordBack(t *testing.T) {
 	ada.Load("/sign-in").Form("main form").Fill("email", "ada@example.com").Fill("password", "typed-secret").Submit()
 	ada.Load("/change-password").Form("main form").Fill("current", "typed-secret").Fill("password", "another-typed-secret").Submit()
 	want(t, "a page has a password", strings.Contains(ada.Received(), "typed-secret"), false)
+}
+
+func TestStyleSheetHidesNotesWhenAnotherUserSignsIn(t *testing.T) {
+	sheet, err := assets.ReadFile("assets/app.css")
+	must(t, err)
+	hidden := regexp.MustCompile(`\*/\n([^{/]*data-ls-status[^{]*) \{\s*display: none`).FindSubmatch(sheet)[1]
+
+	s := openSite(t)
+	s.user("ben")
+	shared := s.user("ada")
+	editor := shared.Get(addNote(shared, "Buy a present for Ben"))
+	want(t, "hidden at first", len(editor.Find(string(hidden))), 0)
+	trySignIn(shared, "ben@example.com", password)
+	editor.Wait(string(hidden))
 }

@@ -92,8 +92,12 @@ func TestSignOutEndsOpenPages(t *testing.T) {
 func TestSessionExpires(t *testing.T) {
 	s := openSite(t)
 	ada := s.user("ada")
+	openPage := ada.Get("/")
 	s.exec(`UPDATE sessions SET expires = expires - 14*24*3600`)
 	want(t, "page", ada.Get("/").URL(), "/sign-in")
+
+	openPage.Form("header form").Submit()
+	want(t, "page after signing out", openPage.URL(), "/sign-in")
 }
 
 func TestEmailAddressHasOneSpelling(t *testing.T) {
