@@ -191,6 +191,15 @@ func TestOnlyAdminsGetTheDashboard(t *testing.T) {
 	want(t, "after revoke", s.get(ada, "/ops/").StatusCode, http.StatusForbidden)
 }
 
+// An open page whose socket is refused asks with HEAD whether its visitor must sign in.
+func TestOpenDashboardLearnsThatItsSessionHasEnded(t *testing.T) {
+	s := openSite(t)
+	response, err := s.Visitor().Client().Head(s.URL("/ops/live/poll"))
+	must(t, err)
+	must(t, response.Body.Close())
+	want(t, "redirect", response.Request.URL.Path, "/sign-in")
+}
+
 func TestAssetsAreCachedUnderTheirVersion(t *testing.T) {
 	s := openSite(t)
 	browser := s.Visitor()

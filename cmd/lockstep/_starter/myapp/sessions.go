@@ -58,7 +58,8 @@ func anyUser[In any](r *http.Request, _ In) error {
 // requireUser sends visitors to the sign-in page, and from there back. It is a convenience: the rules protect the data.
 func requireUser(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if isSignedIn(r.Context()) || r.Method != http.MethodGet {
+		isRead := r.Method == http.MethodGet || r.Method == http.MethodHead
+		if isSignedIn(r.Context()) || !isRead {
 			next.ServeHTTP(w, r)
 			return
 		}
