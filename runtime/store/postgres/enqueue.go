@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/jackc/pgx/v5"
 
@@ -10,6 +11,9 @@ import (
 )
 
 var databaseRead = declare("Database")
+
+// errOldSnapshot is the error of an enqueue that cannot read the row with which it conflicts, as under REPEATABLE READ. A new transaction can.
+var errOldSnapshot = fmt.Errorf("%w: another transaction has sent to the actor since this one began", store.ErrTransient)
 
 type transaction struct{ tx pgx.Tx }
 
@@ -35,6 +39,9 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 		if err = s.enqueueTx(ctx, t.tx, e); err == nil || !s.raced(err) {
 			break
 		}
+	}
+	if s.raced(err) {
+		err = fmt.Errorf("%w: %w", errOldSnapshot, err)
 	}
 	switch code(err) {
 	case "42P01", "3F000", "42501": // the database lacks the store's tables

@@ -125,7 +125,7 @@ func translate(doing string, err error) error {
 // actionError classifies the error of a commit action.
 func actionError(err error) store.ActionError {
 	switch c := code(err); {
-	case c == "40001", c == "40P01": // serialization_failure, deadlock_detected
+	case c == "40001", c == "40P01", errors.Is(err, errOldSnapshot): // serialization_failure, deadlock_detected
 		return store.ConflictError
 	case strings.HasPrefix(c, "23"):
 		return store.ConstraintError

@@ -70,3 +70,28 @@ func TestS1_WriteThatCannotCommitFailsAndLeavesItsKeyUnused(t *testing.T) {
 		}
 	}
 }
+
+// A transaction with one snapshot cannot see an actor that another one has created since, so only a new transaction can send to it.
+func TestS1_WriteIsRetriedIfItsSnapshotLacksTheActorThatItSendsTo(t *testing.T) {
+	o := open(t, dsn(t, "default_transaction_isolation='repeatable read'"), postgres.Config{Schema: newSchema(), WriteLimit: 30 * time.Second})
+	send := func(id string, before func()) (store.Outcome, error) {
+		e := &store.Enqueue{}
+		_, err := o.WriteRows(t.Context(), store.RowsWrite{Key: id, Write: func(ctx context.Context, _ any, tx actors.Tx) (json.RawMessage, error) {
+			before()
+			e.Message = store.Message{
+				ID: id, Type: "mail", ActorID: "welcome", Operation: "send", Arguments: json.RawMessage("1"), Origin: store.FromClient,
+				IdempotencyKey: "welcome", Fingerprint: "1", MaxAttempts: 1,
+			}
+			return json.RawMessage("1"), o.EnqueueTx(ctx, tx, e)
+		}})
+		return e.Outcome, err
+	}
+	outcome, err := send("slow", sync.OnceFunc(func() {
+		if _, err := send("fast", func() {}); err != nil {
+			t.Error(err)
+		}
+	}))
+	if err != nil || outcome != store.Duplicate {
+		t.Errorf("got %q and %v, want a duplicate", outcome, err)
+	}
+}
