@@ -113,8 +113,8 @@ func (j *JobType[In]) Enqueue(ctx context.Context, c Client, in In, opts ...Call
 	return err
 }
 
-// EnqueueTx is Enqueue inside the application's own transaction: the job exists if and when tx commits, and starts after the next poll. Transactions
-// wait for each other only if they use the same IdempotencyKey.
+// EnqueueTx is Enqueue inside the application's own transaction: the job exists if and when tx commits, and starts after the next poll. Below
+// SERIALIZABLE, transactions wait for each other only if they use the same IdempotencyKey.
 func (j *JobType[In]) EnqueueTx(ctx context.Context, c Client, tx Tx, in In, opts ...CallOption) error {
 	call, err := j.newValidCall(in, opts)
 	if err != nil {
