@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/go-chi/chi/v5"
 )
 
 // captureLog collects the log until the test ends.
@@ -80,6 +82,35 @@ func TestSlowRequestDoesNotUndoASignOut(t *testing.T) {
 
 	ada.Client().Jar.SetCookies(address, cookies) // as the slow request's answer does
 	want(t, "page", ada.Get("/").URL(), "/sign-in")
+}
+
+// The session ends after loadUser has accepted the request of a connection, so EndPages has not found the page.
+func TestSlowConnectionOfAnEndedSessionGetsNoUpdates(t *testing.T) {
+	for cause, statement := range map[string]string{
+		"sign-out":     `UPDATE sessions SET expires = 0`,
+		"new password": `UPDATE users SET password_version = password_version + 1`,
+	} {
+		t.Run(cause, func(t *testing.T) {
+			s := openSite(t)
+			endSession := func(next http.Handler) http.Handler {
+				return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+					if err := s.db.exec(r.Context(), statement); err != nil {
+						t.Error(err)
+					}
+					next.ServeHTTP(w, r)
+				})
+			}
+			page := s.user("ada").Load("/notes")
+			_, err := s.routes()
+			must(t, err)
+			router := chi.NewRouter()
+			s.live.Mount(router.With(s.sessions.LoadAndSave, s.sessions.loadUser, endSession))
+			s.Restart(s.live, router)
+
+			page.Connect()
+			want(t, "ended parts", len(page.Find(endedPage)) > 0, true)
+		})
+	}
 }
 
 // A sign-in that has checked the old password may finish after the reset.

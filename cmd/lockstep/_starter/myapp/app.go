@@ -11,6 +11,7 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -61,18 +62,19 @@ func (a *app) close() error {
 
 // routes returns the handler of the whole site. Call it once.
 func (a *app) routes() (http.Handler, error) {
+	a.sessions = newSessions(a.db, a.config)
 	live, err := web.New(a.rt, web.Config{
 		Keys:        a.config.keys,
 		Origins:     []string{a.config.baseURL},
 		Address:     a.config.clientAddress,
 		Identify:    identify,
+		Subscribe:   []realtime.Middleware{a.sessions.reloadUser},
 		RenderError: a.renderError,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("check BASE_URL and SECRET_KEYS: %w", err)
 	}
 	a.live = live
-	a.sessions = newSessions(a.db, a.config)
 
 	root := chi.NewRouter()
 	root.Use(a.setSecurityHeaders)

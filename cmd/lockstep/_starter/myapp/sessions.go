@@ -13,6 +13,7 @@ import (
 	"github.com/alexedwards/scs/v2"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/web"
 )
 
@@ -110,15 +111,29 @@ func (s *sessions) loadUser(next http.Handler) http.Handler {
 	})
 }
 
-// findUser returns the zero User if the visitor has not signed in, or if the password has changed since then.
+// reloadUser gives the rules of an open page the user as stored now, when the page subscribes and then every 30 seconds. EndPages alone
+// misses a connection that has passed loadUser and is not yet open.
+func (s *sessions) reloadUser(next realtime.SubscribeFunc) realtime.SubscribeFunc {
+	return func(ctx context.Context, r actors.Request) error {
+		user, err := s.findUser(ctx)
+		if err != nil {
+			return fmt.Errorf("%w: %w", actors.ErrUndecided, err)
+		}
+		return next(withUser(ctx, user), r)
+	}
+}
+
+// findUser returns the zero User if the visitor has not signed in or has signed out, or if the password has changed since the sign-in.
 func (s *sessions) findUser(ctx context.Context) (User, error) {
 	id := s.GetString(ctx, "user_id")
 	if id == "" {
 		return User{}, nil
 	}
-	const find = `SELECT email, name, admin FROM users WHERE id = $1 AND password_version = $2`
+	const find = `
+		SELECT email, name, admin FROM users
+		WHERE id = $1 AND password_version = $2 AND EXISTS (SELECT 1 FROM sessions WHERE token_hash = $3 AND expires > 0)`
 	user := User{ID: id, Session: digest(s.Token(ctx)), SessionExpires: s.Deadline(ctx)}
-	err := s.db.QueryRowContext(ctx, find, id, s.GetInt(ctx, "password_version")).Scan(&user.Email, &user.Name, &user.Admin)
+	err := s.db.QueryRowContext(ctx, find, id, s.GetInt(ctx, "password_version"), user.Session).Scan(&user.Email, &user.Name, &user.Admin)
 	if errors.Is(err, sql.ErrNoRows) {
 		return User{}, nil
 	}
