@@ -71,6 +71,9 @@ func showChangePassword(r *http.Request) (templ.Component, error) {
 func (a *app) changePassword(w http.ResponseWriter, r *http.Request, in PasswordChange) error {
 	ctx := r.Context()
 	user := userOf(ctx)
+	if in.Email != user.Email {
+		return actors.Reject("other_account", "You have signed in to another account since. Load this page again.")
+	}
 	acc, err := scanAccount(a.db.QueryRowContext(ctx, selectAccount+`WHERE id = $1`, user.ID))
 	if err != nil {
 		return fmt.Errorf("find the account: %w", err)

@@ -47,3 +47,16 @@ func TestStolenSessionCannotGuessThePassword(t *testing.T) {
 	want(t, "short password", tryChange(ada, password, "short"), "Enter at least 15 characters. A few words make a good password.")
 	want(t, "change in another session", tryChange(ada, password, newPassword), "")
 }
+
+// A password manager would store the new password under the address that the form shows.
+func TestFormOfOneUserDoesNotChangeThePasswordOfAnother(t *testing.T) {
+	s := openSite(t)
+	s.user("ben")
+	shared := s.user("ada")
+	form := shared.Get("/change-password").Form("main form").Fill("current", password).Fill("password", newPassword)
+	trySignIn(shared, "ben@example.com", password)
+	form.Submit() // Lockstep refuses the first submit after a change of the user
+	form.Submit()
+	want(t, "alert", form.Alert(), "You have signed in to another account since. Load this page again.")
+	want(t, "ben's password", trySignIn(s.Visitor(), "ben@example.com", password), "")
+}
