@@ -42,12 +42,12 @@ type NoteKey struct {
 // NoteCursor names a page of a user's notes by its first note. Unlike a page's number, it stays right when notes are added or deleted.
 type NoteCursor struct {
 	Owner   string `json:"owner"`
-	Created int64  `json:"created"` // 0 for the page with the newest notes
-	ID      string `json:"id"`
+	Created int64  `json:"created"`
+	ID      string `json:"id"` // "" for the page with the newest notes
 }
 
 func (c NoteCursor) isFirst() bool {
-	return c.Created == 0
+	return c.ID == ""
 }
 
 // NotePage is the result of Notes.

@@ -70,10 +70,10 @@ func TestNoteIsOnlyForItsOwner(t *testing.T) {
 func TestOlderNotesAreOnFurtherPages(t *testing.T) {
 	s := openSite(t)
 	ada := s.user("ada")
-	// All of them have the same time, as after an import.
+	// None of them has a time, as after an import.
 	s.exec(`
 		WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < 200)
-		INSERT INTO notes (id, owner, created, text) SELECT 'id' || n, users.id, 1, 'Note ' || n FROM numbers, users`)
+		INSERT INTO notes (id, owner, created, text) SELECT 'id' || n, users.id, 0, 'Note ' || n FROM numbers, users`)
 	page := ada.Get("/notes")
 	page.Form("main form").Fill("text", "The newest").Submit()
 	page.WaitText("li:first-child span", "The newest")
