@@ -21,6 +21,7 @@ import (
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
+	"github.com/lockstep-go/lockstep/web/files"
 )
 
 // This file tests forms on the real server, in pages whose links and forms htmx or Turbo takes.
@@ -57,7 +58,8 @@ var (
 
 func formID(id string) views.FormOption { return views.FormAttrs(templ.Attributes{"id": id + "-form"}) }
 
-// boostedSite has forms of each kind at "/", and an edit form at /contact. Those of web.Write have no Answer.Again. The form "stays"
+// boostedSite has forms of each kind at "/", an edit form at /contact, and a form with a hidden value at /record.
+// Those of web.Write have no Answer.Again. The form "stays"
 // remains on the page after an acceptance: it has hx-post without a swap, and its Turbo target is an empty frame. The table notes appears
 // in #rows, which is not live.
 type boostedSite struct {
@@ -75,9 +77,13 @@ func newBoostedSite(t *testing.T, n neighbour) boostedSite {
 		t.Fatal(err)
 	}
 	live, err := web.New(s.rt, web.Config{
-		Logger:        slog.New(slog.DiscardHandler),
-		Identify:      func(*http.Request) web.Identity { return web.Identity{} },
-		IgnoredFields: []string{"_csrf"},
+		Logger: slog.New(slog.DiscardHandler),
+		Identify: func(*http.Request) (who web.Identity) {
+			s.set(func() { who = web.Identity{Principal: s.user, Session: s.user} })
+			return who
+		},
+		Files:         files.Dir(t.TempDir()),
+		IgnoredFields: []string{"_csrf", "_record"},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -102,12 +108,19 @@ func newBoostedSite(t *testing.T, n neighbour) boostedSite {
 				within(views.Form(addNote, "/note", formID("actor")), noteFields("actor")),
 				within(views.Form(addNote, "/note", stays), noteFields("stays")),
 				within(views.Form(addNote, "/note", own), noteFields("own"), `<input type="hidden" name="_csrf" value="secret">`)),
+			within(views.Object(desks.Ref("a")), within(views.Form(attach, "/attach", formID("att")), noteFields("att"), `<input id="file" type="file" name="file">`)),
 			within(writeNote.Form("/write", formID("write")), noteFields("write")),
 			`<turbo-frame id="empty"></turbo-frame><turbo-frame id="frame">`, rows(),
 			within(writeNote.Form("/write", selects), noteFields("part")),
 			within(handleNote.Form("/handle", formID("handle")), noteFields("handle"), views.FieldError("text")), `</turbo-frame>`)
 	})
 	contactPage := layout("contact", func() templ.Component { return within(views.Object(theCard), contactView) })
+	recordPage := func(r *http.Request) (templ.Component, error) {
+		return layout("record", func() templ.Component {
+			form := within(views.Form(addNote, "/record"), noteFields("record"), `<input type="hidden" name="_record" value="`, r.FormValue("_record"), `">`)
+			return within(views.Object(desks.Ref("a")), form, `<a id="next" href="/record?_record=2">Next</a>`)
+		})(r)
+	}
 	theDesk := func(*http.Request) (actors.Ref[desk], error) { return desks.Ref("a"), nil }
 	card := func(*http.Request) (actors.Ref[contactCard], error) { return theCard, nil }
 
@@ -118,6 +131,9 @@ func newBoostedSite(t *testing.T, n neighbour) boostedSite {
 	r.Get("/", live.Page(home))
 	r.Get("/contact", live.Page(contactPage))
 	r.Post("/note", web.Action(live, addNote, theDesk, web.Answer{Stay: true, Again: home, Flash: "Noted."}))
+	r.Get("/record", live.Page(recordPage))
+	r.Post("/record", web.Action(live, addNote, theDesk, web.Answer{Stay: true, Again: recordPage}))
+	r.Post("/attach", web.Action(live, attach, theDesk, web.Answer{Stay: true, Again: home}))
 	r.Post("/live", web.Action(live, editContact, card, web.Answer{Stay: true, Again: contactPage}))
 	r.Post("/write", web.Write(live, writeNote, func(r *http.Request, tx *sql.Tx, in note) (int, error) {
 		if in.Text == "bad" {
@@ -399,15 +415,9 @@ func TestBoostedFormReportsALostAnswerAndStoresItsRepeatOnce(t *testing.T) {
 	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
 		var want []string
 		lose := func(id string) {
-			s.interceptWith(func(_ http.ResponseWriter, r *http.Request, next http.Handler) {
-				next.ServeHTTP(httptest.NewRecorder(), r)
-				panic(http.ErrAbortHandler)
-			})
-			submitNote(p, id, id)
-			p.WaitFor(fmt.Sprintf(`document.querySelector("#%s-form [role=alert]")?.textContent.includes("may not have been saved")`, id))
+			s.loseAnswer(p, id, id)
 			want = append(want, id)
 			s.awaitNotes(p, want...)
-			s.interceptWith(nil)
 		}
 		for _, id := range []string{"stays", "pushed", "actor"} {
 			lose(id)

@@ -116,7 +116,8 @@ func TestHtmxFollowsAttributesThatUpdatesAddAndChange(t *testing.T) {
 		return fmt.Sprintf(`<div data-ls="k"><b>%[1]d</b>
 			<button id="delete" hx-post="/sent/delete/%[1]d" hx-swap="none" hx-on:click="clicks.push(%[1]d)">Delete</button>
 			<button id="later"%[2]s hx-swap="none">Later</button><button id="gone"%[3]s hx-swap="none">Gone</button>
-			<a id="link" href="/sent/link/%[1]d" hx-boost="true" hx-swap="none" hx-push-url="false">Open</a>%[4]s</div>`, item, later, gone, loader)
+			<a id="link" href="/sent/link/%[1]d" hx-boost="true" hx-swap="none" hx-push-url="false">Open</a>
+			<form action="/sent/form/%[1]d" method="post" hx-boost="true">%[4]s</form></div>`, item, later, gone, loader)
 	}
 	for _, n := range htmxVersions {
 		for _, mode := range []string{"plain", "data-ls-merge"} {

@@ -8,10 +8,21 @@ import { refreshBusy } from "./submit.js";
 
 const ITEM = "lockstep:refusal"; // in the tab's storage: a reason for the page that Turbo is loading
 
+// The events after which the page shows an answer. After a load of another page, pageshow means that Back has restored this one.
+const LOADED = ["pageshow"];
+const SWAPPED = ["htmx:afterSwap", "htmx:after:swap"];
+const RENDERED = [...LOADED, "turbo:render", "turbo:frame-render", "turbo:frame-missing"];
+
 /** @type {WeakMap<object, OrdinarySubmit | undefined>} by the ctx of htmx 4, or the formSubmission of Turbo */
 const submits = new WeakMap();
 /** @type {WeakMap<object, Event>} by Turbo's fetchResponse. It is prevented if a stream or the application shows the answer. */
 const responseEvents = new WeakMap();
+
+/** Returns the events that follow if the headers of an answer make htmx get another page. @param {(name: string) => unknown} header */
+function awaitedAfter(header) {
+	if (header("HX-Redirect") || header("HX-Refresh") === "true") return LOADED;
+	return header("HX-Location") ? SWAPPED : [];
+}
 
 /** @param {any} event htmx:beforeSend */
 function onHtmx2Request({ detail }) {
@@ -22,8 +33,9 @@ function onHtmx2Request({ detail }) {
 	if (!submit) return;
 	const onEnd = () => {
 		const { status, response: text, responseURL } = xhr;
-		submit.end(status);
-		if (detail.target.matches(".htmx-swapping")) return; // the swap has a delay or a transition
+		const isSwapping = detail.target.matches(".htmx-swapping"); // the swap has a delay or a transition
+		submit.end(status, isSwapping ? SWAPPED : awaitedAfter((name) => xhr.getResponseHeader(name)));
+		if (isSwapping) return;
 		const isRedirected = responseURL !== submit.url.href.split("#")[0];
 		submit.report({ status, text, type: xhr.getResponseHeader("Content-Type"), isRedirected });
 	};
@@ -45,7 +57,8 @@ function onHtmx4End({ detail: { ctx } }) {
 	if (signal.aborted && signal.reason !== "timeout") return;
 	const isLost = ctx.text === undefined && ctx.status.startsWith("error");
 	const { status = 0, headers, redirected: isRedirected } = (!isLost && ctx.response?.raw) || {};
-	submit.end(status);
+	const awaited = awaitedAfter((name) => headers?.get(name));
+	submit.end(status, awaited);
 	// The fields of hx-disable are disabled until just after this event.
 	queueMicrotask(() => submit.report({ status, text: ctx.text, type: headers?.get("Content-Type"), isRedirected }));
 }
@@ -64,9 +77,10 @@ async function onTurboEnd({ detail: { formSubmission, success, fetchResponse } }
 	const response = fetchResponse?.response ?? (await formSubmission.fetchRequest.response?.catch(() => {}));
 	if (!response && success === undefined) return;
 	const { status = 0, headers, redirected: isRedirected } = response ?? {};
-	submit.end(status);
+	const isTaken = responseEvents.get(fetchResponse)?.defaultPrevented;
+	submit.end(status, isRedirected && !isTaken && fetchResponse?.isHTML ? RENDERED : []);
 	const type = headers?.get("Content-Type");
-	if (isAccepted(status) || responseEvents.get(fetchResponse)?.defaultPrevented) return;
+	if (isAccepted(status) || isTaken) return;
 	const watch = new AbortController();
 	const swapped = turboSwap(response, watch.signal);
 	const text = await response

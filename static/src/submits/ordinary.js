@@ -6,7 +6,7 @@ import { allFieldsOf, isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { copyKey } from "../forms/adopt.js";
 import { reasonIn, showRefusal } from "../forms/refusal.js";
 import { keyFor, randomPart } from "../forms/request.js";
-import { alert, clearAlerts, findForm, formIn } from "../page/alerts.js";
+import { alert, clearAlerts, findForm, formIn, formsIn, subjectOf } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
@@ -29,16 +29,22 @@ import { readAnswer, unanswered, unclear } from "./answer.js";
  */
 
 const RANDOM = /^[^~.]+/; // the first part of a key
+const KEY = "input[name=_ls_key]";
 const NO_ENTRY = /^_ls_|csrf/i;
 
 /** @type {Map<string, OrdinarySubmit>} by form id, so that it outlasts swaps and Back */
 const lastSubmits = new Map();
+/** @type {WeakMap<Element, OrdinarySubmit>} by form, because the forms of several responses can have one id */
+const ownSubmits = new WeakMap();
 /** @type {string | undefined} the id of the form whose button has just got the second click of a double click */
 let doubleClicked;
 let firstClickAt = 0; // the time of its first click, which need not have caused a request
 
 /** @param {number} status */
 export const isAccepted = (status) => status > 0 && status < 400;
+
+/** Returns the tag of the user for whom a key was made, or "". @param {string} key */
+const userOf = (key) => key.split(".")[1] ?? "";
 
 /** @param {MouseEvent} event */
 export function noteClick({ target, detail, timeStamp }) {
@@ -57,8 +63,9 @@ export function beginSubmit(request) {
 
 export class OrdinarySubmit {
 	/**
-	 * @type {"open" | "settled" | "failed" | "unknown"} settled: it is stored or rejected. failed: the server has answered
-	 * 500, and may keep that outcome for the key. It stays open if the library cancels its request.
+	 * @type {"open" | "leaving" | "settled" | "failed" | "unknown"} leaving: it is stored, and the page does not show that
+	 * yet. settled: it is stored or rejected. failed: the server has answered 500, and may keep that outcome for the key.
+	 * It stays open if the library cancels its request.
 	 */
 	#state = "open";
 	#startedAt = performance.now();
@@ -74,20 +81,28 @@ export class OrdinarySubmit {
 		this.form = form;
 		this.id = idOf(form);
 		this.from = location.pathname + location.search;
+		this.subject = subjectOf(form);
+		this.twins = formsIn(document, this.id).filter((other) => other !== form);
 		this.url = new URL(address, document.baseURI);
 		this.snapshot = snapshotOf(form);
 		const entries = [...data].filter(([name]) => !NO_ENTRY.test(name));
 		this.#content = JSON.stringify([this.url, entries], (_, one) => (one instanceof File ? [one.name, one.size] : one));
 
-		// An earlier submit can have used the rendered key, and a form that an update has added has none.
-		const rendered = dom(form).querySelector("input[name=_ls_key]")?.value;
-		const newKey = rendered?.replace(RANDOM, randomPart()) ?? keyFor(form);
-		const last = lastSubmits.get(this.id);
+		// An earlier submit can have used the rendered key, and a form that an update has added has none. It takes the
+		// user from another form, because keyFor reads the head, which a swap after a sign-in leaves as it was.
+		const rendered = dom(form).querySelector(KEY)?.value;
+		const model = rendered ?? dom(document).querySelector(KEY)?.value.split(".", 2).join("."); // without its page
+		const newKey = model?.replace(RANDOM, randomPart()) ?? keyFor(form);
+		const last = this.#findLast();
+		const isSameUser = last && ["", userOf(newKey)].includes(userOf(last.key));
 		/** @type {string} */
-		this.key = last && this.#repeats(last, trigger) ? last.key : newKey;
+		this.key = isSameUser && this.#repeats(last, trigger) ? last.key : newKey;
 		// The application can have left the key out, or replaced it.
 		if (data.has("_ls_form") && data.get("_ls_key") === (rendered ?? null)) data.set("_ls_key", this.key);
-		if (!data.has("ls:render")) lastSubmits.set(this.id, this);
+		if (!data.has("ls:render")) {
+			lastSubmits.set(this.id, this);
+			ownSubmits.set(form, this);
+		}
 		if (last) last.#next = this;
 		doubleClicked = undefined;
 
@@ -96,20 +111,42 @@ export class OrdinarySubmit {
 		this.#oldTexts = new WeakMap(textNodes().map((node) => [node, node.data]));
 	}
 
+	/** Returns the last submit of the form, of one that it has replaced, or of one with its id and entries. */
+	#findLast() {
+		const own = ownSubmits.get(this.form);
+		if (own?.id === this.id) return own;
+		const other = lastSubmits.get(this.id);
+		if (other && (!this.twins.includes(other.form) || other.#content === this.#content)) return other;
+	}
+
 	/** Reports whether the server must compare this submit with the form's last one. @param {OrdinarySubmit} last @param {Event} [trigger] */
 	#repeats(last, trigger) {
 		const isEqual = this.#content === last.#content;
 		if (last.#state === "unknown" || (last.#state === "failed" && isEqual)) return true;
 		if (dom(this.form).hasAttribute("data-ls-each-click")) return false;
-		const wasOpen = last.#state === "open" || (!!trigger && trigger.timeStamp < last.#endedAt);
+		const isWaiting = last.#state === "open" || (last.#state === "leaving" && last.form === this.form);
+		const wasOpen = isWaiting || (!!trigger && trigger.timeStamp < last.#endedAt);
 		return (doubleClicked === this.id && last.#startedAt >= firstClickAt) || (wasOpen && isEqual);
 	}
 
-	/** Takes note of the answer. A refusal such as 429 does not show whether the key is used. @param {number} status */
-	end(status) {
+	/**
+	 * Takes note of the answer. A refusal such as 429 does not show whether the key is used.
+	 * @param {number} status
+	 * @param {string[]} awaited the types of the events that show that the next page has come, if it is still to come
+	 */
+	end(status, awaited) {
 		this.#endedAt = performance.now();
 		if (status === 500) this.#state = "failed";
-		else this.#state = isAccepted(status) || status === 422 ? "settled" : "unknown";
+		else if (!isAccepted(status)) this.#state = status === 422 ? "settled" : "unknown";
+		else this.#state = awaited.length ? "leaving" : "settled";
+		if (this.#state !== "leaving") return;
+
+		const watch = new AbortController();
+		const settle = () => {
+			watch.abort();
+			this.#state = "settled";
+		};
+		for (const type of awaited) addEventListener(type, settle, { signal: watch.signal });
 	}
 
 	/**
@@ -131,7 +168,12 @@ export class OrdinarySubmit {
 		if (isRedirected && status !== 422) return this.#alert(unclear().message); // the next page has failed
 
 		const form = findForm(this);
-		if (form && fresh) copyKey(fresh, form); // as a swap would, because another user can have signed in
+		const key = dom(fresh)?.querySelector(KEY);
+		if (form && key) {
+			// The form gets the key as by a swap, because another user can have signed in.
+			if (dom(form).querySelector(KEY)) copyKey(/** @type {Element} */ (fresh), form);
+			else dom(form).prepend(key);
+		}
 		const isEdited = allFieldsOf(this.form).some((field) => isChangedSince(field, this.snapshot));
 		const since = this.#next ? "submit" : isEdited ? "edit" : "nothing";
 		// showRefusal shows no reason beside errors, but the page's alert has those that lack a place.

@@ -7,6 +7,8 @@ import { dom } from "../page/dom.js";
 const READ_ONCE =
 	/^(href|action|method|(data-)?hx-(get|post|put|patch|delete|query|action|trigger|ext|(boost|on)\b.*))$/;
 const REVEALED = "data-hx-revealed";
+const POWERED = "data-htmx-powered";
+const TRIGGERED = `[${POWERED}]:is([hx-trigger],[data-hx-trigger])`;
 
 /** @type {Set<Element>} the elements in which such an attribute has changed */
 const outdated = new Set();
@@ -18,7 +20,7 @@ function findHtmx() {
 }
 
 /** Reports whether htmx keeps its own state in an attribute, which an update must leave. @param {string} name */
-export const isHtmxState = (name) => name === "data-htmx-powered" || name === REVEALED;
+export const isHtmxState = (name) => name === POWERED || name === REVEALED;
 
 /**
  * Takes note of changed attributes.
@@ -42,6 +44,8 @@ export function processWithHtmx(added) {
 	const htmx = findHtmx();
 	if (!htmx) return;
 	const tops = [...outdated].filter((element) => !isInOutdated(element));
+	// Version 4 also restarts the marked elements within an outdated one, which repeats "load" and drops a delayed request.
+	const spared = tops.flatMap((top) => [...dom(top).querySelectorAll(TRIGGERED)]).filter((one) => !outdated.has(one));
 	outdated.clear();
 	const process = (/** @type {Element} */ element, /** @type {boolean} */ isAgain) => {
 		try {
@@ -51,7 +55,9 @@ export function processWithHtmx(added) {
 			reportError(error);
 		}
 	};
+	for (const element of spared) dom(element).removeAttribute(POWERED);
 	for (const element of tops) process(element, true);
+	for (const element of spared) dom(element).setAttribute(POWERED, "true");
 	for (const element of added) process(element, false);
 }
 
