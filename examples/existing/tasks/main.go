@@ -49,7 +49,7 @@ func run(address, dsn string) (err error) {
 	router.GET("/about", wrap(live.Middleware(templ.Handler(layout("About")))))
 	signedIn := router.Group("/", authenticate)
 	signedIn.DELETE("/tasks/:id", deleteTask)
-	addLiveRoutes(signedIn, live)
+	addLiveRoutes(router, signedIn, live)
 
 	server := &http.Server{Addr: address, Handler: router, ReadHeaderTimeout: 10 * time.Second}
 	return serve(ctx, server, rt, live)

@@ -105,6 +105,21 @@ func TestPagesFollowTheFormTheOldHandlerAndOtherPrograms(t *testing.T) {
 	}
 }
 
+func TestOnlyTheClientIsPublic(t *testing.T) {
+	a := startApp(t)
+	visitor := a.site.Visitor()
+	script := visitor.Load("/about").Find("script[src^='/lockstep/']")[0].Attr("src")
+	for path, want := range map[string]int{
+		script:             http.StatusOK,
+		"/lockstep/socket": http.StatusUnauthorized,
+		"/lockstep/poll":   http.StatusUnauthorized,
+	} {
+		if got := a.status(visitor, http.MethodGet, path); got != want {
+			t.Errorf("%s has the status %d, want %d", path, got, want)
+		}
+	}
+}
+
 func TestOnlyMembersSeeAndChangeAProject(t *testing.T) {
 	a := startApp(t)
 	for _, test := range []struct {

@@ -206,7 +206,7 @@ func projectPage(project string) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = AddTask.Form("/projects/"+url.PathEscape(project)+"/tasks").Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = AddTask.Form("/projects/"+url.PathEscape(project)+"/tasks", views.FormAttrs(templ.Attributes{"hx-boost": "false"})).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

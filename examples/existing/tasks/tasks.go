@@ -63,9 +63,12 @@ func showProject(r *http.Request) (templ.Component, error) {
 	return projectPage(r.PathValue("project")), nil
 }
 
-func addLiveRoutes(router gin.IRoutes, live *web.Live) {
+func addLiveRoutes(public, signedIn gin.IRoutes, live *web.Live) {
 	addTask := web.WriteCommand(live, AddTask, writing(insertTask), web.Answer{Stay: true, Again: showProject})
-	router.Any("/lockstep/*path", wrap(http.StripPrefix("/lockstep", live.Handler())))
-	router.GET("/projects/:project", wrap(live.Page(showProject)))
-	router.POST("/projects/:project/tasks", wrap(addTask))
+	lockstep := wrap(http.StripPrefix("/lockstep", live.Handler()))
+	public.Any("/lockstep/static/*path", lockstep) // the client, which the sign-in page loads too
+	signedIn.Any("/lockstep/socket", lockstep)
+	signedIn.Any("/lockstep/poll", lockstep)
+	signedIn.GET("/projects/:project", wrap(live.Page(showProject)))
+	signedIn.POST("/projects/:project/tasks", wrap(addTask))
 }
