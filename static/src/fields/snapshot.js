@@ -62,6 +62,13 @@ export function scriptedIn(snapshot) {
 	return JSON.stringify([...snapshot].flatMap(([field, { name, value }]) => (isScripted(field) ? [name, value] : [])));
 }
 
+/** Reports whether the user had entered the same in two snapshots of a form. @param {Snapshot} one @param {Snapshot} other */
+export function hasSameEntries(one, other) {
+	const isSame = (/** @type {Field} */ field) =>
+		isHidden(field) || !one.has(field) || isSameValue(valueIn(field, one), valueIn(field, other));
+	return [...other.keys()].every(isSame) && scriptedIn(one) === scriptedIn(other);
+}
+
 /** Returns the name that each field had. @param {Snapshot} snapshot @returns {Map<Field, string>} */
 export const namesIn = (snapshot) => new Map([...snapshot].map(([field, { name }]) => [field, name]));
 

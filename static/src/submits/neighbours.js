@@ -1,7 +1,7 @@
 // Follows the submits that htmx and Turbo send, through the events of each library. ordinary.js says what they get.
 
 import { showFlash } from "../page/alerts.js";
-import { beginSubmit, isAccepted, noteClick } from "./ordinary.js";
+import { beginSubmit, isAccepted, noteClick, noteSubmitEvent } from "./ordinary.js";
 import { refreshBusy } from "./submit.js";
 
 /** @typedef {import("./ordinary.js").OrdinarySubmit} OrdinarySubmit */
@@ -22,6 +22,11 @@ const responseEvents = new WeakMap();
 function awaitedAfter(header) {
 	if (header("HX-Redirect") || header("HX-Refresh") === "true") return LOADED;
 	return header("HX-Location") ? SWAPPED : [];
+}
+
+/** Turbo has no queue: like a browser, it cancels the open request. @param {SubmitEvent} event */
+function onSubmit(event) {
+	if ("htmx" in window) noteSubmitEvent(event);
 }
 
 /** @param {any} event htmx:beforeSend */
@@ -46,7 +51,8 @@ function onHtmx2Request({ detail }) {
 function onHtmx4Request({ detail: { ctx }, defaultPrevented }) {
 	if (defaultPrevented || !ctx?.request) return;
 	const { method, action: address, body: data } = ctx.request;
-	submits.set(ctx, beginSubmit({ source: ctx.sourceElement, method, address, data, trigger: ctx.sourceEvent }));
+	const { sourceElement: source, sourceEvent: trigger } = ctx;
+	submits.set(ctx, beginSubmit({ source, method, address, data, trigger, hasEarlierEntries: true }));
 }
 
 /** @param {any} event htmx:finally:request */
@@ -124,6 +130,7 @@ function withStorage(use) {
 /** Called once. The listeners are on window, so they run after the application's, which can change or prevent a request. */
 export function watchNeighbours() {
 	addEventListener("click", noteClick, true);
+	addEventListener("submit", onSubmit, true);
 	addEventListener("htmx:beforeSend", onHtmx2Request);
 	addEventListener("htmx:before:request", onHtmx4Request);
 	addEventListener("htmx:finally:request", onHtmx4End);

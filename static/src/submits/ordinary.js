@@ -10,6 +10,7 @@ import { alert, clearAlerts, findForm, formIn, formsIn, subjectOf } from "../pag
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
+import { QueuedSubmits } from "./queued.js";
 
 /**
  * @typedef {object} Request
@@ -18,6 +19,7 @@ import { readAnswer, unanswered, unclear } from "./answer.js";
  * @property {string} address
  * @property {unknown} data its fields, which the library has yet to encode
  * @property {Event} [trigger] can be older than the request, because htmx queues requests
+ * @property {boolean} [hasEarlierEntries] the data is from the time of the trigger
  */
 
 /**
@@ -36,6 +38,8 @@ const NO_ENTRY = /^_ls_|csrf/i;
 const lastSubmits = new Map();
 /** @type {WeakMap<Element, OrdinarySubmit>} by form, because the forms of several responses can have one id */
 const ownSubmits = new WeakMap();
+/** @type {WeakMap<Element, OrdinarySubmit>} the same, with the requests that only render the form again */
+const lastRequests = new WeakMap();
 /** @type {string | undefined} the id of the form whose button has just got the second click of a double click */
 let doubleClicked;
 let firstClickAt = 0; // the time of its first click, which need not have caused a request
@@ -51,6 +55,11 @@ export function noteClick({ target, detail, timeStamp }) {
 	if (detail < 2) firstClickAt = timeStamp;
 	const form = detail > 1 && dom(target).closest?.("button,input[type=submit]")?.form;
 	doubleClicked = form ? idOf(form) : undefined;
+}
+
+/** @param {SubmitEvent} event */
+export function noteSubmitEvent(event) {
+	lastRequests.get(/** @type {Element} */ (event.target))?.queue(event);
 }
 
 /** Begins a submit if a request is the POST of a form of views.Form, and not that of a field. @param {Request} request */
@@ -75,9 +84,11 @@ export class OrdinarySubmit {
 	#next;
 	/** @type {WeakMap<Node, string>} what the page showed before the request */
 	#oldTexts;
+	/** @type {QueuedSubmits} shared with the form's other submits */
+	#queued;
 
 	/** @param {HTMLFormElement} form @param {FormData | URLSearchParams} data @param {Request} request */
-	constructor(form, data, { address, trigger }) {
+	constructor(form, data, { address, trigger, hasEarlierEntries }) {
 		this.form = form;
 		this.id = idOf(form);
 		this.from = location.pathname + location.search;
@@ -99,6 +110,10 @@ export class OrdinarySubmit {
 		this.key = isSameUser && this.#repeats(last, trigger) ? last.key : newKey;
 		// The application can have left the key out, or replaced it.
 		if (data.has("_ls_form") && data.get("_ls_key") === (rendered ?? null)) data.set("_ls_key", this.key);
+		const previous = lastRequests.get(form);
+		lastRequests.set(form, this);
+		this.#queued = previous ? previous.#queued : new QueuedSubmits();
+		this.#queued.noteSent({ snapshot: this.snapshot, event: trigger }, hasEarlierEntries);
 		if (!data.has("ls:render")) {
 			lastSubmits.set(this.id, this);
 			ownSubmits.set(form, this);
@@ -129,6 +144,11 @@ export class OrdinarySubmit {
 		return (doubleClicked === this.id && last.#startedAt >= firstClickAt) || (wasOpen && isEqual);
 	}
 
+	/** Takes note of the form's next submit, if this one makes it wait. @param {SubmitEvent} event */
+	queue(event) {
+		if (this.#state === "open" && doubleClicked !== this.id) this.#queued.add(this.form, event);
+	}
+
 	/**
 	 * Takes note of the answer. A refusal such as 429 does not show whether the key is used.
 	 * @param {number} status
@@ -139,14 +159,22 @@ export class OrdinarySubmit {
 		if (status === 500) this.#state = "failed";
 		else if (!isAccepted(status)) this.#state = status === 422 ? "settled" : "unknown";
 		else this.#state = awaited.length ? "leaving" : "settled";
-		if (this.#state !== "leaving") return;
+		if (this.#state !== "leaving") return this.#reportDropped();
 
 		const watch = new AbortController();
 		const settle = () => {
 			watch.abort();
 			this.#state = "settled";
+			this.#reportDropped();
 		};
 		for (const type of awaited) addEventListener(type, settle, { signal: watch.signal });
+	}
+
+	/** Reports the queued submits, unless the library now sends one of them. */
+	#reportDropped() {
+		setTimeout(() => {
+			if (lastRequests.get(this.form) === this) this.#queued.report(this);
+		});
 	}
 
 	/**
