@@ -44,8 +44,10 @@ func (s *Store) EnqueueTx(ctx context.Context, tx actors.Tx, e *store.Enqueue) e
 		err = fmt.Errorf("%w: %w", errOldSnapshot, err)
 	}
 	switch code(err) {
-	case "42P01", "3F000", "42501": // the database lacks the store's tables
+	case "42P01", "3F000": // the database lacks the store's tables
 		return actors.ErrForeignTransaction
+	case "42501": // insufficient_privilege
+		return fmt.Errorf("%w, or its role has no right on the store's tables: send the message before SET ROLE", actors.ErrForeignTransaction)
 	}
 	return translate("enqueue in a transaction", err)
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -134,6 +135,27 @@ func TestWritesAndActionsMaySwitchTheRole(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestEnqueueInAnOwnTransactionNamesAMissingRight(t *testing.T) {
+	a := openTenants(t, "cache_statement", nil)
+	err := pgx.BeginFunc(t.Context(), a.pool, func(tx pgx.Tx) error {
+		if err := a.EnqueueTx(t.Context(), postgres.Tx(tx), messageTo("before")); err != nil {
+			return err
+		}
+		if _, err := tx.Exec(t.Context(), "SET LOCAL ROLE "+a.tenant+"; SET LOCAL app.tenant = 'acme'"); err != nil {
+			return err
+		}
+		if err := a.EnqueueTx(t.Context(), postgres.Tx(tx), messageTo("after")); !strings.Contains(fmt.Sprint(err), "before SET ROLE") {
+			t.Errorf("the error does not name the role: %v", err)
+		}
+		_, err := tx.Exec(t.Context(), "INSERT INTO notes VALUES ('acme')")
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	a.expect(t, 1)
 }
 
 func TestRolesCostAWriteNoRoundTrip(t *testing.T) {
