@@ -51,8 +51,8 @@ func AllowIf(ok bool) error {
 //	_, err := MarkPaid.Tell(actors.AsServer(ctx), rt, order, payment)
 //
 // Write it at the call. Pages, forms, files, connections and the dashboard act for a visitor, so they remove it from the context of their
-// request before they call your functions. Objects and components ignore it. Any other Policy is asked as usual, unless it is given to Rules
-// with [Otherwise].
+// request before they call your handlers and rules. Objects and components ignore it. A function of web.Config, such as Identify, can still
+// get it. Any other Policy is asked as usual, unless it is given to Rules with [Otherwise].
 func AsServer(ctx context.Context) context.Context { return rule.AsServer(ctx) }
 
 func unlessServer[R any](decide func(context.Context, R) error) func(context.Context, R) error {
