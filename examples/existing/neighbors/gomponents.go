@@ -49,7 +49,7 @@ func showNodes(r *http.Request) (templ.Component, error) {
 	return fromNode(func(ctx context.Context) g.Node {
 		return html.Doctype(html.HTML(
 			html.Head(html.TitleEl(g.Text("Room")), toNode(ctx, views.Script())),
-			html.Body(toNode(ctx, around(views.Object(Rooms.Ref(id)), title, form))),
+			html.Body(toNode(ctx, views.Flash()), toNode(ctx, around(views.Object(Rooms.Ref(id)), title, form))),
 		))
 	}), nil
 }

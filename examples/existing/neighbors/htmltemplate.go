@@ -42,6 +42,7 @@ type view struct {
 
 func (v view) Show(c templ.Component) (template.HTML, error) { return templ.ToGoHTML(v.ctx, c) }
 func (v view) Script() (template.HTML, error)                { return v.Show(views.Script()) }
+func (v view) Flash() (template.HTML, error)                 { return v.Show(views.Flash()) }
 func (v view) FieldError(name string) (template.HTML, error) { return v.Show(views.FieldError(name)) }
 
 func (v view) Field(name string, value any) template.HTMLAttr {

@@ -66,7 +66,7 @@ func openSite(t *testing.T, route stack, show web.PageFunc) *site {
 		live:   http.StripPrefix("/lockstep", live.Handler()),
 		page:   live.Page(show),
 		stream: live.Middleware(streamed(t, show)),
-		action: web.Action(live, SetTopic, web.ByPath(Rooms, "room"), web.Answer{Stay: true, Again: show}),
+		action: web.Action(live, SetTopic, web.ByPath(Rooms, "room"), web.Answer{Stay: true, Again: show, Flash: "Saved."}),
 	}))
 	server.Config.ErrorLog = log.New(&s.serverLog, "", 0)
 	server.Start()

@@ -182,12 +182,14 @@ func TestPagesWithoutTemplAreLive(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := openSite(t, onServeMux, show)
 			watching := s.user("ada").Get("/rooms/lobby")
-			form := s.user("bob").Load("/rooms/lobby").Form("form")
+			page := s.user("bob").Load("/rooms/lobby")
+			form := page.Form("form")
 			form.Fill("topic", `"x`).Press("Save")
 			if form.Errors()["topic"] == "" || form.Values().Get("topic") != `"x` {
 				t.Errorf("the refused form has the errors %v and the values %v", form.Errors(), form.Values())
 			}
 			form.Fill("topic", "<b>tea</b>").Press("Save")
+			page.WaitText("[data-ls-flash]", "Saved.")
 			watching.WaitText("h1", "<b>tea</b>")
 			watching.Equal()
 		})
