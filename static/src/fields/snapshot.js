@@ -64,9 +64,11 @@ export function scriptedIn(snapshot) {
 
 /** Reports whether the user had entered the same in two snapshots of a form. @param {Snapshot} one @param {Snapshot} other */
 export function hasSameEntries(one, other) {
-	const isSame = (/** @type {Field} */ field) =>
-		isHidden(field) || !one.has(field) || isSameValue(valueIn(field, one), valueIn(field, other));
-	return [...other.keys()].every(isSame) && scriptedIn(one) === scriptedIn(other);
+	for (const [field, { value }] of other) {
+		const entry = one.get(field);
+		if (entry && !isHidden(field) && !isSameValue(entry.value, value)) return false;
+	}
+	return scriptedIn(one) === scriptedIn(other);
 }
 
 /** Returns the name that each field had. @param {Snapshot} snapshot @returns {Map<Field, string>} */
