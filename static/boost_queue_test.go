@@ -75,7 +75,7 @@ func TestSubmitThatIsDroppedBehindARenderIsReported(t *testing.T) {
 	p.BeforeEveryPage(countOpenSubmits)
 	p.Goto(s.url)
 	awaitPage(p, "home")
-	p.Eval(`document.querySelector("#actor-form").insertAdjacentHTML("beforeend", '<button id="render" name="ls:render">Preview</button>')`, nil)
+	addRenderButton(p, "actor")
 	arrived, release := s.holdFirst(isSubmit)
 	enter(p, "#actor", "one")
 	p.Click("#render")

@@ -283,15 +283,20 @@ export function watchRerenders() {
 		if (target instanceof HTMLFormElement && !defaultPrevented) queues.delete(idOf(target));
 	});
 
-	// A page that was rendered after a refusal without JavaScript has the user's rows and step.
-	for (const form of document.querySelectorAll(FORM)) {
-		if (dom(form).querySelector(STEP)?.hidden) dom(form).setAttribute(RESHAPED, "");
-		const isRefused = errorsOf(form).size || dom(form).querySelector("[data-ls-outcome]");
-		if (
-			isRefused &&
-			(dom(form).querySelector(BUTTON) || fieldsOf(form).some((field) => field.matches("[data-ls-rerender]")))
-		)
-			dom(form).setAttribute(RESHAPED, "");
-		if (dom(form).hasAttribute(RESHAPED)) markEchoed(form);
+	for (const form of document.querySelectorAll(FORM)) keepShape(form);
+}
+
+/**
+ * Makes updates leave a form alone if it has the user's rows or step. That is so in the answer to an ordinary POST.
+ * @param {Element} form
+ * @param {boolean} [isRenderedAgain] that POST has asked for it
+ */
+export function keepShape(form, isRenderedAgain) {
+	const isRefused = errorsOf(form).size || dom(form).querySelector("[data-ls-outcome]");
+	const canChangeShape = () =>
+		dom(form).querySelector(BUTTON) || fieldsOf(form).some((field) => field.matches("[data-ls-rerender]"));
+	if (isRenderedAgain || dom(form).querySelector(STEP)?.hidden || (isRefused && canChangeShape())) {
+		dom(form).setAttribute(RESHAPED, "");
 	}
+	if (dom(form).hasAttribute(RESHAPED)) markEchoed(form);
 }

@@ -2,13 +2,17 @@
 // if the page does not. The request and the swap stay with that library.
 
 import { errorsOf, FORM, idOf, showErrors } from "../fields/errors.js";
+import { pairEchoed } from "../fields/identity.js";
 import { allFieldsOf, isChangedSince, snapshotOf } from "../fields/snapshot.js";
+import { setDefault } from "../fields/values.js";
 import { copyKey } from "../forms/adopt.js";
 import { reasonIn, showRefusal } from "../forms/refusal.js";
 import { keyFor, randomPart } from "../forms/request.js";
+import { keepShape } from "../forms/rerender.js";
 import { alert, clearAlerts, findForm, formIn, formsIn, subjectOf } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
-import { parsePage } from "../page/html.js";
+import { isHidden } from "../page/hidden.js";
+import { inert, parsePage } from "../page/html.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
 import { QueuedSubmits } from "./queued.js";
 
@@ -86,6 +90,10 @@ export class OrdinarySubmit {
 	#oldTexts;
 	/** @type {QueuedSubmits} shared with the form's other submits */
 	#queued;
+	/** a copy of the form before the request, for the defaults of its fields */
+	#before;
+	/** whether the request only renders the form again */
+	#isRender;
 
 	/** @param {HTMLFormElement} form @param {FormData | URLSearchParams} data @param {Request} request */
 	constructor(form, data, { address, trigger, hasEarlierEntries }) {
@@ -96,6 +104,8 @@ export class OrdinarySubmit {
 		this.twins = formsIn(document, this.id).filter((other) => other !== form);
 		this.url = new URL(address, document.baseURI);
 		this.snapshot = snapshotOf(form);
+		this.#before = inert.importNode(form, true);
+		this.#isRender = data.has("ls:render");
 		const entries = [...data].filter(([name]) => !NO_ENTRY.test(name));
 		this.#content = JSON.stringify([this.url, entries], (_, one) => (one instanceof File ? [one.name, one.size] : one));
 
@@ -114,7 +124,7 @@ export class OrdinarySubmit {
 		lastRequests.set(form, this);
 		this.#queued = previous ? previous.#queued : new QueuedSubmits();
 		this.#queued.noteSent({ snapshot: this.snapshot, event: trigger }, hasEarlierEntries);
-		if (!data.has("ls:render")) {
+		if (!this.#isRender) {
 			lastSubmits.set(this.id, this);
 			ownSubmits.set(form, this);
 		}
@@ -183,6 +193,7 @@ export class OrdinarySubmit {
 	 * @returns {string | undefined} what it has shown
 	 */
 	report({ status, text = "", type, isRedirected }) {
+		if (isAccepted(status) && this.#isRender && !dom(this.form).isConnected) this.#keepEntries();
 		if (isAccepted(status) || this.#next?.key === this.key) return; // a repeat reports the outcome of both
 		if (!status) return this.#alert(unanswered().message);
 
@@ -191,7 +202,10 @@ export class OrdinarySubmit {
 		const fresh = page && formIn(page, this.id);
 		const errors = fresh ? [...errorsOf(fresh)].map(([field, message]) => ({ field, message })) : (answer.fields ?? []);
 		const reason = fresh ? reasonIn(fresh) : page ? reasonIn(page) || page.body.textContent : answer.message;
-		if (this.#areShown([reason, ...errors.map(({ message }) => message)])) return;
+		if (this.#areShown([reason, ...errors.map(({ message }) => message)])) {
+			if (fresh) this.#keepEntries();
+			return;
+		}
 		if (status === 502 || status === 504) return this.#alert(unanswered().message);
 		if (isRedirected && status !== 422) return this.#alert(unclear().message); // the next page has failed
 
@@ -207,6 +221,17 @@ export class OrdinarySubmit {
 		// showRefusal shows no reason beside errors, but the page's alert has those that lack a place.
 		if (fresh && errors.length) this.#alert(reason);
 		return showRefusal(this, { ...answer, fields: errors, status: "refused", key: this.key, since });
+	}
+
+	/**
+	 * Protects the form of an answer that the library has swapped in. It has the entries as its defaults, which the next
+	 * update would replace. With the earlier defaults, they count as entries.
+	 */
+	#keepEntries() {
+		const form = findForm(this) ?? findForm({ ...this, from: this.url.pathname }); // hx-boost shows that address
+		if (!form) return;
+		for (const [old, field] of pairEchoed(this.#before, form)) if (!isHidden(field)) setDefault(field, old);
+		keepShape(form, this.#isRender);
 	}
 
 	/** Reports whether a swap or a script has added texts to the page since the request. @param {(string | undefined)[]} texts */
