@@ -46,7 +46,10 @@ export class QueuedSubmits {
 		this.#lastSent = sent;
 	}
 
-	/** Tells the user what has not been sent. Call it after the form's last request. @param {import("./ordinary.js").OrdinarySubmit} last */
+	/**
+	 * Tells the user what has not been sent. Call it after the form's last request.
+	 * @param {import("../forms/refusal.js").Sent} last
+	 */
 	report(last) {
 		const dropped = this.#waiting.splice(0);
 		for (const { snapshot } of dropped.reverse()) quoteEntries({ ...last, snapshot }, "submit");
