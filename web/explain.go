@@ -162,11 +162,19 @@ func (l *Live) fail(w http.ResponseWriter, r *http.Request, err error) {
 	}
 }
 
+// writingError is a key in the context of a request for which RenderError is writing the page of this error.
+type writingError struct {
+	status int
+	code   string
+}
+
+// writeErrorPage writes the application's page for an error, or a plain one. A RenderError that calls Render comes back here if its page
+// fails, as each template of templ does once the visitor has left. It gets each error only once, or the stack would overflow.
 func (l *Live) writeErrorPage(w http.ResponseWriter, r *http.Request, why explanation) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	why.Text = why.whole()
-	if l.cfg.RenderError != nil {
-		l.cfg.RenderError(w, r, why.Error)
+	if key := (writingError{why.Status, why.Code}); l.cfg.RenderError != nil && r.Context().Value(key) == nil {
+		l.cfg.RenderError(w, r.WithContext(context.WithValue(r.Context(), key, true)), why.Error)
 		return
 	}
 	lang := ""

@@ -71,7 +71,8 @@ type Config struct {
 
 	// RenderError writes the error page for a request: the status and Text of the Error, in the application's own layout.
 	// Headers such as Retry-After are already set. It is not called for clients that want JSON, nor for forms that the
-	// library's script sends. Nil: a plain page.
+	// library's script sends. If it calls Render with its request, and that page fails, it is called with the new error.
+	// An error that it is already writing gets a plain page. Nil: a plain page.
 	RenderError func(w http.ResponseWriter, r *http.Request, e *Error)
 	// Text translates the text of an Error. It returns "" to keep the text.
 	Text func(r *http.Request, e *Error) string
