@@ -83,7 +83,7 @@ func TestG31_ClaimThatAFailoverBroughtBackIsReleasedBeforeItsLeaseEnds(t *testin
 					ID: uuid.NewString(), Type: first.Type, ActorID: "a", Operation: first.Operation, Arguments: []byte(`"claimed"`),
 					Origin: store.FromClient, MaxAttempts: 1,
 				},
-				Claim: &store.Claim{Owner: db.fences[0].Owner, Token: "before the failover", Lease: time.Hour},
+				Claim: &store.Claim{Owner: db.claims()[0].Owner, Token: "before the failover", Lease: time.Hour},
 			}
 			if err := db.Store.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{claimed}}); err != nil || claimed.Claimed == nil {
 				t.Fatalf("claimed %v, %v", claimed.Claimed, err)

@@ -3,6 +3,7 @@ package runtime_test
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -28,6 +29,13 @@ type faultyStore struct {
 	finish  atomic.Pointer[error] // instead of the next flush that ends effects
 	deliver atomic.Pointer[func()]
 	fences  []store.Fence // of every claim that a flush returned
+}
+
+// claims returns a copy of the fences so far.
+func (f *faultyStore) claims() []store.Fence {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return slices.Clone(f.fences)
 }
 
 func (f *faultyStore) set(before, after func(*store.Flush) error) {

@@ -88,6 +88,8 @@ func TestG5_ConcurrentFlushesShareNoActor(t *testing.T) {
 		for a := range over {
 			p.expect(t, rt.Runtime, fmt.Sprint(a), append(slices.Clone(want), "last")...)
 		}
+		db.mu.Lock()
+		defer db.mu.Unlock()
 		if db.most < 2 {
 			t.Errorf("at most %d flushes at once, want several", db.most)
 		}
@@ -108,6 +110,13 @@ func (g *gatedStore) close() (open func()) {
 	shut := make(chan struct{})
 	g.shut, g.flushes = shut, nil
 	return func() { close(shut) }
+}
+
+// flushAt returns a flush since close, counted from 0. The runtime can still flush after its callers have their results.
+func (g *gatedStore) flushAt(i int) *store.Flush {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return g.flushes[i]
 }
 
 func (g *gatedStore) Flush(ctx context.Context, f *store.Flush) error {
@@ -182,7 +191,7 @@ func TestD36_TurnsDoNotWaitBehindACrowdOfCallers(t *testing.T) {
 		settle()
 		open()
 		all.Wait()
-		second := db.flushes[1]
+		second := db.flushAt(1)
 		if len(second.Commits) < 3 || len(second.Enqueues) < 64 {
 			t.Errorf("the second flush has %d commits and %d new messages, want 3 and a quarter of 256 at least", len(second.Commits), len(second.Enqueues))
 		}

@@ -48,11 +48,12 @@ func TestG6_GenerationGrowsWithEveryClaim(t *testing.T) {
 		p.ask(t, first.Runtime, "a", "assisted")
 		second := start(t, db, cfg)
 		p.ask(t, second.Runtime, "a", "elsewhere")
-		if len(db.fences) < 6 {
-			t.Fatalf("only %d claims were seen: %+v", len(db.fences), db.fences)
+		claims := db.claims()
+		if len(claims) < 6 {
+			t.Fatalf("only %d claims were seen: %+v", len(claims), claims)
 		}
 		tokens, last := map[string]bool{}, int64(0)
-		for i, f := range slices.Compact(db.fences) { // a scan may find the lease its own and keep it
+		for i, f := range slices.Compact(claims) { // a scan may find the lease its own and keep it
 			if f.Generation <= last {
 				t.Errorf("claim %d has generation %d after %d", i, f.Generation, last)
 			}
