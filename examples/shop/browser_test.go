@@ -107,7 +107,7 @@ func TestTrendFollowsTheStock(t *testing.T) {
 	p, plain := shop.guest(t).window(b), shop.guest(t).window(b)
 	p.BeforeEveryPage(`window.sockets = []; window.WebSocket = class extends WebSocket { constructor(...a) { super(...a); sockets.push(this) } }`)
 	shop.visit(p, "/product/morning-mug")
-	shows(p, ".trend figcaption", "No changes yet.")
+	shows(p, ".trend figcaption", "The stock has not changed yet.")
 	if p.Bool(`document.querySelector(".trend .drawing").checkVisibility()`) {
 		t.Error("an empty drawing is visible")
 	}
@@ -115,10 +115,15 @@ func TestTrendFollowsTheStock(t *testing.T) {
 		t.Helper()
 		p.WaitFor(fmt.Sprintf(`document.querySelector(".trend .drawing .line")?.getAttribute("d").split("H").length - 1 === %d`, n))
 	}
+	const buttonTop = `String(document.querySelector(".buy button").offsetTop)`
+	before := p.String(buttonTop)
 	taken := shop.guest(t)
 	taken.add("morning-mug", "2")
 	shows(p, ".trend figcaption", "Last change: from 36 to 34 left.")
 	steps(2)
+	if now := p.String(buttonTop); now != before {
+		t.Errorf("the purchase of another visitor has moved the button from %s to %s px", before, now)
+	}
 	p.Offline(true)
 	p.Eval(`sockets.at(-1).close()`, nil)
 	shop.guest(t).add("morning-mug", "5")

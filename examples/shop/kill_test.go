@@ -75,6 +75,7 @@ func TestPagesOfTwoProcessesFollowOneDatabase(t *testing.T) {
 		before := other.Text(".left")
 		list.Click(".buy button")
 		list.WaitText(".count span", fmt.Sprint(bought))
+		list.WaitFor(`!document.querySelector("form[aria-busy]")`) // until the answer, another click would be a double click
 		other.WaitFor(fmt.Sprintf("document.querySelector('.left').textContent !== %q", before))
 		same(other)
 	}

@@ -100,7 +100,7 @@ func dateTime(t time.Time) string {
 func historyText(history []int) string {
 	n := len(history)
 	if n < 2 {
-		return "No changes yet."
+		return "The stock has not changed yet."
 	}
 	if n == 2 {
 		return fmt.Sprintf("Last change: from %d to %d left.", history[0], history[1])
