@@ -82,3 +82,19 @@ func TestErrorPageThatFailsLeadsToTheApplicationsPageForThatFailure(t *testing.T
 		t.Errorf("status %d: %s", w.Code, w.Body)
 	}
 }
+
+func TestErrorPageOfAnAreaCanBeThatOfItsSite(t *testing.T) {
+	site := newLive(t, newFake(), func(c *web.Config) {
+		c.RenderError = func(w http.ResponseWriter, _ *http.Request, e *web.Error) {
+			http.Error(w, "the site's page", e.Status)
+		}
+	})
+	notFound := func(*http.Request) (templ.Component, error) { return nil, actors.ErrNotFound }
+	staff, err := site.At("/staff/live", func(w http.ResponseWriter, r *http.Request, _ *web.Error) { site.Page(notFound)(w, r) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	if w := get(t, staff.Page(notFound), "/staff", nil); w.Code != http.StatusNotFound || w.Body.String() != "the site's page\n" {
+		t.Errorf("status %d: %s", w.Code, w.Body)
+	}
+}

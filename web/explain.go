@@ -162,8 +162,9 @@ func (l *Live) fail(w http.ResponseWriter, r *http.Request, err error) {
 	}
 }
 
-// writingError is a key in the context of a request for which RenderError is writing the page of this error.
+// writingError is a key in the context of a request for which the RenderError of a Live is writing the page of this error.
 type writingError struct {
+	live   *Live
 	status int
 	code   string
 }
@@ -173,7 +174,7 @@ type writingError struct {
 func (l *Live) writeErrorPage(w http.ResponseWriter, r *http.Request, why explanation) {
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	why.Text = why.whole()
-	if key := (writingError{why.Status, why.Code}); l.cfg.RenderError != nil && r.Context().Value(key) == nil {
+	if key := (writingError{l, why.Status, why.Code}); l.cfg.RenderError != nil && r.Context().Value(key) == nil {
 		l.cfg.RenderError(w, r.WithContext(context.WithValue(r.Context(), key, true)), why.Error)
 		return
 	}
