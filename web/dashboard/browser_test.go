@@ -139,8 +139,15 @@ func TestO19_OverviewWithoutUpdatesShowsNoGreenTick(t *testing.T) {
 	p := chromiumtest.Open(t).Visitor(t)
 	const tick, warning = `document.querySelector(".notes .is-good .i")?.checkVisibility({ visibilityProperty: true })`, `document.querySelector(".if-stale").checkVisibility()`
 	const current, stale = tick + " && !" + warning, "!" + tick + " && " + warning
+	p.BeforeEveryPage(`window.WebSocket = class extends WebSocket { constructor(...a) { super(...a); window.socket = this } }`)
+	offline := func(isOffline bool) {
+		p.Offline(isOffline)
+		if isOffline {
+			p.Eval(`socket.close()`, nil) // it would stay open until its heartbeats are missed
+		}
+	}
 	p.Goto(server.URL + "/ops/")
-	for _, set := range []func(bool){func(bool) { p.Keys("p") }, p.Offline, o.db.counts.fails.Store} {
+	for _, set := range []func(bool){func(bool) { p.Keys("p") }, offline, o.db.counts.fails.Store} {
 		p.WaitFor(allConnected + " && " + current)
 		set(true)
 		p.WaitFor(stale)
