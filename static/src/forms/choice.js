@@ -1,25 +1,17 @@
 // Carries out the user's choice in a conflict.
 
-import { idOf } from "../fields/errors.js";
 import { entered, isField, isTick, nameOf, SHOWN } from "../fields/fields.js";
 import { groupBy, kindOfField } from "../fields/identity.js";
 import { discardEntry, hasEntry, recordOf } from "../fields/record.js";
 import { hasSent } from "../fields/sent.js";
-import { snapshotOf } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
-import { alert, formIn } from "../page/alerts.js";
 import { baseOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { hiddenRecordOf, isHidden } from "../page/hidden.js";
-import { parsePage } from "../page/html.js";
-import { translate } from "../page/translate.js";
-import { untilFree } from "../updates/waiting.js";
 import { rebuildWholes } from "../updates/whole.js";
-import { adopt, RESHAPED } from "./adopt.js";
 import { showConflicts } from "./conflict.js";
 import { BASE, belongsTo, controlsOf, textsOf } from "./controls.js";
-import { PATIENCE } from "./copy.js";
-import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
+import { awaitsRows, replaceField } from "./rerender.js";
 
 /** @import { Base } from "./bases.js" */
 /** @import { Rendering } from "./controls.js" */
@@ -50,15 +42,22 @@ export function keepTakenBack(base) {
 }
 
 /** Replaces the user's entry by the stored value. @param {Base} base */
-export async function useSaved(base) {
-	const { form, name, newest } = base;
-	if (shapeOf(form, name) !== shapeOf(newest.form, name) && !(await renderWith(base, newest))) {
-		alert({ form }, translate("The form could not be updated. Your entries are still here: try again."));
-		return;
-	}
+export function useSaved(base) {
+	const { form, name, newest, choices } = base;
+	if (shapeOf(form, name) === shapeOf(newest.form, name) && !awaitsRows(form, name)) return takeSaved(base, newest);
+	replaceField(form, {
+		name,
+		put: (data) => putSaved(data, base, newest),
+		isWanted: () => base.choices === choices,
+		finish: () => takeSaved(base, newest),
+	});
+}
+
+/** @param {Base} base whose field has the rows and options of saved @param {Rendering} saved */
+function takeSaved(base, saved) {
 	base.expectChange();
-	for (const [control, saved] of pairControls(base, newest)) takeValue(control, saved);
-	for (const control of controlsOf(form, name)) rebuildWholes(control);
+	for (const [control, rendering] of pairControls(base, saved)) takeValue(control, rendering);
+	for (const control of controlsOf(base.form, base.name)) rebuildWholes(control);
 	finish(base);
 }
 
@@ -116,41 +115,18 @@ function shapeOf(form, name) {
 }
 
 /**
- * Has the server render the form with the stored rows of one field, and with the user's entries in all others.
+ * Replaces one field in the data of a form by its stored rows.
+ * @param {FormData} data
  * @param {Base} base
  * @param {Rendering} saved
- * @returns {Promise<boolean>} whether the form shows that rendering
  */
-async function renderWith({ form, name }, saved) {
-	const data = new FormData(form);
-	const sent = snapshotOf(form);
+function putSaved(data, { form, name }, saved) {
 	for (const key of new Set(data.keys())) if (belongsTo(key, name)) data.delete(key);
 	for (const control of controlsOf(saved.form, name)) {
 		for (const text of textsOf(control)) data.append(nameOf(control), text);
 	}
 	data.set(BASE + name, saved.token);
 	data.set("_ls_shown", mixShown(form, saved.form, name));
-	const fresh = await fetchEcho(form, data);
-	await untilFree(form);
-	if (!fresh || !dom(form).isConnected) return false;
-	dom(adopt(form, fresh, sent)).setAttribute(RESHAPED, "");
-	return true;
-}
-
-/**
- * Has the server render a form with some entries, without a submit.
- * @param {HTMLFormElement} form
- * @param {FormData} data
- * @returns {Promise<HTMLFormElement | null>}
- */
-export async function fetchEcho(form, data) {
-	data.set("ls:render", "update");
-	data.set("_ls_key", keyFor(form));
-	const options = { headers: headersOf(data), body: encode(data), signal: AbortSignal.timeout(PATIENCE) };
-	const answer = await ask(addressOf(form), options)
-		.then((response) => response.json())
-		.catch(() => {});
-	return answer?.page && !answer.error ? formIn(parsePage(answer.page), idOf(form)) : null;
 }
 
 /**

@@ -1,5 +1,5 @@
 // Has a form rendered again with its entries, without a submit: to add or remove a row, to fill a select that depends
-// on another, or to show another step.
+// on another, to show another step, or to show the stored rows of a list.
 
 import { RESHAPED, adopt } from "./adopt.js";
 import { isChangedSince, snapshotOf } from "../fields/snapshot.js";
@@ -16,6 +16,7 @@ import { keepers, morph } from "../updates/morph.js";
 import { markEchoed, takeNewerValues } from "../updates/newest.js";
 import { showNewest } from "../updates/requests.js";
 import { renderingOf } from "../updates/tree.js";
+import { belongsTo } from "./controls.js";
 import { removesEditedRow } from "./lists.js";
 import { addressOf, ask, encode, headersOf, keyFor, users } from "./request.js";
 import { translate } from "../page/translate.js";
@@ -34,6 +35,15 @@ const PATIENCE = 30000; // ms
  * @property {URL} url
  * @property {Element | null} [focused] for a button: the element that had the focus when it was pressed
  * @property {boolean} [isQuiet] the user has not asked for it
+ * @property {Replacement} [replacement]
+ */
+
+/**
+ * @typedef {object} Replacement other rows or options for one field
+ * @property {string} name of the field
+ * @property {(data: FormData) => void} put writes them into the request
+ * @property {() => boolean} isWanted reports whether the form may still show them
+ * @property {() => void} finish is called when it does
  */
 
 /** @type {Map<string, Request[]>} by form id: the request that is being sent, and those that follow it */
@@ -52,8 +62,32 @@ export function rerender(form, button) {
 		button.value.startsWith(NEXT) &&
 		[...(shownStep(form)?.querySelectorAll(`[type=file]${WRONG}`) ?? [])].find((input) => input.files[0]);
 	if (file) file.focus();
-	else enqueue(form, { name: button.value, url: addressOf(form, button), focused: document.activeElement });
+	else if (!removesReplacedRow(form, button.value))
+		enqueue(form, { name: button.value, url: addressOf(form, button), focused: document.activeElement });
 }
+
+/** Renders a form with another content of one field. @param {HTMLFormElement} form @param {Replacement} replacement */
+export function replaceField(form, replacement) {
+	enqueue(form, { name: "update", url: addressOf(form), replacement });
+}
+
+/** Reports whether an open request adds or removes a row of a field. @param {Element} form @param {string} field */
+export const awaitsRows = (form, field) => requestsOf(form).some(({ name }) => belongsTo(listOf(name), field));
+
+/**
+ * Reports whether a button removes a row that is about to be replaced. At its turn, it would remove an unseen one.
+ * @param {Element} form
+ * @param {string} value of the button
+ */
+const removesReplacedRow = (form, value) =>
+	value.startsWith("remove:") &&
+	requestsOf(form).some(({ replacement }) => replacement?.isWanted() && belongsTo(listOf(value), replacement.name));
+
+/** @param {Element} form */
+const requestsOf = (form) => queues.get(idOf(form)) ?? [];
+
+/** Returns the list that a request changes, or "". @param {string} name of the request */
+const listOf = (name) => ROW_BUTTON.exec(name)?.[1] ?? "";
 
 /** @param {Element} form @returns {any} */
 const shownStep = (form) => dom(form).querySelector(`${STEP}:not([hidden])`);
@@ -68,7 +102,8 @@ async function enqueue(form, request) {
 	const id = idOf(form);
 	const running = queues.get(id);
 	if (running) {
-		if (request.focused || !running.slice(1).some(({ name }) => name === request.name)) running.push(request);
+		const isWaiting = running.slice(1).some(({ name, replacement }) => name === request.name && !replacement);
+		if (request.focused || request.replacement || !isWaiting) running.push(request);
 		return;
 	}
 	const queue = [request];
@@ -93,7 +128,7 @@ async function send(ref, queue) {
 	while (dom(findForm(ref))?.ariaBusy) await nextChange(); // an accepted submit resets the form, and ends this queue
 	await untilFree(findForm(ref) ?? form);
 	form = findForm(ref);
-	if (!form || queues.get(ref.id) !== queue) return;
+	if (!form || queues.get(ref.id) !== queue || request.replacement?.isWanted() === false) return;
 	// A refusal has led to the step with an error, which this answer would hide.
 	if (shownStep(form)?.dataset.lsStep !== stepBefore) return send(ref, queue);
 	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]"))
@@ -114,9 +149,10 @@ async function send(ref, queue) {
 		request.focused === document.activeElement && !fieldsOf(form).some((field) => isChangedSince(field, sent));
 	form = adopt(form, fresh, sent);
 	dom(form).setAttribute(RESHAPED, "");
+	if (request.replacement) queueMicrotask(request.replacement.finish); // after what adopt has left to microtasks
 	const update = request.isQuiet && unfinished.get(form);
 	if (update) morph(form, dom(update).cloneNode(true));
-	const list = ROW_BUTTON.exec(request.name)?.[1];
+	const list = listOf(request.name);
 	// Its error is about the rows that it had.
 	if (list) showErrors(form, new Map([...errorsOf(form)].filter(([name]) => name !== list)));
 	const step = shownStep(form);
@@ -193,8 +229,9 @@ const nextChange = () =>
 	});
 
 /** @param {HTMLFormElement} form @param {Request} request @returns {Promise<any>} the JSON of the answer */
-async function post(form, { name, url }) {
+async function post(form, { name, url, replacement }) {
 	const data = new FormData(form);
+	replacement?.put(data);
 	data.set(FIELD, name);
 	data.set("_ls_key", keyFor(form));
 	const signal = AbortSignal.timeout(PATIENCE);

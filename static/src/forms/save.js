@@ -1,12 +1,15 @@
 // The tokens of one submit of an edit form, and what its answer means for the form's bases.
 
+import { idOf } from "../fields/errors.js";
+import { formIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
+import { parsePage } from "../page/html.js";
 import { renderedIn } from "../page/portals.js";
 import { basesOf, receive } from "./bases.js";
-import { fetchEcho } from "./choice.js";
 import { showConflicts } from "./conflict.js";
 import { BASE, belongsTo, EDIT, isLocked, storedOf, tokenInputsOf } from "./controls.js";
-import { fetchCopy, refresh } from "./copy.js";
+import { fetchCopy, PATIENCE, refresh } from "./copy.js";
+import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
 
 /** @import { Base } from "./bases.js" */
 
@@ -159,4 +162,20 @@ async function loadWithEntries(form, bases) {
 	if (!echo) return new Map();
 	receive(bases, echo, true);
 	return tokenInputsOf(echo);
+}
+
+/**
+ * Has the server render a form with some entries, without a submit.
+ * @param {HTMLFormElement} form
+ * @param {FormData} data
+ * @returns {Promise<HTMLFormElement | null>}
+ */
+async function fetchEcho(form, data) {
+	data.set("ls:render", "update");
+	data.set("_ls_key", keyFor(form));
+	const options = { headers: headersOf(data), body: encode(data), signal: AbortSignal.timeout(PATIENCE) };
+	const answer = await ask(addressOf(form), options)
+		.then((response) => response.json())
+		.catch(() => {});
+	return answer?.page && !answer.error ? formIn(parsePage(answer.page), idOf(form)) : null;
 }
