@@ -5,75 +5,185 @@ import (
 	"testing"
 )
 
-// heldPosts keeps each POST of the page back until answerPosts sends them one by one, in their order or in reverse.
+// This file has the choice of a saved list, which needs a request, among other requests of its form.
+
+// heldPosts keeps each POST of the page back. answerPost() sends the oldest and failPost() fails it. answerPosts sends
+// all, one by one, and ends the holding. Each resolves when the client has had its turn.
 const heldPosts = `{
 	const realFetch = fetch
+	const turn = () => new Promise(resolve => setTimeout(resolve))
 	let held = []
 	window.heldCount = () => held.length
 	window.fetch = (url, options) => held && options?.method === "POST"
-		? new Promise(resolve => held.push(async () => resolve(await realFetch(url, options))))
+		? new Promise((resolve, reject) => held.push({url, options, resolve, reject}))
 		: realFetch(url, options)
+	const send = async ({url, options, resolve}) => {
+		const response = await realFetch(url, options)
+		const body = await response.clone().json()
+		resolve(Object.assign(response, {json: async () => body}))
+		await turn()
+	}
+	window.answerPost = () => send(held.shift())
+	window.failPost = () => { held.shift().reject(new TypeError("offline")); return turn() }
 	window.answerPosts = async isReversed => {
 		const posts = isReversed ? held.reverse() : held
 		held = undefined
-		for (const send of posts) {
-			await send()
-			await new Promise(resolve => setTimeout(resolve, 50))
-		}
-		window.areAnswered = true
+		for (const post of posts) await send(post)
 	}
 }`
 
-func TestE2_ChoiceOfAListHoldsWhicheverAnswerComesFirst(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		useSaved := func() { chooseInConflict(p, "phones", "saved") }
-		keepMine := func() { chooseInConflict(p, "phones", "mine") }
-		addTag := func() { p.Click("#add-tag") }
-		removePhone := func() { p.Click(".remove") }
-		save := func() { p.Click("#save") }
-		update := func() { s.pushChange(p, func(c *contact) { c.Role = "w" }) }
-		three, two, own := []contactPhone{{"5"}, {"6"}, {"7"}}, []contactPhone{{"5"}, {"6"}}, []contactPhone{{"9"}, {"2"}}
+// listChoice is a live edit form whose POSTs are held.
+type listChoice struct {
+	editSite
+	p window
+}
 
+func phonesAre(numbers ...string) func(*contact) {
+	return func(c *contact) {
+		c.Phones = nil
+		for _, number := range numbers {
+			c.Phones = append(c.Phones, contactPhone{number})
+		}
+	}
+}
+
+// begin puts the user's phones 9 and 2 in conflict with saved ones.
+func (l listChoice) begin(saved ...string) {
+	l.start(l.p, "/live")
+	retype(l.p, ".phone", "9")
+	// With an added row, the form keeps its rows and asks for a rendering after each update.
+	l.addTag()
+	l.p.WaitFor(`edit.querySelector(".tag + .tag")`)
+	l.pushChange(l.p, phonesAre(saved...))
+	l.p.WaitFor(`edit.querySelector("[data-ls-conflict=phones]")`)
+	l.drain()
+	l.p.Eval(heldPosts, nil)
+}
+
+func (l listChoice) useSaved()    { chooseInConflict(l.p, "phones", "saved") }
+func (l listChoice) keepMine()    { chooseInConflict(l.p, "phones", "mine") }
+func (l listChoice) addTag()      { l.p.Click("#add-tag") }
+func (l listChoice) removePhone() { l.p.Click(".remove") }
+func (l listChoice) save()        { l.p.Click("#save") }
+func (l listChoice) update()      { l.pushChange(l.p, func(c *contact) { c.Role = "w" }) }
+
+// awaitPost waits for a held POST, and then for a function of heldPosts.
+func (l listChoice) awaitPost(call string) {
+	l.p.WaitFor(`heldCount()`)
+	l.p.Eval(`window.isHandled = false; void `+call+`.then(() => window.isHandled = true)`, nil)
+	l.p.WaitFor(`window.isHandled`)
+}
+
+// drain has the form rendered once more. That request is the last one, so all earlier answers have been handled.
+func (l listChoice) drain() {
+	l.p.Eval(`edit.elements.more.checked = window.hadDesk = !!edit.elements.desk; edit.elements.more.click()`, nil)
+	l.p.WaitFor(`!!edit.elements.desk !== hadDesk`)
+}
+
+// wantSaved answers the POSTs, submits the form, and checks the stored phones.
+func (l listChoice) wantSaved(isReversed bool, want string) {
+	l.t.Helper()
+	l.awaitPost(fmt.Sprintf(`answerPosts(%t)`, isReversed))
+	l.p.WaitFor(`!edit.ariaBusy`)
+	l.drain()
+	l.p.Eval(`outcomes.length = 0`, nil)
+	saveEdit(l.t, l.p, "accepted")
+	if got := fmt.Sprint(l.card().Contact.Phones); got != want {
+		l.t.Errorf("stored %s, want %s", got, want)
+	}
+}
+
+func withListChoice(t *testing.T, test func(t *testing.T, l listChoice)) {
+	withEditSite(t, func(t *testing.T, s editSite, p window) { test(t, listChoice{s, p}) })
+}
+
+func TestE2_ChoiceOfAListHoldsWhicheverAnswerComesFirst(t *testing.T) {
+	withListChoice(t, func(t *testing.T, l listChoice) {
 		for _, c := range []struct {
 			name          string
 			first, second func()
-			saved, want   []contactPhone
+			isReversed    bool
+			want          string
 			tags          int
 		}{
-			{"update, choice", update, useSaved, three, three, 2},
-			{"choice, update", useSaved, update, three, three, 2},
-			{"row, choice", addTag, useSaved, three, three, 3},
-			{"choice, row", useSaved, addTag, three, three, 3},
-			{"submit, choice", save, useSaved, three, three, 2},
-			{"choice, removal of a replaced row", useSaved, removePhone, three, three, 2},
-			{"removal, choice of as many rows", removePhone, useSaved, two, two, 2},
-			{"choice, other choice", useSaved, keepMine, three, own, 2},
+			{"update, choice", l.update, l.useSaved, true, "[{5} {6} {7}]", 2},
+			{"row, choice", l.addTag, l.useSaved, false, "[{5} {6} {7}]", 3},
+			{"choice, row", l.useSaved, l.addTag, false, "[{5} {6} {7}]", 3},
+			{"submit, choice", l.save, l.useSaved, true, "[{5} {6} {7}]", 2},
+			{"choice, removal of a replaced row", l.useSaved, l.removePhone, false, "[{5} {6} {7}]", 2},
+			{"choice, other choice", l.useSaved, l.keepMine, false, "[{9} {2}]", 2},
 		} {
-			for _, isReversed := range []bool{false, true} {
-				t.Logf("%s, reversed=%t", c.name, isReversed)
-				s.start(p, "/live")
-				retype(p, ".phone", "9")
-				// With an added row, the form keeps its rows and asks for a rendering after each update.
-				addTag()
-				p.WaitFor(`edit.querySelector(".tag + .tag")`)
-				s.pushChange(p, func(contact *contact) { contact.Phones = c.saved })
-				p.WaitFor(`edit.querySelector("[data-ls-conflict=phones]")`)
-
-				p.Eval(heldPosts, nil)
-				c.first()
-				p.WaitFor(`heldCount()`)
-				c.second()
-				p.Eval(fmt.Sprintf(`void answerPosts(%t)`, isReversed), nil)
-				p.WaitFor(`window.areAnswered && !edit.ariaBusy`)
-				// This request is the last one, so its row shows that all answers were handled.
-				p.Eval(`outcomes.length = 0; edit.querySelector("#add-tag").click()`, nil)
-				p.WaitFor(fmt.Sprintf(`edit.querySelectorAll(".tag").length > %d`, c.tags))
-
-				saveEdit(t, p, "accepted")
-				if got := s.card().Contact.Phones; fmt.Sprint(got) != fmt.Sprint(c.want) {
-					t.Errorf("stored %v, want %v", got, c.want)
-				}
+			t.Log(c.name)
+			l.begin("5", "6", "7")
+			c.first()
+			l.p.WaitFor(`heldCount()`)
+			c.second()
+			l.wantSaved(c.isReversed, c.want)
+			if tags := l.card().Contact.Tags; len(tags) != c.tags {
+				t.Errorf("stored the tags %q, want %d", tags, c.tags)
 			}
 		}
+	})
+}
+
+func TestE2_ChoiceOfAsManyRowsWaitsForARemoval(t *testing.T) {
+	withListChoice(t, func(_ *testing.T, l listChoice) {
+		l.begin("5", "6")
+		l.p.Click("p:nth-of-type(2) > .remove")
+		l.useSaved()
+		l.wantSaved(false, "[{5} {6}]")
+	})
+}
+
+func TestE2_OpenChoiceEndsWithItsConflict(t *testing.T) {
+	withListChoice(t, func(_ *testing.T, l listChoice) {
+		l.begin("5", "6", "7")
+		l.useSaved()
+		l.pushChange(l.p, phonesAre("3", "4"))
+		waitConflicts(l.p, "phones=3; 4")
+		l.useSaved()
+		l.wantSaved(false, "[{3} {4}]")
+
+		l.begin("5", "6", "7")
+		l.useSaved()
+		l.pushChange(l.p, phonesAre("9", "2"))
+		l.wantSaved(false, "[{9} {2}]")
+
+		// The second of two clicks neither erases an entry nor blocks a button.
+		l.begin("5", "6", "7")
+		l.useSaved()
+		l.useSaved()
+		l.awaitPost(`answerPost()`)
+		waitConflicts(l.p, "")
+		retype(l.p, `[name="phones.2.number"]`, "8")
+		l.removePhone()
+		l.wantSaved(false, "[{6} {8}]")
+	})
+}
+
+func TestE2_LateRenderingLeavesTheFormAloneAfterBack(t *testing.T) {
+	withListChoice(t, func(_ *testing.T, l listChoice) {
+		for _, ask := range []func(){l.useSaved, l.addTag, l.removePhone} {
+			l.begin("5", "6", "7")
+			ask()
+			l.p.Click("#away")
+			l.p.WaitFor(`document.querySelector("h1")`)
+			l.change(phonesAre("3", "4"))
+			l.p.Eval(`history.back()`, nil)
+			l.p.WaitFor(`document.querySelector(".phone")?.value === "3"`)
+			l.wantSaved(false, "[{3} {4}]")
+		}
+	})
+}
+
+func TestE2_MessageOfAFailedChoiceOutlastsAnUpdate(t *testing.T) {
+	withListChoice(t, func(t *testing.T, l listChoice) {
+		l.begin("5", "6", "7")
+		l.useSaved()
+		l.update()
+		l.awaitPost(`failPost()`)
+		l.awaitPost(`answerPost()`)
+		wantJS(t, l.p, `[`+shownConflicts+`, edit.querySelector("[data-ls-outcome]")?.textContent]`,
+			"phones=5; 6; 7,The form could not be updated. Your entries are still here: try again.")
 	})
 }

@@ -10,7 +10,7 @@ import { dom } from "../page/dom.js";
 import { hiddenRecordOf, isHidden } from "../page/hidden.js";
 import { rebuildWholes } from "../updates/whole.js";
 import { showConflicts } from "./conflict.js";
-import { BASE, belongsTo, controlsOf, textsOf } from "./controls.js";
+import { BASE, belongsTo, controlsOf, storedOf, textsOf } from "./controls.js";
 import { awaitsRows, replaceField } from "./rerender.js";
 
 /** @import { Base } from "./bases.js" */
@@ -43,12 +43,13 @@ export function keepTakenBack(base) {
 
 /** Replaces the user's entry by the stored value. @param {Base} base */
 export function useSaved(base) {
-	const { form, name, newest, choices } = base;
+	const { form, name, newest } = base;
 	if (shapeOf(form, name) === shapeOf(newest.form, name) && !awaitsRows(form, name)) return takeSaved(base, newest);
 	replaceField(form, {
 		name,
 		put: (data) => putSaved(data, base, newest),
-		isWanted: () => base.choices === choices,
+		// The user can choose again meanwhile, and the other person can save again.
+		isWanted: () => base.hasConflict && storedOf(base.newest.token) === storedOf(newest.token),
 		finish: () => takeSaved(base, newest),
 	});
 }

@@ -3,7 +3,7 @@
 
 import { RESHAPED, adopt } from "./adopt.js";
 import { isChangedSince, snapshotOf } from "../fields/snapshot.js";
-import { alert, findForm, formIn } from "../page/alerts.js";
+import { alert, findForm, formIn, subjectOf } from "../page/alerts.js";
 import { isMerged } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors } from "../fields/errors.js";
@@ -24,6 +24,7 @@ import { translate } from "../page/translate.js";
 const FIELD = "ls:render";
 const BUTTON = `[name="${FIELD}"]`;
 const NEXT = "next:"; // begins the value of a button that leads to the next step
+const REMOVE = "remove:"; // its value has the index of a row, which names another item in other rows
 const SHAPE_BUTTON = `${BUTTON}:not([value^="${NEXT}"])`;
 const WRONG = "[aria-invalid=true]";
 const ROW_BUTTON = /^(?:add|remove):(.*?)(?:\.\d+)?$/; // the value of such a button, with the name of its list
@@ -36,6 +37,7 @@ const PATIENCE = 30000; // ms
  * @property {Element | null} [focused] for a button: the element that had the focus when it was pressed
  * @property {boolean} [isQuiet] the user has not asked for it
  * @property {Replacement} [replacement]
+ * @property {() => boolean} [isWanted] reports whether it still means what the user has asked for
  */
 
 /**
@@ -61,27 +63,41 @@ export function rerender(form, button) {
 	const file =
 		button.value.startsWith(NEXT) &&
 		[...(shownStep(form)?.querySelectorAll(`[type=file]${WRONG}`) ?? [])].find((input) => input.files[0]);
+	const request = { name: button.value, url: addressOf(form, button), focused: document.activeElement };
 	if (file) file.focus();
-	else if (!removesReplacedRow(form, button.value))
-		enqueue(form, { name: button.value, url: addressOf(form, button), focused: document.activeElement });
+	else if (!button.value.startsWith(REMOVE)) enqueue(form, request);
+	else if (!isBeingReplaced(form, listOf(button.value))) enqueue(form, { ...request, isWanted: watchForm(form) });
 }
 
 /** Renders a form with another content of one field. @param {HTMLFormElement} form @param {Replacement} replacement */
 export function replaceField(form, replacement) {
-	enqueue(form, { name: "update", url: addressOf(form), replacement });
+	const stays = watchForm(form);
+	enqueue(form, {
+		name: "update",
+		url: addressOf(form),
+		replacement,
+		isWanted: () => stays() && replacement.isWanted(),
+	});
+}
+
+/**
+ * Returns a function that reports whether the page still has this element, for the same record. After Back, a form with
+ * the same id has newer values and tokens.
+ * @param {HTMLFormElement} form
+ */
+function watchForm(form) {
+	const ref = { form, from: location.pathname + location.search, subject: subjectOf(form) };
+	return () => findForm(ref) === form;
 }
 
 /** Reports whether an open request adds or removes a row of a field. @param {Element} form @param {string} field */
 export const awaitsRows = (form, field) => requestsOf(form).some(({ name }) => belongsTo(listOf(name), field));
 
-/**
- * Reports whether a button removes a row that is about to be replaced. At its turn, it would remove an unseen one.
- * @param {Element} form
- * @param {string} value of the button
- */
-const removesReplacedRow = (form, value) =>
-	value.startsWith("remove:") &&
-	requestsOf(form).some(({ replacement }) => replacement?.isWanted() && belongsTo(listOf(value), replacement.name));
+/** Reports whether an open request brings other rows for a list. @param {Element} form @param {string} list */
+const isBeingReplaced = (form, list) =>
+	requestsOf(form).some(
+		({ replacement, isWanted }) => replacement && belongsTo(list, replacement.name) && isWanted?.(),
+	);
 
 /** @param {Element} form */
 const requestsOf = (form) => queues.get(idOf(form)) ?? [];
@@ -120,19 +136,21 @@ async function enqueue(form, request) {
 async function send(ref, queue) {
 	const [request] = queue;
 	let form = findForm(ref);
-	if (!form) return;
+	if (!form || request.isWanted?.() === false) return;
 	showNewest(form);
+	const stays = watchForm(form);
 	const sent = snapshotOf(form);
 	const stepBefore = shownStep(form)?.dataset.lsStep;
 	const { page, error, user } = await post(form, request).catch(() => ({}));
 	while (dom(findForm(ref))?.ariaBusy) await nextChange(); // an accepted submit resets the form, and ends this queue
 	await untilFree(findForm(ref) ?? form);
 	form = findForm(ref);
-	if (!form || queues.get(ref.id) !== queue || request.replacement?.isWanted() === false) return;
+	if (!form || queues.get(ref.id) !== queue || request.isWanted?.() === false) return;
+	if (!stays()) return send(ref, queue); // the answer has the entries of another form
 	// A refusal has led to the step with an error, which this answer would hide.
 	if (shownStep(form)?.dataset.lsStep !== stepBefore) return send(ref, queue);
 	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]"))
-		if (paragraph.textContent === failures.get(form)) paragraph.remove();
+		if (!request.isQuiet && paragraph.textContent === failures.get(form)) paragraph.remove();
 	const isNext = request.name.startsWith(NEXT);
 	const fresh = (!error || (isNext && error.fields)) && page && formIn(parsePage(page), ref.id);
 	if (!fresh) {
