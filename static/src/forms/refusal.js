@@ -10,6 +10,7 @@ import { parsePage } from "../page/html.js";
 import { translate } from "../page/translate.js";
 import { keepers } from "../updates/morph.js";
 import { adopt, copyKey } from "./adopt.js";
+import { EDIT } from "./controls.js";
 import { storeEntries } from "./signin.js";
 
 const MAX_TEXT = 500; // characters of an error page that are shown in a form
@@ -79,7 +80,9 @@ export function showRefusal(sent, refusal) {
 }
 
 /** @param {HTMLFormElement} form @param {HTMLFormElement} fresh its rendering by Answer.Again @param {Sent} sent */
-function adoptRefused(form, fresh, { snapshot }) {
+function adoptRefused(form, fresh, { form: submitted, snapshot }) {
+	// After Back, the form has newer tokens. With the rows of the submit, its next one would replace the stored rows.
+	if (form !== submitted && dom(form).matches(EDIT)) return form;
 	// showRefusal adds the alert to the earlier ones.
 	for (const paragraph of dom(fresh).querySelectorAll("[data-ls-outcome]")) paragraph.remove();
 	return adopt(form, fresh, snapshot);

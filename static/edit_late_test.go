@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// This file has the choice of a saved list, which needs a request, among other requests of its form.
+// This file has late answers that bring rows to an edit form. One of them follows the choice of a saved list.
 
 // heldPosts keeps each POST of the page back. answerPost() sends the oldest and failPost() fails it. answerPosts sends
 // all, one by one, and ends the holding. Each resolves when the client has had its turn.
@@ -185,5 +185,31 @@ func TestE2_MessageOfAFailedChoiceOutlastsAnUpdate(t *testing.T) {
 		l.awaitPost(`answerPost()`)
 		wantJS(t, l.p, `[`+shownConflicts+`, edit.querySelector("[data-ls-outcome]")?.textContent]`,
 			"phones=5; 6; 7,The form could not be updated. Your entries are still here: try again.")
+	})
+}
+
+func TestE2_LateRefusalKeepsWhatWasSavedBeforeBack(t *testing.T) {
+	withEditSite(t, func(t *testing.T, s editSite, p window) {
+		for _, path := range []string{"/live", "/plain"} {
+			theirs := func(c *contact) { c.Name, c.Phones = "Bo", []contactPhone{{"3"}} }
+			s.start(p, path)
+			retype(p, "#f-email", "bad")
+			handled, answer := s.holdAnswers()
+			p.Click("#save")
+			handled()
+			p.Click("#away")
+			p.WaitFor(`document.querySelector("h1")`)
+			s.change(theirs)
+			p.Eval(`history.back()`, nil)
+			p.WaitFor(`document.querySelector("#f-name")?.value === "Bo"`)
+			answer()
+			wantOutcomes(t, p, "refused")
+			wantJS(t, p, `[`+wrongFields+`, edit.querySelector("[data-ls-outcome]")?.textContent]`, "email,You had entered: bad")
+
+			s.interceptWith(nil)
+			retype(p, "#f-email", "ann@new")
+			saveEdit(t, p, "accepted")
+			s.wantStored(func(c *contact) { theirs(c); c.Email = "ann@new" })
+		}
 	})
 }
