@@ -2,6 +2,7 @@ package runtime_test
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
@@ -70,6 +71,28 @@ func TestJ5_OccurrenceGetsOneJobInAllProcessesAndAfterRestarts(t *testing.T) {
 		d.start("*/20 * * * *")
 		pass(15 * time.Minute)
 		d.ran.expect(t, "jobs", "00:20", "00:40", "01:50", "02:00")
+	})
+}
+
+func TestJ5_SchedulesAreStoredAtOnce(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		d, cfg := &deploys{t: t, db: openStore(t)}, rarePolling(config())
+		var calendars, names []string
+		for n := range 5 {
+			name, expression := fmt.Sprint("report", n), fmt.Sprintf("2%d * * * *", n)
+			job := actors.Job[actors.None](name)
+			job.Repeat(actors.Cron(expression, time.UTC), actors.None{})
+			cfg.Jobs = append(cfg.Jobs, job.By(func(context.Context, actors.JobCall[actors.None]) error {
+				d.ran.add(name)
+				return nil
+			}))
+			calendars, names = append(calendars, "UTC "+expression), append(names, name)
+		}
+		p := start(t, d.db, cfg)
+		pass(100 * time.Millisecond) // before a poll or a search for lost claims
+		d.expectSchedules(p, calendars...)
+		pass(30 * time.Minute)
+		d.ran.expect(t, "jobs", names...)
 	})
 }
 

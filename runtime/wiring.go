@@ -1,6 +1,7 @@
 package runtime
 
 import (
+	"context"
 	"strings"
 	"time"
 
@@ -17,6 +18,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/retries"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/turns"
+	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // codeOf returns an id that two processes share only if they have the same code. The version says that, unless it is unknown or the code was
@@ -88,6 +90,6 @@ func (rt *Runtime) wire() {
 		Rules: cfg.retentionRules(), Every: cfg.RetentionEvery, Batch: cfg.RetentionBatch, Lease: cfg.Lease, SweepTimeout: cfg.Heartbeat,
 	}
 	rt.effects.Finisher = rt.retention
-	rt.schedules.Store, rt.schedules.Program, rt.schedules.Writer, rt.schedules.Notify = db, defined, rt.writer, rt.notify
-	rt.schedules.SingleOwner = cfg.SingleOwner
+	rt.schedules.Store, rt.schedules.Program, rt.schedules.SingleOwner = db, defined, cfg.SingleOwner
+	rt.schedules.Enqueue = func(ctx context.Context, e *store.Enqueue) error { return rt.enqueue(ctx, e, nil) }
 }

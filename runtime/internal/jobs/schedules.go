@@ -16,9 +16,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
-	"github.com/lockstep-go/lockstep/runtime/internal/notify"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
@@ -54,8 +52,8 @@ type schedule struct {
 type Scheduler struct {
 	Store   store.Store
 	Program *program.Program
-	Writer  *groupcommit.Writer
-	Notify  *notify.Notifier
+	// Enqueue stores a message, and starts its turn if the flush has claimed it.
+	Enqueue func(context.Context, *store.Enqueue) error
 
 	SingleOwner bool // no other process can start or stop
 
@@ -266,30 +264,13 @@ func (s *Scheduler) sendUpdates(ctx context.Context, names []string) error {
 		if err != nil {
 			return err
 		}
-		actor := actors.Address{Type: program.ScheduleType, ID: name}
-		e := &store.Enqueue{Message: store.Message{
-			ID: ids.New(), Type: actor.Type, ActorID: actor.ID, Operation: opUpdate, Arguments: arguments, Origin: store.FromClient,
+		err = s.Enqueue(ctx, &store.Enqueue{Message: store.Message{
+			ID: ids.New(), Type: program.ScheduleType, ActorID: name, Operation: opUpdate, Arguments: arguments, Origin: store.FromClient,
 			MaxAttempts: 100, // crashes must not lose it, whatever Config.Attempts is
-		}}
-		stored := make(pendingUpdate, 1)
-		s.Writer.Submit(&groupcommit.Item{Enqueue: e, Actor: actor, Receiver: stored})
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case err := <-stored:
-			if err == nil {
-				err = e.Err
-			}
-			if err != nil {
-				return fmt.Errorf("store the schedules of job %s: %w", name, err)
-			}
+		}})
+		if err != nil {
+			return fmt.Errorf("store the schedules of job %s: %w", name, err)
 		}
-		s.Notify.Work(tasks.Messages, program.ScheduleType, 0)
 	}
 	return nil
 }
-
-// pendingUpdate receives the error of the flush that stores an update.
-type pendingUpdate chan error
-
-func (p pendingUpdate) Flushed(err error) { p <- err }
