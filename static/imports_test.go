@@ -12,7 +12,7 @@ import (
 )
 
 // clientParts are the folders of src. A module may import from its own part and from those before it.
-var clientParts = []string{"page", "fields", "connection", "updates", "forms", "submits", "visits"}
+var clientParts = []string{"page", "fields", "connection", "updates", "forms", "submits", "visits", "interactions"}
 
 // clientModules returns the sources of the client by their path below src, without tests.
 func clientModules(t *testing.T) map[string]string {

@@ -6,6 +6,7 @@
 import { startConnection } from "./connection/index.js";
 import { startFields } from "./fields/index.js";
 import { startForms } from "./forms/index.js";
+import { startInteractions } from "./interactions/index.js";
 import { startPage } from "./page/index.js";
 import { startSubmits } from "./submits/index.js";
 import { startUpdates } from "./updates/index.js";
@@ -37,4 +38,5 @@ if (!page[loaded]) {
 	startForms();
 	startSubmits();
 	startVisits();
+	startInteractions();
 }

@@ -1,0 +1,22 @@
+// Behavior that a template asks for with one option or component. Each module is one of them, and no other part
+// depends on any.
+
+import { watchAutosaves } from "./autosave.js";
+import { watchComboboxes } from "./combobox.js";
+import { watchConfirmations } from "./confirm.js";
+import { watchBoxes } from "./follow.js";
+import { watchLazyScopes } from "./lazy.js";
+import { watchTimes } from "./time.js";
+import { watchTyping } from "./typing.js";
+import { watchUnsaved } from "./unsaved.js";
+
+export function startInteractions() {
+	watchConfirmations();
+	watchAutosaves();
+	watchUnsaved();
+	watchTyping();
+	watchComboboxes();
+	watchTimes();
+	watchLazyScopes();
+	watchBoxes();
+}
