@@ -16,7 +16,8 @@ const module = "github.com/lockstep-go/lockstep"
 // counts; "…/" at the end of an entry allows all below it.
 var arrows = map[string][]string{
 	"":                          {},
-	"actors":                    {"actors/internal/", "internal/edit", "internal/rule"},
+	"actors":                    {"actors/internal/", "internal/edit", "internal/progress", "internal/rule"},
+	"internal/progress":         {},
 	"actors/internal/tasks":     {},
 	"internal/delta":            {},
 	"internal/filetype":         {},
@@ -51,7 +52,7 @@ var arrows = map[string][]string{
 	"runtime/store/storetest":   {"actors", "runtime/store"},
 	"runtime/benchtest":         {"actors", "runtime", "runtime/store"},
 	"runtime/upgrade":           {},
-	"runtime/runtimetest":       {"actors", "runtime", "runtime/internal/program", "runtime/store", "runtime/store/sqlite"},
+	"runtime/runtimetest":       {"actors", "internal/progress", "runtime", "runtime/internal/program", "runtime/store", "runtime/store/sqlite"},
 	"realtime":                  {"actors", "internal/", "realtime/origin", "realtime/wire", "realtime/internal/"},
 	"realtime/internal/guard":   {"actors"},
 	"realtime/internal/lists":   {"realtime/wire"},

@@ -36,6 +36,7 @@ type Definition struct {
 type Operation struct {
 	Name     string
 	ReadOnly bool
+	IsReport bool // only the attempt at an effect can send it: see Reports
 
 	input   reflect.Type
 	output  reflect.Type

@@ -25,8 +25,11 @@ type EffectDefinition struct {
 	// MaxAttempts is what EffectType.MaxAttempts set, or 0 for the default.
 	MaxAttempts int
 	Queue       *QueueDefinition // or nil
+	Reports     string           // operation of the actor that receives the reports, or ""
+	Timeout     time.Duration    // what EffectType.Timeout set, or 0 for the default
 
 	input, output reflect.Type
+	item          reflect.Type // of the reports, or nil
 }
 
 // Done is what a success message of an effect carries.
@@ -68,6 +71,15 @@ func (e *EffectType[S, In, Out]) MaxAttempts(n int) {
 		e.typ.def.problem("effect %q: MaxAttempts is %d, must be at least 1", e.def.Name, n)
 	}
 	e.def.MaxAttempts = n
+}
+
+// Timeout sets how long one attempt at this effect may take, in place of runtime.Config.EffectTimeout. Call it in init. A duration that is not
+// positive is an error when a runtime opens.
+func (e *EffectType[S, In, Out]) Timeout(d time.Duration) {
+	if d <= 0 {
+		e.typ.def.problem("effect %q: Timeout is %v, must be positive", e.def.Name, d)
+	}
+	e.def.Timeout = d
 }
 
 // Done sets the message that reports success to the actor. It may follow the Failed message of the same effect, if an
@@ -128,8 +140,8 @@ type EffectAttempt struct {
 }
 
 // By returns an executor that calls perform. The function may run more than once for one effect, in several processes, and
-// at the same time for different effects; its ctx ends at the effect's time limit and at shutdown. Reject and Permanent
-// errors are final, others are retried: see MaxAttempts and RetryAfter.
+// at the same time for different effects; its ctx ends at the effect's Timeout, at shutdown, and as [Reports] describes. Reject
+// and Permanent errors are final, others are retried: see MaxAttempts and RetryAfter.
 func (e *EffectType[S, In, Out]) By(perform func(ctx context.Context, call EffectCall[In]) (Out, error)) Executor {
 	return Executor{e.def.Name, e.def.input, e.def.output, func(ctx context.Context, a EffectAttempt) (any, error) {
 		var in In
@@ -194,9 +206,9 @@ func (x Executor) Fits(def *EffectDefinition) error {
 	return nil
 }
 
-// Same reports whether two definitions of one name mean the same work, in the same queue.
+// Same reports whether two definitions of one name mean the same work, with the same kind of reports, in the same queue.
 func (d *EffectDefinition) Same(other *EffectDefinition) bool {
-	return d.input == other.input && d.output == other.output && d.Queue == other.Queue
+	return d.input == other.input && d.output == other.output && d.item == other.item && d.Queue == other.Queue
 }
 
 // EffectResult encodes the arguments of an effect's success message, for an engine that does not know its types. It checks

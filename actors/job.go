@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+	"time"
 )
 
 // JobType is background work that belongs to no actor, such as sending an e-mail. Its input is an In.
@@ -56,7 +57,7 @@ type JobCall[In any] struct {
 }
 
 // By returns an executor that calls perform, for runtime.Config.Jobs. The function may run more than once for one job, and at the same time for
-// different jobs. Its ctx ends after runtime.Config.EffectTimeout and at shutdown.
+// different jobs. Its ctx ends after the Timeout and at shutdown.
 //
 // If it returns an error or panics, the job is tried again: see MaxAttempts and RetryAfter. After the last attempt, or an error of Permanent, the
 // job is given up, and operators can retry it. An error of Reject ends the job without that.
@@ -72,6 +73,9 @@ func (j *JobType[In]) By(perform func(ctx context.Context, job JobCall[In]) erro
 // MaxAttempts sets how often a job is tried before it is given up, as EffectType.MaxAttempts does: 36 times by default, which takes about a
 // day. Call it in init.
 func (j *JobType[In]) MaxAttempts(n int) { j.effect.MaxAttempts(n) }
+
+// Timeout sets how long one attempt at a job may take, in place of runtime.Config.EffectTimeout. Call it in init.
+func (j *JobType[In]) Timeout(d time.Duration) { j.effect.Timeout(d) }
 
 // UseQueue puts the jobs into a queue, which they can share with other jobs and with effects. Call it in init.
 func (j *JobType[In]) UseQueue(q *QueueDefinition, opts ...QueueOption[In]) {

@@ -41,7 +41,7 @@ func (a Admin) newCall(actor actors.Address, name string, arguments json.RawMess
 		return call, err
 	}
 	operation := a.rt.program.Types[actor.Type].Operation(name)
-	if operation == nil || actors.IsInternal(name) {
+	if operation == nil || actors.IsInternal(name) || operation.IsReport {
 		return call, &actors.UnknownOperation{Type: actor.Type, Operation: name}
 	}
 	input := reflect.New(operation.Input().Type)

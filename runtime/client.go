@@ -45,7 +45,7 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 		return nil, &actors.UnknownType{Type: c.Type}
 	}
 	operation := def.Operation(c.Operation)
-	if operation == nil || actors.IsInternal(c.Operation) || def.Job != nil && !c.IsJob() {
+	if operation == nil || actors.IsInternal(c.Operation) || operation.IsReport || def.Job != nil && !c.IsJob() {
 		return nil, &actors.UnknownOperation{Type: c.Type, Operation: c.Operation}
 	}
 	if len(c.Arguments) > rt.cfg.PayloadBytes {

@@ -66,7 +66,7 @@ type Config struct {
 	AskTimeout time.Duration // 5 s: how long Ask waits if ctx has no deadline
 	Workers    int           // 256: turns in flight at once
 	// EffectWorkers is how many effects or jobs of one name run at once (16): a service that does not answer delays no others.
-	// EffectTimeout is how long one attempt may take (1 min).
+	// EffectTimeout is how long one attempt may take (1 min), unless the effect or job has its own Timeout.
 	EffectWorkers int
 	EffectTimeout time.Duration
 	// QueueWorkers is how many effects of a queue run at once in this process, by the queue's name (EffectWorkers). With -1, other processes run them.

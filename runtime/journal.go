@@ -22,10 +22,10 @@ const MaxJournalRevisions = 1000
 //
 // Earlier states are not available beyond a gap: a change of more than 64 KiB, a migration, or a commit of a build without the journal.
 // Destroying an actor deletes its journal. A journal costs each turn a comparison of two states, an insert and a delete. It also records the names
-// of the effects, messages and reminders that the turn started.
+// of the effects, messages and reminders that the turn started. Reports of effects that follow each other share one entry.
 type Journal struct {
-	// Revisions is how many messages the journal of an actor reaches back, including those that changed nothing: 200 if zero, at most
-	// MaxJournalRevisions.
+	// Revisions is how many messages the journal of an actor reaches back, including reports of effects and those that changed nothing:
+	// 200 if zero, at most MaxJournalRevisions.
 	Revisions int
 	// Age is how long a change can be read: 7 days if zero. The next pass of retention deletes it.
 	Age time.Duration

@@ -73,6 +73,10 @@ func (rt *Runtime) wire() {
 		},
 	}
 	rt.writer.Actors, rt.effects.Turns = rt.claimer, rt.claimer
+	rt.effects.Streams = &outbox.Streams{
+		Store: db, Writer: rt.writer, Callers: rt.callers, Turns: rt.claimer, Emit: emit,
+		Process: process, PayloadBytes: cfg.PayloadBytes, Attempts: cfg.Attempts,
+	}
 	rt.registry = &registry.Registry{
 		Store: db, Program: defined, Tasks: rt.tasks, Notify: rt.notify, Writer: rt.writer, Emit: emit,
 		Process: process, SingleOwner: cfg.SingleOwner, Heartbeat: cfg.Heartbeat, Stale: cfg.Stale, Retention: cfg.ProcessRetention,

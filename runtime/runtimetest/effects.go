@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/progress"
 )
 
 // stagedEffect holds the attempts at the effects of one name that wait for the test.
@@ -23,7 +24,8 @@ type stagedEffect struct {
 // attempt is one attempt at an effect.
 type attempt struct {
 	actors.EffectAttempt
-	ended chan outcome // of capacity 1
+	ended  chan outcome    // of capacity 1
+	stream progress.Stream // nil if the effect has no reports
 }
 
 type outcome struct {
@@ -34,7 +36,11 @@ type outcome struct {
 // perform is the executor of a staged effect: it performs nothing and returns what the test answers. Config.EffectTimeout
 // does not apply, so a test may let any time pass first.
 func (s *stagedEffect) perform(ctx context.Context, a actors.EffectAttempt) (any, error) {
-	it := &attempt{a, make(chan outcome, 1)}
+	it := &attempt{a, make(chan outcome, 1), progress.Of(ctx)}
+	var stopped <-chan struct{}
+	if it.stream != nil {
+		stopped = it.stream.Stopped()
+	}
 	s.mu.Lock()
 	s.open = append(s.open, it)
 	s.mu.Unlock()
@@ -43,9 +49,10 @@ func (s *stagedEffect) perform(ctx context.Context, a actors.EffectAttempt) (any
 	case e := <-it.ended:
 		return e.out, e.err
 	case <-s.rt.ended:
-		s.take(it)
-		return nil, context.Canceled
+	case <-stopped:
 	}
+	s.take(it)
+	return nil, context.Canceled
 }
 
 // take removes an attempt and reports whether it was still unanswered.
@@ -166,10 +173,29 @@ func (c *Call[In, Out]) FailOnce(err error) {
 	c.answer(outcome{err: err})
 }
 
+// Report reports items for a call as its executor would, in one message, and drains, so that the actor has handled them. The call goes on
+// waiting for its answer. If the actor stops the effect, Report returns the rejection, and the call needs no answer. It lets up to 200 ms pass.
+func Report[In, Out, Item any](c *Call[In, Out], reports *actors.ReportType[In, Item], items ...Item) error {
+	c.t.Helper()
+	stream := c.attempt.stream
+	if stream == nil {
+		c.t.Fatalf("the effect of %s/%s has no reports: see actors.Reports", c.Type, c.ActorID)
+	}
+	var err error
+	for _, item := range items {
+		err = cmp.Or(err, reports.Report(progress.With(c.t.Context(), stream), item))
+	}
+	if err = cmp.Or(stream.Wait(), err); err != nil && c.stagedEffect.take(c.attempt) {
+		c.attempt.ended <- outcome{err: err}
+	}
+	c.stagedEffect.rt.Drain(c.t)
+	return err
+}
+
 func (c *Call[In, Out]) answer(e outcome) {
 	c.t.Helper()
 	if !c.stagedEffect.take(c.attempt) {
-		c.t.Fatalf("attempt %d at an effect of %s/%s was answered already", c.Attempt, c.Type, c.ActorID)
+		c.t.Fatalf("attempt %d at an effect of %s/%s was answered already, or its actor has stopped it", c.Attempt, c.Type, c.ActorID)
 	}
 	c.attempt.ended <- e
 	c.stagedEffect.rt.Drain(c.t)

@@ -106,7 +106,9 @@ func (w *watched) Flush(ctx context.Context, f *store.Flush) error {
 		if o.Again && o.Outcome == store.Done {
 			w.retries[o.ID] = nextAttempt{w.performing[o.ID], now.Add(o.Retry)}
 		}
-		delete(w.performing, o.ID)
+		if !o.Continues {
+			delete(w.performing, o.ID)
+		}
 	}
 	for _, c := range f.Commits {
 		for _, e := range c.Effects {

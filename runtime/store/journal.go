@@ -19,6 +19,7 @@ type JournalChange struct {
 	Entry     json.RawMessage
 	Age       time.Duration // after which the entry expires
 	Revisions int           // the commit deletes entries whose revision is this much lower than its own, or more
+	Replaces  int64         // revision of an entry that this one includes and that the commit deletes, or 0
 }
 
 // JournalEntry is a stored JournalChange.

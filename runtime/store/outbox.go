@@ -63,7 +63,7 @@ type EffectProgress struct {
 	Arguments json.RawMessage
 }
 
-// EffectOutcome ends an attempt at an effect (G23, G26).
+// EffectOutcome ends an attempt at an effect (G23, G26), or reports its progress (N2).
 type EffectOutcome struct {
 	ID        string
 	Instance  string // to which the effect belongs
@@ -80,6 +80,8 @@ type EffectOutcome struct {
 	// Message reports the outcome to the actor, or is nil. It is enqueued in the same transaction, however full the mailbox is. With
 	// Again it is not used.
 	Message *Enqueue
+	// Continues leaves the effect as it is: only Message is enqueued, if the attempt is still the current one.
+	Continues bool
 
 	// Outcome is Missing if the actor was destroyed, or the effect has another owner or attempt now. It is Withdrawn for Again with a
 	// positive Retry, if the effect's run has cancelled or dropped it.

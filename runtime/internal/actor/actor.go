@@ -219,13 +219,17 @@ type Change struct {
 	RunFailure telemetry.Failure // that ended it
 	Parent     actors.Address    // whose run has called this one, while it is unfinished; otherwise zero
 
-	encoded json.RawMessage
-	values  map[string]json.RawMessage
+	encoded  json.RawMessage
+	values   map[string]json.RawMessage
+	isReport bool // the handler has accepted a report of an effect
 }
 
 // Handle calls the handler of a message. It returns the commit that ends the turn, without its fence, or the error for which the attempt
 // failed. ctx is what the handler gets.
 func (a *Actor) Handle(ctx context.Context, t *store.Turn, call Call) (*store.Commit, *Change, error) {
+	if call.operation.IsReport && t.Origin != store.FromEffect { // a dead letter that an operator has retried (N2)
+		return a.Reject(t, &actors.Rejected{Code: "outdated", Message: "The attempt that has reported this has ended. Retry its effect."})
+	}
 	x := &actors.Execution{
 		Context: ctx, Now: t.ClaimedAt, ActorID: t.ActorID, MessageID: t.Message.ID,
 		Sequence: t.Sequence, Attempt: t.Attempts, Caller: t.Caller, Priority: actors.Priority(t.Priority), Payload: a.cfg.PayloadBytes,
@@ -280,7 +284,7 @@ func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution,
 	}
 	c := newCommit(t, store.Completed)
 	c.Result = result
-	change := &Change{encoded: a.encoded, values: a.values, Result: callers.Result{Value: result}}
+	change := &Change{encoded: a.encoded, values: a.values, Result: callers.Result{Value: result}, isReport: o.IsReport}
 	changed := !bytes.Equal(encoded, a.encoded)
 	if o.ReadOnly {
 		if changed || x.Staged() {
@@ -322,7 +326,7 @@ func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution,
 	c.Version, change.encoded = a.def.StateVersion(), encoded
 	c.Broadcast = a.broadcast(change.values, changed)
 	if a.journal != nil {
-		c.Journal = a.journal.Record(c, a.revision, encoded)
+		c.Journal = a.journal.Record(c, a.revision, encoded, o.IsReport && c.Run == nil)
 	}
 	return c, change, nil
 }
@@ -436,6 +440,8 @@ func (a *Actor) Committed(c *store.Commit, change *Change) {
 	}
 	if c.Journal != nil {
 		a.journal.Committed()
+	} else if a.journal != nil && change.isReport {
+		a.journal.ReportChangedNothing(c)
 	}
 	if c.Broadcast != nil {
 		c.Broadcast.Inherited = c.Broadcast.Previous < a.loadedAt

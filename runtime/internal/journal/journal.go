@@ -6,6 +6,7 @@ package journal
 
 import (
 	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -50,6 +51,16 @@ type Recorder struct {
 	// States without their hidden fields:
 	committed json.RawMessage // nil if it has an older version
 	recorded  json.RawMessage // by the last call of Record
+
+	reports, recordedReports reportRun // as committed, and after the last call of Record
+}
+
+// reportRun is a series of reports of effects with no other message between them. It has one entry, which each of its commits replaces (N4).
+type reportRun struct {
+	last     int64           // sequence of its last message; 0 if there is no series
+	revision int64           // of its entry
+	before   json.RawMessage // the state before the series
+	entry    Entry           // without edits
 }
 
 // NewRecorder returns a recorder for an actor that was loaded from a snapshot. fresh is its state if the snapshot has none.
@@ -64,24 +75,46 @@ func NewRecorder(limits Limits, def *actors.Definition, stored actors.Snapshot, 
 }
 
 // Record returns the entry for a commit that follows the revision previous. state is the new state as this build has encoded it.
-func (r *Recorder) Record(c *store.Commit, previous int64, state json.RawMessage) *store.JournalChange {
+// isReport is set if the message is a report of an effect.
+func (r *Recorder) Record(c *store.Commit, previous int64, state json.RawMessage, isReport bool) *store.JournalChange {
 	if r.recorded = state; r.shape.HasHidden() {
 		r.recorded = r.shape.Visible(state)
 	}
-	entry := Entry{Previous: previous, Gap: r.committed == nil, Started: startedBy(c)}
+	change := &store.JournalChange{Age: r.limits.Age, Revisions: r.limits.Revisions}
+	entry, before := Entry{Previous: previous, Gap: r.committed == nil}, r.committed
+	if isReport && r.continuesReports(c) {
+		entry, before, change.Replaces = r.reports.entry, r.reports.before, r.reports.revision
+	}
+	entry.Started = slices.Concat(entry.Started, startedBy(c))
+	entry.Started = entry.Started[:min(len(entry.Started), maxStarted)]
+	if r.recordedReports = (reportRun{}); isReport {
+		r.recordedReports = reportRun{last: c.Sequence, revision: c.Sequence, before: before, entry: entry}
+	}
 	if !entry.Gap {
-		entry.Edits = Compare(r.committed, r.recorded)
+		entry.Edits = Compare(before, r.recorded)
 	}
 	doc, err := encode(entry)
 	if err != nil || len(doc) > MaxEntryBytes {
 		entry.Gap, entry.Edits = true, nil
 		doc, _ = encode(entry) // strings and numbers can always be encoded
 	}
-	return &store.JournalChange{Entry: doc, Age: r.limits.Age, Revisions: r.limits.Revisions}
+	change.Entry = doc
+	return change
+}
+
+func (r *Recorder) continuesReports(c *store.Commit) bool {
+	return r.reports.last != 0 && r.reports.last+1 == c.Sequence
+}
+
+// ReportChangedNothing notes the commit of a report that has no entry.
+func (r *Recorder) ReportChangedNothing(c *store.Commit) {
+	if r.continuesReports(c) {
+		r.reports.last++
+	}
 }
 
 // Committed notes that the commit of the last Record was written.
-func (r *Recorder) Committed() { r.committed = r.recorded }
+func (r *Recorder) Committed() { r.committed, r.reports = r.recorded, r.recordedReports }
 
 func startedBy(c *store.Commit) (list []Started) {
 	for _, e := range c.Effects {
@@ -95,7 +128,7 @@ func startedBy(c *store.Commit) (list []Started) {
 			list = append(list, Started{Kind: "reminder", Name: r.Operation})
 		}
 	}
-	return list[:min(len(list), maxStarted)]
+	return list
 }
 
 // Past is an earlier state. Its documents may have the hidden fields of the newest state, which the caller must remove.

@@ -1,6 +1,7 @@
 package outbox
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -53,11 +54,12 @@ type Effects struct {
 	Emit     *telemetry.Emitter
 	Turns    Turns
 	Finisher Finisher
+	Streams  *Streams
 
 	Process      string         // id of this process
 	Workers      int            // attempts of one name, or of one queue, at once
 	QueueWorkers map[string]int // of the queues for which that differs; negative for none
-	Timeout      time.Duration  // of an attempt
+	Timeout      time.Duration  // of an attempt, unless its effect has its own
 	Lease        time.Duration
 	Renew        time.Duration
 	Shutdown     time.Duration
@@ -85,7 +87,11 @@ func (x *Effects) Run(ctx context.Context) error {
 	x.running.open(x.workers())
 	queues := newQueues(x)
 	attempts, ended := &inflight.Counter{}, make(chan struct{})
-	defer close(ended)
+	tended := x.Streams.tend(ended, x.Renew)
+	defer func() {
+		close(ended)
+		<-tended
+	}()
 	defer x.stop(attempts)
 	go x.renewLeases(ended)
 	for {
@@ -212,11 +218,11 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 		x.leaveToOtherBuild(e)
 		return
 	}
-	limited, cancel := context.WithTimeout(ctx, x.Timeout)
+	def := x.definition(e)
+	limited, cancel := context.WithTimeout(ctx, cmp.Or(def.Timeout, x.Timeout))
 	defer cancel()
 	attempt := x.Emit.EffectStarted(limited, e)
-	out, err := x.execute(attempt.Context, e)
-	x.stopPartition(e, err) // first, or the free worker would start another call of the partition
+	out, err := x.executeWithReports(ctx, attempt.Context, e, def.Reports)
 	done := x.waitBehindSiblings(ctx, e)
 	defer done()
 	x.freeWorker(e) // it is for the call; many ends can be recorded together
@@ -224,12 +230,32 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	if err == nil {
 		result, err = actors.EncodeDocument("effect result", out, x.ResultBytes)
 	}
-	o, why := x.outcome(e, result, err, ctx.Err() != nil)
+	o, why := x.outcome(e, result, err, ctx.Err() != nil || errors.Is(err, errNotHeld))
 	if meta := x.Emit.Meta(attempt.Context); o.Message != nil && meta != nil {
 		o.Message.Message.Meta = meta
 	}
 	x.Emit.EffectEnded(attempt, e, o, why, x.record(e, o))
 	x.notifyQueue(e)
+}
+
+// definition returns what this build defines about an effect. That is nothing if it lacks the actor's type.
+func (x *Effects) definition(e *store.Effect) *actors.EffectDefinition {
+	if typ := x.Program.Runnable[e.Type]; typ != nil && typ.Effects()[e.Name] != nil {
+		return typ.Effects()[e.Name]
+	}
+	return &actors.EffectDefinition{}
+}
+
+// executeWithReports is execute with a stream to an operation of the actor, unless that is "". running is the context of Run.
+func (x *Effects) executeWithReports(running, attempt context.Context, e *store.Effect, operation string) (out any, err error) {
+	if operation == "" {
+		return x.execute(attempt, e)
+	}
+	stream, reporting := x.Streams.start(running, attempt, e, operation)
+	if err = stream.begin(attempt); err == nil {
+		out, err = x.execute(reporting, e)
+	}
+	return out, stream.finish(attempt, err)
 }
 
 // execute calls the executor of an effect. A build can claim an effect that it lacks if that shares a queue with one that it has.
@@ -238,7 +264,9 @@ func (x *Effects) execute(ctx context.Context, e *store.Effect) (any, error) {
 	if !ok {
 		return nil, fmt.Errorf("effect %q has no executor in this build", e.Name)
 	}
-	return executor.Perform(ctx, actors.EffectAttempt{ID: e.ID, Attempt: e.Attempt, Type: e.Type, ActorID: e.ActorID, Arguments: e.Arguments})
+	out, err := executor.Perform(ctx, actors.EffectAttempt{ID: e.ID, Attempt: e.Attempt, Type: e.Type, ActorID: e.ActorID, Arguments: e.Arguments})
+	x.stopPartition(e, err) // before the worker is free, which would start another call of the partition
+	return out, err
 }
 
 // freeWorker lets another effect of the same queue start.
@@ -248,7 +276,7 @@ func (x *Effects) freeWorker(e *store.Effect) {
 	}
 }
 
-// outcome returns how an attempt ended, given the executor's result or error. stopped reports that the process shuts down.
+// outcome returns how an attempt ended, given the executor's result or error. stopped reports that it was interrupted.
 func (x *Effects) outcome(e *store.Effect, result json.RawMessage, err error, stopped bool) (o *store.EffectOutcome, why telemetry.Failure) {
 	o = &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: x.Process, Attempt: e.Attempt}
 	rejected, isRejection := errors.AsType[*actors.Rejected](err)
@@ -341,7 +369,7 @@ func (x *Effects) record(e *store.Effect, o *store.EffectOutcome) error {
 	return err
 }
 
-// pendingOutcome is the end of an attempt that waits for its flush.
+// pendingOutcome is the end of an attempt, or a report, that waits for its flush.
 type pendingOutcome struct {
 	turns    Turns
 	outcome  *store.EffectOutcome

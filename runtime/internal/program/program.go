@@ -73,7 +73,7 @@ func (p *Program) addEffects(executors []actors.Executor) error {
 	for _, typ := range p.TypeNames {
 		for name, effect := range p.Types[typ].Effects() {
 			if other := emitted[name]; other != nil && !other.Same(effect) {
-				problems = append(problems, fmt.Errorf("effect %q is emitted with different types or into different queues (one of them by %s)", name, typ))
+				problems = append(problems, fmt.Errorf("effect %q is emitted with different types, with different reports or into different queues (one of them by %s)", name, typ))
 			}
 			emitted[name] = effect
 		}

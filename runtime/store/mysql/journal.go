@@ -5,6 +5,7 @@ import "github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 var (
 	journalInsert = declare("JournalInsert")
 	journalTrim   = declare("JournalTrim")
+	journalDelete = declare("JournalDelete")
 )
 
 func (w *work) saveJournal(c *mailbox.Changes) error {
@@ -18,5 +19,9 @@ func (w *work) saveJournal(c *mailbox.Changes) error {
 	for _, p := range c.JournalTrim {
 		trimmed.add(p.Instance, p.Sequence)
 	}
-	return w.writeAll(inserted, trimmed)
+	replaced := &rows{statement: journalDelete}
+	for _, p := range c.JournalReplaced {
+		replaced.add(p.Instance, p.Sequence)
+	}
+	return w.writeAll(inserted, trimmed, replaced)
 }

@@ -40,7 +40,7 @@ type deletion struct {
 
 // deletions take the place of statements of package records.
 var deletions = map[records.Statement]deletion{
-	"JournalForget": {"JournalExpired", declare("JournalDelete")},
+	"JournalForget": {"JournalExpired", journalDelete},
 	"WritesForget":  {"WritesExpired", declare("WritesDelete")},
 	"ForgetEffects": {"PrunableEffects", declare("EffectsDelete")},
 	"PresenceSweep": {"PresenceOfLease", declare("PresenceRemove")},

@@ -3,8 +3,9 @@ package postgres
 import "github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 
 var (
-	journalInsert = declare("JournalInsert")
-	journalTrim   = declare("JournalTrim")
+	journalInsert   = declare("JournalInsert")
+	journalTrim     = declare("JournalTrim")
+	journalReplaced = declare("JournalReplaced")
 )
 
 func (w *work) saveJournal(c *mailbox.Changes) {
@@ -18,6 +19,11 @@ func (w *work) saveJournal(c *mailbox.Changes) {
 	}
 	if list := c.JournalTrim; len(list) > 0 {
 		w.exec(journalTrim,
+			column(list, func(p mailbox.Place) string { return p.Instance }),
+			column(list, func(p mailbox.Place) int64 { return p.Sequence }))
+	}
+	if list := c.JournalReplaced; len(list) > 0 {
+		w.exec(journalReplaced,
 			column(list, func(p mailbox.Place) string { return p.Instance }),
 			column(list, func(p mailbox.Place) int64 { return p.Sequence }))
 	}

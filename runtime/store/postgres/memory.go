@@ -170,7 +170,7 @@ func (m *memory) recall(f *store.Flush) map[string]*remembered {
 		}
 	}
 	for _, o := range f.Effects { // settle needs the message to find out whether the end was written
-		if !o.Success || o.Again || o.Message == nil || !add(m.instances[o.Instance]) {
+		if !o.Success && !o.Continues || o.Again || o.Message == nil || !add(m.instances[o.Instance]) {
 			return nil
 		}
 	}

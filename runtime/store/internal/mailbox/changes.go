@@ -37,8 +37,9 @@ type Changes struct {
 	Reminders  map[ReminderName]*NewReminder // nil: the reminder is cancelled
 	Broadcasts map[string]*NewBroadcast      // by instance
 
-	Journal     []JournalRow
-	JournalTrim []Place // entries up to these revisions are deleted
+	Journal         []JournalRow
+	JournalTrim     []Place // entries up to these revisions are deleted
+	JournalReplaced []Place // entries of these revisions are deleted
 
 	// StatesToRead are claimed actors without their states. The driver reads these states after everything was written.
 	StatesToRead []*store.ClaimedActor

@@ -27,6 +27,7 @@
 //   - Firing: a message for the occurrence. The reminder advances or is deleted.
 //   - End of an effect: its owner and attempt. The row is deleted, pending again or failed. The message with the outcome is claimed if it can
 //     run at once.
+//   - Report of an effect: its owner and attempt, and the message. The row stays as it is.
 //   - Destruction: the instance and all that can act or be addressed. A tombstone stands for its history.
 //   - Recovery: a part of a dead process's claims, effects and broadcasts. After the last part, the process is stopped.
 //

@@ -145,7 +145,8 @@ func (b *Batch) withdraw(id string) {
 	}
 }
 
-// FinishEffect ends an attempt at an effect, if it is still the current one, and enqueues the message that reports the outcome.
+// FinishEffect ends an attempt at an effect, if it is still the current one, and enqueues the message that reports the outcome. If the attempt
+// continues, it only enqueues the message.
 func (b *Batch) FinishEffect(o *store.EffectOutcome) error {
 	o.Outcome, o.Err = store.Missing, nil
 	if o.Message != nil {
@@ -175,8 +176,10 @@ func (b *Batch) FinishEffect(o *store.EffectOutcome) error {
 			return err
 		}
 	}
+	if o.Outcome = store.Done; o.Continues {
+		return nil
+	}
 	delete(b.effects, o.ID)
-	o.Outcome = store.Done
 	switch {
 	case o.Again:
 		b.changes.EffectsAgain = append(b.changes.EffectsAgain, o)

@@ -77,6 +77,9 @@ func (b *Batch) Commit(c *store.Commit) error {
 // addToJournal records how the instance got its new revision, and deletes what exceeds the limit.
 func (b *Batch) addToJournal(i *Instance, j *store.JournalChange) {
 	b.changes.Journal = append(b.changes.Journal, JournalRow{Place{i.ID, i.Revision}, b.Now + j.Age.Microseconds(), j.Entry})
+	if j.Replaces > 0 {
+		b.changes.JournalReplaced = append(b.changes.JournalReplaced, Place{i.ID, j.Replaces})
+	}
 	if last := i.Revision - int64(j.Revisions); last > 0 {
 		b.changes.JournalTrim = append(b.changes.JournalTrim, Place{i.ID, last})
 	}

@@ -19,7 +19,7 @@ WHERE e.expires_at <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIME
 FOR UPDATE SKIP LOCKED
 
 -- name: JournalDelete
--- Deletes entries that have expired (O11).
+-- Deletes entries that have expired, or that newer ones include (O11, N4).
 DELETE e FROM lockstep_journal e FORCE INDEX (PRIMARY) WHERE /*any*/(e.instance_id = @instance_id AND e.revision = @revision)/*end*/
 
 -- name: DestroyJournal

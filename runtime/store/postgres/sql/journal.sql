@@ -11,6 +11,13 @@ DELETE FROM lockstep.lockstep_journal WHERE ctid = ANY (ARRAY(
 		SELECT o.ctid FROM lockstep.lockstep_journal o WHERE o.instance_id = v.instance_id AND o.revision <= v.revision OFFSET 0) j))
 	AND current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
 
+-- name: JournalReplaced
+-- Deletes entries that newer ones include (N4).
+DELETE FROM lockstep.lockstep_journal WHERE ctid = ANY (ARRAY(
+	SELECT j.ctid FROM unnest(@instance_id::text[], @revision::bigint[]) AS v (instance_id, revision) CROSS JOIN LATERAL (
+		SELECT o.ctid FROM lockstep.lockstep_journal o WHERE o.instance_id = v.instance_id AND o.revision = v.revision OFFSET 0) j))
+	AND current_setting('lockstep.changed', true) IS DISTINCT FROM 'yes'
+
 -- name: Journal
 -- Returns a range of the entries of an actor, the newest first.
 SELECT revision, expires_at, entry FROM lockstep.lockstep_journal

@@ -7,6 +7,10 @@ VALUES (@instance_id, @revision, @expires_at, @entry)
 -- Deletes the entries of an actor up to a revision (O11).
 DELETE FROM lockstep_journal WHERE instance_id = @instance_id AND revision <= @revision
 
+-- name: JournalReplaced
+-- Deletes an entry that a newer one includes (N4).
+DELETE FROM lockstep_journal WHERE instance_id = @instance_id AND revision = @revision
+
 -- name: Journal
 -- Returns a range of the entries of an actor, the newest first.
 SELECT revision, expires_at, entry FROM lockstep_journal

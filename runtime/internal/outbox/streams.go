@@ -1,0 +1,258 @@
+package outbox
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/progress"
+	"github.com/lockstep-go/lockstep/runtime/internal/callers"
+	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
+	"github.com/lockstep-go/lockstep/runtime/internal/ids"
+	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
+	"github.com/lockstep-go/lockstep/runtime/store"
+)
+
+const (
+	// slot is the time between two messages of a stream.
+	slot = 100 * time.Millisecond
+	// tendEvery is how often the actors of silent streams are read, and handled messages are deleted.
+	tendEvery = time.Second
+	// maxHandled limits the messages that wait for their deletion. Further ones are left to retention.
+	maxHandled = 100_000
+)
+
+// Streams take what the executors of this process report to their actors (actors.Reports). All exported fields must be set before it is
+// used. It is safe for concurrent use.
+//
+// A report is a message that the store takes only from the attempt that holds the effect. The sender deletes it after the next one. The turn's
+// commit does not: an enqueue whose answer was lost is repeated, and must find the message then.
+type Streams struct {
+	Store   store.Store
+	Writer  *groupcommit.Writer
+	Callers *callers.List
+	Turns   Turns
+	Emit    *telemetry.Emitter
+
+	Process      string // id of this process
+	PayloadBytes int    // of an item
+	Attempts     int    // of the messages
+
+	mu      sync.Mutex
+	open    map[*stream]bool
+	epoch   time.Time       // of the slots. All streams use the same ones, so that their messages share flushes
+	handled []store.Handled // messages that can be deleted
+	active  chan struct{}   // of capacity 1: a stream was opened
+}
+
+// start opens the stream of an attempt, and returns the context for its executor, which ends with attempt. When running ends, the stream
+// stores its messages without waiting for their turns. The caller must call finish.
+func (all *Streams) start(running, attempt context.Context, e *store.Effect, operation string) (*stream, context.Context) {
+	s := &stream{
+		streams: all, effect: e, operation: operation, stopped: make(chan struct{}), ended: make(chan struct{}), sending: true, sentAt: time.Now(),
+	}
+	s.changed.L = &s.mu
+	running, s.giveUp = context.WithCancel(running)
+	attempt, s.cancel = context.WithCancelCause(attempt)
+	all.add(s)
+	go s.run(running)
+	return s, progress.With(attempt, s)
+}
+
+func (all *Streams) add(s *stream) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if len(all.open) == 0 {
+		all.open, all.epoch = map[*stream]bool{}, s.sentAt
+	}
+	all.open[s] = true
+	select {
+	case all.active <- struct{}{}:
+	default:
+	}
+}
+
+func (all *Streams) remove(s *stream) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	delete(all.open, s)
+}
+
+// nextSlot returns when a stream may send again that has last done so at a time.
+func (all *Streams) nextSlot(last time.Time) time.Time {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	earliest := max(last.Sub(all.epoch)+slot, time.Since(all.epoch))
+	return all.epoch.Add((earliest + slot - 1).Truncate(slot))
+}
+
+// deliver stores a report and waits for its turn, or until ctx ends. It returns the message if it was stored, and why the attempt
+// must end.
+func (all *Streams) deliver(ctx context.Context, e *store.Effect, operation string, report any) (stored store.Handled, err error) {
+	var arguments bytes.Buffer
+	encoder := json.NewEncoder(&arguments)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(report); err != nil {
+		return stored, actors.Permanent(fmt.Errorf("encode report: %w", err))
+	}
+	enqueue := &store.Enqueue{Message: store.Message{
+		ID: ids.New(), Type: e.Type, ActorID: e.ActorID, Operation: operation, Arguments: bytes.TrimSpace(arguments.Bytes()),
+		MaxAttempts: all.Attempts, Meta: e.Meta, Priority: e.Priority,
+	}}
+	caller := all.Callers.Add(enqueue.Message.ID) // before the message is stored, so that its result is not missed
+	defer all.Callers.Remove(caller)
+	if err := all.enqueue(e, enqueue); err != nil {
+		return stored, err
+	}
+	m := &enqueue.Message
+	all.Callers.Stored(caller, m.ID, e.Instance)
+	return store.Handled{Instance: e.Instance, ID: m.ID, Sequence: m.Sequence}, all.waitForTurn(ctx, caller, m.ID)
+}
+
+// enqueue stores a message, if the attempt still holds its effect (N2).
+func (all *Streams) enqueue(e *store.Effect, enqueue *store.Enqueue) error {
+	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: all.Process, Attempt: e.Attempt, Continues: true, Message: enqueue}
+	recorded := make(chan error, 1)
+	all.Writer.Submit(&groupcommit.Item{
+		Effect: o, Actor: actors.Address{Type: e.Type, ID: e.ActorID}, Receiver: &pendingOutcome{all.Turns, o, recorded},
+	})
+	if err := <-recorded; err != nil {
+		return fmt.Errorf("store report: %w", err)
+	}
+	if o.Outcome != store.Done {
+		return errNotHeld
+	}
+	all.Emit.MessageStored(context.Background(), enqueue, nil)
+	return nil
+}
+
+// waitForTurn returns nil when the handler has accepted a message, or when ctx has ended. If the turn runs in this process, its result comes
+// from memory. Otherwise the message is read periodically.
+func (all *Streams) waitForTurn(ctx context.Context, caller *callers.Caller, id string) error {
+	for pause := slot / 2; ; pause = min(2*pause, time.Second) {
+		var result callers.Result
+		ended := false
+		select {
+		case <-ctx.Done():
+			return nil
+		case result = <-caller.Done:
+			_, leftToOtherBuild := errors.AsType[*actors.SetupFailed](result.Err)
+			ended = !leftToOtherBuild
+		case <-time.After(pause):
+			m, _, outcome, err := all.Store.Message(ctx, id)
+			if err == nil && outcome == store.Missing {
+				return errNotHeld
+			}
+			result, ended = callers.ResultOf(&m) // an error of the read may be temporary
+		}
+		if ended {
+			return stopOf(result.Err)
+		}
+	}
+}
+
+// stopOf returns the error with which an attempt ends, given that of a report's turn.
+func stopOf(err error) error {
+	if _, rejected := errors.AsType[*actors.Rejected](err); err == nil || rejected {
+		return err
+	}
+	if errors.Is(err, actors.ErrActorDestroyed) {
+		return errNotHeld
+	}
+	return actors.Permanent(fmt.Errorf("report to the actor: %w", err))
+}
+
+func (all *Streams) noteHandled(messages ...store.Handled) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if len(all.handled) < maxHandled {
+		all.handled = append(all.handled, messages...)
+	}
+}
+
+// tend does the work of all streams together until ended is closed, and rests while there are none. It returns a channel that is closed when
+// it has deleted the last messages.
+func (all *Streams) tend(ended <-chan struct{}, timeout time.Duration) <-chan struct{} {
+	active, done := make(chan struct{}, 1), make(chan struct{})
+	all.mu.Lock()
+	all.active = active
+	all.mu.Unlock()
+	go func() {
+		defer close(done)
+		for last := false; !last; {
+			last = !all.waitForWork(active, ended)
+			ctx, cancel := context.WithTimeout(context.Background(), timeout)
+			if err := errors.Join(all.readSilent(ctx), all.deleteHandled(ctx)); err != nil {
+				all.Emit.PartFailed(ctx, "reports of effects", err, tendEvery)
+			}
+			cancel()
+		}
+	}()
+	return done
+}
+
+// waitForWork waits until there are streams or handled messages, and then for tendEvery. It returns false when ended is closed.
+func (all *Streams) waitForWork(active, ended <-chan struct{}) bool {
+	all.mu.Lock()
+	idle := len(all.open)+len(all.handled) == 0
+	all.mu.Unlock()
+	if idle {
+		select {
+		case <-active:
+		case <-ended:
+			return false
+		}
+	}
+	select {
+	case <-time.After(tendEvery):
+		return true
+	case <-ended:
+		return false
+	}
+}
+
+// readSilent reads the actors of the streams that send nothing. These would not learn otherwise that they are stopped.
+func (all *Streams) readSilent(ctx context.Context) error {
+	all.mu.Lock()
+	open := slices.Collect(maps.Keys(all.open))
+	all.mu.Unlock()
+	since := time.Now().Add(-tendEvery / 2)
+	silent := slices.DeleteFunc(open, func(s *stream) bool { return !s.isSilent(since) })
+	if len(silent) == 0 {
+		return nil
+	}
+	keys := make([]store.Key, len(silent))
+	for n, s := range silent {
+		keys[n] = store.Key{Type: s.effect.Type, ID: s.effect.ActorID}
+	}
+	stamps, err := all.Store.Stamps(ctx, keys)
+	if err != nil {
+		return fmt.Errorf("read the actors of silent effects: %w", err)
+	}
+	for n, s := range silent {
+		s.actorRead(stamps[n])
+	}
+	return nil
+}
+
+// deleteHandled deletes the messages whose turns have ended (N4).
+func (all *Streams) deleteHandled(ctx context.Context) error {
+	all.mu.Lock()
+	handled := all.handled
+	all.handled = nil
+	all.mu.Unlock()
+	db, ok := all.Store.(store.ReportForgetter)
+	if !ok || len(handled) == 0 {
+		return nil
+	}
+	left, err := db.ForgetReports(ctx, handled)
+	all.noteHandled(left...)
+	return err
+}

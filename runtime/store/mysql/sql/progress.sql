@@ -1,0 +1,13 @@
+-- name: Chain
+-- Lists messages of an actor backwards from one of them, down to a sequence, and whether each may be deleted as a report (N4).
+WITH RECURSIVE chain (id, previous, sequence, disposable, depth) AS (
+	SELECT m.id, m.previous, m.sequence, m.status = 'completed' AND m.history IS NULL, 1 FROM lockstep_messages m WHERE m.id = @from
+	UNION ALL
+	SELECT m.id, m.previous, m.sequence, m.status = 'completed' AND m.history IS NULL, c.depth + 1
+	FROM chain c JOIN lockstep_messages m ON m.id = c.previous
+	WHERE c.sequence > @first AND c.depth < @depth)
+SELECT id, previous, sequence, disposable FROM chain ORDER BY depth
+
+-- name: MessageRelink
+-- Makes a message follow another one, because those between them are deleted (N4).
+UPDATE lockstep_messages SET previous = @previous WHERE id = @id
