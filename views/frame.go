@@ -109,6 +109,9 @@ func (f frame) add(t wire.Target) (name string) {
 // allows reports whether the viewer may see all of the operations. It asks the Query policy once about each, also after a refusal, because
 // the scope's version names all that are refused.
 func (s *scope) allows(ctx context.Context, page *rendering, names ...string) bool {
+	if s.state == nil { // a LazyObject was not read, so its targets stay empty until the hub has asked the policy
+		return false
+	}
 	all := true
 	for _, name := range names {
 		allowed, known := s.allowed.get(name)

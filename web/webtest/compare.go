@@ -2,6 +2,7 @@ package webtest
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -9,6 +10,9 @@ import (
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
 )
+
+// withLazyContent marks a request in the background for a page on which each views.LazyObject has its content. No form has this id.
+var withLazyContent = http.Header{"Lockstep-Background": {"1"}, "Lockstep-Form": {"*"}}
 
 // Equal waits until everything live on the page equals what a new GET by the same visitor returns, and fails the test if that does not
 // happen. It does not compare what is different each time (tokens and keys of forms), elements that updates do not touch, and what
@@ -43,7 +47,7 @@ func (p *Page) Differs() string {
 	p.mu.Lock()
 	address := p.address
 	p.mu.Unlock()
-	text, _, err := p.visitor.get(p.t.Context(), p.visitor.client, address.String(), inBackground)
+	text, _, err := p.visitor.get(p.t.Context(), p.visitor.client, address.String(), withLazyContent)
 	if err != nil {
 		return fmt.Sprintf("%s cannot be compared: %v", address.RequestURI(), err)
 	}

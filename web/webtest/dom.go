@@ -44,7 +44,7 @@ const (
 )
 
 // ofScope has the attributes that make an element a scope.
-var ofScope = []string{scopeAttr, instanceAttr, revisionAttr, versionAttr, statusAttr}
+var ofScope = []string{scopeAttr, instanceAttr, revisionAttr, versionAttr, statusAttr, "data-ls-lazy"}
 
 // below yields n, if it is an element, and the elements below it in document order. It skips the content of templates, which browsers
 // do not show. The caller must not change the tree meanwhile.

@@ -60,7 +60,7 @@ func (f *Form) element() *html.Node {
 // to choose, and all others are cleared. The test fails if a visitor could not enter them. The value of a hidden input stays until
 // an update changes that input or the form is accepted.
 //
-// On a connected page, Fill returns when the form shows the result of views.FormValidates or views.RerenderOnChange.
+// On a connected page, Fill returns when the form shows the result of views.FormValidates, views.FormRendersWhileTyping or views.RerenderOnChange.
 func (f *Form) Fill(name string, values ...string) *Form {
 	f.page.t.Helper()
 	if s := f.enter(name, values); s != nil {
@@ -91,6 +91,8 @@ func (f *Form) enter(name string, values []string) *submit {
 	switch {
 	case slices.ContainsFunc(fields, func(n *html.Node) bool { return has(n, rerenderAttr) }):
 		s.purpose, s.parts = rerendering, append(s.parts, part{name: rerenderField, value: name})
+	case has(form, rerenderAttr):
+		s.purpose, s.parts = rerendering, append(s.parts, part{name: rerenderField, value: "input:" + name})
 	case has(form, validatesAttr):
 		s.purpose = validating
 	default:

@@ -29,10 +29,10 @@ export const pause = (wait) => new Promise((resolve) => setTimeout(resolve, wait
  */
 export async function fetchCopy(form, signal) {
 	const index = formsIn(document, idOf(form)).indexOf(form);
-	let html = await fetchOwnPage();
+	let html = await fetchOwnPage(form);
 	for (let tries = 0; html === undefined && dom(form).isConnected && !signal?.aborted; tries++) {
 		await pause(backoff(tries));
-		html = await fetchOwnPage();
+		html = await fetchOwnPage(form);
 	}
 	const page = parsePage(html ?? "");
 	const copies = isSameLanguage(page) ? formsIn(page, idOf(form)) : [];
@@ -53,9 +53,15 @@ export async function refresh(form, signal) {
 	return renderingsOf(form) !== count;
 }
 
-/** @returns {Promise<string | undefined>} undefined if another try may help */
-async function fetchOwnPage() {
+/**
+ * @param {HTMLFormElement} form for which the page is needed
+ * @returns {Promise<string | undefined>} undefined if another try may help
+ */
+async function fetchOwnPage(form) {
+	/** @type {Record<string, string>} */
 	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
+	// The server leaves out the components of a lazy Object, unless it is asked for a form in them.
+	if (dom(dom(form).closest("[data-ls]"))?.closest("[data-ls-lazy]")) headers["Lockstep-Form"] = idOf(form);
 	try {
 		const response = await fetch(location.href, { headers, cache: "no-store", signal: AbortSignal.timeout(PATIENCE) });
 		if (response.status < 500 && response.status !== 429) return await response.text();
