@@ -41,6 +41,8 @@ type formTag struct {
 	key        string
 	attributes templ.Attributes
 	behavior   string // attributes for the client
+	question   string // of FormConfirms
+	autosaves  bool
 }
 
 // FormKey says what a form is about, if a template repeats it in a loop: the id of the row, for example. After a refused submit,
@@ -165,6 +167,12 @@ func (c *formComponent) Render(ctx context.Context, w io.Writer) error {
 	if err := f.page.checkNames(c.what, c.input, f.page.fields[fields:], f.page.errorPlaces[places:]); err != nil {
 		return fmt.Errorf("%s: %w", c.what, err)
 	}
+	if c.autosaves {
+		if err := c.checkAutosave(content.Bytes()); err != nil {
+			return fmt.Errorf("%s: %w", c.what, err)
+		}
+		content.WriteString(savingStatus)
+	}
 	content.WriteString("</form>")
 	var filled []byte
 	if c.record == nil {
@@ -199,7 +207,7 @@ func (c *formComponent) start(ctx context.Context, f frame) (string, error) {
 	var b, scripts strings.Builder // templ defines an attribute's script before the element
 	b.WriteString(`<form method="post" action="` + templ.EscapeString(string(templ.URL(c.action))) + `" data-ls-form="` + f.form + `"`)
 	b.WriteString(c.behavior + flag(` enctype="multipart/form-data"`, needsEnctype) + flag(" data-ls-files", hasFiles))
-	b.WriteString(flag(" data-ls-edit", c.record != nil))
+	b.WriteString(flag(" data-ls-edit", c.record != nil) + c.interactions())
 	if err := templruntime.RenderAttributes(ctx, &b, &scripts, "form", c.attributes); err != nil {
 		return "", err
 	}

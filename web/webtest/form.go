@@ -10,6 +10,8 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
+const autosavesAttr = "data-ls-autosaves"
+
 // Answer is the server's answer to a form.
 type Answer struct {
 	Status int    // 0 if there was none
@@ -60,13 +62,30 @@ func (f *Form) element() *html.Node {
 // to choose, and all others are cleared. The test fails if a visitor could not enter them. The value of a hidden input stays until
 // an update changes that input or the form is accepted.
 //
-// On a connected page, Fill returns when the form shows the result of views.FormValidates, views.FormRendersWhileTyping or views.RerenderOnChange.
+// On a connected page, Fill returns when the form shows the result of views.FormValidates, views.FormRendersWhileTyping,
+// views.RerenderOnChange or views.FormAutosaves. [Form.Errors] and [Form.Alert] then have the reason if such a save was refused.
 func (f *Form) Fill(name string, values ...string) *Form {
 	f.page.t.Helper()
 	if s := f.enter(name, values); s != nil {
 		s.send()
 	}
+	f.autosave()
 	return f
+}
+
+// autosave sends a form of views.FormAutosaves, if the page has a client.
+func (f *Form) autosave() {
+	p := f.page
+	p.t.Helper()
+	p.mu.Lock()
+	found := p.find(f.css)
+	saves := p.client != nil && len(found) > 0 && has(found[0], autosavesAttr)
+	p.mu.Unlock()
+	if saves {
+		s := f.prepare("", nil)
+		s.isAutomatic, s.counts = true, true
+		s.send()
+	}
 }
 
 // enter notes an entry, and returns the request that the client makes because of it, or nil.
@@ -135,7 +154,8 @@ func (f *Form) fields(form *html.Node, name string) []*html.Node {
 
 // Press presses the button that has this text, aria-label or value, or else matches this selector. The button's name and value are sent,
 // and its formaction, formmethod and formenctype apply. A button of views.Rerender, views.NextStep, views.AddRow or Row.Remove renders the
-// form again. The test fails unless exactly one enabled submit button fits.
+// form again. The test fails unless exactly one enabled submit button fits. The visitor agrees to the question of views.Confirm or
+// views.FormConfirms. A form of views.FormAutosaves is saved after it has got or lost a row.
 //
 // If the page stays, Press returns when it shows the commit, or after 10 seconds without that. If the server cannot be reached, the form
 // reports that. The next submit with the same button then has the same key. If the first one was stored and other submits have passed it,
@@ -143,7 +163,12 @@ func (f *Form) fields(form *html.Node, name string) []*html.Node {
 // and the first one is sent again before it.
 func (f *Form) Press(button string) Answer {
 	f.page.t.Helper()
-	return f.prepare(button, nil).send()
+	s := f.prepare(button, nil)
+	answer := s.send()
+	if rowButton.MatchString(s.values().Get(rerenderField)) {
+		f.autosave()
+	}
+	return answer
 }
 
 // Submit is like Press, without a button.

@@ -210,6 +210,10 @@ func (a *attempt) run() {
 		r, isRepeat = a.exchange()
 	}
 	d := r.document()
+	if a.isAutomatic && d.Next != nil {
+		d.Next, d.Flash, isRepeat = new(""), "", false
+		a.page.dropFlash(r)
+	}
 	a.end(r, d, isRepeat)
 	a.show(r, d)
 	p := a.page
@@ -344,7 +348,7 @@ func (s *submit) byClient() Answer {
 	for _, a := range append(all, own) {
 		<-a.done
 	}
-	if own.leave != nil {
+	if own.leave != nil && !s.isAutomatic {
 		own.leave()
 	}
 	return own.answer

@@ -45,6 +45,8 @@ type submit struct {
 	waits  bool        // for the result of a stored message, and until the page shows the commit
 	counts bool        // it is a submit of its own, even if it equals another
 
+	isAutomatic bool // views.FormAutosaves has made it, so no flash and no other page follows
+
 	rendered *html.Node // the form as its last GET or update had rendered it
 
 	mayBeStored  bool // a request with its key got no answer

@@ -7,10 +7,12 @@ import { watchCustoms } from "./custom.js";
 import { watchToggles } from "./fields.js";
 import { watchHiddenEntries } from "./hidden.js";
 import { watchRecords } from "./record.js";
+import { watchSubmitted } from "./unsaved.js";
 
 export function startFields() {
 	watchToggles();
 	watchRecords();
 	watchHiddenEntries();
 	watchCustoms();
+	watchSubmitted();
 }

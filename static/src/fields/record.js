@@ -19,6 +19,8 @@ import { follow, isEdited, isSameValue, pristine, renderedValue } from "./values
  *   focus. It is no entry.
  * @property {import("./fields.js").Value} [early] a value from an update that still waits. It is no entry.
  * @property {string[]} [sent] the values that it has sent, as sent.js keeps them
+ * @property {boolean} [awaitsSave] the user has changed it in a form that saves while they type, and that save has not
+ *   ended. Its rendered value is an entry too, because an update can bring an earlier save.
  * @property {boolean} [isPassword] it stays one if a button shows its text by changing its type
  */
 
@@ -59,7 +61,8 @@ const isDisplay = (field) =>
 /** Reports whether a field, an editor or a kit's control contains an entry of the user. @param {Element} element */
 export const hasEntry = (element) =>
 	isField(element)
-		? isEdited(element) && !showsOutdated(element) && !showsEarly(element) && !isDisplay(element)
+		? !!records.get(element)?.awaitsSave ||
+			(isEdited(element) && !showsOutdated(element) && !showsEarly(element) && !isDisplay(element))
 		: records.get(element)?.state === "typed" || hasCustomEntry(element);
 
 /**
@@ -71,6 +74,7 @@ export function discardEntry(field) {
 	record.state = "untouched";
 	record.outdated = undefined;
 	record.early = undefined;
+	record.awaitsSave = false;
 	if (field.type === "hidden") discardHidden(field);
 	else if (field.type === "file") field.value = "";
 	else {
@@ -116,6 +120,7 @@ function onReset(form) {
 	for (const element of all(form, ENTRIES)) {
 		const record = records.get(element);
 		if (record?.state === "typed") record.state = "untouched";
+		if (record) record.awaitsSave = false;
 	}
 }
 

@@ -50,11 +50,15 @@ export function noteStored(field, value) {
 	if (!record.sent) return;
 	const index = record.sent.indexOf(normalize(field, value));
 	if (index >= 0) record.sent = record.sent.slice(index);
-	else if (!dom(field.form)?.ariaBusy) record.sent = undefined; // the commit of an open submit can still follow
+	// The commit of an open submit can still follow.
+	else if (!dom(field.form)?.ariaBusy && !record.awaitsSave) record.sent = undefined;
 }
 
 /** Reports whether a field has sent a value. @param {Field} field @param {Value} value */
 export const hasSent = (field, value) => !!recordOf(field).sent?.includes(normalize(field, value));
+
+/** Reports whether a value is the last one that a field has sent. @param {Field} field @param {Value} value */
+export const isLastSent = (field, value) => recordOf(field).sent?.at(-1) === normalize(field, value);
 
 /** Reports whether a field has been sent, and has another value since. @param {Field} field */
 export function isChangedSinceSent(field) {

@@ -86,7 +86,7 @@ function takeValue(control, saved) {
  * @param {any} field
  * @param {any} saved its rendering
  */
-function takeDefault(field, saved) {
+export function takeDefault(field, saved) {
 	if (isHidden(field)) hiddenRecordOf(field).rendered = saved.value;
 	else setDefault(field, saved);
 	const rendered = baseOf(field); // a widget is built again from this

@@ -79,6 +79,23 @@ export function showRefusal(sent, refusal) {
 	return reason;
 }
 
+/**
+ * Shows the errors of an automatic submit at their fields, without an alert and without moving the focus. If the user
+ * cannot see the form, it is showRefusal.
+ * @param {Sent} sent
+ * @param {Refusal} refusal
+ * @returns {string | undefined} the reason, which the caller shows
+ */
+export function showQuietRefusal(sent, refusal) {
+	const form = findForm(sent);
+	if (!form || !isVisible(form)) return showRefusal(sent, refusal);
+	if (refusal.status === "refused" && refusal.since !== "submit") {
+		setRefused(form, sent);
+		showErrors(form, toErrors(refusal.fields ?? []));
+	}
+	return (refusal.page && !refusal.code && reasonIn(parsePage(refusal.page))) || refusal.message;
+}
+
 /** @param {HTMLFormElement} form @param {HTMLFormElement} fresh its rendering by Answer.Again @param {Sent} sent */
 function adoptRefused(form, fresh, { form: submitted, snapshot }) {
 	// After Back, the form has newer tokens. With the rows of the submit, its next one would replace the stored rows.

@@ -1,1 +1,272 @@
-export function watchAutosaves() {}
+// Saves a form with data-ls-autosaves while the user types. Each save is a submit, so the machine gives it its key and its
+// place in the queue. This module decides when to make one, and shows the status.
+
+import { idOf } from "../fields/errors.js";
+import { formOf, isField, nameOf } from "../fields/fields.js";
+import { hasEntry, recordOf } from "../fields/record.js";
+import { allFieldsOf, isChangedSince, renderedIn } from "../fields/snapshot.js";
+import { setSubmitted } from "../fields/unsaved.js";
+import { adoptHooks } from "../forms/adopt.js";
+import { addressOf } from "../forms/request.js";
+import { endEntry } from "../forms/saved.js";
+import { describeField } from "../forms/summary.js";
+import { findForm } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { isHidden } from "../page/hidden.js";
+import { translate } from "../page/translate.js";
+import { observers } from "../submits/submission.js";
+import { resendAutomatic, submit } from "../submits/submit.js";
+import { clearStatus, SavingStatus } from "./saving.js";
+
+/** @import { Snapshot } from "../fields/snapshot.js" */
+/** @import { Outcome, Submission } from "../submits/submission.js" */
+
+export const AUTOSAVES = "form[data-ls-autosaves]";
+
+const PAUSE = 600; // ms after the last input at which the form is saved
+const LONGEST = 5000; // ms after which it is saved although the user types on
+const IN_ROW = /\.\d+(\.|$)/;
+
+/** The saves of one form. While one is open or not known, newer entries wait, unless the user may be leaving. */
+class Autosave {
+	/**
+	 * @type {"none" | "typing" | "due"} the entries that no submit has taken. due: the user has paused, and they wait for
+	 * an open save.
+	 */
+	#entries = "none";
+	#typingSince = 0;
+	#timer = 0;
+	/** @type {Set<Submission>} */
+	#open = new Set();
+	/** @type {{reason: string, isUnknown: boolean} | undefined} why the newest save has failed */
+	#failure;
+	/** @type {Snapshot | undefined} what the newest submit has taken */
+	#sent;
+	/** @type {(() => void)[]} are called when no submit is open */
+	#waiting = [];
+	#status = new SavingStatus();
+	#ref;
+
+	/** @param {HTMLFormElement} form */
+	constructor(form) {
+		this.#ref = { form, id: idOf(form), from: location.pathname };
+	}
+
+	/** The form as the page has it now, or else as it was. */
+	get form() {
+		return findForm(this.#ref) ?? this.#ref.form;
+	}
+
+	get isSaving() {
+		return this.#entries !== "none" || this.#open.size > 0;
+	}
+
+	get hasFailed() {
+		return !!this.#failure;
+	}
+
+	/** Takes note of a change by the user. */
+	changed() {
+		if (this.#entries === "none") this.#typingSince = performance.now();
+		this.#entries = "typing";
+		setSubmitted(this.form, false);
+		clearTimeout(this.#timer);
+		const wait = Math.min(PAUSE, this.#typingSince + LONGEST - performance.now());
+		this.#timer = setTimeout(() => this.saveInTurn(), wait);
+		this.show();
+	}
+
+	/** Takes note that a script has set a hidden input. @param {HTMLInputElement} input */
+	written(input) {
+		const sent = this.#sent;
+		if (sent && !isChangedSince(input, sent)) return;
+		// The user can return to the rendered value, which the last save has replaced.
+		const isTakenBack = sent && renderedIn(input, sent) === input.value;
+		if (hasEntry(input) || isTakenBack) this.changed();
+	}
+
+	/** @param {import("../fields/fields.js").Field} field has lost the focus */
+	left(field) {
+		if (this.#sent && !this.#open.size && !this.#failure) endEntry(field, this.#sent);
+	}
+
+	/** Saves the entries after the open save. One that is not known is sent again first. */
+	saveInTurn() {
+		if (this.#entries === "typing") this.#entries = "due";
+		if (!this.#open.size && !resendAutomatic(this.form)) this.saveNow();
+	}
+
+	/** Puts the entries into the queue of submits, unless the browser finds them invalid. */
+	saveNow() {
+		if (this.#entries === "none") return;
+		this.#takeEntries();
+		const { form } = this;
+		const isWrong = (/** @type {HTMLInputElement} */ field) => field.willValidate && !field.validity.valid;
+		const wrong = !dom(form).noValidate && allFieldsOf(form).find(isWrong);
+		if (wrong) {
+			this.#failure = { reason: `${describeField(form, wrong.name)}: ${wrong.validationMessage}`, isUnknown: false };
+			this.#sent = undefined;
+			this.show();
+		} else submit(form, { isAutomatic: true });
+	}
+
+	#takeEntries() {
+		clearTimeout(this.#timer);
+		this.#entries = "none";
+	}
+
+	/** Resolves when no submit of the form is open. @returns {Promise<void>} */
+	untilAnswered() {
+		return new Promise((resolve) => (this.#open.size ? this.#waiting.push(resolve) : resolve()));
+	}
+
+	/** @param {Submission} submission @param {boolean} isRepeat it has the entries of an earlier moment */
+	begin(submission, isRepeat) {
+		this.#open.add(submission);
+		if (!isRepeat) {
+			this.#takeEntries();
+			this.#sent = submission.snapshot;
+		}
+		if (submission.snapshot === this.#sent) this.#failure = undefined;
+		this.show();
+	}
+
+	/** @param {Submission} submission @param {Outcome} outcome */
+	end(submission, { status, message = "", fields: [wrong] = [] }) {
+		if (!this.#open.delete(submission)) return;
+		if (submission.snapshot === this.#sent) {
+			const reason = wrong ? `${describeField(this.form, wrong.field)}: ${wrong.message}` : message;
+			const isUnknown = status === "unknown" && submission.isAutomatic;
+			this.#failure = status === "accepted" ? undefined : { reason, isUnknown };
+		}
+		// After a save that is not known, the next try waits for the user or the network.
+		if (this.#entries === "due" && !this.#open.size && status !== "unknown") this.saveNow();
+		this.show();
+		if (!this.#open.size) for (const resolve of this.#waiting.splice(0)) resolve();
+	}
+
+	show() {
+		const { form } = this;
+		const failure = this.#failure;
+		if (this.#open.size || this.#entries === "typing") this.#status.show(form, "saving", translate("Saving…"));
+		else if (failure?.isUnknown) this.#status.show(form, "failed", failure.reason, true);
+		else if (failure) {
+			const text = translate("Not saved: {reason}").replace("{reason}", () => failure.reason);
+			this.#status.show(form, "failed", text);
+		} else this.#status.show(form, "saved", translate("Saved"));
+	}
+}
+
+/** @type {Set<Autosave>} of the forms that the user has changed or sent */
+const autosaves = new Set();
+
+/** @param {Element} form */
+const findAutosave = (form) => [...autosaves].find((autosave) => autosave.form === form);
+
+/** @param {EventTarget | null} target a form or its control @returns {Autosave | undefined} */
+function autosaveOf(target) {
+	const form = formOf(target);
+	if (!form || !dom(form).matches(AUTOSAVES)) return;
+	const autosave = findAutosave(form) ?? new Autosave(form);
+	autosaves.add(autosave);
+	return autosave;
+}
+
+/** Reports whether the newest entries of a form were refused, or may not be saved. @param {Element} form */
+export const hasFailed = (form) => !!findAutosave(form)?.hasFailed;
+
+/** Forgets the status of a form that a visit removes, or makes one for another record. @param {HTMLFormElement} form */
+export function endAutosave(form) {
+	const autosave = findAutosave(form);
+	if (!autosave) return;
+	autosaves.delete(autosave);
+	clearStatus(form);
+}
+
+/** Saves all forms at once. @returns {Promise<void>[]} for each form with an open save, when that has ended */
+export function saveAll() {
+	for (const autosave of autosaves) autosave.saveNow();
+	return [...autosaves].filter((autosave) => autosave.isSaving).map((autosave) => autosave.untilAnswered());
+}
+
+/** A browser sends change after input, and some widgets send it alone. @param {Event} event */
+function onInput({ target, type, isTrusted }) {
+	const field = /** @type {Element} */ (target);
+	if ((type === "change" && isTrusted) || (isField(field) && !nameOf(field))) return;
+	const autosave = autosaveOf(field);
+	if (autosave && isField(field)) recordOf(field).awaitsSave = true;
+	autosave?.changed();
+}
+
+/** @param {FocusEvent} event */
+function onFocusOut({ target, relatedTarget }) {
+	const form = formOf(target);
+	const autosave = form && findAutosave(form);
+	if (!autosave) return;
+	// The focus can also move in the middle of an update.
+	queueMicrotask(() => {
+		if (isField(target)) autosave.left(target);
+		if (formOf(relatedTarget) !== form && autosave.isSaving) autosave.saveInTurn();
+	});
+}
+
+/** A button with another address does not save the entries, and its handler must find them stored. @param {SubmitEvent} event */
+function onSubmit({ target, submitter }) {
+	if (submitter?.matches("[formaction],[formmethod]")) findAutosave(/** @type {Element} */ (target))?.saveNow();
+}
+
+/** The form returns to its rendered values, which an open or failed save can have replaced. @param {Event} event */
+function onReset({ target, defaultPrevented }) {
+	const autosave = !defaultPrevented && !dom(target).ariaBusy && findAutosave(/** @type {Element} */ (target));
+	if (autosave) autosave.changed();
+}
+
+/** Saves a form that gets more or fewer rows. @param {HTMLFormElement} form */
+function onAdopt(form) {
+	if (!dom(form).matches(AUTOSAVES)) return;
+	const count = () => allFieldsOf(form).filter(({ name }) => IN_ROW.test(name)).length;
+	const before = count();
+	queueMicrotask(() => count() !== before && autosaveOf(form)?.changed());
+}
+
+/** Forgets the forms that have left the page, and shows the status in those that an update has replaced. */
+function onUpdate() {
+	for (const autosave of autosaves) {
+		if (dom(autosave.form).isConnected) autosave.show();
+		else if (!autosave.isSaving) autosaves.delete(autosave);
+	}
+}
+
+/** @type {import("../submits/submission.js").Observer} follows the submits to a form's own address, also by its button */
+const observer = {
+	begin(submission, isRepeat) {
+		const form = findForm(submission);
+		if (form && submission.url.href === addressOf(form).href) autosaveOf(form)?.begin(submission, isRepeat);
+	},
+	end(submission, outcome) {
+		for (const autosave of autosaves) autosave.end(submission, outcome);
+	},
+};
+
+/** Called once. */
+export function watchAutosaves() {
+	observers.push(observer);
+	adoptHooks.push(onAdopt);
+	for (const type of ["input", "change"]) addEventListener(type, onInput, true);
+	addEventListener("focusout", onFocusOut, true);
+	addEventListener("submit", onSubmit, true);
+	addEventListener("reset", onReset);
+	addEventListener("lockstep:update", onUpdate, true);
+	// A phone can discard a hidden tab without a further event.
+	addEventListener("visibilitychange", () => document.hidden && saveAll(), true);
+	addEventListener("pagehide", saveAll);
+	addEventListener("online", () => {
+		for (const autosave of autosaves) autosave.saveInTurn();
+	});
+	new MutationObserver((records) => {
+		for (const input of records.map(({ target }) => /** @type {HTMLInputElement} */ (target)).filter(isHidden)) {
+			if (!input.form || input.name.startsWith("_ls_")) continue;
+			(hasEntry(input) ? autosaveOf(input) : findAutosave(input.form))?.written(input);
+		}
+	}).observe(document, { subtree: true, attributeFilter: ["value"] });
+}

@@ -26,6 +26,7 @@
  * @property {string} key the idempotency key
  * @property {"none" | "same entries" | "other entries"} doubt what a request with this key had whose result is not known
  * @property {boolean} needsUpload
+ * @property {boolean} [isAutomatic] the form has saved itself, so sending it again takes no submits of other forms along
  */
 
 /**
@@ -212,7 +213,7 @@ class Step {
 	#resend(chosen) {
 		const idle = chosen.filter((submit) => !isBusy(submit));
 		const goesWith = (/** @type {Submit} */ other, /** @type {Submit} */ submit) =>
-			other.passed === "by answer"
+			other.passed === "by answer" || submit.isAutomatic
 				? other.place === submit.place && other.action !== "" && other.action === submit.action
 				: sharesQueue(other, submit);
 		const isIncluded = (/** @type {Submit} */ other) =>

@@ -4,6 +4,7 @@
 import { errorsOf, FORM, idOf, showErrors } from "../fields/errors.js";
 import { pairEchoed } from "../fields/identity.js";
 import { allFieldsOf, isChangedSince, snapshotOf } from "../fields/snapshot.js";
+import { setSubmitted } from "../fields/unsaved.js";
 import { setDefault } from "../fields/values.js";
 import { copyKey } from "../forms/adopt.js";
 import { reasonIn, showRefusal } from "../forms/refusal.js";
@@ -127,6 +128,7 @@ export class OrdinarySubmit {
 		if (!this.#isRender) {
 			lastSubmits.set(this.id, this);
 			ownSubmits.set(form, this);
+			setSubmitted(form, true);
 		}
 		if (last) last.#next = this;
 		doubleClicked = undefined;
@@ -166,6 +168,7 @@ export class OrdinarySubmit {
 	 */
 	end(status, awaited) {
 		this.#endedAt = performance.now();
+		if (!isAccepted(status) && !this.#next) setSubmitted(this.form, false);
 		if (status === 500) this.#state = "failed";
 		else if (!isAccepted(status)) this.#state = status === 422 ? "settled" : "unknown";
 		else this.#state = awaited.length ? "leaving" : "settled";

@@ -13,6 +13,7 @@ const PATIENCE = 30000; // ms for all requests of a submit, without its files
 const DOWNLOADING = 600000; // ms for an answer that is a file
 const SENDING = 10; // bytes in a ms at which files are sent at least
 const COPYING = 5000; // the same for uploaded files, which the server copies within its store
+const KEPT_ALIVE = 60000; // bytes of a body that browsers still send after the page is closed; their limit is 64 KiB
 
 /** @typedef {import("./answer.js").Answer} Answer */
 
@@ -23,6 +24,7 @@ const COPYING = 5000; // the same for uploaded files, which the server copies wi
  * @property {FormData} data with the key
  * @property {boolean} isMultipart
  * @property {number} bytes of its files
+ * @property {boolean} [outlastsPage] its first request goes on if the page is closed, unless it is too large for that
  */
 
 /**
@@ -31,20 +33,21 @@ const COPYING = 5000; // the same for uploaded files, which the server copies wi
  *     result is yet to come
  * @returns {Promise<Answer>}
  */
-export async function post({ url, from, data, isMultipart, bytes }, notify) {
+export async function post({ url, from, data, isMultipart, bytes, outlastsPage }, notify) {
 	const limit = AbortSignal.timeout(PATIENCE + Math.ceil(bytes / (isMultipart ? SENDING : COPYING)));
 	const request = new AbortController();
 	const abort = () => request.abort();
 	limit.addEventListener("abort", abort);
 	const headers = { ...headersOf(data, from), "Lockstep-Tab": nameTab() };
 	const options = { method: "POST", headers, body: isMultipart ? data : encode(data), signal: request.signal };
+	const isKeptAlive = !!outlastsPage && String(encode(data)).length < KEPT_ALIVE;
 	/** @type {Answer | undefined} the answer with status 202, which stands unless a result follows */
 	let stored;
 	/** @type {RequestRedirect} "manual" after a network error, which can have been a redirect to another origin */
 	let redirect = "follow";
 	for (let tries = 0; ; tries++) {
 		try {
-			let response = await fetch(url, { ...options, redirect });
+			let response = await fetch(url, { ...options, redirect, keepalive: isKeptAlive && !tries });
 			if (response.type === "opaqueredirect") {
 				if (await leavesOrigin(url, limit)) return stored ?? redirected(() => postByBrowser(url, data));
 				redirect = "follow";

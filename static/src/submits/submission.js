@@ -1,11 +1,13 @@
 // What the page knows about one submit apart from its state: its form, its data, its requests, and how it shows the answer.
 
 import { lostTexts, snapshotOf } from "../fields/snapshot.js";
+import { setSubmitted } from "../fields/unsaved.js";
 import { showAcceptance } from "../forms/acceptance.js";
 import { BASE, EDIT } from "../forms/controls.js";
-import { quoteEntries, showRefusal } from "../forms/refusal.js";
+import { quoteEntries, showQuietRefusal, showRefusal } from "../forms/refusal.js";
 import { addressOf, headersOf } from "../forms/request.js";
 import { Save } from "../forms/save.js";
+import { showSaved } from "../forms/saved.js";
 import { upload } from "../forms/upload.js";
 import {
 	alert,
@@ -24,7 +26,7 @@ import { attribute } from "../page/html.js";
 import { translate } from "../page/translate.js";
 import { expect } from "../updates/pending.js";
 import { followUntouched } from "../updates/requests.js";
-import { readAnswer, unanswered } from "./answer.js";
+import { readAnswer, unanswered, unclear } from "./answer.js";
 import { post } from "./post.js";
 
 /** @typedef {import("./answer.js").Answer} Answer */
@@ -44,7 +46,18 @@ import { post } from "./post.js";
  * @property {Record<string, any>} [values] replace the fields of these names; an array is several values
  * @property {() => void} [meanwhile] changes the page until it shows the commit; it can be called several times
  * @property {HTMLElement | null} [submitter] the button
+ * @property {boolean} [isAutomatic] the form saves itself while the user types. It does not become busy and is not reset,
+ *     the focus stays, and neither a flash message nor another page follows. An observer shows the outcome.
  */
+
+/**
+ * @typedef {object} Observer
+ * @property {(submission: Submission, isRepeat: boolean) => void} begin is called for a submit, and when it is sent again
+ * @property {(submission: Submission, outcome: Outcome) => void} end
+ */
+
+/** @type {Observer[]} later parts add those that follow all submits */
+export const observers = [];
 
 export class Submission {
 	/** @type {Try} */
@@ -74,6 +87,7 @@ export class Submission {
 		this.#options = options;
 		this.form = form;
 		this.submitter = submitter;
+		this.isAutomatic = !!options.isAutomatic;
 		this.id = attribute(form, "data-ls-form");
 		this.subject = subjectOf(form);
 		this.twins = formsIn(document, this.id).filter((other) => other !== form);
@@ -88,7 +102,7 @@ export class Submission {
 		// Click in machine.js explains these two.
 		this.content = this.#describe(this.data);
 		const button = [dom(submitter)?.name, dom(submitter)?.value];
-		this.action = options.values || original ? "" : JSON.stringify([this.id, this.url, button]);
+		this.action = options.values || original ? "" : JSON.stringify([this.id, this.url, this.isAutomatic, button]);
 	}
 
 	/** Returns a new submit with the same data. @returns {Submission} */
@@ -125,24 +139,27 @@ export class Submission {
 	#describe(data) {
 		const values = [...data].filter(([name]) => !name.startsWith(BASE));
 		const describeFile = (/** @type {File} */ file) => file.name && [file.name, file.size, file.lastModified];
-		return JSON.stringify([this.id, this.url, this.save.choices, ...values], (_, one) =>
+		return JSON.stringify([this.id, this.url, this.isAutomatic, this.save.choices, ...values], (_, one) =>
 			one instanceof File ? describeFile(one) : one,
 		);
 	}
 
-	/** Removes the alerts about earlier submits, and shows the pending change. */
-	begin() {
+	/** Removes the alerts about earlier submits, and shows the pending change. @param {Since} since */
+	begin(since) {
 		const isFirst = !this.current.change;
 		if (!isFirst) this.current = new Try();
 		this.hasLeft = false;
 		this.save.begin();
-		clearAlerts(this);
+		if (since === "nothing") setSubmitted(this.element, true);
+		if (!this.isAutomatic) clearAlerts(this);
+		else for (const paragraph of dom(this.element).querySelectorAll("[data-ls-outcome]")) paragraph.remove();
 		this.current.change = expect(
 			this.element,
 			this.data,
 			isFirst ? this.#options.meanwhile : undefined,
 			this.submitter,
 		);
+		for (const observer of observers) observer.begin(this, !isFirst);
 	}
 
 	/** Exchanges the files for handles. @param {string} key @returns {Promise<Answer | undefined>} unless that succeeded */
@@ -167,7 +184,9 @@ export class Submission {
 		this.save.send(data);
 		const bytes = filesOf(this.data).reduce((sum, { size }) => sum + size, 0);
 		const isMultipart = this.isMultipart && !this.#uploaded;
-		const answer = await post({ url: this.url, from: this.from, data, isMultipart, bytes }, notify);
+		const { url, from, isAutomatic } = this;
+		const answer = await post({ url, from, data, isMultipart, bytes, outlastsPage: isAutomatic }, notify);
+		if (isAutomatic) return withoutConsequences(answer);
 		return answer.reply === "accepted" && this.nextPage(answer) ? { ...answer, reply: "next page" } : answer;
 	}
 
@@ -181,8 +200,11 @@ export class Submission {
 	}
 
 	/** Waits until the page shows the commit, and resets the form. @param {() => Since} since */
-	reset(since) {
-		return showAcceptance(this, this.current.shown, since);
+	async reset(since) {
+		if (!this.isAutomatic) return showAcceptance(this, this.current.shown, since);
+		await this.current.shown;
+		const form = findForm(this);
+		if (form && since() !== "submit") showSaved(form, this.snapshot);
 	}
 
 	/** Shows the offer of a submit that is not known once more. */
@@ -196,7 +218,7 @@ export class Submission {
 		const { next, flash } = this.current.answer;
 		if (flash) showFlash(flash);
 		this.save.end(this.element);
-		this.current.end(findForm(this), { status: "accepted", next });
+		this.end({ status: "accepted", next });
 	}
 
 	/** Reports that the submit was carried out before later ones, and offers to do it again. @param {number} id */
@@ -208,7 +230,7 @@ export class Submission {
 		const paragraph = alert(this, message, { "data-ls-repeat": "", value: String(id) }, translate("Do it again"));
 		const next = this.nextPage(answer);
 		if (next) paragraph.append(" ", linkTo(next, translate("Continue")));
-		this.current.end(findForm(this), { status: "accepted", next: answer.next, code: "repeated", message });
+		this.end({ status: "accepted", next: answer.next, code: "repeated", message });
 	}
 
 	/**
@@ -220,11 +242,32 @@ export class Submission {
 	reportFailure(status, key, since) {
 		const { answer } = this.current;
 		const { code, fields, message } = status === "unknown" && answer.code === "cancelled" ? unanswered() : answer;
-		const reason = showRefusal(this, { ...answer, code, message, status, key, since });
+		const show = this.isAutomatic ? showQuietRefusal : showRefusal;
+		const reason = show(this, { ...answer, code, message, status, key, since });
+		// The entries are kept through a sign-in.
+		if (!answer.leave && since !== "submit") setSubmitted(this.element, false);
 		if (status === "refused") this.save.showRefusal(this.element, fields ?? []).catch(reportError);
 		this.current.isOffered = status === "unknown" && !answer.leave;
-		this.current.end(findForm(this), { status, code, message: reason, fields });
+		this.end({ status, code, message: reason, fields });
 	}
+
+	/** @param {Outcome} outcome */
+	end(outcome) {
+		const { current } = this; // an observer can send the submit again
+		for (const observer of observers) observer.end(this, outcome);
+		current.end(findForm(this), outcome);
+	}
+}
+
+/**
+ * Removes from an answer what must not follow while the user types: a message, another page, a download, and further
+ * saves in the name of another user who has signed in.
+ * @param {Answer} answer
+ * @returns {Answer}
+ */
+function withoutConsequences({ flash, leave, user, file, ...answer }) {
+	if (leave) return { reply: "declined", code: answer.code, message: answer.message };
+	return file ? unclear() : answer;
 }
 
 /** The time from a click or "Send again" until its outcome. */

@@ -3,6 +3,7 @@
 
 import { ENTRIES, formOf } from "../fields/fields.js";
 import { noteSubmit, resetSent, scriptedIn } from "../fields/snapshot.js";
+import { setSubmitted } from "../fields/unsaved.js";
 import { preventRestoring } from "../forms/acceptance.js";
 import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
 import { rerender } from "../forms/rerender.js";
@@ -49,12 +50,29 @@ let overdueUntil = 0; // the time until which a next page may still come, althou
  * @param {import("./submission.js").Options} [options]
  * @returns {Promise<Outcome>} never rejected
  */
-export const submit = (form, options = {}) =>
-	click(new Submission(form, options), dom(form).hasAttribute("data-ls-each-click"));
+export function submit(form, options = {}) {
+	resendAutomatic(form); // it would otherwise be stored after these entries, or be taken for them
+	return click(new Submission(form, options), !!options.isAutomatic || dom(form).hasAttribute("data-ls-each-click"));
+}
+
+/**
+ * Sends the automatic submits of a form again whose outcome is not known.
+ * @param {HTMLFormElement} form
+ * @returns {boolean} whether it has any
+ */
+export function resendAutomatic(form) {
+	const unknown = state.submits.filter((one) => one.isAutomatic && one.state === "unknown");
+	const ids = unknown.filter((one) => formOfSubmit(one) === form).map(({ id }) => id);
+	if (ids.length) dispatch({ type: "resend", ids });
+	return ids.length > 0;
+}
+
+/** Reports whether a submit could be lost if the page were left. */
+export const hasUnanswered = () => state.submits.some(isUnanswered);
 
 /** @param {Submission} submission @param {boolean} counts see Event in machine.js @returns {Promise<Outcome>} */
 function click(submission, counts) {
-	const { form, content, action, needsUpload } = submission;
+	const { form, content, action, needsUpload, isAutomatic } = submission;
 	noteSubmit(form);
 	const scope = scopeOf(form);
 	const keptKey = keptKeys.get(submission.id);
@@ -69,6 +87,7 @@ function click(submission, counts) {
 		key: keptKey ?? keyFor(form),
 		doubt: keptKey ? "other entries" : "none", // entries that return after a sign-in can be incomplete
 		needsUpload,
+		isAutomatic,
 	};
 	const previous = state.submits.filter((other) => isBusy(other) && other.place === click.place).pop();
 	submission.previous = previous && submissions.get(previous.id);
@@ -169,13 +188,14 @@ async function perform(command, submit, submission) {
 			for (const other of submissions.values())
 				if (findForm(other) === submission.element) other.current.isOffered = false;
 			removeStaleOffers();
-			return submission.begin();
+			return submission.begin(submit.since);
 		case "upload":
 			return receive(await submission.upload(key).catch(unanswered));
 		case "post":
 			return receive(await submission.post(key, notify).catch(unanswered));
 		case "conclude":
-			if (command.status === "accepted") return concludeAccepted(id, submission, command.wasDoneBefore);
+			if (command.status === "accepted")
+				return concludeAccepted(id, submission, command.wasDoneBefore && !submit.isAutomatic);
 			return concludeFailed(submit, submission, command.status);
 		case "reset":
 			return reset(id, submission);
@@ -219,6 +239,7 @@ async function concludeDownload(id, download, file) {
 	const { previous, keptKey } = download;
 	download.current.change?.drop();
 	save(file);
+	setSubmitted(download.element, false);
 	if (keptKey) keptKeys.set(download.id, keptKey);
 	const others = () => state.submits.filter((other) => other.id !== id && formOfSubmit(other) === download.element);
 	if (previous && (await previous.current.outcome).status === "accepted" && !previous.current.answer.file) {
@@ -234,6 +255,7 @@ async function concludeDownload(id, download, file) {
 async function concludeAccepted(id, submission, wasDoneBefore) {
 	const { current } = submission;
 	if (wasDoneBefore) dropFlash(); // it would say that the submit has had its effect now
+	if (submission.isAutomatic && submission.nextPage(current.answer)) dropFlash(); // that page does not follow
 	showWaitingFlash();
 	if (current.answer.file) return concludeDownload(id, submission, current.answer.file);
 	dropEntries(submission.id, submitOf(id)?.key);
@@ -261,7 +283,8 @@ async function concludeFailed(submit, submission, status) {
 	await untilFree(submission.element);
 	if ((submissions.get(id) ?? submission).current !== current) {
 		// The user has sent it again before the page could show this outcome.
-		return current.end(findForm(submission), { status, message: current.answer.message });
+		const outcome = { status, message: current.answer.message };
+		return submission.current === current ? submission.end(outcome) : current.end(findForm(submission), outcome);
 	}
 	const { since } = submitOf(id) ?? submit;
 	dispatch({ type: "shown", id }); // screen readers can skip an alert that is inserted into a busy form
@@ -278,10 +301,10 @@ function removeStaleOffers() {
 	}
 }
 
-/** Marks the forms of the open submits, and only those. */
+/** Marks the forms of the open submits, and only those. A screen reader would announce the mark of each automatic one. */
 function showBusy() {
 	const formsOf = (/** @type {Submit[]} */ submits) => submits.flatMap((submit) => formOfSubmit(submit) ?? []);
-	const forms = new Set(formsOf(state.submits.filter(isBusy)));
+	const forms = new Set(formsOf(state.submits.filter((submit) => isBusy(submit) && !submit.isAutomatic)));
 	for (const form of busyForms) if (!forms.has(form)) dom(form).removeAttribute("aria-busy");
 	for (const form of forms) if (!dom(form).ariaBusy) dom(form).setAttribute("aria-busy", "true");
 	busyForms = forms;
@@ -328,7 +351,12 @@ function onSubmit(event) {
 	const form = /** @type {HTMLFormElement} */ (event.target);
 	const { submitter } = event;
 	if (event.defaultPrevented || !dom(form).matches(`${FORM}[method=post i]:not([target])`)) return;
-	if (addressOf(form, submitter).origin !== location.origin || submitter?.matches("[formmethod],[formtarget]")) return;
+	if (submitter?.matches("[formtarget]")) return;
+	if (addressOf(form, submitter).origin !== location.origin || submitter?.matches("[formmethod]")) {
+		// The browser sends the entries. A form with this method only closes its dialog.
+		if (!submitter?.matches("[formmethod=dialog i]")) setSubmitted(form, true);
+		return;
+	}
 	event.preventDefault();
 	if (dom(submitter)?.name === "ls:render") rerender(form, /** @type {HTMLButtonElement} */ (submitter));
 	else submit(form, { submitter });
@@ -379,6 +407,6 @@ export function watchForms() {
 	addEventListener("lockstep:visit", onVisit, true);
 	addEventListener("lockstep:update", onUpdate, true);
 	addEventListener("beforeunload", (event) => {
-		if (state.submits.some(isUnanswered) || document.querySelector(RESEND)) event.preventDefault();
+		if (hasUnanswered() || document.querySelector(RESEND)) event.preventDefault();
 	});
 }

@@ -303,7 +303,7 @@ export function keepDefaults() {
  * @returns {() => void} ends the change
  */
 export function keepChoices() {
-	const chosenButtons = all(document.documentElement, "input[type=radio]:checked:not([checked])");
+	const chosenButtons = all(document.documentElement, "input[type=radio]:checked").filter(hasEntry);
 	if (!chosenButtons.length) return () => {};
 	const groupBefore = radioGroups();
 	const choices = chosenButtons.map((button) => {

@@ -23,6 +23,7 @@ const SCROLLED = 150; // ms after scrolling at which the position is saved
 let state = "current";
 /** @type {URL | undefined} */
 let shown;
+let leftEntry = ""; // the key of the history entry of the shown page, while the state is "behind"
 let gestures = 0; // counts the user's attempts to scroll or click
 let timer = 0;
 
@@ -49,6 +50,9 @@ export function changeEntry(isBehind) {
 
 /** Reports whether Back or Forward has chosen a history entry whose page is not shown yet. */
 export const awaitsPage = () => state === "behind";
+
+/** Returns the key of the history entry that Back or Forward has left, or "" without the Navigation API. */
+export const shownEntry = () => leftEntry;
 
 /** Keeps the position in the history entry until it is restored or the restoring is given up. */
 export function beginRestoring() {
@@ -107,6 +111,10 @@ export async function restorePosition({ x, y, pages, anchor }, signal) {
 /** Called once. */
 export function watchPosition() {
 	addEventListener("scroll", saveSoon);
+	// This event precedes popstate.
+	/** @type {any} */ (window).navigation?.addEventListener("currententrychange", (/** @type {any} */ event) => {
+		if (!awaitsPage()) leftEntry = event.from.key;
+	});
 	for (const type of ["wheel", "keydown", "pointerdown"]) {
 		addEventListener(type, () => gestures++, { capture: true, passive: true });
 	}

@@ -14,12 +14,14 @@ import { covers, findRoot, isOwnPath, listsPaths, withoutFragment } from "./addr
 import { restoreDrafts, saveDrafts } from "./drafts.js";
 import { resetFilters } from "./filters.js";
 import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash.js";
+import { guards, isAllowed } from "./guards.js";
 import { address, dropChange, setEntry, write } from "./history.js";
 import { keepNewerHTML } from "./newer.js";
 import { fetchPage } from "./paging.js";
 import {
 	awaitsPage,
 	beginRestoring,
+	changeEntry,
 	endRestoring,
 	restorePosition,
 	saveBeforeLeaving,
@@ -27,6 +29,7 @@ import {
 	savePosition,
 	setShown,
 	shownAddress,
+	shownEntry,
 } from "./position.js";
 import { hideLoading, showLoading } from "./progress.js";
 import { fits } from "./served.js";
@@ -140,6 +143,8 @@ export function goToEntry() {
 export async function go(visit) {
 	const from = shownAddress();
 	const signal = enter("fetching", visit);
+	const preparations = isBackground(visit) ? [] : guards.flatMap((guard) => guard.prepare() ?? []);
+	if (preparations.length) await Promise.all(preparations);
 	const { response, page } = (await fetchFor(visit, signal)) ?? {};
 	const url = new URL(response?.redirected ? response.url + new URL(visit.url).hash : visit.url);
 	const change = changeFor(visit, from, url);
@@ -159,6 +164,7 @@ export async function go(visit) {
 	// Before a load, the browser asks the user.
 	const losesSubmit = document.querySelector(change === "swap" ? RESEND : `${FLASH} ${RESEND}`);
 	if (!root || !response || !isFit || losesSubmit) return leave(visit, url, page);
+	if (visit.cause !== "renewal" && !isAllowed(root, page, change)) return stay();
 	const fetched = { url, response, page, change };
 	if (!writeEntry(visit, fetched)) return leave(visit, url, page);
 	enter("idle");
@@ -168,6 +174,22 @@ export async function go(visit) {
 		cancel();
 		throw error;
 	}
+}
+
+/** Ends a visit that the user has declined. After Back or Forward, it returns to the history entry of the page. */
+function stay() {
+	cancel();
+	if (!awaitsPage()) return;
+	const { navigation } = /** @type {any} */ (window);
+	const key = shownEntry();
+	if (navigation?.entries().some((/** @type {any} */ entry) => entry.key === key)) {
+		navigation.traverseTo(key);
+		return;
+	}
+	// Without the Navigation API, the distance is not known. A new history entry replaces those that follow.
+	setEntry(shownAddress().href, true);
+	changeEntry(false);
+	saveBeforeLeaving();
 }
 
 /** @param {Visit} visit @param {AbortSignal} signal */
