@@ -401,3 +401,7 @@ func (m *moved) OldestEffects(ctx context.Context, after string, limit int) ([]s
 func (m *moved) Reminders(ctx context.Context, p store.ReminderPage) ([]store.Scheduled, error) {
 	return m.at().Reminders(ctx, p)
 }
+
+func (m *moved) ForgetReports(ctx context.Context, messages []store.Handled) ([]store.Handled, error) {
+	return m.at().(store.ReportForgetter).ForgetReports(ctx, messages)
+}

@@ -23,6 +23,8 @@ var serves = map[string][]string{
 	"ActorStatuses":         {"instances_pkey (id)", "dead_letters_actor (actor_type, actor_id)", "effects_instance (instance_id)", "reminders_name (instance_id)"},
 	"Timeline":              {"messages_sequence (instance_id, sequence)", "messages_pkey (id)"},
 	"JournalTrim":           {"journal_pkey (instance_id, revision)"},
+	"JournalReplaced":       {"journal_pkey (instance_id, revision)"},
+	"ReportsForget":         {"messages_pkey (id)"},
 	"JournalForget":         {"journal_expires (expires_at)"},
 
 	"Lock":               {"instances_actor (actor_type, actor_id)", "instances_pkey (id)"},

@@ -20,6 +20,7 @@ var small = []string{"lockstep_processes", "lockstep_tombstones", "lockstep_queu
 // whole are statements that read something else whole, and why they may.
 var whole = map[string]string{
 	"OwnedBroadcasts": "the broadcasts that were not delivered yet, when a process ends",
+	"Chain":           "one page of messages, which it finds by their ids",
 	"Reports":         "a row for each process",
 }
 

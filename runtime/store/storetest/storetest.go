@@ -69,6 +69,7 @@ func cases() []test {
 		forwarderTests,
 		dueTimeTests,
 		writeTests, keyTests,
+		progressTests,
 	} {
 		all = append(all, part...)
 	}
