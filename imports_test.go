@@ -55,7 +55,7 @@ var arrows = map[string][]string{
 	"runtime/runtimetest":       {"actors", "internal/progress", "runtime", "runtime/internal/program", "runtime/store", "runtime/store/sqlite"},
 	"realtime":                  {"actors", "internal/", "realtime/origin", "realtime/wire", "realtime/internal/"},
 	"realtime/internal/guard":   {"actors"},
-	"realtime/internal/lists":   {"realtime/wire"},
+	"realtime/internal/lists":   {"internal/delta", "realtime/wire"},
 	"realtime/internal/outbox":  {"internal/rates", "realtime/wire", "realtime/internal/socket"},
 	"realtime/internal/pace":    {},
 	"realtime/internal/socket":  {},

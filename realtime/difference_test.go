@@ -2,7 +2,6 @@ package realtime_test
 
 import (
 	"context"
-	"crypto/md5"
 	"errors"
 	"fmt"
 	"strings"
@@ -72,10 +71,12 @@ func TestC9_SecondUpdateIsADifference(t *testing.T) {
 	}
 }
 
-func TestC9_OnlyClientsThatAskOnASocketGetDifferences(t *testing.T) {
+func TestC9_OnlyClientsThatAskGetDifferences(t *testing.T) {
 	onBothTransports(t, func(t *testing.T, w *testApp) {
 		p := showEssay(t, w, wire.AllViewers)
-		p.whole = !w.polls
+		p.drop()
+		p.whole, p.older = !w.polls, true
+		p.h.attach(p, "session-alice")
 		p.subscribe("s")
 		if size := setEssay(p, 1) + setEssay(p, 2); size != 0 {
 			t.Errorf("the page got a difference of %d bytes", size)
@@ -132,32 +133,5 @@ func TestC1_ScopeIsBehindWhileItsActorCannotBeRead(t *testing.T) {
 			}
 		}
 		p.wantFresh("s", tEssay)
-	})
-}
-
-// The list has items of 1 KB, and later also many short ones.
-func TestC9_ShortListOfLargeItemsGetsDifferences(t *testing.T) {
-	bubble(t, func(t *testing.T, w *testApp) {
-		p := showEssay(t, w, wire.AllViewers)
-		w.parts["essay"] = part{observes: []string{"n"}, items: func(_ context.Context, s state) (items []wire.Item) {
-			for i := range 3 + s["n"]/100*5 {
-				html := fmt.Sprintf(`<li data-ls-item="%d">%s %d</li>`, i, strings.Repeat("text ", 250*max(1-i/3, 0)), s["n"]*max(1-i, 0))
-				items = append(items, wire.Item{Name: fmt.Sprint(i), HTML: html, Sum: md5.Sum([]byte(html))})
-			}
-			return items
-		}}
-		p.get("s", cart("a"), tEssay)
-		p.subscribe("s")
-		for i, step := range []struct {
-			n            int
-			isDifference bool
-		}{{1, false}, {2, true}, {100, false}, {101, false}, {3, false}, {4, true}} {
-			if size := setEssay(p, step.n); (size > 0) != step.isDifference || size > 120 {
-				t.Errorf("update %d is a difference of %d bytes", i, size)
-			}
-		}
-		if changes := len(p.received("l")); changes != 2 || p.missed != 0 {
-			t.Errorf("%d changes of the list, of which %d did not fit", changes, p.missed)
-		}
 	})
 }

@@ -146,7 +146,7 @@ func TestC1_ComparisonWaitsForBroadcastsOnTheirWay(t *testing.T) {
 				}
 				p.wantFresh("s", tN, tM)
 				for _, f := range p.received("f") {
-					if f.Target == tM.Name(cart("a")) {
+					if f.Target == tM.Name(cart("a")) && !w.polls { // and sends those once that no poll has rendered before
 						t.Errorf("a commit of n pushed m, at revision %s", f.Revision)
 					}
 				}

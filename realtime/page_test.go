@@ -3,11 +3,13 @@ package realtime_test
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -220,9 +222,12 @@ type page struct {
 	asking  sync.WaitGroup // subscribes that frames caused
 	mute    bool           // answers no ping
 	whole   bool           // cannot apply changes of lists or differences
+	older   bool           // has the client of release 8a89a38: it keeps no items, and does not name its polls
 	passive bool           // does not ask again after a retryable refusal
 	missed  int            // changes that were for another version of a list
 	texts   delta.Receiver
+	lists   delta.Lists
+	bytes   int      // of all messages of its socket and all answers to its polls
 	diffs   [][]byte // the frames that were differences; in frames they are whole
 	applied int      // changes of the DOM
 
@@ -261,9 +266,9 @@ func (h *testHub) attach(p *page, session string) *page {
 	p.asking.Wait()
 	p.h, p.session, p.done = h, session, make(chan struct{})
 	p.mu.Lock()
-	p.frames, p.closed, p.err, p.texts, p.diffs = nil, nil, nil, nil, nil
+	p.frames, p.closed, p.err, p.texts, p.lists, p.diffs = nil, nil, nil, nil, nil, nil
 	for _, s := range p.scopes {
-		s.answered = false
+		s.answered, s.n = false, 0
 	}
 	p.mu.Unlock()
 	if h.w.polls {
@@ -293,7 +298,7 @@ func (p *page) drop() {
 func (p *page) forget() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.frames, p.scopes, p.ws, p.texts, p.diffs = nil, nil, nil, nil, nil
+	p.frames, p.scopes, p.ws, p.texts, p.lists, p.diffs = nil, nil, nil, nil, nil, nil
 }
 
 // get renders a scope into the page, as a GET does.
@@ -331,7 +336,8 @@ func (p *page) subscribe(names ...string) {
 		return
 	}
 	for _, name := range names {
-		p.scopes[name].wanted, p.scopes[name].reason = true, ""
+		s := p.scopes[name]
+		s.wanted, s.reason, s.n = true, "", 0
 	}
 	if p.again != nil {
 		p.again()
@@ -354,7 +360,7 @@ func (p *page) lockSending() (unlock func()) {
 // command returns the subscribe of scopes; p.mu is held.
 func (p *page) command(names ...string) wire.Command {
 	p.n++
-	cmd := wire.Command{Type: "sub", Number: p.n, Lists: !p.whole, Diffs: !p.whole}
+	cmd := wire.Command{Type: "sub", Number: p.n, Lists: !p.whole, Diffs: !p.whole, Items: !p.whole && !p.older}
 	for _, name := range names {
 		s := p.scopes[name]
 		s.n, s.answered, s.reason = p.n, false, ""
@@ -426,6 +432,7 @@ func (p *page) read(ws *websocket.Conn, done chan struct{}) {
 			ws.CloseNow()
 			return
 		}
+		p.count(len(text))
 		p.take(text, func() { ws.Write(context.Background(), websocket.MessageText, []byte(`{"t":"pong"}`)) })
 	}
 }
@@ -435,6 +442,7 @@ type pollAnswer struct {
 	Frames   []json.RawMessage
 	Versions map[string]string
 	Pause    int
+	size     int
 	Close    *struct {
 		Code   websocket.StatusCode
 		Reason string
@@ -451,7 +459,7 @@ func (h *testHub) request(ctx context.Context, user, session string, body any) (
 	}
 	defer answer.Body.Close()
 	text, err := io.ReadAll(answer.Body)
-	var a pollAnswer
+	a := pollAnswer{size: len(text)}
 	if answer.StatusCode == http.StatusOK && err == nil {
 		err = json.Unmarshal(text, &a)
 	}
@@ -461,24 +469,19 @@ func (h *testHub) request(ctx context.Context, user, session string, body any) (
 // poll polls until the page is dropped or the server ends the connection.
 func (p *page) poll(ctx context.Context) {
 	defer close(p.done)
-	for {
+	for after := ""; ; {
 		p.mu.Lock()
 		var current context.Context
 		current, p.again = context.WithCancel(ctx)
-		commands := p.extra
+		commands := append(p.extra, p.pollCommands()...) //nolint:gocritic // extra is not used again
 		p.extra = nil
-		var names []string
-		for name, s := range p.scopes {
-			if s.wanted {
-				names = append(names, name)
-			}
-		}
-		if len(names) > 0 {
-			slices.Sort(names)
-			commands = append(commands, must(json.Marshal(p.command(names...))))
-		}
 		p.mu.Unlock()
-		answer, status, err := p.h.request(current, p.user, p.session, map[string]any{"protocol": []string{wire.Subprotocol}, "wait": 50, "commands": commands})
+		body := map[string]any{"protocol": []string{wire.Subprotocol}, "wait": 50, "commands": commands}
+		name := rand.Text()
+		if !p.older {
+			body["name"], body["after"] = name, after
+		}
+		answer, status, err := p.h.request(current, p.user, p.session, body)
 		switch {
 		case ctx.Err() != nil:
 			return
@@ -491,6 +494,8 @@ func (p *page) poll(ctx context.Context) {
 			return
 		}
 		p.again()
+		p.count(answer.size)
+		after = name
 		for _, text := range answer.Frames {
 			p.take(text, func() {})
 		}
@@ -513,6 +518,33 @@ func (p *page) poll(ctx context.Context) {
 			return
 		}
 	}
+}
+
+// pollCommands returns the subscribes of a poll. A scope keeps its number until it subscribes again; p.mu is held.
+func (p *page) pollCommands() (commands []json.RawMessage) {
+	p.n++
+	byNumber := map[int64][]wire.Subscribe{}
+	for _, name := range slices.Sorted(maps.Keys(p.scopes)) {
+		s := p.scopes[name]
+		if !s.wanted {
+			continue
+		}
+		if s.n == 0 {
+			s.n, s.answered = p.n, false
+		}
+		byNumber[s.n] = append(byNumber[s.n], wire.Subscribe{Scope: name, Token: s.token, Version: s.version})
+	}
+	for _, n := range slices.Sorted(maps.Keys(byNumber)) {
+		cmd := wire.Command{Type: "sub", Number: n, Lists: !p.whole, Diffs: !p.whole, Items: !p.whole && !p.older, Scopes: byNumber[n]}
+		commands = append(commands, must(json.Marshal(cmd)))
+	}
+	return commands
+}
+
+func (p *page) count(bytes int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.bytes += bytes
 }
 
 func (p *page) take(text []byte, pong func()) {
@@ -573,6 +605,12 @@ func (p *page) take(text []byte, pong func()) {
 
 // decode returns a frame. A difference becomes the "f" frame that it stands for; p.mu is held.
 func (p *page) decode(text []byte) (f wire.Frame) {
+	if p.lists == nil {
+		p.lists = delta.Lists{}
+	}
+	if !p.older {
+		text = must(p.lists.Expand(text))
+	}
 	if delta.IsFrame(text) {
 		u := must(p.texts.Apply(text))
 		p.diffs = append(p.diffs, text)

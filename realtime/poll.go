@@ -14,8 +14,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/delta"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
+	"github.com/lockstep-go/lockstep/realtime/internal/topic"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
@@ -36,6 +38,8 @@ type pollRequest struct {
 	Protocol limitedList[string]          `json:"protocol"`
 	Wait     int64                        `json:"wait"` // ms
 	Commands limitedList[json.RawMessage] `json:"commands"`
+	Name     string                       `json:"name"`  // by which the page's next poll refers to this one
+	After    string                       `json:"after"` // name of the last poll whose answer the page has applied
 }
 
 // limitedList is a JSON array of which at most limit items are decoded. A body of millions of small items would need far more memory than
@@ -111,6 +115,10 @@ func (h *Hub) readPoll(w http.ResponseWriter, r *http.Request) (body pollRequest
 		http.Error(w, "a poll has at most "+strconv.Itoa(body.Commands.limit)+" commands", http.StatusRequestEntityTooLarge)
 		return body, false
 	}
+	if length := max(len(body.Name), len(body.After)); length > maxPollName {
+		http.Error(w, "the name of a poll has at most "+strconv.Itoa(maxPollName)+" bytes, not "+strconv.Itoa(length), http.StatusBadRequest)
+		return body, false
+	}
 	return body, true
 }
 
@@ -121,6 +129,7 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 	t := &poll{news: make(chan struct{}, 1), over: make(chan struct{})}
 	revocations := h.revoked.count.Load()
 	p := h.newPage(r)
+	t.earlier = h.polls.records.find(pollKey{p.viewer, body.After})
 	p.connect(r, t)
 	defer p.close()
 	switch refused := (*outbox.Ending)(nil); {
@@ -137,7 +146,9 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 		}
 		defer h.clients.remove(p)
 		defer context.AfterFunc(r.Context(), func() { p.out.End(outbox.Ending{}) })()
-		p.out.Reply(h.hello)
+		if t.earlier == nil || len(body.Commands.items) == 0 { // otherwise the page has it, and gets other frames
+			p.out.Reply(h.hello)
+		}
 		for _, text := range body.Commands.items {
 			if p.out.Over() {
 				break
@@ -161,10 +172,12 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 		pause = max(pause, retryPause)
 	}
 	t.pause.Store(int64(pause))
+	p.suspend()
 	versions := p.versions()
 	j := socket.NewJoiner()
 	p.out.Drain(j) // the HTML of these versions may still be in the outbox
 	j.Release()
+	p.remember(body, versions)
 	w.Write(t.response(versions, pause))
 }
 
@@ -202,6 +215,8 @@ type poll struct {
 	news   chan struct{}
 	over   chan struct{} // closed with the connection
 	pause  atomic.Int64  // ms until the client's next poll, once it is answered
+
+	earlier map[scopeKey]*topic.Record // what the page has shown after its last poll; nil if the hub does not know
 
 	mu     sync.Mutex
 	frames []*socket.Frame
@@ -279,7 +294,8 @@ func (t *poll) TryWrite(frames []*socket.Frame, _ *socket.Joiner) []*socket.Fram
 
 // isUpdate reports whether a frame has new HTML for a scope that was answered.
 func isUpdate(f *socket.Frame) bool {
-	return bytes.HasPrefix(f.Payload(), []byte(`{"t":"f"`)) || bytes.HasPrefix(f.Payload(), []byte(`{"t":"l"`))
+	text := f.Payload()
+	return delta.IsFrame(text) || bytes.HasPrefix(text, []byte(`{"t":"f"`)) || bytes.HasPrefix(text, []byte(`{"t":"l"`))
 }
 
 // Send implements outbox.Transport.
@@ -317,6 +333,8 @@ func (t *poll) SetReadDeadline(time.Time) error { return nil }
 
 // polls are the open polls of a hub.
 type polls struct {
+	records pollRecords // of those that have ended
+
 	mu      sync.Mutex
 	servers map[*http.Server]map[*poll]bool // nil for a server that shuts down
 }

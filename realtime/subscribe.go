@@ -117,7 +117,7 @@ func (p *page) subscribe(cmd wire.Command, admitted bool) {
 	defer func() { <-p.hub.answers }()
 	p.turn.Lock()
 	defer p.turn.Unlock()
-	p.client = topic.Client{ListChanges: cmd.Lists, Differences: cmd.Diffs && !p.polls()}
+	p.client = topic.Client{ListChanges: cmd.Lists, Differences: cmd.Diffs && (cmd.Items || !p.polls()), ItemDifferences: cmd.Items}
 	if !p.polls() {
 		p.answerBytes = 0
 	}
@@ -311,6 +311,7 @@ func (p *page) answer(r *request) wire.Reason {
 		view = v.Topic.Latest()
 	}
 	a := topic.Answer{Client: p.client, Version: r.Version, View: view, Places: s.places, HTML: make([]*topic.HTML, len(s.places))}
+	a.Earlier = p.earlier(s)
 	a.Frame = wire.Frame{
 		Number: s.number, Scope: s.name, Instance: &view.Snapshot.Instance, Revision: wire.Rev(view.Snapshot.Revision), Token: p.renewToken(r.token),
 		// The page keeps the HTML that its viewer may still see. When the row or the state returns, the topic makes the page subscribe again.
@@ -352,7 +353,7 @@ func (p *page) renderScope(r *request, a *topic.Answer) wire.Reason {
 			return wire.Undecided
 		case err != nil:
 			a.Failed = append(a.Failed, place)
-		case h != nil && !current:
+		case h != nil && !current && a.Earlier == nil:
 			h.JSON() // here, and not under the topic's lock
 		}
 		a.HTML[i] = h

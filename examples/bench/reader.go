@@ -104,7 +104,8 @@ func scopeOf(client *http.Client, url string) (string, error) {
 
 // subscribeLockstep returns the subscribe of a browser that asks for all HTML of a scope.
 func subscribeLockstep(token string, differences bool) ([]byte, error) {
-	return json.Marshal(wire.Command{Type: "sub", Number: 1, Lists: true, Diffs: differences, Scopes: []wire.Subscribe{{Scope: "s1", Token: token}}})
+	return json.Marshal(wire.Command{Type: "sub", Number: 1, Lists: true, Diffs: differences, Items: differences,
+		Scopes: []wire.Subscribe{{Scope: "s1", Token: token}}})
 }
 
 // readLockstep follows a scope of the site at addr, with the cookies of a client.
@@ -118,8 +119,12 @@ func readLockstep(ctx context.Context, client *http.Client, addr, token string, 
 	if err != nil {
 		return nil, err
 	}
-	texts := delta.Receiver{}
+	texts, lists := delta.Receiver{}, delta.Lists{}
 	r.apply = func(frame []byte) error {
+		frame, err := lists.Expand(frame) // which verifies the checksums
+		if err != nil {
+			return err
+		}
 		if delta.IsFrame(frame) {
 			u, err := texts.Apply(frame) // which verifies the checksum
 			r.shows[u.Target] = u.HTML

@@ -17,45 +17,79 @@ import (
 	"unicode/utf8"
 )
 
-// MaxText is the length in bytes of the longest HTML for which differences are made.
+// MaxText is the length in bytes of the longest HTML for which Frame makes a difference.
 const MaxText = 256 << 10
 
 // Frame returns the frame that turns the HTML before into the HTML after. It returns nil if the two have too little in common.
 func Frame(target, revision, before, after string) []byte {
-	if len(before) > MaxText || len(after) > MaxText || !utf8.ValidString(before) || !utf8.ValidString(after) {
+	if len(before) > MaxText || len(after) > MaxText {
 		return nil
 	}
-	var frame bytes.Buffer
-	quoter := json.NewEncoder(&frame)
-	quoter.SetEscapeHTML(false)
-	quote := func(text string) {
-		_ = quoter.Encode(text)         // a string can always be encoded
-		frame.Truncate(frame.Len() - 1) // the line break
-	}
-	number := func(n int64) { frame.Write(strconv.AppendInt(append(frame.AvailableBuffer(), ','), n, 10)) }
-	frame.WriteByte('[')
-	quote(target)
-	frame.WriteByte(',')
-	quote(revision)
-	number(int64(Checksum(after)))
+	frame := newArray()
+	frame.addString(target)
+	frame.addString(revision)
+	return frame.endWithDifference(before, after, len(after)+len(target))
+}
 
+// Pieces returns a JSON array with the checksum and the pieces that turn the HTML before into the HTML after. It returns nil if the two
+// have too little in common. The caller limits their lengths.
+func Pieces(before, after string) []byte {
+	return newArray().endWithDifference(before, after, len(after))
+}
+
+// array writes a JSON array.
+type array struct {
+	text   bytes.Buffer
+	quoter *json.Encoder
+}
+
+func newArray() *array {
+	a := &array{}
+	a.text.WriteByte('[')
+	a.quoter = json.NewEncoder(&a.text)
+	a.quoter.SetEscapeHTML(false)
+	return a
+}
+
+func (a *array) separate() {
+	if a.text.Len() > len("[") {
+		a.text.WriteByte(',')
+	}
+}
+
+func (a *array) addString(text string) {
+	a.separate()
+	_ = a.quoter.Encode(text)         // a string can always be encoded
+	a.text.Truncate(a.text.Len() - 1) // the line break
+}
+
+func (a *array) addNumber(n int64) {
+	a.separate()
+	a.text.Write(strconv.AppendInt(a.text.AvailableBuffer(), n, 10))
+}
+
+// endWithDifference adds the checksum and the pieces of after, and returns the array. It returns nil if that has more than limit bytes.
+func (a *array) endWithDifference(before, after string, limit int) []byte {
+	if !utf8.ValidString(before) || !utf8.ValidString(after) {
+		return nil
+	}
+	a.addNumber(int64(Checksum(after)))
 	position, done := positions{text: before}, 0
 	for _, m := range append(matches(before, after), match{after: len(after)}) {
 		if m.after > done {
-			frame.WriteByte(',')
-			quote(after[done:m.after])
+			a.addString(after[done:m.after])
 		}
 		if m.length > 0 {
 			start := position.of(m.before)
-			number(start)
-			number(position.of(m.before+m.length) - start)
+			a.addNumber(start)
+			a.addNumber(position.of(m.before+m.length) - start)
 		}
 		done = m.after + m.length
 	}
-	if frame.WriteByte(']'); frame.Len() > len(after)+len(target) {
+	if a.text.WriteByte(']'); a.text.Len() > limit {
 		return nil
 	}
-	return frame.Bytes()
+	return a.text.Bytes()
 }
 
 // Checksum returns the FNV-1a hash of the UTF-16 code units of a text, without its highest four bits.
@@ -98,6 +132,9 @@ const (
 	minMatch = 14
 	// candidates is how many equal blocks are tried. Rows of a table have many.
 	candidates = 4
+	// maxTyped is the length up to which a mere insertion is sent as it is. Indexing a long text for each few words that it grows by would
+	// take most of the time.
+	maxTyped = 64
 )
 
 // matches returns parts of after that before has too, in their order and without overlaps.
@@ -111,7 +148,7 @@ func matches(before, after string) (found []match) {
 	}
 	add(match{0, 0, head})
 	end := len(after) - tail
-	if end-head >= minMatch {
+	if isTyped := head+tail == len(before) && end-head <= maxTyped; !isTyped && end-head >= minMatch {
 		blocks := indexBlocks(before)
 		for at, done, expected := head, head, head; at+block <= end; at++ {
 			m := blocks.longest(before, after[done:end], at-done, expected)

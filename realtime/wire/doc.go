@@ -32,8 +32,8 @@
 // has the instance of its base. Each scope keeps the bases of its own targets, and subscribes again if it lacks one or computes another
 // checksum.
 //
-// A list changes by "l" frames, unless it has at most 32 KiB in items of 1 KiB or more. The client ignores such a frame below the place's
-// revision. It subscribes again if the place shows neither of the frame's two versions, or lacks an item.
+// A list changes by "l" frames, unless the whole list is shorter. The client ignores such a frame below the place's revision. It subscribes
+// again if the place shows neither of the frame's two versions, if it lacks an item, or if the difference of an item does not fit.
 //
 // # Syncs
 //

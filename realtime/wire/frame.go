@@ -55,6 +55,7 @@ type Command struct {
 	Number int64       `json:"n,omitempty"`
 	Lists  bool        `json:"lists,omitempty"`  // the client can apply changes of lists
 	Diffs  bool        `json:"diffs,omitempty"`  // the client can apply differences of HTML
+	Items  bool        `json:"items,omitempty"`  // the client can apply changes of lists with differences of items
 	Scopes []Subscribe `json:"scopes,omitempty"` // of a sub
 	Scope  string      `json:"s,omitempty"`      // of an unsub or a do
 	Doing  string      `json:"d,omitempty"`      // of a do: an activity, or "" for its end
@@ -139,6 +140,7 @@ func parseSubscribe(text string) (c Command, ok bool) {
 	c = Command{Type: "sub", Number: n}
 	text, c.Lists = strings.CutPrefix(text, `"lists":true,`)
 	text, c.Diffs = strings.CutPrefix(text, `"diffs":true,`)
+	text, c.Items = strings.CutPrefix(text, `"items":true,`)
 	text, ok = strings.CutPrefix(text, `"scopes":[`)
 	field := func(before string) (value string) {
 		var there bool

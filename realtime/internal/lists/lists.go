@@ -37,6 +37,15 @@ func sum(text string) (short [16]byte) {
 // Len returns the number of items.
 func (v *Version) Len() int { return len(v.items) }
 
+// Size returns about how many bytes the version needs in memory, or 0 for nil.
+func (v *Version) Size() int {
+	const itemBytes = 48
+	if v == nil {
+		return 0
+	}
+	return len(v.items) * itemBytes
+}
+
 // SameFrame reports whether two versions have the same element around their items. If not, the list must be sent as a whole.
 func (v *Version) SameFrame(other *Version) bool { return v.frame == other.frame }
 

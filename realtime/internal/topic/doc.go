@@ -21,7 +21,10 @@
 // If the policy changes an answer, HTML that needs the right is emptied at once, and the places concerned become due. A revocation, a recreated
 // actor and a restored database end the subscription with both records.
 //
-// A hub keeps at most 64 MiB of HTML to make differences from. Other updates are whole.
+// A hub keeps at most 64 MiB of HTML to make differences from. Other updates are whole. Items of lists that all viewers share do not count,
+// because the newest view has their HTML anyway.
+//
+// A page that polls has a new subscription for each poll. A [Record] carries what its places show from one to the next.
 //
 // # Which snapshot is the newest
 //

@@ -2,12 +2,9 @@ package topic
 
 import (
 	"hash/maphash"
-	"runtime"
 	"slices"
 	"sync"
-	"sync/atomic"
 
-	"github.com/lockstep-go/lockstep/internal/delta"
 	"github.com/lockstep-go/lockstep/realtime/internal/lists"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
 	"github.com/lockstep-go/lockstep/realtime/wire"
@@ -20,7 +17,6 @@ type HTML struct {
 	instance string
 	revision int64
 	fragment wire.Fragment
-	asText   bool // clients that can apply differences get those; fragment.HTML is then set for a list too
 	isEmpty  bool // it stands for HTML that the viewer may not see
 
 	encode sync.Once
@@ -28,20 +24,14 @@ type HTML struct {
 
 	// Guarded by Topic.mu.
 	whole   *socket.Frame
-	changes []change
-}
-
-// change is the frame for pages that show a content before.
-type change struct {
-	sum    uint64
-	asText bool
-	frame  *socket.Frame // nil if the whole HTML is shorter
+	changes []*change
 }
 
 // content is what the hub remembers of HTML that a page shows. Topic.mu guards it.
 type content struct {
 	sum     uint64         // 0 if the HTML is unknown
 	list    *lists.Version // nil unless the HTML is a list whose items are known
+	items   *lists.Texts   // nil unless the list came in a change, which the next one can refer to
 	text    string         // "" unless a page can get a difference from it
 	nesting *nesting
 }
@@ -52,6 +42,14 @@ func unknown(inner *nesting) *content { return &content{nesting: inner} }
 // equals reports whether two contents are known to be the same HTML. Both may be nil.
 func (c *content) equals(other *content) bool {
 	return c != nil && other != nil && c.sum != 0 && c.sum == other.sum
+}
+
+// with returns the content for a page that has kept the HTML of some items.
+func (c *content) with(items *lists.Texts) *content {
+	if items == nil || c.list == nil {
+		return c
+	}
+	return &content{sum: c.sum, list: c.list, items: items, nesting: c.nesting}
 }
 
 func (c *content) inner() *nesting {
@@ -116,22 +114,12 @@ func nestingOf(f *wire.Fragment, typ string, renderer wire.Renderer) *nesting {
 // seed makes sums of this process comparable.
 var seed = maphash.MakeSeed()
 
-// A change of a list has whole items. For a short list of large items, a difference of its text is much shorter.
-const (
-	maxTextList = 32 << 10
-	minTextItem = 1 << 10
-)
-
 // newHTML returns the HTML of a target that was rendered from a view.
 func (v *View) newHTML(at *Target, f wire.Fragment, inner *nesting) *HTML {
 	h := &HTML{content: &content{nesting: inner}, target: at, instance: v.Snapshot.Instance, revision: v.Snapshot.Revision, fragment: f}
 	text := f.HTML
-	h.asText = f.List == nil
 	if l := f.List; l != nil {
 		h.list, text = lists.NewVersion(l), l.Version
-		if size := l.Size(); size <= maxTextList && size >= len(l.Items)*minTextItem && len(l.Items) > 0 {
-			h.asText, h.fragment.HTML = true, l.HTML()
-		}
 	}
 	h.sum = maphash.String(seed, text) | 1
 	return h
@@ -159,72 +147,10 @@ func (h *HTML) Refused() []string { return h.fragment.Refused }
 func (h *HTML) JSON() []byte {
 	h.encode.Do(func() {
 		text := h.fragment.HTML
-		if h.list != nil && !h.asText {
+		if h.list != nil {
 			text = h.fragment.List.HTML()
 		}
 		h.json = wire.String(text)
 	})
 	return h.json
-}
-
-// maxChanges limits the frames that are kept for one HTML: slow pages show many different versions.
-const maxChanges = 64
-
-// frame returns the shortest frame for a client that shows base, which may be nil. hasText reports whether it has kept the text of
-// base. Topic.mu is held.
-func (h *HTML) frame(base *content, client Client, hasText bool) *socket.Frame {
-	asText := h.asText && client.Differences
-	if base != nil && (asText && hasText && base.text != "" || !asText && client.ListChanges && h.list != nil && base.list != nil) {
-		i := slices.IndexFunc(h.changes, func(c change) bool { return c.sum == base.sum && c.asText == asText })
-		if i < 0 && len(h.changes) < maxChanges {
-			c := change{sum: base.sum, asText: asText}
-			if payload := h.changeFrom(base, asText); payload != nil {
-				c.frame = socket.NewFrame(payload)
-			}
-			i, h.changes = len(h.changes), append(h.changes, c)
-		}
-		if i >= 0 && h.changes[i].frame != nil {
-			return h.changes[i].frame
-		}
-	}
-	if h.whole == nil {
-		h.whole = socket.NewFrame(wire.AppendFragment(nil, h.instance, wire.Rev(h.revision), h.target.Name, h.JSON()))
-	}
-	return h.whole
-}
-
-// changeFrom returns the frame with what differs from base, or nil if the whole HTML is shorter.
-func (h *HTML) changeFrom(base *content, asText bool) []byte {
-	if asText {
-		return delta.Frame(h.target.Name, string(wire.Rev(h.revision)), base.text, h.fragment.HTML)
-	}
-	if !base.list.SameFrame(h.list) {
-		return nil
-	}
-	f := wire.Frame{Instance: &h.instance, Revision: wire.Rev(h.revision), Base: base.list.Name, Version: h.list.Name, Target: h.target.Name}
-	f.Gone, f.Changes = lists.Diff(base.list, h.list, h.fragment.List)
-	if payload := wire.AppendListChange(nil, f); len(payload) < h.fragment.List.Size() {
-		return payload
-	}
-	return nil
-}
-
-// maxTextBytes limits the HTML that a hub keeps in order to send differences. Pages whose text it has not kept get whole HTML.
-const maxTextBytes = 64 << 20
-
-// textBudget counts the bytes of those texts. The garbage collector knows when the last page has stopped showing one.
-type textBudget struct{ used atomic.Int64 }
-
-// keep makes the content of h remember its text, if the budget allows it; Topic.mu is held.
-func (b *textBudget) keep(h *HTML) {
-	size := int64(len(h.fragment.HTML))
-	if h.text != "" || size == 0 || size > delta.MaxText {
-		return
-	}
-	if b.used.Add(size) > maxTextBytes {
-		b.used.Add(-size)
-		return
-	}
-	h.text = h.fragment.HTML
-	runtime.AddCleanup(h.content, func(size int64) { b.used.Add(-size) }, size)
 }

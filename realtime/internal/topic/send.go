@@ -33,7 +33,7 @@ func (s *Subscription) permitted(v *View, p *Place, h *HTML) (_ *HTML, decided b
 // send gives a place new HTML: it checks the rights, compares with what the page shows, and queues the shortest frame that the page can
 // apply. Updates, retries and changed rights all end here. Topic.mu is held, and the caller flushes the outbox.
 func (s *Subscription) send(p *Place, rendered *HTML) {
-	if s.view == nil || !p.answered || rendered != nil && rendered.revision < p.revision {
+	if s.view == nil || s.suspended || !p.answered || rendered != nil && rendered.revision < p.revision {
 		return
 	}
 	h, decided := s.permitted(s.view, p, rendered)
@@ -51,12 +51,18 @@ func (s *Subscription) send(p *Place, rendered *HTML) {
 			s.page.Render(s, p)
 		}
 	}
-	if !h.equals(before) {
+	if h.equals(before) {
+		p.shown = p.shown.with(before.items)
+	} else {
 		s.page.Outbox().Update(&p.slot, func(replacing bool) *socket.Frame {
 			if !replacing {
 				p.base, p.baseFramed = before, p.framed
 			}
-			return h.frame(p.base, s.client, p.baseFramed)
+			d := h.deliveryTo(p.base, s.client, p.baseFramed, s.Topic.topics.texts)
+			if p.shown == h.content { // otherwise the hub does not remember the items
+				p.shown = d.shown
+			}
+			return d.frame
 		})
 		p.framed, s.sent = s.client.Differences, max(s.sent, h.revision)
 	}
@@ -116,6 +122,7 @@ type Answer struct {
 	Places  []*Place
 	HTML    []*HTML // for each place; nil if it was not rendered
 	Failed  []*Place
+	Earlier *Record // of the scope at the end of the page's last poll, or nil
 }
 
 // Outcome is what became of an Answer.
@@ -127,7 +134,7 @@ type Outcome struct {
 }
 
 // Answer queues the answer to a subscribe, after which the scope gets updates. It contains HTML unless the scope shows the version
-// already. It queues nothing if Page.Answer or Page.Refuse was called, which answer the scope instead.
+// already, or gets updates from Answer.Earlier on. It queues nothing if Page.Answer or Page.Refuse was called, which answer the scope instead.
 func (s *Subscription) Answer(a Answer) (o Outcome) {
 	t := s.Topic
 	t.mu.Lock()
@@ -147,10 +154,13 @@ func (s *Subscription) Answer(a Answer) (o Outcome) {
 		version = s.version(a.View, a.Places, func(i int) *nesting { return a.HTML[i].innerOrNil() })
 	}
 	isCurrent := version != "" && version == a.Version
-	var pieces []byte
 	for i, p := range a.Places {
 		a.HTML[i], _ = s.permitted(a.View, p, a.HTML[i])
-		if h := a.HTML[i]; h != nil && !isCurrent {
+	}
+	resumes := a.Earlier.fits(&a, isCurrent)
+	var pieces []byte
+	for i, p := range a.Places {
+		if h := a.HTML[i]; h != nil && !isCurrent && !resumes {
 			pieces = wire.AppendPiece(pieces, p.Target.Name, wire.Rev(h.revision), h.JSON())
 		}
 	}
@@ -166,7 +176,12 @@ func (s *Subscription) Answer(a Answer) (o Outcome) {
 	o = Outcome{Bytes: len(pieces), News: len(pieces) > 0 || a.Frame.Missing && !isCurrent, Behind: s.isBehind(a.Places)}
 	a.Frame.Version, a.Frame.Behind = version, o.Behind
 	s.sent = max(s.sent, a.View.Snapshot.Revision)
-	s.page.Outbox().Reply(socket.NewFrame(wire.AppendAnswerFrame(nil, a.Frame, pieces)))
+	if !resumes || !a.Earlier.makesRedundant(&a, isCurrent) {
+		s.page.Outbox().Reply(socket.NewFrame(wire.AppendAnswerFrame(nil, a.Frame, pieces)))
+	}
+	if resumes {
+		s.resume(&a, isCurrent)
+	}
 	if s.view.olderThan(t.current) || slices.ContainsFunc(a.Places, func(p *Place) bool { return p.due && p.Target.isShared() }) {
 		t.late = true
 		t.wake()

@@ -21,11 +21,12 @@ type Subscription struct {
 	client Client
 	ended  bool // the page was asked to subscribe again, or to give up
 
+	suspended   bool // it sends no updates, because its poll is being answered
 	awaitsState bool // a scope was answered that the actor has no stored state
 }
 
 // Client says which frames a page can apply beside whole HTML.
-type Client struct{ ListChanges, Differences bool }
+type Client struct{ ListChanges, Differences, ItemDifferences bool }
 
 // Place is a target that a page shows, in one or several of its scopes. Topic.mu guards its unexported fields.
 type Place struct {

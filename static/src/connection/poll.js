@@ -1,6 +1,7 @@
 // Long polling, for networks through which WebSockets do not get. It takes over after two of them failed.
 
 import { noteRefusal } from "./diagnosis.js";
+import { ABILITIES } from "./difference.js";
 
 const KEY = "lockstep:poll"; // in the tab's storage: until when long polling replaces WebSockets
 const AGAIN = 600000; // ms after which a WebSocket is tried again
@@ -46,6 +47,8 @@ class Poll {
 	#request;
 	/** @type {ReturnType<typeof setTimeout> | undefined} starts the next request */
 	#next;
+	/** The name of the last request that was answered. The server continues from what its answer had. */
+	#after = "";
 
 	/** @param {URL} url of the socket @param {string[]} protocol */
 	constructor(url, protocol) {
@@ -92,10 +95,12 @@ class Poll {
 		}
 		const request = (this.#request = new AbortController());
 		const timer = setTimeout(() => request.abort(), wait + SLACK);
-		const answer = await this.#post(wait, request.signal).catch(() => null);
+		const name = crypto.getRandomValues(new Uint32Array(4)).join("-");
+		const answer = await this.#post(wait, name, request.signal).catch(() => null);
 		clearTimeout(timer);
 		if (this.#request !== request) return; // another one replaced it
 		if (!answer) return this.#end(1006, "");
+		this.#after = name;
 		this.#once.clear();
 		for (const frame of answer.frames ?? []) {
 			const asked = this.#asked.get(frame.s);
@@ -113,18 +118,24 @@ class Poll {
 		else this.#ask(isShared ? SHORT : WAIT, answer.pause);
 	}
 
-	/** @param {number} wait @param {AbortSignal} signal */
-	async #post(wait, signal) {
+	/** @param {number} wait @param {string} name @param {AbortSignal} signal */
+	async #post(wait, name, signal) {
 		/** @type {Map<number, any>} */
 		const commands = new Map();
 		for (const { n, subscribe } of this.#asked.values()) {
-			if (!commands.has(n)) commands.set(n, { t: "sub", n, scopes: [] });
+			if (!commands.has(n)) commands.set(n, { t: "sub", n, ...ABILITIES, scopes: [] });
 			commands.get(n).scopes.push(subscribe);
 		}
 		const response = await fetch(this.url, {
 			method: "POST",
 			headers: { "Content-Type": "application/json" },
-			body: JSON.stringify({ protocol: this.protocol, wait, commands: [...commands.values(), ...this.#once.values()] }),
+			body: JSON.stringify({
+				protocol: this.protocol,
+				wait,
+				name,
+				after: this.#after,
+				commands: [...commands.values(), ...this.#once.values()],
+			}),
 			cache: "no-store",
 			redirect: "manual",
 			signal,

@@ -4,6 +4,7 @@
 import { backoff } from "./backoff.js";
 import { noteBuild, reloadOnce } from "./deploy.js";
 import { diagnose, forgetFailures } from "./diagnosis.js";
+import { ABILITIES } from "./difference.js";
 import { announceStatus } from "./notice.js";
 import { chooseTransport, switchTransport } from "./poll.js";
 
@@ -226,7 +227,7 @@ function sendSubscribes(all) {
 	if (!all[0]) return;
 	const n = ++count;
 	for (const scope of all) scope.n = n;
-	const text = JSON.stringify({ t: "sub", n, lists: true, diffs: true, scopes: all.map((scope) => scope.ask()) });
+	const text = JSON.stringify({ t: "sub", n, ...ABILITIES, scopes: all.map((scope) => scope.ask()) });
 	if (text.length <= MAX_FRAME || !all[1]) return socket?.send(text);
 	const half = all.length >> 1;
 	sendSubscribes(all.slice(0, half));

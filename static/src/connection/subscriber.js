@@ -10,9 +10,12 @@
  * @property {string} [v] l: its version after the change
  * @property {string[]} [x] l: the removed items
  * @property {{k: string, a?: string, h?: string}[]} [d] l: the inserted, moved and replaced items
+ * @property {Map<string, string>} [items] of an expanded l frame: the HTML of the items since the last one that came whole
  */
 
-/** @typedef {[target: string, revision: string, checksum: number, ...pieces: (string | number)[]]} Difference */
+/** @typedef {[checksum: number, ...pieces: (string | number)[]]} Pieces each a string, or a start and a length */
+/** @typedef {[version: string, ...entries: (string | {k: string, a?: string, h?: string, p?: Pieces})[]]} Entries */
+/** @typedef {[target: string, revision: string, ...(Pieces | Entries)]} Difference from the last f or l frame */
 
 /**
  * @typedef {object} Answer an ok frame
