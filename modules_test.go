@@ -19,6 +19,7 @@ var keptOut = []string{
 	"github.com/anishathalye/porcupine",
 	"github.com/evanw/esbuild",
 	"github.com/go-playground/validator",
+	"github.com/yuin/goldmark",
 	"go.opentelemetry.io/otel/sdk",
 	"pgregory.net/rapid",
 }

@@ -39,8 +39,8 @@ type Reported[In, Item any] struct {
 // letter, the effect is given up.
 //
 // The name is that of a message which only the runtime can send, so it needs no rule in the policy. Each message has a copy of the effect's
-// input. The runtime deletes the messages soon after their turns, except the last one and those that have continued a workflow's run.
-// An effect has one kind of report: use a struct for several.
+// input, and each turn stores the whole state, so keep both small. The runtime deletes the messages soon after their turns, except the last one
+// and those that have continued a workflow's run. An effect has one kind of report: use a struct for several.
 func Reports[Item, S, In, Out any](e *EffectType[S, In, Out], name string, handler func(*S, *Turn[S], Reported[In, Item]) error) *ReportType[In, Item] {
 	if e.def.Reports != "" {
 		e.typ.def.problem("effect %q has two kinds of reports, %q and %q: use one with a struct as its item", e.def.Name, e.def.Reports, name)
