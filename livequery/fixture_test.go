@@ -104,6 +104,8 @@ type database struct {
 	*sql.DB
 	t            *testing.T
 	dialect, dsn string
+
+	queryConnections int // of the stores
 }
 
 // onAllDatabases runs a test in a synctest bubble for each database. Time stands still there while a server works.
@@ -123,7 +125,7 @@ func onDatabase(t *testing.T, dialect string, test func(*testing.T, *database)) 
 		pool, err := sql.Open(driver, other)
 		must(t, err)
 		t.Cleanup(func() { pool.Close() })
-		db := &database{pool, t, dialect, dsn}
+		db := &database{DB: pool, t: t, dialect: dialect, dsn: dsn}
 		db.exec("CREATE TABLE customers (id integer PRIMARY KEY, name varchar(50) NOT NULL)")
 		db.exec("CREATE TABLE orders (id integer PRIMARY KEY, status varchar(50) NOT NULL, customer_id integer NOT NULL)")
 		db.exec("INSERT INTO customers VALUES (1, 'Ada'), (2, 'Bob')")
@@ -154,12 +156,12 @@ func (db *database) exec(format string, args ...any) {
 
 func (db *database) openStore(ctx context.Context) (store.Store, error) {
 	switch db.dialect {
-	case "postgres":
-		return postgres.Open(ctx, db.dsn, postgres.Config{NoNotify: true}) // a listener would stop the bubble's time
+	case "postgres": // a listener would stop the bubble's time
+		return postgres.Open(ctx, db.dsn, postgres.Config{NoNotify: true, QueryConnections: db.queryConnections})
 	case "mysql":
-		return mysql.Open(ctx, db.dsn)
+		return mysql.Open(ctx, db.dsn, mysql.Config{QueryConnections: db.queryConnections})
 	}
-	return sqlite.Open(ctx, db.dsn)
+	return sqlite.Open(ctx, db.dsn, sqlite.Config{QueryConnections: db.queryConnections})
 }
 
 // watchedStore counts what live queries ask of a store, and can fail it.

@@ -24,7 +24,7 @@ type Tables interface {
 	// ReadRows reads counters and calls r.Read in one read-only snapshot. Its statements end with ctx. If r.Read fails, ReadRows
 	// returns that error unchanged, together with the counters.
 	ReadRows(ctx context.Context, r RowsRead) (RowsResult, error)
-	// RowReaders returns how many calls of ReadRows may run at once: 4, at most half of the pool, at least 1. They leave
+	// RowReaders returns how many calls of ReadRows may run at once: the QueryConnections of the driver's Config. They leave
 	// connections for all other methods (Q15), unless there is only one, as with SQLite in memory.
 	RowReaders() int
 	// MarkChanged counts a change of a topic, or of all rows of a table, in an application's transaction. The error is

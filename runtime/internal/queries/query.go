@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -20,13 +21,14 @@ type Query struct {
 	source any
 	tables []store.Table
 
-	// A read takes one of the group's slots. One query cannot take all of them, so a slow one does not delay the others. Reads for
-	// followers get still fewer, so a page that loads does not wait behind thousands of them.
+	// A read takes one of the group's slots. One query gets at most three quarters of them, so a slow one does not delay the others.
+	// Reads for followers get still fewer, so a page that loads does not wait behind thousands of them.
 	groupSlots, querySlots, backgroundSlots chan struct{}
 
 	tablesChecked  atomic.Bool // a read was checked for tables that are not listed
 	keyRecommended atomic.Bool
 	slowLogged     atomic.Bool
+	waitLogged     atomic.Bool
 
 	// Guarded by Engine.mu.
 	status        Status
@@ -38,7 +40,7 @@ type Query struct {
 func newQuery(def *actors.Definition, g Group, groupSlots chan struct{}) *Query {
 	q := &Query{
 		Definition: def, Policy: g.Policy, source: g.Source, groupSlots: groupSlots,
-		querySlots: make(chan struct{}, max(1, cap(groupSlots)-1)), backgroundSlots: make(chan struct{}, max(1, cap(groupSlots)/2)),
+		querySlots: make(chan struct{}, max(1, cap(groupSlots)*3/4)), backgroundSlots: make(chan struct{}, max(1, cap(groupSlots)/2)),
 	}
 	for _, name := range def.LiveQuery.Tables {
 		q.tables = append(q.tables, store.Table{Name: name, Key: def.LiveQuery.Keys[name].Column})
@@ -75,13 +77,26 @@ func (q *Query) counters(db store.Tables, id string) (names []string, err error)
 	return names, nil
 }
 
-// takeSlot waits until the query may be read.
-func (q *Query) takeSlot() (release func()) {
+// longWait is the time from which the wait for a slot is logged.
+const longWait = time.Second
+
+// takeSlot waits until the query may be read. Reads get their slots in the order of their calls. The first long wait is logged.
+func (q *Query) takeSlot(log *slog.Logger) (release func()) {
+	if q.source == nil && !q.waitLogged.Load() {
+		defer time.AfterFunc(longWait, func() { q.logWait(log) }).Stop()
+	}
 	q.querySlots <- struct{}{}
 	q.groupSlots <- struct{}{}
 	return func() {
 		<-q.groupSlots
 		<-q.querySlots
+	}
+}
+
+func (q *Query) logWait(log *slog.Logger) {
+	if !q.waitLogged.Swap(true) {
+		log.Warn("a live query waits for other reads, so its pages are late: raise QueryConnections in the Config of the store, or make the reads faster",
+			"query", q.Name, "waited", longWait, "connections", cap(q.groupSlots), "for_one_query", cap(q.querySlots))
 	}
 }
 

@@ -140,7 +140,7 @@ func (r *result) callersDue() time.Time {
 // read waits for a free slot, reads the result, and passes it to its followers and callers.
 func (r *result) read() {
 	e := r.engine
-	release := r.query.takeSlot()
+	release := r.query.takeSlot(e.cfg.Logger)
 	defer release()
 	shared := r.begin()
 	if shared == nil {

@@ -28,6 +28,10 @@ type Config struct {
 	Prefix string
 	// Connections bounds the store's own pool; 8 if zero. New uses the application's pool as it is.
 	Connections int
+	// QueryConnections is how many reads of live queries run at once. After Open, their connections are opened on demand beside the
+	// store's pool, and the default is 12, or three times Connections if that is less. After New, they are taken from the application's
+	// pool: the default is half of its size and at most 12, and a value that leaves no connection for the rest is an error.
+	QueryConnections int
 	// LockWait is how long a statement waits for a row that another transaction has locked, in whole seconds; 5 s if zero.
 	LockWait time.Duration
 	// WriteLimit bounds the commit actions of a turn together, and a function of web.Write; 5 s if zero.
@@ -77,6 +81,9 @@ func (c Config) complete() (Config, error) {
 	}
 	if c.LockWait < time.Second || c.Limit <= c.LockWait {
 		problems = append(problems, fmt.Errorf("LockWait (%v) must be a second or more, and Limit (%v) longer", c.LockWait, c.Limit))
+	}
+	if c.QueryConnections < 0 {
+		problems = append(problems, fmt.Errorf("QueryConnections is %d, must not be negative", c.QueryConnections))
 	}
 	c.Logger = cmp.Or(c.Logger, slog.Default())
 	return c, errors.Join(problems...)
@@ -165,6 +172,10 @@ func New(ctx context.Context, db *sql.DB, cfg Config) (*Store, error) {
 	s, err := newStore(cfg)
 	if err != nil {
 		return nil, err
+	}
+	if size := db.Stats().MaxOpenConnections; size > 0 && cfg.QueryConnections >= max(size, 2) {
+		return nil, fmt.Errorf("open MySQL: QueryConnections is %d, must be less than the %d connections of the pool, which actors and writes need too",
+			cfg.QueryConnections, size)
 	}
 	s.db, s.readers, s.writers = db, db, db
 	if err := s.prepare(ctx); err != nil {

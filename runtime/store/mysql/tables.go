@@ -1,6 +1,7 @@
 package mysql
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"database/sql/driver"
@@ -58,7 +59,12 @@ func (s *Store) readCounters(q *session, names []string) (store.Counters, error)
 
 // RowReaders returns how many calls of ReadRows may run at once. After New they use the application's pool. After Open they have
 // additional connections, on which the parameters of the DSN apply, such as parseTime.
-func (s *Store) RowReaders() int { return tables.Readers(s.db.Stats().MaxOpenConnections) }
+func (s *Store) RowReaders() int {
+	if s.own {
+		return cmp.Or(s.cfg.QueryConnections, tables.ReadersBeside(s.cfg.Connections))
+	}
+	return cmp.Or(s.cfg.QueryConnections, tables.ReadersWithin(s.db.Stats().MaxOpenConnections))
+}
 
 // openForApplication returns a pool for ReadRows or WriteRows, which connects when it is first used.
 func (s *Store) openForApplication(dsn string, size int) (*sql.DB, error) {

@@ -33,6 +33,9 @@ type Config struct {
 	// WriteLimit bounds the commit actions of a turn together, and a function of web.Write; 5 s if zero, or half of Limit if that is less.
 	// It must be shorter than Limit.
 	WriteLimit time.Duration
+	// QueryConnections is how many reads of live queries run at once. Their connections are opened on demand beside the pool, and closed
+	// after a minute without use. If it is zero, it is 12, or three times the size of the pool if that is less.
+	QueryConnections int
 	// KeepsStatements declares that a proxy in front of the server keeps prepared statements, so that pgx may cache them: PgBouncer
 	// does in session mode, and from 1.21 on with max_prepared_statements.
 	KeepsStatements bool
@@ -66,6 +69,9 @@ func (c Config) complete() (Config, error) {
 	}
 	if c.WriteLimit < 0 || c.Limit > 0 && c.WriteLimit >= c.Limit {
 		problems = append(problems, fmt.Errorf("WriteLimit (%v) must be positive, and shorter than Limit (%v)", c.WriteLimit, c.Limit))
+	}
+	if c.QueryConnections < 0 {
+		problems = append(problems, fmt.Errorf("QueryConnections is %d, must not be negative", c.QueryConnections))
 	}
 	c.Logger = cmp.Or(c.Logger, slog.Default())
 	return c, errors.Join(problems...)

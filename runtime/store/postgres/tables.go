@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"sync/atomic"
@@ -51,7 +52,9 @@ func (p *pipe) counters(names []string, into *store.Counters) {
 }
 
 // RowReaders returns how many connections ReadRows opens at most. They have the settings of the pool and are not taken from it.
-func (s *Store) RowReaders() int { return tables.Readers(int(s.pool.Stat().MaxConns())) }
+func (s *Store) RowReaders() int {
+	return cmp.Or(s.cfg.QueryConnections, tables.ReadersBeside(int(s.pool.Stat().MaxConns())))
+}
 
 // ReadRows reads counters and calls r.Read with a pgx.Tx or a *sql.Tx, in one read-only snapshot.
 func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.RowsResult, err error) {

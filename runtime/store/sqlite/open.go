@@ -10,12 +10,14 @@ import (
 	"log/slog"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
 )
 
 // Synchronous selects what a commit waits for.
@@ -42,6 +44,9 @@ type Config struct {
 	WriteLimit time.Duration
 	// Readers is how many connections read beside the writer; 4 if zero. In memory there are none.
 	Readers int
+	// QueryConnections is how many reads of live queries run at once, on further connections. They use the processors of this process, so
+	// the default is twice GOMAXPROCS, at least 4 and at most 12. In memory, one read runs at a time.
+	QueryConnections int
 	// ForeignKeys makes SQLite enforce foreign keys in commit actions and Write. With New, they are also enforced if the pool does so.
 	ForeignKeys bool
 	// Logger gets warnings and the progress of an upgrade. Nil is slog.Default().
@@ -83,6 +88,12 @@ func (c Config) complete() (Config, error) {
 	}
 	if c.Readers == 0 {
 		c.Readers = 4
+	}
+	if c.QueryConnections == 0 {
+		c.QueryConnections = min(max(2*runtime.GOMAXPROCS(0), 4), tables.MaxReaders)
+	}
+	if c.QueryConnections < 0 {
+		problems = append(problems, fmt.Errorf("QueryConnections is %d, must not be negative", c.QueryConnections))
 	}
 	c.Logger = cmp.Or(c.Logger, slog.Default())
 	return c, errors.Join(problems...)
@@ -479,6 +490,9 @@ func (s *Store) readOn(ctx context.Context, readers chan *conn, doing string, f 
 		return fmt.Errorf("%s: %w", doing, errClosed)
 	case c := <-readers:
 		var err error
+		if c == nil && readers == s.rowReaders {
+			c = exchangeForOpen(readers)
+		}
 		if c == nil {
 			var app settings
 			if readers == s.rowReaders {
@@ -498,6 +512,23 @@ func (s *Store) readOn(ctx context.Context, readers chan *conn, doing string, f 
 	case <-ctx.Done():
 		return fmt.Errorf("%s: wait for a reader: %w", doing, ctx.Err())
 	}
+}
+
+// exchangeForOpen returns an idle reader that is open already, or nil. The caller has taken a nil from the pool. So a pool opens only as many
+// connections as are used at once, each of which has its own cache.
+func exchangeForOpen(readers chan *conn) *conn {
+	for range len(readers) {
+		select {
+		case c := <-readers:
+			readers <- nil
+			if c != nil {
+				return c
+			}
+		default:
+			return nil
+		}
+	}
+	return nil
 }
 
 // Dialect returns "sqlite".

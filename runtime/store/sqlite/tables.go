@@ -48,7 +48,7 @@ func (s *Store) RowReaders() int {
 	if s.path == "" {
 		return 1
 	}
-	return tables.MaxReaders
+	return s.cfg.QueryConnections
 }
 
 // ReadRows reads counters and calls r.Read with a *sql.Tx, in one read-only snapshot.

@@ -26,12 +26,16 @@ import (
 const (
 	// Buckets is the number of counters of a key.
 	Buckets = 256
-	// MaxReaders is the largest number of concurrent reads of one store.
-	MaxReaders = 4
+	// MaxReaders is the largest default for the number of concurrent reads of one store.
+	MaxReaders = 12
 )
 
-// Readers returns the number of concurrent reads for a pool of that size. A size of 0 means no limit.
-func Readers(pool int) int {
+// ReadersBeside returns the default number of concurrent reads that have connections of their own, beside a pool of that size. A pool
+// that was made small suggests a server that allows few connections.
+func ReadersBeside(pool int) int { return min(MaxReaders, 3*pool) }
+
+// ReadersWithin returns the default number of concurrent reads that take their connections from a pool of that size. A size of 0 means no limit.
+func ReadersWithin(pool int) int {
 	if pool == 0 {
 		return MaxReaders
 	}
