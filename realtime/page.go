@@ -47,7 +47,8 @@ type page struct {
 	clocks    clocks
 	notes     notes
 	reads     sync.WaitGroup // of live queries for scopes that are not answered yet, and of syncs
-	afterRead turn           // lets one of those scopes at a time wait for the hub; nil before the first
+	afterRead turn           // lets one of those scopes, or one lazy scope, at a time wait for the hub; nil before the first
+	lazyReads chan struct{}  // limits the reads for lazy scopes; nil before the first
 }
 
 // turn is a lock that may be held for long, while application code runs.
@@ -108,7 +109,9 @@ type scope struct {
 	answered   bool   // its answer was queued
 	missing    bool   // its answer said that the row or the actor does not exist
 	behind     bool   // the client was told that it misses a commit
-	cancelRead func() // ends the wait for a live query; may be nil
+	isLazy     bool   // its token says so
+	isNamed    bool   // by the running sync
+	cancelRead func() // ends the wait for its read; may be nil
 }
 
 type ownPlace struct {

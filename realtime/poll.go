@@ -189,7 +189,7 @@ func (p *page) versions() map[string]string {
 	versions := map[string]string{}
 	for _, s := range p.scopes {
 		if version := s.actor.Version(s.places); s.answered && version != "" {
-			versions[s.name] = version
+			versions[s.name] = s.versionForPoll(version)
 		}
 	}
 	return versions
@@ -199,7 +199,12 @@ func (p *page) versions() map[string]string {
 func (p *page) isIncomplete() bool {
 	p.turn.Lock()
 	defer p.turn.Unlock()
-	return slices.ContainsFunc(p.scopes, func(s *scope) bool { return !s.answered || s.actor.IsBehind(s.places) })
+	return slices.ContainsFunc(p.scopes, func(s *scope) bool {
+		if !s.answered {
+			return !s.isLazy // a lazy one is still being read
+		}
+		return s.actor.IsBehind(s.places)
+	})
 }
 
 // hasNews ends the wait of a page that polls.

@@ -28,14 +28,25 @@ func (p *page) needsQueryRead(r *request) bool {
 // answerAfterRead reads a scope's live query and answers the scope, on another goroutine. So a slow query delays neither the other scopes
 // of the page nor other pages. The caller has the page's turn.
 func (p *page) answerAfterRead(r *request) {
+	p.reads.Go(p.answerAfter(r, func(ctx context.Context) error { return p.readQuery(ctx, r) }))
+}
+
+func (p *page) readQuery(ctx context.Context, r *request) error {
+	_, err := p.hub.cfg.Queries.ReadQuery(ctx, r.token.Actor)
+	return err
+}
+
+// answerAfter returns the function for a goroutine that calls read and then answers a scope. The context of read ends when the scope
+// leaves. The caller has the page's turn.
+func (p *page) answerAfter(r *request, read func(context.Context) error) func() {
 	ctx, cancel := context.WithCancel(p.ctx)
 	r.scope.cancelRead = cancel
 	if p.afterRead == nil {
 		p.afterRead = make(turn, 1)
 	}
-	p.reads.Go(func() {
+	return func() {
 		defer cancel()
-		_, err := p.hub.cfg.Queries.ReadQuery(ctx, r.token.Actor)
+		err := read(ctx)
 		p.afterRead.Lock()
 		defer p.afterRead.Unlock()
 		select {
@@ -50,9 +61,11 @@ func (p *page) answerAfterRead(r *request) {
 		if ctx.Err() != nil {
 			return // the scope has left
 		}
-		if err != nil {
+		if err != nil && r.scope.actor.Topic.IsQuery() {
 			guard.Log(p.hub.cfg.Logger, "a page could not subscribe to a live query and will try again", err, "query", r.token.Actor.Type)
+		} else if err != nil {
+			p.hub.cfg.Logger.Warn("could not read the state of actors", "error", err)
 		}
 		p.answerOrRefuse(r, err)
-	})
+	}
 }

@@ -55,7 +55,7 @@ func (p *page) carryOut(cmd wire.Command) {
 	case "ping":
 		p.answerPing()
 	case "sync":
-		p.requestSync(cmd.Number)
+		p.requestSync(cmd)
 	case "do":
 		p.reportActivity(cmd)
 	case "unsub":
@@ -103,6 +103,11 @@ type request struct {
 	token  wire.Token
 	scope  *scope
 	rights inquiry
+
+	// Of a lazy scope.
+	view        *topic.View // from which its components were rendered; may be nil
+	revision    int64       // that it shows, if hasRevision is set
+	hasRevision bool
 }
 
 // subscribe answers each scope of a subscribe exactly once. admitted is the result of waitToAnswer.
@@ -130,12 +135,15 @@ func (p *page) subscribe(cmd wire.Command, admitted bool) {
 			p.leave(old)
 		}
 		r := &request{Subscribe: s}
-		if reason := p.admit(r, cmd.Number); reason != "" {
+		switch reason := p.admit(r, cmd.Number); {
+		case reason != "":
 			p.notes.refused(s.Scope, r.token.Actor, reason)
 			p.refuse(cmd.Number, s.Scope, reason, 0)
-		} else if p.needsQueryRead(r) {
+		case r.scope.isLazy && (!p.polls() || r.lacksResult()):
+			p.answerLazily(r)
+		case !r.scope.isLazy && p.needsQueryRead(r):
 			p.answerAfterRead(r)
-		} else {
+		default:
 			requests = append(requests, r)
 		}
 	}
@@ -219,6 +227,9 @@ func (p *page) admit(r *request, number int64) wire.Reason {
 		return wire.BadToken
 	}
 	p.noteToken(r.token)
+	if r.token.Lazy {
+		r.splitVersion()
+	}
 	var parts []topic.Part
 	for _, target := range r.token.Targets {
 		if target.Parent > 0 { //nolint:staticcheck // a program may seal tokens and compute versions itself
@@ -248,7 +259,7 @@ func (p *page) admit(r *request, number int64) wire.Reason {
 		return wire.Stale
 	}
 	v := p.actors[place]
-	r.scope = &scope{name: r.Scope, number: number, actor: v}
+	r.scope = &scope{name: r.Scope, number: number, actor: v, isLazy: r.token.Lazy}
 	v.scopes = append(v.scopes, r.scope)
 	place, _ = p.scopes.find(r.Scope)
 	p.scopes = slices.Insert(p.scopes, place, r.scope)
@@ -305,11 +316,7 @@ func (p *page) authorize(r *request, parts []topic.Part) (refused bool, reason w
 
 // answer sends the current state of a scope. It returns why that is impossible, or "".
 func (p *page) answer(r *request) wire.Reason {
-	s, v := r.scope, r.scope.actor
-	view := v.View() // of another scope that shows the actor
-	if view == nil {
-		view = v.Topic.Latest()
-	}
+	s, v, view := r.scope, r.scope.actor, r.viewFor()
 	a := topic.Answer{Client: p.client, Version: r.Version, View: view, Places: s.places, HTML: make([]*topic.HTML, len(s.places))}
 	a.Earlier = p.earlier(s)
 	a.Frame = wire.Frame{

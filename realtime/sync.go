@@ -27,20 +27,21 @@ const (
 
 // syncs is the state of a page's syncs. The page's turn guards it.
 type syncs struct {
-	newest  int64 // number of the last command
-	waiting bool  // no read has begun since that command
-	running bool  // a goroutine answers them
+	newest  int64            // number of the last command
+	named   []wire.Subscribe // the lazy scopes that it waits for
+	waiting bool             // no read has begun since that command
+	running bool             // a goroutine answers them
 	meter   pace.Meter
 }
 
 // requestSync carries out a "sync" frame.
-func (p *page) requestSync(number int64) {
+func (p *page) requestSync(cmd wire.Command) {
 	p.turn.Lock()
 	defer p.turn.Unlock()
 	if p.syncs == nil {
 		p.syncs = &syncs{}
 	}
-	p.syncs.newest, p.syncs.waiting = number, true
+	p.syncs.newest, p.syncs.named, p.syncs.waiting = cmd.Number, cmd.Scopes, true
 	if !p.syncs.running {
 		p.syncs.running = true
 		p.reads.Go(p.answerSyncs)
@@ -63,7 +64,8 @@ func (p *page) answerSyncs() {
 		}
 		s.meter.Take(time.Now(), syncRate)
 		s.waiting = false
-		number, shown := s.newest, slices.Clone(p.actors)
+		number, shown := s.newest, p.awaitedBy(s.named)
+		s.named = nil
 		p.turn.Unlock()
 		p.catchUp(shown)
 		p.replySynced(number)
@@ -111,7 +113,8 @@ func (p *page) readGoals(ctx context.Context, shown viewings) (map[*viewing]*top
 // hasReached reports whether a sync need not wait for an actor any more. The caller has the page's turn. If the scopes have left, the client
 // has their "no" first, and sends another sync after it has subscribed again.
 func hasReached(v *viewing, goal *topic.Goal) bool {
-	return len(v.scopes) == 0 || !slices.ContainsFunc(v.scopes, func(s *scope) bool { return !s.answered }) && v.Pursue(goal)
+	isUnanswered := func(s *scope) bool { return s.isAwaited() && !s.answered }
+	return !slices.ContainsFunc(v.scopes, (*scope).isAwaited) || !slices.ContainsFunc(v.scopes, isUnanswered) && v.Pursue(goal)
 }
 
 // replySynced sends the answer to a sync behind the updates that wait. An ordinary reply would overtake them.

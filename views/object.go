@@ -25,17 +25,26 @@ import (
 //
 // If the content is exactly one element, such as a <tr>, that element gets the attributes that keep it current. Otherwise a
 // <lockstep-scope> is written around the content, which browsers do not allow inside of a table: there, the content must be one
-// element. Objects can be nested, but not inside of a component whose HTML viewers share. Put a Preload around a loop of Objects.
-func Object[S any](ref actors.Ref[S]) templ.Component { return object(ref, false) }
+// element. Objects can be nested, but not inside of a component whose HTML viewers share. Put a Preload around a loop of Objects,
+// and use LazyObject for one that is slow.
+func Object[S any](ref actors.Ref[S]) templ.Component { return object(ref, objectKind{}) }
 
 // ExistingObject is an Object for an actor that must have stored state. Otherwise its error wraps actors.ErrNotFound, which package web
 // answers with status 404. The Query policy is asked first, so a visitor whom it refuses does not learn whether the actor exists.
 //
 // If the actor is destroyed, an open page keeps its HTML and the object gets the status "gone", as with the missing row of a live query.
 // It continues if the actor is created again. Inside of a component, the error fails the render of that component.
-func ExistingObject[S any](ref actors.Ref[S]) templ.Component { return object(ref, true) }
+func ExistingObject[S any](ref actors.Ref[S]) templ.Component {
+	return object(ref, objectKind{mustExist: true})
+}
 
-func object[S any](ref actors.Ref[S], mustExist bool) templ.Component {
+// objectKind is how an ExistingObject or a LazyObject differs from an Object.
+type objectKind struct {
+	mustExist bool
+	lazy      *laziness // nil unless it is lazy
+}
+
+func object[S any](ref actors.Ref[S], kind objectKind) templ.Component {
 	def := ref.Type().Definition()
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		const what = "views.Object of a"
@@ -53,21 +62,14 @@ func object[S any](ref actors.Ref[S], mustExist bool) templ.Component {
 			return tooManyObjects(f.page.objects)
 		}
 		actor := actors.Address{Type: def.Name, ID: ref.ID()}
-		snap, err := f.read(ctx, def, actor.ID)
-		if err != nil {
-			return fmt.Errorf("%s %s: %w", what, def.Name, err)
-		}
-		if mustExist && snap.State == nil && snap.Rows == nil {
-			return fmt.Errorf("%s %s: the actor has no stored state: %w", what, def.Name, actors.ErrNotFound)
-		}
-		state, err := decodeState(def, snap)
+		state, failure, err := kind.read(ctx, &f, def, actor.ID)
 		if err != nil {
 			return fmt.Errorf("%s %s: %w", what, def.Name, err)
 		}
 		outermost := f.scope == nil
 		f = frame{ // without what belongs to the Object around this one
 			page: f.page, within: f.within, forms: f.forms, form: f.form, depth: f.depth, preloaded: f.preloaded,
-			scope: &scope{actor: actor, def: def, state: state, mustExist: mustExist},
+			scope: &scope{actor: actor, def: def, state: state, mustExist: kind.mustExist},
 		}
 		out := templ.GetBuffer()
 		defer templ.ReleaseBuffer(out)
@@ -75,16 +77,43 @@ func object[S any](ref actors.Ref[S], mustExist bool) templ.Component {
 			return err
 		}
 		content := out.Bytes()
+		if state == nil {
+			if content, err = kind.lazy.complete(ctx, f, content, failure); err != nil {
+				return fmt.Errorf("views.LazyObject of a %s: %w", def.Name, err)
+			}
+		}
+		f.page.noteForms(content)
 		if outermost {
 			if content, err = f.scope.finish(content); err != nil {
 				return fmt.Errorf("%s %s: %w", what, def.Name, err)
 			}
 		}
-		if err := f.scope.write(w, f.page, content); err != nil {
+		if err := f.scope.write(w, f.page, content, kind.lazy); err != nil {
 			return fmt.Errorf("%s %s: %w", what, def.Name, err)
 		}
 		return nil
 	})
+}
+
+// read returns the state that an Object shows. For a lazy one, see readLazily.
+func (k objectKind) read(ctx context.Context, f *frame, def *actors.Definition, id string) (state *decodedState, failure string, err error) {
+	if k.lazy != nil {
+		return f.readLazily(ctx, def, id)
+	}
+	state, err = f.readState(ctx, def, id, k.mustExist)
+	return state, "", err
+}
+
+// readState reads and decodes the state of an Object, after it has asked the Query policy.
+func (f *frame) readState(ctx context.Context, def *actors.Definition, id string, mustExist bool) (*decodedState, error) {
+	snap, err := f.read(ctx, def, id)
+	if err != nil {
+		return nil, err
+	}
+	if mustExist && snap.State == nil && snap.Rows == nil {
+		return nil, fmt.Errorf("the actor has no stored state: %w", actors.ErrNotFound)
+	}
+	return decodeState(def, snap)
 }
 
 func tooManyObjects(count int) error {
@@ -105,14 +134,14 @@ func render(ctx context.Context, c templ.Component, w io.Writer) (err error) {
 }
 
 // write writes the content of an Object with the attributes of the scope.
-func (s *scope) write(w io.Writer, page *rendering, content []byte) error {
+func (s *scope) write(w io.Writer, page *rendering, content []byte, lazy *laziness) error {
 	at, err := scopeTag(content)
 	if err != nil {
 		return err
 	}
 	token, err := page.Sealer.Seal(wire.Token{
 		Actor: s.actor, Targets: s.targets, Fingerprint: fingerprint(s.def, s.targets), Viewer: page.Viewer, Page: page.ID, Route: page.route(),
-		Language: page.Language, MustExist: s.mustExist,
+		Language: page.Language, MustExist: s.mustExist, Lazy: lazy != nil,
 	})
 	if err != nil {
 		return err
@@ -122,14 +151,25 @@ func (s *scope) write(w io.Writer, page *rendering, content []byte) error {
 			return err
 		}
 	}
-	stamp := s.state.snap.Stamp
-	attributes := scopeAttribute + token + `" data-ls-instance="` + templ.EscapeString(stamp.Instance) +
-		`" data-ls-revision="` + strconv.FormatInt(stamp.Revision, 10) + `" data-ls-version="` + s.version(page.Build) + `"`
+	attributes := scopeAttribute + token + `"` + s.stateAttributes(page.Build, lazy)
 	if at > 0 {
 		return insert(w, content, at, attributes)
 	}
 	_, err = fmt.Fprintf(w, "<lockstep-scope%s>%s</lockstep-scope>", attributes, content)
 	return err
+}
+
+// stateAttributes returns the attributes that name the snapshot of a scope. A lazy scope has no instance even if it was read, so that the
+// client pairs it with renderings that were not.
+func (s *scope) stateAttributes(build string, lazy *laziness) string {
+	instance, revision, version, start := "", unreadRevision, "", ""
+	if s.state != nil {
+		instance, revision, version = s.state.snap.Instance, strconv.FormatInt(s.state.snap.Revision, 10), s.version(build)
+	}
+	if lazy != nil {
+		instance, start = "", lazyAttribute+lazy.start+`"`
+	}
+	return ` data-ls-instance="` + templ.EscapeString(instance) + `" data-ls-revision="` + revision + `" data-ls-version="` + version + `"` + start
 }
 
 // scopeTag returns where the attributes of a scope are inserted in its content, or 0 if an element must be written around it.

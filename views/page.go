@@ -36,6 +36,9 @@ type Page struct {
 
 	// Address is the path and query of the page, to which a browser without JavaScript returns after a submit. It may be "".
 	Address string
+	// NeededForm is the id of a form that the page must contain, or "". Each LazyObject is then read with the page, until that form was
+	// rendered in an Object.
+	NeededForm string
 	// Flash returns the message that views.Flash shows, and forgets it. It may be nil.
 	Flash func() string
 	// TabFlashes returns the messages that wait for single tabs, by the name of the tab, and leaves them to the client. Flash does not

@@ -51,6 +51,9 @@ func (l *Live) Render(w http.ResponseWriter, r *http.Request, status int, page t
 // handler adds to h what pages and actions have in common: a span, and a response if h panics.
 func (l *Live) handler(h http.HandlerFunc) http.HandlerFunc { return l.traced(l.recoverPanics(h)) }
 
+// headerForm names a form in a lazy Object for which the client loads the page.
+const headerForm = "Lockstep-Form"
+
 // pageFor returns what components need to render the page of a request.
 func (l *Live) pageFor(r *http.Request) views.Page {
 	who := l.cfg.Identify(r)
@@ -58,7 +61,7 @@ func (l *Live) pageFor(r *http.Request) views.Page {
 	page.ID, page.Route = wire.NewPageID(), func() string { return routeOf(r) }
 	page.Language, page.User, page.Address = l.language(r), form.UserTag(who.Principal), addressOf(r)
 	page.Visitor = l.identities.seal(who)
-	page.ManyReads = l.suggestPreload
+	page.ManyReads, page.NeededForm = l.suggestPreload, r.Header.Get(headerForm)
 	return page
 }
 
@@ -84,8 +87,20 @@ func (l *Live) show(w http.ResponseWriter, r *http.Request, show PageFunc, statu
 	l.writePage(w, r, status, flash.withNotice(body.Bytes()), private)
 }
 
-// render renders a page into body, and reports whether it is for one visitor only.
+// render renders a page into body, and reports whether it is for one visitor only. If the form of an outcome is missing, it can be in a
+// lazy Object. Only then does the page wait for those.
 func (l *Live) render(r *http.Request, show PageFunc, page views.Page, body *bytes.Buffer) (private bool, err error) {
+	private, err = l.renderOnce(r, show, page, body)
+	if o := page.Outcome; err == nil && o != nil && o.Form != "" &&
+		bytes.Contains(body.Bytes(), []byte(" data-ls-lazy=")) && !bytes.Contains(body.Bytes(), []byte(` data-ls-form="`+o.Form+`"`)) {
+		body.Reset()
+		page.NeededForm = o.Form
+		return l.renderOnce(r, show, page, body)
+	}
+	return private, err
+}
+
+func (l *Live) renderOnce(r *http.Request, show PageFunc, page views.Page, body *bytes.Buffer) (private bool, err error) {
 	page.Sealed = func() error { private = true; return nil }
 	r = r.WithContext(views.WithPage(r.Context(), page))
 	component, err := show(r)

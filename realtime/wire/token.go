@@ -49,6 +49,9 @@ type Token struct {
 	// MustExist is set if the page does not show an actor that has no stored state.
 	MustExist bool
 
+	// Lazy is set if nothing else on the page may wait for the actor. It is ignored together with MustExist.
+	Lazy bool
+
 	// MayNest is set in tokens of release 88dba65. Their targets can include a value that stood behind an if inside a component, so the hub
 	// refuses them as stale.
 	MayNest bool
@@ -301,6 +304,7 @@ func (i *inflater) inflate(packed []byte) ([]byte, error) {
 const (
 	separator     = "\x00"
 	mustExistMark = "!"
+	lazyMark      = "~" // in place of mustExistMark; release 8a89a38 ignores it, and answers the scope like any other
 )
 
 // viewerField returns the field that begins with the viewer. Empty parts at its end are left out.
@@ -308,6 +312,8 @@ func (t *Token) viewerField() string {
 	switch {
 	case t.MustExist:
 		return strings.Join([]string{t.Viewer, t.Fingerprint, t.Language, mustExistMark}, separator)
+	case t.Lazy:
+		return strings.Join([]string{t.Viewer, t.Fingerprint, t.Language, lazyMark}, separator)
 	case t.Language != "":
 		return t.Viewer + separator + t.Fingerprint + separator + t.Language
 	case t.Fingerprint != "":
@@ -321,7 +327,7 @@ func (t *Token) setViewerField(field string) {
 	t.Viewer, field, _ = strings.Cut(field, separator)
 	t.Fingerprint, field, _ = strings.Cut(field, separator)
 	t.Language, field, _ = strings.Cut(field, separator)
-	t.MustExist = field == mustExistMark
+	t.MustExist, t.Lazy = field == mustExistMark, field == lazyMark
 }
 
 // appendToken appends a token's content: numbers as varints, and strings after their length.

@@ -90,13 +90,13 @@ func (c *client) wanted() bool {
 
 // isAnswered reports whether there is a connection on which no scope waits for the server.
 func (c *client) isAnswered() bool {
-	return c.conn != nil && !c.conn.greeted.IsZero() && !slices.ContainsFunc(c.scopes, func(s *scope) bool { return !s.answered && !s.ended })
+	return c.conn != nil && !c.conn.greeted.IsZero() && !slices.ContainsFunc(c.scopes, (*scope).isPending)
 }
 
 // sync asks the server to report when it has sent all that is committed, and returns the number of that report.
 func (c *client) sync() int64 {
 	c.syncs++
-	c.send(wire.Command{Type: "sync", Number: c.syncs})
+	c.send(wire.Command{Type: "sync", Number: c.syncs, Scopes: c.lazyInSync()})
 	return c.syncs
 }
 
@@ -269,10 +269,12 @@ func (c *client) apply(f *wire.Frame) {
 			case s.name != f.Scope || s.number != f.Number:
 			case f.Type == "ok":
 				s.answer(f)
+				s.showFailure(f)
 			case f.Type == "behind":
 				s.showCurrent(f.Behind)
 			default:
 				s.refuse(f)
+				s.showFailure(f)
 			}
 		}
 	case "f", "l":
@@ -377,7 +379,7 @@ func (c *client) subscribes() (commands []wire.Command, numbers map[string]int64
 	numbers, wait = map[string]int64{}, pollWait
 	for _, s := range c.scopes {
 		if s.subscribed {
-			if !s.answered {
+			if s.isPending() {
 				wait = 0
 			}
 			numbers[s.name] = s.number

@@ -59,6 +59,7 @@ func LongPolling() Option { return func(p *Page) { p.polls = true } }
 func Differences() Option { return func(p *Page) { p.diffs = true } }
 
 // Get opens a page, and returns when the server has answered each views.Object in it. A status other than 200 fails the test.
+// It does not wait for a views.LazyObject: use WaitText or Equal. A page has no window, so those with views.LazyWhenVisible load at once.
 func (v *Visitor) Get(path string, options ...Option) *Page {
 	v.site.t.Helper()
 	p := v.Load(path, options...)
@@ -157,6 +158,7 @@ func parsePage(text string) *html.Node {
 		panic("webtest: parse a string: " + err.Error()) // only reading can fail
 	}
 	setRevisions(doc)
+	removeLazyLinks(doc)
 	return doc
 }
 
@@ -186,7 +188,7 @@ func (p *Page) Connect() {
 	c.work.Go(c.run)
 	p.waitUntil(func() string {
 		for _, s := range c.scopes {
-			if !s.answered && !s.ended {
+			if s.isPending() {
 				return "a views.Object has status " + attr(s.node, statusAttr)
 			}
 		}

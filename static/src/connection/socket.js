@@ -305,7 +305,8 @@ export async function untilCurrent() {
 			if (!canSync || (covered === count && synced >= mine)) return;
 			if (covered !== count) {
 				mine = ++syncs;
-				send({ t: "sync", n: mine });
+				const named = [...scopes.values()].filter((scope) => scope.isNamedInSync).map(({ s }) => ({ s }));
+				send({ t: "sync", n: mine, scopes: named[0] && named });
 			}
 			covered = count;
 		}

@@ -7,6 +7,7 @@ import { announce } from "../page/events.js";
 import { SCOPE, attribute, parse } from "../page/html.js";
 import { delayUpdates, dropUpdates, reasonToDelay, untilFree, waitingTargets, waitingUpdates } from "./waiting.js";
 import { morph, same } from "./morph.js";
+import { isLazy, LAZY, placeholderOf, showFailure, waitsForView, wouldLoseEntries } from "./lazy.js";
 import { patchList } from "./list.js";
 import { keepNewer } from "./nested.js";
 import { inScope, scopeOf } from "./places.js";
@@ -25,6 +26,7 @@ const MANY = 500; // changes of the page after which one search of the whole pag
 const OF_SCOPE = ["data-ls-scope", "data-ls-instance", "data-ls-revision", "data-ls-version", STATUS];
 
 /** @import { Answer, Difference, Refusal, Subscriber, Update } from "../connection/subscriber.js" */
+/** @import { Failure } from "./lazy.js" */
 /** @import { Rendered } from "./nested.js" */
 /** @import { Reason } from "./waiting.js" */
 
@@ -44,6 +46,14 @@ const nameOf = (place) => attribute(place, "data-ls");
 const instanceOf = (element) => attribute(element, "data-ls-instance");
 /** @param {Element} element @returns {bigint} the revision that a scope was rendered from */
 const renderedFrom = (element) => BigInt(attribute(element, "data-ls-revision"));
+
+/**
+ * Has the instance by which the places of a scope are found in new HTML. That of a lazy scope names none.
+ * @type {any}
+ */
+const instances = {
+	get: (/** @type {Element} */ scope) => (scope && isLazy(scope) ? { instance: "" } : scopes.get(scope)),
+};
 
 /** @param {any} node @returns {Scope | undefined} the scope that it belongs to, created on first access */
 function ownerOf(node) {
@@ -152,6 +162,9 @@ export class Scope {
 	#renewed = false; // its token comes from a fresh copy of the page, and was not accepted yet
 	#tries = 0;
 	#wasRefused = false;
+	#wasVisible = false; // a lazy scope has come into view
+	/** @type {Failure | undefined} why a lazy scope has no content */
+	#failure;
 
 	/** @param {Element} element */
 	constructor(element) {
@@ -166,7 +179,11 @@ export class Scope {
 	#read() {
 		this.instance = instanceOf(this.element);
 		this.version = attribute(this.element, "data-ls-version");
-		for (const place of inScope(this.element, PLACE)) revisions.set(place, renderedFrom(this.element));
+		this.#failure = undefined;
+		// A lazy scope is rendered without a revision, and can have kept the content of an earlier rendering.
+		const hasKeptContent = renderedFrom(this.element) < 0n && !placeholderOf(this.element);
+		const revision = hasKeptContent ? 0n : renderedFrom(this.element);
+		for (const place of inScope(this.element, PLACE)) revisions.set(place, revision);
 	}
 
 	/**
@@ -178,7 +195,8 @@ export class Scope {
 	settle(changed) {
 		const { element } = this;
 		const here = dom(element).isConnected && dom(element).matches(SCOPE);
-		const status = dom(element).closest("[data-ls-paused]") ? "paused" : "connecting";
+		const isPaused = dom(element).closest("[data-ls-paused]") || (here && this.#waitsForView());
+		const status = isPaused ? "paused" : "connecting";
 		const isLive = here && status !== "paused";
 		const rewritten = this.#status && !dom(element).hasAttribute(STATUS); // by another script's morph
 		// That morph has not changed the base, which would then hide what is out of date.
@@ -200,11 +218,14 @@ export class Scope {
 		if (!isLive) this.#show(status);
 		if (rewritten || attribute(element, "data-ls-scope") !== this.#token) {
 			this.#token = attribute(element, "data-ls-scope");
-			const isSame =
-				this.answered && !rewritten && !this.overtaken && this.instance && this.instance === instanceOf(element);
+			// The names of a lazy scope's targets identify its actor. Its parent must not restart a read that takes long.
+			const hasSameActor = isLazy(element)
+				? isLive && !this.ended
+				: this.answered && this.instance && this.instance === instanceOf(element);
+			const isSame = hasSameActor && !rewritten && !this.overtaken;
 			const covered = this.#names;
 			this.ask(); // a target that left the scope misses updates, so it is not covered when it returns
-			if (isSame && [...this.#names].every((name) => covered.has(name))) return;
+			if (isSame && [...this.#names].every((name) => covered.has(name))) return this.#fail(this.#failure);
 			this.#read();
 			this.#behind.clear();
 			this.#reset();
@@ -214,6 +235,21 @@ export class Scope {
 			revisions.set(changed, 0n); // another script inserted HTML of any age
 			this.resync();
 		}
+	}
+
+	/** Reports whether the scope is lazy and must come into view first. */
+	#waitsForView() {
+		if (this.#wasVisible || liveScopes.has(this)) return false;
+		return waitsForView(this.element, () => {
+			this.#wasVisible = true;
+			this.settle(this.element);
+		});
+	}
+
+	/** Shows a failure in the placeholder of a lazy scope. @param {Failure} [failure] */
+	#fail(failure) {
+		this.#failure = failure;
+		if (failure) showFailure(this.element, failure);
 	}
 
 	/** @param {boolean} [keepsWaiting] */
@@ -230,8 +266,14 @@ export class Scope {
 	 * whose subscribe fails is not.
 	 */
 	get busy() {
+		if (isLazy(this.element) && !this.isNamedInSync) return false;
 		if (!this.answered && !this.ended && !this.#tries) return true;
 		return waitingTargets(this).some((target) => reasonToDelay(target) !== "pending change");
+	}
+
+	/** Reports whether the scope is lazy and takes part in a submit. Submits do not wait for other lazy scopes. */
+	get isNamedInSync() {
+		return isLazy(this.element) && allWithPortals(this.element, "form[aria-busy],[data-ls-pending]").length > 0;
 	}
 
 	/** Asks for all HTML. */
@@ -253,7 +295,8 @@ export class Scope {
 		this.#status = status;
 		if (before === status) return;
 		dom(this.element).setAttribute(STATUS, status);
-		announceStatus(this.element, status, /denied|gone|behind|reconnecting/.test(before + status));
+		const matters = /denied|gone|behind|reconnecting/.test(before + status);
+		announceStatus(this.element, status, matters && !placeholderOf(this.element)); // a placeholder shows it itself
 	}
 
 	/** Shows an interruption that has lasted for a while. */
@@ -274,10 +317,11 @@ export class Scope {
 		this.#showProgress();
 	}
 
-	/** @param {string} status */
-	end(status) {
+	/** @param {string} status @param {Failure} [failure] */
+	end(status, failure = status === "denied" ? "denied" : "failed") {
 		this.ended = status;
 		this.answered = false;
+		this.#fail(failure);
 		this.#show(status);
 		idle();
 	}
@@ -293,9 +337,10 @@ export class Scope {
 			this.#renewed = false;
 			this.#later(1000, reconnect);
 		} else if (retry) {
+			if (reason !== "later") this.#fail("failed");
 			this.#later((after || Math.min(30000, 500 * 2 ** this.#tries++)) * spread);
 		} else {
-			this.end(reason === "denied" || reason === "limit" ? "denied" : "gone");
+			this.end(reason === "denied" || reason === "limit" ? "denied" : "gone", reason === "denied" ? "denied" : "failed");
 			if (reason === "limit") this.#later(60000);
 			// A server of release 8a89a38 or earlier lacks a component. Later ones close the connection.
 			if (reason === "unknown") reloadOnce().catch(() => {});
@@ -321,7 +366,8 @@ export class Scope {
 		if (this.n !== n || !liveScopes.has(this)) return;
 		if (!fresh) return this.refused({ retry: true });
 		if (typeof fresh === "string") return this.end(fresh);
-		change(() => this.#morph(this.element, fresh));
+		const takeToken = () => dom(this.element).setAttribute("data-ls-scope", attribute(fresh, "data-ls-scope"));
+		change(wouldLoseEntries(this.element, fresh) ? takeToken : () => this.#morph(this.element, fresh));
 		announce(this.element, "update", { target: "", revision: attribute(fresh, "data-ls-revision") });
 		this.#renewed = true;
 		this.#tries = tries;
@@ -342,6 +388,7 @@ export class Scope {
 		}
 		for (const fragment of f) this.#put({ i, ...fragment }, true);
 		this.#status = ""; // it may have been "gone"
+		this.#fail(missing ? "missing" : behind ? "failed" : undefined);
 		if (missing) this.#show("gone");
 		this.report({ behind });
 		this.version = waitingTargets(this).length || this.#behind.size ? "" : v;
@@ -419,7 +466,8 @@ export class Scope {
 		const html = { k, revision, nested: new Map(), newest: new Map() };
 		const fresh = h && this.#parse(h, dom(place).parentElement, html);
 		if (h) {
-			if (place === this.element) for (const name of OF_SCOPE) dom(fresh).setAttribute(name, attribute(place, name));
+			const ofScope = place !== this.element ? [] : isLazy(place) ? [...OF_SCOPE, LAZY] : OF_SCOPE;
+			for (const name of ofScope) dom(fresh).setAttribute(name, attribute(place, name));
 			if (same(place, fresh)) return this.#setRevisions([place], html);
 		}
 		const detail = { target: k, revision: r };
@@ -453,7 +501,7 @@ export class Scope {
 		const box = parse(text, parent);
 		// The parser has moved content out of the root, as it does with a div in a p.
 		if (box.children[1]) this.#behind.add(html.k);
-		keepNewer(box, html, scopes, revisions);
+		keepNewer(box, html, instances, revisions);
 		return box.firstElementChild;
 	}
 
@@ -488,6 +536,6 @@ export class Scope {
  */
 export function keepNewerPlaces(fetched) {
 	const html = { k: "", revision: 0n, nested: new Map(), newest: new Map() };
-	keepNewer(fetched, html, scopes, revisions);
+	keepNewer(fetched, html, instances, revisions);
 	return html.nested;
 }
