@@ -1,0 +1,113 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/a-h/templ"
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/renderer"
+	"github.com/yuin/goldmark/util"
+)
+
+// converter turns Markdown into harmless HTML. A model writes whatever a pasted text tells it to, so its answers cannot be trusted.
+//
+// There are no parsers for HTML, which therefore stays text. There is none for link references, which would change text far above them.
+var converter = goldmark.New(
+	goldmark.WithParser(parser.NewParser(
+		parser.WithBlockParsers(
+			util.Prioritized(parser.NewThematicBreakParser(), 1),
+			util.Prioritized(parser.NewListParser(), 2),
+			util.Prioritized(parser.NewListItemParser(), 3),
+			util.Prioritized(parser.NewCodeBlockParser(), 4),
+			util.Prioritized(parser.NewATXHeadingParser(), 5),
+			util.Prioritized(parser.NewFencedCodeBlockParser(), 6),
+			util.Prioritized(parser.NewBlockquoteParser(), 7),
+			util.Prioritized(parser.NewParagraphParser(), 8),
+		),
+		parser.WithInlineParsers(
+			util.Prioritized(parser.NewCodeSpanParser(), 1),
+			util.Prioritized(parser.NewLinkParser(), 2),
+			util.Prioritized(parser.NewEmphasisParser(), 3),
+		),
+	)),
+	goldmark.WithExtensions(
+		extension.Strikethrough,
+		extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)), // the page allows no style attributes
+	),
+	goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(harmless{}, 1))),
+)
+
+// markdown shows the text of an answer.
+func markdown(answer Message) templ.Component {
+	text := answer.Text
+	if answer.Status == Writing {
+		text = withoutHalfMarkup(text)
+	}
+	if isExpensive(text) {
+		return plainText(text)
+	}
+	return templ.ComponentFunc(func(_ context.Context, w io.Writer) error { return converter.Convert([]byte(text), w) })
+}
+
+// withoutHalfMarkup leaves out a last line that has only markup so far. Half of a closing fence would add a line and remove it again.
+func withoutHalfMarkup(text string) string {
+	start := strings.LastIndex(text, "\n") + 1
+	if strings.Trim(text[start:], "`*_~#|:-> ") == "" {
+		return text[:start]
+	}
+	return text
+}
+
+// isExpensive reports whether a short text could become a huge page. Each row of a table gets as many cells as its head has.
+func isExpensive(text string) bool {
+	rows, columns := 0, 0
+	for line := range strings.Lines(text) {
+		rows++
+		columns = max(columns, strings.Count(line, "|"))
+	}
+	return rows*columns > 20_000
+}
+
+// harmless replaces how goldmark renders images, links and headings.
+type harmless struct{}
+
+func (harmless) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
+	r.Register(ast.KindImage, renderImage)
+	r.Register(ast.KindLink, renderLink)
+	r.Register(ast.KindHeading, renderHeading)
+}
+
+// renderImage shows only the description. A browser would load the address without a click, and an address can contain the chat.
+func renderImage(w util.BufWriter, _ []byte, _ ast.Node, entering bool) (ast.WalkStatus, error) {
+	return writeAround(w, entering, "[image: ", "]")
+}
+
+// renderLink links to web pages, and shows only the text of other links.
+func renderLink(w util.BufWriter, _ []byte, node ast.Node, entering bool) (ast.WalkStatus, error) {
+	address := string(util.URLEscape(node.(*ast.Link).Destination, true))
+	if !strings.HasPrefix(address, "https://") && !strings.HasPrefix(address, "http://") {
+		return ast.WalkContinue, nil
+	}
+	return writeAround(w, entering, fmt.Sprintf(`<a href="%s" rel="noreferrer">`, templ.EscapeString(address)), "</a>")
+}
+
+// renderHeading puts all headings below that of their message.
+func renderHeading(w util.BufWriter, _ []byte, _ ast.Node, entering bool) (ast.WalkStatus, error) {
+	return writeAround(w, entering, "<h3>", "</h3>\n")
+}
+
+// writeAround writes the HTML before or after the children of a node.
+func writeAround(w util.BufWriter, entering bool, before, after string) (ast.WalkStatus, error) {
+	html := after
+	if entering {
+		html = before
+	}
+	_, err := w.WriteString(html)
+	return ast.WalkContinue, err
+}
