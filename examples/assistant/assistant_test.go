@@ -119,11 +119,12 @@ func TestAnotherUserStopsASilentModel(t *testing.T) {
 
 func TestStoppedAnswerAndLateStopLeaveTheNextAnswerAlone(t *testing.T) {
 	site, api := serve(t)
-	ada, bob := enter(site, "ada"), enter(site, "bob")
+	ada, bobsBrowser := enter(site, "ada"), site.Visitor()
+	bobsBrowser.Get("/").Submit("form", url.Values{"name": {"bob"}})
 	ask(ada, "First")
 	first := api.next().write("One")
-	waitForAnswer(bob, Writing, "One")
-	bob.Cut() // his Stop button goes on naming the first answer
+	waitForAnswer(ada, Writing, "One")
+	bob := bobsBrowser.Load("/") // gets no updates, so its Stop button goes on naming the first answer
 	ada.Submit(stopForm, nil)
 	ask(ada, "Second")
 	first.write(" too late").complete()
