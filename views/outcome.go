@@ -35,6 +35,8 @@ type Outcome struct {
 	ShownBoxes []string
 	// UnreadAfter names the field of a refused file if the server has not read the rest of the request. Values then lacks the fields behind it.
 	UnreadAfter string
+	// Decoded has the input for [Entered], or is nil. Its type is not public.
+	Decoded any
 
 	wasRead bool     // by OutcomeOf
 	passed  []string // names of the fields and errors before the step that NextStep asks for
@@ -52,7 +54,7 @@ func OutcomeOf(ctx context.Context) (Outcome, bool) {
 }
 
 // Was returns what the user had entered into a field of the form around ctx, if that form was refused or is rendered again. Otherwise,
-// and in pushes, it returns "".
+// and in pushes, it returns "". [Entered] returns the decoded value.
 func Was(ctx context.Context, field string) string { return first(WasAll(ctx, field)) }
 
 // WasAll is Was for a field that the form has several times.

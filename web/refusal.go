@@ -162,7 +162,7 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	}
 	outcome.Shown, outcome.ShownBoxes, outcome.UnreadAfter = p.form.Get(form.FieldShown), p.form[form.FieldBox], p.attached.unreadAfter
 	outcome.Form, outcome.Values, outcome.Files = p.form.Get(views.FieldForm), p.entries(), p.keptFiles()
-	outcome.Step = p.form.Get(form.FieldStep)
+	outcome.Step, outcome.Decoded = p.form.Get(form.FieldStep), p.decoded
 	page := p.live.pageFor(p.r)
 	page.Outcome, page.Address = outcome, p.pageOfForm()
 	body := templ.GetBuffer()
@@ -216,7 +216,8 @@ func (p *post) warnAboutAgain(ctx context.Context, hasForm bool, absent []string
 func (p *post) entries() map[string][]string {
 	all := map[string][]string{}
 	for name, values := range p.form {
-		if strings.HasPrefix(name, "_ls_") || name == "submit" || name == views.FieldRerender || p.edit.IsReset(name) {
+		isOwn := strings.HasPrefix(name, "_ls_") && !form.IsComboboxText(name)
+		if isOwn || name == "submit" || name == views.FieldRerender || p.edit.IsReset(name) {
 			continue
 		}
 		for _, v := range values {

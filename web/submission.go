@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"net/http"
+	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
@@ -78,6 +80,7 @@ func (e *endpoint[In]) serve(w http.ResponseWriter, r *http.Request) {
 	case wrong != nil:
 		s.refuse(wrong)
 	case kind == rendering:
+		s.dropRemovedRow()
 		s.rerender(nil, s.rejection)
 	case kind == probe, kind == upload:
 		s.answerUpload()
@@ -94,6 +97,7 @@ func (s *submission[In]) admit() {
 
 	if s.denial = s.decode(&s.in); s.denial == nil {
 		s.fill()
+		s.decoded.Input = s.in
 	}
 	if s.denial == nil || isRefusal(s.refusal(submit)) { // a 422 needs the target, to look up the key
 		err := s.call(func() (err error) {
@@ -142,6 +146,22 @@ func (s *submission[In]) fill() {
 			s.denial = err
 			return
 		}
+	}
+}
+
+// dropRemovedRow gives templates the input without the row that the request removes, as the next submit will have it.
+func (s *submission[In]) dropRemovedRow() {
+	row, isRemoval := strings.CutPrefix(s.form.Get(views.FieldRerender), form.RemoveRow)
+	if !isRemoval {
+		return
+	}
+	next := &submission[In]{post: s.withoutFiles(), handler: s.handler}
+	next.isPartial = false
+	maps.DeleteFunc(next.form, func(name string, _ []string) bool { return form.IsWithin(name, row) })
+	if next.decode(&next.in) == nil {
+		next.fill()
+		s.decoded = next.decoded
+		s.decoded.Input = next.in
 	}
 }
 

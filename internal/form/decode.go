@@ -26,6 +26,7 @@ type Options struct {
 // Result is the outcome of decoding.
 type Result struct {
 	Problems []Problem // one for each field that could not be decoded, in the order of the input's fields
+	Input    any       // what the handler gets, for templates; the caller sets it when the input is complete
 
 	rows        map[string][]int // the ascending indexes of each list, by its form name
 	longestList int              // the length of the longest of these names

@@ -15,6 +15,7 @@ const maxDepth = member.MaxDepth
 
 // Schema maps the names of form fields to the fields of one type of input.
 type Schema struct {
+	input  reflect.Type
 	root   *table
 	single bool     // the input is not a struct, and is the form field "value"
 	files  []string // the result of Files
@@ -51,7 +52,7 @@ func Of(input reflect.Type) *Schema {
 	if s, ok := schemas.Load(input); ok {
 		return s.(*Schema)
 	}
-	s := &Schema{}
+	s := &Schema{input: input}
 	all := tables{}
 	if typ, ok := member.StructOf(input); ok {
 		s.root = all.of(typ)
@@ -65,6 +66,9 @@ func Of(input reflect.Type) *Schema {
 	schemas.Store(input, s)
 	return s
 }
+
+// IsOf reports whether this is the schema of a type of input.
+func (s *Schema) IsOf(input reflect.Type) bool { return s.input == input }
 
 // Field returns the field with a form name, such as "lines.7.qty". Nested structs and lists of rows are not fields.
 func (s *Schema) Field(name string) (Field, bool) {

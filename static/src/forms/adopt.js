@@ -21,9 +21,15 @@ export const RESHAPED = "data-ls-reshaped";
 /**
  * Functions that adopt calls just before its morph, in place of the keepers. The form's rows then have the names of the
  * rendering.
- * @type {((form: HTMLFormElement, fresh: HTMLFormElement) => void)[]}
+ * @type {((form: HTMLFormElement, fresh: HTMLFormElement, sent: import("../fields/snapshot.js").Snapshot) => void)[]}
  */
 export const adoptHooks = [];
+
+/** @type {WeakMap<Element, number>} */
+const counts = new WeakMap();
+
+/** Returns how many answers a form has shown. @param {Element} form */
+export const answersOf = (form) => counts.get(form) ?? 0;
 
 /**
  * Keeps the form's errors, its defaults, its key, which names the user for whom it was rendered, and all that the user
@@ -34,6 +40,7 @@ export const adoptHooks = [];
  * @returns {HTMLFormElement} the form that the page has now
  */
 export function adopt(form, fresh, sent) {
+	counts.set(form, answersOf(form) + 1);
 	copyErrors(form, fresh);
 	for (const input of addedFor(sent)) if (!isChangedSince(input, sent)) removeNode(input);
 	const shown = dom(form).querySelector(SHOWN);
@@ -57,7 +64,7 @@ export function adopt(form, fresh, sent) {
 	shown?.remove(); // the rows have the indexes of the rendering, so none must be renamed
 	copyKey(form, fresh);
 	dom(fresh).toggleAttribute(RESHAPED, dom(form).hasAttribute(RESHAPED));
-	for (const hook of adoptHooks) hook(form, fresh);
+	for (const hook of adoptHooks) hook(form, fresh, sent);
 	prepared.add(fresh);
 	const added = rendered === form ? [] : additionsOf(form);
 	const now = /** @type {HTMLFormElement} */ (morph(form, fresh));

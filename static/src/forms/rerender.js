@@ -1,14 +1,14 @@
 // Has a form rendered again with its entries, without a submit: to add or remove a row, to fill a select that depends
-// on another, to show another step, or to show the stored rows of a list.
+// on another, to show another step, to show the stored rows of a list, or to follow what the user types.
 
-import { RESHAPED, adopt } from "./adopt.js";
+import { RESHAPED, adopt, answersOf } from "./adopt.js";
 import { isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { alert, findForm, formIn, subjectOf } from "../page/alerts.js";
 import { isMerged } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors } from "../fields/errors.js";
 import { fieldsOf, formOf, nameOf } from "../fields/fields.js";
-import { untilFree } from "../updates/waiting.js";
+import { reasonToWait, untilFree } from "../updates/waiting.js";
 import { importRendered } from "../page/hidden.js";
 import { parsePage } from "../page/html.js";
 import { focusNear } from "../updates/focus.js";
@@ -21,10 +21,16 @@ import { removesEditedRow } from "./lists.js";
 import { addressOf, ask, encode, headersOf, keyFor, users } from "./request.js";
 import { translate } from "../page/translate.js";
 
+/** Selects the forms and the fields whose input renders the form again. */
+export const WHILE_TYPING = "[data-ls-rerender=input]";
+/** Selects the fields whose change does so. */
+export const ON_CHANGE = `[data-ls-rerender]:not(${WHILE_TYPING})`;
+
 const FIELD = "ls:render";
 const BUTTON = `[name="${FIELD}"]`;
 const NEXT = "next:"; // begins the value of a button that leads to the next step
 const REMOVE = "remove:"; // its value has the index of a row, which names another item in other rows
+const SETTLE = "input:"; // names the request for the entries that an answer has changed
 const SHAPE_BUTTON = `${BUTTON}:not([value^="${NEXT}"])`;
 const WRONG = "[aria-invalid=true]";
 const ROW_BUTTON = /^(?:add|remove):(.*?)(?:\.\d+)?$/; // the value of such a button, with the name of its list
@@ -36,6 +42,7 @@ const PATIENCE = 30000; // ms
  * @property {URL} url
  * @property {Element | null} [focused] for a button: the element that had the focus when it was pressed
  * @property {boolean} [isQuiet] the user has not asked for it
+ * @property {boolean} [isTyped] it follows what the user types, and so must not show older entries than the form has shown
  * @property {Replacement} [replacement]
  * @property {() => boolean} [isWanted] reports whether it still means what the user has asked for
  */
@@ -67,6 +74,11 @@ export function rerender(form, button) {
 	if (file) file.focus();
 	else if (!button.value.startsWith(REMOVE)) enqueue(form, request);
 	else if (!isBeingReplaced(form, listOf(button.value))) enqueue(form, { ...request, isWanted: watchForm(form) });
+}
+
+/** Renders a form after the user's input. @param {HTMLFormElement} form @param {string} name of the field */
+export function rerenderTyped(form, name) {
+	enqueue(form, { name: `input:${name}`, url: addressOf(form), isTyped: true });
 }
 
 /** Renders a form with another content of one field. @param {HTMLFormElement} form @param {Replacement} replacement */
@@ -105,6 +117,11 @@ const requestsOf = (form) => queues.get(idOf(form)) ?? [];
 /** Returns the list that a request changes, or "". @param {string} name of the request */
 const listOf = (name) => ROW_BUTTON.exec(name)?.[1] ?? "";
 
+/** Returns what a form that renders while typing would send, as a text to compare. @param {HTMLFormElement} form */
+const entriesOf = (form) =>
+	dom(form).matches(WHILE_TYPING) &&
+	JSON.stringify([...encode(new FormData(form))].filter(([name]) => !/^_ls_|csrf/i.test(name)));
+
 /** @param {Element} form @returns {any} */
 const shownStep = (form) => dom(form).querySelector(`${STEP}:not([hidden])`);
 
@@ -135,24 +152,34 @@ async function enqueue(form, request) {
  */
 async function send(ref, queue) {
 	const [request] = queue;
+	if (request.isTyped) await untilReady(ref); // the answer to a submit can make the request unnecessary
 	let form = findForm(ref);
-	if (!form || request.isWanted?.() === false) return;
+	if (!form || queues.get(ref.id) !== queue || request.isWanted?.() === false) return;
+	// An update that arrives before the answer is newer. The mark makes it ask for another rendering.
+	if (request.isTyped) dom(form).setAttribute(RESHAPED, "");
 	showNewest(form);
+	const answersBefore = answersOf(form);
 	const stays = watchForm(form);
 	const sent = snapshotOf(form);
 	const stepBefore = shownStep(form)?.dataset.lsStep;
 	const { page, error, user } = await post(form, request).catch(() => ({}));
-	while (dom(findForm(ref))?.ariaBusy) await nextChange(); // an accepted submit resets the form, and ends this queue
-	await untilFree(findForm(ref) ?? form);
+	await untilReady(ref); // an accepted submit resets the form, and ends this queue
+	form = findForm(ref) ?? form;
+	// The keyboards of phones compose each word, and the answer leaves the text as it is.
+	if (!request.isTyped || reasonToWait(form) !== "composing") await untilFree(form);
 	form = findForm(ref);
 	if (!form || queues.get(ref.id) !== queue || request.isWanted?.() === false) return;
 	if (!stays()) return send(ref, queue); // the answer has the entries of another form
 	// A refusal has led to the step with an error, which this answer would hide.
 	if (shownStep(form)?.dataset.lsStep !== stepBefore) return send(ref, queue);
-	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]"))
-		if (!request.isQuiet && paragraph.textContent === failures.get(form)) paragraph.remove();
+	if (request.isTyped && answersOf(form) !== answersBefore) return send(ref, queue); // a refusal had newer entries
 	const isNext = request.name.startsWith(NEXT);
 	const fresh = (!error || (isNext && error.fields)) && page && formIn(parsePage(page), ref.id);
+	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]")) {
+		if (request.isQuiet || paragraph.textContent !== failures.get(form)) continue;
+		if (request.isTyped && !fresh) return; // screen readers would read the alert again after each key
+		paragraph.remove();
+	}
 	if (!fresh) {
 		if (request.isQuiet) return;
 		const text = error?.message ?? translate("The form could not be updated. Your entries are still here: try again.");
@@ -165,7 +192,11 @@ async function send(ref, queue) {
 	const before = stopsOf(form);
 	const mayMoveFocus =
 		request.focused === document.activeElement && !fieldsOf(form).some((field) => isChangedSince(field, sent));
+	const entriesBefore = entriesOf(form);
 	form = adopt(form, fresh, sent);
+	// The answer has added or removed fields or options, so what it has computed is for other entries.
+	if (dom(form).matches(WHILE_TYPING) && request.name !== SETTLE && entriesOf(form) !== entriesBefore)
+		enqueue(form, { name: SETTLE, url: addressOf(form), isTyped: true });
 	dom(form).setAttribute(RESHAPED, "");
 	if (request.replacement) queueMicrotask(request.replacement.finish); // after what adopt has left to microtasks
 	const update = request.isQuiet && unfinished.get(form);
@@ -239,6 +270,11 @@ function onMouse(event) {
 	event.stopPropagation();
 }
 
+/** Waits until a form's submits have ended. @param {{form: HTMLFormElement, id: string}} ref */
+async function untilReady(ref) {
+	while (dom(findForm(ref))?.ariaBusy) await nextChange();
+}
+
 /** Waits until a form may have stopped being busy. No event reports the end of a navigation that is cancelled. */
 const nextChange = () =>
 	new Promise((resolve) => {
@@ -304,7 +340,7 @@ function onKeyPress(event) {
 /** @param {any} event */
 function onChange({ target }) {
 	const form = formOf(target);
-	if (form && dom(form).matches(FORM) && dom(target).matches("[data-ls-rerender]"))
+	if (form && dom(form).matches(FORM) && dom(target).matches(ON_CHANGE))
 		enqueue(form, { name: nameOf(target), url: addressOf(form) });
 }
 
@@ -349,7 +385,9 @@ export function watchRerenders() {
 export function keepShape(form, isRenderedAgain) {
 	const isRefused = errorsOf(form).size || dom(form).querySelector("[data-ls-outcome]");
 	const canChangeShape = () =>
-		dom(form).querySelector(BUTTON) || fieldsOf(form).some((field) => field.matches("[data-ls-rerender]"));
+		dom(form).matches(WHILE_TYPING) ||
+		dom(form).querySelector(BUTTON) ||
+		fieldsOf(form).some((field) => field.matches("[data-ls-rerender]"));
 	if (isRenderedAgain || dom(form).querySelector(STEP)?.hidden || (isRefused && canChangeShape())) {
 		dom(form).setAttribute(RESHAPED, "");
 	}
