@@ -1,1 +1,218 @@
-export function watchComboboxes() {}
+// Makes the text field and the select of views.Combobox one combobox, as in the pattern of WAI-ARIA.
+//
+// The select is hidden and holds the choice, so updates, resets and conflicts treat it like any other. Its options come
+// from rendering the form again. One rule ties it to the text field: if a record is chosen, the text is its label.
+
+import { isChangedSince } from "../fields/snapshot.js";
+import { adoptHooks } from "../forms/adopt.js";
+import { dom } from "../page/dom.js";
+import { translate } from "../page/translate.js";
+
+const COMBOBOX = "lockstep-combobox";
+
+let count = 0; // for ids
+
+/** Sets or removes an attribute, unless it has that value. @param {Element} element @param {string} name @param {string | null} value */
+function setAttribute(element, name, value) {
+	if (element.getAttribute(name) === value) return;
+	if (value === null) element.removeAttribute(name);
+	else element.setAttribute(name, value);
+}
+
+/** @param {string} role */
+function create(role) {
+	const element = document.createElement("span");
+	element.setAttribute("role", role);
+	return element;
+}
+
+class ComboboxElement extends HTMLElement {
+	#list = create("listbox");
+	#status = create("status");
+	/** Updates undo attributes and change options. The observer runs before the browser paints. */
+	#observer = new MutationObserver(() => this.show());
+	#isOpen = false;
+	#active = ""; // the value of the option that the arrow keys have reached
+	#label = ""; // that the text field shows, if it is not the user's text
+	#listed = ""; // the options in the list, as a text to compare
+
+	constructor() {
+		super();
+		this.#list.id = `ls-choices-${++count}`;
+		this.#list.tabIndex = -1; // browsers make a box that scrolls a stop of Tab
+		this.addEventListener("input", (event) => this.#onInput(event));
+		this.addEventListener("keydown", (event) => this.#onKeyDown(event));
+		this.addEventListener("click", (event) => this.#onClick(event));
+		this.addEventListener("focusout", () => this.#close());
+		// The client focuses a field that has an error or is new.
+		this.addEventListener("focusin", ({ target }) => target === this.#select && this.#input.focus());
+		this.#list.addEventListener("mousedown", (event) => event.preventDefault()); // the text field keeps the focus
+	}
+
+	connectedCallback() {
+		this.#observer.observe(this, { subtree: true, childList: true, attributes: true, characterData: true });
+		queueMicrotask(() => this.show()); // an update may not have given the fields their values yet
+	}
+
+	disconnectedCallback() {
+		this.#observer.disconnect();
+	}
+
+	get #input() {
+		return /** @type {HTMLInputElement} */ (this.querySelector("[data-ls-text] input"));
+	}
+
+	get #select() {
+		return /** @type {HTMLSelectElement} */ (this.querySelector("select"));
+	}
+
+	/** The element with the number of results. Its attribute has the text that they are for. */
+	get #summary() {
+		return /** @type {HTMLElement} */ (this.querySelector("[data-ls-results]"));
+	}
+
+	/** The options that the list shows: the results for the user's text, or without one all that the select has. */
+	get #options() {
+		const isSearch = !this.#select.value && this.#input.value.trim();
+		return [...this.#select.options].filter((option) => option.value && (!isSearch || "lsFound" in option.dataset));
+	}
+
+	/** Makes the text field and the list show what the select contains. */
+	show() {
+		if (!this.#input || !this.#select || !this.#summary) return; // a script of the page is changing it
+		this.#showChoice();
+		this.#showList();
+		this.#observer.takeRecords();
+	}
+
+	#showChoice() {
+		const [input, select] = [this.#input, this.#select];
+		const label = select.value ? select.selectedOptions[0].text : "";
+		if ((label || (this.#label && input.value === this.#label)) && input.value !== label) input.value = label;
+		this.#label = label;
+		const isUnfinished = !select.value && input.value.trim();
+		input.setCustomValidity(isUnfinished ? translate("Choose an entry from the list, or clear the field.") : "");
+		for (const name of ["aria-invalid", "aria-describedby"]) setAttribute(input, name, select.getAttribute(name));
+		setAttribute(select, "tabindex", "-1");
+		setAttribute(select, "aria-hidden", "true");
+	}
+
+	#showList() {
+		const [input, list, options] = [this.#input, this.#list, this.#options];
+		const popup = /** @type {Element} */ (this.querySelector("[data-ls-keep]"));
+		if (list.parentNode !== popup) popup.replaceChildren(list, this.#status);
+		const listed = JSON.stringify(options.map(({ value, text }) => [value, text]));
+		if (listed !== this.#listed) {
+			list.replaceChildren(...options.map((option) => this.#createItem(option)));
+			this.#listed = listed;
+		}
+		const isExpanded = this.#isOpen && options.length > 0;
+		const active = isExpanded ? list.children[options.findIndex(({ value }) => value === this.#active)] : undefined;
+		for (const item of list.children) setAttribute(item, "aria-selected", String(item === active));
+		list.hidden = !isExpanded;
+		setAttribute(list, "aria-label", this.#select.getAttribute("aria-label"));
+		setAttribute(input, "aria-controls", list.id);
+		setAttribute(input, "aria-expanded", String(isExpanded));
+		setAttribute(input, "aria-activedescendant", active?.id ?? null);
+		const isCurrent = this.#isOpen && !this.#select.value && this.#summary.dataset.lsResults === input.value;
+		const status = isCurrent ? this.#summary.textContent : "";
+		if (this.#status.textContent !== status) this.#status.textContent = status;
+	}
+
+	/** @param {HTMLOptionElement} option */
+	#createItem(option) {
+		const item = create("option");
+		item.id = `ls-choice-${++count}`; // screen readers read the active option when its id changes
+		item.textContent = option.text;
+		return item;
+	}
+
+	/** @param {string} value of an option, or "" for none */
+	#choose(value) {
+		const select = this.#select;
+		const isOther = select.value !== value;
+		select.value = value;
+		this.#active = "";
+		this.#isOpen &&= !value;
+		this.show();
+		if (isOther) for (const type of ["input", "change"]) select.dispatchEvent(new Event(type, { bubbles: true }));
+	}
+
+	#close() {
+		this.#isOpen = false;
+		this.#active = "";
+		this.show();
+	}
+
+	/** @param {Event} event */
+	#onInput({ target }) {
+		if (target !== this.#input) return this.show();
+		this.#label = "";
+		this.#isOpen = !!this.#input.value.trim() && document.activeElement === target;
+		this.#choose("");
+	}
+
+	/** @param {KeyboardEvent} event */
+	#onKeyDown(event) {
+		if (event.target !== this.#input || event.isComposing || event.ctrlKey || event.metaKey) return;
+		const { key } = event;
+		const isActive = this.#isOpen && this.#options.some(({ value }) => value === this.#active);
+		if (key === "ArrowDown" || key === "ArrowUp") this.#move(event.altKey ? 0 : key === "ArrowDown" ? 1 : -1);
+		else if (key === "Enter" && isActive) this.#choose(this.#active);
+		else if (key === "Escape" && (!this.#list.hidden || this.#status.textContent)) this.#close();
+		else {
+			if (/^(ArrowLeft|ArrowRight|Home|End)$/.test(key)) this.#active = ""; // the user is back in the text
+			return this.show();
+		}
+		event.preventDefault(); // Enter submits no form, and Escape closes no dialog
+	}
+
+	/** Opens the list, and makes the next or the previous option the active one. @param {number} step */
+	#move(step) {
+		const options = this.#options;
+		const at = options.findIndex(({ value }) => value === this.#active);
+		if (step) this.#active = options.at((at < 0 ? Math.min(step, 0) : at + step) % options.length)?.value ?? "";
+		this.#isOpen = true;
+		this.show();
+		this.#list.querySelector("[aria-selected=true]")?.scrollIntoView({ block: "nearest" });
+	}
+
+	/** @param {any} event */
+	#onClick({ target }) {
+		const option = this.#options[[...this.#list.children].indexOf(target)];
+		if (option) this.#choose(option.value);
+		else if (target === this.#input && !this.#select.value) this.#move(0);
+	}
+}
+
+/**
+ * Gives an answer the records that the user has chosen since its request. Its results are for another text, and can lack them.
+ * @param {HTMLFormElement} form
+ * @param {HTMLFormElement} fresh
+ * @param {import("../fields/snapshot.js").Snapshot} sent
+ */
+function keepChoices(form, fresh, sent) {
+	for (const select of dom(form).querySelectorAll(`${COMBOBOX} select`)) {
+		const rendering = dom(fresh).querySelector(`${COMBOBOX} select[name="${CSS.escape(select.name)}"]`);
+		if (!rendering || !select.value || !isChangedSince(select, sent)) continue;
+		if (![...rendering.options].some(({ value }) => value === select.value))
+			rendering.append(select.selectedOptions[0].cloneNode(true));
+		rendering.value = select.value;
+	}
+}
+
+function showAll() {
+	for (const element of document.querySelectorAll(COMBOBOX)) if (element instanceof ComboboxElement) element.show();
+}
+
+/** Starts the page's comboboxes, including later ones. Called once. */
+export function watchComboboxes() {
+	customElements.define(COMBOBOX, ComboboxElement);
+	adoptHooks.push(keepChoices);
+	// These change values and no elements. After a click on a reset button, microtasks run before the fields change.
+	const showSoon = () => {
+		queueMicrotask(showAll);
+		setTimeout(showAll);
+	};
+	for (const type of ["reset", "pageshow", "lockstep:visit"]) addEventListener(type, showSoon, true);
+}

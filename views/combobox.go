@@ -1,0 +1,167 @@
+package views
+
+import (
+	"context"
+	"fmt"
+	"html"
+	"io"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/a-h/templ"
+	templruntime "github.com/a-h/templ/runtime"
+
+	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/texts"
+)
+
+const (
+	maxChoices     = 20  // that one search shows
+	maxSearchRunes = 200 // of its text
+)
+
+var (
+	textNothingChosen = texts.New("Nothing chosen")
+	textSearch        = texts.New("Search")
+	textSearchFor     = texts.New("Search: {label}")
+	textNoResults     = texts.New("No results.")
+	textResults       = texts.New("Results: {count}")
+	textMoreResults   = texts.New("More than {count} results. Type more to narrow them down.")
+)
+
+// Choice is a record that a [Combobox] offers.
+type Choice struct {
+	ID    string // is submitted; it must not be empty
+	Label string // is shown, as text
+}
+
+// Choices are the records of a [Combobox]. A visitor can send any text and any id, so both methods must find only what that visitor may
+// see. If one returns an error, the render fails.
+type Choices interface {
+	// Search returns at most limit records for a text, the best first. The text has 1 to 200 characters, and no spaces around it.
+	Search(ctx context.Context, text string, limit int) ([]Choice, error)
+	// Label returns the label of a record, or "" if there is no such record. It is called in each render that shows a chosen one.
+	Label(ctx context.Context, id string) (string, error)
+}
+
+// Combobox is a field of a [Form] in which the user chooses one of many records. While they type, the server renders the form again with
+// web.Answer.Again, and the list shows the first 20 results. The field has a name and an initial value as in [Field], and submits the id of
+// the chosen record, or "" if there is none. The zero value chooses none. The label is translated.
+//
+// Typing ends the choice at once, and the browser does not submit a text for which the user has chosen nothing. The handler must still
+// check the id, as for any field. Without JavaScript, the visitor gets a search field, a button, and a select with the results.
+func Combobox(name, label string, value any, choices Choices) templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		c := combobox{name: name, label: Translate(ctx, label), value: value, choices: choices}
+		if err := c.load(ctx); err != nil {
+			return fmt.Errorf("combobox %q: %w", name, err)
+		}
+		return c.write(ctx, w)
+	})
+}
+
+// combobox is one render of a Combobox. Its select holds the choice, so forms treat it like any other select. It has an option for each
+// result, and for the initial and the chosen record. The client shows these options as a list below the text field.
+type combobox struct {
+	name, label string
+	value       any
+	choices     Choices
+
+	initial, chosen Choice   // zero if there is none
+	text            string   // that was searched for, or ""
+	results         []Choice // can be one more than is shown
+}
+
+// load reads the records that the combobox shows.
+func (c *combobox) load(ctx context.Context) (err error) {
+	if v := reflect.ValueOf(c.value); v.IsValid() && !v.IsZero() {
+		if c.initial, err = c.lookUp(ctx, first(form.Element{Type: "select"}.Format(c.value))); err != nil {
+			return err
+		}
+	}
+	c.chosen = c.initial
+	if sent := WasAll(ctx, c.name); len(sent) > 0 && sent[0] != c.initial.ID {
+		if c.chosen, err = c.lookUp(ctx, sent[0]); err != nil {
+			return err
+		}
+	}
+	if search := WasAll(ctx, form.ComboboxSearch+c.name); len(search) > 0 {
+		c.text = search[0]
+	} else if Was(ctx, c.name) == "" { // otherwise the text is the label of the chosen record
+		c.text = Was(ctx, form.ComboboxText+c.name)
+	}
+	runes := []rune(strings.TrimSpace(c.text))
+	if len(runes) == 0 {
+		c.text = ""
+		return nil
+	}
+	text := strings.TrimSpace(string(runes[:min(len(runes), maxSearchRunes)]))
+	if c.results, err = c.choices.Search(ctx, text, maxChoices+1); err != nil {
+		return fmt.Errorf("search: %w", err)
+	}
+	return nil
+}
+
+// lookUp returns the record with an id, or zero.
+func (c *combobox) lookUp(ctx context.Context, id string) (Choice, error) {
+	if id == "" {
+		return Choice{}, nil
+	}
+	label, err := c.choices.Label(ctx, id)
+	if err != nil {
+		return Choice{}, fmt.Errorf("read a label: %w", err)
+	}
+	if label == "" {
+		return Choice{}, nil
+	}
+	return Choice{id, label}, nil
+}
+
+func (c *combobox) write(ctx context.Context, w io.Writer) error {
+	var b strings.Builder
+	label, limit := escapeText(c.label), ` maxlength="`+strconv.Itoa(maxSearchRunes)+`"`
+	b.WriteString(`<lockstep-combobox><label data-ls-text>` + label + ` <input name="` + escapeText(form.ComboboxText+c.name) + `" value="` +
+		escapeText(c.initial.Label) + `" role="combobox" aria-autocomplete="list" aria-expanded="false" autocomplete="off" spellcheck="false" ` +
+		typingAttribute + `></label><span data-ls-keep></span>`)
+
+	searchLabel := texts.Fill(Translate(ctx, textSearchFor), "{label}", c.label)
+	b.WriteString(`<noscript><label>` + escapeText(searchLabel) + ` <input type="search" name="` + escapeText(form.ComboboxSearch+c.name) +
+		`" value="` + escapeText(c.text) + `"` + limit + `></label> <button name="` + FieldRerender + `" value="` +
+		escapeText("search:"+c.name) + `" formnovalidate>` + escapeText(Translate(ctx, textSearch)) + `</button></noscript>`)
+
+	b.WriteString(`<span data-ls-select><span data-ls-results="` + escapeText(c.text) + `">` + escapeText(c.summary(ctx)) + `</span>` +
+		`<label>` + label + ` <select aria-label="` + label + `" autocomplete="off"`)
+	if err := templruntime.RenderAttributes(ctx, &b, io.Discard, "select", Field(ctx, c.name, c.value)); err != nil {
+		return err
+	}
+	b.WriteString(`><option value="">` + escapeText(Translate(ctx, textNothingChosen)) + `</option>`)
+	shown := c.results[:min(len(c.results), maxChoices)]
+	isWritten := map[string]bool{"": true}
+	for i, choice := range slices.Concat(shown, []Choice{c.chosen, c.initial}) {
+		if !isWritten[choice.ID] {
+			b.WriteString(`<option value="` + escapeText(choice.ID) + `"` + flag(" data-ls-found", i < len(shown)) + `>` + escapeText(choice.Label) + `</option>`)
+		}
+		isWritten[choice.ID] = true
+	}
+	b.WriteString(`</select></label></span></lockstep-combobox>`)
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// summary returns the sentence about the number of results, or "" if nothing was searched for.
+func (c *combobox) summary(ctx context.Context) string {
+	text := textResults
+	switch {
+	case c.text == "":
+		return ""
+	case len(c.results) == 0:
+		text = textNoResults
+	case len(c.results) > maxChoices:
+		text = textMoreResults
+	}
+	return texts.Fill(Translate(ctx, text), "{count}", strconv.Itoa(min(len(c.results), maxChoices)))
+}
+
+func escapeText(text string) string { return html.EscapeString(strings.ToValidUTF8(text, "\uFFFD")) }

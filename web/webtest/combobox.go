@@ -1,0 +1,35 @@
+package webtest
+
+import (
+	"net/url"
+
+	"github.com/lockstep-go/lockstep/internal/form"
+)
+
+// Choose searches for a text in the views.Combobox with a name, and chooses the first result that has a label. The test fails if there is
+// none. It works with and without JavaScript. To choose nothing, call Fill(name, "").
+func (f *Form) Choose(name, text, label string) *Form {
+	f.page.t.Helper()
+	f.prepare("", url.Values{form.ComboboxSearch + name: {text}, rerenderField: {"search:" + name}}).send()
+	return f.Fill(name, f.findResult(name, label))
+}
+
+// findResult returns the id of the result with a label. If there is none, the test fails.
+func (f *Form) findResult(name, label string) string {
+	p := f.page
+	p.t.Helper()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	var labels []string
+	for _, option := range optionsOf(f.fields(f.element(), name)[0]) {
+		if !has(option, "data-ls-found") {
+			continue
+		}
+		if visibleText(option) == label {
+			return attr(option, "value")
+		}
+		labels = append(labels, visibleText(option))
+	}
+	p.t.Fatalf("webtest: combobox %q of %s does not offer %q: its results are %q", name, f.css, label, labels)
+	return ""
+}
