@@ -1,0 +1,87 @@
+package views_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// echoChoices finds one record whose id and label are the text, and fails for the text "down".
+type echoChoices struct{}
+
+func (echoChoices) Search(_ context.Context, text string, _ int) ([]views.Choice, error) {
+	if text == "down" {
+		return nil, errors.New("no database")
+	}
+	return []views.Choice{{ID: text, Label: text}}, nil
+}
+
+func (echoChoices) Label(_ context.Context, id string) (string, error) { return id, nil }
+
+// searchCities renders a combobox for a request with a text.
+func searchCities(t *testing.T, text string) (string, error) {
+	form, combobox := BookStay.Form("/book"), views.Combobox("city", "City", "", echoChoices{})
+	first, err := formOnNewPage(form, combobox)
+	if err != nil {
+		t.Fatal(err)
+	}
+	id := regexp.MustCompile(`data-ls-form="([^"]+)"`).FindStringSubmatch(first)[1]
+	outcome := &views.Outcome{Form: id, Rerender: "input:", Values: map[string][]string{"city": {""}, "_ls_text:city": {text}}}
+	var out strings.Builder
+	err = form.Render(templ.WithChildren(views.WithPage(t.Context(), views.Page{Outcome: outcome}), combobox), &out)
+	return out.String(), err
+}
+
+func TestComboboxShowsTextsAsText(t *testing.T) {
+	html, err := searchCities(t, `"><b>`)
+	if err != nil || strings.Contains(html, "<b>") || !strings.Contains(html, `data-ls-found>&#34;&gt;&lt;b&gt;</option>`) {
+		t.Errorf("got %s, %v", html, err)
+	}
+}
+
+func TestComboboxSearchesForATextOfLimitedLength(t *testing.T) {
+	if html, err := searchCities(t, " "+strings.Repeat("ä", 300)); err != nil || !strings.Contains(html, ">"+strings.Repeat("ä", 200)+"</option>") {
+		t.Errorf("a long text: got %s, %v", html, err)
+	}
+	if html, err := searchCities(t, " "); err != nil || strings.Contains(html, "Results") {
+		t.Errorf("a blank text: got %s, %v", html, err)
+	}
+}
+
+func TestComboboxFailsIfItsSearchDoes(t *testing.T) {
+	if _, err := searchCities(t, "down"); fmt.Sprint(err) != `combobox "city": search: no database` {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestEnteredNamesAMistakeOnTheFirstRender(t *testing.T) {
+	for name, want := range map[string]string{"night": `has no field "night"`, "city": `must have the type string, and has int`} {
+		func() {
+			defer func() {
+				if got := fmt.Sprint(recover()); !strings.Contains(got, want) {
+					t.Errorf("%s: the panic is %s", name, got)
+				}
+			}()
+			_, _ = formOnNewPage(BookStay.Form("/book"), templ.ComponentFunc(func(ctx context.Context, _ io.Writer) error {
+				views.Entered(ctx, name, 0)
+				return nil
+			}))
+		}()
+	}
+}
+
+func TestZeroTimeShowsNothing(t *testing.T) {
+	var out strings.Builder
+	if err := views.Time(time.Time{}).Render(t.Context(), &out); err != nil || out.Len() > 0 {
+		t.Errorf("got %q, %v", &out, err)
+	}
+}
