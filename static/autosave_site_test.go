@@ -27,6 +27,7 @@ import (
 type memo struct {
 	Title string      `json:"title"`
 	Body  string      `json:"body"`
+	Grams float64     `json:"grams"`
 	Done  bool        `json:"done"`
 	Color string      `json:"color"` // in a hidden input
 	Lines []orderLine `json:"lines"`
@@ -86,6 +87,7 @@ func memoForm(kind, action string, m memo) templ.Component {
 	return within(form, func(ctx context.Context) templ.Component {
 		all := []any{`<p><label>Title <input id="title" required`, views.Field(ctx, "title", m.Title), `></label>`, views.FieldError("title"),
 			`</p><p><label>Body <textarea id="body"`, views.Field(ctx, "body", m.Body), `></textarea></label></p>`,
+			`<p><label>Grams <input type="number" step="any" id="grams"`, views.Field(ctx, "grams", m.Grams), `></label></p>`,
 			`<p><label><input type="checkbox" id="done"`, views.Field(ctx, "done", m.Done), `> Done</label>`,
 			`<input type="hidden" id="color"`, views.Field(ctx, "color", m.Color), `></p>`}
 		for row, line := range views.Rows(ctx, "lines", m.Lines) {

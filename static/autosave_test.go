@@ -35,6 +35,18 @@ func TestAutosaveKeepsCaretAndUndoAndSpeaksOnce(t *testing.T) {
 	})
 }
 
+func TestAutosaveKeepsAnIncompleteNumber(t *testing.T) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+		s.start(p, "/live/edit")
+		retype(p, "#grams", "1")
+		for _, key := range []string{".", "0", "5"} {
+			p.Keys(key)
+			p.WaitFor(`!document.querySelector("[data-ls-saving=saving]")`)
+		}
+		s.await(func(pad memoPad) bool { return pad.Memo.Grams == 1.05 })
+	})
+}
+
 func TestAutosaveKeepsWhatIsEnteredDuringASlowSave(t *testing.T) {
 	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
 		for _, page := range autosavePages {
@@ -156,7 +168,7 @@ func TestAutosaveWhoseAnswerIsLostIsStoredOnceAndBeforeTheNext(t *testing.T) {
 		for page, goOn := range map[string]func(){
 			"/live/plain": func() { p.Click("[data-ls-saving] button") },
 			"/still/edit": func() { p.Eval(`dispatchEvent(new Event("online"))`, nil) },
-			"/live/edit":  func() { p.Keys("\t\t\t\t\t\t"); p.Eval(`save.click()`, nil) },
+			"/live/edit":  func() { p.Click("#save") },
 		} {
 			s.start(p, page)
 			s.loseAnswers(true)

@@ -106,6 +106,7 @@ class Autosave {
 		if (wrong) {
 			this.#failure = { reason: `${describeField(form, wrong.name)}: ${wrong.validationMessage}`, isUnknown: false };
 			this.#sent = undefined;
+			setSubmitted(form, false);
 			this.show();
 		} else submit(form, { isAutomatic: true });
 	}
