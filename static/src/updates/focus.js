@@ -1,10 +1,11 @@
-// Keeps the focus, the caret, chosen radio buttons and the scroll position while the page changes.
+// Keeps the focus, the caret, the selection, chosen radio buttons and the scroll position while the page changes.
 
 import { isField } from "../fields/fields.js";
 import { dom } from "../page/dom.js";
 import { containsWithPortals } from "../page/portals.js";
 import { keepPosition } from "./anchor.js";
 import { keepChoices, keepDefaults, passFocus } from "./input.js";
+import { keepSelection } from "./selection.js";
 
 let depth = 0; // of changes inside changes
 
@@ -15,7 +16,7 @@ let depth = 0; // of changes inside changes
  */
 export function keepingFocus(root, change) {
 	const restoreFocus = keepFocus(root);
-	const restores = depth > 0 ? [] : [keepChoices(), keepDefaults(), passFocus(), keepPosition(root)];
+	const restores = depth > 0 ? [] : [keepChoices(), keepDefaults(), passFocus(), keepSelection(root), keepPosition(root)];
 	let result = root;
 	depth++;
 	try {

@@ -147,11 +147,24 @@ export const hasWaitedLong = (target) =>
  */
 export function delayUpdates(receiver, target, updates, reason) {
 	const waiter = findUpdates(receiver, target) ?? { kind: "updates", reason, receiver, target, updates };
-	waiter.updates = updates;
+	waiter.updates = withoutOutdated(updates);
 	waiter.reason = reason;
 	if (reason === "pending change") waiter.deadline ??= startDeadline(target);
 	else stopDeadline(waiter);
 	add(waiter);
+}
+
+/**
+ * Joins the last two changes of a list if the last one replaces all that the other has. So an item that has grown
+ * during a long press is updated once.
+ * @param {Update[]} updates
+ */
+function withoutOutdated(updates) {
+	const [older, newer] = updates.slice(-2);
+	if (!older?.v || newer?.b !== older.v || older.x?.length) return updates;
+	const replaced = new Set(newer.d?.filter(({ h }) => h).map(({ k }) => k));
+	const isOutdated = older.d?.every(({ k, a }) => a == null && replaced.has(k));
+	return isOutdated ? [...updates.slice(0, -2), { ...newer, b: older.b }] : updates;
 }
 
 /** @param {Receiver} receiver @param {string} [target] by default, all of its targets */
