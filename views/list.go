@@ -18,7 +18,8 @@ import (
 )
 
 // List creates a component that shows each element of an observable as an item. Pushes contain only the items that were added,
-// changed, moved or removed. The function frame renders the element around the items, and item renders one of them:
+// changed, moved or removed, and of an item that keeps changing only the difference. The function frame renders the element around the
+// items, and item renders one of them:
 //
 //	var Lines = views.List("lines", Items, Line.Key, lines, line)
 //
