@@ -30,6 +30,7 @@ const (
 	// transcript evaluates to a line for each message, such as "stopped: One two".
 	transcript = `[...document.querySelectorAll(".messages > ol > li")]
 		.map(m => (m.dataset.status || "asked") + ": " + m.querySelector(".text").textContent.trim().replace(/\s+/g, " ")).join("\n")`
+	scrolledToEnd = `(box => box.scrollTop > 0 && box.scrollHeight - box.clientHeight - box.scrollTop < 2)(document.querySelector(".messages"))`
 	// shown evaluates to the HTML of all texts and notes, and the status.
 	shown = `[...document.querySelectorAll(".text, .note, .progress [role=status]")].map(e => e.innerHTML).join("\n")`
 )
@@ -136,6 +137,7 @@ func (s *scene) compareWithFreshLoads() {
 	for _, w := range []window{s.ada, s.ben} {
 		w.WaitText(".progress [role=status]", "The answer is complete.")
 	}
+	s.ben.WaitFor(scrolledToEnd)
 	s.shoot("end")
 	ada, ben := s.ada.String(shown), s.ben.String(shown)
 	reload(s.ada)
