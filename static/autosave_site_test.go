@@ -120,7 +120,7 @@ const memoProbes = editProbes + `
 		for (const {target, addedNodes} of records) {
 			if (target.ariaBusy) spoken.push("busy")
 			for (const node of addedNodes)
-				if (target.matches?.("[role=status],[role=alert]") || node.role === "alert") spoken.push(node.textContent)
+				if (target.matches?.("[role=status]:not(.ls-notice),[role=alert]") || node.role === "alert") spoken.push(node.textContent)
 		}
 	}).observe(document, {subtree: true, childList: true, attributeFilter: ["aria-busy"]})`
 

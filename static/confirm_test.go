@@ -14,6 +14,7 @@ const recordQuestions = `window.asked = []; window.agrees = false; void (window.
 
 func TestQuestionDecidesWhetherAFormIsSent(t *testing.T) {
 	const question = `Send "<b>" & go?`
+	const doubleClick = `for (const detail of [1, 2]) own.dispatchEvent(new MouseEvent("click", {detail, bubbles: true, cancelable: true}))`
 	inEachBrowserIfFull(t, func(t *testing.T, p window) {
 		s := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(addNote, "/note/a", views.FormConfirms(question)),
 			noteFields("n"), func(context.Context) templ.Component {
@@ -24,9 +25,9 @@ func TestQuestionDecidesWhetherAFormIsSent(t *testing.T) {
 		s.open(p)
 		p.Eval(recordQuestions, nil)
 		p.Type("#n", "one\r")
-		for _, button := range []string{"#n-go", "#own", "#drop"} {
-			p.Click(button)
-		}
+		p.Click("#n-go")
+		p.Eval(doubleClick, nil)
+		p.Click("#drop")
 		wantJS(t, p, `[...asked.splice(0), n.value]`, question+","+question+",Own?,Drop?,one")
 		if posts := s.takePosts(); posts != "" {
 			t.Errorf("declined submits were sent to %s", posts)
@@ -41,7 +42,7 @@ func TestQuestionDecidesWhetherAFormIsSent(t *testing.T) {
 		// A double click and "Send again" belong to the question that was answered.
 		s.loseAnswers(true)
 		p.Type("#n", "two")
-		p.Eval(`agrees = true; for (const detail of [1, 2]) own.dispatchEvent(new MouseEvent("click", {detail, bubbles: true, cancelable: true}))`, nil)
+		p.Eval(`agrees = true; `+doubleClick, nil)
 		wantOutcomes(t, p, "unknown")
 		s.interceptWith(nil)
 		p.Click("[data-ls-resend]")
