@@ -30,7 +30,7 @@ func (d *Definition) State() Shape { return Shape{d.stateType} }
 // Operations returns the messages and queries that clients can call, sorted by name.
 func (d *Definition) Operations() (list []*Operation) {
 	for _, name := range slices.Sorted(maps.Keys(d.operations)) {
-		if !IsInternal(name) {
+		if !IsInternal(name) && !d.operations[name].IsReport {
 			list = append(list, d.operations[name])
 		}
 	}

@@ -31,16 +31,17 @@ type Reported[In, Item any] struct {
 //
 // The handler runs in an ordinary turn, so pages show the items once they are committed. It gets each item of an attempt once, in order, in at most
 // 10 messages a second, and before the effect's outcome. Each attempt begins with a message that has First, and its executor is called when
-// the handler has accepted that. No items of an earlier attempt follow it.
+// the handler has accepted that, or after 5 s if the actor is busy. No items of an earlier attempt follow it. The attempt succeeds only when
+// the handler has accepted all items.
 //
 // To stop the effect, return an error of [Reject]. The executor's context then ends, and the effect fails with that rejection, without another
 // attempt. If the state changes while the executor reports nothing, the handler gets a message without items within about two seconds, so that
-// it can stop a silent executor too. The context also ends if the actor is destroyed. If the handler fails until its message is a dead
-// letter, the effect is given up.
+// it can stop a silent executor too. The context also ends if the actor is destroyed, or the effect is a step of a run that was cancelled
+// or has ended. If the handler fails until its message is a dead letter, the effect is given up.
 //
 // The name is that of a message which only the runtime can send, so it needs no rule in the policy. Each message has a copy of the effect's
-// input, and each turn stores the whole state, so keep both small. The runtime deletes the messages soon after their turns, except the last one
-// and those that have continued a workflow's run. An effect has one kind of report: use a struct for several.
+// input, and each turn stores the whole state, so keep both small. The runtime deletes the messages soon after their turns, except those
+// that have continued a workflow's run. An effect has one kind of report: use a struct for several.
 func Reports[Item, S, In, Out any](e *EffectType[S, In, Out], name string, handler func(*S, *Turn[S], Reported[In, Item]) error) *ReportType[In, Item] {
 	if e.def.Reports != "" {
 		e.typ.def.problem("effect %q has two kinds of reports, %q and %q: use one with a struct as its item", e.def.Name, e.def.Reports, name)

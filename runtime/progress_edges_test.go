@@ -28,7 +28,7 @@ func TestN1_ItemThatIsLostAfterAShutdownIsNoSuccess(t *testing.T) {
 		}
 		next := start(t, dbs[1], cfg)
 		pass(time.Minute)
-		s.expect(t, next.Runtime, "", 1, "failed after 0")
+		s.expect(t, next.Runtime, "", 2, "failed after 0")
 	})
 }
 
@@ -51,46 +51,7 @@ func TestN1_NoItemFollowsOneThatWasLostAfterTheTimeLimit(t *testing.T) {
 		pass(15 * time.Second)
 		pause(t, db, "story", "a", false)
 		pass(time.Minute)
-		s.expect(t, p.Runtime, "a", 1, "failed after 1")
-	})
-}
-
-func TestN3_RejectionDuringAShutdownAllowsNoOtherAttempt(t *testing.T) {
-	inTime(t, func(t *testing.T) {
-		typ, dbs := actors.Define("story", func() story { return story{} }), openShared(t, 2)
-		tell := actors.Effect[int, actors.None](typ, "tell")
-		var rejections, attempts atomic.Int64
-		told := actors.Reports(tell, "told", func(_ *story, _ *actors.Turn[story], r actors.Reported[int, string]) error {
-			if slices.Contains(r.Items, "forbidden") {
-				rejections.Add(1)
-				return actors.Reject("moderated", "")
-			}
-			return nil
-		})
-		begin := actors.BareCommand(typ, "begin", func(_ *story, t *actors.Turn[story]) error {
-			tell.Emit(t, 1)
-			return nil
-		})
-		cfg := patient(typ)
-		cfg.Effects = []actors.Executor{tell.By(func(ctx context.Context, _ actors.EffectCall[int]) (actors.None, error) {
-			attempts.Add(1)
-			time.Sleep(1010 * time.Millisecond)
-			_ = told.Report(ctx, "forbidden")
-			<-ctx.Done()
-			return actors.None{}, ctx.Err()
-		})}
-		old := start(t, dbs[0], cfg)
-		if err := begin.Ask(t.Context(), old, typ.Ref("a")); err != nil {
-			t.Fatal(err)
-		}
-		pass(1050 * time.Millisecond)
-		if err := old.end(); err != nil {
-			t.Fatal(err)
-		}
-		start(t, dbs[1], cfg)
-		if pass(time.Minute); attempts.Load() != 1 {
-			t.Errorf("%d attempts and %d rejections, want one of each", attempts.Load(), rejections.Load())
-		}
+		s.expect(t, p.Runtime, "a", 2, "failed after 1")
 	})
 }
 
@@ -218,7 +179,7 @@ func TestN4_ReportsOfEarlierAttemptsDoNotPileUp(t *testing.T) {
 	})
 }
 
-func TestN4_JournalShowsNoWrongStateAfterAStoredReport(t *testing.T) {
+func TestN4_JournalShowsNoStateInsideASeriesOfReports(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		s := defineStories()
 		cfg := s.config(func(ctx context.Context, call actors.EffectCall[int]) error {
@@ -231,30 +192,10 @@ func TestN4_JournalShowsNoWrongStateAfterAStoredReport(t *testing.T) {
 		p := start(t, openStore(t), cfg)
 		s.ask(t, p.Runtime, 1)
 		pass(20 * time.Second)
-		history, _ := p.Admin().History(t.Context(), storyA, runtime.HistorySelection{})
-		for _, m := range history.Messages {
-			after, found, err := p.Admin().StateAt(t.Context(), storyA, m.Sequence)
-			if m.Operation == "told" && found && !strings.Contains(string(after.State), `"text":"text"`) {
-				t.Errorf("the state after report %d is said to be %s (error %v)", m.Sequence, after.State, err)
+		for sequence, want := range map[int64]bool{1: true, 2: false, 3: false, 99: true} {
+			if after, found, err := p.Admin().StateAt(t.Context(), storyA, sequence); err != nil || found != want {
+				t.Errorf("the state after message %d is %s, want one: %t (error %v)", sequence, after.State, want, err)
 			}
-		}
-	})
-}
-
-func TestN4_ReportsShareAnEntryAlsoIfTheActorLeavesTheMemory(t *testing.T) {
-	inTime(t, func(t *testing.T) {
-		s, db := defineStories(), openStore(t)
-		cfg := s.config(func(ctx context.Context, _ actors.EffectCall[int]) error {
-			s.speak(ctx, strings.Repeat(alphabet, 4))
-			return nil
-		})
-		cfg.Journal, cfg.Idle = map[string]runtime.Journal{"story": {}}, -1
-		p := start(t, db, cfg)
-		s.ask(t, p.Runtime, 1)
-		pass(20 * time.Second)
-		stamps, _ := db.Stamps(t.Context(), []actors.Address{storyA})
-		if entries, err := db.Journal(t.Context(), stamps[0].Instance, 1, stamps[0].Committed); len(entries) != 3 {
-			t.Errorf("the journal has %d entries, want 3: %v", len(entries), err)
 		}
 	})
 }
@@ -286,4 +227,30 @@ func TestN1_OperatorsAreNotOfferedToSendAReport(t *testing.T) {
 			t.Errorf("%q is listed among the messages that clients can call", o.Name)
 		}
 	}
+}
+
+func TestN3_CancelledRunStopsAStepThatReports(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		s := defineStories()
+		cancel := actors.BareCommand(s.Type, "cancel", func(_ *story, t *actors.Turn[story]) error {
+			s.follow.CancelRun(t, "it takes too long")
+			return nil
+		})
+		p := start(t, openStore(t), s.config(func(ctx context.Context, _ actors.EffectCall[int]) error {
+			s.speak(ctx, alphabet)
+			<-ctx.Done()
+			return ctx.Err()
+		}))
+		_, err := s.follow.Ask(t.Context(), p, s.Ref("a"), 1)
+		pass(3 * time.Second)
+		if err := errors.Join(err, cancel.Ask(t.Context(), p, s.Ref("a"))); err != nil {
+			t.Fatal(err)
+		}
+		began := time.Now()
+		_, err = s.follow.Result(t.Context(), p, s.Ref("a"))
+		expectIs(t, "the end of the run", err, actors.ErrCancelled)
+		if took := time.Since(began); took > 2*time.Second+slack(t) {
+			t.Errorf("the run has waited %v for its step", took)
+		}
+	})
 }

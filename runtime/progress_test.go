@@ -161,7 +161,7 @@ func TestN1_ReportWaitsOnlyWhenTheBufferIsFull(t *testing.T) {
 		s, db, chunk := defineStories(), openStore(t), strings.Repeat("x", 100<<10)
 		var reported atomic.Int64
 		p := start(t, db, s.config(func(ctx context.Context, _ actors.EffectCall[int]) error {
-			time.Sleep(1050 * time.Millisecond) // between two messages
+			time.Sleep(2050 * time.Millisecond) // between two messages
 			for range 10 {
 				if err := s.told.Report(ctx, chunk); err != nil {
 					return err
@@ -171,7 +171,7 @@ func TestN1_ReportWaitsOnlyWhenTheBufferIsFull(t *testing.T) {
 			return nil
 		}))
 		s.ask(t, p.Runtime, 1)
-		pass(time.Second / 2)
+		pass(1500 * time.Millisecond)
 		pause(t, db, "story", "a", true)
 		pass(10 * time.Second)
 		if n := reported.Load(); n != 6 {
@@ -424,7 +424,7 @@ func TestN4_ReportsDoNotPileUp(t *testing.T) {
 		s.ask(t, p.Runtime, 1)
 		pass(20 * time.Second)
 		s.expect(t, p.Runtime, strings.Repeat(alphabet, 3)+"!!!", 1, "done after 81")
-		if got := storedOperations(t, p.Runtime); !slices.Equal(got, []string{"begin", "told", "done"}) {
+		if got := storedOperations(t, p.Runtime); !slices.Equal(got, []string{"begin", "done"}) {
 			t.Errorf("the stored messages are %q", got)
 		}
 		newest, err := store.ReadSnapshot(t.Context(), db, storyA)
@@ -461,8 +461,8 @@ func TestN4_WorkflowKeepsTheReportsThatItsReplayNeeds(t *testing.T) {
 			t.Errorf("the run returned %q, want %q: %v", got, want, err)
 		}
 		pass(5 * time.Second)
-		if got := storedOperations(t, p.Runtime); !slices.Equal(got, []string{"follow", "told", "told", "$done"}) {
-			t.Errorf("the stored messages are %q, want the report that has continued the run, and the last one", got)
+		if got := storedOperations(t, p.Runtime); !slices.Equal(got, []string{"follow", "told", "$done"}) {
+			t.Errorf("the stored messages are %q, want only the report that has continued the run", got)
 		}
 	})
 }

@@ -9,8 +9,8 @@ type Stream interface {
 	Effect() string
 	// Add buffers an item. It waits while the buffer is full. After an error, the stream takes no more items.
 	Add(ctx context.Context, item any) error
-	// Wait waits until the actor has handled all items. It returns why the stream has stopped, or nil.
-	Wait() error
+	// Wait waits until the actor has handled all items, or has a message in its mailbox. It returns why the stream has stopped, or nil.
+	Wait() (handled bool, err error)
 	// Stopped is closed when the actor wants no more items, or the attempt has lost its effect.
 	Stopped() <-chan struct{}
 }

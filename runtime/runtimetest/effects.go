@@ -174,7 +174,8 @@ func (c *Call[In, Out]) FailOnce(err error) {
 }
 
 // Report reports items for a call as its executor would, in one message, and drains, so that the actor has handled them. The call goes on
-// waiting for its answer. If the actor stops the effect, Report returns the rejection, and the call needs no answer. It lets up to 200 ms pass.
+// waiting for its answer. If the actor stops the effect, Report returns the rejection, and the call needs no answer. It lets up to 200 ms pass,
+// and does not wait for another attempt of a handler that fails.
 func Report[In, Out, Item any](c *Call[In, Out], reports *actors.ReportType[In, Item], items ...Item) error {
 	c.t.Helper()
 	stream := c.attempt.stream
@@ -185,11 +186,30 @@ func Report[In, Out, Item any](c *Call[In, Out], reports *actors.ReportType[In, 
 	for _, item := range items {
 		err = cmp.Or(err, reports.Report(progress.With(c.t.Context(), stream), item))
 	}
-	if err = cmp.Or(stream.Wait(), err); err != nil && c.stagedEffect.take(c.attempt) {
+	if err = cmp.Or(c.awaitReports(), err); err != nil && c.stagedEffect.take(c.attempt) {
 		c.attempt.ended <- outcome{err: err}
 	}
 	c.stagedEffect.rt.Drain(c.t)
 	return err
+}
+
+// awaitReports waits until the actor has handled the call's reports, or waits for a later time. It returns why the actor has stopped the effect.
+func (c *Call[In, Out]) awaitReports() error {
+	c.t.Helper()
+	rt := c.stagedEffect.rt
+	for {
+		if handled, err := c.attempt.stream.Wait(); handled || err != nil {
+			return err
+		}
+		rt.Drain(c.t)
+		found, err := rt.DB.States(c.t.Context(), c.Type, []string{c.ActorID})
+		if err != nil {
+			c.t.Fatalf("read the mailbox of %s/%s: %v", c.Type, c.ActorID, err)
+		}
+		if len(found) == 1 && found[0].Pending > 0 && !found[0].Held {
+			return nil
+		}
+	}
 }
 
 func (c *Call[In, Out]) answer(e outcome) {

@@ -83,8 +83,8 @@ type EffectOutcome struct {
 	// Continues leaves the effect as it is: only Message is enqueued, if the attempt is still the current one.
 	Continues bool
 
-	// Outcome is Missing if the actor was destroyed, or the effect has another owner or attempt now. It is Withdrawn for Again with a
-	// positive Retry, if the effect's run has cancelled or dropped it.
+	// Outcome is Missing if the actor was destroyed, or the effect has another owner or attempt now. It is Withdrawn for Continues, and for Again
+	// with a positive Retry, if the effect's run has cancelled or dropped it.
 	Outcome Outcome
 	Err     error // for Refused
 }

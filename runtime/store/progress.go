@@ -2,7 +2,7 @@ package store
 
 import "context"
 
-// Handled is a message with a report of an effect that its sender does not need any more. It is not the newest one of its actor.
+// Handled is a message with a report of an effect that its sender does not need any more.
 type Handled struct {
 	Instance string
 	ID       string

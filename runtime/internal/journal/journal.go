@@ -5,6 +5,7 @@
 package journal
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"time"
@@ -28,8 +29,9 @@ type Limits struct {
 
 // Entry is what the journal has about one turn.
 type Entry struct {
-	Previous int64     `json:"previous"`     // the revision before; it shows if a build without a journal has committed in between
-	Gap      bool      `json:"gap,omitzero"` // the change was too large, or the state was migrated
+	Previous int64     `json:"previous"`       // the revision before; it shows if a build without a journal has committed in between
+	Gap      bool      `json:"gap,omitzero"`   // the change was too large, or the state was migrated
+	Since    int64     `json:"since,omitzero"` // the first revision of those that the entry includes besides its own, or 0
 	Edits    []Edit    `json:"edits,omitempty"`
 	Started  []Started `json:"started,omitempty"`
 }
@@ -84,6 +86,7 @@ func (r *Recorder) Record(c *store.Commit, previous int64, state json.RawMessage
 	entry, before := Entry{Previous: previous, Gap: r.committed == nil}, r.committed
 	if isReport && r.continuesReports(c) {
 		entry, before, change.Replaces = r.reports.entry, r.reports.before, r.reports.revision
+		entry.Since = cmp.Or(entry.Since, change.Replaces)
 	}
 	entry.Started = slices.Concat(entry.Started, startedBy(c))
 	entry.Started = entry.Started[:min(len(entry.Started), maxStarted)]
@@ -142,7 +145,7 @@ type Past struct {
 }
 
 // Rewind returns the state after the message with a sequence. entries are those from that revision to the newest, the newest first. It
-// reports false if one that it needs is missing, has expired or is a gap.
+// reports false if one that it needs is missing, has expired or is a gap, or if the revision is inside a series of reports.
 func Rewind(newest actors.Snapshot, entries []store.JournalEntry, sequence int64, now time.Time) (Past, bool) {
 	var state any
 	if actors.DecodeDocument("state", newest.State, &state) != nil {
@@ -151,7 +154,7 @@ func Rewind(newest actors.Snapshot, entries []store.JournalEntry, sequence int64
 	past := Past{Revision: newest.Revision}
 	for ; past.Revision > sequence; entries = entries[1:] {
 		entry := entryOf(entries, past.Revision, now)
-		if !entry.undo(&state) {
+		if entry.Since != 0 && entry.Since <= sequence || !entry.undo(&state) {
 			return Past{}, false
 		}
 		past.Revision = entry.Previous

@@ -213,19 +213,25 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	if x.giveBackIfStopped(ctx, e) {
 		return
 	}
-	if x.lacksJob(e) {
+	def, own := x.definition(e)
+	if x.lacksJob(e) || def.Reports != "" && !own {
 		x.freeWorker(e)
 		x.leaveToOtherBuild(e)
 		return
 	}
-	def := x.definition(e)
 	limited, cancel := context.WithTimeout(ctx, cmp.Or(def.Timeout, x.Timeout))
 	defer cancel()
 	attempt := x.Emit.EffectStarted(limited, e)
-	out, err := x.executeWithReports(ctx, attempt.Context, e, def.Reports)
-	done := x.waitBehindSiblings(ctx, e)
-	defer done()
-	x.freeWorker(e) // it is for the call; many ends can be recorded together
+	var out any
+	var err error
+	if def.Reports != "" {
+		out, err = x.executeWithReports(ctx, attempt.Context, e, def.Reports)
+	} else {
+		out, err = x.execute(attempt.Context, e)
+		done := x.waitBehindSiblings(ctx, e)
+		defer done()
+		x.freeWorker(e) // it is for the call; many ends can be recorded together
+	}
 	var result json.RawMessage
 	if err == nil {
 		result, err = actors.EncodeDocument("effect result", out, x.ResultBytes)
@@ -238,24 +244,29 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	x.notifyQueue(e)
 }
 
-// definition returns what this build defines about an effect. That is nothing if it lacks the actor's type.
-func (x *Effects) definition(e *store.Effect) *actors.EffectDefinition {
+// definition returns what this build defines about an effect of its actor's type, or else of another type. own reports which of them it is.
+func (x *Effects) definition(e *store.Effect) (def *actors.EffectDefinition, own bool) {
 	if typ := x.Program.Runnable[e.Type]; typ != nil && typ.Effects()[e.Name] != nil {
-		return typ.Effects()[e.Name]
+		return typ.Effects()[e.Name], true
 	}
-	return &actors.EffectDefinition{}
+	for _, name := range x.Program.TypeNames {
+		if def := x.Program.Types[name].Effects()[e.Name]; def != nil {
+			return def, false
+		}
+	}
+	return &actors.EffectDefinition{}, false
 }
 
-// executeWithReports is execute with a stream to an operation of the actor, unless that is "". running is the context of Run.
+// executeWithReports is execute with a stream to an operation of the actor. It frees the worker before it waits for the last reports, so that a
+// paused actor delays no others. running is the context of Run.
 func (x *Effects) executeWithReports(running, attempt context.Context, e *store.Effect, operation string) (out any, err error) {
-	if operation == "" {
-		return x.execute(attempt, e)
-	}
 	stream, reporting := x.Streams.start(running, attempt, e, operation)
 	if err = stream.begin(attempt); err == nil {
 		out, err = x.execute(reporting, e)
 	}
-	return out, stream.finish(attempt, err)
+	x.freeWorker(e)
+	limit, _ := attempt.Deadline()
+	return out, stream.finish(limit, err)
 }
 
 // execute calls the executor of an effect. A build can claim an effect that it lacks if that shares a queue with one that it has.
@@ -286,6 +297,8 @@ func (x *Effects) outcome(e *store.Effect, result json.RawMessage, err error, st
 		o.Success, o.Result = true, result
 		arguments, err := actors.EffectResult(e.ID, e.Arguments, e.Attempt, result)
 		o.Message = x.outcomeMessage(e, e.Done, arguments, err)
+	case errors.Is(err, errWithdrawn): // the store refuses another attempt, and record then ends the effect
+		o.Again, o.Uncount, o.Retry = true, true, time.Second
 	case later:
 		why = telemetry.FailureOf(err)
 		o.Again, o.Uncount, o.Retry = true, true, wait

@@ -97,10 +97,15 @@ func (x *Effects) lacksJob(e *store.Effect) bool {
 	return !known && strings.HasPrefix(e.Type, actors.JobPrefix)
 }
 
-// leaveToOtherBuild returns a job that this build lacks to its queue. It loses no attempt, and later claims of this process skip its name.
+// leaveToOtherBuild returns an effect to its queue, because this build lacks the job, or the actor type that takes its reports. It loses no attempt.
+// Later claims of this process skip the name of such a job.
 func (x *Effects) leaveToOtherBuild(e *store.Effect) {
 	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: x.Process, Attempt: e.Attempt, Again: true, Uncount: true, Retry: leftJobDelay}
-	err := errors.Join(fmt.Errorf("job %q waits for a process that has it in Config.Jobs", e.Name), x.record(e, o))
+	err := fmt.Errorf("effect %q waits for a process whose type %q takes its reports", e.Name, e.Type)
+	if x.lacksJob(e) {
+		err = fmt.Errorf("job %q waits for a process that has it in Config.Jobs", e.Name)
+	}
+	err = errors.Join(err, x.record(e, o))
 	x.Emit.PartFailed(context.Background(), "queue "+e.Queue, err, 0)
 	x.notifyQueue(e)
 }

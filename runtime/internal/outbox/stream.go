@@ -14,11 +14,19 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// maxBuffered is how many bytes of items make Report wait. It also limits a message, apart from its last item.
-const maxBuffered = 256 << 10
+const (
+	// maxBuffered is how many bytes of items make Report wait. It also limits a message, apart from its last item.
+	maxBuffered = 256 << 10
+	// patience is how long an attempt waits for the turn of its first message before it calls the executor, and at least how long it waits for
+	// those of its last items.
+	patience = 5 * time.Second
+)
 
-// errNotHeld stops an attempt whose reports the store refuses.
-var errNotHeld = errors.New("the actor was destroyed, or another attempt has taken over the effect")
+// Why an attempt is stopped, if the store refuses its reports.
+var (
+	errNotHeld   = errors.New("the actor was destroyed, or another attempt has taken over the effect")
+	errWithdrawn = errors.New("the run that has started the effect was cancelled or has ended")
+)
 
 // stream takes the items that one attempt reports to its actor (N1). One message is on its way at a time, and the next one has all items that
 // were added until the turn of that one was committed. It implements progress.Stream.
@@ -28,21 +36,22 @@ type stream struct {
 	operation string
 
 	cancel  context.CancelCauseFunc // ends the executor's context
-	giveUp  context.CancelFunc      // makes the stream store its messages without waiting for their turns
+	giveUp  context.CancelFunc      // ends the wait for a turn, and with it the stream
 	stopped chan struct{}           // closed when stop is set
 	ended   chan struct{}           // closed when run has returned
 
 	mu      sync.Mutex
 	changed sync.Cond // about all fields below
 	items   []json.RawMessage
-	bytes   int           // of items
-	due     bool          // the actor gets a message even if there are no items
-	sending bool          // a message waits for its turn
-	sentAt  time.Time     // when the last message was due
-	last    store.Handled // the last message that was stored
-	closed  bool          // the executor has returned
-	stop    error         // why no more messages are sent
-	lost    error         // why an item was not taken; those before it are still sent
+	bytes   int       // of items
+	due     bool      // the actor gets a message even if there are no items
+	sending bool      // a message is being stored, or waits for its turn
+	stored  bool      // it waits for its turn
+	sentAt  time.Time // when the last message was due
+	seen    int64     // the newest revision of the actor about which the handler was asked
+	closed  bool      // the executor has returned
+	stop    error     // why no more messages are sent
+	lost    error     // why an item was not taken; those before it are still sent
 }
 
 var _ progress.Stream = (*stream)(nil)
@@ -72,11 +81,11 @@ func (s *stream) Add(ctx context.Context, item any) error {
 	return nil
 }
 
-func (s *stream) Wait() error {
+func (s *stream) Wait() (handled bool, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.waitUntil(context.Background(), func() bool { return s.stop != nil || s.isIdle() })
-	return s.stop
+	s.waitUntil(context.Background(), func() bool { return s.stop != nil || s.stored || s.isIdle() })
+	return s.isIdle(), s.stop
 }
 
 // refusal returns why the stream takes no items, or nil.
@@ -127,34 +136,36 @@ func (s *stream) waitUntil(ctx context.Context, condition func() bool) bool {
 	return true
 }
 
-// begin waits until the actor has accepted the first message. An error means that the executor must not be called.
+// begin waits until the actor has accepted the first message, but not for one that is paused or busy. An error means that the executor must not
+// be called.
 func (s *stream) begin(ctx context.Context) error {
+	waiting, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !s.waitUntil(ctx, s.isIdle) && s.stop == nil {
-		return fmt.Errorf("wait for the actor to accept the attempt: %w", ctx.Err())
-	}
-	return s.stop
+	s.waitUntil(waiting, s.isIdle)
+	return cmp.Or(s.stop, ctx.Err())
 }
 
-// finish sends the items that are left. It waits for their turns until the time limit in ctx has passed. It returns the error with which the
-// attempt ends, given that of the executor.
-func (s *stream) finish(ctx context.Context, err error) error {
+// finish sends the items that are left, and waits for their turns until the attempt's time limit. It returns the error with which the attempt
+// ends, given that of the executor.
+func (s *stream) finish(limit time.Time, err error) error {
 	s.mu.Lock()
 	s.closed = true
 	s.changed.Broadcast()
 	s.mu.Unlock()
-	defer s.giveUp()
-	defer context.AfterFunc(ctx, s.giveUp)()
+	timer := time.AfterFunc(max(time.Until(limit), patience), s.giveUp)
 	<-s.ended
-	s.streams.remove(s)
+	timer.Stop()
+	s.giveUp()
 	s.cancel(nil)
+	s.streams.remove(s)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return cmp.Or(s.stop, s.lost, err)
 }
 
-// run sends messages until the stream is stopped, or is closed and has no items. When ctx ends, it no longer waits for their turns.
+// run sends messages until the stream is stopped, or is closed and has no items.
 func (s *stream) run(ctx context.Context) {
 	defer close(s.ended)
 	s.send(ctx, actors.Reported[json.RawMessage, json.RawMessage]{First: true})
@@ -185,22 +196,26 @@ func (s *stream) next() (items []json.RawMessage, ok bool) {
 	return items, s.stop == nil
 }
 
-// send delivers a message, and ends the attempt unless the actor accepts it.
+// send delivers a message, and ends the attempt unless the actor accepts it before ctx ends.
 func (s *stream) send(ctx context.Context, report actors.Reported[json.RawMessage, json.RawMessage]) {
 	report.EffectID, report.Args = s.effect.ID, s.effect.Arguments
-	stored, err := s.streams.deliver(ctx, s.effect, s.operation, report)
+	m, err := s.streams.enqueue(s.effect, s.operation, report)
+	if err == nil {
+		s.mu.Lock()
+		s.stored, s.seen = true, m.Sequence
+		if report.First || len(report.Items) > 0 { // a run can change the state after the handler, in the same turn
+			s.seen--
+		}
+		s.changed.Broadcast()
+		s.mu.Unlock()
+		err = s.streams.waitForTurn(ctx, m)
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err != nil {
 		s.end(err)
 	}
-	if stored.ID != "" {
-		if s.last.ID != "" {
-			s.streams.noteHandled(s.last)
-		}
-		s.last = stored
-	}
-	s.sending = false
+	s.sending, s.stored = false, false
 	s.changed.Broadcast()
 }
 
@@ -218,7 +233,7 @@ func (s *stream) actorRead(now actors.Progress) {
 	switch {
 	case now.Instance != s.effect.Instance:
 		s.end(errNotHeld)
-	case now.Committed > s.last.Sequence && s.isIdle():
+	case now.Committed > s.seen && s.isIdle():
 		s.due = true
 		s.changed.Broadcast()
 	}

@@ -32,7 +32,7 @@ const (
 // Streams take what the executors of this process report to their actors (actors.Reports). All exported fields must be set before it is
 // used. It is safe for concurrent use.
 //
-// A report is a message that the store takes only from the attempt that holds the effect. The sender deletes it after the next one. The turn's
+// A report is a message that the store takes only from the attempt that holds the effect. The sender deletes it after its turn. The turn's
 // commit does not: an enqueue whose answer was lost is repeated, and must find the message then.
 type Streams struct {
 	Store   store.Store
@@ -53,7 +53,7 @@ type Streams struct {
 }
 
 // start opens the stream of an attempt, and returns the context for its executor, which ends with attempt. When running ends, the stream
-// stores its messages without waiting for their turns. The caller must call finish.
+// no longer waits for the actor. The caller must call finish.
 func (all *Streams) start(running, attempt context.Context, e *store.Effect, operation string) (*stream, context.Context) {
 	s := &stream{
 		streams: all, effect: e, operation: operation, stopped: make(chan struct{}), ended: make(chan struct{}), sending: true, sentAt: time.Now(),
@@ -93,60 +93,69 @@ func (all *Streams) nextSlot(last time.Time) time.Time {
 	return all.epoch.Add((earliest + slot - 1).Truncate(slot))
 }
 
-// deliver stores a report and waits for its turn, or until ctx ends. It returns the message if it was stored, and why the attempt
-// must end.
-func (all *Streams) deliver(ctx context.Context, e *store.Effect, operation string, report any) (stored store.Handled, err error) {
+// sentReport is a stored report, and the call that waits for its turn.
+type sentReport struct {
+	store.Handled
+	caller *callers.Caller
+}
+
+// enqueue stores a report, if the attempt still holds its effect (N2). Unless there is an error, the caller must call waitForTurn.
+func (all *Streams) enqueue(e *store.Effect, operation string, report any) (sentReport, error) {
 	var arguments bytes.Buffer
 	encoder := json.NewEncoder(&arguments)
 	encoder.SetEscapeHTML(false)
 	if err := encoder.Encode(report); err != nil {
-		return stored, actors.Permanent(fmt.Errorf("encode report: %w", err))
+		return sentReport{}, actors.Permanent(fmt.Errorf("encode report: %w", err))
 	}
 	enqueue := &store.Enqueue{Message: store.Message{
 		ID: ids.New(), Type: e.Type, ActorID: e.ActorID, Operation: operation, Arguments: bytes.TrimSpace(arguments.Bytes()),
 		MaxAttempts: all.Attempts, Meta: e.Meta, Priority: e.Priority,
 	}}
-	caller := all.Callers.Add(enqueue.Message.ID) // before the message is stored, so that its result is not missed
-	defer all.Callers.Remove(caller)
-	if err := all.enqueue(e, enqueue); err != nil {
-		return stored, err
-	}
 	m := &enqueue.Message
+	caller := all.Callers.Add(m.ID) // before the message is stored, so that its result is not missed
+	if err := all.write(e, enqueue); err != nil {
+		all.Callers.Remove(caller)
+		return sentReport{}, err
+	}
+	all.Emit.MessageStored(context.Background(), enqueue, nil)
 	all.Callers.Stored(caller, m.ID, e.Instance)
-	return store.Handled{Instance: e.Instance, ID: m.ID, Sequence: m.Sequence}, all.waitForTurn(ctx, caller, m.ID)
+	return sentReport{store.Handled{Instance: e.Instance, ID: m.ID, Sequence: m.Sequence}, caller}, nil
 }
 
-// enqueue stores a message, if the attempt still holds its effect (N2).
-func (all *Streams) enqueue(e *store.Effect, enqueue *store.Enqueue) error {
+// write hands a report to the group commit, and waits for its flush.
+func (all *Streams) write(e *store.Effect, enqueue *store.Enqueue) error {
 	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: all.Process, Attempt: e.Attempt, Continues: true, Message: enqueue}
 	recorded := make(chan error, 1)
 	all.Writer.Submit(&groupcommit.Item{
 		Effect: o, Actor: actors.Address{Type: e.Type, ID: e.ActorID}, Receiver: &pendingOutcome{all.Turns, o, recorded},
 	})
-	if err := <-recorded; err != nil {
+	switch err := <-recorded; {
+	case err != nil:
 		return fmt.Errorf("store report: %w", err)
-	}
-	if o.Outcome != store.Done {
+	case o.Outcome == store.Withdrawn:
+		return errWithdrawn
+	case o.Outcome != store.Done:
 		return errNotHeld
 	}
-	all.Emit.MessageStored(context.Background(), enqueue, nil)
 	return nil
 }
 
-// waitForTurn returns nil when the handler has accepted a message, or when ctx has ended. If the turn runs in this process, its result comes
-// from memory. Otherwise the message is read periodically.
-func (all *Streams) waitForTurn(ctx context.Context, caller *callers.Caller, id string) error {
+// waitForTurn returns nil when the handler has accepted a report. If the turn runs in this process, its result comes from memory. Otherwise the
+// message is read periodically.
+func (all *Streams) waitForTurn(ctx context.Context, report sentReport) error {
+	defer all.Callers.Remove(report.caller)
+	defer all.noteHandled(report.Handled) // the store keeps it unless it is completed
 	for pause := slot / 2; ; pause = min(2*pause, time.Second) {
 		var result callers.Result
 		ended := false
 		select {
 		case <-ctx.Done():
-			return nil
-		case result = <-caller.Done:
+			return errors.New("the actor has not handled a report in time")
+		case result = <-report.caller.Done:
 			_, leftToOtherBuild := errors.AsType[*actors.SetupFailed](result.Err)
 			ended = !leftToOtherBuild
 		case <-time.After(pause):
-			m, _, outcome, err := all.Store.Message(ctx, id)
+			m, _, outcome, err := all.Store.Message(ctx, report.ID)
 			if err == nil && outcome == store.Missing {
 				return errNotHeld
 			}

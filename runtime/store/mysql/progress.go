@@ -12,6 +12,7 @@ import (
 var (
 	chainRead     = declare("Chain")
 	messageRelink = declare("MessageRelink")
+	tailSet       = declare("TailSet")
 )
 
 // forgetActors limits the actors whose reports one transaction deletes. Each takes two round trips, and its turns wait meanwhile.
@@ -48,18 +49,30 @@ func (w *work) forgetReports(instances []string, reports map[string][]store.Hand
 		if i == nil {
 			continue
 		}
-		deleted, relinked, err := mailbox.Unlink(i, reports[id], w.readChain)
+		deleted, err := w.unlink(i, reports[id])
 		if err != nil {
 			return nil, err
-		}
-		for _, m := range relinked {
-			if _, err := w.exec(messageRelink, m.Previous, m.ID); err != nil {
-				return nil, err
-			}
 		}
 		ids = append(ids, deleted...)
 	}
 	return busy, w.deleteHistory(values(ids), nil, nil)
+}
+
+// unlink takes reports out of the chain of a locked instance, and returns those that are to be deleted.
+func (w *work) unlink(i *mailbox.Instance, reports []store.Handled) ([]string, error) {
+	u, err := mailbox.Unlink(i, reports, w.readChain)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range u.Relinked {
+		if _, err := w.exec(messageRelink, m.Previous, m.ID); err != nil {
+			return nil, err
+		}
+	}
+	if u.Tail != i.Tail {
+		_, err = w.exec(tailSet, u.Tail, i.ID)
+	}
+	return u.Deleted, err
 }
 
 // readChain is a mailbox.ChainReader.

@@ -12,6 +12,7 @@ import (
 var (
 	chainRead     = declare("Chain")
 	messageRelink = declare("MessageRelink")
+	tailSet       = declare("TailSet")
 )
 
 // ForgetReports implements store.ReportForgetter.
@@ -35,14 +36,9 @@ func (s *Store) ForgetReports(ctx context.Context, messages []store.Handled) (le
 }
 
 func (w *work) forgetReports(i *mailbox.Instance, reports []store.Handled) error {
-	deleted, relinked, err := mailbox.Unlink(i, reports, w.readChain)
+	deleted, err := w.unlink(i, reports)
 	if err != nil {
 		return err
-	}
-	for _, m := range relinked {
-		if _, err := w.exec(messageRelink, m.Previous, m.ID); err != nil {
-			return err
-		}
 	}
 	for _, id := range deleted {
 		if _, err := w.exec(sweep, id); err != nil {
@@ -50,6 +46,23 @@ func (w *work) forgetReports(i *mailbox.Instance, reports []store.Handled) error
 		}
 	}
 	return nil
+}
+
+// unlink takes reports out of the chain of a locked instance, and returns those that are to be deleted.
+func (w *work) unlink(i *mailbox.Instance, reports []store.Handled) ([]string, error) {
+	u, err := mailbox.Unlink(i, reports, w.readChain)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range u.Relinked {
+		if _, err := w.exec(messageRelink, m.Previous, m.ID); err != nil {
+			return nil, err
+		}
+	}
+	if u.Tail != i.Tail {
+		_, err = w.exec(tailSet, u.Tail, i.ID)
+	}
+	return u.Deleted, err
 }
 
 // readChain is a mailbox.ChainReader.

@@ -69,6 +69,16 @@ var progressTests = []test{
 		w.must(err)
 		want(w, "swept", swept, 5)
 	}},
+	{"N4/the_newest_message_can_be_deleted", func(w *world) {
+		a, effects := w.emit("a", 1)
+		w.claimEffects("p", 1)
+		m := w.reportProgress(effects[0].ID, "p", 1).Message.Message
+		w.done(&w.take("p").Turn)
+		w.forgetReports([]store.Handled{{Instance: m.Instance, ID: m.ID, Sequence: m.Sequence}})
+		want(w, "timeline", w.sequences(a.Fence.Instance), "[1]")
+		w.tell("a")
+		want(w, "timeline after another message", w.sequences(a.Fence.Instance), "[3 1]")
+	}},
 	{"N4/a_report_is_deleted_behind_many_messages", func(w *world) {
 		a, effects := w.emit("a", 1)
 		w.claimEffects("p", 1)

@@ -31,30 +31,41 @@ func ByInstance(messages []store.Handled) map[string][]store.Handled {
 	return groups
 }
 
-// Unlink returns the ids of those reports of a locked instance that are to be deleted, and the messages that get another Previous. The newest
-// message stays, so the instance does not change.
-func Unlink(i *Instance, reports []store.Handled, read ChainReader) (deleted []string, relinked []Link, err error) {
+// Unlinked is what a driver writes to delete reports of an instance.
+type Unlinked struct {
+	Deleted  []string
+	Relinked []Link // messages that get another Previous
+	Tail     string // of the instance afterwards
+}
+
+// Unlink takes those reports of a locked instance out of its chain that are disposable.
+func Unlink(i *Instance, reports []store.Handled, read ChainReader) (Unlinked, error) {
 	unwanted, first := map[string]bool{}, i.Next
 	for _, r := range reports {
 		unwanted[r.ID], first = true, min(first, r.Sequence)
 	}
+	u := Unlinked{Tail: i.Tail}
 	var kept Link // the oldest message so far that stays
 	for from := i.Tail; from != ""; {
 		page, err := read(from, first)
 		if err != nil {
-			return nil, nil, err
+			return u, err
 		}
 		for _, m := range page {
-			if !unwanted[m.ID] || !m.Disposable || m.ID == i.Tail {
+			if !unwanted[m.ID] || !m.Disposable {
 				kept = m
 				continue
 			}
-			deleted, kept.Previous = append(deleted, m.ID), m.Previous
-			relinked = append(slices.DeleteFunc(relinked, func(l Link) bool { return l.ID == kept.ID }), kept)
+			u.Deleted, kept.Previous = append(u.Deleted, m.ID), m.Previous
+			if kept.ID == "" {
+				u.Tail = m.Previous
+			} else {
+				u.Relinked = append(slices.DeleteFunc(u.Relinked, func(l Link) bool { return l.ID == kept.ID }), kept)
+			}
 		}
 		if from = ""; len(page) == ChainPage && page[ChainPage-1].Sequence > first {
 			from = page[ChainPage-1].Previous
 		}
 	}
-	return deleted, relinked, nil
+	return u, nil
 }

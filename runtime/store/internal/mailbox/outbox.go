@@ -160,7 +160,7 @@ func (b *Batch) FinishEffect(o *store.EffectOutcome) error {
 	if !ok || x.Owner != o.Owner || x.Owner != "" && x.Attempt != o.Attempt {
 		return nil
 	}
-	if x.Withdrawn && o.Again && o.Retry > 0 {
+	if x.Withdrawn && (o.Again && o.Retry > 0 || o.Continues) {
 		o.Outcome = store.Withdrawn
 		return nil
 	}

@@ -20,7 +20,7 @@ SELECT d.* FROM unnest('{-1, 0, 1}'::bigint[]) AS p (priority) CROSS JOIN LATERA
 LIMIT @limit::bigint
 
 -- name: Unchanged(id, head_sequence, next_sequence, owner, token, generation, lease_until, head_id, message_id, broadcast_revision, history_id, now, offset, key_instance_id, idempotency_key, effect_id, effect_owner, effect_attempts)
--- Locks instances and compares them with what this process remembers (G6, G7). Then it does so with effects that end (G26).
+-- Locks instances and compares them with what this process remembers (G6, G7). Then it does so with effects that end or report, of which none may be withdrawn (G26, N2).
 -- The counters alone are not enough: after a restore, another process reaches the same ones with other messages.
 -- If one of them, an idempotency key or the clock differs, the later statements of the transaction (save.go) change nothing.
 SELECT c.now, set_config('lockstep.changed', CASE WHEN c.now - @now::bigint BETWEEN -20000 AND 1000000
@@ -38,8 +38,8 @@ SELECT c.now, set_config('lockstep.changed', CASE WHEN c.now - @now::bigint BETW
 		FOR NO KEY UPDATE OF i SKIP LOCKED) l) = cardinality(@id::text[])
 	AND (SELECT count(*) FROM (SELECT unnest(@effect_id::text[]), unnest(@effect_owner::text[]), unnest(@effect_attempts::bigint[]))
 		AS v (id, owner, attempts)
-		CROSS JOIN LATERAL (SELECT o.owner, o.attempts FROM lockstep.lockstep_effects o WHERE o.id = v.id OFFSET 0 FOR UPDATE SKIP LOCKED) e
-		WHERE e.owner = v.owner AND e.attempts = v.attempts) = cardinality(@effect_id::text[])
+		CROSS JOIN LATERAL (SELECT o.owner, o.attempts, o.max_attempts FROM lockstep.lockstep_effects o WHERE o.id = v.id OFFSET 0 FOR UPDATE SKIP LOCKED) e
+		WHERE e.owner = v.owner AND e.attempts = v.attempts AND e.max_attempts > 0) = cardinality(@effect_id::text[])
 	AND NOT EXISTS (SELECT FROM (SELECT unnest(@key_instance_id::text[]), unnest(@idempotency_key::text[])) AS k (instance_id, idempotency_key)
 		JOIN lockstep.lockstep_messages m ON m.instance_id = k.instance_id AND m.idempotency_key = k.idempotency_key)
 	THEN 'no' ELSE 'yes' END, true) = 'yes'

@@ -10,3 +10,7 @@ SELECT id, previous, sequence, disposable FROM chain
 -- name: MessageRelink
 -- Makes a message follow another one, because those between them are deleted (N4).
 UPDATE lockstep_messages SET previous = @previous WHERE id = @id
+
+-- name: TailSet
+-- Names the newest message of an actor, because those after it are deleted (N4).
+UPDATE lockstep_instances SET tail = @tail WHERE id = @id
