@@ -100,6 +100,9 @@ func quoteForm(stored quote, action string) templ.Component {
 	if action != "/search" {
 		options = append(options, views.FormRendersWhileTyping())
 	}
+	if action == "/saving" {
+		options = append(options, views.FormAutosaves())
+	}
 	return within(views.Form(editQuote, action, options...), func(ctx context.Context) templ.Component {
 		total := "?"
 		if q, ok := views.Entered(ctx, "", stored); ok {
@@ -112,7 +115,7 @@ func quoteForm(stored quote, action string) templ.Component {
 		remark, _ := views.Entered(ctx, "remark", stored.Remark)
 		all := []any{views.Combobox("buyer", "Buyer", stored.Buyer, buyers{}), views.FieldError("buyer")}
 		if remark != "" {
-			all = append(all, `<p id="preview">`, templ.EscapeString(remark), `</p>`)
+			all = append(all, `<p id="preview">`, templ.EscapeString(remark), `</p><p id="due">`, views.Time(quoteNoon, views.TimeRelative()), `</p>`)
 		}
 		all = append(all, `<p><label>Quantity <input id="quantity"`, views.Field(ctx, "quantity", stored.Quantity), `></label>`, views.FieldError("quantity"),
 			`</p><p><label>Remark <textarea id="remark"`, views.Field(ctx, "remark", stored.Remark), `></textarea></label></p>`)
@@ -125,6 +128,7 @@ func quoteForm(stored quote, action string) templ.Component {
 }
 
 // quoteSite shows the form in a component at /live, and outside of one at /plain. At /search, only its combobox renders it again.
+// At /saving, it also saves while the user types.
 type quoteSite struct{ *site }
 
 // quoteProbes lists the outcomes of submits in outcomes, and each text that the total has had in totals.
@@ -181,7 +185,7 @@ func newQuoteSite(t *testing.T, bodyAttribute string) quoteSite {
 	r := chi.NewRouter()
 	r.Use(s.middleware, live.Middleware)
 	live.Mount(r)
-	for _, path := range []string{"/live", "/plain", "/search", "/times"} {
+	for _, path := range []string{"/live", "/plain", "/search", "/saving", "/times"} {
 		r.Get(path, live.Page(page))
 		r.Post(path, web.Action(live, editQuote, web.To(theBook), web.Answer{Stay: true, Again: page}))
 	}

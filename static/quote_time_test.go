@@ -30,11 +30,13 @@ func waitTimes(p window, selector, want string) {
 	p.WaitFor(fmt.Sprintf("shownTimes(%q) === %q", selector, want))
 }
 
-func TestRelativeTimesCountThroughUpdatesAndVisits(t *testing.T) {
+func TestRelativeTimesCountThroughAnswersVisitsAndUpdates(t *testing.T) {
 	withQuoteSite(t, func(t *testing.T, s quoteSite, p window) {
 		p.BeforeEveryPage(timeProbes)
 		s.change(func(b *quoteBook) { b.Times = []time.Time{quoteNoon.Add(-3 * time.Minute)} })
 		s.start(p, "/live")
+		pasteOver(p, "#remark", "soon")
+		waitTimes(p, "#due", "now")
 		p.Click("#away")
 		waitTimes(p, "#log", "3 minutes ago")
 

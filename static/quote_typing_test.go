@@ -110,6 +110,25 @@ func TestFormSaysThatItsTotalIsNotCurrent(t *testing.T) {
 	})
 }
 
+func TestFormRendersWhileItSaves(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p window) {
+		s.start(p, "/saving")
+		pasteOver(p, "#quantity", "1 000")
+		wantOutcomes(t, p, "accepted")
+		p.WaitText("#total", "2000")
+		wantJS(t, p, `quantity.value`, "1 000")
+
+		pasteOver(p, buyerField, "4711")
+		p.WaitText(buyerStatus, "Results: 1")
+		p.WaitFor(`document.querySelector("[data-ls-saving=failed]")`)
+		s.wantBuyer("7")
+		p.Click("[role=option]")
+		wantOutcomes(t, p, "accepted")
+		s.wantBuyer("4711")
+		waitBuyer(p, "Buyer 4711|4711|false|")
+	})
+}
+
 func TestFormRendersWhileAWordIsComposed(t *testing.T) {
 	s, p := newQuoteSite(t, ""), inChromium(t)
 	s.start(p, "/live")
