@@ -37,6 +37,7 @@ type Page struct {
 
 	mu      sync.Mutex
 	reports []Report
+	dialogs dialogs
 }
 
 // Visitor opens an empty window with its own cookies. It is closed when the test ends.
@@ -207,6 +208,9 @@ func (p *Page) wait(done func(context.Context) bool, failure func() string) {
 // fatalf fails the test and prints the page and its reports.
 func (p *Page) fatalf(format string, args ...any) {
 	p.t.Helper()
+	if text, isOpen := p.openDialog(); isOpen {
+		p.t.Fatalf("%s\nthe page waits for an answer to the dialog %q: call AnswerDialogs before", fmt.Sprintf(format, args...), text)
+	}
 	var url, html string
 	_ = p.eval("location.href", &url)
 	_ = p.eval("document.documentElement.outerHTML", &html)

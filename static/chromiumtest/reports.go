@@ -51,6 +51,7 @@ func (p *Page) all() []Report {
 
 // listen receives all events of the window in order.
 func (p *Page) listen(event any) {
+	p.followDialogs(event)
 	var r Report
 	switch e := event.(type) {
 	case *runtime.EventConsoleAPICalled:

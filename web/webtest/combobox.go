@@ -30,6 +30,6 @@ func (f *Form) findResult(name, label string) string {
 		}
 		labels = append(labels, visibleText(option))
 	}
-	p.t.Fatalf("webtest: combobox %q of %s does not offer %q: its results are %q", name, f.css, label, labels)
+	p.t.Fatalf("webtest: combobox %q of %s does not offer %q: its results are %q. It gets none unless the handler has an Answer.Again", name, f.css, label, labels)
 	return ""
 }

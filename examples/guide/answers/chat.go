@@ -82,10 +82,28 @@ func (c *Chat) Stop(*actors.Turn[Chat]) error {
 	return nil
 }
 
+// Answered lets the page show that the answer is complete.
+func (c *Chat) Answered(_ *actors.Turn[Chat], done actors.Done[Prompt, actors.None]) error {
+	if done.Args.Number == c.Answering {
+		c.Answering = 0
+	}
+	return nil
+}
+
+// GaveUp is Answered for an answer that has failed.
+func (c *Chat) GaveUp(_ *actors.Turn[Chat], failed actors.Failed[Prompt]) error {
+	if failed.Args.Number == c.Answering {
+		c.Answering, c.Answer = 0, "The model did not answer."
+	}
+	return nil
+}
+
 // Models allows 200 answers at once in all processes together.
 var Models = actors.Queue("models", actors.QueueConfig{Total: actors.Limit{Concurrency: 200}})
 
 func init() {
+	Generate.Done(actors.Command(Chats, "answered", (*Chat).Answered))
+	Generate.Failed(actors.Command(Chats, "gave_up", (*Chat).GaveUp))
 	Generate.UseQueue(Models)
 	Generate.Timeout(10 * time.Minute)
 	Generate.MaxAttempts(3)

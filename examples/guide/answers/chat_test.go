@@ -59,7 +59,9 @@ func TestSecondAttemptReplacesTheAnswerOfTheFirst(t *testing.T) {
 		rt.Advance(t, time.Hour) // a staged call has no time limit
 		check(t, runtimetest.Report(calls.One(t), Wrote, "Since"))
 		calls.One(t).Succeed(actors.None{})
-		expectAnswer(t, rt, chat, "Since")
+		if got := runtimetest.Snapshot(t, rt, chat); got.Answer != "Since" || got.Answering != 0 {
+			t.Errorf("the chat is %+v, want the complete answer of the second attempt", got)
+		}
 	})
 }
 
