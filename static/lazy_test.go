@@ -263,10 +263,11 @@ func TestN6_ContentAndEntriesSurviveParentsVisitsAndANewSession(t *testing.T) {
 			s.load(p, "/form"+query)
 			p.WaitText("#inner-count", "2")
 			p.Eval(notePlaceholders, nil)
+			p.Type("#inner [name=text]", "tea")
 			p.Click("#filter")
 			p.WaitFor(`location.search.includes("filter")`)
 			connected(p)
-			p.Type("#inner [name=text]", "tea")
+			p.Click("#inner [name=text]")
 			p.Eval(`window.token = document.querySelector("[data-ls-lazy]").dataset.lsScope`, nil)
 			s.session.Add(1)
 			if err := s.live.Revoke(t.Context(), actors.Revocation{Principal: "ada"}); err != nil {

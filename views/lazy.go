@@ -56,11 +56,13 @@ type laziness struct {
 }
 
 const (
-	lazyAttribute = ` data-ls-lazy="`
+	lazyAttribute    = ` data-ls-lazy="`
+	placeholderStart = `<lockstep-placeholder role="status">`
+	placeholderEnd   = `</lockstep-placeholder>`
 	// eagerParameter in the query of a page makes it wait for its lazy Objects.
 	eagerParameter = "ls-eager=1"
-	// unreadRevision is the revision of a scope that was not read. It is below that of an actor without stored state, so the client
-	// never replaces content by a placeholder.
+	// unreadRevision is the revision of a scope that was not read. It is below that of an actor without stored state, so an update
+	// of its parent does not replace content by a placeholder.
 	unreadRevision = "-1"
 )
 
@@ -141,6 +143,8 @@ func (l *laziness) complete(ctx context.Context, f frame, content []byte, failur
 	for _, h := range holes[1:] {
 		if h.isValue { // a sentence would be misleading without it
 			e.replace(h.start, h.end, h.filledWith("…"))
+		} else { // the component can fail alone
+			e.replace(h.start, h.end, h.filledWith(placeholderStart+placeholderEnd))
 		}
 	}
 	return e.result(), nil
@@ -148,7 +152,6 @@ func (l *laziness) complete(ctx context.Context, f frame, content []byte, failur
 
 // writePlaceholder writes the element in which the client also shows a failure, and the link for browsers without JavaScript.
 func (l *laziness) writePlaceholder(ctx context.Context, f frame, w io.Writer, failure string) error {
-	const start, end = `<lockstep-placeholder role="status">`, `</lockstep-placeholder>`
 	text := func(english string) string { return templ.EscapeString(f.page.translate(english)) }
 	content, link := l.placeholder, ""
 	if failure != "" || content == nil {
@@ -158,7 +161,7 @@ func (l *laziness) writePlaceholder(ctx context.Context, f frame, w io.Writer, f
 		link = `<noscript><a rel="nofollow" href="` + templ.EscapeString(f.page.eagerAddress()) + `">` + text(textShowPart) + `</a></noscript>`
 	}
 	f.scope = nil
-	return render(f.in(templ.ClearChildren(ctx)), templ.Join(templ.Raw(start), content, templ.Raw(end+link)), w)
+	return render(f.in(templ.ClearChildren(ctx)), templ.Join(templ.Raw(placeholderStart), content, templ.Raw(placeholderEnd+link)), w)
 }
 
 // hole is the empty element of a target whose Object was not read.

@@ -37,18 +37,19 @@ func renderLazily(t *testing.T, address string, content templ.Component, opts ..
 func TestN6_PlaceholderFitsIntoTheElementAroundIt(t *testing.T) {
 	const placeholder = `<lockstep-placeholder role="status">Loading …</lockstep-placeholder>` +
 		`<noscript><a rel="nofollow" href="?q=%22&amp;ls-eager=1">Show this part</a></noscript>`
+	short := strings.NewReplacer(placeholder, "#", `<lockstep-placeholder role="status"></lockstep-placeholder>`, "_")
 	line, value := ChoiceLine.Each("yes", Choice{"yes", "Yes"}), views.Value(Cast)
 	for want, content := range map[string]templ.Component{
 		`<lockstep-part>#</lockstep-part>`: line,
 		`<ul><li>#</li></ul>`:              htmlAround("<ul>", line, "</ul>"),
 		`<tr><td>#</td></tr>`:              htmlAround("<tr>", line, "</tr>"),
-		`<table><tr><th></th><th></th></tr><tbody><tr><td colspan="2">#</td></tr></tbody></table>`:     htmlAround("<table><tr><th></th><th></th></tr>", line, "</table>"),
-		`<p><lockstep-part>#</lockstep-part><template></template><lockstep-part>…</lockstep-part></p>`: htmlAround("<p>", templ.Join(value, line, value), "</p>"),
-		`<p><svg><template></template></svg><lockstep-part>#</lockstep-part></p>`:                      htmlAround("<p><svg>", templ.Join(line, templ.Raw("</svg>"), value), "</p>"),
-		`<p><span>1</span><lockstep-part>#</lockstep-part></p>`:                                        htmlAround("<p>", templ.Join(withContent(views.Object(Polls.Ref("lunch")), value), value), "</p>"),
+		`<table><tr><th></th><th></th></tr><tbody><tr><td colspan="2">#</td></tr></tbody></table>`:                htmlAround("<table><tr><th></th><th></th></tr>", line, "</table>"),
+		`<p><lockstep-part>#</lockstep-part><lockstep-part>_</lockstep-part><lockstep-part>…</lockstep-part></p>`: htmlAround("<p>", templ.Join(value, line, value), "</p>"),
+		`<p><svg><template></template></svg><lockstep-part>#</lockstep-part></p>`:                                 htmlAround("<p><svg>", templ.Join(line, templ.Raw("</svg>"), value), "</p>"),
+		`<p><span>1</span><lockstep-part>#</lockstep-part></p>`:                                                   htmlAround("<p>", templ.Join(withContent(views.Object(Polls.Ref("lunch")), value), value), "</p>"),
 		`<p>static</p>`: templ.Raw("<p>static</p>"),
 	} {
-		if got, err := renderLazily(t, "/polls?q=%22", content); err != nil || strings.ReplaceAll(got, placeholder, "#") != want {
+		if got, err := renderLazily(t, "/polls?q=%22", content); err != nil || short.Replace(got) != want {
 			t.Errorf("got %s, %v\nwant %s", got, err, want)
 		}
 	}

@@ -1,4 +1,5 @@
-// Lazy scopes: the page has a placeholder in their first place, which the answer to their subscribe replaces.
+// Lazy scopes: the page has a placeholder in their first place, and an empty one for each further component. The
+// answer to their subscribe replaces them.
 
 import { isEdited } from "../fields/values.js";
 import { dom } from "../page/dom.js";
@@ -7,10 +8,11 @@ import { inScope } from "./places.js";
 
 export const LAZY = "data-ls-lazy";
 
-/** @typedef {"failed" | "missing" | "denied"} Failure */
+/** @typedef {"failed" | "incomplete" | "missing" | "denied"} Failure "incomplete" is about single components */
 
 const TEXTS = {
 	failed: () => translate("This part could not be loaded."),
+	incomplete: () => translate("This part could not be loaded."),
 	missing: () => translate("This part was not found."),
 	denied: () => translate("You may not see this part."),
 };
@@ -18,16 +20,34 @@ const TEXTS = {
 /** @param {Element} scope */
 export const isLazy = (scope) => dom(scope).hasAttribute(LAZY);
 
-/** @param {Element} scope @returns {HTMLElement | undefined} its placeholder, unless the content has arrived */
-export const placeholderOf = (scope) => (isLazy(scope) ? inScope(scope, "lockstep-placeholder")[0] : undefined);
+/** @param {Element} scope @returns {HTMLElement[]} the placeholders for content that has not arrived */
+const placeholdersOf = (scope) => (isLazy(scope) ? inScope(scope, "lockstep-placeholder") : []);
 
-/** Shows why a scope has no content, if it has none. @param {Element} scope @param {Failure} failure */
+/** @param {Element} scope @returns {HTMLElement | undefined} its first placeholder, unless the content has arrived */
+export const placeholderOf = (scope) => placeholdersOf(scope)[0];
+
+/** Shows why a scope lacks content, if it does. @param {Element} scope @param {Failure} failure */
 export function showFailure(scope, failure) {
-	const placeholder = placeholderOf(scope);
-	const text = placeholder && TEXTS[failure]();
-	// Screen readers would announce each retry.
-	if (placeholder && text && placeholder.textContent !== text) placeholder.replaceChildren(text);
+	for (const [i, placeholder] of placeholdersOf(scope).entries()) {
+		const text = i === 0 || failure === "incomplete" ? TEXTS[failure]() : "";
+		// Screen readers would announce each retry.
+		if (placeholder.textContent !== text) placeholder.textContent = text;
+	}
 }
+
+/** @param {Document} page */
+const userOf = (page) => page.querySelector("script[data-ls-user]")?.getAttribute("data-ls-user");
+/** @param {Element} scope */
+const hasEntries = (scope) => inScope(scope, "[data-ls] :is(input,textarea,select)").some(isEdited);
+
+/**
+ * Reports whether the content of a scope has entries of the user for whom another page was rendered. That is never known
+ * of a guest.
+ * @param {Element} scope
+ * @param {Document} page
+ */
+export const hasEntriesOfUser = (scope, page) =>
+	!!userOf(page) && userOf(page) === userOf(document) && hasEntries(scope);
 
 /**
  * Reports whether the placeholder in a fresh copy of a scope would remove entries of the user for whom the copy was
@@ -36,10 +56,7 @@ export function showFailure(scope, failure) {
  * @param {Element} fresh is in its own page
  */
 export function wouldLoseEntries(scope, fresh) {
-	const userOf = (/** @type {Document} */ page) =>
-		page.querySelector("script[data-ls-user]")?.getAttribute("data-ls-user");
-	if (!placeholderOf(fresh) || userOf(document) !== userOf(dom(fresh).ownerDocument)) return false;
-	return inScope(scope, "[data-ls] :is(input,textarea,select)").some(isEdited);
+	return !!placeholderOf(fresh) && userOf(document) === userOf(dom(fresh).ownerDocument) && hasEntries(scope);
 }
 
 /** @type {WeakMap<Element, () => void>} what to do when an element comes into view */

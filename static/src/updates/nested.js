@@ -4,10 +4,12 @@ import { allWithPortals } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { importRendered } from "../page/hidden.js";
 import { attribute, SCOPE } from "../page/html.js";
+import { isLazy, LAZY } from "./lazy.js";
 import { scopeOf } from "./places.js";
 import { renderingOf } from "./tree.js";
 
 const PLACE = "[data-ls]";
+const OF_SCOPE = ["data-ls-scope", "data-ls-instance", "data-ls-revision", "data-ls-version", "data-ls-status", LAZY];
 
 /**
  * @typedef {object} Rendered what is known about new HTML
@@ -22,14 +24,15 @@ const PLACE = "[data-ls]";
  * in html.nested.
  * @param {DocumentFragment | Element} box has the new HTML
  * @param {Rendered} html
- * @param {WeakMap<Element, {instance: string}>} scopes by element
+ * @param {(scope: Element) => string | undefined} shownInstance returns the instance of a scope in the page, LAZY for a
+ *   lazy one, or undefined if its content must not be kept
  * @param {WeakMap<any, any>} revisions of the places in the page
  */
-export function keepNewer(box, { nested, newest }, scopes, revisions) {
+export function keepNewer(box, { nested, newest }, shownInstance, revisions) {
 	const targets = [...box.querySelectorAll(PLACE)].filter((target) => dom(target).closest(SCOPE));
 	if (!newest.size && targets[0]) {
 		for (const place of document.querySelectorAll(PLACE)) {
-			const key = `${scopes.get(scopeOf(place))?.instance} ${attribute(place, "data-ls")}`;
+			const key = `${shownInstance(scopeOf(place))} ${attribute(place, "data-ls")}`;
 			if (!(revisions.get(newest.get(key)) >= revisions.get(place))) newest.set(key, place);
 		}
 	}
@@ -38,10 +41,25 @@ export function keepNewer(box, { nested, newest }, scopes, revisions) {
 		const scope = /** @type {Element} */ (dom(target).closest(SCOPE));
 		const name = attribute(target, "data-ls");
 		const rendered = BigInt(attribute(scope, "data-ls-revision"));
-		const place = newest.get(`${attribute(scope, "data-ls-instance")} ${name}`);
+		const place = newest.get(`${isLazy(scope) ? LAZY : attribute(scope, "data-ls-instance")} ${name}`);
 		if (revisions.get(place) > rendered) {
-			dom(target).replaceWith(importRendered(renderingOf(place), target.ownerDocument)); // the document of new HTML is inert
+			const copy = importRendered(renderingOf(place), target.ownerDocument); // the document of new HTML is inert
+			copyScopeAttributes(target, copy);
+			dom(target).replaceWith(copy);
 			for (const inner of allWithPortals(place, PLACE)) nested.set(attribute(inner, "data-ls"), revisions.get(inner));
 		} else nested.set(name, rendered);
+	}
+}
+
+/**
+ * Makes the element that replaces a place the same scope as that place, or no scope. The place of a component that is
+ * the whole content of its Object has the token.
+ * @param {Element} place
+ * @param {Element} replacement
+ */
+export function copyScopeAttributes(place, replacement) {
+	for (const name of OF_SCOPE) {
+		if (dom(place).hasAttribute(name)) dom(replacement).setAttribute(name, attribute(place, name));
+		else dom(replacement).removeAttribute(name);
 	}
 }

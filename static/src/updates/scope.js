@@ -7,9 +7,9 @@ import { announce } from "../page/events.js";
 import { SCOPE, attribute, parse } from "../page/html.js";
 import { delayUpdates, dropUpdates, reasonToDelay, untilFree, waitingTargets, waitingUpdates } from "./waiting.js";
 import { morph, same } from "./morph.js";
-import { isLazy, LAZY, placeholderOf, showFailure, waitsForView, wouldLoseEntries } from "./lazy.js";
+import { hasEntriesOfUser, isLazy, LAZY, placeholderOf, showFailure, waitsForView, wouldLoseEntries } from "./lazy.js";
 import { patchList } from "./list.js";
-import { keepNewer } from "./nested.js";
+import { copyScopeAttributes, keepNewer } from "./nested.js";
 import { inScope, scopeOf } from "./places.js";
 import { expand } from "../connection/difference.js";
 import { findScope } from "../connection/renewal.js";
@@ -23,7 +23,6 @@ const PLACE = "[data-ls]"; // an element that shows a target
 const SCOPE_OR_PLACE = `${SCOPE},${PLACE}`;
 const STATUS = "data-ls-status";
 const MANY = 500; // changes of the page after which one search of the whole page is faster than one for each change
-const OF_SCOPE = ["data-ls-scope", "data-ls-instance", "data-ls-revision", "data-ls-version", STATUS];
 
 /** @import { Answer, Difference, Refusal, Subscriber, Update } from "../connection/subscriber.js" */
 /** @import { Failure } from "./lazy.js" */
@@ -47,13 +46,11 @@ const instanceOf = (element) => attribute(element, "data-ls-instance");
 /** @param {Element} element @returns {bigint} the revision that a scope was rendered from */
 const renderedFrom = (element) => BigInt(attribute(element, "data-ls-revision"));
 
-/**
- * Has the instance by which the places of a scope are found in new HTML. That of a lazy scope names none.
- * @type {any}
- */
-const instances = {
-	get: (/** @type {Element} */ scope) => (scope && isLazy(scope) ? { instance: "" } : scopes.get(scope)),
-};
+/** Returns the instance by which new HTML finds the places of a scope in the page. @param {Element} scope */
+function shownInstance(scope) {
+	if (!scope || !isLazy(scope)) return scopes.get(scope)?.instance;
+	return /gone|denied/.test(attribute(scope, STATUS)) ? undefined : LAZY;
+}
 
 /** @param {any} node @returns {Scope | undefined} the scope that it belongs to, created on first access */
 function ownerOf(node) {
@@ -234,7 +231,7 @@ export class Scope {
 		} else if (dom(changed).matches(PLACE) && !revisions.has(changed)) {
 			revisions.set(changed, 0n); // another script inserted HTML of any age
 			this.resync();
-		}
+		} else this.#fail(this.#failure); // a parent's HTML can have brought a new placeholder
 	}
 
 	/** Reports whether the scope is lazy and must come into view first. */
@@ -388,7 +385,7 @@ export class Scope {
 		}
 		for (const fragment of f) this.#put({ i, ...fragment }, true);
 		this.#status = ""; // it may have been "gone"
-		this.#fail(missing ? "missing" : behind ? "failed" : undefined);
+		this.#fail(missing ? "missing" : behind ? "incomplete" : undefined);
 		if (missing) this.#show("gone");
 		this.report({ behind });
 		this.version = waitingTargets(this).length || this.#behind.size ? "" : v;
@@ -466,8 +463,7 @@ export class Scope {
 		const html = { k, revision, nested: new Map(), newest: new Map() };
 		const fresh = h && this.#parse(h, dom(place).parentElement, html);
 		if (h) {
-			const ofScope = place !== this.element ? [] : isLazy(place) ? [...OF_SCOPE, LAZY] : OF_SCOPE;
-			for (const name of ofScope) dom(fresh).setAttribute(name, attribute(place, name));
+			if (place === this.element) copyScopeAttributes(place, fresh);
 			if (same(place, fresh)) return this.#setRevisions([place], html);
 		}
 		const detail = { target: k, revision: r };
@@ -501,7 +497,7 @@ export class Scope {
 		const box = parse(text, parent);
 		// The parser has moved content out of the root, as it does with a div in a p.
 		if (box.children[1]) this.#behind.add(html.k);
-		keepNewer(box, html, instances, revisions);
+		keepNewer(box, html, shownInstance, revisions);
 		return box.firstElementChild;
 	}
 
@@ -530,12 +526,16 @@ export class Scope {
 }
 
 /**
- * Replaces each place of a fetched page with a copy of what this page shows, if that is newer.
+ * Replaces each place of a fetched page with a copy of what this page shows, if that is newer. A placeholder does not say
+ * for whom it was rendered, or whether its row still exists. So a lazy scope keeps its content only to keep entries.
  * @param {Element} fetched the html element of the fetched page
+ * @param {boolean} keepsEntries the fetched page will be morphed into this one
  * @returns {Map<string, bigint>} the revision that each target has there afterwards
  */
-export function keepNewerPlaces(fetched) {
+export function keepNewerPlaces(fetched, keepsEntries) {
 	const html = { k: "", revision: 0n, nested: new Map(), newest: new Map() };
-	keepNewer(fetched, html, instances, revisions);
+	const mayStay = (/** @type {Element} */ scope) =>
+		!isLazy(scope) || (keepsEntries && hasEntriesOfUser(scope, fetched.ownerDocument));
+	keepNewer(fetched, html, (scope) => (scope && mayStay(scope) ? shownInstance(scope) : undefined), revisions);
 	return html.nested;
 }

@@ -10,10 +10,11 @@ const PLACE = "[data-ls]";
 /**
  * Replaces the places of a fetched page that are older than those of this page.
  * @param {Document} page
+ * @param {boolean} keepsEntries it will be morphed into this page
  */
-export function keepNewerHTML(page) {
+export function keepNewerHTML(page, keepsEntries) {
 	const fetched = new Set(page.querySelectorAll(PLACE));
-	const revisions = keepNewerPlaces(page.documentElement);
+	const revisions = keepNewerPlaces(page.documentElement, keepsEntries);
 	for (const place of page.querySelectorAll(PLACE)) {
 		if (fetched.has(place)) continue;
 		dropUserState(place);

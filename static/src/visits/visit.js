@@ -243,7 +243,7 @@ function arrive(visit, { url, response, page, change }, oldRoot) {
 	const isAsked = !isBackground(visit);
 	const isOtherView = cause === "link" || cause === "history";
 	const waitingFlash = takeWaitingFlash(page);
-	keepNewerHTML(page);
+	keepNewerHTML(page, change !== "swap");
 	if (change === "swap") saveDrafts(oldRoot, shownAddress());
 	else if (isOtherView && !visit.keepsFilters) resetFilters(oldRoot, page);
 	if (isAsked) clearFlash();
