@@ -43,6 +43,9 @@ type Hub struct {
 	waiting atomic.Int64  // pages that wait for answers
 	renders chan struct{} // limits the pages for whose viewers components are rendered
 
+	lazyRenders chan struct{} // limits the lazy scopes that are rendered; slow ones must not use up the other limits
+	pollReads   pollReads
+
 	closing   atomic.Int64 // connections that are refused and wait for the client's answer
 	warnProxy sync.Once
 	fallback  fallback
@@ -57,6 +60,7 @@ type Hub struct {
 
 func newHub(c Config, o origin.Set) *Hub {
 	h := &Hub{cfg: c, origins: o, access: newAccess(c), answers: make(chan struct{}, c.Resyncs), checks: make(chan struct{}, c.Resyncs), renders: make(chan struct{}, 2*c.Resyncs)}
+	h.lazyRenders = make(chan struct{}, cap(h.renders))
 	h.started = time.Now()
 	h.ctx, h.stop = context.WithCancel(context.Background())
 	h.topics = topic.New(h.ctx, topic.Config{

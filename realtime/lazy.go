@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/realtime/internal/topic"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
@@ -24,17 +23,25 @@ func (p *page) answerLazily(r *request) {
 		p.lazyReads = make(chan struct{}, maxLazyReads)
 	}
 	read := p.readerFor(r)
+	hasSlot := false
+	select {
+	case p.lazyReads <- struct{}{}: // in the order of the scopes, so that each poll waits for the same reads
+		hasSlot = true
+	default:
+	}
 	go p.answerAfter(r, func(ctx context.Context) error {
-		select {
-		case p.lazyReads <- struct{}{}:
-			defer func() { <-p.lazyReads }()
-		case <-ctx.Done():
-			return ctx.Err()
+		if !hasSlot {
+			select {
+			case p.lazyReads <- struct{}{}:
+			case <-ctx.Done():
+				return ctx.Err()
+			}
 		}
+		defer func() { <-p.lazyReads }()
 		if err := read(ctx); err != nil {
 			return err
 		}
-		r.renderShared(ctx)
+		p.renderShared(ctx, r)
 		return nil
 	})()
 }
@@ -44,7 +51,7 @@ func (p *page) readerFor(r *request) func(context.Context) error {
 	v := r.scope.actor
 	switch {
 	case p.polls():
-		return func(ctx context.Context) error { return p.awaitResult(ctx, r) }
+		return func(ctx context.Context) error { return p.awaitPollRead(ctx, r) }
 	case p.needsQueryRead(r):
 		return func(ctx context.Context) error { return p.readQuery(ctx, r) }
 	case v.View() == nil && !v.Topic.IsQuery():
@@ -54,10 +61,16 @@ func (p *page) readerFor(r *request) func(context.Context) error {
 }
 
 // renderShared renders the components that viewers share, so that the answer finds their HTML or their error in the view.
-func (r *request) renderShared(ctx context.Context) {
+func (p *page) renderShared(ctx context.Context, r *request) {
 	v := r.scope.actor
 	r.view = v.Topic.Latest()
 	if r.view == nil || v.Topic.IsQuery() && r.view.Snapshot.Rows == nil || r.Version == v.PlainVersion(r.view, r.scope.places) {
+		return
+	}
+	select {
+	case p.hub.lazyRenders <- struct{}{}:
+		defer func() { <-p.hub.lazyRenders }()
+	case <-ctx.Done():
 		return
 	}
 	for _, place := range r.scope.places {
@@ -68,8 +81,8 @@ func (r *request) renderShared(ctx context.Context) {
 }
 
 // A slow read can outlast many polls. If each of them asked for a read of its own, a page with frequent updates would never get the result.
-// So a poll takes the last result of a lazy live query, unless the scope shows a newer one from another process. To that end, the version
-// that a poll returns for such a scope ends with revisionMark and the revision.
+// So the later polls of a lazy scope take the last result, unless the scope shows a newer one from another process. To that end, the
+// version that a poll returns for such a scope ends with revisionMark and the revision.
 const revisionMark = "@"
 
 // versionForPoll returns the version with which the next poll subscribes a scope.
@@ -82,39 +95,17 @@ func (s *scope) versionForPoll(version string) string {
 
 // splitVersion is the reverse of versionForPoll. A version without a revision can be of any age.
 func (r *request) splitVersion() {
-	version, revision, found := strings.Cut(r.Version, revisionMark)
-	r.Version, r.hasRevision = version, found || version == ""
-	r.revision, _ = strconv.ParseInt(revision, 10, 64) // a client that sends anything else gets the last result
+	version, revision, _ := strings.Cut(r.Version, revisionMark)
+	r.Version = version
+	r.revision, _ = strconv.ParseInt(revision, 10, 64) // anything else counts as no revision
 }
 
-// mayShow reports whether a result is at least as new as what the scope shows.
-func (r *request) mayShow(snap actors.Snapshot) bool {
-	return r.hasRevision && snap.Revision >= r.revision
-}
-
-// lacksResult reports whether a poll cannot answer the scope of a live query with the last result.
-func (r *request) lacksResult() bool {
-	v := r.scope.actor
-	if !v.Topic.IsQuery() || v.View() != nil {
+// lacksResult reports whether a poll cannot answer the scope of a lazy live query with the last result.
+func (p *page) lacksResult(r *request) bool {
+	if !p.needsQueryRead(r) {
 		return false
 	}
-	last := v.Topic.Latest()
-	return last == nil || !r.mayShow(last.Snapshot) && r.Version != v.PlainVersion(last, r.scope.places)
-}
-
-// awaitResult reads a live query. It returns early if the read of an earlier poll brings a result.
-func (p *page) awaitResult(ctx context.Context, r *request) error {
-	waiting, arrived := context.WithCancel(ctx)
-	defer arrived()
-	defer p.hub.cfg.Queries.FollowQuery(r.token.Actor, func(snap actors.Snapshot) {
-		if r.mayShow(snap) {
-			arrived()
-		}
-	})()
-	if err := p.readQuery(waiting, r); waiting.Err() == nil {
-		return err
-	}
-	return ctx.Err()
+	return r.scope.actor.Topic.Latest() == nil || !p.hub.pollReads.hasSucceeded(r.readKey())
 }
 
 // awaitedBy returns the actors for which a sync waits. It names the lazy scopes that take part in a submit. The caller has the page's turn.

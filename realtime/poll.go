@@ -182,14 +182,14 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 }
 
 // versions returns the version that each scope of the page shows, once the outbox was written. A scope for which something is still to
-// come has none.
+// come has "", because the page may no longer show the version with which it has subscribed. A scope without an answer is left out.
 func (p *page) versions() map[string]string {
 	p.turn.Lock()
 	defer p.turn.Unlock()
 	versions := map[string]string{}
 	for _, s := range p.scopes {
-		if version := s.actor.Version(s.places); s.answered && version != "" {
-			versions[s.name] = s.versionForPoll(version)
+		if s.answered {
+			versions[s.name] = s.versionForPoll(s.actor.Version(s.places))
 		}
 	}
 	return versions

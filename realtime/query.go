@@ -18,6 +18,9 @@ func (p *page) needsQueryRead(r *request) bool {
 	if !v.Topic.IsQuery() || v.View() != nil {
 		return false
 	}
+	if last := v.Topic.Latest(); last != nil && r.revision > 0 && last.Snapshot.Revision >= r.revision {
+		return false // a lazy scope continues from an earlier poll
+	}
 	if q, ok := p.hub.cfg.Queries.(interface{ QueryMayLackWrite(actors.Address) bool }); ok && q.QueryMayLackWrite(v.Topic.Actor) {
 		return true // this process has written since the last result (S2)
 	}

@@ -1,6 +1,7 @@
 package realtime
 
 import (
+	"strings"
 	"sync"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 const (
 	maxPollName    = 64
 	maxRecordBytes = 64 << 20
+	maxViewerBytes = maxRecordBytes / 4 // visitors without a session count as one viewer
 	// A page that gives a waiting poll up refers to the one before again.
 	keepRecordsFor = maxPollWait + pollBodyTime + maxPause*time.Millisecond
 )
@@ -34,9 +36,10 @@ type pollRecord struct {
 
 // pollRecords remembers the last two polls of each page, because the answer to the last one may not arrive. The zero value is empty.
 type pollRecords struct {
-	mu   sync.Mutex
-	all  map[pollKey]*pollRecord
-	size int
+	mu    sync.Mutex
+	all   map[pollKey]*pollRecord
+	size  int
+	sizes map[string]int // by viewer; their sum is size
 }
 
 // find returns the records of a poll's scopes, or nil.
@@ -57,13 +60,14 @@ func (rs *pollRecords) add(key pollKey, r *pollRecord) {
 		rs.remove(pollKey{key.viewer, before.after})
 	}
 	rs.remove(key)
-	if rs.size+r.size > maxRecordBytes {
+	if rs.size+r.size > maxRecordBytes || rs.sizes[key.viewer]+r.size > maxViewerBytes {
 		return
 	}
 	if rs.all == nil {
-		rs.all = map[pollKey]*pollRecord{}
+		rs.all, rs.sizes = map[pollKey]*pollRecord{}, map[string]int{}
 	}
 	rs.all[key], rs.size = r, rs.size+r.size
+	rs.sizes[key.viewer] += r.size
 	r.expiry = time.AfterFunc(keepRecordsFor, func() {
 		rs.mu.Lock()
 		defer rs.mu.Unlock()
@@ -77,6 +81,9 @@ func (rs *pollRecords) remove(key pollKey) {
 		r.expiry.Stop()
 		delete(rs.all, key)
 		rs.size -= r.size
+		if rs.sizes[key.viewer] -= r.size; rs.sizes[key.viewer] == 0 {
+			delete(rs.sizes, key.viewer)
+		}
 	}
 }
 
@@ -104,7 +111,8 @@ func (p *page) remember(body pollRequest, versions map[string]string) {
 	const overhead = 600 // of a pollRecord with its key, map and timer
 	r := &pollRecord{scopes: map[scopeKey]*topic.Record{}, after: body.After, size: overhead}
 	for _, s := range p.scopes {
-		if record := s.actor.Record(s.places, versions[s.name], s.behind); record != nil && s.answered && !s.missing {
+		version, _, _ := strings.Cut(versions[s.name], revisionMark)
+		if record := s.actor.Record(s.places, version, s.behind); record != nil && s.answered && !s.missing {
 			r.scopes[scopeKey{s.name, s.number}] = record
 			r.size += record.Size()
 		}

@@ -105,9 +105,8 @@ type request struct {
 	rights inquiry
 
 	// Of a lazy scope.
-	view        *topic.View // from which its components were rendered; may be nil
-	revision    int64       // that it shows, if hasRevision is set
-	hasRevision bool
+	view     *topic.View // from which its components were rendered; may be nil
+	revision int64       // that an earlier poll has shown, or 0
 }
 
 // subscribe answers each scope of a subscribe exactly once. admitted is the result of waitToAnswer.
@@ -139,7 +138,7 @@ func (p *page) subscribe(cmd wire.Command, admitted bool) {
 		case reason != "":
 			p.notes.refused(s.Scope, r.token.Actor, reason)
 			p.refuse(cmd.Number, s.Scope, reason, 0)
-		case r.scope.isLazy && (!p.polls() || r.lacksResult()):
+		case r.scope.isLazy && (!p.polls() || p.lacksResult(r)):
 			p.answerLazily(r)
 		case !r.scope.isLazy && p.needsQueryRead(r):
 			p.answerAfterRead(r)
@@ -169,6 +168,9 @@ func (p *page) subscribe(cmd wire.Command, admitted bool) {
 // answerOrRefuse answers a scope after the read of its snapshot, which may have failed.
 func (p *page) answerOrRefuse(r *request, readErr error) {
 	p.notes.forgetRefusal(r.Scope)
+	if r.scope.isLazy && p.polls() {
+		p.hub.pollReads.forget(r.readKey())
+	}
 	reason := wire.Failed
 	if p.answerBytes >= p.hub.cfg.MaxPending { // the answers wait in memory until the last one is ready
 		reason = wire.Later

@@ -95,7 +95,7 @@ func (h *HTML) listChangeFrom(base *content, client Client, isFramed bool, budge
 			c.list.Gone, c.list.Changes = lists.Diff(base.list, h.list, h.fragment.List)
 		}
 		if v.keepsItems {
-			after = before.After(c.list, func(t *lists.Text) bool { return h.target.isShared() || admit(budget, t, len(t.HTML)) })
+			after = before.After(c.list, func(t *lists.Text) bool { return admit(budget, t, len(t.HTML)) })
 		}
 		payload := before.Encode(c.list)
 		// A change of a few items is worth more bytes than the whole list has if the next change can refer to these items.

@@ -102,6 +102,11 @@ class Poll {
 		if (!answer) return this.#end(1006, "");
 		this.#after = name;
 		this.#once.clear();
+		// The versions come first, because a frame can make the page start its next request.
+		for (const [s, version] of Object.entries(answer.versions ?? {})) {
+			const asked = this.#asked.get(s);
+			if (asked) asked.subscribe.v = version;
+		}
 		for (const frame of answer.frames ?? []) {
 			const asked = this.#asked.get(frame.s);
 			if (frame.t === "no") this.#asked.delete(frame.s); // the page asks again if it wants to
@@ -109,10 +114,6 @@ class Poll {
 			this.onmessage?.({ data: JSON.stringify(frame) });
 		}
 		if (this.#request !== request) return; // a frame made the page subscribe or close the connection
-		for (const [s, version] of Object.entries(answer.versions ?? {})) {
-			const asked = this.#asked.get(s);
-			if (asked) asked.subscribe.v = version;
-		}
 		if (answer.close) this.#end(answer.close.code, answer.close.reason);
 		else if (until < Date.now()) this.#end(1012, "1"); // a WebSocket is next
 		else this.#ask(isShared ? SHORT : WAIT, answer.pause);
