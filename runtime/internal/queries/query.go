@@ -82,15 +82,22 @@ const longWait = time.Second
 
 // takeSlot waits until the query may be read. Reads get their slots in the order of their calls. The first long wait is logged.
 func (q *Query) takeSlot(log *slog.Logger) (release func()) {
-	if q.source == nil && !q.waitLogged.Load() {
-		defer time.AfterFunc(longWait, func() { q.logWait(log) }).Stop()
-	}
+	defer q.watchWait(log)()
 	q.querySlots <- struct{}{}
 	q.groupSlots <- struct{}{}
 	return func() {
 		<-q.groupSlots
 		<-q.querySlots
 	}
+}
+
+// watchWait logs a wait for a slot unless stop is called within longWait.
+func (q *Query) watchWait(log *slog.Logger) (stop func()) {
+	if q.source != nil || q.waitLogged.Load() {
+		return func() {}
+	}
+	timer := time.AfterFunc(longWait, func() { q.logWait(log) })
+	return func() { timer.Stop() }
 }
 
 func (q *Query) logWait(log *slog.Logger) {

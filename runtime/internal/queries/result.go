@@ -89,12 +89,9 @@ func (r *result) run() {
 		case readForCallers:
 			r.read()
 		case readForFollowers:
-			select {
-			case r.query.backgroundSlots <- struct{}{}:
+			if r.takeBackgroundSlot() {
 				r.read()
 				<-r.query.backgroundSlots
-			case <-r.wake: // a caller does not wait behind the other results
-			case <-closed:
 			}
 		case wait:
 			select {
@@ -104,6 +101,18 @@ func (r *result) run() {
 			}
 		}
 	}
+}
+
+// takeBackgroundSlot waits until the result may be read for its followers. It returns false if the result must plan again.
+func (r *result) takeBackgroundSlot() bool {
+	defer r.query.watchWait(r.engine.cfg.Logger)()
+	select {
+	case r.query.backgroundSlots <- struct{}{}:
+		return true
+	case <-r.wake: // a caller does not wait behind the other results
+	case <-r.engine.ctx.Done():
+	}
+	return false
 }
 
 // plan returns the next step, and until when to wait. If the step is end, the result was removed from the engine.
