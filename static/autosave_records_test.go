@@ -13,20 +13,15 @@ import (
 )
 
 // tripRows shows a row with an id for each trip, and in it a form that saves itself.
-func tripRows(hasKeys bool) func(tripPlan) templ.Component {
-	return func(plan tripPlan) templ.Component {
-		var all []any
-		for _, trip := range plan.Trips {
-			options := []views.FormOption{views.FormAutosaves()}
-			if hasKeys {
-				options = append(options, views.FormKey(trip.ID))
-			}
-			all = append(all, `<div id="row-`+trip.ID+`">`, within(views.Form(saveTrip, "/save", options...), func(ctx context.Context) templ.Component {
-				return parts(`<input type="hidden" name="id" value="`+trip.ID+`"><input type="text"`, views.Field(ctx, "text", trip.Text), `>`)
-			}), `</div>`)
-		}
-		return parts(all...)
+func tripRows(plan tripPlan) templ.Component {
+	var all []any
+	for _, trip := range plan.Trips {
+		form := views.Form(saveTrip, "/save", views.FormAutosaves(), views.FormKey(trip.ID))
+		all = append(all, `<div id="row-`+trip.ID+`">`, within(form, func(ctx context.Context) templ.Component {
+			return parts(`<input type="hidden" name="id" value="`+trip.ID+`"><input type="text"`, views.Field(ctx, "text", trip.Text), `>`)
+		}), `</div>`)
 	}
+	return parts(all...)
 }
 
 // firstTrip shows a form for the first trip, which posts to /save or /edit.
@@ -51,8 +46,8 @@ func stopRows(ctx context.Context, trip trip) (all []any) {
 
 func insertTrip(plan *tripPlan) { plan.Trips = slices.Insert(plan.Trips, 0, trip{ID: "n", Text: "N"}) }
 
-func TestAutosaveStoresAnEntryInItsOwnRow(t *testing.T) {
-	s, p := openTrips(t, tripRows(false))
+func TestAutosaveKeepsAnEntryAndItsStatusInTheirRow(t *testing.T) {
+	s, p := openTrips(t, tripRows)
 	p.Eval(`holdTimers()`, nil)
 	insert(p, "#row-b [type=text]", "1")
 	s.change(p, insertTrip)
@@ -61,15 +56,6 @@ func TestAutosaveStoresAnEntryInItsOwnRow(t *testing.T) {
 	if got := s.plan().Commits; got[1] != "b=B1" {
 		t.Errorf("the commits are %q, want b=B1", got)
 	}
-}
-
-func TestSavingStatusStaysInItsRow(t *testing.T) {
-	s, p := openTrips(t, tripRows(true))
-	p.Eval(`holdTimers()`, nil)
-	insert(p, "#row-b [type=text]", "1")
-	s.change(p, insertTrip)
-	p.Eval(`document.activeElement.blur()`, nil)
-	wantOutcomes(t, p, "accepted")
 	wantJS(t, p, `[...document.forms].map(form => form.querySelector("`+savingStatus+`")?.textContent ?? "missing")`, ",,Saved,")
 }
 
@@ -81,6 +67,28 @@ func TestAutosaveTakesAnEntryInARowThatItHasAdded(t *testing.T) {
 	wantOutcomes(t, p, "accepted")
 	if got := fmt.Sprint(s.plan().Trips[0].Stops); got != "[{1 x 1} {2 y 2} {3 z }]" {
 		t.Errorf("the stops are %s, and the form says %q", got, p.String(`document.querySelector("`+savingStatus+`").textContent`))
+	}
+}
+
+func TestAutosaveTakesWhatIsTypedWhileANewRowGetsItsID(t *testing.T) {
+	for _, action := range []string{"/edit", "/save"} {
+		s, p := openTrips(t, firstTrip(action, stopRows, views.FormAutosaves()))
+		arrived, gate := make(chan struct{}, 9), make(chan struct{})
+		s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			if r.Method == http.MethodPost && r.PostFormValue("ls:render") == "" {
+				arrived <- struct{}{}
+				<-gate
+			}
+			next.ServeHTTP(w, r)
+		})
+		p.Click("#add")
+		<-arrived
+		insert(p, `[name="stops.2.item"]`, "z")
+		close(gate)
+		p.WaitFor(`commits.textContent === "2" || document.querySelector("[data-ls-saving=failed]")`)
+		if got := fmt.Sprint(s.plan().Trips[0].Stops); got != "[{1 x 1} {2 y 2} {3 z }]" && got != "[{1 x } {2 y } {3 z }]" {
+			t.Errorf("%s: the stops are %s", action, got)
+		}
 	}
 }
 
@@ -172,6 +180,43 @@ func TestSavedTextDoesNotPassToTheNextRecord(t *testing.T) {
 	wantOutcomes(t, p, "accepted")
 	s.change(p, insertTrip)
 	wantJS(t, p, `[text.form.elements.id.value, text.value]`, "n,N")
+}
+
+func TestEntryThatIsNotSavedIsQuotedIfTheFormShowsAnotherRecord(t *testing.T) {
+	for _, options := range [][]views.FormOption{{views.FormAutosaves()}, {views.FormAutosaves(), views.FormRendersWhileTyping()}} {
+		s, p := openTrips(t, firstTrip("/save", func(context.Context, trip) []any { return nil }, options...))
+		insert(p, "#text", "!")
+		wantOutcomes(t, p, "refused")
+		s.change(p, insertTrip)
+		p.WaitText("[data-ls-flash]", "The form shows another record now. Your last entries may not have been saved. “A!”")
+		wantJS(t, p, `[text.value, document.querySelector("`+savingStatus+`").textContent, `+asksBeforeLeaving+`]`, "N,,false")
+		insert(p, "#text", "1")
+		wantOutcomes(t, p, "accepted")
+		if got := fmt.Sprint(s.plan().Commits); got != "[other n=N1]" && got != "[other n=1N]" {
+			t.Errorf("the commits are %s", got)
+		}
+	}
+}
+
+func TestAutosaveTakesAnEmptyComboboxOnlyWhenItIsLeft(t *testing.T) {
+	s, p := openTrips(t, firstTrip("/edit", func(_ context.Context, trip trip) []any {
+		return []any{views.Combobox("buyer", "Buyer", trip.Buyer, buyers{})}
+	}, views.FormAutosaves()))
+	retype(p, buyerField, "\b")
+	p.WaitText(savingStatus, "Not saved: Buyer: Choose an entry, or leave the field to save it empty.")
+	p.Keys("\x1b")
+	wantOutcomes(t, p, "accepted")
+	wantJS(t, p, `document.activeElement.value`, "Buyer 7")
+	retype(p, buyerField, "\b")
+	p.WaitFor(`document.querySelector("[data-ls-saving=failed]")`)
+	if got := s.plan().Trips[0].Buyer; got != "7" {
+		t.Errorf("during the search, the stored buyer is %q, want 7", got)
+	}
+	p.Click("#text")
+	wantOutcomes(t, p, "accepted")
+	if got := s.plan().Trips[0].Buyer; got != "" {
+		t.Errorf("the stored buyer is %q, want none", got)
+	}
 }
 
 func TestAutosaveKeepsTheRecordOfAComboboxDuringASearch(t *testing.T) {

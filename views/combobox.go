@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html"
 	"io"
+	"net/url"
 	"reflect"
 	"slices"
 	"strconv"
@@ -24,6 +25,7 @@ const (
 
 var (
 	textNothingChosen = texts.New("Nothing chosen")
+	textCurrentEntry  = texts.New("Current entry")
 	textSearch        = texts.New("Search")
 	textSearchFor     = texts.New("Search: {label}")
 	textNoResults     = texts.New("No results.")
@@ -48,7 +50,8 @@ type Choices interface {
 
 // Combobox is a field of a [Form] in which the user chooses one of many records. While they type, the server renders the form again with
 // web.Answer.Again, and the list shows the first 20 results. The field has a name and an initial value as in [Field], and submits the id of
-// the chosen record, or "" if there is none. The zero value chooses none. The label is translated.
+// the chosen record, or "" if there is none. The zero value chooses none. The label is translated. An initial record without a label
+// stays chosen, and is shown as "Current entry".
 //
 // Typing ends the choice at once, and the browser does not submit a text for which the user has chosen nothing. The handler must still
 // check the id, as for any field. Without JavaScript, the visitor gets a search field, a button, and a select with the results.
@@ -77,8 +80,12 @@ type combobox struct {
 // load reads the records that the combobox shows.
 func (c *combobox) load(ctx context.Context) (err error) {
 	if v := reflect.ValueOf(c.value); v.IsValid() && !v.IsZero() {
-		if c.initial, err = c.lookUp(ctx, first(form.Element{Type: "select"}.Format(c.value))); err != nil {
+		id := first(form.Element{Type: "select"}.Format(c.value))
+		if c.initial, err = c.lookUp(ctx, id); err != nil {
 			return err
+		}
+		if id != "" && c.initial.ID == "" { // a submit would otherwise remove the stored id
+			c.initial = Choice{id, Translate(ctx, textCurrentEntry)}
 		}
 	}
 	c.chosen = c.initial
@@ -121,10 +128,11 @@ func (c *combobox) lookUp(ctx context.Context, id string) (Choice, error) {
 
 func (c *combobox) write(ctx context.Context, w io.Writer) error {
 	var b strings.Builder
+	id := "ls-list-" + frameOf(ctx).form + "-" + url.PathEscape(c.name) // updates pair kept elements without an id by their order
 	label, limit := escapeText(c.label), ` maxlength="`+strconv.Itoa(maxSearchRunes)+`"`
 	b.WriteString(`<lockstep-combobox><label data-ls-text>` + label + ` <input name="` + escapeText(form.ComboboxText+c.name) + `" value="` +
 		escapeText(c.initial.Label) + `" role="combobox" aria-autocomplete="list" aria-expanded="false" autocomplete="off" spellcheck="false" ` +
-		typingAttribute + `></label><span data-ls-keep></span>`)
+		typingAttribute + `></label><span id="` + escapeText(id) + `" data-ls-keep></span>`)
 
 	searchLabel := texts.Fill(Translate(ctx, textSearchFor), "{label}", c.label)
 	b.WriteString(`<noscript><label>` + escapeText(searchLabel) + ` <input type="search" name="` + escapeText(form.ComboboxSearch+c.name) +

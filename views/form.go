@@ -150,7 +150,11 @@ func (c *formComponent) Render(ctx context.Context, w io.Writer) error {
 	if f.scope != nil {
 		actor = f.scope.actor
 	}
-	f.form = f.forms.id(actor, c.name, c.action, c.key)
+	var isRepeated bool
+	f.form, isRepeated = f.forms.id(actor, c.name, c.action, c.key)
+	if isRepeated && c.autosaves {
+		return fmt.Errorf("%s: views.FormAutosaves could save an entry to another row: give each repeated form its own views.FormKey", c.what)
+	}
 	start, err := c.start(ctx, f)
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.what, err)
@@ -171,7 +175,7 @@ func (c *formComponent) Render(ctx context.Context, w io.Writer) error {
 		if err := c.checkAutosave(content.Bytes()); err != nil {
 			return fmt.Errorf("%s: %w", c.what, err)
 		}
-		content.WriteString(savingStatus)
+		content.WriteString(savingStatus(f.form))
 	}
 	content.WriteString("</form>")
 	var filled []byte
@@ -238,8 +242,8 @@ func (c *formCounter) restart(owner string) {
 	clear(c.count)
 }
 
-// id returns a hash of everything that identifies a form.
-func (c *formCounter) id(actor actors.Address, message, action, key string) string {
+// id returns a hash of everything that identifies a form, and reports whether only its order distinguishes it from an earlier one.
+func (c *formCounter) id(actor actors.Address, message, action, key string) (id string, isRepeated bool) {
 	h := sha256.New()
 	write := func(part string) {
 		h.Write(binary.BigEndian.AppendUint64(nil, uint64(len(part))))
@@ -254,5 +258,5 @@ func (c *formCounter) id(actor actors.Address, message, action, key string) stri
 	}
 	c.count[alike]++
 	write(strconv.Itoa(c.count[alike]))
-	return base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:16])
+	return base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:16]), c.count[alike] > 1
 }

@@ -10,9 +10,11 @@ import (
 
 const confirmAttribute = "data-ls-confirm"
 
-// savingStatus ends a form that saves while the user types. The client writes the status into the first span, and what screen readers
-// should read into the second.
-const savingStatus = `<small data-ls-saving data-ls-keep><span></span><span role="status" data-ls-subject></span></small>`
+// savingStatus returns the end of a form that saves while the user types. The client writes the status into the first span, and what
+// screen readers should read into the second. Updates would pair the element by its order if it had no id.
+func savingStatus(formID string) string {
+	return `<small id="ls-saving-` + formID + `" data-ls-saving data-ls-keep><span></span><span role="status" data-ls-subject></span></small>`
+}
 
 // FormConfirms asks the user a question before each submit of the form, in the browser's own dialog. If they decline, nothing is sent,
 // also by htmx or Turbo. The question is plain text, which [Translate] can translate. An empty one is not asked.
@@ -34,7 +36,8 @@ func Confirm(question string) templ.Attributes { return templ.Attributes{confirm
 // are not saved. A submit button works as in any form, and visitors without JavaScript need one.
 //
 // The form gets autocomplete="off", so that Back does not restore old entries, and is left out by hx-boost and Turbo. [FormAttrs]
-// overrides both. Its render fails if it has [FormConfirms], a [Step], or an input for a file or a password.
+// overrides both. Its render fails if it has [FormConfirms], a [Step], or an input for a file or a password. It also fails if a loop
+// repeats the form without a [FormKey] for each record, because an entry could then be saved to another row.
 func FormAutosaves() FormOption { return func(f *formTag) { f.autosaves = true } }
 
 // FormWarnsUnsaved asks the user before they leave the page with entries in this form that no submit has taken, or whose submit was

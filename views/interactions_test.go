@@ -28,3 +28,13 @@ func TestFormThatCannotBeSavedWhileTypingNamesTheReason(t *testing.T) {
 		}
 	}
 }
+
+func TestRepeatedAutosavingFormNeedsAKey(t *testing.T) {
+	for key, wantsError := range map[string]bool{"": true, "second": false} {
+		rows := templ.Join(MottoForm.Form("/motto", views.FormAutosaves()), MottoForm.Form("/motto", views.FormAutosaves(), views.FormKey(key)))
+		err := rows.Render(views.WithPage(t.Context(), views.Page{}), io.Discard)
+		if (err != nil && strings.Contains(err.Error(), "views.FormKey")) != wantsError {
+			t.Errorf("with the key %q, the render ends with %v", key, err)
+		}
+	}
+}

@@ -8,6 +8,8 @@ import { isMerged } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors } from "../fields/errors.js";
 import { fieldsOf, formOf, nameOf } from "../fields/fields.js";
+import { recordOf } from "../fields/record.js";
+import { renderedIn } from "../page/portals.js";
 import { reasonToWait, untilFree } from "../updates/waiting.js";
 import { importRendered } from "../page/hidden.js";
 import { parsePage } from "../page/html.js";
@@ -17,8 +19,10 @@ import { markEchoed, takeNewerValues } from "../updates/newest.js";
 import { showNewest } from "../updates/requests.js";
 import { renderingOf } from "../updates/tree.js";
 import { belongsTo } from "./controls.js";
+import { fetchCopy } from "./copy.js";
 import { removesEditedRow } from "./lists.js";
 import { addressOf, ask, encode, headersOf, keyFor, users } from "./request.js";
+import { AUTOSAVES, hasRoomFor, shapeOf } from "./shape.js";
 import { translate } from "../page/translate.js";
 
 /** Selects the forms and the fields whose input renders the form again. */
@@ -43,6 +47,7 @@ const PATIENCE = 30000; // ms
  * @property {Element | null} [focused] for a button: the element that had the focus when it was pressed
  * @property {boolean} [isQuiet] the user has not asked for it
  * @property {boolean} [isTyped] it follows what the user types, and so must not show older entries than the form has shown
+ * @property {boolean} [isOvertaken] the form has shown a stored rendering since it was sent, whose rows its answer can lack
  * @property {Replacement} [replacement]
  * @property {() => boolean} [isWanted] reports whether it still means what the user has asked for
  */
@@ -63,6 +68,12 @@ const updates = new WeakMap();
 const unfinished = new WeakMap();
 /** @type {WeakMap<Element, string>} the text of the alert that a form shows about its last request */
 const failures = new WeakMap();
+/** @type {WeakSet<Element>} the forms that save themselves, and to which no answer has given other fields or options */
+const storedShapes = new WeakSet();
+/** @type {WeakMap<Element, Element>} the newest update of a form that saves itself, if it has left the form alone */
+const withheld = new WeakMap();
+/** @type {WeakSet<Element>} the renderings that have stored the user's rows, so that these count as none that was removed */
+const withOwnRows = new WeakSet();
 
 /** Handles the press of a button. @param {HTMLFormElement} form @param {HTMLButtonElement} button */
 export function rerender(form, button) {
@@ -90,6 +101,38 @@ export function replaceField(form, replacement) {
 		replacement,
 		isWanted: () => stays() && replacement.isWanted(),
 	});
+}
+
+/**
+ * Gives a form that has saved its own rows the stored ones, with the ids from the handler and the rows of other people.
+ * It keeps its rows if the stored rendering lacks one, as it does if the handler drops blank rows.
+ * @param {HTMLFormElement} form whose page shows the commit
+ * @param {() => boolean} isSaved reports whether the form still has the fields that it has saved
+ * @returns {Promise<boolean>} whether it shows the stored rendering now
+ */
+export async function showStoredShape(form, isSaved) {
+	if (!dom(form).hasAttribute(RESHAPED) || storedShapes.has(form) || !isSaved()) return false;
+	const copy = renderedIn(form, "[data-ls]") ? undefined : await fetchCopy(form, AbortSignal.abort()); // one try
+	await untilFree(form);
+	const stored = copy ?? withheld.get(form);
+	if (!stored || !dom(form).isConnected || !isSaved() || !hasRoomFor(form, stored) || !releaseShape(form)) return false;
+	withOwnRows.add(stored);
+	morph(form, stored);
+	return true;
+}
+
+/**
+ * Lets the next rendering change a form, and renders it again afterwards if it has entries that are not saved.
+ * @param {HTMLFormElement} form
+ * @returns {boolean} false if a request for other rows is open
+ */
+function releaseShape(form) {
+	const requests = requestsOf(form);
+	if (requests.some(({ name, replacement }) => replacement || listOf(name))) return false;
+	if (requests[0]) requests[0].isOvertaken = true;
+	dom(form).removeAttribute(RESHAPED);
+	if (fieldsOf(form).some((field) => recordOf(field).awaitsSave)) queueMicrotask(() => rerenderTyped(form, ""));
+	return true;
 }
 
 /**
@@ -149,12 +192,15 @@ async function enqueue(form, request) {
  * Sends the first request of a queue, and shows the answer unless the form was reset meanwhile.
  * @param {{form: HTMLFormElement, id: string}} ref
  * @param {Request[]} queue
+ * @returns {Promise<unknown>}
  */
 async function send(ref, queue) {
 	const [request] = queue;
 	if (request.isTyped) await untilReady(ref); // the answer to a submit can make the request unnecessary
 	let form = findForm(ref);
 	if (!form || queues.get(ref.id) !== queue || request.isWanted?.() === false) return;
+	request.isOvertaken = false;
+	if (dom(form).matches(AUTOSAVES) && !dom(form).hasAttribute(RESHAPED)) storedShapes.add(form);
 	// An update that arrives before the answer is newer. The mark makes it ask for another rendering.
 	if (request.isTyped) dom(form).setAttribute(RESHAPED, "");
 	showNewest(form);
@@ -170,6 +216,7 @@ async function send(ref, queue) {
 	form = findForm(ref);
 	if (!form || queues.get(ref.id) !== queue || request.isWanted?.() === false) return;
 	if (!stays()) return send(ref, queue); // the answer has the entries of another form
+	if (request.isOvertaken) return request.isQuiet ? undefined : send(ref, queue);
 	// A refusal has led to the step with an error, which this answer would hide.
 	if (shownStep(form)?.dataset.lsStep !== stepBefore) return send(ref, queue);
 	if (request.isTyped && answersOf(form) !== answersBefore) return send(ref, queue); // a refusal had newer entries
@@ -193,7 +240,9 @@ async function send(ref, queue) {
 	const mayMoveFocus =
 		request.focused === document.activeElement && !fieldsOf(form).some((field) => isChangedSince(field, sent));
 	const entriesBefore = entriesOf(form);
+	const shapeBefore = storedShapes.has(form) && shapeOf(form);
 	form = adopt(form, fresh, sent);
+	if (shapeBefore && (request.replacement || shapeOf(form) !== shapeBefore)) storedShapes.delete(form);
 	// The answer has added or removed fields or options, so what it has computed is for other entries.
 	if (dom(form).matches(WHILE_TYPING) && request.name !== SETTLE && entriesOf(form) !== entriesBefore)
 		enqueue(form, { name: SETTLE, url: addressOf(form), isTyped: true });
@@ -350,7 +399,11 @@ export function watchRerenders() {
 	// the update would have changed it. The same keeps a row with an entry that another person has removed.
 	keepers.unshift((current, fresh) => {
 		for (const [form, rendering] of pairForms(current, fresh)) {
-			if (!dom(form).hasAttribute(RESHAPED) && !removesEditedRow(form, rendering)) continue;
+			withheld.delete(form);
+			if (withOwnRows.has(rendering)) continue;
+			if (removesEditedRow(form, rendering)) storedShapes.delete(form);
+			else if (!dom(form).hasAttribute(RESHAPED) || (storedShapes.has(form) && releaseShape(form))) continue;
+			if (dom(form).matches(AUTOSAVES)) withheld.set(form, dom(rendering).cloneNode(true));
 			const html = dom(rendering).innerHTML;
 			if (updates.get(form) !== html && !dom(form).ariaBusy)
 				queueMicrotask(() => enqueue(form, { name: "update", url: addressOf(form), isQuiet: true })); // with the update's values

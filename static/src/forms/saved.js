@@ -5,9 +5,14 @@ import { setRefused, showErrors } from "../fields/errors.js";
 import { entered, isTick } from "../fields/fields.js";
 import { discardEntry, hasEntry, recordOf } from "../fields/record.js";
 import { hasSent, isLastSent } from "../fields/sent.js";
-import { allFieldsOf, isChangedSince, renderedIn } from "../fields/snapshot.js";
+import { allFieldsOf, isChangedSince, namesIn, renderedIn, valueIn } from "../fields/snapshot.js";
 import { isSameValue, renderedValue } from "../fields/values.js";
+import { dom } from "../page/dom.js";
+import { isHidden } from "../page/hidden.js";
+import { basesOf } from "./bases.js";
 import { takeDefault } from "./choice.js";
+import { controlsOf, EDIT, storedOf } from "./controls.js";
+import { showStoredShape } from "./rerender.js";
 
 /** @import { Field } from "../fields/fields.js" */
 /** @import { Snapshot } from "../fields/snapshot.js" */
@@ -17,13 +22,38 @@ import { takeDefault } from "./choice.js";
  * @param {HTMLFormElement} form
  * @param {Snapshot} sent
  */
-export function showSaved(form, sent) {
+export async function showSaved(form, sent) {
 	showErrors(form, new Map());
 	setRefused(form);
 	for (const field of allFieldsOf(form)) {
 		if (isChangedSince(field, sent)) continue;
 		recordOf(field).awaitsSave = false;
 		endEntry(field, sent);
+	}
+	const isSaved = () => {
+		const [before, now] = [[...namesIn(sent).keys()], allFieldsOf(form)].map((fields) => fields.filter(isOwn));
+		return before.length === now.length && before.every((field, i) => field === now[i]);
+	};
+	if ((await showStoredShape(form, isSaved)) && dom(form).matches(EDIT)) takeStoredBases(form, sent);
+}
+
+/** @param {Field} field */
+const isOwn = (field) => !field.name.startsWith("_ls_");
+
+/**
+ * Bases each list on the rendering that the form shows, if that differs from the save only in hidden values. The id of a new
+ * row would otherwise conflict with what the user has typed during the save.
+ * @param {HTMLFormElement} form
+ * @param {Snapshot} sent
+ */
+function takeStoredBases(form, sent) {
+	const isAsSent = (/** @type {Field} */ field) => isSameValue(renderedValue(field), valueIn(field, sent) ?? []);
+	for (const base of basesOf(form).values()) {
+		const controls = controlsOf(form, base.name);
+		const isList = controls.some((control) => control.name !== base.name);
+		const isOwnSave = isList && controls.every((control) => isHidden(control) || isAsSent(control));
+		if (isOwnSave && storedOf(base.token) !== storedOf(base.newest.token))
+			base.advance(base.newest.token, base.newest.values);
 	}
 }
 

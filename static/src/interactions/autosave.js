@@ -1,31 +1,32 @@
 // Saves a form with data-ls-autosaves while the user types. Each save is a submit, so the machine gives it its key and its
 // place in the queue. This module decides when to make one, and shows the status.
 
-import { idOf } from "../fields/errors.js";
-import { formOf, isField, nameOf } from "../fields/fields.js";
-import { hasEntry, recordOf } from "../fields/record.js";
-import { allFieldsOf, isChangedSince, renderedIn } from "../fields/snapshot.js";
+import { idOf, pairForms } from "../fields/errors.js";
+import { entered, formOf, isField, nameOf } from "../fields/fields.js";
+import { hasEntry, markSent, recordOf } from "../fields/record.js";
+import { allFieldsOf, isChangedSince, lostTexts, renderedIn, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
-import { adoptHooks } from "../forms/adopt.js";
+import { adoptHooks, RESHAPED } from "../forms/adopt.js";
 import { addressOf } from "../forms/request.js";
 import { endEntry } from "../forms/saved.js";
+import { AUTOSAVES } from "../forms/shape.js";
 import { describeField } from "../forms/summary.js";
-import { findForm } from "../page/alerts.js";
+import { findForm, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
 import { translate } from "../page/translate.js";
 import { observers } from "../submits/submission.js";
 import { resendAutomatic, submit } from "../submits/submit.js";
+import { keepers } from "../updates/morph.js";
+import { isCombobox, isEmptiedForSearch } from "./combobox.js";
 import { clearStatus, SavingStatus } from "./saving.js";
+import { isAboutOther } from "./subject.js";
 
 /** @import { Snapshot } from "../fields/snapshot.js" */
 /** @import { Outcome, Submission } from "../submits/submission.js" */
 
-export const AUTOSAVES = "form[data-ls-autosaves]";
-
 const PAUSE = 600; // ms after the last input at which the form is saved
 const LONGEST = 5000; // ms after which it is saved although the user types on
-const IN_ROW = /\.\d+(\.|$)/;
 
 /** The saves of one form. While one is open or not known, newer entries wait, unless the user may be leaving. */
 class Autosave {
@@ -44,6 +45,9 @@ class Autosave {
 	#sent;
 	/** @type {(() => void)[]} are called when no submit is open */
 	#waiting = [];
+	/** @type {Element | undefined} the emptied combobox that the user must leave before the form is saved */
+	#searching;
+	#isForRendering = false; // a rendering has caused the newest save, and not the user
 	#status = new SavingStatus();
 	#ref;
 
@@ -65,8 +69,14 @@ class Autosave {
 		return !!this.#failure;
 	}
 
+	/** Reports whether an update can be the first to show a save of this form. */
+	get awaitsCommit() {
+		return this.#open.size > 0 || !!this.#failure?.isUnknown;
+	}
+
 	/** Takes note of a change by the user. */
 	changed() {
+		this.#isForRendering = false;
 		if (this.#entries === "none") this.#typingSince = performance.now();
 		this.#entries = "typing";
 		setSubmitted(this.form, false);
@@ -74,6 +84,29 @@ class Autosave {
 		const wait = Math.min(PAUSE, this.#typingSince + LONGEST - performance.now());
 		this.#timer = setTimeout(() => this.saveInTurn(), wait);
 		this.show();
+	}
+
+	/** Takes note that a rendering has changed what the form would send. @param {boolean} isOnlyHidden */
+	rendered(isOnlyHidden) {
+		// A hidden value can differ in each rendering, and a rendering can follow each save.
+		if (isOnlyHidden && this.#isForRendering) return;
+		const isForRendering = this.#entries === "none";
+		this.changed();
+		this.#isForRendering = isForRendering;
+	}
+
+	/** Makes no further save, and shows the user the entries that are not saved. */
+	abandon() {
+		const texts = lostTexts(snapshotOf(this.form), null, false);
+		const report = () => {
+			const text = translate("The form shows another record now. Your last entries may not have been saved.");
+			showFlash([text, ...texts.map((one) => `“${one}”`)].join(" "));
+		};
+		if (this.#entries !== "none" || this.#failure) report();
+		else [...this.#open].at(-1)?.current.outcome.then(({ status }) => status === "accepted" || report());
+		this.#takeEntries();
+		this.#open.clear();
+		for (const resolve of this.#waiting.splice(0)) resolve();
 	}
 
 	/** Takes note that a script has set a hidden input. @param {HTMLInputElement} input */
@@ -87,6 +120,7 @@ class Autosave {
 
 	/** @param {import("../fields/fields.js").Field} field has lost the focus */
 	left(field) {
+		if (field === this.#searching) this.changed();
 		if (this.#sent && !this.#open.size && !this.#failure) endEntry(field, this.#sent);
 	}
 
@@ -96,15 +130,18 @@ class Autosave {
 		if (!this.#open.size && !resendAutomatic(this.form)) this.saveNow();
 	}
 
-	/** Puts the entries into the queue of submits, unless the browser finds them invalid. */
+	/** Puts the entries into the queue of submits, unless the browser finds them invalid or the user is searching. */
 	saveNow() {
 		if (this.#entries === "none") return;
 		this.#takeEntries();
 		const { form } = this;
-		const isWrong = (/** @type {HTMLInputElement} */ field) => field.willValidate && !field.validity.valid;
-		const wrong = !dom(form).noValidate && allFieldsOf(form).find(isWrong);
+		const isWrong = (/** @type {HTMLInputElement} */ field) =>
+			field.willValidate && !field.validity.valid && (!dom(form).noValidate || isCombobox(field));
+		const wrong = allFieldsOf(form).find((field) => isWrong(field) || isEmptiedForSearch(field));
+		this.#searching = wrong && !isWrong(wrong) ? wrong : undefined;
 		if (wrong) {
-			this.#failure = { reason: `${describeField(form, wrong.name)}: ${wrong.validationMessage}`, isUnknown: false };
+			const message = wrong.validationMessage || translate("Choose an entry, or leave the field to save it empty.");
+			this.#failure = { reason: `${describeField(form, wrong.name)}: ${message}`, isUnknown: false };
 			this.#sent = undefined;
 			setSubmitted(form, false);
 			this.show();
@@ -139,6 +176,8 @@ class Autosave {
 			const reason = wrong ? `${describeField(this.form, wrong.field)}: ${wrong.message}` : message;
 			const isUnknown = status === "unknown" && submission.isAutomatic;
 			this.#failure = status === "accepted" ? undefined : { reason, isUnknown };
+			if (status === "accepted" && this.#entries === "none" && hasLostOption(this.form, submission.snapshot))
+				this.rendered(false);
 		}
 		// After a save that is not known, the next try waits for the user or the network.
 		if (this.#entries === "due" && !this.#open.size && status !== "unknown") this.saveNow();
@@ -156,6 +195,19 @@ class Autosave {
 			this.#status.show(form, "failed", text);
 		} else this.#status.show(form, "saved", translate("Saved"));
 	}
+}
+
+/**
+ * Reports whether a select lacks the option that was sent, and shows another. The commit can change its options.
+ * @param {HTMLFormElement} form
+ * @param {Snapshot} sent
+ */
+function hasLostOption(form, sent) {
+	return allFieldsOf(form).some((field) => {
+		if (!(field instanceof HTMLSelectElement) || !field.name) return false;
+		const offered = new Set([...field.options].map(({ value }) => value));
+		return [valueIn(field, sent) ?? []].flat().some((value) => !offered.has(String(value)));
+	});
 }
 
 /** @type {Set<Autosave>} of the forms that the user has changed or sent */
@@ -222,12 +274,40 @@ function onReset({ target, defaultPrevented }) {
 	if (autosave) autosave.changed();
 }
 
-/** Saves a form that gets more or fewer rows. @param {HTMLFormElement} form */
+/** Saves a form if an answer changes its rows, or the value of a field. @param {HTMLFormElement} form */
 function onAdopt(form) {
 	if (!dom(form).matches(AUTOSAVES)) return;
-	const count = () => allFieldsOf(form).filter(({ name }) => IN_ROW.test(name)).length;
-	const before = count();
-	queueMicrotask(() => count() !== before && autosaveOf(form)?.changed());
+	const before = contentOf(form);
+	queueMicrotask(() => {
+		const now = contentOf(form);
+		if (now.all !== before.all) autosaveOf(form)?.rendered(now.visible === before.visible);
+	});
+}
+
+/** Returns the values of a form with and without the hidden ones, as texts to compare. @param {HTMLFormElement} form */
+function contentOf(form) {
+	const fields = allFieldsOf(form).filter(({ name }) => name && !/^_ls_|csrf|token|nonce/i.test(name));
+	const describe = (/** @type {typeof fields} */ some) => JSON.stringify(some.map((one) => [one.name, entered(one)]));
+	return { all: describe(fields), visible: describe(fields.filter((field) => !isHidden(field))) };
+}
+
+/**
+ * Discards the entries and the status of the forms that an update makes ones for other records.
+ * @param {Element} current
+ * @param {Element} fresh
+ */
+function onRendering(current, fresh) {
+	if (!autosaves.size && !dom(document.activeElement)?.closest(AUTOSAVES)) return;
+	for (const [form, rendering] of pairForms(current, fresh)) {
+		const autosave = findAutosave(form);
+		const isInUse = autosave || (dom(form).matches(AUTOSAVES) && dom(form).contains(document.activeElement));
+		if (!isInUse || !isAboutOther(form, rendering, !!autosave?.awaitsCommit)) continue;
+		autosave?.abandon();
+		endAutosave(form);
+		dom(form).removeAttribute(RESHAPED);
+		dom(form).reset();
+		for (const field of allFieldsOf(form)) markSent(field);
+	}
 }
 
 /** Forgets the forms that have left the page, and shows the status in those that an update has replaced. */
@@ -242,7 +322,11 @@ function onUpdate() {
 const observer = {
 	begin(submission, isRepeat) {
 		const form = findForm(submission);
-		if (form && submission.url.href === addressOf(form).href) autosaveOf(form)?.begin(submission, isRepeat);
+		if (!form || !dom(form).matches(AUTOSAVES)) return;
+		if (submission.url.href === addressOf(form).href) return autosaveOf(form)?.begin(submission, isRepeat);
+		// The handler at another address does not save the entries.
+		setSubmitted(form, false);
+		submission.keepsEntries = () => hasFailed(form);
 	},
 	end(submission, outcome) {
 		for (const autosave of autosaves) autosave.end(submission, outcome);
@@ -253,6 +337,7 @@ const observer = {
 export function watchAutosaves() {
 	observers.push(observer);
 	adoptHooks.push(onAdopt);
+	keepers.unshift(onRendering); // the others read the entries, and change the rendering
 	for (const type of ["input", "change"]) addEventListener(type, onInput, true);
 	addEventListener("focusout", onFocusOut, true);
 	addEventListener("submit", onSubmit, true);

@@ -8,6 +8,8 @@ import { adoptHooks } from "../forms/adopt.js";
 import { dom } from "../page/dom.js";
 import { translate } from "../page/translate.js";
 
+/** @typedef {{value: string, text: string}} Choice */
+
 const COMBOBOX = "lockstep-combobox";
 
 let count = 0; // for ids
@@ -35,6 +37,8 @@ class ComboboxElement extends HTMLElement {
 	#active = ""; // the value of the option that the arrow keys have reached
 	#label = ""; // that the text field shows, if it is not the user's text
 	#listed = ""; // the options in the list, as a text to compare
+	/** @type {Choice | undefined} what typing has ended, until the user chooses again or leaves the field empty */
+	#ended;
 
 	constructor() {
 		super();
@@ -43,7 +47,11 @@ class ComboboxElement extends HTMLElement {
 		this.addEventListener("input", (event) => this.#onInput(event));
 		this.addEventListener("keydown", (event) => this.#onKeyDown(event));
 		this.addEventListener("click", (event) => this.#onClick(event));
-		this.addEventListener("focusout", () => this.#close());
+		this.addEventListener("focusout", () => {
+			// The field stays the active element if its window loses the focus.
+			if (document.activeElement !== this.#input && !this.#input.value.trim()) this.forgetChoice();
+			this.#close();
+		});
 		// The client focuses a field that has an error or is new.
 		this.addEventListener("focusin", ({ target }) => target === this.#select && this.#input.focus());
 		this.#list.addEventListener("mousedown", (event) => event.preventDefault()); // the text field keeps the focus
@@ -77,6 +85,15 @@ class ComboboxElement extends HTMLElement {
 		return [...this.#select.options].filter((option) => option.value && (!isSearch || "lsFound" in option.dataset));
 	}
 
+	/** Reports whether typing has ended a choice, which Escape would restore. */
+	get hasEndedChoice() {
+		return !!this.#ended && !this.#select.value;
+	}
+
+	forgetChoice() {
+		this.#ended = undefined;
+	}
+
 	/** Makes the text field and the list show what the select contains. */
 	show() {
 		if (!this.#input || !this.#select || !this.#summary) return; // a script of the page is changing it
@@ -90,6 +107,7 @@ class ComboboxElement extends HTMLElement {
 		const label = select.value ? select.selectedOptions[0].text : "";
 		if ((label || (this.#label && input.value === this.#label)) && input.value !== label) input.value = label;
 		this.#label = label;
+		if (label) this.forgetChoice();
 		const isUnfinished = !select.value && input.value.trim();
 		input.setCustomValidity(isUnfinished ? translate("Choose an entry from the list, or clear the field.") : "");
 		for (const name of ["aria-invalid", "aria-describedby"]) setAttribute(input, name, select.getAttribute(name));
@@ -138,6 +156,13 @@ class ComboboxElement extends HTMLElement {
 		if (isOther) for (const type of ["input", "change"]) select.dispatchEvent(new Event(type, { bubbles: true }));
 	}
 
+	/** Returns to the choice that typing has ended. The results of a search can have replaced its option. */
+	#restore() {
+		const { value, text } = /** @type {Choice} */ (this.#ended);
+		if (![...this.#select.options].some((option) => option.value === value)) this.#select.add(new Option(text, value));
+		this.#choose(value);
+	}
+
 	#close() {
 		this.#isOpen = false;
 		this.#active = "";
@@ -147,6 +172,7 @@ class ComboboxElement extends HTMLElement {
 	/** @param {Event} event */
 	#onInput({ target }) {
 		if (target !== this.#input) return this.show();
+		if (this.#select.value) this.#ended = { value: this.#select.value, text: this.#label };
 		this.#label = "";
 		this.#isOpen = !!this.#input.value.trim() && document.activeElement === target;
 		this.#choose("");
@@ -160,6 +186,7 @@ class ComboboxElement extends HTMLElement {
 		if (key === "ArrowDown" || key === "ArrowUp") this.#move(event.altKey ? 0 : key === "ArrowDown" ? 1 : -1);
 		else if (key === "Enter" && isActive) this.#choose(this.#active);
 		else if (key === "Escape" && (!this.#list.hidden || this.#status.textContent)) this.#close();
+		else if (key === "Escape" && this.hasEndedChoice) this.#restore();
 		else {
 			if (/^(ArrowLeft|ArrowRight|Home|End)$/.test(key)) this.#active = ""; // the user is back in the text
 			return this.show();
@@ -185,6 +212,14 @@ class ComboboxElement extends HTMLElement {
 	}
 }
 
+/** Reports whether a field is the text field of a combobox. @param {Element} field */
+export const isCombobox = (field) => field.matches(`${COMBOBOX} [data-ls-text] input`);
+
+/** Reports whether the user is still in a combobox whose choice they have ended. @param {Element} field */
+export const isEmptiedForSearch = (field) =>
+	field === document.activeElement &&
+	!!(/** @type {ComboboxElement | null} */ (field.closest(COMBOBOX))?.hasEndedChoice);
+
 /**
  * Gives an answer the records that the user has chosen since its request. Its results are for another text, and can lack them.
  * @param {HTMLFormElement} form
@@ -209,6 +244,9 @@ function showAll() {
 export function watchComboboxes() {
 	customElements.define(COMBOBOX, ComboboxElement);
 	adoptHooks.push(keepChoices);
+	addEventListener("reset", ({ target, defaultPrevented }) => {
+		if (!defaultPrevented) for (const element of dom(target).querySelectorAll(COMBOBOX)) element.forgetChoice();
+	});
 	// These change values and no elements. After a click on a reset button, microtasks run before the fields change.
 	const showSoon = () => {
 		queueMicrotask(showAll);

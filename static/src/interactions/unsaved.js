@@ -4,11 +4,12 @@ import { FORM } from "../fields/errors.js";
 import { hasEntries, isSubmitted } from "../fields/unsaved.js";
 import { RESHAPED } from "../forms/adopt.js";
 import { pause } from "../forms/copy.js";
+import { AUTOSAVES } from "../forms/shape.js";
 import { all, dom } from "../page/dom.js";
 import { translate } from "../page/translate.js";
 import { hasUnanswered } from "../submits/submit.js";
 import { guards } from "../visits/guards.js";
-import { AUTOSAVES, endAutosave, hasFailed, saveAll } from "./autosave.js";
+import { endAutosave, hasFailed, saveAll } from "./autosave.js";
 
 const PATIENCE = 3000; // ms for which a visit waits for autosaves, so that the next page shows them
 

@@ -74,6 +74,8 @@ export class Submission {
 	 * request with the key may have been made, because a repeat must have the same data.
 	 */
 	catchUp;
+	/** @type {(() => boolean) | undefined} reports whether the form has entries that are not saved, and that this submit does not save */
+	keepsEntries;
 	isAboutOther = false; // a visit has made its form one for another record
 	hasLeft = false; // a visit has led to another path since it was sent, so its next page does not follow
 
@@ -201,10 +203,10 @@ export class Submission {
 
 	/** Waits until the page shows the commit, and resets the form. @param {() => Since} since */
 	async reset(since) {
-		if (!this.isAutomatic) return showAcceptance(this, this.current.shown, since);
+		if (!this.isAutomatic && !this.keepsEntries?.()) return showAcceptance(this, this.current.shown, since);
 		await this.current.shown;
 		const form = findForm(this);
-		if (form && since() !== "submit") showSaved(form, this.snapshot);
+		if (form && this.isAutomatic && since() !== "submit") await showSaved(form, this.snapshot);
 	}
 
 	/** Shows the offer of a submit that is not known once more. */
