@@ -1,0 +1,59 @@
+package main
+
+import (
+	"errors"
+	"net/http"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+)
+
+func TestShortTextCannotBecomeAHugePage(t *testing.T) {
+	for name, text := range map[string]string{
+		"table":  strings.Repeat("|a", 130) + "\n" + strings.Repeat("|:-:", 130) + strings.Repeat("\nb", 150),
+		"quotes": strings.Repeat(">", 2000) + " a",
+	} {
+		if got := len(htmlOf(t, Complete, text)); got > 20*len(text) {
+			t.Errorf("%s: %d bytes become %d", name, len(text), got)
+		}
+	}
+}
+
+// The time to parse grows with the square of the depth, and an answer is parsed ten times a second.
+func TestMarkdownIsNotNestedThousandsOfLevelsDeep(t *testing.T) {
+	if depth := strings.Count(htmlOf(t, Complete, strings.Repeat("- ", 1000)+"a"), "<ul>"); depth > 100 {
+		t.Errorf("the lists are %d levels deep", depth)
+	}
+}
+
+func TestErrorQuotesNoHeaderOfTheServer(t *testing.T) {
+	api, result := newMockAPI(t), make(chan error)
+	go func() { result <- api.model().Answer(t.Context(), nil, func(string) error { return nil }) }()
+	call := api.next()
+	call.w.Header().Set("Location", "/%zz?key="+testKey) // malformed, so it is not followed
+	call.refuse(http.StatusFound)
+	if err := <-result; err == nil || strings.Contains(err.Error(), testKey) {
+		t.Errorf("the error is %v", err)
+	}
+}
+
+func TestFailedAnswerKeepsItsTextIfLaterAttemptsWriteNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		rt, ada := openInBubble(t, false)
+		ask(ada, "Why?")
+		for attempt := range 3 {
+			call := runtimetest.Staged(rt, Generate).One(t)
+			if attempt == 0 {
+				must(t, runtimetest.Report(call, Wrote, "Nearly all of it"))
+			}
+			call.FailOnce(errors.New("status 503"))
+			time.Sleep(10 * time.Second)
+		}
+		if got := runtimetest.Snapshot(t, rt, Chats.Ref("general")).Messages[1]; got.Status != Failed || got.Text == "" {
+			t.Errorf("the answer is %s with the text %q", got.Status, got.Text)
+		}
+	})
+}
