@@ -2,6 +2,7 @@ package actors
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"reflect"
 
@@ -22,6 +23,12 @@ type Reported[In, Item any] struct {
 	Items []Item `json:"items,omitempty"`
 }
 
+// storedReport is the message of a report.
+type storedReport[In, Item any] struct {
+	Reported[In, Item]
+	OfStep bool `json:"of_step"` // the effect is a step of a run
+}
+
 // Reports lets the executor of an effect send items to its actor while it works, such as the tokens of a language model:
 //
 //	var (
@@ -29,24 +36,39 @@ type Reported[In, Item any] struct {
 //		Wrote    = actors.Reports(Generate, "wrote", (*Chat).Wrote)
 //	)
 //
-// The handler runs in an ordinary turn, so pages show the items once they are committed. It gets each item of an attempt once, in order, in at most
-// 10 messages a second, and before the effect's outcome. Each attempt begins with a message that has First, and its executor is called when
-// the handler has accepted that, or after 5 s if the actor is busy. No items of an earlier attempt follow it. The attempt succeeds only when
-// the handler has accepted all items.
+// The handler runs in an ordinary turn, so pages show the items once they are committed. It gets each item of an attempt once, in order, in at
+// most 10 messages a second, and before the effect's outcome. Each attempt begins with a message that has First, and its executor is called
+// when the handler has accepted that, or after 5 s if the actor is busy. No items of an earlier attempt follow it. The attempt succeeds only
+// when the handler has accepted all items.
 //
 // To stop the effect, return an error of [Reject]. The executor's context then ends, and the effect fails with that rejection, without another
 // attempt. If the state changes while the executor reports nothing, the handler gets a message without items within about two seconds, so that
-// it can stop a silent executor too. The context also ends if the actor is destroyed, or the effect is a step of a run that was cancelled
-// or has ended. If the handler fails until its message is a dead letter, the effect is given up.
+// it can stop a silent executor too. The context also ends if the actor is destroyed, or the effect is a step of a run that was cancelled or
+// has ended; after an operator has terminated the run, only at the next report. If the handler fails until its message is a dead letter, the
+// effect is given up.
 //
 // The name is that of a message which only the runtime can send, so it needs no rule in the policy. Each message has a copy of the effect's
-// input, and each turn stores the whole state, so keep both small. The runtime deletes the messages soon after their turns, except those
-// that have continued a workflow's run. An effect has one kind of report: use a struct for several.
+// input, and each turn stores the whole state, so keep both small. The runtime deletes the messages soon after their turns, except those that
+// have continued a workflow's run. An effect has one kind of report: use a struct for several.
 func Reports[Item, S, In, Out any](e *EffectType[S, In, Out], name string, handler func(*S, *Turn[S], Reported[In, Item]) error) *ReportType[In, Item] {
 	if e.def.Reports != "" {
 		e.typ.def.problem("effect %q has two kinds of reports, %q and %q: use one with a struct as its item", e.def.Name, e.def.Reports, name)
 	}
-	Command(e.typ, name, handler).op.IsReport = true
+	op := Command(e.typ, name, handler).op
+	handle := op.perform
+	op.IsReport = true
+	op.decode = func(doc json.RawMessage) (any, error) {
+		var in storedReport[In, Item]
+		err := DecodeDocument("arguments", doc, &in)
+		return in, err
+	}
+	op.perform = func(state any, x *Execution, in any) (any, error) {
+		report := in.(storedReport[In, Item])
+		if report.OfStep && (x.Run == nil || !x.Run.run.wants(report.EffectID)) { // it has waited in the mailbox since
+			return nil, Reject(cancelled, "")
+		}
+		return handle(state, x, report.Reported)
+	}
 	e.def.Reports, e.def.item = name, reflect.TypeFor[Item]()
 	return &ReportType[In, Item]{e.def.Name, name}
 }

@@ -96,6 +96,7 @@ type step struct {
 	begin     func()
 	cancel    func() // of a call that ends with the run, or nil
 	effect    bool
+	withdrawn bool // the run waits for its end only
 	future    bool // the function has it from Start
 	beganIn   int  // number of the turn, if the step is from the history
 	endedIn   int  // number of the turn
@@ -417,6 +418,9 @@ func (r *run) cancel(reason string) {
 // setCancelled is the part of cancel that a replay repeats.
 func (r *run) setCancelled(reason string) {
 	r.cancelled = fmt.Errorf("%w: %s", ErrCancelled, reason)
+	for _, s := range r.steps {
+		s.withdrawn = true
+	}
 	for _, s := range r.lateSteps { // they have not begun, and must not begin any more
 		if !s.done {
 			r.end(s)
@@ -427,10 +431,17 @@ func (r *run) setCancelled(reason string) {
 
 // cancelEffect makes an effect end without another attempt. An attempt in progress can still succeed.
 func (r *run) cancelEffect(s *step) {
+	s.withdrawn = true
 	if slices.ContainsFunc(r.x.CancelledEffects, func(e CancelledEffect) bool { return e.ID == s.id }) {
 		return
 	}
 	r.x.CancelledEffects = append(r.x.CancelledEffects, CancelledEffect{s.id, Call{Operation: opFailed, Arguments: EffectCancelled(s.id)}})
+}
+
+// wants reports whether the step with an id is in progress, and was not cancelled.
+func (r *run) wants(id string) bool {
+	s := r.ids[id]
+	return s != nil && !s.done && !s.withdrawn
 }
 
 // EffectCancelled encodes the arguments of the failure message for an effect that its run has cancelled. It is for the runtime.

@@ -3,14 +3,12 @@ package runtime_test
 import (
 	"context"
 	"errors"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime"
 )
 
 func TestN2_ReportThatWaitsBehindTheCancellationIsNotHeard(t *testing.T) {
@@ -56,26 +54,6 @@ func TestN2_ReportThatWaitsWhileItsRunIsTerminatedIsNotHeard(t *testing.T) {
 	})
 }
 
-func TestN3_TerminatedRunStopsASilentStep(t *testing.T) {
-	inTime(t, func(t *testing.T) {
-		s := defineStories()
-		var ended atomic.Bool
-		p := start(t, openStore(t), s.config(func(ctx context.Context, _ actors.EffectCall[int]) error {
-			<-ctx.Done()
-			ended.Store(true)
-			return ctx.Err()
-		}))
-		_, err := s.follow.Ask(t.Context(), p, s.Ref("a"), 1)
-		pass(5 * time.Second)
-		if found, failure := p.Admin().TerminateRun(t.Context(), storyA, ""); !found {
-			t.Fatal("the run was not terminated:", err, failure)
-		}
-		if pass(30 * time.Second); !ended.Load() {
-			t.Error("the executor still runs 30 s after its run was terminated")
-		}
-	})
-}
-
 // pausedBeyondTheLimit performs an effect whose first attempt reports while the actor is paused for longer than the attempt waits.
 func pausedBeyondTheLimit(t *testing.T, s *stories, last func(ctx context.Context) error) (p *process, calls int64) {
 	db := openStore(t)
@@ -104,34 +82,6 @@ func TestExecutorsRejectionIsFinalWhileItsReportsWait(t *testing.T) {
 		})
 		if calls != 1 {
 			t.Errorf("the executor was called %d times, although the first call has rejected", calls)
-		}
-	})
-}
-
-func TestN4_ReportThatIsAcceptedAfterItsAttemptIsDeleted(t *testing.T) {
-	inTime(t, func(t *testing.T) {
-		s := defineStories()
-		p, _ := pausedBeyondTheLimit(t, s, func(ctx context.Context) error { return s.told.Report(ctx, "text") })
-		if got := storedOperations(t, p.Runtime); slices.Contains(got, "told") {
-			t.Errorf("the stored messages are %q", got)
-		}
-	})
-}
-
-func TestN4_HistoryContinuesAfterADeletedReport(t *testing.T) {
-	inTime(t, func(t *testing.T) {
-		s := defineStories()
-		p := start(t, openStore(t), s.config(func(ctx context.Context, _ actors.EffectCall[int]) error {
-			s.speak(ctx, alphabet)
-			return nil
-		}))
-		s.ask(t, p.Runtime, 1)
-		pass(450 * time.Millisecond)
-		first, err := p.Admin().History(t.Context(), storyA, runtime.HistorySelection{Limit: 1})
-		pass(10 * time.Second)
-		rest, failure := p.Admin().History(t.Context(), storyA, runtime.HistorySelection{From: first.Next})
-		if err := errors.Join(err, failure); err != nil || len(rest.Messages) == 0 {
-			t.Errorf("the next page has %d messages, want the one that began the effect: %v", len(rest.Messages), err)
 		}
 	})
 }

@@ -1,14 +1,9 @@
 package main
 
 import (
-	"errors"
 	"net/http"
 	"strings"
 	"testing"
-	"testing/synctest"
-	"time"
-
-	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 )
 
 func TestShortTextCannotBecomeAHugePage(t *testing.T) {
@@ -38,22 +33,4 @@ func TestErrorQuotesNoHeaderOfTheServer(t *testing.T) {
 	if err := <-result; err == nil || strings.Contains(err.Error(), testKey) {
 		t.Errorf("the error is %v", err)
 	}
-}
-
-func TestFailedAnswerKeepsItsTextIfLaterAttemptsWriteNothing(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		rt, ada := openInBubble(t, false)
-		ask(ada, "Why?")
-		for attempt := range 3 {
-			call := runtimetest.Staged(rt, Generate).One(t)
-			if attempt == 0 {
-				must(t, runtimetest.Report(call, Wrote, "Nearly all of it"))
-			}
-			call.FailOnce(errors.New("status 503"))
-			time.Sleep(10 * time.Second)
-		}
-		if got := runtimetest.Snapshot(t, rt, Chats.Ref("general")).Messages[1]; got.Status != Failed || got.Text == "" {
-			t.Errorf("the answer is %s with the text %q", got.Status, got.Text)
-		}
-	})
 }

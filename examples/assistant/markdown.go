@@ -64,14 +64,21 @@ func withoutHalfMarkup(text string) string {
 	return text
 }
 
-// isExpensive reports whether a short text could become a huge page. Each row of a table gets as many cells as its head has.
+// maxNesting limits the quotes and lists that one line can open. The time to parse them grows with the square of their depth.
+const maxNesting = 20
+
+// isExpensive reports whether a short text could take long, or become a huge page. Each row of a table gets as many cells as its head has.
 func isExpensive(text string) bool {
 	rows, columns := 0, 0
 	for line := range strings.Lines(text) {
 		rows++
 		columns = max(columns, strings.Count(line, "|"))
+		markers := strings.TrimSuffix(line, strings.TrimLeft(line, ">-+*0123456789.) \t"))
+		if strings.Count(markers, ">")+len(strings.Fields(markers)) > maxNesting {
+			return true
+		}
 	}
-	return rows*columns > 20_000
+	return rows*columns > 2*len(text)
 }
 
 // harmless replaces how goldmark renders images, links and headings.

@@ -50,7 +50,7 @@ func (o openAI) Answer(ctx context.Context, prompt []Message, write func(string)
 	if err != nil {
 		return actors.Permanent(err)
 	}
-	response, err := http.DefaultClient.Do(request)
+	response, err := http.DefaultTransport.RoundTrip(request) // a Client would follow redirects, and quote them in its errors
 	if err != nil {
 		return err
 	}

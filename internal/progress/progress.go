@@ -7,8 +7,8 @@ import "context"
 type Stream interface {
 	// Effect returns the name of the effect.
 	Effect() string
-	// Add buffers an item. It waits while the buffer is full. After an error, the stream takes no more items.
-	Add(ctx context.Context, item any) error
+	// Add buffers items for one message. It waits while the buffer is full. After an error, the stream takes no more items.
+	Add(ctx context.Context, items ...any) error
 	// Wait waits until the actor has handled all items, or has a message in its mailbox. It returns why the stream has stopped, or nil.
 	Wait() (handled bool, err error)
 	// Stopped is closed when the actor wants no more items, or the attempt has lost its effect.

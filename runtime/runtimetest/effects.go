@@ -176,16 +176,17 @@ func (c *Call[In, Out]) FailOnce(err error) {
 // Report reports items for a call as its executor would, in one message, and drains, so that the actor has handled them. The call goes on
 // waiting for its answer. If the actor stops the effect, Report returns the rejection, and the call needs no answer. It lets up to 200 ms pass,
 // and does not wait for another attempt of a handler that fails.
-func Report[In, Out, Item any](c *Call[In, Out], reports *actors.ReportType[In, Item], items ...Item) error {
+func Report[In, Out, Item any](c *Call[In, Out], _ *actors.ReportType[In, Item], items ...Item) error {
 	c.t.Helper()
 	stream := c.attempt.stream
 	if stream == nil {
 		c.t.Fatalf("the effect of %s/%s has no reports: see actors.Reports", c.Type, c.ActorID)
 	}
-	var err error
-	for _, item := range items {
-		err = cmp.Or(err, reports.Report(progress.With(c.t.Context(), stream), item))
+	untyped := make([]any, len(items))
+	for n, item := range items {
+		untyped[n] = item
 	}
+	err := stream.Add(c.t.Context(), untyped...)
 	if err = cmp.Or(c.awaitReports(), err); err != nil && c.stagedEffect.take(c.attempt) {
 		c.attempt.ended <- outcome{err: err}
 	}

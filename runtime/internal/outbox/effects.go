@@ -219,15 +219,13 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 		x.leaveToOtherBuild(e)
 		return
 	}
-	limited, cancel := context.WithTimeout(ctx, cmp.Or(def.Timeout, x.Timeout))
-	defer cancel()
-	attempt := x.Emit.EffectStarted(limited, e)
+	attempt, limit := x.Emit.EffectStarted(ctx, e), cmp.Or(def.Timeout, x.Timeout)
 	var out any
 	var err error
 	if def.Reports != "" {
-		out, err = x.executeWithReports(ctx, attempt.Context, e, def.Reports)
+		out, err = x.executeWithReports(attempt.Context, e, limit, def.Reports)
 	} else {
-		out, err = x.execute(attempt.Context, e)
+		out, err = x.execute(attempt.Context, e, limit)
 		done := x.waitBehindSiblings(ctx, e)
 		defer done()
 		x.freeWorker(e) // it is for the call; many ends can be recorded together
@@ -258,19 +256,22 @@ func (x *Effects) definition(e *store.Effect) (def *actors.EffectDefinition, own
 }
 
 // executeWithReports is execute with a stream to an operation of the actor. It frees the worker before it waits for the last reports, so that a
-// paused actor delays no others. running is the context of Run.
-func (x *Effects) executeWithReports(running, attempt context.Context, e *store.Effect, operation string) (out any, err error) {
-	stream, reporting := x.Streams.start(running, attempt, e, operation)
-	if err = stream.begin(attempt); err == nil {
-		out, err = x.execute(reporting, e)
+// paused actor delays no others.
+func (x *Effects) executeWithReports(ctx context.Context, e *store.Effect, limit time.Duration, operation string) (out any, err error) {
+	stream, reporting := x.Streams.start(ctx, e, operation)
+	err = stream.begin(ctx)
+	deadline := time.Now().Add(limit)
+	if err == nil {
+		out, err = x.execute(reporting, e, limit)
 	}
 	x.freeWorker(e)
-	limit, _ := attempt.Deadline()
-	return out, stream.finish(limit, err)
+	return out, stream.finish(deadline, err)
 }
 
 // execute calls the executor of an effect. A build can claim an effect that it lacks if that shares a queue with one that it has.
-func (x *Effects) execute(ctx context.Context, e *store.Effect) (any, error) {
+func (x *Effects) execute(ctx context.Context, e *store.Effect, limit time.Duration) (any, error) {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
 	executor, ok := x.Program.Effects[e.Name]
 	if !ok {
 		return nil, fmt.Errorf("effect %q has no executor in this build", e.Name)

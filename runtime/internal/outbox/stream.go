@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -27,6 +28,12 @@ var (
 	errNotHeld   = errors.New("the actor was destroyed, or another attempt has taken over the effect")
 	errWithdrawn = errors.New("the run that has started the effect was cancelled or has ended")
 )
+
+// report is the message that actors.Reports decodes.
+type report struct {
+	actors.Reported[json.RawMessage, json.RawMessage]
+	OfStep bool `json:"of_step,omitzero"`
+}
 
 // stream takes the items that one attempt reports to its actor (N1). One message is on its way at a time, and the next one has all items that
 // were added until the turn of that one was committed. It implements progress.Stream.
@@ -60,12 +67,17 @@ func (s *stream) Effect() string { return s.effect.Name }
 
 func (s *stream) Stopped() <-chan struct{} { return s.stopped }
 
-func (s *stream) Add(ctx context.Context, item any) error {
-	doc, err := actors.EncodeDocument("reported item", item, s.streams.PayloadBytes)
+func (s *stream) Add(ctx context.Context, items ...any) error {
+	docs, size := make([]json.RawMessage, len(items)), 0
+	var invalid error
+	for n := 0; n < len(items) && invalid == nil; n++ {
+		docs[n], invalid = actors.EncodeDocument("reported item", items[n], s.streams.PayloadBytes)
+		size += len(docs[n]) + len(",")
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if err != nil {
-		s.lose(actors.Permanent(err))
+	if invalid != nil {
+		s.lose(actors.Permanent(invalid))
 	}
 	hasRoom := func() bool { return s.bytes < maxBuffered || s.refusal() != nil }
 	if !s.waitUntil(ctx, hasRoom) {
@@ -74,10 +86,10 @@ func (s *stream) Add(ctx context.Context, item any) error {
 	if err := s.refusal(); err != nil {
 		return err
 	}
-	s.items, s.bytes = append(s.items, doc), s.bytes+len(doc)+len(",")
-	if len(s.items) == 1 {
+	if len(s.items) == 0 {
 		s.changed.Broadcast()
 	}
+	s.items, s.bytes = append(s.items, docs...), s.bytes+size
 	return nil
 }
 
@@ -162,19 +174,29 @@ func (s *stream) finish(limit time.Time, err error) error {
 	s.streams.remove(s)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return cmp.Or(s.stop, s.lost, err)
+	causes := []error{s.stop, s.lost, err}
+	if n := slices.IndexFunc(causes, isFinal); n >= 0 {
+		return causes[n]
+	}
+	return cmp.Or(causes...)
+}
+
+// isFinal reports whether an error allows no further attempt.
+func isFinal(err error) bool {
+	_, rejected := errors.AsType[*actors.Rejected](err)
+	return rejected || actors.IsPermanent(err)
 }
 
 // run sends messages until the stream is stopped, or is closed and has no items.
 func (s *stream) run(ctx context.Context) {
 	defer close(s.ended)
-	s.send(ctx, actors.Reported[json.RawMessage, json.RawMessage]{First: true})
+	s.send(ctx, true, nil)
 	for {
 		items, ok := s.next()
 		if !ok {
 			return
 		}
-		s.send(ctx, actors.Reported[json.RawMessage, json.RawMessage]{Items: items})
+		s.send(ctx, false, items)
 	}
 }
 
@@ -197,13 +219,14 @@ func (s *stream) next() (items []json.RawMessage, ok bool) {
 }
 
 // send delivers a message, and ends the attempt unless the actor accepts it before ctx ends.
-func (s *stream) send(ctx context.Context, report actors.Reported[json.RawMessage, json.RawMessage]) {
-	report.EffectID, report.Args = s.effect.ID, s.effect.Arguments
-	m, err := s.streams.enqueue(s.effect, s.operation, report)
+func (s *stream) send(ctx context.Context, first bool, items []json.RawMessage) {
+	r := report{OfStep: actors.IsInternal(s.effect.Failed)}
+	r.EffectID, r.Args, r.First, r.Items = s.effect.ID, s.effect.Arguments, first, items
+	m, err := s.streams.enqueue(s.effect, s.operation, r)
 	if err == nil {
 		s.mu.Lock()
 		s.stored, s.seen = true, m.Sequence
-		if report.First || len(report.Items) > 0 { // a run can change the state after the handler, in the same turn
+		if first || len(items) > 0 { // a run can change the state after the handler, in the same turn
 			s.seen--
 		}
 		s.changed.Broadcast()

@@ -52,15 +52,16 @@ type Streams struct {
 	active  chan struct{}   // of capacity 1: a stream was opened
 }
 
-// start opens the stream of an attempt, and returns the context for its executor, which ends with attempt. When running ends, the stream
+// start opens the stream of an attempt, and returns the context for its executor. When ctx ends, so does that one, and the stream
 // no longer waits for the actor. The caller must call finish.
-func (all *Streams) start(running, attempt context.Context, e *store.Effect, operation string) (*stream, context.Context) {
+func (all *Streams) start(ctx context.Context, e *store.Effect, operation string) (*stream, context.Context) {
 	s := &stream{
 		streams: all, effect: e, operation: operation, stopped: make(chan struct{}), ended: make(chan struct{}), sending: true, sentAt: time.Now(),
 	}
 	s.changed.L = &s.mu
-	running, s.giveUp = context.WithCancel(running)
-	attempt, s.cancel = context.WithCancelCause(attempt)
+	running, giveUp := context.WithCancel(ctx)
+	attempt, cancel := context.WithCancelCause(ctx)
+	s.giveUp, s.cancel = giveUp, cancel
 	all.add(s)
 	go s.run(running)
 	return s, progress.With(attempt, s)
@@ -100,11 +101,11 @@ type sentReport struct {
 }
 
 // enqueue stores a report, if the attempt still holds its effect (N2). Unless there is an error, the caller must call waitForTurn.
-func (all *Streams) enqueue(e *store.Effect, operation string, report any) (sentReport, error) {
+func (all *Streams) enqueue(e *store.Effect, operation string, r report) (sentReport, error) {
 	var arguments bytes.Buffer
 	encoder := json.NewEncoder(&arguments)
 	encoder.SetEscapeHTML(false)
-	if err := encoder.Encode(report); err != nil {
+	if err := encoder.Encode(r); err != nil {
 		return sentReport{}, actors.Permanent(fmt.Errorf("encode report: %w", err))
 	}
 	enqueue := &store.Enqueue{Message: store.Message{
@@ -142,20 +143,20 @@ func (all *Streams) write(e *store.Effect, enqueue *store.Enqueue) error {
 
 // waitForTurn returns nil when the handler has accepted a report. If the turn runs in this process, its result comes from memory. Otherwise the
 // message is read periodically.
-func (all *Streams) waitForTurn(ctx context.Context, report sentReport) error {
-	defer all.Callers.Remove(report.caller)
-	defer all.noteHandled(report.Handled) // the store keeps it unless it is completed
+func (all *Streams) waitForTurn(ctx context.Context, sent sentReport) error {
+	defer all.Callers.Remove(sent.caller)
+	defer all.noteHandled(sent.Handled) // the store keeps it unless it is completed
 	for pause := slot / 2; ; pause = min(2*pause, time.Second) {
 		var result callers.Result
 		ended := false
 		select {
 		case <-ctx.Done():
 			return errors.New("the actor has not handled a report in time")
-		case result = <-report.caller.Done:
+		case result = <-sent.caller.Done:
 			_, leftToOtherBuild := errors.AsType[*actors.SetupFailed](result.Err)
 			ended = !leftToOtherBuild
 		case <-time.After(pause):
-			m, _, outcome, err := all.Store.Message(ctx, report.ID)
+			m, _, outcome, err := all.Store.Message(ctx, sent.ID)
 			if err == nil && outcome == store.Missing {
 				return errNotHeld
 			}
