@@ -84,7 +84,7 @@ func TestWrongQueryConnectionsAreRefused(t *testing.T) {
 		}
 		pool, err := sql.Open("mysql", db.dsn)
 		must(t, err)
-		defer pool.Close()
+		defer func() { _ = pool.Close() }()
 		pool.SetMaxOpenConns(6)
 		if _, err := mysql.New(t.Context(), pool, mysql.Config{QueryConnections: 6}); err == nil || !strings.Contains(err.Error(), "less than the 6") {
 			t.Errorf("with all connections of the pool: got %v", err)

@@ -15,5 +15,5 @@ func Example_queryConnections() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	defer store.Close()
+	defer func() { _ = store.Close() }()
 }

@@ -34,7 +34,7 @@ func main() {
 	check(err)
 	db, err := openStore(ctx, *database)
 	check(err)
-	defer db.Close()
+	defer func() { _ = db.Close() }()
 	a := &app{model: model}
 	rt, err := runtime.Open(ctx, db, a.runtimeConfig())
 	check(err)

@@ -54,7 +54,7 @@ func (o openAI) Answer(ctx context.Context, prompt []Message, write func(string)
 	if err != nil {
 		return err
 	}
-	defer response.Body.Close()
+	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode != http.StatusOK {
 		return errorOf(response)
 	}

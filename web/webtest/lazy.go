@@ -68,6 +68,9 @@ func (s *scope) showFailure(f *wire.Frame) {
 			n.RemoveChild(n.FirstChild)
 		}
 		n.AppendChild(&html.Node{Type: html.TextNode, Data: s.client.page.clientText(text)})
+		if !f.Behind { // the whole Object has failed, which its first placeholder says
+			break
+		}
 	}
 }
 

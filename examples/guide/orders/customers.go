@@ -17,7 +17,7 @@ func (c customers) Search(ctx context.Context, text string, limit int) ([]views.
 	if err != nil {
 		return nil, err
 	}
-	defer rows.Close()
+	defer func() { _ = rows.Close() }()
 	var found []views.Choice
 	for rows.Next() {
 		var choice views.Choice

@@ -71,7 +71,7 @@ func readLatest(ctx context.Context, tx *sql.Tx, limit int) ([]Placed, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer rows.Close()
+	defer func() { _ = rows.Close() }()
 	var orders []Placed
 	for rows.Next() {
 		var order Placed
