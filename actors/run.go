@@ -418,8 +418,8 @@ func (r *run) cancel(reason string) {
 // setCancelled is the part of cancel that a replay repeats.
 func (r *run) setCancelled(reason string) {
 	r.cancelled = fmt.Errorf("%w: %s", ErrCancelled, reason)
-	for _, s := range r.steps {
-		s.withdrawn = true
+	for _, s := range r.steps { // a replay already has the steps of later turns, which are compensations
+		s.withdrawn = s.withdrawn || s.beganIn < r.turns
 	}
 	for _, s := range r.lateSteps { // they have not begun, and must not begin any more
 		if !s.done {

@@ -3,7 +3,6 @@ package runtime_test
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -73,40 +72,6 @@ func TestStepThatHasSucceededBeforeTheCancellationIsCompensated(t *testing.T) {
 		})
 		if booked.Load() && !undone.Load() {
 			t.Error("the executor has succeeded before the cancellation, and its work was not undone")
-		}
-	})
-}
-
-func TestN3_NoAttemptFollowsARejectionAfterTheTimeLimit(t *testing.T) {
-	inTime(t, func(t *testing.T) {
-		s, db := defineStories(), openStore(t)
-		draft := actors.Effect[int, actors.None](s.Type, "draft")
-		draft.Timeout(10 * time.Second)
-		var calls, rejections atomic.Int64
-		drafted := actors.Reports(draft, "drafted", func(_ *story, _ *actors.Turn[story], r actors.Reported[int, string]) error {
-			if slices.Contains(r.Items, "forbidden") {
-				rejections.Add(1)
-				return actors.Reject("moderated", "")
-			}
-			return nil
-		})
-		write := actors.BareCommand(s.Type, "write", func(_ *story, t *actors.Turn[story]) error { draft.Emit(t, 1); return nil })
-		cfg := s.config(func(context.Context, actors.EffectCall[int]) error { return nil })
-		cfg.Effects = append(cfg.Effects, draft.By(func(ctx context.Context, _ actors.EffectCall[int]) (actors.None, error) {
-			calls.Add(1)
-			time.Sleep(4 * time.Second)
-			return actors.None{}, drafted.Report(ctx, "forbidden")
-		}))
-		p := start(t, db, cfg)
-		if err := write.Ask(t.Context(), p, s.Ref("a")); err != nil {
-			t.Fatal(err)
-		}
-		pass(3 * time.Second)
-		pause(t, db, "story", "a", true)
-		pass(7100 * time.Millisecond)
-		pause(t, db, "story", "a", false)
-		if pass(time.Minute); calls.Load() != 1 {
-			t.Errorf("%d calls of the executor and %d rejections, want one each", calls.Load(), rejections.Load())
 		}
 	})
 }

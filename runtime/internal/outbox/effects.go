@@ -234,7 +234,7 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 	if err == nil {
 		result, err = actors.EncodeDocument("effect result", out, x.ResultBytes)
 	}
-	o, why := x.outcome(e, result, err, ctx.Err() != nil || errors.Is(err, errNotHeld))
+	o, why := x.outcome(e, result, err, ctx.Err() != nil || errors.Is(err, errNotHeld) || errors.Is(err, errStoppedQueue))
 	if meta := x.Emit.Meta(attempt.Context); o.Message != nil && meta != nil {
 		o.Message.Message.Meta = meta
 	}
@@ -255,11 +255,17 @@ func (x *Effects) definition(e *store.Effect) (def *actors.EffectDefinition, own
 	return &actors.EffectDefinition{}, false
 }
 
+// errStoppedQueue ends an attempt whose queue was stopped while it waited for its actor.
+var errStoppedQueue = errors.New("the queue of the effect is stopped")
+
 // executeWithReports is execute with a stream to an operation of the actor. It frees the worker before it waits for the last reports, so that a
 // paused actor delays no others.
 func (x *Effects) executeWithReports(ctx context.Context, e *store.Effect, limit time.Duration, operation string) (out any, err error) {
 	stream, reporting := x.Streams.start(ctx, e, operation)
 	err = stream.begin(ctx)
+	if stops := x.currentStops(ctx); err == nil && (stops.err != nil || stops.has(e.Queue)) {
+		err = errStoppedQueue
+	}
 	deadline := time.Now().Add(limit)
 	if err == nil {
 		out, err = x.execute(reporting, e, limit)

@@ -174,11 +174,20 @@ func (s *stream) finish(limit time.Time, err error) error {
 	s.streams.remove(s)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if isWithdrawal(s.stop) && s.lost == nil && err == nil { // the run needs the result, so that it can undo the step
+		return nil
+	}
 	causes := []error{s.stop, s.lost, err}
 	if n := slices.IndexFunc(causes, isFinal); n >= 0 {
 		return causes[n]
 	}
 	return cmp.Or(causes...)
+}
+
+// isWithdrawal reports whether a stream was stopped because a run does not want its step any more: by the store, or in the turn of a report.
+func isWithdrawal(stop error) bool {
+	rejected, ok := errors.AsType[*actors.Rejected](stop)
+	return errors.Is(stop, errWithdrawn) || ok && actors.IsInternal(rejected.Code)
 }
 
 // isFinal reports whether an error allows no further attempt.
