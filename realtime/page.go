@@ -40,7 +40,8 @@ type page struct {
 	activities  pace.Meter
 	syncs       *syncs // nil before the first sync
 	client      topic.Client
-	answerBytes int // of HTML in the answers to the last subscribe, or to all subscribes of a poll
+	answerBytes int  // of HTML in the answers to the last subscribe, or to all subscribes of a poll
+	isSuspended bool // its poll is being answered
 
 	pings     pace.Meter // used only by commands, so that a pong does not wait for the turn
 	tasks     tasks

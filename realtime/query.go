@@ -61,8 +61,8 @@ func (p *page) answerAfter(r *request, read func(context.Context) error) func() 
 		defer p.flush()
 		p.turn.Lock()
 		defer p.turn.Unlock()
-		if ctx.Err() != nil {
-			return // the scope has left
+		if ctx.Err() != nil || p.isSuspended {
+			return // the scope has left, or the next poll asks for it
 		}
 		if err != nil && r.scope.actor.Topic.IsQuery() {
 			guard.Log(p.hub.cfg.Logger, "a page could not subscribe to a live query and will try again", err, "query", r.token.Actor.Type)

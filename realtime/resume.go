@@ -95,10 +95,12 @@ func (p *page) earlier(s *scope) *topic.Record {
 	return nil
 }
 
-// suspend stops the updates of a page whose poll is about to be answered.
+// suspend stops the updates of a page whose poll is about to be answered, and the answers to its lazy scopes. The poll would otherwise
+// report or remember HTML that it does not contain.
 func (p *page) suspend() {
 	p.turn.Lock()
 	defer p.turn.Unlock()
+	p.isSuspended = true
 	for _, v := range p.actors {
 		v.Suspend()
 	}
