@@ -2,11 +2,16 @@ package static_test
 
 import (
 	"context"
+	"errors"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -28,9 +33,57 @@ func TestN6_EntriesOfANestedLazyObjectSurviveANewSession(t *testing.T) {
 	wantJS(t, p, `document.querySelector("#inner [name=text]").value`, "tea")
 }
 
+func TestN6_EntriesSurviveAFailedReadInARenewal(t *testing.T) {
+	var isBroken atomic.Bool
+	var renewals atomic.Int64
+	query := livequery.New("draft", func(_ context.Context, isBroken *atomic.Bool, _ int) (int, error) {
+		if isBroken.Load() {
+			return 0, errors.New("division by zero")
+		}
+		return 1, nil
+	}).Every(time.Second)
+	field := views.Component1("field", query, func(int) templ.Component {
+		return parts(`<p><input id="note" aria-label="Note"></p>`)
+	})
+	rt := runtimetest.Open(t, lazyShelves).Runtime
+	if err := rt.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{query}, Source: &isBroken}); err != nil {
+		t.Fatal(err)
+	}
+	breakFirstRenewal := func(ctx context.Context) templ.Component {
+		isBroken.Store(ctx.Value(guestKey{}) == "guest=bob" && renewals.Add(1) == 1)
+		return parts()
+	}
+	content := within(views.Object(lazyShelves.Ref("a")), breakFirstRenewal, guestOfShelf, within(views.LazyObject(query.With(1)), field))
+	p := renewGuestOn(t, rt, content, func(p window) { p.Type("#note", "tea") })
+	wantJS(t, p, `document.querySelector("#note").value`, "tea")
+}
+
+func TestN6_ParentDoesNotCopyContentFromAPausedPart(t *testing.T) {
+	count := views.Component1("paused_count", shelved, func(n int) templ.Component { return parts(`<i>`, n, `</i>`) })
+	part := within(views.LazyObject(lazyShelves.Ref("b")), count)
+	parent := views.Component1("paused_parent", shelved, func(n int) templ.Component {
+		return parts(`<div id="live"><b>`, n, `</b>`, part, `</div>`)
+	}).PerViewer()
+	p, rt := inChromium(t), runtimetest.Open(t, lazyShelves).Runtime
+	p.Goto(guestSite(t, rt, parts(`<div id="paused">`, part, `</div>`, within(views.Object(lazyShelves.Ref("a")), parent))))
+	p.WaitText("#paused i", "0")
+	p.WaitText("#live i", "0")
+	// Both parts have the same revision and different HTML, as after a change of rights.
+	p.Eval(`document.querySelector("#paused").dataset.lsPaused = ""; document.querySelector("#paused i").textContent = "withdrawn"`, nil)
+	if _, err := shelve.Ask(t.Context(), rt, lazyShelves.Ref("a"), lazyNote{"x"}); err != nil {
+		t.Fatal(err)
+	}
+	p.WaitText("#live b", "1")
+	wantJS(t, p, `document.querySelector("#live i").textContent`, "0")
+}
+
 // renewGuest gives a polling page another session, and waits until it follows shelf "a" with that.
 func renewGuest(t *testing.T, content templ.Component, before func(p window)) window {
-	p, rt := inChromium(t), runtimetest.Open(t, lazyShelves).Runtime
+	return renewGuestOn(t, runtimetest.Open(t, lazyShelves).Runtime, content, before)
+}
+
+func renewGuestOn(t *testing.T, rt *runtime.Runtime, content templ.Component, before func(p window)) window {
+	p := inChromium(t)
 	p.BeforeEveryPage(`document.cookie ||= "guest=ada"; sessionStorage["lockstep:poll"] = Date.now() + 1e9`)
 	url := guestSite(t, rt, content)
 	p.Goto(url + "/?first") // sets the cookie

@@ -2,6 +2,7 @@
 
 import { parsePage } from "../page/html.js";
 import { languageOf } from "../page/language.js";
+import { lazyTargetsWithEntries } from "../updates/lazy.js";
 import { reloadOnce } from "./deploy.js";
 
 const KEPT = 1000; // ms for which the copy serves further scopes; later ones may need tokens of another key
@@ -23,11 +24,11 @@ const buildOf = (page) => page.querySelector("meta[name=lockstep-build]")?.getAt
 
 /** @returns {Promise<Copy | null>} */
 async function loadCopy() {
-	const response = await fetch(location.href, {
-		headers: { Accept: "text/html", "Lockstep-Background": "1" },
-		cache: "no-store",
-		redirect: "manual",
-	});
+	/** @type {Record<string, string>} */
+	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
+	// A placeholder would remove the entries. Without entries, the copy does not wait for lazy Objects, which can be slow.
+	if (lazyTargetsWithEntries(document.documentElement).length) headers["Lockstep-Form"] = "*";
+	const response = await fetch(location.href, { headers, cache: "no-store", redirect: "manual" });
 	if (response.type === "opaqueredirect" || response.status === 401 || response.status === 403) return null;
 	if (response.status >= 500) throw new Error(response.statusText);
 	if (!response.ok) return { scopes: [] };

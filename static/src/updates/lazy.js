@@ -1,8 +1,13 @@
 // Lazy scopes: the page has a placeholder in their first place, and an empty one for each further component. The
 // answer to their subscribe replaces them.
 
-import { isEdited } from "../fields/values.js";
-import { dom } from "../page/dom.js";
+import { customsIn } from "../fields/custom.js";
+import { EDITOR } from "../fields/fields.js";
+import { hasEntry } from "../fields/record.js";
+import { hasEntries as formHasEntries } from "../fields/unsaved.js";
+import { allWithPortals } from "../page/base.js";
+import { all, dom } from "../page/dom.js";
+import { attribute } from "../page/html.js";
 import { translate } from "../page/translate.js";
 import { inScope } from "./places.js";
 
@@ -37,8 +42,14 @@ export function showFailure(scope, failure) {
 
 /** @param {Document} page */
 const userOf = (page) => page.querySelector("script[data-ls-user]")?.getAttribute("data-ls-user");
-/** @param {Element} scope */
-const hasEntries = (scope) => inScope(scope, "[data-ls] :is(input,textarea,select)").some(isEdited);
+
+/** Reports whether the user has entered anything in a place, or in the scopes in it. @param {Element} place */
+const hasEntries = (place) =>
+	[...allWithPortals(place, `input,textarea,select,${EDITOR}`), ...customsIn(place)].some(hasEntry) ||
+	allWithPortals(place, "form").some(formHasEntries);
+
+/** @param {Element} scope @returns {Element[]} */
+const placesWithEntries = (scope) => inScope(scope, "[data-ls]").filter(hasEntries);
 
 /**
  * Reports whether the content of a scope has entries of the user for whom another page was rendered. That is never known
@@ -47,16 +58,27 @@ const hasEntries = (scope) => inScope(scope, "[data-ls] :is(input,textarea,selec
  * @param {Document} page
  */
 export const hasEntriesOfUser = (scope, page) =>
-	!!userOf(page) && userOf(page) === userOf(document) && hasEntries(scope);
+	!!userOf(page) && userOf(page) === userOf(document) && placesWithEntries(scope).length > 0;
+
+/** Reports whether the server has withdrawn the content of a scope. @param {Element} scope */
+export const isWithdrawn = (scope) => /gone|denied/.test(attribute(scope, "data-ls-status"));
+
+/** @param {Element} root @returns {string[]} the targets of the lazy scopes in it whose content has entries */
+export const lazyTargetsWithEntries = (root) =>
+	allWithPortals(root, `[${LAZY}]`)
+		.filter((scope) => !isWithdrawn(scope))
+		.flatMap(placesWithEntries)
+		.map((place) => attribute(place, "data-ls"));
 
 /**
- * Reports whether the placeholder in a fresh copy of a scope would remove entries of the user for whom the copy was
- * rendered. What was rendered for another user must not stay.
+ * Reports whether a fresh copy of a scope has a placeholder where the scope has entries.
  * @param {Element} scope
- * @param {Element} fresh is in its own page
+ * @param {Element} fresh
  */
 export function wouldLoseEntries(scope, fresh) {
-	return !!placeholderOf(fresh) && userOf(document) === userOf(dom(fresh).ownerDocument) && hasEntries(scope);
+	const names = lazyTargetsWithEntries(scope);
+	const unread = all(fresh, "lockstep-placeholder").map((placeholder) => placeholder.closest("[data-ls]"));
+	return unread.some((place) => place && names.includes(attribute(place, "data-ls")));
 }
 
 /** @type {WeakMap<Element, () => void>} what to do when an element comes into view */

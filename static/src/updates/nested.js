@@ -11,6 +11,9 @@ import { renderingOf } from "./tree.js";
 const PLACE = "[data-ls]";
 const OF_SCOPE = ["data-ls-scope", "data-ls-instance", "data-ls-revision", "data-ls-version", "data-ls-status", LAZY];
 
+/** The instance of a paused lazy scope. It misses changes of rights, so its content is kept only if no other has the target. */
+export const PAUSED = "data-ls-paused";
+
 /**
  * @typedef {object} Rendered what is known about new HTML
  * @property {string} k the target that it is for
@@ -24,8 +27,8 @@ const OF_SCOPE = ["data-ls-scope", "data-ls-instance", "data-ls-revision", "data
  * in html.nested.
  * @param {DocumentFragment | Element} box has the new HTML
  * @param {Rendered} html
- * @param {(scope: Element) => string | undefined} shownInstance returns the instance of a scope in the page, LAZY for a
- *   lazy one, or undefined if its content must not be kept
+ * @param {(scope: Element) => string | undefined} shownInstance returns the instance of a scope in the page, LAZY or
+ *   PAUSED for a lazy one, or undefined if its content must not be kept
  * @param {WeakMap<any, any>} revisions of the places in the page
  */
 export function keepNewer(box, { nested, newest }, shownInstance, revisions) {
@@ -41,7 +44,8 @@ export function keepNewer(box, { nested, newest }, shownInstance, revisions) {
 		const scope = /** @type {Element} */ (dom(target).closest(SCOPE));
 		const name = attribute(target, "data-ls");
 		const rendered = BigInt(attribute(scope, "data-ls-revision"));
-		const place = newest.get(`${isLazy(scope) ? LAZY : attribute(scope, "data-ls-instance")} ${name}`);
+		const instances = isLazy(scope) ? [LAZY, PAUSED] : [attribute(scope, "data-ls-instance")];
+		const place = instances.map((instance) => newest.get(`${instance} ${name}`)).find(Boolean);
 		if (revisions.get(place) > rendered) {
 			const copy = importRendered(renderingOf(place), target.ownerDocument); // the document of new HTML is inert
 			copyScopeAttributes(target, copy);

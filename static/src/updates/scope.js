@@ -7,9 +7,18 @@ import { announce } from "../page/events.js";
 import { SCOPE, attribute, parse } from "../page/html.js";
 import { delayUpdates, dropUpdates, reasonToDelay, untilFree, waitingTargets, waitingUpdates } from "./waiting.js";
 import { morph, same } from "./morph.js";
-import { hasEntriesOfUser, isLazy, LAZY, placeholderOf, showFailure, waitsForView, wouldLoseEntries } from "./lazy.js";
+import {
+	hasEntriesOfUser,
+	isLazy,
+	isWithdrawn,
+	LAZY,
+	placeholderOf,
+	showFailure,
+	waitsForView,
+	wouldLoseEntries,
+} from "./lazy.js";
 import { patchList } from "./list.js";
-import { copyScopeAttributes, keepNewer } from "./nested.js";
+import { copyScopeAttributes, keepNewer, PAUSED } from "./nested.js";
 import { inScope, scopeOf } from "./places.js";
 import { expand } from "../connection/difference.js";
 import { findScope } from "../connection/renewal.js";
@@ -49,7 +58,8 @@ const renderedFrom = (element) => BigInt(attribute(element, "data-ls-revision"))
 /** Returns the instance by which new HTML finds the places of a scope in the page. @param {Element} scope */
 function shownInstance(scope) {
 	if (!scope || !isLazy(scope)) return scopes.get(scope)?.instance;
-	return /gone|denied/.test(attribute(scope, STATUS)) ? undefined : LAZY;
+	if (isWithdrawn(scope)) return undefined;
+	return attribute(scope, STATUS) === "paused" ? PAUSED : LAZY;
 }
 
 /** @param {any} node @returns {Scope | undefined} the scope that it belongs to, created on first access */
@@ -337,7 +347,10 @@ export class Scope {
 			if (reason !== "later") this.#fail("failed");
 			this.#later((after || Math.min(30000, 500 * 2 ** this.#tries++)) * spread);
 		} else {
-			this.end(reason === "denied" || reason === "limit" ? "denied" : "gone", reason === "denied" ? "denied" : "failed");
+			this.end(
+				reason === "denied" || reason === "limit" ? "denied" : "gone",
+				reason === "denied" ? "denied" : "failed",
+			);
 			if (reason === "limit") this.#later(60000);
 			// A server of release 8a89a38 or earlier lacks a component. Later ones close the connection.
 			if (reason === "unknown") reloadOnce().catch(() => {});
@@ -363,8 +376,13 @@ export class Scope {
 		if (this.n !== n || !liveScopes.has(this)) return;
 		if (!fresh) return this.refused({ retry: true });
 		if (typeof fresh === "string") return this.end(fresh);
-		const takeToken = () => dom(this.element).setAttribute("data-ls-scope", attribute(fresh, "data-ls-scope"));
-		change(wouldLoseEntries(this.element, fresh) ? takeToken : () => this.#morph(this.element, fresh));
+		// The read of a lazy Object has failed, or the user has begun to type after the copy was requested.
+		if (wouldLoseEntries(this.element, fresh)) return this.refused({ retry: true });
+		for (const inner of allWithPortals(this.element, SCOPE)) {
+			const scope = scopes.get(inner);
+			if (scope && scope !== this) scope.overtaken = true; // it gets a placeholder, or HTML of any age
+		}
+		change(() => this.#morph(this.element, fresh));
 		announce(this.element, "update", { target: "", revision: attribute(fresh, "data-ls-revision") });
 		this.#renewed = true;
 		this.#tries = tries;
