@@ -152,6 +152,31 @@ func TestEntryDoesNotPassToAnotherRecordDuringASave(t *testing.T) {
 	wantJS(t, p, `[text.form.elements.city.value, text.value]`, "n,N")
 }
 
+func TestSaveThatChangesAHiddenVersionKeepsLaterEntries(t *testing.T) {
+	s, p := openTrips(t, func(plan tripPlan) templ.Component {
+		return firstTrip("/save", func(context.Context, trip) []any {
+			return []any{`<input type="hidden" name="city" value="`, len(plan.Commits), `">`}
+		}, views.FormAutosaves())(plan)
+	})
+	arrived, release := s.holdFirst(isSubmit)
+	insert(p, "#text", "1")
+	arrived()
+	insert(p, "#text", "2")
+	release()
+	p.WaitFor(`outcomes.length === 2 || document.body.innerText.includes("another record")`)
+	if got := s.plan().Trips[0].Text; got != "A12" {
+		t.Errorf("the commits are %q, want A12 in a", s.plan().Commits)
+	}
+}
+
+func TestRefusedEntryIsQuotedIfAnUpdateRemovesItsForm(t *testing.T) {
+	s, p := openTrips(t, tripRows)
+	insert(p, "#row-a [type=text]", "!")
+	wantOutcomes(t, p, "refused")
+	s.change(p, func(plan *tripPlan) { plan.Trips = plan.Trips[1:] })
+	p.WaitText("[data-ls-flash] > :last-child", "You had entered: A!")
+}
+
 func TestSearchOfAComboboxDoesNotLetAnAutosavePassToAnotherUser(t *testing.T) {
 	s, p := openTripPages(t, tripByQuery(func(_ context.Context, trip trip) []any {
 		return []any{views.Combobox("buyer", "Buyer", trip.Buyer, buyers{})}
@@ -184,6 +209,12 @@ func TestEntryDoesNotPassToAFormWithAnotherKey(t *testing.T) {
 			if name == "refused" {
 				wantJS(t, p, `document.body.innerText.includes("A!")`, "true")
 				return
+			}
+			if name == "waiting" {
+				wantOutcomes(t, p, "accepted")
+			}
+			if got := s.plan().Trips[1].Text; got != "A1" {
+				t.Errorf("the commits are %q, want A1 in a", s.plan().Commits)
 			}
 			insert(p, "#text", "2")
 			p.Eval(`text.blur()`, nil)

@@ -9,6 +9,7 @@ import { groupBy } from "./identity.js";
 /** @typedef {Map<string, string>} Errors texts by the names of fields; "" if the text is in the form's alert */
 
 export const FORM = "form[data-ls-form]";
+export const AUTOSAVES = "form[data-ls-autosaves]";
 export const STEP = "[data-ls-step]";
 
 /** @typedef {{url: URL, submitter?: any}} Refused the address and the button of a submit */

@@ -6,7 +6,7 @@ import { isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { alert, findForm, formIn, subjectOf } from "../page/alerts.js";
 import { isMerged } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors } from "../fields/errors.js";
+import { AUTOSAVES, FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors } from "../fields/errors.js";
 import { fieldsOf, formOf, nameOf } from "../fields/fields.js";
 import { recordOf } from "../fields/record.js";
 import { renderedIn } from "../page/portals.js";
@@ -22,7 +22,7 @@ import { belongsTo } from "./controls.js";
 import { fetchCopy } from "./copy.js";
 import { removesEditedRow } from "./lists.js";
 import { addressOf, ask, encode, headersOf, keyFor, users } from "./request.js";
-import { AUTOSAVES, hasRoomFor, shapeOf } from "./shape.js";
+import { hasRoomFor, shapeOf } from "./shape.js";
 import { translate } from "../page/translate.js";
 
 /** Selects the forms and the fields whose input renders the form again. */
@@ -225,13 +225,15 @@ async function send(ref, queue) {
 	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]")) {
 		if (request.isQuiet || paragraph.textContent !== failures.get(form)) continue;
 		if (request.isTyped && !fresh) return; // screen readers would read the alert again after each key
+		if (request.isTyped && users.has(ref.id)) continue; // it can be the only sign that another user has signed in
 		paragraph.remove();
 	}
 	if (!fresh) {
 		if (request.isQuiet) return;
 		const text = error?.message ?? translate("The form could not be updated. Your entries are still here: try again.");
 		failures.set(form, text);
-		if (user != null) users.set(ref.id, user); // only now that the user is told
+		// The form passes to another user only after an alert, and never because of typing or for an automatic save.
+		if (user != null && !request.isTyped && !dom(form).matches(AUTOSAVES)) users.set(ref.id, user);
 		return alert(ref, text);
 	}
 	// showWrong adds its own.

@@ -4,8 +4,6 @@
 import { fieldsOf } from "../fields/fields.js";
 import { dom } from "../page/dom.js";
 
-export const AUTOSAVES = "form[data-ls-autosaves]";
-
 /** @param {Element} form */
 const ownFieldsOf = (form) => fieldsOf(form).filter(({ name }) => name && !name.startsWith("_ls_"));
 

@@ -1,15 +1,14 @@
 // Saves a form with data-ls-autosaves while the user types. Each save is a submit, so the machine gives it its key and its
 // place in the queue. This module decides when to make one, and shows the status.
 
-import { idOf, pairForms } from "../fields/errors.js";
+import { AUTOSAVES, idOf, pairForms } from "../fields/errors.js";
 import { entered, formOf, isField, nameOf } from "../fields/fields.js";
-import { hasEntry, markSent, recordOf } from "../fields/record.js";
+import { hasEntry, recordOf } from "../fields/record.js";
 import { allFieldsOf, isChangedSince, lostTexts, renderedIn, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
-import { adoptHooks, RESHAPED } from "../forms/adopt.js";
+import { adoptHooks } from "../forms/adopt.js";
 import { addressOf } from "../forms/request.js";
 import { endEntry } from "../forms/saved.js";
-import { AUTOSAVES } from "../forms/shape.js";
 import { describeField } from "../forms/summary.js";
 import { findForm, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
@@ -20,7 +19,7 @@ import { resendAutomatic, submit } from "../submits/submit.js";
 import { keepers } from "../updates/morph.js";
 import { isCombobox, isEmptiedForSearch } from "./combobox.js";
 import { clearStatus, SavingStatus } from "./saving.js";
-import { isAboutOther } from "./subject.js";
+import { discardEntries, isAboutOther } from "./subject.js";
 
 /** @import { Snapshot } from "../fields/snapshot.js" */
 /** @import { Outcome, Submission } from "../submits/submission.js" */
@@ -69,9 +68,10 @@ class Autosave {
 		return !!this.#failure;
 	}
 
-	/** Reports whether an update can be the first to show a save of this form. */
-	get awaitsCommit() {
-		return this.#open.size > 0 || !!this.#failure?.isUnknown;
+	/** The entries of the saves that an update can be the first to show. */
+	get awaitedSaves() {
+		const open = [...this.#open].map(({ snapshot }) => snapshot);
+		return this.#sent && this.#failure?.isUnknown ? [...open, this.#sent] : open;
 	}
 
 	/** Takes note of a change by the user. */
@@ -95,8 +95,8 @@ class Autosave {
 		this.#isForRendering = isForRendering;
 	}
 
-	/** Makes no further save, and shows the user the entries that are not saved. */
-	abandon() {
+	/** Shows the user the entries that are not saved, before the form becomes one for another record. */
+	quoteUnsaved() {
 		const texts = lostTexts(snapshotOf(this.form), null, false);
 		const report = () => {
 			const text = translate("The form shows another record now. Your last entries may not have been saved.");
@@ -104,6 +104,10 @@ class Autosave {
 		};
 		if (this.#entries !== "none" || this.#failure) report();
 		else [...this.#open].at(-1)?.current.outcome.then(({ status }) => status === "accepted" || report());
+	}
+
+	/** Makes no further save, and stops following the open ones. */
+	close() {
 		this.#takeEntries();
 		this.#open.clear();
 		for (const resolve of this.#waiting.splice(0)) resolve();
@@ -145,7 +149,10 @@ class Autosave {
 			this.#sent = undefined;
 			setSubmitted(form, false);
 			this.show();
-		} else submit(form, { isAutomatic: true });
+			return;
+		}
+		if (!dom(form).isConnected) this.#failure = undefined; // the submit reports its own outcome
+		submit(form, { isAutomatic: true });
 	}
 
 	#takeEntries() {
@@ -175,7 +182,8 @@ class Autosave {
 		if (submission.snapshot === this.#sent) {
 			const reason = wrong ? `${describeField(this.form, wrong.field)}: ${wrong.message}` : message;
 			const isUnknown = status === "unknown" && submission.isAutomatic;
-			this.#failure = status === "accepted" ? undefined : { reason, isUnknown };
+			// Without its form, the submit has shown its failure in the flash region.
+			this.#failure = status === "accepted" || !dom(this.form).isConnected ? undefined : { reason, isUnknown };
 			if (status === "accepted" && this.#entries === "none" && hasLostOption(this.form, submission.snapshot))
 				this.rendered(false);
 		}
@@ -188,12 +196,15 @@ class Autosave {
 	show() {
 		const { form } = this;
 		const failure = this.#failure;
-		if (this.#open.size || this.#entries === "typing") this.#status.show(form, "saving", translate("Saving…"));
-		else if (failure?.isUnknown) this.#status.show(form, "failed", failure.reason, true);
-		else if (failure) {
-			const text = translate("Not saved: {reason}").replace("{reason}", () => failure.reason);
-			this.#status.show(form, "failed", text);
-		} else this.#status.show(form, "saved", translate("Saved"));
+		if (this.#open.size || this.#entries === "typing") return this.#status.show(form, "saving", translate("Saving…"));
+		if (!failure) return this.#status.show(form, "saved", translate("Saved"));
+		const { reason, isUnknown } = failure;
+		const text = isUnknown ? reason : translate("Not saved: {reason}").replace("{reason}", () => reason);
+		if (dom(form).isConnected) return this.#status.show(form, "failed", text, isUnknown);
+		this.#failure = undefined;
+		showFlash(text);
+		const texts = lostTexts(snapshotOf(form), null, false).join(" · ");
+		if (texts) showFlash(translate("You had entered: {entries}").replace("{entries}", () => texts));
 	}
 }
 
@@ -232,6 +243,7 @@ export const hasFailed = (form) => !!findAutosave(form)?.hasFailed;
 export function endAutosave(form) {
 	const autosave = findAutosave(form);
 	if (!autosave) return;
+	autosave.close();
 	autosaves.delete(autosave);
 	clearStatus(form);
 }
@@ -301,20 +313,20 @@ function onRendering(current, fresh) {
 	for (const [form, rendering] of pairForms(current, fresh)) {
 		const autosave = findAutosave(form);
 		const isInUse = autosave || (dom(form).matches(AUTOSAVES) && dom(form).contains(document.activeElement));
-		if (!isInUse || !isAboutOther(form, rendering, !!autosave?.awaitsCommit)) continue;
-		autosave?.abandon();
+		if (!isInUse || !isAboutOther(form, rendering, autosave?.awaitedSaves ?? [])) continue;
+		autosave?.quoteUnsaved();
 		endAutosave(form);
-		dom(form).removeAttribute(RESHAPED);
-		dom(form).reset();
-		for (const field of allFieldsOf(form)) markSent(field);
+		discardEntries(form);
 	}
 }
 
-/** Forgets the forms that have left the page, and shows the status in those that an update has replaced. */
+/** Saves and forgets the forms that have left the page, and shows the status in those that an update has replaced. */
 function onUpdate() {
 	for (const autosave of autosaves) {
-		if (dom(autosave.form).isConnected) autosave.show();
-		else if (!autosave.isSaving) autosaves.delete(autosave);
+		const hasLeft = !dom(autosave.form).isConnected;
+		if (hasLeft) autosave.saveInTurn();
+		autosave.show();
+		if (hasLeft && !autosave.isSaving) autosaves.delete(autosave);
 	}
 }
 

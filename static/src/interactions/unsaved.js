@@ -1,15 +1,15 @@
 // Asks before the user leaves entries that are not saved: in a form with data-ls-warns, or in one whose autosave has failed.
 
-import { FORM } from "../fields/errors.js";
+import { AUTOSAVES, FORM } from "../fields/errors.js";
 import { hasEntries, isSubmitted } from "../fields/unsaved.js";
 import { RESHAPED } from "../forms/adopt.js";
 import { pause } from "../forms/copy.js";
-import { AUTOSAVES } from "../forms/shape.js";
 import { all, dom } from "../page/dom.js";
 import { translate } from "../page/translate.js";
 import { hasUnanswered } from "../submits/submit.js";
 import { guards } from "../visits/guards.js";
 import { endAutosave, hasFailed, saveAll } from "./autosave.js";
+import { discardEntries } from "./subject.js";
 
 const PATIENCE = 3000; // ms for which a visit waits for autosaves, so that the next page shows them
 
@@ -35,11 +35,14 @@ export function watchUnsaved() {
 			const saves = saveAll();
 			return saves.length ? Promise.race([Promise.all(saves), pause(PATIENCE)]) : undefined;
 		},
-		allows(lost) {
+		allows(lost, isMorph) {
 			saveAll(); // submits outlast a visit, and the next page shows their refusals
 			if (lost.some(isUnsaved) && !confirm(translate("Your entries are not saved. Leave this page anyway?")))
 				return false;
-			for (const form of lost) endAutosave(form);
+			for (const form of lost) {
+				endAutosave(form);
+				if (isMorph && dom(form).matches(`${AUTOSAVES},[data-ls-warns]`)) discardEntries(form);
+			}
 			return true;
 		},
 	});

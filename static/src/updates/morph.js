@@ -10,7 +10,7 @@ import { keepingFocus } from "./focus.js";
 import { keepIDs } from "./ids.js";
 import { FORM_STATE, Input, receive } from "./input.js";
 import { PAGE_ATTRIBUTES, childrenOf } from "./nodes.js";
-import { MOVABLE, kind, pair, shape } from "./pair.js";
+import { MOVABLE, kind, ownerOf, pair, shape } from "./pair.js";
 import { withoutChanges } from "./pending.js";
 import { watchMutations } from "./traces.js";
 import { renderingOf, replaceElement, treeOf } from "./tree.js";
@@ -135,7 +135,8 @@ function morphRoot(current, fresh) {
 		else updateChildren(current, fresh);
 	}
 	const old = tree.root;
-	const isOther = attribute(old, "id") && attribute(old, "id") !== attribute(fresh, "id");
+	const hasOtherID = attribute(old, "id") && attribute(old, "id") !== attribute(fresh, "id");
+	const isOther = hasOtherID || ownerOf(old, old) !== ownerOf(fresh, fresh);
 	const isReplaced = isOther || shape(old) !== shape(fresh);
 	const inherits = !isOther && [old, fresh].every((element) => isReplaced && dom(element).querySelector(MOVABLE));
 	if (isReplaced) tree.replaceRoot(fresh, inherits);

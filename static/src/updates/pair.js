@@ -3,6 +3,7 @@
 
 import { all, dom } from "../page/dom.js";
 import { IDENTITIES, keyOf } from "../page/identities.js";
+import { AUTOSAVES, idOf } from "../fields/errors.js";
 import { ENTRIES } from "../fields/fields.js";
 import { kindOfField } from "../fields/identity.js";
 import { childrenOf } from "./nodes.js";
@@ -29,6 +30,18 @@ function identities(root) {
 }
 
 /**
+ * Returns the id of the form that saves itself and contains an element, or "". No element passes between such a form and another
+ * place: the form leaves the page whole, so that its entries can still be saved to their own record.
+ * @param {Element} element
+ * @param {Element} root forms around it are ignored
+ * @returns {string}
+ */
+export function ownerOf(element, root) {
+	const form = dom(element).closest(AUTOSAVES);
+	return form && dom(root).contains(form) ? idOf(form) : "";
+}
+
+/**
  * Returns what an update cannot change in a node, so that it takes a new one: what makes a field another field, and what the browser
  * reads only when it creates or loads an element.
  * @param {Current} node
@@ -38,6 +51,7 @@ export function shape(node) {
 	const { nodeName } = element;
 	const fixed = nodeName + element.namespaceURI + element.getAttribute?.("is");
 	if (/^(INPUT|TEXTAREA|SELECT)$/.test(nodeName)) return fixed + kindOfField(node);
+	if (nodeName === "FORM") return fixed + ownerOf(node, node);
 	if (!/^(script|iframe|video|audio)$/i.test(nodeName)) return fixed;
 	return [fixed + node.getAttribute("sandbox"), node.text, all(node, "[src]:not(track)").map((part) => part.getAttribute("src"))].join();
 }
@@ -116,6 +130,10 @@ export function pair(root, freshRoot, isEqual, update, tree, input) {
 		if (current && fresh && shape(current) === shape(fresh)) identified.set(fresh, current);
 	}
 	input?.pairFields(root, freshRoot, identified);
+	if ([root, freshRoot].some((one) => dom(one).querySelector(AUTOSAVES))) {
+		for (const [fresh, current] of identified)
+			if (ownerOf(current, root) !== ownerOf(fresh, freshRoot)) identified.delete(fresh);
+	}
 	const reserved = new Set([...identified.values(), ...(input?.touched ?? [])]); // a field with input never becomes another one
 	for (let [fresh, current] of identified) {
 		while ((fresh = dom(fresh).parentNode) && (current = dom(current).parentNode) && fresh !== freshRoot && current !== root) {

@@ -7,7 +7,8 @@ import { allWithPortals } from "../page/base.js";
 /**
  * @typedef {object} Guard
  * @property {() => Promise<unknown> | undefined} prepare returns what must end before the page is fetched
- * @property {(lost: HTMLFormElement[]) => boolean} allows reports whether the visit may remove these forms
+ * @property {(lost: HTMLFormElement[], isMorph: boolean) => boolean} allows reports whether the visit may remove these
+ *   forms. A morph can keep their elements for other records.
  */
 
 /** @type {Guard[]} */
@@ -23,5 +24,5 @@ export function isAllowed(root, page, change) {
 	const stays = (/** @type {HTMLFormElement} */ form) =>
 		change === "morph" && formsIn(page, idOf(form)).some((fresh) => subjectOf(fresh) === subjectOf(form));
 	const lost = allWithPortals(root, FORM).filter((form) => !stays(form));
-	return guards.every((guard) => guard.allows(lost));
+	return guards.every((guard) => guard.allows(lost, change === "morph"));
 }
