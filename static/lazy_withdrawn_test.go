@@ -3,10 +3,7 @@ package static_test
 import (
 	"context"
 	"database/sql"
-	"errors"
-	"io"
 	"net/http"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -19,21 +16,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/views"
 )
-
-func TestN6_LinkDoesNotShowWhatTheSubscribePolicyRefuses(t *testing.T) {
-	policy := actors.InsecureAllowAll()
-	policy.Subscribe = func(context.Context, actors.Request) error { return errors.New("no") }
-	rt := runtimetest.OpenConfig(t, runtime.Config{Types: []actors.AnyType{lazyShelves}, Policy: policy}).Runtime
-	url := guestSite(t, rt, within(views.LazyObject(lazyShelves.Ref("a")), guestOfShelf))
-	response, err := http.Get(url + "/?ls-eager=1")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer response.Body.Close()
-	if page, err := io.ReadAll(response.Body); err != nil || strings.Contains(string(page), `id="guest"`) {
-		t.Errorf("the page has the component: %s (%v)", page, err)
-	}
-}
 
 func TestN6_EntriesSurviveAParentWhileTheRowIsMissing(t *testing.T) {
 	for name, object := range map[string]func(actors.Ref[int]) templ.Component{

@@ -21,9 +21,10 @@ import (
 // the first of them belongs. They follow over the page's connection, and then stay current. Objects inside of it are read with the page
 // unless they are lazy too.
 //
-// The Query policy is asked about actors.SnapshotOp when the page is rendered, and its refusal fails the page. The Subscribe policy and
-// the rules of components are asked before their HTML is sent. If these refuse the Object, if its row is missing, or if a read or a render
-// fails, the placeholder says so. Failures are retried.
+// The Query policy is asked about actors.SnapshotOp when the page is rendered, and its refusal fails the page. It is asked about each
+// component before that is sent. If the Subscribe policy refuses the Object, if its row is missing, or if a read or a render fails, the
+// placeholder says so. Failures are retried. As with Object, only the Query policy keeps content from a visitor: the link for visitors without
+// JavaScript needs no subscription.
 //
 // Without JavaScript, the placeholder is a link to the same page with the query parameter ls-eager, which waits for all its Objects.
 //

@@ -49,7 +49,7 @@ const hasEntries = (place) =>
 	allWithPortals(place, "form").some(formHasEntries);
 
 /** @param {Element} scope @returns {Element[]} */
-const placesWithEntries = (scope) => inScope(scope, "[data-ls]").filter(hasEntries);
+export const placesWithEntries = (scope) => inScope(scope, "[data-ls]").filter(hasEntries);
 
 /**
  * Reports whether the content of a scope has entries of the user for whom another page was rendered. That is never known
@@ -66,7 +66,7 @@ export const isWithdrawn = (scope) => /gone|denied/.test(attribute(scope, "data-
 /** @param {Element} root @returns {string[]} the targets of the lazy scopes in it whose content has entries */
 export const lazyTargetsWithEntries = (root) =>
 	allWithPortals(root, `[${LAZY}]`)
-		.filter((scope) => !isWithdrawn(scope))
+		.filter((scope) => attribute(scope, "data-ls-status") !== "gone") // no copy of the page would have its content
 		.flatMap(placesWithEntries)
 		.map((place) => attribute(place, "data-ls"));
 

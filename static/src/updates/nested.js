@@ -11,7 +11,10 @@ import { renderingOf } from "./tree.js";
 const PLACE = "[data-ls]";
 const OF_SCOPE = ["data-ls-scope", "data-ls-instance", "data-ls-revision", "data-ls-version", "data-ls-status", LAZY];
 
-/** The instance of a paused lazy scope. It misses changes of rights, so its content is kept only if no other has the target. */
+/**
+ * The instance of a lazy scope that is paused, or withdrawn and has entries. It misses changes of rights, so its content
+ * is kept only if no other has the target.
+ */
 export const PAUSED = "data-ls-paused";
 
 /**

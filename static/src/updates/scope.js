@@ -11,6 +11,7 @@ import {
 	hasEntriesOfUser,
 	isLazy,
 	isWithdrawn,
+	placesWithEntries,
 	LAZY,
 	placeholderOf,
 	showFailure,
@@ -58,7 +59,7 @@ const renderedFrom = (element) => BigInt(attribute(element, "data-ls-revision"))
 /** Returns the instance by which new HTML finds the places of a scope in the page. @param {Element} scope */
 function shownInstance(scope) {
 	if (!scope || !isLazy(scope)) return scopes.get(scope)?.instance;
-	if (isWithdrawn(scope)) return undefined;
+	if (isWithdrawn(scope)) return placesWithEntries(scope).length ? PAUSED : undefined;
 	return attribute(scope, STATUS) === "paused" ? PAUSED : LAZY;
 }
 
