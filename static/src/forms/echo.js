@@ -4,11 +4,22 @@
 import { groupBy } from "../fields/identity.js";
 import { componentsOf, namesIn, renderedIn, stateIn, valueIn } from "../fields/snapshot.js";
 import { twinOf } from "../page/base.js";
+import { dom } from "../page/dom.js";
 import { hiddenRecordOf, isHidden, renderedHidden } from "../page/hidden.js";
 import { setHiddenPairs } from "../updates/hidden.js";
 
 /** A request and the parser of its answer change line breaks. @param {unknown} value */
 const withoutReturns = (value) => String(value).replaceAll("\r", "");
+
+/** Matches the names of hidden inputs that say nothing about a form's record: those in rows, the library's, and tokens. */
+const OF_NO_RECORD = /\.\d+(\.|$)|^_ls_|csrf|token|nonce/i;
+
+/**
+ * Reports whether an input can name the record to which a form saves itself. An answer has the user's entries, and can be
+ * rendered for a newer record.
+ * @param {HTMLInputElement} input
+ */
+const namesRecord = (input) => !!dom(input.form)?.hasAttribute("data-ls-autosaves") && !OF_NO_RECORD.test(input.name);
 
 /**
  * Gives the hidden inputs of an answer the rendered values of the page, unless the server has changed them. An update
@@ -32,7 +43,7 @@ export function undoHiddenEchoes(fresh, pairs, sent) {
 		const isEcho = senders.some((sender) => withoutReturns(value) === withoutReturns(valueIn(sender, sent)));
 		const isOvertaken =
 			!hiddenRecordOf(input).isFromAnswer && senders.some((sender) => renderedIn(sender, sent) !== rendered);
-		if (isEcho || isOvertaken) rendering.setAttribute("value", rendered);
+		if (isEcho || isOvertaken || namesRecord(input)) rendering.setAttribute("value", rendered);
 		else hiddenRecordOf(input).isFromAnswer = true;
 	}
 	setHiddenPairs(fresh, hidden);

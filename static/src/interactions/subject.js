@@ -10,7 +10,7 @@ import { RESHAPED } from "../forms/adopt.js";
 import { EDIT } from "../forms/controls.js";
 import { baseOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { hiddenRecordOf, isHidden, isRenderedHidden, renderedHidden } from "../page/hidden.js";
+import { isHidden, isRenderedHidden, renderedHidden } from "../page/hidden.js";
 import { attribute } from "../page/html.js";
 
 /** @import { Snapshot } from "../fields/snapshot.js" */
@@ -32,7 +32,7 @@ export function isAboutOther(form, rendering, saves) {
 
 /**
  * Reports whether a rendering has another value for a hidden input that says what a form is about. In an edit form, that
- * is its id. In others it is each one outside of rows, unless a widget or an answer has written it.
+ * is its id. In others it is each one outside of rows, unless a widget has written it.
  * @param {HTMLFormElement} form
  * @param {HTMLFormElement} rendering
  * @param {boolean} isSaving
@@ -42,7 +42,7 @@ function hasOtherHidden(form, rendering, isSaving) {
 		const { name } = input;
 		if (!isRenderedHidden(input) || IN_ROW.test(name) || (dom(form).matches(EDIT) && name !== "id")) return false;
 		const values = [...dom(rendering).querySelectorAll(`input[name="${CSS.escape(name)}"]`)].map(({ value }) => value);
-		if (!values.length || values.includes(renderedHidden(input)) || hiddenRecordOf(input).isFromAnswer) return false;
+		if (!values.length || values.includes(renderedHidden(input))) return false;
 		return !hasEntry(input) && !(isSaving && hasSent(input, values[0]));
 	});
 }
