@@ -16,7 +16,8 @@ let depth = 0; // of changes inside changes
  */
 export function keepingFocus(root, change) {
 	const restoreFocus = keepFocus(root);
-	const restores = depth > 0 ? [] : [keepChoices(), keepDefaults(), passFocus(), keepSelection(root), keepPosition(root)];
+	const restores =
+		depth > 0 ? [] : [keepChoices(), keepDefaults(), passFocus(), keepSelection(root), keepPosition(root)];
 	let result = root;
 	depth++;
 	try {
