@@ -48,6 +48,9 @@ func emptyDatabase(t *testing.T) string {
 	server := cmp.Or(os.Getenv("LOCKSTEP_TEST_POSTGRES"), "postgres://postgres@127.0.0.1:5432/postgres")
 	address, err := url.Parse(server)
 	if err != nil || address.Scheme == "" {
+		if os.Getenv("LOCKSTEP_TEST_REQUIRE_POSTGRES") == "1" {
+			t.Fatal("the example needs LOCKSTEP_TEST_POSTGRES as a URL")
+		}
 		t.Skip("the example needs LOCKSTEP_TEST_POSTGRES as a URL")
 	}
 	address.Path = storetest.Empty(t, "pgx", server, "assistant")
