@@ -127,7 +127,8 @@ func (a Admin) checkAddress(actor actors.Address) error {
 	return actors.CheckID(actor.ID)
 }
 
-// HistorySelection selects messages of an actor.
+// HistorySelection selects messages of an actor. If the message From was deleted, by retention or as a handled report of an effect, the page
+// is empty: begin again with the newest.
 type HistorySelection struct {
 	Failed bool   // only those that were rejected or given up, or at which an attempt has failed
 	From   string // id of the newest message to list, such as History.Next; "" is the newest of all
