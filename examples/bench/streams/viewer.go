@@ -173,11 +173,12 @@ func htmlOf(lists delta.Lists, text []byte) (string, error) {
 	if err := json.Unmarshal(text, &f); err != nil {
 		return "", err
 	}
-	html := f.HTML
+	var html strings.Builder
+	html.WriteString(f.HTML)
 	for _, c := range f.Changes {
 		if c.HTML != nil {
-			html += *c.HTML
+			html.WriteString(*c.HTML)
 		}
 	}
-	return html, nil
+	return html.String(), nil
 }
