@@ -2,7 +2,6 @@
 
 import { parsePage } from "../page/html.js";
 import { languageOf } from "../page/language.js";
-import { lazyTargetsWithEntries } from "../updates/lazy.js";
 import { reloadOnce } from "./deploy.js";
 
 const KEPT = 1000; // ms for which the copy serves further scopes; later ones may need tokens of another key
@@ -22,12 +21,11 @@ let address = ""; // of the copy; a visit changes that of the page
 /** @param {Document} page @returns {string} the build that has rendered it, or "" for release 8a89a38 and earlier ones */
 const buildOf = (page) => page.querySelector("meta[name=lockstep-build]")?.getAttribute("content") ?? "";
 
-/** @returns {Promise<Copy | null>} */
-async function loadCopy() {
+/** @param {boolean} withLazy the copy waits for lazy Objects @returns {Promise<Copy | null>} */
+async function loadCopy(withLazy) {
 	/** @type {Record<string, string>} */
 	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
-	// A placeholder would remove the entries. Without entries, the copy does not wait for lazy Objects, which can be slow.
-	if (lazyTargetsWithEntries(document.documentElement).length) headers["Lockstep-Form"] = "*";
+	if (withLazy) headers["Lockstep-Form"] = "*";
 	const response = await fetch(location.href, { headers, cache: "no-store", redirect: "manual" });
 	if (response.type === "opaqueredirect" || response.status === 401 || response.status === 403) return null;
 	if (response.status >= 500) throw new Error(response.statusText);
@@ -47,12 +45,13 @@ async function loadCopy() {
  * the page has none. If the copy of another build has none, the deploy has changed the names, and the page reloads.
  * @param {string} asker the name of the scope that needs it
  * @param {Set<string>} names
+ * @param {() => boolean} needsLazy reports whether a new copy must have the content of lazy Objects
  * @returns {Promise<Element | string>} the scope, or the status "denied" or "gone"; rejected if the server could not be reached
  */
-export async function findScope(asker, names) {
+export async function findScope(asker, names, needsLazy) {
 	if (!copy || address !== location.href || askers.has(asker)) {
 		// a scope asks again if the server has restarted again
-		const mine = loadCopy();
+		const mine = loadCopy(needsLazy());
 		const forget = () => {
 			if (copy === mine) copy = undefined;
 		};

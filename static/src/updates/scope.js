@@ -13,6 +13,7 @@ import {
 	isWithdrawn,
 	placesWithEntries,
 	LAZY,
+	lazyTargetsWithEntries,
 	placeholderOf,
 	showFailure,
 	waitsForView,
@@ -372,7 +373,9 @@ export class Scope {
 	async #renew() {
 		const { n } = this;
 		const tries = this.#tries;
-		const fresh = await findScope(this.s, this.#names).catch(() => null);
+		// A placeholder would remove the entries. Without entries, the copy does not wait for lazy Objects, which can be slow.
+		const needsLazy = () => lazyTargetsWithEntries(document.documentElement).length > 0;
+		const fresh = await findScope(this.s, this.#names, needsLazy).catch(() => null);
 		await untilFree(this.element);
 		if (this.n !== n || !liveScopes.has(this)) return;
 		if (!fresh) return this.refused({ retry: true });
