@@ -209,10 +209,25 @@ func waitFresh(p *chromiumtest.Page) {
 	})`)
 }
 
-// frames returns the frames of a type that the page has received.
+// frames returns the frames of the type "f" or "l" that the page has received, also those in the form of an array.
 func frames(p *chromiumtest.Page, typ string) (texts []string) {
-	p.Eval(`received.filter(text => JSON.parse(text).t === `+quoted(typ)+`)`, &texts)
+	const typeOf = `(frame => Array.isArray(frame) ? (typeof frame[2] === "string" ? "l" : "f") : frame.t)`
+	p.Eval(`received.filter(text => `+typeOf+`(JSON.parse(text)) === `+quoted(typ)+`)`, &texts)
 	return texts
+}
+
+// measurePatch returns how many items an "l" frame changes or removes, and its size without the token.
+func measurePatch(t *testing.T, text string) (items, size int) {
+	t.Helper()
+	var short []any
+	if json.Unmarshal([]byte(text), &short) == nil {
+		return len(short[3:]), len(text) // after the target, the revision and the version
+	}
+	var f wire.Frame
+	if err := json.Unmarshal([]byte(text), &f); err != nil {
+		t.Fatal(err)
+	}
+	return len(f.Changes) + len(f.Gone), len(text) - len(f.Token)
 }
 
 func arrange(t *testing.T, rt *runtimetest.Runtime, points ...Point) {
@@ -290,12 +305,8 @@ func TestC1_ChangedItemIsSentWithoutTheRestOfItsList(t *testing.T) {
 			t.Fatalf("after commit %d: %d patches and %d whole lists, want three each time", i+1, len(patches), len(whole))
 		}
 		for _, text := range patches[3*i:] {
-			var f wire.Frame
-			if err := json.Unmarshal([]byte(text), &f); err != nil {
-				t.Fatal(err)
-			}
-			if size := len(text) - len(f.Token); len(f.Changes) != 1 || len(f.Gone) != 0 || size > 600 {
-				t.Errorf("after commit %d: a patch of %d items in %d bytes besides its token", i+1, len(f.Changes), size)
+			if items, size := measurePatch(t, text); items != 1 || size > 600 {
+				t.Errorf("after commit %d: a patch of %d items in %d bytes besides its token", i+1, items, size)
 			}
 		}
 	}
