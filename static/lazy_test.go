@@ -105,6 +105,7 @@ func newLazySite(t *testing.T) *lazySite {
 	body := views.Component1("body", report, func(rows int) templ.Component {
 		return parts(`<tbody>`, strings.Repeat(`<tr><td>May</td><td>12</td></tr>`, rows), `</tbody>`)
 	})
+	item := views.Component1("item", report, func(rows int) templ.Component { return parts(`<li class="item">`, rows, ` rows</li>`) })
 	table := func(id string, rows int, opts ...views.LazyOption) templ.Component {
 		return within(views.LazyObject(report.With(rows), opts...),
 			`<h2>Sales</h2><table id="`, id, `"><thead><tr><th>Month</th><th>Orders</th></tr></thead>`, body, `</table>`)
@@ -126,6 +127,8 @@ func newLazySite(t *testing.T) *lazySite {
 		"/failed": parts(table("report", 2), table("missing", 0)),
 		"/long": parts(table("report", 2, views.LazyWhenVisible()), `<details id="details"><summary>More</summary>`,
 			table("folded", 3, views.LazyWhenVisible()), `</details>`, strings.Repeat("<p>Text</p>", 200), table("far", 4, views.LazyWhenVisible())),
+		"/bare":   within(views.LazyObject(report.With(2), views.LazyWhenVisible(), views.LazyPlaceholder(templ.NopComponent)), item),
+		"/items":  within(views.LazyObject(report.With(2)), `<ul>`, item, item, `</ul>`),
 		"/nested": within(outer, shelfAround, shelfRows),
 		"/form":   within(views.LazyObject(lazyShelves.Ref("inner")), shelfWithForm),
 		"/static": within(views.LazyObject(lazyShelves.Ref("inner")), `<p><b id="inner-count">`, views.Value(shelved), `</b></p>`, shelfForm("inner")),
@@ -215,6 +218,25 @@ func TestN6_PartIsReadWhenItComesIntoView(t *testing.T) {
 		}
 		p.Eval(`document.querySelector("#far").scrollIntoView()`, nil)
 		waitForRows(p, "far", 4)
+	})
+}
+
+func TestN6_PartWithAnEmptyPlaceholderComesIntoView(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		newLazySite(t).load(p, "/bare")
+		p.WaitText(".item", "2 rows")
+	})
+}
+
+func TestN6_FurtherComponentsShowNoBulletsWhileTheyLoad(t *testing.T) {
+	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+		const visible = `[...document.querySelectorAll("li")].filter(item => item.checkVisibility()).map(item => item.innerText).join()`
+		s := newLazySite(t)
+		release := s.hold()
+		s.load(p, "/items")
+		wantJS(t, p, visible, "Loading …")
+		release()
+		p.WaitFor(visible + ` === "2 rows,2 rows"`)
 	})
 }
 

@@ -162,7 +162,13 @@ func (l *laziness) writePlaceholder(ctx context.Context, f frame, w io.Writer, f
 		link = `<noscript><a rel="nofollow" href="` + templ.EscapeString(f.page.eagerAddress()) + `">` + text(textShowPart) + `</a></noscript>`
 	}
 	f.scope = nil
-	return render(f.in(templ.ClearChildren(ctx)), templ.Join(templ.Raw(placeholderStart), content, templ.Raw(placeholderEnd+link)), w)
+	var html strings.Builder
+	if err := render(f.in(templ.ClearChildren(ctx)), content, &html); err != nil {
+		return err
+	}
+	// The stylesheet hides an empty placeholder, which would then never come into view.
+	_, err := io.WriteString(w, placeholderStart+cmp.Or(html.String(), "<span></span>")+placeholderEnd+link)
+	return err
 }
 
 // hole is the empty element of a target whose Object was not read.
