@@ -39,7 +39,7 @@ type storedReport[In, Item any] struct {
 // The handler runs in an ordinary turn, so pages show the items once they are committed. It gets each item of an attempt once, in order, in at
 // most 10 messages a second, and before the effect's outcome. Each attempt begins with a message that has First, and its executor is called
 // when the handler has accepted that, or after 5 s if the actor is busy. No items of an earlier attempt follow it. The attempt succeeds only
-// when the handler has accepted all items.
+// when the handler has accepted all items, or as described at [ReportType.Report] for a run that was cancelled.
 //
 // To stop the effect, return an error of [Reject]. The executor's context then ends, and the effect fails with that rejection, without another
 // attempt. If the state changes while the executor reports nothing, the handler gets a message without items within about two seconds, so that
@@ -78,7 +78,8 @@ func Reports[Item, S, In, Out any](e *EffectType[S, In, Out], name string, handl
 //
 // An error means that the item is not delivered, and that the executor should return: the actor has stopped the effect, another attempt has
 // taken over, ctx has ended while Report waited, or the item cannot be stored (*TooLarge, *InvalidDocument). The attempt then ends with that error
-// whatever the executor returns, so the actor never takes incomplete items for a success.
+// whatever the executor returns, so the actor never takes incomplete items for a success. The exception is a step that its run no longer wants:
+// if its executor returns no error, the run gets the result, so that it can undo the step.
 func (r *ReportType[In, Item]) Report(ctx context.Context, item Item) error {
 	stream := progress.Of(ctx)
 	if stream == nil || stream.Effect() != r.effect {
