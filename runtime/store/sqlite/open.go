@@ -120,6 +120,9 @@ type Store struct {
 
 	rowReaders chan *conn // like readers, for ReadRows
 
+	groupLock  chan struct{}      // held by the call of WriteRows that writes a group, or waits for the writer to do so
+	groupJoins chan *pendingWrite // unbuffered; that call receives the others from it
+
 	// Guarded by writerLock.
 	changes     int64 // how often Changes found another data version
 	dataVersion int64 // of changesOn
@@ -260,6 +263,7 @@ func newStore(path string, cfg Config) (*Store, error) {
 	return &Store{
 		cfg: cfg, path: path, texts: withPrefix(cfg.Prefix),
 		closed: make(chan struct{}), writerLock: make(chan struct{}, 1), locks: map[string]processLock{},
+		groupLock: make(chan struct{}, 1), groupJoins: make(chan *pendingWrite),
 	}, nil
 }
 
