@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/google/uuid"
 )
 
 // JobType is background work that belongs to no actor, such as sending an e-mail. Its input is an In.
@@ -39,10 +41,18 @@ func Job[In any](name string) *JobType[In] {
 	// The arguments stay encoded, so that an older build does not drop the fields of a newer one.
 	run.decode = func(doc json.RawMessage) (any, error) { return doc, nil }
 	run.perform = func(state any, x *Execution, doc any) (any, error) {
-		j.start(state.(*JobState), x, doc.(json.RawMessage))
+		j.start(state.(*JobState), x, x.MessageID, doc.(json.RawMessage))
 		return None{}, nil
 	}
 	typ.def.addOperation(run)
+	runMany := newOperation[[]json.RawMessage, None](manyJobsOperation)
+	runMany.perform = func(state any, x *Execution, docs any) (any, error) {
+		for _, doc := range docs.([]json.RawMessage) {
+			j.start(state.(*JobState), x, uuid.Must(uuid.NewV7()).String(), doc)
+		}
+		return None{}, nil
+	}
+	typ.def.addOperation(runMany)
 	return j
 }
 
@@ -128,6 +138,33 @@ func (j *JobType[In]) EnqueueTx(ctx context.Context, c Client, tx Tx, in In, opt
 	return err
 }
 
+// MaxJobs is how many jobs one call of EnqueueMany takes. They start in one commit, for which other actors wait.
+const MaxJobs = 1000
+
+// EnqueueMany is Enqueue for up to MaxJobs inputs, and costs about as much as for one. It stores all jobs or none. Each of them is then
+// performed, retried and given up by itself. Together the inputs may have runtime.Config.PayloadBytes. For longer lists, use slices.Chunk.
+//
+// The options apply to the whole call: an IdempotencyKey identifies this list. Its jobs share one actor, so operators cancel them together,
+// and the inputs stay until retention finds that all jobs have finished.
+func (j *JobType[In]) EnqueueMany(ctx context.Context, c Client, inputs []In, opts ...CallOption) error {
+	call, err := j.newCallOfMany(inputs, opts)
+	if err != nil || len(inputs) == 0 {
+		return err
+	}
+	_, err = c.TellCall(ctx, call)
+	return err
+}
+
+// EnqueueManyTx is EnqueueMany inside the application's own transaction, as with EnqueueTx.
+func (j *JobType[In]) EnqueueManyTx(ctx context.Context, c Client, tx Tx, inputs []In, opts ...CallOption) error {
+	call, err := j.newCallOfMany(inputs, opts)
+	if err != nil || len(inputs) == 0 {
+		return err
+	}
+	_, err = c.TellTxCall(ctx, tx, call)
+	return err
+}
+
 // Emit stages a job on a turn of any actor: it is stored with that turn's commit. The options are those of Enqueue. A mistake fails the turn, as with
 // MessageType.Send. The actor does not learn how the job ends: use an Effect for that.
 func (j *JobType[In]) Emit(t AnyTurn, in In, opts ...CallOption) {
@@ -148,21 +185,56 @@ func (j *JobType[In]) newValidCall(in In, opts []CallOption) (Call, error) {
 
 // newCall returns the message that starts a job. Its ID is "" unless it has an idempotency key.
 func (j *JobType[In]) newCall(in In, opts []CallOption) (Call, error) {
-	call, err := newCall(j.typ.Ref("new"), JobOperation, in, opts)
+	call, err := j.newMessage(JobOperation, in, opts)
+	if err == nil {
+		err = j.checkQueue(in, call.Priority)
+	}
+	return call, err
+}
+
+// newCallOfMany returns the message that starts a job for each input.
+func (j *JobType[In]) newCallOfMany(inputs []In, opts []CallOption) (Call, error) {
+	if len(inputs) > MaxJobs {
+		return Call{}, fmt.Errorf("EnqueueMany got %d jobs, and takes at most %d: split the list with slices.Chunk", len(inputs), MaxJobs)
+	}
+	docs := make([]json.RawMessage, len(inputs))
+	for n, in := range inputs {
+		call, err := j.newValidCall(in, opts)
+		if err != nil {
+			return Call{}, fmt.Errorf("inputs[%d]: %w", n, err)
+		}
+		docs[n] = call.Arguments
+	}
+	call, err := j.newMessage(manyJobsOperation, docs, opts)
+	if !call.keyed {
+		call.ID = manyJobsPrefix + uuid.NewString()
+	}
+	return call, err
+}
+
+// newMessage returns a message to the actor of its idempotency key. Without a key, its ID is "".
+func (j *JobType[In]) newMessage(operation string, arguments any, opts []CallOption) (Call, error) {
+	call, err := newCall(j.typ.Ref("new"), operation, arguments, opts)
 	call.ID, call.job = "", true
 	if call.keyed {
 		sum := sha256.Sum256([]byte(call.IdempotencyKey))
 		call.ID = keyedJobPrefix + hex.EncodeToString(sum[:16])
 	}
-	if err == nil && j.effect.def.Queue != nil { // the caller gets the error of a wrong weight or partition
-		_, err = j.effect.intent(in, call.Priority, 64<<20)
-	}
 	return call, err
+}
+
+// checkQueue returns the error of a wrong weight or partition, so that the caller gets it.
+func (j *JobType[In]) checkQueue(in In, priority Priority) error {
+	if j.effect.def.Queue == nil {
+		return nil
+	}
+	_, err := j.effect.intent(in, priority, 64<<20)
+	return err
 }
 
 // start emits the effect of a job. If the arguments do not fit this build's input or queue, the effect has no partition and the weight 1. Its
 // executor then reports what is wrong, so operators find every job that has failed in one list.
-func (j *JobType[In]) start(s *JobState, x *Execution, arguments json.RawMessage) {
+func (j *JobType[In]) start(s *JobState, x *Execution, id string, arguments json.RawMessage) {
 	def := j.effect.def
 	intent := EffectIntent{Name: def.Name, MaxAttempts: def.MaxAttempts}
 	if def.Queue != nil {
@@ -174,7 +246,7 @@ func (j *JobType[In]) start(s *JobState, x *Execution, arguments json.RawMessage
 			}
 		}
 	}
-	intent.ID, intent.Arguments = x.MessageID, arguments
+	intent.ID, intent.Arguments = id, arguments
 	x.Effects = append(x.Effects, intent)
 	s.Effects = append(s.Effects, intent.ID)
 }
@@ -208,20 +280,33 @@ type JobSchedule struct {
 
 // JobState is for the runtime: it is the state of a job's actor.
 type JobState struct {
-	// Effects are the ids of the effects that the actor has emitted. There are several only if an idempotency key was used again after it had expired.
+	// Effects are the ids of the effects that the actor has emitted. There are several after EnqueueMany, and if an idempotency key was used again
+	// after it had expired.
 	Effects []string `json:"effects"`
 }
 
-// JobPrefix and JobOperation are for the runtime: they begin the name of a job's actor type, and name the one message of that type.
+// JobPrefix and JobOperation are for the runtime: they begin the name of a job's actor type, and name the message that starts one job.
 const (
 	JobPrefix    = "job:"
 	JobOperation = "run"
 )
 
-const keyedJobPrefix = "key-"
+const manyJobsOperation = "run_many"
+
+// These begin the id of a job's actor if that is made from an idempotency key, or else if EnqueueMany has made it.
+const (
+	keyedJobPrefix = "key-"
+	manyJobsPrefix = "many-"
+)
 
 // IsKeyedJob is for the runtime: it reports whether the id of a job's actor is made from an idempotency key, which the actor has to keep.
 func IsKeyedJob(actorID string) bool { return strings.HasPrefix(actorID, keyedJobPrefix) }
+
+// EndsWithItsJob is for the runtime: it reports whether the actor with this id can be deleted as soon as one of its jobs has finished. Others
+// keep an idempotency key, or may have jobs that were given up.
+func EndsWithItsJob(actorID string) bool {
+	return !IsKeyedJob(actorID) && !strings.HasPrefix(actorID, manyJobsPrefix)
+}
 
 // IsJob is for the runtime: it reports whether a JobType has made the call. No other call may reach a job's actor. If the ID is "", the runtime
 // chooses a new one.

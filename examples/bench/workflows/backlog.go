@@ -1,11 +1,14 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
+	"slices"
 	"time"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/riverqueue/river"
 	"github.com/riverqueue/river/riverdriver/riverpgxv5"
 
@@ -14,7 +17,12 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
-const backlogJobs, backlogActors = 20_000, 1000
+const (
+	backlogJobs    = 20_000
+	backlogActors  = 1000 // that get the messages
+	backlogWorkers = 2000 // for jobs
+	backlogCallers = 64   // that insert single jobs
+)
 
 // backlogTimes are how long an engine took to store all jobs, and then to complete them.
 type backlogTimes struct{ insert, complete time.Duration }
@@ -25,7 +33,21 @@ func measureBacklog(ctx context.Context, server string, rounds int) error {
 		name                   string
 		run                    func(ctx context.Context, address string) (backlogTimes, error)
 		insert, complete, both []float64
-	}{{name: "lockstep", run: lockstepBacklog}, {name: "river", run: riverBacklog}}
+	}{
+		{name: "messages", run: messageBacklog},
+		{name: "jobs", run: func(ctx context.Context, address string) (backlogTimes, error) {
+			return jobBacklog(ctx, address, enqueueMany)
+		}},
+		{name: "river", run: func(ctx context.Context, address string) (backlogTimes, error) {
+			return riverBacklog(ctx, address, insertMany)
+		}},
+		{name: "jobs_singly", run: func(ctx context.Context, address string) (backlogTimes, error) {
+			return jobBacklog(ctx, address, enqueueSingly)
+		}},
+		{name: "river_singly", run: func(ctx context.Context, address string) (backlogTimes, error) {
+			return riverBacklog(ctx, address, insertSingly)
+		}},
+	}
 	for round := range rounds {
 		for i := range engines {
 			e := &engines[(round+i)%len(engines)]
@@ -43,9 +65,9 @@ func measureBacklog(ctx context.Context, server string, rounds int) error {
 			e.both = append(e.both, backlogJobs/(took.insert+took.complete).Seconds())
 		}
 	}
-	fmt.Printf("%-10s %10s %10s %10s\n", "jobs/s", "insert", "complete", "both")
+	fmt.Printf("%-12s %10s %10s %10s\n", "jobs/s", "insert", "complete", "both")
 	for _, e := range engines {
-		fmt.Printf("%-10s %10.0f %10.0f %10.0f\n", e.name, median(e.insert), median(e.complete), median(e.both))
+		fmt.Printf("%-12s %10.0f %10.0f %10.0f\n", e.name, median(e.insert), median(e.complete), median(e.both))
 	}
 	return nil
 }
@@ -64,7 +86,8 @@ func init() {
 	})
 }
 
-func lockstepBacklog(ctx context.Context, address string) (took backlogTimes, err error) {
+// messageBacklog stores the work as messages to actors.
+func messageBacklog(ctx context.Context, address string) (took backlogTimes, err error) {
 	db, err := postgres.Open(ctx, address)
 	if err != nil {
 		return took, err
@@ -98,20 +121,94 @@ func lockstepBacklog(ctx context.Context, address string) (took backlogTimes, er
 		}
 	}
 	took.insert = time.Since(began)
-	running, stop := context.WithCancel(ctx)
-	defer stop()
-	go func() {
-		for range backlogJobs {
-			<-completed
-		}
-		took.complete = time.Since(began) - took.insert
-		stop()
-	}()
-	err = rt.Run(running)
+	took.complete, err = timeRun(ctx, rt, completed)
 	return took, err
 }
 
-func riverBacklog(ctx context.Context, address string) (took backlogTimes, err error) {
+// timeRun starts the workers, and returns how long they take until the whole backlog is completed.
+func timeRun(ctx context.Context, rt *runtime.Runtime, completed <-chan struct{}) (time.Duration, error) {
+	running, stop := context.WithCancel(ctx)
+	defer stop()
+	began, ended := time.Now(), make(chan error, 1)
+	go func() { ended <- rt.Run(running) }()
+	for range backlogJobs {
+		select {
+		case <-completed:
+		case err := <-ended:
+			return 0, cmp.Or(err, ctx.Err())
+		}
+	}
+	took := time.Since(began)
+	stop()
+	return took, <-ended
+}
+
+var linkJob = actors.Job[link]("link")
+
+func enqueueMany(ctx context.Context, rt *runtime.Runtime) error {
+	for part := range slices.Chunk(make([]link, backlogJobs), actors.MaxJobs) {
+		if err := linkJob.EnqueueMany(ctx, rt, part); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func enqueueSingly(ctx context.Context, rt *runtime.Runtime) error {
+	return callForEachJob(ctx, func() error { return linkJob.Enqueue(ctx, rt, link{}) })
+}
+
+func callForEachJob(ctx context.Context, insert func() error) error {
+	return runMany(ctx, &engine{run: func(context.Context, string) error { return insert() }}, "", backlogJobs, backlogCallers)
+}
+
+// jobBacklog stores the work as jobs of actors.Job. A job is completed when its end is committed.
+func jobBacklog(ctx context.Context, address string, enqueue func(context.Context, *runtime.Runtime) error) (took backlogTimes, err error) {
+	db, err := postgres.Open(ctx, address)
+	if err != nil {
+		return took, err
+	}
+	defer db.Close()
+	completed := make(chan struct{}, backlogJobs)
+	rt, err := runtime.Open(ctx, db, runtime.Config{
+		Jobs:    []actors.JobExecutor{linkJob.By(func(context.Context, actors.JobCall[link]) error { return nil })},
+		Workers: backlogActors, EffectWorkers: backlogWorkers, AskTimeout: time.Minute,
+		Events: func(_ context.Context, e runtime.Event) {
+			if e.Name == "effect.completed" {
+				completed <- struct{}{}
+			}
+		},
+	})
+	if err != nil {
+		return took, err
+	}
+	defer rt.Close()
+	began := time.Now()
+	if err := enqueue(ctx, rt); err != nil {
+		return took, err
+	}
+	took.insert = time.Since(began)
+	took.complete, err = timeRun(ctx, rt, completed)
+	return took, err
+}
+
+func insertMany(ctx context.Context, client *river.Client[pgx.Tx]) error {
+	jobs := make([]river.InsertManyParams, backlogJobs)
+	for i := range jobs {
+		jobs[i].Args = link{}
+	}
+	_, err := client.InsertManyFast(ctx, jobs)
+	return err
+}
+
+func insertSingly(ctx context.Context, client *river.Client[pgx.Tx]) error {
+	return callForEachJob(ctx, func() error {
+		_, err := client.Insert(ctx, link{}, nil)
+		return err
+	})
+}
+
+func riverBacklog(ctx context.Context, address string, insert func(context.Context, *river.Client[pgx.Tx]) error) (took backlogTimes, err error) {
 	pool, err := riverPool(ctx, address)
 	if err != nil {
 		return took, err
@@ -120,7 +217,7 @@ func riverBacklog(ctx context.Context, address string) (took backlogTimes, err e
 	workers := river.NewWorkers()
 	river.AddWorker(workers, river.WorkFunc(func(context.Context, *river.Job[link]) error { return nil }))
 	client, err := river.NewClient(riverpgxv5.New(pool), &river.Config{
-		Queues: map[string]river.QueueConfig{river.QueueDefault: {MaxWorkers: 2000}}, Workers: workers, Logger: slog.New(slog.DiscardHandler),
+		Queues: map[string]river.QueueConfig{river.QueueDefault: {MaxWorkers: backlogWorkers}}, Workers: workers, Logger: slog.New(slog.DiscardHandler),
 		FetchCooldown: 2 * time.Millisecond, FetchPollInterval: 20 * time.Millisecond,
 	})
 	if err != nil {
@@ -128,12 +225,8 @@ func riverBacklog(ctx context.Context, address string) (took backlogTimes, err e
 	}
 	completed, unsubscribe := client.SubscribeConfig(&river.SubscribeConfig{ChanSize: backlogJobs, Kinds: []river.EventKind{river.EventKindJobCompleted}})
 	defer unsubscribe()
-	jobs := make([]river.InsertManyParams, backlogJobs)
-	for i := range jobs {
-		jobs[i].Args = link{}
-	}
 	began := time.Now()
-	if _, err := client.InsertManyFast(ctx, jobs); err != nil {
+	if err := insert(ctx, client); err != nil {
 		return took, err
 	}
 	took.insert = time.Since(began)

@@ -14,7 +14,7 @@ import (
 )
 
 // The process that finishes a job deletes its actor soon afterwards. A pass of retention deletes the others: those that keep an idempotency key, those
-// that were given up, and those that a process has left behind.
+// of EnqueueMany, those that were given up, and those that a process has left behind.
 
 const (
 	// gatherJobs is how long finished jobs gather, so that one transaction deletes many.
@@ -50,7 +50,7 @@ func (f *finishedJobs) take() []string {
 
 // EffectFinished notes that an effect has succeeded or was rejected. If it is a job, its actor is deleted soon.
 func (r *Retention) EffectFinished(e *store.Effect) {
-	if r.Program.IsJob(e.Type) && !actors.IsKeyedJob(e.ActorID) && r.finished.add(e.Instance) {
+	if r.Program.IsJob(e.Type) && actors.EndsWithItsJob(e.ActorID) && r.finished.add(e.Instance) {
 		r.Tasks.SetTimer(tasks.FinishedJobs, gatherJobs)
 	}
 }
