@@ -97,7 +97,7 @@ var sorts = []string{"PartitionBacklogs", "FailedEffectsCount",
 // Every statement is used, and reads by an index that serves it, with statistics and
 // without: what it costs does not grow with history.
 func TestPlans(t *testing.T) {
-	for _, statistics := range []string{"missing", "fresh"} {
+	for _, statistics := range []string{"missing", "missing with a backlog", "fresh"} {
 		t.Run(statistics, func(t *testing.T) {
 			o := openNew(t, asyncCommit)
 			list := warmActors(t, o, 200)
@@ -105,11 +105,17 @@ func TestPlans(t *testing.T) {
 			for range 5 {
 				enqueues(t, list, commits(list), flush)
 			}
-			f := &store.Flush{}
-			for i := range 200 {
-				f.Enqueues = append(f.Enqueues, messageTo(fmt.Sprint(i)))
+			waiting := 200
+			if statistics == "missing with a backlog" { // the planner still expects a single row, which is cheap to sort
+				waiting = 20_000
 			}
-			flush(f)
+			for first := 0; first < waiting; first += 200 {
+				f := &store.Flush{}
+				for i := range 200 {
+					f.Enqueues = append(f.Enqueues, messageTo(fmt.Sprint(first+i)))
+				}
+				flush(f)
+			}
 			c := session(t)
 			if statistics == "fresh" {
 				mustExec(t, c, "ANALYZE")

@@ -1,5 +1,6 @@
 -- name: Scan(offset, actor_types, skipped, limit)
 -- Locks actors whose first message is due, by priority and then the oldest first. Scans that run at the same time get different ones (G4, G5, G6, F31).
+-- IS TRUE keeps the types out of the index's condition. With them, the index gives no order before PostgreSQL 17, and each scan sorts the whole backlog.
 SELECT d.* FROM unnest('{-1, 0, 1}'::bigint[]) AS p (priority) CROSS JOIN LATERAL (
 	SELECT i.id, i.actor_type, i.actor_id, i.head_sequence, i.next_sequence, i.head_id, coalesce(i.owner, ''), coalesce(i.token, ''),
 		i.generation, i.lease_until, coalesce(i.paused_at, 0), i.revision, i.message_id, i.broadcast_revision, i.history_id,
@@ -12,7 +13,7 @@ SELECT d.* FROM unnest('{-1, 0, 1}'::bigint[]) AS p (priority) CROSS JOIN LATERA
 		JOIN lockstep.lockstep_messages m ON m.id = i.head_id
 	WHERE r.priority = p.priority
 		AND r.due_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
-		AND r.actor_type = ANY (@actor_types::text[]) AND r.instance_id NOT IN (SELECT unnest(@skipped::text[]))
+		AND (r.actor_type = ANY (@actor_types::text[])) IS TRUE AND r.instance_id NOT IN (SELECT unnest(@skipped::text[]))
 		AND i.paused_at IS NULL AND i.owner IS NULL
 	ORDER BY r.priority, r.due_at
 	LIMIT @limit::bigint

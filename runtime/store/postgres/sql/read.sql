@@ -60,11 +60,11 @@ FROM lockstep.lockstep_messages m
 WHERE m.id = @id::text
 
 -- name: Due
--- Returns when the earliest work of each kind is due, or null. Each part reads one index entry, or one for each priority or queue.
+-- Returns when the earliest work of each kind is due, or null. Each part reads one index entry, or one for each priority or queue. See Scan for IS TRUE.
 SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint,
 	(SELECT min(d.due_at) FROM unnest('{-1, 0, 1}'::bigint[]) AS p (priority) CROSS JOIN LATERAL (
 		SELECT r.due_at FROM lockstep.lockstep_ready r
-		WHERE r.priority = p.priority AND r.due_at < 9223372036854775807 AND r.actor_type = ANY (@actor_types::text[])
+		WHERE r.priority = p.priority AND r.due_at < 9223372036854775807 AND (r.actor_type = ANY (@actor_types::text[])) IS TRUE
 		ORDER BY r.priority, r.due_at LIMIT 1) d),
 	(SELECT min(d.due_at) FROM unnest(@queues::text[]) AS q (queue) CROSS JOIN LATERAL (
 		SELECT e.due_at FROM lockstep.lockstep_effects e
