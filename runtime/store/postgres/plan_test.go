@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -58,6 +59,7 @@ var serves = map[string][]string{
 	"OldestEffects":      {"effects_queue (queue)"},
 	"QueueDue":           {"effects_queue (queue, partition_key, priority)"},
 	"QueueInProgress":    {"effects_owner"},
+	"EffectsMine":        {"effects_pkey (id)"},
 	"QueueClaim":         {"effects_pkey (id)"},
 	"Effects":            {"effects_pkey (id)"},
 	"EffectsFailed":      {"effects_failed (finished_at)"},
@@ -106,8 +108,14 @@ func TestPlans(t *testing.T) {
 				enqueues(t, list, commits(list), flush)
 			}
 			waiting := 200
-			if statistics == "missing with a backlog" { // the planner still expects a single row, which is cheap to sort
+			if statistics == "missing with a backlog" { // the planner still expects a single row, which is cheap to sort or to filter
 				waiting = 20_000
+				f := commits(list)
+				for i := range 1000 {
+					c := f.Commits[i%len(f.Commits)]
+					c.Effects = append(c.Effects, store.Effect{ID: uuid.NewString(), Name: "mail", Arguments: []byte("{}"), MaxAttempts: 1})
+				}
+				flush(f)
 			}
 			for first := 0; first < waiting; first += 200 {
 				f := &store.Flush{}
@@ -139,6 +147,9 @@ func examine(t *testing.T, name string, steps []string) {
 	for _, step := range steps {
 		if strings.Contains(step, "Seq Scan on") && !whole.MatchString(step) {
 			t.Errorf("%s: %s\n%s", name, step, strings.Join(steps, "\n"))
+		}
+		if strings.Contains(step, "Filter:") && strings.Contains(step, "(id = ANY") && name != "EffectsRenew" { // which may read by the owner
+			t.Errorf("%s looks for ids without their index:\n%s", name, strings.Join(steps, "\n"))
 		}
 		if strings.Contains(step, "Join Filter") && name != "Scan" || // whose indexes have the same condition
 			strings.Contains(step, "Sort Key") && !slices.Contains(sorts, name) {

@@ -25,18 +25,19 @@ ORDER BY t.id
 UPDATE lockstep.lockstep_effects SET due_at = (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint) + @lease::bigint
 WHERE id = ANY (ARRAY(
 	SELECT e.id FROM lockstep.lockstep_effects e
-	WHERE e.id = ANY (@ids::text[]) AND e.owner = @owner::text AND e.state = 'pending'
+	WHERE e.id = ANY (@ids::text[]) AND e.owner = @owner::text AND e.state <> 'failed'
 		AND (e.partition_key = '' OR e.due_at > (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
 	FOR UPDATE SKIP LOCKED))
 
 -- name: EffectsMine
 -- Locks effects and returns their current attempts (G26). It does not wait for a row that another transaction has locked, such as one that
 -- destroys the actor. The last column reports such rows.
+-- With state = 'pending', the planner may read the whole partial index of pending effects. Other statements that look for ids avoid it too.
 SELECT e.id, e.instance_id, coalesce(l.owner, ''), coalesce(l.attempts, 0), coalesce(l.max_attempts = 0, false), l.id IS NULL
 FROM lockstep.lockstep_effects e LEFT JOIN LATERAL (
 	SELECT x.id, x.owner, x.attempts, x.max_attempts FROM lockstep.lockstep_effects x
-	WHERE x.id = e.id AND x.state = 'pending' FOR UPDATE SKIP LOCKED) l ON true
-WHERE e.id = ANY (@ids::text[]) AND e.state = 'pending'
+	WHERE x.id = e.id AND x.state <> 'failed' FOR UPDATE SKIP LOCKED) l ON true
+WHERE e.id = ANY (@ids::text[]) AND e.state <> 'failed'
 
 -- name: EffectAgain(id, due_at, attempts, error_kind, error_text)
 -- Schedules another attempt of an effect (G23).

@@ -57,7 +57,7 @@ SELECT count(*) FROM lockstep.lockstep_instances WHERE active AND owner = @owner
 -- name: OwnedEffects(owner, due_at, attempts)
 -- Releases the effects of a process. If it has shut down properly, they lose no attempt (G24, G31).
 UPDATE lockstep.lockstep_effects SET owner = NULL, due_at = @due_at::bigint, attempts = greatest(attempts - @attempts::bigint, 0)
-WHERE owner = @owner::text AND state = 'pending'
+WHERE owner = @owner::text AND state <> 'failed'
 
 -- name: OwnedBroadcasts
 -- Makes the broadcasts of a dead process available to others at once (G27, G31).

@@ -49,7 +49,7 @@ WHERE l.queue = @queue::text AND l.partition_key = ANY (@partitions::text[])
 WITH taken AS (
 	UPDATE lockstep.lockstep_effects e SET owner = @owner::text, attempts = e.attempts + 1, due_at = @now::bigint + @lease::bigint
 	WHERE e.id = ANY (ARRAY(
-		SELECT l.id FROM lockstep.lockstep_effects l WHERE l.id = ANY (@ids::text[]) AND l.state = 'pending' AND l.due_at <= @now::bigint
+		SELECT l.id FROM lockstep.lockstep_effects l WHERE l.id = ANY (@ids::text[]) AND l.state <> 'failed' AND l.due_at <= @now::bigint
 		ORDER BY l.id FOR UPDATE SKIP LOCKED))
 	RETURNING e.id, e.name, e.arguments, coalesce(e.done, ''), coalesce(e.failed, ''), e.max_attempts, e.meta, e.instance_id,
 		e.attempts, e.tried_before
