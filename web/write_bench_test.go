@@ -27,21 +27,25 @@ func BenchmarkWrite(b *testing.B) {
 			b.Run(fmt.Sprintf("%s/statements=%d", dialect, statements), func(b *testing.B) {
 				db := openMemoDatabase(b, dialect, false)
 				plain, write := db.comparedHandlers(db.process(b).live(b, memoKeyOld), statements)
-				plainTime, writeTime := timeRequests(b, plain), timeRequests(b, write)
-				plainTime() // opens the connections
-				writeTime()
-				var plainTook, writeTook time.Duration
-				for b.Loop() {
-					plainTook += plainTime()
-					writeTook += writeTime()
-				}
-				requests := float64(b.N * memoCallers * memoRequests)
-				b.ReportMetric(requests/plainTook.Seconds(), "plain/s")
-				b.ReportMetric(requests/writeTook.Seconds(), "write/s")
-				b.ReportMetric(plainTook.Seconds()/writeTook.Seconds(), "ratio")
+				compareWrites(b, plain, write)
 			})
 		}
 	}
+}
+
+func compareWrites(b *testing.B, plain, write http.Handler) {
+	plainTime, writeTime := timeRequests(b, plain), timeRequests(b, write)
+	plainTime() // opens the connections
+	writeTime()
+	var plainTook, writeTook time.Duration
+	for b.Loop() {
+		plainTook += plainTime()
+		writeTook += writeTime()
+	}
+	requests := float64(b.N * memoCallers * memoRequests)
+	b.ReportMetric(requests/plainTook.Seconds(), "plain/s")
+	b.ReportMetric(requests/writeTook.Seconds(), "write/s")
+	b.ReportMetric(plainTook.Seconds()/writeTook.Seconds(), "ratio")
 }
 
 // comparedHandlers returns two handlers that insert a number of rows, each with its own statement.
@@ -123,4 +127,73 @@ func timeRequests(b *testing.B, h http.Handler) func() time.Duration {
 		callers.Wait()
 		return time.Since(began)
 	}
+}
+
+// BenchmarkWriteFloor compares a plain handler with one that also does the least that a form's key needs on a server: it inserts the key
+// before its row, so that a repeat waits, and with result=true stores the answer after it. On PostgreSQL both travel with BEGIN and COMMIT.
+func BenchmarkWriteFloor(b *testing.B) {
+	for _, dialect := range []string{"postgres", "mysql"} {
+		for _, withResult := range []bool{false, true} {
+			b.Run(fmt.Sprintf("%s/result=%t", dialect, withResult), func(b *testing.B) {
+				db := openMemoDatabase(b, dialect, false)
+				plain, _ := db.comparedHandlers(db.process(b).live(b, memoKeyOld), 1)
+				compareWrites(b, plain, plainHandler(func(r *http.Request, in memoInput) error {
+					claim := "INSERT INTO lockstep_writes (id, digest, expires_at) VALUES ($1, 'digest', $2)"
+					finish := "UPDATE lockstep_writes SET result = '1' WHERE id = $1"
+					if !withResult {
+						finish = ""
+					}
+					if db.pgx != nil {
+						return db.insertWithKeyInBatches(r, in, claim, finish)
+					}
+					return db.insertWithKey(r, in, claim, finish)
+				}))
+			})
+		}
+	}
+}
+
+func (db *memoDatabase) insertWithKeyInBatches(r *http.Request, in memoInput, claim, finish string) error {
+	ctx, key := r.Context(), rand.Text()
+	conn, err := db.pgx.Acquire(ctx)
+	if err != nil {
+		return err
+	}
+	defer conn.Release()
+	var before, after pgx.Batch
+	before.Queue("BEGIN")
+	before.Queue(claim, key, time.Now().UnixMicro())
+	if err := conn.SendBatch(ctx, &before).Close(); err != nil {
+		return err
+	}
+	if _, err := conn.Exec(ctx, "INSERT INTO memos VALUES ($1)", in.Body); err != nil {
+		return err
+	}
+	if finish != "" {
+		after.Queue(finish, key)
+	}
+	after.Queue("COMMIT")
+	return conn.SendBatch(ctx, &after).Close()
+}
+
+// insertWithKey writes the key into the texts, so that they need not be prepared.
+func (db *memoDatabase) insertWithKey(r *http.Request, in memoInput, claim, finish string) error {
+	ctx, inline := r.Context(), strings.NewReplacer("$1", "'"+rand.Text()+"'", "$2", fmt.Sprint(time.Now().UnixMicro()))
+	tx, err := db.BeginTx(ctx, nil)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = tx.Rollback() }()
+	if _, err := tx.ExecContext(ctx, inline.Replace(claim)); err != nil {
+		return err
+	}
+	if _, err := tx.ExecContext(ctx, "INSERT INTO memos VALUES (?)", in.Body); err != nil {
+		return err
+	}
+	if finish != "" {
+		if _, err := tx.ExecContext(ctx, inline.Replace(finish)); err != nil {
+			return err
+		}
+	}
+	return tx.Commit()
 }
