@@ -12,6 +12,7 @@ import (
 
 var (
 	snapshotsRead   = declare("Snapshots")
+	autocommitRead  = declare("Autocommit")
 	stampsRead      = declare("Stamps")
 	messageRead     = declare("Message")
 	dueRead         = declare("Due")
@@ -22,29 +23,17 @@ var (
 const maxSnapshots = 5 * maxRows
 
 // Snapshots reads the committed state of each actor; a missing actor's is zero.
+//
+// Each page reads snapshots, so a connection of the application keeps its settings, which saves two round trips. Only one without
+// autocommit gets the store's: it could read from an old transaction, or leave one open.
 func (s *Store) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snapshot, error) {
-	return read(ctx, s, "read snapshots", func(q *session) ([]actors.Snapshot, error) {
-		found := make(map[store.Key]actors.Snapshot, len(keys))
-		for part := range slices.Chunk(keys, maxSnapshots) {
-			rows := len(part)
-			if rows > maxRows { // round up, so that there are few texts
-				rows = (rows + maxRows - 1) / maxRows * maxRows
-			}
-			args := make([]any, 0, 2*rows)
-			for i := range rows {
-				k := part[min(i, len(part)-1)]
-				args = append(args, k.Type, k.ID)
-			}
-			err := q.allText(s.texts.text(snapshotsRead, rows), func(r row) error {
-				found[store.Key{Type: r.text(0), ID: r.text(1)}] = actors.Snapshot{
-					Stamp:     actors.Stamp{Instance: r.text(2), Revision: r.int(3), Message: r.text(4)},
-					Broadcast: r.int(5), Version: int(r.int(6)), State: r.doc(7),
-				}
-				return nil
-			}, args)
-			if err != nil {
-				return nil, err
-			}
+	return readWith(ctx, s, s.withAsIs, "read snapshots", func(q *session) ([]actors.Snapshot, error) {
+		found, err := q.snapshots(keys)
+		if err == nil && len(found) == 0 && !s.own {
+			found, err = q.snapshotsWithAutocommit(keys)
+		}
+		if err != nil {
+			return nil, err
 		}
 		snaps := make([]actors.Snapshot, len(keys))
 		for i, k := range keys {
@@ -52,6 +41,46 @@ func (s *Store) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snaps
 		}
 		return snaps, nil
 	})
+}
+
+// snapshotsWithAutocommit reads snapshots again if none were found because the session lacks autocommit.
+func (s *session) snapshotsWithAutocommit(keys []store.Key) (map[store.Key]actors.Snapshot, error) {
+	r, ok, err := s.first(autocommitRead)
+	if err != nil || ok && r.int(0) == 1 {
+		return nil, err
+	}
+	if err := s.borrow(); err != nil {
+		return nil, err
+	}
+	return s.snapshots(keys)
+}
+
+// snapshots reads the snapshots of those actors that exist. It finds none in a session without autocommit.
+func (s *session) snapshots(keys []store.Key) (map[store.Key]actors.Snapshot, error) {
+	found := make(map[store.Key]actors.Snapshot, len(keys))
+	for part := range slices.Chunk(keys, maxSnapshots) {
+		rows := len(part)
+		if rows > maxRows { // round up, so that there are few texts
+			rows = (rows + maxRows - 1) / maxRows * maxRows
+		}
+		args := make([]any, 0, 2*rows)
+		for i := range rows {
+			k := part[min(i, len(part)-1)]
+			args = append(args, k.Type, k.ID)
+		}
+		text, args := inline(s.store.texts.text(snapshotsRead, rows), args)
+		err := s.allText(text, func(r row) error {
+			found[store.Key{Type: r.text(0), ID: r.text(1)}] = actors.Snapshot{
+				Stamp:     actors.Stamp{Instance: r.text(2), Revision: r.int(3), Message: r.text(4)},
+				Broadcast: r.int(5), Version: int(r.int(6)), State: r.doc(7),
+			}
+			return nil
+		}, args)
+		if err != nil {
+			return nil, err
+		}
+	}
+	return found, nil
 }
 
 // Stamps reads the stamp of each key's last broadcast, and its state's revision; a missing actor's are zero.

@@ -27,6 +27,8 @@ type session struct {
 	ctx   context.Context
 	bound []any
 	id    int64 // of the connection, see ownConn
+	// borrowed is set if the connection is the application's, and has the store's settings.
+	borrowed bool
 	// unseen is set while the last question about the connection got no answer, or did not find it.
 	unseen atomic.Bool
 

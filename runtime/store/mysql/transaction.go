@@ -108,7 +108,17 @@ func (s *Store) attempts(ctx context.Context, f func() error) error {
 
 // with runs f with exclusive use of one connection. The ctx bounds the wait for the connection, and does not cancel f. A connection of the
 // application is set up before and gets its own settings back.
-func (s *Store) with(ctx context.Context, f func(q *session) error) (err error) {
+func (s *Store) with(ctx context.Context, f func(q *session) error) error {
+	return s.withAsIs(ctx, func(q *session) error {
+		if err := q.borrow(); err != nil {
+			return err
+		}
+		return f(q)
+	})
+}
+
+// withAsIs is with, but leaves the application's settings on the connection unless f calls borrow.
+func (s *Store) withAsIs(ctx context.Context, f func(q *session) error) (err error) {
 	if s.closed.Load() {
 		return errClosed
 	}
@@ -126,17 +136,22 @@ func (s *Store) with(ctx context.Context, f func(q *session) error) (err error) 
 		q.id = connectionOf(c)
 	}
 	defer func() {
-		if sound := !retiring(err); !sound || !s.own && !q.giveBack() {
+		if sound := !retiring(err); !sound || q.borrowed && !q.giveBack() {
 			retire(c)
 		}
 		c.Close()
 	}()
-	if !s.own {
-		if _, err := q.exec(sessionBorrow, s.lockWait()); err != nil {
-			return err
-		}
-	}
 	return f(q)
+}
+
+// borrow gives a session of the application the store's settings. That and giveBack cost a round trip each.
+func (s *session) borrow() error {
+	if s.store.own || s.borrowed {
+		return nil
+	}
+	s.borrowed = true
+	_, err := s.execInline(sessionBorrow, s.store.lockWait())
+	return err
 }
 
 // giveBack restores the settings of the application's session and reports whether that succeeded.
@@ -267,13 +282,19 @@ func (s *Store) run(w *work, do func(w *work) error) (err error) {
 // read runs f, which only reads. If the ctx ends, read returns at once, while the statement runs to its end so that its connection can be
 // used again.
 func read[T any](ctx context.Context, s *Store, doing string, f func(q *session) (T, error)) (T, error) {
+	return readWith(ctx, s, s.with, doing, f)
+}
+
+// readWith is read on a connection of Store.with or Store.withAsIs.
+func readWith[T any](ctx context.Context, s *Store, with func(context.Context, func(*session) error) error, doing string,
+	f func(q *session) (T, error)) (T, error) {
 	type answer struct {
 		value T
 		err   error
 	}
 	run := func() (a answer) {
 		a.err = s.attempts(ctx, func() error {
-			return s.with(ctx, func(q *session) (err error) {
+			return with(ctx, func(q *session) (err error) {
 				a.value, err = f(q)
 				return err
 			})

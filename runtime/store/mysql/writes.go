@@ -3,12 +3,8 @@ package mysql
 import (
 	"context"
 	"database/sql"
-	"encoding/hex"
 	"errors"
-	"fmt"
 	"reflect"
-	"strconv"
-	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -118,31 +114,4 @@ func (w *work) undoWrite(on *sql.Conn, key string, cause error) error {
 		retire(on)
 	}
 	return cause
-}
-
-// maxInline is the number of bytes up to which execInline writes arguments into the text.
-const maxInline = 8 << 10
-
-// execInline is exec with small arguments as literals. An application's pool may prepare each statement that has arguments, which costs
-// another round trip. Hexadecimal literals mean the same in every character set and SQL mode.
-func (s *session) execInline(st statement, args ...any) (int64, error) {
-	var text strings.Builder
-	rest := s.store.texts.text(st)
-	for _, arg := range args {
-		before, after, _ := strings.Cut(rest, "?")
-		text.WriteString(before)
-		rest = after
-		switch v := value(arg).(type) {
-		case int64:
-			text.WriteString(strconv.FormatInt(v, 10))
-		case []byte:
-			if len(v) > maxInline {
-				return s.exec(st, args...)
-			}
-			text.WriteString("x'" + hex.EncodeToString(v) + "'")
-		default:
-			return 0, fmt.Errorf("unsupported argument %T", arg)
-		}
-	}
-	return s.execText(text.String()+rest, nil)
 }

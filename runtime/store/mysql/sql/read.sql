@@ -28,10 +28,15 @@ SELECT CAST(@now AS SIGNED),
 		WHERE x.available_at <= @now)
 
 -- name: Snapshots
--- Returns the committed state and the stamp of several actors.
-SELECT i.actor_type, i.actor_id, i.id, i.revision, i.message_id, i.broadcast_revision, i.state_version, i.state
+-- Returns the committed state and the stamp of several actors. All texts are binary, because the session may have the application's character set.
+-- Without autocommit it reads no row, because under SERIALIZABLE it would wait for locks.
+SELECT i.actor_type, i.actor_id, i.id, i.revision, i.message_id, i.broadcast_revision, i.state_version, CAST(i.state AS BINARY)
 FROM lockstep_instances i FORCE INDEX (lockstep_instances_actor)
-WHERE (i.actor_type, i.actor_id) IN (/*each*/(@actor_type, @actor_id)/*end*/)
+WHERE @@SESSION.autocommit = 1 AND (i.actor_type, i.actor_id) IN (/*each*/(@actor_type, @actor_id)/*end*/)
+
+-- name: Autocommit
+-- Reports whether Snapshots can find actors in this session.
+SELECT @@SESSION.autocommit
 
 -- name: Stamps
 -- Returns the stamps that a hub compares.
