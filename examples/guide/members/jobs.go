@@ -4,6 +4,7 @@ package members
 import (
 	"context"
 	"database/sql"
+	"fmt"
 	"net/http"
 	"time"
 
@@ -55,6 +56,17 @@ func (a *app) join(r *http.Request, tx *sql.Tx, in Application) error {
 func (a *app) askForFeedback(ctx context.Context, email string) error {
 	mail := Mail{To: email, Text: "How was your first week?"}
 	return SendMail.Enqueue(ctx, a.rt, mail, actors.Available(actors.In(7*24*time.Hour)), actors.IdempotencyKey("feedback:"+email))
+}
+
+func (a *app) sendNewsletter(ctx context.Context, issue string, mails []Mail) error {
+	for first := 0; first < len(mails); first += actors.MaxJobs {
+		part := mails[first:min(first+actors.MaxJobs, len(mails))]
+		key := actors.IdempotencyKey(fmt.Sprintf("newsletter:%s:%d", issue, first))
+		if err := SendMail.EnqueueMany(ctx, a.rt, part, key); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Court is the state of an actor.

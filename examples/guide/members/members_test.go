@@ -4,7 +4,9 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -89,6 +91,23 @@ func TestFeedbackIsAskedForOnceAfterAWeek(t *testing.T) {
 	sent.expect(t)
 	rt.Advance(t, 2*24*time.Hour)
 	sent.expect(t, Mail{"ada@example.com", "How was your first week?"})
+}
+
+func TestNewsletterThatIsSentTwiceReachesEachMemberOnce(t *testing.T) {
+	sent := &outbox{}
+	a, rt := open(t, sent)
+	mails := make([]Mail, actors.MaxJobs+1)
+	for i := range mails {
+		mails[i] = Mail{fmt.Sprintf("%04d@example.com", i), "News"}
+	}
+	for range 2 {
+		if err := a.sendNewsletter(t.Context(), "june", mails); err != nil {
+			t.Fatal(err)
+		}
+		rt.Drain(t)
+	}
+	slices.SortFunc(sent.mails, func(a, b Mail) int { return strings.Compare(a.To, b.To) })
+	sent.expect(t, mails...)
 }
 
 func TestOldUnconfirmedMembersAreDeletedAtNight(t *testing.T) {
