@@ -16,9 +16,10 @@ import (
 
 // notifyServer is the design without Lockstep: a transaction with NOTIFY, one render in each process, and an event stream for each page.
 type notifyServer struct {
-	pool   *pgxpool.Pool
-	reader *pgx.Conn // renders do not wait behind the writers
-	latest atomic.Pointer[rendered]
+	pool    *pgxpool.Pool
+	reader  *pgx.Conn // renders do not wait behind the writers
+	latest  atomic.Pointer[rendered]
+	options []datastar.SSEOption // of each stream
 }
 
 // rendered is the table that all streams send.
@@ -27,8 +28,13 @@ type rendered struct {
 	outdated chan struct{}
 }
 
-func serveDatastar(ctx context.Context, listener net.Listener, mux *http.ServeMux) error {
-	s := &notifyServer{pool: must(pgxpool.New(ctx, databaseURL())), reader: must(pgx.Connect(ctx, databaseURL()))}
+// datastarWith returns the design whose streams have the options.
+func datastarWith(options ...datastar.SSEOption) serveFunc {
+	return (&notifyServer{options: options}).serve
+}
+
+func (s *notifyServer) serve(ctx context.Context, listener net.Listener, mux *http.ServeMux) error {
+	s.pool, s.reader = must(pgxpool.New(ctx, databaseURL())), must(pgx.Connect(ctx, databaseURL()))
 	notifications := must(pgx.Connect(ctx, databaseURL()))
 	must(notifications.Exec(ctx, "LISTEN lots"))
 	s.latest.Store(&rendered{s.render(ctx), make(chan struct{})})
@@ -76,7 +82,7 @@ func (s *notifyServer) bid(w http.ResponseWriter, r *http.Request) {
 
 // stream sends the newest table whenever there is another one. A stream that is late skips the tables in between.
 func (s *notifyServer) stream(w http.ResponseWriter, r *http.Request) {
-	events := datastar.NewSSE(w, r)
+	events := datastar.NewSSE(w, r, s.options...)
 	for table := s.latest.Load(); events.PatchElements(table.html) == nil; table = s.latest.Load() {
 		select {
 		case <-table.outdated:

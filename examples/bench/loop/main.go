@@ -1,5 +1,5 @@
 // Command loop measures the time from the submit of a form until all open pages show its change: with an actor, with a live query, and
-// with LISTEN/NOTIFY and Datastar. README.md says what is compared.
+// with LISTEN/NOTIFY and Datastar, with and without compression. README.md says what is compared.
 package main
 
 import (
@@ -7,10 +7,9 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"net"
-	"net/http"
 	"net/url"
 	"os"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -30,26 +29,11 @@ var (
 	rounds      = flag.Int("rounds", 3, "in which the designs take turns")
 	seed        = flag.Uint64("seed", 1, "of the think times")
 	processes   = flag.String("processes", "1,2", "numbers of server processes")
-	designNames = flag.String("designs", "actor,query,datastar", "to measure; ratios are to the last one")
+	designNames = flag.String("designs", "actor,query,datastar,gzip,tuned,brotli", "to measure")
+	memoryMiB   = flag.Int("memory", 5000, "MiB that compressed pages may take; a design that needs more gets fewer pages")
 	quick       = flag.Bool("quick", false, "only show that it runs")
 	serveDesign = flag.String("serve", "", "be a server of this design, for the process that measures")
 )
-
-// design is one way to get from a submit to the open pages.
-type design struct {
-	name       string
-	isLockstep bool
-	serve      func(context.Context, net.Listener, *http.ServeMux) error
-}
-
-func designNamed(name string) (design, error) {
-	for _, d := range []design{{"actor", true, serveActor}, {"query", true, serveLiveQuery}, {"datastar", false, serveDatastar}} {
-		if d.name == name {
-			return d, nil
-		}
-	}
-	return design{}, fmt.Errorf("there is no design %q", name)
-}
 
 func main() {
 	flag.Parse()
@@ -76,79 +60,63 @@ func compare(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		switch fit := d.limitPages(*pageCount); {
+		case fit < users:
+			return fmt.Errorf("%s needs -memory %d or more", name, users*d.pageMiB)
+		case fit < *pageCount:
+			fmt.Printf("%s has only %d pages: %d need -memory %d.\n", d.title, fit, *pageCount, *pageCount*d.pageMiB)
+		case d.limitPages(*growth) < *growth:
+			fmt.Printf("%s has no round with %d pages: they need -memory %d.\n", d.title, *growth, *growth*d.pageMiB)
+		}
 		designs = append(designs, d)
 	}
-	fmt.Println("| pages | processes | design | submits | p50, ms | p99, ms | CPU, ms a submit | bytes a submit and page | CPU, µs an update | KiB a page | p99 / last | CPU / last | bytes / last |")
-	fmt.Println("| ---: | ---: | --- |" + strings.Repeat(" ---: |", 10))
-	var grown []string
+	fmt.Println()
 	for text := range strings.SplitSeq(*processes, ",") {
 		n, err := strconv.Atoi(text)
 		if err != nil || n < 1 {
 			return fmt.Errorf("-processes has %q, which is no positive number", text)
 		}
-		few, err := takeTurns(ctx, designs, n, *pageCount, *rounds)
-		if err != nil {
-			return err
-		}
-		if *growth <= *pageCount {
-			continue
-		}
-		many, err := takeTurns(ctx, designs, n, *growth, 1)
-		if err != nil {
-			return err
-		}
+		few, many := make([]figures, len(designs)), make([]figures, len(designs))
 		for i, d := range designs {
-			grown = append(grown, fmt.Sprintf("| %d | %s | %.2f | %.2f | %.2f |", n, d.name, many[i].cpuEach()/few[i].cpuEach()*float64(*pageCount)/float64(*growth),
-				many[i].cpuOfUpdate()/few[i].cpuOfUpdate(), many[i].memoryEach()/few[i].memoryEach()))
+			few[i].pages = d.limitPages(*pageCount)
+			if *growth > *pageCount && d.limitPages(*growth) == *growth {
+				many[i].pages = *growth
+			}
 		}
-	}
-	if len(grown) > 0 {
-		fmt.Printf("\n| processes | design | %d / %d pages: CPU a page | CPU an update | memory a page |\n", *growth, *pageCount)
-		fmt.Println("| ---: | --- | ---: | ---: | ---: |\n" + strings.Join(grown, "\n"))
+		if err := takeTurns(ctx, designs, few, n, *rounds); err != nil {
+			return err
+		}
+		if err := takeTurns(ctx, designs, many, n, 1); err != nil {
+			return err
+		}
+		printTable(n, designs, few, many)
 	}
 	return nil
 }
 
-// figures are the sums of a design's rounds.
-type figures struct {
-	delays                        []time.Duration // one for each submit, sorted
-	cpu                           time.Duration
-	bytes, updates, memory, pages int64
-}
-
-func (f *figures) percentile(p int) float64 {
-	return f.delays[(len(f.delays)*p+99)/100-1].Seconds() * 1e3
-}
-func (f *figures) cpuEach() float64     { return f.cpu.Seconds() * 1e3 / float64(len(f.delays)) }
-func (f *figures) cpuOfUpdate() float64 { return f.cpu.Seconds() * 1e6 / float64(f.updates) }
-func (f *figures) memoryEach() float64  { return float64(f.memory) / 1024 / float64(f.pages) }
-
-// takeTurns measures the designs, each round another one first, and prints their rows.
-func takeTurns(ctx context.Context, designs []design, processes, pages, rounds int) ([]figures, error) {
-	all := make([]figures, len(designs))
+// takeTurns measures the designs whose figures have pages, each round another one first.
+func takeTurns(ctx context.Context, designs []design, all []figures, processes, rounds int) error {
 	for round := range rounds {
 		for turn := range designs {
 			i := (round + turn) % len(designs)
-			err := withDatabase(ctx, func() error { return all[i].measure(ctx, designs[i], processes, pages, *seed+uint64(round)) })
+			if all[i].pages == 0 {
+				continue
+			}
+			err := withDatabase(ctx, func() error { return all[i].measure(ctx, designs[i], processes, *seed+uint64(round)) })
 			if err != nil {
-				return nil, fmt.Errorf("%s: %w", designs[i].name, err)
+				return fmt.Errorf("%s: %w", designs[i].name, err)
+			}
+			if len(all[i].delays) == 0 {
+				return errors.New("no submit was due: raise -rate or -duration")
 			}
 		}
 	}
-	last := &all[len(all)-1]
-	if len(last.delays) == 0 {
-		return nil, errors.New("no submit was due: raise -rate or -duration")
-	}
-	for i, f := range all {
-		fmt.Printf("| %d | %d | %s | %d | %.1f | %.1f | %.1f | %.0f | %.1f | %.1f | %.2f | %.2f | %.3f |\n", pages, processes, designs[i].name, len(f.delays),
-			f.percentile(50), f.percentile(99), f.cpuEach(), float64(f.bytes)/float64(len(f.delays)*pages), f.cpuOfUpdate(), f.memoryEach(),
-			f.percentile(99)/last.percentile(99), f.cpuEach()/last.cpuEach(), float64(f.bytes)/float64(last.bytes))
-	}
-	return all, nil
+	return nil
 }
 
 // measure starts the servers of a design and its pages, plays a schedule, and adds the results to f.
-func (f *figures) measure(ctx context.Context, d design, processes, pages int, seed uint64) error {
+func (f *figures) measure(ctx context.Context, d design, processes int, seed uint64) error {
+	debug.FreeOSMemory() // the decoders of the design before would count against -memory
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	var servers []string
@@ -164,9 +132,9 @@ func (f *figures) measure(ctx context.Context, d design, processes, pages int, s
 	if err != nil {
 		return err
 	}
-	a := &audience{design: d, schedule: newSchedule(seed, pages), fail: fail}
+	a := &audience{design: d, schedule: newSchedule(seed, f.pages), fail: fail}
 	defer a.close()
-	if err := a.open(ctx, servers, pages); err != nil {
+	if err := a.open(ctx, servers, f.pages); err != nil {
 		return err
 	}
 	if err := a.warmUp(ctx); err != nil {
@@ -180,7 +148,8 @@ func (f *figures) measure(ctx context.Context, d design, processes, pages int, s
 	f.bytes, f.updates = f.bytes+a.bytes.Load()-bytes, f.updates+a.updates.Load()-updates
 	full, errFull := readUsage(servers, "/memory")
 	f.delays, f.cpu = append(f.delays, delays...), f.cpu+after.CPU-before.CPU
-	f.memory, f.pages = f.memory+full.Memory-empty.Memory, f.pages+int64(pages)
+	f.heap, f.resident = f.heap+full.Heap-empty.Heap, f.resident+full.Resident-empty.Resident
+	f.rounds++
 	slices.Sort(f.delays)
 	return errors.Join(errBefore, err, errAfter, errFull)
 }

@@ -3,10 +3,12 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"compress/gzip"
 	"context"
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"regexp"
@@ -14,6 +16,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/andybalholm/brotli"
 
 	"github.com/lockstep-go/lockstep/internal/delta"
 	"github.com/lockstep-go/lockstep/realtime/wire"
@@ -112,18 +116,35 @@ func (p *page) request(path, headers string, status int) (*bufio.Reader, *http.R
 
 // followEvents reads Datastar's events until the connection ends.
 func (p *page) followEvents() error {
-	_, response, err := p.request("/events", "Accept: text/event-stream\r\n", http.StatusOK)
+	_, response, err := p.request("/events", "Accept: text/event-stream\r\nAccept-Encoding: gzip, deflate, br, zstd\r\n", http.StatusOK)
+	if err != nil {
+		return err
+	}
+	events, err := decodeBody(response, p.design.encoding)
 	if err != nil {
 		return err
 	}
 	p.ready <- struct{}{}
-	for lines := bufio.NewReaderSize(response.Body, bufferSize); err == nil; {
+	for lines := bufio.NewReaderSize(events, bufferSize); err == nil; {
 		var line []byte
 		if line, err = lines.ReadSlice('\n'); err == nil && bytes.HasPrefix(line, []byte("data: elements ")) {
 			err = p.apply(line)
 		}
 	}
 	return err
+}
+
+// decodeBody returns the decompressed body of a response, which must have the wanted encoding.
+func decodeBody(response *http.Response, want string) (io.Reader, error) {
+	switch got := response.Header.Get("Content-Encoding"); {
+	case got != want:
+		return nil, fmt.Errorf("the stream has the encoding %q, want %q", got, want)
+	case got == "gzip":
+		return gzip.NewReader(response.Body)
+	case got == "br":
+		return brotli.NewReader(response.Body), nil
+	}
+	return response.Body, nil
 }
 
 // followSocket reads Lockstep's frames until the connection ends.

@@ -15,6 +15,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"runtime/debug"
 	"strings"
 	"syscall"
 	"time"
@@ -22,8 +23,9 @@ import (
 
 // usage describes server processes.
 type usage struct {
-	CPU    time.Duration // since they started
-	Memory int64         // bytes of heap and stacks after a collection
+	CPU      time.Duration // since they started
+	Heap     int64         // bytes of heap and stacks after a collection
+	Resident int64         // bytes in RAM after a collection; heap that was never written is not among them
 }
 
 // serve is a server process. It prints its address, and exits at the first error or when its standard input ends.
@@ -44,14 +46,23 @@ func serve(ctx context.Context) error {
 	})
 	http.HandleFunc("GET /memory", func(w http.ResponseWriter, _ *http.Request) {
 		runtime.GC()
-		runtime.GC() // empties the pools
+		debug.FreeOSMemory() // its second collection empties the pools
 		var m runtime.MemStats
 		runtime.ReadMemStats(&m)
-		_ = json.NewEncoder(w).Encode(usage{Memory: int64(m.HeapAlloc + m.StackInuse)})
+		_ = json.NewEncoder(w).Encode(usage{Heap: int64(m.HeapAlloc + m.StackInuse), Resident: residentBytes()})
 	})
 	listener := must(net.Listen("tcp", "127.0.0.1:0"))
 	fmt.Println(listener.Addr())
 	return d.serve(ctx, listener, http.DefaultServeMux)
+}
+
+// residentBytes returns the resident memory of this process, or 0 on a system without /proc.
+func residentBytes() int64 {
+	var size, resident int64
+	if text, err := os.ReadFile("/proc/self/statm"); err == nil {
+		must(fmt.Sscan(string(text), &size, &resident))
+	}
+	return resident * int64(os.Getpagesize())
 }
 
 func must[T any](value T, err error) T {
@@ -93,7 +104,7 @@ func readUsage(servers []string, path string) (sum usage, err error) {
 		if err != nil {
 			return sum, err
 		}
-		sum.CPU, sum.Memory = sum.CPU+u.CPU, sum.Memory+u.Memory
+		sum = usage{sum.CPU + u.CPU, sum.Heap + u.Heap, sum.Resident + u.Resident}
 	}
 	return sum, nil
 }
