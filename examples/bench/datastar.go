@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"net/http"
@@ -13,7 +14,7 @@ import (
 )
 
 // serveDatastar is a handler with a stream for each connection, as in the library's examples. Who gets what is left to
-// the application there: a channel for each stream, as long as a burst.
+// the application there: a channel for each stream. The fragments of a burst share one event, and so one flush.
 func serveDatastar(_ context.Context, ln net.Listener) (func(string, int) error, error) {
 	var mu sync.Mutex
 	streams := map[string]map[chan string]bool{pageOne: {}, pageMany: {}}
@@ -26,7 +27,7 @@ func serveDatastar(_ context.Context, ln net.Listener) (func(string, int) error,
 			return
 		}
 		sse := datastar.NewSSE(w, r)
-		news := make(chan string, targets)
+		news := make(chan string, 1)
 		mu.Lock()
 		streams[page][news] = true
 		current := shown[page]
@@ -64,27 +65,26 @@ func serveDatastar(_ context.Context, ln net.Listener) (func(string, int) error,
 		mu.Lock()
 		defer mu.Unlock()
 		shown[page] = strings.Join(all, "")
-		for _, html := range all {
-			for news := range streams[page] {
-				select {
-				case news <- html:
-				default:
-					return fmt.Errorf("a stream lags behind by %d events", targets)
-				}
+		elements := strings.Join(all, "\n") // a line for each fragment, which the clients count
+		for news := range streams[page] {
+			select {
+			case news <- elements:
+			default:
+				return errors.New("a stream has not sent the change before")
 			}
 		}
 		return nil
 	}, nil
 }
 
-// openDatastar asks for the stream, whose first event is what the page shows.
+// openDatastar asks for the stream, whose first line of elements is what the page shows.
 func openDatastar(addr, page string, _ bool) (opening, error) {
 	return opening{
 		request: "GET /" + page + " HTTP/1.1\r\nHost: " + addr + "\r\nAccept: text/event-stream\r\n\r\n",
 		status:  "HTTP/1.1 200",
 		parser:  func() parser { return &events{} },
 		means: func(line string) meaning {
-			if strings.HasPrefix(line, "event: datastar-patch-elements") {
+			if strings.HasPrefix(line, "data: elements ") {
 				return meaning{event: true, current: true}
 			}
 			return meaning{}
