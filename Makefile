@@ -99,7 +99,7 @@ MUTATE ?= .*
 mutate: ## break the rules of the contract as testdata/mutations.txt says, and demand that their tests notice; MUTATE=G7 for one
 	LOCKSTEP_MUTATE='$(MUTATE)' go test -count=1 -timeout 0 -v -run '^TestMutations$$' .
 
-screenshot: ## the README's pictures, taken from the running shop; takes seven minutes
+screenshot: ## the README's animation and picture, taken from the running shop; takes seven minutes
 	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs go test -count=1 -run '^TestScreenshot' ./examples/shop
 
 generate: ## templates to Go, and the browser client's modules to the files that are served
