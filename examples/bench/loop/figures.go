@@ -19,12 +19,13 @@ func (f figures) percentile(p int) float64 {
 	return f.delays[(len(f.delays)*p+99)/100-1].Seconds() * 1e3
 }
 
-func (f figures) cpuOfSubmit() float64 { return f.cpu.Seconds() * 1e3 / float64(len(f.delays)) }
-func (f figures) cpuOfUpdate() float64 { return f.cpu.Seconds() * 1e6 / float64(f.updates) }
+func (f figures) cpuOfSubmit() float64   { return f.cpu.Seconds() * 1e3 / float64(len(f.delays)) }
+func (f figures) cpuOfUpdate() float64   { return f.cpu.Seconds() * 1e6 / float64(f.updates) }
+func (f figures) bytesOfUpdate() float64 { return float64(f.bytes) / float64(f.updates) }
 
-// perSubmitAndPage divides a sum among all submits and pages.
-func (f figures) perSubmitAndPage(sum int64) float64 {
-	return float64(sum) / float64(len(f.delays)*f.pages)
+// updatesOfSubmit is below 1 if submits share an update.
+func (f figures) updatesOfSubmit() float64 {
+	return float64(f.updates) / float64(len(f.delays)*f.pages)
 }
 
 // kibPerPage divides bytes of memory among the pages of all rounds.
@@ -43,8 +44,8 @@ func printTable(processes int, designs []design, few, many []figures) {
 	printRow("submit to the last page, p50, ms", few, func(i int) string { return whole(few[i].percentile(50)) })
 	printRow("submit to the last page, p99, ms", few, func(i int) string { return whole(few[i].percentile(99)) })
 	printRow("server CPU for a submit, ms", few, func(i int) string { return whole(few[i].cpuOfSubmit()) })
-	printRow("bytes to one page for a submit", few, func(i int) string { return whole(few[i].perSubmitAndPage(few[i].bytes)) })
-	printRow("updates of one page / submits", few, func(i int) string { return ratio(few[i].perSubmitAndPage(few[i].updates)) })
+	printRow("bytes of an update to one page", few, func(i int) string { return whole(few[i].bytesOfUpdate()) })
+	printRow("updates of one page / submits", few, func(i int) string { return ratio(few[i].updatesOfSubmit()) })
 	printRow("server heap and stacks for a page, KiB", few, func(i int) string { return whole(few[i].kibPerPage(few[i].heap)) })
 	printRow("server resident memory for a page, KiB", few, func(i int) string { return whole(few[i].kibPerPage(few[i].resident)) })
 	if *growth > *pageCount {
