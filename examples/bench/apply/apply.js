@@ -1,7 +1,7 @@
 // Times what each morph needs to bring a changed fragment into the page, and what the merge needs for its first copy.
 
 const MERGE = "lockstep, merge";
-const WAYS = ["lockstep", MERGE, ...(location.search === "?baseline" ? ["baseline"] : []), "turbo", "idiomorph"];
+const WAYS = ["lockstep", MERGE, ...(location.search === "?baseline" ? ["baseline"] : []), "turbo", "turbo, skipping", "idiomorph", "idiomorph, skipping"];
 
 const row = (i, number) => `<tr id="row-${i}"><td>Product ${i}</td><td class="number">${number}</td><td>in ${i % 5} days</td></tr>`;
 const table = (length, rowAt) => `<table id="shown"><tbody>${Array.from({ length }, (_, i) => rowAt(i)).join("")}</tbody></table>`;

@@ -24,8 +24,15 @@ async function clientIn(folder) {
 	};
 }
 
+/** @param {{beforeNodeMorphed?: (shown: Node, fresh: Node) => boolean}} callbacks @returns {Promise<Apply>} */
+async function idiomorphWith(callbacks) {
+	const { Idiomorph } = await loadModule("/modules/idiomorph/dist/idiomorph.esm.js");
+	return (shown, html) => Idiomorph.morph(shown, template(html).firstElementChild, { morphStyle: "outerHTML", callbacks });
+}
+
 /**
  * Each loads its code, and returns how it applies HTML. Turbo does it as its stream action "replace" with method "morph".
+ * The ways that are "skipping" leave equal subtrees alone, as our morph does.
  * @type {Record<string, () => Promise<Apply>>}
  */
 const ways = {
@@ -41,10 +48,15 @@ const ways = {
 		Turbo.session.drive = false;
 		return (shown, html) => Turbo.morphElements(shown, template(html));
 	},
-	idiomorph: async () => {
-		const { Idiomorph } = await loadModule("/modules/idiomorph/dist/idiomorph.esm.js");
-		return (shown, html) => Idiomorph.morph(shown, template(html).firstElementChild, { morphStyle: "outerHTML" });
+	"turbo, skipping": () => {
+		document.addEventListener("turbo:before-morph-element", (event) => {
+			const { currentElement, newElement } = /** @type {CustomEvent} */ (event).detail;
+			if (currentElement.isEqualNode(newElement)) event.preventDefault();
+		});
+		return ways.turbo();
 	},
+	idiomorph: () => idiomorphWith({}),
+	"idiomorph, skipping": () => idiomorphWith({ beforeNodeMorphed: (shown, fresh) => !shown.isEqualNode(fresh) }),
 };
 
 /** What the way does when a page starts. */
