@@ -19,19 +19,41 @@ import (
 // processors alone can make it.
 const stall = 10 * time.Second
 
-// serveCentrifuge is a node with its WebSocket handler and, but for that and deltas, default settings. Each page is a channel; who subscribes is
-// given what the page shows.
-func serveCentrifuge(_ context.Context, ln net.Listener) (func(string, int) error, error) {
-	node, err := centrifuge.New(centrifuge.Config{GetChannelMediumOptions: func(string) centrifuge.ChannelMediumOptions {
+// centrifugeSettings are the settings in which the nodes differ.
+type centrifugeSettings struct {
+	node       centrifuge.Config
+	socket     centrifuge.WebsocketConfig
+	connection centrifuge.ConnectReply
+}
+
+// tunedCentrifuge has the settings that centrifuge documents for many idle connections, and for channels with many publications.
+var tunedCentrifuge = centrifugeSettings{
+	node: centrifuge.Config{GetChannelBatchConfig: func(channel string) centrifuge.ChannelBatchConfig {
+		if channel != pageMany {
+			return centrifuge.ChannelBatchConfig{}
+		}
+		return centrifuge.ChannelBatchConfig{MaxSize: targets, MaxDelay: time.Second} // a whole burst is written at once
+	}},
+	socket:     centrifuge.WebsocketConfig{ReadBufferSize: 512, UseWriteBufferPool: true, ProcessCommandsOffReadLoop: true},
+	connection: centrifuge.ConnectReply{WriteDelay: time.Millisecond, WriteWithTimer: true, MaxMessagesInFrame: -1, ReplyWithoutQueue: true},
+}
+
+// serve runs a node with its WebSocket handler. It adds deltas and the longer write timeout to the settings. Each page is a channel,
+// and the answer to a subscribe has what the page shows.
+func (s centrifugeSettings) serve(_ context.Context, ln net.Listener) (func(string, int) error, error) {
+	s.node.GetChannelMediumOptions = func(string) centrifuge.ChannelMediumOptions {
 		return centrifuge.ChannelMediumOptions{KeepLatestPublication: true} // the base of deltas in a channel without history
-	}})
+	}
+	s.socket.WriteTimeout = stall
+	s.connection.Credentials = &centrifuge.Credentials{}
+	node, err := centrifuge.New(s.node)
 	if err != nil {
 		return nil, err
 	}
 	var mu sync.Mutex
 	shown := map[string][]byte{pageOne: []byte("null"), pageMany: []byte("null")}
 	node.OnConnecting(func(context.Context, centrifuge.ConnectEvent) (centrifuge.ConnectReply, error) {
-		return centrifuge.ConnectReply{Credentials: &centrifuge.Credentials{}}, nil
+		return s.connection, nil
 	})
 	node.OnConnect(func(client *centrifuge.Client) {
 		client.OnSubscribe(func(e centrifuge.SubscribeEvent, answer centrifuge.SubscribeCallback) {
@@ -47,7 +69,7 @@ func serveCentrifuge(_ context.Context, ln net.Listener) (func(string, int) erro
 		return nil, err
 	}
 	mux := http.NewServeMux()
-	mux.Handle("/connection/websocket", centrifuge.NewWebsocketHandler(node, centrifuge.WebsocketConfig{WriteTimeout: stall}))
+	mux.Handle("/connection/websocket", centrifuge.NewWebsocketHandler(node, s.socket))
 	go func() {
 		fmt.Fprintln(os.Stderr, "centrifuge:", http.Serve(ln, mux))
 		os.Exit(1)

@@ -23,7 +23,8 @@ type peer struct {
 
 var peers = []peer{
 	{"lockstep", serveLockstep, openLockstep},
-	{"centrifuge", serveCentrifuge, openCentrifuge},
+	{"centrifuge", centrifugeSettings{}.serve, openCentrifuge},
+	{"centrifuge-tuned", tunedCentrifuge.serve, openCentrifuge},
 	{"datastar", serveDatastar, openDatastar},
 	{"raw", serveRaw, openRaw},
 }

@@ -73,7 +73,7 @@ func (r results) print(out io.Writer, p plan) {
 			}
 			row(cells...)
 		}
-		for _, other := range []string{"centrifuge", "raw"} {
+		for _, other := range []string{"centrifuge", "centrifuge-tuned", "raw"} {
 			if r[conns]["lockstep"] == nil || r[conns][other] == nil {
 				continue
 			}
