@@ -3,9 +3,12 @@ package actors
 import (
 	"context"
 	"crypto/sha256"
+	"encoding/binary"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -41,14 +44,21 @@ func Job[In any](name string) *JobType[In] {
 	// The arguments stay encoded, so that an older build does not drop the fields of a newer one.
 	run.decode = func(doc json.RawMessage) (any, error) { return doc, nil }
 	run.perform = func(state any, x *Execution, doc any) (any, error) {
-		j.start(state.(*JobState), x, x.MessageID, doc.(json.RawMessage))
+		s := state.(*JobState)
+		s.Effects = append(s.Effects, x.MessageID)
+		j.start(x, x.MessageID, doc.(json.RawMessage))
 		return None{}, nil
 	}
 	typ.def.addOperation(run)
 	runMany := newOperation[[]json.RawMessage, None](manyJobsOperation)
-	runMany.perform = func(state any, x *Execution, docs any) (any, error) {
-		for _, doc := range docs.([]json.RawMessage) {
-			j.start(state.(*JobState), x, uuid.Must(uuid.NewV7()).String(), doc)
+	runMany.perform = func(state any, x *Execution, list any) (any, error) {
+		s, docs := state.(*JobState), list.([]json.RawMessage)
+		if s.Lists == nil {
+			s.Lists = map[string]int{}
+		}
+		s.Lists[x.MessageID] = len(docs)
+		for n, doc := range docs {
+			j.start(x, listedJobID(x.MessageID, n), doc)
 		}
 		return None{}, nil
 	}
@@ -144,15 +154,15 @@ const MaxJobs = 1000
 // EnqueueMany is Enqueue for up to MaxJobs inputs, and costs about as much as for one. It stores all jobs or none. Each of them is then
 // performed, retried and given up by itself. Together the inputs may have runtime.Config.PayloadBytes. For longer lists, use slices.Chunk.
 //
-// The options apply to the whole call: an IdempotencyKey identifies this list. Its jobs share one actor, so operators cancel them together,
-// and the inputs stay until retention finds that all jobs have finished.
+// The options apply to the whole call: an IdempotencyKey identifies this list. An empty list does nothing, whatever its key. The jobs share
+// one actor, so operators cancel them together, and all inputs stay until retention finds that none of the jobs is left.
 func (j *JobType[In]) EnqueueMany(ctx context.Context, c Client, inputs []In, opts ...CallOption) error {
 	call, err := j.newCallOfMany(inputs, opts)
 	if err != nil || len(inputs) == 0 {
 		return err
 	}
 	_, err = c.TellCall(ctx, call)
-	return err
+	return explainLargeList(err)
 }
 
 // EnqueueManyTx is EnqueueMany inside the application's own transaction, as with EnqueueTx.
@@ -162,6 +172,14 @@ func (j *JobType[In]) EnqueueManyTx(ctx context.Context, c Client, tx Tx, inputs
 		return err
 	}
 	_, err = c.TellTxCall(ctx, tx, call)
+	return explainLargeList(err)
+}
+
+// explainLargeList adds the fix to the error of a list whose inputs are too large together.
+func explainLargeList(err error) error {
+	if _, ok := errors.AsType[*TooLarge](err); ok {
+		return fmt.Errorf("%w for all jobs of a list: pass shorter lists, or ids in place of texts", err)
+	}
 	return err
 }
 
@@ -234,7 +252,7 @@ func (j *JobType[In]) checkQueue(in In, priority Priority) error {
 
 // start emits the effect of a job. If the arguments do not fit this build's input or queue, the effect has no partition and the weight 1. Its
 // executor then reports what is wrong, so operators find every job that has failed in one list.
-func (j *JobType[In]) start(s *JobState, x *Execution, id string, arguments json.RawMessage) {
+func (j *JobType[In]) start(x *Execution, id string, arguments json.RawMessage) {
 	def := j.effect.def
 	intent := EffectIntent{Name: def.Name, MaxAttempts: def.MaxAttempts}
 	if def.Queue != nil {
@@ -248,7 +266,17 @@ func (j *JobType[In]) start(s *JobState, x *Execution, id string, arguments json
 	}
 	intent.ID, intent.Arguments = id, arguments
 	x.Effects = append(x.Effects, intent)
-	s.Effects = append(s.Effects, intent.ID)
+}
+
+// listedJobID returns the id of the n-th job of a list: a UUID of the time in the message's id, n and a hash. So a job keeps its id if the turn
+// runs again after a restore, and the jobs of a list sort in its order. Stored lists depend on this formula, so it must not change.
+func listedJobID(message string, n int) string {
+	id, _ := uuid.Parse(message) // any other text has no time, and the hash suffices
+	sum := sha256.Sum256([]byte(message))
+	binary.BigEndian.PutUint16(id[6:], 0x8000|uint16(n)) // version 8: made by a rule of our own; 12 bits hold MaxJobs
+	copy(id[8:], sum[:])
+	id[8] = id[8]&0x3f | 0x80
+	return id.String()
 }
 
 // Definition returns the type of the job's actors. It lets a test list a job among its types: see runtimetest.StagedJobs.
@@ -280,9 +308,21 @@ type JobSchedule struct {
 
 // JobState is for the runtime: it is the state of a job's actor.
 type JobState struct {
-	// Effects are the ids of the effects that the actor has emitted. There are several after EnqueueMany, and if an idempotency key was used again
-	// after it had expired.
+	// Effects are the ids of the effects that the actor has emitted. There are several only if an idempotency key was used again after it had expired.
 	Effects []string `json:"effects"`
+	// Lists has the number of jobs in each message of EnqueueMany, by the message's id. Their effects are not in Effects.
+	Lists map[string]int `json:"lists,omitempty"`
+}
+
+// EffectIDs returns the ids of all effects that the actor has emitted, with those of its lists.
+func (s JobState) EffectIDs() []string {
+	ids := slices.Clone(s.Effects)
+	for message, jobs := range s.Lists {
+		for n := range jobs {
+			ids = append(ids, listedJobID(message, n))
+		}
+	}
+	return ids
 }
 
 // JobPrefix and JobOperation are for the runtime: they begin the name of a job's actor type, and name the message that starts one job.

@@ -2,17 +2,22 @@ package runtime_test
 
 import (
 	"context"
+	"database/sql"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
 func (m mails) enqueueMany(t *testing.T, c actors.Client, inputs []string, opts ...actors.CallOption) {
@@ -80,7 +85,7 @@ func TestJ1_ListWithAMistakeStoresNoJob(t *testing.T) {
 		for text, list := range map[string][]string{
 			"got 1001 jobs, and takes at most 1000": addresses(actors.MaxJobs + 1),
 			"inputs[1]":                             {"a", "", "c"}, // its partition is empty
-			"1048576":                               {half, half},
+			"1048576 for all jobs of a list":        {half, half},
 		} {
 			if err := m.EnqueueMany(t.Context(), rt, list); err == nil || !strings.Contains(err.Error(), text) {
 				t.Errorf("got %v, want an error with %q", err, text)
@@ -135,6 +140,96 @@ func TestJ4_JobThatWasGivenUpOutlastsTheOthersOfItsList(t *testing.T) {
 		m.expect(t, "after the retry", "given up", "retried", "sent")
 		if left := len(storedJobs(t, db)); left > 0 {
 			t.Errorf("%d lists are left", left)
+		}
+	})
+}
+
+func TestJ1_JobsOfAListKeepTheirIDsAfterARestore(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		original, backup := filepath.Join(t.TempDir(), "club.db"), filepath.Join(t.TempDir(), "backup.db")
+		perform := func(path string, enqueue func(mails, *process)) []string {
+			db, err := sqlite.Open(t.Context(), path)
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { _ = db.Close() })
+			m, ids := defineMails(), &record{}
+			p := start(t, db, rarePolling(m.config(func(_ context.Context, job actors.JobCall[string]) error {
+				ids.add(job.In + " " + job.ID)
+				return nil
+			})))
+			enqueue(m, p)
+			pass(5 * time.Minute)
+			return slices.Sorted(slices.Values(ids.all()))
+		}
+		before := perform(original, func(m mails, p *process) {
+			later := actors.Available(actors.In(time.Minute))
+			m.enqueue(t, p, "single", later)
+			m.enqueueMany(t, p, []string{"a", "b"}, later)
+			pool, err := sql.Open("sqlite", original)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer func() { _ = pool.Close() }()
+			if _, err := pool.Exec("VACUUM INTO ?", backup); err != nil {
+				t.Fatal(err)
+			}
+		})
+		after := perform(backup, func(mails, *process) {})
+		if len(before) != 3 || !slices.Equal(before, after) {
+			t.Errorf("the service got the keys\n%q, and after the restore\n%q", before, after)
+		}
+	})
+}
+
+// largestFlush records the most effects that one flush has stored.
+type largestFlush struct {
+	store.Store
+	mu      sync.Mutex
+	effects int
+}
+
+func (s *largestFlush) Flush(ctx context.Context, f *store.Flush) error {
+	n := 0
+	for _, c := range f.Commits {
+		n += len(c.Effects)
+	}
+	s.mu.Lock()
+	s.effects = max(s.effects, n)
+	s.mu.Unlock()
+	return s.Store.Flush(ctx, f)
+}
+
+// MaxJobs limits a list because other actors wait for the commit that starts its jobs.
+func TestJ2_ListsThatAreDueTogetherDoNotStartInOneCommit(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		m, db := defineMails(), &largestFlush{Store: openStore(t)}
+		m.UseQueue(actors.Queue("outgoing", actors.QueueConfig{}))
+		cfg := m.config(nil)
+		cfg.QueueWorkers = map[string]int{"outgoing": -1}
+		rt := start(t, db, cfg)
+		for range 12 {
+			m.enqueueMany(t, rt, addresses(actors.MaxJobs), actors.Available(actors.In(time.Minute)))
+		}
+		pass(2 * time.Minute)
+		db.mu.Lock()
+		defer db.mu.Unlock()
+		if db.effects > 3*actors.MaxJobs {
+			t.Errorf("one commit has started %d jobs", db.effects)
+		}
+	})
+}
+
+func TestJ1_ListThatWasAcceptedRunsWhateverTheLimitOfStates(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		m := defineMails()
+		cfg := rarePolling(m.config(nil))
+		cfg.StateBytes = 32 << 10
+		rt := start(t, openStore(t), cfg)
+		m.enqueueMany(t, rt, addresses(actors.MaxJobs))
+		pass(time.Hour)
+		if done := len(m.sent.all()); done != actors.MaxJobs {
+			t.Errorf("%d of %d jobs are done", done, actors.MaxJobs)
 		}
 	})
 }

@@ -123,7 +123,7 @@ func (rt *Runtime) stage(cfg *runtime.Config) {
 		}
 	}
 	if len(rt.staged) > 0 && cfg.EffectWorkers == 0 {
-		cfg.EffectWorkers = 1000 // each call that waits for the test has one
+		cfg.EffectWorkers = 100_000 // each call that waits for the test has one
 	}
 }
 

@@ -58,11 +58,14 @@ func (a *app) askForFeedback(ctx context.Context, email string) error {
 	return SendMail.Enqueue(ctx, a.rt, mail, actors.Available(actors.In(7*24*time.Hour)), actors.IdempotencyKey("feedback:"+email))
 }
 
-func (a *app) sendNewsletter(ctx context.Context, issue string, mails []Mail) error {
-	for first := 0; first < len(mails); first += actors.MaxJobs {
-		part := mails[first:min(first+actors.MaxJobs, len(mails))]
+func (a *app) sendNewsletter(ctx context.Context, issue string, emails []string) error {
+	for first := 0; first < len(emails); first += actors.MaxJobs {
+		var mails []Mail
+		for _, email := range emails[first:min(first+actors.MaxJobs, len(emails))] {
+			mails = append(mails, Mail{To: email, Text: "Our news: https://club.example/news/" + issue})
+		}
 		key := actors.IdempotencyKey(fmt.Sprintf("newsletter:%s:%d", issue, first))
-		if err := SendMail.EnqueueMany(ctx, a.rt, part, key); err != nil {
+		if err := SendMail.EnqueueMany(ctx, a.rt, mails, key); err != nil {
 			return err
 		}
 	}

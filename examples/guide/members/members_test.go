@@ -96,12 +96,13 @@ func TestFeedbackIsAskedForOnceAfterAWeek(t *testing.T) {
 func TestNewsletterThatIsSentTwiceReachesEachMemberOnce(t *testing.T) {
 	sent := &outbox{}
 	a, rt := open(t, sent)
-	mails := make([]Mail, actors.MaxJobs+1)
+	emails, mails := make([]string, actors.MaxJobs+1), make([]Mail, actors.MaxJobs+1)
 	for i := range mails {
-		mails[i] = Mail{fmt.Sprintf("%04d@example.com", i), "News"}
+		emails[i] = fmt.Sprintf("%04d@example.com", i)
+		mails[i] = Mail{emails[i], "Our news: https://club.example/news/june"}
 	}
 	for range 2 {
-		if err := a.sendNewsletter(t.Context(), "june", mails); err != nil {
+		if err := a.sendNewsletter(t.Context(), "june", emails); err != nil {
 			t.Fatal(err)
 		}
 		rt.Drain(t)

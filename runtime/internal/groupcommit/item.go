@@ -42,6 +42,14 @@ type Receiver interface {
 // hasAction reports whether the item is a commit with a commit action, which must be alone in its transaction.
 func (i *Item) hasAction() bool { return i.Commit != nil && i.Commit.Action != nil }
 
+// staged returns the number of effects, sends and reminders that the item stores.
+func (i *Item) staged() int {
+	if i.Commit == nil {
+		return 0
+	}
+	return len(i.Commit.Effects) + len(i.Commit.Sends) + len(i.Commit.Reminders)
+}
+
 // isSingleAction reports whether the items are one commit with a commit action.
 func isSingleAction(items []*Item) bool { return len(items) == 1 && items[0].hasAction() }
 

@@ -27,6 +27,9 @@ const (
 	// bulkFlush is the size of a flush of new messages beside the main one. It can leave the main flush too few items to fill it, because
 	// the others wait for their actors. With twice the size, n messages still need at most n/maxFlush + 1 commits (F37).
 	bulkFlush = 2 * maxFlush
+	// A flush that stores maxStaged effects, sends and reminders takes no further commit with more than fewStaged. Small ones pass those.
+	maxStaged = 2000
+	fewStaged = 32
 	// minSecondFlush is how many ends of turns and effects must wait for another flush to start beside the running one.
 	minSecondFlush = 20
 	// minRetry is how long a flush is tried again at least, before its items get the error.
@@ -284,15 +287,20 @@ func (w *Writer) hasPending(n int, fits func(*Item) bool) bool {
 
 // pick moves items that fit from those pending to the given ones, up to limit, and drops those that were withdrawn.
 func (w *Writer) pick(items []*Item, limit int, fits func(*Item) bool) []*Item {
+	staged := 0
+	for _, i := range items {
+		staged += i.staged()
+	}
 	w.pending = slices.DeleteFunc(w.pending, func(i *Item) bool {
 		switch {
 		case len(items) == limit:
 			return false
 		case i.withdrawn:
 			return true
-		case !fits(i):
+		case staged >= maxStaged && i.staged() > fewStaged, !fits(i):
 			return false
 		}
+		staged += i.staged()
 		i.inFlush = true
 		items = append(items, i)
 		if i.endsWork() {

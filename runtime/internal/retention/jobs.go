@@ -107,7 +107,7 @@ func (r *Retention) withoutUnfinishedJobs(ctx context.Context, page []store.Inst
 				return nil, fmt.Errorf("read the state of a job: %w", err)
 			}
 		}
-		for _, id := range state.Effects {
+		for _, id := range state.EffectIDs() {
 			effects, instanceOf[id] = append(effects, id), jobs[i].ID
 		}
 	}

@@ -24,12 +24,16 @@ const maxSnapshots = 5 * maxRows
 
 // Snapshots reads the committed state of each actor; a missing actor's is zero.
 //
-// Each page reads snapshots, so a connection of the application keeps its settings, which saves two round trips. Only one without
-// autocommit gets the store's: it could read from an old transaction, or leave one open.
+// Each page reads snapshots, so a connection of the application keeps its settings, which saves two round trips. It gets the store's if it reads
+// uncommitted rows, or lacks autocommit: then it could read from an old transaction, or leave one open.
 func (s *Store) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snapshot, error) {
-	return readWith(ctx, s, s.withAsIs, "read snapshots", func(q *session) ([]actors.Snapshot, error) {
+	with := s.withAsIs
+	if s.readsDirty {
+		with = s.with
+	}
+	return readWith(ctx, s, with, "read snapshots", func(q *session) ([]actors.Snapshot, error) {
 		found, err := q.snapshots(keys)
-		if err == nil && len(found) == 0 && !s.own {
+		if err == nil && len(found) == 0 && !s.own && !q.borrowed {
 			found, err = q.snapshotsWithAutocommit(keys)
 		}
 		if err != nil {

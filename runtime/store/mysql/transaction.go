@@ -19,6 +19,7 @@ var (
 	rollbackWork     = declare("Rollback")
 	isolation        = declare("Isolation")
 	isolationSession = declare("IsolationSession")
+	isolationReturn  = declare("IsolationReturn")
 	isolationDirty   = declare("IsolationDirty")
 	sessionSettings  = declare("Session")
 	sessionBorrow    = declare("SessionBorrow")
@@ -151,12 +152,18 @@ func (s *session) borrow() error {
 	}
 	s.borrowed = true
 	_, err := s.execInline(sessionBorrow, s.store.lockWait())
+	if err == nil && s.store.readsDirty {
+		_, err = s.exec(isolationSession)
+	}
 	return err
 }
 
 // giveBack restores the settings of the application's session and reports whether that succeeded.
 func (s *session) giveBack() bool {
 	_, err := s.exec(sessionReturn)
+	if err == nil && s.store.readsDirty {
+		_, err = s.exec(isolationReturn)
+	}
 	return err == nil
 }
 

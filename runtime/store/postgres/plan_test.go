@@ -216,3 +216,19 @@ func plan(t *testing.T, c *pgx.Conn, text string) (steps []string) {
 	}
 	return steps
 }
+
+func TestRetryFindsAnEffectByItsIDAfterManyWereGivenUp(t *testing.T) {
+	o, c := openNew(t, asyncCommit), session(t)
+	effects := o.cfg.Schema + ".lockstep_effects"
+	mustExec(t, c, "ALTER TABLE "+effects+" SET (autovacuum_enabled = false)")
+	mustExec(t, c, "INSERT INTO "+effects+` (id, instance_id, message_id, name, queue, max_attempts, due_at)
+		SELECT md5(n::text), 'list', 'message', 'mail', 'mail', 1, n FROM generate_series(1, 20000) n`)
+	mustExec(t, c, "ANALYZE "+effects)
+	mustExec(t, c, "UPDATE "+effects+" SET state = 'failed', finished_at = due_at")
+	mustExec(t, c, "BEGIN")
+	mustExec(t, c, postgres.Settings(), "1000")
+	steps := strings.Join(plan(t, c, postgres.Placed(postgres.Statements["EffectRetry"], o.cfg.Schema, "lockstep_")), "\n")
+	if !strings.Contains(steps, "lockstep_effects_pkey") {
+		t.Errorf("each retry reads all effects that were given up:\n%s", steps)
+	}
+}

@@ -85,13 +85,10 @@ func (s *Store) writeGroup(first *pendingWrite, others <-chan *pendingWrite) {
 		if err := w.writeOnce(first); err != nil {
 			return err
 		}
-		for len(joined) < maxGroupJoins && time.Since(began) < maxGroupTime {
+		for len(joined) < maxGroupJoins && time.Since(began) < maxGroupTime && !w.defersChecks() {
 			select {
 			case p := <-others:
 				joined = append(joined, p)
-				if p.again = w.defersChecks(); p.again {
-					return nil
-				}
 				if err := w.writeOrUndo(p); err != nil {
 					return err
 				}
@@ -111,7 +108,7 @@ func (s *Store) writeGroup(first *pendingWrite, others <-chan *pendingWrite) {
 // groupEnded corrects the outcome of a write if its transaction has failed. shared reports whether that had other writes.
 func (p *pendingWrite) groupEnded(err error, shared bool) {
 	switch {
-	case err == nil || p.again:
+	case err == nil:
 	case tooSlow(p.err): // its function may still run
 	case shared && !errors.Is(err, store.ErrUnclear):
 		p.again = true
@@ -171,13 +168,14 @@ func (w *work) defersChecks() bool {
 	return err != nil || !found || setting.int(0) != 0
 }
 
-// tooSlow reports whether the function of a write has exceeded Config.WriteLimit.
+// tooSlow reports whether the function of a write has exceeded Config.WriteLimit. It calls no method of the function's error, which could
+// panic while other writes wait for this goroutine.
 func tooSlow(err error) bool {
 	failed, ok := errors.AsType[*store.ActionFailed](err)
 	if !ok {
 		return false
 	}
-	_, ok = errors.AsType[*store.WriteLimit](failed.Cause)
+	_, ok = failed.Cause.(*store.WriteLimit) //nolint:errorlint // see above
 	return ok
 }
 

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"math/rand/v2"
 	"path/filepath"
@@ -272,5 +273,74 @@ func TestS1_RandomGroupsStoreExactlyTheWritesThatSucceeded(t *testing.T) {
 		if got, want := f.rows(), strings.Join(stored, ", "); got != want {
 			t.Errorf("the rows are %s, want %s", got, want)
 		}
+	})
+}
+
+// A nil pointer in an error is a common mistake. Its Unwrap panics, and net/http recovers from that.
+func TestS1_ErrorWhoseMethodsPanicBlocksNoOtherWrite(t *testing.T) {
+	defer func() {
+		if p := recover(); p != nil { // synctest panics if writes stay blocked
+			t.Error(p)
+		}
+	}()
+	synctest.Test(t, func(t *testing.T) {
+		f, open := openFamily(t), make(chan struct{})
+		go func() { _ = f.Write(t.Context(), func(context.Context, *sql.Tx) error { <-open; return errOwn }) }()
+		nilError := store.RowsWrite{Key: "nil", Write: func(context.Context, any, actors.Tx) (json.RawMessage, error) {
+			var missing *fs.PathError
+			return nil, missing
+		}}
+		rollsBack := script{"rolls back", failures["OR ROLLBACK"]}.write()
+		for _, w := range []store.RowsWrite{parentWrite("a"), nilError, rollsBack} {
+			synctest.Wait()
+			go func() {
+				defer func() { _ = recover() }()
+				_, _ = f.WriteRows(t.Context(), w)
+			}()
+		}
+		synctest.Wait()
+		close(open)
+		synctest.Wait()
+		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
+		defer cancel()
+		if _, err := f.WriteRows(ctx, parentWrite("b")); err != nil {
+			t.Errorf("a later write, after an hour: %v", err)
+		}
+		if rows := f.rows(); rows != "a, b, old" {
+			t.Errorf("the rows are %s", rows)
+		}
+	})
+}
+
+func TestS1_WriteThatCannotJoinAGroupStopsWaitingWithItsContext(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := openFamily(t)
+		hold := func() (release func()) {
+			open := make(chan struct{})
+			go func() { _ = f.Write(t.Context(), func(context.Context, *sql.Tx) error { <-open; return errOwn }) }()
+			synctest.Wait()
+			return func() { close(open); synctest.Wait() }
+		}
+		releaseFirst := hold()
+		go func() {
+			_, _ = f.WriteRows(t.Context(), script{"defers", []string{"PRAGMA defer_foreign_keys = ON"}}.write())
+		}()
+		synctest.Wait()
+		ctx, cancel := context.WithCancel(t.Context())
+		ended := make(chan error, 1)
+		go func() {
+			_, err := f.WriteRows(ctx, parentWrite("cancelled"))
+			ended <- err
+		}()
+		synctest.Wait()
+		releaseSecond := hold()
+		releaseFirst() // the write cannot join that group, and waits for the writer
+		cancel()
+		synctest.Wait()
+		if len(ended) == 0 {
+			t.Error("the write still waits for the writer after its ctx has ended")
+		}
+		releaseSecond()
+		<-ended
 	})
 }

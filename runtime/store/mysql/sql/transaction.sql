@@ -57,6 +57,10 @@ SET TRANSACTION ISOLATION LEVEL READ COMMITTED
 -- Does the same as Isolation for all transactions of the store's own connections (D30).
 SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED
 
+-- name: IsolationReturn
+-- Undoes IsolationSession on a connection of an application that reads uncommitted rows (C2).
+SET SESSION TRANSACTION ISOLATION LEVEL READ UNCOMMITTED
+
 -- name: IsolationDirty
 -- Lets the next transaction read uncommitted rows, to find out which actors other transactions are creating.
 SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED

@@ -79,7 +79,7 @@ FOR UPDATE OF e
 -- Retries a failed effect for an operator. It has all its attempts again (G23).
 UPDATE lockstep.lockstep_effects SET state = 'pending', finished_at = NULL, tried_before = attempts,
 	due_at = (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
-WHERE id = @id::text AND state = 'failed'
+WHERE id = @id::text AND state <> 'pending'
 
 -- name: EffectInsert
 -- Stores an effect in the transaction of its turn (G12). Its id is the same for every attempt (G23).
