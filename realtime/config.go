@@ -81,6 +81,12 @@ type Config struct {
 	// Metrics gets figures. Nil: they are discarded.
 	Metrics Metrics
 
+	// DisableCompression sends all HTML uncompressed. Otherwise a WebSocket gets the HTML that viewers share compressed.
+	DisableCompression bool
+	// DisableDifferences sends each changed component, or item of a list, whole. Set both fields if the length of an update must not
+	// depend on whether two texts in the HTML are alike.
+	DisableDifferences bool
+
 	Heartbeat  time.Duration // between pings, 15 s
 	WriteStall time.Duration // a page that reads nothing for so long is disconnected, 10 s
 	Recheck    time.Duration // between checks of the policies, 30 s

@@ -8,13 +8,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 var tEssay = wire.Target{Component: "essay"}
 
 // showEssay opens a page with a component of 3 KB that has the number n in its middle.
-func showEssay(t *testing.T, w *testApp, audience wire.Audience) *page {
+func showEssay(t *testing.T, w *testApp, audience wire.Audience, set ...func(*realtime.Config)) *page {
 	w.parts["essay"] = part{audience: audience, observes: []string{"n"}, group: roleOf,
 		render: func(_ context.Context, _ wire.RenderRequest, s state) (string, []wire.Target, error) {
 			var b strings.Builder
@@ -27,7 +28,7 @@ func showEssay(t *testing.T, w *testApp, audience wire.Audience) *page {
 			return b.String(), nil, nil
 		}}
 	w.set(cart("a"), "n", 0)
-	p := open(t, w).browse("alice")
+	p := open(t, w, set...).browse("alice")
 	p.get("s", cart("a"), tEssay)
 	return p
 }

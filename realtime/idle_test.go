@@ -178,8 +178,8 @@ func TestR36_UpdateIsEncodedOnce(t *testing.T) {
 	}
 }
 
-// Browsers offer compression. It would double the CPU time and cost a buffer for each socket.
-func TestR36_CompressionIsOff(t *testing.T) {
+// Browsers offer the extension. It would cost a buffer for each socket, and Safari has faults in it.
+func TestR36_PermessageDeflateIsRefused(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {
 		h := open(t, w)
 		ws, answer, err := dialSocket(h.dial, "http://shop.example", http.Header{"Sec-WebSocket-Extensions": {"permessage-deflate; client_max_window_bits"}})

@@ -25,7 +25,7 @@ const (
 // Names for Metrics.Count.
 const (
 	CountFrames      = "frames"      // sent
-	CountBytes       = "bytes"       // sent
+	CountBytes       = "bytes"       // sent, after compression
 	CountConflated   = "conflated"   // updates that a newer one replaced before they were sent
 	CountClosed      = "closed"      // connections that the hub closed or refused, by a Closed constant
 	CountRefused     = "refused"     // scopes that were refused or ended, by wire.Reason. Many "later" are a reconnect storm

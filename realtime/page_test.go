@@ -2,6 +2,7 @@ package realtime_test
 
 import (
 	"bytes"
+	"compress/flate"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -222,7 +223,7 @@ type page struct {
 	asking  sync.WaitGroup // subscribes that frames caused
 	mute    bool           // answers no ping
 	whole   bool           // cannot apply changes of lists or differences
-	older   bool           // has the client of release 8a89a38: it keeps no items, and does not name its polls
+	older   bool           // has the client of release 8a89a38: it keeps no items, cannot inflate, and does not name its polls
 	passive bool           // does not ask again after a retryable refusal
 	missed  int            // changes that were for another version of a list
 	texts   delta.Receiver
@@ -360,7 +361,7 @@ func (p *page) lockSending() (unlock func()) {
 // command returns the subscribe of scopes; p.mu is held.
 func (p *page) command(names ...string) wire.Command {
 	p.n++
-	cmd := wire.Command{Type: "sub", Number: p.n, Lists: !p.whole, Diffs: !p.whole, Items: !p.whole && !p.older}
+	cmd := wire.Command{Type: "sub", Number: p.n, Lists: !p.whole, Diffs: !p.whole, Items: !p.whole && !p.older, Deflate: !p.older}
 	for _, name := range names {
 		s := p.scopes[name]
 		s.n, s.answered, s.reason = p.n, false, ""
@@ -421,7 +422,7 @@ func (p *page) read(ws *websocket.Conn, done chan struct{}) {
 		if paused != nil {
 			<-paused
 		}
-		_, text, err := ws.Read(context.Background())
+		kind, text, err := ws.Read(context.Background())
 		if err != nil {
 			p.mu.Lock()
 			p.err = err
@@ -433,6 +434,9 @@ func (p *page) read(ws *websocket.Conn, done chan struct{}) {
 			return
 		}
 		p.count(len(text))
+		if kind == websocket.MessageBinary {
+			text = must(io.ReadAll(flate.NewReader(bytes.NewReader(text))))
+		}
 		p.take(text, func() { ws.Write(context.Background(), websocket.MessageText, []byte(`{"t":"pong"}`)) })
 	}
 }
@@ -536,6 +540,7 @@ func (p *page) pollCommands() (commands []json.RawMessage) {
 	}
 	for _, n := range slices.Sorted(maps.Keys(byNumber)) {
 		cmd := wire.Command{Type: "sub", Number: n, Lists: !p.whole, Diffs: !p.whole, Items: !p.whole && !p.older, Scopes: byNumber[n]}
+		cmd.Deflate = !p.older // the hub must ignore it
 		commands = append(commands, must(json.Marshal(cmd)))
 	}
 	return commands

@@ -2,9 +2,10 @@ package realtime_test
 
 import (
 	"context"
+	"encoding/hex"
 	"fmt"
+	"math/rand/v2"
 	"runtime"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -20,10 +21,17 @@ func patient(c *realtime.Config) {
 	c.WriteStall, c.Heartbeat, c.Recheck, c.Renew = time.Hour, -1, -1, -1
 }
 
+// noise returns a text that compression only halves, so that it does not fit into the buffer of a page that reads nothing.
+func noise(size int) string {
+	data := make([]byte, size/2)
+	must(rand.NewChaCha8([32]byte{}).Read(data))
+	return hex.EncodeToString(data)
+}
+
 // What waits for a page that reads nothing is the newest HTML of each target, however many commits there were.
 func TestC7_SlowReaderCostsWhatItsPageShows(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {
-		big := strings.Repeat("x", 100<<10)
+		big := noise(100 << 10)
 		w.parts["big"] = part{observes: []string{"n"}, render: func(_ context.Context, _ wire.RenderRequest, s state) (string, []wire.Target, error) {
 			return fmt.Sprint(s["n"], big), nil, nil
 		}}
@@ -88,7 +96,7 @@ func TestC7_PageThatReadsNothingIsDisconnected(t *testing.T) {
 // A scope with more HTML than may wait for a page is refused. A page for which more gathers is disconnected, and current when it returns.
 func TestC7_WaitingHTMLIsLimited(t *testing.T) {
 	bubble(t, func(t *testing.T, w *testApp) {
-		big := strings.Repeat("x", 10<<10)
+		big := noise(10 << 10)
 		w.parts["big"] = part{observes: []string{"n"}, render: func(_ context.Context, r wire.RenderRequest, s state) (string, []wire.Target, error) {
 			return fmt.Sprint(r.Target.Key, " ", s["n"], big), nil, nil
 		}}

@@ -121,8 +121,10 @@ func (p *page) subscribe(cmd wire.Command, admitted bool) {
 	defer func() { <-p.hub.answers }()
 	p.turn.Lock()
 	defer p.turn.Unlock()
-	p.client = topic.Client{ListChanges: cmd.Lists, Differences: cmd.Diffs && (cmd.Items || !p.polls()), ItemDifferences: cmd.Items}
+	differences := cmd.Diffs && (cmd.Items || !p.polls()) && !p.hub.cfg.DisableDifferences
+	p.client = topic.Client{ListChanges: cmd.Lists, Differences: differences, ItemDifferences: cmd.Items}
 	if !p.polls() {
+		p.out.SetCompression(cmd.Deflate && !p.hub.cfg.DisableCompression)
 		p.answerBytes = 0
 	}
 	var requests []*request

@@ -33,11 +33,12 @@ var (
 		func(n numberedNote) templ.Component { return parts(`<li>`, templ.EscapeString(n.Text), `</li>`) })
 )
 
-// recordReceived lists the messages of sockets and the answers to polls in window.received.
+// recordReceived lists the messages of sockets and the answers to polls in window.received. The page asks for no compression.
 const recordReceived = `{
 	window.received = []
 	window.WebSocket = class extends WebSocket {
 		constructor(...args) { super(...args); this.addEventListener("message", e => received.push(e.data)) }
+		send(text) { super.send(text.replace(',"deflate":true', "")) }
 	}
 	const json = Response.prototype.json
 	Response.prototype.json = async function () { const value = await json.call(this); received.push(JSON.stringify(value)); return value }

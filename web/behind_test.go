@@ -17,6 +17,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
 )
 
 var (
@@ -44,10 +45,11 @@ var (
 
 const (
 	// recordPage notes the frames of sockets and each status of a scope. A test can set tamper to change what the client receives.
+	// The page asks for no compression, so that all frames are text.
 	recordPage = `window.sent = []; window.received = []; window.statuses = []; window.tamper = (text) => text
 		addEventListener("lockstep:status", (e) => e.target === document || statuses.push(e.detail.status), true)
 		window.WebSocket = class extends WebSocket {
-			send(text) { sent.push(text); super.send(text) }
+			send(text) { sent.push(text); super.send(text.replace(',"deflate":true', "")) }
 			set onmessage(receive) { super.onmessage = ({ data }) => { received.push(data); receive({ data: tamper(data) }) } }
 		}`
 	usePolls     = `sessionStorage.setItem("lockstep:poll", Date.now() + 600000)`
@@ -104,6 +106,29 @@ func TestC9_BrowserAppliesDifferences(t *testing.T) {
 		t.Errorf("short differences and subscribes: %s, want 11,1", got)
 	}
 	p.Quiet()
+}
+
+func TestC9_SettingsTurnOffCompressionAndDifferences(t *testing.T) {
+	for want, cfg := range map[string]web.Config{
+		"compressed,difference": {},
+		"whole,difference":      {DisableCompression: true},
+		"compressed,compressed": {DisableDifferences: true},
+	} {
+		b, rt := chromiumtest.Open(t), runtimetest.Open(t, Rooms).Runtime
+		knock(t, rt, "1")
+		live := newLive(t, rt, func(c *web.Config) {
+			c.DisableCompression, c.DisableDifferences = cfg.DisableCompression, cfg.DisableDifferences
+		})
+		p := openRecorded(t, b, serve(t, live, site(live, room("1", Essay))).URL, `delete WebSocket.prototype.send`) // so it asks for compression
+		for n := 2; n <= 3; n++ {
+			knock(t, rt, "1")
+			waitEssay(p, n)
+		}
+		const kinds = `received.flatMap((m) => m.byteLength ? "compressed" : m[0] === "[" ? "difference" : JSON.parse(m).t === "f" ? "whole" : []).join()`
+		if got := p.String(kinds); got != want {
+			t.Errorf("the two updates are %s, want %s", got, want)
+		}
+	}
 }
 
 func TestC9_BadDifferenceRepairsItself(t *testing.T) {

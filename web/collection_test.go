@@ -182,7 +182,7 @@ func openAgenda(t *testing.T) (*runtimetest.Runtime, *httptest.Server) {
 	return rt, serve(t, live, r)
 }
 
-// enter opens the page as the visitor name. The page records its sockets and what they receive.
+// enter opens the page as the visitor name. The page records its sockets and what they receive, without compression.
 func enter(t *testing.T, b *chromiumtest.Browser, srv *httptest.Server, name string) *chromiumtest.Page {
 	t.Helper()
 	p := b.Visitor(t)
@@ -192,6 +192,7 @@ func enter(t *testing.T, b *chromiumtest.Browser, srv *httptest.Server, name str
 			sockets.push(this)
 			this.addEventListener("message", e => received.push(e.data))
 		}
+		send(text) { super.send(text.replace(',"deflate":true', "")) }
 	}`)
 	p.Goto(srv.URL + "/as/" + name)
 	p.WaitFor(allConnected)

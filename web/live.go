@@ -118,6 +118,14 @@ type Config struct {
 	// Metrics receives the metrics of the hub, and those of forms if it implements FormMetrics. Package metrics has an implementation. Nil: no metrics.
 	Metrics realtime.Metrics
 
+	// DisableCompression sends all updates uncompressed. Otherwise a WebSocket gets the HTML of components compressed, unless they
+	// are PerViewer.
+	DisableCompression bool
+	// DisableDifferences sends each changed component, or item of a list, whole. Set both fields if a component shows a secret beside
+	// text that an attacker can choose: the length of an update otherwise reveals whether the two are alike. docs/guide/access.md
+	// has the conditions.
+	DisableDifferences bool
+
 	TokenAge time.Duration // how long a page that sleeps can continue without loading itself again, 7 days
 	MaxBody  int64         // bytes of a form or JSON document that an Action accepts, without its files, 1 MiB
 	Shutdown time.Duration // for requests to finish when Serve ends, 10 s
@@ -248,6 +256,7 @@ func (l *Live) makeHub() (err error) {
 		Renew: l.cfg.Renew, Address: l.cfg.Address, Resyncs: l.cfg.Resyncs, Metrics: l.cfg.Metrics,
 		MaxConns: l.cfg.MaxConns, MaxConnsEach: l.cfg.MaxConnsEach, MaxScopes: l.cfg.MaxScopes,
 		MaxTargets: l.cfg.MaxTargets, MaxPending: l.cfg.MaxPending,
+		DisableCompression: l.cfg.DisableCompression, DisableDifferences: l.cfg.DisableDifferences,
 	})
 	return err
 }

@@ -35,6 +35,8 @@
 // A list changes by "l" frames, unless the whole list is shorter. The client ignores such a frame below the place's revision. It subscribes
 // again if the place shows neither of the frame's two versions, if it lacks an item, or if the difference of an item does not fit.
 //
+// Whole HTML and changes of lists can be compressed, which changes neither their text nor their order.
+//
 // # Syncs
 //
 // The numbers of syncs grow, and an answer also stands for the earlier ones. The server answers also if nothing has changed. A client that has

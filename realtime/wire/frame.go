@@ -60,6 +60,9 @@ type Command struct {
 	Scope  string      `json:"s,omitempty"`      // of an unsub or a do
 	Doing  string      `json:"d,omitempty"`      // of a do: an activity, or "" for its end
 
+	// Deflate reports that the client of a WebSocket can inflate frames, which then may come as binary messages.
+	Deflate bool `json:"deflate,omitempty"`
+
 	// Token makes a sub without Scopes subscribe the one scope that Scope names. ParseCommand then sets Scopes.
 	//
 	// Deprecated: Use Scopes.
@@ -160,7 +163,8 @@ func parseSubscribe(text string) (c Command, ok bool) {
 		text, more = strings.CutPrefix(text, "}")
 		ok = ok && more
 	}
-	return c, ok && text == "]}"
+	c.Deflate = text == `],"deflate":true}`
+	return c, ok && (c.Deflate || text == "]}")
 }
 
 var knownCommands = map[string]bool{"sub": true, "unsub": true, "sync": true, "do": true, "ping": true, "pong": true}

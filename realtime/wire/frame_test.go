@@ -70,6 +70,7 @@ func FuzzParseCommand(f *testing.F) {
 		`{"s":"a","token":"x","v":"","s":"b"}`, `{"s":"a","token":"x","v":""},{"s":"b","token":"y","v":"z"}`} {
 		for _, number := range []string{"1", "-0", "007", "1.0", "99999999999999999999"} {
 			f.Add([]byte(`{"t":"sub","n":` + number + `,"scopes":[` + scopes + `]}`))
+			f.Add([]byte(`{"t":"sub","n":` + number + `,"scopes":[` + scopes + `],"deflate":true}`))
 		}
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {

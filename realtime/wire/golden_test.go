@@ -51,8 +51,9 @@ func TestGoldenFrames(t *testing.T) {
 		server["no-"+string(r.Reason)] = f
 	}
 	client := map[string]wire.Command{
-		"sub": {Type: "sub", Number: 1, Lists: true, Diffs: true, Items: true, Scopes: []wire.Subscribe{{Scope: "s1", Token: "0a1b2c3d.TOKEN", Version: "VERSION41"}}},
-		"sub-two": {Type: "sub", Number: 2, Lists: true, Diffs: true, Items: true, Scopes: []wire.Subscribe{
+		"sub": {Type: "sub", Number: 1, Lists: true, Diffs: true, Items: true, Deflate: true,
+			Scopes: []wire.Subscribe{{Scope: "s1", Token: "0a1b2c3d.TOKEN", Version: "VERSION41"}}},
+		"sub-two": {Type: "sub", Number: 2, Lists: true, Diffs: true, Items: true, Deflate: true, Scopes: []wire.Subscribe{
 			{Scope: "s1", Token: "0a1b2c3d.TOKEN"},
 			{Scope: "s2", Token: "0a1b2c3d.OTHER", Version: "VERSION7"},
 		}},

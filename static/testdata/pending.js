@@ -69,7 +69,8 @@
 		get readyState() {
 			return this.real.readyState;
 		}
-		send = (text) => net.commands.enter(() => this.readyState === 1 && net.sent.push(text) && this.real.send(text));
+		// The server must not compress, because the tests search the frames.
+		send = (text) => net.commands.enter(() => this.readyState === 1 && net.sent.push(text) && this.real.send(text.replace(',"deflate":true', "")));
 		close = () => this.real.close();
 	};
 	const disconnect = () => socket?.readyState === 1 && socket.close();

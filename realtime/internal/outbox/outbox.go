@@ -85,6 +85,7 @@ type Outbox struct {
 	waiting    int           // bytes of updates
 	inFlight   int           // bytes that are being written
 	writing    bool          // a goroutine writes, or is about to
+	compresses bool          // the page can inflate frames
 	progress   chan struct{} // closed when a batch was written
 	ending     *Ending
 	deadline   time.Time // for the close frame
@@ -97,6 +98,13 @@ type Outbox struct {
 
 // New returns an outbox that writes to a transport. It calls end once, when the connection is over; end must return quickly.
 func New(cfg *Config, to Transport, end func()) *Outbox { return &Outbox{cfg: cfg, to: to, end: end} }
+
+// SetCompression sets whether frames are written in their compressed form, if they have one. The limits count them uncompressed.
+func (o *Outbox) SetCompression(on bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.compresses = on
+}
 
 // Reply queues a frame behind all earlier replies. Flush writes it.
 func (o *Outbox) Reply(f *socket.Frame) {
@@ -190,6 +198,19 @@ func (o *Outbox) take() []*socket.Frame {
 	return batch
 }
 
+// takeAndUnlock empties the queue, releases o.mu, and returns the frames in the form in which they are written. Compressing them only
+// now blocks no caller of Update, and skips the updates that were replaced.
+func (o *Outbox) takeAndUnlock() []*socket.Frame {
+	batch, compresses := o.take(), o.compresses
+	o.mu.Unlock()
+	if compresses {
+		for i, f := range batch {
+			batch[i] = f.Compressed()
+		}
+	}
+	return batch
+}
+
 // written notes that the batch in flight was written; o.mu is held.
 func (o *Outbox) written() {
 	o.inFlight, o.blocked = 0, time.Time{}
@@ -209,8 +230,7 @@ func (o *Outbox) Flush(j *socket.Joiner) {
 		return
 	}
 	o.writing = true
-	batch := o.take()
-	o.mu.Unlock()
+	batch := o.takeAndUnlock()
 	left := o.to.TryWrite(batch, j)
 	if left == nil {
 		o.count(batch)
@@ -251,9 +271,8 @@ func (o *Outbox) write(batch, left []*socket.Frame) {
 			o.mu.Unlock()
 			return
 		}
-		batch = o.take()
+		batch = o.takeAndUnlock()
 		left = batch
-		o.mu.Unlock()
 	}
 }
 

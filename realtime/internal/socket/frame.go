@@ -6,16 +6,32 @@ import (
 	"sync"
 )
 
-// Frame is an encoded text frame. It never changes, and can be written to any number of sockets.
+// Frame is an encoded frame. It never changes, and can be written to any number of sockets.
 type Frame struct {
 	data    []byte // header and payload
 	payload int    // where the payload starts
+
+	compressible *compressible // nil if the frame has no spans
 }
 
-// NewFrame encodes a text frame.
-func NewFrame(payload []byte) *Frame {
+// The first bytes of frames that are whole messages.
+const (
+	opText   = 0x81
+	opBinary = 0x82
+)
+
+// NewFrame encodes a text frame. The spans are what [Frame.Compressed] compresses. They are in order, and do not overlap.
+func NewFrame(payload []byte, spans ...Span) *Frame {
+	f := encode(opText, payload)
+	if len(spans) > 0 {
+		f.compressible = &compressible{spans: spans}
+	}
+	return f
+}
+
+func encode(op byte, payload []byte) *Frame {
 	data := make([]byte, 0, 10+len(payload))
-	data = append(data, 0x81) // final, text
+	data = append(data, op)
 	switch size := len(payload); {
 	case size < 126:
 		data = append(data, byte(size))
@@ -24,7 +40,7 @@ func NewFrame(payload []byte) *Frame {
 	default:
 		data = binary.BigEndian.AppendUint64(append(data, 127), uint64(size))
 	}
-	return &Frame{append(data, payload...), len(data)}
+	return &Frame{data: append(data, payload...), payload: len(data)}
 }
 
 // Payload returns the text of the frame. It must not be changed.

@@ -8,7 +8,7 @@
 //   - The library gets its connection from our http.Hijacker, so whatever it writes passes through conn.Write.
 //   - It writes pongs and close frames only, each in one call. conn.Write never lets one land inside another frame, and nothing
 //     follows a close frame.
-//   - Compression is disabled, so a frame has the same bytes for every page.
+//   - The extension permessage-deflate is refused, so a frame has the same bytes for every page. See [Frame.Compressed] instead.
 //   - The frames of a server are not masked.
 package socket
 

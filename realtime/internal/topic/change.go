@@ -48,7 +48,8 @@ func (h *HTML) deliveryTo(base *content, client Client, isFramed bool, budget *t
 		return d
 	}
 	if h.whole == nil {
-		h.whole = socket.NewFrame(wire.AppendFragment(nil, h.instance, wire.Rev(h.revision), h.target.Name, h.JSON()))
+		payload := wire.AppendFragment(nil, h.instance, wire.Rev(h.revision), h.target.Name, h.JSON())
+		h.whole = socket.NewFrame(payload, h.appendSpan(nil, payload)...)
 	}
 	return delivery{h.whole, h.content}
 }
@@ -103,7 +104,11 @@ func (h *HTML) listChangeFrom(base *content, client Client, isFramed bool, budge
 		if len(payload) >= h.fragment.List.Size() && !isBase {
 			return delivery{}
 		}
-		return delivery{socket.NewFrame(payload), h.with(after)}
+		var spans []socket.Span
+		if part := h.newPart(payload); part != nil {
+			spans = []socket.Span{{Part: part, End: len(payload)}}
+		}
+		return delivery{socket.NewFrame(payload, spans...), h.with(after)}
 	})
 }
 

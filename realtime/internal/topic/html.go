@@ -21,6 +21,7 @@ type HTML struct {
 
 	encode sync.Once
 	json   []byte
+	part   *socket.Part // json in its compressed form; nil if it is sent as it is
 
 	// Guarded by Topic.mu.
 	whole   *socket.Frame
@@ -151,6 +152,26 @@ func (h *HTML) JSON() []byte {
 			text = h.fragment.List.HTML()
 		}
 		h.json = wire.String(text)
+		h.part = h.newPart(h.json)
 	})
 	return h.json
+}
+
+// newPart returns a Part for a text with HTML of the target, or nil if the text must stay uncompressed. That applies to HTML for one
+// viewer: only it can have tokens and values of the session, which a compressed length could reveal, and no other page shares the work.
+func (h *HTML) newPart(text []byte) *socket.Part {
+	if len(text) < socket.MinPart || h.target.Audience == wire.PerViewer {
+		return nil
+	}
+	return new(socket.Part)
+}
+
+// appendSpan appends the span of the HTML, if that is compressed. text ends with the object that wire.AppendPiece or
+// wire.AppendFragment has made of JSON.
+func (h *HTML) appendSpan(spans []socket.Span, text []byte) []socket.Span {
+	if h.part == nil {
+		return spans
+	}
+	end := len(text) - len("}")
+	return append(spans, socket.Span{Part: h.part, Start: end - len(h.json), End: end})
 }

@@ -1,6 +1,7 @@
 package topic
 
 import (
+	"bytes"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
@@ -159,9 +160,11 @@ func (s *Subscription) Answer(a Answer) (o Outcome) {
 	}
 	resumes := a.Earlier.fits(&a, isCurrent)
 	var pieces []byte
+	var spans []socket.Span
 	for i, p := range a.Places {
 		if h := a.HTML[i]; h != nil && !isCurrent && !resumes {
 			pieces = wire.AppendPiece(pieces, p.Target.Name, wire.Rev(h.revision), h.JSON())
+			spans = h.appendSpan(spans, pieces)
 		}
 	}
 	if len(pieces) > t.topics.cfg.MaxAnswer {
@@ -177,7 +180,7 @@ func (s *Subscription) Answer(a Answer) (o Outcome) {
 	a.Frame.Version, a.Frame.Behind = version, o.Behind
 	s.sent = max(s.sent, a.View.Snapshot.Revision)
 	if !resumes || !a.Earlier.makesRedundant(&a, isCurrent) {
-		s.page.Outbox().Reply(socket.NewFrame(wire.AppendAnswerFrame(nil, a.Frame, pieces)))
+		s.page.Outbox().Reply(answerFrame(a.Frame, pieces, spans))
 	}
 	if resumes {
 		s.resume(&a, isCurrent)
@@ -187,6 +190,17 @@ func (s *Subscription) Answer(a Answer) (o Outcome) {
 		t.wake()
 	}
 	return o
+}
+
+// answerFrame returns an "ok" frame, and takes over the spans, whose positions are those in pieces.
+func answerFrame(f wire.Frame, pieces []byte, spans []socket.Span) *socket.Frame {
+	payload := wire.AppendAnswerFrame(nil, f, pieces)
+	offset := bytes.LastIndexByte(payload, ']') - len(pieces) // only booleans follow the array of pieces
+	for i := range spans {
+		spans[i].Start += offset
+		spans[i].End += offset
+	}
+	return socket.NewFrame(payload, spans...)
 }
 
 // recordAnswer records what a place shows after an answer from a view. If another scope has the place too and may show something else, the

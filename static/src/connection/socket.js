@@ -5,11 +5,12 @@ import { backoff } from "./backoff.js";
 import { noteBuild, reloadOnce } from "./deploy.js";
 import { diagnose, forgetFailures } from "./diagnosis.js";
 import { ABILITIES } from "./difference.js";
+import { canInflate, inflate, Sequence } from "./inflate.js";
 import { announceStatus } from "./notice.js";
 import { chooseTransport, switchTransport } from "./poll.js";
 
 /** @import { Difference, Subscriber, Update } from "./subscriber.js" */
-/** @typedef {Pick<WebSocket, "readyState" | "onopen" | "onmessage" | "onclose" | "send" | "close">} Transport */
+/** @typedef {Pick<WebSocket, "readyState" | "onopen" | "onmessage" | "onclose" | "send" | "close"> & {binaryType?: BinaryType}} Transport */
 
 /** Where the server is mounted: two levels above this module, whatever the page's own address is. */
 const base = new URL("../../", import.meta.url);
@@ -82,14 +83,21 @@ function connect() {
 		/** @type {Transport} */
 		const mine = new (chooseTransport())(new URL("socket", base.href.replace("http", "ws")), PROTOCOLS);
 		socket = mine;
+		mine.binaryType = "arraybuffer";
+		const events = new Sequence();
 		// A connection that was given up may still deliver events: they are ignored.
 		mine.onopen = () => {
 			if (mine !== socket) return;
 			for (const scope of scopes.values()) if (!scope.ended) asking.add(scope);
 			ask();
 		};
-		mine.onmessage = ({ data }) => mine === socket && receive(data);
-		mine.onclose = ({ code, reason }) => mine === socket && lost(code, reason);
+		mine.onmessage = ({ data }) =>
+			events.add(typeof data === "string" ? data : inflate(data), (text) => {
+				if (mine !== socket) return;
+				if (text === undefined) lost();
+				else receive(text);
+			});
+		mine.onclose = (event) => events.add(event, ({ code, reason }) => mine === socket && lost(code, reason));
 		heartbeat = 10000; // until the server names it
 		keepAlive();
 	} catch {
@@ -227,7 +235,8 @@ function sendSubscribes(all) {
 	if (!all[0]) return;
 	const n = ++count;
 	for (const scope of all) scope.n = n;
-	const text = JSON.stringify({ t: "sub", n, ...ABILITIES, scopes: all.map((scope) => scope.ask()) });
+	const asked = all.map((scope) => scope.ask());
+	const text = JSON.stringify({ t: "sub", n, ...ABILITIES, scopes: asked, deflate: canInflate });
 	if (text.length <= MAX_FRAME || !all[1]) return socket?.send(text);
 	const half = all.length >> 1;
 	sendSubscribes(all.slice(0, half));
