@@ -10,34 +10,49 @@ import (
 	"strings"
 )
 
-// byteRow is a change whose bytes are counted. Its measure makes the change several times, and returns the bytes of each.
+// byteRow is a change whose bytes are counted. Its measure makes the change several times. With differences, its clients also ask for
+// compression.
 type byteRow struct {
-	name    string
-	limit   int // of bytes with differences, from the second update on; 0 for a peer
-	measure func(ctx context.Context, differences bool) ([]int, error)
+	name       string
+	firstLimit int // of the bytes of the first update, with differences; 0 for none
+	laterLimit int // of those of each later update
+	measure    func(ctx context.Context, differences bool) (byteCounts, error)
+}
+
+// byteCounts are the bytes that pages have received.
+type byteCounts struct {
+	answer  int   // from connecting until the page has all HTML; 0 if it is not measured
+	updates []int // for each change
 }
 
 const (
-	ourNumber   = "one changed number in a component of 3 KB"
-	theirNumber = "the same in centrifuge, with Fossil deltas"
+	ourNumber   = "Lockstep: one number changes in a component of 3 KB"
+	theirNumber = "centrifuge: one number changes in a publication of 3 KB"
 )
 
 var byteRows = []byteRow{
-	{"one more piece in the shop's cart of three lines", 800, cartBytes},
-	{ourNumber, 150, func(ctx context.Context, differences bool) ([]int, error) {
+	{"Lockstep: one more piece in the shop's cart of three lines", 2000, 800, cartBytes},
+	{ourNumber, 0, 150, func(ctx context.Context, differences bool) (byteCounts, error) {
 		return numberBytes(ctx, "lockstep", differences)
 	}},
-	{theirNumber, 0, func(ctx context.Context, differences bool) ([]int, error) {
+	{theirNumber, 0, 0, func(ctx context.Context, differences bool) (byteCounts, error) {
 		return numberBytes(ctx, "centrifuge", differences)
 	}},
-	{"one of 1,000 people types, to all pages", 300_000, typingBytes},
+	{"Lockstep: one of 1,000 people types, sum of all pages", 0, 300_000, typingBytes},
 }
 
-// measureBytes prints what changes cost with and without differences. After the table, it returns the limits that were exceeded as missed.
+// measureBytes prints what changes cost with and without differences and compression. After the table, it returns the limits that were
+// exceeded as missed.
 func measureBytes(ctx context.Context, out io.Writer) (missed, err error) {
-	const head = "| bytes | without differences | with them, first update | later updates | limit |\n| --- | ---: | ---: | ---: | ---: |"
+	const head = "| bytes | update, whole and uncompressed | first update | later updates | reconnect, uncompressed | reconnect |\n" +
+		"| --- | ---: | ---: | ---: | ---: | ---: |"
 	if _, err := fmt.Fprintln(out, head); err != nil {
 		return nil, err
+	}
+	check := func(name string, size, limit int) {
+		if limit > 0 && size > limit {
+			missed = errors.Join(missed, fmt.Errorf("%s: %d bytes, and the limit is %d", name, size, limit))
+		}
 	}
 	later := map[string]int{}
 	for _, row := range byteRows {
@@ -45,19 +60,19 @@ func measureBytes(ctx context.Context, out io.Writer) (missed, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s, without differences: %w", row.name, err)
 		}
-		sizes, err := row.measure(ctx, true)
+		short, err := row.measure(ctx, true)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", row.name, err)
 		}
-		later[row.name] = slices.Max(sizes[1:]) // a busy hub merges commits, so any smaller figure could be luck
-		limit := ""
-		if row.limit > 0 {
-			limit = fmt.Sprint(row.limit)
-			if later[row.name] > row.limit {
-				missed = errors.Join(missed, fmt.Errorf("%s: %d bytes, and the limit is %d", row.name, later[row.name], row.limit))
-			}
+		later[row.name] = slices.Max(short.updates[1:]) // a busy hub merges commits, so any smaller figure could be luck
+		check(row.name+", first update", short.updates[0], row.firstLimit)
+		check(row.name+", later updates", later[row.name], row.laterLimit)
+		answers := "|"
+		if short.answer > 0 {
+			answers = fmt.Sprintf("%d | %d", whole.answer, short.answer)
 		}
-		if _, err := fmt.Fprintf(out, "| %s | %d | %d | %d | %s |\n", row.name, slices.Max(whole[1:]), sizes[0], later[row.name], limit); err != nil {
+		_, err = fmt.Fprintf(out, "| %s | %d | %d | %d | %s |\n", row.name, slices.Max(whole.updates[1:]), short.updates[0], later[row.name], answers)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -69,34 +84,34 @@ func measureBytes(ctx context.Context, out io.Writer) (missed, err error) {
 }
 
 // numberBytes changes one number in a list of 3 KB twelve times, so that it also gains a digit.
-func numberBytes(ctx context.Context, name string, differences bool) (sizes []int, err error) {
+func numberBytes(ctx context.Context, name string, differences bool) (sizes byteCounts, err error) {
 	srv, err := start("server", name)
 	if err != nil {
-		return nil, err
+		return sizes, err
 	}
 	defer srv.stop()
 	change := order{Do: "change", Page: pageNumber, Size: 3000}
 	if _, err := srv.ask(change); err != nil {
-		return nil, err
+		return sizes, err
 	}
 	page, err := readNumber(ctx, name, srv.addr, differences)
 	if err != nil {
-		return nil, err
+		return sizes, err
 	}
 	defer page.close()
-	if _, err := page.await(showing(), 0); err != nil {
-		return nil, err
+	if sizes.answer, err = page.await(showing(), 0); err != nil {
+		return sizes, err
 	}
 	for n := 2; n <= 13; n++ {
 		if _, err := srv.ask(change); err != nil {
-			return nil, err
+			return sizes, err
 		}
 		_, content, _ := strings.Cut(oneNumber(n, change.Size), ">") // Lockstep adds an attribute to the first tag
 		size, err := page.await(showing(content), 0)
 		if err != nil {
-			return nil, err
+			return sizes, err
 		}
-		sizes = append(sizes, size)
+		sizes.updates = append(sizes.updates, size)
 	}
 	return sizes, nil
 }

@@ -20,48 +20,48 @@ var cartProducts = []string{"enamel-saucepan", "cast-iron-skillet", "whistling-k
 
 // cartBytes adds a piece to a cart of examples/shop eleven times, while the cart's page is open. Each time, the cart commits twice: the line
 // waits for the stock, and then it is reserved. Both updates are counted.
-func cartBytes(ctx context.Context, differences bool) (sizes []int, err error) {
+func cartBytes(ctx context.Context, differences bool) (sizes byteCounts, err error) {
 	addr, stop, err := startShop(ctx)
 	if err != nil {
-		return nil, err
+		return sizes, err
 	}
 	defer stop()
 	jar, err := cookiejar.New(nil)
 	if err != nil {
-		return nil, err
+		return sizes, err
 	}
 	client := &http.Client{Jar: jar}
 	if _, err := scopeOf(client, "http://"+addr+"/cart"); err != nil { // starts the session
-		return nil, err
+		return sizes, err
 	}
 	for _, sku := range cartProducts {
 		if err := addPiece(client, addr, sku); err != nil {
-			return nil, err
+			return sizes, err
 		}
 	}
 	token, err := scopeOf(client, "http://"+addr+"/cart")
 	if err != nil {
-		return nil, err
+		return sizes, err
 	}
 	page, err := readLockstep(ctx, client, addr, token, differences)
 	if err != nil {
-		return nil, err
+		return sizes, err
 	}
 	defer page.close()
 	const quiet = 400 * time.Millisecond
-	if _, err := page.await(showing("Go to checkout"), quiet); err != nil {
-		return nil, err
+	if sizes.answer, err = page.await(showing("Go to checkout"), quiet); err != nil {
+		return sizes, err
 	}
 	for pieces := 2; pieces <= 12; pieces++ {
 		if err := addPiece(client, addr, cartProducts[0]); err != nil {
-			return nil, err
+			return sizes, err
 		}
 		line, total := showing(fmt.Sprintf("<span>%d × ", pieces), `class="line held" id="line-`+cartProducts[0]), showing("Go to checkout")
 		size, err := page.await(func(shows map[string]string) bool { return line(shows) && total(shows) }, quiet)
 		if err != nil {
-			return nil, err
+			return sizes, err
 		}
-		sizes = append(sizes, size)
+		sizes.updates = append(sizes.updates, size)
 	}
 	return sizes, nil
 }

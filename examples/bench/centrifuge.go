@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"compress/flate"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -19,8 +20,8 @@ import (
 // processors alone can make it.
 const stall = 10 * time.Second
 
-// serveCentrifuge is a node with its WebSocket handler and, but for that and deltas, default settings. Each page is a channel; who subscribes is
-// given what the page shows.
+// serveCentrifuge is a node with its WebSocket handler and, but for that, deltas and compression, default settings. Each page is a channel;
+// who subscribes is given what the page shows.
 func serveCentrifuge(_ context.Context, ln net.Listener) (func(string, int) error, error) {
 	node, err := centrifuge.New(centrifuge.Config{GetChannelMediumOptions: func(string) centrifuge.ChannelMediumOptions {
 		return centrifuge.ChannelMediumOptions{KeepLatestPublication: true} // the base of deltas in a channel without history
@@ -47,7 +48,11 @@ func serveCentrifuge(_ context.Context, ln net.Listener) (func(string, int) erro
 		return nil, err
 	}
 	mux := http.NewServeMux()
-	mux.Handle("/connection/websocket", centrifuge.NewWebsocketHandler(node, centrifuge.WebsocketConfig{WriteTimeout: stall}))
+	mux.Handle("/connection/websocket", centrifuge.NewWebsocketHandler(node, centrifuge.WebsocketConfig{
+		WriteTimeout: stall,
+		// Only the client that counts bytes offers compression. The level and the size are those of our hub.
+		Compression: true, CompressionLevel: flate.BestSpeed, CompressionMinSize: 400,
+	}))
 	go func() {
 		fmt.Fprintln(os.Stderr, "centrifuge:", http.Serve(ln, mux))
 		os.Exit(1)

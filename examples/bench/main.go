@@ -55,7 +55,7 @@ func bench(ctx context.Context, args []string, out io.Writer) error {
 	servers := flags.Bool("servers", true, "measure the servers")
 	browser := flags.Bool("browser", true, "measure the morphs, in Chromium")
 	baseline := flags.String("baseline", "", "a copy of static/src from another commit, whose morph takes turns with the others")
-	differences := flags.Bool("differences", true, "in the measures of speed and memory, clients of Lockstep and centrifuge ask for differences")
+	differences := flags.Bool("differences", true, "in the measures of speed and memory, clients of Lockstep and centrifuge ask for differences, and ours for compression")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}

@@ -71,7 +71,13 @@ type frames struct {
 	has  int // bytes of head
 	left uint64
 	text bool
+
+	// deflated is set for a compressed frame of Lockstep. Its type is in a stored block at the start, so the frame is not inflated.
+	deflated bool
 }
+
+// storedHeader is the number of bytes before the text of a stored block of DEFLATE.
+const storedHeader = 5
 
 func (f *frames) feed(p []byte, take func([]byte)) error {
 	for len(p) > 0 {
@@ -79,10 +85,14 @@ func (f *frames) feed(p []byte, take func([]byte)) error {
 			n := min(f.left, uint64(len(p)))
 			if f.text {
 				f.lines.feed(p[:n], take)
+			} else if f.deflated {
+				f.keep(p[:n])
 			}
 			p, f.left = p[n:], f.left-n
 			if f.left == 0 && f.text {
 				f.end(take)
+			} else if f.left == 0 && f.deflated {
+				f.end(func(start []byte) { take(start[storedHeader:]) })
 			}
 			continue
 		}
@@ -101,7 +111,7 @@ func (f *frames) feed(p []byte, take func([]byte)) error {
 		default:
 			f.text = false
 		}
-		f.has, f.left = 0, size
+		f.has, f.left, f.deflated = 0, size, f.head[0] == 0x82
 	}
 	return nil
 }

@@ -2,11 +2,14 @@ package main
 
 import (
 	"bytes"
+	"compress/flate"
 	"context"
 	"encoding/json"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
+	"sync/atomic"
 	"time"
 
 	"github.com/centrifugal/fdelta"
@@ -19,35 +22,37 @@ import (
 // reader is an open page that applies every frame and counts its bytes. The crowd of the other measures only counts frames.
 type reader struct {
 	ws      *websocket.Conn
-	frames  chan []byte // without heartbeats; closed when the socket has ended
-	err     error       // why frames was closed
+	frames  chan message // without heartbeats; closed when the socket has ended
+	err     error        // why frames was closed
 	apply   func(frame []byte) error
 	current bool              // the subscribe was answered
 	shows   map[string]string // the last HTML of each target, and of each item that a list has changed
 }
 
-// dialReader opens a socket and sends a subscribe. The reader answers each ping with a pong until it is closed.
-func dialReader(ctx context.Context, url string, options *websocket.DialOptions, subscribe []byte, ping, pong string) (*reader, error) {
-	ws, _, err := websocket.Dial(ctx, url, options)
-	if err != nil {
-		return nil, err
-	}
+// message is the text of a frame, and its bytes on the wire.
+type message struct {
+	text []byte
+	size int
+}
+
+// startReader sends a subscribe, and then calls read for each frame. The reader answers each ping with a pong until it is closed.
+func startReader(ctx context.Context, ws *websocket.Conn, read func() (message, error), subscribe []byte, ping, pong string) *reader {
 	ws.SetReadLimit(1 << 20)
-	r := &reader{ws: ws, frames: make(chan []byte, 16), shows: map[string]string{}}
+	r := &reader{ws: ws, frames: make(chan message, 16), shows: map[string]string{}}
 	go func() {
 		defer close(r.frames)
 		for r.err = ws.Write(ctx, websocket.MessageText, subscribe); r.err == nil; {
-			var frame []byte
-			switch _, frame, r.err = ws.Read(ctx); {
+			var frame message
+			switch frame, r.err = read(); {
 			case r.err != nil:
-			case string(frame) == ping:
+			case string(frame.text) == ping:
 				r.err = ws.Write(ctx, websocket.MessageText, []byte(pong))
 			default:
 				r.frames <- frame
 			}
 		}
 	}()
-	return r, nil
+	return r
 }
 
 func (r *reader) close() {
@@ -71,9 +76,9 @@ func (r *reader) await(wanted func(shows map[string]string) bool, quiet time.Dur
 			if !open {
 				return 0, r.err
 			}
-			size += len(unmasked(frame))
-			if err := r.apply(frame); err != nil {
-				return 0, fmt.Errorf("apply %.200s: %w", frame, err)
+			size += frame.size
+			if err := r.apply(frame.text); err != nil {
+				return 0, fmt.Errorf("apply %.200s: %w", frame.text, err)
 			}
 		case <-time.After(wait):
 			if !done {
@@ -102,9 +107,10 @@ func scopeOf(client *http.Client, url string) (string, error) {
 	return string(token[1]), nil
 }
 
-// subscribeLockstep returns the subscribe of a browser that asks for all HTML of a scope.
+// subscribeLockstep returns the subscribe of a browser that asks for all HTML of a scope. Without differences, it asks for no
+// compression either.
 func subscribeLockstep(token string, differences bool) ([]byte, error) {
-	return json.Marshal(wire.Command{Type: "sub", Number: 1, Lists: true, Diffs: differences, Items: differences,
+	return json.Marshal(wire.Command{Type: "sub", Number: 1, Lists: true, Diffs: differences, Items: differences, Deflate: differences,
 		Scopes: []wire.Subscribe{{Scope: "s1", Token: token}}})
 }
 
@@ -115,10 +121,19 @@ func readLockstep(ctx context.Context, client *http.Client, addr, token string, 
 		return nil, err
 	}
 	options := &websocket.DialOptions{HTTPClient: client, Subprotocols: []string{wire.Subprotocol}, HTTPHeader: http.Header{"Origin": {"http://" + addr}}}
-	r, err := dialReader(ctx, "ws://"+addr+"/lockstep/socket", options, subscribe, `{"t":"ping"}`, `{"t":"pong"}`)
+	ws, _, err := websocket.Dial(ctx, "ws://"+addr+"/lockstep/socket", options)
 	if err != nil {
 		return nil, err
 	}
+	read := func() (message, error) {
+		kind, data, err := ws.Read(ctx)
+		m := message{data, len(unmasked(data))}
+		if err == nil && kind == websocket.MessageBinary {
+			m.text, err = io.ReadAll(flate.NewReader(bytes.NewReader(data)))
+		}
+		return m, err
+	}
+	r := startReader(ctx, ws, read, subscribe, `{"t":"ping"}`, `{"t":"pong"}`)
 	texts, lists := delta.Receiver{}, delta.Lists{}
 	r.apply = func(frame []byte) error {
 		frame, err := lists.Expand(frame) // which verifies the checksums
@@ -161,12 +176,41 @@ func readLockstep(ctx context.Context, client *http.Client, addr, token string, 
 	return r, nil
 }
 
-// readCentrifuge follows a channel, whose publications are the HTML of one target.
+// countedConn counts the bytes that are read from a connection.
+type countedConn struct {
+	net.Conn
+	bytes atomic.Int64
+}
+
+func (c *countedConn) Read(p []byte) (int, error) {
+	n, err := c.Conn.Read(p)
+	c.bytes.Add(int64(n))
+	return n, err
+}
+
+// readCentrifuge follows a channel, whose publications are the HTML of one target. With differences, it also offers permessage-deflate.
+// The WebSocket library hides the compressed size of a frame, so the reader counts the bytes of the connection. That is exact while only
+// one frame is on its way.
 func readCentrifuge(ctx context.Context, addr, channel string, differences bool) (*reader, error) {
-	r, err := dialReader(ctx, "ws://"+addr+"/connection/websocket", nil, subscribeCentrifuge(channel, differences), "{}", "{}")
+	conn := &countedConn{}
+	dial := func(ctx context.Context, network, addr string) (_ net.Conn, err error) {
+		conn.Conn, err = new(net.Dialer).DialContext(ctx, network, addr)
+		return conn, err
+	}
+	options := &websocket.DialOptions{HTTPClient: &http.Client{Transport: &http.Transport{DialContext: dial}}}
+	if differences {
+		options.CompressionMode = websocket.CompressionContextTakeover // as browsers offer it
+	}
+	ws, _, err := websocket.Dial(ctx, "ws://"+addr+"/connection/websocket", options)
 	if err != nil {
 		return nil, err
 	}
+	conn.bytes.Store(0) // the answer to the upgrade
+	read := func() (message, error) {
+		_, text, err := ws.Read(ctx)
+		return message{text, int(conn.bytes.Swap(0))}, err
+	}
+	r := startReader(ctx, ws, read, subscribeCentrifuge(channel, differences), "{}", "{}")
 	var data []byte // of the last publication
 	r.apply = func(frame []byte) error {
 		for line := range bytes.Lines(frame) {

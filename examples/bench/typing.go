@@ -43,18 +43,18 @@ var present = views.Presence("present", func(all []views.Person) templ.Component
 func personName(i int) string { return fmt.Sprintf("Visitor number %04d", i) }
 
 // typingBytes fills the room, and lets three people type in turn. It returns the bytes to all pages for the start of each one's typing.
-func typingBytes(ctx context.Context, differences bool) (sizes []int, err error) {
+func typingBytes(ctx context.Context, differences bool) (sizes byteCounts, err error) {
 	if err := roomFor(2 * people); err != nil {
-		return nil, err
+		return sizes, err
 	}
 	addr, stop, err := serveRoom(ctx)
 	if err != nil {
-		return nil, err
+		return sizes, err
 	}
 	defer stop()
 	token, err := scopeOf(http.DefaultClient, "http://"+addr+"/")
 	if err != nil {
-		return nil, err
+		return sizes, err
 	}
 	pages := make([]*reader, people)
 	defer func() {
@@ -71,7 +71,7 @@ func typingBytes(ctx context.Context, differences bool) (sizes []int, err error)
 		return pages[i].await(showing(roomList(-1)), 0)
 	})
 	if err != nil {
-		return nil, fmt.Errorf("fill the room: %w", err)
+		return sizes, fmt.Errorf("fill the room: %w", err)
 	}
 	report := func(from int, activity, list string) (int, error) {
 		defer keepReporting(ctx, pages[from], activity)()
@@ -84,12 +84,12 @@ func typingBytes(ctx context.Context, differences bool) (sizes []int, err error)
 	for _, typist := range []int{100, 500, 900} {
 		size, err := report(typist, "typing", roomList(typist))
 		if err != nil {
-			return nil, err
+			return sizes, err
 		}
 		if _, err := report(typist, "", roomList(-1)); err != nil {
-			return nil, err
+			return sizes, err
 		}
-		sizes = append(sizes, size)
+		sizes.updates = append(sizes.updates, size)
 	}
 	return sizes, nil
 }
