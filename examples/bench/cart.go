@@ -43,14 +43,16 @@ func cartBytes(ctx context.Context, differences bool) (sizes byteCounts, err err
 	if err != nil {
 		return sizes, err
 	}
-	page, err := readLockstep(ctx, client, addr, token, differences)
-	if err != nil {
-		return sizes, err
-	}
-	defer page.close()
 	const quiet = 400 * time.Millisecond
-	if sizes.answer, err = page.await(showing("Go to checkout"), quiet); err != nil {
-		return sizes, err
+	var page *reader
+	for range 2 { // the first connection waits for the reservations, so that the second gets only its answer
+		if page, err = readLockstep(ctx, client, addr, token, differences); err != nil {
+			return sizes, err
+		}
+		defer page.close()
+		if sizes.answer, err = page.await(showing("Go to checkout"), quiet); err != nil {
+			return sizes, err
+		}
 	}
 	for pieces := 2; pieces <= 12; pieces++ {
 		if err := addPiece(client, addr, cartProducts[0]); err != nil {
