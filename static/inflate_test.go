@@ -93,7 +93,7 @@ func (st *stub) sendBinary(data []byte) {
 func compressedUpdate(revision int) []byte {
 	var stream bytes.Buffer
 	w, _ := flate.NewWriter(&stream, flate.BestSpeed) // the level is valid
-	fmt.Fprintf(w, `{"t":"f","i":"A","r":"%[1]d","k":"k","h":"<b data-ls=\"k\">%[1]d</b>"}`, revision)
+	_, _ = fmt.Fprintf(w, `{"t":"f","i":"A","r":"%[1]d","k":"k","h":"<b data-ls=\"k\">%[1]d</b>"}`, revision)
 	_ = w.Close() // a bytes.Buffer accepts everything
 	return stream.Bytes()
 }

@@ -8,8 +8,8 @@ import (
 	"sync"
 )
 
-// MinPart is the length in bytes of the shortest text that is worth compressing. Shorter HTML saves about 100 bytes, and costs
-// the browser a stream.
+// MinPart is the length in bytes of the shortest text that is worth compressing. Shorter HTML has few repetitions, and each
+// compressed frame costs the browser a stream.
 const MinPart = 400
 
 // Part holds the compressed form of a text that several frames contain. The first frame that needs it compresses the text, without
