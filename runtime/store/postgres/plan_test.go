@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/uuid"
 	"github.com/jackc/pgx/v5"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -58,6 +59,7 @@ var serves = map[string][]string{
 	"OldestEffects":      {"effects_queue (queue)"},
 	"QueueDue":           {"effects_queue (queue, partition_key, priority)"},
 	"QueueInProgress":    {"effects_owner"},
+	"EffectsMine":        {"effects_pkey (id)"},
 	"QueueClaim":         {"effects_pkey (id)"},
 	"Effects":            {"effects_pkey (id)"},
 	"EffectsFailed":      {"effects_failed (finished_at)"},
@@ -97,7 +99,7 @@ var sorts = []string{"PartitionBacklogs", "FailedEffectsCount",
 // Every statement is used, and reads by an index that serves it, with statistics and
 // without: what it costs does not grow with history.
 func TestPlans(t *testing.T) {
-	for _, statistics := range []string{"missing", "fresh"} {
+	for _, statistics := range []string{"missing", "missing with a backlog", "fresh"} {
 		t.Run(statistics, func(t *testing.T) {
 			o := openNew(t, asyncCommit)
 			list := warmActors(t, o, 200)
@@ -105,11 +107,23 @@ func TestPlans(t *testing.T) {
 			for range 5 {
 				enqueues(t, list, commits(list), flush)
 			}
-			f := &store.Flush{}
-			for i := range 200 {
-				f.Enqueues = append(f.Enqueues, messageTo(fmt.Sprint(i)))
+			waiting := 200
+			if statistics == "missing with a backlog" { // the planner still expects a single row, which is cheap to sort or to filter
+				waiting = 20_000
+				f := commits(list)
+				for i := range 1000 {
+					c := f.Commits[i%len(f.Commits)]
+					c.Effects = append(c.Effects, store.Effect{ID: uuid.NewString(), Name: "mail", Arguments: []byte("{}"), MaxAttempts: 1})
+				}
+				flush(f)
 			}
-			flush(f)
+			for first := 0; first < waiting; first += 200 {
+				f := &store.Flush{}
+				for i := range 200 {
+					f.Enqueues = append(f.Enqueues, messageTo(fmt.Sprint(first+i)))
+				}
+				flush(f)
+			}
 			c := session(t)
 			if statistics == "fresh" {
 				mustExec(t, c, "ANALYZE")
@@ -133,6 +147,9 @@ func examine(t *testing.T, name string, steps []string) {
 	for _, step := range steps {
 		if strings.Contains(step, "Seq Scan on") && !whole.MatchString(step) {
 			t.Errorf("%s: %s\n%s", name, step, strings.Join(steps, "\n"))
+		}
+		if strings.Contains(step, "Filter:") && strings.Contains(step, "(id = ANY") && name != "EffectsRenew" { // which may read by the owner
+			t.Errorf("%s looks for ids without their index:\n%s", name, strings.Join(steps, "\n"))
 		}
 		if strings.Contains(step, "Join Filter") && name != "Scan" || // whose indexes have the same condition
 			strings.Contains(step, "Sort Key") && !slices.Contains(sorts, name) {
