@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"compress/flate"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -38,13 +39,15 @@ var tunedCentrifuge = centrifugeSettings{
 	connection: centrifuge.ConnectReply{WriteDelay: time.Millisecond, WriteWithTimer: true, MaxMessagesInFrame: -1, ReplyWithoutQueue: true},
 }
 
-// serve runs a node with its WebSocket handler. It adds deltas and the longer write timeout to the settings. Each page is a channel,
-// and the answer to a subscribe has what the page shows.
+// serve runs a node with its WebSocket handler. It adds deltas, compression and the longer write timeout to the settings. Each page is
+// a channel, and the answer to a subscribe has what the page shows.
 func (s centrifugeSettings) serve(_ context.Context, ln net.Listener) (func(string, int) error, error) {
 	s.node.GetChannelMediumOptions = func(string) centrifuge.ChannelMediumOptions {
 		return centrifuge.ChannelMediumOptions{KeepLatestPublication: true} // the base of deltas in a channel without history
 	}
 	s.socket.WriteTimeout = stall
+	// Only the client that counts bytes offers compression. The level and the size are those of our hub.
+	s.socket.Compression, s.socket.CompressionLevel, s.socket.CompressionMinSize = true, flate.BestSpeed, 400
 	s.connection.Credentials = &centrifuge.Credentials{}
 	node, err := centrifuge.New(s.node)
 	if err != nil {
