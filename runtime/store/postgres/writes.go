@@ -89,7 +89,6 @@ func (s *Store) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none st
 	}()
 	claimed := 0
 	w.pipe.add(writeBegin, nil)
-	w.pipe.add(roleNote, nil)
 	w.pipe.counted(writeClaim, &claimed, w.Key, w.Digest, s.offset.Load()+w.Keep.Microseconds())
 	if err := w.pipe.sync(); err != nil {
 		return none, err

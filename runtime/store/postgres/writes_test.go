@@ -95,3 +95,24 @@ func TestS1_WriteIsRetriedIfItsSnapshotLacksTheActorThatItSendsTo(t *testing.T) 
 		t.Errorf("got %q and %v, want a duplicate", outcome, err)
 	}
 }
+
+func TestS1_WriteThatGaveUpItsKeyCannotCommitAfterARepeatHas(t *testing.T) {
+	o := open(t, dsn(t), postgres.Config{Schema: newSchema(), WriteLimit: 30 * time.Second})
+	table := o.Ledger(t)
+	insert := func(ctx context.Context, tx pgx.Tx) error {
+		_, err := tx.Exec(ctx, "INSERT INTO "+table+" VALUES (gen_random_uuid()::text)")
+		return err
+	}
+	_, err := o.WriteRows(t.Context(), rowsWrite("key", func(ctx context.Context, tx pgx.Tx) error {
+		if _, err := tx.Exec(ctx, "ROLLBACK; BEGIN"); err != nil {
+			return err
+		}
+		if _, err := o.WriteRows(t.Context(), rowsWrite("key", insert)); err != nil {
+			t.Errorf("the repeat: %v", err)
+		}
+		return insert(ctx, tx)
+	}))
+	if rows := len(o.Lines(t, table)); !errors.Is(err, store.ErrWriteEnded) || rows != 1 {
+		t.Errorf("got %v and %d rows, want ErrWriteEnded and the row of the repeat", err, rows)
+	}
+}

@@ -3,23 +3,22 @@
 BEGIN
 
 -- name: WriteClaim
--- Stores a key without a result, unless it exists. It waits for a transaction that has stored the same key (S1).
+-- Stores a key without a result, unless it exists. It waits for a transaction that has stored the same key (S1). It also does the work of RoleNote.
 INSERT INTO lockstep.lockstep_writes (id, digest, expires_at)
 VALUES (@id::text, @digest::text, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @keep::bigint)
 ON CONFLICT (id) DO NOTHING
+RETURNING set_config('lockstep.store_role', current_setting('role'), true)
 
 -- name: WriteRead
 -- Returns what is stored under a key (S1).
 SELECT digest, result FROM lockstep.lockstep_writes WHERE id = @id::text
 
 -- name: WriteFinish
--- Adds the result to a key. If the claim was rolled back, it divides by zero, so that the COMMIT behind it is skipped (S1). An UPDATE could
--- keep a plan that reads the whole table, and would make unrelated serializable transactions conflict.
-WITH finished AS (
-	INSERT INTO lockstep.lockstep_writes AS w (id, digest, expires_at, result) VALUES (@id::text, '', 0, @result::text)
-	ON CONFLICT (id) DO UPDATE SET result = excluded.result WHERE w.result IS NULL
-	RETURNING expires_at)
-SELECT 1 / count(*) FROM finished WHERE expires_at > 0
+-- Adds the result to a key. If the claim was rolled back, the key is missing or has a result. Then it divides by zero, so that the COMMIT
+-- behind it is skipped (S1). An UPDATE could keep a plan that reads the whole table, and would make unrelated serializable transactions conflict.
+INSERT INTO lockstep.lockstep_writes AS w (id, digest, expires_at, result) VALUES (@id::text, '', 0, @result::text)
+ON CONFLICT (id) DO UPDATE SET result = excluded.result WHERE 1 / (w.result IS NULL)::int = 1
+RETURNING 1 / w.expires_at
 
 -- name: WritesForget
 -- Deletes keys that have expired (S1).
