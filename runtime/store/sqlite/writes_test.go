@@ -341,6 +341,8 @@ func TestS1_WriteThatCannotJoinAGroupStopsWaitingWithItsContext(t *testing.T) {
 			t.Error("the write still waits for the writer after its ctx has ended")
 		}
 		releaseSecond()
-		<-ended
+		if err := <-ended; !errors.Is(err, context.Canceled) {
+			t.Errorf("got %v, want the error of its ctx", err)
+		}
 	})
 }
