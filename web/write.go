@@ -31,8 +31,8 @@ import (
 // result. If the function returns an error or panics, nothing is written. It refuses the input with actors.Reject, actors.RejectField or
 // [Fail]. Other errors are logged, and have status 500 and the code "failed". The function must not end the transaction.
 //
-// The function runs again after a deadlock or a serialization failure. On SQLite, writes that wait together share a transaction, and it
-// runs again if another one has rolled that back. So it should change nothing but the database. It reaches actors with TellTx and
+// The function runs again after a deadlock or a serialization failure. With sqlite.Config.ShareCommits, it also runs again if another
+// write has rolled back their transaction. So it should change nothing but the database. It reaches actors with TellTx and
 // [TxOf], and leaves other work to [AfterCommit]. The runtime refuses all other calls with the context of its request.
 //
 // That context does not end if the visitor disconnects. It ends at the WriteLimit of the store, and the transaction is rolled back. On

@@ -18,14 +18,17 @@ import (
 )
 
 // BenchmarkWrite compares web.Write with a plain handler that runs the same transaction, with 16 callers over HTTP and durable commits.
-// The two take turns, so that other load affects both. One iteration is 160 requests to each.
+// The two take turns, so that other load affects both. One iteration is 160 requests to each. sqlite has Config.ShareCommits, and
+// sqlite-singly has not.
 //
 //	go test -run '^$' -bench BenchmarkWrite -benchtime 20x ./web
 func BenchmarkWrite(b *testing.B) {
-	for _, dialect := range memoDialects {
+	for _, name := range append([]string{"sqlite-singly"}, memoDialects...) {
 		for _, statements := range []int{1, 3} {
-			b.Run(fmt.Sprintf("%s/statements=%d", dialect, statements), func(b *testing.B) {
+			b.Run(fmt.Sprintf("%s/statements=%d", name, statements), func(b *testing.B) {
+				dialect, singly := strings.CutSuffix(name, "-singly")
 				db := openMemoDatabase(b, dialect, false)
+				db.commitsSingly = singly
 				plain, write := db.comparedHandlers(db.process(b).live(b, memoKeyOld), statements)
 				compareWrites(b, plain, write)
 			})

@@ -50,6 +50,8 @@ var (
 
 // memoDatabase is a database with the table memos, and an application's pool for it.
 type memoDatabase struct {
+	commitsSingly bool // on SQLite
+
 	*sql.DB
 	dialect string
 	pgx     *pgxpool.Pool // on PostgreSQL
@@ -190,7 +192,7 @@ func (db *memoDatabase) process(t testing.TB, adjust ...func(*runtime.Config)) *
 	var err error
 	switch db.dialect {
 	case "sqlite":
-		p.store, err = sqlite.Open(t.Context(), db.path, sqlite.Config{WriteLimit: patient, BusyTimeout: patient})
+		p.store, err = sqlite.Open(t.Context(), db.path, sqlite.Config{WriteLimit: patient, BusyTimeout: patient, ShareCommits: !db.commitsSingly})
 	case "postgres":
 		p.store, err = postgres.New(t.Context(), db.pgx, postgres.Config{WriteLimit: patient, Limit: 2 * patient, Logger: logger})
 	case "mysql":

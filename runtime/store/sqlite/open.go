@@ -49,6 +49,10 @@ type Config struct {
 	QueryConnections int
 	// ForeignKeys makes SQLite enforce foreign keys in commit actions and Write. With New, they are also enforced if the pool does so.
 	ForeignKeys bool
+	// ShareCommits lets calls of web.Write that wait at the same time commit together, which is faster under load. They share no failure.
+	// Their functions must then read only through the transaction, because a pool does not see the earlier writes of the same commit.
+	// A function runs again if another one rolls that commit back.
+	ShareCommits bool
 	// Logger gets warnings and the progress of an upgrade. Nil is slog.Default().
 	Logger *slog.Logger
 }
@@ -121,7 +125,7 @@ type Store struct {
 	rowReaders chan *conn // like readers, for ReadRows
 
 	groupLock  chan struct{}      // held by the call of WriteRows that writes a group, or waits for the writer to do so
-	groupJoins chan *pendingWrite // unbuffered; that call receives the others from it
+	groupJoins chan *pendingWrite // unbuffered; that call receives the others from it; nil without Config.ShareCommits
 
 	// Guarded by writerLock.
 	changes     int64 // how often Changes found another data version
@@ -260,11 +264,15 @@ func newStore(path string, cfg Config) (*Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open SQLite: %w", err)
 	}
-	return &Store{
+	s := &Store{
 		cfg: cfg, path: path, texts: withPrefix(cfg.Prefix),
 		closed: make(chan struct{}), writerLock: make(chan struct{}, 1), locks: map[string]processLock{},
-		groupLock: make(chan struct{}, 1), groupJoins: make(chan *pendingWrite),
-	}, nil
+		groupLock: make(chan struct{}, 1),
+	}
+	if cfg.ShareCommits {
+		s.groupJoins = make(chan *pendingWrite)
+	}
+	return s, nil
 }
 
 func open(ctx context.Context, path string, cfg Config, app settings) (_ *Store, err error) {

@@ -37,8 +37,9 @@ func (s *Store) TxTypes() []reflect.Type { return []reflect.Type{reflect.TypeFor
 // WriteRows implements store.RowWriter on the store's own writer. All actors and all other writes wait meanwhile, for at most
 // Config.WriteLimit.
 //
-// Writes that wait at the same time form a group: they run one after another in one transaction, each in a savepoint, and return after
-// its commit. If that transaction is rolled back, each of them runs again in a transaction of its own, so none fails because of another.
+// With Config.ShareCommits, writes that wait at the same time form a group: they run one after another in one transaction, each in a
+// savepoint, and return after its commit.
+// If that transaction is rolled back, each of them runs again in a transaction of its own, so none fails because of another.
 func (s *Store) WriteRows(ctx context.Context, rows store.RowsWrite) (store.Written, error) {
 	p := &pendingWrite{rows: rows, ctx: ctx, done: make(chan struct{})}
 	select {
@@ -85,7 +86,7 @@ func (s *Store) writeGroup(first *pendingWrite, others <-chan *pendingWrite) {
 		if err := w.writeOnce(first); err != nil {
 			return err
 		}
-		for len(joined) < maxGroupJoins && time.Since(began) < maxGroupTime && !w.defersChecks() {
+		for others != nil && len(joined) < maxGroupJoins && time.Since(began) < maxGroupTime && !w.defersChecks() {
 			select {
 			case p := <-others:
 				joined = append(joined, p)

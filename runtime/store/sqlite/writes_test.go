@@ -61,7 +61,11 @@ type family struct {
 }
 
 func openFamily(t *testing.T) family {
-	s, err := sqlite.Open(t.Context(), filepath.Join(t.TempDir(), "family.db"), sqlite.Config{ForeignKeys: true})
+	return openFamilyWith(t, sqlite.Config{ForeignKeys: true, ShareCommits: true})
+}
+
+func openFamilyWith(t *testing.T, cfg sqlite.Config) family {
+	s, err := sqlite.Open(t.Context(), filepath.Join(t.TempDir(), "family.db"), cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -343,6 +347,38 @@ func TestS1_WriteThatCannotJoinAGroupStopsWaitingWithItsContext(t *testing.T) {
 		releaseSecond()
 		if err := <-ended; !errors.Is(err, context.Canceled) {
 			t.Errorf("got %v, want the error of its ctx", err)
+		}
+	})
+}
+
+// Programs of release 8a89a38 can rely on this, so commits are shared only on request.
+func TestS1_WriteSeesEarlierWritesThroughAPoolByDefault(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := openFamilyWith(t, sqlite.Config{})
+		var path string
+		err := f.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
+			return tx.QueryRowContext(ctx, "SELECT file FROM pragma_database_list WHERE name = 'main'").Scan(&path)
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		pool, err := sql.Open("sqlite", path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { _ = pool.Close() }()
+		onlyChild := func(key string) store.RowsWrite {
+			return store.RowsWrite{Key: key, Write: func(ctx context.Context, tx any, _ actors.Tx) (json.RawMessage, error) {
+				var n int
+				if err := pool.QueryRowContext(ctx, "SELECT count(*) FROM children").Scan(&n); err != nil || n > 0 {
+					return nil, errOwn
+				}
+				_, err := tx.(*sql.Tx).ExecContext(ctx, "INSERT INTO children VALUES ('old')")
+				return json.RawMessage("null"), err
+			}}
+		}
+		if got := f.together(onlyChild("a"), onlyChild("b")); !slices.Equal(got, []string{"written", "failed"}) {
+			t.Errorf("got %q, and the rows are %s", got, f.rows())
 		}
 	})
 }
