@@ -158,3 +158,17 @@ func TestC9_PageThatCannotInflateReconnectsWithoutCompression(t *testing.T) {
 		})
 	}
 }
+
+// The client is built for ES2022, which Safari 16.3 and Firefox 112 run. Neither has DecompressionStream.
+func TestC9_BrowserWithoutDecompressionStreamDoesNotAskForCompression(t *testing.T) {
+	p := inChromium(t)
+	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
+	p.BeforeEveryPage(`delete window.DecompressionStream`)
+	p.Goto(st.url)
+	connected(p)
+	st.set(func(st *stub) {
+		if all := strings.Join(st.texts, "\n"); strings.Contains(all, `"deflate":true`) {
+			t.Errorf("the page has sent %s", all)
+		}
+	})
+}

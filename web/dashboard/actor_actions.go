@@ -67,6 +67,7 @@ func confirmDestroy(ctx context.Context, s source, k actorKey) (confirmation, er
 	}
 	effect := "Its state, messages, reminders, effects, dead letters and journal are deleted. A later message creates a new actor with this id." +
 		textIf(d.Pending > 0, fmt.Sprintf(" %s unfinished %s lost.", number(d.Pending), plural(d.Pending, "message is", "messages are"))) +
+		textIf(k.isJob(), " If it has a list of jobs, all jobs of the list are cancelled.") +
 		textIf(d.Run == actors.RunUnfinished, " Its workflow run ends without compensations.")
 	return confirmation{question: "Destroy " + k.title() + "?", body: actionEffect(effect)}, nil
 }

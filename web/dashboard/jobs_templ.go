@@ -83,7 +83,7 @@ func jobsPage(v view, _ jobsParams, d jobsData) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "A job is an actor that emits one effect. To cancel a job, destroy its actor. Finished jobs are deleted.")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "A job is an actor that emits one effect. To cancel a job, destroy its actor. Jobs that were enqueued as a list share one actor, and count as one until they are due. Finished jobs are deleted.")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

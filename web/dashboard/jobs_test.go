@@ -75,3 +75,16 @@ func TestJ7_DashboardEnqueuesNoJobAndShowsArgumentsOnlyWithInspect(t *testing.T)
 		t.Errorf("a message to a job has the status %d and has stored %d jobs (%v), want 404 and none", answer.status, len(stored), err)
 	}
 }
+
+func TestDashboardWarnsThatDestroyingAListCancelsAllItsJobs(t *testing.T) {
+	mail := actors.Job[int]("send_mail")
+	f := newFixture(t, runtime.Config{SingleOwner: true, Jobs: []actors.JobExecutor{mail.By(func(context.Context, actors.JobCall[int]) error { return nil })}})
+	failOn(t, mail.EnqueueMany(t.Context(), f.rt, make([]int, 737), actors.Available(actors.In(time.Hour))))
+	lists, err := f.rt.DB.Instances(t.Context(), "job:send_mail", "", 10)
+	failOn(t, err)
+	question := f.get(actorPath(lists[0].Type, lists[0].Key.ID) + "/destroy")
+	if !strings.Contains(question.body, "all jobs of the list are cancelled") {
+		t.Errorf("before it cancels 737 jobs, the dashboard answers %d with %q", question.status,
+			regexp.MustCompile(`Its state[^<]*`).FindString(question.body))
+	}
+}

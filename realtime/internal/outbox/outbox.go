@@ -86,6 +86,7 @@ type Outbox struct {
 	inFlight   int           // bytes that are being written
 	writing    bool          // a goroutine writes, or is about to
 	compresses bool          // the page can inflate frames
+	allowance  allowance     // of compression
 	progress   chan struct{} // closed when a batch was written
 	ending     *Ending
 	deadline   time.Time // for the close frame
@@ -201,7 +202,8 @@ func (o *Outbox) take() []*socket.Frame {
 // takeAndUnlock empties the queue, releases o.mu, and returns the frames in the form in which they are written. Compressing them only
 // now blocks no caller of Update, and skips the updates that were replaced.
 func (o *Outbox) takeAndUnlock() []*socket.Frame {
-	batch, compresses := o.take(), o.compresses
+	batch := o.take()
+	compresses := o.compresses && o.allowance.take(batch)
 	o.mu.Unlock()
 	if compresses {
 		for i, f := range batch {

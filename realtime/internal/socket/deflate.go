@@ -32,6 +32,9 @@ type compressible struct {
 	frame *Frame // nil if it is not shorter
 }
 
+// IsCompressible reports whether the frame has spans.
+func (f *Frame) IsCompressible() bool { return f.compressible != nil }
+
 // Compressed returns a binary frame with the payload of f as a DEFLATE stream (RFC 1951), in which only the spans are compressed. It
 // returns f if that has no spans or is not longer. Only the first call does the work, and concurrent calls wait for it.
 func (f *Frame) Compressed() *Frame {

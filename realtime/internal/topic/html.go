@@ -158,7 +158,7 @@ func (h *HTML) JSON() []byte {
 }
 
 // newPart returns a Part for a text with HTML of the target, or nil if the text must stay uncompressed. That applies to HTML for one
-// viewer: only it can have tokens and values of the session, which a compressed length could reveal, and no other page shares the work.
+// viewer: it is the usual place of tokens and values of the session, which a compressed length could reveal, and no other page shares the work.
 func (h *HTML) newPart(text []byte) *socket.Part {
 	if len(text) < socket.MinPart || h.target.Audience == wire.PerViewer {
 		return nil

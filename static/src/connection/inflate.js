@@ -2,7 +2,7 @@
 // so later events of the connection wait for it.
 
 /** Whether subscribes ask for compressed frames. It is false after one could not be inflated. */
-export let canInflate = true;
+export let canInflate = "DecompressionStream" in window;
 
 /**
  * Returns the text of a binary message, or nothing if the browser cannot inflate it.
