@@ -88,7 +88,12 @@ func newSite(t *testing.T, cfg web.Config, page func(*http.Request) templ.Compon
 	ran := make(chan error, 1)
 	go func() { ran <- live.Run(t.Context()) }()
 	server := httptest.NewServer(r)
-	t.Cleanup(func() { <-ran; server.Close() })
+	t.Cleanup(func() {
+		if err := <-ran; err != nil {
+			t.Error(err)
+		}
+		server.Close()
+	})
 	s.url = server.URL
 	for must(http.Head(s.url+"/lockstep/poll")).StatusCode != http.StatusNoContent { //nolint:revive // until the hub serves
 	}
