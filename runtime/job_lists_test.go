@@ -233,3 +233,34 @@ func TestJ1_ListThatWasAcceptedRunsWhateverTheLimitOfStates(t *testing.T) {
 		}
 	})
 }
+
+func TestJ4_ListsUnderOneKeyKeepTheirIDsAndTheirFailedJobs(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		m, db, ids := defineMails(), openStore(t), &record{}
+		cfg := shortRetention(m.config(func(_ context.Context, job actors.JobCall[string]) error {
+			ids.add(job.ID)
+			if job.In == "given up" {
+				time.Sleep(time.Second)
+				return actors.Permanent(errRefused)
+			}
+			return nil
+		}))
+		rt := start(t, db, cfg)
+		stored := 0
+		for try := 0; stored < 3 && try < 200; try++ {
+			if m.EnqueueMany(t.Context(), rt, []string{"given up", fmt.Sprint(try)}, actors.IdempotencyKey("news")) != nil {
+				pass(cfg.MessageRetention / 20)
+				continue
+			}
+			stored++
+			pass(cfg.MessageRetention / 2)
+			if failed, err := rt.Admin().FailedEffects(t.Context(), runtime.EffectSelection{Name: "mail"}); err != nil || len(failed) == 0 {
+				t.Fatalf("list %d has lost its failed job: %v", stored, err)
+			}
+		}
+		all := ids.all()
+		if distinct := len(slices.Compact(slices.Sorted(slices.Values(all)))); stored != 3 || len(all) != 6 || distinct != 6 {
+			t.Errorf("%d lists made %d calls with %d ids", stored, len(all), distinct)
+		}
+	})
+}

@@ -16,7 +16,7 @@ func Texts(s *Store, n int) map[string]string {
 		for range strings.Count(text, "/*end*/") {
 			counts = append(counts, n)
 		}
-		texts[name] = prefixed(expand(text, counts...), s.cfg.Prefix)
+		texts[name] = s.texts.adapt(expand(text, counts...))
 	}
 	return texts
 }

@@ -100,8 +100,6 @@ type Store struct {
 	writers *sql.DB // the same for WriteRows
 	mariaDB bool
 
-	readsDirty bool // the application's pool has the isolation level READ UNCOMMITTED
-
 	installation string // random id that the schema got when it was installed
 	packet       int    // the server's max_allowed_packet
 	warnings     []error
@@ -180,24 +178,10 @@ func New(ctx context.Context, db *sql.DB, cfg Config) (*Store, error) {
 			cfg.QueryConnections, size)
 	}
 	s.db, s.readers, s.writers = db, db, db
-	if s.readsDirty, err = s.poolReadsDirty(ctx); err != nil {
-		return nil, err
-	}
 	if err := s.prepare(ctx); err != nil {
 		return nil, err
 	}
 	return s, nil
-}
-
-// isolationLevels lists the session's isolation level, whose variable has another name in MySQL than in MariaDB.
-const isolationLevels = "SHOW SESSION VARIABLES WHERE Variable_name IN ('tx_isolation', 'transaction_isolation')"
-
-// poolReadsDirty reports whether a session of the pool sees rows that are not committed.
-func (s *Store) poolReadsDirty(ctx context.Context) (bool, error) {
-	return read(ctx, s, "open MySQL", func(q *session) (bool, error) {
-		levels, err := q.rows(isolationLevels)
-		return len(levels) > 0 && levels[0].text(1) == "READ-UNCOMMITTED", err
-	})
 }
 
 func newStore(cfg Config) (*Store, error) {
@@ -279,7 +263,7 @@ func (s *Store) lockWait() int64 { return int64(s.cfg.LockWait / time.Second) }
 
 // prepare checks the server and installs the schema.
 func (s *Store) prepare(ctx context.Context) error {
-	err := s.attempts(ctx, func() error { return s.with(ctx, func(q *session) error { return s.inspect(q) }) })
+	err := s.attempts(ctx, func() error { return s.withAsIs(ctx, s.inspect) })
 	if err == nil {
 		err = s.migrate(ctx)
 	}
@@ -288,6 +272,14 @@ func (s *Store) prepare(ctx context.Context) error {
 
 // inspect refuses a server that cannot provide the store's guarantees, and warns about settings that weaken them.
 func (s *Store) inspect(q *session) error {
+	names, err := q.rows("SHOW SESSION VARIABLES LIKE 'transaction_isolation'")
+	if err != nil {
+		return err
+	}
+	s.texts.txIsolation = len(names) == 0
+	if err := q.borrow(); err != nil {
+		return err
+	}
 	r, _, err := q.first(serverRead)
 	if err != nil {
 		return err

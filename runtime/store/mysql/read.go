@@ -11,12 +11,12 @@ import (
 )
 
 var (
-	snapshotsRead   = declare("Snapshots")
-	autocommitRead  = declare("Autocommit")
-	stampsRead      = declare("Stamps")
-	messageRead     = declare("Message")
-	dueRead         = declare("Due")
-	remindersOfRead = declare("RemindersOf")
+	snapshotsRead    = declare("Snapshots")
+	snapshotsRefused = declare("SnapshotsRefused")
+	stampsRead       = declare("Stamps")
+	messageRead      = declare("Message")
+	dueRead          = declare("Due")
+	remindersOfRead  = declare("RemindersOf")
 )
 
 // maxSnapshots bounds the actors whose snapshots one statement reads.
@@ -24,17 +24,13 @@ const maxSnapshots = 5 * maxRows
 
 // Snapshots reads the committed state of each actor; a missing actor's is zero.
 //
-// Each page reads snapshots, so a connection of the application keeps its settings, which saves two round trips. It gets the store's if it reads
-// uncommitted rows, or lacks autocommit: then it could read from an old transaction, or leave one open.
+// Each page reads snapshots, so a connection of the application keeps its settings, which saves two round trips. It gets the store's only if it
+// reads uncommitted rows or lacks autocommit, with which it could read from an old transaction, or leave one open.
 func (s *Store) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snapshot, error) {
-	with := s.withAsIs
-	if s.readsDirty {
-		with = s.with
-	}
-	return readWith(ctx, s, with, "read snapshots", func(q *session) ([]actors.Snapshot, error) {
+	return readWith(ctx, s, s.withAsIs, "read snapshots", func(q *session) ([]actors.Snapshot, error) {
 		found, err := q.snapshots(keys)
-		if err == nil && len(found) == 0 && !s.own && !q.borrowed {
-			found, err = q.snapshotsWithAutocommit(keys)
+		if err == nil && len(found) == 0 && !s.own {
+			found, err = q.snapshotsIfRefused(keys)
 		}
 		if err != nil {
 			return nil, err
@@ -47,10 +43,9 @@ func (s *Store) Snapshots(ctx context.Context, keys []store.Key) ([]actors.Snaps
 	})
 }
 
-// snapshotsWithAutocommit reads snapshots again if none were found because the session lacks autocommit.
-func (s *session) snapshotsWithAutocommit(keys []store.Key) (map[store.Key]actors.Snapshot, error) {
-	r, ok, err := s.first(autocommitRead)
-	if err != nil || ok && r.int(0) == 1 {
+// snapshotsIfRefused reads snapshots again with the store's settings, if none were found because of the application's.
+func (s *session) snapshotsIfRefused(keys []store.Key) (map[store.Key]actors.Snapshot, error) {
+	if _, refused, err := s.first(snapshotsRefused); err != nil || !refused {
 		return nil, err
 	}
 	if err := s.borrow(); err != nil {
@@ -59,7 +54,7 @@ func (s *session) snapshotsWithAutocommit(keys []store.Key) (map[store.Key]actor
 	return s.snapshots(keys)
 }
 
-// snapshots reads the snapshots of those actors that exist. It finds none in a session without autocommit.
+// snapshots reads the snapshots of those actors that exist. It finds none in a session that needs the store's settings.
 func (s *session) snapshots(keys []store.Key) (map[store.Key]actors.Snapshot, error) {
 	found := make(map[store.Key]actors.Snapshot, len(keys))
 	for part := range slices.Chunk(keys, maxSnapshots) {

@@ -42,7 +42,9 @@ const maxWrittenRows = 2 * maxRows
 // texts are the statements of one store, with its prefix.
 type texts struct {
 	prefix string
-	made   sync.Map // of form to string
+	// txIsolation is set if the server has that old name for the variable transaction_isolation, as MariaDB before 11.1 does.
+	txIsolation bool
+	made        sync.Map // of form to string
 }
 
 // form is a statement with the counts of its repeated parts.
@@ -57,9 +59,17 @@ func (t *texts) text(st statement, counts ...int) string {
 	if text, ok := t.made.Load(f); ok {
 		return text.(string)
 	}
-	text := prefixed(expand(declared[st], counts...), t.prefix)
+	text := t.adapt(expand(declared[st], counts...))
 	t.made.Store(f, text)
 	return text
+}
+
+// adapt puts the names of the store's tables and of the server's variables into a text.
+func (t *texts) adapt(text string) string {
+	if t.txIsolation {
+		text = strings.ReplaceAll(text, "transaction_isolation", "tx_isolation")
+	}
+	return prefixed(text, t.prefix)
 }
 
 // prefixed puts the table prefix into a text.

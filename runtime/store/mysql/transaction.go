@@ -17,9 +17,7 @@ var (
 	beginWork        = declare("Begin")
 	commitWork       = declare("Commit")
 	rollbackWork     = declare("Rollback")
-	isolation        = declare("Isolation")
 	isolationSession = declare("IsolationSession")
-	isolationReturn  = declare("IsolationReturn")
 	isolationDirty   = declare("IsolationDirty")
 	sessionSettings  = declare("Session")
 	sessionBorrow    = declare("SessionBorrow")
@@ -152,18 +150,12 @@ func (s *session) borrow() error {
 	}
 	s.borrowed = true
 	_, err := s.execInline(sessionBorrow, s.store.lockWait())
-	if err == nil && s.store.readsDirty {
-		_, err = s.exec(isolationSession)
-	}
 	return err
 }
 
 // giveBack restores the settings of the application's session and reports whether that succeeded.
 func (s *session) giveBack() bool {
 	_, err := s.exec(sessionReturn)
-	if err == nil && s.store.readsDirty {
-		_, err = s.exec(isolationReturn)
-	}
 	return err == nil
 }
 
@@ -238,11 +230,6 @@ func (s *Store) transact(w *work, do func(w *work) error) error {
 			s.kill(w.lentTo)
 		}
 	}()
-	if !s.own {
-		if _, err := q.exec(isolation); err != nil {
-			return err
-		}
-	}
 	if _, err := q.exec(beginWork); err != nil {
 		return err
 	}

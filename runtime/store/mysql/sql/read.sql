@@ -28,15 +28,17 @@ SELECT CAST(@now AS SIGNED),
 		WHERE x.available_at <= @now)
 
 -- name: Snapshots
--- Returns the committed state and the stamp of several actors. All texts are binary, because the session may have the application's character set.
--- Without autocommit it reads no row, because under SERIALIZABLE it would wait for locks.
-SELECT i.actor_type, i.actor_id, i.id, i.revision, i.message_id, i.broadcast_revision, i.state_version, CAST(i.state AS BINARY)
+-- Returns the committed state and the stamp of several actors. All columns are binary, because the session may have the application's character
+-- set. It reads no row in a session that SnapshotsRefused describes: without autocommit, SERIALIZABLE would wait for locks (C2).
+SELECT i.actor_type, i.actor_id, i.id, CAST(i.revision AS BINARY), i.message_id, CAST(i.broadcast_revision AS BINARY), CAST(i.state_version AS BINARY),
+	CAST(i.state AS BINARY)
 FROM lockstep_instances i FORCE INDEX (lockstep_instances_actor)
-WHERE @@SESSION.autocommit = 1 AND (i.actor_type, i.actor_id) IN (/*each*/(@actor_type, @actor_id)/*end*/)
+WHERE @@SESSION.autocommit = 1 AND @@SESSION.transaction_isolation <> 'READ-UNCOMMITTED'
+	AND (i.actor_type, i.actor_id) IN (/*each*/(@actor_type, @actor_id)/*end*/)
 
--- name: Autocommit
--- Reports whether Snapshots can find actors in this session.
-SELECT @@SESSION.autocommit
+-- name: SnapshotsRefused
+-- Returns a row if the session lacks autocommit, or reads uncommitted rows (C2).
+SELECT CAST(1 AS BINARY) FROM DUAL WHERE @@SESSION.autocommit <> 1 OR @@SESSION.transaction_isolation = 'READ-UNCOMMITTED'
 
 -- name: Stamps
 -- Returns the stamps that a hub compares.

@@ -49,17 +49,9 @@ COMMIT
 -- Undoes the whole transaction.
 ROLLBACK
 
--- name: Isolation
--- Lets the next transaction see what was committed before it got a lock (D30).
-SET TRANSACTION ISOLATION LEVEL READ COMMITTED
-
 -- name: IsolationSession
--- Does the same as Isolation for all transactions of the store's own connections (D30).
+-- Lets each transaction of the store's own connections see what was committed before it got a lock (D30).
 SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED
-
--- name: IsolationReturn
--- Undoes IsolationSession on a connection of an application that reads uncommitted rows (C2).
-SET SESSION TRANSACTION ISOLATION LEVEL READ UNCOMMITTED
 
 -- name: IsolationDirty
 -- Lets the next transaction read uncommitted rows, to find out which actors other transactions are creating.
@@ -76,8 +68,9 @@ SET SESSION autocommit = 1,
 	SESSION character_set_results = 'utf8mb4'
 
 -- name: SessionBorrow
--- Does the same as Session on a connection of the application, and remembers its own settings.
+-- Does the same as Session and IsolationSession on a connection of the application, and remembers its own settings.
 SET @lockstep_autocommit = @@SESSION.autocommit,
+	@lockstep_isolation = @@SESSION.transaction_isolation,
 	@lockstep_sql_mode = @@SESSION.sql_mode,
 	@lockstep_innodb_lock_wait_timeout = @@SESSION.innodb_lock_wait_timeout,
 	@lockstep_unique_checks = @@SESSION.unique_checks,
@@ -85,6 +78,7 @@ SET @lockstep_autocommit = @@SESSION.autocommit,
 	@lockstep_collation_connection = @@SESSION.collation_connection,
 	@lockstep_character_set_results = @@SESSION.character_set_results,
 	SESSION autocommit = 1,
+	SESSION transaction_isolation = 'READ-COMMITTED',
 	SESSION sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION',
 	SESSION innodb_lock_wait_timeout = @innodb_lock_wait_timeout,
 	SESSION unique_checks = 1,
@@ -95,6 +89,7 @@ SET @lockstep_autocommit = @@SESSION.autocommit,
 -- name: SessionReturn
 -- Restores the settings of a connection that belongs to the application.
 SET SESSION autocommit = @lockstep_autocommit,
+	SESSION transaction_isolation = @lockstep_isolation,
 	SESSION sql_mode = @lockstep_sql_mode,
 	SESSION innodb_lock_wait_timeout = @lockstep_innodb_lock_wait_timeout,
 	SESSION unique_checks = @lockstep_unique_checks,
