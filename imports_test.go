@@ -49,7 +49,7 @@ var arrows = map[string][]string{
 	"runtime/store/sqlite":      {"actors", "runtime/store", "runtime/store/internal/", "runtime/store/lend", "runtime/store/sqlfile"},
 	"runtime/store/postgres":    {"actors", "runtime/store", "runtime/store/internal/", "runtime/store/lend", "runtime/store/sqlfile", "runtime/bus"},
 	"runtime/store/mysql":       {"actors", "runtime/store", "runtime/store/internal/", "runtime/store/lend", "runtime/store/sqlfile"},
-	"runtime/store/storetest":   {"actors", "runtime/store"},
+	"runtime/store/storetest":   {"actors", "internal/seedtest", "runtime/store"},
 	"runtime/benchtest":         {"actors", "runtime", "runtime/store"},
 	"runtime/upgrade":           {},
 	"runtime/runtimetest":       {"actors", "internal/progress", "runtime", "runtime/internal/program", "runtime/store", "runtime/store/sqlite"},

@@ -15,17 +15,20 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
 // comeBack connects pages as clients do: each at a random moment within the time that the server named. It returns when all were
 // answered.
-func comeBack(h *testHub, pages []*page, within time.Duration) {
+func comeBack(t *testing.T, h *testHub, pages []*page, within time.Duration) {
+	random := rand.New(rand.NewPCG(seedtest.Seed(t), 0))
 	var back sync.WaitGroup
 	for _, p := range pages {
+		wait := time.Duration(random.Int64N(int64(within)))
 		back.Go(func() {
-			time.Sleep(rand.N(within))
+			time.Sleep(wait)
 			h.attach(p, "session-"+p.user)
 			p.subscribe("s")
 			for !p.isAnswered("s") {
@@ -66,7 +69,7 @@ func TestR13_R21_AllPagesReturnAfterARestart(t *testing.T) {
 			p.get("s", cart("a"), tN, tGreeting)
 			pages = append(pages, p)
 		}
-		comeBack(before, pages, 100*time.Millisecond)
+		comeBack(t, before, pages, 100*time.Millisecond)
 		start := time.Now()
 		w.set(cart("a"), "n", 2)
 		if err := before.stop(); err != nil {
@@ -86,7 +89,7 @@ func TestR13_R21_AllPagesReturnAfterARestart(t *testing.T) {
 				t.Fatalf("%s was closed with %v, want %d and %s ms for %d pages", p.user, p.closed, websocket.StatusServiceRestart, want, clients)
 			}
 		}
-		comeBack(after, pages, time.Duration(must(strconv.Atoi(want)))*time.Millisecond)
+		comeBack(t, after, pages, time.Duration(must(strconv.Atoi(want)))*time.Millisecond)
 		settle()
 		for _, p := range pages {
 			p.wantFresh("s", tN, tGreeting)

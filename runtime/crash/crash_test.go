@@ -7,7 +7,6 @@ import (
 	"context"
 	"database/sql"
 	"maps"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -17,13 +16,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 const (
 	durationVar = "LOCKSTEP_CRASH_DURATION" // for each database; 10 s if empty
-	seedVar     = "LOCKSTEP_CRASH_SEED"     // of the first round; random if empty
 	onVar       = "LOCKSTEP_CRASH_ON"       // names of databases; all three if empty
 	longest     = 20 * time.Second          // of one round
 )
@@ -41,7 +40,7 @@ func TestCrash(t *testing.T) {
 		}
 		left = d
 	}
-	seed := firstSeed(t)
+	seed := seedtest.Seed(t)
 	onEach(t, func(t *testing.T, d *database) {
 		met := map[string]int{}
 		for rest, seed := left, seed; rest > 0 && !t.Failed(); seed++ {
@@ -67,7 +66,7 @@ func TestCrashAtEveryPoint(t *testing.T) {
 	if os.Getenv(durationVar) == "" {
 		t.Skipf("it takes most of a minute on each database: set %s, as make crash does", durationVar)
 	}
-	seed := firstSeed(t)
+	seed := seedtest.Seed(t)
 	onEach(t, func(t *testing.T, d *database) {
 		left := &faultQueue{left: allFaults()}
 		for seed := seed; len(left.left) > 0 && !t.Failed(); seed++ {
@@ -81,20 +80,6 @@ func TestCrashAtEveryPoint(t *testing.T) {
 			t.Errorf("no worker was %s", a)
 		}
 	})
-}
-
-// firstSeed returns the seed from the environment, or a random one.
-func firstSeed(t *testing.T) uint64 {
-	t.Helper()
-	text := os.Getenv(seedVar)
-	if text == "" {
-		return rand.Uint64N(1_000_000)
-	}
-	n, err := strconv.ParseUint(text, 10, 64)
-	if err != nil {
-		t.Fatalf("%s: %v", seedVar, err)
-	}
-	return n
 }
 
 // onEach runs a test on each selected database.
@@ -120,7 +105,7 @@ func missed(met map[string]int) (all []string) {
 // round creates a fresh database, calls disrupt to run and kill workers on it, drains the remaining work and checks the result. It
 // adds the faults that occurred to met.
 func round(t *testing.T, d *database, seed uint64, met map[string]int, disrupt func(ctx context.Context, f *fleet)) {
-	t.Logf("%s=%d", seedVar, seed)
+	t.Logf("round with LOCKSTEP_TEST_SEED=%d", seed)
 	folder, err := os.MkdirTemp(t.ArtifactDir(), "round")
 	if err != nil {
 		t.Fatal(err)

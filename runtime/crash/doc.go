@@ -5,10 +5,11 @@
 //	go test ./runtime/crash -run TestCrash -v    # ten seconds on each available database
 //	make crash                                   # every point in turn, and then two minutes, on each
 //	make crash CRASH_ON=postgres CRASH=3h        # a night on one
-//	LOCKSTEP_CRASH_SEED=7 make crash             # repeat the round with seed 7
+//	LOCKSTEP_TEST_SEED=7 make crash              # repeat the round with seed 7
 //
-// Each round has a fresh database and a seed, which is printed. The seed determines what happens to which process and when, but
-// not how the work of the processes interleaves. With -artifacts the database and the histories are kept.
+// Each round has a fresh database and a seed, which is printed. The first comes from internal/seedtest, and the others count up.
+// The seed determines what happens to which process and when, but not how the work of the processes interleaves. With -artifacts
+// the database and the histories are kept.
 //
 // Other tests cover a single process and its connections: a connection that is cut during a COMMIT, an unreachable server, and a
 // pool that callers and handlers exhaust.

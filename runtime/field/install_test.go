@@ -17,6 +17,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -109,6 +110,7 @@ func (c *child) readLine() string {
 func TestD40_ConcurrentInstallSurvivesAKill(t *testing.T) {
 	for _, d := range databases {
 		t.Run(d.name, func(t *testing.T) {
+			random := rand.New(rand.NewPCG(seedtest.Seed(t), 0))
 			for round := range size(t, "rounds", 3, 20) {
 				b := newBase(t, d)
 				var processes []*child
@@ -124,7 +126,7 @@ func TestD40_ConcurrentInstallSurvivesAKill(t *testing.T) {
 				for _, p := range processes {
 					fmt.Fprintln(p.in, "go")
 				}
-				after := time.Duration(rand.IntN(60)) * time.Millisecond
+				after := time.Duration(random.IntN(60)) * time.Millisecond
 				time.Sleep(after)
 				if err := processes[round%8].Process.Kill(); err != nil {
 					t.Fatal(err)

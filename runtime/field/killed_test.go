@@ -13,6 +13,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -54,6 +55,7 @@ func TestD24_KilledRetriesCreateOneReplacement(t *testing.T) {
 		for i := range letters {
 			w.deadLetter(fmt.Sprint("a", i%7), fmt.Sprint("line ", i))
 		}
+		random := rand.New(rand.NewPCG(seedtest.Seed(t), 0))
 		for range kills / 2 {
 			one, two := b.process(t, "retry"), b.process(t, "retry")
 			for _, p := range []*child{one, two} {
@@ -61,7 +63,7 @@ func TestD24_KilledRetriesCreateOneReplacement(t *testing.T) {
 					t.Fatal(got)
 				}
 			}
-			time.Sleep(time.Duration(rand.IntN(40)) * time.Millisecond)
+			time.Sleep(time.Duration(random.IntN(40)) * time.Millisecond)
 			for _, p := range []*child{one, two} {
 				if err := p.Process.Kill(); err != nil {
 					t.Fatal(err)

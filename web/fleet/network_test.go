@@ -22,6 +22,7 @@ import (
 type lossyBus struct {
 	bus.Bus
 	fault    string       // wiring.Hints
+	seed     uint64       // wiring.Seed
 	received atomic.Int64 // hints about commits of other processes
 }
 
@@ -60,6 +61,7 @@ func (b *lossyBus) Publish(from string, hints ...bus.Hint) {
 }
 
 func (b *lossyBus) Listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
+	random := rand.New(rand.NewPCG(b.seed, 0))
 	return b.Bus.Listen(ctx, func(from string, hints []bus.Hint) {
 		for _, h := range hints {
 			if h.Kind == bus.Broadcast {
@@ -71,7 +73,7 @@ func (b *lossyBus) Listen(ctx context.Context, receive func(from string, hints [
 		case "shuffled":
 			for _, h := range hints {
 				for range 2 {
-					time.AfterFunc(rand.N(700*time.Millisecond), func() { receive(from, []bus.Hint{h}) })
+					time.AfterFunc(time.Duration(random.IntN(700))*time.Millisecond, func() { receive(from, []bus.Hint{h}) })
 				}
 			}
 		default:

@@ -22,6 +22,7 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/bus"
 	"github.com/lockstep-go/lockstep/runtime/bus/nats"
@@ -48,6 +49,7 @@ type wiring struct {
 	Channel   string // of the bus
 	Proxy     string // address of a proxy before the bus, or ""
 	Hints     string // "dropped", "shuffled", or "" if all arrive
+	Seed      uint64 // of the delays of shuffled hints
 	Older     bool   // the process runs a build without pages that knows fewer observables
 	Origin    string // the public origin of the site, if it is not that of the process
 	SignedOut string // folder with a file for each user who has signed out
@@ -185,7 +187,7 @@ func (w *wiring) open(ctx context.Context) (store.Store, error) {
 
 // openBus returns the process's bus. Its Bus is nil if there is none.
 func (w *wiring) openBus(db store.Store) (b *lossyBus, err error) {
-	b = &lossyBus{fault: w.Hints}
+	b = &lossyBus{fault: w.Hints, seed: w.Seed}
 	switch w.Bus {
 	case "nats":
 		b.Bus, err = nats.Open(w.viaProxy(natsURL()), nats.Config{Subject: w.Channel})
@@ -217,6 +219,9 @@ type process struct {
 // start starts a process. It returns when the process accepts connections.
 func start(t testing.TB, w wiring) *process {
 	t.Helper()
+	if w.Hints == "shuffled" {
+		w.Seed = seedtest.Seed(t)
+	}
 	text, err := json.Marshal(w)
 	if err != nil {
 		t.Fatal(err)

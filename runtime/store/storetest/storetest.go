@@ -24,6 +24,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -373,16 +374,8 @@ func (w *world) sized(what string, small, stated int) int {
 // near reports whether two times differ by less than a slow machine may need between two calls.
 func near(a, b time.Time) bool { return a.Sub(b).Abs() < 10*time.Second }
 
-// random returns a generator whose seed is logged if the test fails.
-func (w *world) random() *rand.Rand {
-	seed := rand.Uint64()
-	w.Cleanup(func() {
-		if w.Failed() {
-			w.Logf("seed %d", seed)
-		}
-	})
-	return rand.New(rand.NewPCG(seed, 0))
-}
+// random returns a generator that starts from the test's seed.
+func (w *world) random() *rand.Rand { return rand.New(rand.NewPCG(seedtest.Seed(w.T), 0)) }
 
 // retrying calls f again after transient errors, as the runtime does.
 func retrying(f func() error) error {

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -218,8 +219,9 @@ var rowTests = []tableTest{
 		s.Install(both...)
 		writing, done := context.WithCancel(s.Context())
 		var writers, others sync.WaitGroup
+		seed := seedtest.Seed(s)
 		for id := 1; id <= 4; id++ {
-			writers.Go(func() { s.writeAtRandom(id) })
+			writers.Go(func() { s.writeAtRandom(id, rand.New(rand.NewPCG(seed, uint64(id)))) })
 		}
 		var digests sync.Map
 		for range s.Store.RowReaders() {
@@ -356,21 +358,21 @@ var rowTests = []tableTest{
 }
 
 // writeAtRandom changes one row in many transactions, and rolls some of them back, fully or to a savepoint.
-func (s *Schema) writeAtRandom(id int) {
+func (s *Schema) writeAtRandom(id int, random *rand.Rand) {
 	transactions := 40
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 		transactions = 2000
 	}
 	for range transactions {
 		remove := fmt.Sprintf("DELETE FROM orders WHERE id = %d", id)
-		insert := fmt.Sprintf("INSERT INTO orders VALUES (%d, %d, %d)", id, rand.N(5), rand.Int32())
-		update := fmt.Sprintf("UPDATE orders SET total = %d WHERE id = %d", rand.Int32(), id)
+		insert := fmt.Sprintf("INSERT INTO orders VALUES (%d, %d, %d)", id, random.IntN(5), random.Int32())
+		update := fmt.Sprintf("UPDATE orders SET total = %d WHERE id = %d", random.Int32(), id)
 		choices := [][]string{{remove}, {remove, insert}, {update}, {"SAVEPOINT a", remove, "ROLLBACK TO SAVEPOINT a", update}}
 		level := sql.LevelReadCommitted
 		if id <= 2 { // only updates: deleted rows would make MySQL lock gaps of orders
 			level, choices = sql.LevelRepeatableRead, [][]string{{update}}
 		}
-		if err := s.transact(level, choices[rand.N(len(choices))], rand.N(5) > 0); err != nil {
+		if err := s.transact(level, choices[random.IntN(len(choices))], random.IntN(5) > 0); err != nil {
 			s.Error(err)
 			return
 		}
