@@ -81,7 +81,7 @@ func TestServeStopsItsPartsInOrder(t *testing.T) {
 	go func() { slow <- fetch(t, base+"/slow", nil) }()
 	<-begun
 	s.stop()
-	for deadline := time.Now().Add(5 * time.Second); ; time.Sleep(5 * time.Millisecond) {
+	for deadline := time.Now().Add(time.Minute); ; time.Sleep(5 * time.Millisecond) {
 		c, err := net.Dial("tcp", s.addr)
 		if err != nil {
 			break

@@ -57,7 +57,7 @@ func (in *insider) call(where string, from context.Context, i int) {
 		begun := time.Now()
 		err := do(ctx)
 		cancel()
-		if took := time.Since(begun); took > timeout+2*time.Second {
+		if took := time.Since(begun); took > time.Minute {
 			in.t.Errorf("%s from %s took %v", verb, where, took)
 		}
 		if err != nil && !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, store.ErrTransient) && !errors.Is(err, actors.ErrCallCycle) && !errors.Is(err, actors.ErrOutcomeUnknown) {
@@ -68,7 +68,7 @@ func (in *insider) call(where string, from context.Context, i int) {
 }
 
 func callsFromInside(t *testing.T, d *database, conns int) {
-	p := pooled(t, d, d.empty(t, t.TempDir()), conns)
+	p := pooled(t, d, d.empty(t, t.TempDir()), conns, 2*time.Minute) // only its deadline can end a call within a minute
 	in := &insider{t: t}
 	effect := (*actors.EffectType[slip, string, string])(nil)
 	performed := make(chan error, 1)

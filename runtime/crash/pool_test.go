@@ -46,8 +46,8 @@ type pool struct {
 	hold func(ctx context.Context, f func()) error
 }
 
-// pooled opens a store on an application's pool of n connections.
-func pooled(t *testing.T, d *database, address string, n int) pool {
+// pooled opens a store on an application's pool of n connections. The store waits for at most limit, or for its default if that is 0.
+func pooled(t *testing.T, d *database, address string, n int, limit time.Duration) pool {
 	t.Helper()
 	ctx := context.WithoutCancel(t.Context())
 	var p pool
@@ -78,7 +78,7 @@ func pooled(t *testing.T, d *database, address string, n int) pool {
 			f()
 			return nil
 		}
-		p.store, err = postgres.New(ctx, db, postgres.Config{})
+		p.store, err = postgres.New(ctx, db, postgres.Config{Limit: limit})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -109,9 +109,9 @@ func pooled(t *testing.T, d *database, address string, n int) pool {
 			return nil
 		}
 		if kind == "mysql" {
-			p.store, err = mysql.New(ctx, db, mysql.Config{})
+			p.store, err = mysql.New(ctx, db, mysql.Config{Limit: limit})
 		} else {
-			p.store, err = sqlite.New(ctx, db, sqlite.Config{})
+			p.store, err = sqlite.New(ctx, db, sqlite.Config{BusyTimeout: limit})
 		}
 	}
 	if err != nil {
@@ -150,7 +150,7 @@ func TestD15_HandlersDoNotStarveTheirLeases(t *testing.T) {
 		const conns = 5
 		handlers := scaled(t, "handlers", 10, 20)
 		address := d.empty(t, t.TempDir())
-		p := pooled(t, d, address, conns)
+		p := pooled(t, d, address, conns, 0)
 		if d.name == "mysql" {
 			p.store = openStore(t, d, address)
 		}
@@ -198,7 +198,7 @@ func TestD36_CancelledCallersDoNotExhaustThePool(t *testing.T) {
 		lasts := scaled(t, "for", 2*time.Second, 10*time.Second)
 		address := d.empty(t, t.TempDir())
 		t.Run("storm", func(t *testing.T) {
-			p := pooled(t, d, address, conns)
+			p := pooled(t, d, address, conns, 0)
 			typ, try := probe(func(_ *actors.Turn[slip], line string) error {
 				if line == "slow" {
 					time.Sleep(20 * time.Millisecond)

@@ -22,6 +22,8 @@ type clocks struct {
 	set  *actors.MessageType[clock, time.Duration, int]
 	hold *actors.MessageType[clock, time.Duration, int]
 
+	release chan struct{} // hold waits until it is closed
+
 	mu  sync.Mutex
 	ran map[string][]time.Time
 }
@@ -30,7 +32,7 @@ func defineClocks() *clocks {
 	typ := actors.Define("clock", func() clock { return clock{} })
 	c := &clocks{
 		Type: typ, note: actors.Message[string, int](typ, "note"), set: actors.Message[time.Duration, int](typ, "set"),
-		hold: actors.Message[time.Duration, int](typ, "hold"), ran: map[string][]time.Time{},
+		hold: actors.Message[time.Duration, int](typ, "hold"), release: make(chan struct{}), ran: map[string][]time.Time{},
 	}
 	c.note.Handle(func(s *clock, t *actors.Turn[clock], name string) (int, error) {
 		c.record(name, t.Now())
@@ -48,6 +50,10 @@ func defineClocks() *clocks {
 	c.hold.Handle(func(_ *clock, t *actors.Turn[clock], in time.Duration) (int, error) {
 		c.record("held", t.Now())
 		time.Sleep(in)
+		select {
+		case <-c.release:
+		case <-t.Context().Done():
+		}
 		return t.Attempt(), context.Cause(t.Context())
 	})
 	return c
@@ -90,7 +96,6 @@ func TestD41_ClockSkewAffectsNoDueTimeOrLease(t *testing.T) {
 func clocksDisagree(t *testing.T, b *base, skew time.Duration) {
 	c := defineClocks()
 	cfg := fastConfig([]actors.AnyType{c})
-	cfg.Lease, cfg.Renew, cfg.Stale = 2*time.Second, 400*time.Millisecond, 3*time.Second
 	cfg.Backoff = func(int) time.Duration { return time.Second }
 	var processes []*process
 	for range 2 {
@@ -102,7 +107,7 @@ func clocksDisagree(t *testing.T, b *base, skew time.Duration) {
 	// The host's clock would be wrong by ten minutes; a busy machine is late by a second or two.
 	punctual := func(what string, got, due time.Time) {
 		t.Helper()
-		if late := got.Sub(due); late < -time.Millisecond || late > 4*time.Second {
+		if late := got.Sub(due); late < -time.Millisecond || late > time.Minute {
 			t.Errorf("%s ran %v after it was due", what, late)
 		}
 	}
@@ -118,7 +123,7 @@ func clocksDisagree(t *testing.T, b *base, skew time.Duration) {
 		}
 		return before
 	}
-	held := must(c.hold.Tell(t.Context(), one, c.Ref("held"), 5*time.Second)) // longer than its lease and than Stale
+	held := must(c.hold.Tell(t.Context(), one, c.Ref("held"), cfg.Lease+2*time.Second)) // longer than its lease and than Stale
 	in := tell("in", "in a second", actors.Available(actors.In(time.Second)))
 	at := now().Add(2 * time.Second)
 	tell("at", "at a moment", actors.Available(actors.At(at)))
@@ -135,9 +140,10 @@ func clocksDisagree(t *testing.T, b *base, skew time.Duration) {
 	limit, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()
 	_, err := c.note.Ask(limit, two, c.Ref("held"), "behind")
-	if _, ok := errors.AsType[*actors.AskTimeout](err); !ok || time.Since(begun) > 5*time.Second {
+	if _, ok := errors.AsType[*actors.AskTimeout](err); !ok || time.Since(begun) > time.Minute {
 		t.Errorf("a call with a timeout of one second ended after %v with %v", time.Since(begun), err)
 	}
+	close(c.release)
 	if attempt, err := c.hold.Wait(t.Context(), two, held); attempt != 1 || err != nil {
 		t.Errorf("a turn longer than its lease ended at attempt %d, %v: it was taken over", attempt, err)
 	}

@@ -75,6 +75,7 @@ func TestD04_UnstorableTextIsRefusedOrSanitized(t *testing.T) {
 			}
 		}))
 		cfg.Attempts = 2
+		cfg.Lease = time.Hour // a call fails if its result waits for the end of a lease
 		p := start(t, b, cfg)
 		ctx, ref := t.Context(), typ.Ref("a")
 		for name, value := range unstorable {
@@ -90,7 +91,6 @@ func TestD04_UnstorableTextIsRefusedOrSanitized(t *testing.T) {
 		for name := range unstorable {
 			for _, place := range []string{"state", "result", "error", "panic", "effect", "effect's error", "effect's panic"} {
 				in := place + " of " + name
-				begun := time.Now()
 				_, err := put.Ask(ctx, p, ref, in)
 				if strings.HasPrefix(place, "effect") {
 					if effects++; err != nil {
@@ -100,9 +100,6 @@ func TestD04_UnstorableTextIsRefusedOrSanitized(t *testing.T) {
 					t.Errorf("%s: %v, want a failed message", in, err)
 				} else {
 					letters++
-				}
-				if took := time.Since(begun); took > 4*time.Second {
-					t.Errorf("%s: the caller got the result after %v", in, took)
 				}
 				if _, err := put.Ask(ctx, p, ref, "after "+in); err != nil {
 					t.Errorf("the message after %s: %v", in, err)

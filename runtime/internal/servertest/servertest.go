@@ -100,7 +100,7 @@ func (s *Server) Require(t testing.TB) {
 }
 
 func (s *Server) create() (err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	if s.root, err = sql.Open(s.driver, s.address); err != nil {
 		return err

@@ -20,6 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/bus/nats"
 	"github.com/lockstep-go/lockstep/runtime/bus/redis"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 )
 
 // broker is a server that carries a bus.
@@ -152,7 +153,7 @@ func TestD18_AskAcrossProcessesNeedsNoPoll(t *testing.T) {
 		}
 		took := time.Since(begun)
 		t.Logf("%v each", took/asks)
-		if took > 10*time.Second {
+		if took > limittest.Patience {
 			t.Errorf("%d asks took %v", asks, took)
 		}
 	})

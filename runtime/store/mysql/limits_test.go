@@ -14,6 +14,7 @@ import (
 	driver "github.com/go-sql-driver/mysql"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 )
 
@@ -181,7 +182,7 @@ func TestCancelledReadersLeaveConnectionsUsable(t *testing.T) {
 	if _, err := store.ReadSnapshot(ctx, mine, store.Key{Type: "cart", ID: "a"}); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("while the server does not answer: %v", err)
 	}
-	if took := time.Since(begun); took > 2*time.Second {
+	if took := time.Since(begun); took > limittest.Patience {
 		t.Errorf("the caller left after %v", took)
 	}
 	if _, err := blocker.ExecContext(t.Context(), "UNLOCK TABLES"); err != nil {

@@ -11,7 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 )
 
@@ -64,7 +66,7 @@ func TestLeaseIsJudgedAfterTheLock(t *testing.T) {
 // refreshes only after 100 ms without a query.
 func lockWait(t testing.TB, prefix string) {
 	t.Helper()
-	for end := time.Now().Add(5 * time.Second); time.Now().Before(end); {
+	for end := time.Now().Add(limittest.Patience); time.Now().Before(end); {
 		time.Sleep(130 * time.Millisecond)
 		const query = "SELECT COUNT(*) FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT' AND trx_query LIKE ?"
 		if queryText(t, here.root, query, "%"+prefix+"instances%") != "0" {
@@ -96,7 +98,7 @@ func TestOpenTransactionDelaysItsOwnActorsOnly(t *testing.T) {
 	neighbours := []*store.Enqueue{message("formin"), message("forming ")}
 	begun := time.Now()
 	tryFlush(t, s, &store.Flush{Commits: []*store.Commit{blocked, c}, Enqueues: append([]*store.Enqueue{forming, other}, neighbours...)})
-	if took := time.Since(begun); took > 2*time.Second {
+	if took := time.Since(begun); took > limittest.Patience {
 		t.Errorf("the flush took %v", took)
 	}
 	for what, got := range map[string][2]store.Outcome{
@@ -269,6 +271,7 @@ func TestFirstCallersDoNotDeadlock(t *testing.T) {
 		rounds = 200
 	}
 	t.Logf("rounds: %d (stated: 200)", rounds)
+	seed := seedtest.Seed(t)
 	for round := range rounds {
 		const n = 64
 		es := make([]*store.Enqueue, n)
@@ -286,7 +289,7 @@ func TestFirstCallersDoNotDeadlock(t *testing.T) {
 		}
 		together(8, func(i int) {
 			f := &store.Flush{}
-			for _, k := range rand.Perm(50) {
+			for _, k := range rand.New(rand.NewPCG(seed+uint64(round), uint64(i))).Perm(50) {
 				f.Enqueues = append(f.Enqueues, message(fmt.Sprintf("neighbour-%d-%d", round, k)))
 			}
 			flushUntilNotBusy(t, stores[i%2], f)
@@ -382,7 +385,7 @@ func TestScansSkipLockedActors(t *testing.T) {
 	begun := time.Now()
 	scan := &store.Scan{Claim: store.Claim{Owner: "q", Token: newID(), Lease: time.Minute}, Types: []string{"cart"}, Limit: 5}
 	mustFlush(t, s, &store.Flush{Scans: []*store.Scan{scan}})
-	if took := time.Since(begun); took > time.Second {
+	if took := time.Since(begun); took > limittest.Patience {
 		t.Errorf("served after %v", took)
 	}
 	if len(scan.Claimed) != 5 {

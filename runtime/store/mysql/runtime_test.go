@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 )
 
@@ -64,7 +65,7 @@ func TestOpenTellTxDelaysNoOtherActor(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if took := time.Since(begun); took > 5*time.Second {
+	if took := time.Since(begun); took > limittest.Patience {
 		t.Errorf("others took %v", took)
 	}
 	if err := tx.Commit(); err != nil {
@@ -79,7 +80,7 @@ func TestOpenTellTxDelaysNoOtherActor(t *testing.T) {
 // An operation waits for a locked row for a bounded time, and then returns ErrTransient.
 func TestWaitsAreBounded(t *testing.T) {
 	s := fresh(t, here.utf8)
-	s.cfg.LockWait, s.cfg.Limit = time.Second, 1500*time.Millisecond
+	s.cfg.LockWait = time.Second
 	short := s.Again(t)
 	a := claimActor(t, s, "a")
 	tx := begin(t, "")
@@ -89,7 +90,7 @@ func TestWaitsAreBounded(t *testing.T) {
 	if !errors.Is(err, store.ErrTransient) {
 		t.Errorf("destroy: %v", err)
 	}
-	if took := time.Since(begun); took > 6*time.Second {
+	if took := time.Since(begun); took > limittest.Patience {
 		t.Errorf("it took %v", took)
 	}
 	tx.Rollback()

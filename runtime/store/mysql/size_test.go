@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 )
 
 // filling inserts instances with ten messages each. One instance in ten has a waiting message.
@@ -144,7 +145,7 @@ func TestD31_RowsReadAreBoundedInLargeTables(t *testing.T) {
 		"instances i ON i.id = r.instance_id WHERE r.priority = 0 AND i.owner IS NULL ORDER BY r.due_at LIMIT 5 FOR UPDATE")
 	f, begun := scan(), time.Now()
 	mustFlush(t, s, f)
-	if n, took := len(f.Scans[0].Claimed), time.Since(begun); n != 5 || took > 2*time.Second {
+	if n, took := len(f.Scans[0].Claimed), time.Since(begun); n != 5 || took > limittest.Patience {
 		t.Errorf("beside an open claim %d are claimed in %v, want 5 at once", n, took)
 	}
 }

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	driver "github.com/go-sql-driver/mysql"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
@@ -64,7 +64,7 @@ func (s *server) begin() (drop func(), err error) {
 		return nil, err
 	}
 	s.root = sql.OpenDB(connector)
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), limittest.Patience)
 	defer cancel()
 	if err := s.root.PingContext(ctx); err != nil {
 		return nil, err
@@ -123,8 +123,9 @@ func (o opened) Again(t *testing.T) store.Store { return open(t, o.dsn, o.cfg) }
 func open(t testing.TB, dsn string, cfg mysql.Config) opened {
 	t.Helper()
 	needServer(t)
-	cfg.WriteLimit = cmp.Or(cfg.WriteLimit, time.Second)
-	cfg.Limit = cmp.Or(cfg.Limit, time.Minute) // generous for busy machines; tests of the limit set their own
+	cfg.WriteLimit = cmp.Or(cfg.WriteLimit, limittest.Write(t))
+	cfg.LockWait = cmp.Or(cfg.LockWait, limittest.Store)
+	cfg.Limit = cmp.Or(cfg.Limit, cfg.LockWait+limittest.Patience)
 	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.DiscardHandler))
 	s, err := mysql.Open(t.Context(), dsn, cfg)
 	if err != nil {
@@ -179,8 +180,9 @@ func (l lent) Again(t *testing.T) store.Store { return borrow(t, l.db, l.cfg) }
 
 func borrow(t testing.TB, db *sql.DB, cfg mysql.Config) lent {
 	t.Helper()
-	cfg.WriteLimit = cmp.Or(cfg.WriteLimit, time.Second)
-	cfg.Limit = cmp.Or(cfg.Limit, time.Minute) // generous for busy machines; tests of the limit set their own
+	cfg.WriteLimit = cmp.Or(cfg.WriteLimit, limittest.Write(t))
+	cfg.LockWait = cmp.Or(cfg.LockWait, limittest.Store)
+	cfg.Limit = cmp.Or(cfg.Limit, cfg.LockWait+limittest.Patience)
 	s, err := mysql.New(t.Context(), db, cfg)
 	if err != nil {
 		t.Fatal(err)

@@ -40,5 +40,12 @@ func (s *Store) MistakeClock(by time.Duration) { s.memory.reading += by.Microsec
 // SuspectAfter sets how long an answer may take before the store asks the server about it.
 func (s *Store) SuspectAfter(d time.Duration) { s.silence = d }
 
+// WithLimit calls f while the store has another Config.Limit.
+func (s *Store) WithLimit(d time.Duration, f func() error) error {
+	defer func(before time.Duration) { s.cfg.Limit = before }(s.cfg.Limit)
+	s.cfg.Limit = d
+	return f()
+}
+
 // SetRecent sets the age up to which a message keeps its actor active. Call it before the store is used.
 func SetRecent(s *Store, age time.Duration) { s.recent = age }

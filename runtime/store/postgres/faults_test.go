@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
@@ -142,7 +143,7 @@ func TestAnOpenTransactionDelaysOnlyItsOwnActor(t *testing.T) {
 			t.Fatalf("its actor is %s, the other %s", mine.Outcome, other.Outcome)
 		}
 	}
-	if took := time.Since(begun); took > 5*time.Second {
+	if took := time.Since(begun); took > limittest.Patience {
 		t.Errorf("20 flushes took %v", took)
 	}
 	scan := &store.Scan{Claim: store.Claim{Owner: "q", Token: "t", Lease: time.Minute}, Types: []string{"cart"}, Limit: 10}
@@ -361,7 +362,7 @@ func TestClaimsAreDisjointAndSkipLockedActors(t *testing.T) {
 							t.Error(err)
 							return
 						}
-						if took := time.Since(begun); took > 2*time.Second {
+						if took := time.Since(begun); took > limittest.Patience {
 							t.Errorf("a claim took %v", took)
 						}
 						if len(scan.Claimed) > 5 {

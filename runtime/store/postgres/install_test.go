@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
@@ -181,7 +182,7 @@ func TestALostAnswerIsUnclear(t *testing.T) {
 
 // Server errors are wrapped in the errors of package store.
 func TestErrorsAreTranslated(t *testing.T) {
-	o := open(t, dsn(t, asyncCommit), postgres.Config{Schema: newSchema(), Limit: 2 * time.Second})
+	o := openNew(t, asyncCommit)
 	c := session(t)
 	flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}})
 	mustExec(t, c, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()")
@@ -200,8 +201,8 @@ func TestErrorsAreTranslated(t *testing.T) {
 	mustExec(t, c, "BEGIN")
 	mustExec(t, c, fmt.Sprintf("LOCK TABLE %s.lockstep_messages IN ACCESS EXCLUSIVE MODE", o.cfg.Schema))
 	begun := time.Now()
-	err := o.Flush(t.Context(), &store.Flush{Enqueues: []*store.Enqueue{messageTo("b")}})
-	if !errors.Is(err, store.ErrTransient) || time.Since(begun) > 8*time.Second {
+	err := flushBriefly(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("b")}})
+	if !errors.Is(err, store.ErrTransient) || time.Since(begun) > limittest.Patience {
 		t.Errorf("a table that is locked: %v after %v", err, time.Since(begun))
 	}
 	mustExec(t, c, "ROLLBACK")

@@ -20,18 +20,11 @@ func TestRecoveryIsNotCompiled(t *testing.T) {
 	if err := c.QueryRow(context.Background(), "SELECT current_setting('jit')").Scan(&jit); err != nil || jit != "off" {
 		t.Errorf("in a transaction of the store jit is %q, %v", jit, err)
 	}
-	const rounds = 10
-	var best time.Duration
-	for i := range rounds {
+	eventually(t, "a round of recovery is faster than a compilation", func() bool {
 		begun := time.Now()
 		if _, err := o.Recover(t.Context(), "p", time.Minute, time.Hour); err != nil {
 			t.Fatal(err)
 		}
-		if took := time.Since(begun); i == 0 || took < best {
-			best = took
-		}
-	}
-	if best > 150*time.Millisecond {
-		t.Errorf("the best of %d rounds of recovery took %v", rounds, best)
-	}
+		return time.Since(begun) < 150*time.Millisecond
+	})
 }

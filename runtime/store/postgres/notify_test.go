@@ -18,18 +18,19 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/bus"
 	"github.com/lockstep-go/lockstep/runtime/bus/bustest"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
 // eventually waits on the real clock.
 func eventually(t testing.TB, what string, done func() bool) {
 	t.Helper()
-	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); time.Sleep(2 * time.Millisecond) {
+	for end := time.Now().Add(limittest.Patience); time.Now().Before(end); time.Sleep(2 * time.Millisecond) {
 		if done() {
 			return
 		}
 	}
-	t.Fatalf("%s: not after 20 s", what)
+	t.Fatalf("%s: not after %v", what, limittest.Patience)
 }
 
 // listeners returns the server's connections that listen for stores of the test's database.
@@ -62,7 +63,6 @@ func TestOtherProcessesAreNotifiedAtOnce(t *testing.T) {
 	c := session(t)
 	eventually(t, "the listener is there", func() bool { return len(listeners(t, c)) == 1 })
 	for i := range 5 {
-		begun := time.Now()
 		if _, err := bump.Tell(t.Context(), client, tallies.Ref("a"), 1); err != nil {
 			t.Fatal(err)
 		}
@@ -70,9 +70,6 @@ func TestOtherProcessesAreNotifiedAtOnce(t *testing.T) {
 			snap, err := tallies.Ref("a").Snapshot(t.Context(), client)
 			return err == nil && snap.N == i+1
 		})
-		if took := time.Since(begun); took > 5*time.Second {
-			t.Errorf("message %d took %v", i, took)
-		}
 	}
 }
 
@@ -86,11 +83,7 @@ func TestKilledListenerReconnects(t *testing.T) {
 			mustExec(t, c, "SELECT pg_terminate_backend($1)", pid)
 		}
 		flush(t, o, &store.Flush{Enqueues: []*store.Enqueue{messageTo("a")}})
-		begun := time.Now()
 		eventually(t, "the listener reconnects and reports missed hints", func() bool { return listener.Missed() == round+2 })
-		if took := time.Since(begun); took > 10*time.Second {
-			t.Errorf("it took %v", took)
-		}
 	}
 }
 

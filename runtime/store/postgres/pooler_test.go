@@ -17,6 +17,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/bus"
 	"github.com/lockstep-go/lockstep/runtime/bus/bustest"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
@@ -75,7 +76,7 @@ ignore_startup_parameters = extra_float_digits,options
 		cmd.Process.Kill()
 		cmd.Wait()
 	})
-	for end := time.Now().Add(10 * time.Second); ; time.Sleep(20 * time.Millisecond) {
+	for end := time.Now().Add(limittest.Patience); ; time.Sleep(20 * time.Millisecond) {
 		c, err := net.Dial("tcp", fmt.Sprintf("127.0.0.1:%d", port))
 		if err == nil {
 			c.Close()

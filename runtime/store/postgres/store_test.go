@@ -11,13 +11,13 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 	_ "github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
@@ -50,7 +50,7 @@ func TestMain(m *testing.M) {
 }
 
 func makeDatabase(dsn string) (drop func(), err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), limittest.Patience)
 	defer cancel()
 	cfg, err := pgx.ParseConfig(dsn)
 	if err != nil {
@@ -109,8 +109,8 @@ func (o opened) Again(t *testing.T) store.Store { return open(t, o.dsn, o.cfg) }
 
 func open(t testing.TB, dsn string, cfg postgres.Config) opened {
 	t.Helper()
-	cfg.WriteLimit = cmp.Or(cfg.WriteLimit, time.Second)
-	cfg.Limit = cmp.Or(cfg.Limit, time.Minute) // generous for busy machines; tests of the limit set their own
+	cfg.WriteLimit = cmp.Or(cfg.WriteLimit, limittest.Write(t))
+	cfg.Limit = cmp.Or(cfg.Limit, limittest.Store)
 	cfg.Logger = cmp.Or(cfg.Logger, slog.New(slog.DiscardHandler))
 	s, err := postgres.Open(t.Context(), dsn, cfg)
 	if err != nil {

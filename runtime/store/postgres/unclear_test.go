@@ -19,10 +19,8 @@ func TestRetryOfUnclearFlushWritesItOnce(t *testing.T) {
 				name += ", and another process changed the actor"
 			}
 			t.Run(name, func(t *testing.T) {
-				schema := newSchema()
-				open(t, dsn(t), postgres.Config{Schema: schema, NoNotify: true}) // installs the schema, which may take longer than the limit below
 				h := newBlackhole(t)
-				o := open(t, h.dsn(t), postgres.Config{Schema: schema, NoNotify: true, Limit: time.Second, WriteLimit: time.Second / 2})
+				o := open(t, h.dsn(t), postgres.Config{Schema: newSchema(), NoNotify: true})
 				t.Cleanup(h.end) // before the store is closed, which would wait for the silent connections
 				list := warmActors(t, o, 3)
 				flusher(t, o)(commits(list[:2]))
@@ -36,7 +34,13 @@ func TestRetryOfUnclearFlushWritesItOnce(t *testing.T) {
 					h.dropAll.Store(true)
 				}
 				for range 2 { // the second try cannot reach the server either
-					if err := o.Flush(t.Context(), f); !errors.Is(err, store.ErrUnclear) || !errors.Is(err, store.ErrTransient) {
+					var err error
+					if h.dropAll.Load() {
+						err = flushBriefly(t, o, f)
+					} else {
+						err = o.Flush(t.Context(), f)
+					}
+					if !errors.Is(err, store.ErrUnclear) || !errors.Is(err, store.ErrTransient) {
 						t.Fatalf("got %v, want unclear and transient", err)
 					}
 					h.cut.Store(nil)
@@ -79,7 +83,7 @@ func TestRetryOfUnclearFlushWritesItOnce(t *testing.T) {
 func TestG1_MessageOfAnotherProcessDoesNotConfirmALostFlush(t *testing.T) {
 	other := openNew(t, asyncCommit)
 	h := newBlackhole(t)
-	o := open(t, h.dsn(t), postgres.Config{Schema: other.cfg.Schema, NoNotify: true, Limit: 2 * time.Second})
+	o := open(t, h.dsn(t), postgres.Config{Schema: other.cfg.Schema, NoNotify: true})
 	t.Cleanup(h.end)
 	list := warmActors(t, o, 1)
 	flusher(t, o)(commits(list))
@@ -87,7 +91,7 @@ func TestG1_MessageOfAnotherProcessDoesNotConfirmALostFlush(t *testing.T) {
 
 	lost := &store.Flush{Enqueues: []*store.Enqueue{messageTo(list[0].key.ID)}}
 	h.dropAll.Store(true)
-	if err := o.Flush(t.Context(), lost); !errors.Is(err, store.ErrUnclear) {
+	if err := flushBriefly(t, o, lost); !errors.Is(err, store.ErrUnclear) {
 		t.Fatalf("got %v, want unclear", err)
 	}
 	h.dropAll.Store(false)
@@ -103,7 +107,7 @@ func TestG1_MessageOfAnotherProcessDoesNotConfirmALostFlush(t *testing.T) {
 func TestF16_LostAnswerIsSettledAlthoughResultsShareAMessage(t *testing.T) {
 	schema := openNew(t, asyncCommit).cfg.Schema
 	h := newBlackhole(t)
-	o := open(t, h.dsn(t), postgres.Config{Schema: schema, NoNotify: true, Limit: 2 * time.Second})
+	o := open(t, h.dsn(t), postgres.Config{Schema: schema, NoNotify: true})
 	t.Cleanup(h.end)
 	list := warmActors(t, o, 1)
 	staging, ends := commits(list), &store.Flush{}
@@ -128,4 +132,9 @@ func TestF16_LostAnswerIsSettledAlthoughResultsShareAMessage(t *testing.T) {
 	if turn := ends.Effects[0].Message.Claimed; turn == nil || turn.Operation != "$results" {
 		t.Errorf("the claimed turn is %+v, want one with both results", turn)
 	}
+}
+
+// flushBriefly is for a flush that gets no answer. The store gives up after a second.
+func flushBriefly(t *testing.T, o opened, f *store.Flush) error {
+	return o.WithLimit(time.Second, func() error { return o.Flush(t.Context(), f) })
 }

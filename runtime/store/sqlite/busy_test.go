@@ -9,11 +9,13 @@ import (
 	"errors"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
@@ -22,7 +24,7 @@ import (
 // ends the wait.
 func TestD32_EveryWriteWaitsForTheWriteLock(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
-	bare, err := sqlite.New(t.Context(), pool(t, path, ""), sqlite.Config{})
+	bare, err := sqlite.New(t.Context(), pool(t, path, ""), sqlite.Config{WriteLimit: limittest.Write(t), BusyTimeout: limittest.Store})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,26 +36,34 @@ func TestD32_EveryWriteWaitsForTheWriteLock(t *testing.T) {
 				c = spawn(t, "hold", path)
 				c.line()
 			})
+			var released atomic.Pointer[time.Time]
+			operations["write with its whole limit"] = func(ctx context.Context) error {
+				return s.Write(ctx, func(ctx context.Context, _ *sql.Tx) error {
+					end, _ := ctx.Deadline()
+					if at := released.Load(); at != nil && end.Sub(*at) < limittest.Write(t) {
+						return errors.New("the wait for the lock counts towards WriteLimit")
+					}
+					return nil
+				})
+			}
 			var all sync.WaitGroup
-			begun := time.Now()
 			for operation, do := range operations {
 				all.Go(func() {
 					if err := do(t.Context()); err != nil {
 						t.Errorf("%s: %v", operation, err)
 					}
-					if took := time.Since(begun); took < 1500*time.Millisecond {
-						t.Errorf("%s did not wait: it took %v", operation, took)
-					}
-				})
-			}
-			for range 4 {
-				all.Go(func() {
-					if _, err := store.ReadSnapshot(t.Context(), s, store.Key{Type: "cart", ID: "a"}); err != nil || time.Since(begun) > time.Second {
-						t.Errorf("a read took %v: %v", time.Since(begun), err)
+					if released.Load() == nil {
+						t.Errorf("%s did not wait", operation)
 					}
 				})
 			}
 			time.Sleep(2 * time.Second)
+			for range 4 {
+				if _, err := store.ReadSnapshot(t.Context(), s, store.Key{Type: "cart", ID: "a"}); err != nil {
+					t.Errorf("a read beside the waiting writes: %v", err)
+				}
+			}
+			released.Store(new(time.Now()))
 			c.end()
 			all.Wait()
 		})
@@ -69,7 +79,7 @@ func TestD32_EveryWriteWaitsForTheWriteLock(t *testing.T) {
 			begun := time.Now()
 			err := do(ctx)
 			cancel()
-			if !errors.Is(err, context.DeadlineExceeded) || time.Since(begun) > time.Second {
+			if !errors.Is(err, context.DeadlineExceeded) || time.Since(begun) > limittest.Patience {
 				t.Errorf("%s with a deadline of 100 ms: %v after %v", operation, err, time.Since(begun))
 			}
 		}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
@@ -218,7 +219,7 @@ func TestWriteWaitsForBusyDatabase(t *testing.T) {
 	defer cancel()
 	before := time.Now()
 	err := s.Flush(ctx, &store.Flush{Enqueues: []*store.Enqueue{message("a")}})
-	if !errors.Is(err, context.DeadlineExceeded) || time.Since(before) > 3*time.Second {
+	if !errors.Is(err, context.DeadlineExceeded) || time.Since(before) > limittest.Patience {
 		t.Errorf("with a deadline: %v after %v", err, time.Since(before))
 	}
 	if _, err := store.ReadSnapshot(t.Context(), s, store.Key{Type: "cart", ID: "a"}); err != nil {

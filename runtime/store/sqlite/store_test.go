@@ -4,11 +4,11 @@ import (
 	"database/sql"
 	"path/filepath"
 	"testing"
-	"time"
 
 	_ "modernc.org/sqlite"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 )
@@ -25,7 +25,7 @@ func (f file) Again(t *testing.T) store.Store { return openFile(t, f.path) }
 func openFile(t *testing.T, path string) *sqlite.Store {
 	t.Helper()
 	// The suite does not test power cuts.
-	s, err := sqlite.Open(t.Context(), path, sqlite.Config{Synchronous: sqlite.UnsafeNormal, WriteLimit: time.Second})
+	s, err := sqlite.Open(t.Context(), path, sqlite.Config{Synchronous: sqlite.UnsafeNormal, WriteLimit: limittest.Write(t), BusyTimeout: limittest.Store})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +47,7 @@ func (memory) OneConnection() bool { return true }
 
 func newOn(t *testing.T, db *sql.DB) *sqlite.Store {
 	t.Helper()
-	s, err := sqlite.New(t.Context(), db, sqlite.Config{WriteLimit: time.Second})
+	s, err := sqlite.New(t.Context(), db, sqlite.Config{WriteLimit: limittest.Write(t), BusyTimeout: limittest.Store})
 	if err != nil {
 		t.Fatal(err)
 	}

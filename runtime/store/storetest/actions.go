@@ -53,6 +53,14 @@ func (l *ledger) writing(line string) func(context.Context, actors.Tx) error {
 	return func(ctx context.Context, tx actors.Tx) error { return l.write(ctx, tx, line) }
 }
 
+// writeBeforeLimit inserts a row in an action that is going to miss its limit. On a slow machine, the limit may end the insert.
+func (l *ledger) writeBeforeLimit(ctx context.Context, tx actors.Tx) {
+	err := l.write(ctx, tx, "late")
+	if end, _ := ctx.Deadline(); err != nil && time.Now().Before(end) {
+		l.Errorf("write before the limit: %v", err)
+	}
+}
+
 func (l *ledger) expect(lines ...string) {
 	l.Helper()
 	if got := l.Lines(l.T, l.table); !slices.Equal(got, lines) {
@@ -285,7 +293,7 @@ var actionTests = []test{
 		a := w.ask("p", "a")
 		c := full(&a.Turn)
 		c.Action = func(ctx context.Context, tx actors.Tx) error {
-			w.must(l.write(ctx, tx, "late"))
+			l.writeBeforeLimit(ctx, tx)
 			<-ctx.Done()
 			return nil // ignores the timeout
 		}
@@ -300,7 +308,7 @@ var actionTests = []test{
 		c := full(&a.Turn)
 		let, written := make(chan struct{}), make(chan error, 1)
 		c.Action = func(ctx context.Context, tx actors.Tx) error {
-			w.must(l.write(ctx, tx, "late"))
+			l.writeBeforeLimit(ctx, tx)
 			<-let
 			written <- l.write(context.Background(), tx, "too late")
 			return nil
@@ -316,9 +324,10 @@ var actionTests = []test{
 		l.expect()
 		again := finishing(&a.Turn)
 		again.Action = l.writing("in time")
-		// The abandoned connection may keep the row locked for a moment.
-		for range 100 {
-			if w.commit(again).Outcome != store.Busy {
+		// The abandoned connection may keep the row locked for a moment, and a slow machine may miss the limit.
+		for end := time.Now().Add(lease / 2); time.Now().Before(end); again.Err = nil {
+			outcome := w.commit(again).Outcome
+			if _, late := errors.AsType[*store.WriteLimit](again.Err); outcome != store.Busy && !late {
 				break
 			}
 		}
@@ -330,7 +339,7 @@ var actionTests = []test{
 		a := w.ask("p", "a")
 		c := full(&a.Turn)
 		c.Action = func(ctx context.Context, tx actors.Tx) error {
-			w.must(l.write(ctx, tx, "late"))
+			l.writeBeforeLimit(ctx, tx)
 			_ = l.Exec(context.Background(), tx, l.Slow())
 			return nil
 		}
