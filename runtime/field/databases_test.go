@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	driver "github.com/go-sql-driver/mysql"
 	"github.com/jackc/pgx/v5"
@@ -143,7 +144,7 @@ func postgresDatabase(t *testing.T) string {
 	}
 	name := storetest.Empty(t, "pgx", dsn, "field")
 	quote := strings.NewReplacer(`\`, `\\`, `'`, `\'`).Replace
-	return fmt.Sprintf("host='%s' port=%d user='%s' password='%s' dbname=%s", quote(cfg.Host), cfg.Port, quote(cfg.User), quote(cfg.Password), name)
+	return fmt.Sprintf("host='%s' port=%d user='%s' password='%s' dbname=%s connect_timeout=30", quote(cfg.Host), cfg.Port, quote(cfg.User), quote(cfg.Password), name)
 }
 
 // openPostgres turns off synchronous commits, because these tests do not cover power failures.
@@ -159,7 +160,7 @@ func mysqlDatabase(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cfg.DBName = ""
+	cfg.DBName, cfg.Timeout = "", 30*time.Second
 	cfg.DBName = storetest.Empty(t, "mysql", cfg.FormatDSN(), "field")
 	return cfg.FormatDSN()
 }

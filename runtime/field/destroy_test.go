@@ -166,6 +166,7 @@ func destroyedAt(t *testing.T, b *base, self actors.Ref[mortal], other *runtime.
 		w.reach("in its effect")
 		return c.ID, nil
 	}))
+	cfg.AskTimeout = 3 * time.Minute // a call waits until the point is reached
 	key := store.Key{Type: "mortal", ID: "self"}
 	p := startOn(t, w, cfg)
 	defer p.end(t)
@@ -182,7 +183,7 @@ func destroyedAt(t *testing.T, b *base, self actors.Ref[mortal], other *runtime.
 		_, err := m.count.Ask(t.Context(), p, m.Ref("self"), "waits")
 		asked <- err
 	}()
-	eventually(t, "the call waits", 20*time.Second, func() bool {
+	eventually(t, "the call waits", time.Minute, func() bool {
 		return b.number(t, "SELECT count(*) FROM lockstep_messages WHERE status = 'live' AND instance_id = '"+instance+"'") == 3
 	})
 	ended := make(chan error, 1)
@@ -201,14 +202,14 @@ func destroyedAt(t *testing.T, b *base, self actors.Ref[mortal], other *runtime.
 		if err != nil {
 			t.Fatalf("destroy: %v", err)
 		}
-	case <-time.After(20 * time.Second):
+	case <-time.After(time.Minute):
 		t.Fatal("the point was not reached")
 	}
 	if err := <-asked; !errors.Is(err, actors.ErrActorDestroyed) {
 		t.Errorf("the waiting call: %v, want ErrActorDestroyed", err)
 	}
 	time.Sleep(1500 * time.Millisecond) // past every due time
-	eventually(t, "its history is gone", 20*time.Second, func() bool {
+	eventually(t, "its history is gone", time.Minute, func() bool {
 		return b.number(t, "SELECT count(*) FROM lockstep_messages WHERE instance_id = '"+instance+"'") == 0
 	})
 	for _, table := range []string{"ready", "claimed", "reminders", "effects", "sends", "broadcasts", "dead_letters", "messages"} {

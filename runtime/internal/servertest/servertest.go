@@ -66,7 +66,7 @@ func postgresAddress(server, database string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	address := fmt.Sprintf("host=%s port=%d user=%s dbname=%s", cfg.Host, cfg.Port, cfg.User, database)
+	address := fmt.Sprintf("host=%s port=%d user=%s dbname=%s connect_timeout=30", cfg.Host, cfg.Port, cfg.User, database)
 	if cfg.Password != "" {
 		address += " password='" + strings.NewReplacer(`\`, `\\`, `'`, `\'`).Replace(cfg.Password) + "'"
 	}
@@ -78,7 +78,7 @@ func mysqlAddress(server, database string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cfg.DBName = database
+	cfg.DBName, cfg.Timeout = database, 30*time.Second
 	return cfg.FormatDSN(), nil
 }
 

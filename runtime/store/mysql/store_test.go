@@ -57,7 +57,7 @@ func (s *server) begin() (drop func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	c.DBName = ""
+	c.DBName, c.Timeout = "", limittest.Patience
 	c.Logger = &driver.NopLogger{}
 	connector, err := driver.NewConnector(c)
 	if err != nil {

@@ -68,7 +68,7 @@ func makeDatabase(dsn string) (drop func(), err error) {
 	if _, err := conn.Exec(ctx, "CREATE DATABASE "+name); err != nil {
 		return nil, err
 	}
-	server.dsn = fmt.Sprintf("host=%s port=%d user=%s dbname=%s", cfg.Host, cfg.Port, cfg.User, name)
+	server.dsn = fmt.Sprintf("host=%s port=%d user=%s dbname=%s connect_timeout=%.0f", cfg.Host, cfg.Port, cfg.User, name, limittest.Patience.Seconds())
 	if cfg.Password != "" {
 		server.dsn += " password='" + strings.NewReplacer(`\`, `\\`, `'`, `\'`).Replace(cfg.Password) + "'"
 	}

@@ -73,6 +73,7 @@ func pruneLargeHistory(w *world) {
 	w.enqueue(young)
 	kept = append(kept, young.Message.ID)
 	running := w.ask("p", "running")
+	want(w, "a lease for the whole test", w.renew(running.Fence, 24*time.Hour).Outcome, store.Done)
 	kept = append(kept, running.ID)
 
 	quiet := w.latencies(50, nil)
