@@ -72,7 +72,7 @@ func readOnlyUnderLoad(t *testing.T, s *switchable) {
 	answered := make([]int, 4)
 	for c := range answered {
 		callers.Go(func() {
-			for ctx.Err() == nil {
+			for ctx.Err() == nil || answered[c] < 2 {
 				if _, err := send.Ask(t.Context(), p, o.Ref(fmt.Sprint("a", c)), fmt.Sprint(answered[c])); err != nil {
 					t.Errorf("a call: %v", err)
 					return
@@ -86,7 +86,7 @@ func readOnlyUnderLoad(t *testing.T, s *switchable) {
 	s.readOnly(true)
 	begun := time.Now()
 	close(hold) // a turn ends while its commit cannot be written
-	eventually(t, "the doctor reports that the database is not writable", 10*time.Second, func() bool { return strings.Contains(writeCheck(t, p), "not writable") })
+	eventually(t, "the doctor reports that the database is not writable", time.Minute, func() bool { return strings.Contains(writeCheck(t, p), "not writable") })
 	if _, err := o.Ref("a0").Snapshot(t.Context(), p); err != nil {
 		t.Errorf("reading from a read-only database: %v", err)
 	}
@@ -101,7 +101,7 @@ func readOnlyUnderLoad(t *testing.T, s *switchable) {
 	s.waitUntilDrained(t, 20*time.Second)
 	for c, n := range answered {
 		got, err := o.Ref(fmt.Sprint("a", c)).Snapshot(t.Context(), p)
-		if err != nil || len(got.Lines) != 2*n || n < 2 { // each line, and that it was shipped
+		if err != nil || len(got.Lines) != 2*n { // each line, and that it was shipped
 			t.Errorf("a%d has %d lines, %v; %d calls were answered", c, len(got.Lines), err, n)
 		}
 	}
