@@ -1,6 +1,6 @@
 # The commands people run; CI runs the same ones.
 
-.PHONY: run test race crash newest latest old-gin full browser client bench bench-peers verify tidy lint generate fuzz mutate screenshot
+.PHONY: run test test-long race crash newest latest old-gin full browser client bench bench-peers verify tidy lint generate fuzz mutate screenshot
 
 run: ## the shop, on an SQLite file in this folder: http://127.0.0.1:8080
 	go run ./examples/shop
@@ -13,19 +13,24 @@ WORKSPACES = $(call folders_with,go.work)
 # each FOLDERS,COMMAND runs a command in each folder, and fails at the end if one has failed.
 each = status=0; for folder in $(1); do (cd $$folder && $(2)) || { echo "failed in $$folder" >&2; status=1; }; done; exit $$status
 
-# Packages that are tested at the same time. Most of the time they wait for databases and browsers.
-PARALLEL ?= 8
+# Packages that are tested at the same time. With more, the database servers answer beyond the product's time limits.
+PARALLEL ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 # The go command starts packages in the order of its arguments. With the longest first, none runs alone at the end.
 LONGEST = ./static ./runtime ./examples/shop ./runtime/store/mysql ./runtime/store/postgres ./web/webtest ./web/dashboard \
 	./runtime/field ./runtime/crash ./runtime/model ./livequery ./cmd/... ./web ./web/files/s3
 # "make verify" runs vet. Some tests wait on three databases at once.
 TESTFLAGS = -vet=off -parallel 3 -timeout 45m
-test: ## all tests; those that need a browser or a server which is not there are skipped with a message
+# go_test PART is "go test" for the quick or the long tests of each package.
+go_test = go test -p $(PARALLEL) $(TESTFLAGS) -exec "'$(CURDIR)/.ci/select' $(1) $(firstword $(shell cksum testdata/long.txt))"
+test: ## the tests of every package, except the long ones; those that need a browser or a server which is not there are skipped with a message
 ifdef PACKAGES
-	go test -p $(PARALLEL) $(TESTFLAGS) $(PACKAGES)
+	$(call go_test,quick) $(PACKAGES)
 else
-	@$(call each,$(WORKSPACES),go test -p $(PARALLEL) $(TESTFLAGS) $$([ $$folder != . ] || echo $(LONGEST)) work)
+	@$(call each,$(WORKSPACES),$(call go_test,quick) $$([ $$folder != . ] || echo $(LONGEST)) work)
 endif
+
+test-long: ## the tests that "make test" leaves out, as testdata/long.txt lists them: most runs of browsers, other processes and upgrades
+	$(call go_test,long) $(or $(PACKAGES),$$(awk '/^(long|quick) / && !seen[$$2]++ { print $$2 }' testdata/long.txt))
 
 # Browsers, other processes and the suites of the servers are too slow for the race detector.
 SLOW = '^hello$$|/lockstep$$|/(static|cmd|examples|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
@@ -45,7 +50,7 @@ newest: ## the tests of the server databases on the newest MySQL and PostgreSQL,
 	eval "$$(.ci/newest $(NEWEST))" && go test -p 1 -count=1 -timeout 0 ./runtime/store/mysql ./runtime/store/postgres ./runtime/field ./runtime/crash ./runtime/upgrade
 
 latest: ## the tests with the latest version of each dependency, in a copy of the tree; go.mod names the oldest versions
-	.ci/latest $(MAKE) test
+	.ci/latest $(MAKE) test test-long
 
 old-gin: ## the recipes for existing applications with Gin 1.10, whose response writer differs from that of later versions
 	copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && cd examples/existing && cp go.mod go.sum "$$copy" && \
@@ -55,7 +60,7 @@ old-gin: ## the recipes for existing applications with Gin 1.10, whose response 
 full: CRASH = 1h
 full: FUZZTIME = 10m
 full: ## a night's work: every case at the size it states, CRASH on each database, each benchmark once, each fuzz target for FUZZTIME, the latest dependencies
-	LOCKSTEP_TEST_FULL=1 $(MAKE) test PARALLEL=1 TESTFLAGS='-count=1 -timeout 0'
+	LOCKSTEP_TEST_FULL=1 $(MAKE) test test-long PARALLEL=1 TESTFLAGS='-count=1 -timeout 0'
 	$(MAKE) race RACEFLAGS='-count=1 -timeout 0'
 	$(MAKE) crash CRASH=$(CRASH) CRASH_ON="$(CRASH_ON)"
 	$(MAKE) bench BENCHTIME=1x

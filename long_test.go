@@ -1,0 +1,52 @@
+package lockstep_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+const longTests = "testdata/long.txt"
+
+// A long test that is renamed must not move to "make test" unnoticed.
+func TestListOfLongTestsNamesTestsThatExist(t *testing.T) {
+	kinds, sources := map[string]string{}, map[string]string{} // by folder
+	for line := range strings.Lines(withoutComments(t, longTests)) {
+		fields := strings.Fields(line)
+		if len(fields) == 0 {
+			continue
+		}
+		if len(fields) != 3 || fields[0] != "long" && fields[0] != "quick" || fields[1] != "./"+filepath.Clean(fields[1]) {
+			t.Fatalf(`%s: %q is not "long" or "quick", a folder such as ./web, and a test`, longTests, line)
+		}
+		kind, folder, test := fields[0], fields[1], fields[2]
+		if kinds[folder] == "" {
+			kinds[folder], sources[folder] = kind, testSources(t, folder)
+		}
+		if kind != kinds[folder] {
+			t.Errorf("%s has lines of both kinds for %s", longTests, folder)
+		}
+		if !strings.Contains(sources[folder], "\nfunc "+test+"(") {
+			t.Errorf("%s names the test %s, which does not exist in %s", longTests, test, folder)
+		}
+	}
+}
+
+// testSources returns the text of all test files in a folder.
+func testSources(t *testing.T, folder string) string {
+	t.Helper()
+	paths, err := filepath.Glob(filepath.Join(folder, "*_test.go"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var all strings.Builder
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		all.Write(text)
+	}
+	return all.String()
+}
