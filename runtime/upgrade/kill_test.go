@@ -218,7 +218,9 @@ func (c watchedConn) Write(request []byte) (int, error) {
 // childCommand returns a process that opens a database, and kills itself at a line of its log. It prints that log and its peak
 // memory.
 func childCommand(t *testing.T, db *database, killAtLine int) *exec.Cmd {
-	return exec.CommandContext(t.Context(), os.Args[0], childArgument, db.dialect, db.dsn, strconv.Itoa(killAtLine))
+	cmd := exec.CommandContext(t.Context(), os.Args[0], childArgument, db.dialect, db.dsn, strconv.Itoa(killAtLine))
+	cmd.Env = append(os.Environ(), "GOGC=100") // a test compares its peak memory
+	return cmd
 }
 
 const childArgument = "open-and-exit"
