@@ -66,7 +66,7 @@ func postgresAddress(server, database string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	address := fmt.Sprintf("host=%s port=%d user=%s dbname=%s", cfg.Host, cfg.Port, cfg.User, database)
+	address := fmt.Sprintf("host=%s port=%d user=%s dbname=%s connect_timeout=30", cfg.Host, cfg.Port, cfg.User, database)
 	if cfg.Password != "" {
 		address += " password='" + strings.NewReplacer(`\`, `\\`, `'`, `\'`).Replace(cfg.Password) + "'"
 	}
@@ -78,7 +78,7 @@ func mysqlAddress(server, database string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cfg.DBName = database
+	cfg.DBName, cfg.Timeout = database, 30*time.Second
 	return cfg.FormatDSN(), nil
 }
 
@@ -100,7 +100,7 @@ func (s *Server) Require(t testing.TB) {
 }
 
 func (s *Server) create() (err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	if s.root, err = sql.Open(s.driver, s.address); err != nil {
 		return err
