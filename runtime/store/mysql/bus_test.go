@@ -20,7 +20,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/bus/nats"
 	"github.com/lockstep-go/lockstep/runtime/bus/redis"
 	"github.com/lockstep-go/lockstep/runtime/store"
-	"github.com/lockstep-go/lockstep/runtime/store/internal/limittest"
 )
 
 // broker is a server that carries a bus.
@@ -134,27 +133,27 @@ func fleet(t *testing.T, one, two bus.Bus) (owner, asker *runtime.Runtime) {
 	return owner, serve(t, s.Again(t), cfg)
 }
 
-// Calls from one process to an actor that is active in another end at once, even with polling set to an hour (D18). The workers of
-// the other process serve them.
-func TestD18_AskAcrossProcessesNeedsNoPoll(t *testing.T) {
+// A process without workers stores messages, and another one runs them although it polls once an hour (D18). Only a hint can tell it.
+func TestD18_MessagesAcrossProcessesNeedNoPoll(t *testing.T) {
 	onEachBus(t, func(t *testing.T, _ string, open func(string) bus.Bus) {
-		owner, asker := fleet(t, open(""), open(""))
-		if _, err := bump.Ask(t.Context(), owner, tallies.Ref("a"), 1); err != nil {
+		s := fresh(t, here.utf8)
+		serve(t, s.Store, runtime.Config{Poll: time.Hour, Bus: open("")})
+		sender, err := runtime.Open(t.Context(), s.Again(t), runtime.Config{
+			Types: []actors.AnyType{tallies}, Policy: actors.InsecureAllowAll(), Bus: open(""),
+		})
+		if err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(100 * time.Millisecond) // both listen
-		begun := time.Now()
-		const asks = 20
-		for i := range asks {
-			n, err := bump.Ask(t.Context(), asker, tallies.Ref("a"), 1)
-			if err != nil || n != i+2 {
-				t.Fatalf("ask %d: %d, %v", i, n, err)
+		defer sender.Close()
+		for range 10 { // the first ones may be found by the scans with which the other process starts
+			m, err := bump.Tell(t.Context(), sender, tallies.Ref("a"), 1)
+			if err != nil {
+				t.Fatal(err)
 			}
-		}
-		took := time.Since(begun)
-		t.Logf("%v each", took/asks)
-		if took > limittest.Patience {
-			t.Errorf("%d asks took %v", asks, took)
+			bustest.Eventually(t, "the other process has run the message", func() bool {
+				stored, _, _, err := s.Message(t.Context(), m.ID)
+				return err == nil && stored.Status == store.Completed
+			})
 		}
 	})
 }
