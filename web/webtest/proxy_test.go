@@ -2,6 +2,7 @@ package webtest_test
 
 import (
 	"bytes"
+	"compress/flate"
 	"context"
 	"errors"
 	"io"
@@ -125,10 +126,13 @@ func (x *proxy) socket(w http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// relay passes frames on, and in the end the reason of the close.
+// relay passes frames on, and in the end the reason of the close. It inflates compressed frames, because the faults read them.
 func relay(from, to *websocket.Conn, c *proxied, pass func([]byte) error) {
 	for {
-		_, text, err := from.Read(context.Background())
+		kind, text, err := from.Read(context.Background())
+		if err == nil && kind == websocket.MessageBinary {
+			text, err = io.ReadAll(flate.NewReader(bytes.NewReader(text)))
+		}
 		if err != nil {
 			if closed, ok := errors.AsType[websocket.CloseError](err); ok && closed.Code != websocket.StatusNoStatusRcvd {
 				go to.Close(closed.Code, closed.Reason) // waits for the other side
