@@ -75,10 +75,22 @@ type Attempt struct{ attempt *attempt }
 func (f *Form) Start() []Attempt { return f.Click(1) }
 
 // Click is Start with several clicks, all before the first answer.
-func (f *Form) Click(times int) (all []Attempt) {
+func (f *Form) Click(times int) []Attempt { return f.EnterAndClick(nil, times) }
+
+// EnterAndClick fills fields and clicks as one step. If the acceptance of an earlier submit resets the form in between, it fills them again.
+func (f *Form) EnterAndClick(fields map[string]string, times int) (all []Attempt) {
 	var clicks []*submit
-	for range times {
-		clicks = append(clicks, watched(f.prepare("", nil)))
+	for len(clicks) < times {
+		for name, value := range fields {
+			f.Fill(name, value)
+		}
+		s, isWhole := f.prepare("", nil), true
+		for name, value := range fields {
+			isWhole = isWhole && s.values().Get(name) == value
+		}
+		if isWhole {
+			clicks = append(clicks, watched(s))
+		}
 	}
 	f.page.mu.Lock()
 	defer f.page.mu.Unlock()

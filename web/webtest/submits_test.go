@@ -259,7 +259,7 @@ func (h *headlessTabs) submit(tab int, entries []entry) {
 			clicks = 2
 		}
 		began := h.note(tab, report{N: e.N, What: "submit"})
-		h.watch(tab, began, form.Fill("n", strconv.Itoa(e.N)).Fill("kind", e.Kind).Click(clicks))
+		h.watch(tab, began, form.EnterAndClick(map[string]string{"n": strconv.Itoa(e.N), "kind": e.Kind}, clicks))
 	}
 }
 
