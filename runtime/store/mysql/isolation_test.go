@@ -20,16 +20,37 @@ func levelOf(t *testing.T, db *sql.DB) string {
 	return level
 }
 
-// The application has run SET SESSION on its pool before New, which changes only one connection.
-func TestStoreGivesEachSessionItsOwnIsolationLevelBack(t *testing.T) {
-	needServer(t)
+// singleSession returns an application's pool of one connection, and the configuration of a new store.
+func singleSession(t *testing.T, params map[string]string) (*sql.DB, mysql.Config) {
+	t.Helper()
+	db := pool(t, here.utf8, params)
+	db.SetMaxOpenConns(1)
 	cfg := mysql.Config{Prefix: prefix()}
 	clean(t, here.utf8, cfg.Prefix)
-	db := pool(t, here.utf8, nil)
-	db.SetMaxOpenConns(1)
+	return db, cfg
+}
+
+func readUncommitted(t *testing.T, db *sql.DB) {
+	t.Helper()
 	if _, err := db.Exec("SET SESSION TRANSACTION ISOLATION LEVEL READ UNCOMMITTED"); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// changeWithoutCommit sets all states to {} in a transaction that stays open until the test ends.
+func changeWithoutCommit(t *testing.T, cfg mysql.Config) {
+	t.Helper()
+	other := begin(t, "")
+	t.Cleanup(func() { _ = other.Rollback() })
+	if _, err := other.Exec("UPDATE " + cfg.Prefix + "instances SET state = '{}'"); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// The application has run SET SESSION on its pool before New, which changes only one connection.
+func TestStoreGivesEachSessionItsOwnIsolationLevelBack(t *testing.T) {
+	db, cfg := singleSession(t, nil)
+	readUncommitted(t, db)
 	s := borrow(t, db, cfg)
 	db.SetMaxIdleConns(0) // closes that connection, as its lifetime would
 	db.SetMaxIdleConns(1)
@@ -42,24 +63,26 @@ func TestStoreGivesEachSessionItsOwnIsolationLevelBack(t *testing.T) {
 	}
 }
 
-func TestC2_SnapshotIsCommittedOnASessionThatReadsUncommittedRowsSinceNew(t *testing.T) {
-	needServer(t)
-	cfg := mysql.Config{Prefix: prefix()}
-	clean(t, here.utf8, cfg.Prefix)
-	db := pool(t, here.utf8, nil)
-	db.SetMaxOpenConns(1)
-	s := borrow(t, db, cfg)
-	mustFlush(t, s, &store.Flush{Commits: []*store.Commit{commitFor(claimActor(t, s, "a"))}})
-	if _, err := db.Exec("SET SESSION TRANSACTION ISOLATION LEVEL READ UNCOMMITTED"); err != nil {
-		t.Fatal(err)
-	}
-	other := begin(t, "")
-	defer func() { _ = other.Rollback() }()
-	if _, err := other.Exec("UPDATE " + cfg.Prefix + "instances SET state = '{}'"); err != nil {
-		t.Fatal(err)
-	}
-	if snap, err := store.ReadSnapshot(t.Context(), s, store.Key{Type: "cart", ID: "a"}); err != nil || string(snap.State) != `{"n":1}` {
-		t.Errorf("the state is %s (%v), want the committed one", snap.State, err)
+func TestC2_SnapshotIsCommittedOnAPoolThatReadsUncommittedRows(t *testing.T) {
+	for _, since := range []string{"before New", "after New"} {
+		t.Run(since, func(t *testing.T) {
+			db, cfg := singleSession(t, nil)
+			if since == "before New" {
+				readUncommitted(t, db)
+			}
+			s := borrow(t, db, cfg)
+			mustFlush(t, s, &store.Flush{Commits: []*store.Commit{commitFor(claimActor(t, s, "a"))}})
+			if since == "after New" {
+				readUncommitted(t, db)
+			}
+			changeWithoutCommit(t, cfg)
+			if snap, err := store.ReadSnapshot(t.Context(), s, store.Key{Type: "cart", ID: "a"}); err != nil || string(snap.State) != `{"n":1}` {
+				t.Errorf("the state is %s (%v), want the committed one", snap.State, err)
+			}
+			if state := queryText(t, db, "SELECT state FROM "+cfg.Prefix+"instances"); state != "{}" {
+				t.Errorf("the application's own query sees %s, so the store has changed its isolation level", state)
+			}
+		})
 	}
 }
 
@@ -72,10 +95,7 @@ func TestSnapshotIsTheSameInEachModeAndCharacterSetOfResults(t *testing.T) {
 	}
 	for _, setting := range settings {
 		t.Run(setting, func(t *testing.T) {
-			cfg := mysql.Config{Prefix: prefix()}
-			clean(t, here.utf8, cfg.Prefix)
-			db := pool(t, here.utf8, nil)
-			db.SetMaxOpenConns(1)
+			db, cfg := singleSession(t, nil)
 			s := borrow(t, db, cfg)
 			c := commitFor(claimActor(t, s, "Zoë"))
 			c.State = json.RawMessage(`{"name":"Grüße 😀"}`)

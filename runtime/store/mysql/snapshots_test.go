@@ -18,19 +18,12 @@ func TestSnapshotIsCommittedAndWholeWhateverTheApplicationsSettings(t *testing.T
 		t.Run("autocommit="+autocommit, func(t *testing.T) {
 			params := hostile(t)
 			params["autocommit"] = autocommit
-			cfg := mysql.Config{Prefix: prefix()}
-			clean(t, here.utf8, cfg.Prefix)
-			db := pool(t, here.utf8, params)
-			db.SetMaxOpenConns(1)
+			db, cfg := singleSession(t, params)
 			s := borrow(t, db, cfg)
 			c := commitFor(claimActor(t, s, actor))
 			c.State = json.RawMessage(state)
 			mustFlush(t, s, &store.Flush{Commits: []*store.Commit{c}})
-			other := begin(t, "")
-			defer func() { _ = other.Rollback() }()
-			if _, err := other.Exec("UPDATE " + cfg.Prefix + "instances SET state = '{}'"); err != nil {
-				t.Fatal(err)
-			}
+			changeWithoutCommit(t, cfg)
 
 			for id, want := range map[string]string{actor: state, "missing": ""} {
 				snap, err := store.ReadSnapshot(t.Context(), s, store.Key{Type: "cart", ID: id})
@@ -71,29 +64,5 @@ func TestSnapshotOnAnApplicationsPoolTakesOneRoundTrip(t *testing.T) {
 	}
 	if fewest != 1 {
 		t.Errorf("a snapshot takes %d round trips, want 1", fewest)
-	}
-}
-
-func TestC2_SnapshotIsCommittedOnAPoolThatReadsUncommittedRows(t *testing.T) {
-	needServer(t)
-	cfg := mysql.Config{Prefix: prefix()}
-	clean(t, here.utf8, cfg.Prefix)
-	db := pool(t, here.utf8, nil)
-	db.SetMaxOpenConns(1)
-	if _, err := db.Exec("SET SESSION TRANSACTION ISOLATION LEVEL READ UNCOMMITTED"); err != nil {
-		t.Fatal(err)
-	}
-	s := borrow(t, db, cfg)
-	mustFlush(t, s, &store.Flush{Commits: []*store.Commit{commitFor(claimActor(t, s, "a"))}})
-	other := begin(t, "")
-	defer func() { _ = other.Rollback() }()
-	if _, err := other.Exec("UPDATE " + cfg.Prefix + "instances SET state = '{}'"); err != nil {
-		t.Fatal(err)
-	}
-	if snap, err := store.ReadSnapshot(t.Context(), s, store.Key{Type: "cart", ID: "a"}); err != nil || string(snap.State) != `{"n":1}` {
-		t.Errorf("the state is %s (%v), want the committed one", snap.State, err)
-	}
-	if state := queryText(t, db, "SELECT state FROM "+cfg.Prefix+"instances"); state != "{}" {
-		t.Errorf("the application's own query sees %s, so the store has changed its isolation level", state)
 	}
 }
