@@ -87,38 +87,44 @@ func init() {
 }
 
 // messageBacklog stores the work as messages to actors.
-func messageBacklog(ctx context.Context, address string) (took backlogTimes, err error) {
+func messageBacklog(ctx context.Context, address string) (backlogTimes, error) {
+	messages := make([]actors.Delivery[tally, int], backlogJobs)
+	for i := range messages {
+		messages[i] = actors.Delivery[tally, int]{To: tallies.Ref(fmt.Sprint(i % backlogActors)), In: 1}
+	}
+	cfg := runtime.Config{Types: []actors.AnyType{tallies}, Policy: actors.InsecureAllowAll()}
+	return lockstepBacklog(ctx, address, cfg, "turn.completed", func(ctx context.Context, rt *runtime.Runtime) error {
+		told, err := add.TellMany(ctx, rt, messages)
+		for _, t := range told {
+			err = cmp.Or(err, t.Err)
+		}
+		return err
+	})
+}
+
+// lockstepBacklog times insert, and then the workers until they have reported an event of that name for each job.
+func lockstepBacklog(ctx context.Context, address string, cfg runtime.Config, event runtime.EventName,
+	insert func(context.Context, *runtime.Runtime) error) (took backlogTimes, err error) {
 	db, err := postgres.Open(ctx, address)
 	if err != nil {
 		return took, err
 	}
 	defer db.Close()
 	completed := make(chan struct{}, backlogJobs)
-	rt, err := runtime.Open(ctx, db, runtime.Config{
-		Types: []actors.AnyType{tallies}, Policy: actors.InsecureAllowAll(), Workers: backlogActors, AskTimeout: time.Minute,
-		Events: func(_ context.Context, e runtime.Event) {
-			if e.Name == "turn.completed" {
-				completed <- struct{}{}
-			}
-		},
-	})
+	cfg.Workers, cfg.AskTimeout = backlogActors, time.Minute
+	cfg.Events = func(_ context.Context, e runtime.Event) {
+		if e.Name == event {
+			completed <- struct{}{}
+		}
+	}
+	rt, err := runtime.Open(ctx, db, cfg)
 	if err != nil {
 		return took, err
 	}
 	defer rt.Close()
-	messages := make([]actors.Delivery[tally, int], backlogJobs)
-	for i := range messages {
-		messages[i] = actors.Delivery[tally, int]{To: tallies.Ref(fmt.Sprint(i % backlogActors)), In: 1}
-	}
 	began := time.Now()
-	told, err := add.TellMany(ctx, rt, messages)
-	if err != nil {
+	if err := insert(ctx, rt); err != nil {
 		return took, err
-	}
-	for _, t := range told {
-		if t.Err != nil {
-			return took, t.Err
-		}
 	}
 	took.insert = time.Since(began)
 	took.complete, err = timeRun(ctx, rt, completed)
@@ -163,33 +169,12 @@ func callForEachJob(ctx context.Context, insert func() error) error {
 }
 
 // jobBacklog stores the work as jobs of actors.Job. A job is completed when its end is committed.
-func jobBacklog(ctx context.Context, address string, enqueue func(context.Context, *runtime.Runtime) error) (took backlogTimes, err error) {
-	db, err := postgres.Open(ctx, address)
-	if err != nil {
-		return took, err
+func jobBacklog(ctx context.Context, address string, enqueue func(context.Context, *runtime.Runtime) error) (backlogTimes, error) {
+	cfg := runtime.Config{
+		Jobs:          []actors.JobExecutor{linkJob.By(func(context.Context, actors.JobCall[link]) error { return nil })},
+		EffectWorkers: backlogWorkers,
 	}
-	defer db.Close()
-	completed := make(chan struct{}, backlogJobs)
-	rt, err := runtime.Open(ctx, db, runtime.Config{
-		Jobs:    []actors.JobExecutor{linkJob.By(func(context.Context, actors.JobCall[link]) error { return nil })},
-		Workers: backlogActors, EffectWorkers: backlogWorkers, AskTimeout: time.Minute,
-		Events: func(_ context.Context, e runtime.Event) {
-			if e.Name == "effect.completed" {
-				completed <- struct{}{}
-			}
-		},
-	})
-	if err != nil {
-		return took, err
-	}
-	defer rt.Close()
-	began := time.Now()
-	if err := enqueue(ctx, rt); err != nil {
-		return took, err
-	}
-	took.insert = time.Since(began)
-	took.complete, err = timeRun(ctx, rt, completed)
-	return took, err
+	return lockstepBacklog(ctx, address, cfg, "effect.completed", enqueue)
 }
 
 func insertMany(ctx context.Context, client *river.Client[pgx.Tx]) error {
