@@ -57,6 +57,9 @@ func (a *audience) open(ctx context.Context, servers []string, count int) error 
 			}
 			scope := wire.Subscribe{Scope: "s", Token: attribute(html, "data-ls-scope"), Version: attribute(html, "data-ls-version")}
 			subscribes[at] = must(json.Marshal(wire.Command{Type: "sub", Number: 1, Lists: true, Diffs: true, Scopes: []wire.Subscribe{scope}}))
+			if err := a.awaitHub(servers[at], subscribes[at]); err != nil {
+				return err
+			}
 		}
 		conn, err := net.Dial("tcp", servers[at])
 		if err != nil {
@@ -76,6 +79,29 @@ func (a *audience) open(ctx context.Context, servers []string, count int) error 
 		}
 	}
 	return nil
+}
+
+// awaitHub returns when a server answers a subscribe. Just after its start, it serves pages but tells sockets to come back later.
+func (a *audience) awaitHub(server string, subscribe []byte) error {
+	for end := time.Now().Add(patience); ; time.Sleep(10 * time.Millisecond) {
+		conn, err := net.Dial("tcp", server)
+		if err != nil {
+			return err
+		}
+		_ = conn.SetDeadline(end)
+		p := &page{audience: a, server: server, conn: conn}
+		in, err := p.upgrade()
+		if err == nil {
+			err = p.send(subscribe)
+		}
+		if err == nil {
+			_, err = readFrame(in)
+		}
+		_ = conn.Close()
+		if err == nil || time.Now().After(end) {
+			return err
+		}
+	}
 }
 
 func (a *audience) close() {
@@ -147,10 +173,16 @@ func decodeBody(response *http.Response, want string) (io.Reader, error) {
 	return response.Body, nil
 }
 
-// followSocket reads Lockstep's frames until the connection ends.
-func (p *page) followSocket(subscribe []byte) error {
+// upgrade makes the connection a WebSocket.
+func (p *page) upgrade() (*bufio.Reader, error) {
 	in, _, err := p.request("/lockstep/socket", "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"+
 		"Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Protocol: "+wire.Subprotocol+"\r\n", http.StatusSwitchingProtocols)
+	return in, err
+}
+
+// followSocket reads Lockstep's frames until the connection ends.
+func (p *page) followSocket(subscribe []byte) error {
+	in, err := p.upgrade()
 	if err != nil {
 		return err
 	}
