@@ -79,9 +79,7 @@ func TestMutationsApply(t *testing.T) {
 		if !slices.Contains(rules, m.rule) {
 			t.Errorf("a mutation names the rule %s, which neither %s nor %s states", m.rule, contractPage, contractTests)
 		}
-		if _, err := m.apply(); err != nil {
-			t.Errorf("%s: %v", m.rule, err)
-		}
+		t.Run(m.rule, func(t *testing.T) { m.writeOverlay(t) })
 	}
 	needsOne := regexp.MustCompile(`^[GC]\d`)
 	for _, rule := range rules {
@@ -90,6 +88,9 @@ func TestMutationsApply(t *testing.T) {
 		}
 	}
 }
+
+// firstFailure matches a failure in the output of a test with its first lines, which show whether the change has caused it.
+var firstFailure = regexp.MustCompile(`(?m)^(\s*--- FAIL|panic: ).*(\n.*){0,3}`)
 
 // make mutate: each change is made in a copy of its file that only the compiler sees, and must make its tests fail.
 func TestMutations(t *testing.T) {
@@ -101,79 +102,73 @@ func TestMutations(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	here, err := os.Getwd()
-	if err != nil {
-		t.Fatal(err)
-	}
 	for _, m := range mutations(t) {
 		if !pattern.MatchString(m.rule) {
 			continue
 		}
 		t.Run(m.rule+"/"+filepath.Base(m.file), func(t *testing.T) {
-			changed, err := m.apply()
-			if err != nil {
-				t.Fatal(err)
-			}
-			dir := t.TempDir()
-			copied := filepath.Join(dir, filepath.Base(m.file))
-			replace := map[string]string{filepath.Join(here, m.file): copied}
-			if filepath.Ext(m.file) == ".js" {
-				replace = buildClient(t, dir, filepath.Base(m.file), changed)
-			}
-			overlay, err := json.Marshal(map[string]map[string]string{"Replace": replace})
-			if err != nil {
-				t.Fatal(err)
-			}
-			list := filepath.Join(dir, "overlay.json")
-			if err := errors.Join(os.WriteFile(copied, []byte(changed), 0o600), os.WriteFile(list, overlay, 0o600)); err != nil {
-				t.Fatal(err)
-			}
+			overlay := m.writeOverlay(t)
 			ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 			defer cancel()
-			out, err := exec.CommandContext(ctx, "go", "test", "-overlay", list, "-count=1", "-timeout=3m", "-run", m.mustFail, m.pkg).CombinedOutput()
-			switch {
+			out, err := exec.CommandContext(ctx, "go", "test", "-overlay", overlay, "-count=1", "-timeout=3m", "-run", m.mustFail, m.pkg).CombinedOutput()
+			switch failure := firstFailure.Find(out); {
 			case err == nil:
 				t.Errorf("%s: with %q in place of %q, %s of %s passes all the same:\n%s", m.file, m.becomes, m.was, m.mustFail, m.pkg, out)
-			case !regexp.MustCompile(`(?m)^\s*--- FAIL|^panic: `).Match(out):
+			case failure == nil:
 				t.Errorf("the changed code was not tested: %v\n%s", err, out)
+			default:
+				t.Logf("noticed: %.400s", failure)
 			}
 		})
 	}
 }
 
-// buildClient builds the browser client in dir with one changed module. It returns the files that replace those in static/dist.
-func buildClient(t *testing.T, dir, module, text string) (replace map[string]string) {
+// writeOverlay writes the changed file, and returns the path of an overlay for the go command that has it in place of the original.
+func (m *mutation) writeOverlay(t *testing.T) string {
 	t.Helper()
-	here, err := os.Getwd()
+	changed, err := m.apply()
 	if err != nil {
 		t.Fatal(err)
 	}
-	modules, err := filepath.Glob("static/*.js")
-	if err != nil {
+	dir := t.TempDir()
+	files := map[string][]byte{m.file: []byte(changed)}
+	if module, ok := strings.CutPrefix(m.file, "static/src/"); ok {
+		files = buildClient(t, module, changed)
+	}
+	replace := map[string]string{}
+	for name, body := range files {
+		replace[name] = filepath.Join(dir, filepath.Base(name))
+		if err := os.WriteFile(replace[name], body, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	overlay, err := json.Marshal(map[string]map[string]string{"Replace": replace})
+	path := filepath.Join(dir, "overlay.json")
+	if err := errors.Join(err, os.WriteFile(path, overlay, 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range modules {
-		body, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if filepath.Base(path) == module {
-			body = []byte(text)
-		}
-		if err := os.WriteFile(filepath.Join(dir, filepath.Base(path)), body, 0o600); err != nil {
-			t.Fatal(err)
-		}
+	return path
+}
+
+// buildClient builds the browser client with one changed module. It returns the files of static/dist by their paths.
+func buildClient(t *testing.T, module, text string) map[string][]byte {
+	t.Helper()
+	sources, dist := filepath.Join(t.TempDir(), "src"), t.TempDir()
+	if err := errors.Join(os.CopyFS(sources, os.DirFS("static/src")), os.WriteFile(filepath.Join(sources, module), []byte(text), 0o600)); err != nil {
+		t.Fatal(err)
 	}
-	if out, err := exec.CommandContext(t.Context(), "go", "run", "./static/build", dir).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(t.Context(), "go", "-C", "static/build", "run", ".", sources, dist).CombinedOutput(); err != nil {
 		t.Fatalf("build the client: %v\n%s", err, out)
 	}
-	built, err := filepath.Glob(filepath.Join(dir, "dist", "*"))
+	built, err := os.ReadDir(dist)
 	if err != nil {
 		t.Fatal(err)
 	}
-	replace = map[string]string{}
-	for _, path := range built {
-		replace[filepath.Join(here, "static", "dist", filepath.Base(path))] = path
+	files := map[string][]byte{}
+	for _, file := range built {
+		if files["static/dist/"+file.Name()], err = os.ReadFile(filepath.Join(dist, file.Name())); err != nil {
+			t.Fatal(err)
+		}
 	}
-	return replace
+	return files
 }
