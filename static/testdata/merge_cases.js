@@ -330,6 +330,27 @@ const cases = {
 		"<p>one four five</p>",
 		"<p>one four five</p>",
 	),
+	"K2: a new last node stays out of a wrapper that has lost a text": merging(
+		"<b>a</b>one two<i>b</i>",
+		() => {
+			const [bold, text] = $("main").childNodes;
+			const wrapper = create("div");
+			bold.before(wrapper);
+			wrapper.append(bold, text);
+			text.splitText(4);
+		},
+		"<b>a</b>one three<i>b</i>end",
+		"<div><b>a</b></div>one three<i>b</i>end",
+	),
+	async "K1: an element that has got an attribute is recognized when it moves"() {
+		const others = '<div lang="de"></div><span></span><div id="last"></div>';
+		show(`${others}<div class="map"></div>`);
+		const map = $(".map");
+		const titled = '<div title="Map" class="map"></div>';
+		await update(others + titled);
+		await update(others.replace("<span>", `${titled}<span>`));
+		return [$(".map") === map, true];
+	},
 	"K2: an element that a clone has replaced is shown once": merging(
 		"<p>1</p>",
 		() => $("p").replaceWith($("p").cloneNode(true)),

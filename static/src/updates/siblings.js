@@ -62,10 +62,11 @@ export class Siblings {
 	/** The element to which a new last child is added: the home, or a script's wrapper around all that shows the nodes. */
 	get container() {
 		if (!this.#wrappers.size) return this.home;
-		const count = this.#nodes.filter((node) => this.slotOf(node)).length;
+		const shown = this.#nodes.filter((node) => this.slotOf(node)).map(twinOf);
 		const substitutes = substitutesOf(this.#nodes.map(twinOf)).filter((node) => this.#wrappersOf(node));
+		// The numbers alone do not decide, because they still count the twins that this update has removed.
 		const hasAll = (/** @type {[Node, number]} */ [wrapper, twins]) =>
-			twins === count && count > 1 && substitutes.every((node) => dom(wrapper).contains(node));
+			twins === shown.length && twins > 1 && [...shown, ...substitutes].every((node) => dom(wrapper).contains(node));
 		return [...this.#wrappers].find(hasAll)?.[0] ?? this.home;
 	}
 

@@ -22,6 +22,12 @@ function beginningOf(element, pattern = /./) {
 /** @param {Element} element */
 const classOf = (element) => dom(element).getAttribute("class") ?? "";
 
+/** Returns the name, the sorted attributes and the text of an element. @param {Element} element */
+function outlineOf(element) {
+	const { localName, attributes, textContent } = dom(element);
+	return [localName, ...[...attributes].map(({ name, value }) => `${name}=${value}`).sort(), textContent].join(" ");
+}
+
 /** Reports whether an element is an item of a list, or looks like its neighbour. @param {Element} element */
 function isRow(element) {
 	const { localName, previousElementSibling, nextElementSibling } = dom(element);
@@ -125,6 +131,8 @@ function pairElements({ olds, news, free, kind }, pairs) {
 		(element) => dom(element).outerHTML,
 		() => true,
 	);
+	// The base has an attribute that an update has added at the end, so equal elements can differ in their HTML.
+	pairBy(outlineOf, (a, b) => a.every((old, i) => !b[i] || dom(old).isEqualNode(b[i])));
 	pairBy((element) => (LETTER.test(beginningOf(element)) ? kind(element) + beginningOf(element) : ""), areSingle);
 	pairBy((element, anchor) => `${kind(element)} ${classOf(element)} ${anchor}`, areSame);
 	pairBy((element, anchor) => `${kind(element)} ${anchor}`, areSame);
