@@ -115,6 +115,12 @@ const cases = {
 	},
 	"a chosen radio button is removed": choosing(ticks("radio", "abc", "a"), ticks("radio", "acd", "a"), "t=a 1"),
 	"a checked radio button joins the group": choosing(ticks("radio", "ab", "a"), ticks("radio", "abc", "c"), "t=b 1"),
+	"the old default joins the group of the new one before it is removed"() {
+		const button = "<input type=radio name=t checked>";
+		show(`<main><form id=f><p id=p>${button}</p></form></main>`);
+		update(`<main><p id=p></p>${button}<form id=f></form></main>`);
+		return [$("input").checked, true];
+	},
 	"a checked radio button joins from another component"() {
 		show("<form><input type=radio name=t value=b><p></p></form>");
 		$("input").click();

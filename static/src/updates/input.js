@@ -280,13 +280,18 @@ const defaultOf = (group) => group.filter((button) => button.defaultChecked).pop
 
 /**
  * Keeps a checked button in the groups that show their default. If the old default moves after the new one was added,
- * it unchecks the new one before it loses its own check.
+ * it unchecks the new one before it loses its own check or leaves the page.
  * @returns {() => void} ends the change
  */
 export function keepDefaults() {
 	const defaults = all(document.documentElement, "input[type=radio][checked]:checked");
+	const uncheckedDefaults = () => all(document.documentElement, "input[type=radio][checked]:not(:checked)");
+	const earlier = new Set(uncheckedDefaults());
 	return () => {
-		const unchecked = defaults.filter((button) => button.isConnected && !button.checked);
+		const unchecked = [
+			...defaults.filter((button) => button.isConnected && !button.checked),
+			...uncheckedDefaults().filter((button) => !earlier.has(button)),
+		];
 		if (!unchecked.length) return;
 		const groupOf = radioGroups();
 		for (const button of unchecked) {
