@@ -112,42 +112,46 @@ func TestD40_ConcurrentInstallSurvivesAKill(t *testing.T) {
 		t.Run(d.name, func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seedtest.Seed(t), 0))
 			for round := range size(t, "rounds", 3, 20) {
-				b := newBase(t, d)
-				var processes []*child
-				for range 8 {
-					processes = append(processes, b.process(t, "install"))
-				}
-				for _, p := range processes {
-					if got := p.readLine(); got != "here" {
-						t.Fatal(got)
-					}
-				}
-				begun := time.Now()
-				for _, p := range processes {
-					fmt.Fprintln(p.in, "go")
-				}
 				after := time.Duration(random.IntN(60)) * time.Millisecond
-				time.Sleep(after)
-				if err := processes[round%8].Process.Kill(); err != nil {
-					t.Fatal(err)
-				}
-				for i, p := range processes {
-					if got := p.readLine(); got != "done" && i != round%8 {
-						t.Fatalf("round %d, one killed after %v: process %d printed %q", round, after, i, got)
-					}
-				}
-				if took := time.Since(begun); took > 40*time.Second {
-					t.Errorf("round %d took %v", round, took)
-				}
-				versions := b.number(t, "SELECT count(*) FROM lockstep_schema_migrations WHERE version > 0")
-				if highest := b.number(t, "SELECT max(version) FROM lockstep_schema_migrations"); versions != highest || versions == 0 {
-					t.Errorf("%d versions are recorded up to %d", versions, highest)
-				}
-				if n := b.number(t, "SELECT next_sequence FROM lockstep_instances"); n != 8 && n != 9 {
-					t.Errorf("the next sequence after 7 or 8 messages is %d", n)
-				}
+				t.Run(fmt.Sprint(round), func(t *testing.T) { installAndKill(t, newBase(t, d), round%8, after) }) // closes its connections
 			}
 		})
+	}
+}
+
+// installAndKill lets eight processes install the schema and store a message, and kills one of them after a time.
+func installAndKill(t *testing.T, b *base, killed int, after time.Duration) {
+	var processes []*child
+	for range 8 {
+		processes = append(processes, b.process(t, "install"))
+	}
+	for _, p := range processes {
+		if got := p.readLine(); got != "here" {
+			t.Fatal(got)
+		}
+	}
+	begun := time.Now()
+	for _, p := range processes {
+		fmt.Fprintln(p.in, "go")
+	}
+	time.Sleep(after)
+	if err := processes[killed].Process.Kill(); err != nil {
+		t.Fatal(err)
+	}
+	for i, p := range processes {
+		if got := p.readLine(); got != "done" && i != killed {
+			t.Fatalf("one killed after %v: process %d printed %q", after, i, got)
+		}
+	}
+	if took := time.Since(begun); took > 40*time.Second {
+		t.Errorf("it took %v", took)
+	}
+	versions := b.number(t, "SELECT count(*) FROM lockstep_schema_migrations WHERE version > 0")
+	if highest := b.number(t, "SELECT max(version) FROM lockstep_schema_migrations"); versions != highest || versions == 0 {
+		t.Errorf("%d versions are recorded up to %d", versions, highest)
+	}
+	if n := b.number(t, "SELECT next_sequence FROM lockstep_instances"); n != 8 && n != 9 {
+		t.Errorf("the next sequence after 7 or 8 messages is %d", n)
 	}
 }
 

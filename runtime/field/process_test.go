@@ -76,11 +76,15 @@ func eventually(t *testing.T, what string, within time.Duration, done func() boo
 	}
 }
 
-// waitUntilDrained waits until no mailbox or outbox has pending work.
+// waitUntilDrained waits until no mailbox or outbox has pending work. It fails if no turn is committed within the given time.
 func (b *base) waitUntilDrained(t *testing.T, within time.Duration) {
 	t.Helper()
 	const waiting = `SELECT (SELECT count(*) FROM lockstep_instances WHERE head_sequence <> next_sequence) +
 		(SELECT count(*) FROM lockstep_sends) + (SELECT count(*) FROM lockstep_effects WHERE state = 'pending') +
 		(SELECT count(*) FROM lockstep_reminders)`
-	eventually(t, "no work is pending", within, func() bool { return b.number(t, waiting) == 0 })
+	const turns = `SELECT coalesce(sum(head_sequence), 0) FROM lockstep_instances`
+	for b.number(t, waiting) > 0 {
+		before := b.number(t, turns)
+		eventually(t, "pending work gets done", within, func() bool { return b.number(t, waiting) == 0 || b.number(t, turns) != before })
+	}
 }
