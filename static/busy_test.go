@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/a-h/templ"
 
@@ -49,8 +50,8 @@ func noteButton(id string) string {
 const editorState = `[text.value, text.form.ariaBusy]`
 
 // holdNextPage holds all GETs of /thanks until the page requests /release. A GET of /loading returns when the first one has arrived. A test
-// cannot use the window meanwhile, because browsers delay its commands during a navigation.
-func (s *site) holdNextPage() {
+// cannot use the window meanwhile, because browsers delay its commands during a navigation. The channel is closed at the release.
+func (s *site) holdNextPage() (released <-chan struct{}) {
 	came, gate := make(chan struct{}), make(chan struct{})
 	arrive, release := sync.OnceFunc(func() { close(came) }), sync.OnceFunc(func() { close(gate) })
 	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
@@ -73,13 +74,16 @@ func (s *site) holdNextPage() {
 			next.ServeHTTP(w, r)
 		}
 	})
+	return gate
 }
 
 // clickAndWhileLoading clicks a button, and runs a script in the page while holdNextPage holds the next one. The script can await sleep(ms).
 func clickAndWhileLoading(p window, button, script string) {
 	p.Eval(`void setTimeout(async () => {
 		const sleep = ms => new Promise(resolve => setTimeout(resolve, ms))
-		const get = path => fetch(path, {cache: "no-store", keepalive: true}).catch(() => sleep(20).then(() => get(path))) // a navigation can end requests
+		const get = async path => { // a navigation can end a request, or leave it without an answer
+			while (!await Promise.race([fetch(path, {cache: "no-store", keepalive: true}).catch(() => sleep(20)), sleep(1000)]));
+		}
 		`+button+`.click()
 		await get("/loading")
 		`+script+`
@@ -145,10 +149,14 @@ func TestS43_FormIsReadyAfterTheUserStopsTheNextPage(t *testing.T) {
 	inEachBrowserIfFull(t, func(t *testing.T, p window) {
 		s := editorSite(t, "/last/a", false)
 		s.openWithLimits(p)
-		s.holdNextPage()
+		stopped := s.holdNextPage()
 		enter(p, "#text", "new")
-		clickAndWhileLoading(p, "save", `stop(); window.isStopped = true; return`)
-		p.WaitFor(`window.isStopped`)
+		clickAndWhileLoading(p, "save", `stop(); await sleep(100)`)
+		select { // WebKit never answers a command that waits for a navigation which is then stopped
+		case <-stopped:
+		case <-time.After(time.Minute):
+			t.Fatal("the page has not stopped its navigation")
+		}
 		wantReadyEditor(s, p)
 	})
 }

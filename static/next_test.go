@@ -44,6 +44,7 @@ func TestS19_FormShowsTheStoredValuesAfterBackAndIfItsPageStays(t *testing.T) {
 		p.Click("#jump")
 		waitJS(p, shown, "POT,name,true,false,")
 
+		s.openWithLimits(p) // WebKit does not report a download, so the form waits for its limit
 		enter(p, "#title", "cup")
 		p.Click("#download")
 		waitJS(p, shown, "CUP,name,true,false,")
