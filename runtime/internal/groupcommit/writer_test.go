@@ -91,9 +91,10 @@ func TestReleaseOfALeaseThatIsHeldIsDropped(t *testing.T) {
 		db := &database{}
 		mine, other := store.Fence{Instance: "mine"}, store.Fence{Instance: "other"}
 		w := newWriter(db, mine)
-		for _, f := range []store.Fence{mine, other} {
-			w.Submit(&groupcommit.Item{Release: &store.Release{Fence: f}, UnlessHeld: true, Receiver: receiverFunc(func(error) {})})
+		release := func(f store.Fence) *groupcommit.Item {
+			return &groupcommit.Item{Release: &store.Release{Fence: f}, UnlessHeld: true, Receiver: receiverFunc(func(error) {})}
 		}
+		w.Submit(release(mine), release(other)) // in one call, so that one flush takes both
 		w.Wait(time.Second)
 		if r := db.flushes[0].Releases; len(r) != 1 || r[0].Fence != other {
 			t.Errorf("released %v, want %v", r, other)
