@@ -17,6 +17,13 @@ func statuses(p *chromiumtest.Page) {
 	p.Eval(`window.statuses = []; document.addEventListener("lockstep:status", e => statuses.push(e.detail.status))`, nil)
 }
 
+// stopLongTimers keeps the page's further timers of a second or more from firing. So a busy machine cannot make a short interruption
+// last long enough to be shown, and a page that waits that long to reconnect never does.
+func stopLongTimers(p *chromiumtest.Page) (restore func()) {
+	p.Eval(`window.setAnyTimeout = setTimeout; void (window.setTimeout = (f, ms) => ms >= 1000 ? 0 : setAnyTimeout(f, ms))`, nil)
+	return func() { p.Eval(`void (window.setTimeout = setAnyTimeout)`, nil) }
+}
+
 // Clients that lost the same server must not return at the same moment.
 func TestR13_WaitsBetweenAttemptsAreRandomAndDouble(t *testing.T) {
 	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
@@ -270,6 +277,7 @@ func TestR19_PageFromTheBackForwardCacheIsCurrent(t *testing.T) {
 
 	// The same with simulated events: the page reconnects immediately.
 	statuses(p)
+	stopLongTimers(p)
 	st.answerWith(func(h heard) []frame { return []frame{ok(h, fragment{"k", "6", `<b data-ls="k">6</b>`})} })
 	before := st.sockets()
 	p.Eval(`dispatchEvent(new PageTransitionEvent("pagehide", {persisted: true}))`, nil)

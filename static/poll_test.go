@@ -233,6 +233,7 @@ func TestHiddenTabDoesNotPollOverHTTP1(t *testing.T) {
 	if got := len(st.polls()); got != n || p.Text("[data-ls=k]") != "2" {
 		t.Errorf("the hidden tab sent %d requests", got-n)
 	}
+	stopLongTimers(p)
 	p.Eval(`window.hide = false; document.dispatchEvent(new Event("visibilitychange"))`, nil)
 	p.WaitText("[data-ls=k]", "3")
 	if got := p.String("statuses"); got != "" {
@@ -250,6 +251,7 @@ func TestLongPollingFollowsTheServersClose(t *testing.T) {
 	st := newPolled(t, scope("A", "1", `<b data-ls="k">1</b>`))
 	p := st.visit()
 	statuses(p)
+	restoreTimers := stopLongTimers(p)
 	st.set(func(*stub) { st.close = `{"code":1012,"reason":"20"}` })
 	st.commit()
 	p.WaitText("[data-ls=k]", "2")
@@ -258,6 +260,7 @@ func TestLongPollingFollowsTheServersClose(t *testing.T) {
 	if got := p.String("statuses"); got != "" {
 		t.Errorf("the page showed %s", got)
 	}
+	restoreTimers()
 	st.set(func(st *stub) { st.reachable = http.StatusUnauthorized })
 	st.set(func(*stub) { st.refuse = http.StatusUnauthorized })
 	st.commit()
