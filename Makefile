@@ -19,7 +19,7 @@ PARALLEL ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 LONGEST = ./static ./runtime ./examples/shop ./runtime/store/mysql ./runtime/store/postgres ./web/webtest ./web/dashboard \
 	./runtime/field ./runtime/crash ./runtime/model ./livequery ./cmd/... ./web ./web/files/s3
 # "make verify" runs vet. Some tests wait on three databases at once.
-TESTFLAGS = -vet=off -parallel 3 -timeout 45m
+TESTFLAGS = -vet=off -parallel 3 -timeout 75m
 # go_test PART is "go test" for the quick or the long tests of each package.
 go_test = go test -p $(PARALLEL) $(TESTFLAGS) -exec "'$(CURDIR)/.ci/select' $(1) $(firstword $(shell cksum testdata/long.txt))"
 test: ## the tests of every package, except the long ones; those that need a browser or a server which is not there are skipped with a message
