@@ -2,13 +2,10 @@ package realtime_test
 
 import (
 	"context"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"github.com/coder/websocket"
 
 	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/realtime/wire"
@@ -116,25 +113,4 @@ func TestC1_CommitWithoutNames(t *testing.T) {
 		}
 		p.wantFresh("s", tN, tGreeting, tStaff)
 	})
-}
-
-// The client gets the close frame although it continues to send. Closing the connection too early would reset it.
-func TestR34_ClientThatContinuesToSendGetsTheCloseFrame(t *testing.T) {
-	w := newTestApp()
-	h := open(t, w)
-	h.dial = loopback(t, signedIn(h.hub))
-	for range 5 {
-		ws := h.connect("x", "s")
-		if err := ws.Write(context.Background(), websocket.MessageText, []byte(strings.Repeat("x", 8<<20))); err != nil {
-			t.Errorf("cut off while sending: %v", err)
-		}
-		var err error
-		for err == nil {
-			_, _, err = ws.Read(context.Background())
-		}
-		if code := websocket.CloseStatus(err); code != websocket.StatusMessageTooBig {
-			t.Errorf("closed with %v, want %d", err, websocket.StatusMessageTooBig)
-		}
-		ws.CloseNow()
-	}
 }

@@ -2,8 +2,10 @@ package realtime_test
 
 import (
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"strconv"
 	"strings"
@@ -263,6 +265,30 @@ func TestR34_FramesAreLimited(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The hub goes on reading after it has refused a message. Closing a TCP connection while data arrives would reset it, and the client
+// would lose the close frame.
+func TestR34_ClientThatContinuesToSendGetsTheCloseFrame(t *testing.T) {
+	bubble(t, func(t *testing.T, w *testApp) {
+		h := open(t, w)
+		c := must(h.dial(t.Context(), "", ""))
+		defer c.Close()
+		in := must(subscribeRaw(c, h.token("somebody", "", cart("a"), tN), ""))
+		answer := make(chan []byte, 1)
+		go func() { // a pipe has no buffer in which the close frame could wait
+			rest, _ := io.ReadAll(in)
+			answer <- rest
+		}()
+		if _, err := c.Write(clientFrame(0x81, make([]byte, 8<<20))); err != nil {
+			t.Errorf("cut off while sending: %v", err)
+		}
+		const closeFrame = 0x88
+		got := <-answer // the hub ends the connection although the client never answers
+		if len(got) < 4 || got[0] != closeFrame || binary.BigEndian.Uint16(got[2:]) != uint16(websocket.StatusMessageTooBig) {
+			t.Errorf("got %q, want a close frame with the code %d", got, websocket.StatusMessageTooBig)
+		}
+	})
 }
 
 func TestR34_MegabyteOfHTML(t *testing.T) {
