@@ -172,7 +172,7 @@ func (s *Scheduler) Poll(ctx context.Context) (found bool, err error) {
 			return false, err
 		}
 		s.database.read(due.Now)
-		return true, nil // ask again what is due
+		return s.Poll(ctx) // the correction has changed what is due
 	}
 	for _, t := range []Task{Messages, Effects, Reminders, Sends} {
 		found = s.setDue(t, &due) || found

@@ -52,6 +52,41 @@ func TestWorkIsDoneWhenItIsDue(t *testing.T) {
 	}
 }
 
+// lateDatabase has a clock that can be set back.
+type lateDatabase struct {
+	database
+	behind time.Duration
+}
+
+func (d *lateDatabase) Due(context.Context, []string, []string) (store.Due, error) {
+	return store.Due{Now: time.Now().Add(-d.behind), Sends: d.sends}, nil
+}
+
+func (d *lateDatabase) ClockSetBack(context.Context, time.Time) error {
+	d.sends = time.Now().Add(-d.behind)
+	return nil
+}
+
+// A hint causes only one poll, so that poll must not end with the correction.
+func TestPollThatFindsTheClockSetBackStartsWhatIsDue(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		db := &lateDatabase{}
+		s := newScheduler(db, false)
+		if _, err := s.Poll(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		db.sends, db.behind = time.Now(), time.Hour
+		if _, err := s.Poll(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		select {
+		case <-s.Woken(tasks.Sends):
+		default:
+			t.Error("the task was not woken")
+		}
+	})
+}
+
 func TestSingleOwnerPollsOnlyAfterActivity(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		db := &database{}
