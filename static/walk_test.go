@@ -187,6 +187,14 @@ func usable(id string) string {
 	return fmt.Sprintf(`(e => e?.checkVisibility() && (document.querySelector(":modal,:popover-open")?.contains(e) ?? true))(document.getElementById(%q))`, id)
 }
 
+// canGo returns an expression that reports whether a walk may move in the history by that many entries. It leaves out two moves, after
+// which a tab with visits keeps its page: to an entry that differs at most in its fragment but had a load of its own, and from a reloaded
+// error page, which has no client, to an entry of the same document.
+func canGo(entries int) string {
+	return fmt.Sprintf(`(to => to && (to.sameDocument ? window.ran : to.url.split("#")[0] !== location.href.split("#")[0]))(
+		navigation.entries()[navigation.currentEntry.index + %d])`, entries)
+}
+
 func walkSteps() []walkStep {
 	click := func(id string, weight int, kind stepKind) walkStep {
 		possible := usable(id)
@@ -209,9 +217,9 @@ func walkSteps() []walkStep {
 	steps := []walkStep{
 		click("apply", 1, sendsFilter), click("find", 1, sendsFilter),
 		click("modal-tab", 10, followsLink), click("modal-page", 10, followsLink), click("menu-tab", 10, followsLink), click("menu-page", 10, followsLink),
-		traverse(`history.back()`, 10, `navigation.canGoBack`),
-		traverse(`history.forward()`, 8, `navigation.canGoForward`),
-		traverse(`history.go(-2)`, 2, `navigation.currentEntry.index > 1`),
+		traverse(`history.back()`, 10, canGo(-1)),
+		traverse(`history.forward()`, 8, canGo(1)),
+		traverse(`history.go(-2)`, 2, canGo(-2)),
 		traverse(`location.reload()`, 1, `true`),
 		script(`scrollTo(0, 700)`, 3, usable("box")),
 		script(`scrollTo(150, 300)`, 2, usable("box")),
@@ -240,25 +248,41 @@ type difference struct {
 	align string // a script that makes the part equal again in both tabs, so that later steps start from the same state
 }
 
+// walkArrival describes a step's arrival at another page.
+type walkArrival struct {
+	isInPlace      bool // it was a visit to the same path
+	hasLostEntries bool // a load has followed a visit away from a page with entries
+	hasAutofocus   bool
+}
+
 // meantToDiffer lists the differences after a step that has led to another page. Two more keep walks from taking certain steps: a form
 // or a redirect to the address that is shown adds no history entry, and a filter without an action drops the fragment of the address.
-func meantToDiffer(step walkStep, isInPlace bool) []difference {
+func meantToDiffer(step walkStep, at walkArrival) []difference {
 	var all []difference
-	if isInPlace {
+	entries := difference{"entries", `for (const field of document.querySelectorAll("#note,#title")) field.value = ""`}
+	if at.isInPlace {
 		// A visit to the same path keeps the focus, and what the user has entered and unfolded outside of filters.
 		all = append(all,
 			difference{"focus", `document.activeElement.blur()`},
-			difference{"entries", `for (const field of document.querySelectorAll("#note,#title")) field.value = ""`},
+			entries,
 			difference{"details", `more.open = false`},
 			difference{part: "step"})
 	}
-	if isInPlace && step.kind == sendsFilter {
+	if at.isInPlace && step.kind == sendsFilter {
 		// A filter does not scroll away from the user.
 		all = append(all, difference{"window", `scrollTo(0, 0)`}, difference{"box", `box.scrollTop = 0`})
 	}
 	if step.kind == traverses {
 		// A filter shows the search of its address. After a load, it shows the search with which the user left.
 		all = append(all, difference{"filter", `if (window.q) q.value = q.defaultValue`})
+	}
+	if step.kind == traverses && at.hasLostEntries {
+		// The entries of pages that a visit has left are in the memory of the document, which a load has ended.
+		all = append(all, entries)
+	}
+	if step.kind == traverses && at.hasAutofocus {
+		// A visit returns to the old position. After a load, Chromium sometimes scrolls to the field instead.
+		all = append(all, difference{"window", `scrollTo(0, 0)`})
 	}
 	return all
 }
@@ -279,8 +303,10 @@ func walk(t *testing.T, random *rand.Rand, length int) {
 	tabs, steps := [2]*walker{loading, visiting}, walkSteps()
 	awaitIdle(tabs)
 	var lasting []string // differences that stay until the next page
+	var hasKeptEntries, hasLostEntries bool
 	for range length {
 		step := chooseStep(tabs, steps, random)
+		hasEntries := visiting.Bool(`[...document.querySelectorAll("#note,#title")].some(field => field.value)`)
 		t.Logf("at %s: %s", loading.String(`location.href.slice(location.origin.length)`), step.name)
 		for _, tab := range tabs {
 			if step.kind != stays {
@@ -293,8 +319,17 @@ func walk(t *testing.T, random *rand.Rand, length int) {
 		var ignored, scripts []string
 		if step.kind != stays && !loading.Bool(`window.isOldDocument`) {
 			lasting = nil
-			isInPlace := step.kind != submits && visiting.Bool(`window.isOldDocument && from === location.pathname`)
-			for _, d := range meantToDiffer(step, isInPlace) {
+			if visiting.Bool(`window.isOldDocument`) {
+				hasKeptEntries = hasKeptEntries || hasEntries
+			} else {
+				hasLostEntries = hasKeptEntries
+			}
+			at := walkArrival{
+				isInPlace:      step.kind != submits && visiting.Bool(`window.isOldDocument && from === location.pathname`),
+				hasLostEntries: hasLostEntries,
+				hasAutofocus:   loading.Bool(`document.querySelector("[autofocus]")`),
+			}
+			for _, d := range meantToDiffer(step, at) {
 				if d.align == "" {
 					lasting = append(lasting, d.part)
 				} else {
