@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"runtime"
+	"runtime/debug"
 	"runtime/metrics"
 	"slices"
 	"strings"
@@ -101,8 +102,9 @@ type Zeros struct {
 	base, peak uint64
 }
 
-// NewZeros returns a stream of a size. It collects garbage first.
+// NewZeros returns a stream of a size. It collects garbage first. Growth includes garbage, so it also sets GOGC to its default.
 func NewZeros(size int64) *Zeros {
+	debug.SetGCPercent(100)
 	runtime.GC()
 	base := heap()
 	return &Zeros{left: size, next: size, base: base, peak: base}
