@@ -18,6 +18,13 @@ import (
 // walLimit bounds the log if all reads end. It is three times the checkpoint threshold.
 const walLimit = 3 * 4000 * 4096
 
+// awaitCheckpoint returns when no checkpoint runs in the background.
+func awaitCheckpoint(s *Store) {
+	for s.checkpointing.Load() {
+		runtime.Gosched()
+	}
+}
+
 // D34: while clients stall over what they have read (a list of dead letters, a retention preview, snapshots), tens of thousands
 // of messages are committed: no read outlives its query, so the log stays bounded. WriteAheadLog reports the age of an open
 // read and the size of the log.
@@ -76,6 +83,7 @@ func TestD34_StalledReadersDoNotHoldTheLog(t *testing.T) {
 		}
 	}
 	commit(messages)
+	awaitCheckpoint(s) // it counts as a read
 	close(stall)
 	if l := log(); l.Bytes == 0 || l.Bytes > walLimit || l.OldestReader != 0 {
 		t.Errorf("the log has %d bytes, want at most %d; the oldest reader is %v old", l.Bytes, walLimit, l.OldestReader)
@@ -112,9 +120,7 @@ func TestLogIsCopiedAndReusedWithoutSQLitesOwnCheckpoint(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for s.checkpointing.Load() {
-			runtime.Gosched()
-		}
+		awaitCheckpoint(s)
 	}
 	if log, err := s.WriteAheadLog(t.Context()); err != nil || log.Bytes > (checkpointPages+2*pagesEach)*pageBytes {
 		t.Errorf("the log has %d pages, %v; want about %d", log.Bytes/pageBytes, err, checkpointPages)
