@@ -46,7 +46,7 @@ func TestCrash(t *testing.T) {
 		for rest, seed := left, seed; rest > 0 && !t.Failed(); seed++ {
 			lasts := min(rest, longest)
 			rest -= lasts
-			round(t, d, seed, met, func(ctx context.Context, f *fleet) {
+			round(t, d, seed, met, func(ctx context.Context, t *testing.T, f *fleet) {
 				ctx, cancel := context.WithTimeout(ctx, lasts)
 				defer cancel()
 				f.drive(ctx, 3)
@@ -70,7 +70,7 @@ func TestCrashAtEveryPoint(t *testing.T) {
 	onEach(t, func(t *testing.T, d *database) {
 		left := &faultQueue{left: allFaults()}
 		for seed := seed; len(left.left) > 0 && !t.Failed(); seed++ {
-			round(t, d, seed, map[string]int{}, func(ctx context.Context, f *fleet) {
+			round(t, d, seed, map[string]int{}, func(ctx context.Context, _ *testing.T, f *fleet) {
 				ctx, cancel := context.WithTimeout(ctx, longest)
 				defer cancel()
 				f.injectEach(ctx, 4, left)
@@ -102,10 +102,25 @@ func missed(met map[string]int) (all []string) {
 	return all
 }
 
-// round creates a fresh database, calls disrupt to run and kill workers on it, drains the remaining work and checks the result. It
-// adds the faults that occurred to met.
-func round(t *testing.T, d *database, seed uint64, met map[string]int, disrupt func(ctx context.Context, f *fleet)) {
-	t.Logf("round with LOCKSTEP_TEST_SEED=%d", seed)
+// disruption runs and kills the workers of a fleet.
+type disruption func(ctx context.Context, t *testing.T, f *fleet)
+
+// round calls playRound in a subtest, whose end drops the round's database and closes its connections. An hour has more rounds than a
+// server allows connections.
+func round(t *testing.T, d *database, seed uint64, met map[string]int, disrupt disruption) {
+	skipped := true
+	t.Run("LOCKSTEP_TEST_SEED="+strconv.FormatUint(seed, 10), func(t *testing.T) {
+		defer func() { skipped = t.Skipped() }()
+		playRound(t, d, seed, met, disrupt)
+	})
+	if skipped {
+		t.Skip("its round was skipped")
+	}
+}
+
+// playRound creates a fresh database, disrupts the workers on it, drains the remaining work and checks the result. It adds the faults
+// that occurred to met.
+func playRound(t *testing.T, d *database, seed uint64, met map[string]int, disrupt disruption) {
 	folder, err := os.MkdirTemp(t.ArtifactDir(), "round")
 	if err != nil {
 		t.Fatal(err)
@@ -120,7 +135,7 @@ func round(t *testing.T, d *database, seed uint64, met map[string]int, disrupt f
 	defer cancel()
 	var sampler sync.WaitGroup
 	sampler.Go(func() { f.watchBank(ctx, t, db) })
-	disrupt(ctx, f)
+	disrupt(ctx, t, f)
 	cancel()
 	f.running.Wait()
 	sampler.Wait()
