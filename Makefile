@@ -33,7 +33,7 @@ test-long: ## the tests that "make test" leaves out, as testdata/long.txt lists 
 	$(call go_test,long) $(or $(PACKAGES),$$(awk '/^(long|quick) / && !seen[$$2]++ { print $$2 }' testdata/long.txt))
 
 # Browsers, other processes and the suites of the servers are too slow for the race detector.
-SLOW = '^hello$$|/lockstep$$|/(static|cmd|examples|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
+SLOW = '^hello$$|/lockstep$$|/(static|cmd|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
 RACEFLAGS ?= -short

@@ -7,6 +7,7 @@ import (
 	"html"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/a-h/templ"
@@ -42,6 +43,9 @@ func (e editForm) complete(ctx context.Context, content []byte, firstField int) 
 	if err := e.check(rendering, page.fields[firstField:]); err != nil {
 		return nil, nil, err
 	}
+	if !rendering.IsResolved && page.form.inComponent {
+		e.warnAboutAction()
+	}
 	if e.frame.outcome() == nil || page.edit == nil {
 		if e.frame.outcome() != nil {
 			filled = page.fillFields(content)
@@ -57,8 +61,9 @@ func (e editForm) complete(ctx context.Context, content []byte, firstField int) 
 	}
 	again := rendering.Again(page.edit, stored, page.translate)
 	for i := firstField; i < len(page.fields); i++ {
-		if again.Fresh[e.tokens.FieldOf(page.fields[i].name)] {
-			page.fields[i].sent = nil
+		f := &page.fields[i]
+		if f.isOvertaken = again.Overtaken[f.name]; again.Fresh[e.tokens.FieldOf(f.name)] {
+			f.sent = nil
 		}
 	}
 	return e.showConflicts(settleValues(page.fillFields(content)), again.Conflicts), again.Hidden, nil
@@ -79,7 +84,7 @@ func (e editForm) describe(content []byte, firstField int) (*editform.Rendering,
 	page := e.frame.page
 	shown := editform.Content{
 		Actions: []string{e.action}, Values: map[string]any{}, Lists: map[string]editform.List{}, Language: page.Language,
-		Resized: map[string]bool{}, Removable: map[string]bool{},
+		Resized: map[string]bool{}, Removable: map[string]bool{}, Place: e.place(),
 	}
 	pristine := &rendering{fields: page.fields}
 	if e.frame.outcome() != nil {
@@ -108,6 +113,19 @@ func (e editForm) describe(content []byte, firstField int) (*editform.Rendering,
 		shown.Lists[l.name] = editform.List{Items: l.items.slice, Keys: l.items.keysBy(paths), Rows: l.rows}
 	}
 	return e.tokens.Render(shown), filled
+}
+
+// place returns where the form is. Updates render a component without its page, and the page must not differ from them.
+func (e editForm) place() editform.Place {
+	page := e.frame.page
+	at := editform.Place{Post: editform.Post{Address: page.posted, Edit: page.edit}}
+	if !page.form.inComponent {
+		at.Page = page.Address
+	}
+	if e.def != nil {
+		at.Actor = e.frame.scope.actor.ID
+	}
+	return at
 }
 
 // describeStored renders the content of the form a second time, without the rows and the entries of the request.
@@ -141,6 +159,16 @@ func (e editForm) check(rendering *editform.Rendering, fields []field) error {
 		e.frame.page.logger().Warn(mistake, "form", e.what, "field", name)
 	}
 	return nil
+}
+
+// loggedActions has the forms about which warnAboutAction has logged a warning.
+var loggedActions sync.Map
+
+func (e editForm) warnAboutAction() {
+	if _, logged := loggedActions.LoadOrStore(e.what, true); !logged {
+		e.frame.page.logger().Warn("an edit form in a component has a relative action, so a visitor can use its fields to change other records: "+
+			"the action must name the record, and begin with a slash", "form", e.what)
+	}
 }
 
 // withTokens adds the tokens to the start of a form, which ends with its hidden fields.

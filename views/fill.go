@@ -21,6 +21,7 @@ type field struct {
 	form           *openForm // nil in an update of a component without the form around it
 	inObject       bool
 	isUpdatedAlone bool // such updates render it, and the page must not differ from them
+	isOvertaken    bool // its entry in an edit form is about an earlier stored value than its own
 }
 
 // declared returns the field of the form's input, or nil if that is not known.
@@ -265,6 +266,8 @@ func (w *fieldWriter) isChecked(t tag, f field, kind string) (checked, ok bool) 
 	case isSent && f.sent.has(f.name, own):
 		return true, true
 	case kind == "radio" && isSent, kind == "checkbox" && f.sent.wasRead(f.name, boxMark(f.name, own)):
+		return false, true
+	case kind == "checkbox" && f.sent != nil && f.isOvertaken && !w.disabled.includes(w.text, t): // a group is one field
 		return false, true
 	case kind == "checkbox" && v.Kind() == reflect.Bool:
 		return v.Bool(), true

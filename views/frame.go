@@ -3,6 +3,7 @@ package views
 import (
 	"context"
 	"fmt"
+	"net/url"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -65,6 +66,7 @@ type rendering struct {
 	errorPlaces []string          // names in the calls of FieldError so far
 	form        *openForm         // the Form whose content is being rendered, or nil
 	sent        *sentForm         // what the form of the Outcome has sent; nil until it is needed
+	posted      *url.URL          // the address of the request of the Outcome, or nil
 	edit        *editform.Request // the request of the Outcome if its form is an edit form, otherwise nil
 }
 

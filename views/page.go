@@ -86,5 +86,6 @@ func (p *Page) logger() *slog.Logger { return cmp.Or(p.Logger, slog.Default()) }
 
 // WithPage returns a context for one render of a page.
 func WithPage(ctx context.Context, p Page) context.Context {
-	return frame{page: &rendering{Page: p, edit: editform.RequestOf(ctx)}, forms: &formCounter{}}.in(rule.AsVisitor(ctx))
+	post := editform.PostOf(ctx)
+	return frame{page: &rendering{Page: p, posted: post.Address, edit: post.Edit}, forms: &formCounter{}}.in(rule.AsVisitor(ctx))
 }

@@ -183,8 +183,9 @@ func TestE4_TokenWorksOnlyForItsFormAndAddress(t *testing.T) {
 		{"/patrons/1", "/patrons/1/publish", 303},
 		{"/app/patrons/1", "/patrons/1", 303}, // a proxy strips /app
 		{"https://app.example/patrons/ä b?q=ä b#top", "/patrons/%C3%A4%20b?q=%C3%A4%20b", 303},
-		{"../save/1", "/patrons/save/1", 303},
-		{"", "/patrons/1?tab=2", 303},
+		{"../save/1", "/save/1", 303},
+		{"/patrons/1", "/patrons/2/..%2F1", 422},
+		{"", "/page", 303},
 	} {
 		s.action = tc.action
 		tab := s.open().set("name", fmt.Sprint("Name ", i))

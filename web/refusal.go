@@ -167,7 +167,8 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	page.Outcome, page.Address = outcome, p.pageOfForm()
 	body := templ.GetBuffer()
 	defer templ.ReleaseBuffer(body)
-	r := p.r.WithContext(context.WithValue(editform.WithRequest(p.r.Context(), p.edit), formPageKey{}, page.Address))
+	ctx := editform.WithPost(p.r.Context(), editform.Post{Address: p.address(), Edit: p.edit})
+	r := p.r.WithContext(context.WithValue(ctx, formPageKey{}, page.Address))
 	if _, err := p.live.render(r, p.answer.Again, page, body); err != nil {
 		return nil, err
 	}

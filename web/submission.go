@@ -108,6 +108,9 @@ func (s *submission[In]) admit() {
 	}
 
 	if s.denial == nil {
+		s.denial = s.checkActor(s.op.request())
+	}
+	if s.denial == nil {
 		s.denial = s.askPolicy()
 	}
 }

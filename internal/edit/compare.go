@@ -7,7 +7,7 @@ func (e Edit) Compare(f *Field, before, after reflect.Value, p Precision) {
 	from, to := f.Get(before), f.Get(after)
 	e.Values[f.Name] = clone(to, 0)
 	if !p.isEqual(f, from, to) {
-		e.Changes[f.Name] = Change{Base: new(p.BaseOf(f, from)), List: p.compareRows(f, from, to), Nil: f.nilAround(after)}
+		e.Changes[f.Name] = Change{Base: new(p.BaseOf(f, from)), List: p.compareRows(f, from, to), Nil: nilAround(f, after)}
 	}
 }
 
@@ -28,7 +28,7 @@ func (p Precision) compareRows(f *Field, from, to reflect.Value) *List {
 			continue
 		}
 		row := Row{Item: &Item{items.sums[position], position}, Changed: map[string]*List{}}
-		for _, cell := range FieldsOf(f.Row).All {
+		for cell := range FieldsOf(f.Row).In(from.Index(position), to.Index(i)) {
 			was, is := cell.Get(from.Index(position)), cell.Get(to.Index(i))
 			if (!cell.IsClosed || !p.IsOpen) && !p.isEqual(cell, was, is) {
 				row.Changed[cell.Name] = p.compareRows(cell, was, is)

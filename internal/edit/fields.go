@@ -2,6 +2,7 @@ package edit
 
 import (
 	"iter"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -11,25 +12,18 @@ import (
 )
 
 // Field is a part of a record or of a row that changes as a whole. The fields of a nested struct are separate, and a slice is one field.
-type Field struct {
-	Name     string // with dots for nested structs
-	Type     reflect.Type
-	Row      reflect.Type // the struct of one row if the field is a list of rows, otherwise nil
-	IsClosed bool         // only the server may set it
-	IsID     bool         // it identifies the record or the row
+type Field = member.Field
 
-	index []int
-}
-
-// Fields are the fields of one type of record or row. They must not be changed.
+// Fields finds the fields of one type of record or row. Its methods start from names or from values, so their cost follows the form and
+// the record, and not the number of structs that the type can reach.
 type Fields struct {
-	All []*Field // in the order of the struct
-
-	omitted  []*Field // those with the tag json:"-", by their names in Go
-	byName   map[string]*Field
-	settable map[string]*Field // also has the omitted fields and the nested structs
-	longest  int               // the length of the longest name
+	typ     reflect.Type
+	id      *Field
+	omitted []*Field // those with the tag json:"-", by their names in Go
+	isSmall bool     // it has at most maxSmall fields, with those of all nested structs
 }
+
+const maxSmall = 1000
 
 var knownFields sync.Map // *Fields by reflect.Type
 
@@ -38,163 +32,143 @@ func FieldsOf(typ reflect.Type) *Fields {
 	if known, ok := knownFields.Load(typ); ok {
 		return known.(*Fields)
 	}
-	all := &Fields{byName: map[string]*Field{}, settable: map[string]*Field{}}
+	direct := member.Fields(typ)
+	all := &Fields{typ: typ, isSmall: countDown(direct, maxSmall) >= 0}
+	if i := slices.IndexFunc(direct, func(f *Field) bool { return f.IsID }); i >= 0 {
+		all.id = direct[i]
+	}
 	if typ.Kind() == reflect.Struct {
-		all.add(typ, Field{}, 0)
-		all.addOmitted(typ)
+		all.addOmitted()
 	}
 	knownFields.Store(typ, all)
 	return all
 }
 
-// add adds the fields of the struct typ, which is the field outer.
-func (all *Fields) add(typ reflect.Type, outer Field, depth int) {
-	if depth > member.MaxDepth {
-		return
+// countDown subtracts the number of some fields and of all inside of them from left. It stops as soon as the result is negative.
+func countDown(fields []*Field, left int) int {
+	for _, f := range fields {
+		if left < 0 {
+			break
+		}
+		left = countDown(f.Inner(), left-1)
 	}
-	for _, m := range member.Of(typ) {
-		f := &Field{Name: m.Key, Type: m.Type, IsClosed: outer.IsClosed || m.Closed, index: slices.Concat(outer.index, m.Index)}
-		if depth > 0 {
-			f.Name = outer.Name + "." + m.Key
-		}
-		if all.byName[f.Name] != nil {
-			continue
-		}
-		all.settable[f.Name] = f
-		if inner, isNested := member.StructOf(m.Type); isNested {
-			all.add(inner, *f, depth+1)
-			continue
-		}
-		if member.IsMany(m.Type) {
-			if row, isRow := member.StructOf(m.Type.Elem()); isRow {
-				f.Row = row
-			}
-		}
-		f.IsID = depth == 0 && (strings.EqualFold(m.Key, "id") || strings.EqualFold(m.Name, "id"))
-		all.All, all.byName[f.Name], all.longest = append(all.All, f), f, max(all.longest, len(f.Name))
-	}
+	return left
 }
 
-func (all *Fields) addOmitted(typ reflect.Type) {
-	for f := range typ.Fields() {
-		if f.IsExported() && f.Tag.Get("json") == "-" && all.settable[f.Name] == nil {
-			all.settable[f.Name] = &Field{Name: f.Name, Type: f.Type, IsClosed: true, index: f.Index}
-			all.omitted = append(all.omitted, all.settable[f.Name])
+func (all *Fields) addOmitted() {
+	for f := range all.typ.Fields() {
+		if f.IsExported() && f.Tag.Get("json") == "-" && all.settable(f.Name) == nil {
+			all.omitted = append(all.omitted, &Field{Name: f.Name, Type: f.Type, IsClosed: true, Index: f.Index})
 		}
 	}
 }
 
-// WithOmitted returns All, and then the fields that JSON leaves out.
-func (all *Fields) WithOmitted() iter.Seq[*Field] {
-	return slices.Values(slices.Concat(all.All, all.omitted))
+// ID returns the field that identifies the record or the row, or nil.
+func (all *Fields) ID() *Field { return all.id }
+
+// Cut returns the field to which a name in a form belongs, or nil. For a list of rows it also returns what follows its name and a dot.
+func (all *Fields) Cut(name string) (f *Field, rest string) {
+	if f, rest = member.Cut(all.typ, name); f == nil || f.Nested != nil {
+		return nil, ""
+	}
+	return f, rest
 }
 
 // Named returns the field with a name, or nil.
-func (all *Fields) Named(name string) *Field { return all.byName[name] }
-
-// Has reports whether a name is that of a field, of one that JSON leaves out, or of a nested struct.
-func (all *Fields) Has(name string) bool { return all.settable[name] != nil }
-
-// ID returns the field that identifies the record or the row, or nil.
-func (all *Fields) ID() *Field {
-	if i := slices.IndexFunc(all.All, func(f *Field) bool { return f.IsID }); i >= 0 {
-		return all.All[i]
+func (all *Fields) Named(name string) *Field {
+	if f, _ := all.Cut(name); f != nil && f.Name == name {
+		return f
 	}
 	return nil
 }
 
-// Cut returns the field to which a name in a form belongs, or nil. For a list of rows it also returns what follows its name and a dot.
-func (all *Fields) Cut(name string) (f *Field, rest string) {
-	if f := all.byName[name]; f != nil {
-		return f, ""
+// WithNested returns the field or the nested struct with a name, or nil.
+func (all *Fields) WithNested(name string) *Field {
+	if f, _ := member.Cut(all.typ, name); f != nil && f.Name == name {
+		return f
 	}
-	for i := range min(len(name), all.longest+1) {
-		if name[i] != '.' {
-			continue
-		}
-		if f := all.byName[name[:i]]; f != nil && f.Row != nil {
-			return f, name[i+1:]
-		}
-	}
-	return nil, ""
+	return nil
 }
 
-// Get returns the value of the field in a record or a row. It is zero if a pointer on the way is nil.
-func (f *Field) Get(record reflect.Value) reflect.Value {
-	v := record
-	for _, i := range f.index {
-		for v.Kind() == reflect.Pointer {
-			if v.IsNil() {
-				return reflect.Zero(f.Type)
+// settable is WithNested, and also finds the fields that JSON leaves out.
+func (all *Fields) settable(name string) *Field {
+	if i := slices.IndexFunc(all.omitted, func(f *Field) bool { return f.Name == name }); i >= 0 {
+		return all.omitted[i]
+	}
+	return all.WithNested(name)
+}
+
+// Has reports whether a name is that of a field, of one that JSON leaves out, or of a nested struct.
+func (all *Fields) Has(name string) bool { return all.settable(name) != nil }
+
+// Among returns the fields that have one of the names, each once and in the order of the struct.
+func (all *Fields) Among(names ...iter.Seq[string]) []*Field { return sorted(all.Named, names...) }
+
+// setBy returns all that has a value in an edit, in the order of the struct. A nested struct precedes its fields.
+func (all *Fields) setBy(e Edit) []*Field { return sorted(all.settable, maps.Keys(e.Values)) }
+
+func sorted(find func(name string) *Field, lists ...iter.Seq[string]) (fields []*Field) {
+	for _, names := range lists {
+		for name := range names {
+			if f := find(name); f != nil {
+				fields = append(fields, f)
 			}
-			v = v.Elem()
 		}
-		v = v.Field(i)
 	}
-	return v
+	slices.SortFunc(fields, func(a, b *Field) int { return slices.Compare(a.Index, b.Index) })
+	return slices.CompactFunc(fields, func(a, b *Field) bool { return a.Name == b.Name })
 }
 
-// nilAround returns the name of the outermost nested struct around the field that is a nil pointer in a record, or "".
-func (f *Field) nilAround(record reflect.Value) string {
+// In returns the fields of some records or rows, in the order of the struct. A nested struct whose pointer is nil in all of them counts as
+// one field.
+func (all *Fields) In(records ...reflect.Value) iter.Seq[*Field] {
+	return func(yield func(*Field) bool) { all.walk(member.Fields(all.typ), records, false, yield) }
+}
+
+// ToStore returns the fields that an edit stores for a field or a nested struct of some records, or for nil those of the whole records.
+//
+// It differs from In for a small type, where it also returns the fields behind nil pointers. Release 0.4 reads only those, and workflows
+// and keys compare an edit with the bytes that it has stored.
+func (all *Fields) ToStore(part *Field, records ...reflect.Value) iter.Seq[*Field] {
+	fields := []*Field{part}
+	if part == nil {
+		fields = member.Fields(all.typ)
+	}
+	return func(yield func(*Field) bool) { all.walk(fields, records, all.isSmall, yield) }
+}
+
+// walk yields some fields, and in place of a nested struct those inside of it. It reports whether yield wants more.
+func (all *Fields) walk(fields []*Field, records []reflect.Value, entersNil bool, yield func(*Field) bool) bool {
+	for _, f := range fields {
+		isPresent := func(record reflect.Value) bool { return f.Type.Kind() != reflect.Pointer || !f.Get(record).IsNil() }
+		switch {
+		case f.Nested != nil && (entersNil || slices.ContainsFunc(records, isPresent)):
+			if !all.walk(f.Inner(), records, entersNil, yield) {
+				return false
+			}
+		case all.isShadowed(f):
+		case !yield(f):
+			return false
+		}
+	}
+	return true
+}
+
+// isShadowed reports whether a JSON key with a dot gives an earlier field the same name.
+func (all *Fields) isShadowed(f *Field) bool {
+	return strings.Contains(f.Name, ".") && !slices.Equal(all.WithNested(f.Name).Index, f.Index)
+}
+
+// nilAround returns the name of the outermost nested struct around a field that is a nil pointer in a record, or "".
+func nilAround(f *Field, record reflect.Value) string {
 	fields := FieldsOf(member.Indirect(record.Type()))
 	for i, c := range f.Name {
-		if outer := fields.settable[f.Name[:i]]; c == '.' && outer != nil && outer.Type.Kind() == reflect.Pointer && outer.Get(record).IsNil() {
+		if c != '.' {
+			continue
+		}
+		if outer := fields.WithNested(f.Name[:i]); outer != nil && outer.Type.Kind() == reflect.Pointer && outer.Get(record).IsNil() {
 			return outer.Name
 		}
 	}
 	return ""
-}
-
-// Set sets the field in a record or a row. It replaces each struct that a pointer on the way leads to with a copy, so that it does not change
-// another record which shares that struct. A zero value leaves a nil pointer on the way nil.
-func (f *Field) Set(record, value reflect.Value) {
-	if value.IsZero() && f.Get(record).IsZero() {
-		return
-	}
-	v := record
-	for _, i := range f.index {
-		for v.Kind() == reflect.Pointer {
-			own := reflect.New(v.Type().Elem())
-			if !v.IsNil() {
-				own.Elem().Set(v.Elem())
-			}
-			v.Set(own)
-			v = own.Elem()
-		}
-		v = v.Field(i)
-	}
-	v.Set(value)
-}
-
-// maxValueDepth ends the walk through a value that contains a cycle.
-const maxValueDepth = 64
-
-// clone returns a copy of v that shares no pointer, slice or map with it, except in unexported fields.
-func clone(v reflect.Value, depth int) reflect.Value {
-	copied := reflect.New(v.Type()).Elem()
-	copied.Set(v)
-	if depth > maxValueDepth || v.IsZero() {
-		return copied
-	}
-	switch v.Kind() {
-	case reflect.Pointer:
-		copied.Set(clone(v.Elem(), depth+1).Addr())
-	case reflect.Slice:
-		copied.Set(reflect.MakeSlice(v.Type(), v.Len(), v.Len()))
-		for i := range v.Len() {
-			copied.Index(i).Set(clone(v.Index(i), depth+1))
-		}
-	case reflect.Map:
-		copied.Set(reflect.MakeMap(v.Type()))
-		for key, value := range v.Seq2() {
-			copied.SetMapIndex(key, clone(value, depth+1))
-		}
-	case reflect.Struct:
-		for _, field := range copied.Fields() {
-			if field.CanSet() {
-				field.Set(clone(field, depth+1))
-			}
-		}
-	}
-	return copied
 }

@@ -1,9 +1,8 @@
 package edit
 
 import (
+	"maps"
 	"reflect"
-	"slices"
-	"strings"
 )
 
 // List says what has become of the rows of a list.
@@ -36,7 +35,7 @@ type Conflict struct {
 
 // Merge applies the changes to a copy of a record, without changing what the record points to. If there are conflicts, the copy is incomplete.
 func (e Edit) Merge(record reflect.Value) (conflicts []Conflict) {
-	for f := range FieldsOf(record.Type()).WithOmitted() {
+	for _, f := range FieldsOf(record.Type()).setBy(e) {
 		change, isChanged := e.Changes[f.Name]
 		if !isChanged {
 			continue
@@ -55,8 +54,12 @@ func (e Edit) Merge(record reflect.Value) (conflicts []Conflict) {
 			conflicts = append(conflicts, Conflict{f.Name, &found})
 		}
 	}
+	emptied := map[string]bool{}
 	for _, change := range e.Changes {
-		dropIfEmpty(record, change.Nil)
+		emptied[change.Nil] = true
+	}
+	for name := range emptied {
+		dropIfEmpty(record, name)
 	}
 	return conflicts
 }
@@ -64,12 +67,16 @@ func (e Edit) Merge(record reflect.Value) (conflicts []Conflict) {
 // dropIfEmpty makes the nested struct with a name zero if all its fields are. It ignores a name that the record does not have.
 func dropIfEmpty(record reflect.Value, name string) {
 	fields := FieldsOf(record.Type())
-	hasValue := func(f *Field) bool {
-		return strings.HasPrefix(f.Name, name+".") && Precision{}.Sum(f, f.Get(record)) != 0
+	nested := fields.WithNested(name)
+	if nested == nil || nested.Nested == nil {
+		return
 	}
-	if nested := fields.settable[name]; nested != nil && fields.Named(name) == nil && !slices.ContainsFunc(fields.All, hasValue) {
-		nested.Set(record, reflect.Zero(nested.Type))
+	for f := range fields.ToStore(nested, record) {
+		if (Precision{}).Sum(f, f.Get(record)) != 0 {
+			return
+		}
 	}
+	nested.Set(record, reflect.Zero(nested.Type))
 }
 
 // merge returns the new value of a field. The receiver may be nil.
@@ -87,10 +94,8 @@ func (l *List) merge(f *Field, stored, value reflect.Value, p Precision) reflect
 		}
 		merged = reflect.Append(merged, stored.Index(positions[i]))
 		item := merged.Index(i)
-		for _, cell := range FieldsOf(f.Row).All {
-			if inner, isChanged := row.Changed[cell.Name]; isChanged {
-				cell.Set(item, inner.merge(cell, cell.Get(item), cell.Get(value.Index(i)), p))
-			}
+		for _, cell := range FieldsOf(f.Row).Among(maps.Keys(row.Changed)) {
+			cell.Set(item, row.Changed[cell.Name].merge(cell, cell.Get(item), cell.Get(value.Index(i)), p))
 		}
 	}
 	for position, isTaken := range items.isTaken {

@@ -86,7 +86,7 @@ func (p Precision) fieldSum(f *Field, v reflect.Value, depth int) Sum {
 }
 
 func (p Precision) rowSum(list *Field, row reflect.Value, depth int) (sum Sum) {
-	for _, f := range FieldsOf(list.Row).All {
+	for f := range FieldsOf(list.Row).In(row) {
 		if !f.IsClosed || !p.IsOpen {
 			sum += CellSum(f.Name, p.fieldSum(f, f.Get(row), depth))
 		}

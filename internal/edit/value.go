@@ -89,7 +89,7 @@ func readStruct(into reflect.Value, text json.RawMessage) error {
 	return nil
 }
 
-func fieldOf(m member.Member) *Field { return &Field{Type: m.Type, index: m.Index} }
+func fieldOf(m member.Member) *Field { return &Field{Type: m.Type, Index: m.Index} }
 
 func isRows(typ reflect.Type) bool {
 	if !member.IsMany(typ) {
@@ -113,4 +113,37 @@ func addressOf(v reflect.Value) any {
 	p := reflect.New(v.Type())
 	p.Elem().Set(v)
 	return p.Interface()
+}
+
+// maxValueDepth ends the walk through a value that contains a cycle.
+const maxValueDepth = 64
+
+// clone returns a copy of v that shares no pointer, slice or map with it, except in unexported fields.
+func clone(v reflect.Value, depth int) reflect.Value {
+	copied := reflect.New(v.Type()).Elem()
+	copied.Set(v)
+	if depth > maxValueDepth || v.IsZero() {
+		return copied
+	}
+	switch v.Kind() {
+	case reflect.Pointer:
+		copied.Set(clone(v.Elem(), depth+1).Addr())
+	case reflect.Slice:
+		copied.Set(reflect.MakeSlice(v.Type(), v.Len(), v.Len()))
+		for i := range v.Len() {
+			copied.Index(i).Set(clone(v.Index(i), depth+1))
+		}
+	case reflect.Map:
+		copied.Set(reflect.MakeMap(v.Type()))
+		for key, value := range v.Seq2() {
+			copied.SetMapIndex(key, clone(value, depth+1))
+		}
+	case reflect.Struct:
+		for _, field := range copied.Fields() {
+			if field.CanSet() {
+				field.Set(clone(field, depth+1))
+			}
+		}
+	}
+	return copied
 }

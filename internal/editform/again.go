@@ -15,6 +15,7 @@ type Again struct {
 	Hidden    []Hidden
 	Conflicts []Conflict
 	Fresh     map[string]bool // the fields that show the value of the template, and not the entry
+	Overtaken map[string]bool // the fields whose entry is about an earlier stored value, so that further boxes must not show the new one
 }
 
 // Conflict is a field at which the user has to choose between their value and the stored one.
@@ -47,8 +48,8 @@ func (q *Request) isDisputed(name string) bool {
 // Again returns the tokens and the conflicts of a form that answers a request. A field keeps its entry together with its token. The
 // rendering stored is the one without the request, see NeedsStored. The function translate gets texts of the library.
 func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) string) Again {
-	again := Again{Fresh: map[string]bool{}}
-	for _, f := range edit.FieldsOf(r.form.Record).All {
+	again := Again{Fresh: map[string]bool{}, Overtaken: map[string]bool{}}
+	for _, f := range r.controls.fields(r.form.Record) {
 		now, sent := r.fields[f.Name], q.fields[f.Name]
 		if now == nil {
 			continue
@@ -63,7 +64,7 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 		if q.isDisputed(f.Name) {
 			now.allowEchoes(q.values[f.Name])
 		}
-		fresh := token{r.addresses, *now}
+		fresh := token{r.destination, *now}
 		var text string
 		switch {
 		case sent == nil:
@@ -74,6 +75,7 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 			text = r.form.write(f.Name, fresh)
 		default:
 			text = r.echo(sent, now)
+			again.Overtaken[f.Name] = !q.options.IsPartial && !sent.token.hasBaseOf(now)
 			if mine, isConflict := q.tokenToKeep(f.Name, fresh); isConflict {
 				again.Conflicts = append(again.Conflicts, Conflict{f.Name, pristine.textOf(f.Name, translate), r.form.write(f.Name, mine)})
 			}
@@ -117,15 +119,19 @@ func (s *seen) allowEchoes(sent *node[string]) {
 	}
 }
 
-// echo returns the token that a request has sent for a field. It adds what the form offers only now: further buttons, or changes of a list.
+// echo returns the token that a request has sent for a field. It adds what the form offers only now: further buttons, other choices, or
+// changes of a list.
 func (r *Rendering) echo(sent *sentField, now *seen) string {
 	t := sent.token
-	hasNewButtons := t.Addresses != r.addresses && firstMark(t.Addresses) == firstMark(r.addresses)
-	if !hasNewButtons && (!t.IsFixed || now.IsFixed) {
+	if sent.state != sealed {
 		return sent.text
 	}
-	if t.IsFixed = t.IsFixed && now.IsFixed; hasNewButtons {
-		t.Addresses = r.addresses
+	hasNewButtons := t.Actions != r.destination.Actions && firstMark(t.Actions) == firstMark(r.destination.Actions)
+	if t.takeLocks(now); !hasNewButtons && t.locksAlike(&sent.token.seen) {
+		return sent.text
+	}
+	if hasNewButtons {
+		t.destination = r.destination
 	}
 	return r.form.write(sent.Name, t)
 }
@@ -140,7 +146,7 @@ func (r *Rendering) isKnownTo(q *Request, name string) bool {
 func (q *Request) tokenToKeep(name string, fresh token) (token, bool) {
 	sent := q.fields[name]
 	found := q.conflicts[name]
-	if found != nil && sent.token.Base != nil && fresh.Base != nil && *fresh.Base == *sent.token.Base {
+	if found != nil && sent.token.hasBaseOf(&fresh.seen) {
 		fresh.Base = found // the template shows another value than the stored one, so no rendering has its base
 	}
 	return fresh, q.isDisputed(name)
@@ -152,9 +158,9 @@ func (q *Request) withoutKnownCells(row rowToken) (rowToken, bool) {
 	row.Cells = maps.Clone(row.Cells)
 	earlier := q.rowTokens[row.Name]
 	for name, cell := range row.Cells {
-		if known := q.listed[row.Name+"."+name]; !row.IsAdded && known != nil && known.IsFixed == cell.IsFixed {
+		if known := q.listed[row.Name+"."+name]; !row.IsAdded && known != nil && known.locksAlike(cell) {
 			delete(row.Cells, name)
-		} else if was := earlier.Cells[name]; was != nil && was.IsFixed == cell.IsFixed && earlier.Sum == row.Sum {
+		} else if was := earlier.Cells[name]; was != nil && was.locksAlike(cell) && earlier.Sum == row.Sum {
 			row.Cells[name] = was
 		}
 	}
@@ -183,7 +189,7 @@ func textOf(f *edit.Field, n *node[Control], isInRow bool, translate func(string
 	var parts []string
 	for _, index := range n.indexes() {
 		var cells []string
-		for _, cell := range edit.FieldsOf(f.Row).All {
+		for _, cell := range n.rows[index].fields(f.Row) {
 			cells = append(cells, textOf(cell, n.rows[index][cell.Name], true, translate))
 		}
 		parts = append(parts, joinFilled(cells, ", "))

@@ -1,7 +1,6 @@
 package editform
 
 import (
-	"encoding/json"
 	"maps"
 	"reflect"
 	"slices"
@@ -22,6 +21,7 @@ type Content struct {
 	Resized   map[string]bool // the lists that have a button to add or remove a row
 	Removable map[string]bool // the rows that have a button to remove them
 	Language  string
+	Place
 }
 
 // List is a call of views.Rows.
@@ -35,13 +35,15 @@ type List struct {
 type Rendering struct {
 	// Mistake names a list whose rows do not come from views.Rows with the record's items, or is "". Such a list has no token.
 	Mistake string
+	// IsResolved is false if the form has a relative action and no page, so that its tokens are valid for other records too.
+	IsResolved bool
 
-	form      Form
-	content   Content
-	controls  group[Control]
-	addresses form.Marks
-	fields    map[string]*seen
-	rows      []rowToken // all that are rendered
+	form        Form
+	content     Content
+	controls    group[Control]
+	destination destination
+	fields      map[string]*seen
+	rows        []rowToken // all that are rendered
 }
 
 // Render describes the fields of a form.
@@ -58,12 +60,7 @@ func (f Form) Render(content Content) *Rendering {
 			n.values = append(n.values, c)
 		}
 	}
-	id := r.hiddenID()
-	for _, action := range content.Actions {
-		if mark := markOfAction(action, id); !slices.Contains(slices.Collect(r.addresses.All()), mark) {
-			r.addresses += form.Marks(mark)
-		}
-	}
+	r.destination, r.IsResolved = f.destinationOf(content.Actions, r.hiddenID(), content.Place)
 	r.fields = r.describeGroup("", f.Record, r.controls, reflect.Value{})
 	return r
 }
@@ -81,11 +78,10 @@ func (r *Rendering) hiddenID() string {
 // describeGroup describes the fields of the record, or those of a row. The item is valid for a row.
 func (r *Rendering) describeGroup(prefix string, typ reflect.Type, controls group[Control], item reflect.Value) map[string]*seen {
 	all := map[string]*seen{}
-	for _, f := range edit.FieldsOf(typ).All {
+	for _, f := range controls.fields(typ) {
 		name, n := prefix+f.Name, controls[f.Name]
 		var s *seen
 		switch {
-		case n == nil:
 		case f.Row != nil:
 			s = r.describeList(name, f, n)
 		case len(n.values) > 0:
@@ -110,7 +106,7 @@ func (r *Rendering) describeGroup(prefix string, typ reflect.Type, controls grou
 func (r *Rendering) describeField(name string, f *edit.Field, n *node[Control], item reflect.Value) *seen {
 	s := &seen{IsFixed: isFixed(f, n.values), IsSecret: slices.ContainsFunc(n.values, Control.isSecret)}
 	s.CanVanish = slices.ContainsFunc(n.values, func(c Control) bool {
-		return !c.IsDisabled && (c.isChoice() || member.IsMany(f.Type) && !c.isSecret() && !c.isButton() && c.Kind != "radio")
+		return !c.IsDisabled && (c.isChoice() || f.IsMany && !c.isSecret() && !c.isButton() && c.Kind != "radio")
 	})
 	if !slices.ContainsFunc(n.values, func(c Control) bool { return !c.isSecret() && !c.isButton() }) {
 		return s
@@ -120,6 +116,9 @@ func (r *Rendering) describeField(name string, f *edit.Field, n *node[Control], 
 		s.Base = new(precision.BaseOf(f, value))
 	}
 	s.Unoffered = unoffered(f, value, n.values)
+	if !s.IsFixed {
+		s.Locked = lockedChoices(n.values)
+	}
 	return s
 }
 
@@ -152,7 +151,7 @@ func (r *Rendering) shownValue(name string, f *edit.Field, controls []Control) (
 	}
 	var texts []string
 	_, isSlice := form.At(r.content.Values[name], 0)
-	if given.IsValid() && isSlice == member.IsMany(f.Type) && (given.Kind() != reflect.Bool || controls[0].Kind != "radio") {
+	if given.IsValid() && isSlice == f.IsMany && (given.Kind() != reflect.Bool || controls[0].Kind != "radio") {
 		texts = form.Element{Type: "hidden"}.Format(given.Interface())
 	} else {
 		enabled := slices.Clone(controls)
@@ -161,7 +160,7 @@ func (r *Rendering) shownValue(name string, f *edit.Field, controls []Control) (
 		}
 		texts = asWritten.sent(enabled)
 	}
-	value := form.Of(r.form.Record).Parse(name, texts, r.content.Language)
+	value := form.Of(r.form.Record).Parse(name, texts, form.Options{Language: r.content.Language})
 	if !value.IsValid() || !value.CanConvert(f.Type) {
 		return reflect.Zero(f.Type), edit.Precision{}
 	}
@@ -193,36 +192,6 @@ func precisionOf(value reflect.Value, text string) edit.Precision {
 	return edit.Precision{}
 }
 
-// unoffered returns the JSON of the elements of a slice that the user cannot switch off, or nil.
-func unoffered(f *edit.Field, slice reflect.Value, controls []Control) json.RawMessage {
-	if !member.IsMany(f.Type) || slice.Len() == 0 || slices.ContainsFunc(controls, func(c Control) bool { return !c.isChoice() }) {
-		return nil
-	}
-	offered := map[string]bool{}
-	for _, c := range controls {
-		options := c.Options
-		if c.isBox() {
-			options = []Option{{Value: c.Value}}
-		}
-		for _, o := range options {
-			if !c.IsDisabled && !o.IsDisabled {
-				offered[o.Value], offered[form.Respell(o.Value, slice.Interface())] = true, true
-			}
-		}
-	}
-	rest := reflect.Zero(f.Type)
-	for _, element := range slice.Seq2() {
-		if !offered[strings.Join(form.Element{Type: "select"}.Format(element.Interface()), "")] {
-			rest = reflect.Append(rest, element)
-		}
-	}
-	if rest.Len() == 0 {
-		return nil
-	}
-	document, _ := json.Marshal(rest.Interface()) // what JSON cannot hold is not kept
-	return document
-}
-
 func (r *Rendering) describeList(name string, f *edit.Field, n *node[Control]) *seen {
 	list, isKnown := r.content.Lists[name]
 	if !isKnown || member.Indirect(list.Items.Type().Elem()) != f.Row {
@@ -244,7 +213,7 @@ func (r *Rendering) describeList(name string, f *edit.Field, n *node[Control]) *
 		for cell := range maps.Values(row.Cells) {
 			s.IsFixed = s.IsFixed && cell.IsFixed
 		}
-		r.rows = append(r.rows, rowToken{Addresses: r.addresses, Name: prefix, IsAdded: shown.Position < 0, seenRow: *row})
+		r.rows = append(r.rows, rowToken{destination: r.destination, Name: prefix, IsAdded: shown.Position < 0, seenRow: *row})
 	}
 	return s
 }
@@ -259,17 +228,16 @@ func (r *Rendering) SelectsWithoutValue() map[string]bool {
 
 // findSelectsWithoutValue adds those of the record or of a row. It skips added rows, because all their values are stored.
 func (r *Rendering) findSelectsWithoutValue(names map[string]bool, prefix string, typ reflect.Type, controls group[Control]) {
-	for _, f := range edit.FieldsOf(typ).All {
+	for _, f := range controls.fields(typ) {
 		name, n := prefix+f.Name, controls[f.Name]
 		switch {
-		case n == nil:
 		case f.Row != nil:
 			for _, row := range r.content.Lists[name].Rows {
 				if row.Position >= 0 {
 					r.findSelectsWithoutValue(names, rowName(name, row.Index)+".", f.Row, n.rows[row.Index])
 				}
 			}
-		case len(n.values) == 1 && !n.values[0].IsDisabled && !member.IsMany(f.Type):
+		case len(n.values) == 1 && !n.values[0].IsDisabled && !f.IsMany:
 			if shown := n.values[0].selected(asBrowser); len(shown) == 1 && !shown[0].IsSelected && shown[0].Value != "" {
 				names[name] = true
 			}
@@ -282,9 +250,9 @@ type Hidden struct{ Name, Value string }
 
 // Tokens returns the hidden inputs of a form that does not answer a request.
 func (r *Rendering) Tokens() (inputs []Hidden) {
-	for _, f := range edit.FieldsOf(r.form.Record).All {
+	for _, f := range r.controls.fields(r.form.Record) {
 		if s := r.fields[f.Name]; s != nil {
-			inputs = append(inputs, Hidden{FieldBase + f.Name, r.form.write(f.Name, token{r.addresses, *s})})
+			inputs = append(inputs, Hidden{FieldBase + f.Name, r.form.write(f.Name, token{r.destination, *s})})
 		}
 	}
 	return inputs

@@ -48,8 +48,14 @@ type seen struct {
 	IsSecret  bool            `json:"p,omitempty"` // a password or a file, which is untouched whenever it is empty
 	CanVanish bool            `json:"v,omitempty"` // a browser sends nothing if the user empties it
 	Unoffered json.RawMessage `json:"k,omitempty"` // the elements of a slice for which the user has no box or option
+	Locked    []string        `json:"l,omitempty"` // the sorted values of the choices that are disabled
 	Rows      []seenRow       `json:"r,omitempty"` // of a list, one for each item
 	IsSaved   bool            `json:"s,omitempty"` // the rows are those of a submit, and have its keys
+}
+
+// hasBaseOf reports whether two renderings of a field are about the same stored value.
+func (s *seen) hasBaseOf(other *seen) bool {
+	return s.Base != nil && other.Base != nil && *s.Base == *other.Base
 }
 
 // seenRow is an item of a list, or a row that the user has added.
@@ -70,15 +76,15 @@ const noRow = -1
 //	UNTOUCHED  readable without a key, so that a form whose key is lost still shows which fields the user has changed
 //	SEALED     the rest. It is encrypted, because the digest of a list includes fields that the page does not show.
 type token struct {
-	Addresses form.Marks `json:"a"` // to which the form can be sent; its action is the first
+	destination
 	seen
 }
 
 // rowToken is the content of a FieldRow.
 type rowToken struct {
-	Addresses form.Marks `json:"a"`
-	Name      string     `json:"n"`
-	IsAdded   bool       `json:"d,omitempty"`
+	destination
+	Name    string `json:"n"`
+	IsAdded bool   `json:"d,omitempty"`
 	seenRow
 }
 
@@ -89,7 +95,7 @@ func (f Form) write(name string, t token) string {
 	var stored []byte
 	if t.Base != nil {
 		base, _ := json.Marshal(t.Base) // it has only numbers and strings
-		stored = mac(f.Keys[0], "stored", f.Name, name, firstMark(t.Addresses), string(base))[:9]
+		stored = mac(f.Keys[0], "stored", f.Name, name, firstMark(t.Actions), string(base))[:9]
 	}
 	untouched := string(t.Untouched)
 	t.Untouched = ""

@@ -55,6 +55,11 @@ func (g group[V]) at(record reflect.Type, name string) *node[V] {
 	return nil
 }
 
+// fields returns those of a record or a row that have a node, in the order of its struct.
+func (g group[V]) fields(record reflect.Type) []*edit.Field {
+	return edit.FieldsOf(record).Among(maps.Keys(g))
+}
+
 // indexes returns those of the rows in ascending order. The receiver may be nil.
 func (n *node[V]) indexes() []int {
 	if n == nil {
@@ -91,7 +96,7 @@ func (n *node[V]) appendSent(text []byte, sent func([]V) []string) []byte {
 		return text
 	}
 	for _, value := range sent(n.values) {
-		text = strconv.AppendQuote(text, comparableText(value))
+		text = append(text, strconv.Quote(comparableText(value))...) // AppendQuote would copy all the text for each value
 	}
 	for _, index := range n.indexes() {
 		text = fmt.Appendf(text, "%d{", index)

@@ -51,7 +51,7 @@ func (s *Schema) newDecoder(o Options, into any) *decoder {
 // entry is a name that a form has sent, with its place in the input.
 type entry struct {
 	name  string
-	place *place
+	place place
 	steps []step
 }
 
@@ -64,7 +64,7 @@ func (s *Schema) Decode(values map[string][]string, o Options, into any) (Result
 	if o.Limit > 0 && size > o.Limit {
 		return Result{}, &actors.TooLarge{What: "form", Bytes: size, Limit: o.Limit}
 	}
-	if !s.single {
+	if s.single == nil {
 		allocate(d.input)
 	}
 	files := d.findFiles()
@@ -76,7 +76,7 @@ func (s *Schema) Decode(values map[string][]string, o Options, into any) (Result
 	clearClosed(d.input, visits{})
 	d.removeFiles()
 	d.setFiles(files)
-	if s.single && len(d.Problems) == 0 && len(files) == 0 && !hasValue(entries, values) {
+	if s.single != nil && len(d.Problems) == 0 && len(files) == 0 && !hasValue(entries, values) {
 		d.report("value", "", missing)
 	}
 	d.sortProblems()
@@ -87,10 +87,10 @@ func (s *Schema) Decode(values map[string][]string, o Options, into any) (Result
 func (d *decoder) findEntries(values map[string][]string) (entries []entry, size int) {
 	entries = make([]entry, 0, len(values))
 	for _, name := range slices.Sorted(maps.Keys(values)) { // sorted, so that the same form always gets the same result
-		p, steps := d.schema.find(name)
+		p, steps, isKnown := d.schema.find(name)
 		switch {
 		case len(values[name]) == 0:
-		case p == nil || p.nested || p.row != nil && !isBlank(values[name]...):
+		case !isKnown || p.Nested != nil || p.Row != nil && !isBlank(values[name]...):
 			if !d.isIgnored(name) && !isFromBrowser(name, values) {
 				d.reportUnknown(name, unknownField)
 			}
@@ -111,27 +111,27 @@ func hasValue(entries []entry, values map[string][]string) bool {
 		return len(entries) > 1
 	}
 	p := entries[0].place
-	optional := p.IsFile || !p.Many && p.typ.Kind() == reflect.Pointer
+	optional := p.isFile() || p.Type.Kind() == reflect.Pointer
 	return !optional || !isBlank(values[entries[0].name]...)
 }
 
 // setEntry decodes the values of one name. The rows in the name are created even if the values are empty or wrong.
 func (d *decoder) setEntry(e entry, values []string) error {
 	row, p := d.rowOf(e), e.place
-	if p.row != nil || p.IsFile {
+	if p.Row != nil || p.isFile() {
 		if !isBlank(values...) {
-			d.report(e.name, p.Label, textForFile)
+			d.report(e.name, p.label(), textForFile)
 		}
 		return nil
 	}
-	if member.Indirect(p.typ) == timeType {
+	if member.Indirect(p.element()) == timeType {
 		values = d.addOffsets(e.name, values)
 	}
 	v, f, err := d.parseField(p, values)
 	if f != nil {
-		d.report(e.name, p.Label, f)
+		d.report(e.name, p.label(), f)
 	} else if v.IsValid() {
-		fieldAt(row, p.index).Set(v)
+		fieldAt(row, p.Index).Set(v)
 	}
 	return err
 }
@@ -140,7 +140,7 @@ func (d *decoder) setEntry(e entry, values []string) error {
 func (d *decoder) rowOf(e entry) reflect.Value {
 	v := d.input
 	for _, s := range e.steps {
-		list, indexes := fieldAt(v, s.list.index), d.rows[s.name]
+		list, indexes := fieldAt(v, s.list.Index), d.rows[s.name]
 		if list.Len() != len(indexes) {
 			list.Set(reflect.MakeSlice(list.Type(), len(indexes), len(indexes)))
 		}
@@ -177,12 +177,12 @@ func (d *decoder) sortProblems() {
 	paths := make(map[string][]int, len(d.Problems))
 	for _, problem := range d.Problems {
 		var path []int
-		p, steps := d.schema.find(problem.Field)
+		p, steps, isKnown := d.schema.find(problem.Field)
 		for _, s := range steps {
-			path = append(append(path, s.list.index...), s.index)
+			path = append(append(path, s.list.Index...), s.index)
 		}
-		if p != nil {
-			paths[problem.Field] = append(path, p.index...)
+		if isKnown {
+			paths[problem.Field] = append(path, p.Index...)
 		} else {
 			paths[problem.Field] = []int{math.MaxInt}
 		}

@@ -1,6 +1,7 @@
 package form
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"reflect"
@@ -14,22 +15,45 @@ import (
 var fileFields = typeSearch{matches: member.IsFile}
 
 // Files returns the names of the fields that take files, in alphabetical order. "*" stands for the index of a row. If a row contains rows
-// of its own type, only the outermost are listed. The caller must not change the result.
+// of its own type, only the outermost are listed. Of a struct that has more than maxFileRepeats places in the input, only the outermost
+// places are. The caller must not change the result.
 func (s *Schema) Files() []string { return s.files }
 
-// appendFiles appends the names of the files in a table. outer has the tables of the rows around it, and that of the input.
-func (t *table) appendFiles(all []string, prefix string, outer []*table) []string {
-	if len(outer) > maxDepth || slices.Contains(outer, t) {
-		return all
+const maxFileRepeats = 100
+
+// fileHolder is the input, a nested struct or a row, with fields that can lead to files.
+type fileHolder struct {
+	fields []*member.Field
+	prefix string         // of their names in the form
+	rows   []reflect.Type // the structs of the input and of the rows around the fields
+}
+
+// listFiles returns the result of Files. It searches the outer structs first.
+func (s *Schema) listFiles() (names []string) {
+	queue := []fileHolder{{fields: []*member.Field{s.single}}}
+	if s.single == nil {
+		queue[0] = fileHolder{fields: member.Fields(s.root), rows: []reflect.Type{s.root}}
 	}
-	for name, p := range t.places {
-		if p.IsFile {
-			all = append(all, prefix+name)
-		} else if p.row != nil {
-			all = p.row.appendFiles(all, prefix+name+".*.", append(outer, t))
+	entered := map[reflect.Type]int{}
+	for ; len(queue) > 0; queue = queue[1:] {
+		holder := queue[0]
+		for _, f := range holder.fields {
+			switch inner := cmp.Or(f.Nested, f.Row); {
+			case f.IsClosed:
+			case place{f}.isFile():
+				names = append(names, holder.prefix+f.Name)
+			case inner == nil, !fileFields.finds(inner), entered[inner] == maxFileRepeats:
+			case f.Nested != nil:
+				entered[inner]++
+				queue = append(queue, fileHolder{f.Inner(), holder.prefix, holder.rows})
+			case len(holder.rows) <= maxDepth && !slices.Contains(holder.rows, inner):
+				entered[inner]++
+				queue = append(queue, fileHolder{member.Fields(inner), holder.prefix + f.Name + ".*.", append(slices.Clip(holder.rows), inner)})
+			}
 		}
 	}
-	return all
+	slices.Sort(names)
+	return names
 }
 
 // findFiles returns the entries for Options.Files, and records their rows. It reports files that the input has no place for.
@@ -38,12 +62,12 @@ func (d *decoder) findFiles() (entries []entry) {
 		return nil
 	}
 	for _, name := range slices.Sorted(maps.Keys(d.Files)) {
-		switch p, steps := d.schema.find(name); {
-		case len(d.Files[name]) == 0, p == nil && d.isIgnored(name):
-		case p == nil:
+		switch p, steps, isKnown := d.schema.find(name); {
+		case len(d.Files[name]) == 0, !isKnown && d.isIgnored(name):
+		case !isKnown:
 			d.reportUnknown(name, unwantedFile)
-		case !p.IsFile:
-			d.report(name, p.Label, unwantedFile)
+		case !p.isFile():
+			d.report(name, p.label(), unwantedFile)
 		case d.addRows(steps):
 			entries = append(entries, entry{name, p, steps})
 		}
@@ -55,15 +79,15 @@ func (d *decoder) findFiles() (entries []entry) {
 func (d *decoder) setFiles(entries []entry) {
 	for _, e := range entries {
 		row, p, files := d.rowOf(e), e.place, d.Files[e.name]
-		if !p.Many && len(files) > 1 {
-			d.report(e.name, p.Label, severalFiles)
+		if !p.IsMany && len(files) > 1 {
+			d.report(e.name, p.label(), severalFiles)
 			continue
 		}
-		field := fieldAt(row, p.index)
+		field := fieldAt(row, p.Index)
 		for _, file := range files {
-			v := reflect.New(p.typ).Elem()
-			allocate(v).Set(reflect.ValueOf(file).Convert(member.Indirect(p.typ)))
-			if p.Many {
+			v := reflect.New(p.element()).Elem()
+			allocate(v).Set(reflect.ValueOf(file).Convert(member.Indirect(p.element())))
+			if p.IsMany {
 				v = reflect.Append(field, v)
 			}
 			field.Set(v)

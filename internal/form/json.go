@@ -66,7 +66,7 @@ type jsonSearch struct {
 func (s *jsonSearch) run(document []byte) bool {
 	document = bytes.TrimSpace(document)
 	switch {
-	case s.schema.single:
+	case s.schema.single != nil:
 		s.descend(s.input, document, "value", "")
 	case document[0] == '{':
 		s.searchObject(allocate(s.input), document, "")

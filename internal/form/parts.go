@@ -36,19 +36,18 @@ func (s *Schema) PathTo(name string, decoded Result) (Path, bool) {
 	if name == "" {
 		return path, true
 	}
-	p, steps := s.find(name)
-	if p == nil {
+	p, steps, ok := s.find(name)
+	if !ok {
 		return path, false
 	}
 	row := ""
 	for _, step := range steps {
 		position := slices.Index(decoded.rows[step.name], step.index)
-		path.Rows = append(path.Rows, PathRow{strings.TrimPrefix(step.name, row), position, step.list.index})
-		path.Type, row = step.list.typ, step.name+"."+strconv.Itoa(step.index)+"."
+		path.Rows = append(path.Rows, PathRow{strings.TrimPrefix(step.name, row), position, step.list.Index})
+		path.Type, row = step.list.element(), step.name+"."+strconv.Itoa(step.index)+"."
 	}
 	if name+"." != row {
-		path.index = p.index
-		path.Type = path.In(reflect.New(path.Type).Elem()).Type()
+		path.index, path.Type = p.Index, p.Type
 	}
 	return path, true
 }

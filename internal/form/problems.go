@@ -128,8 +128,8 @@ func (r *Result) reportUnknown(name string, f *fault) {
 
 // reportAt adds a problem at a name that a form may not be able to set, such as one with the key of a map.
 func (d *decoder) reportAt(name string, f *fault) {
-	if p, _ := d.schema.find(name); p != nil {
-		d.report(name, p.Label, f)
+	if p, _, ok := d.schema.find(name); ok {
+		d.report(name, p.label(), f)
 	} else {
 		d.reportUnknown(name, f)
 	}

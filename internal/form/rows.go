@@ -15,7 +15,7 @@ const (
 
 // step is one row in a form name.
 type step struct {
-	list  *place
+	list  place
 	name  string // the form name of the list
 	index int    // in the form
 }
@@ -84,7 +84,7 @@ func (d *decoder) addRows(steps []step) bool {
 			continue
 		}
 		if len(indexes) == MaxRows {
-			d.report(s.name, s.list.Label, tooManyRows.with(strconv.Itoa(MaxRows))) // sortProblems keeps one for each list
+			d.report(s.name, s.list.label(), tooManyRows.with(strconv.Itoa(MaxRows))) // sortProblems keeps one for each list
 			return false
 		}
 		if d.rows == nil {

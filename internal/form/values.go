@@ -1,6 +1,7 @@
 package form
 
 import (
+	"cmp"
 	"encoding/json"
 	"reflect"
 	"slices"
@@ -18,14 +19,15 @@ var (
 )
 
 // parseField returns the values of a form field as a value of the input's field. The value is not valid if an optional field is empty.
-func (d *decoder) parseField(p *place, values []string) (v reflect.Value, f *fault, err error) {
-	if p.Many {
-		v = reflect.MakeSlice(reflect.SliceOf(p.typ), len(values), len(values))
+func (d *decoder) parseField(p place, values []string) (v reflect.Value, f *fault, err error) {
+	typ, style := p.element(), marksOf(p.Tag)
+	if p.IsMany {
+		v = reflect.MakeSlice(p.Type, len(values), len(values))
 		for i, text := range values {
-			if p.typ.Kind() == reflect.Pointer && text == "" {
+			if typ.Kind() == reflect.Pointer && text == "" {
 				return reflect.Value{}, missing, nil
 			}
-			if f, err := d.parseValue(allocate(v.Index(i)), text, p.marks); f != nil || err != nil {
+			if f, err := d.parseValue(allocate(v.Index(i)), text, style); f != nil || err != nil {
 				return reflect.Value{}, f, err
 			}
 		}
@@ -34,15 +36,15 @@ func (d *decoder) parseField(p *place, values []string) (v reflect.Value, f *fau
 	text := values[0]
 	if len(values) > 1 {
 		var ok bool
-		if text, ok = checkedValue(values); !ok || member.Indirect(p.typ).Kind() != reflect.Bool {
+		if text, ok = checkedValue(values); !ok || member.Indirect(typ).Kind() != reflect.Bool {
 			return v, repeated, nil
 		}
 	}
-	if p.typ.Kind() == reflect.Pointer && isBlank(text) {
+	if typ.Kind() == reflect.Pointer && isBlank(text) {
 		return v, nil, nil
 	}
-	v = reflect.New(p.typ).Elem()
-	f, err = d.parseValue(allocate(v), text, p.marks)
+	v = reflect.New(typ).Elem()
+	f, err = d.parseValue(allocate(v), text, style)
 	return v, f, err
 }
 
@@ -108,15 +110,19 @@ func checkedValue(values []string) (string, bool) {
 	return values[1-hidden], true
 }
 
-// Parse returns the texts of a field as Decode stores them, with times in UTC. The result is not valid if they are wrong or mean nil.
-func (s *Schema) Parse(name string, texts []string, language string) reflect.Value {
-	p, _ := s.find(name)
-	if p == nil || len(texts) == 0 {
+// Parse returns the texts of a field as Decode stores them. The result is not valid if they are wrong.
+func (s *Schema) Parse(name string, texts []string, o Options) reflect.Value {
+	p, _, ok := s.find(name)
+	if !ok || len(texts) == 0 {
 		return reflect.Value{}
 	}
-	d := decoder{Options: Options{Location: time.UTC, Language: language}}
-	if v, f, err := d.parseField(p, texts); f == nil && err == nil {
+	o.Location = cmp.Or(o.Location, time.UTC)
+	switch v, f, err := (&decoder{Options: o}).parseField(p, texts); {
+	case f != nil, err != nil:
+		return reflect.Value{}
+	case !v.IsValid():
+		return reflect.Zero(p.Type)
+	default:
 		return v
 	}
-	return reflect.Value{}
 }

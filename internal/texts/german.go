@@ -143,6 +143,8 @@ var German = map[string]string{
 	"No":                              "Nein",
 	"Someone else has changed “{label}” in the meantime.":                                           "Jemand anderes hat „{label}“ inzwischen geändert.",
 	"This form was out of date. Please check “{label}” and send it again.":                          "Dieses Formular war nicht mehr aktuell. Bitte prüfen Sie „{label}“ und senden Sie es erneut.",
+	"This form belongs to another record. Please load the page again.":                              "Dieses Formular gehört zu einem anderen Datensatz. Bitte laden Sie die Seite neu.",
+	"“{label}” has a choice that is not available.":                                                 "„{label}“ enthält eine Auswahl, die nicht verfügbar ist.",
 	"“{label}” cannot be changed in this form.":                                                     "„{label}“ kann in diesem Formular nicht geändert werden.",
 	"“{label}” cannot be changed with JSON. The application has to list it in web.Answer.Editable.": "„{label}“ kann nicht mit JSON geändert werden. Die Anwendung muss es in web.Answer.Editable aufführen.",
 

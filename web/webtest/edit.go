@@ -92,7 +92,11 @@ func (s *formState) noteRendering(shown, fresh *html.Node) {
 	s.newest = clone(fresh)
 	values, tokens := s.values(shown), tokensIn(fresh)
 	for field, b := range s.bases {
-		isArrived := len(b.passed) > 0 && storedIn(tokens[field]) == storedIn(b.token)
+		isSameBase := storedIn(tokens[field]) == storedIn(b.token)
+		if isSameBase && !s.reshaped && !isInRow(shown, field) { // other choices can be disabled now
+			b.token = tokens[field]
+		}
+		isArrived := len(b.passed) > 0 && isSameBase
 		if (isArrived || !b.knows(tokens[field])) && b.found == "" && !s.reshaped && isSame(only(values, field), b.values) {
 			s.endEdit(field)
 		} else if isArrived {
