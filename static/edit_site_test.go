@@ -28,20 +28,22 @@ import (
 // This file has an application with one edit form on the real server.
 
 type contact struct {
-	Name   string         `json:"name"`
-	Email  string         `json:"email"`
-	Code   string         `json:"code"` // the form shows it in capitals
-	Role   string         `json:"role"`
-	Plan   string         `json:"plan"`
-	Active bool           `json:"active"`
-	Color  string         `json:"color"`  // in a hidden input
-	Nick   string         `json:"nick"`   // in a web component
-	Editor string         `json:"editor"` // read-only unless More is checked
-	Desk   string         `json:"desk"`   // missing unless More is checked
-	More   bool           `json:"more"`   // only the user's entry has an effect
-	Mailed bool           `json:"mailed"` // disabled for an owner
-	Phones []contactPhone `json:"phones"`
-	Tags   []contactTag   `json:"tags"`
+	Name    string         `json:"name"`
+	Email   string         `json:"email"`
+	Code    string         `json:"code"` // the form shows it in capitals
+	Role    string         `json:"role"`
+	Plan    string         `json:"plan"`
+	Active  bool           `json:"active"`
+	Color   string         `json:"color"`   // in a hidden input
+	Nick    string         `json:"nick"`    // in a web component
+	Editor  string         `json:"editor"`  // read-only unless More is checked
+	Desk    string         `json:"desk"`    // missing unless More is checked
+	More    bool           `json:"more"`    // only the user's entry has an effect
+	Mailed  bool           `json:"mailed"`  // disabled for an owner
+	Teams   []string       `json:"teams"`   // boxes; that of "board" is disabled unless the role is "w"
+	Aliases []string       `json:"aliases"` // one text field for each
+	Phones  []contactPhone `json:"phones"`
+	Tags    []contactTag   `json:"tags"`
 }
 
 type contactPhone struct {
@@ -64,7 +66,7 @@ type contactCard struct {
 func firstContact() contact {
 	return contact{
 		Name: "Ann", Email: "ann@old", Code: "ab", Role: "r", Plan: "s", Color: "red",
-		Phones: []contactPhone{{"1"}, {"2"}}, Tags: []contactTag{{"new"}},
+		Teams: []string{"a"}, Aliases: []string{"An", "Annie"}, Phones: []contactPhone{{"1"}, {"2"}}, Tags: []contactTag{{"new"}},
 	}
 }
 
@@ -125,6 +127,15 @@ func contactForm(c contact, action string) templ.Component {
 		}
 		all = append(all, `<button id="add-tag"`, views.AddRow("tags"), `>Add</button>`,
 			`<input type="checkbox" aria-label="More" id="f-more" data-ls-rerender`, views.Field(ctx, "more", c.More), `></p>`)
+		all = append(all, `<fieldset><legend>Teams</legend>`)
+		for _, team := range slices.Compact(slices.Sorted(slices.Values(append([]string{"a", "b", "c", "board"}, c.Teams...)))) {
+			all = append(all, `<label><input type="checkbox" id="team-`, team, `" value="`, team, `"`, views.Field(ctx, "teams", c.Teams),
+				templ.Attributes{"disabled": team == "board" && c.Role != "w"}, `> `, team, `</label>`)
+		}
+		all = append(all, views.FieldError("teams"), `</fieldset>`)
+		for range c.Aliases {
+			all = append(all, `<input class="alias" aria-label="Alias"`, views.Field(ctx, "aliases", c.Aliases), `>`)
+		}
 		if hasMore {
 			all = append(all, text("Desk", "desk", c.Desk))
 		}

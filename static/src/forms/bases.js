@@ -2,7 +2,8 @@
 //
 // One rule moves a base: if a field shows what the newest rendering shows, it has the token of that rendering. So a
 // field with an entry keeps its token, and so does one that shows an outdated value. Apart from that, only the user's
-// own save and the user's choice in a conflict replace it.
+// own save and the user's choice in a conflict replace it. A newer token for the same stored value is the same base, and
+// says which choices are disabled now.
 
 import { isField } from "../fields/fields.js";
 import { hasEntry } from "../fields/record.js";
@@ -125,6 +126,15 @@ export class Base {
 			queueMicrotask(() => values === this.values && this.advance(token, values));
 	}
 
+	/**
+	 * Takes the token of the newest rendering if that is about the same stored value, because it can have enabled or
+	 * disabled choices. The token of a list must stay, because it describes the rows on which the user began.
+	 */
+	followChoices() {
+		const isList = controlsOf(this.form, this.name)[0]?.name !== this.name;
+		if (!this.#isOvertaken && !isList && !dom(this.form).hasAttribute(RESHAPED)) this.token = this.newest.token;
+	}
+
 	/** Takes a token for a value that is newer than the page may show. @param {string} token @param {string} values */
 	advance(token, values) {
 		this.#replaced.add(storedOf(this.token));
@@ -212,6 +222,7 @@ export function receive(bases, fresh, hasEntries = false) {
 		const fitsBetter = base.newest.hasEntries && !hasEntries && dom(base.form).hasAttribute(RESHAPED);
 		if (fitsBetter && storedOf(token) === storedOf(base.newest.token)) continue;
 		base.newest = { ...read(base.name, token), hasEntries };
+		base.followChoices();
 	}
 }
 
