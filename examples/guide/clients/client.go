@@ -56,6 +56,13 @@ func setEditor(r *http.Request, edit *actors.Edit[Client]) error {
 	return edit.Set("edited_by", userOf(r.Context()))
 }
 
+func checkRights(r *http.Request, edit *actors.Edit[Client]) error {
+	if edit.Changed("name") && !isManager(r.Context()) {
+		return actors.RejectField("name", "no_right", "Only managers can rename a client.")
+	}
+	return nil
+}
+
 const selectClient = `SELECT id, name, email, country, edited_by FROM clients WHERE id = $1`
 
 // lockClient reads a client, and makes other writers of its row wait until the transaction ends.

@@ -33,7 +33,7 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// serve serves one client until the test ends. The header User names the user of a request.
+// serve serves one client until the test ends. The headers User and Role describe the user of a request.
 func serve(t *testing.T) (*webtest.Site, *sql.DB) {
 	server := cmp.Or(os.Getenv("LOCKSTEP_TEST_POSTGRES"), "postgres://postgres@127.0.0.1:5432/postgres")
 	address := must(url.Parse(server))
@@ -49,7 +49,8 @@ func serve(t *testing.T) (*webtest.Site, *sql.DB) {
 	live := must(web.New(rt, web.Config{}))
 	handler := routes(live, os.DirFS(libraries))
 	withUser := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		handler.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), userKey{}, r.Header.Get("User"))))
+		ctx := context.WithValue(r.Context(), userKey{}, r.Header.Get("User"))
+		handler.ServeHTTP(w, r.WithContext(context.WithValue(ctx, roleKey{}, r.Header.Get("Role"))))
 	})
 	listener := must(net.Listen("tcp", "127.0.0.1:0"))
 	ctx, stop := context.WithCancel(context.Background()) // the server stops after its visitors have left
@@ -78,6 +79,7 @@ func TestE2_TwoPeopleEditOneClient(t *testing.T) {
 	open := func(user string) *webtest.Page {
 		visitor := site.Visitor()
 		visitor.Header.Set("User", user)
+		visitor.Header.Set("Role", "manager")
 		return visitor.Get("/clients/1")
 	}
 	page := open("ada")
@@ -98,6 +100,22 @@ func TestE2_TwoPeopleEditOneClient(t *testing.T) {
 	ada.KeepMine("country").Press("Save")
 	wantRow(t, db, "Zoe Ito, ito@example.com, de, ada, 5")
 	page.Equal()
+}
+
+func TestE4_OpenTabCannotSaveAFieldAfterItsUserHasLostTheRight(t *testing.T) {
+	site, db := serve(t)
+	visitor := site.Visitor()
+	visitor.Header.Set("User", "ada")
+	visitor.Header.Set("Role", "manager")
+	form := visitor.Get("/clients/1").Form("form")
+
+	visitor.Header.Del("Role")
+	form.Fill("name", "Zoe Ito").Press("Save")
+	if got := form.Errors()["name"]; got != "Only managers can rename a client." {
+		t.Errorf("the name has the error %q", got)
+	}
+	form.Fill("name", "Zoe").Fill("country", "de").Press("Save")
+	wantRow(t, db, "Zoe, zoe@example.com, de, ada, 2")
 }
 
 func TestK3_WidgetShowsWhatTheServerGets(t *testing.T) {

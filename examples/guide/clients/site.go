@@ -15,13 +15,19 @@ import (
 //go:embed assets
 var assets embed.FS
 
-type userKey struct{}
+type (
+	userKey struct{}
+	roleKey struct{}
+)
 
 // userOf returns the name that the application's middleware has added to the context.
 func userOf(ctx context.Context) string {
 	name, _ := ctx.Value(userKey{}).(string)
 	return name
 }
+
+// isManager reports whether that middleware has found the role "manager".
+func isManager(ctx context.Context) bool { return ctx.Value(roleKey{}) == "manager" }
 
 // routes serves the page of a client. The folder libraries has the npm package tom-select.
 func routes(live *web.Live, libraries fs.FS) http.Handler {
@@ -30,7 +36,7 @@ func routes(live *web.Live, libraries fs.FS) http.Handler {
 	r.Handle("/assets/*", http.FileServerFS(assets))
 	r.Handle("/tom-select/*", http.FileServerFS(libraries))
 	r.Get("/clients/{id}", live.Page(showClient))
-	r.Post("/clients/{id}", web.WriteCommand(live, EditClient, saveClient, web.Answer{Stay: true, Again: showClient}, setEditor))
+	r.Post("/clients/{id}", web.WriteCommand(live, EditClient, saveClient, web.Answer{Stay: true, Again: showClient}, checkRights, setEditor))
 	return r
 }
 
