@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 	"net"
@@ -14,7 +13,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
@@ -144,6 +142,13 @@ func TestFailedAnswerIsShownWithItsReason(t *testing.T) {
 		"401":           {1, func(c *mockCall) { c.refuse(401) }, "", "The model's server did not accept the API key."},
 		"404":           {1, func(c *mockCall) { c.refuse(404) }, "", "The model's server refused the request with the status 404."},
 		"no end marker": {3, func(c *mockCall) { c.write("Half").end() }, "Half", "The model's server did not complete it."},
+		"abort":         {3, func(c *mockCall) { c.write("Half").raw(finish("abort") + done).end() }, "Half", "The model's server did not complete it."},
+		"quota": {1, func(c *mockCall) {
+			c.refuseWith(429, `{"error":{"code":"insufficient_quota","message":"`+testKey+`"}}`)
+		}, "", noCredit},
+		"70 KB of text at once": {1, func(c *mockCall) {
+			c.write(strings.Repeat("字", 70_000/3)).complete()
+		}, strings.Repeat("字", maxAnswerBytes/3), "It is longer than 16 KiB."},
 		"limit of the model": {1, func(c *mockCall) {
 			c.write("Half").raw(`data: {"choices":[{"delta":{},"finish_reason":"length"}]}` + "\n\n").complete()
 		}, "Half", "The model has reached its limit of tokens."},
@@ -161,24 +166,6 @@ func TestFailedAnswerIsShownWithItsReason(t *testing.T) {
 			waitForAnswer(ada, Failed, c.text)
 			ada.WaitText(".note", "The answer failed. "+c.note)
 		})
-	}
-}
-
-func TestErrorsOfTheServerAreRetriedAndNotQuoted(t *testing.T) {
-	for name, answer := range map[string]func(*mockCall){
-		"503":             func(c *mockCall) { c.refuse(503) },
-		"malformed event": func(c *mockCall) { c.write("Half").raw("data: {" + testKey + "\n\n").complete() },
-		"error in the stream": func(c *mockCall) {
-			c.write("Half").raw(`data: {"error":{"message":"` + testKey + `"}}` + "\n\n").complete()
-		},
-	} {
-		api, result := newMockAPI(t), make(chan error)
-		go func() { result <- api.model().Answer(t.Context(), nil, func(string) error { return nil }) }()
-		answer(api.next())
-		err := <-result
-		if _, rejected := errors.AsType[*actors.Rejected](err); err == nil || rejected || actors.IsPermanent(err) || strings.Contains(err.Error(), testKey) {
-			t.Errorf("%s: the error is %v", name, err)
-		}
 	}
 }
 

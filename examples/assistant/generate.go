@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -17,6 +18,9 @@ type Model interface {
 	Answer(ctx context.Context, prompt []Message, write func(token string) error) error
 }
 
+// codeShorten is the code of a Model's rejections that a shorter prompt may avoid.
+const codeShorten = "shorten"
+
 // generate is the executor of Generate. It runs in any process, and again after an error that is not a rejection.
 func (a *app) generate(ctx context.Context, call actors.EffectCall[Answer]) (actors.None, error) {
 	chat, err := Chats.Ref(call.ActorID).Snapshot(actors.AsServer(ctx), a.rt)
@@ -27,14 +31,26 @@ func (a *app) generate(ctx context.Context, call actors.EffectCall[Answer]) (act
 		return actors.None{}, nil // it was stopped a moment ago
 	}
 	size := 0
-	err = a.model.Answer(ctx, promptOf(chat), func(token string) error {
-		size += len(token)
-		if size > maxAnswerBytes {
+	write := func(token string) error {
+		token = strings.ReplaceAll(token, "\x00", "")                                 // databases cannot store this character
+		kept := strings.ToValidUTF8(token[:min(len(token), maxAnswerBytes-size)], "") // a token can be a whole answer
+		size += len(kept)
+		if err := Wrote.Report(ctx, kept); err != nil {
+			return err
+		}
+		if len(kept) < len(token) {
 			return actors.Reject("too_long", fmt.Sprintf("It is longer than %d KiB.", maxAnswerBytes>>10))
 		}
-		return Wrote.Report(ctx, strings.ReplaceAll(token, "\x00", "")) // databases cannot store this character
-	})
-	return actors.None{}, err
+		return nil
+	}
+	// The size of the model's context is not known, so the prompt shrinks until the model begins to answer.
+	for prompt := promptOf(chat); ; prompt = newerHalf(prompt) {
+		err := a.model.Answer(ctx, prompt, write)
+		rejected, ok := errors.AsType[*actors.Rejected](err)
+		if !ok || rejected.Code != codeShorten || size > 0 || len(prompt) == 1 {
+			return actors.None{}, err
+		}
+	}
 }
 
 // promptOf returns the newest messages up to the last question. It leaves out earlier questions that got no text, because some servers
@@ -49,4 +65,11 @@ func promptOf(chat Chat) []Message {
 		}
 	}
 	return append(prompt, messages[last])
+}
+
+// newerHalf returns the last question, and the newer half of the earlier questions with their answers.
+func newerHalf(prompt []Message) []Message {
+	earlier := len(prompt) / 2
+	dropped := earlier - earlier/2
+	return prompt[2*dropped:]
 }

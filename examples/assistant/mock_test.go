@@ -84,9 +84,13 @@ func (c *mockCall) complete() {
 
 // refuse answers with an error that quotes the key, as real servers do in part.
 func (c *mockCall) refuse(status int) {
+	c.refuseWith(status, `{"error":{"message":"Refused: `+testKey+`"}}`)
+}
+
+func (c *mockCall) refuseWith(status int, body string) {
 	c.w.Header().Set("Retry-After", "1")
 	c.w.WriteHeader(status)
-	c.raw(`{"error":{"message":"Refused: ` + testKey + `"}}`).end()
+	c.raw(body).end()
 }
 
 func (c *mockCall) waitCanceled() {

@@ -1,14 +1,13 @@
 package main
 
 import (
-	"bufio"
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -35,14 +34,6 @@ type apiMessage struct {
 	Content string `json:"content"`
 }
 
-type apiEvent struct {
-	Choices []struct {
-		Delta        apiMessage `json:"delta"`
-		FinishReason string     `json:"finish_reason"`
-	} `json:"choices"`
-	Error any `json:"error"`
-}
-
 func (o openAI) Name() string { return o.model }
 
 func (o openAI) Answer(ctx context.Context, prompt []Message, write func(string) error) error {
@@ -56,7 +47,8 @@ func (o openAI) Answer(ctx context.Context, prompt []Message, write func(string)
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode != http.StatusOK {
-		return errorOf(response)
+		body, _ := io.ReadAll(io.LimitReader(response.Body, 64<<10)) // without a body, the status decides
+		return errorOf(response.StatusCode, response.Header, string(body))
 	}
 	return readEvents(response.Body, write)
 }
@@ -81,68 +73,36 @@ func (o openAI) newRequest(ctx context.Context, prompt []Message) (*http.Request
 	return request, nil
 }
 
-// errorOf decides what follows a refused request: a later attempt that does not count, one that counts, or a message for the users.
-func errorOf(response *http.Response) error {
-	status := response.StatusCode
+var errFiltered = actors.Reject("filtered", "The model's content filter has ended it.")
+
+// exceedsContext matches the usual words for a prompt that is too long. Servers send them with various statuses, also 429 and 500.
+var exceedsContext = regexp.MustCompile(`(?i)context.(length|size|window)|(prompt|request) (is )?too (long|large)`)
+
+// errorOf decides what follows an error of the server: a later attempt that does not count, one that counts, or a message for the users.
+// It searches the whole body, because servers put their codes into different fields.
+func errorOf(status int, header http.Header, body string) error {
 	err := fmt.Errorf("ask the model: status %d", status)
+	refused := fmt.Sprintf("The model's server refused the request with the status %d.", status)
 	switch {
+	case status == http.StatusUnauthorized:
+		return actors.Reject("key", "The model's server did not accept the API key.")
+	case status == http.StatusPaymentRequired || strings.Contains(body, `"insufficient_quota"`):
+		return actors.Reject("quota", "The account at the model's server has no credit left, or has reached its spending limit.")
+	case status == http.StatusRequestEntityTooLarge || exceedsContext.MatchString(body):
+		return actors.Reject(codeShorten, "The question and its answer do not fit into the model's context.")
+	case strings.Contains(body, `"content_filter"`):
+		return errFiltered
 	case status == http.StatusTooManyRequests:
-		seconds, notANumber := strconv.Atoi(response.Header.Get("Retry-After"))
+		seconds, notANumber := strconv.Atoi(header.Get("Retry-After"))
 		if notANumber != nil {
 			seconds = 5
 		}
 		return actors.RetryAfter(time.Duration(min(seconds, 60))*time.Second, err)
-	case status >= http.StatusInternalServerError:
+	case status == http.StatusRequestTimeout || status >= http.StatusInternalServerError:
 		return err
-	case status == http.StatusUnauthorized:
-		return actors.Reject("key", "The model's server did not accept the API key.")
+	case status == http.StatusBadRequest || status == http.StatusUnprocessableEntity:
+		return actors.Reject(codeShorten, refused) // the server may have other words for a prompt that is too long
 	default:
-		return actors.Reject("refused", fmt.Sprintf("The model's server refused the request with the status %d.", status))
+		return actors.Reject("refused", refused)
 	}
-}
-
-// readEvents reads server-sent events up to the end marker. The API puts each event on one line.
-func readEvents(body io.Reader, write func(string) error) error {
-	lines := bufio.NewScanner(body)
-	for lines.Scan() {
-		data, ok := strings.CutPrefix(lines.Text(), "data:")
-		data = strings.TrimSpace(data)
-		if !ok || data == "" {
-			continue
-		}
-		if data == "[DONE]" {
-			return nil
-		}
-		if err := readEvent(data, write); err != nil {
-			return err
-		}
-	}
-	if err := lines.Err(); err != nil {
-		return fmt.Errorf("read the answer: %w", err)
-	}
-	return errors.New("read the answer: the stream has ended without [DONE]")
-}
-
-func readEvent(data string, write func(string) error) error {
-	var event apiEvent
-	if json.Unmarshal([]byte(data), &event) != nil {
-		return errors.New("read the answer: an event is malformed")
-	}
-	if event.Error != nil {
-		return errors.New("read the answer: the server has sent an error")
-	}
-	for _, choice := range event.Choices {
-		if choice.Delta.Content != "" {
-			if err := write(choice.Delta.Content); err != nil {
-				return err
-			}
-		}
-		switch choice.FinishReason {
-		case "length":
-			return actors.Reject("too_long", "The model has reached its limit of tokens.")
-		case "content_filter":
-			return actors.Reject("filtered", "The model's content filter has ended it.")
-		}
-	}
-	return nil
 }

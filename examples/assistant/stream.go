@@ -1,0 +1,128 @@
+package main
+
+import (
+	"bufio"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/actors"
+)
+
+// maxEventBytes leaves room for what an event has beside its text, such as the model's reasoning or an image.
+const maxEventBytes = 8 << 20
+
+type apiEvent struct {
+	Choices []struct {
+		Delta struct {
+			Content apiContent `json:"content"`
+			Refusal string     `json:"refusal"` // replaces the content if the model declines to answer
+		} `json:"delta"`
+		FinishReason string `json:"finish_reason"`
+	} `json:"choices"`
+	Error any `json:"error"`
+}
+
+// apiContent is the text of a string or of a list of parts. It leaves out other parts, such as the model's reasoning.
+type apiContent string
+
+func (c *apiContent) UnmarshalJSON(data []byte) error {
+	var parts []struct{ Type, Text string }
+	if json.Unmarshal(data, &parts) != nil {
+		return json.Unmarshal(data, (*string)(c))
+	}
+	var text strings.Builder
+	for _, part := range parts {
+		if part.Type == "text" {
+			text.WriteString(part.Text)
+		}
+	}
+	*c = apiContent(text.String())
+	return nil
+}
+
+// readEvents reads server-sent events, each of which has its data on one line. The answer is complete if no event reports a failure, and
+// the stream has [DONE] or a finish reason that means success. Reading goes on after that reason, because a content filter can object later.
+func readEvents(body io.Reader, write func(string) error) error {
+	lines := bufio.NewScanner(body)
+	lines.Buffer(nil, maxEventBytes)
+	name := "" // of the event
+	complete := false
+	for lines.Scan() {
+		field, value, _ := strings.Cut(lines.Text(), ":")
+		value = strings.TrimSpace(value)
+		switch {
+		case field == "event":
+			name = value
+		case field == "error", field == "data" && name == "error":
+			return errorInStream(value)
+		case field == "data" && value == "[DONE]":
+			return nil
+		case field == "data" && value != "":
+			finished, err := readEvent(value, write)
+			if err != nil {
+				return err
+			}
+			complete = complete || finished
+		}
+	}
+	switch {
+	case errors.Is(lines.Err(), bufio.ErrTooLong):
+		return actors.Reject("too_long", fmt.Sprintf("The model's server has sent an event of more than %d MiB.", maxEventBytes>>20))
+	case complete:
+		return nil
+	default:
+		return fmt.Errorf("read the answer: %w", cmp.Or(lines.Err(), io.ErrUnexpectedEOF))
+	}
+}
+
+// readEvent writes the text of an event, and reports whether the model has finished with success.
+func readEvent(data string, write func(string) error) (bool, error) {
+	var event apiEvent
+	if json.Unmarshal([]byte(data), &event) != nil {
+		return false, errors.New("read the answer: an event is malformed")
+	}
+	if event.Error != nil {
+		return false, errorInStream(data)
+	}
+	if len(event.Choices) == 0 {
+		return false, nil
+	}
+	choice := event.Choices[0]
+	if text := string(choice.Delta.Content) + choice.Delta.Refusal; text != "" {
+		if err := write(text); err != nil {
+			return false, err
+		}
+	}
+	switch strings.ToLower(choice.FinishReason) {
+	case "":
+		return false, nil
+	case "stop", "stop_sequence", "eos", "eos_token", "end_turn":
+		return true, nil
+	case "length", "model_length":
+		return false, actors.Reject(codeShorten, "The model has reached its limit of tokens.")
+	case "content_filter":
+		return false, errFiltered
+	default:
+		return false, errors.New("read the answer: the finish reason does not mean success")
+	}
+}
+
+// errorInStream treats an error in a stream like one with a status, which many servers send as its code. An attempt that has got so far
+// may have been paid for, so it counts also if that code is 429.
+func errorInStream(data string) error {
+	var event struct {
+		Code  int
+		Error struct{ Code int }
+	}
+	_ = json.Unmarshal([]byte(data), &event) // a code that is no number stays 0
+	status := cmp.Or(event.Error.Code, event.Code)
+	if status < http.StatusBadRequest || status == http.StatusTooManyRequests {
+		status = http.StatusInternalServerError
+	}
+	return fmt.Errorf("error in the stream: %w", errorOf(status, nil, data))
+}
