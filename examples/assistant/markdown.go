@@ -12,6 +12,7 @@ import (
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer"
+	"github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/util"
 )
 
@@ -33,14 +34,18 @@ var converter = goldmark.New(
 		parser.WithInlineParsers(
 			util.Prioritized(parser.NewCodeSpanParser(), 1),
 			util.Prioritized(parser.NewLinkParser(), 2),
-			util.Prioritized(parser.NewEmphasisParser(), 3),
+			util.Prioritized(emphasis{parser.NewEmphasisParser()}, 3),
+			util.Prioritized(emphasis{extension.NewStrikethroughParser()}, 4),
 		),
+		parser.WithASTTransformers(util.Prioritized(directions{}, 1)),
 	)),
 	goldmark.WithExtensions(
-		extension.Strikethrough,
 		extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)), // the page allows no style attributes
 	),
-	goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(harmless{}, 1))),
+	goldmark.WithRendererOptions(
+		html.WithHardWraps(), // a newline would become a space, which is wrong in Chinese and Japanese
+		renderer.WithNodeRenderers(util.Prioritized(harmless{}, 1), util.Prioritized(extension.NewStrikethroughHTMLRenderer(), 2)),
+	),
 )
 
 // markdown shows the text of an answer.
@@ -81,13 +86,14 @@ func isExpensive(text string) bool {
 	return rows*columns > 2*len(text)
 }
 
-// harmless replaces how goldmark renders images, links and headings.
+// harmless replaces how goldmark renders images, links, headings and the text of list items.
 type harmless struct{}
 
 func (harmless) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(ast.KindImage, renderImage)
 	r.Register(ast.KindLink, renderLink)
 	r.Register(ast.KindHeading, renderHeading)
+	r.Register(ast.KindTextBlock, renderTextBlock)
 }
 
 // renderImage shows only the description. A browser would load the address without a click, and an address can contain the chat.
@@ -105,16 +111,29 @@ func renderLink(w util.BufWriter, _ []byte, node ast.Node, entering bool) (ast.W
 }
 
 // renderHeading puts all headings below that of their message.
-func renderHeading(w util.BufWriter, _ []byte, _ ast.Node, entering bool) (ast.WalkStatus, error) {
-	return writeAround(w, entering, "<h3>", "</h3>\n")
+func renderHeading(w util.BufWriter, _ []byte, node ast.Node, entering bool) (ast.WalkStatus, error) {
+	return writeAround(w, entering, startTag("h3", node), "</h3>\n")
+}
+
+// renderTextBlock makes the text of each list item a paragraph, which can have another direction than its list.
+func renderTextBlock(w util.BufWriter, _ []byte, node ast.Node, entering bool) (ast.WalkStatus, error) {
+	return writeAround(w, entering, startTag("p", node), "</p>\n")
+}
+
+// startTag returns a tag with the direction of a node.
+func startTag(name string, node ast.Node) string {
+	if direction, ok := node.AttributeString("dir"); ok {
+		return fmt.Sprintf(`<%s dir="%s">`, name, direction)
+	}
+	return "<" + name + ">"
 }
 
 // writeAround writes the HTML before or after the children of a node.
 func writeAround(w util.BufWriter, entering bool, before, after string) (ast.WalkStatus, error) {
-	html := after
+	markup := after
 	if entering {
-		html = before
+		markup = before
 	}
-	_, err := w.WriteString(html)
+	_, err := w.WriteString(markup)
 	return ast.WalkContinue, err
 }
