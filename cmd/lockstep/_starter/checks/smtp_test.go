@@ -12,16 +12,19 @@ import (
 	"net/mail"
 	"net/textproto"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	gomail "github.com/wneessen/go-mail"
 )
 
-// smtpServer is a mail server on this machine. It refuses the recipient gone@example.com.
+// smtpServer is a mail server on this machine. It refuses the recipient gone@example.com, and all mechanisms but PLAIN and LOGIN.
 type smtpServer struct {
-	address  string
-	tls      *tls.Config // if it offers STARTTLS
-	received chan delivery
+	address    string
+	tls        *tls.Config  // if it offers STARTTLS
+	mechanisms atomic.Value // the string that it offers
+	logins     atomic.Int32 // AUTH commands so far
+	received   chan delivery
 }
 
 type delivery struct {
@@ -38,6 +41,7 @@ func startSMTP(t *testing.T, secure *tls.Config) *smtpServer {
 func serveSMTP(t *testing.T, listener net.Listener, secure *tls.Config) *smtpServer {
 	t.Cleanup(func() { _ = listener.Close() })
 	s := &smtpServer{address: listener.Addr().String(), tls: secure, received: make(chan delivery, 10)}
+	s.mechanisms.Store("PLAIN")
 	go func() {
 		for {
 			conn, err := listener.Accept()
@@ -64,9 +68,9 @@ func (s *smtpServer) converse(conn net.Conn) {
 		reply = "250 ok"
 		switch command {
 		case "EHLO":
-			reply = "250-mock\r\n250-SMTPUTF8\r\n250 AUTH PLAIN"
+			reply = "250-mock\r\n250-SMTPUTF8\r\n250 AUTH " + s.mechanisms.Load().(string)
 			if s.tls != nil && !d.encrypted {
-				reply = "250-mock\r\n250 STARTTLS"
+				reply = strings.Replace(reply, "SMTPUTF8", "STARTTLS", 1)
 			}
 		case "STARTTLS":
 			_ = text.PrintfLine("220 go on")
@@ -74,10 +78,11 @@ func (s *smtpServer) converse(conn net.Conn) {
 			if _, err := text.ReadLine(); err != nil { // the second EHLO
 				return
 			}
-			reply = "250-mock\r\n250 AUTH PLAIN"
+			reply = "250-mock\r\n250 AUTH " + s.mechanisms.Load().(string)
 		case "AUTH":
-			login, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(argument, "PLAIN "))
-			d.login, reply = string(login), "235 welcome"
+			d.login, reply = s.readLogin(text, argument)
+		case "*":
+			reply = "501 cancelled"
 		case "RCPT":
 			d.recipient = argument
 			if strings.Contains(argument, "gone@") {
@@ -98,6 +103,30 @@ func (s *smtpServer) converse(conn net.Conn) {
 	}
 }
 
+// readLogin returns the user and the password in the format of PLAIN, and the reply.
+func (s *smtpServer) readLogin(text *textproto.Conn, argument string) (login, reply string) {
+	s.logins.Add(1)
+	decode := func(encoded string) string {
+		decoded, _ := base64.StdEncoding.DecodeString(encoded)
+		return string(decoded)
+	}
+	ask := func(question string) string {
+		_ = text.PrintfLine("334 %s", base64.StdEncoding.EncodeToString([]byte(question)))
+		answer, _ := text.ReadLine()
+		return decode(answer)
+	}
+	mechanism, response, _ := strings.Cut(argument, " ")
+	switch {
+	case !strings.Contains(s.mechanisms.Load().(string), mechanism):
+		return "", "504 unknown mechanism"
+	case mechanism == "PLAIN":
+		return decode(response), "235 welcome"
+	case mechanism == "LOGIN":
+		return "\x00" + ask("Username:") + "\x00" + ask("Password:"), "235 welcome"
+	}
+	return "", "535 authentication failed"
+}
+
 func TestSMTPDeliversWithTheLoginOfItsAddress(t *testing.T) {
 	server := startSMTP(t, nil)
 	mailer, err := newSMTPMailer("smtp://me%40site.example:p%2Fss@"+server.address, "Site <hello@site.example>")
@@ -114,12 +143,12 @@ func TestSMTPDeliversWithTheLoginOfItsAddress(t *testing.T) {
 func remoteMailer(t *testing.T, server *smtpServer, roots *x509.CertPool) *smtpMailer {
 	mailer, err := newSMTPMailer("smtp://me:secret@example.com", "hello@site.example")
 	must(t, err)
-	must(t, gomail.WithDialContextFunc(func(ctx context.Context, _, address string) (net.Conn, error) {
+	mailer.options = append(mailer.options, gomail.WithDialContextFunc(func(ctx context.Context, _, address string) (net.Conn, error) {
 		want(t, "address", address, "example.com:587")
 		return new(net.Dialer).DialContext(ctx, "tcp", server.address)
-	})(mailer.client))
+	}))
 	if roots != nil {
-		must(t, mailer.client.SetTLSConfig(&tls.Config{ServerName: "example.com", RootCAs: roots}))
+		mailer.options = append(mailer.options, gomail.WithTLSConfig(&tls.Config{ServerName: "example.com", RootCAs: roots}))
 	}
 	return mailer
 }
@@ -132,10 +161,41 @@ func TestSMTPToAnotherMachineRequiresTLS(t *testing.T) {
 	secure := startSMTP(t, &tls.Config{Certificates: certified.TLS.Certificates})
 	hello := message{to: "ada@example.com", subject: "Hello", body: "Hello\n"}
 
-	wantError(t, remoteMailer(t, startSMTP(t, nil), roots).send(t.Context(), hello), "STARTTLS")
+	insecure := startSMTP(t, nil)
+	wantError(t, remoteMailer(t, insecure, roots).send(t.Context(), hello), "STARTTLS")
 	wantError(t, remoteMailer(t, secure, nil).send(t.Context(), hello), "certificate")
+	want(t, "logins without verified TLS", insecure.logins.Load()+secure.logins.Load(), 0)
 	must(t, remoteMailer(t, secure, roots).send(t.Context(), hello))
 	want(t, "delivery", <-secure.received, delivery{login: "\x00me\x00secret", recipient: "TO:<ada@example.com>", body: "Hello\n", encrypted: true})
+}
+
+func TestSMTPLogsInWithPlainOrLogin(t *testing.T) {
+	certified := httptest.NewTLSServer(nil)
+	defer certified.Close()
+	roots := x509.NewCertPool()
+	roots.AddCert(certified.Certificate())
+	remote := startSMTP(t, &tls.Config{Certificates: certified.TLS.Certificates})
+	local := startSMTP(t, nil)
+	localMailer, err := newSMTPMailer("smtp://me:secret@"+local.address, "hello@site.example")
+	must(t, err)
+	hello := message{to: "ada@example.com", subject: "Hello", body: "Hello\n"}
+
+	for server, mailer := range map[*smtpServer]*smtpMailer{remote: remoteMailer(t, remote, roots), local: localMailer} {
+		// A server that has once offered neither must not change what the mailer prefers.
+		server.mechanisms.Store("XOAUTH2")
+		wantError(t, mailer.send(t.Context(), hello), "dial failed")
+
+		for _, offer := range []string{"CRAM-MD5 PLAIN", "LOGIN", "LOGIN CRAM-MD5", "SCRAM-SHA-256 NTLM CRAM-MD5 LOGIN PLAIN", "GSSAPI NTLM LOGIN"} {
+			server.mechanisms.Store(offer)
+			if err := mailer.send(t.Context(), hello); err != nil {
+				t.Errorf("the server offers %s: %v", offer, err)
+				continue
+			}
+			delivered := <-server.received
+			want(t, offer+": login", delivered.login, "\x00me\x00secret")
+			want(t, offer+": encrypted", delivered.encrypted, server == remote)
+		}
+	}
 }
 
 func TestSMTPSBeginsWithTLS(t *testing.T) {
@@ -151,11 +211,13 @@ func TestSMTPSBeginsWithTLS(t *testing.T) {
 	mailer, err := newSMTPMailer("smtps://me:secret@"+server.address, "hello@site.example")
 	must(t, err)
 	wantError(t, mailer.send(t.Context(), hello), "certificate")
-	must(t, mailer.client.SetTLSConfig(&tls.Config{ServerName: "127.0.0.1", RootCAs: roots}))
+	mailer.options = append(mailer.options, gomail.WithTLSConfig(&tls.Config{ServerName: "127.0.0.1", RootCAs: roots}))
 	must(t, mailer.send(t.Context(), hello))
 	want(t, "delivery", <-server.received, delivery{login: "\x00me\x00secret", recipient: "TO:<ada@example.com>", body: "Hello\n", encrypted: true})
 
 	mailer, err = newSMTPMailer("smtps://mail.example", "hello@site.example")
 	must(t, err)
-	want(t, "default port", mailer.client.ServerAddr(), "mail.example:465")
+	client, err := gomail.NewClient(mailer.host, mailer.options...)
+	must(t, err)
+	want(t, "default port", client.ServerAddr(), "mail.example:465")
 }

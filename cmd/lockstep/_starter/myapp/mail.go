@@ -49,8 +49,9 @@ func (t terminalMailer) send(_ context.Context, m message) error {
 }
 
 type smtpMailer struct {
-	client *mail.Client
-	from   string
+	host    string
+	options []mail.Option
+	from    string
 }
 
 // newSMTPMailer returns a mailer for an address like smtp://user:password@host:587, which uses STARTTLS, or smtps://host:465.
@@ -67,22 +68,19 @@ func newSMTPMailer(address, from string) (*smtpMailer, error) {
 	if err != nil {
 		return nil, err
 	}
-	client, err := mail.NewClient(server.Hostname(), options...)
-	if err != nil {
+	if _, err := mail.NewClient(server.Hostname(), options...); err != nil {
 		return nil, fmt.Errorf("read SMTP_URL: %w", err)
 	}
-	return &smtpMailer{client: client, from: from}, nil
+	return &smtpMailer{host: server.Hostname(), options: options, from: from}, nil
 }
 
 func smtpOptions(server *url.URL) ([]mail.Option, error) {
 	var options []mail.Option
-	auth := mail.SMTPAuthAutoDiscover
 	switch {
 	case server.Scheme == "smtps":
 		options = append(options, mail.WithPort(465), mail.WithSSL())
 	case server.Scheme == "smtp" && isLoopback(server.Hostname()):
 		options = append(options, mail.WithPort(25), mail.WithTLSPolicy(mail.NoTLS))
-		auth = mail.SMTPAuthPlain
 	case server.Scheme == "smtp":
 		options = append(options, mail.WithPort(587), mail.WithTLSPolicy(mail.TLSMandatory))
 	default:
@@ -96,7 +94,9 @@ func smtpOptions(server *url.URL) ([]mail.Option, error) {
 		options = append(options, mail.WithPort(port))
 	}
 	if password, ok := server.User.Password(); ok {
-		options = append(options, mail.WithSMTPAuth(auth), mail.WithUsername(server.User.Username()), mail.WithPassword(password))
+		// Some servers offer other mechanisms too, such as CRAM-MD5, but cannot check them.
+		auth := mail.WithOpportunisticSMTPAuth(mail.SMTPAuthPlain, mail.SMTPAuthLogin)
+		options = append(options, auth, mail.WithUsername(server.User.Username()), mail.WithPassword(password))
 	}
 	return options, nil
 }
@@ -112,7 +112,12 @@ func (s *smtpMailer) send(ctx context.Context, m message) error {
 	msg.Subject(m.subject)
 	msg.SetBodyString(mail.TypeTextPlain, m.body)
 
-	err := s.client.DialAndSendWithContext(ctx, msg)
+	// Each e-mail gets a new client, because a client stops preferring PLAIN and LOGIN after one connection that offers neither.
+	client, err := mail.NewClient(s.host, s.options...)
+	if err != nil {
+		return err
+	}
+	err = client.DialAndSendWithContext(ctx, msg)
 	if err == nil || msg.IsDelivered() {
 		return nil // an error at the end of the connection is no reason to send it again
 	}
