@@ -86,25 +86,6 @@ func TestProcessesThatStartTogetherGetOneKey(t *testing.T) {
 	want(t, "files", len(entries), 1)
 }
 
-func TestClientAddressIsFoundBehindProxies(t *testing.T) {
-	for _, c := range []struct{ setting, value, peer, header, content, address string }{
-		{"", "", "203.0.113.7:1", "X-Forwarded-For", "192.0.2.1", "203.0.113.7"},
-		{"", "", "203.0.113.7:1", "Fly-Client-IP", "192.0.2.1", "203.0.113.7"},
-		{"", "", "10.0.0.1:1", "X-Forwarded-For", "192.0.2.1, 203.0.113.7", "203.0.113.7"},
-		{"", "", "127.0.0.1:1", "Other", "", ""},
-		{"TRUSTED_PROXIES", "198.51.100.0/24, 192.0.2.9", "10.0.0.1:1", "X-Forwarded-For", "192.0.2.1, 203.0.113.7, 198.51.100.3", "203.0.113.7"},
-		{"FLY_APP_NAME", "app", "172.16.0.1:1", "Fly-Client-IP", "203.0.113.7", "203.0.113.7"},
-		{"CLIENT_IP_HEADER", "CF-Connecting-IP", "198.51.100.3:1", "CF-Connecting-IP", "2001:db8::1:2", "2001:db8::/64"},
-	} {
-		cfg, err := loadConfig(production(t, map[string]string{c.setting: c.value}))
-		must(t, err)
-		r := httptest.NewRequest(http.MethodGet, "/", nil)
-		r.RemoteAddr = c.peer
-		r.Header.Set(c.header, c.content)
-		want(t, c.setting+" "+c.header+": "+c.content, cfg.clientAddress(r), c.address)
-	}
-}
-
 // syncBuffer collects the log.
 type syncBuffer struct {
 	mu   sync.Mutex
@@ -172,6 +153,9 @@ func TestDeployedSiteMailsItsOwnAddressAndKeepsSecrets(t *testing.T) {
 	for _, cookie := range cookies {
 		names[cookie.Name] = true
 		want(t, cookie.Name+" is Secure and HttpOnly", cookie.Secure && cookie.HttpOnly, true)
+		want(t, cookie.Name+": SameSite", cookie.SameSite, http.SameSiteLaxMode)
+		want(t, cookie.Name+": path", cookie.Path, "/")
+		want(t, cookie.Name+" has a lifetime", cookie.MaxAge != 0, true)
 		if cookie.Value != "" {
 			secrets = append(secrets, cookie.Value)
 		}

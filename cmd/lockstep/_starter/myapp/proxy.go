@@ -19,9 +19,6 @@ func loadClientAddress(getenv func(string) string) (func(*http.Request) string, 
 		return addressInHeader(header), nil
 	}
 	trusted := strings.ReplaceAll(getenv("TRUSTED_PROXIES"), ",", " ")
-	if trusted == "" && getenv("FLY_APP_NAME") != "" {
-		return addressInHeader("Fly-Client-IP"), nil // on Fly.io, X-Forwarded-For ends with the application's own public address
-	}
 	var proxies []netip.Prefix
 	for text := range strings.FieldsSeq(privateNetworks + " " + trusted) {
 		network, err := parseNetwork(text)
@@ -30,7 +27,22 @@ func loadClientAddress(getenv func(string) string) (func(*http.Request) string, 
 		}
 		proxies = append(proxies, network)
 	}
-	return realtime.AddressBehind(proxies...), nil
+	find := realtime.AddressBehind(proxies...)
+	if getenv("FLY_APP_NAME") != "" {
+		return func(r *http.Request) string { return find(beforeFly(r)) }, nil
+	}
+	return find, nil
+}
+
+// beforeFly returns a request with the addresses that the proxy of Fly.io has seen. That proxy names its peer in Fly-Client-IP, and ends
+// X-Forwarded-For with the application's own public address.
+func beforeFly(r *http.Request) *http.Request {
+	peer := r.Header.Get("Fly-Client-IP")
+	if peer == "" {
+		return r
+	}
+	forwarded := strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")
+	return &http.Request{RemoteAddr: peer, Header: http.Header{"X-Forwarded-For": forwarded[:len(forwarded)-1]}}
 }
 
 func parseNetwork(text string) (netip.Prefix, error) {
