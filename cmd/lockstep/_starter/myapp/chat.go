@@ -48,7 +48,7 @@ var chatRules = []actors.Rule{
 
 func (a *app) chatRoutes(r chi.Router) {
 	r.Get("/", a.live.Page(web.Show(chatPage)))
-	r.Post("/chat", web.Action(a.live, Say, web.To(lobby), web.Answer{
+	r.Post("/", web.Action(a.live, Say, web.To(lobby), web.Answer{
 		Stay:  true,
 		Again: web.Show(chatPage),
 	}, setAuthor))

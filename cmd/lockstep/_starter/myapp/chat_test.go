@@ -17,3 +17,12 @@ func TestPostAppearsForOthersUnderItsAuthor(t *testing.T) {
 	ada.Form("main form").Fill("text", "<Hello>").Submit()
 	ben.WaitText("li", "ada <Hello>")
 }
+
+// Without JavaScript, a refused form is shown at the address to which it was sent. A sign-in leads back to that address.
+func TestRefusedPostIsShownAtTheAddressOfThePage(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	page := ada.Load("/")
+	page.Form("main form").Fill("text", " ").Submit()
+	want(t, "status of its address", s.get(ada, page.URL()).StatusCode, http.StatusOK)
+}

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 
 	"github.com/alexedwards/scs/v2"
@@ -56,16 +57,34 @@ func anyUser[In any](r *http.Request, _ In) error {
 	return actors.AllowIf(isSignedIn(r.Context()))
 }
 
-// requireUser sends visitors to the sign-in page, and from there back. It is a convenience: the rules protect the data.
+// requireUser refuses all requests of visitors who have not signed in. It sends them to the sign-in page, and from there back.
 func requireUser(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		isRead := r.Method == http.MethodGet || r.Method == http.MethodHead
-		if isSignedIn(r.Context()) || !isRead {
+		switch {
+		case isSignedIn(r.Context()):
 			next.ServeHTTP(w, r)
-			return
+		case strings.HasPrefix(r.Header.Get("Content-Type"), "application/json"):
+			// A program would follow a redirect, and take the status of the sign-in page for success.
+			http.Error(w, "Please sign in.", http.StatusForbidden)
+		default:
+			http.Redirect(w, r, signInURL(pageOf(r)), http.StatusSeeOther)
 		}
-		http.Redirect(w, r, signInURL(r.URL.RequestURI()), http.StatusSeeOther)
 	})
+}
+
+// pageOf returns the page that a request asks for, or the page of this site that has sent its form, or else "/".
+func pageOf(r *http.Request) string {
+	if r.Method == http.MethodGet || r.Method == http.MethodHead {
+		return r.URL.RequestURI()
+	}
+	page, err := url.Parse(r.Referer())
+	if err != nil {
+		return "/"
+	}
+	if page.Host == r.Host || r.Header.Get("Sec-Fetch-Site") == "same-origin" { // a proxy may have changed the host
+		return page.RequestURI()
+	}
+	return "/"
 }
 
 // signInURL returns the address of the sign-in page, which leads to the page next.
