@@ -101,13 +101,22 @@ type sessions struct {
 	db *database
 }
 
+// newSessions does not call scs.New, which starts a goroutine that never ends. A test in a synctest bubble would panic.
 func newSessions(db *database, cfg config) *sessions {
-	manager := scs.New()
-	manager.Store = sessionStore{db}
-	manager.Lifetime = sessionLifetime
-	manager.Cookie.Name = cfg.cookieName("session")
-	manager.Cookie.Secure = cfg.isHTTPS()
-	manager.ErrorFunc = failSession
+	manager := &scs.SessionManager{
+		Store:     sessionStore{db},
+		Codec:     scs.GobCodec{},
+		Lifetime:  sessionLifetime,
+		ErrorFunc: failSession,
+		Cookie: scs.SessionCookie{
+			Name:     cfg.cookieName("session"),
+			Path:     "/",
+			Persist:  true,
+			HttpOnly: true,
+			Secure:   cfg.isHTTPS(),
+			SameSite: http.SameSiteLaxMode,
+		},
+	}
 	return &sessions{SessionManager: manager, db: db}
 }
 

@@ -1,0 +1,40 @@
+package main
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+const day = 24 * time.Hour
+
+// In a synctest bubble, time.Sleep moves the clock without waiting, and the jobs that become due run meanwhile.
+// Close live pages before days pass. An open one keeps polling its tables, and the test then takes minutes.
+func TestLinksAccountsAndSessionsExpireAsDaysPass(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := openSite(t)
+		start := time.Now()
+		sleepUntil := func(age time.Duration) { time.Sleep(age - time.Since(start)) }
+		ada := s.user("ada")
+		s.requestLink("/register", "typo@example.com")
+		link := s.nextLink()
+
+		sleepUntil(59 * time.Minute)
+		want(t, "link after 59 minutes", s.Visitor().Load(link).Text("h1"), "Choose a password")
+		sleepUntil(61 * time.Minute)
+		want(t, "link after 61 minutes", s.Visitor().Load(link).Text("h1"), "This link has expired")
+
+		sleepUntil(6 * day)
+		want(t, "unconfirmed accounts after 6 days", s.count("users WHERE password_hash = ''"), 1)
+		sleepUntil(8 * day)
+		want(t, "unconfirmed accounts after 8 days", s.count("users WHERE password_hash = ''"), 0)
+
+		sleepUntil(14*day - time.Minute)
+		openPage := ada.Get("/notes")
+		want(t, "page in the session's last minute", openPage.URL(), "/notes")
+		sleepUntil(14*day + time.Minute)
+		openPage.Wait(endedPage)
+		want(t, "page after 14 days", ada.Get("/").URL(), "/sign-in")
+		want(t, "new sign-in", trySignIn(ada, "ada@example.com", password), "")
+	})
+}
