@@ -23,12 +23,16 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/chromedp"
 	_ "github.com/jackc/pgx/v5/stdlib"
 	"golang.org/x/mod/module"
 	"golang.org/x/mod/zip"
 
 	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
+	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
@@ -38,6 +42,7 @@ import (
 const (
 	published = "v0.99.0"
 	password  = "correct horse battery"
+	release04 = "f563696e"
 )
 
 func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
@@ -60,7 +65,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	s.createAndUse(regexp.QuoteMeta(published))
 	key := readFile(t, s.dir, "data/secret.key")
 
-	applyDiffs(t, s.dir, "guide/tutorial.md")
+	applyDiffs(t, s.dir, readFile(t, "../../docs/guide/tutorial.md"))
 	s.run("make build && go test -run 'Note|HTTPS'")
 	server := s.serve()
 	page := server.Visitor().Get("/sign-in")
@@ -72,6 +77,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	}
 	page.Reload()
 	page.WaitText(`nav a[href="/ops/"]`, "Dashboard")
+	t.Run("Chromium", func(t *testing.T) { signInDuringAnEdit(t, server.Site) })
 	server.stop()
 	if info, err := os.Stat(filepath.Join(s.dir, "data/secret.key")); err != nil || info.Mode() != 0o600 || readFile(t, s.dir, "data/secret.key") != key {
 		t.Errorf("the key has changed or is not private: %v, %v", info, err)
@@ -117,29 +123,47 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 	s.run("go test -c -o bin/tests && bin/tests")
 	t.Run("PostgreSQL", func(t *testing.T) {
 		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
-		s.runWithoutSkips("bin/tests -test.v")
+		s.runWithoutSkips("bin/tests -test.v -test.skip DaysPass") // a bubble always has SQLite
 	})
 }
 
-// An application of the starter of 8a89a38 passes its tests with this Lockstep, also after the changes that upgrading.md recommends.
+// An application of an earlier starter passes its tests with this Lockstep, also after the changes that upgrading.md recommends.
 func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 	t.Parallel()
+	t.Run("0.3", func(t *testing.T) {
+		t.Parallel()
+		s := upgradeStarter(t, "0.3", filepath.Join(releasetest.Tree(t, releasetest.Format2Migration3), "cmd/lockstep/internal/starter"))
+		must(t, os.CopyFS(s.dir, os.DirFS("_starter/upgraded")))
+		s.run("go test -c -o bin/tests && bin/tests")
+		t.Run("PostgreSQL", func(t *testing.T) {
+			s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
+			s.runWithoutSkips("bin/tests -test.v -test.run PostgreSQL")
+		})
+	})
+	// The changes make it pass the current starter's tests of the same faults.
+	t.Run("0.4", func(t *testing.T) {
+		t.Parallel()
+		s := upgradeStarter(t, "0.4", filepath.Join(releasetest.Tree(t, release04), "cmd/lockstep/_starter/myapp"))
+		must(t, os.CopyFS(s.dir, os.DirFS("_starter/checks")))
+		must(t, os.WriteFile(filepath.Join(s.dir, "expiry_test.go"), []byte(readFile(t, starterFolder, "expiry_test.go")), 0o666))
+		s.runWithoutSkips("go test -v -run 'OrdinaryHandler|LeadsBack|Visitor|ClientAddress|SMTP|DeployedSite|DaysPass'")
+	})
+}
+
+// upgradeStarter makes an application of a release's starter and runs its tests. It then applies that release's changes in upgrading.md.
+func upgradeStarter(t *testing.T, release, folder string) *shell {
 	s := newShell(t)
 	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, "", ""
-	earlier := filepath.Join(releasetest.Tree(t, releasetest.Format2Migration3), "cmd/lockstep/internal/starter")
-	must(t, os.CopyFS(s.dir, os.DirFS(earlier)))
+	must(t, os.CopyFS(s.dir, os.DirFS(folder)))
 	files, err := applicationFiles("example.com/myapp", origin{checkout: s.checkout})
 	must(t, err)
 	must(t, os.WriteFile(filepath.Join(s.dir, "go.mod"), files["go.mod"], 0o666))
 	s.run("go mod tidy && go test")
 
-	applyDiffs(t, s.dir, "reference/upgrading.md")
-	must(t, os.CopyFS(s.dir, os.DirFS("_starter/upgraded")))
-	s.run("go test -c -o bin/tests && bin/tests")
-	t.Run("PostgreSQL", func(t *testing.T) {
-		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
-		s.runWithoutSkips("bin/tests -test.v -test.run PostgreSQL")
-	})
+	_, section, _ := strings.Cut(readFile(t, "../../docs/reference/upgrading.md"), "\n## Programs of "+release+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	applyDiffs(t, s.dir, section)
+	return s
 }
 
 // emptyPostgres returns the address of a new database, or skips the test.
@@ -295,10 +319,37 @@ func addLink(page *webtest.Page) {
 	page.WaitText(`li a[href="https://example.com"]`, "Open")
 }
 
-// applyDiffs applies the diff blocks of a page in docs. Each begins with "+++ FILE", and "@@" separates its changes. A change that only adds
+// signInDuringAnEdit ends ada's session while she edits a note in a browser. She saves, signs in again, and finds her entries.
+func signInDuringAnEdit(t *testing.T, site *webtest.Site) {
+	p := chromiumtest.Open(t).Visitor(t)
+	signIn := func(nextTitle string) {
+		p.WaitFor(`document.querySelector("h1")?.textContent === "Sign in" && document.readyState === "complete"`)
+		p.Type("[name=email]", "ada@example.com")
+		p.Type("[name=password]", password)
+		p.Click("main button")
+		p.WaitText("h1", nextTitle)
+	}
+	p.Goto(site.URL("/notes"))
+	signIn("Notes")
+	p.Goto(p.String(`document.querySelector('li a[href^="/notes/"]').href`))
+	p.WaitFor(`document.documentElement.dataset.lsStatus === "connected"`)
+	p.Type("main [name=text]", " today")
+	p.Do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+		_, err := cdp.Call(ctx, target, network.ClearBrowserCookies, cdp.Empty{})
+		return err
+	}))
+
+	p.Click("main button")
+	signIn("Edit a note")
+	p.WaitFor(`document.querySelector("main [name=text]").value === "Read this today"`)
+	p.Click("main button")
+	p.WaitText("li span", "Read this today")
+}
+
+// applyDiffs applies the diff blocks of a text in Markdown. Each begins with "+++ FILE", and "@@" separates its changes. A change that only adds
 // lines is appended.
-func applyDiffs(t *testing.T, dir, page string) {
-	blocks := regexp.MustCompile("(?s)```diff\n\\+\\+\\+ (\\S+)\n(.*?)```").FindAllStringSubmatch(readFile(t, "../../docs", page), -1)
+func applyDiffs(t *testing.T, dir, text string) {
+	blocks := regexp.MustCompile("(?s)```diff\n\\+\\+\\+ (\\S+)\n(.*?)```").FindAllStringSubmatch(text, -1)
 	for _, block := range blocks {
 		file := filepath.Join(dir, block[1])
 		content, _ := os.ReadFile(file) // the block may create it
@@ -317,7 +368,7 @@ func applyDiffs(t *testing.T, dir, page string) {
 			} else if n := bytes.Count(content, before); n == 1 {
 				content = bytes.Replace(content, before, after, 1)
 			} else {
-				t.Fatalf("%s contains these lines of %s %d times:\n%s", block[1], page, n, before)
+				t.Fatalf("%s contains these lines of a diff %d times:\n%s", block[1], n, before)
 			}
 		}
 		must(t, os.WriteFile(file, content, 0o666))

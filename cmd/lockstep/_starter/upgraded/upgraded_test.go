@@ -1,10 +1,11 @@
 package main
 
-// This file tests an application of the starter of 8a89a38 after the changes in docs/reference/upgrading.md.
+// This file tests an application of the starter of 0.3 after the changes in docs/reference/upgrading.md.
 // TestApplicationOfAnEarlierStarterKeepsWorking copies it there.
 
 import (
 	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"os"
 	"strings"
@@ -13,6 +14,14 @@ import (
 )
 
 var testKeys = [][]byte{[]byte(strings.Repeat("k", 32))}
+
+func TestOrdinaryHandlerRefusesStrangers(t *testing.T) {
+	for method := range strings.FieldsSeq("GET HEAD POST PUT DELETE") {
+		w := httptest.NewRecorder()
+		requireUser(http.NotFoundHandler()).ServeHTTP(w, httptest.NewRequest(method, "/export", nil))
+		want(t, method, w.Header().Get("Location"), "/sign-in")
+	}
+}
 
 // Migrations are embedded, so the trigger stands in for a new file: it deletes the users during migrate, as DROP TABLE does.
 func TestMigrationDoesNotCascade(t *testing.T) {
