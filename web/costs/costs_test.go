@@ -110,7 +110,7 @@ func start(t *testing.T, m model) (site http.Handler) {
 		}
 	})
 	if t.Logf("%s: %.1f MB for the start and the first submits", m.typ, size/1e6); size > maxStart {
-		t.Errorf("%s: the cost follows the type", m.typ)
+		t.Fatalf("%s: the cost follows the type", m.typ)
 	}
 	return site
 }
