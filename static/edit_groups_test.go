@@ -1,6 +1,9 @@
 package static_test
 
-import "testing"
+import (
+	"net/http"
+	"testing"
+)
 
 const tickedTeams = `[...edit.querySelectorAll("[name=teams]:checked")].map(e => e.value).join()`
 
@@ -64,5 +67,64 @@ func TestE4_GroupWithAnEntryOffersWhatAnUpdateEnables(t *testing.T) {
 		s.pushChange(p, func(c *contact) { c.Role = "r" })
 		saveEdit(t, p, "accepted")
 		s.wantStored(teamsAre("b", "board"))
+	})
+}
+
+func TestE2_RestoredGroupIsOneField(t *testing.T) {
+	withEditSite(t, func(t *testing.T, s editSite, p window) {
+		for name, way := range map[string][2]func(){
+			"Back": {func() { p.Click("#away") }, func() { p.Eval(goBack, nil) }},
+			"a sign-in": {func() {
+				s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+					if isSubmit(r) {
+						http.Redirect(w, r, "/other", http.StatusSeeOther)
+						return
+					}
+					next.ServeHTTP(w, r)
+				})
+				p.Click("#save")
+			}, func() { s.interceptWith(nil); s.load(p, "/plain") }},
+		} {
+			s.start(p, "/plain")
+			p.Click("#team-b")
+			way[0]()
+			p.WaitFor(`document.title === "/other"`)
+			s.change(teamsAre("c"))
+			way[1]()
+			waitConflicts(p, "teams=c")
+			chooseInConflict(p, "teams", "mine")
+			p.Eval(`outcomes.length = 0`, nil)
+			saveEdit(t, p, "accepted")
+			if got := s.card().Contact.Teams; len(got) != 2 || got[0] != "a" {
+				t.Errorf("after %s, the stored teams are %v, want [a b]", name, got)
+			}
+		}
+	})
+}
+
+func TestE3_OwnSaveIsNoConflictIfAnUpdateEnablesAChoiceMeanwhile(t *testing.T) {
+	withEditSite(t, func(t *testing.T, s editSite, p window) {
+		s.start(p, "/live")
+		arrived, gate := make(chan struct{}, 1), make(chan struct{})
+		s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			if isSubmit(r) {
+				arrived <- struct{}{}
+				<-gate
+			}
+			next.ServeHTTP(w, r)
+		})
+		p.Click("#team-b")
+		p.Click("#save")
+		<-arrived
+		s.interceptWith(nil)
+		s.pushChange(p, func(c *contact) { c.Role = "w" })
+		p.Click("#team-c")
+		close(gate)
+		wantOutcomes(t, p, "accepted")
+		s.awaitPush(p)
+		p.WaitFor(`!edit.ariaBusy`)
+		wantJS(t, p, shownConflicts, "")
+		saveEdit(t, p, "accepted")
+		s.wantStored(func(c *contact) { c.Role, c.Teams = "w", []string{"a", "b", "c"} })
 	})
 }

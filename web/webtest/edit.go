@@ -93,7 +93,7 @@ func (s *formState) noteRendering(shown, fresh *html.Node) {
 	values, tokens := s.values(shown), tokensIn(fresh)
 	for field, b := range s.bases {
 		isSameBase := storedIn(tokens[field]) == storedIn(b.token)
-		if isSameBase && !s.reshaped && !isInRow(shown, field) { // other choices can be disabled now
+		if isSameBase && !s.reshaped { // other choices can be disabled now
 			b.token = tokens[field]
 		}
 		isArrived := len(b.passed) > 0 && isSameBase
@@ -113,7 +113,7 @@ func (a *attempt) passBases(tokens map[string]string) {
 			continue
 		}
 		for field, token := range tokens {
-			if name := basePrefix + field; later.values().Get(name) == sent.Get(name) {
+			if name := basePrefix + field; storedIn(later.values().Get(name)) == storedIn(sent.Get(name)) {
 				later.set(name, token)
 			}
 		}
@@ -135,7 +135,7 @@ func (s *formState) takeBases(form *html.Node, sent url.Values, tokens map[strin
 		if tokensIn(form)[field] == old {
 			s.adoptSent(form, sent, field)
 		}
-		if b := s.bases[field]; b != nil && b.token == old { // otherwise an update has brought the value
+		if b := s.bases[field]; b != nil && storedIn(b.token) == storedIn(old) { // otherwise an update has brought the value
 			s.bases[field] = &base{token: token, values: only(sent, field), passed: append(b.passed, storedIn(b.token))}
 		}
 	}

@@ -143,7 +143,9 @@ func filesOf(field *html.Node, chosen []File, nth int) []File {
 }
 
 func optionsOf(n *html.Node) []*html.Node {
-	return elements(n, func(o *html.Node) bool { return o.DataAtom == atom.Option && !has(o, "disabled") })
+	return elements(n, func(o *html.Node) bool {
+		return o.DataAtom == atom.Option && !has(o, "disabled") && (o.Parent.DataAtom != atom.Optgroup || !has(o.Parent, "disabled"))
+	})
 }
 
 // choicesOf returns the values of a select's options, or the value of an option, a checkbox or a radio button.

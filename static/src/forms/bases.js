@@ -126,13 +126,9 @@ export class Base {
 			queueMicrotask(() => values === this.values && this.advance(token, values));
 	}
 
-	/**
-	 * Takes the token of the newest rendering if that is about the same stored value, because it can have enabled or
-	 * disabled choices. The token of a list must stay, because it describes the rows on which the user began.
-	 */
+	/** Takes the token of the newest rendering if that is about the same stored value. It can have other disabled choices. */
 	followChoices() {
-		const isList = controlsOf(this.form, this.name)[0]?.name !== this.name;
-		if (!this.#isOvertaken && !isList && !dom(this.form).hasAttribute(RESHAPED)) this.token = this.newest.token;
+		if (!this.#isOvertaken && !dom(this.form).hasAttribute(RESHAPED)) this.token = this.newest.token;
 	}
 
 	/** Takes a token for a value that is newer than the page may show. @param {string} token @param {string} values */
@@ -165,7 +161,7 @@ export class Base {
 	 */
 	confirm(token) {
 		if (storedOf(token) === storedOf(this.newest.token)) this.#replaced.delete(storedOf(token));
-		if (this.refusal) this.refusal.isUnseen = storedOf(token) === storedOf(this.token);
+		if (this.refusal) this.refusal.isUnseen = !!this.refusal.found && storedOf(token) === storedOf(this.token);
 	}
 }
 

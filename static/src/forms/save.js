@@ -96,10 +96,11 @@ export class Save {
 	#replace(name, old, token, later) {
 		const own = this.#fields.get(name);
 		if (!own) return;
-		if (own.base.token === old && !own.isGiven) own.base.advance(token, own.values);
+		if (isSameBase(own.base.token, old) && !own.isGiven) own.base.advance(token, own.values);
 		for (const save of later.filter((save) => !save.#isSent)) {
 			const field = save.#fields.get(name);
-			if (field?.base === own.base && field.token === old && (field.isGiven || !own.isGiven)) field.token = token;
+			if (field?.base === own.base && isSameBase(field.token, old) && (field.isGiven || !own.isGiven))
+				field.token = token;
 		}
 	}
 
@@ -112,7 +113,8 @@ export class Save {
 	async showRefusal(form, wrong) {
 		const refused = wrong.flatMap(({ field, code, base: found }) => {
 			const own = this.#fields.get(field);
-			if (code !== "conflict" || !own || own.base.token !== own.token) return []; // the user has chosen meanwhile
+			if (code !== "conflict" || !own || !isSameBase(own.base.token, own.token)) return []; // the user has chosen meanwhile
+			if (!found && own.base.token !== own.token) return []; // the token was not valid, and the answer has replaced it
 			// A choice must not be about another value until the page shows that.
 			own.base.refusal = { found, isUnseen: own.base.refusal?.isUnseen && own.base.refusal.found === found };
 			return own.base;
@@ -122,6 +124,9 @@ export class Save {
 		if (refused[0] || (mayBeStored && !isLive(form))) await loadStored(form, refused);
 	}
 }
+
+/** @param {string} token @param {string} other */
+const isSameBase = (token, other) => storedOf(token) === storedOf(other);
 
 const isLive = (/** @type {Element} */ form) => !!renderedIn(form, "[data-ls]");
 

@@ -1,23 +1,16 @@
-// In an edit form, the controls that share a name are one field. If the user has changed one of them, an update changes
-// none. The field would otherwise show a mix of two people's values, and "Keep mine" would store that.
+// If the user has changed one control of a group, an update changes none. The field would otherwise show a mix of two
+// people's values, and "Keep mine" would store that.
 
-import { customsIn, enterCustom, isCustom, propertyOf } from "../fields/custom.js";
+import { enterCustom, isCustom, propertyOf } from "../fields/custom.js";
 import { entered, formOf, nameOf } from "../fields/fields.js";
-import { groupBy } from "../fields/identity.js";
-import { hasEntry } from "../fields/record.js";
+import { editedGroupsIn, groupsOf, isLockedMember } from "../fields/groups.js";
 import { isSameValue, restore } from "../fields/values.js";
-import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 
 /** @import { Field, Value } from "../fields/fields.js" */
 
 const PREFIX = "_ls_base:";
-/** Radio buttons have one value together anyway, and a hidden input belongs to a script or to the server. */
-const MEMBERS = "input[name]:not([type=radio],[type=hidden],[type=file]),textarea[name],select[name]";
-
-/** @param {Element} form @returns {Map<string, Field[]>} the controls of each name */
-const groupsOf = (form) => groupBy([...allWithPortals(form, MEMBERS), ...customsIn(form)], nameOf);
 
 /** @param {Field} control @returns {Value} */
 const contentOf = (control) => (isCustom(control) ? control[propertyOf(control)] : entered(control));
@@ -33,16 +26,16 @@ function storedIn(form, name) {
  * @returns {() => void} ends the change
  */
 export function keepGroups() {
-	const restores = all(document.documentElement, "form[data-ls-edit]").flatMap((form) =>
-		[...groupsOf(form).values()].filter((group) => group[1] && group.some(hasEntry)).map((group) => keep(form, group)),
-	);
+	const restores = editedGroupsIn(document.documentElement).map(keep);
 	return () => {
 		for (const restore of restores) restore();
 	};
 }
 
-/** @param {Element} form @param {Field[]} group @returns {() => void} */
-function keep(form, group) {
+/** @param {Field[]} group @returns {() => void} */
+function keep(group) {
+	const form = formOf(group[0]);
+	if (!form) return () => {};
 	const action = attribute(form, "action");
 	const stored = storedIn(form, nameOf(group[0]));
 	const contents = group.map(contentOf);
@@ -54,9 +47,9 @@ function keep(form, group) {
 		if (!owner || attribute(owner, "action") !== action || storedIn(owner, nameOf(member)) === stored) return;
 		const controls = groupsOf(owner).get(nameOf(member)) ?? [];
 		for (const [i, control] of controls.entries()) {
-			if (control.matches(":disabled,[disabled],[readonly]")) continue;
+			if (isLockedMember(control)) continue;
 			if (typeof contentOf(control) === "boolean") enter(control, ticked.has(control.value));
-			else if (controls.length === group.length) enter(control, contents[i]);
+			else if (i < contents.length) enter(control, contents[i]);
 		}
 	};
 }
