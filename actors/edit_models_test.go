@@ -19,7 +19,7 @@ type employee struct {
 func storedAndRead(t *testing.T, e actors.Edit[employee]) (read actors.Edit[employee]) {
 	t.Helper()
 	document, err := json.Marshal(e)
-	if err != nil || len(document) > 2000 {
+	if err != nil || len(document) > 4000 {
 		t.Fatalf("the edit has %d bytes: %v", len(document), err)
 	}
 	if err := json.Unmarshal(document, &read); err != nil {
@@ -84,5 +84,47 @@ func TestU2_EditWithNilStructsHasTheBytesOfTheReleaseBefore(t *testing.T) {
 		`"changes":{"Work.At.X":{"nil":"Work"},"Work.City":{"nil":"Work"}}}`
 	if got, err := json.Marshal(e); err != nil || string(got) != want {
 		t.Errorf("%s: %v", got, err)
+	}
+}
+
+// Release 0.4 ignores the value of a nested struct, so its Apply would succeed and keep the manager.
+func TestU4_EditThatClearsAPointerCanBeReadByTheReleaseBefore(t *testing.T) {
+	var e actors.Edit[employee]
+	if err := e.Set("Manager", nil); err != nil {
+		t.Fatal(err)
+	}
+	var stored struct{ Changes map[string]any }
+	if text, err := json.Marshal(e); err != nil || json.Unmarshal(text, &stored) != nil || stored.Changes["Manager.Name"] == nil {
+		t.Errorf("release 0.4 finds no change in %s: %v", text, err)
+	}
+}
+
+func TestS36_RowsWithNestedStructsNeedFewAllocations(t *testing.T) {
+	type address struct {
+		Street, City, Zip, Country string
+		At                         struct{ Lat, Lng float64 }
+	}
+	type line struct {
+		ID    int
+		Title string
+		Price struct{ Cents, Tax int }
+		Ship  address
+		Bill  *address
+	}
+	type order struct{ Lines []line }
+	var before, after order
+	for i := range 100 {
+		one := line{ID: i + 1, Title: "a", Bill: &address{City: "b"}}
+		before.Lines, after.Lines = append(before.Lines, one), append(after.Lines, one)
+	}
+	after.Lines[3].Title = "c"
+	allocations := testing.AllocsPerRun(1, func() {
+		record := before
+		if err := actors.NewEdit(before, after).Apply(&record); err != nil {
+			t.Fatal(err)
+		}
+	})
+	if allocations > 20000 {
+		t.Errorf("100 rows take %.0f allocations", allocations)
 	}
 }

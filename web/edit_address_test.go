@@ -40,6 +40,28 @@ func (s *editSite) openAt(page, address string) *editTab {
 	return tab
 }
 
+// startLog restarts the site with a log.
+func (s *editSite) startLog() (log *bytes.Buffer) {
+	log = &bytes.Buffer{}
+	live, err := web.New(s.rt.Runtime, web.Config{Logger: slog.New(slog.NewTextHandler(log, nil))})
+	mustWork(s.t, err)
+	s.live = live
+	return log
+}
+
+// renderAsPage has a tab's form rendered again by the script of a visitor who names any page.
+func (tab *editTab) renderAsPage(posted, named string) *editTab {
+	tab.t.Helper()
+	w := tab.send(posted, "application/x-www-form-urlencoded", tab.set(views.FieldRerender, "form").values.Encode(),
+		"Lockstep-Action", "1", "Lockstep-Page", named)
+	var answer struct{ Page string }
+	if json.Unmarshal(w.Body.Bytes(), &answer) != nil || !strings.Contains(answer.Page, "_ls_base:") {
+		tab.t.Fatalf("the answer has no form: %s", w.Body)
+	}
+	tab.show(answer.Page)
+	return tab
+}
+
 func TestE4_RelativeActionLeadsOnlyToTheRecordOfItsPage(t *testing.T) {
 	for _, tc := range []struct{ action, page, own, other string }{
 		{"", "/patrons/1", "/patrons/1", "/patrons/2"},
@@ -49,7 +71,7 @@ func TestE4_RelativeActionLeadsOnlyToTheRecordOfItsPage(t *testing.T) {
 		{"edit", "/folders/a/1/", "/folders/a/1/edit", "/folders/a/edit"},
 		{"../save", "/patrons/1/forms/a", "/patrons/1/save", "/patrons/2/save"},
 		{"forms/save", "/patrons/1/", "/patrons/1/forms/save", "/patrons/2/forms/save"},
-		{"patrons/1", "/app/show/1", "/app/patrons/1", "/app/patrons/2"}, // with <base href="/app/">
+		{"forms/save?a", "/folders/a/1/", "/folders/a/1/forms/save?a", "/folders/a/forms/save?a"},
 		{"", "/ä b/1?q=ä", "/%C3%A4%20b/1?q=%C3%A4", "/%C3%A4%20b/2?q=%C3%A4"},
 	} {
 		s := newEditSite(t, patron{Name: "Ada"}, nil)
@@ -74,15 +96,7 @@ func TestE4_AnswerSealsNothingForAPageThatTheVisitorOnlyNames(t *testing.T) {
 		tab := s.openAt(tc.posted, "/patrons?id=2")
 		tab.values.Del("_ls_base:notes")
 		tab.values.Del("notes")
-		w := s.send(tc.posted, "application/x-www-form-urlencoded", tab.set(views.FieldRerender, "form").values.Encode(),
-			"Lockstep-Action", "1", "Lockstep-Page", tc.named)
-		var answer struct{ Page string }
-		mustWork(t, json.Unmarshal(w.Body.Bytes(), &answer))
-		tab.show(answer.Page)
-		if !tab.values.Has("_ls_base:notes") {
-			t.Fatalf("the answer has no form: %s", w.Body)
-		}
-		tab.set("notes", "forged").submit(422, "out of date")
+		tab.renderAsPage(tc.posted, tc.named).set("notes", "forged").submit(422, "out of date")
 		s.want(patron{Name: "Ada"})
 	}
 }
@@ -93,10 +107,7 @@ var patronHere = views.Component1("patron_here", wholePatron, func(p patron) tem
 
 func TestE4_RelativeActionInAComponentWorksOnlyForItsActorAndIsLoggedOnce(t *testing.T) {
 	s := newEditSite(t, patron{}, nil)
-	var log bytes.Buffer
-	var err error
-	s.live, err = web.New(s.rt.Runtime, web.Config{Logger: slog.New(slog.NewTextHandler(&log, nil))})
-	mustWork(t, err)
+	log := s.startLog()
 	target := func(r *http.Request) (actors.Ref[patron], error) { return patrons.Ref(r.URL.Path[1:]), nil }
 	s.get = patronPage(patronHere)
 	s.post = web.Action(s.live, changePatron, target, web.Answer{Stay: true, Again: s.get})
@@ -113,7 +124,7 @@ func TestE4_RelativeActionInAComponentWorksOnlyForItsActorAndIsLoggedOnce(t *tes
 		want = 0
 	}
 	if hasRenderedPatronHere = true; strings.Count(log.String(), "the action must name the record") != want {
-		t.Errorf("the log has:\n%s", &log)
+		t.Errorf("the log has:\n%s", log)
 	}
 }
 
@@ -136,4 +147,75 @@ func TestU6_TokensOfTheReleaseBeforeStayValid(t *testing.T) {
 		tab.set("_ls_base:name", token).set("name", "Bea").submit(303)
 		s.want(patron{Name: "Bea"})
 	}
+}
+
+// The route is /patrons/{id}/{slug}, and the slug means nothing. Only record 1 shows its notes to the visitor.
+func TestE4_PageWithEncodedDotsSealsNothingForAnotherRecord(t *testing.T) {
+	s := newEditSite(t, patron{Name: "Ada"}, nil)
+	s.action = ""
+	show := func(r *http.Request) (templ.Component, error) {
+		return formAround(s.form.Form(""), s.stored(), func(w *editTemplate, p patron) {
+			if nameAndEmail(w, p); r.PathValue("id") == "1" {
+				w.field(`<input @>`, "notes", p.Notes)
+			}
+		}), nil
+	}
+	mux := http.NewServeMux()
+	mux.Handle("GET /patrons/{id}/{slug}", s.live.Page(show))
+	mux.Handle("POST /patrons/{id}/{slug}", web.Handle(s.live, editPatron, s.save, web.Answer{Stay: true, Again: show}))
+	s.post = mux
+	for _, page := range []string{"/patrons/1/ada", "/patrons/1/..%2F2%2Fbea"} {
+		w := httptest.NewRecorder()
+		mux.ServeHTTP(w, httptest.NewRequest("GET", "https://app.example"+page, nil))
+		tab := &editTab{editSite: s, address: "/patrons/2/bea"}
+		tab.show(w.Body.String())
+		if !tab.values.Has("_ls_base:notes") {
+			t.Fatalf("%s has no notes: status %d", page, w.Code)
+		}
+		tab.set("notes", "forged").submit(422, "out of date")
+	}
+	s.want(patron{Name: "Ada"})
+}
+
+func TestE4_FormThatIsSentToAnotherAddressThanItsOwnWorksTheSecondTime(t *testing.T) {
+	for name, tc := range map[string]struct{ action, renderedAt, sentTo string }{
+		"base element":         {"patrons/1", "/app/show/1", "/app/patrons/1"},
+		"fragment of htmx":     {"", "/patrons/1/form", "/patrons"},
+		"history.replaceState": {"", "/patrons/1?utm_source=mail", "/patrons/1"},
+	} {
+		s := newEditSite(t, patron{Name: "Ada"}, nameAndEmail)
+		log := s.startLog()
+		s.action, s.post = tc.action, web.Handle(s.live, editPatron, s.save, s.answer)
+		for _, entry := range []string{"Bea", "Cy"} {
+			s.openAt(tc.renderedAt, tc.sentTo).set("name", entry).submit(422, "out of date").submit(303)
+			s.want(patron{Name: entry})
+		}
+		if strings.Count(log.String(), "begin the action with a slash") != 1 {
+			t.Errorf("%s: the log has:\n%s", name, log)
+		}
+	}
+}
+
+func TestE4_RelativeActionOfAMessageCountsWithItsActorAndPath(t *testing.T) {
+	s := newEditSite(t, patron{}, nil)
+	target := func(r *http.Request) (actors.Ref[patron], error) { return patrons.Ref(r.URL.Query().Get("id")), nil }
+	s.get = patronPage(formAround(views.Form(changePatron, ""), patron{Name: "Ada"}, nameAndEmail))
+	s.post = web.Action(s.live, changePatron, target, web.Answer{Stay: true})
+	s.openAt("/cards/a?id=1", "/cards/a?id=2").set("name", "Bea").submit(422, "another record")
+	s.openAt("/cards/a?id=1", "/cards/b?id=1").set("name", "Bea").submit(422, "out of date")
+	s.openAt("/cards/a?id=1", "/cards/a?id=1&tab=2").set("name", "Bea").submit(303)
+}
+
+// A proxy strips /shop. The script names the page as the browser sees it.
+func TestE4_FieldOfAnAnswerCanBeSentWithARelativeButtonBehindAProxy(t *testing.T) {
+	s := newEditSite(t, patron{Name: "Ada"}, func(w *editTemplate, p patron) {
+		w.field(`<input @>`, "name", p.Name)
+		if w.WriteString(`<button formaction="publish">Publish</button>`); views.Was(w.ctx, "name") == "Bea" {
+			w.field(`<input @>`, "notes", p.Notes)
+		}
+	})
+	s.action = "save"
+	s.restart(web.Config{BasePath: "/shop/lockstep"})
+	tab := s.openAt("/patrons/1/", "/patrons/1/publish").set("name", "Bea").renderAsPage("/patrons/1/save", "/shop/patrons/1/")
+	tab.set("notes", "mine").submit(303)
 }

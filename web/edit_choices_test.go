@@ -1,12 +1,16 @@
 package web_test
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -27,6 +31,7 @@ func TestE4_DisabledChoiceCannotBeSwitchedOn(t *testing.T) {
 		{`<input type="checkbox" value="reader" @><fieldset disabled><input type="checkbox" value="admin" @></fieldset>`, "labels", record.Labels, "reader", []string{"admin"}},
 		{`<select multiple @><option>reader</option><option disabled>admin</option></select>`, "labels", record.Labels, "reader", []string{"admin"}},
 		{`<select @><option>red</option><option>blue</option><optgroup disabled><option>gold</option></optgroup></select>`, "color", record.Color, "blue", []string{"gold"}},
+		{`<button value="blue" @></button><button value="gold" disabled @></button>`, "color", nil, "blue", []string{"gold"}},
 		{`<select @><option disabled value=""></option><option>red</option><option value="">None</option></select>`, "color", record.Color, "", nil},
 		{`<input type="radio" value="0" @><input type="radio" value="1" @><input type="radio" value="9" disabled @>`, "level", record.Level, "0", []string{"9", "+09", "9.0"}},
 		{`<select @><option disabled value=""></option><option>0</option><option>1</option></select>`, "level", record.Level, "0", nil},
@@ -136,4 +141,75 @@ func TestE4_ValueHasOnlyWhatTheVisitorMayChangeOrWasShown(t *testing.T) {
 	if w.Code != 200 || seen.ID != 7 || seen.Name != "Bea" {
 		t.Errorf("status %d, and Value has %+v", w.Code, seen)
 	}
+}
+
+// The page function reads its query from web.PageURL, as the guide says. The visitor may make admins only in record 1.
+func TestE4_AnswerUnlocksNoChoiceForAPageThatTheVisitorOnlyNames(t *testing.T) {
+	for _, button := range []string{"", `<button formaction="/preview">Preview</button>`} {
+		s := newEditSite(t, patron{Name: "Ada"}, nil)
+		s.get = func(r *http.Request) (templ.Component, error) {
+			lock := "disabled"
+			if web.PageURL(r).Query().Get("id") == "1" {
+				lock = ""
+			}
+			return formAround(s.form.Form(""), s.stored(), func(w *editTemplate, p patron) {
+				w.field(`<input type="checkbox" value="reader" @><input type="checkbox" value="admin" `+lock+` @>`, "labels", p.Labels)
+				w.WriteString(button)
+			}), nil
+		}
+		s.answer.Again = s.get
+		s.openAt("/patrons?id=2", "/patrons?id=2").renderAsPage("/patrons?id=2", "/patrons?id=1").set("labels", "admin").submit(422, notAvailable)
+		s.want(patron{Name: "Ada"})
+	}
+}
+
+func TestE4_ValueHasNoForgedReadonlyCellAfterKeepMine(t *testing.T) {
+	s := newEditSite(t, patron{Name: "Ada", Loans: []patronLoan{{ID: 1, Title: "A", Shelf: "stored"}}}, func(w *editTemplate, p patron) {
+		for row, loan := range views.Rows(w.ctx, "loans", p.Loans) {
+			w.field(`<input type="hidden" @>`, row.Name("id"), loan.ID)
+			w.field(`<input @>`, row.Name("title"), loan.Title)
+			w.field(`<input readonly @>`, row.Name("shelf"), loan.Shelf)
+		}
+	})
+	s.fill = append(s.fill, func(_ *http.Request, e *patronEdit) error {
+		if loans := e.Value().Loans; len(loans) > 0 && loans[0].Shelf == "forged" {
+			t.Errorf("Value has %+v", loans)
+		}
+		return nil
+	})
+	tab := s.open().set("_ls_base:loans", "a.b~c").set("loans.0.shelf", "forged").set("loans.0.title", "B").submit(422)
+	tab.set("_ls_choice:loans", "mine").set("loans.0.shelf", "forged").submit(303)
+}
+
+func TestS36_AddedRowsWithDisabledOptionsCostLinearly(t *testing.T) {
+	measure := func(n int) (size int, allocations float64) {
+		s := newEditSite(t, patron{Name: "Ada", Loans: []patronLoan{{ID: 1, Shelf: "low"}}}, func(w *editTemplate, p patron) {
+			var options strings.Builder
+			for i := range n {
+				fmt.Fprintf(&options, "<option disabled>s%d</option>", i)
+			}
+			for row, loan := range views.Rows(w.ctx, "loans", p.Loans) {
+				w.field(`<select @><option>low</option>`+options.String()+`</select>`, row.Name("shelf"), loan.Shelf)
+			}
+		})
+		s.fill = append(s.fill, func(*http.Request, *patronEdit) error { return actors.ErrUnauthorized })
+		tab := s.open()
+		for i := range n {
+			tab.set(fmt.Sprintf("loans.%d.shelf", i), "low")
+		}
+		return len(tab.values.Encode()), testing.AllocsPerRun(1, func() { tab.submit(403) })
+	}
+	smallSize, small := measure(50)
+	largeSize, large := measure(500)
+	if large > 15*small {
+		t.Errorf("a denied request of %d bytes has %.0f allocations, and one of %d has %.0f", smallSize, small, largeSize, large)
+	}
+}
+
+func TestE1_DisabledTextAmongThoseOfOneNameStays(t *testing.T) {
+	s := newEditSite(t, patron{Name: "Ada", Labels: []string{"second", "verified"}}, func(w *editTemplate, p patron) {
+		w.field(`<input @><input disabled @>`, "labels", p.Labels)
+	})
+	s.open().set("labels", "new").submit(303)
+	s.want(patron{Name: "Ada", Labels: []string{"new", "verified"}})
 }

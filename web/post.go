@@ -43,8 +43,8 @@ type route struct {
 	hasFiles    bool   // the input has fields for files
 	unusedBytes int64  // that the uploads of one visitor may take
 
-	warnForm, warnField sync.Once // about a page of Answer.Again
-	warnPolicy          sync.Once
+	warnForm, warnField   sync.Once // about a page of Answer.Again
+	warnPolicy, warnMoved sync.Once
 }
 
 // endpoint is a handler of forms with the input In.

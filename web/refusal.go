@@ -165,6 +165,9 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	outcome.Step, outcome.Decoded = p.form.Get(form.FieldStep), p.decoded
 	page := p.live.pageFor(p.r)
 	page.Outcome, page.Address = outcome, p.pageOfForm()
+	if p.edit != nil && p.edit.IsFromOwnPage { // the visitor may have named another one
+		page.Address = addressOf(p.r)
+	}
 	body := templ.GetBuffer()
 	defer templ.ReleaseBuffer(body)
 	ctx := editform.WithPost(p.r.Context(), editform.Post{Address: p.address(), Edit: p.edit})

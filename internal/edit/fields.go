@@ -5,7 +5,6 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/lockstep-go/lockstep/internal/member"
@@ -20,9 +19,12 @@ type Fields struct {
 	typ     reflect.Type
 	id      *Field
 	omitted []*Field // those with the tag json:"-", by their names in Go
-	isSmall bool     // it has at most maxSmall fields, with those of all nested structs
+
+	// inner has the fields of each nested struct, if the type is small: with those, it has at most maxSmall fields. Otherwise it is nil.
+	inner map[*Field][]*Field
 }
 
+// maxSmall is more than a record has, unless its structs point to each other. It decides what an edit stores, see [Fields.ToStore].
 const maxSmall = 1000
 
 var knownFields sync.Map // *Fields by reflect.Type
@@ -33,7 +35,7 @@ func FieldsOf(typ reflect.Type) *Fields {
 		return known.(*Fields)
 	}
 	direct := member.Fields(typ)
-	all := &Fields{typ: typ, isSmall: countDown(direct, maxSmall) >= 0}
+	all := &Fields{typ: typ, inner: listInner(direct)}
 	if i := slices.IndexFunc(direct, func(f *Field) bool { return f.IsID }); i >= 0 {
 		all.id = direct[i]
 	}
@@ -44,15 +46,19 @@ func FieldsOf(typ reflect.Type) *Fields {
 	return all
 }
 
-// countDown subtracts the number of some fields and of all inside of them from left. It stops as soon as the result is negative.
-func countDown(fields []*Field, left int) int {
-	for _, f := range fields {
-		if left < 0 {
-			break
+// listInner returns Fields.inner for the direct fields of a type.
+func listInner(direct []*Field) map[*Field][]*Field {
+	inner, all := map[*Field][]*Field{}, slices.Clone(direct)
+	for i := 0; i < len(all); i++ {
+		if len(all) > maxSmall {
+			return nil
 		}
-		left = countDown(f.Inner(), left-1)
+		if f := all[i]; f.Nested != nil {
+			inner[f] = f.Inner()
+			all = append(all, inner[f]...)
+		}
 	}
-	return left
+	return inner
 }
 
 func (all *Fields) addOmitted() {
@@ -122,41 +128,47 @@ func sorted(find func(name string) *Field, lists ...iter.Seq[string]) (fields []
 // In returns the fields of some records or rows, in the order of the struct. A nested struct whose pointer is nil in all of them counts as
 // one field.
 func (all *Fields) In(records ...reflect.Value) iter.Seq[*Field] {
-	return func(yield func(*Field) bool) { all.walk(member.Fields(all.typ), records, false, yield) }
+	return func(yield func(*Field) bool) { all.walk(member.Fields(all.typ), records, 0, yield) }
 }
 
 // ToStore returns the fields that an edit stores for a field or a nested struct of some records, or for nil those of the whole records.
 //
-// It differs from In for a small type, where it also returns the fields behind nil pointers. Release 0.4 reads only those, and workflows
-// and keys compare an edit with the bytes that it has stored.
+// Unlike In, it returns the fields behind nil pointers. Release 0.4 reads only those, and workflows and keys compare an edit with the bytes
+// that it has stored. A type that is not small has too many, so a nil pointer behind another one counts as one field there.
 func (all *Fields) ToStore(part *Field, records ...reflect.Value) iter.Seq[*Field] {
-	fields := []*Field{part}
+	fields, nils := []*Field{part}, member.MaxDepth+1
 	if part == nil {
 		fields = member.Fields(all.typ)
 	}
-	return func(yield func(*Field) bool) { all.walk(fields, records, all.isSmall, yield) }
+	if all.inner == nil {
+		nils = 1
+	}
+	return func(yield func(*Field) bool) { all.walk(fields, records, nils, yield) }
 }
 
-// walk yields some fields, and in place of a nested struct those inside of it. It reports whether yield wants more.
-func (all *Fields) walk(fields []*Field, records []reflect.Value, entersNil bool, yield func(*Field) bool) bool {
+// walk yields some fields, and in place of a nested struct those inside of it. It passes up to a number of nil pointers on the way to a
+// field. It reports whether yield wants more.
+func (all *Fields) walk(fields []*Field, records []reflect.Value, nils int, yield func(*Field) bool) bool {
 	for _, f := range fields {
-		isPresent := func(record reflect.Value) bool { return f.Type.Kind() != reflect.Pointer || !f.Get(record).IsNil() }
+		left := nils
+		if f.Nested != nil && f.Type.Kind() == reflect.Pointer && !slices.ContainsFunc(records, func(r reflect.Value) bool { return !f.Get(r).IsNil() }) {
+			left--
+		}
 		switch {
-		case f.Nested != nil && (entersNil || slices.ContainsFunc(records, isPresent)):
-			if !all.walk(f.Inner(), records, entersNil, yield) {
+		case f.Nested != nil && left >= 0:
+			inner, isListed := all.inner[f]
+			if !isListed {
+				inner = f.Inner()
+			}
+			if !all.walk(inner, records, left, yield) {
 				return false
 			}
-		case all.isShadowed(f):
+		case f.MayClash && !slices.Equal(all.WithNested(f.Name).Index, f.Index): // an earlier field has its name
 		case !yield(f):
 			return false
 		}
 	}
 	return true
-}
-
-// isShadowed reports whether a JSON key with a dot gives an earlier field the same name.
-func (all *Fields) isShadowed(f *Field) bool {
-	return strings.Contains(f.Name, ".") && !slices.Equal(all.WithNested(f.Name).Index, f.Index)
 }
 
 // nilAround returns the name of the outermost nested struct around a field that is a nil pointer in a record, or "".

@@ -1,6 +1,7 @@
 package editform
 
 import (
+	"cmp"
 	"net/url"
 	"path"
 	"slices"
@@ -10,7 +11,8 @@ import (
 )
 
 // A token works only at the addresses to which its form can be sent, and only with the id that the form has in a hidden input. So it does
-// not work for another record. An action such as "" or "edit" is the same for all records, and is therefore resolved against its page.
+// not work for another record. An action such as "" or "edit" is the same for all records, and is therefore resolved against its page,
+// and bound to the actor of its message.
 
 // Place is where a form is rendered.
 type Place struct {
@@ -31,7 +33,7 @@ type destination struct {
 	Actions form.Marks `json:"a"`
 	// Addresses has those to which the actions lead. Their marks are keyed, so a visitor cannot search for two addresses with one mark.
 	Addresses form.Marks `json:"t,omitempty"`
-	// Actor is the only one for which the token is valid, if an action could not be resolved. Otherwise it is "".
+	// Actor is the id of the only actor for which the token is valid, or "". Only a form with a relative action has one.
 	Actor string `json:"o,omitempty"`
 }
 
@@ -41,12 +43,14 @@ type address struct{ path, query string }
 const (
 	// maxRelativeSegments limits the segments of a relative action that count.
 	maxRelativeSegments = 8
-	// anyQuery stands for the query of an empty action, which is that of the page. No encoded query equals it.
+	// anyQuery stands for each query, such as the unknown one of an empty action. No encoded query equals it.
 	anyQuery = "?"
 )
 
-// nowhere is an address that no request has.
-var nowhere = address{"/", anyQuery}
+var (
+	ownPage = address{"", anyQuery}     // of an empty action
+	nowhere = address{"\x00", anyQuery} // which no request has
+)
 
 func (a address) mark(id string) form.Mark { return form.MarkOf(a.path+"\x00"+a.query, id) }
 
@@ -73,7 +77,7 @@ func addressOf(u *url.URL) address {
 	case !isRelative(u):
 		return address{path.Clean("/" + u.Path), u.Query().Encode()}
 	case u.Path == "" && u.RawQuery == "":
-		return address{"", anyQuery}
+		return ownPage
 	}
 	segments := segmentsOf(u.Path)
 	return address{strings.Join(segments[max(0, len(segments)-maxRelativeSegments):], "/"), u.Query().Encode()}
@@ -83,26 +87,25 @@ func segmentsOf(p string) []string {
 	return strings.FieldsFunc(path.Clean("/"+p), func(r rune) bool { return r == '/' })
 }
 
+// hasDots reports whether a path has the segment "..", also in an encoded slash. Browsers send none. A router may take its record from the
+// segment before, so such a path must not count as the one that it means.
+func hasDots(u *url.URL) bool { return strings.Contains(u.Path+"/", "/../") }
+
 // destinationOf returns the destination of a form with some actions and a hidden id. It reports whether all actions are resolved.
 func (f Form) destinationOf(actions []string, id string, at Place) (d destination, isResolved bool) {
 	isResolved = true
 	for _, text := range actions {
 		action := parseAddress(text)
-		addresses := []address{addressOf(action)}
-		d.Actions = with(d.Actions, addresses[0].mark(id))
+		a := addressOf(action)
+		d.Actions = with(d.Actions, a.mark(id))
 		switch {
 		case !isRelative(action):
 		case at.Page == "":
 			d.Actor, isResolved = at.Actor, false
 		default:
-			addresses = at.resolve(action, id)
+			d.Actor, a = at.Actor, at.resolve(action)
 		}
-		for _, a := range addresses {
-			d.Addresses = with(d.Addresses, a.keyedMark(f.Keys[0], id))
-		}
-	}
-	if d.Addresses == "" { // it would count as a token of release 0.4
-		d.Addresses = with("", nowhere.keyedMark(f.Keys[0], id))
+		d.Addresses = with(d.Addresses, a.keyedMark(f.Keys[0], id))
 	}
 	return d, isResolved
 }
@@ -117,31 +120,35 @@ func with(marks form.Marks, one form.Mark) form.Marks {
 	return marks + form.Marks(one)
 }
 
-// resolve returns the addresses to which a relative action leads.
+// resolve returns the address to which a relative action leads. An actor names the record better than a query, which links and filters change.
 //
-// A visitor can name any page as the one from which their POST has come. So in the answer to a POST, an address counts only if the
-// action also leads there from the POST's own address, or if the POST's tokens are valid there.
-func (at Place) resolve(action *url.URL, id string) []address {
-	addresses := resolve(parseAddress(at.Page), action)
-	if at.Post.Address == nil {
-		return addresses
+// A visitor can name any page as the one from which their POST has come. The answer to a POST is therefore the page at the POST's own
+// address. Its template can read the query of the named page, so an empty action leads nowhere if that differs.
+func (at Place) resolve(action *url.URL) address {
+	named := parseAddress(at.Page)
+	page := cmp.Or(at.Post.Address, named)
+	a := addressOf(page.ResolveReference(action))
+	if at.Post.Address != nil && slices.Contains(endsOf(page), addressOf(action)) { // it has led to the POST, also from a <base> element
+		a = addressOf(page)
 	}
-	fromPost := resolve(at.Post.Address, action)
-	return slices.DeleteFunc(addresses, func(a address) bool { return !slices.Contains(fromPost, a) && !at.Post.Edit.leadsTo(a, id) })
+	switch {
+	case hasDots(page):
+		return nowhere
+	case at.Actor != "":
+		a.query = anyQuery
+	case addressOf(action) == ownPage && addressOf(named).query != a.query:
+		return nowhere
+	}
+	return a
 }
 
-// resolve returns the addresses to which a relative action can lead from a page. An action such as "clients/7" or "client?id=7" names
-// its record itself, and also counts from each folder above the page, because a <base> element can name that.
-func resolve(page, action *url.URL) []address {
-	addresses := []address{addressOf(page.ResolveReference(action))}
-	if parts := len(segmentsOf(action.Path)); parts > 1 || parts == 1 && action.RawQuery != "" {
-		folders := segmentsOf(page.Path)
-		for n := range min(len(folders), maxRelativeSegments) {
-			base := url.URL{Path: path.Join("/", path.Join(folders[:n]...), "index")}
-			addresses = append(addresses, addressOf(base.ResolveReference(action)))
-		}
+// endsOf returns the relative actions that can have led to an address.
+func endsOf(u *url.URL) []address {
+	ends, query, segments := []address{ownPage}, u.Query().Encode(), segmentsOf(u.Path)
+	for n := range min(len(segments), maxRelativeSegments) + 1 {
+		ends = append(ends, address{strings.Join(segments[len(segments)-n:], "/"), query})
 	}
-	return addresses
+	return ends
 }
 
 // arrival has the marks of all actions and addresses that can have led to a request.
@@ -150,16 +157,13 @@ type arrival struct{ actions, addresses map[form.Mark]bool }
 // arrivalAt returns the arrival of a request with one of some ids. A proxy can have stripped a part of basePath.
 func (f Form) arrivalAt(u *url.URL, basePath string, ids ...string) arrival {
 	found := arrival{map[form.Mark]bool{}, map[form.Mark]bool{}}
-	if strings.Contains(u.Path+"/", "/../") { // browsers remove this, and a router may take the record from the segment before it
+	if hasDots(u) {
 		return found
 	}
-	query, prefix, segments := u.Query().Encode(), segmentsOf(basePath), segmentsOf(u.Path)
-	all := []address{{"", anyQuery}}
+	all, query, prefix := endsOf(u), u.Query().Encode(), segmentsOf(basePath)
 	for n := range len(prefix) + 1 {
-		all = append(all, address{path.Join("/", path.Join(prefix[:n]...), u.Path), query})
-	}
-	for n := range min(len(segments), maxRelativeSegments) + 1 {
-		all = append(all, address{strings.Join(segments[len(segments)-n:], "/"), query})
+		whole := path.Join("/", path.Join(prefix[:n]...), u.Path)
+		all = append(all, address{whole, query}, address{whole, anyQuery})
 	}
 	for _, a := range all {
 		for _, id := range ids {
@@ -174,44 +178,35 @@ func (f Form) arrivalAt(u *url.URL, basePath string, ids ...string) arrival {
 
 // reaches reports whether the request has come to an address of a token.
 func (a arrival) reaches(d destination) bool {
-	marks, known := d.Addresses, a.addresses
-	if marks == "" {
-		marks, known = d.Actions, a.actions
+	if d.Addresses == "" { // release 0.4 has made it
+		return hasOneOf(d.Actions, a.actions)
 	}
+	return hasOneOf(d.Addresses, a.addresses)
+}
+
+func hasOneOf(marks form.Marks, wanted map[form.Mark]bool) bool {
 	for mark := range marks.All() {
-		if known[mark] {
+		if wanted[mark] {
 			return true
 		}
 	}
 	return false
 }
 
-// leadsTo reports whether the request has come to an address, or has a token that is valid there. The receiver may be nil.
-func (q *Request) leadsTo(a address, id string) bool {
-	if q == nil {
-		return false
-	}
-	return slices.ContainsFunc(q.form.Keys, func(key []byte) bool {
-		mark := a.keyedMark(key, id)
-		return q.arrival.addresses[mark] || q.sealedFor[mark]
-	})
-}
-
-// IsForActor reports whether the tokens of the request are valid for the actor with an id. The receiver may be nil.
-func (q *Request) IsForActor(id string) bool {
-	return q == nil || !slices.ContainsFunc(q.actors, func(sealed string) bool { return sealed != id })
-}
-
-// accepts reports whether an authentic token is valid for the request, and notes where else it is.
+// accepts reports whether an authentic token is valid at the address of the request, and notes what the token says about its form.
 func (q *Request) accepts(d destination) bool {
+	q.IsFromOwnPage = q.IsFromOwnPage || slices.ContainsFunc(q.ids, func(id string) bool { return d.Actions == form.Marks(ownPage.mark(id)) })
 	if !q.arrival.reaches(d) {
+		q.HasMoved = q.HasMoved || hasOneOf(d.Actions, q.arrival.actions)
 		return false
-	}
-	for mark := range d.Addresses.All() {
-		q.sealedFor[mark] = true
 	}
 	if d.Actor != "" {
 		q.actors = append(q.actors, d.Actor)
 	}
 	return true
+}
+
+// IsForActor reports whether the tokens of the request are valid for the actor with an id. The receiver may be nil.
+func (q *Request) IsForActor(id string) bool {
+	return q == nil || !slices.ContainsFunc(q.actors, func(sealed string) bool { return sealed != id })
 }

@@ -74,7 +74,7 @@ func (r *Rendering) Again(q *Request, stored *Rendering, translate func(string) 
 		case sent.state == unsealed && (now.Base == nil || pristine.isKnownTo(q, f.Name)):
 			text = r.form.write(f.Name, fresh)
 		default:
-			text = r.echo(sent, now)
+			text = r.echo(q, sent, now)
 			again.Overtaken[f.Name] = !q.options.IsPartial && !sent.token.hasBaseOf(now)
 			if mine, isConflict := q.tokenToKeep(f.Name, fresh); isConflict {
 				again.Conflicts = append(again.Conflicts, Conflict{f.Name, pristine.textOf(f.Name, translate), r.form.write(f.Name, mine)})
@@ -113,24 +113,24 @@ func (s *seen) allowEchoes(sent *node[string]) {
 			values := sent.rows[row.Index][name]
 			cell.allowEchoes(values)
 			if hash := values.hash(asSent); cell.IsFixed && !cell.Untouched.has(hash) {
-				cell.Untouched += hash
+				cell.Untouched, cell.IsEcho = cell.Untouched+hash, true
 			}
 		}
 	}
 }
 
-// echo returns the token that a request has sent for a field. It adds what the form offers only now: further buttons, other choices, or
-// changes of a list.
-func (r *Rendering) echo(sent *sentField, now *seen) string {
+// echo returns the token that a request has sent for a field. If the rendering is for the same address, it adds what the form offers only
+// now: further buttons, other choices, or changes of a list.
+func (r *Rendering) echo(q *Request, sent *sentField, now *seen) string {
 	t := sent.token
-	if sent.state != sealed {
+	isSameForm := firstMark(t.Actions) == firstMark(r.destination.Actions) && (t.Actor == "" || t.Actor == r.destination.Actor)
+	if sent.state != sealed || !isSameForm || !q.arrival.reaches(r.destination) {
 		return sent.text
 	}
-	hasNewButtons := t.Actions != r.destination.Actions && firstMark(t.Actions) == firstMark(r.destination.Actions)
-	if t.takeLocks(now); !hasNewButtons && t.locksAlike(&sent.token.seen) {
+	if t.takeLocks(now); t.Actions == r.destination.Actions && t.locksAlike(&sent.token.seen) {
 		return sent.text
 	}
-	if hasNewButtons {
+	if t.Actions != r.destination.Actions {
 		t.destination = r.destination
 	}
 	return r.form.write(sent.Name, t)

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/form"
 )
 
-// A box, a radio button or an option that is disabled keeps its state: the user can switch it neither off nor on.
+// The user cannot switch on a box, a radio button, an option or a button that is disabled. A slice keeps the elements that they cannot switch off.
 
 // choices returns the values of a control, with IsDisabled for those that the user cannot switch on.
 func (c Control) choices() []Option {
@@ -29,7 +29,7 @@ func lockedChoices(controls []Control) []string {
 	isLocked := map[string]bool{}
 	for _, c := range controls {
 		for _, o := range c.choices() {
-			if _, isKnown := isLocked[o.Value]; !o.IsDisabled || !isKnown && (c.isBox() || c.Kind == "select") {
+			if _, isKnown := isLocked[o.Value]; !o.IsDisabled || !isKnown && (c.isBox() || c.isButton() || c.Kind == "select") {
 				isLocked[o.Value] = o.IsDisabled
 			}
 		}
@@ -58,10 +58,20 @@ func (q *Request) switchesOnLocked(name string, f *edit.Field, was *seen, value 
 	} else if was.Base != nil {
 		delete(added, was.Base.Sum)
 	}
-	return slices.ContainsFunc(was.Locked, func(text string) bool {
-		locked := form.Of(q.form.Record).Parse(name, []string{text}, q.options.Options)
-		return locked.IsValid() && added[edit.Precision{}.Sum(f, locked)]
-	})
+	if was.lockedSums == nil { // all added rows of a list can share was
+		was.lockedSums = map[edit.Sum]bool{}
+		for _, text := range was.Locked {
+			if locked := form.Of(q.form.Record).Parse(name, []string{text}, q.options.Options); locked.IsValid() {
+				was.lockedSums[edit.Precision{}.Sum(f, locked)] = true
+			}
+		}
+	}
+	for sum := range added {
+		if was.lockedSums[sum] {
+			return true
+		}
+	}
+	return false
 }
 
 // elementSums returns the sums of the values that a field has with only one of its elements, or the sum of a value that has none.
@@ -78,20 +88,22 @@ func elementSums(f *edit.Field, value reflect.Value) map[edit.Sum]bool {
 
 // unoffered returns the JSON of the elements of a slice that the user cannot switch off, or nil.
 func unoffered(f *edit.Field, slice reflect.Value, controls []Control) json.RawMessage {
-	if !f.IsMany || slice.Len() == 0 || slices.ContainsFunc(controls, func(c Control) bool { return !c.isChoice() }) {
+	if !f.IsMany || slice.Len() == 0 {
 		return nil
 	}
-	offered := map[string]bool{}
+	isOffered := map[string]bool{} // by the values that the controls have
 	for _, c := range controls {
 		for _, o := range c.choices() {
-			if !o.IsDisabled {
-				offered[o.Value], offered[form.Respell(o.Value, slice.Interface())] = true, true
+			for _, text := range []string{o.Value, form.Respell(o.Value, slice.Interface())} {
+				isOffered[text] = isOffered[text] || !o.IsDisabled
 			}
 		}
 	}
+	takesAnyValue := slices.ContainsFunc(controls, func(c Control) bool { return !c.isChoice() })
 	rest := reflect.Zero(f.Type)
 	for _, element := range slice.Seq2() {
-		if !offered[strings.Join(form.Element{Type: "select"}.Format(element.Interface()), "")] {
+		offered, isShown := isOffered[strings.Join(form.Element{Type: "select"}.Format(element.Interface()), "")]
+		if !offered && (isShown || !takesAnyValue) {
 			rest = reflect.Append(rest, element)
 		}
 	}

@@ -108,6 +108,9 @@ func (r *Rendering) describeField(name string, f *edit.Field, n *node[Control], 
 	s.CanVanish = slices.ContainsFunc(n.values, func(c Control) bool {
 		return !c.IsDisabled && (c.isChoice() || f.IsMany && !c.isSecret() && !c.isButton() && c.Kind != "radio")
 	})
+	if !s.IsFixed {
+		s.Locked = lockedChoices(n.values)
+	}
 	if !slices.ContainsFunc(n.values, func(c Control) bool { return !c.isSecret() && !c.isButton() }) {
 		return s
 	}
@@ -116,9 +119,6 @@ func (r *Rendering) describeField(name string, f *edit.Field, n *node[Control], 
 		s.Base = new(precision.BaseOf(f, value))
 	}
 	s.Unoffered = unoffered(f, value, n.values)
-	if !s.IsFixed {
-		s.Locked = lockedChoices(n.values)
-	}
 	return s
 }
 

@@ -47,10 +47,13 @@ type seen struct {
 	IsFixed   bool            `json:"f,omitempty"` // the user cannot change it
 	IsSecret  bool            `json:"p,omitempty"` // a password or a file, which is untouched whenever it is empty
 	CanVanish bool            `json:"v,omitempty"` // a browser sends nothing if the user empties it
+	IsEcho    bool            `json:"e,omitempty"` // it is fixed, and shows what a request has sent in place of the stored value
 	Unoffered json.RawMessage `json:"k,omitempty"` // the elements of a slice for which the user has no box or option
 	Locked    []string        `json:"l,omitempty"` // the sorted values of the choices that are disabled
 	Rows      []seenRow       `json:"r,omitempty"` // of a list, one for each item
 	IsSaved   bool            `json:"s,omitempty"` // the rows are those of a submit, and have its keys
+
+	lockedSums map[edit.Sum]bool // the values of Locked, once a request has needed them
 }
 
 // hasBaseOf reports whether two renderings of a field are about the same stored value.

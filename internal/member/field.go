@@ -24,6 +24,9 @@ type Field struct {
 	IsClosed bool // only the server may set it
 	IsID     bool // it identifies the record or the row
 
+	// MayClash is true if a JSON key of its struct or of one around it has a dot, so that another field can have the same name.
+	MayClash bool
+
 	depth int // the number of nested structs around it
 }
 
@@ -54,9 +57,10 @@ func directOf(typ reflect.Type) *direct {
 	}
 	d := &direct{byStart: map[string][]*Field{}}
 	if typ.Kind() == reflect.Struct {
+		hasDots := slices.ContainsFunc(Of(typ), func(m Member) bool { return strings.Contains(m.Key, ".") })
 		for _, m := range Of(typ) {
 			f := NewField(m.Key, m.Type)
-			f.Tag, f.Index, f.IsClosed = m.Tag, m.Index, m.Closed
+			f.Tag, f.Index, f.IsClosed, f.MayClash = m.Tag, m.Index, m.Closed, hasDots
 			f.IsID = f.Nested == nil && (strings.EqualFold(m.Key, "id") || strings.EqualFold(m.Name, "id"))
 			start, _, _ := strings.Cut(m.Key, ".")
 			d.all, d.byStart[start] = append(d.all, f), append(d.byStart[start], f)
@@ -88,7 +92,7 @@ func (f *Field) within(outer *Field, name string) *Field {
 	}
 	inner := *f
 	inner.Name, inner.Index, inner.depth = name, slices.Concat(outer.Index, f.Index), outer.depth+1
-	inner.IsClosed, inner.IsID = outer.IsClosed || f.IsClosed, false
+	inner.IsClosed, inner.IsID, inner.MayClash = outer.IsClosed || f.IsClosed, false, outer.MayClash || f.MayClash
 	return &inner
 }
 
