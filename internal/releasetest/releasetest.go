@@ -22,6 +22,7 @@ const (
 	Format1           = "4177aaa"
 	Format2           = "88dba65"
 	Format2Migration3 = "8a89a38"
+	Release04         = "f563696e"
 )
 
 // Tree returns a folder with the files of a commit. All tests share it, so it must not be changed. Its path is the same in

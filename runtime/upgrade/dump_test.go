@@ -19,7 +19,7 @@ func TestWriteDumps(t *testing.T) {
 		t.Skip("needs the flag -write")
 	}
 	for _, r := range releases {
-		t.Run(r.name(), func(t *testing.T) {
+		t.Run(r.name, func(t *testing.T) {
 			program := r.build(t)
 			onEachDatabase(t, func(t *testing.T, db *database) {
 				r.startStoring(t, program, db).hangAndKill(t)
@@ -34,7 +34,7 @@ func TestWriteDumps(t *testing.T) {
 }
 
 func (r release) dumpFile(db *database) string {
-	return "testdata/" + r.name() + "." + db.dialect + ".sql"
+	return "testdata/" + r.name + "." + db.dialect + ".sql"
 }
 
 // dump returns the statements that create a copy of the database. Triggers come last, so that loading the rows runs none.

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -18,6 +19,7 @@ import (
 
 // release is a commit whose databases must open.
 type release struct {
+	name      string // of its dumps and subtests
 	format    int
 	migration int // the last one that only adds, or 0
 	commit    string
@@ -25,21 +27,17 @@ type release struct {
 }
 
 var (
-	format1    = release{1, 0, releasetest.Format1, []string{"actors.go", "process.go", "writer.go"}}
-	format2    = release{2, 0, releasetest.Format2, []string{"actors.go", "process.go", "writer.go", "format2.go"}}
-	migration3 = release{2, 3, releasetest.Format2Migration3, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go"}}
+	format1    = release{"format1", 1, 0, releasetest.Format1, []string{"actors.go", "process.go", "writer.go"}}
+	format2    = release{"format2", 2, 0, releasetest.Format2, []string{"actors.go", "process.go", "writer.go", "format2.go"}}
+	migration3 = release{"migration3", 2, 3, releasetest.Format2Migration3, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go"}}
+	release04  = release{"release04", 2, 3, releasetest.Release04, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go", "jobs.go"}}
 
-	releases = []release{format1, format2, migration3}
+	releases = []release{format1, format2, migration3, release04}
 	// compatible are the releases whose processes can run beside those of the current code.
 	compatible = releases[1:]
 )
 
-func (r release) name() string {
-	if r.migration > 0 {
-		return fmt.Sprint("migration", r.migration)
-	}
-	return fmt.Sprint("format", r.format)
-}
+func (r release) hasJobs() bool { return slices.Contains(r.files, "jobs.go") }
 
 // build compiles the application as a main package of the release, and returns the path of the program.
 func (r release) build(t *testing.T) string {

@@ -1,7 +1,6 @@
 package upgrade
 
 import (
-	"context"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -12,7 +11,7 @@ import (
 func TestU4_Format2ContinuesARunThatTheCurrentCodeHasStored(t *testing.T) {
 	t.Parallel()
 	for _, r := range compatible {
-		t.Run(r.name(), r.continueRun)
+		t.Run(r.name, r.continueRun)
 	}
 }
 
@@ -22,15 +21,11 @@ func (r release) continueRun(t *testing.T) {
 	w := findWork(t, r, db)
 	w.open(t)
 	order := app.Orders.Ref("begun by the current code")
-	ctx, stop := context.WithCancel(t.Context())
-	defer stop()
-	ended := make(chan error, 1)
-	go func() { ended <- w.rt.Run(ctx) }()
+	w.run(t)
 	_, err := app.Fulfil.Ask(t.Context(), w.rt, order, "lamp")
 	check(t, err)
 	eventually(t, "the state after the first step", func() []string { return snapshot(t, w, order).Lines }, []string{"waiting"})
-	stop()
-	check(t, <-ended)
+	w.stop()
 
 	w.open(t) // without workers
 	_, err = app.Approve.Tell(t.Context(), w.rt, order)

@@ -23,13 +23,16 @@ func init() {
 func TestStoredDatabasesOpenAndTheirWorkIsCompleted(t *testing.T) {
 	t.Parallel()
 	for _, r := range releases {
-		t.Run(r.name(), func(t *testing.T) {
+		t.Run(r.name, func(t *testing.T) {
 			t.Parallel()
 			onEachDatabase(t, func(t *testing.T, db *database) {
 				r.load(t, db)
 				w := findWork(t, r, db)
 				w.open(t)
 				w.complete(t, w.runHere)
+				if r.hasJobs() && !t.Failed() {
+					w.checkJobsOfTheFuture(t)
+				}
 			})
 		})
 	}
@@ -62,7 +65,7 @@ func TestProgramsOfReleases(t *testing.T) {
 
 	for _, r := range compatible {
 		program := programs[r.commit]
-		t.Run(r.name()+" opens beside its process", func(t *testing.T) {
+		t.Run(r.name+" opens beside its process", func(t *testing.T) {
 			t.Parallel()
 			onEachDatabase(t, func(t *testing.T, db *database) {
 				old := r.startStoring(t, program, db)
@@ -71,13 +74,14 @@ func TestProgramsOfReleases(t *testing.T) {
 
 				w := findWork(t, r, db)
 				db.pass(t, 2*day)
+				r.dateSchedules(t, db)
 				w.open(t)
 				w.complete(t, w.runHere)
 			})
 		})
 
 		// The current code only stores messages and reads. The release's program runs all turns and effects.
-		t.Run(r.name()+" works on a database that the current code has created", func(t *testing.T) {
+		t.Run(r.name+" works on a database that the current code has created", func(t *testing.T) {
 			t.Parallel()
 			onEachDatabase(t, func(t *testing.T, db *database) {
 				openTwiceAtOnce(t, db)
@@ -86,6 +90,7 @@ func TestProgramsOfReleases(t *testing.T) {
 
 				w := findWork(t, r, db)
 				db.pass(t, 2*day)
+				r.dateSchedules(t, db)
 				w.open(t)
 				w.complete(t, func(t *testing.T) { start(t, program, "work", db).await(t, "open") })
 			})
@@ -109,6 +114,7 @@ func (r release) load(t *testing.T, db *database) {
 	dump, err := os.ReadFile(r.dumpFile(db))
 	check(t, err)
 	db.exec(t, string(dump))
+	r.dateSchedules(t, db)
 }
 
 // openAndClose starts and ends a process of the current code that does no work.

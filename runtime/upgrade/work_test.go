@@ -24,8 +24,10 @@ type work struct {
 	db      *database
 	effects map[string]string // ids by the text in their arguments, read before the current code saw the database
 
+	ahead time.Duration // how far open moves the database's clock
 	rt    *runtime.Runtime
 	admin runtime.Admin
+	stop  func() // ends the workers that run has started
 }
 
 // findWork reads what later checks need from the release's own tables. It fails if the work that has to be recovered is not there.
@@ -43,7 +45,7 @@ func findWork(t *testing.T, r release, db *database) *work {
 		w.effects[outcome.Args.Text] = outcome.EffectID
 	}
 
-	claims := "lockstep_instances WHERE owner IS NOT NULL"
+	claims := "lockstep_instances WHERE actor_type = 'log' AND owner IS NOT NULL"
 	if r.format == 1 { // idle actors have owners too
 		claims = "lockstep_claimed"
 		if db.dialect == "mysql" {
@@ -52,10 +54,10 @@ func findWork(t *testing.T, r release, db *database) *work {
 	}
 	for rows, want := range map[string]int{
 		claims: 2,
-		"lockstep_effects WHERE owner IS NOT NULL": 2,
-		"lockstep_sends":      11,
-		"lockstep_broadcasts": 1,
-		destroyedMessages:     4,
+		"lockstep_effects WHERE name = 'work' AND owner IS NOT NULL": 2,
+		"lockstep_sends WHERE target_type = 'log'":                   11,
+		"lockstep_broadcasts":                                        1,
+		destroyedMessages:                                            4,
 	} {
 		equal(t, "rows of "+rows, len(db.rows(t, "SELECT 1 FROM "+rows)), want)
 	}
@@ -74,6 +76,10 @@ func (w *work) open(t *testing.T) {
 	if w.format >= 2 {
 		app.AddFormat2(&cfg)
 	}
+	if w.hasJobs() {
+		app.AddJobs(&cfg, func() actors.Client { return w.rt })
+	}
+	store.Offset(w.ahead)
 	w.rt, err = runtime.Open(t.Context(), store, cfg)
 	check(t, err)
 	t.Cleanup(func() { check(t, w.rt.Close()) })
@@ -94,6 +100,9 @@ func (w *work) complete(t *testing.T, startWorkers func(*testing.T)) {
 	if w.migration >= 3 {
 		t.Run("key of a write", w.checkWrite)
 	}
+	if w.hasJobs() {
+		t.Run("stored jobs", w.checkStoredJobs)
+	}
 	_, err := app.Forward.Tell(t.Context(), w.rt, app.Logs.Ref("sender"), app.Forwarding{To: "full", Texts: []string{"sent 5"}})
 	check(t, err)
 
@@ -102,6 +111,7 @@ func (w *work) complete(t *testing.T, startWorkers func(*testing.T)) {
 		t.Run("sends", w.checkSends) &&
 		t.Run("effects", w.checkEffects) &&
 		t.Run("pauses", w.checkPauses) &&
+		(!w.hasJobs() || t.Run("jobs", w.checkJobs)) &&
 		t.Run("retries", w.checkRetries) &&
 		t.Run("reminders", w.checkReminders) &&
 		t.Run("new messages", w.checkNewMessages) &&
@@ -123,14 +133,7 @@ func (w *work) runHere(t *testing.T) {
 		adopted = b
 	})()
 
-	ctx, stop := context.WithCancel(t.Context())
-	ended := make(chan error)
-	go func() { ended <- w.rt.Run(ctx) }()
-	t.Cleanup(func() {
-		stop()
-		check(t, <-ended)
-	})
-
+	w.run(t)
 	eventually(t, "the undelivered broadcast", func() []any {
 		mu.Lock()
 		defer mu.Unlock()
@@ -139,6 +142,18 @@ func (w *work) runHere(t *testing.T) {
 	if w.format >= 2 {
 		t.Run("live query", w.checkLiveQuery)
 	}
+}
+
+// run runs the workers of the current code until stop is called or the test ends.
+func (w *work) run(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	rt, ended := w.rt, make(chan error)
+	go func() { ended <- rt.Run(ctx) }()
+	w.stop = sync.OnceFunc(func() {
+		cancel()
+		check(t, <-ended)
+	})
+	t.Cleanup(w.stop)
 }
 
 var profile = actors.Address{Type: "profile", ID: "zoë"}
@@ -224,7 +239,7 @@ func (w *work) checkLists(t *testing.T) {
 		`retried 3: {"text":"twice","fault":"give up"}, 1 attempts, *errors.errorString, retried: false`,
 	})
 
-	failed, err := w.admin.FailedEffects(t.Context(), runtime.EffectSelection{Details: true})
+	failed, err := w.admin.FailedEffects(t.Context(), runtime.EffectSelection{Name: "work", Details: true})
 	check(t, err)
 	effects := map[string]string{}
 	for _, e := range failed {
@@ -377,6 +392,9 @@ func (w *work) checkRest(t *testing.T) {
 	eventually(t, "the remaining work", func() runtime.WorkCounts {
 		status, err := w.admin.Status(t.Context())
 		check(t, err)
+		if w.hasJobs() { // checkJobs counts the delayed jobs
+			status.Counts.Delayed = len(slices.DeleteFunc(w.actors(t, runtime.ActorsDelayed), func(a runtime.ActorStatus) bool { return a.Type != "log" }))
+		}
 		return status.Counts
 	}, runtime.WorkCounts{Delayed: 2, Queued: 1})
 	for _, id := range []string{"future", "future receiver"} {
@@ -510,11 +528,15 @@ func (w *work) awaitLines(t *testing.T, id string, want ...string) {
 	eventually(t, "lines of "+id, func() []string { return w.state(t, id).Lines }, want)
 }
 
-// listActors returns the ids of actors with the numbers of their unfinished messages, sorted.
-func (w *work) listActors(t *testing.T, filter runtime.ActorFilter) (all []string) {
+func (w *work) actors(t *testing.T, filter runtime.ActorFilter) []runtime.ActorStatus {
 	list, err := w.admin.ListActors(t.Context(), runtime.ActorSelection{State: filter})
 	check(t, err)
-	for _, a := range list.Actors {
+	return list.Actors
+}
+
+// listActors returns the ids of actors with the numbers of their unfinished messages, sorted.
+func (w *work) listActors(t *testing.T, filter runtime.ActorFilter) (all []string) {
+	for _, a := range w.actors(t, filter) {
 		all = append(all, fmt.Sprintf("%s: %d", a.ID, a.Pending))
 	}
 	slices.Sort(all)

@@ -66,7 +66,14 @@ func allowOperator(context.Context, actors.AdminRequest) error { return nil }
 var (
 	configureMore = func(*runtime.Config) {}
 	storeMore     = func(*writer) {}
+
+	configureJobs      = func(*runtime.Config) {}
+	storeJobs          = func(*writer) {}
+	storeUnstartedJobs = func(*writer) {}
 )
+
+// running is the runtime of the program.
+var running *runtime.Runtime
 
 // Main is the program. Its arguments are a mode, a dialect and a DSN. It prints "open" once the database is open, and ends when its
 // input does.
@@ -80,6 +87,7 @@ func Main() {
 	cfg := Config()
 	cfg.Logger = slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))
 	configureMore(&cfg)
+	configureJobs(&cfg)
 	input := bufio.NewScanner(os.Stdin)
 	if os.Args[1] == "work" {
 		NextVersion()
@@ -87,9 +95,11 @@ func Main() {
 	} else {
 		w := newWriter(ctx, db, cfg)
 		w.storeWork()
+		storeJobs(w)
 		fmt.Println("stored")
 		input.Scan()
 		w.hang()
+		storeUnstartedJobs(w)
 		fmt.Println("hanging")
 	}
 	for input.Scan() {
@@ -99,6 +109,7 @@ func Main() {
 func start(ctx context.Context, db store.Store, cfg runtime.Config) *runtime.Runtime {
 	rt, err := runtime.Open(ctx, db, cfg)
 	check(err)
+	running = rt
 	go func() { check(rt.Run(ctx)) }()
 	for !rt.Ready() {
 		time.Sleep(time.Millisecond)
