@@ -1,16 +1,19 @@
 package static_test
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/a-h/templ"
 	"github.com/go-chi/chi/v5"
@@ -66,20 +69,36 @@ func startCounterBuild(t *testing.T, component, key string) counterBuild {
 }
 
 // withOlderClients serves a build, and gives the page /?release=COMMIT the client and the markup of that release.
+//
+// A client that is not frozen comes from its release, below a digest that no build has. So the next build treats it as another client, even
+// while the two are equal.
 func withOlderClients(t *testing.T, build http.Handler, releases ...string) http.Handler {
 	buildElement := regexp.MustCompile(`<meta name="lockstep-build"[^>]*>`)
 	mux := http.NewServeMux()
 	mux.Handle("/", build)
 	digests := map[string]string{}
 	for _, release := range releases {
-		_, digests[release] = releasedClient(t, release)
+		files, digest := releasedClient(t, release)
+		if !slices.Contains(releasesWithModules, release) {
+			digest = release
+			for name, body := range files {
+				mux.HandleFunc("/lockstep/static/"+digest+"/"+name, func(w http.ResponseWriter, r *http.Request) {
+					http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(body))
+				})
+			}
+		}
+		digests[release] = digest
 	}
 	mux.HandleFunc("/{$}", func(w http.ResponseWriter, r *http.Request) {
 		page := httptest.NewRecorder()
 		build.ServeHTTP(page, r)
 		html := page.Body.String()
-		if release := r.FormValue("release"); release != "" {
-			html = buildElement.ReplaceAllString(strings.ReplaceAll(html, "/static/"+static.Digest(), "/static/"+digests[release]), "")
+		release := r.FormValue("release")
+		if release != "" {
+			html = strings.ReplaceAll(html, "/static/"+static.Digest(), "/static/"+digests[release])
+		}
+		if slices.Contains(releasesWithModules, release) { // later releases name their build
+			html = buildElement.ReplaceAllString(html, "")
 		}
 		_, _ = fmt.Fprint(w, html)
 	})
@@ -88,7 +107,7 @@ func withOlderClients(t *testing.T, build http.Handler, releases ...string) http
 
 // With another key, the server cannot read the token, so only the client can find out that the names have changed.
 func TestU6_PageWithARenamedComponentReloadsWhenItsInputIsSaved(t *testing.T) {
-	releases := []string{releasetest.Format2, releasetest.Format2Migration3}
+	releases := []string{releasetest.Format2, releasetest.Format2Migration3, releasetest.Release04}
 	for name, key := range map[string]string{"same key": "a", "another key": "b"} {
 		t.Run(name, func(t *testing.T) {
 			old := startCounterBuild(t, "before", "a")

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -43,6 +44,9 @@ const (
 	}`
 )
 
+// rollingReleases are those whose pages stay open during a deploy, and to which a deploy can be rolled back.
+var rollingReleases = []string{releasetest.Format2, releasetest.Format2Migration3, releasetest.Release04}
+
 // oldPage is a tab with a page that a release has rendered.
 type oldPage struct {
 	*chromiumtest.Page
@@ -52,13 +56,29 @@ type oldPage struct {
 
 // openOldPage opens a page in a window with an empty cache. Modules that the client of a release loads on demand therefore
 // come from the server that runs at that time.
-func openOldPage(g *guest, b *chromiumtest.Browser, name, path, script string) oldPage {
+func openOldPage(g *guest, b *chromiumtest.Browser, release, name, path, script string) oldPage {
 	g.t.Helper()
 	p := oldPage{g.window(b), g.t, name}
 	p.BeforeEveryPage(countLoads + ";" + shortBackoff + ";" + script)
 	p.Goto(g.shop + path)
-	p.WaitFor(allLive + ` && ` + hasLoaded("extras.js"))
+	p.WaitFor(allLive)
+	if slices.Contains(clientModules(g.t, release), "extras.js") { // such a client requests it at its start
+		p.WaitFor(hasLoaded("extras.js"))
+	}
 	return p
+}
+
+// clientModules returns the names of the scripts that the client of a release consists of.
+func clientModules(t testing.TB, release string) []string {
+	t.Helper()
+	modules, err := filepath.Glob(filepath.Join(releasetest.Tree(t, release), "static", "dist", "*.js"))
+	if err != nil || len(modules) == 0 {
+		t.Fatalf("release %s has the modules %v: %v", release, modules, err)
+	}
+	for i := range modules {
+		modules[i] = filepath.Base(modules[i])
+	}
+	return modules
 }
 
 func hasLoaded(module string) string {
@@ -78,14 +98,7 @@ func (p oldPage) wantCurrent() {
 // lacks the module, or if the module needs an export that the page's client lacks. A page that has reloaded needs none of them.
 func (p oldPage) wantModulesToLink(release string) {
 	p.t.Helper()
-	modules, err := filepath.Glob(filepath.Join(releasetest.Tree(p.t, release), "static", "dist", "*.js"))
-	if err != nil || len(modules) == 0 {
-		p.t.Fatalf("release %s has the modules %v: %v", release, modules, err)
-	}
-	for i := range modules {
-		modules[i] = filepath.Base(modules[i])
-	}
-	names, err := json.Marshal(modules)
+	names, err := json.Marshal(clientModules(p.t, release))
 	if err != nil {
 		p.t.Fatal(err)
 	}
@@ -101,7 +114,7 @@ func (p oldPage) wantModulesToLink(release string) {
 // Each page may follow the deploy or reload itself once, so this test stays valid when the protocol, the client or the tokens
 // change. The pages differ in which modules the old client has to load from the new server.
 func TestU6_OpenPagesFollowADeployOrReloadOnce(t *testing.T) {
-	for _, release := range []string{releasetest.Format2, releasetest.Format2Migration3} {
+	for _, release := range rollingReleases {
 		t.Run(release+"/tokens stay valid", func(t *testing.T) { deployWithOpenPages(t, release, false) })
 		t.Run(release+"/tokens are refused", func(t *testing.T) { deployWithOpenPages(t, release, true) })
 	}
@@ -113,11 +126,11 @@ func deployWithOpenPages(t *testing.T, release string, refusesTokens bool) {
 	b := chromiumtest.Open(t)
 	old := startRelease(t, release)
 	ada := old.guest(t).add("morning-mug", "1").until("/cart", "Reserved until")
-	form := openOldPage(ada, b, "with a form", product, "")
-	list := openOldPage(ada, b, "with a list", "/cart", "")
-	polling := openOldPage(ada, b, "that polls", product, blockSockets)
-	blocked := openOldPage(ada, b, "that begins to poll", product, "")
-	outdated := openOldPage(ada, b, "with a retired protocol", product, "")
+	form := openOldPage(ada, b, release, "with a form", product, "")
+	list := openOldPage(ada, b, release, "with a list", "/cart", "")
+	polling := openOldPage(ada, b, release, "that polls", product, blockSockets)
+	blocked := openOldPage(ada, b, release, "that begins to poll", product, "")
+	outdated := openOldPage(ada, b, release, "with a retired protocol", product, "")
 	pages := []oldPage{form, list, polling, blocked, outdated}
 	if form.Bool(hasLoaded("forms.js")) || list.Bool(hasLoaded("list.js")) || blocked.Bool(hasLoaded("poll.js")) {
 		t.Fatal("a module was loaded before the deploy, so the test would not load it from the new server")
@@ -190,7 +203,7 @@ func (s *releasedShop) rollBack(t *testing.T) {
 // The user first touches the form after the rollback, so the client must not need a file that the release lacks. Release
 // 88dba65 answers a refused submit with a whole page, and has no validation while the user types.
 func TestU6_WrongFieldIsNamedAfterARollback(t *testing.T) {
-	for _, release := range []string{releasetest.Format2, releasetest.Format2Migration3} {
+	for _, release := range rollingReleases {
 		t.Run(release, func(t *testing.T) {
 			b := chromiumtest.Open(t)
 			old := startRelease(t, release)

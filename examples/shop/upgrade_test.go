@@ -113,7 +113,7 @@ func (s *testShop) admin(t *testing.T, args ...string) string {
 }
 
 func TestU7_ShopContinuesOnTheDatabaseOfEachRelease(t *testing.T) {
-	for _, release := range []string{releasetest.Format1, releasetest.Format2} {
+	for _, release := range []string{releasetest.Format1, releasetest.Format2, releasetest.Format2Migration3, releasetest.Release04} {
 		t.Run(release, func(t *testing.T) {
 			old := startRelease(t, release)
 			v := useRelease(t, old)

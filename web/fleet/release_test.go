@@ -95,11 +95,18 @@ func (p deskProcess) upload(t *testing.T, path, key string) (handle string) {
 }
 
 func TestS35_RepeatIsStoredOnceBetweenThisBuildAndTheLastRelease(t *testing.T) {
-	folder, program := t.TempDir(), filepath.Join(t.TempDir(), "desk.exe")
-	released := releasetest.Build(t, releasetest.Format2Migration3, "./examples/repeats", []string{"testdata/repeats/main.go"})
+	program := filepath.Join(t.TempDir(), "desk.exe")
 	if out, err := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-w", "-o", program, "./testdata/repeats").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
+	for _, release := range []string{releasetest.Format2Migration3, releasetest.Release04} {
+		t.Run(release, func(t *testing.T) { repeatBetweenBuilds(t, release, program) })
+	}
+}
+
+// repeatBetweenBuilds sends each submit to a process of a release and to one of the program.
+func repeatBetweenBuilds(t *testing.T, release, program string) {
+	folder, released := t.TempDir(), releasetest.Build(t, release, "./examples/repeats", []string{"testdata/repeats/main.go"})
 	old, current := startDesk(t, released, folder), startDesk(t, program, folder)
 
 	total := 0
