@@ -40,7 +40,7 @@ type Token struct {
 	Issued  time.Time // in seconds
 
 	// Fingerprint identifies the Go types of the parameters in Actor.ID and Targets, in the build that encoded them. It is "" if there are
-	// no parameters, and in tokens of release 88dba65.
+	// no parameters, and in tokens of release 0.2.
 	Fingerprint string
 
 	// Language is that of the page, in which the hub renders its updates. It contains no NUL.
@@ -52,7 +52,7 @@ type Token struct {
 	// Lazy is set if nothing else on the page may wait for the actor. It is ignored together with MustExist.
 	Lazy bool
 
-	// MayNest is set in tokens of release 88dba65. Their targets can include a value that stood behind an if inside a component, so the hub
+	// MayNest is set in tokens of release 0.2. Their targets can include a value that stood behind an if inside a component, so the hub
 	// refuses them as stale.
 	MayNest bool
 
