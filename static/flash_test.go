@@ -125,7 +125,7 @@ func TestS20_RejectionEndsTheFlashOfASubmitThatWasPending(t *testing.T) {
 
 // The page runs the entry of the release. This build serves its further modules and answers its submit, as after a deploy.
 func TestS20_OpenPageOfTheLastReleaseGetsItsFlash(t *testing.T) {
-	entry := filepath.Join(releasetest.Tree(t, releasetest.Format2Migration3), "static", "dist", "lockstep.js")
+	entry := filepath.Join(releasetest.Tree(t, releasetest.Release03), "static", "dist", "lockstep.js")
 	form := noteForm("n", "a", "/echo")
 	for name, body := range map[string][]any{"load": {form}, "visit": {`<div data-ls-visit="/thanks">`, form, `</div>`}} {
 		t.Run(name, func(t *testing.T) {

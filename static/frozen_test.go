@@ -17,7 +17,7 @@ import (
 )
 
 // releasesWithModules are the releases whose pages load modules on demand and continue after a deploy, oldest first.
-var releasesWithModules = []string{releasetest.Format2, releasetest.Format2Migration3}
+var releasesWithModules = []string{releasetest.Release02, releasetest.Release03}
 
 // releasedClient returns the scripts and the stylesheet that a release served, by name, and the digest in its pages.
 func releasedClient(t *testing.T, release string) (files map[string][]byte, digest string) {

@@ -113,7 +113,7 @@ func (s *testShop) admin(t *testing.T, args ...string) string {
 }
 
 func TestU7_ShopContinuesOnTheDatabaseOfEachRelease(t *testing.T) {
-	for _, release := range []string{releasetest.Format1, releasetest.Format2, releasetest.Format2Migration3, releasetest.Release04} {
+	for _, release := range []string{releasetest.Release01, releasetest.Release02, releasetest.Release03, releasetest.Release04} {
 		t.Run(release, func(t *testing.T) {
 			old := startRelease(t, release)
 			v := useRelease(t, old)
@@ -172,7 +172,7 @@ func TestU7_ShopContinuesOnTheDatabaseOfEachRelease(t *testing.T) {
 }
 
 func TestOldCookieOpensACartOnlyIfItIsAuthenticAndRecent(t *testing.T) {
-	old := startRelease(t, releasetest.Format1)
+	old := startRelease(t, releasetest.Release01)
 	home, err := url.Parse(old.URL)
 	if err != nil {
 		t.Fatal(err)
@@ -231,7 +231,7 @@ func TestOldFieldsCountUntilTheNewOnesHaveValues(t *testing.T) {
 }
 
 func TestCatalogueOfTheFirstReleaseIsValid(t *testing.T) {
-	c, err := openCatalogue(filepath.Join(releasetest.Tree(t, releasetest.Format1), "examples", "shop", "catalogue.json"))
+	c, err := openCatalogue(filepath.Join(releasetest.Tree(t, releasetest.Release01), "examples", "shop", "catalogue.json"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,6 @@
 // Package releasetest builds programs with the code of earlier releases, for tests of upgrades.
 //
-//	shop := releasetest.Build(t, releasetest.Format1, "./examples/shop", nil)
+//	shop := releasetest.Build(t, releasetest.Release01, "./examples/shop", nil)
 //
 // The code comes from the history of this repository. Without that history, for example in a shallow clone, the test is
 // skipped. It fails instead if LOCKSTEP_TEST_REQUIRE_RELEASES is 1.
@@ -17,12 +17,12 @@ import (
 	"testing"
 )
 
-// The commits that count as releases, named after the format of their databases and their last migration.
+// The commits of the releases 0.1 to 0.4.
 const (
-	Format1           = "4177aaa"
-	Format2           = "88dba65"
-	Format2Migration3 = "8a89a38"
-	Release04         = "f563696e"
+	Release01 = "4177aaa"
+	Release02 = "88dba65"
+	Release03 = "8a89a38"
+	Release04 = "f563696e"
 )
 
 // Tree returns a folder with the files of a commit. All tests share it, so it must not be changed. Its path is the same in

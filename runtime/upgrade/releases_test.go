@@ -27,9 +27,9 @@ type release struct {
 }
 
 var (
-	format1    = release{"format1", 1, 0, releasetest.Format1, []string{"actors.go", "process.go", "writer.go"}}
-	format2    = release{"format2", 2, 0, releasetest.Format2, []string{"actors.go", "process.go", "writer.go", "format2.go"}}
-	migration3 = release{"migration3", 2, 3, releasetest.Format2Migration3, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go"}}
+	format1    = release{"format1", 1, 0, releasetest.Release01, []string{"actors.go", "process.go", "writer.go"}}
+	format2    = release{"format2", 2, 0, releasetest.Release02, []string{"actors.go", "process.go", "writer.go", "format2.go"}}
+	migration3 = release{"migration3", 2, 3, releasetest.Release03, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go"}}
 	release04  = release{"release04", 2, 3, releasetest.Release04, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go", "jobs.go"}}
 
 	releases = []release{format1, format2, migration3, release04}
