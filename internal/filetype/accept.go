@@ -168,4 +168,4 @@ var families = map[string]string{
 	"video/*":       "MP4, MOV, WEBM",
 }
 
-var withoutExtension = map[string]string{ole: "OLE", "application/x-elf": "ELF", "application/x-executable": "ELF"}
+var withoutExtension = map[string]string{ole: "OLE", elf: "ELF", "application/x-executable": "ELF"}

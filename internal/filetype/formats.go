@@ -25,6 +25,7 @@ func (f format) isTemplate() bool { return !isPage(f.typ) && slices.Contains(f.s
 func (f format) names(typ string) []string { return append(strings.Fields(f.aliases), typ) }
 
 const (
+	elf     = "application/x-elf"
 	exe     = "application/vnd.microsoft.portable-executable"
 	html    = "text/html"
 	mp4     = "video/mp4"

@@ -216,9 +216,9 @@ func isA(typ, general string) bool {
 func isPage(typ string) bool { return typ == html || typ == xhtml || typ == svg }
 
 // isProgram reports whether a type is that of a program, also of one that is a special case of a text or an archive.
-func isProgram(typ string) bool {
-	return isA(typ, "application/x-elf") || slices.Contains([]string{
-		exe, "application/x-mach-binary", "application/x-ms-installer", "application/java-archive", "application/vnd.android.package-archive",
-		script, "text/x-lua", "text/x-perl", php, "text/x-python", "text/x-ruby", "text/x-shellscript", "text/x-tcl",
-	}, typ)
+func isProgram(typ string) bool { return isA(typ, elf) || slices.Contains(programs, typ) }
+
+var programs = []string{
+	elf, exe, "application/x-mach-binary", "application/x-ms-installer", "application/java-archive", "application/vnd.android.package-archive",
+	script, "text/x-lua", "text/x-perl", php, "text/x-python", "text/x-ruby", "text/x-shellscript", "text/x-tcl",
 }

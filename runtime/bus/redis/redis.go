@@ -46,7 +46,7 @@ func Open(url string, cfg Config) (*Bus, error) {
 			"characters such as : / ? # @ % of a user or password are written as %XX")
 	}
 	options.DialTimeout, options.ReadTimeout, options.WriteTimeout = bus.Timeout, bus.Timeout, bus.Timeout
-	options.MaxRetries, options.ContextTimeoutEnabled = -1, true // the bus tries again by itself
+	options.MaxRetries, options.DialerRetries, options.ContextTimeoutEnabled = -1, 1, true // the bus tries again by itself
 	b := New(goredis.NewClient(options), cfg)
 	b.own = true
 	return b, nil
@@ -76,10 +76,7 @@ func (b *Bus) Listen(ctx context.Context, receive func(from string, hints []bus.
 // listen receives hints on one connection.
 func (b *Bus) listen(ctx context.Context, receive func(from string, hints []bus.Hint)) error {
 	shard := b.shard()
-	sub, err := b.subscribe(ctx)
-	if err != nil {
-		return err
-	}
+	sub := b.client.Subscribe(ctx, b.cfg.Channel) // if it cannot connect, the first read fails
 	defer sub.Close()
 	stop := context.AfterFunc(ctx, func() { sub.Close() })
 	defer stop()
@@ -121,16 +118,6 @@ func (b *Bus) listen(ctx context.Context, receive func(from string, hints []bus.
 			bus.Deliver([]byte(m.Payload), receive)
 		}
 	}
-}
-
-// subscribe subscribes to the channel. If it cannot connect, the subscription's first read fails.
-func (b *Bus) subscribe(ctx context.Context) (_ *goredis.PubSub, err error) {
-	defer func() {
-		if failure := recover(); failure != nil { // a Ring panics while none of its servers is up
-			err = fmt.Errorf("subscribe: %v", failure)
-		}
-	}()
-	return b.client.Subscribe(ctx, b.cfg.Channel), nil
 }
 
 // shard returns the server on which a Ring publishes the hints now, and nil for other clients.
