@@ -1,6 +1,6 @@
 # The commands people run; CI runs the same ones.
 
-.PHONY: run test test-long race crash newest latest old-gin full browser client bench bench-peers verify verify-generated tidy lint generate fuzz mutate screenshot
+.PHONY: run test test-long race crash newest latest old-gin full browser client bench bench-peers verify verify-sums verify-generated tidy lint generate fuzz mutate screenshot
 
 run: ## the shop, on an SQLite file in this folder: http://127.0.0.1:8080
 	go run ./examples/shop
@@ -112,18 +112,22 @@ generate: ## templates to Go, and the browser client's modules to the files that
 	go tool templ generate -path cmd/lockstep/_starter/myapp
 	@$(call each,$(WORKSPACES),go generate work)
 
-tidy: ## go mod tidy in each module, also after a change of the library's go.mod
+tidy: ## go mod tidy in each module, and the go.work.sum of each workspace; also after a change of the library's go.mod
 	@$(call each,$(MODULES),go mod tidy)
+	@$(call each,$(WORKSPACES),'$(CURDIR)/.ci/worksum')
 
 lint: ## golangci-lint, Biome and tsc on the files that were added after 88dba65; PACKAGES=./web/... for some
 	@.ci/lint $(PACKAGES)
+
+verify-sums: ## each go.work.sum is tidy; it runs before other go commands, which would add what is missing
+	@$(call each,$(WORKSPACES),'$(CURDIR)/.ci/worksum' -diff)
 
 verify-generated: ## the generated files are up to date; it writes them again, so no test may run beside it
 	@before=$$(git ls-files -z '*_templ.go' static/dist | xargs -0 sha256sum); $(MAKE) -s generate >/dev/null 2>&1; \
 	after=$$(git ls-files -z '*_templ.go' static/dist | xargs -0 sha256sum); \
 	test "$$before" = "$$after" || { echo "generated files are out of date: commit what make generate writes" >&2; exit 1; }
 
-verify: verify-generated ## what a reviewer would ask first: formatting, vet, linters, modernizers, tidy modules, generated files, compatibility with the releases
+verify: verify-sums verify-generated ## what a reviewer would ask first: formatting, vet, linters, modernizers, tidy modules, generated files, compatibility with the releases
 	@test -z "$$(gofmt -l . | tee /dev/stderr)"
 	@$(call each,$(WORKSPACES),go vet work)
 	.ci/lint
