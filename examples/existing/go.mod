@@ -25,6 +25,8 @@ require (
 	modernc.org/sqlite v1.63.0
 )
 
+require github.com/lib/pq v1.12.3
+
 require (
 	filippo.io/edwards25519 v1.2.0 // indirect
 	github.com/a-h/parse v0.0.0-20250122154542-74294addb73e // indirect

@@ -43,7 +43,7 @@ func OpenPostgres(ctx context.Context, dsn string) (Database, error) {
 	if err != nil {
 		return Database{}, err
 	}
-	db, err := postgres.Open(ctx, dsn)
+	db, err := openStore(ctx, dsn)
 	return Database{db, goose.DialectPostgres, postgres.Action(Restock, restockOnPostgres)}, err
 }
 

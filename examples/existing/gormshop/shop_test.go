@@ -41,21 +41,27 @@ func onAllDatabases(t *testing.T, test func(*testing.T, *shop)) {
 		t.Run(dialect, func(t *testing.T) {
 			db, err := open(t.Context(), sitetest.Database(t, dialect))
 			must(t, err)
-			pool, err := DB.DB()
-			must(t, err)
-			t.Cleanup(func() { must(t, errors.Join(db.Store.Close(), pool.Close())) })
-			first, err := fs.ReadFile(Migrations, "migrations/00001_products.sql")
-			must(t, err)
-			s := &shop{t: t, db: db, files: fstest.MapFS{}}
-			s.rt = s.deploy("00001_products.sql", string(first))
-			must(t, DB.Create(&Product{Code: "mug", Stock: 5}).Error)
-			s.live, err = web.New(s.rt, web.Config{Keys: [][]byte{make([]byte, 32)}})
-			must(t, err)
-			s.mux = Routes(s.live)
-			s.Site = sitetest.Serve(t, s.live, s.mux)
-			test(t, s)
+			test(t, startShop(t, db))
 		})
 	}
+}
+
+// startShop runs a shop until the test ends, and then closes its database.
+func startShop(t *testing.T, db Database) *shop {
+	t.Helper()
+	pool, err := DB.DB()
+	must(t, err)
+	t.Cleanup(func() { must(t, errors.Join(db.Store.Close(), pool.Close())) })
+	first, err := fs.ReadFile(Migrations, "migrations/00001_products.sql")
+	must(t, err)
+	s := &shop{t: t, db: db, files: fstest.MapFS{}}
+	s.rt = s.deploy("00001_products.sql", string(first))
+	must(t, DB.Create(&Product{Code: "mug", Stock: 5}).Error)
+	s.live, err = web.New(s.rt, web.Config{Keys: [][]byte{make([]byte, 32)}})
+	must(t, err)
+	s.mux = Routes(s.live)
+	s.Site = sitetest.Serve(t, s.live, s.mux)
+	return s
 }
 
 // deploy starts another runtime, which has one more migration.

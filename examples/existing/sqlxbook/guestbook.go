@@ -4,6 +4,7 @@ package sqlxbook
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"net/http"
 	"strings"
 
@@ -17,7 +18,7 @@ import (
 )
 
 // Schema creates the table of the guestbook.
-const Schema = `CREATE TABLE entries (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, guest_name text NOT NULL)`
+const Schema = `CREATE TABLE entries (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, guest_name text NOT NULL UNIQUE)`
 
 // A sqlx.Tx that sqlx has not begun has no driver name, so sqlx would write "?" for its parameters.
 func init() { sqlx.BindDriver("", sqlx.DOLLAR) }
@@ -46,7 +47,19 @@ func listEntries(ctx context.Context, tx *sql.Tx, _ struct{}) ([]Entry, error) {
 
 func insertEntry(r *http.Request, tx *sql.Tx, in Entry) error {
 	_, err := onTx(tx).NamedExecContext(r.Context(), "INSERT INTO entries (guest_name) VALUES (:guest_name)", in)
+	if sqlState(err) == "23505" { // unique_violation
+		return actors.RejectField("name", "signed", "You have signed already.")
+	}
 	return err
+}
+
+// sqlState returns the code of an error of PostgreSQL, or "". It knows the errors of both lib/pq and pgx.
+func sqlState(err error) string {
+	var failure interface{ SQLState() string }
+	if errors.As(err, &failure) {
+		return failure.SQLState()
+	}
+	return ""
 }
 
 // Routes returns the handler of the guestbook.

@@ -15,8 +15,6 @@ import (
 
 	"github.com/a-h/templ"
 	"github.com/gin-gonic/gin"
-
-	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
 func main() {
@@ -34,7 +32,7 @@ func run(address, dsn string) (err error) {
 		return err
 	}
 
-	db, err := postgres.Open(ctx, dsn)
+	db, err := openStore(ctx, dsn)
 	if err != nil {
 		return err
 	}
