@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/human"
+	"github.com/lockstep-go/lockstep/internal/standby"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
 
@@ -18,15 +19,19 @@ const (
 	writeBound = 4 * time.Second
 )
 
-// Outage returns the problem of a database that does not answer this process or takes none of its writes, or nil. It writes nothing, and takes
-// at most three seconds. It asks the policy about "show runtime".
+// Outage returns the problem of a database that does not answer this process, takes none of its writes, or whose commits wait for a synchronous
+// standby, or nil. It writes nothing, and takes at most three seconds. It asks the policy about "show runtime".
 func (a Admin) Outage(ctx context.Context) (*Problem, error) {
 	if err := a.may(ctx, "show", "runtime", ""); err != nil {
 		return nil, err
 	}
 	limited, cancel := context.WithTimeout(ctx, answerBound)
 	defer cancel()
+	probed := make(chan bool, 1)
+	go func() { probed <- standby.IsAwaited(limited, a.rt.store) }() // at once, because reading the clock can take all the time
 	_, err := a.rt.store.Now(limited)
+	timedOut := limited.Err() != nil
+	awaitsStandby := <-probed
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
@@ -34,18 +39,22 @@ func (a Admin) Outage(ctx context.Context) (*Problem, error) {
 	var p Problem
 	switch {
 	case err != nil:
-		if limited.Err() != nil {
+		if timedOut {
 			err = fmt.Errorf("no answer within %s: %w", answerBound, err)
 		}
 		writes.Failure = telemetry.FailureOf(err)
 		p = Problem{Kind: ProblemDatabaseDown, Text: "The database does not answer."}
-	case failing:
+	case failing, awaitsStandby:
 		p = Problem{Kind: ProblemDatabaseRefuses, Text: "The database takes no writes."}
 	default:
 		return nil, nil
 	}
 	p.Severity, p.Since, p.source = Fail, writes.First, &errorSource{text: writes.Failure.Text}
-	p.Detail = causeOfOutage(writes.Failure.Text) + "Messages are not accepted or handled meanwhile."
+	cause := causeOfOutage(writes.Failure.Text)
+	if awaitsStandby {
+		cause = "Commits wait for the synchronous standby, which is down, cannot be reached or is far behind. "
+	}
+	p.Detail = cause + "Messages are not accepted or handled meanwhile."
 	if !p.Since.IsZero() {
 		p.Detail += " The first write of this process failed at " + human.Clock(p.Since, time.Now()) + "."
 	}

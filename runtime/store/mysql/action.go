@@ -35,6 +35,9 @@ var (
 // The function must not end the transaction: Commit and Rollback on its tx fail the attempt. The store cannot intercept the
 // statements COMMIT and ROLLBACK, or those that commit implicitly on MySQL (such as CREATE and ALTER). They make the message a
 // dead letter at once, and what they committed stays.
+//
+// The transaction has the store's SQL mode and character set. After Open it also lacks the DSN's parseTime and session variables, such as
+// time_zone. After New it has those of the application's pool.
 func Action[S, In any](action *actors.CommitActionType[S, In], do func(ctx context.Context, tx *sql.Tx, c actors.Committing[In]) error) actors.CommitExecutor {
 	if do == nil {
 		return action.By("mysql", nil)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
+	"github.com/lockstep-go/lockstep/internal/standby"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
@@ -91,6 +92,8 @@ func (c Config) complete() (Config, error) {
 
 // Store implements store.Store on MySQL and MariaDB. It is safe for concurrent use.
 type Store struct {
+	probe
+
 	cfg   Config
 	db    *sql.DB
 	own   bool // the pool is the store's, with sessions set up when they connect
@@ -189,8 +192,10 @@ func newStore(cfg Config) (*Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open MySQL: %w", err)
 	}
-	return &Store{cfg: cfg, texts: texts{prefix: cfg.Prefix}, packet: 1 << 20, silence: silenceLimit, readingAge: maxReadingAge,
-		flushing: make(chan struct{}, 1)}, nil
+	s := &Store{cfg: cfg, texts: texts{prefix: cfg.Prefix}, packet: 1 << 20, silence: silenceLimit, readingAge: maxReadingAge,
+		flushing: make(chan struct{}, 1)}
+	s.probe = standby.NewProbe(s.awaitsStandby)
+	return s, nil
 }
 
 // connector returns the connector of the store's own pool. It changes c.

@@ -18,6 +18,7 @@ import (
 var allowedScans = map[string]string{
 	"Connection":      "the server's list of connections, once for each of ours",
 	"ConnectionWorks": "the server's list of connections, when one does not answer",
+	"StandbyWait":     "the server's list of connections, while an operator looks",
 	"OwnedBroadcasts": "the broadcasts that were not delivered yet, when a process ends",
 	"ProcessList":     "a row for each process",
 	"Reports":         "a row for each process",

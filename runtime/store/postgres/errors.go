@@ -22,10 +22,14 @@ func (e *Pooler) Error() string {
 		"set default_query_exec_mode=exec (or simple_protocol), or Config.KeepsStatements if the proxy keeps prepared statements", e.Mode)
 }
 
-// WeakCommit is a warning: the server acknowledges commits that a power cut may lose.
+// WeakCommit is a warning: the server acknowledges commits that a power cut may lose, or a failover to its synchronous standby.
 type WeakCommit struct{ Setting, Value string }
 
 func (e *WeakCommit) Error() string {
+	if e.Value == "local" {
+		return fmt.Sprintf(`%s is "local": commits do not wait for the synchronous standby, so a failover may lose one that was acknowledged; `+
+			`set it to "on" in the server, the database, the role and the DSN`, e.Setting)
+	}
 	return fmt.Sprintf("%s is %q: a commit that was acknowledged may be lost in a power cut", e.Setting, e.Value)
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/lockstep-go/lockstep/internal/standby"
 	"github.com/lockstep-go/lockstep/runtime/bus"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
@@ -79,6 +80,8 @@ func (c Config) complete() (Config, error) {
 
 // Store implements store.Store. It is safe for concurrent use.
 type Store struct {
+	probe
+
 	cfg   Config
 	pool  *pgxpool.Pool
 	own   bool // the pool is the store's, to be closed with it
@@ -170,6 +173,7 @@ func (s *Store) prepare(ctx context.Context, cfg Config) (err error) {
 		return fmt.Errorf("open PostgreSQL: %w", err)
 	}
 	s.silence, s.recent = silenceLimit, time.Second
+	s.probe = standby.NewProbe(s.awaitsStandby)
 	s.gatherer = bus.NewGatherer(s.cfg.Logger, s.notify)
 	if err := s.checkServer(ctx); err != nil {
 		return translate("open PostgreSQL", err)
@@ -188,7 +192,7 @@ func (s *Store) prepare(ctx context.Context, cfg Config) (err error) {
 }
 
 const serverInfo = `SELECT current_setting('server_version_num'), coalesce(current_schema(), ''), pg_backend_pid(),
-	current_setting('synchronous_commit'), current_setting('fsync')`
+	current_setting('synchronous_commit'), current_setting('fsync'), current_setting('synchronous_standby_names') <> ''`
 
 // checkServer checks the server's version and durability settings, detects a proxy, and sets the default schema.
 func (s *Store) checkServer(ctx context.Context) error {
@@ -196,8 +200,9 @@ func (s *Store) checkServer(ctx context.Context) error {
 		mode := c.Conn().Config().DefaultQueryExecMode
 		var number, schema, commit, fsync string
 		var pid uint32
+		var hasStandby bool
 		// This one statement is not prepared: it has to work even if the execution mode does not.
-		err := c.QueryRow(ctx, serverInfo, pgx.QueryExecModeExec).Scan(&number, &schema, &pid, &commit, &fsync)
+		err := c.QueryRow(ctx, serverInfo, pgx.QueryExecModeExec).Scan(&number, &schema, &pid, &commit, &fsync, &hasStandby)
 		if err != nil {
 			return err
 		}
@@ -214,10 +219,11 @@ func (s *Store) checkServer(ctx context.Context) error {
 		if s.proxied && mode == pgx.QueryExecModeCacheStatement && !s.cfg.KeepsStatements {
 			return &Pooler{mode.String()}
 		}
-		for name, value := range map[string]string{"synchronous_commit": commit, "fsync": fsync} {
-			if value == "off" {
-				s.warnings = append(s.warnings, &WeakCommit{name, value})
-			}
+		if commit == "off" || commit == "local" && hasStandby { // without a standby, local is the same as on
+			s.warnings = append(s.warnings, &WeakCommit{"synchronous_commit", commit})
+		}
+		if fsync == "off" {
+			s.warnings = append(s.warnings, &WeakCommit{"fsync", fsync})
 		}
 		return nil
 	})

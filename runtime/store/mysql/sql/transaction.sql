@@ -37,6 +37,10 @@ SELECT id FROM information_schema.processlist WHERE id = CONNECTION_ID()
 -- Reports whether the server is executing a statement of a connection that does not answer.
 SELECT command <> 'Sleep' FROM information_schema.processlist WHERE id = @id AND id <> CONNECTION_ID()
 
+-- name: StandbyWait
+-- Reports whether a commit has waited for a semi-synchronous replica for more than a second. An account without PROCESS sees its own sessions (G35).
+SELECT COUNT(*) > 0 FROM information_schema.processlist WHERE state LIKE 'Waiting for semi-sync ACK%' AND time > 1
+
 -- name: Begin
 -- Transactions make a flush visible as a whole.
 START TRANSACTION READ WRITE
