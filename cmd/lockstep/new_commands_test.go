@@ -42,7 +42,6 @@ import (
 const (
 	published = "v0.99.0"
 	password  = "correct horse battery"
-	release04 = "f563696e"
 )
 
 func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
@@ -132,7 +131,7 @@ func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 	t.Parallel()
 	t.Run("0.3", func(t *testing.T) {
 		t.Parallel()
-		s := upgradeStarter(t, "0.3", filepath.Join(releasetest.Tree(t, releasetest.Format2Migration3), "cmd/lockstep/internal/starter"))
+		s := upgradeStarter(t, "0.3", filepath.Join(releasetest.Tree(t, releasetest.Release03), "cmd/lockstep/internal/starter"))
 		must(t, os.CopyFS(s.dir, os.DirFS("_starter/upgraded")))
 		s.run("go test -c -o bin/tests && bin/tests")
 		t.Run("PostgreSQL", func(t *testing.T) {
@@ -143,7 +142,7 @@ func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 	// The changes make it pass the current starter's tests of the same faults.
 	t.Run("0.4", func(t *testing.T) {
 		t.Parallel()
-		s := upgradeStarter(t, "0.4", filepath.Join(releasetest.Tree(t, release04), "cmd/lockstep/_starter/myapp"))
+		s := upgradeStarter(t, "0.4", filepath.Join(releasetest.Tree(t, releasetest.Release04), "cmd/lockstep/_starter/myapp"))
 		must(t, os.CopyFS(s.dir, os.DirFS("_starter/checks")))
 		must(t, os.WriteFile(filepath.Join(s.dir, "expiry_test.go"), []byte(readFile(t, starterFolder, "expiry_test.go")), 0o666))
 		s.runWithoutSkips("go test -v -run 'OrdinaryHandler|LeadsBack|Visitor|ClientAddress|SMTP|DeployedSite|DaysPass'")
