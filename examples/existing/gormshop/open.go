@@ -43,7 +43,7 @@ func OpenPostgres(ctx context.Context, dsn string) (Database, error) {
 	if err != nil {
 		return Database{}, err
 	}
-	db, err := openStore(ctx, dsn)
+	db, err := postgres.Open(ctx, dsn)
 	return Database{db, goose.DialectPostgres, postgres.Action(Restock, restockOnPostgres)}, err
 }
 

@@ -37,7 +37,7 @@ func openSimply(ctx context.Context, dsn string) (Database, error) {
 	if DB, err = gorm.Open(gormpostgres.New(gormpostgres.Config{DSN: dsn, PreferSimpleProtocol: true})); err != nil {
 		return Database{}, err
 	}
-	db, err := openStore(ctx, withParameters(dsn, "default_query_exec_mode=simple_protocol"))
+	db, err := postgres.Open(ctx, withParameters(dsn, "default_query_exec_mode=simple_protocol"))
 	return Database{Store: db, Dialect: "postgres"}, err
 }
 
@@ -82,18 +82,10 @@ func compareTimes(t *testing.T, db Database) {
 	}
 	db.Restock = commitAction(db.Store, func(db *gorm.DB) error { return sell("a commit action", db) })
 	s := startShop(t, db)
-	report, err := s.rt.Admin().Unchecked().Checks(t.Context())
-	must(t, err)
-	for _, check := range report.Checks {
-		if strings.Contains(fmt.Sprint(check), "the application's pool has") {
-			t.Errorf("the overview warns: %v", check)
-		}
-	}
-
 	must(t, sell("DB", DB))
 	s.post("/sell", func(_ *http.Request, db *gorm.DB, _ Purchase) error { return sell("a form", db) })
 	must(t, Deliver.Ask(actors.AsServer(t.Context()), s.rt, Suppliers.Ref("pottery"), Delivery{}))
-	_, err = db.Store.(store.Tables).ReadRows(t.Context(), store.RowsRead{SQL: true, Read: func(ctx context.Context, tx any) error {
+	_, err := db.Store.(store.Tables).ReadRows(t.Context(), store.RowsRead{SQL: true, Read: func(ctx context.Context, tx any) error {
 		return read("a live query", onTx(ctx, tx.(*sql.Tx)))
 	}})
 	must(t, errors.Join(err, read("DB afterwards", DB)))

@@ -16,6 +16,7 @@ func onTx(ctx context.Context, tx *sql.Tx) *gorm.DB {
 	db := DB.Session(&gorm.Session{Context: ctx, NewDB: true})
 	db.ConnPool = tx
 	db.Statement.ConnPool = tx
+	db.Error = inZoneOfDB(ctx, tx)
 	return db
 }
 

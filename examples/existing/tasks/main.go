@@ -15,6 +15,8 @@ import (
 
 	"github.com/a-h/templ"
 	"github.com/gin-gonic/gin"
+
+	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
 func main() {
@@ -32,7 +34,7 @@ func run(address, dsn string) (err error) {
 		return err
 	}
 
-	db, err := openStore(ctx, dsn)
+	db, err := postgres.Open(ctx, dsn)
 	if err != nil {
 		return err
 	}
