@@ -37,22 +37,29 @@ func isRightToLeft(r rune) bool {
 	return unicode.In(r, unicode.Arabic, unicode.Hebrew, unicode.Syriac, unicode.Thaana, unicode.Nko, unicode.Adlam)
 }
 
-// direction returns a value for the attribute dir, or "" if there are no words. Two of five words make a text run from the right,
-// because such texts often have English terms.
-func (w words) direction() string {
-	all := w.leftToRight + w.rightToLeft
+// overall returns a value for the attribute dir of a whole text.
+func (w words) overall() string {
+	if w.rightToLeft > w.leftToRight {
+		return "rtl"
+	}
+	return "ltr"
+}
+
+// within returns the direction of a part of a text. A part that mixes both scripts, such as a word with its translation, follows the
+// whole text, unless three of four words have the other direction. Without words it runs from the left, as arithmetic does in Hebrew.
+func (w words) within(whole string) string {
 	switch {
-	case all == 0:
-		return ""
-	case 5*w.rightToLeft >= 2*all:
+	case w.leftToRight >= 3*w.rightToLeft:
+		return "ltr"
+	case w.rightToLeft >= 3*w.leftToRight:
 		return "rtl"
 	default:
-		return "ltr"
+		return whole
 	}
 }
 
 // directionOf returns the direction of a whole text.
-func directionOf(text string) string { return cmp.Or(countWords(text).direction(), "ltr") }
+func directionOf(text string) string { return countWords(text).overall() }
 
 // passage is a part of a plain text whose lines have one direction.
 type passage struct{ text, direction string }
@@ -63,28 +70,35 @@ func passagesOf(text string) []passage {
 	start, end := 0, 0
 	current := ""
 	for line := range strings.Lines(text) {
-		next := cmp.Or(countWords(line).direction(), current)
-		if current != "" && next != current {
-			passages = append(passages, passage{text[start:end], current})
-			start = end
+		if strings.TrimSpace(line) != "" {
+			next := directionOf(line)
+			if current != "" && next != current {
+				passages = append(passages, passage{text[start:end], current})
+				start = end
+			}
+			current = next
 		}
-		current = next
 		end += len(line)
 	}
 	return append(passages, passage{text[start:], cmp.Or(current, "ltr")})
 }
 
-// directions gives each block of Markdown the direction of its words. A block without words inherits its direction.
+// directions gives each block of Markdown a direction, if the text has words that run from the right.
 type directions struct{}
 
 func (directions) Transform(document *ast.Document, reader text.Reader, _ parser.Context) {
-	if bytes.ContainsFunc(reader.Source(), isRightToLeft) {
-		setDirections(document, reader.Source())
+	if !bytes.ContainsFunc(reader.Source(), isRightToLeft) {
+		return
+	}
+	blocks := map[ast.Node]words{}
+	whole := countBlocks(document, reader.Source(), blocks).overall()
+	for block, w := range blocks {
+		block.SetAttributeString("dir", w.within(whole))
 	}
 }
 
-// setDirections returns the words of a node, without those of code.
-func setDirections(node ast.Node, source []byte) words {
+// countBlocks returns the words of a node, without those of code. It adds those of each block that has its own direction to blocks.
+func countBlocks(node ast.Node, source []byte, blocks map[ast.Node]words) words {
 	switch node := node.(type) {
 	case *ast.Text:
 		return countWords(string(node.Value(source)))
@@ -93,12 +107,12 @@ func setDirections(node ast.Node, source []byte) words {
 	}
 	var sum words
 	for child := node.FirstChild(); child != nil; child = child.NextSibling() {
-		w := setDirections(child, source)
+		w := countBlocks(child, source, blocks)
 		sum.leftToRight += w.leftToRight
 		sum.rightToLeft += w.rightToLeft
 	}
-	if direction := sum.direction(); direction != "" && hasOwnDirection(node) {
-		node.SetAttributeString("dir", direction)
+	if hasOwnDirection(node) {
+		blocks[node] = sum
 	}
 	return sum
 }

@@ -30,6 +30,7 @@ func (e emphasis) Parse(parent ast.Node, block text.Reader, pc parser.Context) a
 	case mark.Char == '~' && mark.Length == 1: // a range, as in "1~3일, 5~7일"
 		mark.CanOpen = false
 		mark.CanClose = false
+	case mark.Length == 1 && min(before, after) <= unicode.MaxASCII: // a pattern, as in "删除*.log和*.tmp"
 	case mark.Char != '_' && (needsNoSpace(before) || needsNoSpace(after)):
 		mark.CanOpen = !util.IsSpaceRune(after)
 		mark.CanClose = !util.IsSpaceRune(before)

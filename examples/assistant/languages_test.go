@@ -20,6 +20,7 @@ func TestEmphasisNeedsNoSpacesInScriptsThatHaveNone(t *testing.T) {
 		"ที่**(สำคัญ)**มาก": "ที่<strong>(สำคัญ)</strong>มาก",
 
 		"甲 ** 乙 ** 丙":         "甲 ** 乙 ** 丙",
+		"删除所有*.log和*.tmp文件":   "删除所有*.log和*.tmp文件",
 		"文件_名称_备份":            "文件_名称_备份",
 		"1~3일, 5~7일":          "1~3일, 5~7일",
 		"2**(n-1) + 3**(m-1)": "2**(n-1) + 3**(m-1)",
@@ -41,7 +42,7 @@ func TestLineBreaksStayLineBreaks(t *testing.T) {
 
 func TestBlocksRunInTheDirectionOfTheirWords(t *testing.T) {
 	for text, want := range map[string]string{
-		"שלום!\n\nHello!\n\n42":      `<p dir="rtl">שלום!</p><p dir="ltr">Hello!</p><p>42</p>`,
+		"שלום!\n\nHello!\n\n42":      `<p dir="rtl">שלום!</p><p dir="ltr">Hello!</p><p dir="ltr">42</p>`,
 		"Python هي لغة.":             `<p dir="rtl">Python هي لغة.</p>`,
 		"שלום means peace.":          `<p dir="ltr">שלום means peace.</p>`,
 		"שלום的意思是和平":                 `<p dir="ltr">שלום的意思是和平</p>`,
@@ -50,7 +51,7 @@ func TestBlocksRunInTheDirectionOfTheirWords(t *testing.T) {
 		"# שלום":                     `<h3 dir="rtl">שלום</h3>`,
 		"> שלום":                     `<blockquote dir="rtl"><p dir="rtl">שלום</p></blockquote>`,
 		"- Go!\n- שפה טובה":          `<ul dir="rtl"><li><p dir="ltr">Go!</p></li><li><p dir="rtl">שפה טובה</p></li></ul>`,
-		"|שפה|Go|\n|-|-|":            `<table dir="rtl"><thead><tr><th dir="rtl">שפה</th><th dir="ltr">Go</th></tr></thead></table>`,
+		"|שפה טובה|Go|\n|-|-|":       `<table dir="rtl"><thead><tr><th dir="rtl">שפה טובה</th><th dir="ltr">Go</th></tr></thead></table>`,
 	} {
 		if got := htmlOf(t, Writing, text+"\n"); got != want {
 			t.Errorf("%s\n got %s\nwant %s", text, got, want)
@@ -64,5 +65,22 @@ func TestLinesOfAQuestionRunInTheDirectionOfTheirWords(t *testing.T) {
 	want := `<p class="plain" dir="rtl">Go זה נכון?` + "\n\n" + `</p><p class="plain" dir="ltr">if a {` + "\n}\n" + `</p><p class="plain" dir="rtl">תודה</p>`
 	if html.String() != want {
 		t.Errorf("got  %q\nwant %q", html.String(), want)
+	}
+}
+
+func TestEnglishThatQuotesHebrewOrArabicRunsFromTheLeft(t *testing.T) {
+	for _, text := range []string{
+		"Say **שלום עליכם** (hello).",
+		"In Arabic, you say: صباح الخير يا صديقي.",
+		"Here are some words that you will need:\n\n1. Hello: שלום\n2. Thanks: תודה\n3. Good morning: בוקר טוב",
+		"Here are some words that you will need:\n\n| English | Hebrew |\n|-|-|\n| hello | שלום |\n| thanks | תודה רבה |",
+	} {
+		got := htmlOf(t, Complete, text)
+		for _, tag := range []string{"p", "ol", "table"} {
+			if strings.Contains(got, "<"+tag+` dir="rtl">`) {
+				t.Errorf("%q becomes %s", text, got)
+				break
+			}
+		}
 	}
 }

@@ -186,7 +186,6 @@ func TestChatThatExceedsTheContextGoesOnWithItsNewestMessages(t *testing.T) {
 		"400":                 func(c *mockCall) { c.refuseWith(400, `{"error":{"code":"context_length_exceeded"}}`) },
 		"400 in other words":  func(c *mockCall) { c.refuse(http.StatusBadRequest) },
 		"error in the stream": func(c *mockCall) { c.raw(`error: {"code":400}` + "\n\n" + done).end() },
-		"no room for text":    func(c *mockCall) { c.raw(finish("length") + done).end() },
 	} {
 		t.Run(name, func(t *testing.T) {
 			site, api := serve(t)
@@ -228,4 +227,35 @@ func TestQuestionThatExceedsTheContextFailsAlone(t *testing.T) {
 	}
 	call.write("Half").raw(finish("length")).end() // a shorter prompt would add a second answer to this text
 	waitForAnswer(ada, Failed, "Half")
+}
+
+func TestCompleteAnswerIsNotPaidAgainForWhatSurroundsIt(t *testing.T) {
+	text := delta(`{"content":"Text"}`)
+	for name, stream := range map[string]string{
+		"usage is cut off after stop": text + finish("stop") + `data: {"choices":[],"usa`,
+		"ping with text as its data":  "event: ping\ndata: 2026-01-02 12:00:00.000\n\n" + text + finish("stop") + done,
+	} {
+		if got, err := answerWith(t, func(call *mockCall) { call.raw(stream).end() }); got != "Text" || err != nil {
+			t.Errorf("%s: got %q and %s (%v)", name, got, outcomeOf(err), err)
+		}
+	}
+}
+
+// A server or a proxy may keep the response open after the last event.
+func TestAnswerEndsAtStopAlthoughTheStreamStaysOpen(t *testing.T) {
+	if got, err := answerWith(t, func(call *mockCall) { call.raw(delta(`{"content":"Text"}`) + finish("stop")) }); got != "Text" || err != nil {
+		t.Errorf("got %q and %v", got, err)
+	}
+}
+
+// A model that reasons can use up its tokens before it writes any text. Each such request is paid in full.
+func TestModelThatReasonsUpToItsLimitIsAskedOnce(t *testing.T) {
+	site, api := serve(t)
+	ada := enter(site, "ada")
+	ask(ada, "Hello.")
+	api.next().write("Hi.").complete()
+	waitForAnswer(ada, Complete, "Hi.")
+	ask(ada, "Prove it.")
+	api.next().raw(delta(`{"content":null,"reasoning_content":"Hm."}`) + finish("length") + done).end()
+	ada.WaitText(".note", "The answer failed. "+tokenLimit)
 }

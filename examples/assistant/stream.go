@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
@@ -45,9 +46,15 @@ func (c *apiContent) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
+// afterFinish is how long a stream may go on after its finish reason. Some servers send text or the objection of a content filter
+// after that, and others keep the connection open.
+const afterFinish = 2 * time.Second
+
+var errMalformed = errors.New("read the answer: an event is malformed")
+
 // readEvents reads server-sent events, each of which has its data on one line. The answer is complete if no event reports a failure, and
-// the stream has [DONE] or a finish reason that means success. Reading goes on after that reason, because a content filter can object later.
-func readEvents(body io.Reader, write func(string) error) error {
+// the stream has [DONE] or a finish reason that means success.
+func readEvents(body io.ReadCloser, write func(string) error) error {
 	lines := bufio.NewScanner(body)
 	lines.Buffer(nil, maxEventBytes)
 	name := "" // of the event
@@ -56,25 +63,33 @@ func readEvents(body io.Reader, write func(string) error) error {
 		field, value, _ := strings.Cut(lines.Text(), ":")
 		value = strings.TrimSpace(value)
 		switch {
+		case lines.Text() == "":
+			name = ""
 		case field == "event":
 			name = value
 		case field == "error", field == "data" && name == "error":
 			return errorInStream(value)
-		case field == "data" && value == "[DONE]":
+		case field != "data", value == "", name == "ping":
+		case value == "[DONE]":
 			return nil
-		case field == "data" && value != "":
+		default:
 			finished, err := readEvent(value, write)
-			if err != nil {
+			if complete && errors.Is(err, errMalformed) { // the connection has ended in the middle of it
+				return nil
+			} else if err != nil {
 				return err
 			}
-			complete = complete || finished
+			if finished && !complete {
+				complete = true
+				time.AfterFunc(afterFinish, func() { _ = body.Close() })
+			}
 		}
 	}
 	switch {
-	case errors.Is(lines.Err(), bufio.ErrTooLong):
-		return actors.Reject("too_long", fmt.Sprintf("The model's server has sent an event of more than %d MiB.", maxEventBytes>>20))
 	case complete:
 		return nil
+	case errors.Is(lines.Err(), bufio.ErrTooLong):
+		return actors.Reject("too_long", fmt.Sprintf("The model's server has sent an event of more than %d MiB.", maxEventBytes>>20))
 	default:
 		return fmt.Errorf("read the answer: %w", cmp.Or(lines.Err(), io.ErrUnexpectedEOF))
 	}
@@ -84,7 +99,7 @@ func readEvents(body io.Reader, write func(string) error) error {
 func readEvent(data string, write func(string) error) (bool, error) {
 	var event apiEvent
 	if json.Unmarshal([]byte(data), &event) != nil {
-		return false, errors.New("read the answer: an event is malformed")
+		return false, errMalformed
 	}
 	if event.Error != nil {
 		return false, errorInStream(data)
@@ -104,7 +119,8 @@ func readEvent(data string, write func(string) error) (bool, error) {
 	case "stop", "stop_sequence", "eos", "eos_token", "end_turn":
 		return true, nil
 	case "length", "model_length":
-		return false, actors.Reject(codeShorten, "The model has reached its limit of tokens.")
+		// A shorter prompt is not tried, because the model may have spent its tokens on reasoning, and would be paid again.
+		return false, actors.Reject("length", "The model has reached its limit of tokens.")
 	case "content_filter":
 		return false, errFiltered
 	default:
