@@ -130,3 +130,22 @@ func TestG35_SettingsThatSkipTheStandbyAreWarnedOf(t *testing.T) {
 	primary.exec("SELECT pg_reload_conf()")
 	eventually(t, "local has no warning without a standby", patience, func() bool { return warning("") == "" })
 }
+
+// The role of the store skips the standby, and another session waits for it.
+func TestG35_WaitOfAnotherProgramIsNoOutageOfAStoreThatWrites(t *testing.T) {
+	r, o := replicatedPostgres(t), defineLines()
+	db := must(postgres.Open(t.Context(), postgresDSN(r.primary)+"?synchronous_commit=local"))
+	defer func() { _ = db.Close() }()
+	rt := must(runtime.Open(t.Context(), db, runtime.Config{Types: []actors.AnyType{o.Type}, Policy: actors.InsecureAllowAll()}))
+	defer func() { _ = rt.Close() }()
+	r.pause()
+	var other sync.WaitGroup
+	other.Go(func() { _, _ = r.primary.sql.Exec("CREATE TABLE report (n int)") })
+	r.primary.await("SELECT count(*) > 0 FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+	must(o.add.Tell(t.Context(), rt, o.Ref("a"), "tea"))
+	if p := must(rt.Admin().Outage(t.Context())); p != nil {
+		t.Errorf("a message is accepted, but the problem is: %s %s", p.Text, p.Detail)
+	}
+	r.resume()
+	other.Wait()
+}

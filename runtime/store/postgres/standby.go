@@ -12,10 +12,11 @@ import (
 // probe is embedded in Store.
 type probe = standby.Probe
 
-// standbyWait returns for how many seconds the oldest commit has waited for a synchronous standby, or no row. A role without
-// pg_read_all_stats sees the waits of its own sessions, also those of other processes.
-const standbyWait = `SELECT extract(epoch FROM clock_timestamp() - query_start)::float8 FROM pg_catalog.pg_stat_activity
-	WHERE current_setting('synchronous_standby_names') <> '' AND wait_event = 'SyncRep' ORDER BY query_start LIMIT 1`
+// standbyWait returns the start of the statement whose commit has waited longest for a synchronous standby, or no row. A role without
+// pg_read_all_stats sees the waits of its own sessions, also those of other processes. They do not count if the store's commits skip the standby.
+const standbyWait = `SELECT query_start FROM pg_catalog.pg_stat_activity WHERE wait_event = 'SyncRep'
+	AND current_setting('synchronous_standby_names') <> '' AND current_setting('synchronous_commit') NOT IN ('off', 'local')
+	ORDER BY query_start LIMIT 1`
 
 // awaitsStandby is the function of the store's probe. Waiting commits can hold all connections of the pool, so it opens another if none is free.
 func (s *Store) awaitsStandby(ctx context.Context) bool {
@@ -40,19 +41,16 @@ func (s *Store) awaitsStandby(ctx context.Context) bool {
 	return watchStandbyWait(ctx, c)
 }
 
-// watchStandbyWait reports whether a commit waits for more than a second. Every commit waits briefly, and the store replaces one that has
-// reached Config.Limit with a new one. So it watches a short wait until that ends or becomes long.
+// watchStandbyWait reports whether one commit waits for a whole second. Every commit waits briefly, and the server does not say since when.
 func watchStandbyWait(ctx context.Context, c *pgx.Conn) bool {
-	began := time.Now()
-	for {
-		watched := time.Since(began)
-		var seconds float64
-		if c.QueryRow(ctx, standbyWait, pgx.QueryExecModeExec).Scan(&seconds) != nil || seconds < watched.Seconds() {
+	var first time.Time
+	for began := time.Now(); ; sleep(ctx, 50*time.Millisecond) {
+		var started time.Time
+		if c.QueryRow(ctx, standbyWait, pgx.QueryExecModeExec).Scan(&started) != nil || !first.IsZero() && !started.Equal(first) {
 			return false
 		}
-		if seconds > 1 {
+		if first = started; time.Since(began) > time.Second {
 			return true
 		}
-		sleep(ctx, 50*time.Millisecond)
 	}
 }
