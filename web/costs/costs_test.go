@@ -32,7 +32,7 @@ const (
 
 func TestS36_TenTimesTheRequestAllocatesTenTimesAsMuch(t *testing.T) {
 	seed := seedtest.Seed(t)
-	if len(models) == 0 {
+	if len(models) == 1 {
 		runWithModels(t, seed)
 		return
 	}

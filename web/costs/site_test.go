@@ -27,8 +27,20 @@ type model struct {
 	serve func(t *testing.T) http.Handler
 }
 
-// models is empty, unless the file of writeModels is compiled too.
+// models has employee, and random ones if the file of writeModels is compiled too.
 var models []model
+
+// employee has the fields that all models begin with, and more than a million nested ones.
+type employee struct {
+	ID                              int
+	Text                            string
+	Tags                            []string
+	Rows                            []employee
+	Manager, Mentor, Deputy, Friend *employee
+	Photo                           actors.File
+}
+
+func init() { register(func(e *employee) *[]employee { return &e.Rows }) }
 
 // routes are those of each model. The parameter rows is the number of rows of the stored record.
 var routes = []string{"/plain/Action", "/plain/Write", "/plain/Handle", "/edit/Action", "/edit/Write", "/edit/Handle"}
