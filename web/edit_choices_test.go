@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
+	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
 const notAvailable = "has a choice that is not available."
@@ -212,4 +213,54 @@ func TestE1_DisabledTextAmongThoseOfOneNameStays(t *testing.T) {
 	})
 	s.open().set("labels", "new").submit(303)
 	s.want(patron{Name: "Ada", Labels: []string{"new", "verified"}})
+}
+
+// The user can choose up to two labels, and swaps one.
+func TestE1_UntickedBoxIsRemovedIfTheNextRenderingDisablesIt(t *testing.T) {
+	s := newEditSite(t, patron{Name: "Ada", Labels: []string{"a", "b"}}, func(w *editTemplate, p patron) {
+		w.field(`<input @>`, "name", p.Name)
+		chosen := p.Labels
+		if views.Was(w.ctx, "name") != "" {
+			chosen = views.WasAll(w.ctx, "labels")
+		}
+		for _, label := range []string{"a", "b", "c"} {
+			lock := ""
+			if len(chosen) >= 2 && !slices.Contains(chosen, label) {
+				lock = "disabled"
+			}
+			w.field(`<input type="checkbox" value="`+label+`" `+lock+` @>`, "labels", p.Labels)
+		}
+	})
+	s.open().set("labels", "b").press("update").set("labels", "b", "c").press("update").submit(303)
+	s.want(patron{Name: "Ada", Labels: []string{"b", "c"}})
+}
+
+func TestE1_DisabledOptionAmongSelectsOfOneNameCanBeReplaced(t *testing.T) {
+	s := newEditSite(t, patron{Name: "Ada", Labels: []string{"retired", "b"}}, func(w *editTemplate, p patron) {
+		for range 2 {
+			w.field(`<select @><option>a</option><option>b</option><option disabled>retired</option></select>`, "labels", p.Labels)
+		}
+	})
+	s.open().set("labels", "a", "b").submit(303)
+	s.want(patron{Name: "Ada", Labels: []string{"a", "b"}})
+}
+
+func TestE5_WebtestShowsADisabledBoxInAConflict(t *testing.T) {
+	s, mux := newEditSite(t, patron{Name: "Ada"}, func(w *editTemplate, p patron) {
+		w.field(`<input type="checkbox" value="reader" @><input type="checkbox" value="admin" disabled @>`, "labels", p.Labels)
+	}), http.NewServeMux()
+	s.get = func(r *http.Request) (templ.Component, error) {
+		form, err := s.page(r)
+		return withClient(form), err
+	}
+	s.answer.Again = s.get
+	mux.Handle("/lockstep/", http.StripPrefix("/lockstep", s.live.Handler()))
+	mux.Handle("/", s)
+	form := webtest.Serve(t, s.live, mux).Visitor().Get("/patrons/1").Form("form").Fill("labels", "reader")
+	s.change(func(p *patron) { p.Labels = []string{"admin"} })
+	if form.Submit(); form.Conflicts()["labels"] != "admin" {
+		t.Errorf("the conflicts are %q", form.Conflicts())
+	}
+	form.KeepMine("labels").Submit()
+	s.want(patron{Name: "Ada", Labels: []string{"reader", "admin"}})
 }

@@ -127,7 +127,7 @@ func (r *Rendering) echo(q *Request, sent *sentField, now *seen) string {
 	if sent.state != sealed || !isSameForm || !q.arrival.reaches(r.destination) {
 		return sent.text
 	}
-	if t.takeLocks(now); t.Actions == r.destination.Actions && t.locksAlike(&sent.token.seen) {
+	if t.takeLocks(q.withoutSwitchedOff(sent.Name, now)); t.Actions == r.destination.Actions && t.locksAlike(&sent.token.seen) {
 		return sent.text
 	}
 	if t.Actions != r.destination.Actions {
@@ -162,6 +162,8 @@ func (q *Request) withoutKnownCells(row rowToken) (rowToken, bool) {
 			delete(row.Cells, name)
 		} else if was := earlier.Cells[name]; was != nil && was.locksAlike(cell) && earlier.Sum == row.Sum {
 			row.Cells[name] = was
+		} else {
+			row.Cells[name] = q.withoutSwitchedOff(row.Name+"."+name, cell)
 		}
 	}
 	return row, len(row.Cells) > 0

@@ -95,7 +95,7 @@ func unoffered(f *edit.Field, slice reflect.Value, controls []Control) json.RawM
 	for _, c := range controls {
 		for _, o := range c.choices() {
 			for _, text := range []string{o.Value, form.Respell(o.Value, slice.Interface())} {
-				isOffered[text] = isOffered[text] || !o.IsDisabled
+				isOffered[text] = isOffered[text] || !o.IsDisabled || !c.IsDisabled && !c.isChoice()
 			}
 		}
 	}
@@ -152,4 +152,32 @@ func (s *seen) takeLocks(now *seen) {
 	if s.hasBaseOf(now) { // these describe the stored value
 		s.Unoffered, s.Untouched = now.Unoffered, now.Untouched
 	}
+}
+
+// entry is what a slice has in the form of a request, with its disabled choices.
+type entry struct {
+	field    *edit.Field
+	elements map[edit.Sum]bool
+}
+
+// withoutSwitchedOff returns a field of a rendering, without keeping the stored elements that the user had switched off before the
+// rendering disabled them.
+func (q *Request) withoutSwitchedOff(name string, now *seen) *seen {
+	e, isEntered := q.entries[name]
+	if !isEntered || now.Unoffered == nil {
+		return now
+	}
+	all, kept := now.unoffered(e.field), reflect.Zero(e.field.Type)
+	for i := range all.Len() {
+		if e.elements[edit.Precision{}.Sum(e.field, all.Slice(i, i+1))] {
+			kept = reflect.Append(kept, all.Index(i))
+		}
+	}
+	if kept.Len() == all.Len() {
+		return now
+	}
+	changed := *now
+	changed.Unoffered, _ = json.Marshal(kept.Interface()) // it was read from JSON
+	changed.Untouched = ""
+	return &changed
 }

@@ -244,7 +244,9 @@ func conflictElement(field, value string) *html.Node {
 
 // describeValue returns what the HTML of a form shows for a field: the labels of options and boxes, and the rows of a list.
 func describeValue(form *html.Node, field string) string {
-	controls := slices.DeleteFunc(controlsOf(form), func(n *html.Node) bool { return isButton(n) || !belongsTo(attr(n, "name"), field) })
+	controls := elements(form, func(n *html.Node) bool {
+		return slices.Contains([]atom.Atom{atom.Input, atom.Select, atom.Textarea}, n.DataAtom) && !isButton(n) && belongsTo(attr(n, "name"), field)
+	})
 	if visible := slices.DeleteFunc(slices.Clone(controls), isHidden); len(visible) > 0 {
 		controls = visible
 	}

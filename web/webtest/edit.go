@@ -93,7 +93,7 @@ func (s *formState) noteRendering(shown, fresh *html.Node) {
 	values, tokens := s.values(shown), tokensIn(fresh)
 	for field, b := range s.bases {
 		isSameBase := storedIn(tokens[field]) == storedIn(b.token)
-		if isSameBase && !s.reshaped { // other choices can be disabled now
+		if isSameBase && !s.reshaped && !s.isEntryLocked(fresh, field) { // other choices can be disabled now
 			b.token = tokens[field]
 		}
 		isArrived := len(b.passed) > 0 && isSameBase
@@ -103,6 +103,15 @@ func (s *formState) noteRendering(shown, fresh *html.Node) {
 			b.passed = nil
 		}
 	}
+}
+
+// isEntryLocked reports whether a rendering disables a control of a field that the visitor has changed, or makes it readonly.
+func (s *formState) isEntryLocked(fresh *html.Node, field string) bool {
+	return len(elements(fresh, func(n *html.Node) bool {
+		entry, isEntered := s.entries[attr(n, "name")]
+		isChanged := isEntered && (!isTick(n) || slices.Contains(entry, choicesOf(n)[0]) != has(n, "checked"))
+		return isChanged && belongsTo(attr(n, "name"), field) && (isDisabled(n) || has(n, "readonly"))
+	})) > 0
 }
 
 // passBases bases the submits of a form that wait for a stored one on its values; the page's lock is held.

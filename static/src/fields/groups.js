@@ -3,7 +3,7 @@
 import { allWithPortals } from "../page/base.js";
 import { all } from "../page/dom.js";
 import { customsIn } from "./custom.js";
-import { nameOf } from "./fields.js";
+import { isTick, nameOf } from "./fields.js";
 import { groupBy } from "./identity.js";
 import { hasEntry } from "./record.js";
 
@@ -19,7 +19,7 @@ export const groupsOf = (form) => groupBy([...allWithPortals(form, MEMBERS), ...
 export const editedGroupsIn = (root) =>
 	all(root, "form[data-ls-edit]")
 		.flatMap((form) => [...groupsOf(form).values()])
-		.filter((group) => group[1] && group.some(hasEntry));
+		.filter((group) => (group[1] || isTick(group[0])) && group.some(hasEntry));
 
 /** Reports whether the user cannot change a member of a group. @param {Field} control */
 export const isLockedMember = (control) => control.matches(":disabled,[disabled],[readonly]");

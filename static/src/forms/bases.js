@@ -5,7 +5,8 @@
 // own save and the user's choice in a conflict replace it. A newer token for the same stored value is the same base, and
 // says which choices are disabled now.
 
-import { isField } from "../fields/fields.js";
+import { isField, isTick, nameOf } from "../fields/fields.js";
+import { isLockedMember } from "../fields/groups.js";
 import { hasEntry } from "../fields/record.js";
 import { allFieldsOf } from "../fields/snapshot.js";
 import { dom } from "../page/dom.js";
@@ -36,6 +37,8 @@ export class Base {
 	#replaced = new Set();
 	/** @type {string | undefined} what the field showed before a change by the page that is under way */
 	#before;
+	/** @type {Rendering | undefined} the newest rendering at the time of the last echo */
+	#beforeEcho;
 	/** What the field showed when it got its token. */
 	#original;
 
@@ -101,6 +104,7 @@ export class Base {
 		const isOwnSave = this.#isOvertaken && !this.#isAhead && this.unanswered.has(newest.values);
 		this.#before = undefined;
 		if (isOwnSave || (values === newest.values && (isSetByPage || !mayBeOlder))) this.#takeNewest();
+		else if (this.#canFollow) this.token = newest.token;
 		if (!mayBeOlder) this.#replaced.clear();
 	}
 
@@ -119,6 +123,7 @@ export class Base {
 	 * @param {Element} echo which the form is about to show
 	 */
 	amend(token, echo) {
+		this.#beforeEcho = this.newest;
 		const values = valuesOf(echo, this.name);
 		const isList = controlsOf(echo, this.name)[0]?.name !== this.name;
 		if (storedOf(token) === storedOf(this.token)) this.token = token;
@@ -126,9 +131,19 @@ export class Base {
 			queueMicrotask(() => values === this.values && this.advance(token, values));
 	}
 
-	/** Takes the token of the newest rendering if that is about the same stored value. It can have other disabled choices. */
-	followChoices() {
-		if (!this.#isOvertaken && !dom(this.form).hasAttribute(RESHAPED)) this.token = this.newest.token;
+	/**
+	 * Reports whether the token of the newest rendering can replace another one for the same stored value, to say which
+	 * choices are disabled now. It cannot if that rendering locks an entry, or is older than an echo.
+	 */
+	get #canFollow() {
+		const { form, name, newest } = this;
+		if (this.token === newest.token || this.#isOvertaken || newest === this.#beforeEcho) return false;
+		const keyOf = (/** @type {any} */ control) => JSON.stringify([nameOf(control), isTick(control) && control.value]);
+		const open = new Set(
+			controlsOf(newest.form, name).flatMap((control) => (isLockedMember(control) ? [] : keyOf(control))),
+		);
+		const entries = controlsOf(form, name).filter(hasEntry);
+		return !dom(form).hasAttribute(RESHAPED) && entries.every((control) => open.has(keyOf(control)));
 	}
 
 	/** Takes a token for a value that is newer than the page may show. @param {string} token @param {string} values */
@@ -218,7 +233,6 @@ export function receive(bases, fresh, hasEntries = false) {
 		const fitsBetter = base.newest.hasEntries && !hasEntries && dom(base.form).hasAttribute(RESHAPED);
 		if (fitsBetter && storedOf(token) === storedOf(base.newest.token)) continue;
 		base.newest = { ...read(base.name, token), hasEntries };
-		base.followChoices();
 	}
 }
 

@@ -49,7 +49,7 @@ function keep(group) {
 		for (const [i, control] of controls.entries()) {
 			if (isLockedMember(control)) continue;
 			if (typeof contentOf(control) === "boolean") enter(control, ticked.has(control.value));
-			else if (i < contents.length) enter(control, contents[i]);
+			else if (controls.length === group.length) enter(control, contents[i]);
 		}
 	};
 }
