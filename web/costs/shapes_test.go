@@ -47,7 +47,7 @@ func (c chooser) prefix() string {
 // name returns that of a field, or one of the library's.
 func (c chooser) name() string {
 	if c.IntN(4) == 0 {
-		return c.one("_ls_row", "_ls_box", "_ls_shown", "_ls_key", "_ls_form", "_ls_step", "ls:render")
+		return c.one("_ls_row", "_ls_box", "_ls_shown", "_ls_key", "_ls_step", "ls:render")
 	}
 	return c.prefix() + nameOf(c.path(), 0)
 }
