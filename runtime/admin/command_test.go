@@ -162,6 +162,16 @@ func (s *shop) cents(id string) int {
 	return st.Cents
 }
 
+// watch makes the worker report, so that later commands leave the clock as it is. A command that waits for the first report ends at one of two
+// times, because it polls at the very instant at which the worker reports. The worker looks for watchers every five seconds.
+func (s *shop) watch() {
+	s.t.Helper()
+	if _, err := s.rt.Admin().Rates(context.WithValue(s.t.Context(), operator{}, true)); err != nil {
+		s.t.Fatal(err)
+	}
+	advance(6 * time.Second)
+}
+
 // run runs the command as an operator.
 func (s *shop) run(args ...string) (code int, stdout, stderr string) {
 	var out, problems bytes.Buffer

@@ -15,13 +15,14 @@ func TestDeadLetterIsReportedAsProblemAndFound(t *testing.T) {
 				t.Errorf("%q has exit code %d, want %d and %q:\n%s%s", args, got, code, text, out, complaint)
 			}
 		}
+		s.watch()
 		for i := range 6 {
 			s.tell(fmt.Sprint("a", i), 1)
 		}
 		want(0, `warn  The check "durability" does not pass`, "problems")
 		s.broken.Store(true)
 		id := s.tell("b", 1)
-		want(1, "fail  1 till.sell message was given up since 00:00:05.", "problems")
+		want(1, "fail  1 till.sell message was given up since 00:00:06.", "problems")
 		want(1, `"kind": "dead_letters"`, "problems", "--json")
 
 		want(0, "message  till/b  sell", "find", id)

@@ -59,7 +59,7 @@ func TestF33_RetryAllExitsWith1IfThePolicyDeniesARun(t *testing.T) {
 func TestF33_StatusAndDoctorReportBlockedRuns(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		s := open(t)
-		s.run("problems") // the worker reports from now on, so no retry becomes due while a later command waits for that
+		s.watch() // no retry may become due while a command waits for reports
 		s.blockRuns()
 		s.golden("status_blocked", 0, "status")
 		s.golden("doctor_blocked", 0, "doctor")
