@@ -5,6 +5,7 @@ import { watchRenderings } from "./copy.js";
 import { watchEdits } from "./edits.js";
 import { watchErrors } from "./refusal.js";
 import { watchRerenders } from "./rerender.js";
+import { watchShapes } from "./reshaped.js";
 import { watchRestoring } from "./restored.js";
 import { restoreEntries } from "./signin.js";
 import { watchValidation } from "./validate.js";
@@ -16,6 +17,7 @@ export function startForms() {
 	addEventListener("lockstep:visit", restoreEntries);
 	restoreEntries();
 	watchRerenders();
+	watchShapes();
 	watchValidation();
 	watchEdits();
 	watchRestoring();

@@ -1,79 +1,63 @@
 // Has a form rendered again with its entries, without a submit: to add or remove a row, to fill a select that depends
-// on another, to show another step, to show the stored rows of a list, or to follow what the user types.
+// on another, to show another step, to show the stored rows of a list, or to follow what the user types. This module sends
+// the requests in order. rerendered.js shows their answers, and reshaped.js keeps updates from undoing those.
 
-import { RESHAPED, adopt, answersOf } from "./adopt.js";
-import { isChangedSince, snapshotOf } from "../fields/snapshot.js";
-import { alert, findForm, formIn, subjectOf } from "../page/alerts.js";
-import { isMerged } from "../page/base.js";
+import { AUTOSAVES, FORM, idOf, STEP } from "../fields/errors.js";
+import { formOf, nameOf } from "../fields/fields.js";
+import { snapshotOf } from "../fields/snapshot.js";
+import { findForm, formIn, subjectOf } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
-import { AUTOSAVES, FORM, STEP, errorsOf, idOf, pairForms, placesOf, showErrors, toErrors } from "../fields/errors.js";
-import { fieldsOf, formOf, nameOf } from "../fields/fields.js";
-import { recordOf } from "../fields/record.js";
-import { renderedIn } from "../page/portals.js";
-import { reasonToWait, untilFree } from "../updates/waiting.js";
-import { importRendered } from "../page/hidden.js";
 import { parsePage } from "../page/html.js";
-import { focusNear } from "../updates/focus.js";
-import { keepers, morph } from "../updates/morph.js";
-import { markEchoed, takeNewerValues } from "../updates/newest.js";
 import { showNewest } from "../updates/requests.js";
-import { renderingOf } from "../updates/tree.js";
+import { reasonToWait, untilFree } from "../updates/waiting.js";
+import { answersOf, RESHAPED } from "./adopt.js";
 import { belongsTo } from "./controls.js";
-import { fetchCopy } from "./copy.js";
-import { removesEditedRow } from "./lists.js";
-import { addressOf, ask, encode, headersOf, keyFor, users } from "./request.js";
-import { hasRoomFor, shapeOf } from "./shape.js";
-import { translate } from "../page/translate.js";
+import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
+import { BUTTON, FIELD, listOf, NEXT, showFailure, shownStep, showRendering, WRONG } from "./rerendered.js";
+import { storedShapes } from "./shape.js";
 
 /** Selects the forms and the fields whose input renders the form again. */
 export const WHILE_TYPING = "[data-ls-rerender=input]";
 /** Selects the fields whose change does so. */
 export const ON_CHANGE = `[data-ls-rerender]:not(${WHILE_TYPING})`;
 
-const FIELD = "ls:render";
-const BUTTON = `[name="${FIELD}"]`;
-const NEXT = "next:"; // begins the value of a button that leads to the next step
 const REMOVE = "remove:"; // its value has the index of a row, which names another item in other rows
 const SETTLE = "input:"; // names the request for the entries that an answer has changed
 const SHAPE_BUTTON = `${BUTTON}:not([value^="${NEXT}"])`;
-const WRONG = "[aria-invalid=true]";
-const ROW_BUTTON = /^(?:add|remove):(.*?)(?:\.\d+)?$/; // the value of such a button, with the name of its list
 const PATIENCE = 30000; // ms
 
-/**
- * @typedef {object} Request
- * @property {string} name what the server is told: the value of the button, or the name of the field
- * @property {URL} url
- * @property {Element | null} [focused] for a button: the element that had the focus when it was pressed
- * @property {boolean} [isQuiet] the user has not asked for it
- * @property {boolean} [isTyped] it follows what the user types, and so must not show older entries than the form has shown
- * @property {boolean} [isOvertaken] the form has shown a stored rendering since it was sent, whose rows its answer can lack
- * @property {Replacement} [replacement]
- * @property {() => boolean} [isWanted] reports whether it still means what the user has asked for
- */
+/** @import { Answer, Purpose, Replacement } from "./rerendered.js" */
 
 /**
- * @typedef {object} Replacement other rows or options for one field
- * @property {string} name of the field
- * @property {(data: FormData) => void} put writes them into the request
- * @property {() => boolean} isWanted reports whether the form may still show them
- * @property {() => void} finish is called when it does
+ * @typedef {object} Sending
+ * @property {URL} url
+ * @property {boolean} [isOvertaken] the form has shown a stored rendering since it was sent, whose rows its answer can lack
+ * @property {() => boolean} [isWanted] reports whether it still means what the user has asked for
+ * @property {Outcome} [outcome] of its last sending
+ */
+
+/** @typedef {Purpose & Sending} Request */
+
+/**
+ * @typedef {"shown" | "failed" | "dropped" | "outdated"} Outcome
+ * dropped: the form has left the page or was reset, or the request is not wanted any more. outdated: the answer does not
+ * fit the form as it is now, so the request is sent again.
+ */
+
+/** @typedef {{form: HTMLFormElement, id: string}} Ref */
+
+/**
+ * @typedef {object} Before a form at the time of a request
+ * @property {import("../fields/snapshot.js").Snapshot} snapshot
+ * @property {string | undefined} step
+ * @property {number} answers how many it had shown
+ * @property {() => boolean} stays reports whether the page still has it
  */
 
 /** @type {Map<string, Request[]>} by form id: the request that is being sent, and those that follow it */
 const queues = new Map();
-/** @type {WeakMap<Element, string>} the HTML of each form in the newest update that left it alone */
-const updates = new WeakMap();
-/** @type {WeakMap<Element, Element | undefined>} that update, if it has values for options that the form lacks */
-const unfinished = new WeakMap();
-/** @type {WeakMap<Element, string>} the text of the alert that a form shows about its last request */
-const failures = new WeakMap();
-/** @type {WeakSet<Element>} the forms that save themselves, and to which no answer has given other fields or options */
-const storedShapes = new WeakSet();
-/** @type {WeakMap<Element, Element>} the newest update of a form that saves itself, if it has left the form alone */
-const withheld = new WeakMap();
-/** @type {WeakSet<Element>} the renderings that have stored the user's rows, so that these count as none that was removed */
-const withOwnRows = new WeakSet();
+/** @type {(() => void)[]} are called when a request has ended */
+const waiters = [];
 
 /** Handles the press of a button. @param {HTMLFormElement} form @param {HTMLButtonElement} button */
 export function rerender(form, button) {
@@ -104,36 +88,40 @@ export function replaceField(form, replacement) {
 }
 
 /**
- * Gives a form that has saved its own rows the stored ones, with the ids from the handler and the rows of other people.
- * It keeps its rows if the stored rendering lacks one, as it does if the handler drops blank rows.
- * @param {HTMLFormElement} form whose page shows the commit
- * @param {() => boolean} isSaved reports whether the form still has the fields that it has saved
- * @returns {Promise<boolean>} whether it shows the stored rendering now
+ * Renders a form with the values of an update that has left it alone.
+ * @param {HTMLFormElement} form
+ * @param {Request["finish"]} finish
  */
-export async function showStoredShape(form, isSaved) {
-	if (!dom(form).hasAttribute(RESHAPED) || storedShapes.has(form) || !isSaved()) return false;
-	const copy = renderedIn(form, "[data-ls]") ? undefined : await fetchCopy(form, AbortSignal.abort()); // one try
-	await untilFree(form);
-	const stored = copy ?? withheld.get(form);
-	if (!stored || !dom(form).isConnected || !isSaved() || !hasRoomFor(form, stored) || !releaseShape(form)) return false;
-	withOwnRows.add(stored);
-	morph(form, stored);
-	return true;
+export function rerenderQuietly(form, finish) {
+	enqueue(form, { name: "update", url: addressOf(form), isQuiet: true, finish });
 }
 
-/**
- * Lets the next rendering change a form, and renders it again afterwards if it has entries that are not saved.
- * @param {HTMLFormElement} form
- * @returns {boolean} false if a request for other rows is open
- */
-function releaseShape(form) {
-	const requests = requestsOf(form);
-	if (requests.some(({ name, replacement }) => replacement || listOf(name))) return false;
-	if (requests[0]) requests[0].isOvertaken = true;
-	dom(form).removeAttribute(RESHAPED);
-	if (fieldsOf(form).some((field) => recordOf(field).awaitsSave)) queueMicrotask(() => rerenderTyped(form, ""));
-	return true;
+/** Notes that a form shows a stored rendering, whose rows the answer to its open request can lack. @param {Element} form */
+export function overtakeRequest(form) {
+	const [open] = requestsOf(form);
+	if (open) open.isOvertaken = true;
 }
+
+/** Reports whether a request changes the rows of a form, or replaces one of its fields. @param {Element} form */
+export const isShaping = (form) => requestsOf(form).some(changesShape);
+
+/**
+ * Waits until no request changes the rows of a form, or replaces one of its fields.
+ * @param {Element} form
+ * @returns {Promise<boolean>} whether the form shows what all those requests have asked for
+ */
+export async function untilShaped(form) {
+	/** @type {Set<Request>} */
+	const awaited = new Set();
+	while (isShaping(form)) {
+		for (const request of requestsOf(form).filter(changesShape)) awaited.add(request);
+		await new Promise((resolve) => waiters.push(() => resolve(undefined)));
+	}
+	return [...awaited].every(({ outcome }) => outcome === "shown");
+}
+
+/** @param {Request} request */
+const changesShape = ({ name, replacement }) => !!replacement || !!listOf(name);
 
 /**
  * Returns a function that reports whether the page still has this element, for the same record. After Back, a form with
@@ -157,16 +145,10 @@ const isBeingReplaced = (form, list) =>
 /** @param {Element} form */
 const requestsOf = (form) => queues.get(idOf(form)) ?? [];
 
-/** Returns the list that a request changes, or "". @param {string} name of the request */
-const listOf = (name) => ROW_BUTTON.exec(name)?.[1] ?? "";
-
 /** Returns what a form that renders while typing would send, as a text to compare. @param {HTMLFormElement} form */
 const entriesOf = (form) =>
 	dom(form).matches(WHILE_TYPING) &&
 	JSON.stringify([...encode(new FormData(form))].filter(([name]) => !/^_ls_|csrf/i.test(name)));
-
-/** @param {Element} form @returns {any} */
-const shownStep = (form) => dom(form).querySelector(`${STEP}:not([hidden])`);
 
 /**
  * Sends the requests of a form one after the other, each with the entries and rows that the form has then. Two clicks
@@ -184,120 +166,102 @@ async function enqueue(form, request) {
 	}
 	const queue = [request];
 	queues.set(id, queue);
-	for (; queues.get(id) === queue && queue[0]; queue.shift()) await send({ form, id }, queue);
-	if (queues.get(id) === queue) queues.delete(id);
+	while (queues.get(id) === queue) {
+		const [first] = queue;
+		first.outcome = await send({ form, id }, first).catch((error) => {
+			reportError(error); // submits wait for this queue, so it must go on
+			return /** @type {Outcome} */ ("failed");
+		});
+		if (first.outcome !== "outdated") queue.shift();
+		if (!queue.length && queues.get(id) === queue) queues.delete(id);
+		notifyWaiters();
+	}
+}
+
+function notifyWaiters() {
+	for (const resolve of waiters.splice(0)) resolve();
 }
 
 /**
- * Sends the first request of a queue, and shows the answer unless the form was reset meanwhile.
- * @param {{form: HTMLFormElement, id: string}} ref
- * @param {Request[]} queue
- * @returns {Promise<unknown>}
+ * Sends a request once, and shows the answer if it still fits the form.
+ * @param {Ref} ref
+ * @param {Request} request
+ * @returns {Promise<Outcome>}
  */
-async function send(ref, queue) {
-	const [request] = queue;
+async function send(ref, request) {
 	if (request.isTyped) await untilReady(ref); // the answer to a submit can make the request unnecessary
-	let form = findForm(ref);
-	if (!form || queues.get(ref.id) !== queue || request.isWanted?.() === false) return;
+	const sentForm = formFor(ref, request);
+	if (!sentForm) return "dropped";
+	const before = prepare(sentForm, request);
+	const answer = await post(sentForm, request).catch(() => ({}));
+
+	await untilReady(ref); // an accepted submit resets the form, and ends its queue
+	const place = findForm(ref) ?? sentForm;
+	// The keyboards of phones compose each word, and the answer leaves the text as it is.
+	if (!request.isTyped || reasonToWait(place) !== "composing") await untilFree(place);
+
+	const form = formFor(ref, request);
+	if (!form) return "dropped";
+	if (request.isOvertaken && request.isQuiet && before.stays()) return "dropped"; // it has the stored values already
+	if (isOutdated(form, request, before)) return "outdated";
+	return show(form, request, answer, before);
+}
+
+/** Returns the form of a request, unless the request is not needed any more. @param {Ref} ref @param {Request} request */
+function formFor(ref, request) {
+	const isNeeded = queues.get(ref.id)?.[0] === request && request.isWanted?.() !== false;
+	return isNeeded ? findForm(ref) : null;
+}
+
+/** Makes a form ready for a request. @param {HTMLFormElement} form @param {Request} request @returns {Before} */
+function prepare(form, request) {
 	request.isOvertaken = false;
 	if (dom(form).matches(AUTOSAVES) && !dom(form).hasAttribute(RESHAPED)) storedShapes.add(form);
 	// An update that arrives before the answer is newer. The mark makes it ask for another rendering.
 	if (request.isTyped) dom(form).setAttribute(RESHAPED, "");
 	showNewest(form);
-	const answersBefore = answersOf(form);
-	const stays = watchForm(form);
-	const sent = snapshotOf(form);
-	const stepBefore = shownStep(form)?.dataset.lsStep;
-	const { page, error, user } = await post(form, request).catch(() => ({}));
-	await untilReady(ref); // an accepted submit resets the form, and ends this queue
-	form = findForm(ref) ?? form;
-	// The keyboards of phones compose each word, and the answer leaves the text as it is.
-	if (!request.isTyped || reasonToWait(form) !== "composing") await untilFree(form);
-	form = findForm(ref);
-	if (!form || queues.get(ref.id) !== queue || request.isWanted?.() === false) return;
-	if (!stays()) return send(ref, queue); // the answer has the entries of another form
-	if (request.isOvertaken) return request.isQuiet ? undefined : send(ref, queue);
-	// A refusal has led to the step with an error, which this answer would hide.
-	if (shownStep(form)?.dataset.lsStep !== stepBefore) return send(ref, queue);
-	if (request.isTyped && answersOf(form) !== answersBefore) return send(ref, queue); // a refusal had newer entries
-	const isNext = request.name.startsWith(NEXT);
-	const fresh = (!error || (isNext && error.fields)) && page && formIn(parsePage(page), ref.id);
-	for (const paragraph of dom(form).querySelectorAll("[data-ls-outcome]")) {
-		if (request.isQuiet || paragraph.textContent !== failures.get(form)) continue;
-		if (request.isTyped && !fresh) return; // screen readers would read the alert again after each key
-		if (request.isTyped && users.has(ref.id)) continue; // it can be the only sign that another user has signed in
-		paragraph.remove();
-	}
+	return {
+		snapshot: snapshotOf(form),
+		step: shownStep(form)?.dataset.lsStep,
+		answers: answersOf(form),
+		stays: watchForm(form),
+	};
+}
+
+/**
+ * Reports whether an answer would undo what has happened to a form since the request.
+ * @param {HTMLFormElement} form
+ * @param {Request} request
+ * @param {Before} before
+ */
+function isOutdated(form, request, before) {
+	if (!before.stays()) return true; // the answer has the entries of another form
+	if (request.isOvertaken) return true;
+	if (shownStep(form)?.dataset.lsStep !== before.step) return true; // a refusal has led to the step with an error
+	return !!request.isTyped && answersOf(form) !== before.answers; // a refusal had newer entries
+}
+
+/**
+ * @param {HTMLFormElement} form
+ * @param {Request} request
+ * @param {Answer} answer
+ * @param {Before} before
+ * @returns {Outcome}
+ */
+function show(form, request, answer, before) {
+	const { page, error } = answer;
+	const isUsable = !error || (request.name.startsWith(NEXT) && error.fields);
+	const fresh = isUsable && page && formIn(parsePage(page), idOf(form));
 	if (!fresh) {
-		if (request.isQuiet) return;
-		const text = error?.message ?? translate("The form could not be updated. Your entries are still here: try again.");
-		failures.set(form, text);
-		// The form passes to another user only after an alert, and never because of typing or for an automatic save.
-		if (user != null && !request.isTyped && !dom(form).matches(AUTOSAVES)) users.set(ref.id, user);
-		return alert(ref, text);
+		showFailure(form, request, answer);
+		return "failed";
 	}
-	// showWrong adds its own.
-	if (error) for (const paragraph of dom(fresh).querySelectorAll("[data-ls-outcome]")) paragraph.remove();
-	const before = stopsOf(form);
-	const mayMoveFocus =
-		request.focused === document.activeElement && !fieldsOf(form).some((field) => isChangedSince(field, sent));
-	const entriesBefore = entriesOf(form);
-	const shapeBefore = storedShapes.has(form) && shapeOf(form);
-	form = adopt(form, fresh, sent);
-	if (shapeBefore && (request.replacement || shapeOf(form) !== shapeBefore)) storedShapes.delete(form);
+	const entries = entriesOf(form);
+	const now = showRendering(form, request, { fresh, wrong: error?.fields }, before);
 	// The answer has added or removed fields or options, so what it has computed is for other entries.
-	if (dom(form).matches(WHILE_TYPING) && request.name !== SETTLE && entriesOf(form) !== entriesBefore)
-		enqueue(form, { name: SETTLE, url: addressOf(form), isTyped: true });
-	dom(form).setAttribute(RESHAPED, "");
-	if (request.replacement) queueMicrotask(request.replacement.finish); // after what adopt has left to microtasks
-	const update = request.isQuiet && unfinished.get(form);
-	if (update) morph(form, dom(update).cloneNode(true));
-	const list = listOf(request.name);
-	// Its error is about the rows that it had.
-	if (list) showErrors(form, new Map([...errorsOf(form)].filter(([name]) => name !== list)));
-	const step = shownStep(form);
-	if (error) showWrong(form, toErrors(error.fields));
-	else if (step?.dataset.lsStep !== stepBefore) enterStep(form, step, isNext);
-	else if (mayMoveFocus) moveFocus(before, stopsOf(form));
-}
-
-/**
- * Shows the errors that keep the user from the next step.
- * @param {HTMLFormElement} form
- * @param {import("../fields/errors.js").Errors} errors
- */
-function showWrong(form, errors) {
-	showErrors(form, errors, true);
-	stopsOf(form)
-		.find((field) => field.matches(WRONG))
-		?.focus();
-	const placed = new Set(placesOf(form).map((place) => place.dataset.lsError));
-	const text = [...errors].flatMap(([name, text]) => (placed.has(name) ? [] : text)).join(" ");
-	if (!text) return;
-	failures.set(form, text);
-	alert({ form }, text);
-}
-
-/**
- * Moves the focus into a step that has just been shown.
- * @param {HTMLFormElement} form
- * @param {HTMLElement} step
- * @param {boolean} isChecked the fields before it are valid
- */
-function enterStep(form, step, isChecked) {
-	if (isChecked) {
-		const errors = errorsOf(form);
-		for (const element of dom(form).querySelectorAll(`${STEP},input,textarea,select,[data-ls-error]`)) {
-			if (element === step) break;
-			if (!element.matches(STEP)) errors.delete(element.dataset.lsError ?? element.name);
-		}
-		showErrors(form, errors);
-	}
-	const fields = stopsOf(step).filter((element) => !element.matches(BUTTON));
-	const field = fields.find((field) => field.matches(WRONG)) ?? fields[0];
-	if (field) field.focus();
-	else focusNear(step);
-	if (step.getBoundingClientRect().top < 0 && !field?.matches(WRONG)) step.scrollIntoView();
+	if (dom(now).matches(WHILE_TYPING) && request.name !== SETTLE && entriesOf(now) !== entries)
+		enqueue(now, { name: SETTLE, url: addressOf(now), isTyped: true });
+	return "shown";
 }
 
 /** Shows the first step with an error. A refusal that has no page has not done that. @param {any} event */
@@ -308,20 +272,20 @@ function onRefused({ target: form }) {
 	if (step?.hidden) enqueue(form, { name: step.dataset.lsStep, url: addressOf(form) });
 }
 
-let isShaping = false; // the user's last single click was on a button that renders its form again
+let isOnButton = false; // the user's last single click was on a button that renders its form again
 
 /**
  * Ignores the second click of a double click on such a button. Another button can be under the pointer by then.
  * @param {any} event
  */
 function onMouse(event) {
-	if (event.detail === 1) isShaping = !!dom(event.target).closest?.(BUTTON);
-	if (event.detail < 2 || !isShaping) return;
+	if (event.detail === 1) isOnButton = !!dom(event.target).closest?.(BUTTON);
+	if (event.detail < 2 || !isOnButton) return;
 	event.preventDefault();
 	event.stopPropagation();
 }
 
-/** Waits until a form's submits have ended. @param {{form: HTMLFormElement, id: string}} ref */
+/** Waits until a form's submits have ended. @param {Ref} ref */
 async function untilReady(ref) {
 	while (dom(findForm(ref))?.ariaBusy) await nextChange();
 }
@@ -333,7 +297,7 @@ const nextChange = () =>
 		observer.observe(document, { subtree: true, childList: true, attributeFilter: ["aria-busy"] });
 	});
 
-/** @param {HTMLFormElement} form @param {Request} request @returns {Promise<any>} the JSON of the answer */
+/** @param {HTMLFormElement} form @param {Request} request @returns {Promise<Answer>} */
 async function post(form, { name, url, replacement }) {
 	const data = new FormData(form);
 	replacement?.put(data);
@@ -342,28 +306,6 @@ async function post(form, { name, url, replacement }) {
 	const signal = AbortSignal.timeout(PATIENCE);
 	const response = await ask(url, { headers: headersOf(data), body: encode(data), signal });
 	return (await response.json()) ?? {};
-}
-
-/**
- * Returns the elements of a form that can get the focus after its shape has changed.
- * @param {Element} form
- * @returns {HTMLElement[]}
- */
-const stopsOf = (form) =>
-	[...dom(form).querySelectorAll(`input:not([type=hidden],${BUTTON}),select,textarea,${BUTTON}[value^="add:"]`)].filter(
-		(element) => !element.disabled && element.checkVisibility?.() !== false,
-	);
-
-/**
- * Focuses the first added field, or else what follows the removed ones.
- * @param {HTMLElement[]} before
- * @param {HTMLElement[]} after
- */
-function moveFocus(before, after) {
-	const [had, has] = [new Set(before), new Set(after)];
-	const added = after.find((element) => !had.has(element) && !element.matches(BUTTON));
-	const removed = before.findIndex((element) => !has.has(element) && !element.matches(BUTTON));
-	(added ?? (removed < 0 ? undefined : (after[removed] ?? after.at(-1))))?.focus();
 }
 
 /**
@@ -397,54 +339,12 @@ function onChange({ target }) {
 
 /** Follows the buttons and fields that render their form again. Called once. */
 export function watchRerenders() {
-	// An update is rendered without the user's rows. The form therefore takes only its values, and is rendered again if
-	// the update would have changed it. The same keeps a row with an entry that another person has removed.
-	keepers.unshift((current, fresh) => {
-		for (const [form, rendering] of pairForms(current, fresh)) {
-			withheld.delete(form);
-			if (withOwnRows.has(rendering)) continue;
-			if (removesEditedRow(form, rendering)) storedShapes.delete(form);
-			else if (!dom(form).hasAttribute(RESHAPED) || (storedShapes.has(form) && releaseShape(form))) continue;
-			if (dom(form).matches(AUTOSAVES)) withheld.set(form, dom(rendering).cloneNode(true));
-			const html = dom(rendering).innerHTML;
-			if (updates.get(form) !== html && !dom(form).ariaBusy)
-				queueMicrotask(() => enqueue(form, { name: "update", url: addressOf(form), isQuiet: true })); // with the update's values
-			updates.set(form, html);
-			const update = dom(rendering).cloneNode(true);
-			dom(rendering).replaceChildren(
-				...[...dom(isMerged(form) ? renderingOf(form) : form).childNodes].map((node) =>
-					importRendered(node, dom(rendering).ownerDocument),
-				),
-			);
-			unfinished.set(form, takeNewerValues(form, rendering, update) ? undefined : update);
-			dom(rendering).setAttribute(RESHAPED, "");
-		}
-	});
 	// Its default action presses the button; the application's listeners can prevent it.
 	addEventListener("keypress", onKeyPress);
 	addEventListener("change", onChange, true);
 	for (const type of ["mousedown", "click"]) addEventListener(type, onMouse, true);
 	addEventListener("lockstep:refused", onRefused, true);
 	addEventListener("reset", ({ target, defaultPrevented }) => {
-		if (target instanceof HTMLFormElement && !defaultPrevented) queues.delete(idOf(target));
+		if (target instanceof HTMLFormElement && !defaultPrevented && queues.delete(idOf(target))) notifyWaiters();
 	});
-
-	for (const form of document.querySelectorAll(FORM)) keepShape(form);
-}
-
-/**
- * Makes updates leave a form alone if it has the user's rows or step. That is so in the answer to an ordinary POST.
- * @param {Element} form
- * @param {boolean} [isRenderedAgain] that POST has asked for it
- */
-export function keepShape(form, isRenderedAgain) {
-	const isRefused = errorsOf(form).size || dom(form).querySelector("[data-ls-outcome]");
-	const canChangeShape = () =>
-		dom(form).matches(WHILE_TYPING) ||
-		dom(form).querySelector(BUTTON) ||
-		fieldsOf(form).some((field) => field.matches("[data-ls-rerender]"));
-	if (isRenderedAgain || dom(form).querySelector(STEP)?.hidden || (isRefused && canChangeShape())) {
-		dom(form).setAttribute(RESHAPED, "");
-	}
-	if (dom(form).hasAttribute(RESHAPED)) markEchoed(form);
 }

@@ -12,7 +12,7 @@ import { isHidden } from "../page/hidden.js";
 import { basesOf } from "./bases.js";
 import { takeDefault } from "./choice.js";
 import { controlsOf, EDIT, storedOf } from "./controls.js";
-import { showStoredShape } from "./rerender.js";
+import { showStoredShape } from "./reshaped.js";
 
 /** @import { Field } from "../fields/fields.js" */
 /** @import { Snapshot } from "../fields/snapshot.js" */

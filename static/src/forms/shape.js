@@ -4,6 +4,9 @@
 import { fieldsOf } from "../fields/fields.js";
 import { dom } from "../page/dom.js";
 
+/** @type {WeakSet<Element>} the forms that save themselves, and to which no answer has given other fields or options */
+export const storedShapes = new WeakSet();
+
 /** @param {Element} form */
 const ownFieldsOf = (form) => fieldsOf(form).filter(({ name }) => name && !name.startsWith("_ls_"));
 

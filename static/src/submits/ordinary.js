@@ -9,7 +9,7 @@ import { setDefault } from "../fields/values.js";
 import { copyKey } from "../forms/adopt.js";
 import { reasonIn, showRefusal } from "../forms/refusal.js";
 import { keyFor, randomPart } from "../forms/request.js";
-import { keepShape } from "../forms/rerender.js";
+import { keepShape } from "../forms/reshaped.js";
 import { alert, clearAlerts, findForm, formIn, formsIn, subjectOf } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";

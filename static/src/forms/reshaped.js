@@ -1,0 +1,116 @@
+// Keeps the rows, options and step that the user has given a form. An update is rendered without them, so such a form
+// takes only its values, and is rendered again if the update would have changed it.
+
+import { AUTOSAVES, errorsOf, FORM, pairForms, STEP } from "../fields/errors.js";
+import { fieldsOf } from "../fields/fields.js";
+import { recordOf } from "../fields/record.js";
+import { isMerged } from "../page/base.js";
+import { dom } from "../page/dom.js";
+import { importRendered } from "../page/hidden.js";
+import { renderedIn } from "../page/portals.js";
+import { keepers, morph } from "../updates/morph.js";
+import { markEchoed, takeNewerValues } from "../updates/newest.js";
+import { renderingOf } from "../updates/tree.js";
+import { untilFree } from "../updates/waiting.js";
+import { RESHAPED } from "./adopt.js";
+import { fetchCopy } from "./copy.js";
+import { removesEditedRow } from "./lists.js";
+import { isShaping, overtakeRequest, rerenderQuietly, rerenderTyped, WHILE_TYPING } from "./rerender.js";
+import { BUTTON } from "./rerendered.js";
+import { hasRoomFor, storedShapes } from "./shape.js";
+
+/** @type {WeakMap<Element, string>} the HTML of each form in the newest update that left it alone */
+const updates = new WeakMap();
+/** @type {WeakMap<Element, Element | undefined>} that update, if it has values for options that the form lacks */
+const unfinished = new WeakMap();
+/** @type {WeakMap<Element, Element>} the newest update of a form that saves itself, if it has left the form alone */
+const withheld = new WeakMap();
+/** @type {WeakSet<Element>} the renderings that have stored the user's rows, so that these count as none that was removed */
+const withOwnRows = new WeakSet();
+
+/**
+ * Makes updates leave a form alone if it has the user's rows or step. That is so in the answer to an ordinary POST.
+ * @param {Element} form
+ * @param {boolean} [isRenderedAgain] that POST has asked for it
+ */
+export function keepShape(form, isRenderedAgain) {
+	const isRefused = errorsOf(form).size || dom(form).querySelector("[data-ls-outcome]");
+	const canChangeShape = () =>
+		dom(form).matches(WHILE_TYPING) ||
+		dom(form).querySelector(BUTTON) ||
+		fieldsOf(form).some((field) => field.matches("[data-ls-rerender]"));
+	if (isRenderedAgain || dom(form).querySelector(STEP)?.hidden || (isRefused && canChangeShape())) {
+		dom(form).setAttribute(RESHAPED, "");
+	}
+	if (dom(form).hasAttribute(RESHAPED)) markEchoed(form);
+}
+
+/**
+ * Gives a form that has saved its own rows the stored ones, with the ids from the handler and the rows of other people.
+ * It keeps its rows if the stored rendering lacks one, as it does if the handler drops blank rows.
+ * @param {HTMLFormElement} form whose page shows the commit
+ * @param {() => boolean} isSaved reports whether the form still has the fields that it has saved
+ * @returns {Promise<boolean>} whether it shows the stored rendering now
+ */
+export async function showStoredShape(form, isSaved) {
+	if (!dom(form).hasAttribute(RESHAPED) || storedShapes.has(form) || !isSaved()) return false;
+	const copy = renderedIn(form, "[data-ls]") ? undefined : await fetchCopy(form, AbortSignal.abort()); // one try
+	await untilFree(form);
+	const stored = copy ?? withheld.get(form);
+	if (!stored || !dom(form).isConnected || !isSaved() || !hasRoomFor(form, stored) || !releaseShape(form)) return false;
+	withOwnRows.add(stored);
+	morph(form, stored);
+	return true;
+}
+
+/**
+ * Lets the next rendering change a form, and renders it again afterwards if it has entries that are not saved.
+ * @param {HTMLFormElement} form
+ * @returns {boolean} false if a request for other rows is open
+ */
+function releaseShape(form) {
+	if (isShaping(form)) return false;
+	overtakeRequest(form);
+	dom(form).removeAttribute(RESHAPED);
+	if (fieldsOf(form).some((field) => recordOf(field).awaitsSave)) queueMicrotask(() => rerenderTyped(form, ""));
+	return true;
+}
+
+/**
+ * Gives an update the content of the forms that keep their shape. The same keeps a row with an entry that another person
+ * has removed.
+ * @param {Element} current
+ * @param {Element} fresh
+ */
+function keepShapes(current, fresh) {
+	for (const [form, rendering] of pairForms(current, fresh)) {
+		withheld.delete(form);
+		if (withOwnRows.has(rendering)) continue;
+		if (removesEditedRow(form, rendering)) storedShapes.delete(form);
+		else if (!dom(form).hasAttribute(RESHAPED) || (storedShapes.has(form) && releaseShape(form))) continue;
+		if (dom(form).matches(AUTOSAVES)) withheld.set(form, dom(rendering).cloneNode(true));
+		const html = dom(rendering).innerHTML;
+		if (updates.get(form) !== html && !dom(form).ariaBusy) queueMicrotask(() => rerenderQuietly(form, finishUpdate)); // with the update's values
+		updates.set(form, html);
+		const update = dom(rendering).cloneNode(true);
+		dom(rendering).replaceChildren(
+			...[...dom(isMerged(form) ? renderingOf(form) : form).childNodes].map((node) =>
+				importRendered(node, dom(rendering).ownerDocument),
+			),
+		);
+		unfinished.set(form, takeNewerValues(form, rendering, update) ? undefined : update);
+		dom(rendering).setAttribute(RESHAPED, "");
+	}
+}
+
+/** Shows the update whose values needed the options that a form has now. @param {HTMLFormElement} form */
+function finishUpdate(form) {
+	const update = unfinished.get(form);
+	if (update) morph(form, dom(update).cloneNode(true));
+}
+
+/** Called once. */
+export function watchShapes() {
+	keepers.unshift(keepShapes);
+	for (const form of document.querySelectorAll(FORM)) keepShape(form);
+}
