@@ -1,5 +1,5 @@
 // Reads and writes the errors at the fields of a form, in the markup of views.Field and views.FieldError. The page
-// itself is the only record of them.
+// is the only place that has them.
 
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";

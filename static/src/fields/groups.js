@@ -5,7 +5,7 @@ import { all } from "../page/dom.js";
 import { customsIn } from "./custom.js";
 import { isTick, nameOf } from "./fields.js";
 import { groupBy } from "./identity.js";
-import { hasEntry } from "./record.js";
+import { hasEntry } from "./notes.js";
 
 /** @import { Field } from "./fields.js" */
 

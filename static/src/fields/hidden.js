@@ -3,7 +3,7 @@
 
 import { baseOf, isMerged, WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { hiddenRecordOf, isHidden } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden } from "../page/hidden.js";
 import { formOf } from "./fields.js";
 import { noteFirstLocks } from "./locks.js";
 
@@ -25,22 +25,22 @@ const forSubmit = new WeakSet();
 
 /** Reports whether a hidden input has a value that the user has entered through a widget. @param {HTMLInputElement} input */
 export function hasHiddenEntry(input) {
-	const { rendered, beforeUse } = hiddenRecordOf(input);
+	const { rendered, beforeUse } = hiddenNotesOf(input);
 	return beforeUse !== undefined && input.value !== beforeUse && input.value !== rendered;
 }
 
 /** Gives a hidden input a value as an entry of the user. @param {HTMLInputElement} input @param {string} value */
 export function enterHidden(input, value) {
-	const record = hiddenRecordOf(input);
-	record.beforeUse = record.rendered;
+	const notes = hiddenNotesOf(input);
+	notes.beforeUse = notes.rendered;
 	if (input.value !== value) input.value = value;
 }
 
 /** Gives a hidden input its rendered value. @param {HTMLInputElement} input */
 export function discardHidden(input) {
-	const record = hiddenRecordOf(input);
-	record.beforeUse = undefined;
-	if (input.value !== record.rendered) input.value = record.rendered;
+	const notes = hiddenNotesOf(input);
+	notes.beforeUse = undefined;
+	if (input.value !== notes.rendered) input.value = notes.rendered;
 }
 
 /** @param {HTMLFormElement} form @returns {HTMLInputElement[]} its hidden inputs that can have an entry */
@@ -56,7 +56,7 @@ function onGesture(event) {
 	noteFirstLocks(form);
 	beforeSubmit.delete(form);
 	if (event.type === "click" && dom(event.target).closest(SUBMITTER)) onSubmit(event);
-	for (const input of inputsOf(form)) hiddenRecordOf(input).beforeUse ??= input.value;
+	for (const input of inputsOf(form)) hiddenNotesOf(input).beforeUse ??= input.value;
 	if (baseOf(form) && !firstElements.has(form)) firstElements.set(form, new WeakSet(all(form, "*")));
 }
 
@@ -121,7 +121,7 @@ function onChanges(changes) {
 		const overlay = input.closest("dialog,[popover]");
 		const isOpener = overlay && !gesture.composedPath().includes(overlay);
 		if (isOpener || dom(input.form).checkVisibility?.() === false) continue;
-		hiddenRecordOf(input).beforeUse ??= oldValue ?? "";
+		hiddenNotesOf(input).beforeUse ??= oldValue ?? "";
 	}
 }
 
@@ -140,7 +140,7 @@ function afterReset(event) {
 	if (event.defaultPrevented || !(event.target instanceof HTMLFormElement)) return;
 	for (const input of inputsOf(event.target)) {
 		if (resets.get(event)?.get(input) === input.value && !input.closest("[data-ls-keep]")) discardHidden(input);
-		else hiddenRecordOf(input).beforeUse = undefined;
+		else hiddenNotesOf(input).beforeUse = undefined;
 	}
 }
 

@@ -4,7 +4,7 @@ import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { customValue, isCustom } from "./custom.js";
 import { entered, isField } from "./fields.js";
-import { recordOf } from "./record.js";
+import { notesOf } from "./notes.js";
 
 /** @typedef {import("./fields.js").Field} Field */
 /** @typedef {import("./fields.js").Value} Value */
@@ -32,10 +32,10 @@ function contentOf(field) {
 /** Notes that these fields or editors are being sent. @param {Iterable<Field>} fields */
 export function noteSent(fields) {
 	for (const field of fields) {
-		const record = recordOf(field);
-		if (record.isPassword || /^(password|file)$/.test(field.type)) continue;
+		const notes = notesOf(field);
+		if (notes.isPassword || /^(password|file)$/.test(field.type)) continue;
 		const value = normalize(field, contentOf(field));
-		if (record.sent?.at(-1) !== value) record.sent = [...(record.sent ?? []), value].slice(-REMEMBERED);
+		if (notes.sent?.at(-1) !== value) notes.sent = [...(notes.sent ?? []), value].slice(-REMEMBERED);
 	}
 }
 
@@ -46,23 +46,23 @@ export function noteSent(fields) {
  * @param {Value} value
  */
 export function noteStored(field, value) {
-	const record = recordOf(field);
-	if (!record.sent) return;
-	const index = record.sent.indexOf(normalize(field, value));
-	if (index >= 0) record.sent = record.sent.slice(index);
+	const notes = notesOf(field);
+	if (!notes.sent) return;
+	const index = notes.sent.indexOf(normalize(field, value));
+	if (index >= 0) notes.sent = notes.sent.slice(index);
 	// The commit of an open submit can still follow.
-	else if (!dom(field.form)?.ariaBusy && !record.awaitsSave) record.sent = undefined;
+	else if (!dom(field.form)?.ariaBusy && !notes.awaitsSave) notes.sent = undefined;
 }
 
 /** Reports whether a field has sent a value. @param {Field} field @param {Value} value */
-export const hasSent = (field, value) => !!recordOf(field).sent?.includes(normalize(field, value));
+export const hasSent = (field, value) => !!notesOf(field).sent?.includes(normalize(field, value));
 
 /** Reports whether a value is the last one that a field has sent. @param {Field} field @param {Value} value */
-export const isLastSent = (field, value) => recordOf(field).sent?.at(-1) === normalize(field, value);
+export const isLastSent = (field, value) => notesOf(field).sent?.at(-1) === normalize(field, value);
 
 /** Reports whether a field has been sent, and has another value since. @param {Field} field */
 export function isChangedSinceSent(field) {
-	const last = recordOf(field).sent?.at(-1);
+	const last = notesOf(field).sent?.at(-1);
 	return last !== undefined && last !== normalize(field, entered(field));
 }
 

@@ -8,7 +8,7 @@ import { takeEntries } from "./entries.js";
 import { EDITOR, entered, fieldsOf, isField, isTick } from "./fields.js";
 import { addedForSubmit, enterHidden } from "./hidden.js";
 import { groupBy } from "./identity.js";
-import { discardEntry, hasEntry, markSent, recordOf } from "./record.js";
+import { discardEntry, hasEntry, markSent, notesOf } from "./notes.js";
 import { noteSent } from "./sent.js";
 import { isSameValue, restore } from "./values.js";
 
@@ -141,7 +141,7 @@ function choose(field, files) {
 
 /** Reports whether a field has a text that the page may show. @param {Field} field */
 const isQuotable = (field) =>
-	!isTick(field) && !recordOf(field).isPassword && !/^(hidden|password|file|submit|button|reset)$/.test(field.type);
+	!isTick(field) && !notesOf(field).isPassword && !/^(hidden|password|file|submit|button|reset)$/.test(field.type);
 
 /**
  * Returns the texts that the user had entered and that a form does not contain any more.

@@ -4,7 +4,7 @@ import { allWithPortals } from "../page/base.js";
 import { customsIn } from "./custom.js";
 import { EDITOR, formOf } from "./fields.js";
 import { addedEntriesOf } from "./hidden.js";
-import { hasEntry } from "./record.js";
+import { hasEntry } from "./notes.js";
 import { allFieldsOf } from "./snapshot.js";
 
 /** @type {WeakSet<Element>} */

@@ -7,7 +7,7 @@
 
 import { isField, isTick, nameOf } from "../fields/fields.js";
 import { isLockedMember } from "../fields/groups.js";
-import { hasEntry } from "../fields/record.js";
+import { hasEntry } from "../fields/notes.js";
 import { allFieldsOf } from "../fields/snapshot.js";
 import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";

@@ -2,12 +2,12 @@
 
 import { entered, isField, isTick, nameOf, SHOWN } from "../fields/fields.js";
 import { groupBy, kindOfField } from "../fields/identity.js";
-import { discardEntry, hasEntry, recordOf } from "../fields/record.js";
+import { discardEntry, hasEntry, notesOf } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
 import { restore, setDefault } from "../fields/values.js";
 import { baseOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { hiddenRecordOf, isHidden } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden } from "../page/hidden.js";
 import { rebuildWholes } from "../updates/whole.js";
 import { showConflicts } from "./conflict.js";
 import { BASE, belongsTo, controlsOf, storedOf, textsOf } from "./controls.js";
@@ -36,7 +36,7 @@ export function keepMine(base) {
 export function keepTakenBack(base) {
 	if ((!base.saves.size && !base.unanswered.size) || base.values === base.newest.values) return;
 	for (const [control, saved] of pairControls(base, base.newest)) {
-		if (!isField(control) || hasEntry(control) || recordOf(control).state === "untouched") continue;
+		if (!isField(control) || hasEntry(control) || notesOf(control).state === "untouched") continue;
 		if (hasSent(control, entered(saved))) takeDefault(control, saved);
 	}
 }
@@ -87,7 +87,7 @@ function takeValue(control, saved) {
  * @param {any} saved its rendering
  */
 export function takeDefault(field, saved) {
-	if (isHidden(field)) hiddenRecordOf(field).rendered = saved.value;
+	if (isHidden(field)) hiddenNotesOf(field).rendered = saved.value;
 	else setDefault(field, saved);
 	const rendered = baseOf(field); // a widget is built again from this
 	if (!rendered) return;
@@ -131,7 +131,7 @@ function putSaved(data, { form, name }, saved) {
 }
 
 /**
- * Returns a form's record of what it shows, with the lists of one field from another rendering.
+ * Returns the value of a form's _ls_shown, with the lists of one field from another rendering.
  * @param {Element} form
  * @param {Element} other
  * @param {string} name

@@ -2,7 +2,7 @@
 // docs/internals/protocol.md describes the tokens.
 
 import { entered, fieldsOf, isField, isTick, nameOf } from "../fields/fields.js";
-import { hasEntry, showsEarly } from "../fields/record.js";
+import { hasEntry, showsEarly } from "../fields/notes.js";
 import { renderedValue, restore } from "../fields/values.js";
 import { allWithPortals, WHOLE } from "../page/base.js";
 import { dom } from "../page/dom.js";

@@ -5,7 +5,7 @@ import { groupBy } from "../fields/identity.js";
 import { componentsOf, namesIn, renderedIn, stateIn, valueIn } from "../fields/snapshot.js";
 import { twinOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { hiddenRecordOf, isHidden, renderedHidden } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden, renderedHidden } from "../page/hidden.js";
 import { setHiddenPairs } from "../updates/hidden.js";
 
 /** A request and the parser of its answer change line breaks. @param {unknown} value */
@@ -42,9 +42,9 @@ export function undoHiddenEchoes(fresh, pairs, sent) {
 		const senders = names.has(input) ? [input] : (sentByName.get(rendering.name) ?? []);
 		const isEcho = senders.some((sender) => withoutReturns(value) === withoutReturns(valueIn(sender, sent)));
 		const isOvertaken =
-			!hiddenRecordOf(input).isFromAnswer && senders.some((sender) => renderedIn(sender, sent) !== rendered);
+			!hiddenNotesOf(input).isFromAnswer && senders.some((sender) => renderedIn(sender, sent) !== rendered);
 		if (isEcho || isOvertaken || namesRecord(input)) rendering.setAttribute("value", rendered);
-		else hiddenRecordOf(input).isFromAnswer = true;
+		else hiddenNotesOf(input).isFromAnswer = true;
 	}
 	setHiddenPairs(fresh, hidden);
 }

@@ -2,7 +2,7 @@
 // its rows, and the list has a conflict.
 
 import { nameOf } from "../fields/fields.js";
-import { hasEntry } from "../fields/record.js";
+import { hasEntry } from "../fields/notes.js";
 import { namesInRendering } from "../fields/rows.js";
 import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";

@@ -3,7 +3,7 @@
 
 import { AUTOSAVES, errorsOf, FORM, pairForms, STEP } from "../fields/errors.js";
 import { fieldsOf } from "../fields/fields.js";
-import { recordOf } from "../fields/record.js";
+import { notesOf } from "../fields/notes.js";
 import { isMerged } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { importRendered } from "../page/hidden.js";
@@ -72,7 +72,7 @@ function releaseShape(form) {
 	if (isShaping(form)) return false;
 	overtakeRequest(form);
 	dom(form).removeAttribute(RESHAPED);
-	if (fieldsOf(form).some((field) => recordOf(field).awaitsSave)) queueMicrotask(() => rerenderTyped(form, ""));
+	if (fieldsOf(form).some((field) => notesOf(field).awaitsSave)) queueMicrotask(() => rerenderTyped(form, ""));
 	return true;
 }
 

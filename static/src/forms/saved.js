@@ -3,7 +3,7 @@
 
 import { setRefused, showErrors } from "../fields/errors.js";
 import { entered, isTick } from "../fields/fields.js";
-import { discardEntry, hasEntry, recordOf } from "../fields/record.js";
+import { discardEntry, hasEntry, notesOf } from "../fields/notes.js";
 import { hasSent, isLastSent } from "../fields/sent.js";
 import { allFieldsOf, isChangedSince, namesIn, renderedIn, valueIn } from "../fields/snapshot.js";
 import { isSameValue, renderedValue } from "../fields/values.js";
@@ -27,7 +27,7 @@ export async function showSaved(form, sent) {
 	setRefused(form);
 	for (const field of allFieldsOf(form)) {
 		if (isChangedSince(field, sent)) continue;
-		recordOf(field).awaitsSave = false;
+		notesOf(field).awaitsSave = false;
 		endEntry(field, sent);
 	}
 	const isSaved = () => {
@@ -64,7 +64,7 @@ function takeStoredBases(form, sent) {
  * @param {Snapshot} sent of an accepted submit
  */
 export function endEntry(field, sent) {
-	const isInUse = field === document.activeElement || recordOf(field).awaitsSave || isChangedSince(field, sent);
+	const isInUse = field === document.activeElement || notesOf(field).awaitsSave || isChangedSince(field, sent);
 	if (isInUse || !hasEntry(field)) return;
 	const rendered = renderedValue(field);
 	const isUpdated = !isSameValue(rendered, renderedIn(field, sent) ?? "");

@@ -3,7 +3,7 @@
 import { putEntries, putValues, savedFieldsOf, saveEntries } from "../fields/entries.js";
 import { entered, isTick } from "../fields/fields.js";
 import { readHidden } from "../fields/identity.js";
-import { hasEntry } from "../fields/record.js";
+import { hasEntry } from "../fields/notes.js";
 import { alert, findForm, formIn } from "../page/alerts.js";
 import { translate } from "../page/translate.js";
 import { keptKeys, keyFor } from "./request.js";

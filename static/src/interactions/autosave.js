@@ -3,7 +3,7 @@
 
 import { AUTOSAVES, idOf, pairForms } from "../fields/errors.js";
 import { entered, formOf, isField, nameOf } from "../fields/fields.js";
-import { hasEntry, recordOf } from "../fields/record.js";
+import { hasEntry, notesOf } from "../fields/notes.js";
 import { allFieldsOf, isChangedSince, lostTexts, renderedIn, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
 import { adoptHooks } from "../forms/adopt.js";
@@ -259,7 +259,7 @@ function onInput({ target, type, isTrusted }) {
 	const field = /** @type {Element} */ (target);
 	if ((type === "change" && isTrusted) || (isField(field) && !nameOf(field))) return;
 	const autosave = autosaveOf(field);
-	if (autosave && isField(field)) recordOf(field).awaitsSave = true;
+	if (autosave && isField(field)) notesOf(field).awaitsSave = true;
 	autosave?.changed();
 }
 

@@ -2,7 +2,7 @@
 // made. updates/pair.js replaces a form that gets another id. This module compares the rest, and discards the entries.
 
 import { pairNamed } from "../fields/identity.js";
-import { hasEntry, markSent } from "../fields/record.js";
+import { hasEntry, markSent } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
 import { allFieldsOf, renderedIn, valueIn } from "../fields/snapshot.js";
 import { renderedValue } from "../fields/values.js";

@@ -2,7 +2,7 @@
 
 import { FORM } from "../fields/errors.js";
 import { fieldsOf, formOf, isTick, nameOf } from "../fields/fields.js";
-import { hasEntry } from "../fields/record.js";
+import { hasEntry } from "../fields/notes.js";
 import { ON_CHANGE, rerenderTyped, WHILE_TYPING } from "../forms/rerender.js";
 import { dom } from "../page/dom.js";
 

@@ -5,15 +5,15 @@ import { twinOf } from "./base.js";
 import { all } from "./dom.js";
 
 /**
- * @typedef {object} HiddenRecord
+ * @typedef {object} HiddenNotes
  * @property {string} rendered the value that the server has last rendered
  * @property {string} type the rendered type. A date picker can hide a text input.
  * @property {string} [beforeUse] its value when the user began to use its form
  * @property {boolean} [isFromAnswer] the server has derived its value from the form's entries
  */
 
-/** @type {WeakMap<Element, HiddenRecord>} */
-const records = new WeakMap();
+/** @type {WeakMap<Element, HiddenNotes>} */
+const byElement = new WeakMap();
 
 /** @type {MutationObserver | undefined} */
 let observer;
@@ -21,36 +21,36 @@ let observer;
 /** @param {unknown} node @returns {node is HTMLInputElement & {type: "hidden"}} */
 export const isHidden = (node) => node instanceof HTMLInputElement && node.type === "hidden";
 
-/** Creates the record of each input that is changed for the first time. @param {MutationRecord[]} changes */
+/** Creates the notes of each input that is changed for the first time. @param {MutationRecord[]} changes */
 function noteChanges(changes) {
 	/** @type {Map<HTMLInputElement, Record<string, string | null>>} */
 	const originals = new Map();
 	for (const { target, attributeName, oldValue } of changes) {
-		if (!isHidden(target) || records.has(target)) continue;
+		if (!isHidden(target) || byElement.has(target)) continue;
 		originals.set(target, { [String(attributeName)]: oldValue, ...originals.get(target) });
 	}
 	for (const [input, { value = input.value, type = "hidden" }] of originals) {
-		records.set(input, { rendered: value ?? "", type: type?.toLowerCase() ?? "text" });
+		byElement.set(input, { rendered: value ?? "", type: type?.toLowerCase() ?? "text" });
 	}
 }
 
-/** Returns the record of a hidden input or of its base. @param {HTMLInputElement} node @returns {HiddenRecord} */
+/** Returns the notes of a hidden input or of its base. @param {HTMLInputElement} node @returns {HiddenNotes} */
 function read(node) {
 	const input = twinOf(node) ?? node;
 	noteChanges(observer?.takeRecords() ?? []);
-	return records.get(input) ?? { rendered: input.value, type: input.type };
+	return byElement.get(input) ?? { rendered: input.value, type: input.type };
 }
 
-/** Returns the record of a hidden input of the page, which the caller may change. @param {HTMLInputElement} input */
-export function hiddenRecordOf(input) {
-	const record = read(input);
-	records.set(input, record);
-	return record;
+/** Returns the notes of a hidden input of the page, which the caller may change. @param {HTMLInputElement} input */
+export function hiddenNotesOf(input) {
+	const notes = read(input);
+	byElement.set(input, notes);
+	return notes;
 }
 
-/** @param {HTMLInputElement} input @param {HiddenRecord} record */
-export function setHiddenRecord(input, record) {
-	records.set(input, record);
+/** @param {HTMLInputElement} input @param {HiddenNotes} notes */
+export function setHiddenNotes(input, notes) {
+	byElement.set(input, notes);
 }
 
 /** Returns the value with which a hidden input was rendered. @param {HTMLInputElement} input */

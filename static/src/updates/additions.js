@@ -4,7 +4,7 @@
 import { entered, isField, isTick } from "../fields/fields.js";
 import { enterHidden } from "../fields/hidden.js";
 import { groupBy, kindOfField } from "../fields/identity.js";
-import { hasEntry, recordOf } from "../fields/record.js";
+import { hasEntry, notesOf } from "../fields/notes.js";
 import { hasSent, isChangedSinceSent } from "../fields/sent.js";
 import { isSameValue, restore } from "../fields/values.js";
 import { allWithPortals, baseOf } from "../page/base.js";
@@ -56,7 +56,7 @@ export class Additions {
 				const others = all(row, SENDING).filter((field) => isField(field) && !echoes.has(field));
 				const partners = new Map(others.map((field) => [field, unpaired.get(kindOfField(field))?.shift()]));
 				// The row of another user can have the same names, and some equal values.
-				const isForeign = others.some((field) => !recordOf(field).sent && partners.get(field)?.value);
+				const isForeign = others.some((field) => !notesOf(field).sent && partners.get(field)?.value);
 				if (this.#isAnswer || !isForeign) replaceRow(row, echoes, partners);
 			}
 		}
@@ -119,7 +119,7 @@ function enter(echo, field) {
 
 /** Gives an echo what a field has sent, and its focus. @param {Field} field @param {Field} echo */
 function takeOver(field, echo) {
-	recordOf(echo).sent = recordOf(field).sent;
+	notesOf(echo).sent = notesOf(field).sent;
 	if (field !== document.activeElement) return;
 	const { selectionStart, selectionEnd } = field;
 	// The update ends by moving a lost focus to an ancestor.

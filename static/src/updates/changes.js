@@ -18,7 +18,7 @@ import { showTemplates } from "./templates.js";
  * @property {"open" | "committed" | "dropped"} state a committed change stays while the update with its commit waits
  * for other changes
  * @property {string} path of the page
- * @property {MutationRecord[]} records of what it has changed
+ * @property {MutationRecord[]} mutations of what it has changed
  * @property {Set<Node>} nodes that it has changed
  * @property {Set<string>} targets around and in those nodes
  * @property {Node[]} moved the nodes that it took from their parents when it was first made
@@ -47,17 +47,17 @@ export function makeChange(source) {
 		source,
 		state: "open",
 		path: location.pathname,
-		records: [],
+		mutations: [],
 		nodes: new Set(),
 		targets: new Set(),
 		moved: [],
 	};
 	changes.push(change);
-	if (source.meanwhile) record(change, source.meanwhile);
+	if (source.meanwhile) track(change, source.meanwhile);
 	const active = document.activeElement;
-	record(change, () => showTemplates(source));
-	change.moved = change.records.flatMap(({ removedNodes }) => [...removedNodes]);
-	const restyled = change.records.filter(({ attributeName }) => attributeName).map(({ target }) => target);
+	track(change, () => showTemplates(source));
+	change.moved = change.mutations.flatMap(({ removedNodes }) => [...removedNodes]);
+	const restyled = change.mutations.filter(({ attributeName }) => attributeName).map(({ target }) => target);
 	const mayHide = (/** @type {Element} */ element) =>
 		[...change.moved, ...restyled].some((node) => dom(node).contains(element));
 	change.focus = [active, source.submitter].filter((element) => !!element).find(mayHide);
@@ -70,7 +70,7 @@ export function makeChange(source) {
  * @param {Change} change
  * @param {() => unknown} run
  */
-function record(change, run) {
+function track(change, run) {
 	const active = document.activeElement;
 	const observer = new MutationObserver(() => {});
 	observer.observe(document, { subtree: true, childList: true, attributeOldValue: true, characterDataOldValue: true });
@@ -79,7 +79,7 @@ function record(change, run) {
 	} catch (error) {
 		reportError(error); // the form is sent all the same
 	}
-	change.records.push(...observer.takeRecords());
+	change.mutations.push(...observer.takeRecords());
 	observer.disconnect();
 	refocus(active);
 }
@@ -89,11 +89,11 @@ function refocus(element) {
 	if (document.activeElement === document.body) dom(element)?.focus({ preventScroll: true });
 }
 
-/** Finds the nodes and targets that the records of a change concern. @param {Change} change */
+/** Finds the nodes and targets that the mutations of a change concern. @param {Change} change */
 function noteExtent(change) {
 	change.nodes = new Set();
 	change.targets = new Set();
-	for (const { target, addedNodes, removedNodes } of change.records) {
+	for (const { target, addedNodes, removedNodes } of change.mutations) {
 		change.nodes.add(target);
 		for (let node = target; node; node = dom(node).parentNode) {
 			if (node instanceof Element && dom(node).matches(PLACE)) change.targets.add(attribute(node, "data-ls"));
@@ -142,7 +142,7 @@ export function takeBack(group) {
  * @param {Change} change
  */
 function undo(change) {
-	for (const mutation of change.records.splice(0).reverse()) {
+	for (const mutation of change.mutations.splice(0).reverse()) {
 		const { target, attributeName, oldValue, nextSibling } = mutation;
 		const node = dom(target);
 		for (const added of mutation.addedNodes) dom(added).remove();
@@ -167,12 +167,12 @@ export function repeat(change) {
 	if (change.state === "dropped") return;
 	const gone = change.moved.filter((node) => node instanceof Element).filter((node) => !dom(node).isConnected);
 	changes.push(change);
-	if (change.source.meanwhile) record(change, change.source.meanwhile);
-	const added = change.records.flatMap(({ addedNodes }) => [...addedNodes]).filter((node) => node instanceof Element);
+	if (change.source.meanwhile) track(change, change.source.meanwhile);
+	const added = change.mutations.flatMap(({ addedNodes }) => [...addedNodes]).filter((node) => node instanceof Element);
 	const inserted = [...gone, ...added].filter((element) => dom(element).isConnected);
 	if (inserted.some((element) => gone.includes(element) && !attribute(element, "id"))) undo(change);
-	else record(change, () => removeTwins(inserted));
-	record(change, () => showTemplates(change.source));
+	else track(change, () => removeTwins(inserted));
+	track(change, () => showTemplates(change.source));
 	noteExtent(change);
 }
 

@@ -4,18 +4,18 @@
 import { formOf } from "../fields/fields.js";
 import { HIDDEN } from "../fields/hidden.js";
 import { pairHidden } from "../fields/identity.js";
-import { hasEntry, recordOf } from "../fields/record.js";
+import { hasEntry, notesOf } from "../fields/notes.js";
 import { hasSent, isChangedSinceSent, reportConflict } from "../fields/sent.js";
 import { allWithPortals, baseOf, isMerged, twinOf, WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { hiddenRecordOf, isHidden, isRenderedHidden, renderedHidden, setHiddenRecord } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden, isRenderedHidden, renderedHidden, setHiddenNotes } from "../page/hidden.js";
 
 /**
  * @typedef {object} Passage what an update does with one hidden input
  * @property {HTMLInputElement} input of the page
  * @property {Element} [base] of that input, which can get another twin
  * @property {string} value that it has afterwards
- * @property {import("../page/hidden.js").HiddenRecord} record that it has afterwards
+ * @property {import("../page/hidden.js").HiddenNotes} notes that it has afterwards
  * @property {boolean} hasConflict
  */
 
@@ -41,7 +41,7 @@ export const isAnswer = (fresh) => knownPairs.has(fresh);
 export function receiveHidden(root) {
 	for (const input of allWithPortals(root, HIDDEN)) {
 		const isCompared = isUpdated(input) && isRenderedHidden(input) && (baseOf(input) || !isMerged(input));
-		if (isCompared && isScripted(input)) setHiddenRecord(input, { rendered: input.value, type: "hidden" });
+		if (isCompared && isScripted(input)) setHiddenNotes(input, { rendered: input.value, type: "hidden" });
 	}
 }
 
@@ -81,10 +81,10 @@ export class HiddenValues {
 			this.#passages.set(rendering, passage);
 			// The base of an input that a script has hidden has the rendered value.
 			const isCompared = root === this.#current || isHidden(baseOf(input));
-			if (passage.value === passage.record.rendered || !isCompared) continue;
+			if (passage.value === passage.notes.rendered || !isCompared) continue;
 			this.#written.push([rendering, rendering.getAttribute("value")]);
 			// Rows are identified by their rendered values.
-			setHiddenRecord(rendering, { rendered: passage.record.rendered, type: rendering.type });
+			setHiddenNotes(rendering, { rendered: passage.notes.rendered, type: rendering.type });
 			rendering.setAttribute("value", passage.value);
 		}
 	}
@@ -145,9 +145,9 @@ function isSameRecord(input, fresh) {
  * @returns {Passage}
  */
 function pass(input, fresh) {
-	const [old, base] = [hiddenRecordOf(input), baseOf(input)];
+	const [old, base] = [hiddenNotesOf(input), baseOf(input)];
 	const rendered = fresh.getAttribute("value") ?? "";
-	if (rendered === old.rendered) return { input, base, value: input.value, record: old, hasConflict: false };
+	if (rendered === old.rendered) return { input, base, value: input.value, notes: old, hasConflict: false };
 	// A form that is being sent can get what the handler has made of its earlier value.
 	const isBusy = !!dom(input.form).ariaBusy;
 	const isWrittenSince = isChangedSinceSent(input) && (hasSent(input, rendered) || isBusy);
@@ -156,26 +156,26 @@ function pass(input, fresh) {
 	const isTakenBack = isBusy && old.beforeUse !== undefined && isWrittenSince && hasSent(input, rendered);
 	const isEntry = hasEntry(input) || isTakenBack;
 	const stays = isEntry && !!(isProtected || isWrittenSince) && input.value !== rendered;
-	const record = { ...old, rendered, beforeUse: stays ? rendered : undefined };
-	return { input, base, value: stays ? input.value : rendered, record, hasConflict: stays };
+	const notes = { ...old, rendered, beforeUse: stays ? rendered : undefined };
+	return { input, base, value: stays ? input.value : rendered, notes, hasConflict: stays };
 }
 
 /** @param {HTMLInputElement} input @param {HTMLInputElement} fresh */
 function takeRendering(input, fresh) {
-	const old = hiddenRecordOf(input);
+	const old = hiddenNotesOf(input);
 	const rendered = fresh.getAttribute("value") ?? "";
 	if (old.rendered !== rendered) {
-		setHiddenRecord(input, { rendered, type: fresh.type });
-		recordOf(input).sent = undefined; // it differs from what it has sent, but the user has not changed it
+		setHiddenNotes(input, { rendered, type: fresh.type });
+		notesOf(input).sent = undefined; // it differs from what it has sent, but the user has not changed it
 	}
 	if (input.value !== rendered) input.value = rendered;
 }
 
 /** @param {HTMLInputElement} input @param {Passage} passage */
-function settle(input, { input: original, value, record, hasConflict }) {
-	if (input.type === "hidden") setHiddenRecord(input, record);
-	else input.defaultValue = record.rendered; // the update has undone the widget that had hidden it
+function settle(input, { input: original, value, notes, hasConflict }) {
+	if (input.type === "hidden") setHiddenNotes(input, notes);
+	else input.defaultValue = notes.rendered; // the update has undone the widget that had hidden it
 	if (input.value !== value) input.value = value;
-	recordOf(input).sent = recordOf(original).sent;
-	if (hasConflict) reportConflict(input, record.rendered);
+	notesOf(input).sent = notesOf(original).sent;
+	if (hasConflict) reportConflict(input, notes.rendered);
 }

@@ -5,7 +5,7 @@ import { takeEntries } from "../fields/entries.js";
 import { FORM, idOf, pairForms } from "../fields/errors.js";
 import { EDITOR, ENTRIES, entered, formOf, isField, isTick } from "../fields/fields.js";
 import { groupBy, pairFields, takesInput } from "../fields/identity.js";
-import { hasEntry, recordOf } from "../fields/record.js";
+import { hasEntry, notesOf } from "../fields/notes.js";
 import { followItems } from "../fields/rows.js";
 import { hasSent, noteStored, reportConflict } from "../fields/sent.js";
 import { follow, isSameValue, pristine, restore } from "../fields/values.js";
@@ -78,13 +78,13 @@ function receiveTexts(current, fresh) {
 	if (!editors.length) return;
 	const renderings = groupBy(all(fresh, EDITOR), (other) => other.id);
 	for (const editor of editors) {
-		const record = recordOf(editor);
+		const notes = notesOf(editor);
 		const html = editor.innerHTML;
 		const hasText = (/** @type {Element} */ other) =>
-			other.innerHTML === html || (other.innerHTML !== record.renderedHTML && words(other) === words(editor));
-		if (html !== record.renderedHTML && !renderings.get(editor.id)?.some(hasText)) continue;
-		record.state = "untouched";
-		record.renderedHTML = html;
+			other.innerHTML === html || (other.innerHTML !== notes.renderedHTML && words(other) === words(editor));
+		if (html !== notes.renderedHTML && !renderings.get(editor.id)?.some(hasText)) continue;
+		notes.state = "untouched";
+		notes.renderedHTML = html;
 	}
 }
 
@@ -159,7 +159,7 @@ export class Input {
 		for (const field of this.#entries.keys()) {
 			if (!this.#hasOtherAction(field)) continue;
 			this.cleared.push(field);
-			recordOf(field).outdated = undefined;
+			notesOf(field).outdated = undefined;
 			if (field.validity.badInput) field.value = ""; // its value is empty, although it shows text
 			if (field.type === "file") field.value = "";
 			else follow(field, pristine(field));
@@ -190,20 +190,20 @@ export class Input {
 				return "open select";
 			}
 			this.#updated.push([element, fresh]);
-			const followsDefault = this.#held(element)?.isByUser === false && recordOf(element).state !== "typed";
+			const followsDefault = this.#held(element)?.isByUser === false && notesOf(element).state !== "typed";
 			// After an assignment, a new default changes neither the text nor the selection.
 			if (followsDefault && !element.matches("select,[type=file]")) restoreText(element, element.value);
 			return;
 		}
 		if (!this.#actions.has(element)) return;
-		const record = recordOf(element);
+		const notes = notesOf(element);
 		if (!dom(fresh).matches(EDITOR) || this.#hasOtherAction(element)) {
-			record.state = "untouched";
+			notes.state = "untouched";
 			return;
 		}
-		if (record.state !== "typed") return "focused editor";
-		if (record.renderedHTML !== fresh.innerHTML) reportConflict(element, fresh.innerHTML);
-		record.renderedHTML = fresh.innerHTML;
+		if (notes.state !== "typed") return "focused editor";
+		if (notes.renderedHTML !== fresh.innerHTML) reportConflict(element, fresh.innerHTML);
+		notes.renderedHTML = fresh.innerHTML;
 		return "draft";
 	}
 
@@ -211,7 +211,7 @@ export class Input {
 	#held(field) {
 		const entry = this.#entries.get(field);
 		if (!entry || this.#hasOtherAction(field) || field.type === "radio") return undefined;
-		return entry.isByUser || !(isTick(field) || recordOf(field).state === "sent") ? entry : undefined;
+		return entry.isByUser || !(isTick(field) || notesOf(field).state === "sent") ? entry : undefined;
 	}
 
 	/**
@@ -222,8 +222,8 @@ export class Input {
 	 */
 	#settle(field, fresh) {
 		const entry = this.#held(field);
-		const record = recordOf(field);
-		record.outdated = undefined;
+		const notes = notesOf(field);
+		notes.outdated = undefined;
 		if (!entry) {
 			noteStored(field, entered(fresh));
 			return follow(field, fresh);
@@ -236,7 +236,7 @@ export class Input {
 		const now = entered(fresh);
 		if (!isSameValue(now, rendered)) noteStored(field, now);
 		// The user can have removed what they have sent, so that the field has its old default again.
-		if (!isByUser && !(record.state === "typed" && hasSent(field, now))) record.outdated = entered(field);
+		if (!isByUser && !(notes.state === "typed" && hasSent(field, now))) notes.outdated = entered(field);
 		else if (isLost) announce(field, "conflict", { value: now });
 		else if (!isSameValue(now, rendered) && !isSameValue(now, value)) reportConflict(field, now);
 	}

@@ -3,7 +3,7 @@
 
 import { customsIn } from "../fields/custom.js";
 import { EDITOR } from "../fields/fields.js";
-import { hasEntry } from "../fields/record.js";
+import { hasEntry } from "../fields/notes.js";
 import { hasEntries as formHasEntries } from "../fields/unsaved.js";
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";

@@ -3,14 +3,14 @@
 
 import { entered, fieldsOf, isTick } from "../fields/fields.js";
 import { groupBy, pairNamed } from "../fields/identity.js";
-import { hasEntry, recordOf, showsEarly } from "../fields/record.js";
+import { hasEntry, notesOf, showsEarly } from "../fields/notes.js";
 import { namesInRendering } from "../fields/rows.js";
 import { hasSent } from "../fields/sent.js";
 import { componentsOf } from "../fields/snapshot.js";
 import { isSameValue, renderedValue, restore, setDefault } from "../fields/values.js";
 import { WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { hiddenRecordOf, isHidden, isRenderedHidden } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden, isRenderedHidden } from "../page/hidden.js";
 import { attribute } from "../page/html.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */
@@ -54,7 +54,7 @@ export function dropEarly(root) {
 		earlyOptions.delete(option);
 		if (select && hasEntry(select)) continue;
 		option.remove();
-		if (select) recordOf(select).early = entered(select);
+		if (select) notesOf(select).early = entered(select);
 	}
 }
 
@@ -112,7 +112,7 @@ function missingOptions([field, fresh]) {
  */
 export function takeNewerValues(form, copy, update) {
 	if (echoed.has(form)) return true;
-	const isDerived = (/** @type {Field} */ field) => isHidden(field) && hiddenRecordOf(field).isFromAnswer;
+	const isDerived = (/** @type {Field} */ field) => isHidden(field) && hiddenNotesOf(field).isFromAnswer;
 	const derived = new Set(fieldsOf(form).flatMap((field) => (isDerived(field) ? field.name : [])));
 	const groups = groupsOf(copy, update);
 	const fitting = groups.filter(({ isComplete, pairs }) => isComplete && !pairs.flatMap(missingOptions).length);
@@ -159,7 +159,7 @@ export function showEarlyValues(form, root, fresh) {
 	if (echoed.has(form)) return [];
 	// While an own commit waits, the user can have gone back to the default, and that is an entry too.
 	const isTouched = (/** @type {[Field, Field]} */ [field, rendering]) => {
-		if (hasEntry(field) || recordOf(field).state === "typed") return true;
+		if (hasEntry(field) || notesOf(field).state === "typed") return true;
 		const isOther = !showsEarly(field) && !isSameValue(entered(field), entered(rendering));
 		return isOther && !!dom(form).ariaBusy && hasSent(field, entered(rendering));
 	};
@@ -188,7 +188,7 @@ function showEarly(pair) {
 	const [field, fresh] = pair;
 	for (const option of missingOptions(pair)) earlyOptions.add(field.appendChild(document.importNode(option, true)));
 	restore(field, isTick(fresh) ? fresh.defaultChecked : entered(fresh));
-	const record = recordOf(field);
-	record.outdated = undefined;
-	record.early = entered(field);
+	const notes = notesOf(field);
+	notes.outdated = undefined;
+	notes.early = entered(field);
 }

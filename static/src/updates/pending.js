@@ -112,12 +112,12 @@ async function rearrange(matches, releases) {
  * @returns {Element} the result of run
  */
 export function withoutChanges(root, run) {
-	const isInside = (/** @type {MutationRecord} */ record) => dom(root).contains(record.target);
-	const group = groupOf((change) => change.records.some(isInside));
+	const isInside = (/** @type {MutationRecord} */ mutation) => dom(root).contains(mutation.target);
+	const group = groupOf((change) => change.mutations.some(isInside));
 	if (group.length === 0) return run();
 	for (const change of dom(root).matches("[data-ls-visit]") ? group.filter(isOfOtherPath) : []) {
 		// The visit has emptied its element, into which nothing of the other page must return.
-		change.records = change.records.filter((record) => !isInside(record));
+		change.mutations = change.mutations.filter((mutation) => !isInside(mutation));
 		change.state = "dropped";
 	}
 	takeBack(group);

@@ -3,7 +3,7 @@
 import { FORM } from "../fields/errors.js";
 import { entered, isField, isTick } from "../fields/fields.js";
 import { groupBy } from "../fields/identity.js";
-import { discardEntry, hasEntry, recordOf, showsEarly, showsOutdated } from "../fields/record.js";
+import { discardEntry, hasEntry, notesOf, showsEarly, showsOutdated } from "../fields/notes.js";
 import { allFieldsOf, noteSubmit } from "../fields/snapshot.js";
 import { isSameValue } from "../fields/values.js";
 import { allWithPortals } from "../page/base.js";
@@ -132,8 +132,8 @@ function readAgain(data, form, name) {
  * @returns {(data: FormData) => void} gives the data the values that these fields have got meanwhile
  */
 export function followUntouched(form, given) {
-	const isUntouched = (/** @type {Field} */ field) => !hasEntry(field) && recordOf(field).state !== "typed";
-	// The offset of a datetime-local is in the form's record, which must stay that of its rows.
+	const isUntouched = (/** @type {Field} */ field) => !hasEntry(field) && notesOf(field).state !== "typed";
+	// The offset of a datetime-local is in the form's _ls_shown, which must stay that of its rows.
 	const canFollow = (/** @type {Field} */ field) =>
 		isUntouched(field) && isShown(field) && !/^(file|datetime-local)$/.test(field.type);
 	const groups = [...groupBy(allFieldsOf(form), (field) => field.name)]

@@ -3,7 +3,7 @@
 
 import { customsIn } from "../fields/custom.js";
 import { EDITOR, ENTRIES, entered, isField } from "../fields/fields.js";
-import { hasEntry } from "../fields/record.js";
+import { hasEntry } from "../fields/notes.js";
 import { WHOLE, allWithPortals, baseOf, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { keepingFocus } from "./focus.js";

@@ -1,6 +1,6 @@
 // Filters are GET forms to the page's own path. After a link, Back or Forward, they show the values of the new address.
 
-import { markSent } from "../fields/record.js";
+import { markSent } from "../fields/notes.js";
 import { dom } from "../page/dom.js";
 import { morph } from "../updates/morph.js";
 import { filterAddress, findRoot } from "./addresses.js";

@@ -1,5 +1,5 @@
-// The record of each field and editor: what was rendered, and what the user has done with it. The element itself has
-// its value, and a field has its rendered value as its default. The record has all that the element does not tell.
+// Notes on each field and editor: what was rendered, and what the user has done with it. The element itself has
+// its value, and a field has its rendered value as its default. The notes have all that the element does not tell.
 
 import { baseOf, isMerged } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
@@ -10,7 +10,7 @@ import { discardHidden } from "./hidden.js";
 import { follow, isEdited, isSameValue, pristine, renderedValue } from "./values.js";
 
 /**
- * @typedef {object} FieldRecord
+ * @typedef {object} FieldNotes
  * @property {"untouched" | "typed" | "sent"} state
  *   - typed: the user has changed it. That ends with a reset, and for an editor when a rendering contains its text.
  *   - sent: the user has sent it, and has neither changed nor left it since. Updates apply even if it has the focus.
@@ -24,57 +24,57 @@ import { follow, isEdited, isSameValue, pristine, renderedValue } from "./values
  * @property {boolean} [isPassword] it stays one if a button shows its text by changing its type
  */
 
-/** @type {WeakMap<Element, FieldRecord>} */
-const records = new WeakMap();
+/** @type {WeakMap<Element, FieldNotes>} */
+const byElement = new WeakMap();
 
-/** Returns the record of a field or an editor, which the caller may change. @param {Element} element */
-export function recordOf(element) {
-	let record = records.get(element);
-	if (!record) {
-		record = { state: "untouched" };
-		records.set(element, record);
+/** Returns the notes of a field or an editor, which the caller may change. @param {Element} element */
+export function notesOf(element) {
+	let notes = byElement.get(element);
+	if (!notes) {
+		notes = { state: "untouched" };
+		byElement.set(element, notes);
 	}
-	return record;
+	return notes;
 }
 
 /** Lets the next update change a field even if it has the focus. @param {Element} field */
 export function markSent(field) {
-	recordOf(field).state = "sent";
+	notesOf(field).state = "sent";
 }
 
 /** Reports whether a field shows an earlier rendered value. @param {Element} field */
 export function showsOutdated(field) {
-	const outdated = records.get(field)?.outdated;
+	const outdated = byElement.get(field)?.outdated;
 	return outdated !== undefined && isSameValue(outdated, entered(field));
 }
 
 /** Reports whether a field shows a value from an update that still waits. @param {Element} field */
 export function showsEarly(field) {
-	const early = records.get(field)?.early;
+	const early = byElement.get(field)?.early;
 	return early !== undefined && isSameValue(early, entered(field));
 }
 
 /** Reports whether a field is a widget's own display, such as the formatted date of a picker. @param {Element} field */
 const isDisplay = (field) =>
-	!nameOf(field) && records.get(field)?.state !== "typed" && !baseOf(field) && isMerged(field);
+	!nameOf(field) && byElement.get(field)?.state !== "typed" && !baseOf(field) && isMerged(field);
 
 /** Reports whether a field, an editor or a kit's control contains an entry of the user. @param {Element} element */
 export const hasEntry = (element) =>
 	isField(element)
-		? !!records.get(element)?.awaitsSave ||
+		? !!byElement.get(element)?.awaitsSave ||
 			(isEdited(element) && !showsOutdated(element) && !showsEarly(element) && !isDisplay(element))
-		: records.get(element)?.state === "typed" || hasCustomEntry(element);
+		: byElement.get(element)?.state === "typed" || hasCustomEntry(element);
 
 /**
  * Gives a field its rendered value in place of what the user or a script has put into it. It dispatches no event.
  * @param {import("./fields.js").Field} field
  */
 export function discardEntry(field) {
-	const record = recordOf(field);
-	record.state = "untouched";
-	record.outdated = undefined;
-	record.early = undefined;
-	record.awaitsSave = false;
+	const notes = notesOf(field);
+	notes.state = "untouched";
+	notes.outdated = undefined;
+	notes.early = undefined;
+	notes.awaitsSave = false;
 	if (field.type === "hidden") discardHidden(field);
 	else if (field.type === "file") field.value = "";
 	else {
@@ -85,21 +85,21 @@ export function discardEntry(field) {
 
 /** Notes what a field or an editor is before the user changes it. @param {Element} element */
 function onFocus(element) {
-	if (dom(element).matches("input[type=password]")) recordOf(element).isPassword = true;
-	if (dom(element).matches(EDITOR) && !hasEntry(element)) recordOf(element).renderedHTML = dom(element).innerHTML;
+	if (dom(element).matches("input[type=password]")) notesOf(element).isPassword = true;
+	if (dom(element).matches(EDITOR) && !hasEntry(element)) notesOf(element).renderedHTML = dom(element).innerHTML;
 }
 
 /** @param {Element} element */
 function onInput(element) {
 	const editor = dom(element).closest(EDITOR);
-	if (editor) recordOf(editor).state = "typed";
+	if (editor) notesOf(editor).state = "typed";
 	if (!isField(element)) return;
-	const record = recordOf(element);
-	const { outdated } = record;
-	record.state = "typed";
-	record.outdated = undefined;
-	record.early = undefined;
-	record.isPassword ||= element.type === "password";
+	const notes = notesOf(element);
+	const { outdated } = notes;
+	notes.state = "typed";
+	notes.outdated = undefined;
+	notes.early = undefined;
+	notes.isPassword ||= element.type === "password";
 	if (outdated === undefined) return;
 	// The user has begun to change a value that the server has replaced.
 	const value = renderedValue(element);
@@ -108,24 +108,24 @@ function onInput(element) {
 
 /** @param {Element} element */
 function onLeave(element) {
-	const record = records.get(element);
-	if (!record) return;
-	if (record.state === "sent") record.state = "untouched";
+	const notes = byElement.get(element);
+	if (!notes) return;
+	if (notes.state === "sent") notes.state = "untouched";
 	if (showsOutdated(element)) follow(element, pristine(element));
-	record.outdated = undefined;
+	notes.outdated = undefined;
 }
 
 /** @param {Element} form */
 function onReset(form) {
 	for (const element of all(form, ENTRIES)) {
-		const record = records.get(element);
-		if (record?.state === "typed") record.state = "untouched";
-		if (record) record.awaitsSave = false;
+		const notes = byElement.get(element);
+		if (notes?.state === "typed") notes.state = "untouched";
+		if (notes) notes.awaitsSave = false;
 	}
 }
 
 /** Follows what the user does with fields and editors. Called once. */
-export function watchRecords() {
+export function watchNotes() {
 	const handlers = { focusin: onFocus, input: onInput, focusout: onLeave, reset: onReset };
 	for (const [type, handle] of Object.entries(handlers)) {
 		addEventListener(type, ({ target }) => target instanceof Element && handle(target), true);
