@@ -207,7 +207,7 @@ func (c *Component) element(ctx context.Context, f frame, t wire.Target, name st
 	if f.depth++; f.depth > maxDepth {
 		return element{}, fmt.Errorf("components are nested more than %d deep: does one contain itself?", maxDepth)
 	}
-	f.within, f.forms = c, &formCounter{owner: name}
+	f.within, f.forms = c, &formCounter{owner: name, item: t.Key}
 	state := f.scope.state
 	before, err := c.stateBefore(state)
 	if err != nil {

@@ -23,7 +23,7 @@ func printOptions(form templ.Component) {
 		panic(err)
 	}
 	start, _, _ := strings.Cut(out.String(), ">")
-	fmt.Println(strings.SplitN(start, " ", 5)[4])
+	fmt.Println(strings.SplitN(start, " ", 6)[5])
 }
 
 func ExampleFormConfirms() {

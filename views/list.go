@@ -119,7 +119,7 @@ func (l *listOf[T]) render(ctx context.Context, f frame, name string, value any,
 		}
 		if !item.reusable || !l.equal(item.value, v) {
 			uses := f.scope.uses
-			f.forms.restart(name + item.Name)
+			f.forms.restart(name+item.Name, key)
 			if item.HTML, err = l.renderItem(ctx, f, item.Name, v); err != nil {
 				return nil, fmt.Errorf("item %d: %w", i+1, err)
 			}
