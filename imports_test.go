@@ -74,6 +74,7 @@ var arrows = map[string][]string{
 	"static/chromiumtest":       {},
 	"static/firefoxtest":        {},
 	"static/internal":           {},
+	"static/internal/fixture":   {"actors", "internal/releasetest", "runtime", "runtime/", "static", "static/", "views", "web", "web/"},
 	"cmd":                       {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "cmd/"},
 	"examples":                  {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "examples/"},
 
@@ -116,13 +117,13 @@ var drivers = map[string]string{
 	"go.opentelemetry.io":             "runtime web internal/spantest",
 	"github.com/nats-io":              "runtime/bus/nats",
 	"github.com/redis":                "runtime/bus/redis",
-	"github.com/coder/websocket":      "realtime web cmd static/firefoxtest", // its protocol runs over a socket
+	"github.com/coder/websocket":      "realtime web cmd static/firefoxtest static/internal/fixture", // its protocol runs over a socket
 	"golang.org/x/crypto":             "realtime/wire cmd",
 	"github.com/evanw/esbuild":        "static/build",
 	"github.com/minio":                "web/files/s3",
 	"github.com/gorilla/securecookie": "web examples",
-	"github.com/go-chi/chi":           "web examples cmd",
-	"github.com/chromedp":             "static/chromiumtest",
+	"github.com/go-chi/chi":           "web examples cmd static/internal/fixture",
+	"github.com/chromedp":             "static/chromiumtest static/internal/fixture",
 	"github.com/andybalholm/cascadia": "web/webtest",
 }
 

@@ -8,12 +8,13 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
 // linesForm has no button that renders it again. The script addsLines adds its rows.
-func linesForm(o order) templ.Component {
-	return within(views.Form(saveOrder, "/order"), func(ctx context.Context) templ.Component {
+func linesForm(o fixture.Order) templ.Component {
+	return fixture.Within(views.Form(fixture.SaveOrder, "/order"), func(ctx context.Context) templ.Component {
 		all := []any{`<input id="title"`, views.Field(ctx, "title", o.Title), `>`, views.FieldError("title"), `<select id="city" name="city"><option></option>`}
 		if city := cmp.Or(views.Was(ctx, "city"), o.City); city != "" {
 			all = append(all, `<option selected>`, city, `</option>`)
@@ -22,12 +23,12 @@ func linesForm(o order) templ.Component {
 		for row, line := range views.Rows(ctx, "lines", o.Lines) {
 			all = append(all, `<p><input`, views.Field(ctx, row.Name("item"), line.Item), `>`, views.FieldError(row.Name("item")), `</p>`)
 		}
-		return parts(append(all, `</div><button id="more" type="button">More</button><button id="save">Save</button>`)...)
+		return fixture.Parts(append(all, `</div><button id="more" type="button">More</button><button id="save">Save</button>`)...)
 	})
 }
 
-var linesView = views.Component1("added_lines", wholeDesk, func(d desk) templ.Component {
-	return parts(`<div><i id="ticks">`, d.Ticks, `</i>`, linesForm(d.Order), `</div>`)
+var linesView = views.Component1("added_lines", fixture.WholeDesk, func(d fixture.Desk) templ.Component {
+	return fixture.Parts(`<div><i id="ticks">`, d.Ticks, `</i>`, linesForm(d.Order), `</div>`)
 })
 
 const (
@@ -37,60 +38,60 @@ const (
 )
 
 func TestK5_RowsAndOptionsOfAScriptAreNotDoubled(t *testing.T) {
-	p := inChromium(t)
+	p := fixture.InChromium(t)
 	for name, body := range map[string]templ.Component{
-		"outside of components": within(views.Object(desks.Ref("a")), linesForm(order{}), laterTicksView),
-		"merged":                parts(`<div data-ls-merge>`, within(views.Object(desks.Ref("a")), linesView, laterTicksView), `</div>`),
+		"outside of components": fixture.Within(views.Object(fixture.Desks.Ref("a")), linesForm(fixture.Order{}), fixture.LaterTicksView),
+		"merged":                fixture.Parts(`<div data-ls-merge>`, fixture.Within(views.Object(fixture.Desks.Ref("a")), linesView, fixture.LaterTicksView), `</div>`),
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSite(t, body)
-			s.tick("a")
-			s.open(p)
+			s := fixture.NewSite(t, body)
+			s.Tick("a")
+			s.Open(p)
 			p.Eval(addsLines, nil)
 			p.Eval(`add(city, "option", {text: "Graz"}).selected = true`, nil)
 			p.Click("#more")
 			p.Type("#lines input", "nails")
-			arrived, release := s.holdFirst(isSubmit)
+			arrived, release := s.HoldFirst(fixture.IsSubmit)
 			p.Click("#save")
 			arrived()
 			p.Click("#lines input")
 			p.Keys("!")
 			release()
-			wantOutcomes(t, p, "refused")
-			wantJS(t, p, shownLines, "lines.0.item=nails!")
-			wantJS(t, p, `[lines.contains(document.activeElement), city.length, city.value]`, "true,2,Graz")
-			s.deliver(p, order{Title: "abc"})
-			wantJS(t, p, shownLines, "lines.0.item=nails!")
+			fixture.WantOutcomes(t, p, "refused")
+			fixture.WantJS(t, p, shownLines, "lines.0.item=nails!")
+			fixture.WantJS(t, p, `[lines.contains(document.activeElement), city.length, city.value]`, "true,2,Graz")
+			s.Deliver(p, fixture.Order{Title: "abc"})
+			fixture.WantJS(t, p, shownLines, "lines.0.item=nails!")
 
-			enter(p, "#title", "mine")
+			fixture.Enter(p, "#title", "mine")
 			p.Click("#save")
-			wantOutcomes(t, p, "accepted")
-			s.wantStored("MINE,Graz,")
-			if got := fmt.Sprint(s.desk("a").Order.Lines); got != "[{nails!}]" {
+			fixture.WantOutcomes(t, p, "accepted")
+			s.WantStored("MINE,Graz,")
+			if got := fmt.Sprint(s.Desk("a").Order.Lines); got != "[{nails!}]" {
 				t.Errorf("the stored lines are %s", got)
 			}
 			if name == "merged" {
 				p.Click("#more")
 				p.Type("#lines p:last-child input", "glue")
 				p.Click("#save")
-				wantOutcomes(t, p, "accepted")
-				wantJS(t, p, shownLines, "lines.0.item=nails!,lines.1.item=glue")
+				fixture.WantOutcomes(t, p, "accepted")
+				fixture.WantJS(t, p, shownLines, "lines.0.item=nails!,lines.1.item=glue")
 			}
 		})
 	}
 }
 
 func TestK5_AcceptanceRemovesHiddenInputsThatTheUserHasAdded(t *testing.T) {
-	s, p := newSite(t, within(views.Object(desks.Ref("a")), linesForm(order{}), laterTicksView)), inChromium(t)
-	s.open(p)
+	s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), linesForm(fixture.Order{}), fixture.LaterTicksView)), fixture.InChromium(t)
+	s.Open(p)
 	p.Eval(defineAdd+`add(save.form, "input", {type: "hidden", name: "country", value: "Vienna"})
 		more.onclick = () => { add(add(lines, "p", {textContent: "Graz"}), "input", {type: "hidden", name: "password", value: "Graz"}) }`, nil)
 	p.Type("#title", "abc")
 	p.Click("#more")
 	p.Click("#save")
-	wantOutcomes(t, p, "accepted")
-	s.wantStored("ABC,,Vienna")
-	wantJS(t, p, `[lines.textContent, new FormData(save.form).has("password"), save.form.country.value]`, ",false,Vienna")
+	fixture.WantOutcomes(t, p, "accepted")
+	s.WantStored("ABC,,Vienna")
+	fixture.WantJS(t, p, `[lines.textContent, new FormData(save.form).has("password"), save.form.country.value]`, ",false,Vienna")
 }
 
 // recordSent lists what each submit has sent for a name in window.sent.
@@ -99,8 +100,8 @@ func recordSent(name string) string {
 }
 
 func TestK5_RefusalRemovesTheTokenThatAScriptAddsToEachSubmit(t *testing.T) {
-	s, p := newSite(t, within(views.Object(desks.Ref("a")), linesForm(order{}), laterTicksView)), inChromium(t)
-	s.open(p)
+	s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), linesForm(fixture.Order{}), fixture.LaterTicksView)), fixture.InChromium(t)
+	s.Open(p)
 	p.Eval(defineAdd+recordSent("password")+`let count = 0
 		const addToken = () => add(save.form, "input", {type: "hidden", name: "password", value: ++count})
 		more.onclick = () => { add(save.form, "input", {type: "hidden", name: "country", value: "at"}) }
@@ -111,15 +112,15 @@ func TestK5_RefusalRemovesTheTokenThatAScriptAddsToEachSubmit(t *testing.T) {
 		}`, nil)
 	p.Click("#more")
 	p.Click("#save")
-	wantOutcomes(t, p, "refused")
+	fixture.WantOutcomes(t, p, "refused")
 	p.Eval(`askProvider()`, nil)
 	p.Click("#save")
-	wantOutcomes(t, p, "refused")
+	fixture.WantOutcomes(t, p, "refused")
 	p.Type("#title", "abc")
 	p.Click("#save")
-	wantOutcomes(t, p, "accepted")
-	wantJS(t, p, `sent`, "1,2,3")
-	s.wantStored("ABC,,at")
+	fixture.WantOutcomes(t, p, "accepted")
+	fixture.WantJS(t, p, `sent`, "1,2,3")
+	s.WantStored("ABC,,at")
 }
 
 // addsProducts adds up to two rows, each with an item and a hidden value.
@@ -130,74 +131,74 @@ const addsProducts = defineAdd + `more.onclick = () => {
 }`
 
 func TestK5_AcceptanceRemovesRowsThatTheUserHasAdded(t *testing.T) {
-	s, p := newSite(t, within(views.Object(desks.Ref("a")), linesForm(order{}), laterTicksView)), inChromium(t)
-	s.open(p)
+	s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), linesForm(fixture.Order{}), fixture.LaterTicksView)), fixture.InChromium(t)
+	s.Open(p)
 	p.Eval(addsProducts, nil)
 	p.Type("#title", "abc")
 	p.Click("#more")
 	p.Click("#more")
-	arrived, release := s.holdFirst(isSubmit)
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
 	p.Click("#save")
 	arrived()
-	enter(p, "#lines p:last-child input", "glue")
+	fixture.Enter(p, "#lines p:last-child input", "glue")
 	release()
-	wantOutcomes(t, p, "accepted")
-	wantJS(t, p, shownLines, "lines.1.item=glue")
+	fixture.WantOutcomes(t, p, "accepted")
+	fixture.WantJS(t, p, shownLines, "lines.1.item=glue")
 }
 
-var productsView = views.Component1("added_products", wholeDesk, func(d desk) templ.Component {
+var productsView = views.Component1("added_products", fixture.WholeDesk, func(d fixture.Desk) templ.Component {
 	all := []any{`<div id="lines">`}
 	for i, line := range d.Order.Lines {
 		all = append(all, `<p><input name="lines.`, i, `.item" value="`, line.Item, `"><input name="country" type="hidden" value="box"></p>`)
 	}
-	return parts(`<div>`, within(views.Form(saveOrder, "/order"), append(all, `</div><button id="more" type="button">More</button>`)...), `</div>`)
+	return fixture.Parts(`<div>`, fixture.Within(views.Form(fixture.SaveOrder, "/order"), append(all, `</div><button id="more" type="button">More</button>`)...), `</div>`)
 })
 
 func TestK5_RowOfAnotherUserDoesNotReplaceThatOfAScript(t *testing.T) {
-	s, p := newSite(t, `<div data-ls-merge>`, within(views.Object(desks.Ref("a")), productsView, laterTicksView), `</div>`), inChromium(t)
-	s.tick("a")
-	s.open(p)
+	s, p := fixture.NewSite(t, `<div data-ls-merge>`, fixture.Within(views.Object(fixture.Desks.Ref("a")), productsView, fixture.LaterTicksView), `</div>`), fixture.InChromium(t)
+	s.Tick("a")
+	s.Open(p)
 	p.Eval(addsProducts, nil)
 	p.Click("#more")
-	enter(p, "#lines input", "mine")
-	s.deliver(p, order{Title: "abc", Lines: []orderLine{{Item: "theirs"}}})
-	wantJS(t, p, `[...lines.children].map((row) => row.firstChild.value + " " + row.lastChild.value).sort()`, "mine box,theirs box")
+	fixture.Enter(p, "#lines input", "mine")
+	s.Deliver(p, fixture.Order{Title: "abc", Lines: []fixture.OrderLine{{Item: "theirs"}}})
+	fixture.WantJS(t, p, `[...lines.children].map((row) => row.firstChild.value + " " + row.lastChild.value).sort()`, "mine box,theirs box")
 }
 
 func TestK5_FileInARowOfAScriptSurvivesARefusal(t *testing.T) {
-	form := within(views.Form(attach, "/attach/a"), func(ctx context.Context) templ.Component {
+	form := fixture.Within(views.Form(fixture.Attach, "/attach/a"), func(ctx context.Context) templ.Component {
 		all := []any{`<div id="lines">`}
 		if views.Was(ctx, "text") != "" {
 			all = append(all, `<p><input`, views.Field(ctx, "text", ""), `><input type="file" name="file"></p>`)
 		}
-		return parts(append(all, `</div><button id="save">Save</button>`)...)
+		return fixture.Parts(append(all, `</div><button id="save">Save</button>`)...)
 	})
-	s, p := newSite(t, within(views.Object(desks.Ref("a")), form, laterTicksView)), inChromium(t)
-	s.open(p)
+	s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), form, fixture.LaterTicksView)), fixture.InChromium(t)
+	s.Open(p)
 	p.Eval(defineAdd+`const row = add(lines, "p"), choice = new DataTransfer()
 		choice.items.add(new File(["text"], "a.txt"))
 		add(row, "input", {name: "text"})
 		add(row, "input", {name: "file", type: "file"}).files = choice.files`, nil)
 	p.Type("#lines input", "bad")
 	p.Click("#save")
-	wantOutcomes(t, p, "refused")
-	wantJS(t, p, `lines.children.length`, "1")
-	enter(p, "#lines input", "good")
+	fixture.WantOutcomes(t, p, "refused")
+	fixture.WantJS(t, p, `lines.children.length`, "1")
+	fixture.Enter(p, "#lines input", "good")
 	p.Click("#save")
-	wantOutcomes(t, p, "accepted")
-	s.wantNotes("a", "good:a.txt")
+	fixture.WantOutcomes(t, p, "accepted")
+	s.WantNotes("a", "good:a.txt")
 }
 
 // detailView has one form element for the record that the stored city names.
-var detailView = views.Component1("added_detail", wholeDesk, func(d desk) templ.Component {
-	return parts(`<div><form id="detail" method="post" action="/`, d.Order.City, `"><x-note id="note" name="note" value=""></x-note>`,
+var detailView = views.Component1("added_detail", fixture.WholeDesk, func(d fixture.Desk) templ.Component {
+	return fixture.Parts(`<div><form id="detail" method="post" action="/`, d.Order.City, `"><x-note id="note" name="note" value=""></x-note>`,
 		`<div id="lines"></div><button id="more" type="button">More</button></form></div>`)
 })
 
 func TestK2_EntriesOfScriptsDoNotPassToAnotherAction(t *testing.T) {
-	s, p := newSite(t, `<div data-ls-merge>`, within(views.Object(desks.Ref("a")), detailView, laterTicksView), `</div>`), inChromium(t)
-	s.storeOrder(order{Title: "abc", City: "one"})
-	s.open(p)
+	s, p := fixture.NewSite(t, `<div data-ls-merge>`, fixture.Within(views.Object(fixture.Desks.Ref("a")), detailView, fixture.LaterTicksView), `</div>`), fixture.InChromium(t)
+	s.StoreOrder(fixture.Order{Title: "abc", City: "one"})
+	s.Open(p)
 	p.Eval(addsProducts+`
 		add(detail, "input", {type: "hidden", name: "zone", value: "Vienna"})
 		customElements.define("x-note", class extends HTMLElement { value = "" })
@@ -206,73 +207,73 @@ func TestK2_EntriesOfScriptsDoNotPassToAnotherAction(t *testing.T) {
 	p.Click("#note")
 	p.Click("#more")
 	const values = `[note.value, ...new FormData(detail).values()]`
-	s.deliver(p, order{Title: "new", City: "one"})
-	wantJS(t, p, values, "mine,nails,box,Vienna")
-	s.deliver(p, order{Title: "new", City: "two"})
-	wantJS(t, p, values, ",Vienna")
+	s.Deliver(p, fixture.Order{Title: "new", City: "one"})
+	fixture.WantJS(t, p, values, "mine,nails,box,Vienna")
+	s.Deliver(p, fixture.Order{Title: "new", City: "two"})
+	fixture.WantJS(t, p, values, ",Vienna")
 
 	p.Eval(`detail.action = "/three"`, nil) // the entries that follow are made for this address
 	p.Click("#note")
 	p.Click("#more")
-	s.deliver(p, order{Title: "new", City: "three"})
-	wantJS(t, p, values, "mine,nails,box,Vienna")
+	s.Deliver(p, fixture.Order{Title: "new", City: "three"})
+	fixture.WantJS(t, p, values, "mine,nails,box,Vienna")
 }
 
 // sizeView has a widget in one form element for the record that the stored city names.
-var sizeView = views.Component1("added_size", wholeDesk, func(d desk) templ.Component {
-	return parts(`<div><form id="detail" method="post" action="/`, d.Order.City, `"><div data-ls-whole>`,
+var sizeView = views.Component1("added_size", fixture.WholeDesk, func(d fixture.Desk) templ.Component {
+	return fixture.Parts(`<div><form id="detail" method="post" action="/`, d.Order.City, `"><div data-ls-whole>`,
 		`<select id="size" name="size"><option>small</option><option>large</option></select></div></form></div>`)
 })
 
 func TestK3_WidgetShowsNoChoiceThatWasMadeForAnotherAction(t *testing.T) {
-	inBothModes(t, func(t *testing.T, p window, attribute string) {
-		s := newSite(t, `<div `+attribute+`>`, within(views.Object(desks.Ref("a")), sizeView, laterTicksView), `</div>`)
-		s.storeOrder(order{Title: "abc", City: "one"})
-		s.open(p)
+	fixture.InBothModes(t, func(t *testing.T, p fixture.Window, attribute string) {
+		s := fixture.NewSite(t, `<div `+attribute+`>`, fixture.Within(views.Object(fixture.Desks.Ref("a")), sizeView, fixture.LaterTicksView), `</div>`)
+		s.StoreOrder(fixture.Order{Title: "abc", City: "one"})
+		s.Open(p)
 		p.Eval(defineAdd+`void Lockstep.watch("#size", (select) => {
 			const picker = add(select.parentNode, "button", {id: "picker", type: "button", textContent: select.value})
 			picker.onclick = () => { picker.textContent = select.value = "large" }
 		})`, nil)
 		p.Click("#picker")
-		s.deliver(p, order{Title: "new", City: "one"})
-		wantJS(t, p, `[picker.textContent, size.value]`, "large,large")
-		s.deliver(p, order{Title: "new", City: "two"})
-		wantJS(t, p, `[picker.textContent, size.value]`, "small,small")
+		s.Deliver(p, fixture.Order{Title: "new", City: "one"})
+		fixture.WantJS(t, p, `[picker.textContent, size.value]`, "large,large")
+		s.Deliver(p, fixture.Order{Title: "new", City: "two"})
+		fixture.WantJS(t, p, `[picker.textContent, size.value]`, "small,small")
 	})
 }
 
 func TestK5_RefusalEnablesWhatAScriptHasDisabledForTheSubmit(t *testing.T) {
-	form := within(views.Form(saveOrder, "/order"), `<fieldset id="set"><input id="title" name="title"><input id="city" name="city"><button id="save">Save</button></fieldset>`)
-	s, p := newSite(t, within(views.Object(desks.Ref("a")), form, laterTicksView)), inChromium(t)
-	s.open(p)
+	form := fixture.Within(views.Form(fixture.SaveOrder, "/order"), `<fieldset id="set"><input id="title" name="title"><input id="city" name="city"><button id="save">Save</button></fieldset>`)
+	s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), form, fixture.LaterTicksView)), fixture.InChromium(t)
+	s.Open(p)
 	p.Eval(`city.readOnly = true // as a date picker does
 		save.form.onsubmit = () => { setTimeout(() => { set.disabled = title.readOnly = save.form.inert = true; save.form.className = "loading" }) }`, nil)
-	arrived, release := s.holdFirst(isSubmit)
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
 	p.Click("#save")
 	arrived()
 	p.WaitFor(`set.disabled`)
 	release()
-	wantOutcomes(t, p, "refused")
-	wantJS(t, p, `[set.disabled, title.readOnly, save.form.inert, city.readOnly, save.form.className]`, "false,false,false,true,")
+	fixture.WantOutcomes(t, p, "refused")
+	fixture.WantJS(t, p, `[set.disabled, title.readOnly, save.form.inert, city.readOnly, save.form.className]`, "false,false,false,true,")
 }
 
 // cartView has a row with a hidden input once the order has a city.
-var cartView = views.Component1("added_cart", wholeDesk, func(d desk) templ.Component {
+var cartView = views.Component1("added_cart", fixture.WholeDesk, func(d fixture.Desk) templ.Component {
 	if d.Order.City == "" {
-		return parts(`<div id="cart"></div>`)
+		return fixture.Parts(`<div id="cart"></div>`)
 	}
-	return parts(`<div id="cart"><p><input type="hidden" name="city" value="`, d.Order.City, `">`, d.Order.City, `</p></div>`)
+	return fixture.Parts(`<div id="cart"><p><input type="hidden" name="city" value="`, d.Order.City, `">`, d.Order.City, `</p></div>`)
 })
 
 func TestK5_AcceptanceKeepsTheRowsOfAComponentInTheForm(t *testing.T) {
-	form := within(views.Form(saveOrder, "/order"), `<input id="title" name="title">`, cartView, `<button id="save">Save</button>`)
-	s, p := newSite(t, within(views.Object(desks.Ref("a")), form, laterTicksView)), inChromium(t)
-	s.open(p)
+	form := fixture.Within(views.Form(fixture.SaveOrder, "/order"), `<input id="title" name="title">`, cartView, `<button id="save">Save</button>`)
+	s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), form, fixture.LaterTicksView)), fixture.InChromium(t)
+	s.Open(p)
 	p.Type("#title", "abc")
-	s.deliver(p, order{Title: "new", City: "Graz"})
+	s.Deliver(p, fixture.Order{Title: "new", City: "Graz"})
 	p.Eval(`window.row = cart.firstChild; null`, nil)
 	p.Click("#save")
-	wantOutcomes(t, p, "accepted")
-	s.wantStored("ABC,Graz,")
-	wantJS(t, p, `[cart.textContent, row.isConnected]`, "Graz,true")
+	fixture.WantOutcomes(t, p, "accepted")
+	s.WantStored("ABC,Graz,")
+	fixture.WantJS(t, p, `[cart.textContent, row.isConnected]`, "Graz,true")
 }

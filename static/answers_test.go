@@ -16,16 +16,17 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
 // This file tests answers to a submit that do not come straight from an Action: redirects, downloads and failed copies of the page.
 
 func TestS8_SubmitThatServeMuxRedirectsEndsWithTheAnswerOfItsHandler(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
-		s := newSite(t, noteForm("x", "a", "/orders"))
-		s.open(p)
-		s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+		s := fixture.NewSite(t, fixture.NoteForm("x", "a", "/orders"))
+		s.Open(p)
+		s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 			mux := http.NewServeMux()
 			mux.Handle("GET /{$}", next)
 			mux.HandleFunc("POST /orders/", func(w http.ResponseWriter, r *http.Request) {
@@ -36,22 +37,22 @@ func TestS8_SubmitThatServeMuxRedirectsEndsWithTheAnswerOfItsHandler(t *testing.
 		})
 		const shown = `[location.pathname, x.value, x.form.querySelector("[role=alert]")?.textContent]`
 		sendNote(p, "x", "A")
-		wantOutcomes(t, p, "accepted")
-		wantJS(t, p, shown, "/,,")
-		if got := s.takePosts(); got != "/orders /orders/" {
+		fixture.WantOutcomes(t, p, "accepted")
+		fixture.WantJS(t, p, shown, "/,,")
+		if got := s.TakePosts(); got != "/orders /orders/" {
 			t.Errorf("the POSTs were %q", got)
 		}
 		sendNote(p, "x", "bad")
-		wantOutcomes(t, p, "refused")
-		wantJS(t, p, shown, "/,bad,Not this note.")
-		s.wantNotes("a", "A")
+		fixture.WantOutcomes(t, p, "refused")
+		fixture.WantJS(t, p, shown, "/,bad,Not this note.")
+		s.WantNotes("a", "A")
 	})
 }
 
 func TestS14_S32_ValidationAndRenderingAgainFollowARedirectToTheHandler(t *testing.T) {
-	s, p := orderSite(t), inChromium(t)
-	s.open(p)
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s, p := fixture.OrderSite(t), fixture.InChromium(t)
+	s.Open(p)
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		if r.Method == http.MethodPost && !r.URL.Query().Has("moved") {
 			http.Redirect(w, r, r.URL.Path+"?moved", http.StatusTemporaryRedirect)
 			return
@@ -70,23 +71,23 @@ func TestS19_FormShowsTheSavedValueIfACopyOfThePageFails(t *testing.T) {
 		"cut off":    func(w http.ResponseWriter) { w.Header().Set("Content-Length", "1000") },
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, p := editorSite(t, "/note/a", false), inChromium(t)
-			s.open(p)
+			s, p := editorSite(t, "/note/a", false), fixture.InChromium(t)
+			s.Open(p)
 			var hasFailed atomic.Bool
-			s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 				if r.Header.Get("Lockstep-Background") != "" && hasFailed.CompareAndSwap(false, true) {
 					fail(w)
 					return
 				}
 				next.ServeHTTP(w, r)
 			})
-			enter(p, "#text", "new\r")
-			wantOutcomes(t, p, "accepted")
-			wantJS(t, p, editorState, "new,")
+			fixture.Enter(p, "#text", "new\r")
+			fixture.WantOutcomes(t, p, "accepted")
+			fixture.WantJS(t, p, editorState, "new,")
 			if !hasFailed.Load() {
 				t.Error("the client has not asked for a copy of the page")
 			}
-			s.wantNotes("a", "old", "new")
+			s.WantNotes("a", "old", "new")
 		})
 	}
 }
@@ -98,22 +99,22 @@ func TestS43_ButtonThatAnswersWithADownloadSavesTheFile(t *testing.T) {
 		{"application/json", `{"next":"/thanks"}`},
 	} {
 		t.Run(c.contentType, func(t *testing.T) {
-			s := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(addNote, "/note/a"), func(ctx context.Context) templ.Component {
-				return parts(noteFields("x")(ctx), `<button id="download" formaction="/export">Export</button>`)
+			s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(views.Form(fixture.AddNote, "/note/a"), func(ctx context.Context) templ.Component {
+				return fixture.Parts(fixture.NoteFields("x")(ctx), `<button id="download" formaction="/export">Export</button>`)
 			})))
-			p := inChromium(t)
+			p := fixture.InChromium(t)
 			folder := saveDownloads(t, p)
-			s.open(p)
-			s.serveExport(c.contentType, c.content)
+			s.Open(p)
+			serveExport(s, c.contentType, c.content)
 			p.Type("#x", "A")
 			p.Click("#download")
-			wantOutcomes(t, p, "accepted")
+			fixture.WantOutcomes(t, p, "accepted")
 			wantDownload(t, folder, c.content)
-			wantJS(t, p, `[location.pathname, x.value, x.form.ariaBusy, document.querySelectorAll("[role=alert]").length]`, "/,A,,0")
+			fixture.WantJS(t, p, `[location.pathname, x.value, x.form.ariaBusy, document.querySelectorAll("[role=alert]").length]`, "/,A,,0")
 			p.Click("#x-go")
-			wantOutcomes(t, p, "accepted")
-			s.wantNotes("a", "A")
-			if got := s.takePosts(); got != "/export /note/a" {
+			fixture.WantOutcomes(t, p, "accepted")
+			s.WantNotes("a", "A")
+			if got := s.TakePosts(); got != "/export /note/a" {
 				t.Errorf("the POSTs were %q", got)
 			}
 			p.Quiet()
@@ -124,8 +125,8 @@ func TestS43_ButtonThatAnswersWithADownloadSavesTheFile(t *testing.T) {
 const exportName = "notes 1.dat"
 
 // serveExport answers each request for /export with a download.
-func (s *site) serveExport(contentType, content string) {
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+func serveExport(s *fixture.Site, contentType, content string) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		if r.URL.Path != "/export" {
 			next.ServeHTTP(w, r)
 			return

@@ -10,6 +10,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 
 	"github.com/lockstep-go/lockstep/static"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // layout is a page with visits on its body. Its fields are HTML: the attributes of two elements, and the content of two.
@@ -17,9 +18,9 @@ type layout struct{ htmlAttrs, bodyAttrs, head, body string }
 
 // newLayoutSite serves the pages of a function at /p/NAME under the strictest policy, and "not found" if it returns nil. The files
 // /a/NAME.js add the class NAME and a margin to the body, and set the attribute data-NAME on the html element.
-func newLayoutSite(t *testing.T, page func(name string, r *http.Request) *layout) *stub {
-	st := newStub(t, "")
-	st.mux.HandleFunc("GET /a/{file}", func(w http.ResponseWriter, r *http.Request) {
+func newLayoutSite(t *testing.T, page func(name string, r *http.Request) *layout) *fixture.Stub {
+	st := fixture.NewStub(t, "")
+	st.Mux.HandleFunc("GET /a/{file}", func(w http.ResponseWriter, r *http.Request) {
 		if name, isScript := strings.CutSuffix(r.PathValue("file"), ".js"); isScript {
 			w.Header().Set("Content-Type", "text/javascript")
 			_, _ = fmt.Fprintf(w, `document.body.classList.add(%[1]q); document.body.style.margin = "1px"; document.documentElement.dataset[%[1]q] = "script"`, name)
@@ -32,13 +33,13 @@ func newLayoutSite(t *testing.T, page func(name string, r *http.Request) *layout
 			"nobar.css": `lockstep-progress { display: none }`,
 		}[r.PathValue("file")])
 	})
-	st.mux.HandleFunc("GET /p/{name}", func(w http.ResponseWriter, r *http.Request) {
+	st.Mux.HandleFunc("GET /p/{name}", func(w http.ResponseWriter, r *http.Request) {
 		l := page(r.PathValue("name"), r)
 		if l == nil {
 			http.NotFound(w, r)
 			return
 		}
-		w.Header().Set("Content-Security-Policy", exact)
+		w.Header().Set("Content-Security-Policy", fixture.Exact)
 		w.Header().Set("Cache-Control", "no-store")
 		_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en" %[1]s><head><title>page</title>
 			<link rel="stylesheet" href="/lockstep/static/%[2]s/lockstep.css">
@@ -50,19 +51,19 @@ func newLayoutSite(t *testing.T, page func(name string, r *http.Request) *layout
 }
 
 // openLayout opens a page and marks the document, so that tests notice if the browser loads another one.
-func (st *stub) openLayout(p window, address string) {
-	p.Goto(st.url + "/p/" + address)
+func openLayout(st *fixture.Stub, p fixture.Window, address string) {
+	p.Goto(st.URL + "/p/" + address)
 	p.WaitFor(`document.readyState === "complete"`)
 	p.Eval(`window.marked = true`, nil)
 }
 
 // awaitHeading waits until the marked document shows a page.
-func awaitHeading(p window, text string) {
-	waitJS(p, `[window.marked, document.querySelector("h1").textContent]`, "true,"+text)
+func awaitHeading(p fixture.Window, text string) {
+	fixture.WaitJS(p, `[window.marked, document.querySelector("h1").textContent]`, "true,"+text)
 }
 
 func TestS29_BackLeavesTheErrorPageOfADeletedRecord(t *testing.T) {
-	inEachBrowser(t, func(t *testing.T, p window) {
+	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		for _, record := range []string{"record", "record#part", "record?q=1#part"} {
 			var isDeleted atomic.Bool
 			st := newLayoutSite(t, func(name string, _ *http.Request) *layout {
@@ -71,17 +72,17 @@ func TestS29_BackLeavesTheErrorPageOfADeletedRecord(t *testing.T) {
 				}
 				return &layout{}
 			})
-			st.openLayout(p, "home")
+			openLayout(st, p, "home")
 			followLink(p, record)
 			p.WaitFor(`document.querySelector("h1").textContent.startsWith("record")`)
 			followLink(p, "other")
 			awaitHeading(p, "other")
 			isDeleted.Store(true)
 
-			p.Eval(goBack, nil)
+			p.Eval(fixture.GoBack, nil)
 			p.WaitText("body", "404 page not found")
-			wantJS(t, p, `location.href`, st.url+"/p/"+record)
-			p.Eval(goBack, nil)
+			fixture.WantJS(t, p, `location.href`, st.URL+"/p/"+record)
+			p.Eval(fixture.GoBack, nil)
 			p.WaitText("h1", "home")
 			p.Eval(`void setTimeout(() => history.go(2))`, nil)
 			p.WaitText("h1", "other")
@@ -98,16 +99,16 @@ func TestS29_LinkToTheSamePathGetsItsScriptsAndStyles(t *testing.T) {
 			"style":  {head: red},
 			"inner":  {body: red},
 		}[r.FormValue("q")]
-	}), inChromium(t)
+	}), fixture.InChromium(t)
 	const state = `[window.marked, document.body.className, getComputedStyle(document.querySelector("h1")).color]`
 	for query, want := range map[string]string{
 		"script": ",chart,rgb(0, 0, 0)",
 		"style":  ",,rgb(255, 0, 0)",
 		"inner":  "true,,rgb(255, 0, 0)", // a style in the root needs no load
 	} {
-		st.openLayout(p, "tabs")
+		openLayout(st, p, "tabs")
 		followLink(p, "?q="+query)
-		waitJS(p, state, want)
+		fixture.WaitJS(p, state, want)
 	}
 }
 
@@ -118,16 +119,16 @@ func TestS29_LinkToTheSamePathResetsWhatALoadResets(t *testing.T) {
 			body: `<div id="box"><p></p></div><dialog id="modal"><div id="menu" popover>
 				<form data-ls-typing><input id="q" name="q"></form><a id="next" href="?q=next">next</a></div></dialog>`,
 		}
-	}), inChromium(t)
+	}), fixture.InChromium(t)
 	const state = `[modal.open, menu.matches(":popover-open"), box.scrollTop, document.querySelector("[name=description]").content]`
-	st.openLayout(p, "list")
+	openLayout(st, p, "list")
 	p.Eval(`box.scrollTop = 100; modal.showModal(); menu.showPopover()`, nil)
 	p.Type("#q", "x")
 	awaitHeading(p, "listx")
-	wantJS(t, p, state, "true,true,100,x")
+	fixture.WantJS(t, p, state, "true,true,100,x")
 	p.Click("#next")
 	awaitHeading(p, "listnext")
-	wantJS(t, p, state, "false,false,0,next")
+	fixture.WantJS(t, p, state, "false,false,0,next")
 }
 
 func TestS29_HTMLAndBodyFollowTheServerAndKeepWhatScriptsSet(t *testing.T) {
@@ -142,16 +143,16 @@ func TestS29_HTMLAndBodyFollowTheServerAndKeepWhatScriptsSet(t *testing.T) {
 					return &layout{htmlAttrs: `class="night" data-theme="dark"`, bodyAttrs: `class="page wide"`, body: script}
 				}
 				return &layout{htmlAttrs: `data-theme="light"`, bodyAttrs: `class="page narrow" data-side="left"`, body: script}
-			}), inChromium(t)
+			}), fixture.InChromium(t)
 			loaded := map[string]string{}
 			for _, address := range []string{"dark", "light?q=dark", "light"} {
-				st.openLayout(p, address)
+				openLayout(st, p, address)
 				loaded[address] = p.String(state)
 			}
 			for _, address := range []string{"dark", "light", "light?q=dark", "light"} {
 				followLink(p, address)
 				awaitHeading(p, strings.Replace(address, "?q=", "", 1))
-				wantJS(t, p, state, loaded[address])
+				fixture.WantJS(t, p, state, loaded[address])
 			}
 			p.Quiet()
 		})
@@ -164,24 +165,24 @@ func TestS29_PageAfterASubmitHasTheThemeThatTheSubmitChose(t *testing.T) {
 		theme.Store("light")
 		st, p := newLayoutSite(t, func(string, *http.Request) *layout {
 			return &layout{htmlAttrs: fmt.Sprintf(`data-theme="%s"`, theme.Load()), body: script}
-		}), inChromium(t)
-		st.openLayout(p, "settings")
+		}), fixture.InChromium(t)
+		openLayout(st, p, "settings")
 		theme.Store("dark")
 		p.Eval(`dispatchEvent(new CustomEvent("lockstep:navigate", {detail: {url: "/p/home"}, cancelable: true}))`, nil)
-		waitJS(p, `[location.pathname, document.documentElement.dataset.theme]`, "/p/home,dark")
+		fixture.WaitJS(p, `[location.pathname, document.documentElement.dataset.theme]`, "/p/home,dark")
 	}
 }
 
 func TestS29_BackResetsAFilterThatNamesItsForm(t *testing.T) {
-	inEachBrowser(t, func(t *testing.T, p window) {
-		newLayoutSite(t, func(_ string, r *http.Request) *layout {
+	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
+		openLayout(newLayoutSite(t, func(_ string, r *http.Request) *layout {
 			return &layout{body: `<form id="filter" data-ls-typing></form><input id="q" name="q" form="filter" value="` + r.FormValue("q") + `">`}
-		}).openLayout(p, "list")
+		}), p, "list")
 		p.Type("#q", "cat")
 		awaitHeading(p, "listcat")
-		p.Eval(goBack, nil)
+		p.Eval(fixture.GoBack, nil)
 		awaitHeading(p, "list")
-		wantJS(t, p, `q.value`, "")
+		fixture.WantJS(t, p, `q.value`, "")
 	})
 }
 
@@ -204,10 +205,10 @@ func TestC2_SlowVisitShowsNoOlderHTML(t *testing.T) {
 		revision.Store(1)
 		st, p := newLayoutSite(t, func(string, *http.Request) *layout {
 			r := fmt.Sprint(revision.Load())
-			return &layout{body: scope("A", r, place(r))}
-		}), inChromium(t)
-		st.openLayout(p, "list")
-		connected(p)
+			return &layout{body: fixture.Scope("A", r, place(r))}
+		}), fixture.InChromium(t)
+		openLayout(st, p, "list")
+		fixture.Connected(p)
 		p.Type("#draft", "half")
 		p.Eval(holdPages+`; window.seen = new Set(); window.visits = 0
 			addEventListener("lockstep:visit", () => visits++)
@@ -215,18 +216,18 @@ func TestC2_SlowVisitShowsNoOlderHTML(t *testing.T) {
 		followLink(p, address)
 		p.WaitFor(`window.deliver`)
 
-		st.answerWith(func(h heard) []frame {
-			answer := ok(h, fragment{"row", "5", place("5")})
+		st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+			answer := fixture.OK(h, fixture.Fragment{K: "row", R: "5", H: place("5")})
 			answer.R = "5"
-			return []frame{answer}
+			return []fixture.Frame{answer}
 		})
-		st.closeAll(1012, "20")
+		st.CloseAll(1012, "20")
 		p.WaitText("b", "5")
-		st.answerWith(func(heard) []frame { return nil })
-		subscribes := st.count("sub")
+		st.AnswerWith(func(fixture.Heard) []fixture.Frame { return nil })
+		subscribes := st.Count("sub")
 		p.Eval(`seen.clear(); deliver()`, nil)
 		p.WaitFor(`visits === 1`)
-		if h := st.awaitSubs(subscribes + 1)[subscribes]; h.V != "" {
+		if h := st.AwaitSubs(subscribes + 1)[subscribes]; h.V != "" {
 			t.Errorf("%s: the scope claims to show the version %s", address, h.V)
 		}
 
@@ -236,7 +237,7 @@ func TestC2_SlowVisitShowsNoOlderHTML(t *testing.T) {
 		p.WaitFor(`window.deliver`)
 		p.Eval(`deliver()`, nil)
 		p.WaitFor(`visits === 2`)
-		wantJS(t, p, `[...seen, draft.value, `+scopeStatuses+`]`, "5,"+draft+",connecting")
+		fixture.WantJS(t, p, `[...seen, draft.value, `+fixture.ScopeStatuses+`]`, "5,"+draft+",connecting")
 	}
 }
 
@@ -257,47 +258,47 @@ func TestS29_SlowVisitShowsABar(t *testing.T) {
 			return &layout{head: `<link rel="stylesheet" href="/a/nobar.css">`}
 		}
 		return &layout{}
-	}), inChromium(t)
+	}), fixture.InChromium(t)
 	p.BeforeEveryPage(holdBar + holdPages)
 	const isMoving = `document.getAnimations().length`
-	st.openLayout(p, "home")
+	openLayout(st, p, "home")
 	followLink(p, "slow")
 	p.WaitFor(`window.deliver`)
-	wantJS(t, p, barHeight, "none")
-	wantJS(t, p, `[slow(), `+barHeight+`, `+isMoving+`]`, ",3,1")
-	p.Do(step(emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+	fixture.WantJS(t, p, barHeight, "none")
+	fixture.WantJS(t, p, `[slow(), `+barHeight+`, `+isMoving+`]`, ",3,1")
+	p.Do(fixture.Step(emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
 		Features: []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}},
 	}))
-	waitJS(p, `[`+barHeight+`, `+isMoving+`]`, "3,0")
+	fixture.WaitJS(p, `[`+barHeight+`, `+isMoving+`]`, "3,0")
 	p.Eval(`deliver()`, nil)
 	awaitHeading(p, "slow")
-	wantJS(t, p, barHeight, "none")
+	fixture.WantJS(t, p, barHeight, "none")
 
 	followLink(p, "quick")
 	p.WaitFor(`window.deliver`)
 	p.Eval(`deliver()`, nil)
 	awaitHeading(p, "quick")
-	wantJS(t, p, `[slow(), `+barHeight+`]`, ",none")
+	fixture.WantJS(t, p, `[slow(), `+barHeight+`]`, ",none")
 	p.Quiet()
 
-	st.openLayout(p, "off")
+	openLayout(st, p, "off")
 	followLink(p, "?q=slow")
-	wantJS(t, p, `[slow(), `+barHeight+`]`, ",0")
+	fixture.WantJS(t, p, `[slow(), `+barHeight+`]`, ",0")
 }
 
 func TestS29_RenewalOfAListShowsNoBar(t *testing.T) {
-	st, p := newListSite(t, nil), inChromium(t)
-	st.openList(p)
+	st, p := newListSite(t, nil), fixture.InChromium(t)
+	openList(st, p)
 	p.Eval(holdBar+holdPages, nil)
 	p.Eval(`document.querySelector("tbody").dispatchEvent(new CustomEvent("lockstep:status", {detail: {status: "gone"}}))`, nil)
 	p.WaitFor(`window.deliver`)
-	wantJS(t, p, `[slow(), `+barHeight+`]`, ",none")
+	fixture.WantJS(t, p, `[slow(), `+barHeight+`]`, ",none")
 }
 
 func TestS29_SubmitLearnsHowTheVisitToItsNextPageEnds(t *testing.T) {
-	st, p := newLayoutSite(t, func(string, *http.Request) *layout { return &layout{} }), inChromium(t)
-	st.mux.HandleFunc("GET /p/file", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
-	st.openLayout(p, "home")
+	st, p := newLayoutSite(t, func(string, *http.Request) *layout { return &layout{} }), fixture.InChromium(t)
+	st.Mux.HandleFunc("GET /p/file", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
+	openLayout(st, p, "home")
 	p.Eval(`window.events = []
 		addEventListener("lockstep-visit-start", () => events.push("start"))
 		addEventListener("lockstep-visit-end", e => events.push(document.querySelector("h1").textContent + " " + e.detail.byBrowser))
@@ -310,17 +311,17 @@ func TestS29_SubmitLearnsHowTheVisitToItsNextPageEnds(t *testing.T) {
 		{`next("/p/file")`, "start,three true"},
 	} {
 		p.Eval(`events.length = 0; `+c.js, nil)
-		waitJS(p, `events`, c.want)
+		fixture.WaitJS(p, `events`, c.want)
 	}
 }
 
 func TestS29_ExpiredPageOfAListDoesNotCancelAVisit(t *testing.T) {
-	st, p := newListSite(t, nil), inChromium(t)
-	st.openList(p)
+	st, p := newListSite(t, nil), fixture.InChromium(t)
+	openList(st, p)
 	p.Eval(`red.click()
 		document.querySelector("tbody").dispatchEvent(new CustomEvent("lockstep:status", {detail: {status: "gone"}}))`, nil)
 	p.WaitFor(`!document.querySelector("[data-ls-loading]")`)
-	wantJS(t, p, `[window.marked, location.search, document.title]`, "true,?q=red,list red")
+	fixture.WantJS(t, p, `[window.marked, location.search, document.title]`, "true,?q=red,list red")
 }
 
 func TestS29_TypingIntoAFilterDoesNotCancelBack(t *testing.T) {
@@ -331,17 +332,17 @@ func TestS29_TypingIntoAFilterDoesNotCancelBack(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			st, p := newLayoutSite(t, func(string, *http.Request) *layout {
 				return &layout{body: `<form data-ls-typing><input id="q" name="q" pattern="[0-9]*"></form>`}
-			}), inChromium(t)
-			st.openLayout(p, "home")
+			}), fixture.InChromium(t)
+			openLayout(st, p, "home")
 			followLink(p, c.from)
 			awaitHeading(p, strings.Replace(c.from, "?q=", "", 1))
-			p.Eval(`window.text = Response.prototype.text;`+holdPages+goBack, nil)
+			p.Eval(`window.text = Response.prototype.text;`+holdPages+fixture.GoBack, nil)
 			p.WaitFor(`window.deliver`)
 			p.Eval(`Response.prototype.text = text`, nil)
 			p.Type("#q", c.text)
 			p.Eval(`deliver()`, nil)
 			awaitHeading(p, "home")
-			wantJS(t, p, `location.href`, st.url+"/p/home")
+			fixture.WantJS(t, p, `location.href`, st.URL+"/p/home")
 		})
 	}
 }
@@ -357,16 +358,16 @@ func TestS29_SamePathChangesInPlaceIfAssetsDifferInEachDocument(t *testing.T) {
 			head += `<script>drawChart()</script>`
 		}
 		return &layout{head: head}
-	}), inChromium(t)
+	}), fixture.InChromium(t)
 	for name, script := range map[string]string{"token": ``, "media": `late.media = "all"`} {
-		st.openLayout(p, name)
+		openLayout(st, p, name)
 		p.Eval(script, nil)
 		followLink(p, "?q=1")
 		p.WaitText("h1", name+"1")
-		wantJS(t, p, `!!window.marked`, "true")
+		fixture.WantJS(t, p, `!!window.marked`, "true")
 		followLink(p, "?q=chart")
 		p.WaitText("h1", name+"chart")
-		wantJS(t, p, `!!window.marked`, "false")
+		fixture.WantJS(t, p, `!!window.marked`, "false")
 	}
 }
 
@@ -375,38 +376,38 @@ func TestS29_FilterChangesInPlaceIfItsResultsHaveOtherInlineScripts(t *testing.T
 		results := map[string]string{"": `<script>function select() {}</script>`, "chart": `<script src="/a/chart.js"></script>`}
 		return &layout{body: `<form><button id="none" name="q" value="none">none</button><button id="chart" name="q" value="chart">chart</button></form>
 			<form method="post"><input id="draft" name="draft"></form>` + results[r.FormValue("q")]}
-	}), inChromium(t)
-	st.openLayout(p, "list")
+	}), fixture.InChromium(t)
+	openLayout(st, p, "list")
 	p.Type("#draft", "half")
 	p.Click("#none")
 	p.WaitText("h1", "listnone")
-	wantJS(t, p, `[window.marked, draft.value, document.activeElement.id]`, "true,half,none")
+	fixture.WantJS(t, p, `[window.marked, draft.value, document.activeElement.id]`, "true,half,none")
 	p.Click("#chart")
-	waitJS(p, `[window.marked, document.body.className]`, ",chart")
+	fixture.WaitJS(p, `[window.marked, document.body.className]`, ",chart")
 }
 
 func TestS29_FilterInADialogKeepsItOpen(t *testing.T) {
 	st, p := newLayoutSite(t, func(string, *http.Request) *layout {
 		return &layout{body: `<dialog id="modal"><form><input id="q" name="q"></form></dialog>`}
-	}), inChromium(t)
-	st.openLayout(p, "list")
+	}), fixture.InChromium(t)
+	openLayout(st, p, "list")
 	p.Eval(`modal.showModal()`, nil)
 	p.Type("#q", "cat\r")
 	awaitHeading(p, "listcat")
-	wantJS(t, p, `[modal.open, document.activeElement.id]`, "true,q")
+	fixture.WantJS(t, p, `[modal.open, document.activeElement.id]`, "true,q")
 }
 
 func TestS29_DownloadDoesNotCancelBack(t *testing.T) {
-	st, p := newLayoutSite(t, func(string, *http.Request) *layout { return &layout{} }), inChromium(t)
-	st.mux.HandleFunc("GET /p/file", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
-	st.openLayout(p, "home")
+	st, p := newLayoutSite(t, func(string, *http.Request) *layout { return &layout{} }), fixture.InChromium(t)
+	st.Mux.HandleFunc("GET /p/file", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
+	openLayout(st, p, "home")
 	followLink(p, "other")
 	awaitHeading(p, "other")
-	p.Eval(`window.text = Response.prototype.text;`+holdPages+goBack, nil)
+	p.Eval(`window.text = Response.prototype.text;`+holdPages+fixture.GoBack, nil)
 	p.WaitFor(`window.deliver`)
 	p.Eval(`Response.prototype.text = text`, nil)
 	followLink(p, "file")
 	p.Eval(`deliver()`, nil)
 	awaitHeading(p, "home")
-	wantJS(t, p, `location.pathname`, "/p/home")
+	fixture.WantJS(t, p, `location.pathname`, "/p/home")
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -27,7 +28,7 @@ func TestAnswerDoesNotPassAnAutosaveToAnotherRecord(t *testing.T) {
 			})
 			plan := s.plan()
 			insertTrip(&plan)
-			if err := replaceTrips.Ask(t.Context(), s.rt, thePlan, plan); err != nil {
+			if err := replaceTrips.Ask(t.Context(), s.Runtime, thePlan, plan); err != nil {
 				t.Fatal(err)
 			}
 			p.Eval(`holdTimers(); { const json = Response.prototype.json
@@ -46,7 +47,7 @@ func TestAnswerDoesNotPassAnAutosaveToAnotherRecord(t *testing.T) {
 			default:
 				insert(p, "#text", "!")
 				p.Eval(map[string]string{"refusal": `text.blur()`, "refused click": `save.click()`}[cause], nil)
-				wantOutcomes(t, p, "refused")
+				fixture.WantOutcomes(t, p, "refused")
 				pasteOver(p, "#text", "A1")
 			}
 			p.Eval(`document.activeElement.blur()`, nil)

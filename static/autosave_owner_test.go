@@ -12,31 +12,32 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
 
 // openTripPages is openTrips for the user ann, with a page that has no component.
-func openTripPages(t *testing.T, render func(*http.Request, tripPlan) templ.Component) (tripSite, window) {
-	s := tripSite{editSite{&site{t: t, rt: runtimetest.Open(t, tripPlans).Runtime}}}
-	live, err := web.New(s.rt, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) (who web.Identity) {
-		s.set(func() { who.Principal = s.user })
+func openTripPages(t *testing.T, render func(*http.Request, tripPlan) templ.Component) (tripSite, fixture.Window) {
+	s := tripSite{fixture.EditSite{Site: &fixture.Site{T: t, Runtime: runtimetest.Open(t, tripPlans).Runtime}}}
+	live, err := web.New(s.Runtime, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) (who web.Identity) {
+		s.Set(func() { who.Principal = s.User })
 		return who
 	}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	page := func(r *http.Request) (templ.Component, error) {
-		plan, err := thePlan.Snapshot(r.Context(), s.rt)
-		body := within(views.Object(thePlan), render(r, plan))
+		plan, err := thePlan.Snapshot(r.Context(), s.Runtime)
+		body := fixture.Within(views.Object(thePlan), render(r, plan))
 		if r.URL.Path == "/other" {
-			body = parts(`<h1>Other</h1>`)
+			body = fixture.Parts(`<h1>Other</h1>`)
 		}
-		return parts(`<!doctype html><html lang="en"><head><title>Trips</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Trips</title><link rel="icon" href="/lockstep/none">`, views.Script(),
 			`</head><body data-ls-visit="/">`, views.Flash(), body, `<a id="away" href="/other">Away</a></body></html>`), err
 	}
 	r := chi.NewRouter()
-	r.Use(s.middleware, live.Middleware)
+	r.Use(s.Middleware, live.Middleware)
 	live.Mount(r)
 	r.Get("/live", live.Page(page))
 	r.Get("/other", live.Page(page))
@@ -54,11 +55,11 @@ func openTripPages(t *testing.T, render func(*http.Request, tripPlan) templ.Comp
 		srv.CloseClientConnections()
 		srv.Close()
 	})
-	s.url, s.live = srv.URL, live
-	s.set(func() { s.user = "ann" })
-	p := inChromium(t)
+	s.URL, s.Live = srv.URL, live
+	s.Set(func() { s.User = "ann" })
+	p := fixture.InChromium(t)
 	p.BeforeEveryPage("{" + memoProbes + "}")
-	s.load(p, "/live")
+	s.Load(p, "/live")
 	return s, p
 }
 
@@ -70,13 +71,13 @@ func tripByQuery(fields func(context.Context, trip) []any, options ...views.Form
 		if r.URL.Query().Has("page") {
 			plan.Trips = plan.Trips[1:]
 		}
-		return parts(firstTrip("/save", fields, options...)(plan), `<a id="second" href="?page=2">Second</a>`)
+		return fixture.Parts(firstTrip("/save", fields, options...)(plan), `<a id="second" href="?page=2">Second</a>`)
 	}
 }
 
 func TestRenderingWhileTypingDoesNotLetAnAutosavePassToAnotherUser(t *testing.T) {
 	s, p := openTripPages(t, tripByQuery(onlyText, views.FormAutosaves(), views.FormRendersWhileTyping()))
-	s.set(func() { s.user = "bob" })
+	s.Set(func() { s.User = "bob" })
 	p.Eval(`holdTimers()`, nil)
 	insert(p, "#text", " by ann")
 	p.WaitFor(`document.querySelector("[data-ls-outcome]")`)
@@ -89,7 +90,7 @@ func TestRenderingWhileTypingDoesNotLetAnAutosavePassToAnotherUser(t *testing.T)
 
 func TestTypingOnKeepsTheAlertAboutAnotherUser(t *testing.T) {
 	s, p := openTripPages(t, tripByQuery(func(context.Context, trip) []any { return []any{`<button id="save">Save</button>`} }, views.FormRendersWhileTyping()))
-	s.set(func() { s.user = "bob" })
+	s.Set(func() { s.User = "bob" })
 	insert(p, "#text", " by")
 	p.WaitFor(`document.querySelector("[data-ls-outcome]")`)
 	p.Eval(`{ const json = Response.prototype.json; Response.prototype.json = function () { return json.call(this).finally(() => setTimeout(() => window.isRendered = true, 100)) } }`, nil)
@@ -109,12 +110,12 @@ func TestDiscardedEntryDoesNotPassToTheRecordOfAVisit(t *testing.T) {
 			_, p := openTripPages(t, tripByQuery(onlyText, option))
 			insert(p, "#text", "!")
 			if name == "autosaves" {
-				wantOutcomes(t, p, "refused")
+				fixture.WantOutcomes(t, p, "refused")
 			}
 			p.Eval(`agrees = true`, nil)
 			p.Click("#second")
 			p.WaitFor(`location.search === "?page=2"`)
-			wantJS(t, p, `[asked.length, text.form.elements.id.value, text.value]`, "1,b,B")
+			fixture.WantJS(t, p, `[asked.length, text.form.elements.id.value, text.value]`, "1,b,B")
 		})
 	}
 }
@@ -122,15 +123,15 @@ func TestDiscardedEntryDoesNotPassToTheRecordOfAVisit(t *testing.T) {
 func TestEntryOfASlowSaveDoesNotPassToTheRecordOfAVisit(t *testing.T) {
 	s, p := openTripPages(t, tripByQuery(onlyText, views.FormAutosaves()))
 	p.Eval(`{ const set = setTimeout; window.setTimeout = (f, ms) => set(f, ms === 3000 ? 1 : ms) }`, nil)
-	arrived, release := s.holdFirst(isSubmit)
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
 	insert(p, "#text", "1")
 	arrived()
 	p.Click("#second")
 	p.WaitFor(`location.search === "?page=2"`)
 	release()
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	insert(p, "#text", "2")
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	if got := s.plan().Trips[1].Text; got != "B2" && got != "2B" {
 		t.Errorf("the commits are %q, want B and 2 in b", s.plan().Commits)
 	}
@@ -138,18 +139,18 @@ func TestEntryOfASlowSaveDoesNotPassToTheRecordOfAVisit(t *testing.T) {
 
 func TestEntryDoesNotPassToAnotherRecordDuringASave(t *testing.T) {
 	s, p := openTrips(t, func(plan tripPlan) templ.Component {
-		return within(views.Form(saveTrip, "/save", views.FormAutosaves()), func(ctx context.Context) templ.Component {
+		return fixture.Within(views.Form(saveTrip, "/save", views.FormAutosaves()), func(ctx context.Context) templ.Component {
 			// The hidden input names the record, as a slug, a uuid or a number would.
-			return parts(`<input type="hidden" name="city" value="`+plan.Trips[0].ID+`"><input id="text"`, views.Field(ctx, "text", plan.Trips[0].Text), `>`)
+			return fixture.Parts(`<input type="hidden" name="city" value="`+plan.Trips[0].ID+`"><input id="text"`, views.Field(ctx, "text", plan.Trips[0].Text), `>`)
 		})
 	})
-	arrived, release := s.holdFirst(isSubmit)
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
 	insert(p, "#text", "1")
 	arrived()
 	s.change(p, insertTrip)
 	release()
 	p.WaitFor(`outcomes.length`)
-	wantJS(t, p, `[text.form.elements.city.value, text.value]`, "n,N")
+	fixture.WantJS(t, p, `[text.form.elements.city.value, text.value]`, "n,N")
 }
 
 func TestSaveThatChangesAHiddenVersionKeepsLaterEntries(t *testing.T) {
@@ -158,7 +159,7 @@ func TestSaveThatChangesAHiddenVersionKeepsLaterEntries(t *testing.T) {
 			return []any{`<input type="hidden" name="city" value="`, len(plan.Commits), `">`}
 		}, views.FormAutosaves())(plan)
 	})
-	arrived, release := s.holdFirst(isSubmit)
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
 	insert(p, "#text", "1")
 	arrived()
 	insert(p, "#text", "2")
@@ -172,7 +173,7 @@ func TestSaveThatChangesAHiddenVersionKeepsLaterEntries(t *testing.T) {
 func TestRefusedEntryIsQuotedIfAnUpdateRemovesItsForm(t *testing.T) {
 	s, p := openTrips(t, tripRows)
 	insert(p, "#row-a [type=text]", "!")
-	wantOutcomes(t, p, "refused")
+	fixture.WantOutcomes(t, p, "refused")
 	s.change(p, func(plan *tripPlan) { plan.Trips = plan.Trips[1:] })
 	p.WaitText("[data-ls-flash] > :last-child", "You had entered: A!")
 }
@@ -181,7 +182,7 @@ func TestSearchOfAComboboxDoesNotLetAnAutosavePassToAnotherUser(t *testing.T) {
 	s, p := openTripPages(t, tripByQuery(func(_ context.Context, trip trip) []any {
 		return []any{views.Combobox("buyer", "Buyer", trip.Buyer, buyers{})}
 	}, views.FormAutosaves()))
-	s.set(func() { s.user = "bob" })
+	s.Set(func() { s.User = "bob" })
 	pasteOver(p, buyerField, "4711")
 	p.WaitFor(`document.querySelector("[data-ls-outcome]")`)
 	p.Keys("\x1b")
@@ -205,20 +206,20 @@ func TestEntryDoesNotPassToAFormWithAnotherKey(t *testing.T) {
 				p.WaitFor(`outcomes.splice(0).length`)
 			}
 			s.change(p, insertTrip)
-			wantJS(t, p, `[text.form.elements.id.value, text.value]`, "n,N")
+			fixture.WantJS(t, p, `[text.form.elements.id.value, text.value]`, "n,N")
 			if name == "refused" {
-				wantJS(t, p, `document.body.innerText.includes("A!")`, "true")
+				fixture.WantJS(t, p, `document.body.innerText.includes("A!")`, "true")
 				return
 			}
 			if name == "waiting" {
-				wantOutcomes(t, p, "accepted")
+				fixture.WantOutcomes(t, p, "accepted")
 			}
 			if got := s.plan().Trips[1].Text; got != "A1" {
 				t.Errorf("the commits are %q, want A1 in a", s.plan().Commits)
 			}
 			insert(p, "#text", "2")
 			p.Eval(`text.blur()`, nil)
-			wantOutcomes(t, p, "accepted")
+			fixture.WantOutcomes(t, p, "accepted")
 			if got := s.plan().Trips[0].Text; got != "N2" && got != "2N" {
 				t.Errorf("the commits are %q, want N and 2 in n", s.plan().Commits)
 			}

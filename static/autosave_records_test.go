@@ -9,6 +9,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -17,11 +18,11 @@ func tripRows(plan tripPlan) templ.Component {
 	var all []any
 	for _, trip := range plan.Trips {
 		form := views.Form(saveTrip, "/save", views.FormAutosaves(), views.FormKey(trip.ID))
-		all = append(all, `<div id="row-`+trip.ID+`">`, within(form, func(ctx context.Context) templ.Component {
-			return parts(`<input type="hidden" name="id" value="`+trip.ID+`"><input type="text"`, views.Field(ctx, "text", trip.Text), `>`)
+		all = append(all, `<div id="row-`+trip.ID+`">`, fixture.Within(form, func(ctx context.Context) templ.Component {
+			return fixture.Parts(`<input type="hidden" name="id" value="`+trip.ID+`"><input type="text"`, views.Field(ctx, "text", trip.Text), `>`)
 		}), `</div>`)
 	}
-	return parts(all...)
+	return fixture.Parts(all...)
 }
 
 // firstTrip shows a form for the first trip, which posts to /save or /edit.
@@ -31,8 +32,8 @@ func firstTrip(action string, fields func(context.Context, trip) []any, options 
 		if action == "/save" {
 			form, id = views.Form(saveTrip, action, options...), `<input type="hidden" name="id" value="`+plan.Trips[0].ID+`">`
 		}
-		return within(form, func(ctx context.Context) templ.Component {
-			return parts(append([]any{id, `<input id="text"`, views.Field(ctx, "text", plan.Trips[0].Text), `>`}, fields(ctx, plan.Trips[0])...)...)
+		return fixture.Within(form, func(ctx context.Context) templ.Component {
+			return fixture.Parts(append([]any{id, `<input id="text"`, views.Field(ctx, "text", plan.Trips[0].Text), `>`}, fields(ctx, plan.Trips[0])...)...)
 		})
 	}
 }
@@ -52,19 +53,19 @@ func TestAutosaveKeepsAnEntryAndItsStatusInTheirRow(t *testing.T) {
 	insert(p, "#row-b [type=text]", "1")
 	s.change(p, insertTrip)
 	p.Eval(`document.activeElement.blur()`, nil)
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	if got := s.plan().Commits; got[1] != "b=B1" {
 		t.Errorf("the commits are %q, want b=B1", got)
 	}
-	wantJS(t, p, `[...document.forms].map(form => form.querySelector("`+savingStatus+`")?.textContent ?? "missing")`, ",,Saved,")
+	fixture.WantJS(t, p, `[...document.forms].map(form => form.querySelector("`+savingStatus+`")?.textContent ?? "missing")`, ",,Saved,")
 }
 
 func TestAutosaveTakesAnEntryInARowThatItHasAdded(t *testing.T) {
 	s, p := openTrips(t, firstTrip("/edit", stopRows, views.FormAutosaves()))
 	p.Click("#add")
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	insert(p, `[name="stops.2.item"]`, "z")
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	if got := fmt.Sprint(s.plan().Trips[0].Stops); got != "[{1 x 1} {2 y 2} {3 z }]" {
 		t.Errorf("the stops are %s, and the form says %q", got, p.String(`document.querySelector("`+savingStatus+`").textContent`))
 	}
@@ -74,7 +75,7 @@ func TestAutosaveTakesWhatIsTypedWhileANewRowGetsItsID(t *testing.T) {
 	for _, action := range []string{"/edit", "/save"} {
 		s, p := openTrips(t, firstTrip(action, stopRows, views.FormAutosaves()))
 		arrived, gate := make(chan struct{}, 9), make(chan struct{})
-		s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 			if r.Method == http.MethodPost && r.PostFormValue("ls:render") == "" {
 				arrived <- struct{}{}
 				<-gate
@@ -95,13 +96,13 @@ func TestAutosaveTakesWhatIsTypedWhileANewRowGetsItsID(t *testing.T) {
 func TestAutosaveThatRendersWhileTypingShowsTheRowsOfOthers(t *testing.T) {
 	s, p := openTrips(t, firstTrip("/save", stopRows, views.FormAutosaves(), views.FormRendersWhileTyping()))
 	insert(p, "#text", "1")
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	p.WaitFor(`text.form.hasAttribute("data-ls-reshaped")`)
 	s.change(p, func(plan *tripPlan) {
 		plan.Trips[0].Stops = append(plan.Trips[0].Stops, tripStop{ID: 50, Item: "theirs"})
 	})
 	insert(p, "#text", "2")
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	if got := s.plan().Trips[0].Stops; len(got) != 3 {
 		t.Errorf("the stops are %v, want also that of the other person", got)
 	}
@@ -112,10 +113,10 @@ func TestButtonWithAnotherAddressKeepsEntriesThatAreNotSaved(t *testing.T) {
 		return []any{`<button id="star" formaction="/star">Star</button>`}
 	}, views.FormAutosaves()))
 	insert(p, "#text", " long text!")
-	wantOutcomes(t, p, "refused")
+	fixture.WantOutcomes(t, p, "refused")
 	p.Click("#star")
-	wantOutcomes(t, p, "accepted")
-	wantJS(t, p, `[text.value, `+asksBeforeLeaving+`]`, "A long text!,true")
+	fixture.WantOutcomes(t, p, "accepted")
+	fixture.WantJS(t, p, `[text.value, `+fixture.AsksBeforeLeaving+`]`, "A long text!,true")
 }
 
 func TestAutosaveTakesWhatASlowRenderingChanges(t *testing.T) {
@@ -125,7 +126,7 @@ func TestAutosaveTakesWhatASlowRenderingChanges(t *testing.T) {
 			`<select id="city"`, views.Field(ctx, "city", trip.City), `><option>`, map[string]string{"de": "Bonn", "fr": "Lyon"}[country], `</option></select>`}
 	}, views.FormAutosaves()))
 	gate := make(chan struct{})
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		if r.Method == http.MethodPost && r.PostFormValue("ls:render") != "" {
 			<-gate
 		}
@@ -133,7 +134,7 @@ func TestAutosaveTakesWhatASlowRenderingChanges(t *testing.T) {
 	})
 	p.Eval(`country.focus()`, nil)
 	p.Keys("f")
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	close(gate)
 	p.WaitFor(`city.textContent.includes("Lyon")`)
 	p.WaitText(savingStatus, "Saved")
@@ -153,7 +154,7 @@ func TestComboboxKeepsAStoredRecordWithoutALabel(t *testing.T) {
 			return []any{views.Combobox("buyer", "Buyer", trip.Buyer, formerBuyers{})}
 		}, views.FormAutosaves()))
 		insert(p, "#text", "1")
-		wantOutcomes(t, p, "accepted")
+		fixture.WantOutcomes(t, p, "accepted")
 		if got := s.plan().Trips[0].Buyer; got != "7" {
 			t.Errorf("%s: the buyer that nobody has touched is %q, want 7", action, got)
 		}
@@ -164,34 +165,34 @@ func TestComboboxesInRowsKeepTheirListsWhenARowIsInserted(t *testing.T) {
 	s, p := openTrips(t, func(plan tripPlan) templ.Component {
 		var all []any
 		for _, trip := range plan.Trips {
-			all = append(all, `<div id="row-`+trip.ID+`">`, within(views.Form(saveTrip, "/save", views.FormKey(trip.ID)),
+			all = append(all, `<div id="row-`+trip.ID+`">`, fixture.Within(views.Form(saveTrip, "/save", views.FormKey(trip.ID)),
 				views.Combobox("buyer", "Buyer", trip.Buyer, buyers{})), `</div>`)
 		}
-		return parts(all...)
+		return fixture.Parts(all...)
 	})
 	s.change(p, insertTrip)
-	wantJS(t, p, `[...document.forms].map(form => !!form.querySelector("[role=listbox]"))`, "true,true,true,true")
+	fixture.WantJS(t, p, `[...document.forms].map(form => !!form.querySelector("[role=listbox]"))`, "true,true,true,true")
 	p.Quiet()
 }
 
 func TestSavedTextDoesNotPassToTheNextRecord(t *testing.T) {
 	s, p := openTrips(t, firstTrip("/save", func(context.Context, trip) []any { return nil }, views.FormAutosaves()))
 	insert(p, "#text", "1")
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	s.change(p, insertTrip)
-	wantJS(t, p, `[text.form.elements.id.value, text.value]`, "n,N")
+	fixture.WantJS(t, p, `[text.form.elements.id.value, text.value]`, "n,N")
 }
 
 func TestEntryThatIsNotSavedIsQuotedIfTheFormShowsAnotherRecord(t *testing.T) {
 	for _, options := range [][]views.FormOption{{views.FormAutosaves()}, {views.FormAutosaves(), views.FormRendersWhileTyping()}} {
 		s, p := openTrips(t, firstTrip("/save", func(context.Context, trip) []any { return nil }, options...))
 		insert(p, "#text", "!")
-		wantOutcomes(t, p, "refused")
+		fixture.WantOutcomes(t, p, "refused")
 		s.change(p, insertTrip)
 		p.WaitText("[data-ls-flash]", "The form shows another record now. Your last entries may not have been saved. “A!”")
-		wantJS(t, p, `[text.value, document.querySelector("`+savingStatus+`").textContent, `+asksBeforeLeaving+`]`, "N,,false")
+		fixture.WantJS(t, p, `[text.value, document.querySelector("`+savingStatus+`").textContent, `+fixture.AsksBeforeLeaving+`]`, "N,,false")
 		insert(p, "#text", "1")
-		wantOutcomes(t, p, "accepted")
+		fixture.WantOutcomes(t, p, "accepted")
 		if got := fmt.Sprint(s.plan().Commits); got != "[other n=N1]" && got != "[other n=1N]" {
 			t.Errorf("the commits are %s", got)
 		}
@@ -202,18 +203,18 @@ func TestAutosaveTakesAnEmptyComboboxOnlyWhenItIsLeft(t *testing.T) {
 	s, p := openTrips(t, firstTrip("/edit", func(_ context.Context, trip trip) []any {
 		return []any{views.Combobox("buyer", "Buyer", trip.Buyer, buyers{})}
 	}, views.FormAutosaves()))
-	retype(p, buyerField, "\b")
+	fixture.Retype(p, buyerField, "\b")
 	p.WaitText(savingStatus, "Not saved: Buyer: Choose an entry, or leave the field to save it empty.")
 	p.Keys("\x1b")
-	wantOutcomes(t, p, "accepted")
-	wantJS(t, p, `document.activeElement.value`, "Buyer 7")
-	retype(p, buyerField, "\b")
+	fixture.WantOutcomes(t, p, "accepted")
+	fixture.WantJS(t, p, `document.activeElement.value`, "Buyer 7")
+	fixture.Retype(p, buyerField, "\b")
 	p.WaitFor(`document.querySelector("[data-ls-saving=failed]")`)
 	if got := s.plan().Trips[0].Buyer; got != "7" {
 		t.Errorf("during the search, the stored buyer is %q, want 7", got)
 	}
 	p.Click("#text")
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	if got := s.plan().Trips[0].Buyer; got != "" {
 		t.Errorf("the stored buyer is %q, want none", got)
 	}

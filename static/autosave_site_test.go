@@ -18,6 +18,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -25,19 +26,21 @@ import (
 // This file has an application whose forms save while the user types, or warn about unsaved entries.
 
 type memo struct {
-	Title string      `json:"title"`
-	Body  string      `json:"body"`
-	Grams float64     `json:"grams"`
-	Done  bool        `json:"done"`
-	Color string      `json:"color"` // in a hidden input
-	Lines []orderLine `json:"lines"`
+	Title string              `json:"title"`
+	Body  string              `json:"body"`
+	Grams float64             `json:"grams"`
+	Done  bool                `json:"done"`
+	Color string              `json:"color"` // in a hidden input
+	Lines []fixture.OrderLine `json:"lines"`
 }
 
 func (m memo) Validate(p *actors.Problems) {
 	p.Check("title", !strings.Contains(m.Title, "!"), "loud", "No <exclamations>.")
 }
 
-func firstMemo() memo { return memo{Title: "T", Body: "B", Lines: []orderLine{{"a"}, {"b"}}} }
+func firstMemo() memo {
+	return memo{Title: "T", Body: "B", Lines: []fixture.OrderLine{{Item: "a"}, {Item: "b"}}}
+}
 
 type memoPad struct {
 	Memo   memo     `json:"memo"`
@@ -67,7 +70,7 @@ var (
 	wholePad  = actors.Shared(memoPads, "whole", func(p memoPad) memoPad { return p })
 
 	memoView = views.Keyed1("memo", wholePad, func(kind string, p memoPad) templ.Component {
-		return parts(`<div><i id="commits">`, len(p.Bodies), `</i>`, func(ctx context.Context) templ.Component {
+		return fixture.Parts(`<div><i id="commits">`, len(p.Bodies), `</i>`, func(ctx context.Context) templ.Component {
 			return memoForm(kind, "/live/"+kind+"/"+views.ID(ctx), p.Memo)
 		}, `</div>`)
 	})
@@ -84,7 +87,7 @@ func memoForm(kind, action string, m memo) templ.Component {
 	case "warns":
 		form = views.Form(saveMemo, action, views.FormWarnsUnsaved())
 	}
-	return within(form, func(ctx context.Context) templ.Component {
+	return fixture.Within(form, func(ctx context.Context) templ.Component {
 		all := []any{`<p><label>Title <input id="title" required`, views.Field(ctx, "title", m.Title), `></label>`, views.FieldError("title"),
 			`</p><p><label>Body <textarea id="body"`, views.Field(ctx, "body", m.Body), `></textarea></label></p>`,
 			`<p><label>Grams <input type="number" step="any" id="grams"`, views.Field(ctx, "grams", m.Grams), `></label></p>`,
@@ -93,20 +96,20 @@ func memoForm(kind, action string, m memo) templ.Component {
 		for row, line := range views.Rows(ctx, "lines", m.Lines) {
 			all = append(all, `<p><input aria-label="Item"`, views.Field(ctx, row.Name("item"), line.Item), `> <button class="remove"`, row.Remove(), `>Remove</button></p>`)
 		}
-		return parts(append(all, `<button id="save">Save</button>`)...)
+		return fixture.Parts(append(all, `<button id="save">Save</button>`)...)
 	})
 }
 
 // memoSite shows a memo in a component at /live/KIND/ID, and outside of one at /still/KIND/ID. A submit leads to /other.
 type memoSite struct {
-	editSite
+	fixture.EditSite
 	pad  actors.Ref[memoPad]
 	pads int
 }
 
 // memoProbes lists each text that screen readers get in spoken, and each question in asked. The user's answer is in agrees. After
 // holdTimers(), the pause after which a form is saved never ends. The client gets no beforeunload if the test loads a page.
-const memoProbes = editProbes + `
+const memoProbes = fixture.EditProbes + `
 	window.asked = []
 	window.agrees = false
 	window.confirm = question => (asked.push(question), agrees)
@@ -124,24 +127,24 @@ const memoProbes = editProbes + `
 		}
 	}).observe(document, {subtree: true, childList: true, attributeFilter: ["aria-busy"]})`
 
-func withMemoSite(t *testing.T, test func(t *testing.T, s *memoSite, p window)) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+func withMemoSite(t *testing.T, test func(t *testing.T, s *memoSite, p fixture.Window)) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		p.BeforeEveryPage("{" + memoProbes + "}")
 		test(t, newMemoSite(t), p)
 	})
 }
 
 func newMemoSite(t *testing.T) *memoSite {
-	s := &memoSite{editSite: editSite{&site{t: t, rt: runtimetest.Open(t, memoPads).Runtime}}}
-	live, err := web.New(s.rt, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) (who web.Identity) {
-		s.set(func() { who.Principal = s.user })
+	s := &memoSite{EditSite: fixture.EditSite{Site: &fixture.Site{T: t, Runtime: runtimetest.Open(t, memoPads).Runtime}}}
+	live, err := web.New(s.Runtime, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) (who web.Identity) {
+		s.Set(func() { who.Principal = s.User })
 		return who
 	}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	layout := func(r *http.Request, body templ.Component) templ.Component {
-		return parts(`<!doctype html><html lang="en"><head><title>Memo</title><meta name="viewport" content="width=device-width">`,
+		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Memo</title><meta name="viewport" content="width=device-width">`,
 			`<meta name="color-scheme" content="light dark"><link rel="icon" href="/lockstep/none">`, views.Script(), `</head><body data-ls-visit="/"`,
 			templ.Attributes{"data-ls-merge": r.URL.Query().Has("merge")}, `>`, views.Flash(), body,
 			`<p><a id="away" href="/other">Away</a> <a id="same" href="?page=2">Same</a></p></body></html>`)
@@ -150,16 +153,16 @@ func newMemoSite(t *testing.T) *memoSite {
 	page := func(r *http.Request) (templ.Component, error) {
 		pad, kind := memoPads.Ref(r.PathValue("id")), strings.Split(r.URL.Path, "/")[2]
 		if r.PathValue("place") == "live" {
-			return layout(r, within(views.Object(pad), memoView.Each(kind, kind))), nil
+			return layout(r, fixture.Within(views.Object(pad), memoView.Each(kind, kind))), nil
 		}
-		stored, err := pad.Snapshot(r.Context(), s.rt)
-		return layout(r, within(views.Object(pad), memoForm(kind, r.URL.Path, stored.Memo))), err
+		stored, err := pad.Snapshot(r.Context(), s.Runtime)
+		return layout(r, fixture.Within(views.Object(pad), memoForm(kind, r.URL.Path, stored.Memo))), err
 	}
 	r := chi.NewRouter()
-	r.Use(s.middleware, live.Middleware)
+	r.Use(s.Middleware, live.Middleware)
 	live.Mount(r)
 	r.Get("/other", live.Page(func(r *http.Request) (templ.Component, error) {
-		return layout(r, parts(`<h1>Other</h1><a id="memo" href="/live/warns/m1">Memo</a>`)), nil
+		return layout(r, fixture.Parts(`<h1>Other</h1><a id="memo" href="/live/warns/m1">Memo</a>`)), nil
 	}))
 	answer := web.Answer{Next: "/other", Flash: "Stored.", Again: page}
 	for kind, handler := range map[string]http.HandlerFunc{
@@ -167,7 +170,7 @@ func newMemoSite(t *testing.T) *memoSite {
 		"warns": web.Action(live, saveMemo, target, answer),
 		"edit":  web.Action(live, editMemo, target, answer),
 		"write": web.WriteCommand(live, writeMemo, func(r *http.Request, _ *sql.Tx, in memo) error {
-			_, err := saveMemo.TellTx(actors.AsServer(r.Context()), s.rt, web.TxOf(r), memoPads.Ref(r.PathValue("id")), in)
+			_, err := saveMemo.TellTx(actors.AsServer(r.Context()), s.Runtime, web.TxOf(r), memoPads.Ref(r.PathValue("id")), in)
 			return err
 		}, answer),
 	} {
@@ -185,70 +188,70 @@ func newMemoSite(t *testing.T) *memoSite {
 		srv.CloseClientConnections()
 		srv.Close()
 	})
-	s.url, s.live = srv.URL, live
+	s.URL, s.Live = srv.URL, live
 	return s
 }
 
 // start loads a page such as "/live/edit?merge" for a new memo.
-func (s *memoSite) start(p window, page string) {
-	s.t.Helper()
-	s.interceptWith(nil)
+func (s *memoSite) start(p fixture.Window, page string) {
+	s.T.Helper()
+	s.InterceptWith(nil)
 	s.pads++
 	id := fmt.Sprint("m", s.pads)
 	s.pad = memoPads.Ref(id)
 	path, query, _ := strings.Cut(page, "?")
-	s.load(p, strings.TrimSuffix(path+"/"+id+"?"+query, "?"))
-	connected(p)
+	s.Load(p, strings.TrimSuffix(path+"/"+id+"?"+query, "?"))
+	fixture.Connected(p)
 }
 
 func (s *memoSite) stored() memoPad {
-	s.t.Helper()
-	pad, err := s.pad.Snapshot(s.t.Context(), s.rt)
+	s.T.Helper()
+	pad, err := s.pad.Snapshot(s.T.Context(), s.Runtime)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	return pad
 }
 
 // change stores what another person has changed, and waits until a live page has received it.
-func (s *memoSite) change(p window, change func(*memo)) {
-	s.t.Helper()
+func (s *memoSite) change(p fixture.Window, change func(*memo)) {
+	s.T.Helper()
 	m := s.stored().Memo
 	change(&m)
-	if err := saveMemo.Ask(s.t.Context(), s.rt, s.pad, m); err != nil {
-		s.t.Fatal(err)
+	if err := saveMemo.Ask(s.T.Context(), s.Runtime, s.pad, m); err != nil {
+		s.T.Fatal(err)
 	}
 	s.awaitPush(p)
 }
 
-func (s *memoSite) awaitPush(p window) {
-	s.t.Helper()
+func (s *memoSite) awaitPush(p fixture.Window) {
+	s.T.Helper()
 	p.WaitFor(fmt.Sprintf(`(document.querySelector("#commits")?.textContent ?? %d) == %[1]d`, len(s.stored().Bodies)))
 }
 
 // wantBodies waits for as many commits as it names bodies, and compares them.
 func (s *memoSite) wantBodies(want ...string) {
-	s.t.Helper()
+	s.T.Helper()
 	s.await(func(pad memoPad) bool { return len(pad.Bodies) >= len(want) })
 	if got := s.stored().Bodies; !slices.Equal(got, want) {
-		s.t.Errorf("the commits have the bodies %q, want %q", got, want)
+		s.T.Errorf("the commits have the bodies %q, want %q", got, want)
 	}
 }
 
 const savingStatus = "[data-ls-saving] > :first-child"
 
 // insert enters a text with one input event, so that no save can have a part of it.
-func insert(p window, selector, text string) {
+func insert(p fixture.Window, selector, text string) {
 	p.Type(selector, "")
 	p.Eval(fmt.Sprintf(`document.execCommand("insertText", false, %q)`, text), nil)
 }
 
 // await waits until the stored memo is as wanted.
 func (s *memoSite) await(isWanted func(memoPad) bool) {
-	s.t.Helper()
+	s.T.Helper()
 	for end := time.Now().Add(20 * time.Second); !isWanted(s.stored()); time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(end) {
-			s.t.Fatalf("the stored memo is still %+v", s.stored())
+			s.T.Fatalf("the stored memo is still %+v", s.stored())
 		}
 	}
 }

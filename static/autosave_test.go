@@ -6,12 +6,13 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 var autosavePages = []string{"/live/plain", "/live/edit?merge", "/still/edit", "/still/write?merge"}
 
 func TestAutosaveKeepsCaretAndUndoAndSpeaksOnce(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		for _, page := range autosavePages {
 			s.start(p, page)
 			for _, id := range []string{"title", "body"} {
@@ -20,25 +21,25 @@ func TestAutosaveKeepsCaretAndUndoAndSpeaksOnce(t *testing.T) {
 				p.Eval(`document.activeElement.setSelectionRange(1, 1)`, nil)
 				p.Keys("2")
 				p.WaitText(savingStatus, "Saved")
-				wantJS(t, p, `(e => [e.id, e.value.slice(1), e.selectionStart])(document.activeElement)`, id+",2 one ,2")
+				fixture.WantJS(t, p, `(e => [e.id, e.value.slice(1), e.selectionStart])(document.activeElement)`, id+",2 one ,2")
 				for range 2 {
 					p.Eval(`document.activeElement.value.length > 1 && document.execCommand("undo")`, nil)
 					p.WaitText(savingStatus, "Saved")
 				}
-				wantJS(t, p, `document.activeElement.value.length`, "1")
+				fixture.WantJS(t, p, `document.activeElement.value.length`, "1")
 			}
 			s.await(func(pad memoPad) bool { return fmt.Sprint(pad.Memo) == fmt.Sprint(firstMemo()) })
-			wantJS(t, p, `[...spoken, ...conflictsSeen, location.pathname === "/other", document.cookie]`, "Saved,false,")
-			wantJS(t, p, asksBeforeLeaving, "false")
+			fixture.WantJS(t, p, `[...spoken, ...conflictsSeen, location.pathname === "/other", document.cookie]`, "Saved,false,")
+			fixture.WantJS(t, p, fixture.AsksBeforeLeaving, "false")
 		}
 		p.Quiet()
 	})
 }
 
 func TestAutosaveKeepsAnIncompleteNumber(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		s.start(p, "/live/edit")
-		retype(p, "#grams", "1")
+		fixture.Retype(p, "#grams", "1")
 		for _, key := range []string{".", "0", "5"} {
 			p.Keys(key)
 			p.WaitFor(`!document.querySelector("[data-ls-saving=saving]")`)
@@ -48,10 +49,10 @@ func TestAutosaveKeepsAnIncompleteNumber(t *testing.T) {
 }
 
 func TestAutosaveKeepsWhatIsEnteredDuringASlowSave(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		for _, page := range autosavePages {
 			s.start(p, page)
-			stored, answer := s.holdAnswers()
+			stored, answer := s.HoldAnswers()
 			p.Eval(`holdPushes(); document.querySelector("#done").checked = true`, nil)
 			insert(p, "#body", "1")
 			stored()
@@ -61,45 +62,45 @@ func TestAutosaveKeepsWhatIsEnteredDuringASlowSave(t *testing.T) {
 			p.Eval(`document.querySelector("#title").focus(); releasePushes()`, nil)
 			s.wantBodies("B1")
 			s.awaitPush(p)
-			wantJS(t, p, `[body.value, done.checked]`, "B,false")
+			fixture.WantJS(t, p, `[body.value, done.checked]`, "B,false")
 			p.WaitText(savingStatus, "Saving…")
 			answer()
 			stored()
 			answer()
 			p.WaitText(savingStatus, "Saved")
 			s.wantBodies("B1", "B")
-			wantJS(t, p, `[body.value, done.checked, ...conflictsSeen]`, "B,false")
+			fixture.WantJS(t, p, `[body.value, done.checked, ...conflictsSeen]`, "B,false")
 		}
 	})
 }
 
 func TestAutosavedFieldsFollowOtherPeopleAgain(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		for _, page := range []string{"/live/plain?merge", "/live/edit"} {
 			s.start(p, page)
 			insert(p, "#title", "wo ")
 			p.WaitText(savingStatus, "Saved")
 			insert(p, "#body", "1")
 			p.WaitText(savingStatus, "Saved")
-			wantJS(t, p, `title.value`, "Two")
+			fixture.WantJS(t, p, `title.value`, "Two")
 			s.change(p, func(m *memo) { m.Title = "Theirs" })
-			wantJS(t, p, `[title.value, ...conflictsSeen]`, "Theirs")
+			fixture.WantJS(t, p, `[title.value, ...conflictsSeen]`, "Theirs")
 			s.wantBodies("B", "B1", "B1")
 		}
 
 		s.start(p, "/still/edit")
 		s.change(p, func(m *memo) { m.Body = "Theirs" })
 		insert(p, "#body", "1")
-		waitConflicts(p, "body=Theirs")
-		wantJS(t, p, `[document.activeElement.id, body.value, `+asksBeforeLeaving+`]`, "body,B1,true")
-		chooseInConflict(p, "body", "mine")
+		fixture.WaitConflicts(p, "body=Theirs")
+		fixture.WantJS(t, p, `[document.activeElement.id, body.value, `+fixture.AsksBeforeLeaving+`]`, "body,B1,true")
+		fixture.ChooseInConflict(p, "body", "mine")
 		p.WaitText(savingStatus, "Saved")
 		s.wantBodies("Theirs", "B1")
 	})
 }
 
 func TestAutosaveTakesRemovedRowsAndHiddenValues(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		for _, page := range []string{"/live/edit?merge", "/still/plain"} {
 			s.start(p, page)
 			p.Click(".remove")
@@ -117,7 +118,7 @@ func TestAutosaveTakesRemovedRowsAndHiddenValues(t *testing.T) {
 }
 
 func TestAutosaveSaysOnceWhyItHasNotSaved(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		const refused = "Not saved: Title: No <exclamations>."
 		s.start(p, "/live/plain")
 		insert(p, "#title", "!")
@@ -126,25 +127,25 @@ func TestAutosaveSaysOnceWhyItHasNotSaved(t *testing.T) {
 			insert(p, "#body", key)
 		}
 		p.WaitText(savingStatus, refused)
-		wantJS(t, p, `[document.activeElement.id, title.ariaInvalid, ...spoken]`, "body,true,"+refused)
+		fixture.WantJS(t, p, `[document.activeElement.id, title.ariaInvalid, ...spoken]`, "body,true,"+refused)
 		p.Click("#away")
 		p.WaitFor(`asked.length`)
-		wantJS(t, p, `[body.value, `+asksBeforeLeaving+`]`, "B12,true")
+		fixture.WantJS(t, p, `[body.value, `+fixture.AsksBeforeLeaving+`]`, "B12,true")
 
-		s.takePosts()
-		retype(p, "#title", "\b")
+		s.TakePosts()
+		fixture.Retype(p, "#title", "\b")
 		p.WaitFor(`document.querySelector("` + savingStatus + `").textContent === "Not saved: Title: " + title.validationMessage`)
-		if posts := s.takePosts(); posts != "" {
+		if posts := s.TakePosts(); posts != "" {
 			t.Errorf("an entry that the browser finds invalid was sent to %s", posts)
 		}
 		p.Keys("x")
 		p.WaitText(savingStatus, "Saved")
 		s.wantBodies("B12")
-		wantJS(t, p, `[title.ariaInvalid, spoken.at(-1), `+asksBeforeLeaving+`]`, ",Saved,false")
+		fixture.WantJS(t, p, `[title.ariaInvalid, spoken.at(-1), `+fixture.AsksBeforeLeaving+`]`, ",Saved,false")
 
 		// Neither a sign-in page nor another user's session takes over while the user types.
-		s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-			if isSubmit(r) {
+		s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			if fixture.IsSubmit(r) {
 				http.Redirect(w, r, "/other", http.StatusSeeOther)
 			} else {
 				next.ServeHTTP(w, r)
@@ -152,33 +153,33 @@ func TestAutosaveSaysOnceWhyItHasNotSaved(t *testing.T) {
 		})
 		p.Keys("y")
 		p.WaitText(savingStatus, "Not saved: Please sign in again.")
-		s.set(func() { s.user = "ann" })
+		s.Set(func() { s.User = "ann" })
 		s.start(p, "/still/plain")
-		s.set(func() { s.user = "bo" })
+		s.Set(func() { s.User = "bo" })
 		for range 2 {
 			insert(p, "#body", "1")
-			wantOutcomes(t, p, "refused")
+			fixture.WantOutcomes(t, p, "refused")
 		}
 		s.wantBodies()
 	})
 }
 
 func TestAutosaveWhoseAnswerIsLostIsStoredOnceAndBeforeTheNext(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		for page, goOn := range map[string]func(){
 			"/live/plain": func() { p.Click("[data-ls-saving] button") },
 			"/still/edit": func() { p.Eval(`dispatchEvent(new Event("online"))`, nil) },
 			"/live/edit":  func() { p.Click("#save") },
 		} {
 			s.start(p, page)
-			s.loseAnswers(true)
+			s.LoseAnswers(true)
 			for _, key := range []string{"1", "2", "3"} {
 				insert(p, "#body", key)
-				wantOutcomes(t, p, "unknown")
+				fixture.WantOutcomes(t, p, "unknown")
 			}
-			wantJS(t, p, `[...spoken, `+asksBeforeLeaving+`]`, "The server could not be reached, so this may not have been saved.,true")
+			fixture.WantJS(t, p, `[...spoken, `+fixture.AsksBeforeLeaving+`]`, "The server could not be reached, so this may not have been saved.,true")
 			p.WaitFor(`document.querySelector("[data-ls-saving] button")`)
-			s.interceptWith(nil)
+			s.InterceptWith(nil)
 			goOn()
 			p.WaitFor(`location.pathname === "/other" || document.querySelector("[data-ls-saving=saved]")`)
 			if got := s.stored().Bodies; len(got) < 2 || got[0] != "B1" || got[1] != "B123" {
@@ -189,21 +190,21 @@ func TestAutosaveWhoseAnswerIsLostIsStoredOnceAndBeforeTheNext(t *testing.T) {
 }
 
 func TestAutosaveDoesNotWaitIfTheUserLeaves(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		for _, leave := range []func(){
 			func() {
 				p.Eval(`Object.defineProperty(document, "hidden", {value: true}); document.dispatchEvent(new Event("visibilitychange"))`, nil)
 			},
-			func() { wantJS(t, p, asksBeforeLeaving, "true") },
+			func() { fixture.WantJS(t, p, fixture.AsksBeforeLeaving, "true") },
 			func() {
 				p.Eval(`away.click()`, nil)
 				p.WaitText("h1", "Other")
-				wantJS(t, p, `[...asked, ...outcomes, document.querySelector("[data-ls-flash]").textContent]`, "accepted,")
+				fixture.WantJS(t, p, `[...asked, ...outcomes, document.querySelector("[data-ls-flash]").textContent]`, "accepted,")
 			},
 			func() {
 				p.Click("#save")
 				p.WaitText("[data-ls-flash]", "Stored.")
-				wantJS(t, p, `asked`, "")
+				fixture.WantJS(t, p, `asked`, "")
 			},
 		} {
 			s.start(p, "/still/edit")
@@ -217,7 +218,7 @@ func TestAutosaveDoesNotWaitIfTheUserLeaves(t *testing.T) {
 		s.start(p, "/still/plain")
 		p.Eval(`holdTimers()`, nil)
 		insert(p, "#body", "1")
-		s.load(p, "/other")
+		s.Load(p, "/other")
 		s.wantBodies("B1")
 	})
 }
@@ -226,7 +227,7 @@ func TestAutosavingFormWorksWithoutJavaScript(t *testing.T) {
 	s, p := newMemoSite(t), chromiumtest.Open(t).Visitor(t)
 	p.SetJavaScript(false)
 	s.pad = memoPads.Ref("m")
-	p.Goto(s.url + "/live/edit/m")
+	p.Goto(s.URL + "/live/edit/m")
 	p.Type("#body", "1")
 	p.Click("#save")
 	p.WaitText("h1", "Other")

@@ -4,76 +4,77 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // This file tests that updates keep the entries of a form that htmx or Turbo has swapped in.
 
 // addOtherNote lets another user add the note "two", and waits for the update.
-func (s boostedSite) addOtherNote(p window) {
-	s.t.Helper()
+func addOtherNote(s fixture.BoostedSite, p fixture.Window) {
+	s.T.Helper()
 	p.Click("h1") // an update leaves a field with the focus alone
-	if _, err := addNote.Ask(s.t.Context(), s.rt, desks.Ref("a"), note{Text: "two"}); err != nil {
-		s.t.Fatal(err)
+	if _, err := fixture.AddNote.Ask(s.T.Context(), s.Runtime, fixture.Desks.Ref("a"), fixture.Note{Text: "two"}); err != nil {
+		s.T.Fatal(err)
 	}
-	s.awaitNotes(p, "one", "two")
+	s.AwaitNotes(p, "one", "two")
 }
 
 func TestBoostedFormKeepsRefusedEntriesThroughAnUpdate(t *testing.T) {
-	besideEachNeighbour(t, "/", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
+	besideEachNeighbour(t, "/", func(t *testing.T, s fixture.BoostedSite, p *chromiumtest.Page, _ fixture.Neighbour) {
 		submitNote(p, "stays", "one")
-		s.awaitNotes(p, "one")
+		s.AwaitNotes(p, "one")
 		for range 2 {
 			submitNote(p, "pushed", "bad")
 			wantOnce(t, p, "Not this note.")
-			awaitReady(p)
+			fixture.AwaitReady(p)
 		}
-		s.addOtherNote(p)
-		wantJS(t, p, `pushed.value`, "bad")
+		addOtherNote(s, p)
+		fixture.WantJS(t, p, `pushed.value`, "bad")
 		wantOnce(t, p, "Not this note.")
 	})
 }
 
 func TestBoostedEditFormKeepsRefusedEntriesThroughAnUpdate(t *testing.T) {
-	besideEachNeighbour(t, "/contact", func(t *testing.T, s boostedSite, p *chromiumtest.Page, _ neighbour) {
-		retype(p, "#f-name", "Mine")
-		retype(p, "#f-email", "bad")
+	besideEachNeighbour(t, "/contact", func(t *testing.T, s fixture.BoostedSite, p *chromiumtest.Page, _ fixture.Neighbour) {
+		fixture.Retype(p, "#f-name", "Mine")
+		fixture.Retype(p, "#f-email", "bad")
 		p.Click("#save")
 		wantOnce(t, p, "Enter an address.")
-		awaitReady(p)
+		fixture.AwaitReady(p)
 		p.Click("h1")
-		s.change(func(c *contact) { c.Code = "NEW" })
+		s.Change(func(c *fixture.Contact) { c.Code = "NEW" })
 		p.WaitText("#commits", "1")
-		wantJS(t, p, `["name", "email"].map((name) => document.querySelector("#f-" + name).value).join()`, "Mine,bad")
+		fixture.WantJS(t, p, `["name", "email"].map((name) => document.querySelector("#f-" + name).value).join()`, "Mine,bad")
 
-		retype(p, "#f-email", "mine@new")
+		fixture.Retype(p, "#f-email", "mine@new")
 		p.Click("#save")
 		p.WaitText("#commits", "2")
-		s.wantStored(func(c *contact) { c.Name, c.Email, c.Code = "Mine", "mine@new", "NEW" })
+		s.WantStored(func(c *fixture.Contact) { c.Name, c.Email, c.Code = "Mine", "mine@new", "NEW" })
 	})
 }
 
 func TestFormThatHtmxHasRenderedAgainKeepsItsEntriesThroughAnUpdate(t *testing.T) {
-	for _, n := range htmxVersions {
-		t.Run(n.name, func(t *testing.T) {
-			s := newBoostedSite(t, n)
+	for _, n := range fixture.HtmxVersions {
+		t.Run(n.Name, func(t *testing.T) {
+			s := fixture.NewBoostedSite(t, n)
 			p := chromiumtest.Open(t).Visitor(t)
 			p.BeforeEveryPage(countOpenSubmits)
-			p.Goto(s.url)
-			awaitPage(p, "home")
+			p.Goto(s.URL)
+			fixture.AwaitPage(p, "home")
 			submitNote(p, "stays", "one")
-			s.awaitNotes(p, "one")
+			s.AwaitNotes(p, "one")
 			addRenderButton(p, "pushed")
-			enter(p, "#pushed", "draft")
+			fixture.Enter(p, "#pushed", "draft")
 			p.Click("#render")
 			p.WaitFor(`!document.querySelector("#render")`)
-			awaitReady(p)
-			s.addOtherNote(p)
-			wantJS(t, p, `pushed.value`, "draft")
+			fixture.AwaitReady(p)
+			addOtherNote(s, p)
+			fixture.WantJS(t, p, `pushed.value`, "draft")
 		})
 	}
 }
 
 // addRenderButton gives a form a button that renders it again.
-func addRenderButton(p window, id string) {
+func addRenderButton(p fixture.Window, id string) {
 	p.Eval(`document.querySelector("#`+id+`-form").insertAdjacentHTML("beforeend", '<button id="render" name="ls:render">Preview</button>')`, nil)
 }

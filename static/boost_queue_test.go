@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // This file tests the submits that a user makes while htmx waits for the answer to an earlier one.
@@ -12,9 +13,9 @@ import (
 const notSent = "This was not sent, because the form was still waiting for an answer."
 
 func TestQueuedSubmitIsStoredOrReported(t *testing.T) {
-	htmx2, htmx4 := htmxVersions[0], htmxVersions[1]
+	htmx2, htmx4 := fixture.HtmxVersions[0], fixture.HtmxVersions[1]
 	for _, c := range []struct {
-		neighbour  neighbour
+		neighbour  fixture.Neighbour
 		name, form string
 		later      []string // submitted while "one" has no answer
 		draft      string   // typed after them
@@ -33,29 +34,29 @@ func TestQueuedSubmitIsStoredOrReported(t *testing.T) {
 		{htmx4, "the queue of a replaced form is full", "actor", []string{"two", "three"}, "", []string{"one", "two"}, []string{"three"}},
 		{htmx4, "the user types on", "stays", []string{"two"}, "draft", []string{"one", "two"}, nil},
 	} {
-		t.Run(c.neighbour.name+"/"+c.name, func(t *testing.T) {
-			s := newBoostedSite(t, c.neighbour)
+		t.Run(c.neighbour.Name+"/"+c.name, func(t *testing.T) {
+			s := fixture.NewBoostedSite(t, c.neighbour)
 			p := chromiumtest.Open(t).Visitor(t)
 			p.BeforeEveryPage(countOpenSubmits)
-			p.Goto(s.url)
-			awaitPage(p, "home")
-			arrived, release := s.holdFirst(isSubmit)
+			p.Goto(s.URL)
+			fixture.AwaitPage(p, "home")
+			arrived, release := s.HoldFirst(fixture.IsSubmit)
 			submitNote(p, c.form, "one")
 			arrived()
 			for _, text := range c.later {
-				enter(p, "#"+c.form, text)
+				fixture.Enter(p, "#"+c.form, text)
 				p.Eval(fmt.Sprintf(`document.querySelector("#%s-form").requestSubmit()`, c.form), nil)
 			}
 			if c.draft != "" {
-				enter(p, "#"+c.form, c.draft)
+				fixture.Enter(p, "#"+c.form, c.draft)
 			}
 			release()
-			s.awaitNotes(p, c.stored...)
+			s.AwaitNotes(p, c.stored...)
 
 			if len(c.dropped) == 0 {
 				p.Eval(`void setTimeout(() => window.isReported = true)`, nil) // after the client's own timer
 				p.WaitFor(`window.isReported`)
-				wantJS(t, p, fmt.Sprintf(`document.body.innerText.includes(%q)`, notSent), "false")
+				fixture.WantJS(t, p, fmt.Sprintf(`document.body.innerText.includes(%q)`, notSent), "false")
 				return
 			}
 			wantOnce(t, p, notSent)
@@ -63,25 +64,25 @@ func TestQueuedSubmitIsStoredOrReported(t *testing.T) {
 				wantOnce(t, p, "You had entered: "+text)
 			}
 			submitNote(p, c.form, c.dropped[0])
-			s.awaitNotes(p, append(c.stored, c.dropped[0])...)
-			wantJS(t, p, fmt.Sprintf(`document.body.innerText.includes(%q)`, notSent), "false")
+			s.AwaitNotes(p, append(c.stored, c.dropped[0])...)
+			fixture.WantJS(t, p, fmt.Sprintf(`document.body.innerText.includes(%q)`, notSent), "false")
 		})
 	}
 }
 
 func TestSubmitThatIsDroppedBehindARenderIsReported(t *testing.T) {
-	s := newBoostedSite(t, htmxVersions[0])
+	s := fixture.NewBoostedSite(t, fixture.HtmxVersions[0])
 	p := chromiumtest.Open(t).Visitor(t)
 	p.BeforeEveryPage(countOpenSubmits)
-	p.Goto(s.url)
-	awaitPage(p, "home")
+	p.Goto(s.URL)
+	fixture.AwaitPage(p, "home")
 	addRenderButton(p, "actor")
-	arrived, release := s.holdFirst(isSubmit)
-	enter(p, "#actor", "one")
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
+	fixture.Enter(p, "#actor", "one")
 	p.Click("#render")
 	arrived()
 	p.Click("#actor-go")
 	release()
 	wantOnce(t, p, notSent)
-	s.wantNotes("a")
+	s.WantNotes("a")
 }

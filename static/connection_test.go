@@ -10,6 +10,7 @@ import (
 
 	"github.com/coder/websocket"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // statuses notes every status of the page from now on.
@@ -26,8 +27,8 @@ func stopLongTimers(p *chromiumtest.Page) (restore func()) {
 
 // Clients that lost the same server must not return at the same moment.
 func TestR13_WaitsBetweenAttemptsAreRandomAndDouble(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	st.shut = true
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	st.Shut = true
 	p := chromiumtest.Open(t).Visitor(t)
 	p.BeforeEveryPage(`Math.random = () => 0.2
 		window.waits = []
@@ -37,7 +38,7 @@ func TestR13_WaitsBetweenAttemptsAreRandomAndDouble(t *testing.T) {
 			if (isWait) waits.push(ms)
 			return real(f, isWait ? 5 : ms)
 		}`)
-	p.Goto(st.url)
+	p.Goto(st.URL)
 	p.WaitFor("waits.length >= 8")
 	if got := p.String("waits.slice(0, 8)"); got != "400,800,1600,3200,6400,12800,24000,24000" {
 		t.Errorf("waits of %s ms", got)
@@ -47,15 +48,15 @@ func TestR13_WaitsBetweenAttemptsAreRandomAndDouble(t *testing.T) {
 
 func TestR13_ClientReconnectsWithinTheTimeThatTheServerNames(t *testing.T) {
 	for _, code := range []websocket.StatusCode{1001, 1012, 1013} {
-		st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-		p := st.visit()
-		st.closeAll(code, "40")
-		st.await("the second socket", func() bool { return st.sockets() == 2 })
-		connected(p)
+		st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+		p := st.Visit()
+		st.CloseAll(code, "40")
+		st.Await("the second socket", func() bool { return st.Sockets() == 2 })
+		fixture.Connected(p)
 		p.Eval(`Math.random = () => 0.5`, nil)
-		st.closeAll(code, "60000")
+		st.CloseAll(code, "60000")
 		p.WaitFor(`document.documentElement.dataset.lsStatus === "reconnecting"`) // after 1 s, which is longer than the backoff's first wait
-		if n := st.tries(); n != 2 {
+		if n := st.Tries(); n != 2 {
 			t.Errorf("%d: reconnected before half of the minute was over", code)
 		}
 		p.Quiet()
@@ -66,17 +67,17 @@ func TestR14_RefusedScopesAreNotSubscribedAgain(t *testing.T) {
 	reasons := map[string]string{"bad_token": "gone", "denied": "denied", "limit": "denied", "bad_request": "gone", "of_a_later_version": "gone"}
 	var body strings.Builder
 	for reason := range reasons {
-		body.WriteString(scope(reason, "1", `<b data-ls="`+reason+`">1</b>`))
+		body.WriteString(fixture.Scope(reason, "1", `<b data-ls="`+reason+`">1</b>`))
 	}
-	st := newStub(t, body.String()+scope("A", "1", `<b data-ls="k">1</b>`))
-	st.answerWith(func(h heard) []frame {
+	st := fixture.NewStub(t, body.String()+fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
 		if i, _, _ := strings.Cut(h.Token, "@"); reasons[i] != "" {
-			return []frame{{T: "no", N: h.N, S: h.S, Reason: i}}
+			return []fixture.Frame{{T: "no", N: h.N, S: h.S, Reason: i}}
 		}
-		return []frame{ok(h)}
+		return []fixture.Frame{fixture.OK(h)}
 	})
 	p := chromiumtest.Open(t).Visitor(t)
-	p.Goto(st.url)
+	p.Goto(st.URL)
 	const ofA = `document.querySelector("[data-ls-instance=A]").dataset.lsStatus === "connected"`
 	p.WaitFor(ofA)
 	for reason, want := range reasons {
@@ -84,10 +85,10 @@ func TestR14_RefusedScopesAreNotSubscribedAgain(t *testing.T) {
 			t.Errorf("after %s the scope is %s, want %s", reason, got, want)
 		}
 	}
-	st.live("A", "2", "k", `<b data-ls="k">2</b>`)
+	st.Live("A", "2", "k", `<b data-ls="k">2</b>`)
 	p.WaitText("[data-ls=k]", "2")
-	st.closeAll(1012, "20")
-	subs := st.awaitSubs(7)
+	st.CloseAll(1012, "20")
+	subs := st.AwaitSubs(7)
 	p.WaitFor(ofA)
 	if len(subs) != 7 || subs[6].Token != "A@1" {
 		t.Errorf("after a restart: %+v", subs[6:])
@@ -99,49 +100,49 @@ func TestR14_RefusedScopesAreNotSubscribedAgain(t *testing.T) {
 func TestViewerWhoMustSignInIsDenied(t *testing.T) {
 	for _, status := range []int{http.StatusSeeOther, http.StatusUnauthorized, http.StatusForbidden} {
 		t.Run(fmt.Sprint(status), func(t *testing.T) {
-			st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-			p := st.visit()
-			st.set(func(st *stub) { st.shut, st.reachable = true, status })
-			st.closeAll(1012, "10")
-			p.WaitFor(`document.documentElement.dataset.lsStatus === "denied" && ` + scopeStatuses + ` === "denied"`)
-			tried := st.tries()
+			st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+			p := st.Visit()
+			st.Set(func(st *fixture.Stub) { st.Shut, st.Reachable = true, status })
+			st.CloseAll(1012, "10")
+			p.WaitFor(`document.documentElement.dataset.lsStatus === "denied" && ` + fixture.ScopeStatuses + ` === "denied"`)
+			tried := st.Tries()
 			p.Eval(`dispatchEvent(new Event("online")); document.dispatchEvent(new Event("visibilitychange"))
 				dispatchEvent(new PageTransitionEvent("pageshow", {persisted: true}))
 				document.body.append(document.querySelector("[data-ls-scope]").cloneNode(true))`, nil)
-			p.WaitFor(scopeStatuses + ` === "denied,denied"`)
+			p.WaitFor(fixture.ScopeStatuses + ` === "denied,denied"`)
 			p.Eval(`new Promise(r => setTimeout(r, 700))`, nil) // longer than the first wait of the backoff
-			if n := st.tries(); n != tried {
+			if n := st.Tries(); n != tried {
 				t.Errorf("%d more attempts to connect, want none", n-tried)
 			}
-			st.set(func(st *stub) { st.shut = false })
-			p.Goto(st.url)
-			connected(p)
+			st.Set(func(st *fixture.Stub) { st.Shut = false })
+			p.Goto(st.URL)
+			fixture.Connected(p)
 		})
 	}
 }
 
 func TestClientWaitsAsLongAsServerAsks(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
 	times := make(chan time.Time, 10)
-	st.answerWith(func(h heard) []frame {
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
 		times <- time.Now()
 		switch h.N {
 		case 1, 2:
-			return []frame{{T: "no", N: h.N, S: h.S, Reason: "later", Retry: true, After: 200}}
+			return []fixture.Frame{{T: "no", N: h.N, S: h.S, Reason: "later", Retry: true, After: 200}}
 		case 3:
-			return []frame{{T: "no", N: h.N, S: h.S, Reason: "error", Retry: true}}
+			return []fixture.Frame{{T: "no", N: h.N, S: h.S, Reason: "error", Retry: true}}
 		}
-		return []frame{ok(h)}
+		return []fixture.Frame{fixture.OK(h)}
 	})
 	p := chromiumtest.Open(t).Visitor(t)
-	p.BeforeEveryPage(impatient)
-	p.Goto(st.url)
-	connected(p)
+	p.BeforeEveryPage(fixture.Impatient)
+	p.Goto(st.URL)
+	fixture.Connected(p)
 	first, second := <-times, <-times
 	if wait := second.Sub(first); wait < 190*time.Millisecond {
 		t.Errorf("asked again after %s, want 200ms at least", wait)
 	}
-	if n := st.count("sub"); n != 4 {
+	if n := st.Count("sub"); n != 4 {
 		t.Errorf("%d subscribes, want 4", n)
 	}
 }
@@ -150,40 +151,42 @@ func TestClientWaitsAsLongAsServerAsks(t *testing.T) {
 func TestRefusedScopesAskAgainInOneFrame(t *testing.T) {
 	var body strings.Builder
 	for i := range 50 {
-		body.WriteString(scope(fmt.Sprint("A", i), "1", fmt.Sprintf(`<b data-ls="k%d">1</b>`, i)))
+		body.WriteString(fixture.Scope(fmt.Sprint("A", i), "1", fmt.Sprintf(`<b data-ls="k%d">1</b>`, i)))
 	}
-	st := newStub(t, body.String())
-	st.answerWith(func(h heard) []frame {
+	st := fixture.NewStub(t, body.String())
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
 		if h.N == 1 {
-			return []frame{{T: "no", N: h.N, S: h.S, Reason: "later", Retry: true, After: 200}}
+			return []fixture.Frame{{T: "no", N: h.N, S: h.S, Reason: "later", Retry: true, After: 200}}
 		}
-		return []frame{ok(h)}
+		return []fixture.Frame{fixture.OK(h)}
 	})
-	p := st.visit()
-	if subs, frames := st.count("sub"), st.subscribes(); subs != 100 || frames > 10 {
+	p := st.Visit()
+	if subs, frames := st.Count("sub"), st.Subscribes(); subs != 100 || frames > 10 {
 		t.Errorf("%d subscribes in %d frames, want 100 in a few", subs, frames)
 	}
 	p.Quiet()
 }
 
 func TestR15_SilentConnectionIsReplaced(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	st.heartbeat = 400
-	relay := newRelay(t, st.url)
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	st.Heartbeat = 400
+	relay := newRelay(t, st.URL)
 	p := chromiumtest.Open(t).Visitor(t)
 	p.Goto("http://" + relay.Addr().String())
-	connected(p)
-	st.await("a pong", func() bool { return st.count("pong") > 0 })
-	old := st.open()[0]
-	st.answerWith(func(h heard) []frame { return []frame{ok(h, fragment{"k", "5", `<b data-ls="k">5</b>`})} })
+	fixture.Connected(p)
+	st.Await("a pong", func() bool { return st.Count("pong") > 0 })
+	old := st.Open()[0]
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+		return []fixture.Frame{fixture.OK(h, fixture.Fragment{K: "k", R: "5", H: `<b data-ls="k">5</b>`})}
+	})
 	relay.freeze(true)
-	st.write(old, frame{T: "f", I: "A", R: "2", K: "k", H: `<b data-ls="k">2</b>`})
+	st.Write(old, fixture.Frame{T: "f", I: "A", R: "2", K: "k", H: `<b data-ls="k">2</b>`})
 	p.WaitText("[data-ls=k]", "5")
 	relay.freeze(false)
-	st.await("the old socket to close", func() bool { return len(st.open()) == 1 })
-	pongs := st.count("pong")
-	st.await("more pongs", func() bool { return st.count("pong") > pongs+5 })
-	if n := st.sockets(); n != 2 {
+	st.Await("the old socket to close", func() bool { return len(st.Open()) == 1 })
+	pongs := st.Count("pong")
+	st.Await("more pongs", func() bool { return st.Count("pong") > pongs+5 })
+	if n := st.Sockets(); n != 2 {
 		t.Errorf("%d sockets, want 2: the late frames of the first one opened another", n)
 	}
 	if got := p.Text("[data-ls=k]"); got != "5" {
@@ -194,31 +197,33 @@ func TestR15_SilentConnectionIsReplaced(t *testing.T) {
 
 // A phone that wakes up has a connection that died long ago. The page asks at once instead of waiting for the heartbeat.
 func TestR15_DeadConnectionIsReplacedWhenThePageWakesUp(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	st.heartbeat = 1 << 30 // none
-	relay := newRelay(t, st.url)
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	st.Heartbeat = 1 << 30 // none
+	relay := newRelay(t, st.URL)
 	p := chromiumtest.Open(t).Visitor(t)
 	p.Goto("http://" + relay.Addr().String())
-	connected(p)
+	fixture.Connected(p)
 	p.Eval(`document.dispatchEvent(new Event("visibilitychange"))`, nil)
-	st.await("a ping", func() bool { return st.count("ping") == 1 })
-	st.send(frame{T: "pong"})
-	st.live("A", "2", "k", `<b data-ls="k">2</b>`) // shows that the pong has arrived, which could otherwise answer the next ping
+	st.Await("a ping", func() bool { return st.Count("ping") == 1 })
+	st.Send(fixture.Frame{T: "pong"})
+	st.Live("A", "2", "k", `<b data-ls="k">2</b>`) // shows that the pong has arrived, which could otherwise answer the next ping
 	p.WaitText("[data-ls=k]", "2")
-	st.answerWith(func(h heard) []frame { return []frame{ok(h, fragment{"k", "5", `<b data-ls="k">5</b>`})} })
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+		return []fixture.Frame{fixture.OK(h, fixture.Fragment{K: "k", R: "5", H: `<b data-ls="k">5</b>`})}
+	})
 	relay.freeze(true)
 	p.Eval(`document.dispatchEvent(new Event("visibilitychange"))`, nil)
 	p.WaitText("[data-ls=k]", "5")
 	relay.freeze(false)
-	if n := st.sockets(); n != 2 {
+	if n := st.Sockets(); n != 2 {
 		t.Errorf("%d sockets, want 2", n)
 	}
 	p.Quiet()
 }
 
 func TestR18_HiddenTabStaysConnected(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	st.heartbeat = 300
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	st.Heartbeat = 300
 	p := chromiumtest.Open(t).Visitor(t)
 	// A hidden tab's timers fire together and late, here once in 1.2 s instead of once a minute; animation frames never.
 	p.BeforeEveryPage(`(() => {
@@ -229,62 +234,66 @@ func TestR18_HiddenTabStaysConnected(t *testing.T) {
 		window.requestAnimationFrame = () => 0
 		Object.defineProperty(document, "hidden", {get: () => true})
 	})()`)
-	p.Goto(st.url)
-	connected(p)
+	p.Goto(st.URL)
+	fixture.Connected(p)
 	for n := 2; n < 6; n++ {
-		pongs := st.count("pong")
-		st.await("pongs", func() bool { return st.count("pong") >= pongs+4 })
-		st.live("A", fmt.Sprint(n), "k", fmt.Sprintf(`<b data-ls="k">%d</b>`, n))
+		pongs := st.Count("pong")
+		st.Await("pongs", func() bool { return st.Count("pong") >= pongs+4 })
+		st.Live("A", fmt.Sprint(n), "k", fmt.Sprintf(`<b data-ls="k">%d</b>`, n))
 		p.WaitText("[data-ls=k]", fmt.Sprint(n))
 	}
 	// The timers of a page that was stopped fire before it handles the frames that arrived meanwhile.
 	p.Eval(`(() => { for (const end = performance.now() + 1500; performance.now() < end;); })()`, nil)
-	pongs := st.count("pong")
-	st.await("pongs", func() bool { return st.count("pong") >= pongs+4 })
-	if n := st.sockets(); n != 1 {
+	pongs := st.Count("pong")
+	st.Await("pongs", func() bool { return st.Count("pong") >= pongs+4 })
+	if n := st.Sockets(); n != 1 {
 		t.Errorf("%d sockets, want 1", n)
 	}
 	p.Quiet()
 }
 
 func TestR18_PageThatWasStoppedKeepsItsConnection(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	st.heartbeat = 300
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	st.Heartbeat = 300
+	p := st.Visit()
 	for range 2 {
 		p.Eval(`(() => { for (const end = performance.now() + 5000; performance.now() < end;); })()`, nil)
 	}
-	pongs := st.count("pong")
-	st.await("pongs", func() bool { return st.count("pong") >= pongs+3 })
-	if n := st.sockets(); n != 1 {
+	pongs := st.Count("pong")
+	st.Await("pongs", func() bool { return st.Count("pong") >= pongs+3 })
+	if n := st.Sockets(); n != 1 {
 		t.Errorf("%d sockets, want 1", n)
 	}
 }
 
 func TestR19_PageFromTheBackForwardCacheIsCurrent(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	p := st.Visit()
 	p.Eval(`window.here = true; addEventListener("pageshow", e => window.persisted = e.persisted)`, nil)
-	p.Goto(strings.Replace(st.url, "127.0.0.1", "localhost", 1) + "/frame")
-	st.await("the socket to close", func() bool { return len(st.open()) == 0 })
-	st.answerWith(func(h heard) []frame { return []frame{ok(h, fragment{"k", "5", `<b data-ls="k">5</b>`})} })
+	p.Goto(strings.Replace(st.URL, "127.0.0.1", "localhost", 1) + "/frame")
+	st.Await("the socket to close", func() bool { return len(st.Open()) == 0 })
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+		return []fixture.Frame{fixture.OK(h, fixture.Fragment{K: "k", R: "5", H: `<b data-ls="k">5</b>`})}
+	})
 	p.Eval(`void setTimeout(() => history.back())`, nil)
 	p.WaitText("[data-ls=k]", "5")
 	if !p.Bool("window.here && window.persisted") {
 		t.Log("this browser did not keep the page")
 	}
-	connected(p)
+	fixture.Connected(p)
 
 	// The same with simulated events: the page reconnects immediately.
 	statuses(p)
 	stopLongTimers(p)
-	st.answerWith(func(h heard) []frame { return []frame{ok(h, fragment{"k", "6", `<b data-ls="k">6</b>`})} })
-	before := st.sockets()
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+		return []fixture.Frame{fixture.OK(h, fixture.Fragment{K: "k", R: "6", H: `<b data-ls="k">6</b>`})}
+	})
+	before := st.Sockets()
 	p.Eval(`dispatchEvent(new PageTransitionEvent("pagehide", {persisted: true}))`, nil)
-	st.await("the socket to close", func() bool { return len(st.open()) == 0 })
+	st.Await("the socket to close", func() bool { return len(st.Open()) == 0 })
 	p.Eval(`dispatchEvent(new PageTransitionEvent("pageshow", {persisted: true}))`, nil)
 	p.WaitText("[data-ls=k]", "6")
-	if n := st.sockets() - before; n != 1 {
+	if n := st.Sockets() - before; n != 1 {
 		t.Errorf("%d new sockets, want 1", n)
 	}
 	if got := p.String("statuses"); got != "" {
@@ -294,76 +303,76 @@ func TestR19_PageFromTheBackForwardCacheIsCurrent(t *testing.T) {
 }
 
 func TestInterruptionIsShownIfItLasts(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	p := st.Visit()
 	statuses(p)
-	st.set(func(st *stub) { st.shut = true })
-	st.closeAll(1011, "")
+	st.Set(func(st *fixture.Stub) { st.Shut = true })
+	st.CloseAll(1011, "")
 	p.WaitFor(`document.documentElement.dataset.lsStatus === "reconnecting"`)
 	p.WaitFor(`document.querySelector("[data-ls-scope]").dataset.lsStatus === "reconnecting"`)
-	st.set(func(st *stub) { st.shut = false })
-	tried := st.tries()
+	st.Set(func(st *fixture.Stub) { st.Shut = false })
+	tried := st.Tries()
 	p.Eval(`dispatchEvent(new Event("online"))`, nil)
-	connected(p)
+	fixture.Connected(p)
 	if got := p.String("statuses"); got != "reconnecting,connected" {
 		t.Errorf("statuses = %s after %d tries", got, tried)
 	}
 	p.Offline(true)
-	st.closeAll(1011, "")
+	st.CloseAll(1011, "")
 	p.WaitFor(`document.documentElement.dataset.lsStatus === "offline"`)
 	p.Offline(false)
-	connected(p)
+	fixture.Connected(p)
 	p.Quiet()
 }
 
 func TestClientReconnectsImmediatelyWhenTheBrowserIsOnlineOrThePageVisible(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	p := st.Visit()
 	p.Eval(`Math.random = () => 0.5`, nil)
 	for i, js := range []string{`dispatchEvent(new Event("online"))`, `document.dispatchEvent(new Event("visibilitychange"))`} {
-		st.closeAll(1013, "300000")
-		st.await("the socket to close", func() bool { return len(st.open()) == 0 })
+		st.CloseAll(1013, "300000")
+		st.Await("the socket to close", func() bool { return len(st.Open()) == 0 })
 		p.WaitFor(`document.querySelector("[data-ls-scope]").dataset.lsStatus === "reconnecting"`)
 		p.Eval(`document.body.append(document.querySelector("[data-ls-scope]").cloneNode(true))`, nil) // not a reason to reconnect
 		p.Eval(`new Promise(r => setTimeout(r, 50))`, nil)
-		if n := st.tries(); n != i+1 {
+		if n := st.Tries(); n != i+1 {
 			t.Errorf("%d connections before %s", n, js)
 		}
 		p.Eval(js, nil)
-		connected(p)
+		fixture.Connected(p)
 	}
 	p.Quiet()
 }
 
 func TestR24_UnknownFramesAreIgnoredAndANewBuildIsAnnounced(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	p := st.Visit()
 	p.Eval(`document.addEventListener("lockstep:build", e => window.build = e.detail.build)`, nil)
-	st.send(frame{T: "weather", Reason: "rain"})
-	st.live("A", "2", "k", `<b data-ls="k">2</b>`)
+	st.Send(fixture.Frame{T: "weather", Reason: "rain"})
+	st.Live("A", "2", "k", `<b data-ls="k">2</b>`)
 	p.WaitText("[data-ls=k]", "2")
 	if p.Bool("window.build") {
 		t.Error("the same build was announced as a new one")
 	}
-	st.set(func(st *stub) { st.build = "b2" })
-	st.closeAll(1012, "20")
+	st.Set(func(st *fixture.Stub) { st.Build = "b2" })
+	st.CloseAll(1012, "20")
 	p.WaitFor(`window.build === "b2"`)
 	p.Quiet()
 }
 
 func TestR25_ReconnectKeepsEntriesAndScrollPosition(t *testing.T) {
 	html := `<form data-ls="k"><u>%d</u><input id="i"><div id="pad"></div></form>`
-	st := newStub(t, scope("A", "1", fmt.Sprintf(html, 1)))
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", fmt.Sprintf(html, 1)))
+	p := st.Visit()
 	p.Eval(`window.here = true; pad.style.height = "3000px"; pad.toggleAttribute("data-ls-keep", true); scrollTo(0, 500)`, nil)
 	p.Eval(`i.focus({preventScroll: true})`, nil)
 	p.Keys("draft")
 	p.Eval(`i.setSelectionRange(2, 4)`, nil)
-	st.answerWith(func(h heard) []frame {
-		return []frame{ok(h, fragment{"k", "7", strings.Replace(fmt.Sprintf(html, 7), `id="pad"`, `id="pad" data-ls-keep`, 1)})}
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+		return []fixture.Frame{fixture.OK(h, fixture.Fragment{K: "k", R: "7", H: strings.Replace(fmt.Sprintf(html, 7), `id="pad"`, `id="pad" data-ls-keep`, 1)})}
 	})
 	y := p.String("scrollY")
-	st.closeAll(1012, "20")
+	st.CloseAll(1012, "20")
 	p.WaitText("u", "7")
 	if got := p.String(`[window.here, document.activeElement.id, i.value, i.selectionStart, i.selectionEnd, scrollY]`); got != "true,i,draft,2,4,"+y {
 		t.Errorf("after the reconnect: %s", got)
@@ -373,61 +382,61 @@ func TestR25_ReconnectKeepsEntriesAndScrollPosition(t *testing.T) {
 
 // A scope that loses its permission keeps what it shows, and gets nothing that other scopes of the actor get.
 func TestR14_DeniedScopeGetsNoUpdates(t *testing.T) {
-	st := newStub(t, `<p>`+scope("A", "1", `<b data-ls="k">1</b>`)+`</p>`+scope("A", "1", `<i data-ls="k">1</i>`))
-	p := st.visit()
-	subs := st.all("sub")
-	st.send(frame{T: "no", N: subs[0].N, S: subs[0].S, Reason: "denied"})
-	st.live("A", "2", "k", `<i data-ls="k">secret</i>`)
+	st := fixture.NewStub(t, `<p>`+fixture.Scope("A", "1", `<b data-ls="k">1</b>`)+`</p>`+fixture.Scope("A", "1", `<i data-ls="k">1</i>`))
+	p := st.Visit()
+	subs := st.All("sub")
+	st.Send(fixture.Frame{T: "no", N: subs[0].N, S: subs[0].S, Reason: "denied"})
+	st.Live("A", "2", "k", `<i data-ls="k">secret</i>`)
 	p.WaitText("i", "secret")
-	if got := p.Text("p") + " " + p.String(scopeStatuses); got != "1 denied,connected" {
+	if got := p.Text("p") + " " + p.String(fixture.ScopeStatuses); got != "1 denied,connected" {
 		t.Errorf("the scopes: %s", got)
 	}
-	st.send(frame{T: "no", N: subs[1].N, S: subs[1].S, Reason: "denied"})
+	st.Send(fixture.Frame{T: "no", N: subs[1].N, S: subs[1].S, Reason: "denied"})
 	p.WaitFor(`document.documentElement.dataset.lsStatus === "denied"`)
-	st.await("the socket to close", func() bool { return len(st.open()) == 0 })
-	if n := st.sockets(); n != 1 {
+	st.Await("the socket to close", func() bool { return len(st.Open()) == 0 })
+	if n := st.Sockets(); n != 1 {
 		t.Errorf("%d sockets, want 1", n)
 	}
 	p.Quiet()
 }
 
 func TestR64_ClientWorksBelowAPathThatAProxyRemoves(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	st.base = "/team"
-	proxy := httptest.NewServer(http.StripPrefix("/team", st.mux))
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	st.Base = "/team"
+	proxy := httptest.NewServer(http.StripPrefix("/team", st.Mux))
 	t.Cleanup(proxy.Close)
-	st.mux.HandleFunc("GET /deep/er/{$}", func(w http.ResponseWriter, r *http.Request) { st.writePage(w, 200) })
+	st.Mux.HandleFunc("GET /deep/er/{$}", func(w http.ResponseWriter, r *http.Request) { st.WritePage(w, 200) })
 	for _, path := range []string{"/team/", "/team/deep/er/"} {
 		p := chromiumtest.Open(t).Visitor(t)
 		p.Goto(proxy.URL + path)
-		connected(p)
+		fixture.Connected(p)
 		p.Quiet()
 	}
 }
 
 func TestR12_LastUpdateOfABurstIsShown(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
+	p := st.Visit()
 	for n := 2; n <= 400; n++ {
-		st.live("A", fmt.Sprint(n), "k", fmt.Sprintf(`<b data-ls="k">%d</b>`, n))
+		st.Live("A", fmt.Sprint(n), "k", fmt.Sprintf(`<b data-ls="k">%d</b>`, n))
 	}
 	p.WaitText("[data-ls=k]", "400")
-	if st.sockets() != 1 {
+	if st.Sockets() != 1 {
 		t.Error("the burst ended the connection")
 	}
 	p.Quiet()
 }
 
 func TestR20_CopiesOfAPageThatALibraryRestoresAreSubscribed(t *testing.T) {
-	st := newStub(t, `<main>`+scope("A", "1", `<b data-ls="k">1</b>`)+`</main>`)
-	st.answerWith(func(h heard) []frame {
+	st := fixture.NewStub(t, `<main>`+fixture.Scope("A", "1", `<b data-ls="k">1</b>`)+`</main>`)
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
 		if h.N == 1 {
-			return []frame{ok(h)}
+			return []fixture.Frame{fixture.OK(h)}
 		}
-		return []frame{ok(h, fragment{"k", "2", `<b data-ls="k">2</b>`})}
+		return []fixture.Frame{fixture.OK(h, fixture.Fragment{K: "k", R: "2", H: `<b data-ls="k">2</b>`})}
 	})
-	p := st.visit()
-	st.live("A", "2", "k", `<b data-ls="k">2</b>`)
+	p := st.Visit()
+	st.Live("A", "2", "k", `<b data-ls="k">2</b>`)
 	p.WaitText("[data-ls=k]", "2")
 	for i := range 10 {
 		p.Eval(`(async () => { // as libraries do that keep copies of visited pages
@@ -437,16 +446,16 @@ func TestR20_CopiesOfAPageThatALibraryRestoresAreSubscribed(t *testing.T) {
 			await new Promise(r => setTimeout(r, 20))
 			main.replaceChildren(...copy.childNodes)
 		})()`, nil)
-		if st.awaitSubs(2 + i)[1+i].First {
+		if st.AwaitSubs(2 + i)[1+i].First {
 			t.Error("a copy, which can show a pending change, has not asked for all HTML")
 		}
 	}
-	connected(p)
-	subs, unsubs := st.count("sub"), st.count("unsub")
-	if subs-unsubs != 1 || st.sockets() != 1 {
-		t.Errorf("%d subscribes, %d unsubscribes, %d sockets", subs, unsubs, st.sockets())
+	fixture.Connected(p)
+	subs, unsubs := st.Count("sub"), st.Count("unsub")
+	if subs-unsubs != 1 || st.Sockets() != 1 {
+		t.Errorf("%d subscribes, %d unsubscribes, %d sockets", subs, unsubs, st.Sockets())
 	}
-	st.live("A", "3", "k", `<b data-ls="k">3</b>`)
+	st.Live("A", "3", "k", `<b data-ls="k">3</b>`)
 	p.WaitText("[data-ls=k]", "3")
 	p.Quiet()
 }

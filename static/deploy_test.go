@@ -23,6 +23,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -42,7 +43,7 @@ func startCounterBuild(t *testing.T, component, key string) counterBuild {
 	increase := actors.Bare(counters, "increase")
 	increase.Handle(func(c *counter, _ *actors.Turn[counter]) error { c.N++; return nil })
 	view := views.Component1(component, actors.Observable(counters, "n", func(c counter) int { return c.N }), func(n int) templ.Component {
-		return parts(`<b id="`, component, `">`, n, `</b>`)
+		return fixture.Parts(`<b id="`, component, `">`, n, `</b>`)
 	})
 	rt := runtimetest.Open(t, counters).Runtime
 	live, err := web.New(rt, web.Config{Build: component, Keys: [][]byte{[]byte(strings.Repeat(key, 32))}, Logger: slog.New(slog.DiscardHandler)})
@@ -52,8 +53,8 @@ func startCounterBuild(t *testing.T, component, key string) counterBuild {
 	r := chi.NewRouter()
 	live.Mount(r)
 	r.Get("/", live.Page(func(*http.Request) (templ.Component, error) {
-		return parts(`<!doctype html><html lang="en"><head><title>Counter</title>`, views.Script(), `</head><body>`,
-			within(views.Object(counters.Ref("a")), view), `<input id="draft"><input type="checkbox" checked></body></html>`), nil
+		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Counter</title>`, views.Script(), `</head><body>`,
+			fixture.Within(views.Object(counters.Ref("a")), view), `<input id="draft"><input type="checkbox" checked></body></html>`), nil
 	}))
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
@@ -78,8 +79,8 @@ func withOlderClients(t *testing.T, build http.Handler, releases ...string) http
 	mux.Handle("/", build)
 	digests := map[string]string{}
 	for _, release := range releases {
-		files, digest := releasedClient(t, release)
-		if !slices.Contains(releasesWithModules, release) {
+		files, digest := fixture.ReleasedClient(t, release)
+		if !slices.Contains(fixture.ReleasesWithModules, release) {
 			digest = release
 			for name, body := range files {
 				mux.HandleFunc("/lockstep/static/"+digest+"/"+name, func(w http.ResponseWriter, r *http.Request) {
@@ -97,7 +98,7 @@ func withOlderClients(t *testing.T, build http.Handler, releases ...string) http
 		if release != "" {
 			html = strings.ReplaceAll(html, "/static/"+static.Digest(), "/static/"+digests[release])
 		}
-		if slices.Contains(releasesWithModules, release) { // later releases name their build
+		if slices.Contains(fixture.ReleasesWithModules, release) { // later releases name their build
 			html = buildElement.ReplaceAllString(html, "")
 		}
 		_, _ = fmt.Fprint(w, html)
@@ -120,7 +121,7 @@ func TestU6_PageWithARenamedComponentReloadsWhenItsInputIsSaved(t *testing.T) {
 				p := chromiumtest.Open(t).Visitor(t)
 				p.BeforeEveryPage(`Math.random = () => 0.02; sessionStorage.loads = Number(sessionStorage.loads ?? 0) + 1`)
 				p.Goto(srv.URL + "/?release=" + release)
-				connected(p)
+				fixture.Connected(p)
 				p.Type("#draft", "unsaved")
 				pages[release] = p
 			}
@@ -140,7 +141,7 @@ func TestU6_PageWithARenamedComponentReloadsWhenItsInputIsSaved(t *testing.T) {
 			}
 			for _, p := range pages {
 				p.WaitText("#after", "0")
-				connected(p)
+				fixture.Connected(p)
 			}
 			renamed.increase()
 			for release, p := range pages {

@@ -1,25 +1,29 @@
 package static_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
+)
 
 func TestE2_ConflictOfAFieldThatAnEntryAddsOrUnlocksCanBeResolved(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		theirs := func(c *contact) { c.Editor, c.Desk = "Ed", "De" }
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		theirs := func(c *fixture.Contact) { c.Editor, c.Desk = "Ed", "De" }
 		for _, path := range []string{"/plain", "/live"} {
 			for _, choice := range []string{"mine", "saved"} {
-				s.start(p, path)
+				s.Start(p, path)
 				p.Click("#f-more")
 				p.WaitFor(`edit.desk`)
-				retype(p, "#f-editor", "Me")
-				retype(p, "#f-desk", "Mine")
-				s.pushChange(p, theirs)
-				saveEdit(t, p, "refused")
-				waitConflicts(p, "editor=Ed,desk=De")
-				s.pushChange(p, nameIs("Bo"))
-				chooseInConflict(p, "editor", choice)
-				chooseInConflict(p, "desk", choice)
-				saveEdit(t, p, "accepted")
-				s.wantStored(func(c *contact) {
+				fixture.Retype(p, "#f-editor", "Me")
+				fixture.Retype(p, "#f-desk", "Mine")
+				s.PushChange(p, theirs)
+				fixture.SaveEdit(t, p, "refused")
+				fixture.WaitConflicts(p, "editor=Ed,desk=De")
+				s.PushChange(p, nameIs("Bo"))
+				fixture.ChooseInConflict(p, "editor", choice)
+				fixture.ChooseInConflict(p, "desk", choice)
+				fixture.SaveEdit(t, p, "accepted")
+				s.WantStored(func(c *fixture.Contact) {
 					theirs(c)
 					c.Name, c.More = "Bo", true
 					if choice == "mine" {
@@ -32,33 +36,33 @@ func TestE2_ConflictOfAFieldThatAnEntryAddsOrUnlocksCanBeResolved(t *testing.T) 
 }
 
 func TestE3_ValueThatIsChangedBackOutlastsTheRenderingOfItsSave(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		const showsSave = `document.querySelector("#f-name").defaultValue === "Anna"`
-		s.start(p, "/live")
+		s.Start(p, "/live")
 		p.Eval(`holdPushes()`, nil)
-		stored, answer := s.holdAnswers()
+		stored, answer := s.HoldAnswers()
 		p.Type("#f-name", "a\r")
 		stored()
 		p.Keys("\b\t")
 		p.Eval(`releasePushes()`, nil)
 		p.WaitFor(showsSave)
 		answer()
-		wantOutcomes(t, p, "accepted")
-		s.interceptWith(nil)
-		saveEdit(t, p, "accepted")
-		s.wantStored(nameIs("Ann"))
-		wantJS(t, p, `conflictsSeen`, "")
+		fixture.WantOutcomes(t, p, "accepted")
+		s.InterceptWith(nil)
+		fixture.SaveEdit(t, p, "accepted")
+		s.WantStored(nameIs("Ann"))
+		fixture.WantJS(t, p, `conflictsSeen`, "")
 
-		s.start(p, "/plain")
-		s.loseAnswers(true)
+		s.Start(p, "/plain")
+		s.LoseAnswers(true)
 		p.Type("#f-name", "a")
-		saveEdit(t, p, "unknown")
-		s.interceptWith(nil)
+		fixture.SaveEdit(t, p, "unknown")
+		s.InterceptWith(nil)
 		p.Type("#f-name", "\b")
-		saveEdit(t, p, "refused") // it says that the first submit may be stored
+		fixture.SaveEdit(t, p, "refused") // it says that the first submit may be stored
 		p.WaitFor(showsSave)
-		saveEdit(t, p, "accepted")
-		s.wantStored(nameIs("Ann"))
-		wantJS(t, p, `conflictsSeen`, "")
+		fixture.SaveEdit(t, p, "accepted")
+		s.WantStored(nameIs("Ann"))
+		fixture.WantJS(t, p, `conflictsSeen`, "")
 	})
 }

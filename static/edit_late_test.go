@@ -3,6 +3,8 @@ package static_test
 import (
 	"fmt"
 	"testing"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // This file has late answers that bring rows to an edit form. One of them follows the choice of a saved list.
@@ -34,38 +36,38 @@ const heldPosts = `{
 
 // listChoice is a live edit form whose POSTs are held.
 type listChoice struct {
-	editSite
-	p window
+	fixture.EditSite
+	p fixture.Window
 }
 
-func phonesAre(numbers ...string) func(*contact) {
-	return func(c *contact) {
+func phonesAre(numbers ...string) func(*fixture.Contact) {
+	return func(c *fixture.Contact) {
 		c.Phones = nil
 		for _, number := range numbers {
-			c.Phones = append(c.Phones, contactPhone{number})
+			c.Phones = append(c.Phones, fixture.ContactPhone{Number: number})
 		}
 	}
 }
 
 // begin puts the user's phones 9 and 2 in conflict with saved ones.
 func (l listChoice) begin(saved ...string) {
-	l.start(l.p, "/live")
-	retype(l.p, ".phone", "9")
+	l.Start(l.p, "/live")
+	fixture.Retype(l.p, ".phone", "9")
 	// With an added row, the form keeps its rows and asks for a rendering after each update.
 	l.addTag()
 	l.p.WaitFor(`edit.querySelector(".tag + .tag")`)
-	l.pushChange(l.p, phonesAre(saved...))
+	l.PushChange(l.p, phonesAre(saved...))
 	l.p.WaitFor(`edit.querySelector("[data-ls-conflict=phones]")`)
 	l.drain()
 	l.p.Eval(heldPosts, nil)
 }
 
-func (l listChoice) useSaved()    { chooseInConflict(l.p, "phones", "saved") }
-func (l listChoice) keepMine()    { chooseInConflict(l.p, "phones", "mine") }
+func (l listChoice) useSaved()    { fixture.ChooseInConflict(l.p, "phones", "saved") }
+func (l listChoice) keepMine()    { fixture.ChooseInConflict(l.p, "phones", "mine") }
 func (l listChoice) addTag()      { l.p.Click("#add-tag") }
 func (l listChoice) removePhone() { l.p.Click(".remove") }
 func (l listChoice) save()        { l.p.Click("#save") }
-func (l listChoice) update()      { l.pushChange(l.p, func(c *contact) { c.Role = "w" }) }
+func (l listChoice) update()      { l.PushChange(l.p, func(c *fixture.Contact) { c.Role = "w" }) }
 
 // awaitPost waits for a held POST, and then for a function of heldPosts.
 func (l listChoice) awaitPost(call string) {
@@ -82,19 +84,19 @@ func (l listChoice) drain() {
 
 // wantSaved answers the POSTs, submits the form, and checks the stored phones.
 func (l listChoice) wantSaved(isReversed bool, want string) {
-	l.t.Helper()
+	l.T.Helper()
 	l.awaitPost(fmt.Sprintf(`answerPosts(%t)`, isReversed))
 	l.p.WaitFor(`!edit.ariaBusy`)
 	l.drain()
 	l.p.Eval(`outcomes.length = 0`, nil)
-	saveEdit(l.t, l.p, "accepted")
-	if got := fmt.Sprint(l.card().Contact.Phones); got != want {
-		l.t.Errorf("stored %s, want %s", got, want)
+	fixture.SaveEdit(l.T, l.p, "accepted")
+	if got := fmt.Sprint(l.Card().Contact.Phones); got != want {
+		l.T.Errorf("stored %s, want %s", got, want)
 	}
 }
 
 func withListChoice(t *testing.T, test func(t *testing.T, l listChoice)) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) { test(t, listChoice{s, p}) })
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) { test(t, listChoice{s, p}) })
 }
 
 func TestE2_ChoiceOfAListHoldsWhicheverAnswerComesFirst(t *testing.T) {
@@ -119,7 +121,7 @@ func TestE2_ChoiceOfAListHoldsWhicheverAnswerComesFirst(t *testing.T) {
 			l.p.WaitFor(`heldCount()`)
 			c.second()
 			l.wantSaved(c.isReversed, c.want)
-			if tags := l.card().Contact.Tags; len(tags) != c.tags {
+			if tags := l.Card().Contact.Tags; len(tags) != c.tags {
 				t.Errorf("stored the tags %q, want %d", tags, c.tags)
 			}
 		}
@@ -139,14 +141,14 @@ func TestE2_OpenChoiceEndsWithItsConflict(t *testing.T) {
 	withListChoice(t, func(_ *testing.T, l listChoice) {
 		l.begin("5", "6", "7")
 		l.useSaved()
-		l.pushChange(l.p, phonesAre("3", "4"))
-		waitConflicts(l.p, "phones=3; 4")
+		l.PushChange(l.p, phonesAre("3", "4"))
+		fixture.WaitConflicts(l.p, "phones=3; 4")
 		l.useSaved()
 		l.wantSaved(false, "[{3} {4}]")
 
 		l.begin("5", "6", "7")
 		l.useSaved()
-		l.pushChange(l.p, phonesAre("9", "2"))
+		l.PushChange(l.p, phonesAre("9", "2"))
 		l.wantSaved(false, "[{9} {2}]")
 
 		// The second of two clicks neither erases an entry nor blocks a button.
@@ -154,8 +156,8 @@ func TestE2_OpenChoiceEndsWithItsConflict(t *testing.T) {
 		l.useSaved()
 		l.useSaved()
 		l.awaitPost(`answerPost()`)
-		waitConflicts(l.p, "")
-		retype(l.p, `[name="phones.2.number"]`, "8")
+		fixture.WaitConflicts(l.p, "")
+		fixture.Retype(l.p, `[name="phones.2.number"]`, "8")
 		l.removePhone()
 		l.wantSaved(false, "[{6} {8}]")
 	})
@@ -168,7 +170,7 @@ func TestE2_LateRenderingLeavesTheFormAloneAfterBack(t *testing.T) {
 			ask()
 			l.p.Click("#away")
 			l.p.WaitFor(`document.querySelector("h1")`)
-			l.change(phonesAre("3", "4"))
+			l.Change(phonesAre("3", "4"))
 			l.p.Eval(`history.back()`, nil)
 			l.p.WaitFor(`document.querySelector(".phone")?.value === "3"`)
 			l.wantSaved(false, "[{3} {4}]")
@@ -183,33 +185,33 @@ func TestE2_MessageOfAFailedChoiceOutlastsAnUpdate(t *testing.T) {
 		l.update()
 		l.awaitPost(`failPost()`)
 		l.awaitPost(`answerPost()`)
-		wantJS(t, l.p, `[`+shownConflicts+`, edit.querySelector("[data-ls-outcome]")?.textContent]`,
+		fixture.WantJS(t, l.p, `[`+fixture.ShownConflicts+`, edit.querySelector("[data-ls-outcome]")?.textContent]`,
 			"phones=5; 6; 7,The form could not be updated. Your entries are still here: try again.")
 	})
 }
 
 func TestE2_LateRefusalKeepsWhatWasSavedBeforeBack(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, path := range []string{"/live", "/plain"} {
-			theirs := func(c *contact) { c.Name, c.Phones = "Bo", []contactPhone{{"3"}} }
-			s.start(p, path)
-			retype(p, "#f-email", "bad")
-			handled, answer := s.holdAnswers()
+			theirs := func(c *fixture.Contact) { c.Name, c.Phones = "Bo", []fixture.ContactPhone{{Number: "3"}} }
+			s.Start(p, path)
+			fixture.Retype(p, "#f-email", "bad")
+			handled, answer := s.HoldAnswers()
 			p.Click("#save")
 			handled()
 			p.Click("#away")
 			p.WaitFor(`document.querySelector("h1")`)
-			s.change(theirs)
+			s.Change(theirs)
 			p.Eval(`history.back()`, nil)
 			p.WaitFor(`document.querySelector("#f-name")?.value === "Bo"`)
 			answer()
-			wantOutcomes(t, p, "refused")
-			wantJS(t, p, `[`+wrongFields+`, edit.querySelector("[data-ls-outcome]")?.textContent]`, "email,You had entered: bad")
+			fixture.WantOutcomes(t, p, "refused")
+			fixture.WantJS(t, p, `[`+wrongFields+`, edit.querySelector("[data-ls-outcome]")?.textContent]`, "email,You had entered: bad")
 
-			s.interceptWith(nil)
-			retype(p, "#f-email", "ann@new")
-			saveEdit(t, p, "accepted")
-			s.wantStored(func(c *contact) { theirs(c); c.Email = "ann@new" })
+			s.InterceptWith(nil)
+			fixture.Retype(p, "#f-email", "ann@new")
+			fixture.SaveEdit(t, p, "accepted")
+			s.WantStored(func(c *fixture.Contact) { theirs(c); c.Email = "ann@new" })
 		}
 	})
 }

@@ -1,17 +1,21 @@
 package static_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
+)
 
 func TestE1_UntouchedListIsNoChangeAfterItsFormWasRenderedAgain(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		for _, phones := range [][]contactPhone{{{"9"}, {"2"}, {"3"}}, {{"2"}}} {
-			s.start(p, "/plain")
-			s.change(func(c *contact) { c.Phones = phones })
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		for _, phones := range [][]fixture.ContactPhone{{{Number: "9"}, {Number: "2"}, {Number: "3"}}, {{Number: "2"}}} {
+			s.Start(p, "/plain")
+			s.Change(func(c *fixture.Contact) { c.Phones = phones })
 			p.Click("#add-tag")
 			p.WaitFor(`edit.querySelector(".tag + .tag")`)
 			p.Type(".tag + .tag", "vip")
-			saveEdit(t, p, "accepted")
-			s.wantStored(func(c *contact) { c.Phones, c.Tags = phones, append(c.Tags, contactTag{"vip"}) })
+			fixture.SaveEdit(t, p, "accepted")
+			s.WantStored(func(c *fixture.Contact) { c.Phones, c.Tags = phones, append(c.Tags, fixture.ContactTag{Text: "vip"}) })
 		}
 	})
 }

@@ -14,13 +14,14 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
 
 // lockForms has further contents of the contact's form, by name.
-var lockForms = map[string]func(ctx context.Context, c contact) []any{
-	"two": func(ctx context.Context, c contact) (all []any) { // the user can choose up to two teams
+var lockForms = map[string]func(ctx context.Context, c fixture.Contact) []any{
+	"two": func(ctx context.Context, c fixture.Contact) (all []any) { // the user can choose up to two teams
 		chosen := c.Teams
 		if views.Was(ctx, "name") != "" {
 			chosen = views.WasAll(ctx, "teams")
@@ -31,20 +32,20 @@ var lockForms = map[string]func(ctx context.Context, c contact) []any{
 		}
 		return append(all, views.FieldError("teams"))
 	},
-	"readonly": func(ctx context.Context, c contact) (all []any) { // an owner's first phone is readonly
+	"readonly": func(ctx context.Context, c fixture.Contact) (all []any) { // an owner's first phone is readonly
 		for row, phone := range views.Rows(ctx, "phones", c.Phones) {
 			all = append(all, `<input class="phone" aria-label="Number"`, views.Field(ctx, row.Name("number"), phone.Number),
 				templ.Attributes{"readonly": c.Role == "o" && row.Name("number") == "phones.0.number"}, `>`, views.FieldError(row.Name("number")))
 		}
 		return all
 	},
-	"stored": func(ctx context.Context, c contact) (all []any) { // only the stored teams have a box
+	"stored": func(ctx context.Context, c fixture.Contact) (all []any) { // only the stored teams have a box
 		for _, team := range c.Teams {
 			all = append(all, `<input type="checkbox" aria-label="Team" id="team-`, team, `" value="`, team, `"`, views.Field(ctx, "teams", c.Teams), `>`)
 		}
 		return all
 	},
-	"filter": func(ctx context.Context, c contact) (all []any) { // readers and owners are shown different phones
+	"filter": func(ctx context.Context, c fixture.Contact) (all []any) { // readers and owners are shown different phones
 		for row, phone := range views.Rows(ctx, "phones", c.Phones) {
 			if (phone.Number == "2") == (c.Role == "o") {
 				all = append(all, `<input class="phone" aria-label="Number"`, views.Field(ctx, row.Name("number"), phone.Number), `>`,
@@ -55,9 +56,9 @@ var lockForms = map[string]func(ctx context.Context, c contact) []any{
 	},
 }
 
-func lockForm(name string, c contact, action string) templ.Component {
-	return within(views.Form(editContact, action, views.FormAttrs(templ.Attributes{"id": "edit"})), func(ctx context.Context) templ.Component {
-		return parts(slices.Concat([]any{`<input aria-label="Name" id="f-name"`, views.Field(ctx, "name", c.Name), `>`},
+func lockForm(name string, c fixture.Contact, action string) templ.Component {
+	return fixture.Within(views.Form(fixture.EditContact, action, views.FormAttrs(templ.Attributes{"id": "edit"})), func(ctx context.Context) templ.Component {
+		return fixture.Parts(slices.Concat([]any{`<input aria-label="Name" id="f-name"`, views.Field(ctx, "name", c.Name), `>`},
 			lockForms[name](ctx, c), []any{`<button id="save">Save</button>`})...)
 	})
 }
@@ -65,37 +66,37 @@ func lockForm(name string, c contact, action string) templ.Component {
 var lockViews = func() map[string]templ.Component {
 	all := map[string]templ.Component{}
 	for name := range lockForms {
-		all[name] = views.Component1("lock_"+name, wholeCard, func(c contactCard) templ.Component {
-			return parts(`<div><i id="commits">`, c.Commits, `</i>`, lockForm(name, c.Contact, "/live/"+name), `</div>`)
+		all[name] = views.Component1("lock_"+name, fixture.WholeCard, func(c fixture.ContactCard) templ.Component {
+			return fixture.Parts(`<div><i id="commits">`, c.Commits, `</i>`, lockForm(name, c.Contact, "/live/"+name), `</div>`)
 		})
 	}
 	return all
 }()
 
 // withLockSite serves each of lockForms at /live/NAME and /plain/NAME.
-func withLockSite(t *testing.T, test func(t *testing.T, s editSite, p window)) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
-		p.BeforeEveryPage("{" + editProbes + "}")
-		s := editSite{&site{t: t, rt: runtimetest.Open(t, contactCards).Runtime}}
-		live, err := web.New(s.rt, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) web.Identity { return web.Identity{} }})
+func withLockSite(t *testing.T, test func(t *testing.T, s fixture.EditSite, p fixture.Window)) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+		p.BeforeEveryPage("{" + fixture.EditProbes + "}")
+		s := fixture.EditSite{Site: &fixture.Site{T: t, Runtime: runtimetest.Open(t, fixture.ContactCards).Runtime}}
+		live, err := web.New(s.Runtime, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) web.Identity { return web.Identity{} }})
 		if err != nil {
 			t.Fatal(err)
 		}
 		page := func(r *http.Request) (templ.Component, error) {
-			card, err := theCard.Snapshot(r.Context(), s.rt)
+			card, err := fixture.TheCard.Snapshot(r.Context(), s.Runtime)
 			body := lockViews[chi.URLParam(r, "name")]
 			if chi.URLParam(r, "kind") == "plain" {
 				body = lockForm(chi.URLParam(r, "name"), card.Contact, r.URL.Path)
 			}
-			return parts(`<!doctype html><html lang="en"><head><title>Contact</title><link rel="icon" href="/lockstep/none">`, views.Script(),
-				`</head><body>`, views.Flash(), within(views.Object(theCard), body), `</body></html>`), err
+			return fixture.Parts(`<!doctype html><html lang="en"><head><title>Contact</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+				`</head><body>`, views.Flash(), fixture.Within(views.Object(fixture.TheCard), body), `</body></html>`), err
 		}
-		target := func(*http.Request) (actors.Ref[contactCard], error) { return theCard, nil }
+		target := func(*http.Request) (actors.Ref[fixture.ContactCard], error) { return fixture.TheCard, nil }
 		r := chi.NewRouter()
-		r.Use(s.middleware, live.Middleware)
+		r.Use(s.Middleware, live.Middleware)
 		live.Mount(r)
 		r.Get("/{kind:live|plain}/{name}", live.Page(page))
-		r.Post("/{kind:live|plain}/{name}", web.Action(live, editContact, target, web.Answer{Stay: true, Again: page}))
+		r.Post("/{kind:live|plain}/{name}", web.Action(live, fixture.EditContact, target, web.Answer{Stay: true, Again: page}))
 		ctx, stop := context.WithCancel(context.Background())
 		var running sync.WaitGroup
 		running.Go(func() { _ = live.Run(ctx) }) // the pages show whether it runs
@@ -106,13 +107,13 @@ func withLockSite(t *testing.T, test func(t *testing.T, s editSite, p window)) {
 			srv.CloseClientConnections()
 			srv.Close()
 		})
-		s.url, s.live = srv.URL, live
+		s.URL, s.Live = srv.URL, live
 		test(t, s, p)
 	})
 }
 
 // trySaving presses Save up to a number of times, and reports whether a submit was accepted.
-func trySaving(t *testing.T, p window, tries int) bool {
+func trySaving(t *testing.T, p fixture.Window, tries int) bool {
 	t.Helper()
 	for range tries {
 		p.Click("#save")
@@ -121,45 +122,45 @@ func trySaving(t *testing.T, p window, tries int) bool {
 			return true
 		}
 		t.Logf("refused: %s; conflicts: %s", p.String(`[...edit.querySelectorAll("[data-ls-error],[data-ls-outcome]")].map(e => e.textContent).join("")`),
-			p.String(shownConflicts))
+			p.String(fixture.ShownConflicts))
 	}
 	return false
 }
 
 func TestE1_UntickedBoxIsRemovedIfAnotherEntryThenDisablesIt(t *testing.T) {
-	withLockSite(t, func(t *testing.T, s editSite, p window) {
+	withLockSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, path := range []string{"/plain/two", "/live/two"} {
-			s.change(func(c *contact) { c.Teams = []string{"a", "b"} })
-			s.load(p, path)
+			s.Change(func(c *fixture.Contact) { c.Teams = []string{"a", "b"} })
+			s.Load(p, path)
 			p.Click("#team-a")
 			p.WaitFor(`!document.querySelector("#team-c").disabled`)
 			p.Click("#team-c")
 			p.WaitFor(`document.querySelector("#team-a").disabled`)
-			wantJS(t, p, tickedTeams, "b,c")
-			saveEdit(t, p, "accepted")
-			s.wantStored(teamsAre("b", "c"))
+			fixture.WantJS(t, p, tickedTeams, "b,c")
+			fixture.SaveEdit(t, p, "accepted")
+			s.WantStored(teamsAre("b", "c"))
 		}
 	})
 }
 
 func TestE1_UntickedBoxDoesNotStayUnseenIfAnUpdateDisablesIt(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		s.start(p, "/live")
-		s.pushChange(p, func(c *contact) { c.Role, c.Teams = "w", []string{"a", "board"} })
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		s.Start(p, "/live")
+		s.PushChange(p, func(c *fixture.Contact) { c.Role, c.Teams = "w", []string{"a", "board"} })
 		p.Click("#team-board")
-		s.pushChange(p, func(c *contact) { c.Role = "r" })
-		wantJS(t, p, tickedTeams, "a")
-		saveEdit(t, p, "accepted")
-		s.wantStored(teamsAre("a"))
+		s.PushChange(p, func(c *fixture.Contact) { c.Role = "r" })
+		fixture.WantJS(t, p, tickedTeams, "a")
+		fixture.SaveEdit(t, p, "accepted")
+		s.WantStored(teamsAre("a"))
 	})
 }
 
 func TestE4_FormCanBeSavedAfterAnUpdateHasMadeAnEditedCellReadonly(t *testing.T) {
-	withLockSite(t, func(t *testing.T, s editSite, p window) {
-		s.start(p, "/live/readonly")
-		retype(p, ".phone", "7")
-		retype(p, "#f-name", "Mine")
-		s.pushChange(p, func(c *contact) { c.Role = "o" })
+	withLockSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		s.Start(p, "/live/readonly")
+		fixture.Retype(p, ".phone", "7")
+		fixture.Retype(p, "#f-name", "Mine")
+		s.PushChange(p, func(c *fixture.Contact) { c.Role = "o" })
 		if !trySaving(t, p, 3) {
 			t.Errorf("the name cannot be saved, and the user cannot correct the cell: %s", p.String(`edit.querySelector(".phone").outerHTML + edit.querySelector(".phone").value`))
 		}
@@ -167,7 +168,7 @@ func TestE4_FormCanBeSavedAfterAnUpdateHasMadeAnEditedCellReadonly(t *testing.T)
 }
 
 func TestE2_TextsOfOneNameStayIfAnUpdateChangesTheirNumber(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		const aliases = `[...edit.querySelectorAll(".alias")].map(e => e.value).join()`
 		for _, tc := range []struct {
 			field  string
@@ -177,15 +178,15 @@ func TestE2_TextsOfOneNameStayIfAnUpdateChangesTheirNumber(t *testing.T) {
 			{".alias", []string{"An", "Annie", "New"}},
 			{".alias + .alias", []string{"Annie"}},
 		} {
-			s.start(p, "/live")
-			retype(p, tc.field, "Mine")
+			s.Start(p, "/live")
+			fixture.Retype(p, tc.field, "Mine")
 			mine := p.String(aliases)
-			s.pushChange(p, func(c *contact) { c.Aliases = tc.theirs })
-			if p.String(shownConflicts) != "" {
-				chooseInConflict(p, "aliases", "mine")
+			s.PushChange(p, func(c *fixture.Contact) { c.Aliases = tc.theirs })
+			if p.String(fixture.ShownConflicts) != "" {
+				fixture.ChooseInConflict(p, "aliases", "mine")
 			}
 			trySaving(t, p, 1)
-			got := s.card().Contact.Aliases
+			got := s.Card().Contact.Aliases
 			if !slices.Contains(got, "Mine") || len(slices.Compact(slices.Sorted(slices.Values(got)))) != len(got) {
 				t.Errorf("the user had %s, another has saved %v, and %v is stored", mine, tc.theirs, got)
 			}
@@ -194,14 +195,14 @@ func TestE2_TextsOfOneNameStayIfAnUpdateChangesTheirNumber(t *testing.T) {
 }
 
 func TestE4_ChoiceThatWasEnabledWhileTheUserWasAwayCanBeSavedAfterBack(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, path := range []string{"/plain", "/bare"} {
-			s.start(p, path)
+			s.Start(p, path)
 			p.Click("#team-b")
 			p.Click("#away")
 			p.WaitFor(`document.title === "/other"`)
-			s.change(func(c *contact) { c.Role = "w" })
-			p.Eval(goBack, nil)
+			s.Change(func(c *fixture.Contact) { c.Role = "w" })
+			p.Eval(fixture.GoBack, nil)
 			p.WaitFor(`document.querySelector("#team-board:enabled") && document.querySelector("#team-b").checked`)
 			p.Click("#team-board")
 			if !trySaving(t, p, 1) {
@@ -212,20 +213,20 @@ func TestE4_ChoiceThatWasEnabledWhileTheUserWasAwayCanBeSavedAfterBack(t *testin
 }
 
 func TestE4_ChoiceThatTheOwnSaveEnablesCanBeSaved(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		s.start(p, "/live")
-		stored, answer := s.holdAnswers()
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		s.Start(p, "/live")
+		stored, answer := s.HoldAnswers()
 		p.Eval(`(e => { e.value = "w"; e.dispatchEvent(new Event("input", {bubbles: true})) })(document.querySelector("#f-role"))`, nil)
 		p.Click("#team-b")
 		p.Click("#save")
 		stored()
-		s.awaitPush(p)
+		s.AwaitPush(p)
 		p.Click("#team-board")
-		s.interceptWith(nil)
+		s.InterceptWith(nil)
 		answer()
-		wantOutcomes(t, p, "accepted")
+		fixture.WantOutcomes(t, p, "accepted")
 		p.WaitFor(`!edit.ariaBusy`)
-		wantJS(t, p, tickedTeams, "a,b,board")
+		fixture.WantJS(t, p, tickedTeams, "a,b,board")
 		if !trySaving(t, p, 1) {
 			t.Errorf("an enabled box is refused; further tries are accepted: %v", trySaving(t, p, 2))
 		}
@@ -233,11 +234,11 @@ func TestE4_ChoiceThatTheOwnSaveEnablesCanBeSaved(t *testing.T) {
 }
 
 func TestE1_EditedRowIsSavedIfAnUpdateHidesItAndTheRenderingAgainFails(t *testing.T) {
-	withLockSite(t, func(t *testing.T, s editSite, p window) {
-		s.start(p, "/live/filter")
-		retype(p, ".phone", "7")
+	withLockSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		s.Start(p, "/live/filter")
+		fixture.Retype(p, ".phone", "7")
 		failed := make(chan struct{}, 10)
-		s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 			if r.Method != http.MethodPost {
 				next.ServeHTTP(w, r)
 				return
@@ -245,22 +246,22 @@ func TestE1_EditedRowIsSavedIfAnUpdateHidesItAndTheRenderingAgainFails(t *testin
 			http.Error(w, "", http.StatusBadGateway)
 			failed <- struct{}{}
 		})
-		s.pushChange(p, func(c *contact) { c.Role = "o" })
+		s.PushChange(p, func(c *fixture.Contact) { c.Role = "o" })
 		<-failed
-		s.interceptWith(nil)
-		wantJS(t, p, shownRows, "7")
+		s.InterceptWith(nil)
+		fixture.WantJS(t, p, shownRows, "7")
 		trySaving(t, p, 3)
-		s.wantStored(func(c *contact) { c.Role, c.Phones = "o", []contactPhone{{"7"}, {"2"}} })
+		s.WantStored(func(c *fixture.Contact) { c.Role, c.Phones = "o", []fixture.ContactPhone{{Number: "7"}, {Number: "2"}} })
 	})
 }
 
 func TestE2_GroupWithOneBoxIsOneField(t *testing.T) {
-	withLockSite(t, func(t *testing.T, s editSite, p window) {
-		s.start(p, "/live/stored")
+	withLockSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		s.Start(p, "/live/stored")
 		p.Click("#team-a")
-		s.pushChange(p, teamsAre("a", "new"))
-		chooseInConflict(p, "teams", "mine")
-		saveEdit(t, p, "accepted")
-		s.wantStored(teamsAre())
+		s.PushChange(p, teamsAre("a", "new"))
+		fixture.ChooseInConflict(p, "teams", "mine")
+		fixture.SaveEdit(t, p, "accepted")
+		s.WantStored(teamsAre())
 	})
 }

@@ -1,41 +1,45 @@
 package static_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
+)
 
 func TestE2_RowWithAnEntryStaysAndConflictsIfAnotherPersonRemovesIt(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		theirs := func(c *contact) { c.Name, c.Phones = "Bo", []contactPhone{{"2"}} }
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		theirs := func(c *fixture.Contact) { c.Name, c.Phones = "Bo", []fixture.ContactPhone{{Number: "2"}} }
 		for _, path := range []string{"/live", "/plain"} {
 			for _, choice := range []string{"mine", "saved"} {
-				s.start(p, path)
-				retype(p, ".phone", "19")
-				s.pushChange(p, theirs)
+				s.Start(p, path)
+				fixture.Retype(p, ".phone", "19")
+				s.PushChange(p, theirs)
 				if path == "/live" {
-					wantJS(t, p, `[`+shownRows+`, `+shownConflicts+`, document.activeElement.value]`, "19,2,new,phones=2,19")
+					fixture.WantJS(t, p, `[`+shownRows+`, `+fixture.ShownConflicts+`, document.activeElement.value]`, "19,2,new,phones=2,19")
 				}
-				saveEdit(t, p, "refused")
-				waitConflicts(p, "phones=2")
+				fixture.SaveEdit(t, p, "refused")
+				fixture.WaitConflicts(p, "phones=2")
 				p.WaitFor(shownName + ` === "Bo"`)
-				wantJS(t, p, shownRows, "19,2,new")
-				chooseInConflict(p, "phones", choice)
-				waitConflicts(p, "")
-				saveEdit(t, p, "accepted")
-				s.wantStored(func(c *contact) {
+				fixture.WantJS(t, p, shownRows, "19,2,new")
+				fixture.ChooseInConflict(p, "phones", choice)
+				fixture.WaitConflicts(p, "")
+				fixture.SaveEdit(t, p, "accepted")
+				s.WantStored(func(c *fixture.Contact) {
 					theirs(c)
 					if choice == "mine" {
-						c.Phones = []contactPhone{{"19"}, {"2"}}
+						c.Phones = []fixture.ContactPhone{{Number: "19"}, {Number: "2"}}
 					}
 				})
 			}
 		}
 
 		// The list is empty now, and has no control left.
-		s.start(p, "/live")
-		retype(p, ".phone", "19")
-		s.pushChange(p, func(c *contact) { c.Phones = nil })
-		wantJS(t, p, `[`+shownRows+`, `+shownConflicts+`]`, "19,2,new,phones=")
-		chooseInConflict(p, "phones", "saved")
+		s.Start(p, "/live")
+		fixture.Retype(p, ".phone", "19")
+		s.PushChange(p, func(c *fixture.Contact) { c.Phones = nil })
+		fixture.WantJS(t, p, `[`+shownRows+`, `+fixture.ShownConflicts+`]`, "19,2,new,phones=")
+		fixture.ChooseInConflict(p, "phones", "saved")
 		p.WaitFor(shownRows + ` === "new"`)
-		waitConflicts(p, "")
+		fixture.WaitConflicts(p, "")
 	})
 }

@@ -7,66 +7,42 @@ import (
 
 	"github.com/a-h/templ"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
 // This file has an edit form with two steps and a file.
 
-type paper struct {
-	Title  string      `json:"title"`
-	Author string      `json:"author"`
-	Topic  string      `json:"topic"`
-	Scan   actors.File `json:"scan"`
-}
-
-func (p paper) Validate(problems *actors.Problems) {
-	problems.Check("title", p.Title != "", "missing", "Enter a title.")
-}
-
 var (
-	editPaper    = actors.Message[actors.Edit[paper], int](desks, "edit_paper")
-	replacePaper = actors.Message[paper, int](desks, "replace_paper")
-
-	paperView = views.Component1("paper", wholeDesk, func(d desk) templ.Component {
+	paperView = views.Component1("paper", fixture.WholeDesk, func(d fixture.Desk) templ.Component {
 		field := func(ctx context.Context, name string, value any, attributes string) templ.Component {
-			return parts(`<p><input id="f-`, name, `"`, attributes, views.Field(ctx, name, value), `>`, views.FieldError(name), `</p>`)
+			return fixture.Parts(`<p><input id="f-`, name, `"`, attributes, views.Field(ctx, name, value), `>`, views.FieldError(name), `</p>`)
 		}
-		return parts(`<div><i id="ticks">`, d.Ticks, `</i>`, within(views.Form(editPaper, "/paper"),
-			within(views.Step("cover"), func(ctx context.Context) templ.Component {
-				return parts(field(ctx, "title", d.Paper.Title, ""), field(ctx, "author", d.Paper.Author, ""),
+		return fixture.Parts(`<div><i id="ticks">`, d.Ticks, `</i>`, fixture.Within(views.Form(fixture.EditPaper, "/paper"),
+			fixture.Within(views.Step("cover"), func(ctx context.Context) templ.Component {
+				return fixture.Parts(field(ctx, "title", d.Paper.Title, ""), field(ctx, "author", d.Paper.Author, ""),
 					field(ctx, "scan", nil, ` type="file"`), `<button id="next"`, views.NextStep("content"), `>Next</button>`)
 			}),
-			within(views.Step("content"), func(ctx context.Context) templ.Component {
-				return parts(field(ctx, "topic", d.Paper.Topic, ""), `<button id="save">Save</button>`)
+			fixture.Within(views.Step("content"), func(ctx context.Context) templ.Component {
+				return fixture.Parts(field(ctx, "topic", d.Paper.Topic, ""), `<button id="save">Save</button>`)
 			})), `</div>`)
 	})
 )
 
-func init() {
-	editPaper.Handle(func(d *desk, _ *actors.Turn[desk], edit actors.Edit[paper]) (int, error) {
-		return 0, edit.Apply(&d.Paper)
-	})
-	replacePaper.Handle(func(d *desk, _ *actors.Turn[desk], in paper) (int, error) {
-		d.Paper = in
-		return 0, nil
-	})
-}
-
 // paperVisit is a page with that form.
 type paperVisit struct {
-	*site
-	window
+	*fixture.Site
+	fixture.Window
 }
 
 // withPaper runs a test with and without data-ls-merge, on the paper "Tea" by Ann about leaves.
 func withPaper(t *testing.T, test func(t *testing.T, v paperVisit)) {
 	for _, merge := range []string{"true", "false"} {
 		t.Run("merge="+merge, func(t *testing.T) {
-			inEachBrowserIfFull(t, func(t *testing.T, p window) {
-				v := paperVisit{newSite(t, `<div data-ls-merge="`, merge, `">`, within(views.Object(desks.Ref("a")), paperView), `</div>`), p}
-				v.store(func(p *paper) { *p = paper{Title: "Tea", Author: "Ann", Topic: "leaves"} })
-				v.open(p)
+			fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+				v := paperVisit{fixture.NewSite(t, `<div data-ls-merge="`, merge, `">`, fixture.Within(views.Object(fixture.Desks.Ref("a")), paperView), `</div>`), p}
+				v.store(func(p *fixture.Paper) { *p = fixture.Paper{Title: "Tea", Author: "Ann", Topic: "leaves"} })
+				v.Open(p)
 				test(t, v)
 			})
 		})
@@ -74,12 +50,12 @@ func withPaper(t *testing.T, test func(t *testing.T, v paperVisit)) {
 }
 
 // store stores what another person has changed.
-func (v paperVisit) store(change func(*paper)) {
-	v.t.Helper()
-	stored := v.desk("a").Paper
+func (v paperVisit) store(change func(*fixture.Paper)) {
+	v.T.Helper()
+	stored := v.Desk("a").Paper
 	change(&stored)
-	if _, err := replacePaper.Ask(v.t.Context(), v.rt, desks.Ref("a"), stored); err != nil {
-		v.t.Fatal(err)
+	if _, err := fixture.ReplacePaper.Ask(v.T.Context(), v.Runtime, fixture.Desks.Ref("a"), stored); err != nil {
+		v.T.Fatal(err)
 	}
 }
 
@@ -102,28 +78,28 @@ func (v paperVisit) goToContent() {
 }
 
 func (v paperVisit) wantPaper(want string) {
-	v.t.Helper()
-	p := v.desk("a").Paper
+	v.T.Helper()
+	p := v.Desk("a").Paper
 	if got := fmt.Sprintf("%s, %s, %s, %s", p.Title, p.Author, p.Topic, p.Scan.Name); got != want {
-		v.t.Errorf("stored %q, want %q", got, want)
+		v.T.Errorf("stored %q, want %q", got, want)
 	}
 }
 
 func TestE1_FormWithStepsAndAFileSetsOnlyWhatWasChanged(t *testing.T) {
 	withPaper(t, func(t *testing.T, v paperVisit) {
-		retype(v.window, "#f-title", "Coffee")
+		fixture.Retype(v.Window, "#f-title", "Coffee")
 		v.chooseScan("first.txt")
 		v.goToContent()
-		v.store(func(p *paper) { p.Author = "Bo" })
-		v.push(v.window)
-		retype(v.window, "#f-topic", "beans")
-		saveEdit(t, v.window, "accepted")
+		v.store(func(p *fixture.Paper) { p.Author = "Bo" })
+		v.Push(v.Window)
+		fixture.Retype(v.Window, "#f-topic", "beans")
+		fixture.SaveEdit(t, v.Window, "accepted")
 		v.wantPaper("Coffee, Bo, beans, first.txt")
 
 		v.waitStep("cover")
-		retype(v.window, "#f-author", "Cy")
+		fixture.Retype(v.Window, "#f-author", "Cy")
 		v.goToContent()
-		saveEdit(t, v.window, "accepted")
+		fixture.SaveEdit(t, v.Window, "accepted")
 		v.wantPaper("Coffee, Cy, beans, first.txt")
 	})
 }
@@ -132,20 +108,20 @@ func TestE2_ConflictInAnEarlierStepIsShownAndTheFileStays(t *testing.T) {
 	for choice, title := range map[string]string{"mine": "Coffee", "saved": "Cocoa"} {
 		t.Run(choice, func(t *testing.T) {
 			withPaper(t, func(t *testing.T, v paperVisit) {
-				retype(v.window, "#f-title", "Coffee")
+				fixture.Retype(v.Window, "#f-title", "Coffee")
 				v.chooseScan("first.txt")
 				v.goToContent()
-				retype(v.window, "#f-topic", "beans")
-				v.store(func(p *paper) { p.Title = "Cocoa" })
-				v.push(v.window)
-				saveEdit(t, v.window, "refused")
+				fixture.Retype(v.Window, "#f-topic", "beans")
+				v.store(func(p *fixture.Paper) { p.Title = "Cocoa" })
+				v.Push(v.Window)
+				fixture.SaveEdit(t, v.Window, "refused")
 				v.wantPaper("Cocoa, Ann, leaves, ")
 
 				v.waitStep("cover")
-				waitConflicts(v.window, "title=Cocoa")
-				chooseInConflict(v.window, "title", choice)
+				fixture.WaitConflicts(v.Window, "title=Cocoa")
+				fixture.ChooseInConflict(v.Window, "title", choice)
 				v.goToContent()
-				saveEdit(t, v.window, "accepted")
+				fixture.SaveEdit(t, v.Window, "accepted")
 				v.wantPaper(title + ", Ann, beans, first.txt")
 			})
 		})
@@ -154,22 +130,22 @@ func TestE2_ConflictInAnEarlierStepIsShownAndTheFileStays(t *testing.T) {
 
 func TestS32_LateRenderingDoesNotHideTheStepOfARefusal(t *testing.T) {
 	withPaper(t, func(t *testing.T, v paperVisit) {
-		retype(v.window, "#f-title", "Coffee")
+		fixture.Retype(v.Window, "#f-title", "Coffee")
 		v.goToContent()
-		arrived, release := v.holdFirst(isSubmit)
-		v.store(func(p *paper) { p.Title = "Cocoa" }) // the update has the form rendered again, in its second step
+		arrived, release := v.HoldFirst(fixture.IsSubmit)
+		v.store(func(p *fixture.Paper) { p.Title = "Cocoa" }) // the update has the form rendered again, in its second step
 		arrived()
-		saveEdit(t, v.window, "refused")
+		fixture.SaveEdit(t, v.Window, "refused")
 		v.waitStep("cover")
 		v.Eval(`window.wasHidden = false
 			new MutationObserver(() => { wasHidden ||= document.querySelector("[data-ls-step=cover]").hidden })
 				.observe(document, {subtree: true, attributeFilter: ["hidden"]})`, nil)
 
 		// This request follows the late one, so its answer shows that both were handled.
-		retype(v.window, "#f-title", "\b")
+		fixture.Retype(v.Window, "#f-title", "\b")
 		v.Click("#next")
 		release()
 		v.WaitText("[data-ls-error=title]", "Enter a title.")
-		wantJS(t, v.window, `wasHidden`, "false")
+		fixture.WantJS(t, v.Window, `wasHidden`, "false")
 	})
 }

@@ -9,12 +9,13 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // withEditSite runs a test with one window for all of its cases. With LOCKSTEP_TEST_FULL=1 it also runs without data-ls-merge.
-func withEditSite(t *testing.T, test func(t *testing.T, s editSite, p window)) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
-		p.BeforeEveryPage("{" + editProbes + "}")
+func withEditSite(t *testing.T, test func(t *testing.T, s fixture.EditSite, p fixture.Window)) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+		p.BeforeEveryPage("{" + fixture.EditProbes + "}")
 		test(t, newEditSite(t, true), p)
 		if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
 			test(t, newEditSite(t, false), p)
@@ -29,91 +30,91 @@ const (
 	autosave    = `addEventListener("input", () => edit.requestSubmit())`
 )
 
-func nameIs(name string) func(*contact) { return func(c *contact) { c.Name = name } }
+func nameIs(name string) func(*fixture.Contact) { return func(c *fixture.Contact) { c.Name = name } }
 
 func TestE3_ConflictAppearsWhenItArisesAndStaysUntilAChoice(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		s.start(p, "/live")
-		retype(p, "#f-name", "Mine")
-		s.pushChange(p, nameIs("<b>Bo</b>"))
-		wantJS(t, p, shownConflicts, "name=<b>Bo</b>")
-		wantJS(t, p, `[document.activeElement.id, `+shownName+`]`, "f-name,Mine")
-		wantJS(t, p, `edit.querySelector("[data-ls-conflict] [role=alert]").textContent`, "Name: Someone else has saved: <b>Bo</b>")
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		s.Start(p, "/live")
+		fixture.Retype(p, "#f-name", "Mine")
+		s.PushChange(p, nameIs("<b>Bo</b>"))
+		fixture.WantJS(t, p, fixture.ShownConflicts, "name=<b>Bo</b>")
+		fixture.WantJS(t, p, `[document.activeElement.id, `+shownName+`]`, "f-name,Mine")
+		fixture.WantJS(t, p, `edit.querySelector("[data-ls-conflict] [role=alert]").textContent`, "Name: Someone else has saved: <b>Bo</b>")
 
 		// An update keeps the focus on a button, and announces only a new value.
 		p.Keys("\t")
-		s.pushChange(p, func(c *contact) { c.Email = "ann@new" })
-		s.pushChange(p, nameIs("Cy"))
-		wantJS(t, p, `[document.activeElement.textContent, ...conflictsSeen]`, "Keep mine,<b>Bo</b>,Cy")
+		s.PushChange(p, func(c *fixture.Contact) { c.Email = "ann@new" })
+		s.PushChange(p, nameIs("Cy"))
+		fixture.WantJS(t, p, `[document.activeElement.textContent, ...conflictsSeen]`, "Keep mine,<b>Bo</b>,Cy")
 
 		for range 2 {
-			saveEdit(t, p, "refused")
-			wantJS(t, p, `[`+shownConflicts+`, `+wrongFields+`, `+shownName+`]`, "name=Cy,name,Mine")
+			fixture.SaveEdit(t, p, "refused")
+			fixture.WantJS(t, p, `[`+fixture.ShownConflicts+`, `+wrongFields+`, `+shownName+`]`, "name=Cy,name,Mine")
 		}
 		p.Keys("\t\r")
-		wantJS(t, p, `[`+shownConflicts+`, `+wrongFields+`, document.activeElement.id]`, ",,f-name")
+		fixture.WantJS(t, p, `[`+fixture.ShownConflicts+`, `+wrongFields+`, document.activeElement.id]`, ",,f-name")
 
 		// The choice was about Cy.
-		s.pushChange(p, nameIs("Di"))
-		wantJS(t, p, shownConflicts, "name=Di")
-		chooseInConflict(p, "name", "mine")
-		saveEdit(t, p, "accepted")
-		s.wantStored(func(c *contact) { c.Name, c.Email = "Mine", "ann@new" })
-		wantJS(t, p, shownConflicts, "")
+		s.PushChange(p, nameIs("Di"))
+		fixture.WantJS(t, p, fixture.ShownConflicts, "name=Di")
+		fixture.ChooseInConflict(p, "name", "mine")
+		fixture.SaveEdit(t, p, "accepted")
+		s.WantStored(func(c *fixture.Contact) { c.Name, c.Email = "Mine", "ann@new" })
+		fixture.WantJS(t, p, fixture.ShownConflicts, "")
 	})
 }
 
 func TestE2_ConflictEndsWithTheSavedValueAnEqualEntryOrAReset(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, end := range []func(){
-			func() { chooseInConflict(p, "name", "saved") },
-			func() { retype(p, "#f-name", "Bo") },
+			func() { fixture.ChooseInConflict(p, "name", "saved") },
+			func() { fixture.Retype(p, "#f-name", "Bo") },
 			func() { p.Click("#undo") },
 		} {
-			s.start(p, "/live")
-			retype(p, "#f-name", "Mine")
-			s.pushChange(p, nameIs("Bo"))
-			waitConflicts(p, "name=Bo")
+			s.Start(p, "/live")
+			fixture.Retype(p, "#f-name", "Mine")
+			s.PushChange(p, nameIs("Bo"))
+			fixture.WaitConflicts(p, "name=Bo")
 			end()
-			waitConflicts(p, "")
+			fixture.WaitConflicts(p, "")
 			p.Type("#f-name", "b")
-			saveEdit(t, p, "accepted")
-			s.wantStored(nameIs("Bob"))
+			fixture.SaveEdit(t, p, "accepted")
+			s.WantStored(nameIs("Bob"))
 		}
 	})
 }
 
 func TestE2_ConflictPutsEachKindOfValueIntoWords(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		s.start(p, "/live")
-		retype(p, "#f-name", "Mine")
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		s.Start(p, "/live")
+		fixture.Retype(p, "#f-name", "Mine")
 		p.Type("#f-role", "W")
 		p.Click("#f-medium")
 		p.Click("#picker")
 		p.Eval(`edit.color.value = "blue"`, nil)
-		retype(p, ".phone", "9")
-		theirs := func(c *contact) {
-			c.Name, c.Role, c.Plan, c.Color, c.Phones = "", "o", "l", "green", []contactPhone{{"1"}, {"2"}, {"3"}}
+		fixture.Retype(p, ".phone", "9")
+		theirs := func(c *fixture.Contact) {
+			c.Name, c.Role, c.Plan, c.Color, c.Phones = "", "o", "l", "green", []fixture.ContactPhone{{Number: "1"}, {Number: "2"}, {Number: "3"}}
 		}
-		s.pushChange(p, theirs)
-		wantJS(t, p, shownConflicts, "name=,role=Owner,plan=A large plan,color=green,phones=1; 2; 3")
-		wantJS(t, p, `edit.querySelector("[role=alert]").textContent`, "Name: Someone else has saved: (empty)")
+		s.PushChange(p, theirs)
+		fixture.WantJS(t, p, fixture.ShownConflicts, "name=,role=Owner,plan=A large plan,color=green,phones=1; 2; 3")
+		fixture.WantJS(t, p, `edit.querySelector("[role=alert]").textContent`, "Name: Someone else has saved: (empty)")
 		for _, field := range []string{"name", "role", "plan", "color", "phones"} {
-			chooseInConflict(p, field, "saved")
+			fixture.ChooseInConflict(p, field, "saved")
 		}
-		waitConflicts(p, "")
-		wantJS(t, p, `[`+shownName+`, edit.elements.role.value, edit.plan.value, edit.color.value, `+shownRows+`]`, ",o,l,green,1,2,3,new")
+		fixture.WaitConflicts(p, "")
+		fixture.WantJS(t, p, `[`+shownName+`, edit.elements.role.value, edit.plan.value, edit.color.value, `+shownRows+`]`, ",o,l,green,1,2,3,new")
 
 		p.Click("#f-active")
-		saveEdit(t, p, "accepted")
-		s.wantStored(func(c *contact) { theirs(c); c.Active = true })
+		fixture.SaveEdit(t, p, "accepted")
+		s.WantStored(func(c *fixture.Contact) { theirs(c); c.Active = true })
 	})
 }
 
 func TestE2_WidgetsHaveConflictsAndShowTheChosenValue(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, path := range []string{"/live", "/plain"} {
-			s.start(p, path)
+			s.Start(p, path)
 			p.Eval(`Lockstep.watch("#picker", button => {
 				const input = button.previousElementSibling
 				button.textContent = input.value
@@ -131,124 +132,126 @@ func TestE2_WidgetsHaveConflictsAndShowTheChosenValue(t *testing.T) {
 			})`, nil)
 			p.Click("#picker")
 			p.Eval(`{ const nick = document.querySelector("nick-field"); nick.click(); nick.value = "Annie" }`, nil)
-			s.pushChange(p, func(c *contact) { c.Color, c.Nick = "green", "Nan" })
-			saveEdit(t, p, "refused")
-			waitConflicts(p, "color=green,nick=Nan")
-			chooseInConflict(p, "color", "saved")
-			chooseInConflict(p, "nick", "saved")
+			s.PushChange(p, func(c *fixture.Contact) { c.Color, c.Nick = "green", "Nan" })
+			fixture.SaveEdit(t, p, "refused")
+			fixture.WaitConflicts(p, "color=green,nick=Nan")
+			fixture.ChooseInConflict(p, "color", "saved")
+			fixture.ChooseInConflict(p, "nick", "saved")
 			p.WaitText("#picker", "green")
-			wantJS(t, p, `[`+shownConflicts+`, document.querySelector("nick-field").value]`, ",Nan")
+			fixture.WantJS(t, p, `[`+fixture.ShownConflicts+`, document.querySelector("nick-field").value]`, ",Nan")
 			p.Click("#picker")
-			saveEdit(t, p, "accepted")
-			s.wantStored(func(c *contact) { c.Color, c.Nick = "blue", "Nan" })
+			fixture.SaveEdit(t, p, "accepted")
+			s.WantStored(func(c *fixture.Contact) { c.Color, c.Nick = "blue", "Nan" })
 		}
 	})
 }
 
 func TestE2_FocusedFieldHasTheBaseOfTheValueThatItShows(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		s.start(p, "/live")
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		s.Start(p, "/live")
 		p.Type("#f-name", "")
-		s.pushChange(p, nameIs("Bo"))
-		wantJS(t, p, `[`+shownConflicts+`, `+shownName+`]`, ",Ann")
+		s.PushChange(p, nameIs("Bo"))
+		fixture.WantJS(t, p, `[`+fixture.ShownConflicts+`, `+shownName+`]`, ",Ann")
 		p.Keys("a")
-		wantJS(t, p, shownConflicts, "name=Bo")
-		saveEdit(t, p, "refused")
+		fixture.WantJS(t, p, fixture.ShownConflicts, "name=Bo")
+		fixture.SaveEdit(t, p, "refused")
 
 		// It shows the new value when the user has left it.
-		s.start(p, "/live")
+		s.Start(p, "/live")
 		p.Type("#f-name", "")
-		s.pushChange(p, nameIs("Bo"))
+		s.PushChange(p, nameIs("Bo"))
 		p.Type("#f-email", "er")
 		p.Type("#f-name", "b")
-		s.pushChange(p, func(c *contact) { c.Role = "w" })
-		saveEdit(t, p, "accepted")
-		s.wantStored(func(c *contact) { c.Name, c.Email, c.Role = "Bob", "ann@older", "w" })
+		s.PushChange(p, func(c *fixture.Contact) { c.Role = "w" })
+		fixture.SaveEdit(t, p, "accepted")
+		s.WantStored(func(c *fixture.Contact) { c.Name, c.Email, c.Role = "Bob", "ann@older", "w" })
 	})
 }
 
 func TestE2_RefusalShowsTheConflictWithoutAnUpdate(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, path := range []string{"/plain", "/bare", "/live"} {
-			s.start(p, path)
+			s.Start(p, path)
 			p.Eval(`holdPushes()`, nil)
-			retype(p, "#f-name", "Mine")
-			retype(p, "#f-email", "my@mail")
-			s.change(func(c *contact) { c.Name, c.Email, c.Role = "Bo", "bo@mail", "o" })
+			fixture.Retype(p, "#f-name", "Mine")
+			fixture.Retype(p, "#f-email", "my@mail")
+			s.Change(func(c *fixture.Contact) { c.Name, c.Email, c.Role = "Bo", "bo@mail", "o" })
 			for range 2 {
-				saveEdit(t, p, "refused")
-				waitConflicts(p, "name=Bo,email=bo@mail")
-				wantJS(t, p, `edit.querySelectorAll("[data-ls-conflict] input").length`, "0")
+				fixture.SaveEdit(t, p, "refused")
+				fixture.WaitConflicts(p, "name=Bo,email=bo@mail")
+				fixture.WantJS(t, p, `edit.querySelectorAll("[data-ls-conflict] input").length`, "0")
 			}
-			chooseInConflict(p, "name", "mine")
-			chooseInConflict(p, "email", "saved")
+			fixture.ChooseInConflict(p, "name", "mine")
+			fixture.ChooseInConflict(p, "email", "saved")
 			p.Eval(`releasePushes()`, nil)
-			saveEdit(t, p, "accepted")
-			s.wantStored(func(c *contact) { c.Name, c.Email, c.Role = "Mine", "bo@mail", "o" })
+			fixture.SaveEdit(t, p, "accepted")
+			s.WantStored(func(c *fixture.Contact) { c.Name, c.Email, c.Role = "Mine", "bo@mail", "o" })
 		}
 	})
 }
 
 func TestE2_FieldWithATransformedValueCanBeSaved(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, path := range []string{"/plain", "/live"} {
-			s.start(p, path)
-			retype(p, "#f-code", "cd")
-			saveEdit(t, p, "refused")
-			waitConflicts(p, "code=AB")
-			chooseInConflict(p, "code", "mine")
-			saveEdit(t, p, "accepted")
-			s.wantStored(func(c *contact) { c.Code = "cd" })
+			s.Start(p, path)
+			fixture.Retype(p, "#f-code", "cd")
+			fixture.SaveEdit(t, p, "refused")
+			fixture.WaitConflicts(p, "code=AB")
+			fixture.ChooseInConflict(p, "code", "mine")
+			fixture.SaveEdit(t, p, "accepted")
+			s.WantStored(func(c *fixture.Contact) { c.Code = "cd" })
 		}
 	})
 }
 
 func TestE2_BaseOutlastsARefusalForAnotherField(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		s.start(p, "/live")
-		retype(p, "#f-name", "Mine")
-		retype(p, "#f-email", "bad")
-		saveEdit(t, p, "refused")
-		s.pushChange(p, func(c *contact) { c.Role = "o" })
-		s.pushChange(p, nameIs("Bo"))
-		wantJS(t, p, shownConflicts, "name=Bo")
-		retype(p, "#f-email", "ann@old")
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		s.Start(p, "/live")
+		fixture.Retype(p, "#f-name", "Mine")
+		fixture.Retype(p, "#f-email", "bad")
+		fixture.SaveEdit(t, p, "refused")
+		s.PushChange(p, func(c *fixture.Contact) { c.Role = "o" })
+		s.PushChange(p, nameIs("Bo"))
+		fixture.WantJS(t, p, fixture.ShownConflicts, "name=Bo")
+		fixture.Retype(p, "#f-email", "ann@old")
 		p.Type("#f-role", "W")
-		saveEdit(t, p, "refused")
-		wantJS(t, p, wrongFields, "name")
-		chooseInConflict(p, "name", "mine")
-		saveEdit(t, p, "accepted")
-		s.wantStored(func(c *contact) { c.Name, c.Role = "Mine", "w" })
+		fixture.SaveEdit(t, p, "refused")
+		fixture.WantJS(t, p, wrongFields, "name")
+		fixture.ChooseInConflict(p, "name", "mine")
+		fixture.SaveEdit(t, p, "accepted")
+		s.WantStored(func(c *fixture.Contact) { c.Name, c.Role = "Mine", "w" })
 	})
 }
 
 func TestE2_FormWithTheUsersRowsKeepsItsBases(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
-		theirs := func(c *contact) { c.Name, c.Email, c.Phones = "Bo", "bo@mail", []contactPhone{{"0"}, {"1"}, {"2"}} }
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
+		theirs := func(c *fixture.Contact) {
+			c.Name, c.Email, c.Phones = "Bo", "bo@mail", []fixture.ContactPhone{{Number: "0"}, {Number: "1"}, {Number: "2"}}
+		}
 		for _, path := range []string{"/live", "/plain"} {
 			for _, choice := range []string{"mine", "saved"} {
-				s.start(p, path)
-				retype(p, "#f-name", "Mine")
+				s.Start(p, path)
+				fixture.Retype(p, "#f-name", "Mine")
 				p.Click("p:nth-of-type(2) > .remove")
 				p.WaitFor(shownRows + ` === "1,new"`)
 				p.Click("#add-tag")
 				p.WaitFor(shownRows + ` === "1,new,"`)
 				p.Type(".tag + .tag", "vip")
-				s.pushChange(p, theirs)
+				s.PushChange(p, theirs)
 				if path == "/live" {
-					waitConflicts(p, "name=Bo,phones=0; 1; 2")
+					fixture.WaitConflicts(p, "name=Bo,phones=0; 1; 2")
 				}
-				saveEdit(t, p, "refused")
-				waitConflicts(p, "name=Bo,phones=0; 1; 2")
-				chooseInConflict(p, "phones", choice)
-				waitConflicts(p, "name=Bo")
-				chooseInConflict(p, "name", choice)
-				saveEdit(t, p, "accepted")
-				s.wantStored(func(c *contact) {
+				fixture.SaveEdit(t, p, "refused")
+				fixture.WaitConflicts(p, "name=Bo,phones=0; 1; 2")
+				fixture.ChooseInConflict(p, "phones", choice)
+				fixture.WaitConflicts(p, "name=Bo")
+				fixture.ChooseInConflict(p, "name", choice)
+				fixture.SaveEdit(t, p, "accepted")
+				s.WantStored(func(c *fixture.Contact) {
 					theirs(c)
-					c.Tags = append(c.Tags, contactTag{"vip"})
+					c.Tags = append(c.Tags, fixture.ContactTag{Text: "vip"})
 					if choice == "mine" {
-						c.Name, c.Phones = "Mine", []contactPhone{{"1"}}
+						c.Name, c.Phones = "Mine", []fixture.ContactPhone{{Number: "1"}}
 					}
 				})
 			}
@@ -257,26 +260,26 @@ func TestE2_FormWithTheUsersRowsKeepsItsBases(t *testing.T) {
 }
 
 func TestE2_RestoredEntryKeepsItsBase(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		// check leaves the page with two entries, of which another person changes one meanwhile.
 		check := func(path string, leave, comeBack func()) {
 			t.Helper()
-			s.start(p, path)
-			retype(p, "#f-name", "Mine")
-			retype(p, "#f-email", "my@mail")
+			s.Start(p, path)
+			fixture.Retype(p, "#f-name", "Mine")
+			fixture.Retype(p, "#f-email", "my@mail")
 			leave()
 			p.WaitFor(`document.title === "/other"`)
-			s.change(nameIs("Bo"))
+			s.Change(nameIs("Bo"))
 			comeBack()
 			p.WaitFor(`document.querySelector("#f-name")?.value === "Mine"`)
-			waitConflicts(p, "name=Bo")
+			fixture.WaitConflicts(p, "name=Bo")
 			p.Eval(`outcomes.length = 0`, nil)
-			saveEdit(t, p, "refused")
-			chooseInConflict(p, "name", "saved")
-			saveEdit(t, p, "accepted")
-			s.wantStored(func(c *contact) { c.Name, c.Email = "Bo", "my@mail" })
+			fixture.SaveEdit(t, p, "refused")
+			fixture.ChooseInConflict(p, "name", "saved")
+			fixture.SaveEdit(t, p, "accepted")
+			s.WantStored(func(c *fixture.Contact) { c.Name, c.Email = "Bo", "my@mail" })
 		}
-		back := func() { p.Eval(goBack, nil) }
+		back := func() { p.Eval(fixture.GoBack, nil) }
 		check("/plain", func() { p.Click("#away") }, back)
 
 		// Chromium restores the fields itself, and Firefox does not on these pages. The listener keeps the page out of its cache.
@@ -288,8 +291,8 @@ func TestE2_RestoredEntryKeepsItsBase(t *testing.T) {
 		}
 
 		signIn := func() {
-			s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-				if isSubmit(r) {
+			s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+				if fixture.IsSubmit(r) {
 					http.Redirect(w, r, "/other", http.StatusSeeOther)
 					return
 				}
@@ -297,12 +300,12 @@ func TestE2_RestoredEntryKeepsItsBase(t *testing.T) {
 			})
 			p.Click("#save")
 		}
-		check("/plain", signIn, func() { s.interceptWith(nil); s.load(p, "/plain") })
+		check("/plain", signIn, func() { s.InterceptWith(nil); s.Load(p, "/plain") })
 	})
 }
 
 func TestE3_AutosaveIsNoConflict(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, order := range []string{"push first", "answer first", "no push"} {
 			// The second text ends with the value that the page was rendered with.
 			for keys, want := range map[string]string{"a b": "Anna b", "ab\b\b": "Ann"} {
@@ -310,18 +313,18 @@ func TestE3_AutosaveIsNoConflict(t *testing.T) {
 				if order == "no push" {
 					path = "/plain"
 				}
-				s.start(p, path)
+				s.Start(p, path)
 				p.Eval(autosave, nil)
 				if order == "answer first" {
 					p.Eval(`holdPushes()`, nil)
 				}
-				stored, answer := s.holdAnswers()
+				stored, answer := s.HoldAnswers()
 				// The second and third submits wait in the queue, and the user types the last key after an answer.
 				p.Type("#f-name", keys[:len(keys)-1])
 				for i := range keys {
 					stored()
 					if order == "push first" {
-						s.awaitPush(p)
+						s.AwaitPush(p)
 					}
 					if i == 1 {
 						p.Keys(keys[len(keys)-1:])
@@ -330,48 +333,48 @@ func TestE3_AutosaveIsNoConflict(t *testing.T) {
 				}
 				p.Eval(`releasePushes()`, nil)
 				p.WaitFor(`!edit.ariaBusy`)
-				s.wantStored(nameIs(want))
-				wantJS(t, p, `[...new Set(outcomes), `+shownName+`, ...conflictsSeen]`, "accepted,"+want)
+				s.WantStored(nameIs(want))
+				fixture.WantJS(t, p, `[...new Set(outcomes), `+shownName+`, ...conflictsSeen]`, "accepted,"+want)
 
-				s.interceptWith(nil)
+				s.InterceptWith(nil)
 				p.Eval(`outcomes.length = 0`, nil)
 				p.Keys("!")
-				wantOutcomes(t, p, "accepted")
-				s.wantStored(nameIs(want + "!"))
+				fixture.WantOutcomes(t, p, "accepted")
+				s.WantStored(nameIs(want + "!"))
 			}
 		}
 	})
 }
 
 func TestE3_ValueThatIsChangedBackDuringASaveIsAChange(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, path := range []string{"/live", "/plain"} {
-			s.start(p, path)
+			s.Start(p, path)
 			p.Eval(`holdPushes()`, nil)
-			stored, answer := s.holdAnswers()
+			stored, answer := s.HoldAnswers()
 			p.Type("#f-name", "a\r")
 			stored()
 			p.Keys("\b")
 			answer()
 			p.Eval(`releasePushes()`, nil)
-			wantOutcomes(t, p, "accepted")
-			s.interceptWith(nil)
+			fixture.WantOutcomes(t, p, "accepted")
+			s.InterceptWith(nil)
 			p.Keys("\r")
-			wantOutcomes(t, p, "accepted")
-			s.wantStored(nameIs("Ann"))
-			wantJS(t, p, `conflictsSeen`, "")
+			fixture.WantOutcomes(t, p, "accepted")
+			s.WantStored(nameIs("Ann"))
+			fixture.WantJS(t, p, `conflictsSeen`, "")
 		}
 	})
 }
 
 func TestE5_RepeatOfAnEditHasTheSameDataAndIsNoConflict(t *testing.T) {
-	withEditSite(t, func(t *testing.T, s editSite, p window) {
+	withEditSite(t, func(t *testing.T, s fixture.EditSite, p fixture.Window) {
 		for _, button := range []string{"[data-ls-resend]", "#save"} {
-			s.start(p, "/live")
-			commits := s.card().Commits
+			s.Start(p, "/live")
+			commits := s.Card().Commits
 			bodies, isLost := map[string]bool{}, true
-			s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-				if !isSubmit(r) {
+			s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+				if !fixture.IsSubmit(r) {
 					next.ServeHTTP(w, r)
 					return
 				}
@@ -382,50 +385,50 @@ func TestE5_RepeatOfAnEditHasTheSameDataAndIsNoConflict(t *testing.T) {
 				r.Body = io.NopCloser(bytes.NewReader(body))
 				recorded := httptest.NewRecorder()
 				next.ServeHTTP(recorded, r)
-				s.set(func() {
+				s.Set(func() {
 					bodies[string(body)] = true
 					if isLost {
 						recorded.Code = http.StatusBadGateway
 					}
 				})
-				replay(w, recorded)
+				fixture.Replay(w, recorded)
 			})
-			retype(p, "#f-name", "Mine")
-			saveEdit(t, p, "unknown")
-			s.awaitPush(p)
-			s.set(func() { isLost = false })
+			fixture.Retype(p, "#f-name", "Mine")
+			fixture.SaveEdit(t, p, "unknown")
+			s.AwaitPush(p)
+			s.Set(func() { isLost = false })
 			if button != "#save" {
 				p.Type("#f-name", "!")
 			}
 			p.Click(button)
-			wantOutcomes(t, p, "accepted")
-			s.set(func() {
+			fixture.WantOutcomes(t, p, "accepted")
+			s.Set(func() {
 				if len(bodies) != 1 {
 					t.Errorf("%s: the requests had %d different bodies", button, len(bodies))
 				}
 			})
-			if got := s.card().Commits - commits; got != 1 {
+			if got := s.Card().Commits - commits; got != 1 {
 				t.Errorf("%s: %d commits", button, got)
 			}
-			retype(p, "#f-name", "Later")
-			saveEdit(t, p, "accepted")
-			s.wantStored(nameIs("Later"))
-			wantJS(t, p, `conflictsSeen`, "")
+			fixture.Retype(p, "#f-name", "Later")
+			fixture.SaveEdit(t, p, "accepted")
+			s.WantStored(nameIs("Later"))
+			fixture.WantJS(t, p, `conflictsSeen`, "")
 		}
 
 		// The commit of the first click arrives before the second.
-		s.start(p, "/live")
-		stored, answer := s.holdAnswers()
-		s.takePosts()
-		retype(p, "#f-name", "Mine")
+		s.Start(p, "/live")
+		stored, answer := s.HoldAnswers()
+		s.TakePosts()
+		fixture.Retype(p, "#f-name", "Mine")
 		p.Click("#save")
 		stored()
-		s.awaitPush(p)
+		s.AwaitPush(p)
 		p.Click("#save")
 		answer()
-		wantOutcomes(t, p, "accepted")
-		wantJS(t, p, `[edit.ariaBusy, ...conflictsSeen]`, "")
-		if posts := s.takePosts(); posts != "/live" {
+		fixture.WantOutcomes(t, p, "accepted")
+		fixture.WantJS(t, p, `[edit.ariaBusy, ...conflictsSeen]`, "")
+		if posts := s.TakePosts(); posts != "/live" {
 			t.Errorf("a double click has sent %q", posts)
 		}
 	})

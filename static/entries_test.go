@@ -8,29 +8,17 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
-// defineComponent defines x-input, whose properties have the names of a field's and other meanings, as in Shoelace.
-const defineComponent = `customElements.define("x-input", class extends HTMLElement {
-	form = ""
-	type = "checkbox"
-	name = "custom"
-	value = {}
-	options = 3
-	constructor() {
-		super()
-		this.attachShadow({mode: "open", delegatesFocus: true}).append(document.createElement("input"))
-	}
-})`
-
 func TestWebComponentWithPropertiesOfAFieldCausesNoException(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
-		s := newSite(t, `<div data-ls-visit="/">`, within(views.Object(desks.Ref("a")), orderView), `<form id="filter" data-ls-typing></form></div>`)
-		s.open(p)
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+		s := fixture.NewSite(t, `<div data-ls-visit="/">`, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.OrderView), `<form id="filter" data-ls-typing></form></div>`)
+		s.Open(p)
 		p.Click("#add")
 		p.WaitFor(`document.activeElement.name === "lines.0.item"`)
-		p.Eval(defineComponent+`
+		p.Eval(fixture.DefineComponent+`
 			window.problems = []
 			addEventListener("error", (event) => problems.push(event.message))
 			addEventListener("unhandledrejection", (event) => problems.push(String(event.reason)))`, nil)
@@ -43,7 +31,7 @@ func TestWebComponentWithPropertiesOfAFieldCausesNoException(t *testing.T) {
 				p.Eval(`void `+parent+`.append(Object.assign(document.createElement("x-input"), {form: "`+form+`"}))`, nil)
 				p.Click("x-input")
 				p.Keys("ab\r")
-				wantJS(t, p, `document.querySelector("x-input").shadowRoot.firstChild.value`, "ab")
+				fixture.WantJS(t, p, `document.querySelector("x-input").shadowRoot.firstChild.value`, "ab")
 				p.Click("#password")
 				p.Eval(`{
 					const component = document.querySelector("x-input")
@@ -56,16 +44,16 @@ func TestWebComponentWithPropertiesOfAFieldCausesNoException(t *testing.T) {
 			window.setTimeout = later
 			held.forEach((f) => f())`, nil)
 		p.WaitFor(`window.isVisited`)
-		enter(p, "#title", "long")
+		fixture.Enter(p, "#title", "long")
 		p.Type(".row input", "tea\r")
-		wantOutcomes(t, p, "accepted")
-		wantJS(t, p, `problems.join()`, "")
+		fixture.WantOutcomes(t, p, "accepted")
+		fixture.WantJS(t, p, `problems.join()`, "")
 		p.Quiet()
 	})
 }
 
 func TestS14_RestoredValueHasNoErrorUntilTheUserLeavesItsField(t *testing.T) {
-	s, p := orderSite(t), inChromium(t)
+	s, p := fixture.OrderSite(t), fixture.InChromium(t)
 	// A browser restores values before the client starts, and Chromium sends events for them afterwards. Timers fire at
 	// once, so that a check would be counted before the test goes on.
 	p.BeforeEveryPage(`{
@@ -76,13 +64,13 @@ func TestS14_RestoredValueHasNoErrorUntilTheUserLeavesItsField(t *testing.T) {
 		window.checks = 0
 		window.fetch = (url, options) => (checks += options?.method === "POST", send(url, options))
 	}`)
-	s.open(p)
+	s.Open(p)
 	p.WaitFor(`document.readyState === "complete"`)
-	s.push(p)
-	wantJS(t, p, `[title.value, checks, `+shownErrors+`]`, "x,0,")
+	s.Push(p)
+	fixture.WantJS(t, p, `[title.value, checks, `+fixture.ShownErrors+`]`, "x,0,")
 	p.Click("#title")
 	p.Click("#password")
-	waitJS(p, shownErrors, "title: Enter <3> letters.")
+	fixture.WaitJS(p, fixture.ShownErrors, "title: Enter <3> letters.")
 }
 
 const (
@@ -91,17 +79,17 @@ const (
 )
 
 // openNoteForm opens a form with these fields. Its submits lead to a sign-in page.
-func openNoteForm(t *testing.T, fields string) (*site, window) {
-	s := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(addNote, "/note/a"), fields, `<button id="send">Send</button>`)))
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		if isSubmit(r) {
+func openNoteForm(t *testing.T, fields string) (*fixture.Site, fixture.Window) {
+	s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(views.Form(fixture.AddNote, "/note/a"), fields, `<button id="send">Send</button>`)))
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if fixture.IsSubmit(r) {
 			http.Redirect(w, r, "/plain", http.StatusSeeOther)
 		} else {
 			next.ServeHTTP(w, r)
 		}
 	})
-	p := inChromium(t)
-	s.open(p)
+	p := fixture.InChromium(t)
+	s.Open(p)
 	return s, p
 }
 
@@ -125,9 +113,9 @@ func TestS10_DraftForASignInHasNoSecretsAndNoHiddenValues(t *testing.T) {
 		t.Errorf("the tab has stored %s", draft)
 	}
 	// Release 8a89a38 reads these, if a process of it serves the next page.
-	wantJS(t, p, `JSON.parse(`+storedDrafts+`)[0].entries.slice(0, 2).join(" ")`, `["text",false],text ["tag",false]+,bob`)
-	s.open(p)
-	wantJS(t, p, noteValues, "text,,bob,row,,,,")
+	fixture.WantJS(t, p, `JSON.parse(`+storedDrafts+`)[0].entries.slice(0, 2).join(" ")`, `["text",false],text ["tag",false]+,bob`)
+	s.Open(p)
+	fixture.WantJS(t, p, noteValues, "text,,bob,row,,,,")
 }
 
 func TestS10_DraftOfRelease8a89a38ComesBack(t *testing.T) {
@@ -138,46 +126,46 @@ func TestS10_DraftOfRelease8a89a38ComesBack(t *testing.T) {
 		['["text",false]', "hello"], ['["tag",false]+', "second"], ['["box","a"]', true], ['["size",false]', ["M"]],
 		['["lines.0.item",false]', "tea"], ['["rows.0.qty",false]', "12"],
 	]}])`, nil)
-	s.open(p)
-	wantJS(t, p, noteValues, "hello,,second,true,M,tea,")
-	wantJS(t, p, `document.forms[0].innerText.includes("You had entered: 12")`, "true") // its row can have another item
+	s.Open(p)
+	fixture.WantJS(t, p, noteValues, "hello,,second,true,M,tea,")
+	fixture.WantJS(t, p, `document.forms[0].innerText.includes("You had entered: 12")`, "true") // its row can have another item
 }
 
 func TestS29_EntriesReturnToTheirRowsAfterBack(t *testing.T) {
 	names := []string{"Ann", "Bob", "Cy"}
-	var s *site
-	s = newSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a>`, within(views.Object(desks.Ref("a"))),
+	var s *fixture.Site
+	s = fixture.NewSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a>`, fixture.Within(views.Object(fixture.Desks.Ref("a"))),
 		func(context.Context) templ.Component {
 			var alike, indexed []any
-			s.set(func() {
+			s.Set(func() {
 				for i, name := range names {
 					alike = append(alike, `<p>`, name, `<input class="`, name, `" name="note"></p>`)
 					indexed = append(indexed, `<input type="hidden" name="rows.`, i, `.id" value="`, name, `">`,
 						`<input class="row-`, name, `" id="qty`, i, `" name="rows.`, i, `.qty">`)
 				}
 			})
-			return parts(`<form method="post">`, parts(alike...), `</form><form method="post">`, parts(indexed...), `</form>`)
+			return fixture.Parts(`<form method="post">`, fixture.Parts(alike...), `</form><form method="post">`, fixture.Parts(indexed...), `</form>`)
 		}, `</div>`)
-	p := inChromium(t)
-	p.Goto(s.url)
+	p := fixture.InChromium(t)
+	p.Goto(s.URL)
 	p.Eval(`window.visits = 0; addEventListener("lockstep:visit", () => visits++)`, nil)
 	for _, field := range []string{"Ann", "Cy", "row-Ann", "row-Cy"} {
 		p.Type("."+field, field)
 	}
 	p.Click("#away")
 	p.WaitFor(`visits === 1`)
-	s.set(func() { names = []string{"Cy", "Dan", "Bob"} })
-	p.Eval(goBack, nil)
+	s.Set(func() { names = []string{"Cy", "Dan", "Bob"} })
+	p.Eval(fixture.GoBack, nil)
 	p.WaitFor(`visits === 2`)
-	wantJS(t, p, noteValues, "Cy,,,row-Cy,,")
+	fixture.WantJS(t, p, noteValues, "Cy,,,row-Cy,,")
 }
 
 // openWithVisits opens a page with these fields. The function that it returns runs a script, and waits for its visit.
-func openWithVisits(t *testing.T, fields string) (window, func(js string)) {
-	s := newSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a><a id="filter" href="/?q=1">Filter</a>`,
-		within(views.Object(desks.Ref("a"))), `<form method="post">`, fields, `</form></div>`)
-	p := inChromium(t)
-	p.Goto(s.url)
+func openWithVisits(t *testing.T, fields string) (fixture.Window, func(js string)) {
+	s := fixture.NewSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a><a id="filter" href="/?q=1">Filter</a>`,
+		fixture.Within(views.Object(fixture.Desks.Ref("a"))), `<form method="post">`, fields, `</form></div>`)
+	p := fixture.InChromium(t)
+	p.Goto(s.URL)
 	p.Eval(`addEventListener("lockstep:visit", () => window.hasArrived = true)`, nil)
 	return p, func(js string) {
 		p.Eval(`window.hasArrived = false; `+js, nil)
@@ -188,29 +176,29 @@ func openWithVisits(t *testing.T, fields string) (window, func(js string)) {
 func TestS29_EmptiedSelectIsEmptyAfterBack(t *testing.T) {
 	p, visit := openWithVisits(t, `<select id="tags" name="tags" multiple><option selected>a<option>b</select>`)
 	visit(`tags.selectedIndex = -1; away.click()`)
-	visit(goBack)
-	wantJS(t, p, `tags.selectedOptions.length`, "0")
+	visit(fixture.GoBack)
+	fixture.WantJS(t, p, `tags.selectedOptions.length`, "0")
 }
 
 func TestS29_EntryThatWasRemovedAfterBackDoesNotReturn(t *testing.T) {
 	p, visit := openWithVisits(t, `<input id="text" name="text">`)
 	p.Type("#text", "once")
 	visit(`away.click()`)
-	visit(goBack)
-	wantJS(t, p, `text.value`, "once")
+	visit(fixture.GoBack)
+	fixture.WantJS(t, p, `text.value`, "once")
 	visit(`text.form.reset(); filter.click()`)
 	visit(`away.click()`)
 	visit(`history.go(-2)`)
-	wantJS(t, p, `location.search + text.value`, "")
+	fixture.WantJS(t, p, `location.search + text.value`, "")
 }
 
 func TestR51_EntriesMadeDuringASubmitSurviveItsAcceptance(t *testing.T) {
-	form := views.Form(addNote, "/note/a", views.FormAttrs(templ.Attributes{"id": "f"}))
-	s := newSite(t, within(views.Object(desks.Ref("a")), within(form, noteFields("n"),
+	form := views.Form(fixture.AddNote, "/note/a", views.FormAttrs(templ.Attributes{"id": "f"}))
+	s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(form, fixture.NoteFields("n"),
 		`<input id="file" type="file"><select id="tags" multiple><option selected>a</select>`)), `<input id="outside" form="f">`)
-	p := inChromium(t)
-	s.open(p)
-	arrived, release := s.holdFirst(isSubmit)
+	p := fixture.InChromium(t)
+	s.Open(p)
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
 	p.Type("#n", "first\r")
 	arrived()
 	p.Type("#outside", "second")
@@ -221,9 +209,9 @@ func TestR51_EntriesMadeDuringASubmitSurviveItsAcceptance(t *testing.T) {
 		tags.selectedIndex = -1
 	}`, nil)
 	release()
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	p.WaitFor(`n.value === ""`)
-	wantJS(t, p, `[outside.value, file.files[0]?.name, tags.value]`, "second,second.txt,")
+	fixture.WantJS(t, p, `[outside.value, file.files[0]?.name, tags.value]`, "second,second.txt,")
 }
 
 func TestR50_WebComponentWithASelectionKeepsTheFocusWhenItMoves(t *testing.T) {
@@ -231,27 +219,27 @@ func TestR50_WebComponentWithASelectionKeepsTheFocusWhenItMoves(t *testing.T) {
 	p, update := openRows(t, component+others)
 	p.Eval(`delete Element.prototype.moveBefore; x.selectionStart = 0; x.focus()`, nil)
 	update(others + component)
-	wantJS(t, p, `document.activeElement.id`, "x")
+	fixture.WantJS(t, p, `document.activeElement.id`, "x")
 	p.Quiet()
 }
 
 func TestS39_EntryInARowWithoutHiddenValuesReturnsToItsItemAfterBack(t *testing.T) {
-	s := newSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a>`, within(views.Object(desks.Ref("a")), orderView), `</div>`)
-	store := func(lines ...orderLine) {
-		if _, err := saveOrder.Ask(t.Context(), s.rt, desks.Ref("a"), order{Title: "long", Lines: lines}); err != nil {
+	s := fixture.NewSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a>`, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.OrderView), `</div>`)
+	store := func(lines ...fixture.OrderLine) {
+		if _, err := fixture.SaveOrder.Ask(t.Context(), s.Runtime, fixture.Desks.Ref("a"), fixture.Order{Title: "long", Lines: lines}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	store(orderLine{"tea"}, orderLine{"milk"}, orderLine{"eggs"})
-	p := inChromium(t)
-	s.open(p)
+	store(fixture.OrderLine{Item: "tea"}, fixture.OrderLine{Item: "milk"}, fixture.OrderLine{Item: "eggs"})
+	p := fixture.InChromium(t)
+	s.Open(p)
 	p.Eval(`window.visits = 0; addEventListener("lockstep:visit", () => visits++)`, nil)
 	p.Type("[value=tea]", "1")
 	p.Type("[value=eggs]", "2")
 	p.Eval(`away.click()`, nil)
 	p.WaitFor(`visits === 1`)
-	store(orderLine{"milk"}, orderLine{"eggs"})
-	p.Eval(goBack, nil)
+	store(fixture.OrderLine{Item: "milk"}, fixture.OrderLine{Item: "eggs"})
+	p.Eval(fixture.GoBack, nil)
 	p.WaitFor(`visits === 2`)
-	wantJS(t, p, `[...document.querySelectorAll(".row input")].map((field) => field.value)`, "milk,eggs2")
+	fixture.WantJS(t, p, `[...document.querySelectorAll(".row input")].map((field) => field.value)`, "milk,eggs2")
 }

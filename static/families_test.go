@@ -3,56 +3,14 @@ package static_test
 import (
 	"fmt"
 	"net/http"
-	"os"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
-	"github.com/lockstep-go/lockstep/static/internal/webkittest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
-
-// window is the common interface of Chromium, Firefox and WebKit pages.
-type window interface {
-	Goto(url string)
-	Eval(js string, into any)
-	String(js string) string
-	Bool(js string) bool
-	Text(selector string) string
-	WaitFor(js string)
-	WaitText(selector, want string)
-	Click(selector string)
-	Press(selector string)
-	Release(selector string)
-	Type(selector, text string)
-	Keys(keys string)
-	BeforeEveryPage(js string)
-	Quiet()
-}
-
-// inEachBrowser runs a test in Chromium and in Firefox, and with LOCKSTEP_TEST_FULL=1 in WebKit too.
-func inEachBrowser(t *testing.T, test func(t *testing.T, p window)) {
-	inChromiumAndFirefox(t, test)
-	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		inWebKit(t, test)
-	}
-}
-
-// alwaysInEachBrowser is inEachBrowser for the few tests that run in WebKit in the short run too. Each of them starts a browser.
-func alwaysInEachBrowser(t *testing.T, test func(t *testing.T, p window)) {
-	inChromiumAndFirefox(t, test)
-	inWebKit(t, test)
-}
-
-func inWebKit(t *testing.T, test func(t *testing.T, p window)) {
-	t.Run("WebKit", func(t *testing.T) { test(t, webkittest.Visitor(t)) })
-}
-
-func inChromiumAndFirefox(t *testing.T, test func(t *testing.T, p window)) {
-	t.Run("Chromium", func(t *testing.T) { test(t, chromiumtest.Open(t).Visitor(t)) })
-	t.Run("Firefox", func(t *testing.T) { test(t, firefoxtest.Open(t).Visitor(t)) })
-}
 
 // recordProblems records in sessionStorage, which outlives a page, each status that shows a user a problem.
 const recordProblems = `new MutationObserver(list => list.forEach(({target}) => {
@@ -72,20 +30,20 @@ const holdTimers = `{
 
 // The next page takes longer than the grace time, after which a page shows an interruption.
 func TestR22UserSeesNoInterruptionWhileLeavingThePage(t *testing.T) {
-	inEachBrowser(t, func(t *testing.T, p window) {
-		st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`)+
+	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
+		st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`)+
 			`<a id="next" href="/slow?next">next</a><form method="post" action="/sign-out"><button id="out">Sign out</button></form>`)
 		slow := func() { time.Sleep(1500 * time.Millisecond) }
-		st.mux.HandleFunc("GET /slow", func(w http.ResponseWriter, r *http.Request) {
+		st.Mux.HandleFunc("GET /slow", func(w http.ResponseWriter, r *http.Request) {
 			slow()
-			st.writePage(w, http.StatusOK)
+			st.WritePage(w, http.StatusOK)
 		})
-		st.mux.HandleFunc("POST /sign-out", func(w http.ResponseWriter, r *http.Request) {
-			st.closeAll(1012, "10") // before the answer, as a server does
+		st.Mux.HandleFunc("POST /sign-out", func(w http.ResponseWriter, r *http.Request) {
+			st.CloseAll(1012, "10") // before the answer, as a server does
 			slow()
 			http.Redirect(w, r, "/bye", http.StatusSeeOther)
 		})
-		st.mux.HandleFunc("GET /bye", func(w http.ResponseWriter, r *http.Request) {
+		st.Mux.HandleFunc("GET /bye", func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", "text/html")
 			fmt.Fprint(w, `<!doctype html><title>bye</title><p id="bye">bye`)
 		})
@@ -98,22 +56,22 @@ func TestR22UserSeesNoInterruptionWhileLeavingThePage(t *testing.T) {
 			}
 		}
 		p.BeforeEveryPage(recordProblems + ";" + holdTimers)
-		p.Goto(st.url + "/slow")
-		connected(p)
-		st.answerWith(func(h heard) []frame {
-			return []frame{{T: "ok", N: h.N, S: h.S, I: "A", R: "2", F: []fragment{{"k", "2", `<b data-ls="k">2</b>`}}}}
+		p.Goto(st.URL + "/slow")
+		fixture.Connected(p)
+		st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+			return []fixture.Frame{{T: "ok", N: h.N, S: h.S, I: "A", R: "2", F: []fixture.Fragment{{K: "k", R: "2", H: `<b data-ls="k">2</b>`}}}}
 		})
-		st.closeAll(1012, "300")
+		st.CloseAll(1012, "300")
 		p.WaitText("[data-ls=k]", "2") // the page has connected again
-		connected(p)
+		fixture.Connected(p)
 		seen("a short interruption")
 		p.Eval(`window.here = true; void setTimeout(() => location.reload())`, nil)
 		p.WaitFor(`!window.here`)
-		connected(p)
+		fixture.Connected(p)
 		seen("a reload")
 		p.Click("#next")
 		p.WaitFor(`location.search === "?next"`)
-		connected(p)
+		fixture.Connected(p)
 		seen("a link")
 		p.Click("#out")
 		p.WaitFor(`document.querySelector("#bye")`)
@@ -125,30 +83,30 @@ func TestR22UserSeesNoInterruptionWhileLeavingThePage(t *testing.T) {
 // The user starts a download, or cancels leaving the page.
 func TestR22PageThatIsNotLeftShowsTheInterruption(t *testing.T) {
 	for status, answer := range map[string]int{"reconnecting": http.StatusServiceUnavailable, "denied": http.StatusUnauthorized} {
-		st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
+		st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
 		p := chromiumtest.Open(t).Visitor(t)
 		p.BeforeEveryPage(recordProblems + `
 			const real = setTimeout
 			window.setTimeout = (f, ms) => ms === 10000 ? (window.stays = f) : real(f, ms) // the time after which the page counts as not left
 			addEventListener("beforeunload", () => window.stays = null)`)
-		p.Goto(st.url)
-		connected(p)
+		p.Goto(st.URL)
+		fixture.Connected(p)
 		p.Eval(`dispatchEvent(new Event("beforeunload")); window.leaving = window.stays`, nil)
-		st.set(func(st *stub) { st.shut, st.reachable = true, answer })
-		st.closeAll(1012, "10")
-		st.await("the socket to close", func() bool { return len(st.open()) == 0 })
+		st.Set(func(st *fixture.Stub) { st.Shut, st.Reachable = true, answer })
+		st.CloseAll(1012, "10")
+		st.Await("the socket to close", func() bool { return len(st.Open()) == 0 })
 		p.Eval(`new Promise(r => setTimeout(r, 1500))`, nil)
 		if got := p.String(`sessionStorage.seen ?? ""`); got != "" {
 			t.Errorf("the connection ended while the page is left: the user saw %s", got)
 		}
 		p.Eval(`if (stays !== leaving) stays(); leaving()`, nil)
-		p.WaitFor(`document.documentElement.dataset.lsStatus === "` + status + `" && ` + scopeStatuses + ` === "` + status + `"`)
+		p.WaitFor(`document.documentElement.dataset.lsStatus === "` + status + `" && ` + fixture.ScopeStatuses + ` === "` + status + `"`)
 	}
 }
 
 // After Back, the browser can show the page from its back/forward cache.
 func TestR19ListIsCurrentAfterBack(t *testing.T) {
-	inEachBrowser(t, func(t *testing.T, p window) {
+	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		p.BeforeEveryPage(`window.sockets = []
 			window.WebSocket = class extends WebSocket { constructor(...args) { super(...args); sockets.push(this) } }`)
 		_, demanded := p.(*firefoxtest.Page)
@@ -162,18 +120,18 @@ func TestR19ListIsCurrentAfterBack(t *testing.T) {
 }
 
 // isCachedAndCurrentAfterBack changes a list while the browser shows another page, and goes back. It reports whether the browser had cached the page.
-func isCachedAndCurrentAfterBack(t *testing.T, p window) (cached bool) {
+func isCachedAndCurrentAfterBack(t *testing.T, p fixture.Window) (cached bool) {
 	row := func(key, word string) string {
 		return fmt.Sprintf(`<tr data-ls-item="%s"><td>%s</td><td><input value="1"></td></tr>`, key, word)
 	}
-	st := newStub(t, scope("A", "1", `<table><tbody data-ls="k" data-ls-list="1">`+row("a", "one")+row("b", "two")+row("c", "three")+`</tbody></table>`))
-	p.Goto(st.url)
-	connected(p)
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<table><tbody data-ls="k" data-ls-list="1">`+row("a", "one")+row("b", "two")+row("c", "three")+`</tbody></table>`))
+	p.Goto(st.URL)
+	fixture.Connected(p)
 	p.Eval(`window.here = true; addEventListener("pageshow", e => window.persisted = e.persisted)
 		window.fields = [...document.querySelectorAll("input")]`, nil)
 	p.Type("[data-ls-item=b] input", "42")
 	p.Eval(`fields[1].setSelectionRange(1, 2)`, nil)
-	st.patch("1", "2", []string{"c"}, change{K: "b", A: new(""), H: row("b", "TWO")}, change{K: "d", A: new("b"), H: row("d", "four")})
+	st.Patch("1", "2", []string{"c"}, fixture.Change{K: "b", A: new(""), H: row("b", "TWO")}, fixture.Change{K: "d", A: new("b"), H: row("d", "four")})
 	p.WaitText("[data-ls-item=d] td", "four")
 	const state = `[...document.querySelectorAll("tbody tr")].map(r => r.cells[0].textContent + r.querySelector("input").value).join() + " " +
 		[fields[1] === document.activeElement, fields[1].selectionStart, fields[1].selectionEnd]`
@@ -183,14 +141,14 @@ func isCachedAndCurrentAfterBack(t *testing.T, p window) (cached bool) {
 	// Firefox does not cache a page whose socket is open or is closing, so the socket is closed first.
 	p.Eval(`dispatchEvent(new PageTransitionEvent("pagehide", {persisted: true}))`, nil)
 	p.WaitFor(`sockets.every(s => s.readyState === WebSocket.CLOSED)`)
-	p.Goto(strings.Replace(st.url, "127.0.0.1", "localhost", 1) + "/frame")
-	st.answerWith(func(h heard) []frame {
-		return []frame{{T: "ok", N: h.N, S: h.S, I: "A", R: "5", F: []fragment{{"k", "5", `<tbody data-ls="k" data-ls-list="5">` + row("b", "two again") + `</tbody>`}}}}
+	p.Goto(strings.Replace(st.URL, "127.0.0.1", "localhost", 1) + "/frame")
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+		return []fixture.Frame{{T: "ok", N: h.N, S: h.S, I: "A", R: "5", F: []fixture.Fragment{{K: "k", R: "5", H: `<tbody data-ls="k" data-ls-list="5">` + row("b", "two again") + `</tbody>`}}}}
 	})
 	p.Eval(`void setTimeout(() => history.back())`, nil)
 	p.WaitText("tbody td", "two again")
-	connected(p)
-	st.patch("5", "6", nil, change{K: "e", A: new("b"), H: row("e", "five")})
+	fixture.Connected(p)
+	st.Patch("5", "6", nil, fixture.Change{K: "e", A: new("b"), H: row("e", "five")})
 	p.WaitText("[data-ls-item=e] td", "five")
 	cached = p.Bool("window.here && window.persisted")
 	if cached {
@@ -201,46 +159,42 @@ func isCachedAndCurrentAfterBack(t *testing.T, p window) (cached bool) {
 	return cached
 }
 
-// exact is the strictest policy that the client supports.
-const exact = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; " +
-	"require-trusted-types-for 'script'; trusted-types lockstep"
-
 // The test parses HTML and sends requests in every way that the client can.
 func TestClientWorksUnderTheStrictestPolicy(t *testing.T) {
-	alwaysInEachBrowser(t, func(t *testing.T, p window) {
-		list := `<ul data-ls="k" data-ls-list="1">` + li("a", "1") + `</ul>`
-		st := newStub(t, scope("A", "1", `<b data-ls="t">1</b>`+list+fmt.Sprintf(action, "", "1", ""))+scope("B", "1", `<i data-ls="other">1</i>`))
-		st.policy = exact
-		refuse := &posts{answer: func(w http.ResponseWriter, _ int) {
-			st.set(func(st *stub) {
-				st.body = fmt.Sprintf(action, "", "9", `<p role="alert" data-ls-outcome>only 3 left</p>`)
+	fixture.AlwaysInEachBrowser(t, func(t *testing.T, p fixture.Window) {
+		list := `<ul data-ls="k" data-ls-list="1">` + fixture.ListItem("a", "1") + `</ul>`
+		st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="t">1</b>`+list+fmt.Sprintf(fixture.Action, "", "1", ""))+fixture.Scope("B", "1", `<i data-ls="other">1</i>`))
+		st.Policy = fixture.Exact
+		refuse := &fixture.Posts{Answer: func(w http.ResponseWriter, _ int) {
+			st.Set(func(st *fixture.Stub) {
+				st.Body = fmt.Sprintf(fixture.Action, "", "9", `<p role="alert" data-ls-outcome>only 3 left</p>`)
 			})
-			st.writePage(w, http.StatusUnprocessableEntity)
+			st.WritePage(w, http.StatusUnprocessableEntity)
 		}}
-		st.mux.Handle("POST /act", refuse)
+		st.Mux.Handle("POST /act", refuse)
 		p.BeforeEveryPage(`window.violations = []
 			addEventListener("securitypolicyviolation", e => violations.push(e.violatedDirective + " " + e.blockedURI + " " + e.sample))`)
-		p.Goto(st.url)
-		connected(p)
-		st.live("A", "2", "t", `<b data-ls="t">2</b>`)
+		p.Goto(st.URL)
+		fixture.Connected(p)
+		st.Live("A", "2", "t", `<b data-ls="t">2</b>`)
 		p.WaitText("[data-ls=t]", "2")
-		st.patch("1", "2", nil, change{K: "b", A: new(""), H: li("b", "2")})
+		st.Patch("1", "2", nil, fixture.Change{K: "b", A: new(""), H: fixture.ListItem("b", "2")})
 		p.WaitText("ul", "21")
 		p.Type("#qty", "2")
 		p.Click("#go")
 		p.WaitText("[role=alert]", "only 3 left")
 
 		// A stale token, whose scope is found in a fresh copy of the page.
-		st.set(func(st *stub) { st.body = scope("B", "7", `<i data-ls="other">7</i>`) })
-		st.answerWith(func(h heard) []frame {
+		st.Set(func(st *fixture.Stub) { st.Body = fixture.Scope("B", "7", `<i data-ls="other">7</i>`) })
+		st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
 			if h.Token == "B@1" {
-				return []frame{{T: "no", N: h.N, S: h.S, Reason: "stale"}}
+				return []fixture.Frame{{T: "no", N: h.N, S: h.S, Reason: "stale"}}
 			}
-			return []frame{ok(h)}
+			return []fixture.Frame{fixture.OK(h)}
 		})
-		st.closeAll(1012, "20")
+		st.CloseAll(1012, "20")
 		p.WaitText("[data-ls=other]", "7")
-		connected(p)
+		fixture.Connected(p)
 		p.Eval(`new Promise(r => setTimeout(r, 50))`, nil) // the browser reports violations in a later task
 		if got := p.String("violations.join()"); got != "" {
 			t.Errorf("violations: %s", got)

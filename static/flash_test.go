@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 const (
@@ -17,10 +18,10 @@ const (
 )
 
 // holdNextPages holds the requests for /thanks until n have arrived. By then the browser has the cookies of all answers.
-func (s *site) holdNextPages(n int) {
+func holdNextPages(s *fixture.Site, n int) {
 	all := make(chan struct{})
 	var mu sync.Mutex
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		if r.URL.Path != "/thanks" || r.URL.Query().Has("again") {
 			next.ServeHTTP(w, r)
 			return
@@ -39,40 +40,40 @@ func (s *site) holdNextPages(n int) {
 }
 
 func TestS20_TabsThatAreAnsweredTogetherShowTheirOwnFlash(t *testing.T) {
-	form := noteForm("n", "a", "/echo")
+	form := fixture.NoteForm("n", "a", "/echo")
 	for name, body := range map[string][]any{"load": {form}, "visit": {`<div data-ls-visit="/thanks">`, form, `</div>`}} {
 		t.Run(name, func(t *testing.T) {
-			s := newSite(t, body...)
-			first := inChromium(t)
-			s.open(first)
+			s := fixture.NewSite(t, body...)
+			first := fixture.InChromium(t)
+			s.Open(first)
 			first.Eval(`Lockstep.submit(n.form, {values: {text: "bad"}})`, nil)
-			wantOutcomes(t, first, "refused")
+			fixture.WantOutcomes(t, first, "refused")
 			second := first.Tab()
 			second.BeforeEveryPage(`if (!sessionStorage.length) Object.assign(sessionStorage, ` + first.String(`JSON.stringify(sessionStorage)`) + `)`) // a duplicate
-			s.open(second)
+			s.Open(second)
 			tabs := map[string]*chromiumtest.Page{"<b>tea": first, `"pot"`: second}
-			s.holdNextPages(len(tabs))
+			holdNextPages(s, len(tabs))
 			for text, tab := range tabs {
 				// Chromium would not ask for one address in two tabs at once.
 				tab.Eval(fmt.Sprintf(`n.form.action += "?to=/thanks?%d"; void Lockstep.submit(n.form, {values: {text: %q}})`, len(text), text), nil)
 			}
 			for text, tab := range tabs {
 				tab.WaitFor(isOnNextPage + " && " + flashText)
-				wantJS(t, tab, flashText, "Added "+text)
-				wantJS(t, tab, `String("outcomes" in window)`, map[string]string{"load": "false", "visit": "true"}[name])
+				fixture.WantJS(t, tab, flashText, "Added "+text)
+				fixture.WantJS(t, tab, `String("outcomes" in window)`, map[string]string{"load": "false", "visit": "true"}[name])
 			}
 			for _, tab := range tabs {
-				s.open(tab)
-				wantJS(t, tab, flashText+" + document.cookie", "")
+				s.Open(tab)
+				fixture.WantJS(t, tab, flashText+" + document.cookie", "")
 			}
 		})
 	}
 }
 
 func TestS20_FlashReachesAPageThatAnotherLibraryShows(t *testing.T) {
-	s := newSite(t, noteForm("n", "a", "/echo"))
-	p := inChromium(t)
-	s.open(p)
+	s := fixture.NewSite(t, fixture.NoteForm("n", "a", "/echo"))
+	p := fixture.InChromium(t)
+	s.Open(p)
 	p.Eval(`addEventListener("lockstep:navigate", async (event) => {
 		event.preventDefault()
 		const request = Object.assign(new XMLHttpRequest(), {responseType: "document", onload: () => document.body.replaceWith(request.response.body)})
@@ -89,28 +90,28 @@ func TestS20_FlashReachesTheNextPageWithoutStorageOrClient(t *testing.T) {
 		"no client":  {"", "/echo?to=/plain"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSite(t, noteForm("n", "a", test.action))
-			p := inChromium(t)
+			s := fixture.NewSite(t, fixture.NoteForm("n", "a", test.action))
+			p := fixture.InChromium(t)
 			p.BeforeEveryPage(test.before)
-			s.open(p)
+			s.Open(p)
 			p.Eval(`void Lockstep.submit(n.form, {values: {text: "tea"}})`, nil)
 			p.WaitText("[data-ls-flash]", "Added tea")
-			s.open(p)
-			wantJS(t, p, flashText+" + document.cookie", "")
+			s.Open(p)
+			fixture.WantJS(t, p, flashText+" + document.cookie", "")
 		})
 	}
 }
 
 func TestS20_RejectionEndsTheFlashOfASubmitThatWasPending(t *testing.T) {
-	s := newSite(t, noteForm("n", "a", "/echo"))
-	p := inChromium(t)
-	s.open(p)
+	s := fixture.NewSite(t, fixture.NoteForm("n", "a", "/echo"))
+	p := fixture.InChromium(t)
+	s.Open(p)
 	var first sync.Once
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		serve := next.ServeHTTP
 		first.Do(func() {
 			serve = func(w http.ResponseWriter, r *http.Request) {
-				s.live.Flash(w, r, "Being processed.")
+				s.Live.Flash(w, r, "Being processed.")
 				w.WriteHeader(http.StatusAccepted)
 				_, _ = fmt.Fprint(w, `{"next":"/thanks"}`)
 			}
@@ -118,22 +119,22 @@ func TestS20_RejectionEndsTheFlashOfASubmitThatWasPending(t *testing.T) {
 		serve(w, r)
 	})
 	p.Eval(`void Lockstep.submit(n.form, {values: {text: "bad"}})`, nil)
-	wantOutcomes(t, p, "refused")
-	s.open(p)
-	wantJS(t, p, flashText, "")
+	fixture.WantOutcomes(t, p, "refused")
+	s.Open(p)
+	fixture.WantJS(t, p, flashText, "")
 }
 
 // The page runs the entry of the release. This build serves its further modules and answers its submit, as after a deploy.
 func TestS20_OpenPageOfTheLastReleaseGetsItsFlash(t *testing.T) {
 	entry := filepath.Join(releasetest.Tree(t, releasetest.Release03), "static", "dist", "lockstep.js")
-	form := noteForm("n", "a", "/echo")
+	form := fixture.NoteForm("n", "a", "/echo")
 	for name, body := range map[string][]any{"load": {form}, "visit": {`<div data-ls-visit="/thanks">`, form, `</div>`}} {
 		t.Run(name, func(t *testing.T) {
-			s := newSite(t, body...)
-			s.set(func() { s.entry = entry })
-			p := inChromium(t)
-			s.open(p)
-			s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			s := fixture.NewSite(t, body...)
+			s.Set(func() { s.Entry = entry })
+			p := fixture.InChromium(t)
+			s.Open(p)
+			s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 				if tab := r.Header.Get("Lockstep-Tab"); tab != "" {
 					t.Errorf("the page has the client of this build: it names the tab %s", tab)
 				}
@@ -141,8 +142,8 @@ func TestS20_OpenPageOfTheLastReleaseGetsItsFlash(t *testing.T) {
 			})
 			p.Eval(`void Lockstep.submit(n.form, {values: {text: "tea"}})`, nil)
 			p.WaitText("[data-ls-flash]", "Added tea")
-			s.open(p)
-			wantJS(t, p, flashText, "")
+			s.Open(p)
+			fixture.WantJS(t, p, flashText, "")
 		})
 	}
 }

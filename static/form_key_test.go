@@ -3,6 +3,8 @@ package static_test
 import (
 	"net/http"
 	"testing"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // After a 503 the message may be stored. A refusal of the next try, for example by a rate limiter, does not change that.
@@ -17,17 +19,17 @@ func TestFormKeepsItsKeyUntilTheActorHasAnswered(t *testing.T) {
 			next("/")(w, n)
 		}
 	})
-	p.Eval(impatient, nil)
+	p.Eval(fixture.Impatient, nil)
 	for _, posts := range []int{2, 3, 4, 5} {
 		p.Click("#go")
-		st.await("the submit", func() bool { return len(h.all()) == posts })
+		st.Await("the submit", func() bool { return len(h.All()) == posts })
 		p.WaitFor(`!document.querySelector("form[aria-busy]")`)
 	}
-	got := h.all()
-	if got[1].key != got[0].key || got[2].key != got[0].key {
+	got := h.All()
+	if got[1].Key != got[0].Key || got[2].Key != got[0].Key {
 		t.Errorf("the tries of the first message are %+v, want one key", got[:3])
 	}
-	if got[3].key == got[0].key || got[4].key == got[3].key {
+	if got[3].Key == got[0].Key || got[4].Key == got[3].Key {
 		t.Errorf("the last messages are %+v, want a new key after a success and after a certain refusal", got[2:])
 	}
 }

@@ -4,56 +4,17 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
-// posts is a handler that records each POST and answers with a function of the test.
-type posts struct {
-	mu     sync.Mutex
-	got    []posted
-	answer func(w http.ResponseWriter, n int)
-	gate   chan struct{} // if not nil, each answer waits for a value
-	done   <-chan struct{}
-}
-
-// holdAnswers makes each answer wait until the test sends to gate or closes it.
-func (p *posts) holdAnswers(t *testing.T) { p.gate, p.done = make(chan struct{}), t.Context().Done() }
-
-type posted struct{ key, form, qty, button, kind, action string }
-
-func (p *posts) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	kind, _, _ := strings.Cut(r.Header.Get("Content-Type"), ";")
-	r.ParseMultipartForm(1 << 20)
-	p.mu.Lock()
-	p.got = append(p.got, posted{r.FormValue("_ls_key"), r.FormValue("_ls_form"), r.FormValue("qty"), r.FormValue("button"), kind, r.Header.Get("Lockstep-Action")})
-	n := len(p.got)
-	p.mu.Unlock()
-	if p.gate != nil {
-		select {
-		case <-p.gate:
-		case <-p.done: // the test failed
-		}
-	}
-	p.answer(w, n)
-}
-
-func (p *posts) all() []posted {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return append([]posted(nil), p.got...)
-}
-
-const action = `<form data-ls-form="F" method="post" action="/act"%s><input type="hidden" name="_ls_form" value="F">` +
-	`<input type="hidden" name="_ls_key" value="page"><input name="qty" id="qty" value="%s"><button id="go" name="button" value="go">Go</button>%s</form>`
-
-func formPage(t *testing.T, attributes string, answer func(w http.ResponseWriter, n int)) (*stub, *posts, *chromiumtest.Page) {
-	st := newStub(t, scope("A", "1", `<div data-ls="k"><u>1</u>`+fmt.Sprintf(action, attributes, "1", "")+`</div>`)+fenceScope)
-	h := &posts{answer: answer}
-	st.mux.Handle("POST /act", h)
-	p := st.visit()
+func formPage(t *testing.T, attributes string, answer func(w http.ResponseWriter, n int)) (*fixture.Stub, *fixture.Posts, *chromiumtest.Page) {
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<div data-ls="k"><u>1</u>`+fmt.Sprintf(fixture.Action, attributes, "1", "")+`</div>`)+fixture.FenceScope)
+	h := &fixture.Posts{Answer: answer}
+	st.Mux.Handle("POST /act", h)
+	p := st.Visit()
 	p.Eval(`window.here = true`, nil)
 	return st, h, p
 }
@@ -67,50 +28,50 @@ func next(to string) func(http.ResponseWriter, int) {
 
 func TestFormIsSentOnceAndReset(t *testing.T) {
 	st, h, p := formPage(t, "", next("/"))
-	h.holdAnswers(t)
+	h.HoldAnswers(t)
 	p.Type("#qty", "2")
 	p.Click("#go")
 	p.WaitFor(`document.querySelector("form").getAttribute("aria-busy") === "true"`)
 	p.Click("#go")
 	p.Eval(`document.querySelector("form").requestSubmit(document.querySelector("#go"))`, nil)
-	st.live("A", "2", "k", `<div data-ls="k"><u>2</u>`+strings.Replace(fmt.Sprintf(action, "", "1", ""), `<input type="hidden" name="_ls_key" value="page">`, "", 1)+`</div>`)
+	st.Live("A", "2", "k", `<div data-ls="k"><u>2</u>`+strings.Replace(fmt.Sprintf(fixture.Action, "", "1", ""), `<input type="hidden" name="_ls_key" value="page">`, "", 1)+`</div>`)
 	p.WaitText("u", "2")
 	if !p.Bool(`document.querySelector("form").getAttribute("aria-busy") === "true"`) {
 		t.Error("an update removed aria-busy from a form whose message is being sent")
 	}
-	close(h.gate)
+	close(h.Gate)
 	p.WaitFor(`!document.querySelector("form").hasAttribute("aria-busy")`)
 	if got := p.String("[qty.value, window.here]"); got != "1,true" {
 		t.Errorf("after the answer: %s, want 1,true", got)
 	}
-	if n := len(h.all()); n != 1 {
+	if n := len(h.All()); n != 1 {
 		t.Errorf("a double click sent %d messages", n)
 	}
 	p.Click("#go")
-	st.await("the second message", func() bool { return len(h.all()) == 2 })
-	got := h.all()
-	if a := got[0]; a.form != "F" || a.qty != "12" || a.button != "go" || a.action != "1" || a.kind != "application/x-www-form-urlencoded" {
+	st.Await("the second message", func() bool { return len(h.All()) == 2 })
+	got := h.All()
+	if a := got[0]; a.Form != "F" || a.Qty != "12" || a.Button != "go" || a.Action != "1" || a.Kind != "application/x-www-form-urlencoded" {
 		t.Errorf("sent %+v", a)
 	}
-	if len(got[0].key) < 20 || got[0].key == got[1].key {
-		t.Errorf("keys %q and %q", got[0].key, got[1].key)
+	if len(got[0].Key) < 20 || got[0].Key == got[1].Key {
+		t.Errorf("keys %q and %q", got[0].Key, got[1].Key)
 	}
 	p.Quiet()
 }
 
 func TestFormKeepsWhatWasTypedAfterSubmit(t *testing.T) {
 	_, h, p := formPage(t, ` enctype="multipart/form-data"`, next("/"))
-	h.holdAnswers(t)
+	h.HoldAnswers(t)
 	p.Type("#qty", "2")
 	p.Click("#go")
 	p.WaitFor(`document.querySelector("form").ariaBusy`)
 	p.Type("#qty", "3")
-	close(h.gate)
+	close(h.Gate)
 	p.WaitFor(`!document.querySelector("form").ariaBusy`)
 	if got := p.String("qty.value"); got != "123" {
 		t.Errorf("qty = %s, want 123", got)
 	}
-	if got := h.all()[0]; got.kind != "multipart/form-data" || got.qty != "12" {
+	if got := h.All()[0]; got.Kind != "multipart/form-data" || got.Qty != "12" {
 		t.Errorf("sent %+v", got)
 	}
 }
@@ -122,16 +83,16 @@ func TestFormGoesToAnotherPage(t *testing.T) {
 }
 
 func TestFormRefusalIsShownInPlaceAndKept(t *testing.T) {
-	var st *stub
+	var st *fixture.Stub
 	st, h, p := formPage(t, "", func(w http.ResponseWriter, n int) {
 		if n > 2 {
 			next("/")(w, n)
 			return
 		}
-		st.set(func(st *stub) {
-			st.body = `<p id="other">another page around it</p>` + fmt.Sprintf(action, "", "12", `<p role="alert" data-ls-outcome>only 3 left</p>`)
+		st.Set(func(st *fixture.Stub) {
+			st.Body = `<p id="other">another page around it</p>` + fmt.Sprintf(fixture.Action, "", "12", `<p role="alert" data-ls-outcome>only 3 left</p>`)
 		})
-		st.writePage(w, http.StatusUnprocessableEntity)
+		st.WritePage(w, http.StatusUnprocessableEntity)
 	})
 	p.Eval(`window.alerts = 0; new MutationObserver(l => l.forEach(m => m.addedNodes.forEach(n => alerts += n.role === "alert"))).observe(document.body, {subtree: true, childList: true})`, nil)
 	p.Type("#qty", "2")
@@ -140,23 +101,23 @@ func TestFormRefusalIsShownInPlaceAndKept(t *testing.T) {
 	if got := p.String(`[window.here, qty.value, document.querySelectorAll("form").length, !!document.querySelector("#other")]`); got != "true,12,1,false" {
 		t.Errorf("after the refusal: %s", got)
 	}
-	plain := `<div data-ls="k"><u>%d</u>` + strings.Replace(fmt.Sprintf(action, "", "1", ""), `<input type="hidden" name="_ls_key" value="page">`, "", 1) + `</div>`
-	st.live("A", "2", "k", fmt.Sprintf(plain, 2))
+	plain := `<div data-ls="k"><u>%d</u>` + strings.Replace(fmt.Sprintf(fixture.Action, "", "1", ""), `<input type="hidden" name="_ls_key" value="page">`, "", 1) + `</div>`
+	st.Live("A", "2", "k", fmt.Sprintf(plain, 2))
 	p.WaitText("u", "2")
 	if got := p.String(`[document.querySelector("[role=alert]").textContent, qty.value]`); got != "only 3 left,12" {
 		t.Errorf("after an update: %s", got)
 	}
-	watch(p, "[data-ls=k]")
-	st.live("A", "3", "k", fmt.Sprintf(plain, 2))
-	st.fence(p)
-	if got := changes(p); got != "" {
+	fixture.Watch(p, "[data-ls=k]")
+	st.Live("A", "3", "k", fmt.Sprintf(plain, 2))
+	st.Fence(p)
+	if got := fixture.Changes(p); got != "" {
 		t.Errorf("an update that differs only in key and outcome changed the page: %s", got)
 	}
 	p.Click("#go")
 	p.WaitFor("alerts === 2") // read out again
 	p.Click("#go")
 	p.WaitFor(`!document.querySelector("[role=alert]") && qty.value === "1"`)
-	if got := h.all(); got[0].key == got[1].key {
+	if got := h.All(); got[0].Key == got[1].Key {
 		t.Error("a refused message's key was used again")
 	}
 	p.Quiet()
@@ -179,11 +140,11 @@ func TestFormTriesAgainWithTheSameKey(t *testing.T) {
 		}
 		next("/")(w, n)
 	})
-	p.Eval(impatient, nil)
+	p.Eval(fixture.Impatient, nil)
 	p.Type("#qty", "2")
 	p.Click("#go")
 	p.WaitFor(`document.querySelector("form [role=alert]")`)
-	if n := len(h.all()); n != 4 {
+	if n := len(h.All()); n != 4 {
 		t.Errorf("tried %d times, want 4", n)
 	}
 	if got := p.String("qty.value"); got != "12" {
@@ -191,44 +152,44 @@ func TestFormTriesAgainWithTheSameKey(t *testing.T) {
 	}
 	p.Click("#go")
 	p.WaitFor(`qty.value === "1" && !document.querySelector("[role=alert]")`)
-	st.await("all tries", func() bool { return len(h.all()) == 7 })
-	for _, m := range h.all() {
-		if m.key != h.all()[0].key {
-			t.Errorf("key %q, then %q", h.all()[0].key, m.key)
+	st.Await("all tries", func() bool { return len(h.All()) == 7 })
+	for _, m := range h.All() {
+		if m.Key != h.All()[0].Key {
+			t.Errorf("key %q, then %q", h.All()[0].Key, m.Key)
 		}
 	}
 	p.Quiet()
 }
 
 func TestClientLeavesOtherFormsToTheBrowser(t *testing.T) {
-	st := newStub(t, `<form method="get" data-ls-form="G" action="/frame"><button id="get">x</button></form>
+	st := fixture.NewStub(t, `<form method="get" data-ls-form="G" action="/frame"><button id="get">x</button></form>
 		<form method="post" data-ls-form="P" action="/act"><button id="prevented">x</button></form>`)
-	h := &posts{answer: next("/")}
-	st.mux.Handle("POST /act", h)
+	h := &fixture.Posts{Answer: next("/")}
+	st.Mux.Handle("POST /act", h)
 	p := chromiumtest.Open(t).Visitor(t)
-	p.Goto(st.url)
+	p.Goto(st.URL)
 	p.Eval(`document.querySelector("[data-ls-form=P]").addEventListener("submit", e => e.preventDefault())`, nil)
 	p.Click("#prevented")
 	p.Click("#get")
 	p.WaitFor(`location.pathname === "/frame"`)
-	if len(h.all()) != 0 {
+	if len(h.All()) != 0 {
 		t.Error("a prevented submit was sent")
 	}
 }
 
 func TestFormWorksWithoutScripts(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<div data-ls="k">`+fmt.Sprintf(action, "", "1", "")+`</div>`))
-	h := &posts{answer: func(w http.ResponseWriter, n int) {
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<div data-ls="k">`+fmt.Sprintf(fixture.Action, "", "1", "")+`</div>`))
+	h := &fixture.Posts{Answer: func(w http.ResponseWriter, n int) {
 		w.Header().Set("Location", "/frame")
 		w.WriteHeader(http.StatusSeeOther)
 	}}
-	st.mux.Handle("POST /act", h)
+	st.Mux.Handle("POST /act", h)
 	p := chromiumtest.Open(t).Visitor(t)
 	p.SetJavaScript(false)
-	p.Goto(st.url)
+	p.Goto(st.URL)
 	p.Click("#go")
 	p.WaitFor(`location.pathname === "/frame"`)
-	if got := h.all()[0]; got.key != "page" || got.action != "" || got.qty != "1" {
+	if got := h.All()[0]; got.Key != "page" || got.Action != "" || got.Qty != "1" {
 		t.Errorf("sent %+v", got)
 	}
 }
@@ -238,27 +199,27 @@ func TestFormKeepsItsValuesAfterAnUnknownAnswer(t *testing.T) {
 	p.Type("#qty", "2")
 	p.Click("#go")
 	p.WaitFor(`document.querySelector("form [role=alert]").textContent.startsWith("The answer was not understood")`)
-	if got := p.String("qty.value"); got != "12" || len(h.all()) != 1 {
-		t.Errorf("qty = %s after %d posts", got, len(h.all()))
+	if got := p.String("qty.value"); got != "12" || len(h.All()) != 1 {
+		t.Errorf("qty = %s after %d posts", got, len(h.All()))
 	}
 	p.Quiet()
 }
 
 func TestSecondSubmitWithOtherValuesFollowsTheFirst(t *testing.T) {
 	st, h, p := formPage(t, "", next("/"))
-	h.holdAnswers(t)
+	h.HoldAnswers(t)
 	p.Type("#qty", "2")
 	p.Click("#go")
-	st.await("the first message", func() bool { return len(h.all()) == 1 })
+	st.Await("the first message", func() bool { return len(h.All()) == 1 })
 	p.Type("#qty", "3")
 	p.Click("#go")
 	p.Click("#go") // a double click is one message
-	h.gate <- struct{}{}
-	st.await("the second message", func() bool { return len(h.all()) == 2 })
-	h.gate <- struct{}{}
+	h.Gate <- struct{}{}
+	st.Await("the second message", func() bool { return len(h.All()) == 2 })
+	h.Gate <- struct{}{}
 	p.WaitFor(`!document.querySelector("form").ariaBusy && qty.value === "1"`)
-	got := h.all()
-	if len(got) != 2 || got[0].qty != "12" || got[1].qty != "123" || got[0].key == got[1].key {
+	got := h.All()
+	if len(got) != 2 || got[0].Qty != "12" || got[1].Qty != "123" || got[0].Key == got[1].Key {
 		t.Errorf("messages = %+v, want 12 and 123 with a key each", got)
 	}
 	p.Quiet()
@@ -266,18 +227,18 @@ func TestSecondSubmitWithOtherValuesFollowsTheFirst(t *testing.T) {
 
 func TestPageIsLeftAfterTheLastSubmit(t *testing.T) {
 	st, h, p := formPage(t, "", next("/frame"))
-	h.holdAnswers(t)
+	h.HoldAnswers(t)
 	p.Type("#qty", "2")
 	p.Click("#go")
-	st.await("the first message", func() bool { return len(h.all()) == 1 })
+	st.Await("the first message", func() bool { return len(h.All()) == 1 })
 	p.Type("#qty", "3")
 	p.Click("#go")
-	h.gate <- struct{}{}
-	st.await("the second message", func() bool { return len(h.all()) == 2 })
+	h.Gate <- struct{}{}
+	st.Await("the second message", func() bool { return len(h.All()) == 2 })
 	if !p.Bool("window.here") {
 		t.Error("the page was left before the second message was answered")
 	}
-	h.gate <- struct{}{}
+	h.Gate <- struct{}{}
 	p.WaitFor(`location.pathname === "/frame"`)
 }
 
@@ -289,13 +250,13 @@ func TestRefusalOfTheFirstSubmitStaysWhenTheSecondSucceeds(t *testing.T) {
 			next("/")(w, n)
 		}
 	})
-	h.holdAnswers(t)
+	h.HoldAnswers(t)
 	p.Type("#qty", "2")
 	p.Click("#go")
-	st.await("the first message", func() bool { return len(h.all()) == 1 })
+	st.Await("the first message", func() bool { return len(h.All()) == 1 })
 	p.Type("#qty", "3")
 	p.Click("#go")
-	close(h.gate)
+	close(h.Gate)
 	p.WaitFor(`!document.querySelector("form").ariaBusy && qty.value === "1"`)
 	if got := p.Text("[role=alert]"); got != "only 3 left" {
 		t.Errorf("alert = %q", got)
@@ -305,16 +266,18 @@ func TestRefusalOfTheFirstSubmitStaysWhenTheSecondSucceeds(t *testing.T) {
 // Screen readers can ignore what is inserted into an element that is busy.
 func TestAlertsAreInsertedAfterTheFormIsBusy(t *testing.T) {
 	for _, status := range []int{http.StatusForbidden, http.StatusUnprocessableEntity, http.StatusBadGateway} {
-		var st *stub
+		var st *fixture.Stub
 		st, _, p := formPage(t, "", func(w http.ResponseWriter, n int) {
 			if status != http.StatusUnprocessableEntity {
 				http.Error(w, "no", status)
 				return
 			}
-			st.set(func(st *stub) { st.body = fmt.Sprintf(action, "", "1", `<p role="alert" data-ls-outcome>no</p>`) })
-			st.writePage(w, status)
+			st.Set(func(st *fixture.Stub) {
+				st.Body = fmt.Sprintf(fixture.Action, "", "1", `<p role="alert" data-ls-outcome>no</p>`)
+			})
+			st.WritePage(w, status)
 		})
-		p.Eval(impatient, nil)
+		p.Eval(fixture.Impatient, nil)
 		p.Eval(`window.busy = []; new MutationObserver(list => list.forEach(m => m.addedNodes.forEach(n =>
 			n.role === "alert" && busy.push(n.closest("form").ariaBusy)))).observe(document.body, {subtree: true, childList: true})`, nil)
 		p.Click("#go")
@@ -333,29 +296,29 @@ func TestFormShowsTheNewStateAfterSuccess(t *testing.T) {
 	before, after := fmt.Sprintf(settings, "1", " selected", ""), fmt.Sprintf(settings, "12", "", " selected")
 	for _, updateFirst := range []bool{true, false} {
 		for _, submit := range []string{`document.querySelector("#go").click()`, `qty.focus(); qty.form.requestSubmit()`, `sel.focus(); sel.form.requestSubmit()`} {
-			st := newStub(t, scope("A", "1", `<div data-ls="k">`+before+`</div>`)+fenceScope)
-			h := &posts{answer: next("/")}
-			h.holdAnswers(t)
-			st.mux.Handle("POST /act", h)
-			p := st.visit()
+			st := fixture.NewStub(t, fixture.Scope("A", "1", `<div data-ls="k">`+before+`</div>`)+fixture.FenceScope)
+			h := &fixture.Posts{Answer: next("/")}
+			h.HoldAnswers(t)
+			st.Mux.Handle("POST /act", h)
+			p := st.Visit()
 			p.Type("#sel", "b")
 			p.Type("#qty", "2")
 			p.Eval(submit, nil)
-			st.await("the message", func() bool { return len(h.all()) == 1 })
+			st.Await("the message", func() bool { return len(h.All()) == 1 })
 			if updateFirst {
-				st.live("A", "2", "k", `<div data-ls="k">`+after+`</div>`)
-				st.fence(p)
+				st.Live("A", "2", "k", `<div data-ls="k">`+after+`</div>`)
+				st.Fence(p)
 			}
-			close(h.gate)
+			close(h.Gate)
 			p.WaitFor(`!document.querySelector("form").ariaBusy`)
 			if !updateFirst {
-				st.live("A", "2", "k", `<div data-ls="k">`+after+`</div>`)
-				st.fence(p)
+				st.Live("A", "2", "k", `<div data-ls="k">`+after+`</div>`)
+				st.Fence(p)
 			}
 			if got := p.String(`[qty.value, sel.value]`); got != "12,b" {
 				t.Errorf("update first: %v, %s: the form shows %s, want 12,b", updateFirst, submit, got)
 			}
-			if n := st.visits(); n != 1 {
+			if n := st.Visits(); n != 1 {
 				t.Errorf("the page was loaded %d times", n)
 			}
 			p.Quiet()
@@ -364,13 +327,13 @@ func TestFormShowsTheNewStateAfterSuccess(t *testing.T) {
 }
 
 func TestFormOutsideOfComponentsShowsTheNewStateAfterSuccess(t *testing.T) {
-	st := newStub(t, fmt.Sprintf(settings, "1", " selected", "")+`<p id="rest">old</p>`)
-	st.mux.Handle("POST /act", &posts{answer: func(w http.ResponseWriter, n int) {
-		st.set(func(st *stub) { st.body = `<p>new</p>` + fmt.Sprintf(settings, "12", "", " selected") })
+	st := fixture.NewStub(t, fmt.Sprintf(settings, "1", " selected", "")+`<p id="rest">old</p>`)
+	st.Mux.Handle("POST /act", &fixture.Posts{Answer: func(w http.ResponseWriter, n int) {
+		st.Set(func(st *fixture.Stub) { st.Body = `<p>new</p>` + fmt.Sprintf(settings, "12", "", " selected") })
 		next("/")(w, n)
 	}})
 	p := chromiumtest.Open(t).Visitor(t)
-	p.Goto(st.url)
+	p.Goto(st.URL)
 	p.Type("#sel", "b")
 	p.Type("#qty", "2")
 	p.Click("#go")
@@ -379,8 +342,8 @@ func TestFormOutsideOfComponentsShowsTheNewStateAfterSuccess(t *testing.T) {
 		t.Errorf("the page shows %s, want 12,b,old", got)
 	}
 	p.Click("#go")
-	st.await("the answer", func() bool { return p.Bool(`!document.querySelector("form").ariaBusy`) })
-	if n := st.visits(); n != 2 {
+	st.Await("the answer", func() bool { return p.Bool(`!document.querySelector("form").ariaBusy`) })
+	if n := st.Visits(); n != 2 {
 		t.Errorf("the page was loaded %d times, want 2: nothing was entered for the last submit", n)
 	}
 	p.Quiet()

@@ -1,6 +1,10 @@
 package static_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
+)
 
 // watchHistory records when the page calls the history API, and makes it throw as Safari does while window.isRefusing is set. The pauses
 // after typing and scrolling take no time, so that a test does in seconds what takes a fast user half a minute.
@@ -20,9 +24,9 @@ const watchHistory = `window.calls = []
 
 // Safari throws after 100 calls in 30 seconds, and the application needs some of them.
 func TestFastUserStaysBelowTheLimitOfTheHistory(t *testing.T) {
-	inWebKit(t, func(t *testing.T, p window) {
+	fixture.InWebKit(t, func(t *testing.T, p fixture.Window) {
 		p.BeforeEveryPage(watchHistory)
-		newListSite(t, nil).openList(p)
+		openList(newListSite(t, nil), p)
 		for range 5 {
 			p.Eval(`(async () => {
 				for (let i = 1; i <= 5; i++) {
@@ -45,9 +49,9 @@ func TestFastUserStaysBelowTheLimitOfTheHistory(t *testing.T) {
 }
 
 func TestVisitsOutlastAHistoryThatThrows(t *testing.T) {
-	inEachBrowser(t, func(t *testing.T, p window) {
+	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		p.BeforeEveryPage(watchHistory)
-		newListSite(t, nil).openList(p)
+		openList(newListSite(t, nil), p)
 		p.Eval(`window.isRefusing = true`, nil)
 		p.Click("#red")
 		p.WaitText("tbody", "red-0")
@@ -55,27 +59,27 @@ func TestVisitsOutlastAHistoryThatThrows(t *testing.T) {
 		p.WaitText("tbody", "reddish-0")
 		p.Eval(`window.isRefusing = false`, nil)
 		awaitSearch(p, "reddish")
-		p.Eval(goBack, nil)
+		p.Eval(fixture.GoBack, nil)
 		awaitSearch(p, "")
 		p.Quiet()
 	})
 }
 
 func TestAddressThatWaitsIsWrittenBeforeLeavingAndNotAfterBack(t *testing.T) {
-	inEachBrowser(t, func(t *testing.T, p window) {
+	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		p.BeforeEveryPage(watchHistory)
-		newListSite(t, nil).openList(p)
+		openList(newListSite(t, nil), p)
 		p.Click("#red")
 		awaitSearch(p, "red")
 		p.Eval(`window.isRefusing = true; search("dropped")`, nil)
-		p.Eval(goBack, nil)
+		p.Eval(fixture.GoBack, nil)
 		awaitSearch(p, "")
 		p.Eval(`window.isRefusing = false; scrollTo(0, 50)`, nil)
 		p.WaitFor(`history.state?.lockstep?.y === 50 && location.search === ""`)
 
 		p.Eval(`window.isRefusing = true; search("kept").then(() => void setTimeout(() => { window.isRefusing = false; away.click() }, 100))`, nil)
 		p.WaitText("body", "frame")
-		p.Eval(goBack, nil)
+		p.Eval(fixture.GoBack, nil)
 		p.WaitText("tbody", "kept-0")
 		p.WaitFor(`location.search === "?q=kept"`)
 		p.Quiet()

@@ -10,12 +10,13 @@ import (
 
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // documented returns a line of docs/guide/coming-from.md, so that the page shows only what works.
 func documented(t *testing.T, line string) string {
 	t.Helper()
-	page, err := os.ReadFile("../docs/guide/coming-from.md")
+	page, err := os.ReadFile(fixture.Path("docs/guide/coming-from.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,25 +27,25 @@ func documented(t *testing.T, line string) string {
 }
 
 // htmxPage opens a page with one scope around body. GET /part answers with part.
-func htmxPage(t *testing.T, body, part string) (*stub, *chromiumtest.Page) {
-	st := newStub(t, "")
-	serveWithOthers(t, st, map[string]string{"page": body + fenceScope})
-	st.mux.HandleFunc("GET /part", func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, part) })
-	st.mux.HandleFunc("POST /cart/add", func(w http.ResponseWriter, r *http.Request) {
-		st.live("A", "7", "k", `<b data-ls="k">7</b>`)
+func htmxPage(t *testing.T, body, part string) (*fixture.Stub, *chromiumtest.Page) {
+	st := fixture.NewStub(t, "")
+	serveWithOthers(t, st, map[string]string{"page": body + fixture.FenceScope})
+	st.Mux.HandleFunc("GET /part", func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, part) })
+	st.Mux.HandleFunc("POST /cart/add", func(w http.ResponseWriter, r *http.Request) {
+		st.Live("A", "7", "k", `<b data-ls="k">7</b>`)
 		fmt.Fprint(w, "ignored")
 	})
 	p := chromiumtest.Open(t).Visitor(t)
 	p.BeforeEveryPage(`window.warnings = []; console.warn = (...words) => warnings.push(words.join(" "))`)
-	p.Goto(st.url + "/with/page")
-	connected(p)
+	p.Goto(st.URL + "/with/page")
+	fixture.Connected(p)
 	return st, p
 }
 
 func TestTargetThatHtmxReplacedCausesOneWarning(t *testing.T) {
 	st, p := htmxPage(t, `<button hx-get="/part" hx-target="#total" hx-swap="outerHTML">Refresh</button>`+
-		scope("A", "1", `<b id="total" data-ls="k">1</b><i data-ls="other">1</i>`), `<b id="total">2</b>`)
-	st.live("A", "2", "k", `<b id="total" data-ls="k">live</b>`)
+		fixture.Scope("A", "1", `<b id="total" data-ls="k">1</b><i data-ls="other">1</i>`), `<b id="total">2</b>`)
+	st.Live("A", "2", "k", `<b id="total" data-ls="k">live</b>`)
 	p.WaitText("#total", "live")
 	p.Click("button")
 	p.WaitText("#total", "2")
@@ -52,8 +53,8 @@ func TestTargetThatHtmxReplacedCausesOneWarning(t *testing.T) {
 		t.Errorf("%s warnings before an update is lost", got)
 	}
 	for _, r := range []string{"3", "4"} {
-		st.live("A", r, "k", `<b id="total" data-ls="k">`+r+`</b>`)
-		st.fence(p)
+		st.Live("A", r, "k", `<b id="total" data-ls="k">`+r+`</b>`)
+		st.Fence(p)
 	}
 	p.WaitFor("warnings.length")
 	if got := p.String(`warnings.join("\n")`); strings.Count(got, "Lockstep") != 1 || !strings.Contains(got, `[data-ls="k"]`) || !strings.Contains(got, "docs/guide/coming-from.md") {
@@ -64,10 +65,10 @@ func TestTargetThatHtmxReplacedCausesOneWarning(t *testing.T) {
 
 // An element that an update removes is not missing.
 func TestTargetThatAnUpdateRemovedCausesNoWarning(t *testing.T) {
-	st, p := htmxPage(t, scope("A", "1", `<div data-ls="p">`+scope("B", "1", `<b data-ls="k">1</b>`)+`</div>`), "")
-	st.live("A", "2", "p", `<div data-ls="p"></div>`)
-	st.live("B", "3", "k", `<b data-ls="k">3</b>`)
-	st.fence(p)
+	st, p := htmxPage(t, fixture.Scope("A", "1", `<div data-ls="p">`+fixture.Scope("B", "1", `<b data-ls="k">1</b>`)+`</div>`), "")
+	st.Live("A", "2", "p", `<div data-ls="p"></div>`)
+	st.Live("B", "3", "k", `<b data-ls="k">3</b>`)
+	st.Fence(p)
 	if got := p.String(`warnings.join("\n")`); got != "" {
 		t.Errorf("warnings: %s", got)
 	}
@@ -76,27 +77,27 @@ func TestTargetThatAnUpdateRemovedCausesNoWarning(t *testing.T) {
 
 func TestHtmxPatternsOfTheDocsWork(t *testing.T) {
 	t.Run("send only", func(t *testing.T) {
-		_, p := htmxPage(t, documented(t, `<button hx-post="/cart/add" hx-swap="none">Add</button>`)+scope("A", "1", `<b data-ls="k">1</b>`), "")
+		_, p := htmxPage(t, documented(t, `<button hx-post="/cart/add" hx-swap="none">Add</button>`)+fixture.Scope("A", "1", `<b data-ls="k">1</b>`), "")
 		p.Click("button")
 		p.WaitText("[data-ls=k]", "7")
 		p.Quiet()
 	})
 	t.Run("swap the whole scope", func(t *testing.T) {
 		st, p := htmxPage(t, documented(t, `<button hx-get="/part" hx-target="#cart" hx-swap="innerHTML">Show the saved cart</button>`)+
-			`<div id="cart">`+scope("A", "1", `<b data-ls="k">1</b>`)+`</div>`, scope("B", "2", `<b data-ls="k">saved</b>`))
+			`<div id="cart">`+fixture.Scope("A", "1", `<b data-ls="k">1</b>`)+`</div>`, fixture.Scope("B", "2", `<b data-ls="k">saved</b>`))
 		p.Click("button")
 		p.WaitText("#cart", "saved")
-		connected(p)
-		st.live("B", "3", "k", `<b data-ls="k">live</b>`)
+		fixture.Connected(p)
+		st.Live("B", "3", "k", `<b data-ls="k">live</b>`)
 		p.WaitText("#cart", "live")
 		p.Quiet()
 	})
 	t.Run("keep a part", func(t *testing.T) {
 		kept := documented(t, `<div id="details" data-ls-keep></div>`)
-		st, p := htmxPage(t, `<button hx-get="/part" hx-target="#details">Details</button>`+scope("A", "1", `<div data-ls="k"><b>1</b>`+kept+`</div>`), `<p>More</p>`)
+		st, p := htmxPage(t, `<button hx-get="/part" hx-target="#details">Details</button>`+fixture.Scope("A", "1", `<div data-ls="k"><b>1</b>`+kept+`</div>`), `<p>More</p>`)
 		p.Click("button")
 		p.WaitText("#details", "More")
-		st.live("A", "2", "k", `<div data-ls="k"><b>2</b>`+kept+`</div>`)
+		st.Live("A", "2", "k", `<div data-ls="k"><b>2</b>`+kept+`</div>`)
 		p.WaitText("[data-ls=k] b", "2")
 		if got := p.Text("#details"); got != "More" {
 			t.Errorf("after an update the details are %q", got)
@@ -119,17 +120,17 @@ func TestHtmxFollowsAttributesThatUpdatesAddAndChange(t *testing.T) {
 			<a id="link" href="/sent/link/%[1]d" hx-boost="true" hx-swap="none" hx-push-url="false">Open</a>
 			<form action="/sent/form/%[1]d" method="post" hx-boost="true">%[4]s</form></div>`, item, later, gone, loader)
 	}
-	for _, n := range htmxVersions {
+	for _, n := range fixture.HtmxVersions {
 		for _, mode := range []string{"plain", "data-ls-merge"} {
-			t.Run(n.name+"/"+mode, func(t *testing.T) {
-				st := newStub(t, "")
-				st.mux.Handle("GET /npm/", http.StripPrefix("/npm/", http.FileServer(http.Dir(npm(t)))))
-				st.mux.HandleFunc("GET /page", func(w http.ResponseWriter, _ *http.Request) {
+			t.Run(n.Name+"/"+mode, func(t *testing.T) {
+				st := fixture.NewStub(t, "")
+				st.Mux.Handle("GET /npm/", http.StripPrefix("/npm/", http.FileServer(http.Dir(fixture.NPM(t)))))
+				st.Mux.HandleFunc("GET /page", func(w http.ResponseWriter, _ *http.Request) {
 					fmt.Fprintf(w, `<!doctype html><title>Items</title><link rel="icon" href="data:,"><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
-						<body %s>%s`, static.Digest(), mode, scope("A", "1", component(100)))
+						<body %s>%s`, static.Digest(), mode, fixture.Scope("A", "1", component(100)))
 				})
 				sent := make(chan string, 100)
-				st.mux.HandleFunc("/sent/", func(_ http.ResponseWriter, r *http.Request) { sent <- strings.TrimPrefix(r.URL.Path, "/sent/") })
+				st.Mux.HandleFunc("/sent/", func(_ http.ResponseWriter, r *http.Request) { sent <- strings.TrimPrefix(r.URL.Path, "/sent/") })
 				wantSent := func(want string) {
 					t.Helper()
 					select {
@@ -142,10 +143,10 @@ func TestHtmxFollowsAttributesThatUpdatesAddAndChange(t *testing.T) {
 					}
 				}
 				p := chromiumtest.Open(t).Visitor(t)
-				p.Goto(st.url + "/page")
-				connected(p)
+				p.Goto(st.URL + "/page")
+				fixture.Connected(p)
 				update := func(item int) {
-					st.live("A", fmt.Sprint(item), "k", component(item))
+					st.Live("A", fmt.Sprint(item), "k", component(item))
 					p.WaitText("b", fmt.Sprint(item))
 				}
 				click := func(selector, want string) {
@@ -155,7 +156,7 @@ func TestHtmxFollowsAttributesThatUpdatesAddAndChange(t *testing.T) {
 				}
 
 				update(101) // htmx comes later than the client and its first update
-				p.Eval(fmt.Sprintf(`window.clicks = []; document.head.append(document.createRange().createContextualFragment(%q))`, n.script), nil)
+				p.Eval(fmt.Sprintf(`window.clicks = []; document.head.append(document.createRange().createContextualFragment(%q))`, n.Script), nil)
 				p.WaitFor(`link._htmx || link["htmx-internal-data"]?.boosted`)
 				click("#delete", "delete/101")
 				update(102)
@@ -166,7 +167,7 @@ func TestHtmxFollowsAttributesThatUpdatesAddAndChange(t *testing.T) {
 				click("#delete", "delete/104")
 				click("#later", "later")
 				click("#link", "link/104")
-				wantJS(t, p, "clicks.join()", "101,104")
+				fixture.WantJS(t, p, "clicks.join()", "101,104")
 				if len(sent) > 0 {
 					t.Errorf("htmx has also sent %s", <-sent)
 				}
@@ -189,13 +190,13 @@ func TestEachRowHasOneSubscriptionAfterHtmxReplacesOneAndAScriptMoves500(t *test
 	p.Click("button")
 	p.WaitText("tr", "new")
 	p.Eval(`from.rows[1].remove(); for (const row of [...from.rows].slice(1)) to.prepend(row)`, nil)
-	st.awaitSubscribed("N@1 " + strings.Join(tokens[2:], " ") + " fence@1")
-	connected(p)
-	st.live("N", "2", "kN", `<b data-ls="kN">replaced</b>`)
-	st.live("R501", "2", "kR501", `<b data-ls="kR501">moved</b>`)
+	st.AwaitSubscribed("N@1 " + strings.Join(tokens[2:], " ") + " fence@1")
+	fixture.Connected(p)
+	st.Live("N", "2", "kN", `<b data-ls="kN">replaced</b>`)
+	st.Live("R501", "2", "kR501", `<b data-ls="kR501">moved</b>`)
 	p.WaitText("#from tr", "replaced")
 	p.WaitText("#to tr", "moved")
-	if subs, unsubs := st.count("sub"), st.count("unsub"); subs != 504 || unsubs != 2 {
+	if subs, unsubs := st.Count("sub"), st.Count("unsub"); subs != 504 || unsubs != 2 {
 		t.Errorf("%d subscribes and %d unsubscribes, want 504 and 2", subs, unsubs)
 	}
 	p.Quiet()

@@ -11,6 +11,7 @@ import (
 	"github.com/a-h/templ"
 	"github.com/coder/websocket"
 
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -24,8 +25,8 @@ func ledger(n, ticks int) string {
 }
 
 func ledgerView(id string, lines int) *views.Component {
-	return views.Component1(id, wholeDesk, func(d desk) templ.Component {
-		return parts(`<p id="`, id, `">`, ledger(lines, d.Ticks), `</p>`)
+	return views.Component1(id, fixture.WholeDesk, func(d fixture.Desk) templ.Component {
+		return fixture.Parts(`<p id="`, id, `">`, ledger(lines, d.Ticks), `</p>`)
 	})
 }
 
@@ -45,8 +46,8 @@ const recordSizes = `window.sockets = []
 	}`
 
 func TestC9_BrowserInflatesUpdatesAndAnswers(t *testing.T) {
-	alwaysInEachBrowser(t, func(t *testing.T, p window) {
-		s := newSite(t, within(views.Object(desks.Ref("a")), mediumLedger, shortLedger, `<div hidden>`, longLedger, `</div>`))
+	fixture.AlwaysInEachBrowser(t, func(t *testing.T, p fixture.Window) {
+		s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), mediumLedger, shortLedger, `<div hidden>`, longLedger, `</div>`))
 		wantLedgers := func(ticks int) {
 			t.Helper()
 			for id, lines := range map[string]int{"short": 1, "medium": 100, "long": 12_000} {
@@ -63,28 +64,28 @@ func TestC9_BrowserInflatesUpdatesAndAnswers(t *testing.T) {
 			}
 			p.Eval(`void Object.assign(sockets.at(-1), {binary: 0, text: 0})`, nil)
 		}
-		s.tick("a")
+		s.Tick("a")
 		p.BeforeEveryPage(recordSizes)
-		p.Goto(s.url)
-		connected(p)
+		p.Goto(s.URL)
+		fixture.Connected(p)
 		for range 3 {
-			wantLedgers(s.tick("a"))
+			wantLedgers(s.Tick("a"))
 		}
 		// The page misses a commit, because it drops the messages of its socket.
 		p.Eval(`window.muted = sockets.at(-1); muted.onmessage = null`, nil)
-		ticks := s.tick("a")
+		ticks := s.Tick("a")
 		p.Eval(`muted.close()`, nil)
 		wantLedgers(ticks)
-		connected(p)
+		fixture.Connected(p)
 		p.Quiet()
 	})
 }
 
 // sendBinary sends a binary message to all clients.
-func (st *stub) sendBinary(data []byte) {
-	for _, c := range st.open() {
-		if err := c.Write(st.t.Context(), websocket.MessageBinary, data); err != nil {
-			st.t.Error(err)
+func sendBinary(st *fixture.Stub, data []byte) {
+	for _, c := range st.Open() {
+		if err := c.Write(st.T.Context(), websocket.MessageBinary, data); err != nil {
+			st.T.Error(err)
 		}
 	}
 }
@@ -109,23 +110,23 @@ const holdInflation = `window.held = []; window.shown = []
 	}`
 
 func TestC9_FramesAndTheCloseWaitForACompressedFrame(t *testing.T) {
-	p := inChromium(t)
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
+	p := fixture.InChromium(t)
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
 	p.BeforeEveryPage(recordSizes + ";" + holdInflation)
-	p.Goto(st.url)
-	connected(p)
+	p.Goto(st.URL)
+	fixture.Connected(p)
 	for revision := 2; revision <= 5; revision += 2 {
-		st.sendBinary(compressedUpdate(revision))
+		sendBinary(st, compressedUpdate(revision))
 		next := strconv.Itoa(revision + 1)
-		st.live("A", next, "k", `<b data-ls="k">`+next+`</b>`)
+		st.Live("A", next, "k", `<b data-ls="k">`+next+`</b>`)
 	}
-	st.closeAll(1012, "10")
+	st.CloseAll(1012, "10")
 	p.WaitFor(`!!held[2] && !!held[4] && sockets[0].readyState === WebSocket.CLOSED`)
 	p.Eval(`held[4](); new Promise(resolve => setTimeout(resolve))`, nil)
-	wantJS(t, p, `shown.join()`, "")
+	fixture.WantJS(t, p, `shown.join()`, "")
 	p.Eval(`held[2]()`, nil)
-	st.awaitSubs(2)
-	wantJS(t, p, `shown.join()`, "2,3,4,5")
+	st.AwaitSubs(2)
+	fixture.WantJS(t, p, `shown.join()`, "2,3,4,5")
 	p.Quiet()
 }
 
@@ -139,19 +140,19 @@ func TestC9_PageThatCannotInflateReconnectsWithoutCompression(t *testing.T) {
 		"the browser cannot inflate": {"delete window.DecompressionStream", whole},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := inChromium(t)
-			st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
+			p := fixture.InChromium(t)
+			st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
 			p.BeforeEveryPage(`window.errors = []; window.reportError = error => errors.push(error);` + c.script)
-			p.Goto(st.url)
-			connected(p)
-			st.answerWith(func(h heard) []frame {
-				return []frame{{T: "ok", N: h.N, S: h.S, I: "A", R: "2", F: []fragment{{"k", "2", `<b data-ls="k">2</b>`}}}}
+			p.Goto(st.URL)
+			fixture.Connected(p)
+			st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+				return []fixture.Frame{{T: "ok", N: h.N, S: h.S, I: "A", R: "2", F: []fixture.Fragment{{K: "k", R: "2", H: `<b data-ls="k">2</b>`}}}}
 			})
-			st.sendBinary(c.data)
+			sendBinary(st, c.data)
 			p.WaitText("b", "2")
-			wantJS(t, p, `errors.length`, "1")
-			st.set(func(st *stub) {
-				if last := st.texts[len(st.texts)-1]; !strings.HasSuffix(last, `"deflate":false}`) {
+			fixture.WantJS(t, p, `errors.length`, "1")
+			st.Set(func(st *fixture.Stub) {
+				if last := st.Texts[len(st.Texts)-1]; !strings.HasSuffix(last, `"deflate":false}`) {
 					t.Errorf("the page has subscribed again with %s", last)
 				}
 			})
@@ -161,13 +162,13 @@ func TestC9_PageThatCannotInflateReconnectsWithoutCompression(t *testing.T) {
 
 // The client is built for ES2022, which Safari 16.3 and Firefox 112 run. Neither has DecompressionStream.
 func TestC9_BrowserWithoutDecompressionStreamDoesNotAskForCompression(t *testing.T) {
-	p := inChromium(t)
-	st := newStub(t, scope("A", "1", `<b data-ls="k">1</b>`))
+	p := fixture.InChromium(t)
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<b data-ls="k">1</b>`))
 	p.BeforeEveryPage(`delete window.DecompressionStream`)
-	p.Goto(st.url)
-	connected(p)
-	st.set(func(st *stub) {
-		if all := strings.Join(st.texts, "\n"); strings.Contains(all, `"deflate":true`) {
+	p.Goto(st.URL)
+	fixture.Connected(p)
+	st.Set(func(st *fixture.Stub) {
+		if all := strings.Join(st.Texts, "\n"); strings.Contains(all, `"deflate":true`) {
 			t.Errorf("the page has sent %s", all)
 		}
 	})

@@ -13,6 +13,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -22,17 +23,17 @@ const noFormIsBusy = `!document.querySelector("[aria-busy]")`
 
 // holdFirstAnswer lets the server handle the next submit, and holds its answer until the page requests /answer. Other requests go to the
 // current interceptor.
-func (s *site) holdFirstAnswer() {
+func holdFirstAnswer(s *fixture.Site) {
 	gate := make(chan struct{})
 	open := sync.OnceFunc(func() { close(gate) })
 	var isTaken atomic.Bool
-	var inner interceptor
-	s.set(func() { inner = s.intercept })
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	var inner fixture.Interceptor
+	s.Set(func() { inner = s.Intercept })
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		switch {
 		case r.URL.Path == "/answer":
 			open()
-		case isSubmit(r) && !isTaken.Swap(true):
+		case fixture.IsSubmit(r) && !isTaken.Swap(true):
 			rec := httptest.NewRecorder()
 			next.ServeHTTP(rec, r)
 			select {
@@ -51,46 +52,46 @@ func (s *site) holdFirstAnswer() {
 }
 
 // revisionForm has a hidden value that each commit changes.
-func revisionForm(d desk, action string) templ.Component {
-	return parts(`<div><b id="count">`, len(d.Notes), `</b>`, within(views.Form(addNote, action),
+func revisionForm(d fixture.Desk, action string) templ.Component {
+	return fixture.Parts(`<div><b id="count">`, len(d.Notes), `</b>`, fixture.Within(views.Form(fixture.AddNote, action),
 		`<input type="hidden" name="text" value="after `, len(d.Notes), `"><button id="buy">Buy</button>`), `</div>`)
 }
 
 var (
-	revisionNextView = views.Component1("revnext", wholeDesk, func(d desk) templ.Component { return revisionForm(d, "/last/a") })
-	revisionStayView = views.Component1("revstay", wholeDesk, func(d desk) templ.Component { return revisionForm(d, "/note/a") })
+	revisionNextView = views.Component1("revnext", fixture.WholeDesk, func(d fixture.Desk) templ.Component { return revisionForm(d, "/last/a") })
+	revisionStayView = views.Component1("revstay", fixture.WholeDesk, func(d fixture.Desk) templ.Component { return revisionForm(d, "/note/a") })
 
 	// movingUploadView replaces its form with each tick.
-	movingUploadView = views.Component1("movingupload", wholeDesk, func(d desk) templ.Component {
-		return parts(`<div><i id="ticks">`, d.Ticks, `</i><section id="part`, d.Ticks, `">`, within(views.Form(attach, "/attach/a", views.FormAttrs(templ.Attributes{"id": fmt.Sprint("form", d.Ticks)})), func(ctx context.Context) templ.Component {
-			return parts(`<input id="text"`, views.Field(ctx, "text", ""), `><input id="file" type="file"`, views.Field(ctx, "file", nil), `>`,
+	movingUploadView = views.Component1("movingupload", fixture.WholeDesk, func(d fixture.Desk) templ.Component {
+		return fixture.Parts(`<div><i id="ticks">`, d.Ticks, `</i><section id="part`, d.Ticks, `">`, fixture.Within(views.Form(fixture.Attach, "/attach/a", views.FormAttrs(templ.Attributes{"id": fmt.Sprint("form", d.Ticks)})), func(ctx context.Context) templ.Component {
+			return fixture.Parts(`<input id="text"`, views.Field(ctx, "text", ""), `><input id="file" type="file"`, views.Field(ctx, "file", nil), `>`,
 				`<button id="send">Send</button><button id="cancel" type="button" data-ls-cancel hidden>Cancel</button>`)
 		}), `</section></div>`)
 	})
 )
 
 func TestS43_DoubleClickThatSendsTwoSubmitsAgainIsOneClick(t *testing.T) {
-	s, p := notesSite(t), inChromium(t)
-	s.open(p)
-	s.loseAnswers(false)
-	enter(p, "#x", "A")
-	enter(p, "#y", "B")
+	s, p := notesSite(t), fixture.InChromium(t)
+	s.Open(p)
+	s.LoseAnswers(false)
+	fixture.Enter(p, "#x", "A")
+	fixture.Enter(p, "#y", "B")
 	p.Eval(`for (const id of ["x-go", "y-go"]) document.getElementById(id).click()`, nil)
-	wantOutcomes(t, p, "unknown", "unknown")
-	arrived, release := s.holdFirst(isSubmit)
+	fixture.WantOutcomes(t, p, "unknown", "unknown")
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
 	p.Eval(`for (let i = 0; i < 2; i++) document.getElementById("x-go").click()`, nil)
 	arrived()
 	release()
 	p.WaitFor(noFormIsBusy)
-	s.wantNotes("a", "A", "B")
+	s.WantNotes("a", "A", "B")
 }
 
 func TestS43_UploadThatEndsBetweenTwoClicksDoesNotSeparateThem(t *testing.T) {
-	s, p := attachmentSite(t), inChromium(t)
-	s.open(p)
+	s, p := attachmentSite(t), fixture.InChromium(t)
+	s.Open(p)
 	chooseAttachment(p)
 	stored, answered := make(chan struct{}), make(chan struct{})
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		if r.Header.Get("Lockstep-Upload") == "store" {
 			<-stored
 		} else if r.URL.Path == "/note/a" {
@@ -106,91 +107,91 @@ func TestS43_UploadThatEndsBetweenTwoClicksDoesNotSeparateThem(t *testing.T) {
 	p.Click("#other")
 	close(answered)
 	p.WaitFor(noFormIsBusy)
-	s.wantNotes("a", "other", "scan:a.txt")
+	s.WantNotes("a", "other", "scan:a.txt")
 }
 
 func TestS43_CommitBeforeTheAnswerDoesNotSeparateTwoClicks(t *testing.T) {
 	t.Run("before the answer", func(t *testing.T) {
-		s, p := newSite(t, within(views.Object(desks.Ref("a")), revisionStayView)), inChromium(t)
-		s.tick("a")
-		s.open(p)
-		s.holdFirstAnswer()
+		s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), revisionStayView)), fixture.InChromium(t)
+		s.Tick("a")
+		s.Open(p)
+		holdFirstAnswer(s)
 		p.Click("#buy")
 		p.WaitText("#count", "1")
-		wantJS(t, p, `buy.form.ariaBusy`, "true")
+		fixture.WantJS(t, p, `buy.form.ariaBusy`, "true")
 		p.Eval(`buy.dispatchEvent(new MouseEvent("click", {bubbles: true, cancelable: true, detail: 2}))`, nil)
 		p.Eval(`void fetch("/answer")`, nil)
 		p.WaitFor(noFormIsBusy)
-		s.wantNotes("a", "after 0")
+		s.WantNotes("a", "after 0")
 	})
 	t.Run("while the next page loads", func(t *testing.T) {
-		s, p := newSite(t, within(views.Object(desks.Ref("a")), revisionNextView)), inChromium(t)
-		s.tick("a")
-		s.open(p)
-		s.holdNextPage()
-		s.holdFirstAnswer()
+		s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), revisionNextView)), fixture.InChromium(t)
+		s.Tick("a")
+		s.Open(p)
+		holdNextPage(s)
+		holdFirstAnswer(s)
 		p.Eval(`addEventListener("lockstep:update", () => fetch("/answer"), {once: true})`, nil)
 		clickAndWhileLoading(p, "buy", `buy.click(); await sleep(500)`)
 		p.WaitFor(`location.pathname === "/thanks" && document.readyState === "complete"`)
-		s.wantNotes("a", "after 0")
+		s.WantNotes("a", "after 0")
 	})
 }
 
 func TestS43_ReplaceStateWhileTheNextPageLoadsKeepsTheFormBusy(t *testing.T) {
-	s, p := editorSite(t, "/last/a", false), inChromium(t)
-	s.open(p)
-	s.holdNextPage()
+	s, p := editorSite(t, "/last/a", false), fixture.InChromium(t)
+	s.Open(p)
+	holdNextPage(s)
 	clickAndWhileLoading(p, "buy", `history.replaceState({scroll: 1}, ""); await sleep(700)
 		sessionStorage.busy = buy.form.ariaBusy
 		buy.click()
 		await sleep(500)`)
 	p.WaitFor(`location.pathname === "/thanks" && document.readyState === "complete"`)
-	wantJS(t, p, `sessionStorage.busy`, "true")
-	s.wantNotes("a", "old", "buy")
+	fixture.WantJS(t, p, `sessionStorage.busy`, "true")
+	s.WantNotes("a", "old", "buy")
 }
 
 // exportSite has a form with the field #x and the buttons #x-go and #pdf, and the form y of the same actor.
-func exportSite(t *testing.T) *site {
-	s := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(addNote, "/note/a"), noteFields("x"),
-		`<button id="pdf" formaction="/export">Preview</button>`)), noteForm("y", "a", "/note/a"))
-	s.tick("a")
+func exportSite(t *testing.T) *fixture.Site {
+	s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(views.Form(fixture.AddNote, "/note/a"), fixture.NoteFields("x"),
+		`<button id="pdf" formaction="/export">Preview</button>`)), fixture.NoteForm("y", "a", "/note/a"))
+	s.Tick("a")
 	return s
 }
 
 func TestS44_KeyOutlastsADownload(t *testing.T) {
 	for _, hasDownload := range []bool{false, true} {
 		t.Run(fmt.Sprint("download ", hasDownload), func(t *testing.T) {
-			s, p := exportSite(t), inChromium(t)
+			s, p := exportSite(t), fixture.InChromium(t)
 			saveDownloads(t, p)
-			s.open(p)
-			s.loseAnswers(true)
+			s.Open(p)
+			s.LoseAnswers(true)
 			sendNote(p, "x", "Helo")
-			wantOutcomes(t, p, "unknown")
-			s.serveExport("text/csv", "a,b\n")
+			fixture.WantOutcomes(t, p, "unknown")
+			serveExport(s, "text/csv", "a,b\n")
 			if hasDownload {
 				p.Click("#pdf")
-				wantOutcomes(t, p, "accepted")
-				wantJS(t, p, `x.value`, "Helo")
+				fixture.WantOutcomes(t, p, "accepted")
+				fixture.WantJS(t, p, `x.value`, "Helo")
 			}
 			sendNote(p, "x", "Hello")
 			p.WaitFor(`outcomes.length`)
-			s.wantNotes("a", "Helo")
+			s.WantNotes("a", "Helo")
 		})
 	}
 }
 
 func TestS19_FormIsResetIfADownloadFollowsItsSubmit(t *testing.T) {
-	s, p := exportSite(t), inChromium(t)
+	s, p := exportSite(t), fixture.InChromium(t)
 	saveDownloads(t, p)
-	s.open(p)
-	s.serveExport("text/csv", "a,b\n")
-	s.holdFirstAnswer()
+	s.Open(p)
+	serveExport(s, "text/csv", "a,b\n")
+	holdFirstAnswer(s)
 	sendNote(p, "x", "A")
 	p.Click("#pdf")
 	p.Eval(`void fetch("/answer")`, nil)
-	wantOutcomes(t, p, "accepted", "accepted")
+	fixture.WantOutcomes(t, p, "accepted", "accepted")
 	p.WaitFor(noFormIsBusy)
-	wantJS(t, p, `x.value`, "")
+	fixture.WantJS(t, p, `x.value`, "")
 }
 
 // shortLimits makes all limits of 20 s or more end after half a second.
@@ -199,10 +200,10 @@ const shortLimits = `{ const real = setTimeout
 	AbortSignal.timeout = ms => { const c = new AbortController(); setTimeout(() => c.abort(), ms); return c.signal } }`
 
 func TestS8_DownloadThatStallsDelaysNoSubmitForEver(t *testing.T) {
-	s, p := exportSite(t), inChromium(t)
-	s.open(p)
+	s, p := exportSite(t), fixture.InChromium(t)
+	s.Open(p)
 	p.Eval(shortLimits, nil)
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		if r.URL.Path != "/export" {
 			next.ServeHTTP(w, r)
 			return
@@ -218,23 +219,23 @@ func TestS8_DownloadThatStallsDelaysNoSubmitForEver(t *testing.T) {
 }
 
 func TestS8_ProbeThatHangsEndsAsNotKnown(t *testing.T) {
-	s, p := attachmentSite(t), inChromium(t)
-	s.open(p)
+	s, p := attachmentSite(t), fixture.InChromium(t)
+	s.Open(p)
 	p.Eval(shortLimits, nil)
 	chooseAttachment(p)
-	arrived, _ := s.holdFirst(isUpload)
+	arrived, _ := s.HoldFirst(isUpload)
 	p.Click("#send")
 	arrived()
 	p.WaitFor(`outcomes.length`)
 }
 
 // redirectingSite has the form x, whose action /old is redirected with a status to /new, which a handler answers.
-func redirectingSite(t *testing.T, status int, handle http.HandlerFunc) (*site, window, *atomic.Int32) {
-	s, p := newSite(t, noteForm("x", "a", "/old")), inChromium(t)
-	s.tick("a")
-	s.open(p)
+func redirectingSite(t *testing.T, status int, handle http.HandlerFunc) (*fixture.Site, fixture.Window, *atomic.Int32) {
+	s, p := fixture.NewSite(t, fixture.NoteForm("x", "a", "/old")), fixture.InChromium(t)
+	s.Tick("a")
+	s.Open(p)
 	var posts atomic.Int32
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		switch r.URL.Path {
 		case "/old":
 			if r.Method == http.MethodPost {
@@ -261,7 +262,7 @@ func TestS15_RefusalOfAMiddlewareAfter307IsShown(t *testing.T) {
 	})
 	sendNote(p, "x", "A")
 	p.WaitFor(`location.pathname !== "/" || document.querySelector("[data-ls-outcome]")`)
-	wantJS(t, p, `[location.pathname, document.body.innerText.includes("Too many requests.")]`, "/,true")
+	fixture.WantJS(t, p, `[location.pathname, document.body.innerText.includes("Too many requests.")]`, "/,true")
 }
 
 func TestS7_LostConnectionAfter307StaysOnThePage(t *testing.T) {
@@ -276,7 +277,7 @@ func TestS7_LostConnectionAfter307StaysOnThePage(t *testing.T) {
 	})
 	sendNote(p, "x", "A")
 	p.WaitFor(`location.pathname !== "/" || document.querySelector("[data-ls-resend]")`)
-	wantJS(t, p, `[location.pathname, sessionStorage.outcome]`, "/,unknown ")
+	fixture.WantJS(t, p, `[location.pathname, sessionStorage.outcome]`, "/,unknown ")
 }
 
 func TestS10_OwnHandlerGetsOnePostIfItsNextPageIsUnavailable(t *testing.T) {
@@ -302,30 +303,30 @@ func TestS10_SignInPageThatNegotiatesJSONIsShown(t *testing.T) {
 	})
 	sendNote(p, "x", "A")
 	p.WaitFor(`sessionStorage.outcome`)
-	wantJS(t, p, `sessionStorage.outcome`, "refused redirect")
+	fixture.WantJS(t, p, `sessionStorage.outcome`, "refused redirect")
 }
 
 func TestS23_UploadCanBeCancelledAfterAnUpdateReplacesItsForm(t *testing.T) {
-	s, p := newSite(t, within(views.Object(desks.Ref("a")), movingUploadView)), inChromium(t)
-	s.tick("a")
-	s.open(p)
+	s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), movingUploadView)), fixture.InChromium(t)
+	s.Tick("a")
+	s.Open(p)
 	chooseAttachment(p)
-	arrived, _ := s.holdFirst(func(r *http.Request) bool { return r.Header.Get("Lockstep-Upload") == "store" })
+	arrived, _ := s.HoldFirst(func(r *http.Request) bool { return r.Header.Get("Lockstep-Upload") == "store" })
 	p.Click("#send")
 	arrived()
 	p.Eval(`window.first = send.form`, nil)
-	s.push(p)
-	wantJS(t, p, `[first.isConnected, send.form.ariaBusy]`, "false,true")
+	s.Push(p)
+	fixture.WantJS(t, p, `[first.isConnected, send.form.ariaBusy]`, "false,true")
 	p.WaitFor(`!cancel.hidden`)
 }
 
 func TestS8_SubmitThatIsNotKnownKeepsItsEntriesAfterAVisitAndBack(t *testing.T) {
-	s, p := newSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a>`, noteForm("x", "a", "/note/a"), `</div>`), inChromium(t)
-	s.tick("a")
-	s.open(p)
+	s, p := fixture.NewSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a>`, fixture.NoteForm("x", "a", "/note/a"), `</div>`), fixture.InChromium(t)
+	s.Tick("a")
+	s.Open(p)
 	gate := make(chan struct{})
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		if !isSubmit(r) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if !fixture.IsSubmit(r) {
 			next.ServeHTTP(w, r)
 			return
 		}
@@ -339,37 +340,37 @@ func TestS8_SubmitThatIsNotKnownKeepsItsEntriesAfterAVisitAndBack(t *testing.T) 
 	p.Eval(`history.back()`, nil)
 	p.WaitFor(`visits === 2`)
 	close(gate)
-	wantOutcomes(t, p, "unknown")
-	s.interceptWith(nil)
+	fixture.WantOutcomes(t, p, "unknown")
+	s.InterceptWith(nil)
 	p.WaitFor(`x.form.innerText.includes("You had entered: first")`)
 	sendNote(p, "x", "second")
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	sendNote(p, "x", "first")
-	wantOutcomes(t, p, "accepted")
-	s.wantNotes("a", "second", "first")
+	fixture.WantOutcomes(t, p, "accepted")
+	s.WantNotes("a", "second", "first")
 }
 
 func TestS44_LastOfTwoStoredSubmitsIsNotOfferedAgain(t *testing.T) {
-	s, p := notesSite(t), inChromium(t)
-	s.open(p)
-	s.loseAnswers(true)
+	s, p := notesSite(t), fixture.InChromium(t)
+	s.Open(p)
+	s.LoseAnswers(true)
 	sendNote(p, "x", "A")
-	wantOutcomes(t, p, "unknown")
+	fixture.WantOutcomes(t, p, "unknown")
 	sendNote(p, "y", "B")
-	wantOutcomes(t, p, "unknown")
-	s.interceptWith(nil)
+	fixture.WantOutcomes(t, p, "unknown")
+	s.InterceptWith(nil)
 	p.Click("#y-form [data-ls-resend]")
-	wantOutcomes(t, p, "accepted", "accepted")
-	s.wantNotes("a", "A", "B")
-	wantJS(t, p, `!!y.form.querySelector("[data-ls-repeat]")`, "false")
+	fixture.WantOutcomes(t, p, "accepted", "accepted")
+	s.WantNotes("a", "A", "B")
+	fixture.WantJS(t, p, `!!y.form.querySelector("[data-ls-repeat]")`, "false")
 }
 
 func TestS43_NextAddressIsRequestedOnce(t *testing.T) {
-	s, p := editorSite(t, "/echo?to=/export", false), inChromium(t)
+	s, p := editorSite(t, "/echo?to=/export", false), fixture.InChromium(t)
 	folder := saveDownloads(t, p)
-	s.openWithLimits(p)
+	s.OpenWithLimits(p)
 	var gets atomic.Int32
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		if r.URL.Path != "/export" {
 			next.ServeHTTP(w, r)
 		} else if gets.Add(1) > 1 {
@@ -379,7 +380,7 @@ func TestS43_NextAddressIsRequestedOnce(t *testing.T) {
 			_, _ = fmt.Fprint(w, "a,b\n")
 		}
 	})
-	enter(p, "#text", "new\r")
+	fixture.Enter(p, "#text", "new\r")
 	wantDownload(t, folder, "a,b\n")
 	p.WaitFor(noFormIsBusy)
 	if n := gets.Load(); n != 1 {
@@ -389,9 +390,9 @@ func TestS43_NextAddressIsRequestedOnce(t *testing.T) {
 
 // A browser does not report a download, so the form cannot tell one from a page that is slow.
 func TestS43_EqualSubmitIsARepeatWhileTheNextPageMayStillCome(t *testing.T) {
-	s, p := editorSite(t, "/last/a", false), inChromium(t)
-	s.open(p)
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s, p := editorSite(t, "/last/a", false), fixture.InChromium(t)
+	s.Open(p)
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		if r.URL.Path == "/thanks" {
 			w.WriteHeader(http.StatusNoContent)
 			return
@@ -400,9 +401,9 @@ func TestS43_EqualSubmitIsARepeatWhileTheNextPageMayStillCome(t *testing.T) {
 	})
 	p.Eval(`{ const real = setTimeout; window.setTimeout = (f, ms) => ms === 50000 ? 0 : real(f, ms === 10000 ? 500 : ms) }; 0`, nil)
 	p.Click("#buy")
-	wantOutcomes(t, p, "accepted")
+	fixture.WantOutcomes(t, p, "accepted")
 	p.WaitFor(noFormIsBusy)
 	p.Click("#buy")
 	p.WaitFor(`buy.form.querySelector("[data-ls-repeat]")`)
-	s.wantNotes("a", "old", "buy")
+	s.WantNotes("a", "old", "buy")
 }

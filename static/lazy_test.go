@@ -23,6 +23,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/static"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -42,16 +43,16 @@ var (
 	shelfNotes  = actors.Observable(lazyShelves, "notes", func(s lazyShelf) []string { return s.Notes })
 
 	shelfWithForm = views.Component1("with_form", shelved, func(n int) templ.Component {
-		return parts(`<div><b id="inner-count">`, n, `</b>`, shelfForm("inner"), `</div>`)
+		return fixture.Parts(`<div><b id="inner-count">`, n, `</b>`, shelfForm("inner"), `</div>`)
 	})
 	// The component and the list contain the lazy Object of another shelf.
 	shelfAround = views.Component1("around", shelved, func(n int) templ.Component {
-		return parts(`<div><b id="outer-count">`, n, `</b>`, within(views.LazyObject(lazyShelves.Ref("inner")), shelfWithForm), `</div>`)
+		return fixture.Parts(`<div><b id="outer-count">`, n, `</b>`, fixture.Within(views.LazyObject(lazyShelves.Ref("inner")), shelfWithForm), `</div>`)
 	}).PerViewer()
 	shelfRows = views.List("rows", shelfNotes, func(note string) string { return note },
-		func() templ.Component { return parts(`<ul id="rows">`, templ.GetChildren, `</ul>`) },
+		func() templ.Component { return fixture.Parts(`<ul id="rows">`, templ.GetChildren, `</ul>`) },
 		func(note string) templ.Component {
-			return parts(`<li>`, note, within(views.LazyObject(lazyShelves.Ref("inner")), `:`, views.Value(shelved)), `</li>`)
+			return fixture.Parts(`<li>`, note, fixture.Within(views.LazyObject(lazyShelves.Ref("inner")), `:`, views.Value(shelved)), `</li>`)
 		}).PerViewer()
 )
 
@@ -66,14 +67,14 @@ func init() {
 }
 
 func shelfForm(id string) templ.Component {
-	return within(views.Form(shelve, "/shelves/"+id, views.FormAttrs(templ.Attributes{"id": id})), func(ctx context.Context) templ.Component {
-		return parts(`<input aria-label="Note"`, views.Field(ctx, "text", ""), `> <button>Add</button>`)
+	return fixture.Within(views.Form(shelve, "/shelves/"+id, views.FormAttrs(templ.Attributes{"id": id})), func(ctx context.Context) templ.Component {
+		return fixture.Parts(`<input aria-label="Note"`, views.Field(ctx, "text", ""), `> <button>Add</button>`)
 	})
 }
 
 // lazySite has a report that fails or is held back on demand. Its parameter is the number of its rows, and none is a missing row.
 type lazySite struct {
-	*site
+	*fixture.Site
 	isBroken atomic.Bool
 	reads    sync.Map     // has the parameters that were read
 	gate     sync.RWMutex // locked while no read of the report may end
@@ -84,12 +85,12 @@ type lazySite struct {
 func (s *lazySite) hold() (release func()) {
 	s.gate.Lock()
 	release = sync.OnceFunc(s.gate.Unlock)
-	s.t.Cleanup(release)
+	s.T.Cleanup(release)
 	return release
 }
 
 func newLazySite(t *testing.T) *lazySite {
-	s := &lazySite{site: &site{t: t}}
+	s := &lazySite{Site: &fixture.Site{T: t}}
 	report := livequery.New("lazy_report", func(_ context.Context, s *lazySite, rows int) (int, error) {
 		s.gate.RLock()
 		defer s.gate.RUnlock()
@@ -103,19 +104,19 @@ func newLazySite(t *testing.T) *lazySite {
 		return rows, nil
 	})
 	body := views.Component1("body", report, func(rows int) templ.Component {
-		return parts(`<tbody>`, strings.Repeat(`<tr><td>May</td><td>12</td></tr>`, rows), `</tbody>`)
+		return fixture.Parts(`<tbody>`, strings.Repeat(`<tr><td>May</td><td>12</td></tr>`, rows), `</tbody>`)
 	})
-	item := views.Component1("item", report, func(rows int) templ.Component { return parts(`<li class="item">`, rows, ` rows</li>`) })
+	item := views.Component1("item", report, func(rows int) templ.Component { return fixture.Parts(`<li class="item">`, rows, ` rows</li>`) })
 	table := func(id string, rows int, opts ...views.LazyOption) templ.Component {
-		return within(views.LazyObject(report.With(rows), opts...),
+		return fixture.Within(views.LazyObject(report.With(rows), opts...),
 			`<h2>Sales</h2><table id="`, id, `"><thead><tr><th>Month</th><th>Orders</th></tr></thead>`, body, `</table>`)
 	}
-	s.rt = runtimetest.Open(t, lazyShelves).Runtime
+	s.Runtime = runtimetest.Open(t, lazyShelves).Runtime
 	// With a source, a read does not occupy the only connection of the database.
-	if err := s.rt.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{report}, Source: s}); err != nil {
+	if err := s.Runtime.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{report}, Source: s}); err != nil {
 		t.Fatal(err)
 	}
-	live, err := web.New(s.rt, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) web.Identity {
+	live, err := web.New(s.Runtime, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) web.Identity {
 		return web.Identity{Principal: "ada", Session: strconv.FormatInt(s.session.Load(), 10)}
 	}})
 	if err != nil {
@@ -123,26 +124,26 @@ func newLazySite(t *testing.T) *lazySite {
 	}
 	outer := views.Object(lazyShelves.Ref("outer"))
 	pages := map[string]templ.Component{
-		"/report": parts(table("report", 2), within(outer, `<p>Notes: <b id="outer-count">`, views.Value(shelved), `</b></p>`, shelfForm("outer"))),
-		"/failed": parts(table("report", 2), table("missing", 0)),
-		"/long": parts(table("report", 2, views.LazyWhenVisible()), `<details id="details"><summary>More</summary>`,
+		"/report": fixture.Parts(table("report", 2), fixture.Within(outer, `<p>Notes: <b id="outer-count">`, views.Value(shelved), `</b></p>`, shelfForm("outer"))),
+		"/failed": fixture.Parts(table("report", 2), table("missing", 0)),
+		"/long": fixture.Parts(table("report", 2, views.LazyWhenVisible()), `<details id="details"><summary>More</summary>`,
 			table("folded", 3, views.LazyWhenVisible()), `</details>`, strings.Repeat("<p>Text</p>", 200), table("far", 4, views.LazyWhenVisible())),
-		"/bare":   within(views.LazyObject(report.With(2), views.LazyWhenVisible(), views.LazyPlaceholder(templ.NopComponent)), item),
-		"/items":  within(views.LazyObject(report.With(2)), `<ul>`, item, item, `</ul>`),
-		"/nested": within(outer, shelfAround, shelfRows),
-		"/form":   within(views.LazyObject(lazyShelves.Ref("inner")), shelfWithForm),
-		"/static": within(views.LazyObject(lazyShelves.Ref("inner")), `<p><b id="inner-count">`, views.Value(shelved), `</b></p>`, shelfForm("inner")),
-		"/other":  parts(`<h1>Other</h1>`),
+		"/bare":   fixture.Within(views.LazyObject(report.With(2), views.LazyWhenVisible(), views.LazyPlaceholder(templ.NopComponent)), item),
+		"/items":  fixture.Within(views.LazyObject(report.With(2)), `<ul>`, item, item, `</ul>`),
+		"/nested": fixture.Within(outer, shelfAround, shelfRows),
+		"/form":   fixture.Within(views.LazyObject(lazyShelves.Ref("inner")), shelfWithForm),
+		"/static": fixture.Within(views.LazyObject(lazyShelves.Ref("inner")), `<p><b id="inner-count">`, views.Value(shelved), `</b></p>`, shelfForm("inner")),
+		"/other":  fixture.Parts(`<h1>Other</h1>`),
 	}
 	page := func(r *http.Request) (templ.Component, error) {
 		address := web.PageURL(r)
-		return parts(`<!doctype html><html lang="en"><head><title>Lazy</title><meta name="viewport" content="width=device-width">`,
+		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Lazy</title><meta name="viewport" content="width=device-width">`,
 			`<meta name="color-scheme" content="light dark"><link rel="icon" href="/lockstep/none">`, views.Script(),
 			`</head><body data-ls-visit="/" data-ls-merge="`, address.Query().Has("merge"), `"><a id="away" href="/other">Away</a> `,
 			`<a id="filter" href="?filter&amp;`, address.RawQuery, `">Filter</a>`, pages[address.Path], `</body></html>`), nil
 	}
 	r := chi.NewRouter()
-	r.Use(s.middleware)
+	r.Use(s.Middleware)
 	live.Mount(r)
 	for path := range pages {
 		r.Get(path, live.Page(page))
@@ -158,35 +159,35 @@ func newLazySite(t *testing.T) *lazySite {
 		srv.CloseClientConnections()
 		srv.Close()
 	})
-	s.url, s.live = srv.URL, live
+	s.URL, s.Live = srv.URL, live
 	return s
 }
 
 func (s *lazySite) shelve(id, text string) {
-	s.t.Helper()
-	if _, err := shelve.Ask(s.t.Context(), s.rt, lazyShelves.Ref(id), lazyNote{text}); err != nil {
-		s.t.Fatal(err)
+	s.T.Helper()
+	if _, err := shelve.Ask(s.T.Context(), s.Runtime, lazyShelves.Ref(id), lazyNote{text}); err != nil {
+		s.T.Fatal(err)
 	}
 }
 
 // load loads a page on which the client's limit for the wait after a submit never ends.
-func (s *lazySite) load(p window, path string) {
+func (s *lazySite) load(p fixture.Window, path string) {
 	p.Eval(`window.isLeft = true`, nil)
-	p.Goto(s.url + path)
+	p.Goto(s.URL + path)
 	p.WaitFor(`!window.isLeft && window.Lockstep`)
 	p.Eval(`const setRealTimeout = setTimeout; window.setTimeout = (f, ms) => ms === 10000 ? 0 : setRealTimeout(f, ms); 0`, nil)
 }
 
-func waitForRows(p window, table string, rows int) {
+func waitForRows(p fixture.Window, table string, rows int) {
 	p.WaitFor(fmt.Sprintf(`document.querySelectorAll("#%s tbody td + td").length === %d`, table, rows))
 }
 
-func waitForReset(p window, form string) {
+func waitForReset(p fixture.Window, form string) {
 	p.WaitFor(fmt.Sprintf(`document.querySelector("#%s:not([aria-busy]) [name=text]")?.value === ""`, form))
 }
 
 func TestN6_PageAndSubmitsDoNotWaitForALazyPart(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		for _, until := range []string{"0", "Date.now() + 1e9"} { // a socket, and long polling
 			s := newLazySite(t)
 			s.load(p, "/other")
@@ -196,21 +197,21 @@ func TestN6_PageAndSubmitsDoNotWaitForALazyPart(t *testing.T) {
 			p.Type("#outer [name=text]", "milk")
 			p.Click("#outer button")
 			waitForReset(p, "outer")
-			wantJS(t, p, `document.querySelector("#outer-count").textContent + document.querySelector("#report [role=status]").textContent`, "1Loading …")
+			fixture.WantJS(t, p, `document.querySelector("#outer-count").textContent + document.querySelector("#report [role=status]").textContent`, "1Loading …")
 			release()
 			waitForRows(p, "report", 2)
-			connected(p)
-			wantJS(t, p, `"" + document.querySelectorAll("lockstep-placeholder,noscript,.ls-notice p").length`, "0")
+			fixture.Connected(p)
+			fixture.WantJS(t, p, `"" + document.querySelectorAll("lockstep-placeholder,noscript,.ls-notice p").length`, "0")
 		}
 	})
 }
 
 func TestN6_PartIsReadWhenItComesIntoView(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		s := newLazySite(t)
 		s.load(p, "/long")
 		waitForRows(p, "report", 2)
-		wantJS(t, p, scopeStatuses, "connected,paused,paused")
+		fixture.WantJS(t, p, fixture.ScopeStatuses, "connected,paused,paused")
 		p.Click("#details summary")
 		waitForRows(p, "folded", 3)
 		if _, wasRead := s.reads.Load(4); wasRead {
@@ -222,26 +223,26 @@ func TestN6_PartIsReadWhenItComesIntoView(t *testing.T) {
 }
 
 func TestN6_PartWithAnEmptyPlaceholderComesIntoView(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		newLazySite(t).load(p, "/bare")
 		p.WaitText(".item", "2 rows")
 	})
 }
 
 func TestN6_FurtherComponentsShowNoBulletsWhileTheyLoad(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		const visible = `[...document.querySelectorAll("li")].filter(item => item.checkVisibility()).map(item => item.innerText).join()`
 		s := newLazySite(t)
 		release := s.hold()
 		s.load(p, "/items")
-		wantJS(t, p, visible, "Loading …")
+		fixture.WantJS(t, p, visible, "Loading …")
 		release()
 		p.WaitFor(visible + ` === "2 rows,2 rows"`)
 	})
 }
 
 func TestN6_FailureIsShownInPlaceUntilARetrySucceeds(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		s := newLazySite(t)
 		s.isBroken.Store(true)
 		s.load(p, "/failed?merge")
@@ -249,7 +250,7 @@ func TestN6_FailureIsShownInPlaceUntilARetrySucceeds(t *testing.T) {
 		p.WaitText("#missing [role=status]", "This part was not found.")
 		s.isBroken.Store(false)
 		waitForRows(p, "report", 2)
-		wantJS(t, p, `"" + document.querySelectorAll("#report [role=status],.ls-notice p").length`, "0")
+		fixture.WantJS(t, p, `"" + document.querySelectorAll("#report [role=status],.ls-notice p").length`, "0")
 	})
 }
 
@@ -259,7 +260,7 @@ const notePlaceholders = `window.hadPlaceholder = false; new MutationObserver(()
 }).observe(document.body, {childList: true, subtree: true})`
 
 func TestN6_ContentAndEntriesSurviveParentsVisitsAndANewSession(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		for _, query := range []string{"", "?merge"} {
 			s := newLazySite(t)
 			s.load(p, "/nested"+query)
@@ -273,14 +274,14 @@ func TestN6_ContentAndEntriesSurviveParentsVisitsAndANewSession(t *testing.T) {
 			p.WaitText("#inner-count", "1")
 			s.shelve("outer", "b")
 			p.WaitText("#rows", "a:1b:1")
-			wantJS(t, p, state, "false,bad,text")
+			fixture.WantJS(t, p, state, "false,bad,text")
 
 			p.Click("#inner button")
 			p.WaitText("#inner [role=alert]", "Not that.")
-			enter(p, "#inner [name=text]", "good")
+			fixture.Enter(p, "#inner [name=text]", "good")
 			p.Click("#inner button")
 			waitForReset(p, "inner")
-			wantJS(t, p, `document.querySelector("#inner-count").textContent`, "2")
+			fixture.WantJS(t, p, `document.querySelector("#inner-count").textContent`, "2")
 
 			s.load(p, "/form"+query)
 			p.WaitText("#inner-count", "2")
@@ -288,24 +289,24 @@ func TestN6_ContentAndEntriesSurviveParentsVisitsAndANewSession(t *testing.T) {
 			p.Type("#inner [name=text]", "tea")
 			p.Click("#filter")
 			p.WaitFor(`location.search.includes("filter")`)
-			connected(p)
+			fixture.Connected(p)
 			p.Click("#inner [name=text]")
 			p.Eval(`window.token = document.querySelector("[data-ls-lazy]").dataset.lsScope`, nil)
 			s.session.Add(1)
-			if err := s.live.Revoke(t.Context(), actors.Revocation{Principal: "ada"}); err != nil {
+			if err := s.Live.Revoke(t.Context(), actors.Revocation{Principal: "ada"}); err != nil {
 				t.Fatal(err)
 			}
 			p.WaitFor(`token !== document.querySelector("[data-ls-lazy]").dataset.lsScope`)
 			s.shelve("inner", "y")
 			p.WaitText("#inner-count", "3")
-			wantJS(t, p, state, "false,tea,text")
-			enter(p, "#inner [name=text]", "")
+			fixture.WantJS(t, p, state, "false,tea,text")
+			fixture.Enter(p, "#inner [name=text]", "")
 		}
 	})
 }
 
 func TestN6_PartLoadsAgainAfterBack(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		s := newLazySite(t)
 		s.load(p, "/static")
 		p.WaitText("#inner-count", "0")
@@ -315,15 +316,15 @@ func TestN6_PartLoadsAgainAfterBack(t *testing.T) {
 		s.shelve("inner", "x")
 		p.Eval(`history.back()`, nil)
 		p.WaitText("#inner-count", "1")
-		wantJS(t, p, `document.querySelector("#inner [name=text]").value`, "tea")
+		fixture.WantJS(t, p, `document.querySelector("#inner [name=text]").value`, "tea")
 	})
 }
 
 func TestN6_LinkShowsTheContentWithoutJavaScript(t *testing.T) {
-	s, p := newLazySite(t), inChromium(t)
+	s, p := newLazySite(t), fixture.InChromium(t)
 	p.SetJavaScript(false)
-	p.Goto(s.url + "/form")
-	wantJS(t, p, `document.body.innerText.trim()`, "Away FilterShow this part")
+	p.Goto(s.URL + "/form")
+	fixture.WantJS(t, p, `document.body.innerText.trim()`, "Away FilterShow this part")
 	p.Click("noscript a")
 	p.WaitText("#inner-count", "0")
 	p.Type("#inner [name=text]", "bad")
@@ -333,14 +334,14 @@ func TestN6_LinkShowsTheContentWithoutJavaScript(t *testing.T) {
 
 // During a deploy, a page can get its client from a process of an earlier release.
 func TestN6_ClientOfRelease8a89a38ShowsTheContent(t *testing.T) {
-	s, p := newLazySite(t), inChromium(t)
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s, p := newLazySite(t), fixture.InChromium(t)
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		recorded := httptest.NewRecorder()
 		next.ServeHTTP(recorded, r)
 		recorded.Body = bytes.NewBufferString(strings.ReplaceAll(recorded.Body.String(), static.Digest(), "06f728d0d0fe1d0e"))
-		replay(w, recorded)
+		fixture.Replay(w, recorded)
 	})
-	p.Goto(s.url + "/long")
+	p.Goto(s.URL + "/long")
 	waitForRows(p, "far", 4) // it does not wait until that is visible
-	wantJS(t, p, `"" + document.querySelectorAll("lockstep-placeholder").length`, "0")
+	fixture.WantJS(t, p, `"" + document.querySelectorAll("lockstep-placeholder").length`, "0")
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -29,26 +30,26 @@ func TestN6_EntriesSurviveAParentWhileTheRowIsMissing(t *testing.T) {
 				}
 				return 1, nil
 			}).Every(time.Second)
-			field := views.Component1("field", query, func(int) templ.Component { return parts(`<p><input id="note" aria-label="Note"></p>`) })
+			field := views.Component1("field", query, func(int) templ.Component { return fixture.Parts(`<p><input id="note" aria-label="Note"></p>`) })
 			parent := views.Component1("around_order_"+name, shelved, func(n int) templ.Component {
-				return parts(`<div><b>`, n, `</b>`, within(object(query.With(1)), field), `</div>`)
+				return fixture.Parts(`<div><b>`, n, `</b>`, fixture.Within(object(query.With(1)), field), `</div>`)
 			}).PerViewer()
-			p, rt := inChromium(t), runtimetest.Open(t, lazyShelves).Runtime
+			p, rt := fixture.InChromium(t), runtimetest.Open(t, lazyShelves).Runtime
 			if err := rt.AddQueries(runtime.QueryGroup{Queries: []actors.AnyType{query}, Source: &isMissing}); err != nil {
 				t.Fatal(err)
 			}
-			p.Goto(guestSite(t, rt, within(views.Object(lazyShelves.Ref("a")), parent)))
-			p.WaitFor(scopeStatuses + ` === "connected,connected"`)
+			p.Goto(guestSite(t, rt, fixture.Within(views.Object(lazyShelves.Ref("a")), parent)))
+			p.WaitFor(fixture.ScopeStatuses + ` === "connected,connected"`)
 			p.Type("#note", "tea")
 			isMissing.Store(true)
-			p.WaitFor(scopeStatuses + ` === "connected,gone"`)
+			p.WaitFor(fixture.ScopeStatuses + ` === "connected,gone"`)
 			if _, err := shelve.Ask(t.Context(), rt, lazyShelves.Ref("a"), lazyNote{"x"}); err != nil {
 				t.Fatal(err)
 			}
-			p.WaitFor(`document.querySelector("b").textContent === "1" || ` + scopeStatuses + `.startsWith("behind")`)
+			p.WaitFor(`document.querySelector("b").textContent === "1" || ` + fixture.ScopeStatuses + `.startsWith("behind")`)
 			isMissing.Store(false)
-			p.WaitFor(scopeStatuses + ` === "connected,connected"`)
-			wantJS(t, p, `document.querySelector("#note").value`, "tea")
+			p.WaitFor(fixture.ScopeStatuses + ` === "connected,connected"`)
+			fixture.WantJS(t, p, `document.querySelector("#note").value`, "tea")
 		})
 	}
 }
@@ -57,11 +58,11 @@ func TestN6_EntriesSurviveAParentWhileTheRowIsMissing(t *testing.T) {
 func TestN6_EntriesSurviveAVisitAfterSigningInAgain(t *testing.T) {
 	for path, field := range map[string]string{"/static": "outside of a component", "/form": "in a component"} {
 		t.Run(field, func(t *testing.T) {
-			s, p := newLazySite(t), inChromium(t)
+			s, p := newLazySite(t), fixture.InChromium(t)
 			s.load(p, path)
 			p.WaitText("#inner-count", "0")
 			p.Type("#inner [name=text]", "tea")
-			s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 				if r.URL.Path == path {
 					w.WriteHeader(http.StatusUnauthorized)
 				} else {
@@ -69,14 +70,14 @@ func TestN6_EntriesSurviveAVisitAfterSigningInAgain(t *testing.T) {
 				}
 			})
 			s.session.Add(1)
-			if err := s.live.Revoke(t.Context(), actors.Revocation{Principal: "ada"}); err != nil {
+			if err := s.Live.Revoke(t.Context(), actors.Revocation{Principal: "ada"}); err != nil {
 				t.Fatal(err)
 			}
-			p.WaitFor(scopeStatuses + ` === "denied"`)
-			s.interceptWith(nil)
+			p.WaitFor(fixture.ScopeStatuses + ` === "denied"`)
+			s.InterceptWith(nil)
 			p.Click("#filter")
-			p.WaitFor(`location.search.includes("filter") && ` + scopeStatuses + ` === "connected"`)
-			wantJS(t, p, `document.querySelector("#inner [name=text]").value`, "tea")
+			p.WaitFor(`location.search.includes("filter") && ` + fixture.ScopeStatuses + ` === "connected"`)
+			fixture.WantJS(t, p, `document.querySelector("#inner [name=text]").value`, "tea")
 		})
 	}
 }
@@ -84,17 +85,17 @@ func TestN6_EntriesSurviveAVisitAfterSigningInAgain(t *testing.T) {
 func TestN6_OfferToSendAgainSurvivesAVisit(t *testing.T) {
 	for path, form := range map[string]string{"/static": "outside of a component", "/form": "in a component"} {
 		t.Run(form, func(t *testing.T) {
-			s, p := newLazySite(t), inChromium(t)
+			s, p := newLazySite(t), fixture.InChromium(t)
 			s.load(p, path)
 			p.WaitText("#inner-count", "0")
-			p.Eval(impatient+`; 0`, nil)
-			s.loseAnswers(false)
+			p.Eval(fixture.Impatient+`; 0`, nil)
+			s.LoseAnswers(false)
 			p.Click("#inner button") // without entries, as a form that has only a button
 			p.WaitFor(`document.querySelector("[data-ls-resend]")`)
-			s.interceptWith(nil)
+			s.InterceptWith(nil)
 			p.Click("#filter")
-			p.WaitFor(`location.search.includes("filter") && ` + scopeStatuses + ` === "connected"`)
-			wantJS(t, p, `"" + document.querySelectorAll("[data-ls-resend]").length`, "1")
+			p.WaitFor(`location.search.includes("filter") && ` + fixture.ScopeStatuses + ` === "connected"`)
+			fixture.WantJS(t, p, `"" + document.querySelectorAll("[data-ls-resend]").length`, "1")
 		})
 	}
 }

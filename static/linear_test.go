@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -101,25 +102,25 @@ const longFormSteps = `{
 
 var longFormStepNames = []string{"refusal", "validation", "update", "visit", "rendering again", "acceptance", "update of a plain form"}
 
-// openLongForm opens orderForm with a number of rows, on a page with visits.
-func openLongForm(t *testing.T, rows int) window {
-	s := newSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a>`, within(views.Object(desks.Ref("a")), orderView), `</div>`)
-	stored := order{Title: "long"}
+// openLongForm opens OrderForm with a number of rows, on a page with visits.
+func openLongForm(t *testing.T, rows int) fixture.Window {
+	s := fixture.NewSite(t, `<div data-ls-visit="/"><a id="away" href="/thanks">Away</a>`, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.OrderView), `</div>`)
+	stored := fixture.Order{Title: "long"}
 	for i := range rows {
-		stored.Lines = append(stored.Lines, orderLine{fmt.Sprint("item ", i)})
+		stored.Lines = append(stored.Lines, fixture.OrderLine{Item: fmt.Sprint("item ", i)})
 	}
-	if _, err := saveOrder.Ask(t.Context(), s.rt, desks.Ref("a"), stored); err != nil {
+	if _, err := fixture.SaveOrder.Ask(t.Context(), s.Runtime, fixture.Desks.Ref("a"), stored); err != nil {
 		t.Fatal(err)
 	}
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		if r.URL.Path != "/tick" {
 			next.ServeHTTP(w, r)
-		} else if _, err := tickDesk.Ask(r.Context(), s.rt, desks.Ref("a"), 1); err != nil {
+		} else if _, err := fixture.TickDesk.Ask(r.Context(), s.Runtime, fixture.Desks.Ref("a"), 1); err != nil {
 			t.Error(err)
 		}
 	})
-	p := inChromium(t)
-	s.open(p)
+	p := fixture.InChromium(t)
+	s.Open(p)
 	p.Eval(`window.client = "/lockstep/static/`+static.Digest()+`/lockstep.js";`+longFormSteps, nil)
 	return p
 }

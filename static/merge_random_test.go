@@ -7,20 +7,21 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/seedtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // policyWithStyles lets the server's HTML have style attributes.
-const policyWithStyles = policy + "; style-src 'self' 'unsafe-inline'"
+const policyWithStyles = fixture.Policy + "; style-src 'self' 'unsafe-inline'"
 
-func openMergeCases(t *testing.T, p window, module string) {
+func openMergeCases(t *testing.T, p fixture.Window, module string) {
 	t.Helper()
-	st := newStub(t, "")
-	st.set(func(st *stub) { st.policy = policyWithStyles })
-	st.openWithCases(p, module)
+	st := fixture.NewStub(t, "")
+	st.Set(func(st *fixture.Stub) { st.Policy = policyWithStyles })
+	st.OpenWithCases(p, module)
 }
 
 func TestK1_MergeWithoutAScriptIsAFreshLoadPlusTheUsersInput(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		checkRandomCases(t, p, "merge")
 		checkRandomCases(t, p, "mixed")
 	})
@@ -29,7 +30,7 @@ func TestK1_MergeWithoutAScriptIsAFreshLoadPlusTheUsersInput(t *testing.T) {
 // testdata/merge_oracle.js has the checks, which include K1 and K4.
 func TestK2_NoChangeIsMissingStaleOrDoubledBesideARandomScript(t *testing.T) {
 	const batch = 50
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		openMergeCases(t, p, "merge_random.js")
 		first, count := int(seedtest.Seed(t)), randomCases()
 		done, failed, changes, kept := 0, 0, 0, 0
@@ -54,7 +55,7 @@ func TestK2_NoChangeIsMissingStaleOrDoubledBesideARandomScript(t *testing.T) {
 }
 
 func TestK2_RandomScriptFindsWrongUpdates(t *testing.T) {
-	p := inChromium(t)
+	p := fixture.InChromium(t)
 	openMergeCases(t, p, "merge_random.js")
 	for way, want := range map[string][]string{
 		"ignore":     {"K2 missing", "K2 stale"},

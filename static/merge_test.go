@@ -8,11 +8,12 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // testdata/merge_cases.js has the cases, for the rules K1 to K4 and K6.
 func TestK1_K2_K3_K4_K6_UpdatesKeepWhatScriptsDid(t *testing.T) {
-	alwaysInEachBrowser(t, func(t *testing.T, p window) {
+	fixture.AlwaysInEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		openMergeCases(t, p, "merge_cases.js")
 		var problems []string
 		p.Eval(`cases.runCases()`, &problems)
@@ -23,7 +24,7 @@ func TestK1_K2_K3_K4_K6_UpdatesKeepWhatScriptsDid(t *testing.T) {
 }
 
 func TestK1_MergeWorksWithEachKindOfUpdate(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		checkMergeOfListFrames(t, p)
 		checkMergeOfNestedScopes(t, p)
 		checkMergeOfVisitsAndPages(t, p)
@@ -41,36 +42,36 @@ const startWidgets = `window.calls = []; void Lockstep.watch("b", (b) => {
 })`
 
 // openWithWidgets opens a page with some HTML in a <main> that has data-ls-merge.
-func openWithWidgets(t *testing.T, p window, html string) *stub {
+func openWithWidgets(t *testing.T, p fixture.Window, html string) *fixture.Stub {
 	t.Helper()
-	st := newStub(t, `<main data-ls-merge>`+html+`</main>`+fenceScope)
-	p.Goto(st.url)
-	connected(p)
+	st := fixture.NewStub(t, `<main data-ls-merge>`+html+`</main>`+fixture.FenceScope)
+	p.Goto(st.URL)
+	fixture.Connected(p)
 	p.Eval(startWidgets, nil)
 	return st
 }
 
 // wantWidgets checks the text of the <main>, and the starts and ends of widgets since the last check.
-func wantWidgets(t *testing.T, p window, text, calls string) {
+func wantWidgets(t *testing.T, p fixture.Window, text, calls string) {
 	t.Helper()
-	wantJS(t, p, `document.querySelector("main").textContent`, text)
-	wantJS(t, p, `calls.splice(0).sort().join(" ")`, calls)
+	fixture.WantJS(t, p, `document.querySelector("main").textContent`, text)
+	fixture.WantJS(t, p, `calls.splice(0).sort().join(" ")`, calls)
 }
 
-func checkMergeOfListFrames(t *testing.T, p window) {
-	item := func(key, text string) string { return li(key, "<b>"+key+"</b>"+text) }
+func checkMergeOfListFrames(t *testing.T, p fixture.Window) {
+	item := func(key, text string) string { return fixture.ListItem(key, "<b>"+key+"</b>"+text) }
 	list := func(version string, items ...string) string {
 		return `<ul data-ls="k" data-ls-list="` + version + `">` + strings.Join(items, "") + `</ul>`
 	}
-	st := openWithWidgets(t, p, scope("A", "1", list("1", item("a", "1"), item("b", "1"), item("c", "<u>1</u>"))))
+	st := openWithWidgets(t, p, fixture.Scope("A", "1", list("1", item("a", "1"), item("b", "1"), item("c", "<u>1</u>"))))
 	p.Eval(`document.querySelector("main").append(document.querySelector("u"))`, nil)
-	st.patch("1", "2", []string{"c"}, change{K: "b", A: new(""), H: item("b", "2")}, change{K: "d", A: new("b"), H: item("d", "1")})
-	st.fence(p)
+	st.Patch("1", "2", []string{"c"}, fixture.Change{K: "b", A: new(""), H: item("b", "2")}, fixture.Change{K: "d", A: new("b"), H: item("d", "1")})
+	st.Fence(p)
 	wantWidgets(t, p, "b(b)2d(d)1a(a)1", "+a +b +c +d -c")
 
 	// The base has followed the frame, so the whole list can undo it.
-	st.live("A", "3", "k", list("3", item("a", "1"), item("b", "1"), item("c", "1")))
-	st.fence(p)
+	st.Live("A", "3", "k", list("3", item("a", "1"), item("b", "1"), item("c", "1")))
+	st.Fence(p)
 	wantWidgets(t, p, "a(a)1b(b)1c(c)1", "+c -d")
 
 	p.Eval(`{
@@ -79,59 +80,59 @@ func checkMergeOfListFrames(t *testing.T, p window) {
 		b.before(document.createElement("div"))
 		b.previousSibling.append(b)
 	}`, nil)
-	st.patch("3", "4", nil, change{K: "a", H: item("a", "4")}, change{K: "b", H: item("b", "4")})
-	st.fence(p)
-	wantJS(t, p, `document.querySelector("main").textContent`, "a(a)4b(b)4c(c)1")
-	if n := st.count("sub"); n != 2 {
+	st.Patch("3", "4", nil, fixture.Change{K: "a", H: item("a", "4")}, fixture.Change{K: "b", H: item("b", "4")})
+	st.Fence(p)
+	fixture.WantJS(t, p, `document.querySelector("main").textContent`, "a(a)4b(b)4c(c)1")
+	if n := st.Count("sub"); n != 2 {
 		t.Errorf("%d subscribes, want 2: the page could apply every change", n)
 	}
 	p.Quiet()
 }
 
-func checkMergeOfNestedScopes(t *testing.T, p window) {
+func checkMergeOfNestedScopes(t *testing.T, p fixture.Window) {
 	inner := func(revision string) string { return `<p data-ls="c"><b>c</b>` + revision + `</p>` }
 	outer := func(text, revision string) string {
-		return `<div data-ls="p"><b>p</b>` + text + scope("B", revision, inner(revision)) + `</div>`
+		return `<div data-ls="p"><b>p</b>` + text + fixture.Scope("B", revision, inner(revision)) + `</div>`
 	}
-	st := openWithWidgets(t, p, scope("A", "1", outer("1", "1")))
-	st.live("B", "3", "c", inner("3"))
-	st.live("A", "2", "p", outer("2", "2")) // has an older child than the page
-	st.fence(p)
+	st := openWithWidgets(t, p, fixture.Scope("A", "1", outer("1", "1")))
+	st.Live("B", "3", "c", inner("3"))
+	st.Live("A", "2", "p", outer("2", "2")) // has an older child than the page
+	st.Fence(p)
 	wantWidgets(t, p, "p(p)2c(c)3", "+c +p")
-	connected(p)
-	st.live("B", "4", "c", inner("4"))
-	st.fence(p)
+	fixture.Connected(p)
+	st.Live("B", "4", "c", inner("4"))
+	st.Fence(p)
 	wantWidgets(t, p, "p(p)2c(c)4", "")
-	st.live("A", "3", "p", outer("3", "5"))
-	st.fence(p)
+	st.Live("A", "3", "p", outer("3", "5"))
+	st.Fence(p)
 	wantWidgets(t, p, "p(p)3c(c)5", "")
-	connected(p)
-	st.live("A", "4", "p", `<div data-ls="p"><b>p</b>4</div>`)
-	st.fence(p)
+	fixture.Connected(p)
+	st.Live("A", "4", "p", `<div data-ls="p"><b>p</b>4</div>`)
+	st.Fence(p)
 	wantWidgets(t, p, "p(p)4", "-c")
 	p.Quiet()
 }
 
-func checkMergeOfVisitsAndPages(t *testing.T, p window) {
-	st := newStub(t, "")
-	st.mux.HandleFunc("GET /list/{name}", func(w http.ResponseWriter, r *http.Request) {
+func checkMergeOfVisitsAndPages(t *testing.T, p fixture.Window) {
+	st := fixture.NewStub(t, "")
+	st.Mux.HandleFunc("GET /list/{name}", func(w http.ResponseWriter, r *http.Request) {
 		name, q := r.PathValue("name"), r.FormValue("q")
 		rows := `<li id="first"><b>` + name + `</b>` + q + `</li><li><a rel="next" href="?page=2"></a></li>`
 		if r.FormValue("page") == "2" {
-			rows = `<li ` + attributes("A", "1") + ` data-ls="k"><b>more</b>1</li>`
+			rows = `<li ` + fixture.Attributes("A", "1") + ` data-ls="k"><b>more</b>1</li>`
 		}
-		w.Header().Set("Content-Security-Policy", policy)
+		w.Header().Set("Content-Security-Policy", fixture.Policy)
 		_, _ = fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>%s%s</title><script type="module" src="/lockstep/static/%s/lockstep.js"></script>
 			</head><body data-ls-visit="/list" data-ls-merge><a id="blue" href="?q=blue">blue</a>
 			<a id="other" href="/list/other?page=2">other</a><main><ul data-ls-more>%s</ul></main>%s</body></html>`,
-			name, q, static.Digest(), rows, fenceScope)
+			name, q, static.Digest(), rows, fixture.FenceScope)
 	})
 	const hasMore = `document.querySelector("[data-ls=k]")?.dataset.lsStatus === "connected"`
-	p.Goto(st.url + "/list/one")
+	p.Goto(st.URL + "/list/one")
 	p.WaitFor(hasMore)
 	p.Eval(startWidgets, nil)
-	st.live("A", "2", "k", `<li data-ls="k"><b>more</b>2</li>`)
-	st.fence(p)
+	st.Live("A", "2", "k", `<li data-ls="k"><b>more</b>2</li>`)
+	st.Fence(p)
 	wantWidgets(t, p, "one(one)more(more)2", "+more +one")
 
 	// A visit to the same path keeps the first row and drops the added page, which then loads again.
@@ -142,47 +143,47 @@ func checkMergeOfVisitsAndPages(t *testing.T, p window) {
 	p.Click("#other")
 	p.WaitFor(`document.title === "other" && ` + hasMore)
 	wantWidgets(t, p, "more(more)1", "+more -more -one")
-	st.live("A", "3", "k", `<li data-ls="k"><b>more</b>3</li>`)
+	st.Live("A", "3", "k", `<li data-ls="k"><b>more</b>3</li>`)
 	p.WaitText("main", "more(more)3")
 
-	p.Eval(goBack, nil)
+	p.Eval(fixture.GoBack, nil)
 	p.WaitFor(`document.title === "oneblue" && ` + hasMore)
 	wantWidgets(t, p, "one(one)bluemore(more)1", "+more +one -more")
 	p.Quiet()
 }
 
 // checkMergeOfStylesUnderPolicy uses a Content-Security-Policy that forbids style attributes, under which scripts can still set styles.
-func checkMergeOfStylesUnderPolicy(t *testing.T, p window) {
-	st := openWithWidgets(t, p, scope("A", "1", `<p data-ls="k" class="a">1</p>`))
+func checkMergeOfStylesUnderPolicy(t *testing.T, p fixture.Window) {
+	st := openWithWidgets(t, p, fixture.Scope("A", "1", `<p data-ls="k" class="a">1</p>`))
 	p.Eval(`document.querySelector("p").style.display = "none"`, nil)
-	st.live("A", "2", "k", `<p data-ls="k" class="b">2</p>`)
-	st.fence(p)
-	wantJS(t, p, `[...document.querySelectorAll("p")].map((p) => [p.textContent, p.className, getComputedStyle(p).display])`, "2,b,none")
+	st.Live("A", "2", "k", `<p data-ls="k" class="b">2</p>`)
+	st.Fence(p)
+	fixture.WantJS(t, p, `[...document.querySelectorAll("p")].map((p) => [p.textContent, p.className, getComputedStyle(p).display])`, "2,b,none")
 	p.Quiet()
 }
 
-func checkWholeWithoutMerge(t *testing.T, p window) {
+func checkWholeWithoutMerge(t *testing.T, p fixture.Window) {
 	html := func(beside, inside string) string {
 		return `<main data-ls="k">` + beside + `<div data-ls-whole><b>` + inside + `</b></div></main>`
 	}
-	st := newStub(t, scope("A", "1", html("1", "a"))+fenceScope)
-	p.Goto(st.url)
-	connected(p)
+	st := fixture.NewStub(t, fixture.Scope("A", "1", html("1", "a"))+fixture.FenceScope)
+	p.Goto(st.URL)
+	fixture.Connected(p)
 	p.Eval(startWidgets, nil)
-	st.live("A", "2", "k", html("2", "a"))
-	st.fence(p)
+	st.Live("A", "2", "k", html("2", "a"))
+	st.Fence(p)
 	wantWidgets(t, p, "2a(a)", "+a")
-	st.live("A", "3", "k", html("3", "b"))
-	st.fence(p)
+	st.Live("A", "3", "k", html("3", "b"))
+	st.Fence(p)
 	wantWidgets(t, p, "3b(b)", "+b -a")
-	st.live("A", "4", "k", html("4", "b"))
-	st.fence(p)
+	st.Live("A", "4", "k", html("4", "b"))
+	st.Fence(p)
 	wantWidgets(t, p, "4b(b)", "")
 	p.Quiet()
 }
 
 func TestK1_PendingChangesWorkWithTheMerge(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		// The document becomes interactive before the client starts.
 		p.BeforeEveryPage(`document.addEventListener("readystatechange", () => document.body.toggleAttribute("data-ls-merge", true), {once: true})`)
 		k := newKanbanWindow(t, p)

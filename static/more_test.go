@@ -7,51 +7,54 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // listRows is an expression for the texts of all rows of the list.
 const listRows = `[...document.querySelectorAll("tr")].map(r => r.textContent).join(" ")`
 
 // scrollToEnd scrolls until the list is complete and its history entry has the position, which it returns.
-func scrollToEnd(p window) (y string) {
+func scrollToEnd(p fixture.Window) (y string) {
 	p.WaitFor(`(scrollTo(0, 1e9), !document.querySelector("[rel=next]") && history.state?.lockstep.y === scrollY)`)
 	return p.String("scrollY")
 }
 
-func awaitEnd(p window, y string) {
+func awaitEnd(p fixture.Window, y string) {
 	p.WaitFor(fmt.Sprintf(`%s === "Name -0 -1 -2 -3 -4 -5 -6 -7" && Math.abs(scrollY - %s) < 2`, listRows, y))
 }
 
 func TestDistantPagesUnsubscribeAndAreCurrentWhenTheyReturn(t *testing.T) {
-	inEachBrowser(t, func(t *testing.T, p window) {
+	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		st := newListSite(t, nil)
-		st.openList(p)
+		openList(st, p)
 		if got := p.String(listRows); got != "Name -0 more" {
 			t.Errorf("before scrolling: %s", got)
 		}
 		awaitEnd(p, scrollToEnd(p))
-		st.awaitSubscribed("-6@1 -7@1 total@1")
+		st.AwaitSubscribed("-6@1 -7@1 total@1")
 		p.WaitFor(`document.querySelector("tbody:last-child").dataset.lsStatus === "connected"`)
-		st.live("-7", "2", "k-7", listPage("-7", "live"))
+		st.Live("-7", "2", "k-7", listPage("-7", "live"))
 		p.WaitText("tbody:last-child", "live")
-		st.answerWith(func(h heard) []frame { return []frame{ok(h, fragment{"k-0", "2", listPage("-0", "current")})} })
+		st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+			return []fixture.Frame{fixture.OK(h, fixture.Fragment{K: "k-0", R: "2", H: listPage("-0", "current")})}
+		})
 		p.Eval(`scrollTo(0, 0)`, nil)
 		p.WaitText("tbody", "current")
-		st.awaitSubscribed("-0@1 -1@1 total@1")
+		st.AwaitSubscribed("-0@1 -1@1 total@1")
 		p.Quiet()
 	})
 }
 
 func TestBackAndReloadRestorePagesAndScrollPosition(t *testing.T) {
-	alwaysInEachBrowser(t, func(t *testing.T, p window) {
+	fixture.AlwaysInEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		st := newListSite(t, nil)
-		st.openList(p)
+		openList(st, p)
 		y := scrollToEnd(p)
 
 		p.Click("#red")
 		p.WaitFor(listRows + ` === "Name red-0 more" && scrollY < 20`)
-		st.awaitSubscribed("red-0@1 total@1")
-		p.Eval(goBack, nil)
+		st.AwaitSubscribed("red-0@1 total@1")
+		p.Eval(fixture.GoBack, nil)
 		awaitEnd(p, y)
 
 		p.Eval(`void setTimeout(() => location.reload())`, nil)
@@ -60,9 +63,9 @@ func TestBackAndReloadRestorePagesAndScrollPosition(t *testing.T) {
 
 		p.Click("#away")
 		p.WaitText("body", "frame")
-		p.Eval(goBack, nil)
+		p.Eval(fixture.GoBack, nil)
 		awaitEnd(p, y)
-		st.awaitSubscribed("-6@1 -7@1 total@1")
+		st.AwaitSubscribed("-6@1 -7@1 total@1")
 	})
 }
 
@@ -76,15 +79,15 @@ func TestNextPageIsRetriedAndReceivesTheFocusOfItsLink(t *testing.T) {
 		return fails
 	})
 	p := chromiumtest.Open(t).Visitor(t)
-	p.BeforeEveryPage(impatient)
-	st.openList(p)
+	p.BeforeEveryPage(fixture.Impatient)
+	openList(st, p)
 	p.Eval(`document.querySelector("[rel=next]").focus()`, nil)
 	p.WaitFor(listRows + ` === "Name -0 -1 more" && document.activeElement.textContent === "-1"`)
 }
 
 func TestLatePageOfAnotherFilterIsNotAdded(t *testing.T) {
 	st, p := newListSite(t, nil), chromiumtest.Open(t).Visitor(t)
-	st.openList(p)
+	openList(st, p)
 	p.Eval(`const text = Response.prototype.text
 		Response.prototype.text = async function () {
 			const html = await text.call(this)
@@ -108,21 +111,21 @@ func TestL6_PageOfAnotherUserIsNotAdded(t *testing.T) {
 		}
 		_, _ = fmt.Fprint(w, `<!doctype html><html lang="en"><script data-ls-user="bob"></script><table data-ls-more>`+listPage("bob", "bob")+`</table>`)
 		return true
-	}), inChromium(t)
-	st.openList(p)
+	}), fixture.InChromium(t)
+	openList(st, p)
 	p.Eval(`document.querySelector("[rel=next]").click()`, nil)
 	p.WaitFor(`document.querySelector("[data-ls=kbob]")`)
-	wantJS(t, p, `[window.marked, location.search]`, ",?q=&page=1")
+	fixture.WantJS(t, p, `[window.marked, location.search]`, ",?q=&page=1")
 }
 
 func TestListIsLoadedAgainIfTheTokenOfALaterPageHasExpired(t *testing.T) {
 	st, p := newListSite(t, nil), chromiumtest.Open(t).Visitor(t)
-	st.openList(p)
+	openList(st, p)
 	y := scrollToEnd(p)
 	p.WaitFor(`(window.last = document.querySelector("tbody:last-child")).dataset.lsStatus === "connected"`)
-	for _, h := range st.all("sub") {
+	for _, h := range st.All("sub") {
 		if h.Token == "-7@1" {
-			st.send(frame{T: "no", N: h.N, S: h.S, Reason: "stale"})
+			st.Send(fixture.Frame{T: "no", N: h.N, S: h.S, Reason: "stale"})
 		}
 	}
 	p.WaitFor(`!last.isConnected`)
@@ -132,8 +135,8 @@ func TestListIsLoadedAgainIfTheTokenOfALaterPageHasExpired(t *testing.T) {
 }
 
 func TestPageWithoutListsIsNotSearchedForEachNewRow(t *testing.T) {
-	st, p := newStub(t, `<div id="rows"></div>`), inChromium(t)
-	p.Goto(st.url + "/")
+	st, p := fixture.NewStub(t, `<div id="rows"></div>`), fixture.InChromium(t)
+	p.Goto(st.URL + "/")
 	p.WaitFor(`document.readyState === "complete"`)
 	p.Eval(`window.searches = 0
 		const find = Element.prototype.querySelector
@@ -142,5 +145,5 @@ func TestPageWithoutListsIsNotSearchedForEachNewRow(t *testing.T) {
 			return find.call(this, selector)
 		}
 		for (let i = 0; i < 1000; i++) rows.append(document.createElement("p"))`, nil)
-	wantJS(t, p, `searches`, "0")
+	fixture.WantJS(t, p, `searches`, "0")
 }

@@ -2,7 +2,6 @@ package static_test
 
 import (
 	"fmt"
-	"net/http"
 	"os"
 	"strings"
 	"testing"
@@ -10,34 +9,12 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/lockstep-go/lockstep/internal/seedtest"
-	"github.com/lockstep-go/lockstep/static"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
-
-// openWithCases opens a page that has loaded a module of testdata as window.cases.
-func openWithCases(t *testing.T, p window, module string) {
-	t.Helper()
-	st := newStub(t, `<input id="field">`)
-	st.openWithCases(p, module)
-}
-
-// openWithCases opens the stub's page and loads a module as window.cases. The module can import the client and the others of testdata.
-func (st *stub) openWithCases(p window, module string) {
-	st.t.Helper()
-	files, err := os.ReadDir("testdata")
-	if err != nil {
-		st.t.Fatal(err)
-	}
-	folder := "/lockstep/static/" + static.Digest() + "/"
-	for _, file := range files {
-		st.mux.HandleFunc("GET "+folder+file.Name(), func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, "testdata/"+file.Name()) })
-	}
-	p.Goto(st.url)
-	p.Eval(`import("`+folder+module+`").then((cases) => void (window.cases = cases))`, nil)
-}
 
 // After an update, a page behaves like a fresh load, plus what the user has done.
 func TestR51UpdateIsAFreshLoadPlusTheUsersInput(t *testing.T) {
-	alwaysInEachBrowser(t, func(t *testing.T, p window) {
+	fixture.AlwaysInEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		checkKnownCases(t, p)
 		checkRandomCases(t, p, "plain")
 		checkAnyNameWorks(t, p)
@@ -45,8 +22,8 @@ func TestR51UpdateIsAFreshLoadPlusTheUsersInput(t *testing.T) {
 	})
 }
 
-func checkKnownCases(t *testing.T, p window) {
-	openWithCases(t, p, "morph_cases.js")
+func checkKnownCases(t *testing.T, p fixture.Window) {
+	fixture.OpenWithCases(t, p, "morph_cases.js")
 	var problems []string
 	p.Eval(`cases.runCases()`, &problems)
 	for _, problem := range problems {
@@ -63,10 +40,10 @@ func randomCases() int {
 }
 
 // checkRandomCases runs the cases of testdata/morph_random.js in one of its modes.
-func checkRandomCases(t *testing.T, p window, mode string) {
+func checkRandomCases(t *testing.T, p fixture.Window, mode string) {
 	const batch = 50
 	first, count := int(seedtest.Seed(t)), randomCases()
-	openWithCases(t, p, "morph_random.js")
+	fixture.OpenWithCases(t, p, "morph_random.js")
 	kept, focused := 0, 0
 	for done := 0; done < count; {
 		var got struct {
@@ -90,7 +67,7 @@ func checkRandomCases(t *testing.T, p window, mode string) {
 }
 
 // checkAnyNameWorks updates forms that have a control for each property of a form: a scope, a component and the items of a list.
-func checkAnyNameWorks(t *testing.T, p window) {
+func checkAnyNameWorks(t *testing.T, p fixture.Window) {
 	var controls strings.Builder
 	for name := range strings.FieldsSeq(p.String(`(() => { let names = ""; for (const name in HTMLFormElement.prototype) names += name + " "; return names })()`)) {
 		if !strings.HasPrefix(name, "on") {
@@ -101,19 +78,19 @@ func checkAnyNameWorks(t *testing.T, p window) {
 		return fmt.Sprintf(`<form %s title="%s" @click="%[2]s" hx-on:click="%[2]s">%s<b>%[2]s</b></form>`, attributes, text, controls.String())
 	}
 	item := func(key, text string) string { return form(`data-ls-item="`+key+`"`, text) }
-	st := newStub(t, scope("A", "1", form(`data-ls="root"`, "1")+`<div data-ls="inner">`+form("", "2")+form("", "3")+`</div>`+
-		`<div data-ls="k" data-ls-list="1">`+item("a", "4")+item("b", "5")+`</div>`)+form(attributes("B", "1")+` data-ls="scope"`, "6"))
-	p.Goto(st.url)
+	st := fixture.NewStub(t, fixture.Scope("A", "1", form(`data-ls="root"`, "1")+`<div data-ls="inner">`+form("", "2")+form("", "3")+`</div>`+
+		`<div data-ls="k" data-ls-list="1">`+item("a", "4")+item("b", "5")+`</div>`)+form(fixture.Attributes("B", "1")+` data-ls="scope"`, "6"))
+	p.Goto(st.URL)
 	p.WaitFor(`document.querySelectorAll("[data-ls-scope][data-ls-status=connected]").length === 2`)
-	st.live("A", "2", "root", form(`data-ls="root"`, "a"))
-	st.live("A", "2", "inner", `<div data-ls="inner">`+form("", "b")+`<noscript><b>inert</b></noscript></div>`)
-	st.patch("1", "2", []string{"a"}, change{K: "b", H: item("b", "c")}, change{K: "d", A: new("b"), H: item("d", "d")})
-	st.live("B", "2", "scope", form(`data-ls="scope"`, "e"))
+	st.Live("A", "2", "root", form(`data-ls="root"`, "a"))
+	st.Live("A", "2", "inner", `<div data-ls="inner">`+form("", "b")+`<noscript><b>inert</b></noscript></div>`)
+	st.Patch("1", "2", []string{"a"}, fixture.Change{K: "b", H: item("b", "c")}, fixture.Change{K: "d", A: new("b"), H: item("d", "d")})
+	st.Live("B", "2", "scope", form(`data-ls="scope"`, "e"))
 	p.WaitFor(`[...document.querySelectorAll("b")].map(b => b.textContent + Element.prototype.getAttribute.call(b.parentNode, "@click")).join() === "aa,bb,cc,dd,ee"`)
 }
 
 // checkRowsStayInTheWindow removes rows above what the user sees, in the window and in an element that scrolls.
-func checkRowsStayInTheWindow(t *testing.T, p window) {
+func checkRowsStayInTheWindow(t *testing.T, p fixture.Window) {
 	rows := func(from int) string {
 		var b strings.Builder
 		for i := from; i < 200; i++ {
@@ -122,9 +99,9 @@ func checkRowsStayInTheWindow(t *testing.T, p window) {
 		return fmt.Sprintf(`<ul data-ls="k" data-ls-list="%d">%s</ul>`, from, b.String())
 	}
 	for name, prepare := range map[string]string{"window": ``, "element": `box.style.height = "200px"; box.style.overflow = "auto"`} {
-		st := newStub(t, scope("A", "1", `<div id="box">`+rows(1)+`</div>`))
-		p.Goto(st.url)
-		connected(p)
+		st := fixture.NewStub(t, fixture.Scope("A", "1", `<div id="box">`+rows(1)+`</div>`))
+		p.Goto(st.URL)
+		fixture.Connected(p)
 		const frames = `new Promise(r => requestAnimationFrame(() => requestAnimationFrame(r)))`
 		p.Eval(prepare+`; row100.scrollIntoView(); `+frames, nil)
 		p.Eval(`window.was = row100.getBoundingClientRect().top`, nil)
@@ -137,9 +114,9 @@ func checkRowsStayInTheWindow(t *testing.T, p window) {
 				t.Errorf("%s, %s: the rows moved by %.0f px", name, what, moved)
 			}
 		}
-		st.patch("1", "2", []string{"1", "2", "3"})
+		st.Patch("1", "2", []string{"1", "2", "3"})
 		check("change of the list", "row3")
-		st.live("A", "3", "k", rows(20))
+		st.Live("A", "3", "k", rows(20))
 		check("whole list", "row19")
 	}
 }
@@ -148,13 +125,13 @@ func TestOpenSelectDelaysOnlyItsOptions(t *testing.T) {
 	html := func(n int, options string) string {
 		return fmt.Sprintf(`<div data-ls="k"><u>%d</u><select id="sel"><option>a</option>%s</select></div>`, n, options)
 	}
-	st := newStub(t, scope("A", "1", html(1, `<option>b</option>`)))
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", html(1, `<option>b</option>`)))
+	p := st.Visit()
 	p.Click("#sel")
 	p.WaitFor(`sel.matches(":open")`)
-	st.live("A", "2", "k", html(2, `<option>x</option>`))
+	st.Live("A", "2", "k", html(2, `<option>x</option>`))
 	p.WaitText("u", "2")
-	st.live("A", "3", "k", html(3, `<option>y</option>`))
+	st.Live("A", "3", "k", html(3, `<option>y</option>`))
 	p.WaitText("u", "3")
 	if got := p.String(`sel.textContent + sel.matches(":open")`); got != "abtrue" {
 		t.Errorf("options and state = %s, want abtrue", got)

@@ -3,20 +3,20 @@ package static_test
 import (
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // serveWithOthers serves pages, by name, that load Turbo and htmx before the client.
-func serveWithOthers(t *testing.T, st *stub, pages map[string]string) {
-	files := http.StripPrefix("/npm/", http.FileServer(http.Dir(npm(t))))
-	st.mux.Handle("GET /npm/", files)
-	st.mux.HandleFunc("GET /with/{name}", func(w http.ResponseWriter, r *http.Request) {
+func serveWithOthers(t *testing.T, st *fixture.Stub, pages map[string]string) {
+	files := http.StripPrefix("/npm/", http.FileServer(http.Dir(fixture.NPM(t))))
+	st.Mux.Handle("GET /npm/", files)
+	st.Mux.HandleFunc("GET /with/{name}", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>%[3]s</title>
 <script type="module" src="/npm/@hotwired/turbo/dist/turbo.es2017-esm.js"></script>
@@ -27,51 +27,24 @@ func serveWithOthers(t *testing.T, st *stub, pages map[string]string) {
 	})
 }
 
-// subscribed returns the tokens of the current subscriptions, sorted.
-func (st *stub) subscribed() string {
-	st.mu.Lock()
-	defer st.mu.Unlock()
-	type key struct {
-		num int
-		s   string
-	}
-	now := map[key]string{}
-	for _, h := range st.log {
-		switch h.T {
-		case "sub":
-			now[key{h.num, h.S}] = h.Token
-		case "unsub":
-			delete(now, key{h.num, h.S})
-		}
-	}
-	var tokens []string
-	for k, token := range now {
-		if k.num == st.opened {
-			tokens = append(tokens, token)
-		}
-	}
-	slices.Sort(tokens)
-	return strings.Join(tokens, " ")
-}
-
 const countUpdates = `window.updates = {}; document.addEventListener("lockstep:update",
 	e => updates[e.detail.target] = (updates[e.detail.target] ?? 0) + 1)`
 
 func TestR20TurboVisitsKeepOneSubscriptionForEachScope(t *testing.T) {
-	st := newStub(t, "")
+	st := fixture.NewStub(t, "")
 	serveWithOthers(t, st, map[string]string{
-		"a": `<a id="to-b" href="/with/b">b</a>` + scope("A", "1", `<b data-ls="ka">a1</b>`) + scope("C", "1", `<b data-ls="kc">c1</b>`),
-		"b": `<a id="to-a" href="/with/a">a</a>` + scope("B", "1", `<b data-ls="kb">b1</b>`) + scope("C", "1", `<b data-ls="kc">c1</b>`),
+		"a": `<a id="to-b" href="/with/b">b</a>` + fixture.Scope("A", "1", `<b data-ls="ka">a1</b>`) + fixture.Scope("C", "1", `<b data-ls="kc">c1</b>`),
+		"b": `<a id="to-a" href="/with/a">a</a>` + fixture.Scope("B", "1", `<b data-ls="kb">b1</b>`) + fixture.Scope("C", "1", `<b data-ls="kc">c1</b>`),
 	})
 	p := chromiumtest.Open(t).Visitor(t)
 	p.BeforeEveryPage(countUpdates)
-	p.Goto(st.url + "/with/a")
-	connected(p)
+	p.Goto(st.URL + "/with/a")
+	fixture.Connected(p)
 	p.Click("#to-b")
 	p.WaitFor(`document.title === "b" && document.querySelector("#to-a")`)
-	connected(p)
+	fixture.Connected(p)
 	p.Eval(`window.here = true`, nil)
-	st.live("C", "2", "kc", `<b data-ls="kc">c2</b>`)
+	st.Live("C", "2", "kc", `<b data-ls="kc">c2</b>`)
 	p.WaitText("[data-ls=kc]", "c2")
 	p.Click("#to-a") // Turbo shows its snapshot first, and then the server's page
 	p.WaitFor(`document.querySelector("#to-b")`)
@@ -82,17 +55,17 @@ func TestR20TurboVisitsKeepOneSubscriptionForEachScope(t *testing.T) {
 		}
 	})()`, nil)
 	p.WaitFor(`document.title === "a" && document.querySelector("#to-b") && !document.documentElement.hasAttribute("data-turbo-preview")`)
-	connected(p)
-	st.await("one subscription for each scope that is shown", func() bool { return st.subscribed() == "A@1 C@1" })
+	fixture.Connected(p)
+	st.Await("one subscription for each scope that is shown", func() bool { return st.Subscribed() == "A@1 C@1" })
 	p.Eval(`window.updates = {}`, nil)
-	st.live("A", "7", "ka", `<b data-ls="ka">a7</b>`)
-	st.live("B", "7", "kb", `<b data-ls="kb">b7</b>`)
-	st.live("C", "7", "kc", `<b data-ls="kc">c7</b>`)
+	st.Live("A", "7", "ka", `<b data-ls="ka">a7</b>`)
+	st.Live("B", "7", "kb", `<b data-ls="kb">b7</b>`)
+	st.Live("C", "7", "kc", `<b data-ls="kc">c7</b>`)
 	p.WaitText("[data-ls=kc]", "c7")
 	if got := p.String(`here + " " + JSON.stringify(updates)`); got != `true {"ka":1,"kc":1}` {
 		t.Errorf("after one commit each: %s", got)
 	}
-	if n := st.sockets(); n != 1 {
+	if n := st.Sockets(); n != 1 {
 		t.Errorf("%d sockets, want 1: Turbo does not leave the page", n)
 	}
 	for _, r := range p.Reports() {
@@ -106,40 +79,40 @@ func TestR20TurboVisitsKeepOneSubscriptionForEachScope(t *testing.T) {
 // htmx replaces and morphs a part with a scope and a form. Turbo replaces it with a frame and with a stream.
 func TestHtmxAndTurboCanReplaceLiveParts(t *testing.T) {
 	part := func(r, text string) string {
-		return `<section>` + scope("A", r, `<div data-ls="k"><b>`+text+`</b>
+		return `<section>` + fixture.Scope("A", r, `<div data-ls="k"><b>`+text+`</b>
 			<form data-ls-form="f1" method="post" action="/act" data-turbo="false"><input type="hidden" name="_ls_form" value="f1"><input id="say" name="say"><button>Go</button></form></div>`) + `</section>`
 	}
-	st := newStub(t, "")
+	st := fixture.NewStub(t, "")
 	serveWithOthers(t, st, map[string]string{"page": `
 		<button id="swap" hx-get="/part" hx-target="#box" hx-swap="innerHTML">swap</button>
 		<button id="morph" hx-get="/part" hx-target="#box" hx-swap="innerMorph">morph</button>
 		<a id="reframe" href="/framed" data-turbo-frame="fr">frame</a>
 		<div id="box">` + part("1", "first") + `</div>
-		<turbo-frame id="fr">` + scope("B", "1", `<i data-ls="kb">b1</i>`) + `</turbo-frame>`})
-	st.mux.HandleFunc("GET /part", func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, part("2", "second")) })
-	st.mux.HandleFunc("GET /framed", func(w http.ResponseWriter, r *http.Request) {
+		<turbo-frame id="fr">` + fixture.Scope("B", "1", `<i data-ls="kb">b1</i>`) + `</turbo-frame>`})
+	st.Mux.HandleFunc("GET /part", func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, part("2", "second")) })
+	st.Mux.HandleFunc("GET /framed", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/html")
-		fmt.Fprint(w, `<turbo-frame id="fr">`+scope("B", "2", `<i data-ls="kb">b2</i>`)+`</turbo-frame>`)
+		fmt.Fprint(w, `<turbo-frame id="fr">`+fixture.Scope("B", "2", `<i data-ls="kb">b2</i>`)+`</turbo-frame>`)
 	})
 	sent := make(chan string, 10)
-	st.mux.HandleFunc("POST /act", func(w http.ResponseWriter, r *http.Request) {
+	st.Mux.HandleFunc("POST /act", func(w http.ResponseWriter, r *http.Request) {
 		sent <- r.Header.Get("Lockstep-Action") + " " + r.PostFormValue("say")
 		fmt.Fprint(w, `{"next":"/with/page"}`)
 	})
 	p := chromiumtest.Open(t).Visitor(t)
 	p.BeforeEveryPage(countUpdates)
-	p.Goto(st.url + "/with/page")
-	connected(p)
+	p.Goto(st.URL + "/with/page")
+	fixture.Connected(p)
 	revision := 10
 	follows := func(step, subscribed string) {
 		t.Helper()
-		connected(p)
-		st.await(step+": "+subscribed, func() bool { return st.subscribed() == subscribed })
+		fixture.Connected(p)
+		st.Await(step+": "+subscribed, func() bool { return st.Subscribed() == subscribed })
 		p.Eval(`window.updates = {}`, nil)
 		revision++
 		fresh := fmt.Sprint(step, revision)
-		st.live("A", fmt.Sprint(revision), "k", strings.Replace(strings.TrimSuffix(part("2", fresh)[strings.Index(part("2", fresh), "<div"):], "</lockstep-scope></section>"), "\n", "", 1))
-		st.live("B", fmt.Sprint(revision), "kb", `<i data-ls="kb">`+fresh+`</i>`)
+		st.Live("A", fmt.Sprint(revision), "k", strings.Replace(strings.TrimSuffix(part("2", fresh)[strings.Index(part("2", fresh), "<div"):], "</lockstep-scope></section>"), "\n", "", 1))
+		st.Live("B", fmt.Sprint(revision), "kb", `<i data-ls="kb">`+fresh+`</i>`)
 		p.WaitText("#box b", fresh)
 		p.WaitText("i", fresh)
 		if got := p.String(`JSON.stringify(updates)`); got != `{"k":1,"kb":1}` {
@@ -169,7 +142,7 @@ func TestHtmxAndTurboCanReplaceLiveParts(t *testing.T) {
 	p.Eval(`Turbo.renderStreamMessage('<turbo-stream action="update" target="box"><template>'+`+"`"+strings.ReplaceAll(part("3", "third"), "\n", " ")+"`"+`+'</template></turbo-stream>')`, nil)
 	p.WaitText("#box b", "third")
 	follows("stream", "A@3 B@2")
-	if n := st.sockets(); n != 1 {
+	if n := st.Sockets(); n != 1 {
 		t.Errorf("%d sockets, want 1", n)
 	}
 	if len(sent) != 0 {
@@ -180,28 +153,28 @@ func TestHtmxAndTurboCanReplaceLiveParts(t *testing.T) {
 
 // The application's own handler answers with a redirect. Its next page is fetched once, because it can have a flash message.
 func TestTurboShowsThePageToWhichAFormRedirects(t *testing.T) {
-	st := newStub(t, "")
+	st := fixture.NewStub(t, "")
 	form := `<form data-ls-form="f1" method="post" action="/act"><input type="hidden" name="_ls_key" value="key1"><button>Go</button></form>`
-	serveWithOthers(t, st, map[string]string{"page": scope("A", "1", `<b data-ls="k">1</b>`) + form, "next": scope("A", "2", `<b data-ls="k">2</b>`)})
+	serveWithOthers(t, st, map[string]string{"page": fixture.Scope("A", "1", `<b data-ls="k">1</b>`) + form, "next": fixture.Scope("A", "2", `<b data-ls="k">2</b>`)})
 	var posts, gets atomic.Int32
-	st.mux.HandleFunc("GET /done", func(w http.ResponseWriter, r *http.Request) {
+	st.Mux.HandleFunc("GET /done", func(w http.ResponseWriter, r *http.Request) {
 		gets.Add(1)
 		r.URL.Path = "/with/next"
-		st.mux.ServeHTTP(w, r)
+		st.Mux.ServeHTTP(w, r)
 	})
-	st.mux.HandleFunc("POST /act", func(w http.ResponseWriter, r *http.Request) {
+	st.Mux.HandleFunc("POST /act", func(w http.ResponseWriter, r *http.Request) {
 		posts.Add(1)
 		http.Redirect(w, r, "/done", http.StatusSeeOther)
 	})
 	p := chromiumtest.Open(t).Visitor(t)
-	p.Goto(st.url + "/with/page")
-	connected(p)
+	p.Goto(st.URL + "/with/page")
+	fixture.Connected(p)
 	p.Eval(`addEventListener("turbo:submit-end", (event) => window.success = event.detail.success)`, nil)
 	p.Click("button")
 	p.WaitText("[data-ls=k]", "2")
-	connected(p)
-	st.await("the new page's subscription alone", func() bool { return st.subscribed() == "A@2" })
-	wantJS(t, p, `[location.pathname, window.success].join()`, "/done,true")
+	fixture.Connected(p)
+	st.Await("the new page's subscription alone", func() bool { return st.Subscribed() == "A@2" })
+	fixture.WantJS(t, p, `[location.pathname, window.success].join()`, "/done,true")
 	if posts.Load() != 1 || gets.Load() != 1 {
 		t.Errorf("the server received %d submits and %d requests for the next page, want one of each", posts.Load(), gets.Load())
 	}
@@ -209,24 +182,24 @@ func TestTurboShowsThePageToWhichAFormRedirects(t *testing.T) {
 }
 
 func TestR20BoostedLinksKeepOneSubscriptionForEachScope(t *testing.T) {
-	for _, n := range htmxVersions {
-		t.Run(n.name, func(t *testing.T) {
-			st := newStub(t, "")
-			st.mux.Handle("GET /npm/", http.StripPrefix("/npm/", http.FileServer(http.Dir(npm(t)))))
-			st.mux.HandleFunc("GET /page/{name}", func(w http.ResponseWriter, r *http.Request) {
+	for _, n := range fixture.HtmxVersions {
+		t.Run(n.Name, func(t *testing.T) {
+			st := fixture.NewStub(t, "")
+			st.Mux.Handle("GET /npm/", http.StripPrefix("/npm/", http.FileServer(http.Dir(fixture.NPM(t)))))
+			st.Mux.HandleFunc("GET /page/{name}", func(w http.ResponseWriter, r *http.Request) {
 				name := r.PathValue("name")
 				fmt.Fprintf(w, `<!doctype html><html><head><title>Page</title><link rel="icon" href="data:,">
 					<script type="module" src="/lockstep/static/%s/lockstep.js"></script>%s</head>
-					<body %s><h1>%s</h1><a id="home" href="/page/B">B</a>%s</body></html>`, static.Digest(), n.script, n.body, name,
-					scope(name, "1", `<b data-ls="k`+name+`">1</b>`)+scope("C", "1", `<i data-ls="kC">1</i>`))
+					<body %s><h1>%s</h1><a id="home" href="/page/B">B</a>%s</body></html>`, static.Digest(), n.Script, n.Body, name,
+					fixture.Scope(name, "1", `<b data-ls="k`+name+`">1</b>`)+fixture.Scope("C", "1", `<i data-ls="kC">1</i>`))
 			})
 			p := chromiumtest.Open(t).Visitor(t)
-			p.Goto(st.url + "/page/A")
+			p.Goto(st.URL + "/page/A")
 			shows := func(name, revision string) {
 				t.Helper()
-				awaitPage(p, name)
-				st.await("the subscriptions of page "+name, func() bool { return st.subscribed() == name+"@1 C@1" })
-				st.live(name, revision, "k"+name, `<b data-ls="k`+name+`">`+revision+`</b>`)
+				fixture.AwaitPage(p, name)
+				st.Await("the subscriptions of page "+name, func() bool { return st.Subscribed() == name+"@1 C@1" })
+				st.Live(name, revision, "k"+name, `<b data-ls="k`+name+`">`+revision+`</b>`)
 				p.WaitText("b", revision)
 			}
 			shows("A", "2")
@@ -236,7 +209,7 @@ func TestR20BoostedLinksKeepOneSubscriptionForEachScope(t *testing.T) {
 			shows("A", "4")
 			p.Eval(`history.forward()`, nil)
 			shows("B", "5")
-			if n := st.sockets(); n != 1 {
+			if n := st.Sockets(); n != 1 {
 				t.Errorf("%d sockets, want 1: htmx does not leave the page", n)
 			}
 			p.Quiet()

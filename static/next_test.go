@@ -11,16 +11,17 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
 func TestS19_FormShowsTheStoredValuesAfterBackAndIfItsPageStays(t *testing.T) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
-		var s *site
-		s = newSite(t, within(views.Object(desks.Ref("a")), "<h1>Order</h1>", func(context.Context) templ.Component {
-			o := s.desk("a").Order
-			return within(views.Form(saveOrder, "/order"), func(ctx context.Context) templ.Component {
-				return parts(`<input id="title" autocomplete="name"`, views.Field(ctx, "title", o.Title), `>`,
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+		var s *fixture.Site
+		s = fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), "<h1>Order</h1>", func(context.Context) templ.Component {
+			o := s.Desk("a").Order
+			return fixture.Within(views.Form(fixture.SaveOrder, "/order"), func(ctx context.Context) templ.Component {
+				return fixture.Parts(`<input id="title" autocomplete="name"`, views.Field(ctx, "title", o.Title), `>`,
 					`<input id="at" type="radio" value="at"`, views.Field(ctx, "country", o.Country), `>`,
 					`<input id="de" type="radio" value="de"`, views.Field(ctx, "country", o.Country), `>`,
 					`<button id="leave" formaction="/order/next?to=/thanks">Leave</button>`,
@@ -29,32 +30,32 @@ func TestS19_FormShowsTheStoredValuesAfterBackAndIfItsPageStays(t *testing.T) {
 			})
 		}))
 		const shown = `[title.value, title.getAttribute("autocomplete"), at.checked, de.checked, title.form.ariaBusy]`
-		s.open(p)
+		s.Open(p)
 		p.Type("#title", "tea")
 		p.Click("#de")
 		p.Click("#leave")
 		p.WaitFor(`location.pathname === "/thanks" && document.readyState === "complete"`)
-		p.Eval(goBack, nil)
+		p.Eval(fixture.GoBack, nil)
 		p.WaitFor(`location.pathname === "/" && document.readyState === "complete"`)
-		connected(p)
-		waitJS(p, shown, "TEA,name,false,true,")
+		fixture.Connected(p)
+		fixture.WaitJS(p, shown, "TEA,name,false,true,")
 
-		enter(p, "#title", "pot")
+		fixture.Enter(p, "#title", "pot")
 		p.Click("#at")
 		p.Click("#jump")
-		waitJS(p, shown, "POT,name,true,false,")
+		fixture.WaitJS(p, shown, "POT,name,true,false,")
 
-		s.openWithLimits(p) // WebKit does not report a download, so the form waits for its limit
-		enter(p, "#title", "cup")
+		s.OpenWithLimits(p) // WebKit does not report a download, so the form waits for its limit
+		fixture.Enter(p, "#title", "cup")
 		p.Click("#download")
-		waitJS(p, shown, "CUP,name,true,false,")
+		fixture.WaitJS(p, shown, "CUP,name,true,false,")
 	})
 }
 
 func TestS32_SecondClickOfADoubleClickChangesNoRow(t *testing.T) {
-	s := orderSite(t)
-	p := inChromium(t)
-	s.open(p)
+	s := fixture.OrderSite(t)
+	p := fixture.InChromium(t)
+	s.Open(p)
 	click := func(selector string, count int) {
 		p.Eval(`document.querySelector('`+selector+`').dispatchEvent(new MouseEvent("click", {bubbles: true, cancelable: true, detail: `+strconv.Itoa(count)+`}))`, nil)
 	}
@@ -65,22 +66,22 @@ func TestS32_SecondClickOfADoubleClickChangesNoRow(t *testing.T) {
 	}
 	p.Eval(`window.submits = 0; addEventListener("submit", () => submits++)`, nil)
 	click(".row button", 1)
-	waitJS(p, rowEntries, "1")
+	fixture.WaitJS(p, rowEntries, "1")
 	for _, underPointer := range []string{".row button", "#save"} {
 		click(underPointer, 2)
 	}
-	wantJS(t, p, `submits`, "1")
+	fixture.WantJS(t, p, `submits`, "1")
 }
 
 func TestS14_ValidationAfterARefusalHasTheSameButton(t *testing.T) {
-	s := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(saveOrder, "/order", views.FormValidates()), func(ctx context.Context) templ.Component {
-		return parts(`<input id="title"`, views.Field(ctx, "title", ""), `>`, views.FieldError("title"), `<button id="go" name="city" value="Graz">Go</button>`)
+	s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(views.Form(fixture.SaveOrder, "/order", views.FormValidates()), func(ctx context.Context) templ.Component {
+		return fixture.Parts(`<input id="title"`, views.Field(ctx, "title", ""), `>`, views.FieldError("title"), `<button id="go" name="city" value="Graz">Go</button>`)
 	})))
-	p := inChromium(t)
-	s.open(p)
+	p := fixture.InChromium(t)
+	s.Open(p)
 	checks := make(chan url.Values, 100)
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		if !isCheck(r) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if !fixture.IsCheck(r) {
 			next.ServeHTTP(w, r)
 			return
 		}
@@ -102,7 +103,7 @@ func TestS14_ValidationAfterARefusalHasTheSameButton(t *testing.T) {
 	p.Eval(`go.focus()`, nil)
 	nextCheck()
 	p.Click("#go")
-	wantOutcomes(t, p, "refused")
+	fixture.WantOutcomes(t, p, "refused")
 	if got := nextCheck(); got.Get("city") != "Graz" {
 		t.Errorf("the check has %v, without the button", got)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // morphRandomly morphs random trees into other random trees. It returns the problems with the seeds that reproduce them.
@@ -78,7 +79,7 @@ const morphRandomly = `async (from, count) => {
 // Elements with an identity must also stay the same elements.
 func TestMorphShowsTheNewRenderingOfRandomTrees(t *testing.T) {
 	p := chromiumtest.Open(t).Visitor(t)
-	openWithCases(t, p, "morph_cases.js") // for the module that sets the values of fields
+	fixture.OpenWithCases(t, p, "morph_cases.js") // for the module that sets the values of fields
 	seed := seedtest.Seed(t)
 	for range 10 {
 		var problems []string
@@ -92,9 +93,9 @@ func TestMorphShowsTheNewRenderingOfRandomTrees(t *testing.T) {
 
 // If one item moves, is added or is removed, the others must not move.
 func TestMorphMovesAsFewNodesAsPossible(t *testing.T) {
-	st := newStub(t, "<p>no scope</p>")
+	st := fixture.NewStub(t, "<p>no scope</p>")
 	p := chromiumtest.Open(t).Visitor(t)
-	p.Goto(st.url)
+	p.Goto(st.URL)
 	for _, c := range []struct {
 		from, to string
 		touched  int // nodes added and removed
@@ -172,9 +173,9 @@ const moveRows = `async () => {
 }`
 
 func TestTextForOneActorNeverMovesToAnother(t *testing.T) {
-	st := newStub(t, "<p>no scope</p>")
+	st := fixture.NewStub(t, "<p>no scope</p>")
 	p := chromiumtest.Open(t).Visitor(t)
-	p.Goto(st.url)
+	p.Goto(st.URL)
 	if got := evalString(p, moveRows); got != "d=,c=,b=for b moved" {
 		t.Errorf("rows = %s", got)
 	}

@@ -9,13 +9,14 @@ import (
 
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // newBoardSite serves /boards/NAME, which visits cover, and /boardsx/NAME, which they do not. The instance of a board's scope is its
 // name. Some names stand for a page that differs in one respect. /boards/flash/NAME sets a flash message and redirects to a board.
-func newBoardSite(t *testing.T) *stub {
-	st := newStub(t, "")
-	st.mux.HandleFunc("GET /app/{file}", func(w http.ResponseWriter, r *http.Request) {
+func newBoardSite(t *testing.T) *fixture.Stub {
+	st := fixture.NewStub(t, "")
+	st.Mux.HandleFunc("GET /app/{file}", func(w http.ResponseWriter, r *http.Request) {
 		if strings.HasSuffix(r.URL.Path, ".js") {
 			w.Header().Set("Content-Type", "text/javascript")
 			return
@@ -23,12 +24,12 @@ func newBoardSite(t *testing.T) *stub {
 		w.Header().Set("Content-Type", "text/css")
 		_, _ = fmt.Fprint(w, `nav { position: fixed; top: 0; right: 0 } section { height: 300vh }`)
 	})
-	st.mux.HandleFunc("GET /boards/flash/{name}", func(w http.ResponseWriter, r *http.Request) {
+	st.Mux.HandleFunc("GET /boards/flash/{name}", func(w http.ResponseWriter, r *http.Request) {
 		http.SetCookie(w, &http.Cookie{Name: "flash", Value: "Saved", Path: "/", HttpOnly: true})
 		http.Redirect(w, r, "/boards/"+r.PathValue("name"), http.StatusSeeOther)
 	})
-	st.mux.HandleFunc("GET /boards/{name}", writeBoard)
-	st.mux.HandleFunc("GET /boardsx/{name}", writeBoard)
+	st.Mux.HandleFunc("GET /boards/{name}", writeBoard)
+	st.Mux.HandleFunc("GET /boardsx/{name}", writeBoard)
 	return st
 }
 
@@ -46,7 +47,7 @@ func writeBoard(w http.ResponseWriter, r *http.Request) {
 		}
 		return otherwise
 	}
-	w.Header().Set("Content-Security-Policy", exact)
+	w.Header().Set("Content-Security-Policy", fixture.Exact)
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("Content-Type", "text/html")
 	if name == "missing" {
@@ -63,38 +64,38 @@ func writeBoard(w http.ResponseWriter, r *http.Request) {
 		<details id="more"><summary>more</summary></details><dialog id="modal"><a id="inner" href="4">four</a></dialog>
 		<section></section><section id="last"></section></body></html>`,
 		only("lang", "de", "en"), name, head, static.Digest(), only("user", "bob", "ada"), flash, r.FormValue("q"),
-		only("plain", "", scope(name, "1", `<b data-ls="b">1</b>`)), only("focus", "autofocus", ""))
+		only("plain", "", fixture.Scope(name, "1", `<b data-ls="b">1</b>`)), only("focus", "autofocus", ""))
 }
 
 // openBoard opens a board and marks the document, so that tests notice if the browser loads another one.
-func (st *stub) openBoard(p window, name string) {
-	p.Goto(st.url + "/boards/" + name)
-	connected(p)
+func openBoard(st *fixture.Stub, p fixture.Window, name string) {
+	p.Goto(st.URL + "/boards/" + name)
+	fixture.Connected(p)
 	p.Eval(`window.marked = true`, nil)
 }
 
 // awaitBoard waits until the marked document shows a board.
-func awaitBoard(p window, name string) {
+func awaitBoard(p fixture.Window, name string) {
 	p.WaitFor(fmt.Sprintf(`window.marked && [location.pathname.slice(8), document.title.slice(6), document.body.className,
 		document.querySelector("[name=description]").content].every(s => s === %q)`, name))
 }
 
 // followLink clicks a link that the page does not have.
-func followLink(p window, href string) {
+func followLink(p fixture.Window, href string) {
 	p.Eval(fmt.Sprintf(`document.body.appendChild(Object.assign(document.createElement("a"), {href: %q})).click()`, href), nil)
 }
 
 func TestS29_LinkToAnotherPathChangesThePageAsALoadWould(t *testing.T) {
-	alwaysInEachBrowser(t, func(t *testing.T, p window) {
+	fixture.AlwaysInEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		st := newBoardSite(t)
-		st.openBoard(p, "1")
+		openBoard(st, p, "1")
 		p.Type("#secret", "word")
 		p.Type("#draft", "half")
 		p.Eval(`more.open = true`, nil)
 		p.WaitFor(`(scrollTo(0, 500), history.state?.lockstep.y === 500)`) // Firefox scrolls to the caret a frame after typing
 		p.Click("#two")
 		awaitBoard(p, "2")
-		st.awaitSubscribed("2@1")
+		st.AwaitSubscribed("2@1")
 		const state = `[draft.value, secret.value, more.open, Math.round(scrollY), document.activeElement.localName]`
 		if got := p.String(state); got != ",,false,0,body" {
 			t.Errorf("on the other page: %s", got)
@@ -103,27 +104,27 @@ func TestS29_LinkToAnotherPathChangesThePageAsALoadWould(t *testing.T) {
 		p.Keys("\t")
 		p.WaitFor(`document.activeElement.closest("nav")`)
 
-		p.Eval(goBack, nil)
+		p.Eval(fixture.GoBack, nil)
 		awaitBoard(p, "1")
 		p.WaitFor(`String(` + state + `) === "half,,false,500,body"`)
-		st.awaitSubscribed("1@1")
+		st.AwaitSubscribed("1@1")
 
 		p.Click("#end")
 		awaitBoard(p, "3")
 		const atFragment = `location.hash === "#last" && Math.abs(last.getBoundingClientRect().top) < 2`
 		p.WaitFor(atFragment + ` && last.matches(":target")`)
-		p.Eval(goBack, nil)
+		p.Eval(fixture.GoBack, nil)
 		awaitBoard(p, "1")
 		p.Eval(goForward, nil)
 		awaitBoard(p, "3")
 		p.WaitFor(atFragment)
-		if got := st.sockets(); got != 1 {
+		if got := st.Sockets(); got != 1 {
 			t.Errorf("%d sockets, want 1", got)
 		}
 
 		p.Eval(`void setTimeout(() => location.reload())`, nil)
 		p.WaitFor(`!window.marked && history.state?.lockstep && ` + atFragment)
-		p.Eval(goBack, nil)
+		p.Eval(fixture.GoBack, nil)
 		p.WaitFor(`document.title === "board 1" && Math.round(scrollY) === 500`)
 		p.Quiet()
 	})
@@ -131,7 +132,7 @@ func TestS29_LinkToAnotherPathChangesThePageAsALoadWould(t *testing.T) {
 
 func TestS29_FormsNextAndRedirectsAreVisits(t *testing.T) {
 	st, p := newBoardSite(t), chromiumtest.Open(t).Visitor(t)
-	st.openBoard(p, "1")
+	openBoard(st, p, "1")
 	p.Eval(`document.head.append(document.createElement("script"))`, nil) // as an extension of the browser does
 	p.Type("#q", "cat\r")
 	awaitBoard(p, "found")
@@ -158,14 +159,14 @@ func TestS29_FormsNextAndRedirectsAreVisits(t *testing.T) {
 	followLink(p, "/boards/flash/5")
 	awaitBoard(p, "5")
 	p.WaitText("[data-ls-flash]", "Saved")
-	p.Eval(goBack, nil)
+	p.Eval(fixture.GoBack, nil)
 	awaitBoard(p, "focus")
 	p.Eval(goForward, nil)
 	awaitBoard(p, "5")
 	if got := p.String(`document.querySelector("[data-ls-flash]").textContent + document.cookie`); got != "" {
 		t.Errorf("the flash message is shown again: %s", got)
 	}
-	if got := st.sockets(); got != 1 {
+	if got := st.Sockets(); got != 1 {
 		t.Errorf("%d sockets, want 1", got)
 	}
 	p.Quiet()
@@ -174,7 +175,7 @@ func TestS29_FormsNextAndRedirectsAreVisits(t *testing.T) {
 func TestS29_BrowserLoadsAPageThatDoesNotFitAndShowsItsFlash(t *testing.T) {
 	st, p := newBoardSite(t), chromiumtest.Open(t).Visitor(t)
 	for _, name := range []string{"script", "unstyled", "user", "lang", "language", "missing"} {
-		st.openBoard(p, "1")
+		openBoard(st, p, "1")
 		followLink(p, "/boards/flash/"+name)
 		p.WaitFor(fmt.Sprintf(`!window.marked && document.title === "board %s"`, name))
 		p.WaitText("[data-ls-flash]", "Saved")
@@ -184,7 +185,7 @@ func TestS29_BrowserLoadsAPageThatDoesNotFitAndShowsItsFlash(t *testing.T) {
 func TestS29_BrowserGetsAnswersThatAreNoPages(t *testing.T) {
 	st, p := newBoardSite(t), chromiumtest.Open(t).Visitor(t)
 	var loads atomic.Int32
-	st.mux.HandleFunc("GET /other/file", func(w http.ResponseWriter, r *http.Request) {
+	st.Mux.HandleFunc("GET /other/file", func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Sec-Fetch-Mode") == "navigate" {
 			loads.Add(1)
 			w.WriteHeader(http.StatusNoContent) // like a download, it leaves the page as it is
@@ -193,10 +194,10 @@ func TestS29_BrowserGetsAnswersThatAreNoPages(t *testing.T) {
 		w.Header().Set("Content-Disposition", "attachment")
 		writeBoard(w, r)
 	})
-	st.mux.HandleFunc("GET /other/text", func(w http.ResponseWriter, r *http.Request) { _, _ = fmt.Fprint(w, "text") })
-	st.openBoard(p, "1")
+	st.Mux.HandleFunc("GET /other/text", func(w http.ResponseWriter, r *http.Request) { _, _ = fmt.Fprint(w, "text") })
+	openBoard(st, p, "1")
 	followLink(p, "/other/file")
-	st.await("the browser's request", func() bool { return loads.Load() == 1 })
+	st.Await("the browser's request", func() bool { return loads.Load() == 1 })
 	awaitBoard(p, "1")
 	p.WaitFor(`!document.querySelector("[data-ls-loading]")`)
 	followLink(p, "/other/text")
@@ -207,14 +208,14 @@ func TestS29_SocketOutlastsAPageWithoutScopes(t *testing.T) {
 	st, p := newBoardSite(t), chromiumtest.Open(t).Visitor(t)
 	p.BeforeEveryPage(`const set = setTimeout
 		window.setTimeout = (f, ms) => ms === 30000 ? 0 : set(f, ms === 1000 ? 1 : ms) // other pages close their socket after a second`)
-	st.openBoard(p, "1")
+	openBoard(st, p, "1")
 	followLink(p, "plain")
 	awaitBoard(p, "plain")
-	st.awaitSubscribed("")
+	st.AwaitSubscribed("")
 	p.Eval(`new Promise(resolve => setTimeout(resolve, 20))`, nil)
 	p.Click("#two")
-	st.awaitSubscribed("2@1")
-	if got := st.sockets(); got != 1 {
+	st.AwaitSubscribed("2@1")
+	if got := st.Sockets(); got != 1 {
 		t.Errorf("%d sockets, want 1", got)
 	}
 }
@@ -222,7 +223,7 @@ func TestS29_SocketOutlastsAPageWithoutScopes(t *testing.T) {
 func TestS29_SubmitsFollowNextAndOutlastAVisit(t *testing.T) {
 	st, p := newBoardSite(t), chromiumtest.Open(t).Visitor(t)
 	answers := make(chan string, 2) // a status of 422 if it has an error
-	st.mux.HandleFunc("POST /act", func(w http.ResponseWriter, r *http.Request) {
+	st.Mux.HandleFunc("POST /act", func(w http.ResponseWriter, r *http.Request) {
 		_ = r.ParseForm() // the context ends with the connection only after the body is read
 		select {
 		case answer := <-answers:
@@ -234,7 +235,7 @@ func TestS29_SubmitsFollowNextAndOutlastAVisit(t *testing.T) {
 		case <-r.Context().Done():
 		}
 	})
-	st.openBoard(p, "1")
+	openBoard(st, p, "1")
 	answers <- `{"next": "/boards/flash/5"}`
 	p.Click("#send")
 	awaitBoard(p, "5")
@@ -257,21 +258,21 @@ func TestS29_FetchesInTheBackgroundLeaveTheFlash(t *testing.T) {
 		return false
 	})
 	p := chromiumtest.Open(t).Visitor(t)
-	st.openList(p)
+	openList(st, p)
 	p.Eval(`document.documentElement.appendChild(document.createElement("div")).dataset.lsFlash = ""`, nil)
 	p.Type("#q", "red")
 	awaitSearch(p, "red")
 	p.Eval(`document.querySelector("[rel=next]").click()`, nil)
 	p.WaitFor(listRows + ` === "Name red-0 red-1 more"`)
 	var refused atomic.Int32
-	st.answerWith(func(h heard) []frame {
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
 		if h.Token == "total@1" && refused.Add(1) == 1 {
-			return []frame{{T: "no", N: h.N, S: h.S, Reason: "stale"}}
+			return []fixture.Frame{{T: "no", N: h.N, S: h.S, Reason: "stale"}}
 		}
-		return []frame{ok(h)}
+		return []fixture.Frame{fixture.OK(h)}
 	})
-	st.closeAll(1012, "20")
-	st.await("the subscribe with the token of a fresh copy", func() bool { return refused.Load() > 1 })
+	st.CloseAll(1012, "20")
+	st.Await("the subscribe with the token of a fresh copy", func() bool { return refused.Load() > 1 })
 	if got := consuming.Load(); got != 1 {
 		t.Errorf("%d requests would consume a flash message, want only the load", got)
 	}

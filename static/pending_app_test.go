@@ -17,6 +17,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -164,7 +165,7 @@ func kanbanPage(r *http.Request) (templ.Component, error) {
 }
 
 // serveKanban starts the server, makes the window load testdata/pending.js in each page, and returns the address below which the boards are.
-func serveKanban(t *testing.T, p window) string {
+func serveKanban(t *testing.T, p fixture.Window) string {
 	t.Helper()
 	rt := runtimetest.Open(t, kanbans).Runtime
 	live, err := web.New(rt, web.Config{Heartbeat: -1, Logger: slog.New(slog.DiscardHandler)})
@@ -187,7 +188,7 @@ func serveKanban(t *testing.T, p window) string {
 	ended := make(chan error, 1)
 	go func() { ended <- live.Run(ctx) }()
 	server := httptest.NewServer(live.Middleware(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		w.Header().Set("Content-Security-Policy", policy)
+		w.Header().Set("Content-Security-Policy", fixture.Policy)
 		mux.ServeHTTP(w, r)
 	})))
 	t.Cleanup(func() {

@@ -8,16 +8,17 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // kanbanWindow shows boards of one server.
 type kanbanWindow struct {
-	window
+	fixture.Window
 	t   *testing.T
 	url string
 }
 
-func newKanbanWindow(t *testing.T, p window) kanbanWindow {
+func newKanbanWindow(t *testing.T, p fixture.Window) kanbanWindow {
 	return kanbanWindow{p, t, serveKanban(t, p)}
 }
 
@@ -64,7 +65,7 @@ func (k kanbanWindow) rest(outcomes int) {
 }
 
 func TestS19_S21_S22_PendingChangesInEachBrowser(t *testing.T) {
-	inEachBrowser(t, func(t *testing.T, p window) {
+	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		k := newKanbanWindow(t, p)
 		k.show("1")
 

@@ -4,25 +4,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/coder/websocket"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
-
-// testdata has the frames and lists that the tests of package wire compare with the server's code.
-const testdata = "../realtime/wire/testdata/"
-
-func golden(t *testing.T, name string) string {
-	t.Helper()
-	text, err := os.ReadFile(testdata + "frames/" + name + ".json")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return strings.TrimSuffix(string(text), "\n")
-}
 
 // protocolLists has what the client does after each reason and close code.
 func protocolLists(t *testing.T) (lists struct {
@@ -36,7 +24,7 @@ func protocolLists(t *testing.T) (lists struct {
 	}
 }) {
 	t.Helper()
-	text, err := os.ReadFile(testdata + "protocol.json")
+	text, err := os.ReadFile(fixture.WireTestdata + "protocol.json")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,68 +39,56 @@ func goldenScope(inner string) string {
 	return `<div data-ls-scope="0a1b2c3d.TOKEN" data-ls-instance="0198c1d2" data-ls-revision="41" data-ls-version="VERSION41">` + inner + `</div>`
 }
 
-// sendText sends a frame as it is to all clients.
-func (st *stub) sendText(text string) {
-	for _, c := range st.open() {
-		st.writeText(c, text)
-	}
-}
-
-func (st *stub) awaitText(want string) {
-	st.t.Helper()
-	st.await("the frame "+want, func() bool { st.mu.Lock(); defer st.mu.Unlock(); return slices.Contains(st.texts, want) })
-}
-
 func TestClientSendsTheGoldenFrames(t *testing.T) {
-	st := newStub(t, goldenScope(`<b data-ls="count">1</b>`)+
+	st := fixture.NewStub(t, goldenScope(`<b data-ls="count">1</b>`)+
 		`<div data-ls-scope="0a1b2c3d.OTHER" data-ls-instance="other" data-ls-revision="7" data-ls-version="VERSION7"></div>`)
-	st.answerWith(func(h heard) []frame {
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
 		if h.S == "s1" {
-			return []frame{{T: "ok", N: h.N, S: h.S, I: "0198c1d2", R: "41", V: "VERSION41", F: []fragment{}}}
+			return []fixture.Frame{{T: "ok", N: h.N, S: h.S, I: "0198c1d2", R: "41", V: "VERSION41", F: []fixture.Fragment{}}}
 		}
-		return []frame{{T: "ok", N: h.N, S: h.S, I: "other", R: "7", V: "VERSION7", F: []fragment{}}}
+		return []fixture.Frame{{T: "ok", N: h.N, S: h.S, I: "other", R: "7", V: "VERSION7", F: []fixture.Fragment{}}}
 	})
-	p := st.visit()
-	st.sendText(golden(t, "server-f")) // the first scope does not show a version any more
+	p := st.Visit()
+	st.SendText(fixture.Golden(t, "server-f")) // the first scope does not show a version any more
 	p.WaitText("b", "3")
-	st.closeAll(1012, "10")
-	st.awaitText(golden(t, "client-sub-two"))
-	connected(p)
-	st.sendText(golden(t, "server-ping"))
-	st.awaitText(golden(t, "client-pong"))
+	st.CloseAll(1012, "10")
+	st.AwaitText(fixture.Golden(t, "client-sub-two"))
+	fixture.Connected(p)
+	st.SendText(fixture.Golden(t, "server-ping"))
+	st.AwaitText(fixture.Golden(t, "client-pong"))
 	p.Eval(`document.dispatchEvent(new Event("visibilitychange"))`, nil)
-	st.awaitText(golden(t, "client-ping"))
-	st.sendText(golden(t, "server-pong"))
+	st.AwaitText(fixture.Golden(t, "client-ping"))
+	st.SendText(fixture.Golden(t, "server-pong"))
 	p.Eval(`document.querySelector("[data-ls-scope]").remove()`, nil)
-	st.awaitText(golden(t, "client-unsub"))
+	st.AwaitText(fixture.Golden(t, "client-unsub"))
 
-	st.set(func(st *stub) { st.body = goldenScope(`<b data-ls="count">1</b>`) })
-	p.Goto(st.url)
-	st.awaitText(golden(t, "client-sub"))
+	st.Set(func(st *fixture.Stub) { st.Body = goldenScope(`<b data-ls="count">1</b>`) })
+	p.Goto(st.URL)
+	st.AwaitText(fixture.Golden(t, "client-sub"))
 	p.Quiet()
 }
 
 func TestClientAppliesTheGoldenFrames(t *testing.T) {
-	st := newStub(t, goldenScope(`<b data-ls="count">1</b><ul data-ls="items"></ul>`))
-	st.answerWith(func(heard) []frame { return nil })
+	st := fixture.NewStub(t, goldenScope(`<b data-ls="count">1</b><ul data-ls="items"></ul>`))
+	st.AnswerWith(func(fixture.Heard) []fixture.Frame { return nil })
 	p := chromiumtest.Open(t).Visitor(t)
-	p.Goto(st.url)
-	st.awaitSubs(1)
+	p.Goto(st.URL)
+	st.AwaitSubs(1)
 	for _, c := range []struct{ name, want string }{
 		{"ok-equal", "1 "}, {"ok", "2 & \u2028 123"}, {"f", "3 123"}, {"l", "3 new & first3changed"}, {"ok-absent", "0 new & first3changed"},
 	} {
-		later := strings.TrimSuffix(golden(t, "server-"+c.name), "}") + `,"later":{"x":[1]}}` // with a field of a later version
-		st.sendText(later)
-		connected(p) // the first frame changes no text
+		later := strings.TrimSuffix(fixture.Golden(t, "server-"+c.name), "}") + `,"later":{"x":[1]}}` // with a field of a later version
+		st.SendText(later)
+		fixture.Connected(p) // the first frame changes no text
 		p.WaitFor(fmt.Sprintf(`document.querySelector("b").textContent + " " + document.querySelector("ul").textContent === %q`, c.want))
-		if got := p.String(scopeStatuses); got != "connected" {
+		if got := p.String(fixture.ScopeStatuses); got != "connected" {
 			t.Errorf("after %s the scope is %s", c.name, got)
 		}
 	}
 	if got := p.String(`document.querySelector("[data-ls-scope]").dataset.lsScope + " " + document.querySelector("ul").dataset.lsList`); got != "0a1b2c3d.FRESH LIST2" {
 		t.Errorf("token and version of the list: %s", got)
 	}
-	if n := st.count("sub"); n != 1 {
+	if n := st.Count("sub"); n != 1 {
 		t.Errorf("%d subscribes, want 1", n)
 	}
 	p.Quiet()
@@ -121,13 +97,13 @@ func TestClientAppliesTheGoldenFrames(t *testing.T) {
 func TestR14_ClientReactsToEachReason(t *testing.T) {
 	for _, r := range protocolLists(t).Reasons {
 		t.Run(r.Reason, func(t *testing.T) {
-			st := newStub(t, goldenScope(`<b data-ls="count">1</b>`))
-			st.answerWith(func(heard) []frame { return nil })
+			st := fixture.NewStub(t, goldenScope(`<b data-ls="count">1</b>`))
+			st.AnswerWith(func(fixture.Heard) []fixture.Frame { return nil })
 			p := chromiumtest.Open(t).Visitor(t)
-			p.BeforeEveryPage(impatient + `; (real => window.setTimeout = (f, ms) => real(f, ms === 60000 ? 300 : ms))(setTimeout)`)
-			p.Goto(st.url)
-			st.awaitSubs(1)
-			st.sendText(golden(t, "server-no-"+r.Reason))
+			p.BeforeEveryPage(fixture.Impatient + `; (real => window.setTimeout = (f, ms) => real(f, ms === 60000 ? 300 : ms))(setTimeout)`)
+			p.Goto(st.URL)
+			st.AwaitSubs(1)
+			st.SendText(fixture.Golden(t, "server-no-"+r.Reason))
 			status, asks, loads := r.Client, 1, 1
 			switch r.Client {
 			case "limit":
@@ -137,11 +113,11 @@ func TestR14_ClientReactsToEachReason(t *testing.T) {
 			case "again":
 				status, asks = "connecting", 2
 			}
-			p.WaitFor(scopeStatuses + ` === "` + status + `"`)
-			st.awaitSubs(asks)
+			p.WaitFor(fixture.ScopeStatuses + ` === "` + status + `"`)
+			st.AwaitSubs(asks)
 			p.Eval(`new Promise(r => setTimeout(r, 400))`, nil) // for one more subscribe
-			if got := st.count("sub"); got != asks || st.visits() != loads {
-				t.Errorf("%d subscribes and %d loads of the page, want %d and %d", got, st.visits(), asks, loads)
+			if got := st.Count("sub"); got != asks || st.Visits() != loads {
+				t.Errorf("%d subscribes and %d loads of the page, want %d and %d", got, st.Visits(), asks, loads)
 			}
 			p.Quiet()
 		})
@@ -151,22 +127,22 @@ func TestR14_ClientReactsToEachReason(t *testing.T) {
 func TestR14_ClientReactsToEachCloseCode(t *testing.T) {
 	for _, c := range protocolLists(t).Closes {
 		t.Run(fmt.Sprint(c.Code), func(t *testing.T) {
-			st := newStub(t, goldenScope(`<b data-ls="count">1</b>`))
-			st.answerWith(func(h heard) []frame {
-				return []frame{{T: "ok", N: h.N, S: h.S, I: "0198c1d2", R: "41", V: "VERSION41", F: []fragment{}}}
+			st := fixture.NewStub(t, goldenScope(`<b data-ls="count">1</b>`))
+			st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+				return []fixture.Frame{{T: "ok", N: h.N, S: h.S, I: "0198c1d2", R: "41", V: "VERSION41", F: []fixture.Fragment{}}}
 			})
-			p := st.visit()
+			p := st.Visit()
 			if c.Page == "outdated" {
 				p.Eval(`Math.random = () => 0.99`, nil) // the reload comes later
-				st.closeAll(c.Code, "lockstep.v9")
+				st.CloseAll(c.Code, "lockstep.v9")
 				p.WaitFor(outdated)
 				return
 			}
-			st.set(func(st *stub) { st.shut = true })
-			st.closeAll(c.Code, "1")
+			st.Set(func(st *fixture.Stub) { st.Shut = true })
+			st.CloseAll(c.Code, "1")
 			p.WaitFor(`document.documentElement.dataset.lsStatus === "` + c.Page + `"`)
-			st.set(func(st *stub) { st.shut = false })
-			connected(p)
+			st.Set(func(st *fixture.Stub) { st.Shut = false })
+			fixture.Connected(p)
 		})
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 const (
@@ -18,10 +19,10 @@ const (
 		document.getElementById(box.getAttribute("aria-activedescendant"))?.textContent].join("|"))(document.querySelector("[role=combobox]"))`
 )
 
-func waitBuyer(p window, want string) { p.WaitFor(fmt.Sprintf("%s === %q", buyerState, want)) }
+func waitBuyer(p fixture.Window, want string) { p.WaitFor(fmt.Sprintf("%s === %q", buyerState, want)) }
 
 // pressArrows presses the key for down for each v, and that for up for each ^.
-func pressArrows(p window, arrows string) {
+func pressArrows(p fixture.Window, arrows string) {
 	keys := map[rune]string{'v': "\uE015", '^': "\uE013"} // of WebDriver
 	if _, ok := p.(*chromiumtest.Page); ok {
 		keys = map[rune]string{'v': kb.ArrowDown, '^': kb.ArrowUp}
@@ -32,71 +33,71 @@ func pressArrows(p window, arrows string) {
 }
 
 // pressReturn presses Enter as a keyboard does. chromedp's own events submit a form even if a listener has prevented the keydown.
-func pressReturn(p window) {
+func pressReturn(p fixture.Window) {
 	chromium, ok := p.(*chromiumtest.Page)
 	if !ok {
 		p.Keys("\r")
 		return
 	}
 	chromium.Do(
-		step(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "Enter", Text: "\r", WindowsVirtualKeyCode: 13}),
-		step(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyUp", Key: "Enter", WindowsVirtualKeyCode: 13}))
+		fixture.Step(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "Enter", Text: "\r", WindowsVirtualKeyCode: 13}),
+		fixture.Step(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyUp", Key: "Enter", WindowsVirtualKeyCode: 13}))
 }
 
 func (s quoteSite) wantBuyer(want string) {
-	s.t.Helper()
+	s.T.Helper()
 	if got := s.book().Quote.Buyer; got != want {
-		s.t.Errorf("the stored buyer is %q, want %q", got, want)
+		s.T.Errorf("the stored buyer is %q, want %q", got, want)
 	}
 }
 
 func TestComboboxIsUsedWithTheKeyboard(t *testing.T) {
-	withQuoteSite(t, func(t *testing.T, s quoteSite, p window) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		for _, path := range []string{"/live", "/search"} {
 			s.start(p, path)
 			waitBuyer(p, "Buyer 7|7|false|")
-			retype(p, buyerField, "r 4")
+			fixture.Retype(p, buyerField, "r 4")
 			p.WaitText(buyerStatus, "More than 20 results. Type more to narrow them down.")
 			p.Keys("71")
 			p.WaitText(buyerStatus, "Results: 11")
-			wantJS(t, p, buyerState, "r 471||true|")
-			wantJS(t, p, `(list => [list.role, list.ariaLabel, list.children.length])(document.getElementById(document.activeElement.getAttribute("aria-controls")))`,
+			fixture.WantJS(t, p, buyerState, "r 471||true|")
+			fixture.WantJS(t, p, `(list => [list.role, list.ariaLabel, list.children.length])(document.getElementById(document.activeElement.getAttribute("aria-controls")))`,
 				"listbox,Buyer,11")
 			pressArrows(p, "^")
-			wantJS(t, p, buyerState, "r 471||true|Buyer 4719")
+			fixture.WantJS(t, p, buyerState, "r 471||true|Buyer 4719")
 			p.Keys("\x1b")
-			wantJS(t, p, buyerState, "r 471||false|")
+			fixture.WantJS(t, p, buyerState, "r 471||false|")
 			pressArrows(p, "vvvv^")
 			pressReturn(p)
-			wantJS(t, p, buyerState+` + (quote.ariaBusy ?? "") + outcomes`, "Buyer 4711|4711|false|")
+			fixture.WantJS(t, p, buyerState+` + (quote.ariaBusy ?? "") + outcomes`, "Buyer 4711|4711|false|")
 			pressReturn(p)
-			wantOutcomes(t, p, "accepted")
+			fixture.WantOutcomes(t, p, "accepted")
 			s.wantBuyer("4711")
 			waitBuyer(p, "Buyer 4711|4711|false|")
-			wantJS(t, p, `document.activeElement.role + (document.activeElement.value === document.activeElement.defaultValue)`, "comboboxtrue")
+			fixture.WantJS(t, p, `document.activeElement.role + (document.activeElement.value === document.activeElement.defaultValue)`, "comboboxtrue")
 			p.Keys("\t")
-			wantJS(t, p, `document.activeElement.id`, "quantity")
+			fixture.WantJS(t, p, `document.activeElement.id`, "quantity")
 		}
 	})
 }
 
 func TestComboboxSubmitsNoRecordThatItDoesNotShow(t *testing.T) {
-	withQuoteSite(t, func(t *testing.T, s quoteSite, p window) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		s.start(p, "/live")
 		rendered, release := s.holdRendering()
 		pasteOver(p, buyerField, "Nobody")
 		pressReturn(p)
-		wantJS(t, p, `[document.activeElement.validationMessage, new FormData(quote).get("buyer"), quote.ariaBusy, outcomes]`,
+		fixture.WantJS(t, p, `[document.activeElement.validationMessage, new FormData(quote).get("buyer"), quote.ariaBusy, outcomes]`,
 			"Choose an entry from the list, or clear the field.,,,")
 		rendered()
 		release()
 		p.WaitText(buyerStatus, "No results.")
 
-		retype(p, buyerField, "\b")
+		fixture.Retype(p, buyerField, "\b")
 		p.Click("#save")
-		wantOutcomes(t, p, "refused")
+		fixture.WantOutcomes(t, p, "refused")
 		p.WaitFor(`document.activeElement.role === "combobox" && document.activeElement.ariaInvalid`)
-		wantJS(t, p, `document.getElementById(document.activeElement.getAttribute("aria-describedby")).textContent`, "Choose a buyer.")
+		fixture.WantJS(t, p, `document.getElementById(document.activeElement.getAttribute("aria-describedby")).textContent`, "Choose a buyer.")
 		s.wantBuyer("7")
 
 		p.Click("#undo")
@@ -105,7 +106,7 @@ func TestComboboxSubmitsNoRecordThatItDoesNotShow(t *testing.T) {
 }
 
 func TestComboboxKeepsAChoiceThatALateAnswerLacks(t *testing.T) {
-	withQuoteSite(t, func(t *testing.T, s quoteSite, p window) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		for _, path := range []string{"/live", "/search"} {
 			s.start(p, path)
 			pasteOver(p, buyerField, "4711")
@@ -116,16 +117,16 @@ func TestComboboxKeepsAChoiceThatALateAnswerLacks(t *testing.T) {
 			p.Click("[role=option]")
 			release()
 			p.WaitFor(`quote.querySelector("[data-ls-results]").dataset.lsResults !== "4711"`)
-			wantJS(t, p, buyerState, "Buyer 4711|4711|false|")
+			fixture.WantJS(t, p, buyerState, "Buyer 4711|4711|false|")
 			p.Click("#save")
-			wantOutcomes(t, p, "accepted")
+			fixture.WantOutcomes(t, p, "accepted")
 			s.wantBuyer("4711")
 		}
 	})
 }
 
 func TestComboboxFollowsUpdatesAndShowsConflicts(t *testing.T) {
-	withQuoteSite(t, func(t *testing.T, s quoteSite, p window) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		s.start(p, "/live")
 		p.Click(buyerField)
 		s.change(func(b *quoteBook) { b.Quote.Buyer = "8" })
@@ -140,24 +141,24 @@ func TestComboboxFollowsUpdatesAndShowsConflicts(t *testing.T) {
 		pressArrows(p, "v")
 		s.change(func(b *quoteBook) { b.Quote.Price = 3 })
 		p.WaitText("#total", "30")
-		wantJS(t, p, buyerState, "4711||true|Buyer 4711")
+		fixture.WantJS(t, p, buyerState, "4711||true|Buyer 4711")
 		pressReturn(p)
 		s.change(func(b *quoteBook) { b.Quote.Buyer = "10" })
-		waitConflicts(p, "buyer=Buyer 10")
-		wantJS(t, p, buyerState, "Buyer 4711|4711|false|")
-		chooseInConflict(p, "buyer", "saved")
+		fixture.WaitConflicts(p, "buyer=Buyer 10")
+		fixture.WantJS(t, p, buyerState, "Buyer 4711|4711|false|")
+		fixture.ChooseInConflict(p, "buyer", "saved")
 		waitBuyer(p, "Buyer 10|10|false|")
 	})
 }
 
 func TestComboboxWorksWithoutJavaScript(t *testing.T) {
-	s, p := newQuoteSite(t, ""), inChromium(t)
+	s, p := newQuoteSite(t, ""), fixture.InChromium(t)
 	p.SetJavaScript(false)
-	p.Goto(s.url + "/plain")
-	wantJS(t, p, `["[role=combobox]", "[type=search]", "select"].map(css => document.querySelector(css).checkVisibility())`, "false,true,true")
+	p.Goto(s.URL + "/plain")
+	fixture.WantJS(t, p, `["[role=combobox]", "[type=search]", "select"].map(css => document.querySelector(css).checkVisibility())`, "false,true,true")
 	p.Type("[type=search]", "4711\r")
 	p.WaitText("[data-ls-results]", "Results: 1")
-	wantJS(t, p, `[...quote.buyer.options].map(o => o.text + (o.selected ? "!" : ""))`, "Nothing chosen,Buyer 4711,Buyer 7!")
+	fixture.WantJS(t, p, `[...quote.buyer.options].map(o => o.text + (o.selected ? "!" : ""))`, "Nothing chosen,Buyer 4711,Buyer 7!")
 	p.Eval(`quote.buyer.value = "4711"`, nil)
 	p.Click("#save")
 	p.WaitFor(`document.querySelector("[role=combobox]")?.value === "Buyer 4711"`)

@@ -18,6 +18,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -55,20 +56,22 @@ var (
 	theBook     = quoteBooks.Ref("a")
 
 	quoteView = views.Component1("quote", sharedQuote, func(q quote) templ.Component {
-		return parts(`<div><i id="price">`, q.Price, `</i>`, quoteForm(q, "/live"), `</div>`)
+		return fixture.Parts(`<div><i id="price">`, q.Price, `</i>`, quoteForm(q, "/live"), `</div>`)
 	})
 	firstTimeView = views.Component1("first_time", quoteTimes, func(times []time.Time) templ.Component {
 		if len(times) == 0 {
-			return parts(`<p></p>`)
+			return fixture.Parts(`<p></p>`)
 		}
-		return parts(`<p id="first">`, len(times), ` `, views.Time(times[0]), views.Time(times[0], views.TimeAsDate()),
+		return fixture.Parts(`<p id="first">`, len(times), ` `, views.Time(times[0]), views.Time(times[0], views.TimeAsDate()),
 			views.Time(times[0], views.TimeAsClock()), views.Time(times[0], views.TimeRelative()), `</p>`)
 	})
 	timeList = views.List("time_list", quoteTimes, time.Time.String,
 		func() templ.Component {
-			return parts(`<div id="log" role="log">`, func(ctx context.Context) templ.Component { return templ.GetChildren(ctx) }, `</div>`)
+			return fixture.Parts(`<div id="log" role="log">`, func(ctx context.Context) templ.Component { return templ.GetChildren(ctx) }, `</div>`)
 		},
-		func(t time.Time) templ.Component { return parts(`<p>`, views.Time(t, views.TimeRelative()), `</p>`) })
+		func(t time.Time) templ.Component {
+			return fixture.Parts(`<p>`, views.Time(t, views.TimeRelative()), `</p>`)
+		})
 )
 
 func init() {
@@ -103,7 +106,7 @@ func quoteForm(stored quote, action string) templ.Component {
 	if action == "/saving" {
 		options = append(options, views.FormAutosaves())
 	}
-	return within(views.Form(editQuote, action, options...), func(ctx context.Context) templ.Component {
+	return fixture.Within(views.Form(editQuote, action, options...), func(ctx context.Context) templ.Component {
 		total := "?"
 		if q, ok := views.Entered(ctx, "", stored); ok {
 			sum := q.Quantity * q.Price
@@ -122,14 +125,14 @@ func quoteForm(stored quote, action string) templ.Component {
 		for row := range views.Rows(ctx, "extras", stored.Extras) {
 			all = append(all, `<p><input aria-label="Cost"`, views.Field(ctx, row.Name("cost"), 5), `><button id="remove"`, row.Remove(), `>Remove</button></p>`)
 		}
-		return parts(append(all, `<p>Total: <b id="total">`, total, `</b></p><button id="add"`, views.AddRow("extras"), `>Add</button> `,
+		return fixture.Parts(append(all, `<p>Total: <b id="total">`, total, `</b></p><button id="add"`, views.AddRow("extras"), `>Add</button> `,
 			`<button id="save">Save</button> <button id="undo" type="reset">Undo</button>`)...)
 	})
 }
 
 // quoteSite shows the form in a component at /live, and outside of one at /plain. At /search, only its combobox renders it again.
 // At /saving, it also saves while the user types.
-type quoteSite struct{ *site }
+type quoteSite struct{ *fixture.Site }
 
 // quoteProbes lists the outcomes of submits in outcomes, and each text that the total has had in totals.
 const quoteProbes = `{
@@ -144,8 +147,8 @@ const quoteProbes = `{
 }`
 
 // withQuoteSite runs a test without data-ls-merge, and with LOCKSTEP_TEST_FULL=1 also with it.
-func withQuoteSite(t *testing.T, test func(t *testing.T, s quoteSite, p window)) {
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+func withQuoteSite(t *testing.T, test func(t *testing.T, s quoteSite, p fixture.Window)) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		p.BeforeEveryPage(quoteProbes)
 		test(t, newQuoteSite(t, ""), p)
 		if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
@@ -155,8 +158,8 @@ func withQuoteSite(t *testing.T, test func(t *testing.T, s quoteSite, p window))
 }
 
 func newQuoteSite(t *testing.T, bodyAttribute string) quoteSite {
-	s := quoteSite{&site{t: t, rt: runtimetest.Open(t, quoteBooks).Runtime}}
-	live, err := web.New(s.rt, web.Config{
+	s := quoteSite{&fixture.Site{T: t, Runtime: runtimetest.Open(t, quoteBooks).Runtime}}
+	live, err := web.New(s.Runtime, web.Config{
 		Logger:   slog.New(slog.DiscardHandler),
 		Identify: func(*http.Request) web.Identity { return web.Identity{} },
 		Language: func(r *http.Request) string { return r.URL.Query().Get("language") },
@@ -165,7 +168,7 @@ func newQuoteSite(t *testing.T, bodyAttribute string) quoteSite {
 		t.Fatal(err)
 	}
 	page := func(r *http.Request) (templ.Component, error) {
-		book, err := theBook.Snapshot(r.Context(), s.rt)
+		book, err := theBook.Snapshot(r.Context(), s.Runtime)
 		if err != nil {
 			return nil, err
 		}
@@ -174,16 +177,16 @@ func newQuoteSite(t *testing.T, bodyAttribute string) quoteSite {
 		case "/live":
 			body = quoteView
 		case "/times":
-			body = parts(firstTimeView, timeList)
+			body = fixture.Parts(firstTimeView, timeList)
 		default:
 			body = quoteForm(book.Quote, r.URL.Path)
 		}
-		return parts(`<!doctype html><html lang="en-US"><head><title>Quote</title><meta name="viewport" content="width=device-width">`,
+		return fixture.Parts(`<!doctype html><html lang="en-US"><head><title>Quote</title><meta name="viewport" content="width=device-width">`,
 			`<meta name="color-scheme" content="light dark"><link rel="icon" href="/lockstep/none">`, views.Script(),
-			`</head><body data-ls-visit="/"`, bodyAttribute, `>`, within(views.Object(theBook), body), `<a id="away" href="/times">Times</a></body></html>`), nil
+			`</head><body data-ls-visit="/"`, bodyAttribute, `>`, fixture.Within(views.Object(theBook), body), `<a id="away" href="/times">Times</a></body></html>`), nil
 	}
 	r := chi.NewRouter()
-	r.Use(s.middleware, live.Middleware)
+	r.Use(s.Middleware, live.Middleware)
 	live.Mount(r)
 	for _, path := range []string{"/live", "/plain", "/search", "/saving", "/times"} {
 		r.Get(path, live.Page(page))
@@ -200,34 +203,34 @@ func newQuoteSite(t *testing.T, bodyAttribute string) quoteSite {
 		srv.CloseClientConnections()
 		srv.Close()
 	})
-	s.url, s.live = srv.URL, live
+	s.URL, s.Live = srv.URL, live
 	return s
 }
 
 // start stores the first quote and loads a page.
-func (s quoteSite) start(p window, path string) {
-	s.t.Helper()
-	s.interceptWith(nil)
+func (s quoteSite) start(p fixture.Window, path string) {
+	s.T.Helper()
+	s.InterceptWith(nil)
 	s.change(func(b *quoteBook) { b.Quote = quote{Buyer: "7", Quantity: 1, Price: 2} })
-	editSite(s).load(p, path)
+	fixture.EditSite(s).Load(p, path)
 }
 
 func (s quoteSite) book() quoteBook {
-	s.t.Helper()
-	book, err := theBook.Snapshot(s.t.Context(), s.rt)
+	s.T.Helper()
+	book, err := theBook.Snapshot(s.T.Context(), s.Runtime)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	return book
 }
 
 // change stores what another person has changed.
 func (s quoteSite) change(change func(*quoteBook)) {
-	s.t.Helper()
+	s.T.Helper()
 	book := s.book()
 	change(&book)
-	if _, err := replaceBook.Ask(s.t.Context(), s.rt, theBook, book); err != nil {
-		s.t.Fatal(err)
+	if _, err := replaceBook.Ask(s.T.Context(), s.Runtime, theBook, book); err != nil {
+		s.T.Fatal(err)
 	}
 }
 
@@ -236,7 +239,7 @@ func (s quoteSite) change(change func(*quoteBook)) {
 func (s quoteSite) holdRendering() (rendered, release func()) {
 	came, gate := make(chan struct{}), make(chan struct{})
 	var once sync.Once
-	s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		recorded := httptest.NewRecorder()
 		next.ServeHTTP(recorded, r)
 		isHeld := false
@@ -247,23 +250,23 @@ func (s quoteSite) holdRendering() (rendered, release func()) {
 			close(came)
 			select {
 			case <-gate:
-			case <-s.t.Context().Done():
+			case <-s.T.Context().Done():
 			}
 		}
-		replay(w, recorded)
+		fixture.Replay(w, recorded)
 	})
 	rendered = func() {
-		s.t.Helper()
+		s.T.Helper()
 		select {
 		case <-came:
 		case <-time.After(time.Minute):
-			s.t.Fatal("the form never asked to be rendered again")
+			s.T.Fatal("the form never asked to be rendered again")
 		}
 	}
 	return rendered, func() { close(gate) }
 }
 
 // pasteOver replaces the text of a field with one input event, so that no request has only a part of it.
-func pasteOver(p window, selector, text string) {
+func pasteOver(p fixture.Window, selector, text string) {
 	p.Eval(fmt.Sprintf(`(e => { e.focus(); e.select(); document.execCommand("insertText", false, %q) })(document.querySelector(%q))`, text, selector), nil)
 }

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/emulation"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 var quoteNoon = time.Date(2026, 3, 4, 12, 0, 0, 0, time.UTC)
@@ -26,12 +28,12 @@ var timeProbes = fmt.Sprintf(`{
 	}).observe(document, {subtree: true, childList: true, attributes: true, characterData: true})
 }`, quoteNoon.UnixMilli())
 
-func waitTimes(p window, selector, want string) {
+func waitTimes(p fixture.Window, selector, want string) {
 	p.WaitFor(fmt.Sprintf("shownTimes(%q) === %q", selector, want))
 }
 
 func TestRelativeTimesCountThroughAnswersVisitsAndUpdates(t *testing.T) {
-	withQuoteSite(t, func(t *testing.T, s quoteSite, p window) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		p.BeforeEveryPage(timeProbes)
 		s.change(func(b *quoteBook) { b.Times = []time.Time{quoteNoon.Add(-3 * time.Minute)} })
 		s.start(p, "/live")
@@ -51,15 +53,15 @@ func TestRelativeTimesCountThroughAnswersVisitsAndUpdates(t *testing.T) {
 		before := p.String(spoken)
 		p.Eval(`void (now += 2 * 3600e3)`, nil)
 		waitTimes(p, "#log", "1 hour ago|in 1 day|2 months ago|3 years ago|2 hours ago")
-		wantJS(t, p, spoken, before)
-		wantJS(t, p, `[(`+spoken+`).includes("2026"), unformatted]`, "true,0")
+		fixture.WantJS(t, p, spoken, before)
+		fixture.WantJS(t, p, `[(`+spoken+`).includes("2026"), unformatted]`, "true,0")
 	})
 }
 
 func TestTimeHasTheVisitorsZoneAndThePagesLanguage(t *testing.T) {
-	s, p := newQuoteSite(t, " data-ls-merge"), inChromium(t)
+	s, p := newQuoteSite(t, " data-ls-merge"), fixture.InChromium(t)
 	p.BeforeEveryPage(timeProbes)
-	p.Do(step(emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: "Asia/Tokyo"}))
+	p.Do(fixture.Step(emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: "Asia/Tokyo"}))
 	s.change(func(b *quoteBook) { b.Times = []time.Time{quoteNoon.Add(4 * time.Hour)} })
 	s.start(p, "/times")
 	waitTimes(p, "#first", "Mar 5, 2026, 1:00 AM|Mar 5, 2026|1:00 AM|in 4 hours")
@@ -71,6 +73,6 @@ func TestTimeHasTheVisitorsZoneAndThePagesLanguage(t *testing.T) {
 	waitTimes(p, "#log", "1 hour ago")
 
 	p.SetJavaScript(false)
-	p.Goto(s.url + "/times")
-	wantJS(t, p, `log.innerText.trim()`, "2026-03-04 11:00 UTC")
+	p.Goto(s.URL + "/times")
+	fixture.WantJS(t, p, `log.innerText.trim()`, "2026-03-04 11:00 UTC")
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // Three users edit one contact at random. Each text that a user types is unique and begins with their name, so the stored value says
@@ -26,7 +27,7 @@ var editedControls = map[string]string{"name": "#f-name", "email": "#f-email", "
 
 var editedFields = []string{"name", "email", "phones"}
 
-func textsOfContact(c contact) map[string]string {
+func textsOfContact(c fixture.Contact) map[string]string {
 	return map[string]string{"name": c.Name, "email": c.Email, "phones": c.Phones[0].Number}
 }
 
@@ -45,7 +46,7 @@ type editor struct {
 
 type editRound struct {
 	t       *testing.T
-	s       editSite
+	s       fixture.EditSite
 	random  *rand.Rand
 	editors []*editor
 
@@ -65,11 +66,11 @@ func TestE2_RandomEditsOverwriteNothingThatTheUserHasNotSeen(t *testing.T) {
 	var pages []*chromiumtest.Page
 	for range 3 {
 		p := browser.Visitor(t)
-		p.BeforeEveryPage("{" + editProbes + "}")
+		p.BeforeEveryPage("{" + fixture.EditProbes + "}")
 		pages = append(pages, p)
 	}
 	commits, refusals := 0, 0
-	sites := []editSite{newEditSite(t, false), newEditSite(t, true)}
+	sites := []fixture.EditSite{newEditSite(t, false), newEditSite(t, true)}
 	for i := range rounds {
 		r := &editRound{t: t, s: sites[i%2], random: rand.New(rand.NewPCG(seed+uint64(i), 0)), stored: map[string]bool{}}
 		r.run(pages, steps)
@@ -93,8 +94,8 @@ func (r *editRound) run(pages []*chromiumtest.Page, steps int) {
 			r.locked(func() { r.t.Log(strings.Join(r.steps, "\n")) })
 		}
 	}()
-	r.s.change(func(c *contact) { *c = firstContact() })
-	r.s.interceptWith(r.serve)
+	r.s.Change(func(c *fixture.Contact) { *c = fixture.FirstContact() })
+	r.s.InterceptWith(r.serve)
 	for i, p := range pages {
 		// The first two users have a live and a plain form with JavaScript.
 		e := &editor{name: string(rune('x' + i)), p: p, path: "/live", hasJS: true, seen: map[string]bool{}, gate: sync.NewCond(&r.mu)}
@@ -107,10 +108,10 @@ func (r *editRound) run(pages []*chromiumtest.Page, steps int) {
 		r.locked(func() { r.editors = append(r.editors, e) })
 		r.log(e, "opens %s, JavaScript: %t", e.path, e.hasJS)
 		p.SetJavaScript(e.hasJS)
-		awaitNextPage(p, func() { p.Goto(r.s.url + e.path) })
+		awaitNextPage(p, func() { p.Goto(r.s.URL + e.path) })
 		p.Eval(fmt.Sprintf(`document.cookie = "editor=%s"`, e.name), nil)
 		if e.hasJS && e.path == "/live" {
-			connected(p)
+			fixture.Connected(p)
 		}
 	}
 	for range steps {
@@ -182,7 +183,7 @@ func (r *editRound) submit(e *editor) {
 	awaitNextPage(e.p, func() { e.p.Click("#save") })
 }
 
-func awaitNextPage(p window, leave func()) {
+func awaitNextPage(p fixture.Window, leave func()) {
 	p.Eval(`document.body.id = "old"`, nil)
 	leave()
 	p.WaitFor(`document.readyState === "complete" && document.body.id === ""`)
@@ -231,7 +232,7 @@ func (r *editRound) saveLast(e *editor) {
 	for _, field := range editedFields {
 		want[field] = r.typeInto(e, field)
 	}
-	isStored := func() bool { return fmt.Sprint(textsOfContact(r.s.card().Contact)) == fmt.Sprint(want) }
+	isStored := func() bool { return fmt.Sprint(textsOfContact(r.s.Card().Contact)) == fmt.Sprint(want) }
 	for range 3 {
 		r.submit(e)
 		r.drain(e)
@@ -262,14 +263,14 @@ func (r *editRound) serve(w http.ResponseWriter, req *http.Request, next http.Ha
 	recorded := httptest.NewRecorder()
 	r.locked(func() {
 		e.awaitPass()
-		if isSubmit(req) {
+		if fixture.IsSubmit(req) {
 			r.checkSubmit(e, recorded, req, next)
 		} else {
 			next.ServeHTTP(recorded, req)
 		}
 		e.awaitPass()
 	})
-	replay(w, recorded)
+	fixture.Replay(w, recorded)
 }
 
 func (e *editor) awaitPass() {
@@ -290,9 +291,9 @@ func (r *editRound) checkSubmit(e *editor, recorded *httptest.ResponseRecorder, 
 	}
 	req.Body = io.NopCloser(bytes.NewReader(body))
 	sent := map[string]string{"name": form.Get("name"), "email": form.Get("email"), "phones": form.Get("phones.0.number")}
-	before := textsOfContact(r.s.card().Contact)
+	before := textsOfContact(r.s.Card().Contact)
 	next.ServeHTTP(recorded, req)
-	after := textsOfContact(r.s.card().Contact)
+	after := textsOfContact(r.s.Card().Contact)
 	r.steps = append(r.steps, fmt.Sprintf("  server: %s sends %v, gets %d, stored is %v", e.name, sent, recorded.Code, after))
 
 	isAccepted := recorded.Code < 400

@@ -25,6 +25,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -49,14 +50,14 @@ func TestS43_RandomClicksAreStoredOnceAndInOrder(t *testing.T) {
 		for share := range slices.Chunk(long, max(100, (len(long)+windows-1)/windows)) {
 			t.Run(fmt.Sprint("from seed ", share[0].Seed), func(t *testing.T) {
 				t.Parallel()
-				p := inChromium(t)
+				p := fixture.InChromium(t)
 				p.Do(chromedp.Func(stopInspecting))
 				playClicks(t, p, share)
 			})
 		}
 	})
 	t.Run("Firefox", func(t *testing.T) { playClicks(t, firefoxtest.Open(t).Visitor(t), short) })
-	inWebKit(t, func(t *testing.T, p window) { playClicks(t, p, short) })
+	fixture.InWebKit(t, func(t *testing.T, p fixture.Window) { playClicks(t, p, short) })
 }
 
 func numberFromEnv(t *testing.T, name string, fallback int) int {
@@ -137,8 +138,8 @@ func drawClicks(seed int) clickSchedule {
 }
 
 // clickView has the forms that updates render.
-var clickView = views.Keyed1("clicks", wholeDesk, func(deskID string, d desk) templ.Component {
-	return parts(`<div><p>`, len(d.Notes), `</p>`, clickForm("live", "/note/"+deskID, textField("")),
+var clickView = views.Keyed1("clicks", fixture.WholeDesk, func(deskID string, d fixture.Desk) templ.Component {
+	return fixture.Parts(`<div><p>`, len(d.Notes), `</p>`, clickForm("live", "/note/"+deskID, textField("")),
 		clickForm("like", "/note/"+deskID, nil, views.FormCountsEachClick()), clickForm("join", "/note/"+deskID, nil), `</div>`)
 })
 
@@ -151,30 +152,30 @@ func clickPage(a, b string, stored []string) templ.Component {
 			lastEdit = text
 		}
 	}
-	upload := within(views.Form(attach, "/attach/"+a, views.FormAttrs(templ.Attributes{"id": "upload-form"})), textField(""),
+	upload := fixture.Within(views.Form(fixture.Attach, "/attach/"+a, views.FormAttrs(templ.Attributes{"id": "upload-form"})), textField(""),
 		func(ctx context.Context) templ.Component {
-			return parts(`<input type="file"`, views.Field(ctx, "file", nil), `><button class="send">Send</button>`,
+			return fixture.Parts(`<input type="file"`, views.Field(ctx, "file", nil), `><button class="send">Send</button>`,
 				`<button type="button" data-ls-cancel hidden>Cancel</button>`)
 		})
-	return parts(
-		within(views.Object(desks.Ref(a)), `<div>`, clickView.Each(a, a), clickForm("moved", "/moved/"+a, textField("")), upload,
+	return fixture.Parts(
+		fixture.Within(views.Object(fixture.Desks.Ref(a)), `<div>`, clickView.Each(a, a), clickForm("moved", "/moved/"+a, textField("")), upload,
 			clickForm("edit", "/last/"+a, textField(lastEdit)), clickForm("buy", "/last/"+a, nil), clickForm("leave", "/note/"+a, nil), `</div>`),
-		within(views.Object(desks.Ref(b)), clickForm("far", "/note/"+b, textField(""))))
+		fixture.Within(views.Object(fixture.Desks.Ref(b)), clickForm("far", "/note/"+b, textField(""))))
 }
 
 func textField(value string) func(context.Context) templ.Component {
 	return func(ctx context.Context) templ.Component {
-		return parts(`<input`, views.Field(ctx, "text", value), `>`)
+		return fixture.Parts(`<input`, views.Field(ctx, "text", value), `>`)
 	}
 }
 
 // clickForm has the id NAME-form. Without a field, its button adds the name as a note.
 func clickForm(name, action string, field any, opts ...views.FormOption) templ.Component {
-	form := views.Form(addNote, action, append(opts, views.FormKey(name), views.FormAttrs(templ.Attributes{"id": name + "-form"}))...)
+	form := views.Form(fixture.AddNote, action, append(opts, views.FormKey(name), views.FormAttrs(templ.Attributes{"id": name + "-form"}))...)
 	if field == nil {
-		return within(form, `<button class="send" name="text" value="`+name+`">Send</button>`)
+		return fixture.Within(form, `<button class="send" name="text" value="`+name+`">Send</button>`)
 	}
-	return within(form, field, `<button class="send">Send</button>`)
+	return fixture.Within(form, field, `<button class="send">Send</button>`)
 }
 
 // An intent is one thing that the user wanted to be stored. Second clicks and "Send again" add none.
@@ -242,7 +243,7 @@ type clickReport struct {
 
 // clickServer serves the rounds to the user, disturbs the requests of the application, and judges the reports.
 type clickServer struct {
-	*site
+	*fixture.Site
 	schedules []clickSchedule
 	verdicts  chan string // one for each round; "" if it has passed
 
@@ -257,11 +258,11 @@ type clickServer struct {
 
 type isNextPageKey struct{}
 
-func playClicks(t *testing.T, p window, schedules []clickSchedule) {
+func playClicks(t *testing.T, p fixture.Window, schedules []clickSchedule) {
 	c := &clickServer{schedules: schedules, verdicts: make(chan string, len(schedules)), current: -1, gates: map[string]chan struct{}{}, counts: map[string]int{}}
-	c.site = newSite(t, c.body)
-	c.interceptWith(c.route)
-	p.Goto(c.url + "/user/page")
+	c.Site = fixture.NewSite(t, c.body)
+	c.InterceptWith(c.route)
+	p.Goto(c.URL + "/user/page")
 	failures := 0
 	for _, s := range schedules {
 		select {
@@ -304,11 +305,11 @@ func (c *clickServer) body(ctx context.Context) templ.Component {
 		root = `<div data-ls-visit="/">`
 	}
 	if ctx.Value(isNextPageKey{}) != nil {
-		return parts(root, `<h1>Thanks</h1></div>`)
+		return fixture.Parts(root, `<h1>Thanks</h1></div>`)
 	}
 	a := deskOfRound(number, "a")
-	d, _ := desks.Ref(a).Snapshot(ctx, c.rt) // the request may have been cancelled
-	return parts(root, clickPage(a, deskOfRound(number, "b"), d.Notes), `</div>`)
+	d, _ := fixture.Desks.Ref(a).Snapshot(ctx, c.Runtime) // the request may have been cancelled
+	return fixture.Parts(root, clickPage(a, deskOfRound(number, "b"), d.Notes), `</div>`)
 }
 
 func (c *clickServer) route(w http.ResponseWriter, r *http.Request, next http.Handler) {
@@ -328,9 +329,9 @@ func (c *clickServer) route(w http.ResponseWriter, r *http.Request, next http.Ha
 	case path == "/thanks":
 		c.pass(r, "page")
 		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), isNextPageKey{}, true)))
-	case isSubmit(r) && strings.HasPrefix(path, "/moved/"):
+	case fixture.IsSubmit(r) && strings.HasPrefix(path, "/moved/"):
 		http.Redirect(w, r, "/note/"+strings.TrimPrefix(path, "/moved/"), http.StatusTemporaryRedirect)
-	case isSubmit(r):
+	case fixture.IsSubmit(r):
 		c.disturb(w, r, next)
 	default:
 		next.ServeHTTP(w, r)
@@ -350,9 +351,9 @@ func (c *clickServer) startRound(number int) *clickSchedule {
 	if number == len(c.schedules) {
 		return nil
 	}
-	c.set(func() { c.user, c.posts = "user"+strconv.Itoa(number), nil }) // each visitor has a limit of unused uploads
+	c.Set(func() { c.User, c.Posts = "user"+strconv.Itoa(number), nil }) // each visitor has a limit of unused uploads
 	for _, name := range []string{"a", "b"} {
-		_, _ = tickDesk.Ask(c.t.Context(), c.rt, desks.Ref(deskOfRound(number, name)), 1) // it fails only after the test
+		_, _ = fixture.TickDesk.Ask(c.T.Context(), c.Runtime, fixture.Desks.Ref(deskOfRound(number, name)), 1) // it fails only after the test
 	}
 	c.lock.Lock()
 	defer c.lock.Unlock()
@@ -470,7 +471,7 @@ func (c *clickServer) takeLoss(r *http.Request) string {
 func (c *clickServer) judge(report clickReport) bool {
 	problems := report.Problems
 	for _, name := range []string{"a", "b"} {
-		d, err := desks.Ref(deskOfRound(report.Number, name)).Snapshot(c.t.Context(), c.rt)
+		d, err := fixture.Desks.Ref(deskOfRound(report.Number, name)).Snapshot(c.T.Context(), c.Runtime)
 		if err != nil {
 			problems = append(problems, err.Error())
 		}

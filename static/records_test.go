@@ -9,55 +9,56 @@ import (
 
 	"github.com/a-h/templ"
 
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
 // This file tests forms whose values or record change between two clicks.
 
 func TestS9_QuickClickWithAnotherValueIsSent(t *testing.T) {
-	s, p := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(addNote, "/note/a"),
-		`<input id="amount" type="number" name="text" value="1"><button id="more">+</button>`))), inChromium(t)
-	s.tick("a")
-	s.open(p)
+	s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(views.Form(fixture.AddNote, "/note/a"),
+		`<input id="amount" type="number" name="text" value="1"><button id="more">+</button>`))), fixture.InChromium(t)
+	s.Tick("a")
+	s.Open(p)
 	p.Eval(`more.addEventListener("click", () => amount.stepUp())`, nil)
-	arrived, release := s.holdFirst(isSubmit)
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
 	p.Click("#more")
 	arrived()
 	p.Eval(`more.dispatchEvent(new MouseEvent("click", {bubbles: true, cancelable: true, detail: 2}))`, nil)
 	release()
 	p.WaitFor(`outcomes.length && ` + noFormIsBusy)
-	s.wantNotes("a", "2", "3")
+	s.WantNotes("a", "2", "3")
 }
 
 func TestS8_WarningStaysIfASubmitForAnotherRecordTakesItsKey(t *testing.T) {
-	s, p := newSite(t, within(views.Object(desks.Ref("a")), `<dialog id="box">`, within(views.Form(addNote, "/note/a"),
-		`<input id="picked" type="hidden" name="text"><button id="go">Go</button>`), `</dialog>`)), inChromium(t)
-	s.tick("a")
-	s.open(p)
-	s.loseAnswers(false)
+	s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), `<dialog id="box">`, fixture.Within(views.Form(fixture.AddNote, "/note/a"),
+		`<input id="picked" type="hidden" name="text"><button id="go">Go</button>`), `</dialog>`)), fixture.InChromium(t)
+	s.Tick("a")
+	s.Open(p)
+	s.LoseAnswers(false)
 	p.Eval(`picked.value = "item 1"; box.show(); go.click(); box.close()`, nil)
-	wantOutcomes(t, p, "unknown")
-	s.interceptWith(nil)
+	fixture.WantOutcomes(t, p, "unknown")
+	s.InterceptWith(nil)
 	p.Eval(`picked.value = "item 2"; box.show(); go.click()`, nil)
 	p.WaitFor(`outcomes.length && ` + noFormIsBusy)
-	wantJS(t, p, `[/may not have been saved/.test(document.querySelector("[data-ls-flash]").textContent), !!document.querySelector("[data-ls-resend]")]`, "true,false")
+	fixture.WantJS(t, p, `[/may not have been saved/.test(document.querySelector("[data-ls-flash]").textContent), !!document.querySelector("[data-ls-resend]")]`, "true,false")
 }
 
 func TestS44_KeyOutlastsAnotherQueryAndTheOwnCommit(t *testing.T) {
 	for _, address := range []string{"/", "/?tab=2"} {
 		t.Run(address, func(t *testing.T) {
-			s, p := newSite(t, within(views.Object(desks.Ref("a")), revisionStayView)), inChromium(t)
-			s.tick("a")
-			s.open(p)
-			s.loseAnswers(true)
+			s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), revisionStayView)), fixture.InChromium(t)
+			s.Tick("a")
+			s.Open(p)
+			s.LoseAnswers(true)
 			p.Click("#buy")
-			wantOutcomes(t, p, "unknown")
+			fixture.WantOutcomes(t, p, "unknown")
 			p.WaitText("#count", "1")
-			s.interceptWith(nil)
+			s.InterceptWith(nil)
 			p.Eval(`history.replaceState(history.state, "", "`+address+`")`, nil)
 			p.Click("#buy")
 			p.WaitFor(`outcomes.length && ` + noFormIsBusy)
-			s.wantNotes("a", "after 0")
+			s.WantNotes("a", "after 0")
 		})
 	}
 }
@@ -67,14 +68,14 @@ func TestS10_DraftOutlastsASubmitForAnotherRecord(t *testing.T) {
 		t.Run(fmt.Sprint("submit ", hasSubmit), func(t *testing.T) {
 			var item atomic.Value
 			item.Store("1")
-			s, p := newSite(t, within(views.Object(desks.Ref("a")), within(views.Form(addNote, "/note/a"), noteFields("x"),
+			s, p := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(views.Form(fixture.AddNote, "/note/a"), fixture.NoteFields("x"),
 				func(context.Context) templ.Component {
-					return parts(`<input id="item" type="hidden" name="id" value="`, item.Load(), `">`)
-				}))), inChromium(t)
-			s.tick("a")
-			s.open(p)
-			s.interceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-				if isSubmit(r) {
+					return fixture.Parts(`<input id="item" type="hidden" name="id" value="`, item.Load(), `">`)
+				}))), fixture.InChromium(t)
+			s.Tick("a")
+			s.Open(p)
+			s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+				if fixture.IsSubmit(r) {
 					http.Redirect(w, r, "/plain", http.StatusSeeOther)
 				} else {
 					next.ServeHTTP(w, r)
@@ -82,7 +83,7 @@ func TestS10_DraftOutlastsASubmitForAnotherRecord(t *testing.T) {
 			})
 			sendNote(p, "x", "long text")
 			p.WaitFor(`location.pathname === "/plain"`)
-			s.interceptWith(nil)
+			s.InterceptWith(nil)
 			item.Store("2")
 			p.Eval(`void setTimeout(() => location.assign("/?item=2"))`, nil)
 			p.WaitFor(`window.item?.value === "2" && window.Lockstep && document.readyState === "complete"`)
@@ -92,8 +93,8 @@ func TestS10_DraftOutlastsASubmitForAnotherRecord(t *testing.T) {
 				p.WaitFor(`window.ended === "accepted"`)
 			}
 			item.Store("1")
-			s.open(p)
-			wantJS(t, p, `x.value`, "long text")
+			s.Open(p)
+			fixture.WantJS(t, p, `x.value`, "long text")
 		})
 	}
 }

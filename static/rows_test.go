@@ -20,6 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 	"github.com/lockstep-go/lockstep/web/files"
@@ -51,7 +52,7 @@ var (
 	saveBasket  = actors.Message[basket, int](baskets, "save")
 	wholeBasket = actors.Shared(baskets, "whole", func(b basket) basket { return b })
 	basketView  = views.Component1("basket", wholeBasket, func(b basket) templ.Component {
-		return parts(`<div><p id="stored">`, b.summary(), `</p>`, within(views.Form(saveBasket, "/save"), b.fields), `</div>`)
+		return fixture.Parts(`<div><p id="stored">`, b.summary(), `</p>`, fixture.Within(views.Form(saveBasket, "/save"), b.fields), `</div>`)
 	})
 	basketChoices = views.Component1("choices", wholeBasket, func(b basket) templ.Component {
 		return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
@@ -59,7 +60,7 @@ var (
 			for _, good := range b.Goods {
 				all = append(all, `<label><input type="checkbox" id="`, good.Name, `" value="`, good.Name, `"`, views.Field(ctx, "names", true), `>`, good.Name, `</label>`)
 			}
-			return parts(append(all, `</p>`)...).Render(ctx, w)
+			return fixture.Parts(append(all, `</p>`)...).Render(ctx, w)
 		})
 	})
 	chooseGoods = views.DefineForm[goodsChoice]("choose_goods")
@@ -90,7 +91,7 @@ func (b basket) fields(ctx context.Context) templ.Component {
 		all = append(all, `<p class="row"><input type="hidden" name="`, row.Name("id"), `" value="`, good.ID, `">`,
 			`<input aria-label="Name" id="`, row.Name("name"), `"`, views.Field(ctx, row.Name("name"), good.Name), `><button`, row.Remove(), `>Remove</button></p>`)
 	}
-	return parts(append(all, `<button id="add"`, views.AddRow("goods"), `>Add</button><button id="save">Save</button>`)...)
+	return fixture.Parts(append(all, `<button id="add"`, views.AddRow("goods"), `>Add</button><button id="save">Save</button>`)...)
 }
 
 type basketSite struct {
@@ -109,7 +110,7 @@ func withAndWithoutScript(t *testing.T, test func(t *testing.T, s *basketSite)) 
 }
 
 func openBasket(t *testing.T, hasScript bool) *basketSite {
-	s := &basketSite{Page: inChromium(t), t: t, rt: runtimetest.Open(t, baskets).Runtime}
+	s := &basketSite{Page: fixture.InChromium(t), t: t, rt: runtimetest.Open(t, baskets).Runtime}
 	s.stored = basket{Due: time.Date(2026, 10, 25, 0, 30, 12, 345e6, time.UTC), Remark: "ring", Public: true, Insured: true}
 	s.store(basketGood{1, "flour"}, basketGood{2, "milk"})
 	live, err := web.New(s.rt, web.Config{
@@ -119,13 +120,13 @@ func openBasket(t *testing.T, hasScript bool) *basketSite {
 		t.Fatal(err)
 	}
 	page := func(*http.Request) (templ.Component, error) {
-		return parts(`<!doctype html><html lang="en"><title>Basket</title>`, views.Script(), `<body>`, within(views.Object(baskets.Ref("a")), basketView)), nil
+		return fixture.Parts(`<!doctype html><html lang="en"><title>Basket</title>`, views.Script(), `<body>`, fixture.Within(views.Object(baskets.Ref("a")), basketView)), nil
 	}
 	choices := func(*http.Request) (templ.Component, error) { // a component inside of a form
-		chosen := within(chooseGoods.Form("/choices"), func(ctx context.Context) templ.Component {
-			return parts(within(views.Object(baskets.Ref("a")), basketChoices), `<p id="was">`, views.Was(ctx, "names"), `</p>`)
+		chosen := fixture.Within(chooseGoods.Form("/choices"), func(ctx context.Context) templ.Component {
+			return fixture.Parts(fixture.Within(views.Object(baskets.Ref("a")), basketChoices), `<p id="was">`, views.Was(ctx, "names"), `</p>`)
 		})
-		return parts(`<!doctype html><html lang="en"><title>Choices</title>`, views.Script(), `<body>`, chosen), nil
+		return fixture.Parts(`<!doctype html><html lang="en"><title>Choices</title>`, views.Script(), `<body>`, chosen), nil
 	}
 	r := chi.NewRouter()
 	r.Use(live.Middleware)
@@ -150,7 +151,7 @@ func openBasket(t *testing.T, hasScript bool) *basketSite {
 	s.url = server.URL
 	s.SetJavaScript(hasScript)
 	if s.Goto(server.URL); hasScript {
-		connected(s.Page)
+		fixture.Connected(s.Page)
 	}
 	return s
 }
@@ -168,7 +169,7 @@ func (s *basketSite) store(goods ...basketGood) {
 func (s *basketSite) press(button, rows string) {
 	s.t.Helper()
 	s.Click(button)
-	waitJS(s.Page, basketRows, rows)
+	fixture.WaitJS(s.Page, basketRows, rows)
 	s.WaitFor(`document.readyState === "complete"`)
 }
 
@@ -212,7 +213,7 @@ func TestS38_FileThatIsTooLargeEmptiesNoField(t *testing.T) {
 		if !s.Bool("window.Lockstep") {
 			remark, alert = "ring", "A file was refused, and the fields after it could not be read. Please enter your changes there again."
 		}
-		wantJS(t, s.Page, `document.querySelector("[data-ls-outcome]")?.textContent ?? ""`, alert)
+		fixture.WantJS(t, s.Page, `document.querySelector("[data-ls-outcome]")?.textContent ?? ""`, alert)
 		s.Eval(`document.querySelector("#photo").value = ""`, nil)
 		s.save("00:30:00 " + remark + " true false [{1 flour} {2 milk}]")
 	})
@@ -235,9 +236,9 @@ func TestS39_EntryStaysWithItsItemInUpdates(t *testing.T) {
 	s.Type(".row input[id]", "!")
 	s.Type(".row + .row input[id]", " 2")
 	s.store(basketGood{2, "milk"}, basketGood{3, "eggs"}, basketGood{1, "flour"})
-	waitJS(s.Page, basketRows, "2:milk 2 3:eggs 1:flour!")
+	fixture.WaitJS(s.Page, basketRows, "2:milk 2 3:eggs 1:flour!")
 	s.store(basketGood{3, "eggs"}, basketGood{4, "tea"}, basketGood{2, "milk"})
-	waitJS(s.Page, basketRows, "3:eggs 4:tea 2:milk 2")
+	fixture.WaitJS(s.Page, basketRows, "3:eggs 4:tea 2:milk 2")
 	s.Keys("%")
 	s.save("00:30:00 ring true false [{3 eggs} {4 tea} {2 milk 2%}]")
 	s.Quiet()
@@ -246,14 +247,14 @@ func TestS39_EntryStaysWithItsItemInUpdates(t *testing.T) {
 func TestS38_BoxFromAnUpdateStaysUnchecked(t *testing.T) {
 	s := openBasket(t, true)
 	s.Goto(s.url + "/choices")
-	connected(s.Page)
+	fixture.Connected(s.Page)
 	s.Click("#flour")
 	s.store(basketGood{3, "eggs"}, basketGood{1, "flour"}, basketGood{2, "milk"}, basketGood{4, "tea"})
 	s.WaitFor(`document.querySelector("#tea")`)
 	s.Click("#eggs")
 	s.Eval(`void setTimeout(() => document.querySelector("form").submit())`, nil) // without the client, so that the page has only what the server renders
 	s.WaitText("#was", "milk")
-	wantJS(t, s.Page, `[...document.querySelectorAll(":checked")].map(box => box.value).join()`, "milk,tea")
+	fixture.WantJS(t, s.Page, `[...document.querySelectorAll(":checked")].map(box => box.value).join()`, "milk,tea")
 }
 
 // Two goods with one id are known by all their fields, and not by the id.
@@ -261,7 +262,7 @@ func TestS39_EntryStaysWithItsItemIfTheKeyChanges(t *testing.T) {
 	s := openBasket(t, true)
 	s.Type(".row + .row input[id]", "!")
 	s.store(basketGood{2, "milk"}, basketGood{3, "eggs"}, basketGood{3, "tea"})
-	waitJS(s.Page, basketRows, "2:milk! 3:eggs 3:tea")
+	fixture.WaitJS(s.Page, basketRows, "2:milk! 3:eggs 3:tea")
 }
 
 func TestS39_EntryStaysWithItsItemIfAnUpdateOvertakesAnAnswer(t *testing.T) {
@@ -274,12 +275,12 @@ func TestS39_EntryStaysWithItsItemIfAnUpdateOvertakesAnAnswer(t *testing.T) {
 	s.Click("#add")
 	s.WaitFor(`window.release`)
 	s.store(basketGood{3, "eggs"}, basketGood{2, "milk"}, basketGood{1, "flour"})
-	waitJS(s.Page, basketRows, "3:eggs 2:milk 1:flour!")
+	fixture.WaitJS(s.Page, basketRows, "3:eggs 2:milk 1:flour!")
 	s.Type(".row input[id]", "?")
 	s.Type(".row + .row + .row input[id]", "!")
 	s.Eval(`release()`, nil)
 	s.WaitFor(`document.querySelector("[data-ls-reshaped]")`)
-	wantJS(t, s.Page, basketRows, "1:flour!! 2:milk 0:")
+	fixture.WantJS(t, s.Page, basketRows, "1:flour!! 2:milk 0:")
 }
 
 // rowsForm returns a form with a row for each item. In row, # stands for the index and @ for the item.
@@ -296,11 +297,11 @@ func rowsForm(row string, items ...string) string {
 
 // openRows opens a component. The function that it returns updates the component, and waits until the page shows that.
 func openRows(t *testing.T, inner string) (*chromiumtest.Page, func(inner string)) {
-	st := newStub(t, scope("A", "1", `<div data-ls="k">`+inner+`</div>`)+fenceScope)
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<div data-ls="k">`+inner+`</div>`)+fixture.FenceScope)
+	p := st.Visit()
 	return p, func(inner string) {
-		st.live("A", "2", "k", `<div data-ls="k">`+inner+`</div>`)
-		st.fence(p)
+		st.Live("A", "2", "k", `<div data-ls="k">`+inner+`</div>`)
+		st.Fence(p)
 	}
 }
 
@@ -309,10 +310,10 @@ func TestS39_ChosenRadioButtonStaysWithItsItem(t *testing.T) {
 	p, update := openRows(t, rowsForm(row, "tea", "milk"))
 	p.Click(".tea")
 	p.Click(".milk")
-	watch(p, "form")
+	fixture.Watch(p, "form")
 	update(rowsForm(row, "eggs", "tea"))
-	wantJS(t, p, `[...document.querySelectorAll(":checked")].map((button) => button.value)`, "S,L")
-	wantJS(t, p, `changes.includes("conflict")`, "false")
+	fixture.WantJS(t, p, `[...document.querySelectorAll(":checked")].map((button) => button.value)`, "S,L")
+	fixture.WantJS(t, p, `changes.includes("conflict")`, "false")
 }
 
 func TestS39_EntryStaysWithItsItemInAFormThatIsShownTwice(t *testing.T) {
@@ -321,7 +322,7 @@ func TestS39_EntryStaysWithItsItemInAFormThatIsShownTwice(t *testing.T) {
 	p.Type("form [value=tea]", "1")
 	p.Type("form + form [value=milk]", "2")
 	update(strings.Repeat(rowsForm(row, "milk", "tea"), 2))
-	wantJS(t, p, noteValues, "milk,tea1,milk2,tea")
+	fixture.WantJS(t, p, noteValues, "milk,tea1,milk2,tea")
 }
 
 func TestS39_ErrorStaysWithItsItemInUpdates(t *testing.T) {
@@ -329,6 +330,6 @@ func TestS39_ErrorStaysWithItsItemInUpdates(t *testing.T) {
 	p, update := openRows(t, rowsForm(row, "tea", "milk"))
 	p.Eval(`document.querySelector("span").textContent = "Sold out."`, nil)
 	update(rowsForm(row, "eggs", "milk", "tea"))
-	wantJS(t, p, `[...document.querySelectorAll("span")].map((place) => place.textContent)`, ",,Sold out.")
-	wantJS(t, p, `[...document.querySelectorAll("[aria-invalid]")].map((field) => field.value)`, "tea")
+	fixture.WantJS(t, p, `[...document.querySelectorAll("span")].map((place) => place.textContent)`, ",,Sold out.")
+	fixture.WantJS(t, p, `[...document.querySelectorAll("[aria-invalid]")].map((field) => field.value)`, "tea")
 }

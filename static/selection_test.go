@@ -6,32 +6,11 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
-// answerList is a list whose only item a test changes.
-type answerList struct {
-	st       *stub
-	p        window
-	revision int
-}
-
-func showAnswer(t *testing.T, p window, attributes, html string) *answerList {
-	list := `<ul data-ls="k" data-ls-list="1" ` + attributes + `>` + li("a", html) + `</ul>`
-	a := &answerList{st: newStub(t, `<p id="before">Before</p>`+scope("A", "1", list)+fenceScope), p: p, revision: 1}
-	p.Goto(a.st.url)
-	connected(p)
-	return a
-}
-
-// change sends new HTML of the item, and waits until the page has received it.
-func (a *answerList) change(html string) {
-	a.revision++
-	a.st.patch(fmt.Sprint(a.revision-1), fmt.Sprint(a.revision), nil, change{K: "a", H: li("a", html)})
-	a.st.fence(a.p)
-}
-
 // selectText selects from the first occurrence of a text to the end of another, backwards.
-func selectText(p window, first, last string) {
+func selectText(p fixture.Window, first, last string) {
 	p.Eval(fmt.Sprintf(`{
 		const find = text => {
 			const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
@@ -59,13 +38,13 @@ func TestSelectionStaysWhileItsTextGrows(t *testing.T) {
 		{"from outside", `<p>One two</p>`, "fore", "One", `<h2>One two</h2>`, "foreOne"},
 		{"other text", `<p>It costs 5</p>`, "5", "5", `<p>5 cost 6</p>`, ""},
 	}
-	inEachBrowserIfFull(t, func(t *testing.T, p window) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		for _, mode := range []string{"", "data-ls-merge"} {
-			a := showAnswer(t, p, mode, "")
+			a := fixture.ShowAnswer(t, p, mode, "")
 			for _, c := range cases {
-				a.change(c.before)
+				a.Change(c.before)
 				selectText(p, c.first, c.last)
-				a.change(c.after)
+				a.Change(c.after)
 				if got := p.String(selectedText); got != c.want || !p.Bool(isSelectedBackwards) {
 					t.Errorf("%s %s: %q is selected, want %q backwards", c.name, mode, got, c.want)
 				}
@@ -77,26 +56,26 @@ func TestSelectionStaysWhileItsTextGrows(t *testing.T) {
 
 // The mouse of headless Chromium selects nothing, even on a page without scripts, so this test uses the other browsers.
 func TestTextGrowsAfterItsSelectionWasDragged(t *testing.T) {
-	test := func(t *testing.T, p window) {
+	test := func(t *testing.T, p fixture.Window) {
 		for _, mode := range []string{"", "data-ls-merge"} {
 			text := `<p><i id="from">I</i> want these words <i id="to">I</i></p><p>and`
-			a := showAnswer(t, p, mode, text)
+			a := fixture.ShowAnswer(t, p, mode, text)
 			p.Eval(`window.updates = 0; document.querySelector("ul").addEventListener("lockstep:update", () => updates++)`, nil)
 			p.Press("#from")
 			for range 3 {
 				text += " more"
-				a.change(text)
+				a.Change(text)
 			}
 			p.Release("#to")
 			p.WaitText("p + p", "and more more more")
-			a.change(text + " at last")
-			wantJS(t, p, selectedText+`.replaceAll("I", "")`, " want these words ")
-			wantJS(t, p, "updates", "2")
+			a.Change(text + " at last")
+			fixture.WantJS(t, p, selectedText+`.replaceAll("I", "")`, " want these words ")
+			fixture.WantJS(t, p, "updates", "2")
 			p.Quiet()
 		}
 	}
 	t.Run("Firefox", func(t *testing.T) { test(t, firefoxtest.Open(t).Visitor(t)) })
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		inWebKit(t, test)
+		fixture.InWebKit(t, test)
 	}
 }

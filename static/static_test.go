@@ -10,12 +10,12 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 const (
-	text       = "text/plain; charset=utf-8"
-	javaScript = "text/javascript; charset=utf-8"
-	entryPath  = "lockstep.js"
+	text      = "text/plain; charset=utf-8"
+	entryPath = "lockstep.js"
 )
 
 // request sends a request without the HTTP client's own handling of compression.
@@ -55,11 +55,11 @@ func TestHandlerServesOnlyTheClientsFiles(t *testing.T) {
 		status                   int
 		caching, kind, sourceMap string
 	}{
-		{current("lockstep.js"), 200, long, javaScript, "lockstep.js.map"},
-		{current("reload.js"), 200, long, javaScript, "reload.js.map"},
+		{current("lockstep.js"), 200, long, fixture.JavaScript, "lockstep.js.map"},
+		{current("reload.js"), 200, long, fixture.JavaScript, "reload.js.map"},
 		{current("lockstep.css"), 200, long, "text/css; charset=utf-8", ""},
 		{current("lockstep.js.map"), 200, long, "application/json", ""},
-		{"/0123456789abcdef/lockstep.js", 200, "public, no-cache", javaScript, "lockstep.js.map"},
+		{"/0123456789abcdef/lockstep.js", 200, "public, no-cache", fixture.JavaScript, "lockstep.js.map"},
 		{current("static.go"), 404, "", text, ""},
 		{current("morph.js"), 404, "", text, ""}, // it is part of lockstep.js
 		{current(""), 404, "", text, ""},

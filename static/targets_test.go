@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -22,15 +23,15 @@ import (
 
 // openTargetPage shows a body beside htmx. A submit of /note leads to /item, which has the note's text, unless that is "bad".
 // /check answers with the headers and the field text of its request.
-func openTargetPage(t *testing.T, n neighbour, body templ.Component) *chromiumtest.Page {
-	live, err := web.New(runtimetest.Open(t, desks).Runtime, web.Config{
+func openTargetPage(t *testing.T, n fixture.Neighbour, body templ.Component) *chromiumtest.Page {
+	live, err := web.New(runtimetest.Open(t, fixture.Desks).Runtime, web.Config{
 		Logger:   slog.New(slog.DiscardHandler),
 		Identify: func(*http.Request) web.Identity { return web.Identity{} },
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	save := web.Write(live, handleNote, func(_ *http.Request, _ *sql.Tx, in note) (string, error) {
+	save := web.Write(live, fixture.HandleNote, func(_ *http.Request, _ *sql.Tx, in fixture.Note) (string, error) {
 		if in.Text == "bad" {
 			return "", actors.Reject("bad", "Not this note.")
 		}
@@ -39,10 +40,10 @@ func openTargetPage(t *testing.T, n neighbour, body templ.Component) *chromiumte
 
 	r := chi.NewRouter()
 	live.Mount(r)
-	r.Handle("/npm/*", http.StripPrefix("/npm/", http.FileServer(http.Dir(npm(t)))))
+	r.Handle("/npm/*", http.StripPrefix("/npm/", http.FileServer(http.Dir(fixture.NPM(t)))))
 	r.Get("/", live.Page(func(*http.Request) (templ.Component, error) {
-		return parts(`<!doctype html><html lang="en"><head><title>Items</title><link rel="icon" href="data:,">`, views.Script(), n.script,
-			`</head><body `, n.body, `><h1>Items</h1><a id="home" href="/">Home</a><a id="away" href="/item/away">Away</a><p id="items"></p>`, body, `</body></html>`), nil
+		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Items</title><link rel="icon" href="data:,">`, views.Script(), n.Script,
+			`</head><body `, n.Body, `><h1>Items</h1><a id="home" href="/">Home</a><a id="away" href="/item/away">Away</a><p id="items"></p>`, body, `</body></html>`), nil
 	}))
 	r.Get("/item/{text}", func(w http.ResponseWriter, r *http.Request) {
 		_, _ = fmt.Fprintf(w, `<b>%s</b>`, templ.EscapeString(r.PathValue("text")))
@@ -59,28 +60,28 @@ func openTargetPage(t *testing.T, n neighbour, body templ.Component) *chromiumte
 	})
 	p := chromiumtest.Open(t).Visitor(t)
 	p.Goto(srv.URL)
-	awaitPage(p, "Items")
+	fixture.AwaitPage(p, "Items")
 	return p
 }
 
 func TestRequestOfAFieldStaysWithHtmx(t *testing.T) {
-	form := within(handleNote.Form("/check"), parts(
+	form := fixture.Within(fixture.HandleNote.Form("/check"), fixture.Parts(
 		`<input type="checkbox" name="text" value="saved" hx-post="/check" hx-trigger="change" hx-target="#items" hx-swap="beforeend">`))
-	for _, n := range htmxVersions {
-		t.Run(n.name, func(t *testing.T) {
+	for _, n := range fixture.HtmxVersions {
+		t.Run(n.Name, func(t *testing.T) {
 			p := openTargetPage(t, n, form)
 			p.Click("[type=checkbox]")
 			p.WaitFor(`document.querySelector("#items").textContent`)
-			wantJS(t, p, `document.querySelector("#items").textContent`, "htmx=true text=saved")
+			fixture.WantJS(t, p, `document.querySelector("#items").textContent`, "htmx=true text=saved")
 		})
 	}
 }
 
 func TestFormWithHxPostStaysWithHtmx(t *testing.T) {
-	form := within(handleNote.Form("/check", views.FormAttrs(templ.Attributes{"hx-post": "/check", "hx-target": "#items"})),
-		parts(`<button name="text" value="a">Add</button>`))
-	for _, n := range htmxVersions {
-		t.Run(n.name, func(t *testing.T) {
+	form := fixture.Within(fixture.HandleNote.Form("/check", views.FormAttrs(templ.Attributes{"hx-post": "/check", "hx-target": "#items"})),
+		fixture.Parts(`<button name="text" value="a">Add</button>`))
+	for _, n := range fixture.HtmxVersions {
+		t.Run(n.Name, func(t *testing.T) {
 			p := openTargetPage(t, n, form)
 			p.Eval(`window.seen = [];
 				for (const type of ["checked", "htmx:afterRequest", "htmx:after:request"]) addEventListener(type, () => seen.push(type))`, nil)
@@ -93,19 +94,19 @@ func TestFormWithHxPostStaysWithHtmx(t *testing.T) {
 
 func TestFormWithHxPostShowsRefusalsAndWorksAfterBack(t *testing.T) {
 	appends := views.FormAttrs(templ.Attributes{"hx-post": "/note", "hx-target": "#items", "hx-swap": "beforeend"})
-	for _, n := range htmxVersions {
-		t.Run(n.name, func(t *testing.T) {
-			p := openTargetPage(t, n, within(handleNote.Form("/note", appends), noteFields("note")))
+	for _, n := range fixture.HtmxVersions {
+		t.Run(n.Name, func(t *testing.T) {
+			p := openTargetPage(t, n, fixture.Within(fixture.HandleNote.Form("/note", appends), fixture.NoteFields("note")))
 			submitNote(p, "note", "bad")
 			p.WaitFor(`document.body.textContent.split("Not this note.").length === 2`)
 			submitNote(p, "note", "one")
 			p.WaitText("#items b", "one")
-			wantJS(t, p, `document.querySelectorAll("form [role=alert]").length`, "0")
+			fixture.WantJS(t, p, `document.querySelectorAll("form [role=alert]").length`, "0")
 
 			p.Click("#away")
 			p.WaitFor(`!document.querySelector("form")`)
 			p.Eval(`history.back()`, nil)
-			awaitPage(p, "Items")
+			fixture.AwaitPage(p, "Items")
 			submitNote(p, "note", "two")
 			p.WaitText("#items b:last-child", "two")
 		})

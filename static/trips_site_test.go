@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 )
@@ -94,31 +95,31 @@ var (
 	tripRenders sync.Map // by the name of the test
 	planView    = views.Keyed1("trip_plan", wholePlan, func(test string, p tripPlan) templ.Component {
 		render, _ := tripRenders.Load(test)
-		return parts(`<div><i id="commits">`, len(p.Commits), `</i>`, render.(func(tripPlan) templ.Component)(p), `</div>`)
+		return fixture.Parts(`<div><i id="commits">`, len(p.Commits), `</i>`, render.(func(tripPlan) templ.Component)(p), `</div>`)
 	})
 )
 
-type tripSite struct{ editSite }
+type tripSite struct{ fixture.EditSite }
 
 // openTrips loads a page that shows the plan in a component. Its forms can post to /save, /edit and /star.
-func openTrips(t *testing.T, render func(tripPlan) templ.Component) (tripSite, window) {
-	s := tripSite{editSite{&site{t: t, rt: runtimetest.Open(t, tripPlans).Runtime}}}
+func openTrips(t *testing.T, render func(tripPlan) templ.Component) (tripSite, fixture.Window) {
+	s := tripSite{fixture.EditSite{Site: &fixture.Site{T: t, Runtime: runtimetest.Open(t, tripPlans).Runtime}}}
 	key := fmt.Sprintf("%p", t)
 	tripRenders.Store(key, render)
-	live, err := web.New(s.rt, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) web.Identity { return web.Identity{} }})
+	live, err := web.New(s.Runtime, web.Config{Logger: slog.New(slog.DiscardHandler), Identify: func(*http.Request) web.Identity { return web.Identity{} }})
 	if err != nil {
 		t.Fatal(err)
 	}
 	page := func(r *http.Request) (templ.Component, error) {
-		body := within(views.Object(thePlan), planView.Each(key, key))
+		body := fixture.Within(views.Object(thePlan), planView.Each(key, key))
 		if r.URL.Path == "/other" {
-			body = parts(`<h1>Other</h1>`)
+			body = fixture.Parts(`<h1>Other</h1>`)
 		}
-		return parts(`<!doctype html><html lang="en"><head><title>Trips</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Trips</title><link rel="icon" href="/lockstep/none">`, views.Script(),
 			`</head><body data-ls-visit="/">`, views.Flash(), body, `<a id="away" href="/other">Away</a></body></html>`), nil
 	}
 	r := chi.NewRouter()
-	r.Use(s.middleware, live.Middleware)
+	r.Use(s.Middleware, live.Middleware)
 	live.Mount(r)
 	r.Get("/live", live.Page(page))
 	r.Get("/other", live.Page(page))
@@ -136,30 +137,30 @@ func openTrips(t *testing.T, render func(tripPlan) templ.Component) (tripSite, w
 		srv.CloseClientConnections()
 		srv.Close()
 	})
-	s.url, s.live = srv.URL, live
-	p := inChromium(t)
+	s.URL, s.Live = srv.URL, live
+	p := fixture.InChromium(t)
 	p.BeforeEveryPage("{" + memoProbes + "}")
-	s.load(p, "/live")
+	s.Load(p, "/live")
 	return s, p
 }
 
 func (s tripSite) plan() tripPlan {
-	s.t.Helper()
-	plan, err := thePlan.Snapshot(s.t.Context(), s.rt)
+	s.T.Helper()
+	plan, err := thePlan.Snapshot(s.T.Context(), s.Runtime)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	return plan
 }
 
 // change stores what another person has changed, and waits until the page has received it.
-func (s tripSite) change(p window, change func(*tripPlan)) {
-	s.t.Helper()
+func (s tripSite) change(p fixture.Window, change func(*tripPlan)) {
+	s.T.Helper()
 	plan := s.plan()
 	change(&plan)
 	plan.Commits = append(plan.Commits, "other")
-	if err := replaceTrips.Ask(s.t.Context(), s.rt, thePlan, plan); err != nil {
-		s.t.Fatal(err)
+	if err := replaceTrips.Ask(s.T.Context(), s.Runtime, thePlan, plan); err != nil {
+		s.T.Fatal(err)
 	}
 	p.WaitFor(fmt.Sprint(`commits.textContent >= `, len(plan.Commits)))
 }

@@ -7,18 +7,20 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 func TestR50FocusAndTypingSurvive(t *testing.T) {
 	html := func(n int) string {
 		return fmt.Sprintf(`<div data-ls="k"><u>%d</u><input id="i" value="a"><textarea id="t">b</textarea><div id="e" contenteditable>c</div><input id="last"></div>`, n)
 	}
-	st := newStub(t, scope("A", "1", html(1))+fenceScope)
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", html(1))+fixture.FenceScope)
+	p := st.Visit()
 	rev := 1
 	push := func() {
 		rev++
-		st.live("A", fmt.Sprint(rev), "k", html(rev))
+		st.Live("A", fmt.Sprint(rev), "k", html(rev))
 		p.WaitText("u", fmt.Sprint(rev))
 	}
 	for _, id := range []string{"i", "t", "e"} {
@@ -47,16 +49,16 @@ func TestR50FocusAndTypingSurvive(t *testing.T) {
 }
 
 func TestR50AutofocusInAFragmentDoesNotMoveTheFocus(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<div data-ls="k"><b>1</b></div>`)+`<button id="own">own</button>`)
-	p := st.visit()
-	st.live("A", "2", "k", `<div data-ls="k"><b>2</b><p><input autofocus></p></div>`)
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<div data-ls="k"><b>1</b></div>`)+`<button id="own">own</button>`)
+	p := st.Visit()
+	st.Live("A", "2", "k", `<div data-ls="k"><b>2</b><p><input autofocus></p></div>`)
 	p.WaitText("b", "2")
 	p.Eval(`new Promise(r => requestAnimationFrame(() => requestAnimationFrame(r)))`, nil) // when a browser would do it
 	if got := p.String(`document.activeElement.localName + document.querySelector("input").hasAttribute("autofocus")`); got != "bodytrue" {
 		t.Errorf("focus and attribute = %s, want bodytrue", got)
 	}
 	p.Eval(`own.focus()`, nil)
-	st.live("A", "3", "k", `<section data-ls="k"><b>3</b><p><input autofocus></p></section>`)
+	st.Live("A", "3", "k", `<section data-ls="k"><b>3</b><p><input autofocus></p></section>`)
 	p.WaitText("b", "3")
 	p.Eval(`new Promise(r => requestAnimationFrame(() => requestAnimationFrame(r)))`, nil)
 	if got := p.String(`document.activeElement.id`); got != "own" {
@@ -66,22 +68,22 @@ func TestR50AutofocusInAFragmentDoesNotMoveTheFocus(t *testing.T) {
 }
 
 func TestR50FocusGoesToADefinedPlaceWhenItsFieldIsGone(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<div data-ls="k"><section><input id="x"></section><b>1</b></div>`)+fenceScope)
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<div data-ls="k"><section><input id="x"></section><b>1</b></div>`)+fixture.FenceScope)
+	p := st.Visit()
 	p.Type("#x", "text")
-	st.live("A", "2", "k", `<div data-ls="k"><section><div id="x">x</div></section><b>2</b></div>`)
+	st.Live("A", "2", "k", `<div data-ls="k"><section><div id="x">x</div></section><b>2</b></div>`)
 	p.WaitText("b", "2")
 	if got := p.String(`document.activeElement.localName`); got != "section" {
 		t.Errorf("the focus is on %s, want section, the nearest element that still exists", got)
 	}
-	st.live("A", "3", "k", `<div data-ls="k"><section><div id="x">x</div></section><b>3</b></div>`)
+	st.Live("A", "3", "k", `<div data-ls="k"><section><div id="x">x</div></section><b>3</b></div>`)
 	p.WaitText("b", "3")
 	if got := p.String(`document.activeElement.localName`); got != "section" {
 		t.Errorf("the focus moved on to %s", got)
 	}
-	st.live("A", "4", "k", `<template data-ls="k"></template>`)
+	st.Live("A", "4", "k", `<template data-ls="k"></template>`)
 	p.WaitFor(`document.querySelector("template[data-ls=k]")`)
-	st.live("A", "5", "k", `<div data-ls="k"><b>5</b></div>`)
+	st.Live("A", "5", "k", `<div data-ls="k"><b>5</b></div>`)
 	p.WaitText("b", "5")
 	if p.Bool(`document.querySelector("[tabindex],[data-ls-focus]")`) && !p.Bool(`document.activeElement.hasAttribute("data-ls-focus")`) {
 		t.Error("a temporary tabindex was not removed")
@@ -94,8 +96,8 @@ const draftForm = `<form data-ls="k"><u>%d</u><input id="text" value="%s"><texta
 	`<select id="sel"><option>a</option><option>b</option><option%[4]s>c</option></select><input id="num" type="number" value="1"></form>`
 
 func TestR51UnsentInputSurvives(t *testing.T) {
-	st := newStub(t, scope("A", "1", fmt.Sprintf(draftForm, 1, "old", "", ""))+`<button id="else">else</button>`+fenceScope)
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", fmt.Sprintf(draftForm, 1, "old", "", ""))+`<button id="else">else</button>`+fixture.FenceScope)
+	p := st.Visit()
 	p.Type("#text", " mine")
 	p.Type("#area", " mine")
 	p.Click("#box")
@@ -108,21 +110,21 @@ func TestR51UnsentInputSurvives(t *testing.T) {
 	if got := p.String(state); got != mine {
 		t.Fatalf("before any update: %s", got)
 	}
-	watch(p, "form")
+	fixture.Watch(p, "form")
 	for n := 2; n < 5; n++ {
-		st.live("A", fmt.Sprint(n), "k", fmt.Sprintf(draftForm, n, "old", "", ""))
+		st.Live("A", fmt.Sprint(n), "k", fmt.Sprintf(draftForm, n, "old", "", ""))
 		p.WaitText("u", fmt.Sprint(n))
 	}
 	if got := p.String(state); got != mine {
 		t.Errorf("same defaults: %s, want %s", got, mine)
 	}
-	if got := changes(p); got != "before-update, update, characterData #text, before-update, update, characterData #text, before-update, update, characterData #text" &&
+	if got := fixture.Changes(p); got != "before-update, update, characterData #text, before-update, update, characterData #text, before-update, update, characterData #text" &&
 		got != "before-update, update, before-update, update, before-update, update, characterData #text, characterData #text, characterData #text" {
 		// Observers run after the events of the same task, so their order can differ.
 		t.Errorf("changes = %s", got)
 	}
 	p.Eval(`document.addEventListener("lockstep:conflict", e => (window.conflicts ??= []).push(e.target.id + "=" + e.detail.value))`, nil)
-	st.live("A", "5", "k", fmt.Sprintf(draftForm, 5, "new", "", " selected"))
+	st.Live("A", "5", "k", fmt.Sprintf(draftForm, 5, "new", "", " selected"))
 	p.WaitText("u", "5")
 	if got := p.String(state); got != mine {
 		t.Errorf("other defaults: %s, want %s", got, mine)
@@ -137,7 +139,7 @@ func TestR51UnsentInputSurvives(t *testing.T) {
 	if got := p.String(state); got != "new|new|falsefalse|c|1" {
 		t.Errorf("after the user's own reset: %s", got)
 	}
-	st.live("A", "6", "k", fmt.Sprintf(draftForm, 6, "newest", " checked", ""))
+	st.Live("A", "6", "k", fmt.Sprintf(draftForm, 6, "newest", " checked", ""))
 	p.WaitText("u", "6")
 	if got := p.String(state); got != "newest|newest|truefalse|a|1" {
 		t.Errorf("untouched fields did not follow: %s", got)
@@ -147,13 +149,13 @@ func TestR51UnsentInputSurvives(t *testing.T) {
 
 func TestR51FocusedFieldWithoutAnEditFollowsWhenItIsLeft(t *testing.T) {
 	html := `<div data-ls="k"><u>%d</u><input id="i" value="%s"><textarea id="t">%[2]s</textarea></div>`
-	st := newStub(t, scope("A", "1", fmt.Sprintf(html, 1, "one"))+`<button id="else">else</button>`)
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", fmt.Sprintf(html, 1, "one"))+`<button id="else">else</button>`)
+	p := st.Visit()
 	for n, id := range []string{"i", "t"} {
 		p.Click("#" + id)
 		text := fmt.Sprint("v", n)
 		was := p.String(id + ".value")
-		st.live("A", fmt.Sprint(n+2), "k", fmt.Sprintf(html, n+2, text))
+		st.Live("A", fmt.Sprint(n+2), "k", fmt.Sprintf(html, n+2, text))
 		p.WaitText("u", fmt.Sprint(n+2))
 		if got := p.String(id + ".value"); got != was {
 			t.Errorf("focused %s = %q, want %q", id, got, was)
@@ -170,10 +172,10 @@ func TestR51TypedTextStaysInItsRow(t *testing.T) {
 	}
 	plain := func(k string) string { return `<li data-ls="` + k + `">` + k + ` <input name="qty"></li>` }
 	for name, row := range map[string]func(string) string{"with ids": row, "without": plain} {
-		st := newStub(t, scope("A", "1", `<ul data-ls="list">`+row("a")+row("b")+row("c")+`</ul>`))
-		p := st.visit()
+		st := fixture.NewStub(t, fixture.Scope("A", "1", `<ul data-ls="list">`+row("a")+row("b")+row("c")+`</ul>`))
+		p := st.Visit()
 		p.Type("[data-ls=b] input", "mine")
-		st.live("A", "2", "list", `<ul data-ls="list">`+row("new")+row("c")+row("b")+`</ul>`)
+		st.Live("A", "2", "list", `<ul data-ls="list">`+row("new")+row("c")+row("b")+`</ul>`)
 		p.WaitFor(`document.querySelector("[data-ls=new]")`)
 		got := p.String(`[...document.querySelectorAll("li")].map(e => e.dataset.ls + e.querySelector("input").value)`)
 		if got != "new,c,bmine" {
@@ -188,25 +190,25 @@ func TestR51TypedTextStaysInItsRow(t *testing.T) {
 
 func compose(text string) chromedp.Action[chromedp.Void] {
 	n := int64(len([]rune(text)))
-	return step(input.ImeSetComposition, input.ImeSetCompositionParams{Text: text, SelectionStart: n, SelectionEnd: n})
+	return fixture.Step(input.ImeSetComposition, input.ImeSetCompositionParams{Text: text, SelectionStart: n, SelectionEnd: n})
 }
 
 func commit(text string) chromedp.Action[chromedp.Void] {
-	return step(input.InsertText, input.InsertTextParams{Text: text})
+	return fixture.Step(input.InsertText, input.InsertTextParams{Text: text})
 }
 
 func TestR52CompositionIsNotTouched(t *testing.T) {
-	st := newStub(t, scope("A", "1", `<div data-ls="k"><u>1</u><input id="i"></div><b data-ls="other">1</b>`)+fenceScope)
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", `<div data-ls="k"><u>1</u><input id="i"></div><b data-ls="other">1</b>`)+fixture.FenceScope)
+	p := st.Visit()
 	p.Type("#i", "a")
-	watch(p, "[data-ls=k]")
+	fixture.Watch(p, "[data-ls=k]")
 	p.Do(compose("か"))
 	for _, n := range []string{"2", "3", "4"} {
-		st.live("A", n, "k", `<div data-ls="k"><u>`+n+`</u><input id="i"></div>`)
-		st.live("A", n, "other", `<b data-ls="other">`+n+`</b>`)
+		st.Live("A", n, "k", `<div data-ls="k"><u>`+n+`</u><input id="i"></div>`)
+		st.Live("A", n, "other", `<b data-ls="other">`+n+`</b>`)
 		p.WaitText("[data-ls=other]", n) // other targets are still updated
 	}
-	if got := changes(p); got != "" {
+	if got := fixture.Changes(p); got != "" {
 		t.Errorf("during composition: %s", got)
 	}
 	p.Do(compose("かん"), commit("漢"))
@@ -214,7 +216,7 @@ func TestR52CompositionIsNotTouched(t *testing.T) {
 	if got := p.String("i.value"); got != "a漢" {
 		t.Errorf("value = %q, want a漢", got)
 	}
-	if got := changes(p); got != "before-update, update, characterData #text" {
+	if got := fixture.Changes(p); got != "before-update, update, characterData #text" {
 		t.Errorf("after composition: %s, want one update", got)
 	}
 	p.Quiet()
@@ -224,15 +226,15 @@ func TestOpenSelectKeepsTheHighlightedOption(t *testing.T) {
 	html := func(n int, first string) string {
 		return fmt.Sprintf(`<div data-ls="k"><u>%d</u><select id="sel">%s<option>a</option><option>b</option><option>c</option></select></div>`, n, first)
 	}
-	st := newStub(t, scope("A", "1", html(1, ""))+fenceScope)
-	p := st.visit()
+	st := fixture.NewStub(t, fixture.Scope("A", "1", html(1, ""))+fixture.FenceScope)
+	p := st.Visit()
 	if !p.Bool(`CSS.supports("selector(select:open)")`) {
 		t.Skip("this browser does not report that a select is open")
 	}
 	p.Click("#sel")
 	p.Keys(kb.ArrowDown)
-	st.live("A", "2", "k", html(2, `<option>new</option>`))
-	st.fence(p)
+	st.Live("A", "2", "k", html(2, `<option>new</option>`))
+	st.Fence(p)
 	p.Keys(kb.Enter)
 	p.WaitFor(`sel.value !== "a"`)
 	p.Eval(`sel.blur()`, nil)

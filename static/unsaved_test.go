@@ -2,24 +2,26 @@ package static_test
 
 import (
 	"testing"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 const leaveQuestion = "Your entries are not saved. Leave this page anyway?"
 
 // wantAsked waits for one question, and forgets it.
-func wantAsked(t *testing.T, p window, question string) {
+func wantAsked(t *testing.T, p fixture.Window, question string) {
 	t.Helper()
 	p.WaitFor(`asked.length`)
-	wantJS(t, p, `asked.splice(0)`, question)
+	fixture.WantJS(t, p, `asked.splice(0)`, question)
 }
 
 func TestUnsavedEntriesAreLeftOnlyAfterAQuestion(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		s.start(p, "/live/warns")
 		p.Type("#body", "1")
-		wantJS(t, p, asksBeforeLeaving, "true")
+		fixture.WantJS(t, p, fixture.AsksBeforeLeaving, "true")
 		p.Keys("\b")
-		wantJS(t, p, asksBeforeLeaving, "false")
+		fixture.WantJS(t, p, fixture.AsksBeforeLeaving, "false")
 
 		// A visit that keeps the form loses nothing.
 		p.Keys("2")
@@ -27,24 +29,24 @@ func TestUnsavedEntriesAreLeftOnlyAfterAQuestion(t *testing.T) {
 		p.WaitFor(`location.search === "?page=2"`)
 		p.Click("#away")
 		wantAsked(t, p, leaveQuestion)
-		wantJS(t, p, `[location.pathname, body.value]`, "/live/warns/m1,B2")
+		fixture.WantJS(t, p, `[location.pathname, body.value]`, "/live/warns/m1,B2")
 		p.Eval(`agrees = true`, nil)
 		p.Click("#away")
 		p.WaitText("h1", "Other")
 		wantAsked(t, p, leaveQuestion)
-		wantJS(t, p, asksBeforeLeaving, "false")
+		fixture.WantJS(t, p, fixture.AsksBeforeLeaving, "false")
 
 		s.start(p, "/still/warns?merge")
 		p.Click(".remove")
 		p.WaitFor(`document.querySelectorAll(".remove").length === 1`)
-		wantJS(t, p, asksBeforeLeaving, "true")
+		fixture.WantJS(t, p, fixture.AsksBeforeLeaving, "true")
 	})
 }
 
 func TestDeclinedBackAndForwardKeepPageAndAddress(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		for _, prepare := range []string{``, `window.navigation = undefined`} {
-			s.load(p, "/other")
+			s.Load(p, "/other")
 			p.Eval(prepare, nil)
 			p.Click("#memo")
 			p.WaitFor(`window.save`)
@@ -58,44 +60,44 @@ func TestDeclinedBackAndForwardKeepPageAndAddress(t *testing.T) {
 				p.Eval(`history.`+move+`()`, nil)
 				wantAsked(t, p, leaveQuestion)
 				p.WaitFor(`location.pathname === "/live/warns/m1"`)
-				wantJS(t, p, `body.value`, "B1")
+				fixture.WantJS(t, p, `body.value`, "B1")
 			}
 			if p.Bool(`window.navigation`) {
-				wantJS(t, p, `[history.length, navigation.canGoForward]`, length+",true")
+				fixture.WantJS(t, p, `[history.length, navigation.canGoForward]`, length+",true")
 			}
 			p.Eval(`agrees = true; history.back()`, nil)
 			p.WaitText("h1", "Other")
-			wantJS(t, p, `location.pathname`, "/other")
+			fixture.WantJS(t, p, `location.pathname`, "/other")
 		}
 	})
 }
 
 func TestSubmittedEntriesAreUnsavedOnlyIfTheyAreRefused(t *testing.T) {
-	withMemoSite(t, func(t *testing.T, s *memoSite, p window) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
 		for _, prepare := range []string{``, `document.body.removeAttribute("data-ls-visit")`} {
 			s.start(p, "/still/warns")
 			p.Eval(prepare+`; sessionStorage.clear(); addEventListener("beforeunload", e => { sessionStorage.asks = e.defaultPrevented })`, nil)
 			p.Type("#title", "!")
-			saveEdit(t, p, "refused")
-			wantJS(t, p, asksBeforeLeaving, "true")
+			fixture.SaveEdit(t, p, "refused")
+			fixture.WantJS(t, p, fixture.AsksBeforeLeaving, "true")
 			p.Eval(`sessionStorage.clear()`, nil)
 			p.Type("#title", "\bwo")
 			p.Click("#save")
 			p.WaitText("h1", "Other")
-			wantJS(t, p, `[sessionStorage.asks === "true", ...asked]`, "false")
+			fixture.WantJS(t, p, `[sessionStorage.asks === "true", ...asked]`, "false")
 		}
 	})
 }
 
 func TestEntriesThatAnotherLibraryHasSubmittedAreNotUnsaved(t *testing.T) {
-	s, p := newBoostedSite(t, htmxVersions[0]), inChromium(t)
-	p.Goto(s.url)
-	connected(p)
+	s, p := fixture.NewBoostedSite(t, fixture.HtmxVersions[0]), fixture.InChromium(t)
+	p.Goto(s.URL)
+	fixture.Connected(p)
 	p.Eval(`document.querySelector("#stays-form").toggleAttribute("data-ls-warns")`, nil)
 	p.Type("#stays", "bad\r")
 	p.WaitText("#stays-form [data-ls-outcome]", "Not this note.")
-	wantJS(t, p, asksBeforeLeaving, "true")
-	retype(p, "#stays", "good\r")
+	fixture.WantJS(t, p, fixture.AsksBeforeLeaving, "true")
+	fixture.Retype(p, "#stays", "good\r")
 	p.WaitText("#notes", "good")
-	wantJS(t, p, `[stays.value, `+asksBeforeLeaving+`]`, "good,false")
+	fixture.WantJS(t, p, `[stays.value, `+fixture.AsksBeforeLeaving+`]`, "good,false")
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/static"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // listPages is the length of the list of newListSite. Each page has one row, which is 2.5 windows high.
@@ -20,31 +21,31 @@ const listPages = 8
 
 // newListSite serves /list?q=WORD&page=N under the strictest policy. The instance of a page is WORD-N. If intercept is not nil, it sees
 // each request for the list first, and reports whether it has answered.
-func newListSite(t *testing.T, intercept func(http.ResponseWriter, *http.Request) bool) *stub {
-	st := newStub(t, `<a id="list" href="/list">list</a>`)
-	st.mux.HandleFunc("GET /list.css", func(w http.ResponseWriter, r *http.Request) {
+func newListSite(t *testing.T, intercept func(http.ResponseWriter, *http.Request) bool) *fixture.Stub {
+	st := fixture.NewStub(t, `<a id="list" href="/list">list</a>`)
+	st.Mux.HandleFunc("GET /list.css", func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/css")
 		fmt.Fprint(w, `header { position: fixed; top: 0; right: 0 } [data-ls] td { height: 250vh }`)
 	})
-	st.mux.HandleFunc("GET /list", func(w http.ResponseWriter, r *http.Request) {
+	st.Mux.HandleFunc("GET /list", func(w http.ResponseWriter, r *http.Request) {
 		if intercept != nil && intercept(w, r) {
 			return
 		}
 		q := r.FormValue("q")
 		page, _ := strconv.Atoi(r.FormValue("page"))
 		name := fmt.Sprintf("%s-%d", q, page)
-		parts := strings.Replace(listPage(name, name), "<tbody", "<tbody "+attributes(name, "1"), 1)
+		parts := strings.Replace(listPage(name, name), "<tbody", "<tbody "+fixture.Attributes(name, "1"), 1)
 		if page+1 < listPages {
 			parts += fmt.Sprintf(`<tbody><tr><td><a rel="next" href="?q=%s&page=%d">more</a></td></tr></tbody>`, q, page+1)
 		}
-		w.Header().Set("Content-Security-Policy", exact)
+		w.Header().Set("Content-Security-Policy", fixture.Exact)
 		w.Header().Set("Cache-Control", "no-store")
 		fmt.Fprintf(w, `<!doctype html><html lang="en"><head><title>list %[1]s</title><link rel="stylesheet" href="/list.css">
 			<script type="module" src="/lockstep/static/%[2]s/lockstep.js"></script></head><body data-ls-visit><header>
 			<a id="red" href="?q=red">red</a> <a id="away" href="/frame">away</a> %[3]s
 			<form data-ls-typing><input id="q" name="q" value="%[1]s"></form><form method="post"><input id="draft"></form></header>
 			<table data-ls-more><thead><tr><th>Name</th></tr></thead>%[4]s</table></body></html>`,
-			q, static.Digest(), scope("total", "1", `<b data-ls="total">1</b>`), parts)
+			q, static.Digest(), fixture.Scope("total", "1", `<b data-ls="total">1</b>`), parts)
 	})
 	return st
 }
@@ -54,39 +55,38 @@ func listPage(name, text string) string {
 }
 
 // awaitList waits until the list handles visits, and marks the document, so that tests notice if the browser loads another one.
-func awaitList(p window) {
+func awaitList(p fixture.Window) {
 	p.WaitFor(`document.querySelector("table")`)
-	connected(p)
+	fixture.Connected(p)
 	p.Eval(`window.marked = true`, nil)
 }
 
-func (st *stub) openList(p window) {
-	p.Goto(st.url + "/list")
+func openList(st *fixture.Stub, p fixture.Window) {
+	p.Goto(st.URL + "/list")
 	awaitList(p)
 }
 
 // awaitSearch waits until address, title, field and list of the marked document are those of a word.
-func awaitSearch(p window, word string) {
+func awaitSearch(p fixture.Window, word string) {
 	p.WaitText("tbody", word+"-0")
 	p.WaitFor(fmt.Sprintf(`window.marked && [new URL(location).searchParams.get("q") ?? "", q.value, document.title.slice(5)].every(s => s === %q)`, word))
 }
 
 const (
-	goBack    = `void setTimeout(() => history.back())`
 	goForward = `void setTimeout(() => history.forward())`
 )
 
 func TestLinkToAnotherQueryChangesThePageInPlace(t *testing.T) {
-	inEachBrowser(t, func(t *testing.T, p window) {
+	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		st := newListSite(t, nil)
-		st.openList(p)
+		openList(st, p)
 		p.Type("#draft", "half")
 		p.Click("#red")
 		awaitSearch(p, "red")
-		st.awaitSubscribed("red-0@1 total@1")
-		p.Eval(goBack, nil)
+		st.AwaitSubscribed("red-0@1 total@1")
+		p.Eval(fixture.GoBack, nil)
 		awaitSearch(p, "")
-		st.awaitSubscribed("-0@1 total@1")
+		st.AwaitSubscribed("-0@1 total@1")
 		p.Eval(goForward, nil)
 		awaitSearch(p, "red")
 		if got := p.String("draft.value"); got != "half" {
@@ -98,11 +98,13 @@ func TestLinkToAnotherQueryChangesThePageInPlace(t *testing.T) {
 
 func TestScopeIsCurrentAfterAVisitBringsOlderHTML(t *testing.T) {
 	st, p := newListSite(t, nil), chromiumtest.Open(t).Visitor(t)
-	st.openList(p)
+	openList(st, p)
 	const newest = `<b data-ls="total">5</b>`
-	st.live("total", "5", "total", newest)
+	st.Live("total", "5", "total", newest)
 	p.WaitText("b", "5")
-	st.answerWith(func(h heard) []frame { return []frame{ok(h, fragment{"total", "5", newest})} })
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+		return []fixture.Frame{fixture.OK(h, fixture.Fragment{K: "total", R: "5", H: newest})}
+	})
 	p.Click("#red")
 	awaitSearch(p, "red")
 	p.WaitText("b", "5")
@@ -111,18 +113,18 @@ func TestScopeIsCurrentAfterAVisitBringsOlderHTML(t *testing.T) {
 
 func TestVisitEndsTheNoticeAboutRefusedScopes(t *testing.T) {
 	st, p := newListSite(t, nil), chromiumtest.Open(t).Visitor(t)
-	st.openList(p)
-	h := st.awaitSubs(1)[0]
-	st.send(frame{T: "no", N: h.N, S: h.S, Reason: "denied"})
+	openList(st, p)
+	h := st.AwaitSubs(1)[0]
+	st.Send(fixture.Frame{T: "no", N: h.N, S: h.S, Reason: "denied"})
 	p.WaitFor(`document.querySelector(".ls-notice p")`)
 	p.Click("#red")
 	awaitSearch(p, "red")
-	connected(p)
+	fixture.Connected(p)
 	p.WaitFor(`!document.querySelector(".ls-notice p")`)
 }
 
 func TestSlowSearchShowsTheLastResultAndIsOneHistoryEntry(t *testing.T) {
-	inEachBrowser(t, func(t *testing.T, p window) {
+	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
 		const word = "abcdefghijklmnopqrst"
 		var isStuck, isAbandoned atomic.Bool
 		st := newListSite(t, func(_ http.ResponseWriter, r *http.Request) bool {
@@ -135,19 +137,19 @@ func TestSlowSearchShowsTheLastResultAndIsOneHistoryEntry(t *testing.T) {
 			}
 			return false
 		})
-		p.Goto(st.url)
+		p.Goto(st.URL)
 		p.Click("#list")
 		awaitList(p)
 		p.Type("#q", word[:5])
 		awaitSearch(p, word[:5])
 		p.Keys(word[5:10])
-		st.await("the request that gets no answer", isStuck.Load)
+		st.Await("the request that gets no answer", isStuck.Load)
 		p.Keys(word[10:])
 		awaitSearch(p, word)
-		st.await("the end of the older request", isAbandoned.Load)
-		p.Eval(goBack, nil)
+		st.Await("the end of the older request", isAbandoned.Load)
+		p.Eval(fixture.GoBack, nil)
 		awaitSearch(p, "")
-		p.Eval(goBack, nil)
+		p.Eval(fixture.GoBack, nil)
 		p.WaitFor(`location.pathname === "/"`)
 		p.Quiet()
 	})
@@ -163,11 +165,11 @@ func TestSearchFollowsTextThatIsBeingComposedAndOutlastsAnOutage(t *testing.T) {
 		return fails
 	})
 	p := chromiumtest.Open(t).Visitor(t)
-	p.BeforeEveryPage(impatient)
-	st.openList(p)
+	p.BeforeEveryPage(fixture.Impatient)
+	openList(st, p)
 	p.Click("#q")
 	for _, text := range []string{"re", "red"} {
-		p.Do(step(input.ImeSetComposition, input.ImeSetCompositionParams{Text: text, SelectionStart: 2, SelectionEnd: 2}))
+		p.Do(fixture.Step(input.ImeSetComposition, input.ImeSetCompositionParams{Text: text, SelectionStart: 2, SelectionEnd: 2}))
 		awaitSearch(p, text)
 	}
 }
@@ -179,13 +181,13 @@ func TestBrowserShowsAnswersThatAreNotThePage(t *testing.T) {
 		"frame":  func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, "/frame", http.StatusSeeOther) },
 		"other":  func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, "<!doctype html><p>other") },
 	} {
-		newListSite(t, func(w http.ResponseWriter, r *http.Request) bool {
+		openList(newListSite(t, func(w http.ResponseWriter, r *http.Request) bool {
 			if r.FormValue("q") == "" {
 				return false
 			}
 			answer(w, r)
 			return true
-		}).openList(p)
+		}), p)
 		p.Click("#red")
 		p.WaitText("body", text)
 	}
@@ -193,7 +195,7 @@ func TestBrowserShowsAnswersThatAreNotThePage(t *testing.T) {
 
 func TestOnlyPlainClicksOnLinksToTheOwnPathAreVisits(t *testing.T) {
 	st, p := newListSite(t, nil), chromiumtest.Open(t).Visitor(t)
-	st.openList(p)
+	openList(st, p)
 	p.Eval(`addEventListener("click", e => { window.isVisit = e.defaultPrevented; e.preventDefault() })`, nil)
 	for settings, want := range map[string]bool{
 		`{href: "?q=a"}`: true, `{href: "/frame?q=a"}`: false, `{href: "//example.com/list"}`: false, `{href: "#"}`: false,

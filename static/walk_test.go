@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -53,7 +54,7 @@ func walkPage(r *http.Request, visitAttribute string) templ.Component {
 		_, _ = fmt.Fprintf(&links, `<a id="%s" href="%s">%[1]s</a> `, id, walkLinks[id])
 	}
 	title := templ.EscapeString(name+" "+tab+" ") + q
-	return parts(`<!doctype html><html lang="en" `, only("dark", `data-theme="dark" class="night"`), `><head><title>`, title, `</title>
+	return fixture.Parts(`<!doctype html><html lang="en" `, only("dark", `data-theme="dark" class="night"`), `><head><title>`, title, `</title>
 		<meta name="description" content="`, title, `"><link rel="icon" href="/lockstep/none"><link rel="stylesheet" href="/files/layout.css">`,
 		views.Script(), only("chart", `<link rel="stylesheet" href="/files/chart.css"><script defer src="/files/chart.js"></script>`),
 		`</head><body class="page `, only("b", "wide"), `" `, visitAttribute, `><script src="/files/layout.js"></script><nav>`, links.String(), `
@@ -64,24 +65,24 @@ func walkPage(r *http.Request, visitAttribute string) templ.Component {
 		<div id="menu" popover><a id="menu-tab" href="?tab=menu">tab</a> <a id="menu-page" href="/walk/b">page</a></div>
 		<main>`, views.Flash(), `<h1>`, title, `</h1>`, only("inner", `<link rel="stylesheet" href="/files/inner.css">`),
 		`<div id="box"><p>box</p></div><details id="more"><summary>more</summary></details>`,
-		only("focus", `<input id="first" autofocus>`), noteForm("note", "notes", "/echo?to=/walk/thanks"), within(views.Object(desks.Ref("a")), stepsView),
+		only("focus", `<input id="first" autofocus>`), fixture.NoteForm("note", "notes", "/echo?to=/walk/thanks"), fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.StepsView),
 		`<section></section><section id="middle"></section><section id="end"></section></main></body></html>`)
 }
 
 // walker is one tab with its own site.
 type walker struct {
 	*chromiumtest.Page
-	site      *site
+	site      *fixture.Site
 	isDeleted bool // /walk/record answers 404; guarded by the site
 }
 
 func newWalker(t *testing.T, visitAttribute string) *walker {
-	w := &walker{Page: inChromium(t), site: newSite(t, within(views.Object(desks.Ref("a")), stepsView))}
-	w.site.tick("a")
-	page := w.site.live.Middleware(w.site.live.Page(func(r *http.Request) (templ.Component, error) { return walkPage(r, visitAttribute), nil }))
-	w.site.interceptWith(func(out http.ResponseWriter, r *http.Request, next http.Handler) {
+	w := &walker{Page: fixture.InChromium(t), site: fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.StepsView))}
+	w.site.Tick("a")
+	page := w.site.Live.Middleware(w.site.Live.Page(func(r *http.Request) (templ.Component, error) { return walkPage(r, visitAttribute), nil }))
+	w.site.InterceptWith(func(out http.ResponseWriter, r *http.Request, next http.Handler) {
 		var isDeleted bool
-		w.site.set(func() { isDeleted = w.isDeleted })
+		w.site.Set(func() { isDeleted = w.isDeleted })
 		switch path := r.URL.Path; {
 		case strings.HasPrefix(path, "/files/"):
 			out.Header().Set("Cache-Control", "max-age=3600")
@@ -106,7 +107,7 @@ func newWalker(t *testing.T, visitAttribute string) *walker {
 		performance.now = () => now() * 100
 		window.setTimeout = (f, ms) => set(f, ms === 150 ? 0 : ms)
 	}`)
-	w.Goto(w.site.url + "/walk/a")
+	w.Goto(w.site.URL + "/walk/a")
 	w.WaitText("h1", "a")
 	return w
 }
@@ -227,7 +228,7 @@ func walkSteps() []walkStep {
 		script(`more.open = true`, 1, usable("more")),
 		script(`modal.showModal()`, 2, usable("box")),
 		script(`menu.showPopover()`, 2, usable("box")),
-		{"delete or restore the record", 2, "true", stays, func(w *walker) { w.site.set(func() { w.isDeleted = !w.isDeleted }) }},
+		{"delete or restore the record", 2, "true", stays, func(w *walker) { w.site.Set(func() { w.isDeleted = !w.isDeleted }) }},
 		{"search", 3, usable("q") + ` && location.search !== "?q=" + q.value + "x"`, sendsFilter, func(w *walker) { w.Type("#q", "x\r") }},
 		{"write a note", 2, usable("note"), stays, func(w *walker) { w.Type("#note", "n") }},
 		{"send a note", 2, usable("note") + ` && location.pathname !== "/walk/thanks"`, submits, func(w *walker) { w.Type("#note", "s\r") }},
