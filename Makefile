@@ -16,7 +16,7 @@ each = status=0; for folder in $(1); do (cd $$folder && $(2)) || { echo "failed 
 # Packages that are tested at the same time. With more, the database servers answer beyond the product's time limits.
 PARALLEL ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 # The go command starts packages in the order of its arguments. With the longest first, none runs alone at the end.
-LONGEST = ./static ./runtime ./examples/shop ./runtime/store/mysql ./runtime/store/postgres ./web/webtest ./web/dashboard \
+LONGEST = ./static/tests/... ./runtime ./examples/shop ./runtime/store/mysql ./runtime/store/postgres ./web/webtest ./web/dashboard \
 	./runtime/field ./runtime/crash ./runtime/model ./livequery ./cmd/... ./web ./web/files/s3
 # "make verify" runs vet. Some tests wait on three databases at once.
 TESTFLAGS = -vet=off -parallel 3 -timeout 75m

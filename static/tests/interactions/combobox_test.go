@@ -1,0 +1,166 @@
+package interactions_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp/kb"
+
+	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
+)
+
+const (
+	buyerField  = "[role=combobox]"
+	buyerStatus = "lockstep-combobox [role=status]"
+	// buyerState is an expression for the text of the combobox, the id that it submits, whether it is expanded, and its active option.
+	buyerState = `(box => [box.value, new FormData(box.form).get("buyer"), box.ariaExpanded,
+		document.getElementById(box.getAttribute("aria-activedescendant"))?.textContent].join("|"))(document.querySelector("[role=combobox]"))`
+)
+
+func waitBuyer(p fixture.Window, want string) { p.WaitFor(fmt.Sprintf("%s === %q", buyerState, want)) }
+
+// pressArrows presses the key for down for each v, and that for up for each ^.
+func pressArrows(p fixture.Window, arrows string) {
+	keys := map[rune]string{'v': "\uE015", '^': "\uE013"} // of WebDriver
+	if _, ok := p.(*chromiumtest.Page); ok {
+		keys = map[rune]string{'v': kb.ArrowDown, '^': kb.ArrowUp}
+	}
+	for _, arrow := range arrows {
+		p.Keys(keys[arrow])
+	}
+}
+
+// pressReturn presses Enter as a keyboard does. chromedp's own events submit a form even if a listener has prevented the keydown.
+func pressReturn(p fixture.Window) {
+	chromium, ok := p.(*chromiumtest.Page)
+	if !ok {
+		p.Keys("\r")
+		return
+	}
+	chromium.Do(
+		fixture.Step(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "Enter", Text: "\r", WindowsVirtualKeyCode: 13}),
+		fixture.Step(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyUp", Key: "Enter", WindowsVirtualKeyCode: 13}))
+}
+
+func (s quoteSite) wantBuyer(want string) {
+	s.T.Helper()
+	if got := s.book().Quote.Buyer; got != want {
+		s.T.Errorf("the stored buyer is %q, want %q", got, want)
+	}
+}
+
+func TestComboboxIsUsedWithTheKeyboard(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		for _, path := range []string{"/live", "/search"} {
+			s.start(p, path)
+			waitBuyer(p, "Buyer 7|7|false|")
+			fixture.Retype(p, buyerField, "r 4")
+			p.WaitText(buyerStatus, "More than 20 results. Type more to narrow them down.")
+			p.Keys("71")
+			p.WaitText(buyerStatus, "Results: 11")
+			fixture.WantJS(t, p, buyerState, "r 471||true|")
+			fixture.WantJS(t, p, `(list => [list.role, list.ariaLabel, list.children.length])(document.getElementById(document.activeElement.getAttribute("aria-controls")))`,
+				"listbox,Buyer,11")
+			pressArrows(p, "^")
+			fixture.WantJS(t, p, buyerState, "r 471||true|Buyer 4719")
+			p.Keys("\x1b")
+			fixture.WantJS(t, p, buyerState, "r 471||false|")
+			pressArrows(p, "vvvv^")
+			pressReturn(p)
+			fixture.WantJS(t, p, buyerState+` + (quote.ariaBusy ?? "") + outcomes`, "Buyer 4711|4711|false|")
+			pressReturn(p)
+			fixture.WantOutcomes(t, p, "accepted")
+			s.wantBuyer("4711")
+			waitBuyer(p, "Buyer 4711|4711|false|")
+			fixture.WantJS(t, p, `document.activeElement.role + (document.activeElement.value === document.activeElement.defaultValue)`, "comboboxtrue")
+			p.Keys("\t")
+			fixture.WantJS(t, p, `document.activeElement.id`, "quantity")
+		}
+	})
+}
+
+func TestComboboxSubmitsNoRecordThatItDoesNotShow(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		s.start(p, "/live")
+		rendered, release := s.holdRendering()
+		pasteOver(p, buyerField, "Nobody")
+		pressReturn(p)
+		fixture.WantJS(t, p, `[document.activeElement.validationMessage, new FormData(quote).get("buyer"), quote.ariaBusy, outcomes]`,
+			"Choose an entry from the list, or clear the field.,,,")
+		rendered()
+		release()
+		p.WaitText(buyerStatus, "No results.")
+
+		fixture.Retype(p, buyerField, "\b")
+		p.Click("#save")
+		fixture.WantOutcomes(t, p, "refused")
+		p.WaitFor(`document.activeElement.role === "combobox" && document.activeElement.ariaInvalid`)
+		fixture.WantJS(t, p, `document.getElementById(document.activeElement.getAttribute("aria-describedby")).textContent`, "Choose a buyer.")
+		s.wantBuyer("7")
+
+		p.Click("#undo")
+		waitBuyer(p, "Buyer 7|7|false|")
+	})
+}
+
+func TestComboboxKeepsAChoiceThatALateAnswerLacks(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		for _, path := range []string{"/live", "/search"} {
+			s.start(p, path)
+			pasteOver(p, buyerField, "4711")
+			p.WaitText(buyerStatus, "Results: 1")
+			rendered, release := s.holdRendering()
+			pasteOver(p, buyerField, "1234")
+			rendered()
+			p.Click("[role=option]")
+			release()
+			p.WaitFor(`quote.querySelector("[data-ls-results]").dataset.lsResults !== "4711"`)
+			fixture.WantJS(t, p, buyerState, "Buyer 4711|4711|false|")
+			p.Click("#save")
+			fixture.WantOutcomes(t, p, "accepted")
+			s.wantBuyer("4711")
+		}
+	})
+}
+
+func TestComboboxFollowsUpdatesAndShowsConflicts(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		s.start(p, "/live")
+		p.Click(buyerField)
+		s.change(func(b *quoteBook) { b.Quote.Buyer = "8" })
+		waitBuyer(p, "Buyer 8|8|false|")
+		pasteOver(p, "#quantity", "10")
+		p.WaitText("#total", "20")
+		s.change(func(b *quoteBook) { b.Quote.Buyer = "9" })
+		waitBuyer(p, "Buyer 9|9|false|")
+
+		pasteOver(p, buyerField, "4711")
+		p.WaitText(buyerStatus, "Results: 1")
+		pressArrows(p, "v")
+		s.change(func(b *quoteBook) { b.Quote.Price = 3 })
+		p.WaitText("#total", "30")
+		fixture.WantJS(t, p, buyerState, "4711||true|Buyer 4711")
+		pressReturn(p)
+		s.change(func(b *quoteBook) { b.Quote.Buyer = "10" })
+		fixture.WaitConflicts(p, "buyer=Buyer 10")
+		fixture.WantJS(t, p, buyerState, "Buyer 4711|4711|false|")
+		fixture.ChooseInConflict(p, "buyer", "saved")
+		waitBuyer(p, "Buyer 10|10|false|")
+	})
+}
+
+func TestComboboxWorksWithoutJavaScript(t *testing.T) {
+	s, p := newQuoteSite(t, ""), fixture.InChromium(t)
+	p.SetJavaScript(false)
+	p.Goto(s.URL + "/plain")
+	fixture.WantJS(t, p, `["[role=combobox]", "[type=search]", "select"].map(css => document.querySelector(css).checkVisibility())`, "false,true,true")
+	p.Type("[type=search]", "4711\r")
+	p.WaitText("[data-ls-results]", "Results: 1")
+	fixture.WantJS(t, p, `[...quote.buyer.options].map(o => o.text + (o.selected ? "!" : ""))`, "Nothing chosen,Buyer 4711,Buyer 7!")
+	p.Eval(`quote.buyer.value = "4711"`, nil)
+	p.Click("#save")
+	p.WaitFor(`document.querySelector("[role=combobox]")?.value === "Buyer 4711"`)
+	s.wantBuyer("4711")
+}
