@@ -3,6 +3,7 @@
 
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
+import { isAboutSame, lineageOf } from "../page/record.js";
 import { fieldsOf } from "./fields.js";
 import { groupBy } from "./identity.js";
 
@@ -103,15 +104,26 @@ const setAttribute = (element, name, value) =>
 	value ? element.setAttribute(name, value) : element.removeAttribute(name);
 
 /**
- * Returns the forms in an element, each with its new rendering.
+ * Returns the forms in an element, each with its new rendering. That has the same record, and the same id or else the same
+ * hidden values: an id changes with the position of a form, and with the filter of its list.
  * @param {Element} current
  * @param {Element} fresh
  * @returns {[HTMLFormElement, HTMLFormElement][]}
  */
 export function pairForms(current, fresh) {
-	const olds = groupBy(allWithPortals(current, FORM), idOf); // a component can be shown several times
-	return all(fresh, FORM).flatMap((rendering) => {
-		const form = olds.get(idOf(rendering))?.shift();
-		return form ? [/** @type {[HTMLFormElement, HTMLFormElement]} */ ([form, rendering])] : [];
-	});
+	const olds = groupBy(allWithPortals(current, FORM), lineageOf); // a component can be shown several times
+	/** @type {Map<any, any>} by rendering */
+	const pairs = new Map();
+	const renderings = all(fresh, FORM);
+	for (const isSame of [hasSameID, isAboutSame]) {
+		for (const rendering of renderings.filter((one) => !pairs.has(one))) {
+			const forms = olds.get(lineageOf(rendering)) ?? [];
+			const index = forms.findIndex((form) => isSame(form, rendering));
+			if (index >= 0) pairs.set(rendering, forms.splice(index, 1)[0]);
+		}
+	}
+	return [...pairs].map(([rendering, form]) => [form, rendering]);
 }
+
+/** @param {Element} form @param {Element} other */
+const hasSameID = (form, other) => idOf(form) === idOf(other);

@@ -8,8 +8,8 @@
 //   an update   pairHidden     the same, for hidden inputs
 //   an update   pairNamed      nothing, because the caller has found the form; the update is not shown
 //   an answer   pairEchoed     nothing, because the server has rendered the form from its own fields, in their order
-//   a visit     pairDescribed  its id, its list item, its form and that form's hidden values
-//   a sign-in   pairDescribed  the item of its row; the caller has found the form
+//   a draft     pairDescribed  in a views.Form, the item of its row, because the caller has found the form
+//                              elsewhere, its id, its list item, its form and that form's hidden values
 
 import { baseOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
@@ -18,7 +18,7 @@ import { keyOf } from "../page/identities.js";
 import { ENTRIES, fieldsOf, formOf, isField, isTick, SHOWN } from "./fields.js";
 
 /** @typedef {import("./fields.js").Field} Field */
-/** @typedef {"visit" | "sign-in"} Occasion why a rendering is gone before the next one is there */
+/** @typedef {"form" | "page"} Extent which fields a draft has: those of one views.Form, or those of a page that are in none */
 
 /**
  * @typedef {object} Row what surrounds a field. The strings are digests.
@@ -209,11 +209,11 @@ export function pairEchoed(form, fresh) {
  * @param {Element} root
  * @param {Field[]} fields
  * @param {Set<Field>} wanted the result has these fields, and those that are like them
- * @param {Occasion} occasion
+ * @param {Extent} extent
  * @returns {[Field, Description][]}
  */
-export function describeFields(root, fields, wanted, occasion) {
-	const rendering = new Rendering(root, occasion);
+export function describeFields(root, fields, wanted, extent) {
+	const rendering = new Rendering(root, extent);
 	/** @type {[Field, Description][]} */
 	const described = [];
 	for (const [identity, alike] of groupBy(fields, (field) => rendering.lastingIdentity(field))) {
@@ -230,11 +230,11 @@ export function describeFields(root, fields, wanted, occasion) {
  * @param {T[]} descriptions
  * @param {Element} root
  * @param {Field[]} fields
- * @param {Occasion} occasion
+ * @param {Extent} extent
  * @returns {Map<T, Field>}
  */
-export function pairDescribed(descriptions, root, fields, occasion) {
-	const rendering = new Rendering(root, occasion);
+export function pairDescribed(descriptions, root, fields, extent) {
+	const rendering = new Rendering(root, extent);
 	const before = groupBy(descriptions, ({ identity }) => identity);
 	const after = groupBy(fields, (field) => rendering.lastingIdentity(field));
 	const same = sameFields(before, after, (olds, news) => {
@@ -247,21 +247,21 @@ export function pairDescribed(descriptions, root, fields, occasion) {
 /**
  * Returns what the hidden values of a form say about it.
  * @param {Element} form
- * @param {Occasion | "update"} occasion
+ * @param {Extent | "update"} extent
  * @param {Map<string, string>} [keys] stand for the values of rows that have none
- * @returns {{subject: string, withItems: (name: string) => string}} a digest of the values outside of rows, and a
+ * @returns {{outsideRows: string, withItems: (name: string) => string}} a digest of the values outside of rows, and a
  *   function that replaces the index of each row in a name by a digest of the row's values. The index of an item can
  *   change.
  */
-export function readHidden(form, occasion, keys) {
-	const byRow = groupBy(hiddenInputs(form, occasion), ({ name }) => ROW_NAME.exec(name)?.[0] ?? "");
+export function readHidden(form, extent, keys) {
+	const byRow = groupBy(hiddenInputs(form, extent), ({ name }) => ROW_NAME.exec(name)?.[0] ?? "");
 	const items = new Map(keys);
 	for (const [row, hidden] of byRow) {
 		const values = hidden.map(({ value }) => value).filter(Boolean);
 		if (row && values.length) items.set(row, digest(values));
 	}
 	return {
-		subject: digest((byRow.get("") ?? []).map(({ name, value }) => [name, value])),
+		outsideRows: digest((byRow.get("") ?? []).map(({ name, value }) => [name, value])),
 		withItems: (name) =>
 			name.replace(/\.\d+\./g, (index, at) => {
 				const item = items.get(name.slice(0, at) + index);
@@ -293,18 +293,18 @@ const identityOf = (field, owner, name) => JSON.stringify([dom(field).nodeName, 
 /** Reads the owners and rows of the fields below an element. It reads an element once, however many fields it has. */
 class Rendering {
 	#root;
-	#occasion;
+	#extent;
 	/** @type {Set<string | undefined> | undefined} the identities of its elements */
 	#keys;
 
-	/** @param {Element} root @param {Occasion | "update"} occasion */
-	constructor(root, occasion) {
+	/** @param {Element} root @param {Extent | "update"} extent */
+	constructor(root, extent) {
 		this.#root = root;
-		this.#occasion = occasion;
+		this.#extent = extent;
 	}
 
 	#hiddenIn = remembered((element) =>
-		digest(hiddenInputs(element, this.#occasion).map(({ name, value }) => [name, value])),
+		digest(hiddenInputs(element, this.#extent).map(({ name, value }) => [name, value])),
 	);
 
 	#summaryOf = remembered((element) => {
@@ -313,7 +313,7 @@ class Rendering {
 		return { about, first: texts[0], texts: texts.length ? digest(texts) : undefined };
 	});
 
-	#hiddenOfForm = remembered((form) => readHidden(form, this.#occasion, keysOfRows(form)));
+	#hiddenOfForm = remembered((form) => readHidden(form, this.#extent, keysOfRows(form)));
 
 	/** @type {Map<Element, boolean>} */
 	#hasReplacedList = new Map();
@@ -371,20 +371,19 @@ class Rendering {
 		return path;
 	}
 
-	/** Returns the kind and owner by which a field is found after a visit or a sign-in. @param {Field} field */
+	/** Returns the kind and owner by which a field is found from a draft. @param {Field} field */
 	lastingIdentity(field) {
-		const form = this.#occasion === "sign-in" ? this.#root : formOf(field);
+		const form = this.#extent === "form" ? this.#root : formOf(field);
 		const hidden = form && this.#hiddenOfForm(form);
 		const name = hidden?.withItems(field.name) ?? field.name;
-		if (this.#occasion === "sign-in") return identityOf(field, [], name);
+		if (this.#extent === "form") return identityOf(field, [], name);
 		const rendered = baseOf(field) ?? field; // widgets give ids to fields, and move them out of their items
 		const owner = [
 			dom(rendered.closest("[data-ls-item]") ?? field.closest("[data-ls-item]"))?.getAttribute("data-ls-item"),
 			dom(form)?.getAttribute("action"),
-			dom(form)?.getAttribute("data-ls-form"),
 		];
 		// The id of a field in a row can have the row's index, and the other rows say nothing about its item.
-		if (name !== field.name) owner.push(hidden?.subject);
+		if (name !== field.name) owner.push(hidden?.outsideRows);
 		else owner.push(rendered.id, form && this.#hiddenIn(form));
 		return identityOf(field, owner, name);
 	}
@@ -450,12 +449,12 @@ function rowHeight(fields) {
  * Returns the hidden inputs that say what a form or a row is about, as they were rendered. Those of views.Form change
  * with the filter, and tokens with the session.
  * @param {Element} element
- * @param {Occasion | "update"} occasion
+ * @param {Extent | "update"} extent
  * @returns {{name: string, value: string}[]}
  */
-function hiddenInputs(element, occasion) {
+function hiddenInputs(element, extent) {
 	const hidden = "input[type=hidden]:not([name^=_ls_],[name*=csrf i])";
-	return all(element, occasion === "sign-in" ? `${hidden}[name]:not([name*=token i],[name*=nonce i])` : hidden)
+	return all(element, extent === "form" ? `${hidden}[name]:not([name*=token i],[name*=nonce i])` : hidden)
 		.filter(isRenderedHidden)
 		.map((input) => ({ name: input.name, value: renderedHidden(input) }));
 }
@@ -476,7 +475,7 @@ function textsOf(row) {
 const linksOf = (row) => all(row, "a[href]").map((link) => link.getAttribute("href").split("?")[0]);
 
 /** Returns a hash of 64 bits for a JSON value. It is short, and does not show the value. @param {unknown} value */
-function digest(value) {
+export function digest(value) {
 	const text = JSON.stringify(value);
 	let [low, high] = [1, 2];
 	for (let i = 0; i < text.length; i++) {

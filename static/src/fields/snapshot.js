@@ -4,11 +4,11 @@ import { WHOLE } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
 import { customsIn, enterCustom, propertyOf, showRendered } from "./custom.js";
-import { takeEntries } from "./entries.js";
+import { isSecret, takeEntries } from "./entries.js";
 import { EDITOR, entered, fieldsOf, isField, isTick } from "./fields.js";
 import { addedForSubmit, enterHidden } from "./hidden.js";
 import { groupBy } from "./identity.js";
-import { discardEntry, hasEntry, markSent, notesOf } from "./notes.js";
+import { discardEntry, hasEntry, markSent } from "./notes.js";
 import { noteSent } from "./sent.js";
 import { isSameValue, restore } from "./values.js";
 
@@ -140,8 +140,7 @@ function choose(field, files) {
 }
 
 /** Reports whether a field has a text that the page may show. @param {Field} field */
-const isQuotable = (field) =>
-	!isTick(field) && !notesOf(field).isPassword && !/^(hidden|password|file|submit|button|reset)$/.test(field.type);
+const isQuotable = (field) => !isTick(field) && !isSecret(field) && !/^(hidden|submit|button|reset)$/.test(field.type);
 
 /**
  * Returns the texts that the user had entered and that a form does not contain any more.

@@ -17,7 +17,7 @@ import { expectReset } from "../updates/whole.js";
 import { copyKey, RESHAPED } from "./adopt.js";
 import { fetchCopy, PATIENCE, pause, renderingsOf } from "./copy.js";
 
-/** @typedef {import("../page/alerts.js").FormRef & {snapshot: import("../fields/snapshot.js").Snapshot}} Sent */
+/** @typedef {import("../page/alerts.js").FormRef & {snapshot: import("../fields/snapshot.js").Snapshot, dialog: HTMLDialogElement | null}} Sent */
 /** @typedef {(form: HTMLFormElement) => void} ShowCopy */
 
 /** @type {WeakMap<Element, AbortController>} ends the requests for a form's copy when a newer one is needed */
@@ -44,14 +44,15 @@ export async function showAcceptance(sent, shown, since) {
 	// An earlier copy could be older than the updates.
 	if (isInComponent || dom(current()).querySelector("[data-ls]")) await shown;
 	const wasReshaped = isReshaped(current());
-	const needsCopy = wasReshaped ? since() === "nothing" : !isInComponent && hasEdits(current());
+	const needsCopy = wasReshaped
+		? since() === "nothing"
+		: !isInComponent && (current() !== sent.form || hasEdits(current()));
 	const copy = needsCopy && since() !== "submit" && findForm(sent) ? loadCopy(current()) : undefined;
 	const isLate = copy && (await Promise.race([copy.then(() => false), pause(PATIENCE).then(() => true)]));
 	const showCopy = isLate ? undefined : await copy;
 	await shown;
 	await untilFree(current());
 	const form = current();
-	if (dom(form).isConnected && !findForm(sent)) return; // it is about another record now
 	if (wasReshaped && since() !== "nothing") {
 		dom(form).setAttribute(RESHAPED, ""); // the user goes on with these rows, for which the page has no stored values
 		if (since() === "edit") showErrors(form, new Map());
@@ -65,7 +66,7 @@ export async function showAcceptance(sent, shown, since) {
 	if (wouldShowOld) showErrors(form, new Map());
 	else reset(form, sent, showCopy);
 	if (isLate) resetLater(form, sent, copy);
-	if (closes) closeDialog(form);
+	if (closes) closeDialog(dom(form).isConnected ? dom(form).closest("dialog") : sent.dialog);
 }
 
 /** @param {HTMLFormElement} form @param {Sent} sent @param {ShowCopy} [showCopy] */
@@ -126,13 +127,13 @@ async function loadCopy(form) {
 	};
 }
 
-/** @param {Element} form */
-function closeDialog(form) {
-	const dialog = dom(form).closest("dialog[open]");
-	const hadFocus = dialog?.contains(document.activeElement) || dialog?.matches(":modal");
-	dialog?.close();
+/** @param {HTMLDialogElement | null} dialog */
+function closeDialog(dialog) {
+	if (!dialog?.open) return;
+	const hadFocus = dialog.contains(document.activeElement) || dialog.matches(":modal");
+	dialog.close();
 	// The browser returns the focus, unless an update has removed the element that had it.
-	const isLost = document.activeElement === document.body || dialog?.contains(document.activeElement);
+	const isLost = document.activeElement === document.body || dialog.contains(document.activeElement);
 	if (hadFocus && isLost) focusNear(dialog.parentElement);
 }
 

@@ -3,6 +3,7 @@
 
 import { twinOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
+import { copyRecord } from "../page/record.js";
 import { copyErrors } from "../fields/errors.js";
 import { entered, isTick, SHOWN } from "../fields/fields.js";
 import { additionsOf } from "../updates/additions.js";
@@ -14,6 +15,7 @@ import { returnRows } from "../fields/rows.js";
 import { addedFor, isChangedSince, namesIn } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
 import { undoComponentEchoes, undoHiddenEchoes } from "./echo.js";
+import { withoutQuotes } from "./quote.js";
 
 /** Marks a form whose shape comes from the user's entries. Updates leave it alone until it is accepted or reset. */
 export const RESHAPED = "data-ls-reshaped";
@@ -51,7 +53,8 @@ export function adopt(form, fresh, sent) {
 		rendering,
 		field: rendered === form ? old : twinOf(old),
 	}));
-	undoHiddenEchoes(fresh, pairs, sent);
+	undoHiddenEchoes(form, fresh, pairs, sent);
+	copyRecord(form, fresh); // it has the entries of this record, also if the server has rendered a newer one
 	undoComponentEchoes(rendered, fresh, sent);
 	for (const { old, rendering, field } of pairs) {
 		if (field.type === "hidden") continue;
@@ -67,7 +70,7 @@ export function adopt(form, fresh, sent) {
 	for (const hook of adoptHooks) hook(form, fresh, sent);
 	prepared.add(fresh);
 	const added = rendered === form ? [] : additionsOf(form);
-	const now = /** @type {HTMLFormElement} */ (morph(form, fresh));
+	const now = /** @type {HTMLFormElement} */ (withoutQuotes([form], () => morph(form, fresh)));
 	// The server's fields or options have replaced those of a script, and no update has them.
 	if (added.some((element) => !element.isConnected)) dom(now).setAttribute(RESHAPED, "");
 	return now;

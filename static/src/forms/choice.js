@@ -10,7 +10,8 @@ import { dom } from "../page/dom.js";
 import { hiddenNotesOf, isHidden } from "../page/hidden.js";
 import { rebuildWholes } from "../updates/whole.js";
 import { showConflicts } from "./conflict.js";
-import { BASE, belongsTo, controlsOf, storedOf, textsOf } from "./controls.js";
+import { BASE, controlsOf, storedOf, textsOf } from "./controls.js";
+import { overlay, parseShown } from "./overlay.js";
 import { awaitsRows, replaceField } from "./rerender.js";
 
 /** @import { Base } from "./bases.js" */
@@ -44,7 +45,8 @@ export function keepTakenBack(base) {
 /** Replaces the user's entry by the stored value. @param {Base} base */
 export function useSaved(base) {
 	const { form, name, newest } = base;
-	if (shapeOf(form, name) === shapeOf(newest.form, name) && !awaitsRows(form, name)) return takeSaved(base, newest);
+	if (rowsAndOptionsOf(form, name) === rowsAndOptionsOf(newest.form, name) && !awaitsRows(form, name))
+		return takeSaved(base, newest);
 	replaceField(form, {
 		name,
 		put: (data) => putSaved(data, base, newest),
@@ -107,7 +109,7 @@ function pairControls({ form, name }, rendering) {
 }
 
 /** Returns a text that is equal if a field has the same rows and options. @param {Element} form @param {string} name */
-function shapeOf(form, name) {
+function rowsAndOptionsOf(form, name) {
 	const optionsOf = (/** @type {any} */ one) =>
 		[...(isField(one) ? (dom(one).options ?? []) : [])].map(({ value }) => value);
 	return JSON.stringify(
@@ -121,26 +123,10 @@ function shapeOf(form, name) {
  * @param {Base} base
  * @param {Rendering} saved
  */
-function putSaved(data, { form, name }, saved) {
-	for (const key of new Set(data.keys())) if (belongsTo(key, name)) data.delete(key);
-	for (const control of controlsOf(saved.form, name)) {
-		for (const text of textsOf(control)) data.append(nameOf(control), text);
-	}
-	data.set(BASE + name, saved.token);
-	data.set("_ls_shown", mixShown(form, saved.form, name));
-}
-
-/**
- * Returns the value of a form's _ls_shown, with the lists of one field from another rendering.
- * @param {Element} form
- * @param {Element} other
- * @param {string} name
- */
-function mixShown(form, other, name) {
-	const [own, others] = [form, other].map((one) => JSON.parse(dom(one).querySelector(SHOWN)?.value || "{}"));
-	const lists = [
-		...Object.entries(own.lists ?? {}).filter(([list]) => !belongsTo(list, name)),
-		...Object.entries(others.lists ?? {}).filter(([list]) => belongsTo(list, name)),
-	];
-	return JSON.stringify({ ...own, lists: Object.fromEntries(lists) });
+function putSaved(data, { name }, saved) {
+	/** @type {[string, string][]} */
+	const values = [[BASE + name, saved.token]];
+	for (const control of controlsOf(saved.form, name))
+		for (const text of textsOf(control)) values.push([nameOf(control), text]);
+	overlay(data, [name], values, parseShown(dom(saved.form).querySelector(SHOWN)?.value));
 }

@@ -1,12 +1,13 @@
 // Loads the page again, for a rendering of a form that has the stored values and none of the user's entries.
 
 import { backoff } from "../connection/backoff.js";
-import { idOf, pairForms } from "../fields/errors.js";
+import { idOf } from "../fields/errors.js";
 import { formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
 import { isSameLanguage } from "../page/language.js";
-import { keepers, morph } from "../updates/morph.js";
+import { keepers } from "../updates/keepers.js";
+import { morph } from "../updates/morph.js";
 import { untilFree } from "../updates/waiting.js";
 
 export const PATIENCE = 10000; // ms for a fresh copy of the page
@@ -70,7 +71,5 @@ async function fetchOwnPage(form) {
 
 /** Counts the updates that make a copy of the page unnecessary. Called once. */
 export function watchRenderings() {
-	keepers.push((current, fresh) => {
-		for (const [form] of pairForms(current, fresh)) counts.set(form, renderingsOf(form) + 1);
-	});
+	keepers.push({ read: (form) => counts.set(form, renderingsOf(form) + 1) });
 }

@@ -6,29 +6,32 @@ import { componentsOf, namesIn, renderedIn, stateIn, valueIn } from "../fields/s
 import { twinOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { hiddenNotesOf, isHidden, renderedHidden } from "../page/hidden.js";
+import { inputsAbout, recordOf } from "../page/record.js";
 import { setHiddenPairs } from "../updates/hidden.js";
 
 /** A request and the parser of its answer change line breaks. @param {unknown} value */
 const withoutReturns = (value) => String(value).replaceAll("\r", "");
 
-/** Matches the names of hidden inputs that say nothing about a form's record: those in rows, the library's, and tokens. */
-const OF_NO_RECORD = /\.\d+(\.|$)|^_ls_|csrf|token|nonce/i;
-
 /**
- * Reports whether an input can name the record to which a form saves itself. An answer has the user's entries, and can be
- * rendered for a newer record.
- * @param {HTMLInputElement} input
+ * Returns the hidden inputs that an answer must not change. It has the user's entries, and can be rendered for a newer record.
+ * @param {HTMLFormElement} form
+ * @param {HTMLFormElement} fresh the answer
  */
-const namesRecord = (input) => !!dom(input.form)?.hasAttribute("data-ls-autosaves") && !OF_NO_RECORD.test(input.name);
+function fixedInputs(form, fresh) {
+	const mayDerive = recordOf(form) === recordOf(fresh) && !dom(form).hasAttribute("data-ls-autosaves");
+	return inputsAbout(form).filter(({ name }) => name === "id" || !mayDerive);
+}
 
 /**
  * Gives the hidden inputs of an answer the rendered values of the page, unless the server has changed them. An update
  * that has changed an input since the request can be newer than the answer, and a later update follows if it is not.
+ * @param {HTMLFormElement} form
  * @param {HTMLFormElement} fresh the answer
  * @param {{field: any, rendering: any}[]} pairs the fields of the form with those of the answer
  * @param {import("../fields/snapshot.js").Snapshot} sent
  */
-export function undoHiddenEchoes(fresh, pairs, sent) {
+export function undoHiddenEchoes(form, fresh, pairs, sent) {
+	const fixed = fixedInputs(form, fresh);
 	const hidden = new Map(
 		pairs.filter(({ field }) => isHidden(field)).map(({ field, rendering }) => [field, rendering]),
 	);
@@ -43,7 +46,7 @@ export function undoHiddenEchoes(fresh, pairs, sent) {
 		const isEcho = senders.some((sender) => withoutReturns(value) === withoutReturns(valueIn(sender, sent)));
 		const isOvertaken =
 			!hiddenNotesOf(input).isFromAnswer && senders.some((sender) => renderedIn(sender, sent) !== rendered);
-		if (isEcho || isOvertaken || namesRecord(input)) rendering.setAttribute("value", rendered);
+		if (isEcho || isOvertaken || fixed.includes(input)) rendering.setAttribute("value", rendered);
 		else hiddenNotesOf(input).isFromAnswer = true;
 	}
 	setHiddenPairs(fresh, hidden);

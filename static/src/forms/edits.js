@@ -1,11 +1,10 @@
 // Connects the bases and conflicts of edit forms with what happens in the page.
 
-import { pairForms } from "../fields/errors.js";
 import { formOf } from "../fields/fields.js";
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
-import { keepers } from "../updates/morph.js";
+import { keepers } from "../updates/keepers.js";
 import { adoptHooks } from "./adopt.js";
 import { basesOf, isInUse, receive, settledBasesOf } from "./bases.js";
 import { keepMine, keepTakenBack, useSaved } from "./choice.js";
@@ -30,19 +29,26 @@ function followChange(form) {
 	});
 }
 
-/** @param {Element} current @param {Element} fresh */
-function onRendering(current, fresh) {
-	const around = dom(current).parentElement;
-	const forms = [dom(around)?.closest(EDIT), ...allWithPortals(current, EDIT)].filter((form) => form && isInUse(form));
-	for (const form of forms) followChange(form);
-	for (const [form, rendering] of forms[0] ? pairForms(current, fresh) : []) {
-		if (!forms.includes(form) || attribute(form, "action") !== attribute(rendering, "action")) continue;
+/** Reports whether a rendering is one of an edit form that is in use. @param {Element} form @param {Element} rendering */
+const isFollowed = (form, rendering) =>
+	dom(form).matches(EDIT) && isInUse(form) && attribute(form, "action") === attribute(rendering, "action");
+
+/** @type {import("../updates/keepers.js").Keeper} */
+const keeper = {
+	expect(current) {
+		const forms = [dom(dom(current).parentElement)?.closest(EDIT), ...allWithPortals(current, EDIT)];
+		for (const form of forms) if (form && isInUse(form)) followChange(form);
+	},
+	read(form, rendering) {
+		if (!isFollowed(form, rendering)) return;
 		const bases = [...basesOf(form).values()];
 		receive(bases, rendering);
 		for (const base of bases) keepTakenBack(base);
-		copyConflicts(form, rendering);
-	}
-}
+	},
+	decorate(form, rendering) {
+		if (isFollowed(form, rendering)) copyConflicts(form, rendering);
+	},
+};
 
 /** An echo has the tokens that were sent, and is no rendering of the record. @param {HTMLFormElement} form @param {HTMLFormElement} fresh */
 function onEcho(form, fresh) {
@@ -93,9 +99,9 @@ function onClick({ target }) {
 	else useSaved(base);
 }
 
-/** Follows the page's edit forms, including later ones. Called once, after all that add a first keeper. */
+/** Follows the page's edit forms, including later ones. Called once. */
 export function watchEdits() {
-	keepers.unshift(onRendering); // the others change the rendering
+	keepers.push(keeper);
 	adoptHooks.push(onEcho);
 	// A rendering that no keeper has seen changes the tokens, and a widget changes its hidden input without an event.
 	new MutationObserver((records) => {

@@ -1,17 +1,19 @@
 // Shows why a submit was not accepted, keeps its errors through updates, and removes each when its field is changed.
 
-import { copyErrors, errorsOf, FORM, pairForms, placesOf, setRefused, showErrors, toErrors } from "../fields/errors.js";
+import { copyErrors, errorsOf, FORM, placesOf, setRefused, showErrors, toErrors } from "../fields/errors.js";
 import { ENTRIES, fieldsOf, formOf } from "../fields/fields.js";
 import { lostTexts } from "../fields/snapshot.js";
 import { isEdited } from "../fields/values.js";
-import { alert, findForm, formIn, formsIn, offerResend } from "../page/alerts.js";
+import { alert, findForm, formIn, formsIn, offerResend, RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
-import { translate } from "../page/translate.js";
-import { keepers } from "../updates/morph.js";
+import { aboutOf, differences } from "../page/record.js";
+import { keepers } from "../updates/keepers.js";
+import { reportChange } from "./about.js";
 import { adopt, copyKey } from "./adopt.js";
 import { EDIT } from "./controls.js";
-import { storeEntries } from "./signin.js";
+import { keepForSignIn, keepRefused } from "./drafts.js";
+import { quote } from "./quote.js";
 
 const MAX_TEXT = 500; // characters of an error page that are shown in a form
 const READING = 5000; // ms in which the user reads a reason
@@ -21,6 +23,7 @@ const READING = 5000; // ms in which the user reads a reason
  * @property {HTMLFormElement} form
  * @property {string} id of the form
  * @property {string} from the address of its page
+ * @property {import("../page/record.js").About} about of the form
  * @property {URL} url
  * @property {HTMLElement | null} [submitter]
  * @property {import("../fields/snapshot.js").Snapshot} snapshot
@@ -50,13 +53,13 @@ export function showRefusal(sent, refusal) {
 	const errors = toErrors(refusal.fields ?? []);
 	let unplaced = [...errors];
 	if (refusal.leave) {
-		const { id, from } = sent;
-		const mayBeStored = refusal.status === "unknown";
 		// If the page has the form, the application's own handler has taken the entries.
-		if (!fresh) storeEntries({ form: form ?? sent.form, id, from, key: refusal.key, mayBeStored });
+		if (!fresh) keepForSignIn(sent, refusal.key, refusal.status === "unknown");
 		if (page) return; // that page need not be one for signing in
 	} else if (refusal.status === "refused" && refusal.code !== "cancelled") {
+		if (form !== sent.form && refusal.since !== "submit") keepRefused(sent);
 		if (form && refusal.since !== "submit") {
+			if (differences(sent.about, aboutOf(form)).length) reportChange(form);
 			const now = fresh ? adoptRefused(form, fresh, sent) : form;
 			setRefused(now, sent);
 			if (fresh || errors.size) showErrors(now, errors);
@@ -120,6 +123,7 @@ function watchRemoval(sent, showAgain) {
 		showAgain();
 	};
 	addEventListener("lockstep:update", onUpdate, options);
+	addEventListener("click", ({ target }) => dom(target).matches?.(RESEND) && watch.abort(), options);
 	for (const type of ["submit", "lockstep:accepted"]) addEventListener(type, () => watch.abort(), options);
 	setTimeout(() => watch.abort(), READING);
 }
@@ -133,9 +137,7 @@ export function reasonIn(root) {
 
 /** Shows the texts that the form has lost, for the user to copy. @param {Sent} sent @param {Refusal["since"]} since */
 export function quoteEntries(sent, since) {
-	const texts = lostTexts(sent.snapshot, findForm(sent), since === "submit").join(" · ");
-	const sentence = translate("You had entered: {entries}").replace("{entries}", () => texts);
-	if (texts) alert(sent, sentence);
+	quote(sent, lostTexts(sent.snapshot, findForm(sent), since === "submit"));
 }
 
 /**
@@ -165,11 +167,11 @@ function onInput({ target }) {
 
 /** Called once. */
 export function watchErrors() {
-	keepers.push((current, fresh) => {
-		for (const [form, rendering] of pairForms(current, fresh)) {
+	keepers.push({
+		decorate(form, rendering) {
 			copyErrors(form, rendering);
 			if (fieldsOf(form).some(isEdited)) copyKey(form, rendering);
-		}
+		},
 	});
 	addEventListener("input", onInput, true);
 }

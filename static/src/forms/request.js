@@ -24,6 +24,9 @@ export function keyFor(form) {
 	return randomPart() + (visitor ? `~${visitor}` : "") + (user == null ? "" : `.${user}`);
 }
 
+/** Returns the tag of the user for whom a form or the page was rendered, or "". @param {Element} root */
+export const userOf = (root) => keyFor(root).split(".")[1] ?? "";
+
 /** @param {Element} form @param {Element | null} [submitter] */
 export const addressOf = (form, submitter) =>
 	new URL(submitter?.getAttribute("formaction") ?? attribute(form, "action"), document.baseURI);

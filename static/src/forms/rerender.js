@@ -5,7 +5,7 @@
 import { AUTOSAVES, FORM, idOf, STEP } from "../fields/errors.js";
 import { formOf, nameOf } from "../fields/fields.js";
 import { snapshotOf } from "../fields/snapshot.js";
-import { findForm, formIn, subjectOf } from "../page/alerts.js";
+import { findForm, formIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
 import { showNewest } from "../updates/requests.js";
@@ -124,14 +124,11 @@ export async function untilShaped(form) {
 const changesShape = ({ name, replacement }) => !!replacement || !!listOf(name);
 
 /**
- * Returns a function that reports whether the page still has this element, for the same record. After Back, a form with
- * the same id has newer values and tokens.
+ * Returns a function that reports whether the page still has this element. After Back, a form with the same id has newer
+ * values and tokens.
  * @param {HTMLFormElement} form
  */
-function watchForm(form) {
-	const ref = { form, from: location.pathname + location.search, subject: subjectOf(form) };
-	return () => findForm(ref) === form;
-}
+const watchForm = (form) => () => dom(form).isConnected;
 
 /** Reports whether an open request adds or removes a row of a field. @param {Element} form @param {string} field */
 export const awaitsRows = (form, field) => requestsOf(form).some(({ name }) => belongsTo(listOf(name), field));

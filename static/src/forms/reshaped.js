@@ -1,14 +1,15 @@
 // Keeps the rows, options and step that the user has given a form. An update is rendered without them, so such a form
 // takes only its values, and is rendered again if the update would have changed it.
 
-import { AUTOSAVES, errorsOf, FORM, pairForms, STEP } from "../fields/errors.js";
+import { AUTOSAVES, errorsOf, FORM, STEP } from "../fields/errors.js";
 import { fieldsOf } from "../fields/fields.js";
 import { notesOf } from "../fields/notes.js";
 import { isMerged } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { importRendered } from "../page/hidden.js";
 import { renderedIn } from "../page/portals.js";
-import { keepers, morph } from "../updates/morph.js";
+import { keepers } from "../updates/keepers.js";
+import { morph } from "../updates/morph.js";
 import { markEchoed, takeNewerValues } from "../updates/newest.js";
 import { renderingOf } from "../updates/tree.js";
 import { untilFree } from "../updates/waiting.js";
@@ -77,30 +78,28 @@ function releaseShape(form) {
 }
 
 /**
- * Gives an update the content of the forms that keep their shape. The same keeps a row with an entry that another person
+ * Gives a rendering the content of its form if that keeps its shape. The same keeps a row with an entry that another person
  * has removed.
- * @param {Element} current
- * @param {Element} fresh
+ * @param {HTMLFormElement} form
+ * @param {HTMLFormElement} rendering
  */
-function keepShapes(current, fresh) {
-	for (const [form, rendering] of pairForms(current, fresh)) {
-		withheld.delete(form);
-		if (withOwnRows.has(rendering)) continue;
-		if (removesEditedRow(form, rendering)) storedShapes.delete(form);
-		else if (!dom(form).hasAttribute(RESHAPED) || (storedShapes.has(form) && releaseShape(form))) continue;
-		if (dom(form).matches(AUTOSAVES)) withheld.set(form, dom(rendering).cloneNode(true));
-		const html = dom(rendering).innerHTML;
-		if (updates.get(form) !== html && !dom(form).ariaBusy) queueMicrotask(() => rerenderQuietly(form, finishUpdate)); // with the update's values
-		updates.set(form, html);
-		const update = dom(rendering).cloneNode(true);
-		dom(rendering).replaceChildren(
-			...[...dom(isMerged(form) ? renderingOf(form) : form).childNodes].map((node) =>
-				importRendered(node, dom(rendering).ownerDocument),
-			),
-		);
-		unfinished.set(form, takeNewerValues(form, rendering, update) ? undefined : update);
-		dom(rendering).setAttribute(RESHAPED, "");
-	}
+function reshape(form, rendering) {
+	withheld.delete(form);
+	if (withOwnRows.has(rendering)) return;
+	if (removesEditedRow(form, rendering)) storedShapes.delete(form);
+	else if (!dom(form).hasAttribute(RESHAPED) || (storedShapes.has(form) && releaseShape(form))) return;
+	if (dom(form).matches(AUTOSAVES)) withheld.set(form, dom(rendering).cloneNode(true));
+	const html = dom(rendering).innerHTML;
+	if (updates.get(form) !== html && !dom(form).ariaBusy) queueMicrotask(() => rerenderQuietly(form, finishUpdate)); // with the update's values
+	updates.set(form, html);
+	const update = dom(rendering).cloneNode(true);
+	dom(rendering).replaceChildren(
+		...[...dom(isMerged(form) ? renderingOf(form) : form).childNodes].map((node) =>
+			importRendered(node, dom(rendering).ownerDocument),
+		),
+	);
+	unfinished.set(form, takeNewerValues(form, rendering, update) ? undefined : update);
+	dom(rendering).setAttribute(RESHAPED, "");
 }
 
 /** Shows the update whose values needed the options that a form has now. @param {HTMLFormElement} form */
@@ -111,6 +110,6 @@ function finishUpdate(form) {
 
 /** Called once. */
 export function watchShapes() {
-	keepers.unshift(keepShapes);
+	keepers.push({ reshape });
 	for (const form of document.querySelectorAll(FORM)) keepShape(form);
 }

@@ -1,25 +1,26 @@
 // Saves a form with data-ls-autosaves while the user types. Each save is a submit, so the machine gives it its key and its
 // place in the queue. This module decides when to make one, and shows the status.
 
-import { AUTOSAVES, idOf, pairForms } from "../fields/errors.js";
+import { AUTOSAVES, idOf } from "../fields/errors.js";
 import { entered, formOf, isField, nameOf } from "../fields/fields.js";
 import { hasEntry, notesOf } from "../fields/notes.js";
 import { allFieldsOf, isChangedSince, lostTexts, renderedIn, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
+import { isAboutOther } from "../forms/about.js";
 import { adoptHooks } from "../forms/adopt.js";
+import { quote, restoredForms } from "../forms/quote.js";
 import { addressOf } from "../forms/request.js";
 import { endEntry } from "../forms/saved.js";
 import { describeField } from "../forms/summary.js";
-import { findForm, showFlash } from "../page/alerts.js";
+import { addressNow, findForm, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
 import { translate } from "../page/translate.js";
 import { observers } from "../submits/submission.js";
 import { resendAutomatic, submit } from "../submits/submit.js";
-import { keepers } from "../updates/morph.js";
+import { keepers } from "../updates/keepers.js";
 import { isCombobox, isEmptiedForSearch } from "./combobox.js";
 import { clearStatus, SavingStatus } from "./saving.js";
-import { discardEntries, isAboutOther } from "./subject.js";
 
 /** @import { Snapshot } from "../fields/snapshot.js" */
 /** @import { Outcome, Submission } from "../submits/submission.js" */
@@ -52,7 +53,7 @@ class Autosave {
 
 	/** @param {HTMLFormElement} form */
 	constructor(form) {
-		this.#ref = { form, id: idOf(form), from: location.pathname };
+		this.#ref = { form, id: idOf(form), from: addressNow() };
 	}
 
 	/** The form as the page has it now, or else as it was. */
@@ -95,7 +96,7 @@ class Autosave {
 		this.#isForRendering = isForRendering;
 	}
 
-	/** Shows the user the entries that are not saved, before the form becomes one for another record. */
+	/** Shows the user the entries that are not saved, before a form with other hidden values replaces this one. */
 	quoteUnsaved() {
 		const texts = lostTexts(snapshotOf(this.form), null, false);
 		const report = () => {
@@ -203,8 +204,7 @@ class Autosave {
 		if (dom(form).isConnected) return this.#status.show(form, "failed", text, isUnknown);
 		this.#failure = undefined;
 		showFlash(text);
-		const texts = lostTexts(snapshotOf(form), null, false).join(" · ");
-		if (texts) showFlash(translate("You had entered: {entries}").replace("{entries}", () => texts));
+		quote(undefined, lostTexts(snapshotOf(form), null, false));
 	}
 }
 
@@ -239,7 +239,7 @@ function autosaveOf(target) {
 /** Reports whether the newest entries of a form were refused, or may not be saved. @param {Element} form */
 export const hasFailed = (form) => !!findAutosave(form)?.hasFailed;
 
-/** Forgets the status of a form that a visit removes, or makes one for another record. @param {HTMLFormElement} form */
+/** Forgets the status of a form that is about to leave the page. @param {HTMLFormElement} form */
 export function endAutosave(form) {
 	const autosave = findAutosave(form);
 	if (!autosave) return;
@@ -288,7 +288,7 @@ function onReset({ target, defaultPrevented }) {
 
 /** Saves a form if an answer changes its rows, or the value of a field. @param {HTMLFormElement} form */
 function onAdopt(form) {
-	if (!dom(form).matches(AUTOSAVES)) return;
+	if (!dom(form).matches(AUTOSAVES) || restoredForms.has(form)) return;
 	const before = contentOf(form);
 	queueMicrotask(() => {
 		const now = contentOf(form);
@@ -304,20 +304,19 @@ function contentOf(form) {
 }
 
 /**
- * Discards the entries and the status of the forms that an update makes ones for other records.
- * @param {Element} current
- * @param {Element} fresh
+ * Ends the saves of a form if a rendering has other hidden values, under which its entries were not made.
+ * @param {HTMLFormElement} form
+ * @param {HTMLFormElement} rendering
+ * @returns {boolean} whether the rendering must replace the form
  */
-function onRendering(current, fresh) {
-	if (!autosaves.size && !dom(document.activeElement)?.closest(AUTOSAVES)) return;
-	for (const [form, rendering] of pairForms(current, fresh)) {
-		const autosave = findAutosave(form);
-		const isInUse = autosave || (dom(form).matches(AUTOSAVES) && dom(form).contains(document.activeElement));
-		if (!isInUse || !isAboutOther(form, rendering, autosave?.awaitedSaves ?? [])) continue;
-		autosave?.quoteUnsaved();
-		endAutosave(form);
-		discardEntries(form);
-	}
+function separate(form, rendering) {
+	if (!dom(form).matches(AUTOSAVES)) return false;
+	const autosave = findAutosave(form);
+	const isInUse = autosave || restoredForms.has(form) || dom(form).contains(document.activeElement);
+	if (!isInUse || !isAboutOther(form, rendering, autosave?.awaitedSaves ?? [])) return false;
+	autosave?.quoteUnsaved();
+	endAutosave(form);
+	return true;
 }
 
 /** Saves and forgets the forms that have left the page, and shows the status in those that an update has replaced. */
@@ -349,7 +348,7 @@ const observer = {
 export function watchAutosaves() {
 	observers.push(observer);
 	adoptHooks.push(onAdopt);
-	keepers.unshift(onRendering); // the others read the entries, and change the rendering
+	keepers.push({ separate });
 	for (const type of ["input", "change"]) addEventListener(type, onInput, true);
 	addEventListener("focusout", onFocusOut, true);
 	addEventListener("submit", onSubmit, true);
@@ -363,7 +362,7 @@ export function watchAutosaves() {
 	});
 	new MutationObserver((records) => {
 		for (const input of records.map(({ target }) => /** @type {HTMLInputElement} */ (target)).filter(isHidden)) {
-			if (!input.form || input.name.startsWith("_ls_")) continue;
+			if (!input.form || input.name.startsWith("_ls_") || restoredForms.has(input.form)) continue;
 			(hasEntry(input) ? autosaveOf(input) : findAutosave(input.form))?.written(input);
 		}
 	}).observe(document, { subtree: true, attributeFilter: ["value"] });

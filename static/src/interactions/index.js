@@ -5,7 +5,6 @@ import { watchAutosaves } from "./autosave.js";
 import { watchComboboxes } from "./combobox.js";
 import { watchConfirmations } from "./confirm.js";
 import { watchBoxes } from "./follow.js";
-import { watchLazyScopes } from "./lazy.js";
 import { watchTimes } from "./time.js";
 import { watchTyping } from "./typing.js";
 import { watchUnsaved } from "./unsaved.js";
@@ -17,6 +16,5 @@ export function startInteractions() {
 	watchTyping();
 	watchComboboxes();
 	watchTimes();
-	watchLazyScopes();
 	watchBoxes();
 }

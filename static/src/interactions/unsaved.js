@@ -9,7 +9,6 @@ import { translate } from "../page/translate.js";
 import { hasUnanswered } from "../submits/submit.js";
 import { guards } from "../visits/guards.js";
 import { endAutosave, hasFailed, saveAll } from "./autosave.js";
-import { discardEntries } from "./subject.js";
 
 const PATIENCE = 3000; // ms for which a visit waits for autosaves, so that the next page shows them
 
@@ -35,14 +34,11 @@ export function watchUnsaved() {
 			const saves = saveAll();
 			return saves.length ? Promise.race([Promise.all(saves), pause(PATIENCE)]) : undefined;
 		},
-		allows(lost, isMorph) {
+		allows(lost) {
 			saveAll(); // submits outlast a visit, and the next page shows their refusals
 			if (lost.some(isUnsaved) && !confirm(translate("Your entries are not saved. Leave this page anyway?")))
 				return false;
-			for (const form of lost) {
-				endAutosave(form);
-				if (isMorph && dom(form).matches(`${AUTOSAVES},[data-ls-warns]`)) discardEntries(form);
-			}
+			for (const form of lost) endAutosave(form);
 			return true;
 		},
 	});

@@ -1,7 +1,7 @@
 // Shows texts to the user, so that screen readers read them too: an alert in a form, or a message in the page's flash region.
 
 import { dom } from "./dom.js";
-import { isRenderedHidden, renderedHidden } from "./hidden.js";
+import { isAboutSame, isRetired, postsAlike, recordOf } from "./record.js";
 import { translate } from "./translate.js";
 
 /** Selects the button that sends the submits of a form again. Its value is the form's id. */
@@ -14,7 +14,6 @@ const SETTLED = 500; // ms after the start at which screen readers know the page
  * @property {HTMLFormElement} form
  * @property {string} [id] of the form
  * @property {string} [from] the address of its page
- * @property {string} [subject] the result of subjectOf at that address
  * @property {Element[]} [twins] the other places that showed a form with this id
  */
 
@@ -27,20 +26,27 @@ export const formIn = (root, id) => root.querySelector(`form[data-ls-form="${CSS
 /** Reports whether the user is still on the path of an address. A visit can lead to another one. @param {string} [address] */
 export const isOnPath = (address) => !address || address.split("?")[0] === location.pathname;
 
-/** Returns a form as the page has it now, also if an update has replaced it. @param {FormRef} ref */
-export function findForm({ form, id = "", from, subject, twins = [] }) {
-	if (!dom(form).isConnected && !isOnPath(from)) return null;
-	const now = dom(form).isConnected ? form : formsIn(document, id).find((other) => !twins.includes(other));
-	if (!now) return null;
-	// A visit to the same path keeps the element, also if it is about another record then.
-	const isOther = subject !== undefined && from !== location.pathname + location.search && subject !== subjectOf(now);
-	return isOther ? null : now;
+/** @param {URL | Location} url */
+export const pathAndQuery = (url) => url.pathname + url.search;
+
+export const addressNow = () => pathAndQuery(location);
+
+/** Returns a form as the page has it now, also if an update has replaced it by one for the same record. @param {FormRef} ref */
+export function findForm({ form, id = "", from = addressNow(), twins = [] }) {
+	if (dom(form).isConnected) return form;
+	if (!isOnPath(from) || !postsAlike(form, from, addressNow())) return null;
+	// At the same address, other hidden values can come from the form's own commit.
+	const mayDiffer = from === addressNow() && !isRetired(form);
+	const isSame = (/** @type {Element} */ other) =>
+		mayDiffer ? recordOf(other) === recordOf(form) : isAboutSame(other, form);
+	return formsIn(document, id).find((other) => !twins.includes(other) && isSame(other)) ?? null;
 }
 
-/** Returns the rendered hidden values that say what a form is about. @param {HTMLFormElement} form */
-export function subjectOf(form) {
-	const inputs = dom(form).querySelectorAll("input[type=hidden]:not([name^=_ls_],[name*=csrf i],[name*=token i])");
-	return JSON.stringify([...inputs].filter(isRenderedHidden).map((input) => [input.name, renderedHidden(input)]));
+/** Returns the form that stands in the place of another now, whichever record it is for. @param {FormRef} ref */
+export function heirOf(ref) {
+	const { id = "", from, twins = [] } = ref;
+	const others = isOnPath(from) ? formsIn(document, id) : [];
+	return findForm(ref) ?? others.find((other) => !twins.includes(other)) ?? null;
 }
 
 /** @param {string} name @param {Record<string, string>} attributes @returns {HTMLElement} */

@@ -10,10 +10,11 @@ import { copyKey } from "../forms/adopt.js";
 import { reasonIn, showRefusal } from "../forms/refusal.js";
 import { keyFor, randomPart } from "../forms/request.js";
 import { keepShape } from "../forms/reshaped.js";
-import { alert, clearAlerts, findForm, formIn, formsIn, subjectOf } from "../page/alerts.js";
+import { alert, clearAlerts, findForm, formIn, formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
 import { inert, parsePage } from "../page/html.js";
+import { aboutOf } from "../page/record.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
 import { QueuedSubmits } from "./queued.js";
 
@@ -101,7 +102,7 @@ export class OrdinarySubmit {
 		this.form = form;
 		this.id = idOf(form);
 		this.from = location.pathname + location.search;
-		this.subject = subjectOf(form);
+		this.about = aboutOf(form);
 		this.twins = formsIn(document, this.id).filter((other) => other !== form);
 		this.url = new URL(address, document.baseURI);
 		this.snapshot = snapshotOf(form);

@@ -14,15 +14,16 @@ import {
 	clearAlerts,
 	findForm,
 	formsIn,
+	heirOf,
 	isOnPath,
 	linkTo,
 	offerResend,
-	subjectOf,
 	showFlash,
 } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { attribute } from "../page/html.js";
+import { aboutOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { expect } from "../updates/pending.js";
 import { followUntouched } from "../updates/requests.js";
@@ -76,7 +77,6 @@ export class Submission {
 	catchUp;
 	/** @type {(() => boolean) | undefined} reports whether the form has entries that are not saved, and that this submit does not save */
 	keepsEntries;
-	isAboutOther = false; // a visit has made its form one for another record
 	hasLeft = false; // a visit has led to another path since it was sent, so its next page does not follow
 
 	/**
@@ -91,7 +91,8 @@ export class Submission {
 		this.submitter = submitter;
 		this.isAutomatic = !!options.isAutomatic;
 		this.id = attribute(form, "data-ls-form");
-		this.subject = subjectOf(form);
+		this.about = aboutOf(form);
+		this.dialog = dom(form).closest("dialog"); // it can stay if the commit replaces the form
 		this.twins = formsIn(document, this.id).filter((other) => other !== form);
 		this.url = original?.url ?? addressOf(form, submitter);
 		this.from = original?.from ?? location.pathname + location.search;
@@ -245,9 +246,9 @@ export class Submission {
 		const { answer } = this.current;
 		const { code, fields, message } = status === "unknown" && answer.code === "cancelled" ? unanswered() : answer;
 		const show = this.isAutomatic ? showQuietRefusal : showRefusal;
-		const reason = show(this, { ...answer, code, message, status, key, since });
 		// The entries are kept through a sign-in.
-		if (!answer.leave && since !== "submit") setSubmitted(this.element, false);
+		if (!answer.leave && since !== "submit") for (const form of [this.form, this.element]) setSubmitted(form, false);
+		const reason = show(this, { ...answer, code, message, status, key, since });
 		if (status === "refused") this.save.showRefusal(this.element, fields ?? []).catch(reportError);
 		this.current.isOffered = status === "unknown" && !answer.leave;
 		this.end({ status, code, message: reason, fields });
@@ -257,7 +258,7 @@ export class Submission {
 	end(outcome) {
 		const { current } = this; // an observer can send the submit again
 		for (const observer of observers) observer.end(this, outcome);
-		current.end(findForm(this), outcome);
+		current.end(heirOf(this), outcome);
 	}
 }
 

@@ -7,8 +7,8 @@ import { setSubmitted } from "../fields/unsaved.js";
 import { preventRestoring } from "../forms/acceptance.js";
 import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
 import { rerender } from "../forms/rerender.js";
-import { dropEntries } from "../forms/signin.js";
-import { findForm, isOnPath, linkTo, RESEND, subjectOf, showFlash } from "../page/alerts.js";
+import { dropSignIn } from "../forms/drafts.js";
+import { findForm, isOnPath, linkTo, RESEND, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { dropFlash, showWaitingFlash } from "../page/flash.js";
 import { attribute } from "../page/html.js";
@@ -113,7 +113,7 @@ function click(submission, counts) {
 	}
 	advance(next);
 	// Other hidden values can be a correction or another record, which the user must not take for saved.
-	const hiddenOf = (/** @type {Submission} */ one) => one.subject + scriptedIn(one.snapshot);
+	const hiddenOf = (/** @type {Submission} */ one) => JSON.stringify(one.about) + scriptedIn(one.snapshot);
 	const warning =
 		replaced?.current.isOffered && hiddenOf(replaced) !== hiddenOf(submission) && replaced.current.answer.message;
 	if (warning) showFlash(warning);
@@ -258,7 +258,7 @@ async function concludeAccepted(id, submission, wasDoneBefore) {
 	if (submission.isAutomatic && submission.nextPage(current.answer)) dropFlash(); // that page does not follow
 	showWaitingFlash();
 	if (current.answer.file) return concludeDownload(id, submission, current.answer.file);
-	dropEntries(submission.id, submitOf(id)?.key);
+	dropSignIn(submitOf(id)?.key);
 	current.shown = current.change?.shown() ?? current.shown;
 	if (current.answer.reply === "next page" && !wasDoneBefore) return submission.reportAccepted();
 	await reset(id, submission);
@@ -321,11 +321,9 @@ export function refreshBusy() {
 /** An update can replace a busy form, or change its hidden values. A further click is then still the same submit. */
 function onUpdate(/** @type {Event} */ event) {
 	const { target, detail } = /** @type {CustomEvent} */ (event);
-	for (const one of submissions.values()) {
-		if (!detail.target) one.isAboutOther = !findForm(one);
-		const form = detail.target && !one.isAboutOther && findForm({ ...one, subject: undefined });
-		if (form) one.subject = subjectOf(form);
-	}
+	// The offer of a submit moves to the flash region if the update has removed its form.
+	for (const one of submissions.values())
+		if (detail.target && one.current.isOffered && !findForm(one)) one.offerAgain();
 	showBusy();
 	if (!detail.target) return; // a visit shows what the user has asked for
 	for (const { id } of state.submits.filter((submit) => isBusy(submit) && submit.since === "nothing")) {
@@ -336,12 +334,11 @@ function onUpdate(/** @type {Event} */ event) {
 	}
 }
 
-/** The offer of a submit moves to the flash region if its form is about another record now. */
+/** The offer of a submit moves to the flash region if its form has left. */
 function onVisit() {
 	for (const submission of submissions.values()) {
 		submission.hasLeft ||= !isOnPath(submission.from);
 		if (!submission.current.isOffered || findForm(submission)) continue;
-		for (const paragraph of dom(submission.form).querySelectorAll("[data-ls-outcome]")) paragraph.remove();
 		submission.offerAgain();
 	}
 }

@@ -1,4 +1,4 @@
-// A form that gets another action is about another record. Input clears its rendered fields, and this module clears what
+// A form that is no views.Form and gets another action is about another record. Input clears its rendered fields, and this module clears what
 // the user has entered through scripts.
 
 import { customsIn, hasCustomEntry, showRendered } from "../fields/custom.js";

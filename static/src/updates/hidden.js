@@ -1,6 +1,7 @@
 // Keeps the values that scripts have put into hidden inputs while an update changes them (K5). Each value is written
 // into the new rendering for the time of the update, so the morph leaves it as it is.
 
+import { FORM } from "../fields/errors.js";
 import { formOf } from "../fields/fields.js";
 import { HIDDEN } from "../fields/hidden.js";
 import { pairHidden } from "../fields/identity.js";
@@ -9,6 +10,7 @@ import { hasSent, isChangedSinceSent, reportConflict } from "../fields/sent.js";
 import { allWithPortals, baseOf, isMerged, twinOf, WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { hiddenNotesOf, isHidden, isRenderedHidden, renderedHidden, setHiddenNotes } from "../page/hidden.js";
+import { lineageOf } from "../page/record.js";
 
 /**
  * @typedef {object} Passage what an update does with one hidden input
@@ -130,6 +132,7 @@ export class HiddenValues {
 function isSameRecord(input, fresh) {
 	const forms = [formOf(input), formOf(fresh)];
 	if (!forms[1]) return true; // the update has only a part of the form
+	if (dom(forms[1]).matches(FORM)) return lineageOf(forms[0] ?? input) === lineageOf(forms[1]);
 	const [action, freshAction] = forms.map((form) => dom(form).getAttribute("action"));
 	const [id, freshID] = forms.map((form) => {
 		const ids = dom(form).querySelectorAll("input[type=hidden][name=id]");

@@ -2,7 +2,7 @@
 
 import { customsIn, isCustom } from "../fields/custom.js";
 import { takeEntries } from "../fields/entries.js";
-import { FORM, idOf, pairForms } from "../fields/errors.js";
+import { FORM, pairForms } from "../fields/errors.js";
 import { EDITOR, ENTRIES, entered, formOf, isField, isTick } from "../fields/fields.js";
 import { groupBy, pairFields, takesInput } from "../fields/identity.js";
 import { hasEntry, notesOf } from "../fields/notes.js";
@@ -14,6 +14,7 @@ import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { isHidden } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
+import { lineageOf } from "../page/record.js";
 import { dropScriptedEntries, getsOtherAction } from "./action.js";
 import { Additions } from "./additions.js";
 import { CustomValues } from "./custom.js";
@@ -45,10 +46,10 @@ export function hasUnsaved() {
  * @param {Element} fresh
  */
 function copyFormState(current, fresh) {
-	const olds = groupBy(all(current, FORM), idOf);
+	const olds = groupBy(all(current, FORM), lineageOf);
 	const pairs = new Map(pairForms(current, fresh).map(([old, form]) => [form, old]));
 	for (const form of all(fresh, FORM)) {
-		const old = pairs.get(form) ?? olds.get(idOf(form))?.[0]; // a further copy of a form needs a key too
+		const old = pairs.get(form) ?? olds.get(lineageOf(form))?.[0]; // a further copy of a form needs a key too
 		if (!old) continue;
 		if (pairs.has(form)) followItems(old, form);
 		const isKey = (/** @type {Element} */ part) => dom(part).localName === "input";

@@ -9,6 +9,7 @@ import { keyOf } from "../page/identities.js";
 import { keepingFocus } from "./focus.js";
 import { keepIDs } from "./ids.js";
 import { FORM_STATE, Input, receive } from "./input.js";
+import { keepForms } from "./keepers.js";
 import { PAGE_ATTRIBUTES, childrenOf } from "./nodes.js";
 import { MOVABLE, kind, ownerOf, pair, shape } from "./pair.js";
 import { withoutChanges } from "./pending.js";
@@ -49,11 +50,6 @@ const hasTemplate = (/** @type {any} */ node) => node.localName === "template" |
  */
 const isEqual = (a, b) => dom(a).isEqualNode(b) && (!hasTemplate(dom(a)) || dom(a).outerHTML === dom(b).outerHTML);
 
-/**
- * Later parts add functions that copy what only the page has into a new rendering.
- * @type {((current: Element, fresh: Element) => void)[]}
- */
-export const keepers = [];
 /** @type {WeakSet<Element>} renderings that the keepers have seen, or must not change */
 export const prepared = new WeakSet();
 /** @type {WeakSet<Element>} renderings that have the random ids of the page */
@@ -64,7 +60,7 @@ function prepare(current, fresh) {
 	// A base from before the merge was turned on has not followed the page.
 	if (dom(baseOf(current))?.matches(MERGED) === false && dom(current).matches(MERGED)) remember(current);
 	if (!renamed.has(fresh)) keepIDs(current, fresh);
-	if (!prepared.has(fresh)) for (const keep of keepers) keep(current, fresh);
+	if (!prepared.has(fresh)) keepForms(current, fresh);
 	renamed.add(fresh);
 	prepared.add(fresh);
 }

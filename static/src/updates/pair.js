@@ -3,7 +3,8 @@
 
 import { all, dom } from "../page/dom.js";
 import { IDENTITIES, keyOf } from "../page/identities.js";
-import { AUTOSAVES, idOf } from "../fields/errors.js";
+import { lineageOf } from "../page/record.js";
+import { FORM } from "../fields/errors.js";
 import { ENTRIES } from "../fields/fields.js";
 import { kindOfField } from "../fields/identity.js";
 import { childrenOf } from "./nodes.js";
@@ -30,15 +31,15 @@ function identities(root) {
 }
 
 /**
- * Returns the id of the form that saves itself and contains an element, or "". No element passes between such a form and another
- * place: the form leaves the page whole, so that its entries can still be saved to their own record.
+ * Returns the record of the form that contains an element, or "". No element passes from one record to another place: a form
+ * leaves the page whole, with its entries.
  * @param {Element} element
  * @param {Element} root forms around it are ignored
  * @returns {string}
  */
 export function ownerOf(element, root) {
-	const form = dom(element).closest(AUTOSAVES);
-	return form && dom(root).contains(form) ? idOf(form) : "";
+	const form = dom(element).closest(FORM);
+	return form && dom(root).contains(form) ? lineageOf(form) : "";
 }
 
 /**
@@ -130,7 +131,7 @@ export function pair(root, freshRoot, isEqual, update, tree, input) {
 		if (current && fresh && shape(current) === shape(fresh)) identified.set(fresh, current);
 	}
 	input?.pairFields(root, freshRoot, identified);
-	if ([root, freshRoot].some((one) => dom(one).querySelector(AUTOSAVES))) {
+	if ([root, freshRoot].some((one) => dom(one).querySelector(FORM))) {
 		for (const [fresh, current] of identified)
 			if (ownerOf(current, root) !== ownerOf(fresh, freshRoot)) identified.delete(fresh);
 	}

@@ -12,6 +12,7 @@ import { renderedHidden } from "../page/hidden.js";
 import { attribute, parse } from "../page/html.js";
 import { keyOf } from "../page/identities.js";
 import { renderedIn } from "../page/portals.js";
+import { aboutOf, recordOf } from "../page/record.js";
 import { isShown, showDeferredValue, showEarlyValues } from "./newest.js";
 import { inScope, scopeOf } from "./places.js";
 import { liveScopes } from "./scope.js";
@@ -19,8 +20,8 @@ import { waitingTargets, waitingUpdates } from "./waiting.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */
 
-/** Matches the names of hidden inputs that change while their form is about the same record, and those in rows. */
-const NO_SUBJECT = /^_ls_|csrf|token|nonce|version|revision|^rev$|etag|updated|modified|\.\d+(\.|$)/i;
+/** Selects the hidden inputs that can say what an element is about, if the server has not named its record. */
+const HIDDEN = "input[type=hidden]:not([name^=_ls_],[name*=csrf i],[name*=token i],[name*=nonce i])";
 
 /**
  * Shows the newest values in the untouched fields of a form.
@@ -94,8 +95,8 @@ function renderingIn(form, element, html, scope) {
 
 /** Returns what says which record a form or a part of it is about. @param {Element} element */
 function describe(element) {
-	const isSubject = (/** @type {HTMLInputElement} */ input) => !isShown(input) && !NO_SUBJECT.test(input.name);
-	const hidden = all(element, "input[type=hidden]").filter(isSubject);
+	if (dom(element).matches(FORM)) return JSON.stringify([recordOf(element), aboutOf(element)]);
+	const hidden = all(element, HIDDEN).filter((input) => !isShown(input) && !/\.\d+(\.|$)/.test(input.name));
 	return JSON.stringify([
 		keyOf(element),
 		attribute(element, "action"),
@@ -139,9 +140,9 @@ export function followUntouched(form, given) {
 	const groups = [...groupBy(allFieldsOf(form), (field) => field.name)]
 		.filter(([name, fields]) => !given.includes(name) && fields.every(canFollow))
 		.map(([name, fields]) => ({ name, fields, values: JSON.stringify(fields.map(entered)) }));
-	const subject = describe(form);
+	const description = describe(form);
 	return (data) => {
-		if (!groups.length || !dom(form).isConnected || describe(form) !== subject) return;
+		if (!groups.length || !dom(form).isConnected || describe(form) !== description) return;
 		showNewest(form);
 		for (const { name, fields, values } of groups) {
 			const isSame = fields.every((field) => field.isConnected && field.name === name && isUntouched(field));

@@ -1,36 +1,101 @@
-// Keeps what the user has entered on a page that a visit replaces, until Back or Forward returns to it. Browsers do the
-// same after a load. The entries stay in memory.
+// Tells the draft store when a page comes and goes, by a visit or by a load. forms/drafts.js has its rules.
 
-import { putEntries, saveEntries } from "../fields/entries.js";
-import { restoreBases, saveBases } from "../forms/restored.js";
+import { FORM } from "../fields/errors.js";
+import {
+	checkRestored,
+	dropDraftsOfPage,
+	keepDrafts,
+	makeDue,
+	quoteDraft,
+	quoteUnplaced,
+	returnDrafts,
+} from "../forms/drafts.js";
+import { withoutQuotes } from "../forms/quote.js";
+import { readDrafts } from "../forms/store.js";
+import { addressNow, pathAndQuery } from "../page/alerts.js";
+import { allWithPortals } from "../page/base.js";
+import { all, dom } from "../page/dom.js";
+import { recordOf, retire } from "../page/record.js";
+import { formsLeftBy } from "../updates/keepers.js";
+import { findRoot } from "./addresses.js";
+import { awaitsPage, isCurrent, keepsPositions, savedPosition, shownAddress } from "./position.js";
 
-/** @import { SavedEntry } from "../fields/entries.js" */
-/** @import { SavedBases } from "../forms/restored.js" */
+/** Selects what shows that the page has asked the user to reload it. */
+const ASKS_FOR_RELOAD = ".ls-notice button,[data-ls-status=denied],[data-ls-status=outdated]";
 
-/** @type {Map<string, {entries: SavedEntry[], bases: SavedBases[]}>} by the address of their page */
-const pages = new Map();
+let isReloading = false; // for a deploy
 
-/** @param {Element} root @param {URL} url of the page that it shows */
-export function saveDrafts(root, { pathname, search }) {
-	const entries = saveEntries(root, "visit");
-	if (entries.length) pages.set(pathname + search, { entries, bases: saveBases(root) });
-	else pages.delete(pathname + search);
+/**
+ * Returns the forms that a visit removes.
+ * @param {Element} root
+ * @param {Pick<import("./visit.js").Fetched, "url" | "page" | "change">} fetched
+ * @returns {HTMLFormElement[]}
+ */
+export function leavingForms(root, { url, page, change }) {
+	if (change === "swap") return allWithPortals(root, FORM);
+	return formsLeftBy(root, findRoot(page) ?? root, pathAndQuery(shownAddress()), pathAndQuery(url));
 }
 
 /**
- * Puts the drafts into content that is about to enter the page, where custom elements read their fields only once.
- * @param {Element} content
+ * Shows a fetched page. The forms that leave are kept as drafts, and those of the new page get theirs.
+ * @param {Element} root
+ * @param {import("./visit.js").Fetched} fetched
+ * @param {import("./visit.js").Visit} visit
+ * @param {() => Element} show returns the new root
  */
-export function prepareDrafts(content) {
-	const { entries } = pages.get(location.pathname + location.search) ?? {};
-	if (entries) putEntries(content, entries, "visit");
+export function withDrafts(root, fetched, { cause, url }, show) {
+	const [from, to] = [shownAddress(), fetched.url].map(pathAndQuery);
+	const isMorph = fetched.change === "morph";
+	if (isMorph && from === to) return show(); // it is an update of the page
+	const forms = leavingForms(root, fetched);
+	const drafts = keepDrafts(forms, from, { root: isMorph ? undefined : root });
+	if (isMorph) forms.forEach(retire);
+	const asked = pathAndQuery(new URL(url));
+	if (cause === "history") makeDue(asked);
+	const now = withoutQuotes(forms, show);
+	returnDrafts();
+	if (asked !== to) quoteUnplaced(asked);
+	if (cause !== "history") quoteUnplaced(to);
+	// A form with the same record looks as if it had stayed.
+	const records = new Set(isMorph ? all(now, FORM).map(recordOf) : []);
+	for (const draft of drafts) if (records.has(draft.record)) quoteDraft(draft);
+	return now;
 }
 
-/** @param {Element} root @param {URL} url of the page that it shows */
-export function restoreDrafts(root, { pathname, search }) {
-	const draft = pages.get(pathname + search);
-	pages.delete(pathname + search); // they may be sent, and the page may be left from another address
-	if (!draft) return;
-	putEntries(root, draft.entries, "visit");
-	restoreBases(root, draft.bases);
+/** Returns the drafts whose forms have come after their page, and quotes the others. Call it when the page is complete. */
+export function finishDrafts() {
+	returnDrafts();
+	if (isCurrent()) quoteUnplaced(addressNow());
+}
+
+/** Keeps the drafts before a load, or before the browser may discard the tab. @param {boolean} isForced */
+function keepPage(isForced) {
+	const address = awaitsPage() ? pathAndQuery(shownAddress()) : addressNow();
+	keepDrafts(all(document.documentElement, FORM), address, { byLoad: true, isForced });
+}
+
+/** Gives a document that the browser has loaded its drafts. */
+function resumeAfterLoad() {
+	const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+	if (load?.type === "back_forward" || dom(document).wasDiscarded) makeDue(addressNow());
+	const drafts = readDrafts().filter(({ address }) => address === addressNow());
+	const check = () => load?.type !== "navigate" && drafts.length && checkRestored(drafts);
+	// Browsers restore while they parse, or around the end of the load, and some dispatch no event for it.
+	check();
+	addEventListener("pageshow", () => [check(), setTimeout(check)], { once: true });
+	if (savedPosition() && keepsPositions()) returnDrafts();
+	else finishDrafts();
+}
+
+/** Called once. */
+export function watchDrafts() {
+	resumeAfterLoad();
+	addEventListener("lockstep:reload", ({ defaultPrevented }) => {
+		isReloading = !defaultPrevented;
+	});
+	addEventListener("pagehide", () => keepPage(isReloading || !!document.querySelector(ASKS_FOR_RELOAD)));
+	addEventListener("pageshow", ({ persisted }) => persisted && dropDraftsOfPage());
+	addEventListener("visibilitychange", () => (document.hidden ? keepPage(false) : dropDraftsOfPage()), true);
+	// The event of a scope does not bubble.
+	addEventListener("lockstep:status", ({ target }) => dom(target).matches?.("[data-ls-lazy]") && finishDrafts(), true);
 }

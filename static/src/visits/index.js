@@ -3,6 +3,7 @@
 // triggers.js turns events into visits, and visit.js takes a visit through its phases: served.js decides whether the
 // fetched page fits into this document, show.js shows it, and position.js keeps the history entry in step.
 
+import { watchDrafts } from "./drafts.js";
 import { watchLists } from "./paging.js";
 import { noteLoadedPage } from "./served.js";
 import { watchTriggers } from "./triggers.js";
@@ -10,6 +11,7 @@ import { watchTriggers } from "./triggers.js";
 export function startVisits() {
 	noteLoadedPage();
 	watchLists();
+	watchDrafts();
 	// The application's modules and deferred scripts run after this one. Their listeners must come first to be able to
 	// prevent a visit.
 	const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));

@@ -51,6 +51,9 @@ export function changeEntry(isBehind) {
 /** Reports whether Back or Forward has chosen a history entry whose page is not shown yet. */
 export const awaitsPage = () => state === "behind";
 
+/** Reports whether the page is that of the current history entry, and has all that its position needs. */
+export const isCurrent = () => state === "current";
+
 /** Returns the key of the history entry that Back or Forward has left, or "" without the Navigation API. */
 export const shownEntry = () => leftEntry;
 

@@ -16,10 +16,9 @@ const METADATA = `meta[name],meta[property],link:is([rel~=icon],[rel~=canonical]
  * @param {Element} root
  * @param {Document} page is consumed
  * @param {import("./served.js").Change} change
- * @param {boolean} isReturn the user has gone Back or Forward
  * @returns {Element} the root that the document has afterwards
  */
-export function showPage(root, page, change, isReturn) {
+export function showPage(root, page, change) {
 	const fresh = /** @type {Element} */ (findRoot(page));
 	showTitle(page);
 	showMetadata(page);
@@ -27,7 +26,7 @@ export function showPage(root, page, change, isReturn) {
 	const notice = dom(root).querySelector(".ls-notice");
 	notice?.remove();
 	removePages(root); // pairing thousands of rows would take long
-	const now = change === "swap" ? swap(root, fresh, isReturn) : morph(root, fresh);
+	const now = change === "swap" ? swap(root, fresh) : morph(root, fresh);
 	if (notice) document.body.append(notice);
 	// The fetched HTML may lack updates.
 	for (const scope of all(now, "[data-ls-scope]")) subscribeAgain(scope);

@@ -1,6 +1,7 @@
 // Replaces the page with the page of another path, as a load would: no element stays, so nothing that the user has
 // typed, opened or toggled appears on the other page.
 
+import { prepareDrafts } from "../forms/drafts.js";
 import { all, dom } from "../page/dom.js";
 import { inert } from "../page/html.js";
 import { morph } from "../updates/morph.js";
@@ -8,7 +9,6 @@ import { childrenOf, removeNode } from "../updates/nodes.js";
 import { rememberContent } from "../updates/refresh.js";
 import { treeOfChildren } from "../updates/tree.js";
 import { noteAdded } from "../updates/widgets.js";
-import { prepareDrafts } from "./drafts.js";
 import { describe, STYLES } from "./served.js";
 
 const ANNOUNCE = 100; // ms; screen readers announce what changes in a region that they already know
@@ -20,10 +20,9 @@ let announcer;
  * Replaces what is in the root. The browser already has the address of the other page.
  * @param {Element} root stays if possible, because scripts listen to the body
  * @param {Element} fresh
- * @param {boolean} isReturn the user has gone Back or Forward
  * @returns {Element} the root that the page has now
  */
-export function swap(root, fresh, isReturn) {
+export function swap(root, fresh) {
 	const styles = new Map(all(root, STYLES).map((style) => [describe(style, location.href), style]));
 	empty(root);
 	const now = morph(root, dom(fresh).cloneNode());
@@ -31,7 +30,7 @@ export function swap(root, fresh, isReturn) {
 	// The styles of this document have its nonce.
 	for (const style of all(copy, STYLES)) style.replaceWith(styles.get(describe(style, location.href)) ?? style);
 	rememberContent(now, copy);
-	if (isReturn) prepareDrafts(copy);
+	prepareDrafts(copy);
 	// The browser would focus one of these later, and scroll away from a restored position.
 	const autofocused = all(copy, "[autofocus]");
 	for (const element of autofocused) dom(element).removeAttribute("autofocus");

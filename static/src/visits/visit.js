@@ -6,12 +6,13 @@
 // Only typing is delayed, and only a visit with a position restores it. Each phase ends early if another visit starts.
 
 import { backoff } from "../connection/backoff.js";
-import { RESEND } from "../page/alerts.js";
+import { makeDue } from "../forms/drafts.js";
+import { addressNow, RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { untilFree } from "../updates/waiting.js";
 import { covers, findRoot, isOwnPath, listsPaths, withoutFragment } from "./addresses.js";
-import { restoreDrafts, saveDrafts } from "./drafts.js";
+import { finishDrafts, withDrafts } from "./drafts.js";
 import { resetFilters } from "./filters.js";
 import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash.js";
 import { guards, isAllowed } from "./guards.js";
@@ -164,8 +165,8 @@ export async function go(visit) {
 	// Before a load, the browser asks the user.
 	const losesSubmit = document.querySelector(change === "swap" ? RESEND : `${FLASH} ${RESEND}`);
 	if (!root || !response || !isFit || losesSubmit) return leave(visit, url, page);
-	if (visit.cause !== "renewal" && !isAllowed(root, page, change)) return stay();
 	const fetched = { url, response, page, change };
+	if (visit.cause !== "renewal" && !isAllowed(root, fetched)) return stay();
 	if (!writeEntry(visit, fetched)) return leave(visit, url, page);
 	enter("idle");
 	try {
@@ -238,22 +239,23 @@ function writeEntry({ cause, position }, { url, response, change }) {
  * @param {Fetched} fetched
  * @param {Element} oldRoot
  */
-function arrive(visit, { url, response, page, change }, oldRoot) {
+function arrive(visit, fetched, oldRoot) {
+	const { url, response, page, change } = fetched;
 	const { cause, position } = visit;
 	const isAsked = !isBackground(visit);
 	const isOtherView = cause === "link" || cause === "history";
 	const waitingFlash = takeWaitingFlash(page);
 	keepNewerHTML(page, change !== "swap");
-	if (change === "swap") saveDrafts(oldRoot, shownAddress());
-	else if (isOtherView && !visit.keepsFilters) resetFilters(oldRoot, page);
+	if (change === "morph" && isOtherView && !visit.keepsFilters) resetFilters(oldRoot, page);
 	if (isAsked) clearFlash();
 	if (change === "swap" || isOtherView) closeOverlays(oldRoot);
-	setShown(url);
-	const root = showPage(oldRoot, page, change, !!position);
+	const root = withDrafts(oldRoot, fetched, visit, () => {
+		setShown(url);
+		return showPage(oldRoot, page, change);
+	});
 
 	if (change === "swap") {
 		scrollTo({ top: 0, left: 0, behavior: "instant" });
-		if (position) restoreDrafts(root, url);
 		resetFocus(root, { autofocus: !url.hash, preventScroll: !!position });
 		announceTitle();
 	} else {
@@ -274,7 +276,9 @@ function arrive(visit, { url, response, page, change }, oldRoot) {
 export async function restore(position) {
 	const signal = enter("restoring");
 	await restorePosition(position, signal);
-	if (!signal.aborted) state.phase = "idle"; // the signal still ends the scrolling to an anchor
+	if (signal.aborted) return;
+	state.phase = "idle"; // the signal still ends the scrolling to an anchor
+	finishDrafts(); // a further page of a list can have their forms
 }
 
 /**
@@ -299,6 +303,7 @@ function jumpToFragment(url) {
 function leave({ position }, url, page) {
 	enter("idle");
 	if (position) beginRestoring(); // the next document needs the saved position
+	if (position) makeDue(addressNow()); // it will take the load for a reload by the user
 	write(-Infinity);
 	dropChange();
 	reportEnd(true);

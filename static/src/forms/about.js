@@ -1,0 +1,69 @@
+// An update can change a hidden value of a form and keep its record. That value can be a version, or name something else
+// that the entries were made for, such as a customer. The client cannot tell which, so it tells the user.
+
+import { AUTOSAVES } from "../fields/errors.js";
+import { pairNamed } from "../fields/identity.js";
+import { hasEntry } from "../fields/notes.js";
+import { hasSent } from "../fields/sent.js";
+import { renderedIn, valueIn } from "../fields/snapshot.js";
+import { unsentIn } from "../fields/unsaved.js";
+import { renderedValue } from "../fields/values.js";
+import { alert } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { isHidden } from "../page/hidden.js";
+import { aboutOf, differences, inputsAbout } from "../page/record.js";
+import { translate } from "../page/translate.js";
+import { keepers } from "../updates/keepers.js";
+
+/** @import { Snapshot } from "../fields/snapshot.js" */
+
+/**
+ * Reports whether a rendering changes a hidden value of a form, and is not that of the user's own save.
+ * @param {HTMLFormElement} form
+ * @param {HTMLFormElement} rendering
+ * @param {Snapshot[]} saves that the page does not show yet. One can have changed a version, or have given a new record its id.
+ */
+export function isAboutOther(form, rendering, saves) {
+	const named = (/** @type {Element} */ one, /** @type {string} */ name) =>
+		inputsAbout(one).find((input) => input.name === name);
+	const isByUser = (/** @type {string} */ name) => {
+		const [input, fresh] = [named(form, name), named(rendering, name)];
+		return !!input && (hasEntry(input) || (saves.length > 0 && !!fresh && hasSent(input, fresh.value)));
+	};
+	const isChanged = !differences(aboutOf(form), aboutOf(rendering)).every(isByUser);
+	return isChanged && !saves.some((sent) => showsSave(form, rendering, sent));
+}
+
+/**
+ * Reports whether a rendering has the values of a save in all fields that the user can change. Handlers often change
+ * spaces and case, so these are ignored.
+ * @param {HTMLFormElement} form
+ * @param {HTMLFormElement} rendering
+ * @param {Snapshot} sent
+ */
+function showsSave(form, rendering, sent) {
+	const plain = (/** @type {unknown} */ value) => String(value).replace(/\s/g, "").toLowerCase();
+	const pairs = pairNamed(form, rendering, (name) => name).filter(([field]) => {
+		if (valueIn(field, sent) === undefined || field.name.startsWith("_ls_")) return false;
+		return isHidden(field) ? valueIn(field, sent) !== renderedIn(field, sent) : !field.matches(":disabled,[readonly]");
+	});
+	return (
+		pairs.length > 0 && pairs.every(([field, fresh]) => plain(valueIn(field, sent)) === plain(renderedValue(fresh)))
+	);
+}
+
+/** Asks the user to check entries that were made under other hidden values. @param {HTMLFormElement} form */
+export function reportChange(form) {
+	alert({ form }, translate("This form has changed. Please check it before you send it."));
+}
+
+/** A form that saves itself cannot wait for a check, so autosave.js replaces it. Called once. */
+export function watchHiddenValues() {
+	keepers.push({
+		read(form, rendering) {
+			// The change of a busy form is most likely its own commit. If not, showRefusal reports it.
+			if (dom(form).matches(`${AUTOSAVES},[aria-busy]`) || !isAboutOther(form, rendering, [])) return;
+			if (unsentIn(form).length) queueMicrotask(() => reportChange(form));
+		},
+	});
+}

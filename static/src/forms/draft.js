@@ -1,0 +1,211 @@
+// A draft is what the user has entered into one form, as JSON. This module takes it from a form and puts it into another
+// rendering of that form. drafts.js decides when.
+
+import { isSecret, isSecretName, isWithoutMemory, putEntries, saveEntries } from "../fields/entries.js";
+import { AUTOSAVES, idOf } from "../fields/errors.js";
+import { SHOWN } from "../fields/fields.js";
+import { digest } from "../fields/identity.js";
+import { hasEntry } from "../fields/notes.js";
+import { allFieldsOf } from "../fields/snapshot.js";
+import { controlsIn, isSubmitted, isUnsent } from "../fields/unsaved.js";
+import { alert } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+import { isHidden } from "../page/hidden.js";
+import { aboutOf, differences, postsAlike, recordOf } from "../page/record.js";
+import { translate } from "../page/translate.js";
+import { RESHAPED } from "./adopt.js";
+import { basesOf, isInUse, settledBasesOf } from "./bases.js";
+import { takeDefault } from "./choice.js";
+import { showConflicts } from "./conflict.js";
+import { BASE, EDIT, tokenInputsOf } from "./controls.js";
+import { overlay, parseShown } from "./overlay.js";
+import { missingIn, quote, restoredForms, textsOf } from "./quote.js";
+import { keptKeys, userOf } from "./request.js";
+import { replaceField, untilShaped } from "./rerender.js";
+
+/** @import { SavedEntry } from "../fields/entries.js" */
+
+/**
+ * @typedef {object} Draft
+ * @property {string} user for whom its form was rendered, or "" for a guest
+ * @property {string} address of its page
+ * @property {string} record of its form, or "" for the fields of the page that are in no views.Form
+ * @property {string} id of its form
+ * @property {import("../page/record.js").About} about with digests in place of the values
+ * @property {SavedEntry[]} saved
+ * @property {string[]} texts are quoted if they find no place
+ * @property {[string, string][]} tokens of an edit form, by the names of its fields
+ * @property {Rendered} [rendered]
+ * @property {boolean} [isLazy] its form arrives after the page
+ * @property {number} [until] it is due: it returns as soon as a page has its form, and is deleted at this time
+ * @property {string} [key] of the submit that has led to a sign-in, which may be stored
+ */
+
+/**
+ * @typedef {object} Rendered what only the server can show again, of a form that it has rendered with the user's entries
+ * @property {string[]} lists in which the user has added or removed rows
+ * @property {[string, string][]} values of those lists and of the fields with entries, with their tokens
+ * @property {import("./overlay.js").Shown} shown
+ */
+
+const ROW_TOKEN = "_ls_row";
+const STEP = "_ls_step";
+
+/** @type {WeakMap<Element, Draft>} the drafts for which the server is rendering a form */
+const onTheirWay = new WeakMap();
+/** @type {WeakMap<object, Draft>} the draft whose token each field has got */
+const tokenSources = new WeakMap();
+
+/** Returns the name of the field that a control belongs to. A list is one field. @param {string} name */
+const fieldOf = (name) => name.replace(BASE, "").replace(/\.\d+(\..*|$)/, "");
+
+/**
+ * @param {HTMLFormElement} form
+ * @param {string} address
+ * @param {boolean} [isSigningIn] its submit has led to a sign-in, so it keeps what it has sent, and autocomplete="off"
+ *   does not count
+ * @returns {Draft}
+ */
+export function takeDraft(form, address, isSigningIn) {
+	const waiting = onTheirWay.get(form);
+	const mayKeep = (/** @type {Element} */ control) =>
+		!isSecret(control) && (!!isSigningIn || !isWithoutMemory(control));
+	const isKept = (/** @type {Element} */ control) => mayKeep(control) && (!!isSigningIn || isUnsent(control, form));
+	const entries = controlsIn(form).filter((control) => hasEntry(control) && isKept(control));
+	const hasOwnRows = isSigningIn || !(isSubmitted(form) || dom(form).ariaBusy || isWithoutMemory(form));
+	const isRendered = hasOwnRows && dom(form).hasAttribute(RESHAPED);
+	return {
+		user: userOf(form),
+		address,
+		record: recordOf(form),
+		id: idOf(form),
+		about: digestsOf(form),
+		saved: saveEntries(form, "form", isKept),
+		texts: [...(waiting?.texts ?? []), ...textsOf(entries)],
+		tokens: [...new Map([...tokensOf(form), ...(waiting?.tokens ?? [])])],
+		rendered: waiting?.rendered ?? (isRendered ? takeRendered(form, entries, mayKeep) : undefined),
+		isLazy: !!dom(form).closest("[data-ls-lazy]"),
+	};
+}
+
+/** @param {Element} form */
+const digestsOf = (form) =>
+	Object.fromEntries(Object.entries(aboutOf(form)).map(([name, value]) => [name, value && digest(value)]));
+
+/**
+ * Returns the tokens of all fields, because a browser can restore a value that an update has set.
+ * @param {HTMLFormElement} form
+ * @returns {[string, string][]}
+ */
+function tokensOf(form) {
+	if (!dom(form).matches(EDIT)) return [];
+	if (isInUse(form)) return [...settledBasesOf(form)].map(([name, { token }]) => [name, token]);
+	return [...tokenInputsOf(form)].map(([name, { value }]) => [name, value]);
+}
+
+/**
+ * @param {HTMLFormElement} form
+ * @param {any[]} entries
+ * @param {(control: Element) => boolean} mayKeep
+ * @returns {Rendered | undefined}
+ */
+function takeRendered(form, entries, mayKeep) {
+	const shown = parseShown(dom(form).querySelector(SHOWN)?.value);
+	const lists = Object.entries(shown.lists ?? {}).flatMap(([name, { items, rows }]) => {
+		const positions = rows.split(" ").flatMap((row) => row.split(".")[1] ?? []);
+		return positions.length !== items || positions.includes("-1") ? fieldOf(name) : [];
+	});
+	const changed = new Set([...lists, ...entries.map(({ name }) => fieldOf(name ?? ""))]);
+	if (!changed.size) return undefined;
+	// The other cells of a row must come with it, and a hidden one names its item.
+	const isLeftOut = (/** @type {any} */ field) =>
+		isHidden(field) ? isSecretName(field.name) : isSecret(field) || (hasEntry(field) && !mayKeep(field));
+	const leftOut = new Set(allFieldsOf(form).flatMap((field) => (isLeftOut(field) ? field.name : [])));
+	const isNeeded = (/** @type {string} */ name) =>
+		name === ROW_TOKEN ||
+		name === STEP ||
+		(changed.has(fieldOf(name)) && (name.startsWith(BASE) || !leftOut.has(name)));
+	const values = [...new FormData(form)].filter(([name, value]) => typeof value === "string" && isNeeded(name));
+	return { lists, values: /** @type {[string, string][]} */ (values), shown };
+}
+
+/** Reports whether a draft has anything that the user would miss. @param {Draft} draft */
+export const hasEntries = ({ saved, texts, rendered }) => saved.length > 0 || texts.length > 0 || !!rendered;
+
+/** Reports whether a form of the shown page would post what the form of a draft did. @param {Element} form @param {Draft} draft */
+export const isFormOf = (form, { record, about, address }) =>
+	recordOf(form) === record && !differences(digestsOf(form), about).length && postsAlike(form, address, location.href);
+
+/**
+ * Gives a form the entries of its draft, and quotes those that it has no place for. Nothing is sent until the user does that.
+ * @param {HTMLFormElement} form
+ * @param {Draft} draft
+ */
+export async function putDraft(form, draft) {
+	const { saved, rendered, key } = draft;
+	if (key) keptKeys.set(idOf(form), key);
+	restoredForms.add(form);
+	const lists = rendered?.lists ?? [];
+	const inPlace = saved.filter(({ name }) => !name || !lists.includes(fieldOf(name)));
+	const unplaced = putEntries(form, inPlace, "form");
+	putTokens(form, draft);
+	if (rendered) await render(form, draft, rendered, [...lists, ...unplaced.map(({ name = "" }) => fieldOf(name))]);
+	// If a visit has removed the form meanwhile, the draft is in the store again.
+	if (!dom(form).isConnected && !onTheirWay.has(form)) return;
+	quote({ form }, missingIn(dom(form).isConnected ? form : null, draft.texts));
+	if (key || dom(form).matches(AUTOSAVES))
+		alert({ form }, translate("This form may not have been sent. Please check your entries and send it again."));
+}
+
+/**
+ * Has the server render a form with some fields of a draft.
+ * @param {HTMLFormElement} form
+ * @param {Draft} draft
+ * @param {Rendered} rendered
+ * @param {string[]} fields
+ */
+async function render(form, draft, { values, shown }, fields) {
+	const before = new Set(allFieldsOf(form));
+	onTheirWay.set(form, draft);
+	replaceField(form, {
+		name: fields[0] ?? "",
+		put: (data) => overlay(data, [...fields, ROW_TOKEN, STEP], values, shown),
+		isWanted: () => true,
+		finish() {
+			const added = allFieldsOf(form).filter((field) => !before.has(field) && !isHidden(field) && !hasEntry(field));
+			for (const field of added) if (draft.texts.includes(field.value)) clearDefault(field);
+			putTokens(form, draft);
+		},
+	});
+	await untilShaped(form);
+	if (dom(form).isConnected) onTheirWay.delete(form);
+}
+
+/** Makes the text that the server has repeated in a new field an entry. @param {any} field */
+function clearDefault(field) {
+	if (field.selectionStart === undefined || field.type === "checkbox" || field.type === "radio") return;
+	takeDefault(field, Object.assign(field.cloneNode(true), { defaultValue: "", value: "" }));
+}
+
+/** Notes that the store has the draft for which a form was waiting. @param {Element} form */
+export function noteKept(form) {
+	queueMicrotask(() => dom(form).isConnected || onTheirWay.delete(form));
+}
+
+/**
+ * Gives the changed fields of an edit form the tokens on which their entries were made. With the newer tokens of the page,
+ * an entry would replace a value that the user has never seen.
+ * @param {HTMLFormElement} form
+ * @param {Draft} draft
+ */
+export function putTokens(form, draft) {
+	if (!dom(form).matches(EDIT) || !(isInUse(form) || dom(form).hasAttribute(RESHAPED))) return;
+	const bases = basesOf(form);
+	for (const [name, token] of draft.tokens) {
+		const base = bases.get(name);
+		if (!base?.isChanged || tokenSources.get(base) === draft) continue;
+		base.token = token;
+		tokenSources.set(base, draft);
+	}
+	showConflicts(form);
+}

@@ -1,0 +1,223 @@
+// The rules of the draft store (S47). A form that leaves with its page is kept as a draft. Back, Forward, a sign-in and the
+// client's own reload make drafts due, and a draft that is due returns as soon as the page has its form. If the page has
+// none, the texts are quoted. visits/drafts.js reports when a page comes and goes.
+
+import { isWithoutMemory, putEntries, saveEntries } from "../fields/entries.js";
+import { FORM, idOf } from "../fields/errors.js";
+import { groupBy } from "../fields/identity.js";
+import { discardEntry, hasEntry } from "../fields/notes.js";
+import { allFieldsOf, lostTexts } from "../fields/snapshot.js";
+import { addressNow, findForm, formIn } from "../page/alerts.js";
+import { all, dom } from "../page/dom.js";
+import { differences, recordOf } from "../page/record.js";
+import { hasEntries, isFormOf, noteKept, putDraft, putTokens, takeDraft } from "./draft.js";
+import { missingIn, quote, textsOf } from "./quote.js";
+import { userOf } from "./request.js";
+import { forOlderReleases, fromOlderRelease, isOlder } from "./signin.js";
+import { changeDrafts, readDrafts } from "./store.js";
+
+/** @import { Draft } from "./draft.js" */
+/** @import { Sent } from "./refusal.js" */
+
+const DUE = 30 * 60 * 1000; // ms for which a draft that is due waits for its form
+
+const page = document.documentElement;
+
+let isSigningIn = false; // a submit is taking the user away from the page
+
+/** @param {Draft} draft @returns {Draft} */
+const asDue = (draft) => ({ ...draft, until: Date.now() + DUE });
+
+/** @param {Draft} one @param {Draft} other */
+const isSameForm = (one, other) =>
+	one.address === other.address &&
+	one.user === other.user &&
+	one.record === other.record &&
+	one.id === other.id &&
+	!differences(one.about, other.about).length;
+
+/** A guest's draft belongs to the user who signs in. @param {Draft} draft */
+const isOfThisUser = ({ user }) => !user || user === userOf(page);
+
+/**
+ * Replaces the drafts of a page by those of the forms that leave it.
+ * @param {HTMLFormElement[]} forms
+ * @param {string} address of the page
+ * @param {object} [options]
+ * @param {Element} [options.root] its other fields leave too, and no browser restores them
+ * @param {boolean} [options.byLoad] the browser can restore fields, which then need their tokens
+ * @param {boolean} [options.isForced] the user has not chosen to leave
+ * @returns {Draft[]}
+ */
+export function keepDrafts(forms, address, { root, byLoad, isForced } = {}) {
+	const drafts = forms.map((form) => takeDraft(form, address));
+	if (root) drafts.unshift(takeOtherFields(root, address));
+	const taken = drafts
+		.filter((draft) => hasEntries(draft) || (byLoad && draft.tokens.length))
+		.map((draft) => ((isForced || isSigningIn) && hasEntries(draft) ? asDue(draft) : draft));
+	changeDrafts((olds) =>
+		addTo(
+			olds.filter((old) => old.address !== address || old.until),
+			taken,
+		),
+	);
+	forms.forEach(noteKept);
+	return taken;
+}
+
+/** @param {Element} root @param {string} address @returns {Draft} */
+function takeOtherFields(root, address) {
+	const saved = saveEntries(root, "page", (field) => !isWithoutMemory(field));
+	return { user: userOf(page), address, record: "", id: "", about: {}, saved, texts: [], tokens: [] };
+}
+
+/**
+ * Adds drafts in place of older ones of the same forms. That of a sign-in stays, because it has the entries of its submit.
+ * @param {Draft[]} olds
+ * @param {Draft[]} news
+ */
+function addTo(olds, news) {
+	const drafts = new Set(olds);
+	for (const draft of news) {
+		const old = olds.find((other) => isSameForm(other, draft));
+		if (old) drafts.delete(old);
+		if (!old?.key) drafts.add({ ...draft, until: draft.until ?? old?.until });
+		else drafts.add({ ...(draft.key ? draft : old), texts: [...old.texts, ...draft.texts] });
+	}
+	return [...drafts];
+}
+
+/** Keeps the entries of a refused submit whose form has left the page, or gives them to the form that Back has brought. @param {Sent} sent */
+export function keepRefused(sent) {
+	const [draft, form] = [takeDraft(sent.form, sent.from), findForm(sent)];
+	if (!hasEntries(draft)) return;
+	if (form) putDraft(form, draft);
+	else if (sent.from !== addressNow()) changeDrafts((olds) => addTo(olds, [draft]));
+}
+
+/**
+ * Keeps the entries and the key of a submit that leads to a sign-in.
+ * @param {Sent} sent
+ * @param {string} key
+ * @param {boolean} mayBeStored
+ */
+export function keepForSignIn(sent, key, mayBeStored) {
+	isSigningIn = true;
+	const form = findForm(sent) ?? sent.form;
+	const draft = takeDraft(form, dom(form).isConnected ? addressNow() : sent.from, true);
+	draft.texts.unshift(...lostTexts(sent.snapshot, form, false));
+	if (hasEntries(draft) || mayBeStored)
+		changeDrafts((olds) => addTo(olds, [forOlderReleases(asDue({ ...draft, key }), form)]));
+}
+
+/** Forgets the draft of a submit that was accepted after all. @param {string} [key] */
+export function dropSignIn(key) {
+	isSigningIn = false;
+	if (key && readDrafts().some((draft) => draft.key === key))
+		changeDrafts((drafts) => drafts.filter((draft) => draft.key !== key));
+}
+
+/** Forgets the drafts of the forms that have stayed in the page after all. */
+export function dropDraftsOfPage() {
+	isSigningIn = false;
+	const formFor = formsOf(page);
+	changeDrafts((drafts) => drafts.filter((draft) => draft.key || draft.address !== addressNow() || !formFor(draft)));
+}
+
+/** @param {string} address of a page to which the user is returning */
+export function makeDue(address) {
+	changeDrafts((drafts) =>
+		drafts.map((draft) => (draft.address === address && !draft.until && hasEntries(draft) ? asDue(draft) : draft)),
+	);
+}
+
+/** Returns a function that finds the form of a draft. @param {Element} root */
+function formsOf(root) {
+	const byRecord = groupBy(all(root, FORM), recordOf);
+	return (/** @type {Draft} */ draft) => {
+		const alike = /** @type {HTMLFormElement[]} */ (byRecord.get(draft.record) ?? []);
+		const forms = alike.filter((form) => isFormOf(form, draft));
+		return forms.find((form) => idOf(form) === draft.id) ?? forms[0];
+	};
+}
+
+/**
+ * Puts the entries that are due into content that is about to enter the page, where custom elements read their fields only once.
+ * @param {Element} content
+ */
+export function prepareDrafts(content) {
+	const formFor = formsOf(content);
+	for (const draft of readDrafts().filter(
+		(draft) => draft.until && draft.address === addressNow() && isOfThisUser(draft),
+	)) {
+		const root = draft.record === "" ? content : formFor(draft);
+		const inPlace = draft.saved.filter(
+			({ name }) => !draft.rendered?.lists.some((list) => name?.startsWith(`${list}.`)),
+		);
+		if (root) putEntries(root, inPlace, draft.record ? "form" : "page");
+	}
+}
+
+/** Gives the page the drafts that are due, and deletes those of other users. */
+export function returnDrafts() {
+	if (!readDrafts().length) return;
+	const formFor = formsOf(page);
+	/** @param {Draft} draft @returns {boolean} whether it has returned */
+	const give = (draft) => {
+		if (draft.record === "") return draft.address === addressNow() && !!putEntries(page, draft.saved, "page");
+		const form = isOlder(draft) ? formIn(document, draft.id) : formFor(draft);
+		const readable = form && (isOlder(draft) ? fromOlderRelease(draft, form, addressNow()) : draft);
+		if (readable) putDraft(form, readable);
+		return !!readable;
+	};
+	changeDrafts((drafts) =>
+		drafts.filter((draft) => (isOfThisUser(draft) ? !draft.until || !give(draft) : !userOf(page))),
+	);
+}
+
+/**
+ * Quotes the drafts that are due and have found no form.
+ * @param {string} address of their page. A redirect can have led to another one.
+ */
+export function quoteUnplaced(address) {
+	const isLoading = !!page.querySelector("[data-ls-lazy] lockstep-placeholder");
+	const isUnplaced = (/** @type {Draft} */ draft) =>
+		!!draft.until &&
+		draft.address === address &&
+		!isOlder(draft) &&
+		isOfThisUser(draft) &&
+		!(draft.isLazy && isLoading);
+	if (!readDrafts().some(isUnplaced)) return;
+	changeDrafts((drafts) =>
+		drafts.flatMap((draft) => {
+			if (!isUnplaced(draft)) return draft;
+			const form = quoteDraft(draft);
+			// This page can be the one for signing in.
+			return draft.key && !form && !userOf(page) ? { ...draft, texts: [] } : [];
+		}),
+	);
+}
+
+/** Quotes a draft in the form that is most like its own, or in the flash region. @param {Draft} draft @returns that form */
+export function quoteDraft({ record, id, texts }) {
+	const form = all(page, FORM).find((one) => recordOf(one) === record) ?? formIn(document, id);
+	quote(form ? { form } : undefined, missingIn(null, texts));
+	return form;
+}
+
+/**
+ * Corrects what the browser has restored after a load. It knows neither records nor tokens.
+ * @param {Draft[]} drafts of this address
+ */
+export function checkRestored(drafts) {
+	const formFor = formsOf(page);
+	const byForm = groupBy(drafts, (draft) => (isOfThisUser(draft) ? formFor(draft) : undefined));
+	const texts = new Set(drafts.flatMap(({ texts }) => texts ?? []));
+	for (const form of all(page, FORM)) {
+		const [own] = byForm.get(form) ?? [];
+		const isForeign = (/** @type {string} */ text) => texts.has(text) && !own?.texts.includes(text);
+		for (const field of texts.size ? allFieldsOf(form) : [])
+			if (hasEntry(field) && textsOf([field]).some(isForeign)) discardEntry(field);
+		if (own) putTokens(form, own);
+	}
+}
