@@ -41,7 +41,8 @@ func Confirm(question string) templ.Attributes { return templ.Attributes{confirm
 func FormAutosaves() FormOption { return func(f *formTag) { f.autosaves = true } }
 
 // FormWarnsUnsaved asks the user before they leave the page with entries in this form that no submit has taken, or whose submit was
-// refused. That covers loads, closing the tab, and visits (data-ls-visit) with their Back and Forward. It needs JavaScript.
+// refused. That covers loads, closing the tab, and visits (data-ls-visit) with their Back and Forward. On iOS, it covers only links and
+// visits. It needs JavaScript.
 func FormWarnsUnsaved() FormOption { return func(f *formTag) { f.behavior += " data-ls-warns" } }
 
 // interactions returns the attributes for FormConfirms and FormAutosaves.

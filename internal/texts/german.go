@@ -62,6 +62,7 @@ var German = map[string]string{
 	"This file is too large. The limit is {example}.":                                                "Diese Datei ist zu groß. Erlaubt sind {example}.",
 	"This had already been saved earlier, and was not done a second time.":                           "Dies war schon früher gespeichert worden und wurde kein zweites Mal ausgeführt.",
 	"This was not sent, because the form was still waiting for an answer.":                           "Dies wurde nicht gesendet, weil das Formular noch auf eine Antwort gewartet hat.",
+	"This was not sent, because the rows could not be changed first.":                                "Dies wurde nicht gesendet, weil die Zeilen zuvor nicht geändert werden konnten.",
 	"This form has changed. Please check it before you send it.":                                     "Dieses Formular hat sich geändert. Bitte prüfen Sie es, bevor Sie es senden.",
 	"This form may not have been sent. Please check your entries and send it again.":                 "Dieses Formular wurde möglicherweise nicht gesendet. Bitte prüfen Sie Ihre Eingaben und senden Sie es erneut.",
 	"This form was sent from another website. Please open our page and try again.":                   "Dieses Formular kam von einer anderen Website. Bitte öffnen Sie unsere Seite und versuchen Sie es erneut.",

@@ -11,7 +11,7 @@ import { startPage } from "./page/index.js";
 import { startSubmits } from "./submits/index.js";
 import { startUpdates } from "./updates/index.js";
 import { startVisits } from "./visits/index.js";
-import { submit } from "./submits/submit.js";
+import { submit } from "./submits/order.js";
 import { hasUnsaved } from "./updates/input.js";
 import { watch } from "./updates/widgets.js";
 

@@ -43,7 +43,7 @@ const (
 // The fields below done are valid when it is closed.
 type attempt struct {
 	*submit
-	before   []*attempt    // of its queue
+	before   []*attempt    // of its queue, and the autosaves if it is none itself
 	released chan struct{} // closed when the next one of the queue can follow, or never will
 	isKnown  bool          // valid then
 	isLast   bool          // no other has joined its queue since
@@ -66,20 +66,34 @@ func (s *submit) start() (own *attempt, all []*attempt) {
 			return a, nil
 		}
 	}
+	all = s.resendAutosaves()
 	earlier := s.findUnknown()
 	if earlier != nil && !s.counts {
 		s.isCorrection = earlier.mayBeStored && (earlier.isCorrection || !earlier.equals(s))
 		s.mayBeStored, s.passed = earlier.mayBeStored, earlier.passed
 		s.set(keyField, earlier.values().Get(keyField))
-		all = p.sendAgain(earlier, s)
+		all = append(all, p.sendAgain(earlier, s)...)
 		return all[slices.IndexFunc(all, func(a *attempt) bool { return a.submit == s })], all
 	}
 	if earlier != nil && earlier.waitsForQueue() { // a click that counts does not pass the earlier ones
-		all = p.sendAgain(earlier, earlier)
+		all = append(all, p.sendAgain(earlier, earlier)...)
 	}
 	s.set(keyField, s.newKey())
 	own = s.enqueue()
 	return own, append(all, own)
+}
+
+// resendAutosaves sends the autosaves again that have not reached the server, if s is a submit of the visitor. Its handler must find them
+// committed (S48).
+func (s *submit) resendAutosaves() (all []*attempt) {
+	s.page.unknown = slices.DeleteFunc(s.page.unknown, func(other *submit) bool {
+		isDue := !s.isAutomatic && other.isAutomatic && other.isUnreached
+		if isDue {
+			all = append(all, other.enqueue())
+		}
+		return isDue
+	})
+	return all
 }
 
 // findUnknown returns the newest submit that is not known and equals s, or else the newest that s corrects, or nil.
@@ -169,7 +183,7 @@ func (s *submit) enqueue() *attempt {
 	for _, other := range p.attempts {
 		other.followed = other.followed || other.id == s.id
 		other.isLast = other.isLast && !other.sharesQueue(s)
-		if other.sharesQueue(s) && !isClosed(other.released) {
+		if (other.sharesQueue(s) || other.isAutomatic && !s.isAutomatic) && !isClosed(other.released) {
 			a.before = append(a.before, other)
 		}
 	}
@@ -300,6 +314,7 @@ func (a *attempt) end(r reply, d document, isRepeat bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	a.status = a.statusOf(r, d)
+	a.isUnreached = r.Response == nil
 	a.mayBeStored = a.mayBeStored || a.status == notKnown && r.Response != nil
 	for _, other := range p.unknown {
 		if a.status != notKnown && !other.isUnsettled && other.sharesQueue(a.submit) {

@@ -50,6 +50,7 @@ type submit struct {
 	rendered *html.Node // the form as its last GET or update had rendered it
 
 	mayBeStored  bool // a request with its key got no answer
+	isUnreached  bool // its last attempt got no answer at all
 	isCorrection bool // that request had other entries
 	isUnsettled  bool // it is a correction with wrong fields, so it is still not known whether those entries are stored
 	passed       passing

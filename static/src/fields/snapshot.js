@@ -52,6 +52,12 @@ export const noteSubmit = (form) =>
 /** Returns the value that a field had. @param {Field} field @param {Snapshot} snapshot */
 export const valueIn = (field, snapshot) => snapshot.get(field)?.value;
 
+/** Corrects the value that a field had. @param {Field} field @param {Snapshot} snapshot @param {string} value */
+export function setValueIn(field, snapshot, value) {
+	const entry = snapshot.get(field);
+	if (entry) entry.value = value;
+}
+
 /** Returns the value with which a field was rendered then. @param {Field} field @param {Snapshot} snapshot */
 export const renderedIn = (field, snapshot) => snapshot.get(field)?.rendered;
 

@@ -37,6 +37,7 @@ const hasEditedDefault = (/** @type {HTMLInputElement} */ field) =>
  * @param {Sent} sent
  * @param {Promise<unknown>} shown resolved when the page shows the commit
  * @param {() => "nothing" | "edit" | "submit"} since returns what the user has done with the form since
+ * @returns {Promise<"reset" | "kept" | "late">} kept: the user has gone on with the entries. late: the stored values are missing.
  */
 export async function showAcceptance(sent, shown, since) {
 	const current = () => findForm(sent) ?? sent.form;
@@ -56,9 +57,9 @@ export async function showAcceptance(sent, shown, since) {
 	if (wasReshaped && since() !== "nothing") {
 		dom(form).setAttribute(RESHAPED, ""); // the user goes on with these rows, for which the page has no stored values
 		if (since() === "edit") showErrors(form, new Map());
-		return;
+		return "kept";
 	}
-	if (since() === "submit") return;
+	if (since() === "submit") return "kept";
 	for (const kept of dom(form).querySelectorAll("[data-ls-kept]")) kept.remove(); // the handle of a kept file is used up
 	// Without a copy, a reset would show the values from before the submit.
 	const wouldShowOld = copy && !showCopy && (isLate || fieldsOf(form).some(hasEditedDefault));
@@ -67,6 +68,7 @@ export async function showAcceptance(sent, shown, since) {
 	else reset(form, sent, showCopy);
 	if (isLate) resetLater(form, sent, copy);
 	if (closes) closeDialog(dom(form).isConnected ? dom(form).closest("dialog") : sent.dialog);
+	return wouldShowOld ? "late" : "reset";
 }
 
 /** @param {HTMLFormElement} form @param {Sent} sent @param {ShowCopy} [showCopy] */

@@ -26,14 +26,15 @@ export const pause = (wait) => new Promise((resolve) => setTimeout(resolve, wait
  * page.
  * @param {HTMLFormElement} form
  * @param {AbortSignal} [signal] ends the retries
+ * @param {string} [address] of the page, if it need not be the current one
  * @returns {Promise<HTMLFormElement | undefined>} undefined if the page does not have the form any more
  */
-export async function fetchCopy(form, signal) {
+export async function fetchCopy(form, signal, address) {
 	const index = formsIn(document, idOf(form)).indexOf(form);
-	let html = await fetchOwnPage(form);
+	let html = await fetchOwnPage(form, address);
 	for (let tries = 0; html === undefined && dom(form).isConnected && !signal?.aborted; tries++) {
 		await pause(backoff(tries));
-		html = await fetchOwnPage(form);
+		html = await fetchOwnPage(form, address);
 	}
 	const page = parsePage(html ?? "");
 	const copies = isSameLanguage(page) ? formsIn(page, idOf(form)) : [];
@@ -58,13 +59,13 @@ export async function refresh(form, signal) {
  * @param {HTMLFormElement} form for which the page is needed
  * @returns {Promise<string | undefined>} undefined if another try may help
  */
-async function fetchOwnPage(form) {
+async function fetchOwnPage(form, address = location.href) {
 	/** @type {Record<string, string>} */
 	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
 	// The server leaves out the components of a lazy Object, unless it is asked for a form in them.
 	if (dom(dom(form).closest("[data-ls]"))?.closest("[data-ls-lazy]")) headers["Lockstep-Form"] = idOf(form);
 	try {
-		const response = await fetch(location.href, { headers, cache: "no-store", signal: AbortSignal.timeout(PATIENCE) });
+		const response = await fetch(address, { headers, cache: "no-store", signal: AbortSignal.timeout(PATIENCE) });
 		if (response.status < 500 && response.status !== 429) return await response.text();
 	} catch {}
 }

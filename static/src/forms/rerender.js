@@ -56,8 +56,10 @@ const PATIENCE = 30000; // ms
 
 /** @type {Map<string, Request[]>} by form id: the request that is being sent, and those that follow it */
 const queues = new Map();
-/** @type {(() => void)[]} are called when a request has ended */
+/** @type {(() => void)[]} are called when a request has ended, or may go on */
 const waiters = [];
+/** @type {Set<Element>} the forms that are busy only because a submit waits for these requests */
+let reserved = new Set();
 
 /** Handles the press of a button. @param {HTMLFormElement} form @param {HTMLButtonElement} button */
 export function rerender(form, button) {
@@ -118,6 +120,12 @@ export async function untilShaped(form) {
 		await new Promise((resolve) => waiters.push(() => resolve(undefined)));
 	}
 	return [...awaited].every(({ outcome }) => outcome === "shown");
+}
+
+/** Lets the requests of these forms go on, although the forms are busy. @param {Set<Element>} forms whose submits all wait for them */
+export function setReserved(forms) {
+	reserved = forms;
+	if (forms.size) notifyWaiters();
 }
 
 /** @param {Request} request */
@@ -284,7 +292,8 @@ function onMouse(event) {
 
 /** Waits until a form's submits have ended. @param {Ref} ref */
 async function untilReady(ref) {
-	while (dom(findForm(ref))?.ariaBusy) await nextChange();
+	const isBusy = (/** @type {Element | null} */ form) => form && dom(form).ariaBusy && !reserved.has(form);
+	while (isBusy(findForm(ref))) await nextChange();
 }
 
 /** Waits until a form may have stopped being busy. No event reports the end of a navigation that is cancelled. */
@@ -292,6 +301,7 @@ const nextChange = () =>
 	new Promise((resolve) => {
 		const observer = new MutationObserver(() => resolve(observer.disconnect()));
 		observer.observe(document, { subtree: true, childList: true, attributeFilter: ["aria-busy"] });
+		waiters.push(() => resolve(observer.disconnect()));
 	});
 
 /** @param {HTMLFormElement} form @param {Request} request @returns {Promise<Answer>} */

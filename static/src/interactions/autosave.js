@@ -16,8 +16,9 @@ import { addressNow, findForm, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
 import { translate } from "../page/translate.js";
+import { savers } from "../submits/order.js";
 import { observers } from "../submits/submission.js";
-import { resendAutomatic, submit } from "../submits/submit.js";
+import { resendAutomatic, submitNow } from "../submits/submit.js";
 import { keepers } from "../updates/keepers.js";
 import { isCombobox, isEmptiedForSearch } from "./combobox.js";
 import { clearStatus, SavingStatus } from "./saving.js";
@@ -153,7 +154,7 @@ class Autosave {
 			return;
 		}
 		if (!dom(form).isConnected) this.#failure = undefined; // the submit reports its own outcome
-		submit(form, { isAutomatic: true });
+		submitNow(form, { isAutomatic: true });
 	}
 
 	#takeEntries() {
@@ -250,7 +251,7 @@ export function endAutosave(form) {
 
 /** Saves all forms at once. @returns {Promise<void>[]} for each form with an open save, when that has ended */
 export function saveAll() {
-	for (const autosave of autosaves) autosave.saveNow();
+	saveOthers();
 	return [...autosaves].filter((autosave) => autosave.isSaving).map((autosave) => autosave.untilAnswered());
 }
 
@@ -275,9 +276,9 @@ function onFocusOut({ target, relatedTarget }) {
 	});
 }
 
-/** A button with another address does not save the entries, and its handler must find them stored. @param {SubmitEvent} event */
-function onSubmit({ target, submitter }) {
-	if (submitter?.matches("[formaction],[formmethod]")) findAutosave(/** @type {Element} */ (target))?.saveNow();
+/** Saves the forms before a submit, whose handler must find their entries stored. @param {Element} [except] */
+function saveOthers(except) {
+	for (const autosave of autosaves) if (autosave.form !== except) autosave.saveNow();
 }
 
 /** The form returns to its rendered values, which an open or failed save can have replaced. @param {Event} event */
@@ -347,11 +348,11 @@ const observer = {
 /** Called once. */
 export function watchAutosaves() {
 	observers.push(observer);
+	savers.push(saveOthers);
 	adoptHooks.push(onAdopt);
 	keepers.push({ separate });
 	for (const type of ["input", "change"]) addEventListener(type, onInput, true);
 	addEventListener("focusout", onFocusOut, true);
-	addEventListener("submit", onSubmit, true);
 	addEventListener("reset", onReset);
 	addEventListener("lockstep:update", onUpdate, true);
 	// A phone can discard a hidden tab without a further event.

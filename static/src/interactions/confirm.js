@@ -2,10 +2,9 @@
 // client, of the application, and of htmx or Turbo get it only after a yes.
 
 import { dom } from "../page/dom.js";
+import { BY_HTMX } from "../submits/order.js";
 
 const ATTRIBUTE = "data-ls-confirm";
-/** Selects the buttons that htmx sends at their click, without a submit event. */
-const BY_HTMX = ["post", "put", "patch", "delete"].map((verb) => `[hx-${verb}],[data-hx-${verb}]`).join();
 
 let askedAt = -1; // the time of the last event that has led to a question
 let clickedAt = 0; // the time of the last click that was not the second one of a double click

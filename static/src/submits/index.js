@@ -1,9 +1,19 @@
-// Submits: their states, order and keys (machine.js), their requests, and the way to the page that follows them.
+// Submits: what they wait for (order.js), their states, queues and keys (machine.js), their requests, and the way to the
+// page that follows them.
 
+import { watchClicks } from "./clicks.js";
+import { watchMissed } from "./missed.js";
 import { watchNeighbours } from "./neighbours.js";
+import { watchOrder } from "./order.js";
 import { watchForms } from "./submit.js";
+import { watchTexts } from "./texts.js";
 
 export function startSubmits() {
+	// These two stop events, which the others must not get then.
+	watchClicks();
+	watchOrder();
 	watchForms();
 	watchNeighbours();
+	watchTexts();
+	watchMissed();
 }

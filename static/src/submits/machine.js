@@ -26,7 +26,9 @@
  * @property {string} key the idempotency key
  * @property {"none" | "same entries" | "other entries"} doubt what a request with this key had whose result is not known
  * @property {boolean} needsUpload
- * @property {boolean} [isAutomatic] the form has saved itself, so sending it again takes no submits of other forms along
+ * @property {boolean} [isAutomatic] the form has saved itself, so sending it again takes no submits of other forms along.
+ *     The user's later submits wait for its result, in all queues.
+ * @property {boolean} [inherits] it has text of an open submit of its form, which it loses if that one is accepted
  */
 
 /**
@@ -38,6 +40,7 @@
  * @property {"no" | "by request" | "by answer"} passed whether another submit of its queue went on while it was not known
  * @property {"nothing" | "edit" | "submit"} since what the user has done with its form since
  * @property {boolean} mayLeave false if it was sent again without later entries, which the next page would discard
+ * @property {boolean} [isUnreached] it is automatic, and its last try has not reached the server, as far as the client knows
  */
 
 /** @typedef {Click & Progress} Submit */
@@ -59,12 +62,14 @@
  * @typedef {{type: "click", id: number, click: Click, counts: boolean}
  *     | {type: "resend", ids: number[]}
  *     | {type: "edit", place: number}
- *     | {type: "update", id: number, content: string}
+ *     | {type: "reserve", place: number}
+ *     | {type: "update" | "amend", id: number, content: string}
  *     | {type: "uploaded" | "lost" | "stored" | "shown" | "depart" | "emptied" | "withdrawn" | "expired", id: number}
  *     | {type: "reply", id: number, reply: Reply, isRepeat?: boolean}
  *     | {type: "stay", isCertain: boolean}} Event
  * counts: the click is a submit of its own, even if it equals another. update: the server has changed the form. lost: a
  * request got no answer. depart: the entries are kept, so a redirect can follow. stay: the other page has not come.
+ * reserve: the user has made a submit that waits for rows. amend: a submit has lost the text of an earlier one.
  * emptied: its form has lost the entries. withdrawn: the user has reset it. expired: its next page cannot be loading any more.
  */
 
@@ -84,6 +89,9 @@ export const isBusy = ({ state }) => state !== "unknown" && state !== "unsettled
 
 /** Reports whether a submit could be lost if the page were left. @param {Submit} submit */
 export const isUnanswered = ({ state }) => state === "uploading" || state === "queued" || state === "sent";
+
+/** Reports whether the result of a submit is still to come. @param {Submit} submit */
+export const isOpen = (submit) => isUnanswered(submit) || submit.state === "stored";
 
 /**
  * Returns the state after an event, and what the page has to do, in order. It does not change its arguments.
@@ -111,6 +119,14 @@ function sharesQueue({ object: a }, { object: b }) {
 	return a.instance === b.instance || a.scope === b.scope || !a.instance || !b.instance;
 }
 
+/**
+ * Reports whether an autosave is sent again before a submit of the user. One that the server has answered with an error
+ * is not, because it could keep the user from all submits.
+ * @param {Submit} other
+ * @param {Click} click
+ */
+const isDueBefore = (other, click) => !click.isAutomatic && other.state === "unknown" && !!other.isUnreached;
+
 /** A copy of the state while one event changes it. */
 class Step {
 	/** @type {Command[]} */
@@ -128,6 +144,7 @@ class Step {
 		if (event.type === "click") return this.#click(event.id, event.click, event.counts);
 		if (event.type === "resend") return this.#resend(this.submits.filter(({ id }) => event.ids.includes(id)));
 		if (event.type === "edit") return this.#edit(event.place);
+		if (event.type === "reserve") return this.#follow(event.place);
 		if (event.type === "stay") return this.#stay(event.isCertain);
 		const submit = this.submits.find(({ id }) => id === event.id);
 		if (!submit) return;
@@ -135,10 +152,11 @@ class Step {
 			case "update":
 				submit.contentNow = event.content;
 				return;
+			case "amend":
+				submit.content = submit.contentNow = event.content;
+				return;
 			case "uploaded":
-				submit.needsUpload = false;
-				submit.isLast = true;
-				return this.#enqueue(submit);
+				return this.#endUpload(submit);
 			case "lost":
 				if (submit.state === "sent") this.#addDoubt(submit);
 				return;
@@ -191,6 +209,7 @@ class Step {
 		}
 		// A click that counts does not pass the earlier clicks that are not known.
 		if (earlier?.state === "unknown") this.#resend([earlier]);
+		this.#resend(this.submits.filter((other) => isDueBefore(other, click)));
 		this.commands.push({ type: "take", id });
 		/** @type {Progress} */
 		const progress = {
@@ -217,7 +236,7 @@ class Step {
 				? other.place === submit.place && other.action !== "" && other.action === submit.action
 				: sharesQueue(other, submit);
 		const isIncluded = (/** @type {Submit} */ other) =>
-			other.state === "unknown" && idle.some((submit) => goesWith(other, submit));
+			other.state === "unknown" && idle.some((submit) => goesWith(other, submit) || isDueBefore(other, submit));
 		for (const submit of this.submits.filter((other) => idle.includes(other) || isIncluded(other))) {
 			if (submit.passed !== "no") submit.passed = submit.doubt === "none" ? "no" : "by request";
 			if (this.exit?.id === submit.id) this.#cancelExit();
@@ -232,9 +251,8 @@ class Step {
 			this.commands.push({ type: "halt" }); // the next page would end the request, and hide its outcome
 			this.exit = { id: this.exit.id, isUnderWay: false };
 		}
-		if (submit.since === "nothing") {
-			for (const other of this.submits) if (other !== submit && other.place === submit.place) other.since = "submit";
-		}
+		if (submit.since === "nothing") this.#follow(submit.place, submit);
+		if (submit.isAutomatic) submit.isUnreached = true;
 		this.failed = this.failed.filter((place) => place !== submit.place);
 		for (const other of this.#othersInQueue(submit)) other.isLast = false;
 		submit.isLast = true;
@@ -243,6 +261,19 @@ class Step {
 		this.#moveToEnd(submit);
 		submit.state = "uploading";
 		this.commands.push({ type: "upload", id: submit.id });
+	}
+
+	/** Notes that a form has a newer submit than those so far. @param {number} place @param {Submit} [newer] */
+	#follow(place, newer) {
+		for (const other of this.submits) if (other !== newer && other.place === place) other.since = "submit";
+	}
+
+	/** Puts a submit at the end of its queue, but before those that wait for it. @param {Submit} submit */
+	#endUpload(submit) {
+		const behind = this.submits.filter((other) => other.state === "queued" && this.#precedes(submit, other));
+		submit.needsUpload = false;
+		submit.isLast = true;
+		for (const one of [submit, ...behind]) this.#enqueue(one);
 	}
 
 	/** @param {Submit} submit */
@@ -262,6 +293,7 @@ class Step {
 
 	/** @param {Submit} submit @param {Reply} reply @param {boolean} isRepeat the server had the key already */
 	#reply(submit, reply, isRepeat) {
+		if (submit.isAutomatic) submit.isUnreached = reply === "none";
 		if (reply === "unclear") this.#addDoubt(submit);
 		const isNotPerformed = reply === "declined" || reply === "redirect";
 		if (reply === "none" || reply === "unclear" || (isNotPerformed && submit.doubt !== "none")) {
@@ -328,7 +360,7 @@ class Step {
 	/** Goes to the next page once all submits have a result. */
 	leaveIfDue() {
 		if (!this.exit || this.exit.isUnderWay) return;
-		if (this.submits.some((submit) => isUnanswered(submit) || submit.state === "stored")) return;
+		if (this.submits.some(isOpen)) return;
 		const { id } = this.exit;
 		const isNextPage = this.#isNextPage(id);
 		if (isNextPage && this.submits.some(({ state }) => state === "redirected")) return; // that one is about to depart
@@ -368,10 +400,12 @@ class Step {
 		}
 	}
 
-	/** Reports whether a submit must have an answer before a later one is sent. @param {Submit} a @param {Submit} b */
+	/** Reports whether a submit keeps another one from being sent. @param {Submit} a @param {Submit} b */
 	#precedes(a, b) {
-		if ((a.state !== "queued" && a.state !== "sent") || !sharesQueue(a, b)) return false;
-		return this.submits.indexOf(a) < this.submits.indexOf(b);
+		if (this.submits.indexOf(a) >= this.submits.indexOf(b)) return false;
+		if (a.isAutomatic && !b.isAutomatic) return isOpen(a); // the handler must find the entries committed
+		if (a.state === "stored") return !!b.inherits && a.place === b.place;
+		return (a.state === "queued" || a.state === "sent") && sharesQueue(a, b);
 	}
 
 	/** Notes that a request may have been carried out. @param {Submit} submit */

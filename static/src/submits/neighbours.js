@@ -1,12 +1,10 @@
 // Follows the submits that htmx and Turbo send, through the events of each library. ordinary.js says what they get.
 
-import { showFlash } from "../page/alerts.js";
+import { showAfterLoad } from "./missed.js";
 import { beginSubmit, isAccepted, noteClick, noteSubmitEvent } from "./ordinary.js";
 import { refreshBusy } from "./submit.js";
 
 /** @typedef {import("./ordinary.js").OrdinarySubmit} OrdinarySubmit */
-
-const ITEM = "lockstep:refusal"; // in the tab's storage: a reason for the page that Turbo is loading
 
 // The events after which the page shows an answer. After a load of another page, pageshow means that Back has restored this one.
 const LOADED = ["pageshow"];
@@ -45,6 +43,7 @@ function onHtmx2Request({ detail }) {
 		submit.report({ status, text, type: xhr.getResponseHeader("Content-Type"), isRedirected });
 	};
 	for (const type of ["load", "error", "timeout"]) xhr.addEventListener(type, onEnd); // after the handlers of htmx
+	xhr.addEventListener("abort", () => submit.close(false));
 }
 
 /** @param {any} event htmx:before:request */
@@ -60,7 +59,7 @@ function onHtmx4End({ detail: { ctx } }) {
 	const submit = submits.get(ctx);
 	if (!submit) return;
 	const { signal } = ctx.request;
-	if (signal.aborted && signal.reason !== "timeout") return;
+	if (signal.aborted && signal.reason !== "timeout") return submit.close(false);
 	const isLost = ctx.text === undefined && ctx.status.startsWith("error");
 	const { status = 0, headers, redirected: isRedirected } = (!isLost && ctx.response?.raw) || {};
 	const awaited = awaitedAfter((name) => headers?.get(name));
@@ -81,10 +80,11 @@ async function onTurboEnd({ detail: { formSubmission, success, fetchResponse } }
 	if (!submit) return;
 	// Turbo reports no result for the status 200 without a redirect, but the request has a response then.
 	const response = fetchResponse?.response ?? (await formSubmission.fetchRequest.response?.catch(() => {}));
-	if (!response && success === undefined) return;
+	if (!response && success === undefined) return submit.close(false);
 	const { status = 0, headers, redirected: isRedirected } = response ?? {};
 	const isTaken = responseEvents.get(fetchResponse)?.defaultPrevented;
-	submit.end(status, isRedirected && !isTaken && fetchResponse?.isHTML ? RENDERED : []);
+	const isRendered = (isRedirected || (success && submit.changesRows)) && !isTaken && fetchResponse?.isHTML;
+	submit.end(status, isRendered ? RENDERED : []);
 	const type = headers?.get("Content-Type");
 	if (isAccepted(status) || isTaken) return;
 	const watch = new AbortController();
@@ -96,7 +96,7 @@ async function onTurboEnd({ detail: { formSubmission, success, fetchResponse } }
 	const isReloading = text && fetchResponse.isHTML && (await swapped) === "turbo:reload";
 	watch.abort();
 	const reason = submit.report({ status, text, type, isRedirected });
-	if (reason && isReloading) withStorage((storage) => storage.setItem(ITEM, reason));
+	if (reason && isReloading) showAfterLoad(reason);
 }
 
 /**
@@ -120,13 +120,6 @@ function turboSwap(response, signal) {
 	});
 }
 
-/** @param {(storage: Storage) => void} use is not called if the browser denies the storage */
-function withStorage(use) {
-	try {
-		use(sessionStorage);
-	} catch {}
-}
-
 /** Called once. The listeners are on window, so they run after the application's, which can change or prevent a request. */
 export function watchNeighbours() {
 	addEventListener("click", noteClick, true);
@@ -143,9 +136,4 @@ export function watchNeighbours() {
 	addEventListener("turbo:submit-end", onTurboEnd);
 	// After Back, both show a copy of the page, which can have been taken during a submit of this client.
 	for (const type of ["htmx:historyRestore", "turbo:render"]) addEventListener(type, refreshBusy);
-	withStorage((storage) => {
-		const reason = storage.getItem(ITEM);
-		storage.removeItem(ITEM);
-		if (reason) showFlash(reason);
-	});
 }

@@ -7,8 +7,9 @@ import { allFieldsOf, isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
 import { setDefault } from "../fields/values.js";
 import { copyKey } from "../forms/adopt.js";
-import { reasonIn, showRefusal } from "../forms/refusal.js";
+import { quoteEntries, reasonIn, showRefusal } from "../forms/refusal.js";
 import { keyFor, randomPart } from "../forms/request.js";
+import { FIELD, listOf } from "../forms/rerendered.js";
 import { keepShape } from "../forms/reshaped.js";
 import { alert, clearAlerts, findForm, formIn, formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
@@ -16,7 +17,10 @@ import { isHidden } from "../page/hidden.js";
 import { inert, parsePage } from "../page/html.js";
 import { aboutOf } from "../page/record.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
+import { noteRefusal } from "./missed.js";
 import { QueuedSubmits } from "./queued.js";
+import { dropFromData, isInField, isRenderedEmpty, takeTexts } from "./texts.js";
+import { noteProgress, untilDone } from "./waits.js";
 
 /**
  * @typedef {object} Request
@@ -46,12 +50,35 @@ const lastSubmits = new Map();
 const ownSubmits = new WeakMap();
 /** @type {WeakMap<Element, OrdinarySubmit>} the same, with the requests that only render the form again */
 const lastRequests = new WeakMap();
+/** @type {Set<OrdinarySubmit>} the requests that have no answer, and those for rows that the page does not show yet */
+const open = new Set();
 /** @type {string | undefined} the id of the form whose button has just got the second click of a double click */
 let doubleClicked;
 let firstClickAt = 0; // the time of its first click, which need not have caused a request
 
 /** @param {number} status */
 export const isAccepted = (status) => status > 0 && status < 400;
+
+/** Reports whether htmx or Turbo waits for the answer to a form. */
+export const hasOpenRequest = () => open.size > 0;
+
+/** Returns the open requests that add or remove a row of a form. @param {string} id of the form */
+const rowRequestsOf = (id) => [...open].filter((request) => request.changesRows && request.id === id);
+
+/** Reports whether htmx or Turbo has such a request. @param {Element} form */
+export const isShapingByLibrary = (form) => rowRequestsOf(idOf(form)).length > 0;
+
+/** Waits until those requests have ended. @param {Element} form @returns {Promise<boolean>} whether all have succeeded */
+export async function untilShapedByLibrary(form) {
+	const id = idOf(form);
+	/** @type {Set<OrdinarySubmit>} */
+	const awaited = new Set();
+	await untilDone(() => {
+		for (const request of rowRequestsOf(id)) awaited.add(request);
+		return rowRequestsOf(id).length > 0;
+	});
+	return [...awaited].every((request) => request.hasSucceeded);
+}
 
 /** Returns the tag of the user for whom a key was made, or "". @param {string} key */
 const userOf = (key) => key.split(".")[1] ?? "";
@@ -96,6 +123,9 @@ export class OrdinarySubmit {
 	#before;
 	/** whether the request only renders the form again */
 	#isRender;
+	/** @type {import("./texts.js").SentText[]} what it has taken from the text fields */
+	#texts;
+	hasSucceeded = false;
 
 	/** @param {HTMLFormElement} form @param {FormData | URLSearchParams} data @param {Request} request */
 	constructor(form, data, { address, trigger, hasEarlierEntries }) {
@@ -107,7 +137,11 @@ export class OrdinarySubmit {
 		this.url = new URL(address, document.baseURI);
 		this.snapshot = snapshotOf(form);
 		this.#before = inert.importNode(form, true);
-		this.#isRender = data.has("ls:render");
+		this.#isRender = data.has(FIELD);
+		this.changesRows = !!listOf(String(data.get(FIELD)));
+		const previous = lastRequests.get(form);
+		if (previous?.hasSucceeded && hasEarlierEntries) previous.#dropTextsFrom(data);
+		this.#texts = this.#isRender ? [] : takeTexts(form);
 		const entries = [...data].filter(([name]) => !NO_ENTRY.test(name));
 		this.#content = JSON.stringify([this.url, entries], (_, one) => (one instanceof File ? [one.name, one.size] : one));
 
@@ -122,8 +156,8 @@ export class OrdinarySubmit {
 		this.key = isSameUser && this.#repeats(last, trigger) ? last.key : newKey;
 		// The application can have left the key out, or replaced it.
 		if (data.has("_ls_form") && data.get("_ls_key") === (rendered ?? null)) data.set("_ls_key", this.key);
-		const previous = lastRequests.get(form);
 		lastRequests.set(form, this);
+		open.add(this);
 		this.#queued = previous ? previous.#queued : new QueuedSubmits();
 		this.#queued.noteSent({ snapshot: this.snapshot, event: trigger }, hasEarlierEntries);
 		if (!this.#isRender) {
@@ -137,6 +171,16 @@ export class OrdinarySubmit {
 		clearAlerts(this);
 		showErrors(form, new Map());
 		this.#oldTexts = new WeakMap(textNodes().map((node) => [node, node.data]));
+	}
+
+	/** Removes this submit's texts from one that was queued behind it, if the answer has replaced the form. @param {FormData | URLSearchParams} data */
+	#dropTextsFrom(data) {
+		const rendering = !dom(this.form).isConnected && findForm(this);
+		const texts = this.#texts.filter((sent) => rendering && isInField(sent) && isRenderedEmpty(sent, rendering));
+		// With unchanged entries, it is the same submit.
+		const isTypedOn = texts.some(({ name, text }) => data.get(name) !== text);
+		for (const sent of texts)
+			if (isTypedOn && !(sent.field.required && data.get(sent.name) === sent.text)) dropFromData(data, sent);
 	}
 
 	/** Returns the last submit of the form, of one that it has replaced, or of one with its id and entries. */
@@ -173,15 +217,27 @@ export class OrdinarySubmit {
 		if (status === 500) this.#state = "failed";
 		else if (!isAccepted(status)) this.#state = status === 422 ? "settled" : "unknown";
 		else this.#state = awaited.length ? "leaving" : "settled";
+		if (this.#state !== "leaving" || !this.changesRows) this.close(isAccepted(status));
 		if (this.#state !== "leaving") return this.#reportDropped();
 
 		const watch = new AbortController();
 		const settle = () => {
 			watch.abort();
 			this.#state = "settled";
+			this.close(true);
 			this.#reportDropped();
 		};
 		for (const type of awaited) addEventListener(type, settle, { signal: watch.signal });
+	}
+
+	/** Lets the submits and the visit go on that wait for this request. @param {boolean} hasSucceeded */
+	close(hasSucceeded) {
+		this.hasSucceeded = hasSucceeded;
+		// In this task, the library can still begin a queued request, and the page gets the refusal.
+		setTimeout(() => {
+			open.delete(this);
+			noteProgress();
+		});
 	}
 
 	/** Reports the queued submits, unless the library now sends one of them. */
@@ -199,19 +255,22 @@ export class OrdinarySubmit {
 	report({ status, text = "", type, isRedirected }) {
 		if (isAccepted(status) && this.#isRender && !dom(this.form).isConnected) this.#keepEntries();
 		if (isAccepted(status) || this.#next?.key === this.key) return; // a repeat reports the outcome of both
-		if (!status) return this.#alert(unanswered().message);
+		if (!status) return this.#reportUnknown(unanswered().message);
 
 		const answer = readAnswer(status, text, type);
 		const page = answer.page ? parsePage(answer.page) : undefined;
 		const fresh = page && formIn(page, this.id);
 		const errors = fresh ? [...errorsOf(fresh)].map(([field, message]) => ({ field, message })) : (answer.fields ?? []);
 		const reason = fresh ? reasonIn(fresh) : page ? reasonIn(page) || page.body.textContent : answer.message;
-		if (this.#areShown([reason, ...errors.map(({ message }) => message)])) {
+		const messages = errors.map(({ message }) => message);
+		// After a redirect, it is the next page that has failed.
+		const unknown = status === 502 || status === 504 ? unanswered() : isRedirected && status !== 422 && unclear();
+		if (!unknown) this.#repeatAfterVisit(messages.join(" ") || reason);
+		if (this.#areShown([reason, ...messages])) {
 			if (fresh) this.#keepEntries();
 			return;
 		}
-		if (status === 502 || status === 504) return this.#alert(unanswered().message);
-		if (isRedirected && status !== 422) return this.#alert(unclear().message); // the next page has failed
+		if (unknown) return this.#reportUnknown(unknown.message);
 
 		const form = findForm(this);
 		const key = dom(fresh)?.querySelector(KEY);
@@ -244,6 +303,20 @@ export class OrdinarySubmit {
 		const added = withoutSpaces(newNodes.map((node) => node.data).join(""));
 		const wanted = texts.map(withoutSpaces).filter(Boolean);
 		return wanted.length > 0 && wanted.every((text) => added.includes(text));
+	}
+
+	/** @param {string} [text] says that the submit may not have been stored */
+	#reportUnknown(text) {
+		this.#repeatAfterVisit(text);
+		return this.#alert(text);
+	}
+
+	/** @param {string} [reason] is shown on the next page too, if a visit is running */
+	#repeatAfterVisit(reason) {
+		noteRefusal(this, reason, () => {
+			quoteEntries(this, "nothing");
+			this.#alert(reason);
+		});
 	}
 
 	/** @param {string} [text] */

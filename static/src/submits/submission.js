@@ -1,6 +1,6 @@
 // What the page knows about one submit apart from its state: its form, its data, its requests, and how it shows the answer.
 
-import { lostTexts, snapshotOf } from "../fields/snapshot.js";
+import { lostTexts, setValueIn, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
 import { showAcceptance } from "../forms/acceptance.js";
 import { BASE, EDIT } from "../forms/controls.js";
@@ -28,10 +28,13 @@ import { translate } from "../page/translate.js";
 import { expect } from "../updates/pending.js";
 import { followUntouched } from "../updates/requests.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
+import { noteRefusal } from "./missed.js";
 import { post } from "./post.js";
+import { dropFromData } from "./texts.js";
 
 /** @typedef {import("./answer.js").Answer} Answer */
 /** @typedef {import("./machine.js").Submit["since"]} Since */
+/** @typedef {import("./texts.js").SentText} SentText */
 
 /**
  * @typedef {object} Outcome how a submit has ended
@@ -65,6 +68,8 @@ export class Submission {
 	current = new Try();
 	/** @type {FormData | undefined} the data with handles in place of files */
 	#uploaded;
+	/** @type {FormData | undefined} the same while the upload runs */
+	#uploading;
 	#options;
 	/** @type {Submission | undefined} the submit of the same form that was open when this one was made */
 	previous;
@@ -77,7 +82,12 @@ export class Submission {
 	catchUp;
 	/** @type {(() => boolean) | undefined} reports whether the form has entries that are not saved, and that this submit does not save */
 	keepsEntries;
-	hasLeft = false; // a visit has led to another path since it was sent, so its next page does not follow
+	hasLeft = false; // the user has chosen another page since it was sent, so its next page does not follow
+	isPosted = false; // a request with its key may have been made
+	/** @type {SentText[]} what it has taken from the text fields */
+	texts = [];
+	/** @type {Set<SentText>} the texts of earlier submits with which its own begin */
+	inherited = new Set();
 
 	/**
 	 * @param {HTMLFormElement} form
@@ -165,9 +175,24 @@ export class Submission {
 		for (const observer of observers) observer.begin(this, !isFirst);
 	}
 
+	/** Removes a text that an earlier submit has stored. Call it before the first request. @param {SentText} sent */
+	dropText(sent) {
+		if (!this.inherited.delete(sent)) return;
+		const rest = String(valueIn(sent.field, this.snapshot)).slice(sent.text.length);
+		setValueIn(sent.field, this.snapshot, rest);
+		for (const own of this.texts) if (own.field === sent.field) own.text = rest;
+		for (const data of [this.data, this.#uploading]) if (data) dropFromData(data, sent);
+		this.content = this.#describe(this.data);
+		if (this.#options.meanwhile) return;
+		// A template of views.Pending shows the data.
+		this.current.change?.drop();
+		this.current.change = expect(this.element, this.data, undefined, this.submitter);
+	}
+
 	/** Exchanges the files for handles. @param {string} key @returns {Promise<Answer | undefined>} unless that succeeded */
 	async upload(key) {
 		const data = copyOf(this.data);
+		this.#uploading = data;
 		const result = await upload(
 			{ form: this.element, url: this.url, data, key, headers: headersOf(data) },
 			() => this.element,
@@ -182,6 +207,7 @@ export class Submission {
 	async post(key, notify) {
 		for (const one of [this.data, this.#uploaded]) if (one && !this.keptKey) this.catchUp?.(one);
 		this.catchUp = undefined;
+		this.isPosted = true;
 		const data = copyOf(this.#uploaded ?? this.data);
 		data.set("_ls_key", key);
 		this.save.send(data);
@@ -202,7 +228,11 @@ export class Submission {
 		if (/^https?:$/.test(url.protocol) && (!stays || url.hash)) return url;
 	}
 
-	/** Waits until the page shows the commit, and resets the form. @param {() => Since} since */
+	/**
+	 * Waits until the page shows the commit, and resets the form.
+	 * @param {() => Since} since
+	 * @returns {Promise<"reset" | "kept" | "late" | undefined>} see showAcceptance
+	 */
 	async reset(since) {
 		if (!this.isAutomatic && !this.keepsEntries?.()) return showAcceptance(this, this.current.shown, since);
 		await this.current.shown;
@@ -248,7 +278,11 @@ export class Submission {
 		const show = this.isAutomatic ? showQuietRefusal : showRefusal;
 		// The entries are kept through a sign-in.
 		if (!answer.leave && since !== "submit") for (const form of [this.form, this.element]) setSubmitted(form, false);
-		const reason = show(this, { ...answer, code, message, status, key, since });
+		const refusal = { ...answer, code, message, status, key, since };
+		const reason = show(this, refusal);
+		// The visit itself handles the other failures: it asks about an autosave, and keeps an offer to send again.
+		if (status === "refused" && !answer.leave && !this.isAutomatic)
+			noteRefusal(this, reason, () => show(this, refusal));
 		if (status === "refused") this.save.showRefusal(this.element, fields ?? []).catch(reportError);
 		this.current.isOffered = status === "unknown" && !answer.leave;
 		this.end({ status, code, message: reason, fields });

@@ -6,7 +6,7 @@ import { noteSubmit, resetSent, scriptedIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
 import { preventRestoring } from "../forms/acceptance.js";
 import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
-import { rerender } from "../forms/rerender.js";
+import { rerender, setReserved } from "../forms/rerender.js";
 import { dropSignIn } from "../forms/drafts.js";
 import { findForm, isOnPath, linkTo, RESEND, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
@@ -17,9 +17,12 @@ import { scopeOf } from "../updates/places.js";
 import { untilFree } from "../updates/waiting.js";
 import { unanswered } from "./answer.js";
 import { save } from "./download.js";
+import { dropSentTexts } from "./handover.js";
 import { Departure } from "./leaving.js";
-import { isBusy, isUnanswered, START, step } from "./machine.js";
+import { isBusy, isOpen, isUnanswered, START, step } from "./machine.js";
 import { Submission } from "./submission.js";
+import { isInField, takeTexts } from "./texts.js";
+import { noteProgress } from "./waits.js";
 
 /** @typedef {import("./machine.js").Submit} Submit */
 /** @typedef {import("./submission.js").Outcome} Outcome */
@@ -35,6 +38,8 @@ let state = START;
 const submissions = new Map();
 /** @type {Map<number, Submission>} those that the user can do again, by the value of that button */
 const repeatable = new Map();
+/** @type {Set<import("../page/alerts.js").FormRef>} the forms whose submit order.js holds back */
+const reservations = new Set();
 /** @type {Set<HTMLFormElement>} */
 let busyForms = new Set();
 /** @type {{id: number, departure: Departure} | undefined} the newest attempt to leave the page, and its submit */
@@ -45,12 +50,12 @@ let count = 0;
 let overdueUntil = 0; // the time until which a next page may still come, although its form is ready
 
 /**
- * Sends a form of views.Form as a submit by the user does, without the browser's validation and without a submit event.
+ * Makes a submit of what a form contains now. order.js decides when that is.
  * @param {HTMLFormElement} form
  * @param {import("./submission.js").Options} [options]
  * @returns {Promise<Outcome>} never rejected
  */
-export function submit(form, options = {}) {
+export function submitNow(form, options = {}) {
 	resendAutomatic(form); // it would otherwise be stored after these entries, or be taken for them
 	return click(new Submission(form, options), !!options.isAutomatic || dom(form).hasAttribute("data-ls-each-click"));
 }
@@ -68,7 +73,40 @@ export function resendAutomatic(form) {
 }
 
 /** Reports whether a submit could be lost if the page were left. */
-export const hasUnanswered = () => state.submits.some(isUnanswered);
+export const hasUnanswered = () => reservations.size > 0 || state.submits.some(isUnanswered);
+
+/** Reports whether the result of a submit is still to come. */
+export const hasOpenSubmit = () => reservations.size > 0 || state.submits.some(isOpen);
+
+/** Reports the same about the autosaves. */
+export const hasOpenAutosave = () => state.submits.some((submit) => submit.isAutomatic && isOpen(submit));
+
+/**
+ * Makes a form busy for a submit that cannot be made yet. The form's earlier submits then leave it to that one: they
+ * neither reset it nor lead to another page.
+ * @param {import("../page/alerts.js").FormRef} ref
+ * @returns {() => void} ends the reservation
+ */
+export function reserve(ref) {
+	reservations.add(ref);
+	dispatch({ type: "reserve", place: placeOf(ref.form) });
+	cancelNextPages(ref.form);
+	return () => {
+		reservations.delete(ref);
+		showBusy();
+		noteProgress();
+	};
+}
+
+/** Keeps the user's submits so far from leading to their next pages. @param {HTMLFormElement} [form] limits it to one form */
+export function cancelNextPages(form) {
+	const chosen = state.submits.filter((one) => !one.isAutomatic && (!form || formOfSubmit(one) === form));
+	for (const { id } of chosen) /** @type {Submission} */ (submissions.get(id)).hasLeft = true;
+	const isLeaving = chosen.some((one) => one.id === state.exit?.id && one.state === "leaving");
+	if (!isLeaving || !state.exit?.isUnderWay || exit?.departure.isVisiting) return;
+	exit?.departure.halt();
+	stay(true);
+}
 
 /** @param {Submission} submission @param {boolean} counts see Event in machine.js @returns {Promise<Outcome>} */
 function click(submission, counts) {
@@ -78,9 +116,15 @@ function click(submission, counts) {
 	const keptKey = keptKeys.get(submission.id);
 	keptKeys.delete(submission.id);
 	submission.keptKey = keptKey;
+	const place = placeOf(form);
+	if (submission.action) {
+		const earlier = state.submits.flatMap((one) => (one.place === place && submissions.get(one.id)?.texts) || []);
+		submission.inherited = new Set(earlier.filter(isInField));
+		submission.texts = takeTexts(form);
+	}
 	/** @type {import("./machine.js").Click} */
 	const click = {
-		place: placeOf(form),
+		place,
 		object: scope && { scope: numberOf(scope), instance: attribute(scope, "data-ls-instance") },
 		content,
 		action,
@@ -88,6 +132,7 @@ function click(submission, counts) {
 		doubt: keptKey ? "other entries" : "none", // entries that return after a sign-in can be incomplete
 		needsUpload,
 		isAutomatic,
+		inherits: submission.inherited.size > 0,
 	};
 	const previous = state.submits.filter((other) => isBusy(other) && other.place === click.place).pop();
 	submission.previous = previous && submissions.get(previous.id);
@@ -100,6 +145,7 @@ function click(submission, counts) {
 			replaced = submissions.get(command.id);
 			submissions.set(command.id, submission);
 			if (replaced && !replaced.catchUp) submission.catchUp = undefined;
+			submission.isPosted = !!replaced?.isPosted;
 			// Wrong fields show that these entries are not stored, and the user can have resolved a conflict since.
 			const isRepeat = replaced?.content === content && replaced.current.answer.reply !== "wrong fields";
 			if (replaced && isRepeat) submission.save.repeat(replaced.save);
@@ -144,6 +190,29 @@ function savesAfter(id) {
 	return later.flatMap((submit) => submissions.get(submit.id)?.save ?? []);
 }
 
+/**
+ * Takes the texts of an accepted submit out of its form and of the form's later submits.
+ * @param {number} id
+ * @param {boolean} isReset see dropSentTexts
+ */
+async function handOver(id, isReset) {
+	const [submit, accepted] = [submitOf(id), submissions.get(id)];
+	if (!submit || !accepted || accepted.current.answer.file) return;
+	const later = () => {
+		const own = state.submits.filter(({ place }) => place === submit.place);
+		return own.slice(own.findIndex((one) => one.id === id) + 1);
+	};
+	await dropSentTexts(accepted, () => later().flatMap((one) => submissions.get(one.id) ?? []), isReset);
+	for (const one of later()) {
+		const content = submissions.get(one.id)?.content;
+		if (content && content !== one.content) dispatch({ type: "amend", id: one.id, content });
+	}
+}
+
+/** Returns the accepted submits whose texts a submit has. @param {Submit} submit */
+const acceptedBefore = ({ place, inherits }) =>
+	state.submits.filter((one) => inherits && one.place === place && /^(accepted|leaving)$/.test(one.state));
+
 /** @param {import("./machine.js").Event} event */
 const dispatch = (event) => advance(step(state, event));
 
@@ -158,6 +227,7 @@ function advance({ state: next, commands }) {
 	});
 	for (const id of submissions.keys()) if (!submitOf(id)) submissions.delete(id);
 	for (const task of tasks) task();
+	noteProgress();
 }
 
 /** @param {import("./machine.js").Command} command @param {Submit} submit @param {Submission} submission */
@@ -192,6 +262,7 @@ async function perform(command, submit, submission) {
 		case "upload":
 			return receive(await submission.upload(key).catch(unanswered));
 		case "post":
+			for (const earlier of acceptedBefore(submit)) await handOver(earlier.id, false).catch(reportError);
 			return receive(await submission.post(key, notify).catch(unanswered));
 		case "conclude":
 			if (command.status === "accepted")
@@ -269,7 +340,8 @@ async function concludeAccepted(id, submission, wasDoneBefore) {
 
 /** @param {number} id @param {Submission} submission */
 async function reset(id, submission) {
-	await submission.reset(() => submitOf(id)?.since ?? "submit").catch(reportError);
+	const result = await submission.reset(() => submitOf(id)?.since ?? "submit").catch(reportError);
+	if (result === "reset" || result === "kept") await handOver(id, result === "reset").catch(reportError);
 	dispatch({ type: "shown", id });
 }
 
@@ -304,7 +376,10 @@ function removeStaleOffers() {
 /** Marks the forms of the open submits, and only those. A screen reader would announce the mark of each automatic one. */
 function showBusy() {
 	const formsOf = (/** @type {Submit[]} */ submits) => submits.flatMap((submit) => formOfSubmit(submit) ?? []);
-	const forms = new Set(formsOf(state.submits.filter((submit) => isBusy(submit) && !submit.isAutomatic)));
+	const sending = formsOf(state.submits.filter((submit) => isBusy(submit) && !submit.isAutomatic));
+	const reserved = [...reservations].flatMap((ref) => findForm(ref) ?? []).filter((form) => !sending.includes(form));
+	const forms = new Set([...sending, ...reserved]);
+	setReserved(new Set(reserved));
 	for (const form of busyForms) if (!forms.has(form)) dom(form).removeAttribute("aria-busy");
 	for (const form of forms) if (!dom(form).ariaBusy) dom(form).setAttribute("aria-busy", "true");
 	busyForms = forms;
@@ -356,7 +431,7 @@ function onSubmit(event) {
 	}
 	event.preventDefault();
 	if (dom(submitter)?.name === "ls:render") rerender(form, /** @type {HTMLButtonElement} */ (submitter));
-	else submit(form, { submitter });
+	else submitNow(form, { submitter });
 }
 
 /** @param {Event} event */
@@ -403,7 +478,4 @@ export function watchForms() {
 	addEventListener("reset", onReset);
 	addEventListener("lockstep:visit", onVisit, true);
 	addEventListener("lockstep:update", onUpdate, true);
-	addEventListener("beforeunload", (event) => {
-		if (hasUnanswered() || document.querySelector(RESEND)) event.preventDefault();
-	});
 }

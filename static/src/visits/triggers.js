@@ -13,6 +13,7 @@ import {
 	ROOT,
 	withoutFragment,
 } from "./addresses.js";
+import { isLoadAllowed } from "./guards.js";
 import { address, dropChange } from "./history.js";
 import { followNext, PART } from "./paging.js";
 import {
@@ -96,8 +97,13 @@ function onClick(event) {
 	else if (link.closest(ROOT) && isVisit(link)) {
 		event.preventDefault();
 		go({ url: link.href, cause: "link" });
-	} else saveBeforeLeaving(); // Safari on iOS has no beforeunload
+	} else if (loadsPage(link) && !isLoadAllowed()) event.preventDefault();
+	else saveBeforeLeaving(); // Safari on iOS has no beforeunload
 }
+
+/** Reports whether the browser leaves the document for a link. @param {HTMLAnchorElement} link */
+const loadsPage = ({ href, protocol }) =>
+	/^https?:$/.test(protocol) && !(href.includes("#") && withoutFragment(href) === withoutFragment(location.href));
 
 /** @param {SubmitEvent} event */
 function onSubmit(event) {

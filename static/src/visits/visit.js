@@ -15,7 +15,7 @@ import { covers, findRoot, isOwnPath, listsPaths, withoutFragment } from "./addr
 import { finishDrafts, withDrafts } from "./drafts.js";
 import { resetFilters } from "./filters.js";
 import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash.js";
-import { guards, isAllowed } from "./guards.js";
+import { guards, isAllowed, isLoadAllowed } from "./guards.js";
 import { address, dropChange, setEntry, write } from "./history.js";
 import { keepNewerHTML } from "./newer.js";
 import { fetchPage } from "./paging.js";
@@ -144,7 +144,8 @@ export function goToEntry() {
 export async function go(visit) {
 	const from = shownAddress();
 	const signal = enter("fetching", visit);
-	const preparations = isBackground(visit) ? [] : guards.flatMap((guard) => guard.prepare() ?? []);
+	const isChosen = visit.cause === "link" || visit.cause === "history";
+	const preparations = isBackground(visit) ? [] : guards.flatMap((guard) => guard.prepare(isChosen, signal) ?? []);
 	if (preparations.length) await Promise.all(preparations);
 	const { response, page } = (await fetchFor(visit, signal)) ?? {};
 	const url = new URL(response?.redirected ? response.url + new URL(visit.url).hash : visit.url);
@@ -164,7 +165,7 @@ export async function go(visit) {
 	const root = findRoot();
 	// Before a load, the browser asks the user.
 	const losesSubmit = document.querySelector(change === "swap" ? RESEND : `${FLASH} ${RESEND}`);
-	if (!root || !response || !isFit || losesSubmit) return leave(visit, url, page);
+	if (!root || !response || !isFit || losesSubmit) return isLoadAllowed() ? leave(visit, url, page) : stay();
 	const fetched = { url, response, page, change };
 	if (visit.cause !== "renewal" && !isAllowed(root, fetched)) return stay();
 	if (!writeEntry(visit, fetched)) return leave(visit, url, page);

@@ -1,0 +1,56 @@
+// Takes the texts of an accepted submit out of its form, and out of the submits that wait behind it. texts.js has the rule.
+
+import { hasSameEntries, snapshotOf, valueIn } from "../fields/snapshot.js";
+import { fetchCopy } from "../forms/copy.js";
+import { recordOf } from "../page/record.js";
+import { dropFromField, isInField, isRenderedEmpty } from "./texts.js";
+
+/** @import { Submission } from "./submission.js" */
+/** @import { SentText } from "./texts.js" */
+
+/** @type {WeakMap<Submission, Promise<HTMLFormElement | undefined>>} the form as it is rendered after the commit */
+const copies = new WeakMap();
+
+/**
+ * Returns the texts of an accepted submit that would be sent again.
+ * @param {Submission} accepted
+ * @param {Submission[]} later the submits of its form that follow it
+ * @returns {SentText[]}
+ */
+export function repeatedTexts(accepted, later) {
+	const [next] = later;
+	if (!accepted.texts.length || later.some((one) => one.isPosted)) return []; // a repeat must have the same data
+	// With unchanged entries, the user sends them again on purpose: by another button, or by a click that counts.
+	if (hasSameEntries(accepted.snapshot, next?.snapshot ?? snapshotOf(accepted.form))) return [];
+	if (!next) return accepted.texts.filter(isInField);
+	// The browser has checked the next submit already, and would not have let it lack a required field.
+	const isNeeded = (/** @type {SentText} */ { field, text }) =>
+		field.required && valueIn(field, next.snapshot) === text;
+	return accepted.texts.filter((sent) => next.inherited.has(sent) && !isNeeded(sent));
+}
+
+/**
+ * Drops the repeated texts whose fields are rendered empty. It can be called several times.
+ * @param {Submission} accepted
+ * @param {() => Submission[]} later returns the submits of its form that follow it
+ * @param {boolean} isReset the form shows its rendering after the commit. Otherwise that is loaded, in one try.
+ */
+export async function dropSentTexts(accepted, later, isReset) {
+	// A field that has shown a stored value will most likely show the new one, so it is not worth a request.
+	if (!isReset && !repeatedTexts(accepted, later()).some(({ wasEmpty }) => wasEmpty)) return;
+	const rendering = isReset ? accepted.form : await copyAfter(accepted);
+	if (!rendering) return;
+	const followers = later();
+	for (const sent of repeatedTexts(accepted, followers).filter((one) => isRenderedEmpty(one, rendering))) {
+		for (const submission of followers) submission.dropText(sent);
+		dropFromField(sent);
+	}
+}
+
+/** @param {Submission} accepted */
+async function copyAfter(accepted) {
+	const { form, from } = accepted;
+	if (!copies.has(accepted)) copies.set(accepted, fetchCopy(form, AbortSignal.abort(), from));
+	const copy = await copies.get(accepted);
+	return copy && recordOf(copy) === recordOf(form) ? copy : undefined;
+}

@@ -1,0 +1,81 @@
+// Carries a refusal to the next page if it comes while a visit is running (S48). The visit would otherwise remove its
+// message before the user has read it.
+
+import { findForm, showFlash } from "../page/alerts.js";
+import { dom } from "../page/dom.js";
+
+const ITEM = "lockstep:refusal"; // in the tab's storage: a reason for the page that is being loaded
+
+/**
+ * @typedef {object} Missed
+ * @property {import("../page/alerts.js").FormRef} ref
+ * @property {HTMLFormElement | null} shownIn the form that has shown it
+ * @property {string} reason
+ * @property {() => unknown} showAgain
+ */
+
+/** @type {Missed[]} */
+let missed = [];
+/** @type {AbortSignal | undefined} of the newest visit that the user has asked for */
+let visit;
+
+/** Notes that a visit has begun. @param {AbortSignal} signal is aborted when it ends */
+export function noteVisit(signal) {
+	visit = signal;
+}
+
+/**
+ * Notes that the page has just shown why a submit has stored nothing.
+ * @param {Missed["ref"]} ref
+ * @param {string | undefined} reason
+ * @param {Missed["showAgain"]} showAgain shows it on another page
+ */
+export function noteRefusal(ref, reason, showAgain) {
+	if (reason && visit && !visit.aborted) missed.push({ ref, shownIn: findForm(ref), reason, showAgain });
+}
+
+/** Forgets the refusals of a form that is submitted again. @param {Element} form */
+export function forgetRefusals(form) {
+	missed = missed.filter(({ ref }) => findForm(ref) !== form);
+}
+
+/** Makes the next document of this tab show a reason. @param {string} reason */
+export function showAfterLoad(reason) {
+	withStorage((storage) => storage.setItem(ITEM, reason));
+}
+
+function onVisit() {
+	for (const { ref, shownIn, showAgain } of missed.splice(0)) {
+		const isStillShown = shownIn && findForm(ref) === shownIn && dom(shownIn).checkVisibility?.() !== false;
+		if (!isStillShown) showAgain();
+	}
+}
+
+/** A visit ends in a load if its page does not fit into this document. */
+function onPageHide() {
+	const reasons = missed.splice(0).map(({ reason }) => reason);
+	if (reasons.length) showAfterLoad(reasons.join(" "));
+}
+
+function showStored() {
+	withStorage((storage) => {
+		const reason = storage.getItem(ITEM);
+		storage.removeItem(ITEM);
+		if (reason) showFlash(reason);
+	});
+}
+
+/** @param {(storage: Storage) => void} use is not called if the browser denies the storage */
+function withStorage(use) {
+	try {
+		use(sessionStorage);
+	} catch {}
+}
+
+/** Called once. */
+export function watchMissed() {
+	addEventListener("lockstep:visit", onVisit, true);
+	addEventListener("pagehide", onPageHide);
+	addEventListener("pageshow", (event) => event.persisted && showStored());
+	showStored();
+}
