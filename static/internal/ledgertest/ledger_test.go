@@ -1,0 +1,301 @@
+package ledgertest
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/static/internal/ledgertest/testdata/office"
+)
+
+// formHasChanged is the alert that excuses an entry in the form of another record.
+const formHasChanged = "This form has changed"
+
+var wordPattern = regexp.MustCompile(`word\d+x`)
+
+// word is an entry of a user or of the colleague.
+type word struct {
+	text       string
+	user       string
+	places     []place // where it was entered, and where the alert formHasChanged has shown it since
+	field      string
+	otherLines []int  // the stored lines that its form showed beside its own
+	address    string // of the last page that has shown it in its form
+
+	commits      int  // that have it
+	isStruckOff  bool // its loss would be no surprise to the user
+	isSeen       bool // a page has shown it
+	isSubmitted  bool // since the last rest
+	isExcused    bool // its autosave can have failed, so a later submit need not follow it
+	isInDoubt    bool // the user was told that its submit may or may not be stored
+	resubmits    int  // while it was in doubt
+	removalState removalState
+}
+
+// removalState says what has become of a click on Remove in the line of a word.
+type removalState int
+
+const (
+	notRemoved removalState = iota
+	removalAsked
+	removalShown
+)
+
+// isOpen reports whether the user relies on the word although it is not stored.
+func (w *word) isOpen() bool { return w.commits == 0 && !w.isStruckOff }
+
+func (w *word) isIn(fields []field) bool { return strings.Contains(textOf(fields), w.text) }
+
+// isShown reports whether the word is in its form.
+func (w *word) isShown(v view) bool {
+	return slices.ContainsFunc(w.places, func(at place) bool { return w.isIn(v.form(at).Fields) })
+}
+
+func (w *word) String() string {
+	return fmt.Sprintf("%s, which %s has entered into %q in %s,", w.text, w.user, w.field, w.places[0])
+}
+
+// submit is a click on a submit button, and what the user had done before it.
+type submit struct {
+	at      place
+	entered []*word // in its form, and in the page's forms that save themselves
+	removed []*word // from its form
+}
+
+// formField is a field of a form, or its list of lines.
+type formField struct {
+	place
+	name string
+}
+
+// ledger follows each word through the views and commits of a round.
+type ledger struct {
+	layout  office.Layout
+	words   map[string]*word
+	made    int // words
+	view    view
+	user    string // who has signed in last
+	commits int    // that the ledger has read
+	link    string // the address to which the user is going by a link
+	submits []submit
+	// contested are the fields that were stored from elsewhere than the form on the screen, and so can have a conflict.
+	contested map[formField]bool
+	hasDoubts bool   // a submit can be stored after a rest
+	fault     *fault // the first
+}
+
+func newLedger(layout office.Layout) *ledger {
+	return &ledger{layout: layout, words: map[string]*word{}, user: "Ann", contested: map[formField]bool{}}
+}
+
+func (l *ledger) newWord() string {
+	l.made++
+	return fmt.Sprintf("word%02dx", l.made)
+}
+
+// all returns the words in the order of their numbers.
+func (l *ledger) all() []*word {
+	return l.wordsIn(strings.Join(slices.Sorted(maps.Keys(l.words)), " "))
+}
+
+// wordsIn returns the entries in a text.
+func (l *ledger) wordsIn(text string) []*word {
+	var words []*word
+	for _, found := range wordPattern.FindAllString(text, -1) {
+		if w := l.words[found]; w != nil {
+			words = append(words, w)
+		}
+	}
+	return words
+}
+
+// What the user does
+
+func (l *ledger) noteEntry(text string, at place, field string) {
+	l.words[text] = &word{text: text, user: l.view.User, places: []place{at}, field: field, address: l.view.Address}
+}
+
+// strikeOff takes note that the user has given up the words in a text.
+func (l *ledger) strikeOff(text string) {
+	for _, w := range l.wordsIn(text) {
+		w.isStruckOff = true
+	}
+}
+
+func (l *ledger) strikeOffField(at place, name string) {
+	l.strikeOff(textOf(named(l.view.form(at).Fields, name)))
+}
+
+func (l *ledger) noteRemoval(text string) {
+	for _, w := range l.wordsIn(text) {
+		w.isStruckOff, w.removalState = true, removalAsked
+	}
+}
+
+// noteSubmit takes note of a click on a form's button. typed is what the user has entered since the last view.
+func (l *ledger) noteSubmit(at place, typed string) {
+	s := submit{at: at, entered: l.wordsIn(textOf(l.view.form(at).Fields) + typed)}
+	for _, w := range s.entered {
+		w.isSubmitted = true
+		if w.isInDoubt {
+			w.resubmits++
+		}
+	}
+	if memo := l.view.form(place{office.Memo, at.Record}); at.Kind != office.Memo {
+		s.entered = append(s.entered, l.wordsIn(textOf(memo.Fields))...)
+	}
+	for _, w := range l.all() {
+		if w.removalState != notRemoved && slices.Contains(w.places, at) {
+			s.removed = append(s.removed, w)
+		}
+	}
+	l.submits = append(l.submits, s)
+}
+
+// noteLink takes note of a click on a link, or with "" of another way to a page.
+func (l *ledger) noteLink(address string) { l.link = address }
+
+// excuseAutosaves takes note that the waiting autosaves can fail.
+func (l *ledger) excuseAutosaves() {
+	for _, w := range l.words {
+		w.isExcused = w.isExcused || w.places[0].Kind == office.Memo
+	}
+}
+
+// What follows from it
+
+// observe takes the view and the log of commits after a step, and makes the checks that always hold. user is who is signed in, or "".
+func (l *ledger) observe(v view, log []office.Commit, user string) {
+	l.followAlerts(v)
+	if slices.ContainsFunc(v.Forms, func(f form) bool { return f.HasFailed }) {
+		l.excuseAutosaves()
+	}
+	for _, c := range log[l.commits:] {
+		l.readCommit(c)
+	}
+	l.commits = len(log)
+	l.followUser(v, user)
+	l.followPage(v)
+	l.view = v
+	l.checkNotMisplacedInView()
+	l.checkConflicts()
+}
+
+// followAlerts lets entries pass to another record if the user is told.
+func (l *ledger) followAlerts(v view) {
+	if !v.says(formHasChanged) {
+		return
+	}
+	for _, f := range v.Forms {
+		for _, w := range l.wordsIn(textOf(f.Fields)) {
+			if w.places[0].Kind == f.Kind && !slices.Contains(w.places, f.place) && l.layout.Namings[f.Kind] == office.ByClient {
+				w.places = append(w.places, f.place)
+			}
+		}
+	}
+}
+
+func (l *ledger) readCommit(c office.Commit) {
+	at := place{c.Kind, c.Record}
+	before, after := fieldsOf(c.Before), fieldsOf(c.After)
+	if c.User == colleague && c.Kind != office.Details && c.Kind != office.Memo {
+		return
+	}
+	if c.User == colleague {
+		for _, f := range after {
+			if wordPattern.MatchString(f.Value) && len(l.wordsIn(f.Value)) == 0 {
+				l.words[f.Value] = &word{text: f.Value, user: colleague, places: []place{at}, field: f.Name}
+			}
+		}
+	} else {
+		l.checkNotMisplacedInCommit(c)
+		l.checkInOrder(c)
+		l.checkNothingOverwritten(c)
+	}
+	for _, w := range l.wordsIn(textOf(after)) {
+		w.commits++
+	}
+	l.checkNotTwiceInCommit(c)
+
+	for _, name := range []string{"text", "choice", "color", "lines"} {
+		isChanged := !slices.Equal(named(before, name), named(after, name))
+		if isChanged && c.Before.ID != "" && (c.User == colleague || l.hasOtherCopy(at, name, after)) {
+			l.contested[formField{at, name}] = true
+		}
+	}
+}
+
+// hasOtherCopy reports whether the user's own commit can conflict with a field: the form on the screen has not made it, or a draft has
+// other entries for that field.
+func (l *ledger) hasOtherCopy(at place, name string, stored []field) bool {
+	shown := l.view.form(at)
+	return shown.Kind == "" || slices.ContainsFunc(l.all(), func(w *word) bool {
+		return w.places[0] == at && w.field == name && w.user != colleague && !w.isIn(shown.Fields) && (w.isOpen() || w.isIn(stored))
+	})
+}
+
+// followUser strikes off the words of a user who has left, and those that a question or an unknown outcome concerns.
+func (l *ledger) followUser(v view, user string) {
+	hasAgreed := v.Questions > l.view.Questions
+	hasDoubts := hasAgreed || v.says(resendButton) || user == ""
+	l.hasDoubts = l.hasDoubts || hasDoubts
+	if user == "" {
+		l.excuseAutosaves()
+	} else {
+		l.user = user
+	}
+	for _, w := range l.words {
+		isSent := w.isSubmitted || w.places[0].Kind == office.Memo
+		w.isInDoubt = w.isInDoubt || hasDoubts && w.isSubmitted
+		if w.user != l.user || hasAgreed && (isSent || w.isShown(l.view) || w.address == l.view.Address) {
+			w.isStruckOff = true
+		}
+	}
+}
+
+// followPage takes note of where the page shows each word.
+func (l *ledger) followPage(v view) {
+	isOpenedByLink := v.Address == l.link
+	if isOpenedByLink {
+		l.link = ""
+	}
+	for _, w := range l.words {
+		isShown, isQuoted := w.isShown(v), v.says(w.text)
+		w.isSeen = w.isSeen || isShown || isQuoted
+		if isQuoted || isOpenedByLink && !isShown && w.address == v.Address {
+			w.isStruckOff = true
+		}
+		switch {
+		case isShown && (w.removalState == removalShown || v.isQuiet() || v.Address != w.address):
+			w.removalState = notRemoved // the user sees that the line is there
+		case !isShown && w.removalState == removalAsked:
+			w.removalState = removalShown
+		}
+		if isShown {
+			w.address = v.Address
+		}
+	}
+	for _, f := range v.Forms {
+		l.followLines(f)
+	}
+}
+
+// followLines takes note of the lines in which a new word must never be.
+func (l *ledger) followLines(f form) {
+	lines := named(f.Fields, "lines")
+	for _, own := range lines {
+		for _, w := range l.wordsIn(own.Value) {
+			if w.otherLines != nil {
+				continue
+			}
+			w.otherLines = []int{}
+			for _, other := range lines {
+				if other.Line != 0 && other.Line != own.Line {
+					w.otherLines = append(w.otherLines, other.Line)
+				}
+			}
+		}
+	}
+}

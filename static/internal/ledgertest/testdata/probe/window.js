@@ -1,0 +1,42 @@
+// The browser's window: its questions, its history and its loads.
+
+const NOTES = "probe";
+
+/** @returns {{questions: number, forwards: number}} what must outlast a load; forwards can be too low */
+const notes = () => JSON.parse(sessionStorage.getItem(NOTES) ?? '{"questions": 0, "forwards": 0}');
+
+/** @param {Partial<ReturnType<typeof notes>>} change */
+const note = (change) => sessionStorage.setItem(NOTES, JSON.stringify({ ...notes(), ...change }));
+
+// The user agrees to each question.
+window.confirm = () => {
+	note({ questions: notes().questions + 1 });
+	return true;
+};
+BeforeUnloadEvent.prototype.preventDefault = () => confirm();
+Object.defineProperty(BeforeUnloadEvent.prototype, "returnValue", { set: (value) => value && confirm() });
+
+/** @type {"here" | "traversing" | "leaving"} traversing: Back or Forward has not arrived yet */
+let whereabouts = "here";
+addEventListener("beforeunload", () => (whereabouts = "leaving"));
+addEventListener("pagehide", () => (whereabouts = "leaving"));
+addEventListener("pageshow", ({ persisted }) => persisted && (whereabouts = "here"));
+addEventListener("popstate", () => whereabouts === "traversing" && (whereabouts = "here"));
+
+/** @param {-1 | 1} delta */
+function traverse(delta) {
+	note({ forwards: notes().forwards - delta });
+	whereabouts = "traversing";
+	history.go(delta);
+}
+
+// A new history entry replaces those that follow.
+const pushState = history.pushState.bind(history);
+history.pushState = (...values) => {
+	note({ forwards: 0 });
+	pushState(...values);
+};
+addEventListener("DOMContentLoaded", () => {
+	const [{ type, redirectCount }] = performance.getEntriesByType("navigation");
+	if (type === "navigate" || redirectCount) note({ forwards: 0 });
+});
