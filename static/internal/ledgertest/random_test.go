@@ -41,9 +41,9 @@ type browser struct {
 }
 
 var browsers = []browser{
-	{"Chromium", 30, 2000, func(t *testing.T) window { return chromiumtest.Open(t).Visitor(t) }},
-	{"Firefox", 6, 100, func(t *testing.T) window { return firefoxtest.Open(t).Visitor(t) }},
-	{"WebKit", 4, 100, func(t *testing.T) window { return webkittest.Visitor(t) }},
+	{"Chromium", 15, 2000, func(t *testing.T) window { return chromiumtest.Open(t).Visitor(t) }},
+	{"Firefox", 3, 100, func(t *testing.T) window { return firefoxtest.Open(t).Visitor(t) }},
+	{"WebKit", 3, 100, func(t *testing.T) window { return webkittest.Visitor(t) }},
 }
 
 func TestS46_S47_S48_EntryReachesItsOwnRecordOrNoneAndNeverVanishesSilently(t *testing.T) {

@@ -3,6 +3,7 @@ package ledgertest
 import (
 	"encoding/json"
 	"fmt"
+	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -178,8 +179,13 @@ func (r *round) click(c control) {
 	case reloadButton:
 		r.ledger.noteLink("")
 	}
+	isSignIn := strings.HasPrefix(c.Label, signInButton)
+	if isSignIn && r.site.user() != "" { // the user has not been sent here, and opens the next page as with a link
+		next, _ := url.QueryUnescape(strings.TrimPrefix(r.view().Address, "/sign-in?next=")) // the server has escaped it
+		r.ledger.noteLink(next)
+	}
 	r.window.Click(c.Selector)
-	if strings.HasPrefix(c.Label, signInButton) {
+	if isSignIn {
 		r.window.WaitFor(fmt.Sprintf("performance.timeOrigin !== %v", r.view().Document))
 	}
 }
