@@ -79,6 +79,7 @@ type ledger struct {
 	user    string // who has signed in last
 	commits int    // that the ledger has read
 	link    string // the address to which the user is going by a link
+	detour  string // the last link that has led to the sign-in page, until the user signs in
 	submits []submit
 	// contested are the fields that were stored from elsewhere than the form on the screen, and so can have a conflict.
 	contested map[formField]bool
@@ -156,6 +157,14 @@ func (l *ledger) noteSubmit(at place, typed string) {
 
 // noteLink takes note of a click on a link, or with "" of another way to a page.
 func (l *ledger) noteLink(address string) { l.link = address }
+
+// noteSignIn takes note that a sign-in opens its next page as a link does, if it is needless or completes one.
+func (l *ledger) noteSignIn(isNeedless bool) {
+	if next := l.view.next(); isNeedless || next == l.detour {
+		l.link = next
+	}
+	l.detour = ""
+}
 
 // excuseAutosaves takes note that the waiting autosaves can fail.
 func (l *ledger) excuseAutosaves() {
@@ -257,6 +266,9 @@ func (l *ledger) followUser(v view, user string) {
 
 // followPage takes note of where the page shows each word.
 func (l *ledger) followPage(v view) {
+	if v.isSignIn() && v.next() == l.link {
+		l.detour = l.link
+	}
 	isOpenedByLink := v.Address == l.link
 	if isOpenedByLink {
 		l.link = ""

@@ -3,7 +3,6 @@ package ledgertest
 import (
 	"encoding/json"
 	"fmt"
-	"net/url"
 	"strings"
 	"testing"
 	"time"
@@ -180,9 +179,8 @@ func (r *round) click(c control) {
 		r.ledger.noteLink("")
 	}
 	isSignIn := strings.HasPrefix(c.Label, signInButton)
-	if isSignIn && r.site.user() != "" { // the user has not been sent here, and opens the next page as with a link
-		next, _ := url.QueryUnescape(strings.TrimPrefix(r.view().Address, "/sign-in?next=")) // the server has escaped it
-		r.ledger.noteLink(next)
+	if isSignIn {
+		r.ledger.noteSignIn(r.site.user() != "")
 	}
 	r.window.Click(c.Selector)
 	if isSignIn {

@@ -2,6 +2,7 @@ package ledgertest
 
 import (
 	"fmt"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -58,6 +59,12 @@ type control struct {
 func (v view) says(text string) bool { return strings.Contains(v.Text, text) }
 
 func (v view) isSignIn() bool { return strings.HasPrefix(v.Address, "/sign-in") }
+
+// next returns the address to which a sign-in page leads.
+func (v view) next() string {
+	address, _ := url.QueryUnescape(strings.TrimPrefix(v.Address, "/sign-in?next=")) // the server has escaped it
+	return address
+}
 
 // isQuiet reports whether the page waits for no answer.
 func (v view) isQuiet() bool {
