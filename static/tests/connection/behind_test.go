@@ -7,9 +7,7 @@ import (
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
-const (
-	showsBehind = notice + `.includes("out of date")`
-)
+const showsBehind = notice + `.includes("out of date")`
 
 func TestClientAppliesTheGoldenFramesAboutBeingBehind(t *testing.T) {
 	st := fixture.NewStub(t, goldenScope(`<b data-ls="count">1</b>`))

@@ -72,9 +72,7 @@ func awaitSearch(p fixture.Window, word string) {
 	p.WaitFor(fmt.Sprintf(`window.marked && [new URL(location).searchParams.get("q") ?? "", q.value, document.title.slice(5)].every(s => s === %q)`, word))
 }
 
-const (
-	goForward = `void setTimeout(() => history.forward())`
-)
+const goForward = `void setTimeout(() => history.forward())`
 
 func TestLinkToAnotherQueryChangesThePageInPlace(t *testing.T) {
 	fixture.InEachBrowser(t, func(t *testing.T, p fixture.Window) {
