@@ -113,7 +113,7 @@ func (s *testShop) admin(t *testing.T, args ...string) string {
 }
 
 func TestU7_ShopContinuesOnTheDatabaseOfEachRelease(t *testing.T) {
-	for _, release := range []string{releasetest.Release01, releasetest.Release02, releasetest.Release03, releasetest.Release04} {
+	for _, release := range append([]string{releasetest.Release01}, rollingReleases...) {
 		t.Run(release, func(t *testing.T) {
 			old := startRelease(t, release)
 			v := useRelease(t, old)

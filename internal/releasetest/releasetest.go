@@ -25,6 +25,16 @@ const (
 	Release04 = "f563696e"
 )
 
+// Sample returns the last of these releases, or all of them if LOCKSTEP_TEST_FULL is 1. It is for tests that take long with each.
+func Sample[R any](releases ...R) []R {
+	if isFull() {
+		return releases
+	}
+	return releases[len(releases)-1:]
+}
+
+func isFull() bool { return os.Getenv("LOCKSTEP_TEST_FULL") == "1" }
+
 // Tree returns a folder with the files of a commit. All tests share it, so it must not be changed. Its path is the same in
 // each run, which lets the go command use its build cache.
 func Tree(t testing.TB, commit string) string {
@@ -79,7 +89,8 @@ func unpack(commit, tree string) (err error) {
 // Build compiles a main package in the tree of a commit, and returns the path of the program. The program is removed when
 // the test ends.
 //
-// The Go files named in extra are compiled as if they were in that package, which need not exist in the commit.
+// The Go files named in extra are compiled as if they were in that package, which need not exist in the commit. Unless
+// LOCKSTEP_TEST_FULL is 1, the program has the working tree's version of SQLite, because each other one takes minutes to compile.
 func Build(t testing.TB, commit, pkg string, extra []string) string {
 	t.Helper()
 	tree, out := Tree(t, commit), t.TempDir()
@@ -90,6 +101,11 @@ func Build(t testing.TB, commit, pkg string, extra []string) string {
 			t.Fatal(err)
 		}
 		replace[filepath.Join(tree, pkg, filepath.Base(file))] = path
+	}
+	if !isFull() {
+		if err := useCurrentSQLite(tree, out, replace); err != nil {
+			t.Fatalf("replace SQLite in release %s: %v", commit, err)
+		}
 	}
 	overlay, err := json.Marshal(map[string]any{"Replace": replace})
 	if err != nil {
@@ -103,6 +119,36 @@ func Build(t testing.TB, commit, pkg string, extra []string) string {
 		t.Fatalf("build %s of release %s: %v", pkg, commit, err)
 	}
 	return program
+}
+
+// useCurrentSQLite adds a go.mod and a go.sum to the overlay of a tree, which select the working tree's versions of SQLite and of the
+// modules that it imports. It writes them into the folder out.
+func useCurrentSQLite(tree, out string, overlay map[string]string) error {
+	root, err := run("", "git", "rev-parse", "--show-toplevel")
+	if err != nil {
+		return err
+	}
+	replacements, err := run(root, "go", "list", "-m", "-f", "replace {{.Path}} => {{.Path}} {{.Version}}",
+		"modernc.org/sqlite", "modernc.org/libc", "modernc.org/memory", "golang.org/x/sys")
+	if err != nil {
+		return err
+	}
+	sums, err := os.ReadFile(filepath.Join(root, "go.sum"))
+	if err != nil {
+		return err
+	}
+	for name, addition := range map[string]string{"go.mod": replacements + "\n", "go.sum": string(sums)} {
+		released, changed := filepath.Join(tree, name), filepath.Join(out, "changed."+name)
+		text, err := os.ReadFile(released)
+		if err != nil {
+			return err
+		}
+		if err := os.WriteFile(changed, append(text, addition...), 0o600); err != nil {
+			return err
+		}
+		overlay[released] = changed
+	}
+	return nil
 }
 
 // run executes a command in a folder, and returns its output without surrounding space.

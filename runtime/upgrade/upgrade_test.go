@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
 )
@@ -40,11 +41,7 @@ func TestStoredDatabasesOpenAndTheirWorkIsCompleted(t *testing.T) {
 
 func TestProgramsOfReleases(t *testing.T) {
 	t.Parallel()
-	programs := map[string]string{}
-	for _, r := range releases {
-		programs[r.commit] = r.build(t)
-	}
-	program1, program2 := programs[format1.commit], programs[format2.commit]
+	program1, program2 := format1.build(t), format2.build(t)
 
 	t.Run("format1 is migrated once its process is dead", func(t *testing.T) {
 		t.Parallel()
@@ -63,8 +60,8 @@ func TestProgramsOfReleases(t *testing.T) {
 		})
 	})
 
-	for _, r := range compatible {
-		program := programs[r.commit]
+	for _, r := range releasetest.Sample(compatible...) {
+		program := r.build(t)
 		t.Run(r.name+" opens beside its process", func(t *testing.T) {
 			t.Parallel()
 			onEachDatabase(t, func(t *testing.T, db *database) {
