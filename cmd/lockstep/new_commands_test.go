@@ -42,7 +42,11 @@ import (
 const (
 	published = "v0.99.0"
 	password  = "correct horse battery"
+	// fastFlags leave out vet, which would analyze all dependencies again, and debug information. ".ci/lint" vets the starter.
+	fastFlags = "-vet=off -ldflags=-w"
 )
+
+var full = os.Getenv("LOCKSTEP_TEST_FULL") == "1"
 
 func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	t.Parallel()
@@ -61,7 +65,8 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 		must(t, os.WriteFile(filepath.Join(versions, name), []byte(content), 0o666))
 	}
 	s.env["GOPROXY"] = "file://" + proxy + "," + s.env["GOPROXY"]
-	s.createAndUse(regexp.QuoteMeta(published))
+	s.create(regexp.QuoteMeta(published))
+	s.use()
 	key := readFile(t, s.dir, "data/secret.key")
 
 	applyDiffs(t, s.dir, readFile(t, "../../docs/guide/tutorial.md"))
@@ -103,14 +108,17 @@ func TestNewFromAGitRepository(t *testing.T) {
 	s.env["GIT_CONFIG_KEY_0"] = "url.file://" + s.commitCheckout() + ".insteadOf"
 	s.env["GIT_CONFIG_COUNT"] = "1"
 	s.env["GIT_CONFIG_VALUE_0"] = "https://" + lockstepModule
-	s.createAndUse(`v0\.0\.0-\d{14}-[0-9a-f]{12}`)
+	s.create(`v0\.0\.0-\d{14}-[0-9a-f]{12}`)
+	if full { // otherwise use builds from the checkout, as in the test with a zip
+		s.use()
+	}
 }
 
 // The starter's own tests run together with those in _starter/checks. ".ci/lint" lints such an application.
 func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 	t.Parallel()
 	s := newShell(t)
-	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, "", ""
+	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
 	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new shop "$PWD"`)
 	if got := s.run("go list -deps -test ./... tool >/dev/null && go list -m -f {{.Dir}} " + lockstepModule); got != s.checkout+"\n" {
 		t.Errorf("the application uses the Lockstep in %s", got)
@@ -130,6 +138,9 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 	t.Parallel()
 	t.Run("0.3", func(t *testing.T) {
+		if !full {
+			t.Skip("only the last release's starter is in the sample; LOCKSTEP_TEST_FULL=1 runs this one too")
+		}
 		t.Parallel()
 		s := upgradeStarter(t, "0.3", filepath.Join(releasetest.Tree(t, releasetest.Release03), "cmd/lockstep/internal/starter"))
 		must(t, os.CopyFS(s.dir, os.DirFS("_starter/upgraded")))
@@ -152,7 +163,7 @@ func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 // upgradeStarter makes an application of a release's starter and runs its tests. It then applies that release's changes in upgrading.md.
 func upgradeStarter(t *testing.T, release, folder string) *shell {
 	s := newShell(t)
-	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, "", ""
+	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
 	must(t, os.CopyFS(s.dir, os.DirFS(folder)))
 	files, err := applicationFiles("example.com/myapp", origin{checkout: s.checkout})
 	must(t, err)
@@ -259,8 +270,8 @@ func (s *shell) commitCheckout() string {
 	return repository.dir
 }
 
-// createAndUse runs the README's commands, and uses the application. The shell is in its folder afterwards.
-func (s *shell) createAndUse(versionPattern string) {
+// create runs the README's command that creates an application. The shell is in its folder afterwards.
+func (s *shell) create(versionPattern string) {
 	t := s.t
 	s.run("go run " + lockstepModule + "/cmd/lockstep@latest new example.com/myapp")
 	s.dir = filepath.Join(s.dir, "myapp")
@@ -268,15 +279,19 @@ func (s *shell) createAndUse(versionPattern string) {
 		t.Fatalf("go.mod does not require Lockstep %s:\n%s", versionPattern, goMod)
 	}
 	s.run("go list -deps -test ./... tool") // the downloaded module has all packages and embedded files
+}
 
+// use starts the created application as the README says, and uses it.
+func (s *shell) use() {
+	t := s.t
 	// The build cache knows packages by their folders, and compiling all of them again takes minutes. So unless the test is a full one, a
 	// workspace makes the builds take the same files from the checkout and from the real module cache.
-	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
+	if full {
 		s.env["GOFLAGS"] += " -trimpath"
 	} else {
 		work := filepath.Join(s.dir, "../go.work")
 		must(t, os.WriteFile(work, []byte("go "+goVersion+"\nuse ./myapp\nreplace "+lockstepModule+` => "`+s.checkout+`"`), 0o666))
-		maps.Copy(s.env, map[string]string{"GOWORK": work, "GOMODCACHE": s.moduleCache, "GOPROXY": "off", "GOFLAGS": "", "GODEBUG": ""})
+		maps.Copy(s.env, map[string]string{"GOWORK": work, "GOMODCACHE": s.moduleCache, "GOPROXY": "off", "GOFLAGS": fastFlags, "GODEBUG": ""})
 	}
 
 	s.run("touch migrations/003_link.sql") // as an editor does before the tutorial's SQL is typed
