@@ -1,6 +1,6 @@
 # The commands people run; CI runs the same ones.
 
-.PHONY: run test test-long race crash newest latest old-gin full browser client bench bench-peers verify verify-sums verify-generated tidy lint generate fuzz mutate screenshot
+.PHONY: run test test-long race race-all crash newest latest old-gin full browser client bench bench-peers verify verify-sums verify-generated tidy lint generate fuzz mutate screenshot
 
 run: ## the shop, on an SQLite file in this folder: http://127.0.0.1:8080
 	go run ./examples/shop
@@ -36,9 +36,14 @@ test-long: ## the tests that "make test" leaves out, as testdata/long.txt lists 
 SLOW = '^hello$$|/lockstep$$|/(static|cmd|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
-RACEFLAGS ?= -short
-race: ## the packages with concurrency under the race detector, with fewer random rounds
-	go test -race $(UNWATCHED) -p 4 $(TESTFLAGS) $(RACEFLAGS) $$(go list $(or $(PACKAGES),$(LONGEST) work) | grep -vE $(SLOW)) $(if $(PACKAGES),,./examples/internal/neighbors)
+# These packages have little or no concurrency of their own. Only "make full" runs their tests under the race detector.
+SEQUENTIAL = '/(actors|digest|delta|filetype|form|human|metrics|lists|origin|wire|admin|nats|redis|model|queue|schema|sqlfile|storetest|views|dashboard|files|s3|lengths)$$'
+raced = go list $(or $(PACKAGES),$(LONGEST) work) | grep -vE $(SLOW)
+race: ## the quick tests of the packages with concurrency under the race detector, with fewer random rounds
+	$(call go_test,quick) -race $(UNWATCHED) -short $(or $(PACKAGES),$$($(raced) | grep -vE $(SEQUENTIAL)))
+
+race-all: ## all tests of all packages that are fast enough under the race detector
+	go test -race $(UNWATCHED) -p 4 $(TESTFLAGS) $$($(raced)) $(if $(PACKAGES),,./examples/internal/neighbors)
 
 CRASH ?= 2m
 CRASH_ON ?= sqlite postgres mysql
@@ -61,7 +66,8 @@ full: CRASH = 1h
 full: FUZZTIME = 10m
 full: ## a night's work: every case at the size it states, CRASH on each database, each benchmark once, each fuzz target for FUZZTIME, the latest dependencies
 	LOCKSTEP_TEST_FULL=1 $(MAKE) test test-long PARALLEL=1 TESTFLAGS='-count=1 -timeout 0'
-	$(MAKE) race RACEFLAGS='-count=1 -timeout 0'
+	$(MAKE) race-all TESTFLAGS='-vet=off -parallel 3 -count=1 -timeout 0'
+	LOCKSTEP_TEST_FULL=1 .ci/compat
 	$(MAKE) crash CRASH=$(CRASH) CRASH_ON="$(CRASH_ON)"
 	$(MAKE) bench BENCHTIME=1x
 	$(MAKE) fuzz FUZZTIME=$(FUZZTIME)
@@ -127,7 +133,7 @@ verify-generated: ## the generated files are up to date; it writes them again, s
 	after=$$(git ls-files -z '*_templ.go' static/dist | xargs -0 sha256sum); \
 	test "$$before" = "$$after" || { echo "generated files are out of date: commit what make generate writes" >&2; exit 1; }
 
-verify: verify-sums verify-generated ## what a reviewer would ask first: formatting, vet, linters, modernizers, tidy modules, generated files, compatibility with the releases
+verify: verify-sums verify-generated ## what a reviewer would ask first: formatting, vet, linters, modernizers, tidy modules, generated files, compatibility with the last release
 	@test -z "$$(gofmt -l . | tee /dev/stderr)"
 	@$(call each,$(WORKSPACES),go vet work)
 	.ci/lint

@@ -109,8 +109,13 @@ type database struct {
 }
 
 // onAllDatabases runs a test in a synctest bubble for each database. Time stands still there while a server works.
+// With -short, it uses only SQLite.
 func onAllDatabases(t *testing.T, test func(*testing.T, *database)) {
-	for _, dialect := range []string{"sqlite", "postgres", "mysql"} {
+	dialects := []string{"sqlite", "postgres", "mysql"}
+	if testing.Short() {
+		dialects = dialects[:1]
+	}
+	for _, dialect := range dialects {
 		t.Run(dialect, func(t *testing.T) { onDatabase(t, dialect, test) })
 	}
 }

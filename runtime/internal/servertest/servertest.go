@@ -190,16 +190,20 @@ func (s *Server) tablesOf(place string) ([]string, error) {
 const sampleOf = 3
 
 // SkipOutsideSample skips a subtest for this server unless its parent is in the server's sample. Each server runs a different third of
-// the tests, selected by their names. With LOCKSTEP_TEST_FULL=1, it runs all.
+// the tests, selected by their names. With -short it runs a twelfth, and with LOCKSTEP_TEST_FULL=1 all.
 func (s *Server) SkipOutsideSample(t testing.TB) {
 	t.Helper()
 	offset := 1
 	if s == MySQL {
 		offset = 2
 	}
+	every := sampleOf
+	if testing.Short() {
+		every *= 4
+	}
 	h := fnv.New32a()
 	h.Write([]byte(t.Name()[:strings.LastIndex(t.Name(), "/")]))
-	if (int(h.Sum32()>>8)+offset)%sampleOf != 0 && os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
+	if (int(h.Sum32()>>8)+offset)%every != 0 && os.Getenv("LOCKSTEP_TEST_FULL") != "1" {
 		t.Skip("not in the sample of tests that run on a server; LOCKSTEP_TEST_FULL=1 runs them all")
 	}
 }
