@@ -1,7 +1,6 @@
 package gallerytest
 
 import (
-	"context"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -58,7 +57,7 @@ type scene struct {
 
 // inEachBrowser runs a test with a page of each layout in Chromium, and with LOCKSTEP_TEST_FULL=1 in Firefox and WebKit too.
 func inEachBrowser(t *testing.T, layouts []gallery.Layout, test func(s scene)) {
-	requireWidgets(t)
+	requirePackages(t, "alpinejs", "tom-select", "trix", "flatpickr", "chart.js", "bootstrap", "@shoelace-style/shoelace")
 	run := func(browser string, open func(t *testing.T) window) {
 		for _, layout := range layouts {
 			t.Run(browser+"/"+string(layout), func(t *testing.T) {
@@ -76,10 +75,10 @@ func inEachBrowser(t *testing.T, layouts []gallery.Layout, test func(s scene)) {
 	}
 }
 
-// requireWidgets skips the test if the npm packages are missing, or fails it if LOCKSTEP_TEST_REQUIRE_NODE=1.
-func requireWidgets(t *testing.T) {
+// requirePackages skips the test if npm packages are missing, or fails it if LOCKSTEP_TEST_REQUIRE_NODE=1.
+func requirePackages(t *testing.T, names ...string) {
 	t.Helper()
-	for _, name := range []string{"alpinejs", "tom-select", "trix", "flatpickr", "chart.js", "bootstrap", "@shoelace-style/shoelace"} {
+	for _, name := range names {
 		_, err := os.Stat(filepath.Join(modules, name))
 		if err != nil && os.Getenv("LOCKSTEP_TEST_REQUIRE_NODE") == "1" {
 			t.Fatalf("%v: run make client", err)
@@ -90,32 +89,41 @@ func requireWidgets(t *testing.T) {
 	}
 }
 
-func openScene(t *testing.T, w window, layout gallery.Layout) scene {
-	s := scene{w, t, runtimetest.Open(t, gallery.Catalogs), new(sync.RWMutex)}
-	live, err := web.New(s.rt.Runtime, web.Config{Logger: slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError}))})
+// runLive runs the hub until the test ends.
+func runLive(t *testing.T, rt *runtimetest.Runtime) *web.Live {
+	live, err := web.New(rt.Runtime, web.Config{Logger: slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError}))})
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, stop := context.WithCancel(context.Background())
 	var running sync.WaitGroup
-	running.Go(func() { _ = live.Run(ctx) }) // the pages show whether it runs
-	routes := gallery.Routes(live, s.stored, os.DirFS(modules))
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	running.Go(func() { _ = live.Run(t.Context()) }) // the pages show whether it runs
+	t.Cleanup(running.Wait)
+	return live
+}
+
+// serve returns the address of a server that runs until the test ends.
+func serve(t *testing.T, handler http.Handler) string {
+	server := httptest.NewServer(handler)
+	t.Cleanup(func() {
+		server.CloseClientConnections()
+		server.Close()
+	})
+	return server.URL
+}
+
+func openScene(t *testing.T, w window, layout gallery.Layout) scene {
+	s := scene{w, t, runtimetest.Open(t, gallery.Catalogs), new(sync.RWMutex)}
+	routes := gallery.Routes(runLive(t, s.rt), s.stored, os.DirFS(modules))
+	url := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodPost {
 			s.submits.RLock()
 			defer s.submits.RUnlock()
 		}
 		routes.ServeHTTP(w, r)
 	}))
-	t.Cleanup(func() {
-		stop()
-		running.Wait()
-		server.CloseClientConnections()
-		server.Close()
-	})
 	s.store(rowA, rowB)
 	s.Viewport(1280, 1000)
-	s.Goto(server.URL + "/" + string(layout))
+	s.Goto(url + "/" + string(layout))
 	if layout != gallery.Plain {
 		s.WaitFor(`document.documentElement.dataset.lsStatus === "connected"`)
 	}

@@ -39,15 +39,16 @@ export const isChanged = (target) => changes.some((change) => change.targets.has
 /**
  * Changes the page as a submit's function and its views.Pending do.
  * @param {Source} source
+ * @param {MutationRecord[]} mutations that were made for the submit already. They are undone, but never repeated.
  * @returns {Change}
  */
-export function makeChange(source) {
+export function makeChange(source, mutations) {
 	/** @type {Change} */
 	const change = {
 		source,
 		state: "open",
 		path: location.pathname,
-		mutations: [],
+		mutations,
 		nodes: new Set(),
 		targets: new Set(),
 		moved: [],

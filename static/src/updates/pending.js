@@ -8,7 +8,7 @@ import { untilCurrent } from "../connection/socket.js";
 import { dom } from "../page/dom.js";
 import { groupOf, makeChange, placesOf, repeat, shownChanges, takeBack } from "./changes.js";
 import { keepingFocus } from "./focus.js";
-import { hasWaitedLong, reasonToWait, resumeUpdates, untilFree } from "./waiting.js";
+import { hasWaitedLong, reasonToWait, resumeUpdates, takeDrop, untilFree } from "./waiting.js";
 
 /** @import { Change } from "./changes.js" */
 
@@ -34,8 +34,9 @@ const isOfOtherPath = (/** @type {Change} */ change) => change.path !== location
  * @returns {{shown(): Promise<unknown>, drop(): void}}
  */
 export function expect(form, data, meanwhile, submitter) {
-	const hasChange = meanwhile || dom(form).querySelector(TEMPLATE);
-	const change = hasChange ? makeChange({ form, data, meanwhile, submitter }) : undefined;
+	const drop = takeDrop(); // a row that the user has dragged stays in its place only until the server has decided
+	const hasChange = drop.length || meanwhile || dom(form).querySelector(TEMPLATE);
+	const change = hasChange ? makeChange({ form, data, meanwhile, submitter }, drop) : undefined;
 	if (change) resumeUpdates(); // those that wait already may have the change as their reason from here on
 	return {
 		shown() {

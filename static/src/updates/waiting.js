@@ -4,13 +4,14 @@
 import { dom } from "../page/dom.js";
 import { containsWithPortals } from "../page/portals.js";
 import { isChanged } from "./changes.js";
+import { Drag } from "./drag.js";
 
 /** @import { Update } from "../connection/subscriber.js" */
 
 /**
  * Why something waits:
  *
- * - "pressed": the user has pressed something in the element, and its click has not been handled yet.
+ * - "pressed": the user has pressed something in the element, and its click or its drop has not been handled yet.
  * - "composing": an input method composes text in the element.
  * - "open select": the element is an open select, or is inside of one.
  * - "focused editor": the element is contenteditable and has the focus. Only its own rendering waits.
@@ -48,7 +49,7 @@ const OLD = 5000; // ms after which they take the next good moment
 /** @type {Set<Waiter>} in the order of the newest arrival, because an older parent must not follow its newer child */
 const waiting = new Set();
 
-/** @type {{node: Node} | undefined} */
+/** @type {{node: Node, drag: Drag, state: "down" | "native drag" | "released"} | undefined} */
 let pressed;
 /** @type {{node: Node} | undefined} */
 let composing;
@@ -68,7 +69,8 @@ export function reasonToWait(element) {
 	const select = isOpenSelect(document.activeElement) ? document.activeElement : null;
 	if (select?.contains(element)) return "open select";
 	// The press that opens a select is never released in some browsers.
-	if (pressed && !select && containsWithPortals(element, pressed.node)) return "pressed";
+	const isPressed = pressed && (containsWithPortals(element, pressed.node) || pressed.drag.concerns(element));
+	if (isPressed && !select) return "pressed";
 	if (composing && containsWithPortals(element, composing.node)) return "composing";
 }
 
@@ -229,12 +231,17 @@ function resumeRendering(waiter) {
 
 // The user's hands
 
+/** Returns how scripts have changed the lists in which the user is dropping a row. The caller must undo that. */
+export const takeDrop = () => (pressed?.state === "released" ? pressed.drag.take() : []);
+
 /** @param {number} [delay] in ms, long enough for the click's own handlers to run first */
 function endPress(delay = 0) {
 	const press = pressed;
 	if (!press) return;
+	press.state = "released";
 	setTimeout(() => {
 		if (pressed !== press) return;
+		press.drag.end();
 		pressed = undefined;
 		resume();
 	}, delay);
@@ -258,21 +265,30 @@ function endComposition() {
 export function watchWaiting(makeWay) {
 	onOverdue = makeWay;
 	/** @param {Event} event */
-	const startPress = ({ target }) => {
-		pressed = { node: /** @type {Node} */ (target) };
+	const startPress = ({ target, type }) => {
+		const node = /** @type {Node} */ (target);
+		pressed?.drag.end();
+		pressed = { node, drag: new Drag(node), state: type === "dragstart" ? "native drag" : "down" };
 	};
 	/** @param {Event} event */
 	const startComposition = ({ target }) => {
 		composing = { node: /** @type {Node} */ (target) };
 	};
 	addEventListener("pointerdown", startPress, true);
-	addEventListener("click", () => endPress(), true);
+	addEventListener("dragstart", startPress, true);
+	// What the handlers of a click move is not dragged.
+	addEventListener("click", () => pressed?.drag.end(), true);
+	for (const type of ["click", "dragend"]) addEventListener(type, () => endPress(), true);
+	// No dragend arrives if a script has removed the dragged element.
+	addEventListener("drop", () => endPress(TAP), true);
 	// After a mouse's pointerup the click follows in the same task. After a touch it comes later, or never.
 	addEventListener("pointerup", (event) => endPress(event.pointerType === "mouse" ? 0 : TAP), true);
-	addEventListener("pointercancel", () => endPress(), true);
+	// The browser cancels the pointer when it begins a drag, which can also pass other windows.
+	const cancelPress = () => pressed?.state === "native drag" || endPress();
+	addEventListener("pointercancel", cancelPress, true);
+	addEventListener("blur", (event) => event.target === window && cancelPress(), true);
 	// The button was released outside of the page.
 	addEventListener("pointermove", (event) => event.buttons || endPress(), true);
-	addEventListener("blur", (event) => event.target === window && endPress(), true);
 	addEventListener("compositionstart", startComposition, true);
 	addEventListener("compositionend", endComposition, true);
 }
