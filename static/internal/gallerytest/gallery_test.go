@@ -1,6 +1,7 @@
 package gallerytest
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -212,6 +213,27 @@ func TestK4_VisitEndsAllWidgetsAndBackStartsThem(t *testing.T) {
 		a = s.pushBeside(a)
 		s.expectRows("after a push", a, rowB)
 		s.save(a.Product)
+	})
+}
+
+func TestK4_PageScrollsAfterAnOpenModalHasGone(t *testing.T) {
+	const scrolls = `getComputedStyle(document.body).overflowY === "visible" && !document.querySelector(".modal-open, .modal-backdrop, .modal")`
+	// The visit begins when the modal has opened, or while it fades in.
+	modals := []struct{ id, classes, event string }{{"a-remark", "modal", "shown"}, {"a-memo", "modal fade", "shown"}, {"a-remark", "modal fade", "show"}}
+	inEachBrowser(t, []gallery.Layout{gallery.List, gallery.Plain}, func(s scene) {
+		for _, modal := range modals {
+			s.Eval(fmt.Sprintf(`(modal => {
+				window.hasClosed = false
+				modal.className = %q
+				modal.addEventListener("%s.bs.modal", () => document.querySelector("a[href='/about']").click())
+				modal.addEventListener("hidden.bs.modal", () => window.hasClosed = true)
+				bootstrap.Modal.getInstance(modal).show()
+			})(document.getElementById(%q))`, modal.classes, modal.event, modal.id), nil)
+			s.WaitText("h1", "Gallery: about")
+			s.WaitFor(`hasClosed && ` + scrolls)
+			s.Eval(`history.back()`, nil)
+			s.expectRows("after Back", rowA, rowB)
+		}
 	})
 }
 

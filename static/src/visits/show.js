@@ -22,7 +22,7 @@ export function showPage(root, page, change) {
 	const fresh = /** @type {Element} */ (findRoot(page));
 	showTitle(page);
 	showMetadata(page);
-	takeFrame(page);
+	if (change === "morph") takeFrame(page);
 	const notice = dom(root).querySelector(".ls-notice");
 	notice?.remove();
 	removePages(root); // pairing thousands of rows would take long

@@ -1,7 +1,6 @@
 // Replaces the page with the page of another path, as a load would: no element stays, so nothing that the user has
 // typed, opened or toggled appears on the other page.
 
-import { prepareDrafts } from "../forms/drafts.js";
 import { all, dom } from "../page/dom.js";
 import { inert } from "../page/html.js";
 import { morph } from "../updates/morph.js";
@@ -9,7 +8,7 @@ import { childrenOf, removeNode } from "../updates/nodes.js";
 import { rememberContent } from "../updates/refresh.js";
 import { treeOfChildren } from "../updates/tree.js";
 import { noteAdded } from "../updates/widgets.js";
-import { describe, STYLES } from "./served.js";
+import { describe, STYLES, takeFrame } from "./served.js";
 
 const ANNOUNCE = 100; // ms; screen readers announce what changes in a region that they already know
 
@@ -17,7 +16,7 @@ const ANNOUNCE = 100; // ms; screen readers announce what changes in a region th
 let announcer;
 
 /**
- * Replaces what is in the root. The browser already has the address of the other page.
+ * Replaces what is in the root, and takes the frame of its page. The browser already has the address of the other page.
  * @param {Element} root stays if possible, because scripts listen to the body
  * @param {Element} fresh
  * @returns {Element} the root that the page has now
@@ -25,12 +24,12 @@ let announcer;
 export function swap(root, fresh) {
 	const styles = new Map(all(root, STYLES).map((style) => [describe(style, location.href), style]));
 	empty(root);
+	takeFrame(fresh.ownerDocument); // the widgets have ended, and have undone what they did to the html and body elements
 	const now = morph(root, dom(fresh).cloneNode());
 	const copy = inert.importNode(fresh, true); // its custom elements start only when it has a base
 	// The styles of this document have its nonce.
 	for (const style of all(copy, STYLES)) style.replaceWith(styles.get(describe(style, location.href)) ?? style);
 	rememberContent(now, copy);
-	prepareDrafts(copy);
 	// The browser would focus one of these later, and scroll away from a restored position.
 	const autofocused = all(copy, "[autofocus]");
 	for (const element of autofocused) dom(element).removeAttribute("autofocus");

@@ -31,8 +31,17 @@ Lockstep.watch("canvas[data-sales]", (canvas) => {
 Lockstep.watch(".modal", (element) => {
 	if (element.matches("[data-to-body]")) document.body.append(element);
 	const modal = new bootstrap.Modal(element);
-	return () => {
-		modal.hide(); // lets the page scroll again
+	let isOpen = false;
+	element.addEventListener("show.bs.modal", () => (isOpen = true));
+	element.addEventListener("hidden.bs.modal", () => (isOpen = false));
+	const dispose = () => {
 		modal.dispose();
+		element.remove(); // a modal that was fading in has returned to the body
+	};
+	return () => {
+		if (!isOpen) return modal.dispose();
+		element.addEventListener("hidden.bs.modal", dispose);
+		element.addEventListener("shown.bs.modal", () => modal.hide()); // hide does nothing while the modal fades in
+		modal.hide();
 	};
 });
