@@ -7,6 +7,7 @@ import { isChangedSince } from "../fields/snapshot.js";
 import { adoptHooks } from "../forms/adopt.js";
 import { dom } from "../page/dom.js";
 import { translate } from "../page/translate.js";
+import { hidePopup, showPopup } from "./popup.js";
 
 /** @typedef {{value: string, text: string}} Choice */
 
@@ -33,6 +34,7 @@ class ComboboxElement extends HTMLElement {
 	#status = create("status");
 	/** Updates undo attributes and change options. The observer runs before the browser paints. */
 	#observer = new MutationObserver(() => this.show());
+	#frame = 0; // the request for the next placing of the list
 	#isOpen = false;
 	#active = ""; // the value of the option that the arrow keys have reached
 	#label = ""; // that the text field shows, if it is not the user's text
@@ -99,6 +101,17 @@ class ComboboxElement extends HTMLElement {
 		if (!this.#input || !this.#select || !this.#summary) return; // a script of the page is changing it
 		this.#showChoice();
 		this.#showList();
+		this.#placeList();
+	}
+
+	/** Keeps the open list at its field. No event reports each movement of that, so it looks before each frame. */
+	#placeList() {
+		const popup = this.#list.parentElement;
+		cancelAnimationFrame(this.#frame);
+		if (popup && this.#isOpen && this.isConnected && this.#input) {
+			showPopup(popup, this.#input, this);
+			this.#frame = requestAnimationFrame(() => this.#placeList());
+		} else if (popup) hidePopup(popup);
 		this.#observer.takeRecords();
 	}
 
@@ -200,6 +213,7 @@ class ComboboxElement extends HTMLElement {
 		const at = options.findIndex(({ value }) => value === this.#active);
 		if (step) this.#active = options.at((at < 0 ? Math.min(step, 0) : at + step) % options.length)?.value ?? "";
 		this.#isOpen = true;
+		this.#input.scrollIntoView({ block: "nearest", behavior: "instant" });
 		this.show();
 		this.#list.querySelector("[aria-selected=true]")?.scrollIntoView({ block: "nearest" });
 	}

@@ -164,3 +164,42 @@ func TestComboboxWorksWithoutJavaScript(t *testing.T) {
 	p.WaitFor(`document.querySelector("[role=combobox]")?.value === "Buyer 4711"`)
 	s.wantBuyer("4711")
 }
+
+func TestComboboxShowsItsWholeListWhereverItIs(t *testing.T) {
+	// isWhole reports whether the list adjoins its field, and a click would reach its corners and the active option.
+	const isWhole = `(() => {
+		const field = document.querySelector("[role=combobox]"), popup = document.querySelector("[role=listbox]").parentNode
+		const [at, box] = [field, popup].map(e => e.getBoundingClientRect())
+		const isSeen = e => (({left, right, top, bottom}) => [left + 24, right - 24].every(x => [top + 4, bottom - 4].every(y =>
+			e.contains(document.elementFromPoint(x, y)))))(e.getBoundingClientRect())
+		return [box.top - at.bottom, at.top - box.bottom].some(gap => gap >= 0 && gap < 8) && box.height > 100 &&
+			isSeen(popup) && isSeen(popup.querySelector("[aria-selected=true]"))
+	})()`
+	const short = `box.style.cssText = "height: 80px; overflow: auto; transform: scale(1);`
+	places := []struct{ name, tag, show string }{
+		{"dialog", "dialog", short + `"; box.showModal()`},
+		{"popover", "div", short + `"; box.popover = "auto"; box.showPopover()`},
+		{"box", "div", short + `"`},
+		{"bottom", "div", short + `margin-top: calc(100vh - 100px)"; box.dir = "rtl"`},
+	}
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		p.(interface{ Viewport(width, height int) }).Viewport(360, 640)
+		for _, place := range places {
+			s.start(p, "/search")
+			p.Eval(fmt.Sprintf(`window.box = document.createElement(%q); quote.before(box); box.append(quote); %s`, place.tag, place.show), nil)
+			pasteOver(p, buyerField, "r 471")
+			p.WaitText(buyerStatus, "Results: 11")
+			pressArrows(p, "^")
+			p.WaitFor(isWhole)
+			p.Eval(`box.scrollTop = 8`, nil)
+			p.WaitFor(isWhole)
+			p.Eval(`box.scrollTop = 999`, nil)
+			p.WaitFor(`getComputedStyle(document.querySelector("[role=listbox]")).visibility === "hidden"`)
+			pressArrows(p, "^")
+			p.WaitFor(isWhole)
+			p.Click("[aria-selected=true]")
+			waitBuyer(p, "Buyer 4718|4718|false|")
+			fixture.WantJS(t, p, `box.offsetHeight > 0`, "true")
+		}
+	})
+}
