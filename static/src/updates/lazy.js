@@ -12,6 +12,8 @@ import { translate } from "../page/translate.js";
 import { inScope } from "./places.js";
 
 export const LAZY = "data-ls-lazy";
+export const PLACEHOLDER = "lockstep-placeholder";
+const WHEN_VISIBLE = `[${LAZY}=visible]`;
 
 /** @typedef {"failed" | "incomplete" | "missing" | "denied"} Failure "incomplete" is about single components */
 
@@ -26,7 +28,7 @@ const TEXTS = {
 export const isLazy = (scope) => dom(scope).hasAttribute(LAZY);
 
 /** @param {Element} scope @returns {HTMLElement[]} the placeholders for content that has not arrived */
-const placeholdersOf = (scope) => (isLazy(scope) ? inScope(scope, "lockstep-placeholder") : []);
+const placeholdersOf = (scope) => (isLazy(scope) ? inScope(scope, PLACEHOLDER) : []);
 
 /** @param {Element} scope @returns {HTMLElement | undefined} its first placeholder, unless the content has arrived */
 export const placeholderOf = (scope) => placeholdersOf(scope)[0];
@@ -77,7 +79,7 @@ export const lazyTargetsWithEntries = (root) =>
  */
 export function wouldLoseEntries(scope, fresh) {
 	const names = lazyTargetsWithEntries(scope);
-	const unread = all(fresh, "lockstep-placeholder").map((placeholder) => placeholder.closest("[data-ls]"));
+	const unread = all(fresh, PLACEHOLDER).map((placeholder) => placeholder.closest("[data-ls]"));
 	return unread.some((place) => place && names.includes(attribute(place, "data-ls")));
 }
 
@@ -85,6 +87,24 @@ export function wouldLoseEntries(scope, fresh) {
 const watched = new WeakMap();
 /** @type {IntersectionObserver | undefined} */
 let observer;
+/** @type {WeakSet<Element>} the scopes that need not come into view */
+const wanted = new WeakSet();
+
+/** Returns the first target of a scope, which is the same in each copy of its page. @param {Element} scope */
+const nameOf = (scope) => dom(inScope(scope, "[data-ls]")[0])?.getAttribute("data-ls");
+
+/** Returns the names of the scopes that have come into view, and have their content. @returns {string[]} */
+export const seenLazyScopes = () =>
+	[...document.querySelectorAll(WHEN_VISIBLE)].filter((scope) => !placeholderOf(scope)).map(nameOf);
+
+/** Loads scopes that would wait until they come into view. @param {(name: string) => boolean} isWanted */
+export function loadLazyScopes(isWanted) {
+	for (const scope of document.querySelectorAll(WHEN_VISIBLE)) {
+		if (!isWanted(nameOf(scope))) continue;
+		wanted.add(scope);
+		watched.get(scope)?.();
+	}
+}
 
 /** @param {IntersectionObserverEntry[]} entries */
 function onIntersection(entries) {
@@ -101,7 +121,7 @@ function onIntersection(entries) {
  * @param {() => void} onVisible
  */
 export function waitsForView(scope, onVisible) {
-	const placeholder = dom(scope).getAttribute(LAZY) === "visible" && placeholderOf(scope);
+	const placeholder = dom(scope).matches(WHEN_VISIBLE) && !wanted.has(scope) && placeholderOf(scope);
 	if (!placeholder) return false;
 	observer ??= new IntersectionObserver(onIntersection, { rootMargin: "200px" });
 	// The scope may have no box, and its placeholder may be hidden while other places are not.

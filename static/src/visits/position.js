@@ -1,6 +1,8 @@
 // Saves in each history entry how far its page is scrolled, and returns there after Back, Forward and a reload.
 
+import { loadLazyScopes, seenLazyScopes } from "../updates/lazy.js";
 import { setPosition, write } from "./history.js";
+import { GESTURES, untilArrival } from "./lazy.js";
 import { countPages, findAnchor, restorePages, scrollToAnchor } from "./paging.js";
 
 const SCROLLED = 150; // ms after scrolling at which the position is saved
@@ -10,6 +12,7 @@ const SCROLLED = 150; // ms after scrolling at which the position is saved
  * @property {number} y how far the window is scrolled
  * @property {number} [x]
  * @property {number[]} pages that each list needs for that
+ * @property {string[]} [seen] the lazy scopes that had come into view, without which the page has another height
  * @property {import("./paging.js").Anchor} [anchor] replaces y if its part exists
  * @property {string} [path] of the page that was shown; another script may have given its history entry another address
  */
@@ -27,8 +30,9 @@ let leftEntry = ""; // the key of the history entry of the shown page, while the
 let gestures = 0; // counts the user's attempts to scroll or click
 let timer = 0;
 
-/** Reports whether the page has visits or lists. The history of other pages is left to the browser. */
-export const keepsPositions = () => !!shown || !!document.querySelector("[data-ls-visit],[data-ls-more]");
+/** Reports whether the page has visits, lists or lazy parts. The history of other pages is left to the browser. */
+export const keepsPositions = () =>
+	!!shown || !!document.querySelector("[data-ls-visit],[data-ls-more],[data-ls-lazy]");
 
 /** Returns the address of what the page shows. The first call takes it from the browser. */
 export function shownAddress() {
@@ -68,7 +72,8 @@ export function endRestoring() {
 
 /** @returns {Position} */
 export function currentPosition() {
-	return { x: scrollX, y: scrollY, pages: countPages(), anchor: findAnchor(), path: shownAddress().pathname };
+	const path = shownAddress().pathname;
+	return { x: scrollX, y: scrollY, pages: countPages(), seen: seenLazyScopes(), anchor: findAnchor(), path };
 }
 
 /** @returns {Position | undefined} that of the current history entry */
@@ -96,19 +101,26 @@ export function saveBeforeLeaving() {
 }
 
 /**
- * Loads the pages of a position and scrolls to it, unless the user has begun to use the page.
+ * Loads the pages of a position and scrolls to it, and again after each lazy part, until the user begins to use the page.
  * @param {Position} position
  * @param {AbortSignal} signal
+ * @param {() => void} onPages is called when the lists have their pages
  */
-export async function restorePosition({ x, y, pages, anchor }, signal) {
+export async function restorePosition({ x, y, pages, seen = [], anchor }, signal, onPages) {
 	const gesturesBefore = gestures;
 	beginRestoring();
-	await restorePages(pages, signal);
+	do {
+		await restorePages(pages, signal);
+		if (signal.aborted) return;
+		onPages();
+		if (gestures !== gesturesBefore) break;
+		loadLazyScopes((name) => seen.includes(name));
+		scrollTo({ left: x, top: y, behavior: "instant" });
+		if (anchor) await scrollToAnchor(anchor, signal);
+	} while (await untilArrival(signal));
 	if (signal.aborted) return;
 	endRestoring();
-	if (gestures !== gesturesBefore) return;
-	scrollTo({ left: x, top: y, behavior: "instant" });
-	if (anchor) scrollToAnchor(anchor, signal);
+	saveSoon();
 }
 
 /** Called once. */
@@ -118,7 +130,7 @@ export function watchPosition() {
 	/** @type {any} */ (window).navigation?.addEventListener("currententrychange", (/** @type {any} */ event) => {
 		if (!awaitsPage()) leftEntry = event.from.key;
 	});
-	for (const type of ["wheel", "keydown", "pointerdown"]) {
+	for (const type of GESTURES) {
 		addEventListener(type, () => gestures++, { capture: true, passive: true });
 	}
 }

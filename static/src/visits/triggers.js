@@ -15,6 +15,7 @@ import {
 } from "./addresses.js";
 import { isLoadAllowed } from "./guards.js";
 import { address, dropChange } from "./history.js";
+import { findFragment } from "./lazy.js";
 import { followNext, PART } from "./paging.js";
 import {
 	changeEntry,
@@ -28,6 +29,7 @@ import {
 	watchPosition,
 } from "./position.js";
 import {
+	awaitFragment,
 	cancel,
 	endSearch,
 	go,
@@ -77,6 +79,7 @@ function resumeEntry() {
 	if (keepsPositions()) {
 		shownAddress();
 		if (position) restore(position);
+		else if (!scrollY || isInWindow(findFragment())) awaitFragment(); // otherwise the user has scrolled already
 	} else if (position) {
 		// The page had a root or a list, which a script may be about to insert again.
 		const observer = new MutationObserver(() => {
@@ -86,6 +89,12 @@ function resumeEntry() {
 		});
 		observer.observe(document, { childList: true, subtree: true });
 	}
+}
+
+/** @param {Element | null} element */
+function isInWindow(element) {
+	const top = dom(element)?.getBoundingClientRect().top;
+	return top > -1 && top < innerHeight;
 }
 
 /** @param {MouseEvent} event */
@@ -148,8 +157,9 @@ function onPopState() {
 	if (isBehind) return goToEntry();
 	cancel();
 	if (!isOwnPath(shownAddress())) return; // the history entry belongs to another script
-	if (position) restore(position);
-	else saveSoon(); // a link to a fragment has added the history entry, and may scroll nothing
+	if (position) return restore(position);
+	saveSoon(); // a link to a fragment has added the history entry, and may scroll nothing
+	if (!findFragment()) awaitFragment();
 }
 
 /**

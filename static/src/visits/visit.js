@@ -17,6 +17,7 @@ import { resetFilters } from "./filters.js";
 import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash.js";
 import { guards, isAllowed, isLoadAllowed } from "./guards.js";
 import { address, dropChange, setEntry, write } from "./history.js";
+import { followFragment } from "./lazy.js";
 import { keepNewerHTML } from "./newer.js";
 import { fetchPage } from "./paging.js";
 import {
@@ -264,7 +265,10 @@ function arrive(visit, fetched, oldRoot) {
 		if (!position) revealStart(root, cause === "link" ? root : dom(root).querySelector("[data-ls-more]"));
 	}
 	if (position) restore(position);
-	else if (isAsked && url.hash) jumpToFragment(url);
+	else if (isAsked && url.hash) {
+		jumpToFragment(url);
+		awaitFragment();
+	}
 	savePosition();
 
 	reportEnd(false);
@@ -274,12 +278,17 @@ function arrive(visit, fetched, oldRoot) {
 }
 
 /** Returns to a position in the page that is shown, in place of the running visit. @param {Position} position */
-export async function restore(position) {
-	const signal = enter("restoring");
-	await restorePosition(position, signal);
-	if (signal.aborted) return;
-	state.phase = "idle"; // the signal still ends the scrolling to an anchor
-	finishDrafts(); // a further page of a list can have their forms
+export function restore(position) {
+	// The signal still ends the scrolling to an anchor, and the wait for lazy parts.
+	restorePosition(position, enter("restoring"), () => {
+		state.phase = "idle";
+		finishDrafts(); // a further page of a list can have their forms
+	});
+}
+
+/** Goes to the fragment of the address again when lazy parts arrive, unless another visit starts. */
+export function awaitFragment() {
+	followFragment(() => jumpToFragment(new URL(location.href)), enter("idle"));
 }
 
 /**

@@ -107,6 +107,15 @@ func newLazySite(t *testing.T) *lazySite {
 		return fixture.Parts(`<tbody>`, strings.Repeat(`<tr><td>May</td><td>12</td></tr>`, rows), `</tbody>`)
 	})
 	item := views.Component1("item", report, func(rows int) templ.Component { return fixture.Parts(`<li class="item">`, rows, ` rows</li>`) })
+	chapter := func(id string) templ.Component {
+		return views.Component1(id, report, func(rows int) templ.Component {
+			lines := []any{`<div>`}
+			for i := range rows {
+				lines = append(lines, `<p id="`, id, `-`, i, `">Text</p>`)
+			}
+			return fixture.Parts(append(lines, `</div>`)...)
+		})
+	}
 	table := func(id string, rows int, opts ...views.LazyOption) templ.Component {
 		return fixture.Within(views.LazyObject(report.With(rows), opts...),
 			`<h2>Sales</h2><table id="`, id, `"><thead><tr><th>Month</th><th>Orders</th></tr></thead>`, body, `</table>`)
@@ -128,6 +137,9 @@ func newLazySite(t *testing.T) *lazySite {
 		"/failed": fixture.Parts(table("report", 2), table("missing", 0)),
 		"/long": fixture.Parts(table("report", 2, views.LazyWhenVisible()), `<details id="details"><summary>More</summary>`,
 			table("folded", 3, views.LazyWhenVisible()), `</details>`, strings.Repeat("<p>Text</p>", 200), table("far", 4, views.LazyWhenVisible())),
+		"/chapters": fixture.Parts(fixture.Within(views.LazyObject(report.With(100)), chapter("near")),
+			`<h2 id="between">More</h2>`, strings.Repeat("<p>Text</p>", 100),
+			fixture.Within(views.LazyObject(report.With(101), views.LazyWhenVisible()), chapter("far"))),
 		"/bare":   fixture.Within(views.LazyObject(report.With(2), views.LazyWhenVisible(), views.LazyPlaceholder(templ.NopComponent)), item),
 		"/items":  fixture.Within(views.LazyObject(report.With(2)), `<ul>`, item, item, `</ul>`),
 		"/nested": fixture.Within(outer, shelfAround, shelfRows),
@@ -137,9 +149,13 @@ func newLazySite(t *testing.T) *lazySite {
 	}
 	page := func(r *http.Request) (templ.Component, error) {
 		address := web.PageURL(r)
+		visits := ` data-ls-visit="/"`
+		if address.Query().Has("loads") {
+			visits = ""
+		}
 		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Lazy</title><meta name="viewport" content="width=device-width">`,
 			`<meta name="color-scheme" content="light dark"><link rel="icon" href="/lockstep/none">`, views.Script(),
-			`</head><body data-ls-visit="/" data-ls-merge="`, address.Query().Has("merge"), `"><a id="away" href="/other">Away</a> `,
+			`</head><body`, visits, ` data-ls-merge="`, address.Query().Has("merge"), `"><a id="away" href="/other">Away</a> `,
 			`<a id="filter" href="?filter&amp;`, address.RawQuery, `">Filter</a>`, pages[address.Path], `</body></html>`), nil
 	}
 	r := chi.NewRouter()
