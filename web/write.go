@@ -102,6 +102,7 @@ func AfterCommit(r *http.Request, work func(ctx context.Context)) {
 type writeTry struct {
 	tx          actors.Tx
 	afterCommit []func(context.Context)
+	bases       map[string]string // for post.bases, if this call commits
 }
 
 // writeTryKey is the key of the *writeTry in the context of that call.
@@ -189,10 +190,13 @@ func (t transaction[Tx, In, Out]) perform(p *post, in In) (any, error) {
 				return nil, newTemporary(CodeUnavailable, errKeyUnused)
 			}
 			last = &writeTry{tx: forEnqueue}
-			out, err := t.write(r.WithContext(context.WithValue(ctx, writeTryKey{}, last)), tx.(Tx), in)
+			own := in
+			p.watchEdit(&own)
+			out, err := t.write(r.WithContext(context.WithValue(ctx, writeTryKey{}, last)), tx.(Tx), own)
 			if err != nil {
 				return nil, err
 			}
+			last.bases = p.basesFor(&own) // before the commit, after which the application can use the record for other work
 			return actors.EncodeDocument("result", out, maxDocument)
 		},
 	})
@@ -203,6 +207,7 @@ func (t transaction[Tx, In, Out]) perform(p *post, in In) (any, error) {
 		}
 		return nil, writeError(err)
 	case !written.Repeated:
+		p.bases = last.bases
 		for _, work := range last.afterCommit {
 			work(context.WithoutCancel(r.Context()))
 		}
