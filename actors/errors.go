@@ -214,7 +214,11 @@ type IdempotencyConflict struct {
 }
 
 func (e *IdempotencyConflict) Error() string {
-	return "the idempotency key was used by message " + e.Message.ID + " with another " + e.Differs
+	what := "another " + e.Differs
+	if e.Differs == "arguments" {
+		what = "other arguments"
+	}
+	return "the idempotency key was used by message " + e.Message.ID + " with " + what
 }
 
 // MailboxFull is returned if the actor already has Limit unfinished messages.

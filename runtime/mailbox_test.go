@@ -128,7 +128,8 @@ func TestG3_CallsWithOneKeyAreOneMessage(t *testing.T) {
 			}
 		}
 		_, err := buy.Ask(ctx, rt, ref, json.RawMessage(`{"sku":"mug","qty":2}`), key)
-		if c := as[*actors.IdempotencyConflict](t, err); c.Differs != "arguments" || c.Message.Sequence != 1 {
+		if c := as[*actors.IdempotencyConflict](t, err); c.Differs != "arguments" || c.Message.Sequence != 1 ||
+			!strings.HasSuffix(c.Error(), " with other arguments") {
 			t.Errorf("other arguments: %+v", c)
 		}
 		_, err = sell.Tell(ctx, rt, ref, order{"mug", 1}, key)

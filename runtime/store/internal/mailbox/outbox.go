@@ -280,7 +280,11 @@ func (b *Batch) deliver(x *Staged, d *Delivery) error {
 		m := x.Message
 		m.Instance, m.Origin = b.actors[x.pair().Target].ID, store.FromActor
 		m.EnqueuedAt, m.AvailableAt = Time(b.Now), Time(x.Available)
-		text := "the idempotency key was used with another " + e.Differs + " by message " + e.Message.ID
+		what := "another " + e.Differs
+		if e.Differs == "arguments" {
+			what = "other arguments"
+		}
+		text := "the idempotency key was used with " + what + " by message " + e.Message.ID
 		b.changes.Dead = append(b.changes.Dead, Dead{store.DeadLetter{
 			ID: m.ID, Message: m, ErrorKind: "idempotency conflict", ErrorText: text, FailedAt: Time(b.Now),
 		}, ""})
