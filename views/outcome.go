@@ -157,16 +157,29 @@ func (o *Outcome) Reveal(page []byte) (revealed []byte, hasForm bool, absent []s
 		e.change(t, flag(" autofocus", i == focus), "autofocus")
 	}
 	for _, p := range o.Problems {
-		if p.Field != "" && !slices.Contains(found.names, p.Field) {
+		if p.Field != "" && !slices.Contains(found.names, p.Field) && !joinsForm(page, p.Field, found.id) {
 			absent = append(absent, p.Field)
 		}
 	}
 	return e.result(), true, absent
 }
 
+// joinsForm reports whether a page has a field with a name whose attribute form is an id.
+func joinsForm(page []byte, name, id string) bool {
+	for t := range tags(page) {
+		if form, ok := t.attribute(page, "form"); ok && form == id {
+			if own, _ := t.attribute(page, "name"); own == name {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // formInPage is where a page has the form of an outcome.
 type formInPage struct {
 	hasForm bool
+	id      string   // its attribute
 	body    int      // the index at which the content of the body begins
 	around  []tag    // dialogs and details
 	fields  []tag    // inputs, selects and textareas
@@ -198,6 +211,7 @@ func (o *Outcome) find(page []byte) (found formInPage) {
 		case name == "form" && !t.closing:
 			id, ok := t.attribute(page, "data-ls-form")
 			found.hasForm = ok && id == o.Form
+			found.id, _ = t.attribute(page, "id")
 		}
 	}
 	return found
