@@ -1,14 +1,18 @@
 // Compressed frames: a binary message is the text of a frame as a DEFLATE stream. Browsers inflate it asynchronously,
 // so later events of the connection wait for it.
 
-/** Whether subscribes ask for compressed frames. It is false after one could not be inflated. */
+/** Whether subscribes ask for compressed frames. It is false after one could not be inflated, or if no streams are left. */
 export let canInflate = "DecompressionStream" in window;
+
+/** Safari up to 26.1 never frees the 40 KB of a stream: https://bugs.webkit.org/show_bug.cgi?id=302216 */
+let streamsLeft = navigator.vendor.startsWith("Apple") ? 100 : Infinity;
 
 /**
  * Returns the text of a binary message, or nothing if the browser cannot inflate it.
  * @param {ArrayBuffer} data
  */
 export async function inflate(data) {
+	if (--streamsLeft <= 0) canInflate = false;
 	try {
 		return await new Response(new Response(data).body?.pipeThrough(new DecompressionStream("deflate-raw"))).text();
 	} catch (error) {

@@ -35,6 +35,7 @@ let connectedAt = 0; // when the first frame of this connection came, or 0
 let heartbeat = 0; // ms
 let attempt = 0;
 let count = 0; // of subscribes
+let asksForCompression = false; // the newest subscribe does
 let syncs = 0; // the number of the newest sync
 let synced = 0; // the number of the newest one that was answered
 /** @type {boolean | undefined} the server answers syncs */
@@ -94,8 +95,9 @@ function connect() {
 		mine.onmessage = ({ data }) =>
 			events.add(typeof data === "string" ? data : inflate(data), (text) => {
 				if (mine !== socket) return;
-				if (text === undefined) lost();
-				else receive(text);
+				if (text === undefined) return lost();
+				receive(text);
+				if (asksForCompression && !canInflate) endCompression();
 			});
 		mine.onclose = (event) => events.add(event, ({ code, reason }) => mine === socket && lost(code, reason));
 		heartbeat = 10000; // until the server names it
@@ -236,11 +238,20 @@ function sendSubscribes(all) {
 	const n = ++count;
 	for (const scope of all) scope.n = n;
 	const asked = all.map((scope) => scope.ask());
+	asksForCompression = canInflate;
 	const text = JSON.stringify({ t: "sub", n, ...ABILITIES, scopes: asked, deflate: canInflate });
 	if (text.length <= MAX_FRAME || !all[1]) return socket?.send(text);
 	const half = all.length >> 1;
 	sendSubscribes(all.slice(0, half));
 	sendSubscribes(all.slice(half));
+}
+
+/** The newest subscribe decides about compression for the whole connection, so any scope can end it. */
+function endCompression() {
+	const scope = [...scopes.values()].find((one) => one.answered && !one.ended);
+	if (!scope) return;
+	subscribe(scope);
+	ask();
 }
 
 /** @param {Subscriber} scope one that came into the page */

@@ -173,3 +173,26 @@ func TestC9_BrowserWithoutDecompressionStreamDoesNotAskForCompression(t *testing
 		}
 	})
 }
+
+func TestWebKitMakesALimitedNumberOfDecompressionStreams(t *testing.T) {
+	fixture.InWebKit(t, func(t *testing.T, p fixture.Window) {
+		s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), `<div hidden>`, longLedger, `</div>`))
+		wantUpdate := func(isCompressed string) {
+			t.Helper()
+			p.WaitFor(fmt.Sprintf(`long.textContent.endsWith(" of %d. ")`, s.Tick("a")))
+			fixture.WantJS(t, p, `[sockets.length, sockets[0].binary > 0]`, "1,"+isCompressed)
+		}
+		p.BeforeEveryPage(recordSizes)
+		p.Goto(s.URL)
+		fixture.Connected(p)
+		wantUpdate("true")
+		p.Eval(`{
+			sockets[0].addEventListener("message", ({data}) => window.isAnswered ||= JSON.parse(data).t === "ok")
+			const pong = new Uint8Array([1, 12, 0, 243, 255, ...new TextEncoder().encode('{"t":"pong"}')]).buffer // one stored block
+			for (let i = 0; i < 100; i++) sockets[0].onmessage({data: pong})
+			sockets[0].binary = 0
+		}`, nil)
+		p.WaitFor(`window.isAnswered`)
+		wantUpdate("false")
+	})
+}
