@@ -2,7 +2,7 @@
 // after the user has begun to use the form. A time zone or a token is there before.
 
 import { baseOf, isMerged, WHOLE } from "../page/base.js";
-import { all, dom } from "../page/dom.js";
+import { all, dom, isVisible } from "../page/dom.js";
 import { hiddenNotesOf, isHidden } from "../page/hidden.js";
 import { formOf } from "./fields.js";
 import { noteFirstLocks } from "./locks.js";
@@ -120,7 +120,7 @@ function onChanges(changes) {
 		if (!isHidden(input) || !input.form || input.matches(NEVER_ENTRY)) continue;
 		const overlay = input.closest("dialog,[popover]");
 		const isOpener = overlay && !gesture.composedPath().includes(overlay);
-		if (isOpener || dom(input.form).checkVisibility?.() === false) continue;
+		if (isOpener || !isVisible(input.form)) continue;
 		hiddenNotesOf(input).beforeUse ??= oldValue ?? "";
 	}
 }

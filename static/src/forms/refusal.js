@@ -5,7 +5,7 @@ import { ENTRIES, fieldsOf, formOf } from "../fields/fields.js";
 import { lostTexts } from "../fields/snapshot.js";
 import { isEdited } from "../fields/values.js";
 import { alert, findForm, formIn, formsIn, offerResend, RESEND } from "../page/alerts.js";
-import { dom } from "../page/dom.js";
+import { dom, isVisible } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
 import { aboutOf, differences } from "../page/record.js";
 import { keepers } from "../updates/keepers.js";
@@ -40,8 +40,6 @@ const READING = 5000; // ms in which the user reads a reason
  * @property {string} [page] HTML with the refused form, an error page, or the page to which a redirect leads
  * @property {unknown} [leave] is set if a redirect follows
  */
-
-const isVisible = (/** @type {Element} */ element) => dom(element).checkVisibility?.() !== false;
 
 /** @param {Sent} sent @param {Refusal} refusal @returns {string | undefined} the reason */
 export function showRefusal(sent, refusal) {

@@ -4,7 +4,7 @@ import { AUTOSAVES, errorsOf, idOf, placesOf, showErrors, STEP, toErrors } from 
 import { fieldsOf } from "../fields/fields.js";
 import { isChangedSince } from "../fields/snapshot.js";
 import { alert } from "../page/alerts.js";
-import { dom } from "../page/dom.js";
+import { dom, isVisible } from "../page/dom.js";
 import { translate } from "../page/translate.js";
 import { focusNear } from "../updates/focus.js";
 import { adopt, RESHAPED } from "./adopt.js";
@@ -157,7 +157,7 @@ function enterStep(form, step, isChecked) {
  */
 const stopsOf = (form) =>
 	[...dom(form).querySelectorAll(`input:not([type=hidden],${BUTTON}),select,textarea,${BUTTON}[value^="add:"]`)].filter(
-		(element) => !element.disabled && element.checkVisibility?.() !== false,
+		(element) => !element.disabled && isVisible(element),
 	);
 
 /**

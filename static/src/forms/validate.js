@@ -1,6 +1,6 @@
 // Validation while typing, for forms with data-ls-validates.
 
-import { dom } from "../page/dom.js";
+import { dom, isVisible } from "../page/dom.js";
 import { STEP, errorsOf, placesOf, refusedOf, showErrors, toErrors } from "../fields/errors.js";
 import { fieldsOf, formOf, isField, nameOf } from "../fields/fields.js";
 import { untilFree } from "../updates/waiting.js";
@@ -101,7 +101,7 @@ class Validation {
 		const errors = await this.#ask(signal).catch(() => {});
 		await untilFree(document.body); // an error can move any button away under the pointer
 		if (signal.aborted || dom(form).ariaBusy) return;
-		if (dom(form).checkVisibility?.() === false) return this.#left.clear(); // the user has closed its dialog
+		if (!isVisible(form)) return this.#left.clear(); // the user has closed its dialog
 		// A check has no files.
 		const files = new Set(fieldsOf(form).flatMap((field) => (field.type === "file" ? field.name : [])));
 		const before = errorsOf(form);

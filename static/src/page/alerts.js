@@ -1,6 +1,6 @@
 // Shows texts to the user, so that screen readers read them too: an alert in a form, or a message in the page's flash region.
 
-import { dom } from "./dom.js";
+import { dom, isVisible } from "./dom.js";
 import { isAboutSame, isRetired, postsAlike, recordOf } from "./record.js";
 import { translate } from "./translate.js";
 
@@ -90,7 +90,7 @@ export function alert(ref, text, button, label) {
 	if (button) paragraph.append(" ", create("button", { type: "button", ...button }, label));
 	const form = findForm(ref);
 	if (form) put(form, paragraph, "prepend");
-	if (!form || paragraph.checkVisibility?.() === false) addToFlash(paragraph);
+	if (!form || !isVisible(paragraph)) addToFlash(paragraph);
 	return paragraph;
 }
 

@@ -27,3 +27,6 @@ export const all = (root, selector) => [
 	...(dom(root).matches(selector) ? [root] : []),
 	...dom(root).querySelectorAll(selector),
 ];
+
+/** Reports whether an element is rendered. Safari before 17.4 lacks checkVisibility. @param {Element} element @returns {boolean} */
+export const isVisible = (element) => dom(element).checkVisibility?.() ?? dom(element).getClientRects().length > 0;

@@ -2,7 +2,7 @@
 // message before the user has read it.
 
 import { findForm, showFlash } from "../page/alerts.js";
-import { dom } from "../page/dom.js";
+import { isVisible } from "../page/dom.js";
 
 const ITEM = "lockstep:refusal"; // in the tab's storage: a reason for the page that is being loaded
 
@@ -46,7 +46,7 @@ export function showAfterLoad(reason) {
 
 function onVisit() {
 	for (const { ref, shownIn, showAgain } of missed.splice(0)) {
-		const isStillShown = shownIn && findForm(ref) === shownIn && dom(shownIn).checkVisibility?.() !== false;
+		const isStillShown = shownIn && findForm(ref) === shownIn && isVisible(shownIn);
 		if (!isStillShown) showAgain();
 	}
 }
