@@ -1,16 +1,18 @@
 // The status of a form that saves while the user types. views.Form renders its element, whose content updates leave alone.
 
-import { idOf } from "../fields/errors.js";
-import { dom } from "../page/dom.js";
+import { idOf, placesOf } from "../fields/errors.js";
+import { dom, isVisible } from "../page/dom.js";
 import { translate } from "../page/translate.js";
 
 const STATUS = "[data-ls-saving]";
 
 export class SavingStatus {
+	#shown = ""; // the visible part of the last status
 	#spoken = ""; // what screen readers have last read
 
 	/**
 	 * Shows a status. Screen readers read a result only if it differs from the one before, and never "saving".
+	 * An error that the user sees at its field is hidden in the status, which then only names the field.
 	 * @param {HTMLFormElement} form
 	 * @param {"saving" | "saved" | "failed"} state
 	 * @param {string} text
@@ -18,10 +20,19 @@ export class SavingStatus {
 	 */
 	show(form, state, text, offersResend) {
 		const element = dom(form).querySelector(STATUS);
-		if (!element || (element.dataset.lsSaving === state && element.firstChild.firstChild?.data === text)) return;
+		const place = placesOf(form).find((one) => text.endsWith(`: ${one.textContent}`) && isVisible(one));
+		const error = place ? `: ${place.textContent}` : "";
+		const shown = text.slice(0, text.length - error.length);
+		if (
+			!element ||
+			(element.dataset.lsSaving === state && element.firstChild.textContent.startsWith(text) && shown === this.#shown)
+		)
+			return;
+		this.#shown = shown;
 		const [visible, spoken] = element.children;
 		element.dataset.lsSaving = state;
-		visible.replaceChildren(text, ...(offersResend ? [" ", resendButton(form)] : []));
+		visible.replaceChildren(shown, ...(offersResend ? [" ", resendButton(form)] : []));
+		if (error) visible.append(Object.assign(document.createElement("span"), { hidden: true, textContent: error }));
 		if (state === "saving" || text === this.#spoken) return;
 		this.#spoken = text;
 		spoken.textContent = text;

@@ -233,3 +233,13 @@ func TestAutosavingFormWorksWithoutJavaScript(t *testing.T) {
 	p.WaitText("h1", "Other")
 	s.wantBodies("B1")
 }
+
+func TestAutosaveShowsAnErrorOnlyAtItsField(t *testing.T) {
+	withMemoSite(t, func(t *testing.T, s *memoSite, p fixture.Window) {
+		const status = `document.querySelector("` + savingStatus + `").innerText`
+		s.start(p, "/live/plain")
+		insert(p, "#title", "!")
+		p.WaitText("[data-ls-error=title]", "No <exclamations>.")
+		fixture.WantJS(t, p, `[`+status+`, ...spoken]`, "Not saved: Title,Not saved: Title: No <exclamations>.")
+	})
+}
