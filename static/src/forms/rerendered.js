@@ -50,6 +50,9 @@ const ROW_BUTTON = /^(?:add|remove):(.*?)(?:\.\d+)?$/; // the value of such a bu
 /** @type {WeakMap<Element, string>} the text of the alert that a form shows about its last request */
 const failures = new WeakMap();
 
+/** @type {WeakSet<Element>} the forms that are just changing into a rendering that the user has asked for */
+export const askedForRendering = new WeakSet();
+
 /** Returns the list that a request changes, or "". @param {string} name of the request */
 export const listOf = (name) => ROW_BUTTON.exec(name)?.[1] ?? "";
 
@@ -73,7 +76,9 @@ export function showRendering(form, request, { fresh, wrong }, before) {
 		!fieldsOf(form).some((field) => isChangedSince(field, before.snapshot));
 	const storedShape = storedShapes.has(form) && shapeOf(form);
 
+	if (!request.isQuiet) askedForRendering.add(form);
 	const now = adopt(form, fresh, before.snapshot);
+	askedForRendering.delete(form);
 	if (storedShape && (request.replacement || shapeOf(now) !== storedShape)) storedShapes.delete(now);
 	dom(now).setAttribute(RESHAPED, "");
 	if (request.replacement) queueMicrotask(request.replacement.finish); // after what adopt has left to microtasks

@@ -74,7 +74,7 @@ function textOfHTML(html) {
 }
 
 /** @param {Element} form @param {Element} control @returns {string} */
-function labelOf(form, control) {
+export function labelOf(form, control) {
 	if (control.localName === "label") return textOf(control);
 	const label = control.id && dom(form).querySelector(`label[for="${CSS.escape(control.id)}"]`);
 	return control.getAttribute("aria-label") ?? textOf(label || control.closest("label"));

@@ -1,6 +1,7 @@
 // Submits: what they wait for (order.js), their states, queues and keys (machine.js), their requests, and the way to the
 // page that follows them.
 
+import { watchChoices } from "./choices.js";
 import { watchClicks } from "./clicks.js";
 import { watchMissed } from "./missed.js";
 import { watchNeighbours } from "./neighbours.js";
@@ -16,4 +17,5 @@ export function startSubmits() {
 	watchNeighbours();
 	watchTexts();
 	watchMissed();
+	watchChoices();
 }
