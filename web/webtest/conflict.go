@@ -187,7 +187,7 @@ func (p *Page) mayHaveSaved(form *html.Node, field string, values url.Values) bo
 		}
 	}
 	return slices.ContainsFunc(submits, func(s *submit) bool {
-		return s.id == attr(form, formAttr) && isSame(only(s.values(), field), values)
+		return s.formIn(p.doc) == form && isSame(only(s.values(), field), values)
 	})
 }
 
@@ -216,7 +216,7 @@ func (s *submit) showRefusedConflicts(problems []problem) {
 		s.page.untilCurrent() // so that no older update follows
 	}
 	fresh, _ := s.loadForm()
-	if fresh == nil {
+	if fresh == nil || !s.form.becomes(refOf(fresh)) {
 		return
 	}
 	sent := s.values()

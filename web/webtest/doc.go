@@ -27,6 +27,9 @@
 // [Form.Alert] and [Page.Flash] return what the visitor then reads. With [Visitor.Load] in place of [Visitor.Get], the same test runs
 // without JavaScript. [Page.Submit] sends given values in one call.
 //
+// Entries stay with their record, as in a browser. If an update removes their form or makes it one for another record, [Page.Flash] quotes
+// the texts. Entries return after a submit has led to a sign-in, and after the page has loaded a new build.
+//
 // If two visitors change one field of a form for an actors.Edit, [Form.Conflicts] returns the stored value that the second one is shown.
 // [Form.KeepMine] and [Form.UseSaved] make their choice.
 //
@@ -40,6 +43,9 @@
 // A Page knows the protocol and the DOM. It runs no JavaScript, has no layout and no focus, shows no views.Pending, and cannot
 // type while an update arrives. It sends files in one request with their form, and its alerts have no buttons "Send again" and "Do it
 // again". [Form.Press] returns when the form is ready again, so a test cannot click a busy form. Test those in a real browser.
+//
+// A Page has no Back, and [Page.Goto] is a load. Rows that a visitor has added or removed do not return after a sign-in, but their
+// texts are quoted.
 //
 // # Concurrency
 //

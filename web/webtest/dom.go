@@ -32,6 +32,7 @@ const (
 	validatesAttr = "data-ls-validates"
 	eachClickAttr = "data-ls-each-click"
 	rerenderAttr  = "data-ls-rerender"
+	formField     = "_ls_form"
 	keyField      = "_ls_key"
 	rerenderField = "ls:render"
 	stepAttr      = "data-ls-step"

@@ -118,7 +118,7 @@ func (s *formState) isEntryLocked(fresh *html.Node, field string) bool {
 func (a *attempt) passBases(tokens map[string]string) {
 	sent := a.values()
 	for _, later := range a.page.attempts {
-		if later.id != a.id || !slices.Contains(later.before, a) || later.mayBeStored {
+		if !a.form.isSameForm(later.form) || !slices.Contains(later.before, a) || later.mayBeStored {
 			continue
 		}
 		for field, token := range tokens {

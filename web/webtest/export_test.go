@@ -122,7 +122,7 @@ func (f *Form) SendAgain() []Attempt {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, s := range slices.Backward(p.unknown) {
-		if s.id == attr(f.element(), formAttr) {
+		if s.formIn(p.doc) == f.element() {
 			return exported(p.sendAgain(s, s))
 		}
 	}

@@ -32,7 +32,7 @@ func (s *scope) isPending() bool {
 func (s *scope) isSubmitting() bool {
 	p := s.client.page
 	for _, a := range p.attempts {
-		if form := formOf(p.doc, a.id); form != nil && contains(s.node, form) {
+		if form := a.formIn(p.doc); form != nil && contains(s.node, form) {
 			return true
 		}
 	}

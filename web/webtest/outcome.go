@@ -18,6 +18,7 @@ const (
 
 // formState is what only the page knows about a form. It ends when the form is accepted or leaves the page.
 type formState struct {
+	shown     *html.Node // the form as the page had it last
 	entries   url.Values
 	files     map[string][]File
 	errors    map[string]string // by field
@@ -56,13 +57,14 @@ func (p *Page) stateOf(form *html.Node) *formState {
 	if p.forms[id] == nil {
 		p.forms[id] = newFormState()
 	}
+	p.forms[id].shown = form
 	return p.forms[id]
 }
 
-// idOf returns what identifies a form across updates: the id of a views.Form, or its place among the other forms with its action.
+// idOf returns the key of the state of a form: the record and the id of a views.Form, or its place among the other forms with its action.
 func (p *Page) idOf(form *html.Node) string {
 	if has(form, formAttr) {
-		return attr(form, formAttr)
+		return refOf(form).String()
 	}
 	alike := elements(p.doc, func(n *html.Node) bool { return isForm(n) && attr(n, "action") == attr(form, "action") })
 	return fmt.Sprint(slices.Index(alike, form), " ", attr(form, "action"))
@@ -90,7 +92,8 @@ func (p *Page) adoptErrors() {
 	}
 }
 
-// restoreErrors shows the errors and conflicts of forms again after an update, and forgets the forms that have left the page.
+// restoreErrors shows the errors and conflicts of forms again after an update, and quotes and forgets the forms that have left
+// the page.
 func (p *Page) restoreErrors() {
 	if len(p.forms) == 0 {
 		return
@@ -99,11 +102,16 @@ func (p *Page) restoreErrors() {
 	for _, form := range elements(p.doc, isForm) {
 		id := p.idOf(form)
 		if state := p.forms[id]; state != nil {
-			present[id] = state
+			present[id], state.shown = state, form
 			if len(state.errors) > 0 {
 				showErrors(form, state.errors)
 			}
 			p.showConflicts(form, state)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(p.forms)) {
+		if state := p.forms[id]; present[id] == nil && state.shown != nil && has(state.shown, formAttr) && !p.isSubmitting(state.shown) {
+			p.quote(state.unsentTexts(state.shown))
 		}
 	}
 	p.forms = present
@@ -112,11 +120,13 @@ func (p *Page) restoreErrors() {
 // keepForms prepares the HTML of an update. Forms keep their alerts, which stay until the next submit, and the shape that their visitor
 // has given them.
 func (p *Page) keepForms(shown, fresh *html.Node) {
+	beside := formsIn(shown)
 	for _, old := range elements(shown, func(n *html.Node) bool { return has(n, formAttr) }) {
-		form, state := formOf(fresh, attr(old, formAttr)), p.forms[attr(old, formAttr)]
-		switch {
-		case form == nil:
+		form := refOf(old).in(fresh, beside)
+		if form == nil {
 			continue
+		}
+		switch state := p.passState(old, form); {
 		case state != nil && state.reshaped:
 			earlier := state.pristine(old)
 			state.noteRendering(old, form)
@@ -133,6 +143,26 @@ func (p *Page) keepForms(shown, fresh *html.Node) {
 		}
 		keepAlerts(old, form)
 	}
+}
+
+// passState returns the state that a form passes to its new rendering, or nil. If entries were made under other hidden values, the form
+// shows an alert. One that saves itself cannot wait for a check, so its texts are quoted.
+func (p *Page) passState(old, fresh *html.Node) *formState {
+	state := p.forms[p.idOf(old)]
+	if state == nil {
+		return nil
+	}
+	delete(p.forms, p.idOf(old))
+	if len(state.entries) > 0 && !p.isSubmitting(old) && state.isAboutOther(state.pristine(old), fresh) {
+		if has(old, autosavesAttr) {
+			p.quote(state.unsentTexts(old))
+			showAlert(old, "")
+			return nil
+		}
+		showAlert(old, formChanged)
+	}
+	p.forms[p.idOf(fresh)] = state
+	return state
 }
 
 func keepAlerts(shown, fresh *html.Node) {
@@ -161,8 +191,8 @@ func takeContent(form, from *html.Node) {
 // asRendered returns the document without the forms of answers, which no GET has.
 func (p *Page) asRendered() *html.Node {
 	doc := clone(p.doc)
-	for id, state := range p.forms {
-		if form := formOf(doc, id); form != nil && state.rendered != nil {
+	for _, form := range elements(doc, func(n *html.Node) bool { return has(n, formAttr) }) {
+		if state := p.forms[p.idOf(form)]; state != nil && state.rendered != nil {
 			takeContent(form, state.rendered)
 		}
 	}

@@ -40,6 +40,7 @@ type Page struct {
 	scripts bool // the browser runs scripts: from Connect until Close
 
 	forms     map[string]*formState // by Page.idOf
+	drafts    []draft               // of earlier pages
 	formUsers map[string]string     // for the keys of forms that were refused because another user has signed in
 	attempts  []*attempt            // that have not ended, oldest first
 	unknown   []*submit             // whose key the next attempt must have, oldest first
@@ -143,6 +144,7 @@ func (p *Page) open(text string, at *url.URL) {
 	p.doc, p.address, p.base, p.outdatedBy = doc, at, nil, ""
 	p.formUsers, p.unknown = map[string]string{}, nil
 	p.adoptErrors()
+	p.returnDrafts()
 	for _, n := range elements(doc, func(n *html.Node) bool { return n.Data == "script" && attr(n, "type") == "module" }) {
 		if script, err := at.Parse(attr(n, "src")); err == nil && strings.HasSuffix(script.Path, "/lockstep.js") {
 			p.base, _ = script.Parse("../../") // a valid path
@@ -399,6 +401,7 @@ func (p *Page) waitUntil(missing func() string) {
 			return
 		}
 		if p.takeReload() {
+			p.keepDrafts()
 			p.Reload()
 			continue
 		}

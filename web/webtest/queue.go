@@ -117,7 +117,7 @@ func (s *submit) equals(other *submit) bool {
 	isEqual := func(a, b part) bool {
 		return a.name == b.name && a.value == b.value && (a.file == nil || b.file == nil || bytes.Equal(a.file.Content, b.file.Content))
 	}
-	return s.id == other.id && s.action.String() == other.action.String() && slices.EqualFunc(entries(s.parts), entries(other.parts), isEqual)
+	return s.form == other.form && s.action.String() == other.action.String() && slices.EqualFunc(entries(s.parts), entries(other.parts), isEqual)
 }
 
 // waitsForQueue reports whether a submit that is not known is sent again with the others of its queue.
@@ -142,11 +142,11 @@ func (p *Page) sendAgain(earlier, replacement *submit) (all []*attempt) {
 
 // newKey returns a random key with the visitor and the user for whom the form was rendered; the page's lock is held.
 func (s *submit) newKey() string {
-	user, ok := s.page.formUsers[s.id]
+	user, ok := s.page.formUsers[s.form.id]
 	if key := s.values().Get(keyField); !ok && key != "" {
 		user = strings.Split(key+".", ".")[1]
-	} else if script := first(s.page.doc, userAttr); !ok && script != nil {
-		user = attr(script, userAttr)
+	} else if !ok {
+		user = userOf(s.page.doc)
 	}
 	start, _, _ := strings.Cut(s.values().Get(keyField), ".")
 	_, visitor, _ := strings.Cut(start, "~")
@@ -160,7 +160,7 @@ func (s *submit) newKey() string {
 // instance returns the instance of the actor around the form, which is "" until its first commit. It returns false outside of any Object.
 func (s *submit) instance() (string, bool) {
 	scope := s.scope
-	if form := formOf(s.page.doc, s.id); form != nil {
+	if form := s.formIn(s.page.doc); form != nil {
 		scope = scopeAround(form)
 	}
 	if scope == nil {
@@ -181,7 +181,7 @@ func (s *submit) enqueue() *attempt {
 	p := s.page
 	a := &attempt{submit: s, isLast: true, released: make(chan struct{}), done: make(chan struct{})}
 	for _, other := range p.attempts {
-		other.followed = other.followed || other.id == s.id
+		other.followed = other.followed || other.form.isSameForm(s.form)
 		other.isLast = other.isLast && !other.sharesQueue(s)
 		if (other.sharesQueue(s) || other.isAutomatic && !s.isAutomatic) && !isClosed(other.released) {
 			a.before = append(a.before, other)
@@ -192,7 +192,7 @@ func (s *submit) enqueue() *attempt {
 		s.passed = notPassed
 	}
 	s.isUnsettled, p.attempts = false, append(p.attempts, a)
-	if form := formOf(p.doc, s.id); form != nil {
+	if form := s.formIn(p.doc); form != nil {
 		showAlert(form, "")
 	}
 	showFlash(p.doc, "")
@@ -322,9 +322,9 @@ func (a *attempt) end(r reply, d document, isRepeat bool) {
 		}
 	}
 	if a.status == accepted && !a.followed { // the form is reset, so later entries are no correction
-		p.unknown = slices.DeleteFunc(p.unknown, func(other *submit) bool { return other.id == a.id && other.isUnsettled })
+		p.unknown = slices.DeleteFunc(p.unknown, func(other *submit) bool { return other.form.isSameForm(a.form) && other.isUnsettled })
 		for _, other := range p.unknown {
-			if other.id == a.id {
+			if other.form.isSameForm(a.form) {
 				other.origin = ""
 			}
 		}
@@ -336,9 +336,9 @@ func (a *attempt) end(r reply, d document, isRepeat bool) {
 		p.unknown = append(p.unknown, a.submit)
 	}
 	if d.User != nil {
-		p.formUsers[a.id] = *d.User
+		p.formUsers[a.form.id] = *d.User
 	}
-	if form := formOf(p.doc, a.id); form != nil && a.status == accepted {
+	if form := a.formIn(p.doc); form != nil && a.status == accepted {
 		p.stateOf(form).takeBases(form, a.values(), d.Bases)
 	}
 	a.release(a.status != notKnown, d.Bases)

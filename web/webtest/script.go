@@ -122,7 +122,7 @@ func (s *submit) rerender() Answer {
 	r, d := s.ask()
 	if d.User != nil {
 		s.page.mu.Lock()
-		s.page.formUsers[s.id] = *d.User
+		s.page.formUsers[s.form.id] = *d.User
 		s.page.mu.Unlock()
 	}
 	isNextStep := strings.HasPrefix(s.values().Get(rerenderField), "next:")
@@ -179,8 +179,12 @@ func (a *attempt) show(r reply, d document) {
 	case r.isDownload():
 		a.answer = a.download(r)
 	case r.isRedirected() && r.StatusCode == http.StatusOK && r.Request.Method == http.MethodGet: // for example to the sign-in page
-		a.leave = func() { a.answer = a.open(r) }
+		a.leave = func() {
+			a.page.keepDrafts()
+			a.answer = a.open(r)
+		}
 	case r.isRedirected():
+		a.page.keepDrafts()
 		a.goTo(r.Request.URL)
 	case a.status == accepted:
 		a.showAcceptance(r, d)
@@ -278,9 +282,12 @@ func (a *attempt) reset(isCurrent bool) {
 		}
 		showErrors(form, nil)
 		removeConflicts(form)
-		delete(a.page.forms, a.id)
+		delete(a.page.forms, a.page.idOf(form))
+		if fresh != nil {
+			copyAttr(fresh, form, formAttr, recordAttr, aboutAttr)
+		}
 		if !isCurrent && isInComponent(form) {
-			a.page.forms[a.id] = state.awaitSaved(form)
+			a.page.forms[a.page.idOf(form)] = state.awaitSaved(form)
 		}
 	})
 }
@@ -296,14 +303,16 @@ func (s *submit) replacedIn(form *html.Node) (replaced []string) {
 	return replaced
 }
 
-// loadForm returns the form as a new GET has it, or nil. It retries during an outage. isLate reports whether that has lasted too long.
+// loadForm returns the form as a new GET has it, or else one for another record in its place, or nil.
+// It retries during an outage. isLate reports whether that has lasted too long.
 func (s *submit) loadForm() (fresh *html.Node, isLate bool) {
 	p := s.page
 	end := time.Now().Add(untilLoaded)
 	for try := 0; time.Now().Before(end) && p.t.Context().Err() == nil; try++ {
 		text, _, err := p.visitor.get(p.t.Context(), p.visitor.client, s.address.String(), inBackground)
 		if bad, ok := errors.AsType[*badStatus](err); err == nil || ok && bad.code < 500 && bad.code != http.StatusTooManyRequests {
-			return formOf(parsePage(text), s.id), false
+			doc := parsePage(text)
+			return cmp.Or(s.formIn(doc), formOf(doc, s.form.id)), false
 		}
 		p.mu.Lock()
 		wait := p.backoff(try)
@@ -356,7 +365,7 @@ func (s *submit) showRefusal(r reply, d document) string {
 
 // showForm shows the form as the page of an answer has it. It returns false if that page does not have the form.
 func (s *submit) showForm(page string) bool {
-	fresh := formOf(parsePage(page), s.id)
+	fresh := formOf(parsePage(page), s.form.id)
 	if fresh == nil {
 		return false
 	}
@@ -367,6 +376,7 @@ func (s *submit) showForm(page string) bool {
 			removeConflicts(state.rendered)
 		}
 		fresh = clone(fresh)
+		takeRecord(fresh, form)
 		if s.purpose == rerendering {
 			keepAlerts(form, fresh)
 		}
@@ -386,7 +396,7 @@ func (s *submit) change(f func(form *html.Node, state *formState)) {
 	p := s.page
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if form := formOf(p.doc, s.id); form != nil {
+	if form := s.formIn(p.doc); form != nil {
 		f(form, p.stateOf(form))
 		if s.onChange != nil {
 			s.onChange(form)

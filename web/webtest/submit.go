@@ -37,8 +37,9 @@ type submit struct {
 	isPost    bool
 	multipart bool
 
-	live   bool        // the client sends it, and the following fields apply
-	id     string      // of the views.Form
+	live   bool // the client sends it, and the following fields apply
+	form   formRef
+	beside []formRef   // all forms that its page had
 	header http.Header // that the client adds
 	scope  *html.Node  // around the form, or nil
 	origin string      // equal for submits that differ only in the visitor's entries; "" if other entries cannot be a correction
@@ -104,7 +105,7 @@ func (p *Page) newSubmit(form, submitter *html.Node) *submit {
 	}
 	state := p.stateOf(form)
 	s := &submit{
-		page: p, address: *p.address, action: action, parts: partsOf(form, submitter, state), id: attr(form, formAttr),
+		page: p, address: *p.address, action: action, parts: partsOf(form, submitter, state), form: refOf(form),
 		isPost: strings.EqualFold(setting("method"), "post"), multipart: strings.EqualFold(setting("enctype"), "multipart/form-data"),
 		live: p.client != nil && has(form, formAttr) && !isSetByButton("method") && !isSetByButton("target"),
 	}
@@ -116,7 +117,7 @@ func (p *Page) newSubmit(form, submitter *html.Node) *submit {
 				s.set(basePrefix+field, b.token)
 			}
 		}
-		s.origin = s.id + " " + action.String()
+		s.beside, s.origin = formsIn(p.doc), s.form.String()+" "+action.String()
 		if submitter != nil {
 			s.origin += " " + attr(submitter, "name") + "=" + attr(submitter, "value")
 		}

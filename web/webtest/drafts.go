@@ -1,0 +1,110 @@
+package webtest
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"golang.org/x/net/html"
+)
+
+// This file keeps entries from vanishing silently (S47). They return after a sign-in and after the client's own reload, and the texts
+// that lose their form are quoted.
+
+const youHadEntered = "You had entered: "
+
+// draft is a form with entries that has left with its page.
+type draft struct {
+	address, user string
+	state         *formState
+}
+
+// secretHint matches the attribute autocomplete of a field whose entry is never kept.
+var secretHint = regexp.MustCompile(`(?i)password|cc-|one-time-code`)
+
+func isSecret(n *html.Node) bool {
+	return typeOf(n) == "password" || typeOf(n) == "file" || secretHint.MatchString(attr(n, "autocomplete"))
+}
+
+// userOf returns the tag of the user for whom a page was rendered, or "".
+func userOf(doc *html.Node) string {
+	if script := first(doc, userAttr); script != nil {
+		return attr(script, userAttr)
+	}
+	return ""
+}
+
+// keepDrafts keeps the entries of a page that is about to be left, although its visitor has not chosen that.
+func (p *Page) keepDrafts() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, form := range elements(p.doc, func(n *html.Node) bool { return has(n, formAttr) }) {
+		old := p.forms[p.idOf(form)]
+		if old == nil {
+			continue
+		}
+		state := newFormState()
+		state.shown, state.bases = clone(form), old.bases
+		for name, values := range old.entries {
+			if fields := controlsNamed(form, name); !slices.ContainsFunc(fields, isSecret) && slices.ContainsFunc(fields, isShownField) {
+				state.entries[name] = values
+			}
+		}
+		if len(state.entries) > 0 {
+			p.drafts = append(p.drafts, draft{p.address.RequestURI(), userOf(p.doc), state})
+		}
+	}
+}
+
+func isShownField(n *html.Node) bool { return !isHidden(n) }
+
+// returnDrafts gives a page that has loaded its drafts, and deletes those of other users; p.mu is held. A guest's draft belongs to the
+// user who signs in.
+func (p *Page) returnDrafts() {
+	user := userOf(p.doc)
+	p.drafts = slices.DeleteFunc(p.drafts, func(d draft) bool {
+		if d.user != "" && d.user != user {
+			return user != ""
+		}
+		if d.address != p.address.RequestURI() {
+			return false
+		}
+		lost := d.state.unsentTexts(d.state.shown)
+		if form := refOf(d.state.shown).in(p.doc, nil); form != nil && !d.state.isAboutOther(d.state.shown, form) {
+			d.state.followItems(d.state.shown, form)
+			forgetAbsent(form, d.state)
+			d.state.shown, p.forms[p.idOf(form)] = form, d.state
+			placed := slices.Concat(slices.Collect(maps.Values(d.state.entries))...)
+			lost = slices.DeleteFunc(lost, func(text string) bool { return slices.Contains(placed, text) })
+		}
+		p.quote(lost)
+		return true
+	})
+}
+
+// unsentTexts returns what the visitor has typed into a form and not saved, without secrets.
+func (s *formState) unsentTexts(form *html.Node) (texts []string) {
+	stored := defaultsOf(s.pristine(form))
+	for _, b := range s.bases {
+		maps.Copy(stored, b.values)
+	}
+	for _, n := range controlsOf(form) {
+		if isSecret(n) || isHidden(n) || isTick(n) || isButton(n) || n.Data == "select" {
+			continue
+		}
+		for _, text := range s.entries[attr(n, "name")] {
+			if strings.TrimSpace(text) != "" && !slices.Contains(stored[attr(n, "name")], text) && !slices.Contains(texts, text) {
+				texts = append(texts, text)
+			}
+		}
+	}
+	return texts
+}
+
+// quote adds texts that have lost their field to the flash region; p.mu is held.
+func (p *Page) quote(texts []string) {
+	if len(texts) > 0 {
+		showFlash(p.doc, strings.TrimSpace(textOf(p.doc, flashAttr)+" "+youHadEntered+strings.Join(texts, " · ")))
+	}
+}

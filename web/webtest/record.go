@@ -1,0 +1,100 @@
+package webtest
+
+import (
+	"slices"
+	"strings"
+
+	"golang.org/x/net/html"
+)
+
+// This file decides which record a form is for (S46). A form with another record is another form, and no entry passes to it.
+
+const (
+	recordAttr = "data-ls-record"
+	aboutAttr  = "data-ls-about"
+	idField    = "id"
+
+	formChanged = "This form has changed. Please check it before you send it."
+)
+
+// formRef identifies a views.Form. Its id can pass to a form for another record, for example if the rows of a loop move. So the id only
+// tells apart forms for one record, such as one in a component and one beside it.
+type formRef struct{ id, record string }
+
+func (r formRef) String() string { return r.record + " " + r.id }
+
+// refOf returns what identifies a form. HTML of release 0.4 or older has only an id.
+func refOf(form *html.Node) formRef {
+	if !has(form, recordAttr) {
+		return formRef{attr(form, formAttr), attr(form, formAttr)}
+	}
+	return formRef{attr(form, formAttr), attr(form, recordAttr)}
+}
+
+// becomes reports whether a later rendering is for the same record. That is also so if an empty hidden id has got a value.
+func (r formRef) becomes(later formRef) bool {
+	isCreated := strings.HasSuffix(r.record, ".") && strings.HasPrefix(later.record, r.record)
+	return r.record == later.record || r.id == later.id && (isCreated || r.record == r.id || later.record == later.id)
+}
+
+// isSameForm reports whether a later rendering has the same id, and is for the same record.
+func (r formRef) isSameForm(later formRef) bool { return r.id == later.id && r.becomes(later) }
+
+// in returns the form for the same record at or below a node, or nil. It does not take one of the forms that were shown beside it.
+func (r formRef) in(root *html.Node, beside []formRef) *html.Node {
+	var found *html.Node
+	for n := range below(root) {
+		later := refOf(n)
+		isOther := func(other formRef) bool {
+			return other == later || other.record == later.record && other.record != r.record
+		}
+		switch {
+		case !has(n, formAttr):
+		case later == r:
+			return n
+		case r.becomes(later) && !slices.ContainsFunc(beside, isOther) && (found == nil || later.record == r.record):
+			found = n
+		}
+	}
+	return found
+}
+
+// formsIn returns what identifies the forms at or below a node.
+func formsIn(root *html.Node) (all []formRef) {
+	for n := range below(root) {
+		if has(n, formAttr) {
+			all = append(all, refOf(n))
+		}
+	}
+	return all
+}
+
+// formIn returns the form of a submit in a document, or nil.
+func (s *submit) formIn(doc *html.Node) *html.Node { return s.form.in(doc, s.beside) }
+
+// takeRecord gives the form of an answer the record and the hidden id of the shown one. The server puts the entries into the form with
+// the submitted id, which can be for another record by then.
+func takeRecord(answer, shown *html.Node) {
+	if refOf(answer) == refOf(shown) {
+		return
+	}
+	copyAttr(shown, answer, formAttr, recordAttr, aboutAttr)
+	for _, name := range []string{idField, formField} {
+		takeControls(answer, name, slices.DeleteFunc(controlsNamed(shown, name), func(n *html.Node) bool { return !isHidden(n) }))
+	}
+}
+
+// isAboutOther reports whether a rendering has other values for the hidden inputs that can say what a form is about. Such an input can
+// also be a version. The hidden id is a part of the record, and an input with an entry belongs to a widget.
+func (s *formState) isAboutOther(earlier, fresh *html.Node) bool {
+	before, after := hiddenValues(earlier), hiddenValues(fresh)
+	return slices.ContainsFunc(strings.Fields(attr(earlier, aboutAttr)+" "+attr(fresh, aboutAttr)), func(name string) bool {
+		name = strings.ReplaceAll(name, "%20", " ")
+		return name != idField && !s.entries.Has(name) && before[name] != after[name]
+	})
+}
+
+// isSubmitting reports whether a form has a submit that has not ended; p.mu is held.
+func (p *Page) isSubmitting(form *html.Node) bool {
+	return slices.ContainsFunc(p.attempts, func(a *attempt) bool { return a.form.becomes(refOf(form)) })
+}
