@@ -1,6 +1,7 @@
 // Replaces the page with the page of another path, as a load would: no element stays, so nothing that the user has
 // typed, opened or toggled appears on the other page.
 
+import { prepareDrafts } from "../forms/drafts.js";
 import { all, dom } from "../page/dom.js";
 import { inert } from "../page/html.js";
 import { morph } from "../updates/morph.js";
@@ -30,6 +31,7 @@ export function swap(root, fresh) {
 	// The styles of this document have its nonce.
 	for (const style of all(copy, STYLES)) style.replaceWith(styles.get(describe(style, location.href)) ?? style);
 	rememberContent(now, copy);
+	prepareDrafts(copy);
 	// The browser would focus one of these later, and scroll away from a restored position.
 	const autofocused = all(copy, "[autofocus]");
 	for (const element of autofocused) dom(element).removeAttribute("autofocus");
