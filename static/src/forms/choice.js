@@ -10,61 +10,61 @@ import { dom } from "../page/dom.js";
 import { hiddenNotesOf, isHidden } from "../page/hidden.js";
 import { rebuildWholes } from "../updates/whole.js";
 import { showConflicts } from "./conflict.js";
-import { BASE, controlsOf, storedOf, textsOf } from "./controls.js";
+import { TOKEN, controlsOf, storedOf, textsOf } from "./controls.js";
 import { overlay, parseShown } from "./overlay.js";
 import { awaitsRows, replaceField } from "./rerender.js";
 
-/** @import { Base } from "./bases.js" */
+/** @import { TrackedField } from "./tracked.js" */
 /** @import { Rendering } from "./controls.js" */
 
-/** Lets the next submit replace the stored value that the user has seen. @param {Base} base */
-export function keepMine(base) {
-	const chosen = controlsOf(base.form, base.name).find((control) => control.checked);
+/** Lets the next submit replace the stored value that the user has seen. @param {TrackedField} tracked */
+export function keepMine(tracked) {
+	const chosen = controlsOf(tracked.form, tracked.name).find((control) => control.checked);
 	// After a reset, the field must show the value of its new token.
-	for (const [control, saved] of pairControls(base, base.newest)) {
+	for (const [control, saved] of pairControls(tracked, tracked.newest)) {
 		if (isField(control)) takeDefault(control, saved);
 	}
 	if (chosen) chosen.checked = true; // the new default of another radio button has unchecked it
-	base.resolve();
-	finish(base);
+	tracked.resolve();
+	finish(tracked);
 }
 
 /**
  * Makes a value an entry if the user has returned to it after a submit, and the newest rendering shows that submit. The
  * field has its old default, so an update would take it for untouched.
- * @param {Base} base
+ * @param {TrackedField} tracked
  */
-export function keepTakenBack(base) {
-	if ((!base.saves.size && !base.unanswered.size) || base.values === base.newest.values) return;
-	for (const [control, saved] of pairControls(base, base.newest)) {
+export function keepTakenBack(tracked) {
+	if ((!tracked.saves.size && !tracked.unanswered.size) || tracked.values === tracked.newest.values) return;
+	for (const [control, saved] of pairControls(tracked, tracked.newest)) {
 		if (!isField(control) || hasEntry(control) || notesOf(control).state === "untouched") continue;
 		if (hasSent(control, entered(saved))) takeDefault(control, saved);
 	}
 }
 
-/** Replaces the user's entry by the stored value. @param {Base} base */
-export function useSaved(base) {
-	const { form, name, newest } = base;
+/** Replaces the user's entry by the stored value. @param {TrackedField} tracked */
+export function useSaved(tracked) {
+	const { form, name, newest } = tracked;
 	if (rowsAndOptionsOf(form, name) === rowsAndOptionsOf(newest.form, name) && !awaitsRows(form, name))
-		return takeSaved(base, newest);
+		return takeSaved(tracked, newest);
 	replaceField(form, {
 		name,
-		put: (data) => putSaved(data, base, newest),
+		put: (data) => putSaved(data, tracked, newest),
 		// The user can choose again meanwhile, and the other person can save again.
-		isWanted: () => base.hasConflict && storedOf(base.newest.token) === storedOf(newest.token),
-		finish: () => takeSaved(base, newest),
+		isWanted: () => tracked.hasConflict && storedOf(tracked.newest.token) === storedOf(newest.token),
+		finish: () => takeSaved(tracked, newest),
 	});
 }
 
-/** @param {Base} base whose field has the rows and options of saved @param {Rendering} saved */
-function takeSaved(base, saved) {
-	base.expectChange();
-	for (const [control, rendering] of pairControls(base, saved)) takeValue(control, rendering);
-	for (const control of controlsOf(base.form, base.name)) rebuildWholes(control);
-	finish(base);
+/** @param {TrackedField} tracked whose field has the rows and options of saved @param {Rendering} saved */
+function takeSaved(tracked, saved) {
+	tracked.expectChange();
+	for (const [control, rendering] of pairControls(tracked, saved)) takeValue(control, rendering);
+	for (const control of controlsOf(tracked.form, tracked.name)) rebuildWholes(control);
+	finish(tracked);
 }
 
-/** Ends the conflict, and notifies the application's widgets and its autosave as if the user had entered the value. @param {Base} base */
+/** Ends the conflict, and notifies the application's widgets and its autosave as if the user had entered the value. @param {TrackedField} tracked */
 function finish({ form, name }) {
 	showConflicts(form);
 	const controls = controlsOf(form, name);
@@ -97,7 +97,7 @@ export function takeDefault(field, saved) {
 	restore(rendered, entered(saved));
 }
 
-/** Returns the controls of a field with those of a rendering. @param {Base} base @param {Rendering} rendering @returns {[any, any][]} */
+/** Returns the controls of a field with those of a rendering. @param {TrackedField} tracked @param {Rendering} rendering @returns {[any, any][]} */
 function pairControls({ form, name }, rendering) {
 	// A date picker changes the type of its input.
 	const kindOf = (/** @type {Element} */ control) => (isTick(control) ? kindOfField(control) : nameOf(control));
@@ -120,12 +120,12 @@ function rowsAndOptionsOf(form, name) {
 /**
  * Replaces one field in the data of a form by its stored rows.
  * @param {FormData} data
- * @param {Base} base
+ * @param {TrackedField} tracked
  * @param {Rendering} saved
  */
 function putSaved(data, { name }, saved) {
 	/** @type {[string, string][]} */
-	const values = [[BASE + name, saved.token]];
+	const values = [[TOKEN + name, saved.token]];
 	for (const control of controlsOf(saved.form, name))
 		for (const text of textsOf(control)) values.push([nameOf(control), text]);
 	overlay(data, [name], values, parseShown(dom(saved.form).querySelector(SHOWN)?.value));

@@ -4,11 +4,11 @@ import { errorsOf, placesOf, showErrors } from "../fields/errors.js";
 import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { translate } from "../page/translate.js";
-import { settledBasesOf } from "./bases.js";
+import { settledFieldsOf } from "./tracked.js";
 import { controlsOf, EDIT, tokenInputsOf } from "./controls.js";
 import { describeField, describeValue } from "./summary.js";
 
-/** @import { Base } from "./bases.js" */
+/** @import { TrackedField } from "./tracked.js" */
 
 export const CONFLICT = "[data-ls-conflict]";
 
@@ -25,10 +25,10 @@ const isServers = (view) => !!view.querySelector("input");
 export function showConflicts(form) {
 	if (!dom(form).matches(EDIT)) return;
 	const views = new Map(viewsOf(form).map((view) => [attribute(view, "data-ls-conflict"), view]));
-	for (const [name, base] of settledBasesOf(form)) {
+	for (const [name, tracked] of settledFieldsOf(form)) {
 		const view = views.get(name);
-		if (base.hasConflict) draw(base, view);
-		else if (view && !isServers(view)) remove(base, view);
+		if (tracked.hasConflict) draw(tracked, view);
+		else if (view && !isServers(view)) remove(tracked, view);
 	}
 }
 
@@ -40,7 +40,7 @@ export function copyConflicts(form, fresh) {
 	}
 }
 
-/** Adds a view, or shows the newest value in it. Its buttons stay, because one can have the focus. @param {Base} base @param {HTMLElement} [view] */
+/** Adds a view, or shows the newest value in it. Its buttons stay, because one can have the focus. @param {TrackedField} tracked @param {HTMLElement} [view] */
 function draw({ form, name, newest }, view) {
 	const fresh = createView(name, describeField(form, name), describeValue(newest.form, name));
 	const message = /** @type {Element} */ (fresh.firstElementChild);
@@ -49,7 +49,7 @@ function draw({ form, name, newest }, view) {
 	else if (!message.isEqualNode(view.firstElementChild)) view.firstElementChild?.replaceWith(message);
 }
 
-/** Removes a view, with the error about it. @param {Base} base @param {HTMLElement} view */
+/** Removes a view, with the error about it. @param {TrackedField} tracked @param {HTMLElement} view */
 function remove({ form, name }, view) {
 	const hadFocus = view.contains(document.activeElement);
 	view.remove();

@@ -12,9 +12,9 @@ import { inert } from "../page/html.js";
 /** Selects the forms whose input is an actors.Edit. */
 export const EDIT = "form[data-ls-edit]";
 /** Begins the name of the hidden input that has a field's token. */
-export const BASE = "_ls_base:";
+export const TOKEN = "_ls_base:";
 
-const WITHOUT_BASE = /^(password|file|submit|reset|button|image)$/;
+const WITHOUT_TOKEN = /^(password|file|submit|reset|button|image)$/;
 
 /**
  * @typedef {object} Rendering one edit field as the server has rendered it from the stored record
@@ -33,8 +33,8 @@ export const storedOf = (token) => token.split(".")[0];
  * @returns {Map<string, HTMLInputElement>} by the names of the fields
  */
 export function tokenInputsOf(form) {
-	const inputs = [...dom(form).querySelectorAll(`input[name^="${BASE}"]`)].filter(({ value }) => storedOf(value));
-	return new Map(inputs.map((input) => [input.name.slice(BASE.length), input]));
+	const inputs = [...dom(form).querySelectorAll(`input[name^="${TOKEN}"]`)].filter(({ value }) => storedOf(value));
+	return new Map(inputs.map((input) => [input.name.slice(TOKEN.length), input]));
 }
 
 /** Reports whether a control's name is that of an edit field or of a part of it. @param {string} own @param {string} name */
@@ -50,7 +50,7 @@ export function controlsOf(form, name) {
 	const named = allWithPortals(form, `[name="${CSS.escape(name)}"],[name^="${CSS.escape(name)}."]`).filter(
 		(one) => one !== form,
 	);
-	return named.filter((one) => (isField(one) ? !WITHOUT_BASE.test(one.type) : one.localName.includes("-")));
+	return named.filter((one) => (isField(one) ? !WITHOUT_TOKEN.test(one.type) : one.localName.includes("-")));
 }
 
 /** Reports whether a field has visible controls, and the user can change none. @param {Element} form @param {string} name */
@@ -105,7 +105,7 @@ export function copyAsRendered(form) {
 	const fields = allWithPortals(form, "input,textarea,select");
 	for (const field of fields) if (!dom(form).contains(field)) dom(copy).append(inert.importNode(field, true));
 	for (const [i, field] of fieldsOf(copy).entries()) {
-		if (isField(field) && !WITHOUT_BASE.test(field.type)) restore(field, received(fields[i]));
+		if (isField(field) && !WITHOUT_TOKEN.test(field.type)) restore(field, received(fields[i]));
 	}
 	return copy;
 }

@@ -14,10 +14,10 @@ import { isHidden } from "../page/hidden.js";
 import { aboutOf, differences, postsAlike, recordOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { RESHAPED } from "./adopt.js";
-import { basesOf, isInUse, settledBasesOf } from "./bases.js";
+import { trackedFieldsOf, isInUse, settledFieldsOf } from "./tracked.js";
 import { takeDefault } from "./choice.js";
 import { showConflicts } from "./conflict.js";
-import { BASE, EDIT, tokenInputsOf } from "./controls.js";
+import { TOKEN, EDIT, tokenInputsOf } from "./controls.js";
 import { overlay, parseShown } from "./overlay.js";
 import { missingIn, quote, restoredForms, textsOf } from "./quote.js";
 import { keptKeys, userOf } from "./request.js";
@@ -57,7 +57,7 @@ const onTheirWay = new WeakMap();
 const tokenSources = new WeakMap();
 
 /** Returns the name of the field that a control belongs to. A list is one field. @param {string} name */
-const fieldOf = (name) => name.replace(BASE, "").replace(/\.\d+(\..*|$)/, "");
+const fieldOf = (name) => name.replace(TOKEN, "").replace(/\.\d+(\..*|$)/, "");
 
 /**
  * @param {HTMLFormElement} form
@@ -99,7 +99,7 @@ const digestsOf = (form) =>
  */
 function tokensOf(form) {
 	if (!dom(form).matches(EDIT)) return [];
-	if (isInUse(form)) return [...settledBasesOf(form)].map(([name, { token }]) => [name, token]);
+	if (isInUse(form)) return [...settledFieldsOf(form)].map(([name, { token }]) => [name, token]);
 	return [...tokenInputsOf(form)].map(([name, { value }]) => [name, value]);
 }
 
@@ -124,7 +124,7 @@ function takeRendered(form, entries, mayKeep) {
 	const isNeeded = (/** @type {string} */ name) =>
 		name === ROW_TOKEN ||
 		name === STEP ||
-		(changed.has(fieldOf(name)) && (name.startsWith(BASE) || !leftOut.has(name)));
+		(changed.has(fieldOf(name)) && (name.startsWith(TOKEN) || !leftOut.has(name)));
 	const values = [...new FormData(form)].filter(([name, value]) => typeof value === "string" && isNeeded(name));
 	return { lists, values: /** @type {[string, string][]} */ (values), shown };
 }
@@ -200,12 +200,12 @@ export function noteKept(form) {
  */
 export function putTokens(form, draft) {
 	if (!dom(form).matches(EDIT) || !(isInUse(form) || dom(form).hasAttribute(RESHAPED))) return;
-	const bases = basesOf(form);
+	const fields = trackedFieldsOf(form);
 	for (const [name, token] of draft.tokens) {
-		const base = bases.get(name);
-		if (!base?.isChanged || tokenSources.get(base) === draft) continue;
-		base.token = token;
-		tokenSources.set(base, draft);
+		const tracked = fields.get(name);
+		if (!tracked?.isChanged || tokenSources.get(tracked) === draft) continue;
+		tracked.token = token;
+		tokenSources.set(tracked, draft);
 	}
 	showConflicts(form);
 }

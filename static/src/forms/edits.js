@@ -1,4 +1,4 @@
-// Connects the bases and conflicts of edit forms with what happens in the page.
+// Connects the tokens and conflicts of edit forms with what happens in the page.
 
 import { formOf } from "../fields/fields.js";
 import { allWithPortals } from "../page/base.js";
@@ -6,10 +6,10 @@ import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { keepers } from "../updates/keepers.js";
 import { adoptHooks } from "./adopt.js";
-import { basesOf, isInUse, receive, settledBasesOf } from "./bases.js";
+import { trackedFieldsOf, isInUse, receive, settledFieldsOf } from "./tracked.js";
 import { keepMine, keepTakenBack, useSaved } from "./choice.js";
 import { CONFLICT, copyConflicts, showConflicts } from "./conflict.js";
-import { BASE, controlsOf, EDIT, noteWritten, originalOf, tokenInputsOf } from "./controls.js";
+import { TOKEN, controlsOf, EDIT, noteWritten, originalOf, tokenInputsOf } from "./controls.js";
 
 /** @param {EventTarget | null} target @returns {HTMLFormElement | undefined} */
 function editFormOf(target) {
@@ -22,7 +22,7 @@ function editFormOf(target) {
  * @param {HTMLFormElement} form
  */
 function followChange(form) {
-	for (const base of settledBasesOf(form).values()) base.expectChange();
+	for (const tracked of settledFieldsOf(form).values()) tracked.expectChange();
 	queueMicrotask(() => {
 		const forms = dom(form).isConnected ? [form] : all(document.documentElement, EDIT).filter(isInUse);
 		for (const one of forms) showConflicts(one);
@@ -41,9 +41,9 @@ const keeper = {
 	},
 	read(form, rendering) {
 		if (!isFollowed(form, rendering)) return;
-		const bases = [...basesOf(form).values()];
-		receive(bases, rendering);
-		for (const base of bases) keepTakenBack(base);
+		const fields = [...trackedFieldsOf(form).values()];
+		receive(fields, rendering);
+		for (const tracked of fields) keepTakenBack(tracked);
 	},
 	decorate(form, rendering) {
 		if (isFollowed(form, rendering)) copyConflicts(form, rendering);
@@ -54,21 +54,21 @@ const keeper = {
 function onEcho(form, fresh) {
 	if (!dom(form).matches(EDIT)) return;
 	const own = tokenInputsOf(form);
-	const bases = basesOf(form);
+	const fields = trackedFieldsOf(form);
 	for (const [name, input] of tokenInputsOf(fresh)) {
-		bases.get(name)?.amend(input.value, fresh);
+		fields.get(name)?.amend(input.value, fresh);
 		input.value = own.get(name)?.value ?? input.value;
 	}
 	copyConflicts(form, fresh);
 	queueMicrotask(() => showConflicts(form));
 }
 
-/** Puts the bases into every request of a form, also one by the browser or another library. @param {FormDataEvent} event */
+/** Puts the tokens into every request of a form, also one by the browser or another library. @param {FormDataEvent} event */
 function onFormData({ target, formData }) {
 	const form = editFormOf(target);
 	if (!form) return;
-	for (const [name, { token }] of settledBasesOf(form)) {
-		if (formData.has(BASE + name)) formData.set(BASE + name, token);
+	for (const [name, { token }] of settledFieldsOf(form)) {
+		if (formData.has(TOKEN + name)) formData.set(TOKEN + name, token);
 		for (const input of controlsOf(form, name).filter(originalOf)) {
 			if (formData.getAll(input.name).length === 1) formData.set(input.name, originalOf(input));
 		}
@@ -82,9 +82,9 @@ function onReset({ target }) {
 	followChange(form);
 	if (dom(form).ariaBusy) return;
 	// After a click on a reset button, microtasks run before the fields change.
-	const before = [...basesOf(form).values()];
+	const before = [...trackedFieldsOf(form).values()];
 	setTimeout(() => {
-		for (const base of before) base.reset();
+		for (const tracked of before) tracked.reset();
 		showConflicts(form);
 	});
 }
@@ -93,10 +93,10 @@ function onReset({ target }) {
 function onClick({ target }) {
 	const button = dom(target).closest?.(`${CONFLICT} [data-ls-choice]`);
 	const form = editFormOf(button);
-	const base = form && basesOf(form).get(attribute(button.closest(CONFLICT), "data-ls-conflict"));
-	if (!base) return;
-	if (attribute(button, "data-ls-choice") === "mine") keepMine(base);
-	else useSaved(base);
+	const tracked = form && trackedFieldsOf(form).get(attribute(button.closest(CONFLICT), "data-ls-conflict"));
+	if (!tracked) return;
+	if (attribute(button, "data-ls-choice") === "mine") keepMine(tracked);
+	else useSaved(tracked);
 }
 
 /** Follows the page's edit forms, including later ones. Called once. */

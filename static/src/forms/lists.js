@@ -6,7 +6,7 @@ import { hasEntry } from "../fields/notes.js";
 import { namesInRendering } from "../fields/rows.js";
 import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
-import { isInUse } from "./bases.js";
+import { isInUse } from "./tracked.js";
 import { controlsOf, EDIT, tokenInputsOf } from "./controls.js";
 
 /**

@@ -1,22 +1,22 @@
-// The tokens of one submit of an edit form, and what its answer means for the form's bases.
+// The tokens of one submit of an edit form, and what its answer means for those of the form.
 
 import { idOf } from "../fields/errors.js";
 import { formIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
 import { renderedIn } from "../page/portals.js";
-import { basesOf, receive } from "./bases.js";
+import { trackedFieldsOf, receive } from "./tracked.js";
 import { showConflicts } from "./conflict.js";
-import { BASE, belongsTo, EDIT, isLocked, storedOf, tokenInputsOf } from "./controls.js";
+import { TOKEN, belongsTo, EDIT, isLocked, storedOf, tokenInputsOf } from "./controls.js";
 import { fetchCopy, PATIENCE, refresh } from "./copy.js";
 import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
 
-/** @import { Base } from "./bases.js" */
+/** @import { TrackedField } from "./tracked.js" */
 
 /** A submit of another form has no fields here, and the methods do nothing. */
 export class Save {
 	/**
-	 * @type {Map<string, {base: Base, token: string, values: string, isChange: boolean, isGiven: boolean}>} by name.
+	 * @type {Map<string, {tracked: TrackedField, token: string, values: string, isChange: boolean, isGiven: boolean}>} by name.
 	 * isGiven: a script has passed the value, which the form does not show.
 	 */
 	#fields = new Map();
@@ -32,13 +32,13 @@ export class Save {
 	 * @param {string[]} given the names whose values do not come from the form
 	 */
 	constructor(form, data, given) {
-		for (const [name, base] of dom(form).matches(EDIT) ? basesOf(form) : []) {
-			const token = String(data.get(BASE + name) ?? "");
+		for (const [name, tracked] of dom(form).matches(EDIT) ? trackedFieldsOf(form) : []) {
+			const token = String(data.get(TOKEN + name) ?? "");
 			const isGiven = given.some((other) => belongsTo(other, name));
 			const isChange =
-				!isGiven && !base.hasConflict && (base.isChanged || storedOf(token) !== storedOf(base.newest.token));
-			this.choices += base.choices;
-			if (token) this.#fields.set(name, { base, token, values: base.values, isChange, isGiven });
+				!isGiven && !tracked.hasConflict && (tracked.isChanged || storedOf(token) !== storedOf(tracked.newest.token));
+			this.choices += tracked.choices;
+			if (token) this.#fields.set(name, { tracked, token, values: tracked.values, isChange, isGiven });
 		}
 	}
 
@@ -51,17 +51,17 @@ export class Save {
 
 	/** Notes that renderings may show this submit from now on. */
 	begin() {
-		for (const { base, isChange } of this.#fields.values()) if (isChange) base.saves.add(this);
+		for (const { tracked, isChange } of this.#fields.values()) if (isChange) tracked.saves.add(this);
 	}
 
 	/** Puts the tokens into the data of a request. @param {FormData} data */
 	send(data) {
 		this.#isSent = true;
-		for (const [name, { token }] of this.#fields) data.set(BASE + name, token);
+		for (const [name, { token }] of this.#fields) data.set(TOKEN + name, token);
 	}
 
 	/**
-	 * Bases the form and the submits that wait on the values of this one.
+	 * Gives the form and the submits that wait the tokens for the values of this one.
 	 * @param {Record<string, string>} tokens from the answer
 	 * @param {Save[]} later the submits that were made after it
 	 */
@@ -78,17 +78,17 @@ export class Save {
 	 * @param {Save[]} later
 	 */
 	fail(status, later) {
-		for (const [name, { base, token, values, isChange }] of this.#fields) {
+		for (const [name, { tracked, token, values, isChange }] of this.#fields) {
 			if (this.#accepted[name]) this.#replace(name, this.#accepted[name], token, later);
-			if (status === "unknown" && this.#isSent && isChange) base.unanswered.add(values);
-			base.saves.delete(this);
+			if (status === "unknown" && this.#isSent && isChange) tracked.unanswered.add(values);
+			tracked.saves.delete(this);
 		}
 		this.#accepted = {};
 	}
 
 	/** Ends an accepted submit. @param {HTMLFormElement} form which shows the commit, if it ever does */
 	end(form) {
-		for (const { base } of this.#fields.values()) base.saves.delete(this);
+		for (const { tracked } of this.#fields.values()) tracked.saves.delete(this);
 		showConflicts(form);
 	}
 
@@ -96,10 +96,10 @@ export class Save {
 	#replace(name, old, token, later) {
 		const own = this.#fields.get(name);
 		if (!own) return;
-		if (isSameBase(own.base.token, old) && !own.isGiven) own.base.advance(token, own.values);
+		if (isSameStored(own.tracked.token, old) && !own.isGiven) own.tracked.advance(token, own.values);
 		for (const save of later.filter((save) => !save.#isSent)) {
 			const field = save.#fields.get(name);
-			if (field?.base === own.base && isSameBase(field.token, old) && (field.isGiven || !own.isGiven))
+			if (field?.tracked === own.tracked && isSameStored(field.token, old) && (field.isGiven || !own.isGiven))
 				field.token = token;
 		}
 	}
@@ -113,42 +113,43 @@ export class Save {
 	async showRefusal(form, wrong) {
 		const refused = wrong.flatMap(({ field, code, base: found }) => {
 			const own = this.#fields.get(field);
-			if (code !== "conflict" || !own || !isSameBase(own.base.token, own.token)) return []; // the user has chosen meanwhile
-			if (!found && own.base.token !== own.token) return []; // the token was not valid, and the answer has replaced it
+			if (code !== "conflict" || !own || !isSameStored(own.tracked.token, own.token)) return []; // the user has chosen meanwhile
+			if (!found && own.tracked.token !== own.token) return []; // the token was not valid, and the answer has replaced it
 			// A choice must not be about another value until the page shows that.
-			own.base.refusal = { found, isUnseen: own.base.refusal?.isUnseen && own.base.refusal.found === found };
-			return own.base;
+			own.tracked.refusal = { found, isUnseen: own.tracked.refusal?.isUnseen && own.tracked.refusal.found === found };
+			return own.tracked;
 		});
-		const mayBeStored = [...this.#fields.values()].some(({ base }) => base.unanswered.size);
+		const mayBeStored = [...this.#fields.values()].some(({ tracked }) => tracked.unanswered.size);
 		showConflicts(form);
 		if (refused[0] || (mayBeStored && !isLive(form))) await loadStored(form, refused);
 	}
 }
 
 /** @param {string} token @param {string} other */
-const isSameBase = (token, other) => storedOf(token) === storedOf(other);
+const isSameStored = (token, other) => storedOf(token) === storedOf(other);
 
 const isLive = (/** @type {Element} */ form) => !!renderedIn(form, "[data-ls]");
 
-/** @param {HTMLFormElement} form @param {Base[]} refused */
+/** @param {HTMLFormElement} form @param {TrackedField[]} refused */
 async function loadStored(form, refused) {
-	const before = refused.map((base) => ({ base, token: base.newest.token, refusal: base.refusal }));
-	/** @type {(base: Base) => string | undefined} */
-	let tokenOf = (base) => base.received;
+	const before = refused.map((tracked) => ({ tracked, token: tracked.newest.token, refusal: tracked.refusal }));
+	/** @type {(tracked: TrackedField) => string | undefined} */
+	let tokenOf = (tracked) => tracked.received;
 	if (isLive(form)) {
 		// Only updates change a component, because they have an order. One that comes meanwhile can be newer than the copy.
 		const copy = await fetchCopy(form);
 		if (!copy) return;
-		const unchanged = before.flatMap(({ base, token }) => (base.newest.token === token ? base : []));
+		const unchanged = before.flatMap(({ tracked, token }) => (tracked.newest.token === token ? tracked : []));
 		receive(unchanged, copy);
-		tokenOf = (base) => tokenInputsOf(copy).get(base.name)?.value;
+		tokenOf = (tracked) => tokenInputsOf(copy).get(tracked.name)?.value;
 	} else if (!(await refresh(form))) return;
-	const isUnlocked = (/** @type {Base} */ { newest, name }) => isLocked(newest.form, name) && !isLocked(form, name);
-	const dependent = refused.filter((base) => !tokenOf(base) || base.newest.hasEntries || isUnlocked(base));
+	const isUnlocked = (/** @type {TrackedField} */ { newest, name }) =>
+		isLocked(newest.form, name) && !isLocked(form, name);
+	const dependent = refused.filter((tracked) => !tokenOf(tracked) || tracked.newest.hasEntries || isUnlocked(tracked));
 	const echoed = await loadWithEntries(form, dependent);
-	for (const { base, refusal } of before) {
-		const token = dependent.includes(base) ? echoed.get(base.name)?.value : tokenOf(base);
-		if (token && base.refusal === refusal) base.confirm(token);
+	for (const { tracked, refusal } of before) {
+		const token = dependent.includes(tracked) ? echoed.get(tracked.name)?.value : tokenOf(tracked);
+		if (token && tracked.refusal === refusal) tracked.confirm(token);
 	}
 	showConflicts(form);
 }
@@ -156,16 +157,16 @@ async function loadStored(form, refused) {
 /**
  * Loads the stored values of fields that only the user's other entries add to a form, or unlock.
  * @param {HTMLFormElement} form
- * @param {Base[]} bases
+ * @param {TrackedField[]} fields
  * @returns {Promise<Map<string, HTMLInputElement>>} the inputs with the tokens of that rendering
  */
-async function loadWithEntries(form, bases) {
-	if (!bases.length) return new Map();
+async function loadWithEntries(form, fields) {
+	if (!fields.length) return new Map();
 	const data = new FormData(form);
-	for (const { name } of bases) data.set(`_ls_choice:${name}`, "saved");
+	for (const { name } of fields) data.set(`_ls_choice:${name}`, "saved");
 	const echo = await fetchEcho(form, data);
 	if (!echo) return new Map();
-	receive(bases, echo, true);
+	receive(fields, echo, true);
 	return tokenInputsOf(echo);
 }
 

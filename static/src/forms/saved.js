@@ -9,7 +9,7 @@ import { allFieldsOf, isChangedSince, namesIn, renderedIn, valueIn } from "../fi
 import { isSameValue, renderedValue } from "../fields/values.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
-import { basesOf } from "./bases.js";
+import { trackedFieldsOf } from "./tracked.js";
 import { takeDefault } from "./choice.js";
 import { controlsOf, EDIT, storedOf } from "./controls.js";
 import { showStoredShape } from "./reshaped.js";
@@ -34,26 +34,26 @@ export async function showSaved(form, sent) {
 		const [before, now] = [[...namesIn(sent).keys()], allFieldsOf(form)].map((fields) => fields.filter(isOwn));
 		return before.length === now.length && before.every((field, i) => field === now[i]);
 	};
-	if ((await showStoredShape(form, isSaved)) && dom(form).matches(EDIT)) takeStoredBases(form, sent);
+	if ((await showStoredShape(form, isSaved)) && dom(form).matches(EDIT)) takeStoredTokens(form, sent);
 }
 
 /** @param {Field} field */
 const isOwn = (field) => !field.name.startsWith("_ls_");
 
 /**
- * Bases each list on the rendering that the form shows, if that differs from the save only in hidden values. The id of a new
+ * Gives each list the token of the rendering that the form shows, if that differs from the save only in hidden values. The id of a new
  * row would otherwise conflict with what the user has typed during the save.
  * @param {HTMLFormElement} form
  * @param {Snapshot} sent
  */
-function takeStoredBases(form, sent) {
+function takeStoredTokens(form, sent) {
 	const isAsSent = (/** @type {Field} */ field) => isSameValue(renderedValue(field), valueIn(field, sent) ?? []);
-	for (const base of basesOf(form).values()) {
-		const controls = controlsOf(form, base.name);
-		const isList = controls.some((control) => control.name !== base.name);
+	for (const tracked of trackedFieldsOf(form).values()) {
+		const controls = controlsOf(form, tracked.name);
+		const isList = controls.some((control) => control.name !== tracked.name);
 		const isOwnSave = isList && controls.every((control) => isHidden(control) || isAsSent(control));
-		if (isOwnSave && storedOf(base.token) !== storedOf(base.newest.token))
-			base.advance(base.newest.token, base.newest.values);
+		if (isOwnSave && storedOf(tracked.token) !== storedOf(tracked.newest.token))
+			tracked.advance(tracked.newest.token, tracked.newest.values);
 	}
 }
 

@@ -11,7 +11,7 @@ const MAX_TEXT = 500; // characters of an answer that are shown in a form
  * @property {boolean} [isRepeat] the server had stored the submit before this request
  * @property {string} [next] the address that follows an accepted submit
  * @property {string} [flash]
- * @property {Record<string, string>} [bases] of an edit: a token for each value that it has changed
+ * @property {Record<string, string>} [tokens] of an edit: one for each value that it has changed
  * @property {File} [file] that the user has asked for
  * @property {string} [code] why it was not accepted
  * @property {string} [message] the same for the user
@@ -59,7 +59,7 @@ function parseAnswer(text) {
 export function readAnswer(status, text, type) {
 	const { next, flash, bases, repeated, error, user, page, unchecked } = parseAnswer(text) ?? {};
 	if (status < 300) {
-		if (typeof next === "string") return { reply: "accepted", next, flash, bases, isRepeat: repeated === true };
+		if (typeof next === "string") return { reply: "accepted", next, flash, tokens: bases, isRepeat: repeated === true };
 		return unclear();
 	}
 	const isHTML = /html/.test(type ?? ""); // forms/refusal.js finds the reason in it

@@ -3,7 +3,7 @@
 import { lostTexts, setValueIn, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
 import { showAcceptance } from "../forms/acceptance.js";
-import { BASE, EDIT } from "../forms/controls.js";
+import { TOKEN, EDIT } from "../forms/controls.js";
 import { quoteEntries, showQuietRefusal, showRefusal } from "../forms/refusal.js";
 import { addressOf, headersOf } from "../forms/request.js";
 import { Save } from "../forms/save.js";
@@ -150,7 +150,7 @@ export class Submission {
 
 	/** The tokens of an edit form are left out, because the commit of a submit changes them. @param {FormData} data */
 	#describe(data) {
-		const values = [...data].filter(([name]) => !name.startsWith(BASE));
+		const values = [...data].filter(([name]) => !name.startsWith(TOKEN));
 		const describeFile = (/** @type {File} */ file) => file.name && [file.name, file.size, file.lastModified];
 		return JSON.stringify([this.id, this.url, this.isAutomatic, this.save.choices, ...values], (_, one) =>
 			one instanceof File ? describeFile(one) : one,

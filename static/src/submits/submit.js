@@ -234,17 +234,17 @@ function advance({ state: next, commands }) {
 async function perform(command, submit, submission) {
 	const { id, key } = submit;
 	/** Runs before the next submit is sent. @param {import("./answer.js").Answer} [answer] */
-	const takeBases = (answer) => answer?.bases && submission.save.accept(answer.bases, savesAfter(id));
+	const takeTokens = (answer) => answer?.tokens && submission.save.accept(answer.tokens, savesAfter(id));
 	/** @type {Parameters<Submission["post"]>[1]} */
 	const notify = (type, answer) => {
-		takeBases(answer);
+		takeTokens(answer);
 		dispatch({ type, id });
 	};
 	/** @param {import("./answer.js").Answer | undefined} answer undefined after an upload */
 	const receive = (answer) => {
 		if (!answer) return dispatch({ type: "uploaded", id });
 		submission.current.answer = answer;
-		takeBases(answer);
+		takeTokens(answer);
 		if (answer.user != null) users.set(submission.id, answer.user);
 		const wasStored = submitOf(id)?.state === "stored";
 		if (wasStored && answer.next === undefined) dropFlash(); // it says that the submit is being processed

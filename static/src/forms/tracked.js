@@ -1,9 +1,9 @@
-// The base of each field of an edit form: the token of the rendering on which the user began to edit it.
+// Tracks the token of each field of an edit form: that of the rendering on which the user began to edit it.
 //
-// One rule moves a base: if a field shows what the newest rendering shows, it has the token of that rendering. So a
+// One rule moves a token: if a field shows what the newest rendering shows, it has the token of that rendering. So a
 // field with an entry keeps its token, and so does one that shows an outdated value. Apart from that, only the user's
-// own save and the user's choice in a conflict replace it. A newer token for the same stored value is the same base, and
-// says which choices are disabled now.
+// own save and the user's choice in a conflict replace it. A newer token for the same stored value is as good as the old
+// one, and says which choices are disabled now.
 
 import { isField, isTick, nameOf } from "../fields/fields.js";
 import { isLockedMember } from "../fields/groups.js";
@@ -16,12 +16,12 @@ import { controlsOf, copyAsRendered, isLocked, storedOf, tokenInputsOf, valuesOf
 
 /** @import { Rendering } from "./controls.js" */
 
-/** @type {WeakMap<Element, Map<string, Base>>} by form, and by the name of the field */
+/** @type {WeakMap<Element, Map<string, TrackedField>>} by form, and by the name of the field */
 const byForm = new WeakMap();
-/** @type {WeakMap<Element, Base>} an update can move a control with its entry into another form element */
+/** @type {WeakMap<Element, TrackedField>} an update can move a control with its entry into another form element */
 const byControl = new WeakMap();
 
-export class Base {
+export class TrackedField {
 	/** @type {Set<object>} the open submits that change the field. A rendering can be from before or after each. */
 	saves = new Set();
 	/** @type {Set<string>} the values of submits whose answer was lost */
@@ -185,54 +185,54 @@ export const isInUse = (form) =>
 	byForm.has(form) || dom(form).contains(document.activeElement) || allFieldsOf(form).some(hasEntry);
 
 /**
- * Returns the bases of an edit form. A rendering that the page has got without `receive` is read from the page.
+ * Returns the fields of an edit form. A rendering that the page has got without `receive` is read from the page.
  * @param {HTMLFormElement} form
- * @returns {Map<string, Base>} by the names of the fields
+ * @returns {Map<string, TrackedField>} by the names of the fields
  */
-export function basesOf(form) {
+export function trackedFieldsOf(form) {
 	const known = byForm.get(form);
 	const read = readerOf(form);
-	/** @type {Map<string, Base>} */
-	const bases = new Map();
+	/** @type {Map<string, TrackedField>} */
+	const fields = new Map();
 	for (const [name, { value: token }] of tokenInputsOf(form)) {
 		const controls = controlsOf(form, name);
 		const candidates = [known?.get(name), ...controls.map((control) => byControl.get(control))];
-		const base =
+		const tracked =
 			candidates.find((one) => one?.name === name && one.action === attribute(form, "action")) ??
-			new Base(form, name, read(name, token));
-		if (![base.inPage, base.received, base.newest.token].includes(token)) base.newest = read(name, token);
-		base.inPage = token;
-		base.form = form;
-		for (const control of controls) byControl.set(control, base);
-		bases.set(name, base);
+			new TrackedField(form, name, read(name, token));
+		if (![tracked.inPage, tracked.received, tracked.newest.token].includes(token)) tracked.newest = read(name, token);
+		tracked.inPage = token;
+		tracked.form = form;
+		for (const control of controls) byControl.set(control, tracked);
+		fields.set(name, tracked);
 	}
-	byForm.set(form, bases);
-	return bases;
+	byForm.set(form, fields);
+	return fields;
 }
 
-/** Returns the bases of an edit form, as they are for what it shows now. @param {HTMLFormElement} form */
-export function settledBasesOf(form) {
-	const bases = basesOf(form);
-	for (const base of bases.values()) base.settle();
-	return bases;
+/** Returns the fields of an edit form, with their tokens for what it shows now. @param {HTMLFormElement} form */
+export function settledFieldsOf(form) {
+	const fields = trackedFieldsOf(form);
+	for (const tracked of fields.values()) tracked.settle();
+	return fields;
 }
 
 /**
  * Takes note of the newest rendering of some fields.
- * @param {Iterable<Base>} bases
+ * @param {Iterable<TrackedField>} fields
  * @param {Element} fresh their form, rendered from the stored record
  * @param {boolean} [hasEntries] the other fields of fresh have the user's entries
  */
-export function receive(bases, fresh, hasEntries = false) {
+export function receive(fields, fresh, hasEntries = false) {
 	const inputs = tokenInputsOf(fresh);
 	const read = readerOf(fresh);
-	for (const base of bases) {
-		const token = inputs.get(base.name)?.value;
-		base.received = token;
-		if (!token || token === base.newest.token) continue;
-		const fitsBetter = base.newest.hasEntries && !hasEntries && dom(base.form).hasAttribute(RESHAPED);
-		if (fitsBetter && storedOf(token) === storedOf(base.newest.token)) continue;
-		base.newest = { ...read(base.name, token), hasEntries };
+	for (const tracked of fields) {
+		const token = inputs.get(tracked.name)?.value;
+		tracked.received = token;
+		if (!token || token === tracked.newest.token) continue;
+		const fitsBetter = tracked.newest.hasEntries && !hasEntries && dom(tracked.form).hasAttribute(RESHAPED);
+		if (fitsBetter && storedOf(token) === storedOf(tracked.newest.token)) continue;
+		tracked.newest = { ...read(tracked.name, token), hasEntries };
 	}
 }
 
