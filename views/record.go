@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"fmt"
 	"html"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -13,6 +14,9 @@ import (
 
 // idField is the hidden input whose value names a form's record.
 const idField = "id"
+
+// perRequest matches the names of the library's hidden inputs, and of those that other middleware fills anew for each request.
+var perRequest = regexp.MustCompile(`(?i)^_ls_|[cx]srf|token|nonce|captcha`)
 
 // recordAttributes returns the attributes that tell the client which record a form is for (S46). Unlike the form's id, they do not
 // change with the filter of a list. docs/internals/protocol.md describes them.
@@ -33,31 +37,33 @@ func (c *formComponent) recordAttributes(forms *formCounter, actor actors.Addres
 	return attributes
 }
 
-// readHidden returns the hidden id in the content of a form, and the names of the hidden inputs that can say what the form is about:
-// the id, and the fields of the input outside of rows. In an edit form, those fields are values that a widget edits.
+// readHidden returns the hidden id in the content of a form, and the names of the hidden inputs that can say what the form is about.
 func (c *formComponent) readHidden(content []byte) (id string, about []string) {
 	for control := range controls(content) {
-		if control.kind != "hidden" {
+		if control.kind != "hidden" || !c.canBeAbout(control.name) {
 			continue
 		}
 		if control.name == idField {
 			id = control.value
-		} else if c.record != nil || !c.isFieldOutsideRows(control.name) {
-			continue
 		}
-		if name := strings.ReplaceAll(control.name, " ", "%20"); !slices.Contains(about, name) {
-			about = append(about, name)
-		}
+		about = append(about, strings.ReplaceAll(control.name, " ", "%20"))
 	}
-	return id, about
+	slices.Sort(about)
+	return id, slices.Compact(about)
 }
 
-func (c *formComponent) isFieldOutsideRows(name string) bool {
-	if _, _, isInRow := cutRow(name + "."); isInRow {
+// canBeAbout reports whether the value of a hidden input can name a record.
+func (c *formComponent) canBeAbout(name string) bool {
+	if name == idField {
+		return true
+	}
+	// The seal of an edit form has its id. Its other hidden inputs are values that a widget edits.
+	if _, _, isInRow := cutRow(name + "."); isInRow || c.record != nil {
 		return false
 	}
+	// A target or a fill function can read an input that is no field.
 	_, isField := c.input.Field(name)
-	return isField
+	return isField || !perRequest.MatchString(name)
 }
 
 func shortSum(text string) string {
