@@ -6,7 +6,7 @@ import { pairNamed } from "../fields/identity.js";
 import { hasEntry } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
 import { renderedIn, valueIn } from "../fields/snapshot.js";
-import { unsentIn } from "../fields/unsaved.js";
+import { hasEntries, unsentIn } from "../fields/unsaved.js";
 import { renderedValue } from "../fields/values.js";
 import { alert } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
@@ -52,16 +52,32 @@ function showsSave(form, rendering, sent) {
 	);
 }
 
+const changeText = () => translate("This form has changed. Please check it before you send it.");
+
 /** Asks the user to check entries that were made under other hidden values. @param {HTMLFormElement} form */
 export function reportChange(form) {
-	alert({ form }, translate("This form has changed. Please check it before you send it."));
+	alert({ form }, changeText());
+}
+
+/** Reports whether a form shows the alert of reportChange. @param {Element} form */
+export const reportsChange = (form) =>
+	[...dom(form).querySelectorAll("[data-ls-outcome]")].some(({ textContent }) => textContent === changeText());
+
+/**
+ * Reports a hidden value that has changed during a submit, if the form still has entries and does not show that submit.
+ * @param {HTMLFormElement} form
+ * @param {{about: import("../page/record.js").About, snapshot: Snapshot}} sent
+ */
+export function reportChangeSince(form, { about, snapshot }) {
+	const isChanged = dom(form).isConnected && differences(about, aboutOf(form)).length > 0;
+	if (isChanged && hasEntries(form) && !showsSave(form, form, snapshot)) reportChange(form);
 }
 
 /** A form that saves itself cannot wait for a check, so autosave.js replaces it. Called once. */
 export function watchHiddenValues() {
 	keepers.push({
 		read(form, rendering) {
-			// The change of a busy form is most likely its own commit. If not, showRefusal reports it.
+			// The change of a busy form is most likely its own commit. Its answer shows that: see reportChangeSince.
 			if (dom(form).matches(`${AUTOSAVES},[aria-busy]`) || !isAboutOther(form, rendering, [])) return;
 			if (unsentIn(form).length) queueMicrotask(() => reportChange(form));
 		},

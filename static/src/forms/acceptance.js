@@ -14,10 +14,18 @@ import { morph, prepared } from "../updates/morph.js";
 import { removeNode } from "../updates/nodes.js";
 import { untilFree } from "../updates/waiting.js";
 import { expectReset } from "../updates/whole.js";
+import { reportChangeSince } from "./about.js";
 import { copyKey, RESHAPED } from "./adopt.js";
 import { fetchCopy, PATIENCE, pause, renderingsOf } from "./copy.js";
 
-/** @typedef {import("../page/alerts.js").FormRef & {snapshot: import("../fields/snapshot.js").Snapshot, dialog: HTMLDialogElement | null}} Sent */
+/**
+ * @typedef {object} Submitted a form at the time of its submit
+ * @property {import("../fields/snapshot.js").Snapshot} snapshot
+ * @property {import("../page/record.js").About} about
+ * @property {HTMLDialogElement | null} dialog around it
+ */
+
+/** @typedef {import("../page/alerts.js").FormRef & Submitted} Sent */
 /** @typedef {(form: HTMLFormElement) => void} ShowCopy */
 
 /** @type {WeakMap<Element, AbortController>} ends the requests for a form's copy when a newer one is needed */
@@ -72,7 +80,8 @@ export async function showAcceptance(sent, shown, since) {
 }
 
 /** @param {HTMLFormElement} form @param {Sent} sent @param {ShowCopy} [showCopy] */
-function reset(form, { snapshot }, showCopy) {
+function reset(form, sent, showCopy) {
+	const { snapshot } = sent;
 	const active = /** @type {HTMLInputElement} */ (document.activeElement);
 	const { value, selectionStart, selectionEnd } = dom(active);
 	const rebuildWholes = expectReset(form); // there is no reset event if the user has written on in an editor
@@ -83,6 +92,7 @@ function reset(form, { snapshot }, showCopy) {
 	rebuildWholes();
 	showErrors(form, new Map());
 	showCopy?.(form);
+	reportChangeSince(form, sent);
 	if (!isField(active) || selectionStart == null || !dom(form).contains(active)) return;
 	// A field that shows its stored value has the caret at its start.
 	if (active.value === value) active.setSelectionRange(selectionStart, selectionEnd);

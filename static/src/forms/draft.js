@@ -13,6 +13,7 @@ import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
 import { aboutOf, differences, postsAlike, recordOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
+import { reportChange, reportsChange } from "./about.js";
 import { RESHAPED } from "./adopt.js";
 import { trackedFieldsOf, isInUse, settledFieldsOf } from "./tracked.js";
 import { takeDefault } from "./choice.js";
@@ -36,6 +37,7 @@ import { replaceField, untilShaped } from "./rerender.js";
  * @property {string[]} texts are quoted if they find no place
  * @property {[string, string][]} tokens of an edit form, by the names of its fields
  * @property {Rendered} [rendered]
+ * @property {boolean} [hasChanged] its form has asked the user to check it
  * @property {boolean} [isLazy] its form arrives after the page
  * @property {number} [until] it is due: it returns as soon as a page has its form, and is deleted at this time
  * @property {string} [key] of the submit that has led to a sign-in, which may be stored
@@ -84,6 +86,7 @@ export function takeDraft(form, address, isSigningIn) {
 		texts: [...(waiting?.texts ?? []), ...textsOf(entries)],
 		tokens: [...new Map([...tokensOf(form), ...(waiting?.tokens ?? [])])],
 		rendered: waiting?.rendered ?? (isRendered ? takeRendered(form, entries, mayKeep) : undefined),
+		hasChanged: reportsChange(form),
 		isLazy: !!dom(form).closest("[data-ls-lazy]"),
 	};
 }
@@ -145,6 +148,7 @@ export async function putDraft(form, draft) {
 	const { saved, rendered, key } = draft;
 	if (key) keptKeys.set(idOf(form), key);
 	restoredForms.add(form);
+	if (draft.hasChanged) reportChange(form);
 	const lists = rendered?.lists ?? [];
 	const inPlace = saved.filter(({ name }) => !name || !lists.includes(fieldOf(name)));
 	const unplaced = putEntries(form, inPlace, "form");

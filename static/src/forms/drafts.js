@@ -17,7 +17,14 @@ import { forOlderReleases, fromOlderRelease, isOlder } from "./signin.js";
 import { changeDrafts, readDrafts } from "./store.js";
 
 /** @import { Draft } from "./draft.js" */
-/** @import { Sent } from "./refusal.js" */
+
+/**
+ * @typedef {object} Sent a submit
+ * @property {HTMLFormElement} form
+ * @property {string} id of the form
+ * @property {string} from the address of its page
+ * @property {import("../fields/snapshot.js").Snapshot} snapshot
+ */
 
 const DUE = 30 * 60 * 1000; // ms for which a draft that is due waits for its form
 

@@ -7,9 +7,8 @@ import { isEdited } from "../fields/values.js";
 import { alert, findForm, formIn, formsIn, offerResend, RESEND } from "../page/alerts.js";
 import { dom, isVisible } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
-import { aboutOf, differences } from "../page/record.js";
 import { keepers } from "../updates/keepers.js";
-import { reportChange } from "./about.js";
+import { reportChangeSince } from "./about.js";
 import { adopt, copyKey } from "./adopt.js";
 import { EDIT } from "./controls.js";
 import { keepForSignIn, keepRefused } from "./drafts.js";
@@ -57,7 +56,7 @@ export function showRefusal(sent, refusal) {
 	} else if (refusal.status === "refused" && refusal.code !== "cancelled") {
 		if (form !== sent.form && refusal.since !== "submit") keepRefused(sent);
 		if (form && refusal.since !== "submit") {
-			if (differences(sent.about, aboutOf(form)).length) reportChange(form);
+			reportChangeSince(form, sent);
 			const now = fresh ? adoptRefused(form, fresh, sent) : form;
 			setRefused(now, sent);
 			if (fresh || errors.size) showErrors(now, errors);

@@ -28,7 +28,7 @@ let isReloading = false; // for a deploy
 /**
  * Returns the forms that a visit removes.
  * @param {Element} root
- * @param {Pick<import("./visit.js").Fetched, "url" | "page" | "change">} fetched
+ * @param {Pick<import("./served.js").Fetched, "url" | "page" | "change">} fetched
  * @returns {HTMLFormElement[]}
  */
 export function leavingForms(root, { url, page, change }) {
@@ -39,8 +39,8 @@ export function leavingForms(root, { url, page, change }) {
 /**
  * Shows a fetched page. The forms that leave are kept as drafts, and those of the new page get theirs.
  * @param {Element} root
- * @param {import("./visit.js").Fetched} fetched
- * @param {import("./visit.js").Visit} visit
+ * @param {import("./served.js").Fetched} fetched
+ * @param {{cause: string, url: string}} visit
  * @param {() => Element} show returns the new root
  */
 export function withDrafts(root, fetched, { cause, url }, show) {
@@ -65,7 +65,12 @@ export function withDrafts(root, fetched, { cause, url }, show) {
 /** Returns the drafts whose forms have come after their page, and quotes the others. Call it when the page is complete. */
 export function finishDrafts() {
 	returnDrafts();
-	if (isCurrent()) quoteUnplaced(addressNow());
+	quoteUnplaced(addressNow());
+}
+
+/** While a position is being restored, visit.js knows when the page is complete. @param {Event} event */
+function onStatus({ target }) {
+	if (dom(target).matches?.("[data-ls-lazy]") && isCurrent()) finishDrafts();
 }
 
 /** Keeps the drafts before a load, or before the browser may discard the tab. @param {boolean} isForced */
@@ -96,6 +101,5 @@ export function watchDrafts() {
 	addEventListener("pagehide", () => keepPage(isReloading || !!document.querySelector(ASKS_FOR_RELOAD)));
 	addEventListener("pageshow", ({ persisted }) => persisted && dropDraftsOfPage());
 	addEventListener("visibilitychange", () => (document.hidden ? keepPage(false) : dropDraftsOfPage()), true);
-	// The event of a scope does not bubble.
-	addEventListener("lockstep:status", ({ target }) => dom(target).matches?.("[data-ls-lazy]") && finishDrafts(), true);
+	addEventListener("lockstep:status", onStatus, true); // the event of a scope does not bubble
 }

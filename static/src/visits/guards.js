@@ -19,7 +19,7 @@ export const isLoadAllowed = () => guards.every((guard) => guard.allowsLoad());
 /**
  * Reports whether a fetched page may be shown. A guard can ask the user.
  * @param {Element} root
- * @param {import("./visit.js").Fetched} fetched
+ * @param {import("./served.js").Fetched} fetched
  */
 export function isAllowed(root, fetched) {
 	const lost = leavingForms(root, fetched);

@@ -16,6 +16,14 @@ const MORPHED = `${ROOT} :is(${STYLES}):not([nonce])`;
 
 /** @typedef {import("./attributes.js").Frame} Frame */
 /** @typedef {"swap" | "morph"} Change how the root becomes that of another page */
+
+/**
+ * @typedef {object} Fetched
+ * @property {URL} url after redirects
+ * @property {Response} response
+ * @property {Document} page
+ * @property {Change} change
+ */
 /** @typedef {{text: string, file: string}} Asset what describe returns, and its address or "" if it is inline */
 /** @typedef {Record<Change, Asset[]>} Assets those that must be equal for each kind of change */
 

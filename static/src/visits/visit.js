@@ -52,13 +52,7 @@ const TYPING = 150; // ms after the last key at which a form with data-ls-typing
  * @property {boolean} [keepsFilters] the user has changed a filter since the visit began
  */
 
-/**
- * @typedef {object} Fetched
- * @property {URL} url after redirects
- * @property {Response} response
- * @property {Document} page
- * @property {import("./served.js").Change} change
- */
+/** @typedef {import("./served.js").Fetched} Fetched */
 
 /** @type {{phase: "idle" | "delayed" | "fetching" | "restoring", visit?: Visit, controller?: AbortController}} */
 let state = { phase: "idle" };

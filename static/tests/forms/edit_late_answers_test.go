@@ -163,8 +163,8 @@ func TestE2_OpenChoiceEndsWithItsConflict(t *testing.T) {
 	})
 }
 
-func TestE2_LateRenderingLeavesTheFormAloneAfterBack(t *testing.T) {
-	withListChoice(t, func(_ *testing.T, l listChoice) {
+func TestE2_RowsThatReturnAfterBackConflictWithNewerOnes(t *testing.T) {
+	withListChoice(t, func(t *testing.T, l listChoice) {
 		for _, ask := range []func(){l.useSaved, l.addTag, l.removePhone} {
 			l.begin("5", "6", "7")
 			ask()
@@ -173,7 +173,9 @@ func TestE2_LateRenderingLeavesTheFormAloneAfterBack(t *testing.T) {
 			l.Change(phonesAre("3", "4"))
 			l.p.Eval(`history.back()`, nil)
 			l.p.WaitFor(`document.querySelector(".phone")?.value === "3"`)
-			l.wantSaved(false, "[{3} {4}]")
+			l.awaitPost(`answerPosts()`)
+			fixture.WaitConflicts(l.p, "phones=3; 4")
+			fixture.WantJS(t, l.p, `document.querySelector(".phone").value`, "9")
 		}
 	})
 }
@@ -206,7 +208,7 @@ func TestE2_LateRefusalKeepsWhatWasSavedBeforeBack(t *testing.T) {
 			p.WaitFor(`document.querySelector("#f-name")?.value === "Bo"`)
 			answer()
 			fixture.WantOutcomes(t, p, "refused")
-			fixture.WantJS(t, p, `[`+wrongFields+`, edit.querySelector("[data-ls-outcome]")?.textContent]`, "email,You had entered: bad")
+			fixture.WantJS(t, p, `[`+wrongFields+`, edit.elements.email.value]`, "email,bad")
 
 			s.InterceptWith(nil)
 			fixture.Retype(p, "#f-email", "ann@new")

@@ -189,7 +189,7 @@ func TestEntryThatIsNotSavedIsQuotedIfTheFormShowsAnotherRecord(t *testing.T) {
 		insert(p, "#text", "!")
 		fixture.WantOutcomes(t, p, "refused")
 		s.change(p, insertTrip)
-		p.WaitText("[data-ls-flash]", "The form shows another record now. Your last entries may not have been saved. “A!”")
+		p.WaitText("[data-ls-flash]", "Not saved: text: Too loud.You had entered: A!")
 		fixture.WantJS(t, p, `[text.value, document.querySelector("`+savingStatus+`").textContent, `+fixture.AsksBeforeLeaving+`]`, "N,,false")
 		insert(p, "#text", "1")
 		fixture.WantOutcomes(t, p, "accepted")

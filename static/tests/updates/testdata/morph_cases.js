@@ -41,7 +41,7 @@ const editable = (text, attribute = "contenteditable") => `<div><p ${attribute}>
 /** Renders a list as views.List does: every name depends on the filter. */
 const filtered = (filter, labels, beside = "") =>
 	`<main><div data-ls-scope=t data-ls-paused data-ls-revision=1 data-ls-instance=${filter}>${beside}<ul data-ls=list${filter} data-ls-list=1>${labels
-		.map((label) => `<li data-ls-item=${filter}${label}>${label}<form method=post action=/note data-ls-form=${filter}${label}>` +
+		.map((label) => `<li data-ls-item=${filter}${label}>${label}<form method=post action=/note data-ls-form=${filter}${label} data-ls-record=${label}.>` +
 			`<input type=hidden name=_ls_form value=${filter}${label}><input name=note></form></li>`)
 		.join("")}</ul></div></main>`;
 

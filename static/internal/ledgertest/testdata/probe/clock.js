@@ -42,6 +42,7 @@ Math.random = () => {
 };
 
 /** Resolves in a later task, when all promises that could continue have done so. */
+// biome-ignore lint/correctness/noUnusedVariables: probe.js uses it
 function nextTask() {
 	const { port1, port2 } = new MessageChannel();
 	return new Promise((resolve) => {

@@ -51,6 +51,7 @@ function describeControl(control) {
 	};
 }
 
+// biome-ignore lint/correctness/noUnusedVariables: probe.js uses it
 function describeView() {
 	const reachable = document.querySelector("dialog:modal") ?? document;
 	const stored = Object.keys(sessionStorage).filter((key) => key !== NOTES);

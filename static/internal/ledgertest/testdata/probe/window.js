@@ -20,10 +20,15 @@ Object.defineProperty(BeforeUnloadEvent.prototype, "returnValue", { set: (value)
 let whereabouts = "here";
 addEventListener("beforeunload", () => (whereabouts = "leaving"));
 addEventListener("pagehide", () => (whereabouts = "leaving"));
-addEventListener("pageshow", ({ persisted }) => persisted && (whereabouts = "here"));
-addEventListener("popstate", () => whereabouts === "traversing" && (whereabouts = "here"));
+addEventListener("pageshow", ({ persisted }) => {
+	if (persisted) whereabouts = "here";
+});
+addEventListener("popstate", () => {
+	if (whereabouts === "traversing") whereabouts = "here";
+});
 
 /** @param {-1 | 1} delta */
+// biome-ignore lint/correctness/noUnusedVariables: probe.js uses it
 function traverse(delta) {
 	note({ forwards: notes().forwards - delta });
 	whereabouts = "traversing";
