@@ -5,7 +5,7 @@ import { AUTOSAVES } from "../fields/errors.js";
 import { pairNamed } from "../fields/identity.js";
 import { hasEntry } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
-import { renderedIn, valueIn } from "../fields/snapshot.js";
+import { allFieldsOf, renderedIn, valueIn } from "../fields/snapshot.js";
 import { hasEntries, unsentIn } from "../fields/unsaved.js";
 import { renderedValue } from "../fields/values.js";
 import { alert } from "../page/alerts.js";
@@ -70,7 +70,11 @@ export const reportsChange = (form) =>
  */
 export function reportChangeSince(form, { about, snapshot }) {
 	const isChanged = dom(form).isConnected && differences(about, aboutOf(form)).length > 0;
-	if (isChanged && hasEntries(form) && !showsSave(form, form, snapshot)) reportChange(form);
+	// A submit without entries looks like the rendering of any record.
+	const hadEntries = allFieldsOf(form).some(
+		(field) => String(valueIn(field, snapshot)) !== String(renderedIn(field, snapshot)),
+	);
+	if (isChanged && hasEntries(form) && !(hadEntries && showsSave(form, form, snapshot))) reportChange(form);
 }
 
 /** A form that saves itself cannot wait for a check, so autosave.js replaces it. Called once. */

@@ -3,11 +3,12 @@
 
 import { isSecret, isSecretName, isWithoutMemory, putEntries, saveEntries } from "../fields/entries.js";
 import { AUTOSAVES, idOf } from "../fields/errors.js";
-import { SHOWN } from "../fields/fields.js";
-import { digest } from "../fields/identity.js";
-import { hasEntry } from "../fields/notes.js";
+import { isTick, SHOWN } from "../fields/fields.js";
+import { digest, groupBy } from "../fields/identity.js";
+import { hasEntry, notesOf } from "../fields/notes.js";
 import { allFieldsOf } from "../fields/snapshot.js";
 import { controlsIn, isSubmitted, isUnsent } from "../fields/unsaved.js";
+import { restore } from "../fields/values.js";
 import { alert } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
@@ -176,6 +177,7 @@ async function render(form, draft, { values, shown }, fields) {
 		put: (data) => overlay(data, [...fields, ROW_TOKEN, STEP], values, shown),
 		isWanted: () => true,
 		finish() {
+			putValues(form, fields, values);
 			const added = allFieldsOf(form).filter((field) => !before.has(field) && !isHidden(field) && !hasEntry(field));
 			for (const field of added) if (draft.texts.includes(field.value)) clearDefault(field);
 			putTokens(form, draft);
@@ -185,9 +187,29 @@ async function render(form, draft, { values, shown }, fields) {
 	if (dom(form).isConnected) onTheirWay.delete(form);
 }
 
+/**
+ * Gives the controls of some fields the values of a draft, unless the user has changed them meanwhile. An answer does not
+ * change the values of the controls that the form had before.
+ * @param {HTMLFormElement} form
+ * @param {string[]} fields
+ * @param {[string, string][]} values
+ */
+function putValues(form, fields, values) {
+	const byName = groupBy(values, ([name]) => name);
+	for (const control of allFieldsOf(form)) {
+		const isOwn = fields.includes(fieldOf(control.name)) && !isHidden(control) && !isSecret(control);
+		if (!isOwn || control.disabled || notesOf(control).state === "typed") continue;
+		const sent = byName.get(control.name) ?? [];
+		const texts = sent.map(([, text]) => text);
+		if (isTick(control)) restore(control, texts.includes(control.value));
+		else if (control instanceof HTMLSelectElement) restore(control, texts);
+		else if (sent.length) restore(control, sent.splice(0, 1)[0][1]);
+	}
+}
+
 /** Makes the text that the server has repeated in a new field an entry. @param {any} field */
 function clearDefault(field) {
-	if (field.selectionStart === undefined || field.type === "checkbox" || field.type === "radio") return;
+	if (field instanceof HTMLSelectElement || isTick(field)) return;
 	takeDefault(field, Object.assign(field.cloneNode(true), { defaultValue: "", value: "" }));
 }
 

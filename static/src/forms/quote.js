@@ -19,6 +19,9 @@ export const restoredForms = new WeakSet();
 /** @type {Set<Element>} the forms for which the user has asked for the change that is under way */
 const unquoted = new Set();
 
+/** @type {((sentence: string) => void)[]} are called for each quote that is shown */
+export const quoteObservers = [];
+
 /** Returns the texts that controls show, without secrets. @param {Element[]} controls @returns {string[]} */
 export const textsOf = (controls) => [...new Set(controls.flatMap(textsOfControl).filter((text) => text.trim()))];
 
@@ -50,6 +53,7 @@ export function quote(ref, texts) {
 	const place = heir && dom(heir).closest("dialog:modal") ? { form: heir } : ref;
 	if (place) alert(place, sentence);
 	else showFlash(sentence);
+	for (const observe of quoteObservers) observe(sentence);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { hasSameEntries, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { fetchCopy } from "../forms/copy.js";
+import { renewDraft } from "../forms/drafts.js";
 import { recordOf } from "../page/record.js";
 import { dropFromField, isInField, isRenderedEmpty } from "./texts.js";
 
@@ -45,6 +46,7 @@ export async function dropSentTexts(accepted, later, isReset) {
 		for (const submission of followers) submission.dropText(sent);
 		dropFromField(sent);
 	}
+	renewDraft(accepted.form);
 }
 
 /** @param {Submission} accepted */

@@ -1,6 +1,7 @@
-// Carries a refusal to the next page if it comes while a visit is running (S48). The visit would otherwise remove its
+// Carries a refusal or a quote to the next page if it comes while a visit is running (S48). The visit would otherwise remove its
 // message before the user has read it.
 
+import { quoteObservers } from "../forms/quote.js";
 import { findForm, showFlash } from "../page/alerts.js";
 import { isVisible } from "../page/dom.js";
 
@@ -16,6 +17,8 @@ const ITEM = "lockstep:refusal"; // in the tab's storage: a reason for the page 
 
 /** @type {Missed[]} */
 let missed = [];
+/** @type {string[]} */
+const missedQuotes = [];
 /** @type {AbortSignal | undefined} of the newest visit that the user has asked for */
 let visit;
 
@@ -49,6 +52,10 @@ function onVisit() {
 		const isStillShown = shownIn && findForm(ref) === shownIn && isVisible(shownIn);
 		if (!isStillShown) showAgain();
 	}
+	const shown = [...document.querySelectorAll("[data-ls-outcome],[data-ls-flash]>*")].map(
+		({ textContent }) => textContent,
+	);
+	for (const sentence of missedQuotes.splice(0)) if (!shown.includes(sentence)) showFlash(sentence);
 }
 
 /** A visit ends in a load if its page does not fit into this document. */
@@ -74,6 +81,7 @@ function withStorage(use) {
 
 /** Called once. */
 export function watchMissed() {
+	quoteObservers.push((sentence) => visit && !visit.aborted && missedQuotes.push(sentence));
 	addEventListener("lockstep:visit", onVisit, true);
 	addEventListener("pagehide", onPageHide);
 	addEventListener("pageshow", (event) => event.persisted && showStored());
