@@ -186,7 +186,7 @@ func TestS19_FormOutsideOfComponentsShowsTheStoredValues(t *testing.T) {
 	fixture.WantOutcomes(t, p, "accepted")
 	fixture.WantJS(t, p, `[title.value, `+equalsFreshGET+`]`, "TEA,true")
 
-	// The answer that adds a row arrives while the form is sent.
+	// The answer that fills a select arrives while the form is sent.
 	arrived, release := s.HoldFirst(func(r *http.Request) bool {
 		body, _ := io.ReadAll(r.Body) // the server gets what was read
 		r.Body = io.NopCloser(bytes.NewReader(body))
@@ -195,7 +195,7 @@ func TestS19_FormOutsideOfComponentsShowsTheStoredValues(t *testing.T) {
 	p.Type("#title", "pot")
 	p.Eval(`const json = Response.prototype.json
 		Response.prototype.json = async function () { const value = await json.call(this); setTimeout(() => window.rendered ||= value.page); return value }
-		add.click(); save.click()`, nil)
+		country.value = "de"; country.dispatchEvent(new Event("change", {bubbles: true})); save.click()`, nil)
 	arrived()
 	p.WaitFor(`window.rendered`)
 	release()
