@@ -48,11 +48,12 @@ func readPatron(row *sql.Row) (p patron, err error) {
 }
 
 func summaryOfPatron(p patron) string {
-	text := p.Email
+	var text strings.Builder
+	text.WriteString(p.Email)
 	for _, loan := range p.Loans {
-		text += fmt.Sprintf(" %d:%s", loan.ID, loan.Title)
+		fmt.Fprintf(&text, " %d:%s", loan.ID, loan.Title)
 	}
-	return text
+	return text.String()
 }
 
 // patronTable has one patron in a database, and a live form that a web.Write saves.

@@ -139,13 +139,14 @@ func (r *round) report() string {
 
 // probeScript returns the files of testdata/probe as one script.
 func probeScript(t *testing.T) string {
-	script := `if (location.protocol === "http:") {`
+	var script strings.Builder
+	script.WriteString(`if (location.protocol === "http:") {`)
 	for _, name := range []string{"clock", "network", "window", "view", "probe"} {
 		text, err := os.ReadFile("testdata/probe/" + name + ".js")
 		if err != nil {
 			t.Fatal(err)
 		}
-		script += "\n" + string(text)
+		script.WriteString("\n" + string(text))
 	}
-	return script + "}"
+	return script.String() + "}"
 }
