@@ -15,7 +15,7 @@ import (
 // idField is the hidden input whose value names a form's record.
 const idField = "id"
 
-// perRequest matches the names of the library's hidden inputs, and of those that other middleware fills anew for each request.
+// perRequest matches the names of the library's hidden inputs, and of those that other middleware fills with a new value for each request.
 var perRequest = regexp.MustCompile(`(?i)^_ls_|[cx]srf|token|nonce|captcha`)
 
 // recordAttributes returns the attributes that tell the client which record a form is for (S46). Unlike the form's id, they do not

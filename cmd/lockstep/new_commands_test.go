@@ -137,19 +137,18 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 // An application of an earlier starter passes its tests with this Lockstep, also after the changes that upgrading.md recommends.
 func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 	t.Parallel()
-	t.Run("0.3", func(t *testing.T) {
-		if !full {
-			t.Skip("only the last release's starter is in the sample; LOCKSTEP_TEST_FULL=1 runs this one too")
-		}
-		t.Parallel()
-		s := upgradeStarter(t, "0.3", filepath.Join(releasetest.Tree(t, releasetest.Release03), "cmd/lockstep/internal/starter"))
-		must(t, os.CopyFS(s.dir, os.DirFS("_starter/upgraded")))
-		s.run("go test -c -o bin/tests && bin/tests")
-		t.Run("PostgreSQL", func(t *testing.T) {
-			s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
-			s.runWithoutSkips("bin/tests -test.v -test.run PostgreSQL")
+	if full { // the short run has only the last release's starter
+		t.Run("0.3", func(t *testing.T) {
+			t.Parallel()
+			s := upgradeStarter(t, "0.3", filepath.Join(releasetest.Tree(t, releasetest.Release03), "cmd/lockstep/internal/starter"))
+			must(t, os.CopyFS(s.dir, os.DirFS("_starter/upgraded")))
+			s.run("go test -c -o bin/tests && bin/tests")
+			t.Run("PostgreSQL", func(t *testing.T) {
+				s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
+				s.runWithoutSkips("bin/tests -test.v -test.run PostgreSQL")
+			})
 		})
-	})
+	}
 	// The changes make it pass the current starter's tests of the same faults.
 	t.Run("0.4", func(t *testing.T) {
 		t.Parallel()
