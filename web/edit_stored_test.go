@@ -233,3 +233,25 @@ func TestE3_AutosaveThatTheHandlerChangesIsNoConflict(t *testing.T) {
 	p.Keys("D")
 	wantSaved("ada@example 7:A 8:B 102:CD")
 }
+
+func TestE3_AutosaveGoesOnIfItsNewRowArrivesBeforeItsAnswer(t *testing.T) {
+	s := openPatronTable(t, tidyPatron)
+	p := chromiumtest.Open(t).Visitor(t)
+	p.Goto(serve(t, s.live, s).URL)
+	p.Click(`[value="add:loans"]`)
+	p.WaitFor(`document.querySelector("[name='loans.2.title']")`)
+	p.Eval(`{
+		const real = fetch, gate = new Promise((resolve) => window.release = resolve);
+		window.fetch = async (url, options) => {
+			const response = await real(url, options);
+			if (!new URLSearchParams(options.body).has("ls:render")) await gate;
+			return response;
+		};
+	}`, nil)
+	p.Type(`[name="loans.2.title"]`, "C")
+	p.WaitFor(`JSON.parse(document.forms[0]._ls_shown.value).lists.loans.items === 3`)
+	p.Keys("D")
+	p.Eval(`void release()`, nil)
+	p.WaitFor(`document.querySelector("output").textContent.endsWith("102:CD")`)
+	s.want(t, " 7:A 8:B 102:CD")
+}
