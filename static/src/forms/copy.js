@@ -2,6 +2,7 @@
 
 import { backoff } from "../connection/backoff.js";
 import { idOf } from "../fields/errors.js";
+import { urlNow } from "../page/address.js";
 import { formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
@@ -59,7 +60,7 @@ export async function refresh(form, signal) {
  * @param {HTMLFormElement} form for which the page is needed
  * @returns {Promise<string | undefined>} undefined if another try may help
  */
-async function fetchOwnPage(form, address = location.href) {
+async function fetchOwnPage(form, address = urlNow().href) {
 	/** @type {Record<string, string>} */
 	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
 	// The server leaves out the components of a lazy Object, unless it is asked for a form in them.

@@ -9,6 +9,7 @@ import { hasEntry, notesOf } from "../fields/notes.js";
 import { allFieldsOf } from "../fields/snapshot.js";
 import { controlsIn, isSubmitted, isUnsent } from "../fields/unsaved.js";
 import { restore } from "../fields/values.js";
+import { addressNow } from "../page/address.js";
 import { alert } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
@@ -138,7 +139,7 @@ export const hasEntries = ({ saved, texts, rendered }) => saved.length > 0 || te
 
 /** Reports whether a form of the shown page would post what the form of a draft did. @param {Element} form @param {Draft} draft */
 export const isFormOf = (form, { record, about, address }) =>
-	recordOf(form) === record && !differences(digestsOf(form), about).length && postsAlike(form, address, location.href);
+	recordOf(form) === record && !differences(digestsOf(form), about).length && postsAlike(form, address, addressNow());
 
 /**
  * Gives a form the entries of its draft, and quotes those that it has no place for. Nothing is sent until the user does that.

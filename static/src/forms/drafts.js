@@ -7,7 +7,8 @@ import { FORM, idOf } from "../fields/errors.js";
 import { groupBy } from "../fields/identity.js";
 import { discardEntry, hasEntry } from "../fields/notes.js";
 import { allFieldsOf, lostTexts } from "../fields/snapshot.js";
-import { addressNow, findForm, formIn } from "../page/alerts.js";
+import { addressNow } from "../page/address.js";
+import { findForm, formIn } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { differences, recordOf } from "../page/record.js";
 import { hasEntries, isFormOf, noteKept, putDraft, putTokens, takeDraft } from "./draft.js";
@@ -68,7 +69,7 @@ export function keepDrafts(forms, address, { root, byLoad, isForced } = {}) {
 		.map((draft) => ((isForced || isSigningIn) && hasEntries(draft) ? asDue(draft) : draft));
 	changeDrafts((olds) =>
 		addTo(
-			olds.filter((old) => old.address !== address || old.until),
+			olds.filter((old) => old.address !== address || old.until || !isOfThisUser(old)),
 			taken,
 		),
 	);
@@ -79,7 +80,12 @@ export function keepDrafts(forms, address, { root, byLoad, isForced } = {}) {
 /** @param {Element} root @param {string} address @returns {Draft} */
 function takeOtherFields(root, address) {
 	const saved = saveEntries(root, "page", (field) => !isWithoutMemory(field));
-	return { user: userOf(page), address, record: "", id: "", about: {}, saved, texts: [], tokens: [] };
+	return { ...emptyDraft(address), saved };
+}
+
+/** @param {string} address @returns {Draft} */
+function emptyDraft(address) {
+	return { user: userOf(page), address, record: "", id: "", about: {}, saved: [], texts: [], tokens: [] };
 }
 
 /**
@@ -180,7 +186,14 @@ export function prepareDrafts(content) {
 	}
 }
 
-/** Gives the page the drafts that are due, and deletes those of other users. */
+/**
+ * Returns what remains of another user's draft. The browser's history still has its entries, and checkRestored must know that.
+ * @param {Draft} draft
+ * @returns {Draft}
+ */
+const emptied = ({ user, address }) => ({ ...emptyDraft(address), user });
+
+/** Gives the page the drafts that are due, and empties those of other users. */
 export function returnDrafts() {
 	if (!readDrafts().length) return;
 	const formFor = formsOf(page);
@@ -193,7 +206,10 @@ export function returnDrafts() {
 		return !!readable;
 	};
 	changeDrafts((drafts) =>
-		drafts.filter((draft) => (isOfThisUser(draft) ? !draft.until || !give(draft) : !userOf(page))),
+		drafts.flatMap((draft) => {
+			if (isOfThisUser(draft)) return draft.until && give(draft) ? [] : draft;
+			return userOf(page) ? emptied(draft) : draft;
+		}),
 	);
 }
 
@@ -228,18 +244,20 @@ export function quoteDraft({ record, id, texts }) {
 }
 
 /**
- * Corrects what the browser has restored after a load. It knows neither records nor tokens.
+ * Corrects what the browser has restored after a load. It knows neither users nor records nor tokens.
  * @param {Draft[]} drafts of this address
+ * @param {Set<EventTarget | null>} used the fields into which the user has typed since the load
  */
-export function checkRestored(drafts) {
+export function checkRestored(drafts, used) {
 	const formFor = formsOf(page);
 	const byForm = groupBy(drafts, (draft) => (isOfThisUser(draft) ? formFor(draft) : undefined));
 	const texts = new Set(drafts.flatMap(({ texts }) => texts ?? []));
+	const isShared = !drafts.every(isOfThisUser);
 	for (const form of all(page, FORM)) {
 		const [own] = byForm.get(form) ?? [];
-		const isForeign = (/** @type {string} */ text) => texts.has(text) && !own?.texts.includes(text);
-		for (const field of texts.size ? allFieldsOf(form) : [])
-			if (hasEntry(field) && textsOf([field]).some(isForeign)) discardEntry(field);
+		const isForeign = (/** @type {string} */ text) => (isShared || texts.has(text)) && !own?.texts.includes(text);
+		for (const field of isShared || texts.size ? allFieldsOf(form) : [])
+			if (hasEntry(field) && !used.has(field) && textsOf([field]).some(isForeign)) discardEntry(field);
 		if (own) putTokens(form, own);
 	}
 }

@@ -1,5 +1,6 @@
 // What all POSTs of a form have in common: the address, the key, the headers and the encoding.
 
+import { addressNow, urlNow } from "../page/address.js";
 import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { signedLanguage } from "../page/translate.js";
@@ -28,11 +29,13 @@ export function keyFor(form) {
 export const userOf = (root) => keyFor(root).split(".")[1] ?? "";
 
 /** @param {Element} form @param {Element | null} [submitter] */
-export const addressOf = (form, submitter) =>
-	new URL(submitter?.getAttribute("formaction") ?? attribute(form, "action"), document.baseURI);
+export function addressOf(form, submitter) {
+	const base = document.baseURI === location.href ? urlNow().href : document.baseURI;
+	return new URL(submitter?.getAttribute("formaction") ?? attribute(form, "action"), base);
+}
 
 /** Returns the headers of every POST of a form. @param {FormData} data @returns {Record<string, string>} */
-export function headersOf(data, page = location.pathname + location.search) {
+export function headersOf(data, page = addressNow()) {
 	const token = [...data].find(([name, value]) => /csrf/i.test(name) && /^[!-~]+$/.test(String(value)));
 	return {
 		Accept: "application/json, text/html",

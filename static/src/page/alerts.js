@@ -1,5 +1,6 @@
 // Shows texts to the user, so that screen readers read them too: an alert in a form, or a message in the page's flash region.
 
+import { addressNow, isOnPath } from "./address.js";
 import { dom, isVisible } from "./dom.js";
 import { isAboutSame, isRetired, postsAlike, recordOf } from "./record.js";
 import { translate } from "./translate.js";
@@ -22,14 +23,6 @@ export const formsIn = (root, id) => [...dom(root).querySelectorAll(`form[data-l
 
 /** @param {ParentNode} root @param {string} id @returns {HTMLFormElement | null} */
 export const formIn = (root, id) => root.querySelector(`form[data-ls-form="${CSS.escape(id)}"]`);
-
-/** Reports whether the user is still on the path of an address. A visit can lead to another one. @param {string} [address] */
-export const isOnPath = (address) => !address || address.split("?")[0] === location.pathname;
-
-/** @param {URL | Location} url */
-export const pathAndQuery = (url) => url.pathname + url.search;
-
-export const addressNow = () => pathAndQuery(location);
 
 /** Returns a form as the page has it now, also if an update has replaced it by one for the same record. @param {FormRef} ref */
 export function findForm({ form, id = "", from = addressNow(), twins = [] }) {

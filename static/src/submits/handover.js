@@ -3,6 +3,7 @@
 import { hasSameEntries, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { fetchCopy } from "../forms/copy.js";
 import { renewDraft } from "../forms/drafts.js";
+import { dom } from "../page/dom.js";
 import { recordOf } from "../page/record.js";
 import { dropFromField, isInField, isRenderedEmpty } from "./texts.js";
 
@@ -21,8 +22,9 @@ const copies = new WeakMap();
 export function repeatedTexts(accepted, later) {
 	const [next] = later;
 	if (!accepted.texts.length || later.some((one) => one.isPosted)) return []; // a repeat must have the same data
-	// With unchanged entries, the user sends them again on purpose: by another button, or by a click that counts.
-	if (hasSameEntries(accepted.snapshot, next?.snapshot ?? snapshotOf(accepted.form))) return [];
+	// The user sends unchanged entries again on purpose by another button, or by a click that counts.
+	const isSameClick = next?.action === accepted.action && !dom(accepted.form).hasAttribute("data-ls-each-click");
+	if (!isSameClick && hasSameEntries(accepted.snapshot, next?.snapshot ?? snapshotOf(accepted.form))) return [];
 	if (!next) return accepted.texts.filter(isInField);
 	// The browser has checked the next submit already, and would not have let it lack a required field.
 	const isNeeded = (/** @type {SentText} */ { field, text }) =>

@@ -9,7 +9,8 @@ import { snapshotOf } from "../fields/snapshot.js";
 import { quoteEntries } from "../forms/refusal.js";
 import { isShaping, untilShaped } from "../forms/rerender.js";
 import { FIELD } from "../forms/rerendered.js";
-import { addressNow, alert, findForm, formsIn } from "../page/alerts.js";
+import { addressNow, urlNow } from "../page/address.js";
+import { alert, findForm, formsIn } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { aboutOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
@@ -111,7 +112,7 @@ async function hold(form, button, release) {
 	const id = idOf(form);
 	const twins = formsIn(document, id).filter((other) => other !== form);
 	const ref = { form, id, from: addressNow(), twins };
-	const sent = { ...ref, about: aboutOf(form), url: new URL(location.href), snapshot: snapshotOf(form) };
+	const sent = { ...ref, about: aboutOf(form), url: new URL(urlNow().href), snapshot: snapshotOf(form) };
 	const one = { ref, meaning: button?.form ? meaningOf(button) : undefined, hasLeft: false };
 	held.add(one);
 	const endReservation = reserve(ref);

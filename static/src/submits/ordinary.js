@@ -11,6 +11,7 @@ import { quoteEntries, reasonIn, showRefusal } from "../forms/refusal.js";
 import { keyFor, randomPart } from "../forms/request.js";
 import { FIELD, listOf } from "../forms/rerendered.js";
 import { keepShape } from "../forms/reshaped.js";
+import { addressNow } from "../page/address.js";
 import { alert, clearAlerts, findForm, formIn, formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
@@ -131,7 +132,7 @@ export class OrdinarySubmit {
 	constructor(form, data, { address, trigger, hasEarlierEntries }) {
 		this.form = form;
 		this.id = idOf(form);
-		this.from = location.pathname + location.search;
+		this.from = addressNow();
 		this.about = aboutOf(form);
 		this.twins = formsIn(document, this.id).filter((other) => other !== form);
 		this.url = new URL(address, document.baseURI);

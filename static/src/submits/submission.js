@@ -9,17 +9,8 @@ import { addressOf, headersOf } from "../forms/request.js";
 import { Save } from "../forms/save.js";
 import { showSaved } from "../forms/saved.js";
 import { upload } from "../forms/upload.js";
-import {
-	alert,
-	clearAlerts,
-	findForm,
-	formsIn,
-	heirOf,
-	isOnPath,
-	linkTo,
-	offerResend,
-	showFlash,
-} from "../page/alerts.js";
+import { addressNow, isOnPath } from "../page/address.js";
+import { alert, clearAlerts, findForm, formsIn, heirOf, linkTo, offerResend, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { attribute } from "../page/html.js";
@@ -105,7 +96,7 @@ export class Submission {
 		this.dialog = dom(form).closest("dialog"); // it can stay if the commit replaces the form
 		this.twins = formsIn(document, this.id).filter((other) => other !== form);
 		this.url = original?.url ?? addressOf(form, submitter);
-		this.from = original?.from ?? location.pathname + location.search;
+		this.from = original?.from ?? addressNow();
 		this.data = original?.data ?? dataOf(form, options); // without the key
 		this.save = new Save(form, this.data, original ? [...this.data.keys()] : Object.keys(options.values ?? {}));
 		// The server ignores the untouched fields of an edit form.
@@ -223,7 +214,7 @@ export class Submission {
 	nextPage({ next }) {
 		if (!next || this.hasLeft || !isOnPath(this.from)) return;
 		const url = new URL(next, location.href);
-		const here = [this.from, location.pathname + location.search];
+		const here = [this.from, addressNow()];
 		const stays = url.origin === location.origin && here.includes(url.pathname + url.search);
 		if (/^https?:$/.test(url.protocol) && (!stays || url.hash)) return url;
 	}

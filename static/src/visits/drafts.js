@@ -12,13 +12,13 @@ import {
 } from "../forms/drafts.js";
 import { withoutQuotes } from "../forms/quote.js";
 import { readDrafts } from "../forms/store.js";
-import { addressNow, pathAndQuery } from "../page/alerts.js";
+import { addressNow, pathAndQuery } from "../page/address.js";
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { recordOf, retire } from "../page/record.js";
 import { formsLeftBy } from "../updates/keepers.js";
 import { findRoot } from "./addresses.js";
-import { awaitsPage, isCurrent, keepsPositions, savedPosition, shownAddress } from "./position.js";
+import { isCurrent, keepsPositions, savedPosition, shownAddress } from "./position.js";
 
 /** Selects what shows that the page has asked the user to reload it. */
 const ASKS_FOR_RELOAD = ".ls-notice button,[data-ls-status=denied],[data-ls-status=outdated]";
@@ -75,8 +75,7 @@ function onStatus({ target }) {
 
 /** Keeps the drafts before a load, or before the browser may discard the tab. @param {boolean} isForced */
 function keepPage(isForced) {
-	const address = awaitsPage() ? pathAndQuery(shownAddress()) : addressNow();
-	keepDrafts(all(document.documentElement, FORM), address, { byLoad: true, isForced });
+	keepDrafts(all(document.documentElement, FORM), addressNow(), { byLoad: true, isForced });
 }
 
 /** Gives a document that the browser has loaded its drafts. */
@@ -84,10 +83,15 @@ function resumeAfterLoad() {
 	const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
 	if (load?.type === "back_forward" || dom(document).wasDiscarded) makeDue(addressNow());
 	const drafts = readDrafts().filter(({ address }) => address === addressNow());
-	const check = () => load?.type !== "navigate" && drafts.length && checkRestored(drafts);
+	/** @type {Set<EventTarget | null>} */
+	const used = new Set();
+	const noteUse = (/** @type {Event} */ { target }) => used.add(target);
+	const check = () => load?.type !== "navigate" && drafts.length && checkRestored(drafts, used);
+	const checkLast = () => [check(), removeEventListener("beforeinput", noteUse, true)];
+	addEventListener("beforeinput", noteUse, true);
 	// Browsers restore while they parse, or around the end of the load, and some dispatch no event for it.
 	check();
-	addEventListener("pageshow", () => [check(), setTimeout(check)], { once: true });
+	addEventListener("pageshow", () => [check(), setTimeout(checkLast)], { once: true });
 	if (savedPosition() && keepsPositions()) returnDrafts();
 	else finishDrafts();
 }

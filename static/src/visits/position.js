@@ -1,5 +1,6 @@
 // Saves in each history entry how far its page is scrolled, and returns there after Back, Forward and a reload.
 
+import { setBehind } from "../page/address.js";
 import { loadLazyScopes, seenLazyScopes } from "../updates/lazy.js";
 import { setPosition, write } from "./history.js";
 import { GESTURES, untilArrival } from "./lazy.js";
@@ -44,12 +45,14 @@ export function shownAddress() {
 export function setShown(url) {
 	shown = url;
 	state = "current";
+	setBehind();
 }
 
 /** @param {boolean} isBehind Back or Forward has chosen the history entry of another page */
 export function changeEntry(isBehind) {
 	clearTimeout(timer);
 	state = isBehind ? "behind" : "current";
+	setBehind(isBehind ? shownAddress() : undefined);
 }
 
 /** Reports whether Back or Forward has chosen a history entry whose page is not shown yet. */

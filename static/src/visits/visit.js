@@ -7,7 +7,8 @@
 
 import { backoff } from "../connection/backoff.js";
 import { makeDue } from "../forms/drafts.js";
-import { addressNow, RESEND } from "../page/alerts.js";
+import { pathAndQuery } from "../page/address.js";
+import { RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { untilFree } from "../updates/waiting.js";
@@ -307,7 +308,7 @@ function jumpToFragment(url) {
 function leave({ position }, url, page) {
 	enter("idle");
 	if (position) beginRestoring(); // the next document needs the saved position
-	if (position) makeDue(addressNow()); // it will take the load for a reload by the user
+	if (position) makeDue(pathAndQuery(location)); // it will take the load for a reload by the user
 	write(-Infinity);
 	dropChange();
 	reportEnd(true);
