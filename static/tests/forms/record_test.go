@@ -1,0 +1,106 @@
+package forms_test
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"regexp"
+	"testing"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// This file tests what passes from a form to the form of another record, and what does not (S46).
+
+// memoQueueView has a form in a dialog. Its hidden id is the number of ticks.
+var memoQueueView = tickingView("memo_queue", func(ticks int) templ.Component {
+	return fixture.Parts(`<dialog id="box">`, fixture.Within(memoForm.Form("/memo", views.FormClosesDialog()),
+		hiddenInput("id", ticks), memoText, `<button id="save">Save</button>`), `</dialog>`)
+})
+
+func TestS46_FormOfAnotherRecordGetsTheFocusAndNoEntry(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, always(memoQueueView))
+	p.Eval(`box.showModal(); window.first = text.form`, nil)
+	p.Type("#text", "For the first")
+	s.Push(p)
+	fixture.WantJS(t, p, `[first.isConnected, document.activeElement.id, text.value, box.open]`, "false,text,,true")
+	p.WaitText("dialog [data-ls-outcome]", "You had entered: For the first")
+}
+
+func TestS46_FormOfAnotherRecordGetsTheEventAndClosesTheDialog(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, always(memoQueueView))
+	p.Eval(`box.showModal(); box.addEventListener("lockstep:accepted", ({target}) => window.acceptedIn = target)`, nil)
+	p.Type("#text", "For the first")
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
+	p.Click("#save")
+	arrived()
+	s.Push(p)
+	fixture.WantJS(t, p, `[document.activeElement.id, box.open]`, "save,true")
+	release()
+	fixture.WantOutcomes(t, p, "accepted")
+	fixture.WantJS(t, p, `[window.acceptedIn === text.form, box.open, text.value, `+shownMessages+`]`, "true,false,,")
+	if got := s.storedMemos(); len(got) != 1 || got[0].ID != "1" {
+		t.Errorf("stored %+v, want one memo for record 1", got)
+	}
+}
+
+// memoOfRelease04View has a form that lacks the attributes of its record at each even tick, as release 0.4 renders it.
+var memoOfRelease04View = tickingView("memo_of_release04", func(ticks int) templ.Component {
+	form := memoWith(hiddenInput("id", 7))
+	if ticks%2 == 1 {
+		return form
+	}
+	return withoutRecord(form)
+})
+
+func withoutRecord(content templ.Component) templ.Component {
+	attributes := regexp.MustCompile(` data-ls-(record|about)="[^"]*"`)
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		var html bytes.Buffer
+		if err := content.Render(ctx, &html); err != nil {
+			return err
+		}
+		_, err := w.Write(attributes.ReplaceAll(html.Bytes(), nil))
+		return err
+	})
+}
+
+func TestS46_UpdateOfAnOlderServerKeepsTheFormAndItsEntries(t *testing.T) {
+	for _, attribute := range []string{"", "data-ls-merge"} {
+		for _, first := range []string{"this release", "release 0.4"} {
+			t.Run(first+" "+attribute, func(t *testing.T) {
+				p := fixture.InChromium(t)
+				s := openMemoSite(t, p, always(`<div `, attribute, `>`, memoOfRelease04View, `</div>`))
+				if first == "release 0.4" {
+					s.Tick("a")
+					s.Open(p)
+					fixture.WantJS(t, p, `text.form.hasAttribute("data-ls-record")`, "false")
+				}
+				p.Eval(`window.first = text.form`, nil)
+				p.Type("#text", "Call Ada")
+				for range 3 {
+					s.Push(p)
+					fixture.WantJS(t, p, `[text.form === first, document.activeElement.id, text.value, `+shownMessages+`]`, "true,text,Call Ada,")
+				}
+			})
+		}
+	}
+}
+
+// changeOnceView has a hidden value that changes at the second tick.
+var changeOnceView = tickingView("change_once", func(ticks int) templ.Component { return memoWith(hiddenInput("task", min(ticks, 2))) })
+
+func TestS46_AlertAboutAHiddenValueOutlastsUpdates(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, always(changeOnceView))
+	p.Type("#text", "Call Ada")
+	for range 3 {
+		s.Push(p)
+		fixture.WantJS(t, p, `text.value + `+shownMessages, "Call AdaThis form has changed. Please check it before you send it.")
+	}
+}
