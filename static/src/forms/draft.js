@@ -10,10 +10,10 @@ import { allFieldsOf } from "../fields/snapshot.js";
 import { controlsIn, isSubmitted, isUnsent } from "../fields/unsaved.js";
 import { restore } from "../fields/values.js";
 import { addressNow } from "../page/address.js";
-import { alert } from "../page/alerts.js";
+import { alert, formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
-import { aboutOf, differences, postsAlike, recordOf } from "../page/record.js";
+import { aboutOf, differences, isAboutSame, postsAlike, recordOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { reportChange, reportsChange } from "./about.js";
 import { RESHAPED } from "./adopt.js";
@@ -34,6 +34,7 @@ import { replaceField, untilShaped } from "./rerender.js";
  * @property {string} address of its page
  * @property {string} record of its form, or "" for the fields of the page that are in no views.Form
  * @property {string} id of its form
+ * @property {number} [twin] how many earlier places of its page have shown the same form
  * @property {import("../page/record.js").About} about with digests in place of the values
  * @property {SavedEntry[]} saved
  * @property {string[]} texts are quoted if they find no place
@@ -83,6 +84,7 @@ export function takeDraft(form, address, isSigningIn) {
 		address,
 		record: recordOf(form),
 		id: idOf(form),
+		twin: twinsBefore(form) || undefined,
 		about: digestsOf(form),
 		saved: saveEntries(form, "form", isKept),
 		texts: [...(waiting?.texts ?? []), ...textsOf(entries)],
@@ -91,6 +93,16 @@ export function takeDraft(form, address, isSigningIn) {
 		hasChanged: reportsChange(form),
 		isLazy: !!dom(form).closest("[data-ls-lazy]"),
 	};
+}
+
+/** Reports whether a form can have a draft. Taking one costs more than this. @param {HTMLFormElement} form */
+export const isUsed = (form) =>
+	onTheirWay.has(form) || dom(form).hasAttribute(RESHAPED) || isInUse(form) || controlsIn(form).some(hasEntry);
+
+/** @param {HTMLFormElement} form */
+function twinsBefore(form) {
+	const twins = formsIn(document, idOf(form)).filter((other) => isAboutSame(other, form));
+	return Math.max(twins.indexOf(form), 0);
 }
 
 /** @param {Element} form */

@@ -5,14 +5,14 @@
 import { isWithoutMemory, putEntries, saveEntries } from "../fields/entries.js";
 import { FORM, idOf } from "../fields/errors.js";
 import { groupBy } from "../fields/identity.js";
-import { discardEntry, hasEntry } from "../fields/notes.js";
-import { allFieldsOf, lostTexts } from "../fields/snapshot.js";
+import { lostTexts } from "../fields/snapshot.js";
 import { addressNow } from "../page/address.js";
 import { findForm, formIn } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { differences, recordOf } from "../page/record.js";
-import { hasEntries, isFormOf, noteKept, putDraft, putTokens, takeDraft } from "./draft.js";
-import { missingIn, quote, textsOf } from "./quote.js";
+import { renderingsOf } from "./copy.js";
+import { hasEntries, isFormOf, isUsed, noteKept, putDraft, takeDraft } from "./draft.js";
+import { missingIn, quote } from "./quote.js";
 import { userOf } from "./request.js";
 import { forOlderReleases, fromOlderRelease, isOlder } from "./signin.js";
 import { changeDrafts, readDrafts } from "./store.js";
@@ -45,6 +45,7 @@ const isSameForm = (one, other) =>
 	one.user === other.user &&
 	one.record === other.record &&
 	one.id === other.id &&
+	one.twin === other.twin &&
 	!differences(one.about, other.about).length;
 
 /** A guest's draft belongs to the user who signs in. @param {Draft} draft */
@@ -56,36 +57,30 @@ const isOfThisUser = ({ user }) => !user || user === userOf(page);
  * @param {string} address of the page
  * @param {object} [options]
  * @param {Element} [options.root] its other fields leave too, and no browser restores them
- * @param {boolean} [options.byLoad] the browser can restore fields, which then need their tokens
+ * @param {boolean} [options.byLoad] the browser can restore what the user or an update has set, which then needs its tokens
  * @param {boolean} [options.isForced] the user has not chosen to leave
- * @returns {Draft[]}
  */
 export function keepDrafts(forms, address, { root, byLoad, isForced } = {}) {
-	const drafts = forms.map((form) => takeDraft(form, address));
-	for (const [i, form] of forms.entries()) lastDrafts.set(form, drafts[i]);
+	const used = forms.filter((form) => isUsed(form) || (byLoad && renderingsOf(form) > 0));
+	const drafts = used.map((form) => takeDraft(form, address));
+	for (const [i, form] of used.entries()) lastDrafts.set(form, drafts[i]);
 	if (root) drafts.unshift(takeOtherFields(root, address));
 	const taken = drafts
 		.filter((draft) => hasEntries(draft) || (byLoad && draft.tokens.length))
 		.map((draft) => ((isForced || isSigningIn) && hasEntries(draft) ? asDue(draft) : draft));
 	changeDrafts((olds) =>
 		addTo(
-			olds.filter((old) => old.address !== address || old.until || !isOfThisUser(old)),
+			olds.filter((old) => old.address !== address || old.until),
 			taken,
 		),
 	);
 	forms.forEach(noteKept);
-	return taken;
 }
 
 /** @param {Element} root @param {string} address @returns {Draft} */
 function takeOtherFields(root, address) {
 	const saved = saveEntries(root, "page", (field) => !isWithoutMemory(field));
-	return { ...emptyDraft(address), saved };
-}
-
-/** @param {string} address @returns {Draft} */
-function emptyDraft(address) {
-	return { user: userOf(page), address, record: "", id: "", about: {}, saved: [], texts: [], tokens: [] };
+	return { user: userOf(page), address, record: "", id: "", about: {}, saved, texts: [], tokens: [] };
 }
 
 /**
@@ -108,7 +103,7 @@ function addTo(olds, news) {
 export function renewDraft(form) {
 	const last = lastDrafts.get(form);
 	if (!last || dom(form).isConnected) return;
-	const draft = takeDraft(form, last.address);
+	const draft = { ...takeDraft(form, last.address), twin: last.twin };
 	const isLast = (/** @type {Draft} */ old) =>
 		!old.key && isSameForm(old, last) && String(old.texts) === String(last.texts);
 	changeDrafts((olds) => olds.map((old) => (isLast(old) ? { ...old, saved: draft.saved, texts: draft.texts } : old)));
@@ -165,7 +160,8 @@ function formsOf(root) {
 	return (/** @type {Draft} */ draft) => {
 		const alike = /** @type {HTMLFormElement[]} */ (byRecord.get(draft.record) ?? []);
 		const forms = alike.filter((form) => isFormOf(form, draft));
-		return forms.find((form) => idOf(form) === draft.id) ?? forms[0];
+		const twins = forms.filter((form) => idOf(form) === draft.id);
+		return twins[draft.twin ?? 0] ?? twins[0] ?? forms[0];
 	};
 }
 
@@ -186,14 +182,7 @@ export function prepareDrafts(content) {
 	}
 }
 
-/**
- * Returns what remains of another user's draft. The browser's history still has its entries, and checkRestored must know that.
- * @param {Draft} draft
- * @returns {Draft}
- */
-const emptied = ({ user, address }) => ({ ...emptyDraft(address), user });
-
-/** Gives the page the drafts that are due, and empties those of other users. */
+/** Gives the page the drafts that are due, and deletes those of other users. */
 export function returnDrafts() {
 	if (!readDrafts().length) return;
 	const formFor = formsOf(page);
@@ -206,10 +195,7 @@ export function returnDrafts() {
 		return !!readable;
 	};
 	changeDrafts((drafts) =>
-		drafts.flatMap((draft) => {
-			if (isOfThisUser(draft)) return draft.until && give(draft) ? [] : draft;
-			return userOf(page) ? emptied(draft) : draft;
-		}),
+		drafts.filter((draft) => (isOfThisUser(draft) ? !draft.until || !give(draft) : !userOf(page))),
 	);
 }
 
@@ -236,28 +222,15 @@ export function quoteUnplaced(address) {
 	);
 }
 
-/** Quotes a draft in the form that is most like its own, or in the flash region. @param {Draft} draft @returns that form */
+/** Quotes a draft in the form that is most like its own, or in the flash region. @param {Pick<Draft, "record" | "id" | "texts">} draft @returns that form */
 export function quoteDraft({ record, id, texts }) {
 	const form = all(page, FORM).find((one) => recordOf(one) === record) ?? formIn(document, id);
 	quote(form ? { form } : undefined, missingIn(null, texts));
 	return form;
 }
 
-/**
- * Corrects what the browser has restored after a load. It knows neither users nor records nor tokens.
- * @param {Draft[]} drafts of this address
- * @param {Set<EventTarget | null>} used the fields into which the user has typed since the load
- */
-export function checkRestored(drafts, used) {
-	const formFor = formsOf(page);
-	const byForm = groupBy(drafts, (draft) => (isOfThisUser(draft) ? formFor(draft) : undefined));
-	const texts = new Set(drafts.flatMap(({ texts }) => texts ?? []));
-	const isShared = !drafts.every(isOfThisUser);
-	for (const form of all(page, FORM)) {
-		const [own] = byForm.get(form) ?? [];
-		const isForeign = (/** @type {string} */ text) => (isShared || texts.has(text)) && !own?.texts.includes(text);
-		for (const field of isShared || texts.size ? allFieldsOf(form) : [])
-			if (hasEntry(field) && !used.has(field) && textsOf([field]).some(isForeign)) discardEntry(field);
-		if (own) putTokens(form, own);
-	}
+/** Returns a function that finds the draft of a form among some. @param {Draft[]} drafts */
+export function draftsByForm(drafts) {
+	const byForm = groupBy(drafts.filter(isOfThisUser), formsOf(page));
+	return (/** @type {HTMLFormElement} */ form) => byForm.get(form)?.[0];
 }

@@ -16,8 +16,8 @@ export function readDrafts() {
 	return drafts.filter(({ until }) => !until || until > Date.now());
 }
 
-/** @param {string} item @returns {Draft[]} */
-function readItem(item) {
+/** Returns a list from the tab's storage. @param {string} item @returns {any[]} */
+export function readItem(item) {
 	try {
 		return JSON.parse(sessionStorage.getItem(item) ?? "[]");
 	} catch {
@@ -37,12 +37,17 @@ export function changeDrafts(change) {
 
 /** @param {Draft[]} drafts @returns {boolean} whether the storage has taken them */
 function write(drafts) {
+	const draftsIn = (/** @type {string} */ item) =>
+		drafts.filter((draft) => "entries" in draft === (item === SHARED_ITEM));
+	writeItem(ITEM, []); // makes room for the other
+	return [SHARED_ITEM, ITEM].every((item) => writeItem(item, draftsIn(item)));
+}
+
+/** @param {string} item @param {unknown[]} list @returns {boolean} whether the storage has taken it */
+export function writeItem(item, list) {
 	try {
-		for (const item of [ITEM, SHARED_ITEM]) sessionStorage.removeItem(item);
-		for (const item of [SHARED_ITEM, ITEM]) {
-			const own = drafts.filter((draft) => "entries" in draft === (item === SHARED_ITEM));
-			if (own.length) sessionStorage.setItem(item, JSON.stringify(own));
-		}
+		sessionStorage.removeItem(item);
+		if (list.length) sessionStorage.setItem(item, JSON.stringify(list));
 		return true;
 	} catch {
 		return false;

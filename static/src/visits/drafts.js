@@ -1,17 +1,10 @@
 // Tells the draft store when a page comes and goes, by a visit or by a load. forms/drafts.js has its rules.
 
-import { FORM } from "../fields/errors.js";
-import {
-	checkRestored,
-	dropDraftsOfPage,
-	keepDrafts,
-	makeDue,
-	quoteDraft,
-	quoteUnplaced,
-	returnDrafts,
-} from "../forms/drafts.js";
-import { withoutQuotes } from "../forms/quote.js";
-import { readDrafts } from "../forms/store.js";
+import { FORM, idOf } from "../fields/errors.js";
+import { unsentIn } from "../fields/unsaved.js";
+import { dropDraftsOfPage, keepDrafts, makeDue, quoteDraft, quoteUnplaced, returnDrafts } from "../forms/drafts.js";
+import { textsOf, withoutQuotes } from "../forms/quote.js";
+import { checkRestored, noteLeaving } from "../forms/restored.js";
 import { addressNow, pathAndQuery } from "../page/address.js";
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
@@ -48,7 +41,11 @@ export function withDrafts(root, fetched, { cause, url }, show) {
 	const isMorph = fetched.change === "morph";
 	if (isMorph && from === to) return show(); // it is an update of the page
 	const forms = leavingForms(root, fetched);
-	const drafts = keepDrafts(forms, from, { root: isMorph ? undefined : root });
+	noteLeaving(from);
+	keepDrafts(forms, from, { root: isMorph ? undefined : root });
+	const left = isMorph
+		? forms.map((form) => ({ record: recordOf(form), id: idOf(form), texts: textsOf(unsentIn(form)) }))
+		: [];
 	if (isMorph) forms.forEach(retire);
 	const asked = pathAndQuery(new URL(url));
 	if (cause === "history") makeDue(asked);
@@ -56,9 +53,9 @@ export function withDrafts(root, fetched, { cause, url }, show) {
 	returnDrafts();
 	if (asked !== to) quoteUnplaced(asked);
 	if (cause !== "history") quoteUnplaced(to);
-	// A form with the same record looks as if it had stayed.
+	// A form with the same record looks as if it had stayed. The next key of a search replaces the history entry of a draft.
 	const records = new Set(isMorph ? all(now, FORM).map(recordOf) : []);
-	for (const draft of drafts) if (records.has(draft.record)) quoteDraft(draft);
+	for (const one of left) if (one.texts.length && (records.has(one.record) || cause === "typing")) quoteDraft(one);
 	return now;
 }
 
@@ -75,6 +72,7 @@ function onStatus({ target }) {
 
 /** Keeps the drafts before a load, or before the browser may discard the tab. @param {boolean} isForced */
 function keepPage(isForced) {
+	noteLeaving(addressNow());
 	keepDrafts(all(document.documentElement, FORM), addressNow(), { byLoad: true, isForced });
 }
 
@@ -82,16 +80,7 @@ function keepPage(isForced) {
 function resumeAfterLoad() {
 	const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
 	if (load?.type === "back_forward" || dom(document).wasDiscarded) makeDue(addressNow());
-	const drafts = readDrafts().filter(({ address }) => address === addressNow());
-	/** @type {Set<EventTarget | null>} */
-	const used = new Set();
-	const noteUse = (/** @type {Event} */ { target }) => used.add(target);
-	const check = () => load?.type !== "navigate" && drafts.length && checkRestored(drafts, used);
-	const checkLast = () => [check(), removeEventListener("beforeinput", noteUse, true)];
-	addEventListener("beforeinput", noteUse, true);
-	// Browsers restore while they parse, or around the end of the load, and some dispatch no event for it.
-	check();
-	addEventListener("pageshow", () => [check(), setTimeout(checkLast)], { once: true });
+	if (load?.type !== "navigate") checkRestored();
 	if (savedPosition() && keepsPositions()) returnDrafts();
 	else finishDrafts();
 }

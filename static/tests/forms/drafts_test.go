@@ -1,6 +1,9 @@
 package forms_test
 
 import (
+	"context"
+	"net/url"
+	"strings"
 	"testing"
 
 	"github.com/a-h/templ"
@@ -57,4 +60,58 @@ func TestS47_FormThatItsOwnSubmitRemovesIsNotQuoted(t *testing.T) {
 		fixture.WantOutcomes(t, p, "accepted")
 		fixture.WantJS(t, p, shownMessages, "")
 	}
+}
+
+// textsInRows lists the visible text fields that have a value, each with the title of its row.
+const textsInRows = `[...document.querySelectorAll("[name=text]")].filter(f => f.value && f.checkVisibility()).map(f => f.closest("[title]").title + ":" + f.value).join()`
+
+var twinMemo = views.Component1("twin_memo", fixture.WholeDesk, func(fixture.Desk) templ.Component {
+	return fixture.Parts(`<div>`, fixture.Within(memoForm.Form("/memo"), `<input name="text">`), `</div>`)
+})
+
+func TestS47_DraftReturnsToThePlaceThatHadIt(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, always(`<div title="phone" hidden>`, twinMemo, `</div><div title="top">`, twinMemo, `</div><div title="bottom">`, twinMemo, `</div>`))
+	p.Type("[title=top] [name=text]", "Call Ada")
+	p.Type("[title=bottom] [name=text]", "Call Bob")
+	s.follow("#away", "/away")
+	s.back("/")
+	p.WaitFor(textsInRows + ` === "top:Call Ada,bottom:Call Bob"`)
+}
+
+func TestS47_EntryThatASearchHidesIsQuoted(t *testing.T) {
+	p := fixture.InChromium(t)
+	openMemoSite(t, p, func(query url.Values) templ.Component {
+		parts := []any{`<form data-ls-typing action="/"><input id="q" name="q" value="`, query.Get("q"), `"></form>`}
+		if strings.HasPrefix("cook", query.Get("q")) {
+			parts = append(parts, memoWith())
+		}
+		return fixture.Parts(parts...)
+	})
+	p.Type("#text", "With rice")
+	p.Type("#q", "c")
+	p.WaitText("h1", "/?q=c")
+	p.Keys("l")
+	p.WaitFor(shownMessages + `.includes("With rice")`)
+}
+
+func TestS47_TextThatNoDraftMayKeepIsQuotedIfASortLinkReplacesItsForm(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, func(query url.Values) templ.Component {
+		return fixture.Parts(`<a id="sort" href="/?sort=name">Sort</a>`,
+			fixture.Within(memoForm.Form("/memo"), hiddenInput("task", query.Get("sort")), `<input name="text" autocomplete="off">`))
+	})
+	p.Type("[name=text]", "Call Ada")
+	s.follow("#sort", "/?sort=name")
+	p.WaitFor(shownMessages + `.includes("Call Ada")`)
+	fixture.WantJS(t, p, storedDrafts+`.includes("Call Ada")`, "false")
+}
+
+func TestS47_UntouchedEditFormTakesNoStorage(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, always(fixture.Within(views.Form(fixture.EditPaper, "/paper"), func(ctx context.Context) templ.Component {
+		return fixture.Parts(`<input`, views.Field(ctx, "title", "Notes"), `>`)
+	})))
+	p.Goto(s.URL + "/away")
+	fixture.WantJS(t, p, storedDrafts, "{}")
 }

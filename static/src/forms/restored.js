@@ -1,0 +1,78 @@
+// Corrects the values that a browser restores after Back, Forward or a reload. It finds a field by its name and position,
+// and knows neither users nor records nor tokens. So its values stay only if the address has always shown these forms, to
+// this user. Otherwise a form keeps only what its draft has.
+
+import { FORM } from "../fields/errors.js";
+import { digest } from "../fields/identity.js";
+import { discardEntry, hasEntry } from "../fields/notes.js";
+import { allFieldsOf } from "../fields/snapshot.js";
+import { hasEntries } from "../fields/unsaved.js";
+import { addressNow } from "../page/address.js";
+import { all, dom } from "../page/dom.js";
+import { isHidden } from "../page/hidden.js";
+import { aboutOf, recordOf } from "../page/record.js";
+import { RESHAPED } from "./adopt.js";
+import { putTokens } from "./draft.js";
+import { draftsByForm } from "./drafts.js";
+import { textsOf } from "./quote.js";
+import { userOf } from "./request.js";
+import { readDrafts, readItem, writeItem } from "./store.js";
+
+/** @import { Draft } from "./draft.js" */
+
+/** Has the digests of the address and the forms of each page that was left with entries. */
+const ITEM = "lockstep:pages";
+const PAGES = 100;
+
+const page = document.documentElement;
+
+/** @param {string} address @returns {[string, string]} */
+function describePage(address) {
+	const forms = all(page, FORM).map((form) => [recordOf(form), aboutOf(form)]);
+	return [digest(address), digest(JSON.stringify([userOf(page), forms]))];
+}
+
+/** Notes for which forms the browser is about to remember entries. @param {string} address of the page that is being left */
+export function noteLeaving(address) {
+	if (!all(page, FORM).some(hasEntries)) return;
+	const own = describePage(address);
+	const others = readItem(ITEM).filter((other) => String(other) !== String(own));
+	writeItem(ITEM, [...others, own].slice(-PAGES));
+}
+
+/** Checks the fields until the browser has restored them. Call it before the drafts return. */
+export function checkRestored() {
+	const [address, forms] = describePage(addressNow());
+	const isOther = readItem(ITEM).some((left) => left[0] === address && left[1] !== forms);
+	const drafts = readDrafts().filter((draft) => draft.address === addressNow());
+	if (!isOther && !drafts.length) return;
+
+	/** @type {Set<EventTarget | null>} the fields that the user has changed since the load */
+	const used = new Set();
+	const watch = new AbortController();
+	for (const type of ["beforeinput", "click"])
+		addEventListener(type, ({ target }) => used.add(target), { capture: true, signal: watch.signal });
+
+	const check = () => {
+		const draftOf = draftsByForm(drafts);
+		for (const form of all(page, FORM)) {
+			const draft = draftOf(form);
+			const fields = isOther && !dom(form).hasAttribute(RESHAPED) ? allFieldsOf(form) : [];
+			for (const field of fields)
+				if (hasEntry(field) && !isHidden(field) && !used.has(field) && !isIn(draft, field)) discardEntry(field);
+			if (draft) putTokens(form, draft);
+		}
+	};
+	// Browsers restore while they parse, or around the end of the load, and some dispatch no event for it.
+	const checkLast = () => [check(), watch.abort()];
+	check();
+	addEventListener("pageshow", () => [check(), setTimeout(checkLast)], { once: true });
+}
+
+/** Reports whether a draft has the entry of a field. @param {Draft | undefined} draft @param {import("../fields/fields.js").Field} field */
+function isIn(draft, field) {
+	const texts = textsOf([field]);
+	if (texts.length) return texts.every((text) => draft?.texts.includes(text));
+	const withoutRows = (name = "") => name.replace(/\.\d+(?=\.|$)/g, "");
+	return !!draft?.saved.some(({ name }) => withoutRows(name) === withoutRows(field.name));
+}
