@@ -148,9 +148,24 @@ func (w *fieldWriter) writeField(t tag, f field) {
 			if kind == "datetime-local" {
 				f.recordOffset(c)
 			}
+			if kind == "hidden" && c.isEntry {
+				w.recordID(t, f, c)
+			}
 		}
 	}
 	w.change(t, add, remove...)
+}
+
+// recordID records the value of a hidden id that an entry replaces.
+func (w *fieldWriter) recordID(t tag, f field, c content) {
+	if f.name != form.FieldID || f.form == nil {
+		return
+	}
+	id := c.initial
+	if f.value == nil {
+		id, _ = t.attribute(w.text, "value")
+	}
+	f.form.replacedID = &id
 }
 
 // recordBox writes form.FieldBox before a box or a select with several choices, if updates render it without its form's record.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/editform"
+	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
@@ -87,5 +88,6 @@ func (p *Page) logger() *slog.Logger { return cmp.Or(p.Logger, slog.Default()) }
 // WithPage returns a context for one render of a page.
 func WithPage(ctx context.Context, p Page) context.Context {
 	post := editform.PostOf(ctx)
-	return frame{page: &rendering{Page: p, posted: post.Address, edit: post.Edit}, forms: &formCounter{}}.in(rule.AsVisitor(ctx))
+	page := &rendering{Page: p, posted: post.Address, edit: post.Edit, givenID: form.GivenIDOf(ctx)}
+	return frame{page: page, forms: &formCounter{}}.in(rule.AsVisitor(ctx))
 }

@@ -10,10 +10,8 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/form"
 )
-
-// idField is the hidden input whose value names a form's record.
-const idField = "id"
 
 // perRequest matches the names of the library's hidden inputs, and of those that other middleware fills with a new value for each request.
 var perRequest = regexp.MustCompile(`(?i)^_ls_|[cx]srf|token|nonce|captcha`)
@@ -25,6 +23,9 @@ func (c *formComponent) recordAttributes(forms *formCounter, actor actors.Addres
 		actor = actors.Address{} // the form does not post to it, and the address of a live query has its filter
 	}
 	id, about := c.readHidden(content)
+	if !form.NamesRecord(id) {
+		id = ""
+	}
 	place := fmt.Sprintf("%q", []string{actor.Type, actor.ID, c.name, c.action, c.key, forms.item})
 	record := shortSum(fmt.Sprint(place, forms.next(place+id))) + "."
 	if id != "" {
@@ -37,13 +38,22 @@ func (c *formComponent) recordAttributes(forms *formCounter, actor actors.Addres
 	return attributes
 }
 
+// givenID returns the hidden id that the template has given a form. After a refusal, the content has the sent one in its place.
+func (c *formComponent) givenID(open *openForm, content []byte) string {
+	if open.replacedID != nil {
+		return *open.replacedID
+	}
+	id, _ := c.readHidden(content)
+	return id
+}
+
 // readHidden returns the hidden id in the content of a form, and the names of the hidden inputs that can say what the form is about.
 func (c *formComponent) readHidden(content []byte) (id string, about []string) {
 	for control := range controls(content) {
 		if control.kind != "hidden" || !c.canBeAbout(control.name) {
 			continue
 		}
-		if control.name == idField {
+		if control.name == form.FieldID {
 			id = control.value
 		}
 		about = append(about, strings.ReplaceAll(control.name, " ", "%20"))
@@ -54,7 +64,7 @@ func (c *formComponent) readHidden(content []byte) (id string, about []string) {
 
 // canBeAbout reports whether the value of a hidden input can name a record.
 func (c *formComponent) canBeAbout(name string) bool {
-	if name == idField {
+	if name == form.FieldID {
 		return true
 	}
 	// The seal of an edit form has its id. Its other hidden inputs are values that a widget edits.

@@ -73,6 +73,15 @@ func TestS46_RecordFollowsActionKeyAndHiddenID(t *testing.T) {
 	}
 }
 
+func TestS46_ZeroIDNamesNoRecord(t *testing.T) {
+	blank, _ := recordsOf(t, hiddenForm{remarkForm.Form("/a"), "id="})
+	for _, id := range []string{"0", "00000000-0000-0000-0000-000000000000"} {
+		if zero, _ := recordsOf(t, hiddenForm{remarkForm.Form("/a"), "id=" + id}); zero[0] != blank[0] {
+			t.Errorf("the id %s has the record %q, want %q", id, zero[0], blank[0])
+		}
+	}
+}
+
 func TestS46_PositionCountsOnlyAmongFormsWithTheSameID(t *testing.T) {
 	row := func(inputs string) hiddenForm { return hiddenForm{remarkForm.Form("/a"), inputs} }
 	before, _ := recordsOf(t, row("id=1"), row("id=2"), row(""), row(""))

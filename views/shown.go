@@ -22,6 +22,7 @@ type openForm struct {
 	lists        []*rowList
 	times        map[int][]byte  // marks by offset
 	emptySelects map[string]bool // of an edit form: the names of the selects for which a browser may send nothing
+	replacedID   *string         // the hidden id that Field was given, if the form shows the sent one
 }
 
 // addTime records the offset of a time that the form shows.

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -14,11 +15,16 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/editform"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/views"
 )
 
 // maxFieldErrors limits the wrong fields in one answer.
 const maxFieldErrors = 100
+
+// errOtherRecord means that the page of Answer.Again has the form for another record than the one that was sent (S46).
+var errOtherRecord = Fail(http.StatusConflict, CodeGone,
+	texts.New("The page no longer shows what this form was for. Please copy your entries and load it again."))
 
 // wrongFields is the cause of an Error about one or more fields. The Error itself is a copy of the first one.
 type wrongFields struct{ list []*Error }
@@ -97,7 +103,7 @@ func (p *post) refuse(err error) {
 	}
 	p.mentionDroppedFiles(outcome)
 	page, renderErr := p.renderAgain(outcome)
-	if renderErr != nil {
+	if renderErr != nil && !errors.Is(renderErr, errOtherRecord) {
 		p.live.logFailure(p.r, errorOf(renderErr), renderErr)
 	}
 	switch {
@@ -152,7 +158,7 @@ func (p *post) rerender(wrong, rejection error) {
 }
 
 // renderAgain returns the page of Answer.Again with an outcome and the visitor's entries, or nil if there is no such page, or if the
-// visitor may not have it (S33).
+// visitor may not have it (S33). It returns errOtherRecord in place of a page that has the entries in the form of another record.
 func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	if p.answer.Again == nil || !p.isAllowed {
 		return nil, nil
@@ -171,8 +177,8 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	body := templ.GetBuffer()
 	defer templ.ReleaseBuffer(body)
 	ctx := editform.WithPost(p.r.Context(), editform.Post{Address: p.address(), Edit: p.edit})
-	r := p.r.WithContext(context.WithValue(ctx, formPageKey{}, page.Address))
-	if _, err := p.live.render(r, p.answer.Again, page, body); err != nil {
+	ctx = context.WithValue(ctx, formPageKey{}, page.Address)
+	if err := p.renderForSentRecord(ctx, page, body); err != nil {
 		return nil, err
 	}
 	html, hasForm, absent := outcome.Reveal(body.Bytes())
@@ -181,6 +187,27 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 		return nil, nil
 	}
 	return slices.Clone(html), nil
+}
+
+// renderForSentRecord renders the page of Answer.Again. It returns errOtherRecord if the template gives the form the hidden id of
+// another record, as a page does that shows the first record of a queue.
+func (p *post) renderForSentRecord(ctx context.Context, page views.Page, body *bytes.Buffer) error {
+	render := func() (id string, err error) {
+		body.Reset()
+		_, err = p.live.render(p.r.WithContext(form.WithGivenID(ctx, &id)), p.answer.Again, page, body)
+		return id, err
+	}
+	sent := p.form.Get(form.FieldID)
+	given, err := render()
+	if err != nil || given == sent || !form.NamesRecord(given) || !form.NamesRecord(sent) {
+		return err
+	}
+	// A form that creates a record can draw a new id in each rendering.
+	second, err := render()
+	if err == nil && second == given {
+		return errOtherRecord
+	}
+	return err
 }
 
 // formPageKey is the key of the page's address in the context of the request that Answer.Again gets.

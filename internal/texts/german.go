@@ -64,6 +64,7 @@ var German = map[string]string{
 	"This had already been saved earlier, and was not done a second time.":                           "Dies war schon früher gespeichert worden und wurde kein zweites Mal ausgeführt.",
 	"This was not sent, because the form was still waiting for an answer.":                           "Dies wurde nicht gesendet, weil das Formular noch auf eine Antwort gewartet hat.",
 	"This was not sent, because the rows could not be changed first.":                                "Dies wurde nicht gesendet, weil die Zeilen zuvor nicht geändert werden konnten.",
+	"The page no longer shows what this form was for. Please copy your entries and load it again.":   "Die Seite zeigt nicht mehr, wofür dieses Formular war. Bitte kopieren Sie Ihre Eingaben und laden Sie die Seite neu.",
 	"This form has changed. Please check it before you send it.":                                     "Dieses Formular hat sich geändert. Bitte prüfen Sie es, bevor Sie es senden.",
 	"This form may not have been sent. Please check your entries and send it again.":                 "Dieses Formular wurde möglicherweise nicht gesendet. Bitte prüfen Sie Ihre Eingaben und senden Sie es erneut.",
 	"This form was sent from another website. Please open our page and try again.":                   "Dieses Formular kam von einer anderen Website. Bitte öffnen Sie unsere Seite und versuchen Sie es erneut.",
