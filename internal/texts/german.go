@@ -27,6 +27,7 @@ var German = map[string]string{
 	"This part was not found.":                      "Dieser Teil wurde nicht gefunden.",
 	"You may not see this part.":                    "Sie dürfen diesen Teil nicht sehen.",
 	"Continue":                                      "Weiter",
+	"Dismiss":                                       "Ausblenden",
 	"Do it again":                                   "Noch einmal ausführen",
 	"Keep “{name}”":                                 "„{name}“ behalten",
 	"Please check your entries.":                    "Bitte prüfen Sie Ihre Eingaben.",

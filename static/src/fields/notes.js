@@ -89,6 +89,13 @@ function onFocus(element) {
 	if (dom(element).matches(EDITOR) && !hasEntry(element)) notesOf(element).renderedHTML = dom(element).innerHTML;
 }
 
+/** A script can show a password before its field has had the focus. @param {MutationRecord[]} changes */
+function onTypeChanges(changes) {
+	for (const { target, oldValue } of changes) {
+		if (oldValue?.toLowerCase() === "password") notesOf(/** @type {Element} */ (target)).isPassword = true;
+	}
+}
+
 /** @param {Element} element */
 function onInput(element) {
 	const editor = dom(element).closest(EDITOR);
@@ -130,5 +137,10 @@ export function watchNotes() {
 	for (const [type, handle] of Object.entries(handlers)) {
 		addEventListener(type, ({ target }) => target instanceof Element && handle(target), true);
 	}
+	new MutationObserver(onTypeChanges).observe(document, {
+		subtree: true,
+		attributeFilter: ["type"],
+		attributeOldValue: true,
+	});
 	if (document.activeElement) onFocus(document.activeElement);
 }

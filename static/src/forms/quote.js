@@ -7,10 +7,11 @@ import { formOf, isField, isTick, nameOf } from "../fields/fields.js";
 import { groupBy } from "../fields/identity.js";
 import { hasEntry } from "../fields/notes.js";
 import { controlsIn, isUnsent } from "../fields/unsaved.js";
-import { alert, findForm, heirOf, showFlash } from "../page/alerts.js";
+import { alert, findForm } from "../page/alerts.js";
 import { WHOLE } from "../page/base.js";
-import { dom } from "../page/dom.js";
+import { dom, isVisible } from "../page/dom.js";
 import { containsWithPortals } from "../page/portals.js";
+import { showQuote } from "../page/quotes.js";
 import { translate } from "../page/translate.js";
 
 /** @type {WeakSet<Element>} the forms that have got a draft, and that the user has not used since */
@@ -42,17 +43,15 @@ export function missingIn(form, texts) {
 }
 
 /**
- * @param {import("../page/alerts.js").FormRef | undefined} ref without a form in the page, the flash region shows the texts
+ * @param {import("../page/alerts.js").FormRef | undefined} ref without a visible form, page/quotes.js shows the texts
  * @param {string[]} texts
  */
 export function quote(ref, texts) {
 	if (!texts.length) return;
 	const sentence = translate("You had entered: {entries}").replace("{entries}", () => texts.join(" · "));
-	const heir = ref && !findForm(ref) && heirOf(ref);
-	// The user cannot select text outside of a modal dialog.
-	const place = heir && dom(heir).closest("dialog:modal") ? { form: heir } : ref;
-	if (place) alert(place, sentence);
-	else showFlash(sentence);
+	const form = ref && findForm(ref);
+	if (form && isVisible(form)) alert({ form }, sentence);
+	else showQuote(sentence);
 	for (const observe of quoteObservers) observe(sentence);
 }
 

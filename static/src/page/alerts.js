@@ -7,6 +7,8 @@ import { translate } from "./translate.js";
 
 /** Selects the button that sends the submits of a form again. Its value is the form's id. */
 export const RESEND = "[data-ls-resend]";
+/** The name of the element in which quotes.js shows the quotes that have no form. */
+export const QUOTES = "lockstep-quotes";
 const FLASH = "[data-ls-flash]";
 const SETTLED = 500; // ms after the start at which screen readers know the page's live regions
 
@@ -43,7 +45,7 @@ export function heirOf(ref) {
 }
 
 /** @param {string} name @param {Record<string, string>} attributes @returns {HTMLElement} */
-function create(name, attributes, text = "") {
+export function create(name, attributes, text = "") {
 	const element = document.createElement(name);
 	for (const name in attributes) element.setAttribute(name, attributes[name]);
 	element.textContent = text;
@@ -51,7 +53,7 @@ function create(name, attributes, text = "") {
 }
 
 /** Adds a paragraph, in place of one with the same text. @param {any} parent @param {Element} paragraph @param {"append" | "prepend"} how */
-function put(parent, paragraph, how) {
+export function put(parent, paragraph, how) {
 	for (const other of [...dom(parent).children]) if (other.isEqualNode(paragraph)) other.remove();
 	dom(parent)[how](paragraph);
 }
@@ -94,12 +96,12 @@ export const offerResend = (ref, text) =>
 /** @param {URL} url @param {string} text */
 export const linkTo = (url, text) => create("a", { href: url.href }, text);
 
-/** Removes the alerts of a form and the messages of the flash region, except its offers to send a submit again. @param {FormRef} ref */
+/** Removes the alerts of a form and the messages of the flash region, except its quotes and its offers to send a submit again. @param {FormRef} ref */
 export function clearAlerts(ref) {
 	const form = dom(findForm(ref));
 	for (const paragraph of [
 		...(form?.querySelectorAll("[data-ls-outcome]") ?? []),
-		...document.querySelectorAll(`${FLASH}>*`),
+		...document.querySelectorAll(`${FLASH}>:not(${QUOTES})`),
 	]) {
 		const button = paragraph.querySelector(RESEND);
 		if (!button || form?.contains(paragraph)) paragraph.remove();

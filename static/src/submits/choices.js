@@ -19,6 +19,21 @@ import { observers } from "./submission.js";
 
 /** @type {Set<Submission>} */
 const open = new Set();
+let isSilent = false;
+
+/**
+ * Shows a page that the user has asked for, such as the next one of a list. The choices that it lacks are not reported.
+ * @template T
+ * @param {() => T} show
+ */
+export function withoutChoiceReports(show) {
+	isSilent = true;
+	try {
+		return show();
+	} finally {
+		isSilent = false;
+	}
+}
 
 /** Returns the options of a select, or a radio button or box itself, unless they are disabled. @param {Field} field @returns {any[]} */
 const offersOf = (field) =>
@@ -70,7 +85,7 @@ function report(form, field, label) {
 export function watchChoices() {
 	observers.push({ begin: (submit) => open.add(submit), end: (submit) => open.delete(submit) });
 	changeHooks.push((root) => {
-		const checks = allWithPortals(root, "select,input:checked").flatMap(watchField);
+		const checks = isSilent ? [] : allWithPortals(root, "select,input:checked").flatMap(watchField);
 		return () => {
 			for (const check of checks) check();
 		};

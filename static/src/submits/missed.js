@@ -4,6 +4,7 @@
 import { quoteObservers } from "../forms/quote.js";
 import { findForm, showFlash } from "../page/alerts.js";
 import { isVisible } from "../page/dom.js";
+import { showQuote } from "../page/quotes.js";
 
 const ITEM = "lockstep:refusal"; // in the tab's storage: a reason for the page that is being loaded
 
@@ -52,10 +53,8 @@ function onVisit() {
 		const isStillShown = shownIn && findForm(ref) === shownIn && isVisible(shownIn);
 		if (!isStillShown) showAgain();
 	}
-	const shown = [...document.querySelectorAll("[data-ls-outcome],[data-ls-flash]>*")].map(
-		({ textContent }) => textContent,
-	);
-	for (const sentence of missedQuotes.splice(0)) if (!shown.includes(sentence)) showFlash(sentence);
+	const shown = [...document.querySelectorAll("[data-ls-outcome]")].map(({ textContent }) => textContent);
+	for (const sentence of missedQuotes.splice(0)) if (!shown.includes(sentence)) showQuote(sentence);
 }
 
 /** A visit ends in a load if its page does not fit into this document. */

@@ -20,9 +20,10 @@ import { dom } from "../page/dom.js";
  * @property {string} text
  * @property {boolean} wasEmpty the field was rendered empty before the submit
  * @property {boolean} isIntact the user has since typed only behind the text
+ * @property {string} [before] the value of the field before the user's latest change
  */
 
-const TEXT = /^(text|search|tel|url|email|textarea)$/;
+const TEXT = /^(text|search|tel|url|email|number|textarea)$/;
 
 /** @type {WeakMap<object, SentText[]>} by field: the texts that it may still begin with */
 const followed = new WeakMap();
@@ -69,7 +70,7 @@ export function dropFromField(sent) {
 	if (!isInField(sent)) return;
 	sent.isIntact = false;
 	if (field.selectionStart === null)
-		field.value = field.value.slice(text.length); // an email field has no selection
+		field.value = field.value.slice(text.length); // email and number fields have no selection
 	else field.setRangeText("", 0, text.length, "preserve");
 }
 
@@ -91,10 +92,22 @@ export function dropFromData(data, { name, text }) {
 function onBeforeInput({ target }) {
 	for (const sent of followed.get(/** @type {object} */ (target)) ?? []) {
 		if ((sent.field.selectionStart ?? Infinity) < sent.text.length) sent.isIntact = false;
+		sent.before = sent.field.value;
+	}
+}
+
+/** A number field hides its caret, so only the result tells typing on from replacing 5 by 50. @param {Event} event */
+function onInput(event) {
+	const { target, data, inputType } = /** @type {InputEvent} */ (event);
+	for (const sent of followed.get(/** @type {object} */ (target)) ?? []) {
+		if (sent.field.type !== "number") continue;
+		const isAtEnd = inputType?.startsWith("delete") || sent.field.value === `${sent.before}${data}`;
+		sent.isIntact = isInField(sent) && isAtEnd;
 	}
 }
 
 /** Called once. */
 export function watchTexts() {
 	addEventListener("beforeinput", onBeforeInput, true);
+	addEventListener("input", onInput, true);
 }

@@ -1,14 +1,15 @@
 // The flash message of a visit. It belongs to the page that the visit shows.
 
+import { QUOTES } from "../page/alerts.js";
 import { parsePage } from "../page/html.js";
 
 export const FLASH = "[data-ls-flash]";
 const WAITING = "data-ls-waiting"; // on the flash region: the messages of all tabs, for page/flash.js
 
-/** Removes the messages of the page before. */
+/** Removes the messages of the page before. Its quotes stay. */
 export function clearFlash() {
 	const region = /** @type {HTMLElement | null} */ (document.querySelector(FLASH));
-	region?.replaceChildren();
+	for (const node of [...(region?.childNodes ?? [])]) if (node.nodeName.toLowerCase() !== QUOTES) node.remove();
 	if (region?.matches(":is(:popover-open)")) region.hidePopover(); // older browsers ignore what is inside :is
 }
 

@@ -11,6 +11,8 @@ import { pathAndQuery } from "../page/address.js";
 import { RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
+import { clearQuotes } from "../page/quotes.js";
+import { withoutChoiceReports } from "../submits/choices.js";
 import { untilFree } from "../updates/waiting.js";
 import { covers, findRoot, isOwnPath, listsPaths, withoutFragment } from "./addresses.js";
 import { finishDrafts, withDrafts } from "./drafts.js";
@@ -245,10 +247,12 @@ function arrive(visit, fetched, oldRoot) {
 	keepNewerHTML(page, change !== "swap");
 	if (change === "morph" && isOtherView && !visit.keepsFilters) resetFilters(oldRoot, page);
 	if (isAsked) clearFlash();
+	if (change === "swap") clearQuotes();
 	if (change === "swap" || isOtherView) closeOverlays(oldRoot);
 	const root = withDrafts(oldRoot, fetched, visit, () => {
 		setShown(url);
-		return showPage(oldRoot, page, change);
+		const show = () => showPage(oldRoot, page, change);
+		return isAsked ? withoutChoiceReports(show) : show();
 	});
 
 	if (change === "swap") {

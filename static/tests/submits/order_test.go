@@ -324,6 +324,7 @@ func TestS15_RefusalIsShownWhateverHappensToItsForm(t *testing.T) {
 	fixture.WantJS(t, p, alerts, "flash: Not this note.|flash: You had entered: bad again")
 
 	// A hidden form of a script, on a page without a flash region.
+	p.Click("lockstep-quotes button") // the quote would outlast the next submit
 	p.Eval(`document.querySelector("[data-ls-flash]").remove(); y.form.parentElement.hidden = true
 		void Lockstep.submit(y.form, {values: {text: "bad"}}).then(outcome => window.outcome = outcome)`, nil)
 	p.WaitFor(`window.outcome`)
