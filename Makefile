@@ -36,8 +36,8 @@ test-long: ## the tests that "make test" leaves out, as testdata/long.txt lists 
 SLOW = '^hello$$|/lockstep$$|/(static|cmd|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
-# These packages have little or no concurrency of their own. Only "make full" runs their tests under the race detector.
-SEQUENTIAL = '/(actors|digest|delta|filetype|form|human|metrics|lists|origin|wire|admin|nats|redis|model|queue|schema|sqlfile|storetest|views|dashboard|files|s3|lengths)$$'
+# These packages have little or no concurrency of their own, or only serve tests. Only "make full" runs their tests under the race detector.
+SEQUENTIAL = '/(actors|digest|delta|filetype|form|human|metrics|lists|origin|wire|admin|nats|redis|model|queue|schema|sqlfile|storetest|views|dashboard|files|s3|lengths|webtest)$$'
 raced = go list $(or $(PACKAGES),$(LONGEST) work) | grep -vE $(SLOW)
 race: ## the quick tests of the packages with concurrency under the race detector, with fewer random rounds
 	$(call go_test,quick) -race $(UNWATCHED) -short $(or $(PACKAGES),$$($(raced) | grep -vE $(SEQUENTIAL)))
