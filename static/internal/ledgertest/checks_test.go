@@ -74,7 +74,10 @@ func (l *ledger) checkNotMisplacedInCommit(c office.Commit) {
 
 func (l *ledger) checkNotMisplacedInView() {
 	for _, f := range l.view.Forms {
-		l.checkNotMisplaced("the page", f.place, l.view.User, f.Fields)
+		// Only the answer to a submit tells whether that has changed a hidden value, so formHasChanged comes with it.
+		if !f.IsBusy || l.layout.Namings[f.Kind] != office.ByClient {
+			l.checkNotMisplaced("the page", f.place, l.view.User, f.Fields)
+		}
 	}
 	for _, w := range l.wordsIn(l.view.Text) {
 		if w.commits == 0 && w.user != l.view.User {

@@ -58,6 +58,8 @@ const STEP = "_ls_step";
 
 /** @type {WeakMap<Element, Draft>} the drafts for which the server is rendering a form */
 const onTheirWay = new WeakMap();
+/** @type {WeakSet<Element>} the forms that have got a draft, and have not sent it */
+export const unsentDrafts = new WeakSet();
 /** @type {WeakMap<object, Draft>} the draft whose token each field has got */
 const tokenSources = new WeakMap();
 
@@ -162,6 +164,7 @@ export async function putDraft(form, draft) {
 	const { saved, rendered, key } = draft;
 	if (key) keptKeys.set(idOf(form), key);
 	restoredForms.add(form);
+	unsentDrafts.add(form);
 	if (draft.hasChanged) reportChange(form);
 	const lists = rendered?.lists ?? [];
 	const inPlace = saved.filter(({ name }) => !name || !lists.includes(fieldOf(name)));

@@ -8,13 +8,14 @@ import { allFieldsOf, isChangedSince, lostTexts, renderedIn, snapshotOf, valueIn
 import { setSubmitted } from "../fields/unsaved.js";
 import { isAboutOther } from "../forms/about.js";
 import { adoptHooks } from "../forms/adopt.js";
+import { unsentDrafts } from "../forms/draft.js";
 import { quote, restoredForms } from "../forms/quote.js";
 import { addressOf } from "../forms/request.js";
 import { endEntry } from "../forms/saved.js";
 import { describeField } from "../forms/summary.js";
 import { addressNow } from "../page/address.js";
 import { findForm, showFlash } from "../page/alerts.js";
-import { dom } from "../page/dom.js";
+import { all, dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
 import { translate } from "../page/translate.js";
 import { savers } from "../submits/order.js";
@@ -159,6 +160,7 @@ class Autosave {
 	}
 
 	#takeEntries() {
+		unsentDrafts.delete(this.form);
 		clearTimeout(this.#timer);
 		this.#entries = "none";
 	}
@@ -252,7 +254,7 @@ export function endAutosave(form) {
 
 /** Saves all forms at once. @returns {Promise<void>[]} for each form with an open save, when that has ended */
 export function saveAll() {
-	saveOthers();
+	for (const autosave of autosaves) autosave.saveNow();
 	return [...autosaves].filter((autosave) => autosave.isSaving).map((autosave) => autosave.untilAnswered());
 }
 
@@ -277,8 +279,9 @@ function onFocusOut({ target, relatedTarget }) {
 	});
 }
 
-/** Saves the forms before a submit, whose handler must find their entries stored. @param {Element} [except] */
+/** Saves the forms before a submit, whose handler must find stored what they show, also a draft. @param {Element} [except] */
 function saveOthers(except) {
+	for (const form of all(document.documentElement, AUTOSAVES)) if (unsentDrafts.has(form)) autosaveOf(form)?.changed();
 	for (const autosave of autosaves) if (autosave.form !== except) autosave.saveNow();
 }
 

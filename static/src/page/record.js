@@ -66,11 +66,12 @@ export function postsAlike(form, from, to) {
  * release 0.4 or older names none, and a record that is not stored yet has no id.
  * @param {Element} form
  * @param {Element} rendering has the id of the form
+ * @param {boolean} mayBeStored the rendering is for the same page, so an id that it has is that of the form's new record
  */
-export function alignRecord(form, rendering) {
+export function alignRecord(form, rendering, mayBeStored) {
 	const [old, now] = [attribute(form, RECORD), attribute(rendering, RECORD)];
 	if (!now) copyRecord(form, rendering);
-	else if (!old || (old !== now && old.endsWith(".") && now.startsWith(old))) {
+	else if (!old || (mayBeStored && old !== now && old.endsWith(".") && now.startsWith(old))) {
 		for (const one of withBase(form)) dom(one).setAttribute(RECORD, now);
 		if (!old) for (const one of withBase(form)) copyRecord(rendering, one);
 	}

@@ -3,11 +3,14 @@
 
 import { FORM } from "../fields/errors.js";
 import { addressOf } from "../forms/request.js";
-import { dom } from "../page/dom.js";
-import { recordOf } from "../page/record.js";
+import { all, dom } from "../page/dom.js";
+import { attribute } from "../page/html.js";
+import { aboutOf, recordOf } from "../page/record.js";
 
 /** @type {string | undefined} the meaning of the last single click, if that was on a submit button */
 let firstMeaning;
+/** @type {Set<string>} the hidden values that only other forms have had at that click */
+let otherRows = new Set();
 
 /** Returns the submit button of a views.Form that an event is for. @param {Event} event @returns {HTMLButtonElement | undefined} */
 export function submitButtonOf({ target }) {
@@ -21,12 +24,26 @@ export function meaningOf(button) {
 	return JSON.stringify([recordOf(form), button.name, button.value, addressOf(form, button)]);
 }
 
+/**
+ * Returns the action and the hidden values of a form. The record of a form in a plain loop is its position, which the next
+ * row takes over, so only these tell the rows apart.
+ * @param {Element} form
+ */
+const rowOf = (form) => JSON.stringify([attribute(form, "action"), aboutOf(form)]);
+
+/** @param {HTMLButtonElement | undefined} button */
+function noteFirstClick(button) {
+	firstMeaning = button && meaningOf(button);
+	otherRows = new Set(button ? all(document.documentElement, FORM).map(rowOf) : []);
+	if (button?.form) otherRows.delete(rowOf(button.form));
+}
+
 /** @param {MouseEvent} event */
 function onClick(event) {
 	const button = submitButtonOf(event);
-	if (event.detail === 1) firstMeaning = button && meaningOf(button);
-	if (event.detail < 2 || !button || dom(button.form).hasAttribute("data-ls-each-click")) return;
-	if (meaningOf(button) === firstMeaning) return;
+	if (event.detail === 1) noteFirstClick(button);
+	if (event.detail < 2 || !button?.form || dom(button.form).hasAttribute("data-ls-each-click")) return;
+	if (meaningOf(button) === firstMeaning && !otherRows.has(rowOf(button.form))) return;
 	event.preventDefault();
 	event.stopImmediatePropagation(); // htmx sends a button with hx-post at its click
 }

@@ -53,9 +53,10 @@ export function withDrafts(root, fetched, { cause, url }, show) {
 	returnDrafts();
 	if (asked !== to) quoteUnplaced(asked);
 	if (cause !== "history") quoteUnplaced(to);
-	// A form with the same record looks as if it had stayed. The next key of a search replaces the history entry of a draft.
+	// The user does not expect to lose a form that seems to have stayed, or one that a filter has only hidden.
+	const isFilter = cause !== "link" && cause !== "history";
 	const records = new Set(isMorph ? all(now, FORM).map(recordOf) : []);
-	for (const one of left) if (one.texts.length && (records.has(one.record) || cause === "typing")) quoteDraft(one);
+	for (const one of left) if (one.texts.length && (records.has(one.record) || isFilter)) quoteDraft(one);
 	return now;
 }
 

@@ -115,3 +115,19 @@ func TestS47_UntouchedEditFormTakesNoStorage(t *testing.T) {
 	p.Goto(s.URL + "/away")
 	fixture.WantJS(t, p, storedDrafts, "{}")
 }
+
+func TestS48_SubmitFollowsTheDraftOfAFormThatSavesItself(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, always(fixture.Within(memoForm.Form("/memo", views.FormAutosaves()), memoText),
+		fixture.Within(memoForm.Form("/memo/next"), hiddenInput("task", "publish"), `<button id="publish">Publish</button>`)))
+	p.Eval(`void (window.confirm = () => true)`, nil)
+	p.Eval(`void text.setCustomValidity("Not yet.")`, nil) // keeps the form from saving
+	p.Type("#text", "Last words")
+	s.follow("#away", "/away")
+	s.back("/")
+	p.WaitFor(`text.value === "Last words"`)
+	s.follow("#publish", "/thanks")
+	if got := s.storedMemos(); len(got) != 2 || got[0].Text != "Last words" || got[1].Task != "publish" {
+		t.Errorf("stored: %+v, want the text and then the publication", got)
+	}
+}

@@ -3,7 +3,9 @@ package forms_test
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"io"
+	"net/url"
 	"regexp"
 	"testing"
 
@@ -102,5 +104,41 @@ func TestS46_AlertAboutAHiddenValueOutlastsUpdates(t *testing.T) {
 	for range 3 {
 		s.Push(p)
 		fixture.WantJS(t, p, `text.value + `+shownMessages, "Call AdaThis form has changed. Please check it before you send it.")
+	}
+}
+
+func TestS46_DraftOfANewRecordReturnsAfterALinkToAStoredOne(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, func(query url.Values) templ.Component {
+		return fixture.Parts(`<a id="second" href="/?id=2">Second</a>`, memoWith(hiddenInput("id", query.Get("id"))))
+	})
+	p.Type("#text", "A new memo")
+	s.follow("#second", "/?id=2")
+	fixture.WantJS(t, p, `text.value`, "")
+	s.back("/")
+	p.WaitFor(`text.value === "A new memo"`)
+}
+
+// taskLoopView has no FormKey, and its forms name their row in another input than id. Each tick deletes the first row.
+var taskLoopView = tickingView("task_loop", func(ticks int) templ.Component {
+	var rows []any
+	for _, task := range []string{"wash", "cook", "shop"}[ticks-1:] {
+		rows = append(rows, fixture.Within(memoForm.Form("/memo"), hiddenInput("task", task), `<button>Done</button>`))
+	}
+	return fixture.Parts(rows...)
+})
+
+func TestS48_DoubleClickInAPlainLoopSubmitsOneRow(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, always(taskLoopView))
+	click := func(count int) {
+		p.Eval(fmt.Sprintf(`void document.querySelector("form button").dispatchEvent(new MouseEvent("click", {bubbles: true, cancelable: true, detail: %d}))`, count), nil)
+		p.WaitFor(`!document.querySelector("[aria-busy]")`)
+	}
+	click(1)
+	s.Push(p)
+	click(2)
+	if got := s.storedMemos(); len(got) != 1 || got[0].Task != "wash" {
+		t.Errorf("one double click has sent %+v", got)
 	}
 }
