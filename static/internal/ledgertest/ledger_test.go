@@ -82,9 +82,10 @@ type ledger struct {
 	detour  string // the last link that has led to the sign-in page, until the user signs in
 	submits []submit
 	// contested are the fields that were stored from elsewhere than the form on the screen, and so can have a conflict.
-	contested map[formField]bool
-	hasDoubts bool   // a submit can be stored after a rest
-	fault     *fault // the first
+	contested    map[formField]bool
+	hasDoubts    bool   // a submit can be stored after a rest
+	losesAnswers bool   // of the requests that begin during this step
+	fault        *fault // the first
 }
 
 func newLedger(layout office.Layout) *ledger {
@@ -230,10 +231,18 @@ func (l *ledger) readCommit(c office.Commit) {
 
 	for _, name := range []string{"text", "choice", "color", "lines"} {
 		isChanged := !slices.Equal(named(before, name), named(after, name))
-		if isChanged && c.Before.ID != "" && (c.User == colleague || l.hasOtherCopy(at, name, after)) {
+		if isChanged && c.Before.ID != "" && (c.User == colleague || l.isBeyondE3(c, name) || l.hasOtherCopy(at, name, after)) {
 			l.contested[formField{at, name}] = true
 		}
 	}
+}
+
+// isBeyondE3 reports whether the form cannot know the user's own commit: an actor has given a line its id, or the answer can be lost.
+func (l *ledger) isBeyondE3(c office.Commit, name string) bool {
+	isNew := func(line office.Line) bool {
+		return !slices.ContainsFunc(c.Before.Lines, func(old office.Line) bool { return old.ID == line.ID })
+	}
+	return l.losesAnswers || name == "lines" && slices.ContainsFunc(c.After.Lines, isNew)
 }
 
 // hasOtherCopy reports whether the user's own commit can conflict with a field: the form on the screen has not made it, or a draft has

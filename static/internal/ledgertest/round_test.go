@@ -262,6 +262,7 @@ func (r *round) setFate(f fate) {
 	if f.IsRefused || f.isLost() {
 		r.ledger.excuseAutosaves()
 	}
+	r.ledger.losesAnswers = f.Trouble == "lost answer"
 	r.call("setFate", f)
 }
 

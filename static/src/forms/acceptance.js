@@ -5,6 +5,7 @@ import { copyErrors, FORM, setRefused, showErrors } from "../fields/errors.js";
 import { fieldsOf, isField } from "../fields/fields.js";
 import { addedEntriesOf } from "../fields/hidden.js";
 import { allFieldsOf, isChangedSince, resetSent } from "../fields/snapshot.js";
+import { isSubmitted } from "../fields/unsaved.js";
 import { isEdited, renderedValue } from "../fields/values.js";
 import { findForm } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
@@ -62,12 +63,12 @@ export async function showAcceptance(sent, shown, since) {
 	await shown;
 	await untilFree(current());
 	const form = current();
-	if (wasReshaped && since() !== "nothing") {
-		dom(form).setAttribute(RESHAPED, ""); // the user goes on with these rows, for which the page has no stored values
+	if (since() === "submit" || (wasReshaped && since() === "edit")) {
+		if (wasReshaped) dom(form).setAttribute(RESHAPED, ""); // the user goes on with these rows, for which the page has no stored values
 		if (since() === "edit") showErrors(form, new Map());
+		if (!isSubmitted(form)) reportChangeSince(form, sent);
 		return "kept";
 	}
-	if (since() === "submit") return "kept";
 	for (const kept of dom(form).querySelectorAll("[data-ls-kept]")) kept.remove(); // the handle of a kept file is used up
 	// Without a copy, a reset would show the values from before the submit.
 	const wouldShowOld = copy && !showCopy && (isLate || fieldsOf(form).some(hasEditedDefault));

@@ -4,7 +4,8 @@
 
 import { AUTOSAVES, FORM, idOf, STEP } from "../fields/errors.js";
 import { formOf, nameOf } from "../fields/fields.js";
-import { snapshotOf } from "../fields/snapshot.js";
+import { hasEntry } from "../fields/notes.js";
+import { allFieldsOf, isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { findForm, formIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
@@ -12,6 +13,7 @@ import { showNewest } from "../updates/requests.js";
 import { reasonToWait, untilFree } from "../updates/waiting.js";
 import { answersOf, RESHAPED } from "./adopt.js";
 import { belongsTo } from "./controls.js";
+import { missingIn, quote, textsOf } from "./quote.js";
 import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
 import { BUTTON, FIELD, listOf, NEXT, showFailure, shownStep, showRendering, WRONG } from "./rerendered.js";
 import { storedShapes } from "./shape.js";
@@ -26,6 +28,7 @@ const SETTLE = "input:"; // names the request for the entries that an answer has
 const SHAPE_BUTTON = `${BUTTON}:not([value^="${NEXT}"])`;
 const PATIENCE = 30000; // ms
 
+/** @import { Snapshot } from "../fields/snapshot.js" */
 /** @import { Answer, Purpose, Replacement } from "./rerendered.js" */
 
 /**
@@ -33,6 +36,7 @@ const PATIENCE = 30000; // ms
  * @property {URL} url
  * @property {boolean} [isOvertaken] the form has shown a stored rendering since it was sent, whose rows its answer can lack
  * @property {() => boolean} [isWanted] reports whether it still means what the user has asked for
+ * @property {Snapshot} [clicked] the form at the click on Remove. The user has not given up what they enter after that.
  * @property {Outcome} [outcome] of its last sending
  */
 
@@ -48,7 +52,7 @@ const PATIENCE = 30000; // ms
 
 /**
  * @typedef {object} Before a form at the time of a request
- * @property {import("../fields/snapshot.js").Snapshot} snapshot
+ * @property {Snapshot} snapshot
  * @property {string | undefined} step
  * @property {number} answers how many it had shown
  * @property {() => boolean} stays reports whether the page still has it
@@ -70,7 +74,8 @@ export function rerender(form, button) {
 	const request = { name: button.value, url: addressOf(form, button), focused: document.activeElement };
 	if (file) file.focus();
 	else if (!button.value.startsWith(REMOVE)) enqueue(form, request);
-	else if (!isBeingReplaced(form, listOf(button.value))) enqueue(form, { ...request, isWanted: watchForm(form) });
+	else if (!isBeingReplaced(form, listOf(button.value)))
+		enqueue(form, { ...request, isWanted: watchForm(form), clicked: snapshotOf(form) });
 }
 
 /** Renders a form after the user's input. @param {HTMLFormElement} form @param {string} name of the field */
@@ -262,7 +267,12 @@ function show(form, request, answer, before) {
 		return "failed";
 	}
 	const entries = entriesOf(form);
+	const { clicked } = request;
+	const later = clicked
+		? textsOf(allFieldsOf(form).filter((field) => hasEntry(field) && isChangedSince(field, clicked)))
+		: [];
 	const now = showRendering(form, request, { fresh, wrong: error?.fields }, before);
+	quote(undefined, missingIn(now, later)); // a submit that has waited would remove it from the form
 	// The answer has added or removed fields or options, so what it has computed is for other entries.
 	if (dom(now).matches(WHILE_TYPING) && request.name !== SETTLE && entriesOf(now) !== entries)
 		enqueue(now, { name: SETTLE, url: addressOf(now), isTyped: true });
