@@ -106,7 +106,7 @@ func (l *ledger) checkNotMisplaced(where string, at place, user string, fields [
 func (l *ledger) checkNotTwiceInCommit(c office.Commit) {
 	text := textOf(fieldsOf(c.After))
 	for _, w := range l.wordsIn(text) {
-		if strings.Count(text, w.text) > 1 || c.Kind.Creates() && w.commits > 1+w.resubmits {
+		if strings.Count(text, w.text) > 1 || c.Kind.Creates() && !w.mayStay && w.commits > 1+w.resubmits {
 			l.fail(notTwice, "%s is stored twice", w)
 		}
 	}
@@ -115,7 +115,7 @@ func (l *ledger) checkNotTwiceInCommit(c office.Commit) {
 func (l *ledger) checkNotTwiceAtRest() {
 	for _, w := range l.all() {
 		// The draft of a form that changes a record can have stored words beside new ones.
-		if w.commits == 0 || w.isInDoubt || !w.places[0].Kind.Creates() {
+		if w.commits == 0 || w.isInDoubt || w.mayStay || !w.places[0].Kind.Creates() {
 			continue
 		}
 		if w.isShown(l.view) {

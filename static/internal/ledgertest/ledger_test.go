@@ -30,6 +30,7 @@ type word struct {
 	isSubmitted  bool // since the last rest
 	isExcused    bool // its autosave can have failed, so a later submit need not follow it
 	isInDoubt    bool // the user was told that its submit may or may not be stored
+	mayStay      bool // in its form after its acceptance, where the user sees it and can send it again
 	resubmits    int  // while it was in doubt
 	removalState removalState
 }
@@ -116,7 +117,22 @@ func (l *ledger) wordsIn(text string) []*word {
 // What the user does
 
 func (l *ledger) noteEntry(text string, at place, field string) {
+	l.keepChoices(at)
 	l.words[text] = &word{text: text, user: l.view.User, places: []place{at}, field: field, address: l.view.Address}
+}
+
+// keepChoices takes note that the user goes on in a form before it is reset. S48 then removes only its texts.
+func (l *ledger) keepChoices(at place) {
+	for _, w := range l.wordsIn(textOf(l.view.form(at).Fields)) {
+		w.mayStay = w.mayStay || w.isSubmitted && (w.field == "choice" || w.field == "color")
+	}
+}
+
+// keepSubmitted takes note that the page may no longer render the forms of the open submits. S48 needs that rendering to remove their texts.
+func (l *ledger) keepSubmitted() {
+	for _, w := range l.words {
+		w.mayStay = w.mayStay || w.isSubmitted
+	}
 }
 
 // strikeOff takes note that the user has given up the words in a text.
@@ -138,6 +154,7 @@ func (l *ledger) noteRemoval(text string) {
 
 // noteSubmit takes note of a click on a form's button. typed is what the user has entered since the last view.
 func (l *ledger) noteSubmit(at place, typed string) {
+	l.keepChoices(at)
 	s := submit{at: at, entered: l.wordsIn(textOf(l.view.form(at).Fields) + typed)}
 	for _, w := range s.entered {
 		w.isSubmitted = true
@@ -250,7 +267,8 @@ func (l *ledger) isBeyondE3(c office.Commit, name string) bool {
 func (l *ledger) hasOtherCopy(at place, name string, stored []field) bool {
 	shown := l.view.form(at)
 	return shown.Kind == "" || slices.ContainsFunc(l.all(), func(w *word) bool {
-		return w.places[0] == at && w.field == name && w.user != colleague && !w.isIn(shown.Fields) && (w.isOpen() || w.isIn(stored))
+		return w.places[0] == at && w.field == name && w.user != colleague && !w.isIn(shown.Fields) &&
+			(w.isOpen() || w.isIn(stored) || strings.Contains(l.view.Storage, w.text))
 	})
 }
 

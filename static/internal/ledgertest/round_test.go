@@ -100,6 +100,9 @@ func (r *round) perform(s step) bool {
 		if !r.site.change(s.label, s.at, s.word) {
 			return false
 		}
+		if s.label == deletesRecord || s.label == movesRecord && strings.HasPrefix(v.Address, "/first") {
+			r.ledger.keepSubmitted()
+		}
 		r.setFate(s.fate)
 		if s.verb == isChangedFar {
 			r.call("holdPushes")

@@ -21,6 +21,7 @@ import { follow, isEdited, isSameValue, pristine, renderedValue } from "./values
  * @property {string[]} [sent] the values that it has sent, as sent.js keeps them
  * @property {boolean} [awaitsSave] the user has changed it in a form that saves while they type, and that save has not
  *   ended. Its rendered value is an entry too, because an update can bring an earlier save.
+ * @property {string | null} [hint] its own attribute autocomplete, while the client has replaced that
  * @property {boolean} [isPassword] it stays one if a button shows its text by changing its type
  */
 

@@ -146,7 +146,7 @@ function choose(field, files) {
 }
 
 /** Reports whether a field has a text that the page may show. @param {Field} field */
-const isQuotable = (field) => !isTick(field) && !isSecret(field) && !/^(hidden|submit|button|reset)$/.test(field.type);
+const isQuotable = (field) => !isTick(field) && !isSecret(field) && !/^(submit|button|reset)$/.test(field.type);
 
 /**
  * Returns the texts that the user had entered and that a form does not contain any more.
@@ -158,8 +158,9 @@ const isQuotable = (field) => !isTick(field) && !isSecret(field) && !/^(hidden|s
 export function lostTexts(snapshot, form, mustBeEqual) {
 	const byName = groupBy(form ? allFieldsOf(form) : [], (field) => field.name);
 	const texts = new Map([...byName].map(([name, fields]) => [name, new Set(fields.map((field) => field.value))]));
-	return [...snapshot].flatMap(([field, { value }]) => {
-		if (typeof value !== "string" || !value || value === field.defaultValue || !isQuotable(field)) return [];
+	return [...snapshot].flatMap(([field, { value, isByUser }]) => {
+		const isEntry = isHidden(field) ? isByUser : value !== field.defaultValue;
+		if (typeof value !== "string" || !value || !isEntry || !isQuotable(field)) return [];
 		const now = texts.get(field.name) ?? new Set();
 		return now.has(value) || (!mustBeEqual && [...now].some((text) => text.includes(value))) ? [] : value;
 	});

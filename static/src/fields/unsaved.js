@@ -2,11 +2,12 @@
 
 import { allWithPortals } from "../page/base.js";
 import { dom } from "../page/dom.js";
+import { isHidden } from "../page/hidden.js";
 import { customsIn } from "./custom.js";
 import { ENTRIES, entered, formOf, isField } from "./fields.js";
 import { addedEntriesOf } from "./hidden.js";
 import { hasEntry } from "./notes.js";
-import { isLastSent } from "./sent.js";
+import { isChangedSinceSent, isLastSent } from "./sent.js";
 import { allFieldsOf } from "./snapshot.js";
 
 /** @type {WeakSet<Element>} */
@@ -35,8 +36,10 @@ export function controlsIn(root) {
 export const hasEntries = (form) => controlsIn(form).some(hasEntry) || addedEntriesOf(form).length > 0;
 
 /** Reports whether no open or accepted submit has the value of a control. @param {Element} control @param {Element} form */
-export const isUnsent = (control, form) =>
-	!isSubmitted(form) && !(dom(form).ariaBusy && isField(control) && isLastSent(control, entered(control)));
+export function isUnsent(control, form) {
+	if (isSubmitted(form)) return isHidden(control) && isChangedSinceSent(control); // a widget need not dispatch an event
+	return !(dom(form).ariaBusy && isField(control) && isLastSent(control, entered(control)));
+}
 
 /** Returns the controls of a form that have an entry which no submit has. @param {Element} form */
 export const unsentIn = (form) => controlsIn(form).filter((control) => hasEntry(control) && isUnsent(control, form));

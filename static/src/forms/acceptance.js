@@ -4,6 +4,7 @@ import { customsIn, hasCustomEntry } from "../fields/custom.js";
 import { copyErrors, FORM, setRefused, showErrors } from "../fields/errors.js";
 import { fieldsOf, isField } from "../fields/fields.js";
 import { addedEntriesOf } from "../fields/hidden.js";
+import { notesOf } from "../fields/notes.js";
 import { allFieldsOf, isChangedSince, resetSent } from "../fields/snapshot.js";
 import { isSubmitted } from "../fields/unsaved.js";
 import { isEdited, renderedValue } from "../fields/values.js";
@@ -31,8 +32,8 @@ import { fetchCopy, PATIENCE, pause, renderingsOf } from "./copy.js";
 
 /** @type {WeakMap<Element, AbortController>} ends the requests for a form's copy when a newer one is needed */
 const loads = new WeakMap();
-/** @type {Map<Element, string | null>} the fields that a browser must not restore, with their own autocomplete */
-const hints = new Map();
+/** @type {Set<Element>} the fields that a browser must not restore */
+const unrestored = new Set();
 
 const isReshaped = (/** @type {Element} */ form) => dom(form).hasAttribute(RESHAPED);
 const hasEdits = (/** @type {HTMLFormElement} */ form) =>
@@ -157,14 +158,17 @@ function closeDialog(dialog) {
  */
 export function preventRestoring(forms) {
 	const fields = new Set(forms.flatMap(fieldsOf));
-	for (const [field, hint] of hints) {
+	for (const field of unrestored) {
 		if (fields.has(field)) continue;
-		hints.delete(field);
-		if (hint === null) field.removeAttribute("autocomplete");
-		else field.setAttribute("autocomplete", hint);
+		const notes = notesOf(field);
+		if (notes.hint == null) field.removeAttribute("autocomplete");
+		else field.setAttribute("autocomplete", notes.hint);
+		notes.hint = undefined;
+		unrestored.delete(field);
 	}
 	for (const field of fields) {
-		if (!hints.has(field)) hints.set(field, field.getAttribute("autocomplete"));
+		if (!unrestored.has(field)) notesOf(field).hint = field.getAttribute("autocomplete");
+		unrestored.add(field);
 		field.setAttribute("autocomplete", "off");
 	}
 }
