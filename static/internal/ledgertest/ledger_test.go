@@ -85,6 +85,7 @@ type ledger struct {
 	// contested are the fields that were stored from elsewhere than the form on the screen, and so can have a conflict.
 	contested    map[formField]bool
 	hasDoubts    bool   // a submit can be stored after a rest
+	hasReordered bool   // the colleague has deleted or moved a record, so /first can have another one than the user sees
 	losesAnswers bool   // of the requests that begin during this step
 	fault        *fault // the first
 }
@@ -158,6 +159,7 @@ func (l *ledger) noteSubmit(at place, typed string) {
 	s := submit{at: at, entered: l.wordsIn(textOf(l.view.form(at).Fields) + typed)}
 	for _, w := range s.entered {
 		w.isSubmitted = true
+		w.mayStay = w.mayStay || l.hasReordered && strings.HasPrefix(l.view.Address, "/first")
 		if w.isInDoubt {
 			w.resubmits++
 		}

@@ -155,20 +155,23 @@ export const hasEntries = ({ saved, texts, rendered }) => saved.length > 0 || te
 export const isFormOf = (form, { record, about, address }) =>
 	recordOf(form) === record && !differences(digestsOf(form), about).length && postsAlike(form, address, addressNow());
 
+/** Returns the entries of a draft whose fields do not come from the server. @param {Draft} draft */
+export const savedInPlace = ({ saved, rendered }) =>
+	saved.filter(({ name }) => !name || !rendered?.lists.includes(fieldOf(name)));
+
 /**
  * Gives a form the entries of its draft, and quotes those that it has no place for. Nothing is sent until the user does that.
  * @param {HTMLFormElement} form
  * @param {Draft} draft
  */
 export async function putDraft(form, draft) {
-	const { saved, rendered, key } = draft;
+	const { rendered, key } = draft;
 	if (key) keptKeys.set(idOf(form), key);
 	restoredForms.add(form);
 	unsentDrafts.add(form);
 	if (draft.hasChanged) reportChange(form);
 	const lists = rendered?.lists ?? [];
-	const inPlace = saved.filter(({ name }) => !name || !lists.includes(fieldOf(name)));
-	const unplaced = putEntries(form, inPlace, "form");
+	const unplaced = putEntries(form, savedInPlace(draft), "form");
 	putTokens(form, draft);
 	if (rendered) await render(form, draft, rendered, [...lists, ...unplaced.map(({ name = "" }) => fieldOf(name))]);
 	// If a visit has removed the form meanwhile, the draft is in the store again.

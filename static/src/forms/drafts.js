@@ -11,7 +11,7 @@ import { findForm, formIn } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { differences, recordOf } from "../page/record.js";
 import { renderingsOf } from "./copy.js";
-import { hasEntries, isFormOf, isUsed, noteKept, putDraft, takeDraft } from "./draft.js";
+import { hasEntries, isFormOf, isUsed, noteKept, putDraft, savedInPlace, takeDraft } from "./draft.js";
 import { missingIn, quote } from "./quote.js";
 import { userOf } from "./request.js";
 import { forOlderReleases, fromOlderRelease, isOlder } from "./signin.js";
@@ -175,10 +175,7 @@ export function prepareDrafts(content) {
 		(draft) => draft.until && draft.address === addressNow() && isOfThisUser(draft),
 	)) {
 		const root = draft.record === "" ? content : formFor(draft);
-		const inPlace = draft.saved.filter(
-			({ name }) => !draft.rendered?.lists.some((list) => name?.startsWith(`${list}.`)),
-		);
-		if (root) putEntries(root, inPlace, draft.record ? "form" : "page");
+		if (root) putEntries(root, savedInPlace(draft), draft.record ? "form" : "page");
 	}
 }
 

@@ -36,7 +36,7 @@ const PATIENCE = 30000; // ms
  * @property {URL} url
  * @property {boolean} [isOvertaken] the form has shown a stored rendering since it was sent, whose rows its answer can lack
  * @property {() => boolean} [isWanted] reports whether it still means what the user has asked for
- * @property {Snapshot} [clicked] the form at the click on Remove. The user has not given up what they enter after that.
+ * @property {Snapshot} [clicked] the form when it was asked to lose rows. The user has not given up what they enter after that.
  * @property {Outcome} [outcome] of its last sending
  */
 
@@ -90,6 +90,7 @@ export function replaceField(form, replacement) {
 		name: "update",
 		url: addressOf(form),
 		replacement,
+		clicked: snapshotOf(form),
 		isWanted: () => stays() && replacement.isWanted(),
 	});
 }

@@ -1,7 +1,8 @@
 // Corrects the values that a browser restores after Back, Forward or a reload. It finds a field by its name and position,
-// and knows neither users nor records nor tokens. So its values stay only if the address has always shown these forms, to
-// this user. Otherwise a form keeps only what its draft has.
+// and knows neither users nor records nor tokens. So its values stay only in a form without a draft, and only if the
+// address has always shown these forms to this user. Any other form has what its draft has.
 
+import { putEntries } from "../fields/entries.js";
 import { FORM } from "../fields/errors.js";
 import { digest } from "../fields/identity.js";
 import { discardEntry, hasEntry } from "../fields/notes.js";
@@ -12,7 +13,7 @@ import { all, dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
 import { aboutOf, recordOf } from "../page/record.js";
 import { RESHAPED } from "./adopt.js";
-import { putTokens } from "./draft.js";
+import { putTokens, savedInPlace, unsentDrafts } from "./draft.js";
 import { draftsByForm } from "./drafts.js";
 import { textsOf } from "./quote.js";
 import { userOf } from "./request.js";
@@ -57,9 +58,12 @@ export function checkRestored() {
 		const draftOf = draftsByForm(drafts);
 		for (const form of all(page, FORM)) {
 			const draft = draftOf(form);
-			const fields = isOther && !dom(form).hasAttribute(RESHAPED) ? allFieldsOf(form) : [];
-			for (const field of fields)
-				if (hasEntry(field) && !isHidden(field) && !used.has(field) && !isIn(draft, field)) discardEntry(field);
+			const isByDraft = (isOther || !!draft?.saved.length) && !dom(form).hasAttribute(RESHAPED);
+			const fields = isByDraft ? allFieldsOf(form).filter((field) => !isHidden(field) && !used.has(field)) : [];
+			for (const field of fields) if (hasEntry(field) && !isIn(draft, field)) discardEntry(field);
+			// The browser can have overwritten a draft that has returned.
+			const isUntouched = unsentDrafts.has(form) && !allFieldsOf(form).some((field) => used.has(field));
+			if (draft && isByDraft && isUntouched) putEntries(form, savedInPlace(draft), "form");
 			if (draft) putTokens(form, draft);
 		}
 	};

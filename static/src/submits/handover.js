@@ -1,7 +1,7 @@
 // Takes the texts of an accepted submit out of its form, and out of the submits that wait behind it. texts.js has the rule.
 
 import { hasSameEntries, snapshotOf, valueIn } from "../fields/snapshot.js";
-import { fetchCopy } from "../forms/copy.js";
+import { fetchCopy, PATIENCE } from "../forms/copy.js";
 import { renewDraft } from "../forms/drafts.js";
 import { dom } from "../page/dom.js";
 import { recordOf } from "../page/record.js";
@@ -36,7 +36,7 @@ export function repeatedTexts(accepted, later) {
  * Drops the repeated texts whose fields are rendered empty. It can be called several times.
  * @param {Submission} accepted
  * @param {() => Submission[]} later returns the submits of its form that follow it
- * @param {boolean} isReset the form shows its rendering after the commit. Otherwise that is loaded, in one try.
+ * @param {boolean} isReset the form shows its rendering after the commit. Otherwise that is loaded.
  */
 export async function dropSentTexts(accepted, later, isReset) {
 	// A field that has shown a stored value will most likely show the new one, so it is not worth a request.
@@ -54,7 +54,7 @@ export async function dropSentTexts(accepted, later, isReset) {
 /** @param {Submission} accepted */
 async function copyAfter(accepted) {
 	const { form, from } = accepted;
-	if (!copies.has(accepted)) copies.set(accepted, fetchCopy(form, AbortSignal.abort(), from));
+	if (!copies.has(accepted)) copies.set(accepted, fetchCopy(form, AbortSignal.timeout(PATIENCE), from));
 	const copy = await copies.get(accepted);
 	return copy && recordOf(copy) === recordOf(form) ? copy : undefined;
 }
