@@ -14,6 +14,7 @@ import (
 
 // The page shows the newest trip outside of a component, so it learns of a newer one only from an answer.
 func TestAnswerDoesNotPassAnAutosaveToAnotherRecord(t *testing.T) {
+	const isTold = `/another record|no longer shows/.test(document.body.innerText)`
 	for _, cause := range []string{"typing", "combobox", "row", "refusal", "refused click"} {
 		t.Run(cause, func(t *testing.T) {
 			options := []views.FormOption{views.FormAutosaves()}
@@ -37,7 +38,7 @@ func TestAnswerDoesNotPassAnAutosaveToAnotherRecord(t *testing.T) {
 			switch cause {
 			case "combobox":
 				pasteOver(p, buyerField, "4711")
-				p.WaitFor(`document.querySelector("[role=option]")?.textContent.includes("4711") || document.body.innerText.includes("another record")`)
+				p.WaitFor(`document.querySelector("[role=option]")?.textContent.includes("4711") || ` + isTold)
 				p.Eval(`document.querySelector("[role=option]")?.click()`, nil)
 			case "row":
 				p.Click("#add")
@@ -51,7 +52,7 @@ func TestAnswerDoesNotPassAnAutosaveToAnotherRecord(t *testing.T) {
 				pasteOver(p, "#text", "A1")
 			}
 			p.Eval(`document.activeElement.blur()`, nil)
-			p.WaitFor(`outcomes.length || document.body.innerText.includes("another record")`)
+			p.WaitFor(`outcomes.length || ` + isTold)
 			if got := s.plan().Trips[0]; strings.Contains(got.Text, "A") {
 				t.Errorf("the entries for the trip a are stored in the trip n: %+v; the form says %q", got, p.Text(savingStatus))
 			}
