@@ -140,7 +140,7 @@ func (l *ledger) checkInOrder(c office.Commit) {
 		if s.at != at {
 			continue
 		}
-		if reason = s.contradiction(fieldsOf(c.After)); reason == "" {
+		if reason = l.contradiction(s, fieldsOf(c.After)); reason == "" {
 			l.submits = slices.Delete(l.submits, i, i+1)
 			return
 		}
@@ -148,10 +148,11 @@ func (l *ledger) checkInOrder(c office.Commit) {
 	l.fail(inOrder, "%s has made a commit, but %s", at, reason)
 }
 
-// contradiction returns why a commit cannot be that of this submit, or "".
-func (s submit) contradiction(stored []field) string {
+// contradiction returns why a commit cannot be that of a submit, or "".
+func (l *ledger) contradiction(s submit, stored []field) string {
 	for _, w := range s.entered {
-		if w.isOpen() && !w.isExcused && !w.isIn(stored) {
+		isExcused := w.isExcused || w.places[0].Kind == office.Memo && l.canConflict(w.places[0])
+		if w.isOpen() && !isExcused && !w.isIn(stored) {
 			return fmt.Sprintf("%s before the click, is not stored yet", w)
 		}
 	}

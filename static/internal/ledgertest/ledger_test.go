@@ -13,6 +13,8 @@ import (
 // formHasChanged is the alert that excuses an entry in the form of another record.
 const formHasChanged = "This form has changed"
 
+var fieldNames = []string{"text", "choice", "color", "lines"}
+
 var wordPattern = regexp.MustCompile(`word\d+x`)
 
 // word is an entry of a user or of the colleague.
@@ -80,7 +82,7 @@ type ledger struct {
 	user    string // who has signed in last
 	commits int    // that the ledger has read
 	link    string // the address to which the user is going by a link
-	detour  string // the last link that has led to the sign-in page, until the user signs in
+	detour  string // the next page of a sign-in that has interrupted no page: a link has led to it, or the user had a session
 	submits []submit
 	// contested are the fields that were stored from elsewhere than the form on the screen, and so can have a conflict.
 	contested    map[formField]bool
@@ -178,9 +180,9 @@ func (l *ledger) noteSubmit(at place, typed string) {
 // noteLink takes note of a click on a link, or with "" of another way to a page.
 func (l *ledger) noteLink(address string) { l.link = address }
 
-// noteSignIn takes note that a sign-in opens its next page as a link does, if it is needless or completes one.
-func (l *ledger) noteSignIn(isNeedless bool) {
-	if next := l.view.next(); isNeedless || next == l.detour {
+// noteSignIn takes note that a sign-in opens its next page as a link does, if it is a detour.
+func (l *ledger) noteSignIn() {
+	if next := l.view.next(); next == l.detour {
 		l.link = next
 	}
 	l.detour = ""
@@ -206,7 +208,7 @@ func (l *ledger) observe(v view, log []office.Commit, user string) {
 	}
 	l.commits = len(log)
 	l.followUser(v, user)
-	l.followPage(v)
+	l.followPage(v, user)
 	l.view = v
 	l.checkNotMisplacedInView()
 	l.checkConflicts()
@@ -248,12 +250,17 @@ func (l *ledger) readCommit(c office.Commit) {
 	}
 	l.checkNotTwiceInCommit(c)
 
-	for _, name := range []string{"text", "choice", "color", "lines"} {
+	for _, name := range fieldNames {
 		isChanged := !slices.Equal(named(before, name), named(after, name))
 		if isChanged && c.Before.ID != "" && (c.User == colleague || l.isBeyondE3(c, name) || l.hasOtherCopy(at, name, after)) {
 			l.contested[formField{at, name}] = true
 		}
 	}
+}
+
+// canConflict reports whether a conflict can refuse the submits of a form, which the page need not show yet.
+func (l *ledger) canConflict(at place) bool {
+	return l.layout.IsEdit(at.Kind) && slices.ContainsFunc(fieldNames, func(name string) bool { return l.contested[formField{at, name}] })
 }
 
 // isBeyondE3 reports whether the form cannot know the user's own commit: an actor has given a line its id, or the answer can be lost.
@@ -287,6 +294,9 @@ func (l *ledger) followUser(v view, user string) {
 	for _, w := range l.words {
 		isSent := w.isSubmitted || w.places[0].Kind == office.Memo
 		w.isInDoubt = w.isInDoubt || hasDoubts && w.isSubmitted
+		if hasAgreed && isSent { // the page has ended before the answer
+			l.contested[formField{w.places[0], w.field}] = true
+		}
 		if w.user != l.user || hasAgreed && (isSent || w.isShown(l.view) || w.address == l.view.Address) {
 			w.isStruckOff = true
 		}
@@ -294,9 +304,9 @@ func (l *ledger) followUser(v view, user string) {
 }
 
 // followPage takes note of where the page shows each word.
-func (l *ledger) followPage(v view) {
-	if v.isSignIn() && v.next() == l.link {
-		l.detour = l.link
+func (l *ledger) followPage(v view, user string) {
+	if v.isSignIn() && (v.next() == l.link || user != "") {
+		l.detour = v.next()
 	}
 	isOpenedByLink := v.Address == l.link
 	if isOpenedByLink {

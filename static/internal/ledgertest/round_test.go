@@ -184,7 +184,7 @@ func (r *round) click(c control) {
 	}
 	isSignIn := strings.HasPrefix(c.Label, signInButton)
 	if isSignIn {
-		r.ledger.noteSignIn(r.site.user() != "")
+		r.ledger.noteSignIn()
 	}
 	r.window.Click(c.Selector)
 	if isSignIn {
