@@ -10,8 +10,8 @@ import { hasEntry } from "./notes.js";
 import { isChangedSinceSent, isLastSent } from "./sent.js";
 import { allFieldsOf } from "./snapshot.js";
 
-/** @type {WeakSet<Element>} */
-const submitted = new WeakSet();
+/** @type {WeakMap<Element, "all" | "some">} the entries of each form that a submit has taken. some: the user has gone on. */
+const submitted = new WeakMap();
 
 /**
  * Notes that a submit has taken the entries of a form, or has failed to store them.
@@ -19,12 +19,15 @@ const submitted = new WeakSet();
  * @param {boolean} isTaken
  */
 export function setSubmitted(form, isTaken) {
-	if (isTaken) submitted.add(form);
+	if (isTaken) submitted.set(form, "all");
 	else submitted.delete(form);
 }
 
 /** Reports whether the entries of a form are those of a submit that is open or accepted. @param {Element} form */
-export const isSubmitted = (form) => submitted.has(form);
+export const isSubmitted = (form) => submitted.get(form) === "all";
+
+/** Reports whether a form waits for the end of its last submit, which has not failed. @param {Element} form */
+export const isBeingSent = (form) => submitted.has(form) && !!dom(form).ariaBusy;
 
 /** Returns the fields, editors and controls of kits in an element, or of a form. @param {Element} root @returns {Element[]} */
 export function controlsIn(root) {
@@ -38,15 +41,20 @@ export const hasEntries = (form) => controlsIn(form).some(hasEntry) || addedEntr
 /** Reports whether no open or accepted submit has the value of a control. @param {Element} control @param {Element} form */
 export function isUnsent(control, form) {
 	if (isSubmitted(form)) return isHidden(control) && isChangedSinceSent(control); // a widget need not dispatch an event
-	return !(dom(form).ariaBusy && isField(control) && isLastSent(control, entered(control)));
+	return !(isBeingSent(form) && isField(control) && isLastSent(control, entered(control)));
 }
 
 /** Returns the controls of a form that have an entry which no submit has. @param {Element} form */
 export const unsentIn = (form) => controlsIn(form).filter((control) => hasEntry(control) && isUnsent(control, form));
 
+/** @param {Event} event */
+function onInput({ target }) {
+	const form = formOf(target);
+	if (form && submitted.has(form)) submitted.set(form, "some");
+}
+
 /** Follows what the user does after a submit. Called once. */
 export function watchSubmitted() {
-	for (const type of ["input", "reset"]) {
-		addEventListener(type, ({ target }) => submitted.delete(/** @type {Element} */ (formOf(target))), true);
-	}
+	addEventListener("input", onInput, true);
+	addEventListener("reset", ({ target }) => submitted.delete(/** @type {Element} */ (target)), true);
 }

@@ -25,6 +25,7 @@ import { overlay, parseShown } from "./overlay.js";
 import { missingIn, quote, restoredForms, textsOf } from "./quote.js";
 import { keptKeys, userOf } from "./request.js";
 import { replaceField, untilShaped } from "./rerender.js";
+import { sentStartOf } from "./texts.js";
 
 /** @import { SavedEntry } from "../fields/entries.js" */
 
@@ -79,6 +80,8 @@ export function takeDraft(form, address, isSigningIn) {
 		!isSecret(control) && (!!isSigningIn || !isWithoutMemory(control));
 	const isKept = (/** @type {Element} */ control) => mayKeep(control) && (!!isSigningIn || isUnsent(control, form));
 	const entries = controlsIn(form).filter((control) => hasEntry(control) && isKept(control));
+	const leftOutOf = isSigningIn ? () => "" : sentStartOf;
+	const texts = entries.flatMap((entry) => textsOf([entry]).map((text) => text.slice(leftOutOf(entry).length)));
 	const hasOwnRows = isSigningIn || !(isSubmitted(form) || dom(form).ariaBusy || isWithoutMemory(form));
 	const isRendered = hasOwnRows && dom(form).hasAttribute(RESHAPED);
 	return {
@@ -88,8 +91,8 @@ export function takeDraft(form, address, isSigningIn) {
 		id: idOf(form),
 		twin: twinsBefore(form) || undefined,
 		about: digestsOf(form),
-		saved: saveEntries(form, "form", isKept),
-		texts: [...(waiting?.texts ?? []), ...textsOf(entries)],
+		saved: saveEntries(form, "form", isKept, leftOutOf),
+		texts: [...(waiting?.texts ?? []), ...texts.filter((text) => text.trim())],
 		tokens: [...new Map([...tokensOf(form), ...(waiting?.tokens ?? [])])],
 		rendered: waiting?.rendered ?? (isRendered ? takeRendered(form, entries, mayKeep) : undefined),
 		hasChanged: reportsChange(form),

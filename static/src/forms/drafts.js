@@ -33,9 +33,6 @@ const page = document.documentElement;
 
 let isSigningIn = false; // a submit is taking the user away from the page
 
-/** @type {WeakMap<Element, Draft>} the draft with which each form has left */
-const lastDrafts = new WeakMap();
-
 /** @param {Draft} draft @returns {Draft} */
 const asDue = (draft) => ({ ...draft, until: Date.now() + DUE });
 
@@ -63,7 +60,6 @@ const isOfThisUser = ({ user }) => !user || user === userOf(page);
 export function keepDrafts(forms, address, { root, byLoad, isForced } = {}) {
 	const used = forms.filter((form) => isUsed(form) || (byLoad && renderingsOf(form) > 0));
 	const drafts = used.map((form) => takeDraft(form, address));
-	for (const [i, form] of used.entries()) lastDrafts.set(form, drafts[i]);
 	if (root) drafts.unshift(takeOtherFields(root, address));
 	const taken = drafts
 		.filter((draft) => hasEntries(draft) || (byLoad && draft.tokens.length))
@@ -97,17 +93,6 @@ function addTo(olds, news) {
 		else drafts.add({ ...(draft.key ? draft : old), texts: [...old.texts, ...draft.texts] });
 	}
 	return [...drafts];
-}
-
-/** Takes a draft again, because an acceptance has removed the sent text from a form that has left. @param {HTMLFormElement} form */
-export function renewDraft(form) {
-	const last = lastDrafts.get(form);
-	if (!last || dom(form).isConnected) return;
-	const draft = { ...takeDraft(form, last.address), twin: last.twin };
-	const isLast = (/** @type {Draft} */ old) =>
-		!old.key && isSameForm(old, last) && String(old.texts) === String(last.texts);
-	changeDrafts((olds) => olds.map((old) => (isLast(old) ? { ...old, saved: draft.saved, texts: draft.texts } : old)));
-	lastDrafts.set(form, draft);
 }
 
 /** Keeps the entries of a refused submit whose form has left the page, or gives them to the form that Back has brought. @param {Sent} sent */

@@ -8,6 +8,7 @@ import { watchRemovals } from "./quote.js";
 import { watchErrors } from "./refusal.js";
 import { watchRerenders } from "./rerender.js";
 import { watchShapes } from "./reshaped.js";
+import { watchTexts } from "./texts.js";
 import { watchValidation } from "./validate.js";
 
 export function startForms() {
@@ -20,4 +21,5 @@ export function startForms() {
 	watchEdits();
 	watchHiddenValues();
 	watchRemovals();
+	watchTexts();
 }

@@ -273,7 +273,8 @@ function show(form, request, answer, before) {
 		? textsOf(allFieldsOf(form).filter((field) => hasEntry(field) && isChangedSince(field, clicked)))
 		: [];
 	const now = showRendering(form, request, { fresh, wrong: error?.fields }, before);
-	quote(undefined, missingIn(now, later)); // a submit that has waited would remove it from the form
+	// A replacement sets its values in a microtask. A submit that has waited would remove the quote from the form.
+	queueMicrotask(() => quote(undefined, missingIn(now, later)));
 	// The answer has added or removed fields or options, so what it has computed is for other entries.
 	if (dom(now).matches(WHILE_TYPING) && request.name !== SETTLE && entriesOf(now) !== entries)
 		enqueue(now, { name: SETTLE, url: addressOf(now), isTyped: true });

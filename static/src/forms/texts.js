@@ -8,8 +8,9 @@ import { AUTOSAVES } from "../fields/errors.js";
 import { fieldsOf } from "../fields/fields.js";
 import { notesOf } from "../fields/notes.js";
 import { allFieldsOf } from "../fields/snapshot.js";
-import { EDIT } from "../forms/controls.js";
+import { isBeingSent } from "../fields/unsaved.js";
 import { dom } from "../page/dom.js";
+import { EDIT } from "./controls.js";
 
 /** @import { Field } from "../fields/fields.js" */
 
@@ -49,6 +50,12 @@ export function takeTexts(form) {
 
 /** Reports whether a text is still at the start of its field. @param {SentText} sent */
 export const isInField = ({ field, text, isIntact }) => isIntact && field.value.startsWith(text);
+
+/** Returns the start of a field that a submit is sending, if the field is rendered empty. A draft leaves it out. @param {any} field */
+export function sentStartOf(field) {
+	const sent = followed.get(field)?.filter(isInField).at(-1);
+	return sent && !field.defaultValue && isBeingSent(field.form) ? sent.text : "";
+}
 
 /**
  * Reports whether a rendering of the form shows nothing in a text's field. The handler can drop and sort rows, so a cell

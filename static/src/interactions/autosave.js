@@ -103,8 +103,8 @@ class Autosave {
 	quoteUnsaved() {
 		const texts = lostTexts(snapshotOf(this.form), null, false);
 		const report = () => {
-			const text = translate("The form shows another record now. Your last entries may not have been saved.");
-			showFlash([text, ...texts.map((one) => `“${one}”`)].join(" "));
+			showFlash(translate("The form shows another record now. Your last entries may not have been saved."));
+			quote(undefined, texts);
 		};
 		if (this.#entries !== "none" || this.#failure) report();
 		else [...this.#open].at(-1)?.current.outcome.then(({ status }) => status === "accepted" || report());
@@ -359,6 +359,12 @@ export function watchAutosaves() {
 	addEventListener("focusout", onFocusOut, true);
 	addEventListener("reset", onReset);
 	addEventListener("lockstep:update", onUpdate, true);
+	// A copy of the page can replace a form too, and is no update.
+	addEventListener(
+		"lockstep:removing",
+		({ target }) => findAutosave(/** @type {Element} */ (target)) && queueMicrotask(onUpdate),
+		true,
+	);
 	// A phone can discard a hidden tab without a further event.
 	addEventListener("visibilitychange", () => document.hidden && saveAll(), true);
 	addEventListener("pagehide", saveAll);

@@ -234,6 +234,9 @@ export const isEmptiedForSearch = (field) =>
 	field === document.activeElement &&
 	!!(/** @type {ComboboxElement | null} */ (field.closest(COMBOBOX))?.hasEndedChoice);
 
+/** Returns the text field of a combobox. @param {Element} select @returns {HTMLInputElement} */
+const textOf = (select) => dom(select.closest(COMBOBOX)).querySelector("[data-ls-text] input");
+
 /**
  * Gives an answer the records that the user has chosen since its request. Its results are for another text, and can lack them.
  * @param {HTMLFormElement} form
@@ -243,7 +246,10 @@ export const isEmptiedForSearch = (field) =>
 function keepChoices(form, fresh, sent) {
 	for (const select of dom(form).querySelectorAll(`${COMBOBOX} select`)) {
 		const rendering = dom(fresh).querySelector(`${COMBOBOX} select[name="${CSS.escape(select.name)}"]`);
-		if (!rendering || !select.value || !isChangedSince(select, sent)) continue;
+		if (!rendering) continue;
+		// An answer changes no choice, so the label of another one would stand there as a search text.
+		if (rendering.value) textOf(rendering).defaultValue = textOf(select).defaultValue;
+		if (!select.value || !isChangedSince(select, sent)) continue;
 		if (![...rendering.options].some(({ value }) => value === select.value))
 			rendering.append(select.selectedOptions[0].cloneNode(true));
 		rendering.value = select.value;

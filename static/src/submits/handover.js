@@ -1,14 +1,13 @@
-// Takes the texts of an accepted submit out of its form, and out of the submits that wait behind it. texts.js has the rule.
+// Takes the texts of an accepted submit out of its form, and out of the submits that wait behind it. forms/texts.js has the rule.
 
 import { hasSameEntries, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { fetchCopy, PATIENCE } from "../forms/copy.js";
-import { renewDraft } from "../forms/drafts.js";
 import { dom } from "../page/dom.js";
 import { recordOf } from "../page/record.js";
-import { dropFromField, isInField, isRenderedEmpty } from "./texts.js";
+import { dropFromField, isInField, isRenderedEmpty } from "../forms/texts.js";
 
 /** @import { Submission } from "./submission.js" */
-/** @import { SentText } from "./texts.js" */
+/** @import { SentText } from "../forms/texts.js" */
 
 /** @type {WeakMap<Submission, Promise<HTMLFormElement | undefined>>} the form as it is rendered after the commit */
 const copies = new WeakMap();
@@ -48,7 +47,6 @@ export async function dropSentTexts(accepted, later, isReset) {
 		for (const submission of followers) submission.dropText(sent);
 		dropFromField(sent);
 	}
-	renewDraft(accepted.form);
 }
 
 /** @param {Submission} accepted */

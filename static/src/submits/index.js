@@ -7,7 +7,6 @@ import { watchMissed } from "./missed.js";
 import { watchNeighbours } from "./neighbours.js";
 import { watchOrder } from "./order.js";
 import { watchForms } from "./submit.js";
-import { watchTexts } from "./texts.js";
 
 export function startSubmits() {
 	// These two stop events, which the others must not get then.
@@ -15,7 +14,6 @@ export function startSubmits() {
 	watchOrder();
 	watchForms();
 	watchNeighbours();
-	watchTexts();
 	watchMissed();
 	watchChoices();
 }

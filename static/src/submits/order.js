@@ -9,6 +9,7 @@ import { snapshotOf } from "../fields/snapshot.js";
 import { quoteEntries } from "../forms/refusal.js";
 import { isShaping, untilShaped } from "../forms/rerender.js";
 import { FIELD } from "../forms/rerendered.js";
+import { describeField } from "../forms/summary.js";
 import { addressNow, urlNow } from "../page/address.js";
 import { alert, findForm, formsIn } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
@@ -130,18 +131,28 @@ async function hold(form, button, release) {
 	endReservation();
 	const now = findForm(ref);
 	const buttonNow = now && one.meaning && button.form !== now ? findButton(now, one.meaning) : button;
+	const reporter = (/** @type {string} */ text) => () => {
+		quoteEntries(sent, "nothing");
+		alert(ref, text);
+	};
 	if (isShaped && now && (buttonNow || !button)) {
+		// The browser shows why it refuses the submit, but a waiting visit would remove that.
+		const onInvalid = (/** @type {any} */ { target: { name, validationMessage } }) => {
+			const text = translate("Not saved: {reason}").replace(
+				"{reason}",
+				() => `${describeField(now, name)}: ${validationMessage}`,
+			);
+			noteRefusal(ref, text, reporter(text));
+		};
+		addEventListener("invalid", onInvalid, { capture: true, once: true });
 		const result = release(now, buttonNow);
+		removeEventListener("invalid", onInvalid, true);
 		if (one.hasLeft) cancelNextPages(now);
 		return await result;
 	}
 	const text = isShaped ? translate("This was not sent, because the form was still waiting for an answer.") : notSent();
-	const show = () => {
-		quoteEntries(sent, "nothing");
-		alert(ref, text);
-	};
-	show();
-	noteRefusal(ref, text, show);
+	reporter(text)();
+	noteRefusal(ref, text, reporter(text));
 }
 
 /** @param {HTMLFormElement} form @param {string} meaning @returns {HTMLElement | undefined} */

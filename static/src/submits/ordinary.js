@@ -20,7 +20,7 @@ import { aboutOf } from "../page/record.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
 import { noteRefusal } from "./missed.js";
 import { QueuedSubmits } from "./queued.js";
-import { dropFromData, isInField, isRenderedEmpty, takeTexts } from "./texts.js";
+import { dropFromData, isInField, isRenderedEmpty, takeTexts } from "../forms/texts.js";
 import { noteProgress, untilDone } from "./waits.js";
 
 /**
@@ -124,7 +124,7 @@ export class OrdinarySubmit {
 	#before;
 	/** whether the request only renders the form again */
 	#isRender;
-	/** @type {import("./texts.js").SentText[]} what it has taken from the text fields */
+	/** @type {import("../forms/texts.js").SentText[]} what it has taken from the text fields */
 	#texts;
 	hasSucceeded = false;
 

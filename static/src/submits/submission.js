@@ -21,11 +21,11 @@ import { followUntouched } from "../updates/requests.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
 import { noteRefusal } from "./missed.js";
 import { post } from "./post.js";
-import { dropFromData } from "./texts.js";
+import { dropFromData } from "../forms/texts.js";
 
 /** @typedef {import("./answer.js").Answer} Answer */
 /** @typedef {import("./machine.js").Submit["since"]} Since */
-/** @typedef {import("./texts.js").SentText} SentText */
+/** @typedef {import("../forms/texts.js").SentText} SentText */
 
 /**
  * @typedef {object} Outcome how a submit has ended
@@ -267,8 +267,6 @@ export class Submission {
 		const { answer } = this.current;
 		const { code, fields, message } = status === "unknown" && answer.code === "cancelled" ? unanswered() : answer;
 		const show = this.isAutomatic ? showQuietRefusal : showRefusal;
-		// The entries are kept through a sign-in.
-		if (!answer.leave && since !== "submit") for (const form of [this.form, this.element]) setSubmitted(form, false);
 		const refusal = { ...answer, code, message, status, key, since };
 		const reason = show(this, refusal);
 		// The visit itself handles the other failures: it asks about an autosave, and keeps an offer to send again.

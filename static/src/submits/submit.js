@@ -22,7 +22,7 @@ import { dropSentTexts } from "./handover.js";
 import { Departure } from "./leaving.js";
 import { isBusy, isOpen, isUnanswered, START, step } from "./machine.js";
 import { Submission } from "./submission.js";
-import { isInField, takeTexts } from "./texts.js";
+import { isInField, takeTexts } from "../forms/texts.js";
 import { noteProgress } from "./waits.js";
 
 /** @typedef {import("./machine.js").Submit} Submit */
@@ -362,6 +362,10 @@ async function concludeFailed(submit, submission, status) {
 	const { since } = submitOf(id) ?? submit;
 	dispatch({ type: "shown", id }); // screen readers can skip an alert that is inserted into a busy form
 	if (submission.isEmptied) dispatch({ type: "emptied", id });
+	// A sign-in keeps the entries, and so does a later submit. One that is only reserved may never be made.
+	const isFollowed = since === "submit" && state.submits.some((other) => other.place === submit.place && isBusy(other));
+	if (!current.answer.leave && !isFollowed)
+		for (const form of [submission.form, submission.element]) setSubmitted(form, false);
 	submission.reportFailure(status, key, since);
 	if (current.answer.leave) dispatch({ type: "depart", id });
 }
