@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/editform"
+	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
@@ -68,7 +69,7 @@ type rendering struct {
 	sent        *sentForm         // what the form of the Outcome has sent; nil until it is needed
 	posted      *url.URL          // the address of the request of the Outcome, or nil
 	edit        *editform.Request // the request of the Outcome if its form is an edit form, otherwise nil
-	givenID     *string           // receives the hidden id that the template gives the form of the Outcome; may be nil
+	rendered    *form.Page        // receives the forms of a refusal's page; may be nil
 }
 
 // operations are the names of the components and values inside HTML that viewers share.

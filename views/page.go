@@ -88,6 +88,6 @@ func (p *Page) logger() *slog.Logger { return cmp.Or(p.Logger, slog.Default()) }
 // WithPage returns a context for one render of a page.
 func WithPage(ctx context.Context, p Page) context.Context {
 	post := editform.PostOf(ctx)
-	page := &rendering{Page: p, posted: post.Address, edit: post.Edit, givenID: form.GivenIDOf(ctx)}
+	page := &rendering{Page: p, posted: post.Address, edit: post.Edit, rendered: form.PageOf(ctx)}
 	return frame{page: page, forms: &formCounter{}}.in(rule.AsVisitor(ctx))
 }

@@ -182,6 +182,9 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 		return nil, err
 	}
 	html, hasForm, absent := outcome.Reveal(body.Bytes())
+	if sent := p.form.Get(views.FieldForm); outcome.Form != sent && senderOf(p.r) == pageScript { // it looks for the id that its page has
+		html = []byte(strings.NewReplacer(sent, outcome.Form, outcome.Form, sent).Replace(string(html)))
+	}
 	p.warnAboutAgain(p.r.Context(), hasForm, absent)
 	if !hasForm && outcome.Rerender != "" {
 		return nil, nil
@@ -189,25 +192,31 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	return slices.Clone(html), nil
 }
 
-// renderForSentRecord renders the page of Answer.Again. It returns errOtherRecord if the template gives the form the hidden id of
-// another record, as a page does that shows the first record of a queue.
+// renderForSentRecord renders the page of Answer.Again, with the outcome in the form that has the sent hidden id. In a loop, that can be
+// another form than the sent one. It returns errOtherRecord if the sent form is for another record and no other form has taken its own, as
+// in a page that shows the first record of a queue.
 func (p *post) renderForSentRecord(ctx context.Context, page views.Page, body *bytes.Buffer) error {
-	render := func() (id string, err error) {
+	render := func() (forms form.Page, err error) {
 		body.Reset()
-		_, err = p.live.render(p.r.WithContext(form.WithGivenID(ctx, &id)), p.answer.Again, page, body)
-		return id, err
+		_, err = p.live.render(p.r.WithContext(form.WithPage(ctx, &forms)), p.answer.Again, page, body)
+		return forms, err
 	}
 	sent := p.form.Get(form.FieldID)
-	given, err := render()
-	if err != nil || given == sent || !form.NamesRecord(given) || !form.NamesRecord(sent) {
+	forms, err := render()
+	first := forms.Find(page.Outcome.Form)
+	if err != nil || first.Given == sent || !form.NamesRecord(first.Given) || !form.NamesRecord(sent) {
+		return err
+	}
+	page.Outcome.Form = forms.FindRecord(first, sent)
+	if forms, err = render(); err != nil {
 		return err
 	}
 	// A form that creates a record can draw a new id in each rendering.
-	second, err := render()
-	if err == nil && second == given {
+	isFresh := page.Outcome.Form == first.Form && forms.Find(first.Form).Given != first.Given
+	if forms.Find(page.Outcome.Form).Given != sent && !isFresh {
 		return errOtherRecord
 	}
-	return err
+	return nil
 }
 
 // formPageKey is the key of the page's address in the context of the request that Answer.Again gets.

@@ -1,6 +1,9 @@
 package form
 
-import "context"
+import (
+	"context"
+	"slices"
+)
 
 // FieldID is the hidden input whose value names a form's record.
 const FieldID = "id"
@@ -11,16 +14,41 @@ func NamesRecord(id string) bool {
 	return id != "" && id != "0" && id != "00000000-0000-0000-0000-000000000000"
 }
 
-type givenIDKey struct{}
-
-// WithGivenID returns a context for the page of a refusal. Package views writes to id which hidden id the template has given the form
-// that was sent, before the sent id has replaced it.
-func WithGivenID(ctx context.Context, id *string) context.Context {
-	return context.WithValue(ctx, givenIDKey{}, id)
+// Rendered is a form on the page of a refusal.
+type Rendered struct {
+	Form  string // its id
+	Loop  string // is equal for the forms whose ids differ only by their position
+	Given string // the hidden id that the template has given it, before a sent one has replaced that
 }
 
-// GivenIDOf returns the pointer of WithGivenID, or nil.
-func GivenIDOf(ctx context.Context) *string {
-	id, _ := ctx.Value(givenIDKey{}).(*string)
-	return id
+// Page has the forms of one rendering of a refusal's page. Package views adds them.
+type Page []Rendered
+
+// Find returns the form with an id. It is zero if the page has none.
+func (p Page) Find(id string) Rendered {
+	if i := slices.IndexFunc(p, func(r Rendered) bool { return r.Form == id }); i >= 0 {
+		return p[i]
+	}
+	return Rendered{}
+}
+
+// FindRecord returns the id of the form that is for a record now, in the loop of a form. Without one, it returns the id of that form.
+func (p Page) FindRecord(near Rendered, record string) string {
+	if i := slices.IndexFunc(p, func(r Rendered) bool { return r.Loop == near.Loop && r.Given == record }); i >= 0 {
+		return p[i].Form
+	}
+	return near.Form
+}
+
+type pageKey struct{}
+
+// WithPage returns a context in which package views adds each form that it renders to a Page.
+func WithPage(ctx context.Context, page *Page) context.Context {
+	return context.WithValue(ctx, pageKey{}, page)
+}
+
+// PageOf returns the Page of WithPage, or nil.
+func PageOf(ctx context.Context) *Page {
+	page, _ := ctx.Value(pageKey{}).(*Page)
+	return page
 }
