@@ -131,10 +131,12 @@ func (l *ledger) keepChoices(at place) {
 	}
 }
 
-// keepSubmitted takes note that the page may no longer render the forms of the open submits. S48 needs that rendering to remove their texts.
-func (l *ledger) keepSubmitted() {
+// keepSubmitted takes note that a record has gone or moved, so the page may lack the forms of its open submits. On /first, that can be
+// those of any record. S48 needs their rendering to remove their texts.
+func (l *ledger) keepSubmitted(record string) {
+	isFirst := strings.HasPrefix(l.view.Address, "/first")
 	for _, w := range l.words {
-		w.mayStay = w.mayStay || w.isSubmitted
+		w.mayStay = w.mayStay || w.isSubmitted && (isFirst || w.places[0].Record == record)
 	}
 }
 

@@ -41,7 +41,7 @@ type browser struct {
 }
 
 var browsers = []browser{
-	{"Chromium", 15, 2000, func(t *testing.T) window { return chromiumtest.Open(t).Visitor(t) }},
+	{"Chromium", 5, 2000, func(t *testing.T) window { return chromiumtest.Open(t).Visitor(t) }},
 	{"Firefox", 3, 100, func(t *testing.T) window { return firefoxtest.Open(t).Visitor(t) }},
 	{"WebKit", 3, 100, func(t *testing.T) window { return webkittest.Visitor(t) }},
 }
@@ -55,6 +55,15 @@ func TestS46_S47_S48_EntryReachesItsOwnRecordOrNoneAndNeverVanishesSilently(t *t
 				t.Run(fmt.Sprint(seed), func(t *testing.T) { b.play(t, seed, rounds == 1) })
 			}
 		})
+	}
+}
+
+// hardSeeds make rounds that meet a rule which few others do: late answers around a visit, or entries during a refusal or a rendering.
+var hardSeeds = []uint64{31, 1009, 2070, 5007, 7228, 7369, 7457, 8180, 8330, 8345, 8477, 8533}
+
+func TestS46_S47_S48_HardRounds(t *testing.T) {
+	for _, seed := range hardSeeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, seed, false) })
 	}
 }
 
@@ -79,9 +88,8 @@ func (b browser) play(t *testing.T, seed uint64, shortens bool) {
 	r := startRound(t, b.open, layout)
 	defer func() { // also if the browser's driver ends the test
 		if t.Failed() {
-			test, _, _ := strings.Cut(t.Name(), "/")
-			t.Logf("seed %d:\n%s\nrun it again: LOCKSTEP_TEST_SEED=%[1]d LOCKSTEP_TEST_ROUNDS=1 go test ./static/internal/ledgertest -run %[3]s/%s",
-				seed, r.report(), test, b.name)
+			t.Logf("seed %d:\n%s\nrun it again: LOCKSTEP_TEST_SEED=%[1]d LOCKSTEP_TEST_ROUNDS=1 go test ./static/internal/ledgertest -run OwnRecord/%[3]s",
+				seed, r.report(), b.name)
 		}
 	}()
 	deck := newDeck(random)

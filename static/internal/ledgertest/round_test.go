@@ -102,7 +102,7 @@ func (r *round) perform(s step) bool {
 		}
 		r.ledger.hasReordered = r.ledger.hasReordered || s.label == deletesRecord || s.label == movesRecord
 		if s.label == deletesRecord || s.label == movesRecord && strings.HasPrefix(v.Address, "/first") {
-			r.ledger.keepSubmitted()
+			r.ledger.keepSubmitted(s.at.Record)
 		}
 		r.setFate(s.fate)
 		if s.verb == isChangedFar {

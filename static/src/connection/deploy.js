@@ -1,5 +1,6 @@
 // What a page does when its server has another build or another version of the protocol.
 
+import { QUOTES } from "../page/alerts.js";
 import { announce } from "../page/events.js";
 
 const READING = 10000; // ms for which a reload waits after the answer to a submit
@@ -31,7 +32,9 @@ function onAccepted(event) {
 	setTimeout(() => unread--, READING);
 }
 
-const isSubmitting = () => unread > 0 || !!document.querySelector("form[data-ls-form][aria-busy],[data-ls-resend]");
+/** Reports whether a reload would end a submit, or remove what the user has yet to read or copy. */
+const isOccupied = () =>
+	unread > 0 || !!document.querySelector(`form[data-ls-form][aria-busy],[data-ls-resend],${QUOTES}`);
 
 /**
  * Reloads the page when that loses nothing, unless it has done so for this version of the server. The server's own
@@ -42,5 +45,5 @@ export async function reloadOnce(version = build) {
 	addEventListener("lockstep:accepted", onAccepted, true);
 	const { reloadFor } = await import("./reload.js");
 	const isAllowed = () => announce(document, "reload", {}, { cancelable: true });
-	reloadFor(version, () => hasUnsaved() || isSubmitting(), isAllowed);
+	reloadFor(version, () => hasUnsaved() || isOccupied(), isAllowed);
 }

@@ -26,6 +26,8 @@ export const allFieldsOf = (form) => [...new Set([...fieldsOf(form), ...dom(form
 const components = new WeakMap();
 /** @type {WeakMap<Snapshot, Element[]>} */
 const additions = new WeakMap();
+/** @type {WeakMap<Element, Snapshot>} */
+const lastSubmits = new WeakMap();
 
 /** Returns the web components in a form that have a name. @param {Element} form @returns {any[]} */
 export const componentsOf = (form) =>
@@ -45,9 +47,14 @@ export const addedFor = (snapshot) => additions.get(snapshot) ?? [];
 /** Returns what a web component contained. @param {Element} component @param {Snapshot} snapshot */
 export const stateIn = (component, snapshot) => components.get(snapshot)?.get(component);
 
-/** Notes that the fields and editors of a form are being sent. @param {Element} form */
-export const noteSubmit = (form) =>
+/** Notes that the fields and editors of a form are being sent. @param {Element} form @param {Snapshot} [snapshot] of a views.Form */
+export function noteSubmit(form, snapshot) {
+	if (snapshot) lastSubmits.set(form, snapshot);
 	noteSent([...allFieldsOf(form), ...dom(form).querySelectorAll(EDITOR), ...customsIn(form)]);
+}
+
+/** Returns what a form contained at its newest submit. @param {Element} form */
+export const lastSubmitOf = (form) => lastSubmits.get(form);
 
 /** Returns the value that a field had. @param {Field} field @param {Snapshot} snapshot */
 export const valueIn = (field, snapshot) => snapshot.get(field)?.value;

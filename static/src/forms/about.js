@@ -5,7 +5,7 @@ import { AUTOSAVES } from "../fields/errors.js";
 import { pairNamed } from "../fields/identity.js";
 import { hasEntry } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
-import { allFieldsOf, renderedIn, valueIn } from "../fields/snapshot.js";
+import { allFieldsOf, lastSubmitOf, renderedIn, valueIn } from "../fields/snapshot.js";
 import { hasEntries, unsentIn } from "../fields/unsaved.js";
 import { renderedValue } from "../fields/values.js";
 import { alert } from "../page/alerts.js";
@@ -81,8 +81,9 @@ export function reportChangeSince(form, { about, snapshot }) {
 export function watchHiddenValues() {
 	keepers.push({
 		read(form, rendering) {
-			// The change of a busy form is most likely its own commit. Its answer shows that: see reportChangeSince.
-			if (dom(form).matches(`${AUTOSAVES},[aria-busy]`) || !isAboutOther(form, rendering, [])) return;
+			// The change of a busy form can be its own commit. reportChangeSince looks again when it has its answer.
+			const open = dom(form).ariaBusy ? lastSubmitOf(form) : undefined;
+			if (dom(form).matches(AUTOSAVES) || !isAboutOther(form, rendering, open ? [open] : [])) return;
 			if (unsentIn(form).length) queueMicrotask(() => reportChange(form));
 		},
 	});

@@ -204,9 +204,9 @@ export function quoteUnplaced(address) {
 	);
 }
 
-/** Quotes a draft in the form that is most like its own, or in the flash region. @param {Pick<Draft, "record" | "id" | "texts">} draft @returns that form */
-export function quoteDraft({ record, id, texts }) {
-	const form = all(page, FORM).find((one) => recordOf(one) === record) ?? formIn(document, id);
+/** Quotes a draft, if possible in a form for its record. @param {Pick<Draft, "record" | "texts">} draft @returns that form */
+export function quoteDraft({ record, texts }) {
+	const form = all(page, FORM).find((one) => recordOf(one) === record);
 	quote(form ? { form } : undefined, missingIn(null, texts));
 	return form;
 }

@@ -4,6 +4,7 @@
 
 import { putEntries } from "../fields/entries.js";
 import { FORM } from "../fields/errors.js";
+import { formOf } from "../fields/fields.js";
 import { digest } from "../fields/identity.js";
 import { discardEntry, hasEntry } from "../fields/notes.js";
 import { allFieldsOf } from "../fields/snapshot.js";
@@ -48,10 +49,10 @@ export function checkRestored() {
 	const drafts = readDrafts().filter((draft) => draft.address === addressNow());
 	if (!isOther && !drafts.length) return;
 
-	/** @type {Set<EventTarget | null>} the fields that the user has changed since the load */
+	/** @type {Set<EventTarget | null>} the controls that the user has used since the load */
 	const used = new Set();
 	const watch = new AbortController();
-	for (const type of ["beforeinput", "click"])
+	for (const type of ["beforeinput", "click", "keydown"])
 		addEventListener(type, ({ target }) => used.add(target), { capture: true, signal: watch.signal });
 
 	const check = () => {
@@ -62,7 +63,7 @@ export function checkRestored() {
 			const fields = isByDraft ? allFieldsOf(form).filter((field) => !isHidden(field) && !used.has(field)) : [];
 			for (const field of fields) if (hasEntry(field) && !isIn(draft, field)) discardEntry(field);
 			// The browser can have overwritten a draft that has returned.
-			const isUntouched = unsentDrafts.has(form) && !allFieldsOf(form).some((field) => used.has(field));
+			const isUntouched = unsentDrafts.has(form) && ![...used].some((control) => formOf(control) === form);
 			if (draft && isByDraft && isUntouched) putEntries(form, savedInPlace(draft), "form");
 			if (draft) putTokens(form, draft);
 		}

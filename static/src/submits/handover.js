@@ -25,9 +25,10 @@ export function repeatedTexts(accepted, later) {
 	const isSameClick = next?.action === accepted.action && !dom(accepted.form).hasAttribute("data-ls-each-click");
 	if (!isSameClick && hasSameEntries(accepted.snapshot, next?.snapshot ?? snapshotOf(accepted.form))) return [];
 	if (!next) return accepted.texts.filter(isInField);
-	// The browser has checked the next submit already, and would not have let it lack a required field.
+	// The browser has checked the next submit already, and would not have let it lack a required field. An unchanged
+	// number is a quantity for the next submit too.
 	const isNeeded = (/** @type {SentText} */ { field, text }) =>
-		field.required && valueIn(field, next.snapshot) === text;
+		(field.required || field.type === "number") && valueIn(field, next.snapshot) === text;
 	return accepted.texts.filter((sent) => next.inherited.has(sent) && !isNeeded(sent));
 }
 

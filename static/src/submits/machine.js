@@ -191,7 +191,10 @@ class Step {
 		const isEqual = (/** @type {Submit} */ { state, content, contentNow }) =>
 			click.content === content || (click.content === contentNow && (state === "leaving" || state === "unsettled"));
 		const equal = this.submits.filter(isEqual);
-		const first = equal.filter((other) => isBusy(other) && (other.isLast || other.state === "uploading")).pop();
+		// A click that would lose its texts to an equal one repeats it, also after submits of other forms.
+		const isRepeated = (/** @type {Submit} */ { isLast, state, since }) =>
+			isLast || state === "uploading" || (click.inherits && since !== "submit");
+		const first = equal.filter((other) => isBusy(other) && isRepeated(other)).pop();
 		if (first && !counts) {
 			this.commands.push({ type: "ignore", id: first.id });
 			return;

@@ -25,6 +25,7 @@ import { untilDone } from "./waits.js";
 
 /** Selects the buttons that htmx sends at their click, without a submit event. */
 export const BY_HTMX = ["post", "put", "patch", "delete"].map((verb) => `[hx-${verb}],[data-hx-${verb}]`).join();
+const CAN_STORE = `[method=post i],${BY_HTMX}`;
 
 /**
  * @type {((except?: Element) => void)[]} later parts add functions that make the submits of the entries that wait for an
@@ -173,7 +174,8 @@ function putInOrder(event, form, button, repeat) {
 		!isReleasing && dom(form).matches(`${FORM}:not([target])`) && !button?.matches("[formtarget],[formmethod]");
 	const own = [...held].filter((one) => findForm(one.ref) === form);
 	const awaitsRows = canWait && shapingFor(form).length > 0;
-	if (!awaitsRows) saveFirst(form, button);
+	const isSearch = !dom(form).matches(CAN_STORE) && !button?.matches(`${CAN_STORE},[formmethod=post i]`);
+	if (!awaitsRows && !isSearch) saveFirst(form, button);
 	// If the form has an open submit, its sender must get this one now, to recognize a repeat.
 	const awaitsSaves = canWait && awaitsAutosave() && (own.length > 0 || !dom(form).ariaBusy);
 	if (!awaitsRows && !awaitsSaves) return;

@@ -112,7 +112,7 @@ export function cancelNextPages(form) {
 /** @param {Submission} submission @param {boolean} counts see Event in machine.js @returns {Promise<Outcome>} */
 function click(submission, counts) {
 	const { form, content, action, needsUpload, isAutomatic } = submission;
-	noteSubmit(form);
+	noteSubmit(form, submission.snapshot);
 	const scope = scopeOf(form);
 	const keptKey = keptKeys.get(submission.id);
 	keptKeys.delete(submission.id);

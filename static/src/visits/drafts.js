@@ -1,6 +1,6 @@
 // Tells the draft store when a page comes and goes, by a visit or by a load. forms/drafts.js has its rules.
 
-import { FORM, idOf } from "../fields/errors.js";
+import { FORM } from "../fields/errors.js";
 import { unsentIn } from "../fields/unsaved.js";
 import { dropDraftsOfPage, keepDrafts, makeDue, quoteDraft, quoteUnplaced, returnDrafts } from "../forms/drafts.js";
 import { textsOf, withoutQuotes } from "../forms/quote.js";
@@ -43,9 +43,7 @@ export function withDrafts(root, fetched, { cause, url }, show) {
 	const forms = leavingForms(root, fetched);
 	noteLeaving(from);
 	keepDrafts(forms, from, { root: isMorph ? undefined : root });
-	const left = isMorph
-		? forms.map((form) => ({ record: recordOf(form), id: idOf(form), texts: textsOf(unsentIn(form)) }))
-		: [];
+	const left = isMorph ? forms.map((form) => ({ record: recordOf(form), texts: textsOf(unsentIn(form)) })) : [];
 	if (isMorph) forms.forEach(retire);
 	const asked = pathAndQuery(new URL(url));
 	if (cause === "history") makeDue(asked);

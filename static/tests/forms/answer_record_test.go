@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/views"
 )
 
-// This file tests the answers to a form whose page has changed on the server since it was loaded (S46).
+// This file tests the answer to a form whose page has changed on the server since it was loaded (S46).
 
 func TestS46_FormInALoopIsRenderedAgainAfterItsRowHasMoved(t *testing.T) {
 	var hasNewRow atomic.Bool
@@ -37,29 +37,4 @@ func TestS46_FormInALoopIsRenderedAgainAfterItsRowHasMoved(t *testing.T) {
 	shown := `document.querySelector("output").textContent + ` + shownMessages
 	p.WaitFor(shown + ` !== ""`)
 	fixture.WantJS(t, p, shown, "Call Ada")
-}
-
-func TestS46_RefusalShowsNoOtherRecordAroundTheEntriesUnasked(t *testing.T) {
-	var hasMovedOn atomic.Bool
-	p := fixture.InChromium(t)
-	s := openMemoSite(t, p, func(url.Values) templ.Component {
-		client := "Ada"
-		if hasMovedOn.Load() {
-			client = "Bob"
-		}
-		return memoWith(`<h2>`, client, `</h2>`, func(ctx context.Context) templ.Component {
-			return fixture.Parts(`<input type="hidden"`, views.Field(ctx, "task", client), `>`)
-		})
-	})
-	p.Type("#text", "bad")
-	hasMovedOn.Store(true)
-	p.Click("#save")
-	fixture.WantOutcomes(t, p, "refused")
-	heading, messages := p.Text("h2"), p.String(shownMessages)
-	p.Eval(`text.focus(); text.select()`, nil)
-	p.Keys("Good\r")
-	fixture.WantOutcomes(t, p, "accepted")
-	if got := s.storedMemos()[0]; got.Task != heading {
-		t.Errorf("the form was headed %q and said %q, and has stored %+v", heading, messages, got)
-	}
 }

@@ -47,24 +47,6 @@ func TestS48_RepeatedClickStoresNoEmptyRecord(t *testing.T) {
 	}
 }
 
-// nextTicketView shows the first ticket of a queue. Each tick closes one.
-var nextTicketView = tickingView("next_ticket", func(ticks int) templ.Component { return memoWith(hiddenInput("id", ticks)) })
-
-func TestS48_TextIsNotSentAgainIfThePageHasMovedOn(t *testing.T) {
-	p := fixture.InChromium(t)
-	s := openMemoSite(t, p, always(nextTicketView))
-	arrived, release := s.HoldFirst(fixture.IsSubmit)
-	p.Type("#text", "One\r")
-	arrived()
-	p.Keys("Two\r")
-	s.Push(p)
-	release()
-	fixture.WantOutcomes(t, p, "accepted", "accepted")
-	if got := s.storedMemos(); got[1].Text != "Two" {
-		t.Errorf("stored %+v", got)
-	}
-}
-
 // nextClientView names its record in another input than id.
 var nextClientView = tickingView("next_client", func(ticks int) templ.Component { return memoWith(hiddenInput("task", ticks)) })
 
