@@ -71,7 +71,7 @@ func (p *Page) returnDrafts() {
 			return false
 		}
 		lost := d.state.unsentTexts(d.state.shown)
-		if form := refOf(d.state.shown).in(p.doc, nil); form != nil && !d.state.isAboutOther(d.state.shown, form) {
+		if form := refOf(d.state.shown).exactlyIn(p.doc); form != nil && !d.state.isAboutOther(d.state.shown, form) {
 			d.state.followItems(d.state.shown, form)
 			forgetAbsent(form, d.state)
 			d.state.shown, p.forms[p.idOf(form)] = form, d.state

@@ -59,6 +59,16 @@ func (r formRef) in(root *html.Node, beside []formRef) *html.Node {
 	return found
 }
 
+// exactlyIn returns a form with exactly this record, or nil. It prefers the one with the same id. Unlike in, it does not assume that a
+// stored record is the one that a blank form has created.
+func (r formRef) exactlyIn(root *html.Node) *html.Node {
+	forms := elements(root, func(n *html.Node) bool { return has(n, formAttr) && refOf(n).record == r.record })
+	if len(forms) == 0 {
+		return nil
+	}
+	return forms[max(0, slices.IndexFunc(forms, func(n *html.Node) bool { return refOf(n) == r }))]
+}
+
 // formsIn returns what identifies the forms at or below a node.
 func formsIn(root *html.Node) (all []formRef) {
 	for n := range below(root) {
