@@ -95,12 +95,13 @@ func takeRecord(answer, shown *html.Node) {
 }
 
 // isAboutOther reports whether a rendering has other values for the hidden inputs that can say what a form is about. Such an input can
-// also be a version. The hidden id is a part of the record, and an input with an entry belongs to a widget.
+// also be a version. A hidden id that gets its first value counts too, because another visitor can have stored that record. An input with
+// an entry belongs to a widget.
 func (s *formState) isAboutOther(earlier, fresh *html.Node) bool {
 	before, after := hiddenValues(earlier), hiddenValues(fresh)
 	return slices.ContainsFunc(strings.Fields(attr(earlier, aboutAttr)+" "+attr(fresh, aboutAttr)), func(name string) bool {
 		name = strings.ReplaceAll(name, "%20", " ")
-		return name != idField && !s.entries.Has(name) && before[name] != after[name]
+		return !s.entries.Has(name) && before[name] != after[name]
 	})
 }
 

@@ -16,6 +16,8 @@ import (
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
+const formChanged = "This form has changed. Please check it before you send it."
+
 // remark is a text about the case with an id. Its forms have one action, and are told apart only by their hidden inputs.
 type remark struct {
 	ID       string `json:"id"`
@@ -124,7 +126,7 @@ func TestEntriesInALoopFollowTheirHiddenID(t *testing.T) {
 		s.open(remark{ID: "2"}, remark{ID: "1"}, remark{ID: "3"})
 		s.want("1", "", "", "")
 		s.want("2", "two", "", "")
-		s.want("3", "new", "", "")
+		s.want("3", "new", formChanged, "")
 	})
 }
 
@@ -145,7 +147,7 @@ func TestOtherHiddenValueUnderAnEntryShowsAnAlert(t *testing.T) {
 	withCases(t, []remark{{ID: "1", Client: "a"}, {ID: "2", Client: "a"}}, func(s *caseSite) {
 		s.form("1").Fill("text", "one")
 		s.open(remark{ID: "1", Client: "b"}, remark{ID: "2", Client: "b"})
-		s.want("1", "one", "This form has changed. Please check it before you send it.", "")
+		s.want("1", "one", formChanged, "")
 		s.want("2", "", "", "")
 	})
 }
