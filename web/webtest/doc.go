@@ -27,8 +27,9 @@
 // [Form.Alert] and [Page.Flash] return what the visitor then reads. With [Visitor.Load] in place of [Visitor.Get], the same test runs
 // without JavaScript. [Page.Submit] sends given values in one call.
 //
-// Entries stay with their record, as in a browser. If an update removes their form or makes it one for another record, [Page.Flash] quotes
-// the texts. Entries return after a submit has led to a sign-in, and after the page has loaded a new build.
+// Entries stay with their record, as in a browser. They return after a submit has led to a sign-in, and after the page has loaded a new
+// build. If their form is gone or is for another record, the texts are quoted in a <lockstep-quotes> element until the next load: see
+// [Page.Flash]. If the page still shows a form for their record, [Form.Alert] has the quote.
 //
 // If two visitors change one field of a form for an actors.Edit, [Form.Conflicts] returns the stored value that the second one is shown.
 // [Form.KeepMine] and [Form.UseSaved] make their choice.

@@ -12,8 +12,6 @@ import (
 // This file keeps entries from vanishing silently (S47). They return after a sign-in and after the client's own reload, and the texts
 // that lose their form are quoted.
 
-const youHadEntered = "You had entered: "
-
 // draft is a form with entries that has left with its page.
 type draft struct {
 	address, user string
@@ -71,14 +69,15 @@ func (p *Page) returnDrafts() {
 			return false
 		}
 		lost := d.state.unsentTexts(d.state.shown)
-		if form := refOf(d.state.shown).exactlyIn(p.doc); form != nil && !d.state.isAboutOther(d.state.shown, form) {
+		form := refOf(d.state.shown).exactlyIn(p.doc)
+		if form != nil && !d.state.isAboutOther(d.state.shown, form) {
 			d.state.followItems(d.state.shown, form)
 			forgetAbsent(form, d.state)
 			d.state.shown, p.forms[p.idOf(form)] = form, d.state
 			placed := slices.Concat(slices.Collect(maps.Values(d.state.entries))...)
 			lost = slices.DeleteFunc(lost, func(text string) bool { return slices.Contains(placed, text) })
 		}
-		p.quote(lost)
+		p.quote(form, lost)
 		return true
 	})
 }
@@ -100,11 +99,4 @@ func (s *formState) unsentTexts(form *html.Node) (texts []string) {
 		}
 	}
 	return texts
-}
-
-// quote adds texts that have lost their field to the flash region; p.mu is held.
-func (p *Page) quote(texts []string) {
-	if len(texts) > 0 {
-		showFlash(p.doc, strings.TrimSpace(textOf(p.doc, flashAttr)+" "+youHadEntered+strings.Join(texts, " · ")))
-	}
 }

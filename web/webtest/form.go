@@ -1,6 +1,7 @@
 package webtest
 
 import (
+	"cmp"
 	"maps"
 	"net/url"
 	"slices"
@@ -259,7 +260,8 @@ func (f *Form) Errors() map[string]string {
 	return errorsIn(f.element())
 }
 
-// Alert returns the text of the form's alert, or "". It has the reason of a refusal, apart from the errors that are shown at their fields.
+// Alert returns the text of the form's newest alert, or "". It has the reason of a refusal, apart from the errors that are shown at their
+// fields, or the quote of texts that the form has lost.
 func (f *Form) Alert() string {
 	f.page.t.Helper()
 	f.page.mu.Lock()
@@ -267,9 +269,22 @@ func (f *Form) Alert() string {
 	return textOf(f.element(), outcomeAttr)
 }
 
-// Flash returns the message that views.Flash shows, or "".
+// Flash returns the message that views.Flash shows. Without a message, it returns the quotes of lost texts that are shown there, or "".
+// The selector "lockstep-quotes p" finds those quotes in either case, and also on a page without views.Flash.
 func (p *Page) Flash() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return textOf(p.doc, flashAttr)
+	place := first(p.doc, flashAttr)
+	if place == nil {
+		return ""
+	}
+	place = clone(place)
+	var quotes []string
+	for _, box := range elements(place, isQuoteBox) {
+		for _, quote := range elements(box, isAlert) {
+			quotes = append(quotes, visibleText(quote))
+		}
+		box.Parent.RemoveChild(box)
+	}
+	return cmp.Or(visibleText(place), strings.Join(quotes, " "))
 }

@@ -111,7 +111,7 @@ func (p *Page) restoreErrors() {
 	}
 	for _, id := range slices.Sorted(maps.Keys(p.forms)) {
 		if state := p.forms[id]; present[id] == nil && state.shown != nil && has(state.shown, formAttr) && !p.isSubmitting(state.shown) {
-			p.quote(state.unsentTexts(state.shown))
+			p.quote(refOf(state.shown).exactlyIn(p.doc), state.unsentTexts(state.shown))
 		}
 	}
 	p.forms = present
@@ -155,18 +155,22 @@ func (p *Page) passState(old, fresh *html.Node) *formState {
 	delete(p.forms, p.idOf(old))
 	if len(state.entries) > 0 && !p.isSubmitting(old) && state.isAboutOther(state.pristine(old), fresh) {
 		if has(old, autosavesAttr) {
-			p.quote(state.unsentTexts(old))
 			showAlert(old, "")
+			own := old // its alerts pass to the rendering
+			if refOf(old).record != refOf(fresh).record {
+				own = nil
+			}
+			p.quote(own, state.unsentTexts(old))
 			return nil
 		}
-		showAlert(old, formChanged)
+		addAlert(old, formChanged)
 	}
 	p.forms[p.idOf(fresh)] = state
 	return state
 }
 
 func keepAlerts(shown, fresh *html.Node) {
-	for _, alert := range elements(shown, isAlert) {
+	for _, alert := range slices.Backward(elements(shown, isAlert)) {
 		fresh.InsertBefore(clone(alert), fresh.FirstChild)
 	}
 }
@@ -255,19 +259,42 @@ func showAlert(form *html.Node, text string) {
 	}
 	all := []rune(strings.Join(strings.Fields(text), " "))
 	if len(all) > 0 {
-		alert := paragraph(string(all[:min(len(all), maxAlert)]))
-		alert.Attr = []html.Attribute{{Key: "role", Val: "alert"}, {Key: outcomeAttr}}
-		form.InsertBefore(alert, form.FirstChild)
+		addAlert(form, string(all[:min(len(all), maxAlert)]))
 	}
 }
 
-// showFlash replaces the message of views.Flash. An empty text removes it.
+// addAlert puts an alert before the other alerts of a form.
+func addAlert(form *html.Node, text string) {
+	removeAlert(form, text)
+	form.InsertBefore(newAlert(text), form.FirstChild)
+}
+
+// removeAlert removes the alerts with a text.
+func removeAlert(parent *html.Node, text string) {
+	for _, alert := range elements(parent, func(n *html.Node) bool { return isAlert(n) && content(n) == text }) {
+		alert.Parent.RemoveChild(alert)
+	}
+}
+
+func newAlert(text string) *html.Node {
+	alert := paragraph(text)
+	alert.Attr = []html.Attribute{{Key: "role", Val: "alert"}, {Key: outcomeAttr}}
+	return alert
+}
+
+// showFlash replaces the message of views.Flash, and keeps the quotes beside it. An empty text removes the message.
 func showFlash(doc *html.Node, text string) {
-	if place := first(doc, flashAttr); place != nil {
-		removeChildren(place)
-		if text != "" {
-			place.AppendChild(paragraph(text))
+	place := first(doc, flashAttr)
+	if place == nil {
+		return
+	}
+	for _, child := range slices.Collect(place.ChildNodes()) {
+		if !isQuoteBox(child) {
+			place.RemoveChild(child)
 		}
+	}
+	if text != "" {
+		place.AppendChild(paragraph(text))
 	}
 }
 

@@ -3,6 +3,8 @@ package webtest_test
 import (
 	"strings"
 	"testing"
+
+	"github.com/a-h/templ"
 )
 
 func TestQuoteOutlastsTheSubmitOfAnotherForm(t *testing.T) {
@@ -46,4 +48,45 @@ func TestEntryDoesNotPassFromRecordZeroUnasked(t *testing.T) {
 		s.open(remark{ID: "1"})
 		s.want("1", "zero", formChanged, "")
 	})
+}
+
+func TestFlashReturnsAMessageWithoutTheQuotesBesideIt(t *testing.T) {
+	withCases(t, []remark{{ID: "1"}, {ID: "2"}}, func(s *caseSite) {
+		s.form("1").Fill("text", "one")
+		s.open(remark{ID: "2"})
+		s.flash = "Saved."
+		s.form("2").Fill("text", "two").Submit()
+		s.want("2", "", "", "Saved.")
+		wantText(s.t, "the quote", s.page.Text("lockstep-quotes p"), "You had entered: one")
+		s.page.Equal()
+	})
+}
+
+func TestPageWithoutFlashShowsQuotesUntilTheNextLoad(t *testing.T) {
+	withCases(t, []remark{{ID: "1"}}, func(s *caseSite) {
+		s.layout = func(forms templ.Component) templ.Component { return forms }
+		s.page.Reload()
+		s.form("1").Fill("text", "one")
+		s.open(remark{ID: "2"})
+		wantText(s.t, "the quote", s.page.Text("body > lockstep-quotes p"), "You had entered: one")
+		s.page.Reload()
+		s.page.WaitNone("lockstep-quotes")
+	})
+}
+
+func TestQuoteIsInTheFormOfItsRecordIfThatIsVisible(t *testing.T) {
+	for tag, place := range map[string]string{"<dialog open>": "form", "<dialog>": "lockstep-quotes"} {
+		withCases(t, []remark{{ID: "1", Client: "a"}}, func(s *caseSite) {
+			s.user = ""
+			s.form("1").Fill("text", "one").Submit()
+			s.user = "ada"
+			s.layout = func(forms templ.Component) templ.Component {
+				return templ.Join(templ.Raw(tag), forms, templ.Raw("</dialog>"))
+			}
+			s.open(remark{ID: "1", Client: "b"})
+			s.page.Goto("/")
+			s.open(remark{ID: "1", Client: "b"}, remark{ID: "2"})
+			wantText(s.t, "the quote in "+tag, s.page.Text(place+" [role=alert]"), "You had entered: one")
+		})
+	}
 }

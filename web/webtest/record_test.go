@@ -59,6 +59,9 @@ type caseSite struct {
 	rt   *runtimetest.Runtime
 	page *webtest.Page
 	user string // without one, a submit leads to /gate
+
+	flash  string                                      // of an accepted submit
+	layout func(forms templ.Component) templ.Component // of the next load, or nil for a page with views.Flash
 }
 
 // withCases runs a test on a page with a form for each of these cases.
@@ -70,9 +73,14 @@ func withCases(t *testing.T, open []remark, test func(s *caseSite)) {
 			t.Fatal(err)
 		}
 		show := func(*http.Request) (templ.Component, error) {
-			return templ.Join(views.Script(), views.Flash(), around(views.Object(caseLists.Ref("a")), caseForms)), nil
+			forms := around(views.Object(caseLists.Ref("a")), caseForms)
+			if s.layout != nil {
+				return templ.Join(views.Script(), s.layout(forms)), nil
+			}
+			return templ.Join(views.Script(), views.Flash(), forms), nil
 		}
-		save := web.Action(live, addRemark, web.To(caseLists.Ref("a")), web.Answer{Stay: true, Again: show})
+		flash := func(*http.Request, any) string { return s.flash }
+		save := web.Action(live, addRemark, web.To(caseLists.Ref("a")), web.Answer{Stay: true, Again: show, FlashFor: flash})
 		r := chi.NewRouter()
 		live.Mount(r)
 		r.Get("/", live.Page(show))
