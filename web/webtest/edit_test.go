@@ -1,6 +1,8 @@
 package webtest_test
 
 import (
+	"context"
+	"io"
 	"maps"
 	"net/http"
 	"net/url"
@@ -10,17 +12,19 @@ import (
 	"testing/synctest"
 
 	"github.com/a-h/templ"
+	templruntime "github.com/a-h/templ/runtime"
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
+	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 	"github.com/lockstep-go/lockstep/web/webtest"
 	"github.com/lockstep-go/lockstep/web/webtest/testdata/contact"
 )
 
 // contactSite serves testdata/contact. The edit form is a live component at /live, and outside of components at /plain and at /bare,
-// which has no Answer.Again. The live form at /replace is no edit form.
+// which has no Answer.Again. The live form at /replace is no edit form. The one at /new is newContact.
 type contactSite struct {
 	*webtest.Site
 	t  *testing.T
@@ -28,6 +32,20 @@ type contactSite struct {
 }
 
 var theContact = contact.Contacts.Ref("ada")
+
+// newContact is an edit form whose hidden id gets a value with the first change of the name. A contact has no id, so that input
+// is not sent.
+var newContact = views.Component1("new_contact", contact.Whole, func(c contact.Contact) templ.Component {
+	id := "1"
+	if c.Name == "Ada" {
+		id = "0"
+	}
+	name := templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		return templruntime.RenderAttributes(ctx, w, io.Discard, "input", views.Field(ctx, "name", c.Name))
+	})
+	fields := templ.Join(templ.Raw(`<input type="hidden" form="none" name="id" value="`+id+`"><input`), name, templ.Raw("><button>Save</button>"))
+	return templ.Join(templ.Raw("<div>"), around(views.Form(contact.Edit, "/new"), fields), templ.Raw("</div>"))
+})
 
 func serveContact(t *testing.T) contactSite {
 	rt := runtimetest.Open(t, contact.Contacts)
@@ -39,6 +57,8 @@ func serveContact(t *testing.T) contactSite {
 		switch r.URL.Path {
 		case "/live":
 			return contact.Page(contact.LiveEdit), nil
+		case "/new":
+			return contact.Page(newContact), nil
 		case "/replace":
 			return contact.Page(contact.LiveReplace), nil
 		}
@@ -50,6 +70,7 @@ func serveContact(t *testing.T) contactSite {
 	r.Get("/{page}", live.Page(show))
 	r.Post("/live", web.Action(live, contact.Edit, target, web.Answer{Next: "/live", Again: show}))
 	r.Post("/plain", web.Action(live, contact.Edit, target, web.Answer{Next: "/plain", Again: show}))
+	r.Post("/new", web.Action(live, contact.Edit, target, web.Answer{Stay: true, Again: show}))
 	r.Post("/bare", web.Action(live, contact.Edit, target, web.Answer{Next: "/bare"}))
 	r.Post("/replace", web.Action(live, contact.Replace, target, web.Answer{Next: "/replace", Again: show}))
 	return contactSite{webtest.Serve(t, live, r), t, rt}
@@ -262,6 +283,17 @@ func TestE3_OwnSaveIsNoConflictIfItsUpdateComesLate(t *testing.T) {
 		s.saveAsOther("email", "theirs@example.com")
 		s.wantSaved(form)
 		page.WaitText("output", "Three theirs@example.com red")
+	})
+}
+
+func TestIDFromAnOwnSaveShowsNoAlertIfItsUpdateComesLate(t *testing.T) {
+	withContact(t, func(s contactSite) {
+		page := s.Visitor().Get("/new")
+		page.Freeze()
+		s.wantSaved(page.Form("form").Fill("name", "One"))
+		page.Thaw()
+		page.Wait(`[name=id][value="1"]`)
+		s.want("the alert", page.Form("form").Alert(), "")
 	})
 }
 

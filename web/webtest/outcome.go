@@ -153,7 +153,7 @@ func (p *Page) passState(old, fresh *html.Node) *formState {
 		return nil
 	}
 	delete(p.forms, p.idOf(old))
-	if len(state.entries) > 0 && !p.isSubmitting(old) && state.isAboutOther(state.pristine(old), fresh) {
+	if state.hasUnsent() && !p.isSubmitting(old) && state.isAboutOther(state.pristine(old), fresh) {
 		if has(old, autosavesAttr) {
 			showAlert(old, "")
 			own := old // its alerts pass to the rendering
@@ -167,6 +167,17 @@ func (p *Page) passState(old, fresh *html.Node) *formState {
 	}
 	p.forms[p.idOf(fresh)] = state
 	return state
+}
+
+// hasUnsent reports whether a form has entries other than the saved values that an edit form keeps until their update arrives.
+func (s *formState) hasUnsent() bool {
+	unsent := maps.Clone(s.entries)
+	for _, b := range s.bases {
+		maps.DeleteFunc(unsent, func(name string, values []string) bool {
+			return b.values.Has(name) && slices.Equal(values, b.values[name])
+		})
+	}
+	return len(unsent) > 0
 }
 
 func keepAlerts(shown, fresh *html.Node) {
