@@ -11,7 +11,7 @@ import { all, dom } from "../page/dom.js";
 import { recordOf, retire } from "../page/record.js";
 import { formsLeftBy } from "../updates/keepers.js";
 import { findRoot } from "./addresses.js";
-import { isCurrent, keepsPositions, savedPosition, shownAddress } from "./position.js";
+import { awaitsPage, isCurrent, keepsPositions, savedPosition, shownAddress } from "./position.js";
 
 /** Selects what shows that the page has asked the user to reload it. */
 const ASKS_FOR_RELOAD = ".ls-notice button,[data-ls-status=denied],[data-ls-status=outdated]";
@@ -90,7 +90,10 @@ export function watchDrafts() {
 	addEventListener("lockstep:reload", ({ defaultPrevented }) => {
 		isReloading = !defaultPrevented;
 	});
-	addEventListener("pagehide", () => keepPage(isReloading || !!document.querySelector(ASKS_FOR_RELOAD)));
+	addEventListener("pagehide", () => {
+		keepPage(isReloading || !!document.querySelector(ASKS_FOR_RELOAD));
+		if (awaitsPage()) makeDue(pathAndQuery(location)); // a sign-in or a reload ends in the page that Back has chosen
+	});
 	addEventListener("pageshow", ({ persisted }) => persisted && dropDraftsOfPage());
 	addEventListener("visibilitychange", () => (document.hidden ? keepPage(false) : dropDraftsOfPage()), true);
 	addEventListener("lockstep:status", onStatus, true); // the event of a scope does not bubble
