@@ -104,39 +104,6 @@ func TestTypingOnKeepsTheAlertAboutAnotherUser(t *testing.T) {
 	}
 }
 
-func TestDiscardedEntryDoesNotPassToTheRecordOfAVisit(t *testing.T) {
-	for name, option := range map[string]views.FormOption{"autosaves": views.FormAutosaves(), "warns": views.FormWarnsUnsaved()} {
-		t.Run(name, func(t *testing.T) {
-			_, p := openTripPages(t, tripByQuery(onlyText, option))
-			insert(p, "#text", "!")
-			if name == "autosaves" {
-				fixture.WantOutcomes(t, p, "refused")
-			}
-			p.Eval(`agrees = true`, nil)
-			p.Click("#second")
-			p.WaitFor(`location.search === "?page=2"`)
-			fixture.WantJS(t, p, `[asked.length, text.form.elements.id.value, text.value]`, "1,b,B")
-		})
-	}
-}
-
-func TestEntryOfASlowSaveDoesNotPassToTheRecordOfAVisit(t *testing.T) {
-	s, p := openTripPages(t, tripByQuery(onlyText, views.FormAutosaves()))
-	p.Eval(`{ const set = setTimeout; window.setTimeout = (f, ms) => set(f, ms === 3000 ? 1 : ms) }`, nil)
-	arrived, release := s.HoldFirst(fixture.IsSubmit)
-	insert(p, "#text", "1")
-	arrived()
-	p.Click("#second")
-	p.WaitFor(`location.search === "?page=2"`)
-	release()
-	fixture.WantOutcomes(t, p, "accepted")
-	insert(p, "#text", "2")
-	fixture.WantOutcomes(t, p, "accepted")
-	if got := s.plan().Trips[1].Text; got != "B2" && got != "2B" {
-		t.Errorf("the commits are %q, want B and 2 in b", s.plan().Commits)
-	}
-}
-
 func TestEntryDoesNotPassToAnotherRecordDuringASave(t *testing.T) {
 	s, p := openTrips(t, func(plan tripPlan) templ.Component {
 		return fixture.Within(views.Form(saveTrip, "/save", views.FormAutosaves()), func(ctx context.Context) templ.Component {

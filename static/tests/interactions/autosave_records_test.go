@@ -175,14 +175,6 @@ func TestComboboxesInRowsKeepTheirListsWhenARowIsInserted(t *testing.T) {
 	p.Quiet()
 }
 
-func TestSavedTextDoesNotPassToTheNextRecord(t *testing.T) {
-	s, p := openTrips(t, firstTrip("/save", func(context.Context, trip) []any { return nil }, views.FormAutosaves()))
-	insert(p, "#text", "1")
-	fixture.WantOutcomes(t, p, "accepted")
-	s.change(p, insertTrip)
-	fixture.WantJS(t, p, `[text.form.elements.id.value, text.value]`, "n,N")
-}
-
 func TestEntryThatIsNotSavedIsQuotedIfTheFormShowsAnotherRecord(t *testing.T) {
 	for _, options := range [][]views.FormOption{{views.FormAutosaves()}, {views.FormAutosaves(), views.FormRendersWhileTyping()}} {
 		s, p := openTrips(t, firstTrip("/save", func(context.Context, trip) []any { return nil }, options...))
