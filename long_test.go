@@ -3,6 +3,7 @@ package lockstep_test
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -17,15 +18,15 @@ func TestListOfLongTestsNamesTestsThatExist(t *testing.T) {
 		if len(fields) == 0 {
 			continue
 		}
-		if len(fields) != 3 || fields[0] != "long" && fields[0] != "quick" || fields[1] != "./"+filepath.Clean(fields[1]) {
-			t.Fatalf(`%s: %q is not "long" or "quick", a folder such as ./web, and a test`, longTests, line)
+		if len(fields) != 3 || !slices.Contains([]string{"long", "quick", "full"}, fields[0]) || fields[1] != "./"+filepath.Clean(fields[1]) {
+			t.Fatalf(`%s: %q is not "long", "quick" or "full", a folder such as ./web, and a test`, longTests, line)
 		}
 		kind, folder, test := fields[0], fields[1], fields[2]
 		if kinds[folder] == "" {
 			kinds[folder], sources[folder] = kind, testSources(t, folder)
 		}
-		if kind != kinds[folder] {
-			t.Errorf("%s has lines of both kinds for %s", longTests, folder)
+		if kind != kinds[folder] && kind != "full" {
+			t.Errorf("%s has both "long" and "quick" lines for %s, or a "full" line before them", longTests, folder)
 		}
 		if !strings.Contains(sources[folder], "\nfunc "+test+"(") {
 			t.Errorf("%s names the test %s, which does not exist in %s", longTests, test, folder)

@@ -42,9 +42,11 @@ import (
 const (
 	published = "v0.99.0"
 	password  = "correct horse battery"
-	// fastFlags leave out vet, which would analyze all dependencies again, and debug information. ".ci/lint" vets the starter.
-	fastFlags = "-vet=off -ldflags=-w"
 )
+
+// fastFlags leave out vet, which would analyze all dependencies again, and debug information. ".ci/lint" vets the starter. They include the
+// caller's flags, with which the build cache was filled.
+var fastFlags = os.Getenv("GOFLAGS") + " -vet=off -ldflags=-w"
 
 var full = os.Getenv("LOCKSTEP_TEST_FULL") == "1"
 
@@ -109,9 +111,7 @@ func TestNewFromAGitRepository(t *testing.T) {
 	s.env["GIT_CONFIG_COUNT"] = "1"
 	s.env["GIT_CONFIG_VALUE_0"] = "https://" + lockstepModule
 	s.create(`v0\.0\.0-\d{14}-[0-9a-f]{12}`)
-	if full { // otherwise use builds from the checkout, as in the test with a zip
-		s.use()
-	}
+	s.use()
 }
 
 // The starter's own tests run together with those in _starter/checks. ".ci/lint" lints such an application.
@@ -224,7 +224,7 @@ func newShell(t *testing.T) *shell {
 		}
 	}
 	s.env = map[string]string{
-		"GOMODCACHE": cache, "GOPROXY": "file://" + filepath.Join(cache, "cache/download"), "GOFLAGS": "-modcacherw",
+		"GOMODCACHE": cache, "GOPROXY": "file://" + filepath.Join(cache, "cache/download"), "GOFLAGS": os.Getenv("GOFLAGS") + " -modcacherw",
 		"GOSUMDB": "off", "GONOPROXY": "none", "GOTOOLCHAIN": "local", "GOWORK": "off", "GIT_ALLOW_PROTOCOL": "file",
 		"GODEBUG":      "goindex=0", // an index of modules under temporary paths would never be used again
 		"DATABASE_URL": "", "TEST_DATABASE_URL": "", "SECRET_KEYS": "", "ORIGINS": "", "BASE_URL": "", "SMTP_URL": "", "MAKEFLAGS": "",

@@ -15,12 +15,8 @@ const SITES = {
 	"each click counts": [{ queue: 1, counts: true }, { queue: 1 }],
 };
 
-// The other sites get two submits, because each has millions of states with three.
-const WITH_THREE = [
-	"one queue",
-	"each click counts",
-	...(process.env.LOCKSTEP_TEST_FULL === "1" ? ["a next page"] : []),
-];
+// A site gets two submits. With three, these take minutes, and the others have millions of states.
+const WITH_THREE = process.env.LOCKSTEP_TEST_FULL === "1" ? ["one queue", "each click counts", "a next page"] : [];
 
 /**
  * The client, the user and the server at one moment.
