@@ -26,7 +26,7 @@ func TestListOfLongTestsNamesTestsThatExist(t *testing.T) {
 			kinds[folder], sources[folder] = kind, testSources(t, folder)
 		}
 		if kind != kinds[folder] && kind != "full" {
-			t.Errorf("%s has both "long" and "quick" lines for %s, or a "full" line before them", longTests, folder)
+			t.Errorf(`%s has both "long" and "quick" lines for %s, or a "full" line before them`, longTests, folder)
 		}
 		if !strings.Contains(sources[folder], "\nfunc "+test+"(") {
 			t.Errorf("%s names the test %s, which does not exist in %s", longTests, test, folder)
