@@ -66,3 +66,23 @@ func TestS46_BusyFormSendsNoEntryUnderAnotherHiddenValueUnasked(t *testing.T) {
 		t.Errorf("both texts were typed for task 1, and no alert has appeared: %+v", got)
 	}
 }
+
+func TestS48_SubmitThatAnAddedRowMakesInvalidIsReportedAfterALink(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, always(memoWith(memoLines("required"))))
+	p.Eval(`{ const set = setTimeout; window.setTimeout = (f, ms) => set(f, ms === 3000 ? 600000 : ms) }`, nil) // the visit waits on
+	p.Type("#text", "Call Ada")
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
+	p.Click("#add")
+	arrived()
+	p.Click("#save")
+	p.Click("#away")
+	release()
+	p.WaitText("h1", "/away")
+	p.WaitFor(shownMessages + `.includes("Not saved: ")`)
+	s.back("/")
+	fixture.WaitJS(p, `[text.value, document.querySelectorAll(".item").length]`, "Call Ada,1")
+	if got := s.storedMemos(); len(got) != 0 {
+		t.Errorf("stored %+v", got)
+	}
+}
