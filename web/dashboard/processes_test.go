@@ -23,7 +23,11 @@ func TestProcessesPageShowsLoadAndMissedHeartbeats(t *testing.T) {
 		expectParts(t, page.Text(row), "running", "no current report")
 		time.Sleep(9 * time.Second)
 		page.WaitText(row+` [data-l="Pages"]`, "1")
-		page.WaitText(row+` [data-l="Actors held"]`, "1")
+		// Either process can have claimed the message.
+		heldBy := func(p *signProcess) string { return page.Text("#process-" + p.ProcessID() + ` [data-l="Actors held"]`) }
+		if inWeb, inWorker := heldBy(a.web), heldBy(a.worker); inWeb+inWorker != "1" {
+			t.Errorf("the processes hold %q and %q actors, want one in all", inWeb, inWorker)
+		}
 		page.WaitNone("main .verdict")
 		time.Sleep(40 * time.Second)
 		expectParts(t, page.Text("main .verdict"), "web-3 (pid 7) has sent no heartbeat for 48 s. In 12 s, other processes take over its work.")
