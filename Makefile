@@ -1,6 +1,6 @@
 # The commands people run; CI runs the same ones.
 
-.PHONY: run test test-long race race-all crash newest latest old-gin full browser client bench bench-peers verify verify-sums verify-generated tidy lint generate fuzz mutate screenshot
+.PHONY: run test test-long race race-all crash newest latest old-gin full browser client bench bench-peers verify verify-sums verify-generated tidy lint modern generate fuzz mutate screenshot
 
 run: ## the shop, on an SQLite file in this folder: http://127.0.0.1:8080
 	go run ./examples/shop
@@ -36,8 +36,8 @@ test-long: ## the tests that "make test" leaves out, as testdata/long.txt lists 
 SLOW = '^hello$$|/lockstep$$|/(static|cmd|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
-# These packages have little or no concurrency of their own, or only serve tests. Only "make full" runs their tests under the race detector.
-SEQUENTIAL = '/(actors|digest|delta|filetype|form|human|metrics|lists|origin|wire|admin|nats|redis|model|queue|schema|sqlfile|storetest|views|dashboard|files|s3|lengths|webtest)$$'
+# These packages have little or no concurrency of their own, or only serve tests. That of web is in realtime and web/internal. Only "make full" runs their tests under the race detector.
+SEQUENTIAL = '/(actors|digest|delta|filetype|form|human|metrics|lists|origin|wire|admin|nats|redis|model|queue|schema|sqlfile|storetest|views|dashboard|files|s3|lengths|web|webtest)$$'
 raced = go list $(or $(PACKAGES),$(LONGEST) work) | grep -vE $(SLOW)
 race: ## the quick tests of the packages with concurrency under the race detector, with fewer random rounds
 	$(call go_test,quick) -race $(UNWATCHED) -short $(or $(PACKAGES),$$($(raced) | grep -vE $(SEQUENTIAL)))
@@ -68,6 +68,7 @@ full: ## a night's work: every case at the size it states, CRASH on each databas
 	LOCKSTEP_TEST_FULL=1 $(MAKE) test test-long PARALLEL=1 TESTFLAGS='-count=1 -timeout 0'
 	$(MAKE) race-all TESTFLAGS='-vet=off -parallel 3 -count=1 -timeout 0'
 	LOCKSTEP_TEST_FULL=1 .ci/compat
+	$(MAKE) modern
 	$(MAKE) crash CRASH=$(CRASH) CRASH_ON="$(CRASH_ON)"
 	$(MAKE) bench BENCHTIME=1x
 	$(MAKE) fuzz FUZZTIME=$(FUZZTIME)
@@ -125,6 +126,9 @@ tidy: ## go mod tidy in each module, and the go.work.sum of each workspace; also
 lint: ## golangci-lint, Biome and tsc on the files that were added after 88dba65; PACKAGES=./web/... for some
 	@.ci/lint $(PACKAGES)
 
+modern: ## "go fix" has nothing to modernize
+	@$(call each,$(WORKSPACES),test -z "$$(go fix -diff work 2>/dev/null | tee /dev/stderr)")
+
 verify-sums: ## each go.work.sum is tidy; it runs before other go commands, which would add what is missing
 	@$(call each,$(WORKSPACES),'$(CURDIR)/.ci/worksum' -diff)
 
@@ -133,10 +137,9 @@ verify-generated: ## the generated files are up to date; it writes them again, s
 	after=$$(git ls-files -z '*_templ.go' static/dist | xargs -0 sha256sum); \
 	test "$$before" = "$$after" || { echo "generated files are out of date: commit what make generate writes" >&2; exit 1; }
 
-verify: verify-sums verify-generated ## what a reviewer would ask first: formatting, vet, linters, modernizers, tidy modules, generated files, compatibility with the last release
+verify: verify-sums verify-generated ## what a reviewer would ask first: formatting, vet, linters, tidy modules, generated files, compatibility with the last release
 	@test -z "$$(gofmt -l . | tee /dev/stderr)"
 	@$(call each,$(WORKSPACES),go vet work)
 	.ci/lint
-	@$(call each,$(WORKSPACES),test -z "$$(go fix -diff work 2>/dev/null | tee /dev/stderr)")
 	@$(call each,$(MODULES),go mod tidy -diff)
 	.ci/compat
