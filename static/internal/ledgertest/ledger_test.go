@@ -202,6 +202,7 @@ func (l *ledger) excuseAutosaves() {
 // observe takes the view and the log of commits after a step, and makes the checks that always hold. user is who is signed in, or "".
 func (l *ledger) observe(v view, log []office.Commit, user string) {
 	l.followAlerts(v)
+	l.strikeOff(v.Text) // what is quoted
 	if slices.ContainsFunc(v.Forms, func(f form) bool { return f.HasFailed }) {
 		l.excuseAutosaves()
 	}
@@ -317,7 +318,7 @@ func (l *ledger) followPage(v view, user string) {
 	for _, w := range l.words {
 		isShown, isQuoted := w.isShown(v), v.says(w.text)
 		w.isSeen = w.isSeen || isShown || isQuoted
-		if isQuoted || isOpenedByLink && !isShown && w.address == v.Address {
+		if isOpenedByLink && !isShown && w.address == v.Address {
 			w.isStruckOff = true
 		}
 		switch {
