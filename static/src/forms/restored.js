@@ -1,6 +1,7 @@
 // Corrects the values that a browser restores after Back, Forward or a reload. It finds a field by its name and position,
 // and knows neither users nor records nor tokens. So its values stay only in a form without a draft, and only if the
-// address has always shown these forms to this user. Any other form has what its draft has.
+// address has always shown these forms to this user, and was never left during a submit.
+// Any other form has what its draft has.
 
 import { putEntries } from "../fields/entries.js";
 import { FORM } from "../fields/errors.js";
@@ -8,7 +9,7 @@ import { formOf } from "../fields/fields.js";
 import { digest } from "../fields/identity.js";
 import { discardEntry, hasEntry } from "../fields/notes.js";
 import { allFieldsOf } from "../fields/snapshot.js";
-import { hasEntries } from "../fields/unsaved.js";
+import { hasEntries, isBeingSent, isSubmitted } from "../fields/unsaved.js";
 import { addressNow } from "../page/address.js";
 import { all, dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
@@ -36,8 +37,11 @@ function describePage(address) {
 
 /** Notes for which forms the browser is about to remember entries. @param {string} address of the page that is being left */
 export function noteLeaving(address) {
-	if (!all(page, FORM).some(hasEntries)) return;
+	const filled = all(page, FORM).filter(hasEntries);
+	if (!filled.length) return;
 	const own = describePage(address);
+	// The browser also remembers what a submit has taken, which belongs in no later page.
+	if (filled.some((form) => isSubmitted(form) || isBeingSent(form))) own[1] = "";
 	const others = readItem(ITEM).filter((other) => String(other) !== String(own));
 	writeItem(ITEM, [...others, own].slice(-PAGES));
 }
