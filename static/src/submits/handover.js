@@ -1,6 +1,6 @@
 // Takes the texts of an accepted submit out of its form, and out of the submits that wait behind it. forms/texts.js has the rule.
 
-import { hasSameEntries, snapshotOf, valueIn } from "../fields/snapshot.js";
+import { hasSameEntries, valueIn } from "../fields/snapshot.js";
 import { fetchCopy, PATIENCE } from "../forms/copy.js";
 import { dom } from "../page/dom.js";
 import { recordOf } from "../page/record.js";
@@ -16,15 +16,17 @@ const copies = new WeakMap();
  * Returns the texts of an accepted submit that would be sent again.
  * @param {Submission} accepted
  * @param {Submission[]} later the submits of its form that follow it
+ * @param {boolean} isReset
  * @returns {SentText[]}
  */
-export function repeatedTexts(accepted, later) {
+function repeatedTexts(accepted, later, isReset) {
 	const [next] = later;
 	if (!accepted.texts.length || later.some((one) => one.isPosted)) return []; // a repeat must have the same data
+	// After a reset, a text is unchanged only if the application has prevented that.
+	if (!next) return accepted.texts.filter((sent) => isInField(sent) && !(isReset && sent.field.value === sent.text));
 	// The user sends unchanged entries again on purpose by another button, or by a click that counts.
-	const isSameClick = next?.action === accepted.action && !dom(accepted.form).hasAttribute("data-ls-each-click");
-	if (!isSameClick && hasSameEntries(accepted.snapshot, next?.snapshot ?? snapshotOf(accepted.form))) return [];
-	if (!next) return accepted.texts.filter(isInField);
+	const isSameClick = next.action === accepted.action && !dom(accepted.form).hasAttribute("data-ls-each-click");
+	if (!isSameClick && hasSameEntries(accepted.snapshot, next.snapshot)) return [];
 	// The browser has checked the next submit already, and would not have let it lack a required field. An unchanged
 	// number is a quantity for the next submit too.
 	const isNeeded = (/** @type {SentText} */ { field, text }) =>
@@ -40,11 +42,11 @@ export function repeatedTexts(accepted, later) {
  */
 export async function dropSentTexts(accepted, later, isReset) {
 	// A field that has shown a stored value will most likely show the new one, so it is not worth a request.
-	if (!isReset && !repeatedTexts(accepted, later()).some(({ wasEmpty }) => wasEmpty)) return;
+	if (!isReset && !repeatedTexts(accepted, later(), false).some(({ wasEmpty }) => wasEmpty)) return;
 	const rendering = isReset ? accepted.form : await copyAfter(accepted);
 	if (!rendering) return;
 	const followers = later();
-	for (const sent of repeatedTexts(accepted, followers).filter((one) => isRenderedEmpty(one, rendering))) {
+	for (const sent of repeatedTexts(accepted, followers, isReset).filter((one) => isRenderedEmpty(one, rendering))) {
 		for (const submission of followers) submission.dropText(sent);
 		dropFromField(sent);
 	}
