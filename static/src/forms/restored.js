@@ -23,7 +23,7 @@ import { readDrafts, readItem, writeItem } from "./store.js";
 
 /** @import { Draft } from "./draft.js" */
 
-/** Has the digests of the address and the forms of each page that was left with entries. */
+/** Has the digests of the address and the forms of each page that was left with entries. "" stands for unknown forms. */
 const ITEM = "lockstep:pages";
 const PAGES = 100;
 
@@ -39,9 +39,16 @@ function describePage(address) {
 export function noteLeaving(address) {
 	const filled = all(page, FORM).filter(hasEntries);
 	if (!filled.length) return;
-	const own = describePage(address);
 	// The browser also remembers what a submit has taken, which belongs in no later page.
-	if (filled.some((form) => isSubmitted(form) || isBeingSent(form))) own[1] = "";
+	if (filled.some((form) => isSubmitted(form) || isBeingSent(form))) distrust(address);
+	else note(describePage(address));
+}
+
+/** Notes that the browser can remember values for an address that belong in none of its forms. @param {string} address */
+export const distrust = (address) => note([digest(address), ""]);
+
+/** @param {[string, string]} own */
+function note(own) {
 	const others = readItem(ITEM).filter((other) => String(other) !== String(own));
 	writeItem(ITEM, [...others, own].slice(-PAGES));
 }

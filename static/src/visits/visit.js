@@ -7,6 +7,7 @@
 
 import { backoff } from "../connection/backoff.js";
 import { makeDue } from "../forms/drafts.js";
+import { distrust } from "../forms/restored.js";
 import { pathAndQuery } from "../page/address.js";
 import { RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
@@ -132,6 +133,7 @@ export function goToNext(url) {
 
 /** Visits the page of the history entry that Back or Forward has chosen. */
 export function goToEntry() {
+	distrust(pathAndQuery(location)); // until its page comes, that history entry gets the fields of this one
 	go({ url: location.href, cause: "history", position: savedPosition() ?? { y: 0, pages: [] } });
 }
 
