@@ -89,7 +89,8 @@ function takeValue(control, saved) {
  * @param {any} saved its rendering
  */
 export function takeDefault(field, saved) {
-	if (isHidden(field)) hiddenNotesOf(field).rendered = saved.value;
+	// Another value, such as the id of a row that has moved, is an entry then, which a reset removes.
+	if (isHidden(field)) Object.assign(hiddenNotesOf(field), { rendered: saved.value, beforeUse: saved.value });
 	else setDefault(field, saved);
 	const rendered = baseOf(field); // a widget is built again from this
 	if (!rendered) return;
