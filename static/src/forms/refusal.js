@@ -65,7 +65,10 @@ export function showRefusal(sent, refusal) {
 			unplaced = unplaced.filter(([name]) => !visible.has(name));
 		}
 		quoteEntries(sent, refusal.since);
-	} else if (refusal.status === "unknown" && form !== sent.form) quoteEntries(sent, refusal.since);
+	} else if (refusal.status === "unknown") {
+		if (form) reportChangeSince(form, sent);
+		if (form !== sent.form) quoteEntries(sent, refusal.since);
+	}
 	const text = errors.size ? unplaced.map(([, text]) => text).join(" ") : reason;
 	// The offer would make the browser ask before it follows a redirect.
 	const show = refusal.status === "unknown" && !refusal.leave ? offerResend : alert;
