@@ -63,8 +63,11 @@ function onEcho(form, fresh) {
 	queueMicrotask(() => showConflicts(form));
 }
 
-/** Puts the tokens into every request of a form, also one by the browser or another library. @param {FormDataEvent} event */
-function onFormData({ target, formData }) {
+/**
+ * Puts the tokens into every request of a form, also one by the browser or another library.
+ * @param {{target: EventTarget | null, formData: FormData}} event
+ */
+export function onFormData({ target, formData }) {
 	const form = editFormOf(target);
 	if (!form) return;
 	for (const [name, { token }] of settledFieldsOf(form)) {
@@ -115,7 +118,7 @@ export function watchEdits() {
 	};
 	for (const type of ["pointerdown", "focusin", "focusout", "input", "change", "submit"])
 		addEventListener(type, look, true);
-	addEventListener("formdata", /** @type {EventListener} */ (onFormData), true);
+	addEventListener("formdata", (event) => onFormData(/** @type {FormDataEvent} */ (event)), true);
 	addEventListener("reset", onReset, true);
 	addEventListener("click", onClick);
 }

@@ -4,6 +4,7 @@ import { lostTexts, setValueIn, snapshotOf, valueIn } from "../fields/snapshot.j
 import { setSubmitted } from "../fields/unsaved.js";
 import { showAcceptance } from "../forms/acceptance.js";
 import { TOKEN, EDIT } from "../forms/controls.js";
+import { onFormData } from "../forms/edits.js";
 import { quoteEntries, showQuietRefusal, showRefusal } from "../forms/refusal.js";
 import { addressOf, headersOf } from "../forms/request.js";
 import { Save } from "../forms/save.js";
@@ -322,6 +323,8 @@ class Try {
 /** @param {HTMLFormElement} form @param {Options} options */
 function dataOf(form, { values, submitter }) {
 	const data = new FormData(form, submitter);
+	// An autosave can follow the removal of its form, whose event does not reach the window then.
+	if (!dom(form).isConnected) onFormData({ target: form, formData: data });
 	data.delete("_ls_key");
 	// This name changes with the tokens of an edit form, so a repeat would differ from its submit.
 	for (const name of [...data.keys()]) if (name.startsWith("_ls_rendering:")) data.delete(name);
