@@ -10,7 +10,6 @@ import { isSubmitted } from "../fields/unsaved.js";
 import { isEdited, renderedValue } from "../fields/values.js";
 import { findForm } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
-import { renderedIn } from "../page/portals.js";
 import { focusNear } from "../updates/focus.js";
 import { morph, prepared } from "../updates/morph.js";
 import { removeNode } from "../updates/nodes.js";
@@ -18,7 +17,7 @@ import { untilFree } from "../updates/waiting.js";
 import { expectReset } from "../updates/whole.js";
 import { reportChangeSince } from "./about.js";
 import { copyKey, RESHAPED } from "./adopt.js";
-import { fetchCopy, PATIENCE, pause, renderingsOf } from "./copy.js";
+import { fetchCopy, isLive, PATIENCE, pause, renderingsOf } from "./copy.js";
 
 /**
  * @typedef {object} Submitted a form at the time of its submit
@@ -51,13 +50,12 @@ const hasEditedDefault = (/** @type {HTMLInputElement} */ field) =>
  */
 export async function showAcceptance(sent, shown, since) {
 	const current = () => findForm(sent) ?? sent.form;
-	const isInComponent = renderedIn(current(), "[data-ls]");
 	// An earlier copy could be older than the updates.
-	if (isInComponent || dom(current()).querySelector("[data-ls]")) await shown;
+	if (isLive(current()) || dom(current()).querySelector("[data-ls]")) await shown;
 	const wasReshaped = isReshaped(current());
 	const needsCopy = wasReshaped
 		? since() === "nothing"
-		: !isInComponent && (current() !== sent.form || hasEdits(current()));
+		: !isLive(current()) && (current() !== sent.form || hasEdits(current()));
 	const copy = needsCopy && since() !== "submit" && findForm(sent) ? loadCopy(current()) : undefined;
 	const isLate = copy && (await Promise.race([copy.then(() => false), pause(PATIENCE).then(() => true)]));
 	const showCopy = isLate ? undefined : await copy;

@@ -7,8 +7,11 @@ import { formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
 import { isSameLanguage } from "../page/language.js";
+import { renderedIn } from "../page/portals.js";
 import { keepers } from "../updates/keepers.js";
+import { isWithdrawn } from "../updates/lazy.js";
 import { morph } from "../updates/morph.js";
+import { scopeOf } from "../updates/places.js";
 import { untilFree } from "../updates/waiting.js";
 
 export const PATIENCE = 10000; // ms for a fresh copy of the page
@@ -18,6 +21,12 @@ const counts = new WeakMap();
 
 /** Returns how many updates have brought a rendering of a form. @param {Element} form */
 export const renderingsOf = (form) => counts.get(form) ?? 0;
+
+/** Reports whether updates bring a form's renderings, so that it needs no copy. They stop when its scope ends. @param {Element} form */
+export function isLive(form) {
+	const scope = scopeOf(form);
+	return !!renderedIn(form, "[data-ls]") && !(scope && isWithdrawn(scope));
+}
 
 /** @param {number} wait ms */
 export const pause = (wait) => new Promise((resolve) => setTimeout(resolve, wait));

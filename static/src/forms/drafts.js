@@ -29,6 +29,8 @@ import { changeDrafts, readDrafts } from "./store.js";
 
 const DUE = 30 * 60 * 1000; // ms for which a draft that is due waits for its form
 
+const ANY_PAGE = "*"; // the address of texts that the user's next page quotes
+
 const page = document.documentElement;
 
 let isSigningIn = false; // a submit is taking the user away from the page
@@ -75,8 +77,17 @@ export function keepDrafts(forms, address, { root, byLoad, isForced } = {}) {
 
 /** @param {Element} root @param {string} address @returns {Draft} */
 function takeOtherFields(root, address) {
-	const saved = saveEntries(root, "page", (field) => !isWithoutMemory(field));
-	return { user: userOf(page), address, record: "", id: "", about: {}, saved, texts: [], tokens: [] };
+	return { ...withoutForm(address), saved: saveEntries(root, "page", (field) => !isWithoutMemory(field)) };
+}
+
+/** Returns an empty draft that belongs to no form. @param {string} address @returns {Draft} */
+function withoutForm(address) {
+	return { user: userOf(page), address, record: "", id: "", about: {}, saved: [], texts: [], tokens: [] };
+}
+
+/** Keeps the texts of quotes over a load. @param {string[]} texts */
+export function keepQuoted(texts) {
+	if (texts.length) changeDrafts((olds) => [...olds, asDue({ ...withoutForm(ANY_PAGE), texts })]);
 }
 
 /**
@@ -189,7 +200,7 @@ export function quoteUnplaced(address) {
 	const isLoading = !!page.querySelector("[data-ls-lazy] lockstep-placeholder");
 	const isUnplaced = (/** @type {Draft} */ draft) =>
 		!!draft.until &&
-		draft.address === address &&
+		[address, ANY_PAGE].includes(draft.address) &&
 		!isOlder(draft) &&
 		isOfThisUser(draft) &&
 		!(draft.isLazy && isLoading);

@@ -20,8 +20,8 @@ export const restoredForms = new WeakSet();
 /** @type {Set<Element>} the forms for which the user has asked for the change that is under way */
 const unquoted = new Set();
 
-/** @type {((sentence: string) => void)[]} are called for each quote that is shown */
-export const quoteObservers = [];
+/** @type {string[][]} the texts of each quote that has come since the user's last action. submits/missed.js takes them to the next page. */
+export const unreadQuotes = [];
 
 /** Returns the texts that controls show, without secrets. @param {Element[]} controls @returns {string[]} */
 export const textsOf = (controls) => [...new Set(controls.flatMap(textsOfControl).filter((text) => text.trim()))];
@@ -48,12 +48,15 @@ export function missingIn(form, texts) {
  */
 export function quote(ref, texts) {
 	if (!texts.length) return;
-	const sentence = translate("You had entered: {entries}").replace("{entries}", () => texts.join(" · "));
 	const form = ref && findForm(ref);
-	if (form && isVisible(form)) alert({ form }, sentence);
-	else showQuote(sentence);
-	for (const observe of quoteObservers) observe(sentence);
+	if (form && isVisible(form)) alert({ form }, sentenceFor(texts));
+	else showQuote(sentenceFor(texts));
+	unreadQuotes.push(texts);
 }
+
+/** Returns the sentence that quotes some texts. @param {string[]} texts */
+export const sentenceFor = (texts) =>
+	translate("You had entered: {entries}").replace("{entries}", () => texts.join(" · "));
 
 /**
  * Runs a change that the user has asked for, such as a visit or the removal of a row. What it removes of these forms is not quoted.

@@ -147,6 +147,10 @@ const watchForm = (form) => () => dom(form).isConnected;
 /** Reports whether an open request adds or removes a row of a field. @param {Element} form @param {string} field */
 export const awaitsRows = (form, field) => requestsOf(form).some(({ name }) => belongsTo(listOf(name), field));
 
+/** Reports whether an open request removes a row of a field. @param {Element} form @param {string} field */
+export const awaitsRemoval = (form, field) =>
+	requestsOf(form).some(({ name }) => name.startsWith(REMOVE) && belongsTo(listOf(name), field));
+
 /** Reports whether an open request brings other rows for a list. @param {Element} form @param {string} list */
 const isBeingReplaced = (form, list) =>
 	requestsOf(form).some(

@@ -7,14 +7,13 @@ import { notesOf } from "../fields/notes.js";
 import { isMerged } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { importRendered } from "../page/hidden.js";
-import { renderedIn } from "../page/portals.js";
 import { keepers } from "../updates/keepers.js";
 import { morph } from "../updates/morph.js";
 import { markEchoed, takeNewerValues } from "../updates/newest.js";
 import { renderingOf } from "../updates/tree.js";
 import { untilFree } from "../updates/waiting.js";
 import { RESHAPED } from "./adopt.js";
-import { fetchCopy } from "./copy.js";
+import { fetchCopy, isLive } from "./copy.js";
 import { removesEditedRow } from "./lists.js";
 import { isShaping, overtakeRequest, rerenderQuietly, rerenderTyped, WHILE_TYPING } from "./rerender.js";
 import { BUTTON } from "./rerendered.js";
@@ -55,7 +54,7 @@ export function keepShape(form, isRenderedAgain) {
  */
 export async function showStoredShape(form, isSaved) {
 	if (!dom(form).hasAttribute(RESHAPED) || storedShapes.has(form) || !isSaved()) return false;
-	const copy = renderedIn(form, "[data-ls]") ? undefined : await fetchCopy(form, AbortSignal.abort()); // one try
+	const copy = isLive(form) ? undefined : await fetchCopy(form, AbortSignal.abort()); // one try
 	await untilFree(form);
 	const stored = copy ?? withheld.get(form);
 	if (!stored || !dom(form).isConnected || !isSaved() || !hasRoomFor(form, stored) || !releaseShape(form)) return false;

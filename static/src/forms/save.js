@@ -4,11 +4,10 @@ import { idOf } from "../fields/errors.js";
 import { formIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
-import { renderedIn } from "../page/portals.js";
 import { trackedFieldsOf, receive } from "./tracked.js";
 import { showConflicts } from "./conflict.js";
 import { TOKEN, belongsTo, EDIT, isLocked, storedOf, tokenInputsOf } from "./controls.js";
-import { fetchCopy, PATIENCE, refresh } from "./copy.js";
+import { fetchCopy, isLive, PATIENCE, refresh } from "./copy.js";
 import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
 
 /** @import { TrackedField } from "./tracked.js" */
@@ -127,8 +126,6 @@ export class Save {
 
 /** @param {string} token @param {string} other */
 const isSameStored = (token, other) => storedOf(token) === storedOf(other);
-
-const isLive = (/** @type {Element} */ form) => !!renderedIn(form, "[data-ls]");
 
 /** @param {HTMLFormElement} form @param {TrackedField[]} refused */
 async function loadStored(form, refused) {

@@ -13,6 +13,7 @@ import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { RESHAPED } from "./adopt.js";
 import { controlsOf, copyAsRendered, isLocked, storedOf, tokenInputsOf, valuesOf } from "./controls.js";
+import { awaitsRemoval } from "./rerender.js";
 
 /** @import { Rendering } from "./controls.js" */
 
@@ -103,7 +104,9 @@ export class TrackedField {
 		const mayBeOlder = this.saves.size > 0 || this.#isAhead;
 		const isOwnSave = this.#isOvertaken && !this.#isAhead && this.unanswered.has(newest.values);
 		this.#before = undefined;
-		if (isOwnSave || (values === newest.values && (isSetByPage || !mayBeOlder))) this.#takeNewest();
+		// A click on Remove is about the rows that the user has seen, so it is an entry before its answer shows it.
+		const showsNewest = values === newest.values && !awaitsRemoval(this.form, this.name);
+		if (isOwnSave || (showsNewest && (isSetByPage || !mayBeOlder))) this.#takeNewest();
 		else if (this.#canFollow) this.token = newest.token;
 		if (!mayBeOlder) this.#replaced.clear();
 	}

@@ -1,7 +1,8 @@
-// Carries a refusal or a quote to the next page if it comes while a visit is running (S48). The visit would otherwise remove its
-// message before the user has read it.
+// Carries to the next page what the user can have missed (S47, S48): a refusal that comes while a visit is running, and a quote that
+// has come since their last action.
 
-import { quoteObservers } from "../forms/quote.js";
+import { keepQuoted } from "../forms/drafts.js";
+import { sentenceFor, unreadQuotes } from "../forms/quote.js";
 import { findForm, showFlash } from "../page/alerts.js";
 import { isVisible } from "../page/dom.js";
 import { showQuote } from "../page/quotes.js";
@@ -18,14 +19,13 @@ const ITEM = "lockstep:refusal"; // in the tab's storage: a reason for the page 
 
 /** @type {Missed[]} */
 let missed = [];
-/** @type {string[]} */
-const missedQuotes = [];
 /** @type {AbortSignal | undefined} of the newest visit that the user has asked for */
 let visit;
 
 /** Notes that a visit has begun. @param {AbortSignal} signal is aborted when it ends */
 export function noteVisit(signal) {
 	visit = signal;
+	forgetQuotes();
 }
 
 /**
@@ -43,6 +43,10 @@ export function forgetRefusals(form) {
 	missed = missed.filter(({ ref }) => findForm(ref) !== form);
 }
 
+function forgetQuotes() {
+	unreadQuotes.length = 0;
+}
+
 /** Makes the next document of this tab show a reason. @param {string} reason */
 export function showAfterLoad(reason) {
 	withStorage((storage) => storage.setItem(ITEM, reason));
@@ -54,13 +58,14 @@ function onVisit() {
 		if (!isStillShown) showAgain();
 	}
 	const shown = [...document.querySelectorAll("[data-ls-outcome]")].map(({ textContent }) => textContent);
-	for (const sentence of missedQuotes.splice(0)) if (!shown.includes(sentence)) showQuote(sentence);
+	for (const sentence of unreadQuotes.map(sentenceFor)) if (!shown.includes(sentence)) showQuote(sentence);
 }
 
 /** A visit ends in a load if its page does not fit into this document. */
 function onPageHide() {
 	const reasons = missed.splice(0).map(({ reason }) => reason);
 	if (reasons.length) showAfterLoad(reasons.join(" "));
+	keepQuoted(unreadQuotes.splice(0).flat());
 }
 
 function showStored() {
@@ -80,7 +85,7 @@ function withStorage(use) {
 
 /** Called once. */
 export function watchMissed() {
-	quoteObservers.push((sentence) => visit && !visit.aborted && missedQuotes.push(sentence));
+	for (const type of ["click", "submit"]) addEventListener(type, ({ isTrusted }) => isTrusted && forgetQuotes(), true);
 	addEventListener("lockstep:visit", onVisit, true);
 	addEventListener("pagehide", onPageHide);
 	addEventListener("pageshow", (event) => event.persisted && showStored());
