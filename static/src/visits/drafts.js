@@ -78,7 +78,9 @@ function keepPage(isForced) {
 /** Gives a document that the browser has loaded its drafts. */
 function resumeAfterLoad() {
 	const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
-	if (load?.type === "back_forward" || dom(document).wasDiscarded) makeDue(addressNow());
+	// Back can have led to a sign-in, which ends with a redirect from its own page.
+	const isSentBack = load?.redirectCount > 0 && !["", location.href.split("#")[0]].includes(document.referrer);
+	if (load?.type === "back_forward" || dom(document).wasDiscarded || isSentBack) makeDue(addressNow());
 	if (load?.type !== "navigate") checkRestored();
 	if (savedPosition() && keepsPositions()) returnDrafts();
 	else finishDrafts();
