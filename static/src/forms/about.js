@@ -52,7 +52,7 @@ function showsSave(form, rendering, sent) {
 	);
 }
 
-const changeText = () => translate("This form has changed. Please check it before you send it.");
+export const changeText = () => translate("This form has changed. Please check it before you send it.");
 
 /** Asks the user to check entries that were made under other hidden values. @param {HTMLFormElement} form */
 export function reportChange(form) {
@@ -63,18 +63,25 @@ export function reportChange(form) {
 export const reportsChange = (form) =>
 	[...dom(form).querySelectorAll("[data-ls-outcome]")].some(({ textContent }) => textContent === changeText());
 
+/** @typedef {{about: import("../page/record.js").About, snapshot: Snapshot}} Clicked a form when the user has submitted it */
+
+/** Asks the user to check the entries that a form has kept beyond a submit. @param {HTMLFormElement} form @param {Clicked} sent */
+export function reportChangeSince(form, sent) {
+	if (hasEntries(form) && isAboutOtherSince(form, sent)) reportChange(form);
+}
+
 /**
- * Reports a hidden value that has changed during a submit, if the form still has entries and does not show that submit.
+ * Reports whether a hidden value has changed since a submit, and the form does not show that submit.
  * @param {HTMLFormElement} form
- * @param {{about: import("../page/record.js").About, snapshot: Snapshot}} sent
+ * @param {Clicked} sent
  */
-export function reportChangeSince(form, { about, snapshot }) {
+export function isAboutOtherSince(form, { about, snapshot }) {
 	const isChanged = dom(form).isConnected && differences(about, aboutOf(form)).length > 0;
 	// A submit without entries looks like the rendering of any record.
 	const hadEntries = allFieldsOf(form).some(
 		(field) => String(valueIn(field, snapshot)) !== String(renderedIn(field, snapshot)),
 	);
-	if (isChanged && hasEntries(form) && !(hadEntries && showsSave(form, form, snapshot))) reportChange(form);
+	return isChanged && !(hadEntries && showsSave(form, form, snapshot));
 }
 
 /** A form that saves itself cannot wait for a check, so autosave.js replaces it. Called once. */

@@ -57,7 +57,7 @@ function note(own) {
 export function checkRestored() {
 	const [address, forms] = describePage(addressNow());
 	const isOther = readItem(ITEM).some((left) => left[0] === address && left[1] !== forms);
-	const drafts = readDrafts().filter((draft) => draft.address === addressNow());
+	const drafts = readDrafts().filter((draft) => draft.address === addressNow() || draft.until); // a due one returns to any page
 	if (!isOther && !drafts.length) return;
 
 	/** @type {Set<EventTarget | null>} the controls that the user has used since the load */

@@ -85,7 +85,7 @@ function withStorage(use) {
 
 /** Called once. */
 export function watchMissed() {
-	for (const type of ["click", "submit"]) addEventListener(type, ({ isTrusted }) => isTrusted && forgetQuotes(), true);
+	addEventListener("click", ({ isTrusted }) => isTrusted && forgetQuotes(), true);
 	addEventListener("lockstep:visit", onVisit, true);
 	addEventListener("pagehide", onPageHide);
 	addEventListener("pageshow", (event) => event.persisted && showStored());

@@ -6,6 +6,7 @@
 
 import { AUTOSAVES, FORM, idOf } from "../fields/errors.js";
 import { snapshotOf } from "../fields/snapshot.js";
+import { changeText, isAboutOtherSince } from "../forms/about.js";
 import { quoteEntries } from "../forms/refusal.js";
 import { isShaping, untilShaped } from "../forms/rerender.js";
 import { FIELD } from "../forms/rerendered.js";
@@ -136,7 +137,8 @@ async function hold(form, button, release) {
 		quoteEntries(sent, "nothing");
 		alert(ref, text);
 	};
-	if (isShaped && now && (buttonNow || !button)) {
+	const isOther = !!now && isAboutOtherSince(now, sent);
+	if (isShaped && now && !isOther && (buttonNow || !button)) {
 		// The browser shows why it refuses the submit, but a waiting visit would remove that.
 		const onInvalid = (/** @type {any} */ { target: { name, validationMessage } }) => {
 			const text = translate("Not saved: {reason}").replace(
@@ -151,7 +153,8 @@ async function hold(form, button, release) {
 		if (one.hasLeft) cancelNextPages(now);
 		return await result;
 	}
-	const text = isShaped ? translate("This was not sent, because the form was still waiting for an answer.") : notSent();
+	const reason = isOther ? changeText() : translate("This was not sent, because the form was still waiting for an answer.");
+	const text = isShaped ? reason : notSent();
 	reporter(text)();
 	noteRefusal(ref, text, reporter(text));
 }
