@@ -13,6 +13,9 @@ import (
 // formHasChanged is the alert that excuses an entry in the form of another record.
 const formHasChanged = "This form has changed"
 
+// rowsHaveFailed is the alert about an Add or a Remove that has not reached the server.
+const rowsHaveFailed = "The form could not be updated"
+
 var fieldNames = []string{"text", "choice", "color", "lines"}
 
 var wordPattern = regexp.MustCompile(`word\d+x`)
@@ -322,7 +325,7 @@ func (l *ledger) followPage(v view, user string) {
 			w.isStruckOff = true
 		}
 		switch {
-		case isShown && (w.removalState == removalShown || v.isQuiet() || v.Address != w.address):
+		case isShown && (w.removalState == removalShown || v.isQuiet() || v.says(rowsHaveFailed) || v.Address != w.address):
 			w.removalState = notRemoved // the user sees that the line is there
 		case !isShown && w.removalState == removalAsked:
 			w.removalState = removalShown
