@@ -13,9 +13,6 @@ import (
 // formHasChanged is the alert that excuses an entry in the form of another record.
 const formHasChanged = "This form has changed"
 
-// rowsHaveFailed is the alert about an Add or a Remove that has not reached the server.
-const rowsHaveFailed = "The form could not be updated"
-
 var fieldNames = []string{"text", "choice", "color", "lines"}
 
 var wordPattern = regexp.MustCompile(`word\d+x`)
@@ -324,9 +321,11 @@ func (l *ledger) followPage(v view, user string) {
 		if isOpenedByLink && !isShown && w.address == v.Address {
 			w.isStruckOff = true
 		}
+		alerts := v.form(w.places[0]).Alerts
+		hasNewAlert := alerts != "" && alerts != l.view.form(w.places[0]).Alerts
 		switch {
-		case isShown && (w.removalState == removalShown || v.isQuiet() || v.says(rowsHaveFailed) || v.Address != w.address):
-			w.removalState = notRemoved // the user sees that the line is there
+		case isShown && (w.removalState == removalShown || v.isQuiet() || hasNewAlert || v.Address != w.address):
+			w.removalState = notRemoved // the user sees that the line is there, or why its Remove has failed
 		case !isShown && w.removalState == removalAsked:
 			w.removalState = removalShown
 		}

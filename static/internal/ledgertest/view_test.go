@@ -36,6 +36,7 @@ type form struct {
 	place
 	Fields    []field
 	Conflicts []string // the names of fields
+	Alerts    string   // their texts
 	IsBusy    bool     // also while it saves itself
 	HasFailed bool     // to save itself
 }

@@ -29,6 +29,7 @@ const selectorOf = (element) =>
 const describeForm = (form) => ({
 	...headingOf(form),
 	isBusy: form.ariaBusy === "true" || !!form.querySelector("[data-ls-saving=saving]"),
+	alerts: [...form.querySelectorAll("[data-ls-outcome]")].map(textOf).join(" "),
 	hasFailed: !!form.querySelector("[data-ls-saving=failed]"),
 	conflicts: [...form.querySelectorAll("[data-ls-conflict]")].map((view) => view.dataset.lsConflict),
 	fields: [...form.querySelectorAll("input,select")].filter(nameOf).map((field) => ({
