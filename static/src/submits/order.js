@@ -153,7 +153,9 @@ async function hold(form, button, release) {
 		if (one.hasLeft) cancelNextPages(now);
 		return await result;
 	}
-	const reason = isOther ? changeText() : translate("This was not sent, because the form was still waiting for an answer.");
+	const reason = isOther
+		? changeText()
+		: translate("This was not sent, because the form was still waiting for an answer.");
 	const text = isShaped ? reason : notSent();
 	reporter(text)();
 	noteRefusal(ref, text, reporter(text));
