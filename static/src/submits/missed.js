@@ -25,7 +25,6 @@ let visit;
 /** Notes that a visit has begun. @param {AbortSignal} signal is aborted when it ends */
 export function noteVisit(signal) {
 	visit = signal;
-	forgetQuotes();
 }
 
 /**
@@ -43,7 +42,8 @@ export function forgetRefusals(form) {
 	missed = missed.filter(({ ref }) => findForm(ref) !== form);
 }
 
-function forgetQuotes() {
+/** Notes that the user has acted, and so has had the time to read the quotes. */
+export function forgetQuotes() {
 	unreadQuotes.length = 0;
 }
 

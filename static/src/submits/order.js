@@ -17,7 +17,7 @@ import { all, dom } from "../page/dom.js";
 import { aboutOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { meaningOf, submitButtonOf } from "./clicks.js";
-import { forgetRefusals, noteRefusal, noteVisit } from "./missed.js";
+import { forgetQuotes, forgetRefusals, noteRefusal, noteVisit } from "./missed.js";
 import { hasOpenRequest, isShapingByLibrary, untilShapedByLibrary } from "./ordinary.js";
 import { cancelNextPages, hasOpenAutosave, hasOpenSubmit, reserve, submitNow } from "./submit.js";
 import { untilDone } from "./waits.js";
@@ -69,7 +69,10 @@ export function submit(form, options = {}) {
  */
 export function prepareVisit(isChosen, signal) {
 	noteVisit(signal);
-	if (isChosen) cancelAllNextPages();
+	if (isChosen) {
+		forgetQuotes();
+		cancelAllNextPages();
+	}
 	const isOpen = () => hasOpenSubmit() || hasOpenRequest();
 	return isOpen() ? untilDone(isOpen) : undefined;
 }
