@@ -21,8 +21,8 @@
  * @typedef {object} Click what is known about a submit when it is made
  * @property {number} place the element that shows the form
  * @property {{scope: number, instance: string} | null} object around the form; the instance is "" until the first commit
- * @property {string} content equal for the same form, address, button and values
- * @property {string} action equal if only the entries differ; "" if other entries cannot be a correction
+ * @property {string} content equal for the same record, address, button and values
+ * @property {string} action equal in one place if only the entries differ; "" if other entries cannot be a correction
  * @property {string} key the idempotency key
  * @property {"none" | "same entries" | "other entries"} doubt what a request with this key had whose result is not known
  * @property {boolean} needsUpload

@@ -16,7 +16,7 @@ import { alert, clearAlerts, findForm, formIn, formsIn } from "../page/alerts.js
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden.js";
 import { inert, parsePage } from "../page/html.js";
-import { aboutOf } from "../page/record.js";
+import { aboutOf, recordOf } from "../page/record.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
 import { noteRefusal } from "./missed.js";
 import { QueuedSubmits } from "./queued.js";
@@ -133,6 +133,7 @@ export class OrdinarySubmit {
 		this.form = form;
 		this.id = idOf(form);
 		this.from = addressNow();
+		this.record = recordOf(form);
 		this.about = aboutOf(form);
 		this.twins = formsIn(document, this.id).filter((other) => other !== form);
 		this.url = new URL(address, document.baseURI);
@@ -187,7 +188,7 @@ export class OrdinarySubmit {
 	/** Returns the last submit of the form, of one that it has replaced, or of one with its id and entries. */
 	#findLast() {
 		const own = ownSubmits.get(this.form);
-		if (own?.id === this.id) return own;
+		if (own?.record === this.record) return own;
 		const other = lastSubmits.get(this.id);
 		if (other && (!this.twins.includes(other.form) || other.#content === this.#content)) return other;
 	}

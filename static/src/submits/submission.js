@@ -15,7 +15,7 @@ import { alert, clearAlerts, findForm, formsIn, heirOf, linkTo, offerResend, sho
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { attribute } from "../page/html.js";
-import { aboutOf } from "../page/record.js";
+import { aboutOf, recordOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { expect } from "../updates/pending.js";
 import { followUntouched } from "../updates/requests.js";
@@ -107,7 +107,7 @@ export class Submission {
 		// Click in machine.js explains these two.
 		this.content = this.#describe(this.data);
 		const button = [dom(submitter)?.name, dom(submitter)?.value];
-		this.action = options.values || original ? "" : JSON.stringify([this.id, this.url, this.isAutomatic, button]);
+		this.action = options.values || original ? "" : JSON.stringify([this.url, this.isAutomatic, button]);
 	}
 
 	/** Returns a new submit with the same data. @returns {Submission} */
@@ -140,12 +140,17 @@ export class Submission {
 		return this.#describe(dataOf(this.element, { ...this.#options, submitter }));
 	}
 
-	/** The tokens of an edit form are left out, because the commit of a submit changes them. @param {FormData} data */
+	/**
+	 * Leaves out what can change while a submit is open: the tokens of an edit form with its commit, and the form's id with
+	 * the filter of a list.
+	 * @param {FormData} data
+	 */
 	#describe(data) {
-		const values = [...data].filter(([name]) => !name.startsWith(TOKEN));
+		const values = [...data].filter(([name]) => !name.startsWith(TOKEN) && name !== "_ls_form");
 		const describeFile = (/** @type {File} */ file) => file.name && [file.name, file.size, file.lastModified];
-		return JSON.stringify([this.id, this.url, this.isAutomatic, this.save.choices, ...values], (_, one) =>
-			one instanceof File ? describeFile(one) : one,
+		return JSON.stringify(
+			[recordOf(this.element), this.url, this.isAutomatic, this.save.choices, ...values],
+			(_, one) => (one instanceof File ? describeFile(one) : one),
 		);
 	}
 
