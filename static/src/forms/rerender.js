@@ -9,6 +9,7 @@ import { allFieldsOf, isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { findForm, formIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
+import { aboutOf, differences } from "../page/record.js";
 import { showNewest } from "../updates/requests.js";
 import { reasonToWait, untilFree } from "../updates/waiting.js";
 import { answersOf, RESHAPED } from "./adopt.js";
@@ -53,6 +54,7 @@ const PATIENCE = 30000; // ms
 /**
  * @typedef {object} Before a form at the time of a request
  * @property {Snapshot} snapshot
+ * @property {import("../page/record.js").About} about
  * @property {string | undefined} step
  * @property {number} answers how many it had shown
  * @property {() => boolean} stays reports whether the page still has it
@@ -237,6 +239,7 @@ function prepare(form, request) {
 	showNewest(form);
 	return {
 		snapshot: snapshotOf(form),
+		about: aboutOf(form),
 		step: shownStep(form)?.dataset.lsStep,
 		answers: answersOf(form),
 		stays: watchForm(form),
@@ -250,7 +253,8 @@ function prepare(form, request) {
  * @param {Before} before
  */
 function isOutdated(form, request, before) {
-	if (!before.stays()) return true; // the answer has the entries of another form
+	// The answer has the entries of another form, or can have those of another record.
+	if (!before.stays() || differences(before.about, aboutOf(form)).length) return true;
 	if (request.isOvertaken) return true;
 	if (shownStep(form)?.dataset.lsStep !== before.step) return true; // a refusal has led to the step with an error
 	return !!request.isTyped && answersOf(form) !== before.answers; // a refusal had newer entries

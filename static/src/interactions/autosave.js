@@ -11,6 +11,7 @@ import { adoptHooks } from "../forms/adopt.js";
 import { unsentDrafts } from "../forms/draft.js";
 import { quote, restoredForms } from "../forms/quote.js";
 import { addressOf } from "../forms/request.js";
+import { isShaping } from "../forms/rerender.js";
 import { endEntry } from "../forms/saved.js";
 import { describeField } from "../forms/summary.js";
 import { addressNow } from "../page/address.js";
@@ -317,7 +318,7 @@ function contentOf(form) {
 function separate(form, rendering) {
 	if (!dom(form).matches(AUTOSAVES)) return false;
 	const autosave = findAutosave(form);
-	const isInUse = autosave || restoredForms.has(form) || dom(form).contains(document.activeElement);
+	const isInUse = autosave || restoredForms.has(form) || isShaping(form) || dom(form).contains(document.activeElement);
 	if (!isInUse || !isAboutOther(form, rendering, autosave?.awaitedSaves ?? [])) return false;
 	autosave?.quoteUnsaved();
 	endAutosave(form);

@@ -7,10 +7,10 @@ import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { aboutOf, recordOf } from "../page/record.js";
 
-/** @type {string | undefined} the meaning of the last single click, if that was on a submit button */
-let firstMeaning;
-/** @type {Set<string>} the hidden values that only other forms have had at that click */
-let otherRows = new Set();
+/** @type {{meaning: string, row: string} | undefined} the last single click, if that was on a submit button */
+let first;
+/** @type {Set<string>} the rows of the other forms at that click, and of those that a visit has brought since */
+const otherRows = new Set();
 
 /** Returns the submit button of a views.Form that an event is for. @param {Event} event @returns {HTMLButtonElement | undefined} */
 export function submitButtonOf({ target }) {
@@ -33,9 +33,15 @@ const rowOf = (form) => JSON.stringify([attribute(form, "action"), aboutOf(form)
 
 /** @param {HTMLButtonElement | undefined} button */
 function noteFirstClick(button) {
-	firstMeaning = button && meaningOf(button);
-	otherRows = new Set(button ? all(document.documentElement, FORM).map(rowOf) : []);
-	if (button?.form) otherRows.delete(rowOf(button.form));
+	first = button?.form ? { meaning: meaningOf(button), row: rowOf(button.form) } : undefined;
+	otherRows.clear();
+	noteOtherRows();
+}
+
+function noteOtherRows() {
+	if (!first) return;
+	for (const form of all(document.documentElement, FORM)) otherRows.add(rowOf(form));
+	otherRows.delete(first.row);
 }
 
 /** @param {MouseEvent} event */
@@ -43,7 +49,7 @@ function onClick(event) {
 	const button = submitButtonOf(event);
 	if (event.detail === 1) noteFirstClick(button);
 	if (event.detail < 2 || !button?.form || dom(button.form).hasAttribute("data-ls-each-click")) return;
-	if (meaningOf(button) === firstMeaning && !otherRows.has(rowOf(button.form))) return;
+	if (meaningOf(button) === first?.meaning && !otherRows.has(rowOf(button.form))) return;
 	event.preventDefault();
 	event.stopImmediatePropagation(); // htmx sends a button with hx-post at its click
 }
@@ -51,4 +57,5 @@ function onClick(event) {
 /** Called once. */
 export function watchClicks() {
 	addEventListener("click", onClick, true);
+	addEventListener("lockstep:visit", noteOtherRows, true);
 }
