@@ -76,8 +76,11 @@ export function rerender(form, button) {
 	const request = { name: button.value, url: addressOf(form, button), focused: document.activeElement };
 	if (file) file.focus();
 	else if (!button.value.startsWith(REMOVE)) enqueue(form, request);
-	else if (!isBeingReplaced(form, listOf(button.value)))
-		enqueue(form, { ...request, isWanted: watchForm(form), clicked: snapshotOf(form) });
+	else {
+		// Other rows void the request. It is queued all the same, so that a submit which relies on it is not sent.
+		const isWanted = isBeingReplaced(form, listOf(button.value)) ? () => false : watchForm(form);
+		enqueue(form, { ...request, isWanted, clicked: snapshotOf(form) });
+	}
 }
 
 /** Renders a form after the user's input. @param {HTMLFormElement} form @param {string} name of the field */
