@@ -42,7 +42,7 @@ func (l *ledger) checkAtRest() {
 		l.submits = nil // they were refused, or taken for repeats
 	}
 	for _, w := range l.words {
-		w.isSubmitted = false
+		w.isSubmitted, w.isInherited = false, false
 	}
 }
 

@@ -30,6 +30,7 @@ type word struct {
 	isStruckOff  bool // its loss would be no surprise to the user
 	isSeen       bool // a page has shown it
 	isSubmitted  bool // since the last rest
+	isInherited  bool // a further submit had it, also since the last rest
 	isExcused    bool // its autosave can have failed, so a later submit need not follow it
 	isInDoubt    bool // the user was told that its submit may or may not be stored
 	mayStay      bool // in its form after its acceptance, where the user sees it and can send it again
@@ -140,6 +141,14 @@ func (l *ledger) keepSubmitted(record string) {
 	}
 }
 
+// keepInherited takes note that the session has ended, so a copy of the page has no forms. A submit that waits behind another one needs
+// that copy to lose the other's texts.
+func (l *ledger) keepInherited() {
+	for _, w := range l.words {
+		w.mayStay = w.mayStay || w.isInherited
+	}
+}
+
 // strikeOff takes note that the user has given up the words in a text.
 func (l *ledger) strikeOff(text string) {
 	for _, w := range l.wordsIn(text) {
@@ -162,7 +171,7 @@ func (l *ledger) noteSubmit(at place, typed string) {
 	l.keepChoices(at)
 	s := submit{at: at, entered: l.wordsIn(textOf(l.view.form(at).Fields) + typed)}
 	for _, w := range s.entered {
-		w.isSubmitted = true
+		w.isSubmitted, w.isInherited = true, w.isSubmitted
 		w.mayStay = w.mayStay || l.hasReordered && strings.HasPrefix(l.view.Address, "/first")
 		if w.isInDoubt {
 			w.resubmits++

@@ -113,6 +113,7 @@ func (r *round) perform(s step) bool {
 			return false
 		}
 		r.setFate(s.fate)
+		r.ledger.keepInherited()
 		r.site.endSession()
 		r.window.WaitFor("probe.isDisconnected()")
 		duration = waitTime // for the notice
