@@ -148,7 +148,8 @@ func (r *round) use(s step, c control) {
 		r.ledger.strikeOffField(c.place, c.Field)
 		r.call("type", c.Selector, s.word, true)
 		r.settle(stepTime)
-		if results := r.view().controls(c.place, "the result"); len(results) > 0 && r.aim(results[0]) {
+		results := r.view().controls(c.place, "the result") // those of the search before, if this one has failed
+		if len(results) > 0 && strings.Contains(results[0].Value, s.word) && r.aim(results[0]) {
 			r.ledger.noteEntry(s.word, c.place, c.Field)
 			r.window.Click(results[0].Selector)
 		}

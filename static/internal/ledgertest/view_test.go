@@ -53,7 +53,7 @@ type control struct {
 	place           // zero outside of forms
 	Label    string // its text, or the name of a field
 	Field    string // the name of the field that it is, or whose line it removes, or whose conflict it resolves
-	Value    string // of that field or line
+	Value    string // of that field or line, or the text of a result
 	Selector string
 }
 

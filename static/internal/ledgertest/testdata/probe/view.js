@@ -47,7 +47,7 @@ function describeControl(control) {
 		...headingOf(control.closest("form")),
 		label: control.matches("[role=option]") ? "the result" : (nameOf(control) ?? control.textContent.trim()),
 		field: conflict ?? nameOf(field),
-		value: field.value ?? "",
+		value: control.matches("[role=option]") ? control.textContent : (field.value ?? ""),
 		selector: selectorOf(control),
 	};
 }
