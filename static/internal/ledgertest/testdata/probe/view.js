@@ -10,10 +10,15 @@ function textOf(element) {
 	return [...element.childNodes].map(ofNode).join(" ");
 }
 
-/** Returns what the heading of a form says. @param {Element | null} form */
+/**
+ * Returns what the heading of a form says. A form that keeps its shape says at once that it has changed, but gets its new
+ * heading only with a further answer, so its hidden input counts then.
+ * @param {Element | null} form
+ */
 function headingOf(form) {
 	const [kind, record] = form?.querySelector("h2")?.textContent.split(" ") ?? [];
-	return { kind, record };
+	const client = form?.textContent.includes("This form has changed") && form.querySelector("[name=client]")?.value;
+	return { kind, record: client || record };
 }
 
 /** Returns "text", "choice", "color" or "lines" for a field that takes words. @param {Element} field */
