@@ -296,7 +296,7 @@ func (l *ledger) hasOtherCopy(at place, name string, stored []field) bool {
 // followUser strikes off the words of a user who has left, and those that a question or an unknown outcome concerns.
 func (l *ledger) followUser(v view, user string) {
 	hasAgreed := v.Questions > l.view.Questions
-	hasDoubts := hasAgreed || v.says(resendButton) || user == ""
+	hasDoubts := hasAgreed || v.says(resendButton) || user == "" || v.isSignIn()
 	l.hasDoubts = l.hasDoubts || hasDoubts
 	if user == "" {
 		l.excuseAutosaves()
