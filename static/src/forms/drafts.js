@@ -222,8 +222,8 @@ export function quoteDraft({ record, texts }) {
 	return form;
 }
 
-/** Returns a function that finds the draft of a form among some. @param {Draft[]} drafts */
+/** Returns a function that finds the drafts of a form among some. It has several if other addresses show it too. @param {Draft[]} drafts */
 export function draftsByForm(drafts) {
 	const byForm = groupBy(drafts.filter(isOfThisUser), formsOf(page));
-	return (/** @type {HTMLFormElement} */ form) => byForm.get(form)?.[0];
+	return (/** @type {HTMLFormElement} */ form) => byForm.get(form) ?? [];
 }

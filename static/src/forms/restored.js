@@ -67,16 +67,18 @@ export function checkRestored() {
 		addEventListener(type, ({ target }) => used.add(target), { capture: true, signal: watch.signal });
 
 	const check = () => {
-		const draftOf = draftsByForm(drafts);
+		const draftsOf = draftsByForm(drafts);
 		for (const form of all(page, FORM)) {
-			const draft = draftOf(form);
-			const isByDraft = (isOther || !!draft?.saved.length) && !dom(form).hasAttribute(RESHAPED);
+			const own = draftsOf(form);
+			const isByDraft = (isOther || own.some(({ saved }) => saved.length)) && !dom(form).hasAttribute(RESHAPED);
 			const fields = isByDraft ? allFieldsOf(form).filter((field) => !isHidden(field) && !used.has(field)) : [];
-			for (const field of fields) if (hasEntry(field) && !isIn(draft, field)) discardEntry(field);
+			for (const field of fields) if (hasEntry(field) && !own.some((draft) => isIn(draft, field))) discardEntry(field);
 			// The browser can have overwritten a draft that has returned.
 			const isUntouched = unsentDrafts.has(form) && ![...used].some((control) => formOf(control) === form);
-			if (draft && isByDraft && isUntouched) putEntries(form, savedInPlace(draft), "form");
-			if (draft) putTokens(form, draft);
+			for (const draft of own) {
+				if (isByDraft && isUntouched) putEntries(form, savedInPlace(draft), "form");
+				putTokens(form, draft);
+			}
 		}
 	};
 	// Browsers restore while they parse, or around the end of the load, and some dispatch no event for it.
@@ -85,10 +87,10 @@ export function checkRestored() {
 	addEventListener("pageshow", () => [check(), setTimeout(checkLast)], { once: true });
 }
 
-/** Reports whether a draft has the entry of a field. @param {Draft | undefined} draft @param {import("../fields/fields.js").Field} field */
+/** Reports whether a draft has the entry of a field. @param {Draft} draft @param {import("../fields/fields.js").Field} field */
 function isIn(draft, field) {
 	const texts = textsOf([field]);
-	if (texts.length) return texts.every((text) => draft?.texts.includes(text));
+	if (texts.length) return texts.every((text) => draft.texts.includes(text));
 	const withoutRows = (name = "") => name.replace(/\.\d+(?=\.|$)/g, "");
-	return !!draft?.saved.some(({ name }) => withoutRows(name) === withoutRows(field.name));
+	return draft.saved.some(({ name }) => withoutRows(name) === withoutRows(field.name));
 }
