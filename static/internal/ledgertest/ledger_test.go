@@ -330,6 +330,9 @@ func (l *ledger) followPage(v view, user string) {
 		if isOpenedByLink && !isShown && w.address == v.Address {
 			w.isStruckOff = true
 		}
+		if w.isSubmitted && l.view.form(w.places[0]).IsBusy && v.form(w.places[0]).Kind == "" {
+			l.contested[formField{w.places[0], w.field}] = true // its draft has the tokens from before the answer
+		}
 		alerts := v.form(w.places[0]).Alerts
 		hasNewAlert := alerts != "" && alerts != l.view.form(w.places[0]).Alerts
 		switch {
