@@ -284,12 +284,12 @@ func (l *ledger) isBeyondE3(c office.Commit, name string) bool {
 }
 
 // hasOtherCopy reports whether the user's own commit can conflict with a field: the form on the screen has not made it, or a draft has
-// other entries for that field.
+// other entries or rows for that field.
 func (l *ledger) hasOtherCopy(at place, name string, stored []field) bool {
 	shown := l.view.form(at)
 	return shown.Kind == "" || slices.ContainsFunc(l.all(), func(w *word) bool {
-		return w.places[0] == at && w.field == name && w.user != colleague && !w.isIn(shown.Fields) &&
-			(w.isOpen() || w.isIn(stored) || strings.Contains(l.view.Storage, w.text))
+		isElsewhere := w.user != colleague && !w.isIn(shown.Fields) && (w.isOpen() || w.isIn(stored))
+		return w.places[0] == at && w.field == name && (isElsewhere || strings.Contains(l.view.Storage, w.text))
 	})
 }
 
