@@ -59,7 +59,7 @@ func TestS46_S47_S48_EntryReachesItsOwnRecordOrNoneAndNeverVanishesSilently(t *t
 }
 
 // hardSeeds make rounds that meet a rule which few others do: late answers around a visit, or entries during a refusal or a rendering.
-var hardSeeds = []uint64{31, 1009, 2070, 5007, 7228, 7369, 7457, 8180, 8330, 8345, 8477, 8533, 20024, 30015, 40004, 40389, 40456, 40499, 40507, 50050, 50104, 60007, 70207, 70378, 70407, 70444, 71923, 72187, 72213, 72749, 74847, 77672}
+var hardSeeds = []uint64{31, 1009, 2070, 5007, 7228, 7369, 7457, 8180, 8330, 8345, 8477, 8533, 20024, 30015, 40004, 40389, 40456, 40499, 40507, 50050, 50104, 60007, 70207, 70378, 70407, 70444, 71923, 72187, 72213, 72749, 74847, 77672, 80130}
 
 func TestS46_S47_S48_HardRounds(t *testing.T) {
 	for _, seed := range hardSeeds {

@@ -12,7 +12,7 @@ import { restore } from "../fields/values.js";
 import { addressNow } from "../page/address.js";
 import { alert, formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
-import { isHidden } from "../page/hidden.js";
+import { isHidden, renderedHidden } from "../page/hidden.js";
 import { aboutOf, differences, isAboutSame, postsAlike, recordOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { reportChange, reportsChange } from "./about.js";
@@ -20,7 +20,7 @@ import { RESHAPED } from "./adopt.js";
 import { trackedFieldsOf, isInUse, settledFieldsOf } from "./tracked.js";
 import { takeDefault } from "./choice.js";
 import { showConflicts } from "./conflict.js";
-import { TOKEN, EDIT, tokenInputsOf } from "./controls.js";
+import { belongsTo, TOKEN, EDIT, tokenInputsOf } from "./controls.js";
 import { overlay, parseShown } from "./overlay.js";
 import { missingIn, quote, restoredForms, textsOf } from "./quote.js";
 import { keptKeys, userOf } from "./request.js";
@@ -49,7 +49,7 @@ import { sentStartOf } from "./texts.js";
 
 /**
  * @typedef {object} Rendered what only the server can show again, of a form that it has rendered with the user's entries
- * @property {string[]} lists in which the user has added or removed rows
+ * @property {string[]} lists in which the user has added, removed or moved rows
  * @property {[string, string][]} values of those lists and of the fields with entries, with their tokens
  * @property {import("./overlay.js").Shown} shown
  */
@@ -133,9 +133,12 @@ function tokensOf(form) {
  */
 function takeRendered(form, entries, mayKeep) {
 	const shown = parseShown(dom(form).querySelector(SHOWN)?.value);
+	// After "Keep mine", a row can have another item than its rendering.
+	const moved = allFieldsOf(form).filter((field) => isHidden(field) && field.value !== renderedHidden(field));
 	const lists = Object.entries(shown.lists ?? {}).flatMap(([name, { items, rows }]) => {
 		const positions = rows.split(" ").flatMap((row) => row.split(".")[1] ?? []);
-		return positions.length !== items || positions.includes("-1") ? fieldOf(name) : [];
+		const hasMoved = moved.some((field) => belongsTo(field.name, name));
+		return positions.length !== items || positions.includes("-1") || hasMoved ? fieldOf(name) : [];
 	});
 	const changed = new Set([...lists, ...entries.map(({ name }) => fieldOf(name ?? ""))]);
 	if (!changed.size) return undefined;

@@ -3,7 +3,7 @@
 // address has always shown these forms to this user, and was never left during a submit.
 // Any other form has what its draft has.
 
-import { putEntries } from "../fields/entries.js";
+import { fieldsShowing, putEntries } from "../fields/entries.js";
 import { FORM } from "../fields/errors.js";
 import { formOf } from "../fields/fields.js";
 import { digest } from "../fields/identity.js";
@@ -17,11 +17,8 @@ import { aboutOf, recordOf } from "../page/record.js";
 import { RESHAPED } from "./adopt.js";
 import { putTokens, savedInPlace, unsentDrafts } from "./draft.js";
 import { draftsByForm } from "./drafts.js";
-import { textsOf } from "./quote.js";
 import { userOf } from "./request.js";
 import { readDrafts, readItem, writeItem } from "./store.js";
-
-/** @import { Draft } from "./draft.js" */
 
 /** Has the digests of the address and the forms of each page that was left with entries. "" stands for unknown forms. */
 const ITEM = "lockstep:pages";
@@ -72,7 +69,8 @@ export function checkRestored() {
 			const own = draftsOf(form);
 			const isByDraft = (isOther || own.some(({ saved }) => saved.length)) && !dom(form).hasAttribute(RESHAPED);
 			const fields = isByDraft ? allFieldsOf(form).filter((field) => !isHidden(field) && !used.has(field)) : [];
-			for (const field of fields) if (hasEntry(field) && !own.some((draft) => isIn(draft, field))) discardEntry(field);
+			const right = new Set(isByDraft ? own.flatMap(({ saved }) => fieldsShowing(form, saved)) : []);
+			for (const field of fields) if (hasEntry(field) && !right.has(field)) discardEntry(field);
 			// The browser can have overwritten a draft that has returned.
 			const isUntouched = unsentDrafts.has(form) && ![...used].some((control) => formOf(control) === form);
 			for (const draft of own) {
@@ -85,12 +83,4 @@ export function checkRestored() {
 	const checkLast = () => [check(), watch.abort()];
 	check();
 	addEventListener("pageshow", () => [check(), setTimeout(checkLast)], { once: true });
-}
-
-/** Reports whether a draft has the entry of a field. @param {Draft} draft @param {import("../fields/fields.js").Field} field */
-function isIn(draft, field) {
-	const texts = textsOf([field]);
-	if (texts.length) return texts.every((text) => draft.texts.includes(text));
-	const withoutRows = (name = "") => name.replace(/\.\d+(?=\.|$)/g, "");
-	return draft.saved.some(({ name }) => withoutRows(name) === withoutRows(field.name));
 }

@@ -1,8 +1,13 @@
 package forms_test
 
 import (
+	"context"
 	"net/http"
+	"slices"
+	"sync/atomic"
 	"testing"
+
+	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
@@ -49,6 +54,31 @@ func TestS47_ChoiceByKeyboardOutlastsTheEndOfTheLoad(t *testing.T) {
 	p.WaitFor(`task.value === "wash"`)
 	endLoad()
 	fixture.WantJS(t, p, `task.value`, "wash")
+}
+
+func TestS47_BrowserRestoresNoTextIntoTheRowOfAnotherItem(t *testing.T) {
+	var isReversed atomic.Bool
+	lines := func(ctx context.Context) templ.Component {
+		stored := []fixture.OrderLine{{Item: "Chair"}, {Item: "Table"}}
+		if isReversed.Load() {
+			slices.Reverse(stored)
+		}
+		var all []any
+		for row, line := range views.Rows(ctx, "lines", stored) {
+			all = append(all, `<input class="item" `, views.Field(ctx, row.Name("item"), line.Item), `>`)
+		}
+		return fixture.Parts(all...)
+	}
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, always(memoWith(lines)))
+	p.Eval(`document.querySelector(".item").select()`, nil)
+	p.Keys("Stool")
+	p.Eval(`void navigator.locks.request("page", () => new Promise(() => {}))`, nil) // keeps the page out of the browser's cache
+	p.Goto(s.URL + "/away")
+	isReversed.Store(true)
+	s.back("/")
+	fixture.Connected(p)
+	fixture.WaitJS(p, `[...document.querySelectorAll(".item")].map(({value}) => value)`, "Table,Stool")
 }
 
 func TestS47_SearchDoesNotStoreTheDraftOfAFormThatSavesItself(t *testing.T) {
