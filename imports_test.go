@@ -22,6 +22,7 @@ var arrows = map[string][]string{
 	"internal/delta":            {},
 	"internal/filetype":         {},
 	"internal/form":             {"actors", "internal/member", "internal/texts"},
+	"internal/manualtest":       {},
 	"internal/member":           {},
 	"internal/edit":             {"internal/member"},
 	"internal/editform":         {"actors", "internal/edit", "internal/form", "internal/member", "internal/texts"},

@@ -19,7 +19,7 @@ func textsOf(t *testing.T, endings ...string) map[string]string {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (d.Name() == "node_modules" || d.Name() == ".git" || d.Name() == "dist" || d.Name() == "frozen"):
+		case d.IsDir() && (d.Name() == "node_modules" || d.Name() == ".git" || d.Name() == "dist" || d.Name() == "frozen" || d.Name() == "cache"):
 			return filepath.SkipDir
 		case !d.IsDir() && slices.Contains(endings, filepath.Ext(path)):
 			text, err := os.ReadFile(path)
@@ -32,26 +32,6 @@ func textsOf(t *testing.T, endings ...string) map[string]string {
 		t.Fatal(err)
 	}
 	return texts
-}
-
-// A guide does not indent an excerpt, so tabs are ignored.
-func TestGuidesShowCompiledCode(t *testing.T) {
-	for _, language := range []string{"go", "templ"} {
-		var source strings.Builder
-		for _, text := range textsOf(t, "."+language) {
-			source.WriteString(strings.ReplaceAll(text, "\t", ""))
-		}
-		for path, text := range textsOf(t, ".md") {
-			if !strings.HasPrefix(path, "docs/guide/") {
-				continue
-			}
-			for _, block := range strings.Split(strings.ReplaceAll(text, "\t", ""), "```"+language+"\n")[1:] {
-				if code, _, _ := strings.Cut(block, "```"); !strings.Contains(source.String(), code) {
-					t.Errorf("no %s file contains this example of %s:\n%s", language, path, code)
-				}
-			}
-		}
-	}
 }
 
 var (

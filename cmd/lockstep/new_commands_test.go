@@ -30,6 +30,7 @@ import (
 	"golang.org/x/mod/module"
 	"golang.org/x/mod/zip"
 
+	"github.com/lockstep-go/lockstep/internal/manualtest"
 	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
@@ -71,7 +72,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	s.use()
 	key := readFile(t, s.dir, "data/secret.key")
 
-	applyDiffs(t, s.dir, readFile(t, "../../docs/guide/tutorial.md"))
+	must(t, manualtest.ApplyDiffs(s.dir, readFile(t, "../../docs/guide/tutorial.md")))
 	s.run("make build && go test -run 'Note|HTTPS'")
 	server := s.serve()
 	page := server.Visitor().Get("/sign-in")
@@ -171,7 +172,7 @@ func upgradeStarter(t *testing.T, release, folder string) *shell {
 
 	_, section, _ := strings.Cut(readFile(t, "../../docs/reference/upgrading.md"), "\n## Programs of "+release+"\n")
 	section, _, _ = strings.Cut(section, "\n## ")
-	applyDiffs(t, s.dir, section)
+	must(t, manualtest.ApplyDiffs(s.dir, section))
 	return s
 }
 
@@ -357,35 +358,6 @@ func signInDuringAnEdit(t *testing.T, site *webtest.Site) {
 	p.WaitFor(`document.querySelector("main [name=text]").value === "Read this today"`)
 	p.Click("main button")
 	p.WaitText("li span", "Read this today")
-}
-
-// applyDiffs applies the diff blocks of a text in Markdown. Each begins with "+++ FILE", and "@@" separates its changes. A change that only adds
-// lines is appended.
-func applyDiffs(t *testing.T, dir, text string) {
-	blocks := regexp.MustCompile("(?s)```diff\n\\+\\+\\+ (\\S+)\n(.*?)```").FindAllStringSubmatch(text, -1)
-	for _, block := range blocks {
-		file := filepath.Join(dir, block[1])
-		content, _ := os.ReadFile(file) // the block may create it
-		for change := range strings.SplitSeq(block[2], "@@\n") {
-			var before, after []byte
-			for line := range strings.Lines(change) {
-				if line[0] != '+' {
-					before = append(before, line[1:]...)
-				}
-				if line[0] != '-' {
-					after = append(after, line[1:]...)
-				}
-			}
-			if before == nil {
-				content = append(content, after...)
-			} else if n := bytes.Count(content, before); n == 1 {
-				content = bytes.Replace(content, before, after, 1)
-			} else {
-				t.Fatalf("%s contains these lines of a diff %d times:\n%s", block[1], n, before)
-			}
-		}
-		must(t, os.WriteFile(file, content, 0o666))
-	}
 }
 
 // process is a script that runs in a process group of its own, as in a terminal.
