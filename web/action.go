@@ -29,7 +29,7 @@ import (
 //
 // The form fields have the names of the message's JSON. Fields of a nested struct have dotted names ("address.city"), and so have
 // those of the rows of a slice of structs ("lines.0.qty"). A field for another slice can occur several times. A message that is not a
-// struct is the field "value". Numbers, booleans and times are read as people type them; docs/guide/forms.md has the rules. An empty
+// struct is the field "value". Numbers, booleans and times are read as people type them; docs/reference/forms.md has the rules. An empty
 // field is an error, except for strings and pointers. A time without an offset, as the inputs date and datetime-local send it, is
 // read in Config.Location. Unknown fields are errors, except for Config.IgnoredFields, what browsers add by themselves, a button
 // named "submit" and names that begin with _ls_. Other buttons with a name are fields, too.
@@ -78,9 +78,9 @@ import (
 //
 // # Access
 //
-// Every request runs the fill functions, target and the Message policy, in this order. That includes validation, uploads and rendering
+// Every request runs the fill functions, target and the form's rule, in this order. That includes validation, uploads and rendering
 // again, so they must allow incomplete input. An error with status 422, such as that of actors.Reject, refuses the entries. Any other error
-// denies the visitor. The page of Answer.Again is rendered only if nothing denies the visitor, target succeeds and the policy allows them.
+// denies the visitor. The page of Answer.Again is rendered only if nothing denies the visitor, target succeeds and the rule allows them.
 //
 // # Repeated requests
 //

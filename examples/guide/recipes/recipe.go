@@ -1,4 +1,4 @@
-// Package recipes is the cookbook that docs/guide/forms.md quotes.
+// Package recipes is the cookbook that docs/reference/forms.md quotes.
 package recipes
 
 import (
@@ -53,8 +53,10 @@ func insertRecipe(r *http.Request, tx *sql.Tx, in Recipe) (id int64, err error) 
 	if err != nil {
 		return 0, err
 	}
-	const insert = `INSERT INTO recipes (title, content) VALUES (?, ?) ON CONFLICT (title) DO NOTHING RETURNING id`
-	if err = tx.QueryRowContext(r.Context(), insert, in.Title, content).Scan(&id); errors.Is(err, sql.ErrNoRows) {
+	const insert = `INSERT INTO recipes (title, content) VALUES (?, ?)
+		ON CONFLICT (title) DO NOTHING RETURNING id`
+	err = tx.QueryRowContext(r.Context(), insert, in.Title, content).Scan(&id)
+	if errors.Is(err, sql.ErrNoRows) {
 		return 0, actors.RejectField("title", "taken", "There is a recipe with this title.")
 	}
 	return id, err
@@ -66,8 +68,9 @@ func setAuthor(r *http.Request, in *Recipe) error {
 }
 
 func (s *site) titleIsFree(r *http.Request, in Recipe, p *actors.Problems) error {
+	const query = `SELECT EXISTS (SELECT 1 FROM recipes WHERE title = ?)`
 	var taken bool
-	err := s.db.QueryRowContext(r.Context(), `SELECT EXISTS (SELECT 1 FROM recipes WHERE title = ?)`, in.Title).Scan(&taken)
+	err := s.db.QueryRowContext(r.Context(), query, in.Title).Scan(&taken)
 	p.Check("title", !taken, "taken", "There is a recipe with this title.")
 	return err
 }

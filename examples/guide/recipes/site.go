@@ -94,7 +94,7 @@ func (s *site) routes(live *web.Live) chi.Router {
 	r.Get("/recipes/{id}", live.Page(showRecipe))
 	r.Get("/recipes/{id}/photo", live.File(s.findPhoto))
 	r.Post("/recipes", web.Write(live, AddRecipe, insertRecipe, web.Answer{
-		NextFrom: web.Result(func(_ *http.Request, id int64) string { return fmt.Sprint("/recipes/", id) }),
+		NextFrom: web.Result(recipeURL),
 		Again:    showNew,
 		Flash:    "Your recipe is online.",
 		Check:    web.CheckWith(s.titleIsFree),
@@ -106,6 +106,8 @@ func (s *site) routes(live *web.Live) chi.Router {
 	}, setAuthor))
 	return r
 }
+
+func recipeURL(_ *http.Request, id int64) string { return fmt.Sprint("/recipes/", id) }
 
 func showNew(*http.Request) (templ.Component, error) {
 	return newPage(Recipe{Time: 30 * time.Minute, Course: "main", Ingredients: make([]Ingredient, 1)}), nil
