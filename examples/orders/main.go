@@ -1,4 +1,4 @@
-// Command orders lists the rows of two PostgreSQL tables. docs/guide/live-queries.md explains it.
+// Command orders lists the rows of two PostgreSQL tables. docs/guide/existing-applications.md explains it.
 package main
 
 import (
@@ -29,7 +29,8 @@ type Querier interface {
 	Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error)
 }
 
-var Orders = livequery.New("orders", listOrders, "orders", "customers") // name, function, tables that it reads
+// Orders has a name, a function, and the tables that the function reads.
+var Orders = livequery.New("orders", listOrders, "orders", "customers")
 
 func listOrders(ctx context.Context, db Querier, status string) ([]Order, error) {
 	rows, err := db.Query(ctx, `SELECT o.id, c.name, o.status FROM orders o JOIN customers c ON c.id = o.customer_id
@@ -46,7 +47,11 @@ func main() {
 	ctx := context.Background()
 	pool := must(pgxpool.New(ctx, os.Getenv("DATABASE_URL")))
 	store := must(postgres.New(ctx, pool, postgres.Config{}))
-	rt := must(runtime.Open(ctx, store, runtime.Config{Types: []actors.AnyType{Orders}, InstallTriggers: true, Policy: actors.Rules(Orders.Public())}))
+	rt := must(runtime.Open(ctx, store, runtime.Config{
+		Types:           []actors.AnyType{Orders},
+		Policy:          actors.Rules(Orders.Public(), PayOrder.Public()),
+		InstallTriggers: true,
+	}))
 	live := must(web.New(rt, web.Config{}))
 
 	mux := http.NewServeMux()
@@ -54,6 +59,7 @@ func main() {
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
 		live.Render(w, r, http.StatusOK, page(r.FormValue("status")))
 	})
+	mux.Handle("POST /pay", web.WriteCommand(live, PayOrder, payOrder, web.Answer{Stay: true}))
 	log.Printf("open http://%s", *address)
 	log.Fatal(live.Serve(ctx, *address, mux))
 }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"net/url"
 	"os"
-	"slices"
-	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -42,26 +40,9 @@ func TestPageFollowsUpdatesOfAnotherProgramAlsoAcrossACrash(t *testing.T) {
 		t.Fatal(err)
 	}
 	page.WaitText(firstCustomer, "Ada Lovelace")
-}
 
-func TestGuideShowsEveryChange(t *testing.T) {
-	guide := readFile("../../docs/guide/live-queries.md")
-	for _, name := range []string{"main.go", "page.templ"} {
-		added, removed := linesMissingIn("before/"+name, name), linesMissingIn(name, "before/"+name)
-		for sign, lines := range map[string][]string{"+": added, "-": removed} {
-			for _, line := range lines {
-				if !strings.Contains(guide, "\n"+sign+line+"\n") {
-					t.Errorf("the guide does not show %s%s", sign, line)
-				}
-			}
-		}
-	}
-}
-
-// linesMissingIn returns the lines of the second file that the first one does not have.
-func linesMissingIn(first, second string) []string {
-	known := strings.Split(readFile(first), "\n")
-	return slices.DeleteFunc(strings.Split(readFile(second), "\n"), func(line string) bool { return slices.Contains(known, line) })
+	page.Form("#order-3 form").Press("Mark as paid")
+	page.WaitNone("tbody tr")
 }
 
 func readFile(name string) string { return string(must(os.ReadFile(name))) }

@@ -56,12 +56,14 @@ func buy(r *http.Request, db *gorm.DB, in Purchase) error {
 	if err := db.Create(&Sale{Code: product.Code, Quantity: in.Quantity}).Error; err != nil {
 		return err
 	}
-	update := db.Model(&product).Where("stock >= ?", in.Quantity).Update("stock", gorm.Expr("stock - ?", in.Quantity))
+	update := db.Model(&product).
+		Where("stock >= ?", in.Quantity).
+		Update("stock", gorm.Expr("stock - ?", in.Quantity))
 	if update.Error != nil {
 		return update.Error
 	}
-	if update.RowsAffected == 0 {
-		return actors.RejectField("quantity", "sold_out", "There are not that many left.") // the sale is rolled back
+	if update.RowsAffected == 0 { // the refusal also rolls the sale back
+		return actors.RejectField("quantity", "sold_out", "There are not that many left.")
 	}
 	return nil
 }
@@ -75,6 +77,7 @@ func Routes(live *web.Live) *http.ServeMux {
 	mux := http.NewServeMux()
 	mux.Handle("/lockstep/", http.StripPrefix("/lockstep", live.Handler()))
 	mux.Handle("GET /products/{code}", live.Page(showProduct))
-	mux.Handle("POST /products/{code}", web.WriteCommand(live, Buy, writing(buy), web.Answer{Stay: true, Again: showProduct}))
+	stay := web.Answer{Stay: true, Again: showProduct}
+	mux.Handle("POST /products/{code}", web.WriteCommand(live, Buy, writing(buy), stay))
 	return mux
 }

@@ -8,7 +8,8 @@ import (
 	"github.com/labstack/echo/v4"
 )
 
-// wrapEcho is echo.WrapHandler with the path's parameters and the user. Echo cannot list the values of c.Set, so name each one.
+// wrapEcho is echo.WrapHandler with the path's parameters and the user.
+// Echo cannot list the values of c.Set, so name each one.
 func wrapEcho(h http.Handler) echo.HandlerFunc {
 	return func(c echo.Context) error {
 		ctx := context.WithValue(c.Request().Context(), userKey{}, c.Get("user"))

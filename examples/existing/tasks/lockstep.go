@@ -31,7 +31,8 @@ func openLockstep(ctx context.Context, db store.Store) (*runtime.Runtime, *web.L
 	return rt, live, err
 }
 
-// serve runs until ctx ends or a part fails. It stops the server first, then the open pages, then the runtime.
+// serve runs until ctx ends or a part fails.
+// It stops the server first, then the open pages, then the runtime.
 func serve(ctx context.Context, server *http.Server, rt *runtime.Runtime, live *web.Live) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -50,7 +51,8 @@ func serve(ctx context.Context, server *http.Server, rt *runtime.Runtime, live *
 	return errors.Join(serveErr, shutdownErr, stopPages(), stopRuntime())
 }
 
-// start calls run in a goroutine, and ended after it. The returned function cancels run and waits for its error.
+// start calls run in a goroutine, and ended after it.
+// The returned function cancels run and waits for its error.
 func start(run func(context.Context) error, ended func()) func() error {
 	ctx, cancel := context.WithCancel(context.Background())
 	result := make(chan error, 1)

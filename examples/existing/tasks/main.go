@@ -1,4 +1,4 @@
-// Tasks is an application with Gin, GORM, goose and htmx, to which docs/guide/existing-applications.md adds a live page and a form.
+// Tasks is an application with Gin, GORM, goose and htmx, to which docs/integrations/gin-and-echo.md adds a live page and a form.
 // It needs DATABASE_URL, SECRET_KEY, and the file assets/htmx.min.js. Sessions and members are rows that another program writes.
 package main
 

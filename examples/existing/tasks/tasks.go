@@ -52,7 +52,9 @@ var policy = actors.Rules(
 
 func isMember(ctx context.Context, project string) error {
 	var count int64
-	err := DB.WithContext(ctx).Model(&Member{}).Where("project = ? AND user_name = ?", project, userOf(ctx)).Count(&count).Error
+	err := DB.WithContext(ctx).Model(&Member{}).
+		Where("project = ? AND user_name = ?", project, userOf(ctx)).
+		Count(&count).Error
 	if err != nil {
 		return fmt.Errorf("%w: %w", actors.ErrUndecided, err) // an open page waits, and asks again
 	}
@@ -64,7 +66,8 @@ func showProject(r *http.Request) (templ.Component, error) {
 }
 
 func addLiveRoutes(public, signedIn gin.IRoutes, live *web.Live) {
-	addTask := web.WriteCommand(live, AddTask, writing(insertTask), web.Answer{Stay: true, Again: showProject})
+	stay := web.Answer{Stay: true, Again: showProject}
+	addTask := web.WriteCommand(live, AddTask, writing(insertTask), stay)
 	lockstep := wrap(http.StripPrefix("/lockstep", live.Handler()))
 	public.Any("/lockstep/static/*path", lockstep) // the client, which the sign-in page loads too
 	signedIn.Any("/lockstep/socket", lockstep)

@@ -1,4 +1,4 @@
-// Package imports shows the progress of an import, as docs/guide/recipes.md describes.
+// Package imports shows the progress of an import, as docs/recipes/progress-bar.md describes.
 package imports
 
 import (

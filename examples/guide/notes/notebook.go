@@ -1,4 +1,4 @@
-// Package notes is the team's notebook that docs/guide/recipes.md quotes.
+// Package notes is a team's notebook that is made of actors. autosave.md, undo.md and notifications.md in docs/recipes quote it.
 package notes
 
 import (

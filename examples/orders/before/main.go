@@ -1,4 +1,4 @@
-// Command orders lists the rows of two PostgreSQL tables. docs/guide/live-queries.md explains it.
+// Command orders lists the rows of two PostgreSQL tables. docs/guide/existing-applications.md explains it.
 package main
 
 import (

@@ -13,15 +13,15 @@ import (
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
-// documented returns a line of docs/guide/coming-from.md, so that the page shows only what works.
+// documented returns a line of docs/integrations/htmx-and-turbo.md, so that the page shows only what works.
 func documented(t *testing.T, line string) string {
 	t.Helper()
-	page, err := os.ReadFile(fixture.Path("docs/guide/coming-from.md"))
+	page, err := os.ReadFile(fixture.Path("docs/integrations/htmx-and-turbo.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(string(page), line+"\n") {
-		t.Errorf("docs/guide/coming-from.md does not have the line %s", line)
+		t.Errorf("docs/integrations/htmx-and-turbo.md does not have the line %s", line)
 	}
 	return line
 }
