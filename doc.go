@@ -1,8 +1,30 @@
 // Package lockstep is the overview of a library for web pages that stay current with durable state. The state is in the SQL database that the
 // program already has: in its own tables, or in actors, which are objects that handle one message at a time.
 //
-// A page shows what the database committed, and catches up by itself after a crash, a deploy or a lost connection. A submit happens once
-// and in order, or the user is told.
+// A handler only writes to the database, and a page only says what it reads. When a transaction commits, Lockstep finds the open pages that
+// show the changed data, and sends them new HTML. A page catches up by itself after a crash, a deploy or a lost connection.
+//
+// # A live page with a form
+//
+// A live query reads your tables, a component shows its result, and a rule says who may read the query or send the form:
+//
+//	var (
+//		Contacts    = livequery.New("contacts", listContacts, "contacts")
+//		ContactList = views.Component1("contact_list", Contacts, contactList)
+//		AddContact  = views.DefineForm[Contact]("add_contact")
+//	)
+//
+//	var policy = actors.Rules(Contacts.Public(), AddContact.Public())
+//
+// The routes show the page, and store the form in a transaction:
+//
+//	showContacts := web.Show(contactsPage)
+//	r.Get("/", live.Page(showContacts))
+//	r.Post("/contacts", web.WriteCommand(live, AddContact, insertContact, web.Answer{Stay: true, Again: showContacts}))
+//
+// The whole program is in examples/guide/contacts. A page shows an actor in the same way as a live query: see package actors.
+//
+// # Packages
 //
 // Applications use these packages:
 //
@@ -15,8 +37,9 @@
 //   - runtime: runs actors and live queries on a store from runtime/store/sqlite, postgres or mysql
 //   - runtime/admin: commands for operators
 //   - metrics: metrics of the runtime and of open pages
-//   - realtime: middleware for subscriptions, and the hub that package web runs
+//   - realtime: the connections of open pages, which package web runs for you
 //   - runtime/runtimetest and web/webtest: tests of actors and pages without a browser
 //
-// This package has no code. The manual begins at docs/guide/README.md, and examples/shop is a whole application.
+// This package has no code. The manual begins at docs/README.md, docs/guide/concepts.md explains its terms, and examples/shop is a whole
+// application.
 package lockstep

@@ -1,8 +1,9 @@
 // Package actors has the building blocks of a Lockstep application: actors with their messages, work in the background, and the rules for
 // who may do what.
 //
-// An actor is a durable object addressed by type and id. Its state is a plain struct kept as JSON in the
-// application's database; its operations are that struct's methods. The variables above them are its whole protocol:
+// An actor is a Go struct with an id, such as auction 17, which Lockstep stores as JSON in your database. You change an actor by sending it
+// a message, which calls one of its methods. The actor handles its messages one at a time, even if your program runs on several machines,
+// so its methods need no locks. This program defines a counter and its message, lets everyone use both, and adds 1 to the counter "visits":
 //
 //	type Counter struct {
 //		N int `json:"n"`
@@ -21,6 +22,9 @@
 //	var policy = actors.Rules(Counters.Public(), Add.Public())
 //
 //	err := Add.Ask(ctx, rt, Counters.Ref("visits"), 1)
+//
+// An application that keeps all its data in tables imports this package too, for [Rules], [Job] and the errors of forms. The guides are
+// docs/guide/actors.md, docs/guide/access.md and docs/guide/jobs.md.
 //
 // # Where to begin
 //

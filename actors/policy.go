@@ -24,7 +24,16 @@ type AdminRequest struct {
 	ResourceID string
 }
 
-// Policy decides who may do what. [Rules] builds one from typed rules. Each function returns nil to allow a request and an error to deny it. A function that is
+// Policy decides who may do what. Build it with [Rules]. Comments that speak of "the Query policy" or "the Message policy" mean the
+// fields of this struct, which Rules sets to functions that ask these rules:
+//
+//	Message     Senders, and Public of a message or a form
+//	Query       Readers, and Public of an actor type or a live query
+//	Subscribe   the same rules of the actor type or the live query, when an open page asks for its updates
+//	Destroy     Destroyers
+//	Administer  Operators
+//
+// A program can also set the functions itself. Each returns nil to allow a request and an error to deny it. A function that is
 // nil denies every request, and one that panics denies that request. The runtime logs denied access: a function that is
 // nil as a warning with the name of its field. A function that could not look up a right returns an error that wraps ErrUndecided.
 //

@@ -10,7 +10,7 @@ import (
 // Rule decides who may do one thing, such as reading the actors of a type or sending a message. The methods Readers, Senders, Destroyers and
 // Public create rules, and so do [Operators], [Otherwise], web.Senders and views.PlaceReaders.
 //
-// The function of a rule is one of a [Policy]: it returns nil to allow a request, finds the user in the context, and must be safe for
+// The function of a rule returns nil to allow a request and an error to deny it. It finds the user in the context, and must be safe for
 // concurrent use. If it cannot look up a right, it returns an error that wraps ErrUndecided. It reads actors with [AsServer]: a rule that is
 // asked about its own call denies it.
 type Rule = rule.Rule

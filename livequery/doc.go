@@ -6,22 +6,33 @@
 //
 //	func listOrders(ctx context.Context, tx *sql.Tx, status string) ([]Order, error) { … }
 //
-// Add it to runtime.Config.Types. The components of package views show it like an observable of an actor:
+// The function's last argument is called the query's parameters. Add the query to runtime.Config.Types, and give it a rule in actors.Rules.
+// A component shows its result, inside of an Object that names the parameters:
 //
 //	var OrderTable = views.Component1("order_table", Orders, orderTable)
 //
-//	@views.Object(Orders.With("open")) { @OrderTable }
+//	@views.Object(Orders.With("open")) {
+//		@OrderTable
+//	}
 //
 // When any program changes one of the tables, each process calls the function once for each value of the parameters that its pages show,
-// and sends them the HTML that differs. Triggers count the changes: see runtime.Config.InstallTriggers. A form writes the tables with web.Write.
-// docs/guide/live-queries.md is the guide.
+// and sends them the HTML that differs. Triggers count the changes: see runtime.Config.InstallTriggers. A form writes the tables with
+// web.WriteCommand. docs/guide/live-queries.md is the guide.
 //
 // # Access
 //
-// The rule of [Query.Readers] decides who may see a result. An actors.Policy of functions gets the name of the query as the Type of its
-// request, and the parameters as the Input. Viewers share results, so the function's context has no values. To show the rows of one user,
-// make the user a parameter and let the policy compare it with the session. For row-level security, the function itself calls SET LOCAL ROLE
-// or set_config with that parameter: a hook of the pool gets no request.
+// The rule of [Query.Readers] decides who may see a result. Viewers with equal parameters share one result, so the context of the query's
+// function has no user. To show the rows of one user, make the user a parameter, and let the rule compare it with the session:
+//
+//	var policy = actors.Rules(
+//		MyOrders.Readers(func(ctx context.Context, customer int64) error { return actors.AllowIf(customer == customerOf(ctx)) }),
+//	)
+//
+// For row-level security, the query's function itself calls SET LOCAL ROLE or set_config with that parameter, because a hook of the
+// connection pool gets no request.
+//
+// If a program has an actors.Policy of functions in place of rules, that gets the name of the query as the Type of its request, and the
+// parameters as the Input.
 //
 // # Slow reads
 //

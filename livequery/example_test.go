@@ -24,7 +24,8 @@ var policy = actors.Rules(
 	MyOrders.Readers(func(ctx context.Context, customer int64) error { return actors.AllowIf(customer == customerOf(ctx)) }),
 )
 
-// The runtime asks the policy with the value that a page passes to MyOrders.With.
+// The rule gets the parameters that a page passes to MyOrders.With. An application does not call the policy itself: this example does so
+// in place of the runtime.
 func Example_policy() {
 	for _, customer := range []int64{7, 8} {
 		fmt.Println(customer, policy.Query(context.Background(), actors.Request{Type: "my_orders", Input: customer}))

@@ -1,9 +1,12 @@
 // Package realtime keeps open pages current. A [Hub] holds one connection for each page, a WebSocket or a long poll, and pushes the HTML
 // that each commit changes. docs/internals/protocol.md describes what pages and hub exchange.
 //
-// A page subscribes all of its scopes together. For each, the hub asks the policies, follows the actor, and only then reads a snapshot,
-// so no commit is missed in between. The answer contains everything that the page does not show yet. From then on, updates contain
-// only HTML that changed.
+// Applications do not create a hub, because web.New does. They use this package for a [Middleware] around subscriptions, and for
+// [AddressBehind], which finds a visitor's address behind a proxy.
+//
+// A scope is the hub's name for a views.Object. A page subscribes all of its scopes together. For each, the hub asks the policy, follows the
+// actor or live query, and only then reads a snapshot, so no commit is missed in between. The answer contains everything that the page does
+// not show yet. From then on, updates contain only HTML that changed.
 //
 // # How it is built
 //

@@ -10,8 +10,9 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// Admin lets operators inspect and repair a runtime. Its methods ask the Administer policy before they read anything, so a refusal does
-// not reveal what exists. A nil policy refuses all requests. The methods ask about these actions and resources:
+// Admin lets operators inspect and repair a runtime. Its methods ask the rule of actors.Operators (the Administer policy) before they read
+// anything, so a refusal does not reveal what exists. Without that rule, all requests are refused.
+// The methods ask about these actions and resources:
 //
 //	Status        show     runtime
 //	Problems      show     runtime, and for error texts what ProblemKind.ErrorRight returns; so do Overview and ReadErrors

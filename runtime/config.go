@@ -28,7 +28,7 @@ type Config struct {
 	Jobs []actors.JobExecutor
 	// Actions perform every commit action that the types have, on the database that the runtime opens with.
 	Actions []actors.CommitExecutor
-	// Policy decides about every call from outside. A nil function denies access.
+	// Policy decides who may read and write. Build it with actors.Rules. The zero value denies everything.
 	Policy actors.Policy
 	// Logger gets every Event, and errors and panics of application code with their text and stack. What is part of a
 	// healthy run is logged at Debug. Nil is slog.Default().

@@ -1,14 +1,21 @@
-// Package runtime runs actors inside the application's own process: durable mailboxes, activations under leases and
-// fences, outboxes for effects and messages between actors, reminders, broadcasts, and the recovery of what a dead
-// process left behind. All durable state is in the database. Memory is only a cache.
+// Package runtime works with the database for an application. You give it your live queries, actor types, jobs and policy, and it runs them
+// inside your own process. It keeps its data in tables named lockstep_*, beside yours. Memory is only a cache.
 //
 //	db, err := sqlite.Open(ctx, "shop.db")
-//	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Carts}, Policy: policy})
-//	go rt.Run(ctx)
-//	n, err := Add.Ask(ctx, rt, Carts.Ref("alice"), AddItem{SKU: "mug", Qty: 1})
+//	…
+//	rt, err := runtime.Open(ctx, db, runtime.Config{
+//		Types:           []actors.AnyType{Orders, Carts}, // a live query and an actor type
+//		Policy:          actors.Rules(Orders.Readers(maySeeOrders), Carts.Readers(maySeeCart), Add.Senders(mayAdd)),
+//		InstallTriggers: true,
+//	})
+//	…
+//	defer rt.Close()
 //
-// The contract: messages for one actor are durably enqueued and processed one at a time, in sequence order, at least
-// once, by at most one valid activation at a time; a stale owner can never commit.
+// A program with pages passes the runtime to web.New, and web.Live.Serve then runs it. Any other program calls [Runtime.Run] itself.
+//
+// The messages for an actor are stored, and handled one at a time in the order in which they were stored. If a process dies, another one
+// takes over its work, so a handler can run more than once for a message. Only one of those attempts commits, even if the first process was
+// only suspended and continues later.
 //
 // Actor code runs outside any transaction. To write to the application's own tables together with a turn, use a commit action
 // (actors.CommitAction, Config.Actions). It runs inside the transaction that commits the turn, so its rows and the actor's state are

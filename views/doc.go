@@ -1,15 +1,39 @@
-// Package views renders actors and live queries into templ pages whose parts stay current.
+// Package views has the parts of a templ page that stay current with a live query or an actor, and the forms that change them.
+//
+// A component is a template that Lockstep can render again by itself. You make one by connecting a template to a live query. An [Object]
+// is the part of a page that subscribes to the query, and it encloses the components that show the result:
+//
+//	var (
+//		Contacts    = livequery.New("contacts", listContacts, "contacts")
+//		ContactList = views.Component1("contact_list", Contacts, contactList) // templ contactList(contacts []Contact)
+//		AddContact  = views.DefineForm[Contact]("add_contact")
+//	)
+//
+//	templ contactsPage() {
+//		@views.Script()
+//		@AddContact.Form("/contacts") {
+//			<label>Name <input { views.Field(ctx, "name", "")... }/></label>
+//			@views.FieldError("name")
+//			<button>Add</button>
+//		}
+//		@views.Object(Contacts.With(struct{}{})) {
+//			@ContactList
+//		}
+//	}
+//
+// When a commit changes the table, the server renders the component again and sends an update to all pages that show it. [Script] loads
+// the client that applies these updates, and usually stands in the head of the layout. Only components are live: other HTML in an Object
+// is rendered once, when the page loads. The form of [DefineForm] is handled by web.WriteCommand.
+//
+// An Object shows an actor in the same way. The arguments of its components are then observables of the actor (see actors.Observable).
+// [Value] shows one observable as text, and [Form] sends the actor a message:
 //
 //	var Summary = views.Component2("summary", Items, Status, summary) // templ summary(items []Item, status string)
-//	var Line = views.Keyed1("line", Items, line)                      // templ line(p LineParams, items []Item)
 //
-//	templ CartPage(cart actors.Ref[Cart]) {
+//	templ cartPage(cart actors.Ref[Cart]) {
 //		@views.Object(cart) {
 //			<h1>In your cart: @views.Value(Count)</h1>
 //			@Summary
-//			for _, sku := range catalogue {
-//				@Line.Each(sku, LineParams{SKU: sku})
-//			}
 //			@views.Form(Add, "/cart/add") {
 //				<input name="sku"/>
 //				<button>Add</button>
@@ -17,41 +41,43 @@
 //		}
 //	}
 //
-// [Object] reads one committed snapshot of an actor, and everything inside of it shows that snapshot. Its components and values are
-// targets: when a later commit changes an observable that they use, the server renders them again and pushes the HTML to all pages that
-// show them. A component or value inside a component is part of that component's HTML. [Preload] reads the actors of many Objects together.
+// Everything in an Object shows the same committed state. A component or value inside a component is part of that component's HTML.
 //
-// The arguments of a component are its observables, so it cannot show anything that it does not follow. [List] shows many
-// items and pushes only those that changed. [Data] gives a value to the page's scripts, and [Presence] shows who else is on the page.
-// The guides are pages.md, forms.md, access.md and lists.md in docs/guide.
+// [List] shows many items and sends only those that changed. [Keyed1] defines a component that a page shows several times with different
+// parameters. [Preload] reads the actors of many Objects together. [Data] gives a value to the page's scripts, and [Presence] shows who
+// else is on the page. The guides are docs/guide/pages.md, docs/guide/forms.md and docs/guide/access.md.
 //
 // # Who may see what
 //
-// A template decides the layout, and a policy decides who may see it. For each component and value, the Query policy is asked about an
-// operation with the name of the component or the observable:
+// Each live query, actor type and form needs a rule in actors.Rules, and what has no rule is denied. A component can have a rule of its
+// own, which applies in addition to that of its live query or actor:
 //
-//	Query: func(ctx context.Context, r actors.Request) error {
-//		if r.Type == "cart" && r.Operation == "notes" && !userOf(ctx).Admin {
-//			return actors.ErrUnauthorized
-//		}
-//		return mayRead(ctx, r)
-//	}
+//	var policy = actors.Rules(
+//		Contacts.Readers(func(ctx context.Context, _ struct{}) error { return actors.AllowIf(isStaff(ctx)) }),
+//		ContactList.Readers(func(ctx context.Context, _ string) error { return actors.AllowIf(isManager(ctx)) }),
+//	)
 //
-// What the policy refuses is left out of the page, and appears when the policy allows it. The policy is asked again when the page
-// connects, at regular intervals, and before each push of a PerViewer component. An if in the template of the page is no substitute: the page asks
-// for updates of what it showed once, and the template is not there to refuse them. Only HTML leaves the server, and the values of [Data].
+// If the rule of a component refuses, the page leaves that component out, and shows it as soon as the rule allows it. The rules are asked
+// when the page loads, when it connects, at regular intervals while it is open, and before each update of a PerViewer component. Only HTML
+// leaves the server, and the values of [Data].
 //
-// If the decision depends on the state, use an if inside of a PerViewer component: show the price only to its seller, for example. That
+// An if in the template of the page is no substitute for a rule. That template runs only when the page loads, so a visitor who loses the
+// right afterwards would still get the updates of all that the page has shown.
+//
+// If the decision depends on the data, use an if inside of a PerViewer component: show the price only to its seller, for example. That
 // if protects all that it encloses, also a [Value] or another component. It does not protect another [Object].
 //
-// The policy cannot remove a part from HTML that viewers share. So a shared component is left out as a whole if it contains something
+// A rule cannot remove a part from HTML that viewers share. So a shared component is left out as a whole if it contains something
 // that the viewer may not see.
+//
+// A program can also write an actors.Policy of functions in place of rules. Its function Query is then asked about each component and
+// value, with the name of the component or the observable as the operation.
 //
 // # Who shares HTML
 //
 // A component is rendered once for all viewers, with a context that has no values of the request. PerViewer renders it for each viewer
 // with the viewer's context, and By once for each group of viewers. If a component reads a value of the request that it cannot have,
-// this is logged once. All three kinds follow their observables, not the viewer: see [Component.PerViewer].
+// this is logged once. All three kinds are rendered again when their data changes, and not when the viewer does: see [Component.PerViewer].
 //
 // # Errors
 //

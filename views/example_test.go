@@ -40,7 +40,8 @@ func (onePoll) ReadCall(context.Context, string, string) (actors.Snapshot, error
 	return actors.Snapshot{Stamp: actors.Stamp{Instance: "i1", Revision: 2}, Version: 1, State: []byte(`{"votes":{"yes":3}}`)}, nil
 }
 
-// The page shows a value and a component of an actor. In a server, package web calls WithPage.
+// The page shows a value and a component of an actor. This example renders it without a server, so it calls WithPage itself. An application
+// writes the page as a template and serves it with web.Live.Page, which needs neither a Sealer nor a Reader.
 func Example() {
 	sealer, err := wire.NewSealer([][]byte{[]byte("0123456789abcdef0123456789abcdef")}, 0)
 	if err != nil {

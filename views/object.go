@@ -19,9 +19,9 @@ import (
 
 // Object shows one actor, or the result of a live query.
 //
-// It asks the Query policy about actors.SnapshotOp under the page's context, reads one committed snapshot,
-// and renders its content from that. It writes nothing unless all of it succeeds. An actor without stored state is shown with its
-// initial one: see ExistingObject.
+// It asks the Readers rule of the actor type or the live query with the page's context, reads one committed snapshot, and renders its
+// content from that. It writes nothing unless all of it succeeds. An actor without stored state is shown with its initial one: see
+// ExistingObject. With an actors.Policy of functions, the function Query is asked about actors.SnapshotOp.
 //
 // If the content is exactly one element, such as a <tr>, that element gets the attributes that keep it current. Otherwise a
 // <lockstep-scope> is written around the content, which browsers do not allow inside of a table: there, the content must be one
@@ -30,7 +30,7 @@ import (
 func Object[S any](ref actors.Ref[S]) templ.Component { return object(ref, objectKind{}) }
 
 // ExistingObject is an Object for an actor that must have stored state. Otherwise its error wraps actors.ErrNotFound, which package web
-// answers with status 404. The Query policy is asked first, so a visitor whom it refuses does not learn whether the actor exists.
+// answers with status 404. The Readers rule is asked first, so a visitor whom it refuses does not learn whether the actor exists.
 //
 // If the actor is destroyed, an open page keeps its HTML and the object gets the status "gone", as with the missing row of a live query.
 // It continues if the actor is created again. Inside of a component, the error fails the render of that component.

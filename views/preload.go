@@ -22,7 +22,7 @@ import (
 //		}
 //	}
 //
-// Preload writes no element, and grants no access: each Object still asks the Query policy. Objects of other actors are read singly. For
+// Preload writes no element, and grants no access: each Object still asks its Readers rule. Objects of other actors are read singly. For
 // actors of several types, nest one Preload in another. Live queries cannot be preloaded.
 func Preload[T, S any](items []T, ref func(T) actors.Ref[S]) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {

@@ -49,7 +49,7 @@ func Step(name string) templ.Component {
 }
 
 // NextStep returns the attributes of a button that shows a [Step] if the fields before that step are valid, and their errors otherwise.
-// The server runs the fill functions, the Message policy, Validate and web.Answer.Check with the whole input, and stores nothing.
+// The server runs the fill functions, the form's rule, Validate and web.Answer.Check with the whole input, and stores nothing.
 func NextStep(name string) templ.Attributes {
 	return templ.Attributes{"name": FieldRerender, "value": form.NextStep + name}
 }

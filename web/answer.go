@@ -26,7 +26,7 @@ type Answer struct {
 	NextFor func(r *http.Request, result any) string
 	// Again renders the page that contains the form, usually with the function that Page has. It is called with the POST
 	// if the submit was refused or the form asks to be rendered again, and the form on it shows the reason and the visitor's entries.
-	// It is called only for a visitor whom the fill functions and the Message policy allow.
+	// It is called only for a visitor whom the fill functions and the form's rule allow.
 	// [PageURL] returns the address of that page. Nil: a visitor without JavaScript sees an error page.
 	Again PageFunc
 	// Stay keeps the page that has the form, unless Next or NextFor names another one. A browser without JavaScript is sent back to it.

@@ -19,7 +19,7 @@ type Check interface {
 }
 
 // CheckWith returns a Check that calls a function, which adds problems such as "this name is taken". It runs after the fill functions,
-// the Message policy and Validate: while the user types, for views.NextStep, and at a submit that has other wrong fields. Config.MaxChecks
+// the form's rule and Validate: while the user types, for views.NextStep, and at a submit that has other wrong fields. Config.MaxChecks
 // limits how often. It must change nothing, and fields that could not be decoded are zero. Its error means that it could not decide.
 //
 // The check is advice. Another visitor can take the name a moment later, so the handler must reject it too, with actors.RejectField.

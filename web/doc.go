@@ -1,13 +1,27 @@
-// Package web adds live pages to a program that uses net/http and chi. Pages follow actors and live queries, forms become
-// messages ([Action]), transactions ([Write]) or calls ([Handle]), and Serve starts and stops all parts of the program in the right order.
+// Package web is the HTTP side of Lockstep. It renders pages, handles forms and serves the connections of open pages, through handlers
+// that you put on your own router:
 //
 //	live, err := web.New(rt, web.Config{Keys: keys, Identify: identify})
+//	if err != nil {
+//		return err
+//	}
 //	r := chi.NewRouter()
-//	r.Use(sessions, live.Middleware)
-//	live.Mount(r)
-//	r.Get("/cart", live.Page(cartPage))
-//	r.Post("/cart/add", web.Action(live, Add, myCart, web.Answer{Next: "/cart", Again: cartPage}))
+//	r.Use(sessions) // your own middleware, which puts the user into the context
+//	live.Mount(r)   // serves the browser's script and the WebSocket
+//
+//	showContacts := web.Show(contactsPage)
+//	r.Get("/", live.Page(showContacts))
+//	r.Post("/contacts", web.WriteCommand(live, AddContact, insertContact, web.Answer{Stay: true, Again: showContacts}))
 //	return live.Serve(ctx, addr, r)
+//
+// [Live.Page] renders a page whose Objects stay current. [WriteCommand] decodes a form of views.DefineForm, and calls your function in a
+// transaction. The [Answer] says where the visitor goes afterwards, and which page shows the errors of a refused submit. Each form needs a
+// rule in actors.Rules: see [Senders]. The guide is docs/guide/forms.md.
+//
+// # Other handlers
+//
+// [Action] sends a form to an actor as a message. [Write] is WriteCommand for a function with a result. [Handle] and [HandleCommand] are
+// for a form that writes no table, such as a sign-in. A handler that renders Objects without Live.Page needs [Live.Middleware].
 //
 // # Concurrency
 //
@@ -15,7 +29,7 @@
 //
 // # Errors
 //
-// A request that fails is answered with an [Error]: a status, a stable code, and a text for the visitor. Config.Text translates
+// A request that fails is answered with an [Error]: a status, a stable code, and a text for the visitor. Config.Translate translates
 // the text, and Config.RenderError renders the page. The cause is logged and never sent to the visitor.
 //
 // New reports all mistakes in a [Config] together. A mistake in a route, such as an Action without a target, panics when the

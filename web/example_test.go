@@ -16,7 +16,8 @@ import (
 	"github.com/lockstep-go/lockstep/web"
 )
 
-// A shop with one page and one form. A program would end with live.Serve(ctx, addr, r).
+// A shop with one page, and a form that sends a message to an actor. The example of WriteCommand has a form that writes a table.
+// A program would end with live.Serve(ctx, addr, r).
 func Example() {
 	ctx := context.Background()
 	db, err := sqlite.Open(ctx, ":memory:")
@@ -39,7 +40,6 @@ func Example() {
 	cart := fixture.Carts.Ref("mine")
 	cartPage := web.Show(func() templ.Component { return fixture.CartPage(cart) })
 	r := chi.NewRouter()
-	r.Use(live.Middleware)
 	live.Mount(r)
 	r.Get("/cart", live.Page(cartPage))
 	r.Post("/cart/add", web.Action(live, fixture.Add, web.To(cart), web.Answer{Next: "/cart", Again: cartPage}))

@@ -5,7 +5,9 @@
 //	func TestHoldLapsesAfterHalfAnHour(t *testing.T) {
 //		synctest.Test(t, func(t *testing.T) {
 //			rt := runtimetest.Open(t, Stocks)
-//			Hold.Ask(t.Context(), rt, Stocks.Ref("mug"), HoldItem{Cart: "alice", Qty: 2})
+//			if _, err := Hold.Ask(t.Context(), rt, Stocks.Ref("mug"), HoldItem{Cart: "alice", Qty: 2}); err != nil {
+//				t.Fatal(err)
+//			}
 //			rt.Advance(t, 31*time.Minute)
 //			if got := runtimetest.Snapshot(t, rt, Stocks.Ref("mug")).Held["alice"]; got != 0 {
 //				t.Errorf("half an hour later Held = %d, want 0", got)

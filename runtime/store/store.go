@@ -1,5 +1,8 @@
 // Package store defines the interface between the runtime and a database. Its main methods take batches of items, and each item
-// gets its own outcome. The interface may change with any release. Applications only use the driver packages to open a store.
+// gets its own outcome. Applications only use the driver packages to open a store.
+//
+// Like the rest of the API, [Store] stays compatible from release 0.2 on. A later release adds methods in separate interfaces, such as
+// [KeyFinder] and [Confirmer]. A wrapper of a driver should forward them.
 //
 // # Vocabulary
 //

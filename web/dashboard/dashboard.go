@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/web"
 )
 
-// Access is what Policy.Administer is asked about.
+// Access is what the rule of actors.Operators is asked about.
 type Access = actors.AdminRequest
 
 // dashboard is one mounted dashboard.
@@ -49,9 +49,9 @@ func RequireReason() Option { return func(d *dashboard) { d.requireReason = true
 // Name sets the name of the application in the header and in titles. The default is "Lockstep".
 func Name(name string) Option { return func(d *dashboard) { d.name = name } }
 
-// Page adds a tab with a page of the application, at a path like "payments". Policy.Administer is asked about access before show is
-// called, also in a Public dashboard. The component appears below a heading with the title, and can use Table, State, Spark and Gauge.
-// The Query and Subscribe policies decide about live objects in it, as on other pages.
+// Page adds a tab with a page of the application, at a path like "payments". The rule of actors.Operators is asked about access
+// before show is called, also in a Public dashboard. The component appears below a heading with the title, and can use Table,
+// State, Spark and Gauge. The Readers rules decide about Objects in it, as on other pages.
 //
 // If there is a count function, it returns the number beside the title of the tab. It is called whenever an operator who has access
 // loads any page.

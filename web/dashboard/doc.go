@@ -6,7 +6,7 @@
 //		dashboard.Mount(r, "/ops", rt, live)
 //	})
 //
-// The rule actors.Operators, or Policy.Administer, decides about every request. Without it, every page is refused. Actions are recorded in the audit log
+// The rule of actors.Operators decides about every request. Without it, every page is refused. Actions are recorded in the audit log
 // under the Principal that web.Config.Identify returns. Without a Principal, actions are refused. The guide is docs/guide/operating.md.
 //
 // The prefix is the one that browsers see, also if a proxy strips it. Open pages connect to PREFIX/live, so the application's middleware sees these

@@ -51,7 +51,8 @@ func Example() {
 	}
 	defer func() { _ = db.Close() }()
 	quiet := slog.New(slog.DiscardHandler)
-	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Profiles}, Policy: actors.InsecureAllowAll(), Logger: quiet})
+	policy := actors.Rules(Profiles.Public(), SetPhoto.Public())
+	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Profiles}, Policy: policy, Logger: quiet})
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -66,7 +67,7 @@ func Example() {
 	mux := http.NewServeMux()
 	mux.Handle("POST /photo", web.Action(live, SetPhoto, web.To(mine), web.Answer{Stay: true}))
 	mux.Handle("GET /photo", live.File(func(r *http.Request) (actors.File, error) {
-		profile, err := mine.Snapshot(r.Context(), rt) // asks the Query policy
+		profile, err := mine.Snapshot(r.Context(), rt) // asks the rule of Profiles
 		return profile.Photo, err
 	}))
 

@@ -5,7 +5,7 @@
 //	store := files.Dir("uploads") // or s3.New(client, "bucket")
 //	live, err := web.New(rt, web.Config{Files: store})
 //
-// The handler of the form gets the description of the file, and keeps it in its state or in a row. With that description, web.File
+// The handler of the form gets the description of the file, and keeps it in its state or in a row. With that description, web.Live.File
 // and [Serve] send the file to a browser, [Open] reads it, and [Delete] deletes it.
 //
 // # Layout
