@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"database/sql"
 	"errors"
 	"io"
 	"maps"
@@ -69,16 +70,23 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	}
 	s.env["GOPROXY"] = "file://" + proxy + "," + s.env["GOPROXY"]
 	s.create(regexp.QuoteMeta(published))
+	if manual := s.findManual(); !strings.HasPrefix(manual, s.env["GOMODCACHE"]) || !strings.HasSuffix(manual, "@"+published) {
+		t.Errorf("AGENTS.md leads to %s, want the downloaded module", manual)
+	}
 	s.use()
 	key := readFile(t, s.dir, "data/secret.key")
 
 	must(t, manualtest.ApplyDiffs(s.dir, readFile(t, "../../docs/guide/tutorial.md")))
+	if unformatted := s.run("gofmt -l ."); unformatted != "" {
+		t.Errorf("after the tutorial, these files are not as gofmt writes them:\n%s", unformatted)
+	}
 	s.run("make build && go test -run 'Note|HTTPS'")
 	server := s.serve()
 	page := server.Visitor().Get("/sign-in")
 	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
 	page.WaitText("li", "ada Hello")
 	addLink(page)
+	addIdea(t, server.Site, page)
 	if out := s.run("bin/myapp admin grant ada@example.com && bin/myapp admin status --json"); !strings.Contains(out, "{") {
 		t.Errorf("admin status prints %q", out)
 	}
@@ -97,7 +105,14 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 		s.t, s.env["SECRET_KEYS"], s.env["DATABASE_URL"] = t, strings.Repeat("k", 32), emptyPostgres(t)
 		s.run("rm -r data")
 		server := s.serve()
-		addLink(registerAndChat(server.Site, server.process))
+		page := registerAndChat(server.Site, server.process)
+		addLink(page)
+		addIdea(t, server.Site, page)
+		db, err := sql.Open("pgx", s.env["DATABASE_URL"])
+		must(t, err)
+		_, err = db.Exec("UPDATE ideas SET text = upper(text)") // as the tutorial does with psql
+		must(t, errors.Join(err, db.Close()))
+		page.WaitText("li", "PLANT A TREE")
 		s.run("bin/myapp admin grant ada@example.com")
 		server.stop()
 		s.run("test ! -e data")
@@ -123,6 +138,9 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new shop "$PWD"`)
 	if got := s.run("go list -deps -test ./... tool >/dev/null && go list -m -f {{.Dir}} " + lockstepModule); got != s.checkout+"\n" {
 		t.Errorf("the application uses the Lockstep in %s", got)
+	}
+	if manual := s.findManual(); manual != s.checkout {
+		t.Errorf("AGENTS.md leads to %s, want the checkout", manual)
 	}
 	if !slices.Contains(strings.Fields(s.run("go list -deps")), "time/tzdata") {
 		t.Error("the program has no time zones, and neither has its image")
@@ -281,6 +299,25 @@ func (s *shell) create(versionPattern string) {
 	s.run("go list -deps -test ./... tool") // the downloaded module has all packages and embedded files
 }
 
+// findManual runs the command with which the application's AGENTS.md finds the manual, and returns the folder that it prints. The pages
+// that AGENTS.md names must be in that folder.
+func (s *shell) findManual() string {
+	t := s.t
+	notes := readFile(t, s.dir, "AGENTS.md")
+	command := regexp.MustCompile(`(?m)^go .*go list -m .*$`).FindString(notes)
+	pages := regexp.MustCompile(`docs/[\w/-]+\.md`).FindAllString(notes, -1)
+	if command == "" || !slices.Contains(pages, "docs/README.md") {
+		t.Fatalf("AGENTS.md does not say where the manual is:\n%s", notes)
+	}
+	folder := strings.TrimSpace(s.run(command))
+	for _, page := range pages {
+		if _, err := os.Stat(filepath.Join(folder, page)); err != nil {
+			t.Errorf("AGENTS.md names a page that the manual lacks: %v", err)
+		}
+	}
+	return folder
+}
+
 // use starts the created application as the README says, and uses it.
 func (s *shell) use() {
 	t := s.t
@@ -331,6 +368,21 @@ func addLink(page *webtest.Page) {
 	page.Goto("/notes")
 	page.Form("main form").Fill("text", "Read this").Fill("link", "https://example.com").Submit()
 	page.WaitText(`li a[href="https://example.com"]`, "Open")
+}
+
+// addIdea uses the page of the tutorial, which is only for users.
+func addIdea(t *testing.T, site *webtest.Site, page *webtest.Page) {
+	if got := site.Visitor().Get("/ideas").URL(); !strings.HasPrefix(got, "/sign-in") {
+		t.Errorf("a stranger who asks for the ideas gets %s", got)
+	}
+	page.Goto(page.Find(`nav a[href="/ideas"]`)[0].Attr("href"))
+	form := page.Form("main form")
+	form.Fill("text", " ").Submit()
+	if got := form.Errors()["text"]; got != "Enter 1 to 200 characters." {
+		t.Errorf("a blank idea has the error %q", got)
+	}
+	form.Fill("text", "Plant a tree").Submit()
+	page.WaitText("li", "Plant a tree")
 }
 
 // signInDuringAnEdit ends ada's session while she edits a note in a browser. She saves, signs in again, and finds her entries.
