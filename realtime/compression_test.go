@@ -135,7 +135,7 @@ func lengthsWithGuess(t *testing.T, guess string, audience wire.Audience, apart 
 	return lengths
 }
 
-// The cases are those of "What can the length of an update reveal?" in docs/guide/access.md.
+// The cases are those of "What the length of an update reveals" in docs/reference/security.md.
 func TestC9_LengthsRevealOnlyWhatIsDocumented(t *testing.T) {
 	for name, c := range map[string]struct {
 		audience             wire.Audience

@@ -122,8 +122,8 @@ type Config struct {
 	// are PerViewer.
 	DisableCompression bool
 	// DisableDifferences sends each changed component, or item of a list, whole. Set both fields if a component shows a secret beside
-	// text that an attacker can choose: the length of an update otherwise reveals whether the two are alike. docs/guide/access.md
-	// has the conditions.
+	// text that an attacker can choose: the length of an update otherwise reveals whether the two are alike.
+	// docs/reference/security.md has the conditions.
 	DisableDifferences bool
 
 	TokenAge time.Duration // how long a page that sleeps can continue without loading itself again, 7 days

@@ -1,4 +1,4 @@
-// Package lengths_test checks "What can the length of an update reveal?" in docs/guide/access.md with a program and real sockets.
+// Package lengths_test checks "What the length of an update reveals" in docs/reference/security.md with a program and real sockets.
 package lengths_test
 
 import (
