@@ -1,4 +1,4 @@
-// Package answers has the code of the guide's section on effects that report their progress: an answer that is shown while it is written.
+// Package answers has the code of the recipe for an answer that is shown while it is written: an effect that reports its progress.
 package answers
 
 import (

@@ -1,4 +1,4 @@
-// Package rentals is the small bike rental that the guides to actors, workflows and testing quote. Its tests check what those pages say.
+// Package rentals is the small bike rental that the reference quotes for actors and testing. Its tests check what those pages say.
 package rentals
 
 import (

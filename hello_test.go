@@ -14,27 +14,28 @@ import (
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
-// firstProgram are the files of the README's first program.
-var firstProgram = []string{"main.go", "page.templ"}
+// helloFiles are the files of examples/hello, the counter with which the guide to actors on pages begins.
+var helloFiles = []string{"main.go", "page.templ"}
 
-func TestReadmeShowsTheFirstProgramAsItIs(t *testing.T) {
-	readme, err := os.ReadFile("README.md")
+func TestGuideShowsTheCounterAsItIs(t *testing.T) {
+	const path = "docs/guide/actor-pages.md"
+	guide, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range firstProgram {
+	for _, name := range helloFiles {
 		text, err := os.ReadFile(filepath.Join("examples/hello", name))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !bytes.Contains(readme, append(append([]byte("`"+name+"`:\n\n```"+strings.TrimPrefix(filepath.Ext(name), ".")+"\n"), text...), "```"...)) {
-			t.Errorf("README.md does not contain examples/hello/%s as it is", name)
+		if !bytes.Contains(guide, append(append([]byte("`"+name+"`:\n\n```"+strings.TrimPrefix(filepath.Ext(name), ".")+"\n"), text...), "```"...)) {
+			t.Errorf("%s does not contain examples/hello/%s as it is", path, name)
 		}
 	}
 }
 
 // A click in one window changes the other one. After the program was killed and started again, both windows continue with the stored count.
-func TestFirstProgramIsLiveInTwoWindows(t *testing.T) {
+func TestCounterIsLiveInTwoWindows(t *testing.T) {
 	dir := t.TempDir()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
