@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 )
 
-// The bounds of "What should alert me?" in docs/guide/operating.md.
+// The bounds of "Set up alerts" in docs/guide/operating.md.
 const (
 	messageWaitBound = 30 * time.Second // also for reminders, and messages between actors
 	effectWaitBound  = time.Minute

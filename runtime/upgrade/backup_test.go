@@ -50,7 +50,7 @@ func commandsOfTheGuide(t *testing.T, db *database) (backup, restore string) {
 	if strings.Contains(server, "MariaDB") {
 		product = "MariaDB"
 	}
-	guide, err := os.ReadFile("../../docs/guide/deploying.md")
+	guide, err := os.ReadFile("../../docs/guide/backups.md")
 	check(t, err)
 	rows := regexp.MustCompile("(?m)^\\| "+product+" \\| `([^`]+backup\\.[^`]+)`").FindAllStringSubmatch(string(guide), -1)
 	if len(rows) != 2 {
