@@ -1,6 +1,6 @@
 # The commands people run; CI runs the same ones.
 
-.PHONY: run test test-long race race-all crash newest latest old-gin full browser client bench bench-peers verify verify-sums verify-generated tidy lint modern generate fuzz mutate screenshot
+.PHONY: run test test-long race race-all crash newest latest old-gin full browser client bench bench-peers verify verify-sums verify-generated tidy lint modern generate fuzz mutate docs site screenshot
 
 run: ## the shop, on an SQLite file in this folder: http://127.0.0.1:8080
 	go run ./examples/shop
@@ -111,8 +111,19 @@ MUTATE ?= .*
 mutate: ## break the rules of the contract as testdata/mutations.txt says, and demand that their tests notice; MUTATE=G7 for one
 	LOCKSTEP_MUTATE='$(MUTATE)' go test -count=1 -timeout 0 -v -run '^TestMutations$$' .
 
-screenshot: ## the README's animation and picture, taken from the running shop; takes seven minutes
-	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs go test -count=1 -run '^TestScreenshot' ./examples/shop
+docs: docs/node_modules ## the manual as a site, which follows each saved change: http://127.0.0.1:5173; needs Node 20
+	npm --prefix docs run dev -- --host 127.0.0.1
+
+site: docs/node_modules ## builds that site and its llms.txt into docs/.vitepress/dist
+	npm --prefix docs run build
+
+docs/node_modules: docs/package-lock.json
+	npm --prefix docs ci
+	touch $@
+
+screenshot: ## the pictures in docs/images, taken from the running shop and address book; takes seven minutes
+	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestScreenshot' ./examples/shop
+	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestProgramsOfTheManualWork/guide-forms$$' .
 
 generate: ## templates to Go, and the browser client's modules to the files that are served
 	go tool templ generate
