@@ -19,7 +19,7 @@ func textsOf(t *testing.T, endings ...string) map[string]string {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (d.Name() == "node_modules" || d.Name() == ".git" || d.Name() == "dist" || d.Name() == "frozen" || d.Name() == "cache"):
+		case d.IsDir() && slices.Contains([]string{"node_modules", ".git", ".vitepress", "dist", "frozen"}, d.Name()):
 			return filepath.SkipDir
 		case !d.IsDir() && slices.Contains(endings, filepath.Ext(path)):
 			text, err := os.ReadFile(path)
@@ -55,13 +55,34 @@ func TestLinksToPagesAndTheirSectionsExist(t *testing.T) {
 		}
 	}
 	for path, text := range pages {
-		for _, link := range linkInPage.FindAllStringSubmatch(codeInPage.ReplaceAllString(text, ""), -1) {
+		prose := inlineCode.ReplaceAllString(codeInPage.ReplaceAllString(text, ""), "")
+		for _, link := range linkInPage.FindAllStringSubmatch(prose, -1) {
 			check(path, filepath.Dir(path), link[1])
 		}
 	}
 	for path, text := range textsOf(t, ".go", ".js", ".templ", ".txt", ".css") {
 		for _, link := range pageInSource.FindAllString(text, -1) {
 			check(path, ".", link)
+		}
+	}
+}
+
+var pageInContents = regexp.MustCompile(`(?m)^\| \[.+?\]\((\S+\.md)\)`)
+
+// The site makes its sidebar from these rows, so a page without one could not be found.
+func TestContentsListEachPage(t *testing.T) {
+	pages := textsOf(t, ".md")
+	listed := map[string]bool{"docs/README.md": true}
+	for path, text := range pages {
+		if strings.HasPrefix(path, "docs/") && filepath.Base(path) == "README.md" {
+			for _, row := range pageInContents.FindAllStringSubmatch(text, -1) {
+				listed[filepath.ToSlash(filepath.Join(filepath.Dir(path), row[1]))] = true
+			}
+		}
+	}
+	for path := range pages {
+		if strings.HasPrefix(path, "docs/") && !listed[path] {
+			t.Errorf("no README.md in docs has a row for %s", path)
 		}
 	}
 }
