@@ -18,7 +18,7 @@ import (
 // programMark is the comment of a page whose files and diffs make a program. "How is the manual tested?" in CONTRIBUTING.md explains it.
 var programMark = regexp.MustCompile(`(?m)^<!-- program(?: from=(\S+))?(?: equals=(\S+))? -->$`)
 
-// starterPages change the starter. The tests of cmd/lockstep apply their diffs, and run the result.
+// starterPages change the starter. The tests of cmd/lockstep follow them, and run the result.
 var starterPages = []string{"docs/guide/tutorial.md", "docs/reference/upgrading.md"}
 
 // step is a program as the reader has it at the end of a section.
@@ -114,13 +114,16 @@ func TestManualShowsCompiledCode(t *testing.T) {
 		})
 	}
 	for name, page := range pages {
-		diffsAreApplied := programMark.MatchString(page) || slices.Contains(starterPages, name)
+		isFollowed := programMark.MatchString(page) || slices.Contains(starterPages, name)
 		for _, block := range manualtest.Blocks(page) {
+			if block.File != "" && isFollowed {
+				continue
+			}
 			source, isCode := sources["."+block.Language]
 			if isCode && !strings.Contains(source.String(), unaligned(block.Code)) {
 				t.Errorf("no %s file contains this example of %s:\n%s", block.Language, name, block.Code)
 			}
-			if block.Language == "diff" && !diffsAreApplied {
+			if block.Language == "diff" && !isFollowed {
 				t.Errorf("%s has a diff, but no <!-- program --> to apply it to", name)
 			}
 		}

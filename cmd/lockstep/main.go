@@ -3,9 +3,9 @@
 //	lockstep new MODULE [FOLDER]   creates an application with accounts, a chat and notes
 //	lockstep dev                   runs the application in this folder, and shows each saved change in open pages
 //
-// It needs no installation:
+// It needs no installation. In a clone of the repository:
 //
-//	go run github.com/lockstep-go/lockstep/cmd/lockstep@latest new example.com/myapp && cd myapp && make dev
+//	go run ./cmd/lockstep new example.com/myapp ../myapp && cd ../myapp && make dev
 package main
 
 import (

@@ -148,7 +148,7 @@ func findOrigin(ctx context.Context) (origin, error) {
 		folder = strings.TrimSpace(string(found))
 	}
 	if goMod, _ := os.ReadFile(filepath.Join(folder, "go.mod")); folder == "" || modfile.ModulePath(goMod) != lockstepModule {
-		return origin{}, errors.New("the checkout that this program was built from is not found: use go run " + lockstepModule + "/cmd/lockstep@latest")
+		return origin{}, errors.New("the checkout that this program was built from is not found: use go run ./cmd/lockstep in a clone of Lockstep")
 	}
 	return origin{checkout: folder}, nil
 }

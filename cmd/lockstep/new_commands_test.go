@@ -76,7 +76,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	s.use()
 	key := readFile(t, s.dir, "data/secret.key")
 
-	must(t, manualtest.ApplyDiffs(s.dir, readFile(t, "../../docs/guide/tutorial.md")))
+	must(t, manualtest.Follow(s.dir, readFile(t, "../../docs/guide/tutorial.md")))
 	if unformatted := s.run("gofmt -l ."); unformatted != "" {
 		t.Errorf("after the tutorial, these files are not as gofmt writes them:\n%s", unformatted)
 	}
@@ -190,7 +190,7 @@ func upgradeStarter(t *testing.T, release, folder string) *shell {
 
 	_, section, _ := strings.Cut(readFile(t, "../../docs/reference/upgrading.md"), "\n## Programs of "+release+"\n")
 	section, _, _ = strings.Cut(section, "\n## ")
-	must(t, manualtest.ApplyDiffs(s.dir, section))
+	must(t, manualtest.Follow(s.dir, section))
 	return s
 }
 

@@ -10,20 +10,17 @@ import (
 
 var fileInDiff = regexp.MustCompile(`(?m)^\+\+\+ (.+)`)
 
-// ApplyDiffs applies the diffs of a page to the files in a folder.
-func ApplyDiffs(folder, page string) error {
+// Follow stores the files of a page in a folder, and applies the page's diffs to the files there.
+func Follow(folder, page string) error {
 	files := Files{}
 	for _, name := range fileInDiff.FindAllStringSubmatch(page, -1) {
 		text, err := os.ReadFile(filepath.Join(folder, name[1]))
-		if err != nil && !errors.Is(err, fs.ErrNotExist) { // a diff may create the file
+		if err != nil && !errors.Is(err, fs.ErrNotExist) { // the page may create the file
 			return err
 		}
 		files[name[1]] = string(text)
 	}
 	for _, block := range Blocks(page) {
-		if block.Language != "diff" {
-			continue
-		}
 		if _, err := files.Apply(block); err != nil {
 			return err
 		}
