@@ -27,7 +27,7 @@ export function githubAnchor(heading) {
 /**
  * Points the links of a page that leave the manual to the repository. A Go test checks that their files exist.
  * @param {string} docs the folder of the manual
- * @param {import("markdown-it").StateCore} state the parsed page
+ * @param {InstanceType<import("vitepress").MarkdownRenderer["core"]["State"]>} state the parsed page
  */
 export function rewriteLinks(docs, { tokens, env }) {
 	const links = tokens.flatMap((token) => token.children ?? []).filter((token) => token.type === "link_open");

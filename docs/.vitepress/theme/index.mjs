@@ -1,5 +1,5 @@
 /// <reference types="vitepress/client" />
 import DefaultTheme from "vitepress/theme";
-import "./wide.css";
+import "./manual.css";
 
 export default DefaultTheme;
