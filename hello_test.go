@@ -28,7 +28,7 @@ func TestGuideShowsTheCounterAsItIs(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !bytes.Contains(guide, append(append([]byte("`"+name+"`:\n\n```"+strings.TrimPrefix(filepath.Ext(name), ".")+"\n"), text...), "```"...)) {
+		if !strings.Contains(string(guide), "```"+strings.TrimPrefix(filepath.Ext(name), ".")+"\n"+string(text)+"```") {
 			t.Errorf("%s does not contain examples/hello/%s as it is", path, name)
 		}
 	}

@@ -10,6 +10,9 @@ import (
 
 const longTests = "testdata/long.txt"
 
+// isFolder reports whether a folder is written as .ci/select compares it.
+func isFolder(name string) bool { return name == "." || name == "./"+filepath.Clean(name) }
+
 // A long test that is renamed must not move to "make test" unnoticed.
 func TestListOfLongTestsNamesTestsThatExist(t *testing.T) {
 	kinds, sources := map[string]string{}, map[string]string{} // by folder
@@ -18,7 +21,7 @@ func TestListOfLongTestsNamesTestsThatExist(t *testing.T) {
 		if len(fields) == 0 {
 			continue
 		}
-		if len(fields) != 3 || !slices.Contains([]string{"long", "quick", "full"}, fields[0]) || fields[1] != "./"+filepath.Clean(fields[1]) {
+		if len(fields) != 3 || !slices.Contains([]string{"long", "quick", "full"}, fields[0]) || !isFolder(fields[1]) {
 			t.Fatalf(`%s: %q is not "long", "quick" or "full", a folder such as ./web, and a test`, longTests, line)
 		}
 		kind, folder, test := fields[0], fields[1], fields[2]

@@ -33,8 +33,8 @@ type Answer struct {
 	Stay bool
 
 	// Flash is a message that views.Flash shows once after an accepted submit, also on the next page. Config.Translate translates it.
-	// A visitor without JavaScript gets a notice of the library in its place if the submit was a repeat, or is stored and not handled yet. That
-	// also appears without Flash, and at the start of a page that has no views.Flash.
+	// A visitor without JavaScript also gets a notice of the library if the submit was a repeat, and gets one in place of the message if the
+	// submit is stored and not handled yet. That notice also appears without Flash, and at the start of a page that has no views.Flash.
 	Flash string
 	// FlashFor returns the message if it depends on the request or on the result. Flash is used if it returns "".
 	FlashFor func(r *http.Request, result any) string
