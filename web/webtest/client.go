@@ -224,6 +224,9 @@ func (c *client) receive(conn *connection, text []byte) error {
 	if !c.page.polls { // an answer to a poll arrives as a whole, or not at all
 		arrive = c.faults.pass(f)
 	}
+	if slices.ContainsFunc(c.scopes, func(s *scope) bool { return !contains(c.page.doc, s.node) }) {
+		c.settle() // a form has got new content, and with it new elements for its scopes
+	}
 	for _, f := range arrive {
 		c.apply(&f.Frame)
 	}
