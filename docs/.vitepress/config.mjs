@@ -4,7 +4,7 @@
 import path from "node:path";
 import llmstxt from "vitepress-plugin-llms";
 import { withMermaid } from "vitepress-plugin-mermaid";
-import { asIndex, githubAnchor, rewriteLinks } from "./links.mjs";
+import { asIndex, githubAnchor, rewriteCopies, rewriteLinks } from "./links.mjs";
 import { sidebarOf } from "./sidebar.mjs";
 
 const docs = path.resolve(import.meta.dirname, "..");
@@ -14,8 +14,9 @@ export default withMermaid({
 	description: "Web pages in Go that always show what the database committed.",
 	head: [["link", { rel: "icon", href: "data:," }]],
 	rewrites: asIndex,
+	buildEnd: rewriteCopies,
 	markdown: {
-		config: (md) => md.core.ruler.push("rewrite_links", (state) => rewriteLinks(docs, state)),
+		config: (md) => md.core.ruler.push("rewrite_links", rewriteLinks),
 		anchor: { slugify: githubAnchor },
 	},
 	themeConfig: {
@@ -29,7 +30,7 @@ export default withMermaid({
 		sidebar: sidebarOf(docs),
 	},
 	vite: {
-		plugins: [llmstxt()],
+		plugins: [llmstxt({ excludeIndexPage: false })],
 		optimizeDeps: { include: ["mermaid"] }, // without it, "vitepress dev" shows a blank page
 	},
 });

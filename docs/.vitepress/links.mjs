@@ -1,5 +1,6 @@
 // The pages are written for the repository. These functions make their links work on the site.
 
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 
 /** The address of the repository's files. Change it when the repository has a public host. */
@@ -25,17 +26,56 @@ export function githubAnchor(heading) {
 }
 
 /**
- * Points the links of a page that leave the manual to the repository. A Go test checks that their files exist.
- * @param {string} docs the folder of the manual
+ * Returns the file that a link in a page means, with its anchor, as a path from the manual's folder. It returns nothing for other links.
+ * @param {string} page the page's path from the manual's folder
+ * @param {string} href
+ */
+function targetOf(page, href) {
+	return /^(\w+:|#|\/)/.test(href) ? undefined : path.posix.join(path.posix.dirname(page), href);
+}
+
+/**
+ * Returns the address of a file that is outside of the manual, or else nothing. A Go test checks that these files exist.
+ * @param {string} target
+ */
+function inRepository(target) {
+	return target.startsWith("../") ? source + target.slice("../".length) : undefined;
+}
+
+/**
+ * Rewrites the links of a page that becomes HTML.
  * @param {InstanceType<import("vitepress").MarkdownRenderer["core"]["State"]>} state the parsed page
  */
-export function rewriteLinks(docs, { tokens, env }) {
+export function rewriteLinks({ tokens, env }) {
 	const links = tokens.flatMap((token) => token.children ?? []).filter((token) => token.type === "link_open");
 	for (const link of links) {
 		const href = link.attrGet("href") ?? "";
-		if (/^(\w+:|#|\/)/.test(href)) continue;
-		const target = path.resolve(path.dirname(env.realPath ?? env.path), href);
-		const inManual = target.startsWith(docs + path.sep);
-		link.attrSet("href", inManual ? asIndex(href) : source + path.relative(path.dirname(docs), target));
+		const target = targetOf(env.relativePath, href);
+		if (target) link.attrSet("href", inRepository(target) ?? asIndex(href));
+	}
+}
+
+/**
+ * Returns the path of the Markdown copy that the plugin for llms.txt makes of a page. It moves the start page of a folder beside that folder.
+ * @param {string} page
+ */
+function copyOf(page) {
+	return asIndex(page).replace("/index.md", ".md");
+}
+
+/**
+ * Rewrites the links in the Markdown copies of a built site.
+ * @param {import("vitepress").SiteConfig} site
+ */
+export function rewriteCopies({ pages, outDir }) {
+	for (const page of pages) {
+		const file = path.join(outDir, copyOf(page));
+		const text = readFileSync(file, "utf8").replace(/```[^]*?```|`[^`\n]+`|\]\(([^)\s]+)\)/g, (match, href) => {
+			const target = href && targetOf(page, href); // code has no href
+			if (!target) return match;
+			const address = /\.md(#|$)/.test(target) ? `/${copyOf(target)}` : `${source}docs/${target}`; // the site renames pictures
+			return `](${inRepository(target) ?? address})`;
+		});
+		writeFileSync(file, text);
 	}
 }
