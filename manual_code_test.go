@@ -19,7 +19,7 @@ import (
 var programMark = regexp.MustCompile(`(?m)^<!-- program(?: from=(\S+))?(?: equals=(\S+))? -->$`)
 
 // starterPages change the starter. The tests of cmd/lockstep follow them, and run the result.
-var starterPages = []string{"docs/guide/tutorial.md", "docs/reference/upgrading.md"}
+var starterPages = []string{"docs/guide/tutorial.md", "docs/reference/starter.md", "docs/reference/upgrading.md"}
 
 // step is a program as the reader has it at the end of a section.
 type step struct {
@@ -130,36 +130,85 @@ func TestManualShowsCompiledCode(t *testing.T) {
 	}
 }
 
+// languages are those of the manual's blocks. A misspelled "go" would not be compiled.
+var languages = []string{"css", "diff", "go", "html", "js", "json", "mermaid", "nginx", "sh", "sql", "templ", "text"}
+
+func TestBlocksOfTheManualAreWellFormed(t *testing.T) {
+	for name, page := range manualPages(t) {
+		blocks := manualtest.Blocks(page)
+		if fences := strings.Count(page, "```"); fences != 2*len(blocks) {
+			t.Errorf("%s has %d fences for %d blocks: a block is not closed, or is inside a quote", name, fences, len(blocks))
+		}
+		for _, block := range blocks {
+			if !slices.Contains(languages, block.Language) {
+				t.Errorf("%s has a block in the language %q, which is none of %q", name, block.Language, languages)
+			}
+		}
+	}
+}
+
+func TestFoldersEqualTheProgramsOfTheirPages(t *testing.T) {
+	pages := manualPages(t)
+	for name, page := range pages {
+		mark := programMark.FindStringSubmatch(page)
+		if mark == nil || mark[2] == "" {
+			continue
+		}
+		steps := stepsOf(t, pages, name)
+		program, folder := steps[len(steps)-1].files, sourcesIn(t, path.Join(path.Dir(name), mark[2]))
+		all := maps.Clone(program)
+		maps.Copy(all, folder)
+		for file := range all {
+			if program[file] != folder[file] {
+				t.Errorf("%s differs from that in %s. %s makes:\n%s", file, mark[2], name, program[file])
+			}
+		}
+	}
+}
+
+// shortName returns the name of a page in tests, such as guide-forms.
+func shortName(page string) string {
+	return strings.ReplaceAll(strings.TrimSuffix(strings.TrimPrefix(page, "docs/"), ".md"), "/", "-")
+}
+
+// The tests of a renamed page must not stop running unnoticed.
+func TestEachTestOfTheManualHasItsPage(t *testing.T) {
+	used := []string{"start"}
+	for name, page := range manualPages(t) {
+		if programMark.MatchString(page) {
+			used = append(used, shortName(name))
+		}
+	}
+	entries, err := os.ReadDir("testdata/manual")
+	must(t, err)
+	for _, entry := range entries {
+		if !slices.Contains(used, strings.TrimSuffix(entry.Name(), "_test.go.txt")) {
+			t.Errorf("testdata/manual/%s belongs to no page with a program", entry.Name())
+		}
+	}
+}
+
 // A page's program compiles after each section. At the end it passes the page's own tests, and those in testdata/manual.
 func TestProgramsOfTheManualWork(t *testing.T) {
 	pages := manualPages(t)
 	for name, page := range pages {
-		mark := programMark.FindStringSubmatch(page)
-		if mark == nil {
+		if !programMark.MatchString(page) {
 			continue
 		}
-		short := strings.ReplaceAll(strings.TrimSuffix(strings.TrimPrefix(name, "docs/"), ".md"), "/", "-")
-		t.Run(short, func(t *testing.T) {
+		t.Run(shortName(name), func(t *testing.T) {
 			t.Parallel()
 			steps := stepsOf(t, pages, name)
 			if len(steps) == 0 {
 				t.Fatalf("%s has neither a file nor a diff", name)
 			}
 			last := steps[len(steps)-1].files
-			if mark[2] != "" {
-				for file, text := range sourcesIn(t, path.Join(path.Dir(name), mark[2])) {
-					if last[file] != text {
-						t.Errorf("%s differs from that in %s. The page makes:\n%s", file, mark[2], last[file])
-					}
-				}
-			}
 
 			dir := newWorkspace(t)
 			for i, s := range steps {
 				checkFormat(t, s)
 				must(t, s.files.Write(filepath.Join(dir, fmt.Sprintf("%d-%s", i, folderName.ReplaceAllString(s.section, "-")))))
 			}
-			must(t, withTests(t, last, short).Write(filepath.Join(dir, "end")))
+			must(t, withTests(t, last, shortName(name)).Write(filepath.Join(dir, "end")))
 			run(t, ".", "go", "tool", "templ", "generate", "-path", dir)
 			run(t, dir, "go", "list", "-export", "./...") // compiles without linking
 			run(t, dir, "go", "test", "-vet=off", "./end")

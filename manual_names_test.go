@@ -16,7 +16,8 @@ import (
 
 // namedPackages are the folders of the packages whose names the manual uses in its sentences and tables.
 var namedPackages = []string{
-	"actors", "livequery", "realtime", "runtime", "runtime/runtimetest", "static/chromiumtest", "views", "web", "web/dashboard", "web/webtest",
+	"actors", "livequery", "metrics", "realtime", "runtime", "runtime/admin", "runtime/runtimetest", "runtime/store/mysql", "runtime/store/postgres",
+	"runtime/store/sqlite", "static/chromiumtest", "views", "web", "web/dashboard", "web/files", "web/webtest",
 }
 
 var (
