@@ -80,7 +80,11 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	if unformatted := s.run("gofmt -l ."); unformatted != "" {
 		t.Errorf("after the tutorial, these files are not as gofmt writes them:\n%s", unformatted)
 	}
-	s.run("make build && go test -run 'Note|HTTPS'")
+	must(t, manualtest.Follow(s.dir, readFile(t, "../../docs/reference/starter.md")))
+	if full { // otherwise the workspace has the modules of the browser test
+		s.run("go mod tidy")
+	}
+	s.run("make build && go test -run 'Note|HTTPS|InABrowser'")
 	server := s.serve()
 	page := server.Visitor().Get("/sign-in")
 	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
