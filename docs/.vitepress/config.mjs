@@ -1,6 +1,5 @@
 // The site of the manual: "make docs" serves it, and "make site" builds it.
 
-/// <reference types="node" />
 import path from "node:path";
 import llmstxt from "vitepress-plugin-llms";
 import { withMermaid } from "vitepress-plugin-mermaid";

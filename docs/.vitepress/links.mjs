@@ -70,7 +70,7 @@ function copyOf(page) {
 export function rewriteCopies({ pages, outDir }) {
 	for (const page of pages) {
 		const file = path.join(outDir, copyOf(page));
-		const text = readFileSync(file, "utf8").replace(/```[^]*?```|`[^`\n]+`|\]\(([^)\s]+)\)/g, (match, href) => {
+		const text = readFileSync(file, "utf8").replace(/```[\s\S]*?```|`[^`\n]+`|\]\(([^)\s]+)\)/g, (match, href) => {
 			const target = href && targetOf(page, href); // code has no href
 			if (!target) return match;
 			const address = /\.md(#|$)/.test(target) ? `/${copyOf(target)}` : `${source}docs/${target}`; // the site renames pictures

@@ -1,4 +1,3 @@
-/// <reference types="vitepress/client" />
 import DefaultTheme from "vitepress/theme";
 import "./manual.css";
 
