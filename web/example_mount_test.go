@@ -22,12 +22,12 @@ func ExampleLive_Handler() {
 	if err != nil {
 		panic(err)
 	}
-	defer db.Close()
+	defer func() { _ = db.Close() }()
 	rt, err := runtime.Open(ctx, db, runtime.Config{Policy: actors.Rules()})
 	if err != nil {
 		panic(err)
 	}
-	defer rt.Close()
+	defer func() { _ = rt.Close() }()
 
 	live, err := web.New(rt, web.Config{BasePath: "/shop/lockstep"})
 	if err != nil {

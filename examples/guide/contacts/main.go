@@ -27,7 +27,7 @@ func main() {
 
 	db, err := sqlite.Open(ctx, "contacts.db")
 	check(err)
-	defer db.Close()
+	defer func() { _ = db.Close() }()
 	check(db.Write(ctx, createTable))
 
 	rt, err := runtime.Open(ctx, db, runtime.Config{
@@ -36,7 +36,7 @@ func main() {
 		InstallTriggers: true,
 	})
 	check(err)
-	defer rt.Close()
+	defer func() { _ = rt.Close() }()
 	live, err := web.New(rt, web.Config{})
 	check(err)
 
