@@ -350,7 +350,8 @@ func TestC5_WidgetGetsEveryNewValueAndOnlyThoseOfItsViewer(t *testing.T) {
 	b := chromiumtest.Open(t)
 	rt, srv := openAgenda(t)
 	tick(t, rt, "a")
-	pages := map[string]*chromiumtest.Page{"ada": enter(t, b, srv, "ada"), "bob": enter(t, b, srv, "bob")}
+	const ada, bob = "ada.king", "bob.lang" // the random ids and tokens of frames have no dot between such words
+	pages := map[string]*chromiumtest.Page{ada: enter(t, b, srv, ada), bob: enter(t, b, srv, bob)}
 	wants := func(name string, want ...string) {
 		t.Helper()
 		slices.Sort(want)
@@ -382,14 +383,14 @@ func TestC5_WidgetGetsEveryNewValueAndOnlyThoseOfItsViewer(t *testing.T) {
 		wants(name, append(second(name), `tally {"a":1,"b":2}`, `tally {"a":1,"b":2,"c":1}`, `my_tally {"`+name+`":3}`)...)
 		p.WaitFor(allConnected)
 	}
-	for name, other := range map[string]string{"ada": "bob", "bob": "ada"} {
+	for name, other := range map[string]string{ada: bob, bob: ada} {
 		p := pages[name]
 		if p.Bool(`received.some(text => text.includes(` + quoted(other) + `))`) {
-			t.Errorf("the browser of %s received data of %s", name, other)
+			t.Errorf("the browser of %s received data of %s: %s", name, other, p.String(`received.join("\n")`))
 		}
 		if !p.Bool(`received.some(text => text.includes(` + quoted(name) + `))`) {
 			t.Errorf("the browser of %s received none of its own data", name)
 		}
 	}
-	pages["ada"].Quiet()
+	pages[ada].Quiet()
 }

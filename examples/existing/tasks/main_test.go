@@ -63,7 +63,7 @@ func (a *app) user(name string) *webtest.Visitor {
 // status sends a request with a JSON document, and returns the status of its answer.
 func (a *app) status(v *webtest.Visitor, method, path string) int {
 	a.t.Helper()
-	r, err := http.NewRequestWithContext(a.t.Context(), method, a.site.URL(path), strings.NewReader(`{"title":"Dig"}`))
+	r, err := http.NewRequestWithContext(a.t.Context(), method, a.site.URL(path), strings.NewReader(`{"title":"Dig the garden"}`))
 	if err != nil {
 		a.t.Fatal(err)
 	}
@@ -141,7 +141,7 @@ func TestOnlyMembersSeeAndChangeAProject(t *testing.T) {
 	a.exec(`DELETE FROM members WHERE user_name = 'bob'`)
 	a.exec(`INSERT INTO tasks (project, title, author) VALUES ('garden', 'Surprise', 'ada')`)
 	page.Wait("[data-ls-scope][data-ls-status=denied]")
-	if received := bob.Received(); strings.Contains(received, "Surprise") || strings.Contains(received, "Dig") {
+	if received := bob.Received(); strings.Contains(received, "Surprise") || strings.Contains(received, "Dig the garden") {
 		t.Error("a former member has received a task")
 	}
 	about := a.site.Visitor().Load("/about")
