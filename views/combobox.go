@@ -40,7 +40,8 @@ type Choice struct {
 }
 
 // Choices are the records of a [Combobox]. A visitor can send any text and any id, so both methods must find only what that visitor may
-// see. If one returns an error, the render fails.
+// see. They get the context of the render, so they can call [Read]. If one returns an error, the render fails. An error of Read about a
+// missing row, or about parameters that are too long, only means that nothing was found.
 type Choices interface {
 	// Search returns at most limit records for a text, the best first. The text has 1 to 200 characters, and no spaces around it.
 	Search(ctx context.Context, text string, limit int) ([]Choice, error)
@@ -48,10 +49,17 @@ type Choices interface {
 	Label(ctx context.Context, id string) (string, error)
 }
 
+// FirstChoices are Choices of which a [Combobox] offers some before the user types.
+type FirstChoices interface {
+	Choices
+	// First returns at most limit records that the visitor may see, the best first. It is called in each render without a text to search for.
+	First(ctx context.Context, limit int) ([]Choice, error)
+}
+
 // Combobox is a field of a [Form] in which the user chooses one of many records. While they type, the server renders the form again with
 // web.Answer.Again, and the list shows the first 20 results. The field has a name and an initial value as in [Field], and submits the id of
 // the chosen record, or "" if there is none. The zero value chooses none. The label is translated. An initial record without a label
-// stays chosen, and is shown as "Current entry".
+// stays chosen, and is shown as "Current entry". If the choices are [FirstChoices], the list also opens without a text.
 //
 // Typing ends the choice at once, and the browser does not submit a text for which the user has chosen nothing. The handler must still
 // check the id, as for any field. Without JavaScript, the visitor gets a search field, a button, and a select with the results.
@@ -99,16 +107,30 @@ func (c *combobox) load(ctx context.Context) (err error) {
 	} else if Was(ctx, c.name) == "" { // otherwise the text is the label of the chosen record
 		c.text = Was(ctx, form.ComboboxText+c.name)
 	}
-	runes := []rune(strings.TrimSpace(c.text))
-	if len(runes) == 0 {
+	if strings.TrimSpace(c.text) == "" {
 		c.text = ""
-		return nil
 	}
-	text := strings.TrimSpace(string(runes[:min(len(runes), maxSearchRunes)]))
-	if c.results, err = c.choices.Search(ctx, text, maxChoices+1); err != nil {
+	if c.results, err = c.search(ctx); isFailure(err) {
 		return fmt.Errorf("search: %w", err)
 	}
 	return nil
+}
+
+// search returns the results for the text. Without one, they are the first choices, if any.
+func (c *combobox) search(ctx context.Context) ([]Choice, error) {
+	if runes := []rune(strings.TrimSpace(c.text)); len(runes) > 0 {
+		text := strings.TrimSpace(string(runes[:min(len(runes), maxSearchRunes)]))
+		return c.choices.Search(ctx, text, maxChoices+1)
+	}
+	if choices, ok := c.choices.(FirstChoices); ok {
+		return choices.First(ctx, maxChoices+1)
+	}
+	return nil, nil
+}
+
+func (c *combobox) offersFirst() bool {
+	_, ok := c.choices.(FirstChoices)
+	return ok
 }
 
 // lookUp returns the record with an id, or zero.
@@ -117,7 +139,7 @@ func (c *combobox) lookUp(ctx context.Context, id string) (Choice, error) {
 		return Choice{}, nil
 	}
 	label, err := c.choices.Label(ctx, id)
-	if err != nil {
+	if isFailure(err) {
 		return Choice{}, fmt.Errorf("read a label: %w", err)
 	}
 	if label == "" {
@@ -130,7 +152,8 @@ func (c *combobox) write(ctx context.Context, w io.Writer) error {
 	var b strings.Builder
 	id := "ls-list-" + frameOf(ctx).form + "-" + url.PathEscape(c.name) // updates pair kept elements without an id by their order
 	label, limit := escapeText(c.label), ` maxlength="`+strconv.Itoa(maxSearchRunes)+`"`
-	b.WriteString(`<lockstep-combobox><label data-ls-text>` + label + ` <input name="` + escapeText(form.ComboboxText+c.name) + `" value="` +
+	b.WriteString(`<lockstep-combobox` + flag(" data-ls-first", c.offersFirst()) + `>`)
+	b.WriteString(`<label data-ls-text>` + label + ` <input name="` + escapeText(form.ComboboxText+c.name) + `" value="` +
 		escapeText(c.initial.Label) + `" role="combobox" aria-autocomplete="list" aria-expanded="false" autocomplete="off" spellcheck="false" ` +
 		typingAttribute + `></label><span id="` + escapeText(id) + `" data-ls-keep></span>`)
 
@@ -162,7 +185,7 @@ func (c *combobox) write(ctx context.Context, w io.Writer) error {
 func (c *combobox) summary(ctx context.Context) string {
 	text := textResults
 	switch {
-	case c.text == "":
+	case c.text == "" && !c.offersFirst():
 		return ""
 	case len(c.results) == 0:
 		text = textNoResults

@@ -7,7 +7,8 @@ import (
 )
 
 // Choose searches for a text in the views.Combobox with a name, and chooses the first result that has a label. The test fails if there is
-// none. It works with and without JavaScript. To choose nothing, call Fill(name, "").
+// none. It works with and without JavaScript. With an empty text, it chooses one of views.FirstChoices. To choose nothing,
+// call Fill(name, "").
 func (f *Form) Choose(name, text, label string) *Form {
 	f.page.t.Helper()
 	f.prepare("", url.Values{form.ComboboxSearch + name: {text}, rerenderField: {"search:" + name}}).send()
