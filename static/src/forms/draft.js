@@ -13,6 +13,7 @@ import { addressNow } from "../page/address.js";
 import { alert, formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { isHidden, renderedHidden } from "../page/hidden.js";
+import { isBehindModal } from "../page/modal.js";
 import { aboutOf, differences, isAboutSame, postsAlike, recordOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { reportChange, reportsChange } from "./about.js";
@@ -43,6 +44,7 @@ import { sentStartOf } from "./texts.js";
  * @property {Rendered} [rendered]
  * @property {boolean} [hasChanged] its form has asked the user to check it
  * @property {boolean} [isLazy] its form arrives after the page
+ * @property {boolean} [isBehindModal] a dialog has covered its form, so a reload was not meant to empty that
  * @property {number} [until] it is due: it returns as soon as a page has its form, and is deleted at this time
  * @property {string} [key] of the submit that has led to a sign-in, which may be stored
  */
@@ -97,6 +99,7 @@ export function takeDraft(form, address, isSigningIn) {
 		rendered: waiting?.rendered ?? (isRendered ? takeRendered(form, entries, mayKeep) : undefined),
 		hasChanged: reportsChange(form),
 		isLazy: !!dom(form).closest("[data-ls-lazy]"),
+		isBehindModal: isBehindModal(form),
 	};
 }
 

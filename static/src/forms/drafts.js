@@ -143,11 +143,13 @@ export function dropDraftsOfPage() {
 	changeDrafts((drafts) => drafts.filter((draft) => draft.key || draft.address !== addressNow() || !formFor(draft)));
 }
 
-/** @param {string} address of a page to which the user is returning */
-export function makeDue(address) {
-	changeDrafts((drafts) =>
-		drafts.map((draft) => (draft.address === address && !draft.until && hasEntries(draft) ? asDue(draft) : draft)),
-	);
+/**
+ * @param {string} address of a page to which the user is returning
+ * @param {(draft: Draft) => boolean} [isWanted] selects some of its drafts
+ */
+export function makeDue(address, isWanted = () => true) {
+	const waits = (/** @type {Draft} */ draft) => draft.address === address && !draft.until && hasEntries(draft);
+	changeDrafts((drafts) => drafts.map((draft) => (waits(draft) && isWanted(draft) ? asDue(draft) : draft)));
 }
 
 /** Returns a function that finds the form of a draft. @param {Element} root */

@@ -2,6 +2,7 @@
 // or in a submit without an answer.
 
 import { AUTOSAVES, FORM } from "../fields/errors.js";
+import { formOf } from "../fields/fields.js";
 import { hasEntries, isSubmitted } from "../fields/unsaved.js";
 import { RESHAPED } from "../forms/adopt.js";
 import { pause } from "../forms/copy.js";
@@ -16,10 +17,12 @@ import { endAutosave, hasFailed, saveAll } from "./autosave.js";
 const PATIENCE = 3000; // ms for which a visit waits for open submits, so that the next page shows them
 
 let hasAgreed = false; // the user has answered the question about the load that follows
+/** @type {WeakSet<Element>} the forms whose entries the user has agreed to leave. Those of a closed dialog stay until its visit ends. */
+const abandoned = new WeakSet();
 
 /** Reports whether the user must be asked before a form is left. @param {HTMLFormElement} form */
 function isUnsaved(form) {
-	if (isSubmitted(form)) return false;
+	if (isSubmitted(form) || abandoned.has(form)) return false;
 	if (dom(form).matches(AUTOSAVES)) return hasFailed(form);
 	// A removed row leaves no entry.
 	return dom(form).hasAttribute("data-ls-warns") && (hasEntries(form) || dom(form).hasAttribute(RESHAPED));
@@ -58,6 +61,7 @@ function onBeforeUnload(event) {
 /** Called once. */
 export function watchUnsaved() {
 	addEventListener("beforeunload", onBeforeUnload);
+	addEventListener("input", ({ target }) => abandoned.delete(/** @type {Element} */ (formOf(target))), true);
 	guards.push({
 		prepare(isChosen, signal) {
 			const open = [...saveAll(), prepareVisit(isChosen, signal)].filter(Boolean);
@@ -66,7 +70,9 @@ export function watchUnsaved() {
 		allowsLoad,
 		allows(lost) {
 			saveAll(); // submits outlast a visit, and the next page shows their refusals
-			if (lost.some(isUnsaved) && !ask()) return false;
+			const unsaved = lost.filter(isUnsaved);
+			if (unsaved.length && !ask()) return false;
+			for (const form of unsaved) abandoned.add(form);
 			for (const form of lost) endAutosave(form);
 			return true;
 		},

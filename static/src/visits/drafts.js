@@ -52,7 +52,7 @@ export function withDrafts(root, fetched, { cause, url }, show) {
 	if (asked !== to) quoteUnplaced(asked);
 	if (cause !== "history") quoteUnplaced(to);
 	// The user does not expect to lose a form that seems to have stayed, or one that a filter has only hidden.
-	const isFilter = cause !== "link" && cause !== "history";
+	const isFilter = !["link", "history", "close"].includes(cause);
 	const records = new Set(isMorph ? all(now, FORM).map(recordOf) : []);
 	for (const one of left) if (one.texts.length && (records.has(one.record) || isFilter)) quoteDraft(one);
 	return now;
@@ -81,6 +81,7 @@ function resumeAfterLoad() {
 	// Back can have led to a sign-in, which ends with a redirect from its own page.
 	const isSentBack = load?.redirectCount > 0 && !["", location.href.split("#")[0]].includes(document.referrer);
 	if (load?.type === "back_forward" || dom(document).wasDiscarded || isSentBack) makeDue(addressNow());
+	else if (load?.type === "reload") makeDue(addressNow(), (draft) => !!draft.isBehindModal);
 	if (load?.type !== "navigate") checkRestored();
 	if (savedPosition() && keepsPositions()) returnDrafts();
 	else finishDrafts();

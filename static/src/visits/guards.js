@@ -21,7 +21,7 @@ export const isLoadAllowed = () => guards.every((guard) => guard.allowsLoad());
  * @param {Element} root
  * @param {import("./served.js").Fetched} fetched
  */
-export function isAllowed(root, fetched) {
-	const lost = leavingForms(root, fetched);
-	return guards.every((guard) => guard.allows(lost));
-}
+export const isAllowed = (root, fetched) => mayRemove(leavingForms(root, fetched));
+
+/** Reports whether these forms may leave the page. A guard can ask the user. @param {HTMLFormElement[]} forms */
+export const mayRemove = (forms) => guards.every((guard) => guard.allows(forms));

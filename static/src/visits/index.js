@@ -2,7 +2,9 @@
 //
 // triggers.js turns events into visits, and visit.js takes a visit through its phases: served.js decides whether the
 // fetched page fits into this document, show.js shows it, and position.js keeps the history entry in step.
+// modal.js and closing.js have the dialog that belongs to an address.
 
+import { watchModal } from "./closing.js";
 import { watchDrafts } from "./drafts.js";
 import { watchLists } from "./paging.js";
 import { noteLoadedPage } from "./served.js";
@@ -11,6 +13,7 @@ import { watchTriggers } from "./triggers.js";
 export function startVisits() {
 	noteLoadedPage();
 	watchLists();
+	watchModal();
 	watchDrafts();
 	// The application's modules and deferred scripts run after this one. Their listeners must come first to be able to
 	// prevent a visit.

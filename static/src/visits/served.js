@@ -23,6 +23,7 @@ const MORPHED = `${ROOT} :is(${STYLES}):not([nonce])`;
  * @property {Response} response
  * @property {Document} page
  * @property {Change} change
+ * @property {boolean} isModal it only opens, changes or closes a dialog with an address
  */
 /** @typedef {{text: string, file: string}} Asset what describe returns, and its address or "" if it is inline */
 /** @typedef {Record<Change, Asset[]>} Assets those that must be equal for each kind of change */

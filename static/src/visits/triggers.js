@@ -13,9 +13,11 @@ import {
 	ROOT,
 	withoutFragment,
 } from "./addresses.js";
+import { closeByLink } from "./closing.js";
 import { isLoadAllowed } from "./guards.js";
 import { address, dropChange } from "./history.js";
 import { findFragment } from "./lazy.js";
+import { closesModal } from "./modal.js";
 import { followNext, PART } from "./paging.js";
 import {
 	changeEntry,
@@ -102,10 +104,10 @@ function onClick(event) {
 	const link = dom(event.target).closest?.("a[href]:not([target],[download])");
 	const isModified = event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey;
 	if (!(link instanceof HTMLAnchorElement) || event.defaultPrevented || isModified) return;
-	if (followNext(link)) event.preventDefault();
+	if (followNext(link) || closeByLink(link)) event.preventDefault();
 	else if (link.closest(ROOT) && isVisit(link)) {
 		event.preventDefault();
-		go({ url: link.href, cause: "link" });
+		go({ url: link.href, cause: "link", control: link });
 	} else if (loadsPage(link) && !isLoadAllowed()) event.preventDefault();
 	else saveBeforeLeaving(); // Safari on iOS has no beforeunload
 }
@@ -121,7 +123,7 @@ function onSubmit(event) {
 	if (!url) return saveBeforeLeaving();
 	event.preventDefault();
 	const endsSearch = isInSearch() && dom(event.target).hasAttribute("data-ls-typing") && isOwnPath(new URL(url));
-	go({ url, cause: endsSearch ? "typing" : "form" });
+	go({ url, cause: endsSearch ? "typing" : "form", control: event.submitter });
 }
 
 /** @param {Event} event */
@@ -142,7 +144,7 @@ function onInput(event) {
 /** Visits the page that follows a submit. @param {Event} event */
 function onNavigate(event) {
 	const url = new URL(/** @type {CustomEvent} */ (event).detail.url, location.href);
-	if (event.defaultPrevented || !listsPaths() || !isVisit(url)) return;
+	if (event.defaultPrevented || !findRoot() || !(listsPaths() || closesModal(url)) || !isVisit(url)) return;
 	event.preventDefault();
 	goToNext(url.href);
 }

@@ -1,5 +1,6 @@
 // A visit fetches a page and shows it without leaving the document. A page with the same path is morphed into place.
-// A page with another path, and the page after a submit, replaces the content of the root. At most one visit runs:
+// A page with another path, and the page after a submit, replaces the content of the root, unless it only opens or closes
+// a dialog. At most one visit runs:
 //
 //   idle → delayed → fetching → restoring → idle
 //
@@ -22,6 +23,7 @@ import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash.js";
 import { guards, isAllowed, isLoadAllowed } from "./guards.js";
 import { address, dropChange, setEntry, write } from "./history.js";
 import { followFragment } from "./lazy.js";
+import { forgetOpener, showModal, togglesModal } from "./modal.js";
 import { keepNewerHTML } from "./newer.js";
 import { fetchPage } from "./paging.js";
 import {
@@ -49,8 +51,10 @@ const TYPING = 150; // ms after the last key at which a form with data-ls-typing
 /**
  * @typedef {object} Visit
  * @property {string} url
- * @property {"link" | "form" | "choice" | "typing" | "next" | "history" | "renewal"} cause "choice" and "typing" are
- *     changes in a form with data-ls-typing, "next" follows a submit, and "renewal" replaces expired pages of a list
+ * @property {"link" | "form" | "choice" | "typing" | "next" | "history" | "renewal" | "close"} cause "choice" and
+ *     "typing" are changes in a form with data-ls-typing, "next" follows a submit, "renewal" replaces expired pages of a
+ *     list, and "close" follows the closing of a dialog
+ * @property {Element | null} [control] the link or button that has started it
  * @property {Position} [position] to restore; the current history entry is already that of the visit
  * @property {boolean} [isComposing] an input method is writing into the form
  * @property {boolean} [keepsFilters] the user has changed a filter since the visit began
@@ -144,12 +148,13 @@ export function goToEntry() {
 export async function go(visit) {
 	const from = shownAddress();
 	const signal = enter("fetching", visit);
-	const isChosen = visit.cause === "link" || visit.cause === "history";
+	const isChosen = ["link", "history", "close"].includes(visit.cause);
 	const preparations = isBackground(visit) ? [] : guards.flatMap((guard) => guard.prepare(isChosen, signal) ?? []);
 	if (preparations.length) await Promise.all(preparations);
 	const { response, page } = (await fetchFor(visit, signal)) ?? {};
 	const url = new URL(response?.redirected ? response.url + new URL(visit.url).hash : visit.url);
-	const change = changeFor(visit, from, url);
+	const isModal = !!page && togglesModal(url, page, visit.cause === "history");
+	const change = isModal ? "morph" : changeFor(visit, from, url);
 	const candidate = {
 		url: url.href,
 		change,
@@ -166,7 +171,7 @@ export async function go(visit) {
 	// Before a load, the browser asks the user.
 	const losesSubmit = document.querySelector(change === "swap" ? RESEND : `${FLASH} ${RESEND}`);
 	if (!root || !response || !isFit || losesSubmit) return isLoadAllowed() ? leave(visit, url, page) : stay();
-	const fetched = { url, response, page, change };
+	const fetched = { url, response, page, change, isModal };
 	if (visit.cause !== "renewal" && !isAllowed(root, fetched)) return stay();
 	if (!writeEntry(visit, fetched)) return leave(visit, url, page);
 	enter("idle");
@@ -181,6 +186,7 @@ export async function go(visit) {
 /** Ends a visit that the user has declined. After Back or Forward, it returns to the history entry of the page. */
 function stay() {
 	cancel();
+	showModal();
 	if (!awaitsPage()) return;
 	const { navigation } = /** @type {any} */ (window);
 	const key = shownEntry();
@@ -201,7 +207,7 @@ async function fetchFor(visit, signal) {
 		try {
 			return await fetchPage(visit.url, signal, redirect);
 		} catch {
-			if (!isBackground(visit)) return;
+			if (!isBackground(visit) && visit.cause !== "close") return; // Escape must not lead to an error page
 			await new Promise((resolve) => setTimeout(resolve, backoff(tries)));
 		}
 	}
@@ -229,7 +235,7 @@ function writeEntry({ cause, position }, { url, response, change }) {
 		setEntry(url.href, isNew);
 		isSearching = cause === "typing";
 	}
-	if (change === "morph") return true;
+	if (change === "morph" && isOwnPath(url)) return true;
 	write(-Infinity); // the relative addresses in the page need its own
 	return isOwnPath(url);
 }
@@ -241,16 +247,17 @@ function writeEntry({ cause, position }, { url, response, change }) {
  * @param {Element} oldRoot
  */
 function arrive(visit, fetched, oldRoot) {
-	const { url, response, page, change } = fetched;
+	const { url, response, page, change, isModal } = fetched;
 	const { cause, position } = visit;
 	const isAsked = !isBackground(visit);
 	const isOtherView = cause === "link" || cause === "history";
 	const waitingFlash = takeWaitingFlash(page);
 	keepNewerHTML(page, change !== "swap");
 	if (change === "morph" && isOtherView && !visit.keepsFilters) resetFilters(oldRoot, page);
-	if (isAsked) clearFlash();
+	if (isAsked && cause !== "close") clearFlash();
 	if (change === "swap") clearQuotes();
-	if (change === "swap" || isOtherView) closeOverlays(oldRoot);
+	if (!isModal) forgetOpener();
+	if (change === "swap" || isOtherView || cause === "next") closeOverlays(oldRoot);
 	const root = withDrafts(oldRoot, fetched, visit, () => {
 		setShown(url);
 		const show = () => showPage(oldRoot, page, change);
@@ -261,10 +268,11 @@ function arrive(visit, fetched, oldRoot) {
 		scrollTo({ top: 0, left: 0, behavior: "instant" });
 		resetFocus(root, { autofocus: !url.hash, preventScroll: !!position });
 		announceTitle();
-	} else {
+	} else if (!isModal) {
 		if (isOtherView) rewindBoxes(root);
 		if (!position) revealStart(root, cause === "link" ? root : dom(root).querySelector("[data-ls-more]"));
 	}
+	showModal(visit.control);
 	if (position) restore(position);
 	else if (isAsked && url.hash) {
 		jumpToFragment(url);

@@ -1,0 +1,54 @@
+// Follows the user's ways to close a dialog with an address. The dialog closes without waiting for the server, and a
+// visit then gives the page its address.
+
+import { FORM } from "../fields/errors.js";
+import { allWithPortals } from "../page/base.js";
+import { findModal } from "../page/modal.js";
+import { isVisit, ROOT } from "./addresses.js";
+import { mayRemove } from "./guards.js";
+import { addressBehind, closesModal, returnFocus, showModal } from "./modal.js";
+import { go } from "./visit.js";
+
+/** A guard can ask the user, and asks only once about the same entries. @param {HTMLDialogElement} dialog */
+const mayClose = (dialog) => mayRemove(allWithPortals(dialog, FORM));
+
+/** Handles a click, and reports whether the link leads from the dialog to the page behind it. @param {HTMLAnchorElement} link */
+export function closeByLink(link) {
+	const dialog = findModal();
+	if (!dialog?.open || link.origin !== location.origin || link.hash || !closesModal(new URL(link.href))) return false;
+	if (mayClose(dialog)) dialog.close();
+	return true;
+}
+
+/** Asks after Escape, while the user still sees the dialog. @param {Event} event */
+function onCancel(event) {
+	const dialog = findModal();
+	if (dialog && dialog === event.target && event.cancelable && !mayClose(dialog)) event.preventDefault();
+}
+
+/** A dialog that a visit has closed is gone by now, or open again. @param {Event} event */
+function onClose({ target }) {
+	const dialog = findModal();
+	if (!dialog || dialog !== target || dialog.open) return;
+	if (!mayClose(dialog)) return showModal();
+	returnFocus();
+	const url = addressBehind();
+	if (dialog.closest(ROOT) && isVisit(url)) go({ url: url.href, cause: "close" });
+	else if (url.origin === location.origin) location.assign(url); // templ does not check the attribute as it checks href
+}
+
+/** An update can bring the dialog, move it or remove it. */
+function onUpdate() {
+	const dialog = findModal();
+	if (!dialog) returnFocus();
+	else if (dialog.open) showModal();
+}
+
+/** Called once. */
+export function watchModal() {
+	addEventListener("cancel", onCancel, true);
+	addEventListener("close", onClose, true);
+	addEventListener("lockstep:update", onUpdate, true);
+	addEventListener("pageshow", ({ persisted }) => persisted && showModal());
+	showModal();
+}
