@@ -16,7 +16,7 @@ const module = "github.com/lockstep-go/lockstep"
 // counts; "…/" at the end of an entry allows all below it.
 var arrows = map[string][]string{
 	"":                          {},
-	"actors":                    {"actors/internal/", "internal/edit", "internal/progress", "internal/rule"},
+	"actors":                    {"actors/internal/", "internal/edit", "internal/mistake", "internal/progress", "internal/rule"},
 	"internal/progress":         {},
 	"actors/internal/tasks":     {},
 	"internal/delta":            {},
@@ -31,7 +31,8 @@ var arrows = map[string][]string{
 	"internal/human":            {},
 	"internal/rates":            {},
 	"internal/releasetest":      {},
-	"internal/rule":             {},
+	"internal/mistake":          {},
+	"internal/rule":             {"internal/mistake"},
 	"internal/seedtest":         {},
 	"internal/standby":          {},
 	"internal/submitcall":       {},
@@ -65,7 +66,7 @@ var arrows = map[string][]string{
 	"realtime/internal/workers": {},
 	"realtime/origin":           {},
 	"realtime/wire":             {"actors"},
-	"views":                     {"actors", "internal/edit", "internal/editform", "internal/filetype", "internal/form", "internal/rule", "internal/texts", "livequery", "realtime/wire", "views/"},
+	"views":                     {"actors", "internal/edit", "internal/editform", "internal/filetype", "internal/form", "internal/mistake", "internal/rule", "internal/texts", "livequery", "realtime/wire", "views/"},
 	"web":                       {"actors", "internal/", "runtime", "runtime/store", "realtime", "realtime/origin", "realtime/wire", "views", "static", "web/"},
 	"web/files":                 {"actors", "web/files"},
 	"web/dashboard":             {"actors", "internal/", "livequery", "runtime", "realtime", "realtime/wire", "views", "web"},
@@ -76,7 +77,7 @@ var arrows = map[string][]string{
 	"static/firefoxtest":        {},
 	"static/internal":           {},
 	"static/internal/fixture":   {"actors", "internal/releasetest", "runtime", "runtime/", "static", "static/", "views", "web", "web/"},
-	"cmd":                       {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "cmd/"},
+	"cmd":                       {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "internal/mistake", "cmd/"},
 	"examples":                  {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "examples/"},
 
 	"internal/spantest":           {},

@@ -31,8 +31,8 @@ type Config struct {
 	Store           store.Tables
 	Logger          *slog.Logger
 	InstallTriggers bool
-	// Strict checks every read for tables that its query does not list, and fails the read if there is one. Otherwise only the first read
-	// of each query is checked, and the mistake is logged.
+	// Strict checks every read for tables that its query does not list, and fails the read if there is one. Otherwise a sample of the
+	// reads is checked, and the mistake is reported.
 	Strict bool
 }
 

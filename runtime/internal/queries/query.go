@@ -25,7 +25,7 @@ type Query struct {
 	// Reads for followers get still fewer, so a page that loads does not wait behind thousands of them.
 	groupSlots, querySlots, backgroundSlots chan struct{}
 
-	tablesChecked  atomic.Bool // a read was checked for tables that are not listed
+	tableChecks    tableChecks
 	keyRecommended atomic.Bool
 	slowLogged     atomic.Bool
 	waitLogged     atomic.Bool

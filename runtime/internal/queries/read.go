@@ -6,10 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -61,7 +61,7 @@ func (e *Engine) readRows(r *result) reading {
 // on Every or on MarkChanged.
 func (e *Engine) readTables(ctx context.Context, r *result, got *reading) (store.Counters, error) {
 	q := r.query
-	check := e.cfg.Strict || !q.tablesChecked.Load()
+	check := e.cfg.Strict || mistake.UnderDev() || q.tableChecks.take()
 	found, err := e.cfg.Store.ReadRows(ctx, store.RowsRead{
 		Counters: r.counters, FindTables: check && slices.ContainsFunc(q.tables, hasTrigger), SQL: q.LiveQuery.SQL,
 		Read: func(ctx context.Context, tx any) error {
@@ -69,7 +69,9 @@ func (e *Engine) readTables(ctx context.Context, r *result, got *reading) (store
 		},
 	})
 	if err != nil && got.rows != nil && !e.cfg.Strict && ctx.Err() == nil { // only the check has failed
-		e.cfg.Logger.Warn("could not check which tables a live query reads", "query", q.Name, "error", err)
+		if !q.tableChecks.failureLogged.Swap(true) {
+			e.cfg.Logger.Warn("could not check which tables a live query reads", "query", q.Name, "error", err)
+		}
 	} else if err != nil {
 		return store.Counters{}, err
 	}
@@ -104,22 +106,6 @@ func (r *result) callFunction(ctx context.Context, tx any, got *reading) error {
 	return err
 }
 
-// checkTables compares the tables that a read has used with those that its query lists.
-func (e *Engine) checkTables(q *Query, used []string) error {
-	first := !q.tablesChecked.Swap(true)
-	unlisted := slices.DeleteFunc(used, func(name string) bool {
-		return slices.ContainsFunc(q.tables, func(t store.Table) bool { return strings.EqualFold(t.Name, name) })
-	})
-	switch {
-	case len(unlisted) == 0:
-	case e.cfg.Strict:
-		return fmt.Errorf("it reads %q, whose changes its pages would miss: add that to the tables in livequery.New", unlisted)
-	case first:
-		e.cfg.Logger.Error("a live query reads tables whose changes its pages miss: add them in livequery.New", "query", q.Name, "tables", unlisted)
-	}
-	return nil
-}
-
 // tenantAdvice is the fix for a query that relies on a hook of the pool for row-level security.
 const tenantAdvice = "a hook of the pool gets no request from a live query: make the tenant a parameter, and call set_config or SET LOCAL ROLE " +
 	"in the query's function"
@@ -128,7 +114,7 @@ const tenantAdvice = "a hook of the pool gets no request from a live query: make
 // test, because the connection may have a fixed tenant, and the pool's hook another purpose.
 func (e *Engine) warnAboutTenant(q *Query, tables []string) {
 	if len(tables) > 0 {
-		e.cfg.Logger.Warn("row-level security may hide rows from a live query, because "+tenantAdvice, "query", q.Name, "tables", tables)
+		mistake.Report(e.ctx, e.cfg.Logger, q.mistakeAbout(tables, "row-level security may hide rows from a live query, because "+tenantAdvice))
 	}
 }
 
