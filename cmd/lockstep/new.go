@@ -165,6 +165,7 @@ func applicationFiles(modulePath string, from origin) (map[string][]byte, error)
 	files := map[string][]byte{"go.mod": []byte(goMod), "go.sum": nil}
 	name := nameOf(modulePath)
 	replacer := strings.NewReplacer(
+		"example.com/"+starterName, modulePath,
 		"-t "+starterName, "-t "+dockerName(name),
 		"-v "+starterName, "-v "+dockerName(name)+"-data",
 		"/data "+starterName, "/data "+dockerName(name),

@@ -11,6 +11,7 @@ func TestPostAppearsForOthersUnderItsAuthor(t *testing.T) {
 	ada := s.user("ada").Get("/")
 	ben := s.user("ben").Get("/")
 
+	want(t, "the status of a stranger's post", s.post(s.Visitor(), "/", `{"text": "Hello"}`), http.StatusForbidden)
 	forged := ada.Submit("main form", url.Values{"text": {"I am Ben"}, "author": {"ben"}})
 	want(t, "the status of a post that names its author", forged.Status, http.StatusUnprocessableEntity)
 

@@ -30,8 +30,8 @@ func TestLinksAccountsAndSessionsExpireAsDaysPass(t *testing.T) {
 		want(t, "unconfirmed accounts after 8 days", s.count("users WHERE password_hash = ''"), 0)
 
 		sleepUntil(14*day - time.Minute)
-		openPage := ada.Get("/notes")
-		want(t, "page in the session's last minute", openPage.URL(), "/notes")
+		openPage := ada.Get(livePath())
+		want(t, "page in the session's last minute", openPage.URL(), livePath())
 		sleepUntil(14*day + time.Minute)
 		openPage.Wait(endedPage)
 		want(t, "page after 14 days", ada.Get("/").URL(), "/sign-in")

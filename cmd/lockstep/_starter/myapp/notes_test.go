@@ -63,6 +63,7 @@ func TestNoteIsOnlyForItsOwner(t *testing.T) {
 	want(t, "notes after ben's delete", s.count("notes"), 1)
 
 	request := actors.Request{Type: Notes.Name(), Input: NoteCursor{Owner: "ada"}}
+	policy := actors.Rules(noteFeature().rules...)
 	want(t, "the policy allows the owner", policy.Subscribe(withUser(t.Context(), User{ID: "ada"}), request) == nil, true)
 	want(t, "the policy allows another", policy.Subscribe(withUser(t.Context(), User{ID: "ben"}), request) == nil, false)
 }

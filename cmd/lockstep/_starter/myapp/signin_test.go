@@ -33,10 +33,10 @@ func TestUnknownAddressGetsTheAnswerOfAWrongPassword(t *testing.T) {
 func TestSignInLeadsBackOnlyToThisSite(t *testing.T) {
 	s := openSite(t)
 	s.user("ada")
-	page := s.Visitor().Load("/notes?sort=new")
+	page := s.Visitor().Load("/change-password?from=mail")
 	page.Form("main form").Fill("email", "ada@example.com").Fill("password", "typo").Submit()
 	page.Form("main form").Fill("password", password).Submit()
-	want(t, "page", page.URL(), "/notes?sort=new")
+	want(t, "page", page.URL(), "/change-password?from=mail")
 
 	for _, next := range []string{"https://other.example", "//other.example", `/\other.example`, "/\t/other.example", "/.//other.example"} {
 		page := s.Visitor().Get("/sign-in?next=" + url.QueryEscape(next))
@@ -82,7 +82,7 @@ func TestSuccessfulSignInsUseUpNoLimit(t *testing.T) {
 func TestSignOutEndsOpenPages(t *testing.T) {
 	s := openSite(t)
 	ada := s.user("ada")
-	otherWindow := ada.Get("/notes")
+	otherWindow := ada.Get(livePath())
 	ada.Get("/").Form("header form").Submit()
 	otherWindow.Wait(endedPage)
 	want(t, "page", ada.Get("/").URL(), "/sign-in")

@@ -20,7 +20,7 @@ func TestChangeOfPasswordEndsOtherSessionsAndLinks(t *testing.T) {
 	ada := s.user("ada")
 	thief := s.Visitor()
 	trySignIn(thief, "ada@example.com", password)
-	openPage := thief.Get("/notes")
+	openPage := thief.Get(livePath())
 	s.requestLink("/forgot-password", "ada@example.com")
 	link := s.nextLink()
 

@@ -21,7 +21,7 @@ func (s site) requestLink(path, email string) *webtest.Page {
 func TestResetReplacesThePasswordAndEndsSessions(t *testing.T) {
 	s := openSite(t)
 	thief := s.user("ada")
-	openPage := thief.Get("/notes")
+	openPage := thief.Get(livePath())
 
 	s.requestLink("/forgot-password", "ada@example.com")
 	page := s.Visitor().Get(s.nextLink())

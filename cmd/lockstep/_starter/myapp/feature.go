@@ -1,0 +1,37 @@
+package main
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/go-chi/chi/v5"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+// feature is all that a part of the site adds to the application. Each field is optional. The list of features is in app.go.
+type feature struct {
+	menu   menuItem
+	types  []actors.AnyType // actor types and live queries
+	rules  []actors.Rule    // what has no rule is denied, and the log names the line to add
+	jobs   func(*app) []actors.JobExecutor
+	routes func(*app, chi.Router) // for signed-in users
+}
+
+// readers is the rule of a query for a right that depends only on the user.
+func readers[P, T any](query *livequery.Query[P, T], may func(context.Context) error) actors.Rule { //nolint:unused // for generated code
+	return query.Readers(func(ctx context.Context, _ P) error { return may(ctx) })
+}
+
+// senders is the rule of a form for a right that depends only on the user.
+func senders[In any](form *views.FormType[In], may func(context.Context) error) actors.Rule {
+	return web.Senders(form, func(r *http.Request, _ In) error { return may(r.Context()) })
+}
+
+// isOwner allows the user whose id is owner, and denies all others.
+func isOwner(ctx context.Context, owner string) error {
+	return actors.AllowIf(isSignedIn(ctx) && owner == userOf(ctx).ID)
+}
