@@ -25,3 +25,8 @@ func LabelOf(value string) string {
 	first := min(len(words), 1)
 	return strings.ToUpper(string(words[:first])) + string(words[first:])
 }
+
+func initialOf(name string) string {
+	letters := []rune(strings.TrimSpace(name))
+	return string(letters[:min(len(letters), 1)])
+}
