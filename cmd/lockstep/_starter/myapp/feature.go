@@ -31,7 +31,12 @@ func senders[In any](form *views.FormType[In], may func(context.Context) error) 
 	return web.Senders(form, func(r *http.Request, _ In) error { return may(r.Context()) })
 }
 
+// ownerOf returns the value of the column owner in the rows of the signed-in user.
+func ownerOf(ctx context.Context) string {
+	return userOf(ctx).ID
+}
+
 // isOwner allows the user whose id is owner, and denies all others.
 func isOwner(ctx context.Context, owner string) error {
-	return actors.AllowIf(isSignedIn(ctx) && owner == userOf(ctx).ID)
+	return actors.AllowIf(isSignedIn(ctx) && owner == ownerOf(ctx))
 }

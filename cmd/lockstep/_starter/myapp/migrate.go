@@ -15,6 +15,8 @@ import (
 	goosedb "github.com/pressly/goose/v3/database"
 
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
+
+	"example.com/myapp/internal/table"
 )
 
 //go:embed migrations
@@ -48,6 +50,9 @@ func migratePostgres(ctx context.Context, address string, files fs.FS) (err erro
 	}
 	defer rollBack(lock)
 
+	if _, err := pool.ExecContext(ctx, table.CreateFold); err != nil {
+		return fmt.Errorf("create the function fold, which needs a database in UTF-8 and a server with ICU: %w", err)
+	}
 	versions, err := goosedb.NewStore(goosedb.DialectPostgres, goose.DefaultTablename)
 	if err != nil {
 		return err

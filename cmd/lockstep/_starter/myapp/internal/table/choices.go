@@ -1,0 +1,95 @@
+package table
+
+import (
+	"context"
+	"database/sql"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/livequery"
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// Source names the rows to which a column can refer.
+type Source struct {
+	Table string
+	Label string                       // SQL for the text that users see; a row without one is not offered
+	Owner func(context.Context) string // returns the user whose rows are offered; if it is nil, all rows are offered
+}
+
+// Choices are the rows of a Source for a combobox.
+type Choices struct {
+	Query  *livequery.Query[Lookup, []views.Choice] // belongs into the types of a feature, and needs a rule
+	source Source
+}
+
+// Lookup is one question of a combobox.
+type Lookup struct {
+	Owner string
+	ID    string // "" for any row
+	Text  string
+	Limit int
+}
+
+// NewChoices defines a live query with a name.
+func NewChoices(name string, source Source) Choices {
+	return Choices{Query: livequery.New(name, source.find, source.Table), source: source}
+}
+
+// First implements views.FirstChoices.
+func (c Choices) First(ctx context.Context, limit int) ([]views.Choice, error) {
+	return c.read(ctx, Lookup{Limit: limit})
+}
+
+// Search implements views.Choices.
+func (c Choices) Search(ctx context.Context, text string, limit int) ([]views.Choice, error) {
+	return c.read(ctx, Lookup{Text: text, Limit: limit})
+}
+
+// Label implements views.Choices.
+func (c Choices) Label(ctx context.Context, id string) (string, error) {
+	found, err := c.read(ctx, Lookup{ID: id, Limit: 1})
+	if len(found) == 0 {
+		return "", err
+	}
+	return found[0].Label, nil
+}
+
+// Check refuses a field whose id is neither empty nor among the user's choices. A visitor can send any id.
+func (c Choices) Check(ctx context.Context, tx *sql.Tx, field, id string) error {
+	if id == "" {
+		return nil
+	}
+	found, err := c.source.find(ctx, tx, Lookup{Owner: c.source.owner(ctx), ID: id, Limit: 1})
+	if err == nil && len(found) == 0 {
+		return actors.RejectField(field, "unknown", "This no longer exists. Choose another.")
+	}
+	return err
+}
+
+func (c Choices) read(ctx context.Context, lookup Lookup) ([]views.Choice, error) {
+	lookup.Owner = c.source.owner(ctx)
+	return views.Read(ctx, c.Query.With(lookup))
+}
+
+func (s Source) owner(ctx context.Context) string {
+	if s.Owner == nil {
+		return ""
+	}
+	return s.Owner(ctx)
+}
+
+func (s Source) find(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Choice, error) {
+	q := Query{Select: "id, " + s.Label, From: s.Table, order: " ORDER BY lower(" + s.Label + "), id"}
+	q.Where(s.Label + " <> ''")
+	if s.Owner != nil {
+		q.Where("owner = ?", lookup.Owner)
+	}
+	if lookup.ID != "" {
+		q.Where("id = ?", lookup.ID)
+	}
+	q.Search(lookup.Text, s.Label)
+	return readSome(ctx, tx, q, 0, lookup.Limit, func(rows *sql.Rows) (choice views.Choice, err error) {
+		err = rows.Scan(&choice.ID, &choice.Label)
+		return choice, err
+	})
+}

@@ -1,0 +1,69 @@
+package table
+
+import (
+	"bytes"
+	"log/slog"
+	"net/http"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"example.com/myapp/internal/value"
+)
+
+var (
+	// formula matches a text that a spreadsheet would run.
+	formula = regexp.MustCompile(`^[\s\p{Z}]*[-+=@－＋＝＠]`)
+	// converted matches a text of which a spreadsheet would make a number, a date or a truth value: 007, 1e5, 3/4, Mar 4, true.
+	converted = regexp.MustCompile(`(?i)^(?:` + numeric + `*\d` + numeric + `*|\s*(?:true|false)\s*)$`)
+)
+
+// numeric matches a part of a number, a date or a time.
+const numeric = `(?:[\d\s.,:/%()+\p{Sc}-]|\d[et]|[ap]m|` +
+	`jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|(?:nov|dec)(?:ember)?)`
+
+// CSV describes the file of a list.
+type CSV[T any] struct {
+	Name  string
+	Head  []string
+	Cells func(T) []any // a string stays text in a spreadsheet, and value.Plain writes all other types
+}
+
+// Send answers with all rows of a query. It builds the file in memory, so that a slow download keeps no connection to the database, and
+// an error does not leave half a file.
+func (c CSV[T]) Send(w http.ResponseWriter, r *http.Request, db Querier, q Query, scan Scan[T]) {
+	file := bytes.NewBufferString("\uFEFF") // tells Excel that this is UTF-8
+	writeLine(file, c.Head)
+	if err := forEach(r.Context(), db, q, "", scan, func(row T) { writeLine(file, c.Cells(row)) }); err != nil {
+		slog.Error("an export has failed", "file", c.Name, "error", err)
+		http.Error(w, "The export has failed. Try again later.", http.StatusInternalServerError)
+		return
+	}
+	w.Header().Set("Content-Type", "text/csv; charset=utf-8")
+	w.Header().Set("Content-Disposition", `attachment; filename="`+c.Name+`"`)
+	w.Header().Set("Content-Length", strconv.Itoa(file.Len()))
+	w.Header().Set("Cache-Control", "no-store")
+	_, _ = file.WriteTo(w) // the browser reports a download that is shorter than its length
+}
+
+func writeLine[T any](file *bytes.Buffer, cells []T) {
+	for i, cell := range cells {
+		if i > 0 {
+			file.WriteByte(',')
+		}
+		file.WriteString(cellText(cell))
+	}
+	file.WriteString("\r\n")
+}
+
+// cellText also quotes semicolons and tabs, which package csv does not. Spreadsheets would split a cell there.
+func cellText(cell any) string {
+	text := value.Plain(cell)
+	if _, isText := cell.(string); isText && (formula.MatchString(text) || converted.MatchString(text)) {
+		text = "'" + text
+	}
+	if strings.ContainsAny(text, ",;\t\r\n\"") {
+		return `"` + strings.ReplaceAll(text, `"`, `""`) + `"`
+	}
+	return text
+}

@@ -1,0 +1,85 @@
+package table
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Query is a SELECT to which methods add conditions and an order. Changing a copy does not change the original.
+type Query struct {
+	Select string // the columns
+	From   string // the table and its joins; the databases skip a LEFT JOIN by a key if nothing uses its columns, as in a count
+
+	where, order string
+	args         []any
+}
+
+// Where adds a condition. Each ? in it stands for the next of the values.
+func (q *Query) Where(condition string, values ...any) {
+	for _, value := range values {
+		q.args = append(slices.Clip(q.args), value)
+		condition = strings.Replace(condition, "?", "$"+strconv.Itoa(len(q.args)), 1)
+	}
+	if q.where == "" {
+		q.where = " WHERE (" + condition + ")"
+	} else {
+		q.where += " AND (" + condition + ")"
+	}
+}
+
+// Sort orders by one of sorts, or else the newest first. NULL is the highest value. Each order ends with created and id of the table with
+// the alias. So each row is on exactly one page, and the index for sorting by a column also serves a filter on it.
+func (q *Query) Sort(by string, sorts map[string]string, alias string) {
+	name, isDescending := strings.CutPrefix(by, "-")
+	switch column := sorts[name]; {
+	case column == "":
+		q.order = fmt.Sprintf(" ORDER BY %[1]s.created DESC, %[1]s.id DESC", alias)
+	case isDescending:
+		q.order = fmt.Sprintf(" ORDER BY %s DESC NULLS FIRST, %s.created DESC, %[2]s.id DESC", column, alias)
+	default:
+		q.order = fmt.Sprintf(" ORDER BY %s NULLS LAST, %s.created, %[2]s.id", column, alias)
+	}
+}
+
+// Querier is a transaction or a pool of connections.
+type Querier interface {
+	QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error)
+}
+
+// Scan reads the columns of Query.Select from the current row.
+type Scan[T any] func(*sql.Rows) (T, error)
+
+// ReadOne returns the first row of a query, or the zero value if there is none.
+func ReadOne[T any](ctx context.Context, db Querier, q Query, scan Scan[T]) (T, error) {
+	var first T
+	err := forEach(ctx, db, q, " LIMIT 1", scan, func(row T) { first = row })
+	return first, err
+}
+
+// readSome skips offset rows of a query, and returns at most limit rows.
+func readSome[T any](ctx context.Context, db Querier, q Query, offset, limit int, scan Scan[T]) ([]T, error) {
+	var rows []T
+	err := forEach(ctx, db, q, fmt.Sprintf(" LIMIT %d OFFSET %d", limit, offset), scan, func(row T) { rows = append(rows, row) })
+	return rows, err
+}
+
+// forEach calls use with each row of a query, which the clause limit ends.
+func forEach[T any](ctx context.Context, db Querier, q Query, limit string, scan Scan[T], use func(T)) error {
+	rows, err := db.QueryContext(ctx, "SELECT "+q.Select+" FROM "+q.From+q.where+q.order+limit, q.args...)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = rows.Close() }() // rows.Err reports the errors
+	for rows.Next() {
+		row, err := scan(rows)
+		if err != nil {
+			return err
+		}
+		use(row)
+	}
+	return rows.Err()
+}

@@ -1,0 +1,99 @@
+package table
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+// maxSelected limits a Selection, because each id is a parameter of one statement.
+const maxSelected = 1000
+
+// Selection is the input of a form that acts on checked rows.
+type Selection struct {
+	IDs []string `json:"ids"`
+}
+
+// Validate implements actors.Validator.
+func (in Selection) Validate(p *actors.Problems) {
+	p.Check("", len(in.IDs) > 0, "nothing_selected", "Select at least one row.")
+	p.Check("", len(in.IDs) <= maxSelected, "too_many", fmt.Sprintf("Select at most %d rows, not %d.", maxSelected, len(in.IDs)))
+}
+
+// Exec runs a statement in which :ids stands for the list of ids, and returns the number of rows that it has changed. A visitor can send
+// any id, so the statement must also check the owner, if rows have one:
+//
+//	table.Exec(ctx, tx, `UPDATE products SET stock = 0 WHERE id IN (:ids) AND owner = $1`, selected.IDs, ownerOf(ctx))
+//
+// If a foreign key forbids the statement, the error refuses the form with a message.
+func Exec(ctx context.Context, tx *sql.Tx, statement string, ids []string, args ...any) (int64, error) {
+	args = slices.Clone(args)
+	var parameters []string
+	for _, id := range ids {
+		if isStorable(id) {
+			args = append(args, id)
+			parameters = append(parameters, "$"+strconv.Itoa(len(args)))
+		}
+	}
+	if len(parameters) == 0 {
+		return 0, nil
+	}
+	return exec(ctx, tx, strings.ReplaceAll(statement, ":ids", strings.Join(parameters, ", ")), args)
+}
+
+// ExecOne is Exec for one row, whose id is $1 in the statement. If there is no such row, the error gives the form the status 404.
+func ExecOne(ctx context.Context, tx *sql.Tx, statement, id string, args ...any) error {
+	gone := web.Fail(http.StatusNotFound, "deleted", "This record was deleted.")
+	if !isStorable(id) {
+		return gone
+	}
+	count, err := exec(ctx, tx, statement, append([]any{id}, args...))
+	if err == nil && count == 0 {
+		return gone
+	}
+	return err
+}
+
+func exec(ctx context.Context, tx *sql.Tx, statement string, args []any) (int64, error) {
+	result, err := tx.ExecContext(ctx, statement, args...)
+	if violatesForeignKey(err) {
+		return 0, actors.Reject("in_use", "Nothing was changed, because other records still refer to this.")
+	}
+	if err != nil {
+		return 0, err
+	}
+	return result.RowsAffected()
+}
+
+// Counted returns the flash message for the result of Exec: Counted("product", "products", "deleted") says "2 products are deleted."
+func Counted(singular, plural, done string) web.ResultText {
+	return web.Result(func(_ *http.Request, count int64) string {
+		if count == 1 {
+			return fmt.Sprintf("1 %s is %s.", singular, done)
+		}
+		return fmt.Sprintf("%d %s are %s.", count, plural, done)
+	})
+}
+
+// isStorable reports whether PostgreSQL accepts a text.
+func isStorable(text string) bool {
+	return utf8.ValidString(text) && !strings.ContainsRune(text, 0)
+}
+
+func violatesForeignKey(err error) bool {
+	if e, ok := errors.AsType[*pgconn.PgError](err); ok {
+		return e.Code == "23503"
+	}
+	return err != nil && strings.Contains(err.Error(), "FOREIGN KEY constraint failed") // SQLite
+}
