@@ -17,6 +17,7 @@ require (
 	github.com/google/uuid v1.6.0
 	github.com/gorilla/securecookie v1.1.2
 	github.com/jackc/pgx/v5 v5.13.0
+	github.com/jinzhu/inflection v1.0.0
 	github.com/minio/minio-go/v7 v7.4.0
 	github.com/nats-io/nats.go v1.56.0
 	github.com/prometheus/client_golang v1.19.1

@@ -1,6 +1,7 @@
-// Command lockstep creates an application, and runs it during development.
+// Command lockstep creates an application, adds screens to it, and runs it during development.
 //
 //	lockstep new MODULE [FOLDER]   creates an application with accounts, a chat and notes
+//	lockstep generate NAME FIELD…  adds a table with a live list and its forms, or an actor with its page
 //	lockstep dev                   runs the application in this folder, and shows each saved change in open pages
 //
 // It needs no installation. In a clone of the repository:
@@ -18,10 +19,12 @@ import (
 	"syscall"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/dev"
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/generate"
 )
 
 const usage = `usage:
   lockstep new MODULE [FOLDER]   creates an application, for example: lockstep new example.com/myapp
+  lockstep generate NAME FIELD…  adds a live screen, for example: lockstep generate products name:string price:money
   lockstep dev                   runs the application in this folder, and shows each saved change in open pages`
 
 func main() {
@@ -41,6 +44,8 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	switch args[0] {
 	case "new":
 		return runNew(ctx, args[1:], stdout, stderr)
+	case "generate":
+		return generate.Run(".", args[1:], stdout)
 	case "dev":
 		return dev.Run(ctx, args[1:], stdout, stderr)
 	case "help", "-h", "-help", "--help":

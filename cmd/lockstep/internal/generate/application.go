@@ -1,0 +1,141 @@
+package generate
+
+import (
+	"errors"
+	"fmt"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"golang.org/x/mod/modfile"
+)
+
+// What generated code needs of the starter.
+var (
+	neededFolders = []string{"internal/ui", "internal/table", "internal/value", "migrations"}
+	neededNames   = strings.Fields(`feature features menuItem readers senders isOwner ownerOf userOf isSignedIn isText isOptionalText
+		shell layout app.renderError openSite want site.user site.admin site.exec site.count site.get site.post site.download`)
+)
+
+// application is the package main in a folder.
+type application struct {
+	folder   string
+	module   string
+	claims   map[claim]string // the file that makes each
+	features featureList
+}
+
+func readApplication(folder string) (*application, error) {
+	goMod, err := os.ReadFile(filepath.Join(folder, "go.mod"))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, errors.New(`this folder has no go.mod: run the command in the main folder of an application that "lockstep new" has created`)
+	}
+	if err != nil {
+		return nil, err
+	}
+	app := &application{folder: folder, module: modfile.ModulePath(goMod), claims: map[claim]string{}}
+	entries, err := os.ReadDir(folder)
+	if err != nil {
+		return nil, err
+	}
+	for _, entry := range entries {
+		if entry.IsDir() || !isSource(entry.Name()) {
+			continue
+		}
+		if err := app.readSource(entry.Name()); err != nil {
+			return nil, fmt.Errorf("read the application's code: %w", err)
+		}
+	}
+	return app, app.checkStarter()
+}
+
+// isSource reports whether a file has code that people write. What templ has generated may be out of date.
+func isSource(name string) bool {
+	isIgnored := strings.HasPrefix(name, ".") || strings.HasPrefix(name, "_") || strings.HasSuffix(name, "_templ.go")
+	return !isIgnored && (strings.HasSuffix(name, ".go") || strings.HasSuffix(name, ".templ"))
+}
+
+func (app *application) readSource(name string) error {
+	content, err := os.ReadFile(filepath.Join(app.folder, name))
+	if err != nil {
+		return err
+	}
+	source := file{name, content}
+	claims, err := claimsOf(source)
+	for _, c := range claims {
+		app.claims[c] = name
+		if c == identifier("features") {
+			app.features = featureList(source)
+		}
+	}
+	return err
+}
+
+// claimsOf returns the names that a Go file or a template takes.
+func claimsOf(source file) ([]claim, error) {
+	code, err := source.goCode()
+	if err != nil {
+		return nil, err
+	}
+	parsed, err := parser.ParseFile(token.NewFileSet(), source.name, code, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
+	}
+	return append(declarations(parsed), registrations(parsed)...), nil
+}
+
+// checkStarter returns an error that lists all that generated code needs and the application lacks.
+func (app *application) checkStarter() error {
+	var missing, names []string
+	for _, folder := range neededFolders {
+		if _, err := os.Stat(filepath.Join(app.folder, folder)); err != nil {
+			missing = append(missing, "the folder "+folder)
+		}
+	}
+	for _, name := range neededNames {
+		if app.claims[identifier(name)] == "" {
+			names = append(names, name)
+		}
+	}
+	if len(names) > 0 {
+		missing = append(missing, "in package main and its tests: "+strings.Join(names, ", "))
+	}
+	if len(missing) == 0 {
+		return nil
+	}
+	return fmt.Errorf("generated code needs these parts of the current starter, which this application lacks:\n  %s\n"+
+		"Run \"go tool lockstep new %s ../starter\", and copy them from there as docs/reference/generate.md describes",
+		strings.Join(missing, "\n  "), app.module)
+}
+
+// checkCollisions returns an error if one of the files exists, or takes a name that is taken.
+func (app *application) checkCollisions(files []file) error {
+	for _, f := range files {
+		if _, err := os.Lstat(filepath.Join(app.folder, f.name)); err == nil {
+			return fmt.Errorf("the file %s exists: rename it, or choose another name", f.name)
+		}
+	}
+	added := map[claim]bool{}
+	for _, f := range files {
+		if !isSource(f.name) {
+			continue
+		}
+		claims, err := claimsOf(f)
+		if err != nil {
+			return err
+		}
+		for _, c := range claims {
+			if other := app.claims[c]; other != "" {
+				return fmt.Errorf("the new code needs %s, which %s already has: rename it there, or choose another name", c, other)
+			}
+			if added[c] {
+				return fmt.Errorf("the new code would have %s twice: choose another name", c)
+			}
+			added[c] = true
+		}
+	}
+	return nil
+}

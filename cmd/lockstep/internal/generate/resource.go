@@ -1,0 +1,189 @@
+package generate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// resource is a table with its list and forms. The templates get it as their data.
+type resource struct {
+	access
+	Module    string
+	One, Many name
+	Fields    []*field
+	tables    schema // of the application, with this table
+}
+
+func planResource(app *application, request request) (addition, error) {
+	migrations, err := readMigrations(app.folder)
+	if err != nil {
+		return addition{}, err
+	}
+	r, err := newResource(app.module, request, migrations.tables)
+	if err != nil {
+		return addition{}, err
+	}
+	files, err := renderCode("resource", r.Many.fileStem(), r)
+	if err != nil {
+		return addition{}, err
+	}
+	// "make dev" applies a migration as soon as it exists, so it is the last file.
+	files = append(files, file{migrations.nextFile(r.Many), r.migration()})
+	notes := []string{r.note(r.Many.Words())}
+	for _, f := range r.FieldsOf("references") {
+		if t := f.Target; !t.IsOwned && t.Table != r.Many {
+			notes = append(notes, fmt.Sprintf("The field %s shows them the %s of all %s.", f.Name, t.label.name, t.Table.Words()))
+		}
+	}
+	return addition{files: files, feature: r.One.Local() + "Feature", path: r.Path(), notes: notes}, nil
+}
+
+func newResource(module string, request request, tables schema) (*resource, error) {
+	r := &resource{access: request.access, Module: module, Many: request.name, tables: tables}
+	r.One = cmp.Or(request.singular, r.Many.singular())
+	if err := r.checkNames(); err != nil {
+		return nil, err
+	}
+	for _, typed := range request.fields {
+		if err := r.addField(typed); err != nil {
+			return nil, fmt.Errorf("%s: %w", typed, err)
+		}
+	}
+	tables.apply(string(r.migration()))
+	for i, f := range r.Fields {
+		if !f.Is("references") {
+			continue
+		}
+		if err := f.resolve(tables); err != nil {
+			return nil, fmt.Errorf("%s: %w", request.fields[i], err)
+		}
+	}
+	return r, nil
+}
+
+func (r *resource) checkNames() error {
+	table := string(r.Many)
+	_, exists := r.tables[table]
+	isPlural := r.One != r.Many && validName.MatchString(string(r.One))
+	switch {
+	case !isPlural && r.Many.plural() != r.Many:
+		return fmt.Errorf("%q is not a plural: write %s, or name one row with --singular %[1]s_item", table, r.Many.plural())
+	case !isPlural:
+		return fmt.Errorf("one row needs another name than all %s: add a flag like --singular %[1]s_item", table)
+	case isKeyword(table):
+		return fmt.Errorf("%q is a keyword of SQL: choose another name, such as app_%[1]s", table)
+	case slices.ContainsFunc(reservedPrefixes, func(prefix string) bool { return strings.HasPrefix(table+"_", prefix) }):
+		return fmt.Errorf("names that begin with %s are reserved: choose another, such as app_%s", strings.Join(reservedPrefixes, ", "), table)
+	case exists:
+		return fmt.Errorf("a migration already creates the table %s: choose another name, or change that table with a new migration", table)
+	}
+	return nil
+}
+
+func (r *resource) addField(typed string) error {
+	f, err := parseField(typed)
+	if err != nil {
+		return err
+	}
+	f.of = r
+	instead := fmt.Sprintf("choose another name, such as %s_%s", r.One, f.Name)
+	switch {
+	case isKeyword(string(f.Column())):
+		return fmt.Errorf("%q is a keyword of SQL: %s", f.Name, instead)
+	case slices.Contains(standardColumns, string(f.Name)):
+		return fmt.Errorf("the command manages the columns %s itself: leave the field out, or %s", strings.Join(standardColumns, ", "), instead)
+	case f.IsFilter() && slices.Contains(listParameters, string(f.Name)):
+		return fmt.Errorf("the field gets a filter, and each list already uses %q: %s", f.Name, instead)
+	}
+	taken := []string{"ID", "Validate"}
+	for _, other := range r.Fields {
+		taken = append(taken, other.Name.Exported(), other.Column().Exported())
+	}
+	for _, member := range []string{f.Name.Exported(), f.Column().Exported()} {
+		if slices.Contains(taken, member) {
+			return fmt.Errorf("the struct %s would have %s twice: %s", r.One.Exported(), member, instead)
+		}
+	}
+	r.Fields = append(r.Fields, f)
+	return nil
+}
+
+// Path returns the address of the list.
+func (r *resource) Path() string { return "/" + r.Many.Dashed() }
+
+// Alias returns the name of the table in its SELECT.
+func (r *resource) Alias() string { return string(r.Many[:1]) }
+
+// freeAlias returns a letter, with a number if another table of the SELECT has that letter.
+func (r *resource) freeAlias(letter string) string {
+	alias := letter
+	for n := 2; alias == r.Alias() || slices.ContainsFunc(r.Fields, func(f *field) bool { return f.Target.Alias == alias }); n++ {
+		alias = fmt.Sprint(letter, n)
+	}
+	return alias
+}
+
+// FieldsOf returns the fields that have one of the kinds.
+func (r *resource) FieldsOf(kinds ...string) []*field {
+	return r.fieldsWhere(func(f *field) bool { return f.Is(kinds...) })
+}
+
+// Filters returns the fields for which the list has tabs.
+func (r *resource) Filters() []*field { return r.fieldsWhere((*field).IsFilter) }
+
+// Validated returns the fields for which decoding accepts more than the column should hold.
+func (r *resource) Validated() []*field {
+	return r.fieldsWhere(func(f *field) bool {
+		return f.Is("string", "text", "enum") || f.Is("date", "datetime", "references") && !f.IsOptional
+	})
+}
+
+// Title returns the field whose cell opens a row.
+func (r *resource) Title() *field {
+	named := r.fieldsWhere(func(f *field) bool { return f.Name == "name" || f.Name == "title" })
+	return append(named, r.Fields[0])[0]
+}
+
+// Listed returns the fields that the list shows, beginning with the title.
+func (r *resource) Listed() []*field {
+	title := r.Title()
+	return append([]*field{title}, r.fieldsWhere(func(f *field) bool { return f != title && !f.Is("text") })...)
+}
+
+// Sorted returns the fields by which the list can sort. A text is too long for an index.
+func (r *resource) Sorted() []*field {
+	return r.fieldsWhere(func(f *field) bool { return !f.Is("text") })
+}
+
+// Searched returns the SQL of the texts in which the list searches: the title, and all strings and texts.
+func (r *resource) Searched() []string {
+	var texts []string
+	for _, f := range r.Fields {
+		switch {
+		case f.Is("string", "text"):
+			texts = append(texts, f.Qualified())
+		case f == r.Title() && f.Is("references"):
+			texts = append(texts, f.Target.Label(f.Target.Alias+"."))
+		case f == r.Title():
+			texts = append(texts, "CAST("+f.Qualified()+" AS text)")
+		}
+	}
+	return texts
+}
+
+// Followed returns the tables that the resource's queries read, each once.
+func (r *resource) Followed() []target {
+	followed := []target{{Table: r.Many, IsOwned: r.IsOwned()}}
+	for _, f := range r.FieldsOf("references") {
+		if !slices.ContainsFunc(followed, func(t target) bool { return t.Table == f.Target.Table }) {
+			followed = append(followed, f.Target)
+		}
+	}
+	return followed
+}
+
+func (r *resource) fieldsWhere(keep func(*field) bool) []*field {
+	return slices.DeleteFunc(slices.Clone(r.Fields), func(f *field) bool { return !keep(f) })
+}

@@ -1,0 +1,151 @@
+package generate
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// migrations is what the application's folder of that name says about its database.
+type migrations struct {
+	tables schema
+	last   string // the highest version, with its leading zeros
+}
+
+// schema has tables by their names. It comes from the text of migrations, because those for PostgreSQL cannot run without a server.
+type schema map[string]columns
+
+type columns []column
+
+type column struct {
+	name       string
+	sqlType    string // its first word
+	refersTo   string // a table, or ""
+	isRequired bool   // an INSERT must give it a value
+}
+
+// The expressions match SQL in lower case, with single spaces, and without comments and double quotes.
+var (
+	createTable  = regexp.MustCompile(`^create (?:unlogged )?table (?:if not exists )?(?:\w+\.)?(\w+) ?\((.*)\)`)
+	dropTable    = regexp.MustCompile(`^drop table (?:if exists )?(?:\w+\.)?(\w+)`)
+	alterTable   = regexp.MustCompile(`^alter table (?:if exists )?(?:only )?(?:\w+\.)?(\w+) (.*)`)
+	renameTable  = regexp.MustCompile(`^rename to (\w+)`)
+	renameColumn = regexp.MustCompile(`^rename (?:column )?(\w+) to (\w+)`)
+	dropColumn   = regexp.MustCompile(`^drop (?:column )?(?:if exists )?(\w+)`)
+	addColumn    = regexp.MustCompile(`^add (?:column )?(?:if not exists )?(\w+) (\w+)(.*)`)
+	foreignKey   = regexp.MustCompile(` references (?:\w+\.)?(\w+)`)
+)
+
+var (
+	downSection = regexp.MustCompile(`(?is)--\s*\+goose\s+down\b.*`)
+	ignoredSQL  = regexp.MustCompile(`(?s)--[^\n]*|/\*.*?\*/|'[^']*'|["\x{FEFF}]`)
+	parentheses = regexp.MustCompile(`\([^()]*\)`)
+)
+
+func readMigrations(folder string) (migrations, error) {
+	folder = filepath.Join(folder, "migrations")
+	entries, err := os.ReadDir(folder)
+	if err != nil {
+		return migrations{}, err
+	}
+	slices.SortFunc(entries, func(a, b os.DirEntry) int { return cmp.Compare(versionOf(a.Name()), versionOf(b.Name())) })
+	m := migrations{tables: schema{}, last: "000"}
+	for _, entry := range entries {
+		if versionOf(entry.Name()) == 0 {
+			continue
+		}
+		m.last, _, _ = strings.Cut(entry.Name(), "_")
+		if filepath.Ext(entry.Name()) != ".sql" {
+			continue
+		}
+		script, err := os.ReadFile(filepath.Join(folder, entry.Name()))
+		if err != nil {
+			return migrations{}, err
+		}
+		m.tables.apply(string(script))
+	}
+	return m, nil
+}
+
+// versionOf returns the number with which the name of a migration begins, or 0.
+func versionOf(file string) uint64 {
+	digits, _, _ := strings.Cut(file, "_")
+	version, _ := strconv.ParseUint(digits, 10, 64)
+	return version
+}
+
+func (m migrations) nextFile(table name) string {
+	return fmt.Sprintf("migrations/%0*d_%s.sql", len(m.last), versionOf(m.last)+1, table)
+}
+
+// apply follows the statements of a migration that create, change and drop tables. It ignores all others.
+func (s schema) apply(script string) {
+	script = ignoredSQL.ReplaceAllString(downSection.ReplaceAllString(script, ""), "")
+	for statement := range strings.SplitSeq(strings.ToLower(script), ";") {
+		statement = strings.Join(strings.Fields(statement), " ")
+		if m := createTable.FindStringSubmatch(statement); m != nil {
+			s[m[1]] = nil
+			for _, definition := range splitList(m[2]) {
+				s.alter(m[1], "add "+definition)
+			}
+		} else if m := alterTable.FindStringSubmatch(statement); m != nil {
+			for _, action := range splitList(m[2]) {
+				s.alter(m[1], action)
+			}
+		} else if m := dropTable.FindStringSubmatch(statement); m != nil {
+			delete(s, m[1])
+		}
+	}
+}
+
+// alter follows one action of ALTER TABLE.
+func (s schema) alter(table, action string) {
+	if m := renameTable.FindStringSubmatch(action); m != nil {
+		s[m[1]] = s[table]
+		delete(s, table)
+	} else if m := renameColumn.FindStringSubmatch(action); m != nil {
+		for i, c := range s[table] {
+			if c.name == m[1] {
+				s[table][i].name = m[2]
+			}
+		}
+	} else if m := dropColumn.FindStringSubmatch(action); m != nil {
+		s[table] = slices.DeleteFunc(s[table], func(c column) bool { return c.name == m[1] })
+	} else if m := addColumn.FindStringSubmatch(action); m != nil && !isKeyword(m[1]) { // a constraint begins with a keyword
+		c := column{name: m[1], sqlType: m[2], isRequired: strings.Contains(m[3], " not null") && !strings.Contains(m[3]+" ", " default ")}
+		if key := foreignKey.FindStringSubmatch(m[3]); key != nil {
+			c.refersTo = key[1]
+		}
+		s[table] = append(s[table], c)
+	}
+}
+
+// splitList returns the items between commas, without what they have in parentheses.
+func splitList(list string) []string {
+	for parentheses.MatchString(list) {
+		list = parentheses.ReplaceAllString(list, "")
+	}
+	items := strings.Split(list, ",")
+	for i, item := range items {
+		items[i] = strings.TrimSpace(item)
+	}
+	return items
+}
+
+func (cs columns) find(name string) (column, bool) {
+	for _, c := range cs {
+		if c.name == name {
+			return c, true
+		}
+	}
+	return column{}, false
+}
+
+func (c column) isText() bool {
+	return strings.Contains(c.sqlType, "text") || strings.Contains(c.sqlType, "char")
+}
