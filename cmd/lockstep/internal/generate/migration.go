@@ -10,7 +10,7 @@ func (r *resource) migration() []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "-- +goose Up\nCREATE TABLE %s (\n", r.Many)
 	r.writeColumns(&b)
-	b.WriteString(");\n\n-- Each change reads each open list again, so each order and each filter has an index.\n")
+	b.WriteString(");\n\n-- Each change reads each open list again, so these indexes serve its orders and filters.\n")
 	r.writeIndexes(&b)
 	return b.Bytes()
 }
