@@ -106,6 +106,7 @@ type database struct {
 	dialect, dsn string
 
 	queryConnections int // of the stores
+	tokenAge         time.Duration
 }
 
 // onAllDatabases runs a test in a synctest bubble for each database. Time stands still there while a server works.
@@ -228,7 +229,9 @@ func (db *database) startConfig(cfg runtime.Config) *app {
 			t.Log(&a.log)
 		}
 	})
-	a.live, err = web.New(a.rt, web.Config{Keys: [][]byte{make([]byte, 32)}, Build: "test", Logger: cfg.Logger, Heartbeat: -1, MaxConnsEach: 1000})
+	a.live, err = web.New(a.rt, web.Config{
+		Keys: [][]byte{make([]byte, 32)}, Build: "test", Logger: cfg.Logger, Heartbeat: -1, MaxConnsEach: 1000, TokenAge: db.tokenAge,
+	})
 	must(t, err)
 	a.mux.Handle("/lockstep/", http.StripPrefix("/lockstep", a.live.Handler()))
 	a.Site = webtest.Serve(t, a.live, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

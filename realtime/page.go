@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -43,7 +44,8 @@ type page struct {
 	answerBytes int  // of HTML in the answers to the last subscribe, or to all subscribes of a poll
 	isSuspended bool // its poll is being answered
 
-	pings     pace.Meter // used only by commands, so that a pong does not wait for the turn
+	pings     pace.Meter   // used only by commands, so that a pong does not wait for the turn
+	issued    atomic.Int64 // the last result of issueTime in Unix nanoseconds, or 0
 	tasks     tasks
 	clocks    clocks
 	notes     notes
@@ -303,6 +305,7 @@ func (p *page) refuse(number int64, name string, reason wire.Reason, after time.
 	case reason == wire.Newer:
 		after = pace.Spread(newerAfter)
 	}
+	p.replaceTokens() // a nested scope that has ended subscribes again only with another token
 	p.hub.cfg.Metrics.Count(CountRefused, string(reason), 1)
 	f := wire.Frame{Type: "no", Number: number, Scope: name, Reason: reason, Retry: reason.Retry(), After: after.Milliseconds()}
 	p.out.Reply(socket.NewFrame(wire.Encode(f)))

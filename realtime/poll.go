@@ -129,7 +129,9 @@ func (h *Hub) poll(w http.ResponseWriter, r *http.Request, body pollRequest) {
 	t := &poll{news: make(chan struct{}, 1), over: make(chan struct{})}
 	revocations := h.revoked.count.Load()
 	p := h.newPage(r)
-	t.earlier = h.polls.records.find(pollKey{p.viewer, body.After})
+	earlier, issued := h.polls.records.find(pollKey{p.viewer, body.After})
+	t.earlier = earlier
+	p.issued.Store(issued)
 	p.connect(r, t)
 	defer p.close()
 	switch refused := (*outbox.Ending)(nil); {

@@ -96,7 +96,7 @@ func (p *page) renderTarget(v *viewing, view *topic.View, at *topic.Target) (*to
 		}
 		return view.Shared(p.ctx, v.Topic, at, group)
 	}
-	return view.Own(v.ctx, v.Topic, at, p.viewer)
+	return view.Own(v.ctx, v.Topic, at, p.viewer, p.issueTime())
 }
 
 // translator is a wire.Renderer whose group functions can read the language of a page. *views.Renderer implements it.

@@ -30,6 +30,7 @@ type scopeKey struct {
 type pollRecord struct {
 	scopes map[scopeKey]*topic.Record
 	after  string // name of the poll before
+	issued int64  // page.issued
 	size   int
 	expiry *time.Timer
 }
@@ -42,14 +43,14 @@ type pollRecords struct {
 	sizes map[string]int // by viewer; their sum is size
 }
 
-// find returns the records of a poll's scopes, or nil.
-func (rs *pollRecords) find(key pollKey) map[scopeKey]*topic.Record {
+// find returns the records of a poll's scopes and its page.issued, or nil and 0.
+func (rs *pollRecords) find(key pollKey) (scopes map[scopeKey]*topic.Record, issued int64) {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	if r := rs.all[key]; r != nil {
-		return r.scopes
+		return r.scopes, r.issued
 	}
-	return nil
+	return nil, 0
 }
 
 // add remembers a poll if there is room, and forgets the one before its predecessor.
@@ -111,7 +112,7 @@ func (p *page) remember(body pollRequest, versions map[string]string) {
 	p.turn.Lock()
 	defer p.turn.Unlock()
 	const overhead = 600 // of a pollRecord with its key, map and timer
-	r := &pollRecord{scopes: map[scopeKey]*topic.Record{}, after: body.After, size: overhead}
+	r := &pollRecord{scopes: map[scopeKey]*topic.Record{}, after: body.After, issued: p.issued.Load(), size: overhead}
 	for _, s := range p.scopes {
 		version, _, _ := strings.Cut(versions[s.name], revisionMark)
 		if record := s.actor.Record(s.places, version, s.behind); record != nil && s.answered && !s.missing {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/editform"
@@ -59,9 +60,10 @@ func (c *frameContext) Value(key any) any {
 type rendering struct {
 	Page
 	pushed      bool
-	hasScript   bool // Script was rendered
-	objects     int  // rendered so far
-	singleReads int  // of actors that were not preloaded
+	issued      time.Time // of the tokens in a push; zero on a page
+	hasScript   bool      // Script was rendered
+	objects     int       // rendered so far
+	singleReads int       // of actors that were not preloaded
 
 	fields      []field           // of the calls of Field so far
 	errorPlaces []string          // names in the calls of FieldError so far

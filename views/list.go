@@ -148,8 +148,8 @@ func (l *listOf[T]) render(ctx context.Context, f frame, name string, value any,
 	return wire.NewList(frame, items), nil
 }
 
-// sumOf returns a hash of an item that is equal on pages and in pushes. Only pages have the keys of forms, and tokens are different each
-// time.
+// sumOf returns a hash of an item that is equal on pages and in pushes. Only pages have the keys of forms, and their tokens differ from
+// those of pushes.
 func sumOf(html string) (sum [16]byte) {
 	h := sha256.New()
 	for {

@@ -139,10 +139,11 @@ func (s *scope) write(w io.Writer, page *rendering, content []byte, lazy *lazine
 	if err != nil {
 		return err
 	}
-	token, err := page.Sealer.Seal(wire.Token{
+	state := s.stateAttributes(page.Build, lazy)
+	token, err := page.seal(wire.Token{
 		Actor: s.actor, Targets: s.targets, Fingerprint: fingerprint(s.def, s.targets), Viewer: page.Viewer, Page: page.ID, Route: page.route(),
 		Language: page.Language, MustExist: s.mustExist, Lazy: lazy != nil,
-	})
+	}, state)
 	if err != nil {
 		return err
 	}
@@ -151,12 +152,22 @@ func (s *scope) write(w io.Writer, page *rendering, content []byte, lazy *lazine
 			return err
 		}
 	}
-	attributes := scopeAttribute + token + `"` + s.stateAttributes(page.Build, lazy)
+	attributes := scopeAttribute + token + `"` + state
 	if at > 0 {
 		return insert(w, content, at, attributes)
 	}
 	_, err = fmt.Fprintf(w, "<lockstep-scope%s>%s</lockstep-scope>", attributes, content)
 	return err
+}
+
+// seal encrypts the token of a scope. In pushes, the token changes with the scope's state attributes, because clients read those only when
+// it does. Otherwise it stays the same, so that differences leave it out.
+func (p *rendering) seal(t wire.Token, state string) (string, error) {
+	if p.issued.IsZero() {
+		return p.Sealer.Seal(t)
+	}
+	t.Issued = p.issued
+	return p.Sealer.SealStable(t, state)
 }
 
 // stateAttributes returns the attributes that name the snapshot of a scope. A lazy scope has no instance even if it was read, so that the

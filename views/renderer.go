@@ -122,7 +122,7 @@ func (r *Renderer) render(ctx context.Context, q wire.RenderRequest, state *deco
 	f.page.Language = q.Language
 	var inside operations
 	if c.audience == wire.PerViewer {
-		f.page.Viewer = q.Viewer
+		f.page.Viewer, f.page.issued = q.Viewer, q.Issued
 	} else {
 		f.shared = &inside
 	}

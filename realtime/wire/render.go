@@ -2,6 +2,7 @@ package wire
 
 import (
 	"context"
+	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
@@ -42,6 +43,9 @@ type RenderRequest struct {
 	Language string // of the pages that get the HTML
 	Group    string // for ByGroup
 	Viewer   string // for PerViewer: Sealer.Viewer, for the tokens of objects inside the component
+
+	// Issued is the time of those tokens, or zero for now. Renders with an equal time give an unchanged object the same token.
+	Issued time.Time
 }
 
 // Fragment is the HTML of one target: one root element that carries the target's name, or an empty template element.

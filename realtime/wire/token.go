@@ -65,6 +65,7 @@ type Token struct {
 type Sealer struct {
 	keys    []sealKey // the current one first
 	viewers sync.Pool // of hash.Hash, keyed
+	nonces  []byte    // the key of the nonces of SealStable
 	age     time.Duration
 	forms   [][]byte // the result of FormKeys
 }
@@ -101,6 +102,7 @@ func NewSealer(keys [][]byte, age time.Duration) (*Sealer, error) {
 		s.keys = append(s.keys, sealKey{hex.EncodeToString(derive(key, "id")[:4]), aead})
 		s.forms = append(s.forms, derive(key, "edit form"))
 	}
+	s.nonces = derive(keys[0], "token nonce")
 	viewer := derive(keys[0], "viewer")
 	s.viewers.New = func() any { return hmac.New(sha256.New, viewer) }
 	return s, nil
@@ -165,6 +167,22 @@ func tooLarge(what string, count, limit int) *PageTooLarge {
 // Seal encrypts a token with the current key. It sets Issued if that is zero. If the token is too large, the error is a
 // *PageTooLarge.
 func (s *Sealer) Seal(t Token) (string, error) {
+	return s.seal(t, func(nonce, _ []byte) { rand.Read(nonce) }) // it never fails
+}
+
+// SealStable is like Seal, but returns the same text for equal tokens with an equal variant. That includes Issued, to the nanosecond. The
+// variant does not become a part of the token. Two results reveal only whether they are equal.
+func (s *Sealer) SealStable(t Token, variant string) (string, error) {
+	return s.seal(t, func(nonce, plain []byte) {
+		// The nonce is a keyed hash of all that is encrypted, so two different contents never share one.
+		mac := hmac.New(sha256.New, s.nonces)
+		mac.Write(appendField(binary.AppendUvarint(nil, uint64(t.Issued.Nanosecond())), variant))
+		mac.Write(plain)
+		copy(nonce, mac.Sum(nil))
+	})
+}
+
+func (s *Sealer) seal(t Token, fillNonce func(nonce, plain []byte)) (string, error) {
 	if len(t.Targets) > MaxTargets {
 		return "", tooLarge("components in one object", len(t.Targets), MaxTargets).withTokenSize(len(t.Targets), 0, MaxTokenBytes)
 	}
@@ -181,7 +199,7 @@ func (s *Sealer) Seal(t Token) (string, error) {
 	}
 	key := s.keys[0]
 	sealed := make([]byte, chacha20poly1305.NonceSizeX, chacha20poly1305.NonceSizeX+len(plain)+chacha20poly1305.Overhead)
-	rand.Read(sealed) // never fails
+	fillNonce(sealed, plain)
 	if !t.MayNest {
 		copy(sealed, flatMark)
 	}
@@ -196,7 +214,7 @@ func (s *Sealer) Seal(t Token) (string, error) {
 }
 
 // flatMark begins the nonce of a token whose targets all stand directly in their Object. Release 88dba65 can still open such a token
-// during a deploy. The other 16 bytes of the nonce are random.
+// during a deploy. The other 16 bytes of the nonce are random, or a keyed hash.
 const flatMark = "flat\x00\x00\x00\x01"
 
 // spelling is strict, so that a token can be written in one way only.

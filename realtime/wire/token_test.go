@@ -39,6 +39,30 @@ func seal(t testing.TB, s *wire.Sealer, token wire.Token) string {
 
 var hostile = []string{"a", "A", "a ", "é", "e\u0301", "</template><script>", `"onload="x`, "<!--", "javascript:x", "\u2028", "😀", "😁", "a b", "a_b", "a/b", "&amp;", strings.Repeat("k", 300)}
 
+func TestStableTokensShareANonceOnlyIfTheyAreEqual(t *testing.T) {
+	s, now := sealer(t, key1), time.Now().Truncate(time.Second)
+	nonces := map[string]bool{}
+	for _, token := range []wire.Token{
+		{Viewer: "a", Issued: now},
+		{Viewer: "b", Issued: now},
+		{Viewer: "a", Issued: now.Add(time.Nanosecond)},
+		{Viewer: "a", Issued: now.Add(time.Second)},
+		{Viewer: "a", Issued: now, Actor: actors.Address{ID: "1"}},
+	} {
+		for _, variant := range []string{"", "other"} {
+			text, _ := s.SealStable(token, variant)
+			if opened, err := s.Open(text); err != nil || opened.Viewer != token.Viewer || opened.MayNest {
+				t.Fatalf("opened %+v, %v", opened, err)
+			}
+			nonce := text[9:41] // after the id of the key
+			if again, _ := s.SealStable(token, variant); again != text || nonces[nonce] {
+				t.Errorf("%+v, %q: the text has changed, or has the nonce of another token", token, variant)
+			}
+			nonces[nonce] = true
+		}
+	}
+}
+
 func TestC8_OpenReturnsWhatWasSealed(t *testing.T) {
 	s := sealer(t, key1)
 	for _, text := range hostile {

@@ -74,9 +74,9 @@ func (v *View) Shared(ctx context.Context, t *Topic, at *Target, group string) (
 	return h, err
 }
 
-// Own returns the HTML of a target for one viewer, whose context is ctx.
-func (v *View) Own(ctx context.Context, t *Topic, at *Target, viewer string) (*HTML, error) {
-	return v.render(ctx, t, at, wire.RenderRequest{Viewer: viewer})
+// Own returns the HTML of a target for one viewer, whose context is ctx. issued is the time of the tokens in it.
+func (v *View) Own(ctx context.Context, t *Topic, at *Target, viewer string, issued time.Time) (*HTML, error) {
+	return v.render(ctx, t, at, wire.RenderRequest{Viewer: viewer, Issued: issued})
 }
 
 // render renders a target for the viewer or group of r.
