@@ -92,6 +92,24 @@ func ExampleCombobox() {
 	// Output: <option value="">Nothing chosen</option><option value="osl" selected>Oslo</option>
 }
 
+// popularCities are cities that are offered before the user types.
+type popularCities struct{ cities }
+
+func (p popularCities) First(_ context.Context, limit int) ([]views.Choice, error) {
+	return p.cities[:min(limit, len(p.cities))], nil
+}
+
+// The page has the first choices, so a click shows them without a request.
+func ExampleFirstChoices() {
+	all := popularCities{cities{{ID: "grz", Label: "Graz"}}}
+	html, err := formOnNewPage(BookStay.Form("/book"), views.Combobox("city", "City", "", all))
+	if err != nil {
+		panic(err)
+	}
+	fmt.Println(regexp.MustCompile(`<option value="grz".*</option>`).FindString(html))
+	// Output: <option value="grz" data-ls-found>Graz</option>
+}
+
 // A browser shows "3 minutes ago" in place of the text.
 func ExampleTime() {
 	sent := time.Date(2026, 3, 4, 10, 5, 0, 0, time.FixedZone("CET", 3600))

@@ -5,13 +5,17 @@ import (
 	"database/sql"
 	"errors"
 	"log/slog"
+	"net/http"
+	"net/url"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
+	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
@@ -34,7 +38,8 @@ func serve(t *testing.T) (*webtest.Site, *sql.DB) {
 	db := must(sqlite.New(ctx, pool, sqlite.Config{}))
 	t.Cleanup(func() { _ = db.Close() })
 	rt := must(runtime.Open(ctx, db, runtime.Config{
-		Types: []actors.AnyType{Latest}, InstallTriggers: true, Policy: actors.InsecureAllowAll(), Logger: slog.New(slog.DiscardHandler),
+		Types:           []actors.AnyType{Latest, Customers, CustomerName},
+		InstallTriggers: true, Policy: actors.InsecureAllowAll(), Logger: slog.New(slog.DiscardHandler),
 	}))
 	stopped := make(chan error)
 	go func() { stopped <- rt.Run(ctx) }()
@@ -44,7 +49,7 @@ func serve(t *testing.T) (*webtest.Site, *sql.DB) {
 		}
 	})
 	live := must(web.New(rt, web.Config{Logger: slog.New(slog.DiscardHandler)}))
-	return webtest.Serve(t, live, routes(live, pool)), pool
+	return webtest.Serve(t, live, routes(live)), pool
 }
 
 func TestTotalFollowsTheQuantity(t *testing.T) {
@@ -74,6 +79,28 @@ func TestOrderIsPlacedWithAndWithoutJavaScript(t *testing.T) {
 		if got := page.Text("td:nth-child(3)"); !regexp.MustCompile(`^\d{4}-\d\d-\d\d \d\d:\d\d UTC$`).MatchString(got) {
 			t.Errorf("time of the order: %q", got)
 		}
+	}
+}
+
+func TestFirstCustomersAreOfferedWithoutASearch(t *testing.T) {
+	site, _ := serve(t)
+	page := site.Visitor().Load("/orders")
+	page.WaitText("option[data-ls-found]", "Customer 1")
+	for _, page := range []*webtest.Page{page, site.Visitor().Get("/orders")} {
+		page.Form("form").Choose("customer", "4711", "Customer 4711").Choose("customer", "", "Customer 10").Press("Place the order")
+		page.WaitText("td:nth-child(1)", "Customer 10")
+	}
+}
+
+func TestOddTextsAndIDsFindNothing(t *testing.T) {
+	site, _ := serve(t)
+	for _, text := range []string{"a\x00", "\xff", strings.Repeat("\x01", 200), strings.Repeat("😀", 2000)} {
+		page := site.Visitor().Load("/orders")
+		answer := page.Submit("form", url.Values{"customer": {text}, "_ls_search:customer": {text}, views.FieldRerender: {"search:customer"}})
+		if answer.Status >= http.StatusInternalServerError {
+			t.Fatalf("%.5q: status %d", text, answer.Status)
+		}
+		page.WaitText("[data-ls-results]", "No results.")
 	}
 }
 

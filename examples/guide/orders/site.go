@@ -1,7 +1,6 @@
 package orders
 
 import (
-	"database/sql"
 	"net/http"
 
 	"github.com/a-h/templ"
@@ -10,8 +9,8 @@ import (
 	"github.com/lockstep-go/lockstep/web"
 )
 
-func routes(live *web.Live, db *sql.DB) http.Handler {
-	show := func(*http.Request) (templ.Component, error) { return orderPage(Order{Quantity: 1}, customers{db}), nil }
+func routes(live *web.Live) http.Handler {
+	show := func(*http.Request) (templ.Component, error) { return orderPage(Order{Quantity: 1}, customers{}), nil }
 	r := chi.NewRouter()
 	live.Mount(r)
 	r.Get("/orders", live.Page(show))

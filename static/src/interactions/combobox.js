@@ -5,6 +5,7 @@
 
 import { isChangedSince } from "../fields/snapshot.js";
 import { adoptHooks } from "../forms/adopt.js";
+import { rerenderTyped } from "../forms/rerender.js";
 import { dom } from "../page/dom.js";
 import { translate } from "../page/translate.js";
 import { hidePopup, showPopup } from "./popup.js";
@@ -81,9 +82,19 @@ class ComboboxElement extends HTMLElement {
 		return /** @type {HTMLElement} */ (this.querySelector("[data-ls-results]"));
 	}
 
+	/** Reports whether the server has results for the empty text. */
+	get #offersFirst() {
+		return this.hasAttribute("data-ls-first");
+	}
+
+	/** Reports whether the text field has a text of the user. */
+	get #isSearch() {
+		return !this.#select.value && !!this.#input.value.trim();
+	}
+
 	/** The options that the list shows: the results for the user's text, or without one all that the select has. */
 	get #options() {
-		const isSearch = !this.#select.value && this.#input.value.trim();
+		const isSearch = this.#isSearch;
 		return [...this.#select.options].filter((option) => option.value && (!isSearch || "lsFound" in option.dataset));
 	}
 
@@ -121,8 +132,7 @@ class ComboboxElement extends HTMLElement {
 		if ((label || (this.#label && input.value === this.#label)) && input.value !== label) input.value = label;
 		this.#label = label;
 		if (label) this.forgetChoice();
-		const isUnfinished = !select.value && input.value.trim();
-		input.setCustomValidity(isUnfinished ? translate("Choose an entry from the list, or clear the field.") : "");
+		input.setCustomValidity(this.#isSearch ? translate("Choose an entry from the list, or clear the field.") : "");
 		for (const name of ["aria-invalid", "aria-describedby"]) setAttribute(input, name, select.getAttribute(name));
 		setAttribute(select, "tabindex", "-1");
 		setAttribute(select, "aria-hidden", "true");
@@ -176,6 +186,14 @@ class ComboboxElement extends HTMLElement {
 		this.#choose(value);
 	}
 
+	/** Opens the list. If it has the results of a search that has ended, the first choices replace them. */
+	#open() {
+		const { form, name } = this.#input;
+		const lacksFirst = this.#offersFirst && !this.#isSearch && this.#summary.dataset.lsResults;
+		if (form && lacksFirst && !this.#isOpen) rerenderTyped(form, name);
+		this.#isOpen = true;
+	}
+
 	#close() {
 		this.#isOpen = false;
 		this.#active = "";
@@ -187,7 +205,7 @@ class ComboboxElement extends HTMLElement {
 		if (target !== this.#input) return this.show();
 		if (this.#select.value) this.#ended = { value: this.#select.value, text: this.#label };
 		this.#label = "";
-		this.#isOpen = !!this.#input.value.trim() && document.activeElement === target;
+		this.#isOpen = (this.#offersFirst || !!this.#input.value.trim()) && document.activeElement === target;
 		this.#choose("");
 	}
 
@@ -212,7 +230,7 @@ class ComboboxElement extends HTMLElement {
 		const options = this.#options;
 		const at = options.findIndex(({ value }) => value === this.#active);
 		if (step) this.#active = options.at((at < 0 ? Math.min(step, 0) : at + step) % options.length)?.value ?? "";
-		this.#isOpen = true;
+		this.#open();
 		this.#input.scrollIntoView({ block: "nearest", behavior: "instant" });
 		this.show();
 		this.#list.querySelector("[aria-selected=true]")?.scrollIntoView({ block: "nearest" });
@@ -222,7 +240,7 @@ class ComboboxElement extends HTMLElement {
 	#onClick({ target }) {
 		const option = this.#options[[...this.#list.children].indexOf(target)];
 		if (option) this.#choose(option.value);
-		else if (target === this.#input && !this.#select.value) this.#move(0);
+		else if (target === this.#input && (this.#offersFirst || !this.#select.value)) this.#move(0);
 	}
 }
 

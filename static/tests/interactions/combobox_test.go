@@ -81,6 +81,37 @@ func TestComboboxIsUsedWithTheKeyboard(t *testing.T) {
 	})
 }
 
+func TestComboboxOffersItsFirstChoicesInAModalDialog(t *testing.T) {
+	const showsFirst = `[...document.querySelectorAll("[role=listbox]:not([hidden]) > *")].map(o => o.textContent).join().startsWith("Buyer 1,Buyer 2,")`
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		s.start(p, "/first")
+		p.Eval(`window.box = document.createElement("dialog"); quote.before(box); box.append(quote); box.showModal()`, nil)
+		p.Click(buyerField)
+		p.WaitFor(showsFirst)
+		p.Keys("\x1b")
+		fixture.WantJS(t, p, buyerState+` + box.open`, "Buyer 7|7|false|true")
+
+		pasteOver(p, buyerField, "4711")
+		p.WaitText(buyerStatus, "Results: 1")
+		p.Click("[role=option]")
+		pressArrows(p, "v")
+		p.WaitFor(showsFirst)
+		waitBuyer(p, "Buyer 4711|4711|true|Buyer 4711")
+
+		pasteOver(p, buyerField, "Nobody")
+		p.WaitText(buyerStatus, "No results.")
+		p.Keys("\b\b\b\b\b\b")
+		p.WaitFor(showsFirst)
+		pressArrows(p, "vv")
+		pressReturn(p)
+		pressReturn(p)
+		fixture.WantOutcomes(t, p, "accepted")
+		s.wantBuyer("2")
+		p.Keys("\x1b")
+		p.WaitFor(`!box.open`)
+	})
+}
+
 func TestComboboxSubmitsNoRecordThatItDoesNotShow(t *testing.T) {
 	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		s.start(p, "/live")

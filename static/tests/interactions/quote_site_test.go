@@ -98,9 +98,19 @@ func (buyers) Search(_ context.Context, text string, limit int) (found []views.C
 
 func (buyers) Label(_ context.Context, id string) (string, error) { return "Buyer " + id, nil }
 
+// regularBuyers offers two buyers before the user types.
+type regularBuyers struct{ buyers }
+
+func (regularBuyers) First(context.Context, int) ([]views.Choice, error) {
+	return []views.Choice{{ID: "1", Label: "Buyer 1"}, {ID: "2", Label: "Buyer 2"}}, nil
+}
+
 func quoteForm(stored quote, action string) templ.Component {
 	options := []views.FormOption{views.FormAttrs(templ.Attributes{"id": "quote"})}
-	if action != "/search" {
+	var choices views.Choices = buyers{}
+	if action == "/first" {
+		choices = regularBuyers{}
+	} else if action != "/search" {
 		options = append(options, views.FormRendersWhileTyping())
 	}
 	if action == "/saving" {
@@ -116,7 +126,7 @@ func quoteForm(stored quote, action string) templ.Component {
 			total = strconv.Itoa(sum)
 		}
 		remark, _ := views.Entered(ctx, "remark", stored.Remark)
-		all := []any{views.Combobox("buyer", "Buyer", stored.Buyer, buyers{}), views.FieldError("buyer")}
+		all := []any{views.Combobox("buyer", "Buyer", stored.Buyer, choices), views.FieldError("buyer")}
 		if remark != "" {
 			all = append(all, `<p id="preview">`, templ.EscapeString(remark), `</p><p id="due">`, views.Time(quoteNoon, views.TimeRelative()), `</p>`)
 		}
@@ -131,7 +141,7 @@ func quoteForm(stored quote, action string) templ.Component {
 }
 
 // quoteSite shows the form in a component at /live, and outside of one at /plain. At /search, only its combobox renders it again.
-// At /saving, it also saves while the user types.
+// At /saving, it also saves while the user types. /first is /search with first choices.
 type quoteSite struct{ *fixture.Site }
 
 // quoteProbes lists the outcomes of submits in outcomes, and each text that the total has had in totals.
@@ -188,7 +198,7 @@ func newQuoteSite(t *testing.T, bodyAttribute string) quoteSite {
 	r := chi.NewRouter()
 	r.Use(s.Middleware, live.Middleware)
 	live.Mount(r)
-	for _, path := range []string{"/live", "/plain", "/search", "/saving", "/times"} {
+	for _, path := range []string{"/live", "/plain", "/search", "/first", "/saving", "/times"} {
 		r.Get(path, live.Page(page))
 		r.Post(path, web.Action(live, editQuote, web.To(theBook), web.Answer{Stay: true, Again: page}))
 	}

@@ -1,0 +1,19 @@
+package views_test
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// The context of a render is all that a read needs. For a live query, write views.Read(ctx, Customers.With(search)).
+func ExampleRead() {
+	ctx := views.WithPage(context.Background(), views.Page{Reader: onePoll{}}) // templates and the methods of Choices get this context
+	poll, err := views.Read(ctx, Polls.Ref("lunch"))
+	if err != nil {
+		panic(err)
+	}
+	fmt.Println("Votes:", len(poll.Votes))
+	// Output: Votes: 1
+}
