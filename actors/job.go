@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/google/uuid"
+
+	"github.com/lockstep-go/lockstep/internal/mistake"
 )
 
 // JobType is background work that belongs to no actor, such as sending an e-mail. Its input is an In.
@@ -34,7 +36,8 @@ type JobType[In any] struct {
 // Each job is a short-lived actor of the type "job:" plus the name, which emits one effect of the name. So it has the workers, retries and queues of
 // effects, and operators find it among those. The runtime deletes the actor when the job has finished.
 func Job[In any](name string) *JobType[In] {
-	typ := Define("job", func() JobState { return JobState{} })
+	mistake.Define(mistake.Job, name)
+	typ := newType("job", func() JobState { return JobState{} })
 	typ.def.Name, typ.def.Job = JobPrefix+name, &JobDefinition{Name: name}
 	if most := MaxNameBytes - len(JobPrefix); len(name) > most {
 		typ.def.problem("the name of a job must be 1 to %d bytes, has %d", most, len(name))

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors/internal/digest"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 )
 
 // MaxParameterBytes limits the parameters of a live query, encoded as JSON.
@@ -43,6 +44,7 @@ type LiveQueryKey struct {
 
 // DefineLiveQuery returns the type of a live query whose result is a T. It is for the runtime: applications use livequery.New.
 func DefineLiveQuery[T any](name string, q *LiveQuery) *Type[T] {
+	mistake.Define(mistake.LiveQuery, name)
 	result := reflect.TypeFor[T]()
 	d := &Definition{Name: name, LiveQuery: q, stateType: result, aliased: aliases(result, 0)}
 	if err := checkName("live query", name); err != nil {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"reflect"
+
+	"github.com/lockstep-go/lockstep/internal/mistake"
 )
 
 // None is the input of a message without one, and the result of a handler without one.
@@ -23,6 +25,7 @@ type MessageType[S, In, Out any] struct {
 func Message[In, Out, S any](t *Type[S], name string) *MessageType[S, In, Out] {
 	op := newOperation[In, Out](name)
 	t.def.addOperation(op)
+	mistake.Define(mistake.Message, t.Name()+"."+op.Name)
 	return &MessageType[S, In, Out]{t, op}
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rule"
 )
 
@@ -149,6 +150,7 @@ func newRuleSet(rules []Rule) *ruleSet {
 	set := &ruleSet{rules: map[rule.Subject]rule.Func{}}
 	for i, r := range rules {
 		subject, decide, policy := rule.Parts(r)
+		mistake.Use(mistake.Rule, subject.String())
 		if _, twice := set.rules[subject]; twice {
 			panic(fmt.Sprintf("actors: Rules has two rules for %v: join them in one function", subject))
 		}

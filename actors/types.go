@@ -3,6 +3,8 @@ package actors
 import (
 	"reflect"
 	"sync"
+
+	"github.com/lockstep-go/lockstep/internal/mistake"
 )
 
 // Type is one kind of actor, whose state is an S.
@@ -13,6 +15,11 @@ type Type[S any] struct{ def *Definition }
 // which JSON must preserve. Fields of S that a stored state does not have yet get their values from there too. Mistakes
 // are reported when a runtime opens with the type.
 func Define[S any](name string, fresh func() S) *Type[S] {
+	mistake.Define(mistake.ActorType, name)
+	return newType(name, fresh)
+}
+
+func newType[S any](name string, fresh func() S) *Type[S] {
 	state := reflect.TypeFor[S]()
 	d := &Definition{
 		Name: name, stateType: state, aliased: aliases(state, 0), ownFormat: marshalsItself(state),

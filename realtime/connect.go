@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
@@ -53,6 +54,7 @@ func (p *page) connect(r *http.Request, t outbox.Transport) {
 // middleware, which decides who the visitor is. It answers 403 to a missing or foreign Origin, 426 to a request that is not an upgrade,
 // and 501, with a log entry, if middleware hides the network connection.
 func (h *Hub) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	h.checkRunning()
 	h.fallback.reach(socketRequested)
 	switch {
 	case r.ProtoMajor != 1:
@@ -161,9 +163,9 @@ func (h *Hub) upgradeRemoved(r *http.Request) {
 	if r.Header.Get("Sec-WebSocket-Key") == "" {
 		return // not a browser's WebSocket
 	}
-	h.warnProxy.Do(func() {
-		h.cfg.Logger.Warn("a proxy removes the Upgrade header, so pages use long polling. For nginx, add to the location: " +
-			"proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;")
+	mistake.Report(h.ctx, h.cfg.Logger, mistake.Mistake{
+		Text: "a proxy removes the Upgrade header, so pages use long polling. For nginx, add to the location: " +
+			"proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade;",
 	})
 }
 
@@ -172,8 +174,8 @@ func (h *Hub) strange(who Identity) {
 	if who.Principal+who.Session != "" || h.identified.Load() {
 		return
 	}
-	h.warnStrangers.Do(func() {
-		h.cfg.Logger.Warn("a page was rendered for a visitor, but its connection has none: it belongs behind the same middleware as the page")
+	mistake.Report(h.ctx, h.cfg.Logger, mistake.Mistake{
+		Text: "a page was rendered for a visitor, but its connection has none: it belongs behind the same middleware as the page",
 	})
 }
 

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
-	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/realtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/realtime/internal/socket"
@@ -46,12 +46,13 @@ type Hub struct {
 	lazyRenders chan struct{} // limits the lazy scopes that are rendered; slow ones must not use up the other limits
 	pollReads   pollReads
 
-	closing   atomic.Int64 // connections that are refused and wait for the client's answer
-	warnProxy sync.Once
-	fallback  fallback
+	closing  atomic.Int64 // connections that are refused and wait for the client's answer
+	fallback fallback
 
-	identified    atomic.Bool // a visitor who is not a stranger has connected
-	warnStrangers sync.Once
+	identified atomic.Bool // a visitor who is not a stranger has connected
+
+	madeAt       mistake.Stack
+	firstAttempt atomic.Pointer[time.Time] // of a page to connect before Run
 
 	ran  atomic.Bool
 	ctx  context.Context // without values; ends after Run
@@ -61,7 +62,7 @@ type Hub struct {
 func newHub(c Config, o origin.Set) *Hub {
 	h := &Hub{cfg: c, origins: o, access: newAccess(c), answers: make(chan struct{}, c.Resyncs), checks: make(chan struct{}, c.Resyncs), renders: make(chan struct{}, 2*c.Resyncs)}
 	h.lazyRenders = make(chan struct{}, cap(h.renders))
-	h.started = time.Now()
+	h.started, h.madeAt = time.Now(), mistake.Here()
 	h.ctx, h.stop = context.WithCancel(context.Background())
 	h.topics = topic.New(h.ctx, topic.Config{
 		Source: c.Source, Queries: c.Queries, Renderer: c.Renderer, Logger: c.Logger, Metrics: c.Metrics,
@@ -93,6 +94,7 @@ func (h *Hub) Run(ctx context.Context) error {
 	if h.ran.Swap(true) {
 		return errors.New("realtime: Run was called twice")
 	}
+	mistake.Withdraw(h.notRunning())
 	h.workers.Start()
 	if receiver, ok := h.cfg.Source.(reportReceiver); ok {
 		receiver.ReportPages(reporter{h})

@@ -73,6 +73,7 @@ func (l *limitedList[T]) UnmarshalJSON(text []byte) error {
 // reports whether the hub serves. A poll is a request that lasts up to 25 seconds; when its http.Server shuts down, the hub ends it.
 func (h *Hub) PollHandler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		h.checkRunning()
 		w.Header().Set("Cache-Control", "private, no-store")
 		switch {
 		case r.Method == http.MethodHead && h.clients.isServing():

@@ -38,11 +38,12 @@ func (rt *Runtime) check(ctx context.Context, allowInTurn bool) error {
 // message checks a call and returns its message. It asks the policy before anything is read.
 func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, error) {
 	if err := rt.program.CheckJob(c); err != nil {
+		rt.emit.JobMissing(ctx, c.Type)
 		return nil, err
 	}
 	def := rt.program.Types[c.Type]
 	if def == nil {
-		return nil, &actors.UnknownType{Type: c.Type}
+		return nil, rt.unknownType(ctx, c.Type)
 	}
 	operation := def.Operation(c.Operation)
 	if operation == nil || actors.IsInternal(c.Operation) || operation.IsReport || def.Job != nil && !c.IsJob() {
@@ -440,7 +441,7 @@ func (rt *Runtime) ReadCall(ctx context.Context, typ, id string) (actors.Snapsho
 		return actors.Snapshot{}, err
 	}
 	if rt.Definition(typ) == nil {
-		return actors.Snapshot{}, &actors.UnknownType{Type: typ}
+		return actors.Snapshot{}, rt.unknownType(ctx, typ)
 	}
 	if err := rt.allowed(ctx, true, actors.Request{Type: typ, ID: id, Operation: actors.SnapshotOp}); err != nil {
 		return actors.Snapshot{}, err
@@ -454,7 +455,7 @@ func (rt *Runtime) DestroyCall(ctx context.Context, typ, id string) (bool, error
 		return false, err
 	}
 	if rt.program.Types[typ] == nil {
-		return false, &actors.UnknownType{Type: typ}
+		return false, rt.unknownType(ctx, typ)
 	}
 	if err := rt.ask(ctx, "Destroy", rt.cfg.Policy.Destroy, actors.Request{Type: typ, ID: id}); err != nil {
 		return false, err

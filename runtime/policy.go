@@ -53,7 +53,9 @@ func (rt *Runtime) askToRead(ctx context.Context, name string, policy func(conte
 // ask asks the function of actors.Policy that has this name. A function that is nil or panics denies access. The error
 // wraps ErrUnauthorized and the policy's own error.
 func (rt *Runtime) ask(ctx context.Context, name string, policy func(context.Context, actors.Request) error, r actors.Request) (err error) {
+	hasUnusedRule := rt.reportUnusedRule(ctx, name, r)
 	if policy == nil {
+		showDenial(r, "access was denied because actors.Policy."+name+" is not set: set Policy in runtime.Config to the result of actors.Rules")
 		rt.emit.AccessDenied(ctx, telemetry.PolicyMissing, name, r, telemetry.Failure{})
 		return actors.ErrUnauthorized
 	}
@@ -69,6 +71,9 @@ func (rt *Runtime) ask(ctx context.Context, name string, policy func(context.Con
 	}
 	if missing, ok := errors.AsType[*rule.Missing](err); ok {
 		rt.emit.AccessDenied(ctx, telemetry.RuleMissing, name, r, telemetry.Failure{Text: missing.Advice})
+		if !hasUnusedRule {
+			showDenial(r, "access was denied because the policy has no rule for this: "+missing.Advice)
+		}
 	} else if ctx.Err() == nil { // otherwise the caller left before the policy could decide
 		rt.emit.AccessDenied(ctx, telemetry.PolicyRefused, name, r, telemetry.Failure{})
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/runtime/internal/queries"
 )
 
@@ -43,6 +44,7 @@ func (rt *Runtime) AddQueries(g QueryGroup) error {
 			return fmt.Errorf("a live query and an actor type are both named %q", def.Name)
 		}
 		group.Queries = append(group.Queries, def)
+		mistake.Use(mistake.LiveQuery, def.Name)
 	}
 	if len(group.Queries) == 0 {
 		return nil

@@ -20,7 +20,7 @@ func (rt *Runtime) ResultCall(ctx context.Context, typ, id, workflow string) (js
 		return nil, err
 	}
 	if rt.program.Types[typ] == nil {
-		return nil, &actors.UnknownType{Type: typ}
+		return nil, rt.unknownType(ctx, typ)
 	}
 	if err := rt.allowed(ctx, true, actors.Request{Type: typ, ID: id, Operation: workflow}); err != nil {
 		return nil, err

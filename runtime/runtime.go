@@ -82,6 +82,7 @@ func Open(ctx context.Context, db store.Store, cfg Config) (*Runtime, error) {
 	if err := errors.Join(cfg.validate(), err, rt.AddQueries(own), rt.checkQueues(), defined.CheckSchedules(cfg.PayloadBytes), rt.checkJournals(), rt.checkLimits()); err != nil {
 		return nil, err
 	}
+	rt.recordTypes()
 	rt.wire()
 	other, err := rt.registry.Join(ctx)
 	if other != nil {

@@ -15,6 +15,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
@@ -34,7 +35,6 @@ type Component struct {
 	renders atomic.Uint32 // that left the state unchanged
 	values  valueReads
 
-	gotChildren   atomic.Bool // and has logged that
 	hasShadowRoot atomic.Bool // and has logged that
 }
 
@@ -151,10 +151,10 @@ func (c *Component) render(ctx context.Context, w io.Writer, t wire.Target) erro
 		return err
 	}
 	if c.audience != wire.AllViewers && f.shared != nil {
-		return fmt.Errorf("%s depends on the viewer, but is inside %s, whose HTML viewers share: make that one PerViewer", c, f.within)
+		return mistake.Errorf("%s depends on the viewer, but is inside %s, whose HTML viewers share: make that one PerViewer", c, f.within)
 	}
-	if hasChildren(ctx) && c.gotChildren.CompareAndSwap(false, true) {
-		f.page.logger().Warn("a component was given children and does not show them, because its updates are rendered without the page: "+
+	if hasChildren(ctx) {
+		f.page.reportMistake("a component was given children and does not show them, because its updates are rendered without the page: "+
 			"put them beside it, or into its template", "component", c.def.Name+"."+c.name)
 	}
 	name := f.add(t)

@@ -37,7 +37,7 @@ type valueReads struct {
 // warn logs a mistake, unless it is the second one.
 func (r *valueReads) warn(f frame, message string, key any) {
 	if r.warned.CompareAndSwap(false, true) {
-		f.page.logger().Warn(message, "component", f.within.def.Name+"."+f.within.name, "key", fmt.Sprintf("%T", key))
+		f.page.reportMistake(message, "component", f.within.def.Name+"."+f.within.name, "key", fmt.Sprintf("%T", key))
 	}
 }
 

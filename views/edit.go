@@ -7,7 +7,6 @@ import (
 	"html"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/a-h/templ"
@@ -155,20 +154,13 @@ func (e editForm) check(rendering *editform.Rendering, fields []field) error {
 	if testing.Testing() {
 		return fmt.Errorf("field %q: %s", name, mistake)
 	}
-	if _, logged := loggedNames.LoadOrStore(e.what, true); !logged {
-		e.frame.page.logger().Warn(mistake, "form", e.what, "field", name)
-	}
+	e.frame.page.reportField(mistake, e.what, name)
 	return nil
 }
 
-// loggedActions has the forms about which warnAboutAction has logged a warning.
-var loggedActions sync.Map
-
 func (e editForm) warnAboutAction() {
-	if _, logged := loggedActions.LoadOrStore(e.what, true); !logged {
-		e.frame.page.logger().Warn("an edit form in a component has a relative action, so a visitor can use its fields to change other records: "+
-			"the action must name the record, and begin with a slash", "form", e.what)
-	}
+	e.frame.page.reportMistake("an edit form in a component has a relative action, so a visitor can use its fields to change other records: "+
+		"the action must name the record, and begin with a slash", "form", e.what)
 }
 
 // withTokens adds the tokens to the start of a form, which ends with its hidden fields.

@@ -7,7 +7,6 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/a-h/templ"
@@ -48,6 +47,7 @@ func Field(ctx context.Context, name string, value any) templ.Attributes {
 	if f.page == nil || f.form == "" && f.within == nil { // an update renders a component without the form around it
 		return templ.Attributes{"name": name, "value": first(form.Element{Type: "hidden", Language: Language(ctx)}.Format(value))}
 	}
+	f.page.noteLine(name)
 	f.page.fields = append(f.page.fields, field{
 		name: name, value: value, language: Language(ctx), sent: f.sent(), form: f.page.form, inObject: f.scope != nil,
 		isUpdatedAlone: f.isUpdatedAlone(),
@@ -67,6 +67,7 @@ func FieldError(name string) templ.Component {
 		f := frameOf(ctx)
 		id, text := "", ""
 		if f.page != nil {
+			f.page.noteLine(name)
 			f.page.errorPlaces = append(f.page.errorPlaces, name)
 		}
 		if problem, ok := f.outcome().problem(name); ok {
@@ -81,9 +82,6 @@ func FieldError(name string) templ.Component {
 func errorID(formID, name string) string {
 	return "ls-" + formID + "-" + strings.ReplaceAll(name, " ", "%20")
 }
-
-// loggedNames has the forms about which checkNames has logged a warning.
-var loggedNames sync.Map
 
 // checkNames checks the names of a form's fields and errors against its input. In tests it returns a mistake as an error. In a program it
 // logs one for each form, because the other fields of the page still work.
@@ -105,8 +103,6 @@ func (p *rendering) checkNames(what string, input *form.Schema, fields []field, 
 	if testing.Testing() {
 		return fmt.Errorf("its input has no field %q: fields have the names of the input's JSON", unknown[0])
 	}
-	if _, logged := loggedNames.LoadOrStore(what, true); !logged {
-		p.logger().Warn("a form names a field that its input does not have: fields have the names of the input's JSON", "form", what, "field", unknown[0])
-	}
+	p.reportField("a form names a field that its input does not have: fields have the names of the input's JSON", what, unknown[0])
 	return nil
 }

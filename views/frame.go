@@ -2,7 +2,6 @@ package views
 
 import (
 	"context"
-	"fmt"
 	"net/url"
 	"slices"
 	"time"
@@ -10,6 +9,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/editform"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
@@ -72,6 +72,8 @@ type rendering struct {
 	posted      *url.URL          // the address of the request of the Outcome, or nil
 	edit        *editform.Request // the request of the Outcome if its form is an edit form, otherwise nil
 	rendered    *form.Page        // receives the forms of a refusal's page; may be nil
+
+	fieldLines map[string]mistake.Stack // see noteLine
 }
 
 // operations are the names of the components and values inside HTML that viewers share.
@@ -164,13 +166,13 @@ func ID(ctx context.Context) string {
 func (f frame) check(what string, def *actors.Definition) error {
 	switch {
 	case f.page == nil:
-		return fmt.Errorf("%s on a page without the middleware: put live.Middleware of package web before its handler", what)
+		return mistake.Errorf("%s on a page without the middleware: put live.Middleware of package web before its handler", what)
 	case f.scope == nil:
-		return fmt.Errorf("%s outside of any views.Object: it shows a %s, so put it inside the views.Object of one", what, def.Name)
+		return mistake.Errorf("%s outside of any views.Object: it shows a %s, so put it inside the views.Object of one", what, def.Name)
 	case f.scope.def == def:
 		return nil
 	case f.scope.def.Name == def.Name:
-		return fmt.Errorf("%s inside a views.Object of another actor type named %s: the program defines two", what, def.Name)
+		return mistake.Errorf("%s inside a views.Object of another actor type named %s: the program defines two", what, def.Name)
 	}
-	return fmt.Errorf("%s inside the views.Object of a %s: it shows a %s", what, f.scope.def.Name, def.Name)
+	return mistake.Errorf("%s inside the views.Object of a %s: it shows a %s", what, f.scope.def.Name, def.Name)
 }

@@ -9,7 +9,7 @@ import (
 // updates do not change their content.
 func (c *Component) reportShadowRoot(page *rendering, el element) {
 	if !c.hasShadowRoot.Load() && el.declaresShadowRoot(c.renders.Load()) && c.hasShadowRoot.CompareAndSwap(false, true) {
-		page.logger().Warn("a component has a <template shadowrootmode>, whose content updates do not change: "+
+		page.reportMistake("a component has a <template shadowrootmode>, whose content updates do not change: "+
 			"put what changes beside the template and show it through a <slot>, or put the shadow root's element around the component",
 			"component", c.def.Name+"."+c.name)
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/submitcall"
@@ -96,7 +95,7 @@ func Action[S, In, Out any](l *Live, message actors.AnyMessage[S, In, Out], targ
 	}
 	m := message.Message()
 	what := "Action of " + m.Type().Name() + "." + m.Name()
-	e := newEndpoint[In](l, what, ask[S, In, Out]{message: m, target: target, warnOmitted: new(sync.Once)}, withResult[Out](a, what), fill)
+	e := newEndpoint[In](l, what, ask[S, In, Out]{message: m, target: target}, withResult[Out](a, what), fill)
 	if l.rt.Definition(m.Type().Name()) == nil {
 		panic("web: " + what + ": the runtime does not have this actor type: add it to runtime.Config.Types")
 	}
@@ -109,8 +108,6 @@ type ask[S, In, Out any] struct {
 	message *actors.MessageType[S, In, Out]
 	target  func(*http.Request) (actors.Ref[S], error)
 	ref     actors.Ref[S]
-
-	warnOmitted *sync.Once
 }
 
 func (a ask[S, In, Out]) prepare(r *http.Request) (op operation[In], err error) {
@@ -157,7 +154,7 @@ func (a ask[S, In, Out]) findKey(p *post, key string, in In) (keyUse, error) {
 }
 
 func (a ask[S, In, Out]) perform(p *post, in In) (any, error) {
-	p.live.warnAboutOmitted(p.r, a.warnOmitted, in)
+	p.warnAboutOmitted(in)
 	keys, err := p.storedKeys()
 	if err != nil {
 		p.effect = nothingStored

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/static"
 )
@@ -40,9 +41,10 @@ func (l *Live) language(r *http.Request) string {
 	if tag == undetermined || l.languages.admit(tag) {
 		return tag
 	}
-	l.languages.warn.Do(func() {
-		l.log.Warn("web.Config.Language returns too many different tags or too long ones, so they are cut to their language: "+
-			"return only those that the application has", "max_tags", maxLanguages, "max_bytes", maxLanguageBytes)
+	mistake.Report(r.Context(), l.log, mistake.Mistake{
+		Text: "web.Config.Language returns too many different tags or too long ones, so they are cut to their language: " +
+			"return only those that the application has",
+		Attrs: []any{"max_tags", maxLanguages, "max_bytes", maxLanguageBytes}, Stack: l.madeAt,
 	})
 	return cmp.Or(twoLetterLanguage(tag), undetermined)
 }
@@ -79,7 +81,6 @@ const (
 type languages struct {
 	mu   sync.RWMutex
 	tags map[string]bool
-	warn sync.Once
 }
 
 // admit reports whether pages can have a tag. It adds the tag if there is room.

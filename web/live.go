@@ -20,6 +20,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/realtime/origin"
 	"github.com/lockstep-go/lockstep/realtime/wire"
@@ -178,7 +179,7 @@ type Live struct {
 	limits     *formLimits
 	uploads    *uploads.Manager // nil without Config.Files
 
-	warnScript sync.Once
+	madeAt     mistake.Stack
 	slowRoutes sync.Map // has the routes for which suggestPreload has logged
 }
 
@@ -187,7 +188,7 @@ func New(rt Runtime, cfg Config) (*Live, error) {
 	if rt == nil {
 		return nil, errors.New("web: New needs a runtime")
 	}
-	l := &Live{rt: rt, cfg: cfg, log: cmp.Or(cfg.Logger, slog.Default()), languages: &languages{}, limits: &formLimits{}}
+	l := &Live{rt: rt, cfg: cfg, log: cmp.Or(cfg.Logger, slog.Default()), languages: &languages{}, limits: &formLimits{}, madeAt: mistake.Here()}
 	l.cfg.MaxBody = cmp.Or(cfg.MaxBody, 1<<20)
 	l.cfg.MaxValues, l.cfg.MaxNameBytes = cmp.Or(cfg.MaxValues, 10_000), cmp.Or(cfg.MaxNameBytes, 1000)
 	l.cfg.MaxChecks, l.cfg.MaxUnusedBytes = cmp.Or(cfg.MaxChecks, 100), cmp.Or(cfg.MaxUnusedBytes, 200e6)

@@ -14,6 +14,7 @@ import (
 	"github.com/go-chi/chi/v5/middleware"
 
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -56,6 +57,7 @@ const headerForm = "Lockstep-Form"
 
 // pageFor returns what components need to render the page of a request.
 func (l *Live) pageFor(r *http.Request) views.Page {
+	mistake.ReportUnused(r.Context(), l.log)
 	who := l.cfg.Identify(r)
 	page := l.page(who)
 	page.ID, page.Route = wire.NewPageID(), func() string { return routeOf(r) }
@@ -110,11 +112,8 @@ func (l *Live) renderOnce(r *http.Request, show PageFunc, page views.Page, body 
 	if err == nil {
 		err = component.Render(r.Context(), body)
 	}
-	html := body.Bytes()
-	if err == nil && private && bytes.Contains(html, []byte("<head")) && !bytes.Contains(html, []byte(l.static)) && bytes.Contains(html, []byte(" data-ls-scope=")) {
-		l.warnScript.Do(func() {
-			l.log.Warn("a page shows an object, but gets no updates: add @views.Script() to its <head>", "route", routeOf(r))
-		})
+	if err == nil && private {
+		l.checkScript(r, body.Bytes())
 	}
 	return private, err
 }

@@ -4,11 +4,11 @@ import (
 	"net/http"
 	"net/url"
 	"reflect"
-	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/editform"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -42,9 +42,7 @@ type route struct {
 	what        string // names the handler
 	hasFiles    bool   // the input has fields for files
 	unusedBytes int64  // that the uploads of one visitor may take
-
-	warnForm, warnField   sync.Once // about a page of Answer.Again
-	warnPolicy, warnMoved sync.Once
+	madeAt      mistake.Stack
 }
 
 // endpoint is a handler of forms with the input In.
@@ -65,6 +63,7 @@ func newEndpoint[In any](l *Live, what string, p performer[In], a Answer, fill [
 		panic("web: " + what + ": Answer.Check takes a " + a.Check.input().String() + ", but the input is a " + input.String())
 	}
 	e := &endpoint[In]{route: route{live: l, answer: a, input: form.Of(input), keys: p, what: what}, performer: p, fill: fill}
+	e.madeAt = mistake.Here()
 	e.checkEdit(input, p.formName())
 	e.checkFileFields()
 	return e

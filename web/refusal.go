@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/editform"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -149,7 +150,10 @@ func (p *post) rerender(wrong, rejection error) {
 	case page == nil && rejection != nil:
 		p.refuse(rejection)
 	case page == nil:
-		p.live.fail(p.w, p.r, errors.New("a form asks to be rendered again: its handler needs an Answer.Again whose page has the form"))
+		m := p.newMistake("a form asks to be rendered again: its handler needs an Answer.Again whose page has the form")
+		m.IsCertain = true
+		mistake.Show(m)
+		p.live.fail(p.w, p.r, errors.New(m.Text))
 	case senderOf(p.r) == pageScript:
 		writeJSON(p.w, http.StatusOK, map[string]string{"page": string(page)})
 	default:
@@ -185,7 +189,7 @@ func (p *post) renderAgain(outcome *views.Outcome) ([]byte, error) {
 	if sent := p.form.Get(views.FieldForm); outcome.Form != sent && senderOf(p.r) == pageScript { // it looks for the id that its page has
 		html = []byte(strings.NewReplacer(sent, outcome.Form, outcome.Form, sent).Replace(string(html)))
 	}
-	p.warnAboutAgain(p.r.Context(), hasForm, absent)
+	p.warnAboutAgain(hasForm, absent)
 	if !hasForm && outcome.Rerender != "" {
 		return nil, nil
 	}
@@ -234,21 +238,17 @@ func PageURL(r *http.Request) *url.URL {
 	return r.URL
 }
 
-// warnAboutAgain logs once that the page of Answer.Again lacks the form, and once that the form lacks a wrong field.
-func (p *post) warnAboutAgain(ctx context.Context, hasForm bool, absent []string) {
+// warnAboutAgain reports that the page of Answer.Again lacks the form, or that the form lacks a wrong field.
+func (p *post) warnAboutAgain(hasForm bool, absent []string) {
 	if !hasForm {
-		p.warnForm.Do(func() {
-			p.live.log.WarnContext(ctx, "the page of Answer.Again lacks the form that was sent, so the visitor gets only the reason: "+
-				"it must render that form with the same address and FormKey", "route", routeOf(p.r))
-		})
+		p.reportMistake("the page of Answer.Again lacks the form that was sent, so the visitor gets only the reason: " +
+			"it must render that form with the same address and FormKey")
 	}
 	// A visitor can send any name. Those that the input does not have are not the application's mistake, unless its own code made them.
 	isOwn := func(name string) bool { return p.input.Label(name) != "" || !p.form.Has(name) }
 	if i := slices.IndexFunc(absent, isOwn); i >= 0 {
-		p.warnField.Do(func() {
-			p.live.log.WarnContext(ctx, "a submit was refused for a field that its form does not have, so the visitor cannot correct it",
-				"route", routeOf(p.r), "field", absent[i])
-		})
+		p.reportMistake("a submit was refused for a field that its form does not have, so the visitor cannot correct it: "+
+			"check the spelling of its name, or use actors.Reject", "field", absent[i])
 	}
 }
 

@@ -33,7 +33,7 @@ func (l *Live) ServeListener(ctx context.Context, ln net.Listener, handler http.
 	turns := start(background, l.rt.Run)
 	sockets := start(background, l.Run)
 	srv := &http.Server{
-		Handler:           limitSlowClients(handler),
+		Handler:           limitSlowClients(l.checkMount(handler)),
 		ReadHeaderTimeout: 10 * time.Second,
 		IdleTimeout:       2 * time.Minute,
 		ErrorLog:          slog.NewLogLogger(l.log.Handler(), slog.LevelWarn),

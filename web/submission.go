@@ -199,10 +199,8 @@ func (s *submission[In]) askPolicy() error {
 	err := policy.MayMessage(s.policyContext(), request)
 	s.isAllowed = err == nil
 	if kind := s.kind(); (kind == rendering || kind == nextStep) && err != nil && errorOf(err).Status == http.StatusForbidden {
-		s.warnPolicy.Do(func() {
-			s.live.log.WarnContext(s.r.Context(), "the Message policy has denied a request to render a form again: "+
-				"if the visitor may use the form, the policy must allow incomplete input", "handler", s.what, "route", routeOf(s.r))
-		})
+		s.reportMistake("the Message policy has denied a request to render a form again: " +
+			"if the visitor may use the form, the policy must allow incomplete input")
 	}
 	return err
 }

@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/internal/texts"
 	"github.com/lockstep-go/lockstep/views"
@@ -80,7 +82,10 @@ func (e *route) checkFileFields() {
 	// Twice the files of a submit leave room to choose each again after a refusal.
 	e.hasFiles, e.unusedBytes = len(names) > 0, max(e.live.cfg.MaxUnusedBytes, int64(min(2*oneSubmit, 1<<55)))
 	if e.hasFiles && e.live.uploads == nil {
-		e.live.log.Error("a form has a field for files, which are refused: set web.Config.Files", "handler", e.what, "field", names[0])
+		mistake.Report(context.Background(), e.live.log, mistake.Mistake{
+			Text: "a form has a field for files, which are refused: set web.Config.Files", Subject: e.what,
+			Attrs: []any{"handler", e.what, "field", names[0]}, Stack: e.madeAt, IsCertain: true,
+		})
 	}
 }
 

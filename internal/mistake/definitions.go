@@ -34,16 +34,24 @@ type Definition struct {
 	Name string
 }
 
+// Type returns the actor type with a name, or if the application has defined none, the live query.
+func Type(name string) Definition {
+	if d := (Definition{ActorType, name}); d.Stack() != nil {
+		return d
+	}
+	return Definition{LiveQuery, name}
+}
+
 // maxDefinitions limits the memory of a program that makes up names. Further definitions are not recorded.
 const maxDefinitions = 10_000
 
 // defined has the definitions of the process, for all its runtimes and policies together.
 var defined = struct {
 	sync.RWMutex
-	order      []Definition // the keys of stacks
-	stacks     map[Definition]Stack
-	unused     map[Definition]bool
-	looseRules atomic.Int64 // the number of rules in unused
+	order       []Definition // the keys of stacks
+	stacks      map[Definition]Stack
+	unused      map[Definition]bool
+	unusedRules atomic.Int64 // the number of rules in unused
 }{stacks: map[Definition]Stack{}, unused: map[Definition]bool{}}
 
 // Define records that the caller is making a definition, unless it is a repetition or one of Lockstep's own types.
@@ -64,7 +72,7 @@ func Define(kind Kind, name string) {
 	defined.order = append(defined.order, d)
 	defined.stacks[d], defined.unused[d] = stack, kind != Message
 	if kind == Rule {
-		defined.looseRules.Add(1)
+		defined.unusedRules.Add(1)
 	}
 }
 
@@ -75,13 +83,13 @@ func Use(kind Kind, name string) {
 	defined.Lock()
 	defer defined.Unlock()
 	if kind == Rule && defined.unused[d] {
-		defined.looseRules.Add(-1)
+		defined.unusedRules.Add(-1)
 	}
 	delete(defined.unused, d)
 }
 
 // HasUnusedRules reports whether any rule is in no policy. It is cheap enough for each request.
-func HasUnusedRules() bool { return defined.looseRules.Load() > 0 }
+func HasUnusedRules() bool { return defined.unusedRules.Load() > 0 }
 
 // IsUnused reports whether the application has made the definition, and no runtime or policy has it.
 func (d Definition) IsUnused() bool {
@@ -100,6 +108,15 @@ func (d Definition) Stack() Stack {
 // NotConfigured returns the mistake that the configuration lacks the definition.
 func (d Definition) NotConfigured() Mistake {
 	return Mistake{Text: notConfigured[d.Kind], Subject: d.Name, Attrs: []any{string(d.Kind), d.Name}, Stack: d.Stack(), Literal: d.Name}
+}
+
+// ReportNeeded reports that a call has failed because its runtime lacks the definition. It ignores a name that the application has not
+// defined, which can come from a visitor or an operator.
+func (d Definition) ReportNeeded(ctx context.Context, log *slog.Logger) {
+	if m := d.NotConfigured(); m.Stack != nil {
+		m.IsCertain = true
+		Report(ctx, log, m)
+	}
 }
 
 // ReportUnused reports all definitions that no runtime and no policy has. It does so only under "lockstep dev", because a deployed process

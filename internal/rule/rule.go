@@ -6,6 +6,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+
+	"github.com/lockstep-go/lockstep/internal/mistake"
 )
 
 // Right is what a rule allows.
@@ -51,7 +53,10 @@ type Rule struct {
 }
 
 // New returns a rule. A nil function is a mistake that actors.Rules reports.
-func New(subject Subject, decide Func) Rule { return Rule{subject: subject, decide: decide} }
+func New(subject Subject, decide Func) Rule {
+	mistake.Define(mistake.Rule, subject.String())
+	return Rule{subject: subject, decide: decide}
+}
 
 // NewFallback returns the rule that has an actors.Policy.
 func NewFallback(policy any) Rule { return Rule{subject: Subject{Right: Fallback}, policy: policy} }

@@ -387,6 +387,7 @@ func (a *Actor) broadcast(values map[string]json.RawMessage, changed bool) *stor
 func (a *Actor) addStaged(t *store.Turn, c *store.Commit, change *Change, x *actors.Execution) error {
 	for _, s := range x.Sends {
 		if err := a.cfg.Program.CheckJob(s); err != nil {
+			a.cfg.Emit.JobMissing(x.Context, s.Type)
 			return actors.Permanent(err)
 		}
 		if len(s.Arguments) > a.cfg.PayloadBytes {

@@ -3,9 +3,12 @@ package queries
 import (
 	"context"
 	"database/sql"
+	"fmt"
 	"log/slog"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
@@ -14,6 +17,10 @@ import (
 
 // Package livequery has the tests with pages. They cannot show what a program does that is not a test.
 func TestQ13_ProgramLogsAnUnlistedTableOnceAndContinues(t *testing.T) {
+	synctest.Test(t, testUnlistedTableInALateRead)
+}
+
+func testUnlistedTableInALateRead(t *testing.T) {
 	db, err := sqlite.Open(t.Context(), ":memory:")
 	if err != nil {
 		t.Fatal(err)
@@ -26,7 +33,10 @@ func TestQ13_ProgramLogsAnUnlistedTableOnceAndContinues(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	count := livequery.New("count", func(ctx context.Context, tx *sql.Tx, _ int) (n int, err error) {
+	count := livequery.New("count", func(ctx context.Context, tx *sql.Tx, round int) (n int, err error) {
+		if round <= firstChecks {
+			return 0, nil
+		}
 		err = tx.QueryRowContext(ctx, "SELECT count(*) FROM customers").Scan(&n)
 		return n, err
 	}, "orders")
@@ -36,8 +46,9 @@ func TestQ13_ProgramLogsAnUnlistedTableOnceAndContinues(t *testing.T) {
 	if err := e.Add(Group{Queries: []*actors.Definition{count.Definition()}}); err != nil {
 		t.Fatal(err)
 	}
-	for range 2 {
-		if _, err := e.Read(t.Context(), actors.Address{Type: "count", ID: "0"}); err != nil {
+	for round := range firstChecks + 3 {
+		time.Sleep(checkInterval)
+		if _, err := e.Read(t.Context(), actors.Address{Type: "count", ID: fmt.Sprint(round)}); err != nil {
 			t.Fatal(err)
 		}
 	}

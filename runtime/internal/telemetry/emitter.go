@@ -10,12 +10,14 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"strings"
 	"sync/atomic"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -132,6 +134,11 @@ func (e *Emitter) ActivationDropped(ctx context.Context, actor actors.Address) {
 // ActorEvent reports something that happened to an actor. The error may be nil.
 func (e *Emitter) ActorEvent(ctx context.Context, kind *Kind, actor actors.Address, err error) {
 	e.Emit(ctx, Event{Kind: kind, Type: actor.Type, ActorID: actor.ID, Failure: FailureOf(err)})
+}
+
+// JobMissing reports that the application has enqueued or emitted a job which this runtime lacks. typ is that of the job's actors.
+func (e *Emitter) JobMissing(ctx context.Context, typ string) {
+	mistake.Definition{Kind: mistake.Job, Name: strings.TrimPrefix(typ, actors.JobPrefix)}.ReportNeeded(ctx, e.log)
 }
 
 // longRun is the number of turns in its history at which a run is first reported as long.

@@ -14,6 +14,8 @@ type status struct {
 	Panic   *problem `json:"panic"`   // the last one of this run
 	Panics  int      `json:"panics"`  // grows with each; a page ignores those from before it was requested
 
+	Mistakes []*problem `json:"mistakes,omitempty"` // that the library has reported in this run
+
 	app *process // nil while none listens
 }
 
@@ -59,7 +61,7 @@ func (b *board) restyled(a assets) { b.change(func(s *status) { s.assets = a }) 
 
 // restarting makes requests wait, and clears all problems.
 func (b *board) restarting() {
-	b.change(func(s *status) { s.app, s.Compile, s.Down, s.Panic = nil, nil, nil, nil })
+	b.change(func(s *status) { s.app, s.Compile, s.Down, s.Panic, s.Mistakes = nil, nil, nil, nil, nil })
 }
 
 func (b *board) started(app *process, a assets) {

@@ -3,7 +3,7 @@
 //
 // The browser talks to a reverse proxy on a loopback address. The application listens behind it, on the address in its environment
 // variable ADDR. LOCKSTEP_DEV_URL has the address for the browser, for links in e-mails. The proxy adds a script to pages, which morphs a
-// page into a fresh copy of itself after a change. The library has no development mode, so a deployed program contains none of this.
+// page into a fresh copy of itself after a change. A deployed program contains none of this.
 //
 // What a save costs depends on what it changes:
 //
@@ -12,7 +12,7 @@
 //	Go code, go.mod, a script or an embedded file            a build and a restart
 //
 // Text needs a restart because the hub keeps rendered HTML, which it would send to pages again. Requests wait during a restart. If a build
-// fails, the previous program keeps running. Panics are read from the application's output.
+// fails, the previous program keeps running. Panics are read from the application's output, and so are the notices of package mistake.
 package dev
 
 import (

@@ -22,7 +22,7 @@ const (
 	connected = `document.querySelector("[data-ls-scope]").dataset.lsStatus === "connected"`
 )
 
-// project is a copy of testdata/app under the command.
+// project is a copy of an application in testdata under the command.
 type project struct {
 	t    *testing.T
 	root string
@@ -60,12 +60,12 @@ func (p *project) await(text string) {
 	}
 }
 
-func startProject(t *testing.T) *project {
+func startProject(t *testing.T, folder string) *project {
 	t.Helper()
 	p := &project{t: t, root: filepath.Join(t.TempDir(), "my app"), grown: make(chan struct{}, 1)}
-	must(t, fs.WalkDir(os.DirFS("testdata/app"), ".", func(name string, entry fs.DirEntry, err error) error {
+	must(t, fs.WalkDir(os.DirFS(folder), ".", func(name string, entry fs.DirEntry, err error) error {
 		if err == nil && !entry.IsDir() {
-			p.write(strings.TrimSuffix(name, ".txt"), readFile(t, "testdata/app", name))
+			p.write(strings.TrimSuffix(name, ".txt"), readFile(t, folder, name))
 		}
 		return err
 	}))
@@ -141,7 +141,7 @@ func TestOpenPageShowsSavedChangesAndErrors(t *testing.T) {
 	browser := chromiumtest.Open(t)
 	scratch := t.TempDir()
 	t.Setenv("TMPDIR", scratch)
-	p := startProject(t)
+	p := startProject(t, "testdata/app")
 	page := browser.Visitor(t)
 	page.Goto(p.url)
 	page.WaitFor(connected)

@@ -3,6 +3,7 @@ package dev
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -13,6 +14,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/mistake"
 )
 
 // slowStart is the time after which pages and the terminal report that the application does not listen yet.
@@ -166,8 +169,9 @@ func (l *loop) start() error {
 	}
 	cmd := exec.Command(l.binary, l.args...)
 	cmd.Dir = l.root
-	cmd.Env = append(append(cmd.Environ(), env...), "ADDR="+addr, "LOCKSTEP_DEV_URL=http://"+l.public)
-	out := &output{root: l.root, templates: l.templates, board: l.board, addresses: strings.NewReplacer(addr, l.public)}
+	marker := rand.Text() // no text that the application logs can pass for a mistake
+	cmd.Env = append(append(cmd.Environ(), env...), "ADDR="+addr, "LOCKSTEP_DEV_URL=http://"+l.public, mistake.MarkerVariable+"="+marker)
+	out := &output{root: l.root, templates: l.templates, board: l.board, addresses: strings.NewReplacer(addr, l.public), marker: marker}
 	l.app, err = startProcess(cmd, addr, out, l.stdout, l.stderr)
 	return err
 }

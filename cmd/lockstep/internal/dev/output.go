@@ -28,12 +28,13 @@ var (
 	logStart = regexp.MustCompile(`^(\d|time=|level=|\{)`)
 )
 
-// output reads what one run of the application prints, and reports the panics in it.
+// output reads what one run of the application prints, and reports the panics and mistakes in it.
 type output struct {
 	root      string
 	templates *templates
 	board     *board
 	addresses *strings.Replacer // the address behind the proxy is of no use to the reader
+	marker    string            // see mistake.MarkerVariable
 
 	mu    sync.Mutex
 	tail  []string // the last lines
@@ -43,6 +44,9 @@ type output struct {
 
 // read examines a line, and returns it as the terminal shows it.
 func (o *output) read(line string) string {
+	if line = o.takeNotice(line); line == "" {
+		return ""
+	}
 	line = o.addresses.Replace(o.templates.translate(line, *o.templates.running.Load()))
 	plain := strings.TrimRight(colors.ReplaceAllString(line, ""), "\r\n")
 

@@ -1,6 +1,11 @@
-// Shows a problem above the page. It takes no focus, and neither the page's styles nor its Content-Security-Policy affect it.
+// Shows problems above the page. It takes no focus, and neither the page's styles nor its Content-Security-Policy affect it.
 
-/** @typedef {{title: string, message: string, file?: string, line?: number, first?: number, excerpt?: string[], stack?: string}} Problem see problem.go */
+/**
+ * @typedef {{title: string, message: string, file?: string, line?: number, first?: number, excerpt?: string[], stack?: string,
+ *   id?: string, fix?: string, canDismiss?: boolean}} Problem see problem.go
+ */
+
+const DISMISSED = "lockstep-dev:dismissed:"; // followed by an id, a key of localStorage
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(`
@@ -15,6 +20,10 @@ sheet.replaceSync(`
 		section { --text: #e6edf3; --soft: #9198a1; --back: #1c2128; --code: #0d1117; --red: #ff7b72; --mark: #4c1d1f; }
 	}
 	h1 { margin: 0; color: var(--red); font-size: 1.2em; }
+	h1::first-letter, p::first-letter { text-transform: uppercase; }
+	p { margin: .5rem 0 0; }
+	h1, p { overflow-wrap: anywhere; }
+	article + article { margin-top: 1.25rem; padding-top: 1.25rem; border-top: 1px solid var(--soft); }
 	h2 { margin: 1rem 0 .4rem; font: 600 14px/1.5 ui-monospace, monospace; }
 	pre { margin: .75rem 0 0; font: 14px/1.5 ui-monospace, monospace; white-space: pre-wrap; overflow-wrap: anywhere; tab-size: 4; }
 	.excerpt { margin: 0; padding: .5rem 0; border-radius: 6px; background: var(--code); }
@@ -22,7 +31,9 @@ sheet.replaceSync(`
 	.excerpt > ::before { content: attr(data-line); flex: none; width: 5ch; margin-right: 2ch; color: var(--soft); text-align: right; }
 	mark { background: var(--mark); }
 	details { margin-top: 1rem; color: var(--soft); }
-	button { float: right; padding: .2rem .7rem; border: 1px solid var(--soft); border-radius: 6px; background: none; color: inherit; font: inherit; }
+	section > button { float: right; margin-left: 1rem; }
+	article > button { margin-top: .75rem; }
+	button { padding: .2rem .7rem; border: 1px solid var(--soft); border-radius: 6px; background: none; color: inherit; font: inherit; }
 	button, summary { cursor: pointer; }
 `);
 
@@ -30,7 +41,7 @@ const host = document.createElement("lockstep-dev");
 const root = host.attachShadow({ mode: "open" });
 root.adoptedStyleSheets = [sheet];
 
-let shown = ""; // the problem that is shown, or that the user has closed
+let shown = ""; // the problems that are shown, or that the user has closed
 
 /** @param {string} name @param {Record<string, string>} attributes @param {(Node | string)[]} children */
 function element(name, attributes, ...children) {
@@ -40,21 +51,51 @@ function element(name, attributes, ...children) {
 	return result;
 }
 
-/** @param {Problem | undefined} problem replaces the one that is shown */
-export function show(problem) {
-	const text = JSON.stringify(problem ?? null);
-	if (text === shown) return;
-	shown = text;
-	if (!problem) return host.remove();
-	const { title, message, file, line, first = 1, excerpt = [], stack } = problem;
-	const close = element("button", { type: "button" }, "Close");
-	close.addEventListener("click", () => host.remove());
-	const box = element("section", { role: "alert", popover: "manual" }, close, element("h1", {}, title), element("pre", {}, message));
+/** @param {string} label @param {() => void} action */
+function button(label, action) {
+	const result = element("button", { type: "button" }, label);
+	result.addEventListener("click", action);
+	return result;
+}
+
+/** Reports whether the developer has said that a mistake is intended. @param {Problem} problem */
+export function isDismissed({ id, canDismiss }) {
+	try {
+		return Boolean(canDismiss && localStorage.getItem(DISMISSED + id));
+	} catch {
+		return false; // the page may not store anything
+	}
+}
+
+/** @param {Problem} problem @param {Problem[]} all that are shown */
+function dismiss(problem, all) {
+	show(all.filter((other) => other !== problem));
+	localStorage.setItem(DISMISSED + problem.id, problem.title);
+}
+
+/** @param {Problem} problem @param {Problem[]} all that are shown */
+function describe(problem, all) {
+	const { title, message, fix, file, line, first = 1, excerpt = [], stack } = problem;
+	const article = element("article", {}, element("h1", {}, title));
+	if (fix) article.append(element("p", {}, fix));
+	if (message) article.append(element("pre", {}, message));
 	if (file) {
 		const lines = excerpt.map((code, i) => element(first + i === line ? "mark" : "span", { "data-line": String(first + i) }, code));
-		box.append(element("h2", {}, `${file}:${line}`), element("pre", { class: "excerpt" }, ...lines));
+		article.append(element("h2", {}, `${file}:${line}`), element("pre", { class: "excerpt" }, ...lines));
 	}
-	if (stack) box.append(element("details", {}, element("summary", {}, "Stack"), element("pre", {}, stack)));
+	if (stack) article.append(element("details", {}, element("summary", {}, "Stack"), element("pre", {}, stack)));
+	if (problem.canDismiss) article.append(button("This is intended", () => dismiss(problem, all)));
+	return article;
+}
+
+/** @param {Problem[]} problems replace those that are shown */
+export function show(problems) {
+	const text = JSON.stringify(problems);
+	if (text === shown) return;
+	shown = text;
+	if (problems.length === 0) return host.remove();
+	const close = button("Close", () => host.remove());
+	const box = element("section", { role: "alert", popover: "manual" }, close, ...problems.map((problem) => describe(problem, problems)));
 	root.replaceChildren(box);
 	document.documentElement.append(host); // a morph changes only the body
 	box.showPopover?.(); // above modal dialogs

@@ -1,11 +1,14 @@
 // The script that the proxy adds to each page. It follows the status of the application, refreshes the page, and shows problems.
 
-import { show } from "./overlay.js";
+import { isDismissed, show } from "./overlay.js";
 import { refresh, restyle } from "./refresh.js";
 import { reload, restore } from "./reload.js";
 
 /** @typedef {import("./overlay.js").Problem} Problem */
-/** @typedef {{run: string, styles: string, scripts: string, compile?: Problem, down?: Problem, panic?: Problem, panics: number}} Status see board.go */
+/**
+ * @typedef {{run: string, styles: string, scripts: string, compile?: Problem, down?: Problem, panic?: Problem, panics: number,
+ *   mistakes?: Problem[]}} Status see board.go
+ */
 
 const RECONNECT = 500; // ms
 
@@ -23,7 +26,11 @@ let failure;
 let work = Promise.resolve();
 
 function showProblem() {
-	show(status.compile ?? status.down ?? ((status.panics > oldPanics && status.panic) || failure));
+	const fatal = status.compile ?? status.down;
+	if (fatal) return show([fatal]);
+	const problems = (status.mistakes ?? []).filter((mistake) => !isDismissed(mistake));
+	if (status.panic && status.panics > oldPanics) problems.unshift(status.panic);
+	show(problems.length === 0 && failure ? [failure] : problems);
 }
 
 /** Makes the page show the newest run and style sheets. */

@@ -29,6 +29,11 @@ type problem struct {
 	First   int      `json:"first,omitempty"` // the number of the first line of Excerpt
 	Excerpt []string `json:"excerpt,omitempty"`
 	Stack   string   `json:"stack,omitempty"`
+
+	// Only a mistake has these.
+	ID         string `json:"id,omitempty"` // the same in each run
+	Fix        string `json:"fix,omitempty"`
+	CanDismiss bool   `json:"canDismiss,omitempty"`
 }
 
 // compileProblem describes the errors of templ or the go command.

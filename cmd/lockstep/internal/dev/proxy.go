@@ -150,6 +150,7 @@ func (p *proxy) modify(resp *http.Response) error {
 	if resp.StatusCode == http.StatusSwitchingProtocols {
 		return nil
 	}
+	p.checkMount(resp)
 	r, h := resp.Request, resp.Header
 	kind, _, _ := mime.ParseMediaType(h.Get("Content-Type"))
 	h.Set("Cache-Control", "no-store") // any file can change with the next save

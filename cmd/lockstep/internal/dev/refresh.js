@@ -25,12 +25,13 @@ function loadClient() {
 export async function refresh(isPost) {
 	dispatchEvent(new Event("online")); // the client reconnects without its delay
 	const options = /** @type {RequestInit} */ ({ headers: { Accept: "text/html", "Lockstep-Background": "1" }, cache: "no-store", redirect: "manual" });
-	const [response, client] = await Promise.all([fetch(location.href, options), loadClient()]);
+	const [response, client] = await Promise.all([fetch(location.href, options), loadClient().catch(() => null)]);
 	const html = await response.text();
 	if (response.status === 502) return; // the application has stopped again, and the status reports why
 	if (response.status >= 500) return { title: `This page answers with status ${response.status}`, message: "The terminal has the application's log." };
 	if (isPost && !response.ok) return;
 	if (response.type === "opaqueredirect" || !response.headers.get("Content-Type")?.includes("html")) return reload();
+	if (!client) return isPost ? undefined : reload(); // a browser does not request a module again that has failed
 	/** @type {Document} */
 	const page = client.parsePage(html);
 	if (!isPost && needsLoad(page)) return reload();
