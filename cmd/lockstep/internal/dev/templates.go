@@ -199,7 +199,8 @@ func (f *template) text() []byte { return []byte(strings.Join(f.output.Literals,
 func (f *template) sourceLine(generated int) int {
 	for line := generated - 1; line >= 0; line-- {
 		if columns := f.output.SourceMap.TargetLinesToSource[uint32(line)]; len(columns) > 0 {
-			return int(columns[slices.Min(slices.Collect(maps.Keys(columns)))].Line) + 1
+			// templ writes a case and its first statement on one line, and the statement is more likely to fail.
+			return int(columns[slices.Max(slices.Collect(maps.Keys(columns)))].Line) + 1
 		}
 	}
 	return 1
