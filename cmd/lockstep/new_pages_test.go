@@ -1,0 +1,242 @@
+//go:build unix
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/static/chromiumtest"
+	"github.com/lockstep-go/lockstep/web/webtest"
+)
+
+// If LOCKSTEP_SCREENSHOT names a folder, this test puts pictures of all pages there.
+func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
+	t.Parallel()
+	b := openStarterBrowser(t)
+	s := newStarterShell(t)
+	s.run("go tool lockstep generate categories name:string && go tool lockstep generate --actor auction")
+	// The path of this resource is also that of the style sheet.
+	s.run("go tool lockstep generate assets name:string price:money stock:int status:enum:draft,active,on_hold 'size:enum:small,large?' " +
+		"insured:bool 'weight:float?' 'bought:date?' 'checked:datetime?' 'category:references?' 'notes:text?'")
+	s.run("make build")
+	server := s.serve()
+	b.site = server.Site
+
+	for _, path := range []string{"sign-in", "register", "forgot-password", "password", "missing"} {
+		b.Goto(b.site.URL("/" + path))
+		b.inspect(path)
+	}
+	b.register(server.process)
+	b.useExamples()
+	b.useResource()
+
+	s.run("bin/myapp admin grant ada@example.com")
+	b.Goto(b.site.URL("/change-password"))
+	b.Click(".user")
+	b.inspect("account")
+	b.Click(`a[href="/ops/"]`)
+	b.WaitFor(`location.pathname === "/ops/" && !document.querySelector("link[href^='/assets/']")`)
+
+	b.Goto(b.site.URL("/notes"))
+	b.Click(".user")
+	b.Click("#user-menu button")
+	b.WaitText("[data-ls-flash] p", "You have signed out.")
+	b.Goto(b.site.URL("/notes"))
+	b.Type("[name=email]", "ada@example.com")
+	b.Type("[name=password]", password)
+	b.Click("main button")
+	b.waitForLivePage("Notes")
+
+	b.SetJavaScript(false)
+	b.Goto(b.site.URL("/assets"))
+	b.Click("tbody th a")
+	b.WaitFor(`document.querySelector("dialog") && document.readyState === "complete"`)
+	b.inEachLook("no-script", func(string) {}) // axe-core needs timers
+	b.Click("dialog .primary")
+	b.WaitText("[data-ls-flash] p", "The asset is saved.")
+}
+
+func TestStarterPassesItsTestsWithoutItsExamples(t *testing.T) {
+	t.Parallel()
+	s := newStarterShell(t)
+	s.run("rm chat* notes* && grep -v -e chatFeature -e noteFeature app.go >rest && mv rest app.go")
+	s.run("go tool lockstep generate rooms name:string && go test -skip DaysPass .")
+}
+
+// newStarterShell returns a shell in a new application that uses the checkout.
+func newStarterShell(t *testing.T) *shell {
+	s := newShell(t)
+	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
+	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/myapp "$PWD"`)
+	return s
+}
+
+// nodePackage returns the folder of an npm package. If it is missing, the test is skipped, or fails if LOCKSTEP_TEST_REQUIRE_NODE=1.
+func nodePackage(t *testing.T, name string) string {
+	folder, err := filepath.Abs("../../static/node_modules/" + name)
+	must(t, err)
+	if _, err := os.Stat(folder); err != nil && os.Getenv("LOCKSTEP_TEST_REQUIRE_NODE") == "1" {
+		t.Fatalf("%v: run npm --prefix static ci", err)
+	} else if err != nil {
+		t.Skipf("%v: run npm --prefix static ci", err)
+	}
+	return folder
+}
+
+// starterBrowser is ada's window.
+type starterBrowser struct {
+	*chromiumtest.Page
+	t    *testing.T
+	site *webtest.Site
+	axe  string // the source of axe-core
+}
+
+func openStarterBrowser(t *testing.T) *starterBrowser {
+	axe := readFile(t, nodePackage(t, "axe-core"), "axe.min.js")
+	b := &starterBrowser{Page: chromiumtest.Open(t).Visitor(t), t: t, axe: axe}
+	b.Viewport(1280, 800)
+	// A toast must not fade while a slow machine inspects it.
+	b.BeforeEveryPage(`const still = new CSSStyleSheet();
+		still.replaceSync("[data-ls-flash] > p { animation: none !important }");
+		document.adoptedStyleSheets = [still]`)
+	return b
+}
+
+// register ends on the chat, with a toast.
+func (b *starterBrowser) register(program *process) {
+	b.Goto(b.site.URL("/register"))
+	b.Type("[name=email]", "ada@example.com")
+	b.Click("main button")
+	b.WaitText("h1", "Check your e-mail")
+	b.inspect("link-sent")
+	var link []string
+	program.waitUntil(func() bool {
+		link = regexp.MustCompile(`(http://\S+/link\S+)\n`).FindStringSubmatch(program.output())
+		return link != nil
+	})
+	b.Goto(link[1])
+	b.Type("[name=name]", "Ada Lovelace")
+	b.Type("[name=password]", password)
+	b.inspect("new-password")
+	b.Click("main button")
+	b.waitForLivePage("Chat")
+	b.WaitText("[data-ls-flash] p", "Your password is saved.")
+	b.inspect("toast")
+}
+
+func (b *starterBrowser) useExamples() {
+	b.Type("[name=text]", "Hello")
+	b.Click("main button")
+	b.WaitText("li p", "Ada Lovelace Hello")
+	b.Click("main button")
+	b.WaitText("[data-ls-error]", "Enter 1 to 500 characters.")
+	b.inspect("chat")
+
+	b.follow("/notes", "Notes")
+	b.Type("[name=text]", "Buy milk")
+	b.Click("main button")
+	b.WaitText("li span", "Buy milk")
+	b.inspect("notes")
+	b.Click("li a")
+	b.waitForLivePage("Edit a note")
+	b.WaitText("#menu [aria-current]", "Notes")
+	b.inspect("note")
+
+	b.follow("/auction", "Auction")
+	b.inspect("actor")
+}
+
+func (b *starterBrowser) useResource() {
+	b.follow("/assets", "Assets")
+	b.inspect("empty")
+
+	other := b.site.Visitor().Get("/sign-in")
+	other.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
+	for i := range 26 {
+		other.Goto("/assets?new=1")
+		form := other.Form("dialog form").Fill("name", fmt.Sprint("Ladder ", i)).Fill("price", fmt.Sprint(i*99)).Fill("stock", "3")
+		if i%2 == 0 {
+			form.Fill("name", strings.Repeat("Long", i+1)).Fill("notes", strings.Repeat("Many words. ", 30))
+			form.Fill("status", "active").Fill("insured", "on").Fill("weight", "1.5").Fill("bought", "2026-03-04").Fill("checked", "2026-03-04T09:30")
+		}
+		form.Submit()
+	}
+	b.WaitText("#total", "1–25 of 26")
+	b.Click("[data-select-all]")
+	b.Click("tbody .select input")
+	b.WaitFor(`document.querySelectorAll("[name=ids]:checked").length === 24 && document.querySelector("[data-select-all]").indeterminate`)
+	b.inspect("list")
+	b.Click(".bulk [type=reset]")
+	b.WaitFor(`!document.querySelector(".bulk").checkVisibility() && !document.querySelector("[data-select-all]").indeterminate`)
+
+	b.Click("tbody th a")
+	b.WaitFor(`document.querySelector("dialog:modal")`)
+	b.Type("dialog [name=name]", " of wood")
+	other.Goto(b.String(`location.pathname + location.search`))
+	other.Form("dialog form").Fill("name", "Ladder of steel").Submit()
+	b.WaitFor(`document.querySelector("[data-ls-conflict]")`)
+	b.inspect("conflict")
+	b.Click("[data-ls-conflict] button")
+	b.Click("dialog .primary")
+	b.WaitText("[data-ls-flash] p", "The asset is saved.")
+}
+
+// follow clicks on an item of the menu.
+func (b *starterBrowser) follow(path, title string) {
+	b.t.Helper()
+	b.Click(`#menu a[href^="` + path + `"]`)
+	b.waitForLivePage(title)
+}
+
+func (b *starterBrowser) waitForLivePage(title string) {
+	b.t.Helper()
+	b.WaitText("h1", title)
+	b.WaitFor(`document.documentElement.dataset.lsStatus === "connected"`)
+}
+
+// inspect reports what axe-core finds on the page.
+func (b *starterBrowser) inspect(name string) {
+	b.t.Helper()
+	const findBarriers = `axe.run(document, { preload: false, resultTypes: ["violations"] }).then(({ violations }) =>
+		violations.map(({ id, nodes }) => id + ": " + nodes[0].html + " " + nodes[0].failureSummary))`
+	b.WaitFor(`document.readyState === "complete" && !document.querySelector("form[aria-busy=true]")`)
+	if !b.Bool(`"axe" in window`) {
+		b.Eval(b.axe, nil)
+	}
+	b.inEachLook(name, func(look string) {
+		var barriers []string
+		b.Eval(findBarriers, &barriers)
+		for _, barrier := range barriers {
+			b.t.Errorf("%s: %s", look, barrier)
+		}
+	})
+}
+
+// inEachLook shows the page on a phone and then on a desktop, and checks that it fits. The short run has one color scheme for each.
+func (b *starterBrowser) inEachLook(name string, check func(look string)) {
+	pictures := os.Getenv("LOCKSTEP_SCREENSHOT")
+	looks := []struct {
+		scheme string
+		width  int
+	}{{"light", 390}, {"dark", 1280}, {"dark", 390}, {"light", 1280}}
+	if !full && pictures == "" {
+		looks = looks[2:]
+	}
+	for _, l := range looks {
+		look := fmt.Sprintf("%s-%s-%d", name, l.scheme, l.width)
+		b.SetScheme(l.scheme)
+		b.Viewport(l.width, 800)
+		if b.Bool(`document.documentElement.scrollWidth > innerWidth`) {
+			b.t.Errorf("%s: the page is wider than the window", look)
+		}
+		if pictures != "" {
+			b.Screenshot(filepath.Join(pictures, look+".png"))
+		}
+		check(look)
+	}
+}
