@@ -34,6 +34,8 @@
 // If two visitors change one field of a form for an actors.Edit, [Form.Conflicts] returns the stored value that the second one is shown.
 // [Form.KeepMine] and [Form.UseSaved] make their choice.
 //
+// [Page.Goto] opens a dialog that has an address, and [Page.CloseDialog] closes it. The forms behind it keep their entries.
+//
 // # Bad networks
 //
 // [Page.Cut], [Page.Freeze], [Page.DropNext], [Page.RepeatNext] and [Page.ReorderNext] disturb the connection of a page. [Site.Restart]

@@ -2,6 +2,7 @@ package webtest
 
 import (
 	"maps"
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -37,9 +38,14 @@ func userOf(doc *html.Node) string {
 func (p *Page) keepDrafts() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.addDrafts(p.address, func(*html.Node) bool { return true })
+}
+
+// addDrafts keeps the entries of some forms for the page at an address; p.mu is held.
+func (p *Page) addDrafts(at *url.URL, isKept func(form *html.Node) bool) {
 	for _, form := range elements(p.doc, func(n *html.Node) bool { return has(n, formAttr) }) {
 		old := p.forms[p.idOf(form)]
-		if old == nil {
+		if old == nil || !isKept(form) {
 			continue
 		}
 		state := newFormState()
@@ -50,7 +56,7 @@ func (p *Page) keepDrafts() {
 			}
 		}
 		if len(state.entries) > 0 {
-			p.drafts = append(p.drafts, draft{p.address.RequestURI(), userOf(p.doc), state})
+			p.drafts = append(p.drafts, draft{at.RequestURI(), userOf(p.doc), state})
 		}
 	}
 }

@@ -95,7 +95,7 @@ func (f *Form) enter(name string, values []string) *submit {
 	p.t.Helper()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	form := f.element()
+	form := f.reachable()
 	fields := f.fields(form, name)
 	if mistake := checkEntry(fields, values); mistake != "" {
 		p.t.Fatalf("webtest: field %q of %s %s", name, f.css, mistake)
@@ -127,7 +127,7 @@ func (f *Form) Attach(name string, files ...File) *Form {
 	p.t.Helper()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	form := f.element()
+	form := f.reachable()
 	fields := slices.DeleteFunc(f.fields(form, name), func(n *html.Node) bool { return typeOf(n) != "file" })
 	switch {
 	case len(fields) == 0:
@@ -194,7 +194,7 @@ func (f *Form) prepare(button string, fields url.Values) *submit {
 	p.t.Helper()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	form := f.element()
+	form := f.reachable()
 	for _, n := range controlsOf(form) {
 		if name := attr(n, "name"); typeOf(n) == "file" && strings.Join(fields[name], "") != "" {
 			p.t.Fatalf("webtest: field %q of %s is for a file: choose one with Form.Attach", name, f.css)

@@ -141,6 +141,7 @@ func (p *Page) open(text string, at *url.URL) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.keepBehindModal(doc, at)
 	p.doc, p.address, p.base, p.outdatedBy = doc, at, nil, ""
 	p.formUsers, p.unknown = map[string]string{}, nil
 	p.adoptErrors()

@@ -218,6 +218,9 @@ func (a *attempt) showAcceptance(r reply, d document) {
 		p.dropFlash(r)
 	}
 	if next.Host == a.address.Host && next.RequestURI() != a.address.RequestURI() {
+		if !a.isAutomatic { // the form can stay behind a dialog
+			a.change(func(_ *html.Node, state *formState) { clear(state.entries) })
+		}
 		a.goTo(next)
 		return
 	}
@@ -226,6 +229,9 @@ func (a *attempt) showAcceptance(r reply, d document) {
 	if a.wasDoneBefore {
 		a.alert(doneBefore)
 		return
+	}
+	if a.closesModal {
+		a.leave = func() { p.closeWithFlash(d.Flash) }
 	}
 	for _, other := range a.before {
 		<-other.done // the flash of the last submit stays

@@ -25,6 +25,7 @@ const (
 	submitting  purpose = iota
 	validating          // while the visitor types
 	rerendering         // for views.Rerender
+	closing             // its method is "dialog", so it only closes its dialog
 )
 
 // submit is one request of a form, with the values that the form had when it was made.
@@ -46,6 +47,7 @@ type submit struct {
 	waits  bool        // for the result of a stored message, and until the page shows the commit
 	counts bool        // it is a submit of its own, even if it equals another
 
+	closesModal bool // if it is accepted
 	isAutomatic bool // views.FormAutosaves has made it, so no flash and no other page follows
 
 	rendered *html.Node // the form as its last GET or update had rendered it
@@ -109,7 +111,11 @@ func (p *Page) newSubmit(form, submitter *html.Node) *submit {
 		isPost: strings.EqualFold(setting("method"), "post"), multipart: strings.EqualFold(setting("enctype"), "multipart/form-data"),
 		live: p.client != nil && has(form, formAttr) && !isSetByButton("method") && !isSetByButton("target"),
 	}
+	if isInModal(form) && strings.EqualFold(setting("method"), "dialog") {
+		s.purpose = closing
+	}
 	if s.live {
+		s.closesModal = isInModal(form) && has(form, closesAttr)
 		s.header, s.scope, s.waits, s.counts = p.clientHeader(form), scopeAround(form), true, has(form, eachClickAttr)
 		s.rendered = clone(state.pristine(form))
 		for field, b := range state.bases {
@@ -152,6 +158,9 @@ func (s *submit) send() Answer {
 	p := s.page
 	p.t.Helper()
 	switch {
+	case s.purpose == closing:
+		p.CloseDialog()
+		return Answer{Status: http.StatusOK, Next: p.URL()}
 	case s.purpose == validating:
 		s.validate()
 		return Answer{}
