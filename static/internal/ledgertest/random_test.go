@@ -12,7 +12,6 @@ import (
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
-	"github.com/lockstep-go/lockstep/static/internal/ledgertest/testdata/office"
 	"github.com/lockstep-go/lockstep/static/internal/webkittest"
 )
 
@@ -47,12 +46,21 @@ var browsers = []browser{
 }
 
 func TestS46_S47_S48_EntryReachesItsOwnRecordOrNoneAndNeverVanishesSilently(t *testing.T) {
+	playRounds(t, false)
+}
+
+// These rounds have a test of their own, so that each of hardSeeds keeps its round.
+func TestS46_S47_S48_EntriesInAndBehindADialog(t *testing.T) {
+	playRounds(t, true)
+}
+
+func playRounds(t *testing.T, hasModal bool) {
 	first := seedtest.Seed(t)
 	for _, b := range browsers {
 		t.Run(b.name, func(t *testing.T) {
 			rounds := b.countRounds(t)
 			for seed := first; seed < first+rounds; seed++ {
-				t.Run(fmt.Sprint(seed), func(t *testing.T) { b.play(t, seed, rounds == 1) })
+				t.Run(fmt.Sprint(seed), func(t *testing.T) { b.play(t, seed, hasModal, rounds == 1) })
 			}
 		})
 	}
@@ -63,7 +71,7 @@ var hardSeeds = []uint64{31, 1009, 2070, 5007, 7228, 7369, 7457, 8180, 8330, 834
 
 func TestS46_S47_S48_HardRounds(t *testing.T) {
 	for _, seed := range hardSeeds {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, seed, false) })
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, seed, false, false) })
 	}
 }
 
@@ -82,18 +90,19 @@ func (b browser) countRounds(t *testing.T) uint64 {
 }
 
 // play runs the round of a seed.
-func (b browser) play(t *testing.T, seed uint64, shortens bool) {
+func (b browser) play(t *testing.T, seed uint64, hasModal, shortens bool) {
 	random := rand.New(rand.NewPCG(seed, 0))
 	layout := drawLayout(random)
+	layout.HasModal = hasModal
 	r := startRound(t, b.open, layout)
 	defer func() { // also if the browser's driver ends the test
 		if t.Failed() {
-			t.Logf("seed %d:\n%s\nrun it again: LOCKSTEP_TEST_SEED=%[1]d LOCKSTEP_TEST_ROUNDS=1 go test ./static/internal/ledgertest -run OwnRecord/%[3]s",
-				seed, r.report(), b.name)
+			t.Logf("seed %d:\n%s\nrun it again: LOCKSTEP_TEST_SEED=%[1]d LOCKSTEP_TEST_ROUNDS=1 go test ./static/internal/ledgertest -run %[3]s/%[4]s",
+				seed, r.report(), map[bool]string{false: "OwnRecord", true: "Dialog"}[hasModal], b.name)
 		}
 	}()
-	deck := newDeck(random)
-	r.take(step{verb: follows, label: pick(random, office.Links)})
+	deck := newDeck(random, layout.Links())
+	r.take(step{verb: follows, label: pick(random, layout.Links())})
 	for range stepsInRound {
 		r.take(deck.draw(r.view(), r.site.user()))
 	}

@@ -96,6 +96,13 @@ func (r *round) perform(s step) bool {
 		r.setFate(s.fate)
 		r.ledger.noteLink("")
 		r.call("traverse", map[verb]int{goesBack: -1, goesForward: 1}[s.verb])
+	case escapes:
+		if v.Behind == "" {
+			return false
+		}
+		r.setFate(s.fate)
+		r.ledger.noteLink(v.Behind)
+		r.window.Keys("\x1b")
 	case isChanged, isChangedFar:
 		if !r.site.change(s.label, s.at, s.word) {
 			return false
@@ -226,6 +233,8 @@ func (r *round) stepTowardsRest() (s step, isNeeded bool) {
 		return step{verb: signsInAside}, true
 	case canResend && v.User == r.site.user():
 		return step{verb: clicks, at: resend.place, label: resendButton}, true
+	case v.Behind != "" && v.says(resendButton):
+		return step{verb: escapes}, true
 	case canClose && v.says(resendButton):
 		return step{verb: clicks, label: closeButton}, true
 	}

@@ -21,6 +21,7 @@ const (
 	clicks       verb = "click"
 	doubleClicks verb = "double-click"
 	follows      verb = "follow the link"
+	escapes      verb = "press Escape"
 	goesBack     verb = "go Back"
 	goesForward  verb = "go Forward"
 	pauses       verb = "pause for 0.7 s"
@@ -98,6 +99,7 @@ func pick[T any](random *rand.Rand, among []T) T { return among[random.IntN(len(
 // deck draws the steps of a round.
 type deck struct {
 	random   *rand.Rand
+	links    []string
 	troubles []string // of this round's network; "" is none
 	last     place    // the form that the user has used last
 	options  []option // for the next step
@@ -109,8 +111,8 @@ type option struct {
 	steps  []step
 }
 
-func newDeck(random *rand.Rand) *deck {
-	return &deck{random: random, troubles: pick(random, [][]string{
+func newDeck(random *rand.Rand, links []string) *deck {
+	return &deck{random: random, links: links, troubles: pick(random, [][]string{
 		{""},
 		{"", "", "late request", "late answer"},
 		{"", "late request", "late answer"},
@@ -221,7 +223,7 @@ func (d *deck) offerChanges(at place) {
 
 func (d *deck) offerNavigation(v view) {
 	path, _, _ := strings.Cut(v.Address, "?")
-	others := slices.DeleteFunc(slices.Clone(office.Links), func(link string) bool { return link == v.Address })
+	others := slices.DeleteFunc(slices.Clone(d.links), func(link string) bool { return link == v.Address })
 	nearby := slices.DeleteFunc(slices.Clone(others), func(link string) bool { return !strings.HasPrefix(link, path) })
 	weight := 6
 	if len(v.Forms) == 0 {
@@ -229,6 +231,9 @@ func (d *deck) offerNavigation(v view) {
 	}
 	d.offer(weight, stepsOn(v, follows, place{}, others...)...)
 	d.offer(5, stepsOn(v, follows, place{}, nearby...)...)
+	if v.Behind != "" {
+		d.offer(10, step{verb: escapes})
+	}
 	if !v.IsAtStart {
 		d.offer(weight, step{verb: goesBack})
 	}

@@ -12,6 +12,7 @@ import (
 // view is the window after a step. testdata/probe/view.js makes it.
 type view struct {
 	User, Address string // as the page displays them
+	Behind        string // the address of the page behind the open dialog, or ""
 	Text          string // all that is visible outside of fields
 	Forms         []form // also those in closed dialogs
 	Controls      []control

@@ -43,6 +43,7 @@ type Layout struct {
 	IsLive      bool // the forms of a record's page are in a component; those of the list always are
 	Merges      bool // the body has data-ls-merge
 	OrderLeaves bool // an accepted order leads to another page
+	HasModal    bool // the order and the details are in a dialog with an address, which OrderLeaves then closes
 }
 
 // IsEdit reports whether the input of a form is an actors.Edit.

@@ -49,6 +49,9 @@ func Routes(live *web.Live, rt actors.Client, layout Layout, sessions *Sessions)
 		if k == Publish || k == Order && layout.OrderLeaves {
 			answer = web.Answer{Next: "/done", Again: show}
 		}
+		if k == Order && layout.OrderLeaves && layout.HasModal {
+			answer.NextFor = func(r *http.Request, _ any) string { return behind(web.PageURL(r)) }
+		}
 		var handler http.HandlerFunc
 		if layout.IsEdit(k) {
 			handler = web.Action(live, editMessages[k], web.To(Main), answer, fillEdit)

@@ -2,6 +2,7 @@ package office
 
 import (
 	"context"
+	"net/url"
 	"slices"
 
 	"github.com/a-h/templ"
@@ -10,8 +11,16 @@ import (
 	"github.com/lockstep-go/lockstep/views"
 )
 
-// Links are the addresses in each page's menu. /first shows the first record, so an update can bring another one.
-var Links = []string{"/record?id=1", "/record?id=1&sort=1", "/record?id=2", "/record?id=3", "/first", "/first?sort=1", "/list", "/list?sort=1", "/about"}
+// Links returns the addresses in each page's menu. /first shows the first record, so an update can bring another one.
+func (l Layout) Links() []string {
+	if l.HasModal {
+		return []string{"/record?id=1", "/record?id=1&edit=1", "/edit?id=1", "/record?id=2", "/record?id=2&edit=1", "/about"}
+	}
+	return []string{"/record?id=1", "/record?id=1&sort=1", "/record?id=2", "/record?id=3", "/first", "/first?sort=1", "/list", "/list?sort=1", "/about"}
+}
+
+// behind returns the address of the page behind a dialog.
+func behind(address *url.URL) string { return "/record?id=" + address.Query().Get("id") }
 
 // listItem is a row of the list of records.
 type listItem struct {
@@ -29,6 +38,7 @@ var (
 	})
 
 	liveRecord     = views.Keyed1("record", allRecords, recordForms)
+	liveModal      = views.Keyed1("modal", allRecords, modalForms)
 	ascendingList  = views.List("ascending_list", ascending, listItem.key, listFrame, listRow)
 	descendingList = views.List("descending_list", descending, listItem.key, listFrame, listRow)
 )
@@ -61,6 +71,10 @@ func (l Layout) formElement(k Kind, record string) templ.Component {
 	switch k {
 	case Memo:
 		options = append(options, views.FormAutosaves())
+	case Details:
+		if l.HasModal {
+			options = append(options, views.FormWarnsUnsaved())
+		}
 	case Comment:
 		options = append(options, views.FormClosesDialog())
 	}

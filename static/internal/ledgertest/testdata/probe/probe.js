@@ -58,7 +58,7 @@ window.probe = {
 	 * @param {number} commits that the server has made
 	 */
 	async settle(number, ms, commits) {
-		if (whereabouts !== "here" || document.readyState !== "complete") return false;
+		if (whereabouts !== "here" || document.readyState !== "complete" || isClosing()) return false;
 		network.commits = Math.max(network.commits, commits);
 		if (settling?.number !== number) settling = { number, isDone: runUntil(clock.now + ms) };
 		if (await settling.isDone) return true;

@@ -66,6 +66,7 @@ function describeView() {
 		document: performance.timeOrigin,
 		isAtStart: /(\/|%2F)start$/.test(location.href), // the sign-in page can have taken its history entry
 		held: network.held.length + Number(network.holdsPushes),
+		behind: reachable.dataset?.lsModal,
 		user: document.querySelector("#user").textContent,
 		address: document.querySelector("#address").textContent,
 		text: textOf(document.body).replace(/\s+/g, " "),

@@ -27,6 +27,17 @@ addEventListener("popstate", () => {
 	if (whereabouts === "traversing") whereabouts = "here";
 });
 
+// A browser can dispatch the event of a closed dialog as late as its next frame.
+const closedDialogs = new WeakSet();
+addEventListener("close", ({ target }) => target.open || closedDialogs.add(target), true);
+const { showModal } = HTMLDialogElement.prototype;
+HTMLDialogElement.prototype.showModal = function () {
+	closedDialogs.delete(this);
+	showModal.call(this);
+};
+// biome-ignore lint/correctness/noUnusedVariables: probe.js uses it
+const isClosing = () => [...document.querySelectorAll("[data-ls-modal]:not([open])")].some((one) => !closedDialogs.has(one));
+
 /** @param {-1 | 1} delta */
 // biome-ignore lint/correctness/noUnusedVariables: probe.js uses it
 function traverse(delta) {
