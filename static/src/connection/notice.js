@@ -1,6 +1,7 @@
 // Announces the status of the page and of its scopes, and shows the default notice if updates are missing. lockstep.css
 // has its style.
 
+import { MESSAGES } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { translate } from "../page/translate.js";
@@ -62,7 +63,7 @@ function showNotice() {
 		region.className = "ls-notice";
 		region.setAttribute("role", "status");
 	}
-	if (!region.isConnected) document.body.append(region);
+	if (!region.isConnected) (document.querySelector(MESSAGES) ?? document.body).append(region);
 	if (region.dataset.status === now) return;
 	region.dataset.status = now;
 	region.replaceChildren();

@@ -9,6 +9,8 @@ import { translate } from "./translate.js";
 export const RESEND = "[data-ls-resend]";
 /** The name of the element in which quotes.js shows the quotes that have no form. */
 export const QUOTES = "lockstep-quotes";
+/** The name of the element in which messages.js shows the flash messages and the notice in a dialog. */
+export const MESSAGES = "lockstep-messages";
 const FLASH = "[data-ls-flash]";
 const SETTLED = 500; // ms after the start at which screen readers know the page's live regions
 
@@ -58,12 +60,13 @@ export function put(parent, paragraph, how) {
 	dom(parent)[how](paragraph);
 }
 
+/** Returns the flash region that the user can see. @returns {HTMLElement | null} */
+export const findFlash = () => document.querySelector(`${MESSAGES}>${FLASH}`) ?? document.querySelector(FLASH);
+
 /** Adds a paragraph to the flash region. A page that has none gets a notice, which a click or Escape closes. @param {HTMLElement} paragraph */
-function addToFlash(paragraph) {
-	/** @type {HTMLElement} */
+export function addToFlash(paragraph) {
 	const region =
-		document.querySelector(FLASH) ??
-		document.body.appendChild(create("div", { "data-ls-flash": "", popover: "", role: "alert" }));
+		findFlash() ?? document.body.appendChild(create("div", { "data-ls-flash": "", popover: "", role: "alert" }));
 	put(region, paragraph, "append");
 	if (region.popover) region.togglePopover(true);
 	return paragraph;

@@ -1,7 +1,7 @@
 // The single changes of the page that updates make, with or without a base.
 
 import { TOGGLED } from "../fields/fields.js";
-import { QUOTES } from "../page/alerts.js";
+import { MESSAGES, QUOTES } from "../page/alerts.js";
 import { twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { SCOPE } from "../page/html.js";
@@ -51,11 +51,11 @@ export function staysOn(element, fresh) {
 		isHtmxState(name) || PAGE_ATTRIBUTES.some(([selector, other]) => other === name && shown.matches(selector));
 }
 
-/** Returns the children of a node. It is faster than a copy of childNodes, and leaves the box of quotes alone. @param {Node} parent @returns {any[]} */
+/** Returns the children of a node. It is faster than a copy of childNodes, and leaves the boxes of quotes and messages alone. @param {Node} parent @returns {any[]} */
 export function childrenOf(parent) {
 	const children = [];
 	for (let child = dom(parent).firstChild; child; child = dom(child).nextSibling)
-		if (child.localName !== QUOTES) children.push(child);
+		if (child.localName !== QUOTES && child.localName !== MESSAGES) children.push(child);
 	return children;
 }
 

@@ -3,11 +3,14 @@
 
 import { FORM } from "../fields/errors.js";
 import { allWithPortals } from "../page/base.js";
+import { releaseMessages } from "../page/messages.js";
 import { findModal } from "../page/modal.js";
 import { isVisit, ROOT } from "./addresses.js";
 import { mayRemove } from "./guards.js";
 import { addressBehind, closesModal, returnFocus, showModal } from "./modal.js";
 import { go } from "./visit.js";
+
+let wasCovered = false; // a dialog was open at the last single click
 
 /** A guard can ask the user, and asks only once about the same entries. @param {HTMLDialogElement} dialog */
 const mayClose = (dialog) => mayRemove(allWithPortals(dialog, FORM));
@@ -31,7 +34,7 @@ function onClose({ target }) {
 	const dialog = findModal();
 	if (!dialog || dialog !== target || dialog.open) return;
 	if (!mayClose(dialog)) return showModal();
-	returnFocus();
+	uncoverPage();
 	const url = addressBehind();
 	if (dialog.closest(ROOT) && isVisit(url)) go({ url: url.href, cause: "close" });
 	else if (url.origin === location.origin) location.assign(url); // templ does not check the attribute as it checks href
@@ -40,12 +43,28 @@ function onClose({ target }) {
 /** An update can bring the dialog, move it or remove it. */
 function onUpdate() {
 	const dialog = findModal();
-	if (!dialog) returnFocus();
+	if (!dialog) uncoverPage();
 	else if (dialog.open) showModal();
+}
+
+function uncoverPage() {
+	releaseMessages();
+	returnFocus();
+}
+
+/** Ignores the second click of a double click if the first has opened or closed the dialog. @param {MouseEvent} event */
+function onMouse(event) {
+	const isCovered = !!findModal()?.open;
+	if (event.detail === 1) wasCovered = isCovered;
+	if (event.detail < 2 || wasCovered === isCovered) return;
+	event.preventDefault();
+	event.stopImmediatePropagation();
 }
 
 /** Called once. */
 export function watchModal() {
+	addEventListener("mousedown", onMouse, true); // it would move the focus
+	addEventListener("click", onMouse, true);
 	addEventListener("cancel", onCancel, true);
 	addEventListener("close", onClose, true);
 	addEventListener("lockstep:update", onUpdate, true);

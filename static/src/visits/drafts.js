@@ -21,12 +21,13 @@ let isReloading = false; // for a deploy
 /**
  * Returns the forms that a visit removes.
  * @param {Element} root
- * @param {Pick<import("./served.js").Fetched, "url" | "page" | "change">} fetched
+ * @param {import("./served.js").Fetched} fetched
  * @returns {HTMLFormElement[]}
  */
-export function leavingForms(root, { url, page, change }) {
+export function leavingForms(root, { url, page, change, closedForms }) {
 	if (change === "swap") return allWithPortals(root, FORM);
-	return formsLeftBy(root, findRoot(page) ?? root, pathAndQuery(shownAddress()), pathAndQuery(url));
+	const left = formsLeftBy(root, findRoot(page) ?? root, pathAndQuery(shownAddress()), pathAndQuery(url));
+	return [...new Set([...left, ...closedForms])];
 }
 
 /**
@@ -39,7 +40,7 @@ export function leavingForms(root, { url, page, change }) {
 export function withDrafts(root, fetched, { cause, url }, show) {
 	const [from, to] = [shownAddress(), fetched.url].map(pathAndQuery);
 	const isMorph = fetched.change === "morph";
-	if (isMorph && from === to) return show(); // it is an update of the page
+	if (isMorph && from === to && !fetched.closedForms.length) return show(); // it is an update of the page
 	const forms = leavingForms(root, fetched);
 	noteLeaving(from);
 	keepDrafts(forms, from, { root: isMorph ? undefined : root });

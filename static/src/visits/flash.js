@@ -1,6 +1,6 @@
 // The flash message of a visit. It belongs to the page that the visit shows.
 
-import { QUOTES } from "../page/alerts.js";
+import { findFlash, QUOTES } from "../page/alerts.js";
 import { parsePage } from "../page/html.js";
 
 export const FLASH = "[data-ls-flash]";
@@ -37,5 +37,5 @@ export async function showFlash(response, waiting) {
 		.then((answer) => answer.text())
 		.catch(() => "");
 	const flash = parsePage(html).querySelector(FLASH);
-	if (flash?.hasChildNodes()) document.querySelector(FLASH)?.replaceChildren(...flash.childNodes);
+	if (flash?.hasChildNodes()) findFlash()?.replaceChildren(...flash.childNodes);
 }

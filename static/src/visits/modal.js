@@ -1,10 +1,13 @@
 // A dialog with an address. The server renders it open, together with the page behind it, whose address is in
 // data-ls-modal. This module makes it modal, recognizes the visits that only open or close it, and returns the focus.
 
+import { FORM } from "../fields/errors.js";
 import { TOGGLED } from "../fields/fields.js";
 import { urlNow } from "../page/address.js";
+import { allWithPortals } from "../page/base.js";
 import { dom, isVisible } from "../page/dom.js";
 import { attribute } from "../page/html.js";
+import { holdMessages } from "../page/messages.js";
 import { findModal } from "../page/modal.js";
 import { focusNear } from "../updates/focus.js";
 
@@ -46,10 +49,18 @@ export function togglesModal(url, page, isByHistory) {
 	return findModal(page) || (isByHistory && findModal()) ? isSamePath : closesModal(url);
 }
 
+/** Returns the forms of the dialog if the user has closed it. @returns {HTMLFormElement[]} */
+export function closedForms() {
+	const dialog = findModal();
+	return dialog && !dialog.open ? allWithPortals(dialog, FORM) : [];
+}
+
 /** Makes the page's dialog modal, also if the user has closed it. @param {Element | null} [control] has opened it */
 export function showModal(control) {
 	const dialog = findModal();
-	if (!dialog || dialog.matches(":modal")) return;
+	if (!dialog) return;
+	holdMessages(dialog);
+	if (dialog.matches(":modal")) return;
 	opener ??= { url: new URL(urlNow().href), control: control ?? undefined, around: ancestorsOf(control ?? dialog) };
 	const active = dialog.open && dialog.contains(document.activeElement) ? document.activeElement : null;
 	dialog.setAttribute(TOGGLED, "true");

@@ -4,6 +4,8 @@ import { follow, isEdited, pristine } from "../fields/values.js";
 import { all, dom } from "../page/dom.js";
 import { attribute, SCOPE } from "../page/html.js";
 import { keepNewerPlaces } from "../updates/scope.js";
+import { renderingOf } from "../updates/tree.js";
+import { hasAddedPages, lists } from "./paging.js";
 
 const PLACE = "[data-ls]";
 
@@ -25,6 +27,25 @@ export function keepNewerHTML(page, keepsEntries) {
 			scope.setAttribute("data-ls-revision", revision);
 		scope.removeAttribute("data-ls-version");
 	}
+}
+
+/**
+ * Gives a fetched copy of this page the long lists as this page has them, because it has only their first pages.
+ * @param {Document} page
+ * @param {boolean} followsSubmit a list that gets no updates may be out of date then
+ * @returns {Element[]} the lists that stay
+ */
+export function keepLongLists(page, followsSubmit) {
+	const [shown, fetched] = [document, page].map((one) => lists(one).filter((list) => !dom(list).closest("dialog")));
+	const kept = [];
+	for (const [i, list] of shown.entries()) {
+		if (!fetched[i] || !hasAddedPages(list) || (followsSubmit && !dom(list).querySelector(SCOPE))) continue;
+		const copy = page.importNode(renderingOf(list), true);
+		dropUserState(copy);
+		dom(fetched[i]).replaceWith(copy);
+		kept.push(list);
+	}
+	return kept;
 }
 
 /**

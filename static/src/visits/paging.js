@@ -21,7 +21,7 @@ const added = new WeakMap();
 const requests = new WeakMap();
 let failures = 0; // of requests, in a row
 
-const lists = (page = document) => [...page.querySelectorAll(LIST)];
+export const lists = (page = document) => [...page.querySelectorAll(LIST)];
 const partsOf = (/** @type {Element} */ list) => [...list.children].filter((child) => dom(child).matches(PART));
 const allParts = () => lists().flatMap(partsOf);
 
@@ -154,9 +154,12 @@ export async function scrollToAnchor({ part, top }, signal) {
 	}
 }
 
-/** Removes the pages that were added to the lists in an element. @param {Element} root */
-export function removePages(root) {
-	for (const list of all(root, LIST)) {
+/** @param {Element} list */
+export const hasAddedPages = (list) => partsOf(list).some((part) => added.has(part));
+
+/** Removes the pages that were added to the lists in an element. @param {Element} root @param {Element[]} kept lists */
+export function removePages(root, kept) {
+	for (const list of all(root, LIST).filter((list) => !kept.includes(list))) {
 		const parts = partsOf(list).filter((part) => added.has(part));
 		if (parts.length) removeChildren(list, parts);
 	}

@@ -24,6 +24,8 @@ const MORPHED = `${ROOT} :is(${STYLES}):not([nonce])`;
  * @property {Document} page
  * @property {Change} change
  * @property {boolean} isModal it only opens, changes or closes a dialog with an address
+ * @property {HTMLFormElement[]} closedForms of a dialog that the user has closed. They leave, even if the page has them too.
+ * @property {Element[]} keptLists keep the pages that were added to them
  */
 /** @typedef {{text: string, file: string}} Asset what describe returns, and its address or "" if it is inline */
 /** @typedef {Record<Change, Asset[]>} Assets those that must be equal for each kind of change */

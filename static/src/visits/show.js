@@ -14,18 +14,17 @@ const METADATA = `meta[name],meta[property],link:is([rel~=icon],[rel~=canonical]
 /**
  * Shows the head, the frame and the root of a page. The browser already has its address.
  * @param {Element} root
- * @param {Document} page is consumed
- * @param {import("./served.js").Change} change
+ * @param {import("./served.js").Fetched} fetched its page is consumed
  * @returns {Element} the root that the document has afterwards
  */
-export function showPage(root, page, change) {
+export function showPage(root, { page, change, keptLists }) {
 	const fresh = /** @type {Element} */ (findRoot(page));
 	showTitle(page);
 	showMetadata(page);
 	if (change === "morph") takeFrame(page);
 	const notice = dom(root).querySelector(".ls-notice");
 	notice?.remove();
-	removePages(root); // pairing thousands of rows would take long
+	removePages(root, keptLists); // pairing thousands of rows would take long
 	const now = change === "swap" ? swap(root, fresh) : morph(root, fresh);
 	if (notice) document.body.append(notice);
 	// The fetched HTML may lack updates.

@@ -13,6 +13,7 @@ import { pathAndQuery } from "../page/address.js";
 import { RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
+import { releaseMessages } from "../page/messages.js";
 import { clearQuotes } from "../page/quotes.js";
 import { withoutChoiceReports } from "../submits/choices.js";
 import { untilFree } from "../updates/waiting.js";
@@ -23,13 +24,14 @@ import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash.js";
 import { guards, isAllowed, isLoadAllowed } from "./guards.js";
 import { address, dropChange, setEntry, write } from "./history.js";
 import { followFragment } from "./lazy.js";
-import { forgetOpener, showModal, togglesModal } from "./modal.js";
-import { keepNewerHTML } from "./newer.js";
+import { addressBehind, closedForms, forgetOpener, isSameAddress, showModal, togglesModal } from "./modal.js";
+import { keepLongLists, keepNewerHTML } from "./newer.js";
 import { fetchPage } from "./paging.js";
 import {
 	awaitsPage,
 	beginRestoring,
 	changeEntry,
+	currentPosition,
 	endRestoring,
 	restorePosition,
 	saveBeforeLeaving,
@@ -171,7 +173,9 @@ export async function go(visit) {
 	// Before a load, the browser asks the user.
 	const losesSubmit = document.querySelector(change === "swap" ? RESEND : `${FLASH} ${RESEND}`);
 	if (!root || !response || !isFit || losesSubmit) return isLoadAllowed() ? leave(visit, url, page) : stay();
-	const fetched = { url, response, page, change, isModal };
+	const keepsLists = isModal && visit.cause !== "renewal" && isSameAddress(addressBehind(page, url), addressBehind());
+	const keptLists = keepsLists ? keepLongLists(page, visit.cause === "next") : [];
+	const fetched = { url, response, page, change, isModal, keptLists, closedForms: closedForms() };
 	if (visit.cause !== "renewal" && !isAllowed(root, fetched)) return stay();
 	if (!writeEntry(visit, fetched)) return leave(visit, url, page);
 	enter("idle");
@@ -251,6 +255,8 @@ function arrive(visit, fetched, oldRoot) {
 	const { cause, position } = visit;
 	const isAsked = !isBackground(visit);
 	const isOtherView = cause === "link" || cause === "history";
+	const behind = isModal && !fetched.keptLists.length ? currentPosition() : undefined;
+	releaseMessages();
 	const waitingFlash = takeWaitingFlash(page);
 	keepNewerHTML(page, change !== "swap");
 	if (change === "morph" && isOtherView && !visit.keepsFilters) resetFilters(oldRoot, page);
@@ -260,7 +266,7 @@ function arrive(visit, fetched, oldRoot) {
 	if (change === "swap" || isOtherView || cause === "next") closeOverlays(oldRoot);
 	const root = withDrafts(oldRoot, fetched, visit, () => {
 		setShown(url);
-		const show = () => showPage(oldRoot, page, change);
+		const show = () => showPage(oldRoot, fetched);
 		return isAsked ? withoutChoiceReports(show) : show();
 	});
 
@@ -274,6 +280,7 @@ function arrive(visit, fetched, oldRoot) {
 	}
 	showModal(visit.control);
 	if (position) restore(position);
+	else if (behind?.pages.some(Boolean)) restore(behind);
 	else if (isAsked && url.hash) {
 		jumpToFragment(url);
 		awaitFragment();
