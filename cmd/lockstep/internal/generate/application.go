@@ -107,7 +107,7 @@ func (app *application) checkStarter() error {
 		return nil
 	}
 	return fmt.Errorf("generated code needs these parts of the current starter, which this application lacks:\n  %s\n"+
-		"Run \"go tool lockstep new %s ../starter\", and copy them from there as docs/reference/generate.md describes",
+		"\"go tool lockstep new %s ../next\" creates them, and Lockstep's docs/reference/generate.md has the steps",
 		strings.Join(missing, "\n  "), app.module)
 }
 

@@ -44,7 +44,9 @@ func (r *resource) writeIndexes(b *bytes.Buffer) {
 	if r.IsOwned() {
 		owner = "owner, "
 	}
-	write := func(suffix, columns name) { fmt.Fprintf(b, "CREATE INDEX %s_%s ON %[1]s (%[3]s);\n", r.Many, suffix, columns) }
+	write := func(suffix, columns name) {
+		fmt.Fprintf(b, "CREATE INDEX %s_%s ON %[1]s (%[3]s);\n", r.Many, suffix, columns)
+	}
 
 	write("by_created", owner+"created, id")
 	for _, f := range r.Sorted() {

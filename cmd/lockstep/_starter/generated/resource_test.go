@@ -1,0 +1,133 @@
+package main
+
+import (
+	"encoding/csv"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"example.com/generated/internal/value"
+)
+
+// These tests run in an application with the checkedResources of cmd/lockstep/generate_test.go.
+
+func TestSearchIgnoresCaseAndUnicodeForm(t *testing.T) {
+	s, ada, _ := siteWithProducts(t)
+	for i, name := range []string{"Ölmühle", "O\u0308lmu\u0308hle", "ΟΔΟΣ", "İzmir", `50%_\`, "Москва"} {
+		s.exec(fmt.Sprintf(`UPDATE products SET name = '%s' WHERE id = 'r0%d'`, name, i+1))
+	}
+	for search, count := range map[string]int{
+		"ölmühle": 2, "ÖLMÜHLE": 2, "o\u0308lmu\u0308hle": 2, "  MÜHLE\u00a0sample 01 ": 1, "οδος": 1, "οδοσ": 1, "izmir": 1, "МОСКВА": 1,
+		"%": 1, "_": 1, `\`: 1, "'": 0, "?": 0, "\xff": 0, "öl\x00": 2, "SAMPLE 30": 1,
+	} {
+		want(t, search, len(ada.Load("/products?q="+url.QueryEscape(search)).Find("tbody tr")), count)
+	}
+}
+
+func TestTextStaysTextInTheExport(t *testing.T) {
+	s, ada, _ := siteWithProducts(t)
+	for name, cell := range map[string]string{
+		"=1+1": "'=1+1", " @SUM(A1)": "' @SUM(A1)", "-x": "'-x", "007": "'007", "1e5": "'1e5", "3/4": "'3/4", "Mar 4": "'Mar 4", "TRUE": "'TRUE",
+		"May": "May", "Room 4": "Room 4", "Öl, \"kalt\"\nneu": "Öl, \"kalt\"\nneu",
+	} {
+		must(t, s.db.exec(t.Context(), `UPDATE products SET name = $1, price = -123405 WHERE id = 'r30'`, name))
+		lines, err := csv.NewReader(strings.NewReader(s.download(ada, "/products.csv"))).ReadAll()
+		must(t, err)
+		want(t, "head", strings.Join(lines[0], "|"), "\uFEFFName|Price|Stock|Status|Notes|Released|Category")
+		want(t, name, strings.Join(lines[1], "|"), cell+"|-1234.05|30|draft|Sample 30|2026-01-30|ada")
+	}
+}
+
+func TestCountStopsAndEachRowIsOnOnePage(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	s.exec(`WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 275)
+		INSERT INTO samples (id, created, b) SELECT 'r' || i, i % 2, nullif(i % 3, 0) FROM n`)
+	want(t, "first page", ada.Load("/samples").Text("#total"), "1–25 of more than 250")
+	want(t, "second page", ada.Load("/samples?page=2").Text("#total"), "26–50 of 275")
+	want(t, "far page", ada.Load("/samples?page=99999999999999999999").Text("#total"), "251–275 of 275")
+	want(t, "lowest", ada.Load("/samples?sort=b").Text("[data-label=B]"), "1")
+	for _, sort := range []string{"", "b", "-b", "h"} {
+		seen := map[string]bool{}
+		for page := 1; page <= 11; page++ {
+			for _, row := range ada.Load(fmt.Sprint("/samples?sort=", sort, "&page=", page)).Find("tbody tr") {
+				seen[row.Attr("id")] = true
+			}
+		}
+		want(t, "rows by "+sort, len(seen), 275)
+	}
+}
+
+func TestOptionalFieldsCanBeLeftEmptyAndEmptied(t *testing.T) {
+	s, ada, _ := siteWithSamples(t)
+	const empty = `samples WHERE a = '' AND b IS NULL AND c IS NULL AND d IS NULL AND e IS NULL AND f IS NULL AND g = '' AND h_id IS NULL`
+	page := ada.Get("/samples?new=1")
+	page.Form("dialog form").Press("Add sample")
+	page.WaitText("tbody th", "Untitled")
+	want(t, "added", s.count(empty), 1)
+
+	s.exec(`UPDATE samples SET h_id = 'r02' WHERE id = 'r01'`)
+	form := ada.Get("/samples?edit=r01").Form("dialog form")
+	for _, name := range strings.Fields("a b c d e f g h_id") {
+		form.Fill(name, "")
+	}
+	form.Press("Save")
+	want(t, "emptied", s.count(empty), 2)
+}
+
+func TestEditKeepsWhatItDoesNotTouch(t *testing.T) {
+	s, ada, _ := siteWithSamples(t)
+	s.exec(`UPDATE samples SET f = '2026-03-04 09:05:07.123456', c = 0.30000000000000004, b = 9007199254740993 WHERE id = 'r01'`)
+	ada.Get("/samples?edit=r01").Form("dialog form").Fill("a", " New ").Press("Save")
+	want(t, "row", s.count(`samples WHERE a = 'New' AND f = '2026-03-04 09:05:07.123456' AND c > 0.3 AND b = 9007199254740993 AND NOT e`), 1)
+}
+
+func TestDialogShowsRepeatedRefusalsWithoutJavaScript(t *testing.T) {
+	_, ada, _ := siteWithProducts(t)
+	for dialog, button := range map[string]string{"new=1": "Add product", "edit=r01": "Save"} {
+		page := ada.Load("/products?sort=price&" + dialog)
+		for range 2 {
+			page.Form("dialog form").Fill("name", " ").Press(button)
+			want(t, dialog, page.Form("dialog form").Errors()["name"], "Enter 1 to 200 characters.")
+		}
+		fillProduct(page.Form("dialog form")).Press(button)
+		want(t, "next page", page.URL(), "/products?sort=price")
+	}
+}
+
+func TestRowInUseIsNotDeleted(t *testing.T) {
+	s, ada, _ := siteWithSamples(t)
+	s.exec(`UPDATE samples SET h_id = 'r30' WHERE id = 'r29'`)
+	form := ada.Get("/samples").Form("#selection")
+	form.Fill("ids", "r30", "r28").Press("Delete")
+	want(t, "alert", form.Alert(), "Nothing was changed, because other records still refer to this.")
+	want(t, "rows", s.count("samples"), 30)
+	form.Fill("ids", "r30", "r29").Press("Delete")
+	want(t, "rows after deleting both", s.count("samples"), 28)
+	want(t, "an id that cannot be stored", s.post(ada, "/samples/%00", `{"from": {}, "to": {}}`), http.StatusNotFound)
+}
+
+func TestListShowsARenamedReference(t *testing.T) {
+	s, ada, _ := siteWithProducts(t)
+	page := ada.Get("/products")
+	s.exec(`UPDATE categories SET name = '<Tools>'`)
+	page.WaitText("[data-label=Category]", "<Tools>")
+}
+
+func TestMoneyIsReadAsPeopleTypeIt(t *testing.T) {
+	const refused = ""
+	for typed, shown := range map[string]string{
+		"12": "$12.00", " 12,5 ": "$12.50", ".99": "$0.99", "-0.05": "-$0.05", "−$3": "-$3.00", "$1,234.50": "$1,234.50", "1.234,50": "$1,234.50",
+		"1\u202f234": "$1,234.00", "1,234,567": "$1,234,567.00", "１２．５": "$12.50", "999999999999999.99": "$999,999,999,999,999.99",
+		"": refused, ".": refused, "1,234": refused, "0.125": refused, "12 50": refused, "1e3": refused, "1000000000000000": refused,
+	} {
+		var m value.Money
+		got := refused
+		if m.UnmarshalText([]byte(typed)) == nil {
+			got = value.Format(m)
+		}
+		want(t, typed, got, shown)
+	}
+}

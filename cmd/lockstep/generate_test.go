@@ -1,0 +1,90 @@
+//go:build unix
+
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/internal/seedtest"
+)
+
+// checkedResources are those that the tests in _starter/generated use.
+var checkedResources = []string{
+	"categories name:string",
+	"products name:string price:money stock:int status:enum:draft,active 'notes:text?' 'released:date?' category:references",
+	"--shared samples 'a:string?' 'b:int?' 'c:float?' 'd:money?' 'e:bool?' 'f:datetime?' 'g:enum:x,y?' 'h:references:samples?'",
+}
+
+func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
+	t.Parallel()
+	s := newShell(t)
+	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
+	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/generated "$PWD"`)
+	starterTests := strings.Fields(s.run(`sed -n 's/^func \(Test[A-Za-z0-9_]*\).*/\1/p' *_test.go`))
+	actors := []string{"--actor auction", "--actor --shared blood_test", "--actor --admin series"}
+	for _, line := range slices.Concat(checkedResources, actors, randomResources(rand.New(rand.NewPCG(seedtest.Seed(t), 0)))) {
+		t.Log(line)
+		s.run("go tool lockstep generate " + line)
+	}
+	must(t, os.CopyFS(s.dir, os.DirFS("_starter/generated")))
+
+	s.run("git init -q && git add . && go tool templ fmt *.templ && make generate && gofmt -w . && git diff --exit-code")
+	tests := "bin/tests -test.v -test.skip '^(" + strings.Join(starterTests, "|") + ")$'"
+	s.runWithoutSkips("go test -c -o bin/tests && " + tests)
+	t.Run("PostgreSQL", func(t *testing.T) {
+		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
+		s.runWithoutSkips(tests)
+	})
+	t.Run("linter", func(t *testing.T) {
+		s.t, s.env["CHECKOUT"], s.env["GOFLAGS"] = t, s.checkout, os.Getenv("GOFLAGS")
+		delete(s.env, "GOPROXY") // the linter may have to be built
+		linter := cmp.Or(os.Getenv("GOLANGCI_LINT"), `$(go -C "$CHECKOUT/.ci/golangci" tool -n golangci-lint)`)
+		// With the library's version of SQLite's C runtime, the linter need not analyze SQLite again.
+		s.run(`go mod edit "$(go -C "$CHECKOUT" list -m -f '-replace={{.Path}}={{.Path}}@{{.Version}}' modernc.org/libc)"`)
+		s.run(`cat "$CHECKOUT/go.sum" >>go.sum && go vet . && "` + linter + `" run --config "$CHECKOUT/.ci/golangci/config.yml" .`)
+	})
+}
+
+// randomResources returns the arguments of several commands. Their names are keywords of Go, names that the generated code uses itself,
+// irregular plurals, endings that mean something to the go command, and the longest possible.
+func randomResources(random *rand.Rand) []string {
+	plurals := strings.Fields(`people types time_windows rows tables funcs api_keys pages errors contexts statuses filters lists assets
+		maps ranges children queries keys responsibilities_of_editors`)
+	names := strings.Fields(`name title type func row list state url link query key value date text count position line_2 go ids rows
+		time action method submit elements length the_longest_name_of_a_field`)
+	types := strings.Fields("string text int float money bool date datetime enum:new,on_hold,done enum:1,Größe references")
+	count := 6
+	if full {
+		count = len(plurals)
+	}
+	private, public := []string{"notes", "products"}, []string{"users", "samples"} // the tables to refer to
+	var lines []string
+	for i, p := range random.Perm(len(plurals))[:count] {
+		flag, targets := []string{"", "--shared", "--admin"}[i%3], public
+		if flag == "" {
+			targets = slices.Concat(private, public)
+		}
+		line, hasLabel := flag+" "+plurals[p], false
+		for _, n := range random.Perm(len(names))[:1+random.IntN(8)] {
+			typ := types[random.IntN(len(types))]
+			hasLabel = hasLabel || typ != "bool" && typ != "references"
+			if typ == "references" {
+				typ += ":" + targets[random.IntN(len(targets))]
+			}
+			line += fmt.Sprintf(" '%s:%s%s'", names[n], typ, []string{"", "?"}[random.IntN(2)])
+		}
+		lines = append(lines, line)
+		if hasLabel && flag == "" {
+			private = append(private, plurals[p])
+		} else if hasLabel {
+			public = append(public, plurals[p])
+		}
+	}
+	return lines
+}
