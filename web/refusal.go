@@ -257,7 +257,8 @@ func (p *post) entries() map[string][]string {
 	all := map[string][]string{}
 	for name, values := range p.form {
 		isOwn := strings.HasPrefix(name, "_ls_") && !form.IsComboboxText(name)
-		if isOwn || name == "submit" || name == views.FieldRerender || p.edit.IsReset(name) {
+		isButton := name == "submit" && p.input.Label(name) == ""
+		if isOwn || isButton || name == views.FieldRerender || p.edit.IsReset(name) {
 			continue
 		}
 		for _, v := range values {

@@ -19,6 +19,7 @@ var checkedResources = []string{
 	"categories name:string",
 	"products name:string price:money stock:int status:enum:draft,active 'notes:text?' 'released:date?' category:references",
 	"--shared samples 'a:string?' 'b:int?' 'c:float?' 'd:money?' 'e:bool?' 'f:datetime?' 'g:enum:x,y?' 'h:references:samples?'",
+	"deadlines submit:date", // forms ignore a button of this name
 }
 
 func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
