@@ -117,7 +117,7 @@ func TestSlowConnectionOfAnEndedSessionGetsNoUpdates(t *testing.T) {
 func TestBrowserOfAnEarlierPasswordIsNotKnown(t *testing.T) {
 	s := openSite(t)
 	s.user("ada")
-	before, err := scanAccount(s.db.QueryRow(selectAccount))
+	before, err := s.onlyAccount()
 	must(t, err)
 	s.requestLink("/forgot-password", "ada@example.com")
 	s.Visitor().Get(s.nextLink()).Form("main form").Fill("password", newPassword).Submit()
@@ -133,7 +133,7 @@ func TestLogHasFailedSignInsAndLimitsButNothingTyped(t *testing.T) {
 	logged := captureLog(t)
 	s := openSite(t)
 	s.user("ada")
-	acc, err := scanAccount(s.db.QueryRow(selectAccount))
+	acc, err := s.onlyAccount()
 	must(t, err)
 	stranger := s.from("203.0.113.1")
 	trySignIn(stranger, "typed@example.com", "typed password")
@@ -179,4 +179,10 @@ func TestStyleSheetHidesNotesWhenAnotherUserSignsIn(t *testing.T) {
 	want(t, "hidden at first", len(editor.Find(string(hidden))), 0)
 	trySignIn(shared, "ben@example.com", password)
 	editor.Wait(string(hidden))
+}
+
+// onlyAccount works with this starter and with that of 0.4.
+func (s site) onlyAccount() (acc account, err error) {
+	err = s.db.QueryRow(selectAccount).Scan(&acc.id, &acc.email, &acc.name, &acc.passwordHash, &acc.passwordVersion)
+	return acc, err
 }

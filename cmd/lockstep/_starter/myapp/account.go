@@ -29,8 +29,8 @@ func (acc account) isNew() bool {
 
 const selectAccount = `SELECT id, email, name, password_hash, password_version FROM users `
 
-// scanAccount reads the result of selectAccount. The error is sql.ErrNoRows if there is no such account.
-func scanAccount(row *sql.Row) (account, error) {
+// accountFrom reads the result of selectAccount. The error is sql.ErrNoRows if there is no such account.
+func accountFrom(row *sql.Row) (account, error) {
 	var acc account
 	err := row.Scan(&acc.id, &acc.email, &acc.name, &acc.passwordHash, &acc.passwordVersion)
 	return acc, err

@@ -114,7 +114,7 @@ func (a *app) requestLink(r *http.Request, tx *sql.Tx, purpose, email string) er
 	if err := a.countAttempt(r, tx, limits); err != nil {
 		return err
 	}
-	acc, err := scanAccount(tx.QueryRowContext(ctx, selectAccount+`WHERE email = $1`, email))
+	acc, err := accountFrom(tx.QueryRowContext(ctx, selectAccount+`WHERE email = $1`, email))
 	if err != nil && !errors.Is(err, sql.ErrNoRows) {
 		return fmt.Errorf("find the account: %w", err)
 	}
@@ -144,7 +144,7 @@ If you have not asked for it, you can ignore this e-mail. Your password stays as
 // If the password has changed while the job waited, it sends nothing.
 func (a *app) sendLink(ctx context.Context, job actors.JobCall[LinkOrder]) error {
 	const find = selectAccount + `WHERE id = $1 AND password_version = $2`
-	acc, err := scanAccount(a.db.QueryRowContext(ctx, find, job.In.UserID, job.In.PasswordVersion))
+	acc, err := accountFrom(a.db.QueryRowContext(ctx, find, job.In.UserID, job.In.PasswordVersion))
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil
 	}
@@ -174,7 +174,7 @@ func (a *app) openLink(w http.ResponseWriter, r *http.Request) {
 // accountOfLink returns the account of the link that the visitor has opened, or errLinkExpired.
 func (a *app) accountOfLink(r *http.Request) (account, error) {
 	const find = selectAccount + `WHERE (id, password_version) = (SELECT user_id, password_version FROM links WHERE token_hash = $1 AND expires > $2)`
-	acc, err := scanAccount(a.db.QueryRowContext(r.Context(), find, digest(a.cookie(r, linkCookie)), time.Now().Unix()))
+	acc, err := accountFrom(a.db.QueryRowContext(r.Context(), find, digest(a.cookie(r, linkCookie)), time.Now().Unix()))
 	if errors.Is(err, sql.ErrNoRows) {
 		return account{}, errLinkExpired
 	}

@@ -55,7 +55,7 @@ func TestLinkWorksOnceAndEndsTheOthers(t *testing.T) {
 func TestJobThatIsLateForAResetSendsNoLink(t *testing.T) {
 	s := openSite(t)
 	ada := s.user("ada")
-	acc, err := scanAccount(s.db.QueryRow(selectAccount))
+	acc, err := accountFrom(s.db.QueryRow(selectAccount))
 	must(t, err)
 	late := actors.JobCall[LinkOrder]{In: LinkOrder{UserID: acc.id, PasswordVersion: acc.passwordVersion}}
 	want(t, "change", tryChange(ada, password, newPassword), "")

@@ -74,7 +74,7 @@ func (a *app) changePassword(w http.ResponseWriter, r *http.Request, in Password
 	if in.Email != user.Email {
 		return actors.Reject("other_account", "You have signed in to another account since. Load this page again.")
 	}
-	acc, err := scanAccount(a.db.QueryRowContext(ctx, selectAccount+`WHERE id = $1`, user.ID))
+	acc, err := accountFrom(a.db.QueryRowContext(ctx, selectAccount+`WHERE id = $1`, user.ID))
 	if err != nil {
 		return fmt.Errorf("find the account: %w", err)
 	}
@@ -152,7 +152,7 @@ If that was not you, secure your mailbox, and then choose a new password:
 `
 
 func (a *app) sendPasswordNotice(ctx context.Context, job actors.JobCall[Recipient]) error {
-	acc, err := scanAccount(a.db.QueryRowContext(ctx, selectAccount+`WHERE id = $1`, job.In.UserID))
+	acc, err := accountFrom(a.db.QueryRowContext(ctx, selectAccount+`WHERE id = $1`, job.In.UserID))
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil
 	}

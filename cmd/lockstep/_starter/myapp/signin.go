@@ -82,7 +82,7 @@ func (a *app) signIn(w http.ResponseWriter, r *http.Request, in Credentials) err
 	if err != nil {
 		return err
 	}
-	acc, err := scanAccount(a.db.QueryRowContext(ctx, selectAccount+`WHERE email = $1`, email))
+	acc, err := accountFrom(a.db.QueryRowContext(ctx, selectAccount+`WHERE email = $1`, email))
 	if err != nil && !errors.Is(err, sql.ErrNoRows) {
 		return fmt.Errorf("find the account: %w", err)
 	}
