@@ -27,8 +27,9 @@ func (f *field) Sample(n string) sample {
 	case "date":
 		return textSample("2026-01-" + n)
 	case "datetime":
-		s := textSample("2026-01-" + n + " 09:30:00")
-		s.Typed = "2026-01-" + n + "T09:30"
+		clock := fmt.Sprintf("%02d:30", min(9+slices.Index(f.of.Fields, f), 23)) // an end comes after its start
+		s := textSample("2026-01-" + n + " " + clock + ":00")
+		s.Typed = "2026-01-" + n + "T" + clock
 		return s
 	case "bool":
 		if isFixture {
