@@ -47,6 +47,7 @@ func TestOpenPageShowsEachMistakeUntilItIsRepaired(t *testing.T) {
 			waitHealthy()
 			page.Eval(`document.querySelector("form").requestSubmit()`, nil)
 		}},
+		{"mount", "", "call live.Mount", nil},
 		{"mount", "", "call live.Mount", load},
 		{"run", p.line("main.go", "web.New("), "use live.Serve", nil},
 		{"table", p.line("main.go", `defineQuery("notes")`), "add them in livequery.New", nil},

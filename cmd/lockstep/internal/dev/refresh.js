@@ -13,6 +13,7 @@ const served = new Set(document.head.children);
 /** @returns {Promise<any>} the page's own client, or a copy that only exports its functions */
 function loadClient() {
 	const own = /** @type {HTMLScriptElement | null} */ (document.querySelector('script[src*="/static/"][src$="/lockstep.js"]'));
+	if (own) fetch(own.src, { cache: "no-store" }).then((response) => response.blob()).catch(() => {}); // the proxy notices if its route is gone
 	if (!own) /** @type {any} */ (document)[Symbol.for("lockstep")] = true;
 	return import(own?.src ?? new URL("static/dev/lockstep.js", import.meta.url).href);
 }
