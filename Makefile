@@ -121,7 +121,8 @@ docs/node_modules: docs/package-lock.json
 	npm --prefix docs ci
 	touch $@
 
-screenshot: ## the pictures in docs/images, taken from the running shop and address book; takes seven minutes
+screenshot: ## the pictures in docs/images, taken from a generated application, the shop and the address book; takes ten minutes
+	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestScreenshot' ./cmd/lockstep
 	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestScreenshot' ./examples/shop
 	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestProgramsOfTheManualWork/guide-forms$$' .
 

@@ -19,7 +19,10 @@ import (
 var programMark = regexp.MustCompile(`(?m)^<!-- program(?: from=(\S+))?(?: equals=(\S+))? -->$`)
 
 // starterPages change the starter. The tests of cmd/lockstep follow them, and run the result.
-var starterPages = []string{"docs/guide/tutorial.md", "docs/reference/starter.md", "docs/reference/upgrading.md"}
+var starterPages = []string{"docs/guide/tailwind.md", "docs/reference/starter.md", "docs/reference/upgrading.md"}
+
+// generatorPages show and change generated code, which the repository does not have. The tests of cmd/lockstep check their excerpts too.
+var generatorPages = []string{"docs/guide/tutorial.md", "docs/recipes/admin-table.md"}
 
 // step is a program as the reader has it at the end of a section.
 type step struct {
@@ -89,11 +92,6 @@ func sourcesIn(t *testing.T, folder string) manualtest.Files {
 
 func isSource(name string) bool { return path.Ext(name) == ".go" || path.Ext(name) == ".templ" }
 
-var alignment = regexp.MustCompile(`(?m)^\t+|( ) +`)
-
-// unaligned removes what an excerpt does not share with its file: the indentation, and the spaces that align it with other lines.
-func unaligned(code string) string { return alignment.ReplaceAllString(code, "$1") }
-
 // Each block of Go or templ is an excerpt of a compiled file or of a page's program, and each diff is applied.
 func TestManualShowsCompiledCode(t *testing.T) {
 	pages := manualPages(t)
@@ -101,7 +99,7 @@ func TestManualShowsCompiledCode(t *testing.T) {
 	add := func(files map[string]string) {
 		for name, text := range files {
 			if isSource(name) {
-				sources[path.Ext(name)].WriteString(unaligned(text))
+				sources[path.Ext(name)].WriteString(manualtest.Unaligned(text))
 			}
 		}
 	}
@@ -114,13 +112,16 @@ func TestManualShowsCompiledCode(t *testing.T) {
 		})
 	}
 	for name, page := range pages {
+		if slices.Contains(generatorPages, name) {
+			continue
+		}
 		isFollowed := programMark.MatchString(page) || slices.Contains(starterPages, name)
 		for _, block := range manualtest.Blocks(page) {
 			if block.File != "" && isFollowed {
 				continue
 			}
 			source, isCode := sources["."+block.Language]
-			if isCode && !strings.Contains(source.String(), unaligned(block.Code)) {
+			if isCode && !strings.Contains(source.String(), manualtest.Unaligned(block.Code)) {
 				t.Errorf("no %s file contains this example of %s:\n%s", block.Language, name, block.Code)
 			}
 			if block.Language == "diff" && !isFollowed {
@@ -175,7 +176,7 @@ func shortName(page string) string {
 func TestEachTestOfTheManualHasItsPage(t *testing.T) {
 	used := []string{"start"}
 	for name, page := range manualPages(t) {
-		if programMark.MatchString(page) {
+		if programMark.MatchString(page) || slices.Contains(generatorPages, name) {
 			used = append(used, shortName(name))
 		}
 	}

@@ -16,8 +16,10 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 	"golang.org/x/mod/module"
 	"golang.org/x/mod/zip"
+	_ "modernc.org/sqlite"
 
 	"github.com/lockstep-go/lockstep/internal/manualtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
@@ -48,27 +50,36 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	s.use()
 	key := readFile(t, s.dir, "data/secret.key")
 
-	must(t, manualtest.Follow(s.dir, readFile(t, "../../docs/guide/tutorial.md")))
-	if unformatted := s.run("gofmt -l ."); unformatted != "" {
-		t.Errorf("after the tutorial, these files are not as gofmt writes them:\n%s", unformatted)
-	}
+	s.run("rm migrations/003_*") // the empty file of use, whose number must still be free
+	tutorial := readFile(t, "../../docs/guide/tutorial.md")
+	recipe := readFile(t, "../../docs/recipes/admin-table.md")
+	s.followPage(tutorial)
+	s.followPage(recipe)
+	must(t, manualtest.Files{"recipe_test.go": readFile(t, "../../testdata/manual/recipes-admin-table_test.go.txt")}.Write(s.dir))
 	must(t, manualtest.Follow(s.dir, readFile(t, "../../docs/reference/starter.md")))
 	if full { // otherwise the workspace has the modules of the browser test
 		s.run("go mod tidy")
 	}
-	s.run("make build && go test -run 'Note|HTTPS|InABrowser'")
+	s.run("make build && go test -c -o bin/tests && bin/tests -test.run 'Product|Coupon|Auction|InABrowser'")
 	server := s.serve()
 	page := server.Visitor().Get("/sign-in")
 	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
 	page.WaitText("li", "ada Hello")
-	addLink(page)
-	addIdea(t, server.Site, page)
+	addProduct(page)
+	restock := regexp.MustCompile(`(?m)^sqlite3 .* "(.+)"$`).FindStringSubmatch(tutorial)[1]
+	changeFromOutside(t, "sqlite", s.sqliteAddress(), restock)
+	page.WaitText("td[data-label=Stock]", "107")
 	if out := s.run("bin/myapp admin grant ada@example.com && bin/myapp admin status --json"); !strings.Contains(out, "{") {
 		t.Errorf("admin status prints %q", out)
 	}
 	page.Reload()
 	page.WaitText(`nav a[href="/ops/"]`, "Dashboard")
-	t.Run("Chromium", func(t *testing.T) { signInDuringAnEdit(t, server.Site) })
+	t.Run("Chromium", func(t *testing.T) {
+		p := chromiumtest.Open(t).Visitor(t)
+		p.Viewport(1280, 800)
+		signInDuringAnEdit(p, server.Site)
+		useAdminTable(p)
+	})
 	server.stop()
 	if info, err := os.Stat(filepath.Join(s.dir, "data/secret.key")); err != nil || info.Mode() != 0o600 || readFile(t, s.dir, "data/secret.key") != key {
 		t.Errorf("the key has changed or is not private: %v, %v", info, err)
@@ -82,44 +93,67 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 		s.run("rm -r data")
 		server := s.serve()
 		page := registerAndChat(server.Site, server.process)
-		addLink(page)
-		addIdea(t, server.Site, page)
-		db, err := sql.Open("pgx", s.env["DATABASE_URL"])
-		must(t, err)
-		_, err = db.Exec("UPDATE ideas SET text = upper(text)") // as the tutorial does with psql
-		must(t, errors.Join(err, db.Close()))
-		page.WaitText("li", "PLANT A TREE")
+		addProduct(page)
+		changeFromOutside(t, "pgx", s.env["DATABASE_URL"], restock)
+		page.WaitText("td[data-label=Stock]", "107")
+		textIndex := regexp.MustCompile("CREATE EXTENSION[^`]+").FindStringSubmatch(recipe)[0]
+		changeFromOutside(t, "pgx", s.env["DATABASE_URL"], textIndex)
 		s.run("bin/myapp admin grant ada@example.com")
 		server.stop()
 		s.run("test ! -e data")
+		s.env["TEST_DATABASE_URL"] = emptyPostgres(t)
+		s.runWithoutSkips("bin/tests -test.v -test.run 'Supplier|CouponRecipe|CouponList'")
 	})
 }
 
-// addLink uses the field of the tutorial.
-func addLink(page *webtest.Page) {
-	page.Goto("/notes")
-	page.Form("main form").Fill("text", "Read this").Fill("link", "https://example.com").Submit()
-	page.WaitText(`li a[href="https://example.com"]`, "Open")
+var generateCommand = regexp.MustCompile(`(?m)^go tool lockstep generate (?:.*\\\n)*.*`)
+
+// followPage does what a page says, section by section: it runs the generator, stores files and applies diffs. All other code of a
+// section must be an excerpt of the application.
+func (s *shell) followPage(page string) {
+	for section := range strings.SplitSeq(page, "\n## ") {
+		for _, command := range generateCommand.FindAllString(section, -1) {
+			s.run(command)
+		}
+		must(s.t, manualtest.Follow(s.dir, section))
+		for _, block := range manualtest.Blocks(section) {
+			if block.Language != "go" && block.Language != "templ" {
+				continue
+			}
+			if !strings.Contains(manualtest.Unaligned(s.run("cat *."+block.Language)), manualtest.Unaligned(block.Code)) {
+				s.t.Errorf("the application does not contain this excerpt:\n%s", block.Code)
+			}
+		}
+	}
+	if unformatted := s.run("gofmt -l ."); unformatted != "" {
+		s.t.Errorf("these files are not as gofmt writes them:\n%s", unformatted)
+	}
 }
 
-// addIdea uses the page of the tutorial, which is only for users.
-func addIdea(t *testing.T, site *webtest.Site, page *webtest.Page) {
-	if got := site.Visitor().Get("/ideas").URL(); !strings.HasPrefix(got, "/sign-in") {
-		t.Errorf("a stranger who asks for the ideas gets %s", got)
-	}
-	page.Goto(page.Find(`nav a[href="/ideas"]`)[0].Attr("href"))
-	form := page.Form("main form")
-	form.Fill("text", " ").Submit()
-	if got := form.Errors()["text"]; got != "Enter 1 to 200 characters." {
-		t.Errorf("a blank idea has the error %q", got)
-	}
-	form.Fill("text", "Plant a tree").Submit()
-	page.WaitText("li", "Plant a tree")
+// addProduct uses the screens of the tutorial.
+func addProduct(page *webtest.Page) {
+	page.Goto("/categories?new=1")
+	page.Form("dialog form").Fill("name", "Tea").Press("Add category")
+	page.Goto("/products?new=1")
+	form := page.Form("dialog form").Fill("name", "Sencha").Fill("price", "9.50").Fill("stock", "7").Fill("supplier", "Acme")
+	form.Choose("category_id", "", "Tea").Press("Add product")
+	page.WaitText("td[data-label=Supplier]", "Acme")
 }
 
-// signInDuringAnEdit ends ada's session while she edits a note in a browser. She saves, signs in again, and finds her entries.
-func signInDuringAnEdit(t *testing.T, site *webtest.Site) {
-	p := chromiumtest.Open(t).Visitor(t)
+func (s *shell) sqliteAddress() string {
+	return filepath.Join(s.dir, "data/app.db") + "?_pragma=busy_timeout(60000)"
+}
+
+// changeFromOutside runs a statement on a connection that is not the application's.
+func changeFromOutside(t *testing.T, driver, address, statement string) {
+	db, err := sql.Open(driver, address)
+	must(t, err)
+	_, err = db.Exec(statement)
+	must(t, errors.Join(err, db.Close()))
+}
+
+// signInDuringAnEdit ends ada's session while she edits a product in a browser. She saves, signs in again, and finds her entries.
+func signInDuringAnEdit(p *chromiumtest.Page, site *webtest.Site) {
 	signIn := func(nextTitle string) {
 		p.WaitFor(`document.querySelector("h1")?.textContent === "Sign in" && document.readyState === "complete"`)
 		p.Type("[name=email]", "ada@example.com")
@@ -127,19 +161,42 @@ func signInDuringAnEdit(t *testing.T, site *webtest.Site) {
 		p.Click("main button")
 		p.WaitText("h1", nextTitle)
 	}
-	p.Goto(site.URL("/notes"))
-	signIn("Notes")
-	p.Goto(p.String(`document.querySelector('li a[href^="/notes/"]').href`))
-	p.WaitFor(`document.documentElement.dataset.lsStatus === "connected"`)
-	p.Type("main [name=text]", " today")
+	p.Goto(site.URL("/products"))
+	signIn("Products")
+	p.Click("tbody th a")
+	p.WaitFor(`document.querySelector("dialog:modal") && document.documentElement.dataset.lsStatus === "connected"`)
+	p.Type("dialog [name=supplier]", " Ltd")
+	p.AnswerDialogs(true)
 	p.Do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 		_, err := cdp.Call(ctx, target, network.ClearBrowserCookies, cdp.Empty{})
 		return err
 	}))
 
-	p.Click("main button")
-	signIn("Edit a note")
-	p.WaitFor(`document.querySelector("main [name=text]").value === "Read this today"`)
-	p.Click("main button")
-	p.WaitText("li span", "Read this today")
+	p.Click("dialog .primary")
+	signIn("Products")
+	p.WaitFor(`document.querySelector("dialog [name=supplier]")?.value === "Acme Ltd"`)
+	p.Click("dialog .primary")
+	p.WaitText("td[data-label=Supplier]", "Acme Ltd")
+}
+
+// useAdminTable types into a cell of the recipe's table, and uses the bulk action.
+func useAdminTable(p *chromiumtest.Page) {
+	p.Click(`#menu a[href="/coupons"]`)
+	p.WaitText("h1", "Coupons")
+	p.Click(".page-header .primary")
+	p.WaitFor(`!!document.querySelector("dialog:modal")`)
+	p.Type("dialog [name=code]", "SPRING")
+	p.Type("dialog [name=percent]", "2")
+	p.Click("dialog [name=active][type=checkbox]")
+	p.Click("dialog .primary")
+	p.WaitText("td[data-label=Active]", "Yes")
+	p.WaitFor(`!document.querySelector("dialog")`)
+
+	p.Click("tbody [name=ids]")
+	p.Type("td [name=percent]", kb.End+"5"+kb.Enter)
+	p.WaitText("[data-ls-flash] p", "The percentage is saved.")
+	p.Click(".bulk [formaction]")
+	p.WaitText("[data-ls-flash] p", "1 coupon is deactivated.")
+	p.WaitText("td[data-label=Active]", "No")
+	p.WaitFor(`document.querySelector("td [name=percent]").defaultValue === "25" && !document.querySelector("tbody :checked")`)
 }

@@ -56,6 +56,11 @@ func Blocks(page string) []Block {
 	return blocks
 }
 
+var alignment = regexp.MustCompile(`(?m)^\t+|( ) +`)
+
+// Unaligned removes what an excerpt does not share with its file: the indentation, and the spaces that align it with other lines.
+func Unaligned(code string) string { return alignment.ReplaceAllString(code, "$1") }
+
 // Files holds the texts of a program by their names.
 type Files map[string]string
 
