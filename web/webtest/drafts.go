@@ -49,7 +49,7 @@ func (p *Page) addDrafts(at *url.URL, isKept func(form *html.Node) bool) {
 			continue
 		}
 		state := newFormState()
-		state.shown, state.bases = clone(form), old.bases
+		state.shown, state.bases = cloneWithFields(form), old.bases
 		for name, values := range old.entries {
 			if fields := controlsNamed(form, name); !slices.ContainsFunc(fields, isSecret) && slices.ContainsFunc(fields, isShownField) {
 				state.entries[name] = values
@@ -59,6 +59,17 @@ func (p *Page) addDrafts(at *url.URL, isKept func(form *html.Node) bool) {
 			p.drafts = append(p.drafts, draft{at.RequestURI(), userOf(p.doc), state})
 		}
 	}
+}
+
+// cloneWithFields returns a copy of a form that also contains the fields which name it in their attribute form.
+func cloneWithFields(form *html.Node) *html.Node {
+	whole := clone(form)
+	for _, field := range controlsOf(form) {
+		if !contains(form, field) {
+			whole.AppendChild(clone(field))
+		}
+	}
+	return whole
 }
 
 func isShownField(n *html.Node) bool { return !isHidden(n) }

@@ -24,7 +24,10 @@ func dialogSite(t *testing.T, bodyAttributes string) (*web.Live, http.Handler) {
 	}
 	cases := caseLists.Ref("a")
 	show := func(r *http.Request) (templ.Component, error) {
-		all := []templ.Component{around(views.Form(addRemark, "/open"), templ.Raw(`<input type="checkbox" name="text" value="7">`))}
+		all := []templ.Component{
+			templ.Raw(`<input type="checkbox" name="text" value="7" form="selection">`),
+			around(views.Form(addRemark, "/open", views.FormAttrs(templ.Attributes{"id": "selection"})), templ.NopComponent),
+		}
 		if r.URL.Path == "/edit" {
 			all = append(all, templ.Raw(`<dialog open data-ls-modal="/?q=a"><form method="dialog"></form>`),
 				around(views.Form(addRemark, "/next"), templ.Raw(`<input name="text">`)),

@@ -414,7 +414,7 @@ func (s *submit) change(f func(form *html.Node, state *formState)) {
 // forgetAbsent forgets the entries and errors of fields that a form does not have, so that a row with their index begins empty.
 func forgetAbsent(form *html.Node, state *formState) {
 	present := map[string]bool{}
-	for n := range below(form) {
+	for n := range below(cloneWithFields(form)) {
 		present[cmp.Or(attr(n, errorAttr), attr(n, "name"))] = true
 	}
 	maps.DeleteFunc(state.entries, func(name string, _ []string) bool { return !present[name] })

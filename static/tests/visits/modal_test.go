@@ -25,17 +25,23 @@ const (
 	withVisits  = `data-ls-merge data-ls-visit="/"`
 )
 
-// checkedRows has 60 rows in a form. Its key is the number of the first row, and the start of the rows' links.
+// checkedRows has 60 rows, and a form for their checkboxes. Its key is the number of the first row, and the start of the rows' links.
 var checkedRows = views.Keyed1("checked_rows", fixture.WholeDesk, func(key string, d fixture.Desk) templ.Component {
 	start, link, _ := strings.Cut(key, " ")
 	first, _ := strconv.Atoi(start)
 	var rows []any
 	for i := first; i < first+60; i++ {
 		if d.Order.Title != fmt.Sprint("DELETE ", i) {
-			rows = append(rows, fmt.Sprintf(`<p id="row%d"><input type="checkbox" name="text" value="%[1]d"> <a id="edit%[1]d" href="%s%[1]d">Edit</a></p>`, i, link))
+			rows = append(rows, fmt.Sprintf(`<p id="row%d"><input type="checkbox" name="text" value="%[1]d" form="selection%s">`+
+				` <a id="edit%[1]d" href="%[3]s%[1]d">Edit</a></p>`, i, start, link))
 		}
 	}
-	return fixture.Parts(`<div><i>`, d.Ticks, `</i>`, fixture.Within(views.Form(fixture.AddNote, "/rows/open"), rows...), `</div>`)
+	form := views.Form(fixture.AddNote, "/rows/open", views.FormAttrs(templ.Attributes{"id": "selection" + start}))
+	content := fixture.Parts(fixture.Parts(rows...), fixture.Within(form))
+	if first > 0 { // the second page has its rows inside the form
+		content = fixture.Within(form, rows...)
+	}
+	return fixture.Parts(`<div><i>`, d.Ticks, `</i>`, content, `</div>`)
 })
 
 var rowEditor = views.Component1("row_editor", fixture.WholeDesk, func(d fixture.Desk) templ.Component {
@@ -292,7 +298,7 @@ func TestFocusStaysInTheListIfTheDialogHasDeletedItsRow(t *testing.T) {
 func TestFormWhoseNextOpensADialogIsReset(t *testing.T) {
 	p := fixture.InChromium(t)
 	openModalSite(t, p, withVisits, byQuery, 20)
-	p.Eval(`void row20.parentElement.requestSubmit()`, nil)
+	p.Eval(`void selection0.requestSubmit()`, nil)
 	p.WaitText(":modal [data-ls-flash]", "Opened.")
 	p.WaitFor(`!document.querySelector(":checked,form[aria-busy]")`)
 }
