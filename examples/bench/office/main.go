@@ -1,0 +1,83 @@
+// Command office measures a generated list while many people have it open, each at another address. README.md has the method.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"strconv"
+	"strings"
+	"time"
+)
+
+var (
+	postgresURL = flag.String("server", "postgres://postgres@127.0.0.1:5432/postgres",
+		"a PostgreSQL server on this machine, on which the database "+databaseName+" is created")
+	databases = flag.String("databases", "sqlite,postgres", "the databases to measure")
+	sizes     = flag.String("rows", "100000,10000", "the sizes of the table")
+	people    = flag.Int("people", 50, "open pages, besides the one whose delay is measured")
+	duration  = flag.Duration("time", 20*time.Second, "how long each office is measured")
+	rare      = flag.Bool("rare", true, "also measure a search for a rare word, for half as long")
+	analyze   = flag.Bool("analyze", true, "give the database statistics of the table")
+	profiles  = flag.String("cpuprofile", "", "a `folder` for a CPU profile of the application in each office")
+	appFolder = flag.String("app", "", "keep the application in this `folder`; if it is there already, measure it with your changes")
+	quick     = flag.Bool("quick", false, "only show that it runs")
+)
+
+func main() {
+	flag.Parse()
+	if *quick {
+		*sizes, *people, *duration = "2000", 5, 2*time.Second
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	err := run(ctx)
+	stop()
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "office:", err)
+		os.Exit(1)
+	}
+}
+
+func run(ctx context.Context) (err error) {
+	offices, err := chosenOffices()
+	if err != nil {
+		return err
+	}
+	scratch, err := os.MkdirTemp("", "office")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
+	program, err := buildApplication(ctx, scratch)
+	if err != nil {
+		return err
+	}
+	fmt.Println("| database | rows | watched page | changes a second | processors | of these, the server of the database | " +
+		"commit to page, p50, ms | worst, ms | page load, p50, ms |")
+	fmt.Println("|---|--:|---|--:|--:|--:|--:|--:|--:|")
+	for _, o := range offices {
+		if err := o.run(ctx, program, scratch); err != nil {
+			return fmt.Errorf("%s with %d rows: %w", o.kind, o.rows, err)
+		}
+	}
+	return nil
+}
+
+func chosenOffices() (offices []*office, err error) {
+	for kind := range strings.SplitSeq(*databases, ",") {
+		if kind != "sqlite" && kind != "postgres" {
+			return nil, fmt.Errorf("-databases has %q, and takes sqlite and postgres", kind)
+		}
+		for size := range strings.SplitSeq(*sizes, ",") {
+			rows, err := strconv.Atoi(size)
+			if err != nil || rows < 1 {
+				return nil, fmt.Errorf("-rows has %q, and takes positive numbers", size)
+			}
+			offices = append(offices, &office{kind: kind, rows: rows})
+		}
+	}
+	return offices, nil
+}
