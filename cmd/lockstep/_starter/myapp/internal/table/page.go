@@ -3,7 +3,8 @@ package table
 import (
 	"context"
 	"database/sql"
-	"fmt"
+	"errors"
+	"strings"
 
 	"example.com/myapp/internal/ui"
 )
@@ -23,17 +24,54 @@ type Page[T any] struct {
 	Rows []T
 }
 
-// ReadPage reads the page with a number. In place of a page behind the end, as after a delete, it reads the last one.
+// ReadPage reads the page with a number, of a query that Sort has ordered. In place of a page behind the end, as after a delete, it reads
+// the last one.
+//
+// It first reads only ids, which an index has without the table and its joins. That one pass finds the page and counts the rows after it.
 func ReadPage[T any](ctx context.Context, tx *sql.Tx, q Query, number int, scan Scan[T]) (Page[T], error) {
+	if q.id == "" {
+		return Page[T]{}, errors.New("pages need an order: call Sort before ReadPage")
+	}
+	const counted = countedPages * rowsPerPage
 	number = max(number, 1)
-	limit := (number - 1 + countedPages) * rowsPerPage
-	statement := fmt.Sprintf("SELECT count(*) FROM (SELECT 1 FROM %s%s LIMIT %d) counted", q.From, q.where, limit+1)
-	var count int
-	if err := tx.QueryRowContext(ctx, statement, q.args...).Scan(&count); err != nil {
+	skipped := (number - 1) * rowsPerPage
+	onlyIDs := q
+	onlyIDs.Select = q.id
+	ids, err := readSome(ctx, tx, onlyIDs, skipped, counted+1, scanValue[any])
+	if err != nil {
 		return Page[T]{}, err
 	}
-	last := max(1, (count+rowsPerPage-1)/rowsPerPage)
-	at := ui.Position{Number: min(number, last), PerPage: rowsPerPage, Total: min(count, limit), HasMore: count > limit}
-	rows, err := readSome(ctx, tx, q, (at.Number-1)*rowsPerPage, rowsPerPage, scan)
+	if len(ids) == 0 && number > 1 {
+		last, err := countPages(ctx, tx, q)
+		if err != nil {
+			return Page[T]{}, err
+		}
+		return ReadPage(ctx, tx, q, min(last, number-1), scan)
+	}
+	at := ui.Position{Number: number, PerPage: rowsPerPage, Total: skipped + min(len(ids), counted), HasMore: len(ids) > counted}
+	rows, err := readByID(ctx, tx, q, ids[:min(len(ids), rowsPerPage)], scan)
 	return Page[T]{at, rows}, err
+}
+
+// countPages visits all rows of a query.
+func countPages(ctx context.Context, tx *sql.Tx, q Query) (int, error) {
+	q.Select, q.order = "count(*)", ""
+	count, err := ReadOne(ctx, tx, q, scanValue[int])
+	return (count + rowsPerPage - 1) / rowsPerPage, err
+}
+
+// readByID returns those rows of a query that have one of the ids.
+func readByID[T any](ctx context.Context, tx *sql.Tx, q Query, ids []any, scan Scan[T]) ([]T, error) {
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	q.conditions = []string{"(" + q.where() + ") IS TRUE"} // in this form, SQLite cannot prefer their index to that of the ids
+	q.Where(q.id+" IN (?"+strings.Repeat(", ?", len(ids)-1)+")", ids...)
+	return readSome(ctx, tx, q, 0, len(ids), scan)
+}
+
+func scanValue[T any](rows *sql.Rows) (T, error) {
+	var value T
+	err := rows.Scan(&value)
+	return value, err
 }

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -14,8 +15,9 @@ type Query struct {
 	Select string // the columns
 	From   string // the table and its joins; the databases skip a LEFT JOIN by a key if nothing uses its columns, as in a count
 
-	where, order string
-	args         []any
+	conditions []string
+	args       []any
+	order, id  string // Sort sets both
 }
 
 // Where adds a condition. Each ? in it stands for the next of the values.
@@ -24,16 +26,18 @@ func (q *Query) Where(condition string, values ...any) {
 		q.args = append(slices.Clip(q.args), value)
 		condition = strings.Replace(condition, "?", "$"+strconv.Itoa(len(q.args)), 1)
 	}
-	if q.where == "" {
-		q.where = " WHERE (" + condition + ")"
-	} else {
-		q.where += " AND (" + condition + ")"
-	}
+	q.conditions = append(slices.Clip(q.conditions), "("+condition+")")
+}
+
+// where returns all conditions as one.
+func (q *Query) where() string {
+	return cmp.Or(strings.Join(q.conditions, " AND "), "TRUE")
 }
 
 // Sort orders by one of sorts, or else the newest first. NULL is the highest value. Each order ends with created and id of the table with
 // the alias. So each row is on exactly one page, and the index for sorting by a column also serves a filter on it.
 func (q *Query) Sort(by string, sorts map[string]string, alias string) {
+	q.id = alias + ".id"
 	name, isDescending := strings.CutPrefix(by, "-")
 	switch column := sorts[name]; {
 	case column == "":
@@ -69,7 +73,7 @@ func readSome[T any](ctx context.Context, db Querier, q Query, offset, limit int
 
 // forEach calls use with each row of a query, which the clause limit ends.
 func forEach[T any](ctx context.Context, db Querier, q Query, limit string, scan Scan[T], use func(T)) error {
-	rows, err := db.QueryContext(ctx, "SELECT "+q.Select+" FROM "+q.From+q.where+q.order+limit, q.args...)
+	rows, err := db.QueryContext(ctx, "SELECT "+q.Select+" FROM "+q.From+" WHERE "+q.where()+q.order+limit, q.args...)
 	if err != nil {
 		return err
 	}

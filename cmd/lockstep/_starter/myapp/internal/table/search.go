@@ -1,26 +1,51 @@
 package table
 
 import (
+	"bytes"
 	"database/sql/driver"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 	"modernc.org/sqlite"
 )
 
-// The SQL function fold(text) removes the differences of case and of Unicode's forms. A search calls it in its query, and so also finds
-// the rows that other programs write. Greek has two small sigmas, and the Turkish İ would become two characters.
+// Both databases get two SQL functions. They run in the query, so a search also finds the rows that other programs write.
+//
+//	fold(text)              removes the differences of case and of Unicode's forms
+//	has_words(text, words)  reports whether fold(text) contains each of the words, which are folded and separated by spaces
 
-// CreateFold creates fold on PostgreSQL, unless the database has it.
+// Search requires each word of a text in one of the columns, which hold text or NULL. It reads rows until it has found enough, so a rare
+// word reads all rows.
+func (q *Query) Search(text string, columns ...string) {
+	if words := strings.Fields(fold(text)); len(words) > 0 {
+		q.Where("has_words(concat_ws(' ', "+strings.Join(columns, ", ")+"), ?)", strings.Join(words, " "))
+	}
+}
+
+// CreateFold creates the functions on PostgreSQL, unless the database has them.
+//
+// normalize is slow, so fold skips it for ASCII, and has_words first looks for the digits and ASCII letters of the words without folding.
+// That leaves out i and k, to which İ and the Kelvin sign fold. Its CASE also hides LIKE from the planner, which would expect almost no
+// matches, and therefore read all rows instead of following the index of the order.
 const CreateFold = `
 	DO $$ BEGIN
-		IF to_regprocedure('fold(text)') IS NULL THEN
+		IF to_regprocedure('has_words(text, text)') IS NULL THEN
 			CREATE FUNCTION fold(text) RETURNS text LANGUAGE sql IMMUTABLE PARALLEL SAFE
-			RETURN lower(translate(normalize($1), 'Σςİ', 'σσi') COLLATE "und-x-icu");
+			RETURN CASE WHEN length($1) = octet_length($1) THEN lower($1 COLLATE "C")
+				ELSE replace(lower(replace(normalize($1), 'İ', 'i') COLLATE "und-x-icu"), 'ς', 'σ') COLLATE "C" END;
+
+			CREATE FUNCTION word_patterns(text) RETURNS text[] LANGUAGE sql IMMUTABLE PARALLEL SAFE
+			RETURN string_to_array('%' || replace($1, ' ', '% %') || '%', ' ');
+
+			CREATE FUNCTION has_words(text, words text) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
+			RETURN CASE WHEN lower($1 COLLATE "C") LIKE ALL (word_patterns(regexp_replace(words, '[^ 0-9a-hjl-z]+', '%', 'g')))
+				THEN fold($1) LIKE ALL (word_patterns(regexp_replace(words, '[\\%_]', '\\\&', 'g')))
+				ELSE false END;
 		END IF;
 	END $$`
 
-// init gives fold to all connections of this program to SQLite.
+// init gives the functions to all connections of this program to SQLite.
 func init() {
 	sqlite.MustRegisterDeterministicScalarFunction("fold", 1, func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
 		if text, ok := args[0].(string); ok {
@@ -28,20 +53,39 @@ func init() {
 		}
 		return args[0], nil
 	})
+	sqlite.MustRegisterFunction("has_words", &sqlite.FunctionImpl{NArgs: 2, Deterministic: true, VolatileArgs: true, Scalar: hasWords})
 }
 
+// fold also makes the two small sigmas of Greek equal.
 func fold(text string) string {
 	return strings.ReplaceAll(strings.ToLower(norm.NFC.String(text)), "ς", "σ")
 }
 
-// wildcards escapes the characters that LIKE does not take literally.
-var wildcards = strings.NewReplacer(`\`, `\\`, `%`, `\%`, `_`, `\_`)
-
-// Search requires each word of a text in one of the columns, which hold text or NULL. It reads rows until it has found enough, so a rare
-// word reads all rows.
-func (q *Query) Search(text string, columns ...string) {
-	all := "coalesce(" + strings.Join(columns, ", '') || ' ' || coalesce(") + ", '')"
-	for word := range strings.FieldsSeq(fold(text)) {
-		q.Where(`fold(`+all+`) LIKE ? ESCAPE '\'`, "%"+wildcards.Replace(word)+"%")
+// hasWords runs for thousands of rows in each search, so it avoids allocations. It must not keep its arguments, which are SQLite's memory.
+func hasWords(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
+	text, _ := args[0].(string)
+	words, _ := args[1].(string)
+	folded := foldInto(make([]byte, 256), text)
+	for words != "" {
+		var word string
+		word, words, _ = strings.Cut(words, " ")
+		if !bytes.Contains(folded, []byte(word)) {
+			return false, nil
+		}
 	}
+	return true, nil
+}
+
+// foldInto is fold with a buffer for the result, and a shortcut for ASCII.
+func foldInto(buffer []byte, text string) []byte {
+	buffer = append(buffer[:0], text...)
+	for i, c := range buffer {
+		if c >= utf8.RuneSelf {
+			return append(buffer[:0], fold(text)...)
+		}
+		if 'A' <= c && c <= 'Z' {
+			buffer[i] += 'a' - 'A'
+		}
+	}
+	return buffer
 }
