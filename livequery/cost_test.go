@@ -262,3 +262,33 @@ func TestLogRecommendsAKeyAfterManyReads(t *testing.T) {
 		a.wantLog("Query.Key", "query=mine reads=600")
 	})
 }
+
+func TestQuickResultsAreReadBeforeSlowOnes(t *testing.T) {
+	onDatabase(t, "sqlite", func(t *testing.T, db *database) {
+		const each, slots = 30, 6 // slow reads may take the slots that are free at first, and begin beside the last quick one
+		var slowReads, beforeLastQuick atomic.Int64
+		mixed := livequery.New("mixed", func(_ context.Context, _ any, n int) (string, error) {
+			if n%2 == 0 {
+				slowReads.Add(1)
+				time.Sleep(20 * time.Millisecond)
+			} else {
+				beforeLastQuick.Store(slowReads.Load())
+				time.Sleep(time.Millisecond)
+			}
+			return "", nil
+		}, "orders")
+		text := views.Component1("text", mixed, paragraph)
+		a := db.start(mixed)
+		for n := range 2 * each {
+			a.open(object(mixed.With(n), text))
+		}
+		a.wantReads(2 * each)
+		slowReads.Store(0)
+		db.exec("UPDATE orders SET status = 'sent'")
+		pass(time.Second)
+		a.wantReads(2 * each)
+		if n := beforeLastQuick.Load(); n > 2*slots {
+			t.Errorf("a quick read came after %d of %d slow ones", n, each)
+		}
+	})
+}

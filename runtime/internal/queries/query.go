@@ -23,7 +23,8 @@ type Query struct {
 
 	// A read takes one of the group's slots. One query gets at most three quarters of them, so a slow one does not delay the others.
 	// Reads for followers get still fewer, so a page that loads does not wait behind thousands of them.
-	groupSlots, querySlots, backgroundSlots chan struct{}
+	groupSlots, querySlots chan struct{}
+	backgroundSlots        slotQueue
 
 	tableChecks    tableChecks
 	keyRecommended atomic.Bool
@@ -40,7 +41,7 @@ type Query struct {
 func newQuery(def *actors.Definition, g Group, groupSlots chan struct{}) *Query {
 	q := &Query{
 		Definition: def, Policy: g.Policy, source: g.Source, groupSlots: groupSlots,
-		querySlots: make(chan struct{}, max(1, cap(groupSlots)*3/4)), backgroundSlots: make(chan struct{}, max(1, cap(groupSlots)/2)),
+		querySlots: make(chan struct{}, max(1, cap(groupSlots)*3/4)), backgroundSlots: slotQueue{free: max(1, cap(groupSlots)/2)},
 	}
 	for _, name := range def.LiveQuery.Tables {
 		q.tables = append(q.tables, store.Table{Name: name, Key: def.LiveQuery.Keys[name].Column})

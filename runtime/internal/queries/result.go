@@ -89,10 +89,11 @@ func (r *result) run() {
 		case readForCallers:
 			r.read()
 		case readForFollowers:
-			if r.takeBackgroundSlot() {
+			t := r.query.backgroundSlots.enter(r.took) // only this goroutine writes took
+			if r.awaitSlot(t) {
 				r.read()
-				<-r.query.backgroundSlots
 			}
+			r.query.backgroundSlots.leave(t)
 		case wait:
 			select {
 			case <-time.After(time.Until(until)):
@@ -103,11 +104,11 @@ func (r *result) run() {
 	}
 }
 
-// takeBackgroundSlot waits until the result may be read for its followers. It returns false if the result must plan again.
-func (r *result) takeBackgroundSlot() bool {
+// awaitSlot waits until the result may be read for its followers. It returns false if the result must plan again.
+func (r *result) awaitSlot(t *ticket) bool {
 	defer r.query.watchWait(r.engine.cfg.Logger)()
 	select {
-	case r.query.backgroundSlots <- struct{}{}:
+	case <-t.admitted:
 		return true
 	case <-r.wake: // a caller does not wait behind the other results
 	case <-r.engine.ctx.Done():
