@@ -13,6 +13,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/internal/texts"
 )
@@ -79,6 +80,7 @@ var (
 // read, failure is the text for the placeholder.
 func (f *frame) readLazily(ctx context.Context, def *actors.Definition, id string) (state *decodedState, failure string, err error) {
 	if reader, ok := f.page.Reader.(manyReader); ok && reader.Definition(def.Name) == nil {
+		mistake.Type(def.Name).ReportNeeded(ctx, f.page.logger())
 		return nil, "", &actors.UnknownType{Type: def.Name}
 	}
 	err = f.page.Reader.MayQuery(rule.AsVisitor(ctx), actors.Request{Type: def.Name, ID: id, Operation: actors.SnapshotOp})

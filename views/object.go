@@ -14,6 +14,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 )
 
@@ -51,9 +52,9 @@ func object[S any](ref actors.Ref[S], kind objectKind) templ.Component {
 		f := frameOf(ctx)
 		switch {
 		case f.page == nil:
-			return fmt.Errorf("%s %s on a page without the middleware: put live.Middleware of package web before its handler", what, def.Name)
+			return mistake.Errorf("%s %s on a page without the middleware: put live.Middleware of package web before its handler", what, def.Name)
 		case f.shared != nil:
-			return fmt.Errorf("%s %s inside %s: viewers share the HTML of that component, and some may not see the object. Make the component PerViewer", what, def.Name, f.within)
+			return mistake.Errorf("%s %s inside %s: viewers share the HTML of that component, and some may not see the object. Make the component PerViewer", what, def.Name, f.within)
 		}
 		if err := ref.Check(); err != nil {
 			return err
