@@ -38,7 +38,7 @@ func TestScreenshotOfAGeneratedList(t *testing.T) {
 	ada.Do(chromedp.EmulateViewport(960, 660, chromedp.EmulateScale(pictureScale)))
 	ada.SetScheme("light")
 	openProducts(ada, server, "Ada", "ada@example.com")
-	ben.Do(chromedp.EmulateViewport(380, 660, chromedp.EmulateScale(pictureScale)))
+	ben.Do(chromedp.EmulateViewport(380, 660, chromedp.EmulateScale(pictureScale), chromedp.EmulateMobile))
 	ben.SetScheme("dark")
 	openProducts(ben, server, "Ben", "ben@example.com")
 
@@ -49,6 +49,7 @@ func TestScreenshotOfAGeneratedList(t *testing.T) {
 	ada.Click("dialog .primary")
 	ada.WaitText("[data-ls-flash] p", "The product is saved.")
 	ada.Eval(`document.querySelector("[data-ls-flash] p").style.animation = "none"`, nil)
+	ada.Press("#product-sencha th a") // highlights the row
 
 	desktop := browser.Visitor(t)
 	desktop.Do(chromedp.EmulateViewport(1400, 740, chromedp.EmulateScale(pictureScale)))

@@ -186,7 +186,7 @@ func useAdminTable(p *chromiumtest.Page) {
 	p.Click(".page-header .primary")
 	p.WaitFor(`!!document.querySelector("dialog:modal")`)
 	p.Type("dialog [name=code]", "SPRING")
-	p.Type("dialog [name=percent]", "2")
+	p.Type("dialog [name=percent]", kb.End+"2")
 	p.Click("dialog [name=active][type=checkbox]")
 	p.Click("dialog .primary")
 	p.WaitText("td[data-label=Active]", "Yes")
