@@ -72,7 +72,7 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 		t.Error("the program has no time zones, and neither has its image")
 	}
 	must(t, os.CopyFS(s.dir, os.DirFS("_starter/checks")))
-	s.run("go test -c -o bin/tests && bin/tests")
+	s.run("go test -c -o bin/tests && bin/tests && go test ./internal/...")
 	t.Run("PostgreSQL", func(t *testing.T) {
 		s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
 		s.runWithoutSkips("bin/tests -test.v -test.skip DaysPass") // a bubble always has SQLite

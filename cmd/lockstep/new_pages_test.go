@@ -176,7 +176,7 @@ func (b *starterBrowser) useResource() {
 
 	b.Click("tbody th a")
 	b.WaitFor(`document.querySelector("dialog:modal")`)
-	b.Type("dialog [name=name]", " of wood")
+	b.Type("dialog [name=name]", "Wooden ")
 	other.Goto(b.String(`location.pathname + location.search`))
 	other.Form("dialog form").Fill("name", "Ladder of steel").Submit()
 	b.WaitFor(`document.querySelector("[data-ls-conflict]")`)
