@@ -12,7 +12,7 @@ import (
 )
 
 //go:embed assets
-var embeddedAssets embed.FS
+var assets embed.FS
 
 // assetVersions has the digest of each asset that has been used, by its path.
 var assetVersions sync.Map
@@ -27,7 +27,7 @@ func assetVersion(path string) string {
 	if version, ok := assetVersions.Load(path); ok {
 		return version.(string)
 	}
-	content, err := embeddedAssets.ReadFile(path)
+	content, err := assets.ReadFile(path)
 	if err != nil {
 		return ""
 	}
@@ -39,7 +39,7 @@ func assetVersion(path string) string {
 
 func serveAsset(w http.ResponseWriter, r *http.Request) {
 	path := strings.TrimPrefix(r.URL.Path, "/")
-	content, err := embeddedAssets.ReadFile(path)
+	content, err := assets.ReadFile(path)
 	if err != nil {
 		http.NotFound(w, r)
 		return

@@ -93,3 +93,17 @@ func TestOlderNotesAreOnFurtherPages(t *testing.T) {
 	want(t, "different notes", len(seen), 201)
 	want(t, "links after the last page", len(page.Find("a[rel=next]")), 0)
 }
+
+func TestFormOfAnEndedSessionLeadsToTheSignInAndBack(t *testing.T) {
+	s := openSite(t)
+	ada := s.user("ada")
+	path := addNote(ada, "Buy milk")
+	page := ada.Load(path)
+	s.exec(`DELETE FROM sessions`)
+
+	page.Form(`form[action$="/delete"]`).Submit()
+	want(t, "title", page.Text("h1"), "Sign in")
+	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
+	want(t, "page", page.URL(), path)
+	want(t, "notes", s.count("notes"), 1)
+}

@@ -100,20 +100,6 @@ func TestSessionExpires(t *testing.T) {
 	want(t, "page after signing out", openPage.URL(), "/sign-in")
 }
 
-func TestFormOfAnEndedSessionLeadsToTheSignInAndBack(t *testing.T) {
-	s := openSite(t)
-	ada := s.user("ada")
-	path := addNote(ada, "Buy milk")
-	page := ada.Load(path)
-	s.exec(`DELETE FROM sessions`)
-
-	page.Form(`form[action$="/delete"]`).Submit()
-	want(t, "title", page.Text("h1"), "Sign in")
-	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
-	want(t, "page", page.URL(), path)
-	want(t, "notes", s.count("notes"), 1)
-}
-
 func TestEmailAddressHasOneSpelling(t *testing.T) {
 	for typed, stored := range map[string]string{
 		" Ada@Example.COM\u00a0":          "ada@example.com",
