@@ -3,6 +3,7 @@ package table
 import (
 	"bytes"
 	"database/sql/driver"
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -12,35 +13,38 @@ import (
 
 // Both databases get two SQL functions. They run in the query, so a search also finds the rows that other programs write.
 //
-//	fold(text)              removes the differences of case and of Unicode's forms
-//	has_words(text, words)  reports whether fold(text) contains each of the words, which are folded and separated by spaces
+//	fold(text)                        removes the differences of case and of Unicode's forms
+//	has_words(text, words, sketches)  reports whether fold(text) contains each of the words, which are folded and separated by spaces
 
 // Search requires each word of a text in one of the columns, which hold text or NULL. It reads rows until it has found enough, so a rare
 // word reads all rows.
 func (q *Query) Search(text string, columns ...string) {
-	if words := strings.Fields(fold(text)); len(words) > 0 {
-		q.Where("has_words(concat_ws(' ', "+strings.Join(columns, ", ")+"), ?)", strings.Join(words, " "))
+	if words := strings.Join(strings.Fields(fold(text)), " "); words != "" {
+		q.Where("has_words(concat_ws(' ', "+strings.Join(columns, ", ")+"), ?, ?)", words, sketches(words))
 	}
 }
 
-// CreateFold creates the functions on PostgreSQL, unless the database has them.
-//
-// normalize is slow, so fold skips it for ASCII, and has_words first looks for the digits and ASCII letters of the words without folding.
-// That leaves out i and k, to which İ and the Kelvin sign fold. Its CASE also hides LIKE from the planner, which would expect almost no
-// matches, and therefore read all rows instead of following the index of the order.
+// needsFold matches all but digits and ASCII letters. It also matches i and k, to which İ and the Kelvin sign fold.
+var needsFold = regexp.MustCompile(`[^ 0-9a-hjl-z]+`)
+
+// sketches returns an array of patterns for LIKE, such as {%gr%n%,%tee%} for "grün tee". With them PostgreSQL, whose normalize is slow,
+// rejects most rows before it folds them. SQLite ignores them.
+func sketches(words string) string {
+	return "{%" + strings.ReplaceAll(needsFold.ReplaceAllString(words, "%"), " ", "%,%") + "%}"
+}
+
+// CreateFold creates the functions on PostgreSQL, unless the database has them. The CASE in has_words also hides LIKE from the planner,
+// which would expect almost no matches, and therefore read all rows instead of following the index of the order.
 const CreateFold = `
 	DO $$ BEGIN
-		IF to_regprocedure('has_words(text, text)') IS NULL THEN
-			CREATE FUNCTION fold(text) RETURNS text LANGUAGE sql IMMUTABLE PARALLEL SAFE
+		IF to_regprocedure('has_words(text, text, text[])') IS NULL THEN
+			CREATE OR REPLACE FUNCTION fold(text) RETURNS text LANGUAGE sql IMMUTABLE PARALLEL SAFE
 			RETURN CASE WHEN length($1) = octet_length($1) THEN lower($1 COLLATE "C")
 				ELSE replace(lower(replace(normalize($1), 'İ', 'i') COLLATE "und-x-icu"), 'ς', 'σ') COLLATE "C" END;
 
-			CREATE FUNCTION word_patterns(text) RETURNS text[] LANGUAGE sql IMMUTABLE PARALLEL SAFE
-			RETURN string_to_array('%' || replace($1, ' ', '% %') || '%', ' ');
-
-			CREATE FUNCTION has_words(text, words text) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
-			RETURN CASE WHEN lower($1 COLLATE "C") LIKE ALL (word_patterns(regexp_replace(words, '[^ 0-9a-hjl-z]+', '%', 'g')))
-				THEN fold($1) LIKE ALL (word_patterns(regexp_replace(words, '[\\%_]', '\\\&', 'g')))
+			CREATE FUNCTION has_words(text, words text, sketches text[]) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
+			RETURN CASE WHEN lower($1 COLLATE "C") LIKE ALL (sketches)
+				THEN fold($1) LIKE ALL (string_to_array('%' || replace(regexp_replace(words, '[\\%_]', '\\\&', 'g'), ' ', '% %') || '%', ' '))
 				ELSE false END;
 		END IF;
 	END $$`
@@ -53,7 +57,7 @@ func init() {
 		}
 		return args[0], nil
 	})
-	sqlite.MustRegisterFunction("has_words", &sqlite.FunctionImpl{NArgs: 2, Deterministic: true, VolatileArgs: true, Scalar: hasWords})
+	sqlite.MustRegisterFunction("has_words", &sqlite.FunctionImpl{NArgs: 3, Deterministic: true, VolatileArgs: true, Scalar: hasWords})
 }
 
 // fold also makes the two small sigmas of Greek equal.
