@@ -16,6 +16,8 @@ const (
 	// countedPages is where the count stops, from the current page on. Each change of a table reads each open list again, so a read must
 	// not visit all rows.
 	countedPages = 10
+	// searchedPages takes its place in a search, which reads many rows for each one that it counts.
+	searchedPages = 4
 )
 
 // Page is one page of a list.
@@ -32,7 +34,10 @@ func ReadPage[T any](ctx context.Context, tx *sql.Tx, q Query, number int, scan 
 	if q.id == "" {
 		return Page[T]{}, errors.New("pages need an order: call Sort before ReadPage")
 	}
-	const counted = countedPages * rowsPerPage
+	counted := countedPages * rowsPerPage
+	if q.isSearch {
+		counted = searchedPages * rowsPerPage
+	}
 	number = max(number, 1)
 	skipped := (number - 1) * rowsPerPage
 	onlyIDs := q

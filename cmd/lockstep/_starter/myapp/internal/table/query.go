@@ -18,6 +18,7 @@ type Query struct {
 	conditions []string
 	args       []any
 	order, id  string // Sort sets both
+	isSearch   bool
 }
 
 // Where adds a condition. Each ? in it stands for the next of the values.

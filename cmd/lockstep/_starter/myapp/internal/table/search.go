@@ -20,6 +20,7 @@ import (
 // word reads all rows.
 func (q *Query) Search(text string, columns ...string) {
 	if words := strings.Join(strings.Fields(fold(text)), " "); words != "" {
+		q.isSearch = true
 		q.Where("has_words(concat_ws(' ', "+strings.Join(columns, ", ")+"), ?, ?)", words, sketches(words))
 	}
 }
