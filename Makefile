@@ -94,6 +94,7 @@ bench-peers: ## fan-out, memory and storms side by side with centrifuge and Data
 	go -C examples/bench run ./queries $(filter -quick,$(ARGS))
 	go -C examples/bench run ./loop $(filter -quick,$(ARGS))
 	go -C examples/bench run ./streams $(filter -quick,$(ARGS))
+	go -C examples/bench run ./office $(filter -quick,$(ARGS))
 
 FUZZTIME ?= 10s
 # Where the time ends at a bad moment the go command takes its own deadline for a failure, without an input: once more, then.
