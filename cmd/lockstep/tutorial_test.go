@@ -177,6 +177,7 @@ func signInDuringAnEdit(p *chromiumtest.Page, site *webtest.Site) {
 	p.WaitFor(`document.querySelector("dialog [name=supplier]")?.value === "Acme Ltd"`)
 	p.Click("dialog .primary")
 	p.WaitText("td[data-label=Supplier]", "Acme Ltd")
+	p.WaitFor(`!document.querySelector("dialog")`) // the update can arrive before the answer
 }
 
 // useAdminTable types into a cell of the recipe's table, and uses the bulk action.
