@@ -169,12 +169,12 @@ func (h *Hub) upgradeRemoved(r *http.Request) {
 	})
 }
 
-// strange reports, once, that pages have a visitor and their connections never do.
+// strange logs, once, that pages have a visitor and their connections never do. A sign-out in another tab can look the same.
 func (h *Hub) strange(who Identity) {
 	if who.Principal+who.Session != "" || h.identified.Load() {
 		return
 	}
-	mistake.Report(h.ctx, h.cfg.Logger, mistake.Mistake{
+	mistake.Log(h.ctx, h.cfg.Logger, mistake.Mistake{
 		Text: "a page was rendered for a visitor, but its connection has none: it belongs behind the same middleware as the page",
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/mistake"
 )
 
 // Read returns the current result of a live query, or the state of an actor, during a render. It is for what the page needs once, such as
@@ -18,9 +19,9 @@ func Read[T any](ctx context.Context, ref actors.Ref[T]) (T, error) {
 	f, def := frameOf(ctx), ref.Type().Definition()
 	switch {
 	case f.page == nil || f.page.Reader == nil:
-		return zero, fmt.Errorf("views.Read of %s outside of a render: pass the ctx of a template, or call the Ref's Snapshot with the runtime", def.Name)
+		return zero, mistake.Errorf("views.Read of %s outside of a render: pass the ctx of a template, or call the Ref's Snapshot with the runtime", def.Name)
 	case f.shared != nil:
-		return zero, fmt.Errorf("views.Read of %s inside %s: viewers share the HTML of that component, and some may not see the result. "+
+		return zero, mistake.Errorf("views.Read of %s inside %s: viewers share the HTML of that component, and some may not see the result. "+
 			"Make the component PerViewer", def.Name, f.within)
 	}
 	if err := ref.Check(); err != nil {

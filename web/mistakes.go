@@ -14,6 +14,11 @@ func (p *post) reportMistake(text string, attrs ...any) {
 	mistake.Report(p.r.Context(), p.live.log, p.newMistake(text, attrs...))
 }
 
+// logSuspicion logs what is either a mistake in the handler, or the result of a deleted record or a rightful denial.
+func (p *post) logSuspicion(text string) {
+	mistake.Log(p.r.Context(), p.live.log, p.newMistake(text))
+}
+
 func (p *post) newMistake(text string, attrs ...any) mistake.Mistake {
 	route := routeOf(p.r)
 	return mistake.Mistake{Text: text, Subject: p.what + route, Attrs: append([]any{"handler", p.what, "route", route}, attrs...), Stack: p.madeAt}

@@ -151,8 +151,10 @@ func (p *post) rerender(wrong, rejection error) {
 		p.refuse(rejection)
 	case page == nil:
 		m := p.newMistake("a form asks to be rendered again: its handler needs an Answer.Again whose page has the form")
-		m.IsCertain = true
-		mistake.Show(m)
+		if p.answer.Again == nil { // otherwise the form's record may have been deleted
+			m.IsCertain = true
+			mistake.Show(m)
+		}
 		p.live.fail(p.w, p.r, errors.New(m.Text))
 	case senderOf(p.r) == pageScript:
 		writeJSON(p.w, http.StatusOK, map[string]string{"page": string(page)})
@@ -241,7 +243,7 @@ func PageURL(r *http.Request) *url.URL {
 // warnAboutAgain reports that the page of Answer.Again lacks the form, or that the form lacks a wrong field.
 func (p *post) warnAboutAgain(hasForm bool, absent []string) {
 	if !hasForm {
-		p.reportMistake("the page of Answer.Again lacks the form that was sent, so the visitor gets only the reason: " +
+		p.logSuspicion("the page of Answer.Again lacks the form that was sent, so the visitor gets only the reason: " +
 			"it must render that form with the same address and FormKey")
 	}
 	// A visitor can send any name. Those that the input does not have are not the application's mistake, unless its own code made them.

@@ -199,7 +199,7 @@ func (s *submission[In]) askPolicy() error {
 	err := policy.MayMessage(s.policyContext(), request)
 	s.isAllowed = err == nil
 	if kind := s.kind(); (kind == rendering || kind == nextStep) && err != nil && errorOf(err).Status == http.StatusForbidden {
-		s.reportMistake("the Message policy has denied a request to render a form again: " +
+		s.logSuspicion("the Message policy has denied a request to render a form again: " +
 			"if the visitor may use the form, the policy must allow incomplete input")
 	}
 	return err

@@ -26,9 +26,14 @@ type Mistake struct {
 	IsCertain bool
 }
 
-// Report logs a mistake unless log already has it, and calls [Show].
+// Report calls [Show] and [Log].
 func Report(ctx context.Context, log *slog.Logger, m Mistake) {
 	Show(m)
+	Log(ctx, log, m)
+}
+
+// Log logs a mistake unless log already has it. Use it instead of [Report] if a visitor of a correct program can cause the same symptom.
+func Log(ctx context.Context, log *slog.Logger, m Mistake) {
 	if !logged.add(occurrence{log, m.Text, m.Subject, m.IsCertain}) {
 		return
 	}

@@ -55,6 +55,7 @@ func TestOpenPageShowsEachMistakeUntilItIsRepaired(t *testing.T) {
 		{"field", p.line("page.templ", "titel"), "the names of the input's JSON", nil},
 		{"again", p.line("main.go", "web.Handle("), "needs an Answer.Again", submit},
 		{"outside", p.line("page.templ", "@Stray"), "put it inside the views.Object", nil},
+		{"read", p.line("page.templ", "views.Read"), "Make the component PerViewer", nil},
 	} {
 		t.Log(c.mistake)
 		restartWith(c.mistake)
@@ -65,6 +66,19 @@ func TestOpenPageShowsEachMistakeUntilItIsRepaired(t *testing.T) {
 		restartWith("")
 		waitHealthy()
 	}
+
+	t.Log("the box can be used above a modal dialog, and a deleted record adds nothing to it")
+	restartWith("field")
+	load()
+	page.WaitFor(connected + " && !!" + overlay)
+	page.Eval(`document.querySelector("button").click()`, nil)
+	page.WaitFor(`!!document.querySelector("form [role=alert]")?.textContent`)
+	load()
+	waitOnly(p.line("page.templ", "titel"), "the names of the input's JSON")
+	page.Eval(`document.body.appendChild(document.createElement("dialog")).showModal()`, nil)
+	page.WaitFor(overlay + `.activeElement?.textContent === "Close"`)
+	page.Keys("\x1b")
+	page.WaitFor(`!` + overlay + ` && document.activeElement.matches(":modal")`)
 
 	t.Log("a job that is left out on purpose stays dismissed")
 	restartWith("job")

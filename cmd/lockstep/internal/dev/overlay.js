@@ -1,4 +1,4 @@
-// Shows problems above the page. It takes no focus, and neither the page's styles nor its Content-Security-Policy affect it.
+// Shows problems above the page. It takes the focus only from a modal dialog, and neither the page's styles nor its Content-Security-Policy affect it.
 
 /**
  * @typedef {{title: string, message: string, file?: string, line?: number, first?: number, excerpt?: string[], stack?: string,
@@ -10,14 +10,14 @@ const DISMISSED = "lockstep-dev:dismissed:"; // followed by an id, a key of loca
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(`
 	:host { all: initial !important; }
-	section {
+	dialog {
 		--text: #1f2328; --soft: #59636e; --back: #fff; --code: #f6f8fa; --red: #cf222e; --mark: #ffebe9;
 		position: fixed; inset: 2rem 0 auto; z-index: 2147483647; box-sizing: border-box; width: min(56rem, 100vw - 2rem); max-height: calc(100vh - 4rem);
 		margin: 0 auto; padding: 1.25rem 1.5rem; overflow: auto; border: 0; border-top: 4px solid var(--red); border-radius: 8px;
 		background: var(--back); color: var(--text); color-scheme: light dark; box-shadow: 0 0 0 100vmax #0008; font: 15px/1.5 system-ui, sans-serif;
 	}
 	@media (prefers-color-scheme: dark) {
-		section { --text: #e6edf3; --soft: #9198a1; --back: #1c2128; --code: #0d1117; --red: #ff7b72; --mark: #4c1d1f; }
+		dialog { --text: #e6edf3; --soft: #9198a1; --back: #1c2128; --code: #0d1117; --red: #ff7b72; --mark: #4c1d1f; }
 	}
 	h1 { margin: 0; color: var(--red); font-size: 1.2em; }
 	h1::first-letter, p::first-letter { text-transform: uppercase; }
@@ -31,7 +31,7 @@ sheet.replaceSync(`
 	.excerpt > ::before { content: attr(data-line); flex: none; width: 5ch; margin-right: 2ch; color: var(--soft); text-align: right; }
 	mark { background: var(--mark); }
 	details { margin-top: 1rem; color: var(--soft); }
-	section > button { float: right; margin-left: 1rem; }
+	dialog > button { float: right; margin-left: 1rem; }
 	article > button { margin-top: .75rem; }
 	button { padding: .2rem .7rem; border: 1px solid var(--soft); border-radius: 6px; background: none; color: inherit; font: inherit; }
 	button, summary { cursor: pointer; }
@@ -40,6 +40,7 @@ sheet.replaceSync(`
 const host = document.createElement("lockstep-dev");
 const root = host.attachShadow({ mode: "open" });
 root.adoptedStyleSheets = [sheet];
+const box = /** @type {HTMLDialogElement} */ (root.appendChild(element("dialog", { role: "alert", popover: "manual" })));
 
 let shown = ""; // the problems that are shown, or that the user has closed
 
@@ -93,12 +94,31 @@ export function show(problems) {
 	const text = JSON.stringify(problems);
 	if (text === shown) return;
 	shown = text;
-	if (problems.length === 0) return host.remove();
-	const close = button("Close", () => host.remove());
-	const box = element("section", { role: "alert", popover: "manual" }, close, ...problems.map((problem) => describe(problem, problems)));
-	root.replaceChildren(box);
-	document.documentElement.append(host); // a morph changes only the body
-	box.showPopover?.(); // above modal dialogs
+	if (problems.length === 0) return hide();
+	box.replaceChildren(button("Close", hide), ...problems.map((problem) => describe(problem, problems)));
+	raise();
 }
 
-addEventListener("keydown", ({ key }) => key === "Escape" && host.remove());
+/** Puts the box above all else. A modal dialog makes everything inert, except for a later modal dialog. */
+function raise() {
+	hide();
+	document.documentElement.append(host); // a morph changes only the body
+	if (document.querySelector("dialog:modal") || !box.showPopover) box.showModal();
+	else box.showPopover();
+}
+
+function hide() {
+	box.close(); // returns the focus
+	host.remove();
+}
+
+/** Escape closes the box, and nothing below it. @param {KeyboardEvent} event */
+function onKey(event) {
+	if (event.key !== "Escape" || !host.isConnected) return;
+	event.preventDefault();
+	event.stopImmediatePropagation();
+	hide();
+}
+
+addEventListener("keydown", onKey, true);
+new MutationObserver(() => host.isConnected && raise()).observe(document, { subtree: true, attributeFilter: ["open"] });
