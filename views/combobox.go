@@ -172,7 +172,7 @@ func (c *combobox) write(ctx context.Context, w io.Writer) error {
 	isWritten := map[string]bool{"": true}
 	for i, choice := range slices.Concat(shown, []Choice{c.chosen, c.initial}) {
 		if !isWritten[choice.ID] {
-			b.WriteString(`<option value="` + escapeText(choice.ID) + `"` + flag(" data-ls-found", i < len(shown)) + `>` + escapeText(choice.Label) + `</option>`)
+			b.WriteString(`<option value="` + escapeText(choice.ID) + `"` + flag(" data-ls-found", i < len(shown) && c.text != "") + `>` + escapeText(choice.Label) + `</option>`)
 		}
 		isWritten[choice.ID] = true
 	}

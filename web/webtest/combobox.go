@@ -12,18 +12,18 @@ import (
 func (f *Form) Choose(name, text, label string) *Form {
 	f.page.t.Helper()
 	f.prepare("", url.Values{form.ComboboxSearch + name: {text}, rerenderField: {"search:" + name}}).send()
-	return f.Fill(name, f.findResult(name, label))
+	return f.Fill(name, f.findResult(name, text, label))
 }
 
-// findResult returns the id of the result with a label. If there is none, the test fails.
-func (f *Form) findResult(name, label string) string {
+// findResult returns the id of the option with a label among those that are offered for a text. If there is none, the test fails.
+func (f *Form) findResult(name, text, label string) string {
 	p := f.page
 	p.t.Helper()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	var labels []string
 	for _, option := range optionsOf(f.fields(f.element(), name)[0]) {
-		if !has(option, "data-ls-found") {
+		if attr(option, "value") == "" || text != "" && !has(option, "data-ls-found") {
 			continue
 		}
 		if visibleText(option) == label {

@@ -85,7 +85,7 @@ func TestOrderIsPlacedWithAndWithoutJavaScript(t *testing.T) {
 func TestFirstCustomersAreOfferedWithoutASearch(t *testing.T) {
 	site, _ := serve(t)
 	page := site.Visitor().Load("/orders")
-	page.WaitText("option[data-ls-found]", "Customer 1")
+	page.WaitText(`option[value="1"]`, "Customer 1")
 	for _, page := range []*webtest.Page{page, site.Visitor().Get("/orders")} {
 		page.Form("form").Choose("customer", "4711", "Customer 4711").Choose("customer", "", "Customer 10").Press("Place the order")
 		page.WaitText("td:nth-child(1)", "Customer 10")

@@ -112,6 +112,32 @@ func TestComboboxOffersItsFirstChoicesInAModalDialog(t *testing.T) {
 	})
 }
 
+func TestComboboxDoesNotTakeFirstChoicesForResults(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		s.start(p, "/first")
+		_, release := s.holdRendering()
+		defer release()
+		pasteOver(p, buyerField, "4711")
+		pressArrows(p, "v")
+		fixture.WantJS(t, p, buyerState, "4711||false|")
+	})
+}
+
+func TestComboboxKeepsAFirstChoiceThatAnUpdateNoLongerOffers(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		s.start(p, "/newest")
+		fixture.Retype(p, "#quantity", "5")
+		p.Click(buyerField)
+		p.Click("[role=option]")
+		p.WaitFor(`totals.includes("10")`) // the choice has rendered the form again
+		s.change(func(b *quoteBook) { b.Quote.Price = 3 })
+		p.WaitText("#price", "3")
+		p.Click("#save")
+		fixture.WantOutcomes(t, p, "accepted")
+		s.wantBuyer("2")
+	})
+}
+
 func TestComboboxSubmitsNoRecordThatItDoesNotShow(t *testing.T) {
 	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		s.start(p, "/live")

@@ -58,6 +58,9 @@ var (
 	quoteView = views.Component1("quote", sharedQuote, func(q quote) templ.Component {
 		return fixture.Parts(`<div><i id="price">`, q.Price, `</i>`, quoteForm(q, "/live"), `</div>`)
 	})
+	newestView = views.Component1("newest", sharedQuote, func(q quote) templ.Component {
+		return fixture.Parts(`<div><i id="price">`, q.Price, `</i>`, quoteForm(q, "/newest"), `</div>`)
+	})
 	firstTimeView = views.Component1("first_time", quoteTimes, func(times []time.Time) templ.Component {
 		if len(times) == 0 {
 			return fixture.Parts(`<p></p>`)
@@ -105,12 +108,25 @@ func (regularBuyers) First(context.Context, int) ([]views.Choice, error) {
 	return []views.Choice{{ID: "1", Label: "Buyer 1"}, {ID: "2", Label: "Buyer 2"}}, nil
 }
 
+// newestBuyer offers one buyer before the user types.
+type newestBuyer struct {
+	buyers
+	id string
+}
+
+func (b newestBuyer) First(context.Context, int) ([]views.Choice, error) {
+	return []views.Choice{{ID: b.id, Label: "Buyer " + b.id}}, nil
+}
+
 func quoteForm(stored quote, action string) templ.Component {
 	options := []views.FormOption{views.FormAttrs(templ.Attributes{"id": "quote"})}
 	var choices views.Choices = buyers{}
-	if action == "/first" {
+	switch {
+	case action == "/first":
 		choices = regularBuyers{}
-	} else if action != "/search" {
+	case action == "/newest":
+		choices = newestBuyer{id: strconv.Itoa(stored.Price)}
+	case action != "/search":
 		options = append(options, views.FormRendersWhileTyping())
 	}
 	if action == "/saving" {
@@ -141,7 +157,7 @@ func quoteForm(stored quote, action string) templ.Component {
 }
 
 // quoteSite shows the form in a component at /live, and outside of one at /plain. At /search, only its combobox renders it again.
-// At /saving, it also saves while the user types. /first is /search with first choices.
+// At /saving, it also saves while the user types. /first is /search with first choices. At /newest, an update of the price changes those.
 type quoteSite struct{ *fixture.Site }
 
 // quoteProbes lists the outcomes of submits in outcomes, and each text that the total has had in totals.
@@ -186,6 +202,8 @@ func newQuoteSite(t *testing.T, bodyAttribute string) quoteSite {
 		switch r.URL.Path {
 		case "/live":
 			body = quoteView
+		case "/newest":
+			body = newestView
 		case "/times":
 			body = fixture.Parts(firstTimeView, timeList)
 		default:
@@ -198,7 +216,7 @@ func newQuoteSite(t *testing.T, bodyAttribute string) quoteSite {
 	r := chi.NewRouter()
 	r.Use(s.Middleware, live.Middleware)
 	live.Mount(r)
-	for _, path := range []string{"/live", "/plain", "/search", "/first", "/saving", "/times"} {
+	for _, path := range []string{"/live", "/plain", "/search", "/first", "/newest", "/saving", "/times"} {
 		r.Get(path, live.Page(page))
 		r.Post(path, web.Action(live, editQuote, web.To(theBook), web.Answer{Stay: true, Again: page}))
 	}
