@@ -8,6 +8,7 @@ import { notesOf } from "../fields/notes.js";
 import { allFieldsOf, isChangedSince, resetSent } from "../fields/snapshot.js";
 import { isSubmitted } from "../fields/unsaved.js";
 import { isEdited, renderedValue } from "../fields/values.js";
+import { addressNow } from "../page/address.js";
 import { findForm } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { focusNear } from "../updates/focus.js";
@@ -75,7 +76,9 @@ export async function showAcceptance(sent, shown, since) {
 	if (wouldShowOld) showErrors(form, new Map());
 	else reset(form, sent, showCopy);
 	if (isLate) resetLater(form, sent, copy);
-	if (closes) closeDialog(dom(form).isConnected ? dom(form).closest("dialog") : sent.dialog);
+	// At another address, the same element is another dialog.
+	const hasLeft = sent.dialog?.hasAttribute("data-ls-modal") && sent.from !== addressNow();
+	if (closes && !hasLeft) closeDialog(dom(form).isConnected ? dom(form).closest("dialog") : sent.dialog);
 	return wouldShowOld ? "late" : "reset";
 }
 

@@ -2,13 +2,17 @@
 // visit then gives the page its address.
 
 import { FORM } from "../fields/errors.js";
+import { urlNow } from "../page/address.js";
 import { allWithPortals } from "../page/base.js";
+import { attribute } from "../page/html.js";
 import { releaseMessages } from "../page/messages.js";
 import { findModal } from "../page/modal.js";
-import { isVisit, ROOT } from "./addresses.js";
+import { observers } from "../submits/submission.js";
+import { findRoot, isVisit, ROOT } from "./addresses.js";
 import { mayRemove } from "./guards.js";
-import { addressBehind, closesModal, returnFocus, showModal } from "./modal.js";
-import { go } from "./visit.js";
+import { addressBehind, closesModal, isSameAddress, returnFocus, showModal } from "./modal.js";
+import { markStale, staleAddress } from "./stale.js";
+import { go, isIdle } from "./visit.js";
 
 let wasCovered = false; // a dialog was open at the last single click
 
@@ -40,6 +44,21 @@ function onClose({ target }) {
 	else if (url.origin === location.origin) location.assign(url); // templ does not check the attribute as it checks href
 }
 
+/** @type {import("../submits/submission.js").Observer["end"]} */
+function onOutcome({ dialog, from }, { status }) {
+	if (status !== "accepted" || !dialog?.hasAttribute("data-ls-modal")) return;
+	const url = new URL(from, location.href);
+	markStale(new URL(attribute(dialog, "data-ls-modal") || url.pathname, url));
+	refreshIfStale();
+}
+
+/** The user can have closed the dialog long before its submit is accepted. */
+function refreshIfStale() {
+	const [stale, url] = [staleAddress(), new URL(urlNow().href)];
+	const isShown = stale && isSameAddress(stale, url) && !findModal();
+	if (isShown && isIdle() && findRoot()) go({ url: url.href, cause: "refresh" });
+}
+
 /** An update can bring the dialog, move it or remove it. */
 function onUpdate() {
 	const dialog = findModal();
@@ -68,6 +87,8 @@ export function watchModal() {
 	addEventListener("cancel", onCancel, true);
 	addEventListener("close", onClose, true);
 	addEventListener("lockstep:update", onUpdate, true);
+	addEventListener("lockstep:visit", refreshIfStale, true);
+	observers.push({ begin() {}, end: onOutcome });
 	addEventListener("pageshow", ({ persisted }) => persisted && showModal());
 	showModal();
 }

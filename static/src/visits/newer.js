@@ -5,7 +5,7 @@ import { all, dom } from "../page/dom.js";
 import { attribute, SCOPE } from "../page/html.js";
 import { keepNewerPlaces } from "../updates/scope.js";
 import { renderingOf } from "../updates/tree.js";
-import { hasAddedPages, lists } from "./paging.js";
+import { pairLongLists } from "./paging.js";
 
 const PLACE = "[data-ls]";
 
@@ -32,17 +32,14 @@ export function keepNewerHTML(page, keepsEntries) {
 /**
  * Gives a fetched copy of this page the long lists as this page has them, because it has only their first pages.
  * @param {Document} page
- * @param {boolean} followsSubmit a list that gets no updates may be out of date then
  * @returns {Element[]} the lists that stay
  */
-export function keepLongLists(page, followsSubmit) {
-	const [shown, fetched] = [document, page].map((one) => lists(one).filter((list) => !dom(list).closest("dialog")));
+export function keepLongLists(page) {
 	const kept = [];
-	for (const [i, list] of shown.entries()) {
-		if (!fetched[i] || !hasAddedPages(list) || (followsSubmit && !dom(list).querySelector(SCOPE))) continue;
+	for (const { list, fetched } of pairLongLists(page)) {
 		const copy = page.importNode(renderingOf(list), true);
 		dropUserState(copy);
-		dom(fetched[i]).replaceWith(copy);
+		dom(fetched).replaceWith(copy);
 		kept.push(list);
 	}
 	return kept;

@@ -22,6 +22,7 @@ const requests = new WeakMap();
 let failures = 0; // of requests, in a row
 
 export const lists = (page = document) => [...page.querySelectorAll(LIST)];
+const listsBehind = (page = document) => lists(page).filter((list) => !dom(list).closest("dialog"));
 const partsOf = (/** @type {Element} */ list) => [...list.children].filter((child) => dom(child).matches(PART));
 const allParts = () => lists().flatMap(partsOf);
 
@@ -88,9 +89,7 @@ async function replaceLink(link) {
 	part.ariaBusy = null;
 	if (!link.isConnected || link.href !== url) return true; // the page shows another list now
 	const list = /** @type {Element} */ (part.parentElement);
-	// Another user can have signed in in another tab. A page that has only the list names no user.
-	const isForUser = page && ["", userOf(document)].includes(userOf(page));
-	const fresh = isForUser && lists(page)[lists().indexOf(list)];
+	const fresh = findCopy(list, page);
 	if (!fresh) return false;
 	failures = 0;
 	const hadFocus = part.contains(document.activeElement);
@@ -102,6 +101,13 @@ async function replaceLink(link) {
 	if (hadFocus) focusPart(/** @type {HTMLElement} */ (parts[0] ?? list));
 	for (const child of parts) announce(child, "update", { target: "" });
 	return true;
+}
+
+/** Returns the same list in another of its pages. @param {Element} list @param {Document} [page] */
+function findCopy(list, page, among = lists) {
+	// Another user can have signed in in another tab. A page that has only the list names no user.
+	const isForUser = page && ["", userOf(document)].includes(userOf(page));
+	return isForUser ? among(page)[among().indexOf(list)] : undefined;
 }
 
 /** Lets the keyboard and screen readers continue with the new rows. @param {HTMLElement} part */
@@ -155,12 +161,54 @@ export async function scrollToAnchor({ part, top }, signal) {
 }
 
 /** @param {Element} list */
-export const hasAddedPages = (list) => partsOf(list).some((part) => added.has(part));
+const countAdded = (list) => partsOf(list).reduce((most, part) => Math.max(most, added.get(part) ?? 0), 0);
+
+/** Returns the lists outside of dialogs that have added pages, each with its first page in a fetched copy of this page. @param {Document} page */
+export const pairLongLists = (page) =>
+	listsBehind().flatMap((list) => {
+		const fetched = countAdded(list) && findCopy(list, page, listsBehind);
+		return fetched ? { list, fetched } : [];
+	});
+
+/**
+ * Gives the lists in a fetched copy of this page as many pages as they have here, so that a morph keeps the entries in all their rows. If a
+ * request fails, the list ends with that link.
+ * @param {Document} page
+ * @param {URL} url of that page
+ * @param {AbortSignal} signal
+ * @returns {Promise<Element[]>} the lists of this page whose copies have got pages
+ */
+export async function fetchLongLists(page, url, signal) {
+	const pairs = pairLongLists(page);
+	for (const { list, fetched } of pairs) {
+		for (let number = 1; number <= countAdded(list); number++) {
+			const link = dom(fetched).querySelector(NEXT);
+			const answer = link && (await fetchPage(new URL(link.getAttribute("href"), url).href, signal).catch(() => {}));
+			const next = findCopy(list, answer?.page, listsBehind);
+			if (!next) break;
+			const parts = partsOf(next);
+			for (const part of parts) added.set(part, number);
+			link.closest(PART).replaceWith(...parts);
+		}
+	}
+	return pairs.filter(({ fetched }) => countAdded(fetched)).map(({ list }) => list);
+}
+
+/** Remembers which parts fetchLongLists has added to a page. @param {Document} page @returns {() => void} call it when the page is shown */
+export function carryPageNumbers(page) {
+	const numbers = listsBehind(page).map((list) => partsOf(list).map((part) => added.get(part)));
+	return () => {
+		for (const [i, list] of listsBehind().entries()) {
+			if (!numbers[i]?.some(Boolean)) continue;
+			for (const [j, part] of partsOf(list).entries()) added.set(part, numbers[i][j] ?? 0);
+		}
+	};
+}
 
 /** Removes the pages that were added to the lists in an element. @param {Element} root @param {Element[]} kept lists */
 export function removePages(root, kept) {
 	for (const list of all(root, LIST).filter((list) => !kept.includes(list))) {
-		const parts = partsOf(list).filter((part) => added.has(part));
+		const parts = partsOf(list).filter((part) => added.get(part));
 		if (parts.length) removeChildren(list, parts);
 	}
 }

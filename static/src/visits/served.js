@@ -25,6 +25,7 @@ const MORPHED = `${ROOT} :is(${STYLES}):not([nonce])`;
  * @property {Change} change
  * @property {boolean} isModal it only opens, changes or closes a dialog with an address
  * @property {HTMLFormElement[]} closedForms of a dialog that the user has closed. They leave, even if the page has them too.
+ * @property {boolean} keepsBehind the page behind the dialog keeps its address
  * @property {Element[]} keptLists keep the pages that were added to them
  */
 /** @typedef {{text: string, file: string}} Asset what describe returns, and its address or "" if it is inline */

@@ -5,7 +5,7 @@ import { DATA } from "../page/scripts.js";
 import { morph } from "../updates/morph.js";
 import { subscribeAgain } from "../updates/scope.js";
 import { findRoot } from "./addresses.js";
-import { observeLists, removePages } from "./paging.js";
+import { carryPageNumbers, observeLists, removePages } from "./paging.js";
 import { takeFrame } from "./served.js";
 import { swap } from "./swap.js";
 
@@ -25,7 +25,9 @@ export function showPage(root, { page, change, keptLists }) {
 	const notice = dom(root).querySelector(".ls-notice");
 	notice?.remove();
 	removePages(root, keptLists); // pairing thousands of rows would take long
+	const numberParts = carryPageNumbers(page);
 	const now = change === "swap" ? swap(root, fresh) : morph(root, fresh);
+	numberParts();
 	if (notice) document.body.append(notice);
 	// The fetched HTML may lack updates.
 	for (const scope of all(now, "[data-ls-scope]")) subscribeAgain(scope);

@@ -38,6 +38,7 @@ import {
 	goAfterTyping,
 	goToEntry,
 	goToNext,
+	isClosing,
 	isIdle,
 	isInSearch,
 	isOwnJump,
@@ -65,7 +66,8 @@ export function watchTriggers(loadedFrom) {
 	addEventListener("pageshow", (event) => event.persisted && onPopState());
 	addEventListener("beforeunload", () => {
 		saveBeforeLeaving();
-		if (!isRestoring()) cancel(true); // a request that the browser ends must not start another navigation
+		// A request that the browser ends must not start another navigation. That of a closed dialog is only repeated.
+		if (!isRestoring() && !isClosing()) cancel(true);
 	});
 	watchPosition();
 	if (savedPosition() && findRoot() && withoutFragment(loadedFrom) !== withoutFragment(location.href)) {

@@ -14,6 +14,7 @@ import { RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { releaseMessages } from "../page/messages.js";
+import { findModal } from "../page/modal.js";
 import { clearQuotes } from "../page/quotes.js";
 import { withoutChoiceReports } from "../submits/choices.js";
 import { untilFree } from "../updates/waiting.js";
@@ -26,7 +27,7 @@ import { address, dropChange, setEntry, write } from "./history.js";
 import { followFragment } from "./lazy.js";
 import { addressBehind, closedForms, forgetOpener, isSameAddress, showModal, togglesModal } from "./modal.js";
 import { keepLongLists, keepNewerHTML } from "./newer.js";
-import { fetchPage } from "./paging.js";
+import { fetchLongLists, fetchPage } from "./paging.js";
 import {
 	awaitsPage,
 	beginRestoring,
@@ -44,6 +45,7 @@ import {
 import { hideLoading, showLoading } from "./progress.js";
 import { fits } from "./served.js";
 import { closeOverlays, revealStart, rewindBoxes, showPage } from "./show.js";
+import { markFresh, staleAddress } from "./stale.js";
 import { announceTitle, resetFocus } from "./swap.js";
 
 const TYPING = 150; // ms after the last key at which a form with data-ls-typing is sent
@@ -53,9 +55,9 @@ const TYPING = 150; // ms after the last key at which a form with data-ls-typing
 /**
  * @typedef {object} Visit
  * @property {string} url
- * @property {"link" | "form" | "choice" | "typing" | "next" | "history" | "renewal" | "close"} cause "choice" and
- *     "typing" are changes in a form with data-ls-typing, "next" follows a submit, "renewal" replaces expired pages of a
- *     list, and "close" follows the closing of a dialog
+ * @property {"link" | "form" | "choice" | "typing" | "next" | "history" | "renewal" | "close" | "refresh"} cause
+ *     "choice" and "typing" are changes in a form with data-ls-typing, "next" follows a submit, "renewal" replaces expired
+ *     pages of a list, "close" follows the closing of a dialog, and "refresh" a submit that was accepted after that
  * @property {Element | null} [control] the link or button that has started it
  * @property {Position} [position] to restore; the current history entry is already that of the visit
  * @property {boolean} [isComposing] an input method is writing into the form
@@ -71,7 +73,10 @@ let isSearching = false; // typing created the current history entry, so more ty
 let isJumping = false; // this module is making the browser go to a fragment
 
 /** Reports whether the user has not asked to leave the page, so that an outage must not replace it. */
-const isBackground = (/** @type {Visit} */ { cause }) => cause === "typing" || cause === "renewal";
+const isBackground = (/** @type {Visit} */ { cause }) => ["typing", "renewal", "refresh"].includes(cause);
+
+/** Reports whether the user has closed a dialog, and the page still has its address. */
+export const isClosing = () => state.visit?.cause === "close";
 
 /** Reports whether no visit is running. */
 export const isIdle = () => state.phase === "idle";
@@ -153,9 +158,11 @@ export async function go(visit) {
 	const isChosen = ["link", "history", "close"].includes(visit.cause);
 	const preparations = isBackground(visit) ? [] : guards.flatMap((guard) => guard.prepare(isChosen, signal) ?? []);
 	if (preparations.length) await Promise.all(preparations);
+	const stale = staleAddress();
 	const { response, page } = (await fetchFor(visit, signal)) ?? {};
 	const url = new URL(response?.redirected ? response.url + new URL(visit.url).hash : visit.url);
-	const isModal = !!page && togglesModal(url, page, visit.cause === "history");
+	const isModal = !!page && (visit.cause === "refresh" || togglesModal(url, page, visit.cause === "history"));
+	const keepsBehind = isModal && visit.cause !== "renewal" && isSameAddress(addressBehind(page, url), addressBehind());
 	const change = isModal ? "morph" : changeFor(visit, from, url);
 	const candidate = {
 		url: url.href,
@@ -165,6 +172,8 @@ export async function go(visit) {
 		followsSubmit: visit.cause === "next",
 	};
 	const isFit = page && covers(url) && (await fits({ ...candidate, page }, signal));
+	const needsLists = isFit && keepsBehind && (stale || visit.cause === "next");
+	const freshLists = needsLists ? await fetchLongLists(page, url, signal) : undefined;
 	// Keyboards of phones compose every word.
 	if (change === "morph" && !visit.isComposing) await untilFree(document.body);
 	if (signal.aborted) return;
@@ -173,12 +182,12 @@ export async function go(visit) {
 	// Before a load, the browser asks the user.
 	const losesSubmit = document.querySelector(change === "swap" ? RESEND : `${FLASH} ${RESEND}`);
 	if (!root || !response || !isFit || losesSubmit) return isLoadAllowed() ? leave(visit, url, page) : stay();
-	const keepsLists = isModal && visit.cause !== "renewal" && isSameAddress(addressBehind(page, url), addressBehind());
-	const keptLists = keepsLists ? keepLongLists(page, visit.cause === "next") : [];
-	const fetched = { url, response, page, change, isModal, keptLists, closedForms: closedForms() };
+	const keptLists = freshLists ?? (keepsBehind ? keepLongLists(page) : []);
+	const fetched = { url, response, page, change, isModal, keepsBehind, keptLists, closedForms: closedForms() };
 	if (visit.cause !== "renewal" && !isAllowed(root, fetched)) return stay();
 	if (!writeEntry(visit, fetched)) return leave(visit, url, page);
 	enter("idle");
+	markFresh(stale);
 	try {
 		arrive(visit, fetched, root);
 	} catch (error) {
@@ -259,7 +268,8 @@ function arrive(visit, fetched, oldRoot) {
 	releaseMessages();
 	const waitingFlash = takeWaitingFlash(page);
 	keepNewerHTML(page, change !== "swap");
-	if (change === "morph" && isOtherView && !visit.keepsFilters) resetFilters(oldRoot, page);
+	const changed = fetched.keepsBehind ? findModal() : oldRoot;
+	if (changed && change === "morph" && isOtherView && !visit.keepsFilters) resetFilters(changed, page);
 	if (isAsked && cause !== "close") clearFlash();
 	if (change === "swap") clearQuotes();
 	if (!isModal) forgetOpener();
@@ -290,7 +300,7 @@ function arrive(visit, fetched, oldRoot) {
 	reportEnd(false);
 	announce(root, "update", { target: "" });
 	announce(root, "visit", { url: url.href });
-	if (isAsked) showFlash(response, waitingFlash);
+	if (isAsked || cause === "refresh") showFlash(response, waitingFlash);
 }
 
 /** Returns to a position in the page that is shown, in place of the running visit. @param {Position} position */

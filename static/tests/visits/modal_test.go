@@ -61,7 +61,8 @@ type modalSite struct {
 	top    string // of that row in the window
 }
 
-func modalPage(r *http.Request, attributes, link string) templ.Component {
+// modalPage shows stored in each page of the list, outside of its Object.
+func modalPage(r *http.Request, attributes, link, stored string) templ.Component {
 	query := r.URL.Query()
 	if r.Method == http.MethodPost {
 		query = web.PageURL(r).Query()
@@ -78,18 +79,23 @@ func modalPage(r *http.Request, attributes, link string) templ.Component {
 				fixture.Within(views.Form(fixture.AddNote, "/rows/note", views.FormKey("last"), views.FormClosesDialog()), fixture.NoteFields("last"))), `</dialog>`)
 	}
 	return fixture.Parts(`<!doctype html><html lang="en"><head><title>Rows</title><link rel="icon" href="/lockstep/none">`, views.Script(),
-		`</head><body `, attributes, `><main><form action="/rows"><input id="q" name="q" value="`, query.Get("q"), `"></form><div data-ls-more><section>`,
+		`</head><body `, attributes, `><main><form action="/rows"><input id="q" name="q" value="`, query.Get("q"), `"></form>`,
+		`<a id="file" href="/file" target="_self">File</a><div data-ls-more><section><b>:`, stored, `</b>`,
 		fixture.Within(desk, checkedRows.Each("rows"+first, first+" "+link)), `</section>`, next, `</div>`, dialog, `</main>`, views.Flash(), `</body></html>`)
 }
 
 func openModalSite(t *testing.T, p fixture.Window, attributes, link string, row int) *modalSite {
 	s := &modalSite{Site: fixture.NewSite(t), p: p, row: strconv.Itoa(row)}
-	page := func(r *http.Request) (templ.Component, error) { return modalPage(r, attributes, link), nil }
+	page := func(r *http.Request) (templ.Component, error) {
+		state, err := fixture.Desks.Ref("a").Snapshot(r.Context(), s.Runtime)
+		return modalPage(r, attributes, link, state.Order.Title+strings.Join(state.Notes, "")), err
+	}
 	desk := web.To(fixture.Desks.Ref("a"))
 	r := chi.NewRouter()
 	r.Use(s.Live.Middleware)
 	r.Get("/rows", s.Live.Page(page))
 	r.Get("/rows/edit", s.Live.Page(page))
+	r.Get("/file", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) }) // the page stays, as for a download
 	r.Post("/rows/save", web.Action(s.Live, fixture.SaveOrder, desk, web.Answer{Next: listAddress, Again: page, Flash: "Saved."}))
 	r.Post("/rows/note", web.Action(s.Live, fixture.AddNote, desk, web.Answer{Stay: true, Again: page, Flash: "Noted."}))
 	r.Post("/rows/open", web.Action(s.Live, fixture.AddNote, desk, web.Answer{Next: link + s.row, Again: page, Flash: "Opened."}))
@@ -117,6 +123,18 @@ func (s *modalSite) setOutage(isDown bool) {
 			s.routes.ServeHTTP(w, r)
 		}
 	})
+}
+
+// hold delays the requests for a path until its result is called.
+func (s *modalSite) hold(path string) (release func()) {
+	held, release := context.WithCancel(s.T.Context())
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
+		if r.URL.Path == path {
+			<-held.Done()
+		}
+		s.routes.ServeHTTP(w, r)
+	})
+	return release
 }
 
 func (s *modalSite) open() {
@@ -195,6 +213,67 @@ func TestDialogKeepsTheListBehindIt(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestListBehindADialogShowsWhatItHasSaved(t *testing.T) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+		s := openModalSite(t, p, withVisits, byQuery, 80)
+		wantShown := func(want string) {
+			t.Helper()
+			fixture.WaitJS(p, `[...document.querySelectorAll("b,[data-ls-flash]")].map((one) => one.textContent)`, want)
+			s.wantClosed()
+		}
+		s.open()
+		p.Keys("first\r")
+		wantShown(":FIRST,:FIRST,Saved.")
+		s.open()
+		p.Type("#last", "x\r")
+		wantShown(":FIRSTx,:FIRSTx,Noted.")
+
+		s.open()
+		s.answer(true)
+		release := s.hold("/rows/save")
+		p.Keys("later\r" + escape)
+		s.wantClosed()
+		release()
+		wantShown(":LATERx,:LATERx,Saved.")
+	})
+}
+
+func TestLateAnswerLeavesTheNextDialogOpen(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openModalSite(t, p, withVisits, byQuery, 20)
+	s.open()
+	release := s.hold("/rows/note")
+	p.Type("#last", "x\r"+escape)
+	p.Click("#edit21")
+	p.WaitFor(`location.search.endsWith("21")`)
+	release()
+	p.WaitText(":modal [data-ls-flash]", "Noted.")
+}
+
+func TestDialogKeepsTheUnsentTextOfAFilter(t *testing.T) {
+	p := fixture.InChromium(t)
+	openModalSite(t, p, withVisits, byQuery, 2)
+	fixture.Enter(p, "#q", "tea")
+	p.Click("#edit2")
+	p.WaitFor(`!!document.querySelector(":modal")`)
+	p.Keys(escape)
+	p.WaitFor(`!document.querySelector("dialog")`)
+	fixture.WantJS(t, p, `q.value`, "tea")
+}
+
+func TestDialogGivesUpItsAddressDespiteADownload(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openModalSite(t, p, withVisits, byQuery, 2)
+	s.open()
+	release := s.hold("/rows")
+	p.Keys(escape)
+	p.WaitFor(`!!document.querySelector("lockstep-progress")`)
+	p.Eval(`addEventListener("beforeunload", () => (window.hasBegun = true)); file.click()`, nil)
+	p.WaitFor(`!!window.hasBegun`)
+	release()
+	s.wantClosed()
 }
 
 func TestDialogAsksOnceAboutUnsavedEntries(t *testing.T) {
