@@ -19,10 +19,10 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	t.Parallel()
 	b := openStarterBrowser(t)
 	s := newStarterShell(t)
-	s.run("go tool lockstep generate categories name:string && go tool lockstep generate --actor auction")
+	s.run("go tool lockstep generate --actor auction")
 	// The path of this resource is also that of the style sheet.
 	s.run("go tool lockstep generate assets name:string price:money stock:int status:enum:draft,active,on_hold 'size:enum:small,large?' " +
-		"insured:bool 'weight:float?' 'bought:date?' 'checked:datetime?' 'category:references?' 'notes:text?'")
+		"insured:bool 'weight:float?' 'bought:date?' 'checked:datetime?' 'part_of:references:assets?' 'notes:text?'")
 	s.run("make build")
 	server := s.serve()
 	b.site = server.Site
@@ -34,6 +34,7 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	b.register(server.process)
 	b.useExamples()
 	b.useResource()
+	b.deleteRowInUse()
 
 	s.run("bin/myapp admin grant ada@example.com")
 	b.Goto(b.site.URL("/change-password"))
@@ -184,6 +185,32 @@ func (b *starterBrowser) useResource() {
 	b.Click("[data-ls-conflict] button")
 	b.Click("dialog .primary")
 	b.WaitText("[data-ls-flash] p", "The asset is saved.")
+}
+
+// deleteRowInUse checks that a refusal is in view, although the list and the dialog are longer than the window.
+func (b *starterBrowser) deleteRowInUse() {
+	const isInView = `[...document.querySelectorAll("%s [data-ls-outcome]")].some((alert) => {
+		const { x, y, width, height } = alert.getBoundingClientRect();
+		return alert.textContent.includes("still refer") && alert.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+	})`
+	b.AnswerDialogs(true)
+	b.Click("tbody tr:nth-child(2) th a")
+	b.WaitFor(`document.querySelector("dialog:modal")`)
+	b.Type("dialog [role=combobox]", "wooden")
+	b.WaitFor(`document.querySelector("dialog [role=option]")?.textContent.includes("Wooden")`)
+	b.Click("dialog [role=option]")
+	b.Click("dialog .primary")
+	b.WaitFor(`!document.querySelector("dialog")`)
+
+	b.Viewport(1280, 600)
+	b.Click("tbody .select input")
+	b.Click(".bulk .danger")
+	b.WaitFor(fmt.Sprintf(isInView, "#selection"))
+	b.Click("tbody th a")
+	b.WaitFor(`document.querySelector("dialog:modal")`)
+	b.Click("dialog .danger")
+	b.WaitFor(fmt.Sprintf(isInView, "#delete"))
+	b.inspect("in-use")
 }
 
 // follow clicks on an item of the menu.

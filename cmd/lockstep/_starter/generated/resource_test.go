@@ -109,6 +109,37 @@ func TestRowInUseIsNotDeleted(t *testing.T) {
 	want(t, "an id that cannot be stored", s.post(ada, "/samples/%00", `{"from": {}, "to": {}}`), http.StatusNotFound)
 }
 
+func TestForgottenNumberIsNotStoredAsZero(t *testing.T) {
+	s, ada, _ := siteWithProducts(t)
+	form := ada.Get("/products?new=1").Form("dialog form")
+	want(t, "new", form.Values().Get("price")+form.Values().Get("stock"), "")
+	s.exec(`UPDATE products SET price = 0`)
+	want(t, "stored", ada.Get("/products?edit=r01").Form("dialog form").Values().Get("price"), "0.00")
+}
+
+func TestComboboxOffersAnExactMatchAmongMany(t *testing.T) {
+	s, ada, _ := siteWithSamples(t)
+	s.exec(`UPDATE samples SET a = CASE id WHEN 'r30' THEN 'Tea' ELSE 'Black tea' END`)
+	ada.Get("/samples?new=1").Form("dialog form").Choose("h_id", "tea", "Tea").Fill("c", "1,5").Press("Add sample")
+	want(t, "stored", s.count(`samples WHERE h_id = 'r30' AND c = 1.5`), 1)
+}
+
+func TestUniqueIndexRefusesWithAMessage(t *testing.T) {
+	s, ada, _ := siteWithSamples(t)
+	s.exec(`CREATE UNIQUE INDEX unique_a ON samples (a)`)
+	form := ada.Get("/samples?edit=r01").Form("dialog form")
+	form.Fill("a", "Sample 02").Press("Save")
+	want(t, "alert", form.Alert(), "Nothing was changed, because such a record already exists.")
+}
+
+func TestOtherProgramsCannotBreakTheListWithANumber(t *testing.T) {
+	s, ada, _ := siteWithSamples(t)
+	for _, change := range []string{"b = ''", "c = 'none'", "d = d * 1.001"} {
+		_ = s.db.exec(t.Context(), `UPDATE samples SET `+change) // the database refuses or rounds it
+		want(t, change, s.get(ada, "/samples").StatusCode, http.StatusOK)
+	}
+}
+
 func TestListShowsARenamedReference(t *testing.T) {
 	s, ada, _ := siteWithProducts(t)
 	page := ada.Get("/products")
@@ -121,7 +152,7 @@ func TestMoneyIsReadAsPeopleTypeIt(t *testing.T) {
 	for typed, shown := range map[string]string{
 		"12": "$12.00", " 12,5 ": "$12.50", ".99": "$0.99", "-0.05": "-$0.05", "−$3": "-$3.00", "$1,234.50": "$1,234.50", "1.234,50": "$1,234.50",
 		"1\u202f234": "$1,234.00", "1,234,567": "$1,234,567.00", "１２．５": "$12.50", "999999999999999.99": "$999,999,999,999,999.99",
-		"": refused, ".": refused, "1,234": refused, "0.125": refused, "12 50": refused, "1e3": refused, "1000000000000000": refused,
+		"": refused, ".": refused, "$1,200": "$1,200.00", "1.234": refused, "0.125": refused, "12 50": refused, "1e3": refused, "1000000000000000": refused,
 	} {
 		var m value.Money
 		got := refused

@@ -154,6 +154,9 @@ func (f *field) definition() string {
 	case f.Is("string", "text", "enum"):
 		definition += " NOT NULL DEFAULT ''"
 	}
+	if f.IsNumber() {
+		definition += fmt.Sprintf(" CHECK (%s = CAST(%[1]s AS %s))", f.Name, f.Kind.sqlType)
+	}
 	if f.Is("references") {
 		definition += " REFERENCES " + string(f.Target.Table)
 	}

@@ -37,7 +37,7 @@ type addition struct {
 	files   []file
 	feature string   // the function for the list of features
 	path    string   // of its page
-	notes   []string // who gets access to what
+	notes   []string // what the command has decided, such as who gets access
 }
 
 // Run runs the command for the application in a folder. After an error, the folder is as it was.

@@ -176,6 +176,7 @@ func TestIrregularPlurals(t *testing.T) {
 	f := newFolder(t)
 	for line, want := range map[string]string{
 		"people": "Person", "children": "Child", "statuses": "Status", "addresses": "Address", "sales_people": "SalesPerson",
+		"leaves": "Leave", "drives": "Drive", "campuses": "Campus", "criteria": "Criterion", "warehouses": "Warehouse",
 		"movies": "Movie", "shelves": "Shelf", "courses": "Course", "cacti --singular cactus": "Cactus",
 	} {
 		f.generate(line + " name:string")
@@ -188,6 +189,14 @@ func TestIrregularPlurals(t *testing.T) {
 
 func TestOutputSaysWhatAReferenceReveals(t *testing.T) {
 	if out := newFolder(t).generate("tasks helper:references:users"); !strings.Contains(out, "shows them the name of all users") {
+		t.Errorf("the output is:\n%s", out)
+	}
+}
+
+func TestStringIsABetterLabelThanAnEnum(t *testing.T) {
+	f := newFolder(t)
+	f.generate("invoices status:enum:open,paid remark:string? number:string")
+	if out := f.generate("payments invoice:references"); !strings.Contains(out, "the number of their own invoices") {
 		t.Errorf("the output is:\n%s", out)
 	}
 }

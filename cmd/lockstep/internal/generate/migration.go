@@ -3,12 +3,17 @@ package generate
 import (
 	"bytes"
 	"fmt"
+	"slices"
 )
 
 // migration returns the SQL that creates the resource's table on SQLite and on PostgreSQL.
 func (r *resource) migration() []byte {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "-- +goose Up\nCREATE TABLE %s (\n", r.Many)
+	b.WriteString("-- +goose Up\n")
+	if slices.ContainsFunc(r.Fields, (*field).IsNumber) {
+		b.WriteString("-- Without CHECK, SQLite would store a value of another type, which the list could not read.\n")
+	}
+	fmt.Fprintf(&b, "CREATE TABLE %s (\n", r.Many)
 	r.writeColumns(&b)
 	b.WriteString(");\n\n-- Each change reads each open list again, so these indexes serve its orders and filters.\n")
 	r.writeIndexes(&b)

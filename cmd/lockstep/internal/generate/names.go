@@ -23,6 +23,14 @@ var (
 	initialisms  = strings.Fields("api csv faq html http iban id ip isbn json pdf sku sql uri url uuid vat")
 )
 
+// init adds the common words that the rules of package inflection get wrong.
+func init() {
+	inflection.AddSingular(`^(.*ave|curve|drive|glove|olive|reserve|sleeve|valve|base|cache|niche|.*ause|.*ouse|excuse|tie|calorie)s$`, "${1}")
+	inflection.AddSingular(`^(bonus|campus|census|virus|lens|gas|canvas)(es)?$`, "${1}")
+	inflection.AddPlural(`^(bonus|campus|census|virus|lens|gas|canvas)(es)?$`, "${1}es")
+	inflection.AddIrregular("criterion", "criteria")
+}
+
 // parseName also accepts OrderItem and order-item.
 func parseName(typed string) (name, error) {
 	text := wordBoundary.ReplaceAllString(strings.TrimSpace(typed), "${1}${3}_${2}${4}")

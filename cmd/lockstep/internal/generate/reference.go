@@ -60,14 +60,19 @@ func (t target) sort() string {
 	return t.Alias + "." + t.label.name
 }
 
-// label returns the column that stands for a row: name or title, or else the first that has a text, a number or a time. It is zero if
-// there is none.
+// label returns the column that stands for a row: name or title, or else the first required string, or else the first that has a text, a
+// number or a time. It is zero if there is none.
 func (cs columns) label() column {
 	candidates := slices.DeleteFunc(slices.Clone(cs), func(c column) bool {
 		return slices.Contains(standardColumns, c.name) || c.refersTo != "" || strings.HasPrefix(c.sqlType, "bool")
 	})
 	for _, c := range candidates {
 		if c.name == "name" || c.name == "title" {
+			return c
+		}
+	}
+	for _, c := range candidates {
+		if c.isString && c.isRequired {
 			return c
 		}
 	}

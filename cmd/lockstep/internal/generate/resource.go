@@ -31,11 +31,13 @@ func planResource(app *application, request request) (addition, error) {
 	}
 	// "make dev" applies a migration as soon as it exists, so it is the last file.
 	files = append(files, file{migrations.nextFile(r.Many), r.migration()})
-	notes := []string{r.note(r.Many.Words())}
+	notes := []string{fmt.Sprintf("One row is called %q.", r.One.Words()), r.note(r.Many.Words())}
 	for _, f := range r.FieldsOf("references") {
-		if t := f.Target; !t.IsOwned && t.Table != r.Many {
-			notes = append(notes, fmt.Sprintf("The field %s shows them the %s of all %s.", f.Name, t.label.name, t.Table.Words()))
+		which := "all"
+		if f.Target.IsOwned {
+			which = "their own"
 		}
+		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s %s.", f.Name, f.Target.label.name, which, f.Target.Table.Words()))
 	}
 	return addition{files: files, feature: r.One.Local() + "Feature", path: r.Path(), notes: notes}, nil
 }
@@ -143,7 +145,8 @@ func (r *resource) Validated() []*field {
 // Title returns the field whose cell opens a row.
 func (r *resource) Title() *field {
 	named := r.fieldsWhere(func(f *field) bool { return f.Name == "name" || f.Name == "title" })
-	return append(named, r.Fields[0])[0]
+	required := r.fieldsWhere(func(f *field) bool { return f.Is("string") && !f.IsOptional })
+	return slices.Concat(named, required, r.Fields)[0]
 }
 
 // Listed returns the fields that the list shows, beginning with the title.

@@ -27,11 +27,13 @@ type column struct {
 	sqlType    string // its first word
 	refersTo   string // a table, or ""
 	isRequired bool   // an INSERT must give it a value
+	isString   bool   // it has the index that a field of the type string gets
 }
 
 // The expressions match SQL in lower case, with single spaces, and without comments and double quotes.
 var (
 	createTable  = regexp.MustCompile(`^create (?:unlogged )?table (?:if not exists )?(?:\w+\.)?(\w+) ?\((.*)\)`)
+	stringIndex  = regexp.MustCompile(`^create .*index .* on (\w+) ?\(.*lower\((\w+)\)`)
 	dropTable    = regexp.MustCompile(`^drop table (?:if exists )?(?:\w+\.)?(\w+)`)
 	alterTable   = regexp.MustCompile(`^alter table (?:if exists )?(?:only )?(?:\w+\.)?(\w+) (.*)`)
 	renameTable  = regexp.MustCompile(`^rename to (\w+)`)
@@ -83,7 +85,7 @@ func (m migrations) nextFile(table name) string {
 	return fmt.Sprintf("migrations/%0*d_%s.sql", len(m.last), versionOf(m.last)+1, table)
 }
 
-// apply follows the statements of a migration that create, change and drop tables. It ignores all others.
+// apply follows the statements of a migration that create, change, index and drop tables. It ignores all others.
 func (s schema) apply(script string) {
 	script = ignoredSQL.ReplaceAllString(downSection.ReplaceAllString(script, ""), "")
 	for statement := range strings.SplitSeq(strings.ToLower(script), ";") {
@@ -99,6 +101,8 @@ func (s schema) apply(script string) {
 			}
 		} else if m := dropTable.FindStringSubmatch(statement); m != nil {
 			delete(s, m[1])
+		} else if m := stringIndex.FindStringSubmatch(statement); m != nil {
+			s[m[1]].change(m[2], func(c *column) { c.isString = true })
 		}
 	}
 }
@@ -109,11 +113,7 @@ func (s schema) alter(table, action string) {
 		s[m[1]] = s[table]
 		delete(s, table)
 	} else if m := renameColumn.FindStringSubmatch(action); m != nil {
-		for i, c := range s[table] {
-			if c.name == m[1] {
-				s[table][i].name = m[2]
-			}
-		}
+		s[table].change(m[1], func(c *column) { c.name = m[2] })
 	} else if m := dropColumn.FindStringSubmatch(action); m != nil {
 		s[table] = slices.DeleteFunc(s[table], func(c column) bool { return c.name == m[1] })
 	} else if m := addColumn.FindStringSubmatch(action); m != nil && !isKeyword(m[1]) { // a constraint begins with a keyword
@@ -144,6 +144,14 @@ func (cs columns) find(name string) (column, bool) {
 		}
 	}
 	return column{}, false
+}
+
+func (cs columns) change(name string, change func(*column)) {
+	for i := range cs {
+		if cs[i].name == name {
+			change(&cs[i])
+		}
+	}
 }
 
 func (c column) isText() bool {

@@ -87,7 +87,10 @@ func (s Source) find(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Ch
 	if lookup.ID != "" {
 		q.Where("id = ?", lookup.ID)
 	}
-	q.Search(lookup.Text, s.Label)
+	if lookup.Text != "" {
+		q.Search(lookup.Text, s.Label)
+		q.order = " ORDER BY length(" + s.Label + "), lower(" + s.Label + "), id" // so that many "Black tea" cannot hide "Tea"
+	}
 	return readSome(ctx, tx, q, 0, lookup.Limit, func(rows *sql.Rows) (choice views.Choice, err error) {
 		err = rows.Scan(&choice.ID, &choice.Label)
 		return choice, err

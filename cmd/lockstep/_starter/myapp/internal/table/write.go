@@ -36,7 +36,7 @@ func (in Selection) Validate(p *actors.Problems) {
 //
 //	table.Exec(ctx, tx, `UPDATE products SET stock = 0 WHERE id IN (:ids) AND owner = $1`, selected.IDs, ownerOf(ctx))
 //
-// If a foreign key forbids the statement, the error refuses the form with a message.
+// Its error has passed through Explain.
 func Exec(ctx context.Context, tx *sql.Tx, statement string, ids []string, args ...any) (int64, error) {
 	args = slices.Clone(args)
 	var parameters []string
@@ -67,11 +67,8 @@ func ExecOne(ctx context.Context, tx *sql.Tx, statement, id string, args ...any)
 
 func exec(ctx context.Context, tx *sql.Tx, statement string, args []any) (int64, error) {
 	result, err := tx.ExecContext(ctx, statement, args...)
-	if violatesForeignKey(err) {
-		return 0, actors.Reject("in_use", "Nothing was changed, because other records still refer to this.")
-	}
 	if err != nil {
-		return 0, err
+		return 0, Explain(err)
 	}
 	return result.RowsAffected()
 }
@@ -91,9 +88,20 @@ func isStorable(text string) bool {
 	return utf8.ValidString(text) && !strings.ContainsRune(text, 0)
 }
 
-func violatesForeignKey(err error) bool {
-	if e, ok := errors.AsType[*pgconn.PgError](err); ok {
-		return e.Code == "23503"
+// Explain turns the violation of a foreign key or of a unique index into a message for the form. It returns any other error as it is.
+func Explain(err error) error {
+	switch {
+	case violates(err, "23503", "FOREIGN KEY"):
+		return actors.Reject("in_use", "Nothing was changed, because other records still refer to this.")
+	case violates(err, "23505", "UNIQUE"):
+		return actors.Reject("taken", "Nothing was changed, because such a record already exists.")
 	}
-	return err != nil && strings.Contains(err.Error(), "FOREIGN KEY constraint failed") // SQLite
+	return err
+}
+
+func violates(err error, postgresCode, sqliteConstraint string) bool {
+	if e, ok := errors.AsType[*pgconn.PgError](err); ok {
+		return e.Code == postgresCode
+	}
+	return err != nil && strings.Contains(err.Error(), sqliteConstraint+" constraint failed")
 }

@@ -30,6 +30,15 @@ func merged(all []templ.Attributes) templ.Attributes {
 	return attributes
 }
 
+// BlankIfNew returns nil for a zero in a row that has no id yet. The field then starts empty, so a forgotten price is not stored as 0.
+func BlankIfNew[N comparable](id string, number N) any {
+	var zero N
+	if id == "" && number == zero {
+		return nil
+	}
+	return number
+}
+
 // Fields has two columns. Without JavaScript, Enter presses the first button, which must not be that of a combobox.
 func Fields() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
@@ -91,7 +100,7 @@ func Labeled(label, name string) templ.Component {
 		var templ_7745c5c3_Var3 string
 		templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(label)
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/ui/field.templ`, Line: 36, Col: 16}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/ui/field.templ`, Line: 45, Col: 16}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var3))
 		if templ_7745c5c3_Err != nil {
@@ -243,7 +252,7 @@ func NumberField(label, name string, value any, attributes ...templ.Attributes) 
 	})
 }
 
-// DecimalField is for a number that may have decimals.
+// DecimalField is for a number that may have decimals. It is a text field, because an English type="number" turns 1,5 into 15.
 func DecimalField(label, name string, value any, attributes ...templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -261,7 +270,7 @@ func DecimalField(label, name string, value any, attributes ...templ.Attributes)
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = Field(label, name, value, templ.Attributes{"type": "number", "step": "any"}, merged(attributes)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = Field(label, name, value, templ.Attributes{"inputmode": "decimal", "autocomplete": "off"}, merged(attributes)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -269,7 +278,7 @@ func DecimalField(label, name string, value any, attributes ...templ.Attributes)
 	})
 }
 
-// DateTimeField is for a day with a time.
+// DateTimeField is for a day with a time. Without step, a stored time with seconds could be changed only by whole minutes.
 func DateTimeField(label, name string, value any, attributes ...templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -287,7 +296,7 @@ func DateTimeField(label, name string, value any, attributes ...templ.Attributes
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = Field(label, name, value, templ.Attributes{"type": "datetime-local"}, merged(attributes)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = Field(label, name, value, templ.Attributes{"type": "datetime-local", "step": "any"}, merged(attributes)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -358,7 +367,7 @@ func MoneyField(label, name string, value any, attributes ...templ.Attributes) t
 			var templ_7745c5c3_Var13 string
 			templ_7745c5c3_Var13, templ_7745c5c3_Err = templruntime.NewAttributeExpression(Currency).Resolve(ctx)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/ui/field.templ`, Line: 78, Col: 41}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/ui/field.templ`, Line: 87, Col: 41}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var13)
 			if templ_7745c5c3_Err != nil {
@@ -556,7 +565,7 @@ func SelectField(label, name, value string, values []string, attributes ...templ
 				var templ_7745c5c3_Var18 string
 				templ_7745c5c3_Var18, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v).Resolve(ctx)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/ui/field.templ`, Line: 100, Col: 22}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/ui/field.templ`, Line: 109, Col: 22}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var18)
 				if templ_7745c5c3_Err != nil {
@@ -569,7 +578,7 @@ func SelectField(label, name, value string, values []string, attributes ...templ
 				var templ_7745c5c3_Var19 string
 				templ_7745c5c3_Var19, templ_7745c5c3_Err = templ.JoinStringErrs(LabelOf(v))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/ui/field.templ`, Line: 100, Col: 37}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `internal/ui/field.templ`, Line: 109, Col: 37}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var19))
 				if templ_7745c5c3_Err != nil {

@@ -15,10 +15,13 @@ import (
 // maxTitle is the number of characters after which Title cuts a text.
 const maxTitle = 200
 
-// Format writes a value for people: 1,234, $1,234.50, Mar 4, 2026. A nil pointer is "".
+// Format writes a value for people: 12,345, $1,234.50, Mar 4, 2026. A nil pointer is "".
 func Format(v any) string {
 	switch v := dereference(v).(type) {
 	case int, int64, float64:
+		if len(Plain(v)) == 4 { // it may be a year or the number of a room
+			return Plain(v)
+		}
 		return groupDigits(Plain(v))
 	case Money:
 		amount, isNegative := strings.CutPrefix(groupDigits(Plain(v)), "-")
