@@ -249,7 +249,11 @@ func (p *post) warnAboutAgain(hasForm bool, absent []string) {
 	// A visitor can send any name. Those that the input does not have are not the application's mistake, unless its own code made them.
 	isOwn := func(name string) bool { return p.input.Label(name) != "" || !p.form.Has(name) }
 	if i := slices.IndexFunc(absent, isOwn); i >= 0 {
-		p.reportMistake("a submit was refused for a field that its form does not have, so the visitor cannot correct it: "+
+		report := p.reportMistake
+		if p.input.Label(absent[i]) != "" { // a form may show only some fields of its input, as in the cell of a table
+			report = p.logSuspicion
+		}
+		report("a submit was refused for a field that its form does not have, so the visitor cannot correct it: "+
 			"check the spelling of its name, or use actors.Reject", "field", absent[i])
 	}
 }

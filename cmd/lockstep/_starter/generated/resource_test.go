@@ -48,6 +48,8 @@ func TestCountStopsAndEachRowIsOnOnePage(t *testing.T) {
 	want(t, "first page", ada.Load("/samples").Text("#total"), "1–25 of more than 250")
 	want(t, "second page", ada.Load("/samples?page=2").Text("#total"), "26–50 of 275")
 	want(t, "far page", ada.Load("/samples?page=99999999999999999999").Text("#total"), "251–275 of 275")
+	s.exec(`UPDATE samples SET a = 'Kelvin'`)
+	want(t, "search", ada.Load("/samples?q=kelvin").Text("#total"), "1–25 of more than 100")
 	want(t, "lowest", ada.Load("/samples?sort=b").Text("[data-label=B]"), "1")
 	for _, sort := range []string{"", "b", "-b", "h"} {
 		seen := map[string]bool{}

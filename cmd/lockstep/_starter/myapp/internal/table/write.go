@@ -76,7 +76,10 @@ func exec(ctx context.Context, tx *sql.Tx, statement string, args []any) (int64,
 // Counted returns the flash message for the result of Exec: Counted("product", "products", "deleted") says "2 products are deleted."
 func Counted(singular, plural, done string) web.ResultText {
 	return web.Result(func(_ *http.Request, count int64) string {
-		if count == 1 {
+		switch count {
+		case 0:
+			return fmt.Sprintf("No %s has changed.", singular)
+		case 1:
 			return fmt.Sprintf("1 %s is %s.", singular, done)
 		}
 		return fmt.Sprintf("%d %s are %s.", count, plural, done)
