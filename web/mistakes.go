@@ -14,9 +14,9 @@ func (p *post) reportMistake(text string, attrs ...any) {
 	mistake.Report(p.r.Context(), p.live.log, p.newMistake(text, attrs...))
 }
 
-// logSuspicion logs what is either a mistake in the handler, or the result of a deleted record or a rightful denial.
-func (p *post) logSuspicion(text string) {
-	mistake.Log(p.r.Context(), p.live.log, p.newMistake(text))
+// logSuspicion logs what is either a mistake in the handler, or the result of a deleted record, a rightful denial or a partial form.
+func (p *post) logSuspicion(text string, attrs ...any) {
+	mistake.Log(p.r.Context(), p.live.log, p.newMistake(text, attrs...))
 }
 
 func (p *post) newMistake(text string, attrs ...any) mistake.Mistake {

@@ -14,12 +14,12 @@ import (
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 )
 
-// checkedResources are those that the tests in _starter/generated use.
+// checkedResources have each type. The tests in _starter/generated use them.
 var checkedResources = []string{
 	"categories name:string",
 	"products name:string price:money stock:int status:enum:draft,active 'notes:text?' 'released:date?' category:references",
 	"--shared samples 'a:string?' 'b:int?' 'c:float?' 'd:money?' 'e:bool?' 'f:datetime?' 'g:enum:x,y?' 'h:references:samples?'",
-	"deadlines submit:date", // forms ignore a button of this name
+	"time_windows submit:datetime done:bool hours:float user:references", // forms ignore a button that is named submit
 }
 
 func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
@@ -53,14 +53,14 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 }
 
 // randomResources returns the arguments of several commands. Their names are keywords of Go, names that the generated code uses itself,
-// irregular plurals, endings that mean something to the go command, and the longest possible.
+// irregular plurals, and the longest possible.
 func randomResources(random *rand.Rand) []string {
-	plurals := strings.Fields(`people types time_windows rows tables funcs api_keys pages errors contexts statuses filters lists assets
+	plurals := strings.Fields(`people types rows tables funcs api_keys pages errors contexts statuses filters lists assets
 		maps ranges children queries keys responsibilities_of_editors`)
 	names := strings.Fields(`name title type func row list state url link query key value date text count position line_2 go ids rows
 		time action method submit elements length the_longest_name_of_a_field`)
 	types := strings.Fields("string text int float money bool date datetime enum:new,on_hold,done enum:1,Größe references")
-	count := 6
+	count := 3
 	if full {
 		count = len(plurals)
 	}

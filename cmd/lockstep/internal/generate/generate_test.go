@@ -165,10 +165,9 @@ func TestCommandAsPeopleTypeItGivesTheSameFiles(t *testing.T) {
 }
 
 func TestCommonNamesAreFree(t *testing.T) {
-	f := newFolder(t)
 	for _, plural := range strings.Fields(`accounts assets cases cookies events features fields groups items jobs lists menus messages
 		packages pages posts rooms rows settings sites tables types`) {
-		f.generate(plural + " name:string type:enum:a,b")
+		newFolder(t).generate(plural + " name:string type:enum:a,b")
 	}
 }
 
