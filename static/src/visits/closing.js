@@ -87,7 +87,7 @@ export function watchModal() {
 	addEventListener("cancel", onCancel, true);
 	addEventListener("close", onClose, true);
 	addEventListener("lockstep:update", onUpdate, true);
-	addEventListener("lockstep:visit", refreshIfStale, true);
+	addEventListener("lockstep:visit", () => setTimeout(refreshIfStale), true); // Back first restores the position
 	observers.push({ begin() {}, end: onOutcome });
 	addEventListener("pageshow", ({ persisted }) => persisted && showModal());
 	showModal();
