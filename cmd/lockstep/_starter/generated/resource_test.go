@@ -30,6 +30,7 @@ func TestTextStaysTextInTheExport(t *testing.T) {
 	s, ada, _ := siteWithProducts(t)
 	for name, cell := range map[string]string{
 		"=1+1": "'=1+1", " @SUM(A1)": "' @SUM(A1)", "-x": "'-x", "007": "'007", "1e5": "'1e5", "3/4": "'3/4", "Mar 4": "'Mar 4", "TRUE": "'TRUE",
+		"'t Hooft": "''t Hooft", "#N/A": "'#N/A", "−5": "'−5", "１２３": "'１２３", "2026-03-04T09:05Z": "'2026-03-04T09:05Z", "#1": "#1",
 		"May": "May", "Room 4": "Room 4", "Öl, \"kalt\"\nneu": "Öl, \"kalt\"\nneu",
 	} {
 		must(t, s.db.exec(t.Context(), `UPDATE products SET name = $1, price = -123405 WHERE id = 'r30'`, name))
@@ -104,7 +105,7 @@ func TestRowInUseIsNotDeleted(t *testing.T) {
 	s.exec(`UPDATE samples SET h_id = 'r30' WHERE id = 'r29'`)
 	form := ada.Get("/samples").Form("#selection")
 	form.Fill("ids", "r30", "r28").Press("Delete")
-	want(t, "alert", form.Alert(), "Nothing was changed, because other records still refer to this.")
+	want(t, "alert", form.Alert(), "Nothing was changed, because a record would then refer to one that is deleted.")
 	want(t, "rows", s.count("samples"), 30)
 	form.Fill("ids", "r30", "r29").Press("Delete")
 	want(t, "rows after deleting both", s.count("samples"), 28)
@@ -154,7 +155,8 @@ func TestMoneyIsReadAsPeopleTypeIt(t *testing.T) {
 	for typed, shown := range map[string]string{
 		"12": "$12.00", " 12,5 ": "$12.50", ".99": "$0.99", "-0.05": "-$0.05", "−$3": "-$3.00", "$1,234.50": "$1,234.50", "1.234,50": "$1,234.50",
 		"1\u202f234": "$1,234.00", "1,234,567": "$1,234,567.00", "１２．５": "$12.50", "999999999999999.99": "$999,999,999,999,999.99",
-		"": refused, ".": refused, "$1,200": "$1,200.00", "1.234": refused, "0.125": refused, "12 50": refused, "1e3": refused, "1000000000000000": refused,
+		"": refused, ".": refused, "1,125": refused, "1.234": refused, "0.125": refused, "12 50": refused, "1e3": refused, "1000000000000000": refused,
+		"1,200,00": refused, "1.234.56": refused,
 	} {
 		var m value.Money
 		got := refused

@@ -3,6 +3,7 @@ package table
 import (
 	"context"
 	"database/sql"
+	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
@@ -87,12 +88,20 @@ func (s Source) find(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Ch
 	if lookup.ID != "" {
 		q.Where("id = ?", lookup.ID)
 	}
-	if lookup.Text != "" {
-		q.Search(lookup.Text, s.Label)
-		q.order = " ORDER BY length(" + s.Label + "), lower(" + s.Label + "), id" // so that many "Black tea" cannot hide "Tea"
+	equal := q
+	q.Search(lookup.Text, s.Label)
+	found, err := readSome(ctx, tx, q, 0, lookup.Limit, scanChoice)
+	if err != nil || lookup.Text == "" {
+		return found, err
 	}
-	return readSome(ctx, tx, q, 0, lookup.Limit, func(rows *sql.Rows) (choice views.Choice, err error) {
-		err = rows.Scan(&choice.ID, &choice.Label)
-		return choice, err
-	})
+	// Many "Black tea" must not hide "Tea". An order that puts it first would have no index, and so read all rows for each key.
+	equal.Where("lower("+s.Label+") = lower(?)", lookup.Text)
+	exact, err := readSome(ctx, tx, equal, 0, lookup.Limit, scanChoice)
+	found = slices.Concat(exact, slices.DeleteFunc(found, func(c views.Choice) bool { return slices.Contains(exact, c) }))
+	return found[:min(len(found), lookup.Limit)], err
+}
+
+func scanChoice(rows *sql.Rows) (choice views.Choice, err error) {
+	err = rows.Scan(&choice.ID, &choice.Label)
+	return choice, err
 }

@@ -12,14 +12,14 @@ import (
 )
 
 var (
-	// formula matches a text that a spreadsheet would run.
-	formula = regexp.MustCompile(`^[\s\p{Z}]*[-+=@－＋＝＠]`)
+	// formula matches a text that a spreadsheet would run, or take for an error such as #N/A, or whose apostrophe it would drop.
+	formula = regexp.MustCompile(`^[\s\p{Z}]*(?:[-+=@'−－＋＝＠]|#N/A|#[A-Z/0]+[!?])`)
 	// converted matches a text of which a spreadsheet would make a number, a date or a truth value: 007, 1e5, 3/4, Mar 4, true.
-	converted = regexp.MustCompile(`(?i)^(?:` + numeric + `*\d` + numeric + `*|\s*(?:true|false)\s*)$`)
+	converted = regexp.MustCompile(`(?i)^(?:` + numeric + `*\p{Nd}` + numeric + `*|\s*(?:true|false)\s*)$`)
 )
 
 // numeric matches a part of a number, a date or a time.
-const numeric = `(?:[\d\s.,:/%()+\p{Sc}-]|\d[et]|[ap]m|` +
+const numeric = `(?:[\p{Nd}\s.,:/%()+\p{Sc}-]|\d\.?[etz]|[ap]m|` +
 	`jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|(?:nov|dec)(?:ember)?)`
 
 // CSV describes the file of a list.

@@ -36,7 +36,8 @@ func (q *Query) where() string {
 }
 
 // Sort orders by one of sorts, or else the newest first. NULL is the highest value. Each order ends with created and id of the table with
-// the alias. So each row is on exactly one page, and the index for sorting by a column also serves a filter on it.
+// the alias. So each row is on exactly one page, and the index for sorting by a column also serves a filter on it. A sort is an
+// expression: it cannot use a name that Select gives with AS.
 func (q *Query) Sort(by string, sorts map[string]string, alias string) {
 	q.id = alias + ".id"
 	name, isDescending := strings.CutPrefix(by, "-")

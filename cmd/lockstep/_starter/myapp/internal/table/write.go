@@ -95,7 +95,7 @@ func isStorable(text string) bool {
 func Explain(err error) error {
 	switch {
 	case violates(err, "23503", "FOREIGN KEY"):
-		return actors.Reject("in_use", "Nothing was changed, because other records still refer to this.")
+		return actors.Reject("in_use", "Nothing was changed, because a record would then refer to one that is deleted.")
 	case violates(err, "23505", "UNIQUE"):
 		return actors.Reject("taken", "Nothing was changed, because such a record already exists.")
 	}

@@ -21,8 +21,9 @@ const maxDigits = 15
 var (
 	// amount matches 12, 12.5, 12,50, .99, 1,234.50 and 1 234,50. Its groups are the sign, the whole part and the cents.
 	amount = regexp.MustCompile(`^([-+]?) *(\d*|[1-9]\d{0,2}(?:(?:,\d{3})+|(?:\.\d{3})+|(?:[ '’]\d{3})+))(?:[.,](\d{0,2}))?$`)
-	// ambiguousAmount matches 1.234, which is about one in some countries, and more than a thousand in others.
-	ambiguousAmount = regexp.MustCompile(`^[-+]? *[1-9]\d{0,2}\.\d{3}$`)
+	// ambiguousAmount matches 1,234 and 1.234, which are about one in some countries, and more than a thousand in others. It also matches
+	// 1,200,00, which has either a wrong mark or a digit too few.
+	ambiguousAmount = regexp.MustCompile(`^[-+]? *[1-9]\d{0,2}[.,]\d{3}$|(?:,.*,|\..*\.)\d{0,2}$`)
 	nonDigit        = regexp.MustCompile(`\D`)
 )
 
