@@ -107,7 +107,7 @@ func ExampleFirstChoices() {
 		panic(err)
 	}
 	fmt.Println(regexp.MustCompile(`<option value="grz".*</option>`).FindString(html))
-	// Output: <option value="grz" data-ls-found>Graz</option>
+	// Output: <option value="grz">Graz</option>
 }
 
 // A browser shows "3 minutes ago" in place of the text.
