@@ -41,8 +41,10 @@ func TestStarterSwitchesToTailwindAsTheGuideSays(t *testing.T) {
 	b.register(dev)
 	b.wantReadableToast()
 
+	printed := len(dev.output())
 	must(t, manualtest.Follow(s.dir, use))
-	dev.waitUntil(func() bool { return strings.Count(dev.output(), "running at") > 1 })
+	rebuilt := regexp.MustCompile(`(?s)built in.*running at`)
+	dev.waitUntil(func() bool { return rebuilt.MatchString(dev.output()[printed:]) })
 	b.WaitFor(`getComputedStyle(document.querySelector(".narrow > p")).paddingTop === "16px"`)
 	b.Click(".user")
 	b.Click("#user-menu button")
