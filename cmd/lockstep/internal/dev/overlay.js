@@ -103,8 +103,10 @@ export function show(problems) {
 function raise() {
 	hide();
 	document.documentElement.append(host); // a morph changes only the body
-	if (document.querySelector("dialog:modal") || !box.showPopover) box.showModal();
-	else box.showPopover();
+	if (document.querySelector("dialog:modal") || !box.showPopover) return box.showModal();
+	box.inert = true; // a dialog takes the focus even as a popover
+	box.showPopover();
+	box.inert = false;
 }
 
 function hide() {
