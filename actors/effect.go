@@ -140,8 +140,8 @@ type EffectAttempt struct {
 }
 
 // By returns an executor that calls perform. The function may run more than once for one effect, in several processes, and
-// at the same time for different effects; its ctx ends at the effect's Timeout, at shutdown, and as [Reports] describes. Reject
-// and Permanent errors are final, others are retried: see MaxAttempts and RetryAfter.
+// at the same time for different effects; its ctx ends at the effect's Timeout, when half of runtime.Config.Shutdown has passed in a
+// shutdown, and as [Reports] describes. Reject and Permanent errors are final, others are retried: see MaxAttempts and RetryAfter.
 func (e *EffectType[S, In, Out]) By(perform func(ctx context.Context, call EffectCall[In]) (Out, error)) Executor {
 	return Executor{e.def.Name, e.def.input, e.def.output, func(ctx context.Context, a EffectAttempt) (any, error) {
 		var in In

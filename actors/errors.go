@@ -29,7 +29,7 @@ var (
 	ErrOutcomeUnknown = errors.New("the database did not say whether it committed")
 	// ErrLostActivation is the cause that a turn's context ends with when its lease is gone.
 	ErrLostActivation = errors.New("the activation lost its lease")
-	// ErrShutdown is the cause that a turn's context ends with when the runtime reached its shutdown limit.
+	// ErrShutdown is the cause that the context of a turn, an effect or a job ends with when a runtime that shuts down waits no longer.
 	ErrShutdown = errors.New("the runtime is shutting down")
 	// ErrClosed is returned by every call after Close.
 	ErrClosed = errors.New("the runtime is closed")

@@ -80,7 +80,7 @@ type JobCall[In any] struct {
 }
 
 // By returns an executor that calls perform, for runtime.Config.Jobs. The function may run more than once for one job, and at the same time for
-// different jobs. Its ctx ends after the Timeout and at shutdown.
+// different jobs. Its ctx ends after the Timeout, if an operator cancels the job, and when half of runtime.Config.Shutdown has passed in a shutdown.
 //
 // If it returns an error or panics, the job is tried again: see MaxAttempts and RetryAfter. After the last attempt, or an error of Permanent, the
 // job is given up, and operators can retry it. An error of Reject ends the job without that.

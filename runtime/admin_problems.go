@@ -220,7 +220,7 @@ func (s *survey) processes() {
 		return
 	}
 	others := slices.DeleteFunc(slices.Clone(s.Processes), func(p Process) bool { return p.Self || p.State == "stopped" })
-	working := s.admin.rt.Ready() || slices.ContainsFunc(others, func(p Process) bool { return !p.Silent })
+	working := s.admin.rt.Ready() || slices.ContainsFunc(others, func(p Process) bool { return !p.Silent && p.State != "draining" })
 	for _, p := range others {
 		problem := Problem{Kind: ProblemSilentProcess, Name: p.ID, Since: p.BeatAt}
 		switch {

@@ -325,7 +325,7 @@ func (rt *Runtime) runWithoutWorkers(caller *callers.Caller, m actors.MessageRef
 	if tries == 1 || tries == 8 {
 		rt.registry.Recover() // another process has claimed the message, and may be dead
 	}
-	rt.registry.BeatIfDue()
+	rt.registry.BeatIfDue(context.Background())
 	rt.claimer.RunUntil(instance, m)
 }
 

@@ -98,7 +98,7 @@ type Config struct {
 
 	Heartbeat        time.Duration // 15 s
 	Stale            time.Duration // 60 s without a heartbeat until a process without a file lock counts as dead; at least twice Heartbeat
-	Shutdown         time.Duration // 15 s for turns in flight once Run's ctx has ended
+	Shutdown         time.Duration // 15 s for work in flight once Run's ctx has ended; the contexts of jobs and effects end after half of it
 	ProcessRetention time.Duration // 7 days
 
 	recoverEvery time.Duration // 5 s: how often dead processes are recovered and their broadcasts taken over; at least every Heartbeat

@@ -148,10 +148,11 @@ func start(t *testing.T, db store.Store, cfg runtime.Config) *process {
 
 func run(t *testing.T, rt *runtime.Runtime) *process {
 	t.Helper()
-	ctx, stop := context.WithCancel(context.Background())
-	p := &process{Runtime: rt, stop: stop, ended: make(chan error, 1)}
+	ctx, stop := context.WithCancelCause(context.Background())
+	p := &process{Runtime: rt, stop: func() { stop(nil) }, ended: make(chan error, 1)}
 	go func() { p.ended <- rt.Run(ctx) }()
 	t.Cleanup(func() {
+		stop(actors.ErrShutdown)
 		if err := p.end(); err != nil {
 			t.Errorf("run: %v", err)
 		}

@@ -406,3 +406,19 @@ func TestMistakesInJobsAreErrorsOfOpen(t *testing.T) {
 		}
 	}
 }
+
+func TestJ9_RunningJobLosesItsContextWithItsRow(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		m, db := defineMails(), openStore(t)
+		rt := start(t, db, m.config(func(ctx context.Context, _ actors.JobCall[string]) error { return workFor(ctx, 30*time.Second) }))
+		m.enqueue(t, rt, "destroyed")
+		destroyed := actors.Address{Type: "job:mail", ID: storedJobs(t, db)[0].Key.ID}
+		m.enqueue(t, rt, "kept")
+		pass(time.Second)
+		if _, err := rt.Admin().Destroy(t.Context(), destroyed); err != nil {
+			t.Fatal(err)
+		}
+		pass(time.Minute)
+		m.expect(t, "at the end", "kept")
+	})
+}

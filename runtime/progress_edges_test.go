@@ -20,6 +20,7 @@ func TestN1_ItemThatIsLostAfterAShutdownIsNoSuccess(t *testing.T) {
 			time.Sleep(1010 * time.Millisecond)
 			return errors.Join(s.told.Report(ctx, "the whole answer"), s.told.Report(ctx, "poison"))
 		})
+		cfg.Shutdown = 80 * time.Millisecond // the attempt is interrupted before the next slot
 		old := start(t, dbs[0], cfg)
 		s.ask(t, old.Runtime, 1)
 		pass(1050 * time.Millisecond) // the executor has returned, and its items wait for their slot

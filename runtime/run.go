@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"sync"
 	"time"
 
@@ -19,8 +20,11 @@ var ErrRunning = errors.New("the runtime is running already")
 // Run runs the actors until ctx ends: it claims messages and runs their turns, performs effects, delivers messages between actors, fires
 // reminders, and recovers what dead processes left behind. Each of these parts has its own goroutine, and is restarted if it fails or panics.
 //
-// When ctx has ended, Run claims nothing more and waits for its turns and effects, up to Config.Shutdown. It gives back what has not
-// begun, and returns nil. If turns or effects ignore the end of their context, or the database does not take the end of a turn, the error
+// When ctx has ended, Run claims nothing more, gives back what has not begun, and waits for the rest, up to Config.Shutdown. Running jobs and
+// effects have the first half of that time to finish. Then their contexts end with the cause actors.ErrShutdown, and they lose no attempt. To end
+// them at once, as a test may want, cancel ctx with that cause.
+//
+// Run then returns nil. If turns or effects ignore the end of their context, or the database does not take the end of a turn, the error
 // names them, and other processes can run them when their leases have expired.
 func (rt *Runtime) Run(ctx context.Context) error {
 	if rt.closed.Load() {
@@ -49,36 +53,48 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	start("schedules", rt.schedules.Run)
 	start("polling", rt.tasks.Run)
 	start("hints", rt.notify.Listen)
-	start("housekeeping", rt.registry.Run)
 	start("retention", rt.retention.Run)
 	start("triggers", rt.queries.Maintain)
-	// Turns that are being finished still need their leases.
-	leasing, stopLeasing := context.WithCancel(context.WithoutCancel(ctx))
-	defer stopLeasing()
-	var leases sync.WaitGroup
-	leases.Go(func() { rt.supervise(leasing, "leases", rt.activations.KeepLeases) })
+	// Without these two, other processes would take over the work that is being finished.
+	holding, stopHolding := context.WithCancel(context.WithoutCancel(ctx))
+	defer stopHolding()
+	var holders sync.WaitGroup
+	holders.Go(func() { rt.supervise(holding, "leases", rt.activations.KeepLeases) })
+	holders.Go(func() { rt.supervise(holding, "housekeeping", rt.registry.Run) })
 
 	<-ctx.Done()
+	deadline := time.Now().Add(rt.cfg.Shutdown)
+	overtime := min(time.Second, rt.cfg.Shutdown) // for what the deadline has interrupted
 	rt.tasks.Stop()
-	rt.registry.Drain(context.WithoutCancel(ctx))
+	rt.registry.Drain(holding)
 	parts.Wait()
-	err := rt.activations.Finish(rt.cfg.Shutdown)
+	err := rt.activations.Finish(time.Until(deadline), overtime)
 	if n := rt.effects.Abandoned(); n > 0 {
 		err = errors.Join(cmp.Or(err, actors.ErrShutdown), fmt.Errorf("effects that ignored their context and are left to their lease: %d", n))
 	}
-	stopLeasing()
-	leases.Wait()
-	rt.flush()
+	rt.flush(max(time.Until(deadline), overtime))
+	stopHolding()
+	holders.Wait()
 	rt.registry.Enter(ctx, registry.AfterRun)
 	return err
 }
 
-// flush drops the idle actors, and waits until everything is written and the deactivation hooks have run.
-func (rt *Runtime) flush() {
+// grace returns how long jobs and effects keep their contexts at shutdown. They get no time under "lockstep dev", where a developer waits for
+// each restart, and a slow program is killed.
+func (c *Config) grace() time.Duration {
+	if os.Getenv("LOCKSTEP_DEV_URL") != "" {
+		return 0
+	}
+	return c.Shutdown / 2
+}
+
+// flush drops the idle actors, and waits up to limit until everything is written and the deactivation hooks have run.
+func (rt *Runtime) flush(limit time.Duration) {
+	deadline := time.Now().Add(limit)
 	rt.activations.DropIdle(time.Time{})
 	rt.writer.DeleteBroadcastsNow()
-	rt.writer.Wait(rt.cfg.Shutdown)
-	rt.activations.Wait(rt.cfg.Shutdown)
+	rt.writer.Wait(limit)
+	rt.activations.Wait(time.Until(deadline))
 }
 
 // supervise runs a part until ctx ends. If the part fails or panics, it is started again after a pause.

@@ -123,7 +123,7 @@ func (rt *Runtime) Close() error {
 	rt.closeOnce.Do(func() {
 		rt.closed.Store(true)
 		rt.activations.Wait(rt.cfg.Shutdown)
-		rt.flush()
+		rt.flush(rt.cfg.Shutdown)
 		ctx, cancel := context.WithTimeout(context.Background(), rt.cfg.Shutdown)
 		defer cancel()
 		defer rt.queries.Close(ctx)

@@ -52,7 +52,7 @@ func (rt *Runtime) wire() {
 	rt.effects = &outbox.Effects{
 		Store: db, Program: defined, Tasks: rt.tasks, Notify: rt.notify, Writer: rt.writer, Emit: emit,
 		Process: process, Workers: cfg.EffectWorkers, QueueWorkers: cfg.QueueWorkers, Timeout: cfg.EffectTimeout, Lease: cfg.Lease, Renew: cfg.Renew,
-		Shutdown: cfg.Shutdown, ResultBytes: cfg.ResultBytes, Attempts: cfg.Attempts,
+		Shutdown: cfg.Shutdown, Grace: cfg.grace(), ResultBytes: cfg.ResultBytes, OutcomeAttempts: cfg.Attempts,
 	}
 	rt.mailboxes = &outbox.Mailboxes{
 		Store: db, Tasks: rt.tasks, Notify: rt.notify, Writer: rt.writer, Emit: emit, Backoff: wait, Limit: cfg.Mailbox, Attempts: cfg.Attempts,
@@ -74,7 +74,7 @@ func (rt *Runtime) wire() {
 	}
 	rt.writer.Actors, rt.effects.Turns = rt.claimer, rt.claimer
 	rt.effects.Streams = &outbox.Streams{
-		Store: db, Writer: rt.writer, Callers: rt.callers, Turns: rt.claimer, Emit: emit,
+		Store: db, Writer: rt.writer, Callers: rt.callers, Tasks: rt.tasks, Turns: rt.claimer, Emit: emit,
 		Process: process, PayloadBytes: cfg.PayloadBytes, Attempts: cfg.Attempts,
 	}
 	rt.registry = &registry.Registry{

@@ -57,19 +57,20 @@ func (l *Live) ServeListener(ctx context.Context, ln net.Listener, handler http.
 		srv.Close()
 		errs = append(errs, fmt.Errorf("requests were cut off after %v: %w", l.cfg.Shutdown, err))
 	}
-	errs = append(errs, sockets.stop(), turns.stop())
-	return errors.Join(errs...)
+	errs = append(errs, sockets.stop())
+	turns.cancel(context.Cause(ctx)) // the cause decides whether the runtime waits for jobs
+	return errors.Join(append(errs, turns.stop())...)
 }
 
 // part is a function that runs on its own goroutine until it is stopped.
 type part struct {
-	cancel context.CancelFunc
+	cancel context.CancelCauseFunc
 	done   chan struct{}
 	err    error // valid after done is closed
 }
 
 func start(ctx context.Context, run func(context.Context) error) *part {
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := context.WithCancelCause(ctx)
 	p := &part{cancel: cancel, done: make(chan struct{})}
 	go func() {
 		defer close(p.done)
@@ -80,7 +81,7 @@ func start(ctx context.Context, run func(context.Context) error) *part {
 
 // stop ends the function, waits for it and returns its error.
 func (p *part) stop() error {
-	p.cancel()
+	p.cancel(nil)
 	<-p.done
 	return p.err
 }

@@ -24,7 +24,8 @@ CREATE TABLE IF NOT EXISTS page_key AS SELECT randomblob(32) AS key;`
 func main() {
 	addr := flag.String("addr", "127.0.0.1:8080", "address to listen on")
 	flag.Parse()
-	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	context.AfterFunc(ctx, stop) // a second Ctrl+C ends the program at once
 	db, err := sql.Open("sqlite", "board.db?_pragma=busy_timeout(5000)")
 	check(err)
 	store, err := sqlite.New(ctx, db, sqlite.Config{})

@@ -24,7 +24,8 @@ import (
 func main() {
 	addr := flag.String("addr", "127.0.0.1:8080", "address to listen on")
 	flag.Parse()
-	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	context.AfterFunc(ctx, stop) // a second Ctrl+C ends the program at once
 	db, err := sqlite.Open(ctx, "purchases.db")
 	check(err)
 	rt, err := runtime.Open(ctx, db, config(time.Second))

@@ -50,7 +50,8 @@ func OpenConfig(t testing.TB, cfg runtime.Config) *Runtime {
 	if err != nil {
 		t.Fatalf("open database: %v", err)
 	}
-	ctx, stop := context.WithCancel(context.Background())
+	ctx, cancel := context.WithCancelCause(context.Background())
+	stop := func() { cancel(actors.ErrShutdown) } // with this cause, Run does not wait for unanswered effects
 	rt := &Runtime{
 		DB: db, bubble: inBubble(), work: newWatched(db), fuse: newFuse(stop, cfg.Events),
 		staged: map[string]*stagedEffect{}, ended: ctx.Done(),

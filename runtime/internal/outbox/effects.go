@@ -35,6 +35,8 @@ type Turns interface {
 	StartClaimed(e *store.Enqueue, err error)
 	// Parent returns the actor whose run has called the unfinished run of this one. It is zero if this process knows of none.
 	Parent(actors.Address) actors.Address
+	// RunUntil makes a process without workers run an instance up to a message. It does not wait for that.
+	RunUntil(instance string, m actors.MessageRef)
 }
 
 // Finisher is notified about effects that no longer exist.
@@ -56,17 +58,19 @@ type Effects struct {
 	Finisher Finisher
 	Streams  *Streams
 
-	Process      string         // id of this process
-	Workers      int            // attempts of one name, or of one queue, at once
-	QueueWorkers map[string]int // of the queues for which that differs; negative for none
-	Timeout      time.Duration  // of an attempt, unless its effect has its own
-	Lease        time.Duration
-	Renew        time.Duration
-	Shutdown     time.Duration
-	ResultBytes  int
-	Attempts     int // of the messages that report outcomes
+	Process         string         // id of this process
+	Workers         int            // attempts of one name, or of one queue, at once
+	QueueWorkers    map[string]int // of the queues for which that differs; negative for none
+	Timeout         time.Duration  // of an attempt, unless its effect has its own
+	Lease           time.Duration
+	Renew           time.Duration
+	Shutdown        time.Duration // for attempts to return after the context of Run has ended
+	Grace           time.Duration // the part of Shutdown in which their contexts last
+	ResultBytes     int
+	OutcomeAttempts int // of the messages that report outcomes
 
 	running   running
+	calls     calls
 	siblings  siblingGates
 	abandoned atomic.Int64
 
@@ -75,7 +79,7 @@ type Effects struct {
 }
 
 // Run performs effects until ctx ends. Each queue has its own workers, and so has each effect that is in none. So a slow service delays no
-// effects but its own. When ctx ends, so do those of the running effects, which other processes can claim then.
+// effects but its own. When ctx ends, the running attempts have Grace to finish. Then their contexts end, and other processes can claim them.
 func (x *Effects) Run(ctx context.Context) error {
 	if len(x.Program.EffectNames) == 0 {
 		<-ctx.Done()
@@ -86,14 +90,14 @@ func (x *Effects) Run(ctx context.Context) error {
 	}
 	x.running.open(x.workers())
 	queues := newQueues(x)
-	attempts, ended := &inflight.Counter{}, make(chan struct{})
+	attempts, ended := newAttemptGroup(ctx), make(chan struct{})
 	tended := x.Streams.tend(ended, x.Renew)
 	defer func() {
 		close(ended)
 		<-tended
 	}()
-	defer x.stop(attempts)
-	go x.renewLeases(ended)
+	defer x.stop(ctx, attempts)
+	go x.watchAttempts(ended)
 	for {
 		select {
 		case <-ctx.Done():
@@ -109,7 +113,7 @@ func (x *Effects) Run(ctx context.Context) error {
 }
 
 // claimDue claims effects that are due, as many as there are free workers.
-func (x *Effects) claimDue(ctx context.Context, attempts *inflight.Counter, queues queues) {
+func (x *Effects) claimDue(ctx context.Context, attempts *attemptGroup, queues queues) {
 	free := x.running.takeFree() // the end of an effect wakes the task if there are none
 	x.skipStopped(ctx, free)
 	for name, q := range queues {
@@ -132,21 +136,39 @@ func (x *Effects) claimDue(ctx context.Context, attempts *inflight.Counter, queu
 	}
 }
 
-func (x *Effects) start(ctx context.Context, attempts *inflight.Counter, e *store.Effect) {
+// attemptGroup has the attempts that one call of Run has started. Their context outlasts that of Run.
+type attemptGroup struct {
+	inflight.Counter
+	ctx       context.Context
+	interrupt context.CancelCauseFunc
+}
+
+func newAttemptGroup(run context.Context) *attemptGroup {
+	ctx, interrupt := context.WithCancelCause(context.WithoutCancel(run))
+	return &attemptGroup{ctx: ctx, interrupt: interrupt}
+}
+
+func (x *Effects) start(ctx context.Context, attempts *attemptGroup, e *store.Effect) {
 	attempts.Add()
 	go func() {
 		defer attempts.Done()
-		x.perform(ctx, e)
+		x.perform(attempts.ctx, ctx, e)
 		x.running.remove(e)
 	}()
 }
 
-// stop gives back the effects that were not started, and waits for the others.
-func (x *Effects) stop(attempts *inflight.Counter) {
+// stop gives back the effects that were not started, and waits for the others (G31).
+func (x *Effects) stop(run context.Context, attempts *attemptGroup) {
 	for _, e := range x.running.close() {
 		x.giveBack(e)
 	}
-	if !attempts.Wait(x.Shutdown) {
+	deadline := time.Now().Add(x.Shutdown)
+	if n := x.running.started(); n > 0 && x.Grace > 0 && !errors.Is(context.Cause(run), actors.ErrShutdown) {
+		x.Emit.AttemptsAwaited(run, n, x.Grace)
+		attempts.Wait(x.Grace)
+	}
+	attempts.interrupt(actors.ErrShutdown)
+	if !attempts.Wait(time.Until(deadline)) {
 		x.abandoned.Store(int64(x.running.started()))
 	}
 }
@@ -197,8 +219,8 @@ type pendingGiveBack struct {
 
 func (p pendingGiveBack) Flushed(error) { p.notify.Work(tasks.Effects, p.name, 0) }
 
-// perform makes one attempt and records how it ended.
-func (x *Effects) perform(ctx context.Context, e *store.Effect) {
+// perform makes one attempt and records how it ended. The end of ctx interrupts it. run is the context of Run, which ends earlier.
+func (x *Effects) perform(ctx, run context.Context, e *store.Effect) {
 	if e.Withdrawn() {
 		x.freeWorker(e)
 		x.endWithdrawn(e)
@@ -226,7 +248,7 @@ func (x *Effects) perform(ctx context.Context, e *store.Effect) {
 		out, err = x.executeWithReports(attempt.Context, e, limit, def.Reports)
 	} else {
 		out, err = x.execute(attempt.Context, e, limit)
-		done := x.waitBehindSiblings(ctx, e)
+		done := x.waitBehindSiblings(run, e)
 		defer done()
 		x.freeWorker(e) // it is for the call; many ends can be recorded together
 	}
@@ -276,14 +298,21 @@ func (x *Effects) executeWithReports(ctx context.Context, e *store.Effect, limit
 
 // execute calls the executor of an effect. A build can claim an effect that it lacks if that shares a queue with one that it has.
 func (x *Effects) execute(ctx context.Context, e *store.Effect, limit time.Duration) (any, error) {
-	ctx, cancel := context.WithTimeout(ctx, limit)
-	defer cancel()
 	executor, ok := x.Program.Effects[e.Name]
 	if !ok {
 		return nil, fmt.Errorf("effect %q has no executor in this build", e.Name)
 	}
+	ctx, stopTimer := context.WithTimeout(ctx, limit)
+	defer stopTimer()
+	ctx, cancel := context.WithCancelCause(ctx)
+	c := &call{Attempt: Attempt{Effect: e, Began: time.Now(), Limit: limit}, cancel: cancel}
+	x.calls.add(c)
+	defer x.calls.remove(c)
 	out, err := executor.Perform(ctx, actors.EffectAttempt{ID: e.ID, Attempt: e.Attempt, Type: e.Type, ActorID: e.ActorID, Arguments: e.Arguments})
 	x.stopPartition(e, err) // before the worker is free, which would start another call of the partition
+	if err != nil && errors.Is(context.Cause(ctx), errJobGone) {
+		return nil, errNotHeld
+	}
 	return out, err
 }
 
@@ -367,7 +396,7 @@ func (x *Effects) outcomeMessage(e *store.Effect, operation string, arguments js
 		return nil
 	}
 	return &store.Enqueue{Message: store.Message{
-		ID: ids.New(), Type: e.Type, ActorID: e.ActorID, Operation: operation, Arguments: arguments, MaxAttempts: x.Attempts, Meta: e.Meta,
+		ID: ids.New(), Type: e.Type, ActorID: e.ActorID, Operation: operation, Arguments: arguments, MaxAttempts: x.OutcomeAttempts, Meta: e.Meta,
 		Priority: e.Priority,
 	}}
 }
@@ -382,7 +411,7 @@ func (x *Effects) record(e *store.Effect, o *store.EffectOutcome) error {
 	case err == nil && o.Outcome == store.Withdrawn:
 		x.endWithdrawn(e)
 	case err == nil && o.Again:
-		x.Tasks.Wake(tasks.Effects, o.Retry)
+		x.Notify.Work(tasks.Effects, e.Name, o.Retry)
 	case err == nil && o.Outcome == store.Done && (o.Success || o.Rejected):
 		x.Finisher.EffectFinished(e)
 	}
@@ -405,26 +434,4 @@ func (p *pendingOutcome) Flushed(err error) {
 		p.turns.StartClaimed(o.Message, err)
 	}
 	p.recorded <- err
-}
-
-// renewLeases renews the leases of running effects until ended is closed.
-func (x *Effects) renewLeases(ended <-chan struct{}) {
-	tick := time.NewTicker(x.Renew)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ended:
-			return
-		case <-tick.C:
-		}
-		ids := x.running.ids()
-		if len(ids) == 0 {
-			continue
-		}
-		ctx, cancel := context.WithTimeout(context.Background(), x.Renew)
-		if err := x.Store.RenewEffects(ctx, x.Process, ids, x.Lease); err != nil {
-			x.Emit.PartFailed(ctx, "renewing effects", err, x.Renew)
-		}
-		cancel()
-	}
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/internal/inflight"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -48,7 +47,7 @@ func (x *Effects) workers() map[string]int {
 }
 
 // claimQueue starts due effects of a queue with limits, at most n. It visits each partition at least once, unless no worker is left.
-func (x *Effects) claimQueue(ctx context.Context, attempts *inflight.Counter, q *store.QueueClaim, n int) {
+func (x *Effects) claimQueue(ctx context.Context, attempts *attemptGroup, q *store.QueueClaim, n int) {
 	var claimed []store.Effect
 	more := false
 	for ends, full := 0, false; ends < 2 && !full && len(claimed) < n; {

@@ -16,6 +16,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
+	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -38,6 +39,7 @@ type Streams struct {
 	Store   store.Store
 	Writer  *groupcommit.Writer
 	Callers *callers.List
+	Tasks   *tasks.Scheduler
 	Turns   Turns
 	Emit    *telemetry.Emitter
 
@@ -97,6 +99,7 @@ func (all *Streams) nextSlot(last time.Time) time.Time {
 // sentReport is a stored report, and the call that waits for its turn.
 type sentReport struct {
 	store.Handled
+	ref    actors.MessageRef
 	caller *callers.Caller
 }
 
@@ -120,7 +123,7 @@ func (all *Streams) enqueue(e *store.Effect, operation string, r report) (sentRe
 	}
 	all.Emit.MessageStored(context.Background(), enqueue, nil)
 	all.Callers.Stored(caller, m.ID, e.Instance)
-	return sentReport{store.Handled{Instance: e.Instance, ID: m.ID, Sequence: m.Sequence}, caller}, nil
+	return sentReport{store.Handled{Instance: e.Instance, ID: m.ID, Sequence: m.Sequence}, callers.RefOf(m), caller}, nil
 }
 
 // write hands a report to the group commit, and waits for its flush.
@@ -142,11 +145,14 @@ func (all *Streams) write(e *store.Effect, enqueue *store.Enqueue) error {
 }
 
 // waitForTurn returns nil when the handler has accepted a report. If the turn runs in this process, its result comes from memory. Otherwise the
-// message is read periodically.
+// message is read periodically. A process that shuts down has no workers and may be the last one, so it runs the turn as a call would.
 func (all *Streams) waitForTurn(ctx context.Context, sent sentReport) error {
 	defer all.Callers.Remove(sent.caller)
 	defer all.noteHandled(sent.Handled) // the store keeps it unless it is completed
 	for pause := slot / 2; ; pause = min(2*pause, time.Second) {
+		if !all.Tasks.Running() && ctx.Err() == nil {
+			all.Turns.RunUntil(sent.Instance, sent.ref)
+		}
 		var result callers.Result
 		ended := false
 		select {

@@ -92,7 +92,15 @@ func (r *Registry) row() store.Process {
 	if r.SingleOwner {
 		kind = OwnerKind
 	}
-	return store.Process{ID: r.Process, Kind: kind, Host: host, PID: os.Getpid(), Metadata: metadata, State: "running"}
+	return store.Process{ID: r.Process, Kind: kind, Host: host, PID: os.Getpid(), Metadata: metadata, State: r.state()}
+}
+
+// state returns the state for this process's row. It is "draining" from when the context of Runtime.Run has ended.
+func (r *Registry) state() string {
+	if r.phase.Load() != nil && !r.Tasks.Running() {
+		return "draining"
+	}
+	return "running"
 }
 
 // rival returns a process that excludes this one and is not known to be dead, or nil.
@@ -109,13 +117,17 @@ func (r *Registry) rival(ctx context.Context) (*store.Process, error) {
 	return nil, nil
 }
 
-// Run records heartbeats, recovers the work of dead processes and delivers their broadcasts, until ctx ends.
+// Run records heartbeats, recovers the work of dead processes and delivers their broadcasts, until ctx ends. A draining process only records
+// heartbeats.
 func (r *Registry) Run(ctx context.Context) error {
 	tick := time.NewTicker(min(r.Heartbeat, r.RecoverEvery))
 	defer tick.Stop()
 	for {
-		if !r.Tasks.OwnerIdle(r.Lease) {
-			if r.BeatIfDue() {
+		switch {
+		case !r.Tasks.Running():
+			r.BeatIfDue(ctx)
+		case !r.Tasks.OwnerIdle(r.Lease):
+			if r.BeatIfDue(ctx) {
 				r.warnWithoutBus(ctx)
 			}
 			r.Recover()
@@ -132,18 +144,21 @@ func (r *Registry) Run(ctx context.Context) error {
 
 // BeatIfDue records a heartbeat if the last one is old enough, and reports whether it did. A process whose row was deleted while it slept
 // registers again.
-func (r *Registry) BeatIfDue() (beat bool) {
+func (r *Registry) BeatIfDue(ctx context.Context) (beat bool) {
 	last := r.beatAt.Load()
 	if time.Since(time.Unix(0, last)) < r.Heartbeat || !r.beatAt.CompareAndSwap(last, time.Now().UnixNano()) {
 		return false
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), r.Heartbeat)
+	ctx, cancel := context.WithTimeout(ctx, r.Heartbeat)
 	defer cancel()
-	outcome, err := r.Store.Beat(ctx, r.Process, "running")
+	outcome, err := r.Store.Beat(ctx, r.Process, r.state())
 	if err == nil && outcome == store.Missing {
 		err = r.Store.Register(ctx, r.row())
 	}
-	if r.Emit.HeartbeatWritten(ctx, err); err != nil {
+	if !errors.Is(ctx.Err(), context.Canceled) {
+		r.Emit.HeartbeatWritten(ctx, err)
+	}
+	if err != nil {
 		r.beatAt.Store(last)
 		return false
 	}
@@ -155,7 +170,7 @@ func (r *Registry) BeatIfDue() (beat bool) {
 func (r *Registry) Drain(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
-	_, _ = r.Store.Beat(ctx, r.Process, "draining")
+	_, _ = r.Store.Beat(ctx, r.Process, r.state())
 }
 
 // Leave gives back what this process still has and marks it stopped. It retries after transient errors, until ctx ends.

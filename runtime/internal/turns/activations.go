@@ -356,16 +356,16 @@ func (l *Activations) held() map[store.Fence]bool {
 // Wait waits for the turns and deactivation hooks that run. It returns false if that takes longer than limit.
 func (l *Activations) Wait(limit time.Duration) bool { return l.running.Wait(limit) }
 
-// Finish waits for the running turns. After limit, it cancels their contexts and gives them another second. The error names the turns that
+// Finish waits for the running turns. After limit, it cancels their contexts and waits for overtime. The error names the turns that
 // did not end even then.
-func (l *Activations) Finish(limit time.Duration) error {
+func (l *Activations) Finish(limit, overtime time.Duration) error {
 	if l.Wait(limit) {
 		return nil
 	}
 	for _, act := range l.busy() {
 		act.cancel(actors.ErrShutdown)
 	}
-	if l.Wait(min(time.Second, limit)) {
+	if l.Wait(overtime) {
 		return nil
 	}
 	left := []error{actors.ErrShutdown}

@@ -16,6 +16,7 @@ const appName = "myapp"
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(ctx, stop) // a second Ctrl+C ends the program at once
 	err := run(ctx, os.Args[1:])
 	stop()
 	if code, ok := errors.AsType[exitCode](err); ok {
