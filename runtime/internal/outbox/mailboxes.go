@@ -8,6 +8,8 @@
 // Reminders enter the mailboxes in batches of 100. The next batch follows when the last one was claimed, or after a second. If thousands are due
 // together, a call therefore waits behind one batch only.
 //
+// Jobs that fill a batch of messages or reminders take turns with the other types ([tasks.Rounds]), if the store is a [store.JobStore].
+//
 // If the database refuses one row of a batch, the rows are processed one by one. The refused row is reported and retried later.
 package outbox
 
@@ -46,6 +48,9 @@ type Mailboxes struct {
 
 	waitingBatch atomic.Int64 // when the batch of reminders that waits to be claimed was enqueued, by the database's clock, or 0 if none waits
 	nextBatch    time.Time    // when the next batch is enqueued in any case; used by fireReminders only
+
+	sendRounds     tasks.Rounds // used by deliverSends only
+	reminderRounds tasks.Rounds // used by fireReminders only
 }
 
 // DeliverSends moves messages between actors into mailboxes until ctx ends.
@@ -59,14 +64,33 @@ func (m *Mailboxes) DeliverSends(ctx context.Context) error {
 }
 
 func (m *Mailboxes) deliverSends(ctx context.Context) (more bool, err error) {
-	delivered, err := m.Store.Deliver(ctx, sendBatch, m.Limit, m.Backoff.After(1))
+	leftOut := m.sendRounds.BeginBatch()
+	delivered, err := m.deliverExcept(ctx, leftOut)
+	m.sendRounds.EndBatch(typesOf(delivered), sendBatch)
+	more = len(delivered) == sendBatch || len(leftOut) > 0
 	m.Emit.MessagesDelivered(telemetry.SendDelivered, delivered)
 	m.Notify.Delivered(delivered)
-	if err = m.reportRefused(ctx, tasks.Sends, err); err == nil && len(delivered) < sendBatch {
+	if err = m.reportRefused(ctx, tasks.Sends, err); err == nil && !more {
 		m.pauseIfQueued(ctx, delivered)
 		m.Tasks.SetTimerToDue(ctx, tasks.Sends)
 	}
-	return len(delivered) == sendBatch, err
+	return more, err
+}
+
+// deliverExcept delivers one batch. A store that cannot leave out types delivers to all.
+func (m *Mailboxes) deliverExcept(ctx context.Context, types []string) ([]store.Message, error) {
+	if jobs, ok := m.Store.(store.JobStore); ok && len(types) > 0 {
+		return jobs.DeliverExcept(ctx, types, sendBatch, m.Limit, m.Backoff.After(1))
+	}
+	return m.Store.Deliver(ctx, sendBatch, m.Limit, m.Backoff.After(1))
+}
+
+func typesOf(messages []store.Message) []string {
+	types := make([]string, len(messages))
+	for n := range messages {
+		types[n] = messages[n].Type
+	}
+	return types
 }
 
 // pauseIfQueued pauses after a delivery whose messages wait behind others, or were joined with them. Of several, the first need not wait.
@@ -97,7 +121,8 @@ func (m *Mailboxes) fireReminders(ctx context.Context) error {
 		m.Tasks.SetTimer(tasks.Reminders, wait)
 		return nil
 	}
-	fired, err := m.Store.FireReminders(ctx, reminderBatch, m.Limit, m.Attempts, m.Backoff.After(1))
+	fired, err := m.fireExcept(ctx, m.reminderRounds.BeginBatch())
+	m.reminderRounds.EndBatch(typesOf(fired), reminderBatch)
 	if len(fired) > 0 {
 		m.waitingBatch.Store(fired[len(fired)-1].AvailableAt.UnixMicro())
 		m.nextBatch = time.Now().Add(time.Second)
@@ -110,8 +135,16 @@ func (m *Mailboxes) fireReminders(ctx context.Context) error {
 	return err
 }
 
+// fireExcept enqueues one batch of reminders. A store that cannot leave out types fires those of all.
+func (m *Mailboxes) fireExcept(ctx context.Context, types []string) ([]store.Message, error) {
+	if jobs, ok := m.Store.(store.JobStore); ok && len(types) > 0 {
+		return jobs.FireRemindersExcept(ctx, types, reminderBatch, m.Limit, m.Attempts, m.Backoff.After(1))
+	}
+	return m.Store.FireReminders(ctx, reminderBatch, m.Limit, m.Attempts, m.Backoff.After(1))
+}
+
 // Scanned wakes the reminders if a scan shows that their last batch was claimed: the scan found less than it could take, or claimed a
-// message that became due after the batch.
+// message that became due after the batch. A scan that has left out jobs counts too, because no call waits behind those.
 func (m *Mailboxes) Scanned(s *store.Scan) {
 	batch := m.waitingBatch.Load()
 	claimed := len(s.Claimed) < s.Limit || slices.ContainsFunc(s.Claimed, func(a *store.ClaimedActor) bool {

@@ -31,6 +31,8 @@ type Claimer struct {
 	Process string // id of this process
 	Lease   time.Duration
 	Workers int // turns at once
+
+	rounds tasks.Rounds // used by claimDue only
 }
 
 // workers counts the turns that occupy one of Config.Workers.
@@ -153,7 +155,7 @@ func (c *Claimer) ClaimDue(ctx context.Context) error {
 	return nil
 }
 
-// claimDue claims as many actors as there are free workers.
+// claimDue claims as many actors as there are free workers. Jobs that fill a scan take turns with the other types.
 func (c *Claimer) claimDue(ctx context.Context) (more bool, err error) {
 	r := c.Runner
 	free := int64(c.Workers) - r.workers.busy.Load()
@@ -164,21 +166,33 @@ func (c *Claimer) claimDue(ctx context.Context) (more bool, err error) {
 	limit := min(free, maxScan)
 	timerFired := r.Tasks.TimerFired(tasks.Messages)
 	r.workers.busy.Add(limit)
-	s := &store.Scan{Claim: c.newClaim(), Types: c.Program.RunnableNames, Skip: r.failedSetups.instances(), Limit: int(limit)}
+	leftOut := c.rounds.BeginBatch()
+	types := slices.DeleteFunc(slices.Clone(c.Program.RunnableNames), func(typ string) bool { return slices.Contains(leftOut, typ) })
+	s := &store.Scan{Claim: c.newClaim(), Types: types, Skip: r.failedSetups.instances(), Limit: int(limit)}
 	if err := <-c.scan(s, 0); err != nil {
+		c.rounds.EndBatch(nil, s.Limit)
 		r.workers.free(limit)
 		r.workers.scarce.Store(false)
 		return false, err
 	}
+	c.rounds.EndBatch(typesOf(s.Claimed), s.Limit)
 	found := len(s.Claimed)
 	r.workers.free(limit - int64(found))
-	more = found == s.Limit
+	more = found == s.Limit || len(leftOut) > 0
 	r.workers.scarce.Store(more)
 	c.Mailboxes.Scanned(s)
 	if timerFired && found == 0 {
 		r.Tasks.SetTimerToDue(ctx, tasks.Messages) // the timer fired early by the database's clock, or another process was quicker
 	}
 	return more, nil
+}
+
+func typesOf(claimed []*store.ClaimedActor) []string {
+	types := make([]string, len(claimed))
+	for n, a := range claimed {
+		types[n] = a.Type
+	}
+	return types
 }
 
 // scan claims messages with the next flush and starts their turns. The channel receives the error of the flush.

@@ -39,9 +39,16 @@ func targetsOf(due []dueSend) (targets []store.Key) {
 	return targets
 }
 
+var _ store.JobStore = (*Store)(nil)
+
 // Deliver moves staged messages into the mailboxes of their targets.
 func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
-	due, err := s.dueSends(ctx, limit)
+	return s.DeliverExcept(ctx, nil, limit, mailboxCap, backoff)
+}
+
+// DeliverExcept implements store.JobStore.
+func (s *Store) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+	due, err := s.dueSends(ctx, types, limit)
 	if err != nil || len(due) == 0 {
 		return nil, err
 	}
@@ -70,12 +77,13 @@ func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time
 	return d.Moved, d.Refused.OrNil()
 }
 
-func (s *Store) dueSends(ctx context.Context, limit int) ([]dueSend, error) {
+func (s *Store) dueSends(ctx context.Context, leftOut []string, limit int) ([]dueSend, error) {
 	return read(ctx, s, "look for sends", func(q *session) (due []dueSend, err error) {
-		err = q.all(sendsDue, func(r row) error {
+		types := list(leftOut)
+		err = q.allText(s.texts.text(sendsDue, len(types)), func(r row) error {
 			due = append(due, dueSend{r.int(0), store.Key{Type: r.text(1), ID: r.text(2)}})
 			return nil
-		}, s.offset.Load(), limit)
+		}, slices.Concat([]any{s.offset.Load()}, types, []any{limit}))
 		return due, err
 	})
 }
@@ -149,7 +157,12 @@ func (w *work) saveDelivery(d *mailbox.Delivery) error {
 
 // FireReminders enqueues due occurrences, each in the transaction that advances its reminder.
 func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
-	due, err := s.dueReminders(ctx, limit)
+	return s.FireRemindersExcept(ctx, nil, limit, mailboxCap, maxAttempts, backoff)
+}
+
+// FireRemindersExcept implements store.JobStore.
+func (s *Store) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+	due, err := s.dueReminders(ctx, types, limit)
 	if err != nil || len(due) == 0 {
 		return nil, err
 	}
@@ -178,12 +191,13 @@ func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempt
 	return f.Fired, f.Refused.OrNil()
 }
 
-func (s *Store) dueReminders(ctx context.Context, limit int) ([]mailbox.ReminderName, error) {
+func (s *Store) dueReminders(ctx context.Context, leftOut []string, limit int) ([]mailbox.ReminderName, error) {
 	return read(ctx, s, "look for reminders", func(q *session) (due []mailbox.ReminderName, err error) {
-		err = q.all(remindersDue, func(r row) error {
+		types := list(leftOut)
+		err = q.allText(s.texts.text(remindersDue, len(types)), func(r row) error {
 			due = append(due, mailbox.ReminderName{Instance: r.text(0), Operation: r.text(1), Key: r.text(2)})
 			return nil
-		}, s.offset.Load(), limit)
+		}, slices.Concat([]any{s.offset.Load()}, types, []any{limit}))
 		return due, err
 	})
 }

@@ -21,12 +21,19 @@ var (
 	broadcastsTake  = declare("BroadcastsTake")
 )
 
+var _ store.JobStore = (*Store)(nil)
+
 // Deliver moves staged messages into the mailboxes of their targets.
 func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+	return s.DeliverExcept(ctx, nil, limit, mailboxCap, backoff)
+}
+
+// DeliverExcept implements store.JobStore.
+func (s *Store) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	var d *mailbox.Delivery
 	err := s.transactRows(ctx, "deliver sends", func(w *work, oneByOne bool) error {
 		d = &mailbox.Delivery{Cap: mailboxCap, Backoff: backoff}
-		due, err := w.dueSends(limit)
+		due, err := w.dueSends(types, limit)
 		if err != nil || len(due) == 0 {
 			return err
 		}
@@ -49,14 +56,14 @@ func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time
 	return d.Moved, d.Refused.OrNil()
 }
 
-func (w *work) dueSends(limit int) (due []*mailbox.Staged, err error) {
+func (w *work) dueSends(leftOut []string, limit int) (due []*mailbox.Staged, err error) {
 	w.query(sendsDue, func(rows pgx.Rows) error {
 		x := &mailbox.Staged{Message: store.Message{Origin: store.FromActor}}
 		m := &x.Message
 		due = append(due, x)
 		return rows.Scan(&x.Position, &m.ID, &x.Source, &m.Type, &m.ActorID, &m.Operation, (*[]byte)(&m.Arguments), &m.IdempotencyKey,
 			&m.Fingerprint, &m.MaxAttempts, &x.Available, (*[]byte)(&m.Meta), (*[]byte)(&m.Caller), &m.Priority, &x.Tries)
-	}, w.store.offset.Load(), limit)
+	}, w.store.offset.Load(), list(leftOut), limit)
 	w.clock(&w.Now)
 	return due, w.sync()
 }
@@ -112,10 +119,15 @@ func (w *work) saveDelivery(d *mailbox.Delivery) {
 
 // FireReminders enqueues due occurrences and advances their reminders.
 func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+	return s.FireRemindersExcept(ctx, nil, limit, mailboxCap, maxAttempts, backoff)
+}
+
+// FireRemindersExcept implements store.JobStore.
+func (s *Store) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	var f *mailbox.Firing
 	err := s.transactRows(ctx, "fire reminders", func(w *work, oneByOne bool) error {
 		f = &mailbox.Firing{Limit: limit, Cap: mailboxCap, Attempts: maxAttempts, Backoff: backoff}
-		due, err := w.dueReminders(limit)
+		due, err := w.dueReminders(types, limit)
 		if err != nil || len(due) == 0 {
 			return err
 		}
@@ -138,12 +150,12 @@ func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempt
 	return f.Fired, f.Refused.OrNil()
 }
 
-func (w *work) dueReminders(limit int) (due []*mailbox.Occurrence, err error) {
+func (w *work) dueReminders(leftOut []string, limit int) (due []*mailbox.Occurrence, err error) {
 	w.query(remindersDue, func(rows pgx.Rows) error {
 		o := &mailbox.Occurrence{}
 		due = append(due, o)
 		return rows.Scan(&o.Instance, &o.Operation, &o.Key, &o.Arguments, &o.Interval, &o.Calendar, &o.CatchUp, &o.Next, &o.Due, &o.Tries)
-	}, w.store.offset.Load(), limit)
+	}, w.store.offset.Load(), list(leftOut), limit)
 	w.clock(&w.Now)
 	return due, w.sync()
 }

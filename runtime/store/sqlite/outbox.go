@@ -24,15 +24,22 @@ var (
 	broadcastTake     = declare("BroadcastTake")
 )
 
+var _ store.JobStore = (*Store)(nil)
+
 // Deliver moves staged messages into the mailboxes of their targets.
 func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+	return s.DeliverExcept(ctx, nil, limit, mailboxCap, backoff)
+}
+
+// DeliverExcept implements store.JobStore.
+func (s *Store) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	if found, err := s.waiting(ctx, sendsWaiting, s.now()); err != nil || !found {
 		return nil, err
 	}
 	var d *mailbox.Delivery
 	err := s.writeRows(ctx, "deliver sends", func(w *work, oneByOne bool) error {
 		d = &mailbox.Delivery{Cap: mailboxCap, Backoff: backoff}
-		due, err := w.dueSends(limit)
+		due, err := w.dueSends(types, limit)
 		if err != nil {
 			return err
 		}
@@ -57,7 +64,7 @@ func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time
 	return d.Moved, d.Refused.OrNil()
 }
 
-func (w *work) dueSends(limit int) (due []*mailbox.Staged, err error) {
+func (w *work) dueSends(leftOut []string, limit int) (due []*mailbox.Staged, err error) {
 	err = w.all(sendsDue, func(r row) error {
 		due = append(due, &mailbox.Staged{
 			Position: r.int(0), Source: r.text(2), Available: r.int(10), Tries: int(r.int(14)), Before: r.int(15), Parked: r.int(16) == mailbox.Never,
@@ -68,7 +75,7 @@ func (w *work) dueSends(limit int) (due []*mailbox.Staged, err error) {
 			},
 		})
 		return nil
-	}, w.Now, limit)
+	}, w.Now, list(leftOut), limit)
 	return due, err
 }
 
@@ -113,13 +120,18 @@ func (w *work) saveDelivery(d *mailbox.Delivery) error {
 
 // FireReminders enqueues due occurrences and advances their reminders.
 func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+	return s.FireRemindersExcept(ctx, nil, limit, mailboxCap, maxAttempts, backoff)
+}
+
+// FireRemindersExcept implements store.JobStore.
+func (s *Store) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
 	if found, err := s.waiting(ctx, remindersWaiting, s.now()); err != nil || !found {
 		return nil, err
 	}
 	var f *mailbox.Firing
 	err := s.writeRows(ctx, "fire reminders", func(w *work, oneByOne bool) error {
 		f = &mailbox.Firing{Limit: limit, Cap: mailboxCap, Attempts: maxAttempts, Backoff: backoff}
-		due, err := w.dueReminders(limit)
+		due, err := w.dueReminders(types, limit)
 		if err != nil {
 			return err
 		}
@@ -144,14 +156,14 @@ func (s *Store) FireReminders(ctx context.Context, limit, mailboxCap, maxAttempt
 	return f.Fired, f.Refused.OrNil()
 }
 
-func (w *work) dueReminders(limit int) (due []*mailbox.Occurrence, err error) {
+func (w *work) dueReminders(leftOut []string, limit int) (due []*mailbox.Occurrence, err error) {
 	err = w.all(remindersDue, func(r row) error {
 		due = append(due, &mailbox.Occurrence{
 			ReminderName: mailbox.ReminderName{Instance: r.text(0), Operation: r.text(1), Key: r.text(2)},
 			Arguments:    r.doc(3), Interval: r.int(4), Calendar: r.text(5), CatchUp: r.text(6), Next: r.int(7), Due: r.int(8), Tries: int(r.int(9)),
 		})
 		return nil
-	}, w.Now, limit)
+	}, w.Now, list(leftOut), limit)
 	return due, err
 }
 

@@ -68,7 +68,7 @@ func cases() []test {
 		runTests,
 		queueTests,
 		forwarderTests,
-		dueTimeTests,
+		dueTimeTests, leftOutTests,
 		writeTests, keyTests,
 		progressTests,
 	} {

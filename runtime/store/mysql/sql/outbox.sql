@@ -6,8 +6,8 @@ FROM lockstep_broadcasts b FORCE INDEX (PRIMARY) WHERE b.instance_id IN (/*each*
 -- name: SendsDue
 -- Returns messages between actors that are due (D48).
 SELECT s.position, s.target_type, s.target_id FROM lockstep_sends s FORCE INDEX (lockstep_sends_due)
-WHERE s.due_at <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @offset ORDER BY s.due_at, s.position
-LIMIT @limit
+WHERE s.due_at <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @offset AND s.target_type NOT IN (/*each*/@left_out/*end*/)
+ORDER BY s.due_at, s.position LIMIT @limit
 
 -- name: SendsLock
 -- Locks messages between actors that still exist, after their targets were locked. Each comes with the position of the one before it from the

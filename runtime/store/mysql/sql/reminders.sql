@@ -17,9 +17,12 @@ WHERE r.actor_type = @actor_type AND r.next_at <= @next_by AND r.due_at <= @due_
 ORDER BY r.due_at, r.instance_id, r.operation, r.reminder_key LIMIT @limit
 
 -- name: RemindersDue
--- Returns due reminders, the longest overdue first (G25).
+-- Returns due reminders, the longest overdue first (G25). An empty list of types is passed as '', which is also the type that the upgrade
+-- from format 1 gives to a reminder without an actor.
 SELECT r.instance_id, r.operation, r.reminder_key FROM lockstep_reminders r FORCE INDEX (lockstep_reminders_due)
-WHERE r.due_at <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @offset ORDER BY r.due_at LIMIT @limit
+WHERE r.due_at <= TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) + @offset
+	AND (r.actor_type = '' OR r.actor_type NOT IN (/*each*/@left_out/*end*/))
+ORDER BY r.due_at LIMIT @limit
 
 -- name: RemindersLock
 -- Locks reminders that still exist, after their actors were locked. It skips those that another transaction is changing (G25).

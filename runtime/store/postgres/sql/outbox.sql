@@ -9,6 +9,7 @@ SELECT s.position, s.id, s.instance_id, s.target_type, s.target_id, s.operation,
 	coalesce(s.fingerprint, ''), s.max_attempts, s.available_at, s.meta, s.caller, s.priority, s.tries
 FROM lockstep.lockstep_sends s
 WHERE s.due_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
+	AND s.target_type <> ALL (@left_out::text[])
 ORDER BY s.due_at, s.position LIMIT @limit::bigint
 FOR UPDATE
 

@@ -23,6 +23,7 @@ ORDER BY r.due_at, r.instance_id || ' ' || r.operation || ' ' || r.key LIMIT @li
 SELECT r.instance_id, r.operation, r.key, r.arguments, r.interval, r.calendar, r.catch_up, r.next_at, r.due_at, r.tries
 FROM lockstep.lockstep_reminders r
 WHERE r.due_at <= (SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint)
+	AND r.actor_type <> ALL (@left_out::text[])
 ORDER BY r.due_at LIMIT @limit::bigint
 FOR UPDATE SKIP LOCKED
 

@@ -55,7 +55,7 @@ SELECT s.position, s.id, s.instance_id, s.target_type, s.target_id, s.operation,
 		AND o.target_id = s.target_id AND o.position < s.position ORDER BY o.position DESC LIMIT 1),
 	(SELECT o.due_at FROM lockstep_sends o WHERE o.instance_id = s.instance_id AND o.target_type = s.target_type
 		AND o.target_id = s.target_id AND o.position > s.position ORDER BY o.position LIMIT 1)
-FROM lockstep_sends s WHERE s.due_at <= @now ORDER BY s.due_at, s.position LIMIT @limit
+FROM lockstep_sends s WHERE s.due_at <= @now AND s.target_type NOT IN (SELECT value FROM json_each(@left_out)) ORDER BY s.due_at, s.position LIMIT @limit
 
 -- name: SendDelay
 -- Delays a message that its target does not accept now, or that waits for the one before it (D48).

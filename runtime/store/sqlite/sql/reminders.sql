@@ -39,7 +39,7 @@ SELECT operation, key, next_at, interval, calendar, catch_up FROM lockstep_remin
 -- name: RemindersDue
 -- Returns due reminders, the longest overdue first (G25).
 SELECT instance_id, operation, key, arguments, interval, calendar, catch_up, next_at, due_at, tries
-FROM lockstep_reminders WHERE due_at <= @now ORDER BY due_at LIMIT @limit
+FROM lockstep_reminders WHERE due_at <= @now AND actor_type NOT IN (SELECT value FROM json_each(@left_out)) ORDER BY due_at LIMIT @limit
 
 -- name: ReminderAdvance
 -- Moves a reminder to its next occurrence, in the transaction that stores the message of this one, or delays it (G25).
