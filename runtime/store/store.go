@@ -326,6 +326,10 @@ type Scan struct {
 	Limit   int
 	Claimed []*ClaimedActor
 	Dead    []DeadLetter // heads that had no attempt left
+
+	// PastBacklog reports that many actors of other types are probably due first. The store must not lock those. It may miss some
+	// actors of Types, because a scan of all types follows (J2).
+	PastBacklog bool
 }
 
 // OwnerLost is the error kind of work that was given up because its process died during the last attempt.

@@ -168,7 +168,7 @@ func (c *Claimer) claimDue(ctx context.Context) (more bool, err error) {
 	r.workers.busy.Add(limit)
 	leftOut := c.rounds.BeginBatch()
 	types := slices.DeleteFunc(slices.Clone(c.Program.RunnableNames), func(typ string) bool { return slices.Contains(leftOut, typ) })
-	s := &store.Scan{Claim: c.newClaim(), Types: types, Skip: r.failedSetups.instances(), Limit: int(limit)}
+	s := &store.Scan{Claim: c.newClaim(), Types: types, Skip: r.failedSetups.instances(), Limit: int(limit), PastBacklog: len(leftOut) > 0}
 	if err := <-c.scan(s, 0); err != nil {
 		c.rounds.EndBatch(nil, s.Limit)
 		r.workers.free(limit)

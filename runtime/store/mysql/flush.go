@@ -13,6 +13,7 @@ import (
 var (
 	scanWaiting         = declare("ScanWaiting")
 	scanReady           = declare("Scan")
+	scanPastBacklog     = declare("ScanPastBacklog")
 	broadcastsDelivered = declare("BroadcastsDelivered")
 )
 
@@ -215,8 +216,12 @@ func (w *work) candidates(s *store.Scan) (found []*mailbox.Instance, err error) 
 	if len(s.Types) == 0 || s.Limit <= 0 {
 		return nil, nil
 	}
+	st := scanReady
+	if s.PastBacklog {
+		st = scanPastBacklog
+	}
 	types := list(s.Types)
-	err = w.allText(w.store.texts.text(scanReady, len(types)), func(r row) error {
+	err = w.allText(w.store.texts.text(st, len(types)), func(r row) error {
 		found = append(found, w.AddInstance(readInstance(r)))
 		return nil
 	}, append(append([]any{w.Now}, types...), array(s.Skip), s.Limit))

@@ -419,3 +419,22 @@ func TestScansSkipLockedActors(t *testing.T) {
 		t.Errorf("%d claimed", len(seen))
 	}
 }
+
+// One process scans past a backlog of jobs. While its transaction is open, another one claims the jobs.
+func TestJ2_ScanDoesNotLockTheMailboxesThatItLeavesOut(t *testing.T) {
+	const jobs = 50
+	s, backlog := fresh(t, here.utf8), &store.Flush{}
+	for i := range jobs {
+		e := message(fmt.Sprint(i))
+		e.Message.Type = "job:mail"
+		backlog.Enqueues = append(backlog.Enqueues, e)
+	}
+	mustFlush(t, s, backlog)
+	mustFlush(t, s, &store.Flush{Enqueues: []*store.Enqueue{message("a")}})
+	execute(t, begin(t, "READ COMMITTED"), mysql.Texts(s.Store, 2)["ScanPastBacklog"], time.Now().Add(time.Hour).UnixMicro(), "cart", "stock", "[]", 10)
+	scan := &store.Scan{Claim: store.Claim{Owner: "q", Token: newID(), Lease: time.Minute}, Types: []string{"cart", "job:mail"}, Limit: 2 * jobs}
+	mustFlush(t, s, &store.Flush{Scans: []*store.Scan{scan}})
+	if len(scan.Claimed) != jobs {
+		t.Errorf("the other process has claimed %d actors, want the %d jobs", len(scan.Claimed), jobs)
+	}
+}

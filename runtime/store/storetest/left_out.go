@@ -35,6 +35,22 @@ func (w *world) wantTypes(what string, messages []store.Message, expected string
 }
 
 var leftOutTests = []test{
+	{"J2/a_scan_past_a_backlog_keeps_the_order_of_the_others", func(w *world) {
+		job, urgent, later := message("job"), message("urgent"), message("later")
+		job.Message.Type, urgent.Message.Priority, later.When = "job:mail", -1, actors.In(time.Hour)
+		skipped := w.tell("skipped").Message.Instance
+		for _, e := range []*store.Enqueue{job, later, message("first"), message("second"), urgent} {
+			w.enqueue(e)
+			w.advance(time.Second)
+		}
+		var order []string
+		for range 4 {
+			for _, a := range w.scanWith(&store.Scan{Claim: *claim("p"), Types: []string{typ}, Skip: []string{skipped}, Limit: 1, PastBacklog: true}) {
+				order = append(order, a.ActorID)
+			}
+		}
+		want(w, "claimed", strings.Join(order, " "), "urgent first second")
+	}},
 	{"J2/reminders_pass_those_of_types_that_are_left_out", func(w *world) {
 		for n, actorType := range backlogTypes {
 			e := message(fmt.Sprint(n))

@@ -159,3 +159,18 @@ WHERE r.priority IN (-1, 0, 1) AND r.due_at <= @now AND r.actor_type IN (/*each*
 ORDER BY r.priority, r.due_at
 LIMIT @limit
 FOR UPDATE SKIP LOCKED
+
+-- name: ScanPastBacklog
+-- Does the same as Scan, which keeps the locks of the index entries that it passes, so that no other process can claim those actors (J2).
+-- The derived table locks nothing. Its rows are then locked one by one, and checked again. An outer ORDER BY would lock all of them.
+SELECT i.id, i.actor_type, i.actor_id, i.head_sequence, i.next_sequence, i.head_id, i.tail, i.owner, i.token, i.generation,
+	i.lease_until, i.paused_at, i.revision, i.message_id, i.broadcast_revision, i.history_id
+FROM (SELECT o.instance_id, o.due_at FROM lockstep_ready o FORCE INDEX (lockstep_ready_pick)
+		WHERE o.priority IN (-1, 0, 1) AND o.due_at <= @now AND o.actor_type IN (/*each*/@actor_type/*end*/)
+			AND o.instance_id NOT IN (SELECT /*+ SUBQUERY(MATERIALIZATION) */ COALESCE(CAST(j.id AS BINARY), '')
+				FROM JSON_TABLE(CONVERT(@skipped USING utf8mb4), '$[*]' COLUMNS (id VARCHAR(36) PATH '$')) j)
+		ORDER BY o.priority, o.due_at LIMIT 1000) d
+	STRAIGHT_JOIN lockstep_instances i FORCE INDEX (PRIMARY) ON i.id = d.instance_id
+	STRAIGHT_JOIN lockstep_ready r FORCE INDEX (PRIMARY) ON r.instance_id = d.instance_id AND r.due_at = d.due_at
+LIMIT @limit
+FOR UPDATE SKIP LOCKED
