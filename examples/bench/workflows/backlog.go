@@ -27,13 +27,20 @@ const (
 // backlogTimes are how long an engine took to store all jobs, and then to complete them.
 type backlogTimes struct{ insert, complete time.Duration }
 
-// measureBacklog prints the median rates of Lockstep and River for jobs that are all stored before the workers start.
-func measureBacklog(ctx context.Context, server string, rounds int) error {
-	engines := []struct {
-		name                   string
-		run                    func(ctx context.Context, address string) (backlogTimes, error)
-		insert, complete, both []float64
-	}{
+// backlogRow is a way to store and complete a backlog, with its rates in each round.
+type backlogRow struct {
+	name                   string
+	run                    func(ctx context.Context, address string) (backlogTimes, error)
+	insert, complete, both []float64
+}
+
+// measureBacklog prints the median rates of Lockstep and River for jobs that are all stored before the workers start, and the delay of
+// submits beside them. If only is not "", it measures just the row with that name.
+func measureBacklog(ctx context.Context, server string, rounds int, only string) error {
+	if only == "submits" {
+		return measureSubmits(ctx, server, rounds)
+	}
+	engines := []backlogRow{
 		{name: "messages", run: messageBacklog},
 		{name: "jobs", run: func(ctx context.Context, address string) (backlogTimes, error) {
 			return jobBacklog(ctx, address, enqueueMany)
@@ -47,6 +54,10 @@ func measureBacklog(ctx context.Context, server string, rounds int) error {
 		{name: "river_singly", run: func(ctx context.Context, address string) (backlogTimes, error) {
 			return riverBacklog(ctx, address, insertSingly)
 		}},
+	}
+	engines = slices.DeleteFunc(engines, func(e backlogRow) bool { return only != "" && e.name != only })
+	if len(engines) == 0 {
+		return fmt.Errorf("there is no row %q", only)
 	}
 	for round := range rounds {
 		for i := range engines {
@@ -69,7 +80,10 @@ func measureBacklog(ctx context.Context, server string, rounds int) error {
 	for _, e := range engines {
 		fmt.Printf("%-12s %10.0f %10.0f %10.0f\n", e.name, median(e.insert), median(e.complete), median(e.both))
 	}
-	return nil
+	if only != "" {
+		return nil
+	}
+	return measureSubmits(ctx, server, rounds)
 }
 
 type tally struct{ N int }
@@ -170,11 +184,14 @@ func callForEachJob(ctx context.Context, insert func() error) error {
 
 // jobBacklog stores the work as jobs of actors.Job. A job is completed when its end is committed.
 func jobBacklog(ctx context.Context, address string, enqueue func(context.Context, *runtime.Runtime) error) (backlogTimes, error) {
-	cfg := runtime.Config{
+	return lockstepBacklog(ctx, address, jobConfig(), "effect.completed", enqueue)
+}
+
+func jobConfig() runtime.Config {
+	return runtime.Config{
 		Jobs:          []actors.JobExecutor{linkJob.By(func(context.Context, actors.JobCall[link]) error { return nil })},
 		EffectWorkers: backlogWorkers,
 	}
-	return lockstepBacklog(ctx, address, cfg, "effect.completed", enqueue)
 }
 
 func insertMany(ctx context.Context, client *river.Client[pgx.Tx]) error {

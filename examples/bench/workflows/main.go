@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"runtime/pprof"
 	"slices"
 	"sync"
 	"time"
@@ -37,21 +38,40 @@ func main() {
 	concurrent := flag.Int("concurrent", 64, "workflows at the same time")
 	rounds := flag.Int("rounds", 5, "in which each engine has its turn")
 	backlog := flag.Bool("backlog", false, "measure a backlog of single jobs on PostgreSQL instead")
+	row := flag.String("row", "", "with -backlog, only one of messages, jobs, river, jobs_singly, river_singly and submits")
+	profile := flag.String("cpuprofile", "", "a file for the CPU profile of this process")
 	flag.Parse()
+	if err := startProfile(*profile); err != nil {
+		fmt.Fprintln(os.Stderr, "workflows:", err)
+		os.Exit(1)
+	}
 	slog.SetDefault(slog.New(slog.DiscardHandler))
 	ctx := context.Background()
 	var err error
 	if *backlog {
-		err = measureBacklog(ctx, *server, *rounds)
+		err = measureBacklog(ctx, *server, *rounds, *row)
 	} else {
 		for _, name := range chooseDatabases(ctx, *database, *server) {
 			err = errors.Join(err, measure(ctx, name, *server, *workflows, *concurrent, *rounds))
 		}
 	}
+	pprof.StopCPUProfile()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "workflows:", err)
 		os.Exit(1)
 	}
+}
+
+// startProfile starts a CPU profile unless path is "". The file stays open until the program ends.
+func startProfile(path string) error {
+	if path == "" {
+		return nil
+	}
+	file, err := os.Create(path)
+	if err != nil {
+		return err
+	}
+	return pprof.StartCPUProfile(file)
 }
 
 // chooseDatabases returns the database that was asked for, or all. Like the tests, it leaves out a server that does not answer, unless that is
