@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// maxExpired limits the actors of one transaction: each takes some ten statements.
+// maxExpired limits the actors of one transaction, which keeps them locked.
 const maxExpired = 100
 
 // Pass is one walk over what may be deleted.

@@ -12,6 +12,6 @@ func (w *work) savePaused(i *mailbox.Instance) {
 	if i.Paused != 0 {
 		w.exec(pausedInsert, i.ID, i.Paused)
 	} else {
-		w.exec(pausedDelete, i.ID)
+		w.exec(pausedDelete, []string{i.ID})
 	}
 }

@@ -87,14 +87,17 @@ func (s *Store) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, er
 	return d, nil
 }
 
-// destroy queues the deletion of a locked instance.
-func (w *work) destroy(instance string) {
-	w.exec(tombstone, instance)
-	w.exec(readyDelete, []string{instance})
-	for _, st := range destroyLeftovers {
-		w.exec(st, instance)
+// destroy queues the deletion of locked instances. Each table takes one statement for all of them.
+func (w *work) destroy(instances ...string) {
+	if len(instances) == 0 {
+		return
 	}
-	w.exec(destroy, instance)
+	w.exec(tombstone, instances)
+	w.exec(readyDelete, instances)
+	for _, st := range destroyLeftovers {
+		w.exec(st, instances)
+	}
+	w.exec(destroy, instances)
 }
 
 // Sweep deletes up to limit rows of the history of destroyed instances.

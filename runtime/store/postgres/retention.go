@@ -23,9 +23,7 @@ func (s *Store) Expire(ctx context.Context, instances []string, age time.Duratio
 		if expired, err = records.Expired(recordsTx{recordsDB{s}, w.pipe}, locked, w.Now-age.Microseconds()); err != nil {
 			return err
 		}
-		for _, i := range expired {
-			w.destroy(i.ID)
-		}
+		w.destroy(column(expired, func(i store.Instance) string { return i.ID })...)
 		return w.sync()
 	})
 	if err != nil {

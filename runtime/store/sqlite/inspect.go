@@ -12,7 +12,7 @@ func (w *work) savePaused(i *mailbox.Instance) (err error) {
 	if i.Paused != 0 {
 		_, err = w.exec(pausedInsert, i.ID, i.Paused)
 	} else {
-		_, err = w.exec(pausedDelete, i.ID)
+		_, err = w.exec(pausedDelete, list([]string{i.ID}))
 	}
 	return err
 }

@@ -20,7 +20,7 @@ var (
 	deadReplace      = declare("DeadReplace")
 	messagesWaited   = declare("MessagesWaited")
 	destroyLeftovers = []statement{
-		readyDelete, declare("DestroyReminders"), declare("DestroyEffects"), declare("DestroySends"), declare("DestroySendsWake"),
+		declare("DestroyReady"), declare("DestroyReminders"), declare("DestroyEffects"), declare("DestroySends"), declare("DestroySendsWake"),
 		declare("DestroyBroadcasts"), declare("DestroyDeadLetters"), declare("DestroyRun"), declare("DestroyJournal"), pausedDelete,
 	}
 )
@@ -51,10 +51,11 @@ func (s *Store) Destroy(ctx context.Context, k store.Key) (d store.Destroyed, er
 		if err := w.loadInstances(nil, []store.Key{k}); err != nil || w.Actor(k) == nil {
 			return err
 		}
-		if err := w.answerWaited(w.Actor(k).ID); err != nil {
+		d = store.Destroyed{Existed: true, Instance: w.Actor(k).ID}
+		if err := w.answerWaited(d.Instance); err != nil {
 			return err
 		}
-		if d, err = w.destroy(k); err != nil {
+		if err := w.destroy(d.Instance); err != nil {
 			return err
 		}
 		return w.save()
@@ -78,21 +79,18 @@ func (w *work) answerWaited(instance string) error {
 	return w.Destroyed(waited)
 }
 
-func (w *work) destroy(k store.Key) (store.Destroyed, error) {
-	if _, err := w.exec(tombstone, k.Type, k.ID); err != nil {
-		return store.Destroyed{}, err
+// destroy deletes instances. Each table takes one statement for all of them.
+func (w *work) destroy(instances ...string) error {
+	if len(instances) == 0 {
+		return nil
 	}
-	r, ok, err := w.first(destroy, k.Type, k.ID)
-	if err != nil || !ok {
-		return store.Destroyed{}, err
-	}
-	d := store.Destroyed{Existed: true, Instance: r.text(0)}
-	for _, st := range destroyLeftovers {
-		if _, err := w.exec(st, d.Instance); err != nil {
-			return d, err
+	ids := list(instances)
+	for _, st := range append([]statement{tombstone, destroy}, destroyLeftovers...) {
+		if _, err := w.exec(st, ids); err != nil {
+			return err
 		}
 	}
-	return d, nil
+	return nil
 }
 
 // Sweep deletes up to limit rows of the history of destroyed instances.

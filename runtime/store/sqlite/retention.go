@@ -14,12 +14,11 @@ func (s *Store) Expire(ctx context.Context, instances []string, age time.Duratio
 		if expired, err = records.Expired(recordsTx{w, w.Now}, instances, w.Now-age.Microseconds()); err != nil {
 			return err
 		}
+		var ids []string
 		for _, i := range expired {
-			if _, err := w.destroy(i.Key); err != nil {
-				return err
-			}
+			ids = append(ids, i.ID)
 		}
-		return nil
+		return w.destroy(ids...)
 	})
 	if err != nil {
 		return nil, err

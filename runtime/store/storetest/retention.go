@@ -248,6 +248,7 @@ var retentionTests = []test{
 	}},
 	{"G34/actors_are_listed_with_what_they_have", instancesListed},
 	{"G34/actors_expire_once_they_are_quiet", instancesExpire},
+	{"J4/finished_jobs_are_deleted_in_sets", expireInSets},
 	{"G34/expiry_checks_again_under_the_lock", func(w *world) {
 		other := w.second()
 		var ids []string
@@ -407,6 +408,28 @@ func instancesListed(w *world) {
 			want(w, "pending", i.Pending, 1)
 		}
 	}
+}
+
+func expireInSets(w *world) {
+	w.jobStore() // other stores need not be this fast
+	const n = 60
+	turns := (&costing{world: w, n: n + 1}).busy("job")
+	w.flush(&store.Flush{Commits: commits(turns, nil)})
+	var ids []string
+	for _, t := range turns[:n] {
+		ids = append(ids, t.Fence.Instance)
+	}
+	before := w.Stats().Statements
+	gone, err := w.Expire(w.ctx(), ids, 0)
+	w.must(err)
+	if took := w.Stats().Statements - before; took >= n {
+		w.Errorf("deleting %d actors takes %d statements", n, took)
+	}
+	want(w, "expired", len(gone), n)
+	want(w, "left", len(w.list(100)), 1)
+	swept, err := w.Sweep(w.ctx(), 500)
+	w.must(err)
+	want(w, "swept", swept, n)
 }
 
 func instancesExpire(w *world) {

@@ -161,7 +161,7 @@ LIMIT @limit
 FOR UPDATE SKIP LOCKED
 
 -- name: ScanPastBacklog
--- Does the same as Scan, which keeps the locks of the index entries that it passes, so that no other process can claim those actors (J2).
+-- Does the same as Scan, for which MariaDB keeps the locks of the index entries that it passes, so that no other process can claim those actors (J2).
 -- The derived table locks nothing. Its rows are then locked one by one, and checked again. An outer ORDER BY would lock all of them.
 SELECT i.id, i.actor_type, i.actor_id, i.head_sequence, i.next_sequence, i.head_id, i.tail, i.owner, i.token, i.generation,
 	i.lease_until, i.paused_at, i.revision, i.message_id, i.broadcast_revision, i.history_id

@@ -3,12 +3,12 @@
 SELECT id FROM lockstep.lockstep_instances WHERE actor_type = @actor_type::text AND actor_id = @actor_id::text FOR UPDATE
 
 -- name: Destroy
--- Deletes the instance of a destroyed actor (G28).
-DELETE FROM lockstep.lockstep_instances WHERE id = @id::text
+-- Deletes the instances of destroyed actors (G28).
+DELETE FROM lockstep.lockstep_instances WHERE id = ANY (@instance_ids::text[])
 
 -- name: Tombstone
 -- Records that a destroyed actor's history is to be deleted (G28).
-INSERT INTO lockstep.lockstep_tombstones (instance_id) VALUES (@instance_id::text) ON CONFLICT DO NOTHING
+INSERT INTO lockstep.lockstep_tombstones (instance_id) SELECT unnest(@instance_ids::text[]) ON CONFLICT DO NOTHING
 
 -- name: SweepTombstones
 -- Locks destroyed actors that still have history and skips those that another process has locked (G28).
@@ -29,19 +29,19 @@ WHERE t.instance_id = ANY (@instance_ids::text[])
 
 -- name: DestroyReminders
 -- Deletes what a destroyed actor left behind, so that it cannot act any more (G26, G28).
-DELETE FROM lockstep.lockstep_reminders WHERE instance_id = @instance_id::text
+DELETE FROM lockstep.lockstep_reminders WHERE instance_id = ANY (@instance_ids::text[])
 
 -- name: DestroyEffects
 -- Deletes what a destroyed actor left behind, so that it cannot act any more (G26, G28).
-DELETE FROM lockstep.lockstep_effects WHERE instance_id = @instance_id::text
+DELETE FROM lockstep.lockstep_effects WHERE instance_id = ANY (@instance_ids::text[])
 
 -- name: DestroySends
 -- Deletes messages that a destroyed actor has sent, but not its jobs, and not the ends of calls, for which other runs wait (G28, J1, F14).
-DELETE FROM lockstep.lockstep_sends WHERE instance_id = @instance_id::text AND operation NOT LIKE '$%' AND target_type NOT LIKE 'job:%'
+DELETE FROM lockstep.lockstep_sends WHERE instance_id = ANY (@instance_ids::text[]) AND operation NOT LIKE '$%' AND target_type NOT LIKE 'job:%'
 
 -- name: DestroySendsWake
 -- Makes the remaining sends of a destroyed actor due. They may have waited for deleted ones.
-UPDATE lockstep.lockstep_sends SET due_at = 0 WHERE instance_id = @instance_id::text
+UPDATE lockstep.lockstep_sends SET due_at = 0 WHERE instance_id = ANY (@instance_ids::text[])
 
 -- name: MessagesWaited
 -- Returns messages of an actor for whose end other runs wait: live ones, and the one that started the unfinished run (F24).
@@ -55,8 +55,8 @@ WHERE i.actor_type = @actor_type::text AND i.actor_id = @actor_id::text AND m.ca
 
 -- name: DestroyBroadcasts
 -- Deletes what a destroyed actor left behind, so that it cannot act any more (G26, G28).
-DELETE FROM lockstep.lockstep_broadcasts WHERE instance_id = @instance_id::text
+DELETE FROM lockstep.lockstep_broadcasts WHERE instance_id = ANY (@instance_ids::text[])
 
 -- name: DestroyDeadLetters
 -- Deletes what a destroyed actor left behind, so that it cannot act any more (G26, G28).
-DELETE FROM lockstep.lockstep_dead_letters WHERE instance_id = @instance_id::text
+DELETE FROM lockstep.lockstep_dead_letters WHERE instance_id = ANY (@instance_ids::text[])

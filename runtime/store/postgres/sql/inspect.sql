@@ -23,8 +23,8 @@ ORDER BY p.paused_at LIMIT @limit::bigint
 INSERT INTO lockstep.lockstep_paused (instance_id, paused_at) VALUES (@instance_id::text, @paused_at::bigint) ON CONFLICT DO NOTHING
 
 -- name: PausedDelete
--- Removes an actor that was resumed or destroyed from the list of the paused ones.
-DELETE FROM lockstep.lockstep_paused WHERE instance_id = @instance_id::text
+-- Removes actors that were resumed or destroyed from the list of the paused ones.
+DELETE FROM lockstep.lockstep_paused WHERE instance_id = ANY (@instance_ids::text[])
 
 -- name: WaitingActors
 -- Lists actors whose first message waits, by its due time. The outer conditions apply to a limited window of them.

@@ -33,4 +33,4 @@ DELETE FROM lockstep.lockstep_journal WHERE ctid = ANY (ARRAY(
 
 -- name: DestroyJournal
 -- Deletes the journal of a destroyed actor (O11).
-DELETE FROM lockstep.lockstep_journal WHERE instance_id = @instance_id::text
+DELETE FROM lockstep.lockstep_journal WHERE instance_id = ANY (@instance_ids::text[])

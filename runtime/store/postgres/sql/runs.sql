@@ -54,7 +54,7 @@ SELECT h.id, h.sequence, h.operation, h.arguments, h.history, coalesce(h.history
 
 -- name: DestroyRun
 -- Deletes what a destroyed actor left behind, so that it cannot act any more (F24).
-DELETE FROM lockstep.lockstep_runs WHERE instance_id = @instance_id::text
+DELETE FROM lockstep.lockstep_runs WHERE instance_id = ANY (@instance_ids::text[])
 
 -- name: TerminateTimers
 -- Deletes the timers of a terminated run (F24).

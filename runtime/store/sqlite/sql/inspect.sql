@@ -25,8 +25,8 @@ ORDER BY p.paused_at LIMIT @limit
 INSERT INTO lockstep_paused (instance_id, paused_at) VALUES (@instance_id, @paused_at) ON CONFLICT DO NOTHING
 
 -- name: PausedDelete
--- Removes an actor that was resumed or destroyed from the list of the paused ones.
-DELETE FROM lockstep_paused WHERE instance_id = @instance_id
+-- Removes actors that were resumed or destroyed from the list of the paused ones.
+DELETE FROM lockstep_paused WHERE instance_id IN (SELECT value FROM json_each(@instance_ids))
 
 -- name: WaitingActors
 -- Lists actors whose first message waits, by its due time. The outer conditions apply to a limited window of them.

@@ -23,4 +23,4 @@ DELETE FROM lockstep_journal WHERE (instance_id, revision) IN (
 
 -- name: DestroyJournal
 -- Deletes the journal of a destroyed actor (O11).
-DELETE FROM lockstep_journal WHERE instance_id = @instance_id
+DELETE FROM lockstep_journal WHERE instance_id IN (SELECT value FROM json_each(@instance_ids))

@@ -46,7 +46,7 @@ UPDATE lockstep_effects SET max_attempts = 0, due_at = iif(owner IS NULL, @now, 
 
 -- name: DestroyRun
 -- Deletes what a destroyed actor left behind, so that it cannot act any more (F24).
-DELETE FROM lockstep_runs WHERE instance_id = @instance_id
+DELETE FROM lockstep_runs WHERE instance_id IN (SELECT value FROM json_each(@instance_ids))
 
 -- name: TerminateTimers
 -- Deletes the timers of a terminated run (F24).
