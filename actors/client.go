@@ -20,6 +20,8 @@ type Call struct {
 
 	keyed bool // IdempotencyKey was used, so an empty key is an error
 	job   bool // a JobType has made the call
+
+	jobKey *string // of Replace, or nil
 }
 
 // MessageRef identifies a stored message. It grants no permission: each wait for the message is authorized again.

@@ -15,7 +15,7 @@ const MaxNameBytes = 64
 // InvalidID reports an actor id or another caller's key that is not 1 to MaxIDBytes bytes of valid UTF-8 without
 // control characters. The error omits the text, which is untrusted.
 type InvalidID struct {
-	What  string // "actor id", "idempotency key", "reminder key"
+	What  string // "actor id", "idempotency key", "reminder key", "job key"
 	Rule  string // the rule that it broke
 	Bytes int    // its size
 }
@@ -26,18 +26,18 @@ func (e *InvalidID) Error() string {
 
 // CheckID returns an error unless id is 1 to MaxIDBytes bytes of valid UTF-8 without control characters.
 // Ids are compared byte by byte: case, accents and trailing spaces make different ids. The error is an *InvalidID.
-func CheckID(id string) error { return checkKey("actor id", id) }
+func CheckID(id string) error { return checkKey("actor id", id, MaxIDBytes) }
 
 // CheckKey is CheckID for an idempotency key or a reminder key; what names it in the error. It is for the runtime.
-func CheckKey(what, key string) error { return checkKey(what, key) }
+func CheckKey(what, key string) error { return checkKey(what, key, MaxIDBytes) }
 
-func checkKey(what, s string) error {
+func checkKey(what, s string, limit int) error {
 	rule := ""
 	switch {
 	case s == "":
 		rule = "must not be empty"
-	case len(s) > MaxIDBytes:
-		rule = fmt.Sprintf("must be at most %d bytes", MaxIDBytes)
+	case len(s) > limit:
+		rule = fmt.Sprintf("must be at most %d bytes", limit)
 	case !utf8.ValidString(s):
 		rule = "must be valid UTF-8"
 	default:

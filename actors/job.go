@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -48,8 +47,12 @@ func Job[In any](name string) *JobType[In] {
 	run.decode = func(doc json.RawMessage) (any, error) { return doc, nil }
 	run.perform = func(state any, x *Execution, doc any) (any, error) {
 		s := state.(*JobState)
-		s.Effects = append(s.Effects, x.MessageID)
-		j.start(x, x.MessageID, doc.(json.RawMessage))
+		if _, hasKey := JobKey(x.ActorID); !hasKey {
+			s.Effects = append(s.Effects, x.MessageID)
+			j.start(x, x.MessageID, doc.(json.RawMessage), x.Priority)
+		} else if s.Next != nil { // the reminder may have fired for a job that was replaced since, so its arguments do not count
+			j.advance(s, x)
+		}
 		return None{}, nil
 	}
 	typ.def.addOperation(run)
@@ -61,11 +64,16 @@ func Job[In any](name string) *JobType[In] {
 		}
 		s.Lists[x.MessageID] = len(docs)
 		for n, doc := range docs {
-			j.start(x, listedJobID(x.MessageID, n), doc)
+			j.start(x, listedJobID(x.MessageID, n), doc, x.Priority)
 		}
 		return None{}, nil
 	}
 	typ.def.addOperation(runMany)
+	replace := newOperation[keyChange, None](replaceOperation)
+	replace.perform = func(state any, x *Execution, change any) (any, error) {
+		return None{}, j.replace(state.(*JobState), x, change.(keyChange))
+	}
+	typ.def.addOperation(replace)
 	return j
 }
 
@@ -128,9 +136,9 @@ func (j *JobType[In]) Repeat(when When, in In) {
 // Enqueue stores a job, and returns once it is durable. With the context of the request that the function of web.Write gets, the job is part of that
 // transaction: it runs only if that commits.
 //
-// The option Available delays the job, and no other. With IdempotencyKey, a repeated call stores nothing, also if the first job has finished; a key
-// belongs to the JobType. HighPriority and LowPriority order the jobs of a queue's partition. The errors are those of MessageType.Tell, except
-// *MailboxFull and ErrUnauthorized.
+// The option Available delays the job, and no other. With [Replace], the last call for a key wins. With IdempotencyKey, the first one does: a
+// repeated call stores nothing, also if it has another time or the first job has finished. A key belongs to the JobType. HighPriority and
+// LowPriority order the jobs of a queue's partition. The errors are those of MessageType.Tell, except *MailboxFull and ErrUnauthorized.
 func (j *JobType[In]) Enqueue(ctx context.Context, c Client, in In, opts ...CallOption) error {
 	call, err := j.newValidCall(in, opts)
 	if err != nil {
@@ -141,7 +149,7 @@ func (j *JobType[In]) Enqueue(ctx context.Context, c Client, in In, opts ...Call
 }
 
 // EnqueueTx is Enqueue inside the application's own transaction: the job exists if and when tx commits, and starts after the next poll. Below
-// SERIALIZABLE, transactions wait for each other only if they use the same IdempotencyKey.
+// SERIALIZABLE, transactions wait for each other only if they use the same key of Replace or IdempotencyKey.
 func (j *JobType[In]) EnqueueTx(ctx context.Context, c Client, tx Tx, in In, opts ...CallOption) error {
 	call, err := j.newValidCall(in, opts)
 	if err != nil {
@@ -204,11 +212,14 @@ func (j *JobType[In]) newValidCall(in In, opts []CallOption) (Call, error) {
 	return j.newCall(in, opts)
 }
 
-// newCall returns the message that starts a job. Its ID is "" unless it has an idempotency key.
+// newCall returns the message that starts a job. Its ID is "" unless it has a key of either kind.
 func (j *JobType[In]) newCall(in In, opts []CallOption) (Call, error) {
 	call, err := j.newMessage(JobOperation, in, opts)
 	if err == nil {
 		err = j.checkQueue(in, call.Priority)
+	}
+	if err == nil && call.jobKey != nil {
+		return j.newReplacement(call)
 	}
 	return call, err
 }
@@ -227,6 +238,9 @@ func (j *JobType[In]) newCallOfMany(inputs []In, opts []CallOption) (Call, error
 		docs[n] = call.Arguments
 	}
 	call, err := j.newMessage(manyJobsOperation, docs, opts)
+	if call.jobKey != nil {
+		return Call{}, errReplaceNeedsJob("EnqueueMany")
+	}
 	if !call.keyed {
 		call.ID = manyJobsPrefix + uuid.NewString()
 	}
@@ -238,8 +252,7 @@ func (j *JobType[In]) newMessage(operation string, arguments any, opts []CallOpt
 	call, err := newCall(j.typ.Ref("new"), operation, arguments, opts)
 	call.ID, call.job = "", true
 	if call.keyed {
-		sum := sha256.Sum256([]byte(call.IdempotencyKey))
-		call.ID = keyedJobPrefix + hex.EncodeToString(sum[:16])
+		_, call.ID = JobActorIDs(call.IdempotencyKey)
 	}
 	return call, err
 }
@@ -255,14 +268,14 @@ func (j *JobType[In]) checkQueue(in In, priority Priority) error {
 
 // start emits the effect of a job. If the arguments do not fit this build's input or queue, the effect has no partition and the weight 1. Its
 // executor then reports what is wrong, so operators find every job that has failed in one list.
-func (j *JobType[In]) start(x *Execution, id string, arguments json.RawMessage) {
+func (j *JobType[In]) start(x *Execution, id string, arguments json.RawMessage, priority Priority) {
 	def := j.effect.def
 	intent := EffectIntent{Name: def.Name, MaxAttempts: def.MaxAttempts}
 	if def.Queue != nil {
-		intent.Queue, intent.Priority, intent.Weight = def.Queue.Name, x.Priority, 1
+		intent.Queue, intent.Priority, intent.Weight = def.Queue.Name, priority, 1
 		var in In
 		if DecodeDocument("job arguments", arguments, &in) == nil {
-			if queued, err := j.effect.intent(in, x.Priority, 64<<20); err == nil {
+			if queued, err := j.effect.intent(in, priority, 64<<20); err == nil {
 				intent = queued
 			}
 		}
@@ -315,6 +328,11 @@ type JobState struct {
 	Effects []string `json:"effects"`
 	// Lists has the number of jobs in each message of EnqueueMany, by the message's id. Their effects are not in Effects.
 	Lists map[string]int `json:"lists,omitempty"`
+
+	// The other fields are for a key of Replace. While it has a Next, the actor has a reminder or its message, and any Effects are dropped.
+	Next     *NextJob `json:"next,omitempty"`
+	Priority Priority `json:"priority,omitzero"` // of the latest job; the message of a reminder has none
+	Dropped  bool     `json:"dropped,omitzero"`  // the Effects get no further attempt
 }
 
 // EffectIDs returns the ids of all effects that the actor has emitted, with those of its lists.
@@ -336,19 +354,20 @@ const (
 
 const manyJobsOperation = "run_many"
 
-// These begin the id of a job's actor if that is made from an idempotency key, or else if EnqueueMany has made it.
+// These begin the id of a job's actor if that is made from an idempotency key, or else by EnqueueMany, or from a key of Replace.
 const (
-	keyedJobPrefix = "key-"
-	manyJobsPrefix = "many-"
+	keyedJobPrefix    = "key-"
+	manyJobsPrefix    = "many-"
+	replacedJobPrefix = "for-"
 )
 
 // IsKeyedJob is for the runtime: it reports whether the id of a job's actor is made from an idempotency key, which the actor has to keep.
 func IsKeyedJob(actorID string) bool { return strings.HasPrefix(actorID, keyedJobPrefix) }
 
 // EndsWithItsJob is for the runtime: it reports whether the actor with this id can be deleted as soon as one of its jobs has finished. Others
-// keep an idempotency key, or may have jobs that were given up.
+// keep an idempotency key, or may have further jobs that were given up.
 func EndsWithItsJob(actorID string) bool {
-	return !IsKeyedJob(actorID) && !strings.HasPrefix(actorID, manyJobsPrefix)
+	return !IsKeyedJob(actorID) && !strings.HasPrefix(actorID, manyJobsPrefix) && !strings.HasPrefix(actorID, replacedJobPrefix)
 }
 
 // IsJob is for the runtime: it reports whether a JobType has made the call. No other call may reach a job's actor. If the ID is "", the runtime

@@ -214,6 +214,9 @@ func newCall[S, In any](ref Ref[S], operation string, in In, opts []CallOption) 
 	if err := CheckID(ref.id); err != nil {
 		return call, err
 	}
+	if call.jobKey != nil && ref.typ.def.Job == nil {
+		return call, errReplaceNeedsJob("message " + operation)
+	}
 	if call.keyed {
 		if err := CheckKey("idempotency key", call.IdempotencyKey); err != nil {
 			return call, err

@@ -59,6 +59,9 @@ type Execution struct {
 	// Deprecated: Use ReadReminders.
 	Alarms func(ctx context.Context) ([]Reminder, error)
 
+	Enqueued      time.Time      // when the message was stored, on the database's clock
+	StoredEffects []StoredEffect // those of JobState.Effects that still exist, if the actor is that of a job's key
+
 	Build string     // of the program; a run that was replayed by the same build must do the same
 	Run   *ActiveRun // the actor's unfinished run, or nil; also one that the turn has started
 	// LatestRun reads the workflow and the status of the actor's latest run, "" if it had none. It may be nil.
@@ -73,7 +76,7 @@ type Execution struct {
 	ContinuesRun bool
 	// HandlerActions is how many of Actions the handler has staged, if ContinuesRun is set. The run has staged the others.
 	HandlerActions int
-	// DroppedEffects are ids of effects of a run that has ended. Those that no process performs yet are removed.
+	// DroppedEffects are ids of effects of a run that has ended, or of a job that was replaced. Those that no process performs yet are removed.
 	DroppedEffects []string
 	// CancelledEffects are effects of a run that was cancelled or has failed. Those that no process performs yet are removed, and the run gets the messages.
 	CancelledEffects []CancelledEffect

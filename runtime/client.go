@@ -1,6 +1,7 @@
 package runtime
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -64,8 +65,9 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 		},
 		When: c.When, Cap: rt.cfg.Mailbox,
 	}
-	if c.IsJob() && c.ID == "" {
-		e.Message.ActorID = e.Message.ID
+	if c.IsJob() {
+		e.Message.ActorID = cmp.Or(c.ID, e.Message.ID)
+		e.Cap = 0 // the calls for a key share a mailbox, and the last one must not be refused
 	}
 	if c.IdempotencyKey != "" {
 		fingerprint, err := ids.Fingerprint(c.Operation, c.Arguments)

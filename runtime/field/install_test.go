@@ -27,7 +27,7 @@ const roleVar = "LOCKSTEP_FIELD_ROLE"
 // roles are the programs that a child process can run. They report to the test by printing lines.
 var roles = map[string]func(d *database, address string) error{
 	"install": runInstaller, "retry": runRetrier, "die": runFragile, "pause": onDoomed(pauseAsMara), "work": onDoomed(runActors),
-	"step": runOneStep,
+	"step": runOneStep, "reindex": runReindexer,
 }
 
 func TestMain(m *testing.M) {

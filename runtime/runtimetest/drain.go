@@ -46,8 +46,19 @@ func (rt *Runtime) drain(ctx context.Context) error {
 			return err
 		}
 		work, err := rt.describeWork(ctx)
-		if err != nil || work == "" {
+		if err != nil {
 			return err
+		}
+		if work == "" {
+			// On the real clock, a key's own check can become due meanwhile, so the work is read again.
+			woken, err := rt.wakeKeys(ctx)
+			if err == nil {
+				work, err = rt.describeWork(ctx)
+			}
+			if err != nil || !woken && work == "" {
+				return err
+			}
+			continue
 		}
 		if now := rt.fuse.progress(); now != progress {
 			begun, progress = time.Now(), now
@@ -176,7 +187,11 @@ func (rt *Runtime) next(t testing.TB) (wait time.Duration, ok bool) {
 	if err != nil {
 		t.Fatalf("read the stopped queues: %v", err)
 	}
-	times := []time.Time{due.Messages, rt.work.retry(stopped), due.Reminders, due.Sends}
+	retry, err := rt.work.retry(context.Background(), stopped)
+	if err != nil {
+		t.Fatalf("read when effects are tried again: %v", err)
+	}
+	times := []time.Time{due.Messages, retry, due.Reminders, due.Sends}
 	for _, at := range slices.AppendSeq(times, maps.Values(stopped)) {
 		if d := max(at.Sub(due.Now), 0); !at.IsZero() && (!ok || d < wait) {
 			wait, ok = d, true

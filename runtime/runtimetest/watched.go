@@ -3,6 +3,7 @@ package runtimetest
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -21,17 +22,11 @@ type watched struct {
 	claiming   int               // calls that claim effects and have not returned
 	claims     int               // all of them
 	waiting    int               // attempts that wait for the test
-	retries    map[string]nextAttempt
-}
-
-// nextAttempt is when an effect is tried again, unless its queue is stopped.
-type nextAttempt struct {
-	queue string
-	at    time.Time
+	retries    map[string]string // the queue by id of an effect that has asked for another attempt
 }
 
 func newWatched(db *sqlite.Store) *watched {
-	return &watched{Store: db, performing: map[string]string{}, retries: map[string]nextAttempt{}}
+	return &watched{Store: db, performing: map[string]string{}, retries: map[string]string{}}
 }
 
 func (w *watched) ClaimEffects(ctx context.Context, owner string, slots map[string]int, lease time.Duration) ([]store.Effect, error) {
@@ -93,18 +88,11 @@ func (w *watched) Flush(ctx context.Context, f *store.Flush) error {
 	if err := w.Store.Flush(ctx, f); err != nil {
 		return err
 	}
-	var now time.Time
-	if len(f.Effects) > 0 {
-		var err error
-		if now, err = w.Now(ctx); err != nil {
-			return err
-		}
-	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, o := range f.Effects {
 		if o.Again && o.Outcome == store.Done {
-			w.retries[o.ID] = nextAttempt{w.performing[o.ID], now.Add(o.Retry)}
+			w.retries[o.ID] = w.performing[o.ID]
 		}
 		if !o.Continues {
 			delete(w.performing, o.ID)
@@ -122,19 +110,32 @@ func (w *watched) Flush(ctx context.Context, f *store.Flush) error {
 
 // retry returns when the next attempt at any effect begins, or zero. The database's own answer counts the leases of those that
 // are being performed. No attempt begins before the stop of its queue has ended.
-func (w *watched) retry(stopped map[string]time.Time) (next time.Time) {
+func (w *watched) retry(ctx context.Context, stopped map[string]time.Time) (next time.Time, err error) {
 	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, r := range w.retries {
-		at := r.at
-		if until := stopped[r.queue]; until.After(at) {
+	queues := maps.Clone(w.retries)
+	w.mu.Unlock()
+	left, err := w.Effects(ctx, slices.Collect(maps.Keys(queues))) // others were cancelled while they waited
+	for _, e := range left {
+		at := e.DueAt
+		if at.IsZero() {
+			continue
+		}
+		if until := stopped[queues[e.ID]]; until.After(at) {
 			at = until
 		}
 		if next.IsZero() || at.Before(next) {
 			next = at
 		}
 	}
-	return next
+	return next, err
+}
+
+// isPerforming reports whether an attempt at the effect runs, or waits for the test.
+func (w *watched) isPerforming(id string) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	_, ok := w.performing[id]
+	return ok
 }
 
 // wait adds n to the number of attempts that wait for the test.

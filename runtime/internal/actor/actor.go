@@ -39,6 +39,7 @@ type Config struct {
 // Reader reads what turns need besides the state. A store.Store does.
 type Reader interface {
 	RemindersOf(ctx context.Context, instance string) ([]actors.Reminder, error)
+	Effects(ctx context.Context, ids []string) ([]store.EffectProgress, error)
 	History(ctx context.Context, last string) ([]actors.HistoryTurn, error)
 	LatestRun(ctx context.Context, a actors.Address) (store.Run, store.Outcome, error)
 }
@@ -87,6 +88,7 @@ func (a *Actor) Continue(claimed *store.ClaimedActor) {
 type Call struct {
 	operation *actors.Operation
 	arguments any
+	effects   []actors.StoredEffect
 }
 
 // Prepare loads the state and the unfinished run, if they are not in memory, and decodes a message. If it fails, the message was not tried:
@@ -100,7 +102,11 @@ func (a *Actor) Prepare(ctx context.Context, t *store.Turn) (Call, error) {
 		return Call{}, &actors.UnknownOperation{Type: t.Type, Operation: t.Operation}
 	}
 	arguments, err := operation.Decode(t.Arguments)
-	return Call{operation, arguments}, err
+	if err != nil {
+		return Call{}, err
+	}
+	effects, err := a.effectsOfKey(ctx)
+	return Call{operation, arguments, effects}, err
 }
 
 // Load loads the state and the unfinished run, if they are not in memory.
@@ -176,7 +182,7 @@ func (a *Actor) replay(ctx context.Context) error {
 }
 
 func (a *Actor) encode(state any) (json.RawMessage, error) {
-	return actors.EncodeDocument("state", state, a.cfg.StateBytes)
+	return actors.EncodeDocument("state", state, a.stateLimit())
 }
 
 // observe computes the observables. They must not change the state.
@@ -207,9 +213,6 @@ func (a *Actor) observe(state any, encoded json.RawMessage) (map[string]json.Raw
 	return values, nil
 }
 
-// IsJob reports whether the actor is a job, which gets no second message.
-func (a *Actor) IsJob() bool { return a.def.Job != nil }
-
 // Change is what a commit changes about its actor in memory, and what the caller of the message gets.
 type Change struct {
 	Result  callers.Result
@@ -237,6 +240,7 @@ func (a *Actor) Handle(ctx context.Context, t *store.Turn, call Call) (*store.Co
 			return a.cfg.Store.RemindersOf(ctx, t.Fence.Instance)
 		},
 		StateBytes: a.cfg.StateBytes, Build: a.cfg.Build, Run: a.run, LatestRun: a.latestRun,
+		Enqueued: t.EnqueuedAt, StoredEffects: call.effects,
 	}
 	out, err := a.perform(call, x)
 	if err == nil {
@@ -298,7 +302,6 @@ func (a *Actor) success(t *store.Turn, o *actors.Operation, x *actors.Execution,
 		}
 		change.RunTurns, change.RunFailure = x.RunTurn.Turns, telemetry.FailureOf(x.RunTurn.Err)
 		change.Parent = x.RunTurn.Parent()
-		c.DroppedEffects = x.DroppedEffects
 		for _, e := range x.CancelledEffects {
 			m := store.Message{ID: ids.New(), Operation: e.Message.Operation, Arguments: e.Message.Arguments, MaxAttempts: a.cfg.Attempts}
 			c.CancelledEffects = append(c.CancelledEffects, &store.EffectOutcome{
@@ -358,7 +361,7 @@ func (a *Actor) withUnknown(encoded json.RawMessage) (json.RawMessage, error) {
 		return encoded, nil
 	}
 	doc := actors.AddMissing(encoded, a.unknown)
-	if len(doc) > a.cfg.StateBytes {
+	if len(doc) > a.stateLimit() {
 		return nil, &actors.TooLarge{What: "state with the fields that this build does not know", Bytes: len(doc), Limit: a.cfg.StateBytes}
 	}
 	return doc, nil
@@ -417,6 +420,7 @@ func (a *Actor) addStaged(t *store.Turn, c *store.Commit, change *Change, x *act
 			MaxAttempts: cmp.Or(e.MaxAttempts, a.cfg.EffectAttempts), Meta: a.cfg.Emit.Meta(x.Context),
 		})
 	}
+	c.DroppedEffects = x.DroppedEffects
 	if len(x.Actions) > 0 {
 		change.Actions = &Actions{cfg: a.cfg, turnContext: x.Context, turn: t, staged: x.Actions, firstOfRun: len(x.Actions)}
 		if x.ContinuesRun {

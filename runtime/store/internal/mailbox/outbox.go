@@ -185,6 +185,8 @@ func (b *Batch) FinishEffect(o *store.EffectOutcome) error {
 		b.changes.EffectsAgain = append(b.changes.EffectsAgain, o)
 	case o.Success, o.Rejected:
 		b.changes.EffectsDone = append(b.changes.EffectsDone, o.ID)
+	case x.Withdrawn && o.Message == nil: // a job that was replaced or cancelled is not kept for a retry
+		b.changes.EffectsDone = append(b.changes.EffectsDone, o.ID)
 	default:
 		b.changes.EffectsFailed = append(b.changes.EffectsFailed, o)
 	}

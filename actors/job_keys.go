@@ -1,0 +1,239 @@
+package actors
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// All jobs of a key share one actor, which gets each call as the message "replace". It keeps the latest job in its state until that is due and the
+// effect of the job before it is gone. A reminder wakes it for both.
+
+const (
+	replaceOperation = "replace"
+	maxJobKeyBytes   = MaxIDBytes - len(replacedJobPrefix)
+
+	// A job that waits for the one before it checks again after a quarter of its wait so far, within these limits.
+	minKeyCheck = 100 * time.Millisecond
+	maxKeyCheck = time.Minute
+)
+
+// Replace gives a job a key, and replaces the unfinished job that has this key. It is an option of [JobType.Enqueue], EnqueueTx and Emit:
+//
+//	SendReminder.Enqueue(ctx, rt, booking.ID, actors.Replace("booking:7"), actors.Available(actors.At(dayBefore)))
+//
+// The last call for a key wins, also if that is [JobType.Cancel]. An earlier job that waits or was given up is removed. One that runs finishes
+// its attempt and gets no retry, and the new job starts after it. The new job has its own id and all its attempts. If it is due, and a job with
+// the same input and priority only waits for a worker, that one stays and keeps its place.
+//
+// A call takes effect shortly after its commit, so an earlier job that is due by then can still start. What one actor emits keeps its order, but
+// a call that other code makes just after that turn can overtake it.
+//
+// A key belongs to its JobType, and has 1 to 187 bytes of UTF-8 without control characters, or the error is an *InvalidID. Operators see it, so
+// it should hold no secret. Replace is an error together with IdempotencyKey, in EnqueueMany, and on a message.
+func Replace(key string) CallOption {
+	return func(c *Call) { c.jobKey = &key }
+}
+
+// Cancel removes the job that has this key of [Replace], and returns once the call is durable. It joins the transaction of web.Write, as Enqueue
+// does. A key without a job is no error.
+//
+// A job never starts if Cancel was committed before its time. If it is running, it finishes its attempt and gets no retry. Cancel does not
+// report which of these has happened.
+func (j *JobType[In]) Cancel(ctx context.Context, c Client, key string) error {
+	call, err := j.newKeyCall(key, keyChange{})
+	if err != nil {
+		return err
+	}
+	_, err = c.TellCall(ctx, call)
+	return err
+}
+
+// CancelTx is Cancel inside the application's own transaction, as with EnqueueTx.
+func (j *JobType[In]) CancelTx(ctx context.Context, c Client, tx Tx, key string) error {
+	call, err := j.newKeyCall(key, keyChange{})
+	if err != nil {
+		return err
+	}
+	_, err = c.TellTxCall(ctx, tx, call)
+	return err
+}
+
+// EmitCancel stages a Cancel on a turn of any actor. It is stored with that turn's commit, and reaches the key shortly afterwards. An invalid key
+// fails the turn.
+func (j *JobType[In]) EmitCancel(t AnyTurn, key string) {
+	x := t.execution()
+	call, err := j.newKeyCall(key, keyChange{})
+	x.stage(err, func() { x.Sends = append(x.Sends, call) })
+}
+
+// NextJob is for the runtime: it is the job of a key that has no effect yet.
+type NextJob struct {
+	ID    string          `json:"id,omitempty"`            // of its call, and later of its effect
+	Input json.RawMessage `json:"input" lockstep:"hidden"` // encoded, so its own hidden fields are unknown here
+	Due   time.Time       `json:"due,omitzero"`
+}
+
+// StoredEffect is for the runtime: it is an effect that waits, runs or was given up.
+type StoredEffect struct {
+	ID        string
+	Arguments json.RawMessage
+	Tried     bool // an attempt is running or has failed
+}
+
+// keyChange is the input of the message "replace". The zero value cancels the key's job.
+type keyChange struct {
+	// Next is the new job, without an id. Its input is nested as deeply as in JobState, so the state can hold what the call has accepted.
+	Next *NextJob `json:"next,omitempty"`
+	// After and Calendar form a When together with Next.Due.
+	After    time.Duration `json:"after,omitzero"`
+	Calendar string        `json:"calendar,omitempty"`
+
+	Only  string `json:"only,omitempty"` // if set, nothing changes unless the key's latest job has this id
+	Hurry bool   `json:"hurry,omitzero"` // makes the waiting job due
+}
+
+// newReplacement turns the call of a job with the option Replace into the message for its key.
+func (j *JobType[In]) newReplacement(job Call) (Call, error) {
+	if job.keyed {
+		return Call{}, Permanent(errors.New("a job cannot have both Replace and IdempotencyKey: use Replace if the last call should win"))
+	}
+	next := &NextJob{Input: job.Arguments, Due: job.When.At.UTC()}
+	call, err := j.newKeyCall(*job.jobKey, keyChange{Next: next, After: job.When.After, Calendar: job.When.calendar})
+	call.Priority = job.Priority
+	return call, err
+}
+
+// newKeyCall returns a message to the actor of a key. It is never delayed, because that would hold back the calls after it.
+func (j *JobType[In]) newKeyCall(key string, change keyChange) (Call, error) {
+	if err := checkKey("job key", key, maxJobKeyBytes); err != nil {
+		return Call{}, err
+	}
+	call, err := newCall(j.typ.Ref(replacedJobPrefix+key), replaceOperation, change, nil)
+	call.job = true
+	return call, err
+}
+
+// errReplaceNeedsJob returns the error of the option Replace on a call that is not one job.
+func errReplaceNeedsJob(call string) error {
+	return Permanent(fmt.Errorf("%s cannot have the option Replace: it is for Enqueue, EnqueueTx and Emit of one job", call))
+}
+
+// replace handles a call for a key.
+func (j *JobType[In]) replace(s *JobState, x *Execution, change keyChange) error {
+	switch {
+	case change.Only != "" && !s.isLatest(change.Only):
+		return nil
+	case change.Hurry:
+		if s.Next == nil {
+			return nil
+		}
+		s.Next.Due = x.Enqueued.UTC()
+	case change.Next == nil:
+		s.Next = nil
+	default:
+		when := When{At: change.Next.Due, After: change.After, calendar: change.Calendar}
+		if err := when.check(); err != nil { // this process may lack the time zone
+			return err
+		}
+		next := &NextJob{ID: x.MessageID, Input: change.Next.Input, Due: dueTime(when, x.Enqueued)}
+		if s.isQueued(x, next) {
+			return nil
+		}
+		s.Next, s.Priority = next, x.Priority
+	}
+	j.advance(s, x)
+	return nil
+}
+
+// advance withdraws the earlier job of a key, and starts the next one if it is due and the earlier one is gone. Otherwise it sets the reminder.
+//
+// A job is due if it was so when the turn's message was stored. So all calls from before its time are handled first, also after a downtime.
+func (j *JobType[In]) advance(s *JobState, x *Execution) {
+	next, wasDropped := s.Next, s.Dropped
+	s.Effects = nil
+	for _, e := range x.StoredEffects {
+		s.Effects = append(s.Effects, e.ID)
+	}
+	x.DroppedEffects, s.Dropped = s.Effects, len(s.Effects) > 0
+
+	// Release 0.4 knows no keys. It performs the job after a rollback, because the reminder's message is that of an ordinary job.
+	wake := ReminderIntent{Operation: JobOperation, CatchUp: Latest}
+	switch {
+	case next == nil:
+		wake.Cancel = true
+	case next.Due.After(x.Enqueued):
+		wake.Arguments, wake.When = next.Input, At(next.Due)
+	case len(s.Effects) == 0:
+		wake.Cancel = true
+		s.Next, s.Effects = nil, []string{next.ID}
+		j.start(x, next.ID, next.Input, s.Priority)
+	case !wasDropped: // this commit deletes the earlier job unless that runs, so check again at once
+		wake.Arguments = next.Input
+	default:
+		wake.Arguments, wake.When.After = next.Input, min(max(x.Now.Sub(next.Due)/4, minKeyCheck), maxKeyCheck)
+	}
+	x.Reminders = append(x.Reminders, wake)
+}
+
+// isLatest reports whether the last job that the key was given has this id.
+func (s *JobState) isLatest(id string) bool {
+	if s.Next != nil {
+		return s.Next.ID == id
+	}
+	return slices.Contains(s.Effects, id)
+}
+
+// isQueued reports whether a new job is due, and an equal one only waits for a worker. That one starts after the call, so it serves both.
+func (s *JobState) isQueued(x *Execution, job *NextJob) bool {
+	if s.Next != nil || s.Dropped || len(x.StoredEffects) != 1 || job.Due.After(x.Enqueued) {
+		return false
+	}
+	queued := x.StoredEffects[0]
+	return !queued.Tried && s.Priority == x.Priority && bytes.Equal(queued.Arguments, job.Input)
+}
+
+// dueTime returns when the job of a call is due. That is not before the call was stored.
+func dueTime(when When, stored time.Time) time.Time {
+	due := when.From(stored).Truncate(time.Microsecond) // as reminders are stored
+	if due.Before(stored) {
+		due = stored
+	}
+	return due.UTC()
+}
+
+// JobKey is for the runtime: it returns the key of Replace from which the id of a job's actor is made. ok is false for any other id.
+func JobKey(actorID string) (key string, ok bool) {
+	if key, ok = strings.CutPrefix(actorID, replacedJobPrefix); !ok {
+		return "", false
+	}
+	return key, true
+}
+
+// JobActorIDs is for the runtime: it returns the id of a job's actor if key is one of Replace, and if it is one of IdempotencyKey.
+func JobActorIDs(key string) (replaced, idempotent string) {
+	sum := sha256.Sum256([]byte(key))
+	return replacedJobPrefix + key, keyedJobPrefix + hex.EncodeToString(sum[:16])
+}
+
+// CancelJobCall is for the runtime: it returns a call to the actor of a key that cancels a job, unless another one has replaced it.
+func CancelJobCall(actor Address, jobID string) Call {
+	return newOperatorCall(actor, keyChange{Only: jobID})
+}
+
+// HurryJobCall is for the runtime: it returns a call to the actor of a key that makes a job for later due, unless another one has replaced it.
+func HurryJobCall(actor Address, jobID string) Call {
+	return newOperatorCall(actor, keyChange{Only: jobID, Hurry: true})
+}
+
+func newOperatorCall(actor Address, change keyChange) Call {
+	doc, _ := json.Marshal(change) // without an input, it can always be encoded
+	return Call{Type: actor.Type, ID: actor.ID, Operation: replaceOperation, Arguments: doc, job: true}
+}
