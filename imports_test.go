@@ -16,7 +16,7 @@ const module = "github.com/lockstep-go/lockstep"
 // counts; "…/" at the end of an entry allows all below it.
 var arrows = map[string][]string{
 	"":                          {},
-	"actors":                    {"actors/internal/", "internal/edit", "internal/mistake", "internal/progress", "internal/rule"},
+	"actors":                    {"actors/internal/", "internal/edit", "internal/jobtime", "internal/mistake", "internal/progress", "internal/rule"},
 	"internal/progress":         {},
 	"actors/internal/tasks":     {},
 	"internal/delta":            {},
@@ -31,6 +31,7 @@ var arrows = map[string][]string{
 	"internal/human":            {},
 	"internal/rates":            {},
 	"internal/releasetest":      {},
+	"internal/jobtime":          {},
 	"internal/mistake":          {},
 	"internal/rule":             {"internal/mistake"},
 	"internal/seedtest":         {},
@@ -55,7 +56,7 @@ var arrows = map[string][]string{
 	"runtime/store/storetest":   {"actors", "internal/seedtest", "runtime/store"},
 	"runtime/benchtest":         {"actors", "runtime", "runtime/store"},
 	"runtime/upgrade":           {},
-	"runtime/runtimetest":       {"actors", "internal/progress", "runtime", "runtime/internal/program", "runtime/store", "runtime/store/sqlite"},
+	"runtime/runtimetest":       {"actors", "internal/jobtime", "internal/progress", "runtime", "runtime/internal/program", "runtime/store", "runtime/store/sqlite"},
 	"realtime":                  {"actors", "internal/", "realtime/origin", "realtime/wire", "realtime/internal/"},
 	"realtime/internal/guard":   {"actors"},
 	"realtime/internal/lists":   {"internal/delta", "realtime/wire"},

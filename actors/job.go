@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"github.com/lockstep-go/lockstep/internal/jobtime"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 )
 
@@ -85,6 +86,10 @@ type JobCall[In any] struct {
 	ID      string // the same for every attempt; use it as the idempotency key of the service
 	Attempt int    // from 1; an attempt that ended with RetryAfter is not counted
 	In      In
+
+	// Time is the occurrence that a job of Repeat is for, or the latest one if several were missed. For other jobs it is when they were enqueued,
+	// whatever Available says. It is in UTC, and the same for every attempt.
+	Time time.Time
 }
 
 // By returns an executor that calls perform, for runtime.Config.Jobs. The function may run more than once for one job, and at the same time for
@@ -97,7 +102,7 @@ func (j *JobType[In]) By(perform func(ctx context.Context, job JobCall[In]) erro
 		return JobExecutor{}
 	}
 	return JobExecutor{j.typ.def, j.effect.By(func(ctx context.Context, call EffectCall[In]) (None, error) {
-		return None{}, perform(ctx, JobCall[In]{call.ID, call.Attempt, call.In})
+		return None{}, perform(ctx, JobCall[In]{call.ID, call.Attempt, call.In, jobtime.Of(call.ActorID, call.ID)})
 	})}
 }
 
@@ -117,7 +122,8 @@ func (j *JobType[In]) UseQueue(q *QueueDefinition, opts ...QueueOption[In]) {
 // if there are several. A mistake is an error when a runtime opens.
 //
 // If times have passed while no process ran, one job is enqueued for all of them. A job does not wait for the one before it. The schedule ends when
-// no running process has it any more, so change or remove the call and deploy.
+// no running process has it any more, so change or remove the call and deploy. An input that only gains or loses fields stays the same job. One
+// with another value is another job, so a rolling deploy or a rollback can run both for one JobCall.Time.
 func (j *JobType[In]) Repeat(when When, in In) {
 	doc, err := EncodeDocument("job arguments", in, 64<<20) // the runtime knows the configured limit
 	if err == nil {

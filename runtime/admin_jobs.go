@@ -4,10 +4,8 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // JobScheduleType is the type of the runtime's own actors whose reminders are the schedules of jobs. Their ids are the names of the jobs.
@@ -26,12 +24,8 @@ type Job struct {
 	MoreLater bool          `json:"more_later,omitzero"` // counting stopped at MaxCount for all actors together
 	Failed    int           `json:"failed"`              // among the newest MaxCount effects that were given up
 	Schedules []JobSchedule `json:"schedules,omitempty"` // the next first
-}
 
-// JobSchedule is a stored schedule of a job. During a deploy it may be that of another build.
-type JobSchedule struct {
-	Calendar string    `json:"calendar"` // a location and a cron expression
-	Next     time.Time `json:"next"`
+	EndedSchedules []JobSchedule `json:"ended_schedules,omitempty"` // in the last seven days
 }
 
 // Jobs lists the jobs of this program by name. The policy is asked about "list queue".
@@ -44,9 +38,9 @@ func (a Admin) Jobs(ctx context.Context) ([]Job, error) {
 	if err != nil {
 		return nil, fmt.Errorf("count delayed jobs: %w", err)
 	}
-	reminders, err := a.rt.store.Reminders(ctx, store.ReminderPage{Type: JobScheduleType, Limit: MaxAdminList})
+	schedules, err := a.jobSchedules(ctx, "", false)
 	if err != nil {
-		return nil, fmt.Errorf("list the schedules of jobs: %w", err)
+		return nil, err
 	}
 	list := []Job{}
 	for _, typ := range a.rt.program.JobTypes {
@@ -56,11 +50,7 @@ func (a Admin) Jobs(ctx context.Context) ([]Job, error) {
 			Name: name, Type: typ, Queue: q.Name, Backlog: q.Backlog, Shared: len(q.Effects) > 1,
 			Later: max(later[typ], 0), MoreLater: more, Failed: q.FailedByName[name],
 		}
-		for _, r := range reminders {
-			if r.ID == name {
-				job.Schedules = append(job.Schedules, JobSchedule{r.Calendar, r.Next})
-			}
-		}
+		job.setSchedules(schedules[name])
 		list = append(list, job)
 	}
 	return list, nil

@@ -52,6 +52,9 @@ const (
 	ProblemFileStore   ProblemKind = "file_store"   // ErrorKind
 	ProblemNoReport    ProblemKind = "no_report"    // only with a context from WaitForReports
 
+	// A schedule has missed an occurrence, and no deploy has changed or removed it.
+	ProblemStoppedSchedule ProblemKind = "stopped_schedule" // Type, Name: the job
+
 	ProblemDatabaseDown    ProblemKind = "database_down"
 	ProblemDatabaseRefuses ProblemKind = "database_refuses_writes"
 
@@ -144,7 +147,7 @@ func (s *survey) run(ctx context.Context) error {
 	}
 	for _, step := range []func(context.Context) error{
 		s.readReports, s.read, s.fileStores, s.failingForms, s.deadLetters, s.failedEffects, s.blockedRuns, s.failingWork, s.reportedFailures,
-		s.lateMessages, s.queues, s.longPauses, s.checks,
+		s.stoppedSchedules, s.lateMessages, s.queues, s.longPauses, s.checks,
 	} {
 		if err := step(ctx); err != nil {
 			return err

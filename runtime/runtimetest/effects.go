@@ -6,10 +6,13 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobtime"
 	"github.com/lockstep-go/lockstep/internal/progress"
 )
 
@@ -100,6 +103,9 @@ func (e *Effects[In, Out]) All(t testing.TB) []*Call[In, Out] {
 			t.Fatalf("effect %q: %v", e.name, err)
 		}
 		c.ID, c.Attempt, c.Type, c.ActorID = it.ID, it.Attempt, it.Type, it.ActorID
+		if strings.HasPrefix(it.Type, actors.JobPrefix) {
+			c.Time = jobtime.Of(it.ActorID, it.ID)
+		}
 		calls[i] = c
 	}
 	return calls
@@ -135,6 +141,7 @@ func listed[In, Out any](calls []*Call[In, Out]) (text string) {
 // them from 1. It is answered once, by the test that got it.
 type Call[In, Out any] struct {
 	actors.EffectCall[In]
+	Time time.Time // as in actors.JobCall; zero unless it is a job
 
 	t            testing.TB
 	stagedEffect *stagedEffect

@@ -50,3 +50,13 @@ func TestAdvancePerformsJobsThatRepeat(t *testing.T) {
 		}
 	})
 }
+
+func TestStagedJobHasTheTimeOfItsOccurrence(t *testing.T) {
+	report := actors.Job[actors.None]("report")
+	report.Repeat(actors.Daily("03:00", time.UTC), actors.None{})
+	rt := runtimetest.Open(t, report)
+	rt.AdvanceToNext(t)
+	if at := runtimetest.StagedJobs(rt, report).All(t)[0].Time; at.Format(time.TimeOnly) != "03:00:00" {
+		t.Errorf("the job has the time %v, want 03:00", at)
+	}
+}

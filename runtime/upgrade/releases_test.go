@@ -40,7 +40,10 @@ var (
 func (r release) hasJobs() bool { return slices.Contains(r.files, "jobs.go") }
 
 // build compiles the application as a main package of the release, and returns the path of the program.
-func (r release) build(t *testing.T) string {
+func (r release) build(t *testing.T) string { return r.buildPackage(t, "app", r.files...) }
+
+// buildPackage is build for the named files of any package in testdata that has a function Main.
+func (r release) buildPackage(t *testing.T, pkg string, names ...string) string {
 	folder := t.TempDir()
 	var files []string
 	add := func(name string, source []byte) {
@@ -48,12 +51,12 @@ func (r release) build(t *testing.T) string {
 		check(t, os.WriteFile(files[len(files)-1], source, 0o600))
 	}
 	add("main.go", []byte("package main\n\nfunc main() { Main() }\n"))
-	for _, name := range r.files {
-		source, err := os.ReadFile(filepath.Join("testdata", "app", name))
+	for _, name := range names {
+		source, err := os.ReadFile(filepath.Join("testdata", pkg, name))
 		check(t, err)
-		add(name, bytes.Replace(source, []byte("package app\n"), []byte("package main\n"), 1))
+		add(name, bytes.Replace(source, []byte("package "+pkg+"\n"), []byte("package main\n"), 1))
 	}
-	return releasetest.Build(t, r.commit, "./app", files)
+	return releasetest.Build(t, r.commit, "./"+pkg, files)
 }
 
 // process is a running program of a release. See app.Main for what it reads and prints.

@@ -3,6 +3,7 @@ package registry
 import (
 	"context"
 	"encoding/json"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -25,6 +26,14 @@ type Metadata struct {
 	program.Build
 	Phase     Phase    `json:"run,omitempty"`
 	Schedules []string `json:"schedules,omitempty"` // ids of the schedules of its jobs
+	Main      string   `json:"main,omitempty"`      // path of its main package, which all builds of a program share; "" up to release 0.4
+}
+
+func mainPackage() string {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		return info.Path
+	}
+	return ""
 }
 
 // MetadataOf returns the metadata of a process. What this build cannot read is left out.

@@ -83,7 +83,7 @@ func (r *Registry) Join(ctx context.Context) (rival *store.Process, err error) {
 // row returns this process's row.
 func (r *Registry) row() store.Process {
 	host, _ := os.Hostname()
-	m := Metadata{Build: r.Program.Build(), Schedules: r.Program.ScheduleIDs()}
+	m := Metadata{Build: r.Program.Build(), Schedules: r.Program.ScheduleIDs(), Main: mainPackage()}
 	if phase := r.phase.Load(); phase != nil {
 		m.Phase = *phase
 	}
