@@ -35,6 +35,10 @@ import (
 //	Queues        list     queue, as do Partitions and StoppedQueues
 //	StopQueue     stop     queue, with its name
 //	StartQueue    start    queue, with its name
+//	Jobs          list     queue
+//	ListJobs      list     effect, or inspect for error texts and inputs
+//	RunJobs       retry    effect, without an id and then with that of each
+//	CancelJobs    destroy  instance, without an id and then with type/id of each
 //	Reminders     list     reminder
 //	FailedEffects list     effect, or inspect for error texts and arguments
 //	EffectError   inspect  effect
@@ -152,6 +156,8 @@ func foundSummary(found bool) string {
 
 // Pause makes the messages of an actor wait until Resume. A turn in progress finishes. Pause reports whether the actor exists: one that
 // was never used, or was destroyed, cannot be paused. Pausing a paused actor changes nothing.
+//
+// Pausing the actor of a job holds the job only if it is not due yet. StopQueue holds the jobs that wait for a worker or for a retry.
 func (a Admin) Pause(ctx context.Context, actor actors.Address) (found bool, err error) {
 	return a.actOnActor(ctx, "pause", "instance", actor, func() (bool, error) { return a.pause(ctx, "pause", actor, true) })
 }

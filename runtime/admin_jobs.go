@@ -3,17 +3,20 @@ package runtime
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
+	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
+	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // JobScheduleType is the type of the runtime's own actors whose reminders are the schedules of jobs. Their ids are the names of the jobs.
 // Applications cannot call them.
 const JobScheduleType = program.ScheduleType
 
-// Job describes the unfinished jobs of one name. Until a job is due, it is an actor of Type with a delayed message: destroy that to cancel
-// it. From then on it is an effect with the job's name, which FailedEffects and RetryEffect apply to.
+// Job describes the unfinished jobs of one name. ListJobs, RunJobs and CancelJobs apply to each of them.
 type Job struct {
 	Name      string        `json:"name"`
 	Type      string        `json:"type"`
@@ -26,19 +29,30 @@ type Job struct {
 	Schedules []JobSchedule `json:"schedules,omitempty"` // the next first
 
 	EndedSchedules []JobSchedule `json:"ended_schedules,omitempty"` // in the last seven days
+
+	// Counts has each state but JobRepeats. It counts only this name, unless the queue is shared and the store is no store.JobStore.
+	Counts       map[JobState]JobCount `json:"counts"`
+	WaitingSince time.Time             `json:"waiting_since,omitzero"` // of the job that has waited longest, among those that were counted
+	Unknown      bool                  `json:"unknown,omitzero"`       // this program lacks the job, so Queue and Backlog are empty
 }
 
-// Jobs lists the jobs of this program by name. The policy is asked about "list queue".
+// JobCount counts the jobs of one name in one state. A list of EnqueueMany counts once until it has started.
+type JobCount struct {
+	Count int  `json:"count"`
+	More  bool `json:"more,omitzero"` // counting stopped at MaxCount for all names together; never for a name with fewer than 1,000 stored jobs
+}
+
+// Jobs lists the jobs of this program by name. Other names follow if they have unfinished jobs or schedules. The policy is asked about "list queue".
 func (a Admin) Jobs(ctx context.Context) ([]Job, error) {
 	queues, err := a.Queues(ctx)
 	if err != nil {
 		return nil, err
 	}
-	later, more, err := a.countDelayed(ctx)
-	if err != nil {
-		return nil, fmt.Errorf("count delayed jobs: %w", err)
-	}
 	schedules, err := a.jobSchedules(ctx, "", false)
+	if err != nil {
+		return nil, err
+	}
+	unknown, err := a.unknownJobs(ctx, slices.Collect(maps.Keys(schedules)))
 	if err != nil {
 		return nil, err
 	}
@@ -46,14 +60,80 @@ func (a Admin) Jobs(ctx context.Context) ([]Job, error) {
 	for _, typ := range a.rt.program.JobTypes {
 		name := a.rt.program.Types[typ].Job.Name
 		q := queues[slices.IndexFunc(queues, func(q Queue) bool { return slices.Contains(q.Effects, name) })]
-		job := Job{
-			Name: name, Type: typ, Queue: q.Name, Backlog: q.Backlog, Shared: len(q.Effects) > 1,
-			Later: max(later[typ], 0), MoreLater: more, Failed: q.FailedByName[name],
-		}
-		job.setSchedules(schedules[name])
-		list = append(list, job)
+		list = append(list, Job{Name: name, Type: typ, Queue: q.Name, Backlog: q.Backlog, Shared: len(q.Effects) > 1, Failed: q.FailedByName[name]})
 	}
-	return list, nil
+	for _, name := range unknown {
+		list = append(list, Job{Name: name, Type: actors.JobPrefix + name, Unknown: true})
+	}
+	if err := a.countJobs(ctx, list); err != nil {
+		return nil, err
+	}
+	for i := range list {
+		job := &list[i]
+		job.Later, job.MoreLater, job.Failed = job.Counts[JobLater].Count, job.Counts[JobLater].More, job.Counts[JobGivenUp].Count
+		job.setSchedules(schedules[job.Name])
+	}
+	return slices.DeleteFunc(list, func(job Job) bool {
+		unfinished := slices.ContainsFunc(jobStates, func(state JobState) bool { return job.Counts[state] != JobCount{} })
+		return job.Unknown && !unfinished && len(schedules[job.Name]) == 0
+	}), nil
+}
+
+// unknownJobs returns the names that this program lacks, among the given ones and those of stored jobs.
+func (a Admin) unknownJobs(ctx context.Context, names []string) ([]string, error) {
+	if jobs, ok := a.rt.store.(store.JobStore); ok {
+		stored, err := jobs.JobNames(ctx, MaxAdminList)
+		if err != nil {
+			return nil, err
+		}
+		names = append(names, stored...)
+	}
+	slices.Sort(names)
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return a.rt.program.IsJob(actors.JobPrefix + name) }), nil
+}
+
+// countJobs sets Counts and WaitingSince.
+func (a Admin) countJobs(ctx context.Context, list []Job) error {
+	if len(list) == 0 {
+		return nil
+	}
+	jobs, ok := a.rt.store.(store.JobStore)
+	if !ok {
+		return a.countJobsByQueue(ctx, list)
+	}
+	now, err := a.rt.store.Now(ctx)
+	if err != nil {
+		return fmt.Errorf("count jobs: %w", err)
+	}
+	var names []string
+	for _, job := range list {
+		names = append(names, job.Name)
+	}
+	counts, err := jobs.CountJobs(ctx, names, now, MaxCount)
+	for i, name := range names {
+		list[i].Counts, list[i].WaitingSince = map[JobState]JobCount{}, counts[store.JobGroup{Name: name, State: store.JobWaiting}].Since
+		for _, state := range jobStates {
+			n := counts[store.JobGroup{Name: name, State: store.JobState(state)}]
+			list[i].Counts[state] = JobCount{n.Count, n.More}
+		}
+	}
+	return err
+}
+
+// countJobsByQueue is countJobs for a store that is no store.JobStore.
+func (a Admin) countJobsByQueue(ctx context.Context, list []Job) error {
+	later, more, err := a.countDelayed(ctx)
+	if err != nil {
+		return fmt.Errorf("count delayed jobs: %w", err)
+	}
+	for i, job := range list {
+		b := job.Backlog
+		list[i].WaitingSince, list[i].Counts = b.WaitingSince, map[JobState]JobCount{
+			JobLater: {max(later[job.Type], 0), more}, JobWaiting: {b.Waiting, b.More}, JobRunning: {Count: b.InProgress},
+			JobRetrying: {b.Delayed, b.More}, JobGivenUp: {Count: job.Failed},
+		}
+	}
+	return nil
 }
 
 // countDelayed counts, by type, the actors whose next message is not due yet. more reports that counting has stopped at MaxCount.

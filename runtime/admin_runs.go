@@ -225,7 +225,12 @@ func (a Admin) actorsOfUnfinished(ctx context.Context, runs []store.Run) (map[st
 // After a panic, the delay grows to a minute. If a process is lost with a message that has used Config.Attempts, the delay begins at a minute and
 // doubles with each further attempt, up to a day. The message is kept, so no result or decision is lost.
 func (a Admin) RetryRun(ctx context.Context, actor actors.Address) (found bool, err error) {
-	return a.actOnActor(ctx, "retry", "run", actor, func() (bool, error) { return a.retryRun(ctx, actor) })
+	return a.actOnActor(ctx, "retry", "run", actor, func() (bool, error) {
+		if a.rt.program.IsJob(actor.Type) { // the store would make the job due, for which RunJobs asks another right
+			return false, nil
+		}
+		return a.retryRun(ctx, actor)
+	})
 }
 
 func (a Admin) retryRun(ctx context.Context, actor actors.Address) (found bool, err error) {

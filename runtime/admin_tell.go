@@ -56,7 +56,7 @@ func (a Admin) newCall(actor actors.Address, name string, arguments json.RawMess
 }
 
 // Destroy removes an actor as actors.Ref.Destroy does, with its state, messages, reminders, effects, dead letters and journal. It reports
-// whether the actor existed. Policy.Administer decides, not Policy.Destroy.
+// whether the actor existed. Policy.Administer decides, not Policy.Destroy. To cancel jobs, use CancelJobs.
 func (a Admin) Destroy(ctx context.Context, actor actors.Address) (found bool, err error) {
 	return a.actOnActor(ctx, "destroy", "instance", actor, func() (bool, error) { return a.rt.destroy(ctx, actor) })
 }

@@ -89,7 +89,10 @@ func showActor(f *flag.FlagSet) func(*call, []string) int {
 		if !found {
 			return c.notFound(err, "there is no such actor: it was never used, or was destroyed")
 		}
-		return c.print(d, func(t *table) { t.actor(d) }, done)
+		return c.print(d, func(t *table) {
+			t.actor(d)
+			t.jobNote(f.Name(), actor.Type)
+		}, done)
 	})
 }
 
@@ -187,6 +190,7 @@ func showState(f *flag.FlagSet) func(*call, []string) int {
 			for _, change := range r.Changes {
 				t.row(change.Path, cmp.Or(clip(string(change.Old)), "-"), cmp.Or(clip(string(change.New)), "-"))
 			}
+			t.jobNote(f.Name(), actor.Type)
 		}, done)
 	})
 }

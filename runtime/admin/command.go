@@ -53,7 +53,7 @@ func commands() []command {
 		{"causes", "", "count dead letters by actor type, operation and kind of error", causes},
 		{"retry-many", "", "count the dead letters that match; --execute retries them all in the background", retryMany},
 		{"retries", "[stop ID]", "show the progress of such retries, or stop one", bulkRetries},
-		{"jobs", "", "list the jobs with their backlogs and schedules", jobs},
+		{"jobs", "[NAME [ID…]]", "count the jobs of each name, or list those of one; --run or --cancel them", jobs},
 		{"queues", "[QUEUE]", "list the queues of effects, or the partitions of one", queues},
 		{"stop-queue", "QUEUE", "let no effect of a queue start for a while", stopQueue},
 		{"start-queue", "QUEUE", "let a stopped queue go on", startQueue},
@@ -364,7 +364,10 @@ func actorCommand(name, past string, do func(runtime.Admin, context.Context, act
 		if !found {
 			return c.print(answer, func(t *table) { t.line("there is no %s/%s: it was never used, or was destroyed", typ, id) }, failed)
 		}
-		return c.print(answer, func(t *table) { t.line("%s %s/%s", past, typ, id) }, done)
+		return c.print(answer, func(t *table) {
+			t.line("%s %s/%s", past, typ, id)
+			t.jobNote(name, typ)
+		}, done)
 	}
 }
 

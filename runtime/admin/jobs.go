@@ -3,23 +3,203 @@ package admin
 import (
 	"cmp"
 	"flag"
+	"fmt"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
-func jobs(*flag.FlagSet) func(*call, []string) int {
+// jobFlags is the command line of jobs.
+type jobFlags struct {
+	runtime.JobSelection
+	details, run, cancel, execute bool
+}
+
+func jobs(f *flag.FlagSet) func(*call, []string) int {
+	var j jobFlags
+	f.StringVar((*string)(&j.State), "state", "", "only in this `state`: later, waiting, running, retrying or given_up; repeats lists the schedules")
+	f.StringVar(&j.Search, "search", "", "only with this id or key, or with this `text` in the input")
+	f.IntVar(&j.Limit, "limit", 0, fmt.Sprintf("at most this `many`, up to %[1]d (default 100, or %[1]d with --run or --cancel)", runtime.MaxAdminList))
+	afterFlag(f, &j.After)
+	f.BoolVar(&j.details, "details", false, "with inputs and texts of errors, which may contain anything")
+	f.BoolVar(&j.run, "run", false, "make the jobs due now, or retry those that were given up")
+	f.BoolVar(&j.cancel, "cancel", false, "delete the jobs, and end their running attempts")
+	f.BoolVar(&j.execute, "execute", false, "confirm --run or --cancel; without it, the jobs are only listed")
 	return func(c *call, operands []string) int {
-		if len(operands) > 0 {
-			return c.usageError("jobs: takes no operands")
+		if len(operands) == 0 {
+			if hasSelectingFlags(f) {
+				return c.usageError("jobs: name a job, like jobs send_mail --state waiting")
+			}
+			return countJobs(c)
 		}
-		list, err := c.admin.Jobs(c.ctx)
-		if err != nil {
-			return c.fail(err)
+		j.Name, j.Details = operands[0], j.details || j.Search != ""
+		if len(operands) > 1 {
+			j.IDs = operands[1:]
 		}
-		return c.print(map[string]any{"jobs": list}, func(t *table) { t.jobs(list) }, done)
+		if mistake := j.mistake(f); mistake != "" {
+			return c.usageError("jobs: %s", mistake)
+		}
+		if j.run || j.cancel {
+			j.Limit = cmp.Or(j.Limit, runtime.MaxAdminList)
+		}
+		if j.execute {
+			return j.act(c)
+		}
+		return j.list(c)
 	}
+}
+
+// mistake returns what is wrong with the flags, or "".
+func (j *jobFlags) mistake(f *flag.FlagSet) string {
+	given := map[string]bool{}
+	f.Visit(func(x *flag.Flag) { given[x.Name] = true })
+	runnable := []runtime.JobState{runtime.JobLater, runtime.JobRetrying, runtime.JobGivenUp, runtime.JobRepeats}
+	switch {
+	case given["search"] && j.Search == "", given["state"] && j.State == "": // an unset variable in a script must not select all jobs
+		return "--search and --state must not be empty"
+	case given["limit"] && j.Limit == 0:
+		return fmt.Sprintf("--limit 0: must be 1 to %d", runtime.MaxAdminList)
+	case j.run && j.cancel, j.execute && !j.run && !j.cancel:
+		return "say either --run or --cancel"
+	case j.run && !slices.Contains(runnable, j.State) && (j.State != "" || j.IDs == nil):
+		return "--run needs ids, or --state with later, retrying, given_up or repeats"
+	case j.cancel && j.State == runtime.JobRepeats:
+		return "a schedule cannot be cancelled: remove its call of Repeat, and deploy"
+	}
+	return ""
+}
+
+func (j *jobFlags) list(c *call) int {
+	ctx := c.ctx
+	if j.State == runtime.JobRunning { // only the processes know since when an attempt has run
+		ctx = runtime.WaitForReports(ctx)
+	}
+	list, err := c.admin.ListJobs(ctx, j.JobSelection)
+	if err != nil {
+		return c.fail(err)
+	}
+	if !j.details {
+		removeDetails(list.Jobs)
+	}
+	return c.print(list, func(t *table) {
+		switch {
+		case len(list.Jobs) == 0:
+			t.line("no such jobs")
+		case j.State == runtime.JobRepeats:
+			t.schedules(list.Jobs, j.details)
+		default:
+			t.listedJobs(list.Jobs, j.details)
+		}
+		if list.Partial {
+			t.line("the search has stopped after %d jobs: continue with --after %q", runtime.MaxCount, list.Next)
+		} else if list.Next != "" {
+			t.line("there are more: --after %q", list.Next)
+		}
+		if (j.run || j.cancel) && len(list.Jobs) > 0 {
+			t.line("selected: %d. Nothing was changed: add --execute", len(list.Jobs))
+		}
+	}, done)
+}
+
+// removeDetails removes what was only read for a search.
+func removeDetails(list []runtime.ListedJob) {
+	for i := range list {
+		list[i].Input, list[i].ErrorText = nil, ""
+		if list[i].Schedule != nil {
+			list[i].Schedule.Input = ""
+		}
+	}
+}
+
+func (j *jobFlags) act(c *call) int {
+	do, result := c.admin.CancelJobs, "cancelled"
+	if j.run {
+		do, result = c.admin.RunJobs, "due"
+	}
+	n, err := do(c.ctx, j.JobSelection)
+	code := done
+	if err != nil {
+		if code = c.fail(err); n == 0 {
+			return code
+		}
+	}
+	missed := n == 0 || n < len(slices.Compact(slices.Sorted(slices.Values(j.IDs))))
+	if missed {
+		code = failed
+	}
+	return c.print(map[string]any{result: n}, func(t *table) {
+		t.line("%s: %d", result, n)
+		switch {
+		case n == j.Limit:
+			t.line("that is the limit of one command, so more jobs may match")
+		case j.Search != "":
+			t.line("a search reads the inputs of up to %d jobs: leave out --execute to see what is left", runtime.MaxCount)
+		case missed:
+			t.line("jobs may have finished or changed their state: \"jobs %s\" lists what is left", j.Name)
+		}
+	}, code)
+}
+
+func (t *table) listedJobs(list []runtime.ListedJob, details bool) {
+	head := []any{"ID", "KEY", "STATE", "TIME (UTC)", "ATTEMPT", "ERROR"}
+	if details {
+		head = append(head, "TEXT", "INPUT")
+	}
+	t.row(head...)
+	for _, job := range list {
+		state, attempt := string(job.State), fmt.Sprint(numberOrDash(job.Attempt))
+		if job.Size > 0 {
+			state += fmt.Sprintf(" (list of %d)", job.Size)
+		}
+		if job.Paused {
+			state += " (paused)"
+		}
+		if job.Attempt > 0 && job.MaxAttempts > 0 {
+			attempt += fmt.Sprint(" of ", job.MaxAttempts)
+		}
+		row := []any{job.ID, cmp.Or(job.Key, "-"), state, stampOrDash(job.Time), attempt, errorKind(job.ErrorKind)}
+		if details {
+			row = append(row, cmp.Or(clip(job.ErrorText), "-"), cmp.Or(clip(string(job.Input)), "-"))
+		}
+		t.row(row...)
+	}
+}
+
+func (t *table) schedules(list []runtime.ListedJob, details bool) {
+	head := []any{"ID", "REPEATS", "NEXT (UTC)", "LAST RUN (UTC)", "OUTCOME"}
+	if details {
+		head = append(head, "INPUT")
+	}
+	t.row(head...)
+	for _, job := range list {
+		s := job.Schedule
+		row := []any{s.ID, calendarOf(*s), stampOrDash(s.Next), stampOrDash(s.LastRun), cmp.Or(s.Outcome, "-")}
+		if details {
+			row = append(row, cmp.Or(clip(s.Input), "-"))
+		}
+		t.row(row...)
+	}
+}
+
+func calendarOf(s runtime.JobSchedule) string {
+	switch {
+	case !s.StoppedSince.IsZero():
+		return s.Calendar + " (stopped)"
+	case !s.EndedAt.IsZero():
+		return s.Calendar + " (ended)"
+	}
+	return s.Calendar
+}
+
+func countJobs(c *call) int {
+	list, err := c.admin.Jobs(c.ctx)
+	if err != nil {
+		return c.fail(err)
+	}
+	return c.print(map[string]any{"jobs": list}, func(t *table) { t.jobs(list) }, done)
 }
 
 func (t *table) jobs(list []runtime.Job) {
@@ -27,29 +207,56 @@ func (t *table) jobs(list []runtime.Job) {
 		t.line("no jobs")
 		return
 	}
-	t.row("JOB", "QUEUE", "FOR LATER", "WAITING", "RETRY LATER", "IN PROGRESS", "GIVEN UP", "NEXT (UTC)", "REPEATS")
+	t.row("JOB", "QUEUE", "FOR LATER", "WAITING", "RETRY LATER", "IN PROGRESS", "GIVEN UP", "NEXT (UTC)", "REPEATS", "WAITING SINCE (UTC)")
 	for _, job := range list {
-		queue, next, b := job.Queue, "-", job.Backlog
-		if job.Shared {
-			queue += "*"
-		}
-		if !b.StoppedUntil.IsZero() {
-			queue += " (stopped)"
+		row := []any{job.Name, queueOf(job)}
+		for _, state := range []runtime.JobState{runtime.JobLater, runtime.JobWaiting, runtime.JobRetrying, runtime.JobRunning, runtime.JobGivenUp} {
+			row = append(row, orMore(job.Counts[state].Count, job.Counts[state].More))
 		}
 		var calendars []string
-		for _, s := range job.Schedules {
-			calendars = append(calendars, s.Calendar)
+		for _, s := range slices.Concat(job.Schedules, job.EndedSchedules) {
+			calendars = append(calendars, calendarOf(s))
 		}
+		var next time.Time
 		if len(job.Schedules) > 0 {
-			next = stamp(job.Schedules[0].Next)
+			next = job.Schedules[0].Next
 		}
-		t.row(job.Name, queue, orMore(job.Later, job.MoreLater), orMore(b.Waiting, b.More), orMore(b.Delayed, b.More), b.InProgress, job.Failed,
-			next, cmp.Or(strings.Join(calendars, "; "), "-"))
+		t.row(append(row, stampOrDash(next), cmp.Or(strings.Join(calendars, "; "), "-"), stampOrDash(job.WaitingSince))...)
 	}
 	if slices.ContainsFunc(list, func(job runtime.Job) bool { return job.Shared }) {
-		t.line("* WAITING, RETRY LATER and IN PROGRESS count the whole queue")
+		t.line("* other jobs or effects share the queue")
 	}
-	if slices.ContainsFunc(list, func(job runtime.Job) bool { return job.Failed > 0 }) {
-		t.line("failed-effects lists the jobs that were given up, and retry-effects retries them")
+	if slices.ContainsFunc(list, func(job runtime.Job) bool { return job.Unknown }) {
+		t.line("(unknown): this program lacks the job. If no other program has it, bring it back, or use \"jobs NAME --cancel\"")
+	}
+	if slices.ContainsFunc(list, func(job runtime.Job) bool { return job.Counts[runtime.JobGivenUp].Count > 0 }) {
+		t.line("\"jobs NAME --state given_up\" lists the jobs that were given up, and --run retries them")
+	}
+}
+
+func queueOf(job runtime.Job) string {
+	queue := cmp.Or(job.Queue, "(unknown)")
+	if job.Shared {
+		queue += "*"
+	}
+	if !job.Backlog.StoppedUntil.IsZero() {
+		queue += " (stopped)"
+	}
+	return queue
+}
+
+// jobNote explains what a command for actors means if the actor is that of a job.
+func (t *table) jobNote(command, typ string) {
+	name, ok := strings.CutPrefix(typ, actors.JobPrefix)
+	if !ok {
+		return
+	}
+	switch command {
+	case "pause":
+		t.line("this cannot hold a job that runs, or waits for a worker or a retry: use stop-queue, or \"jobs %s ID --cancel\"", name)
+	case "destroy":
+		t.line("if the job is running, its context ends when its process next renews its leases, within 10 s by default")
+	case "actor", "state":
+		t.line("this actor stores a job: \"jobs %s --search ID --details\" shows its state, input and error", name)
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
 )
 
-func TestJobsCommandCountsJobsAndShowsTheirSchedules(t *testing.T) {
+func TestJ9_JobsCommandCountsListsRunsAndCancels(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		mail := actors.Job[string]("send_mail")
 		mail.Repeat(actors.Daily("03:00", time.UTC), "digest")
@@ -28,12 +28,46 @@ func TestJobsCommandCountsJobsAndShowsTheirSchedules(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		rt.Drain(t)
-		var out strings.Builder
-		code := admin.Command(t.Context(), rt.Runtime, []string{"jobs"}, &out, &out)
-		const want = "send_mail send_mail 2 0 0 0 1 2000-01-01 03:00:00 UTC 0 3 * * *"
-		if code != 0 || !strings.Contains(strings.Join(strings.Fields(out.String()), " "), want) {
-			t.Errorf("exit code %d, want 0 and the row %q:\n%s", code, want, &out)
+		if err := mail.Enqueue(t.Context(), rt, "bob", actors.Replace("k"), actors.Available(actors.In(time.Hour))); err != nil {
+			t.Fatal(err)
+		}
+		for _, step := range []struct {
+			line string
+			code int
+			want string
+		}{
+			{"jobs", 0, "send_mail send_mail 3 0 0 0 1 2000-01-01 03:00:00 UTC 0 3 * * *"},
+			{"jobs send_mail --state given_up --details", 0, `refused "ada"`},
+			{"jobs send_mail --state repeats --details", 0, `UTC 0 3 * * * 2000-01-01 03:00:00 - - "digest"`},
+			{"jobs send_mail --search bob --json", 0, `"attempt": 0 } ]`},
+			{"jobs send_mail --limit 1", 0, `there are more: --after "later.`},
+			{"jobs send_mail --search ada --state later --cancel", 0, "selected: 2. Nothing was changed"},
+			{"jobs send_mail --search ada --state later --cancel --execute", 0, "cancelled: 2"},
+			{"jobs send_mail gone --cancel --execute", 1, "cancelled: 0"},
+			{"jobs send_mail for-k --run --execute", 0, "due: 1"},
+			{"jobs send_mail --search k", 0, "k given_up 2000-01-01 00:00:00 1 of 36"},
+			{"actor job:send_mail/for-k", 0, "this actor stores a job"},
+			{"pause job:send_mail/for-k", 0, "cannot hold a job that runs"},
+			{"destroy job:send_mail/for-k --execute", 0, "if the job is running, its context ends"},
+
+			{"jobs --cancel --execute", 2, "name a job"},
+			{"jobs job:send_mail", 2, "the name that was given to actors.Job"},
+			{"jobs send_mail --search= --cancel --execute", 2, "must not be empty"},
+			{"jobs send_mail --execute", 2, "either --run or --cancel"},
+			{"jobs send_mail --state running --run", 2, "--run needs ids"},
+			{"jobs send_mail --state repeats --cancel", 2, "remove its call of Repeat"},
+			{"jobs send_mail --state dead", 2, `state "dead": must be later`},
+			{"jobs send_mail --limit 1001 --cancel --execute", 2, "limit 1001: must be 1 to 1000"},
+			{"jobs send_mail --after later.x.y", 2, "a cursor that an earlier call has returned"},
+			{"jobs send_mail --search " + strings.Repeat("x", 1001), 2, "search of 1001 bytes: must be at most 1000"},
+			{"jobs", 0, "send_mail send_mail 0 0 0 0 1"},
+		} {
+			rt.Drain(t)
+			var out strings.Builder
+			code := admin.Command(t.Context(), rt.Runtime, strings.Fields(step.line), &out, &out)
+			if code != step.code || !strings.Contains(strings.Join(strings.Fields(out.String()), " "), step.want) {
+				t.Errorf("%s: exit code %d, want %d and %q:\n%s", step.line, code, step.code, step.want, &out)
+			}
 		}
 	})
 }

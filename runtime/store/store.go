@@ -468,7 +468,8 @@ type Store interface {
 	// effects become Withdrawn. It returns the id of the run; Missing if there is none.
 	Terminate(ctx context.Context, k Key) (run string, o Outcome, err error)
 
-	// RetryRun makes a message due now that blocks the actor's run and waits for another attempt; Missing if there is none.
+	// RetryRun makes a message due now that blocks the actor's run and waits for another attempt; Missing if there is none. A JobStore does
+	// the same for the first message of a job's actor, if that is not due yet.
 	RetryRun(ctx context.Context, k Key) (Outcome, error)
 
 	Inspector

@@ -32,6 +32,7 @@ var allowedScans = map[string]string{
 // allowedSorts lists the statements that may sort their rows, with the reason.
 var allowedSorts = map[string]string{
 	"PartitionBacklogs": "a limited number of effects", "FailedEffectsCount": "a limited number of effects",
+	"JobMessagesCount": "a limited window", "JobEffectsCount": "a limited window",
 	"Counters":      "a row for each counter",
 	"WaitingActors": "a limited window", "WaitingByType": "a limited window", "ActorStatuses": "the reminders of one actor", "Timeline": "one page",
 	"ProcessList": "a row for each process", "SweepRead": "one batch", "Chain": "one page", "History": "one batch of ids", "QueueInProgress": "the effects that are in progress",

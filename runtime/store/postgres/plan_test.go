@@ -28,6 +28,16 @@ var serves = map[string][]string{
 	"ReportsForget":         {"messages_pkey (id)"},
 	"JournalForget":         {"journal_expires (expires_at)"},
 
+	"JobTypeAfter":      {"instances_actor (actor_type)"},
+	"JobsOfType":        {"instances_actor (actor_type)", "effects_instance (instance_id)", "ready_pkey (instance_id)", "reminders_name (instance_id)"},
+	"JobsClaimed":       {"effects_owner"},
+	"JobsPending":       {"effects_due (due_at)"},
+	"JobsGivenUp":       {"effects_failed (finished_at)"},
+	"JobMessagesCount":  {"ready_pick (priority, due_at)"},
+	"JobRemindersCount": {"reminders_type (actor_type, due_at)"},
+	"JobEffectsCount":   {"effects_due (due_at)"},
+	"JobEffectsHurry":   {"effects_pkey (id)"},
+
 	"Lock":               {"instances_actor (actor_type, actor_id)", "instances_pkey (id)"},
 	"CreateLock":         {"instances_actor (actor_type, actor_id)"},
 	"CreateLockWait":     {"instances_actor (actor_type, actor_id)"},
@@ -101,7 +111,7 @@ var serves = map[string][]string{
 // sorts are statements whose rows are sorted, a few of them or in a table that stays small. No other sorts under a lock.
 var sorts = []string{"PartitionBacklogs", "FailedEffectsCount",
 	"CountersMerge", "OldestTransaction", "CreateLockWait", "LockWait", "RemindersOf", "InstanceInsert", "SendInsert", "EffectsMine", "EffectsRenew", "EffectsClaim",
-	"WaitingActors", "WaitingByType", "ActorStatuses",
+	"WaitingActors", "WaitingByType", "ActorStatuses", "JobsPending", "JobMessagesCount", "JobEffectsCount",
 	"ProcessList", "ProcessSuspects", "OwnedInstances", "EffectsOf", "Finished", "History", "QueueInProgress", "QueueClaim", "QueueLimitSet", "OldestEffects"}
 
 // Every statement is used, and reads by an index that serves it, with statistics and

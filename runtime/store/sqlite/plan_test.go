@@ -28,7 +28,7 @@ var whole = map[string]string{
 var sortsWindow = []string{"WaitingActors", "WaitingByType", "ActorStatuses"}
 
 // grouped are statements that group or sort a limited number of rows.
-var grouped = []string{"PartitionBacklogs", "FailedEffectsCount", "EffectsFailed"}
+var grouped = []string{"PartitionBacklogs", "FailedEffectsCount", "EffectsFailed", "JobMessagesCount", "JobEffectsCount"}
 
 // Every statement is used, finds its rows by an index and reads them in the order that it needs.
 func TestStatementsUseIndexes(t *testing.T) {

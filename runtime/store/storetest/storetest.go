@@ -62,7 +62,7 @@ func cases() []test {
 		inspectTests, journalTests, failingTests,
 		mailboxTests, identityTests, idempotencyTests, ownershipTests, fenceTests, turnTests, failureTests, deadLetterTests,
 		snapshotTests, actionTests, effectTests, sendTests, reminderTests, broadcastTests, destroyTests, processTests, revocationTests, retentionTests, bloatTests, flushTests, raceTests, operatorTests,
-		auditTests, letterTests, backlogTests, argumentTests,
+		auditTests, letterTests, jobListTests, backlogTests, argumentTests,
 		reportTests,
 		presenceTests,
 		runTests,

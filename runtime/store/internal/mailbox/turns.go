@@ -3,6 +3,7 @@ package mailbox
 import (
 	"bytes"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -124,9 +125,13 @@ func (b *Batch) Terminate(i *Instance, start *Message) error {
 	return b.answerCaller(start, actors.ErrTerminated)
 }
 
-// RetryRun makes the head due now, if it blocks the actor's run. i is nil if the actor does not exist.
+// RetryRun makes the head due now, if it blocks the actor's run or is a job for later. i is nil if the actor does not exist.
 func (b *Batch) RetryRun(i *Instance) (store.Outcome, error) {
-	m, err := b.blocker(i)
+	find := b.blocker
+	if i != nil && strings.HasPrefix(i.Actor.Type, actors.JobPrefix) {
+		find = b.delayedHead
+	}
+	m, err := find(i)
 	if m == nil {
 		return store.Missing, err
 	}
@@ -141,6 +146,18 @@ func (b *Batch) blocker(i *Instance) (*Message, error) {
 	}
 	m, err := b.message(i, i.Head)
 	if err != nil || !store.BlocksRun(m.Operation, m.Attempts, m.MaxAttempts) {
+		return nil, err
+	}
+	return m, nil
+}
+
+// delayedHead returns the head if it is not due yet, or nil.
+func (b *Batch) delayedHead(i *Instance) (*Message, error) {
+	if !i.position().waiting() {
+		return nil, nil
+	}
+	m, err := b.message(i, i.Head)
+	if err != nil || m.AvailableFrom(b.Now) <= b.Now {
 		return nil, err
 	}
 	return m, nil

@@ -1,0 +1,138 @@
+package runtime
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/runtime/store"
+)
+
+// JobState says what an unfinished job is doing.
+type JobState string
+
+// The states of a job.
+const (
+	JobLater    JobState = "later"    // its time has not come, or its actor is paused
+	JobWaiting  JobState = "waiting"  // an attempt is due, and waits for a worker or for its queue
+	JobRunning  JobState = "running"  // a process has claimed an attempt
+	JobRetrying JobState = "retrying" // an attempt has failed, and the next one is not due yet
+	JobGivenUp  JobState = "given_up" // it is kept for Config.MessageRetention
+	JobRepeats  JobState = "repeats"  // selects the job's schedules
+)
+
+// jobStates are the states of stored jobs, in the order of a list.
+var jobStates = []JobState{JobLater, JobWaiting, JobRunning, JobRetrying, JobGivenUp}
+
+const maxJobSearch = 1000 // bytes
+
+// JobSelection selects jobs of one name. A job must match all fields that are set.
+type JobSelection struct {
+	Name  string
+	State JobState // "" is any but JobRepeats
+	// Search is a whole id of a job or its actor, or a whole key of actors.Replace or actors.IdempotencyKey. With Details it also finds the jobs
+	// that have this text in the JSON of their input, in upper or lower case. Hidden fields are not searched. It has at most 1,000 bytes.
+	Search  string
+	IDs     []string  // of ListedJobs, at most MaxAdminList; a list that is empty but not nil selects nothing
+	Before  time.Time // leaves out the jobs that were enqueued or given up later; see JobList.At
+	After   string    // JobList.Next of the page before
+	Limit   int       // at most MaxAdminList, which is the default of an action; that of a list is 100
+	Details bool      // reads inputs and error texts, for which the policy is asked about "inspect effect"
+}
+
+// JobList is one page of jobs.
+type JobList struct {
+	Jobs    []ListedJob `json:"jobs"`
+	Next    string      `json:"next,omitempty"`   // where the next page begins, or "" if this is the last one
+	Partial bool        `json:"partial,omitzero"` // the search has stopped after MaxCount jobs, and Next continues it
+	At      time.Time   `json:"at"`               // when it was read, by the database's clock
+}
+
+// ListedJob is an unfinished job, a list of EnqueueMany that has not started, or a schedule.
+type ListedJob struct {
+	// ID is that of the actors.JobCall, of the list or of the schedule. For a job of actors.Replace it is ActorID until the job waits for a worker.
+	ID      string   `json:"id"`
+	ActorID string   `json:"actor_id,omitempty"`
+	Key     string   `json:"key,omitempty"` // of actors.Replace
+	State   JobState `json:"state"`
+	// Time is when the job or its next attempt is due, since when it has waited or run, or when it was given up. It is zero if that is unknown.
+	Time   time.Time `json:"time,omitzero"`
+	Size   int       `json:"size,omitzero"`   // of a list, whose Input is an array
+	Paused bool      `json:"paused,omitzero"` // it waits for Admin.Resume
+
+	Attempt     int             `json:"attempt"`               // attempts that have begun and count towards MaxAttempts
+	MaxAttempts int             `json:"max_attempts,omitzero"` // zero until it waits for a worker, and if it was replaced during its attempt
+	ErrorKind   string          `json:"error_kind,omitempty"`  // of the last attempt that has failed
+	ErrorText   string          `json:"error_text,omitempty"`  // with JobSelection.Details
+	Input       json.RawMessage `json:"input,omitempty"`       // with JobSelection.Details, if this program has the job; without hidden fields
+
+	Schedule *JobSchedule `json:"schedule,omitempty"` // for JobRepeats
+}
+
+// ListJobs lists unfinished jobs, also of a name that this program lacks. Those that an id or a key has found come first. The others follow state
+// by state, the earliest first. A job that changes its state meanwhile may be missing, or appear again on a later page.
+//
+// The error wraps errors.ErrUnsupported if the store is no store.JobStore. The same holds for RunJobs and CancelJobs.
+func (a Admin) ListJobs(ctx context.Context, s JobSelection) (JobList, error) {
+	if err := a.mayList(ctx, "effect", s.Details); err != nil {
+		return JobList{}, err
+	}
+	search, err := a.newJobSearch(s, 100)
+	if err != nil {
+		return JobList{}, err
+	}
+	if err := search.run(ctx); err != nil {
+		return JobList{}, err
+	}
+	list := JobList{Jobs: []ListedJob{}, Next: search.next, Partial: search.partial, At: search.now}
+	for _, job := range search.found {
+		list.Jobs = append(list.Jobs, job.ListedJob)
+	}
+	return list, nil
+}
+
+func (s JobSelection) check() error {
+	const maxName = actors.MaxNameBytes - len(actors.JobPrefix)
+	switch {
+	case len(s.Name) > maxName || actors.CheckID(s.Name) != nil || strings.HasPrefix(s.Name, actors.JobPrefix):
+		return &OutOfRange{"job", fmt.Sprintf("%.70q", s.Name), fmt.Sprintf("the name that was given to actors.Job, of 1 to %d bytes", maxName)}
+	case s.State != "" && s.State != JobRepeats && !slices.Contains(jobStates, s.State):
+		return &OutOfRange{"state", fmt.Sprintf("%.60q", s.State), "later, waiting, running, retrying, given_up or repeats"}
+	case len(s.Search) > maxJobSearch:
+		return &OutOfRange{"search", fmt.Sprintf("of %d bytes", len(s.Search)), fmt.Sprintf("at most %d bytes", maxJobSearch)}
+	case len(s.IDs) > MaxAdminList:
+		return &OutOfRange{"ids", fmt.Sprint(len(s.IDs)), fmt.Sprintf("at most %d", MaxAdminList)}
+	}
+	for _, id := range s.IDs {
+		if actors.CheckID(id) != nil {
+			return &OutOfRange{"id", fmt.Sprintf("%.60q", id), "the id of a job in a list"}
+		}
+	}
+	return nil
+}
+
+// jobCursor is a place in a list of jobs. Its state is "" among the jobs that come first, which are ordered by id.
+type jobCursor struct {
+	state JobState
+	store.Position
+}
+
+func (c jobCursor) String() string { return fmt.Sprintf("%s.%d.%s", c.state, c.At.UnixMicro(), c.ID) }
+
+func parseJobCursor(text string) (jobCursor, error) {
+	if text == "" {
+		return jobCursor{}, nil
+	}
+	state, position, _ := strings.Cut(text, ".")
+	at, id, _ := strings.Cut(position, ".")
+	micros, err := strconv.ParseInt(at, 10, 64)
+	if err != nil || actors.CheckID(id) != nil || state != "" && !slices.Contains(jobStates, JobState(state)) {
+		return jobCursor{}, &OutOfRange{"after", fmt.Sprintf("%.60q", text), "a cursor that an earlier call has returned"}
+	}
+	return jobCursor{JobState(state), store.Position{At: time.UnixMicro(micros), ID: id}}, nil
+}
