@@ -203,6 +203,34 @@ func TestJ8_CancelledAttemptThatAShutdownInterruptsDoesNotServeANewCall(t *testi
 	})
 }
 
+func TestJ8_AttemptOfALostProcessHoldsItsKeyForItsLeaseAndGetsNoRetry(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		m, db := defineMails(), openStore(t)
+		cfg := m.config(func(context.Context, actors.JobCall[string]) error {
+			time.Sleep(time.Second)
+			return nil
+		})
+		cfg.EffectWorkers = 1
+		rt := start(t, db, cfg)
+		for _, key := range []string{"first", "replaced", "cancelled"} {
+			m.replace(t, rt, key, key, 0)
+			settle()
+		}
+		if lost, err := db.ClaimEffects(t.Context(), "lost", map[string]int{"mail": 2}, 30*time.Second); err != nil || len(lost) != 2 {
+			t.Fatalf("claimed %d jobs, want 2: %v", len(lost), err)
+		}
+		m.replace(t, rt, "replaced", "new", 0)
+		m.cancel(t, rt, "cancelled")
+		pass(29 * time.Second)
+		m.expect(t, "during the lease", "first")
+		pass(20 * time.Second)
+		m.expect(t, "after it", "first", "new")
+		if failed := givenUpMails(t, rt); len(failed) > 0 {
+			t.Errorf("given up: %+v", failed)
+		}
+	})
+}
+
 func TestJ8_JobThatWasGivenUpOutlastsTheOneBeforeItAndCanBeRetried(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		m := defineMails()
