@@ -100,11 +100,13 @@ func (n *Notifier) AllWork() {
 	}
 }
 
-// Finished gives the result of a message to its callers. It sends a hint unless the only caller waited in this process.
+// Finished gives the result of a message to its callers. It sends a hint unless the only caller waited in this process, or the message
+// has enqueued a job, for which no caller waits.
 func (n *Notifier) Finished(m *store.Message, r callers.Result) {
 	waited := n.Callers.Finish(m.ID, r)
 	onlyCaller := waited && m.IdempotencyKey == ""
-	if !onlyCaller && (m.Origin == store.FromClient || m.Origin == store.FromOperator) {
+	mayHaveCaller := m.Origin == store.FromOperator || m.Origin == store.FromClient && !n.Program.IsJob(m.Type)
+	if mayHaveCaller && !onlyCaller {
 		n.hint(bus.Hint{Kind: bus.Ended, ID: m.ID})
 	}
 }

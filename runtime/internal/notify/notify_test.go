@@ -62,6 +62,8 @@ func TestOtherProcessesGetHintsAboutWorkThatThisOneCannotDo(t *testing.T) {
 func TestHintAboutAnEndedMessageIsForCallersElsewhere(t *testing.T) {
 	h := &hints{}
 	n := newNotifier(h)
+	n.Program.Types = map[string]*actors.Definition{"job:mail": actors.Job[string]("mail").Definition()}
+	n.Finished(&store.Message{ID: "job", Type: "job:mail", Origin: store.FromClient}, callers.Result{})
 	n.Callers.Add("mine")
 	n.Finished(&store.Message{ID: "mine", Origin: store.FromClient}, callers.Result{})
 	n.Finished(&store.Message{ID: "other", Origin: store.FromClient}, callers.Result{})
