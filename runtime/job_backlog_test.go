@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -124,4 +125,37 @@ func TestJ2_OtherWorkPassesJobsThatAreDueTogether(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestJ2_ActorPassesJobsThatTwoProcessesShare(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		m, p, db, list := defineMails(), definePads(nil), openStore(t), addresses(20)
+		var turns [2]record
+		var both [2]*runtime.Runtime
+		for n := range both {
+			cfg := m.config(nil, p)
+			cfg.Workers = 1
+			cfg.Events = func(_ context.Context, e runtime.Event) {
+				if e.Name == "turn.completed" {
+					turns[n].add(e.Type)
+				}
+			}
+			both[n] = idle(t, db, cfg)
+		}
+		for _, address := range list {
+			m.enqueue(t, both[0], address, actors.Replace(address), actors.HighPriority())
+		}
+		p.tell(t, both[0], "a", "line")
+		var starts sync.WaitGroup
+		for _, rt := range both {
+			starts.Go(func() { run(t, rt) })
+		}
+		starts.Wait()
+		eventually(t, "all jobs are done", func() bool { return len(m.sent.all()) >= len(list) })
+		settle()
+		m.expect(t, "at the end", list...)
+		if ahead := max(slices.Index(turns[0].all(), "pad"), slices.Index(turns[1].all(), "pad")); ahead < 0 || ahead > 3 {
+			t.Errorf("the actor has waited for %d jobs in its process, want at most 3", ahead)
+		}
+	})
 }
