@@ -194,3 +194,23 @@ func TestScheduleShowsItsLastRunAndTheOutcome(t *testing.T) {
 		expectAt("00:37", 20, "unknown")
 	})
 }
+
+func TestJ7_ScheduleThatIsRunNowServesNoOccurrence(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		d, hourly := &deploys{t: t, db: openStore(t)}, repeat{"10 * * * *", inputEU}
+		worker, web := d.deploy(hourly), start(t, d.db, rarePolling(config())).Runtime // web lacks the job
+		passUntil("00:05")
+		d.stop(worker)
+		passUntil("00:15")
+		ended := runtime.JobSelection{Name: "report", State: runtime.JobRepeats, IDs: []string{onlyJob(t, web).EndedSchedules[0].ID}}
+		if n, err := web.Admin().RunJobs(t.Context(), ended); n != 1 || err != nil {
+			t.Fatalf("ran %d schedules: %v, want one", n, err)
+		}
+		d.deploy(hourly)
+		passUntil("00:20")
+		ran := d.ran.all()
+		if len(ran) != 2 || !slices.Contains(ran, "Jan 1 00:10 "+inputEU) || strings.Count(ran[0]+ran[1], inputEU) != 2 {
+			t.Errorf("jobs: %v, want the missed occurrence, and another job with its input", ran)
+		}
+	})
+}
