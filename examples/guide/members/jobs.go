@@ -1,16 +1,13 @@
-// Package members has the code of docs/guide/jobs.md: a club that welcomes its members by e-mail.
+// Package members has the code of docs/reference/jobs.md: a club that writes to its members.
 package members
 
 import (
 	"context"
-	"database/sql"
 	"fmt"
-	"net/http"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 )
 
 // Mail is the input of a job.
@@ -32,25 +29,15 @@ type Mailer interface {
 }
 
 type app struct {
-	db     *sqlite.Store
 	rt     *runtime.Runtime
 	mailer Mailer
 }
 
 func (a *app) config() runtime.Config {
 	return runtime.Config{
-		Types:  []actors.AnyType{Courts},
-		Jobs:   []actors.JobExecutor{SendMail.By(a.sendMail), DeleteUnconfirmed.By(a.deleteUnconfirmed)},
-		Policy: actors.Rules(Join.Public()),
+		Types: []actors.AnyType{Courts},
+		Jobs:  []actors.JobExecutor{SendMail.By(a.sendMail)},
 	}
-}
-
-func (a *app) join(r *http.Request, tx *sql.Tx, in Application) error {
-	_, err := tx.ExecContext(r.Context(), "INSERT INTO members (email) VALUES (?)", in.Email)
-	if err != nil {
-		return err
-	}
-	return SendMail.Enqueue(r.Context(), a.rt, Mail{To: in.Email, Text: "Welcome!"})
 }
 
 func (a *app) askForFeedback(ctx context.Context, email string) error {
@@ -88,21 +75,4 @@ func (c *Court) Book(t *actors.Turn[Court], email string) error {
 	c.Player = email
 	SendMail.Emit(t, Mail{To: email, Text: "The court is yours."})
 	return nil
-}
-
-// DeleteUnconfirmed deletes the members that have not confirmed their address within a month.
-var DeleteUnconfirmed = actors.Job[actors.None]("delete_unconfirmed")
-
-func init() { DeleteUnconfirmed.Repeat(actors.Daily("03:00", time.UTC), actors.None{}) }
-
-func (a *app) deleteUnconfirmed(ctx context.Context, _ actors.JobCall[actors.None]) error {
-	return a.db.Write(ctx, func(ctx context.Context, tx *sql.Tx) error {
-		_, err := tx.ExecContext(ctx, "DELETE FROM members WHERE NOT confirmed AND joined_at < datetime('now', '-1 month')")
-		return err
-	})
-}
-
-func init() {
-	SendMail.MaxAttempts(10)
-	SendMail.UseQueue(actors.Queue("mail_service", actors.QueueConfig{Total: actors.Limit{Rate: 14, Per: time.Second}}))
 }

@@ -2,20 +2,16 @@ package members
 
 import (
 	"context"
-	"database/sql"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/runtimetest"
-	"github.com/lockstep-go/lockstep/web"
-	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
 // outbox is a Mailer that keeps the mails.
@@ -43,40 +39,8 @@ func (o *outbox) expect(t *testing.T, want ...Mail) {
 func open(t *testing.T, mailer Mailer) (*app, *runtimetest.Runtime) {
 	a := &app{mailer: mailer}
 	rt := runtimetest.OpenConfig(t, a.config())
-	a.db, a.rt = rt.DB, rt.Runtime
-	a.exec(t, schema)
+	a.rt = rt.Runtime
 	return a, rt
-}
-
-func (a *app) exec(t *testing.T, statement string) (rows int64) {
-	t.Helper()
-	err := a.db.Write(t.Context(), func(ctx context.Context, tx *sql.Tx) error {
-		result, err := tx.ExecContext(ctx, statement)
-		if err != nil {
-			return err
-		}
-		rows, err = result.RowsAffected()
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return rows
-}
-
-func TestNewMemberIsWelcomed(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		sent := &outbox{}
-		a, rt := open(t, sent)
-		live, err := web.New(a.rt, web.Config{Keys: [][]byte{[]byte("32 random bytes of your own, here")}})
-		if err != nil {
-			t.Fatal(err)
-		}
-		page := webtest.Serve(t, live, a.routes(live)).Visitor().Get("/join")
-		page.Form("form").Fill("email", "ada@example.com").Submit()
-		rt.Drain(t)
-		sent.expect(t, Mail{"ada@example.com", "Welcome!"})
-	})
 }
 
 func TestFeedbackIsAskedForOnceAfterAWeek(t *testing.T) {
@@ -109,15 +73,6 @@ func TestNewsletterThatIsSentTwiceReachesEachMemberOnce(t *testing.T) {
 	}
 	slices.SortFunc(sent.mails, func(a, b Mail) int { return strings.Compare(a.To, b.To) })
 	sent.expect(t, mails...)
-}
-
-func TestOldUnconfirmedMembersAreDeletedAtNight(t *testing.T) {
-	a, rt := open(t, &outbox{})
-	a.exec(t, "INSERT INTO members VALUES ('old', FALSE, '1990-01-01'), ('confirmed', TRUE, '1990-01-01')")
-	rt.Advance(t, 24*time.Hour)
-	if left := a.exec(t, "DELETE FROM members"); left != 1 {
-		t.Errorf("%d members are left, want 1", left)
-	}
 }
 
 func TestBookingIsConfirmedByMail(t *testing.T) {
