@@ -29,7 +29,6 @@ func main() {
 
 func run(address, dsn string) (err error) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop) // a second Ctrl+C ends the program at once
 	defer stop()
 	if err := openDatabase(ctx, dsn); err != nil { // GORM and goose, as before
 		return err
