@@ -121,7 +121,8 @@ func (s *survey) failingEffects(g failingGroup) {
 		}
 	}
 	p.Detail += s.deploymentBefore(g.since)
-	s.addWithError(p, errorSource{effect: g.ID}, "%s %s failing since %s.", g.amount(g.Name, "effect", "effects"), hasBeen(g.count), s.clock(g.since))
+	noun := effectNoun(g.Actor.Type)
+	s.addWithError(p, errorSource{effect: g.ID}, "%s %s failing since %s.", g.amount(g.Name, noun, noun+"s"), hasBeen(g.count), s.clock(g.since))
 }
 
 func (s *survey) failingMessages(g failingGroup) {
@@ -179,6 +180,8 @@ func (s *survey) reportedFailures(ctx context.Context) error {
 			if p.Kind, p.Detail = ProblemFailingPart, "It is tried again."; !s.has(ProblemDatabaseRefuses) {
 				s.addWithError(p, source, "The background task %q has been failing for %s.", f.Name, s.age(p.Since))
 			}
+		case reports.HungAttempt:
+			s.hungAttempt(f, p)
 		case reports.FailingSetup, reports.StoppedRun:
 			m, found, err := s.admin.Message(ctx, f.Message, false)
 			if err != nil {

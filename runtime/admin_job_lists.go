@@ -93,7 +93,7 @@ func (a Admin) ListJobs(ctx context.Context, s JobSelection) (JobList, error) {
 	for _, job := range search.found {
 		list.Jobs = append(list.Jobs, job.ListedJob)
 	}
-	return list, nil
+	return list, a.addStartTimes(ctx, list)
 }
 
 func (s JobSelection) check() error {

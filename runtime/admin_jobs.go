@@ -44,7 +44,11 @@ type JobCount struct {
 
 // Jobs lists the jobs of this program by name. Other names follow if they have unfinished jobs or schedules. The policy is asked about "list queue".
 func (a Admin) Jobs(ctx context.Context) ([]Job, error) {
-	queues, err := a.Queues(ctx)
+	var queues []Queue
+	err := a.may(ctx, "list", "queue", "")
+	if err == nil && len(a.rt.program.JobTypes) > 0 {
+		queues, err = a.Unchecked().Queues(ctx)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -32,7 +32,7 @@ const longestBackoff = 25 * time.Hour
 
 // ActorSelection selects actors. Zero fields select all.
 //
-// So that a list stays cheap, it looks at up to MaxCount actors that work or are paused. Prefix and ActorsBlocked apply to the next MaxCount
+// So that a list stays cheap, it looks at up to MaxCount actors that work or are paused. Prefix, NoJobs and ActorsBlocked apply to the next MaxCount
 // actors that wait.
 type ActorSelection struct {
 	Type   string
@@ -40,6 +40,7 @@ type ActorSelection struct {
 	State  ActorFilter
 	After  string // "" at the beginning, then ActorList.Next
 	Limit  int    // 100 if zero, at most MaxAdminList
+	NoJobs bool   // leaves out the actors of jobs, which ListJobs describes
 }
 
 // ActorList is one page of a list of actors.
@@ -172,11 +173,15 @@ func (s actorSearch) find(ctx context.Context, now time.Time) ([]store.ListedAct
 	return nil, &OutOfRange{"state", fmt.Sprintf("%.60q", s.State), "working, waiting, delayed, blocked, paused or dead_letters"}
 }
 
+func (s actorSearch) selectsType(typ string) bool {
+	return (s.Type == "" || s.Type == typ) && (!s.NoJobs || !strings.HasPrefix(typ, actors.JobPrefix))
+}
+
 // byID reads one type after the other.
 func (s actorSearch) byID(ctx context.Context, read func(context.Context, string, string, int) ([]store.ListedActor, error)) ([]store.ListedActor, error) {
 	var found []store.ListedActor
 	for _, typ := range s.rt.program.TypeNames {
-		if typ < s.after.Type || s.Type != "" && typ != s.Type || len(found) > s.Limit {
+		if typ < s.after.Type || !s.selectsType(typ) || len(found) > s.Limit {
 			continue
 		}
 		from := s.Prefix
@@ -198,7 +203,7 @@ func (s actorSearch) filterAndSort(found []store.ListedActor, err error) ([]stor
 		return cmp.Or(a.Since.Compare(b.Since), strings.Compare(a.Type, b.Type), strings.Compare(a.ID, b.ID))
 	}
 	found = slices.DeleteFunc(found, func(a store.ListedActor) bool {
-		return s.Type != "" && a.Type != s.Type || !strings.HasPrefix(a.ID, s.Prefix) || compare(a, s.after) <= 0
+		return !s.selectsType(a.Type) || !strings.HasPrefix(a.ID, s.Prefix) || compare(a, s.after) <= 0
 	})
 	slices.SortFunc(found, compare)
 	return found, err
@@ -212,7 +217,7 @@ func (s actorSearch) byDueTime(ctx context.Context, from, until time.Time) (foun
 		page.After = store.ListedActor{Since: from}
 	}
 	for _, page.Priority = range []int{-1, 0, 1} {
-		some, err := s.rt.store.WaitingActors(ctx, page)
+		some, err := s.readWaiting(ctx, page)
 		if err != nil {
 			return nil, err
 		}
@@ -222,6 +227,17 @@ func (s actorSearch) byDueTime(ctx context.Context, from, until time.Time) (foun
 		return cmp.Or(a.Since.Compare(b.Since), strings.Compare(a.Type, b.Type), strings.Compare(a.Instance, b.Instance))
 	})
 	return found, nil
+}
+
+// readWaiting reads a page of one priority. The store cannot leave out jobs, so it reads further if they take places in a full page.
+func (s actorSearch) readWaiting(ctx context.Context, page store.WaitingPage) ([]store.ListedActor, error) {
+	unwanted := func(a store.ListedActor) bool { return !s.selectsType(a.Type) }
+	found, err := s.rt.store.WaitingActors(ctx, page)
+	if len(found) == page.Limit && slices.ContainsFunc(found, unwanted) {
+		page.Limit = MaxCount
+		found, err = s.rt.store.WaitingActors(ctx, page)
+	}
+	return slices.DeleteFunc(found, unwanted), err
 }
 
 // actorCursor returns the place of an actor in any of the lists.

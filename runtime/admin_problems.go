@@ -36,11 +36,11 @@ const (
 	ProblemNoWorker      ProblemKind = "no_worker"
 	ProblemSilentProcess ProblemKind = "silent_process" // Name: the id of the process
 	ProblemDeadLetters   ProblemKind = "dead_letters"   // Type, Name: the operation, ErrorKind
-	ProblemFailedEffects ProblemKind = "failed_effects"
-	ProblemLateMessages  ProblemKind = "late_messages"
+	ProblemFailedEffects ProblemKind = "failed_effects" // Type: of the first in the last hour
+	ProblemLateMessages  ProblemKind = "late_messages"  // Type: one that this build lacks, if any
 	ProblemLateReminders ProblemKind = "late_reminders"
 	ProblemLateSends     ProblemKind = "late_sends"
-	ProblemLateEffects   ProblemKind = "late_effects"  // Name: the queue
+	ProblemLateEffects   ProblemKind = "late_effects"  // Name: the queue, Type: of the job that has waited longest, if any
 	ProblemStoppedQueue  ProblemKind = "stopped_queue" // Name: the queue
 	ProblemBlockedRun    ProblemKind = "blocked_run"   // Type, ActorID, ErrorKind
 	ProblemStuckActor    ProblemKind = "stuck_actor"   // Type, ActorID
@@ -54,6 +54,8 @@ const (
 
 	// A schedule has missed an occurrence, and no deploy has changed or removed it.
 	ProblemStoppedSchedule ProblemKind = "stopped_schedule" // Type, Name: the job
+	// The function of an effect or a job still runs 10 s after its timeout.
+	ProblemHungAttempt ProblemKind = "hung_attempt" // Type, ActorID, Name: the effect or the job
 
 	ProblemDatabaseDown    ProblemKind = "database_down"
 	ProblemDatabaseRefuses ProblemKind = "database_refuses_writes"
@@ -93,6 +95,7 @@ type Overview struct {
 	Processes []Process
 	Rates     Rates
 	Causes    []Cause // of all open dead letters
+	Jobs      []Job
 
 	// Incomplete reports that a process has not reported yet, or is still testing its file store. There may be more problems then.
 	Incomplete bool
@@ -101,8 +104,8 @@ type Overview struct {
 // Problems returns what needs attention, the worst first. Of problems with single actors it returns five of each kind. It asks the policy about
 // "show runtime". Work that is still tried again, and the database, have their ErrorText if the policy allows that: see ReadErrors.
 //
-// Only the process in which they fail knows about forms, file stores, actors that cannot be activated, stopped runs and live queries. A program that
-// asks once learns those of other processes with a context from WaitForReports.
+// Only the process in which they fail knows about forms, file stores, actors that cannot be activated, stopped runs, hung attempts and live queries.
+// A program that asks once learns those of other processes with a context from WaitForReports.
 //
 // A form is a problem if a request got a status of 500 or above, has waited for 30 s, or was stored but not handled in time. That ends with the next
 // request of the same kind that works, or 15 s after the last failure if there were several. Without such a request, it ends after 15 minutes for status
@@ -177,14 +180,15 @@ type survey struct {
 	reported []reports.Failing
 }
 
-// read counts the dead letters beside the rest, because in a large database each half takes tens of milliseconds.
+// read counts the dead letters and the jobs beside the rest, because in a large database each part takes tens of milliseconds.
 func (s *survey) read(ctx context.Context) error {
 	var counting sync.WaitGroup
-	var causesErr error
+	var causesErr, jobsErr error
 	counting.Go(func() { s.Causes, causesErr = s.admin.Causes(ctx, DeadLetterSelection{}) })
+	counting.Go(func() { s.Jobs, jobsErr = s.admin.Jobs(ctx) })
 	err := s.readStatus(ctx)
 	counting.Wait()
-	return cmp.Or(err, causesErr)
+	return cmp.Or(err, causesErr, jobsErr)
 }
 
 func (s *survey) readStatus(ctx context.Context) (err error) {
@@ -298,20 +302,28 @@ func (s *survey) failedEffects(ctx context.Context) error {
 	if n == 0 {
 		return nil
 	}
+	what := "jobs and effects were"
+	switch s.Status.JobsFailed {
+	case 0:
+		what = human.Plural(n, "effect was", "effects were")
+	case n:
+		what = human.Plural(n, "job was", "jobs were")
+	}
 	first, err := s.admin.rt.store.FailedEffects(ctx, "", s.Status.Now.Add(-newFailures), uuid.Nil.String(), 1)
 	for _, e := range first {
-		p := Problem{Kind: ProblemFailedEffects, Severity: Fail, Since: e.FailedAt}
+		p := Problem{Kind: ProblemFailedEffects, Severity: Fail, Since: e.FailedAt, Type: e.Type}
 		p.Detail = fmt.Sprintf("The first in the last hour was %s, at %s.", e.Name, s.clock(e.FailedAt))
-		s.addWithError(p, errorSource{text: e.ErrorText}, "%s %s given up.", countText(n), human.Plural(n, "effect was", "effects were"))
+		s.addWithError(p, errorSource{text: e.ErrorText}, "%s %s given up.", countText(n), what)
 	}
 	return err
 }
 
 func (s *survey) lateMessages(ctx context.Context) error {
+	if err := s.lateTurns(ctx); err != nil {
+		return err
+	}
 	waiting := s.Status.Waiting
 	for _, p := range []Problem{
-		{Kind: ProblemLateMessages, Since: waiting.Ready, Text: "Messages",
-			Detail: cmp.Or(allBusy(s.Rates.Load.Turns), "Check that a running build has their actor type.")},
 		{Kind: ProblemLateReminders, Since: waiting.Reminders, Text: "Reminders", Detail: "The mailboxes of their actors may be full."},
 		{Kind: ProblemLateSends, Since: waiting.Sends, Text: "Messages between actors", Detail: "The mailboxes of their targets may be full."},
 	} {
@@ -366,11 +378,7 @@ func (s *survey) queues(ctx context.Context) error {
 	}
 	for _, q := range s.Status.Queues {
 		if stopped[q.Name].IsZero() && s.exceeds(q.WaitingSince, effectWaitBound) {
-			p := Problem{Kind: ProblemLateEffects, Name: q.Name, Since: q.WaitingSince, Detail: allBusy(s.Rates.Load.Queues[q.Name])}
-			if !s.admin.HasQueue(q.Name) {
-				p.Detail = "This build has no queue of that name. Its effects and jobs wait for a build that has."
-			}
-			s.add(p, "Effects in queue %s have waited for %s.", q.Name, s.age(q.WaitingSince))
+			s.lateEffects(q)
 		}
 	}
 	return err

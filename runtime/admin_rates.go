@@ -24,20 +24,24 @@ type Rate struct {
 	Failed    int64         `json:"failed"`
 	P95       time.Duration `json:"p95_ns"` // estimated from a histogram
 	P99       time.Duration `json:"p99_ns"`
+	Latest    time.Duration `json:"latest_ns,omitzero"` // the median of the last five durations in each running process
 }
 
 // Rates are the sums of all processes. They lack what a process that was killed did after its last report.
 type Rates struct {
-	Since    time.Time       `json:"since"`    // when the first of Rate.Minutes began
-	Accepted Rate            `json:"accepted"` // messages that entered a mailbox
-	Turns    Rate            `json:"turns"`    // attempts that ended; their durations include the commit
-	Effects  Rate            `json:"effects"`  // attempts that started
-	Updates  Rate            `json:"updates"`  // writes of new HTML to a page; durations begin when the process learns of the commit
-	Types    map[string]Rate `json:"types"`    // Turns by actor type
-	Queues   map[string]Rate `json:"queues"`   // Effects by queue; an effect without limits is in a queue of its own name
-	Forms    map[string]Rate `json:"forms"`    // submits by form, with its name as in ProblemFailingForm; Rejected are those with a status of 4xx
+	Since    time.Time       `json:"since"`          // when the first of Rate.Minutes began
+	Accepted Rate            `json:"accepted"`       // messages that entered a mailbox
+	Turns    Rate            `json:"turns"`          // attempts that ended; their durations include the commit
+	Effects  Rate            `json:"effects"`        // attempts that started
+	Updates  Rate            `json:"updates"`        // writes of new HTML to a page; durations begin when the process learns of the commit
+	Types    map[string]Rate `json:"types"`          // Turns by actor type
+	Queues   map[string]Rate `json:"queues"`         // Effects by queue; an effect without limits is in a queue of its own name
+	Jobs     map[string]Rate `json:"jobs,omitempty"` // attempts that ended, by the name of the job
+	Forms    map[string]Rate `json:"forms"`          // submits by form, with its name as in ProblemFailingForm; Rejected are those with a status of 4xx
 	Load     Load            `json:"load"`
 	Missing  int             `json:"missing"` // live processes whose report has not arrived
+
+	ActorTurns Rate `json:"actor_turns"` // Turns without those that start jobs, and without the runtime's own
 }
 
 // Load is what one process, or all of them, are doing now.
@@ -110,9 +114,14 @@ func ratesOf(all []reports.Report, missing int) Rates {
 	return Rates{
 		Since:    h.now.Truncate(time.Minute).Add(-(rates.Minutes - 1) * time.Minute),
 		Accepted: h.total(rates.Accepted), Turns: h.total(rates.Turns), Effects: h.total(rates.Effects), Updates: h.updates(),
-		Types: types, Queues: h.byName(rates.Effects), Forms: h.byName(rates.Submits), Load: loadOf(all...), Missing: missing,
+		Types: types, Queues: h.byName(rates.Effects), Jobs: h.byName(rates.Jobs), Forms: h.byName(rates.Submits),
+		Load: loadOf(all...), Missing: missing,
+		ActorTurns: h.rate(rates.Sum(h.now, h.series, isActorTurn)),
 	}
 }
+
+// isActorTurn reports whether a counter has the turns of an application's actor type. The name of such a type cannot have a colon.
+func isActorTurn(k rates.Key) bool { return k.Kind == rates.Turns && !strings.Contains(k.Name, ":") }
 
 // Loads returns the load of each process whose report has arrived (see Rates), by its id. It asks the policy about "list process".
 func (a Admin) Loads(ctx context.Context) (map[string]Load, error) {
@@ -234,6 +243,7 @@ func (h lastHour) byName(kind rates.Kind) map[string]Rate {
 // rate converts a result of rates.Sum.
 func (h lastHour) rate(s rates.Series) Rate {
 	r := Rate{PerSecond: s.PerSecond(), Count: s.Count(), Rejected: s.Rejected, Failed: s.Failed, P95: s.Quantile(0.95), P99: s.Quantile(0.99)}
+	r.Latest = s.LatestMedian()
 	for _, n := range slices.Backward(s.Minutes[1:]) {
 		r.Minutes = append(r.Minutes, float64(n)/60)
 	}

@@ -4,8 +4,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 )
 
@@ -22,6 +24,9 @@ type Status struct {
 	Queues    []QueueStatus   `json:"queues"` // those with due effects, the one that has waited for the longest time first
 	Retention RetentionStatus `json:"retention"`
 	Log       *LogStatus      `json:"log,omitempty"` // nil if the store reports no write-ahead log
+
+	JobActors  int `json:"job_actors,omitzero"`  // those of Counts.Ready and Counts.Delayed that are jobs
+	JobsFailed int `json:"jobs_failed,omitzero"` // those of Counts.EffectsFailed that are jobs
 }
 
 // ProcessCounts are the registry's rows by state. A stale one has no heartbeat, whatever its state says.
@@ -144,6 +149,9 @@ func (a Admin) status(ctx context.Context, limit int) (Status, error) {
 		EffectsDue: c.Effects, EffectsPending: c.Pending, EffectsFailed: c.Failed,
 		RemindersDue: c.Reminders, SendsDue: c.Sends, DeadLettersOpen: c.Dead, RunsUnfinished: c.Runs,
 	}
+	if err := a.countJobsIn(ctx, &s); err != nil {
+		return s, err
+	}
 	if c.Runs > 0 {
 		if s.Counts.RunsBlocked, err = a.countBlockedRuns(ctx, c.Now, limit); err != nil {
 			return s, err
@@ -154,6 +162,35 @@ func (a Admin) status(ctx context.Context, limit int) (Status, error) {
 	}
 	s.Retention.OverdueSince, err = a.rt.retention.OverdueSince(ctx, c.Now)
 	return s, err
+}
+
+// countJobsIn finds out how much of the counted work is jobs. It reads no more rows than were counted.
+func (a Admin) countJobsIn(ctx context.Context, s *Status) error {
+	c := s.Counts
+	if c.Ready+c.Delayed+c.EffectsFailed == 0 {
+		return nil
+	}
+	names, err := a.unknownJobs(ctx, nil)
+	for _, typ := range a.rt.program.JobTypes {
+		names = append(names, a.rt.program.Types[typ].Job.Name)
+	}
+	if err != nil || len(names) == 0 {
+		return err
+	}
+	waiting, err := a.rt.store.WaitingByType(ctx, s.Now.AddDate(10_000, 0, 0), c.Ready+c.Delayed)
+	if err != nil {
+		return err
+	}
+	for _, w := range waiting {
+		if strings.HasPrefix(w.Type, actors.JobPrefix) {
+			s.JobActors += w.Count
+		}
+	}
+	failed, err := a.rt.store.CountFailedEffects(ctx, c.EffectsFailed)
+	for _, name := range names {
+		s.JobsFailed += failed[name]
+	}
+	return err
 }
 
 // countBlockedRuns counts up to limit blocked runs.

@@ -68,6 +68,7 @@ const (
 	EffectHandedBack EventName = "effect.handed_back" // the runtime shuts down; the effect keeps its attempts
 	EffectUnrecorded EventName = "effect.unrecorded"  // its outcome could not be written, so it will be repeated with the same id
 	EffectUnreported EventName = "effect.unreported"  // its outcome could not be encoded for the actor
+	EffectHung       EventName = "effect.hung"        // its function still runs 10 s after its timeout; once for each attempt
 
 	QueueThrottled EventName = "queue.throttled" // effects of the queue Part wait for its limits
 

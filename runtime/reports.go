@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/formreport"
 	"github.com/lockstep-go/lockstep/internal/pagereport"
 	"github.com/lockstep-go/lockstep/internal/rates"
+	"github.com/lockstep-go/lockstep/runtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
@@ -53,6 +54,7 @@ func (s *selfReport) Report(ctx context.Context, questions []pagereport.Question
 	r := reports.Report{
 		Queries: s.queries(), Failing: s.failing(), Forms: s.forms.Statuses(), Files: files, Load: s.load(), Answers: map[string][]pagereport.Answer{},
 	}
+	s.addAttempts(&r)
 	r.Load.Pages, r.Rates = s.activity()
 	for _, q := range questions {
 		var answers []pagereport.Answer
@@ -127,6 +129,22 @@ func (s *selfReport) failing() (list []reports.Failing) {
 		}
 	}
 	return list
+}
+
+// addAttempts adds the attempts that are running, and the oldest one of each name that hangs.
+func (s *selfReport) addAttempts(r *reports.Report) {
+	attempts, now, hung := s.rt.effects.Attempts(), time.Now(), map[string]bool{}
+	slices.SortFunc(attempts, func(a, b outbox.Attempt) int { return a.Began.Compare(b.Began) })
+	for _, a := range attempts {
+		e, ran := a.Effect, now.Sub(a.Began)
+		r.Running = append(r.Running, reports.Attempt{Effect: e.ID, Name: e.Name, Queue: e.Queue, For: ran.Truncate(time.Millisecond)})
+		if a.Hung(now) && !hung[e.Name] {
+			hung[e.Name] = true
+			r.Failing = append(r.Failing, reports.Failing{
+				Kind: reports.HungAttempt, Name: e.Name, Type: e.Type, ActorID: e.ActorID, For: ran, Timeout: a.Limit,
+			})
+		}
+	}
 }
 
 func (s *selfReport) queries() (list []reports.Query) {

@@ -7,6 +7,7 @@ package rates
 import (
 	"maps"
 	"math/bits"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -20,6 +21,7 @@ const (
 	Accepted   Kind = "accepted"   // messages that entered a mailbox; no name
 	Turns      Kind = "turns"      // attempts at turns, by actor type
 	Effects    Kind = "effects"    // attempts at effects, by queue
+	Jobs       Kind = "jobs"       // attempts at jobs that have ended, by name
 	Renders    Kind = "renders"    // of components for open pages, by actor type and Component
 	Reads      Kind = "reads"      // of live queries, by name
 	Updates    Kind = "updates"    // writes of new HTML to a page, by route
@@ -77,6 +79,8 @@ const (
 	recentSeconds = 10
 	// periodMinutes is how many minutes share a histogram.
 	periodMinutes = 10
+	// latestEvents is of how many events the exact duration is kept.
+	latestEvents = 5
 )
 
 // Outcome is how an event ended.
@@ -94,6 +98,7 @@ type Counter struct {
 	seconds [recentSeconds + 1]slot[uint32]
 	minutes [Minutes]slot[uint32]
 	periods [Minutes / periodMinutes]slot[outcomes]
+	latest  [latestEvents]time.Duration // the newest first; zero if there were fewer events
 }
 
 // outcomes are the sums of one period.
@@ -154,6 +159,8 @@ func (c *Counter) add(second int64, n uint32) {
 }
 
 func (c *Counter) end(second int64, o Outcome) {
+	copy(c.latest[1:], c.latest[:])
+	c.latest[0] = o.Took
 	sums := use(c.periods[:], second/60/periodMinutes)
 	sums.took[bucketOf(o.Took)]++
 	sums.bytes += int64(o.Bytes)
@@ -186,10 +193,11 @@ func (c *Counter) series(now time.Time) Series {
 		}
 	}
 	s.Minutes, s.Took = trimZeros(s.Minutes), trimZeros(s.Took)
+	s.Latest = slices.Clone(trimZeros(c.latest[:]))
 	return s
 }
 
-func trimZeros(list []int64) []int64 {
+func trimZeros[N ~int64](list []N) []N {
 	for len(list) > 0 && list[len(list)-1] == 0 {
 		list = list[:len(list)-1]
 	}
@@ -201,6 +209,9 @@ const (
 	buckets = 54
 	unit    = 10 * time.Microsecond
 )
+
+// Longest is the longest duration that a histogram can tell from longer ones.
+const Longest = 16 * time.Minute
 
 func bucketOf(d time.Duration) int {
 	units := uint64(max(d, 0) / unit)

@@ -24,7 +24,7 @@ func TestCounterKeepsOneHour(t *testing.T) {
 	if left := set.Series(noon.Add(3 * time.Hour)); len(left) != 0 {
 		t.Errorf("an hour after the last event: %+v", left)
 	}
-	if size := unsafe.Sizeof(*c); size > 2100 {
+	if size := unsafe.Sizeof(*c); size > 2140 {
 		t.Errorf("a counter has %d bytes", size)
 	}
 }

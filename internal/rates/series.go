@@ -1,6 +1,9 @@
 package rates
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Series is what a counter has counted, or the sum of several counters.
 type Series struct {
@@ -14,6 +17,8 @@ type Series struct {
 	Failed   int64   `json:"failed,omitempty"`
 	Bytes    int64   `json:"bytes,omitempty"`
 	Took     []int64 `json:"took,omitempty"` // histogram
+
+	Latest []time.Duration `json:"latest,omitempty"` // of the last few events of each counter
 }
 
 // Sum adds the series whose key matches, for the hour before now. It accepts series with any content.
@@ -27,6 +32,7 @@ func Sum(now time.Time, list []Series, match func(Key) bool) Series {
 		sum.Rejected += s.Rejected
 		sum.Failed += s.Failed
 		sum.Bytes += s.Bytes
+		sum.Latest = append(sum.Latest, s.Latest...)
 		for i, n := range s.Minutes {
 			if age := max(sum.Minute-s.Minute+int64(i), 0); age < Minutes { // the clock of another process may be ahead
 				sum.Minutes[age] += n
@@ -47,6 +53,14 @@ func (s Series) Count() int64 { return total(s.Minutes) }
 
 // MeanBytes returns the average size of the events that did not fail.
 func (s Series) MeanBytes() int64 { return s.Bytes / max(total(s.Took)-s.Failed, 1) }
+
+// LatestMedian returns how long the last few events took, or 0. Unlike a quantile of the hour, it shows at once that events have become slow.
+func (s Series) LatestMedian() time.Duration {
+	if len(s.Latest) == 0 {
+		return 0
+	}
+	return slices.Sorted(slices.Values(s.Latest))[len(s.Latest)/2]
+}
 
 // Quantile estimates the duration that a share q of the events did not exceed. It is 0 if no outcome was recorded.
 func (s Series) Quantile(q float64) time.Duration {

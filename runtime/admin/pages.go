@@ -37,6 +37,9 @@ func (t *table) rates(r runtime.Rates) {
 	for _, name := range slices.Sorted(maps.Keys(r.Queues)) {
 		row("effects of "+name, r.Queues[name])
 	}
+	for _, name := range slices.Sorted(maps.Keys(r.Jobs)) {
+		row("attempts of job "+name, r.Jobs[name])
+	}
 	row("page updates", r.Updates)
 	t.missing(r.Missing)
 }

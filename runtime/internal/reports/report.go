@@ -52,6 +52,7 @@ type Report struct {
 	Load    *Load          `json:"load,omitempty"` // nil if the report is not current
 	Queries []Query        `json:"queries,omitempty"`
 	Failing []Failing      `json:"failing,omitempty"`
+	Running []Attempt      `json:"running,omitempty"` // the oldest first
 
 	Forms []formreport.Status     `json:"forms,omitempty"`
 	Files *formreport.FilesStatus `json:"files,omitempty"` // nil if no form takes files
@@ -74,6 +75,14 @@ type Workers struct {
 	Limit int `json:"limit"`
 }
 
+// Attempt is an attempt at an effect or a job whose function is running.
+type Attempt struct {
+	Effect string        `json:"effect"` // id
+	Name   string        `json:"name"`
+	Queue  string        `json:"queue"`
+	For    time.Duration `json:"for_ns"`
+}
+
 // Query is the status of a live query. Package runtime documents it.
 type Query struct {
 	Name            string    `json:"name"`
@@ -88,7 +97,7 @@ type Query struct {
 // Failing is something that keeps failing in a process, and leaves no trace in the database.
 type Failing struct {
 	Kind      FailingKind   `json:"kind"`
-	Name      string        `json:"name,omitempty"` // of the query or the part
+	Name      string        `json:"name,omitempty"` // of the query, the part or the effect
 	For       time.Duration `json:"for_ns"`         // since the first failure
 	ErrorKind string        `json:"error_kind"`
 	ErrorText string        `json:"error_text"`
@@ -98,6 +107,8 @@ type Failing struct {
 	Count   int    `json:"count,omitempty"`
 	ActorID string `json:"actor_id,omitempty"`
 	Message string `json:"message,omitempty"`
+
+	Timeout time.Duration `json:"timeout_ns,omitempty"` // of a HungAttempt, whose For counts from its start
 }
 
 // FailingKind says what fails.
@@ -109,6 +120,7 @@ const (
 	StoppedRun   FailingKind = "run"   // the code of workflows does not match the histories of their runs
 	FailingQuery FailingKind = "query"
 	FailingPart  FailingKind = "part" // of the runtime
+	HungAttempt  FailingKind = "hung" // the function of an effect or a job ignores its timeout
 )
 
 // KeyOf returns the key of a question's answers.
@@ -122,7 +134,7 @@ func KeyOf(q pagereport.Question) string {
 func (r Report) history() Report {
 	old := Report{Process: r.Process, Host: r.Host, Rates: slices.Clone(r.Rates)}
 	for i := range old.Rates {
-		old.Rates[i].Recent = 0
+		old.Rates[i].Recent, old.Rates[i].Latest = 0, nil
 	}
 	return old
 }
@@ -143,10 +155,13 @@ func (r *Report) encode() []byte {
 	}
 }
 
-// shorten halves the long lists of connections. If there are none, it drops the less busy half of the rates, and at last everything.
+// shorten halves the long lists of connections and attempts. If there are none, it drops the less busy half of the rates, and at last everything.
 func (r *Report) shorten() {
 	const short = 25
-	halved := false
+	halved := len(r.Running) > short
+	if halved {
+		r.Running = r.Running[:len(r.Running)/2]
+	}
 	for _, answers := range r.Answers {
 		for i, a := range answers {
 			if n := len(a.Connections); n > short {

@@ -19,8 +19,8 @@ const (
 	renewAfter = 10 * time.Second
 	// maxQuestions is how many questions a process asks at a time. A further one replaces the one that was not asked for longest.
 	maxQuestions = 32
-	// currentFor is up to which age a report describes the present.
-	currentFor = 3 * interval
+	// CurrentFor is up to which age a report describes the present.
+	CurrentFor = 3 * interval
 	// ReuseFor is how long the reports that were read serve all callers.
 	ReuseFor = 500 * time.Millisecond
 )
@@ -136,11 +136,14 @@ func (w *Watcher) read(ctx context.Context) (others []other, err error) {
 		if p.ID == w.Process || !o.alive && !reported {
 			continue
 		}
-		if o.Report = decode(last.Data); p.State == "stopped" || now.Sub(last.At) > currentFor {
+		if o.Report = decode(last.Data); p.State == "stopped" || now.Sub(last.At) > CurrentFor {
 			o.Report = o.history()
 		}
 		for i := range o.Forms {
 			o.Forms[i].Age(now.Sub(last.At))
+		}
+		for i := range o.Running {
+			o.Running[i].For += now.Sub(last.At)
 		}
 		o.Process, o.Host = p.ID, p.Host
 		others = append(others, o)

@@ -7,10 +7,11 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-// EffectHung logs that an executor still runs long after its time limit.
+// EffectHung reports that an executor still runs long after its time limit.
 func (e *Emitter) EffectHung(effect *store.Effect, ran, limit time.Duration) {
-	e.log.Error("an attempt ignores its timeout: make its function return when its context ends",
-		"effect", effect.Name, "attempt", effect.Attempt, "ran", ran.Round(time.Second), "timeout", limit)
+	event := effectEvent(EffectHung, effect)
+	event.Took, event.Failure.Text = ran, "the timeout is "+limit.String()
+	e.Emit(context.Background(), event)
 }
 
 // AttemptsAwaited logs that a process which shuts down lets attempts go on for a time.

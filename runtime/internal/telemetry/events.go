@@ -75,6 +75,7 @@ var (
 	EffectHandedBack      = define("effect.handed_back", slog.LevelDebug, "an effect waits for another process")
 	EffectUnrecorded      = define("effect.unrecorded", slog.LevelError, "the outcome of an effect could not be written, so it will be repeated")
 	EffectUnreported      = define("effect.unreported", slog.LevelError, "the outcome of an effect could not be encoded for its actor")
+	EffectHung            = define("effect.hung", slog.LevelError, "an attempt ignores its timeout: make its function return when its context ends")
 	QueueThrottled        = define("queue.throttled", slog.LevelDebug, "effects wait for the limits of their queue")
 	ActionRan             = define("commit_action.completed", slog.LevelDebug, "a commit action ran")
 	ActionRejected        = define("commit_action.rejected", slog.LevelDebug, "a commit action rejected its message")
