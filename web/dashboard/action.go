@@ -39,6 +39,7 @@ type confirmation struct {
 	question string
 	body     templ.Component // the effect, and fields of the action's own; may be nil
 	label    string          // "": that of the action
+	empty    bool            // there is nothing to act on, so the operator can only go back
 }
 
 // outcome is what follows an action.
@@ -138,6 +139,10 @@ func (a action[P]) ask(d *dashboard, w http.ResponseWriter, r *http.Request, s s
 		}
 	} else if form.confirmation, err = a.confirm(r.Context(), s, p); err != nil {
 		return err
+	}
+	if form.empty {
+		d.render(w, r, http.StatusOK, d.frame(w, r, form.question, a.path), emptyConfirmationPage(form))
+		return nil
 	}
 	form.label = cmp.Or(form.label, a.label)
 	if a.typed != nil {

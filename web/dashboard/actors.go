@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 
 	"github.com/a-h/templ"
 
@@ -40,13 +41,16 @@ type actorsData struct {
 }
 
 func readActors(ctx context.Context, s source, p actorsParams) (d actorsData, err error) {
-	d.ActorList, err = s.admin.ListActors(ctx, runtime.ActorSelection{Type: p.Type, Prefix: p.Prefix, State: p.State, After: p.After, Limit: pageRows})
+	d.ActorList, err = s.admin.ListActors(ctx, runtime.ActorSelection{
+		Type: p.Type, Prefix: p.Prefix, State: p.State, After: p.After, Limit: pageRows, NoJobs: p.Type == "",
+	})
 	if err != nil {
 		return d, err
 	}
 	if d.Types, err = s.admin.ActorTypes(ctx); err != nil {
 		return d, err
 	}
+	d.Types = slices.DeleteFunc(d.Types, func(t runtime.ActorType) bool { return isJobType(t.Name) && t.Name != p.Type })
 	var shown []actors.Address
 	for _, a := range d.Actors {
 		shown = append(shown, actors.Address{Type: a.Type, ID: a.ID})

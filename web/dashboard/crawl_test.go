@@ -48,11 +48,13 @@ var (
 	depotWeigh   = actors.Effect[depotNote, depotNote](depots, "weigh")
 	depotLabel   = actors.Effect[depotNote, depotNote](depots, "print_label")
 	depotBook    = actors.Effect[depotNote, depotNote](depots, "book_truck")
+	depotCount   = actors.Job[depotNote]("count_stock")
 	depotSign    = views.Component1("sign", actors.Observable(depots, "text", func(n depotNote) string { return n.Text }),
 		func(text string) templ.Component { return templ.Raw("<p>" + text + "</p>") })
 )
 
 func init() {
+	depotCount.Repeat(actors.Cron("@yearly", time.UTC), marked("schedule"))
 	depotBook.UseQueue(actors.Queue("trucks", actors.QueueConfig{PerPartition: actors.Limit{Rate: 100, Per: time.Second}}),
 		actors.PartitionBy(func(depotNote) string { return "dock-north" }))
 	depotStore.Handle(func(n *depotNote, t *actors.Turn[depotNote], _ depotNote) (depotNote, error) {
@@ -87,10 +89,16 @@ func depotConfig() runtime.Config {
 	}
 }
 
-// newDepot returns a fixture with actors, dead letters, reminders, a run, failed effects, an open page and audit entries.
+// newDepot returns a fixture with actors, dead letters, reminders, a run, jobs, failed effects, an open page and audit entries.
 func newDepot(t *testing.T, options ...Option) *fixture {
 	t.Helper()
-	f := newFixture(t, depotConfig(), options...)
+	cfg := depotConfig()
+	cfg.Jobs = []actors.JobExecutor{depotCount.By(func(context.Context, actors.JobCall[depotNote]) error {
+		return actors.Permanent(errors.New(marked("failure").Text))
+	})}
+	f := newFixture(t, cfg, options...)
+	failOn(t, depotCount.Enqueue(t.Context(), f.rt, marked("input")))
+	failOn(t, depotCount.Enqueue(t.Context(), f.rt, marked("input"), actors.Replace("dock-1"), actors.Available(actors.In(1000*time.Hour))))
 	f.tellDepot("dock-1", depotStore, depotRefuse, depotBreak, depotBreak)
 	f.tellDepot("dock-2", depotStore, depotSpill)
 	if _, err := depotDeliver.Tell(t.Context(), f.rt, depots.Ref("dock-1"), marked("argument")); err != nil {

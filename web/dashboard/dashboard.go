@@ -88,10 +88,10 @@ func Page(title, path string, access Access, show web.PageFunc, count ...func(co
 	}
 }
 
-// isTaken reports whether the dashboard already serves a path.
+// isTaken reports whether the dashboard already serves a path. A page of the application may lie below /jobs, where it hides a job of its name.
 func (d *dashboard) isTaken(path string) bool {
 	return strings.HasPrefix(path+"/", livePath+"/") || strings.HasPrefix(path+"/", assetsPath+"/") ||
-		slices.ContainsFunc(d.routes, func(rt route) bool { return rt.matches(path) })
+		slices.ContainsFunc(d.routes, func(rt route) bool { return rt.matches(path) && !strings.HasPrefix(rt.path, jobRoute) })
 }
 
 // Mount serves a dashboard below a prefix like "/ops". Call it where the application's sign-in middleware applies, and no middleware that

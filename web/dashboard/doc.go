@@ -1,4 +1,4 @@
-// Package dashboard serves live pages for operators from the application's own binary. They show what actors, workflows, queues, forms,
+// Package dashboard serves live pages for operators from the application's own binary. They show what actors, workflows, jobs, queues, forms,
 // pages and processes do, name problems first, and let operators act.
 //
 //	r.Group(func(r chi.Router) {
@@ -22,6 +22,8 @@
 //	/actors/TYPE/ID   list message                inspect instance; inspect effect for errors of effects
 //	/runs             list run                    inspect run
 //	/runs/TYPE/ID     show run                    inspect run
+//	/jobs             list queue
+//	/jobs/NAME        list effect                 inspect effect
 //	/queues           list queue
 //	/queues/given-up  list effect                 inspect effect
 //	/reminders        list reminder
@@ -58,7 +60,7 @@
 //     dead letters, it does so only while they have an error text.
 //   - A withdrawn right ends the updates of open pages within 30 seconds, and at once after web.Live.Revoke.
 //   - Actions ask the policy as the methods of runtime.Admin do. Risky ones show their effect first, and those that cannot be undone ask for the
-//     id. A confirmation that is sent twice acts once.
+//     id, or the job's name. A confirmation that is sent twice acts once.
 //   - Forms must come from the site's own origin, and have at most 64 KiB. A parameter must be UTF-8 without NUL, and have at most 1,000 bytes.
 //   - Pages have a strict Content-Security-Policy and are never cached. Characters that change the direction of text are shown as escapes.
 //     Components of an earlier state are shown in a frame without scripts and forms.

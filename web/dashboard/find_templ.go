@@ -67,7 +67,7 @@ func findPage(v view, text string, found runtime.Found) templ.Component {
 					}
 				}
 				for _, a := range found.Actors {
-					templ_7745c5c3_Err = findResult(v.url(actorPath(a.Type, a.ID)), a.Type+" / "+a.ID, "actor", v.clock(a.UsedAt)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = findResult(v.url(actorOrJobPath(a.Type, a.ID)), a.Type+" / "+a.ID, "actor", v.clock(a.UsedAt)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

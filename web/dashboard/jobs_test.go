@@ -3,15 +3,20 @@ package dashboard
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 	"regexp"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
+
+	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
 // newMailer returns a fixture with a job that repeats, one that was given up, and two for later.
@@ -33,7 +38,10 @@ func newMailer(t *testing.T) *fixture {
 func (f *fixture) jobPages() (pages []crawled) {
 	jobs, err := f.rt.DB.Instances(f.t.Context(), "job:send_mail", "", 10)
 	failOn(f.t, err)
-	paths := []string{"/", jobsPath, givenUpPath, "/reminders", withQuery("/actors", "type", "job:send_mail", "state", "delayed")}
+	paths := []string{
+		"/", jobsPath, "/jobs/send_mail", "/jobs/send_mail?state=repeats", givenUpPath, "/reminders",
+		withQuery("/actors", "type", "job:send_mail", "state", "delayed"),
+	}
 	for _, job := range jobs {
 		paths = append(paths, actorPath(job.Type, job.Key.ID))
 	}
@@ -43,30 +51,128 @@ func (f *fixture) jobPages() (pages []crawled) {
 	return pages
 }
 
-func TestJobsPageLeadsToDelayedAndFailedJobs(t *testing.T) {
+// follow opens the first link with a text in a part of the page.
+func follow(p *webtest.Page, within, text string) {
+	link := fmt.Sprintf("%s a:contains(%q)", within, text)
+	p.Wait(link)
+	p.Goto(p.Find(link)[0].Attr("href"))
+}
+
+func wantRows(t *testing.T, p *webtest.Page, want int) {
+	t.Helper()
+	if got := len(p.Find("main tbody tr")); got != want {
+		t.Errorf("%s has %d rows, want %d", p.URL(), got, want)
+	}
+}
+
+var typedJobName = url.Values{typedField: {"send_mail"}}
+
+func TestOperatorRetriesAJobAndRunsASchedule(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newMailer(t)
+		p := f.open("/")
+		wantProblems(t, p, "1 job was given up.")
+		follow(p, ".notes", "Open job")
+		p.Wait("tr:contains('no such mailbox'):contains('1 of 36'):contains('" + contentMarker + "')")
+		follow(p, "tbody", "Retry")
+		time.Sleep(time.Minute)
+		p.Submit(".confirmation", nil)
+		p.WaitText(".notice", "1 job is due now.")
+		p.Wait("tr:contains('given up 00:01:')")
+
+		p = f.open(jobsPath)
+		follow(p, "#schedules", "Run now")
+		p.Submit(".confirmation", nil)
+		follow(p, ".tabs", "Given up")
+		p.Wait("tr:contains('" + marked("schedule").Text + "')")
+	})
+}
+
+func TestCancelOfAllThatMatchLeavesOtherAndNewerJobs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mail := actors.Job[string]("send_mail")
+		f := newFixture(t, runtime.Config{SingleOwner: true, Jobs: []actors.JobExecutor{taking(mail, 0)}})
+		enqueue := func(to string) {
+			failOn(t, mail.Enqueue(t.Context(), f.rt, to, actors.Available(actors.In(time.Hour))))
+		}
+		for range pageRows + 2 {
+			enqueue("ada")
+		}
+		enqueue("bob")
+		time.Sleep(time.Second)
+		f.post("/jobs/send_mail/cancel", url.Values{keyField: {"no row is checked"}, typedField: {"send_mail"}})
+
+		p := f.open("/jobs/send_mail?state=later&q=ada")
+		follow(p, ".more", "Next page")
+		wantRows(t, p, 2)
+		follow(p, "#list", "Cancel all that match")
+		p.WaitText("h1", "Cancel 52 send_mail jobs?")
+		time.Sleep(time.Second)
+		enqueue("ada")
+		p.Submit(".confirmation", url.Values{typedField: {"a mistake"}})
+		p.Submit(".confirmation", typedJobName)
+		p.WaitText(".notice", "52 jobs were cancelled.")
+		wantRows(t, f.open("/jobs/send_mail"), 2)
+
+		f.refuse("inspect")
+		wantRows(t, f.open("/jobs/send_mail?q=bob"), 0)
+	})
+}
+
+func TestJobsAreNotAmongTheActors(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mail, cfg := actors.Job[string]("send_mail"), depotConfig()
+		cfg.Jobs = []actors.JobExecutor{taking(mail, 0)}
+		f := newFixture(t, cfg)
+		for range pageRows + 2 {
+			failOn(t, mail.Enqueue(t.Context(), f.rt, "", actors.Available(actors.In(time.Hour))))
+		}
+		_, err := depotStore.Tell(t.Context(), f.rt, depots.Ref("dock-1"), depotNote{}, actors.Available(actors.In(2*time.Hour)))
+		failOn(t, err)
+		wantRows(t, f.open("/actors"), 1)
+		wantRows(t, f.open("/actors?state=delayed"), 1)
+
+		p := f.open("/actors?type=job:send_mail")
+		p.WaitText("[data-go=a] span", "1")
+		follow(p, "tbody", "job:send_mail")
+		wantAbsent(t, p.Text(".head"), "Pause", "Destroy")
+		follow(p, ".head", "Open job")
+		wantRows(t, p, 1)
+	})
+}
+
+func TestOwnPageMayLieBelowJobs(t *testing.T) {
+	show := func(*http.Request) (templ.Component, error) { return templ.NopComponent, nil }
+	newFixture(t, depotConfig(), Page("Imports", "jobs/imports", showRuntime, show)).open("/jobs/imports").WaitText("h1", "Imports")
+}
+
+func TestChecksAndSearchOfJobsOutlastUpdates(t *testing.T) {
 	f := newMailer(t)
-	body := f.get(jobsPath).body
-	for _, want := range []string{`state=delayed[^>]*>2<`, `given-up\?name=send_mail`, `UTC 0 0 1 1 \*`} {
-		if !regexp.MustCompile(want).MatchString(body) {
-			t.Errorf("the page lacks %s:\n%s", want, body)
-		}
-	}
-	if !strings.Contains(f.get(givenUpPath+"?name=send_mail").body, contentMarker) {
-		t.Error("an operator who may inspect does not see the arguments of the failed job")
-	}
-	for _, page := range f.jobPages() {
-		if page.status != http.StatusOK || strings.Contains(page.body, hiddenMarker) {
-			t.Errorf("%s has the status %d, or shows a hidden field", page.address, page.status)
-		}
-	}
+	p, site := f.inChromium()
+	p.Goto(site + "/ops/jobs/send_mail")
+	p.WaitFor(allConnected)
+	p.Type("#filter", "half a wo")
+	p.Eval(`document.activeElement.blur()`, nil)
+	p.Keys("jjx")
+	checked := p.String(`document.querySelector("tbody :checked").value`)
+	first := p.String(`document.querySelector("tbody input").value`)
+	_, err := f.rt.Admin().CancelJobs(t.Context(), runtime.JobSelection{Name: "send_mail", IDs: []string{first}})
+	failOn(t, err)
+	p.WaitFor(`document.querySelector("tr.gone") && document.querySelector("#filter").value === "half a wo"`)
+	p.Click("#selected button:last-child")
+	p.WaitText(".confirmation tbody code", checked)
+	p.Type("[name=confirm]", "send_mail")
+	p.Click(".confirmation button")
+	p.WaitText(".notice", "1 job was cancelled.")
+	p.Quiet()
 }
 
 func TestJ7_DashboardEnqueuesNoJobAndShowsArgumentsOnlyWithInspect(t *testing.T) {
 	f := newMailer(t)
 	f.refuse("inspect")
 	for _, page := range f.jobPages() {
-		if strings.Contains(page.body, contentMarker) || strings.Contains(page.body, "/tell") {
-			t.Errorf("%s shows arguments, or offers to send a message", page.address)
+		if page.status != http.StatusOK || strings.Contains(page.body, contentMarker) || strings.Contains(page.body, "/tell") {
+			t.Errorf("%s has the status %d, shows arguments, or offers to send a message", page.address, page.status)
 		}
 	}
 	answer := f.post(actorPath("job:send_mail", "new")+"/tell", url.Values{"operation": {"run"}, "reason": {"a test"}})
@@ -82,6 +188,7 @@ func TestDashboardWarnsThatDestroyingAListCancelsAllItsJobs(t *testing.T) {
 	failOn(t, mail.EnqueueMany(t.Context(), f.rt, make([]int, 737), actors.Available(actors.In(time.Hour))))
 	lists, err := f.rt.DB.Instances(t.Context(), "job:send_mail", "", 10)
 	failOn(t, err)
+	f.open("/jobs/send_mail/cancel?all=1").WaitText("h1", "Cancel 737 send_mail jobs?")
 	question := f.get(actorPath(lists[0].Type, lists[0].Key.ID) + "/destroy")
 	if !strings.Contains(question.body, "all jobs of the list are cancelled") {
 		t.Errorf("before it cancels 737 jobs, the dashboard answers %d with %q", question.status,

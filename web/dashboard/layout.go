@@ -146,16 +146,17 @@ func readBadges(ctx context.Context, s source, _ string) (map[string]badge, erro
 func badgesOf(s runtime.Status, load runtime.Load) map[string]badge {
 	c := s.Counts
 	badges := map[string]badge{
-		"/actors":       {c.Ready + c.Claimed + c.Delayed + c.Paused, Normal, "with messages"},
+		"/actors":       {c.Ready + c.Claimed + c.Delayed + c.Paused - s.JobActors, Normal, "with messages"},
 		"/runs":         {c.RunsUnfinished, Normal, "unfinished"},
+		jobsPath:        {s.JobsFailed, Bad, "given up"},
 		"/queues":       {c.EffectsPending, Normal, "unfinished effects"},
 		"/reminders":    {c.RemindersDue, Normal, "due"},
 		"/dead-letters": {c.DeadLettersOpen, Bad, "not retried"},
 		"/pages":        {load.Pages, Normal, "open"},
 		"/processes":    {s.Processes.Running, Normal, "running"},
 	}
-	if c.EffectsFailed > 0 {
-		badges["/queues"] = badge{c.EffectsFailed, Bad, "effects given up"}
+	if n := c.EffectsFailed - s.JobsFailed; n > 0 {
+		badges["/queues"] = badge{n, Bad, "effects given up"}
 	}
 	return badges
 }

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/human"
 	"github.com/lockstep-go/lockstep/runtime"
 )
@@ -39,6 +41,7 @@ type overview struct {
 	Status      runtime.Status        `json:"status"`
 	Rates       runtime.Rates         `json:"rates"`
 	Types       []overviewType        `json:"types"`
+	Jobs        []jobSummary          `json:"jobs,omitempty"` // without schedules
 	Waits       []runtime.ActorStatus `json:"longest_waits,omitempty"`
 	Changes     []overviewChange      `json:"changes"`
 	Deployments []time.Time           `json:"deployments,omitempty"`
@@ -72,6 +75,7 @@ func readOverview(ctx context.Context, s source, _ struct{}) (overview, error) {
 	if err := o.readTypes(ctx, s, all.Causes); err != nil {
 		return o, err
 	}
+	o.addJobs(all.Jobs)
 	o.addProcesses(all, s.Public)
 	if s.Public {
 		for i, p := range o.Problems {
@@ -111,9 +115,47 @@ func (o *overview) readTypes(ctx context.Context, s source, causes []runtime.Cau
 	}
 	types, err := s.admin.ActorTypes(ctx)
 	for _, t := range types {
-		o.Types = append(o.Types, overviewType{t, letters[t.Name]})
+		if !isJobType(t.Name) {
+			o.Types = append(o.Types, overviewType{t, letters[t.Name]})
+		}
 	}
 	return err
+}
+
+func (o *overview) addJobs(jobs []runtime.Job) {
+	for _, j := range summarizeJobs(jobs, o.Rates) {
+		j.Schedules, j.EndedSchedules = nil, nil // they need the right to list queues
+		o.Jobs = append(o.Jobs, j)
+	}
+}
+
+// activeJobs returns the names that have unfinished jobs, or had an attempt in the last hour.
+func (o overview) activeJobs() []jobSummary {
+	return slices.DeleteFunc(slices.Clone(o.Jobs), func(j jobSummary) bool {
+		return j.Attempts.Count == 0 && !slices.ContainsFunc(jobStates, func(s runtime.JobState) bool { return j.Counts[s].Count > 0 })
+	})
+}
+
+// overviewWait is a message, or the oldest job of a name, that is due and has not started.
+type overviewWait struct {
+	id, title, path, work string
+	since                 time.Time
+}
+
+func (o overview) longestWaits() (list []overviewWait) {
+	for _, a := range o.Waits {
+		if !isJobType(a.Type) {
+			list = append(list, overviewWait{a.Message, a.Type + " / " + a.ID, actorPath(a.Type, a.ID), a.Operation, a.DueAt})
+		}
+	}
+	for _, j := range o.Jobs {
+		if n := j.Counts[runtime.JobWaiting].Count; n > 0 {
+			path := jobParams{Name: j.Name, State: runtime.JobWaiting}.path()
+			list = append(list, overviewWait{j.Name, j.Name, path, j.count(runtime.JobWaiting) + plural(n, " job", " jobs"), j.WaitingSince})
+		}
+	}
+	slices.SortStableFunc(list, func(a, b overviewWait) int { return a.since.Compare(b.since) })
+	return list[:min(len(list), overviewRows)]
 }
 
 func (o *overview) readWaitsAndActions(ctx context.Context, s source) error {
@@ -184,14 +226,23 @@ func publicProblem(p runtime.Problem) runtime.Problem {
 		p.Text = "A run of type " + p.Type + " cannot continue."
 	case runtime.ProblemFailingSetup:
 		p.Text = "An actor of type " + p.Type + " cannot be activated."
-	case runtime.ProblemDeadLetters, runtime.ProblemFailingEffects, runtime.ProblemFailingForm:
-		p.Detail = "" // it can name a build
+	case runtime.ProblemDeadLetters, runtime.ProblemFailingEffects, runtime.ProblemFailingForm, runtime.ProblemHungAttempt:
+		p.Detail = "" // it can name a build or a host
 	}
 	return p
 }
 
+// jobProblems has the state of the jobs that a problem is about, if its Type is that of a job.
+var jobProblems = map[runtime.ProblemKind]runtime.JobState{
+	runtime.ProblemLateMessages: runtime.JobWaiting, runtime.ProblemLateEffects: runtime.JobWaiting, runtime.ProblemHungAttempt: runtime.JobRunning,
+	runtime.ProblemFailingEffects: runtime.JobRetrying, runtime.ProblemFailedEffects: runtime.JobGivenUp, runtime.ProblemStoppedSchedule: runtime.JobRepeats,
+}
+
 // pageThatHelps returns the link beside a problem. The path is "" if no page helps.
 func pageThatHelps(p runtime.Problem) (label, path string, query []string) {
+	if name, isJob := strings.CutPrefix(p.Type, actors.JobPrefix); isJob && jobProblems[p.Kind] != "" {
+		return "Open job", jobPath(name), []string{"state", string(jobProblems[p.Kind])}
+	}
 	switch p.Kind {
 	case runtime.ProblemDeadLetters:
 		return "Review dead letters", "/dead-letters", []string{"q", filterText("type", p.Type, "message", p.Name, "error", p.ErrorKind)}
@@ -213,7 +264,7 @@ func pageThatHelps(p runtime.Problem) (label, path string, query []string) {
 		return "Open run", runPath(p.Type, p.ActorID), nil
 	case runtime.ProblemCheck:
 		return "Open checks", "/processes", nil
-	case runtime.ProblemLongPause, runtime.ProblemStuckActor:
+	case runtime.ProblemLongPause, runtime.ProblemStuckActor, runtime.ProblemHungAttempt:
 		return "Open actor", actorPath(p.Type, p.ActorID), nil
 	}
 	return "Open processes", "/processes", nil
@@ -245,7 +296,7 @@ func (o overview) stages(v view) []overviewStage {
 	if counts.Ready > 0 {
 		waiting.note, waiting.tone = "oldest "+v.since(since.Ready), o.toneOf(runtime.ProblemLateMessages)
 	}
-	effects := stage("Effects", r.Effects, "no backlog")
+	effects := stage("Effects"+textIf(len(o.Jobs) > 0, " and jobs"), r.Effects, "no backlog")
 	if counts.EffectsDue > 0 {
 		effects.note = capped(counts.EffectsDue) + " waiting, oldest " + v.since(since.Effects)
 		effects.tone = o.toneOf(runtime.ProblemLateEffects, runtime.ProblemStoppedQueue)
@@ -256,7 +307,7 @@ func (o overview) stages(v view) []overviewStage {
 	return []overviewStage{
 		stage("Messages accepted", r.Accepted, number(r.Accepted.Count)+" in the last hour"),
 		waiting,
-		stage("Turns", r.Turns, "p99 "+duration(r.Turns.P99)),
+		stage("Turns", r.ActorTurns, "p99 "+duration(r.ActorTurns.P99)),
 		effects,
 		stage("Pages updated", r.Updates, "p95 "+duration(r.Updates.P95)+" after commit"),
 	}

@@ -194,7 +194,7 @@ func TestO5_ContentNeedsInspectAndHiddenFieldsAreNeverSent(t *testing.T) {
 		pages := f.crawl("/ops")
 		received := f.receiveAll(pages)
 		wantAbsent(t, received, hiddenMarker)
-		for _, place := range []string{"argument", "result", "state", "error", "failure"} {
+		for _, place := range []string{"argument", "result", "state", "error", "failure", "input"} {
 			if !strings.Contains(received, marked(place).Text) {
 				t.Errorf("no page shows the %s to an operator who may inspect", place)
 			}

@@ -50,7 +50,7 @@ const keys = {
 	j: () => moveFocus(1),
 	k: () => moveFocus(-1),
 	x: () => one("[type=checkbox]", focusedRow())?.click(),
-	r: () => focusedRow() && all("button", focusedRow()).find((button) => button.textContent === "Retry")?.click(),
+	r: () => focusedRow() && all("button, .button", focusedRow()).find((button) => /^Retry…?$/.test(button.textContent))?.click(),
 	p: () => one("#live")?.click(),
 };
 let afterG = false;

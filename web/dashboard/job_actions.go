@@ -1,0 +1,119 @@
+package dashboard
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/lockstep-go/lockstep/runtime"
+)
+
+func init() {
+	addAction(action[jobChoice]{
+		path: jobRoute + "/run", label: "Run now", params: parseJobChoice, access: needs[jobChoice]("retry", "effect"), back: jobChoice.path,
+		confirm: confirmJobRun, run: runJobs,
+	})
+	addAction(action[jobChoice]{
+		path: jobRoute + "/cancel", label: "Cancel", params: parseJobChoice, access: needs[jobChoice]("destroy", "instance"), back: jobChoice.path,
+		typed: func(c jobChoice) string { return c.Name }, confirm: confirmJobCancel, run: cancelJobs,
+	})
+}
+
+// confirmedRows is how many of its jobs a confirmation shows.
+const confirmedRows = 5
+
+// jobChoice is one row of a list of jobs, its checked rows, or all jobs that match.
+type jobChoice struct {
+	jobParams
+	ids    []string  // nil selects all that match
+	inputs bool      // the list has searched the inputs too
+	before time.Time // when the confirmation of all that match was shown
+}
+
+// actionPath returns the path of an action on the list, with further pairs of names and values.
+func (p jobParams) actionPath(v view, verb string, more ...string) string {
+	return withQuery(jobPath(p.Name)+"/"+verb, slices.Concat(p.query(), []string{"after", p.After, "inputs", textIf(v.Inspect && p.Q != "", "1")}, more)...)
+}
+
+func parseJobChoice(r *http.Request) (c jobChoice, err error) {
+	if c.jobParams, err = parseJobParams(r); err != nil {
+		return c, err
+	}
+	c.inputs = r.FormValue("inputs") != ""
+	if r.FormValue("all") == "" {
+		c.ids = append([]string{}, slices.Compact(slices.Sorted(slices.Values(r.Form["id"])))...)
+	}
+	if before := r.PostFormValue("before"); before != "" {
+		if c.before, err = time.Parse(time.RFC3339Nano, before); err != nil {
+			return c, badRequest(fmt.Sprintf("The parameter \"before\" is %.40q, and must be a time like 2027-01-31T14:00:00Z.", before))
+		}
+	}
+	return c, nil
+}
+
+func (c jobChoice) selection() runtime.JobSelection {
+	return runtime.JobSelection{Name: c.Name, State: c.State, Search: c.Q, IDs: c.ids, Before: c.before, Details: c.inputs, Limit: runtime.MaxAdminList}
+}
+
+// runLabels has the label of the button that starts a job, for the states that have one.
+var runLabels = map[runtime.JobState]string{
+	runtime.JobLater: "Run", runtime.JobRetrying: "Retry", runtime.JobGivenUp: "Retry", runtime.JobRepeats: "Run",
+}
+
+func cannotRun(j runtime.ListedJob) bool { return runLabels[j.State] == "" || j.Paused }
+
+func confirmJobRun(ctx context.Context, s source, c jobChoice) (confirmation, error) {
+	list, err := s.admin.ListJobs(ctx, c.selection())
+	list.Jobs = slices.DeleteFunc(list.Jobs, cannotRun)
+	effect := "A job starts as soon as a worker is free, and keeps its id. One that was given up gets all its attempts again."
+	if c.State == runtime.JobRepeats {
+		effect = "This enqueues an extra job with the input of the schedule. The next occurrence stays as it is."
+	}
+	verb := "Retry"
+	if slices.ContainsFunc(list.Jobs, func(j runtime.ListedJob) bool { return runLabels[j.State] != verb }) {
+		verb = "Run"
+	}
+	return c.confirmation(s.view, list, verb+" %s now", effect), err
+}
+
+func confirmJobCancel(ctx context.Context, s source, c jobChoice) (confirmation, error) {
+	list, err := s.admin.ListJobs(ctx, c.selection())
+	return c.confirmation(s.view, list, "Cancel %s", "A cancelled job is deleted with its input. If it is running, its context ends a few seconds later."), err
+}
+
+// confirmation asks about the listed jobs. The request has a %s for them.
+func (c jobChoice) confirmation(v view, list runtime.JobList, request, effect string) confirmation {
+	n := 0
+	for _, j := range list.Jobs {
+		n += max(j.Size, 1)
+	}
+	if n == 0 {
+		return confirmation{question: "Nothing to do", body: actionEffect("No job is selected, or the selected jobs are in another state by now."), empty: true}
+	}
+	jobs := plural(n, " job", " jobs")
+	return confirmation{
+		question: fmt.Sprintf(request, textIf(list.Next != "", "the first ")+number(n)+" "+c.Name+jobs) + "?",
+		label:    fmt.Sprintf(request, number(n)+jobs),
+		body:     jobChoiceFields(v, c, list, effect),
+	}
+}
+
+func runJobs(ctx context.Context, s source, c jobChoice) (outcome, error) {
+	n, err := s.admin.RunJobs(ctx, c.selection())
+	return c.outcome(n, plural(n, "job is", "jobs are")+" due now."), err
+}
+
+func cancelJobs(ctx context.Context, s source, c jobChoice) (outcome, error) {
+	n, err := s.admin.CancelJobs(ctx, c.selection())
+	return c.outcome(n, plural(n, "job was", "jobs were")+" cancelled."), err
+}
+
+func (c jobChoice) outcome(n int, result string) outcome {
+	text := number(n) + " " + result
+	if left := len(c.ids) - n; left > 0 {
+		text += fmt.Sprintf(" %d had finished, or %s in another state.", left, plural(left, "was", "were"))
+	}
+	return outcome{text: text}
+}
