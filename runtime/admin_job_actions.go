@@ -39,6 +39,7 @@ func (a Admin) RunJobs(ctx context.Context, s JobSelection) (int, error) {
 //
 // The jobs are those of the page that ListJobs returns when the call begins, so jobs that are enqueued later stay. A list that has not started
 // counts as one job, and stays if Search finds only some of its inputs. With an error, the count says how far the call has come.
+// A search reads the inputs of up to MaxCount jobs. If ListJobs reports Partial, pass its Next as After to reach the others.
 //
 // The policy is asked about "destroy instance", without an id and then with type/id of each job's actor. If it refuses one job, none is changed.
 func (a Admin) CancelJobs(ctx context.Context, s JobSelection) (int, error) {
@@ -72,6 +73,13 @@ func (s *jobSearch) authorized(ctx context.Context, x action[int], resourceID fu
 		if err := s.admin.Authorize(ctx, actors.AdminRequest{Action: "inspect", Resource: "effect"}); err != nil {
 			return nil, err
 		}
+	}
+	if s.Before.IsZero() {
+		now, err := s.admin.rt.store.Now(ctx)
+		if err != nil {
+			return nil, fmt.Errorf("select jobs: %w", err)
+		}
+		s.Before = now
 	}
 	if err := s.run(ctx); err != nil {
 		return nil, err
@@ -159,6 +167,7 @@ func (s *jobSearch) cancel(ctx context.Context, jobs []foundJob) (int, error) {
 		if _, err := s.admin.rt.store.Expire(ctx, instances, 0); err != nil {
 			return n, fmt.Errorf("delete the actors of cancelled jobs: %w", err)
 		}
+		s.admin.rt.tasks.Wake(tasks.Sweep, 0)
 	}
 	return n, nil
 }

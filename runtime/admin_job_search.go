@@ -84,9 +84,6 @@ func (s *jobSearch) run(ctx context.Context) (err error) {
 	if s.now, err = s.admin.rt.store.Now(ctx); err != nil {
 		return fmt.Errorf("list jobs: %w", err)
 	}
-	if s.Before.IsZero() || s.Before.After(s.now) {
-		s.Before = s.now
-	}
 	if s.State == JobRepeats {
 		return s.findSchedules(ctx)
 	}
@@ -217,7 +214,7 @@ func (s *jobSearch) findInState(ctx context.Context, state JobState) error {
 		if err := s.examine(ctx, state, positions); err != nil || len(positions) < page.Limit {
 			return err
 		}
-		page.After, page.Limit = positions[len(positions)-1], MaxCount // some jobs did not match
+		page.After, page.Limit = positions[len(positions)-1], min(10*page.Limit, MaxCount) // some jobs did not match
 	}
 	return nil
 }
@@ -263,7 +260,8 @@ func (s *jobSearch) read(ctx context.Context, positions []store.Position) (map[s
 
 // belongsTo reports whether a job is in a part of the list, apart from the search. Its state may have changed since its position was read.
 func (s *jobSearch) belongsTo(part JobState, job store.Job) bool {
-	if job.Actor.Type != s.typ || job.StoredAt.After(s.Before) || job.State == store.JobGivenUp && job.Time.After(s.Before) {
+	recent := job.StoredAt.After(s.Before) || job.State == store.JobGivenUp && job.Time.After(s.Before)
+	if job.Actor.Type != s.typ || recent && !s.Before.IsZero() {
 		return false
 	}
 	if part == "" {

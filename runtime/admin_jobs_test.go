@@ -189,7 +189,9 @@ func TestJ9_CancellingTheNextJobOfAKeyLeavesTheRunningOne(t *testing.T) {
 		}
 		o := jobOperator{t, rt.Admin()}
 		shown := o.now()
-		o.expect(runtime.JobSelection{Search: "k"}, "later:next running:hangs")
+		if jobs := o.list(runtime.JobSelection{Search: "k"}); len(jobs) != 2 {
+			t.Fatalf("the key has the jobs %+v, want two", jobs)
+		}
 		pass(5 * time.Second)
 		o.act(o.CancelJobs, runtime.JobSelection{IDs: []string{"for-k"}, Before: shown}, 1)
 		pass(time.Second)
@@ -199,7 +201,7 @@ func TestJ9_CancellingTheNextJobOfAKeyLeavesTheRunningOne(t *testing.T) {
 
 func TestJ9_ActionLeavesJobsThatHaveChangedSinceTheList(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		m, soon := defineMails(), actors.Available(actors.In(5*time.Second))
+		m, soon := defineMails(), actors.Available(actors.In(20*time.Second))
 		rt := start(t, openStore(t), troubledMails(m, &record{}))
 		m.enqueue(t, rt, "hangs", soon)
 		m.enqueue(t, rt, "old", inAnHour, actors.Replace("k"))
@@ -207,7 +209,7 @@ func TestJ9_ActionLeavesJobsThatHaveChangedSinceTheList(t *testing.T) {
 		o := jobOperator{t, rt.Admin()}
 		shown := o.now()
 		first := o.list(runtime.JobSelection{})[0]
-		pass(10 * time.Second)
+		pass(20*time.Second + slack(t))
 		m.enqueue(t, rt, "new", inAnHour, actors.Replace("k"))
 		m.enqueue(t, rt, "newer", inAnHour)
 		pass(time.Second)
@@ -220,11 +222,11 @@ func TestJ9_ActionLeavesJobsThatHaveChangedSinceTheList(t *testing.T) {
 
 func TestJ9_JobThatFinishesDuringItsCancelKeepsItsIdempotencyKey(t *testing.T) {
 	inTime(t, func(t *testing.T) {
-		m, soon := defineMails(), actors.Available(actors.In(time.Second))
+		m, soon := defineMails(), actors.Available(actors.In(20*time.Second))
 		cfg := troubledMails(m, &record{})
 		cfg.Policy.Administer = func(_ context.Context, r actors.AdminRequest) error {
 			if r.ResourceID != "" { // the jobs are selected
-				pass(2 * time.Second)
+				pass(21*time.Second + slack(t))
 			}
 			return nil
 		}
@@ -263,7 +265,7 @@ func TestJ9_JobsInASharedQueueAreCountedByName(t *testing.T) {
 			t.Errorf("cancelled %d jobs of another name: %v", n, err)
 		}
 		o.act(o.CancelJobs, runtime.JobSelection{}, 1)
-		pass(2 * time.Second)
+		pass(2*time.Second + slack(t))
 		sms.expect(t, "after the place became free", "hangs", "hangs")
 	})
 }

@@ -405,3 +405,35 @@ func (m *moved) Reminders(ctx context.Context, p store.ReminderPage) ([]store.Sc
 func (m *moved) ForgetReports(ctx context.Context, messages []store.Handled) ([]store.Handled, error) {
 	return m.at().(store.ReportForgetter).ForgetReports(ctx, messages)
 }
+
+func (m *moved) DeliverExcept(ctx context.Context, types []string, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
+	return m.at().(store.JobStore).DeliverExcept(ctx, types, limit, mailboxCap, backoff)
+}
+
+func (m *moved) FireRemindersExcept(ctx context.Context, types []string, limit, mailboxCap, maxAttempts int, backoff time.Duration) ([]store.Message, error) {
+	return m.at().(store.JobStore).FireRemindersExcept(ctx, types, limit, mailboxCap, maxAttempts, backoff)
+}
+
+func (m *moved) JobNames(ctx context.Context, limit int) ([]string, error) {
+	return m.at().(store.JobStore).JobNames(ctx, limit)
+}
+
+func (m *moved) CountJobs(ctx context.Context, names []string, now time.Time, limit int) (map[store.JobGroup]store.JobCount, error) {
+	return m.at().(store.JobStore).CountJobs(ctx, names, now, limit)
+}
+
+func (m *moved) FindJobs(ctx context.Context, p store.JobPage) ([]store.Position, error) {
+	return m.at().(store.JobStore).FindJobs(ctx, p)
+}
+
+func (m *moved) ReadJobs(ctx context.Context, ids []string, now time.Time) ([]store.Job, error) {
+	return m.at().(store.JobStore).ReadJobs(ctx, ids, now)
+}
+
+func (m *moved) HurryEffects(ctx context.Context, ids []string, now time.Time) (int, error) {
+	return m.at().(store.JobStore).HurryEffects(ctx, ids, now)
+}
+
+func (m *moved) DeleteEffects(ctx context.Context, ids []string) (int, error) {
+	return m.at().(store.JobStore).DeleteEffects(ctx, ids)
+}

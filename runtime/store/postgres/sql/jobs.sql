@@ -19,10 +19,12 @@ WHERE e.owner IS NOT NULL ORDER BY e.owner LIMIT @limit::bigint
 
 -- name: JobsPending
 -- Lists the effects of a name that are not claimed, by their due time. It reads past those of other names (J9).
-SELECT e.id, e.due_at, e.finished_at, e.owner FROM lockstep.lockstep_effects e
-WHERE e.state = 'pending' AND e.due_at > 0 AND e.owner IS NULL AND e.name = @name::text
-	AND e.due_at >= @after::bigint AND e.due_at <= @until::bigint AND (e.due_at > @after::bigint OR e.id > @after_id::text)
-ORDER BY e.due_at, e.id LIMIT @limit::bigint
+-- The index lacks the id. Without the inner limit, the planner may sort the whole backlog.
+SELECT * FROM (SELECT e.id, e.due_at, e.finished_at, e.owner FROM lockstep.lockstep_effects e
+	WHERE e.state = 'pending' AND e.due_at > 0 AND e.owner IS NULL AND e.name = @name::text
+		AND e.due_at >= @after::bigint AND e.due_at <= @until::bigint AND (e.due_at > @after::bigint OR e.id > @after_id::text)
+	ORDER BY e.due_at FETCH FIRST (@limit::bigint) ROWS WITH TIES) k
+ORDER BY k.due_at, k.id LIMIT @limit::bigint
 
 -- name: JobsGivenUp
 -- Lists the effects of a name in the order in which they were given up (J9).
