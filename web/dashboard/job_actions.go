@@ -30,6 +30,8 @@ type jobChoice struct {
 	ids    []string  // nil selects all that match
 	inputs bool      // the list has searched the inputs too
 	before time.Time // when the confirmation of all that match was shown
+	from   string    // cursor at which all that match begin, if a search has too many jobs to read at once
+	lists  bool      // the confirmation has shown a list of jobs
 }
 
 // actionPath returns the path of an action on the list, with further pairs of names and values.
@@ -41,7 +43,7 @@ func parseJobChoice(r *http.Request) (c jobChoice, err error) {
 	if c.jobParams, err = parseJobParams(r); err != nil {
 		return c, err
 	}
-	c.inputs = r.FormValue("inputs") != ""
+	c.inputs, c.from, c.lists = r.FormValue("inputs") != "", r.FormValue("from"), r.PostFormValue("lists") != ""
 	if r.FormValue("all") == "" {
 		c.ids = append([]string{}, slices.Compact(slices.Sorted(slices.Values(r.Form["id"])))...)
 	}
@@ -54,8 +56,20 @@ func parseJobChoice(r *http.Request) (c jobChoice, err error) {
 }
 
 func (c jobChoice) selection() runtime.JobSelection {
-	return runtime.JobSelection{Name: c.Name, State: c.State, Search: c.Q, IDs: c.ids, Before: c.before, Details: c.inputs, Limit: runtime.MaxAdminList}
+	s := runtime.JobSelection{Name: c.Name, State: c.State, IDs: c.ids, Limit: runtime.MaxAdminList}
+	if c.ids == nil {
+		s.Search, s.Details, s.Before, s.After = c.Q, c.inputs, c.before, c.from
+	}
+	return s
 }
+
+// continuation returns the query of the same confirmation for the jobs after a cursor.
+func (c jobChoice) continuation(from string) string {
+	return withQuery("", append(c.query(), "all", "1", "inputs", textIf(c.inputs, "1"), "from", from)...)
+}
+
+// mayLeaveLists reports whether the search may have found a list by only some of its inputs. The action leaves such a list.
+func (c jobChoice) mayLeaveLists() bool { return c.lists && c.inputs && c.ids == nil }
 
 // runLabels has the label of the button that starts a job, for the states that have one.
 var runLabels = map[runtime.JobState]string{
@@ -86,16 +100,18 @@ func confirmJobCancel(ctx context.Context, s source, c jobChoice) (confirmation,
 // confirmation asks about the listed jobs. The request has a %s for them.
 func (c jobChoice) confirmation(v view, list runtime.JobList, request, effect string) confirmation {
 	n := 0
+	c.lists = slices.ContainsFunc(list.Jobs, func(j runtime.ListedJob) bool { return j.Size > 0 })
 	for _, j := range list.Jobs {
 		n += max(j.Size, 1)
 	}
 	if n == 0 {
-		return confirmation{question: "Nothing to do", body: actionEffect("No job is selected, or the selected jobs are in another state by now."), empty: true}
+		return confirmation{question: "Nothing to do", body: noJobChosen(c, list), empty: true}
 	}
+	amount := textIf(c.mayLeaveLists(), "up to ") + number(n)
 	jobs := plural(n, " job", " jobs")
 	return confirmation{
-		question: fmt.Sprintf(request, textIf(list.Next != "", "the first ")+number(n)+" "+c.Name+jobs) + "?",
-		label:    fmt.Sprintf(request, number(n)+jobs),
+		question: fmt.Sprintf(request, amount+" "+c.Name+jobs) + "?",
+		label:    fmt.Sprintf(request, amount+jobs),
 		body:     jobChoiceFields(v, c, list, effect),
 	}
 }
@@ -111,7 +127,7 @@ func cancelJobs(ctx context.Context, s source, c jobChoice) (outcome, error) {
 }
 
 func (c jobChoice) outcome(n int, result string) outcome {
-	text := number(n) + " " + result
+	text := number(n) + " " + result + textIf(c.lists, " A list counts as one.")
 	if left := len(c.ids) - n; left > 0 {
 		text += fmt.Sprintf(" %d had finished, or %s in another state.", left, plural(left, "was", "were"))
 	}

@@ -2,6 +2,7 @@ package dashboard
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -34,6 +35,16 @@ func isJobType(typ string) bool { return strings.HasPrefix(typ, actors.JobPrefix
 // isJob reports whether the actor is a job, which takes no message from an operator.
 func (k actorKey) isJob() bool { return isJobType(k.Type) }
 
+// isListedJob reports whether the actor is a job that the store can list and cancel. Otherwise operators act on the actor.
+func (k actorKey) isListedJob(ctx context.Context, s source) bool {
+	name, isJob := strings.CutPrefix(k.Type, actors.JobPrefix)
+	if !isJob {
+		return false
+	}
+	_, err := s.admin.ListJobs(ctx, runtime.JobSelection{Name: name, IDs: []string{}})
+	return !errors.Is(err, errors.ErrUnsupported)
+}
+
 // actorOrJobPath returns the page on which operators act on an actor.
 func actorOrJobPath(typ, id string) string {
 	if name, isJob := strings.CutPrefix(typ, actors.JobPrefix); isJob {
@@ -56,11 +67,18 @@ type jobSummary struct {
 	Attempts runtime.Rate `json:"attempts"`
 }
 
+// summarizeJobs also lists the names of other programs whose jobs have all finished, so that their rows do not come and go.
 func summarizeJobs(jobs []runtime.Job, r runtime.Rates) []jobSummary {
 	list := []jobSummary{}
 	for _, job := range jobs {
 		list = append(list, jobSummary{job, r.Jobs[job.Name]})
 	}
+	for name := range r.Jobs {
+		if !slices.ContainsFunc(jobs, func(j runtime.Job) bool { return j.Name == name }) {
+			list = append(list, jobSummary{runtime.Job{Name: name, Type: actors.JobPrefix + name, Unknown: true}, r.Jobs[name]})
+		}
+	}
+	slices.SortFunc(list, func(a, b jobSummary) int { return strings.Compare(a.Name, b.Name) })
 	return list
 }
 
@@ -156,6 +174,8 @@ func (p jobParams) tabs(v view, j jobSummary) (list []choice) {
 type jobData struct {
 	Summary jobSummary `json:"summary"`
 	runtime.JobList
+
+	unlisted bool // the store is no store.JobStore
 }
 
 // readJob also accepts a name that has no jobs, so that the page remains when the last job of an unknown name is cancelled.
@@ -163,7 +183,7 @@ func readJob(ctx context.Context, s source, p jobParams) (d jobData, err error) 
 	d.JobList, err = s.admin.ListJobs(ctx, runtime.JobSelection{
 		Name: p.Name, State: p.State, Search: p.Q, After: p.After, Limit: pageRows, Details: s.Inspect,
 	})
-	if err != nil {
+	if d.unlisted = errors.Is(err, errors.ErrUnsupported); err != nil && !d.unlisted {
 		return d, err
 	}
 	all, err := readJobs(ctx, s, struct{}{})

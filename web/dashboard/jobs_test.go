@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -16,6 +17,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
+	"github.com/lockstep-go/lockstep/web"
 	"github.com/lockstep-go/lockstep/web/webtest"
 )
 
@@ -74,6 +78,8 @@ func TestOperatorRetriesAJobAndRunsASchedule(t *testing.T) {
 		wantProblems(t, p, "1 job was given up.")
 		follow(p, ".notes", "Open job")
 		p.Wait("tr:contains('no such mailbox'):contains('1 of 36'):contains('" + contentMarker + "')")
+		p.Goto(p.Find("a.row")[0].Attr("href"))
+		p.WaitText("#error pre", "no such mailbox")
 		follow(p, "tbody", "Retry")
 		time.Sleep(time.Minute)
 		p.Submit(".confirmation", nil)
@@ -119,6 +125,24 @@ func TestCancelOfAllThatMatchLeavesOtherAndNewerJobs(t *testing.T) {
 	})
 }
 
+func TestCancelOfASearchContinuesBeyondTheJobsThatOneSearchReads(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mail := actors.Job[string]("send_mail")
+		mail.UseQueue(actors.Queue("provider", actors.QueueConfig{Total: actors.Limit{Concurrency: 1}}))
+		f := newFixture(t, runtime.Config{SingleOwner: true, Jobs: []actors.JobExecutor{taking(mail, 0)}, QueueWorkers: map[string]int{"provider": -1}})
+		for range runtime.MaxCount/1000 + 1 {
+			failOn(t, mail.EnqueueMany(t.Context(), f.rt, make([]string, 1000)))
+		}
+		time.Sleep(time.Second)
+		failOn(t, mail.Enqueue(t.Context(), f.rt, "ada"))
+		time.Sleep(time.Second)
+		p := f.open("/jobs/send_mail/cancel?all=1&inputs=1&q=ada")
+		p.Goto("/ops/jobs/send_mail/cancel" + p.Find(".confirmation p a")[0].Attr("href"))
+		p.Submit(".confirmation", typedJobName)
+		p.WaitText(".notice", "1 job was cancelled.")
+	})
+}
+
 func TestJobsAreNotAmongTheActors(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		mail, cfg := actors.Job[string]("send_mail"), depotConfig()
@@ -139,6 +163,26 @@ func TestJobsAreNotAmongTheActors(t *testing.T) {
 		follow(p, ".head", "Open job")
 		wantRows(t, p, 1)
 	})
+}
+
+func TestJobIsCancelledAsAnActorIfTheStoreCannotListJobs(t *testing.T) {
+	db, err := sqlite.Open(t.Context(), ":memory:")
+	failOn(t, err)
+	mail, log := actors.Job[string]("send_mail"), slog.New(slog.DiscardHandler)
+	rt, err := runtime.Open(t.Context(), struct{ store.Store }{db}, runtime.Config{
+		Jobs: []actors.JobExecutor{taking(mail, 0)}, Policy: actors.InsecureAllowAll(), Logger: log,
+	})
+	failOn(t, err)
+	t.Cleanup(func() { failOn(t, errors.Join(rt.Close(), db.Close())) })
+	failOn(t, mail.Enqueue(t.Context(), rt, ""))
+	live, err := web.New(rt, web.Config{Identify: identifyByHeader, Build: "test", Logger: log})
+	failOn(t, err)
+	site := webtest.Serve(t, live, Handler("/ops", rt, live))
+	waitForHub(live)
+	p := site.Visitor().Get("/ops/jobs")
+	for _, link := range []string{"send_mail", "their actors", "job:send_mail /", "Destroy"} {
+		follow(p, "main", link)
+	}
 }
 
 func TestOwnPageMayLieBelowJobs(t *testing.T) {
