@@ -172,7 +172,7 @@ const MaxJobs = 1000
 // performed, retried and given up by itself. Together the inputs may have runtime.Config.PayloadBytes. For longer lists, use slices.Chunk.
 //
 // The options apply to the whole call: an IdempotencyKey identifies this list. An empty list does nothing, whatever its key. The jobs share
-// one actor, so operators cancel them together, and all inputs stay until retention finds that none of the jobs is left.
+// one actor, so until they are due, operators can only cancel them together. All inputs stay until retention finds that none of the jobs is left.
 func (j *JobType[In]) EnqueueMany(ctx context.Context, c Client, inputs []In, opts ...CallOption) error {
 	call, err := j.newCallOfMany(inputs, opts)
 	if err != nil || len(inputs) == 0 {
