@@ -336,9 +336,9 @@ type JobState struct {
 	Lists map[string]int `json:"lists,omitempty"`
 
 	// The other fields are for a key of Replace. While it has a Next, the actor has a reminder or its message, and any Effects are dropped.
-	Next     *NextJob `json:"next,omitempty"`
-	Priority Priority `json:"priority,omitzero"` // of the latest job; the message of a reminder has none
-	Dropped  bool     `json:"dropped,omitzero"`  // the Effects get no further attempt
+	Next      *NextJob  `json:"next,omitempty"`
+	Priority  Priority  `json:"priority,omitzero"`   // of the latest job; the message of a reminder has none
+	DroppedAt time.Time `json:"dropped_at,omitzero"` // since when the Effects get no further attempt
 }
 
 // EffectIDs returns the ids of all effects that the actor has emitted, with those of its lists.

@@ -33,8 +33,8 @@ const (
 // its attempt and gets no retry, and the new job starts after it. The new job has its own id and all its attempts. If it is due, and a job with
 // the same input and priority only waits for a worker, that one stays and keeps its place.
 //
-// A call takes effect shortly after its commit, so an earlier job that is due by then can still start. What one actor emits keeps its order, but
-// a call that other code makes just after that turn can overtake it.
+// A call counts from its commit. An Emit counts from shortly after its turn: what one actor emits keeps its order, but a call that other code makes
+// just after that turn can overtake it.
 //
 // A key belongs to its JobType, and has 1 to 187 bytes of UTF-8 without control characters, or the error is an *InvalidID. Operators see it, so
 // it should hold no secret. Replace is an error together with IdempotencyKey, in EnqueueMany, and on a message.
@@ -45,8 +45,8 @@ func Replace(key string) CallOption {
 // Cancel removes the job that has this key of [Replace], and returns once the call is durable. It joins the transaction of web.Write, as Enqueue
 // does. A key without a job is no error.
 //
-// A job never starts if Cancel was committed before its time. If it is running, it finishes its attempt and gets no retry. Cancel does not
-// report which of these has happened.
+// If a worker has taken the job before Cancel is committed, it can finish that attempt, and gets no retry. Cancel does not report whether it
+// was in time.
 func (j *JobType[In]) Cancel(ctx context.Context, c Client, key string) error {
 	call, err := j.newKeyCall(key, keyChange{})
 	if err != nil {
@@ -157,12 +157,18 @@ func (j *JobType[In]) replace(s *JobState, x *Execution, change keyChange) error
 //
 // A job is due if it was so when the turn's message was stored. So all calls from before its time are handled first, also after a downtime.
 func (j *JobType[In]) advance(s *JobState, x *Execution) {
-	next, wasDropped := s.Next, s.Dropped
+	next, wasDropped := s.Next, !s.DroppedAt.IsZero()
 	s.Effects = nil
 	for _, e := range x.StoredEffects {
 		s.Effects = append(s.Effects, e.ID)
 	}
-	x.DroppedEffects, s.Dropped = s.Effects, len(s.Effects) > 0
+	x.DroppedEffects = s.Effects
+	switch {
+	case len(s.Effects) == 0:
+		s.DroppedAt = time.Time{}
+	case !wasDropped:
+		s.DroppedAt = x.Now.UTC()
+	}
 
 	// Release 0.4 knows no keys. It performs the job after a rollback, because the reminder's message is that of an ordinary job.
 	wake := ReminderIntent{Operation: JobOperation, CatchUp: Latest}
@@ -178,7 +184,8 @@ func (j *JobType[In]) advance(s *JobState, x *Execution) {
 	case !wasDropped: // this commit deletes the earlier job unless that runs, so check again at once
 		wake.Arguments = next.Input
 	default:
-		wake.Arguments, wake.When.After = next.Input, min(max(x.Now.Sub(next.Due)/4, minKeyCheck), maxKeyCheck)
+		waited := min(x.Now.Sub(next.Due), x.Now.Sub(s.DroppedAt)) // a downtime before the call was handled does not count
+		wake.Arguments, wake.When.After = next.Input, min(max(waited/4, minKeyCheck), maxKeyCheck)
 	}
 	x.Reminders = append(x.Reminders, wake)
 }
@@ -193,7 +200,7 @@ func (s *JobState) isLatest(id string) bool {
 
 // isQueued reports whether a new job is due, and an equal one only waits for a worker. That one starts after the call, so it serves both.
 func (s *JobState) isQueued(x *Execution, job *NextJob) bool {
-	if s.Next != nil || s.Dropped || len(x.StoredEffects) != 1 || job.Due.After(x.Enqueued) {
+	if s.Next != nil || !s.DroppedAt.IsZero() || len(x.StoredEffects) != 1 || job.Due.After(x.Enqueued) {
 		return false
 	}
 	queued := x.StoredEffects[0]

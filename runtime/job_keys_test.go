@@ -310,3 +310,32 @@ func TestJ8_MistakesWithAKeyStoreNothing(t *testing.T) {
 	}
 	m.cancel(t, rt, strings.Repeat("k", 187))
 }
+
+func TestJ8_NoAttemptStartsWhileItsKeyHasALaterCall(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		m, db := defineMails(), openStore(t)
+		before := start(t, db, m.config(func(context.Context, actors.JobCall[string]) error { return actors.RetryAfter(time.Minute, errRefused) }))
+		m.replace(t, before, "retry", "cancelled retry", 0)
+		m.replace(t, before, "stuck", "replaced retry", 0)
+		pass(5 * time.Second)
+		expectIs(t, "stop", before.end(), nil)
+
+		rt := idle(t, db, m.config(nil))
+		for range 6 {
+			m.replace(t, rt, "cancelled", "cancelled", 0)
+			m.replace(t, rt, "replaced", "replaced", 0)
+		}
+		m.cancel(t, rt, "retry")
+		m.cancel(t, rt, "cancelled")
+		m.replace(t, rt, "replaced", "last", 0)
+		m.replace(t, rt, "stuck", "resumed", 0)
+		pause(t, db, "job:mail", "for-stuck", true) // as behind a backlog
+		pass(time.Hour)
+		run(t, rt)
+		pass(10 * time.Second)
+		m.expect(t, "after the start", "last")
+		pause(t, db, "job:mail", "for-stuck", false)
+		pass(10 * time.Second)
+		m.expect(t, "at the end", "last", "resumed")
+	})
+}

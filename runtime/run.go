@@ -33,6 +33,9 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	if !rt.tasks.Start() {
 		return ErrRunning
 	}
+	call := &runCall{stopping: ctx.Done(), returned: make(chan struct{})}
+	rt.lastRun.Store(call)
+	defer close(call.returned)
 	defer rt.reporter.Stop()
 	defer rt.notify.RowWrites.Subscribe(func(struct{}) { rt.queries.Written() })()
 	unsubscribe := rt.notify.Watched.Subscribe(func(struct{}) { rt.reporter.Wake() })
@@ -77,6 +80,29 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	holders.Wait()
 	rt.registry.Enter(ctx, registry.AfterRun)
 	return err
+}
+
+// runCall is the progress of one call of Run. Its channels are closed in this order.
+type runCall struct {
+	stopping <-chan struct{}
+	returned chan struct{}
+}
+
+// awaitShutdown waits for a Run whose context has ended, up to Config.Shutdown. Close would otherwise give away the jobs that are being finished.
+func (rt *Runtime) awaitShutdown() {
+	call := rt.lastRun.Load()
+	if call == nil {
+		return
+	}
+	select {
+	case <-call.stopping:
+	default:
+		return
+	}
+	select {
+	case <-call.returned:
+	case <-time.After(rt.cfg.Shutdown):
+	}
 }
 
 // grace returns how long jobs and effects keep their contexts at shutdown. They get no time under "lockstep dev", where a developer waits for

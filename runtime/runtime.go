@@ -61,6 +61,7 @@ type Runtime struct {
 
 	checked atomic.Pointer[Report] // the last result of Admin.Doctor or Admin.Checks
 
+	lastRun   atomic.Pointer[runCall]
 	closed    atomic.Bool
 	closeOnce sync.Once
 	closeErr  error
@@ -116,11 +117,12 @@ func (rt *Runtime) Ready() bool { return rt.tasks.Running() }
 // ProcessID returns this process's random id in the registry.
 func (rt *Runtime) ProcessID() string { return rt.id }
 
-// Close gives back what this process still has claimed and marks it stopped. Call it after Run has returned. Calls of a closed runtime
-// return actors.ErrClosed. Close may be called again. If other transactions keep actors locked meanwhile, the error wraps a
+// Close gives back what this process still has claimed and marks it stopped. Call it after the ctx of Run has ended: it waits for Run to return.
+// Calls of a closed runtime return actors.ErrClosed. Close may be called again. If other transactions keep actors locked meanwhile, the error wraps a
 // *store.LeftBehind that counts them. They can be used again when their leases have expired.
 func (rt *Runtime) Close() error {
 	rt.closeOnce.Do(func() {
+		rt.awaitShutdown()
 		rt.closed.Store(true)
 		rt.activations.Wait(rt.cfg.Shutdown)
 		rt.flush(rt.cfg.Shutdown)

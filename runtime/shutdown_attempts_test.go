@@ -159,3 +159,19 @@ func TestG31_TurnsAndJobsShareOneDeadline(t *testing.T) {
 		settle()
 	})
 }
+
+func TestG31_CloseWaitsForJobsThatAreBeingFinished(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		m, db := defineMails(), openStore(t)
+		cfg := m.config(func(ctx context.Context, _ actors.JobCall[string]) error { return workFor(ctx, 6*time.Second) })
+		old := start(t, db, cfg)
+		m.enqueue(t, old, "a")
+		pass(time.Second)
+		start(t, db, cfg)
+		old.stop()
+		expectIs(t, "close", old.Close(), nil)
+		m.expect(t, "when Close returns", "a")
+		pass(20 * time.Second)
+		m.expect(t, "at the end", "a")
+	})
+}

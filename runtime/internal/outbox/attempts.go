@@ -15,8 +15,8 @@ import (
 // hungAfter is how long an executor may go on after its time limit before it counts as hung.
 const hungAfter = 10 * time.Second
 
-// errJobGone is the cause with which the context of a job ends if the attempt no longer holds it.
-var errJobGone = errors.New("an operator has cancelled the job, or another attempt has taken it over")
+// errJobGone is the cause with which the context of a job ends if its row was deleted.
+var errJobGone = errors.New("an operator has cancelled the job, or another attempt has finished it")
 
 // Attempt is a call of an executor that has not returned.
 type Attempt struct {
@@ -99,8 +99,9 @@ func (x *Effects) renewLeases(ctx context.Context) error {
 	return x.Store.RenewEffects(ctx, x.Process, ids, x.Lease)
 }
 
-// endGoneJobs ends the context of each job whose row was deleted, or has a later attempt. A renewal cannot report that, because it also skips
-// rows that are only locked. The effect of an actor is left to finish: applications destroy an actor right after its last message.
+// endGoneJobs ends the context of each job whose row was deleted. A renewal cannot report that, because it also skips rows that are only locked.
+// An attempt that has only lost its lease goes on, because it may be the last one. So does the effect of an actor: applications destroy an
+// actor right after its last message.
 func (x *Effects) endGoneJobs(ctx context.Context) error {
 	jobs := slices.DeleteFunc(x.calls.list(), func(c *call) bool { return !x.Program.IsJob(c.Effect.Type) })
 	if len(jobs) == 0 {
@@ -114,12 +115,12 @@ func (x *Effects) endGoneJobs(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("read the running jobs: %w", err)
 	}
-	latest := map[string]int{}
+	exists := map[string]bool{}
 	for _, row := range rows {
-		latest[row.ID] = row.Attempts
+		exists[row.ID] = true
 	}
 	for _, c := range jobs {
-		if attempt, exists := latest[c.Effect.ID]; !exists || attempt > c.Effect.Attempt {
+		if !exists[c.Effect.ID] {
 			c.cancel(errJobGone)
 		}
 	}

@@ -232,6 +232,11 @@ func (x *Effects) perform(ctx, run context.Context, e *store.Effect) {
 		x.notifyQueue(e)
 		return
 	}
+	if !x.mayStart(ctx, e) {
+		x.freeWorker(e)
+		x.notifyQueue(e)
+		return
+	}
 	if x.giveBackIfStopped(ctx, e) {
 		return
 	}
