@@ -29,11 +29,14 @@ func TestG31_JobsHaveHalfOfShutdownToFinish(t *testing.T) {
 		m, db := defineMails(), openStore(t)
 		var ends, repeated record
 		var log strings.Builder
-		takes := map[string]time.Duration{"quick": 7 * time.Second, "failing": 2 * time.Second, "long": time.Hour}
+		takes := map[string]time.Duration{"quick": 7 * time.Second, "failing": 2 * time.Second, "closed": time.Second, "long": time.Hour}
 		cfg := m.config(func(ctx context.Context, job actors.JobCall[string]) error {
 			err := workFor(ctx, takes[job.In])
-			if job.In == "failing" {
+			switch job.In {
+			case "failing":
 				err = errRefused
+			case "closed": // by a client that has ended with the context of Run
+				err = context.Canceled
 			}
 			ends.add(fmt.Sprint(job.In, ": ", err))
 			return err
@@ -51,8 +54,8 @@ func TestG31_JobsHaveHalfOfShutdownToFinish(t *testing.T) {
 		if err := old.end(); err != nil || time.Since(began).Round(500*time.Millisecond) != 7500*time.Millisecond {
 			t.Errorf("Run returned %v after %v, want nil after 7.5 s", err, time.Since(began))
 		}
-		ends.expect(t, "ends", "failing: "+errRefused.Error(), "quick: <nil>", "long: "+actors.ErrShutdown.Error())
-		if strings.Count(log.String(), "attempts=3 limit=7.5s") != 1 {
+		ends.expect(t, "ends", "closed: context canceled", "failing: "+errRefused.Error(), "quick: <nil>", "long: "+actors.ErrShutdown.Error())
+		if strings.Count(log.String(), "attempts=4 limit=7.5s") != 1 {
 			t.Errorf("the log does not say once what the process waits for:\n%s", &log)
 		}
 
@@ -61,7 +64,7 @@ func TestG31_JobsHaveHalfOfShutdownToFinish(t *testing.T) {
 			return nil
 		}))
 		pass(time.Second)
-		if got, want := slices.Sorted(slices.Values(repeated.all())), []string{"due meanwhile 1", "failing 2", "long 1"}; !slices.Equal(got, want) {
+		if got, want := slices.Sorted(slices.Values(repeated.all())), []string{"closed 1", "due meanwhile 1", "failing 2", "long 1"}; !slices.Equal(got, want) {
 			t.Errorf("the next process made the attempts %q, want %q", got, want)
 		}
 	})

@@ -261,7 +261,9 @@ func (x *Effects) perform(ctx, run context.Context, e *store.Effect) {
 	if err == nil {
 		result, err = actors.EncodeDocument("effect result", out, x.ResultBytes)
 	}
-	o, why := x.outcome(e, result, err, ctx.Err() != nil || errors.Is(err, errNotHeld) || errors.Is(err, errStoppedQueue))
+	// An executor may use something that the program stops with the context of Run.
+	interrupted := ctx.Err() != nil || run.Err() != nil && errors.Is(err, context.Canceled)
+	o, why := x.outcome(e, result, err, interrupted || errors.Is(err, errNotHeld) || errors.Is(err, errStoppedQueue))
 	if meta := x.Emit.Meta(attempt.Context); o.Message != nil && meta != nil {
 		o.Message.Message.Meta = meta
 	}
