@@ -60,7 +60,7 @@ func (rt *Runtime) message(ctx context.Context, c actors.Call) (*store.Enqueue, 
 	}
 	e := &store.Enqueue{
 		Message: store.Message{
-			ID: ids.New(), Type: c.Type, ActorID: c.ID, Operation: c.Operation, Arguments: c.Arguments,
+			ID: ids.NewMessage(c.Type), Type: c.Type, ActorID: c.ID, Operation: c.Operation, Arguments: c.Arguments,
 			Origin: store.FromClient, IdempotencyKey: c.IdempotencyKey, MaxAttempts: rt.cfg.Attempts, Priority: int(c.Priority),
 		},
 		When: c.When, Cap: rt.cfg.Mailbox,

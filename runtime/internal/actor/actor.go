@@ -404,7 +404,7 @@ func (a *Actor) addStaged(t *store.Turn, c *store.Commit, change *Change, x *act
 			}
 			m.Fingerprint = fingerprint
 		}
-		id := ids.New()
+		id := ids.NewMessage(s.Type)
 		m.Meta = a.cfg.Emit.SendStaged(x.Context, s, id)
 		m.Caller, m.Priority = s.Caller, int(s.Priority)
 		c.Sends = append(c.Sends, store.Send{ID: id, To: actors.Address{Type: s.Type, ID: s.ID}, Message: m, When: s.When})
