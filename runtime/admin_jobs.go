@@ -28,7 +28,7 @@ type Job struct {
 	Failed    int           `json:"failed"`              // among the newest MaxCount effects that were given up
 	Schedules []JobSchedule `json:"schedules,omitempty"` // the next first
 
-	EndedSchedules []JobSchedule `json:"ended_schedules,omitempty"` // in the last seven days
+	EndedSchedules []JobSchedule `json:"ended_schedules,omitempty"` // each until seven days after the occurrence that followed its end
 
 	// Counts has each state but JobRepeats. It counts only this name, unless the queue is shared and the store is no store.JobStore.
 	Counts       map[JobState]JobCount `json:"counts"`

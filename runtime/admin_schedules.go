@@ -80,9 +80,10 @@ func (a Admin) runSchedule(ctx context.Context, name, id string) (found bool, er
 	if err != nil || i < 0 {
 		return false, err
 	}
-	job := ids.New()
+	typ := actors.JobPrefix + statuses[i].Job
+	job := ids.NewMessage(typ)
 	err = a.rt.enqueue(ctx, &store.Enqueue{Message: store.Message{
-		ID: job, Type: actors.JobPrefix + statuses[i].Job, ActorID: job, Operation: actors.JobOperation, Arguments: statuses[i].Arguments,
+		ID: job, Type: typ, ActorID: job, Operation: actors.JobOperation, Arguments: statuses[i].Arguments,
 		Origin: store.FromClient, MaxAttempts: a.rt.cfg.Attempts,
 	}}, nil)
 	if err != nil {
@@ -116,6 +117,8 @@ func (s *survey) explainStop(stop jobs.Stop) string {
 		return fmt.Sprintf(noProcess, "is shutting down")
 	case jobs.ProcessLost:
 		return fmt.Sprintf(noProcess, "has crashed or hangs, and sent its last heartbeat at "+s.clock(stop.LastBeat))
+	case jobs.ProcessForgotten:
+		return fmt.Sprintf(noProcess, "has ended, and is no longer listed")
 	case jobs.ActorPaused:
 		return "Its actor of the type " + JobScheduleType + " is paused. The job runs when that is resumed."
 	}

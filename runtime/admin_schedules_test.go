@@ -44,8 +44,9 @@ func expectStopped(t *testing.T, rt *runtime.Runtime, since, cause string) {
 // rewrittenRegistry lets a test change what a process records about itself.
 type rewrittenRegistry struct {
 	store.Store
-	main   string // replaces the program's main package
-	killed bool   // the end of Run is not recorded
+	main    string // replaces the program's main package
+	version string // replaces that of the build
+	killed  bool   // the end of Run is not recorded
 }
 
 func (s rewrittenRegistry) Register(ctx context.Context, p store.Process) (err error) {
@@ -53,6 +54,7 @@ func (s rewrittenRegistry) Register(ctx context.Context, p store.Process) (err e
 	if s.killed && m.Phase == registry.AfterRun {
 		return nil
 	}
+	m.Version = s.version
 	if s.main != "" {
 		m.Main = s.main
 	}

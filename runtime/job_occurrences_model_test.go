@@ -11,8 +11,8 @@ import (
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 )
 
-// The model has two programs, which repeat the same job for different regions. It shares no code with the runtime: it knows which builds belong to
-// one program, computes occurrences by arithmetic, and walks through time in steps.
+// The model has two programs, which repeat the same job. They have a calendar in common, and the inputs of one only lack a field of the other's. It
+// shares no code with the runtime: it computes occurrences by arithmetic, and walks through time in steps.
 
 const modelStep = 10 * time.Minute // all occurrences are multiples of it
 
@@ -112,8 +112,8 @@ func deployAtRandom(t *testing.T, random *rand.Rand) {
 	programs := []*modelProgram{
 		newModelProgram([]string{inputEU, inputEUFull},
 			modelCalendar{"0 * * * *", hour, 0}, modelCalendar{"20 * * * *", hour, 20 * minute}, modelCalendar{"40 */2 * * *", 2 * hour, 40 * minute}),
-		newModelProgram([]string{inputUS, inputUSFull},
-			modelCalendar{"10 * * * *", hour, 10 * minute}, modelCalendar{"*/20 * * * *", 20 * minute, 0}, modelCalendar{"0,30 * * * *", 30 * minute, 0}),
+		newModelProgram([]string{`{}`, `{"full":true}`},
+			modelCalendar{"20 * * * *", hour, 20 * minute}, modelCalendar{"*/20 * * * *", 20 * minute, 0}, modelCalendar{"0,30 * * * *", 30 * minute, 0}),
 	}
 	d := &deploys{t: t, db: openStore(t)}
 	var web *process // a program without jobs
@@ -122,7 +122,7 @@ func deployAtRandom(t *testing.T, random *rand.Rand) {
 	now := time.Now().UTC()
 	pass(modelStep / 2)
 	for range 150 {
-		for _, p := range programs {
+		for n, p := range programs {
 			switch running := p.running(); {
 			case random.IntN(5) < 2*len(running):
 				b := running[random.IntN(len(running))]
@@ -135,7 +135,7 @@ func deployAtRandom(t *testing.T, random *rand.Rand) {
 				if starts++; b.deployed {
 					returns++
 				}
-				if p.start(b, d.deploy(repeat{b.cron, b.input})) {
+				if p.start(b, d.deployAs(fmt.Sprint("worker", n), repeat{b.cron, b.input})) {
 					catchUps++
 				}
 			}

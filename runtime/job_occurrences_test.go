@@ -11,6 +11,9 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/internal/ids"
+	"github.com/lockstep-go/lockstep/runtime/internal/registry"
+	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // repeat is a schedule of the job "report": a cron expression, and an input as JSON.
@@ -20,7 +23,6 @@ const (
 	inputEU     = `{"region":"eu"}`
 	inputUS     = `{"region":"us"}`
 	inputEUFull = `{"full":true,"region":"eu"}`
-	inputUSFull = `{"full":true,"region":"us"}`
 )
 
 func describeJob(at time.Time, input string) string { return at.Format("Jan 2 15:04 ") + input }
@@ -42,6 +44,12 @@ func (d *deploys) build(schedules ...repeat) runtime.Config {
 func (d *deploys) deploy(schedules ...repeat) *process {
 	d.t.Helper()
 	return start(d.t, d.db, rarePolling(d.build(schedules...)))
+}
+
+// deployAs starts a process of the program with another main package.
+func (d *deploys) deployAs(main string, schedules ...repeat) *process {
+	d.t.Helper()
+	return start(d.t, rewrittenRegistry{Store: d.db, main: main}, rarePolling(d.build(schedules...)))
 }
 
 // passUntil lets time pass until the clock next shows a time such as "03:00" in UTC.
@@ -73,9 +81,13 @@ func TestJ5_DeployRunsEachOccurrenceOnce(t *testing.T) {
 			[]period{each("02:55-03:05", eu, full)},
 			[]string{"Jan 1 03:00 " + inputEUFull},
 		},
-		"the time changes while only another program runs": {
+		"a schedule is removed, and a later deploy adds another": {
 			[]period{one("01:00-01:05", eu), one("02:55-03:05"), one("03:30-03:35", repeat{two, inputEU})},
-			[]string{"Jan 1 03:00 " + inputEU},
+			nil,
+		},
+		"the time becomes earlier between both times": {
+			[]period{one("02:25-02:30", eu), one("02:55-03:05", repeat{two, inputEU})},
+			nil,
 		},
 		"one build has both inputs": {
 			[]period{one("02:55-03:05", eu, full)},
@@ -117,6 +129,96 @@ func TestJ5_DeployRunsEachOccurrenceOnce(t *testing.T) {
 	}
 }
 
+func TestJ5_ChangedScheduleCatchesUpAfterOnlyAWebServerRan(t *testing.T) {
+	for name, main := range map[string]string{"of another program": "web", "of the same program": "worker"} {
+		t.Run(name, func(t *testing.T) {
+			inTimeOn(t, inSQLite, func(t *testing.T) {
+				d := &deploys{t: t, db: openStore(t)}
+				web, worker := d.deployAs(main), d.deployAs("worker", repeat{"20 0 * * *", inputEU})
+				passUntil("00:15")
+				d.stop(worker)
+				d.stop(web)
+				d.deployAs(main)
+				passUntil("00:25")
+				d.deployAs("worker", repeat{"10 0 * * *", inputEU})
+				passUntil("00:30")
+				d.ran.expect(t, "jobs", "Jan 1 00:20 "+inputEU)
+			})
+		})
+	}
+}
+
+func TestJ5_ProgramsKeepTheirOwnInputsAndProblems(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		d := &deploys{t: t, db: openStore(t)}
+		all, us := d.deployAs("all", repeat{"*/10 * * * *", `{}`}), d.deployAs("us", repeat{"*/10 * * * *", inputUS})
+		passUntil("00:15")
+		d.stop(us)
+		passUntil("00:25")
+		want := []string{"Jan 1 00:10 " + inputUS, "Jan 1 00:10 {}", "Jan 1 00:20 {}"}
+		if got := slices.Sorted(slices.Values(d.ran.all())); !slices.Equal(got, want) {
+			t.Errorf("jobs: %v, want %v", got, want)
+		}
+		expectStopped(t, all.Runtime, "00:20:00", "was shut down")
+	})
+}
+
+func TestJ5_ShardsOfOneBuildKeepTheirOwnInputs(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		d := &deploys{t: t, db: rewrittenRegistry{Store: openStore(t), version: "v1.0.0"}}
+		d.deploy(repeat{"5 * * * *", `{}`})
+		d.deploy(repeat{"5 * * * *", `{"shard":1}`})
+		passUntil("00:10")
+		if ran := d.ran.all(); len(ran) != 2 {
+			t.Errorf("jobs: %v, want one for each shard", ran)
+		}
+	})
+}
+
+func TestJ5_MonthlyScheduleOutlastsRetention(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		d, monthly := &deploys{t: t, db: openStore(t)}, repeat{"0 3 20 * *", inputEU}
+		worker, web := d.deploy(monthly), d.deployAs("web")
+		passUntil("00:05")
+		d.stop(worker)
+		passUntil("00:15")
+		d.stop(web)
+		pass(19 * 24 * time.Hour)
+		web = d.deployAs("web")
+		passUntil("03:05")
+		expectStopped(t, web.Runtime, "03:00:00", "is no longer listed")
+		d.deploy(monthly)
+		passUntil("03:10")
+		d.ran.expect(t, "jobs", "Jan 20 03:00 "+inputEU)
+	})
+}
+
+// lateRegistry refuses to record that a process runs until a time.
+type lateRegistry struct {
+	store.Store
+	until time.Time
+}
+
+func (s lateRegistry) Register(ctx context.Context, p store.Process) error {
+	if registry.IsInRun(p) && time.Now().Before(s.until) {
+		return errors.New("no connection")
+	}
+	return s.Store.Register(ctx, p)
+}
+
+func TestJ5_FailedWriteToTheRegistryAtStartLosesNoOccurrence(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		d := &deploys{t: t, db: openStore(t)}
+		d.deploy()
+		pass(70 * time.Second)
+		start(t, lateRegistry{d.db, time.Now().Add(2 * time.Second)}, rarePolling(d.build(repeat{"2-11 * * * *", inputEU})))
+		passUntil("00:15")
+		if ran := d.ran.all(); len(ran) != 10 {
+			t.Errorf("jobs: %v, want ten", ran)
+		}
+	})
+}
+
 func TestJ5_JobAfterYearsOfDowntimeHasTheLatestOccurrence(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		d, january := &deploys{t: t, db: openStore(t)}, repeat{"* * * 1 *", inputEU}
@@ -148,10 +250,10 @@ func TestJ5_HostThatLacksTheTimeZoneFollowsTheReminder(t *testing.T) {
 	})
 }
 
-// This test uses the real clock, because ids do not follow that of a bubble back to the year 2000.
 func TestJobHasTheTimeAtWhichItWasEnqueuedInAllAttempts(t *testing.T) {
-	onlyOn(t, inSQLite, func(t *testing.T) {
-		job, calls := actors.Job[string]("mail"), make(chan actors.JobCall[string], 8)
+	ids.New() // on the real clock, as in an earlier test
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		job, calls := actors.Job[string]("mail"), make(chan actors.JobCall[string], 10)
 		p := definePads(func(turn *actors.Turn[pad], _ *pad, line string) error {
 			job.Emit(turn, line)
 			return nil
@@ -169,6 +271,7 @@ func TestJobHasTheTimeAtWhichItWasEnqueuedInAllAttempts(t *testing.T) {
 		if err := errors.Join(
 			job.Enqueue(t.Context(), rt, "single"),
 			job.Enqueue(t.Context(), rt, "once", actors.IdempotencyKey("a")),
+			job.Enqueue(t.Context(), rt, "keyed", actors.Replace("a"), actors.Available(actors.In(time.Minute))),
 			job.EnqueueMany(t.Context(), rt, []string{"listed"}),
 		); err != nil {
 			t.Fatal(err)

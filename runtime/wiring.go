@@ -95,6 +95,7 @@ func (rt *Runtime) wire() {
 	}
 	rt.effects.Finisher = rt.retention
 	rt.schedules.Store, rt.schedules.Program, rt.schedules.SingleOwner = db, defined, cfg.SingleOwner
+	rt.schedules.Registry = rt.registry
 	rt.schedules.Silent, rt.schedules.Retention = cfg.silentAfter(), cfg.MessageRetention
 	rt.schedules.Enqueue = func(ctx context.Context, e *store.Enqueue) error { return rt.enqueue(ctx, e, nil) }
 }

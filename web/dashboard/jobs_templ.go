@@ -101,7 +101,7 @@ func jobsPage(v view, _ struct{}, d jobsData) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = sectionTitle("Schedules", "those that have ended stay for seven days").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = sectionTitle("Schedules", "those that have ended stay for at least seven days").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -36,7 +36,11 @@ type job struct {
 
 func newPlan(st *state, now time.Time, processes []process) *plan {
 	st.forgetEnded(now)
-	return &plan{state: st, now: now, processes: processes, owed: map[string]time.Time{}}
+	p := &plan{state: st, now: now, processes: processes, owed: map[string]time.Time{}}
+	for _, x := range st.Schedules {
+		p.recordOwner(x)
+	}
+	return p
 }
 
 // dropped returns the schedules that have to end, because they are not among kept and no process runs them.
@@ -57,6 +61,7 @@ func (p *plan) start(wanted []program.Schedule) (started []*schedule) {
 		}
 		if p.Schedules[w.ID] == nil {
 			p.Schedules[w.ID] = &schedule{Schedule: w, Since: p.now}
+			p.recordOwner(p.Schedules[w.ID])
 		}
 		started = append(started, p.Schedules[w.ID])
 	}
@@ -153,7 +158,7 @@ func (p *plan) likeness(x, y *schedule) likeness {
 		return unrelated
 	case p.sameInput(x, y):
 		return byInput
-	case x.Calendar == y.Calendar:
+	case x.Calendar == y.Calendar && p.sameProgram(x, y):
 		return byCalendar
 	}
 	return unrelated
@@ -161,7 +166,7 @@ func (p *plan) likeness(x, y *schedule) likeness {
 
 // replaces reports whether a schedule that starts takes the place of an old one, which has no equally good successor among the known ones.
 func (p *plan) replaces(x, old *schedule, known []*schedule) bool {
-	return old.ended() && p.likeness(x, old) > p.bestSuccessor(old, known)
+	return old.ended() && p.likeness(x, old) > p.bestSuccessor(old, known) && !p.wasRemoved(old, x)
 }
 
 // bestSuccessor returns the highest likeness of an ended schedule to the candidates that have outlasted it.
@@ -174,13 +179,24 @@ func (p *plan) bestSuccessor(old *schedule, candidates []*schedule) (best likene
 	return best
 }
 
-// sameInput reports whether two inputs are equal, or one only has more fields. If one process has both, the difference is intended.
+// sameInput reports whether two inputs are equal, or belong to one program and one only has more fields. If one build has both, the
+// difference is intended.
 func (p *plan) sameInput(x, y *schedule) bool {
 	if x.Fingerprint == y.Fingerprint {
 		return true
 	}
-	return (extends(x.Arguments, y.Arguments) || extends(y.Arguments, x.Arguments)) &&
-		!slices.ContainsFunc(p.processes, func(q process) bool { return p.hasInput(q, x) && p.hasInput(q, y) })
+	return p.sameProgram(x, y) && (extends(x.Arguments, y.Arguments) || extends(y.Arguments, x.Arguments)) && !p.buildHasBoth(x, y)
+}
+
+// buildHasBoth reports whether one process has the inputs of both schedules, or two processes of one version do, such as shards with different flags.
+func (p *plan) buildHasBoth(x, y *schedule) bool {
+	builds := map[string]bool{}
+	for _, q := range p.processes {
+		if p.hasInput(q, x) {
+			builds[q.build()] = true
+		}
+	}
+	return slices.ContainsFunc(p.processes, func(q process) bool { return builds[q.build()] && p.hasInput(q, y) })
 }
 
 // hasInput reports whether a process has the input of a schedule, with any calendar.

@@ -1,9 +1,11 @@
 package jobs
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -27,9 +29,21 @@ func (s *Scheduler) processes(ctx context.Context) ([]process, error) {
 	return list, nil
 }
 
+// build identifies the build of the process. Without a version, each process counts as another build.
+func (p process) build() string { return cmp.Or(p.meta.Version, p.ID) }
+
 func (p process) lists(x *schedule) bool { return slices.Contains(p.meta.Schedules, x.ID) }
 
 // runs reports whether the process has a schedule and would start its jobs. One that drains, or does not call Run, would not.
 func (p process) runs(x *schedule) bool {
 	return p.State == "running" && p.meta.Phase == registry.InRun && p.lists(x)
+}
+
+// ranWithout reports whether the process belongs to a program, has called Run, and lacks a schedule. An unknown program matches all.
+func (p process) ranWithout(x *schedule, main string) bool {
+	return (p.meta.Main == main || p.meta.Main == "" || main == "") && p.meta.Phase != "" && !p.lists(x)
+}
+
+func (p process) livedAt(t time.Time) bool {
+	return p.StartedAt.Before(t) && (p.State != "stopped" || p.BeatAt.After(t))
 }

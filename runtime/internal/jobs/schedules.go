@@ -18,6 +18,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
+	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -33,8 +34,9 @@ const (
 
 // Scheduler keeps the stored schedules. All fields must be set before it is used, except by Define.
 type Scheduler struct {
-	Store   store.Store
-	Program *program.Program
+	Store    store.Store
+	Program  *program.Program
+	Registry *registry.Registry
 	// Enqueue stores a message, and starts its turn if the flush has claimed it.
 	Enqueue func(context.Context, *store.Enqueue) error
 
@@ -116,6 +118,10 @@ func (s *Scheduler) Run(ctx context.Context) error {
 	if len(s.Program.JobTypes) == 0 {
 		<-ctx.Done()
 		return nil
+	}
+	// Other processes end these schedules unless the registry shows that this one runs.
+	if err := s.Registry.StorePhase(ctx); err != nil {
+		return fmt.Errorf("record that this process runs: %w", err)
 	}
 	// They are sent even if they are stored, because a turn that began before this process was registered may be about to end them.
 	if err := s.sendUpdates(ctx, slices.Sorted(maps.Keys(s.Program.Schedules))); err != nil {

@@ -17,10 +17,11 @@ import (
 // maxJobs limits the jobs whose schedules are read together.
 const maxJobs = 1000
 
-// state is that of the actor, whose id is the name of the job. Processes of release 0.4 run the same actor. They keep Last, and do not update it.
+// state is that of the actor, whose id is the name of the job. Processes of release 0.4 run the same actor. They keep Last and Owners, and do not update them.
 type state struct {
-	Schedules map[string]*schedule `json:"schedules"`      // by id
-	Last      map[string]lastJob   `json:"last,omitempty"` // by the id of the schedule
+	Schedules map[string]*schedule `json:"schedules"`        // by id
+	Last      map[string]lastJob   `json:"last,omitempty"`   // by the id of the schedule
+	Owners    map[string]owner     `json:"owners,omitempty"` // by the id of the schedule
 }
 
 // schedule is a stored schedule. It has a reminder unless it has ended.
@@ -50,9 +51,12 @@ func (st *state) sorted() []*schedule {
 	})
 }
 
-// forgetEnded removes the schedules that have ended long ago.
+// forgetEnded removes the schedules whose end and whose first occurrence after it are long ago.
 func (st *state) forgetEnded(now time.Time) {
-	maps.DeleteFunc(st.Schedules, func(_ string, x *schedule) bool { return x.ended() && now.Sub(x.EndedAt) > program.EndedScheduleAge })
+	maps.DeleteFunc(st.Schedules, func(_ string, x *schedule) bool {
+		return x.ended() && now.Sub(later(x.EndedAt, x.next(x.EndedAt))) > program.EndedScheduleAge
+	})
+	maps.DeleteFunc(st.Owners, func(id string, _ owner) bool { return st.Schedules[id] == nil })
 	maps.DeleteFunc(st.Last, func(id string, _ lastJob) bool { return st.Schedules[id] == nil })
 }
 

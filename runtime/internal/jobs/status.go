@@ -15,12 +15,8 @@ import (
 
 // This file describes schedules to operators. It only reads, so it works in any program, and while no process runs.
 
-const (
-	// missedAfter is how long an occurrence may wait before its schedule counts as stopped.
-	missedAfter = 30 * time.Second
-	// deployOverlap is how long the old processes of a deploy may outlast the start of the last new one.
-	deployOverlap = 10 * time.Minute
-)
+// missedAfter is how long an occurrence may wait before its schedule counts as stopped.
+const missedAfter = 30 * time.Second
 
 // The outcomes of a schedule's last job.
 const (
@@ -52,11 +48,12 @@ type Stop struct {
 // Cause is why a schedule has stopped.
 type Cause int
 
-// The causes. The first three are about the last process that ran the schedule.
+// The causes. The first four are about the last process that ran the schedule.
 const (
 	ProcessStopped Cause = iota + 1
 	ProcessDrains
 	ProcessLost
+	ProcessForgotten // its row has expired
 	ActorPaused
 	ActorLate
 )
@@ -180,12 +177,14 @@ func (p *plan) stopOf(status Status, paused bool) Stop {
 		stop.Cause = ActorPaused
 	}
 	if !slices.ContainsFunc(p.processes, func(q process) bool { return q.runs(x) }) {
-		last, found := p.lastProcess(x)
-		if !found || p.wasDeployedOver(last, x) || p.bestSuccessor(x, p.sorted()) != unrelated {
+		if p.Owners[x.ID].DeployFrom.IsZero() || len(p.deployedOver(x)) > 0 || p.bestSuccessor(x, p.sorted()) != unrelated {
 			return Stop{}
 		}
+		last, found := p.lastProcess(x)
 		stop.Cause, stop.LastBeat = causeOf(last), last.BeatAt
-		if status.Outcome == waiting { // jobs are still enqueued until a killed process is known to be dead
+		if !found {
+			stop.Cause = ProcessForgotten
+		} else if status.Outcome == waiting { // jobs are still enqueued until a killed process is known to be dead
 			stop.Since = earlier(stop.Since, x.next(last.BeatAt))
 		}
 	}
@@ -193,27 +192,6 @@ func (p *plan) stopOf(status Status, paused bool) Stop {
 		return Stop{}
 	}
 	return stop
-}
-
-// lastProcess returns the process with the latest heartbeat among those that have run a schedule.
-func (p *plan) lastProcess(x *schedule) (last process, found bool) {
-	for _, q := range p.processes {
-		if q.meta.Phase != "" && q.lists(x) && q.BeatAt.After(last.BeatAt) {
-			last, found = q, true
-		}
-	}
-	return last, found
-}
-
-// wasDeployedOver reports whether a process of the same program, but without the schedule, has taken the place of its last process. One that has
-// started in the first half of that process's life is another role of the program, such as the web server beside a worker.
-func (p *plan) wasDeployedOver(last process, x *schedule) bool {
-	end := earlier(last.BeatAt, x.EndedAt) // heartbeats go on while a process drains
-	from := end.Add(-min(deployOverlap, end.Sub(last.StartedAt)/2))
-	return slices.ContainsFunc(p.processes, func(q process) bool {
-		sameProgram := q.meta.Main == last.meta.Main || q.meta.Main == "" || last.meta.Main == ""
-		return sameProgram && q.meta.Phase != "" && !q.lists(x) && !q.StartedAt.Before(from)
-	})
 }
 
 func causeOf(last process) Cause {

@@ -16,8 +16,13 @@ import (
 // ScheduleType is the type of the actors that keep the schedules of jobs. No application can define it, because of the colon.
 const ScheduleType = "lockstep:schedule"
 
-// EndedScheduleAge is how long a schedule that has ended is remembered. If a process brings it back meanwhile, a missed occurrence gets its job.
-const EndedScheduleAge = 7 * 24 * time.Hour
+const (
+	// EndedScheduleAge is how long a schedule that has ended is remembered after its next occurrence. If a process brings it back meanwhile, a missed
+	// occurrence gets its job.
+	EndedScheduleAge = 7 * 24 * time.Hour
+	// ScheduleActorAge is how long an actor is kept whose schedules have all ended. That is long enough for a yearly one.
+	ScheduleActorAge = 366*24*time.Hour + EndedScheduleAge
+)
 
 // Schedule is a call of actors.JobType.Repeat.
 type Schedule struct {

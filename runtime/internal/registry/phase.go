@@ -52,31 +52,33 @@ func (r *Registry) Enter(ctx context.Context, phase Phase) {
 	r.phase.Store(&phase)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 	defer cancel()
-	r.storePhase(ctx)
+	_ = r.StorePhase(ctx)
 }
 
-// storePhase writes the phase into this process's row, unless it is there already.
-func (r *Registry) storePhase(ctx context.Context) {
+// StorePhase writes the phase into this process's row, unless it is there already.
+func (r *Registry) StorePhase(ctx context.Context) error {
 	phase := r.phase.Load()
 	if phase == r.storedPhase.Load() {
-		return
+		return nil
 	}
 	list, err := r.Store.Processes(ctx)
 	own := slices.IndexFunc(list, func(p store.Process) bool { return p.ID == r.Process })
 	if err != nil || own < 0 {
-		return
+		return err
 	}
 	row := r.row()
 	row.StartedAt, row.State = list[own].StartedAt, list[own].State
 	if row.State == "stopped" { // it was taken for dead
 		row.State = "draining"
 		if *phase == InRun {
-			return // the next heartbeat registers it again
+			return nil // the next heartbeat registers it again
 		}
 	}
-	if r.Store.Register(ctx, row) == nil {
-		r.storedPhase.Store(phase)
+	if err := r.Store.Register(ctx, row); err != nil {
+		return err
 	}
+	r.storedPhase.Store(phase)
+	return nil
 }
 
 // endedProperly reports whether Run has returned in all of these processes.

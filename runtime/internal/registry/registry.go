@@ -162,7 +162,7 @@ func (r *Registry) BeatIfDue(ctx context.Context) (beat bool) {
 		r.beatAt.Store(last)
 		return false
 	}
-	r.storePhase(ctx)
+	_ = r.StorePhase(ctx)
 	return true
 }
 
@@ -175,7 +175,7 @@ func (r *Registry) Drain(ctx context.Context) {
 
 // Leave gives back what this process still has and marks it stopped. It retries after transient errors, until ctx ends.
 func (r *Registry) Leave(ctx context.Context) error {
-	r.storePhase(ctx)
+	_ = r.StorePhase(ctx)
 	for wait := 10 * time.Millisecond; ; wait = min(2*wait, time.Second) {
 		left, err := r.Store.Leave(ctx, r.Process)
 		if !errors.Is(err, store.ErrTransient) || ctx.Err() != nil {

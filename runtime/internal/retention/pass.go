@@ -116,7 +116,7 @@ func (r *Retention) Actors(ctx context.Context, p *Pass) error {
 	if p.Type != "" || len(r.Program.JobTypes) == 0 {
 		return nil
 	}
-	return r.actorsOf(ctx, p, program.ScheduleType, program.EndedScheduleAge)
+	return r.actorsOf(ctx, p, program.ScheduleType, program.ScheduleActorAge)
 }
 
 // actorsOf walks the actors of a type once.
