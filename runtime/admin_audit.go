@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -174,6 +175,7 @@ type action[T any] struct {
 	arguments          json.RawMessage // without hidden fields
 	input              any             // what a request with the same key must repeat, compared as JSON
 	summary            func(T) string  // may be nil
+	stepwise           bool            // a failure keeps what was done, so its entry has the summary too
 }
 
 // keyedResult is what the audit log keeps for repetitions of an action.
@@ -207,7 +209,7 @@ func act[T any](ctx context.Context, a Admin, x action[T], do func() (T, error))
 		return stored.Value, err
 	}
 	result, err = do()
-	if err == nil && x.summary != nil {
+	if (err == nil || x.stepwise) && x.summary != nil {
 		entry.Summary = actors.CleanText(x.summary(result), MaxReason)
 	}
 	if err == nil && operator.Key != "" {
@@ -282,7 +284,7 @@ func (a Admin) recordOutcome(ctx context.Context, e store.AuditEntry, failure er
 	case errors.Is(failure, actors.ErrUnauthorized):
 		e.Outcome = string(AuditRefused)
 	default:
-		e.Outcome, e.Summary = string(AuditFailed), telemetry.FailureOf(failure).Kind
+		e.Outcome, e.Summary = string(AuditFailed), strings.TrimSuffix(telemetry.FailureOf(failure).Kind+"; "+e.Summary, "; ")
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outcomeTimeout)
 	defer cancel()

@@ -6,26 +6,31 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 )
 
+// jobsAtOnce is how many jobs an action changes concurrently, so that the database can commit them together.
+const jobsAtOnce = 8
+
 // RunJobs makes the selected jobs due now, and returns how many. A job that was given up has all its attempts again. A schedule gets one more job,
 // which serves no occurrence; a schedule that has ended must be named in IDs. The limits of a queue still hold. Jobs that wait, run or are paused
 // stay as they are, and so does a job of actors.Replace for later that this program lacks.
 //
-// The policy is asked about "retry effect", without an id and then with that of each job. CancelJobs has the rules for the selection.
+// The policy is asked about "retry effect", without an id and then with that of each job. For a job for later it is also asked about
+// "retry run" with type/id of its actor, and for a schedule about "tell instance" with "job:NAME/". CancelJobs has the rules for the selection.
 func (a Admin) RunJobs(ctx context.Context, s JobSelection) (int, error) {
 	x := action[int]{name: "retry", resource: "effect", summary: func(n int) string { return fmt.Sprintf("%d made due", n) }}
 	if s.State == JobWaiting || s.State == JobRunning {
 		x.invalid = &OutOfRange{"state", string(s.State), "later, retrying, given_up or repeats, because the other jobs are due already"}
 	}
 	search, invalid := a.newJobSearch(s, MaxAdminList)
-	x.invalid, x.detail, x.input = cmp.Or(invalid, x.invalid), s.describe(), s
+	x.invalid, x.detail, x.input, x.stepwise = cmp.Or(invalid, x.invalid), s.describe(), s, true
 	return act(ctx, a, x, func() (int, error) {
 		search.states = slices.DeleteFunc(search.states, func(state JobState) bool { return state == JobWaiting || state == JobRunning })
-		jobs, err := search.authorized(ctx, x, func(job foundJob) string { return job.ID })
+		jobs, err := search.authorized(ctx, s.rightsToRun)
 		if err != nil {
 			return 0, err
 		}
@@ -34,23 +39,23 @@ func (a Admin) RunJobs(ctx context.Context, s JobSelection) (int, error) {
 }
 
 // CancelJobs deletes the selected jobs, and returns how many. The context of a running attempt ends within Config.Renew. Its place in a queue and
-// its key of actors.Replace are free at once. A job of Replace that does not wait for a worker yet is removed in its key's next turn.
-// A job for later loses its idempotency key.
+// its key of actors.Replace are free at once. A job for later loses its idempotency key.
 //
-// The jobs are those of the page that ListJobs returns when the call begins, so jobs that are enqueued later stay. A list that has not started
-// counts as one job, and stays if Search finds only some of its inputs. With an error, the count says how far the call has come.
+// The jobs are those of the page that ListJobs returns during the call. To change only jobs that an operator has seen, pass their IDs.
+// A list that has not started counts as one job, and stays if Search finds only some of its inputs.
+// With an error, the count says how far the call has come.
 // A search reads the inputs of up to MaxCount jobs. If ListJobs reports Partial, pass its Next as After to reach the others.
 //
-// The policy is asked about "destroy instance", without an id and then with type/id of each job's actor. If it refuses one job, none is changed.
+// The policy is asked about "destroy instance", with "job:NAME/" and then with type/id of each job's actor. If it refuses one job, none is changed.
 func (a Admin) CancelJobs(ctx context.Context, s JobSelection) (int, error) {
-	x := action[int]{name: "destroy", resource: "instance", summary: func(n int) string { return fmt.Sprintf("%d cancelled", n) }}
+	x := action[int]{name: "destroy", resource: "instance", id: s.resourceID(""), summary: func(n int) string { return fmt.Sprintf("%d cancelled", n) }}
 	if s.State == JobRepeats {
 		x.invalid = &OutOfRange{"state", string(s.State), "that of a job; to end a schedule, remove its call of Repeat"}
 	}
 	search, invalid := a.newJobSearch(s, MaxAdminList)
-	x.invalid, x.detail, x.input = cmp.Or(invalid, x.invalid), s.describe(), s
+	x.invalid, x.detail, x.input, x.stepwise = cmp.Or(invalid, x.invalid), s.describe(), s, true
 	return act(ctx, a, x, func() (int, error) {
-		jobs, err := search.authorized(ctx, x, func(job foundJob) string { return search.typ + "/" + job.ActorID })
+		jobs, err := search.authorized(ctx, s.rightsToCancel)
 		if err != nil {
 			return 0, err
 		}
@@ -58,81 +63,113 @@ func (a Admin) CancelJobs(ctx context.Context, s JobSelection) (int, error) {
 	})
 }
 
-// describe returns the selection for the audit log. It leaves out the text of the search, which may be part of an input.
+// describe returns the selection for the audit log. It leaves out the texts of Key and Search, which may be part of an input.
 func (s JobSelection) describe() string {
-	search := ""
-	if s.Search != "" {
-		search = "yes"
+	given := map[bool]string{true: "yes"}
+	return describeFilter("job", s.Name, "state", string(s.State), "key", given[s.Key != ""], "search", given[s.Search != ""], "ids", strings.Join(s.IDs, ","))
+}
+
+// rightsToRun returns what the policy must allow. The right to retry effects alone starts no work before its time.
+func (s JobSelection) rightsToRun(job foundJob) []actors.AdminRequest {
+	rights := []actors.AdminRequest{{Action: "retry", Resource: "effect", ResourceID: job.callID}}
+	if job.State == JobLater {
+		return append(rights, actors.AdminRequest{Action: "retry", Resource: "run", ResourceID: s.resourceID(job.ActorID)})
 	}
-	return describeFilter("job", s.Name, "state", string(s.State), "search", search, "ids", strings.Join(s.IDs, ","))
+	if job.State == JobRepeats {
+		return append(rights, actors.AdminRequest{Action: "tell", Resource: "instance", ResourceID: s.resourceID("")})
+	}
+	return rights
+}
+
+func (s JobSelection) rightsToCancel(job foundJob) []actors.AdminRequest {
+	return []actors.AdminRequest{{Action: "destroy", Resource: "instance", ResourceID: s.resourceID(job.ActorID)}}
 }
 
 // authorized returns the jobs of an action, if the policy allows it for all of them.
-func (s *jobSearch) authorized(ctx context.Context, x action[int], resourceID func(foundJob) string) ([]foundJob, error) {
-	if s.Details = s.Details && s.Search != ""; s.Details { // the count would reveal what inputs contain
-		if err := s.admin.Authorize(ctx, actors.AdminRequest{Action: "inspect", Resource: "effect"}); err != nil {
-			return nil, err
-		}
-	}
-	if s.Before.IsZero() {
-		now, err := s.admin.rt.store.Now(ctx)
-		if err != nil {
-			return nil, fmt.Errorf("select jobs: %w", err)
-		}
-		s.Before = now
-	}
+func (s *jobSearch) authorized(ctx context.Context, rights func(foundJob) []actors.AdminRequest) ([]foundJob, error) {
+	s.admin.unchecked, s.Details = false, s.Search != "" // the count of a search reveals what inputs contain
 	if err := s.run(ctx); err != nil {
 		return nil, err
 	}
 	jobs := slices.DeleteFunc(s.found, func(job foundJob) bool { return job.partly })
 	for _, job := range jobs {
-		if err := s.admin.Authorize(ctx, actors.AdminRequest{Action: x.name, Resource: x.resource, ResourceID: resourceID(job)}); err != nil {
-			return nil, err
+		for _, right := range rights(job) {
+			if err := s.admin.Authorize(ctx, right); err != nil {
+				return nil, err
+			}
 		}
 	}
 	return jobs, nil
 }
 
-func (s *jobSearch) hurry(ctx context.Context, jobs []foundJob) (n int, err error) {
-	var retries []string
-	for _, job := range jobs {
-		done := false
-		switch {
-		case job.State == JobRetrying:
-			retries = append(retries, job.ID)
-		case job.State == JobGivenUp:
-			var r Retry
-			r, err = s.admin.retryEffect(ctx, job.ID)
-			done = r.Outcome == Retried
-		case job.State == JobLater && !job.Paused:
-			done, err = s.hurryBeforeTurn(ctx, job)
-		case job.State == JobRepeats && (job.Schedule.EndedAt.IsZero() || s.IDs != nil): // an ended schedule would double its successor
-			done, err = s.admin.runSchedule(ctx, s.Name, job.ID)
+// changeJobs calls change for each job until one fails, and counts those for which it reports true.
+func changeJobs(ctx context.Context, jobs []foundJob, change func(context.Context, foundJob) (bool, error)) (n int, err error) {
+	for chunk := range slices.Chunk(jobs, jobsAtOnce) {
+		var wg sync.WaitGroup
+		var mu sync.Mutex
+		for _, job := range chunk {
+			wg.Go(func() {
+				done, failure := change(ctx, job)
+				mu.Lock()
+				defer mu.Unlock()
+				if err = cmp.Or(err, failure); done {
+					n++
+				}
+			})
 		}
-		if err != nil {
-			return n, err
-		}
-		if done {
-			n++
+		if wg.Wait(); err != nil {
+			break
 		}
 	}
-	if len(retries) == 0 {
-		return n, nil
+	return n, err
+}
+
+func (s *jobSearch) hurry(ctx context.Context, jobs []foundJob) (int, error) {
+	var retries []string
+	for _, job := range jobs {
+		if job.State == JobRetrying {
+			retries = append(retries, job.callID)
+		}
+	}
+	n, err := changeJobs(ctx, jobs, s.hurryOne)
+	if err != nil || len(retries) == 0 {
+		return n, err
 	}
 	hurried, err := s.store.HurryEffects(ctx, retries, s.now)
 	s.admin.rt.notify.WorkForAll(tasks.Effects, s.Name, 0)
 	return n + hurried, err
 }
 
-func (s *jobSearch) hurryBeforeTurn(ctx context.Context, job foundJob) (bool, error) {
-	if job.Key == "" {
-		return s.admin.retryRun(ctx, job.stored.Actor)
-	}
-	if !s.admin.rt.program.IsJob(s.typ) {
+// hurryOne makes a job due that is not retrying, and reports whether it could.
+func (s *jobSearch) hurryOne(ctx context.Context, job foundJob) (bool, error) {
+	switch {
+	case job.State == JobGivenUp:
+		r, err := s.admin.retryEffect(ctx, job.callID)
+		return err == nil && r.Outcome == Retried, err
+	case job.State == JobRepeats && (job.Schedule.EndedAt.IsZero() || s.IDs != nil): // an ended schedule would double its successor
+		return s.admin.runSchedule(ctx, s.Name, job.ID)
+	case job.State != JobLater || job.Paused:
 		return false, nil
+	case job.Key == "":
+		return s.admin.retryRun(ctx, job.stored.Actor)
+	case s.admin.rt.program.IsJob(s.typ):
+		return s.callKey(ctx, job, actors.HurryJobCall)
 	}
-	_, err := s.admin.rt.TellCall(ctx, actors.HurryJobCall(job.stored.Actor, job.nextID))
-	return true, err
+	return false, nil
+}
+
+// callKey sends a call to the actor of a job's key. It waits for the turn, which a process without workers runs itself, unless the key is paused.
+func (s *jobSearch) callKey(ctx context.Context, job foundJob, newCall func(actors.Address, string) actors.Call) (done bool, err error) {
+	only := job.callID
+	if s.IDs == nil && s.Search == "" && job.stored.Operation != actors.JobOperation && !strings.HasPrefix(s.Key, only) {
+		only = "" // the row stands for all calls that the key has not handled, and the selection names none of them
+	}
+	if call := newCall(job.stored.Actor, only); job.Paused {
+		_, err = s.admin.rt.TellCall(ctx, call)
+	} else {
+		_, err = s.admin.rt.AskCall(ctx, call)
+	}
+	return err == nil, err
 }
 
 // cancel deletes the effects first, because they are the closest to their start.
@@ -144,7 +181,7 @@ func (s *jobSearch) cancel(ctx context.Context, jobs []foundJob) (int, error) {
 			others = append(others, job)
 			continue
 		}
-		effects = append(effects, job.ID)
+		effects = append(effects, job.callID)
 		if actors.EndsWithItsJob(job.ActorID) {
 			ended = append(ended, job.stored.Instance)
 		}
@@ -153,14 +190,9 @@ func (s *jobSearch) cancel(ctx context.Context, jobs []foundJob) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	for _, job := range others {
-		done, err := s.cancelBeforeTurn(ctx, job)
-		if err != nil {
-			return n, err
-		}
-		if done {
-			n++
-		}
+	more, err := changeJobs(ctx, others, s.cancelBeforeTurn)
+	if n += more; err != nil {
+		return n, err
 	}
 	// Retention would not delete the actors of a job that no program has.
 	for instances := range slices.Chunk(ended, 100) {
@@ -176,8 +208,7 @@ func (s *jobSearch) cancel(ctx context.Context, jobs []foundJob) (int, error) {
 func (s *jobSearch) cancelBeforeTurn(ctx context.Context, job foundJob) (bool, error) {
 	rt := s.admin.rt
 	if job.Key != "" && rt.program.IsJob(s.typ) { // the key's actor knows whether the job was replaced, and an earlier job may be running
-		_, err := rt.TellCall(ctx, actors.CancelJobCall(job.stored.Actor, job.nextID))
-		return true, err
+		return s.callKey(ctx, job, actors.CancelJobCall)
 	}
 	current, err := s.store.ReadJobs(ctx, []string{job.stored.ID}, s.now)
 	if err != nil {

@@ -35,14 +35,14 @@ const maxJobSearch = 1000 // bytes
 type JobSelection struct {
 	Name  string
 	State JobState // "" is any but JobRepeats
-	// Search is a whole id of a job or its actor, or a whole key of actors.Replace or actors.IdempotencyKey. With Details it also finds the jobs
-	// that have this text in the JSON of their input, in upper or lower case. Hidden fields are not searched. It has at most 1,000 bytes.
+	Key   string   // a whole key of actors.Replace or actors.IdempotencyKey, or the id of a job or its actor
+	// Search is text in the JSON of the input, in upper or lower case, of at most 1,000 bytes. Hidden fields are not searched. It needs the same
+	// rights as Details.
 	Search  string
-	IDs     []string  // of ListedJobs, at most MaxAdminList; a list that is empty but not nil selects nothing
-	Before  time.Time // leaves out the jobs that were enqueued or given up later; see JobList.At
-	After   string    // JobList.Next of the page before
-	Limit   int       // at most MaxAdminList, which is the default of an action; that of a list is 100
-	Details bool      // reads inputs and error texts, for which the policy is asked about "inspect effect"
+	IDs     []string // of ListedJobs, at most MaxAdminList; a list that is empty but not nil selects nothing
+	After   string   // JobList.Next of the page before
+	Limit   int      // at most MaxAdminList, which is the default of an action; that of a list is 100
+	Details bool     // lists inputs and error texts
 }
 
 // JobList is one page of jobs.
@@ -55,7 +55,8 @@ type JobList struct {
 
 // ListedJob is an unfinished job, a list of EnqueueMany that has not started, or a schedule.
 type ListedJob struct {
-	// ID is that of the actors.JobCall, of the list or of the schedule. For a job of actors.Replace it is ActorID until the job waits for a worker.
+	// ID is that of the actors.JobCall, of the list or of the schedule. For a job of actors.Replace, a dot and a second id follow.
+	// It is the same in all states, and never selects the job that has replaced this one.
 	ID      string   `json:"id"`
 	ActorID string   `json:"actor_id,omitempty"`
 	Key     string   `json:"key,omitempty"` // of actors.Replace
@@ -74,12 +75,19 @@ type ListedJob struct {
 	Schedule *JobSchedule `json:"schedule,omitempty"` // for JobRepeats
 }
 
-// ListJobs lists unfinished jobs, also of a name that this program lacks. Those that an id or a key has found come first. The others follow state
-// by state, the earliest first. A job that changes its state meanwhile may be missing, or appear again on a later page.
+// ListJobs lists unfinished jobs, also of a name that this program lacks. They come state by state, the earliest first, unless Key or IDs
+// is set. A job that changes its state meanwhile may be missing, or appear again on a later page.
+//
+// The policy is asked about "list effect", or "list queue" for schedules. For Details and Search it is also asked about "inspect effect", and
+// about "inspect instance" with the id "job:NAME/".
 //
 // The error wraps errors.ErrUnsupported if the store is no store.JobStore. The same holds for RunJobs and CancelJobs.
 func (a Admin) ListJobs(ctx context.Context, s JobSelection) (JobList, error) {
-	if err := a.mayList(ctx, "effect", s.Details); err != nil {
+	resource := "effect"
+	if s.State == JobRepeats {
+		resource = "queue"
+	}
+	if err := a.may(ctx, "list", resource, ""); err != nil {
 		return JobList{}, err
 	}
 	search, err := a.newJobSearch(s, 100)
@@ -91,9 +99,25 @@ func (a Admin) ListJobs(ctx context.Context, s JobSelection) (JobList, error) {
 	}
 	list := JobList{Jobs: []ListedJob{}, Next: search.next, Partial: search.partial, At: search.now}
 	for _, job := range search.found {
+		if !s.Details {
+			job.removeDetails()
+		}
 		list.Jobs = append(list.Jobs, job.ListedJob)
 	}
 	return list, a.addStartTimes(ctx, list)
+}
+
+// removeDetails removes what was only read for a search.
+func (j *ListedJob) removeDetails() {
+	j.Input, j.ErrorText = nil, ""
+	if j.Schedule != nil {
+		j.Schedule.Input = ""
+	}
+}
+
+// resourceID returns how the policy knows an actor of these jobs. The actor id "" stands for all of them.
+func (s JobSelection) resourceID(actorID string) string {
+	return actors.JobPrefix + s.Name + "/" + actorID
 }
 
 func (s JobSelection) check() error {
@@ -116,7 +140,7 @@ func (s JobSelection) check() error {
 	return nil
 }
 
-// jobCursor is a place in a list of jobs. Its state is "" among the jobs that come first, which are ordered by id.
+// jobCursor is a place in a list of jobs. Its state is "" if Key or IDs select the jobs, which are then ordered by id.
 type jobCursor struct {
 	state JobState
 	store.Position

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -29,7 +28,6 @@ type jobSearch struct {
 	texts  []string // to look for in inputs, in lower case
 
 	now      time.Time
-	named    map[string]bool // the jobs that an id or a key has found, by store.Job.ID
 	examined int
 	found    []foundJob
 	next     string
@@ -41,7 +39,7 @@ type foundJob struct {
 	ListedJob
 	cursor jobCursor
 	stored store.Job // without its documents
-	nextID string    // of the actors.NextJob that it is; "" stands for the latest job of its key
+	callID string    // ID without the instance of a key
 	partly bool      // it is a list, of which only some jobs have the text of the search
 }
 
@@ -57,12 +55,12 @@ func (a Admin) newJobSearch(sel JobSelection, defaultLimit int) (*jobSearch, err
 		return nil, fmt.Errorf("list jobs: %w: %T does not implement store.JobStore", errors.ErrUnsupported, a.rt.store)
 	}
 	sel.Limit = limit
-	s := &jobSearch{JobSelection: sel, admin: a, store: jobs, typ: actors.JobPrefix + sel.Name, after: after, named: map[string]bool{}}
+	s := &jobSearch{JobSelection: sel, admin: a, store: jobs, typ: actors.JobPrefix + sel.Name, after: after}
 	if s.states = slices.Clone(jobStates); sel.State != "" {
 		s.states = []JobState{sel.State}
 	}
-	if sel.Details && sel.Search != "" {
-		s.texts = spellingsInJSON(strings.ToLower(sel.Search))
+	if sel.Search != "" {
+		s.Details, s.texts = true, spellingsInJSON(strings.ToLower(sel.Search))
 	}
 	return s, nil
 }
@@ -81,17 +79,22 @@ func spellingsInJSON(text string) []string {
 }
 
 func (s *jobSearch) run(ctx context.Context) (err error) {
+	if s.Details { // an input is the argument of a message, and later of an effect
+		if err := s.admin.may(ctx, "inspect", "effect", ""); err != nil {
+			return err
+		}
+		if err := s.admin.may(ctx, "inspect", "instance", s.resourceID("")); err != nil {
+			return err
+		}
+	}
 	if s.now, err = s.admin.rt.store.Now(ctx); err != nil {
 		return fmt.Errorf("list jobs: %w", err)
 	}
 	if s.State == JobRepeats {
 		return s.findSchedules(ctx)
 	}
-	if err := s.findNamed(ctx); err != nil {
-		return err
-	}
-	if s.IDs != nil || s.Search != "" && !s.Details {
-		return nil
+	if s.IDs != nil || s.Key != "" {
+		return s.findNamed(ctx)
 	}
 	for _, state := range s.states[max(slices.Index(s.states, s.after.state), 0):] {
 		if err := s.findInState(ctx, state); err != nil {
@@ -105,36 +108,41 @@ func (s *jobSearch) findSchedules(ctx context.Context) error {
 	byJob, err := s.admin.jobSchedules(ctx, s.Name, s.Details)
 	all := byJob[s.Name]
 	for _, x := range all[slices.IndexFunc(all, func(x JobSchedule) bool { return x.ID == s.after.ID })+1:] {
-		job := ListedJob{ID: x.ID, State: JobRepeats, Time: x.Next, Input: json.RawMessage(x.Input), Schedule: &x}
-		if (s.IDs == nil || slices.Contains(s.IDs, x.ID)) && (s.Search == "" || s.Search == x.ID || s.hasText(job.Input)) {
-			s.add(foundJob{ListedJob: job, cursor: jobCursor{Position: store.Position{ID: x.ID}}})
+		job := foundJob{
+			ListedJob: ListedJob{ID: x.ID, State: JobRepeats, Time: x.Next, Input: json.RawMessage(x.Input), Schedule: &x},
+			cursor:    jobCursor{Position: store.Position{ID: x.ID}}, callID: x.ID,
+		}
+		if s.isNamed(job) && (s.Search == "" || s.hasText(job.Input)) {
+			s.add(job)
 		}
 	}
 	return err
 }
 
-// findNamed finds the jobs that IDs names, or else those whose id or key is Search.
+// keyNames returns the ids of jobs and actors that Key can stand for.
+func (s *jobSearch) keyNames() []string {
+	replaced, idempotent := actors.JobActorIDs(s.Key)
+	return slices.DeleteFunc([]string{s.Key, replaced, idempotent}, func(id string) bool { return actors.CheckID(id) != nil })
+}
+
+// isNamed reports whether a job matches IDs and Key. The id of a list also names the jobs that it has become.
+func (s *jobSearch) isNamed(job foundJob) bool {
+	hasID := func(id string) bool { return id == job.ID || id == job.callID || id == job.stored.Message }
+	if s.IDs != nil && !slices.ContainsFunc(s.IDs, hasID) {
+		return false
+	}
+	return s.Key == "" || hasID(s.Key) || slices.Contains(s.keyNames(), job.ActorID)
+}
+
+// findNamed finds the jobs of IDs or Key, without reading those of other actors.
 func (s *jobSearch) findNamed(ctx context.Context) error {
-	if s.Search != "" {
-		replaced, idempotent := actors.JobActorIDs(s.Search)
-		names := slices.DeleteFunc([]string{s.Search, replaced, idempotent}, func(id string) bool { return actors.CheckID(id) != nil })
-		ids, err := s.lookUp(ctx, names, true)
-		if err != nil {
-			return err
-		}
-		for _, id := range ids {
-			s.named[id] = true
-		}
+	names := s.IDs
+	if names == nil {
+		names = s.keyNames()
 	}
-	if s.after.state != "" {
-		return nil
-	}
-	ids := slices.Sorted(maps.Keys(s.named))
-	if s.IDs != nil {
-		var err error
-		if ids, err = s.lookUp(ctx, s.IDs, false); err != nil {
-			return err
-		}
+	ids, err := s.lookUp(ctx, names)
+	if err != nil {
+		return err
 	}
 	var positions []store.Position
 	for _, id := range ids {
@@ -145,49 +153,36 @@ func (s *jobSearch) findNamed(ctx context.Context) error {
 	return s.examine(ctx, "", positions)
 }
 
-// lookUp returns the sorted values of store.Job.ID that ids of jobs, lists and actors can stand for. The id of an actor stands for its job that
-// is no effect yet, and with wholeActors also for its effects.
-func (s *jobSearch) lookUp(ctx context.Context, names []string, wholeActors bool) ([]string, error) {
-	db := s.admin.rt.store
-	instances, err := db.States(ctx, s.typ, names)
+// lookUp returns the sorted values of store.Job.ID that ids of jobs, lists and actors can stand for.
+func (s *jobSearch) lookUp(ctx context.Context, names []string) (ids []string, err error) {
+	found, err := s.admin.rt.store.States(ctx, s.typ, names)
 	if err != nil {
 		return nil, err
 	}
-	ids := slices.Clone(names) // those of effects stand for themselves
-	for _, i := range instances {
-		ids = append(ids, i.ID)
-		if wholeActors {
-			effects, err := s.effectsOf(ctx, i.ID, "")
+	instances := map[string]string{}
+	for _, i := range found {
+		instances[i.Key.ID] = i.ID
+	}
+	for _, name := range names {
+		ids = append(ids, strings.SplitN(name, ".", 2)...) // an effect, and the instance of its key
+		instance := instances[name]
+		if instance == "" && isID(name) {
+			m, _, _, err := s.admin.rt.store.Message(ctx, name)
 			if err != nil {
 				return nil, err
 			}
-			ids = append(ids, effects...)
+			instance = m.Instance
 		}
-	}
-	for _, name := range names {
-		if !isID(name) || slices.ContainsFunc(instances, func(i store.Instance) bool { return i.Key.ID == name }) {
-			continue
+		if instance != "" {
+			effects, err := s.effectsOf(ctx, instance, "")
+			if err != nil {
+				return nil, err
+			}
+			ids = append(append(ids, instance), effects...)
 		}
-		more, err := s.lookUpMessage(ctx, name)
-		if err != nil {
-			return nil, err
-		}
-		ids = append(ids, more...)
 	}
 	slices.Sort(ids)
 	return slices.Compact(ids), nil
-}
-
-// lookUpMessage returns the instance of a message that is still a job or a list, or else the effects that it has become.
-func (s *jobSearch) lookUpMessage(ctx context.Context, id string) ([]string, error) {
-	m, _, outcome, err := s.admin.rt.store.Message(ctx, id)
-	if err != nil || outcome == store.Missing || m.Type != s.typ {
-		return nil, err
-	}
-	if m.Status == store.Live {
-		return []string{m.Instance}, nil
-	}
-	return s.effectsOf(ctx, m.Instance, m.ID)
 }
 
 // effectsOf returns the ids of an instance's effects: those of one message, or all if message is "".
@@ -260,14 +255,8 @@ func (s *jobSearch) read(ctx context.Context, positions []store.Position) (map[s
 
 // belongsTo reports whether a job is in a part of the list, apart from the search. Its state may have changed since its position was read.
 func (s *jobSearch) belongsTo(part JobState, job store.Job) bool {
-	recent := job.StoredAt.After(s.Before) || job.State == store.JobGivenUp && job.Time.After(s.Before)
-	if job.Actor.Type != s.typ || recent && !s.Before.IsZero() {
-		return false
-	}
-	if part == "" {
-		return slices.Contains(s.states, JobState(job.State))
-	}
-	return part == JobState(job.State) && !s.named[job.ID]
+	state := JobState(job.State)
+	return job.Actor.Type == s.typ && slices.Contains(s.states, state) && (part == "" || part == state)
 }
 
 // add adds a job unless it was found before. If the page is full, it ends the search.
@@ -281,9 +270,12 @@ func (s *jobSearch) add(job foundJob) {
 	}
 }
 
-// match describes a job, and reports whether Search finds it.
+// match describes a job, and reports whether it matches IDs, Key and Search.
 func (s *jobSearch) match(stored store.Job) (foundJob, bool) {
 	job, inputs := describeJob(stored)
+	if !s.isNamed(job) {
+		return job, false
+	}
 	hits := 0
 	if s.Details {
 		job.ErrorText = stored.ErrorText
@@ -298,7 +290,7 @@ func (s *jobSearch) match(stored store.Job) (foundJob, bool) {
 			job.Input, _ = json.Marshal(inputs) // each is valid or nil
 		}
 	}
-	if s.Search == "" || s.named[stored.ID] {
+	if s.Search == "" {
 		return job, true
 	}
 	job.partly = hits < len(inputs)
@@ -322,20 +314,24 @@ func describeJob(stored store.Job) (job foundJob, inputs []json.RawMessage) {
 	case stored.IsEffect():
 		inputs = append(inputs, stored.Arguments)
 	case keyed:
-		job.ID = stored.Actor.ID // the job's own id would not lead to it once retention has deleted its call
-		doc := stored.Arguments  // of a call that waits for its turn, which have the form of the state
+		job.ID = cmp.Or(stored.Message, stored.ID)
+		doc := stored.Arguments // of a call that waits for its turn, which have the form of the state
 		if stored.Operation == actors.JobOperation {
-			doc, job.nextID = stored.ActorState, stored.Message // no job has this id, so an action on an outdated wake-up does nothing
+			doc = stored.ActorState
 		}
 		var state actors.JobState
 		if json.Unmarshal(doc, &state) == nil && state.Next != nil {
-			job.nextID, inputs = state.Next.ID, append(inputs, state.Next.Input)
+			job.ID, inputs = cmp.Or(state.Next.ID, job.ID), append(inputs, state.Next.Input)
 		}
 	case stored.Operation == actors.JobOperation:
 		job.ID, inputs = stored.Message, append(inputs, stored.Arguments)
 	default:
 		_ = json.Unmarshal(stored.Arguments, &inputs)
 		job.ID, job.Size = stored.Message, len(inputs)
+	}
+	job.callID = job.ID
+	if keyed { // the job's own id does not lead to it once retention has deleted its call
+		job.ID += "." + stored.Instance
 	}
 	return job, inputs
 }

@@ -130,12 +130,16 @@ func TestJ9_JobsAreFoundByStateIDKeyAndInput(t *testing.T) {
 		o.expect(runtime.JobSelection{}, "given_up:broken later:[x1,x2] later:moved later:once later:plain retrying:busy running:hangs")
 		o.expectCounts("mail 4 0 1 1 1")
 		for search, want := range map[string]string{
-			"order:1": "later:once", "booking:7": "later:moved", "booking": "", "X2": "later:[x1,x2]", "b": "given_up:broken retrying:busy", "\x00\xff": "",
+			"booking:7": "", "X2": "later:[x1,x2]", "b": "given_up:broken retrying:busy", "\x00\xff": "",
 		} {
 			o.expect(runtime.JobSelection{Search: search}, want)
 		}
+		for key, want := range map[string]string{"order:1": "later:once", "booking:7": "later:moved", "booking": "", "plain": "", ".": "", "\x00\xff": ""} {
+			o.expect(runtime.JobSelection{Key: key}, want)
+		}
 		for _, job := range o.list(runtime.JobSelection{}) {
-			for _, s := range []runtime.JobSelection{{Search: job.ID}, {IDs: []string{job.ID, job.ID}}} {
+			callID, _, _ := strings.Cut(job.ID, ".")
+			for _, s := range []runtime.JobSelection{{Key: job.ID}, {Key: callID}, {IDs: []string{job.ID, job.ID}}} {
 				if got := o.list(s); len(got) != 1 || got[0].ID != job.ID {
 					t.Errorf("%+v finds %+v, want the job %s", s, got, job.Input)
 				}
@@ -188,12 +192,12 @@ func TestJ9_CancellingTheNextJobOfAKeyLeavesTheRunningOne(t *testing.T) {
 			pass(time.Second)
 		}
 		o := jobOperator{t, rt.Admin()}
-		shown := o.now()
-		if jobs := o.list(runtime.JobSelection{Search: "k"}); len(jobs) != 2 {
+		next := o.list(runtime.JobSelection{Search: "next"})[0]
+		if jobs := o.list(runtime.JobSelection{Key: "k"}); len(jobs) != 2 {
 			t.Fatalf("the key has the jobs %+v, want two", jobs)
 		}
 		pass(5 * time.Second)
-		o.act(o.CancelJobs, runtime.JobSelection{IDs: []string{"for-k"}, Before: shown}, 1)
+		o.act(o.CancelJobs, runtime.JobSelection{IDs: []string{next.ID}}, 1)
 		pass(time.Second)
 		o.expect(runtime.JobSelection{}, "running:hangs")
 	})
@@ -207,14 +211,14 @@ func TestJ9_ActionLeavesJobsThatHaveChangedSinceTheList(t *testing.T) {
 		m.enqueue(t, rt, "old", inAnHour, actors.Replace("k"))
 		pass(time.Second)
 		o := jobOperator{t, rt.Admin()}
-		shown := o.now()
-		first := o.list(runtime.JobSelection{})[0]
+		shown := o.list(runtime.JobSelection{})
+		first := shown[0]
 		pass(20*time.Second + slack(t))
 		m.enqueue(t, rt, "new", inAnHour, actors.Replace("k"))
 		m.enqueue(t, rt, "newer", inAnHour)
 		pass(time.Second)
 		o.act(o.CancelJobs, runtime.JobSelection{State: runtime.JobLater, IDs: []string{first.ID}}, 0)
-		o.act(o.CancelJobs, runtime.JobSelection{State: runtime.JobLater, Before: shown}, 0)
+		o.act(o.CancelJobs, runtime.JobSelection{IDs: []string{shown[1].ID}}, 0)
 		o.expect(runtime.JobSelection{}, "later:new later:newer running:hangs")
 		o.act(o.CancelJobs, runtime.JobSelection{IDs: []string{first.ID}}, 1)
 	})
@@ -225,7 +229,7 @@ func TestJ9_JobThatFinishesDuringItsCancelKeepsItsIdempotencyKey(t *testing.T) {
 		m, soon := defineMails(), actors.Available(actors.In(20*time.Second))
 		cfg := troubledMails(m, &record{})
 		cfg.Policy.Administer = func(_ context.Context, r actors.AdminRequest) error {
-			if r.ResourceID != "" { // the jobs are selected
+			if r.Action == "destroy" && r.ResourceID != "job:mail/" { // the jobs are selected
 				pass(21*time.Second + slack(t))
 			}
 			return nil
@@ -313,13 +317,13 @@ func TestJ9_SearchAndActionsObeyThePolicyAndHiddenFields(t *testing.T) {
 		if shown, _ := json.Marshal(o.list(s)); strings.Count(string(shown), "Ada") != 3 || strings.Contains(string(shown), in.Token) {
 			t.Errorf("the list is %s, want three jobs without tokens", shown)
 		}
-		if list, err := o.ListJobs(ctx, s); len(list.Jobs) != 0 || err != nil {
-			t.Errorf("a search without details has looked into inputs: %+v, %v", list, err)
+		if list, err := o.ListJobs(ctx, s); len(list.Jobs) != 3 || list.Jobs[0].Input != nil || err != nil {
+			t.Errorf("a search without details lists: %+v, %v", list, err)
 		}
-		s.Details, refused = true, "inspect effect "
+		refused = "inspect effect "
 		_, err = o.ListJobs(ctx, s)
 		expectIs(t, "list", err, actors.ErrUnauthorized)
-		for _, refused = range []string{"inspect effect ", "destroy instance ", "destroy instance job:mail/for-k"} {
+		for _, refused = range []string{"inspect effect ", "inspect instance job:mail/", "destroy instance job:mail/", "destroy instance job:mail/for-k"} {
 			_, err = o.Unchecked().CancelJobs(ctx, s)
 			expectIs(t, "cancel without the right to "+refused, err, actors.ErrUnauthorized)
 		}
@@ -344,5 +348,87 @@ func TestJobsAreOnlyCountedOnAStoreWithoutJobStore(t *testing.T) {
 		jobOperator{t, rt.Admin()}.expectCounts("mail 1 0 0 0 0")
 		_, err := rt.Admin().CancelJobs(t.Context(), runtime.JobSelection{Name: "mail"})
 		expectIs(t, "cancel", err, errors.ErrUnsupported)
+	})
+}
+
+func TestJ9_KeyedJobsAreCancelledWhileNoWorkerRuns(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		m, db := defineMails(), openStore(t)
+		web := idle(t, db, m.config(nil))
+		for i := range 30 { // some keys get two calls
+			m.enqueue(t, web, fmt.Sprint(i), actors.Replace(fmt.Sprint(i%20)), actors.Available(actors.In(time.Duration(i%2)*time.Hour)))
+		}
+		o := jobOperator{t, web.Admin()}
+		o.act(o.CancelJobs, runtime.JobSelection{Limit: 10}, 10)
+		o.act(o.CancelJobs, runtime.JobSelection{Limit: 10}, 10)
+		o.expect(runtime.JobSelection{}, "")
+		start(t, db, m.config(nil))
+		pass(5 * time.Second)
+		m.expect(t, "after a worker has started")
+	})
+}
+
+func TestJ9_RightToRetryEffectsStartsNothingEarly(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		m := defineMails()
+		m.Repeat(actors.Daily("23:00", time.UTC), "digest")
+		cfg := troubledMails(m, &record{})
+		cfg.Policy.Administer = func(_ context.Context, r actors.AdminRequest) error {
+			if r.Resource != "effect" {
+				return errRefused
+			}
+			return nil
+		}
+		o := stageMails(t, m, start(t, openStore(t), cfg))
+		for _, state := range []runtime.JobState{runtime.JobLater, runtime.JobRepeats} {
+			_, err := o.RunJobs(t.Context(), runtime.JobSelection{Name: "mail", State: state})
+			expectIs(t, "run "+string(state), err, actors.ErrUnauthorized)
+		}
+		_, err := o.ListJobs(t.Context(), runtime.JobSelection{Name: "mail", State: runtime.JobRepeats})
+		expectIs(t, "list schedules", err, actors.ErrUnauthorized)
+		o.act(o.RunJobs, runtime.JobSelection{State: runtime.JobGivenUp}, 1)
+	})
+}
+
+// noDestroy is a store that cannot destroy actors.
+type noDestroy struct {
+	store.Store
+	store.JobStore
+}
+
+func (noDestroy) Destroy(context.Context, store.Key) (store.Destroyed, error) {
+	return store.Destroyed{}, errRefused
+}
+
+func TestAuditLogCountsTheJobsOfACancelThatFailed(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		m, db := defineMails(), openStore(t)
+		o := stageMails(t, m, start(t, noDestroy{db, db.(store.JobStore)}, troubledMails(m, &record{})))
+		_, err := o.CancelJobs(t.Context(), runtime.JobSelection{Name: "mail"})
+		expectIs(t, "cancel", err, errRefused)
+		log, err := o.Audit(t.Context(), runtime.AuditSelection{Kind: runtime.AuditChange})
+		if err != nil || len(log) != 1 || !strings.HasSuffix(log[0].Summary, "; 4 cancelled") {
+			t.Errorf("the audit log has %+v: %v", log, err)
+		}
+	})
+}
+
+func TestPruneDeletesTheUnusedKeysOfARemovedJob(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		m, db := defineMails(), openStore(t)
+		old := start(t, db, m.config(nil))
+		m.enqueue(t, old, "finished", actors.Replace("a"))
+		m.enqueue(t, old, "unfinished", actors.Replace("b"), inAnHour)
+		pass(time.Second)
+		if err := old.end(); err != nil {
+			t.Fatal(err)
+		}
+		pass(11 * time.Minute)
+		o := jobOperator{t, idle(t, db, patient()).Admin()}
+		p, err := o.Prune(t.Context(), runtime.PruneOptions{What: runtime.PruneActors, Type: "job:mail", Age: 10 * time.Minute, Execute: true})
+		if p.Count != 1 || err != nil {
+			t.Errorf("deleted %d keys, want 1: %v", p.Count, err)
+		}
+		o.expect(runtime.JobSelection{}, "later:")
 	})
 }

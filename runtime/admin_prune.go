@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -89,7 +90,8 @@ func (p Pruned) summary() string {
 
 // checkPrune validates the options and sets the default limit.
 func (a Admin) checkPrune(o *PruneOptions) (err error) {
-	if o.Type != "" && (a.rt.program.Types[o.Type] == nil || o.What == PruneProcesses) {
+	jobActors := o.What == PruneActors && strings.HasPrefix(o.Type, actors.JobPrefix) && actors.CheckID(o.Type) == nil // also of a removed job
+	if o.Type != "" && (a.rt.program.Types[o.Type] == nil && !jobActors || o.What == PruneProcesses) {
 		return &actors.UnknownType{Type: o.Type}
 	}
 	if o.Age != 0 && o.Age <= a.rt.cfg.AskTimeout {
@@ -147,7 +149,7 @@ func (a Admin) pruneActors(ctx context.Context, o PruneOptions, pass *retention.
 	expires := slices.ContainsFunc(a.rt.program.TypeNames, func(typ string) bool {
 		return (pass.Rules.ActorAge(typ) > 0 || a.rt.program.IsJob(typ)) && (o.Type == "" || o.Type == typ)
 	})
-	if !expires {
+	if !expires && o.Age == 0 {
 		return errors.New("no age is given, and by its configuration this program keeps these actors forever")
 	}
 	return a.rt.retention.Actors(ctx, pass)

@@ -15,16 +15,18 @@ import (
 // jobFlags is the command line of jobs.
 type jobFlags struct {
 	runtime.JobSelection
-	details, run, cancel, execute bool
+	all, run, cancel, execute bool
 }
 
 func jobs(f *flag.FlagSet) func(*call, []string) int {
 	var j jobFlags
 	f.StringVar((*string)(&j.State), "state", "", "only in this `state`: later, waiting, running, retrying or given_up; repeats lists the schedules")
-	f.StringVar(&j.Search, "search", "", "only with this id or key, or with this `text` in the input")
+	f.StringVar(&j.Key, "key", "", "only with exactly this `key` of Replace or IdempotencyKey, or with this id of an actor")
+	f.StringVar(&j.Search, "search", "", "only with this `text` anywhere in the input")
+	f.BoolVar(&j.all, "all", false, "let --cancel select all jobs of the name")
 	f.IntVar(&j.Limit, "limit", 0, fmt.Sprintf("at most this `many`, up to %[1]d (default 100, or %[1]d with --run or --cancel)", runtime.MaxAdminList))
 	afterFlag(f, &j.After)
-	f.BoolVar(&j.details, "details", false, "with inputs and texts of errors, which may contain anything")
+	f.BoolVar(&j.Details, "details", false, "with inputs and texts of errors, which may contain anything")
 	f.BoolVar(&j.run, "run", false, "make the jobs due now, or retry those that were given up")
 	f.BoolVar(&j.cancel, "cancel", false, "delete the jobs, and end their running attempts")
 	f.BoolVar(&j.execute, "execute", false, "confirm --run or --cancel; without it, the jobs are only listed")
@@ -35,7 +37,7 @@ func jobs(f *flag.FlagSet) func(*call, []string) int {
 			}
 			return countJobs(c)
 		}
-		j.Name, j.Details = operands[0], j.details || j.Search != ""
+		j.Name = operands[0]
 		if len(operands) > 1 {
 			j.IDs = operands[1:]
 		}
@@ -58,14 +60,16 @@ func (j *jobFlags) mistake(f *flag.FlagSet) string {
 	f.Visit(func(x *flag.Flag) { given[x.Name] = true })
 	runnable := []runtime.JobState{runtime.JobLater, runtime.JobRetrying, runtime.JobGivenUp, runtime.JobRepeats}
 	switch {
-	case given["search"] && j.Search == "", given["state"] && j.State == "": // an unset variable in a script must not select all jobs
-		return "--search and --state must not be empty"
+	case given["key"] && j.Key == "", given["search"] && j.Search == "", given["state"] && j.State == "": // as from an unset variable in a script
+		return "--key, --search and --state must not be empty"
 	case given["limit"] && j.Limit == 0:
 		return fmt.Sprintf("--limit 0: must be 1 to %d", runtime.MaxAdminList)
 	case j.run && j.cancel, j.execute && !j.run && !j.cancel:
 		return "say either --run or --cancel"
-	case j.run && !slices.Contains(runnable, j.State) && (j.State != "" || j.IDs == nil):
-		return "--run needs ids, or --state with later, retrying, given_up or repeats"
+	case j.run && !slices.Contains(runnable, j.State) && (j.State != "" || j.IDs == nil && j.Key == ""):
+		return "--run needs ids, --key, or --state with later, retrying, given_up or repeats"
+	case j.cancel && !j.all && j.IDs == nil && j.Key == "" && j.Search == "" && j.State == "":
+		return "--cancel needs ids, --key, --search, --state or --all"
 	case j.cancel && j.State == runtime.JobRepeats:
 		return "a schedule cannot be cancelled: remove its call of Repeat, and deploy"
 	}
@@ -81,17 +85,18 @@ func (j *jobFlags) list(c *call) int {
 	if err != nil {
 		return c.fail(err)
 	}
-	if !j.details {
-		removeDetails(list.Jobs)
+	why, code := "", done
+	if len(list.Jobs) == 0 {
+		why, code = j.explainNone(c)
 	}
 	return c.print(list, func(t *table) {
 		switch {
 		case len(list.Jobs) == 0:
-			t.line("no such jobs")
+			t.line("%s", why)
 		case j.State == runtime.JobRepeats:
-			t.schedules(list.Jobs, j.details)
+			t.schedules(list.Jobs, j.Details)
 		default:
-			t.listedJobs(list.Jobs, j.details)
+			t.listedJobs(list.Jobs, j.Details)
 		}
 		if list.Partial {
 			t.line("the search has stopped after %d jobs: continue with --after %q", runtime.MaxCount, list.Next)
@@ -101,17 +106,32 @@ func (j *jobFlags) list(c *call) int {
 		if (j.run || j.cancel) && len(list.Jobs) > 0 {
 			t.line("selected: %d. Nothing was changed: add --execute", len(list.Jobs))
 		}
-	}, done)
+	}, code)
 }
 
-// removeDetails removes what was only read for a search.
-func removeDetails(list []runtime.ListedJob) {
-	for i := range list {
-		list[i].Input, list[i].ErrorText = nil, ""
-		if list[i].Schedule != nil {
-			list[i].Schedule.Input = ""
-		}
+// explainNone returns why no job is selected, and the exit code of such a list.
+func (j *jobFlags) explainNone(c *call) (why string, code int) {
+	const none = "no unfinished job matches"
+	if !c.admin.Allows(c.ctx, actors.AdminRequest{Action: "list", Resource: "queue"}) {
+		return none, done
 	}
+	all, err := c.admin.Jobs(c.ctx)
+	i := slices.IndexFunc(all, func(job runtime.Job) bool { return job.Name == j.Name })
+	switch {
+	case err != nil:
+		return none, c.fail(err)
+	case i < 0:
+		return fmt.Sprintf("this program has no job %q, and none is stored: \"jobs\" lists the names", j.Name), failed
+	case all[i].Unknown && j.Search != "":
+		return "this program lacks the job, so it cannot search its inputs: use --key, or an id", failed
+	case j.State == runtime.JobRepeats:
+		return "no schedule matches", done
+	case j.Search != "":
+		return none + ": --search looks into inputs, and --key finds a key", done
+	case len(all[i].Schedules)+len(all[i].EndedSchedules) > 0:
+		return none + ": --state repeats lists the job's schedules", done
+	}
+	return none, done
 }
 
 func (j *jobFlags) act(c *call) int {
@@ -226,12 +246,22 @@ func (t *table) jobs(list []runtime.Job) {
 	if slices.ContainsFunc(list, func(job runtime.Job) bool { return job.Shared }) {
 		t.line("* other jobs or effects share the queue")
 	}
-	if slices.ContainsFunc(list, func(job runtime.Job) bool { return job.Unknown }) {
-		t.line("(unknown): this program lacks the job. If no other program has it, bring it back, or use \"jobs NAME --cancel\"")
+	if slices.ContainsFunc(list, isStranded) {
+		t.line("(unknown): this program lacks the job. If no other program has it, bring it back, or use \"jobs NAME --all --cancel\"")
 	}
 	if slices.ContainsFunc(list, func(job runtime.Job) bool { return job.Counts[runtime.JobGivenUp].Count > 0 }) {
 		t.line("\"jobs NAME --state given_up\" lists the jobs that were given up, and --run retries them")
 	}
+}
+
+// isStranded reports whether this program lacks a job of which some are unfinished.
+func isStranded(job runtime.Job) bool {
+	for _, n := range job.Counts {
+		if n.Count > 0 {
+			return job.Unknown
+		}
+	}
+	return false
 }
 
 func queueOf(job runtime.Job) string {
@@ -257,6 +287,6 @@ func (t *table) jobNote(command, typ string) {
 	case "destroy":
 		t.line("if the job is running, its context ends when its process next renews its leases, within 10 s by default")
 	case "actor", "state":
-		t.line("this actor stores a job: \"jobs %s --search ID --details\" shows its state, input and error", name)
+		t.line("this actor stores a job: \"jobs %s --key ID --details\" shows its state, input and error", name)
 	}
 }

@@ -49,7 +49,6 @@ type Job struct {
 	Message   string          // that is the job or has emitted its effect; "" for a reminder
 	Operation string          // of the message or reminder; "" for an effect
 	Arguments json.RawMessage // of the message or effect
-	StoredAt  time.Time       // of the last message that has made or changed the job; may be zero if that was deleted
 
 	// Before the turn:
 	Paused     bool

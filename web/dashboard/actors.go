@@ -22,11 +22,12 @@ func init() {
 type actorsParams struct {
 	Type, Prefix, After string
 	State               runtime.ActorFilter
+	Jobs                bool // also lists the actors of jobs, as the JSON does
 }
 
 func parseActorsParams(r *http.Request) (actorsParams, error) {
 	q := r.URL.Query()
-	return actorsParams{Type: q.Get("type"), Prefix: q.Get("id"), After: q.Get("after"), State: runtime.ActorFilter(q.Get("state"))}, nil
+	return actorsParams{Type: q.Get("type"), Prefix: q.Get("id"), After: q.Get("after"), State: runtime.ActorFilter(q.Get("state")), Jobs: wantsJSON(r)}, nil
 }
 
 // url returns the address of the list with these filters, from a cursor on.
@@ -42,7 +43,7 @@ type actorsData struct {
 
 func readActors(ctx context.Context, s source, p actorsParams) (d actorsData, err error) {
 	d.ActorList, err = s.admin.ListActors(ctx, runtime.ActorSelection{
-		Type: p.Type, Prefix: p.Prefix, State: p.State, After: p.After, Limit: pageRows, NoJobs: p.Type == "",
+		Type: p.Type, Prefix: p.Prefix, State: p.State, After: p.After, Limit: pageRows, NoJobs: p.Type == "" && !p.Jobs,
 	})
 	if err != nil {
 		return d, err
@@ -50,7 +51,7 @@ func readActors(ctx context.Context, s source, p actorsParams) (d actorsData, er
 	if d.Types, err = s.admin.ActorTypes(ctx); err != nil {
 		return d, err
 	}
-	d.Types = slices.DeleteFunc(d.Types, func(t runtime.ActorType) bool { return isJobType(t.Name) && t.Name != p.Type })
+	d.Types = slices.DeleteFunc(d.Types, func(t runtime.ActorType) bool { return isJobType(t.Name) && t.Name != p.Type && !p.Jobs })
 	var shown []actors.Address
 	for _, a := range d.Actors {
 		shown = append(shown, actors.Address{Type: a.Type, ID: a.ID})

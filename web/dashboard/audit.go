@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -110,7 +111,23 @@ var auditResources = map[string]string{
 	"process": "processes", "queue": "queues", "reminder": "reminders", "run": "runs", "runtime": "the runtime",
 }
 
+// auditedJob returns the name of the jobs that an entry is about, or "".
+func auditedJob(e runtime.AuditEntry) string {
+	typ, id, _ := strings.Cut(e.ResourceID, "/")
+	if e.Action == "retry" && e.Resource == "effect" {
+		typ, _, _ = strings.Cut(e.Detail, " ")
+	}
+	name, isJob := strings.CutPrefix(typ, actors.JobPrefix)
+	return textIf(isJob && id == "", name)
+}
+
+// jobActions has the keys of auditVerbs for the actions on jobs.
+var jobActions = map[string]string{"destroy": "cancel", "retry": "start"}
+
 func auditVerb(e runtime.AuditEntry) string {
+	if auditedJob(e) != "" {
+		e.Action = cmp.Or(jobActions[e.Action], e.Action)
+	}
 	switch verb := auditVerbs[e.Action]; {
 	case e.Outcome != runtime.AuditDone:
 		return "tried to " + cmp.Or(verb.present, e.Action)
@@ -124,7 +141,9 @@ func auditVerb(e runtime.AuditEntry) string {
 // auditObject returns the name of an entry's object, and the path of its page if it has one.
 func auditObject(e runtime.AuditEntry) (name, path string) {
 	typ, id, _ := strings.Cut(e.ResourceID, "/")
-	switch {
+	switch job := auditedJob(e); {
+	case job != "":
+		return job + " jobs", jobPath(job)
 	case e.ResourceID == "":
 		return cmp.Or(auditResources[e.Resource], e.Resource), ""
 	case e.Resource == "instance" && id != "":

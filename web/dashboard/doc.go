@@ -61,7 +61,7 @@
 //   - A withdrawn right ends the updates of open pages within 30 seconds, and at once after web.Live.Revoke.
 //   - Actions ask the policy as the methods of runtime.Admin do. Risky ones show their effect first, and those that cannot be undone ask for the
 //     id, or the job's name. A confirmation that is sent twice acts once.
-//   - Forms must come from the site's own origin, and have at most 64 KiB. A parameter must be UTF-8 without NUL, and have at most 1,000 bytes.
+//   - Forms must come from the site's own origin, and have at most 128 KiB. A parameter must be UTF-8 without NUL, and have at most 1,000 bytes.
 //   - Pages have a strict Content-Security-Policy and are never cached. Characters that change the direction of text are shown as escapes.
 //     Components of an earlier state are shown in a frame without scripts and forms.
 //

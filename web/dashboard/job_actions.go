@@ -16,60 +16,69 @@ func init() {
 		confirm: confirmJobRun, run: runJobs,
 	})
 	addAction(action[jobChoice]{
-		path: jobRoute + "/cancel", label: "Cancel", params: parseJobChoice, access: needs[jobChoice]("destroy", "instance"), back: jobChoice.path,
-		typed: func(c jobChoice) string { return c.Name }, confirm: confirmJobCancel, run: cancelJobs,
+		path: jobRoute + "/cancel", label: "Cancel", params: parseJobChoice, back: jobChoice.path,
+		access: func(c jobChoice) Access { return c.onActors("destroy") },
+		typed:  func(c jobChoice) string { return c.Name }, confirm: confirmJobCancel, run: cancelJobs,
 	})
 }
 
-// confirmedRows is how many of its jobs a confirmation shows.
-const confirmedRows = 5
+const (
+	confirmedRows    = 5 // how many of its jobs a confirmation shows
+	jobActionTimeout = 5 * time.Minute
+)
 
 // jobChoice is one row of a list of jobs, its checked rows, or all jobs that match.
 type jobChoice struct {
 	jobParams
-	ids    []string  // nil selects all that match
-	inputs bool      // the list has searched the inputs too
-	before time.Time // when the confirmation of all that match was shown
-	from   string    // cursor at which all that match begin, if a search has too many jobs to read at once
-	lists  bool      // the confirmation has shown a list of jobs
+	all   bool
+	ids   []string // nil only for the confirmation of all that match, which posts the ids that it has found
+	from  string   // cursor at which all that match begin, if a search has too many jobs to read at once
+	lists bool     // the confirmation has shown a list of jobs
 }
 
 // actionPath returns the path of an action on the list, with further pairs of names and values.
-func (p jobParams) actionPath(v view, verb string, more ...string) string {
-	return withQuery(jobPath(p.Name)+"/"+verb, slices.Concat(p.query(), []string{"after", p.After, "inputs", textIf(v.Inspect && p.Q != "", "1")}, more)...)
+func (p jobParams) actionPath(verb string, more ...string) string {
+	return withQuery(jobPath(p.Name)+"/"+verb, slices.Concat(p.query(), []string{"after", p.After}, more)...)
 }
 
 func parseJobChoice(r *http.Request) (c jobChoice, err error) {
 	if c.jobParams, err = parseJobParams(r); err != nil {
 		return c, err
 	}
-	c.inputs, c.from, c.lists = r.FormValue("inputs") != "", r.FormValue("from"), r.PostFormValue("lists") != ""
-	if r.FormValue("all") == "" {
+	c.all, c.from, c.lists = r.FormValue("all") != "", r.FormValue("from"), r.PostFormValue("lists") != ""
+	if !c.all || r.Method == http.MethodPost {
 		c.ids = append([]string{}, slices.Compact(slices.Sorted(slices.Values(r.Form["id"])))...)
-	}
-	if before := r.PostFormValue("before"); before != "" {
-		if c.before, err = time.Parse(time.RFC3339Nano, before); err != nil {
-			return c, badRequest(fmt.Sprintf("The parameter \"before\" is %.40q, and must be a time like 2027-01-31T14:00:00Z.", before))
-		}
 	}
 	return c, nil
 }
 
 func (c jobChoice) selection() runtime.JobSelection {
-	s := runtime.JobSelection{Name: c.Name, State: c.State, IDs: c.ids, Limit: runtime.MaxAdminList}
+	if !c.all {
+		c.Q = "" // a row is chosen as a whole, also if it is a list
+	}
+	s := c.matching()
+	s.IDs, s.Limit = c.ids, runtime.MaxAdminList
 	if c.ids == nil {
-		s.Search, s.Details, s.Before, s.After = c.Q, c.inputs, c.before, c.from
+		s.After = c.from
 	}
 	return s
 }
 
+// toCancel is selection, but follows the chosen jobs into other states.
+func (c jobChoice) toCancel() runtime.JobSelection {
+	if c.ids != nil {
+		c.State = anyState(c.State)
+	}
+	return c.selection()
+}
+
 // continuation returns the query of the same confirmation for the jobs after a cursor.
 func (c jobChoice) continuation(from string) string {
-	return withQuery("", append(c.query(), "all", "1", "inputs", textIf(c.inputs, "1"), "from", from)...)
+	return withQuery("", append(c.query(), "all", "1", "from", from)...)
 }
 
 // mayLeaveLists reports whether the search may have found a list by only some of its inputs. The action leaves such a list.
-func (c jobChoice) mayLeaveLists() bool { return c.lists && c.inputs && c.ids == nil }
+func (c jobChoice) mayLeaveLists() bool { return c.lists && c.selection().Search != "" }
 
 // runLabels has the label of the button that starts a job, for the states that have one.
 var runLabels = map[runtime.JobState]string{
@@ -93,7 +102,7 @@ func confirmJobRun(ctx context.Context, s source, c jobChoice) (confirmation, er
 }
 
 func confirmJobCancel(ctx context.Context, s source, c jobChoice) (confirmation, error) {
-	list, err := s.admin.ListJobs(ctx, c.selection())
+	list, err := s.admin.ListJobs(ctx, c.toCancel())
 	return c.confirmation(s.view, list, "Cancel %s", "A cancelled job is deleted with its input. If it is running, its context ends a few seconds later."), err
 }
 
@@ -117,19 +126,26 @@ func (c jobChoice) confirmation(v view, list runtime.JobList, request, effect st
 }
 
 func runJobs(ctx context.Context, s source, c jobChoice) (outcome, error) {
-	n, err := s.admin.RunJobs(ctx, c.selection())
+	n, err := runDetached(ctx, s.admin.RunJobs, c.selection())
 	return c.outcome(n, plural(n, "job is", "jobs are")+" due now."), err
 }
 
 func cancelJobs(ctx context.Context, s source, c jobChoice) (outcome, error) {
-	n, err := s.admin.CancelJobs(ctx, c.selection())
+	n, err := runDetached(ctx, s.admin.CancelJobs, c.toCancel())
 	return c.outcome(n, plural(n, "job was", "jobs were")+" cancelled."), err
+}
+
+// runDetached finishes an action although its request ends, as it does with a second click or a closed tab.
+func runDetached(ctx context.Context, act func(context.Context, runtime.JobSelection) (int, error), s runtime.JobSelection) (int, error) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), jobActionTimeout)
+	defer cancel()
+	return act(ctx, s)
 }
 
 func (c jobChoice) outcome(n int, result string) outcome {
 	text := number(n) + " " + result + textIf(c.lists, " A list counts as one.")
 	if left := len(c.ids) - n; left > 0 {
-		text += fmt.Sprintf(" %d had finished, or %s in another state.", left, plural(left, "was", "were"))
+		text += fmt.Sprintf(" %d had finished or changed%s.", left, textIf(c.mayLeaveLists(), ", or matched only in part"))
 	}
 	return outcome{text: text}
 }

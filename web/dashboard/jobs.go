@@ -18,7 +18,7 @@ func init() {
 	addPage(page[struct{}, jobsData]{name: "jobs", path: jobsPath, access: needs[struct{}]("list", "queue"), read: readJobs, show: jobsPage})
 	addPage(page[jobParams, jobData]{
 		name: "job", path: jobRoute, params: parseJobParams, access: needs[jobParams]("list", "effect"), inspect: needs[jobParams]("inspect", "effect"),
-		title: jobParams.title, read: readJob, show: jobPage,
+		also: jobParams.furtherRights, title: jobParams.title, read: readJob, show: jobPage,
 	})
 }
 
@@ -48,7 +48,7 @@ func (k actorKey) isListedJob(ctx context.Context, s source) bool {
 // actorOrJobPath returns the page on which operators act on an actor.
 func actorOrJobPath(typ, id string) string {
 	if name, isJob := strings.CutPrefix(typ, actors.JobPrefix); isJob {
-		return jobParams{Name: name, Q: id}.path()
+		return jobParams{Name: name, Q: id, Exact: true}.path()
 	}
 	return actorPath(typ, id)
 }
@@ -137,11 +137,15 @@ type jobParams struct {
 	Name  string           `json:"name"`
 	State runtime.JobState `json:"state,omitempty"`
 	Q     string           `json:"q,omitempty"`
+	Exact bool             `json:"exact,omitzero"` // Q is an id or a key, even if no job has it
 	After string           `json:"after,omitempty"`
 }
 
 func parseJobParams(r *http.Request) (jobParams, error) {
-	p := jobParams{r.PathValue("name"), runtime.JobState(r.FormValue("state")), strings.TrimSpace(r.FormValue("q")), r.FormValue("after")}
+	p := jobParams{
+		Name: r.PathValue("name"), State: runtime.JobState(r.FormValue("state")), After: r.FormValue("after"),
+		Q: strings.TrimSpace(r.FormValue("q")), Exact: r.FormValue("exact") != "",
+	}
 	if actors.CheckID(p.Name) != nil {
 		return p, errNotFound
 	}
@@ -151,8 +155,29 @@ func parseJobParams(r *http.Request) (jobParams, error) {
 	return p, nil
 }
 
-func (p jobParams) title() string   { return "Job " + p.Name }
-func (p jobParams) query() []string { return []string{"state", string(p.State), "q", p.Q} }
+func (p jobParams) title() string { return "Job " + p.Name }
+
+func (p jobParams) query() []string {
+	return []string{"state", string(p.State), "q", p.Q, "exact", textIf(p.Exact, "1")}
+}
+
+// onActors returns the right to an action on the actors of these jobs.
+func (p jobParams) onActors(action string) Access {
+	return Access{Action: action, Resource: "instance", ResourceID: actors.JobPrefix + p.Name + "/"}
+}
+
+// furtherRights are those for the counts and schedules, and for the inputs of jobs that are still messages.
+func (p jobParams) furtherRights() (access, inspect Access) {
+	return Access{Action: "list", Resource: "queue"}, p.onActors("inspect")
+}
+
+// matching selects the jobs of all pages.
+func (p jobParams) matching() runtime.JobSelection {
+	if p.Exact {
+		return runtime.JobSelection{Name: p.Name, State: p.State, Key: p.Q}
+	}
+	return runtime.JobSelection{Name: p.Name, State: p.State, Search: p.Q}
+}
 
 func (p jobParams) path() string {
 	return withQuery(jobPath(p.Name), append(p.query(), "after", p.After)...)
@@ -165,7 +190,7 @@ func (p jobParams) tabs(v view, j jobSummary) (list []choice) {
 		states = append(states, runtime.JobRepeats)
 	}
 	for _, state := range states {
-		tab := jobParams{Name: p.Name, State: state, Q: p.Q}
+		tab := jobParams{Name: p.Name, State: state, Q: p.Q, Exact: p.Exact}
 		list = append(list, choice{jobTabs[state], textIf(p.Q == "", j.count(state)), v.url(tab.path()), state == p.State})
 	}
 	return list
@@ -175,14 +200,13 @@ type jobData struct {
 	Summary jobSummary `json:"summary"`
 	runtime.JobList
 
-	unlisted bool // the store is no store.JobStore
+	listed   jobParams // with Exact, if the search was for an id or a key
+	unlisted bool      // the store is no store.JobStore
 }
 
 // readJob also accepts a name that has no jobs, so that the page remains when the last job of an unknown name is cancelled.
 func readJob(ctx context.Context, s source, p jobParams) (d jobData, err error) {
-	d.JobList, err = s.admin.ListJobs(ctx, runtime.JobSelection{
-		Name: p.Name, State: p.State, Search: p.Q, After: p.After, Limit: pageRows, Details: s.Inspect,
-	})
+	err = d.readList(ctx, s, p)
 	if d.unlisted = errors.Is(err, errors.ErrUnsupported); err != nil && !d.unlisted {
 		return d, err
 	}
@@ -192,6 +216,30 @@ func readJob(ctx context.Context, s source, p jobParams) (d jobData, err error) 
 		d.Summary = all.Jobs[i]
 	}
 	return d, err
+}
+
+// readList looks for text in the inputs only if no job has the search as its id or key.
+func (d *jobData) readList(ctx context.Context, s source, p jobParams) (err error) {
+	if p.Q != "" && !p.Exact {
+		named, err := s.admin.ListJobs(ctx, runtime.JobSelection{Name: p.Name, State: anyState(p.State), Key: p.Q, Limit: 1})
+		if err != nil {
+			return err
+		}
+		p.Exact = len(named.Jobs) > 0 || !s.Inspect
+	}
+	selection := p.matching()
+	selection.After, selection.Limit, selection.Details = p.After, pageRows, s.Inspect
+	d.listed = p
+	d.JobList, err = s.admin.ListJobs(ctx, selection)
+	return err
+}
+
+// anyState widens a state to all that its jobs can reach.
+func anyState(state runtime.JobState) runtime.JobState {
+	if state == runtime.JobRepeats {
+		return state
+	}
+	return ""
 }
 
 // jobLabel returns what operators know a job by.

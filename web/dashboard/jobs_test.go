@@ -136,7 +136,11 @@ func TestCancelOfASearchContinuesBeyondTheJobsThatOneSearchReads(t *testing.T) {
 		time.Sleep(time.Second)
 		failOn(t, mail.Enqueue(t.Context(), f.rt, "ada"))
 		time.Sleep(time.Second)
-		p := f.open("/jobs/send_mail/cancel?all=1&inputs=1&q=ada")
+		row := f.open("/jobs/send_mail")
+		row.Goto(row.Find("a.row")[0].Attr("href"))
+		wantAbsent(t, row.Text("#list"), "search has stopped")
+
+		p := f.open("/jobs/send_mail/cancel?all=1&q=ada")
 		p.Goto("/ops/jobs/send_mail/cancel" + p.Find(".confirmation p a")[0].Attr("href"))
 		p.Submit(".confirmation", typedJobName)
 		p.WaitText(".notice", "1 job was cancelled.")
@@ -155,6 +159,11 @@ func TestJobsAreNotAmongTheActors(t *testing.T) {
 		failOn(t, err)
 		wantRows(t, f.open("/actors"), 1)
 		wantRows(t, f.open("/actors?state=delayed"), 1)
+		for _, path := range []string{"/actors.json", "/.json"} {
+			if !strings.Contains(f.get(path).body, `"name": "job:send_mail"`) {
+				t.Errorf("%s lacks the type of the job", path)
+			}
+		}
 
 		p := f.open("/actors?type=job:send_mail")
 		p.WaitText("[data-go=a] span", "1")

@@ -115,11 +115,14 @@ func (o *overview) readTypes(ctx context.Context, s source, causes []runtime.Cau
 	}
 	types, err := s.admin.ActorTypes(ctx)
 	for _, t := range types {
-		if !isJobType(t.Name) {
-			o.Types = append(o.Types, overviewType{t, letters[t.Name]})
-		}
+		o.Types = append(o.Types, overviewType{t, letters[t.Name]})
 	}
 	return err
+}
+
+// actorTypes returns the types without those of jobs, which have their own table.
+func (o overview) actorTypes() []overviewType {
+	return slices.DeleteFunc(slices.Clone(o.Types), func(t overviewType) bool { return isJobType(t.Name) })
 }
 
 func (o *overview) addJobs(jobs []runtime.Job) {

@@ -554,7 +554,7 @@ func overviewTypes(v view, o overview) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			for _, t := range o.Types {
+			for _, t := range o.actorTypes() {
 				rate := o.Rates.Types[t.Name]
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 43, "<tr><td>")
 				if templ_7745c5c3_Err != nil {

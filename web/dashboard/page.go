@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/a-h/templ"
@@ -34,6 +35,8 @@ type page[P, T any] struct {
 	params  func(*http.Request) (P, error) // reads nothing but the request; nil: the zero P
 	access  func(P) Access
 	inspect func(P) Access // the right to see content, which sets Inspect; nil or a zero Access: the page shows none
+	// also returns a second right for each of access and inspect, if the page shows two kinds of resources. It may be nil.
+	also func(P) (access, inspect Access)
 
 	// errorRights are the rights for error texts that the page has only while something fails. read asks source.mayShowError about them.
 	errorRights []Access
@@ -180,13 +183,26 @@ func (p page[P, T]) grantedErrors(req request[P]) (rights []Access) {
 }
 
 func (p page[P, T]) rights(req request[P]) []Access {
-	switch {
-	case req.Public && p.public:
+	if req.Public && p.public {
 		return nil
-	case req.Inspect:
-		return []Access{p.access(req.Params), p.inspect(req.Params)}
 	}
-	return []Access{p.access(req.Params)}
+	rights := []Access{p.access(req.Params)}
+	if p.also != nil {
+		access, _ := p.also(req.Params)
+		rights = append(rights, access)
+	}
+	if req.Inspect {
+		rights = append(rights, p.inspectRights(req.Params)...)
+	}
+	return rights
+}
+
+func (p page[P, T]) inspectRights(params P) []Access {
+	if p.also == nil {
+		return []Access{p.inspect(params)}
+	}
+	_, inspect := p.also(params)
+	return []Access{p.inspect(params), inspect}
 }
 
 // request returns the parameter of the live query for a request that was allowed. The audit log records it if the operator sees content.
@@ -204,9 +220,11 @@ func (p page[P, T]) request(d *dashboard, r *http.Request) (request[P], error) {
 	if err != nil || p.inspect == nil || d.Public {
 		return req, err
 	}
-	if access := p.inspect(params); access != (Access{}) && d.rt.Admin().Allows(r.Context(), access) {
-		req.Inspect = true
-		return req, d.rt.Admin().Authorize(r.Context(), access)
+	req.Inspect = !slices.ContainsFunc(p.inspectRights(params), func(a Access) bool { return a == Access{} || !d.rt.Admin().Allows(r.Context(), a) })
+	for _, right := range p.rights(req)[1:] { // the router has asked about the first
+		if err := d.rt.Admin().Authorize(r.Context(), right); err != nil {
+			return req, err
+		}
 	}
 	return req, nil
 }

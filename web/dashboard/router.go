@@ -20,7 +20,7 @@ import (
 const (
 	livePath   = "/live"   // connections of open pages, and the library's client
 	assetsPath = "/assets" // the dashboard's stylesheet and script
-	maxBody    = 64 << 10
+	maxBody    = 128 << 10 // has room for the ids of runtime.MaxAdminList jobs
 
 	contentSecurityPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; frame-src 'self'; " +
 		"form-action 'self'; base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lockstep"

@@ -102,12 +102,16 @@ func (r *Retention) forget(ctx context.Context, p *Pass, chosen map[string][]str
 // Actors destroys actors that were not used for long, of all types whose actors expire. It also destroys those of finished jobs, and of schedules that have
 // ended.
 func (r *Retention) Actors(ctx context.Context, p *Pass) error {
-	for _, typ := range r.Program.TypeNames {
+	types := r.Program.TypeNames
+	if p.Type != "" {
+		types = []string{p.Type}
+	}
+	for _, typ := range types {
 		age := p.Rules.ActorAge(typ)
 		if r.Program.IsJob(typ) && age <= 0 {
 			age = leftJobAge
 		}
-		if age > 0 && (p.Type == "" || p.Type == typ) {
+		if age > 0 {
 			if err := r.actorsOf(ctx, p, typ, age); err != nil {
 				return err
 			}

@@ -211,8 +211,8 @@ func ReadJobs(ctx context.Context, db Database, ids []string, now time.Time) (jo
 	for _, r := range results[1] {
 		p := effectPlace(r, now)
 		jobs = append(jobs, store.Job{
-			ID: p.ID, State: p.state, Time: p.At, Instance: r.text(4), Actor: r.key(5), Message: r.text(7), Arguments: r.doc(8), StoredAt: r.time(9),
-			Tries: r.int(10), MaxAttempts: r.int(11), ErrorKind: r.text(12), ErrorText: r.text(13),
+			ID: p.ID, State: p.state, Time: p.At, Instance: r.text(4), Actor: r.key(5), Message: r.text(7), Arguments: r.doc(8),
+			Tries: r.int(9), MaxAttempts: r.int(10), ErrorKind: r.text(11), ErrorText: r.text(12),
 		})
 	}
 	return jobs, nil
@@ -220,15 +220,15 @@ func ReadJobs(ctx context.Context, db Database, ids []string, now time.Time) (jo
 
 // scanJobActor returns the job that is an actor's first message, or else its reminder. It reports whether the actor has either.
 func scanJobActor(r Row, now time.Time) (store.Job, bool) {
-	job := store.Job{ID: r.text(0), Instance: r.text(0), Actor: r.key(1), Paused: r.bool(3), StoredAt: r.time(4), Message: r.text(5), ActorState: r.doc(11)}
+	job := store.Job{ID: r.text(0), Instance: r.text(0), Actor: r.key(1), Paused: r.bool(3), Message: r.text(4), ActorState: r.doc(10)}
 	if job.Message != "" {
-		job.Operation, job.Arguments, job.Time = r.text(6), r.doc(7), cmp.Or(r.time(9), r.time(8))
+		job.Operation, job.Arguments, job.Time = r.text(5), r.doc(6), cmp.Or(r.time(8), r.time(7))
 	} else {
-		job.Operation, job.Time = r.text(10), r.time(12)
+		job.Operation, job.Time = r.text(9), r.time(11)
 	}
 	job.State = actorPlace(job.ID, job.Time, now).state
-	if r.int64(9) == mailbox.Never {
-		job.Time = r.time(8)
+	if r.int64(8) == mailbox.Never {
+		job.Time = r.time(7)
 	}
 	return job, job.Operation != ""
 }

@@ -54,18 +54,14 @@ GROUP BY g.name
 -- name: JobEffects
 -- Returns effects with their actors (J9).
 SELECT e.id, e.due_at, e.finished_at, e.owner, i.id, i.actor_type, i.actor_id, e.message_id, e.arguments,
-	coalesce((SELECT m.enqueued_at FROM lockstep_messages m WHERE m.id = e.message_id), i.created_at),
 	e.attempts - e.tried_before, e.max_attempts, e.error_kind, e.error_text
 FROM lockstep_effects e
 	LEFT JOIN lockstep_instances i ON i.id = e.instance_id
 WHERE e.id IN (SELECT value FROM json_each(@ids))
 
 -- name: JobActors
--- Returns actors with the time of their last change, their first message and their reminder (J9).
-SELECT i.id, i.actor_type, i.actor_id, i.paused_at,
-	CASE i.next_sequence - i.head_sequence
-		WHEN 0 THEN (SELECT c.enqueued_at FROM lockstep_messages c WHERE c.id = i.message_id) WHEN 1 THEN m.enqueued_at ELSE i.last_used_at END,
-	m.id, m.operation, m.arguments, m.available_at,
+-- Returns actors with their first message and their reminder (J9).
+SELECT i.id, i.actor_type, i.actor_id, i.paused_at, m.id, m.operation, m.arguments, m.available_at,
 	(SELECT y.due_at FROM lockstep_ready y WHERE y.instance_id = i.id), r.operation, i.state, r.due_at
 FROM lockstep_instances i
 	LEFT JOIN lockstep_messages m ON m.id = i.head_id
