@@ -163,10 +163,9 @@ func (j *JobType[In]) advance(s *JobState, x *Execution) {
 		s.Effects = append(s.Effects, e.ID)
 	}
 	x.DroppedEffects = s.Effects
-	switch {
-	case len(s.Effects) == 0:
+	if len(s.Effects) == 0 {
 		s.DroppedAt = time.Time{}
-	case !wasDropped:
+	} else if !wasDropped {
 		s.DroppedAt = x.Now.UTC()
 	}
 

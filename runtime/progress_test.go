@@ -282,6 +282,7 @@ func TestN2_AttemptAfterADeployBeginsAgain(t *testing.T) {
 			}
 			return nil
 		})
+		cfg.Shutdown = 200 * time.Millisecond // too short for the rest of the alphabet
 		old := start(t, dbs[0], cfg)
 		s.ask(t, old.Runtime, 1)
 		pass(250 * time.Millisecond)
