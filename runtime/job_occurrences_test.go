@@ -85,6 +85,10 @@ func TestJ5_DeployRunsEachOccurrenceOnce(t *testing.T) {
 			[]period{one("01:00-01:05", eu), one("02:55-03:05"), one("03:30-03:35", repeat{two, inputEU})},
 			nil,
 		},
+		"the input gains a field, and its new worker starts after the web server": {
+			[]period{one("01:00-01:05", eu), one("02:55-03:05"), one("03:30-03:35", full)},
+			[]string{"Jan 1 03:00 " + inputEUFull},
+		},
 		"the time becomes earlier between both times": {
 			[]period{one("02:25-02:30", eu), one("02:55-03:05", repeat{two, inputEU})},
 			nil,

@@ -2,7 +2,6 @@ package runtime
 
 import (
 	"context"
-	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/bus"
@@ -12,6 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/notify"
 	"github.com/lockstep-go/lockstep/runtime/internal/outbox"
+	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
@@ -20,15 +20,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/turns"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
-
-// codeOf returns an id that two processes share only if they have the same code. The version says that, unless it is unknown or the code was
-// changed since.
-func codeOf(version, process string) string {
-	if version == "" || strings.HasSuffix(version, "+dirty") {
-		return process
-	}
-	return version
-}
 
 // wire makes the parts of the engine, each from those before it.
 func (rt *Runtime) wire() {
@@ -69,7 +60,7 @@ func (rt *Runtime) wire() {
 		},
 		Actors: &actor.Config{
 			PayloadBytes: cfg.PayloadBytes, ResultBytes: cfg.ResultBytes, StateBytes: cfg.StateBytes, Journals: cfg.journalLimits(),
-			Attempts: cfg.Attempts, EffectAttempts: outbox.EffectAttempts, Actions: defined.Actions, Program: defined, Store: db, Emit: emit, Build: codeOf(defined.Build().Version, process),
+			Attempts: cfg.Attempts, EffectAttempts: outbox.EffectAttempts, Actions: defined.Actions, Program: defined, Store: db, Emit: emit, Build: program.CodeOf(defined.Build().Version, process),
 		},
 	}
 	rt.writer.Actors, rt.effects.Turns = rt.claimer, rt.claimer

@@ -65,8 +65,11 @@ func (p *plan) deployedOver(x *schedule) []process {
 }
 
 // wasRemoved reports whether old has missed its latest occurrence because a deploy had removed it, and had not brought x. If the program has another
-// role, a restart of that looks the same, so the occurrence still counts.
+// role, a restart of that looks the same, so the occurrence still counts. It also counts if it is one of x itself.
 func (p *plan) wasRemoved(old, x *schedule) bool {
+	if old.Calendar == x.Calendar && p.sameInput(old, x) {
+		return false
+	}
 	missed := p.missed(old)
 	return !p.Owners[old.ID].OtherRole && slices.ContainsFunc(p.deployedOver(old), func(q process) bool { return !q.lists(x) && q.livedAt(missed) })
 }

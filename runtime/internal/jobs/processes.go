@@ -1,12 +1,12 @@
 package jobs
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"time"
 
+	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -30,7 +30,7 @@ func (s *Scheduler) processes(ctx context.Context) ([]process, error) {
 }
 
 // build identifies the build of the process. Without a version, each process counts as another build.
-func (p process) build() string { return cmp.Or(p.meta.Version, p.ID) }
+func (p process) build() string { return program.CodeOf(p.meta.Version, p.ID) }
 
 func (p process) lists(x *schedule) bool { return slices.Contains(p.meta.Schedules, x.ID) }
 

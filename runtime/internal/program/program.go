@@ -9,6 +9,7 @@ import (
 	"maps"
 	"runtime/debug"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 )
@@ -208,4 +209,13 @@ func (p *Program) fingerprint() string {
 		}
 	}
 	return hex.EncodeToString(h.Sum(nil))[:12]
+}
+
+// CodeOf returns an id that two processes share only if they have the same code. The version says that, unless it is unknown or the code was
+// changed since.
+func CodeOf(version, process string) string {
+	if version == "" || strings.HasSuffix(version, "+dirty") {
+		return process
+	}
+	return version
 }
