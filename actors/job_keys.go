@@ -33,8 +33,8 @@ const (
 // its attempt and gets no retry, and the new job starts after it. The new job has its own id and all its attempts. If it is due, and a job with
 // the same input and priority only waits for a worker, that one stays and keeps its place.
 //
-// A call counts from its commit. An Emit counts from shortly after its turn: what one actor emits keeps its order, but a call that other code makes
-// just after that turn can overtake it.
+// An earlier job that is due already can still start, for a second after the key's last call. An Emit reaches the key shortly after its turn: what
+// one actor emits keeps its order, but a call that other code makes just after that turn can overtake it.
 //
 // A key belongs to its JobType, and has 1 to 187 bytes of UTF-8 without control characters, or the error is an *InvalidID. Operators see it, so
 // it should hold no secret. Replace is an error together with IdempotencyKey, in EnqueueMany, and on a message.
@@ -45,8 +45,8 @@ func Replace(key string) CallOption {
 // Cancel removes the job that has this key of [Replace], and returns once the call is durable. It joins the transaction of web.Write, as Enqueue
 // does. A key without a job is no error.
 //
-// If a worker has taken the job before Cancel is committed, it can finish that attempt, and gets no retry. Cancel does not report whether it
-// was in time.
+// A job never starts if Cancel was committed before its time. One that is due can start for another second. A running job finishes its attempt,
+// and gets no retry. Cancel does not report whether it was in time.
 func (j *JobType[In]) Cancel(ctx context.Context, c Client, key string) error {
 	call, err := j.newKeyCall(key, keyChange{})
 	if err != nil {

@@ -339,3 +339,21 @@ func TestJ8_NoAttemptStartsWhileItsKeyHasALaterCall(t *testing.T) {
 		m.expect(t, "at the end", "last", "resumed")
 	})
 }
+
+func TestJ8_JobStartsAlthoughCallsKeepComing(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		m, db := defineMails(), openStore(t)
+		m.UseQueue(actors.Queue("slow", actors.QueueConfig{Total: actors.Limit{Rate: 1, Per: 5 * time.Second}}))
+		rt := start(t, db, m.config(nil))
+		for _, key := range []string{"first", "busy", "last"} {
+			m.replace(t, rt, key, key, 0)
+			pass(time.Second)
+		}
+		pause(t, db, "job:mail", "for-busy", true) // so its mailbox is never empty
+		for range 16 {
+			m.replace(t, rt, "busy", "busy", 0)
+			pass(time.Second / 2)
+		}
+		m.sent.expect(t, "jobs", "first", "busy", "last")
+	})
+}

@@ -2,7 +2,6 @@ package outbox
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
@@ -13,58 +12,54 @@ import (
 )
 
 // A call of Replace or Cancel is a message to the actor of its key. After a downtime, or behind a backlog, it can still be in that mailbox when the
-// job that it removes is claimed. So an attempt begins only when its key has handled all calls (J8).
+// job that it removes is claimed. So a worker reads the last call of the key before it starts an attempt (J8).
 const (
-	keyPatience = time.Second     // for which a worker waits for that
-	keyRetry    = 2 * time.Second // until a job is claimed again whose key took longer
+	// callDelay is the age from which a call holds back the jobs before it. If it did so at once, the job of a busy key would never start.
+	callDelay = time.Second
+	// keyRetry is how long a job waits that is held back.
+	keyRetry = 2 * time.Second
+	// keyMessages is how many of a key's messages are read to find its last call among the wake-ups.
+	keyMessages = 8
 )
-
-var errKeyBusy = errors.New("the key has calls that are not handled")
 
 // mayStart reports whether a claimed effect is still wanted. Otherwise it ends the effect, or returns it to its queue without the loss of an attempt.
 func (x *Effects) mayStart(ctx context.Context, e *store.Effect) bool {
 	if _, hasKey := actors.JobKey(e.ActorID); !hasKey || !x.Program.IsJob(e.Type) {
 		return true
 	}
-	dropped, err := x.awaitKey(ctx, e)
-	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: x.Process, Attempt: e.Attempt}
-	switch {
-	case err != nil:
-		o.Again, o.Uncount, o.Retry = true, true, keyRetry
-	case dropped: // release 0.4 starts a job without clearing this, so the store decides whether the attempt continues
-		o.Continues = true
-	default:
+	later, found, err := x.laterCall(ctx, e)
+	if err == nil && !found {
 		return true
 	}
-	if errors.Is(err, errKeyBusy) || ctx.Err() != nil {
-		err = nil
+	o := &store.EffectOutcome{ID: e.ID, Instance: e.Instance, Owner: x.Process, Attempt: e.Attempt}
+	if err != nil || later.Status == store.Live {
+		o.Again, o.Uncount, o.Retry = true, true, keyRetry
+	} else {
+		o.Continues = true // the store refuses this if the call has withdrawn the job since its claim
 	}
-	if err = errors.Join(err, x.record(e, o)); err != nil {
+	if err = errors.Join(err, x.record(e, o)); err != nil && ctx.Err() == nil {
 		x.Emit.PartFailed(ctx, tasks.Effects.String(), err, keyRetry)
 	}
 	return err == nil && o.Continues && o.Outcome == store.Done
 }
 
-// awaitKey waits until the mailbox of a job's key is empty, and reports whether the key has dropped its job by then.
-func (x *Effects) awaitKey(ctx context.Context, e *store.Effect) (dropped bool, err error) {
+// laterCall returns the last call of a job's key, unless that has enqueued the job or is younger than callDelay. If it finds only wake-ups, it
+// returns the oldest of them, which is handled after that call.
+func (x *Effects) laterCall(ctx context.Context, e *store.Effect) (m store.MessageSummary, found bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, x.Renew)
 	defer cancel()
-	for waited := time.Duration(0); ; {
-		found, err := x.Store.States(ctx, e.Type, []string{e.ActorID})
-		switch {
-		case err != nil:
-			return false, fmt.Errorf("read the key of a job: %w", err)
-		case len(found) == 0 || found[0].ID != e.Instance: // an operator has destroyed it
-			return true, nil
-		case found[0].Pending == 0:
-			var key actors.JobState
-			err = json.Unmarshal(found[0].State, &key)
-			return !key.DroppedAt.IsZero(), err
-		case waited >= keyPatience:
-			return false, errKeyBusy
-		}
-		pause := max(waited, time.Millisecond)
-		tasks.Sleep(ctx, pause)
-		waited += pause
+	newestFirst, err := x.Store.Timeline(ctx, e.Instance, "", keyMessages)
+	if err != nil {
+		return m, false, fmt.Errorf("read the calls of a job's key: %w", err)
 	}
+	for _, m = range newestFirst {
+		if m.ID == e.ID {
+			return m, false, nil
+		}
+		if m.Operation != actors.JobOperation {
+			now, err := x.Store.Now(ctx)
+			return m, now.Sub(m.EnqueuedAt) >= callDelay, err
+		}
+	}
+	return m, len(newestFirst) > 0, nil
 }
