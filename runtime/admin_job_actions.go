@@ -3,6 +3,7 @@ package runtime
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -208,7 +209,7 @@ func (s *jobSearch) cancel(ctx context.Context, jobs []foundJob) (int, error) {
 func (s *jobSearch) cancelBeforeTurn(ctx context.Context, job foundJob) (bool, error) {
 	rt := s.admin.rt
 	if job.Key != "" && rt.program.IsJob(s.typ) { // the key's actor knows whether the job was replaced, and an earlier job may be running
-		return s.callKey(ctx, job, actors.CancelJobCall)
+		return s.cancelKey(ctx, job)
 	}
 	current, err := s.store.ReadJobs(ctx, []string{job.stored.ID}, s.now)
 	if err != nil {
@@ -224,6 +225,22 @@ func (s *jobSearch) cancelBeforeTurn(ctx context.Context, job foundJob) (bool, e
 	}
 	n, err := s.deleteEffects(ctx, effects)
 	return n > 0, err
+}
+
+// cancelKey cancels the job of a key. It reports false if the key still has a job afterwards, because a later call has replaced the selected one.
+func (s *jobSearch) cancelKey(ctx context.Context, job foundJob) (bool, error) {
+	if sent, err := s.callKey(ctx, job, actors.CancelJobCall); err != nil || job.Paused {
+		return sent, err
+	}
+	found, err := s.admin.rt.store.States(ctx, s.typ, []string{job.ActorID})
+	var state actors.JobState
+	if err == nil && len(found) > 0 && found[0].State != nil {
+		err = json.Unmarshal(found[0].State, &state)
+	}
+	if err != nil {
+		return false, fmt.Errorf("read the key of a cancelled job: %w", err)
+	}
+	return state.Next == nil && (len(state.Effects) == 0 || !state.DroppedAt.IsZero()), nil
 }
 
 func (s *jobSearch) deleteEffects(ctx context.Context, ids []string) (int, error) {

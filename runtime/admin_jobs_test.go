@@ -368,6 +368,37 @@ func TestJ9_KeyedJobsAreCancelledWhileNoWorkerRuns(t *testing.T) {
 	})
 }
 
+func TestCancelDoesNotCountAJobThatAnUnhandledCallReplaces(t *testing.T) {
+	for _, delay := range []time.Duration{0, time.Hour} {
+		inTimeOn(t, inSQLite, func(t *testing.T) {
+			m := defineMails()
+			rt := idle(t, openStore(t), m.config(nil))
+			m.replace(t, rt, "k", "first", time.Hour)
+			m.replace(t, rt, "k", "second", delay)
+			o := jobOperator{t, rt.Admin()}
+			for _, want := range []int{0, 1} { // the second list has the replacement
+				list, err := o.ListJobs(t.Context(), runtime.JobSelection{Name: "mail"})
+				expectIs(t, "list", err, nil)
+				o.act(o.CancelJobs, runtime.JobSelection{IDs: []string{list.Jobs[0].ID}}, want)
+			}
+			o.expect(runtime.JobSelection{}, "")
+		})
+	}
+}
+
+func TestPruneOfAnUnknownJobKeepsGivenUpJobs(t *testing.T) {
+	inTimeOn(t, inSQLite, func(t *testing.T) {
+		m, db := defineMails(), openStore(t)
+		worker := start(t, db, m.config(func(context.Context, actors.JobCall[string]) error { return actors.Permanent(errRefused) }))
+		m.enqueue(t, worker, "bad")
+		pass(3 * time.Minute)
+		options := runtime.PruneOptions{What: runtime.PruneActors, Type: "job:mail", Age: 2 * time.Minute, Execute: true}
+		if pruned, err := idle(t, db, config()).Admin().Prune(t.Context(), options); err != nil || pruned.Count != 0 {
+			t.Errorf("Prune deleted %d actors (%v), want none", pruned.Count, err)
+		}
+	})
+}
+
 func TestJ9_RightToRetryEffectsStartsNothingEarly(t *testing.T) {
 	inTime(t, func(t *testing.T) {
 		m := defineMails()
