@@ -46,8 +46,12 @@ func parseJobChoice(r *http.Request) (c jobChoice, err error) {
 		return c, err
 	}
 	c.all, c.from, c.lists = r.FormValue("all") != "", r.FormValue("from"), r.PostFormValue("lists") != ""
+	ids := r.Form["id"]
+	if r.Method == http.MethodPost {
+		ids = r.PostForm["id"] // the address also has the rows that the confirmation has left out
+	}
 	if !c.all || r.Method == http.MethodPost {
-		c.ids = append([]string{}, slices.Compact(slices.Sorted(slices.Values(r.Form["id"])))...)
+		c.ids = append([]string{}, slices.Compact(slices.Sorted(slices.Values(ids)))...)
 	}
 	return c, nil
 }
@@ -126,13 +130,24 @@ func (c jobChoice) confirmation(v view, list runtime.JobList, request, effect st
 }
 
 func runJobs(ctx context.Context, s source, c jobChoice) (outcome, error) {
+	more := c.hasOutgrownAction(ctx, s, c.selection())
 	n, err := runDetached(ctx, s.admin.RunJobs, c.selection())
-	return c.outcome(n, plural(n, "job is", "jobs are")+" due now."), err
+	return c.outcome(n, plural(n, "job is", "jobs are")+" due now.", more), err
 }
 
 func cancelJobs(ctx context.Context, s source, c jobChoice) (outcome, error) {
+	more := c.hasOutgrownAction(ctx, s, c.toCancel())
 	n, err := runDetached(ctx, s.admin.CancelJobs, c.toCancel())
-	return c.outcome(n, plural(n, "job was", "jobs were")+" cancelled."), err
+	return c.outcome(n, plural(n, "job was", "jobs were")+" cancelled.", more), err
+}
+
+// hasOutgrownAction reports whether confirmed lists have started, and have become more jobs than one action changes.
+func (c jobChoice) hasOutgrownAction(ctx context.Context, s source, selection runtime.JobSelection) bool {
+	if !c.lists {
+		return false
+	}
+	list, err := s.admin.ListJobs(ctx, selection)
+	return err == nil && list.Next != "" // the action reads the same jobs, and reports the error
 }
 
 // runDetached finishes an action although its request ends, as it does with a second click or a closed tab.
@@ -142,7 +157,10 @@ func runDetached(ctx context.Context, act func(context.Context, runtime.JobSelec
 	return act(ctx, s)
 }
 
-func (c jobChoice) outcome(n int, result string) outcome {
+func (c jobChoice) outcome(n int, result string, more bool) outcome {
+	if more {
+		return outcome{text: number(n) + " " + result + " A list has started, so there were more jobs than one action can handle. Repeat it for the others."}
+	}
 	text := number(n) + " " + result + textIf(c.lists, " A list counts as one.")
 	if left := len(c.ids) - n; left > 0 {
 		text += fmt.Sprintf(" %d had finished or changed%s.", left, textIf(c.mayLeaveLists(), ", or matched only in part"))

@@ -141,3 +141,30 @@ func TestCancelOfTheMostJobsOutlastsItsRequest(t *testing.T) {
 		t.Errorf("status %d, and the audit log has %+v", w.Code, log)
 	}
 }
+
+func TestCancelSaysThatStartedListsHaveJobsLeft(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mail, f := newBusyMailer(t)
+		for range 2 {
+			failOn(t, mail.EnqueueMany(t.Context(), f.rt, make([]string, 501), dueAfter(5*time.Second)))
+		}
+		p := f.open("/jobs/send_mail/cancel?all=1&state=later")
+		time.Sleep(10 * time.Second)
+		p.Submit(".confirmation", typedJobName)
+		wantMatch(t, p, ".notice", "^1,000 jobs were cancelled.*Repeat it")
+	})
+}
+
+func TestKeyOfAJobHidesNoMatchesInInputs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mail, f := newBusyMailer(t)
+		failOn(t, mail.Enqueue(t.Context(), f.rt, "welcome ada", actors.IdempotencyKey("ada"), dueAfter(time.Hour)))
+		failOn(t, mail.EnqueueMany(t.Context(), f.rt, []string{"invoice ada", "receipt ada"}))
+		time.Sleep(time.Second)
+		wantRows(t, f.open("/jobs/send_mail?state=retrying&q=ada"), 2)
+		p := f.open("/jobs/send_mail?q=ada")
+		wantRows(t, p, 1)
+		follow(p, "#list", "Search the inputs instead")
+		wantRows(t, p, 3)
+	})
+}

@@ -138,13 +138,14 @@ type jobParams struct {
 	State runtime.JobState `json:"state,omitempty"`
 	Q     string           `json:"q,omitempty"`
 	Exact bool             `json:"exact,omitzero"` // Q is an id or a key, even if no job has it
+	Text  bool             `json:"text,omitzero"`  // Q is text in the inputs, even if a job has it as its key
 	After string           `json:"after,omitempty"`
 }
 
 func parseJobParams(r *http.Request) (jobParams, error) {
 	p := jobParams{
 		Name: r.PathValue("name"), State: runtime.JobState(r.FormValue("state")), After: r.FormValue("after"),
-		Q: strings.TrimSpace(r.FormValue("q")), Exact: r.FormValue("exact") != "",
+		Q: strings.TrimSpace(r.FormValue("q")), Exact: r.FormValue("exact") != "", Text: r.FormValue("text") != "",
 	}
 	if actors.CheckID(p.Name) != nil {
 		return p, errNotFound
@@ -158,7 +159,7 @@ func parseJobParams(r *http.Request) (jobParams, error) {
 func (p jobParams) title() string { return "Job " + p.Name }
 
 func (p jobParams) query() []string {
-	return []string{"state", string(p.State), "q", p.Q, "exact", textIf(p.Exact, "1")}
+	return []string{"state", string(p.State), "q", p.Q, "exact", textIf(p.Exact, "1"), "text", textIf(p.Text, "1")}
 }
 
 // onActors returns the right to an action on the actors of these jobs.
@@ -190,7 +191,7 @@ func (p jobParams) tabs(v view, j jobSummary) (list []choice) {
 		states = append(states, runtime.JobRepeats)
 	}
 	for _, state := range states {
-		tab := jobParams{Name: p.Name, State: state, Q: p.Q, Exact: p.Exact}
+		tab := jobParams{Name: p.Name, State: state, Q: p.Q, Exact: p.Exact, Text: p.Text}
 		list = append(list, choice{jobTabs[state], textIf(p.Q == "", j.count(state)), v.url(tab.path()), state == p.State})
 	}
 	return list
@@ -218,14 +219,14 @@ func readJob(ctx context.Context, s source, p jobParams) (d jobData, err error) 
 	return d, err
 }
 
-// readList looks for text in the inputs only if no job has the search as its id or key.
+// readList looks for text in the inputs if the operator asks for that, or if no job of the tab has the search as its id or key.
 func (d *jobData) readList(ctx context.Context, s source, p jobParams) (err error) {
 	if p.Q != "" && !p.Exact {
-		named, err := s.admin.ListJobs(ctx, runtime.JobSelection{Name: p.Name, State: anyState(p.State), Key: p.Q, Limit: 1})
+		named, err := s.admin.ListJobs(ctx, runtime.JobSelection{Name: p.Name, State: p.State, Key: p.Q, Limit: 1})
 		if err != nil {
 			return err
 		}
-		p.Exact = len(named.Jobs) > 0 || !s.Inspect
+		p.Exact = len(named.Jobs) > 0 && !p.Text || !s.Inspect
 	}
 	selection := p.matching()
 	selection.After, selection.Limit, selection.Details = p.After, pageRows, s.Inspect

@@ -214,6 +214,8 @@ func TestChecksAndSearchOfJobsOutlastUpdates(t *testing.T) {
 	p.WaitFor(`document.querySelector("tr.gone") && document.querySelector("#filter").value === "half a wo"`)
 	p.Click("#selected button:last-child")
 	p.WaitText(".confirmation tbody code", checked)
+	p.Goto(p.String(`location.href`)) // as Back does, which fails after a POST
+	p.WaitText(".confirmation tbody code", checked)
 	p.Type("[name=confirm]", "send_mail")
 	p.Click(".confirmation button")
 	p.WaitText(".notice", "1 job was cancelled.")
