@@ -127,7 +127,7 @@ func keepPruningKeys(t *testing.T, db store.Store) *atomic.Int64 {
 	var deleted atomic.Int64
 	var wg sync.WaitGroup
 	wg.Go(func() {
-		defer rt.Close()
+		defer func() { _ = rt.Close() }()
 		for ; t.Context().Err() == nil; time.Sleep(50 * time.Millisecond) {
 			pruned, err := rt.Admin().Prune(ctx, unused)
 			if err != nil && !errors.Is(err, store.ErrTransient) {
@@ -156,7 +156,7 @@ func TestJ8_RandomCallsForKeysWithFailuresAndKills(t *testing.T) {
 		const keys, callsPerRound = 10, 60
 		ctx, db, random := t.Context(), b.store(t), rand.New(rand.NewPCG(seedtest.Seed(t), 0))
 		rt := must(runtime.Open(ctx, db, reindexConfig()))
-		defer rt.Close()
+		defer func() { _ = rt.Close() }()
 		deleted := keepPruningKeys(t, db)
 		upTo := func(ms int) time.Duration { return time.Duration(random.IntN(ms)) * time.Millisecond }
 		var calls []*keyCall
