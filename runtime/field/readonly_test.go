@@ -62,6 +62,13 @@ func readOnlyUnderLoad(t *testing.T, s *switchable) {
 	})
 	cfg := fastConfig([]actors.AnyType{o}, o.ship.By(func(_ context.Context, c actors.EffectCall[string]) (string, error) { return c.ID, nil }))
 	cfg.Lease, cfg.AskTimeout, cfg.Stale = lasts+10*time.Second, lasts+30*time.Second, lasts+20*time.Second
+	// The switch on PostgreSQL ends all connections. If that hits a commit, its outcome is unknown, and its attempt counts.
+	var cutOff sync.Map
+	cfg.Events = func(_ context.Context, e runtime.Event) {
+		if e.Name == runtime.ActivationLost && e.Operation != "slow" && s.db.Dialect() == "postgres" {
+			cutOff.Store(e.Message, true)
+		}
+	}
 	p := startOn(t, s.db, cfg)
 	inFlight, err := slow.Tell(t.Context(), p, o.Ref("slow"), "in flight")
 	if err != nil {
@@ -105,8 +112,12 @@ func readOnlyUnderLoad(t *testing.T, s *switchable) {
 			t.Errorf("a%d has %d lines, %v; %d calls were answered", c, len(got.Lines), err, n)
 		}
 	}
-	if bad := s.text(t, `SELECT concat(operation, ' ', status, ' ', attempts) FROM lockstep_messages WHERE status <> 'completed' OR attempts <> 1`); bad != "" {
-		t.Errorf("messages that did not complete at their first attempt:\n%s", bad)
+	bad := s.text(t, `SELECT concat(id, ' ', status, ' ', attempts) FROM lockstep_messages WHERE status <> 'completed' OR attempts <> 1`)
+	for line := range strings.Lines(bad) {
+		id, end, _ := strings.Cut(strings.TrimSpace(line), " ")
+		if _, ok := cutOff.Load(id); !ok || end != "completed 2" {
+			t.Errorf("a message did not complete at its first attempt: %s", line)
+		}
 	}
 	if n := s.number(t, "SELECT count(*) FROM lockstep_dead_letters"); n > 0 {
 		t.Errorf("%d dead letters", n)
