@@ -43,7 +43,7 @@ func submitBesideBacklog(ctx context.Context, address string) ([]time.Duration, 
 	if err != nil {
 		return nil, err
 	}
-	defer db.Close()
+	defer func() { _ = db.Close() }()
 	completed := make(chan struct{}, backlogJobs)
 	cfg := jobConfig()
 	cfg.Types, cfg.Policy, cfg.AskTimeout = []actors.AnyType{tallies}, actors.InsecureAllowAll(), time.Minute
@@ -56,7 +56,7 @@ func submitBesideBacklog(ctx context.Context, address string) ([]time.Duration, 
 	if err != nil {
 		return nil, err
 	}
-	defer rt.Close()
+	defer func() { _ = rt.Close() }()
 	if err := enqueueSingly(ctx, rt); err != nil {
 		return nil, err
 	}
