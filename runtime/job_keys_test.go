@@ -147,6 +147,7 @@ func TestJ8_CallsDuringADowntimeCountFromWhenTheyWereStored(t *testing.T) {
 		m.replace(t, rt, "due", "due", time.Minute+time.Nanosecond)
 		m.enqueue(t, rt, "calendar", actors.Replace("calendar"), actors.Available(actors.Cron("*/15 * * * *", time.UTC)))
 		pass(10 * time.Minute)
+		m.cancel(t, rt, "cancelled") // so young a call holds back no job, and only the times of the others count
 		run(t, rt)
 		pass(time.Second)
 		m.expect(t, "after the start", "due")
