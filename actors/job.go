@@ -50,7 +50,7 @@ func Job[In any](name string) *JobType[In] {
 		s := state.(*JobState)
 		if _, hasKey := JobKey(x.ActorID); !hasKey {
 			s.Effects = append(s.Effects, x.MessageID)
-			j.start(x, x.MessageID, doc.(json.RawMessage), x.Priority)
+			x.Effects = append(x.Effects, j.newEffect(x.MessageID, doc.(json.RawMessage), x.Priority))
 		} else if s.Next != nil { // the reminder may have fired for a job that was replaced since, so its arguments do not count
 			j.advance(s, x)
 		}
@@ -65,7 +65,7 @@ func Job[In any](name string) *JobType[In] {
 		}
 		s.Lists[x.MessageID] = len(docs)
 		for n, doc := range docs {
-			j.start(x, listedJobID(x.MessageID, n), doc, x.Priority)
+			x.Effects = append(x.Effects, j.newEffect(listedJobID(x.MessageID, n), doc, x.Priority))
 		}
 		return None{}, nil
 	}
@@ -272,9 +272,9 @@ func (j *JobType[In]) checkQueue(in In, priority Priority) error {
 	return err
 }
 
-// start emits the effect of a job. If the arguments do not fit this build's input or queue, the effect has no partition and the weight 1. Its
+// newEffect returns the effect of a job. If the arguments do not fit this build's input or queue, the effect has no partition and the weight 1. Its
 // executor then reports what is wrong, so operators find every job that has failed in one list.
-func (j *JobType[In]) start(x *Execution, id string, arguments json.RawMessage, priority Priority) {
+func (j *JobType[In]) newEffect(id string, arguments json.RawMessage, priority Priority) EffectIntent {
 	def := j.effect.def
 	intent := EffectIntent{Name: def.Name, MaxAttempts: def.MaxAttempts}
 	if def.Queue != nil {
@@ -287,7 +287,7 @@ func (j *JobType[In]) start(x *Execution, id string, arguments json.RawMessage, 
 		}
 	}
 	intent.ID, intent.Arguments = id, arguments
-	x.Effects = append(x.Effects, intent)
+	return intent
 }
 
 // listedJobID returns the id of the n-th job of a list: a UUID of the time in the message's id, n and a hash. So a job keeps its id if the turn

@@ -30,8 +30,8 @@ const (
 //	SendReminder.Enqueue(ctx, rt, booking.ID, actors.Replace("booking:7"), actors.Available(actors.At(dayBefore)))
 //
 // The last call for a key wins, also if that is [JobType.Cancel]. An earlier job that waits or was given up is removed. One that runs finishes
-// its attempt and gets no retry, and the new job starts after it. The new job has its own id and all its attempts. If it is due, and a job with
-// the same input and priority only waits for a worker, that one stays and keeps its place.
+// its attempt and gets no retry, and the new job starts after it. The new job has all its attempts. If it is due, and the earlier one only
+// waits for a worker, it takes that job's place in the line. It has its own id, unless it equals that job in input and priority.
 //
 // An earlier job that is due already can still start, for a second after the key's last call. An Emit reaches the key shortly after its turn: what
 // one actor emits keeps its order, but a call that other code makes just after that turn can overtake it.
@@ -79,13 +79,16 @@ type NextJob struct {
 	ID    string          `json:"id,omitempty"`            // of its call, and later of its effect
 	Input json.RawMessage `json:"input" lockstep:"hidden"` // encoded, so its own hidden fields are unknown here
 	Due   time.Time       `json:"due,omitzero"`
+
+	WaitingSince time.Time `json:"waiting_since,omitzero"` // the due time of the effect whose place in the line it takes
 }
 
 // StoredEffect is for the runtime: it is an effect that waits, runs or was given up.
 type StoredEffect struct {
 	ID        string
 	Arguments json.RawMessage
-	Tried     bool // an attempt is running or has failed
+	Tried     bool      // an attempt is running or has failed
+	Due       time.Time // of its next attempt; zero if it runs or was given up
 }
 
 // keyChange is the input of the message "replace". The zero value cancels the key's job.
@@ -147,6 +150,9 @@ func (j *JobType[In]) replace(s *JobState, x *Execution, change keyChange) error
 		if s.isQueued(x, next) {
 			return nil
 		}
+		if s.Next != nil {
+			next.WaitingSince = s.Next.WaitingSince
+		}
 		s.Next, s.Priority = next, x.Priority
 	}
 	j.advance(s, x)
@@ -176,15 +182,20 @@ func (j *JobType[In]) advance(s *JobState, x *Execution) {
 		wake.Cancel = true
 	case next.Due.After(x.Enqueued):
 		wake.Arguments, wake.When = next.Input, At(next.Due)
+		next.WaitingSince = time.Time{}
 	case len(s.Effects) == 0:
 		wake.Cancel = true
 		s.Next, s.Effects = nil, []string{next.ID}
-		j.start(x, next.ID, next.Input, s.Priority)
-	case !wasDropped: // this commit deletes the earlier job unless that runs, so check again at once
-		wake.Arguments = next.Input
+		effect := j.newEffect(next.ID, next.Input, s.Priority)
+		effect.WaitingSince = next.WaitingSince
+		x.Effects = append(x.Effects, effect)
 	default:
-		waited := min(x.Now.Sub(next.Due), x.Now.Sub(s.DroppedAt)) // a downtime before the call was handled does not count
-		wake.Arguments, wake.When.After = next.Input, min(max(waited/4, minKeyCheck), maxKeyCheck)
+		wake.Arguments, next.WaitingSince = next.Input, x.StoredEffects[0].Due
+		// The first drop deletes the earlier job unless that runs, so the first check follows at once.
+		if wasDropped {
+			waited := min(x.Now.Sub(next.Due), x.Now.Sub(s.DroppedAt)) // a downtime before the call was handled does not count
+			wake.When.After = min(max(waited/4, minKeyCheck), maxKeyCheck)
+		}
 	}
 	x.Reminders = append(x.Reminders, wake)
 }

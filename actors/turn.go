@@ -105,6 +105,8 @@ type EffectIntent struct {
 	Partition string
 	Priority  Priority
 	Weight    int
+
+	WaitingSince time.Time // see store.Effect
 }
 
 // ReminderIntent is a staged reminder, or the removal of one. It is for the runtime.

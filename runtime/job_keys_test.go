@@ -156,7 +156,7 @@ func TestJ8_CallsDuringADowntimeCountFromWhenTheyWereStored(t *testing.T) {
 	})
 }
 
-func TestJ8_JobKeepsItsPlaceInAQueueOnlyIfNothingChanges(t *testing.T) {
+func TestJ8_KeyKeepsItsPlaceInAQueueWhileItsJobIsDue(t *testing.T) {
 	inTimeOn(t, inSQLite, func(t *testing.T) {
 		m := defineMails()
 		m.UseQueue(actors.Queue("one", actors.QueueConfig{Total: actors.Limit{Concurrency: 1}}))
@@ -166,17 +166,54 @@ func TestJ8_JobKeepsItsPlaceInAQueueOnlyIfNothingChanges(t *testing.T) {
 			}
 			return nil
 		}))
-		for _, key := range []string{"slow", "changed", "postponed", "equal", "cancelled", "untouched", "urgent"} {
+		for _, key := range []string{"slow", "changed", "postponed", "equal", "cancelled", "back", "untouched", "urgent"} {
 			m.replace(t, rt, key, key, 0)
 			pass(time.Second)
 		}
 		m.replace(t, rt, "changed", "another input", 0)
+		m.replace(t, rt, "postponed", "due", 0)
 		m.replace(t, rt, "postponed", "postponed", time.Second)
 		m.replace(t, rt, "equal", "equal", 0)
 		m.replace(t, rt, "urgent", "urgent", 0, actors.HighPriority())
 		m.cancel(t, rt, "cancelled")
+		m.cancel(t, rt, "back")
+		m.replace(t, rt, "back", "back", 0)
+		m.replace(t, rt, "slow", "after slow", 0)
 		pass(time.Minute)
-		m.sent.expect(t, "jobs", "slow", "urgent", "equal", "untouched", "another input", "postponed")
+		m.sent.expect(t, "jobs", "slow", "urgent", "another input", "equal", "untouched", "back", "postponed", "after slow")
+	})
+}
+
+func TestJ8_JobStartsAlthoughItsInputChangesFasterThanTheLineMoves(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		m, proceed := defineMails(), make(chan struct{})
+		cfg := m.config(func(ctx context.Context, _ actors.JobCall[string]) error {
+			select {
+			case <-proceed:
+			case <-ctx.Done():
+			}
+			return ctx.Err()
+		})
+		cfg.EffectWorkers = 1
+		db := openStore(t)
+		rt := start(t, db, cfg)
+		for _, key := range []string{"first", "second", "third", "busy"} {
+			m.replace(t, rt, key, key, 0)
+			pass(time.Second)
+		}
+		for n := range 4 {
+			m.enqueue(t, rt, fmt.Sprint("other ", n))
+			pass(time.Second)
+			pause(t, db, "job:mail", "for-busy", true) // so no wake-up comes between the two calls
+			m.replace(t, rt, "busy", "outdated", 0)
+			m.replace(t, rt, "busy", fmt.Sprint("version ", n), 0)
+			pause(t, db, "job:mail", "for-busy", false)
+			pass(10 * time.Second)
+			proceed <- struct{}{}
+		}
+		pass(time.Second)
+		m.sent.expect(t, "jobs", "first", "second", "third", "version 2")
+		close(proceed)
 	})
 }
 

@@ -25,6 +25,9 @@ type Effect struct {
 	Priority  int    // as of a Message; 0 if there are no limits
 	Weight    int
 
+	// WaitingSince, if it is set and has passed, is stored as the due time. The effect then starts before those that became due later (J8).
+	WaitingSince time.Time
+
 	// Owner, if not "", is the process that performs the effect as soon as its turn is committed. The commit claims it for that
 	// process and counts the attempt, as ClaimEffects does.
 	Owner string

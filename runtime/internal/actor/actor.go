@@ -415,7 +415,7 @@ func (a *Actor) addStaged(t *store.Turn, c *store.Commit, change *Change, x *act
 			partition = store.PartitionKey(e.Partition)
 		}
 		c.Effects = append(c.Effects, store.Effect{
-			Queue: cmp.Or(e.Queue, e.Name), Partition: partition, Priority: int(e.Priority), Weight: e.Weight,
+			Queue: cmp.Or(e.Queue, e.Name), Partition: partition, Priority: int(e.Priority), Weight: e.Weight, WaitingSince: e.WaitingSince,
 			ID: cmp.Or(e.ID, ids.New()), Name: e.Name, Arguments: e.Arguments, Done: e.Done, Failed: e.Failed,
 			MaxAttempts: cmp.Or(e.MaxAttempts, a.cfg.EffectAttempts), Meta: a.cfg.Emit.Meta(x.Context),
 		})

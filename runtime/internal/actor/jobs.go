@@ -36,7 +36,7 @@ func (a *Actor) effectsOfKey(ctx context.Context) ([]actors.StoredEffect, error)
 	stored := make([]actors.StoredEffect, len(rows))
 	for n, e := range rows {
 		// An attempt that has ended with RetryAfter is not counted, and leaves only its error.
-		stored[n] = actors.StoredEffect{ID: e.ID, Arguments: e.Arguments, Tried: e.Attempts > 0 || e.ErrorKind != ""}
+		stored[n] = actors.StoredEffect{ID: e.ID, Arguments: e.Arguments, Tried: e.Attempts > 0 || e.ErrorKind != "", Due: e.DueAt.UTC()}
 	}
 	return stored, nil
 }

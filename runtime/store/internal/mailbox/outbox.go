@@ -70,6 +70,8 @@ func newEffect(e *store.Effect, c *store.Commit, now int64) NewEffect {
 	n := NewEffect{Effect: e, Instance: c.Fence.Instance, MessageID: c.Message, Due: now}
 	if e.Owner != "" {
 		n.Due, n.Attempts = now+e.Lease.Microseconds(), 1
+	} else if !e.WaitingSince.IsZero() {
+		n.Due = min(now, Micros(e.WaitingSince))
 	}
 	return n
 }
