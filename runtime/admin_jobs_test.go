@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -162,6 +163,26 @@ func TestJ9_RunJobsPerformsEachKindOnce(t *testing.T) {
 		o.act(o.RunJobs, runtime.JobSelection{State: runtime.JobRepeats, Search: "dig"}, 1)
 		pass(time.Second)
 		m.expect(t, "after a second", "broken", "busy", "digest", "moved", "once", "plain", "x1", "x2")
+		o.expect(runtime.JobSelection{}, "running:hangs")
+	})
+}
+
+func TestJ9_JobsThatTwoOperatorsRunTogetherArePerformedOnce(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		m, db := defineMails(), openStore(t)
+		cfg := troubledMails(m, &record{})
+		o := stageMails(t, m, start(t, db, cfg))
+		var wg sync.WaitGroup
+		for _, admin := range []runtime.Admin{o.Admin, start(t, db, cfg).Admin()} {
+			wg.Go(func() {
+				if _, err := admin.RunJobs(t.Context(), runtime.JobSelection{Name: "mail"}); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		wg.Wait()
+		pass(10 * time.Second)
+		m.expect(t, "at the end", "broken", "busy", "moved", "once", "plain", "x1", "x2")
 		o.expect(runtime.JobSelection{}, "running:hangs")
 	})
 }
