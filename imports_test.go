@@ -20,6 +20,7 @@ var arrows = map[string][]string{
 	"internal/progress":         {},
 	"actors/internal/tasks":     {},
 	"internal/delta":            {},
+	"internal/executable":       {},
 	"internal/filetype":         {},
 	"internal/form":             {"actors", "internal/member", "internal/texts"},
 	"internal/manualtest":       {},

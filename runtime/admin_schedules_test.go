@@ -54,7 +54,7 @@ func (s rewrittenRegistry) Register(ctx context.Context, p store.Process) (err e
 	if s.killed && m.Phase == registry.AfterRun {
 		return nil
 	}
-	m.Version = s.version
+	m.Version, m.Executable = s.version, p.ID // as if each process was compiled separately
 	if s.main != "" {
 		m.Main = s.main
 	}

@@ -115,7 +115,7 @@ func deployAtRandom(t *testing.T, random *rand.Rand) {
 		newModelProgram([]string{`{}`, `{"full":true}`},
 			modelCalendar{"20 * * * *", hour, 20 * minute}, modelCalendar{"*/20 * * * *", 20 * minute, 0}, modelCalendar{"0,30 * * * *", 30 * minute, 0}),
 	}
-	d := &deploys{t: t, db: openStore(t)}
+	d := &deploys{t: t, db: rewrittenRegistry{Store: openStore(t)}}
 	var web *process // a program without jobs
 	var history []string
 	var starts, returns, catchUps int

@@ -112,7 +112,7 @@ func TestJ5_DeployRunsEachOccurrenceOnce(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			inTimeOn(t, inSQLite, func(t *testing.T) {
-				d := &deploys{t: t, db: openStore(t)}
+				d := &deploys{t: t, db: rewrittenRegistry{Store: openStore(t)}}
 				for _, p := range c.periods {
 					from, to, _ := strings.Cut(p.clock, "-")
 					passUntil(from)
@@ -168,15 +168,22 @@ func TestJ5_ProgramsKeepTheirOwnInputsAndProblems(t *testing.T) {
 }
 
 func TestJ5_ShardsOfOneBuildKeepTheirOwnInputs(t *testing.T) {
-	inTimeOn(t, inSQLite, func(t *testing.T) {
-		d := &deploys{t: t, db: rewrittenRegistry{Store: openStore(t), version: "v1.0.0"}}
-		d.deploy(repeat{"5 * * * *", `{}`})
-		d.deploy(repeat{"5 * * * *", `{"shard":1}`})
-		passUntil("00:10")
-		if ran := d.ran.all(); len(ran) != 2 {
-			t.Errorf("jobs: %v, want one for each shard", ran)
-		}
-	})
+	for name, version := range map[string]string{"one executable without a version": "", "two executables of one version": "v1.0.0"} {
+		t.Run(name, func(t *testing.T) {
+			inTimeOn(t, inSQLite, func(t *testing.T) {
+				d := &deploys{t: t, db: openStore(t)}
+				if version != "" {
+					d.db = rewrittenRegistry{Store: d.db, version: version}
+				}
+				d.deploy(repeat{"5 * * * *", `{}`})
+				d.deploy(repeat{"5 * * * *", `{"shard":1}`})
+				passUntil("00:10")
+				if ran := d.ran.all(); len(ran) != 2 {
+					t.Errorf("jobs: %v, want one for each shard", ran)
+				}
+			})
+		})
+	}
 }
 
 func TestJ5_MonthlyScheduleOutlastsRetention(t *testing.T) {

@@ -4,14 +4,10 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
-	"crypto/sha256"
-	"encoding/base64"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"net/http"
-	"os"
 	"strings"
 	"sync"
 	"time"
@@ -20,6 +16,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/executable"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/realtime"
 	"github.com/lockstep-go/lockstep/realtime/origin"
@@ -203,7 +200,9 @@ func New(rt Runtime, cfg Config) (*Live, error) {
 	l.cfg.BasePath, errs[0] = basePath(cfg.BasePath)
 	l.static = l.cfg.BasePath + "/static/" + static.Digest()
 	if l.cfg.Build == "" {
-		l.cfg.Build, errs[1] = executable()
+		if l.cfg.Build, errs[1] = executable.Hash(); errs[1] != nil {
+			errs[1] = fmt.Errorf("%w: set Config.Build", errs[1])
+		}
 	}
 	l.origins, errs[2] = origin.ParseSet("Config.Origins", cfg.Origins)
 	if len(cfg.Keys) == 0 {
@@ -312,23 +311,3 @@ func basePath(path string) (string, error) {
 	}
 	return path, nil
 }
-
-// executable returns a hash of the running program.
-var executable = sync.OnceValues(func() (string, error) {
-	f, err := os.Open("/proc/self/exe") // the running file, even if a deployment has replaced it
-	if err != nil {
-		path, err := os.Executable()
-		if err != nil {
-			return "", fmt.Errorf("find the executable, set Config.Build: %w", err)
-		}
-		if f, err = os.Open(path); err != nil {
-			return "", fmt.Errorf("read the executable, set Config.Build: %w", err)
-		}
-	}
-	defer f.Close()
-	h := sha256.New()
-	if _, err := io.Copy(h, f); err != nil {
-		return "", fmt.Errorf("read the executable, set Config.Build: %w", err)
-	}
-	return base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:12]), nil
-})

@@ -188,7 +188,7 @@ func (p *plan) sameInput(x, y *schedule) bool {
 	return p.sameProgram(x, y) && (extends(x.Arguments, y.Arguments) || extends(y.Arguments, x.Arguments)) && !p.buildHasBoth(x, y)
 }
 
-// buildHasBoth reports whether one process has the inputs of both schedules, or two processes of one version do, such as shards with different flags.
+// buildHasBoth reports whether one process has the inputs of both schedules, or two processes of one build do, such as shards with different flags.
 func (p *plan) buildHasBoth(x, y *schedule) bool {
 	builds := map[string]bool{}
 	for _, q := range p.processes {

@@ -1,6 +1,7 @@
 package jobs
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -29,8 +30,10 @@ func (s *Scheduler) processes(ctx context.Context) ([]process, error) {
 	return list, nil
 }
 
-// build identifies the build of the process. Without a version, each process counts as another build.
-func (p process) build() string { return program.CodeOf(p.meta.Version, p.ID) }
+// build identifies the build of the process by its version, or else by its executable. Without either, each process counts as another build.
+func (p process) build() string {
+	return program.CodeOf(p.meta.Version, cmp.Or(p.meta.Executable, p.ID))
+}
 
 func (p process) lists(x *schedule) bool { return slices.Contains(p.meta.Schedules, x.ID) }
 

@@ -27,6 +27,8 @@ type Metadata struct {
 	Phase     Phase    `json:"run,omitempty"`
 	Schedules []string `json:"schedules,omitempty"` // ids of the schedules of its jobs
 	Main      string   `json:"main,omitempty"`      // path of its main package, which all builds of a program share; "" up to release 0.4
+
+	Executable string `json:"executable,omitempty"` // hash of its file, if it has schedules; "" up to release 0.4
 }
 
 func mainPackage() string {

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/executable"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/notify"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
@@ -84,6 +85,9 @@ func (r *Registry) Join(ctx context.Context) (rival *store.Process, err error) {
 func (r *Registry) row() store.Process {
 	host, _ := os.Hostname()
 	m := Metadata{Build: r.Program.Build(), Schedules: r.Program.ScheduleIDs(), Main: mainPackage()}
+	if len(m.Schedules) > 0 {
+		m.Executable, _ = executable.Hash() // a program that may not read its own file still runs
+	}
 	if phase := r.phase.Load(); phase != nil {
 		m.Phase = *phase
 	}
