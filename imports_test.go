@@ -1,9 +1,8 @@
 package lockstep_test
 
 import (
+	"bytes"
 	"encoding/json"
-	"errors"
-	"io"
 	"os/exec"
 	"slices"
 	"strings"
@@ -132,25 +131,31 @@ var drivers = map[string]string{
 }
 
 type listed struct {
-	ImportPath string
-	Imports    []string
-	Deps       []string
+	ImportPath, Dir, Export string
+	GoFiles, Imports, Deps  []string
+}
+
+// describePackages runs "go list" in a folder. With EmbedFiles, that also reports a missing embedded file.
+func describePackages(t *testing.T, dir string, args ...string) (list []listed) {
+	t.Helper()
+	var stderr strings.Builder
+	cmd := exec.Command("go", append([]string{"list", "-json=ImportPath,Dir,Export,GoFiles,Imports,Deps,EmbedFiles"}, args...)...)
+	cmd.Dir, cmd.Stderr = dir, &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s", cmd, err, &stderr)
+	}
+	for dec := json.NewDecoder(bytes.NewReader(out)); dec.More(); {
+		var p listed
+		must(t, dec.Decode(&p))
+		list = append(list, p)
+	}
+	return list
 }
 
 func listPackages(t *testing.T) (all []listed) {
 	t.Helper()
-	out, err := exec.Command("go", "list", "-e", "-json=ImportPath,Imports,Deps", "work").Output()
-	if err != nil {
-		t.Fatalf("go list: %v", err)
-	}
-	dec := json.NewDecoder(strings.NewReader(string(out)))
-	for {
-		var p listed
-		if err := dec.Decode(&p); errors.Is(err, io.EOF) {
-			break
-		} else if err != nil {
-			t.Fatal(err)
-		}
+	for _, p := range describePackages(t, ".", "-e", "work") {
 		if _, mine := ours(p.ImportPath); mine { // examples/hello has the module path of an application
 			all = append(all, p)
 		}

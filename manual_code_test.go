@@ -211,7 +211,7 @@ func TestProgramsOfTheManualWork(t *testing.T) {
 			}
 			must(t, withTests(t, last, shortName(name)).Write(filepath.Join(dir, "end")))
 			run(t, ".", "go", "tool", "templ", "generate", "-path", dir)
-			run(t, dir, "go", "list", "-export", "./...") // compiles without linking
+			must(t, checkTypes(t, dir))
 			run(t, dir, "go", "test", "-vet=off", "./end")
 		})
 	}
