@@ -139,21 +139,27 @@ type shell struct {
 	moduleCache string // the real one
 }
 
-// fillModuleCache downloads the modules of the starter, and what only "go mod tidy" reads, if the module cache lacks them.
-var fillModuleCache = sync.OnceValue(func() error {
+// fillCaches downloads the modules of the starter, and what only "go mod tidy" reads, if the module cache lacks them. It also compiles them,
+// because parallel tests would each do that at the same time.
+var fillCaches = sync.OnceValue(func() error {
 	_ = exec.Command("go", "mod", "tidy", "-diff").Run() // "make verify" checks the result
 	folder, err := os.MkdirTemp("", "lockstep-starter-")
 	if err != nil {
 		return err
 	}
 	err = runNew(context.Background(), []string{"example.com/myapp", folder}, io.Discard, os.Stderr)
+	if err == nil {
+		compile := exec.Command("go", "-C", folder, "list", "-export", ".", "tool", lockstepModule+"/web/webtest", lockstepModule+"/runtime/runtimetest")
+		compile.Env, compile.Stderr = append(os.Environ(), "GOWORK=off"), os.Stderr
+		err = compile.Run()
+	}
 	return errors.Join(err, os.RemoveAll(folder))
 })
 
 // newShell returns a shell with a module cache of its own, so that the made-up versions of Lockstep do not reach the real one. All other
 // modules in it are links.
 func newShell(t *testing.T) *shell {
-	must(t, fillModuleCache())
+	must(t, fillCaches())
 	checkout, err := filepath.Abs("../..")
 	must(t, err)
 	s := &shell{t: t, dir: t.TempDir(), checkout: checkout}
