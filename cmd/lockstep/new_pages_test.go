@@ -134,6 +134,8 @@ func (b *starterBrowser) useExamples() {
 	b.Type("[name=text]", "Hello")
 	b.Click("main button")
 	b.WaitText("li p", "Ada Lovelace Hello")
+	// The update can arrive before the answer. Until then, another click counts as the same submit.
+	b.WaitFor(`!document.querySelector("form[aria-busy=true]") && document.querySelector("[name=text]").value === ""`)
 	b.Click("main button")
 	b.WaitText("[data-ls-error]", "Enter 1 to 500 characters.")
 	b.inspect("chat")
