@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/backups"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -99,6 +100,7 @@ func (a Admin) diagnose(ctx context.Context, write bool) Report {
 	a.checkProcesses(ctx, r, write)
 	a.checkWork(ctx, r)
 	a.checkTriggers(ctx, r)
+	a.checkBackups(ctx, r)
 	if write {
 		a.checkFiles(ctx, r)
 	}
@@ -146,6 +148,17 @@ func (a Admin) checkDurability(r *Report) {
 		return
 	}
 	r.add("durability", Pass, "acknowledged commits survive a power cut")
+}
+
+// checkBackups names what would make a restore fail. It adds no check if it finds nothing, because only a restore proves a backup.
+func (a Admin) checkBackups(ctx context.Context, r *Report) {
+	problems, err := backups.Problems(ctx, a.rt.store)
+	switch {
+	case err != nil:
+		r.add("backups", Skip, "%v", err)
+	case len(problems) > 0:
+		r.add("backups", Warn, "%s", strings.Join(problems, "; "))
+	}
 }
 
 // checkDatabase reports whether the database can be read. It reads every table with pending work, to detect an incomplete schema.

@@ -15,6 +15,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/lockstep-go/lockstep/internal/backups"
 	"github.com/lockstep-go/lockstep/internal/standby"
 	"github.com/lockstep-go/lockstep/runtime/bus"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -81,6 +82,7 @@ func (c Config) complete() (Config, error) {
 // Store implements store.Store. It is safe for concurrent use.
 type Store struct {
 	probe
+	restoreProbe
 
 	cfg   Config
 	pool  *pgxpool.Pool
@@ -174,6 +176,7 @@ func (s *Store) prepare(ctx context.Context, cfg Config) (err error) {
 	}
 	s.silence, s.recent = silenceLimit, time.Second
 	s.probe = standby.NewProbe(s.awaitsStandby)
+	s.restoreProbe = backups.NewProbe(s.restoreProblems)
 	s.gatherer = bus.NewGatherer(s.cfg.Logger, s.notify)
 	if err := s.checkServer(ctx); err != nil {
 		return translate("open PostgreSQL", err)

@@ -16,8 +16,16 @@ var restrictMarkChanged string
 const unrestrictedMarkChanged = `SELECT 1 FROM pg_catalog.pg_proc p JOIN pg_catalog.pg_namespace n ON n.oid = p.pronamespace
 WHERE n.nspname = $1::text AND p.proname = 'lockstep_mark_changed' AND p.prosecdef`
 
-// UpdateRoutines implements schema.RoutineUpdater. The store does not call the function, so it only warns if the server refuses.
+// UpdateRoutines implements schema.RoutineUpdater.
 func (c *schemaConn) UpdateRoutines(ctx context.Context) error {
+	if err := c.updateMarkChanged(ctx); err != nil {
+		return err
+	}
+	return c.repairTriggerFunctions(ctx)
+}
+
+// updateMarkChanged only warns if the server refuses, because the store does not call the function.
+func (c *schemaConn) updateMarkChanged(ctx context.Context) error {
 	cfg := c.store.cfg
 	if found, err := c.query(ctx, unrestrictedMarkChanged, cfg.Schema); err != nil || len(found) == 0 {
 		return err

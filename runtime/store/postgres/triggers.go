@@ -99,7 +99,8 @@ CREATE OR REPLACE TRIGGER %[2]s %[4]s;
 END IF;
 END $do$`
 
-	// mayCount is not true if the counter table is missing, or if the owner of the function lacks a right to it.
+	// mayCount is not true if the counter table is missing, or if the owner of the function lacks a right to it. A function's name depends on this
+	// text, so restore.go adds a further condition after the name is made.
 	mayCount = `(CASE WHEN has_schema_privilege(to_regnamespace(%s), 'USAGE')
       THEN has_table_privilege(to_regclass(%[2]s), 'SELECT')
         AND has_table_privilege(to_regclass(%[2]s), 'INSERT')
@@ -169,7 +170,7 @@ func (c catalog) function(t store.Table) (name, create string) {
 		"{counters}", c.counters(), "{counter}", tables.Counter(t), "{table}", t.Name, "{key}", pgx.Identifier{t.Key}.Sanitize(),
 	).Replace(body)
 	name = tables.Name(c.store.cfg.Prefix, body, t.Name, t.Key)
-	body = strings.ReplaceAll(body, "{function}", name)
+	body = c.withKeyCheck(strings.ReplaceAll(body, "{function}", name))
 	if schema, _, ok := strings.Cut(t.Name, "."); ok {
 		name = pgx.Identifier{schema}.Sanitize() + "." + name
 	}
