@@ -17,12 +17,13 @@ import (
 	"testing"
 )
 
-// The commits of the releases 0.1 to 0.4.
+// The commits of the releases 0.1 to 0.5.
 const (
 	Release01 = "4177aaa"
 	Release02 = "88dba65"
 	Release03 = "8a89a38"
 	Release04 = "f563696e"
+	Release05 = "5137ff98"
 )
 
 // Sample returns the last of these releases, or all of them if LOCKSTEP_TEST_FULL is 1. It is for tests that take long with each.

@@ -4,13 +4,13 @@
 // turns and effects. The current code then completes that work, on SQLite, PostgreSQL and MySQL.
 //
 // From release 0.4 on, the application also leaves jobs in each state, and schedules. It records each attempt at a job, so a job that is
-// lost or runs twice fails the tests.
+// lost or runs twice fails the tests. From 0.5 on, it also leaves jobs with the keys of actors.Replace.
 //
 // The files testdata/*.sql are databases that this application has left, one for each release and driver. Their test needs no git
 // history. A file never changes, unless the application learns to store more. To write those of one release with its code,
 // which needs pg_dump:
 //
-//	go test ./runtime/upgrade -run TestWriteDumps/release04 -write
+//	go test ./runtime/upgrade -run TestWriteDumps/release05 -write
 //
 // A new release needs an entry in the variable releases, and a file like testdata/app/jobs.go for what only it can store.
 //

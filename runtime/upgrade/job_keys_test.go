@@ -1,6 +1,8 @@
 package upgrade
 
 import (
+	"fmt"
+	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -8,6 +10,45 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
 )
+
+// keyJobs are the jobs of testdata/app/job_keys.go, in the form of the lists in jobs_test.go. A job that was replaced or cancelled in time is
+// in no list, so it must not run.
+type keyJobs struct{ ended, givenUp, retried, future []string }
+
+func (r release) jobsWithKeys() keyJobs {
+	if !r.hasKeys() {
+		return keyJobs{}
+	}
+	return keyJobs{
+		ended: []string{
+			"key finished 🙂: old",
+			"key postponed: old, new",
+			"key running: old, new (attempt 2)",
+			"key replaced while it runs, first: old",
+			"key replaced while it runs, second: new",
+			"key waiting, " + app.OddText + ": new",
+			"key moved, second: new",
+			"key with an unhandled call, second: new",
+			"key for the new process, second: new",
+			"key emitted: new",
+			"key in a transaction: new",
+		},
+		givenUp: []string{"key given up: old"},
+		retried: []string{"key given up: old, new (attempt 2)"},
+		future:  []string{"key in the future: new"},
+	}
+}
+
+// timeInAKey matches the times in the state of a key, except app.Future.
+var timeInAKey = regexp.MustCompile(`"2[01]\d\d-\d\d-\d\dT[^"]*"`)
+
+// dateKeys makes the jobs in the states of keys due, as database.pass does for all others.
+func dateKeys(t *testing.T, db *database) {
+	for _, row := range db.rows(t, "SELECT id, state FROM lockstep_instances WHERE actor_type = 'job:with_key' AND state IS NOT NULL") {
+		state := timeInAKey.ReplaceAllString(fmt.Sprint(row[1]), `"2001-02-03T04:05:06Z"`)
+		db.exec(t, fmt.Sprintf("UPDATE lockstep_instances SET state = %s WHERE id = '%s'", db.literal(state), row[0]))
+	}
+}
 
 func TestJ8_Release04PerformsTheJobsOfKeysAfterARollback(t *testing.T) {
 	t.Parallel()

@@ -103,12 +103,19 @@ var futureJobs = []string{"in the future: new", "keyed, in the future: new", "fu
 
 var servedSince = regexp.MustCompile(`"since":"[^"]*"`)
 
-// dateSchedules changes the release's own tables, so that SummerJob has missed three occurrences and SpringJob none. The clock of the
-// machine that has written a dump, and the age of the dump, then have no effect.
-func (r release) dateSchedules(t *testing.T, db *database) {
-	if !r.hasJobs() {
-		return
+// dateStates changes the times in the states of the release's own actors. The clock of the machine that has written a dump, and the age of
+// the dump, then have no effect.
+func (r release) dateStates(t *testing.T, db *database) {
+	if r.hasJobs() {
+		dateSchedules(t, db)
 	}
+	if r.hasKeys() {
+		dateKeys(t, db)
+	}
+}
+
+// dateSchedules makes SummerJob have missed three occurrences, and SpringJob none.
+func dateSchedules(t *testing.T, db *database) {
 	date := func(job string, calendar actors.When, served time.Time) {
 		row := db.rows(t, "SELECT id, state FROM lockstep_instances WHERE actor_type = 'lockstep:schedule' AND actor_id = '"+job+"'")[0]
 		state := servedSince.ReplaceAllString(fmt.Sprint(row[1]), `"since":"`+served.UTC().Format(time.RFC3339)+`"`)
@@ -133,10 +140,15 @@ func (w *work) checkStoredJobs(t *testing.T) {
 	})
 	w.repeatKeys(t, "keyed, emitted") // the key of an Emit counts once it is delivered
 	check(t, app.PlainJob.Enqueue(t.Context(), w.rt, app.Step{Text: "enqueued by the current code"}))
+	if w.hasKeys() {
+		second := app.Step{Text: "key for the new process, second"}
+		check(t, app.KeyJob.Enqueue(t.Context(), w.rt, second, app.KeyOf(second)))
+	}
 }
 
 func (w *work) checkJobs(t *testing.T) {
-	w.awaitJobs(t, jobCounts{later: 3, failed: 6}, endedJobs, completedJobs, givenUpJobs)
+	keys := w.jobsWithKeys()
+	w.awaitJobs(t, jobCounts{later: 3 + len(keys.future), failed: 6 + len(keys.givenUp)}, endedJobs, completedJobs, givenUpJobs, keys.ended, keys.givenUp)
 	var order []string
 	for _, a := range snapshot(t, w, app.JobLog).List {
 		if priority, ok := strings.CutPrefix(a.Text, "serial, "); ok && priority != "running" {
@@ -147,9 +159,11 @@ func (w *work) checkJobs(t *testing.T) {
 	w.checkSchedules(t)
 
 	w.repeatKeys(t)
-	_, err := w.admin.RetryEffects(t.Context(), runtime.EffectSelection{Name: app.PlainJob.Name()})
-	check(t, err)
-	w.awaitJobs(t, jobCounts{later: 3}, endedJobs, completedJobs, retriedJobs)
+	for _, name := range []string{app.PlainJob.Name(), app.KeyJob.Name()} {
+		_, err := w.admin.RetryEffects(t.Context(), runtime.EffectSelection{Name: name})
+		check(t, err)
+	}
+	w.awaitJobs(t, jobCounts{later: 3 + len(keys.future)}, endedJobs, completedJobs, retriedJobs, keys.ended, keys.retried)
 }
 
 // checkJobsOfTheFuture restarts the current code at later times. Each restart would also show a job that is stored twice.
@@ -160,15 +174,16 @@ func (w *work) checkJobsOfTheFuture(t *testing.T) {
 		w.open(t)
 		w.run(t)
 	}
-	jobs, occurrences := slices.Concat(endedJobs, completedJobs, retriedJobs), []string{"spring: new", "summer: new"}
+	keys := w.jobsWithKeys()
+	jobs, occurrences := slices.Concat(endedJobs, completedJobs, retriedJobs, keys.ended, keys.retried), []string{"spring: new", "summer: new"}
 	for _, now := range []time.Time{time.Now().AddDate(1, 0, 0), app.Future.Add(-time.Hour)} {
 		restartAt(now)
 		jobs = append(jobs, occurrences...)
-		w.awaitJobs(t, jobCounts{later: 3}, jobs)
+		w.awaitJobs(t, jobCounts{later: 3 + len(keys.future)}, jobs)
 		w.checkSchedules(t)
 	}
 	restartAt(app.Future)
-	w.awaitJobs(t, jobCounts{}, jobs, futureJobs)
+	w.awaitJobs(t, jobCounts{}, jobs, futureJobs, keys.future)
 }
 
 // repeatKeys uses the keys again. Another input must be a conflict. The same input must store nothing, which awaitJobs shows.

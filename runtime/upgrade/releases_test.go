@@ -31,13 +31,15 @@ var (
 	format2    = release{"format2", 2, 0, releasetest.Release02, []string{"actors.go", "process.go", "writer.go", "format2.go"}}
 	migration3 = release{"migration3", 2, 3, releasetest.Release03, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go"}}
 	release04  = release{"release04", 2, 3, releasetest.Release04, []string{"actors.go", "process.go", "writer.go", "format2.go", "migration3.go", "jobs.go"}}
+	release05  = release{"release05", 2, 3, releasetest.Release05, append(slices.Clone(release04.files), "job_keys.go")}
 
-	releases = []release{format1, format2, migration3, release04}
+	releases = []release{format1, format2, migration3, release04, release05}
 	// compatible are the releases whose processes can run beside those of the current code.
 	compatible = releases[1:]
 )
 
 func (r release) hasJobs() bool { return slices.Contains(r.files, "jobs.go") }
+func (r release) hasKeys() bool { return slices.Contains(r.files, "job_keys.go") }
 
 // build compiles the application as a main package of the release, and returns the path of the program.
 func (r release) build(t *testing.T) string { return r.buildPackage(t, "app", r.files...) }

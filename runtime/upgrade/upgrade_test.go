@@ -71,7 +71,7 @@ func TestProgramsOfReleases(t *testing.T) {
 
 				w := findWork(t, r, db)
 				db.pass(t, 2*day)
-				r.dateSchedules(t, db)
+				r.dateStates(t, db)
 				w.open(t)
 				w.complete(t, w.runHere)
 			})
@@ -87,7 +87,7 @@ func TestProgramsOfReleases(t *testing.T) {
 
 				w := findWork(t, r, db)
 				db.pass(t, 2*day)
-				r.dateSchedules(t, db)
+				r.dateStates(t, db)
 				w.open(t)
 				w.complete(t, func(t *testing.T) { start(t, program, "work", db).await(t, "open") })
 			})
@@ -111,7 +111,7 @@ func (r release) load(t *testing.T, db *database) {
 	dump, err := os.ReadFile(r.dumpFile(db))
 	check(t, err)
 	db.exec(t, string(dump))
-	r.dateSchedules(t, db)
+	r.dateStates(t, db)
 }
 
 // openAndClose starts and ends a process of the current code that does no work.

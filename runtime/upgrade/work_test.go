@@ -79,6 +79,9 @@ func (w *work) open(t *testing.T) {
 	if w.hasJobs() {
 		app.AddJobs(&cfg, func() actors.Client { return w.rt })
 	}
+	if w.hasKeys() {
+		app.AddKeyJob(&cfg, func() actors.Client { return w.rt })
+	}
 	store.Offset(w.ahead)
 	w.rt, err = runtime.Open(t.Context(), store, cfg)
 	check(t, err)

@@ -99,7 +99,7 @@ func TestS35_RepeatIsStoredOnceBetweenThisBuildAndTheLastRelease(t *testing.T) {
 	if out, err := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-w", "-o", program, "./testdata/repeats").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	for _, release := range releasetest.Sample(releasetest.Release03, releasetest.Release04) {
+	for _, release := range releasetest.Sample(releasetest.Release03, releasetest.Release04, releasetest.Release05) {
 		t.Run(release, func(t *testing.T) { repeatBetweenBuilds(t, release, program) })
 	}
 }

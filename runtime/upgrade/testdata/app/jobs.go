@@ -96,15 +96,20 @@ func init() {
 
 // AddJobs adds the jobs to a configuration. They write to JobLog with the client, which is asked for when they run.
 func AddJobs(cfg *runtime.Config, client func() actors.Client) {
-	perform := func(ctx context.Context, job actors.JobCall[Step]) error {
+	perform := performer(client)
+	cfg.Types = append(cfg.Types, jobLogs)
+	cfg.Jobs = append(cfg.Jobs, PlainJob.By(perform), LimitedJob.By(perform), SerialJob.By(perform), SummerJob.By(perform), SpringJob.By(perform))
+}
+
+// performer returns the function of all jobs.
+func performer(client func() actors.Client) func(context.Context, actors.JobCall[Step]) error {
+	return func(ctx context.Context, job actors.JobCall[Step]) error {
 		attempt := Attempt{job.ID, job.In.Text, describe(ctx, processName(), job.Attempt)}
 		if err := addAttempt.Ask(ctx, client(), JobLog, attempt); err != nil {
 			return err
 		}
 		return job.In.Fault.happen(job.Attempt)
 	}
-	cfg.Types = append(cfg.Types, jobLogs)
-	cfg.Jobs = append(cfg.Jobs, PlainJob.By(perform), LimitedJob.By(perform), SerialJob.By(perform), SummerJob.By(perform), SpringJob.By(perform))
 }
 
 // storeJobs needs a free worker for turns, and deliveries that have stopped.

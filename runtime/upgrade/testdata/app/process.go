@@ -70,6 +70,10 @@ var (
 	configureJobs      = func(*runtime.Config) {}
 	storeJobs          = func(*writer) {}
 	storeUnstartedJobs = func(*writer) {}
+
+	configureKeys      = func(*runtime.Config) {}
+	storeKeys          = func(*writer) {}
+	storeUnhandledKeys = func(*writer) {}
 )
 
 // running is the runtime of the program.
@@ -88,6 +92,7 @@ func Main() {
 	cfg.Logger = slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelError}))
 	configureMore(&cfg)
 	configureJobs(&cfg)
+	configureKeys(&cfg)
 	input := bufio.NewScanner(os.Stdin)
 	if os.Args[1] == "work" {
 		NextVersion()
@@ -96,10 +101,12 @@ func Main() {
 		w := newWriter(ctx, db, cfg)
 		w.storeWork()
 		storeJobs(w)
+		storeKeys(w)
 		fmt.Println("stored")
 		input.Scan()
 		w.hang()
 		storeUnstartedJobs(w)
+		storeUnhandledKeys(w)
 		fmt.Println("hanging")
 	}
 	for input.Scan() {
