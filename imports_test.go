@@ -37,6 +37,7 @@ var arrows = map[string][]string{
 	"internal/seedtest":         {},
 	"internal/standby":          {},
 	"internal/backups":          {},
+	"internal/backuptest":       {"internal/manualtest"},
 	"internal/submitcall":       {},
 	"internal/pagereport":       {"actors", "internal/rates"},
 	"runtime":                   {"actors", "internal/", "runtime/store", "runtime/bus", "runtime/internal/"},

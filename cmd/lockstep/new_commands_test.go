@@ -80,24 +80,25 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 }
 
 // An application of an earlier starter passes its tests with this Lockstep, also after the changes that upgrading.md recommends.
+// The starter of 0.5 is in backup_test.go.
 func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 	t.Parallel()
-	if full { // the short run has only the last release's starter
-		t.Run("0.3", func(t *testing.T) {
-			t.Parallel()
-			s := upgradeStarter(t, "0.3", filepath.Join(releasetest.Tree(t, releasetest.Release03), "cmd/lockstep/internal/starter"))
-			must(t, os.CopyFS(s.dir, os.DirFS("_starter/upgraded")))
-			s.run("go test -c -o bin/tests && bin/tests")
-			t.Run("PostgreSQL", func(t *testing.T) {
-				s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
-				s.runWithoutSkips("bin/tests -test.v -test.run PostgreSQL")
-			})
+	t.Run("0.3", func(t *testing.T) {
+		t.Parallel()
+		s := earlierStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release03), "cmd/lockstep/internal/starter"))
+		s.followUpgrading("0.3")
+		must(t, os.CopyFS(s.dir, os.DirFS("_starter/upgraded")))
+		s.run("go test -c -o bin/tests && bin/tests")
+		t.Run("PostgreSQL", func(t *testing.T) {
+			s.t, s.env["TEST_DATABASE_URL"] = t, emptyPostgres(t)
+			s.runWithoutSkips("bin/tests -test.v -test.run PostgreSQL")
 		})
-	}
+	})
 	// The changes make it pass the current starter's tests of the same faults.
 	t.Run("0.4", func(t *testing.T) {
 		t.Parallel()
-		s := upgradeStarter(t, "0.4", filepath.Join(releasetest.Tree(t, releasetest.Release04), "cmd/lockstep/_starter/myapp"))
+		s := earlierStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release04), "cmd/lockstep/_starter/myapp"))
+		s.followUpgrading("0.4")
 		must(t, os.CopyFS(s.dir, os.DirFS("_starter/checks")))
 		expiry := strings.ReplaceAll(readFile(t, starterFolder, "expiry_test.go"), "livePath()", `"/notes"`)
 		must(t, os.WriteFile(filepath.Join(s.dir, "expiry_test.go"), []byte(expiry), 0o666))
@@ -105,8 +106,8 @@ func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 	})
 }
 
-// upgradeStarter makes an application of a release's starter and runs its tests. It then applies that release's changes in upgrading.md.
-func upgradeStarter(t *testing.T, release, folder string) *shell {
+// earlierStarter makes an application of a release's starter, and runs its tests.
+func earlierStarter(t *testing.T, folder string) *shell {
 	s := newShell(t)
 	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
 	must(t, os.CopyFS(s.dir, os.DirFS(folder)))
@@ -114,11 +115,14 @@ func upgradeStarter(t *testing.T, release, folder string) *shell {
 	must(t, err)
 	must(t, os.WriteFile(filepath.Join(s.dir, "go.mod"), files["go.mod"], 0o666))
 	s.run("go mod tidy && go test")
-
-	_, section, _ := strings.Cut(readFile(t, "../../docs/reference/upgrading.md"), "\n## Programs of "+release+"\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	must(t, manualtest.Follow(s.dir, section))
 	return s
+}
+
+// followUpgrading applies the changes that upgrading.md has for a release.
+func (s *shell) followUpgrading(release string) {
+	_, section, _ := strings.Cut(readFile(s.t, "../../docs/reference/upgrading.md"), "\n## Programs of "+release+"\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	must(s.t, manualtest.Follow(s.dir, section))
 }
 
 // emptyPostgres returns the address of a new database, or skips the test.

@@ -36,16 +36,18 @@ func sketches(words string) string {
 
 // CreateFold creates the functions on PostgreSQL, unless the database has them. The CASE in has_words also hides LIKE from the planner,
 // which would expect almost no matches, and therefore read all rows instead of following the index of the order.
+//
+// All parameters of has_words must have names. If only some have one, pg_dump writes a function that pg_restore cannot read.
 const CreateFold = `
 	DO $$ BEGIN
-		IF to_regprocedure('has_words(text, text, text[])') IS NULL THEN
+		IF NOT EXISTS (SELECT FROM pg_proc WHERE oid = to_regprocedure('has_words(text, text, text[])') AND '' <> ALL (proargnames)) THEN
 			CREATE OR REPLACE FUNCTION fold(text) RETURNS text LANGUAGE sql IMMUTABLE PARALLEL SAFE
 			RETURN CASE WHEN length($1) = octet_length($1) THEN lower($1 COLLATE "C")
 				ELSE replace(lower(replace(normalize($1), 'İ', 'i') COLLATE "und-x-icu"), 'ς', 'σ') COLLATE "C" END;
 
-			CREATE FUNCTION has_words(text, words text, sketches text[]) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
-			RETURN CASE WHEN lower($1 COLLATE "C") LIKE ALL (sketches)
-				THEN fold($1) LIKE ALL (string_to_array('%' || replace(regexp_replace(words, '[\\%_]', '\\\&', 'g'), ' ', '% %') || '%', ' '))
+			CREATE OR REPLACE FUNCTION has_words(haystack text, words text, sketches text[]) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
+			RETURN CASE WHEN lower(haystack COLLATE "C") LIKE ALL (sketches)
+				THEN fold(haystack) LIKE ALL (string_to_array('%' || replace(regexp_replace(words, '[\\%_]', '\\\&', 'g'), ' ', '% %') || '%', ' '))
 				ELSE false END;
 		END IF;
 	END $$`

@@ -1,0 +1,148 @@
+//go:build unix
+
+package main
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/internal/backuptest"
+	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/web/webtest"
+)
+
+const (
+	buildWithProducts = "go tool lockstep generate --shared products name:string && go build -o bin/myapp"
+
+	partitionProducts = `psql -v ON_ERROR_STOP=1 shop <<'SQL'
+		ALTER TABLE products RENAME TO plain;
+		CREATE TABLE products (LIKE plain INCLUDING ALL) PARTITION BY HASH (id);
+		CREATE TABLE products_0 PARTITION OF products FOR VALUES WITH (MODULUS 2, REMAINDER 0);
+		CREATE TABLE products_1 PARTITION OF products FOR VALUES WITH (MODULUS 2, REMAINDER 1);
+		INSERT INTO products SELECT * FROM plain;
+		DROP TABLE plain;
+SQL`
+
+	// listTriggersFirst writes the worst order that pg_restore can choose with --jobs: it loads the partitions after their triggers exist, and
+	// before the counters have their key.
+	listTriggersFirst = `pg_restore --list --create backup.dump >all.list && late='TABLE DATA public products_\|CONSTRAINT public lockstep_row_changes' &&
+		grep -v "$late" all.list >order.list && grep "$late" all.list >>order.list`
+)
+
+func TestU9_BackupOfTheStarterRestores(t *testing.T) {
+	t.Parallel()
+	s := newShell(t)
+	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
+	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/myapp "$PWD" && ` + buildWithProducts)
+
+	t.Run("SQLite", func(t *testing.T) {
+		shop := openProductShop(t, s, "sqlite", filepath.Join(t.TempDir(), "app.db"))
+		shop.roundTrip(shop.Backup, shop.restoreWith(""))
+		example := backuptest.Page(t, "guide/backups.md")
+		shop.roundTrip(backuptest.Command(t, example, "A complete example", "sqlite3"), backuptest.Command(t, example, "A complete example", "test"))
+	})
+	t.Run("PostgreSQL", func(t *testing.T) {
+		shop := openProductShop(t, s, "postgres", emptyPostgres(t))
+		shop.roundTrip(shop.Backup, shop.restoreWith(""))
+		shop.Run(partitionProducts)
+		shop.roundTrip(shop.Backup, shop.restoreWith("--jobs=4"))
+		shop.roundTrip(shop.Backup+" && "+listTriggersFirst, shop.restoreWith("--use-list=order.list"))
+	})
+}
+
+// The application passes its tests with this Lockstep. With the steps in upgrading.md, its backups restore.
+func TestU9_ApplicationOfTheStarterOf05KeepsWorkingAndItsBackupsRestore(t *testing.T) {
+	t.Parallel()
+	s := earlierStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release05), "cmd/lockstep/_starter/myapp"))
+	s.run(buildWithProducts)
+	shop := openProductShop(t, s, "postgres", emptyPostgres(t))
+	const warning = "pg_restore fails at the function has_words(text,text,text[])"
+	if out := s.run("bin/myapp admin doctor"); !strings.Contains(out, warning) {
+		t.Errorf("doctor does not name the function:\n%s", out)
+	}
+	if out, err := shop.Try(shop.Backup + " && " + shop.Check); err == nil || !strings.Contains(out, "zero-length delimited identifier") {
+		t.Errorf("the check of the backup ends with %v:\n%s", err, out)
+	}
+	list := backuptest.Command(t, backuptest.Page(t, "reference/upgrading.md"), "Applications of the starter of 0.5", "pg_restore")
+	shop.roundTrip(shop.Backup+" && "+list, shop.restoreWith("--use-list=backup.list"))
+
+	s.followUpgrading("0.5")
+	s.run("go build -o bin/myapp")
+	shop.roundTrip(shop.Backup, shop.restoreWith(""))
+	if out := s.run("bin/myapp admin doctor"); strings.Contains(out, warning) {
+		t.Errorf("doctor still names the function:\n%s", out)
+	}
+}
+
+// productShop is an application of the starter with generated products, and the user ada.
+type productShop struct {
+	*backuptest.Operator
+	t     *testing.T
+	shell *shell
+	kept  []string // the products that a backup has, the newest first
+}
+
+func openProductShop(t *testing.T, s *shell, dialect, address string) *productShop {
+	s.t, s.env["DATABASE_URL"], s.env["SECRET_KEYS"] = t, address, strings.Repeat("k", 32)
+	shop := &productShop{Operator: backuptest.New(t, dialect, address), t: t, shell: s}
+	program := s.serve()
+	registerAndChat(program.Site, program.process).Close()
+	program.stop()
+	return shop
+}
+
+// restoreWith returns the guide's check and restore with further options of pg_restore.
+func (p *productShop) restoreWith(options string) string {
+	return strings.ReplaceAll(strings.TrimSpace(p.Check)+" && "+p.Restore, "pg_restore ", "pg_restore "+options+" ")
+}
+
+// roundTrip backs up the running program between two new products, and restores. The application must then have only the first, find it by
+// a search, and have its triggers.
+func (p *productShop) roundTrip(backup, restore string) {
+	t := p.t
+	t.Helper()
+	program := p.shell.serve()
+	ada := signIn(program.Site)
+	p.kept = append([]string{fmt.Sprint("Teekännchen ", len(p.kept)+1)}, p.kept...)
+	storeProduct(ada, p.kept[0])
+	p.Run(backup)
+	storeProduct(ada, "Teekännchen after the backup")
+	program.stop()
+
+	if out := p.Run(restore); !strings.HasSuffix(out, "Restored.\n") {
+		t.Fatalf("%s prints:\n%s", restore, out)
+	}
+	p.Forget()
+
+	program = p.shell.serve()
+	page := signIn(program.Site).Get("/products?q=KÄNN")
+	var found []string
+	for _, row := range page.Find("tbody th") {
+		found = append(found, row.Text())
+	}
+	if got, want := strings.Join(found, ", "), strings.Join(p.kept, ", "); got != want {
+		t.Errorf("after the restore, the search finds %q, want %q", got, want)
+	}
+	page.Close()
+	if out := p.shell.run("bin/myapp admin triggers --missing"); out != "-- no statements\n" {
+		t.Errorf("after the restore, triggers are missing:\n%s", out)
+	}
+	program.stop()
+}
+
+func signIn(site *webtest.Site) *webtest.Visitor {
+	ada := site.Visitor()
+	page := ada.Load("/sign-in")
+	page.Form("main form").Fill("email", "ada@example.com").Fill("password", password).Submit()
+	return ada
+}
+
+// storeProduct waits until an open page shows the new product.
+func storeProduct(ada *webtest.Visitor, name string) {
+	list := ada.Get("/products")
+	ada.Load("/products?new=1").Form("dialog form").Fill("name", name).Press("Add product")
+	list.WaitText("tbody tr:first-child th", name)
+	list.Close()
+}
