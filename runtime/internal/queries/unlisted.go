@@ -3,13 +3,11 @@ package queries
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/mistake"
-	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
 // Finding the tables of a read costs further statements, so a deployed program checks only a sample of each query's reads.
@@ -40,9 +38,7 @@ func (c *tableChecks) take() bool {
 
 // checkTables compares the tables that a read has used with those that its query lists.
 func (e *Engine) checkTables(q *Query, used []string) error {
-	unlisted := slices.DeleteFunc(used, func(name string) bool {
-		return slices.ContainsFunc(q.tables, func(t store.Table) bool { return strings.EqualFold(t.Name, name) })
-	})
+	unlisted := slices.DeleteFunc(used, func(name string) bool { return slices.Contains(q.LiveQuery.Tables, name) })
 	if len(unlisted) == 0 {
 		return nil
 	}

@@ -7,7 +7,6 @@ import (
 	"database/sql/driver"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"time"
 
@@ -119,47 +118,12 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 		if err := lend.Read(ctx, dc, queries, func(tx *sql.Tx) error { return r.Read(ctx, tx) }); err != nil || !r.FindTables {
 			return err
 		}
-		return lend.Read(ctx, dc, nil, func(tx *sql.Tx) error {
-			found, err := s.findTables(ctx, tx, queries)
-			result.Tables = tables.Used(found, r.Counters, s.cfg.Prefix)
+		return lend.Read(ctx, dc, nil, func(tx *sql.Tx) (err error) {
+			result.Tables, err = s.findTables(ctx, tx, queries, r.Counters)
 			return translate("find the tables that were read", err)
 		})
 	})
 	return result, err
-}
-
-const baseTables = "SELECT table_schema, table_name FROM information_schema.tables WHERE table_schema = DATABASE() AND table_type <> 'VIEW'"
-
-// qualifiedName matches a name with all its parts, or a string, which may contain what looks like a name.
-var qualifiedName = regexp.MustCompile("`[^`]+`(?:\\.`[^`]+`)*" + `|'(?:[^'\\]|\\.)*'`)
-
-// findTables returns the tables that the queries read. After EXPLAIN, a warning contains the query with its views expanded and its
-// tables as `database`.`table`. Unlike performance_schema, that is available on both servers and to ordinary users.
-func (s *Store) findTables(ctx context.Context, tx *sql.Tx, queries lend.Queries) (found []string, err error) {
-	explain := "EXPLAIN FORMAT=TRADITIONAL "
-	if s.mariaDB {
-		explain = "EXPLAIN EXTENDED "
-	}
-	var names []string
-	for text, args := range queries {
-		if _, err := lend.Texts(ctx, tx, explain+text, args...); err != nil {
-			continue // not a SELECT, or a view that the user may not show
-		}
-		warnings, err := lend.Texts(ctx, tx, "SHOW WARNINGS")
-		if err != nil {
-			return nil, err
-		}
-		for _, warning := range warnings { // level, code, message
-			names = append(names, qualifiedName.FindAllString(warning[2], -1)...)
-		}
-	}
-	all, err := lend.Texts(ctx, tx, baseTables)
-	for _, table := range all {
-		if slices.Contains(names, quote(table[0])+"."+quote(table[1])) {
-			found = append(found, table[1])
-		}
-	}
-	return found, err
 }
 
 // MarkChanged counts a change in an application's transaction.

@@ -60,6 +60,18 @@ func TestQ14_TruncateNeedsMarkChanged(t *testing.T) {
 	}
 }
 
+func TestQ13_TablesAreFoundHoweverTheServerQuotesNames(t *testing.T) {
+	s, cfg := withPrefix(t)
+	s.Create("VIEW totals", "AS SELECT DISTINCT total FROM orders")
+	for _, setting := range []map[string]string{{"sql_mode": "'ANSI_QUOTES'"}, {"sql_quote_show_create": "0"}} {
+		c := here.utf8.Clone()
+		c.Params = setting
+		s.Store = open(t, c.FormatDSN(), cfg)
+		s.Reads("orders", nil, "SELECT * FROM totals")
+		s.Reads("", nil, "SELECT 'from "+c.DBName+".orders' FROM information_schema.engines")
+	}
+}
+
 func TestQ1_LoadDataIsCounted(t *testing.T) {
 	s, _ := withPrefix(t)
 	var allowed bool

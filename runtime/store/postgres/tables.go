@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
+	"errors"
 	"sync/atomic"
 
 	"github.com/jackc/pgx/v5"
@@ -86,12 +87,27 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 	if err != nil || !r.FindTables {
 		return result, err
 	}
-	s.statements.Add(1)
-	err = s.queryRow(ctx, tx, lockedTables, []any{r.Counters, s.cfg.Schema, s.cfg.Prefix}, &result.Tables)
-	if err == nil && s.hasAcquireHook() {
-		result.WithoutTenant, err = s.findTablesWithoutTenant(ctx, tx)
-	}
+	err = s.findTables(ctx, tx, r.Counters, &result)
 	return result, translate("find the tables that were read", err)
+}
+
+// findTables fills Tables and WithoutTenant of a result. It names the tables after it has rolled tx back, because the read function may
+// have changed the search path or the role, and with them the meaning of a name.
+func (s *Store) findTables(ctx context.Context, tx pgx.Tx, counters []string, result *store.RowsResult) (err error) {
+	var ids string
+	s.statements.Add(2)
+	if err := s.queryRow(ctx, tx, lockedRelations, nil, &ids); err != nil {
+		return err
+	}
+	if s.hasAcquireHook() {
+		if result.WithoutTenant, err = s.findTablesWithoutTenant(ctx, tx); err != nil {
+			return err
+		}
+	}
+	if err := tx.Rollback(ctx); err != nil && !errors.Is(err, pgx.ErrTxClosed) {
+		return err
+	}
+	return s.queryRow(ctx, tx.Conn(), nameTables, []any{counters, s.cfg.Schema, s.cfg.Prefix, ids, catalog{s}.counters()}, &result.Tables)
 }
 
 // rowReader returns a connection that serves both pgx and database/sql. Closing it returns it to its pool.
@@ -113,17 +129,28 @@ type snapshotTx struct{ pgx.Tx }
 func (snapshotTx) Commit(context.Context) error   { return nil }
 func (snapshotTx) Rollback(context.Context) error { return nil }
 
-// lockedTables returns the tables that this transaction has read. For each one it prefers a name that is listed in $1, which may be
-// that of a partition's ancestor. Otherwise it takes the shortest name of the root. Ids below 16384 belong to the system.
-const lockedTables = `SELECT ARRAY(
-	SELECT DISTINCT best.name COLLATE "C" FROM pg_catalog.pg_locks l, LATERAL (
+// lockedRelations returns the ids of the relations that this transaction has read. Ids below 16384 belong to the system.
+const lockedRelations = `SELECT ARRAY(
+	SELECT DISTINCT relation FROM pg_catalog.pg_locks WHERE pid = pg_backend_pid() AND locktype = 'relation' AND relation >= 16384)::text`
+
+// nameTables returns the names of the tables among the ids in $4. For each one it prefers a name that is among the counters in $1, which
+// may be that of a partition's ancestor. Otherwise it takes the shortest name of the root.
+//
+// A table has its name without a schema if the search path finds it, or if a trigger on it adds to one of the counters of that name. A
+// migration that runs in the schema of each tenant creates such triggers.
+const nameTables = `SELECT ARRAY(
+	SELECT DISTINCT best.name COLLATE "C" FROM unnest($4::text::oid[]) id, LATERAL (
 		SELECT name, coalesce(name = ANY ($1::text[]), false) AS listed, n.nspname = $2::text AND starts_with(c.relname, $3::text) AS own
 		FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace,
-			unnest(ARRAY[n.nspname || '.' || c.relname, CASE WHEN pg_table_is_visible(c.oid) THEN c.relname::text END]) name
-		WHERE c.oid = ANY (l.relation || ARRAY(SELECT relid::oid FROM pg_partition_ancestors(l.relation)))
+			unnest(ARRAY[n.nspname || '.' || c.relname, CASE WHEN strpos(c.relname, '.') = 0 AND (pg_table_is_visible(c.oid) OR EXISTS (
+				SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid, unnest($1::text[]) counter
+				WHERE t.tgrelid = c.oid AND t.tgenabled IN ('O', 'A') AND starts_with(counter, c.relname || '/')
+					AND strpos(p.prosrc, $5::text) > 0 AND strpos(p.prosrc, quote_literal(rtrim(counter, '0123456789'))) > 0
+			)) THEN c.relname::text END]) name
+		WHERE c.oid = ANY (id || ARRAY(SELECT relid::oid FROM pg_partition_ancestors(id)))
 			AND c.relkind IN ('r', 'p', 'm', 'f') AND name IS NOT NULL
 		ORDER BY listed DESC, c.relispartition, length(name) LIMIT 1) best
-	WHERE l.pid = pg_backend_pid() AND l.locktype = 'relation' AND l.relation >= 16384 AND (best.listed OR NOT best.own)
+	WHERE best.listed OR NOT best.own
 	ORDER BY 1)`
 
 // MarkChanged counts a change in an application's transaction. Whatever the error, the transaction can continue, unless its

@@ -76,7 +76,7 @@ func (s *Store) ReadRows(ctx context.Context, r store.RowsRead) (result store.Ro
 		}
 		return lend.Read(ctx, c.dc, nil, func(tx *sql.Tx) error {
 			found, err := findTables(ctx, tx, queries)
-			result.Tables = tables.Used(found, r.Counters, s.cfg.Prefix)
+			result.Tables = tables.Used(found, r.Counters, s.cfg.Prefix, true)
 			return err
 		})
 	})

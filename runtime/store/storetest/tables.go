@@ -283,9 +283,22 @@ var rowTests = []tableTest{
 			s.Reads("customers orders", nil, "SELECT * FROM named"+where, id)
 		}
 		s.Reads("customers orders", nil, "SELECT (SELECT name FROM customers c WHERE c.id = o.customer) FROM orders o")
+		s.Reads("customers orders", nil, "SELECT id, id FROM orders WHERE customer = (SELECT max(id) FROM customers);")
+		s.Reads("customers orders", nil, "SELECT * FROM orders, (SELECT count(*) AS n FROM customers) c -- a comment")
 		s.Reads("orders", nil, "WITH x AS (SELECT count(*) AS n FROM orders) SELECT n FROM x")
 		s.Reads("orders", nil, "SELECT customers.total, 'customers' FROM orders customers, lockstep_processes")
 		s.Reads("", nil, "SELECT 1")
+	}},
+	{"Q13/tables_are_found_through_views_that_are_computed_first", func(s *Schema) {
+		s.Create("TABLE customers", "(id integer PRIMARY KEY)")
+		s.Create("VIEW grouped", "AS SELECT customer, count(*) AS n FROM orders GROUP BY customer")
+		s.Create("VIEW nested", "AS SELECT DISTINCT n FROM grouped JOIN customers ON id = customer")
+		s.Create("VIEW united", "AS SELECT id FROM orders UNION SELECT id FROM customers")
+		s.Create("VIEW limited", "AS SELECT id FROM customers LIMIT 1")
+		s.Reads("orders", nil, "SELECT * FROM grouped g WHERE n > 0")
+		s.Reads("customers orders", nil, "SELECT * FROM nested")
+		s.Reads("customers orders", nil, "SELECT * FROM united")
+		s.Reads("customers orders", nil, "SELECT * FROM orders WHERE id IN (SELECT id FROM limited)")
 	}},
 	{"Q15/slow_reads_leave_connections_for_everything_else", func(s *Schema) {
 		s.needConnections()

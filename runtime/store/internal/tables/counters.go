@@ -76,13 +76,15 @@ func Counters(t store.Table, key string, hash func(string) byte) []string {
 // SHA256 returns the first byte of a key's SHA-256, which PostgreSQL, MySQL and MariaDB can all compute.
 func SHA256(key string) byte { return sha256.Sum256([]byte(key))[0] }
 
-// Used turns the tables that a read used into store.RowsResult.Tables, for a database that may ignore the case of names.
-func Used(found, counters []string, prefix string) []string {
+// Used turns the tables that a read used into store.RowsResult.Tables. A table with a dot may be in another database, whose name can
+// begin with the store's prefix.
+func Used(found, counters []string, prefix string, ignoreCase bool) []string {
 	var used []string
 	for _, table := range found {
-		if i := slices.IndexFunc(counters, func(name string) bool { return strings.EqualFold(name, table) }); i >= 0 {
+		isTable := func(name string) bool { return name == table || ignoreCase && strings.EqualFold(name, table) }
+		if i := slices.IndexFunc(counters, isTable); i >= 0 {
 			used = append(used, counters[i])
-		} else if !strings.HasPrefix(table, prefix) {
+		} else if !strings.HasPrefix(table, prefix) || strings.Contains(table, ".") {
 			used = append(used, table)
 		}
 	}
