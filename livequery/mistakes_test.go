@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/livequery"
 	"github.com/lockstep-go/lockstep/runtime"
+	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -44,6 +45,52 @@ func TestQ13_UnlistedTableFailsEveryReadInTests(t *testing.T) {
 		a.wantStatus(object(forgetful.With(false), templ.NopComponent), http.StatusOK)
 		a.wantStatus(object(forgetful.With(true), templ.NopComponent), http.StatusInternalServerError)
 		a.wantLog("live query forgetful", "customers", "livequery.New")
+	})
+}
+
+func TestQ13_TenantsTableIsNotTheListedOneUntilItHasTheTriggers(t *testing.T) {
+	onDatabase(t, "postgres", func(t *testing.T, db *database) {
+		db.exec("CREATE SCHEMA acme; CREATE TABLE acme.orders AS SELECT * FROM orders")
+		read := func(ctx context.Context, tx *sql.Tx, tenant string) (status string, err error) {
+			if _, err := tx.ExecContext(ctx, "SELECT set_config('search_path', $1, true)", tenant); err != nil {
+				return "", err
+			}
+			err = tx.QueryRowContext(ctx, "SELECT status FROM orders WHERE id = 1").Scan(&status)
+			return status, err
+		}
+		bare, qualified := livequery.New("bare", read, "orders"), livequery.New("qualified", read, "acme.orders")
+		a := db.start(bare, qualified)
+		a.wantStatus(object(bare.With("public"), templ.NopComponent), http.StatusOK)
+		a.wantStatus(object(qualified.With("acme"), templ.NopComponent), http.StatusOK)
+		a.wantStatus(object(bare.With("acme"), templ.NopComponent), http.StatusInternalServerError)
+		a.wantLog(`live query bare: it reads [\"acme.orders\"]`)
+
+		triggers, err := a.store.Triggers(t.Context(), []store.Table{{Name: "orders"}})
+		must(t, err)
+		db.exec("SET LOCAL search_path = acme; %s", strings.Join(triggers[0].Statements, ";"))
+		_, err = a.rt.Admin().DropUnusedTriggers(t.Context())
+		must(t, err)
+		page := a.open(object(bare.With("acme"), views.Component1("status", bare, paragraph)))
+		db.exec("UPDATE acme.orders SET status = 'paid'")
+		pass(time.Second)
+		wantText(t, page, "paid")
+	})
+}
+
+func TestQ13_TableWhoseNameDiffersInCaseIsNotTheListedOne(t *testing.T) {
+	onAllDatabases(t, func(t *testing.T, db *database) {
+		name := `"Orders"`
+		if db.dialect == "mysql" {
+			name = "Orders"
+		}
+		if _, err := db.Exec("CREATE TABLE " + name + " (id integer)"); err != nil {
+			t.Skipf("the database ignores the case of names: %v", err)
+		}
+		other := livequery.New("other", func(ctx context.Context, tx *sql.Tx, _ int) (n int, err error) {
+			err = tx.QueryRowContext(ctx, "SELECT count(*) FROM orders").Scan(&n)
+			return n, err
+		}, "Orders")
+		db.start(other).wantStatus(object(other.With(0), templ.NopComponent), http.StatusInternalServerError)
 	})
 }
 
@@ -84,7 +131,7 @@ func TestOpenNamesMistakesInDefinitions(t *testing.T) {
 		"are a time.Time":       livequery.New("q", readNothing[time.Time], "orders").Key("orders", "day"),
 		"not one of its tables": livequery.New("q", readNothing[int], "orders").Key("order", "id"),
 		`json:"customer_id"`:    livequery.New("q", readNothing[filter], "orders").Key("orders", "customer_id"),
-		"orders; DROP":          livequery.New("q", readNothing[int], "orders; DROP"),
+		"without quotes":        livequery.New("q", readNothing[int], `"Order"`),
 	} {
 		_, err := runtime.Open(t.Context(), db, runtime.Config{Types: []actors.AnyType{orders, query}})
 		if err == nil || !strings.Contains(err.Error(), want) {

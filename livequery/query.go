@@ -36,8 +36,8 @@ type Query[P, T any] struct {
 // with a colon, such as "topic:prices", is not a table: it changes when runtime.Runtime.MarkChanged names it. A query that lists no table, or only such
 // names, is not checked.
 //
-// Spell a table as the catalog does, without quotes: "orders", "Order", or on PostgreSQL "sales.orders". Use the same spelling in all
-// queries and in MarkChanged.
+// Spell a table as the catalog does, without quotes: "orders", "Order Details", or on PostgreSQL "sales.orders". Use the same spelling in
+// all queries and in MarkChanged. A name without a schema means the table that the store finds, even if read sets another search_path.
 func New[Tx, P, T any](name string, read func(ctx context.Context, tx Tx, parameters P) (T, error), tables ...string) *Query[P, T] {
 	def := &actors.LiveQuery{
 		Tables: slices.Compact(slices.Sorted(slices.Values(tables))), Keys: map[string]actors.LiveQueryKey{}, Every: time.Minute,

@@ -35,7 +35,8 @@ type Tables interface {
 
 	// Triggers returns the DDL of all triggers that the tables need, installed or not. Topics and repeated tables are skipped.
 	Triggers(ctx context.Context, tables []Table) ([]Trigger, error)
-	// MissingTriggers is like Triggers, but omits the triggers that are installed, enabled and up to date.
+	// MissingTriggers is like Triggers, but omits the triggers that are installed, enabled and up to date. Both omit a relation
+	// without triggers, such as a materialized view, once MarkChanged has named it.
 	MissingTriggers(ctx context.Context, tables []Table) ([]Trigger, error)
 	// InstallTriggers creates the missing triggers. It waits only briefly for a table's lock, five times. If it fails for a table,
 	// it continues with the others and returns all errors.
@@ -62,7 +63,9 @@ const (
 	maxTopic      = 191
 )
 
-var identifier = regexp.MustCompile(`^[\pL\pN_-]+$`)
+// identifier matches a name that needs no escaping in quotes or in a string. A slash separates the parts of a counter's name, and braces
+// are placeholders in the texts of triggers.
+var identifier = regexp.MustCompile("^[^'\"`\\\\/{}\\p{Cc}]+$")
 
 // Validate returns an *InvalidTable if the name or the key is not allowed. Valid names of tables and columns contain no quotes.
 func (t Table) Validate() error {
@@ -77,8 +80,9 @@ func (t Table) Validate() error {
 		names = append(names, t.Key)
 	}
 	for _, name := range names {
-		if len(name) > maxIdentifier || !identifier.MatchString(name) {
-			return &InvalidTable{t, fmt.Sprintf("%q must have 1 to %d bytes of letters, digits, _ and -", name, maxIdentifier)}
+		if len(name) > maxIdentifier || !utf8.ValidString(name) || !identifier.MatchString(name) {
+			return &InvalidTable{t, fmt.Sprintf(
+				"%q must have 1 to %d bytes of UTF-8, without quotes, slashes, backslashes, braces and control characters", name, maxIdentifier)}
 		}
 	}
 	return nil
@@ -111,7 +115,8 @@ type RowsRead struct {
 type RowsResult struct {
 	Counters Counters
 	// Tables are the sorted base tables that Read used, also through views, without those of the store. A table that has counters
-	// in the RowsRead is spelled as it is there. The list is empty if Read failed.
+	// in the RowsRead is spelled as it is there, and no other table is, even if Read has changed the search path.
+	// The list is empty if Read failed.
 	Tables []string
 	// WithoutTenant are those tables whose row-level security probably hid rows by mistake: a policy depends on the session, the pool has
 	// a hook that could set it up, and Read has changed neither the role nor a setting. Only PostgreSQL fills it, with FindTables.

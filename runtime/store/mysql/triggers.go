@@ -76,6 +76,8 @@ const (
 	EXISTS (SELECT 1 FROM information_schema.columns WHERE table_schema = DATABASE() AND table_name = ? AND column_name = ?)
 FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = ?`
 
+	findElsewhere = `SELECT 1 FROM information_schema.tables WHERE table_schema = ? AND table_name = ? AND table_schema <> DATABASE()`
+
 	listTriggers = `SELECT trigger_name, event_object_table FROM information_schema.triggers WHERE event_object_schema = DATABASE() ORDER BY 2, 1`
 	findTrigger  = `SELECT 1 FROM information_schema.triggers WHERE event_object_schema = DATABASE() AND event_object_table = ? AND trigger_name = ?`
 
@@ -90,12 +92,12 @@ func (c catalog) Define(ctx context.Context, t store.Table) ([]tables.Definition
 		return nil, err
 	}
 	if len(found) == 0 {
-		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTable}
+		return nil, c.notInDatabase(ctx, t)
 	}
 	on, isTable, engine, hasKey := found[0].text(0), found[0].int(1) == 1, found[0].text(2), found[0].int(3) == 1
 	switch {
 	case !isTable:
-		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTrigger}
+		return nil, tables.RequireMark(ctx, c.store, t, tables.NoTrigger)
 	case engine != "InnoDB":
 		return nil, &store.InvalidTable{Table: t, Reason: "its engine is " + engine + ", and snapshots need InnoDB"}
 	case t.Key != "" && !hasKey:
@@ -118,6 +120,20 @@ func (c catalog) Define(ctx context.Context, t store.Table) ([]tables.Definition
 	}
 	installed, err := c.installedCascades(ctx, on, t.Name)
 	return append(list, installed...), err
+}
+
+// notInDatabase returns the error of Define for a table that the store's database does not have.
+func (c catalog) notInDatabase(ctx context.Context, t store.Table) error {
+	if database, name, ok := strings.Cut(t.Name, "."); ok {
+		found, err := c.query(ctx, findElsewhere, word(database), word(name))
+		if err != nil {
+			return err
+		}
+		if len(found) > 0 {
+			return tables.RequireMark(ctx, c.store, t, tables.Elsewhere)
+		}
+	}
+	return &store.InvalidTable{Table: t, Reason: tables.NoTable}
 }
 
 // withoutKey defines a trigger that adds to one counter.

@@ -48,8 +48,7 @@ type catalog struct{ store *Store }
 // It remembers that in a setting, which ends with the transaction or with a savepoint that is rolled back.
 const (
 	functionText = `CREATE OR REPLACE FUNCTION %s() RETURNS trigger
-LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $body$
-%s $body$`
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS %s`
 
 	bodyWithoutKey = `BEGIN
   IF current_setting('lockstep.{function}', true) = 'counted' THEN
@@ -91,13 +90,29 @@ BEGIN
   RETURN NULL;
 END`
 
+	// bodyForReplicas counts for the whole table. It cannot remember that in a setting: from PostgreSQL 16 on, replication may undo
+	// settings after each row. So it skips a counter row that this transaction has written, whose age is 0, or less in a savepoint. The lower
+	// limit excludes most rows that only look young because the ids of transactions have wrapped around.
+	bodyForReplicas = `BEGIN
+  IF {may count} THEN
+    INSERT INTO {counters} AS c VALUES ('{table}', pg_backend_pid(), 1 + (random() * 1048575)::int)
+    ON CONFLICT (source, session) DO UPDATE SET n = c.n + excluded.n WHERE age(c.xmin) NOT BETWEEN -1000000 AND 0;
+  END IF;
+  RETURN NULL;
+END`
+
 	// createTrigger leaves a working trigger alone, because replacing it would reset ENABLE ALWAYS, also on partitions.
-	createTrigger = `DO $do$ BEGIN
-IF NOT EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = '%s'::regclass AND tgname = '%s'
-  AND tgfoid = '%s()'::regprocedure AND tgenabled IN ('O', 'A')) THEN
-CREATE OR REPLACE TRIGGER %[2]s %[4]s;
+	createTrigger = `BEGIN
+IF (%s) IS NOT TRUE THEN
+%s;
 END IF;
-END $do$`
+END`
+
+	// triggerFires is true if the trigger that a condition finds, and its copies on partitions, have a state or are enabled always.
+	triggerFires = `WITH RECURSIVE copies AS (
+  SELECT oid, tgenabled FROM pg_catalog.pg_trigger WHERE %s
+  UNION ALL SELECT t.oid, t.tgenabled FROM pg_catalog.pg_trigger t JOIN copies ON t.tgparentid = copies.oid)
+  SELECT bool_and(tgenabled IN ('%s', 'A')) FROM copies`
 
 	// mayCount is not true if the counter table is missing, or if the owner of the function lacks a right to it. A function's name depends on this
 	// text, so restore.go adds a further condition after the name is made.
@@ -108,21 +123,27 @@ END $do$`
 )
 
 const (
+	// describeTable ends with whether a subscription fills the table, a partition of it or an ancestor. That does not matter if the counters
+	// are replicated too, and the rows of a trigger could then conflict with those of the publisher.
 	describeTable = `SELECT c.oid::regclass::text, c.relkind IN ('r', 'p'),
 	c.relkind = 'p' OR EXISTS (SELECT FROM pg_catalog.pg_inherits WHERE inhrelid = c.oid),
-	EXISTS (SELECT FROM pg_catalog.pg_attribute WHERE attrelid = c.oid AND attname = $2::text AND attnum > 0)
+	EXISTS (SELECT FROM pg_catalog.pg_attribute WHERE attrelid = c.oid AND attname = $2::text AND attnum > 0),
+	EXISTS (SELECT FROM pg_catalog.pg_subscription_rel WHERE srrelid = c.oid
+			OR srrelid IN (SELECT pg_partition_ancestors(c.oid)) OR c.oid IN (SELECT pg_partition_ancestors(srrelid)))
+		AND NOT EXISTS (SELECT FROM pg_catalog.pg_subscription_rel WHERE srrelid = to_regclass($3::text))
 FROM pg_catalog.pg_class c WHERE c.oid = to_regclass($1::text)`
 
 	triggerWorks = `SELECT EXISTS (
 	SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid
-	WHERE t.tgrelid = to_regclass($1::text) AND t.tgname = $2::text AND t.tgenabled IN ('O', 'A')
+	WHERE t.tgrelid = to_regclass($1::text) AND t.tgname = $2::text AND (%s)
 		AND has_schema_privilege(p.proowner, $3::text, 'USAGE')
 		AND (SELECT bool_and(has_table_privilege(p.proowner, to_regclass($4::text), r)) FROM unnest(ARRAY['SELECT', 'INSERT', 'UPDATE']) r))`
 
 	// listTriggers returns the triggers whose function names the counter table, without their copies on partitions.
 	listTriggers = `SELECT ARRAY(
-	SELECT ARRAY[t.tgname::text, t.tgrelid::regclass::text, p.oid::regprocedure::text, p.proname::text]
-	FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid
+	SELECT ARRAY[t.tgname::text, t.tgrelid::regclass::text, p.oid::regprocedure::text, p.proname::text,
+		coalesce(to_regclass(quote_ident(c.relname))::text, '')]
+	FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid JOIN pg_catalog.pg_class c ON c.oid = t.tgrelid
 	WHERE t.tgparentid = 0 AND strpos(p.prosrc, $1::text) > 0 ORDER BY t.tgrelid::regclass::text, t.tgname)`
 
 	// Writers wait behind DDL that waits for a table.
@@ -130,39 +151,74 @@ FROM pg_catalog.pg_class c WHERE c.oid = to_regclass($1::text)`
 )
 
 func (c catalog) Define(ctx context.Context, t store.Table) ([]tables.Definition, error) {
-	table := pgx.Identifier(strings.Split(t.Name, ".")).Sanitize()
-	var on string
-	var isTable, inHierarchy, hasKey bool
-	err := c.query(ctx, describeTable, []any{table, t.Key}, &on, &isTable, &inHierarchy, &hasKey)
+	d := definer{catalog: c, table: t, quoted: pgx.Identifier(strings.SplitN(t.Name, ".", 2)).Sanitize()}
+	var isTable, inHierarchy, hasKey, subscribed bool
+	err := c.query(ctx, describeTable, []any{d.quoted, t.Key, c.counters()}, &d.on, &isTable, &inHierarchy, &hasKey, &subscribed)
 	switch {
 	case errors.Is(err, pgx.ErrNoRows):
 		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTable}
 	case err != nil:
 		return nil, err
 	case !isTable:
-		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTrigger}
+		return nil, tables.RequireMark(ctx, c.store, t, tables.NoTrigger)
 	case t.Key != "" && !hasKey:
 		return nil, tables.NoColumn(t)
 	}
-	function, createFunction := c.function(t)
-	trigger := func(events, level string) tables.Definition {
-		text := fmt.Sprintf("AFTER %s ON %s\nFOR EACH %s EXECUTE FUNCTION %s()", events, table, level, function)
-		name := tables.Name(c.store.cfg.Prefix, text, t.Name, t.Key, level)
-		return tables.Definition{
-			ID: tables.ID{Name: name, On: on}, Function: function[strings.LastIndex(function, ".")+1:],
-			Create: []string{createFunction, fmt.Sprintf(createTrigger, table, name, function, text)},
-		}
-	}
+	var list []tables.Definition
 	if t.Key != "" || inHierarchy { // a statement trigger fires only for the table that the statement names
-		return []tables.Definition{trigger("INSERT OR UPDATE OR DELETE", "ROW"), trigger("TRUNCATE", "STATEMENT")}, nil
+		list = d.rowTriggers()
+	} else {
+		list = append(list, d.trigger("INSERT OR UPDATE OR DELETE OR TRUNCATE", "STATEMENT"))
 	}
-	return []tables.Definition{trigger("INSERT OR UPDATE OR DELETE OR TRUNCATE", "STATEMENT")}, nil
+	if subscribed { // replication fires only the triggers that are enabled for it, and statement triggers only for TRUNCATE
+		d.replica, d.table.Key = true, ""
+		list = append(list, d.rowTriggers()...)
+	}
+	return list, nil
 }
 
-// function returns the name and the DDL of a table's trigger function. If the table's name has a schema, the function is in it too.
-func (c catalog) function(t store.Table) (name, create string) {
-	body := bodyWithoutKey
-	if t.Key != "" {
+// definer writes the triggers of one table, for either local or replicated changes.
+type definer struct {
+	catalog
+	table   store.Table
+	quoted  string // the table's name in DDL
+	on      string // the table's name in the catalog
+	replica bool
+}
+
+func (d definer) rowTriggers() []tables.Definition {
+	return []tables.Definition{d.trigger("INSERT OR UPDATE OR DELETE", "ROW"), d.trigger("TRUNCATE", "STATEMENT")}
+}
+
+func (d definer) trigger(events, level string) tables.Definition {
+	function, createFunction := d.function()
+	text := fmt.Sprintf("AFTER %s ON %s\nFOR EACH %s EXECUTE FUNCTION %s()", events, d.quoted, level, function)
+	name := tables.Name(d.store.cfg.Prefix, text, d.table.Name, d.table.Key, level)
+	create := "CREATE OR REPLACE TRIGGER " + name + " " + text
+	if d.replica {
+		create += ";\nALTER TABLE " + d.quoted + " ENABLE REPLICA TRIGGER " + name
+	}
+	installed := fmt.Sprintf("tgrelid = '%s'::regclass AND tgname = '%s' AND tgfoid = '%s()'::regprocedure", d.quoted, name, function)
+	return tables.Definition{
+		ID: tables.ID{Name: name, On: d.on}, Function: function[strings.LastIndex(function, ".")+1:], Replica: d.replica,
+		Create: []string{createFunction, "DO " + dollarQuote("do", fmt.Sprintf(createTrigger, fires(installed, d.replica), create))},
+	}
+}
+
+// fires returns triggerFires for the trigger that a condition finds.
+func fires(condition string, replica bool) string {
+	if replica {
+		return fmt.Sprintf(triggerFires, condition, "R")
+	}
+	return fmt.Sprintf(triggerFires, condition, "O")
+}
+
+// function returns the name and the DDL of the trigger function. If the table's name has a schema, the function is in it too.
+func (d definer) function() (name, create string) {
+	c, t, body := d.catalog, d.table, bodyWithoutKey
+	if d.replica {
+		body = bodyForReplicas
+	} else if t.Key != "" {
 		body = bodyWithKey
 	}
 	body = strings.NewReplacer(
@@ -174,7 +230,7 @@ func (c catalog) function(t store.Table) (name, create string) {
 	if schema, _, ok := strings.Cut(t.Name, "."); ok {
 		name = pgx.Identifier{schema}.Sanitize() + "." + name
 	}
-	return name, fmt.Sprintf(functionText, name, body)
+	return name, fmt.Sprintf(functionText, name, dollarQuote("body", body))
 }
 
 // counters returns the qualified name of the counter table.
@@ -182,8 +238,17 @@ func (c catalog) counters() string { return c.store.text(tablePrefix + "row_chan
 
 func literal(text string) string { return "'" + strings.ReplaceAll(text, "'", "''") + "'" }
 
+// dollarQuote returns code as a string constant. It lengthens the tag if a name in the code contains it.
+func dollarQuote(tag, code string) string {
+	for strings.Contains(code, "$"+tag+"$") {
+		tag += "_"
+	}
+	return "$" + tag + "$\n" + code + " $" + tag + "$"
+}
+
 func (c catalog) Works(ctx context.Context, d tables.Definition) (works bool, err error) {
-	err = c.query(ctx, triggerWorks, []any{d.On, d.Name, c.store.cfg.Schema, c.counters()}, &works)
+	text := fmt.Sprintf(triggerWorks, fires("tgrelid = to_regclass($1::text) AND tgname = $2::text", d.Replica))
+	err = c.query(ctx, text, []any{d.On, d.Name, c.store.cfg.Schema, c.counters()}, &works)
 	return works, err
 }
 
@@ -193,7 +258,8 @@ func (c catalog) List(ctx context.Context) (list []tables.Installed, err error) 
 	for _, r := range rows {
 		if id := (tables.ID{Name: r[0], On: r[1]}); tables.IsName(c.store.cfg.Prefix, id.Name) {
 			list = append(list, tables.Installed{
-				ID: id, Drop: "DROP TRIGGER IF EXISTS " + id.Name + " ON " + id.On, Function: r[3], DropFunction: "DROP FUNCTION IF EXISTS " + r[2],
+				ID: id, Namesake: r[4], Drop: "DROP TRIGGER IF EXISTS " + id.Name + " ON " + id.On,
+				Function: r[3], DropFunction: "DROP FUNCTION IF EXISTS " + r[2],
 			})
 		}
 	}

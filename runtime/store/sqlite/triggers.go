@@ -93,7 +93,7 @@ func (c catalog) Define(ctx context.Context, t store.Table) ([]tables.Definition
 	d := definer{c.store.cfg.Prefix, t, on}
 	switch {
 	case kind != "table":
-		return nil, &store.InvalidTable{Table: t, Reason: tables.NoTrigger}
+		return nil, tables.RequireMark(ctx, c.store, t, tables.NoTrigger)
 	case t.Key == "":
 		return d.withoutKey(), nil
 	case !hasKey:

@@ -118,7 +118,7 @@ var triggerTests = []tableTest{
 			s.Error("the error is no *InvalidTable")
 		}
 		missing := s.Missing(len(bad), all...)
-		for i, reason := range []string{"does not exist", "view", `no column "seller"`, "letters"} {
+		for i, reason := range []string{"does not exist", "view", `no column "seller"`, "quotes"} {
 			if got := missing[i]; got.Table != bad[i].Name || !strings.Contains(got.Problem, reason) || got.Statements != nil {
 				s.Errorf("got %+v, want the problem %q", got, reason)
 			}
@@ -134,6 +134,38 @@ var triggerTests = []tableTest{
 			s.Install(t)
 			s.Counts(t, "1", "INSERT INTO "+quote+name+quote+" VALUES (1)")
 			s.Reads(name, s.Store.CountersOf(t, "1"), "SELECT * FROM "+quote+name+quote)
+		}
+	}},
+	{"names_that_need_quotes_work", func(s *Schema) {
+		quote := s.pick(`"`, `"`, "`")
+		for _, name := range []string{"Order Details", "sales$order", "a$body$b$do$", "#1 (50%s?); -- €"} {
+			quoted := quote + name + quote
+			s.Create("TABLE "+quoted, "("+quoted+" integer)")
+			for _, t := range []store.Table{{Name: name}, {Name: name, Key: name}} {
+				s.Install(t)
+				s.Counts(t, "1", "INSERT INTO "+quoted+" VALUES (1)")
+			}
+			s.Reads(name, nil, "SELECT * FROM "+quoted)
+			s.must(s.Mark(s.Context(), name, true))
+		}
+		s.must(s.Store.DropTriggers(s.Context(), nil))
+		s.Missing(1, store.Table{Name: "Order Details"})
+	}},
+	{"Q14/table_without_triggers_is_named_until_it_is_marked", func(s *Schema) {
+		t := store.Table{Name: s.pick("words", "words", Database("other")+".words")}
+		if database, _, ok := strings.Cut(t.Name, "."); ok {
+			s.Create("DATABASE "+database, "")
+		}
+		s.Exec(s.pick("CREATE VIRTUAL TABLE words USING fts5 (word)", "CREATE MATERIALIZED VIEW words AS SELECT 1 AS n",
+			"CREATE TABLE "+t.Name+" (n integer)"))
+		defer s.Exec(s.pick("DROP TABLE ", "DROP MATERIALIZED VIEW ", "DROP TABLE ") + t.Name)
+		if problem := s.Missing(1, t)[0].Problem; !strings.Contains(problem, "MarkChanged") {
+			s.Errorf("the problem is %q", problem)
+		}
+		s.must(s.Mark(s.Context(), t.Name, true))
+		s.Install(t)
+		if s.Store.Dialect() != "sqlite" { // which does not find virtual tables
+			s.Reads(t.Name, nil, "SELECT * FROM "+t.Name)
 		}
 	}},
 	{"printed_DDL_installs_and_drops_triggers", func(s *Schema) {

@@ -34,11 +34,13 @@ type Definition struct {
 	ID
 	Create   []string
 	Function string // that it executes, without its schema; empty if triggers have bodies of their own
+	Replica  bool   // it fires for replicated changes, and not for the others
 }
 
 // Installed is a trigger in the database.
 type Installed struct {
 	ID
+	Namesake     string // the table that the store finds under the name of On without its schema; may be empty
 	Drop         string
 	Function     string // as in Definition
 	DropFunction string // executed after the last trigger that uses the function was dropped; may be empty
@@ -47,8 +49,21 @@ type Installed struct {
 // Reasons of a *store.InvalidTable.
 const (
 	NoTable   = "it does not exist in the store's database"
-	NoTrigger = "it is a view or another relation without triggers: list the tables that it reads, or use MarkChanged"
+	NoTrigger = "it is a view or another relation without triggers: list the tables that it reads, or " + markIt
+	Elsewhere = "it is in another database: " + markIt
+
+	markIt = "call MarkChanged after each change, which ends this warning"
 )
+
+// RequireMark returns the error of Define for a relation whose changes only MarkChanged can count. It returns nil once the relation
+// has a counter, which shows that the application marks it.
+func RequireMark(ctx context.Context, db store.Tables, t store.Table, reason string) error {
+	counters, err := db.Counters(ctx, []string{t.Name})
+	if err != nil || counters.Sums[t.Name] > 0 {
+		return err
+	}
+	return &store.InvalidTable{Table: t, Reason: reason}
+}
 
 // NoColumn returns the error for a table that lacks its key column.
 func NoColumn(t store.Table) error {
@@ -154,6 +169,8 @@ func install(ctx context.Context, c Catalog, t store.Table) error {
 // Unused implements UnusedTriggers of store.Tables. It drops nothing that the DDL of Missing creates, so the two can be executed in any
 // order. That matters after a table was renamed and replaced: a function is then used by the triggers of both tables. Triggers without
 // functions have names that are unique in the database, and the DDL of Missing moves them to the new table.
+//
+// It keeps the copies of a needed trigger on tables of the same name in other schemas, which a migration for each tenant creates.
 func Unused(ctx context.Context, c Catalog, list []store.Table) ([]store.Trigger, error) {
 	needed, names, functions := map[ID]bool{}, map[string]bool{}, map[string]bool{}
 	for _, t := range distinct(list) {
@@ -175,7 +192,7 @@ func Unused(ctx context.Context, c Catalog, list []store.Table) ([]store.Trigger
 	}
 	var unused []store.Trigger
 	for _, trigger := range installed {
-		if needed[trigger.ID] || trigger.Function == "" && names[trigger.Name] {
+		if needed[trigger.ID] || needed[ID{trigger.Name, trigger.Namesake}] || trigger.Function == "" && names[trigger.Name] {
 			continue
 		}
 		if len(unused) == 0 || unused[len(unused)-1].Table != trigger.On {
