@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // Definition is an actor type without its type parameter: what an engine and the views need of it. Applications use
@@ -115,7 +117,7 @@ func keepsNothing(typ reflect.Type) bool {
 func (d *Definition) checkFresh() (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = fmt.Errorf("%s: making or storing a fresh state panicked: %v", d.Name, p)
+			err = fmt.Errorf("%s: making or storing a fresh state panicked: %s", d.Name, usererror.PanicText(p))
 		}
 	}()
 	fresh := d.fresh()
@@ -275,6 +277,7 @@ func runIsolated(work func() (any, error)) (out any, err error) {
 			}
 		}()
 		out, err = work()
+		err = usererror.Checked(err)
 		finished = true
 	}()
 	<-done
@@ -287,11 +290,12 @@ func (p *Projection) Value(state any) (v any, err error) {
 	return p.value(state), nil
 }
 
-// catch turns a panic into an error.
+// catch turns a panic into an error, and replaces an error that cannot be examined.
 func catch(err *error) {
 	if p := recover(); p != nil {
 		*err = NewPanicked(p)
 	}
+	*err = usererror.Checked(*err)
 }
 
 // CleanText makes any text storable everywhere: valid UTF-8, no control characters but newline and tab, at most limit

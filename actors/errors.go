@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"strings"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 var (
@@ -266,19 +268,9 @@ func (e *Panicked) Error() string { return "panic: " + e.Value }
 func NewPanicked(value any) *Panicked {
 	text := "runtime.Goexit"
 	if value != nil {
-		text = panicText(value)
+		text = usererror.PanicText(value)
 	}
 	return &Panicked{Value: CleanText(text, 8<<10), Stack: CleanText(panicStack(), 8<<10)}
-}
-
-// panicText formats a panic's value. The value's own methods may panic too.
-func panicText(value any) (text string) {
-	defer func() {
-		if recover() != nil {
-			text = fmt.Sprintf("a %T whose text panics", value)
-		}
-	}()
-	return fmt.Sprint(value)
 }
 
 // panicStack formats the stack from the function that panicked, or called runtime.Goexit, outwards.

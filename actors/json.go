@@ -14,6 +14,8 @@ import (
 	"sync"
 	"time"
 	"unicode/utf8"
+
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // MaxDepth bounds the nesting of every document: state, arguments, results.
@@ -75,7 +77,7 @@ func EncodeDocument(what string, v any, limit int) (doc json.RawMessage, err err
 	buf.Reset()
 	enc := json.NewEncoder(buf)
 	enc.SetEscapeHTML(false)
-	if err := enc.Encode(v); err != nil {
+	if err := usererror.Checked(enc.Encode(v)); err != nil {
 		reason := err.Error()
 		if unsupported, ok := errors.AsType[*json.UnsupportedValueError](err); ok {
 			reason = unsupported.Str
@@ -248,7 +250,7 @@ func decode(what string, doc []byte, into any, strict bool) (err error) {
 		dec.DisallowUnknownFields()
 	}
 	start := dec.InputOffset()
-	if err := dec.Decode(into); err != nil {
+	if err := usererror.Checked(dec.Decode(into)); err != nil {
 		removeValues(err)
 		reason := strings.TrimPrefix(err.Error(), "json: ")
 		// The offset in the error of an application's UnmarshalJSON would count from the start of its own argument.

@@ -16,6 +16,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors/internal/tasks"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // The messages that the runtime sends to an actor with a run. No client can call them.
@@ -165,6 +166,7 @@ func (x *Execution) startRun(w *WorkflowDefinition, state, in any) error {
 func (r *run) start(in any) {
 	r.tasks.Go(func() {
 		out, err := r.workflow.versions[r.version](r, r.state, in)
+		err = usererror.Checked(err)
 		if again, ok := errors.AsType[*continuation](err); ok && !r.compensating {
 			r.next = again
 		} else if err != nil && !r.isFirstTurn() {

@@ -9,6 +9,8 @@ import (
 	"reflect"
 	"slices"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // WorkflowType is a function of an actor of state S that runs for seconds or months: it calls services, waits for people, and continues after
@@ -353,7 +355,7 @@ func (r *run) compensate(cause error) error {
 	}
 	err := cause
 	for _, f := range slices.Backward(r.onFailure) {
-		if failure := f(cause); failure != nil {
+		if failure := usererror.Checked(f(cause)); failure != nil {
 			err = fmt.Errorf("%w; %w: %v", err, ErrCompensationFailed, failure) // callers must not take a Reject in failure for the cause
 		}
 	}

@@ -8,6 +8,9 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // lostField returns the name of a field in typ that JSON leaves out, or "". The function of a query would always get its zero value.
@@ -58,11 +61,19 @@ func isKey(typ reflect.Type) bool {
 }
 
 // keyText returns a key as the database prints it, which can differ from its JSON. NULL is the empty text.
-func keyText(key any) (string, error) {
+func keyText(key any) (text string, err error) {
+	defer func() { // the method Value of a key is application code
+		if p := recover(); p != nil {
+			err = actors.NewPanicked(p)
+		}
+	}()
 	value, err := driver.DefaultParameterConverter.ConvertValue(key)
+	if err != nil {
+		return "", usererror.Checked(err)
+	}
 	switch value.(type) {
 	case nil:
-		return "", err
+		return "", nil
 	case int64, string:
 		return fmt.Sprint(value), nil
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // ErrNotFound reports that the row which a query reads does not exist. A function may return it in place of sql.ErrNoRows.
@@ -45,7 +46,7 @@ func New[Tx, P, T any](name string, read func(ctx context.Context, tx Tx, parame
 		Function: func(ctx context.Context, tx, parameters any) (any, error) {
 			p, _ := parameters.(P) // a nil interface becomes the zero value
 			result, err := read(ctx, tx.(Tx), p)
-			if errors.Is(err, sql.ErrNoRows) {
+			if err = usererror.Checked(err); errors.Is(err, sql.ErrNoRows) {
 				return nil, ErrNotFound
 			}
 			return &result, err

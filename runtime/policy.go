@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/internal/submitcall"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 )
 
@@ -65,7 +66,7 @@ func (rt *Runtime) ask(ctx context.Context, name string, policy func(context.Con
 			err = actors.ErrUnauthorized
 		}
 	}()
-	err = policy(ctx, r)
+	err = usererror.Checked(policy(ctx, r))
 	if err == nil {
 		return nil
 	}
@@ -74,6 +75,8 @@ func (rt *Runtime) ask(ctx context.Context, name string, policy func(context.Con
 		if !hasUnusedRule {
 			showDenial(r, "access was denied because the policy has no rule for this: "+missing.Advice)
 		}
+	} else if _, ok := errors.AsType[*usererror.Broken](err); ok {
+		rt.emit.AccessDenied(ctx, telemetry.PolicyPanicked, name, r, telemetry.FailureOf(err))
 	} else if ctx.Err() == nil { // otherwise the caller left before the policy could decide
 		rt.emit.AccessDenied(ctx, telemetry.PolicyRefused, name, r, telemetry.Failure{})
 	}

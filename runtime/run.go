@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 )
@@ -147,5 +148,5 @@ func runPart(ctx context.Context, part func(context.Context) error) (err error) 
 			err = actors.NewPanicked(p)
 		}
 	}()
-	return part(ctx)
+	return usererror.Checked(part(ctx)) // it can be the error of an application's bus
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 const (
@@ -110,7 +111,8 @@ func (c *combobox) load(ctx context.Context) (err error) {
 	if strings.TrimSpace(c.text) == "" {
 		c.text = ""
 	}
-	if c.results, err = c.search(ctx); isFailure(err) {
+	c.results, err = c.search(ctx)
+	if err = usererror.Checked(err); isFailure(err) {
 		return fmt.Errorf("search: %w", err)
 	}
 	return nil
@@ -139,7 +141,7 @@ func (c *combobox) lookUp(ctx context.Context, id string) (Choice, error) {
 		return Choice{}, nil
 	}
 	label, err := c.choices.Label(ctx, id)
-	if isFailure(err) {
+	if err = usererror.Checked(err); isFailure(err) {
 		return Choice{}, fmt.Errorf("read a label: %w", err)
 	}
 	if label == "" {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // checkType is the content type of a request for validation. Its body is that of a form. Servers of earlier releases refuse the type, so
@@ -36,7 +37,7 @@ func (checkFunc[In]) input() reflect.Type { return reflect.TypeFor[In]() }
 
 func (f checkFunc[In]) run(r *http.Request, in any, p *actors.Problems) error {
 	typed, _ := in.(In) // a nil interface becomes the zero value
-	return f(r, typed, p)
+	return usererror.Checked(f(r, typed, p))
 }
 
 // isCheck reports whether the request asks for validation only.

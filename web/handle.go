@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -58,4 +59,7 @@ func (call[In, Out]) keyScope(*http.Request) string { return "" }
 func (call[In, Out]) findKey(*post, string, In) (keyUse, error) { return keyUnchecked, nil }
 
 // perform leaves the effect open: the function may have stored the description of a file, even if it refuses the submit.
-func (c call[In, Out]) perform(p *post, in In) (any, error) { return c.handle(p.w, p.r, in) }
+func (c call[In, Out]) perform(p *post, in In) (any, error) {
+	out, err := c.handle(p.w, p.r, in)
+	return out, usererror.Checked(err)
+}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/mistake"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/realtime/wire"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -115,7 +116,7 @@ func (l *Live) renderOnce(r *http.Request, show PageFunc, page views.Page, body 
 	if err == nil && private {
 		l.checkScript(r, body.Bytes())
 	}
-	return private, err
+	return private, usererror.Checked(err)
 }
 
 func (l *Live) writePage(w http.ResponseWriter, r *http.Request, status int, html []byte, private bool) {

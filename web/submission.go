@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/internal/submitcall"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/views"
 )
 
@@ -178,7 +179,7 @@ func (s *submission[In]) call(f func() error) (err error) {
 			}
 		}()
 	}
-	return f()
+	return usererror.Checked(f())
 }
 
 // messagePolicy is a Runtime that can ask the Message policy without sending a message. *runtime.Runtime is one.

@@ -20,6 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rule"
 	"github.com/lockstep-go/lockstep/internal/texts"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web/files"
 	"github.com/lockstep-go/lockstep/web/internal/uploads"
@@ -61,7 +62,7 @@ func (l *Live) File(find func(*http.Request) (actors.File, error)) http.HandlerF
 			}
 		}
 		if err != nil {
-			l.fail(w, r, err)
+			l.fail(w, r, usererror.Checked(err))
 		}
 	})
 }

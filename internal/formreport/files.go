@@ -7,6 +7,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 const (
@@ -109,7 +111,7 @@ func (f *Files) run(ctx context.Context, stores []FileStore) {
 	defer cancel()
 	var err error
 	for _, store := range stores {
-		err = cmp.Or(err, store.WriteTestFile(ctx))
+		err = cmp.Or(err, usererror.Checked(store.WriteTestFile(ctx)))
 	}
 
 	f.mu.Lock()

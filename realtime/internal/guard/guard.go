@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 // Call calls f with a context that ends after the timeout. The error of a panic is an *actors.Panicked with the stack.
@@ -17,14 +18,14 @@ func Call(ctx context.Context, timeout time.Duration, f func(context.Context) er
 	return Run(func() error { return f(limited) })
 }
 
-// Run calls f and returns a panic as an *actors.Panicked.
+// Run calls f and returns a panic as an *actors.Panicked. It replaces an error that cannot be examined.
 func Run(f func() error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = actors.NewPanicked(p)
 		}
 	}()
-	return f()
+	return usererror.Checked(f())
 }
 
 // Log logs an error of application code, with the stack if it was a panic.

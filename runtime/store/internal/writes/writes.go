@@ -13,6 +13,7 @@ import (
 	"fmt"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -40,6 +41,7 @@ func (c *Call) Act(ctx context.Context, tx actors.Tx, classify func(error) store
 			}
 		}()
 		result, err = c.Write.Write(ctx, c.Unwrap(tx), tx)
+		err = usererror.Checked(err)
 		finished = true
 		return err
 	}}
