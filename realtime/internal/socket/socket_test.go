@@ -215,7 +215,12 @@ func TestCloseWithinAFrameCutsTheConnection(t *testing.T) {
 	closed := make(chan struct{})
 	conn := accept(t, nil, func(s *Socket) {
 		defer close(closed)
-		deadline := func() error { return s.SetWriteDeadline(time.Now().Add(100 * time.Millisecond)) }
+		wait := time.Minute // for the first write, which begins the frame
+		deadline := func() error {
+			until := time.Now().Add(wait)
+			wait = 100 * time.Millisecond
+			return s.SetWriteDeadline(until)
+		}
 		clean, err := s.Send([]*Frame{NewFrame(make([]byte, 64<<20))}, deadline) // more than the buffers take
 		if err == nil || clean {
 			t.Errorf("a frame that nobody reads was written: %v", err)
