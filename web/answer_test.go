@@ -112,7 +112,10 @@ func TestS20_FlashIsShownOnceAndIsText(t *testing.T) {
 	for i, page := range []string{"/plain", "/join"} {
 		for j, sender := range []header{nil, asScript} {
 			cookie := cookieOf(post(t, s, "/join", fmt.Sprint("age=36&name=Ada", i, j), sender))
-			for _, background := range []header{with(cookie, "Lockstep-Background", "1"), with(cookie, "Sec-Purpose", "prefetch")} {
+			for _, background := range []header{
+				with(cookie, "Lockstep-Background", "1"), with(cookie, "Sec-Purpose", "prefetch;prerender"), with(cookie, "X-Sec-Purpose", "prefetch"),
+				with(cookie, "Purpose", "prefetch"), with(cookie, "X-Moz", "prefetch"), with(cookie, "HX-Preloaded", "true"),
+			} {
 				if w := get(t, s, page, background); strings.Contains(body(w), "Welcome") || w.Header().Get("Set-Cookie") != "" {
 					t.Errorf("a request with %v takes the message", background)
 				}

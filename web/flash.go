@@ -126,7 +126,22 @@ func (f *flashReader) open(cookie *http.Cookie) string {
 	return string(message)
 }
 
-// isInBackground reports whether a browser or the library's script loads a page that it may never show.
+// backgroundHeaders mark a request for a page that may never be shown. Each has the start of its value.
+var backgroundHeaders = map[string]string{
+	"Lockstep-Background": "1",        // the library's script
+	"Sec-Purpose":         "prefetch", // browsers, also with ";prerender"
+	"Purpose":             "prefetch", // Safari and older versions of Chrome
+	"X-Moz":               "prefetch", // older versions of Firefox
+	"X-Sec-Purpose":       "prefetch", // Turbo
+	"Hx-Preloaded":        "true",     // the extension "preload" of htmx
+}
+
+// isInBackground reports whether a browser or a script loads a page that it may never show.
 func isInBackground(r *http.Request) bool {
-	return r.Method == http.MethodHead || r.Header.Get("Lockstep-Background") == "1" || strings.HasPrefix(r.Header.Get("Sec-Purpose"), "prefetch")
+	for name, value := range backgroundHeaders {
+		if strings.HasPrefix(r.Header.Get(name), value) {
+			return true
+		}
+	}
+	return r.Method == http.MethodHead
 }
