@@ -8,8 +8,9 @@ import (
 
 func TestShortTextCannotBecomeAHugePage(t *testing.T) {
 	for name, text := range map[string]string{
-		"table":  strings.Repeat("|a", 130) + "\n" + strings.Repeat("|:-:", 130) + strings.Repeat("\nb", 150),
-		"quotes": strings.Repeat(">", 2000) + " a",
+		"table":        strings.Repeat("|a", 130) + "\n" + strings.Repeat("|:-:", 130) + strings.Repeat("\nb", 150),
+		"quoted table": "> " + strings.Repeat("|a", 130) + "\n> " + strings.Repeat("|:-:", 130) + strings.Repeat("\n>b", 150),
+		"quotes":       strings.Repeat(">", 2000) + " a",
 	} {
 		if got := len(htmlOf(t, Complete, text)); got > 20*len(text) {
 			t.Errorf("%s: %d bytes become %d", name, len(text), got)

@@ -13,6 +13,7 @@ import (
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/renderer/html"
+	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
 )
 
@@ -23,12 +24,12 @@ var converter = goldmark.New(
 	goldmark.WithParser(parser.NewParser(
 		parser.WithBlockParsers(
 			util.Prioritized(parser.NewThematicBreakParser(), 1),
-			util.Prioritized(parser.NewListParser(), 2),
+			util.Prioritized(shallow{parser.NewListParser()}, 2),
 			util.Prioritized(parser.NewListItemParser(), 3),
 			util.Prioritized(parser.NewCodeBlockParser(), 4),
 			util.Prioritized(parser.NewATXHeadingParser(), 5),
 			util.Prioritized(parser.NewFencedCodeBlockParser(), 6),
-			util.Prioritized(parser.NewBlockquoteParser(), 7),
+			util.Prioritized(shallow{parser.NewBlockquoteParser()}, 7),
 			util.Prioritized(parser.NewParagraphParser(), 8),
 		),
 		parser.WithInlineParsers(
@@ -54,7 +55,7 @@ func markdown(answer Message) templ.Component {
 	if answer.Status == Writing {
 		text = withoutHalfMarkup(text)
 	}
-	if isExpensive(text) {
+	if hasHugeTable(text) {
 		return plainText(text)
 	}
 	return templ.ComponentFunc(func(_ context.Context, w io.Writer) error { return converter.Convert([]byte(text), w) })
@@ -69,21 +70,39 @@ func withoutHalfMarkup(text string) string {
 	return text
 }
 
-// maxNesting limits the quotes and lists that one line can open. The time to parse them grows with the square of their depth.
+// maxNesting limits the depth of quotes and lists. The time to parse them grows with its square.
 const maxNesting = 20
 
-// isExpensive reports whether a short text could take long, or become a huge page. Each row of a table gets as many cells as its head has.
-func isExpensive(text string) bool {
-	rows, columns := 0, 0
-	for line := range strings.Lines(text) {
-		rows++
-		columns = max(columns, strings.Count(line, "|"))
-		markers := strings.TrimSuffix(line, strings.TrimLeft(line, ">-+*0123456789.) \t"))
-		if strings.Count(markers, ">")+len(strings.Fields(markers)) > maxNesting {
-			return true
+// shallow is a parser of quotes or lists that opens none below maxNesting. Their markers then stay text.
+type shallow struct{ parser.BlockParser }
+
+func (s shallow) Open(parent ast.Node, reader text.Reader, pc parser.Context) (ast.Node, parser.State) {
+	depth := 0
+	for n := parent; n != nil; n = n.Parent() {
+		if n.Kind() == ast.KindBlockquote || n.Kind() == ast.KindListItem {
+			depth++
 		}
 	}
-	return rows*columns > 2*len(text)
+	if depth >= maxNesting {
+		return nil, parser.NoChildren
+	}
+	return s.BlockParser.Open(parent, reader, pc)
+}
+
+// hasHugeTable reports whether a short text could become a huge page. Each line of a table gets as many cells as the line of dashes below
+// its head has.
+func hasHugeTable(text string) bool {
+	cells, columns := 0, 0
+	for line := range strings.Lines(text) {
+		switch line = strings.Trim(line, " \t\r\n"); {
+		case line == "": // ends a table
+			columns = 0
+		case strings.Trim(line, ">|:- \t\r\v\f") == "":
+			columns = max(columns, strings.Count(line, "|"))
+		}
+		cells += columns
+	}
+	return cells > 2*len(text)
 }
 
 // harmless replaces how goldmark renders images, links, headings and the text of list items.

@@ -49,6 +49,22 @@ func TestHalfWrittenMarkupChangesNothing(t *testing.T) {
 	}
 }
 
+func TestUnusualLineLeavesTheAnswerFormatted(t *testing.T) {
+	for name, line := range map[string]string{
+		"numbers":      strings.Repeat("17 ", 25),
+		"decimals":     strings.Repeat("-0.5 ", 25),
+		"rule":         strings.Repeat("* ", 25),
+		"code":         "```\n" + strings.Repeat(">", 25) + "\n```",
+		"deep list":    strings.Repeat("- ", 25) + "a\n\n- b",
+		"alternatives": "`" + strings.Repeat("a|", 50) + "b`",
+		"wide table":   strings.Repeat("|a", 50) + "\n" + strings.Repeat("|-", 50),
+	} {
+		if html := htmlOf(t, Complete, line+strings.Repeat("\n\n**Done**", 50)); !strings.Contains(html, "<strong>Done</strong>") {
+			t.Errorf("%s: the answer is shown as its source", name)
+		}
+	}
+}
+
 func TestShortTextCannotBecomeAHugeTable(t *testing.T) {
 	text := strings.Repeat("|a", 500) + "\n" + strings.Repeat("|-", 500) + strings.Repeat("\nb", 500)
 	if got := len(htmlOf(t, Complete, text)); got > 2*len(text) {

@@ -137,6 +137,26 @@ func TestAnswerHasOnlyTheTextOfTheEvents(t *testing.T) {
 	}
 }
 
+func TestCharacterMayBeSplitBetweenEvents(t *testing.T) {
+	for want, pieces := range map[string][]string{
+		"a😀b":           {`a\ud83d`, `\ude00b`},
+		"😀😁":            {`\uD83D`, ``, `\uDE00\uD83D`, `\uDE01`},
+		"c😀d":           {"c\xf0", "\x9f\x98", "\x80d"},
+		`\ud83d`:        {`\\ud83d`},
+		"\uFFFDe\uFFFD": {`\ud83d`, "e\uFFFD"},
+	} {
+		for _, format := range []string{`{"content":"%s"}`, `{"content":[{"type":"text","text":"%s"}]}`, `{"refusal":"%s"}`} {
+			var events strings.Builder
+			for _, piece := range pieces {
+				events.WriteString(delta(fmt.Sprintf(format, piece)))
+			}
+			if text, err := answerWith(t, func(call *mockCall) { call.raw(events.String() + done).end() }); text != want || err != nil {
+				t.Errorf("%q in %s: got %q and %v, want %q", pieces, format, text, err, want)
+			}
+		}
+	}
+}
+
 func TestRefusalDecidesTheOutcome(t *testing.T) {
 	for _, c := range []struct {
 		status     int

@@ -21,7 +21,7 @@ type apiEvent struct {
 	Choices []struct {
 		Delta struct {
 			Content apiContent `json:"content"`
-			Refusal string     `json:"refusal"` // replaces the content if the model declines to answer
+			Refusal rawText    `json:"refusal"` // replaces the content if the model declines to answer
 		} `json:"delta"`
 		FinishReason string `json:"finish_reason"`
 	} `json:"choices"`
@@ -29,17 +29,20 @@ type apiEvent struct {
 }
 
 // apiContent is the text of a string or of a list of parts. It leaves out other parts, such as the model's reasoning.
-type apiContent string
+type apiContent rawText
 
 func (c *apiContent) UnmarshalJSON(data []byte) error {
-	var parts []struct{ Type, Text string }
+	var parts []struct {
+		Type string
+		Text rawText
+	}
 	if json.Unmarshal(data, &parts) != nil {
-		return json.Unmarshal(data, (*string)(c))
+		return json.Unmarshal(data, (*rawText)(c))
 	}
 	var text strings.Builder
 	for _, part := range parts {
 		if part.Type == "text" {
-			text.WriteString(part.Text)
+			text.WriteString(string(part.Text))
 		}
 	}
 	*c = apiContent(text.String())
@@ -59,6 +62,7 @@ func readEvents(body io.ReadCloser, write func(string) error) error {
 	lines.Buffer(nil, maxEventBytes)
 	name := "" // of the event
 	complete := false
+	var decoder textDecoder
 	for lines.Scan() {
 		field, value, _ := strings.Cut(lines.Text(), ":")
 		value = strings.TrimSpace(value)
@@ -73,7 +77,7 @@ func readEvents(body io.ReadCloser, write func(string) error) error {
 		case value == "[DONE]":
 			return nil
 		default:
-			finished, err := readEvent(value, write)
+			finished, err := readEvent(value, &decoder, write)
 			if complete && errors.Is(err, errMalformed) { // the connection has ended in the middle of it
 				return nil
 			} else if err != nil {
@@ -96,7 +100,7 @@ func readEvents(body io.ReadCloser, write func(string) error) error {
 }
 
 // readEvent writes the text of an event, and reports whether the model has finished with success.
-func readEvent(data string, write func(string) error) (bool, error) {
+func readEvent(data string, decoder *textDecoder, write func(string) error) (bool, error) {
 	var event apiEvent
 	if json.Unmarshal([]byte(data), &event) != nil {
 		return false, errMalformed
@@ -108,7 +112,7 @@ func readEvent(data string, write func(string) error) (bool, error) {
 		return false, nil
 	}
 	choice := event.Choices[0]
-	if text := string(choice.Delta.Content) + choice.Delta.Refusal; text != "" {
+	if text := decoder.decode(rawText(choice.Delta.Content) + choice.Delta.Refusal); text != "" {
 		if err := write(text); err != nil {
 			return false, err
 		}
