@@ -15,13 +15,14 @@ const module = "github.com/lockstep-go/lockstep"
 // counts; "…/" at the end of an entry allows all below it.
 var arrows = map[string][]string{
 	"":                          {},
-	"actors":                    {"actors/internal/", "internal/edit", "internal/jobtime", "internal/mistake", "internal/progress", "internal/rule", "internal/usererror"},
+	"actors":                    {"actors/internal/", "internal/edit", "internal/ellipsis", "internal/jobtime", "internal/mistake", "internal/progress", "internal/rule", "internal/usererror"},
 	"internal/progress":         {},
 	"actors/internal/tasks":     {},
 	"internal/delta":            {},
+	"internal/ellipsis":         {},
 	"internal/executable":       {},
 	"internal/filetype":         {},
-	"internal/form":             {"actors", "internal/member", "internal/texts"},
+	"internal/form":             {"actors", "internal/ellipsis", "internal/member", "internal/texts"},
 	"internal/manualtest":       {},
 	"internal/member":           {},
 	"internal/edit":             {"internal/member"},

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/ellipsis"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
@@ -60,7 +61,9 @@ func (e *Rejected) Error() string { return e.Code + ": " + e.Message }
 // Reject returns the error with which a handler refuses a message permanently. The message is not retried and does not
 // become a dead letter. The state is restored and the next message runs. The caller of Ask gets the *Rejected. If the
 // message came from Send, only operators see the rejection. Code is a letter followed by letters, digits and underscores.
-// A message of more than 8 KiB is cut, and U+0000 and invalid UTF-8 in it become U+FFFD.
+//
+// A message of more than 8 KiB is cut and ends with "…", and U+0000 and invalid UTF-8 in it become U+FFFD. A form shows all the rest. If
+// the method that decodes a form's field returns the rejection, it is about that field, and has the limit of [RejectField].
 func Reject(code, message string) error { return RejectWith(code, message, nil) }
 
 // RejectWith is Reject with details, which must encode as JSON.
@@ -84,12 +87,8 @@ const maxRejectionBytes = 8 << 10
 
 // rejectionText returns a message as it can be stored.
 func rejectionText(message string) string {
-	const ellipsis = "…"
 	message = strings.ReplaceAll(strings.ToValidUTF8(message, "\uFFFD"), "\x00", "\uFFFD")
-	if len(message) > maxRejectionBytes {
-		return strings.ToValidUTF8(message[:maxRejectionBytes-len(ellipsis)], "") + ellipsis
-	}
-	return message
+	return ellipsis.Cut(message, maxRejectionBytes)
 }
 
 type permanent struct{ error }

@@ -2,9 +2,12 @@ package actors
 
 import (
 	"encoding/json"
+	"math"
 	"reflect"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-go/lockstep/internal/ellipsis"
 )
 
 // CodeInvalidFields is the code of a rejection that names wrong fields. [Rejected.Problems] returns them.
@@ -27,7 +30,7 @@ type Problem struct {
 }
 
 // Problems collects what is wrong with the fields of an input. It keeps the first problem of each field, and at most 100. A message
-// of more than 400 bytes is cut. The zero value has no problems.
+// of more than 400 bytes is cut and ends with "…". The zero value has no problems.
 type Problems struct {
 	list []Problem
 }
@@ -52,7 +55,8 @@ func (p *Problems) Check(field string, ok bool, code, message string) {
 func (p *Problems) Add(field, code, message string) {
 	field = CleanText(field, maxFieldBytes)
 	if len(p.list) < maxProblems && !slices.ContainsFunc(p.list, func(other Problem) bool { return other.Field == field }) {
-		p.list = append(p.list, Problem{field, CleanText(code, maxFieldBytes), CleanText(message, maxProblemBytes)})
+		message = ellipsis.Cut(CleanText(message, math.MaxInt), maxProblemBytes)
+		p.list = append(p.list, Problem{field, CleanText(code, maxFieldBytes), message})
 	}
 }
 
@@ -73,6 +77,7 @@ func (p *Problems) Err() error {
 }
 
 // RejectField returns the error with which a handler rejects its input because of one field. Use [Problems] for several.
+// A message of more than 400 bytes is cut and ends with "…". [Reject] takes a longer one, for the whole input.
 func RejectField(field, code, message string) error {
 	var p Problems
 	p.Add(field, code, message)

@@ -26,3 +26,16 @@ func TestTextOfARejectionIsLimitedAndCanBeStored(t *testing.T) {
 		}
 	}
 }
+
+func TestTextOfAWrongFieldIsCutWithASign(t *testing.T) {
+	for text, want := range map[string]string{
+		strings.Repeat("x", 400): strings.Repeat("x", 400),
+		strings.Repeat("x", 401): strings.Repeat("x", 397) + "…",
+		strings.Repeat("ö", 201): strings.Repeat("ö", 198) + "…",
+	} {
+		r, _ := errors.AsType[*actors.Rejected](actors.RejectField("name", "long", text))
+		if got := r.Problems()[0].Message; got != want {
+			t.Errorf("%d bytes became %q", len(text), got)
+		}
+	}
+}

@@ -144,7 +144,7 @@ func TestS20_FlashNeedsOneOfTheKeys(t *testing.T) {
 		t.Errorf("the cookie has %d bytes", size)
 	}
 	rotated := newClubSite(t, stay, func(c *web.Config) { c.Keys = [][]byte{other, testKeys[0]} })
-	parsed(t, body(get(t, rotated, "/plain", cookieOf(w)))).expect(t, "[role=status]", "", strings.Repeat("€", 333))
+	parsed(t, body(get(t, rotated, "/plain", cookieOf(w)))).expect(t, "[role=status]", "", strings.Repeat("€", 332)+"…")
 	foreign := newClubSite(t, stay, func(c *web.Config) { c.Keys = [][]byte{other} })
 	parsed(t, body(get(t, foreign, "/plain", cookieOf(w)))).expect(t, "[role=status]", "", "")
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"math"
 	"net/http"
 	"net/url"
 	"os"
@@ -12,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/ellipsis"
 	"github.com/lockstep-go/lockstep/internal/form"
 	"github.com/lockstep-go/lockstep/views"
 )
@@ -133,7 +135,7 @@ func (p *post) decode(into any) (err error) {
 	if d, ok := errors.AsType[*actors.InvalidDocument](err); ok {
 		e := newError(http.StatusUnprocessableEntity, CodeInvalid, err)
 		if p.contentType == jsonType {
-			e.Text = actors.CleanText(d.Reason, 200) // for the author of the program
+			e.Text = ellipsis.Cut(actors.CleanText(d.Reason, math.MaxInt), 200) // for the author of the program
 		}
 		return e
 	}

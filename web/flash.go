@@ -3,6 +3,7 @@ package web
 import (
 	"crypto/hmac"
 	"crypto/sha256"
+	"math"
 	"net/http"
 	"regexp"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"github.com/gorilla/securecookie"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/ellipsis"
 )
 
 // A message waits in a cookie. All tabs of a browser share the cookies, so the client names its tab in a header, and its message gets a
@@ -42,8 +44,8 @@ func flashCodecs(keys [][]byte) (codecs []securecookie.Codec) {
 }
 
 // Flash makes views.Flash show a message on the visitor's next page, as Answer.Flash does for a form. Call it in an ordinary handler before
-// it redirects. The message is text, and is cut after 1,000 bytes. It replaces an earlier one, and waits for two minutes. An empty message
-// does nothing. If the library's script has sent the request, the message is for that tab only.
+// it redirects. The message is text. If it has more than 1,000 bytes, it is cut and ends with "…". It replaces an earlier one, and waits for
+// two minutes. An empty message does nothing. If the library's script has sent the request, the message is for that tab only.
 func (l *Live) Flash(w http.ResponseWriter, r *http.Request, message string) {
 	if message == "" {
 		return
@@ -52,7 +54,8 @@ func (l *Live) Flash(w http.ResponseWriter, r *http.Request, message string) {
 	if tab := r.Header.Get(headerTab); tabName.MatchString(tab) {
 		name = tabCookiePrefix + tab
 	}
-	value, err := securecookie.EncodeMulti(name, []byte(actors.CleanText(message, maxFlashBytes)), l.flashes...)
+	message = ellipsis.Cut(actors.CleanText(message, math.MaxInt), maxFlashBytes)
+	value, err := securecookie.EncodeMulti(name, []byte(message), l.flashes...)
 	if err != nil {
 		l.log.Error("a flash message was dropped", "route", routeOf(r), "error", err)
 		return

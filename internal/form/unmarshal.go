@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/ellipsis"
 )
 
 // maxMessageBytes limits the message of a type that decodes itself, as actors.Problems limits those of Validate.
@@ -44,7 +45,7 @@ func panicError(what string, value any) error {
 // Other errors are for programmers, and cannot be translated.
 func faultOf(refusal error) *fault {
 	if rejected, ok := errors.AsType[*actors.Rejected](refusal); ok && rejected.Message != "" {
-		return refusedByType.with(actors.CleanText(rejected.Message, maxMessageBytes))
+		return refusedByType.with(ellipsis.Cut(actors.CleanText(rejected.Message, math.MaxInt), maxMessageBytes))
 	}
 	return notValid
 }

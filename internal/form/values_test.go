@@ -259,8 +259,8 @@ func TestS17_TypesThatDecodeThemselvesReportTheirErrorAtTheField(t *testing.T) {
 	wantResults[*big.Int](t, Options{}, spellings{"123456789012345678901234567890": {"123456789012345678901234567890"}})
 	wantResults[level](t, Options{}, spellings{"2": {"2", "2 "}, "“N” is not valid: The highest level is 3.": {"4"}, "Please enter a value for “N”.": {""}})
 	wantResults[echo](t, Options{}, spellings{
-		"“N” is not valid: {label}\ufffd":               {"{label}\x1b"},
-		"“N” is not valid: " + strings.Repeat("é", 200): {strings.Repeat("é", 5000)},
+		"“N” is not valid: {label}\ufffd":                     {"{label}\x1b"},
+		"“N” is not valid: " + strings.Repeat("é", 198) + "…": {strings.Repeat("é", 5000)},
 	})
 	if raw, err := decodeForm[json.RawMessage]("value=+<5>"); string(raw) != `" <5>"` || err != nil {
 		t.Errorf("UnmarshalJSON got %s, %v", raw, err)

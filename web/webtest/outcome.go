@@ -13,7 +13,7 @@ import (
 
 const (
 	errorPrefix = "ls-" // of the id of an element that shows a field's error
-	maxAlert    = 500   // characters
+	maxExcerpt  = 500   // characters
 )
 
 // formState is what only the page knows about a form. It ends when the form is accepted or leaves the page.
@@ -268,10 +268,18 @@ func showAlert(form *html.Node, text string) {
 	for _, alert := range elements(form, isAlert) {
 		alert.Parent.RemoveChild(alert)
 	}
-	all := []rune(strings.Join(strings.Fields(text), " "))
-	if len(all) > 0 {
-		addAlert(form, string(all[:min(len(all), maxAlert)]))
+	if text = strings.Join(strings.Fields(text), " "); text != "" {
+		addAlert(form, text)
 	}
+}
+
+// excerptOf shortens a text that was not written for a form, such as the error page of a proxy.
+func excerptOf(text string) string {
+	all := []rune(strings.Join(strings.Fields(text), " "))
+	if len(all) > maxExcerpt {
+		return string(all[:maxExcerpt]) + "…"
+	}
+	return string(all)
 }
 
 // addAlert puts an alert before the other alerts of a form.

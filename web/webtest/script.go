@@ -331,7 +331,7 @@ func (s *submit) loadForm() (fresh *html.Node, isLate bool) {
 // showRefusal shows the reason why a submit was not accepted, and returns the text for the Answer.
 func (s *submit) showRefusal(r reply, d document) string {
 	var problems []problem
-	reason := r.text
+	reason := excerptOf(r.text)
 	switch {
 	case d.Error != nil && len(d.Error.Fields) > 0:
 		problems, reason = d.Error.Fields, messagesOf(d.Error.Fields)
@@ -450,7 +450,7 @@ func alertIn(doc *html.Node) string {
 		case isAlert(n):
 			return content(n)
 		case n.DataAtom == atom.Body:
-			text = content(n)
+			text = excerptOf(content(n))
 		}
 	}
 	return text

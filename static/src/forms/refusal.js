@@ -6,6 +6,7 @@ import { lostTexts } from "../fields/snapshot.js";
 import { isEdited } from "../fields/values.js";
 import { alert, findForm, formIn, formsIn, offerResend, RESEND } from "../page/alerts.js";
 import { dom, isVisible } from "../page/dom.js";
+import { excerptOf } from "../page/excerpt.js";
 import { parsePage } from "../page/html.js";
 import { keepers } from "../updates/keepers.js";
 import { reportChangeSince } from "./about.js";
@@ -14,7 +15,6 @@ import { EDIT } from "./controls.js";
 import { keepForSignIn, keepRefused } from "./drafts.js";
 import { quote } from "./quote.js";
 
-const MAX_TEXT = 500; // characters of an error page that are shown in a form
 const READING = 5000; // ms in which the user reads a reason
 
 /**
@@ -130,9 +130,11 @@ function watchRemoval(sent, showAgain) {
 
 /** Finds the reason of a refusal in HTML. A page with more than a message does not tell it. @param {ParentNode} root */
 export function reasonIn(root) {
+	const textOf = (/** @type {Element} */ element) => element.textContent.trim().replace(/\s+/g, " ");
+	const outcome = dom(root).querySelector("[data-ls-outcome]");
+	if (outcome) return textOf(outcome);
 	const isMessage = root instanceof Document && !root.querySelector("a,form,script");
-	const element = dom(root).querySelector("[data-ls-outcome]") ?? (isMessage ? root.body : null);
-	return element?.textContent.trim().replace(/\s+/g, " ").slice(0, MAX_TEXT);
+	return isMessage ? excerptOf(textOf(root.body)) : undefined;
 }
 
 /** Shows the texts that the form has lost, for the user to copy. @param {Sent} sent @param {Refusal["since"]} since */

@@ -1,9 +1,8 @@
 // Reads the answer to a submit: of this release, of an earlier one, of an application's own handler or of a proxy.
 // docs/internals/protocol.md lists the answers.
 
+import { excerptOf } from "../page/excerpt.js";
 import { translate } from "../page/translate.js";
-
-const MAX_TEXT = 500; // characters of an answer that are shown in a form
 
 /**
  * @typedef {object} Answer
@@ -63,8 +62,8 @@ export function readAnswer(status, text, type) {
 		return unclear();
 	}
 	const isHTML = /html/.test(type ?? ""); // forms/refusal.js finds the reason in it
-	const reason = String(error?.message ?? (isHTML ? "" : text)).trim();
-	const message = reason.slice(0, MAX_TEXT) || `${translate("The server did not accept this.")} (${status})`;
+	const reason = String(error?.message ?? (isHTML ? "" : excerptOf(text.trim()))).trim();
+	const message = reason || `${translate("The server did not accept this.")} (${status})`;
 	const refusal = { code: error?.code, message, fields: error?.fields, user, page: isHTML ? text : page };
 	if ((status === 422 && user == null && !unchecked) || error?.code === "failed") {
 		// The handler finds the conflict of an edit, so no earlier request with this key was stored.

@@ -303,7 +303,8 @@ export class OrdinarySubmit {
 	#areShown(texts) {
 		const newNodes = textNodes().filter((node) => this.#oldTexts.get(node) !== node.data);
 		const added = withoutSpaces(newNodes.map((node) => node.data).join(""));
-		const wanted = texts.map(withoutSpaces).filter(Boolean);
+		// A page that has the whole text lacks the sign at the end of its excerpt.
+		const wanted = texts.map((text) => withoutSpaces(text).replace(/…$/, "")).filter(Boolean);
 		return wanted.length > 0 && wanted.every((text) => added.includes(text));
 	}
 

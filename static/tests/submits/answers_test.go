@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -89,6 +90,31 @@ func TestS19_FormShowsTheSavedValueIfACopyOfThePageFails(t *testing.T) {
 			}
 			s.WantNotes("a", "old", "new")
 		})
+	}
+}
+
+func TestFormShowsARejectionWholeAndCutsAnErrorPageWithASign(t *testing.T) {
+	long := strings.Repeat("x", 499) + strings.Repeat("😀", 1000)
+	s, p := fixture.NewSite(t, fixture.NoteForm("x", "a", "/note/a")), fixture.InChromium(t)
+	for _, c := range []struct{ contentType, content, want string }{
+		{"application/json", `{"error":{"code":"bad","message":"` + long + `"}}`, long},
+		{"text/html", `<p data-ls-outcome>` + long + `</p>`, long},
+		{"text/plain", long, strings.Repeat("x", 499) + "😀…"},
+		{"text/html", "<h1>" + long + "</h1>", strings.Repeat("x", 499) + "😀…"},
+	} {
+		s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			if r.URL.Path != "/note/a" {
+				next.ServeHTTP(w, r)
+				return
+			}
+			w.Header().Set("Content-Type", c.contentType+"; charset=utf-8")
+			w.WriteHeader(http.StatusUnprocessableEntity)
+			_, _ = fmt.Fprint(w, c.content)
+		})
+		s.Open(p)
+		sendNote(p, "x", "A")
+		fixture.WantOutcomes(t, p, "refused")
+		fixture.WantJS(t, p, `x.form.querySelector("[role=alert]")?.textContent`, c.want)
 	}
 }
 
