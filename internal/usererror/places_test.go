@@ -107,7 +107,7 @@ func init() {
 }
 
 // Each place fails with each broken error. The process goes on, and the log names the error's type and the fix.
-func TestG18_BrokenErrorIsAFailureThatNamesItsFix(t *testing.T) {
+func TestD23_BrokenErrorIsAFailureThatNamesItsFix(t *testing.T) {
 	for place, use := range map[string]func(*app){
 		"job": (*app).add, "effect": (*app).add, "effect with reports": (*app).add, "handler of reports": (*app).add,
 		"handler": (*app).add, "commit action": (*app).add, "activation": (*app).add, "rule": (*app).add, "query": (*app).query,
@@ -133,7 +133,7 @@ func TestG18_BrokenErrorIsAFailureThatNamesItsFix(t *testing.T) {
 }
 
 // The hub reads the queries of open pages on its own goroutines.
-func TestG18_PanicOfAKeyFailsItsLiveQuery(t *testing.T) {
+func TestD23_PanicOfAKeyFailsItsLiveQuery(t *testing.T) {
 	faulty.place = ""
 	_, err := newApp(t).rt.ReadQuery(t.Context(), actors.Address{Type: rows.Name(), ID: rows.With(0).ID()})
 	if p, ok := errors.AsType[*actors.Panicked](err); !ok || p.Value != "no key" {
@@ -219,7 +219,7 @@ func (a *app) run() { _, _ = process.Tell(a.t.Context(), a.rt, counters.Ref("a")
 
 func (a *app) query() {
 	_, err := read.Ask(a.t.Context(), a.rt, counters.Ref("a"), none{})
-	fmt.Fprint(&a.log, err) // only the caller gets it
+	_, _ = fmt.Fprint(&a.log, err) // only the caller gets it
 }
 
 func (a *app) load()     { a.request(http.MethodGet, "/", "") }

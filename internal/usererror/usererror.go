@@ -62,6 +62,9 @@ func (e *examination) defectOf(err error) (defect string) {
 // walk makes the calls of errors.Is and errors.As. The text of a wrapped error is only needed as a part of the whole text, so walk asks
 // only nil pointers for theirs: errors.As would return those to code that reads their fields.
 func (e *examination) walk(err error, depth int) (defect string) {
+	if err == nil {
+		return ""
+	}
 	if depth > maxDepth {
 		return fmt.Sprintf("the error %T wraps itself, or is wrapped more than %d times: let Unwrap return only the cause", err, maxDepth)
 	}
@@ -74,13 +77,17 @@ func (e *examination) walk(err error, depth int) (defect string) {
 		e.method = "Is"
 		x.Is(errUnknown)
 	}
+	var behindAs error // a list of errors can offer its current one only through As
 	if x, ok := err.(interface{ As(any) bool }); ok {
 		if e.method = "As"; x.As(new(unknownError)) {
 			return fmt.Sprintf("the method As of the error %T accepts every target: let it return true only if it has set the target", err)
 		}
+		if !x.As(&behindAs) || reflect.TypeOf(behindAs) == reflect.TypeOf(err) {
+			behindAs = nil
+		}
 	}
 	e.method = "Unwrap"
-	for _, inner := range wrappedBy(err) {
+	for _, inner := range append([]error{behindAs}, wrappedBy(err)...) {
 		if defect := e.walk(inner, depth+1); defect != "" {
 			return defect
 		}

@@ -76,6 +76,7 @@ func TestBrokenErrorIsReplaced(t *testing.T) {
 		"Unwrap panics":   {&methods{unwrap: func() error { panic("oops") }}, "the method Unwrap"},
 		"As panics":       {&methods{as: func(any) bool { panic("oops") }}, "the method As"},
 		"As sets nothing": {&methods{as: func(any) bool { return true }}, "accepts every target"},
+		"nil behind As":   {&methods{as: func(target any) bool { return errors.As((*actors.Rejected)(nil), target) }}, "a nil *actors.Rejected"},
 		"panic panics":    {selfPanicking{}, "whose text panics"},
 		"circle":          {circle(), "wraps itself"},
 	} {
