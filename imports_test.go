@@ -36,6 +36,7 @@ var arrows = map[string][]string{
 	"internal/mistake":          {},
 	"internal/rule":             {"internal/mistake"},
 	"internal/seedtest":         {},
+	"internal/shutdown":         {},
 	"internal/standby":          {},
 	"internal/backups":          {},
 	"internal/backuptest":       {"internal/manualtest"},

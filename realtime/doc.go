@@ -44,6 +44,6 @@
 // # Lifecycle
 //
 // New starts nothing. Run serves until its context ends. It then closes all connections with a time within which to return, and waits for
-// all goroutines. Before and after Run, pages are told to try later. At shutdown, stop accepting requests first, then end Run, then the
-// runtime.
+// all goroutines. Before and after Run, pages are told to try later. At shutdown, stop accepting requests first, and then end Run together with
+// the runtime.
 package realtime

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/shutdown"
 	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
@@ -23,7 +24,7 @@ var ErrRunning = errors.New("the runtime is running already")
 //
 // When ctx has ended, Run claims nothing more, gives back what has not begun, and waits for the rest, up to Config.Shutdown. Running jobs and
 // effects have the first half of that time to finish. Then their contexts end with the cause actors.ErrShutdown, and they lose no attempt. To end
-// them at once, as a test may want, cancel ctx with that cause.
+// them at once, as a test may want, cancel ctx with that cause. Under web.Live.Serve, the first half includes the time in which requests finish.
 //
 // Run then returns nil. If turns or effects ignore the end of their context, or the database does not take the end of a turn, the error
 // names them, and other processes can run them when their leases have expired.
@@ -67,8 +68,8 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	holders.Go(func() { rt.supervise(holding, "housekeeping", rt.registry.Run) })
 
 	<-ctx.Done()
-	deadline := time.Now().Add(rt.cfg.Shutdown)
-	overtime := min(time.Second, rt.cfg.Shutdown) // for what the deadline has interrupted
+	spent := min(shutdown.Elapsed(ctx), rt.cfg.grace()) // slow requests must not use up the time in which interrupted work returns
+	deadline, overtime := time.Now().Add(rt.cfg.Shutdown-spent), rt.cfg.overtime()
 	rt.tasks.Stop()
 	rt.registry.Drain(holding)
 	parts.Wait()
@@ -80,6 +81,7 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	stopHolding()
 	holders.Wait()
 	rt.registry.Enter(ctx, registry.AfterRun)
+	call.left = time.Until(deadline)
 	return err
 }
 
@@ -87,24 +89,31 @@ func (rt *Runtime) Run(ctx context.Context) error {
 type runCall struct {
 	stopping <-chan struct{}
 	returned chan struct{}
+	left     time.Duration // of Config.Shutdown; valid after returned is closed
 }
 
 // awaitShutdown waits for a Run whose context has ended, up to Config.Shutdown. Close would otherwise give away the jobs that are being finished.
-func (rt *Runtime) awaitShutdown() {
+// It returns how much of Config.Shutdown is left, which can be negative.
+func (rt *Runtime) awaitShutdown() (left time.Duration) {
 	call := rt.lastRun.Load()
 	if call == nil {
-		return
+		return rt.cfg.Shutdown
 	}
 	select {
 	case <-call.stopping:
 	default:
-		return
+		return rt.cfg.Shutdown
 	}
 	select {
 	case <-call.returned:
+		return call.left
 	case <-time.After(rt.cfg.Shutdown):
+		return 0
 	}
 }
+
+// overtime returns how long a step of a shutdown may still take when Config.Shutdown has passed.
+func (c *Config) overtime() time.Duration { return min(time.Second, c.Shutdown) }
 
 // grace returns how long jobs and effects keep their contexts at shutdown. They get no time under "lockstep dev", where a developer waits for
 // each restart, and a slow program is killed.

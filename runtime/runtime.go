@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -118,15 +119,17 @@ func (rt *Runtime) Ready() bool { return rt.tasks.Running() }
 func (rt *Runtime) ProcessID() string { return rt.id }
 
 // Close gives back what this process still has claimed and marks it stopped. Call it after the ctx of Run has ended: it waits for Run to return.
+// It then has the rest of Config.Shutdown, or two seconds if Run has used all of it.
 // Calls of a closed runtime return actors.ErrClosed. Close may be called again. If other transactions keep actors locked meanwhile, the error wraps a
 // *store.LeftBehind that counts them. They can be used again when their leases have expired.
 func (rt *Runtime) Close() error {
 	rt.closeOnce.Do(func() {
-		rt.awaitShutdown()
+		left := rt.awaitShutdown()
+		deadline, overtime := time.Now().Add(left), rt.cfg.overtime()
 		rt.closed.Store(true)
-		rt.activations.Wait(rt.cfg.Shutdown)
-		rt.flush(rt.cfg.Shutdown)
-		ctx, cancel := context.WithTimeout(context.Background(), rt.cfg.Shutdown)
+		rt.activations.Wait(left)
+		rt.flush(max(time.Until(deadline), overtime))
+		ctx, cancel := context.WithTimeout(context.Background(), max(time.Until(deadline), overtime))
 		defer cancel()
 		defer rt.queries.Close(ctx)
 		if err := rt.registry.Leave(ctx); err != nil {

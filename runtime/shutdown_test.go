@@ -131,6 +131,38 @@ func TestG31_OverrunIsNamed(t *testing.T) {
 	})
 }
 
+// unreachableStore is a store whose database is away when the process leaves.
+type unreachableStore struct{ store.Store }
+
+func (unreachableStore) Leave(context.Context, string) (store.Recovered, error) {
+	return store.Recovered{}, store.ErrTransient
+}
+
+// Close waits for a turn that ignores its context, and for the database, only as long as Run has left of Config.Shutdown.
+func TestG31_RunAndCloseShareTheTimeOfShutdown(t *testing.T) {
+	for takes, want := range map[time.Duration]time.Duration{5 * time.Second: 15 * time.Second, time.Hour: 19 * time.Second} {
+		inTimeOn(t, inSQLite, func(t *testing.T) {
+			p := definePads(func(*actors.Turn[pad], *pad, string) error { time.Sleep(takes); return nil })
+			rt, err := runtime.Open(t.Context(), unreachableStore{openStore(t)}, config(p))
+			if err != nil {
+				t.Fatal(err)
+			}
+			ctx, stop := context.WithCancel(t.Context())
+			go rt.Run(ctx)
+			pass(time.Second)
+			p.tell(t, rt, "a", "x")
+			settle()
+			stop()
+			began := time.Now()
+			expectIs(t, "Close", rt.Close(), store.ErrTransient)
+			if took := time.Since(began); took < 15*time.Second || took > want {
+				t.Errorf("with a turn of %v, the shutdown took %v, want between 15 s and %v", takes, took, want)
+			}
+			pass(takes)
+		})
+	}
+}
+
 // An effect that ignores its context holds up shutdown no longer than the limit.
 func TestG31_UnresponsiveEffectIsNamed(t *testing.T) {
 	inTime(t, func(t *testing.T) {

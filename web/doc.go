@@ -38,6 +38,6 @@
 // # Lifecycle
 //
 // New starts nothing. [Live.Serve] runs the runtime, the hub and an HTTP server until its context ends. A program with its own
-// HTTP server calls the runtime's Run and [Live.Run] instead. To stop, it shuts down the server first, then ends Live.Run, then
-// the runtime's Run.
+// HTTP server calls the runtime's Run and [Live.Run] instead. To stop, it shuts down the server first, and then ends Live.Run and
+// the runtime's Run together.
 package web

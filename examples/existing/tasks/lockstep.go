@@ -32,13 +32,14 @@ func openLockstep(ctx context.Context, db store.Store) (*runtime.Runtime, *web.L
 }
 
 // serve runs until ctx ends or a part fails.
-// It stops the server first, then the open pages, then the runtime.
+// It stops the server first, and then the open pages and the runtime together.
 func serve(ctx context.Context, server *http.Server, rt *runtime.Runtime, live *web.Live) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	stopRuntime := start(rt.Run, stop)
-	stopPages := start(live.Run, stop)
-	waitForServer := start(func(context.Context) error { return server.ListenAndServe() }, stop)
+	background, stopBackground := context.WithCancel(context.Background())
+	waitForRuntime := start(func() error { return rt.Run(background) }, stop)
+	waitForPages := start(func() error { return live.Run(background) }, stop)
+	waitForServer := start(server.ListenAndServe, stop)
 	<-ctx.Done()
 
 	limit, cancel := context.WithTimeout(context.Background(), 10*time.Second)
@@ -48,20 +49,17 @@ func serve(ctx context.Context, server *http.Server, rt *runtime.Runtime, live *
 	if errors.Is(serveErr, http.ErrServerClosed) {
 		serveErr = nil
 	}
-	return errors.Join(serveErr, shutdownErr, stopPages(), stopRuntime())
+	stopBackground()
+	return errors.Join(serveErr, shutdownErr, waitForPages(), waitForRuntime())
 }
 
 // start calls run in a goroutine, and ended after it.
-// The returned function cancels run and waits for its error.
-func start(run func(context.Context) error, ended func()) func() error {
-	ctx, cancel := context.WithCancel(context.Background())
+// The returned function waits for the error of run.
+func start(run func() error, ended func()) func() error {
 	result := make(chan error, 1)
 	go func() {
-		result <- run(ctx)
+		result <- run()
 		ended()
 	}()
-	return func() error {
-		cancel()
-		return <-result
-	}
+	return func() error { return <-result }
 }

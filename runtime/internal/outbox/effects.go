@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/shutdown"
 	"github.com/lockstep-go/lockstep/runtime/internal/backoff"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
@@ -162,10 +163,11 @@ func (x *Effects) stop(run context.Context, attempts *attemptGroup) {
 	for _, e := range x.running.close() {
 		x.giveBack(e)
 	}
-	deadline := time.Now().Add(x.Shutdown)
-	if n := x.running.started(); n > 0 && x.Grace > 0 && !errors.Is(context.Cause(run), actors.ErrShutdown) {
-		x.Emit.AttemptsAwaited(run, n, x.Grace)
-		attempts.Wait(x.Grace)
+	spent := min(shutdown.Elapsed(run), x.Grace)
+	grace, deadline := x.Grace-spent, time.Now().Add(x.Shutdown-spent)
+	if n := x.running.started(); n > 0 && grace > 0 && !errors.Is(context.Cause(run), actors.ErrShutdown) {
+		x.Emit.AttemptsAwaited(run, n, grace.Round(time.Millisecond))
+		attempts.Wait(grace)
 	}
 	attempts.interrupt(actors.ErrShutdown)
 	if !attempts.Wait(time.Until(deadline)) {
