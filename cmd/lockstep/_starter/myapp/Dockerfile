@@ -16,4 +16,5 @@ VOLUME /app/data
 ENV PORT=8080
 EXPOSE 8080
 HEALTHCHECK CMD wget -q -O /dev/null "http://127.0.0.1:$PORT/healthz"
+# Run it with --stop-timeout 40. Docker's default of 10 seconds can cut off requests and jobs.
 ENTRYPOINT ["/bin/app"]

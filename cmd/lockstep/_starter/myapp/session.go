@@ -143,6 +143,9 @@ func (s *sessions) loadUser(next http.Handler) http.Handler {
 // misses a connection that has passed loadUser and is not yet open.
 func (s *sessions) reloadUser(next realtime.SubscribeFunc) realtime.SubscribeFunc {
 	return func(ctx context.Context, r actors.Request) error {
+		if !isSignedIn(ctx) {
+			return next(ctx, r) // the status page has no session to read
+		}
 		user, err := s.findUser(ctx)
 		if err != nil {
 			return fmt.Errorf("%w: %w", actors.ErrUndecided, err)
