@@ -3,6 +3,7 @@ package web_test
 import (
 	"bufio"
 	"context"
+	"errors"
 	"io"
 	"log/slog"
 	"net"
@@ -24,14 +25,16 @@ func (l *pipeListener) send(t *testing.T, request string, wantStatus int) {
 	t.Helper()
 	client, server := net.Pipe()
 	l.conns <- server
-	io.WriteString(client, request)
+	if _, err := io.WriteString(client, request); err != nil {
+		t.Error(err)
+	}
 	answer := bufio.NewReader(client)
 	if wantStatus != 0 {
 		if response, err := http.ReadResponse(answer, nil); err != nil || response.StatusCode != wantStatus {
 			t.Errorf("the answer is %v, %v; want the status %d", response, err, wantStatus)
 		}
 	}
-	go io.Copy(io.Discard, answer)
+	go func() { _, _ = io.Copy(io.Discard, answer) }() // until the server closes the connection
 }
 
 // The job of this test runs until its context ends, and then needs 200 ms to return. Its grace is 3 s.
@@ -93,13 +96,16 @@ func openWithJob(t *testing.T, job actors.JobExecutor) *runtime.Runtime {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { db.Close() })
 	rt, err := runtime.Open(t.Context(), db, runtime.Config{
 		Jobs: []actors.JobExecutor{job}, Policy: actors.InsecureAllowAll(), Shutdown: 6 * time.Second, Logger: slog.New(slog.DiscardHandler),
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { rt.Close() })
+	t.Cleanup(func() {
+		if err := errors.Join(rt.Close(), db.Close()); err != nil {
+			t.Error(err)
+		}
+	})
 	return rt
 }
