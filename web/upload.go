@@ -23,6 +23,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/usererror"
 	"github.com/lockstep-go/lockstep/views"
 	"github.com/lockstep-go/lockstep/web/files"
+	"github.com/lockstep-go/lockstep/web/internal/stall"
 	"github.com/lockstep-go/lockstep/web/internal/uploads"
 )
 
@@ -57,7 +58,7 @@ func (l *Live) File(find func(*http.Request) (actors.File, error)) http.HandlerF
 	return l.handler(func(w http.ResponseWriter, r *http.Request) {
 		f, err := find(r.WithContext(rule.AsVisitor(r.Context())))
 		if err == nil {
-			if err = files.Serve(w, r, l.cfg.Files, f); errors.Is(err, fs.ErrNotExist) {
+			if err = files.Serve(w, r.WithContext(stall.WithLogger(r.Context(), l.log)), l.cfg.Files, f); errors.Is(err, fs.ErrNotExist) {
 				err = newError(http.StatusNotFound, CodeNotFound, err)
 			}
 		}

@@ -323,8 +323,10 @@ func (b *multipartBody) probe(field string, f actors.File, limits uploads.Limits
 	if f.Size = described.Size; f.Size > limits.Max {
 		return attachment{}, uploads.ErrTooLarge
 	}
-	if u, ok := b.openHandle(field, described.Handle); ok && b.live.uploads.IsUnused(b.r.Context(), u) {
-		return attachment{u, uploaded}, nil
+	if u, ok := b.openHandle(field, described.Handle); ok {
+		if isUnused, err := b.live.uploads.IsUnused(b.r.Context(), u); isUnused || err != nil {
+			return attachment{u, uploaded}, err
+		}
 	}
 	return attachment{uploads.Upload{File: f}, announced}, nil
 }

@@ -13,6 +13,8 @@ import (
 	"runtime"
 	"syscall"
 	"time"
+
+	"github.com/lockstep-go/lockstep/web/internal/stall"
 )
 
 // Dir returns a Store that keeps files below a directory, which it creates when it is needed. Only the user of the process can
@@ -79,7 +81,7 @@ func (d dir) copyContent(ctx context.Context, from, target string) error {
 	defer func() { _ = content.Close() }()
 	const folder = "lockstep-unused" // is swept, so nothing stays if the process dies
 	name := path.Join(folder, rand.Text())
-	if err := d.Put(ctx, name, content); err != nil {
+	if err := d.Put(ctx, name, stall.Reporting(ctx, content)); err != nil {
 		return err
 	}
 	written := filepath.Join(string(d), name)
@@ -136,6 +138,7 @@ func (d dir) Sweep(ctx context.Context, folder string, before time.Time) error {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
+		stall.Progress(ctx)
 		info, err := e.Info()
 		if err == nil && info.ModTime().Before(before) {
 			err = d.Delete(ctx, folder+"/"+e.Name())

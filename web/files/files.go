@@ -27,6 +27,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/web/internal/stall"
 )
 
 // Store holds objects. The name of an object is FOLDER/NAME, and both parts consist of ASCII letters, digits and hyphens. The library
@@ -34,6 +35,9 @@ import (
 //
 // The methods are called concurrently, also by several processes. What a method has done must be durable and visible to all
 // processes when it returns.
+//
+// The library gives up a call after 30 s without progress, and ends its context. Each read from the content of Put is progress, and waiting
+// for the visitor does not count. Put and Copy get another second for each MB that they have to store. Sweep has ten minutes.
 type Store interface {
 	// Put stores what it reads from content, without holding all of it in memory. If that fails, it leaves no part of an
 	// object. The content of an upload is an *io.LimitedReader, so a store can know how large it is at most.
@@ -55,6 +59,15 @@ type Store interface {
 // Open returns the content of a file, which can be read until ctx ends. The caller closes it. Only the Key of the file is used. The
 // error wraps fs.ErrNotExist if the file is deleted or zero.
 func Open(ctx context.Context, s Store, f actors.File) (io.ReadSeekCloser, error) {
+	content, err := open(ctx, s, f)
+	if err != nil {
+		return nil, err
+	}
+	return content.ForApplication(), nil
+}
+
+func open(ctx context.Context, store Store, f actors.File) (*stall.Content, error) {
+	s := stall.New(store, stall.Logger(ctx))
 	var listed []string
 	for {
 		copies, err := copiesOf(ctx, s, f)
@@ -80,9 +93,10 @@ func Open(ctx context.Context, s Store, f actors.File) (io.ReadSeekCloser, error
 // Call it after the commit that removes the file from the state or the row, for example in an effect. The function of
 // web.Handle also calls it before it rejects an input, because Handle keeps its files.
 func Delete(ctx context.Context, s Store, f actors.File) error {
-	copies, err := copiesOf(ctx, s, f)
+	limited := stall.New(s, stall.Logger(ctx))
+	copies, err := copiesOf(ctx, limited, f)
 	for _, name := range copies {
-		err = errors.Join(err, s.Delete(ctx, name))
+		err = errors.Join(err, limited.Delete(ctx, name))
 	}
 	if err != nil {
 		return fmt.Errorf("delete file: %w", err)
@@ -91,7 +105,7 @@ func Delete(ctx context.Context, s Store, f actors.File) error {
 }
 
 // copiesOf returns the objects that hold the content of a file. A key that the library cannot have made has none.
-func copiesOf(ctx context.Context, s Store, f actors.File) ([]string, error) {
+func copiesOf(ctx context.Context, s *stall.Store, f actors.File) ([]string, error) {
 	if !isHex(f.Key) {
 		return nil, nil
 	}

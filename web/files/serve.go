@@ -2,6 +2,10 @@ package files
 
 import (
 	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
 	"mime"
 	"net/http"
 	"strings"
@@ -9,17 +13,19 @@ import (
 	"unicode"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/web/internal/stall"
 )
 
 // Serve answers a request with a file. The caller has decided that the visitor may have it. It supports ranges and conditional
-// requests. If it returns an error, it has written nothing. The error wraps fs.ErrNotExist if the file is deleted or zero.
+// requests. If it returns an error, it has written nothing. The error wraps fs.ErrNotExist if the file is deleted or zero. If the store
+// fails after the first byte, the response ends early, and Serve logs that with slog.Default.
 //
 // A browser never runs the file as a page, a script or a style sheet. It shows common formats of pictures, sound and video, and
 // downloads everything else under the file's Name. An SVG file is downloaded too, but an img element can show it.
 //
 // The response is private, and browsers ask again before each use, unless the caller has set Cache-Control.
 func Serve(w http.ResponseWriter, r *http.Request, s Store, f actors.File) error {
-	content, err := Open(r.Context(), s, f)
+	content, err := open(r.Context(), s, f)
 	if err != nil {
 		return err
 	}
@@ -32,15 +38,54 @@ func Serve(w http.ResponseWriter, r *http.Request, s Store, f actors.File) error
 	} else if !labelled[typ] {
 		typ = "application/octet-stream"
 	}
-	h := w.Header()
+	answer := &heldAnswer{to: w, header: w.Header().Clone(), content: content}
+	h := answer.Header()
 	h.Set("Content-Type", typ)
 	h.Set("Content-Disposition", mime.FormatMediaType(disposition, map[string]string{"filename": downloadName(f.Name)}))
 	h.Add("Content-Security-Policy", policy) // a policy of the application applies as well
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Cache-Control", cmp.Or(h.Get("Cache-Control"), "private, no-cache"))
 	h.Set("ETag", `"`+f.Key+`"`) // the content of a key never changes
-	http.ServeContent(w, r, "", time.Time{}, content)
+	http.ServeContent(answer, r, "", time.Time{}, content)
+	hasBegun, failure := answer.begin(), content.Failure()
+	if !hasBegun {
+		return fmt.Errorf("serve file: %w", failure)
+	}
+	if failure != nil && !errors.Is(failure, context.Canceled) {
+		stall.Logger(r.Context()).Error("a download has ended early", "error", failure)
+	}
 	return nil
+}
+
+// heldAnswer holds a response back until the store has delivered its first bytes, so that the caller can still answer a failure with a message.
+type heldAnswer struct {
+	to       http.ResponseWriter
+	content  *stall.Content
+	header   http.Header
+	status   int
+	hasBegun bool
+}
+
+func (a *heldAnswer) Header() http.Header { return a.header }
+
+func (a *heldAnswer) WriteHeader(status int) { a.status = status }
+
+func (a *heldAnswer) Write(p []byte) (int, error) {
+	if !a.begin() {
+		return 0, a.content.Failure()
+	}
+	return a.to.Write(p)
+}
+
+// begin sends the header unless the store has failed, and reports whether it is sent.
+func (a *heldAnswer) begin() bool {
+	if !a.hasBegun && a.content.Failure() == nil {
+		a.hasBegun = true
+		clear(a.to.Header())
+		maps.Copy(a.to.Header(), a.header)
+		a.to.WriteHeader(cmp.Or(a.status, http.StatusOK))
+	}
+	return a.hasBegun
 }
 
 // shown are the types that a browser shows. None of them can contain a script.

@@ -6,6 +6,8 @@ import (
 	"sync"
 
 	"github.com/minio/minio-go/v7"
+
+	"github.com/lockstep-go/lockstep/web/internal/stall"
 )
 
 const (
@@ -53,6 +55,7 @@ func (s *store) copyParts(ctx context.Context, from, to, id string, size int64) 
 					fail(err)
 				}
 				copied[i] = part
+				stall.Progress(ctx)
 			}
 		})
 	}

@@ -32,6 +32,7 @@ import (
 	"github.com/minio/minio-go/v7"
 
 	"github.com/lockstep-go/lockstep/web/files"
+	"github.com/lockstep-go/lockstep/web/internal/stall"
 )
 
 const (
@@ -72,7 +73,7 @@ func (s *store) Put(ctx context.Context, name string, content io.Reader) error {
 	switch err = p.next(); {
 	case err != nil:
 	case p.last:
-		_, err = s.core.PutObject(ctx, s.bucket, name, p.reader(), p.size, "", p.digest, minio.PutObjectOptions{DisableContentSha256: true})
+		_, err = s.core.PutObject(ctx, s.bucket, name, p.reader(ctx), p.size, "", p.digest, minio.PutObjectOptions{DisableContentSha256: true})
 	default:
 		err = s.assemble(ctx, name, func(id string) ([]minio.CompletePart, error) { return s.putParts(ctx, name, id, p) })
 	}
@@ -100,7 +101,7 @@ func (s *store) assemble(ctx context.Context, name string, send func(id string) 
 // putParts stores the current part and all that follow it.
 func (s *store) putParts(ctx context.Context, name, id string, p *parts) (stored []minio.CompletePart, _ error) {
 	for p.size > 0 {
-		part, err := s.core.PutObjectPart(ctx, s.bucket, name, id, p.number, p.reader(), p.size,
+		part, err := s.core.PutObjectPart(ctx, s.bucket, name, id, p.number, p.reader(ctx), p.size,
 			minio.PutObjectPartOptions{Sha256Hex: p.digest, DisableContentSha256: true})
 		if err != nil {
 			return nil, err
@@ -150,7 +151,9 @@ func (p *parts) next() (err error) {
 }
 
 // reader returns the current part. It can seek, so the client can retry a request.
-func (p *parts) reader() io.Reader { return io.NewSectionReader(p.spool, 0, p.size) }
+func (p *parts) reader(ctx context.Context) io.Reader {
+	return stall.Reporting(ctx, io.NewSectionReader(p.spool, 0, p.size))
+}
 
 func (s *store) Open(ctx context.Context, name string) (io.ReadSeekCloser, error) {
 	object, err := s.client.GetObject(ctx, s.bucket, name, minio.GetObjectOptions{})
@@ -189,11 +192,13 @@ func (s *store) Sweep(ctx context.Context, folder string, before time.Time) (las
 		if object.Err != nil {
 			return failure("list", object.Err)
 		}
+		stall.Progress(ctx)
 		if object.LastModified.Before(before) {
 			last = cmp.Or(s.Delete(ctx, object.Key), last)
 		}
 	}
 	for upload := range s.client.ListIncompleteUploads(ctx, s.bucket, "", true) {
+		stall.Progress(ctx)
 		err := upload.Err
 		if err == nil && (strings.HasPrefix(upload.Key, folder+"/") || nameOfCopy.MatchString(upload.Key)) {
 			err = s.abortIfOld(ctx, upload, before)

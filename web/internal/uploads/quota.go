@@ -59,7 +59,9 @@ func (m *Manager) Within(ctx context.Context, share Share, put func() (Upload, e
 		}
 		if upload := (Upload{Object: old.object}); time.Since(old.stored) >= abandonedAfter {
 			m.Discard(ctx, upload)
-		} else if !m.IsUnused(ctx, upload) && ctx.Err() == nil { // its submit has reached another process
+		} else if isUnused, err := m.IsUnused(ctx, upload); err != nil {
+			return Upload{}, err
+		} else if !isUnused { // its submit has reached another process
 			m.quota.forget(old.object)
 		}
 		c = m.quota.reserve(share)

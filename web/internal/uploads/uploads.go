@@ -22,6 +22,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/web/files"
+	"github.com/lockstep-go/lockstep/web/internal/stall"
 )
 
 const (
@@ -47,7 +48,7 @@ type Upload struct {
 
 // Manager manages the uploads in a store. It is safe for concurrent use.
 type Manager struct {
-	store  files.Store
+	store  *stall.Store
 	age    time.Duration
 	codecs []securecookie.Codec
 	log    *slog.Logger
@@ -56,7 +57,7 @@ type Manager struct {
 
 // New returns a Manager whose uploads and handles last for age. The first key seals, and all of them open.
 func New(store files.Store, keys [][]byte, age time.Duration, log *slog.Logger) *Manager {
-	m := &Manager{store: store, age: age, log: log}
+	m := &Manager{store: stall.New(store, log), age: age, log: log}
 	for _, key := range keys {
 		derive := func(purpose string) []byte {
 			mac := hmac.New(sha256.New, key)
@@ -75,7 +76,7 @@ func (m *Manager) Put(ctx context.Context, owner string, f actors.File, content 
 	u := Upload{File: f, Object: unused + "/" + rand.Text()}
 	hash := sha256.New()
 	source := &limited{content: io.TeeReader(content, hash), limit: limit}
-	err := m.store.Put(ctx, u.Object, io.LimitReader(source, limit+2)) // only shows the limit: source fails before it is reached
+	err := m.store.Put(ctx, u.Object, source, limit+2) // only shows the limit: source fails before it is reached
 	if source.err != nil && source.err != io.EOF {
 		return Upload{}, source.err
 	}
@@ -121,12 +122,15 @@ func (m *Manager) Open(owner, handle string) (u Upload, ok bool) {
 }
 
 // IsUnused reports whether the store still has an upload as unused.
-func (m *Manager) IsUnused(ctx context.Context, u Upload) bool {
+func (m *Manager) IsUnused(ctx context.Context, u Upload) (bool, error) {
 	content, err := m.store.Open(ctx, u.Object)
-	if err == nil {
-		_ = content.Close()
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, nil
+	} else if err != nil {
+		return false, fmt.Errorf("look for an upload: %w", err)
 	}
-	return err == nil
+	_ = content.Close()
+	return true, nil
 }
 
 // Discard deletes an upload. It does not affect what a submit has kept.
@@ -139,7 +143,7 @@ func (m *Manager) Discard(ctx context.Context, u Upload) {
 // to one try of a submit. The error wraps fs.ErrNotExist if the file is gone.
 func (m *Manager) Keep(ctx context.Context, u Upload) (string, error) {
 	own := fmt.Sprintf("%s/%016x-%s", u.File.Key, time.Now().UnixNano(), rand.Text())
-	err := m.copy(ctx, u.Object, own)
+	err := m.copy(ctx, u.Object, own, u.File.Size)
 	for tries := 0; errors.Is(err, fs.ErrNotExist) && tries < 5; tries++ { // an earlier try of the same submit may have been accepted
 		copies, failure := m.store.List(ctx, u.File.Key)
 		if failure != nil {
@@ -148,7 +152,7 @@ func (m *Manager) Keep(ctx context.Context, u Upload) (string, error) {
 		if len(copies) == 0 {
 			break
 		}
-		err = m.copy(ctx, slices.Max(copies), own)
+		err = m.copy(ctx, slices.Max(copies), own, u.File.Size)
 	}
 	if err != nil {
 		m.delete(ctx, own) // the store may have made it without an answer
@@ -159,7 +163,7 @@ func (m *Manager) Keep(ctx context.Context, u Upload) (string, error) {
 
 // copy copies an object. If ctx ends meanwhile, it fails, but first waits a while for the store's answer. A server completes a copy
 // whose request was cancelled, and could do that after the caller has deleted it.
-func (m *Manager) copy(ctx context.Context, from, to string) error {
+func (m *Manager) copy(ctx context.Context, from, to string, size int64) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -167,7 +171,7 @@ func (m *Manager) copy(ctx context.Context, from, to string) error {
 	defer cancel()
 	stop := context.AfterFunc(ctx, func() { time.AfterFunc(cleanupWait, cancel) })
 	defer stop()
-	err := m.store.Copy(longer, from, to)
+	err := m.store.Copy(longer, from, to, size)
 	return cmp.Or(ctx.Err(), err)
 }
 
@@ -177,30 +181,39 @@ func (m *Manager) Release(ctx context.Context, own string) { m.delete(ctx, own) 
 // Settle is called instead of Release if the try may have committed. Its copy stays, so it deletes the copies that sort before it.
 // The last copy that was settled is therefore never deleted, in whatever order tries end.
 func (m *Manager) Settle(ctx context.Context, own string) {
-	ctx, cancel := detached(ctx)
-	defer cancel()
-	copies, _ := m.store.List(ctx, path.Dir(own)) // a second copy only takes space
-	if !slices.Contains(copies, own) {
-		return
-	}
-	for _, name := range copies {
-		if name < own {
-			m.delete(ctx, name)
+	m.cleanUp(ctx, func(ctx context.Context) {
+		copies, err := m.store.List(ctx, path.Dir(own))
+		if err != nil { // a second copy only takes space
+			m.log.Warn("earlier copies of a file could not be listed", "error", err)
 		}
-	}
+		if !slices.Contains(copies, own) {
+			return
+		}
+		for _, name := range copies {
+			if name < own {
+				m.delete(ctx, name)
+			}
+		}
+	})
 }
 
 // delete deletes an object, also if the visitor has left.
 func (m *Manager) delete(ctx context.Context, name string) {
-	ctx, cancel := detached(ctx)
-	defer cancel()
-	if err := m.store.Delete(ctx, name); err != nil {
-		m.log.Warn("a file that is not needed could not be deleted", "error", err)
-	}
+	m.cleanUp(ctx, func(ctx context.Context) { m.store.CleanUp(ctx, name) })
 }
 
-func detached(ctx context.Context) (context.Context, context.CancelFunc) {
-	return context.WithTimeout(context.WithoutCancel(ctx), cleanupWait)
+// cleanUp gives work cleanupWait, also after the end of ctx. It does not wait while the store hangs, or a request would wait again for each of its files.
+func (m *Manager) cleanUp(ctx context.Context, work func(context.Context)) {
+	limited := func() {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupWait)
+		defer cancel()
+		work(ctx)
+	}
+	if m.store.Hangs() {
+		go limited()
+		return
+	}
+	limited()
 }
 
 // Run deletes old uploads until ctx ends. Any number of processes can do that at the same time. If it deletes an upload
