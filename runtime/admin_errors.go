@@ -36,7 +36,7 @@ func (k ProblemKind) ErrorRight() actors.AdminRequest {
 		return inspect("connection")
 	case ProblemFailingForm:
 		return inspect("form")
-	case ProblemDatabaseDown, ProblemDatabaseRefuses, ProblemFailingPart, ProblemFileStore: // Doctor quotes these errors, too
+	case ProblemDatabaseDown, ProblemDatabaseRefuses, ProblemFailingPart, ProblemFileStore, ProblemCheck: // Doctor quotes these errors, too
 		return actors.AdminRequest{Action: "diagnose", Resource: "runtime"}
 	}
 	return actors.AdminRequest{}

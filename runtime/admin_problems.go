@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/internal/human"
+	"github.com/lockstep-go/lockstep/internal/lock"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 )
 
@@ -45,7 +47,7 @@ const (
 	ProblemBlockedRun    ProblemKind = "blocked_run"   // Type, ActorID, ErrorKind
 	ProblemStuckActor    ProblemKind = "stuck_actor"   // Type, ActorID
 	ProblemLongPause     ProblemKind = "long_pause"    // Type, ActorID
-	ProblemCheck         ProblemKind = "check"         // Name: the check of Doctor
+	ProblemCheck         ProblemKind = "check"         // Name: the check of Doctor, ErrorText: its text
 
 	// A form is named "type.message" if its handler is web.Action, and otherwise as in views.DefineForm.
 	ProblemFailingForm ProblemKind = "failing_form" // Name: the form, ErrorKind
@@ -157,8 +159,21 @@ func (s *survey) run(ctx context.Context) error {
 		}
 	}
 	s.processes()
+	s.noteLockWaits()
 	slices.SortStableFunc(s.Problems, func(a, b Problem) int { return a.rank() - b.rank() })
 	return nil
+}
+
+// noteLockWaits says of each problem whose error is about a lock that the failing work is not the cause. That needs no right to read the error.
+func (s *survey) noteLockWaits() {
+	for i, p := range s.Problems {
+		if p.source == nil || p.Kind == ProblemDatabaseRefuses || p.Kind == ProblemCheck { // these name their cause themselves
+			continue
+		}
+		if sentence := lock.Sentence(p.ErrorKind, p.source.text); sentence != "" {
+			s.Problems[i].Detail = strings.TrimSpace(p.Detail + " " + sentence)
+		}
+	}
 }
 
 // rank orders problems. Those of the database and of processes come before others of their severity, because they often cause them.
@@ -418,7 +433,7 @@ func (s *survey) longPauses(ctx context.Context) error {
 	return err
 }
 
-// checks leaves out the texts of the checks, which can quote the database and need the right to diagnose.
+// checks treats the text of a check as an error text, because it can quote the database.
 func (s *survey) checks(ctx context.Context) error {
 	report, err := s.admin.Checks(ctx)
 	reported := []string{"workers", "stale", "backlog", "outboxes", "dead letters", "runs", "files"} // by other problems, which are newer and more exact
@@ -427,7 +442,7 @@ func (s *survey) checks(ctx context.Context) error {
 	}
 	for _, c := range report.Checks {
 		if (c.Verdict == Warn || c.Verdict == Fail) && !slices.Contains(reported, c.Name) {
-			s.add(Problem{Kind: ProblemCheck, Severity: c.Verdict, Name: c.Name}, "The check %q does not pass.", c.Name)
+			s.addWithError(Problem{Kind: ProblemCheck, Severity: c.Verdict, Name: c.Name}, errorSource{text: c.Text}, "The check %q does not pass.", c.Name)
 		}
 	}
 	return err

@@ -32,7 +32,9 @@ func (t *table) problems(list []runtime.Problem) {
 	}
 	for _, p := range list {
 		t.row(p.Severity, p.Text+" "+p.Detail)
-		if p.ErrorText != "" {
+		if p.Kind == runtime.ProblemCheck && p.ErrorText != "" {
+			t.row("", p.ErrorText)
+		} else if p.ErrorText != "" {
 			t.row("", "Last error: "+p.ErrorText)
 		}
 	}

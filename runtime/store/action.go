@@ -16,10 +16,11 @@ var ErrActionEnded = errors.New("a commit action ended the transaction of its tu
 var ErrNotAlone = errors.New("a commit with an action must be the only item in its flush")
 
 // WriteLimit reports that the application's statements exceeded the time limit of the store's transaction. They were rolled back.
+// If they were seen to wait for a lock, an error that says so wraps it.
 type WriteLimit struct{ Limit time.Duration }
 
 func (e *WriteLimit) Error() string {
-	return fmt.Sprintf("the transaction took longer than %v, which blocks other writers", e.Limit)
+	return fmt.Sprintf("the transaction was rolled back at its WriteLimit of %v", e.Limit)
 }
 
 // ActionFailed distinguishes the error of a commit action from the driver's own errors. It has no Unwrap method, so that the

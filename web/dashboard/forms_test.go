@@ -78,9 +78,16 @@ func (s *faultyFiles) Put(ctx context.Context, name string, content io.Reader) e
 type faultyDatabase struct {
 	*sqlite.Store
 	writes, counts, reports fault
+	warning                 error
 }
 
-func (*faultyDatabase) Warnings() []error { return nil } // that the database is in memory
+// Warnings leaves out that the database is in memory.
+func (db *faultyDatabase) Warnings() []error {
+	if db.warning == nil {
+		return nil
+	}
+	return []error{db.warning}
+}
 
 func (db *faultyDatabase) WriteRows(ctx context.Context, w store.RowsWrite) (store.Written, error) {
 	if err := db.writes.strike("no such column: colour"); err != nil {
@@ -111,9 +118,10 @@ type office struct {
 	files  *faultyFiles
 	web    *officeProcess
 
-	deniesInspect atomic.Bool
-	mu            sync.Mutex
-	measured      []string // kind and outcome of each request, as Config.Metrics got them
+	deniesInspect, deniesDiagnose atomic.Bool
+
+	mu       sync.Mutex
+	measured []string // kind and outcome of each request, as Config.Metrics got them
 }
 
 type officeProcess struct {
@@ -141,7 +149,7 @@ func newOffice(t *testing.T) *office {
 func (o *office) open(s files.Store) *officeProcess {
 	log, policy := slog.New(slog.DiscardHandler), actors.InsecureAllowAll()
 	policy.Administer = func(_ context.Context, r Access) error {
-		if r.Action == "inspect" && o.deniesInspect.Load() {
+		if r.Action == "inspect" && o.deniesInspect.Load() || r.Action == "diagnose" && o.deniesDiagnose.Load() {
 			return actors.ErrUnauthorized
 		}
 		return nil
@@ -371,6 +379,23 @@ func TestO18_DoctorWritesAFile(t *testing.T) {
 			}
 			return err
 		}))
+	})
+}
+
+func TestOverviewQuotesAFailingCheckToThoseWhoMayDiagnose(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := newOffice(t)
+		o.db.warning = errors.New("fsync is off")
+		o.web.site.Visitor().Get("/ops").WaitText(".notes [data-problem^=check] code", "fsync is off")
+		o.wantProblems(`warn The check "durability" does not pass. fsync is off`)
+
+		o.deniesDiagnose.Store(true)
+		for _, path := range []string{"/ops", "/status"} {
+			p := o.web.site.Visitor().Get(path)
+			p.Wait(".notes [data-problem^=check]")
+			p.WaitNone(".notes code")
+		}
+		wantAbsent(t, o.command(nil, "problems"), "fsync")
 	})
 }
 

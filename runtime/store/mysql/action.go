@@ -1,6 +1,7 @@
 package mysql
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"database/sql/driver"
@@ -123,7 +124,7 @@ func (w *work) lend(on *sql.Conn, c writes.Action) (ended bool, err error) {
 		if failed != nil {
 			return failed
 		}
-		_, err = c.Act(limited, Tx(loan.Tx()), actionError)
+		_, err = writes.ActAndWatch(limited, c, Tx(loan.Tx()), actionError, lentSession{w.store, cmp.Or(w.lentTo.id, w.id)})
 		ended = loan.Close()
 		return nil
 	})

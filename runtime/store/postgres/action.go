@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/writes"
 )
 
 var (
@@ -65,6 +66,7 @@ func (w *work) runAction(c *store.Commit, how statement) error {
 	check.lock(how, []string{c.Fence.Instance}, nil)
 	check.query(settingsDefault, nil)
 	check.add(roleNote, nil)
+	session := check.identify()
 	check.add(actionSavepoint, nil)
 	if err := check.sync(); err != nil {
 		return err
@@ -72,7 +74,7 @@ func (w *work) runAction(c *store.Commit, how statement) error {
 	if c.Outcome = check.Holds(c); c.Outcome != store.Done {
 		return nil
 	}
-	if err := w.lend(conn, tx, c); err != nil {
+	if err := w.lend(conn, tx, c, session); err != nil {
 		return err
 	}
 	w.add(settings, nil, strconv.FormatInt(w.timeout.Milliseconds(), 10))
@@ -80,11 +82,11 @@ func (w *work) runAction(c *store.Commit, how statement) error {
 }
 
 // lend gives the transaction to the action and takes it back, with the store's role.
-func (w *work) lend(conn *pgxpool.Conn, tx *writeTx, c *store.Commit) error {
+func (w *work) lend(conn *pgxpool.Conn, tx *writeTx, c *store.Commit, session *lentSession) error {
 	limit := w.store.cfg.WriteLimit
 	limited, cancel := context.WithTimeoutCause(w.ctx, limit, &store.WriteLimit{Limit: limit})
 	defer cancel()
-	returned, err := c.Act(limited, Tx(tx), actionError)
+	returned, err := writes.ActAndWatch(limited, c, Tx(tx), actionError, session)
 	ended := tx.close()
 	select {
 	case <-returned:

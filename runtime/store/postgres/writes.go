@@ -90,13 +90,14 @@ func (s *Store) tryWriteRows(ctx context.Context, rows store.RowsWrite) (none st
 	claimed := 0
 	w.pipe.add(writeBegin, nil)
 	w.pipe.counted(writeClaim, &claimed, w.Key, w.Digest, s.offset.Load()+w.Keep.Microseconds())
+	session := w.pipe.identify()
 	if err := w.pipe.sync(); err != nil {
 		return none, err
 	}
 	if claimed == 0 {
 		return w.rollBackAndRead(true)
 	}
-	call, err := w.call(tx)
+	call, err := w.call(tx, session)
 	if unseen.Load() {
 		err = writes.Unanswered(err)
 	}
@@ -127,7 +128,7 @@ func (s *Store) rowWriter(ctx context.Context) (_ *stdlib.Conn, err error) {
 }
 
 // call gives the transaction to the function and takes it back.
-func (w *rowsWrite) call(tx *writeTx) (*writes.Call, error) {
+func (w *rowsWrite) call(tx *writeTx, session *lentSession) (*writes.Call, error) {
 	limit := w.pipe.store.cfg.WriteLimit
 	limited, cancel := context.WithTimeoutCause(w.pipe.ctx, limit, &store.WriteLimit{Limit: limit})
 	defer cancel()
@@ -141,7 +142,7 @@ func (w *rowsWrite) call(tx *writeTx) (*writes.Call, error) {
 		given = loan.Tx()
 	}
 	call := &writes.Call{Write: w.RowsWrite, Unwrap: func(actors.Tx) any { return given }}
-	returned, err := call.Act(limited, Tx(tx), actionError)
+	returned, err := writes.ActAndWatch(limited, call, Tx(tx), actionError, session)
 	ended := tx.close()
 	if loan != nil {
 		ended = loan.Close() || ended

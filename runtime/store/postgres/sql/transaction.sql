@@ -55,3 +55,7 @@ SELECT set_config('plan_cache_mode', 'force_generic_plan', true), set_config('en
 -- name: Now
 -- Returns the database's time. It is read after the locks are held (G7).
 SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint + @offset::bigint
+
+-- name: SessionNumber
+-- Returns the server's number of a session behind a pooler, to ask for the lock that it waits for (O18).
+SELECT pg_backend_pid()
