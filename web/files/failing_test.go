@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"io/fs"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -228,6 +229,20 @@ func TestLogHasFailuresOfTheFileStoreThatGetNoAnswer(t *testing.T) {
 		leaveAfter(5 * time.Second)
 		a.wantLog("operation=open waited=5s")
 	})
+}
+
+func TestFaultyFileStoreDoesNotEndTheProcess(t *testing.T) {
+	for logged, fault := range map[string]func(string) error{
+		"panic: no bucket":    func(string) error { panic("no bucket") },
+		"a nil *fs.PathError": func(string) error { return (*fs.PathError)(nil) },
+	} {
+		withTrouble(t, logged, func(a *troubledApp) {
+			a.store.trouble.Store(&fault)
+			a.run()
+			time.Sleep(time.Minute)
+			a.wantLog("file store: sweep: " + logged)
+		})
+	}
 }
 
 // slowVisitor takes a minute for each piece of a file.

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/usererror"
 )
 
 const (
@@ -122,6 +123,7 @@ func run[T any](ctx context.Context, s *Store, c *call, do func(context.Context)
 			}
 		}()
 		value, failure = do(working)
+		failure = usererror.Checked(failure)
 		isFinished = true
 	}()
 
