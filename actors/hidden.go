@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/lockstep-go/lockstep/internal/edit"
 )
 
 // Shape describes the JSON of a Go type, for tools that show documents to operators or make forms for them. The zero Shape is that of a
@@ -85,7 +87,8 @@ func (s Shape) Fields() []Field { return s.layout().fields }
 // Visible returns a document without the fields that have the tag lockstep:"hidden". Numbers and strings stay as they were written.
 //
 // It also leaves out what it cannot judge: keys that the type does not have, because the build that wrote them may hide them. A value
-// becomes null if it does not fit its type, or if its type has both hidden fields and its own JSON methods. The zero Shape returns nil.
+// becomes null if it does not fit its type, or if its type has both hidden fields and its own JSON methods, as an Edit of a record with
+// hidden fields does. The zero Shape returns nil.
 //
 // Stored JSON does not name the types of values in fields of type any or json.RawMessage. To hide such a value, tag the field itself.
 func (s Shape) Visible(doc json.RawMessage) json.RawMessage {
@@ -222,6 +225,9 @@ func containsHidden(typ reflect.Type, seen map[reflect.Type]bool) bool {
 		return false
 	}
 	seen[typ] = true
+	if record := edit.RecordOf(typ); record != nil { // an Edit keeps the record's values outside of typed fields
+		return containsHidden(record, seen)
+	}
 	switch typ.Kind() {
 	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
 		return containsHidden(typ.Elem(), seen)

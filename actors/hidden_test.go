@@ -1,7 +1,9 @@
 package actors_test
 
 import (
+	"encoding/json"
 	"reflect"
+	"strings"
 	"testing"
 	"time"
 
@@ -51,6 +53,22 @@ func TestO5_HiddenFieldsAreRemovedAtAnyDepth(t *testing.T) {
 	}
 	if got := (actors.Shape{}).Visible([]byte(`"x"`)); got != nil {
 		t.Errorf("a document of an unknown type is shown: %s", got)
+	}
+}
+
+func TestO5_EditOfARecordWithHiddenFieldsIsNotShown(t *testing.T) {
+	visible := func(edit any) string {
+		doc, err := json.Marshal(edit)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(actors.Shape{Type: reflect.TypeOf(edit)}.Visible(doc))
+	}
+	if got := visible(actors.NewEdit(bankCard{Number: "4000"}, bankCard{Number: "4111"})); got != "null" {
+		t.Errorf("operators see %s", got)
+	}
+	if got := visible(actors.NewEdit(signIn{}, signIn{"plain"})); !strings.Contains(got, "plain") {
+		t.Errorf("of a record without hidden fields, operators see %s", got)
 	}
 }
 

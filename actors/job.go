@@ -57,7 +57,8 @@ func Job[In any](name string) *JobType[In] {
 		return None{}, nil
 	}
 	typ.def.addOperation(run)
-	runMany := newOperation[[]json.RawMessage, None](manyJobsOperation)
+	runMany := newOperation[[]In, None](manyJobsOperation) // In decides which fields operators see
+	runMany.decode = newOperation[[]json.RawMessage, None](manyJobsOperation).decode
 	runMany.perform = func(state any, x *Execution, list any) (any, error) {
 		s, docs := state.(*JobState), list.([]json.RawMessage)
 		if s.Lists == nil {
@@ -83,12 +84,15 @@ func (j *JobType[In]) Name() string { return j.typ.def.Job.Name }
 
 // JobCall is one attempt at a job.
 type JobCall[In any] struct {
-	ID      string // the same for every attempt; use it as the idempotency key of the service
+	ID      string // the same for every attempt; use it as the idempotency key of the service, except for a job of Repeat: see Time
 	Attempt int    // from 1; an attempt that ended with RetryAfter is not counted
 	In      In
 
 	// Time is the occurrence that a job of Repeat is for, or the latest one if several were missed. For other jobs it is when they were enqueued,
 	// whatever Available says. It is in UTC, and the same for every attempt.
+	//
+	// If a backup is restored, an occurrence can run again with another ID and the same Time. So make the idempotency key of a job of Repeat from
+	// Time, the job's name and its input. A job of Emit gets another ID and Time if its turn runs again: put a key of your own into its input.
 	Time time.Time
 }
 

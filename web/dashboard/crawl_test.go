@@ -99,6 +99,7 @@ func newDepot(t *testing.T, options ...Option) *fixture {
 	f := newFixture(t, cfg, options...)
 	failOn(t, depotCount.Enqueue(t.Context(), f.rt, marked("input")))
 	failOn(t, depotCount.Enqueue(t.Context(), f.rt, marked("input"), actors.Replace("dock-1"), actors.Available(actors.In(1000*time.Hour))))
+	failOn(t, depotCount.EnqueueMany(t.Context(), f.rt, []depotNote{marked("list")}, actors.Available(actors.In(1000*time.Hour))))
 	f.tellDepot("dock-1", depotStore, depotRefuse, depotBreak, depotBreak)
 	f.tellDepot("dock-2", depotStore, depotSpill)
 	if _, err := depotDeliver.Tell(t.Context(), f.rt, depots.Ref("dock-1"), marked("argument")); err != nil {

@@ -192,9 +192,14 @@ func TestO5_ContentNeedsInspectAndHiddenFieldsAreNeverSent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newDepot(t)
 		pages := f.crawl("/ops")
+		jobs, err := f.rt.Admin().Unchecked().ListJobs(t.Context(), runtime.JobSelection{Name: depotCount.Name()})
+		failOn(t, err)
+		for _, job := range jobs.Jobs { // the crawl visits only some actors
+			wantAbsent(t, f.get(actorPath(actors.JobPrefix+depotCount.Name(), job.ActorID)+".json?message="+job.ID[:36]).body, hiddenMarker)
+		}
 		received := f.receiveAll(pages)
 		wantAbsent(t, received, hiddenMarker)
-		for _, place := range []string{"argument", "result", "state", "error", "failure", "input"} {
+		for _, place := range []string{"argument", "result", "state", "error", "failure", "input", "list"} {
 			if !strings.Contains(received, marked(place).Text) {
 				t.Errorf("no page shows the %s to an operator who may inspect", place)
 			}
