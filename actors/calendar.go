@@ -27,6 +27,9 @@ func Daily(at string, location *time.Location) When {
 // (JAN, mon-fri). @hourly, @daily, @midnight, @weekly, @monthly, @yearly and @annually stand for whole expressions. There is no @reboot
 // and no random range (~).
 //
+// L as the day of the month is the month's last day in the location: "0 18 L * *", or "0 18 15,L * *" in a list. It takes no range or step.
+// Release 0.5 and earlier ones cannot read L, so use it only when no such process runs.
+//
 // If both day fields are restricted, one of them must match. * and */1 do not restrict a field. Unlike in crontab(5), other steps do:
 // "0 9 */2 * mon" is every odd day and every Monday.
 //
@@ -85,7 +88,7 @@ func NextOccurrence(stored string, t time.Time) time.Time {
 type calendar struct {
 	location                               *time.Location
 	minutes, hours, days, months, weekdays cronSet
-	numeric                                string // the expression without names, nicknames and */1, which all releases read alike
+	numeric                                string // the expression without names, nicknames and */1, which all releases read alike unless it has L
 }
 
 // parseCalendar reads the name of a location and an expression.
@@ -146,20 +149,22 @@ type cronField struct {
 	what        string
 	least, most int
 	names       []string // of the numbers from least on
+	allowsLast  bool     // L may stand in the list
 }
 
 var cronFields = [...]cronField{
-	{"minute", 0, 59, nil},
-	{"hour", 0, 23, nil},
-	{"day of the month", 1, 31, nil},
-	{"month", 1, 12, strings.Fields("jan feb mar apr may jun jul aug sep oct nov dec")},
-	{"day of the week", 0, 7, strings.Fields("sun mon tue wed thu fri sat")},
+	{what: "minute", most: 59},
+	{what: "hour", most: 23},
+	{what: "day of the month", least: 1, most: 31, allowsLast: true},
+	{what: "month", least: 1, most: 12, names: strings.Fields("jan feb mar apr may jun jul aug sep oct nov dec")},
+	{what: "day of the week", most: 7, names: strings.Fields("sun mon tue wed thu fri sat")},
 }
 
 // cronSet is the value of a field.
 type cronSet struct {
 	bits       uint64 // one for each number that matches
 	restricted bool   // the field has no * and no */1
+	last       bool   // the field has L
 }
 
 func (s cronSet) has(n int) bool { return s.bits&(1<<n) != 0 }
@@ -195,14 +200,22 @@ func (f cronField) mistake(text string) error {
 	if f.names != nil {
 		allowed += fmt.Sprintf(" or names from %s to %s", f.names[0], f.names[len(f.names)-1])
 	}
-	return fmt.Errorf("%s %q is not made of %s, rising ranges and steps of 1 to %d", f.what, text, allowed, f.most+1)
+	allowed += fmt.Sprintf(", rising ranges and steps of 1 to %d", f.most+1)
+	if f.allowsLast {
+		allowed += ", or a single L for the last day"
+	}
+	return fmt.Errorf("%s %q is not made of %s", f.what, text, allowed)
 }
 
-// parse reads a list of *, numbers and ranges, each perhaps with a step. It also returns the list with numbers in place of names.
+// parse reads a list of *, numbers and ranges, each perhaps with a step, and L. It also returns the list with numbers in place of names.
 func (f cronField) parse(text string) (set cronSet, numeric string, ok bool) {
 	set.restricted = true
 	parts := strings.Split(text, ",")
 	for i, part := range parts {
+		if f.allowsLast && strings.EqualFold(part, "L") {
+			set.last, parts[i] = true, "L"
+			continue
+		}
 		span, every, stepped := strings.Cut(part, "/")
 		step := 1
 		if stepped {
@@ -315,7 +328,8 @@ func (c *calendar) matches(date time.Time) bool {
 	if !c.months.has(int(date.Month())) {
 		return false
 	}
-	onDay, onWeekday := c.days.has(date.Day()), c.weekdays.has(int(date.Weekday()))
+	onDay := c.days.has(date.Day()) || c.days.last && date.AddDate(0, 0, 1).Day() == 1
+	onWeekday := c.weekdays.has(int(date.Weekday()))
 	if c.days.restricted && c.weekdays.restricted {
 		return onDay || onWeekday
 	}
