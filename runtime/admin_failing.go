@@ -25,7 +25,7 @@ const (
 type failingGroup struct {
 	store.Failing // the piece that has failed most often
 	count         int
-	since         time.Time
+	oldest        store.Failing
 }
 
 // failingWork adds the work whose failed attempts the database records.
@@ -35,10 +35,15 @@ func (s *survey) failingWork(ctx context.Context) error {
 		return nil
 	}
 	found, err := finder.FindFailing(ctx, s.Status.Now, failingWindow)
+	if err != nil {
+		return err
+	}
 	for _, g := range s.groupFailing(found) {
 		switch g.Kind {
 		case store.EffectWork:
-			s.failingEffects(g)
+			if err := s.failingEffects(ctx, g); err != nil {
+				return err
+			}
 		case store.MessageWork:
 			s.failingMessages(g)
 		case store.SendWork:
@@ -47,7 +52,7 @@ func (s *survey) failingWork(ctx context.Context) error {
 			s.failingDeliveries(g, ProblemFailingReminders, "reminders", "reminder", "reminders")
 		}
 	}
-	return err
+	return nil
 }
 
 // groupFailing groups the work that keeps failing. It leaves out what has failed once and is tried again soon, and what another problem names.
@@ -66,8 +71,8 @@ func (s *survey) groupFailing(found []store.Failing) []failingGroup {
 		if g.count == 0 || cmp.Or(f.Failures-g.Failures, g.Since.Compare(f.Since)) > 0 {
 			g.Failing = f
 		}
-		if g.count++; g.count == 1 || f.Since.Before(g.since) {
-			g.since = f.Since
+		if g.count++; g.count == 1 || f.Since.Before(g.oldest.Since) {
+			g.oldest = f
 		}
 		groups[key] = g
 	}
@@ -86,7 +91,7 @@ func (s *survey) namesBlockedRun(actor store.Key) bool {
 
 // problem returns the fields that all kinds have.
 func (g failingGroup) problem(kind ProblemKind) Problem {
-	p := Problem{Kind: kind, Severity: Warn, Since: g.since, Type: g.Actor.Type, ActorID: g.Actor.ID, Name: g.Name, ErrorKind: g.ErrorKind}
+	p := Problem{Kind: kind, Severity: Warn, Since: g.oldest.Since, Type: g.Actor.Type, ActorID: g.Actor.ID, Name: g.Name, ErrorKind: g.ErrorKind}
 	if g.Failures > 1 {
 		p.Severity = Fail
 	}
@@ -111,7 +116,8 @@ func (s *survey) attempts(g failingGroup) string {
 	return fmt.Sprintf("Attempt %d%s failed. %s", g.Failures, human.Plural(g.count, "", " of one"), next)
 }
 
-func (s *survey) failingEffects(g failingGroup) {
+// failingEffects says when the oldest effect became due, because the database does not record when it first failed.
+func (s *survey) failingEffects(ctx context.Context, g failingGroup) error {
 	p := g.problem(ProblemFailingEffects)
 	p.Detail = s.attempts(g)
 	if g.Failures == 0 {
@@ -120,9 +126,11 @@ func (s *survey) failingEffects(g failingGroup) {
 			p.Severity = Fail
 		}
 	}
-	p.Detail += s.deploymentBefore(g.since)
+	blame, err := s.deploymentBeforeEffect(ctx, g.oldest)
+	p.Detail += fmt.Sprintf(" %s became due at %s.%s", human.Plural(g.count, "It", "The oldest"), s.clock(p.Since), blame)
 	noun := effectNoun(g.Actor.Type)
-	s.addWithError(p, errorSource{effect: g.ID}, "%s %s failing since %s.", g.amount(g.Name, noun, noun+"s"), hasBeen(g.count), s.clock(g.since))
+	s.addWithError(p, errorSource{effect: g.ID}, "%s %s failing.", g.amount(g.Name, noun, noun+"s"), human.Plural(g.count, "is", "are"))
+	return err
 }
 
 func (s *survey) failingMessages(g failingGroup) {
@@ -144,8 +152,6 @@ func (s *survey) failingDeliveries(g failingGroup, kind ProblemKind, part, one, 
 	}
 	s.addWithError(p, source, "%s cannot be delivered.", g.amount(g.Actor.Type+"."+g.Name, one, many))
 }
-
-func hasBeen(n int) string { return human.Plural(n, "has been", "have been") }
 
 // readReports collects what only the processes know. Of the failures that several report, it keeps the oldest.
 func (s *survey) readReports(ctx context.Context) error {

@@ -207,11 +207,11 @@ func TestWorkThatKeepsFailingIsAProblemWithinAMinute(t *testing.T) {
 		problem, cause string
 	}{
 		{"effects", func(m *mailroom) { m.failure.Store(&down); m.tell(m.mail, "a", "b") },
-			"fail 2 send effects have been failing since 00:00:00.", privateError},
+			"fail 2 send effects are failing.", privateError},
 		{"postponed effects", func(m *mailroom) { m.failure.Store(new(actors.RetryAfter(5*time.Second, down))); m.tell(m.mail, "a") },
-			"fail 1 send effect has been failing since 00:00:00.", privateError},
+			"fail 1 send effect is failing.", privateError},
 		{"an effect that is postponed once", func(m *mailroom) { m.failure.Store(new(actors.RetryAfter(90*time.Second, down))); m.tell(m.mail, "a") },
-			"warn 1 send effect has been failing since 00:00:00.", privateError},
+			"warn 1 send effect is failing.", privateError},
 		{"messages", func(m *mailroom) { m.failure.Store(&down); m.tell(m.sort, "a") },
 			"fail 1 mailer.sort message keeps failing.", privateError},
 		{"sends", func(m *mailroom) { m.tell(m.nothing, "full"); m.fillMailbox(); m.tell(m.forward, "a") },

@@ -26,13 +26,13 @@ const (
 // Failing is a piece of work whose last attempt has failed.
 type Failing struct {
 	Kind      WorkKind
-	ID        string // of an effect or a message
-	Name      string // of the effect, or the operation
-	Queue     string // of an effect
-	Actor     Key    // that has emitted the effect, or is to receive the message
-	Failures  int    // attempts that have ended and count; those that ended with actors.RetryAfter do not
-	Running   bool   // another attempt is in progress
-	Since     time.Time
+	ID        string    // of an effect or a message
+	Name      string    // of the effect, or the operation
+	Queue     string    // of an effect
+	Actor     Key       // that has emitted the effect, or is to receive the message
+	Failures  int       // attempts that have ended and count; those that ended with actors.RetryAfter do not
+	Running   bool      // another attempt is in progress
+	Since     time.Time // when it was enqueued or first due; its first failure can be much later
 	DueAt     time.Time // of the next attempt, unless Running
 	ErrorKind string    // of an effect or a message
 	Mailbox   int       // for a send or a reminder: the unfinished messages of Actor

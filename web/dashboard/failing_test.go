@@ -43,13 +43,13 @@ func TestOpenOverviewShowsTheErrorOfAProviderThatIsDown(t *testing.T) {
 		}
 		time.Sleep(15 * time.Second)
 		p.Wait(".notes .is-bad code:contains('no route to the printer of agnes')")
-		wantProblems(t, p, "1 print_label effect has been failing since 00:00:00.")
+		wantProblems(t, p, "1 print_label effect is failing.")
 		if got := strings.Join(inspections(), ","); got != "mara effect" {
 			t.Errorf("the audit log has the inspections %q", got)
 		}
 
 		Mount(f.router, "/status", f.rt.Runtime, f.live, Public())
-		wantProblems(t, f.mara.Get("/status"), "1 print_label effect has been failing since 00:00:00.")
+		wantProblems(t, f.mara.Get("/status"), "1 print_label effect is failing.")
 		wantAbsent(t, f.send(http.MethodGet, "/status/", nil).body+f.send(http.MethodGet, "/status/.json", nil).body, "agnes", "dock-1")
 		f.refuse("inspect")
 		for _, path := range []string{"/", "/.json", "/actors/depot/dock-1", "/actors/depot/dock-1.json"} {
