@@ -296,7 +296,12 @@ func retryCommand(f *flag.FlagSet, what string, limit *int, show func(*table, []
 			c.fail(err)
 			code = failed
 		}
-		return c.print(map[string]any{"retries": answers}, func(t *table) { show(t, answers) }, code)
+		return c.print(map[string]any{"retries": answers}, func(t *table) {
+			show(t, answers)
+			if *all && len(answers) == *limit {
+				t.line("that is the --limit, so more %s may match", what)
+			}
+		}, code)
 	}
 }
 

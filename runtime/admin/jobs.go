@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobcount"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -89,6 +90,7 @@ func (j *jobFlags) list(c *call) int {
 	if len(list.Jobs) == 0 {
 		why, code = j.explainNone(c)
 	}
+	others := j.inOtherStates(c)
 	return c.print(list, func(t *table) {
 		switch {
 		case len(list.Jobs) == 0:
@@ -106,7 +108,28 @@ func (j *jobFlags) list(c *call) int {
 		if (j.run || j.cancel) && len(list.Jobs) > 0 {
 			t.line("selected: %d. Nothing was changed: add --execute", len(list.Jobs))
 		}
+		t.leftJobs(otherStates, others)
 	}, code)
+}
+
+const otherStates = "jobs that match in other states"
+
+// inOtherStates counts the jobs that an action leaves out only because of --state.
+func (j *jobFlags) inOtherStates(c *call) jobcount.Counts {
+	if !j.run && !j.cancel {
+		return nil
+	}
+	return jobcount.InOtherStates(c.ctx, c.admin, j.JobSelection)
+}
+
+func (t *table) leftJobs(which string, counts jobcount.Counts) {
+	var parts []string
+	for _, n := range counts {
+		parts = append(parts, fmt.Sprint(orMore(n.Jobs, n.More), " ", n.State))
+	}
+	if len(parts) > 0 {
+		t.line("%s: %s", which, strings.Join(parts, ", "))
+	}
 }
 
 // explainNone returns why no job is selected, and the exit code of such a list.
@@ -135,11 +158,17 @@ func (j *jobFlags) explainNone(c *call) (why string, code int) {
 }
 
 func (j *jobFlags) act(c *call) int {
-	do, result := c.admin.CancelJobs, "cancelled"
+	var n int
+	var err error
+	var left jobcount.Counts
+	result, which := "cancelled", "jobs that still match"
 	if j.run {
-		do, result = c.admin.RunJobs, "due"
+		result, which = "due", otherStates
+		left = j.inOtherStates(c) // afterwards, the selected jobs are in other states too
+		n, err = c.admin.RunJobs(c.ctx, j.JobSelection)
+	} else if n, err = c.admin.CancelJobs(c.ctx, j.JobSelection); err == nil {
+		left = jobcount.InAllStates(c.ctx, c.admin, j.JobSelection)
 	}
-	n, err := do(c.ctx, j.JobSelection)
 	code := done
 	if err != nil {
 		if code = c.fail(err); n == 0 {
@@ -150,8 +179,13 @@ func (j *jobFlags) act(c *call) int {
 	if missed {
 		code = failed
 	}
-	return c.print(map[string]any{result: n}, func(t *table) {
+	answer := map[string]any{result: n}
+	if len(left) > 0 {
+		answer["left"] = left
+	}
+	return c.print(answer, func(t *table) {
 		t.line("%s: %d", result, n)
+		t.leftJobs(which, left)
 		switch {
 		case n == j.Limit:
 			t.line("that is the limit of one command, so more jobs may match")

@@ -42,7 +42,10 @@ func TestJ9_JobsCommandCountsListsRunsAndCancels(t *testing.T) {
 			{"jobs send_mail --search bob --json", 0, `"attempt": 0 } ]`},
 			{"jobs send_mail --limit 1", 0, `there are more: --after "later.`},
 			{"jobs send_mail --search ada --state later --cancel", 0, "selected: 2. Nothing was changed"},
-			{"jobs send_mail --search ada --state later --cancel --execute", 0, "cancelled: 2"},
+			{"jobs send_mail --search ada --state later --run", 0, "jobs that match in other states: 1 given_up"},
+			{"jobs send_mail --search ada --state later --cancel --execute", 0, "cancelled: 2 jobs that still match: 1 given_up"},
+			{"jobs send_mail --search ada --state later --cancel --execute --json", 1, `"left": [ { "state": "given_up", "jobs": 1 } ]`},
+			{"retry-effects --all --limit 1", 0, "that is the --limit, so more effects may match"},
 			{"jobs send_mail gone --cancel --execute", 1, "cancelled: 0"},
 			{"jobs send_mail --key k --run --execute", 0, "due: 1"},
 			{"jobs send_mail --key k", 0, "k given_up 2000-01-01 00:00:00 1 of 36"},
@@ -74,6 +77,61 @@ func TestJ9_JobsCommandCountsListsRunsAndCancels(t *testing.T) {
 			if code != step.code || !strings.Contains(strings.Join(strings.Fields(out.String()), " "), step.want) {
 				t.Errorf("%s: exit code %d, want %d and %q:\n%s", step.line, code, step.code, step.want, &out)
 			}
+		}
+	})
+}
+
+func TestO5_NoCommandShowsHiddenFieldsOfJobs(t *testing.T) {
+	type invitation struct {
+		To    string `json:"to"`
+		Token string `json:"token" lockstep:"hidden"`
+	}
+	synctest.Test(t, func(t *testing.T) {
+		ctx, mail, in := t.Context(), actors.Job[invitation]("invite"), invitation{"ada", "s3cret"}
+		mail.Repeat(actors.Daily("03:00", time.UTC), in)
+		rt := runtimetest.OpenConfig(t, runtime.Config{
+			Policy: actors.InsecureAllowAll(), Logger: slog.New(slog.DiscardHandler),
+			Jobs: []actors.JobExecutor{mail.By(func(context.Context, actors.JobCall[invitation]) error {
+				return actors.Permanent(errors.New("refused"))
+			})},
+		})
+		for _, delay := range []time.Duration{0, time.Hour} {
+			when := actors.Available(actors.In(delay))
+			err := errors.Join(mail.Enqueue(ctx, rt, in, when), mail.Enqueue(ctx, rt, in, when, actors.Replace(delay.String())),
+				mail.EnqueueMany(ctx, rt, []invitation{in}, when))
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		rt.Drain(t)
+		lines := []string{"jobs invite --details", "jobs invite --state repeats --details", "failed-effects --details", "reminders", "problems"}
+		const typ = "job:invite"
+		instances, err := rt.DB.Instances(ctx, typ, "", 100)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, i := range instances {
+			lines = append(lines, "state "+typ+"/"+i.Key.ID, "actor "+typ+"/"+i.Key.ID)
+			history, err := rt.Admin().History(ctx, actors.Address{Type: typ, ID: i.Key.ID}, runtime.HistorySelection{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, m := range history.Messages {
+				lines = append(lines, "message "+m.ID+" --details")
+			}
+		}
+		lists := 0
+		for _, line := range lines {
+			var out strings.Builder
+			if code := admin.Command(ctx, rt.Runtime, strings.Fields(line+" --json"), &out, &out); code == 2 || strings.Contains(out.String(), in.Token) {
+				t.Errorf("%s: exit code %d:\n%s", line, code, &out)
+			}
+			if strings.Contains(strings.Join(strings.Fields(out.String()), ""), `"arguments":[{"to":"ada"}]`) {
+				lists++
+			}
+		}
+		if lists != 2 {
+			t.Errorf("%d messages show the other fields of their list, want 2", lists)
 		}
 	})
 }

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/jobcount"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -25,6 +27,8 @@ func init() {
 const (
 	confirmedRows    = 5 // how many of its jobs a confirmation shows
 	jobActionTimeout = 5 * time.Minute
+
+	moreMayMatch = "Not all jobs were searched, so more may match."
 )
 
 // jobChoice is one row of a list of jobs, its checked rows, or all jobs that match.
@@ -34,6 +38,23 @@ type jobChoice struct {
 	ids   []string // nil only for the confirmation of all that match, which posts the ids that it has found
 	from  string   // cursor at which all that match begin, if a search has too many jobs to read at once
 	lists bool     // the confirmation has shown a list of jobs
+}
+
+// jobPlan is what a confirmation shows.
+type jobPlan struct {
+	runtime.JobList
+	request string // has a %s for the jobs
+	effect  string
+
+	unrunnable int             // chosen jobs that cannot be made due, and are not in the list
+	others     jobcount.Counts // jobs that match, but are not in the chosen tab
+	widens     bool            // the operator can repeat the action for all states
+}
+
+// inState returns the first page of another tab, with the same search.
+func (p jobParams) inState(state runtime.JobState) jobParams {
+	p.State, p.After = state, ""
+	return p
 }
 
 // actionPath returns the path of an action on the list, with further pairs of names and values.
@@ -93,6 +114,7 @@ func cannotRun(j runtime.ListedJob) bool { return runLabels[j.State] == "" || j.
 
 func confirmJobRun(ctx context.Context, s source, c jobChoice) (confirmation, error) {
 	list, err := s.admin.ListJobs(ctx, c.selection())
+	chosen := len(list.Jobs)
 	list.Jobs = slices.DeleteFunc(list.Jobs, cannotRun)
 	effect := "A job starts as soon as a worker is free, and keeps its id. One that was given up gets all its attempts again."
 	if c.State == runtime.JobRepeats {
@@ -102,30 +124,34 @@ func confirmJobRun(ctx context.Context, s source, c jobChoice) (confirmation, er
 	if slices.ContainsFunc(list.Jobs, func(j runtime.ListedJob) bool { return runLabels[j.State] != verb }) {
 		verb = "Run"
 	}
-	return c.confirmation(s.view, list, verb+" %s now", effect), err
+	return c.confirmation(ctx, s, jobPlan{JobList: list, request: verb + " %s now", effect: effect, unrunnable: chosen - len(list.Jobs)}), err
 }
 
 func confirmJobCancel(ctx context.Context, s source, c jobChoice) (confirmation, error) {
 	list, err := s.admin.ListJobs(ctx, c.toCancel())
-	return c.confirmation(s.view, list, "Cancel %s", "A cancelled job is deleted with its input. If it is running, its context ends a few seconds later."), err
+	const effect = "A cancelled job is deleted with its input. If it is running, its context ends a few seconds later."
+	return c.confirmation(ctx, s, jobPlan{JobList: list, request: "Cancel %s", effect: effect, widens: true}), err
 }
 
-// confirmation asks about the listed jobs. The request has a %s for them.
-func (c jobChoice) confirmation(v view, list runtime.JobList, request, effect string) confirmation {
+// confirmation asks about the jobs of a plan.
+func (c jobChoice) confirmation(ctx context.Context, s source, plan jobPlan) confirmation {
+	if c.all {
+		plan.others = jobcount.InOtherStates(ctx, s.admin, c.matching())
+	}
 	n := 0
-	c.lists = slices.ContainsFunc(list.Jobs, func(j runtime.ListedJob) bool { return j.Size > 0 })
-	for _, j := range list.Jobs {
+	c.lists = slices.ContainsFunc(plan.Jobs, func(j runtime.ListedJob) bool { return j.Size > 0 })
+	for _, j := range plan.Jobs {
 		n += max(j.Size, 1)
 	}
 	if n == 0 {
-		return confirmation{question: "Nothing to do", body: noJobChosen(c, list), empty: true}
+		return confirmation{question: "Nothing to do", body: noJobChosen(s.view, c, plan), empty: true}
 	}
 	amount := textIf(c.mayLeaveLists(), "up to ") + number(n)
 	jobs := plural(n, " job", " jobs")
 	return confirmation{
-		question: fmt.Sprintf(request, amount+" "+c.Name+jobs) + "?",
-		label:    fmt.Sprintf(request, amount+jobs),
-		body:     jobChoiceFields(v, c, list, effect),
+		question: fmt.Sprintf(plan.request, amount+" "+c.Name+jobs) + "?",
+		label:    fmt.Sprintf(plan.request, amount+jobs),
+		body:     jobChoiceFields(s.view, c, plan),
 	}
 }
 
@@ -138,7 +164,47 @@ func runJobs(ctx context.Context, s source, c jobChoice) (outcome, error) {
 func cancelJobs(ctx context.Context, s source, c jobChoice) (outcome, error) {
 	more := c.hasOutgrownAction(ctx, s, c.toCancel())
 	n, err := runDetached(ctx, s.admin.CancelJobs, c.toCancel())
-	return c.outcome(n, plural(n, "job was", "jobs were")+" cancelled.", more), err
+	o := c.outcome(n, plural(n, "job was", "jobs were")+" cancelled.", more)
+	if c.all && err == nil {
+		o.text += c.describeLeft(jobcount.InAllStates(ctx, s.admin, c.matching()))
+	}
+	return o, err
+}
+
+// describeLeft returns a sentence about the jobs that match after a cancellation, or "".
+func (c jobChoice) describeLeft(left jobcount.Counts) string {
+	total := left.Total()
+	if total.Jobs == 0 {
+		return textIf(total.More, " "+moreMayMatch)
+	}
+	var parts []string
+	for _, n := range left.Found() {
+		parts = append(parts, jobsInState(n))
+	}
+	verb := plural(total.Jobs, "matches", "match")
+	if c.Q == "" {
+		verb = plural(total.Jobs, "is left", "are left")
+	}
+	return fmt.Sprintf(" %s more %s: %s.", jobAmount(total), verb, strings.Join(parts, ", "))
+}
+
+// describeOthers returns the beginning of a sentence about the jobs that are in other tabs.
+func (c jobChoice) describeOthers(total jobcount.Count) string {
+	if total.Jobs == 0 {
+		return moreMayMatch
+	}
+	subject := plural(total.Jobs, "job matches", "jobs match")
+	if c.Q == "" {
+		subject = plural(total.Jobs, "job is", "jobs are")
+	}
+	return jobAmount(total) + " more " + subject + plural(total.Jobs, " in another state, and stays as it is:", " in other states, and stay as they are:")
+}
+
+func jobAmount(n jobcount.Count) string { return number(n.Jobs) + textIf(n.More, "+") }
+
+// jobsInState returns a text like "3 running".
+func jobsInState(n jobcount.Count) string {
+	return jobAmount(n) + " " + strings.ToLower(jobTabs[n.State])
 }
 
 // hasOutgrownAction reports whether confirmed lists have started, and have become more jobs than one action changes.

@@ -168,3 +168,39 @@ func TestKeyOfAJobHidesNoMatchesInInputs(t *testing.T) {
 		wantRows(t, p, 3)
 	})
 }
+
+func TestActionOnAllThatMatchSaysHowManyMatchInOtherStates(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mail, f := newBusyMailer(t)
+		failOn(t, mail.EnqueueMany(t.Context(), f.rt, []string{"ada", "ada", "ada"}))
+		for _, to := range []string{"ada", "ada", "bob"} {
+			failOn(t, mail.Enqueue(t.Context(), f.rt, to, dueAfter(time.Hour)))
+		}
+		time.Sleep(time.Second)
+		const others = `^2 more jobs match in other states, and stay as they are: 2 for later\.`
+		wantMatch(t, f.open("/jobs/send_mail/run?all=1&state=retrying&q=ada"), "#other-jobs", others)
+
+		p := f.open("/jobs/send_mail/cancel?all=1&state=retrying&q=ada")
+		wantMatch(t, p, "#other-jobs", others)
+		p.Submit(".confirmation", typedJobName)
+		p.WaitText(".notice", "3 jobs were cancelled. 2 more match: 2 for later.")
+
+		p = f.open("/jobs/send_mail/cancel?all=1&state=retrying&q=ada")
+		follow(p, "#other-jobs", "Cancel in all states")
+		p.Submit(".confirmation", typedJobName)
+		p.WaitText(".notice", "2 jobs were cancelled.")
+	})
+}
+
+func TestRunSaysWhichSelectedJobsItLeavesOut(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mail, f := newBusyMailer(t)
+		for _, key := range []string{"a", "b"} {
+			failOn(t, mail.Enqueue(t.Context(), f.rt, key, actors.Replace(key), dueAfter(time.Hour)))
+		}
+		time.Sleep(time.Second)
+		_, err := f.rt.Admin().Pause(t.Context(), actors.Address{Type: "job:send_mail", ID: "for-a"})
+		failOn(t, err)
+		wantMatch(t, f.open("/jobs/send_mail/run?all=1&state=later"), "main", "(?s)Run 1 send_mail job now.*1 more is left out")
+	})
+}

@@ -191,8 +191,7 @@ func (p jobParams) tabs(v view, j jobSummary) (list []choice) {
 		states = append(states, runtime.JobRepeats)
 	}
 	for _, state := range states {
-		tab := jobParams{Name: p.Name, State: state, Q: p.Q, Exact: p.Exact, Text: p.Text}
-		list = append(list, choice{jobTabs[state], textIf(p.Q == "", j.count(state)), v.url(tab.path()), state == p.State})
+		list = append(list, choice{jobTabs[state], textIf(p.Q == "", j.count(state)), v.url(p.inState(state).path()), state == p.State})
 	}
 	return list
 }

@@ -117,7 +117,7 @@ func TestCancelOfAllThatMatchLeavesOtherAndNewerJobs(t *testing.T) {
 		enqueue("ada")
 		p.Submit(".confirmation", url.Values{typedField: {"a mistake"}})
 		p.Submit(".confirmation", typedJobName)
-		p.WaitText(".notice", "52 jobs were cancelled.")
+		p.WaitText(".notice", "52 jobs were cancelled. 1 more matches: 1 for later.")
 		wantRows(t, f.open("/jobs/send_mail"), 2)
 
 		f.refuse("inspect")
@@ -143,7 +143,7 @@ func TestCancelOfASearchContinuesBeyondTheJobsThatOneSearchReads(t *testing.T) {
 		p := f.open("/jobs/send_mail/cancel?all=1&q=ada")
 		p.Goto("/ops/jobs/send_mail/cancel" + p.Find(".confirmation p a")[0].Attr("href"))
 		p.Submit(".confirmation", typedJobName)
-		p.WaitText(".notice", "1 job was cancelled.")
+		p.WaitText(".notice", "1 job was cancelled. Not all jobs were searched, so more may match.")
 	})
 }
 
