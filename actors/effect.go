@@ -115,7 +115,9 @@ func (e *EffectType[S, In, Out]) Emit(t *Turn[S], in In) {
 
 // EffectCall is one attempt at an effect.
 type EffectCall[In any] struct {
-	ID      string // the same for every attempt; use it as the idempotency key of the service
+	// ID is the same for every attempt; use it as the idempotency key of the service. If a turn runs again because a backup was restored, its effects
+	// get other ids. If a repeat must not happen even then, make the key from your own data, such as the number of an order.
+	ID      string
 	Attempt int    // from 1; an attempt that ended with RetryAfter is not counted
 	Type    string // of the actor that asked for it
 	ActorID string

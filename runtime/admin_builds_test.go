@@ -84,3 +84,33 @@ func TestBuildIsBlamedOnlyIfItRunsAndTheFailuresBeganAfterItsStart(t *testing.T)
 		})
 	}
 }
+
+func TestBuildIsNotBlamedForDeadLettersThatBeganBeforeIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		typ := actors.Define("till", func() actors.None { return actors.None{} })
+		fail := func(*actors.None, *actors.Turn[actors.None], int) error { return actors.Permanent(errors.New("down")) }
+		old, recent := actors.Command(typ, "old", fail), actors.Command(typ, "recent", fail)
+		db, err := sqlite.Open(t.Context(), ":memory:")
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = db.Close() })
+		p := start(t, withBuild{db, time.Now().Add(2 * time.Hour), time.Now().Add(3 * time.Hour)}, rarePolling(config(typ)))
+		_, first := old.Tell(t.Context(), p, typ.Ref("a"), 0)
+		time.Sleep(2*time.Hour + time.Minute)
+		_, second := old.Tell(t.Context(), p, typ.Ref("a"), 0)
+		_, third := recent.Tell(t.Context(), p, typ.Ref("a"), 0)
+		time.Sleep(time.Minute)
+		problems, err := p.Admin().Problems(t.Context())
+		if err := errors.Join(first, second, third, err); err != nil {
+			t.Fatal(err)
+		}
+		var blamed record
+		for _, problem := range problems {
+			if strings.Contains(problem.Detail, "build v2") {
+				blamed.add(problem.Name)
+			}
+		}
+		blamed.expect(t, "messages for which the build is blamed", "recent")
+	})
+}

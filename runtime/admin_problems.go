@@ -79,7 +79,7 @@ type Problem struct {
 	Severity Verdict     `json:"severity"`         // Fail needs attention now, and Warn soon
 	Text     string      `json:"text"`             // one sentence; times are UTC
 	Detail   string      `json:"detail,omitempty"` // the likely cause, or what happens next
-	Since    time.Time   `json:"since,omitzero"`
+	Since    time.Time   `json:"since,omitzero"`   // for work that is still tried again: when the oldest was enqueued or first due
 
 	Type      string `json:"type,omitempty"`
 	ActorID   string `json:"actor_id,omitempty"`
@@ -272,9 +272,10 @@ func (s *survey) deadLetters(ctx context.Context) (err error) {
 	}
 	for _, c := range causes {
 		p := Problem{Kind: ProblemDeadLetters, Severity: Fail, Since: c.First, Type: c.Type, Name: c.Operation, ErrorKind: c.ErrorKind}
-		p.Detail = "They wait for a retry." + s.deploymentBefore(c.First)
+		blame := s.deploymentBefore(s.firstDeadLetter(c))
+		p.Detail = "They wait for a retry." + blame
 		if kind := human.ErrorKind(c.ErrorKind); kind != "error" {
-			p.Detail = "Cause: " + kind + "." + s.deploymentBefore(c.First)
+			p.Detail = "Cause: " + kind + "." + blame
 		}
 		newest := &DeadLetterSelection{Type: c.Type, Operation: c.Operation, ErrorKind: c.ErrorKind, Limit: 1, Details: true}
 		s.addWithError(p, errorSource{letters: newest}, "%s %s.%s %s given up since %s.", countText(c.Count), c.Type, c.Operation, human.Plural(c.Count, "message was", "messages were"), s.clock(c.First))
@@ -304,10 +305,8 @@ func (o Overview) Deployments() (first []Process) {
 
 // deploymentBefore returns a sentence about the build that started shortly before a failure, or "".
 func (s *survey) deploymentBefore(failure time.Time) string {
-	for _, p := range s.Deployments() {
-		if after := failure.Sub(p.StartedAt); after >= 0 && after < deploymentTime {
-			return fmt.Sprintf(" The first failed %s after build %s started.", human.Duration(after), human.Build(p.Build))
-		}
+	if p, ok := s.suspectBuild(failure, failure); ok {
+		return fmt.Sprintf(" The first failed %s after build %s started.", human.Duration(failure.Sub(p.StartedAt)), human.Build(p.Build))
 	}
 	return ""
 }

@@ -250,3 +250,18 @@ func TestDashboardWarnsThatDestroyingAListCancelsAllItsJobs(t *testing.T) {
 			regexp.MustCompile(`Its state[^<]*`).FindString(question.body))
 	}
 }
+
+func sendBrokenMail(_ context.Context, job actors.JobCall[int]) error {
+	_ = strings.Repeat("-", job.In) // the innermost call is in the standard library
+	return nil
+}
+
+func TestJobThatHasPanickedShowsTheLineOfTheApplication(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mail := actors.Job[int]("send_mail")
+		f := newFixture(t, runtime.Config{SingleOwner: true, Jobs: []actors.JobExecutor{mail.By(sendBrokenMail)}})
+		failOn(t, mail.Enqueue(t.Context(), f.rt, -1))
+		f.rt.Drain(t)
+		wantMatch(t, f.open("/jobs/send_mail"), "tbody", `dashboard\.sendBrokenMail \(jobs_test\.go:\d+\): panic: strings: negative Repeat count`)
+	})
+}

@@ -25,10 +25,8 @@ import (
 // EffectAttempts is how often an effect is tried unless its definition says otherwise. With effectBackoff, that takes a day.
 const EffectAttempts = 36
 
-// effectBackoff returns the wait after the n-th failed attempt at an effect, from 1: 2^(n-1) s, at most an hour.
-func effectBackoff(n int) time.Duration {
-	return backoff.Spread(min(time.Second<<min(n-1, 12), time.Hour))
-}
+// effectBackoff returns the wait after the n-th failed attempt at an effect, from 1.
+func effectBackoff(n int) time.Duration { return backoff.Spread(effectWait(n)) }
 
 // Turns start the turns of messages that this process has stored.
 type Turns interface {
@@ -360,7 +358,7 @@ func (x *Effects) outcome(e *store.Effect, result json.RawMessage, err error, st
 		}
 		o.Message = x.failureMessage(e, e.Attempt, code, text)
 	}
-	o.ErrorKind, o.ErrorText = why.Kind, why.Text
+	o.ErrorKind, o.ErrorText = why.Kind, why.StoredText()
 	return o, why
 }
 
