@@ -122,8 +122,8 @@ var forbidden = map[string][]string{
 // drivers may be imported only below the folder named.
 var drivers = map[string]string{
 	"modernc.org/sqlite":              "runtime/store/sqlite examples cmd",
-	"github.com/jackc/pgx":            "runtime/store/postgres runtime/internal/servertest examples cmd",
-	"github.com/go-sql-driver/mysql":  "runtime/store/mysql runtime/internal/servertest",
+	"github.com/jackc/pgx":            "runtime/store/postgres runtime/internal/servertest internal/backuptest examples cmd",
+	"github.com/go-sql-driver/mysql":  "runtime/store/mysql runtime/internal/servertest internal/backuptest",
 	"github.com/prometheus":           "metrics",
 	"go.opentelemetry.io":             "runtime web internal/spantest",
 	"github.com/nats-io":              "runtime/bus/nats",
