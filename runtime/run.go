@@ -24,7 +24,8 @@ var ErrRunning = errors.New("the runtime is running already")
 //
 // When ctx has ended, Run claims nothing more, gives back what has not begun, and waits for the rest, up to Config.Shutdown. Running jobs and
 // effects have the first half of that time to finish. Then their contexts end with the cause actors.ErrShutdown, and they lose no attempt. To end
-// them at once, as a test may want, cancel ctx with that cause. Under web.Live.Serve, the first half includes the time in which requests finish.
+// them at once, as a test may want, cancel ctx with that cause. Under web.Live.Serve, the first half includes the time in which requests finish,
+// back to the last start of a job or an effect.
 //
 // Run then returns nil. If turns or effects ignore the end of their context, or the database does not take the end of a turn, the error
 // names them, and other processes can run them when their leases have expired.

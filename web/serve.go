@@ -25,8 +25,8 @@ func (l *Live) Serve(ctx context.Context, addr string, handler http.Handler) err
 
 // ServeListener runs the runtime, the hub and an HTTP server until ctx ends or one of them fails. Then it closes ln, and lets
 // requests finish for Config.Shutdown while actors still handle messages. After that, it closes the sockets of open pages while it
-// stops the runtime. The time that jobs and effects have to finish counts from the end of ctx. ServeListener returns nil if all of
-// this succeeded. It prints nothing: the caller can log ln.Addr().
+// stops the runtime. The time that jobs and effects have to finish counts from the end of ctx, or from the last start of one
+// if that is later. ServeListener returns nil if all of this succeeded. It prints nothing: the caller can log ln.Addr().
 //
 // The server closes the connections of clients that are too slow. It waits 30 seconds for the body of a request, and one
 // second longer for each KiB that arrives. It waits one minute for the client to accept the next 64 KiB of a response. The

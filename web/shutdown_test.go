@@ -89,6 +89,36 @@ func TestG31_GraceCountsFromTheSignal(t *testing.T) {
 	}
 }
 
+// Each job takes a second, and the request outlasts the grace of 3 s.
+func TestG31_JobThatStartsDuringASlowRequestHasItsWholeGrace(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		job := actors.Job[int]("short")
+		rt := openWithJob(t, job.By(func(ctx context.Context, _ actors.JobCall[int]) error {
+			select {
+			case <-time.After(time.Second):
+			case <-ctx.Done():
+				t.Error("a job was interrupted")
+			}
+			return ctx.Err()
+		}))
+		slow := http.HandlerFunc(func(http.ResponseWriter, *http.Request) { time.Sleep(4200 * time.Millisecond) })
+		ln := &pipeListener{conns: make(chan net.Conn), closed: make(chan struct{})}
+		ctx, signal := context.WithCancel(t.Context())
+		ended := make(chan error)
+		go func() { ended <- newLive(t, rt).ServeListener(ctx, ln, slow) }()
+		if err := job.EnqueueMany(ctx, rt, make([]int, 200)); err != nil {
+			t.Error(err)
+		}
+		time.Sleep(1300 * time.Millisecond)
+		ln.send(t, "GET / HTTP/1.1\r\nHost: site.example\r\n\r\n", 0)
+		synctest.Wait()
+		signal()
+		if err := <-ended; err != nil {
+			t.Error(err)
+		}
+	})
+}
+
 // openWithJob opens a runtime whose Shutdown is 6 s.
 func openWithJob(t *testing.T, job actors.JobExecutor) *runtime.Runtime {
 	t.Helper()

@@ -16,6 +16,13 @@ func WithClock(parent context.Context) (ctx context.Context, begin func()) {
 	return context.WithValue(parent, beganKey{}, began), func() { began.CompareAndSwap(nil, new(time.Now())) }
 }
 
+// Restart makes Elapsed count from now, if the shutdown has begun. Work that starts while requests finish then has its whole time.
+func Restart(ctx context.Context) {
+	if began, ok := ctx.Value(beganKey{}).(*atomic.Pointer[time.Time]); ok && began.Load() != nil {
+		began.Store(new(time.Now()))
+	}
+}
+
 // Elapsed returns how long ago the shutdown began. It returns 0 if ctx has no clock, or the shutdown has not begun.
 func Elapsed(ctx context.Context) time.Duration {
 	began, ok := ctx.Value(beganKey{}).(*atomic.Pointer[time.Time])

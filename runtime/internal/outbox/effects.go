@@ -148,6 +148,7 @@ func newAttemptGroup(run context.Context) *attemptGroup {
 }
 
 func (x *Effects) start(ctx context.Context, attempts *attemptGroup, e *store.Effect) {
+	shutdown.Restart(attempts.ctx)
 	attempts.Add()
 	go func() {
 		defer attempts.Done()
