@@ -19,8 +19,9 @@ import (
 	"github.com/lockstep-go/lockstep/web/internal/uploads"
 )
 
-// slowLink is a server that takes 10 kB of an upload in a second. If it is silent, it never answers.
-type slowLink struct{ isSilent bool }
+// slowLink is a server that takes 10 kB of an upload in a second. If it is silent, it never answers. If it is a gateway, it answers 504
+// after another 25 s, which makes the client repeat the request.
+type slowLink struct{ isSilent, isGateway bool }
 
 func (l slowLink) RoundTrip(r *http.Request) (*http.Response, error) {
 	for r.Body != nil && r.Context().Err() == nil {
@@ -29,6 +30,10 @@ func (l slowLink) RoundTrip(r *http.Request) (*http.Response, error) {
 		}
 		time.Sleep(time.Second)
 	}
+	if l.isGateway {
+		time.Sleep(25 * time.Second)
+		return &http.Response{StatusCode: http.StatusGatewayTimeout, Body: http.NoBody, Request: r}, nil
+	}
 	if l.isSilent {
 		<-r.Context().Done()
 	}
@@ -36,7 +41,7 @@ func (l slowLink) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 func TestUploadIsCutOnlyWithoutProgress(t *testing.T) {
-	for link, want := range map[slowLink]error{{}: nil, {isSilent: true}: context.DeadlineExceeded} {
+	for link, want := range map[slowLink]error{{}: nil, {isSilent: true}: context.DeadlineExceeded, {isGateway: true}: context.DeadlineExceeded} {
 		synctest.Test(t, func(t *testing.T) {
 			client, err := minio.New("127.0.0.1", &minio.Options{Creds: credentials.NewStaticV4("test", "secret", ""), Region: "us-east-1", Transport: link})
 			if err != nil {

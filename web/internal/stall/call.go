@@ -67,19 +67,35 @@ func Progress(ctx context.Context) {
 	}
 }
 
-// Reporting returns content whose reads call Progress.
+// Reporting returns content whose reads call Progress. Bytes that are read again do not count, because a client repeats failed requests.
 func Reporting(ctx context.Context, content io.ReadSeeker) io.ReadSeeker {
-	return reporting{content, ctx}
+	return &reporting{content: content, ctx: ctx}
 }
 
 type reporting struct {
-	io.ReadSeeker
-	ctx context.Context
+	content io.ReadSeeker
+	ctx     context.Context
+
+	mu               sync.Mutex // a transport can still read for one request while the client seeks for the next
+	offset, furthest int64
 }
 
-func (r reporting) Read(p []byte) (int, error) {
-	defer Progress(r.ctx)
-	return r.ReadSeeker.Read(p)
+func (r *reporting) Read(p []byte) (int, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	n, err := r.content.Read(p)
+	if r.offset += int64(n); r.offset > r.furthest {
+		r.furthest = r.offset
+		Progress(r.ctx)
+	}
+	return n, err
+}
+
+func (r *reporting) Seek(offset int64, whence int) (_ int64, err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.offset, err = r.content.Seek(offset, whence)
+	return r.offset, err
 }
 
 // pause stops the time of the call until resume.
