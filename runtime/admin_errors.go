@@ -3,13 +3,20 @@ package runtime
 import (
 	"context"
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/ellipsis"
 )
 
 // maxProblemError is how many bytes of an error's text a Problem or a report has.
 const maxProblemError = 500
+
+// problemError returns the start of an error's text, which ends with a sign if more follows.
+func problemError(text string) string {
+	return ellipsis.Cut(actors.CleanText(text, math.MaxInt), maxProblemError)
+}
 
 // errorSource says where the text of a problem's error is. At most one field is set.
 type errorSource struct {
@@ -67,7 +74,10 @@ func (a Admin) readErrors(ctx context.Context, problems []Problem, except ...Pro
 		if err != nil {
 			return fmt.Errorf("read the error of a problem: %w", err)
 		}
-		p.ErrorText = actors.CleanText(text, maxProblemError)
+		p.ErrorText = problemError(text)
+		if p.Kind == ProblemCheck { // it can end with SQL that the operator has to copy
+			p.ErrorText = actors.CleanText(text, math.MaxInt)
+		}
 	}
 	return nil
 }

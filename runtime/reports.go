@@ -110,7 +110,7 @@ func (s *selfReport) load() *reports.Load {
 // failing returns what has been failing for longer than failingBound.
 func (s *selfReport) failing() (list []reports.Failing) {
 	add := func(f reports.Failing, since time.Time, why telemetry.Failure) {
-		f.For, f.ErrorKind, f.ErrorText = time.Since(since), why.Kind, actors.CleanText(why.Text, maxProblemError)
+		f.For, f.ErrorKind, f.ErrorText = time.Since(since), why.Kind, problemError(why.Text)
 		list = append(list, f)
 	}
 	for _, f := range s.rt.claimer.Runner.FailedSetups(failingBound) {
@@ -152,7 +152,7 @@ func (s *selfReport) queries() (list []reports.Query) {
 		last := telemetry.FailureOf(q.LastError)
 		list = append(list, reports.Query{
 			Name: q.Name, Tables: q.Tables, WithoutTriggers: q.WithoutTriggers, Open: q.Open,
-			ErrorKind: last.Kind, ErrorText: actors.CleanText(last.Text, maxProblemError), ErrorAt: q.LastErrorAt,
+			ErrorKind: last.Kind, ErrorText: problemError(last.Text), ErrorAt: q.LastErrorAt,
 		})
 	}
 	return list

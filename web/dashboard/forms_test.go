@@ -385,9 +385,10 @@ func TestO18_DoctorWritesAFile(t *testing.T) {
 func TestOverviewQuotesAFailingCheckToThoseWhoMayDiagnose(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := newOffice(t)
-		o.db.warning = errors.New("fsync is off")
-		o.web.site.Visitor().Get("/ops").WaitText(".notes [data-problem^=check] code", "fsync is off")
-		o.wantProblems(`warn The check "durability" does not pass. fsync is off`)
+		finding := "fsync is off:" + strings.Repeat(" a long repair", 50)
+		o.db.warning = errors.New(finding)
+		o.web.site.Visitor().Get("/ops").WaitText(".notes [data-problem^=check] code", finding)
+		o.wantProblems(`warn The check "durability" does not pass. ` + finding)
 
 		o.deniesDiagnose.Store(true)
 		for _, path := range []string{"/ops", "/status"} {
