@@ -70,6 +70,9 @@ func (e *examination) walk(err error, depth int) (defect string) {
 	}
 	e.current = err
 	if isNilPointer(err) {
+		if hasMatcher(err) { // it may read a field only for the targets that it knows
+			return e.describeNil()
+		}
 		e.method = "Error"
 		_ = err.Error()
 	}
@@ -110,10 +113,23 @@ func isNilPointer(err error) bool {
 	return v.Kind() == reflect.Pointer && v.IsNil()
 }
 
+// hasMatcher reports whether an error has the method Is or As.
+func hasMatcher(err error) bool {
+	switch err.(type) { //nolint:errorlint // only the error's own methods count
+	case interface{ Is(error) bool }, interface{ As(any) bool }:
+		return true
+	}
+	return false
+}
+
+func (e *examination) describeNil() string {
+	return fmt.Sprintf("a nil %T was returned or wrapped as an error, and such an error is not nil: "+
+		"return nil for success, and declare variables and results as error, not as %[1]T", e.current)
+}
+
 func (e *examination) describePanic(value any) string {
 	if isNilPointer(e.current) {
-		return fmt.Sprintf("a nil %T was returned or wrapped as an error, and such an error is not nil: "+
-			"return nil for success, and declare variables and results as error, not as %[1]T", e.current)
+		return e.describeNil()
 	}
 	return fmt.Sprintf("the method %s of the error %T panicked, so repair that method: %s", e.method, e.current, PanicText(value))
 }

@@ -48,6 +48,12 @@ type nilSafe struct{}
 
 func (*nilSafe) Error() string { return "failure" }
 
+// selective works as a nil pointer, except for one target of Is.
+type selective struct{ status int }
+
+func (*selective) Error() string          { return "failure" }
+func (e *selective) Is(target error) bool { return errors.Is(target, fs.ErrNotExist) && e.status == 404 }
+
 func circle() error {
 	m := &methods{}
 	m.unwrap = func() error { return m }
@@ -70,6 +76,7 @@ func TestBrokenErrorIsReplaced(t *testing.T) {
 	for name, broken := range map[string]brokenError{
 		"nil Rejected":    {(*actors.Rejected)(nil), "return nil for success, and declare variables and results as error, not as *actors.Rejected"},
 		"nil web.Error":   {(*web.Error)(nil), "a nil *web.Error"},
+		"nil with Is":     {(*selective)(nil), "a nil *usererror_test.selective"},
 		"wrapped nil":     {fmt.Errorf("open: %w", (*fs.PathError)(nil)), "a nil *fs.PathError"},
 		"joined nil":      {errors.Join(context.Canceled, actors.Permanent((*actors.Panicked)(nil))), "a nil *actors.Panicked"},
 		"Error panics":    {&methods{text: func() { panic("oops") }}, "the method Error of the error *usererror_test.methods panicked, so repair that method: oops"},
