@@ -20,7 +20,7 @@ type LockFinder interface {
 // ActAndWatch calls action.Act. If the write limit ends the action, and its session was seen to wait for a lock, the cause is a *lock.Wait.
 //
 // The server forgets a wait when its statement is cancelled. So the finder is asked before: after half of the time, and again after four
-// fifths. A faster action costs no question.
+// fifths. The last answer that arrives counts, so a wait that has ended does not excuse a slow action. A faster action costs no question.
 func ActAndWatch(ctx context.Context, action Action, tx actors.Tx, classify func(error) store.ActionError,
 	finder LockFinder) (returned <-chan struct{}, err error) {
 	end, _ := ctx.Deadline()
@@ -30,12 +30,11 @@ func ActAndWatch(ctx context.Context, action Action, tx actors.Tx, classify func
 	var found atomic.Pointer[lock.Wait]
 	timer := time.AfterFunc(limit/2, func() {
 		found.Store(finder.FindLockWait(watching))
-		if found.Load() != nil {
-			return
-		}
 		select {
 		case <-time.After(time.Until(end.Add(-limit / 5))):
-			found.Store(finder.FindLockWait(watching))
+			if wait := finder.FindLockWait(watching); watching.Err() == nil {
+				found.Store(wait)
+			}
 		case <-watching.Done():
 		}
 	})
