@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"net/http"
 	"slices"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -59,7 +60,8 @@ func TestQ13_TenantsTableIsNotTheListedOneUntilItHasTheTriggers(t *testing.T) {
 			return status, err
 		}
 		bare, qualified := livequery.New("bare", read, "orders"), livequery.New("qualified", read, "acme.orders")
-		a := db.start(bare, qualified)
+		later := livequery.New("later", read, "orders")
+		a := db.start(bare, qualified, later)
 		a.wantStatus(object(bare.With("public"), templ.NopComponent), http.StatusOK)
 		a.wantStatus(object(qualified.With("acme"), templ.NopComponent), http.StatusOK)
 		a.wantStatus(object(bare.With("acme"), templ.NopComponent), http.StatusInternalServerError)
@@ -74,6 +76,10 @@ func TestQ13_TenantsTableIsNotTheListedOneUntilItHasTheTriggers(t *testing.T) {
 		db.exec("UPDATE acme.orders SET status = 'paid'")
 		pass(time.Second)
 		wantText(t, page, "paid")
+
+		// The migration has run as a role that may not count.
+		db.exec("ALTER FUNCTION acme.%s OWNER TO pg_monitor", regexp.MustCompile(`lockstep_live_\w+`).FindString(triggers[0].Statements[0]))
+		a.wantStatus(object(later.With("acme"), templ.NopComponent), http.StatusInternalServerError)
 	})
 }
 

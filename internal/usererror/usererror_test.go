@@ -51,8 +51,10 @@ func (*nilSafe) Error() string { return "failure" }
 // selective works as a nil pointer, except for one target of Is.
 type selective struct{ status int }
 
-func (*selective) Error() string          { return "failure" }
-func (e *selective) Is(target error) bool { return errors.Is(target, fs.ErrNotExist) && e.status == 404 }
+func (*selective) Error() string { return "failure" }
+func (e *selective) Is(target error) bool {
+	return errors.Is(target, fs.ErrNotExist) && e.status == 404
+}
 
 func circle() error {
 	m := &methods{}

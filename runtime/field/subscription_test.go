@@ -45,6 +45,21 @@ func TestQ1_ChangesOfLogicalReplicationAreCounted(t *testing.T) {
 
 	s.Exec(fmt.Sprintf("CREATE SUBSCRIPTION shop CONNECTION '%s' PUBLICATION shop WITH (create_slot = false, copy_data = false)", postgresDSN(publisher)))
 	s.Missing(len(followed), followed...)
+
+	// An account that does not own the table gets only the ordinary triggers.
+	s.Exec("CREATE ROLE app LOGIN; GRANT CREATE ON SCHEMA public TO app; GRANT ALL ON ALL TABLES IN SCHEMA public TO app")
+	limited := must(postgres.Open(t.Context(), strings.Replace(dsn, "postgres@", "app@", 1), postgres.Config{}))
+	t.Cleanup(func() { _ = limited.Close() })
+	byID := store.Table{Name: "orders", Key: "id"}
+	if err := limited.InstallTriggers(t.Context(), []store.Table{byID}); err != nil {
+		t.Error(err)
+	}
+	s.Counts(byID, "7", "INSERT INTO orders VALUES (7)", "DELETE FROM orders")
+	s.Missing(1, byID)
+	if err := db.DropTriggers(t.Context(), followed); err != nil {
+		t.Error(err)
+	}
+
 	s.Install(followed...)
 	if unused := must(db.UnusedTriggers(t.Context(), followed)); len(unused) > 0 {
 		t.Errorf("these triggers are unused: %v", unused)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"fmt"
 	"sync/atomic"
 
 	"github.com/jackc/pgx/v5"
@@ -138,7 +139,7 @@ const lockedRelations = `SELECT ARRAY(
 //
 // A table has its name without a schema if the search path finds it, or if a trigger on it adds to one of the counters of that name. A
 // migration that runs in the schema of each tenant creates such triggers.
-const nameTables = `SELECT ARRAY(
+var nameTables = `SELECT ARRAY(
 	SELECT DISTINCT best.name COLLATE "C" FROM unnest($4::text::oid[]) id, LATERAL (
 		SELECT name, coalesce(name = ANY ($1::text[]), false) AS listed, n.nspname = $2::text AND starts_with(c.relname, $3::text) AS own
 		FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace,
@@ -146,6 +147,7 @@ const nameTables = `SELECT ARRAY(
 				SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid, unnest($1::text[]) counter
 				WHERE t.tgrelid = c.oid AND t.tgenabled IN ('O', 'A') AND starts_with(counter, c.relname || '/')
 					AND strpos(p.prosrc, $5::text) > 0 AND strpos(p.prosrc, quote_literal(rtrim(counter, '0123456789'))) > 0
+					AND ` + fmt.Sprintf(ownerMayCount, "$2::text", "$5::text") + `
 			)) THEN c.relname::text END]) name
 		WHERE c.oid = ANY (id || ARRAY(SELECT relid::oid FROM pg_partition_ancestors(id)))
 			AND c.relkind IN ('r', 'p', 'm', 'f') AND name IS NOT NULL

@@ -108,6 +108,13 @@ IF (%s) IS NOT TRUE THEN
 END IF;
 END`
 
+	// enableForReplicas needs the table's owner. Any other account still gets the ordinary triggers, and this one stays missing.
+	enableForReplicas = `BEGIN
+%s;
+ALTER TABLE %s ENABLE REPLICA TRIGGER %s;
+EXCEPTION WHEN insufficient_privilege THEN RAISE WARNING 'replicated changes are not counted: %%', SQLERRM;
+END`
+
 	// triggerFires is true if the trigger that a condition finds, and its copies on partitions, have a state or are enabled always.
 	triggerFires = `WITH RECURSIVE copies AS (
   SELECT oid, tgenabled FROM pg_catalog.pg_trigger WHERE %s
@@ -133,11 +140,13 @@ const (
 		AND NOT EXISTS (SELECT FROM pg_catalog.pg_subscription_rel WHERE srrelid = to_regclass($3::text))
 FROM pg_catalog.pg_class c WHERE c.oid = to_regclass($1::text)`
 
+	// ownerMayCount is true if the owner of the function p has the rights of mayCount. The arguments are the store's schema and its counter table.
+	ownerMayCount = `has_schema_privilege(p.proowner, %s, 'USAGE')
+		AND (SELECT bool_and(has_table_privilege(p.proowner, to_regclass(%s), r)) FROM unnest(ARRAY['SELECT', 'INSERT', 'UPDATE']) r)`
+
 	triggerWorks = `SELECT EXISTS (
 	SELECT FROM pg_catalog.pg_trigger t JOIN pg_catalog.pg_proc p ON p.oid = t.tgfoid
-	WHERE t.tgrelid = to_regclass($1::text) AND t.tgname = $2::text AND (%s)
-		AND has_schema_privilege(p.proowner, $3::text, 'USAGE')
-		AND (SELECT bool_and(has_table_privilege(p.proowner, to_regclass($4::text), r)) FROM unnest(ARRAY['SELECT', 'INSERT', 'UPDATE']) r))`
+	WHERE t.tgrelid = to_regclass($1::text) AND t.tgname = $2::text AND (%s) AND %s)`
 
 	// listTriggers returns the triggers whose function names the counter table, without their copies on partitions.
 	listTriggers = `SELECT ARRAY(
@@ -196,7 +205,7 @@ func (d definer) trigger(events, level string) tables.Definition {
 	name := tables.Name(d.store.cfg.Prefix, text, d.table.Name, d.table.Key, level)
 	create := "CREATE OR REPLACE TRIGGER " + name + " " + text
 	if d.replica {
-		create += ";\nALTER TABLE " + d.quoted + " ENABLE REPLICA TRIGGER " + name
+		create = fmt.Sprintf(enableForReplicas, create, d.quoted, name)
 	}
 	installed := fmt.Sprintf("tgrelid = '%s'::regclass AND tgname = '%s' AND tgfoid = '%s()'::regprocedure", d.quoted, name, function)
 	return tables.Definition{
@@ -247,7 +256,7 @@ func dollarQuote(tag, code string) string {
 }
 
 func (c catalog) Works(ctx context.Context, d tables.Definition) (works bool, err error) {
-	text := fmt.Sprintf(triggerWorks, fires("tgrelid = to_regclass($1::text) AND tgname = $2::text", d.Replica))
+	text := fmt.Sprintf(triggerWorks, fires("tgrelid = to_regclass($1::text) AND tgname = $2::text", d.Replica), fmt.Sprintf(ownerMayCount, "$3::text", "$4::text"))
 	err = c.query(ctx, text, []any{d.On, d.Name, c.store.cfg.Schema, c.counters()}, &works)
 	return works, err
 }

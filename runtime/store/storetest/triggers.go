@@ -168,6 +168,17 @@ var triggerTests = []tableTest{
 			s.Reads(t.Name, nil, "SELECT * FROM "+t.Name)
 		}
 	}},
+	{"Q14/table_that_has_become_a_view_is_named", func(s *Schema) {
+		t := store.Table{Name: "totals"}
+		s.Exec("CREATE TABLE totals (n integer)")
+		s.Install(t)
+		s.Exec("INSERT INTO totals VALUES (1)", "DROP TABLE totals")
+		s.Create("VIEW totals", "AS SELECT 1 AS n")
+		s.Missing(1, t)
+		s.Exec("DELETE FROM lockstep_row_changes WHERE source = 'totals/rows'")
+		s.must(s.Mark(s.Context(), t.Name, true))
+		s.Missing(0, t)
+	}},
 	{"printed_DDL_installs_and_drops_triggers", func(s *Schema) {
 		migrate := func(triggers []store.Trigger, err error) {
 			s.must(err)

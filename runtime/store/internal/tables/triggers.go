@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -52,15 +53,27 @@ const (
 	NoTrigger = "it is a view or another relation without triggers: list the tables that it reads, or " + markIt
 	Elsewhere = "it is in another database: " + markIt
 
-	markIt = "call MarkChanged after each change, which ends this warning"
+	markIt   = "call MarkChanged after each change, which ends this warning"
+	wasTable = " once you have deleted the counters of the table that had this name: the rows of lockstep_row_changes whose source begins with \"%s/\""
 )
 
 // RequireMark returns the error of Define for a relation whose changes only MarkChanged can count. It returns nil once the relation
-// has a counter, which shows that the application marks it.
+// has a counter, which shows that the application marks it. That shows nothing if triggers have counted under the same name.
 func RequireMark(ctx context.Context, db store.Tables, t store.Table, reason string) error {
-	counters, err := db.Counters(ctx, []string{t.Name})
-	if err != nil || counters.Sums[t.Name] > 0 {
+	names := []string{t.Name, Counter(store.Table{Name: t.Name})}
+	for bucket := 0; t.Key != "" && bucket < Buckets; bucket++ {
+		names = append(names, Counter(t)+strconv.Itoa(bucket))
+	}
+	counters, err := db.Counters(ctx, names)
+	if err != nil {
 		return err
+	}
+	_, isMarked := counters.Sums[t.Name]
+	delete(counters.Sums, t.Name)
+	if len(counters.Sums) > 0 {
+		reason += fmt.Sprintf(wasTable, t.Name)
+	} else if isMarked {
+		return nil
 	}
 	return &store.InvalidTable{Table: t, Reason: reason}
 }
