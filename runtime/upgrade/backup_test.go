@@ -66,6 +66,22 @@ func TestU9_DamagedBackupDestroysNothing(t *testing.T) {
 	})
 }
 
+func TestU9_BackupReplacesADamagedSQLiteFile(t *testing.T) {
+	t.Parallel()
+	db := newDatabase(t, "sqlite")
+	operator := backuptest.New(t, db.dialect, db.dsn)
+	db.sql.SetMaxIdleConns(0)
+	release05.load(t, db)
+	before := db.contents(t)
+	operator.Run(operator.Backup + " && echo 'not a database' >shop.db")
+	if out, err := operator.Try(operator.Restore); err == nil {
+		t.Fatalf("the restore has saved the damaged file:\n%s", out)
+	}
+	operator.Run(backuptest.Command(t, backuptest.Page(t, "reference/operations.md"), "A restore over a damaged database", "mv"))
+	operator.Run(operator.Restore)
+	db.wantContents(t, "the restored database", before)
+}
+
 func (db *database) wantContents(t *testing.T, what string, want []string) {
 	t.Helper()
 	for _, line := range difference(want, db.contents(t)) {
