@@ -10,10 +10,15 @@ import (
 	"reflect"
 )
 
-// Broken takes the place of an error that cannot be examined. It wraps nothing, so it is an ordinary failure.
-type Broken struct{ text string }
+// Broken takes the place of an error that cannot be examined. If only that error's text is missing, Broken wraps it, so that it keeps its
+// meaning, such as actors.Permanent. Otherwise Broken wraps nothing, and is an ordinary failure.
+type Broken struct {
+	text    string
+	wrapped error
+}
 
 func (e *Broken) Error() string { return e.text }
+func (e *Broken) Unwrap() error { return e.wrapped }
 
 // Checked returns err itself if the methods Error, Unwrap, Is and As work for it and for all that it wraps. Otherwise it returns a *Broken,
 // whose text names the type and the fix. Call it on the goroutine of the application's function, because a method can call runtime.Goexit
@@ -24,7 +29,7 @@ func Checked(err error) error {
 	}
 	var e examination
 	if defect := e.defectOf(err); defect != "" {
-		return &Broken{defect}
+		return &Broken{defect, e.walked}
 	}
 	return err
 }
@@ -42,6 +47,7 @@ type unknownError struct{ error }
 type examination struct {
 	current error
 	method  string
+	walked  error // the whole error, once all but its text has worked
 }
 
 // defectOf returns what is wrong with an error and how to fix it, or "".
@@ -54,7 +60,7 @@ func (e *examination) defectOf(err error) (defect string) {
 	if defect := e.walk(err, 0); defect != "" {
 		return defect
 	}
-	e.current, e.method = err, "Error"
+	e.walked, e.current, e.method = err, err, "Error"
 	_ = err.Error()
 	return ""
 }

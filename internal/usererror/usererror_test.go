@@ -71,6 +71,7 @@ type brokenError struct {
 var brokenErrors = map[string]brokenError{
 	"nil with Unwrap":      {(*fs.PathError)(nil), "a nil *fs.PathError was returned"},
 	"wrapped nil Rejected": {fmt.Errorf("charge: %w", (*actors.Rejected)(nil)), "a nil *actors.Rejected was returned"},
+	"text panics":          {&fs.PathError{}, "Error of the error *fs.PathError panicked"},
 	"Is panics":            {&methods{is: func(error) bool { panic("oops") }}, "Is of the error *usererror_test.methods panicked"},
 }
 
@@ -92,6 +93,12 @@ func TestBrokenErrorIsReplaced(t *testing.T) {
 		if got, ok := errors.AsType[*usererror.Broken](usererror.Checked(broken.err)); !ok || !strings.Contains(got.Error(), broken.want) {
 			t.Errorf("%s: got %v, want %q", name, got, broken.want)
 		}
+	}
+}
+
+func TestErrorWithoutATextKeepsItsMeaning(t *testing.T) {
+	if got := usererror.Checked(actors.Permanent(&fs.PathError{})); !actors.IsPermanent(got) || !strings.Contains(got.Error(), "panicked") {
+		t.Errorf("got %v, want a permanent error with a text", got)
 	}
 }
 
