@@ -11,7 +11,7 @@ import (
 
 var states = []runtime.JobState{runtime.JobLater, runtime.JobWaiting, runtime.JobRunning, runtime.JobRetrying, runtime.JobGivenUp}
 
-// Count is how many jobs in one state match. A list that has not started counts as one.
+// Count is how many jobs in one state match.
 type Count struct {
 	State runtime.JobState `json:"state"`
 	Jobs  int              `json:"jobs"`
@@ -56,7 +56,11 @@ func count(ctx context.Context, admin runtime.Admin, s runtime.JobSelection, in 
 	s.After, s.Limit, s.Details = "", runtime.MaxAdminList, false
 	for _, s.State = range in {
 		list, err := admin.ListJobs(ctx, s)
-		if n := (Count{s.State, len(list.Jobs), list.Next != "" || err != nil}); n.Jobs > 0 || n.More {
+		n := Count{State: s.State, More: list.Next != "" || err != nil}
+		for _, job := range list.Jobs {
+			n.Jobs += max(job.Size, 1) // a list that has not started is one row
+		}
+		if n.Jobs > 0 || n.More {
 			counts = append(counts, n)
 		}
 	}

@@ -204,3 +204,12 @@ func TestRunSaysWhichSelectedJobsItLeavesOut(t *testing.T) {
 		wantMatch(t, f.open("/jobs/send_mail/run?all=1&state=later"), "main", "(?s)Run 1 send_mail job now.*1 more is left out")
 	})
 }
+
+func TestListInAnotherStateCountsAsItsJobs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mail, f := newBusyMailer(t)
+		failOn(t, mail.EnqueueMany(t.Context(), f.rt, strings.Fields(strings.Repeat("ada ", 250)), dueAfter(time.Hour)))
+		time.Sleep(time.Second)
+		wantMatch(t, f.open("/jobs/send_mail/cancel?all=1&state=retrying"), "#other-jobs", "250")
+	})
+}
