@@ -46,7 +46,7 @@ func TestQ1_ChangesOfLogicalReplicationAreCounted(t *testing.T) {
 	s.Exec(fmt.Sprintf("CREATE SUBSCRIPTION shop CONNECTION '%s' PUBLICATION shop WITH (create_slot = false, copy_data = false)", postgresDSN(publisher)))
 	s.Missing(len(followed), followed...)
 
-	// An account that does not own the table gets only the ordinary triggers.
+	// An account that does not own the table gets only the ordinary triggers, and the owner can add the others.
 	s.Exec("CREATE ROLE app LOGIN; GRANT CREATE ON SCHEMA public TO app; GRANT ALL ON ALL TABLES IN SCHEMA public TO app")
 	limited := must(postgres.Open(t.Context(), strings.Replace(dsn, "postgres@", "app@", 1), postgres.Config{}))
 	t.Cleanup(func() { _ = limited.Close() })
@@ -55,7 +55,8 @@ func TestQ1_ChangesOfLogicalReplicationAreCounted(t *testing.T) {
 		t.Error(err)
 	}
 	s.Counts(byID, "7", "INSERT INTO orders VALUES (7)", "DELETE FROM orders")
-	s.Missing(1, byID)
+	s.Exec("GRANT ALL ON lockstep_row_changes TO owner", "SET LOCAL ROLE owner; "+strings.Join(s.Missing(1, byID)[0].Statements, ";"))
+	s.Missing(0, byID)
 	if err := db.DropTriggers(t.Context(), followed); err != nil {
 		t.Error(err)
 	}

@@ -31,9 +31,9 @@ const (
 	functionsWithoutKeyCheck = `SELECT oid::regproc FROM pg_catalog.pg_proc WHERE starts_with(proname, %s) AND strpos(prosrc, %s) > 0 AND prosrc ~ %s`
 
 	// addKeyChecks replaces each function that the account may replace. That keeps its owner, grants and triggers, and locks no table.
-	addKeyChecks = `DO $do$ DECLARE f regproc; BEGIN FOR f IN %s LOOP ` +
+	addKeyChecks = `DECLARE f regproc; BEGIN FOR f IN %s LOOP ` +
 		`BEGIN EXECUTE regexp_replace(pg_get_functiondef(f), %s, %s); ` +
-		`EXCEPTION WHEN insufficient_privilege THEN RAISE WARNING 'function %%: %%', f, SQLERRM; END; END LOOP; END $do$;`
+		`EXCEPTION WHEN insufficient_privilege THEN RAISE WARNING 'function %%: %%', f, SQLERRM; END; END LOOP; END`
 
 	// misprintedFunctions finds functions with a body in standard SQL that uses an unnamed parameter beside named ones. The server prints
 	// that parameter as "" for pg_dump, and cannot read this again. The search skips the body's string literals.
@@ -51,7 +51,8 @@ func (c catalog) keyCheckSQL() (find, repair string) {
 	counters := literal(c.counters())
 	find = fmt.Sprintf(functionsWithoutKeyCheck, literal(c.store.cfg.Prefix+"live_"), counters, literal(keyCheckPlace))
 	replacement := strings.ReplaceAll(fmt.Sprintf(keyCheck, counters), `\`, `\\`)
-	return find, fmt.Sprintf(addKeyChecks, find, literal(keyCheckPlace), literal(replacement))
+	block := dollarQuote("do", fmt.Sprintf(addKeyChecks, find, literal(keyCheckPlace), literal(replacement)))
+	return find, "DO " + strings.Replace(block, "\n", " ", 1) + ";" // doctor prints one line for a check
 }
 
 // repairTriggerFunctions adds the condition to the functions in the database. It only warns if the server refuses.

@@ -203,14 +203,14 @@ func (d definer) trigger(events, level string) tables.Definition {
 	function, createFunction := d.function()
 	text := fmt.Sprintf("AFTER %s ON %s\nFOR EACH %s EXECUTE FUNCTION %s()", events, d.quoted, level, function)
 	name := tables.Name(d.store.cfg.Prefix, text, d.table.Name, d.table.Key, level)
-	create := "CREATE OR REPLACE TRIGGER " + name + " " + text
-	if d.replica {
-		create = fmt.Sprintf(enableForReplicas, create, d.quoted, name)
+	create, before := "CREATE OR REPLACE TRIGGER "+name+" "+text, []string{createFunction}
+	if d.replica { // an account that may not enable the trigger must not become the owner of its function
+		create, before = fmt.Sprintf(enableForReplicas, createFunction+";\n"+create, d.quoted, name), nil
 	}
-	installed := fmt.Sprintf("tgrelid = '%s'::regclass AND tgname = '%s' AND tgfoid = '%s()'::regprocedure", d.quoted, name, function)
+	installed := fmt.Sprintf("tgrelid = '%s'::regclass AND tgname = '%s' AND tgfoid = to_regprocedure('%s()')", d.quoted, name, function)
 	return tables.Definition{
 		ID: tables.ID{Name: name, On: d.on}, Function: function[strings.LastIndex(function, ".")+1:], Replica: d.replica,
-		Create: []string{createFunction, "DO " + dollarQuote("do", fmt.Sprintf(createTrigger, fires(installed, d.replica), create))},
+		Create: append(before, "DO "+dollarQuote("do", fmt.Sprintf(createTrigger, fires(installed, d.replica), create))),
 	}
 }
 

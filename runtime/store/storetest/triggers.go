@@ -175,7 +175,8 @@ var triggerTests = []tableTest{
 		s.Exec("INSERT INTO totals VALUES (1)", "DROP TABLE totals")
 		s.Create("VIEW totals", "AS SELECT 1 AS n")
 		s.Missing(1, t)
-		s.Exec("DELETE FROM lockstep_row_changes WHERE source = 'totals/rows'")
+		s.Exec("DELETE FROM lockstep_row_changes WHERE source = 'totals' OR source LIKE 'totals/%'")
+		s.Missing(1, t)
 		s.must(s.Mark(s.Context(), t.Name, true))
 		s.Missing(0, t)
 	}},

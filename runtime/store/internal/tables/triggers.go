@@ -54,7 +54,7 @@ const (
 	Elsewhere = "it is in another database: " + markIt
 
 	markIt   = "call MarkChanged after each change, which ends this warning"
-	wasTable = " once you have deleted the counters of the table that had this name: the rows of lockstep_row_changes whose source begins with \"%s/\""
+	wasTable = ". A table had this name before, so first delete its rows in the store's table of row changes: those whose source is %q or begins with %q"
 )
 
 // RequireMark returns the error of Define for a relation whose changes only MarkChanged can count. It returns nil once the relation
@@ -71,7 +71,7 @@ func RequireMark(ctx context.Context, db store.Tables, t store.Table, reason str
 	_, isMarked := counters.Sums[t.Name]
 	delete(counters.Sums, t.Name)
 	if len(counters.Sums) > 0 {
-		reason += fmt.Sprintf(wasTable, t.Name)
+		reason += fmt.Sprintf(wasTable, t.Name, t.Name+"/")
 	} else if isMarked {
 		return nil
 	}
