@@ -71,7 +71,7 @@ type brokenError struct {
 var brokenErrors = map[string]brokenError{
 	"nil with Unwrap":      {(*fs.PathError)(nil), "a nil *fs.PathError was returned"},
 	"wrapped nil Rejected": {fmt.Errorf("charge: %w", (*actors.Rejected)(nil)), "a nil *actors.Rejected was returned"},
-	"text panics":          {&fs.PathError{}, "Error of the error *fs.PathError panicked"},
+	"text panics":          {&fs.PathError{}, "nil pointer dereference"},
 	"Is panics":            {&methods{is: func(error) bool { panic("oops") }}, "Is of the error *usererror_test.methods panicked"},
 }
 
