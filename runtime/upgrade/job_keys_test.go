@@ -39,13 +39,17 @@ func (r release) jobsWithKeys() keyJobs {
 	}
 }
 
-// timeInAKey matches the times in the state of a key, except app.Future.
-var timeInAKey = regexp.MustCompile(`"2[01]\d\d-\d\d-\d\dT[^"]*"`)
+var (
+	dueBeforeTheFuture = regexp.MustCompile(`"due":"2[01][^"]*"`)
+	droppedAt          = regexp.MustCompile(`"dropped_at":"[^"]*"`)
+)
 
-// dateKeys makes the jobs in the states of keys due, as database.pass does for all others.
+// dateKeys makes the jobs in the states of keys due, as database.pass does for all others. A job that waits for the one before it has
+// just begun to wait, because after a long wait it checks only once a minute.
 func dateKeys(t *testing.T, db *database) {
 	for _, row := range db.rows(t, "SELECT id, state FROM lockstep_instances WHERE actor_type = 'job:with_key' AND state IS NOT NULL") {
-		state := timeInAKey.ReplaceAllString(fmt.Sprint(row[1]), `"2001-02-03T04:05:06Z"`)
+		state := dueBeforeTheFuture.ReplaceAllString(fmt.Sprint(row[1]), `"due":"2001-02-03T04:05:06Z"`)
+		state = droppedAt.ReplaceAllString(state, `"dropped_at":"`+time.Now().UTC().Format(time.RFC3339)+`"`)
 		db.exec(t, fmt.Sprintf("UPDATE lockstep_instances SET state = %s WHERE id = '%s'", db.literal(state), row[0]))
 	}
 }
