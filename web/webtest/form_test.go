@@ -39,7 +39,7 @@ func TestFormShowsWhyItWasNotAccepted(t *testing.T) {
 		want       string
 	}{
 		"text":               {403, "text/plain", "  You may\n not. ", "You may not."},
-		"a long text":        {403, "text/plain", long, long[:500]},
+		"a long text":        {403, "text/plain", long, long[:500] + "…"},
 		"no text":            {403, "text/plain", "", "Forbidden"},
 		"a page":             {403, "text/html", "<title>x</title><body><h1>No</h1> <p>way</p>", "No way"},
 		"a page with a form": {500, "text/html", "<body><h1>No</h1><p data-ls-outcome>Sold out.</p>", "Sold out."},
