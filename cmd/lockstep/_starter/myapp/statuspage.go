@@ -21,8 +21,8 @@ func loadStatusPassword(getenv func(string) string) (string, error) {
 	return password, nil
 }
 
-// statusRoutes serves a read-only part of the dashboard without a session, so that operators can open it while the database is away.
-func (a *app) statusRoutes(r chi.Router) {
+// mountStatusPage serves a read-only part of the dashboard without a session, so that operators can open it while the database is away.
+func (a *app) mountStatusPage(r chi.Router) {
 	if a.config.statusPassword != "" {
 		dashboard.Mount(r.With(a.requireStatusPassword), "/ops/status", a.rt, a.live, dashboard.Name(appName), dashboard.Public())
 	}
