@@ -89,9 +89,11 @@ func TestQ13_TableWhoseNameDiffersInCaseIsNotTheListedOne(t *testing.T) {
 		if db.dialect == "mysql" {
 			name = "Orders"
 		}
-		if _, err := db.Exec("CREATE TABLE " + name + " (id integer)"); err != nil {
+		_, err := db.Exec("CREATE TABLE " + name + " (id integer)")
+		if err != nil && db.dialect != "postgres" && strings.Contains(err.Error(), "already exists") {
 			t.Skipf("the database ignores the case of names: %v", err)
 		}
+		must(t, err)
 		other := livequery.New("other", func(ctx context.Context, tx *sql.Tx, _ int) (n int, err error) {
 			err = tx.QueryRowContext(ctx, "SELECT count(*) FROM orders").Scan(&n)
 			return n, err
