@@ -2,9 +2,9 @@
 
 import { hasSameEntries, valueIn } from "../fields/snapshot.js";
 import { fetchCopy, PATIENCE } from "../forms/copy.js";
-import { dom } from "../page/dom.js";
 import { recordOf } from "../page/record.js";
 import { dropFromField, isInField, isRenderedEmpty } from "../forms/texts.js";
+import { countsEachClick } from "./buttons.js";
 
 /** @import { Submission } from "./submission.js" */
 /** @import { SentText } from "../forms/texts.js" */
@@ -25,7 +25,7 @@ function repeatedTexts(accepted, later, isReset) {
 	// After a reset, a text is unchanged only if the application has prevented that.
 	if (!next) return accepted.texts.filter((sent) => isInField(sent) && !(isReset && sent.field.value === sent.text));
 	// The user sends unchanged entries again on purpose by another button, or by a click that counts.
-	const isSameClick = next.action === accepted.action && !dom(accepted.form).hasAttribute("data-ls-each-click");
+	const isSameClick = next.action === accepted.action && !countsEachClick(accepted.form);
 	if (!isSameClick && hasSameEntries(accepted.snapshot, next.snapshot)) return [];
 	// The browser has checked the next submit already, and would not have let it lack a required field. An unchanged
 	// number is a quantity for the next submit too.

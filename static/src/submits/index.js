@@ -2,15 +2,15 @@
 // page that follows them.
 
 import { watchChoices } from "./choices.js";
-import { watchClicks } from "./clicks.js";
 import { watchMissed } from "./missed.js";
 import { watchNeighbours } from "./neighbours.js";
 import { watchOrder } from "./order.js";
+import { watchPresses } from "./presses.js";
 import { watchForms } from "./submit.js";
 
 export function startSubmits() {
 	// These two stop events, which the others must not get then.
-	watchClicks();
+	watchPresses();
 	watchOrder();
 	watchForms();
 	watchNeighbours();

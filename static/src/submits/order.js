@@ -16,7 +16,7 @@ import { alert, findForm, formsIn } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { aboutOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
-import { meaningOf, submitButtonOf } from "./clicks.js";
+import { countsEachClick, meaningOf, submitButtonOf } from "./buttons.js";
 import { forgetQuotes, forgetRefusals, noteRefusal, noteVisit } from "./missed.js";
 import { hasOpenRequest, isShapingByLibrary, untilShapedByLibrary } from "./ordinary.js";
 import { cancelNextPages, hasOpenAutosave, hasOpenSubmit, reserve, submitNow } from "./submit.js";
@@ -190,7 +190,7 @@ function putInOrder(event, form, button, repeat) {
 	event.preventDefault();
 	event.stopImmediatePropagation();
 	const isRepeat = own.some(({ meaning }) => meaning === (button ? meaningOf(button) : undefined));
-	if (isRepeat && !dom(form).hasAttribute("data-ls-each-click")) return;
+	if (isRepeat && !countsEachClick(form)) return;
 	hold(form, button, (now, buttonNow) => {
 		/** @type {any} */ (window).htmx?.process?.(now); // htmx 2 takes a form that it has swapped in only after a delay
 		isReleasing = true;
@@ -210,7 +210,7 @@ function onSubmit(event) {
 
 /** @param {MouseEvent} event */
 function onClick(event) {
-	const button = "htmx" in window ? submitButtonOf(event) : undefined;
+	const button = "htmx" in window ? submitButtonOf(event.target) : undefined;
 	if (button?.form && button.matches(BY_HTMX)) putInOrder(event, button.form, button, (_, now) => now?.click());
 }
 

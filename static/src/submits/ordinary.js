@@ -18,6 +18,7 @@ import { isHidden } from "../page/hidden.js";
 import { inert, parsePage } from "../page/html.js";
 import { aboutOf, recordOf } from "../page/record.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
+import { countsEachClick } from "./buttons.js";
 import { noteRefusal } from "./missed.js";
 import { QueuedSubmits } from "./queued.js";
 import { dropFromData, isInField, isRenderedEmpty, takeTexts } from "../forms/texts.js";
@@ -197,7 +198,7 @@ export class OrdinarySubmit {
 	#repeats(last, trigger) {
 		const isEqual = this.#content === last.#content;
 		if (last.#state === "unknown" || (last.#state === "failed" && isEqual)) return true;
-		if (dom(this.form).hasAttribute("data-ls-each-click")) return false;
+		if (countsEachClick(this.form)) return false;
 		const isWaiting = last.#state === "open" || (last.#state === "leaving" && last.form === this.form);
 		const wasOpen = isWaiting || (!!trigger && trigger.timeStamp < last.#endedAt);
 		return (doubleClicked === this.id && last.#startedAt >= firstClickAt) || (wasOpen && isEqual);

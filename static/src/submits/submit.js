@@ -17,6 +17,7 @@ import { translate } from "../page/translate.js";
 import { scopeOf } from "../updates/places.js";
 import { untilFree } from "../updates/waiting.js";
 import { unanswered } from "./answer.js";
+import { countsEachClick } from "./buttons.js";
 import { save } from "./download.js";
 import { dropSentTexts } from "./handover.js";
 import { Departure } from "./leaving.js";
@@ -58,7 +59,7 @@ let overdueUntil = 0; // the time until which a next page may still come, althou
  */
 export function submitNow(form, options = {}) {
 	resendAutomatic(form); // it would otherwise be stored after these entries, or be taken for them
-	return click(new Submission(form, options), !!options.isAutomatic || dom(form).hasAttribute("data-ls-each-click"));
+	return click(new Submission(form, options), !!options.isAutomatic || countsEachClick(form));
 }
 
 /**

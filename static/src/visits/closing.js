@@ -14,8 +14,6 @@ import { addressBehind, closesModal, isSameAddress, returnFocus, showModal } fro
 import { markStale, staleAddress } from "./stale.js";
 import { go, isIdle } from "./visit.js";
 
-let wasCovered = false; // a dialog was open at the last single click
-
 /** A guard can ask the user, and asks only once about the same entries. @param {HTMLDialogElement} dialog */
 const mayClose = (dialog) => mayRemove(allWithPortals(dialog, FORM));
 
@@ -71,19 +69,8 @@ function uncoverPage() {
 	returnFocus();
 }
 
-/** Ignores the second click of a double click if the first has opened or closed the dialog. @param {MouseEvent} event */
-function onMouse(event) {
-	const isCovered = !!findModal()?.open;
-	if (event.detail === 1) wasCovered = isCovered;
-	if (event.detail < 2 || wasCovered === isCovered) return;
-	event.preventDefault();
-	event.stopImmediatePropagation();
-}
-
 /** Called once. */
 export function watchModal() {
-	addEventListener("mousedown", onMouse, true); // it would move the focus
-	addEventListener("click", onMouse, true);
 	addEventListener("cancel", onCancel, true);
 	addEventListener("close", onClose, true);
 	addEventListener("lockstep:update", onUpdate, true);

@@ -1,0 +1,222 @@
+// Ignores a repeated press that would do something else than the press before it (S48). The first press can have reset
+// its form, and can have put another control under the pointer or into the focus. A repeat that would do the same is
+// left to machine.js.
+//
+// The second click of a double click and a held Enter are repeats, because the browser says so. Keys and taps have no
+// reliable count, so a second one is a repeat if it comes soon, and the user has done nothing else in between.
+
+import { customValue, isCustom } from "../fields/custom.js";
+import { FORM } from "../fields/errors.js";
+import { entered, formOf, isField, nameOf } from "../fields/fields.js";
+import { hasEntry } from "../fields/notes.js";
+import { controlsIn } from "../fields/unsaved.js";
+import { FIELD } from "../forms/rerendered.js";
+import { all, dom } from "../page/dom.js";
+import { attribute } from "../page/html.js";
+import { aboutOf, recordOf } from "../page/record.js";
+import { countsEachClick, meaningOf, submitButtonOf } from "./buttons.js";
+import { observers } from "./submission.js";
+
+const SOON = 1000; // ms within which a second key or tap repeats the first
+const CONTROL = "a[href],button,input,select,textarea,label,summary";
+const NOT_CHANGEABLE = "[type=hidden],[type=submit],[type=image],[type=button],[type=reset],[readonly],:disabled";
+
+/**
+ * @typedef {object} Control what a press has reached. The page can change or replace the element afterwards.
+ * @property {Element | null} element null if it is no control, such as a text
+ * @property {string} name is equal for a link, button or field that replaces it; "" if it has neither id nor text
+ * @property {string | null} href of a link
+ * @property {string} record of the views.Form that it belongs to, or ""
+ * @property {{meaning: string, row: string}} [button] if it is a submit button
+ */
+
+/**
+ * @typedef {object} Press
+ * @property {"click" | "tap" | "key"} kind
+ * @property {Control} control
+ * @property {boolean} isCovered a modal dialog was open
+ * @property {number} until the time up to which a key or tap repeats it
+ * @property {[number, number]} [point] of a click or tap
+ * @property {{record: string, entries: string[]}} [sent] what it has submitted, until the user enters something
+ */
+
+/** @type {Press | undefined} the last press that was no repeat */
+let first;
+/** @type {Set<string>} the rows of the other forms at that press, and of those that a visit has brought since */
+const otherRows = new Set();
+/** @type {"click" | "tap"} what the mouse events of the last pointer are */
+let pointerKind = "click";
+
+const isCovered = () => !!document.querySelector(":is(dialog:modal)"); // older browsers ignore what is inside :is
+
+/**
+ * Returns the action and the hidden values of a form. The record of a form in a plain loop is its position, which the next
+ * row takes over, so only these tell the rows apart.
+ * @param {Element} form
+ */
+const rowOf = (form) => JSON.stringify([attribute(form, "action"), aboutOf(form)]);
+
+/** A label stands for its field. @param {EventTarget | null} target @returns {Control} */
+function controlOf(target) {
+	const nearest = dom(target)?.closest?.(CONTROL) ?? null;
+	const element = nearest instanceof HTMLLabelElement ? (nearest.control ?? nearest) : nearest;
+	const text = element?.matches("a,button") && (element.ariaLabel || element.textContent.trim());
+	const name = element?.id ? `#${element.id}` : text || "";
+	const [form, button] = [formOf(element ?? target), submitButtonOf(element)];
+	return {
+		element,
+		name: name && `${element.localName} ${name}`,
+		href: element?.getAttribute("href") ?? null,
+		record: form && dom(form).matches(FORM) ? recordOf(form) : "",
+		button: button?.form ? { meaning: meaningOf(button), row: rowOf(button.form) } : undefined,
+	};
+}
+
+/** A visit can give a link another address and text, or replace it by an equal one. @param {Control} one @param {Control} other */
+const isSame = (one, other) =>
+	(one.element === other.element && one.href === other.href) || (!!one.name && one.name === other.name);
+
+/** Returns the name and the value of a field, an editor or a kit's control. @param {any} control */
+function describeEntry(control) {
+	const value = isField(control) ? entered(control) : isCustom(control) ? customValue(control) : control.textContent;
+	return JSON.stringify([nameOf(control), typeof value === "boolean" && control.value, value]);
+}
+
+/** @param {Press["kind"]} kind @param {Control} control @param {Event} event @param {Press["point"]} [point] */
+function notePress(kind, control, event, point) {
+	first = { kind, control, isCovered: isCovered(), until: event.timeStamp + SOON, point };
+	otherRows.clear();
+	noteOtherRows();
+}
+
+function noteOtherRows() {
+	if (!first?.control.button) return;
+	for (const form of all(document.documentElement, FORM)) otherRows.add(rowOf(form));
+	otherRows.delete(first.control.button.row);
+}
+
+/**
+ * Notes the entries that the last press submits: the controls that the user can change, and the hidden inputs that they have
+ * changed through a widget. A button that only renders the form again submits none.
+ * @param {Element | null | undefined} form
+ * @param {HTMLElement | null} [button]
+ */
+function noteSent(form, button) {
+	if (!first || first.sent || !form || !dom(form).matches(FORM) || dom(button)?.name === FIELD) return;
+	const controls = controlsIn(form).filter((control) => !control.matches(NOT_CHANGEABLE) || hasEntry(control));
+	first.sent = { record: recordOf(form), entries: controls.map(describeEntry) };
+}
+
+/**
+ * Reports whether a repeat would send the form of the first press without one of its entries. A held key has no use in a
+ * form with fields, also if they look the same after the submit.
+ * @param {Press} press
+ * @param {Event} event
+ */
+function sendsOther({ sent }, event) {
+	const form = formOf(event.target);
+	if (!form || !sent?.entries.length || recordOf(form) !== sent.record || countsEachClick(form)) return false;
+	const entries = new Set(controlsIn(form).map(describeEntry));
+	return /** @type {KeyboardEvent} */ (event).repeat || !sent.entries.every((entry) => entries.has(entry));
+}
+
+/** Reports whether the page has put another control in the place of the first. @param {Press} press @param {Control} control */
+function hitsOther(press, control) {
+	if (press.isCovered !== isCovered()) return true;
+	if (control.button) {
+		const { meaning, row } = control.button;
+		const isOther = meaning !== press.control.button?.meaning || otherRows.has(row);
+		return isOther && !countsEachClick(formOf(control.element));
+	}
+	// If the first control is still in its place, the user has aimed at another. A phone can count taps that are far apart.
+	const isAimed = press.point && isSame(press.control, controlOf(document.elementFromPoint(...press.point)));
+	return !isAimed && !isSame(press.control, control);
+}
+
+/**
+ * Reports whether a key would submit something else than the first press. A quick user opens a menu and chooses its first
+ * item, or goes through the fields of a grid, and these keys must not be lost.
+ * @param {Press} press
+ * @param {Control} control
+ */
+function submitsOther(press, control) {
+	if (control.button) return dom(control.element).name !== FIELD && hitsOther(press, control);
+	const submits = control.element instanceof HTMLInputElement && !countsEachClick(control.element.form);
+	return submits && !!control.record && control.record !== press.control.record;
+}
+
+/** Returns the press that a key or tap repeats by its time. @param {Press["kind"]} kind @param {Event} event */
+const recentPress = (kind, event) => (first?.kind === kind && event.timeStamp < first.until ? first : undefined);
+
+/** @param {Event} event */
+function ignore(event) {
+	event.preventDefault();
+	event.stopImmediatePropagation(); // htmx sends a button with hx-post at its click
+}
+
+/** @param {MouseEvent} event */
+function onMouse(event) {
+	const control = controlOf(event.target);
+	if (event.detail > 1) {
+		// Without a first press, that one has loaded this document.
+		const isOther = first ? hitsOther(first, control) || sendsOther(first, event) : control.button || isCovered();
+		if (isOther) return ignore(event);
+	} else if (event.detail === 1) {
+		const tap = pointerKind === "tap" ? recentPress("tap", event) : undefined;
+		if (tap && control.button && isSame(tap.control, control) && sendsOther(tap, event)) return ignore(event);
+		// A label passes its click on to its field, perhaps without the point.
+		const point = event.type === "click" && control.element === first?.control.element ? first.point : undefined;
+		notePress(pointerKind, control, event, point ?? [event.clientX, event.clientY]);
+	}
+	const button = event.type === "click" ? submitButtonOf(event.target) : undefined;
+	noteSent(button?.form, button);
+}
+
+/** @param {KeyboardEvent} event */
+function onKey(event) {
+	if (event.isComposing || /^(Shift|Control|Alt|Meta)$/.test(event.key)) return;
+	const isPress = event.key === "Enter" || (event.key === " " && submitButtonOf(event.target));
+	if (!isPress) return endWait();
+	const control = controlOf(event.target);
+	if (event.repeat) {
+		if (!first || hitsOther(first, control) || sendsOther(first, event)) ignore(event);
+		if (first) first.until = event.timeStamp + SOON;
+		return;
+	}
+	const press = recentPress("key", event);
+	if (press && submitsOther(press, control)) return ignore(event);
+	if (press && sendsOther(press, event)) ignore(event);
+	else if (!press || !isSame(press.control, control)) return notePress("key", control, event);
+	press.until = event.timeStamp + SOON;
+}
+
+/** Makes the next key or tap a press of its own, because the user has done something else. */
+function endWait() {
+	if (first) first.until = 0;
+}
+
+/** A widget can report the reset of its busy form as input. Only the browser's own events are the user's then. @param {Event} event */
+function onInput({ target, isTrusted }) {
+	if (!first || (!isTrusted && dom(formOf(target))?.ariaBusy)) return;
+	first.sent = undefined;
+	endWait();
+}
+
+/** Called once. */
+export function watchPresses() {
+	addEventListener(
+		"pointerdown",
+		({ pointerType }) => {
+			pointerKind = pointerType === "touch" ? "tap" : "click";
+		},
+		true,
+	);
+	addEventListener("mousedown", onMouse, true); // it would move the focus
+	addEventListener("click", onMouse, true);
+	addEventListener("keydown", onKey, true);
+	addEventListener("input", onInput, true);
+	addEventListener("lockstep:visit", noteOtherRows, true);
+	// A form needs no button, and Lockstep.submit dispatches no event.
+	addEventListener("submit", ({ target, submitter }) => noteSent(formOf(target), submitter), true);
+	observers.push({ begin: ({ form, isAutomatic }) => isAutomatic || noteSent(form), end() {} });
+}
