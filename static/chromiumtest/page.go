@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 )
 
 const (
@@ -278,10 +279,19 @@ func (p *Page) Type(selector, text string) {
 	p.Keys(text)
 }
 
-// Keys types text into the focused element. chromedp's kb package contains the special keys.
+// Keys types text into the focused element. chromedp's kb package contains the special keys. As on a keyboard, a key whose keydown
+// event is prevented types nothing and submits no form.
 func (p *Page) Keys(keys string) {
 	p.t.Helper()
-	p.Do(chromedp.KeyEvent(keys))
+	var steps []chromedp.Action[chromedp.Void]
+	for _, key := range keys {
+		// The browser would handle an event of its own for the character, whatever has happened to the first one.
+		events := kb.Encode(key)
+		down, up := *events[0], *events[len(events)-1]
+		down.Text, down.UnmodifiedText = events[1].Text, events[1].UnmodifiedText
+		steps = append(steps, command(input.DispatchKeyEvent, down), command(input.DispatchKeyEvent, up))
+	}
+	p.Do(steps...)
 }
 
 // Screenshot writes a PNG file of the window.
