@@ -100,6 +100,7 @@ var German = map[string]string{
 	"You are offline. This page may be out of date.":                                                                "Sie sind offline. Diese Seite ist möglicherweise nicht aktuell.",
 	"You do not have permission to do this.":                                                                        "Dafür fehlt Ihnen die Berechtigung.",
 	"You had already sent these entries. They were not saved a second time.":                                        "Sie hatten diese Eingaben bereits gesendet. Sie wurden kein zweites Mal gespeichert.",
+	"Your later changes were not saved.":                                                                            "Ihre späteren Änderungen wurden nicht gespeichert.",
 	"You had entered: {entries}":                                                                                    "Sie hatten eingegeben: {entries}",
 	"You have been signed out since this form was opened. Please sign in and send your entries again.":              "Sie wurden abgemeldet, seit dieses Formular geöffnet wurde. Bitte melden Sie sich an und senden Sie Ihre Eingaben erneut.",
 	"You have signed in as another user since this form was opened. Please check your entries and send them again.": "Sie haben das Konto gewechselt, seit dieses Formular geöffnet wurde. Bitte prüfen Sie Ihre Eingaben und senden Sie sie erneut.",

@@ -2,6 +2,7 @@
 
 import { hasSameEntries, valueIn } from "../fields/snapshot.js";
 import { fetchCopy, PATIENCE } from "../forms/copy.js";
+import { dom } from "../page/dom.js";
 import { recordOf } from "../page/record.js";
 import { dropFromField, isInField, isRenderedEmpty } from "../forms/texts.js";
 import { countsEachClick } from "./buttons.js";
@@ -22,6 +23,8 @@ const copies = new WeakMap();
 function repeatedTexts(accepted, later, isReset) {
 	const [next] = later;
 	if (!accepted.texts.length || later.some((one) => one.isPosted)) return []; // a repeat must have the same data
+	// The user cannot go on in a form that leaves, so typing on there is a correction.
+	if (accepted.leadsAway || (accepted.dialog && dom(accepted.form).hasAttribute("data-ls-closes"))) return [];
 	// After a reset, a text is unchanged only if the application has prevented that.
 	if (!next) return accepted.texts.filter((sent) => isInField(sent) && !(isReset && sent.field.value === sent.text));
 	// The user sends unchanged entries again on purpose by another button, or by a click that counts.

@@ -29,6 +29,8 @@
  * @property {boolean} [isAutomatic] the form has saved itself, so sending it again takes no submits of other forms along.
  *     The user's later submits wait for its result, in all queues.
  * @property {boolean} [inherits] it has text of an open submit of its form, which it loses if that one is accepted
+ * @property {number} [opening] of a dialog with an address. Of the submits with one opening and action, none follows one
+ *     that leads away: it would store a second record.
  */
 
 /**
@@ -39,6 +41,7 @@
  * @property {boolean} isLast the user has made no other submit in its queue since
  * @property {"no" | "by request" | "by answer"} passed whether another submit of its queue went on while it was not known
  * @property {"nothing" | "edit" | "submit"} since what the user has done with its form since
+ * @property {boolean} [leadsAway] it is accepted, and its answer names another page, also if the user has chosen a third
  * @property {boolean} mayLeave false if it was sent again without later entries, which the next page would discard
  * @property {boolean} [isUnreached] it is automatic, and its last try has not reached the server, as far as the client knows
  */
@@ -65,7 +68,7 @@
  *     | {type: "reserve", place: number}
  *     | {type: "update" | "amend", id: number, content: string}
  *     | {type: "uploaded" | "lost" | "stored" | "shown" | "depart" | "emptied" | "withdrawn" | "expired", id: number}
- *     | {type: "reply", id: number, reply: Reply, isRepeat?: boolean}
+ *     | {type: "reply", id: number, reply: Reply, isRepeat?: boolean, leadsAway?: boolean}
  *     | {type: "stay", isCertain: boolean}} Event
  * counts: the click is a submit of its own, even if it equals another. update: the server has changed the form. lost: a
  * request got no answer. depart: the entries are kept, so a redirect can follow. stay: the other page has not come.
@@ -75,10 +78,12 @@
 
 /**
  * @typedef {{type: "take" | "ignore" | "begin" | "upload" | "post" | "reset" | "go" | "offer", id: number}
+ *     | {type: "drop", id: number, after: number}
  *     | {type: "conclude", id: number, status: "accepted" | "refused" | "unknown", wasDoneBefore: boolean}
  *     | {type: "halt"}} Command
  * take: the click has become this submit. ignore: it repeats this one. reset: the page of an accepted submit stays.
- * offer: show a link in place of going to the next page. halt: stop loading that page.
+ * offer: show a link in place of going to the next page. halt: stop loading that page. drop: report that the submit is not
+ * sent, which does not keep the page from being left.
  */
 
 /** @type {State} */
@@ -127,6 +132,10 @@ function sharesQueue({ object: a }, { object: b }) {
  */
 const isDueBefore = (other, click) => !click.isAutomatic && other.state === "unknown" && !!other.isUnreached;
 
+/** Reports whether a click is by the same button as a submit, and in the same dialog with an address. @param {Click} click @param {Submit} submit */
+const sharesOpening = (click, { opening, action }) =>
+	!!opening && !!action && click.opening === opening && click.action === action;
+
 /** A copy of the state while one event changes it. */
 class Step {
 	/** @type {Command[]} */
@@ -165,6 +174,7 @@ class Step {
 				submit.state = "stored";
 				return;
 			case "reply":
+				submit.leadsAway = event.leadsAway;
 				return this.#reply(submit, event.reply, !!event.isRepeat);
 			case "shown":
 				if (submit.state === "accepted" && submit.doubt !== "none") submit.state = "unsettled";
@@ -224,7 +234,18 @@ class Step {
 			since: "nothing",
 			mayLeave: true,
 		};
-		this.#begin({ ...click, ...progress });
+		const submit = { ...click, ...progress };
+		const last = this.submits.find((other) => other.leadsAway && isBusy(other) && sharesOpening(click, other));
+		if (last && click.doubt === "none") this.#drop(submit, last);
+		else this.#begin(submit);
+	}
+
+	/** @param {Submit} submit is not sent @param {Submit} last has ended its dialog */
+	#drop(submit, last) {
+		this.#moveToEnd(submit);
+		submit.state = "refused";
+		last.since = "edit"; // if the page stays after all, the form keeps what differs
+		this.commands.push({ type: "drop", id: submit.id, after: last.id });
 	}
 
 	/**
@@ -334,6 +355,11 @@ class Step {
 			else other.action = ""; // the form is reset, so later entries are no correction
 		}
 		this.commands.push({ type: "conclude", id: submit.id, status: "accepted", wasDoneBefore });
+		if (wasDoneBefore) submit.leadsAway = false;
+		for (const other of this.submits.filter((other) => submit.leadsAway && sharesOpening(other, submit))) {
+			// A request that may have been made needs its outcome.
+			if (/^(uploading|queued)$/.test(other.state) && other.doubt === "none") this.#drop(other, submit);
+		}
 	}
 
 	/** The submits that wait for one that is not known are not sent, and are not known either. @param {Submit} submit */
@@ -407,7 +433,7 @@ class Step {
 	#precedes(a, b) {
 		if (this.submits.indexOf(a) >= this.submits.indexOf(b)) return false;
 		if (a.isAutomatic && !b.isAutomatic) return isOpen(a); // the handler must find the entries committed
-		if (a.state === "stored") return !!b.inherits && a.place === b.place;
+		if (a.state === "stored") return (!!b.inherits && a.place === b.place) || sharesOpening(b, a);
 		return (a.state === "queued" || a.state === "sent") && sharesQueue(a, b);
 	}
 

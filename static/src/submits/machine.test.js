@@ -384,3 +384,37 @@ for (const [name, site] of Object.entries(SITES)) {
 		assert.deepEqual([...phases].sort(), expected.sort());
 	});
 }
+
+test("a dialog with an address sends no submit after one that leads away, unless that may have been posted", () => {
+	const click = (id, more) => {
+		const facts = { place: 1, object: null, content: `text ${id}`, action: "add", key: `key ${id}`, doubt: "none" };
+		return { type: "click", id, counts: false, click: { ...facts, needsUpload: false, opening: 1, ...more } };
+	};
+	const accept = { type: "reply", id: 1, reply: "next page", leadsAway: true };
+	/** Returns what becomes of the second submit. */
+	const fateAfter = (...events) => {
+		let state = START;
+		const commands = [click(1), ...events].flatMap((event) => {
+			const next = step(state, event);
+			state = next.state;
+			return next.commands;
+		});
+		return commands.find(({ type, id }) => id === 2 && /post|drop/.test(type))?.type;
+	};
+	assert.equal(fateAfter(click(2), accept), "drop");
+	assert.equal(fateAfter(accept, click(2)), "drop");
+	assert.equal(fateAfter(click(2), { ...accept, reply: "accepted" }), "drop");
+	assert.equal(fateAfter(click(2, { needsUpload: true }), accept, { type: "uploaded", id: 2 }), "drop");
+	assert.equal(fateAfter({ type: "stored", id: 1 }, click(2), accept), "drop");
+	assert.equal(
+		fateAfter(click(2), { type: "reply", id: 1, reply: "none" }, { type: "resend", ids: [1] }, accept),
+		"drop",
+	);
+
+	assert.equal(fateAfter(click(2), { ...accept, leadsAway: false }), "post");
+	assert.equal(fateAfter(click(2, { action: "other button" }), accept), "post");
+	assert.equal(fateAfter(click(2, { opening: 2 }), accept), "post");
+	assert.equal(fateAfter(click(2, { doubt: "other entries" }), accept), "post");
+	assert.equal(fateAfter(accept, click(2, { doubt: "other entries" })), "post");
+	assert.equal(fateAfter(accept, { type: "stay", isCertain: true }, { type: "shown", id: 1 }, click(2)), "post");
+});

@@ -32,9 +32,11 @@ export function noteVisit(signal) {
  * @param {Missed["ref"]} ref
  * @param {string | undefined} reason
  * @param {Missed["showAgain"]} showAgain shows it on another page
+ * @param {boolean} [isLeaving] the next page of another submit follows
  */
-export function noteRefusal(ref, reason, showAgain) {
-	if (reason && visit && !visit.aborted) missed.push({ ref, shownIn: findForm(ref), reason, showAgain });
+export function noteRefusal(ref, reason, showAgain, isLeaving) {
+	if (reason && (isLeaving || (visit && !visit.aborted)))
+		missed.push({ ref, shownIn: findForm(ref), reason, showAgain });
 }
 
 /** Forgets the refusals of a form that is submitted again. @param {Element} form */

@@ -1,20 +1,22 @@
 // What the page knows about one submit apart from its state: its form, its data, its requests, and how it shows the answer.
 
-import { lostTexts, setValueIn, snapshotOf, valueIn } from "../fields/snapshot.js";
+import { hasSameEntries, lostTexts, setValueIn, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
 import { showAcceptance } from "../forms/acceptance.js";
 import { TOKEN, EDIT } from "../forms/controls.js";
 import { onFormData } from "../forms/edits.js";
+import { quote } from "../forms/quote.js";
 import { quoteEntries, showQuietRefusal, showRefusal } from "../forms/refusal.js";
 import { addressOf, headersOf } from "../forms/request.js";
 import { Save } from "../forms/save.js";
 import { showSaved } from "../forms/saved.js";
 import { upload } from "../forms/upload.js";
-import { addressNow, isOnPath } from "../page/address.js";
+import { addressNow, isOnPath, pathAndQuery } from "../page/address.js";
 import { alert, clearAlerts, findForm, formsIn, heirOf, linkTo, offerResend, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { attribute } from "../page/html.js";
+import { showQuote } from "../page/quotes.js";
 import { aboutOf, recordOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { expect } from "../updates/pending.js";
@@ -216,6 +218,14 @@ export class Submission {
 		return answer.reply === "accepted" && this.nextPage(answer) ? { ...answer, reply: "next page" } : answer;
 	}
 
+	/** Reports whether it is accepted, and its answer names another page than the one on which it was made. */
+	get leadsAway() {
+		const { next } = this.current.answer;
+		if (!next || this.isAutomatic) return false;
+		const url = new URL(next, location.href);
+		return url.origin !== location.origin || pathAndQuery(url) !== this.from;
+	}
+
 	/** Returns the page that follows an accepted submit, or undefined if this page stays. @param {Answer} answer */
 	nextPage({ next }) {
 		if (!next || this.hasLeft || !isOnPath(this.from)) return;
@@ -249,6 +259,27 @@ export class Submission {
 		if (flash) showFlash(flash);
 		this.save.end(this.element);
 		this.end({ status: "accepted", next });
+	}
+
+	/**
+	 * Reports that the submit is not sent, and quotes what differs from the accepted one. The form is about to leave, so both
+	 * stand outside of it.
+	 * @param {Submission} accepted
+	 * @param {boolean} isLeaving the next page is still to come
+	 */
+	reportDropped(accepted, isLeaving) {
+		const message = translate("Your later changes were not saved.");
+		const stored = lostTexts(accepted.snapshot, null, true);
+		const texts = lostTexts(this.snapshot, null, true).filter((text) => !stored.includes(text));
+		const show = () => {
+			showQuote(message);
+			quote(undefined, texts);
+		};
+		this.current.change?.drop();
+		if (hasSameEntries(this.snapshot, snapshotOf(this.element))) setSubmitted(this.element, true); // no draft invites a second record
+		show();
+		noteRefusal(this, message, show, isLeaving);
+		this.end({ status: "refused", code: "not_sent", message });
 	}
 
 	/** Reports that the submit was carried out before later ones, and offers to do it again. @param {number} id */

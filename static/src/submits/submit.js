@@ -5,6 +5,7 @@ import { ENTRIES, formOf } from "../fields/fields.js";
 import { noteSubmit, resetSent, scriptedIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
 import { preventRestoring } from "../forms/acceptance.js";
+import { EDIT } from "../forms/controls.js";
 import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
 import { rerender, setReserved } from "../forms/rerender.js";
 import { dropSignIn } from "../forms/drafts.js";
@@ -135,6 +136,7 @@ function click(submission, counts) {
 		needsUpload,
 		isAutomatic,
 		inherits: submission.inherited.size > 0,
+		opening: openingOf(submission, place),
 	};
 	const previous = state.submits.filter((other) => isBusy(other) && other.place === click.place).pop();
 	submission.previous = previous && submissions.get(previous.id);
@@ -166,6 +168,18 @@ function click(submission, counts) {
 		replaced?.current.isOffered && hiddenOf(replaced) !== hiddenOf(submission) && replaced.current.answer.message;
 	if (warning) showFlash(warning);
 	return outcome;
+}
+
+/**
+ * Returns a number for the time in which a dialog with an address stays open. An edit corrects the same record, so its
+ * submits have none.
+ * @param {Submission} submission
+ * @param {number} place
+ */
+function openingOf({ dialog, form, isAutomatic }, place) {
+	if (!dialog?.hasAttribute("data-ls-modal") || isAutomatic || dom(form).matches(EDIT) || countsEachClick(form)) return;
+	const earlier = state.submits.filter((one) => one.place === place && one.opening).pop();
+	return earlier && !submissions.get(earlier.id)?.hasLeft ? earlier.opening : ++count;
 }
 
 /** @param {Element} element */
@@ -250,7 +264,7 @@ async function perform(command, submit, submission) {
 		if (answer.user != null) users.set(submission.id, answer.user);
 		const wasStored = submitOf(id)?.state === "stored";
 		if (wasStored && answer.next === undefined) dropFlash(); // it says that the submit is being processed
-		dispatch({ type: "reply", id, reply: answer.reply, isRepeat: answer.isRepeat });
+		dispatch({ type: "reply", id, reply: answer.reply, isRepeat: answer.isRepeat, leadsAway: submission.leadsAway });
 	};
 	const next = submission.nextPage(submission.current.answer);
 	switch (command.type) {
@@ -270,6 +284,9 @@ async function perform(command, submit, submission) {
 			if (command.status === "accepted")
 				return concludeAccepted(id, submission, command.wasDoneBefore && !submit.isAutomatic);
 			return concludeFailed(submit, submission, command.status);
+		case "drop":
+			submission.reportDropped(/** @type {Submission} */ (submissions.get(command.after)), !!state.exit);
+			return dispatch({ type: "shown", id });
 		case "reset":
 			return reset(id, submission);
 		case "offer":

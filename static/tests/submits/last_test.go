@@ -1,0 +1,163 @@
+package submits_test
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+	"testing"
+
+	"github.com/a-h/templ"
+	"github.com/go-chi/chi/v5"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
+	"github.com/lockstep-go/lockstep/views"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+const (
+	withVisits = `data-ls-visit="/"`
+	inDialog   = `<dialog open data-ls-modal="/teas">`
+	isOnList   = `location.search === "" && !window.x && document.readyState === "complete"`
+	notSaved   = "Your later changes were not saved.|You had entered: Tea pot"
+	messages   = `[...document.querySelectorAll("[data-ls-flash] p, [data-ls-outcome]")].map((p) => p.textContent).filter((text) => text !== "Added.").join("|")`
+)
+
+// teaSite shows a form at /teas?new=1, after the start tag around. Its answer leads to /teas.
+type teaSite struct {
+	*fixture.Site
+	routes http.Handler
+}
+
+func openTeaSite(t *testing.T, p fixture.Window, attributes, around string, answer web.Answer, opts ...views.FormOption) *teaSite {
+	s := &teaSite{Site: fixture.NewSite(t)}
+	page := func(r *http.Request) (templ.Component, error) {
+		form := fixture.Parts()
+		if r.URL.Query().Has("new") {
+			form = fixture.Parts(around, fixture.Within(views.Object(fixture.Desks.Ref("a")),
+				fixture.Within(views.Form(fixture.AddNote, "/teas", opts...), fixture.NoteFields("x"))))
+		}
+		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Teas</title><link rel="icon" href="/lockstep/none">`, views.Script(),
+			`</head><body `, attributes, `>`, views.Flash(), `<main><a id="add" href="/teas?new=1">New</a>`, form, `</main></body></html>`), nil
+	}
+	r := chi.NewRouter()
+	r.Use(s.Live.Middleware)
+	r.Get("/teas", s.Live.Page(page))
+	r.Post("/teas", web.Action(s.Live, fixture.AddNote, web.To(fixture.Desks.Ref("a")), answer))
+	s.routes = r
+	s.hold(func(*http.Request) bool { return false })
+	s.Tick("a")
+	p.Goto(s.URL + "/teas?new=1")
+	fixture.Connected(p)
+	return s
+}
+
+var toList = web.Answer{Next: "/teas", Flash: "Added."}
+
+// hold delays the requests that match until its result is called.
+func (s *teaSite) hold(matches func(*http.Request) bool) (release func()) {
+	held, release := context.WithCancel(s.T.Context())
+	s.InterceptWith(func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
+		if matches(r) {
+			<-held.Done()
+		}
+		s.routes.ServeHTTP(w, r)
+	})
+	return release
+}
+
+func TestS48_DialogWithAnAddressSendsNoSubmitAfterItsLast(t *testing.T) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+		wantOneTea := func(t *testing.T, s *teaSite) {
+			t.Helper()
+			p.WaitFor(isOnList)
+			fixture.WaitJS(p, messages, notSaved)
+			s.WantNotes("a", "Tea po")
+		}
+		for name, attributes := range map[string]string{"before the answer": withVisits, "before the answer, without visits": ""} {
+			t.Run(name, func(t *testing.T) {
+				s := openTeaSite(t, p, attributes, inDialog, toList, views.FormWarnsUnsaved())
+				release := s.hold(fixture.IsSubmit)
+				p.Type("#x", "Tea po\rt\r")
+				release()
+				wantOneTea(t, s)
+			})
+		}
+		t.Run("while the next page loads", func(t *testing.T) {
+			s := openTeaSite(t, p, withVisits, inDialog, toList, views.FormWarnsUnsaved())
+			release := s.hold(func(r *http.Request) bool { return *r.URL == url.URL{Path: "/teas"} && !fixture.IsSubmit(r) })
+			p.Type("#x", "Tea po\r")
+			p.WaitFor(`document.body.hasAttribute("data-ls-loading")`)
+			p.Keys("t\r")
+			release()
+			wantOneTea(t, s)
+
+			// No draft invites the user to send it again.
+			p.Eval(fixture.GoBack, nil)
+			p.WaitFor(`window.x?.value === ""`)
+		})
+		t.Run("and then Escape", func(t *testing.T) {
+			s := openTeaSite(t, p, withVisits, inDialog, toList)
+			release := s.hold(fixture.IsSubmit)
+			p.Type("#x", "Tea po\rt\r\x1b")
+			p.WaitFor(`!document.querySelector("dialog[open]")`)
+			release()
+			wantOneTea(t, s)
+		})
+	})
+}
+
+func TestS48_DialogWithAnAddressSendsTheSubmitsThatItsFirstDoesNotEnd(t *testing.T) {
+	p := fixture.InChromium(t)
+	t.Run("the first is refused", func(t *testing.T) {
+		s := openTeaSite(t, p, withVisits, inDialog, toList)
+		release := s.hold(fixture.IsSubmit)
+		p.Type("#x", "bad\r\b\b\bgood\r")
+		release()
+		p.WaitFor(isOnList + ` || !x.form.ariaBusy`)
+		s.WantNotes("a", "good")
+	})
+	t.Run("the dialog stays", func(t *testing.T) {
+		s := openTeaSite(t, p, withVisits, inDialog, web.Answer{Next: "/teas?new=1"})
+		release := s.hold(fixture.IsSubmit)
+		p.Type("#x", "One\rTwo\r")
+		release()
+		p.WaitFor(noFormIsBusy)
+		s.WantNotes("a", "One", "Two")
+	})
+	t.Run("the dialog was opened again", func(t *testing.T) {
+		s := openTeaSite(t, p, withVisits, inDialog, toList)
+		release := s.hold(fixture.IsSubmit)
+		p.Eval(`{ const real = setTimeout; window.setTimeout = (f, ms) => real(f, ms === 3000 ? 0 : ms) }; 0`, nil) // the wait of a visit
+		p.Type("#x", "Tea\r\x1b")
+		p.WaitFor(isOnList)
+		p.Click("#add")
+		p.WaitFor(`!!window.x`)
+		p.Type("#x", "Cup\r")
+		release()
+		p.WaitFor(isOnList)
+		s.WantNotes("a", "Tea", "Cup")
+	})
+}
+
+func TestS48_FormThatIsLeftSendsNoPartOfAText(t *testing.T) {
+	cases := []struct {
+		name, around string
+		answer       web.Answer
+		options      []views.FormOption
+	}{
+		{"page", "", toList, nil},
+		{"each click counts", inDialog, toList, []views.FormOption{views.FormCountsEachClick()}},
+		{"dialog that closes", "<dialog open>", web.Answer{Stay: true}, []views.FormOption{views.FormClosesDialog()}},
+	}
+	p := fixture.InChromium(t)
+	for _, c := range cases {
+		t.Run(c.name, func(t *testing.T) {
+			s := openTeaSite(t, p, withVisits, c.around, c.answer, c.options...)
+			release := s.hold(fixture.IsSubmit)
+			p.Type("#x", "Tea po\rt\r")
+			release()
+			p.WaitFor(`!window.x || x.closest("dialog")?.open === false`)
+			s.WantNotes("a", "Tea po", "Tea pot")
+		})
+	}
+}
