@@ -1,0 +1,255 @@
+package submits_test
+
+import (
+	"context"
+	"fmt"
+	"testing"
+
+	"github.com/a-h/templ"
+
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
+	"github.com/lockstep-go/lockstep/views"
+)
+
+// presser makes real clicks and keys, but decides their count, their time and their kind of pointer. So a test can wait for an answer
+// between two presses, however slow the machine is.
+type presser struct{ fixture.Window }
+
+func openPresser(s *fixture.Site, p fixture.Window) presser {
+	s.Tick("a")
+	s.Open(p)
+	p.Eval(`window.press = {time: 0, count: 1, isHeld: false, pointer: "mouse"}; window.submits = 0
+		const {get: detail} = Object.getOwnPropertyDescriptor(UIEvent.prototype, "detail")
+		Object.defineProperty(UIEvent.prototype, "detail", {get() { return detail.call(this) && press.count }})
+		Object.defineProperty(Event.prototype, "timeStamp", {get: () => press.time})
+		Object.defineProperty(KeyboardEvent.prototype, "repeat", {get: () => press.isHeld})
+		Object.defineProperty(PointerEvent.prototype, "pointerType", {get: () => press.pointer})
+		for (const type of ["submit", "invalid"]) addEventListener(type, () => submits++, true)`, nil)
+	return presser{p}
+}
+
+func (p presser) clickAgain(selector string) {
+	p.Eval(`press.count = 2`, nil)
+	p.Click(selector)
+	p.Eval(`press.count = 1`, nil)
+}
+
+func (p presser) holdEnter() {
+	p.Eval(`press.isHeld = true`, nil)
+	p.Keys("\r")
+	p.Eval(`press.isHeld = false`, nil)
+}
+
+func (p presser) pass(milliseconds int) { p.Eval(fmt.Sprint(`press.time += `, milliseconds), nil) }
+
+// wantSubmits waits until the forms are ready, and checks how often the browser has submitted or refused one since the last call.
+func (p presser) wantSubmits(t *testing.T, want int) {
+	t.Helper()
+	p.WaitFor(noFormIsBusy)
+	fixture.WantJS(t, p, `(count => (submits = 0, count))(submits)`, fmt.Sprint(want))
+}
+
+// pressForm adds a note to the desk "a".
+func pressForm(key string, content any, opts ...views.FormOption) templ.Component {
+	return fixture.Within(views.Form(fixture.AddNote, "/note/a", append(opts, views.FormKey(key))...), content)
+}
+
+func pressSite(t *testing.T, body ...any) *fixture.Site {
+	return fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), body...))
+}
+
+func TestS48_RepeatedPressDoesNotSendTheFormAfterItsReset(t *testing.T) {
+	click, enter := func(p presser) { p.Click("#x-go") }, func(p presser) { p.Keys("\r") }
+	tap := func(p presser) {
+		p.Eval(`press.pointer = "touch"`, nil)
+		p.Click("#x-go")
+		p.Eval(`press.pointer = "mouse"`, nil)
+	}
+	space := func(p presser) { p.Type("#x-go", " ") }
+	repeats := []struct {
+		name          string
+		first, second func(presser)
+	}{
+		{"double click", click, func(p presser) { p.clickAgain("#x-go") }},
+		{"held Enter", enter, func(p presser) { p.pass(5000); p.holdEnter() }},
+		{"second Enter", enter, enter},
+		{"second Space", space, space},
+		{"second tap", tap, tap},
+	}
+	fixture.AlwaysInEachBrowser(t, func(t *testing.T, window fixture.Window) {
+		s := pressSite(t, pressForm("x", fixture.NoteFields("x")))
+		p := openPresser(s, window)
+		var want []string
+		for _, repeat := range repeats {
+			p.Type("#x", repeat.name)
+			repeat.first(p)
+			p.wantSubmits(t, 1)
+			p.pass(999)
+			repeat.second(p)
+			p.wantSubmits(t, 0)
+			want = append(want, repeat.name)
+		}
+		s.WantNotes("a", want...)
+	})
+}
+
+func TestS48_PressIsNoRepeatAfterAPauseOrAnEntry(t *testing.T) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, window fixture.Window) {
+		s := pressSite(t, pressForm("x", fixture.NoteFields("x")), pressForm("y", fixture.NoteFields("y")))
+		p := openPresser(s, window)
+		for _, keys := range []string{"one\r", "two\r", "\t\t\r"} {
+			p.Type("#x", keys)
+			p.wantSubmits(t, 1)
+		}
+		p.Type("#x", "three\r")
+		p.wantSubmits(t, 1)
+		// The second counts from the last Enter, also if that was ignored.
+		for range 3 {
+			p.pass(600)
+			p.Keys("\r")
+		}
+		p.wantSubmits(t, 0)
+		p.pass(1000)
+		p.Keys("\r")
+		p.wantSubmits(t, 1)
+		// Two single clicks are two submits.
+		p.Type("#x", "four")
+		for range 2 {
+			p.Click("#x-go")
+			p.wantSubmits(t, 1)
+		}
+		s.WantNotes("a", "one", "two", "", "three", "", "four", "")
+	})
+}
+
+func TestS48_RepeatedPressKeepsToTheEntriesOfEachKindOfControl(t *testing.T) {
+	kinds := []struct{ name, html, enter, want string }{
+		{"number", `<input id="x" type="number" name="text" value="1">`, `x.value = 3`, "3"},
+		{"required", `<input id="x" name="text" required>`, `x.value = "hello"`, "hello"},
+		{"select", `<select id="x" name="text"><option>a<option>b</select>`, `x.value = "b"`, "b"},
+		{"radio", `<input type="radio" name="text" value="a" checked><input id="x" type="radio" name="text" value="b">`, `x.click()`, "b"},
+		{"widget", `<input id="x" type="hidden" name="text" value="0">`, `x.value = 5`, "5"},
+	}
+	window := fixture.InChromium(t)
+	for _, kind := range kinds {
+		t.Run(kind.name, func(t *testing.T) {
+			s := pressSite(t, pressForm("x", kind.html+`<button id="use" type="button">Use</button><button id="go">Go</button>`))
+			p := openPresser(s, window)
+			p.Eval(`use.onclick = () => { `+kind.enter+` }; go.form.onreset = () => x.dispatchEvent(new Event("input", {bubbles: true})); 0`, nil)
+			p.Click("#use")
+			p.Click("#go")
+			p.wantSubmits(t, 1)
+			p.clickAgain("#go")
+			p.wantSubmits(t, 0)
+			s.WantNotes("a", kind.want)
+		})
+	}
+}
+
+func TestS48_RepeatedPressDoesNotSendAFormThatAScriptSubmits(t *testing.T) {
+	window := fixture.InChromium(t)
+	for _, call := range []string{`x.form.requestSubmit()`, `Lockstep.submit(x.form)`} {
+		s := pressSite(t, pressForm("x", `<textarea id="x" name="text"></textarea>`))
+		p := openPresser(s, window)
+		p.Eval(`x.onkeydown = (event) => { if (event.key === "Enter") event.preventDefault(), `+call+` }; 0`, nil)
+		p.Type("#x", "once\r")
+		fixture.WantOutcomes(t, p, "accepted")
+		p.Keys("\r")
+		p.holdEnter()
+		p.WaitFor(noFormIsBusy)
+		s.WantNotes("a", "once")
+	}
+}
+
+func TestS45_S48_RepeatedPressCountsInALoneButtonAndWithTheOption(t *testing.T) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, window fixture.Window) {
+		s := pressSite(t, buttonForm("plus", "/note/a"), pressForm("x", fixture.NoteFields("x"), views.FormCountsEachClick()))
+		p := openPresser(s, window)
+		for _, press := range []func(){
+			func() { p.Click("#plus") },
+			func() { p.clickAgain("#plus") },
+			func() { p.Type("#plus", "\r") },
+			func() { p.Keys("\r") },
+			p.holdEnter,
+			func() { p.Type("#x", "a"); p.Click("#x-go") },
+			func() { p.clickAgain("#x-go") },
+		} {
+			press()
+			p.wantSubmits(t, 1)
+		}
+		s.WantNotes("a", "plus", "plus", "plus", "plus", "plus", "a", "")
+	})
+}
+
+func TestS48_HeldEnterSendsAFormWithFieldsOnce(t *testing.T) {
+	s := pressSite(t, pressForm("x", `<input id="x" name="text" value="1">`))
+	p := openPresser(s, fixture.InChromium(t))
+	p.Type("#x", "\r")
+	p.wantSubmits(t, 1)
+	p.holdEnter()
+	p.wantSubmits(t, 0)
+}
+
+// Each case has the HTML before the first click, which is on its first element, and the HTML after it.
+func TestS48_SecondClickDoesNotReachAControlThatTheFirstHasPutThere(t *testing.T) {
+	const link, equalLink = `<a href="#2">2</a>`, `<a href="#3">Next</a>`
+	cases := []struct {
+		name, before, after string
+		isReached           bool
+	}{
+		{"row in place of a page number", link, `<a href="#tea">Tea</a>`, false},
+		{"checkbox", link, `<input type="checkbox">`, false},
+		{"button in place of a text", `<b>Open</b>`, `<button>Delete</button>`, false},
+		{"equal button in a dialog", `<button>Delete</button>`, `<dialog><button>Delete</button></dialog>`, false},
+		{"equal link", `<a href="#2">Next</a>`, equalLink, true},
+		{"link with the same id", `<a id="next" href="#2">May</a>`, `<a id="next" href="#3">June</a>`, true},
+		{"field of a label", `<label for="box">Box</label>`, `<input id="box" type="checkbox">`, true},
+		{"neighbor of a control that has stayed", link, `<button>Other</button>` + link, true},
+	}
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, window fixture.Window) {
+		p := openPresser(pressSite(t, `<div id="stage"></div><input id="box" type="checkbox">`), window)
+		p.Eval(`window.policy = window.trustedTypes?.createPolicy("test", {createHTML: (html) => html}) ?? {createHTML: (html) => html}
+			stage.onclick = (event) => { event.preventDefault(); window.isReached = true }; 0`, nil)
+		for _, c := range cases {
+			p.Eval(fmt.Sprintf(`stage.innerHTML = policy.createHTML(%q)`, c.before), nil)
+			p.Click("#stage > *")
+			p.Eval(fmt.Sprintf(`isReached = false; stage.innerHTML = policy.createHTML(%q)
+				if (stage.children[1]) stage.prepend(stage.children[1])
+				stage.querySelector("dialog")?.showModal()`, c.after), nil)
+			p.clickAgain("#stage :is(a,input,button):last-child")
+			if got := p.Bool(`isReached`); got != c.isReached {
+				t.Errorf("%s: the second click has arrived = %t", c.name, got)
+			}
+		}
+	})
+}
+
+func TestS48_RepeatedEnterSubmitsNothingThatTheFirstHasFocused(t *testing.T) {
+	grid := func(ctx context.Context) templ.Component {
+		return fixture.Parts(`<input id="a" data-then="b"><input id="b" data-then="c"><input id="c"`, views.Field(ctx, "text", "grid"), `>`)
+	}
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, window fixture.Window) {
+		s := pressSite(t, `<button id="toField" data-then="x">New</button><button id="toButton" data-then="drop">Delete</button>`,
+			`<button id="menu" data-then="item">Menu</button><button id="item" data-then="menu">Item</button>`,
+			pressForm("x", fixture.NoteFields("x")), buttonForm("drop", "/note/a"), pressForm("grid", grid))
+		p := openPresser(s, window)
+		p.Eval(`document.addEventListener("keydown", (event) => {
+			const {then} = event.target.dataset
+			if (then && event.key === "Enter") event.preventDefault(), window[then].focus()
+		})`, nil)
+		for _, opener := range []string{"#toField", "#toButton"} {
+			p.pass(1000)
+			p.Type(opener, "\r\r")
+			p.holdEnter()
+			p.wantSubmits(t, 0)
+		}
+		// Quick keys that store nothing else arrive, but a held one stops.
+		p.pass(1000)
+		p.Type("#menu", "\r\r\r")
+		p.holdEnter()
+		fixture.WantJS(t, p, `document.activeElement.id`, "item")
+		p.pass(1000)
+		p.Type("#a", "\r\r")
+		fixture.WantJS(t, p, `document.activeElement.id`, "c")
+	})
+}
