@@ -37,7 +37,8 @@ const NOT_CHANGEABLE = "[type=hidden],[type=submit],[type=image],[type=button],[
  * @property {boolean} isCovered a modal dialog was open
  * @property {number} until the time up to which a key or tap repeats it
  * @property {[number, number]} [point] of a click or tap
- * @property {{record: string, entries: string[]}} [sent] what it has submitted, until the user enters something
+ * @property {{record: string, controls: Element[], entries: string[]}} [sent] what it has submitted, until the user enters
+ *     something
  */
 
 /** @type {Press | undefined} the last press that was no repeat */
@@ -97,14 +98,22 @@ function noteOtherRows() {
 
 /**
  * Notes the entries that the last press submits: the controls that the user can change, and the hidden inputs that they have
- * changed through a widget. A button that only renders the form again submits none.
+ * changed through a widget. It is called at the click and again at the submit, because a listener can change the values.
  * @param {Element | null | undefined} form
  * @param {HTMLElement | null} [button]
  */
 function noteSent(form, button) {
-	if (!first || first.sent || !form || !dom(form).matches(FORM) || dom(button)?.name === FIELD) return;
-	const controls = controlsIn(form).filter((control) => !control.matches(NOT_CHANGEABLE) || hasEntry(control));
-	first.sent = { record: recordOf(form), entries: controls.map(describeEntry) };
+	if (!first || !form || !dom(form).matches(FORM) || dom(button)?.name === FIELD) return;
+	const { record, controls } = first.sent ?? {
+		record: recordOf(form),
+		controls: controlsIn(form).filter((control) => !control.matches(NOT_CHANGEABLE) || hasEntry(control)),
+	};
+	if (record === recordOf(form)) first.sent = { record, controls, entries: controls.map(describeEntry) };
+}
+
+/** A submit whose outcome is not known is sent again by the same key or click. @type {import("./submission.js").Observer["end"]} */
+function onOutcome(_, { status }) {
+	if (first && status === "unknown") first.sent = undefined;
 }
 
 /**
@@ -152,6 +161,11 @@ const recentPress = (kind, event) => (first?.kind === kind && event.timeStamp < 
 function ignore(event) {
 	event.preventDefault();
 	event.stopImmediatePropagation(); // htmx sends a button with hx-post at its click
+}
+
+/** @param {PointerEvent} event */
+function onPointer({ pointerType }) {
+	pointerKind = pointerType === "touch" ? "tap" : "click";
 }
 
 /** @param {MouseEvent} event */
@@ -204,13 +218,7 @@ function onInput({ target, isTrusted }) {
 
 /** Called once. */
 export function watchPresses() {
-	addEventListener(
-		"pointerdown",
-		({ pointerType }) => {
-			pointerKind = pointerType === "touch" ? "tap" : "click";
-		},
-		true,
-	);
+	addEventListener("pointerdown", onPointer, true);
 	addEventListener("mousedown", onMouse, true); // it would move the focus
 	addEventListener("click", onMouse, true);
 	addEventListener("keydown", onKey, true);
@@ -218,5 +226,5 @@ export function watchPresses() {
 	addEventListener("lockstep:visit", noteOtherRows, true);
 	// A form needs no button, and Lockstep.submit dispatches no event.
 	addEventListener("submit", ({ target, submitter }) => noteSent(formOf(target), submitter), true);
-	observers.push({ begin: ({ form, isAutomatic }) => isAutomatic || noteSent(form), end() {} });
+	observers.push({ begin: ({ form, isAutomatic }) => isAutomatic || noteSent(form), end: onOutcome });
 }

@@ -163,8 +163,10 @@ func TestS48_RepeatedPressDoesNotSendAFormThatAScriptSubmits(t *testing.T) {
 
 func TestS45_S48_RepeatedPressCountsInALoneButtonAndWithTheOption(t *testing.T) {
 	fixture.InEachBrowserIfFull(t, func(t *testing.T, window fixture.Window) {
-		s := pressSite(t, buttonForm("plus", "/note/a"), pressForm("x", fixture.NoteFields("x"), views.FormCountsEachClick()))
+		s := pressSite(t, pressForm("plus", `<input id="stamp" type="hidden" name="text"><button id="plus">+1</button>`),
+			pressForm("x", fixture.NoteFields("x"), views.FormCountsEachClick()))
 		p := openPresser(s, window)
+		p.Eval(`plus.onclick = () => { stamp.value = "plus" }; 0`, nil) // the user has not entered that
 		for _, press := range []func(){
 			func() { p.Click("#plus") },
 			func() { p.clickAgain("#plus") },
