@@ -1,5 +1,6 @@
 // A fresh copy of the page, for scopes whose token the server no longer accepts.
 
+import { urlNow } from "../page/address.js";
 import { parsePage } from "../page/html.js";
 import { languageOf } from "../page/language.js";
 import { reloadOnce } from "./deploy.js";
@@ -26,7 +27,7 @@ async function loadCopy(withLazy) {
 	/** @type {Record<string, string>} */
 	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
 	if (withLazy) headers["Lockstep-Form"] = "*";
-	const response = await fetch(location.href, { headers, cache: "no-store", redirect: "manual" });
+	const response = await fetch(urlNow().href, { headers, cache: "no-store", redirect: "manual" });
 	if (response.type === "opaqueredirect" || response.status === 401 || response.status === 403) return null;
 	if (response.status >= 500) throw new Error(response.statusText);
 	if (!response.ok) return { scopes: [] };
@@ -49,7 +50,7 @@ async function loadCopy(withLazy) {
  * @returns {Promise<Element | string>} the scope, or the status "denied" or "gone"; rejected if the server could not be reached
  */
 export async function findScope(asker, names, needsLazy) {
-	if (!copy || address !== location.href || askers.has(asker)) {
+	if (!copy || address !== urlNow().href || askers.has(asker)) {
 		// a scope asks again if the server has restarted again
 		const mine = loadCopy(needsLazy());
 		const forget = () => {
@@ -58,7 +59,7 @@ export async function findScope(asker, names, needsLazy) {
 		copy = mine;
 		copy.then(() => setTimeout(forget, KEPT), forget);
 		askers = new Set();
-		address = location.href;
+		address = urlNow().href;
 	}
 	askers.add(asker);
 	const found = await copy;

@@ -1,5 +1,7 @@
 // Redirects to another origin, which fetch reports as it reports a lost network.
 
+import { urlNow } from "../page/address.js";
+
 const REPORTED = 100; // ms within which a browser reports why it has blocked a request
 
 /**
@@ -10,12 +12,12 @@ const REPORTED = 100; // ms within which a browser reports why it has blocked a 
  * @returns {Promise<(() => void) | undefined>} what follows the redirect
  */
 export async function findSignIn(url, signal) {
-	for (const address of [location.href, url]) {
+	for (const address of [urlNow().href, url]) {
 		const get = (/** @type {RequestRedirect} */ redirect) =>
 			fetch(address, { redirect, signal, cache: "no-store", headers: { "Lockstep-Background": "1" } });
 		if ((await get("manual")).status) continue;
 		const isFollowed = await get("follow").catch(() => signal.aborted);
-		if (!isFollowed) return () => (address === url ? location.assign(url) : location.reload());
+		if (!isFollowed) return () => (address === location.href ? location.reload() : location.assign(address));
 	}
 }
 

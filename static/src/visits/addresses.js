@@ -1,6 +1,7 @@
 // Decides which addresses visits cover. The element with data-ls-visit is the root, and the attribute lists the paths
 // that visits cover besides the page's own.
 
+import { addressNow, isOnPath, resolve, urlNow } from "../page/address.js";
 import { dom } from "../page/dom.js";
 
 export const ROOT = "[data-ls-visit]";
@@ -9,8 +10,11 @@ export const ROOT = "[data-ls-visit]";
 
 export const findRoot = (page = document) => page.querySelector(ROOT);
 
-/** @param {Address} url */
-export const isOwnPath = (url) => url.origin === location.origin && url.pathname === location.pathname;
+/** Reports whether an address has the path of the browser's history entry. @param {Address} url */
+export const isEntryPath = (url) => url.origin === location.origin && url.pathname === location.pathname;
+
+/** Reports whether an address has the path of the page that is shown, or that Back or Forward has chosen. @param {Address} url */
+export const isOwnPath = (url) => isEntryPath(url) || (url.origin === location.origin && isOnPath(url.pathname));
 
 /** @param {string} url */
 export const withoutFragment = (url) => url.split("#")[0];
@@ -43,7 +47,7 @@ export function covers(url) {
 export function isVisit(url) {
 	if (!covers(url)) return false;
 	if (!url.href.includes("#")) return true;
-	return listsPaths() && !(isOwnPath(url) && url.search === location.search);
+	return listsPaths() && url.pathname + url.search !== addressNow();
 }
 
 /**
@@ -55,7 +59,7 @@ export function addressOf(form, submitter) {
 	/** @param {string} name @returns {string} */
 	const setting = (name) => submitter?.getAttribute(`form${name}`) ?? dom(form).getAttribute(name) ?? "";
 	if (!dom(form).closest(ROOT) || !/^(get)?$/i.test(setting("method")) || setting("target")) return;
-	const url = new URL(setting("action") || withoutFragment(location.href), document.baseURI);
+	const url = resolve(setting("action") || withoutFragment(urlNow().href));
 	if (!covers(url)) return;
 	url.search = String(new URLSearchParams(/** @type {any} */ (new FormData(form, submitter))));
 	if (!url.hash || isVisit(url)) return url.href;

@@ -17,7 +17,7 @@ import { go, isIdle } from "./visit.js";
 /** A guard can ask the user, and asks only once about the same entries. @param {HTMLDialogElement} dialog */
 const mayClose = (dialog) => mayRemove(allWithPortals(dialog, FORM));
 
-/** Handles a click, and reports whether the link leads from the dialog to the page behind it. @param {HTMLAnchorElement} link */
+/** Handles a click, and reports whether the link leads from the dialog to the page behind it. @param {URL | HTMLAnchorElement} link */
 export function closeByLink(link) {
 	const dialog = findModal();
 	if (!dialog?.open || link.origin !== location.origin || link.hash || !closesModal(new URL(link.href))) return false;

@@ -1,6 +1,8 @@
 // Entries of the history. Safari throws after 100 changes in 30 seconds, so this module makes at most 50 and leaves the rest to the
 // application. A change that has to wait, or that the browser refuses, is merged with later ones and written then.
 
+import { followBrowser } from "../page/address.js";
+
 const BURST = 20; // changes that are written without waiting
 const PACE = 1000; // ms for each further change
 const RESERVE = 4; // changes of the burst that scrolling leaves to visits
@@ -55,7 +57,8 @@ export function write(spare) {
 		const state = { ...(isNew ? null : history.state), ...(position ? { lockstep: position } : null) };
 		try {
 			history[isNew ? "pushState" : "replaceState"](state, "", url);
-			if (!isMove || url === from || location.href !== from) return dropChange(); // Chromium refuses without an exception
+			if (location.href !== from) followBrowser();
+			if (url === from || location.href !== from) return dropChange(); // Chromium refuses without an exception
 		} catch {
 			// The application's own calls can exceed the limit.
 		}

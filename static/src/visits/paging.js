@@ -1,6 +1,7 @@
 // Long lists. The children of an element with data-ls-more are its parts. The part with the link to the next page is replaced by that
 // page's parts when the user comes near it, and parts that are far from the window are paused.
 
+import { targetOf } from "../page/address.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { parsePage } from "../page/html.js";
@@ -72,22 +73,22 @@ export function observeLists() {
 /** Adds the page of a link, unless that is in progress. @param {HTMLAnchorElement} link @returns {Promise<boolean>} false if it failed */
 function loadNext(link) {
 	let request = requests.get(link);
-	if (request?.url !== link.href) {
+	if (request?.url !== targetOf(link).href) {
 		const done = replaceLink(link).finally(() => requests.get(link) === request && requests.delete(link));
-		requests.set(link, (request = { url: link.href, done }));
+		requests.set(link, (request = { url: targetOf(link).href, done }));
 	}
 	return request.done;
 }
 
 /** @param {HTMLAnchorElement} link */
 async function replaceLink(link) {
-	const url = link.href;
+	const url = targetOf(link).href;
 	const part = link.closest(PART);
 	if (!part?.isConnected) return true;
 	part.ariaBusy = "true";
 	const page = (await fetchPage(url).catch(() => void setTimeout(observeLists, backoff(++failures))))?.page;
 	part.ariaBusy = null;
-	if (!link.isConnected || link.href !== url) return true; // the page shows another list now
+	if (!link.isConnected || targetOf(link).href !== url) return true; // the page shows another list now
 	const list = /** @type {Element} */ (part.parentElement);
 	const fresh = findCopy(list, page);
 	if (!fresh) return false;
@@ -123,7 +124,7 @@ function focusPart(part) {
 /** Handles a click, and reports whether the link leads to the next page of a list. @param {HTMLAnchorElement} link */
 export function followNext(link) {
 	if (!link.matches(NEXT)) return false;
-	loadNext(link).then((ok) => ok || location.assign(link.href)); // the browser shows what is wrong
+	loadNext(link).then((ok) => ok || location.assign(targetOf(link).href)); // the browser shows what is wrong
 	return true;
 }
 

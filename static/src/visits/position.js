@@ -1,6 +1,6 @@
 // Saves in each history entry how far its page is scrolled, and returns there after Back, Forward and a reload.
 
-import { setBehind } from "../page/address.js";
+import { followBrowser, lastShown, noteShown } from "../page/address.js";
 import { loadLazyScopes, seenLazyScopes } from "../updates/lazy.js";
 import { setPosition, write } from "./history.js";
 import { GESTURES, untilArrival } from "./lazy.js";
@@ -25,34 +25,32 @@ const SCROLLED = 150; // ms after scrolling at which the position is saved
  * @type {"behind" | "restoring" | "current"}
  */
 let state = "current";
-/** @type {URL | undefined} */
-let shown;
 let leftEntry = ""; // the key of the history entry of the shown page, while the state is "behind"
 let gestures = 0; // counts the user's attempts to scroll or click
 let timer = 0;
 
 /** Reports whether the page has visits, lists or lazy parts. The history of other pages is left to the browser. */
 export const keepsPositions = () =>
-	!!shown || !!document.querySelector("[data-ls-visit],[data-ls-more],[data-ls-lazy]");
+	!!lastShown() || !!document.querySelector("[data-ls-visit],[data-ls-more],[data-ls-lazy]");
 
 /** Returns the address of what the page shows. The first call takes it from the browser. */
 export function shownAddress() {
-	shown ??= new URL(location.href);
-	return shown;
+	if (!lastShown()) noteShown(new URL(location.href));
+	return /** @type {URL} */ (lastShown());
 }
 
 /** @param {URL} url of the page that is shown from now on */
 export function setShown(url) {
-	shown = url;
+	noteShown(url);
 	state = "current";
-	setBehind();
 }
 
 /** @param {boolean} isBehind Back or Forward has chosen the history entry of another page */
 export function changeEntry(isBehind) {
 	clearTimeout(timer);
 	state = isBehind ? "behind" : "current";
-	setBehind(isBehind ? shownAddress() : undefined);
+	if (isBehind) noteShown(shownAddress());
+	else followBrowser();
 }
 
 /** Reports whether Back or Forward has chosen a history entry whose page is not shown yet. */

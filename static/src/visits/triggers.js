@@ -2,11 +2,13 @@
 // listener looks for the root when its event comes, so a page without visits is not observed.
 
 import { formOf } from "../fields/fields.js";
+import { targetOf, urlNow } from "../page/address.js";
 import { dom } from "../page/dom.js";
 import {
 	addressOf,
 	filterAddress,
 	findRoot,
+	isEntryPath,
 	isOwnPath,
 	isVisit,
 	listsPaths,
@@ -15,7 +17,7 @@ import {
 } from "./addresses.js";
 import { closeByLink } from "./closing.js";
 import { isLoadAllowed } from "./guards.js";
-import { address, dropChange } from "./history.js";
+import { dropChange } from "./history.js";
 import { findFragment } from "./lazy.js";
 import { closesModal } from "./modal.js";
 import { followNext, PART } from "./paging.js";
@@ -106,10 +108,11 @@ function onClick(event) {
 	const link = dom(event.target).closest?.("a[href]:not([target],[download])");
 	const isModified = event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey;
 	if (!(link instanceof HTMLAnchorElement) || event.defaultPrevented || isModified) return;
-	if (followNext(link) || closeByLink(link)) event.preventDefault();
-	else if (link.closest(ROOT) && isVisit(link)) {
+	const target = targetOf(link);
+	if (followNext(link) || closeByLink(target)) event.preventDefault();
+	else if (link.closest(ROOT) && isVisit(target)) {
 		event.preventDefault();
-		go({ url: link.href, cause: "link", control: link });
+		go({ url: target.href, cause: "link", control: link });
 	} else if (loadsPage(link) && !isLoadAllowed()) event.preventDefault();
 	else saveBeforeLeaving(); // Safari on iOS has no beforeunload
 }
@@ -133,7 +136,7 @@ function onInput(event) {
 	const form = formOf(event.target);
 	const url = form && filterAddress(form);
 	if (!url) return;
-	if (isRestoring() && !isOwnPath(shownAddress())) return; // after Back, the form is one of the page before
+	if (isRestoring() && !isEntryPath(shownAddress())) return; // after Back, the form is one of the page before
 	keepFilters();
 	if (!dom(form).hasAttribute("data-ls-typing")) return;
 	if (dom(form).matches(":invalid")) {
@@ -145,7 +148,7 @@ function onInput(event) {
 
 /** Visits the page that follows a submit. @param {Event} event */
 function onNavigate(event) {
-	const url = new URL(/** @type {CustomEvent} */ (event).detail.url, location.href);
+	const url = new URL(/** @type {CustomEvent} */ (event).detail.url, urlNow().href);
 	if (event.defaultPrevented || !findRoot() || !(listsPaths() || closesModal(url)) || !isVisit(url)) return;
 	event.preventDefault();
 	goToNext(url.href);
@@ -160,7 +163,7 @@ function onPopState() {
 	changeEntry(isBehind);
 	if (isBehind) return goToEntry();
 	cancel();
-	if (!isOwnPath(shownAddress())) return; // the history entry belongs to another script
+	if (!isEntryPath(shownAddress())) return; // the history entry belongs to another script
 	if (position) return restore(position);
 	saveSoon(); // a link to a fragment has added the history entry, and may scroll nothing
 	if (!findFragment()) awaitFragment();
@@ -172,7 +175,7 @@ function onPopState() {
  */
 function isOtherPage(position) {
 	const shown = shownAddress();
-	if (isOwnPath(shown)) return location.search !== shown.search;
+	if (isEntryPath(shown)) return location.search !== shown.search;
 	return position?.path ? position.path !== shown.pathname : listsPaths();
 }
 
@@ -187,7 +190,7 @@ function onStatus(event) {
 	// A visit that is running brings new tokens too.
 	if (performance.now() - renewedAt >= RENEW && isIdle()) {
 		renewedAt = performance.now();
-		go({ url: address(), cause: "renewal", position: currentPosition() });
+		go({ url: urlNow().href, cause: "renewal", position: currentPosition() });
 	}
 	if (isRestoring()) event.preventDefault(); // the default notice is not needed
 }

@@ -18,7 +18,7 @@ import { findModal } from "../page/modal.js";
 import { clearQuotes } from "../page/quotes.js";
 import { withoutChoiceReports } from "../submits/choices.js";
 import { untilFree } from "../updates/waiting.js";
-import { covers, findRoot, isOwnPath, listsPaths, withoutFragment } from "./addresses.js";
+import { covers, findRoot, isEntryPath, listsPaths, withoutFragment } from "./addresses.js";
 import { finishDrafts, withDrafts } from "./drafts.js";
 import { resetFilters } from "./filters.js";
 import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash.js";
@@ -248,9 +248,9 @@ function writeEntry({ cause, position }, { url, response, change }) {
 		setEntry(url.href, isNew);
 		isSearching = cause === "typing";
 	}
-	if (change === "morph" && isOwnPath(url)) return true;
+	if (change === "morph" && isEntryPath(url)) return true;
 	write(-Infinity); // the relative addresses in the page need its own
-	return isOwnPath(url);
+	return isEntryPath(url);
 }
 
 /**

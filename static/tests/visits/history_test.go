@@ -1,6 +1,7 @@
 package visits_test
 
 import (
+	"sync/atomic"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
@@ -84,4 +85,49 @@ func TestAddressThatWaitsIsWrittenBeforeLeavingAndNotAfterBack(t *testing.T) {
 		p.WaitFor(`location.search === "?q=kept"`)
 		p.Quiet()
 	})
+}
+
+func TestDialogClosesAfterSaveWhileItsAddressWaits(t *testing.T) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+		p.BeforeEveryPage(watchHistory)
+		s := openModalSite(t, p, withVisits, byQuery, 20)
+		p.Eval(`window.isRefusing = true`, nil)
+		p.Click("#edit20")
+		p.WaitFor(`!!document.querySelector(":modal #name:focus")`)
+		p.Keys("quick\r")
+		s.wantClosed()
+	})
+}
+
+func TestTokensAreRenewedFromThePageThatIsShown(t *testing.T) {
+	st, p := newListSite(t, nil), fixture.InChromium(t)
+	p.BeforeEveryPage(watchHistory)
+	openList(st, p)
+	p.Eval(`window.isRefusing = true; search("red")`, nil)
+	st.AwaitSubscribed("red-0@1 total@1")
+	var asked atomic.Int32
+	st.AnswerWith(func(h fixture.Heard) []fixture.Frame {
+		if h.Token == "red-0@1" && asked.Add(1) == 1 {
+			return []fixture.Frame{{T: "no", N: h.N, S: h.S, Reason: "stale"}}
+		}
+		return []fixture.Frame{fixture.OK(h)}
+	})
+	p.Eval(`window.statuses = []; addEventListener("lockstep:status", (e) => statuses.push(e.detail.status), true)`, nil)
+	st.CloseAll(1012, "20")
+	st.Await("the subscribe with the token of a fresh copy", func() bool { return asked.Load() > 1 })
+	fixture.WantJS(t, p, `String(statuses.includes("gone"))`, "false")
+}
+
+func TestRelativeAddressesBelongToThePageThatIsShown(t *testing.T) {
+	st, p := newBoardSite(t), fixture.InChromium(t)
+	st.Mux.HandleFunc("GET /other/{name}", writeBoard)
+	openBoard(st, p, "1")
+	followLink(p, "/other/2")
+	p.WaitText("h1", "2")
+	p.Eval(`window.text = Response.prototype.text;`+holdPages+fixture.GoBack, nil)
+	p.WaitFor(`window.deliver`)
+	p.Eval(`Response.prototype.text = text`, nil)
+	followLink(p, "?q=b")
+	p.WaitFor(`location.search === "?q=b"`)
+	fixture.WantJS(t, p, `location.pathname`, "/other/2")
 }
