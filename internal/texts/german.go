@@ -49,6 +49,7 @@ var German = map[string]string{
 	"The server is not available right now. Please try again in a moment.":                                  "Der Server ist gerade nicht verfügbar. Bitte versuchen Sie es gleich noch einmal.",
 	"There are too many requests right now. Please try again in a moment.":                                  "Es gibt gerade zu viele Anfragen. Bitte versuchen Sie es gleich noch einmal.",
 	"There is a new version of this page.":                                                                  "Es gibt eine neue Version dieser Seite.",
+	"Waiting for the server. The page will load as soon as it answers.":                                     "Der Server antwortet nicht. Die Seite wird geladen, sobald er erreichbar ist.",
 	"A file was refused, and the fields after it could not be read. Please enter your changes there again.": "Eine Datei wurde abgelehnt, und die Felder danach konnten nicht gelesen werden. Bitte wiederholen Sie dort Ihre Änderungen.",
 	"These files are too large.":                                                                            "Diese Dateien sind zu groß.",
 	"This has already ended and cannot be started again.":                                                   "Dieser Vorgang ist bereits beendet und kann nicht erneut gestartet werden.",

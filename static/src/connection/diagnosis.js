@@ -1,4 +1,4 @@
-// Finds out why a connection ended before its first frame. Browsers do not report that.
+// Finds out why a request has failed, or a connection has ended before its first frame. Browsers do not report that.
 
 const TIMEOUT = 5000; // ms
 const BLOCKED = 2; // failures after which the transport is taken to be the reason
@@ -19,19 +19,28 @@ export function forgetFailures() {
 /**
  * Asks the server over HTTP, through the same middleware as the connection.
  * @param {URL} base where the server is mounted
- * @returns {Promise<"denied" | "blocked" | "unknown">} "denied" if the viewer must sign in, and "blocked" if the
- * transport does not get through
+ * @param {HeadersInit} [headers]
+ * @returns {Promise<Response | undefined>} undefined if there is no answer
  */
-export async function diagnose(base) {
-	const headers = refusal ? { "Lockstep-Refused": String(refusal) } : undefined;
-	refusal = 0;
-	const response = await fetch(new URL("poll", base), {
+export const probe = (base, headers) =>
+	fetch(new URL("poll", base), {
 		method: "HEAD",
 		headers,
 		cache: "no-store",
 		redirect: "manual",
 		signal: AbortSignal.timeout(TIMEOUT),
 	}).catch(() => undefined);
+
+/**
+ * Returns why a connection has ended before its first frame.
+ * @param {URL} base where the server is mounted
+ * @returns {Promise<"denied" | "blocked" | "unknown">} "denied" if the viewer must sign in, and "blocked" if the
+ * transport does not get through
+ */
+export async function diagnose(base) {
+	const headers = refusal ? { "Lockstep-Refused": String(refusal) } : undefined;
+	refusal = 0;
+	const response = await probe(base, headers);
 	if (!response) return "unknown";
 	if (response.type === "opaqueredirect" || response.status === 401 || response.status === 403) return "denied";
 	if (!response.ok || ++failures < BLOCKED) return "unknown";

@@ -1,5 +1,5 @@
-// Announces the status of the page and of its scopes, and shows the default notice if updates are missing. lockstep.css
-// has its style.
+// Announces the status of the page and of its scopes, and shows the default notice if updates are missing or a visit waits
+// for the server. lockstep.css has its style.
 
 import { MESSAGES } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
@@ -10,6 +10,7 @@ import { translate } from "../page/translate.js";
 const TEXTS = new Map([
 	["reconnecting", () => translate("Connection lost. Reconnecting …")],
 	["offline", () => translate("You are offline. This page may be out of date.")],
+	["waiting", () => translate("Waiting for the server. The page will load as soon as it answers.")],
 	["denied", () => translate("Your access to this page has ended.")],
 	["outdated", () => translate("There is a new version of this page.")],
 	["part", () => translate("A part of this page no longer gets updates.")],
@@ -21,6 +22,7 @@ const TEXTS = new Map([
 const statuses = new Map();
 /** @type {HTMLElement | undefined} */
 let region;
+let isWaiting = false; // the user has asked for a page that the server has not delivered
 
 /** @param {string} status */
 const text = (status) => document.documentElement.getAttribute(`data-ls-text-${status}`) ?? TEXTS.get(status)?.() ?? "";
@@ -45,14 +47,28 @@ export function forgetStatus(scope) {
 	showNotice();
 }
 
-/** Returns the key of the text that the status of the page needs, or else those of its scopes, or "". */
+/** Shows or ends the notice that a visit waits for the server. @param {boolean} waits */
+export function showWaiting(waits) {
+	if (waits === isWaiting) return;
+	isWaiting = waits;
+	showNotice();
+}
+
+/** Returns the key of the text that a visit needs, or else the status of the page, or else those of its scopes, or "". */
 function chooseNotice() {
+	if (isWaiting) return "waiting";
 	const ofPage = statuses.get(document) ?? "";
 	if (TEXTS.has(ofPage)) return ofPage;
 	const shown = new Set([...statuses].filter(([node]) => dom(node).isConnected).map(([, status]) => status));
 	if (shown.has("denied") || shown.has("gone")) return "part";
 	// Without a connection the scopes are reconnecting too, and the application may show that itself.
 	return shown.has("behind") || (ofPage === "connected" && shown.has("reconnecting")) ? "behind" : "";
+}
+
+/** Returns the parent of the notice. The link of a visit that waits can be in any modal dialog, which covers the body. */
+function findPlace() {
+	const dialog = isWaiting ? [...document.querySelectorAll("dialog:modal")].at(-1) : undefined;
+	return (dialog ?? document).querySelector(MESSAGES) ?? dialog ?? document.body;
 }
 
 function showNotice() {
@@ -63,14 +79,15 @@ function showNotice() {
 		region.className = "ls-notice";
 		region.setAttribute("role", "status");
 	}
-	if (!region.isConnected) (document.querySelector(MESSAGES) ?? document.body).append(region);
+	const place = findPlace();
+	if (region.parentNode !== place) place.append(region);
 	if (region.dataset.status === now) return;
 	region.dataset.status = now;
 	region.replaceChildren();
 	if (!now) return;
 	const box = document.createElement("p");
 	box.append(text(now));
-	if (!/reconnecting|offline/.test(now)) {
+	if (!/reconnecting|offline|waiting/.test(now)) {
 		const button = document.createElement("button");
 		button.type = "button";
 		button.append(text("reload"));
@@ -83,6 +100,8 @@ function showNotice() {
 
 /** Called once. */
 export function watchNotice() {
+	// The dialog that has the notice can close, or lose it in an update.
+	for (const type of ["close", "lockstep:update"]) addEventListener(type, () => isWaiting && showNotice(), true);
 	// A visit removes the scopes in its element, or subscribes them again.
 	document.addEventListener("lockstep:visit", (event) => {
 		const root = /** @type {Element} */ (event.target);

@@ -3,7 +3,7 @@
 
 import { backoff } from "./backoff.js";
 import { noteBuild, reloadOnce } from "./deploy.js";
-import { diagnose, forgetFailures } from "./diagnosis.js";
+import { diagnose, forgetFailures, probe } from "./diagnosis.js";
 import { ABILITIES } from "./difference.js";
 import { canInflate, inflate, Sequence } from "./inflate.js";
 import { announceStatus } from "./notice.js";
@@ -74,6 +74,12 @@ function showLater() {
 export const interrupted = () => graceTimer ?? showLater();
 
 const wanted = () => !over && !away && [...scopes.values()].some((scope) => !scope.ended);
+
+/** Reports whether the page has a connection. The client can take a heartbeat to notice its loss. */
+export const isConnected = () => connectedAt > 0;
+
+/** Asks whether the server is there. It needs no connection. */
+export const probeServer = () => probe(base);
 
 function connect() {
 	clearTimeout(retryTimer);

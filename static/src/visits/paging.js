@@ -8,6 +8,7 @@ import { parsePage } from "../page/html.js";
 import { isSameLanguage } from "../page/language.js";
 import { backoff } from "../connection/backoff.js";
 import { removeChildren, replaceElement } from "../updates/tree.js";
+import { isOutage } from "./outage.js";
 
 const LIST = "[data-ls-more]";
 const LINK = "a[rel~=next][href]";
@@ -35,8 +36,8 @@ export const userOf = (page) => page.querySelector("script[data-ls-user]")?.getA
  * @param {string} url
  * @param {AbortSignal} [signal]
  * @param {RequestRedirect} [redirect]
- * @returns {Promise<{response: Response, page?: Document}>} no page for a redirect, a refusal, a file or another language; rejected if
- *     another try may help
+ * @returns {Promise<{response: Response, page?: Document}>} no page for a redirect, a refusal, a file or another language; rejected with a
+ *     Failure of outage.js if another try may help
  */
 export async function fetchPage(url, signal, redirect = "manual") {
 	const response = await fetch(url, { headers: { Accept: "text/html", "Lockstep-Background": "1" }, redirect, mode: "same-origin", signal });
@@ -45,7 +46,7 @@ export async function fetchPage(url, signal, redirect = "manual") {
 	const page = isPage && parsePage(await response.text());
 	if (page) return isSameLanguage(page) ? { response, page } : { response };
 	response.body?.cancel();
-	if (response.status >= 500 || response.status === 429) throw new Error(response.statusText);
+	if (response.status >= 500 || response.status === 429) throw Object.assign(new Error(response.statusText), { status: response.status });
 	return { response };
 }
 
@@ -124,7 +125,8 @@ function focusPart(part) {
 /** Handles a click, and reports whether the link leads to the next page of a list. @param {HTMLAnchorElement} link */
 export function followNext(link) {
 	if (!link.matches(NEXT)) return false;
-	loadNext(link).then((ok) => ok || location.assign(targetOf(link).href)); // the browser shows what is wrong
+	// The browser shows what is wrong, except in an outage, during which replaceLink tries again.
+	loadNext(link).then(async (ok) => ok || (await isOutage()) || location.assign(targetOf(link).href));
 	return true;
 }
 

@@ -6,7 +6,7 @@
 //
 // Only typing is delayed, and only a visit with a position restores it. Each phase ends early if another visit starts.
 
-import { backoff } from "../connection/backoff.js";
+import { showWaiting } from "../connection/notice.js";
 import { makeDue } from "../forms/drafts.js";
 import { distrust } from "../forms/restored.js";
 import { pathAndQuery } from "../page/address.js";
@@ -27,6 +27,7 @@ import { address, dropChange, setEntry, write } from "./history.js";
 import { followFragment } from "./lazy.js";
 import { addressBehind, closedForms, forgetOpener, isSameAddress, showModal, togglesModal } from "./modal.js";
 import { keepLongLists, keepNewerHTML } from "./newer.js";
+import { isOutage, isUnanswered, untilNextTry } from "./outage.js";
 import { fetchLongLists, fetchPage } from "./paging.js";
 import {
 	awaitsPage,
@@ -49,6 +50,7 @@ import { markFresh, staleAddress } from "./stale.js";
 import { announceTitle, resetFocus } from "./swap.js";
 
 const TYPING = 150; // ms after the last key at which a form with data-ls-typing is sent
+const RETRIES = 2; // of a page that gets no answer although the server is there, as in a rolling deploy
 
 /** @typedef {import("./position.js").Position} Position */
 
@@ -72,8 +74,11 @@ let isAwaited = false; // a submit waits for the end of the visit to its next pa
 let isSearching = false; // typing created the current history entry, so more typing replaces it
 let isJumping = false; // this module is making the browser go to a fragment
 
-/** Reports whether the user has not asked to leave the page, so that an outage must not replace it. */
+/** Reports whether the user has not asked to leave the page, so that an error page must not replace it. */
 const isBackground = (/** @type {Visit} */ { cause }) => ["typing", "renewal", "refresh"].includes(cause);
+
+/** Reports whether the user expects the visit to show something else. @param {Visit} [visit] */
+const isExpected = (visit) => !!visit && !["renewal", "refresh", "close"].includes(visit.cause);
 
 /** Reports whether the user has closed a dialog, and the page still has its address. */
 export const isClosing = () => state.visit?.cause === "close";
@@ -113,6 +118,7 @@ function enter(phase, visit) {
 	if (visit?.position) beginRestoring();
 	if (phase === "fetching") showLoading(visit?.cause !== "renewal");
 	else hideLoading();
+	if (!isExpected(visit)) showWaiting(false); // it stays while the user types on
 	return controller.signal;
 }
 
@@ -149,7 +155,7 @@ export function goToEntry() {
 }
 
 /**
- * Shows the page of an address. If that is not possible, the browser loads it and shows what is wrong.
+ * Shows the page of an address when the server has answered. If that is not possible, the browser loads it and shows what is wrong.
  * @param {Visit} visit
  */
 export async function go(visit) {
@@ -213,17 +219,36 @@ function stay() {
 	saveBeforeLeaving();
 }
 
-/** @param {Visit} visit @param {AbortSignal} signal */
+/**
+ * Fetches the page of a visit, as often as it takes.
+ * @param {Visit} visit
+ * @param {AbortSignal} signal
+ * @returns {Promise<{response: Response, page?: Document} | undefined>} undefined if the browser has to show a failure
+ */
 async function fetchFor(visit, signal) {
-	const redirect = !isBackground(visit) && listsPaths() ? "follow" : "manual";
+	const mayFail = !isBackground(visit) && visit.cause !== "close"; // Escape must not lead to an error page
+	let failures = 0; // outside of an outage
 	for (let tries = 1; !signal.aborted; tries++) {
 		try {
-			return await fetchPage(visit.url, signal, redirect);
-		} catch {
-			if (!isBackground(visit) && visit.cause !== "close") return; // Escape must not lead to an error page
-			await new Promise((resolve) => setTimeout(resolve, backoff(tries)));
+			return await fetchOnce(visit, signal);
+		} catch (error) {
+			const failure = /** @type {import("./outage.js").Failure} */ (error);
+			if (signal.aborted || (mayFail && !isUnanswered(failure))) return;
+			showWaiting(isExpected(visit));
+			const pause = untilNextTry(tries);
+			if (mayFail && !(await isOutage(failure)) && ++failures > RETRIES) return;
+			await pause;
 		}
 	}
+}
+
+/** @param {Visit} visit @param {AbortSignal} signal */
+async function fetchOnce(visit, signal) {
+	if (isBackground(visit) || !listsPaths()) return fetchPage(visit.url, signal);
+	// A redirect to another origin, such as a sign-in, looks like a lost network unless it is not followed.
+	return fetchPage(visit.url, signal, "follow").catch((failure) =>
+		failure.status ? Promise.reject(failure) : fetchPage(visit.url, signal),
+	);
 }
 
 /** @param {Visit} visit @param {URL} from @param {URL} to @returns {import("./served.js").Change} */
