@@ -1,9 +1,38 @@
-// Filters are GET forms to the page's own path. After a link, Back or Forward, they show the values of the new address.
+// Filters are GET forms to the page's own path, and such links in data-ls-filter. A visit takes over the filters of the one that it
+// replaces. After a link, Back or Forward, the forms show the values of the new address.
 
 import { markSent } from "../fields/notes.js";
+import { urlNow } from "../page/address.js";
 import { dom } from "../page/dom.js";
+import { findModal } from "../page/modal.js";
 import { morph } from "../updates/morph.js";
 import { filterAddress, findRoot } from "./addresses.js";
+import { addFilter, applyFilters, keptByLink } from "./combine.js";
+import { addressBehind } from "./modal.js";
+
+/** @typedef {import("./combine.js").Filter} Filter */
+
+/** Returns the address for which the controls that the user can reach were rendered. A dialog closes before its visit has ended. */
+const renderedAddress = () => (findModal()?.open === false ? addressBehind() : new URL(urlNow().href));
+
+/**
+ * Returns the address and the filters of the visit that a link or a form starts.
+ * @param {Filter[]} running the filters of the visit that it replaces
+ * @param {string} url
+ * @param {HTMLAnchorElement | HTMLFormElement} source
+ * @returns {{url: string, filters: Filter[], isFilter: boolean}}
+ */
+export function carryFilters(running, url, source) {
+	const page = renderedAddress();
+	const form = source instanceof HTMLFormElement ? source : undefined;
+	const isSamePath = new URL(url).pathname === page.pathname;
+	const isFilter = isSamePath && !!(form ?? source.closest("[data-ls-filter]"));
+	const filters = isFilter ? addFilter(page, running, { url, form }) : keptByLink(page, running, url);
+	return { url: isSamePath ? withFilters(filters, url) : url, filters, isFilter };
+}
+
+/** Returns an address with what filters have changed. @param {Filter[]} filters @param {string} [url] that of the page by default */
+export const withFilters = (filters, url = renderedAddress().href) => applyFilters(renderedAddress(), filters, url);
 
 /**
  * Lets the fields of filters take the values of the next rendering, even if they have the focus.

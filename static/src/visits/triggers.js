@@ -16,6 +16,7 @@ import {
 	withoutFragment,
 } from "./addresses.js";
 import { closeByLink } from "./closing.js";
+import { carryFilters } from "./filters.js";
 import { isLoadAllowed } from "./guards.js";
 import { dropChange } from "./history.js";
 import { findFragment } from "./lazy.js";
@@ -47,6 +48,8 @@ import {
 	isRestoring,
 	keepFilters,
 	restore,
+	runningFilters,
+	writeFilterEntry,
 } from "./visit.js";
 
 const RENEW = 60000; // ms between two visits that replace pages of a list which get no more updates
@@ -112,9 +115,12 @@ function onClick(event) {
 	if (followNext(link) || closeByLink(target)) event.preventDefault();
 	else if (link.closest(ROOT) && isVisit(target)) {
 		event.preventDefault();
-		go({ url: target.href, cause: "link", control: link });
+		go({ ...carryFilters(runningFilters(), target.href, link), cause: "link", control: link });
 	} else if (loadsPage(link) && !isLoadAllowed()) event.preventDefault();
-	else saveBeforeLeaving(); // Safari on iOS has no beforeunload
+	else {
+		if (loadsPage(link)) writeFilterEntry(runningFilters());
+		saveBeforeLeaving(); // Safari on iOS has no beforeunload
+	}
 }
 
 /** Reports whether the browser leaves the document for a link. @param {HTMLAnchorElement} link */
@@ -128,7 +134,8 @@ function onSubmit(event) {
 	if (!url) return saveBeforeLeaving();
 	event.preventDefault();
 	const endsSearch = isInSearch() && dom(event.target).hasAttribute("data-ls-typing") && isOwnPath(new URL(url));
-	go({ url, cause: endsSearch ? "typing" : "form", control: event.submitter });
+	const route = carryFilters(runningFilters(), url, event.target);
+	go({ ...route, cause: endsSearch ? "typing" : "form", control: event.submitter });
 }
 
 /** @param {Event} event */
@@ -139,11 +146,12 @@ function onInput(event) {
 	if (isRestoring() && !isEntryPath(shownAddress())) return; // after Back, the form is one of the page before
 	keepFilters();
 	if (!dom(form).hasAttribute("data-ls-typing")) return;
+	const route = carryFilters(runningFilters(), url, form);
 	if (dom(form).matches(":invalid")) {
 		// The answer to the running visit would be for other text than the field has. After Back, the address needs it.
 		if (!isRestoring()) cancel();
-	} else if (dom(event.target).matches("select,[type=checkbox],[type=radio]")) go({ url, cause: "choice" });
-	else goAfterTyping({ url, cause: "typing", isComposing: event instanceof InputEvent && event.isComposing });
+	} else if (dom(event.target).matches("select,[type=checkbox],[type=radio]")) go({ ...route, cause: "choice" });
+	else goAfterTyping({ ...route, cause: "typing", isComposing: event instanceof InputEvent && event.isComposing });
 }
 
 /** Visits the page that follows a submit. @param {Event} event */

@@ -9,7 +9,7 @@
 import { showWaiting } from "../connection/notice.js";
 import { makeDue } from "../forms/drafts.js";
 import { distrust } from "../forms/restored.js";
-import { pathAndQuery } from "../page/address.js";
+import { noteShown, pathAndQuery } from "../page/address.js";
 import { RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
@@ -20,7 +20,7 @@ import { withoutChoiceReports } from "../submits/choices.js";
 import { untilFree } from "../updates/waiting.js";
 import { covers, findRoot, isEntryPath, listsPaths, withoutFragment } from "./addresses.js";
 import { finishDrafts, withDrafts } from "./drafts.js";
-import { resetFilters } from "./filters.js";
+import { resetFilters, withFilters } from "./filters.js";
 import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash.js";
 import { guards, isAllowed, isLoadAllowed } from "./guards.js";
 import { address, dropChange, setEntry, write } from "./history.js";
@@ -52,6 +52,7 @@ import { announceTitle, resetFocus } from "./swap.js";
 const TYPING = 150; // ms after the last key at which a form with data-ls-typing is sent
 const RETRIES = 2; // of a page that gets no answer although the server is there, as in a rolling deploy
 
+/** @typedef {import("./combine.js").Filter} Filter */
 /** @typedef {import("./position.js").Position} Position */
 
 /**
@@ -63,6 +64,8 @@ const RETRIES = 2; // of a page that gets no answer although the server is there
  * @property {Element | null} [control] the link or button that has started it
  * @property {Position} [position] to restore; the current history entry is already that of the visit
  * @property {boolean} [isComposing] an input method is writing into the form
+ * @property {Filter[]} [filters] that the user has chosen, and that the page does not show yet
+ * @property {boolean} [isFilter] its own link or form is the last of them
  * @property {boolean} [keepsFilters] the user has changed a filter since the visit began
  */
 
@@ -98,6 +101,9 @@ export const isOwnJump = () => isJumping;
 export function endSearch() {
 	isSearching = false;
 }
+
+/** Returns the filters that the user has chosen, and that the page does not show yet. */
+export const runningFilters = () => state.visit?.filters ?? [];
 
 /** Makes the running visit keep what the user has just entered into a filter. */
 export function keepFilters() {
@@ -157,6 +163,7 @@ export function goToEntry() {
 /**
  * Shows the page of an address when the server has answered. If that is not possible, the browser loads it and shows what is wrong.
  * @param {Visit} visit
+ * @returns {Promise<void>}
  */
 export async function go(visit) {
 	const from = shownAddress();
@@ -169,6 +176,9 @@ export async function go(visit) {
 	const url = new URL(response?.redirected ? response.url + new URL(visit.url).hash : visit.url);
 	const isModal = !!page && (visit.cause === "refresh" || togglesModal(url, page, visit.cause === "history"));
 	const keepsBehind = isModal && visit.cause !== "renewal" && isSameAddress(addressBehind(page, url), addressBehind());
+	// Only the answer shows that a link to another path opens a dialog above this page, which needs the filters too.
+	const filtered = keepsBehind && !visit.isFilter ? withFilters(visit.filters ?? [], visit.url) : visit.url;
+	if (filtered !== visit.url && !signal.aborted) return go({ ...visit, url: filtered });
 	const change = isModal ? "morph" : changeFor(visit, from, url);
 	const candidate = {
 		url: url.href,
@@ -187,10 +197,15 @@ export async function go(visit) {
 	const root = findRoot();
 	// Before a load, the browser asks the user.
 	const losesSubmit = document.querySelector(change === "swap" ? RESEND : `${FLASH} ${RESEND}`);
-	if (!root || !response || !isFit || losesSubmit) return isLoadAllowed() ? leave(visit, url, page) : stay();
+	if (!root || !response || !isFit || losesSubmit) {
+		if (!isLoadAllowed()) return stay();
+		writeSkippedEntry(visit);
+		return leave(visit, url, page);
+	}
 	const keptLists = freshLists ?? (keepsBehind ? keepLongLists(page) : []);
 	const fetched = { url, response, page, change, isModal, keepsBehind, keptLists, closedForms: closedForms() };
 	if (visit.cause !== "renewal" && !isAllowed(root, fetched)) return stay();
+	writeSkippedEntry(visit);
 	if (!writeEntry(visit, fetched)) return leave(visit, url, page);
 	enter("idle");
 	markFresh(stale);
@@ -257,6 +272,18 @@ function changeFor({ cause }, from, to) {
 	return cause === "next" || isOtherPath ? "swap" : "morph";
 }
 
+/** Gives filters the history entry that they would have got if the user had waited for them, so that Back finds them. @param {Filter[]} filters */
+export function writeFilterEntry(filters) {
+	if (!filters.length || isSameAddress(new URL(withFilters(filters)), new URL(address()))) return;
+	savePosition(1);
+	setEntry(withFilters(filters), !(isSearching && filters.every(({ form }) => form)));
+	noteShown(shownAddress());
+	isSearching = false;
+}
+
+/** @param {Visit} visit that may have replaced the visit of a filter */
+const writeSkippedEntry = ({ filters = [], isFilter }) => isFilter || writeFilterEntry(filters);
+
 /**
  * Gives a visit its history entry. One search is one history entry, however many keys it took.
  * @param {Visit} visit
@@ -293,7 +320,9 @@ function arrive(visit, fetched, oldRoot) {
 	releaseMessages();
 	const waitingFlash = takeWaitingFlash(page);
 	keepNewerHTML(page, change !== "swap");
-	const changed = fetched.keepsBehind ? findModal() : oldRoot;
+	// A link to a dialog can have the page behind in a parameter, which does not take the filters.
+	const hasSkipped = !visit.isFilter && !!visit.filters?.length;
+	const changed = fetched.keepsBehind && !hasSkipped ? findModal() : oldRoot;
 	if (changed && change === "morph" && isOtherView && !visit.keepsFilters) resetFilters(changed, page);
 	if (isAsked && cause !== "close") clearFlash();
 	if (change === "swap") clearQuotes();
