@@ -11,6 +11,9 @@ import { holdMessages } from "../page/messages.js";
 import { findModal } from "../page/modal.js";
 import { focusNear } from "../updates/focus.js";
 
+/** Selects the links that name a page. One such as "Skip to content" has the address of any page, also that of a dialog. */
+const LINKS = 'a[href]:not([href=""],[href^="#"],svg *)';
+
 /**
  * @typedef {object} Opener what gets the focus when the dialog closes
  * @property {URL} url at which the dialog was opened
@@ -83,9 +86,9 @@ export function returnFocus() {
 	// An update can have given the link to another row.
 	const opens = (/** @type {Element} */ one) =>
 		!(one instanceof HTMLAnchorElement) || (one.origin === url.origin && isSameAddress(new URL(one.href), url));
-	const candidates = [control ?? [], ...document.querySelectorAll("a[href]:not(svg *)")].flat();
+	const candidates = [control ?? [], ...document.querySelectorAll(LINKS)].flat();
 	const target = candidates.find((one) => opens(one) && isVisible(one));
-	dom(target)?.focus({ preventScroll: true });
+	dom(target)?.focus({ preventScroll: !!control });
 	if (document.activeElement !== target) focusNear(around.find((one) => dom(one).isConnected) ?? null);
 }
 

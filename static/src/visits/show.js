@@ -2,6 +2,7 @@
 
 import { all, dom } from "../page/dom.js";
 import { DATA } from "../page/scripts.js";
+import { focusNear } from "../updates/focus.js";
 import { morph } from "../updates/morph.js";
 import { subscribeAgain } from "../updates/scope.js";
 import { findRoot } from "./addresses.js";
@@ -85,4 +86,19 @@ export function rewindBoxes(root) {
 export function revealStart(root, element) {
 	if (root === document.body && element === root) scrollTo({ top: 0, left: 0, behavior: "instant" });
 	else if (element && dom(element).getBoundingClientRect().top < 0) dom(root).scrollIntoView({ behavior: "instant" });
+}
+
+/** Moves a focus that the window has left to the nearest element around it that begins in the window, so that Tab goes on there. */
+export function revealFocus() {
+	const active = document.activeElement;
+	let element = active;
+	const isSeen = (/** @type {Element} */ one) => dom(one).getClientRects().length && beginsInWindow(one); // a scope has no box
+	while (element && element !== document.body && !isSeen(element)) element = dom(element).parentElement;
+	if (element !== active) focusNear(element);
+}
+
+/** @param {Element | null} element */
+export function beginsInWindow(element) {
+	const top = dom(element)?.getBoundingClientRect().top;
+	return top > -1 && top < innerHeight;
 }

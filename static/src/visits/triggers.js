@@ -33,6 +33,7 @@ import {
 	shownAddress,
 	watchPosition,
 } from "./position.js";
+import { beginsInWindow } from "./show.js";
 import {
 	awaitFragment,
 	cancel,
@@ -88,7 +89,7 @@ function resumeEntry() {
 	if (keepsPositions()) {
 		shownAddress();
 		if (position) restore(position);
-		else if (!scrollY || isInWindow(findFragment())) awaitFragment(); // otherwise the user has scrolled already
+		else if (!scrollY || beginsInWindow(findFragment())) awaitFragment(); // otherwise the user has scrolled already
 	} else if (position) {
 		// The page had a root or a list, which a script may be about to insert again.
 		const observer = new MutationObserver(() => {
@@ -98,12 +99,6 @@ function resumeEntry() {
 		});
 		observer.observe(document, { childList: true, subtree: true });
 	}
-}
-
-/** @param {Element | null} element */
-function isInWindow(element) {
-	const top = dom(element)?.getBoundingClientRect().top;
-	return top > -1 && top < innerHeight;
 }
 
 /** @param {MouseEvent} event */

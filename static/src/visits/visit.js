@@ -45,7 +45,7 @@ import {
 } from "./position.js";
 import { hideLoading, showLoading } from "./progress.js";
 import { fits } from "./served.js";
-import { closeOverlays, revealStart, rewindBoxes, showPage } from "./show.js";
+import { closeOverlays, revealFocus, revealStart, rewindBoxes, showPage } from "./show.js";
 import { markFresh, staleAddress } from "./stale.js";
 import { announceTitle, resetFocus } from "./swap.js";
 
@@ -317,6 +317,7 @@ function arrive(visit, fetched, oldRoot) {
 	const isAsked = !isBackground(visit);
 	const isOtherView = cause === "link" || cause === "history";
 	const behind = isModal && !fetched.keptLists.length ? currentPosition() : undefined;
+	const hasFocus = cause === "link" && document.activeElement === visit.control;
 	releaseMessages();
 	const waitingFlash = takeWaitingFlash(page);
 	keepNewerHTML(page, change !== "swap");
@@ -341,6 +342,7 @@ function arrive(visit, fetched, oldRoot) {
 	} else if (!isModal) {
 		if (isOtherView) rewindBoxes(root);
 		if (!position) revealStart(root, cause === "link" ? root : dom(root).querySelector("[data-ls-more]"));
+		if (hasFocus) revealFocus();
 	}
 	showModal(visit.control);
 	if (position) restore(position);
