@@ -64,7 +64,8 @@ export function showModal(control) {
 	if (!dialog) return;
 	holdMessages(dialog);
 	if (dialog.matches(":modal")) return;
-	opener ??= { url: new URL(urlNow().href), control: control ?? undefined, around: ancestorsOf(control ?? dialog) };
+	const around = ancestorsOf(control?.isConnected ? control : dialog); // a filter that came with the dialog can have removed it
+	opener ??= { url: new URL(urlNow().href), control: control ?? undefined, around };
 	const active = dialog.open && dialog.contains(document.activeElement) ? document.activeElement : null;
 	dialog.setAttribute(TOGGLED, "true");
 	dialog.removeAttribute("open");
