@@ -16,7 +16,7 @@ import {
 	withoutFragment,
 } from "./addresses.js";
 import { closeByLink } from "./closing.js";
-import { carryFilters } from "./filters.js";
+import { carryFilters, withFilters } from "./filters.js";
 import { isLoadAllowed } from "./guards.js";
 import { dropChange } from "./history.js";
 import { findFragment } from "./lazy.js";
@@ -142,11 +142,19 @@ function onInput(event) {
 	keepFilters();
 	if (!dom(form).hasAttribute("data-ls-typing")) return;
 	const route = carryFilters(runningFilters(), url, form);
-	if (dom(form).matches(":invalid")) {
-		// The answer to the running visit would be for other text than the field has. After Back, the address needs it.
-		if (!isRestoring()) cancel();
-	} else if (dom(event.target).matches("select,[type=checkbox],[type=radio]")) go({ ...route, cause: "choice" });
+	if (dom(form).matches(":invalid")) withdraw(form);
+	else if (dom(event.target).matches("select,[type=checkbox],[type=radio]")) go({ ...route, cause: "choice" });
 	else goAfterTyping({ ...route, cause: "typing", isComposing: event instanceof InputEvent && event.isComposing });
+}
+
+/**
+ * Ends the running visit, whose answer would be for other text than a form has. The other filters go on.
+ * @param {HTMLFormElement} form
+ */
+function withdraw(form) {
+	const filters = runningFilters().filter((filter) => filter.form !== form);
+	if (filters.length) go({ url: withFilters(filters), filters, isFilter: true, cause: "choice" });
+	else if (!isRestoring()) cancel(); // after Back, the address needs its page
 }
 
 /** Visits the page that follows a submit. @param {Event} event */

@@ -37,7 +37,7 @@ func openShelf(t *testing.T, p fixture.Window, address string) *shelfSite {
 }
 
 func (s *shelfSite) open(address string) {
-	s.p.Goto(s.URL + address)
+	load(s.p, s.URL+address)
 	fixture.Connected(s.p)
 }
 
@@ -64,7 +64,7 @@ func writeShelf(w http.ResponseWriter, r *http.Request) {
 		return ""
 	}
 	body := `<a href="#rows">Skip</a><a id="menu" href="/shelf">Shelf</a><h1>` + list.Encode() + `</h1>
-		<form action="/shelf" data-ls-typing><input id="q" name="q" value="` + list.Get("q") + `" autocomplete="off">
+		<form action="/shelf" data-ls-typing><input id="q" name="q" value="` + list.Get("q") + `" autocomplete="off" pattern="[a-z]*">
 		<input type="hidden" name="status" value="` + list.Get("status") + `"><input type="hidden" name="sort" value="` + list.Get("sort") + `">
 		<input type="checkbox" id="sale" name="sale"` + onlyIf(list.Has("sale"), " checked") + `>
 		<select id="size" name="size"><option value="">any</option><option` + onlyIf(list.Has("size"), " selected") + `>big</option></select></form>
@@ -139,6 +139,8 @@ func TestFiltersAddUpOnASlowNetwork(t *testing.T) {
 			s.quickly(strings.Fields(c.steps)...)
 			s.want(c.want)
 		}
+		s.quickly("tea", "#draft", "!") // the search is not valid any more
+		fixture.WaitJS(p, `[document.querySelector("h1").textContent, q.value]`, "status=draft,tea!")
 	})
 }
 

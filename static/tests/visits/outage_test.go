@@ -68,8 +68,8 @@ func TestVisitWaitsForTheEndOfAnOutage(t *testing.T) {
 		p.BeforeEveryPage(shortPauses)
 		for _, failure := range []http.HandlerFunc{cutConnection, answerWith(http.StatusBadGateway)} {
 			for _, board := range []string{"1", "plain"} { // the second has no connection
-				p.Goto(s.URL + "/boards/" + board)
-				p.WaitFor(`document.readyState === "complete" && (window.marked = true)`)
+				load(p, s.URL+"/boards/"+board)
+				p.Eval(`window.marked = true`, nil)
 				s.fail(failure)
 				p.Click("#two")
 				awaitNotice(p, waitingText)

@@ -67,9 +67,16 @@ func writeBoard(w http.ResponseWriter, r *http.Request) {
 		only("plain", "", fixture.Scope(name, "1", `<b data-ls="b">1</b>`)), only("focus", "autofocus", ""))
 }
 
+// load waits for the new document. In Firefox, Goto can return while a page with visits is still there.
+func load(p fixture.Window, url string) {
+	p.Eval(`window.isOld = true`, nil)
+	p.Goto(url)
+	p.WaitFor(`!window.isOld && document.readyState === "complete"`)
+}
+
 // openBoard opens a board and marks the document, so that tests notice if the browser loads another one.
 func openBoard(st *fixture.Stub, p fixture.Window, name string) {
-	p.Goto(st.URL + "/boards/" + name)
+	load(p, st.URL+"/boards/"+name)
 	fixture.Connected(p)
 	p.Eval(`window.marked = true`, nil)
 }
