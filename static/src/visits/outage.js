@@ -11,9 +11,9 @@ const LONGEST = 4; // the try after which the pauses stop growing, at 8 s, becau
 /** Reports whether there was no answer, or only that of a proxy that has none. @param {{status?: number}} [answer] */
 export const isUnanswered = ({ status } = {}) => status === undefined || (status >= 502 && status <= 504);
 
-/** Reports whether the server as a whole cannot be reached. @param {Failure} [failure] */
+/** Reports whether the server as a whole cannot be reached. @param {Failure} failure */
 export async function isOutage(failure) {
-	if (failure?.status && isConnected()) return false; // the network works, so the connection is not a dead one
+	if (failure.status && isConnected()) return false; // the network works, so the connection is not a dead one
 	return isUnanswered(await probeServer());
 }
 

@@ -8,7 +8,7 @@ import { parsePage } from "../page/html.js";
 import { isSameLanguage } from "../page/language.js";
 import { backoff } from "../connection/backoff.js";
 import { removeChildren, replaceElement } from "../updates/tree.js";
-import { isOutage } from "./outage.js";
+import { isOutage, isUnanswered } from "./outage.js";
 
 const LIST = "[data-ls-more]";
 const LINK = "a[rel~=next][href]";
@@ -21,6 +21,8 @@ const MANY = 100; // added nodes from which one search of the document is cheape
 const added = new WeakMap();
 /** @type {WeakMap<Element, {url: string, done: Promise<boolean>}>} the running request of each link */
 const requests = new WeakMap();
+/** @type {WeakMap<Element, import("./outage.js").Failure>} of the last request of each link */
+const failed = new WeakMap();
 let failures = 0; // of requests, in a row
 
 export const lists = (page = document) => [...page.querySelectorAll(LIST)];
@@ -87,7 +89,12 @@ async function replaceLink(link) {
 	const part = link.closest(PART);
 	if (!part?.isConnected) return true;
 	part.ariaBusy = "true";
-	const page = (await fetchPage(url).catch(() => void setTimeout(observeLists, backoff(++failures))))?.page;
+	failed.delete(link);
+	const answer = await fetchPage(url).catch((failure) => {
+		failed.set(link, failure);
+		setTimeout(observeLists, backoff(++failures));
+	});
+	const page = answer?.page;
 	part.ariaBusy = null;
 	if (!link.isConnected || targetOf(link).href !== url) return true; // the page shows another list now
 	const list = /** @type {Element} */ (part.parentElement);
@@ -125,8 +132,11 @@ function focusPart(part) {
 /** Handles a click, and reports whether the link leads to the next page of a list. @param {HTMLAnchorElement} link */
 export function followNext(link) {
 	if (!link.matches(NEXT)) return false;
-	// The browser shows what is wrong, except in an outage, during which replaceLink tries again.
-	loadNext(link).then(async (ok) => ok || (await isOutage()) || location.assign(targetOf(link).href));
+	loadNext(link).then(async (ok) => {
+		const failure = failed.get(link);
+		if (ok || (failure && isUnanswered(failure) && (await isOutage(failure)))) return; // replaceLink tries again
+		location.assign(targetOf(link).href); // the browser shows what is wrong
+	});
 	return true;
 }
 
