@@ -1,6 +1,6 @@
 // What all POSTs of a form have in common: the address, the key, the headers and the encoding.
 
-import { addressNow, urlNow } from "../page/address.js";
+import { addressNow, resolve } from "../page/address.js";
 import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { signedLanguage } from "../page/translate.js";
@@ -30,8 +30,7 @@ export const userOf = (root) => keyFor(root).split(".")[1] ?? "";
 
 /** @param {Element} form @param {Element | null} [submitter] */
 export function addressOf(form, submitter) {
-	const base = document.baseURI === location.href ? urlNow().href : document.baseURI;
-	return new URL(submitter?.getAttribute("formaction") ?? attribute(form, "action"), base);
+	return resolve(submitter?.getAttribute("formaction") ?? attribute(form, "action"));
 }
 
 /** Returns the headers of every POST of a form. @param {FormData} data @returns {Record<string, string>} */

@@ -11,7 +11,7 @@ import { addressOf, headersOf } from "../forms/request.js";
 import { Save } from "../forms/save.js";
 import { showSaved } from "../forms/saved.js";
 import { upload } from "../forms/upload.js";
-import { addressNow, isOnPath, pathAndQuery } from "../page/address.js";
+import { addressNow, isOnPath, pathAndQuery, urlNow } from "../page/address.js";
 import { alert, clearAlerts, findForm, formsIn, heirOf, linkTo, offerResend, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
@@ -222,14 +222,14 @@ export class Submission {
 	get leadsAway() {
 		const { next } = this.current.answer;
 		if (!next || this.isAutomatic) return false;
-		const url = new URL(next, location.href);
+		const url = new URL(next, urlNow().href);
 		return url.origin !== location.origin || pathAndQuery(url) !== this.from;
 	}
 
 	/** Returns the page that follows an accepted submit, or undefined if this page stays. @param {Answer} answer */
 	nextPage({ next }) {
 		if (!next || this.hasLeft || !isOnPath(this.from)) return;
-		const url = new URL(next, location.href);
+		const url = new URL(next, urlNow().href);
 		const here = [this.from, addressNow()];
 		const stays = url.origin === location.origin && here.includes(url.pathname + url.search);
 		if (/^https?:$/.test(url.protocol) && (!stays || url.hash)) return url;

@@ -1,5 +1,6 @@
 // The pending changes that the page shows. This module makes, undoes and repeats them, and pending.js decides when.
 
+import { urlNow } from "../page/address.js";
 import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { showTemplates } from "./templates.js";
@@ -47,7 +48,7 @@ export function makeChange(source, mutations) {
 	const change = {
 		source,
 		state: "open",
-		path: location.pathname,
+		path: urlNow().pathname,
 		mutations,
 		nodes: new Set(),
 		targets: new Set(),

@@ -4,6 +4,7 @@
 // undone and the update is applied, in one task. So a commit that arrives before its answer is not shown twice, and
 // what remains is the server's HTML.
 
+import { isOnPath } from "../page/address.js";
 import { untilCurrent } from "../connection/socket.js";
 import { dom } from "../page/dom.js";
 import { groupOf, makeChange, placesOf, repeat, shownChanges, takeBack } from "./changes.js";
@@ -20,7 +21,7 @@ let current;
 
 const hasEnded = (/** @type {Change} */ change) => change.state !== "open";
 const haveEnded = (/** @type {Change[]} */ group) => group.every(hasEnded);
-const isOfOtherPath = (/** @type {Change} */ change) => change.path !== location.pathname;
+const isOfOtherPath = (/** @type {Change} */ change) => !isOnPath(change.path);
 
 /**
  * Shows the pending change of a submit, if it has one. The caller then calls exactly one method of the result. After
