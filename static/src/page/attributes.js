@@ -1,6 +1,7 @@
 // Applies the difference between two renderings of an element, and leaves its other classes and styles alone.
 
 import { dom } from "./dom.js";
+import { copyAttribute } from "./trusted.js";
 
 /**
  * Gives an element the attributes that differ between two renderings.
@@ -21,8 +22,7 @@ export function changeAttributes(element, before, after, stays) {
 		const isChangedByScript = shown.getAttribute(name) !== old.getAttribute(name);
 		if (isChangedByScript && name === "class") changeClasses(shown, old.classList, fresh.classList);
 		else if (isChangedByScript && name === "style") changeStyle(shown, old.style, fresh.style);
-		// The parser accepts names that setAttribute refuses, such as @click.
-		else if (value !== null) shown.setAttributeNode(shown.ownerDocument.importNode(fresh.getAttributeNode(name)));
+		else if (value !== null) copyAttribute(element, fresh.getAttributeNode(name));
 		else {
 			if (name === "open") shown.close?.(); // a modal dialog would still block the page
 			shown.removeAttribute(name);

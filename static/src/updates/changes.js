@@ -3,6 +3,7 @@
 import { urlNow } from "../page/address.js";
 import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
+import { restoreAttribute } from "../page/trusted.js";
 import { showTemplates } from "./templates.js";
 
 /**
@@ -155,7 +156,7 @@ function undo(change) {
 		if (attributeName === "style") node.style.cssText = oldValue; // a Content-Security-Policy can forbid the attribute
 		if (!attributeName || node.getAttribute(attributeName) === oldValue) continue;
 		if (oldValue === null) node.removeAttribute(attributeName);
-		else node.setAttribute(attributeName, oldValue);
+		else restoreAttribute(node, attributeName, oldValue);
 	}
 }
 

@@ -3,6 +3,7 @@
 
 import { all, dom } from "../page/dom.js";
 import { inert } from "../page/html.js";
+import { copyAttribute } from "../page/trusted.js";
 import { pair } from "./pair.js";
 import { renderingOf } from "./tree.js";
 
@@ -61,7 +62,7 @@ function withoutIDs(root, pattern) {
 			if (!found) continue;
 			ids.set(element, (ids.get(element) ?? new Map()).set(attribute.name, found));
 			if (attribute.name === "id") dom(element).removeAttribute("id");
-			else attribute.value = attribute.value.replace(pattern, "");
+			else copyAttribute(element, attribute, attribute.value.replace(pattern, ""));
 		}
 	}
 	return { copy, ids };
@@ -94,7 +95,9 @@ export function keepIDs(current, fresh) {
 		}
 	}
 	for (const node of elementsIn(fresh).flatMap((element) => [...attributesOf(element), ...codeOf(element)])) {
-		const value = node.nodeValue?.replace(pattern, (id) => names.get(id) ?? id) ?? null;
-		if (value !== node.nodeValue) node.nodeValue = value;
+		const value = node.nodeValue?.replace(pattern, (id) => names.get(id) ?? id);
+		if (value === node.nodeValue) continue;
+		if (node instanceof Attr) copyAttribute(dom(node).ownerElement, node, value);
+		else node.nodeValue = value ?? null;
 	}
 }

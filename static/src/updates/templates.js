@@ -1,6 +1,8 @@
 // Shows the content of views.Pending for a submit.
 
 import { all, dom } from "../page/dom.js";
+import { withInertData } from "../page/html.js";
+import { copyAttribute } from "../page/trusted.js";
 
 const MARK = "data-ls-pending";
 /** The attributes that a button keeps, because they say what it is and what it sends. */
@@ -67,7 +69,7 @@ function isOtherButton(element, submitter, data) {
  */
 function fill(template, form, data) {
 	if (!template.content.firstElementChild) return;
-	const content = document.importNode(template.content.firstElementChild, true);
+	const content = withInertData(document.importNode(template.content.firstElementChild, true));
 	dom(content).setAttribute(MARK, "");
 	for (const element of all(content, "[autofocus]")) dom(element).removeAttribute("autofocus");
 	for (const slot of all(content, "[data-ls-entered]")) {
@@ -91,7 +93,7 @@ function replace(element, content, template) {
 	if (element instanceof HTMLButtonElement && content instanceof HTMLButtonElement) {
 		for (const { name } of [...element.attributes])
 			if (!KEPT.test(name) && !content.hasAttribute(name)) element.removeAttribute(name);
-		for (const attribute of content.attributes) element.setAttributeNode(document.importNode(attribute));
+		for (const attribute of content.attributes) copyAttribute(element, attribute);
 		element.replaceChildren(...content.childNodes);
 		return;
 	}

@@ -4,6 +4,7 @@ import { follow, pristine } from "../fields/values.js";
 import { baseOf, isMerged, tie, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { undoScripts } from "../page/hidden.js";
+import { withInertData } from "../page/html.js";
 import { keyOf } from "../page/identities.js";
 import { childrenOf, move, removeNode, removePortals } from "./nodes.js";
 import { canReplace } from "./traces.js";
@@ -16,7 +17,7 @@ import { canReplace } from "./traces.js";
  */
 export function createTwin(base, { isShallow, isBack } = {}) {
 	if (isBack) undoScripts(base);
-	const twin = dom(base).cloneNode(!isShallow);
+	const twin = withInertData(dom(base).cloneNode(!isShallow));
 	if (isShallow) tieAlone(base, twin);
 	else tie(base, twin);
 	if (!isBack || !(twin instanceof Element)) return twin;
