@@ -15,6 +15,7 @@ import { baseOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { isHidden, isRenderedHidden, renderedHidden, renderedType } from "../page/hidden.js";
 import { keyOf } from "../page/identities.js";
+import { originalType } from "../page/types.js";
 import { ENTRIES, fieldsOf, formOf, isField, isTick, SHOWN } from "./fields.js";
 
 /** @typedef {import("./fields.js").Field} Field */
@@ -45,7 +46,7 @@ const ROW_NAME = /^.*\.\d+\./; // the part of a name that names the innermost ro
  * @param {string} [name] in place of its own
  */
 export const kindOfField = (field, name) =>
-	isField(field) ? [field.type, name ?? field.name, isTick(field) && field.value].join() : "";
+	isField(field) ? [originalType(field), name ?? field.name, isTick(field) && field.value].join() : "";
 
 /** Returns the kind with which a field was rendered. @param {Element} field @param {string} [name] */
 const renderedKind = (field, name) =>

@@ -3,6 +3,8 @@
 
 import { twinOf } from "./base.js";
 import { all } from "./dom.js";
+import { withInertData } from "./html.js";
+import { originalType } from "./types.js";
 
 /**
  * @typedef {object} HiddenNotes
@@ -70,17 +72,19 @@ export function undoScripts(base) {
 }
 
 /**
- * Copies a node of the page or its base into another document, with its hidden inputs as the server has rendered them.
+ * Copies a node of the page or its base into another document, with its hidden inputs and its types as the server has rendered them.
  * @template {Node} T
  * @param {T} node
  * @param {Document} into
  * @returns {T}
  */
 export function importRendered(node, into) {
-	const copy = into.importNode(node, true);
+	const copy = withInertData(into.importNode(node, true));
 	if (!(node instanceof Element && copy instanceof Element)) return copy;
-	const copies = all(copy, "input[type=hidden]");
-	for (const [i, input] of all(node, "input[type=hidden]").entries()) {
+	const copies = all(copy, "input");
+	for (const [i, input] of all(node, "input").entries()) {
+		if (originalType(input) !== input.type) copies[i].type = originalType(input);
+		if (!isHidden(input)) continue;
 		const rendered = renderedHidden(input);
 		if (!isRenderedHidden(input)) copies[i].type = renderedType(input);
 		if (input.value !== rendered) copies[i].setAttribute("value", rendered);

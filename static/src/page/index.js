@@ -4,9 +4,11 @@
 import { announceFlash } from "./alerts.js";
 import { watchFlash } from "./flash.js";
 import { watchHidden } from "./hidden.js";
+import { watchTypes } from "./types.js";
 
 export function startPage() {
 	watchHidden();
+	watchTypes();
 	watchFlash();
 	announceFlash();
 }

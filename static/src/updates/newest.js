@@ -12,6 +12,7 @@ import { WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { hiddenNotesOf, isHidden, isRenderedHidden } from "../page/hidden.js";
 import { attribute } from "../page/html.js";
+import { originalType } from "../page/types.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */
 
@@ -90,7 +91,7 @@ function groupsOf(root, fresh) {
 const hasValue = (field) =>
 	field.name &&
 	!field.name.startsWith("_ls_") &&
-	!/^(file|password|submit|reset|button|image)$/.test(field.type) &&
+	!/^(file|password|submit|reset|button|image)$/.test(originalType(field)) &&
 	!field.closest("[data-ls-keep]");
 
 /** Reports whether the user sees the value of a field, at least in a widget. @param {Field} field */

@@ -5,6 +5,7 @@ import { MESSAGES, QUOTES } from "../page/alerts.js";
 import { twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { SCOPE } from "../page/html.js";
+import { originalType } from "../page/types.js";
 import { isHtmxState } from "./htmx.js";
 import { substitutesOf } from "./substitutes.js";
 import { noteRemoving } from "./widgets.js";
@@ -47,8 +48,11 @@ export function staysOn(element, fresh) {
 	const shown = dom(element);
 	// The rendering changed since the user opened or closed the element, so the new rendering applies.
 	if (shown.getAttribute(TOGGLED) === String(!dom(fresh).hasAttribute("open"))) shown.removeAttribute(TOGGLED);
+	const isRetyped = element instanceof HTMLInputElement && originalType(element) !== element.type; // as a revealed password is
 	return (name) =>
-		isHtmxState(name) || PAGE_ATTRIBUTES.some(([selector, other]) => other === name && shown.matches(selector));
+		isHtmxState(name) ||
+		(name === "type" && isRetyped) ||
+		PAGE_ATTRIBUTES.some(([selector, other]) => other === name && shown.matches(selector));
 }
 
 /** Returns the children of a node. It is faster than a copy of childNodes, and leaves the boxes of quotes and messages alone. @param {Node} parent @returns {any[]} */
