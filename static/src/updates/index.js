@@ -3,6 +3,7 @@
 
 import { watchScrolling } from "./anchor.js";
 import { watchData } from "./data.js";
+import { watchPrinting } from "./lazy.js";
 import { watchRequests } from "./requests.js";
 import { makeWay, watchPending } from "./pending.js";
 import { watchPresence } from "./presence.js";
@@ -18,6 +19,7 @@ export function startUpdates() {
 	watchPending();
 	watchScrolling();
 	watchScopes();
+	watchPrinting();
 	watchPresence();
 	watchData();
 	watchRequests();

@@ -106,6 +106,11 @@ export function loadLazyScopes(isWanted) {
 	}
 }
 
+/** A browser prints without waiting for these scopes, so only the next print has their content. Called once. */
+export function watchPrinting() {
+	addEventListener("beforeprint", () => loadLazyScopes(() => true));
+}
+
 /** @param {IntersectionObserverEntry[]} entries */
 function onIntersection(entries) {
 	for (const { target, isIntersecting } of entries) {

@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/a-h/templ"
+	"github.com/chromedp/cdproto/page"
 	"github.com/go-chi/chi/v5"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -236,6 +237,14 @@ func TestN6_PartIsReadWhenItComesIntoView(t *testing.T) {
 		p.Eval(`document.querySelector("#far").scrollIntoView()`, nil)
 		waitForRows(p, "far", 4)
 	})
+}
+
+func TestPrintingReadsThePartsThatAreOutOfView(t *testing.T) {
+	s, p := newLazySite(t), fixture.InChromium(t)
+	s.load(p, "/long")
+	waitForRows(p, "report", 2)
+	p.Do(fixture.Step(page.PrintToPDF, page.PrintToPDFParams{}))
+	waitForRows(p, "far", 4)
 }
 
 func TestN6_PartWithAnEmptyPlaceholderComesIntoView(t *testing.T) {
