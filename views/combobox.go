@@ -62,13 +62,25 @@ type FirstChoices interface {
 // the chosen record, or "" if there is none. The zero value chooses none. The label is translated. An initial record without a label
 // stays chosen, and is shown as "Current entry". If the choices are [FirstChoices], the list also opens without a text.
 //
-// Typing ends the choice at once, and the browser does not submit a text for which the user has chosen nothing. The handler must still
-// check the id, as for any field. Without JavaScript, the visitor gets a search field, a button, and a select with the results.
+// Typing ends the choice at once. If the text is the label of exactly one result, apart from case and spaces, leaving the field chooses
+// that record. The browser does not submit a text for which nothing is chosen. The handler must still check the id, as for any field.
+// Without JavaScript, the visitor gets a search field, a button, and a select with the results.
 func Combobox(name, label string, value any, choices Choices) templ.Component {
+	return newCombobox(combobox{name: name, label: label, value: value, choices: choices})
+}
+
+// RequiredCombobox is a [Combobox] that screen readers announce as required. The browser still submits it without a choice, so the
+// input's Validate or the handler must refuse that.
+func RequiredCombobox(name, label string, value any, choices Choices) templ.Component {
+	return newCombobox(combobox{name: name, label: label, value: value, choices: choices, isRequired: true})
+}
+
+func newCombobox(given combobox) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-		c := combobox{name: name, label: Translate(ctx, label), value: value, choices: choices}
+		c := given
+		c.label = Translate(ctx, c.label)
 		if err := c.load(ctx); err != nil {
-			return fmt.Errorf("combobox %q: %w", name, err)
+			return fmt.Errorf("combobox %q: %w", c.name, err)
 		}
 		return c.write(ctx, w)
 	})
@@ -80,6 +92,7 @@ type combobox struct {
 	name, label string
 	value       any
 	choices     Choices
+	isRequired  bool
 
 	initial, chosen Choice   // zero if there is none
 	text            string   // that was searched for, or ""
@@ -130,6 +143,26 @@ func (c *combobox) search(ctx context.Context) ([]Choice, error) {
 	return nil, nil
 }
 
+// match returns the id of the only result whose label is the text, apart from case and spaces, or "". If the search has found more than it
+// returns, that result must be the first. Otherwise the search does not rank such labels highest, and can have left out another one.
+func (c *combobox) match() string {
+	plain := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	id := ""
+	for _, choice := range c.results {
+		if c.text == "" || choice.ID == id || !strings.EqualFold(plain(choice.Label), plain(c.text)) {
+			continue
+		}
+		if id != "" {
+			return ""
+		}
+		id = choice.ID
+	}
+	if len(c.results) > maxChoices && c.results[0].ID != id {
+		return ""
+	}
+	return id
+}
+
 func (c *combobox) offersFirst() bool {
 	_, ok := c.choices.(FirstChoices)
 	return ok
@@ -154,10 +187,12 @@ func (c *combobox) write(ctx context.Context, w io.Writer) error {
 	var b strings.Builder
 	id := "ls-list-" + frameOf(ctx).form + "-" + url.PathEscape(c.name) // updates pair kept elements without an id by their order
 	label, limit := escapeText(c.label), ` maxlength="`+strconv.Itoa(maxSearchRunes)+`"`
+	// With the attribute required, the browser would refuse a submit because of the control that is not shown.
+	required := flag(` aria-required="true"`, c.isRequired)
 	b.WriteString(`<lockstep-combobox` + flag(" data-ls-first", c.offersFirst()) + `>`)
 	b.WriteString(`<label data-ls-text>` + label + ` <input name="` + escapeText(form.ComboboxText+c.name) + `" value="` +
 		escapeText(c.initial.Label) + `" role="combobox" aria-autocomplete="list" aria-expanded="false" autocomplete="off" spellcheck="false" ` +
-		typingAttribute + `></label><span id="` + escapeText(id) + `" data-ls-keep></span>`)
+		typingAttribute + required + `></label><span id="` + escapeText(id) + `" data-ls-keep></span>`)
 
 	searchLabel := texts.Fill(Translate(ctx, textSearchFor), "{label}", c.label)
 	b.WriteString(`<noscript><label>` + escapeText(searchLabel) + ` <input type="search" name="` + escapeText(form.ComboboxSearch+c.name) +
@@ -165,16 +200,17 @@ func (c *combobox) write(ctx context.Context, w io.Writer) error {
 		escapeText("search:"+c.name) + `" formnovalidate>` + escapeText(Translate(ctx, textSearch)) + `</button></noscript>`)
 
 	b.WriteString(`<span data-ls-select><span data-ls-results="` + escapeText(c.text) + `">` + escapeText(c.summary(ctx)) + `</span>` +
-		`<label>` + label + ` <select aria-label="` + label + `" autocomplete="off"`)
+		`<label>` + label + ` <select aria-label="` + label + `" autocomplete="off"` + required)
 	if err := templruntime.RenderAttributes(ctx, &b, io.Discard, "select", Field(ctx, c.name, c.value)); err != nil {
 		return err
 	}
 	b.WriteString(`><option value="">` + escapeText(Translate(ctx, textNothingChosen)) + `</option>`)
 	shown := c.results[:min(len(c.results), maxChoices)]
-	isWritten := map[string]bool{"": true}
+	isWritten, match := map[string]bool{"": true}, c.match()
 	for i, choice := range slices.Concat(shown, []Choice{c.chosen, c.initial}) {
 		if !isWritten[choice.ID] {
-			b.WriteString(`<option value="` + escapeText(choice.ID) + `"` + flag(" data-ls-found", i < len(shown) && c.text != "") + `>` + escapeText(choice.Label) + `</option>`)
+			b.WriteString(`<option value="` + escapeText(choice.ID) + `"` + flag(" data-ls-found", i < len(shown) && c.text != "") +
+				flag(" data-ls-match", choice.ID == match) + `>` + escapeText(choice.Label) + `</option>`)
 		}
 		isWritten[choice.ID] = true
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -29,7 +30,11 @@ func (echoChoices) Label(_ context.Context, id string) (string, error) { return 
 
 // searchCities renders a combobox for a request with a text.
 func searchCities(t *testing.T, text string) (string, error) {
-	form, combobox := BookStay.Form("/book"), views.Combobox("city", "City", "", echoChoices{})
+	return searchIn(t, views.Combobox("city", "City", "", echoChoices{}), text)
+}
+
+func searchIn(t *testing.T, combobox templ.Component, text string) (string, error) {
+	form := BookStay.Form("/book")
 	first, err := formOnNewPage(form, combobox)
 	if err != nil {
 		t.Fatal(err)
@@ -43,7 +48,7 @@ func searchCities(t *testing.T, text string) (string, error) {
 
 func TestComboboxShowsTextsAsText(t *testing.T) {
 	html, err := searchCities(t, `"><b>`)
-	if err != nil || strings.Contains(html, "<b>") || !strings.Contains(html, `data-ls-found>&#34;&gt;&lt;b&gt;</option>`) {
+	if err != nil || strings.Contains(html, "<b>") || !strings.Contains(html, `data-ls-found data-ls-match>&#34;&gt;&lt;b&gt;</option>`) {
 		t.Errorf("got %s, %v", html, err)
 	}
 }
@@ -54,6 +59,55 @@ func TestComboboxSearchesForATextOfLimitedLength(t *testing.T) {
 	}
 	if html, err := searchCities(t, " "); err != nil || strings.Contains(html, "Results") {
 		t.Errorf("a blank text: got %s, %v", html, err)
+	}
+}
+
+// fixedChoices finds the same labels for each text. Their ids are their indexes.
+type fixedChoices []string
+
+func (labels fixedChoices) Search(context.Context, string, int) (found []views.Choice, _ error) {
+	for i, label := range labels {
+		found = append(found, views.Choice{ID: fmt.Sprint(i), Label: label})
+	}
+	return found, nil
+}
+
+func (fixedChoices) Label(context.Context, string) (string, error) { return "", nil }
+
+func TestComboboxMarksOnlyAResultThatTheTextNamesAlone(t *testing.T) {
+	others := slices.Repeat([]string{"Iced green tea"}, 19)
+	for _, test := range []struct {
+		name   string
+		labels []string
+		want   string
+	}{
+		{"other case and spaces", []string{"Green tea pot", "GREEN  Tea"}, "1"},
+		{"a part of the only label", []string{"Green tea pot"}, ""},
+		{"two equal labels", []string{"Green tea", "green tea"}, ""},
+		{"the first of many", slices.Concat([]string{"Green tea", "Green tea pot"}, others), "0"},
+		{"a later one of many", slices.Concat([]string{"Green tea pot", "Green tea"}, others), ""},
+		{"an equal label that is not shown", slices.Concat([]string{"Green tea"}, others, []string{"Green tea"}), ""},
+	} {
+		html, err := searchIn(t, views.Combobox("city", "City", "", fixedChoices(test.labels)), " green tea ")
+		got := ""
+		for _, option := range regexp.MustCompile(`value="(\d+)"[^>]* data-ls-match`).FindAllStringSubmatch(html, -1) {
+			got += option[1]
+		}
+		if err != nil || got != test.want {
+			t.Errorf("%s: the match is %q, want %q; %v", test.name, got, test.want, err)
+		}
+	}
+}
+
+func TestRequiredComboboxIsRequiredWithAndWithoutJavaScript(t *testing.T) {
+	required := regexp.MustCompile(`<(input[^>]* role="combobox"|select)[^>]* aria-required="true"`)
+	for want, combobox := range map[int]templ.Component{
+		0: views.Combobox("city", "City", "", echoChoices{}),
+		2: views.RequiredCombobox("city", "City", "", echoChoices{}),
+	} {
+		if html, err := searchIn(t, combobox, ""); err != nil || len(required.FindAllString(html, -1)) != want {
+			t.Errorf("want %d required controls, got %s, %v", want, html, err)
+		}
 	}
 }
 

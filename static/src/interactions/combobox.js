@@ -42,6 +42,7 @@ class ComboboxElement extends HTMLElement {
 	#listed = ""; // the options in the list, as a text to compare
 	/** @type {Choice | undefined} what typing has ended, until the user chooses again or leaves the field empty */
 	#ended;
+	#awaitsMatch = false; // the user has left a text whose results have not arrived
 
 	constructor() {
 		super();
@@ -49,14 +50,10 @@ class ComboboxElement extends HTMLElement {
 		this.#list.tabIndex = -1; // browsers make a box that scrolls a stop of Tab
 		this.addEventListener("input", (event) => this.#onInput(event));
 		this.addEventListener("keydown", (event) => this.#onKeyDown(event));
+		this.addEventListener("mousedown", (event) => this.#onMouseDown(event));
 		this.addEventListener("click", (event) => this.#onClick(event));
-		this.addEventListener("focusout", () => {
-			// The field stays the active element if its window loses the focus.
-			if (document.activeElement !== this.#input && !this.#input.value.trim()) this.forgetChoice();
-			this.#close();
-		});
-		// The client focuses a field that has an error or is new.
-		this.addEventListener("focusin", ({ target }) => target === this.#select && this.#input.focus());
+		this.addEventListener("focusout", () => this.#onFocusOut());
+		this.addEventListener("focusin", (event) => this.#onFocusIn(event));
 		this.#list.addEventListener("mousedown", (event) => event.preventDefault()); // the text field keeps the focus
 	}
 
@@ -98,6 +95,17 @@ class ComboboxElement extends HTMLElement {
 		return [...this.#select.options].filter((option) => option.value && (!isSearch || "lsFound" in option.dataset));
 	}
 
+	/** Reports whether the options are the results for the text that the field has now. */
+	get #isAnswered() {
+		return this.#summary.dataset.lsResults === this.#input.value;
+	}
+
+	/** The value of the only result whose label is the user's text, or "". */
+	get #match() {
+		if (!this.#isSearch || !this.#isAnswered) return "";
+		return this.#options.find(({ dataset }) => "lsMatch" in dataset)?.value ?? "";
+	}
+
 	/** Reports whether typing has ended a choice, which Escape would restore. */
 	get hasEndedChoice() {
 		return !!this.#ended && !this.#select.value;
@@ -110,6 +118,10 @@ class ComboboxElement extends HTMLElement {
 	/** Makes the text field and the list show what the select contains. */
 	show() {
 		if (!this.#input || !this.#select || !this.#summary) return; // a script of the page is changing it
+		if (this.#awaitsMatch && (this.#isAnswered || !this.#isSearch)) {
+			this.#awaitsMatch = false;
+			if (this.#match) this.#choose(this.#match);
+		}
 		this.#showChoice();
 		this.#showList();
 		this.#placeList();
@@ -129,7 +141,11 @@ class ComboboxElement extends HTMLElement {
 	#showChoice() {
 		const [input, select] = [this.#input, this.#select];
 		const label = select.value ? select.selectedOptions[0].text : "";
-		if ((label || (this.#label && input.value === this.#label)) && input.value !== label) input.value = label;
+		if ((label || (this.#label && input.value === this.#label)) && input.value !== label) {
+			const isSelected = input === document.activeElement && input.selectionStart !== input.selectionEnd;
+			input.value = label;
+			if (isSelected) input.select();
+		}
 		this.#label = label;
 		if (label) this.forgetChoice();
 		input.setCustomValidity(this.#isSearch ? translate("Choose an entry from the list, or clear the field.") : "");
@@ -155,7 +171,7 @@ class ComboboxElement extends HTMLElement {
 		setAttribute(input, "aria-controls", list.id);
 		setAttribute(input, "aria-expanded", String(isExpanded));
 		setAttribute(input, "aria-activedescendant", active?.id ?? null);
-		const isCurrent = this.#isOpen && !this.#select.value && this.#summary.dataset.lsResults === input.value;
+		const isCurrent = this.#isOpen && !this.#select.value && this.#isAnswered;
 		const status = isCurrent ? this.#summary.textContent : "";
 		if (this.#status.textContent !== status) this.#status.textContent = status;
 	}
@@ -203,6 +219,35 @@ class ComboboxElement extends HTMLElement {
 		this.show();
 	}
 
+	/** Selects the label of the chosen record, so that typing replaces it. @param {MouseEvent} event */
+	#onMouseDown(event) {
+		if (event.target !== this.#input || event.button || !this.#select.value) return;
+		event.preventDefault(); // the browser would place the caret
+		this.#input.focus();
+		this.#input.select();
+	}
+
+	/** @param {Event} event */
+	#onFocusIn({ target }) {
+		// The browser can be pointing at the field, after a submit that it has refused. A choice would remove that message.
+		this.#awaitsMatch = false;
+		// The client focuses a field that has an error or is new.
+		if (target === this.#select) this.#input.focus();
+		else if (target === this.#input && this.#select.value) this.#input.select();
+	}
+
+	#onFocusOut() {
+		const wasBrowsing = !!this.#active && this.#active !== this.#match;
+		// The field stays the active element if its window loses the focus.
+		if (document.activeElement !== this.#input && !this.#input.value.trim()) this.forgetChoice();
+		this.#close();
+		// An update that moves the field gives the focus back.
+		queueMicrotask(() => {
+			this.#awaitsMatch = !wasBrowsing && this.isConnected && document.activeElement !== this.#input;
+			this.show();
+		});
+	}
+
 	/** @param {Event} event */
 	#onInput({ target }) {
 		if (target !== this.#input) return this.show();
@@ -219,6 +264,8 @@ class ComboboxElement extends HTMLElement {
 		const isActive = this.#isOpen && this.#options.some(({ value }) => value === this.#active);
 		if (key === "ArrowDown" || key === "ArrowUp") this.#move(event.altKey ? 0 : key === "ArrowDown" ? 1 : -1);
 		else if (key === "Enter" && isActive) this.#choose(this.#active);
+		else if (key === "Enter" && this.#match) this.#choose(this.#match);
+		else if (key === "Tab" && isActive) return this.#choose(this.#active);
 		else if (key === "Escape" && (!this.#list.hidden || this.#status.textContent)) this.#close();
 		else if (key === "Escape" && this.hasEndedChoice) this.#restore();
 		else {
@@ -277,6 +324,15 @@ function keepChoices(form, fresh, sent) {
 	}
 }
 
+/** A form with novalidate would send a search text as no choice, and so remove the stored one. @param {SubmitEvent} event */
+function onSubmit(event) {
+	if (event.defaultPrevented || event.submitter?.hasAttribute("formnovalidate")) return;
+	const texts = [...dom(event.target).querySelectorAll(`${COMBOBOX} [data-ls-text] input`)];
+	if (texts.every((input) => input.reportValidity())) return;
+	event.preventDefault();
+	event.stopImmediatePropagation();
+}
+
 function showAll() {
 	for (const element of document.querySelectorAll(COMBOBOX)) if (element instanceof ComboboxElement) element.show();
 }
@@ -285,6 +341,7 @@ function showAll() {
 export function watchComboboxes() {
 	customElements.define(COMBOBOX, ComboboxElement);
 	adoptHooks.push(keepChoices);
+	addEventListener("submit", onSubmit, true);
 	addEventListener("reset", ({ target, defaultPrevented }) => {
 		if (!defaultPrevented) for (const element of dom(target).querySelectorAll(COMBOBOX)) element.forgetChoice();
 	});

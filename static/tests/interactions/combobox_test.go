@@ -162,6 +162,95 @@ func TestComboboxSubmitsNoRecordThatItDoesNotShow(t *testing.T) {
 	})
 }
 
+func TestComboboxReplacesTheLabelByWhatIsTypedAfterAClick(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		s.start(p, "/live")
+		p.Click(buyerField)
+		s.change(func(b *quoteBook) { b.Quote.Buyer = "8" })
+		waitBuyer(p, "Buyer 8|8|false|")
+		p.Keys("4711")
+		p.WaitText(buyerStatus, "Results: 1")
+		p.Click("[role=option]")
+		p.Click(buyerField) // it has the focus already
+		p.Keys("12")
+		p.Click(buyerField) // a click selects no search text
+		p.Keys("34")
+		waitBuyer(p, "1234||true|")
+
+		s.start(p, "/live")
+		p.Eval(`document.querySelector("[role=combobox]").focus()`, nil) // as a dialog does
+		p.Keys("4711")
+		waitBuyer(p, "4711||true|")
+		p.Keys("\x1b\x1b\t")
+		p.Eval(`document.querySelector("[role=combobox]").focus(); document.activeElement.style.cssText = "text-align: center"`, nil)
+		p.Click(buyerField) // on the selected label
+		p.Keys("1234")
+		waitBuyer(p, "1234||true|")
+	})
+}
+
+func TestComboboxChoosesTheRecordWhoseWholeLabelIsTyped(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		s.start(p, "/search")
+		search := func(text string) {
+			pasteOver(p, buyerField, text)
+			p.WaitFor(fmt.Sprintf(`quote.querySelector("[data-ls-results]").dataset.lsResults === %q`, text))
+		}
+		search(" buyer 471 ")
+		fixture.WantJS(t, p, buyerState, " buyer 471 ||true|")
+		p.Keys("\t")
+		fixture.WantJS(t, p, buyerState+` + document.activeElement.id`, "Buyer 471|471|false|quantity")
+
+		search("Buyer 472")
+		pressArrows(p, "vv")
+		p.Keys("\t")
+		fixture.WantJS(t, p, buyerState, "Buyer 4720|4720|false|")
+
+		search("4711") // the only result has another label
+		p.Keys("\t")
+		fixture.WantJS(t, p, buyerState, "4711||false|")
+
+		search("Buyer 473")
+		pressReturn(p)
+		fixture.WantJS(t, p, buyerState+` + (quote.ariaBusy ?? "") + outcomes`, "Buyer 473|473|false|")
+
+		search("Buyer 4741")
+		p.Click("#save")
+		fixture.WantOutcomes(t, p, "accepted")
+		s.wantBuyer("4741")
+	})
+}
+
+func TestComboboxThatIsLeftBeforeItsResultsChoosesOrTells(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		s.start(p, "/search")
+		pasteOver(p, buyerField, "Buyer 471")
+		p.WaitText(buyerStatus, "Results: 11")
+		rendered, release := s.holdRendering()
+		p.Keys("1\t")
+		rendered()
+		fixture.WantJS(t, p, buyerState, "Buyer 4711||false|")
+		release()
+		waitBuyer(p, "Buyer 4711|4711|false|")
+		fixture.WantJS(t, p, `document.activeElement.id`, "quantity")
+
+		for _, noValidate := range []string{"false", "true"} {
+			s.start(p, "/search")
+			p.Eval(`quote.noValidate = `+noValidate, nil)
+			rendered, release = s.holdRendering()
+			pasteOver(p, buyerField, "Buyer 1234")
+			rendered()
+			p.Click("#save")
+			release()
+			p.WaitFor(`quote.querySelector("[data-ls-found]")`)
+			fixture.WantJS(t, p, `document.activeElement.validationMessage + outcomes`, "Choose an entry from the list, or clear the field.")
+			p.Click("#save")
+			fixture.WantOutcomes(t, p, "accepted")
+			s.wantBuyer("1234")
+		}
+	})
+}
+
 func TestComboboxKeepsAChoiceThatALateAnswerLacks(t *testing.T) {
 	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		for _, path := range []string{"/live", "/search"} {

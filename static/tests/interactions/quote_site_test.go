@@ -92,7 +92,7 @@ type buyers struct{}
 
 func (buyers) Search(_ context.Context, text string, limit int) (found []views.Choice, _ error) {
 	for i := 1; i <= 5000 && len(found) < limit; i++ {
-		if label := fmt.Sprint("Buyer ", i); strings.Contains(label, text) {
+		if label := fmt.Sprint("Buyer ", i); strings.Contains(strings.ToLower(label), strings.ToLower(text)) {
 			found = append(found, views.Choice{ID: strconv.Itoa(i), Label: label})
 		}
 	}

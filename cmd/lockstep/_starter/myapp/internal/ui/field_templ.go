@@ -638,7 +638,7 @@ func CheckField(label, name string, value any, attributes ...templ.Attributes) t
 	})
 }
 
-// ReferenceField chooses a row of another table, and submits its id. Of the attributes it knows Required and Wide, which only change its looks.
+// ReferenceField chooses a row of another table, and submits its id. Of the attributes it knows Required and Wide.
 func ReferenceField(label, name, id string, choices views.Choices, attributes ...templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -681,9 +681,16 @@ func ReferenceField(label, name, id string, choices views.Choices, attributes ..
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = views.Combobox(name, label, id, choices).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
+		if all["required"] == true {
+			templ_7745c5c3_Err = views.RequiredCombobox(name, label, id, choices).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		} else {
+			templ_7745c5c3_Err = views.Combobox(name, label, id, choices).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 		}
 		templ_7745c5c3_Err = views.FieldError(name).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
