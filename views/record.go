@@ -67,13 +67,14 @@ func (c *formComponent) canBeAbout(name string) bool {
 	if name == form.FieldID {
 		return true
 	}
-	// The seal of an edit form has its id. Its other hidden inputs are values that a widget edits.
-	if _, _, isInRow := cutRow(name + "."); isInRow || c.record != nil {
+	if _, _, isInRow := cutRow(name + "."); isInRow {
 		return false
 	}
+	if _, isField := c.input.Field(name); isField {
+		return c.record == nil // in an edit form, it is a value that a widget edits
+	}
 	// A target or a fill function can read an input that is no field.
-	_, isField := c.input.Field(name)
-	return isField || !perRequest.MatchString(name)
+	return !perRequest.MatchString(name)
 }
 
 func shortSum(text string) string {

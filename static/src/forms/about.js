@@ -1,7 +1,7 @@
 // An update can change a hidden value of a form and keep its record. That value can be a version, or name something else
 // that the entries were made for, such as a customer. The client cannot tell which, so it tells the user.
 
-import { AUTOSAVES } from "../fields/errors.js";
+import { AUTOSAVES, FORM } from "../fields/errors.js";
 import { pairNamed } from "../fields/identity.js";
 import { hasEntry } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
@@ -10,10 +10,12 @@ import { hasEntries, unsentIn } from "../fields/unsaved.js";
 import { renderedValue } from "../fields/values.js";
 import { alert } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
-import { isHidden } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden, renderedHidden } from "../page/hidden.js";
 import { aboutOf, differences, inputsAbout } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { keepers } from "../updates/keepers.js";
+import { adoptHooks } from "./adopt.js";
+import { fetchCopy } from "./copy.js";
 
 /** @import { Snapshot } from "../fields/snapshot.js" */
 
@@ -84,8 +86,64 @@ export function isAboutOtherSince(form, { about, snapshot }) {
 	return isChanged && !(hadEntries && showsSave(form, form, snapshot));
 }
 
+/** @type {WeakSet<Element>} the inputs for which checkAnswer has asked the server */
+const checked = new WeakSet();
+
+/**
+ * An answer can change a hidden value because that follows from the entries, or because the page is about something else
+ * by now. A copy of the page has no entries, so it has the answer's value only in the second case.
+ * @param {HTMLFormElement} form is about to show an answer
+ */
+async function checkAnswer(form) {
+	const inputs = inputsAbout(form).filter((input) => hiddenNotesOf(input).isFromAnswer && !checked.has(input));
+	if (!inputs.length) return;
+	for (const input of inputs) checked.add(input);
+	const before = inputs.map(renderedHidden);
+	const copy = await fetchCopy(form);
+	const stored = copy ? inputsAbout(copy) : [];
+	const isStored = (/** @type {HTMLInputElement} */ input) =>
+		stored.some(({ name, value }) => name === input.name && value === renderedHidden(input));
+	const changed = inputs.filter((input, i) => renderedHidden(input) !== before[i] && isStored(input));
+	for (const input of changed) {
+		hiddenNotesOf(input).isFromAnswer = false;
+		checked.delete(input);
+	}
+	if (changed.length && hasEntries(form)) reportChange(form);
+}
+
+/** @type {((form: HTMLFormElement) => void)[]} are called when the update of a component in a form has changed a hidden value */
+export const partHooks = [];
+
+/** @type {WeakMap<Element, import("../page/record.js").About>} each form before the update of a component in it */
+const beforePart = new WeakMap();
+
+/** @param {Event} event of an update @returns {HTMLFormElement | undefined} */
+const formAround = ({ target }) => dom(dom(target).parentElement)?.closest(FORM) ?? undefined;
+
+/** @param {Event} event */
+function onBeforeUpdate(event) {
+	const form = formAround(event);
+	if (form) beforePart.set(form, aboutOf(form));
+}
+
+/** The update of a component in a form has no rendering of that form, so no keeper sees it. @param {Event} event */
+function onUpdate(event) {
+	const form = formAround(event);
+	const before = form && beforePart.get(form);
+	if (!before) return;
+	beforePart.delete(form);
+	const entered = inputsAbout(form).flatMap((input) => (hasEntry(input) ? input.name : []));
+	if (differences(before, aboutOf(form)).every((name) => entered.includes(name))) return;
+	for (const hook of partHooks) hook(form);
+	// For a busy form, reportChangeSince looks when it has its answer.
+	if (!dom(form).matches(AUTOSAVES) && !dom(form).ariaBusy && unsentIn(form).length) reportChange(form);
+}
+
 /** A form that saves itself cannot wait for a check, so autosave.js replaces it. Called once. */
 export function watchHiddenValues() {
+	adoptHooks.push(checkAnswer);
+	addEventListener("lockstep:before-update", onBeforeUpdate, true);
+	addEventListener("lockstep:update", onUpdate, true);
 	keepers.push({
 		read(form, rendering) {
 			// The change of a busy form can be its own commit. reportChangeSince looks again when it has its answer.

@@ -6,8 +6,9 @@ import { entered, formOf, isField, nameOf } from "../fields/fields.js";
 import { hasEntry, notesOf } from "../fields/notes.js";
 import { allFieldsOf, isChangedSince, lostTexts, renderedIn, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
-import { isAboutOther } from "../forms/about.js";
+import { changeText, isAboutOther, partHooks } from "../forms/about.js";
 import { adoptHooks } from "../forms/adopt.js";
+import { refresh } from "../forms/copy.js";
 import { unsentDrafts } from "../forms/draft.js";
 import { quote, restoredForms } from "../forms/quote.js";
 import { addressOf } from "../forms/request.js";
@@ -31,6 +32,9 @@ import { clearStatus, SavingStatus } from "./saving.js";
 
 const PAUSE = 600; // ms after the last input at which the form is saved
 const LONGEST = 5000; // ms after which it is saved although the user types on
+
+/** @type {WeakSet<Element>} the forms in which a component has got other hidden values. Their next rendering replaces them. */
+const outdated = new WeakSet();
 
 /** The saves of one form. While one is open or not known, newer entries wait, unless the user may be leaving. */
 class Autosave {
@@ -148,9 +152,10 @@ class Autosave {
 			field.willValidate && !field.validity.valid && (!dom(form).noValidate || isCombobox(field));
 		const wrong = allFieldsOf(form).find((field) => isWrong(field) || isEmptiedForSearch(field));
 		this.#searching = wrong && !isWrong(wrong) ? wrong : undefined;
-		if (wrong) {
-			const message = wrong.validationMessage || translate("Choose an entry, or leave the field to save it empty.");
-			this.#failure = { reason: `${describeField(form, wrong.name)}: ${message}`, isUnknown: false };
+		if (wrong || outdated.has(form)) {
+			const message = wrong?.validationMessage || translate("Choose an entry, or leave the field to save it empty.");
+			const reason = wrong ? `${describeField(form, wrong.name)}: ${message}` : changeText();
+			this.#failure = { reason, isUnknown: false };
 			this.#sent = undefined;
 			setSubmitted(form, false);
 			this.show();
@@ -318,11 +323,22 @@ function contentOf(form) {
 function separate(form, rendering) {
 	if (!dom(form).matches(AUTOSAVES)) return false;
 	const autosave = findAutosave(form);
-	const isInUse = autosave || restoredForms.has(form) || isShaping(form) || dom(form).contains(document.activeElement);
-	if (!isInUse || !isAboutOther(form, rendering, autosave?.awaitedSaves ?? [])) return false;
+	const isOther = outdated.has(form) || (isInUse(form) && isAboutOther(form, rendering, autosave?.awaitedSaves ?? []));
+	if (!isOther) return false;
 	autosave?.quoteUnsaved();
 	endAutosave(form);
 	return true;
+}
+
+/** @param {HTMLFormElement} form */
+const isInUse = (form) =>
+	!!findAutosave(form) || restoredForms.has(form) || isShaping(form) || dom(form).contains(document.activeElement);
+
+/** Loads a form again after a component in it has got other hidden values, unless its save can be the cause. @param {HTMLFormElement} form */
+function onPartChanged(form) {
+	if (!dom(form).matches(AUTOSAVES) || !isInUse(form) || findAutosave(form)?.awaitedSaves.length) return;
+	outdated.add(form);
+	refresh(form);
 }
 
 /** Saves and forgets the forms that have left the page, and shows the status in those that an update has replaced. */
@@ -356,6 +372,7 @@ export function watchAutosaves() {
 	savers.push(saveOthers);
 	adoptHooks.push(onAdopt);
 	keepers.push({ separate });
+	partHooks.push(onPartChanged);
 	for (const type of ["input", "change"]) addEventListener(type, onInput, true);
 	addEventListener("focusout", onFocusOut, true);
 	addEventListener("reset", onReset);
