@@ -3,6 +3,7 @@
 
 import { changeAttributes, changeClasses, changeStyle } from "../page/attributes.js";
 import { inert } from "../page/html.js";
+import { copyAttribute } from "../page/trusted.js";
 
 /** @typedef {HTMLElement[]} Frame the html and the body element of a page, without their content */
 
@@ -67,7 +68,7 @@ export function copyFrameTo(page) {
 			if (isOwn(attribute.name) || copy.getAttribute(attribute.name) === attribute.value) continue;
 			// A strict policy forbids setting the style attribute, and allows cssText.
 			if (attribute.name === "style") copy.style.cssText = attribute.value;
-			else copy.setAttributeNode(page.importNode(attribute));
+			else copyAttribute(copy, attribute);
 		}
 	}
 }

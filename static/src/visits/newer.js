@@ -2,7 +2,7 @@
 
 import { follow, isEdited, pristine } from "../fields/values.js";
 import { all, dom } from "../page/dom.js";
-import { attribute, SCOPE } from "../page/html.js";
+import { attribute, SCOPE, withInertData } from "../page/html.js";
 import { keepNewerPlaces } from "../updates/scope.js";
 import { renderingOf } from "../updates/tree.js";
 import { pairLongLists } from "./paging.js";
@@ -37,7 +37,7 @@ export function keepNewerHTML(page, keepsEntries) {
 export function keepLongLists(page) {
 	const kept = [];
 	for (const { list, fetched } of pairLongLists(page)) {
-		const copy = page.importNode(renderingOf(list), true);
+		const copy = withInertData(page.importNode(renderingOf(list), true));
 		dropUserState(copy);
 		dom(fetched).replaceWith(copy);
 		kept.push(list);
