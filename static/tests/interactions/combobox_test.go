@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
@@ -32,18 +31,6 @@ func pressArrows(p fixture.Window, arrows string) {
 	}
 }
 
-// pressReturn presses Enter as a keyboard does. chromedp's own events submit a form even if a listener has prevented the keydown.
-func pressReturn(p fixture.Window) {
-	chromium, ok := p.(*chromiumtest.Page)
-	if !ok {
-		p.Keys("\r")
-		return
-	}
-	chromium.Do(
-		fixture.Step(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "Enter", Text: "\r", WindowsVirtualKeyCode: 13}),
-		fixture.Step(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyUp", Key: "Enter", WindowsVirtualKeyCode: 13}))
-}
-
 func (s quoteSite) wantBuyer(want string) {
 	s.T.Helper()
 	if got := s.book().Quote.Buyer; got != want {
@@ -68,9 +55,9 @@ func TestComboboxIsUsedWithTheKeyboard(t *testing.T) {
 			p.Keys("\x1b")
 			fixture.WantJS(t, p, buyerState, "r 471||false|")
 			pressArrows(p, "vvvv^")
-			pressReturn(p)
+			p.Keys("\r")
 			fixture.WantJS(t, p, buyerState+` + (quote.ariaBusy ?? "") + outcomes`, "Buyer 4711|4711|false|")
-			pressReturn(p)
+			p.Keys("\r")
 			fixture.WantOutcomes(t, p, "accepted")
 			s.wantBuyer("4711")
 			waitBuyer(p, "Buyer 4711|4711|false|")
@@ -103,8 +90,8 @@ func TestComboboxOffersItsFirstChoicesInAModalDialog(t *testing.T) {
 		p.Keys("\b\b\b\b\b\b")
 		p.WaitFor(showsFirst)
 		pressArrows(p, "vv")
-		pressReturn(p)
-		pressReturn(p)
+		p.Keys("\r")
+		p.Keys("\r")
 		fixture.WantOutcomes(t, p, "accepted")
 		s.wantBuyer("2")
 		p.Keys("\x1b")
@@ -143,7 +130,7 @@ func TestComboboxSubmitsNoRecordThatItDoesNotShow(t *testing.T) {
 		s.start(p, "/live")
 		rendered, release := s.holdRendering()
 		pasteOver(p, buyerField, "Nobody")
-		pressReturn(p)
+		p.Keys("\r")
 		fixture.WantJS(t, p, `[document.activeElement.validationMessage, new FormData(quote).get("buyer"), quote.ariaBusy, outcomes]`,
 			"Choose an entry from the list, or clear the field.,,,")
 		rendered()
@@ -211,7 +198,7 @@ func TestComboboxChoosesTheRecordWhoseWholeLabelIsTyped(t *testing.T) {
 		fixture.WantJS(t, p, buyerState, "4711||false|")
 
 		search("Buyer 473")
-		pressReturn(p)
+		p.Keys("\r")
 		fixture.WantJS(t, p, buyerState+` + (quote.ariaBusy ?? "") + outcomes`, "Buyer 473|473|false|")
 
 		search("Buyer 4741")
@@ -288,7 +275,7 @@ func TestComboboxFollowsUpdatesAndShowsConflicts(t *testing.T) {
 		s.change(func(b *quoteBook) { b.Quote.Price = 3 })
 		p.WaitText("#total", "30")
 		fixture.WantJS(t, p, buyerState, "4711||true|Buyer 4711")
-		pressReturn(p)
+		p.Keys("\r")
 		s.change(func(b *quoteBook) { b.Quote.Buyer = "10" })
 		fixture.WaitConflicts(p, "buyer=Buyer 10")
 		fixture.WantJS(t, p, buyerState, "Buyer 4711|4711|false|")
