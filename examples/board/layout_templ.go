@@ -563,7 +563,7 @@ func homePage(next actors.Ref[Board]) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = field("Name of a new board", "name", "", templ.Attributes{"required": true, "autocomplete": "off"}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = field("Name of a new board", "name", "", templ.Attributes{"required": true}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}

@@ -200,7 +200,7 @@ func Field(label, name string, value any, attributes ...templ.Attributes) templ.
 	})
 }
 
-// TextField is for one line of text.
+// TextField is for one line of text. With autocomplete="off", the entry of a field would not return after Back.
 func TextField(label, name string, value any, attributes ...templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -218,7 +218,7 @@ func TextField(label, name string, value any, attributes ...templ.Attributes) te
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = Field(label, name, value, templ.Attributes{"autocomplete": "off"}, merged(attributes)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = Field(label, name, value, attributes...).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -271,7 +271,7 @@ func DecimalField(label, name string, value any, attributes ...templ.Attributes)
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = Field(label, name, value, templ.Attributes{"autocomplete": "off"}, merged(attributes)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = Field(label, name, value, attributes...).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -382,7 +382,7 @@ func MoneyField(label, name string, value any, attributes ...templ.Attributes) t
 				templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 				templ_7745c5c3_Buffer := templ.GetBuffer()
 				var templ_7745c5c3_ElementScripts []templ.ComponentScript
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "<input inputmode=\"decimal\" autocomplete=\"off\"")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "<input inputmode=\"decimal\"")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
