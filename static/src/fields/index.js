@@ -3,6 +3,7 @@
 // notes.js has what the client knows about each field, and identity.js the one rule for "the same field". entries.js takes
 // entries from fields and puts them back. Updates, answers to submits, visits and sign-in all use these three.
 
+import { watchAbandoned } from "./abandoned.js";
 import { watchCustoms } from "./custom.js";
 import { watchToggles } from "./fields.js";
 import { watchHiddenEntries } from "./hidden.js";
@@ -15,4 +16,5 @@ export function startFields() {
 	watchHiddenEntries();
 	watchCustoms();
 	watchSubmitted();
+	watchAbandoned();
 }

@@ -1,6 +1,7 @@
 // A draft is what the user has entered into one form, as JSON. This module takes it from a form and puts it into another
 // rendering of that form. drafts.js decides when.
 
+import { isAbandoned } from "../fields/abandoned.js";
 import { isSecret, isSecretName, isWithoutMemory, putEntries, saveEntries } from "../fields/entries.js";
 import { AUTOSAVES, idOf } from "../fields/errors.js";
 import { isTick, SHOWN } from "../fields/fields.js";
@@ -43,6 +44,7 @@ import { sentStartOf } from "./texts.js";
  * @property {[string, string][]} tokens of an edit form, by the names of its fields
  * @property {Rendered} [rendered]
  * @property {boolean} [hasChanged] its form has asked the user to check it
+ * @property {boolean} [isAbandoned] the user has agreed to leave its form, so its texts are not quoted
  * @property {boolean} [isLazy] its form arrives after the page
  * @property {boolean} [isBehindModal] a dialog has covered its form, so a reload was not meant to empty that
  * @property {number} [until] it is due: it returns as soon as a page has its form, and is deleted at this time
@@ -98,6 +100,7 @@ export function takeDraft(form, address, isSigningIn) {
 		tokens: [...new Map([...tokensOf(form), ...(waiting?.tokens ?? [])])],
 		rendered: waiting?.rendered ?? (isRendered ? takeRendered(form, entries, mayKeep) : undefined),
 		hasChanged: reportsChange(form),
+		isAbandoned: isAbandoned(form),
 		isLazy: !!dom(form).closest("[data-ls-lazy]"),
 		isBehindModal: isBehindModal(form),
 	};
@@ -185,7 +188,7 @@ export async function putDraft(form, draft) {
 	if (rendered) await render(form, draft, rendered, [...lists, ...unplaced.map(({ name = "" }) => fieldOf(name))]);
 	// If a visit has removed the form meanwhile, the draft is in the store again.
 	if (!dom(form).isConnected && !onTheirWay.has(form)) return;
-	quote({ form }, missingIn(dom(form).isConnected ? form : null, draft.texts));
+	if (!draft.isAbandoned) quote({ form }, missingIn(dom(form).isConnected ? form : null, draft.texts));
 	if (key || dom(form).matches(AUTOSAVES))
 		alert({ form }, translate("This form may not have been sent. Please check your entries and send it again."));
 }

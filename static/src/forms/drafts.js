@@ -1,6 +1,7 @@
 // The rules of the draft store (S47). A form that leaves with its page is kept as a draft. Back, Forward, a sign-in and the
 // client's own reload make drafts due, and a draft that is due returns as soon as the page has its form. If the page has
-// none, the texts are quoted. visits/drafts.js reports when a page comes and goes.
+// none, the texts are quoted, unless the user has agreed to leave them. visits/drafts.js reports when a page comes and
+// goes.
 
 import { isWithoutMemory, putEntries, saveEntries } from "../fields/entries.js";
 import { FORM, idOf } from "../fields/errors.js";
@@ -217,10 +218,14 @@ export function quoteUnplaced(address) {
 	);
 }
 
-/** Quotes a draft, if possible in a form for its record. @param {Pick<Draft, "record" | "texts">} draft @returns that form */
-export function quoteDraft({ record, texts }) {
+/**
+ * Quotes a draft, if possible in a form for its record.
+ * @param {Pick<Draft, "record" | "texts" | "isAbandoned">} draft
+ * @returns that form
+ */
+export function quoteDraft({ record, texts, isAbandoned }) {
 	const form = all(page, FORM).find((one) => recordOf(one) === record);
-	quote(form ? { form } : undefined, missingIn(null, texts));
+	if (!isAbandoned) quote(form ? { form } : undefined, missingIn(null, texts));
 	return form;
 }
 

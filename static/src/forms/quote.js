@@ -1,5 +1,6 @@
 // Shows the user the texts that have lost their field, so that they can copy them (S47).
 
+import { isAbandoned } from "../fields/abandoned.js";
 import { customValue, isCustom } from "../fields/custom.js";
 import { isSecret } from "../fields/entries.js";
 import { AUTOSAVES, FORM, idOf } from "../fields/errors.js";
@@ -47,7 +48,7 @@ export function missingIn(form, texts) {
  * @param {string[]} texts
  */
 export function quote(ref, texts) {
-	if (!texts.length) return;
+	if (!texts.length || (ref?.form && isAbandoned(ref.form))) return;
 	const form = ref && findForm(ref);
 	if (form && isVisible(form)) alert({ form }, sentenceFor(texts));
 	else showQuote(sentenceFor(texts));

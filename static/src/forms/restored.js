@@ -3,9 +3,9 @@
 // address has always shown these forms to this user, and was never left during a submit.
 // Any other form has what its draft has.
 
-import { fieldsShowing, putEntries } from "../fields/entries.js";
+import { fieldsShowing, isWithoutMemory, putEntries, putValues, savedFieldsOf } from "../fields/entries.js";
 import { FORM } from "../fields/errors.js";
-import { formOf } from "../fields/fields.js";
+import { entered, formOf } from "../fields/fields.js";
 import { digest } from "../fields/identity.js";
 import { discardEntry, hasEntry } from "../fields/notes.js";
 import { allFieldsOf } from "../fields/snapshot.js";
@@ -48,6 +48,17 @@ export const distrust = (address) => note([digest(address), ""]);
 function note(own) {
 	const others = readItem(ITEM).filter((other) => String(other) !== String(own));
 	writeItem(ITEM, [...others, own].slice(-PAGES));
+}
+
+/** Keeps the entries of a page that the browser shows again. WebKit resets fields with autocomplete="off" just after pageshow. */
+export function refillKeptPage() {
+	const isKept = (/** @type {Element} */ field) =>
+		hasEntry(field) && (!isWithoutMemory(field) || !!field.closest("lockstep-combobox"));
+	const values = all(page, FORM)
+		.filter((form) => !isSubmitted(form) && !isBeingSent(form))
+		.flatMap((form) => savedFieldsOf(form, "form").filter(isKept))
+		.map((field) => ({ field, value: entered(field) }));
+	setTimeout(() => putValues(values));
 }
 
 /** Checks the fields until the browser has restored them. Call it before the drafts return. */

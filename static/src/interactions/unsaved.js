@@ -1,8 +1,8 @@
 // Asks before the user leaves entries that are not saved: in a form with data-ls-warns, in one whose autosave has failed,
 // or in a submit without an answer.
 
+import { abandon, abandonWithDocument, isAbandoned } from "../fields/abandoned.js";
 import { AUTOSAVES, FORM } from "../fields/errors.js";
-import { formOf } from "../fields/fields.js";
 import { hasEntries, isSubmitted } from "../fields/unsaved.js";
 import { RESHAPED } from "../forms/adopt.js";
 import { pause } from "../forms/copy.js";
@@ -17,21 +17,21 @@ import { endAutosave, hasFailed, saveAll } from "./autosave.js";
 const PATIENCE = 3000; // ms for which a visit waits for open submits, so that the next page shows them
 
 let hasAgreed = false; // the user has answered the question about the load that follows
-/** @type {WeakSet<Element>} the forms whose entries the user has agreed to leave. Those of a closed dialog stay until its visit ends. */
-const abandoned = new WeakSet();
 
 /** Reports whether the user must be asked before a form is left. @param {HTMLFormElement} form */
 function isUnsaved(form) {
-	if (isSubmitted(form) || abandoned.has(form)) return false;
+	if (isSubmitted(form) || isAbandoned(form)) return false;
 	if (dom(form).matches(AUTOSAVES)) return hasFailed(form);
 	// A removed row leaves no entry.
 	return dom(form).hasAttribute("data-ls-warns") && (hasEntries(form) || dom(form).hasAttribute(RESHAPED));
 }
 
+const unsavedForms = () => all(document.documentElement, FORM).filter(isUnsaved);
+
 /** Sends the waiting autosaves, and reports whether a load would lose anything. */
 function losesByLoad() {
 	saveAll();
-	return hasUnanswered() || !!document.querySelector(RESEND) || all(document.documentElement, FORM).some(isUnsaved);
+	return hasUnanswered() || !!document.querySelector(RESEND) || unsavedForms().length > 0;
 }
 
 const ask = () => confirm(translate("Your entries are not saved. Leave this page anyway?"));
@@ -45,6 +45,7 @@ const isIOS = () =>
 function allowsLoad() {
 	if (!isIOS() || !losesByLoad()) return true;
 	hasAgreed = ask();
+	abandonWithDocument(hasAgreed ? unsavedForms() : []);
 	if (hasAgreed) cancelAllNextPages();
 	return hasAgreed;
 }
@@ -53,6 +54,8 @@ function allowsLoad() {
 function onBeforeUnload(event) {
 	const mustAsk = losesByLoad() && !hasAgreed;
 	hasAgreed = false;
+	// A browser asks only if the user has used the page.
+	abandonWithDocument(navigator.userActivation?.hasBeenActive === false ? [] : unsavedForms());
 	if (!mustAsk) return;
 	event.preventDefault();
 	event.returnValue = true; // Chrome before 119 ignores preventDefault
@@ -61,7 +64,6 @@ function onBeforeUnload(event) {
 /** Called once. */
 export function watchUnsaved() {
 	addEventListener("beforeunload", onBeforeUnload);
-	addEventListener("input", ({ target }) => abandoned.delete(/** @type {Element} */ (formOf(target))), true);
 	guards.push({
 		prepare(isChosen, signal) {
 			const open = [...saveAll(), prepareVisit(isChosen, signal)].filter(Boolean);
@@ -72,7 +74,7 @@ export function watchUnsaved() {
 			saveAll(); // submits outlast a visit, and the next page shows their refusals
 			const unsaved = lost.filter(isUnsaved);
 			if (unsaved.length && !ask()) return false;
-			for (const form of unsaved) abandoned.add(form);
+			abandon(unsaved);
 			for (const form of lost) endAutosave(form);
 			return true;
 		},

@@ -1,10 +1,11 @@
 // Tells the draft store when a page comes and goes, by a visit or by a load. forms/drafts.js has its rules.
 
+import { isAbandoned } from "../fields/abandoned.js";
 import { FORM } from "../fields/errors.js";
 import { unsentIn } from "../fields/unsaved.js";
 import { dropDraftsOfPage, keepDrafts, makeDue, quoteDraft, quoteUnplaced, returnDrafts } from "../forms/drafts.js";
 import { textsOf, withoutQuotes } from "../forms/quote.js";
-import { checkRestored, noteLeaving } from "../forms/restored.js";
+import { checkRestored, noteLeaving, refillKeptPage } from "../forms/restored.js";
 import { addressNow, pathAndQuery } from "../page/address.js";
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
@@ -44,7 +45,8 @@ export function withDrafts(root, fetched, { cause, url }, show) {
 	const forms = leavingForms(root, fetched);
 	noteLeaving(from);
 	keepDrafts(forms, from, { root: isMorph ? undefined : root });
-	const left = isMorph ? forms.map((form) => ({ record: recordOf(form), texts: textsOf(unsentIn(form)) })) : [];
+	const missed = isMorph ? forms.filter((form) => !isAbandoned(form)) : [];
+	const left = missed.map((form) => ({ record: recordOf(form), texts: textsOf(unsentIn(form)) }));
 	if (isMorph) forms.forEach(retire);
 	const asked = pathAndQuery(new URL(url));
 	if (cause === "history") makeDue(asked);
@@ -98,7 +100,11 @@ export function watchDrafts() {
 		keepPage(isReloading || !!document.querySelector(ASKS_FOR_RELOAD));
 		if (awaitsPage()) makeDue(pathAndQuery(location)); // a sign-in or a reload ends in the page that Back has chosen
 	});
-	addEventListener("pageshow", ({ persisted }) => persisted && dropDraftsOfPage());
+	addEventListener("pageshow", ({ persisted }) => {
+		if (!persisted) return;
+		refillKeptPage();
+		dropDraftsOfPage();
+	});
 	addEventListener("visibilitychange", () => (document.hidden ? keepPage(false) : dropDraftsOfPage()), true);
 	addEventListener("lockstep:status", onStatus, true); // the event of a scope does not bubble
 }

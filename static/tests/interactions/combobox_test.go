@@ -284,6 +284,23 @@ func TestComboboxFollowsUpdatesAndShowsConflicts(t *testing.T) {
 	})
 }
 
+// WebKit empties fields with autocomplete="off" in a page that it has kept, and a combobox has two.
+func TestComboboxHasItsChoiceAfterALoadAndBack(t *testing.T) {
+	fixture.AlwaysInEachBrowser(t, func(t *testing.T, p fixture.Window) {
+		s := newQuoteSite(t, "")
+		s.start(p, "/first")
+		pasteOver(p, buyerField, "4711")
+		p.WaitFor(`document.querySelector("[role=option]")?.textContent === "Buyer 4711"`)
+		p.Click("[role=option]")
+		p.Eval(`void setTimeout(() => location.assign("/newest"))`, nil)
+		p.WaitFor(`location.pathname === "/newest" && document.readyState === "complete"`)
+		p.Eval(fixture.GoBack, nil)
+		p.WaitFor(`location.pathname === "/first" && document.readyState === "complete"`)
+		p.Eval(`new Promise((resolve) => setTimeout(resolve))`, nil)
+		p.WaitFor(buyerState + `.startsWith("Buyer 4711|4711|")`)
+	})
+}
+
 func TestComboboxWorksWithoutJavaScript(t *testing.T) {
 	s, p := newQuoteSite(t, ""), fixture.InChromium(t)
 	p.SetJavaScript(false)
