@@ -72,9 +72,11 @@ func requireUser(next http.Handler) http.Handler {
 	})
 }
 
-// pageOf returns the page that a request asks for, or the page of this site that has sent its form, or else "/".
+// pageOf returns the page that a request asks for, or the page of this site that has sent its form or has its Export button, or else "/".
 func pageOf(r *http.Request) string {
-	if r.Method == http.MethodGet || r.Method == http.MethodHead {
+	// If the sign-in led to a file, the browser would save it and go on showing the sign-in page.
+	isExport := strings.HasSuffix(r.URL.Path, ".csv") && r.Referer() != ""
+	if !isExport && (r.Method == http.MethodGet || r.Method == http.MethodHead) {
 		return r.URL.RequestURI()
 	}
 	page, err := url.Parse(r.Referer())
