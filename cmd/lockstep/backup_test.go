@@ -69,7 +69,7 @@ func TestU9_ApplicationOfTheStarterOf05KeepsWorkingAndItsBackupsRestore(t *testi
 	shop.roundTrip(shop.Backup+" && "+list, shop.restoreWith("--use-list=backup.list"))
 
 	s.followUpgrading("0.5")
-	s.run("cp " + quoteForShell(filepath.Join(s.checkout, "cmd/lockstep", starterFolder, "statuspage.go")) + " . && go build -o bin/myapp")
+	s.run("cp " + quoteForShell(filepath.Join(s.checkout, "cmd/lockstep", starterFolder, "statuspage.go")) + " . && go tool templ generate && go build -o bin/myapp")
 	shop.roundTrip(shop.Backup, shop.restoreWith(""))
 	if out := s.run("bin/myapp admin doctor"); strings.Contains(out, warning) {
 		t.Errorf("doctor still names the function:\n%s", out)

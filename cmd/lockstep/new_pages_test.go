@@ -31,10 +31,16 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 		b.Goto(b.site.URL("/" + path))
 		b.inspect(path)
 	}
+	for _, path := range []string{"/sign-in", "/register", "/forgot-password"} {
+		b.Goto(b.site.URL(path))
+		b.wantEntriesAfterBack(b.fillAll(), "main p a")
+	}
 	b.register(server.process)
 	b.useExamples()
 	b.useResource()
 	b.deleteRowInUse()
+	b.leaveEachForm()
+	b.export()
 
 	s.run("bin/myapp admin grant ada@example.com")
 	b.Goto(b.site.URL("/change-password"))
@@ -48,10 +54,7 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	b.Click("#user-menu button")
 	b.WaitText("[data-ls-flash] p", "You have signed out.")
 	b.Goto(b.site.URL("/notes"))
-	b.Type("[name=email]", "ada@example.com")
-	b.Type("[name=password]", password)
-	b.Click("main button")
-	b.waitForLivePage("Notes")
+	b.signIn("Notes")
 
 	b.SetJavaScript(false)
 	b.Goto(b.site.URL("/assets"))
@@ -124,6 +127,8 @@ func (b *starterBrowser) register(program *process) {
 	b.Type("[name=name]", "Ada Lovelace")
 	b.Type("[name=password]", password)
 	b.inspect("new-password")
+	b.wantEntriesAfterBack("name=Ada Lovelace", ".brand")
+	b.Type("[name=password]", password)
 	b.Click("main button")
 	b.waitForLivePage("Chat")
 	b.WaitText("[data-ls-flash] p", "Your password is saved.")
