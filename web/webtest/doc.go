@@ -47,6 +47,9 @@
 // type while an update arrives. It sends files in one request with their form, and its alerts have no buttons "Send again" and "Do it
 // again". [Form.Press] returns when the form is ready again, so a test cannot click a busy form. Test those in a real browser.
 //
+// A Page has none of the client's rules for actions that overlap or fail. It does not ignore a repeated press, does not drop a dialog's
+// second submit before its next page, does not try a visit again, and does not add up filters.
+//
 // A Page has no Back, and [Page.Goto] is a load. Rows that a visitor has added or removed do not return after a sign-in, but their
 // texts are quoted.
 //
