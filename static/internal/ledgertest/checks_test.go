@@ -17,6 +17,11 @@ const (
 	notTwice           check = "not twice"
 	inOrder            check = "in order"
 	nothingOverwritten check = "nothing overwritten"
+	onlyEntered        check = "only what was entered"
+	whole              check = "whole"
+	oneRecord          check = "one record of a dialog"
+	notSilent          check = "not silent"
+	opensNothingElse   check = "opens nothing else"
 	neverAtRest        check = "comes to rest"
 )
 
@@ -37,7 +42,8 @@ func (l *ledger) fail(c check, format string, values ...any) {
 func (l *ledger) checkAtRest() {
 	l.checkNotLostOnPage()
 	l.checkNotTwiceAtRest()
-	l.link = ""
+	l.checkNotSilent()
+	l.link, l.next, l.hasLosses = "", "", false
 	if !l.hasDoubts {
 		l.submits = nil // they were refused, or taken for repeats
 	}
@@ -115,7 +121,7 @@ func (l *ledger) checkNotTwiceInCommit(c office.Commit) {
 func (l *ledger) checkNotTwiceAtRest() {
 	for _, w := range l.all() {
 		// The draft of a form that changes a record can have stored words beside new ones.
-		if w.commits == 0 || w.isInDoubt || w.mayStay || !w.places[0].Kind.Creates() {
+		if w.commits == 0 || w.isInDoubt || w.mayStay || w.isCorrected || !w.places[0].Kind.Creates() {
 			continue
 		}
 		if w.isShown(l.view) {
@@ -135,7 +141,7 @@ func (l *ledger) checkInOrder(c office.Commit) {
 	if c.Kind == office.Memo {
 		return // it needs no click
 	}
-	reason := "the user has not submitted it"
+	reason := ""
 	for i, s := range l.submits {
 		if s.at != at {
 			continue
@@ -181,5 +187,79 @@ func (l *ledger) checkConflicts() {
 				l.fail(nothingOverwritten, "%s shows a conflict at %q, which only this form has changed", f.place, name)
 			}
 		}
+	}
+}
+
+// 6. Only what was entered: each commit has a submit that the user has meant. A repeated press adds no row that is empty or reset.
+
+func (l *ledger) checkEntered(c office.Commit) {
+	at := place{c.Kind, c.Record}
+	isEmpty := c.Kind.Creates() && len(l.wordsIn(textOf(fieldsOf(c.After)))) == 0
+	switch {
+	case c.Kind == office.Memo: // it needs no click
+	case isEmpty && !slices.ContainsFunc(l.submits, func(s submit) bool { return s.at == at && s.isBlank }):
+		l.fail(onlyEntered, "%s has stored an empty row, which the user has not submitted", at)
+	case !slices.ContainsFunc(l.submits, func(s submit) bool { return s.at == at }):
+		l.fail(onlyEntered, "%s has made a commit, which the user has not submitted", at)
+	}
+}
+
+// 7. Whole: a form that is left stores all texts that it had at a submit, and never only the part that was typed after an earlier one.
+
+func (l *ledger) checkWhole(c office.Commit) {
+	stored := fieldsOf(c.After)
+	isStored := func(texts []*word) bool {
+		return !slices.ContainsFunc(texts, func(w *word) bool { return !w.isErased && !w.isIn(stored) })
+	}
+	for _, w := range l.wordsIn(textOf(stored)) {
+		if l.isLeft(c.Kind) && len(w.wholes) > 0 && !slices.ContainsFunc(w.wholes, isStored) {
+			l.fail(whole, "%s is stored without the rest of %q", w, entriesOf(w.wholes[len(w.wholes)-1]))
+		}
+	}
+}
+
+// 8. One record of a dialog: a dialog with an address, which closes after its submit, stores one row each time that it is opened.
+
+func (l *ledger) checkOneRecordOfADialog(c office.Commit) {
+	words := l.wordsIn(textOf(fieldsOf(c.After)))
+	i := slices.IndexFunc(words, func(w *word) bool { return w.commits == 0 && w.opening > 0 })
+	if !l.storesOnce(c.Kind) || i < 0 {
+		return
+	}
+	// Without an answer or its next page the dialog stays, and the user can decide to send it again.
+	if l.storedIn[words[i].opening] && !l.hasLosses {
+		l.fail(oneRecord, "%s is in a second row from the same dialog", words[i])
+	}
+	l.storedIn[words[i].opening] = true
+}
+
+// 9. Not silent: if a submitted text is not stored, the user sees it in a quote or in its form. A draft is not enough.
+
+func (l *ledger) checkNotSilent() {
+	for _, w := range l.all() {
+		if w.isAwaited && w.isOpen() && !w.isInDoubt {
+			l.fail(notSilent, "%s was submitted and is not stored, and no page has shown it since", w)
+		}
+	}
+}
+
+// 10. Opens nothing else: a repeated press leads to the page to which its first press leads.
+
+// checkOpensNothingElse takes the view before the presses, and their control.
+func (l *ledger) checkOpensNothingElse(before view, c control) {
+	isCalm := before.isQuiet() && l.view.isQuiet() && !l.hasLosses // no other visit is under way, and none has to wait
+	var wanted []string
+	switch {
+	case c.isLink() && isCalm:
+		wanted = []string{c.Label}
+	case c.isLink():
+		wanted = []string{c.Label, before.Address}
+	case isCalm:
+		wanted = []string{before.Address, before.Behind, office.Done}
+	default:
+		return
+	}
+	if !slices.Contains(wanted, l.view.Address) {
+		l.fail(opensNothingElse, "a repeated press on %q has led to %s", c.Label, l.view.Address)
 	}
 }

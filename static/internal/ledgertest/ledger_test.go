@@ -34,8 +34,15 @@ type word struct {
 	isExcused    bool // its autosave can have failed, so a later submit need not follow it
 	isInDoubt    bool // the user was told that its submit may or may not be stored
 	mayStay      bool // in its form after its acceptance, where the user sees it and can send it again
-	resubmits    int  // while it was in doubt
+	resubmits    int  // while it was in doubt, or after a correction
 	removalState removalState
+	isErased     bool // the user has overwritten it, or removed its line
+	isCorrected  bool // the user has gone on in its form during its submit, and a form that is left then keeps the whole text
+	isAwaited    bool // it was submitted, and no page has shown since that it is not stored
+
+	sentWith string    // the entries of its last submit, or "" if the user has since added or removed a line
+	wholes   [][]*word // for each of its submits, all words in the form's texts
+	opening  int       // of the dialog, at its last submit
 }
 
 // removalState says what has become of a click on Remove in the line of a word.
@@ -66,6 +73,7 @@ type submit struct {
 	at      place
 	entered []*word // in its form, and in the page's forms that save themselves
 	removed []*word // from its form
+	isBlank bool    // the user has sent the form without a word that is new
 }
 
 // formField is a field of a form, or its list of lines.
@@ -83,18 +91,26 @@ type ledger struct {
 	user    string // who has signed in last
 	commits int    // that the ledger has read
 	link    string // the address to which the user is going by a link
+	next    string // the address to which a submit in a dialog leads. It opens its page as a link does.
 	detour  string // the next page of a sign-in that has interrupted no page: a link has led to it, or the user had a session
 	submits []submit
 	// contested are the fields that were stored from elsewhere than the form on the screen, and so can have a conflict.
 	contested    map[formField]bool
-	hasDoubts    bool   // a submit can be stored after a rest
-	hasReordered bool   // the colleague has deleted or moved a record, so /first can have another one than the user sees
-	losesAnswers bool   // of the requests that begin during this step
-	fault        *fault // the first
+	hasDoubts    bool           // a submit can be stored after a rest
+	hasReordered bool           // the colleague has deleted or moved a record, so /first can have another one than the user sees
+	removing     map[place]bool // the forms in which a click on Remove can still be waiting for its answer
+	hasLosses    bool           // a request or an answer can have been lost since the last rest
+	openings     int            // how often the order's dialog has appeared
+	storedIn     map[int]bool   // the openings that have stored an order
+	losesAnswers bool           // of the requests that begin during this step
+	fault        *fault         // the first
 }
 
 func newLedger(layout office.Layout) *ledger {
-	return &ledger{layout: layout, words: map[string]*word{}, user: "Ann", contested: map[formField]bool{}}
+	return &ledger{
+		layout: layout, words: map[string]*word{}, user: "Ann",
+		contested: map[formField]bool{}, removing: map[place]bool{}, storedIn: map[int]bool{},
+	}
 }
 
 func (l *ledger) newWord() string {
@@ -125,10 +141,11 @@ func (l *ledger) noteEntry(text string, at place, field string) {
 	l.words[text] = &word{text: text, user: l.view.User, places: []place{at}, field: field, address: l.view.Address}
 }
 
-// keepChoices takes note that the user goes on in a form before it is reset. S48 then removes only its texts.
+// keepChoices takes note that the user goes on in a form before it is reset. S48 then removes only its texts, or nothing if it is left.
 func (l *ledger) keepChoices(at place) {
 	for _, w := range l.wordsIn(textOf(l.view.form(at).Fields)) {
 		w.mayStay = w.mayStay || w.isSubmitted && (w.field == "choice" || w.field == "color")
+		w.isCorrected = w.isCorrected || w.isSubmitted && l.isLeft(at.Kind) && !l.storesOnce(at.Kind)
 	}
 }
 
@@ -160,9 +177,26 @@ func (l *ledger) strikeOffField(at place, name string) {
 	l.strikeOff(textOf(named(l.view.form(at).Fields, name)))
 }
 
-func (l *ledger) noteRemoval(text string) {
+// erase takes note that the user takes the words in a text out of their form.
+func (l *ledger) erase(text string) {
 	for _, w := range l.wordsIn(text) {
-		w.isStruckOff, w.removalState = true, removalAsked
+		w.isStruckOff, w.isErased = true, true
+	}
+}
+
+func (l *ledger) noteRemoval(at place, text string) {
+	l.noteReshaping(at)
+	l.removing[at] = true
+	l.erase(text)
+	for _, w := range l.wordsIn(text) {
+		w.removalState = removalAsked
+	}
+}
+
+// noteReshaping takes note of a click on Add or Remove, after which a submit is no longer the same as the one before.
+func (l *ledger) noteReshaping(at place) {
+	for _, w := range l.wordsIn(textOf(l.view.form(at).Fields)) {
+		w.sentWith = ""
 	}
 }
 
@@ -170,6 +204,11 @@ func (l *ledger) noteRemoval(text string) {
 func (l *ledger) noteSubmit(at place, typed string) {
 	l.keepChoices(at)
 	s := submit{at: at, entered: l.wordsIn(textOf(l.view.form(at).Fields) + typed)}
+	s.isBlank = l.isBlank(at, s.entered)
+	l.noteEntries(at, s.entered)
+	if l.storesOnce(at.Kind) {
+		l.next = l.view.Behind
+	}
 	for _, w := range s.entered {
 		w.isSubmitted, w.isInherited = true, w.isSubmitted
 		w.mayStay = w.mayStay || l.hasReordered && strings.HasPrefix(l.view.Address, "/first")
@@ -188,8 +227,70 @@ func (l *ledger) noteSubmit(at place, typed string) {
 	l.submits = append(l.submits, s)
 }
 
+// isBlank reports whether a submit with some words can store a record without any. A submit loses the words of the one before it, if
+// its form stays and the user has changed something.
+func (l *ledger) isBlank(at place, entered []*word) bool {
+	return !slices.ContainsFunc(entered, func(w *word) bool {
+		isPassedOn := w.isSubmitted && w.sentWith != entriesOf(entered) && !l.isLeft(at.Kind)
+		return !w.isErased && !l.canBeRemoved(w) && !isPassedOn
+	})
+}
+
+// canBeRemoved reports whether the user can have typed a word into a line after a click on its Remove.
+func (l *ledger) canBeRemoved(w *word) bool { return w.field == "lines" && l.removing[w.places[0]] }
+
+// noteEntries takes note of the words that the user submits together.
+func (l *ledger) noteEntries(at place, entered []*word) {
+	texts := slices.DeleteFunc(slices.Clone(entered), func(w *word) bool { return w.field != "text" && w.field != "lines" || l.canBeRemoved(w) })
+	for _, w := range entered {
+		if w.isCorrected && !w.isInDoubt && (w.sentWith != entriesOf(entered) || !l.view.form(at).IsBusy) {
+			w.resubmits++
+		}
+		w.sentWith, w.wholes, w.opening = entriesOf(entered), append(w.wholes, texts), l.openings
+	}
+	for _, w := range texts {
+		w.isAwaited = true
+	}
+}
+
+// entriesOf returns a text by which the words of two submits can be compared.
+func entriesOf(words []*word) string {
+	var texts []string
+	for _, w := range words {
+		texts = append(texts, w.text)
+	}
+	slices.Sort(texts)
+	return strings.Join(slices.Compact(texts), " ")
+}
+
+// isLeft reports whether a form creates a row and then closes its dialog or leads to another page.
+func (l *ledger) isLeft(kind office.Kind) bool {
+	return kind == office.Comment || kind == office.Order && l.layout.OrderLeaves
+}
+
+// storesOnce reports whether a form that is left is in a dialog with an address.
+func (l *ledger) storesOnce(kind office.Kind) bool {
+	return kind == office.Order && l.layout.OrderLeaves && l.layout.HasModal
+}
+
+// lastSubmit returns the submit that the user has just made at a place.
+func (l *ledger) lastSubmit(at place) submit {
+	if last := len(l.submits) - 1; last >= 0 && l.submits[last].at == at {
+		return l.submits[last]
+	}
+	return submit{}
+}
+
+// noteRepeat takes note of a repeated press. It can send the same entries again if the form is ready and still has them. The user has not
+// asked for a further row with words.
+func (l *ledger) noteRepeat(s submit) {
+	if !s.at.Kind.Creates() || s.isBlank && !l.isLeft(s.at.Kind) {
+		l.submits = append(l.submits, s)
+	}
+}
+
 // noteLink takes note of a click on a link, or with "" of another way to a page.
-func (l *ledger) noteLink(address string) { l.link = address }
+func (l *ledger) noteLink(address string) { l.link, l.next = address, "" }
 
 // noteSignIn takes note that a sign-in opens its next page as a link does, if it is a detour.
 func (l *ledger) noteSignIn() {
@@ -221,6 +322,10 @@ func (l *ledger) observe(v view, log []office.Commit, user string) {
 	l.commits = len(log)
 	l.followUser(v, user)
 	l.followPage(v, user)
+	l.followDialog(v)
+	if v.isQuiet() {
+		clear(l.removing)
+	}
 	l.view = v
 	l.checkNotMisplacedInView()
 	l.checkConflicts()
@@ -254,6 +359,9 @@ func (l *ledger) readCommit(c office.Commit) {
 		}
 	} else {
 		l.checkNotMisplacedInCommit(c)
+		l.checkEntered(c)
+		l.checkWhole(c)
+		l.checkOneRecordOfADialog(c)
 		l.checkInOrder(c)
 		l.checkNothingOverwritten(c)
 	}
@@ -320,9 +428,9 @@ func (l *ledger) followPage(v view, user string) {
 	if v.isSignIn() && (v.next() == l.link || user != "") {
 		l.detour = v.next()
 	}
-	isOpenedByLink := v.Address == l.link
+	isOpenedByLink := v.Address == l.link || v.Address == l.next
 	if isOpenedByLink {
-		l.link = ""
+		l.link, l.next = "", ""
 	}
 	for _, w := range l.words {
 		isShown, isQuoted := w.isShown(v), v.says(w.text)
@@ -343,10 +451,20 @@ func (l *ledger) followPage(v view, user string) {
 		}
 		if isShown {
 			w.address = v.Address
+			w.isAwaited = w.isAwaited && v.form(w.places[0]).IsBusy && alerts == ""
 		}
 	}
 	for _, f := range v.Forms {
 		l.followLines(f)
+	}
+}
+
+// followDialog counts how often the order's form appears.
+func (l *ledger) followDialog(v view) {
+	for _, f := range v.Forms {
+		if f.Kind == office.Order && (l.view.form(f.place).Kind == "" || v.Address != l.view.Address || v.Document != l.view.Document) {
+			l.openings++
+		}
 	}
 }
 

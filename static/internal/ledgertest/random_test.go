@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/firefoxtest"
+	"github.com/lockstep-go/lockstep/static/internal/ledgertest/testdata/office"
 	"github.com/lockstep-go/lockstep/static/internal/webkittest"
 )
 
@@ -29,38 +30,91 @@ type window interface {
 	WaitFor(js string)
 	Click(selector string)
 	Keys(keys string)
+	Viewport(width, height int)
 	Quiet()
 }
 
-// browser has the numbers of rounds of an ordinary run, and of one with LOCKSTEP_TEST_FULL=1.
 type browser struct {
-	name               string
-	rounds, fullRounds int
-	open               func(*testing.T) window
+	name string
+	open func(*testing.T) window
 }
 
 var browsers = []browser{
-	{"Chromium", 5, 2000, func(t *testing.T) window { return chromiumtest.Open(t).Visitor(t) }},
-	{"Firefox", 3, 100, func(t *testing.T) window { return firefoxtest.Open(t).Visitor(t) }},
-	{"WebKit", 3, 100, func(t *testing.T) window { return webkittest.Visitor(t) }},
+	{"Chromium", func(t *testing.T) window { return chromiumtest.Open(t).Visitor(t) }},
+	{"Firefox", func(t *testing.T) window { return firefoxtest.Open(t).Visitor(t) }},
+	{"WebKit", func(t *testing.T) window { return webkittest.Visitor(t) }},
+}
+
+// variant is a kind of rounds. A seed makes another round in each variant, so new steps get a new variant, and hardSeeds keep their rounds.
+type variant struct {
+	test       string // a part of its test's name
+	openSite   func(t *testing.T, layout office.Layout, newWord func() string) site
+	drawLayout func(*rand.Rand) office.Layout
+	repeats    bool // the user makes the steps of presses_test.go
+	width      int  // of the window, or 0 for the browser's own
+
+	// The numbers of rounds for each of browsers, in an ordinary run and with LOCKSTEP_TEST_FULL=1.
+	rounds, fullRounds [3]uint64
+}
+
+var plainRounds = variant{
+	test: "OwnRecord", openSite: openOffice, drawLayout: drawLayout,
+	rounds: [3]uint64{5, 3, 3}, fullRounds: [3]uint64{2000, 100, 100},
 }
 
 func TestS46_S47_S48_EntryReachesItsOwnRecordOrNoneAndNeverVanishesSilently(t *testing.T) {
-	playRounds(t, false)
+	playRounds(t, plainRounds)
 }
 
-// These rounds have a test of their own, so that each of hardSeeds keeps its round.
 func TestS46_S47_S48_EntriesInAndBehindADialog(t *testing.T) {
-	playRounds(t, true)
+	v := plainRounds
+	v.test = "Dialog"
+	v.drawLayout = func(random *rand.Rand) office.Layout {
+		layout := drawLayout(random)
+		layout.HasModal = true
+		return layout
+	}
+	playRounds(t, v)
 }
 
-func playRounds(t *testing.T, hasModal bool) {
+func TestS48_RepeatedPressesStoreOnlyWhatWasEntered(t *testing.T) {
+	playRounds(t, variant{
+		test: "RepeatedPresses", openSite: openOffice, repeats: true,
+		drawLayout: func(random *rand.Rand) office.Layout {
+			layout := drawLayout(random)
+			layout.HasModal, layout.OrderLeaves = random.IntN(2) == 0, random.IntN(3) != 0
+			return layout
+		},
+		rounds: [3]uint64{8, 2, 2}, fullRounds: [3]uint64{1000, 100, 100},
+	})
+}
+
+// The office has fields and dialogs of its own, so only these rounds find a fault in those of the starter.
+func TestS46_S47_S48_EntriesInAGeneratedApplication(t *testing.T) {
+	v := variant{
+		test: "Generated", openSite: generateApplication(t).openSite, repeats: true, width: 1280,
+		drawLayout: func(*rand.Rand) office.Layout { return generatedLayout },
+		rounds:     [3]uint64{4, 0, 0}, fullRounds: [3]uint64{200, 20, 20},
+	}
+	for _, j := range journeys {
+		t.Run(j.name, func(t *testing.T) {
+			if r := browsers[0].replay(t, v, generatedLayout, j.steps); r.hasFailed() {
+				t.Errorf("the check %q is broken: %s\n%s", r.ledger.fault.check, r.ledger.fault.text, r.report())
+			} else if len(r.done) < len(j.steps) {
+				t.Errorf("a step was not possible:\n%s", r.report())
+			}
+		})
+	}
+	playRounds(t, v)
+}
+
+func playRounds(t *testing.T, v variant) {
 	first := seedtest.Seed(t)
-	for _, b := range browsers {
+	for i, b := range browsers {
 		t.Run(b.name, func(t *testing.T) {
-			rounds := b.countRounds(t)
+			rounds := v.countRounds(t, i)
 			for seed := first; seed < first+rounds; seed++ {
-				t.Run(fmt.Sprint(seed), func(t *testing.T) { b.play(t, seed, hasModal, rounds == 1) })
+				t.Run(fmt.Sprint(seed), func(t *testing.T) { b.play(t, v, seed, rounds == 1) })
 			}
 		})
 	}
@@ -71,11 +125,11 @@ var hardSeeds = []uint64{31, 1009, 2070, 5007, 7228, 7369, 7457, 8180, 8330, 834
 
 func TestS46_S47_S48_HardRounds(t *testing.T) {
 	for _, seed := range hardSeeds {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, seed, false, false) })
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, plainRounds, seed, false) })
 	}
 }
 
-func (b browser) countRounds(t *testing.T) uint64 {
+func (v variant) countRounds(t *testing.T, browser int) uint64 {
 	if text := os.Getenv("LOCKSTEP_TEST_ROUNDS"); text != "" {
 		rounds, err := strconv.ParseUint(text, 10, 64)
 		if err != nil {
@@ -84,25 +138,23 @@ func (b browser) countRounds(t *testing.T) uint64 {
 		return rounds
 	}
 	if os.Getenv("LOCKSTEP_TEST_FULL") == "1" {
-		return uint64(b.fullRounds)
+		return v.fullRounds[browser]
 	}
-	return uint64(b.rounds)
+	return v.rounds[browser]
 }
 
 // play runs the round of a seed.
-func (b browser) play(t *testing.T, seed uint64, hasModal, shortens bool) {
+func (b browser) play(t *testing.T, v variant, seed uint64, shortens bool) {
 	random := rand.New(rand.NewPCG(seed, 0))
-	layout := drawLayout(random)
-	layout.HasModal = hasModal
-	r := startRound(t, b.open, layout)
+	r := startRound(t, b.open, v, v.drawLayout(random))
 	defer func() { // also if the browser's driver ends the test
 		if t.Failed() {
 			t.Logf("seed %d:\n%s\nrun it again: LOCKSTEP_TEST_SEED=%[1]d LOCKSTEP_TEST_ROUNDS=1 go test ./static/internal/ledgertest -run %[3]s/%[4]s",
-				seed, r.report(), map[bool]string{false: "OwnRecord", true: "Dialog"}[hasModal], b.name)
+				seed, r.report(), v.test, b.name)
 		}
 	}()
-	deck := newDeck(random, layout.Links())
-	r.take(step{verb: follows, label: pick(random, layout.Links())})
+	deck := newDeck(random, r.site, v.repeats)
+	r.take(step{verb: follows, label: pick(random, deck.links)})
 	for range stepsInRound {
 		r.take(deck.draw(r.view(), r.site.user()))
 	}
@@ -110,21 +162,27 @@ func (b browser) play(t *testing.T, seed uint64, hasModal, shortens bool) {
 	r.window.Quiet()
 	if r.hasFailed() {
 		if shortens {
-			r = b.shorten(t, r)
+			r = b.shorten(t, v, r)
 		}
 		t.Errorf("the check %q is broken: %s", r.ledger.fault.check, r.ledger.fault.text)
 	}
 }
 
+// replay runs a round with given steps.
+func (b browser) replay(t *testing.T, v variant, layout office.Layout, steps []step) *round {
+	r := startRound(t, b.open, v, layout)
+	for _, s := range steps {
+		r.take(s)
+	}
+	r.finish()
+	return r
+}
+
 // shorten returns a round that breaks the same check, without the steps and troubles that are not needed for that.
-func (b browser) shorten(t *testing.T, failed *round) *round {
+func (b browser) shorten(t *testing.T, v variant, failed *round) *round {
 	try := func(steps []step) {
 		t.Run("shorter", func(t *testing.T) {
-			r := startRound(t, b.open, failed.ledger.layout)
-			for _, s := range steps {
-				r.take(s)
-			}
-			r.finish()
+			r := b.replay(t, v, failed.ledger.layout, steps)
 			if r.hasFailed() && r.ledger.fault.format == failed.ledger.fault.format {
 				failed = r
 			}
@@ -154,11 +212,11 @@ func (r *round) report() string {
 	return strings.Join(append(lines, fmt.Sprintf("sessionStorage has %q", wordPattern.FindAllString(v.Storage, -1))), "\n")
 }
 
-// probeScript returns the files of testdata/probe as one script.
-func probeScript(t *testing.T) string {
+// probeScript returns the files of testdata/probe as one script, with the one that reads the pages of a site.
+func probeScript(t *testing.T, site string) string {
 	var script strings.Builder
 	script.WriteString(`if (location.protocol === "http:") {`)
-	for _, name := range []string{"clock", "network", "window", "view", "probe"} {
+	for _, name := range []string{"clock", "network", "window", "hand", site, "view", "probe"} {
 		text, err := os.ReadFile("testdata/probe/" + name + ".js")
 		if err != nil {
 			t.Fatal(err)

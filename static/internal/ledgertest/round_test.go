@@ -20,8 +20,9 @@ const (
 
 // round carries out steps in a window, and shows the ledger the view after each one. It stops at the first fault.
 type round struct {
+	t       *testing.T
 	window  window
-	site    *site
+	site    site
 	ledger  *ledger
 	settles int      // calls of probe.settle
 	done    []step   // without those that were not possible
@@ -29,12 +30,15 @@ type round struct {
 }
 
 // startRound shows the first page of the history, which has no forms.
-func startRound(t *testing.T, open func(*testing.T) window, layout office.Layout) *round {
-	r := &round{ledger: newLedger(layout)}
-	r.site = openSite(t, layout, r.ledger.newWord)
+func startRound(t *testing.T, open func(*testing.T) window, v variant, layout office.Layout) *round {
+	r := &round{t: t, ledger: newLedger(layout)}
+	r.site = v.openSite(t, layout, r.ledger.newWord)
 	r.window = open(t)
-	r.window.BeforeEveryPage(probeScript(t))
-	r.window.Goto(r.site.url + "/start")
+	if v.width > 0 {
+		r.window.Viewport(v.width, 800)
+	}
+	r.window.BeforeEveryPage(probeScript(t, r.site.name()))
+	r.window.Goto(r.site.start())
 	r.settle(stepTime)
 	return r
 }
@@ -50,6 +54,9 @@ func (r *round) take(s step) {
 	}
 	if s.word == "" && s.needsWord() {
 		s.word = r.ledger.newWord()
+	}
+	if s.rest == "" && s.verb == corrects {
+		s.rest = r.ledger.newWord()
 	}
 	lines := len(r.story)
 	r.story = append(r.story, s.String())
@@ -121,17 +128,21 @@ func (r *round) perform(s step) bool {
 		}
 		r.setFate(s.fate)
 		r.ledger.keepInherited()
-		r.site.endSession()
+		r.site.(sessions).endSession()
 		r.window.WaitFor("probe.isDisconnected()")
 		duration = waitTime // for the notice
 	case signsInAside:
-		r.site.sessions.Begin(r.ledger.user)
+		r.site.(sessions).beginSession(r.ledger.user)
 	default:
 		controls := v.controls(s.at, s.label)
 		if s.nth >= len(controls) || !r.aim(controls[s.nth]) {
 			return false
 		}
 		r.setFate(s.fate)
+		if s.isRepeated() {
+			r.repeatPress(s, controls[s.nth])
+			return true
+		}
 		r.use(s, controls[s.nth])
 	}
 	r.settle(duration)
@@ -141,16 +152,16 @@ func (r *round) perform(s step) bool {
 // use carries out a step with a control.
 func (r *round) use(s step, c control) {
 	switch s.verb {
-	case types, overwrites, sends:
+	case types, overwrites:
 		if s.verb == overwrites {
-			r.ledger.strikeOff(c.Value)
+			r.ledger.erase(c.Value)
 		}
 		r.ledger.noteEntry(s.word, c.place, c.Field)
 		r.call("type", c.Selector, s.word, s.verb == overwrites)
-		if s.verb == sends {
-			r.ledger.noteSubmit(c.place, s.word)
-			r.window.Keys("\r")
-		}
+	case sends:
+		r.send(c, s.word, "")
+	case corrects:
+		r.correct(s, c)
 	case chooses:
 		r.ledger.strikeOffField(c.place, c.Field)
 		r.call("type", c.Selector, s.word, true)
@@ -165,39 +176,40 @@ func (r *round) use(s step, c control) {
 		r.ledger.noteEntry(s.word, c.place, "color")
 		r.window.Eval(fmt.Sprintf("void (window.prompt = () => %q)", s.word), nil)
 		r.window.Click(c.Selector)
-	case follows:
-		r.ledger.noteLink(c.Label)
+	case follows, clicks:
+		r.notePress(s, c)
 		r.window.Click(c.Selector)
-	case clicks:
-		r.click(c)
-	case doubleClicks:
-		r.click(c)
-		r.settle(clickTime)
-		if c.Label == submitButton {
-			r.ledger.noteSubmit(c.place, "") // a form that is ready again can be sent again
+		if strings.HasPrefix(c.Label, signInButton) {
+			r.window.WaitFor(fmt.Sprintf("performance.timeOrigin !== %v", r.view().Document))
 		}
-		r.call("clickAgain")
 	}
 }
 
-func (r *round) click(c control) {
-	switch c.Label {
-	case submitButton:
+// send types a word and presses Enter. start is a word that the user believes to be in the field, or "".
+func (r *round) send(c control, word, start string) {
+	r.ledger.noteEntry(word, c.place, c.Field)
+	r.call("type", c.Selector, word, false)
+	r.ledger.noteSubmit(c.place, start+word)
+	r.window.Keys("\r")
+}
+
+// notePress tells the ledger what the user means by a click or Enter on a control.
+func (r *round) notePress(s step, c control) {
+	switch {
+	case c.submits(s.verb):
 		r.ledger.noteSubmit(c.place, "")
-	case removeButton:
-		r.ledger.noteRemoval(c.Value)
-	case savedButton:
+	case c.isLink():
+		r.ledger.noteLink(c.Label)
+	case c.Label == addButton:
+		r.ledger.noteReshaping(c.place)
+	case c.Label == removeButton:
+		r.ledger.noteRemoval(c.place, c.Value)
+	case c.Label == savedButton:
 		r.ledger.strikeOffField(c.place, c.Field)
-	case reloadButton:
+	case c.Label == reloadButton:
 		r.ledger.noteLink("")
-	}
-	isSignIn := strings.HasPrefix(c.Label, signInButton)
-	if isSignIn {
+	case strings.HasPrefix(c.Label, signInButton):
 		r.ledger.noteSignIn()
-	}
-	r.window.Click(c.Selector)
-	if isSignIn {
-		r.window.WaitFor(fmt.Sprintf("performance.timeOrigin !== %v", r.view().Document))
 	}
 }
 
@@ -244,10 +256,10 @@ func (r *round) stepTowardsRest() (s step, isNeeded bool) {
 // settle lets the page run for a time, and shows the ledger the result.
 func (r *round) settle(d time.Duration) {
 	r.settles++
-	r.window.WaitFor(fmt.Sprintf("probe.settle(%d, %d, %d)", r.settles, d.Milliseconds(), len(r.site.stored().Log)))
+	r.window.WaitFor(fmt.Sprintf("probe.settle(%d, %d, %d)", r.settles, d.Milliseconds(), len(r.site.log())))
 	var v view
 	r.window.Eval("probe.view()", &v)
-	log := r.site.stored().Log
+	log := r.site.log()
 	r.tell(v, log[r.ledger.commits:])
 	r.ledger.observe(v, log, r.site.user())
 }
@@ -277,6 +289,7 @@ func (r *round) setFate(f fate) {
 	if f.IsRefused || f.isLost() {
 		r.ledger.excuseAutosaves()
 	}
+	r.ledger.hasLosses = r.ledger.hasLosses || f.isLost()
 	r.ledger.losesAnswers = f.Trouble == "lost answer"
 	r.call("setFate", f)
 }
@@ -291,7 +304,7 @@ func (r *round) aim(c control) (isReachable bool) {
 func (r *round) call(method string, values ...any) {
 	list, err := json.Marshal(append([]any{}, values...))
 	if err != nil {
-		r.site.t.Fatal(err)
+		r.t.Fatal(err)
 	}
 	r.window.Eval(fmt.Sprintf("probe.%s(...%s)", method, list), nil)
 }

@@ -20,6 +20,9 @@ const (
 	picks        verb = "pick"
 	clicks       verb = "click"
 	doubleClicks verb = "double-click"
+	holdsEnter   verb = "hold Enter on"
+	entersTwice  verb = "press Enter twice on"
+	corrects     verb = "type a start, press Enter, type the rest and press Enter:"
 	follows      verb = "follow the link"
 	escapes      verb = "press Escape"
 	goesBack     verb = "go Back"
@@ -38,6 +41,7 @@ const (
 // Labels of controls.
 const (
 	submitButton = "Submit"
+	addButton    = "Add"
 	removeButton = "Remove"
 	pickButton   = "Pick a color"
 	resendButton = "Send again"
@@ -50,12 +54,14 @@ const (
 
 // step is one thing that happens in a round. It names its control as the user would, so it can be repeated after other steps.
 type step struct {
-	verb  verb
-	at    place
-	label string // of a control, or the colleague's change
-	nth   int    // among the controls with that place and label
-	word  string
-	fate  fate
+	verb   verb
+	at     place
+	label  string // of a control, or the colleague's change
+	nth    int    // among the controls with that place and label
+	word   string
+	rest   string // the second word of a correction
+	fate   fate
+	rhythm rhythm
 }
 
 // fate is what happens to the requests that begin during a step. testdata/probe/network.js carries it out.
@@ -66,15 +72,19 @@ type fate struct {
 
 func (f fate) isLost() bool { return strings.HasPrefix(f.Trouble, "lost") }
 
+func (s step) isRepeated() bool {
+	return s.verb == doubleClicks || s.verb == holdsEnter || s.verb == entersTwice
+}
+
 func (s step) needsWord() bool {
-	return slices.Contains([]verb{types, overwrites, sends, chooses, picks}, s.verb) ||
+	return slices.Contains([]verb{types, overwrites, sends, corrects, chooses, picks}, s.verb) ||
 		slices.Contains([]string{changesText, changesChoice, changesColor, changesLine, addsLine}, s.label)
 }
 
 func (s step) String() string {
 	parts := []string{string(s.verb)}
 	if s.word != "" {
-		parts = append(parts, s.word+":")
+		parts = append(parts, s.word+s.rest+":")
 	}
 	if s.label != "" {
 		parts = append(parts, fmt.Sprintf("%q", s.label))
@@ -91,6 +101,12 @@ func (s step) String() string {
 	if s.fate.Trouble != "" {
 		parts = append(parts, "("+s.fate.Trouble+")")
 	}
+	if s.rhythm.gap > 0 {
+		parts = append(parts, fmt.Sprintf("(%v apart)", s.rhythm.gap))
+	}
+	if s.rhythm.arrivals > 0 {
+		parts = append(parts, fmt.Sprintf("(%d of the late ones arrive in between)", s.rhythm.arrivals))
+	}
 	return strings.Join(parts, " ")
 }
 
@@ -98,11 +114,14 @@ func pick[T any](random *rand.Rand, among []T) T { return among[random.IntN(len(
 
 // deck draws the steps of a round.
 type deck struct {
-	random   *rand.Rand
-	links    []string
-	troubles []string // of this round's network; "" is none
-	last     place    // the form that the user has used last
-	options  []option // for the next step
+	random       *rand.Rand
+	links        []string
+	changes      []string
+	endsSessions bool
+	repeats      bool     // it has the steps of presses_test.go
+	troubles     []string // of this round's network; "" is none
+	last         place    // the form that the user has used last
+	options      []option // for the next step
 }
 
 // option is a group of steps, of which one is drawn with a weight.
@@ -111,8 +130,9 @@ type option struct {
 	steps  []step
 }
 
-func newDeck(random *rand.Rand, links []string) *deck {
-	return &deck{random: random, links: links, troubles: pick(random, [][]string{
+func newDeck(random *rand.Rand, s site, repeats bool) *deck {
+	_, endsSessions := s.(sessions)
+	return &deck{random: random, links: s.links(), changes: s.changes(), endsSessions: endsSessions, repeats: repeats, troubles: pick(random, [][]string{
 		{""},
 		{"", "", "late request", "late answer"},
 		{"", "late request", "late answer"},
@@ -124,13 +144,21 @@ func newDeck(random *rand.Rand, links []string) *deck {
 func (d *deck) draw(v view, user string) step {
 	d.options = nil
 	d.offerNavigation(v)
-	d.offerSession(v, user)
+	if d.endsSessions {
+		d.offerSession(v, user)
+	}
+	if d.repeats {
+		d.offerPressesOnLinks(v)
+	}
 	// The back/forward cache can show one user the page of another.
 	if len(v.Forms) > 0 && (user == "" || user == v.User) {
 		at := d.drawForm(v)
 		d.offerEntries(v, at)
 		d.offerButtons(v, at)
 		d.offerChanges(at)
+		if d.repeats {
+			d.offerPresses(v, at)
+		}
 	}
 	if v.Held > 0 {
 		d.offer(8, step{verb: getsOldest}, step{verb: getsOldest}, step{verb: getsNewest})
@@ -141,6 +169,11 @@ func (d *deck) draw(v view, user string) step {
 	s := d.drawOption()
 	if s.verb != rests && s.verb != chooses {
 		s.fate = fate{IsRefused: d.random.IntN(8) == 0, Trouble: pick(d.random, d.troubles)}
+	}
+	if d.repeats && gaps[s.verb] != nil {
+		d.drawRhythm(&s)
+	} else if s.verb == doubleClicks {
+		s.rhythm.gap = clickTime
 	}
 	return s
 }
@@ -165,6 +198,9 @@ func (d *deck) drawForm(v view) place {
 	for _, c := range v.Controls {
 		if c.Label == "text" {
 			places = append(places, c.place)
+		}
+		if c.Label == "text" && d.repeats && c.Kind.Creates() { // a repeat does most harm in these
+			places = append(places, c.place, c.place)
 		}
 	}
 	switch {
@@ -201,9 +237,9 @@ func (d *deck) offerEntries(v view, at place) {
 
 func (d *deck) offerButtons(v view, at place) {
 	d.offer(10, stepsOn(v, clicks, at, submitButton)...)
-	d.offer(7, stepsOn(v, clicks, at, "Add")...)
+	d.offer(7, stepsOn(v, clicks, at, addButton)...)
 	d.offer(5, stepsOn(v, clicks, at, removeButton)...)
-	d.offer(3, stepsOn(v, doubleClicks, at, submitButton, submitButton, "Add", removeButton)...)
+	d.offer(3, stepsOn(v, doubleClicks, at, submitButton, submitButton, addButton, removeButton)...)
 	d.offer(16, stepsOn(v, clicks, at, mineButton, savedButton, resendButton)...)
 	d.offer(3, stepsOn(v, clicks, place{office.Publish, at.Record}, submitButton)...)
 	d.offer(60, stepsOn(v, clicks, place{}, "Open "+at.Record)...)
@@ -212,7 +248,7 @@ func (d *deck) offerButtons(v view, at place) {
 
 func (d *deck) offerChanges(at place) {
 	var steps []step
-	for _, change := range changes {
+	for _, change := range d.changes {
 		if at.Kind == office.Comment && d.random.IntN(2) == 0 {
 			change = deletesRecord
 		}

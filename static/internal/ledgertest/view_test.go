@@ -52,10 +52,18 @@ type field struct {
 // control is a link, button or field that the user can reach.
 type control struct {
 	place           // zero outside of forms
-	Label    string // its text, or the name of a field
+	Label    string // its text, the address of a link, or the name of a field
 	Field    string // the name of the field that it is, or whose line it removes, or whose conflict it resolves
 	Value    string // of that field or line, or the text of a result
 	Selector string
+	HasFocus bool
+}
+
+func (c control) isLink() bool { return strings.HasPrefix(c.Label, "/") }
+
+// submits reports whether a step with clicks or Enter on the control submits its form.
+func (c control) submits(by verb) bool {
+	return c.Label == submitButton || c.Label == "text" && (by == holdsEnter || by == entersTwice)
 }
 
 func (v view) says(text string) bool { return strings.Contains(v.Text, text) }
@@ -84,6 +92,14 @@ func (v view) form(at place) form {
 // controls returns the controls with a label in a form, or outside of forms.
 func (v view) controls(at place, label string) []control {
 	return slices.DeleteFunc(slices.Clone(v.Controls), func(c control) bool { return c.place != at || c.Label != label })
+}
+
+// focusedLink returns the address of the link that has the focus.
+func (v view) focusedLink() (string, bool) {
+	if i := slices.IndexFunc(v.Controls, func(c control) bool { return c.HasFocus && c.isLink() }); i >= 0 {
+		return v.Controls[i].Label, true
+	}
+	return "", false
 }
 
 // find returns the first control with a label.

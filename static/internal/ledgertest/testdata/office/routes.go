@@ -12,6 +12,9 @@ import (
 	"github.com/lockstep-go/lockstep/web"
 )
 
+// Done is the address of the page that follows a form outside of a dialog.
+const Done = "/done"
+
 //go:embed office.js office.css
 var files embed.FS
 
@@ -47,10 +50,12 @@ func Routes(live *web.Live, rt actors.Client, layout Layout, sessions *Sessions)
 	for _, k := range Kinds {
 		answer := web.Answer{Stay: true, Again: show}
 		if k == Publish || k == Order && layout.OrderLeaves {
-			answer = web.Answer{Next: "/done", Again: show}
+			answer = web.Answer{Next: Done, Again: show}
 		}
 		if k == Order && layout.OrderLeaves && layout.HasModal {
-			answer.NextFor = func(r *http.Request, _ any) string { return behind(web.PageURL(r)) }
+			answer.NextFor = func(r *http.Request, _ any) string {
+				return recordAddress(cmp.Or(chi.URLParam(r, "record"), r.FormValue(string(ByID)), r.FormValue(string(ByClient))))
+			}
 		}
 		var handler http.HandlerFunc
 		if layout.IsEdit(k) {

@@ -20,7 +20,9 @@ func (l Layout) Links() []string {
 }
 
 // behind returns the address of the page behind a dialog.
-func behind(address *url.URL) string { return "/record?id=" + address.Query().Get("id") }
+func behind(address *url.URL) string { return recordAddress(address.Query().Get("id")) }
+
+func recordAddress(id string) string { return "/record?id=" + id }
 
 // listItem is a row of the list of records.
 type listItem struct {

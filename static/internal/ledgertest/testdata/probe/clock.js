@@ -28,6 +28,13 @@ window.setTimeout = (run, ms = 0) => {
 window.requestAnimationFrame = (run) => setTimeout(() => run(clock.now), 16);
 window.clearTimeout = window.cancelAnimationFrame = (id) => void clock.timers.delete(id);
 performance.now = () => clock.now;
+const stamps = new WeakMap();
+Object.defineProperty(Event.prototype, "timeStamp", {
+	get() {
+		if (!stamps.has(this)) stamps.set(this, clock.now);
+		return stamps.get(this);
+	},
+});
 AbortSignal.timeout = (ms) => {
 	const controller = new AbortController();
 	setTimeout(() => controller.abort(new DOMException("The time is up.", "TimeoutError")), ms);

@@ -62,6 +62,11 @@ async function fetchWhole(url, options) {
 
 const OWN_SYNC = 1e9;
 
+delete window.DecompressionStream; // the client then asks for frames that the probe can read
+
+/** The page must not wait for the server's pings, because it has another clock. @param {object} hello */
+const withoutHeartbeat = (hello) => JSON.stringify({ ...hello, heartbeat: 2 ** 30 });
+
 /** A socket that knows whether the server still owes it a frame. It uses the protocol's sync to wait for pushes. */
 class GatedSocket extends WebSocket {
 	/** @type {Event[]} messages and the close, which have arrived */
@@ -102,6 +107,7 @@ class GatedSocket extends WebSocket {
 		else if (frame.t !== "synced" || frame.n === this.#newestSync) this.#owed.delete(frame.t);
 		this.hasEnded = type === "close";
 		if (this.hasEnded) this.#arrived.push(new CloseEvent(type, { code, reason }));
+		else if (frame.t === "hello") this.#arrived.push(new MessageEvent(type, { data: withoutHeartbeat(frame) }));
 		else if (frame.n !== OWN_SYNC) this.#arrived.push(new MessageEvent(type, { data }));
 		this.#wake();
 	}

@@ -2,8 +2,6 @@
 
 /** @type {{number: number, isDone: Promise<boolean>} | undefined} the newest call of settle */
 let settling;
-/** @type {{x: number, y: number, label: string}} where the pointer is */
-let pointer;
 
 window.probe = {
 	view: describeView,
@@ -17,16 +15,27 @@ window.probe = {
 	/** Reports whether a click on a control would reach it. @param {string} selector */
 	aim(selector) {
 		const control = document.querySelector(selector);
+		if (site.scrolls) control.scrollIntoView({ block: "nearest", behavior: "instant" });
 		const { x, y, width, height } = control.getBoundingClientRect();
-		pointer = { x: x + width / 2, y: y + height / 2, label: control.textContent };
-		return document.elementFromPoint(pointer.x, pointer.y) === control;
+		hand.point = { x: x + width / 2, y: y + height / 2 };
+		return control.contains(document.elementFromPoint(hand.point.x, hand.point.y));
 	},
 
-	/** Makes the second click of a double click, if a button with the same label is under the pointer. */
-	clickAgain() {
-		const button = pointer && document.elementFromPoint(pointer.x, pointer.y);
-		if (!button?.matches("button") || button.textContent !== pointer.label) return;
-		button.dispatchEvent(new MouseEvent("click", { detail: 2, bubbles: true, cancelable: true }));
+	prepareSecondClick: () => hand.prepareSecondClick(),
+
+	/** Makes the next presses those of one held key. */
+	holdKey() {
+		hand.heldPresses = 0;
+	},
+
+	releaseKey: () => hand.releaseKey(),
+
+	/** Moves the focus as Tab does, after which an Enter is no repeat. @param {string} selector */
+	focus(selector) {
+		const control = document.querySelector(selector);
+		if (control === document.activeElement) return;
+		document.documentElement.dispatchEvent(new KeyboardEvent("keydown", { key: "Tab", bubbles: true }));
+		control.focus();
 	},
 
 	/** Enters a word with one input event. @param {string} selector @param {string} word @param {boolean} replaces */
@@ -58,6 +67,7 @@ window.probe = {
 	 * @param {number} commits that the server has made
 	 */
 	async settle(number, ms, commits) {
+		hand.endClick();
 		if (whereabouts !== "here" || document.readyState !== "complete" || isClosing()) return false;
 		network.commits = Math.max(network.commits, commits);
 		if (settling?.number !== number) settling = { number, isDone: runUntil(clock.now + ms) };

@@ -10,19 +10,8 @@ function textOf(element) {
 	return [...element.childNodes].map(ofNode).join(" ");
 }
 
-/**
- * Returns what the heading of a form says. A form that keeps its shape says at once that it has changed, but gets its new
- * heading only with a further answer, so its hidden input counts then.
- * @param {Element | null} form
- */
-function headingOf(form) {
-	const [kind, record] = form?.querySelector("h2")?.textContent.split(" ") ?? [];
-	const client = form?.textContent.includes("This form has changed") && form.querySelector("[name=client]")?.value;
-	return { kind, record: client || record };
-}
-
 /** Returns "text", "choice", "color" or "lines" for a field that takes words. @param {Element} field */
-const nameOf = (field) => /^(?:_ls_text:)?(text|choice|color|lines(?=\.\d+\.text))/.exec(field.name ?? "")?.[1];
+const nameOf = (field) => /^(?:_ls_text:)?(text|choice|color|lines(?=\.\d+\.text|$))/.exec(field.name ?? "")?.[1];
 
 /** @param {Element} element @returns {string} */
 const selectorOf = (element) =>
@@ -32,12 +21,12 @@ const selectorOf = (element) =>
 
 /** @param {HTMLFormElement} form */
 const describeForm = (form) => ({
-	...headingOf(form),
+	...site.placeOf(form),
 	isBusy: form.ariaBusy === "true" || !!form.querySelector("[data-ls-saving=saving]"),
 	alerts: [...form.querySelectorAll("[data-ls-outcome]")].map(textOf).join(" "),
 	hasFailed: !!form.querySelector("[data-ls-saving=failed]"),
 	conflicts: [...form.querySelectorAll("[data-ls-conflict]")].map((view) => view.dataset.lsConflict),
-	fields: [...form.querySelectorAll("input,select")].filter(nameOf).map((field) => ({
+	fields: [...form.querySelectorAll("input,select,textarea")].filter(nameOf).map((field) => ({
 		name: nameOf(field),
 		value: field.value,
 		line: Number(field.closest(".line")?.querySelector("[type=hidden]")?.value ?? 0),
@@ -49,11 +38,12 @@ function describeControl(control) {
 	const conflict = control.closest("[data-ls-conflict]")?.dataset.lsConflict;
 	const field = control.closest(".line")?.querySelector("[aria-label]") ?? control;
 	return {
-		...headingOf(control.closest("form")),
-		label: control.matches("[role=option]") ? "the result" : (nameOf(control) ?? control.textContent.trim()),
+		...site.placeOf(control.matches("a[href^='/']") ? null : (control.form ?? control.closest("form"))),
+		label: control.matches("[role=option]") ? "the result" : (nameOf(control) ?? site.labelOf(control)),
 		field: conflict ?? nameOf(field),
 		value: control.matches("[role=option]") ? control.textContent : (field.value ?? ""),
 		selector: selectorOf(control),
+		hasFocus: control === document.activeElement,
 	};
 }
 
@@ -71,7 +61,9 @@ function describeView() {
 		address: document.querySelector("#address").textContent,
 		text: textOf(document.body).replace(/\s+/g, " "),
 		storage: stored.map((key) => sessionStorage.getItem(key)).join(" "),
-		forms: [...document.querySelectorAll("main form")].map(describeForm),
-		controls: [...reachable.querySelectorAll("a,button,input,[role=option]")].filter(isVisible).map(describeControl),
+		forms: [...document.querySelectorAll("main form")].map(describeForm).filter(({ kind }) => kind),
+		controls: [...reachable.querySelectorAll("a,button,input,textarea,[role=option]")]
+			.filter(isVisible)
+			.map(describeControl),
 	};
 }
