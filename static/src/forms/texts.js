@@ -21,6 +21,7 @@ import { EDIT } from "./controls.js";
  * @property {string} text
  * @property {boolean} wasEmpty the field was rendered empty before the submit
  * @property {boolean} isIntact the user has since typed only behind the text
+ * @property {boolean} [isLeft] its submit is accepted, and leads away from the form
  * @property {string} [before] the value of the field before the user's latest change
  */
 
@@ -54,7 +55,7 @@ export const isInField = ({ field, text, isIntact }) => isIntact && field.value.
 /** Returns the start of a field that a submit is sending, if the field is rendered empty. A draft leaves it out. @param {any} field */
 export function sentStartOf(field) {
 	const sent = followed.get(field)?.filter(isInField).at(-1);
-	return sent && !field.defaultValue && isBeingSent(field.form) ? sent.text : "";
+	return sent && !sent.isLeft && !field.defaultValue && isBeingSent(field.form) ? sent.text : "";
 }
 
 /**

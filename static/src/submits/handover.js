@@ -2,7 +2,7 @@
 
 import { hasSameEntries, valueIn } from "../fields/snapshot.js";
 import { fetchCopy, PATIENCE } from "../forms/copy.js";
-import { dom } from "../page/dom.js";
+import { isOnPath, urlNow } from "../page/address.js";
 import { recordOf } from "../page/record.js";
 import { dropFromField, isInField, isRenderedEmpty } from "../forms/texts.js";
 import { countsEachClick } from "./buttons.js";
@@ -23,8 +23,6 @@ const copies = new WeakMap();
 function repeatedTexts(accepted, later, isReset) {
 	const [next] = later;
 	if (!accepted.texts.length || later.some((one) => one.isPosted)) return []; // a repeat must have the same data
-	// The user cannot go on in a form that leaves, so typing on there is a correction.
-	if (accepted.leadsAway || (accepted.dialog && dom(accepted.form).hasAttribute("data-ls-closes"))) return [];
 	// After a reset, a text is unchanged only if the application has prevented that.
 	if (!next) return accepted.texts.filter((sent) => isInField(sent) && !(isReset && sent.field.value === sent.text));
 	// The user sends unchanged entries again on purpose by another button, or by a click that counts.
@@ -55,10 +53,22 @@ export async function dropSentTexts(accepted, later, isReset) {
 	}
 }
 
+/**
+ * Returns the address at which the user may go on with the form of an accepted submit. There is none if the form is left, and
+ * typing on is a correction then.
+ * @param {Submission} accepted
+ */
+function addressAfter(accepted) {
+	if (!accepted.leadsAway) return accepted.from;
+	const url = new URL(accepted.current.answer.next ?? "", urlNow().href);
+	if (!accepted.closesDialog && url.origin === location.origin && isOnPath(url.pathname)) return url.href;
+}
+
 /** @param {Submission} accepted */
 async function copyAfter(accepted) {
-	const { form, from } = accepted;
-	if (!copies.has(accepted)) copies.set(accepted, fetchCopy(form, AbortSignal.timeout(PATIENCE), from));
+	const [{ form }, address] = [accepted, addressAfter(accepted)];
+	if (!address) return;
+	if (!copies.has(accepted)) copies.set(accepted, fetchCopy(form, AbortSignal.timeout(PATIENCE), address));
 	const copy = await copies.get(accepted);
 	return copy && recordOf(copy) === recordOf(form) ? copy : undefined;
 }

@@ -41,7 +41,7 @@
  * @property {boolean} isLast the user has made no other submit in its queue since
  * @property {"no" | "by request" | "by answer"} passed whether another submit of its queue went on while it was not known
  * @property {"nothing" | "edit" | "submit"} since what the user has done with its form since
- * @property {boolean} [leadsAway] it is accepted, and its answer names another page, also if the user has chosen a third
+ * @property {boolean} [leadsAway] it is accepted, and closes its dialog or names another page, also if the user has chosen a third
  * @property {boolean} mayLeave false if it was sent again without later entries, which the next page would discard
  * @property {boolean} [isUnreached] it is automatic, and its last try has not reached the server, as far as the client knows
  */
@@ -133,8 +133,8 @@ function sharesQueue({ object: a }, { object: b }) {
 const isDueBefore = (other, click) => !click.isAutomatic && other.state === "unknown" && !!other.isUnreached;
 
 /** Reports whether a click is by the same button as a submit, and in the same dialog with an address. @param {Click} click @param {Submit} submit */
-const sharesOpening = (click, { opening, action }) =>
-	!!opening && !!action && click.opening === opening && click.action === action;
+const sharesOpening = (click, { opening, place, action }) =>
+	!!opening && !!action && click.opening === opening && click.place === place && click.action === action;
 
 /** A copy of the state while one event changes it. */
 class Step {
@@ -244,7 +244,7 @@ class Step {
 	#drop(submit, last) {
 		this.#moveToEnd(submit);
 		submit.state = "refused";
-		last.since = "edit"; // if the page stays after all, the form keeps what differs
+		last.since = submit.since; // the form is reset for both
 		this.commands.push({ type: "drop", id: submit.id, after: last.id });
 	}
 

@@ -22,6 +22,8 @@ let missed = [];
 /** @type {AbortSignal | undefined} of the newest visit that the user has asked for */
 let visit;
 
+const isVisiting = () => !!visit && !visit.aborted;
+
 /** Notes that a visit has begun. @param {AbortSignal} signal is aborted when it ends */
 export function noteVisit(signal) {
 	visit = signal;
@@ -32,11 +34,21 @@ export function noteVisit(signal) {
  * @param {Missed["ref"]} ref
  * @param {string | undefined} reason
  * @param {Missed["showAgain"]} showAgain shows it on another page
- * @param {boolean} [isLeaving] the next page of another submit follows
  */
-export function noteRefusal(ref, reason, showAgain, isLeaving) {
-	if (reason && (isLeaving || (visit && !visit.aborted)))
-		missed.push({ ref, shownIn: findForm(ref), reason, showAgain });
+export function noteRefusal(ref, reason, showAgain) {
+	if (reason && isVisiting()) missed.push({ ref, shownIn: findForm(ref), reason, showAgain });
+}
+
+/**
+ * Shows a reason outside of its form, now and on the page that is about to come.
+ * @param {Missed["ref"]} ref
+ * @param {string} reason
+ * @param {Missed["showAgain"]} show
+ * @param {boolean} isLeaving the next page of another submit follows
+ */
+export function reportOnNextPage(ref, reason, show, isLeaving) {
+	show();
+	if (isLeaving || isVisiting()) missed.push({ ref, shownIn: null, reason, showAgain: show });
 }
 
 /** Forgets the refusals of a form that is submitted again. @param {Element} form */

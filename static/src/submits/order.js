@@ -38,6 +38,7 @@ export const savers = [];
  * @typedef {object} Held a submit that waits
  * @property {import("../page/alerts.js").FormRef} ref
  * @property {string | undefined} meaning of its button
+ * @property {{snapshot: import("../fields/snapshot.js").Snapshot}} sent has the entries of its latest click
  * @property {boolean} hasLeft the user has chosen another page since, so its next page does not follow
  */
 
@@ -119,7 +120,7 @@ async function hold(form, button, release) {
 	const twins = formsIn(document, id).filter((other) => other !== form);
 	const ref = { form, id, from: addressNow(), twins };
 	const sent = { ...ref, about: aboutOf(form), url: new URL(urlNow().href), snapshot: snapshotOf(form) };
-	const one = { ref, meaning: button?.form ? meaningOf(button) : undefined, hasLeft: false };
+	const one = { ref, sent, meaning: button?.form ? meaningOf(button) : undefined, hasLeft: false };
 	held.add(one);
 	const endReservation = reserve(ref);
 	const isByLibrary = isShapingByLibrary(form);
@@ -189,8 +190,11 @@ function putInOrder(event, form, button, repeat) {
 	if (!awaitsRows && !awaitsSaves) return;
 	event.preventDefault();
 	event.stopImmediatePropagation();
-	const isRepeat = own.some(({ meaning }) => meaning === (button ? meaningOf(button) : undefined));
-	if (isRepeat && !countsEachClick(form)) return;
+	const repeated = own.find(({ meaning }) => meaning === (button ? meaningOf(button) : undefined));
+	if (repeated && !countsEachClick(form)) {
+		repeated.sent.snapshot = snapshotOf(form);
+		return;
+	}
 	hold(form, button, (now, buttonNow) => {
 		/** @type {any} */ (window).htmx?.process?.(now); // htmx 2 takes a form that it has swapped in only after a delay
 		isReleasing = true;

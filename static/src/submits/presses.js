@@ -19,6 +19,7 @@ import { observers } from "./submission.js";
 
 const SOON = 1000; // ms within which a second key or tap repeats the first
 const CONTROL = "a[href],button,input,select,textarea,label,summary";
+const SUBMITS_BY_ENTER = "input:not([type=file],[type=color],[type=button],[type=reset],[type=submit],[type=image])";
 const NOT_CHANGEABLE = "[type=hidden],[type=submit],[type=image],[type=button],[type=reset],[readonly],:disabled";
 
 /**
@@ -35,7 +36,6 @@ const NOT_CHANGEABLE = "[type=hidden],[type=submit],[type=image],[type=button],[
  * @property {"click" | "tap" | "key"} kind
  * @property {Control} control
  * @property {boolean} isCovered a modal dialog was open
- * @property {number} until the time up to which a key or tap repeats it
  * @property {[number, number]} [point] of a click or tap
  * @property {{record: string, controls: Element[], entries: string[]}} [sent] what it has submitted, until the user enters
  *     something
@@ -43,6 +43,8 @@ const NOT_CHANGEABLE = "[type=hidden],[type=submit],[type=image],[type=button],[
 
 /** @type {Press | undefined} the last press that was no repeat */
 let first;
+/** The time up to which a key or tap is a repeat. The first press can also have loaded this document. */
+let until = document.referrer ? SOON : 0;
 /** @type {Set<string>} the rows of the other forms at that press, and of those that a visit has brought since */
 const otherRows = new Set();
 /** @type {"click" | "tap"} what the mouse events of the last pointer are */
@@ -85,7 +87,8 @@ function describeEntry(control) {
 
 /** @param {Press["kind"]} kind @param {Control} control @param {Event} event @param {Press["point"]} [point] */
 function notePress(kind, control, event, point) {
-	first = { kind, control, isCovered: isCovered(), until: event.timeStamp + SOON, point };
+	first = { kind, control, isCovered: isCovered(), point };
+	until = event.timeStamp + SOON;
 	otherRows.clear();
 	noteOtherRows();
 }
@@ -142,20 +145,8 @@ function hitsOther(press, control) {
 	return !isAimed && !isSame(press.control, control);
 }
 
-/**
- * Reports whether a key would submit something else than the first press. A quick user opens a menu and chooses its first
- * item, or goes through the fields of a grid, and these keys must not be lost.
- * @param {Press} press
- * @param {Control} control
- */
-function submitsOther(press, control) {
-	if (control.button) return dom(control.element).name !== FIELD && hitsOther(press, control);
-	const submits = control.element instanceof HTMLInputElement && !countsEachClick(control.element.form);
-	return submits && !!control.record && control.record !== press.control.record;
-}
-
-/** Returns the press that a key or tap repeats by its time. @param {Press["kind"]} kind @param {Event} event */
-const recentPress = (kind, event) => (first?.kind === kind && event.timeStamp < first.until ? first : undefined);
+/** Reports whether a key or tap repeats the first press by its time. @param {Press["kind"]} kind @param {Event} event */
+const isSoon = (kind, event) => (first?.kind ?? kind) === kind && event.timeStamp < until;
 
 /** @param {Event} event */
 function ignore(event) {
@@ -176,7 +167,7 @@ function onMouse(event) {
 		const isOther = first ? hitsOther(first, control) || sendsOther(first, event) : control.button || isCovered();
 		if (isOther) return ignore(event);
 	} else if (event.detail === 1) {
-		const tap = pointerKind === "tap" ? recentPress("tap", event) : undefined;
+		const tap = pointerKind === "tap" && isSoon("tap", event) ? first : undefined;
 		if (tap && control.button && isSame(tap.control, control) && sendsOther(tap, event)) return ignore(event);
 		// A label passes its click on to its field, perhaps without the point.
 		const point = event.type === "click" && control.element === first?.control.element ? first.point : undefined;
@@ -194,25 +185,37 @@ function onKey(event) {
 	const control = controlOf(event.target);
 	if (event.repeat) {
 		if (!first || hitsOther(first, control) || sendsOther(first, event)) ignore(event);
-		if (first) first.until = event.timeStamp + SOON;
-		return;
+		until = event.timeStamp + SOON;
+	} else if (isSoon("key", event)) onSecondKey(event, control);
+	else notePress("key", control, event);
+}
+
+/**
+ * Only keeps a second key from submitting. A quick user opens a menu and chooses its first item, or goes through the fields
+ * of a grid, and these keys must arrive.
+ * @param {KeyboardEvent} event
+ * @param {Control} control
+ */
+function onSecondKey(event, control) {
+	const { button, element, record } = control;
+	if (button && dom(element).name !== FIELD && (!first || hitsOther(first, control))) return ignore(event);
+	if (first && sendsOther(first, event)) ignore(event);
+	else if (!first || !isSame(first.control, control)) {
+		if (record && element?.matches(SUBMITS_BY_ENTER) && !countsEachClick(formOf(element))) event.preventDefault();
+		else notePress("key", control, event);
 	}
-	const press = recentPress("key", event);
-	if (press && submitsOther(press, control)) return ignore(event);
-	if (press && sendsOther(press, event)) ignore(event);
-	else if (!press || !isSame(press.control, control)) return notePress("key", control, event);
-	press.until = event.timeStamp + SOON;
+	until = event.timeStamp + SOON;
 }
 
 /** Makes the next key or tap a press of its own, because the user has done something else. */
 function endWait() {
-	if (first) first.until = 0;
+	until = 0;
 }
 
 /** A widget can report the reset of its busy form as input. Only the browser's own events are the user's then. @param {Event} event */
 function onInput({ target, isTrusted }) {
-	if (!first || (!isTrusted && dom(formOf(target))?.ariaBusy)) return;
-	first.sent = undefined;
+	if (!isTrusted && dom(formOf(target))?.ariaBusy) return;
+	if (first) first.sent = undefined;
 	endWait();
 }
 

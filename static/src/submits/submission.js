@@ -22,7 +22,7 @@ import { translate } from "../page/translate.js";
 import { expect } from "../updates/pending.js";
 import { followUntouched } from "../updates/requests.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
-import { noteRefusal } from "./missed.js";
+import { noteRefusal, reportOnNextPage } from "./missed.js";
 import { post } from "./post.js";
 import { dropFromData } from "../forms/texts.js";
 
@@ -218,12 +218,17 @@ export class Submission {
 		return answer.reply === "accepted" && this.nextPage(answer) ? { ...answer, reply: "next page" } : answer;
 	}
 
-	/** Reports whether it is accepted, and its answer names another page than the one on which it was made. */
+	/** Reports whether it is accepted, and closes its dialog or names another page than the one on which it was made. */
 	get leadsAway() {
-		const { next } = this.current.answer;
-		if (!next || this.isAutomatic) return false;
+		const { reply, next } = this.current.answer;
+		if (!/^(accepted|next page)$/.test(reply) || this.isAutomatic) return false;
+		if (this.closesDialog || !next) return this.closesDialog;
 		const url = new URL(next, urlNow().href);
 		return url.origin !== location.origin || pathAndQuery(url) !== this.from;
+	}
+
+	get closesDialog() {
+		return !!this.dialog && dom(this.form).hasAttribute("data-ls-closes");
 	}
 
 	/** Returns the page that follows an accepted submit, or undefined if this page stays. @param {Answer} answer */
@@ -271,14 +276,16 @@ export class Submission {
 		const message = translate("Your later changes were not saved.");
 		const stored = lostTexts(accepted.snapshot, null, true);
 		const texts = lostTexts(this.snapshot, null, true).filter((text) => !stored.includes(text));
+		const isChanged = !hasSameEntries(accepted.snapshot, this.snapshot);
 		const show = () => {
 			showQuote(message);
 			quote(undefined, texts);
 		};
 		this.current.change?.drop();
+		// If the page stays after all, the reset for the accepted submit empties the form.
+		Object.assign(accepted, { snapshot: this.snapshot, texts: this.texts });
 		if (hasSameEntries(this.snapshot, snapshotOf(this.element))) setSubmitted(this.element, true); // no draft invites a second record
-		show();
-		noteRefusal(this, message, show, isLeaving);
+		if (isChanged) reportOnNextPage(this, message, show, isLeaving);
 		this.end({ status: "refused", code: "not_sent", message });
 	}
 

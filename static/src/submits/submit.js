@@ -136,7 +136,7 @@ function click(submission, counts) {
 		needsUpload,
 		isAutomatic,
 		inherits: submission.inherited.size > 0,
-		opening: openingOf(submission, place),
+		opening: openingOf(submission),
 	};
 	const previous = state.submits.filter((other) => isBusy(other) && other.place === click.place).pop();
 	submission.previous = previous && submissions.get(previous.id);
@@ -174,12 +174,10 @@ function click(submission, counts) {
  * Returns a number for the time in which a dialog with an address stays open. An edit corrects the same record, so its
  * submits have none.
  * @param {Submission} submission
- * @param {number} place
  */
-function openingOf({ dialog, form, isAutomatic }, place) {
-	if (!dialog?.hasAttribute("data-ls-modal") || isAutomatic || dom(form).matches(EDIT) || countsEachClick(form)) return;
-	const earlier = state.submits.filter((one) => one.place === place && one.opening).pop();
-	return earlier && !submissions.get(earlier.id)?.hasLeft ? earlier.opening : ++count;
+function openingOf({ dialog, form, isAutomatic }) {
+	const isExempt = isAutomatic || dom(form).matches(EDIT) || countsEachClick(form);
+	if (dialog?.hasAttribute("data-ls-modal") && !isExempt) return numberOf(dialog);
 }
 
 /** @param {Element} element */
@@ -260,6 +258,7 @@ async function perform(command, submit, submission) {
 	const receive = (answer) => {
 		if (!answer) return dispatch({ type: "uploaded", id });
 		submission.current.answer = answer;
+		for (const text of submission.texts) text.isLeft = submission.leadsAway;
 		takeTokens(answer);
 		if (answer.user != null) users.set(submission.id, answer.user);
 		const wasStored = submitOf(id)?.state === "stored";
@@ -499,6 +498,7 @@ export function watchForms() {
 	addEventListener("input", onInput, true);
 	addEventListener("click", onClick);
 	addEventListener("reset", onReset);
+	addEventListener("close", ({ target }) => numbers.delete(/** @type {Element} */ (target)), true); // see openingOf
 	addEventListener("lockstep:visit", onVisit, true);
 	addEventListener("lockstep:update", onUpdate, true);
 }

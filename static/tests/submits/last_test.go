@@ -17,12 +17,13 @@ import (
 const (
 	withVisits = `data-ls-visit="/"`
 	inDialog   = `<dialog open data-ls-modal="/teas">`
+	onEachPage = `<section>`
 	isOnList   = `location.search === "" && !window.x && document.readyState === "complete"`
 	notSaved   = "Your later changes were not saved.|You had entered: Tea pot"
 	messages   = `[...document.querySelectorAll("[data-ls-flash] p, [data-ls-outcome]")].map((p) => p.textContent).filter((text) => text !== "Added.").join("|")`
 )
 
-// teaSite shows a form at /teas?new=1, after the start tag around. Its answer leads to /teas.
+// teaSite shows a form at /teas?new=1, after the start tag around. With onEachPage, /teas has it too.
 type teaSite struct {
 	*fixture.Site
 	routes http.Handler
@@ -32,7 +33,7 @@ func openTeaSite(t *testing.T, p fixture.Window, attributes, around string, answ
 	s := &teaSite{Site: fixture.NewSite(t)}
 	page := func(r *http.Request) (templ.Component, error) {
 		form := fixture.Parts()
-		if r.URL.Query().Has("new") {
+		if r.URL.Query().Has("new") || around == onEachPage {
 			form = fixture.Parts(around, fixture.Within(views.Object(fixture.Desks.Ref("a")),
 				fixture.Within(views.Form(fixture.AddNote, "/teas", opts...), fixture.NoteFields("x"))))
 		}
@@ -94,6 +95,13 @@ func TestS48_DialogWithAnAddressSendsNoSubmitAfterItsLast(t *testing.T) {
 			// No draft invites the user to send it again.
 			p.Eval(fixture.GoBack, nil)
 			p.WaitFor(`window.x?.value === ""`)
+		})
+		t.Run("the form closes the dialog", func(t *testing.T) {
+			s := openTeaSite(t, p, withVisits, inDialog, web.Answer{Stay: true}, views.FormClosesDialog())
+			release := s.hold(fixture.IsSubmit)
+			p.Type("#x", "Tea po\rt\r")
+			release()
+			wantOneTea(t, s)
 		})
 		t.Run("and then Escape", func(t *testing.T) {
 			s := openTeaSite(t, p, withVisits, inDialog, toList)
@@ -160,4 +168,25 @@ func TestS48_FormThatIsLeftSendsNoPartOfAText(t *testing.T) {
 			s.WantNotes("a", "Tea po", "Tea pot")
 		})
 	}
+}
+
+func TestS48_FormThatIsLeftKeepsNoPartOfATextInItsDraft(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openTeaSite(t, p, withVisits, inDialog, toList)
+	release := s.hold(fixture.IsSubmit)
+	p.Type("#x", "Tea po\rt")
+	release()
+	p.WaitFor(isOnList)
+	p.Eval(fixture.GoBack, nil)
+	fixture.WaitJS(p, `window.x?.value`, "Tea pot")
+}
+
+func TestS48_FormThatItsNextPageShowsAgainSendsEachTextOnce(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openTeaSite(t, p, withVisits, onEachPage, toList)
+	release := s.hold(fixture.IsSubmit)
+	p.Type("#x", "Milk\rEggs\r")
+	release()
+	p.WaitFor(`location.search === ""`)
+	s.WantNotes("a", "Milk", "Eggs")
 }

@@ -18,6 +18,10 @@ type presser struct{ fixture.Window }
 func openPresser(s *fixture.Site, p fixture.Window) presser {
 	s.Tick("a")
 	s.Open(p)
+	return controlPresses(p)
+}
+
+func controlPresses(p fixture.Window) presser {
 	p.Eval(`window.press = {time: 0, count: 1, isHeld: false, pointer: "mouse"}; window.submits = 0
 		const {get: detail} = Object.getOwnPropertyDescriptor(UIEvent.prototype, "detail")
 		Object.defineProperty(UIEvent.prototype, "detail", {get() { return detail.call(this) && press.count }})
@@ -254,4 +258,34 @@ func TestS48_RepeatedEnterSubmitsNothingThatTheFirstHasFocused(t *testing.T) {
 		p.Type("#a", "\r\r")
 		fixture.WantJS(t, p, `document.activeElement.id`, "c")
 	})
+}
+
+func TestS48_SecondEnterDoesNotSubmitTheFormThatTheFirstHasRenderedAgain(t *testing.T) {
+	steps := fixture.Parts(
+		fixture.Within(views.Step("what"), func(ctx context.Context) templ.Component {
+			return fixture.Parts(`<input id="title"`, views.Field(ctx, "title", nil), `><button`, views.NextStep("where"), `>Next</button>`)
+		}),
+		fixture.Within(views.Step("where"), func(ctx context.Context) templ.Component {
+			return fixture.Parts(`<input id="city"`, views.Field(ctx, "city", nil), `><button>Order</button>`)
+		}))
+	p := openPresser(pressSite(t, fixture.Within(views.Form(fixture.SaveOrder, "/order"), steps)), fixture.InChromium(t))
+	p.Type("#title", "draft\r")
+	p.WaitFor(`document.activeElement.id === "city"`)
+	p.wantSubmits(t, 1)
+	p.Keys("\r")
+	p.wantSubmits(t, 0)
+}
+
+func TestS48_SecondEnterDoesNotSubmitThePageThatTheFirstHasLoaded(t *testing.T) {
+	window := fixture.InChromium(t)
+	s := pressSite(t, pressForm("x", fixture.NoteFields("x")))
+	s.Open(window)
+	window.Eval(`void setTimeout(() => location.assign("/thanks"))`, nil)
+	window.WaitFor(`location.pathname === "/thanks" && document.readyState === "complete"`)
+	p := controlPresses(window)
+	p.Type("#x", "\r")
+	p.wantSubmits(t, 0)
+	p.pass(1000)
+	p.Keys("\r")
+	p.wantSubmits(t, 1)
 }
