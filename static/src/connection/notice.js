@@ -47,6 +47,8 @@ export function forgetStatus(scope) {
 	showNotice();
 }
 
+export const isWaitingShown = () => isWaiting;
+
 /** Shows or ends the notice that a visit waits for the server. @param {boolean} waits */
 export function showWaiting(waits) {
 	if (waits === isWaiting) return;

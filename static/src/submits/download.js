@@ -2,11 +2,17 @@
 
 const KEPT = 60000; // ms for which the browser can read a file that it is saving
 
+/** Reports whether the server says that an answer is to be saved. @param {Response} response */
+export const isAttachment = ({ ok, headers }) => ok && /^\s*attachment/i.test(headers.get("Content-Disposition") ?? "");
+
 /** Reports whether an answer is a file, and neither a page nor a message. @param {Response} response */
-export function isDownload({ ok, headers }) {
-	if (!ok) return false;
-	if (/^\s*attachment/i.test(headers.get("Content-Disposition") ?? "")) return true;
-	return !/^$|html|json|^text\/plain/i.test(headers.get("Content-Type") ?? "");
+export const isDownload = (response) =>
+	isAttachment(response) ||
+	(response.ok && !/^$|html|json|^text\/plain/i.test(response.headers.get("Content-Type") ?? ""));
+
+/** Makes the browser save what an address has, without an attempt to leave the page. @param {string} href */
+export function download(href, name = "") {
+	Object.assign(document.createElement("a"), { href, download: name }).click();
 }
 
 /** @param {Response} response */
@@ -33,6 +39,6 @@ function nameOf({ headers, url }) {
 /** @param {File} file */
 export function save(file) {
 	const href = URL.createObjectURL(file);
-	Object.assign(document.createElement("a"), { href, download: file.name }).click();
+	download(href, file.name);
 	setTimeout(() => URL.revokeObjectURL(href), KEPT);
 }

@@ -5,6 +5,7 @@
  * @typedef {object} Filter a GET form to the page's own path, or a link in data-ls-filter
  * @property {string} url to which it leads from the page that is shown
  * @property {object} [form] if it is no link
+ * @property {object} [group] the element with data-ls-filter around a link, such as a row of tabs
  */
 
 /** An empty parameter equals a missing one, because only a form sends it. @param {URL} url @param {string} name */
@@ -19,26 +20,32 @@ function changesOf(page, address) {
 
 /**
  * Returns the filters that remain after the user has chosen another one, which is the last of them. A form has all its entries, so it
- * replaces itself. A link replaces those links beyond which it changes nothing: "All" does not differ from the page in the status.
+ * replaces itself. A link replaces those links of its group beyond which it changes nothing: "All" does not differ from the page
+ * in the status.
  * @param {URL} page
  * @param {Filter[]} filters
  * @param {Filter} next
  */
 export function addFilter(page, filters, next) {
 	const changes = changesOf(page, next.url);
-	const isReplaced = (/** @type {Filter} */ { url, form }) =>
-		form === next.form && (!!form || changes.every((name) => changesOf(page, url).includes(name)));
+	const isReplaced = (/** @type {Filter} */ { url, form, group }) =>
+		form === next.form &&
+		group === next.group &&
+		(!!form || changes.every((name) => changesOf(page, url).includes(name)));
 	return [...filters.filter((filter) => !isReplaced(filter)), next];
 }
 
 /**
- * Returns the filters that remain after a link that is no filter. One to the page itself, as in a menu, takes them back.
+ * Returns the filters that remain after a link that is no filter. One to the page itself, or to its path alone, takes them back, as
+ * "Clear filters" and a menu do.
  * @param {URL} page
  * @param {Filter[]} filters
  * @param {string} address
  */
-export const keptByLink = (page, filters, address) =>
-	new URL(address).pathname === page.pathname && !changesOf(page, address).length ? [] : filters;
+export function keptByLink(page, filters, address) {
+	const { pathname, search } = new URL(address);
+	return pathname === page.pathname && (!search || !changesOf(page, address).length) ? [] : filters;
+}
 
 /**
  * Returns an address with what filters have changed. Its own changes count most, and then those of the latest filter.

@@ -4,7 +4,7 @@ import { addFilter, applyFilters, keptByLink } from "./combine.js";
 
 const absolute = (query) => `https://example.com/list${query}`;
 
-/** Each step is "KIND QUERY". The kind is "link", "tab" for a link that is a filter, or the name of a form. */
+/** Each step is "KIND QUERY". The kind is "link", "tab" or "tab2" for a link in one of two groups of filters, or the name of a form. */
 function queryAfter(shown, steps) {
 	const page = new URL(absolute(shown));
 	let filters = [];
@@ -12,8 +12,8 @@ function queryAfter(shown, steps) {
 	for (const step of steps) {
 		const [kind, query = ""] = step.split(" ");
 		const url = absolute(query);
-		const form = kind === "tab" ? undefined : kind;
-		filters = kind === "link" ? keptByLink(page, filters, url) : addFilter(page, filters, { url, form });
+		const source = kind.startsWith("tab") ? { group: kind } : { form: kind };
+		filters = kind === "link" ? keptByLink(page, filters, url) : addFilter(page, filters, { url, ...source });
 		result = applyFilters(page, filters, url);
 	}
 	return new URL(result).search;
@@ -35,6 +35,8 @@ const CASES = {
 	"a page number before a filter": ["", ["link ?page=3", "tab ?status=draft"], "?status=draft"],
 	"a page number after a filter": ["?page=3", ["tab ?status=draft", "link ?page=2"], "?page=2&status=draft"],
 	"two dialogs": ["", ["search ?q=tea", "link ?new=1", "link ?edit=7"], "?edit=7&q=tea"],
+	"the shown tab of another row": ["", ["tab ?status=draft", "tab2 ?stock=none", "tab"], "?stock=none"],
+	"a link to the path alone": ["?status=draft", ["search ?q=tea&status=draft", "link"], ""],
 	"a link to the page": ["", ["search ?q=tea", "link", "link ?edit=7"], "?edit=7"],
 };
 

@@ -27,7 +27,8 @@ export function carryFilters(running, url, source) {
 	const form = source instanceof HTMLFormElement ? source : undefined;
 	const isSamePath = new URL(url).pathname === page.pathname;
 	const isFilter = isSamePath && !!(form ?? source.closest("[data-ls-filter]"));
-	const filters = isFilter ? addFilter(page, running, { url, form }) : keptByLink(page, running, url);
+	const group = form ? undefined : (source.parentElement?.closest("[data-ls-filter]") ?? undefined);
+	const filters = isFilter ? addFilter(page, running, { url, form, group }) : keptByLink(page, running, url);
 	return { url: isSamePath ? withFilters(filters, url) : url, filters, isFilter };
 }
 

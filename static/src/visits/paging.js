@@ -6,6 +6,7 @@ import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { parsePage } from "../page/html.js";
 import { isSameLanguage } from "../page/language.js";
+import { isAttachment } from "../submits/download.js";
 import { backoff } from "../connection/backoff.js";
 import { removeChildren, replaceElement } from "../updates/tree.js";
 import { isOutage, isUnanswered } from "./outage.js";
@@ -43,8 +44,7 @@ export const userOf = (page) => page.querySelector("script[data-ls-user]")?.getA
  */
 export async function fetchPage(url, signal, redirect = "manual") {
 	const response = await fetch(url, { headers: { Accept: "text/html", "Lockstep-Background": "1" }, redirect, mode: "same-origin", signal });
-	const header = (/** @type {string} */ name) => response.headers.get(name) ?? "";
-	const isPage = response.ok && /^text\/html/.test(header("Content-Type")) && !/^attachment/i.test(header("Content-Disposition"));
+	const isPage = response.ok && /^text\/html/.test(response.headers.get("Content-Type") ?? "") && !isAttachment(response);
 	const page = isPage && parsePage(await response.text());
 	if (page) return isSameLanguage(page) ? { response, page } : { response };
 	response.body?.cancel();

@@ -50,6 +50,7 @@ import {
 	keepFilters,
 	restore,
 	runningFilters,
+	stopWaiting,
 	writeFilterEntry,
 } from "./visit.js";
 
@@ -66,6 +67,7 @@ export function watchTriggers(loadedFrom) {
 	addEventListener("click", onClick);
 	addEventListener("submit", onSubmit);
 	addEventListener("input", onInput);
+	addEventListener("keydown", onKey);
 	addEventListener("lockstep:navigate", onNavigate);
 	addEventListener("lockstep:status", onStatus, true);
 	addEventListener("popstate", onPopState);
@@ -133,11 +135,16 @@ function onSubmit(event) {
 	go({ ...route, cause: endsSearch ? "typing" : "form", control: event.submitter });
 }
 
+/** Escape ends a wait as it ends the browser's load, unless it closes a dialog. @param {KeyboardEvent} event */
+function onKey({ key, defaultPrevented }) {
+	if (key === "Escape" && !defaultPrevented && !document.querySelector(":is(dialog:modal)")) stopWaiting();
+}
+
 /** @param {Event} event */
 function onInput(event) {
 	const form = formOf(event.target);
 	const url = form && filterAddress(form);
-	if (!url) return;
+	if (!url) return event.isTrusted ? stopWaiting() : undefined;
 	if (isRestoring() && !isEntryPath(shownAddress())) return; // after Back, the form is one of the page before
 	keepFilters();
 	if (!dom(form).hasAttribute("data-ls-typing")) return;

@@ -6,7 +6,7 @@
 //
 // Only typing is delayed, and only a visit with a position restores it. Each phase ends early if another visit starts.
 
-import { showWaiting } from "../connection/notice.js";
+import { isWaitingShown, showWaiting } from "../connection/notice.js";
 import { makeDue } from "../forms/drafts.js";
 import { distrust } from "../forms/restored.js";
 import { noteShown, pathAndQuery } from "../page/address.js";
@@ -17,6 +17,7 @@ import { releaseMessages } from "../page/messages.js";
 import { findModal } from "../page/modal.js";
 import { clearQuotes } from "../page/quotes.js";
 import { withoutChoiceReports } from "../submits/choices.js";
+import { download, isAttachment } from "../submits/download.js";
 import { untilFree } from "../updates/waiting.js";
 import { covers, findRoot, isEntryPath, listsPaths, withoutFragment } from "./addresses.js";
 import { finishDrafts, withDrafts } from "./drafts.js";
@@ -174,6 +175,10 @@ export async function go(visit) {
 	const stale = staleAddress();
 	const { response, page } = (await fetchFor(visit, signal)) ?? {};
 	const url = new URL(response?.redirected ? response.url + new URL(visit.url).hash : visit.url);
+	if (visit.cause === "link" && response && isAttachment(response) && !signal.aborted) {
+		download(url.href);
+		return dropLink();
+	}
 	const isModal = !!page && (visit.cause === "refresh" || togglesModal(url, page, visit.cause === "history"));
 	const keepsBehind = isModal && visit.cause !== "renewal" && isSameAddress(addressBehind(page, url), addressBehind());
 	// Only the answer shows that a link to another path opens a dialog above this page, which needs the filters too.
@@ -217,9 +222,24 @@ export async function go(visit) {
 	}
 }
 
+/** Ends the running visit, whose page will not come. The filters go on that it has taken over. */
+function dropVisit() {
+	const { filters = [], isFilter } = state.visit ?? {};
+	if (filters.length && !isFilter) go({ url: withFilters(filters), filters, isFilter: true, cause: "choice" });
+	else cancel();
+}
+
+/** Ends the visit of a link, and the page stays. After Back or Forward, that of the history entry is still to come. */
+const dropLink = () => (awaitsPage() ? goToEntry() : dropVisit());
+
+/** Gives up a link that waits for the server, because the user goes on in this page. */
+export function stopWaiting() {
+	if (state.visit?.cause === "link" && isWaitingShown()) dropLink();
+}
+
 /** Ends a visit that the user has declined. After Back or Forward, it returns to the history entry of the page. */
 function stay() {
-	cancel();
+	dropVisit();
 	showModal();
 	if (!awaitsPage()) return;
 	const { navigation } = /** @type {any} */ (window);

@@ -27,9 +27,12 @@ func openShelf(t *testing.T, p fixture.Window, address string) *shelfSite {
 		if gate := s.gate.Load(); gate != nil && r.Header.Get("Lockstep-Background") != "" {
 			<-(*gate).Done()
 		}
+		if r.URL.Path == "/shelf/file" {
+			w.Header().Set("Content-Disposition", "attachment")
+		}
 		writeShelf(w, r)
 	}
-	for _, path := range []string{"/shelf", "/shelf/edit", "/shelf/item"} {
+	for _, path := range []string{"/shelf", "/shelf/edit", "/shelf/item", "/shelf/file"} {
 		s.Mux.HandleFunc("GET "+path, serve)
 	}
 	s.open(address)
@@ -70,9 +73,10 @@ func writeShelf(w http.ResponseWriter, r *http.Request) {
 		<select id="size" name="size"><option value="">any</option><option` + onlyIf(list.Has("size"), " selected") + `>big</option></select></form>
 		<nav data-ls-filter><a id="every" href="/shelf` + with("status", "", "page", "") + `">All</a>
 		<a id="draft" href="/shelf` + with("status", "draft", "page", "") + `">Draft</a></nav>
+		<form method="post" action="/save" data-ls-form="note" data-ls-warns><input id="note" name="note"></form>
 		<div id="rows"><a id="sort" data-ls-filter href="/shelf` + with("sort", "name", "page", "") + `">Name</a>
 		<a id="row" href="/shelf` + with("edit", "7") + `">Row</a> <a id="path" href="/shelf/edit` + with("edit", "7") + `">Row</a>
-		<a id="item" href="/shelf/item">Item</a> <a id="away" href="/frame">Away</a> <a id="three" href="/shelf` + with("page", "3") + `">3</a>
+		<a id="item" href="/shelf/item">Item</a> <a id="file" href="/shelf/file">File</a> <a id="away" href="/frame">Away</a> <a id="three" href="/shelf` + with("page", "3") + `">3</a>
 		<div style="height: 300vh"></div><nav><a id="next" href="/shelf` + with("page", "2") + `">Next page</a></nav></div>` +
 		onlyIf(r.URL.Query().Has("edit"), `<dialog open data-ls-modal="/shelf`+with()+`"><input autofocus></dialog>`)
 	if r.URL.Path == "/shelf/item" {
@@ -133,6 +137,8 @@ func TestFiltersAddUpOnASlowNetwork(t *testing.T) {
 			{"?page=2", "tea #draft #every", "q=tea"},
 			{"", "#three #draft", "status=draft"},
 			{"", "#draft #row tea", "q=tea&status=draft"},
+			{"", "#draft #sort #every", "sort=name"},
+			{"", "tea #draft #file", "q=tea&status=draft"},
 			{"", "tea #draft #menu", ""},
 		} {
 			s.open("/shelf" + c.from)
@@ -142,6 +148,14 @@ func TestFiltersAddUpOnASlowNetwork(t *testing.T) {
 		s.quickly("tea", "#draft", "!") // the search is not valid any more
 		fixture.WaitJS(p, `[document.querySelector("h1").textContent, q.value]`, "status=draft,tea!")
 	})
+}
+
+func TestSearchOutlastsALinkThatTheUserDeclines(t *testing.T) {
+	s := openShelf(t, fixture.InChromium(t), "/shelf")
+	s.p.Eval(`window.confirm = () => false; 0`, nil)
+	s.p.Type("#note", "half")
+	s.quickly("tea", "#item")
+	s.want("q=tea")
 }
 
 func TestRowThatIsOpenedDuringASearchKeepsTheSearch(t *testing.T) {
@@ -179,6 +193,7 @@ func TestFiltersAddUpWhileADialogIsClosing(t *testing.T) {
 	held := s.T.Context()
 	s.gate.Store(&held)
 	s.p.Keys(escape)
+	s.p.WaitFor(`document.body.hasAttribute("data-ls-loading")`) // the browser reports the closing in its next frame
 	s.quickly("tea", "#row")
 	s.p.WaitFor(`!!document.querySelector(":modal")`)
 	s.wantBehind("q=tea")

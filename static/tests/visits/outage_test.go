@@ -98,6 +98,18 @@ func TestWaitingVisitGoesOnWhenTheConnectionReturns(t *testing.T) {
 	awaitBoard(p, "4")
 }
 
+func TestUserGivesUpAWaitingVisitByEscapeOrByTyping(t *testing.T) {
+	s, p := newOutageSite(t), fixture.InChromium(t)
+	openBoard(s.Stub, p, "1")
+	s.fail(answerWith(http.StatusBadGateway))
+	for _, keys := range []string{escape, "typed"} {
+		p.Click("#two")
+		awaitNotice(p, waitingText)
+		p.Type("#draft", keys)
+		fixture.WantJS(t, p, `!!document.querySelector("[data-ls-loading],.ls-notice[data-status=waiting]")`, "false")
+	}
+}
+
 func TestBackWaitsForTheEndOfAnOutage(t *testing.T) {
 	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		s := newOutageSite(t)

@@ -123,7 +123,7 @@ func AddButton(label string, to Link) templ.Component {
 }
 
 // DownloadButton leads to a file with all pages of a list. A phone shows only its icon.
-// The target makes the browser fetch the file, and no visit. With the attribute download, it would save the sign-in page if the session has ended.
+// With the attribute download, the browser would save the sign-in page if the session has ended.
 func DownloadButton(label string, file Link) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -154,7 +154,7 @@ func DownloadButton(label string, file Link) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "\" target=\"_self\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
