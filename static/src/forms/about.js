@@ -2,7 +2,7 @@
 // that the entries were made for, such as a customer. The client cannot tell which, so it tells the user.
 
 import { AUTOSAVES, FORM } from "../fields/errors.js";
-import { pairNamed } from "../fields/identity.js";
+import { groupBy, pairNamed } from "../fields/identity.js";
 import { hasEntry } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
 import { allFieldsOf, lastSubmitOf, renderedIn, valueIn } from "../fields/snapshot.js";
@@ -114,6 +114,14 @@ async function checkAnswer(form) {
 /** @type {((form: HTMLFormElement) => void)[]} are called when the update of a component in a form has changed a hidden value */
 export const partHooks = [];
 
+/** Leaves out the names of several inputs, which belong to the rows of a list. @param {HTMLFormElement} form */
+function aboutWithoutRows(form) {
+	const about = aboutOf(form);
+	for (const [name, inputs] of groupBy(inputsAbout(form), (input) => input.name))
+		if (inputs.length > 1) about[name] = null;
+	return about;
+}
+
 /** @type {WeakMap<Element, import("../page/record.js").About>} each form before the update of a component in it */
 const beforePart = new WeakMap();
 
@@ -123,7 +131,7 @@ const formAround = ({ target }) => dom(dom(target).parentElement)?.closest(FORM)
 /** @param {Event} event */
 function onBeforeUpdate(event) {
 	const form = formAround(event);
-	if (form) beforePart.set(form, aboutOf(form));
+	if (form) beforePart.set(form, aboutWithoutRows(form));
 }
 
 /** The update of a component in a form has no rendering of that form, so no keeper sees it. @param {Event} event */
@@ -133,7 +141,9 @@ function onUpdate(event) {
 	if (!before) return;
 	beforePart.delete(form);
 	const entered = inputsAbout(form).flatMap((input) => (hasEntry(input) ? input.name : []));
-	if (differences(before, aboutOf(form)).every((name) => entered.includes(name))) return;
+	const now = aboutWithoutRows(form);
+	const isChanged = (/** @type {string} */ name) => name in before && name in now && !entered.includes(name);
+	if (!differences(before, now).some(isChanged)) return;
 	for (const hook of partHooks) hook(form);
 	// For a busy form, reportChangeSince looks when it has its answer.
 	if (!dom(form).matches(AUTOSAVES) && !dom(form).ariaBusy && unsentIn(form).length) reportChange(form);

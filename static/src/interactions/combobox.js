@@ -265,7 +265,7 @@ class ComboboxElement extends HTMLElement {
 		if (key === "ArrowDown" || key === "ArrowUp") this.#move(event.altKey ? 0 : key === "ArrowDown" ? 1 : -1);
 		else if (key === "Enter" && isActive) this.#choose(this.#active);
 		else if (key === "Enter" && this.#match) this.#choose(this.#match);
-		else if (key === "Tab" && isActive) return this.#choose(this.#active);
+		else if (key === "Tab" && isActive && !this.#select.value) return this.#choose(this.#active);
 		else if (key === "Escape" && (!this.#list.hidden || this.#status.textContent)) this.#close();
 		else if (key === "Escape" && this.hasEndedChoice) this.#restore();
 		else {

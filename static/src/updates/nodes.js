@@ -48,7 +48,8 @@ export function staysOn(element, fresh) {
 	const shown = dom(element);
 	// The rendering changed since the user opened or closed the element, so the new rendering applies.
 	if (shown.getAttribute(TOGGLED) === String(!dom(fresh).hasAttribute("open"))) shown.removeAttribute(TOGGLED);
-	const isRetyped = element instanceof HTMLInputElement && originalType(element) !== element.type; // as a revealed password is
+	// A revealed password is hidden again once it is empty.
+	const isRetyped = element instanceof HTMLInputElement && !!element.value && originalType(element) !== element.type;
 	return (name) =>
 		isHtmxState(name) ||
 		(name === "type" && isRetyped) ||

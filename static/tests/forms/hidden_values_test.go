@@ -215,3 +215,19 @@ func TestS46_HiddenValueThatFollowsTheEntriesCausesNoAlert(t *testing.T) {
 	p.WaitFor(`window.hasCopy && text.form.task.value === "3"`)
 	fixture.WantJS(t, p, shownMessages, "")
 }
+
+var rowsWithHiddenInputs = tickingView("rows_with_hidden_inputs", func(ticks int) templ.Component {
+	var rows []any
+	for i := range ticks {
+		rows = append(rows, fmt.Sprintf(`<p id="r%[1]d"><input type="hidden" name="shown" value="%[1]d"><input type="checkbox" id="c%[1]d" name="picked" value="%[1]d"></p>`, i))
+	}
+	return fixture.Parts(rows...)
+})
+
+func TestS46_NewRowOfAListInAFormCausesNoAlert(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openMemoSite(t, p, always(memoWith(rowsWithHiddenInputs)))
+	p.Click("#c0")
+	s.Push(p)
+	fixture.WantJS(t, p, shownMessages, "")
+}

@@ -99,6 +99,15 @@ func TestComboboxOffersItsFirstChoicesInAModalDialog(t *testing.T) {
 	})
 }
 
+func TestComboboxKeepsItsChoiceIfTabFollowsTheArrowThatOpensItsList(t *testing.T) {
+	s, p := newQuoteSite(t, ""), fixture.InChromium(t)
+	s.start(p, "/first")
+	p.Type(buyerField, "")
+	pressArrows(p, "v")
+	p.Keys("\t")
+	fixture.WantJS(t, p, buyerState, "Buyer 7|7|false|")
+}
+
 func TestComboboxDoesNotTakeFirstChoicesForResults(t *testing.T) {
 	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		s.start(p, "/first")

@@ -28,6 +28,13 @@ func TestRevealedPasswordOutlastsUpdatesAndAnswers(t *testing.T) {
 		s.Push(p)
 		fixture.WantJS(t, p, state, "opensesame,text,")
 
+		if attribute == "" { // the merge keeps all that scripts have changed
+			p.Eval(`password.value = ""`, nil)
+			s.Push(p)
+			fixture.WantJS(t, p, `password.type`, "password")
+			p.Type("#password", "sesame")
+		}
+
 		p.Goto(s.URL + "/plain")
 		fixture.WantJS(t, p, `["taken", "sesame"].map(text => JSON.stringify({...sessionStorage}).includes(text))`, "true,false")
 	})
