@@ -225,3 +225,36 @@ func probeScript(t *testing.T, site string) string {
 	}
 	return script.String() + "}"
 }
+
+// Rounds with repeated presses have found these journeys, but only among hundreds of seeds.
+func TestS47_S48_HardJourneys(t *testing.T) {
+	chat, order, details := place{office.Chat, "1"}, place{office.Order, "1"}, place{office.Details, "1"}
+	lateAnswer, lateRequest, quick := fate{Trouble: "late answer"}, fate{Trouble: "late request"}, rhythm{gap: clickTime}
+	toRecord, toDialog := step{verb: follows, label: "/record?id=1"}, step{verb: follows, label: "/record?id=1&edit=1"}
+	correct := step{verb: corrects, at: order, label: "text", fate: lateAnswer, rhythm: quick}
+	slowLink, submit := step{verb: follows, label: "/record?id=2", fate: lateRequest}, step{verb: clicks, at: order, label: submitButton}
+	for name, steps := range map[string][]step{
+		"a second Enter after Remove":     {toRecord, {verb: entersTwice, at: details, label: removeButton, nth: 1, rhythm: quick}},
+		"a link after a dialog's answer":  {toDialog, correct, {verb: getsOldest, fate: lateRequest}, slowLink, submit},
+		"a link before a dialog's answer": {toDialog, correct, slowLink, {verb: getsOldest, fate: lateRequest}, submit},
+		"a link to the same dialog":       {toDialog, correct, {verb: follows, label: "/edit?id=1"}, {verb: getsOldest}},
+		"a correction that waits for rows": {
+			toRecord, {verb: clicks, at: details, label: addButton, fate: lateAnswer},
+			{verb: corrects, at: details, label: "text", rhythm: quick}, {verb: follows, label: "/about"}, {verb: waits},
+		},
+		"a draft that returns at another address": {
+			toRecord, toDialog, {verb: losesSession}, {verb: escapes, fate: lateAnswer},
+			{verb: types, at: chat, label: "text"}, {verb: rests}, {verb: clicks, at: chat, label: submitButton},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			layout := office.Layout{Namings: map[office.Kind]office.Naming{}, IsLive: true, Merges: true, OrderLeaves: true, HasModal: true}
+			for _, kind := range office.Kinds {
+				layout.Namings[kind] = office.ByAction
+			}
+			if r := browsers[0].replay(t, plainRounds, layout, steps); r.hasFailed() {
+				t.Errorf("%q is broken: %s\n%s", r.ledger.fault.check, r.ledger.fault.text, r.report())
+			}
+		})
+	}
+}

@@ -13,6 +13,7 @@ import { all, dom } from "../page/dom.js";
 import { differences, recordOf } from "../page/record.js";
 import { renderingsOf } from "./copy.js";
 import { hasEntries, isFormOf, isUsed, noteKept, putDraft, savedInPlace, takeDraft } from "./draft.js";
+import { distrust } from "./memory.js";
 import { missingIn, quote } from "./quote.js";
 import { userOf } from "./request.js";
 import { forOlderReleases, fromOlderRelease, isOlder } from "./signin.js";
@@ -188,6 +189,7 @@ export function returnDrafts() {
 		const form = isOlder(draft) ? formIn(document, draft.id) : formFor(draft);
 		const readable = form && (isOlder(draft) ? fromOlderRelease(draft, form, addressNow()) : draft);
 		if (readable) putDraft(form, readable);
+		if (readable && draft.address !== addressNow()) distrust(draft.address); // the browser would restore it there too
 		return !!readable;
 	};
 	changeDrafts((drafts) =>

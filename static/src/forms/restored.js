@@ -17,19 +17,16 @@ import { aboutOf, recordOf } from "../page/record.js";
 import { RESHAPED } from "./adopt.js";
 import { putTokens, savedInPlace, unsentDrafts } from "./draft.js";
 import { draftsByForm } from "./drafts.js";
+import { distrust, noteRemembered, remembersOther } from "./memory.js";
 import { userOf } from "./request.js";
-import { readDrafts, readItem, writeItem } from "./store.js";
-
-/** Has the digests of the address and the forms of each page that was left with entries. "" stands for unknown forms. */
-const ITEM = "lockstep:pages";
-const PAGES = 100;
+import { readDrafts } from "./store.js";
 
 const page = document.documentElement;
 
-/** @param {string} address @returns {[string, string]} */
-function describePage(address) {
+/** Returns a digest of the page's user and forms. */
+function describeForms() {
 	const forms = all(page, FORM).map((form) => [recordOf(form), aboutOf(form)]);
-	return [digest(address), digest(JSON.stringify([userOf(page), forms]))];
+	return digest(JSON.stringify([userOf(page), forms]));
 }
 
 /** Notes for which forms the browser is about to remember entries. @param {string} address of the page that is being left */
@@ -38,16 +35,7 @@ export function noteLeaving(address) {
 	if (!filled.length) return;
 	// The browser also remembers what a submit has taken, which belongs in no later page.
 	if (filled.some((form) => isSubmitted(form) || isBeingSent(form))) distrust(address);
-	else note(describePage(address));
-}
-
-/** Notes that the browser can remember values for an address that belong in none of its forms. @param {string} address */
-export const distrust = (address) => note([digest(address), ""]);
-
-/** @param {[string, string]} own */
-function note(own) {
-	const others = readItem(ITEM).filter((other) => String(other) !== String(own));
-	writeItem(ITEM, [...others, own].slice(-PAGES));
+	else noteRemembered(address, describeForms());
 }
 
 /** Keeps the entries of a page that the browser shows again. WebKit resets fields with autocomplete="off" just after pageshow. */
@@ -63,8 +51,7 @@ export function refillKeptPage() {
 
 /** Checks the fields until the browser has restored them. Call it before the drafts return. */
 export function checkRestored() {
-	const [address, forms] = describePage(addressNow());
-	const isOther = readItem(ITEM).some((left) => left[0] === address && left[1] !== forms);
+	const isOther = remembersOther(addressNow(), describeForms());
 	const drafts = readDrafts().filter((draft) => draft.address === addressNow() || draft.until); // a due one returns to any page
 	if (!isOther && !drafts.length) return;
 

@@ -8,7 +8,7 @@
 
 import { isWaitingShown, showWaiting } from "../connection/notice.js";
 import { makeDue } from "../forms/drafts.js";
-import { distrust } from "../forms/restored.js";
+import { distrust } from "../forms/memory.js";
 import { noteShown, pathAndQuery } from "../page/address.js";
 import { RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
