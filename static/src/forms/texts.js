@@ -21,7 +21,7 @@ import { EDIT } from "./controls.js";
  * @property {string} text
  * @property {boolean} wasEmpty the field was rendered empty before the submit
  * @property {boolean} isIntact the user has since typed only behind the text
- * @property {boolean} [isLeft] its submit is accepted, and leads away from the form
+ * @property {boolean} [isLeft] its submit is accepted, and the user cannot go on in the form
  * @property {string} [before] the value of the field before the user's latest change
  */
 

@@ -2,7 +2,6 @@
 
 import { hasSameEntries, valueIn } from "../fields/snapshot.js";
 import { fetchCopy, PATIENCE } from "../forms/copy.js";
-import { isOnPath, urlNow } from "../page/address.js";
 import { recordOf } from "../page/record.js";
 import { dropFromField, isInField, isRenderedEmpty } from "../forms/texts.js";
 import { countsEachClick } from "./buttons.js";
@@ -53,21 +52,11 @@ export async function dropSentTexts(accepted, later, isReset) {
 	}
 }
 
-/**
- * Returns the address at which the user may go on with the form of an accepted submit. There is none if the form is left, and
- * typing on is a correction then.
- * @param {Submission} accepted
- */
-function addressAfter(accepted) {
-	if (!accepted.leadsAway) return accepted.from;
-	const url = new URL(accepted.current.answer.next ?? "", urlNow().href);
-	if (!accepted.closesDialog && url.origin === location.origin && isOnPath(url.pathname)) return url.href;
-}
-
-/** @param {Submission} accepted */
+/** A form that is left has no copy, because typing on is a correction there. @param {Submission} accepted */
 async function copyAfter(accepted) {
-	const [{ form }, address] = [accepted, addressAfter(accepted)];
-	if (!address) return;
+	if (accepted.leavesForm) return;
+	const { form, from, leadsAway, current } = accepted;
+	const address = leadsAway ? current.answer.next : from;
 	if (!copies.has(accepted)) copies.set(accepted, fetchCopy(form, AbortSignal.timeout(PATIENCE), address));
 	const copy = await copies.get(accepted);
 	return copy && recordOf(copy) === recordOf(form) ? copy : undefined;

@@ -200,9 +200,9 @@ function onSecondKey(event, control) {
 	const { button, element, record } = control;
 	if (button && dom(element).name !== FIELD && (!first || hitsOther(first, control))) return ignore(event);
 	if (first && sendsOther(first, event)) ignore(event);
-	else if (!first || !isSame(first.control, control)) {
-		if (record && element?.matches(SUBMITS_BY_ENTER) && !countsEachClick(formOf(element))) event.preventDefault();
-		else notePress("key", control, event);
+	else if (!first || !isSame(first.control, control) || record !== first.control.record) {
+		const submits = record && element?.matches(SUBMITS_BY_ENTER) && !countsEachClick(formOf(element));
+		return submits ? event.preventDefault() : notePress("key", control, event);
 	}
 	until = event.timeStamp + SOON;
 }

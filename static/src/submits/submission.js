@@ -64,6 +64,8 @@ export class Submission {
 	#uploaded;
 	/** @type {FormData | undefined} the same while the upload runs */
 	#uploading;
+	/** @type {import("../fields/snapshot.js").Snapshot | undefined} its own entries, if it has taken the snapshot of a dropped submit */
+	#posted;
 	#options;
 	/** @type {Submission | undefined} the submit of the same form that was open when this one was made */
 	previous;
@@ -222,13 +224,16 @@ export class Submission {
 	get leadsAway() {
 		const { reply, next } = this.current.answer;
 		if (!/^(accepted|next page)$/.test(reply) || this.isAutomatic) return false;
-		if (this.closesDialog || !next) return this.closesDialog;
-		const url = new URL(next, urlNow().href);
+		if (this.dialog && dom(this.form).hasAttribute("data-ls-closes")) return true;
+		const url = new URL(next || this.from, urlNow().href);
 		return url.origin !== location.origin || pathAndQuery(url) !== this.from;
 	}
 
-	get closesDialog() {
-		return !!this.dialog && dom(this.form).hasAttribute("data-ls-closes");
+	/** Reports whether the user cannot go on in its form. A page with another query can have the form too, but closes its dialog. */
+	get leavesForm() {
+		if (!this.leadsAway) return false;
+		const url = new URL(this.current.answer.next ?? "", urlNow().href);
+		return !!this.dialog || url.origin !== location.origin || !isOnPath(url.pathname);
 	}
 
 	/** Returns the page that follows an accepted submit, or undefined if this page stays. @param {Answer} answer */
@@ -274,9 +279,10 @@ export class Submission {
 	 */
 	reportDropped(accepted, isLeaving) {
 		const message = translate("Your later changes were not saved.");
-		const stored = lostTexts(accepted.snapshot, null, true);
+		accepted.#posted ??= accepted.snapshot;
+		const stored = lostTexts(accepted.#posted, null, true);
 		const texts = lostTexts(this.snapshot, null, true).filter((text) => !stored.includes(text));
-		const isChanged = !hasSameEntries(accepted.snapshot, this.snapshot);
+		const isChanged = !hasSameEntries(accepted.#posted, this.snapshot);
 		const show = () => {
 			showQuote(message);
 			quote(undefined, texts);

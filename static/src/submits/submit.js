@@ -258,7 +258,7 @@ async function perform(command, submit, submission) {
 	const receive = (answer) => {
 		if (!answer) return dispatch({ type: "uploaded", id });
 		submission.current.answer = answer;
-		for (const text of submission.texts) text.isLeft = submission.leadsAway;
+		for (const text of submission.texts) text.isLeft = submission.leavesForm;
 		takeTokens(answer);
 		if (answer.user != null) users.set(submission.id, answer.user);
 		const wasStored = submitOf(id)?.state === "stored";

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"net/url"
+	"strings"
 	"testing"
 
 	"github.com/a-h/templ"
@@ -33,7 +34,7 @@ func openTeaSite(t *testing.T, p fixture.Window, attributes, around string, answ
 	s := &teaSite{Site: fixture.NewSite(t)}
 	page := func(r *http.Request) (templ.Component, error) {
 		form := fixture.Parts()
-		if r.URL.Query().Has("new") || around == onEachPage {
+		if r.URL.Query().Has("new") || strings.HasPrefix(around, onEachPage) {
 			form = fixture.Parts(around, fixture.Within(views.Object(fixture.Desks.Ref("a")),
 				fixture.Within(views.Form(fixture.AddNote, "/teas", opts...), fixture.NoteFields("x"))))
 		}
@@ -103,6 +104,13 @@ func TestS48_DialogWithAnAddressSendsNoSubmitAfterItsLast(t *testing.T) {
 			release()
 			wantOneTea(t, s)
 		})
+		t.Run("and then the stored text again", func(t *testing.T) {
+			s := openTeaSite(t, p, withVisits, inDialog, toList)
+			release := s.hold(fixture.IsSubmit)
+			p.Type("#x", "Tea po\rt\r\b\r")
+			release()
+			wantOneTea(t, s)
+		})
 		t.Run("and then Escape", func(t *testing.T) {
 			s := openTeaSite(t, p, withVisits, inDialog, toList)
 			release := s.hold(fixture.IsSubmit)
@@ -154,6 +162,7 @@ func TestS48_FormThatIsLeftSendsNoPartOfAText(t *testing.T) {
 		options      []views.FormOption
 	}{
 		{"page", "", toList, nil},
+		{"dialog that the next page has too", onEachPage + "<dialog open>", toList, nil},
 		{"each click counts", inDialog, toList, []views.FormOption{views.FormCountsEachClick()}},
 		{"dialog that closes", "<dialog open>", web.Answer{Stay: true}, []views.FormOption{views.FormClosesDialog()}},
 	}
@@ -164,7 +173,7 @@ func TestS48_FormThatIsLeftSendsNoPartOfAText(t *testing.T) {
 			release := s.hold(fixture.IsSubmit)
 			p.Type("#x", "Tea po\rt\r")
 			release()
-			p.WaitFor(`!window.x || x.closest("dialog")?.open === false`)
+			p.WaitFor(`location.search === "" || x.closest("dialog")?.open === false`)
 			s.WantNotes("a", "Tea po", "Tea pot")
 		})
 	}

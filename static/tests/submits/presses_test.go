@@ -272,7 +272,21 @@ func TestS48_SecondEnterDoesNotSubmitTheFormThatTheFirstHasRenderedAgain(t *test
 	p.Type("#title", "draft\r")
 	p.WaitFor(`document.activeElement.id === "city"`)
 	p.wantSubmits(t, 1)
+	p.pass(600)
 	p.Keys("\r")
+	p.wantSubmits(t, 0)
+	p.pass(600)
+	p.Keys("\r")
+	p.wantSubmits(t, 1)
+}
+
+func TestS48_SecondEnterDoesNotSubmitAnEqualFieldOfAnotherRecord(t *testing.T) {
+	s := pressSite(t, pressForm("x", fixture.NoteFields("x")), pressForm("y", fixture.NoteFields("y")))
+	p := openPresser(s, fixture.InChromium(t))
+	p.Type("#x", "first\r")
+	p.wantSubmits(t, 1)
+	p.Eval(`x.form.remove(); y.id = "x"`, nil)
+	p.Type("#x", "\r")
 	p.wantSubmits(t, 0)
 }
 
