@@ -142,7 +142,7 @@ function onUpdate(event) {
 	beforePart.delete(form);
 	const entered = inputsAbout(form).flatMap((input) => (hasEntry(input) ? input.name : []));
 	const now = aboutWithoutRows(form);
-	const isChanged = (/** @type {string} */ name) => name in before && name in now && !entered.includes(name);
+	const isChanged = (/** @type {string} */ name) => name in before && !entered.includes(name);
 	if (!differences(before, now).some(isChanged)) return;
 	for (const hook of partHooks) hook(form);
 	// For a busy form, reportChangeSince looks when it has its answer.

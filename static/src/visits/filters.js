@@ -15,6 +15,12 @@ import { addressBehind } from "./modal.js";
 /** Returns the address for which the controls that the user can reach were rendered. A dialog closes before its visit has ended. */
 const renderedAddress = () => (findModal()?.open === false ? addressBehind() : new URL(urlNow().href));
 
+/** Returns the element with data-ls-filter that has a link and others. @param {Element} link */
+function groupOf(link) {
+	const group = link.parentElement?.closest("[data-ls-filter]");
+	return group && group.querySelectorAll("a[href]").length > 1 ? group : undefined;
+}
+
 /**
  * Returns the address and the filters of the visit that a link or a form starts.
  * @param {Filter[]} running the filters of the visit that it replaces
@@ -27,7 +33,7 @@ export function carryFilters(running, url, source) {
 	const form = source instanceof HTMLFormElement ? source : undefined;
 	const isSamePath = new URL(url).pathname === page.pathname;
 	const isFilter = isSamePath && !!(form ?? source.closest("[data-ls-filter]"));
-	const group = form ? undefined : (source.parentElement?.closest("[data-ls-filter]") ?? undefined);
+	const group = form ? undefined : groupOf(source);
 	const filters = isFilter ? addFilter(page, running, { url, form, group }) : keptByLink(page, running, url);
 	return { url: isSamePath ? withFilters(filters, url) : url, filters, isFilter };
 }

@@ -13,8 +13,8 @@ import { isOutage, isUnanswered } from "./outage.js";
 
 const LIST = "[data-ls-more]";
 const LINK = "a[rel~=next][href]";
-export const PART = LIST + " > :not(caption,colgroup,thead,tfoot)";
-const NEXT = PART + LINK.slice(1) + "," + PART + " " + LINK; // the link is a part, or is in one
+export const PART = `${LIST} > :not(caption,colgroup,thead,tfoot)`;
+const NEXT = `${PART}${LINK.slice(1)},${PART} ${LINK}`; // the link is a part, or is in one
 const SETTLE = 5; // frames until parts with content-visibility have their real height after scrolling
 const MANY = 100; // added nodes from which one search of the document is cheaper than a search of each
 
@@ -43,27 +43,41 @@ export const userOf = (page) => page.querySelector("script[data-ls-user]")?.getA
  *     Failure of outage.js if another try may help
  */
 export async function fetchPage(url, signal, redirect = "manual") {
-	const response = await fetch(url, { headers: { Accept: "text/html", "Lockstep-Background": "1" }, redirect, mode: "same-origin", signal });
-	const isPage = response.ok && /^text\/html/.test(response.headers.get("Content-Type") ?? "") && !isAttachment(response);
+	const response = await fetch(url, {
+		headers: { Accept: "text/html", "Lockstep-Background": "1" },
+		redirect,
+		mode: "same-origin",
+		signal,
+	});
+	const isPage =
+		response.ok && /^text\/html/.test(response.headers.get("Content-Type") ?? "") && !isAttachment(response);
 	const page = isPage && parsePage(await response.text());
 	if (page) return isSameLanguage(page) ? { response, page } : { response };
 	response.body?.cancel();
-	if (response.status >= 500 || response.status === 429) throw Object.assign(new Error(response.statusText), { status: response.status });
+	if (response.status >= 500 || response.status === 429)
+		throw Object.assign(new Error(response.statusText), { status: response.status });
 	return { response };
 }
 
 const nearLinks = new IntersectionObserver(
-	(entries) => entries.forEach(({ isIntersecting, target }) => isIntersecting && loadNext(/** @type {HTMLAnchorElement} */ (target))),
+	(entries) => {
+		for (const { isIntersecting, target } of entries)
+			if (isIntersecting) loadNext(/** @type {HTMLAnchorElement} */ (target));
+	},
 	{ rootMargin: "100%" },
 );
 
 // A part without a box has no position, so it is never paused.
 const nearParts = new IntersectionObserver(
-	(entries) => entries.forEach(({ isIntersecting, target, boundingClientRect: box }) => pause(target, !isIntersecting && box.width + box.height > 0)),
+	(entries) => {
+		for (const { isIntersecting, target, boundingClientRect: box } of entries)
+			pause(target, !isIntersecting && box.width + box.height > 0);
+	},
 	{ rootMargin: "300%" },
 );
 
-const pause = (/** @type {Element} */ part, /** @type {boolean} */ isPaused) => part.toggleAttribute("data-ls-paused", isPaused);
+const pause = (/** @type {Element} */ part, /** @type {boolean} */ isPaused) =>
+	part.toggleAttribute("data-ls-paused", isPaused);
 
 /** Observes the parts and links that the page has now. Each is reported once, even if it has not moved. */
 export function observeLists() {
@@ -78,7 +92,8 @@ function loadNext(link) {
 	let request = requests.get(link);
 	if (request?.url !== targetOf(link).href) {
 		const done = replaceLink(link).finally(() => requests.get(link) === request && requests.delete(link));
-		requests.set(link, (request = { url: targetOf(link).href, done }));
+		request = { url: targetOf(link).href, done };
+		requests.set(link, request);
 	}
 	return request.done;
 }
@@ -142,7 +157,12 @@ export function followNext(link) {
 
 /** Returns for each list how many added pages it needs to reach the end of the window. */
 export const countPages = () =>
-	lists().map((list) => Math.max(0, ...partsOf(list).map((part) => (part.getBoundingClientRect().top < innerHeight && added.get(part)) || 0)));
+	lists().map((list) =>
+		Math.max(
+			0,
+			...partsOf(list).map((part) => (part.getBoundingClientRect().top < innerHeight && added.get(part)) || 0),
+		),
+	);
 
 /** Adds pages until each list has as many as countPages returned, or has no more. @param {number[]} counts @param {AbortSignal} signal */
 export async function restorePages(counts, signal) {
@@ -228,7 +248,8 @@ export function removePages(root, kept) {
 
 /** Follows the page's lists, including those that are inserted later. Called once. */
 export function watchLists() {
-	const matters = (/** @type {any} */ node) => dom(node).matches?.([LIST, PART, LINK]) || dom(node).querySelector?.([LIST, LINK]);
+	const matters = (/** @type {any} */ node) =>
+		dom(node).matches?.([LIST, PART, LINK]) || dom(node).querySelector?.([LIST, LINK]);
 	const observer = new MutationObserver((records) => {
 		const nodes = records.flatMap(({ addedNodes }) => [...addedNodes]);
 		if (nodes.length >= MANY && !document.querySelector(LIST)) return;

@@ -16,7 +16,7 @@ import {
 	withoutFragment,
 } from "./addresses.js";
 import { closeByLink } from "./closing.js";
-import { carryFilters, withFilters } from "./filters.js";
+import { carryFilters } from "./filters.js";
 import { isLoadAllowed } from "./guards.js";
 import { dropChange } from "./history.js";
 import { findFragment } from "./lazy.js";
@@ -48,6 +48,7 @@ import {
 	isOwnJump,
 	isRestoring,
 	keepFilters,
+	keepOnly,
 	restore,
 	runningFilters,
 	stopWaiting,
@@ -160,8 +161,7 @@ function onInput(event) {
  */
 function withdraw(form) {
 	const filters = runningFilters().filter((filter) => filter.form !== form);
-	if (filters.length) go({ url: withFilters(filters), filters, isFilter: true, cause: "choice" });
-	else if (!isRestoring()) cancel(); // after Back, the address needs its page
+	if (filters.length || !isRestoring()) keepOnly(filters); // after Back, the address needs its page
 }
 
 /** Visits the page that follows a submit. @param {Event} event */

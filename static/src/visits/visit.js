@@ -222,15 +222,25 @@ export async function go(visit) {
 	}
 }
 
-/** Ends the running visit, whose page will not come. The filters go on that it has taken over. */
-function dropVisit() {
-	const { filters = [], isFilter } = state.visit ?? {};
-	if (filters.length && !isFilter) go({ url: withFilters(filters), filters, isFilter: true, cause: "choice" });
+/** Replaces the running visit by one for some filters. @param {Filter[]} filters */
+export function keepOnly(filters) {
+	if (filters.length) go({ url: withFilters(filters), filters, isFilter: true, cause: "choice" });
 	else cancel();
 }
 
-/** Ends the visit of a link, and the page stays. After Back or Forward, that of the history entry is still to come. */
-const dropLink = () => (awaitsPage() ? goToEntry() : dropVisit());
+/** Returns the filters that the running visit has taken over, if it is that of a link. */
+function filtersBeforeLink() {
+	const { cause, filters = [], isFilter } = state.visit ?? {};
+	return cause === "link" ? filters.slice(0, isFilter ? -1 : undefined) : [];
+}
+
+/** Ends the visit of a link that does not leave the page. What that visit has replaced goes on. */
+function dropLink() {
+	const filters = filtersBeforeLink();
+	if (awaitsPage()) goToEntry();
+	else if (!filters.length && findModal()?.open === false) go({ url: addressBehind().href, cause: "close" });
+	else keepOnly(filters);
+}
 
 /** Gives up a link that waits for the server, because the user goes on in this page. */
 export function stopWaiting() {
@@ -239,7 +249,7 @@ export function stopWaiting() {
 
 /** Ends a visit that the user has declined. After Back or Forward, it returns to the history entry of the page. */
 function stay() {
-	dropVisit();
+	keepOnly(filtersBeforeLink());
 	showModal();
 	if (!awaitsPage()) return;
 	const { navigation } = /** @type {any} */ (window);

@@ -199,6 +199,17 @@ func TestFiltersAddUpWhileADialogIsClosing(t *testing.T) {
 	s.wantBehind("q=tea")
 }
 
+func TestDialogGivesUpItsAddressDespiteALinkToAFile(t *testing.T) {
+	s := openShelf(t, fixture.InChromium(t), "/shelf?edit=7")
+	s.p.WaitFor(`!!document.querySelector(":modal")`)
+	held := s.T.Context()
+	s.gate.Store(&held)
+	s.p.Keys(escape)
+	s.p.WaitFor(`document.body.hasAttribute("data-ls-loading")`)
+	s.quickly("#file")
+	s.want("")
+}
+
 func TestFocusFollowsTheWindowToTheStartOfTheNextPage(t *testing.T) {
 	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		s := openShelf(t, p, "/shelf")
