@@ -191,8 +191,8 @@ function onKey(event) {
 }
 
 /**
- * Only keeps a second key from submitting. A quick user opens a menu and chooses its first item, or goes through the fields
- * of a grid, and these keys must arrive.
+ * Only keeps a second key from submitting. A quick user opens a menu and chooses its first item, or goes from field to
+ * field through a grid or the steps of one form, and these keys must arrive.
  * @param {KeyboardEvent} event
  * @param {Control} control
  */
@@ -201,8 +201,9 @@ function onSecondKey(event, control) {
 	if (button && dom(element).name !== FIELD && (!first || hitsOther(first, control))) return ignore(event);
 	if (first && sendsOther(first, event)) ignore(event);
 	else if (!first || !isSame(first.control, control) || record !== first.control.record) {
+		const goesOn = record === first?.control.record && !first.control.button;
 		const submits = record && element?.matches(SUBMITS_BY_ENTER) && !countsEachClick(formOf(element));
-		return submits ? event.preventDefault() : notePress("key", control, event);
+		return submits && !goesOn ? event.preventDefault() : notePress("key", control, event);
 	}
 	until = event.timeStamp + SOON;
 }

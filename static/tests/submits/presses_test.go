@@ -263,13 +263,14 @@ func TestS48_RepeatedEnterSubmitsNothingThatTheFirstHasFocused(t *testing.T) {
 func TestS48_SecondEnterDoesNotSubmitTheFormThatTheFirstHasRenderedAgain(t *testing.T) {
 	steps := fixture.Parts(
 		fixture.Within(views.Step("what"), func(ctx context.Context) templ.Component {
-			return fixture.Parts(`<input id="title"`, views.Field(ctx, "title", nil), `><button`, views.NextStep("where"), `>Next</button>`)
+			return fixture.Parts(`<input id="title"`, views.Field(ctx, "title", nil), `><button id="next"`, views.NextStep("where"), `>Next</button>`)
 		}),
 		fixture.Within(views.Step("where"), func(ctx context.Context) templ.Component {
 			return fixture.Parts(`<input id="city"`, views.Field(ctx, "city", nil), `><button>Order</button>`)
 		}))
 	p := openPresser(pressSite(t, fixture.Within(views.Form(fixture.SaveOrder, "/order"), steps)), fixture.InChromium(t))
-	p.Type("#title", "draft\r")
+	p.Type("#title", "draft")
+	p.Type("#next", "\r")
 	p.WaitFor(`document.activeElement.id === "city"`)
 	p.wantSubmits(t, 1)
 	p.pass(600)
