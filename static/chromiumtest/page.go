@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/page"
@@ -41,17 +42,26 @@ type Page struct {
 	dialogs dialogs
 }
 
-// Visitor opens an empty window with its own cookies. It is closed when the test ends.
+// Visitor opens an empty window with its own cookies. It requests downloads, and does not save them. It is closed when the test ends.
 func (b *Browser) Visitor(t testing.TB) *Page {
 	t.Helper()
 	p := &Page{t: t}
 	ctx, cancel := chromedp.NewContext(b.ctx, chromedp.WithNewBrowserContext(), chromedp.WithListener(p.listen))
 	t.Cleanup(cancel)
 	p.ctx = ctx
-	if err := chromedp.Do(ctx); err != nil {
+	if err := chromedp.Do(ctx, chromedp.Func(discardDownloads)); err != nil {
 		t.Fatalf("open a window: %v", err)
 	}
 	return p
+}
+
+// discardDownloads replaces the default of the headless shell, which does not even request a link with the attribute download.
+func discardDownloads(ctx context.Context, _ *chromedp.Target) error {
+	c := chromedp.FromContext(ctx)
+	_, err := cdp.Call(ctx, c.Browser, browser.SetDownloadBehavior, browser.SetDownloadBehaviorParams{
+		Behavior: browser.SetDownloadBehaviorBehaviorDeny, BrowserContextID: c.BrowserContextID,
+	})
+	return err
 }
 
 // Tab opens another empty window of the same visitor, with the same cookies and connections. It is closed when the test ends.
