@@ -138,7 +138,7 @@ func (b *starterBrowser) clickToOtherPage(link string) {
 	b.WaitFor(`window.hasArrived`)
 }
 
-// export gets a file while the page stays as it is. After the session has ended, it leads through the sign-in to the list.
+// export gets a file, although the user goes on in the list at once. After the session has ended, its tab leads through the sign-in to the list.
 func (b *starterBrowser) export() {
 	const button, list = `.page-header a[href*=".csv"]`, "/assets?q=wooden"
 	folder := b.t.TempDir()
@@ -151,14 +151,18 @@ func (b *starterBrowser) export() {
 	}))
 	b.Goto(b.site.URL(list))
 	b.waitForLivePage("Assets")
+	b.Eval(`addEventListener("click", () => document.querySelector("#sort-name").click(), { once: true })`, nil)
 	b.Click(button)
 	b.waitUntil("the browser has saved the file", func() bool {
 		file, _ := os.ReadFile(filepath.Join(folder, "assets.csv")) // it is missing at first
 		return strings.Contains(string(file), "Wooden")
 	})
-	b.waitForLivePage("Assets")
+	b.WaitFor(`location.search.includes("sort=name")`)
 
+	b.Goto(b.site.URL(list))
+	b.waitForLivePage("Assets")
 	b.endSession()
+	b.Eval(fmt.Sprintf(`document.querySelector(%q).target = "_self"`, button), nil) // the test cannot follow into another tab
 	b.Click(button)
 	b.signIn("Assets")
 	b.WaitFor(fmt.Sprintf(`location.pathname + location.search === %q`, list))

@@ -32,13 +32,6 @@ type CSV[T any] struct {
 // Send answers with all rows of a query. It builds the file in memory, so that a slow download keeps no connection to the database, and
 // an error does not leave half a file.
 func (c CSV[T]) Send(w http.ResponseWriter, r *http.Request, db Querier, q Query, scan Scan[T]) {
-	attachment := `attachment; filename="` + c.Name + `"`
-	w.Header().Set("Cache-Control", "no-store")
-	// The client first finds out whether the link leads to a file or to the sign-in. Then the browser requests the file.
-	if r.Header.Get("Lockstep-Background") != "" {
-		w.Header().Set("Content-Disposition", attachment)
-		return
-	}
 	file := bytes.NewBufferString("\uFEFF") // tells Excel that this is UTF-8
 	writeLine(file, c.Head)
 	if err := forEach(r.Context(), db, q, "", scan, func(row T) { writeLine(file, c.Cells(row)) }); err != nil {
@@ -47,8 +40,9 @@ func (c CSV[T]) Send(w http.ResponseWriter, r *http.Request, db Querier, q Query
 		return
 	}
 	w.Header().Set("Content-Type", "text/csv; charset=utf-8")
-	w.Header().Set("Content-Disposition", attachment)
+	w.Header().Set("Content-Disposition", `attachment; filename="`+c.Name+`"`)
 	w.Header().Set("Content-Length", strconv.Itoa(file.Len()))
+	w.Header().Set("Cache-Control", "no-store")
 	_, _ = file.WriteTo(w) // the browser reports a download that is shorter than its length
 }
 
