@@ -3,12 +3,12 @@
 import { QUOTES } from "../page/alerts.js";
 import { announce } from "../page/events.js";
 
-const READING = 10000; // ms for which a reload waits after the answer to a submit
+const READING = 10000; // ms for which a reload waits after the answer to a submit, or the start of a load
 
 /** Reports whether the page contains entries that a reload would lose. */
 let hasUnsaved = () => false;
 let build = ""; // of the server
-let unread = 0; // answers whose next page is loading, or whose flash message the user may be reading
+let unread = 0; // pages that may be loading, and flash messages that the user may be reading
 
 /** @param {() => boolean} report reports whether a reload would lose entries */
 export function protectEntries(report) {
@@ -25,16 +25,21 @@ export function noteBuild(reached) {
 	if (before && before !== build) announce(document, "build", { build });
 }
 
-/** @param {Event} event */
-function onAccepted(event) {
-	if (!(/** @type {CustomEvent} */ (event).detail.next) && !document.querySelector("[data-ls-flash]>*")) return;
+/** Makes a reload wait for a while. A browser does not report that a load has ended without a page, as a download does. */
+export function postponeReload() {
 	unread++;
 	setTimeout(() => unread--, READING);
 }
 
-/** Reports whether a reload would end a submit, or remove what the user has yet to read or copy. */
+/** @param {Event} event */
+function onAccepted(event) {
+	if (!(/** @type {CustomEvent} */ (event).detail.next) && !document.querySelector("[data-ls-flash]>*")) return;
+	postponeReload();
+}
+
+/** Reports whether a reload would end a submit, a visit or a load, or remove what the user has yet to read or copy. */
 const isOccupied = () =>
-	unread > 0 || !!document.querySelector(`form[data-ls-form][aria-busy],[data-ls-resend],${QUOTES}`);
+	unread > 0 || !!document.querySelector(`form[data-ls-form][aria-busy],[data-ls-loading],[data-ls-resend],${QUOTES}`);
 
 /**
  * Reloads the page when that loses nothing, unless it has done so for this version of the server. The server's own

@@ -1,6 +1,6 @@
 // The connection to the server: the socket or long polling, the status of the page, and what happens after a deploy.
 
-import { protectEntries } from "./deploy.js";
+import { postponeReload, protectEntries } from "./deploy.js";
 import { watchNotice } from "./notice.js";
 import { watchPage } from "./socket.js";
 
@@ -9,4 +9,5 @@ export function startConnection(hasUnsaved) {
 	watchPage();
 	watchNotice();
 	protectEntries(hasUnsaved);
+	addEventListener("beforeunload", postponeReload);
 }

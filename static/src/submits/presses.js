@@ -9,7 +9,7 @@ import { customValue, isCustom } from "../fields/custom.js";
 import { FORM } from "../fields/errors.js";
 import { entered, formOf, isField, nameOf } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";
-import { controlsIn } from "../fields/unsaved.js";
+import { controlsIn, hasEntries } from "../fields/unsaved.js";
 import { FIELD } from "../forms/rerendered.js";
 import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
@@ -129,7 +129,9 @@ function sendsOther({ sent }, event) {
 	const form = formOf(event.target);
 	if (!form || !sent?.entries.length || recordOf(form) !== sent.record || countsEachClick(form)) return false;
 	const entries = new Set(controlsIn(form).map(describeEntry));
-	return /** @type {KeyboardEvent} */ (event).repeat || !sent.entries.every((entry) => entries.has(entry));
+	// The user's own click changes a checkbox before its event.
+	const expected = sent.entries.filter((_, i) => event.type !== "click" || sent.controls[i] !== event.target);
+	return /** @type {KeyboardEvent} */ (event).repeat || !expected.every((entry) => entries.has(entry));
 }
 
 /** Reports whether the page has put another control in the place of the first. @param {Press} press @param {Control} control */
@@ -213,9 +215,14 @@ function endWait() {
 	until = 0;
 }
 
-/** A widget can report the reset of its busy form as input. Only the browser's own events are the user's then. @param {Event} event */
+/**
+ * A widget can report the reset of its form as input, at once or later. So the event of a script is the user's only if its
+ * form is ready and has an entry.
+ * @param {Event} event
+ */
 function onInput({ target, isTrusted }) {
-	if (!isTrusted && dom(formOf(target))?.ariaBusy) return;
+	const form = formOf(target);
+	if (!isTrusted && (!form || dom(form).ariaBusy || !hasEntries(form))) return;
 	if (first) first.sent = undefined;
 	endWait();
 }

@@ -304,3 +304,36 @@ func TestS48_SecondEnterDoesNotSubmitThePageThatTheFirstHasLoaded(t *testing.T) 
 	p.Keys("\r")
 	p.wantSubmits(t, 1)
 }
+
+func TestS48_SecondClickUnticksACheckboxThatSubmits(t *testing.T) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, window fixture.Window) {
+		s := pressSite(t, pressForm("x", `<input id="x" type="checkbox" name="text" value="done">`))
+		p := openPresser(s, window)
+		p.Eval(`x.onchange = () => x.form.requestSubmit(); 0`, nil)
+		arrived, release := s.HoldFirst(fixture.IsSubmit)
+		p.Click("#x")
+		arrived()
+		p.clickAgain("#x")
+		release()
+		p.wantSubmits(t, 2)
+		s.WantNotes("a", "done", "")
+	})
+}
+
+func TestS48_InputOfAScriptEndsARepeatOnlyIfItIsAnEntry(t *testing.T) {
+	fixture.InEachBrowserIfFull(t, func(t *testing.T, window fixture.Window) {
+		s := pressSite(t, pressForm("x", fixture.NoteFields("x")), `<input id="outside">`)
+		p := openPresser(s, window)
+		p.Eval(`window.fill = (field, text) => { field.value = text; field.dispatchEvent(new Event("input", {bubbles: true})) }; 0`, nil)
+		p.Type("#x", "typed")
+		p.Click("#x-go")
+		p.wantSubmits(t, 1)
+		p.Eval(`fill(x, ""); fill(outside, "1 note")`, nil) // a widget reports the reset late
+		p.clickAgain("#x-go")
+		p.wantSubmits(t, 0)
+		p.Eval(`fill(x, "scanned")`, nil)
+		p.clickAgain("#x-go")
+		p.wantSubmits(t, 1)
+		s.WantNotes("a", "typed", "scanned")
+	})
+}

@@ -1,9 +1,11 @@
 package visits_test
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -192,4 +194,32 @@ func TestLinkToMoreRowsWaitsForTheEndOfAnOutage(t *testing.T) {
 	st.Await("several tries", func() bool { return tries.Load() > 3 })
 	isDown.Store(false)
 	p.WaitFor(`window.marked && document.body.textContent.includes("-1")`)
+}
+
+func TestReloadAfterADeployWaitsForThePageThatTheUserHasChosen(t *testing.T) {
+	for name, path := range map[string]string{"visit": "/boards/2", "load": "/elsewhere"} {
+		t.Run(name, func(t *testing.T) {
+			s, p := newBoardSite(t), fixture.InChromium(t)
+			decided, decide := context.WithCancel(t.Context())
+			s.Mux.HandleFunc("POST /decided", func(http.ResponseWriter, *http.Request) { decide() })
+			deploy := sync.OnceFunc(func() { s.CloseAll(4426, "b2") })
+			s.Mux.HandleFunc("GET "+path, func(w http.ResponseWriter, r *http.Request) {
+				deploy()
+				<-decided.Done()
+				r.SetPathValue("name", "2")
+				writeBoard(w, r)
+			})
+			openBoard(s, p, "1")
+			// The chosen page is answered only when reload.js has put the reload off.
+			p.Eval(fmt.Sprintf(`two.href = %q; Math.random = () => 0
+				const set = setTimeout
+				window.setTimeout = (f, ms) => {
+					if (ms && new Error().stack.includes("reload.js")) navigator.sendBeacon("/decided")
+					return set(f, ms)
+				}; 0`, path), nil)
+			p.Click("#two")
+			p.WaitFor(`!window.marked`) // after a visit, the reload still follows
+			fixture.WantJS(t, p, `location.pathname`, path)
+		})
+	}
 }
