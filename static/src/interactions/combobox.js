@@ -205,11 +205,12 @@ class ComboboxElement extends HTMLElement {
 		this.#choose(value);
 	}
 
-	/** Opens the list. If it has the results of a search that has ended, the first choices replace them. */
+	/** Opens the list. It requests its options if they are those of a search that has ended, or if the search has no answer. */
 	#open() {
 		const { form, name } = this.#input;
 		const lacksFirst = this.#offersFirst && !this.#isSearch && this.#summary.dataset.lsResults;
-		if (form && lacksFirst && !this.#isOpen) rerenderTyped(form, name);
+		const lacksResults = this.#isSearch && !this.#isAnswered;
+		if (form && (lacksResults || (lacksFirst && !this.#isOpen))) rerenderTyped(form, name);
 		this.#isOpen = true;
 	}
 

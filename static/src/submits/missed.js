@@ -1,4 +1,4 @@
-// Carries to the next page what the user can have missed (S47, S48): a refusal that comes while a visit is running, and a quote that
+// Carries to the next page what the user can have missed (S47, S48): a message that comes while a visit is running, and a quote that
 // has come since their last action.
 
 import { keepQuoted } from "../forms/drafts.js";
@@ -40,7 +40,7 @@ export function noteRefusal(ref, reason, showAgain) {
 }
 
 /**
- * Shows a reason outside of its form, now and on the page that is about to come.
+ * Shows a message outside of its form, now and on the page that is about to come.
  * @param {Missed["ref"]} ref
  * @param {string} reason
  * @param {Missed["showAgain"]} show

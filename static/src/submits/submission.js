@@ -266,7 +266,7 @@ export class Submission {
 	/** Reports an accepted submit to the user and the application. */
 	reportAccepted() {
 		const { next, flash } = this.current.answer;
-		if (flash) showFlash(flash);
+		if (flash) reportOnNextPage(this, flash, () => showFlash(flash), false);
 		this.save.end(this.element);
 		this.end({ status: "accepted", next });
 	}

@@ -2,12 +2,14 @@ package interactions_test
 
 import (
 	"fmt"
+	"net/http"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
+	"github.com/lockstep-go/lockstep/views"
 )
 
 const (
@@ -156,6 +158,34 @@ func TestComboboxSubmitsNoRecordThatItDoesNotShow(t *testing.T) {
 		p.Click("#undo")
 		waitBuyer(p, "Buyer 7|7|false|")
 	})
+}
+
+func TestComboboxShowsItsChoiceIfTheUserTypesOnDuringASubmit(t *testing.T) {
+	s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(views.Form(fixture.SaveOrder, "/order"),
+		views.Combobox("city", "Buyer", "", buyers{}), `<input id="title" name="title"><button>Order</button>`)))
+	p := fixture.InChromium(t)
+	s.Open(p)
+	pasteOver(p, buyerField, "4711")
+	p.WaitText(buyerStatus, "Results: 1")
+	p.Click("[role=option]")
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
+	p.Type("#title", "Lamp\r")
+	arrived()
+	p.Keys("Desk")
+	release()
+	fixture.WantOutcomes(t, p, "accepted")
+	fixture.WantJS(t, p, `["#title", "[role=combobox]", "select"].map((field) => document.querySelector(field).value)`, "Desk,Buyer 4711,4711")
+}
+
+func TestComboboxRepeatsAFailedSearchWhenItsListIsOpened(t *testing.T) {
+	s, p := newQuoteSite(t, ""), fixture.InChromium(t)
+	s.start(p, "/search")
+	s.InterceptWith(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(http.StatusBadGateway) })
+	pasteOver(p, buyerField, "4711")
+	p.WaitFor(`!!document.querySelector("[data-ls-outcome]")`)
+	s.InterceptWith(nil)
+	pressArrows(p, "v")
+	p.WaitText(buyerStatus, "Results: 1")
 }
 
 func TestComboboxReplacesTheLabelByWhatIsTypedAfterAClick(t *testing.T) {

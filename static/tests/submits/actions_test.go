@@ -192,6 +192,25 @@ func TestS48_LinkFollowsASubmitAndReplacesItsNextPage(t *testing.T) {
 	}
 }
 
+func TestMessageOfAFormThatStaysOutlastsTheLinkThatHasWaitedForIt(t *testing.T) {
+	s := fixture.NewSite(t, `<div data-ls-visit><a id="tab" href="/?tab=2">Tab</a>`, fixture.Within(views.Object(fixture.Desks.Ref("a")),
+		fixture.Within(views.Form(fixture.SaveOrder, "/order"), `<input type="hidden" name="title" value="tea"><button id="go">Order</button>`)), `</div>`)
+	p := fixture.InChromium(t)
+	s.Open(p)
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
+	p.Click("#go")
+	arrived()
+	_, showPage := s.HoldFirst(func(r *http.Request) bool { return r.URL.Query().Has("tab") })
+	p.Click("#tab")
+	release()
+	fixture.WantOutcomes(t, p, "accepted")
+	showPage()
+	p.WaitFor(`location.search === "?tab=2"`)
+	fixture.WantJS(t, p, `document.querySelector("[data-ls-flash]").textContent`, "Saved <now>.")
+	p.Eval(fixture.GoBack, nil)
+	p.WaitText("[data-ls-flash]", "")
+}
+
 func TestS48_SentTextIsNotSentAgain(t *testing.T) {
 	for _, c := range []struct {
 		name, keys, left string
