@@ -32,7 +32,7 @@ const followed = new WeakMap();
 
 /**
  * Returns the texts that a submit takes from a form, and follows what the user does to them. An edit form and a form that
- * saves itself have none, because their fields show what is stored. The text of a combobox only shows its choice.
+ * saves itself have none, because their fields show what is stored.
  * @param {HTMLFormElement} form
  * @returns {SentText[]}
  */
@@ -41,7 +41,7 @@ export function takeTexts(form) {
 	const hasText = (/** @type {Field} */ field) =>
 		TEXT.test(field.type) && field.name && field.value && !notesOf(field).isPassword;
 	return allFieldsOf(form)
-		.filter((field) => hasText(field) && !field.closest("lockstep-combobox"))
+		.filter(hasText)
 		.map((field) => {
 			const sent = { field, name: field.name, text: field.value, wasEmpty: !field.defaultValue, isIntact: true };
 			followed.set(field, [...(followed.get(field) ?? []).filter(isInField), sent]);

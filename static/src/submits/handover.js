@@ -34,6 +34,9 @@ function repeatedTexts(accepted, later, isReset) {
 	return accepted.texts.filter((sent) => next.inherited.has(sent) && !isNeeded(sent));
 }
 
+/** The label in a combobox stays as long as its choice, which the next submit would send. @param {SentText} sent */
+const showsChoice = ({ field }) => !!field.closest("lockstep-combobox")?.querySelector("select")?.value;
+
 /**
  * Drops the repeated texts whose fields are rendered empty. It can be called several times.
  * @param {Submission} accepted
@@ -47,6 +50,7 @@ export async function dropSentTexts(accepted, later, isReset) {
 	if (!rendering) return;
 	const followers = later();
 	for (const sent of repeatedTexts(accepted, followers, isReset).filter((one) => isRenderedEmpty(one, rendering))) {
+		if (showsChoice(sent)) continue;
 		for (const submission of followers) submission.dropText(sent);
 		dropFromField(sent);
 	}

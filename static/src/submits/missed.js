@@ -15,6 +15,7 @@ const ITEM = "lockstep:refusal"; // in the tab's storage: a reason for the page 
  * @property {HTMLFormElement | null} shownIn the form that has shown it
  * @property {string} reason
  * @property {() => unknown} showAgain
+ * @property {boolean} [isSuccess] the reason is the flash message of an accepted submit
  */
 
 /** @type {Missed[]} */
@@ -40,7 +41,7 @@ export function noteRefusal(ref, reason, showAgain) {
 }
 
 /**
- * Shows a message outside of its form, now and on the page that is about to come.
+ * Shows a reason outside of its form, now and on the page that is about to come.
  * @param {Missed["ref"]} ref
  * @param {string} reason
  * @param {Missed["showAgain"]} show
@@ -49,6 +50,13 @@ export function noteRefusal(ref, reason, showAgain) {
 export function reportOnNextPage(ref, reason, show, isLeaving) {
 	show();
 	if (isLeaving || isVisiting()) missed.push({ ref, shownIn: null, reason, showAgain: show });
+}
+
+/** Shows the flash message of a form that stays, also after a running visit. @param {Missed["ref"]} ref @param {string} flash */
+export function reportSuccess(ref, flash) {
+	const show = () => showFlash(flash);
+	show();
+	if (isVisiting()) missed.push({ ref, shownIn: null, reason: flash, showAgain: show, isSuccess: true });
 }
 
 /** Forgets the refusals of a form that is submitted again. @param {Element} form */
@@ -64,6 +72,13 @@ export function forgetQuotes() {
 /** Makes the next document of this tab show a reason. @param {string} reason */
 export function showAfterLoad(reason) {
 	withStorage((storage) => storage.setItem(ITEM, reason));
+}
+
+/** A visit can end without a page. Its message of success would then seem to be about the next action. @param {Event} event */
+function onClick({ isTrusted }) {
+	if (!isTrusted) return;
+	forgetQuotes();
+	if (!isVisiting()) missed = missed.filter(({ isSuccess }) => !isSuccess);
 }
 
 function onVisit() {
@@ -99,7 +114,7 @@ function withStorage(use) {
 
 /** Called once. */
 export function watchMissed() {
-	addEventListener("click", ({ isTrusted }) => isTrusted && forgetQuotes(), true);
+	addEventListener("click", onClick, true);
 	addEventListener("lockstep:visit", onVisit, true);
 	addEventListener("pagehide", onPageHide);
 	addEventListener("pageshow", (event) => event.persisted && showStored());

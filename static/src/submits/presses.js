@@ -28,7 +28,8 @@ const NOT_CHANGEABLE = "[type=hidden],[type=submit],[type=image],[type=button],[
  * @property {string} name is equal for a link, button or field that replaces it; "" if it has neither id nor text
  * @property {string | null} href of a link
  * @property {string} record of the views.Form that it belongs to, or ""
- * @property {{meaning: string, row: string}} [button] if it is a submit button
+ * @property {string} row of that form, or "" if there is none or each of its clicks counts
+ * @property {string} [button] its meaning, if it is a submit button
  */
 
 /**
@@ -66,12 +67,14 @@ function controlOf(target) {
 	const text = element?.matches("a,button") && (element.ariaLabel || element.textContent.trim());
 	const name = element?.id ? `#${element.id}` : text || "";
 	const [form, button] = [formOf(element ?? target), submitButtonOf(element)];
+	const isInForm = form && dom(form).matches(FORM);
 	return {
 		element,
 		name: name && `${element.localName} ${name}`,
 		href: element?.getAttribute("href") ?? null,
-		record: form && dom(form).matches(FORM) ? recordOf(form) : "",
-		button: button?.form ? { meaning: meaningOf(button), row: rowOf(button.form) } : undefined,
+		record: isInForm ? recordOf(form) : "",
+		row: isInForm && !countsEachClick(form) ? rowOf(form) : "",
+		button: button?.form ? meaningOf(button) : undefined,
 	};
 }
 
@@ -94,9 +97,9 @@ function notePress(kind, control, event, point) {
 }
 
 function noteOtherRows() {
-	if (!first?.control.button) return;
+	if (!first?.control.row) return;
 	for (const form of all(document.documentElement, FORM)) otherRows.add(rowOf(form));
-	otherRows.delete(first.control.button.row);
+	otherRows.delete(first.control.row);
 }
 
 /**
@@ -138,13 +141,13 @@ function sendsOther({ sent }, event) {
 function hitsOther(press, control) {
 	if (press.isCovered !== isCovered()) return true;
 	if (control.button) {
-		const { meaning, row } = control.button;
-		const isOther = meaning !== press.control.button?.meaning || otherRows.has(row);
+		const isOther = control.button !== press.control.button || otherRows.has(control.row);
 		return isOther && !countsEachClick(formOf(control.element));
 	}
+	const isFirst = (/** @type {Control} */ one) => isSame(press.control, one) && !otherRows.has(one.row);
 	// If the first control is still in its place, the user has aimed at another. A phone can count taps that are far apart.
-	const isAimed = press.point && isSame(press.control, controlOf(document.elementFromPoint(...press.point)));
-	return !isAimed && !isSame(press.control, control);
+	const isAimed = press.point && isFirst(controlOf(document.elementFromPoint(...press.point)));
+	return !isAimed && !isFirst(control);
 }
 
 /** Reports whether a key or tap repeats the first press by its time. @param {Press["kind"]} kind @param {Event} event */

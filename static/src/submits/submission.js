@@ -12,7 +12,7 @@ import { Save } from "../forms/save.js";
 import { showSaved } from "../forms/saved.js";
 import { upload } from "../forms/upload.js";
 import { addressNow, isOnPath, pathAndQuery, urlNow } from "../page/address.js";
-import { alert, clearAlerts, findForm, formsIn, heirOf, linkTo, offerResend, showFlash } from "../page/alerts.js";
+import { alert, clearAlerts, findForm, formsIn, heirOf, linkTo, offerResend } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
 import { attribute } from "../page/html.js";
@@ -22,7 +22,7 @@ import { translate } from "../page/translate.js";
 import { expect } from "../updates/pending.js";
 import { followUntouched } from "../updates/requests.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
-import { noteRefusal, reportOnNextPage } from "./missed.js";
+import { noteRefusal, reportOnNextPage, reportSuccess } from "./missed.js";
 import { post } from "./post.js";
 import { dropFromData } from "../forms/texts.js";
 
@@ -266,7 +266,7 @@ export class Submission {
 	/** Reports an accepted submit to the user and the application. */
 	reportAccepted() {
 		const { next, flash } = this.current.answer;
-		if (flash) reportOnNextPage(this, flash, () => showFlash(flash), false);
+		if (flash) reportSuccess(this, flash);
 		this.save.end(this.element);
 		this.end({ status: "accepted", next });
 	}

@@ -160,21 +160,29 @@ func TestComboboxSubmitsNoRecordThatItDoesNotShow(t *testing.T) {
 	})
 }
 
-func TestComboboxShowsItsChoiceIfTheUserTypesOnDuringASubmit(t *testing.T) {
-	s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(views.Form(fixture.SaveOrder, "/order"),
-		views.Combobox("city", "Buyer", "", buyers{}), `<input id="title" name="title"><button>Order</button>`)))
-	p := fixture.InChromium(t)
-	s.Open(p)
-	pasteOver(p, buyerField, "4711")
-	p.WaitText(buyerStatus, "Results: 1")
-	p.Click("[role=option]")
-	arrived, release := s.HoldFirst(fixture.IsSubmit)
-	p.Type("#title", "Lamp\r")
-	arrived()
-	p.Keys("Desk")
-	release()
-	fixture.WantOutcomes(t, p, "accepted")
-	fixture.WantJS(t, p, `["#title", "[role=combobox]", "select"].map((field) => document.querySelector(field).value)`, "Desk,Buyer 4711,4711")
+func TestComboboxShowsWhatItWouldSendIfTheUserTypesOnDuringASubmit(t *testing.T) {
+	for _, c := range []struct{ name, keys, want string }{
+		{"in another field", "\tDesk", "Desk,Buyer 4711,4711"},
+		{"in the combobox", "4712", ",4712,"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := fixture.NewSite(t, fixture.Within(views.Object(fixture.Desks.Ref("a")), fixture.Within(views.Form(fixture.SaveOrder, "/order"),
+				views.Combobox("city", "Buyer", "", buyers{}), `<input id="title" name="title"><button>Order</button>`)))
+			p := fixture.InChromium(t)
+			s.Open(p)
+			p.Type("#title", "Lamp")
+			pasteOver(p, buyerField, "4711")
+			p.WaitText(buyerStatus, "Results: 1")
+			p.Click("[role=option]")
+			arrived, release := s.HoldFirst(fixture.IsSubmit)
+			p.Keys("\r")
+			arrived()
+			p.Keys(c.keys)
+			release()
+			fixture.WantOutcomes(t, p, "accepted")
+			fixture.WantJS(t, p, `["#title", "[role=combobox]", "select"].map((field) => document.querySelector(field).value)`, c.want)
+		})
+	}
 }
 
 func TestComboboxRepeatsAFailedSearchWhenItsListIsOpened(t *testing.T) {

@@ -1,6 +1,7 @@
 package submits_test
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"slices"
@@ -192,23 +193,37 @@ func TestS48_LinkFollowsASubmitAndReplacesItsNextPage(t *testing.T) {
 	}
 }
 
-func TestMessageOfAFormThatStaysOutlastsTheLinkThatHasWaitedForIt(t *testing.T) {
-	s := fixture.NewSite(t, `<div data-ls-visit><a id="tab" href="/?tab=2">Tab</a>`, fixture.Within(views.Object(fixture.Desks.Ref("a")),
-		fixture.Within(views.Form(fixture.SaveOrder, "/order"), `<input type="hidden" name="title" value="tea"><button id="go">Order</button>`)), `</div>`)
-	p := fixture.InChromium(t)
-	s.Open(p)
-	arrived, release := s.HoldFirst(fixture.IsSubmit)
-	p.Click("#go")
-	arrived()
-	_, showPage := s.HoldFirst(func(r *http.Request) bool { return r.URL.Query().Has("tab") })
-	p.Click("#tab")
-	release()
-	fixture.WantOutcomes(t, p, "accepted")
-	showPage()
-	p.WaitFor(`location.search === "?tab=2"`)
-	fixture.WantJS(t, p, `document.querySelector("[data-ls-flash]").textContent`, "Saved <now>.")
-	p.Eval(fixture.GoBack, nil)
-	p.WaitText("[data-ls-flash]", "")
+func TestMessageOfAFormThatStaysOutlastsOnlyTheLinkThatHasWaitedForIt(t *testing.T) {
+	for _, disposition := range []string{"inline", "attachment"} {
+		t.Run(disposition, func(t *testing.T) {
+			form := fixture.Within(views.Form(fixture.SaveOrder, "/order"), `<input type="hidden" name="title" value="tea"><button id="go">Order</button>`)
+			s := fixture.NewSite(t, `<div data-ls-visit><a id="first" href="/?first">First</a> <a id="second" href="/?second">Second</a>`,
+				fixture.Within(views.Object(fixture.Desks.Ref("a")), form), `</div>`)
+			p := fixture.InChromium(t)
+			s.Open(p)
+			arrived, release := s.HoldFirst(fixture.IsSubmit)
+			p.Click("#go")
+			arrived()
+			held, answerLink := context.WithCancel(t.Context())
+			s.InterceptWith(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+				if r.URL.Query().Has("first") {
+					<-held.Done()
+					w.Header().Set("Content-Disposition", disposition)
+				}
+				next.ServeHTTP(w, r)
+			})
+			p.Click("#first")
+			release()
+			fixture.WantOutcomes(t, p, "accepted")
+			answerLink()
+			const flash = `document.querySelector("[data-ls-flash]").textContent`
+			p.WaitFor(`!document.querySelector("[data-ls-loading]")`)
+			fixture.WantJS(t, p, flash, "Saved <now>.")
+			p.Click("#second")
+			p.WaitFor(`location.search === "?second"`)
+			fixture.WantJS(t, p, flash, "")
+		})
+	}
 }
 
 func TestS48_SentTextIsNotSentAgain(t *testing.T) {

@@ -320,6 +320,26 @@ func TestS48_SecondClickUnticksACheckboxThatSubmits(t *testing.T) {
 	})
 }
 
+func TestS48_SecondClickDoesNotTickTheNextRow(t *testing.T) {
+	var s *fixture.Site
+	s = pressSite(t, func(context.Context) templ.Component {
+		var rows []any
+		for task := len(s.Desk("a").Notes) + 1; task <= 3; task++ {
+			rows = append(rows, fixture.Within(views.Form(fixture.AddNote, "/note/a"),
+				`<input type="hidden" name="text" value="`, task, `"><input type="checkbox">`))
+		}
+		return fixture.Parts(rows...)
+	})
+	p := openPresser(s, fixture.InChromium(t))
+	p.Eval(`addEventListener("change", ({target}) => target.form.requestSubmit())`, nil)
+	p.Click("[type=checkbox]")
+	p.wantSubmits(t, 1)
+	fixture.WaitJS(p, `document.querySelector("[name=text]").value`, "2")
+	p.clickAgain("[type=checkbox]")
+	p.wantSubmits(t, 0)
+	s.WantNotes("a", "1")
+}
+
 func TestS48_InputOfAScriptEndsARepeatOnlyIfItIsAnEntry(t *testing.T) {
 	fixture.InEachBrowserIfFull(t, func(t *testing.T, window fixture.Window) {
 		s := pressSite(t, pressForm("x", fixture.NoteFields("x")), `<input id="outside">`)

@@ -214,6 +214,7 @@ func TestReloadAfterADeployWaitsForThePageThatTheUserHasChosen(t *testing.T) {
 			p.Eval(fmt.Sprintf(`two.href = %q; Math.random = () => 0
 				const set = setTimeout
 				window.setTimeout = (f, ms) => {
+					if (ms === 10000) return 0 // the wait for a load
 					if (ms && new Error().stack.includes("reload.js")) navigator.sendBeacon("/decided")
 					return set(f, ms)
 				}; 0`, path), nil)
