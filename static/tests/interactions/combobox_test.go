@@ -207,6 +207,7 @@ func TestComboboxReplacesTheLabelByWhatIsTypedAfterAClick(t *testing.T) {
 		p.Click("[role=option]")
 		p.Click(buyerField) // it has the focus already
 		p.Keys("12")
+		p.Click("#price")   // the next click must not make a double click
 		p.Click(buyerField) // a click selects no search text
 		p.Keys("34")
 		waitBuyer(p, "1234||true|")
