@@ -121,7 +121,7 @@ func (l *ledger) checkNotTwiceInCommit(c office.Commit) {
 func (l *ledger) checkNotTwiceAtRest() {
 	for _, w := range l.all() {
 		// The draft of a form that changes a record can have stored words beside new ones.
-		if w.commits == 0 || w.isInDoubt || w.mayStay || w.isCorrected || !w.places[0].Kind.Creates() {
+		if w.commits == 0 || w.isInDoubt || w.mayStay || w.isCorrected || w.isContinued || !w.places[0].Kind.Creates() {
 			continue
 		}
 		if w.isShown(l.view) {

@@ -38,6 +38,7 @@ type word struct {
 	removalState removalState
 	isErased     bool // the user has overwritten it, or removed its line
 	isCorrected  bool // the user has gone on in its form during its submit, and a form that is left then keeps the whole text
+	isContinued  bool // the same for a submit that has waited for rows, and has taken the word after its click
 	isAwaited    bool // it was submitted, and no page has shown since that it is not stored
 
 	sentWith string    // the entries of its last submit, or "" if the user has since added or removed a line
@@ -138,6 +139,11 @@ func (l *ledger) wordsIn(text string) []*word {
 
 func (l *ledger) noteEntry(text string, at place, field string) {
 	l.keepChoices(at)
+	if f := l.view.form(at); f.IsBusy && l.isLeft(at.Kind) && !l.storesOnce(at.Kind) {
+		for _, w := range l.wordsIn(textOf(f.Fields)) {
+			w.isContinued = !w.isSubmitted
+		}
+	}
 	l.words[text] = &word{text: text, user: l.view.User, places: []place{at}, field: field, address: l.view.Address}
 }
 
@@ -158,8 +164,8 @@ func (l *ledger) keepSubmitted(record string) {
 	}
 }
 
-// keepInherited takes note that the session has ended, so a copy of the page has no forms. A submit that waits behind another one needs
-// that copy to lose the other's texts.
+// keepInherited takes note that a copy of the page has not come in 10 s, or has no forms because the session has ended. A submit that waits
+// behind another one needs that copy to lose the other's texts.
 func (l *ledger) keepInherited() {
 	for _, w := range l.words {
 		w.mayStay = w.mayStay || w.isInherited
@@ -312,6 +318,9 @@ func (l *ledger) excuseAutosaves() {
 // observe takes the view and the log of commits after a step, and makes the checks that always hold. user is who is signed in, or "".
 func (l *ledger) observe(v view, log []office.Commit, user string) {
 	l.followAlerts(v)
+	if v.Timeouts > l.view.Timeouts {
+		l.keepInherited()
+	}
 	l.strikeOff(v.Text) // what is quoted
 	if slices.ContainsFunc(v.Forms, func(f form) bool { return f.HasFailed }) {
 		l.excuseAutosaves()

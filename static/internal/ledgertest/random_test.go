@@ -77,16 +77,18 @@ func TestS46_S47_S48_EntriesInAndBehindADialog(t *testing.T) {
 	playRounds(t, v)
 }
 
+var pressRounds = variant{
+	test: "RepeatedPresses", openSite: openOffice, repeats: true,
+	drawLayout: func(random *rand.Rand) office.Layout {
+		layout := drawLayout(random)
+		layout.HasModal, layout.OrderLeaves = random.IntN(2) == 0, random.IntN(3) != 0
+		return layout
+	},
+	rounds: [3]uint64{8, 2, 2}, fullRounds: [3]uint64{1000, 100, 100},
+}
+
 func TestS48_RepeatedPressesStoreOnlyWhatWasEntered(t *testing.T) {
-	playRounds(t, variant{
-		test: "RepeatedPresses", openSite: openOffice, repeats: true,
-		drawLayout: func(random *rand.Rand) office.Layout {
-			layout := drawLayout(random)
-			layout.HasModal, layout.OrderLeaves = random.IntN(2) == 0, random.IntN(3) != 0
-			return layout
-		},
-		rounds: [3]uint64{8, 2, 2}, fullRounds: [3]uint64{1000, 100, 100},
-	})
+	playRounds(t, pressRounds)
 }
 
 // The office has fields and dialogs of its own, so only these rounds find a fault in those of the starter.
@@ -123,7 +125,13 @@ func playRounds(t *testing.T, v variant) {
 // hardSeeds make rounds that meet a rule which few others do: late answers around a visit, or entries during a refusal or a rendering.
 var hardSeeds = []uint64{31, 1009, 2070, 5007, 7228, 7369, 7457, 8180, 8330, 8345, 8477, 8533, 20024, 30015, 40004, 40389, 40456, 40499, 40507, 50050, 50104, 60007, 70207, 70378, 70407, 70444, 71923, 72187, 72213, 72749, 74847, 77672, 80130}
 
+// hardPressSeeds make rounds in which a second submit waits for rows, or for a copy of the page.
+var hardPressSeeds = []uint64{910036, 910040, 910050, 910163, 920029, 920078}
+
 func TestS46_S47_S48_HardRounds(t *testing.T) {
+	for _, seed := range hardPressSeeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, pressRounds, seed, false) })
+	}
 	for _, seed := range hardSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, plainRounds, seed, false) })
 	}
@@ -241,6 +249,10 @@ func TestS47_S48_HardJourneys(t *testing.T) {
 		"a correction that waits for rows": {
 			toRecord, {verb: clicks, at: details, label: addButton, fate: lateAnswer},
 			{verb: corrects, at: details, label: "text", rhythm: quick}, {verb: follows, label: "/about"}, {verb: waits},
+		},
+		"a dialog's second submit that waits for rows": {
+			toDialog, {verb: types, at: order, label: "text"}, {verb: clicks, at: order, label: submitButton, fate: lateAnswer},
+			{verb: clicks, at: order, label: addButton}, submit, {verb: getsOldest}, {verb: waits},
 		},
 		"a draft that returns at another address": {
 			toRecord, toDialog, {verb: losesSession}, {verb: escapes, fate: lateAnswer},

@@ -22,6 +22,7 @@ type view struct {
 	IsAtStart bool    // of the history
 	Forwards  int     // history entries that are known to follow
 	Questions int     // to which the user has agreed in this round
+	Timeouts  int     // of requests for a copy of the page, in this round
 	Held      int     // late requests, answers and pushes
 }
 

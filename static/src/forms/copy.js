@@ -36,13 +36,13 @@ export const pause = (wait) => new Promise((resolve) => setTimeout(resolve, wait
  * page.
  * @param {HTMLFormElement} form
  * @param {AbortSignal} [signal] ends the retries
- * @param {string} [address] of the page, if it need not be the current one
+ * @param {string} [address] of the page, if it need not be the current one. Only the signal ends the retries then.
  * @returns {Promise<HTMLFormElement | undefined>} undefined if the page does not have the form any more
  */
 export async function fetchCopy(form, signal, address) {
 	const index = formsIn(document, idOf(form)).indexOf(form);
 	let html = await fetchOwnPage(form, address);
-	for (let tries = 0; html === undefined && dom(form).isConnected && !signal?.aborted; tries++) {
+	for (let tries = 0; html === undefined && (address || dom(form).isConnected) && !signal?.aborted; tries++) {
 		await pause(backoff(tries));
 		html = await fetchOwnPage(form, address);
 	}

@@ -19,7 +19,15 @@ import { translate } from "../page/translate.js";
 import { countsEachClick, meaningOf, submitButtonOf } from "./buttons.js";
 import { forgetQuotes, forgetRefusals, noteRefusal, noteVisit } from "./missed.js";
 import { hasOpenRequest, isShapingByLibrary, untilShapedByLibrary } from "./ordinary.js";
-import { cancelNextPages, hasOpenAutosave, hasOpenSubmit, reserve, submitNow } from "./submit.js";
+import {
+	cancelNextPages,
+	hasOpenAutosave,
+	hasOpenSubmit,
+	openInDialog,
+	repeatsOpenSubmit,
+	reserve,
+	submitNow,
+} from "./submit.js";
 import { untilDone } from "./waits.js";
 
 /** @import { Options, Outcome } from "./submission.js" */
@@ -122,7 +130,9 @@ async function hold(form, button, release) {
 	const sent = { ...ref, about: aboutOf(form), url: new URL(urlNow().href), snapshot: snapshotOf(form) };
 	const one = { ref, sent, meaning: button?.form ? meaningOf(button) : undefined, hasLeft: false };
 	held.add(one);
+	const earlier = openInDialog(form, button);
 	const endReservation = reserve(ref);
+	if (!earlier.length) cancelNextPages(form); // this submit leads to the next page
 	const isByLibrary = isShapingByLibrary(form);
 
 	const results = await Promise.all(
@@ -133,8 +143,11 @@ async function hold(form, button, release) {
 	if (isShaped) saveFirst(findForm(ref) ?? form, button);
 	if (isShaped) await untilDone(awaitsAutosave);
 
+	const last = earlier.find(({ leadsAway }) => leadsAway);
+	if (last) await last.dropHeld().catch(reportError); // the form stays busy while it has the stored entries
 	held.delete(one);
 	endReservation();
+	if (last) return;
 	const now = findForm(ref);
 	const buttonNow = now && one.meaning && button.form !== now ? findButton(now, one.meaning) : button;
 	const reporter = (/** @type {string} */ text) => () => {
@@ -187,14 +200,16 @@ function putInOrder(event, form, button, repeat) {
 	if (!awaitsRows && !isSearch) saveFirst(form, button);
 	// If the form has an open submit, its sender must get this one now, to recognize a repeat.
 	const awaitsSaves = canWait && awaitsAutosave() && (own.length > 0 || !dom(form).ariaBusy);
-	if (!awaitsRows && !awaitsSaves) return;
+	const repeated = own.find(({ meaning }) => meaning === (button ? meaningOf(button) : undefined));
+	if (!awaitsRows && !awaitsSaves && !(canWait && repeated)) return;
 	event.preventDefault();
 	event.stopImmediatePropagation();
-	const repeated = own.find(({ meaning }) => meaning === (button ? meaningOf(button) : undefined));
 	if (repeated && !countsEachClick(form)) {
 		repeated.sent.snapshot = snapshotOf(form);
 		return;
 	}
+	// After the wait, the first submit would have ended, and this one would store its texts again.
+	if (!shapingFor(form).includes(form) && repeatsOpenSubmit(form, button)) return;
 	hold(form, button, (now, buttonNow) => {
 		/** @type {any} */ (window).htmx?.process?.(now); // htmx 2 takes a form that it has swapped in only after a delay
 		isReleasing = true;

@@ -24,7 +24,7 @@ import { followUntouched } from "../updates/requests.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
 import { noteRefusal, reportOnNextPage, reportSuccess } from "./missed.js";
 import { post } from "./post.js";
-import { dropFromData } from "../forms/texts.js";
+import { dropFromData, isInField } from "../forms/texts.js";
 
 /** @typedef {import("./answer.js").Answer} Answer */
 /** @typedef {import("./machine.js").Submit["since"]} Since */
@@ -110,8 +110,12 @@ export class Submission {
 		this.isMultipart = /^multipart/i.test(submitter?.getAttribute("formenctype") ?? attribute(form, "enctype"));
 		// Click in machine.js explains these two.
 		this.content = this.#describe(this.data);
-		const button = [dom(submitter)?.name, dom(submitter)?.value];
-		this.action = options.values || original ? "" : JSON.stringify([this.url, this.isAutomatic, button]);
+		this.action = options.values || original ? "" : this.#actionOf(form, submitter);
+	}
+
+	/** @param {HTMLFormElement} form @param {HTMLElement | null} [button] */
+	#actionOf(form, button) {
+		return JSON.stringify([addressOf(form, button), this.isAutomatic, [dom(button)?.name, dom(button)?.value]]);
 	}
 
 	/** Returns a new submit with the same data. @returns {Submission} */
@@ -142,6 +146,16 @@ export class Submission {
 		const submitter = this.submitter && buttons.find(isSame);
 		if (!this.action || (this.submitter && !submitter)) return;
 		return this.#describe(dataOf(this.element, { ...this.#options, submitter }));
+	}
+
+	/** Reports whether a button has made it with the form's entries. @param {HTMLElement | null} [button] */
+	isBy(button) {
+		return this.action === this.#actionOf(this.element, button);
+	}
+
+	/** Reports whether a button would send its texts again, and nothing else. @param {HTMLElement | null} button */
+	isRepeatedBy(button) {
+		return this.texts.some(isInField) && this.isBy(button) && this.contentNow() === this.content;
 	}
 
 	/**
@@ -276,13 +290,14 @@ export class Submission {
 	 * stand outside of it.
 	 * @param {Submission} accepted
 	 * @param {boolean} isLeaving the next page is still to come
+	 * @param {boolean} [hasOtherRows] the user has asked for rows that the form need not show yet
 	 */
-	reportDropped(accepted, isLeaving) {
+	reportDropped(accepted, isLeaving, hasOtherRows) {
 		const message = translate("Your later changes were not saved.");
 		accepted.#posted ??= accepted.snapshot;
 		const stored = lostTexts(accepted.#posted, null, true);
 		const texts = lostTexts(this.snapshot, null, true).filter((text) => !stored.includes(text));
-		const isChanged = !hasSameEntries(accepted.#posted, this.snapshot);
+		const isChanged = hasOtherRows || !hasSameEntries(accepted.#posted, this.snapshot);
 		const show = () => {
 			showQuote(message);
 			quote(undefined, texts);
@@ -293,6 +308,12 @@ export class Submission {
 		if (hasSameEntries(this.snapshot, snapshotOf(this.element))) setSubmitted(this.element, true); // no draft invites a second record
 		if (isChanged) reportOnNextPage(this, message, show, isLeaving);
 		this.end({ status: "refused", code: "not_sent", message });
+	}
+
+	/** Drops the submit that has waited for rows while this one has ended its dialog. The form was kept for it, and is reset now. */
+	async dropHeld() {
+		new Submission(this.form, {}).reportDropped(this, false, true);
+		if (dom(this.form).isConnected) await this.reset(() => "nothing");
 	}
 
 	/** Reports that the submit was carried out before later ones, and offers to do it again. @param {number} id */

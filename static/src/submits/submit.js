@@ -84,16 +84,35 @@ export const hasOpenSubmit = () => reservations.size > 0 || state.submits.some(i
 /** Reports the same about the autosaves. */
 export const hasOpenAutosave = () => state.submits.some((submit) => submit.isAutomatic && isOpen(submit));
 
+/** Reports whether a button would only repeat the open submit of its form. @param {HTMLFormElement} form @param {HTMLElement | null} button */
+export function repeatsOpenSubmit(form, button) {
+	const last = state.submits.filter((one) => isBusy(one) && !one.isAutomatic && formOfSubmit(one) === form).pop();
+	const submission = last && submissions.get(last.id);
+	return !!submission && !countsEachClick(form) && submission.isRepeatedBy(button);
+}
+
+/**
+ * Returns the open submits of a button in a dialog with an address. No other may follow if one of them leads away.
+ * @param {HTMLFormElement} form
+ * @param {HTMLElement | null} [button]
+ */
+export function openInDialog(form, button) {
+	const dialog = dom(form).closest("dialog");
+	return state.submits
+		.filter((one) => isBusy(one) && one.opening && one.opening === numbers.get(dialog))
+		.flatMap((one) => submissions.get(one.id) ?? [])
+		.filter((one) => one.element === form && one.isBy(button));
+}
+
 /**
  * Makes a form busy for a submit that cannot be made yet. The form's earlier submits then leave it to that one: they
- * neither reset it nor lead to another page.
+ * do not reset it.
  * @param {import("../page/alerts.js").FormRef} ref
  * @returns {() => void} ends the reservation
  */
 export function reserve(ref) {
 	reservations.add(ref);
 	dispatch({ type: "reserve", place: placeOf(ref.form) });
-	cancelNextPages(ref.form);
 	return () => {
 		reservations.delete(ref);
 		showBusy();
@@ -178,6 +197,11 @@ function click(submission, counts) {
 function openingOf({ dialog, form, isAutomatic }) {
 	const isExempt = isAutomatic || dom(form).matches(EDIT) || countsEachClick(form);
 	if (dialog?.hasAttribute("data-ls-modal") && !isExempt) return numberOf(dialog);
+}
+
+/** A visit can close a dialog and open it again at once, with its entries. That is the same opening. @param {Event} event */
+function endOpening({ target }) {
+	if (target instanceof HTMLDialogElement && !target.open) numbers.delete(target);
 }
 
 /** @param {Element} element */
@@ -498,7 +522,7 @@ export function watchForms() {
 	addEventListener("input", onInput, true);
 	addEventListener("click", onClick);
 	addEventListener("reset", onReset);
-	addEventListener("close", ({ target }) => numbers.delete(/** @type {Element} */ (target)), true); // see openingOf
+	addEventListener("close", endOpening, true);
 	addEventListener("lockstep:visit", onVisit, true);
 	addEventListener("lockstep:update", onUpdate, true);
 }

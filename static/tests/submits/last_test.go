@@ -199,3 +199,27 @@ func TestS48_FormThatItsNextPageShowsAgainSendsEachTextOnce(t *testing.T) {
 	p.WaitFor(`location.search === ""`)
 	s.WantNotes("a", "Milk", "Eggs")
 }
+
+func TestS48_DialogReportsASecondSubmitThatHasWaitedForRows(t *testing.T) {
+	row := func(ctx context.Context) templ.Component {
+		var parts []any
+		for row := range views.Rows(ctx, "lines", []string{"tea"}) {
+			parts = append(parts, `<input`, views.Field(ctx, row.Name("item"), "tea"), `><button id="remove"`, row.Remove(), `>Remove</button>`)
+		}
+		return fixture.Parts(parts...)
+	}
+	s := fixture.NewSite(t, inDialog, fixture.Within(views.Object(fixture.Desks.Ref("a")),
+		fixture.Within(views.Form(fixture.SaveOrder, "/order", views.FormClosesDialog()), `<input id="title" name="title"><button id="go">Order</button>`, row)), `</dialog>`)
+	p := fixture.InChromium(t)
+	s.Open(p)
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
+	p.Type("#title", "first\r")
+	arrived()
+	p.Click("#remove")
+	p.Click("#go")
+	release()
+	p.WaitFor(messages + `.includes("Your later changes were not saved.") && !document.querySelector("dialog[open]")`)
+	if lines := s.Desk("a").Order.Lines; len(lines) != 1 {
+		t.Errorf("the order has the lines %v, want the one of the first submit", lines)
+	}
+}

@@ -33,16 +33,29 @@ window.fetch = (url, options = {}) =>
 	new Promise((resolve, reject) => {
 		const { isRefused, trouble } = String(url).includes("/lockstep/") ? {} : network.fate;
 		const { signal } = options;
-		const lose = () => reject(new TypeError("The network has failed."));
+		let isAnswered = false;
+		const answer = (result) => {
+			isAnswered = true;
+			resolve(result);
+		};
+		const lose = () => {
+			isAnswered = true;
+			reject(new TypeError("The network has failed."));
+		};
 		const send = async () => {
 			if (signal?.aborted) return;
 			if (trouble === "lost request") return lose();
 			const headers = { ...options.headers, ...(isRefused && { Refuse: "1" }) };
 			const response = await fetchWhole(url, { ...options, headers }).catch(() => {});
 			if (!response || trouble === "lost answer") lose();
-			else if (trouble === "late answer") network.held.push(() => resolve(response));
-			else resolve(response);
+			else if (trouble === "late answer") network.held.push(() => answer(response));
+			else answer(response);
 		};
+		// Only the request for a copy of the page has a time limit of its own.
+		signal?.addEventListener("abort", () => {
+			const isCopy = signal.reason?.name === "TimeoutError" && options.headers?.["Lockstep-Background"];
+			if (isCopy && !isAnswered) note({ timeouts: (notes().timeouts ?? 0) + 1 });
+		});
 		if (signal?.aborted) return reject(signal.reason);
 		signal?.addEventListener("abort", () => reject(signal.reason));
 		(trouble === "late request" ? network.held : network.ready).push(send);

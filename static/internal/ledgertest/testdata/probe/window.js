@@ -2,7 +2,7 @@
 
 const NOTES = "probe";
 
-/** @returns {{questions: number, forwards: number}} what must outlast a load; forwards can be too low */
+/** @returns {{questions: number, forwards: number, timeouts?: number}} what must outlast a load; forwards can be too low */
 const notes = () => JSON.parse(sessionStorage.getItem(NOTES) ?? '{"questions": 0, "forwards": 0}');
 
 /** @param {Partial<ReturnType<typeof notes>>} change */
