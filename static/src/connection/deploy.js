@@ -3,7 +3,7 @@
 import { QUOTES } from "../page/alerts.js";
 import { announce } from "../page/events.js";
 
-const READING = 10000; // ms for which a reload waits after the answer to a submit, or the start of a load
+const READING = 10000; // ms for which a reload waits after the answer to a submit
 
 /** Reports whether the page contains entries that a reload would lose. */
 let hasUnsaved = () => false;
@@ -25,16 +25,16 @@ export function noteBuild(reached) {
 	if (before && before !== build) announce(document, "build", { build });
 }
 
-/** Makes a reload wait for a while. A browser does not report that a load has ended without a page, as a download does. */
-export function postponeReload() {
+/** Makes a reload wait. @returns {() => void} ends that wait */
+export function holdReload() {
 	unread++;
-	setTimeout(() => unread--, READING);
+	return () => unread--;
 }
 
 /** @param {Event} event */
 function onAccepted(event) {
 	if (!(/** @type {CustomEvent} */ (event).detail.next) && !document.querySelector("[data-ls-flash]>*")) return;
-	postponeReload();
+	setTimeout(holdReload(), READING);
 }
 
 /** Reports whether a reload would end a submit, a visit or a load, or remove what the user has yet to read or copy. */

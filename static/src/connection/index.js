@@ -1,6 +1,6 @@
 // The connection to the server: the socket or long polling, the status of the page, and what happens after a deploy.
 
-import { postponeReload, protectEntries } from "./deploy.js";
+import { protectEntries } from "./deploy.js";
 import { watchNotice } from "./notice.js";
 import { watchPage } from "./socket.js";
 
@@ -9,5 +9,4 @@ export function startConnection(hasUnsaved) {
 	watchPage();
 	watchNotice();
 	protectEntries(hasUnsaved);
-	addEventListener("beforeunload", postponeReload);
 }

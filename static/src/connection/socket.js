@@ -2,7 +2,7 @@
 // itself. If WebSockets do not get through, poll.js replaces them with something that has the same methods.
 
 import { backoff } from "./backoff.js";
-import { noteBuild, reloadOnce } from "./deploy.js";
+import { holdReload, noteBuild, reloadOnce } from "./deploy.js";
 import { diagnose, forgetFailures, probe } from "./diagnosis.js";
 import { ABILITIES } from "./difference.js";
 import { canInflate, inflate, Sequence } from "./inflate.js";
@@ -302,7 +302,9 @@ export function watchPage() {
 	document.addEventListener("visibilitychange", () => document.hidden || wake());
 	addEventListener("beforeunload", () => {
 		leaving = LEAVING;
+		const allowReload = holdReload(); // it would end the load
 		setTimeout(() => {
+			allowReload();
 			leaving = 0;
 			interrupted();
 		}, LEAVING);
