@@ -192,6 +192,30 @@ func TestG9_LongTurnIsRenewed(t *testing.T) {
 	})
 }
 
+// stalledRecovery is a store whose Recover gets no connection, as when handlers hold the whole pool.
+type stalledRecovery struct{ store.Store }
+
+func (stalledRecovery) Recover(ctx context.Context, _ string, _, _ time.Duration) (store.Recovered, error) {
+	<-ctx.Done()
+	return store.Recovered{}, ctx.Err()
+}
+
+// G9, D15: turns begin as soon as Run does, so their renewals must not wait for its first recovery.
+func TestG9_TurnIsRenewedWhileRunStarts(t *testing.T) {
+	inTime(t, func(t *testing.T) {
+		p := definePads(func(*actors.Turn[pad], *pad, string) error {
+			time.Sleep(10 * time.Second)
+			return nil
+		})
+		cfg := config(p)
+		cfg.Lease, cfg.Renew, cfg.AskTimeout = 3*time.Second, time.Second, 11*time.Second
+		rt := start(t, stalledRecovery{openStore(t)}, cfg)
+		if n, err := p.write.Ask(t.Context(), rt, p.Ref("a"), "long"); n != 1 || err != nil {
+			t.Errorf("answer %d, %v; want that of the first attempt", n, err)
+		}
+	})
+}
+
 // A message that this build cannot set up is given back without counting an attempt (G10). Other actors are not starved, and
 // another build runs the message.
 func TestG10_SetupFailureGivesTheMessageBack(t *testing.T) {

@@ -43,6 +43,12 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	defer rt.notify.RowWrites.Subscribe(func(struct{}) { rt.queries.Written() })()
 	unsubscribe := rt.notify.Watched.Subscribe(func(struct{}) { rt.reporter.Wake() })
 	defer unsubscribe()
+	// The holders outlast ctx. Other processes would otherwise take over the work that is being finished.
+	holding, stopHolding := context.WithCancel(context.WithoutCancel(ctx))
+	defer stopHolding()
+	var holders sync.WaitGroup
+	// Calls start turns already, so their leases must be renewed before anything here waits for the database.
+	holders.Go(func() { rt.supervise(holding, "leases", rt.activations.KeepLeases) })
 	rt.registry.Enter(ctx, registry.InRun)
 	rt.registry.Recover()
 	var parts sync.WaitGroup
@@ -61,11 +67,6 @@ func (rt *Runtime) Run(ctx context.Context) error {
 	start("hints", rt.notify.Listen)
 	start("retention", rt.retention.Run)
 	start("triggers", rt.queries.Maintain)
-	// Without these two, other processes would take over the work that is being finished.
-	holding, stopHolding := context.WithCancel(context.WithoutCancel(ctx))
-	defer stopHolding()
-	var holders sync.WaitGroup
-	holders.Go(func() { rt.supervise(holding, "leases", rt.activations.KeepLeases) })
 	holders.Go(func() { rt.supervise(holding, "housekeeping", rt.registry.Run) })
 
 	<-ctx.Done()
