@@ -45,7 +45,7 @@ export function noteRefusal(ref, reason, showAgain) {
  * @param {Missed["ref"]} ref
  * @param {string} reason
  * @param {Missed["showAgain"]} show
- * @param {boolean} isLeaving the next page of another submit follows
+ * @param {boolean} isLeaving another submit leads to that page
  */
 export function reportOnNextPage(ref, reason, show, isLeaving) {
 	show();

@@ -306,7 +306,8 @@ export class Submission {
 		// If the page stays after all, the reset for the accepted submit empties the form.
 		Object.assign(accepted, { snapshot: this.snapshot, texts: this.texts });
 		if (hasSameEntries(this.snapshot, snapshotOf(this.element))) setSubmitted(this.element, true); // no draft invites a second record
-		if (isChanged) reportOnNextPage(this, message, show, isLeaving);
+		const isInDialog = accepted.from === addressNow(); // closing it leads to another page too
+		if (isChanged) reportOnNextPage(this, message, show, isLeaving || isInDialog);
 		this.end({ status: "refused", code: "not_sent", message });
 	}
 

@@ -31,20 +31,27 @@ type teaSite struct {
 }
 
 func openTeaSite(t *testing.T, p fixture.Window, attributes, around string, answer web.Answer, opts ...views.FormOption) *teaSite {
+	form := fixture.Within(views.Form(fixture.AddNote, "/teas", opts...), fixture.NoteFields("x"))
+	return openTeaSiteWith(t, p, attributes, around, answer, form)
+}
+
+// openTeaSiteWith takes the form, which sends a note to /teas or an order to /orders.
+func openTeaSiteWith(t *testing.T, p fixture.Window, attributes, around string, answer web.Answer, form templ.Component) *teaSite {
 	s := &teaSite{Site: fixture.NewSite(t)}
 	page := func(r *http.Request) (templ.Component, error) {
-		form := fixture.Parts()
-		if r.URL.Query().Has("new") || strings.HasPrefix(around, onEachPage) {
-			form = fixture.Parts(around, fixture.Within(views.Object(fixture.Desks.Ref("a")),
-				fixture.Within(views.Form(fixture.AddNote, "/teas", opts...), fixture.NoteFields("x"))))
+		content := fixture.Parts()
+		if r.URL.Query().Has("new") || r.URL.Path == "/orders" || strings.HasPrefix(around, onEachPage) {
+			content = fixture.Parts(around, fixture.Within(views.Object(fixture.Desks.Ref("a")), form))
 		}
 		return fixture.Parts(`<!doctype html><html lang="en"><head><title>Teas</title><link rel="icon" href="/lockstep/none">`, views.Script(),
-			`</head><body `, attributes, `>`, views.Flash(), `<main><a id="add" href="/teas?new=1">New</a>`, form, `</main></body></html>`), nil
+			`</head><body `, attributes, `>`, views.Flash(), `<main><a id="add" href="/teas?new=1">New</a>`, content, `</main></body></html>`), nil
 	}
 	r := chi.NewRouter()
 	r.Use(s.Live.Middleware)
 	r.Get("/teas", s.Live.Page(page))
 	r.Post("/teas", web.Action(s.Live, fixture.AddNote, web.To(fixture.Desks.Ref("a")), answer))
+	answer.Again = page
+	r.Post("/orders", web.Action(s.Live, fixture.SaveOrder, web.To(fixture.Desks.Ref("a")), answer))
 	s.routes = r
 	s.hold(func(*http.Request) bool { return false })
 	s.Tick("a")
@@ -54,6 +61,18 @@ func openTeaSite(t *testing.T, p fixture.Window, attributes, around string, answ
 }
 
 var toList = web.Answer{Next: "/teas", Flash: "Added."}
+
+// endings are the ways in which a submit ends a dialog with an address.
+var endings = []struct {
+	name, attributes string
+	answer           web.Answer
+	option           views.FormOption
+}{
+	{"next page", withVisits, toList, views.FormWarnsUnsaved()},
+	{"next page, without visits", "", toList, views.FormWarnsUnsaved()},
+	{"the form closes the dialog", withVisits, web.Answer{Stay: true}, views.FormClosesDialog()},
+	{"the form closes the dialog, without visits", "", web.Answer{Stay: true}, views.FormClosesDialog()},
+}
 
 // hold delays the requests that match until its result is called.
 func (s *teaSite) hold(matches func(*http.Request) bool) (release func()) {
@@ -75,9 +94,9 @@ func TestS48_DialogWithAnAddressSendsNoSubmitAfterItsLast(t *testing.T) {
 			fixture.WaitJS(p, messages, notSaved)
 			s.WantNotes("a", "Tea po")
 		}
-		for name, attributes := range map[string]string{"before the answer": withVisits, "before the answer, without visits": ""} {
-			t.Run(name, func(t *testing.T) {
-				s := openTeaSite(t, p, attributes, inDialog, toList, views.FormWarnsUnsaved())
+		for _, e := range endings {
+			t.Run(e.name, func(t *testing.T) {
+				s := openTeaSite(t, p, e.attributes, inDialog, e.answer, e.option)
 				release := s.hold(fixture.IsSubmit)
 				p.Type("#x", "Tea po\rt\r")
 				release()
@@ -96,13 +115,6 @@ func TestS48_DialogWithAnAddressSendsNoSubmitAfterItsLast(t *testing.T) {
 			// No draft invites the user to send it again.
 			p.Eval(fixture.GoBack, nil)
 			p.WaitFor(`window.x?.value === ""`)
-		})
-		t.Run("the form closes the dialog", func(t *testing.T) {
-			s := openTeaSite(t, p, withVisits, inDialog, web.Answer{Stay: true}, views.FormClosesDialog())
-			release := s.hold(fixture.IsSubmit)
-			p.Type("#x", "Tea po\rt\r")
-			release()
-			wantOneTea(t, s)
 		})
 		t.Run("and then the stored text again", func(t *testing.T) {
 			s := openTeaSite(t, p, withVisits, inDialog, toList)
@@ -208,18 +220,26 @@ func TestS48_DialogReportsASecondSubmitThatHasWaitedForRows(t *testing.T) {
 		}
 		return fixture.Parts(parts...)
 	}
-	s := fixture.NewSite(t, inDialog, fixture.Within(views.Object(fixture.Desks.Ref("a")),
-		fixture.Within(views.Form(fixture.SaveOrder, "/order", views.FormClosesDialog()), `<input id="title" name="title"><button id="go">Order</button>`, row)), `</dialog>`)
-	p := fixture.InChromium(t)
-	s.Open(p)
-	arrived, release := s.HoldFirst(fixture.IsSubmit)
-	p.Type("#title", "first\r")
-	arrived()
-	p.Click("#remove")
-	p.Click("#go")
-	release()
-	p.WaitFor(messages + `.includes("Your later changes were not saved.") && !document.querySelector("dialog[open]")`)
-	if lines := s.Desk("a").Order.Lines; len(lines) != 1 {
-		t.Errorf("the order has the lines %v, want the one of the first submit", lines)
+	for _, e := range endings {
+		t.Run(e.name, func(t *testing.T) {
+			p := fixture.InChromium(t)
+			p.AnswerDialogs(true)
+			form := fixture.Within(views.Form(fixture.SaveOrder, "/orders", e.option), `<input id="x" name="title"><button id="go">Order</button>`, row)
+			s := openTeaSiteWith(t, p, e.attributes, inDialog, e.answer, form)
+			release := s.hold(fixture.IsSubmit)
+			p.Type("#x", "first\r")
+			p.Click("#remove")
+			p.Click("#go")
+			release()
+			p.WaitFor(isOnList)
+			if loadsAtOnce := e.attributes == "" && e.answer.Next != ""; !loadsAtOnce {
+				fixture.WaitJS(p, messages, "Your later changes were not saved.")
+			} else if len(p.Dialogs()) != 1 {
+				t.Errorf("the browser has asked %d times before it left the waiting submit, want once", len(p.Dialogs()))
+			}
+			if lines := s.Desk("a").Order.Lines; len(lines) != 1 {
+				t.Errorf("the order has the lines %v, want the one of the first submit", lines)
+			}
+		})
 	}
 }
