@@ -157,10 +157,10 @@ func (l *ledger) keepChoices(at place) {
 
 // keepSubmitted takes note that a record has gone or moved, so the page may lack the forms of its open submits. On /first, that can be
 // those of any record. S48 needs their rendering to remove their texts.
-func (l *ledger) keepSubmitted(record string) {
-	isFirst := strings.HasPrefix(l.view.Address, "/first")
+func (l *ledger) keepSubmitted(record string, isGone bool) {
 	for _, w := range l.words {
-		w.mayStay = w.mayStay || w.isSubmitted && (isFirst || w.places[0].Record == record)
+		isFirst := strings.HasPrefix(l.view.Address, "/first") || strings.HasPrefix(w.address, "/first")
+		w.mayStay = w.mayStay || w.isSubmitted && (isFirst || isGone && w.places[0].Record == record)
 	}
 }
 

@@ -114,9 +114,9 @@ func (r *round) perform(s step) bool {
 		if !r.site.change(s.label, s.at, s.word) {
 			return false
 		}
-		r.ledger.hasReordered = r.ledger.hasReordered || s.label == deletesRecord || s.label == movesRecord
-		if s.label == deletesRecord || s.label == movesRecord && strings.HasPrefix(v.Address, "/first") {
-			r.ledger.keepSubmitted(s.at.Record)
+		if s.label == deletesRecord || s.label == movesRecord {
+			r.ledger.hasReordered = true
+			r.ledger.keepSubmitted(s.at.Record, s.label == deletesRecord)
 		}
 		r.setFate(s.fate)
 		if s.verb == isChangedFar {
