@@ -126,11 +126,17 @@ func playRounds(t *testing.T, v variant) {
 var hardSeeds = []uint64{31, 1009, 2070, 5007, 7228, 7369, 7457, 8180, 8330, 8345, 8477, 8533, 20024, 30015, 40004, 40389, 40456, 40499, 40507, 50050, 50104, 60007, 70207, 70378, 70407, 70444, 71923, 72187, 72213, 72749, 74847, 77672, 80130}
 
 // hardPressSeeds make rounds in which a second submit waits for rows, or for a copy of the page.
-var hardPressSeeds = []uint64{910036, 910040, 910050, 910163, 920029, 920078}
+var hardPressSeeds = []uint64{910036, 910040, 910050, 910163, 920029, 920078, 940033}
+
+// keptPageSeeds make rounds in which Back leads to a page that WebKit has kept from before a sign-in.
+var keptPageSeeds = []uint64{940006, 940014}
 
 func TestS46_S47_S48_HardRounds(t *testing.T) {
 	for _, seed := range hardPressSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, pressRounds, seed, false) })
+	}
+	for _, seed := range keptPageSeeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[2].play(t, pressRounds, seed, false) })
 	}
 	for _, seed := range hardSeeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { browsers[0].play(t, plainRounds, seed, false) })

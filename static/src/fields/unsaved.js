@@ -12,6 +12,8 @@ import { allFieldsOf } from "./snapshot.js";
 
 /** @type {WeakMap<Element, "all" | "some">} the entries of each form that a submit has taken. some: the user has gone on. */
 const submitted = new WeakMap();
+/** @type {WeakSet<Element>} the forms whose last submit has led to a sign-in */
+const turnedAway = new WeakSet();
 
 /**
  * Notes that a submit has taken the entries of a form, or has failed to store them.
@@ -19,8 +21,14 @@ const submitted = new WeakMap();
  * @param {boolean} isTaken
  */
 export function setSubmitted(form, isTaken) {
+	turnedAway.delete(form);
 	if (isTaken) submitted.set(form, "all");
 	else submitted.delete(form);
+}
+
+/** Notes that a submit has led to a sign-in. A draft has its entries, but Back can show them in this form again. @param {Element} form */
+export function noteTurnedAway(form) {
+	turnedAway.add(form);
 }
 
 /** Reports whether the entries of a form are those of a submit that is open or accepted. @param {Element} form */
@@ -46,6 +54,9 @@ export function isUnsent(control, form) {
 
 /** Returns the controls of a form that have an entry which no submit has. @param {Element} form */
 export const unsentIn = (form) => controlsIn(form).filter((control) => hasEntry(control) && isUnsent(control, form));
+
+/** Reports whether a form has entries that the user is likely to send. @param {HTMLFormElement} form */
+export const hasEntriesToSend = (form) => (turnedAway.has(form) ? hasEntries(form) : unsentIn(form).length > 0);
 
 /** @param {Event} event */
 function onInput({ target }) {

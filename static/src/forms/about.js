@@ -6,7 +6,7 @@ import { groupBy, pairNamed } from "../fields/identity.js";
 import { hasEntry } from "../fields/notes.js";
 import { hasSent } from "../fields/sent.js";
 import { allFieldsOf, lastSubmitOf, renderedIn, valueIn } from "../fields/snapshot.js";
-import { hasEntries, unsentIn } from "../fields/unsaved.js";
+import { hasEntries, hasEntriesToSend } from "../fields/unsaved.js";
 import { renderedValue } from "../fields/values.js";
 import { alert } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
@@ -146,7 +146,7 @@ function onUpdate(event) {
 	if (!differences(before, now).some(isChanged)) return;
 	for (const hook of partHooks) hook(form);
 	// For a busy form, reportChangeSince looks when it has its answer.
-	if (!dom(form).matches(AUTOSAVES) && !dom(form).ariaBusy && unsentIn(form).length) reportChange(form);
+	if (!dom(form).matches(AUTOSAVES) && !dom(form).ariaBusy && hasEntriesToSend(form)) reportChange(form);
 }
 
 /** A form that saves itself cannot wait for a check, so autosave.js replaces it. Called once. */
@@ -159,7 +159,7 @@ export function watchHiddenValues() {
 			// The change of a busy form can be its own commit. reportChangeSince looks again when it has its answer.
 			const open = dom(form).ariaBusy ? lastSubmitOf(form) : undefined;
 			if (dom(form).matches(AUTOSAVES) || !isAboutOther(form, rendering, open ? [open] : [])) return;
-			if (unsentIn(form).length) queueMicrotask(() => reportChange(form));
+			if (hasEntriesToSend(form)) queueMicrotask(() => reportChange(form));
 		},
 	});
 }

@@ -35,6 +35,7 @@ import { sentStartOf } from "./texts.js";
  * @typedef {object} Draft
  * @property {string} user for whom its form was rendered, or "" for a guest
  * @property {string} address of its page
+ * @property {number} [load] the THIS_LOAD of the document that had its form
  * @property {string} record of its form, or "" for the fields of the page that are in no views.Form
  * @property {string} id of its form
  * @property {number} [twin] how many earlier places of its page have shown the same form
@@ -57,6 +58,9 @@ import { sentStartOf } from "./texts.js";
  * @property {[string, string][]} values of those lists and of the fields with entries, with their tokens
  * @property {import("./overlay.js").Shown} shown
  */
+
+/** Tells this document from the others that the tab has loaded at the same address. */
+export const THIS_LOAD = performance.timeOrigin;
 
 const ROW_TOKEN = "_ls_row";
 const STEP = "_ls_step";
@@ -91,6 +95,7 @@ export function takeDraft(form, address, isSigningIn) {
 	return {
 		user: userOf(form),
 		address,
+		load: THIS_LOAD,
 		record: recordOf(form),
 		id: idOf(form),
 		twin: twinsBefore(form) || undefined,

@@ -7,12 +7,13 @@ import { isWithoutMemory, putEntries, saveEntries } from "../fields/entries.js";
 import { FORM, idOf } from "../fields/errors.js";
 import { groupBy } from "../fields/identity.js";
 import { lostTexts } from "../fields/snapshot.js";
+import { noteTurnedAway } from "../fields/unsaved.js";
 import { addressNow } from "../page/address.js";
 import { findForm, formIn } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { differences, recordOf } from "../page/record.js";
 import { renderingsOf } from "./copy.js";
-import { hasEntries, isFormOf, isUsed, noteKept, putDraft, savedInPlace, takeDraft } from "./draft.js";
+import { hasEntries, isFormOf, isUsed, noteKept, putDraft, savedInPlace, THIS_LOAD, takeDraft } from "./draft.js";
 import { distrust } from "./memory.js";
 import { missingIn, quote } from "./quote.js";
 import { userOf } from "./request.js";
@@ -125,6 +126,7 @@ export function keepRefused(sent) {
 export function keepForSignIn(sent, key, mayBeStored) {
 	isSigningIn = true;
 	const form = findForm(sent) ?? sent.form;
+	noteTurnedAway(form);
 	const draft = takeDraft(form, dom(form).isConnected ? addressNow() : sent.from, true);
 	draft.texts.unshift(...lostTexts(sent.snapshot, form, false));
 	if (hasEntries(draft) || mayBeStored)
@@ -142,7 +144,17 @@ export function dropSignIn(key) {
 export function dropDraftsOfPage() {
 	isSigningIn = false;
 	const formFor = formsOf(page);
-	changeDrafts((drafts) => drafts.filter((draft) => draft.key || draft.address !== addressNow() || !formFor(draft)));
+	const hasStayed = (/** @type {Draft} */ draft) =>
+		draft.load === THIS_LOAD && draft.address === addressNow() && formFor(draft);
+	changeDrafts((drafts) => drafts.filter((draft) => draft.key || !hasStayed(draft)));
+}
+
+/** Quotes what the user has entered at this address while the browser has kept this document, whose forms have their own entries. */
+export function quoteOtherLoads() {
+	const isOther = (/** @type {Draft} */ draft) =>
+		draft.load !== THIS_LOAD && draft.address === addressNow() && !draft.key && isOfThisUser(draft);
+	for (const draft of readDrafts().filter(isOther)) quoteDraft(draft);
+	changeDrafts((drafts) => drafts.filter((draft) => !isOther(draft)));
 }
 
 /**

@@ -3,7 +3,15 @@
 import { isAbandoned } from "../fields/abandoned.js";
 import { FORM } from "../fields/errors.js";
 import { unsentIn } from "../fields/unsaved.js";
-import { dropDraftsOfPage, keepDrafts, makeDue, quoteDraft, quoteUnplaced, returnDrafts } from "../forms/drafts.js";
+import {
+	dropDraftsOfPage,
+	keepDrafts,
+	makeDue,
+	quoteDraft,
+	quoteOtherLoads,
+	quoteUnplaced,
+	returnDrafts,
+} from "../forms/drafts.js";
 import { textsOf, withoutQuotes } from "../forms/quote.js";
 import { checkRestored, noteLeaving, refillKeptPage } from "../forms/restored.js";
 import { addressNow, pathAndQuery } from "../page/address.js";
@@ -104,6 +112,7 @@ export function watchDrafts() {
 		if (!persisted) return;
 		refillKeptPage();
 		dropDraftsOfPage();
+		quoteOtherLoads();
 	});
 	addEventListener("visibilitychange", () => (document.hidden ? keepPage(false) : dropDraftsOfPage()), true);
 	addEventListener("lockstep:status", onStatus, true); // the event of a scope does not bubble
