@@ -1,7 +1,9 @@
 // Shows the flash message of a submit on the next page of this tab, and in no other tab. All tabs share their cookies, so a submit names
 // its tab, and the server keeps the message in a cookie with that name. A page lists the messages of all tabs in an attribute.
 
+import { urlNow } from "./address.js";
 import { showFlash } from "./alerts.js";
+import { parsePage } from "./html.js";
 
 const WAITING = "data-ls-waiting";
 const STORED = "lockstep:tab"; // passes the name to the next document of the tab
@@ -24,7 +26,7 @@ export function nameTab() {
 /** Shows the message of this tab if the page lists it. Otherwise it waits for that: a visit or another library can bring the next page. */
 export function showWaitingFlash() {
 	const region = document.querySelector(`[${WAITING}]`);
-	const text = JSON.parse(region?.getAttribute(WAITING) ?? "{}")[tab];
+	const text = textIn(region);
 	region?.removeAttribute(WAITING);
 	if (text && isWaiting()) {
 		dropFlash();
@@ -33,6 +35,25 @@ export function showWaitingFlash() {
 	if (isWaiting()) observer.observe(document, { subtree: true, childList: true, attributeFilter: [WAITING] });
 	else observer.disconnect();
 }
+
+/**
+ * Shows the message that waits for a next page which has not come. The user would otherwise take the submit for lost.
+ * @param {boolean} isCertain if not, that page can still come, and gets the message too
+ */
+export async function fetchWaitingFlash(isCertain) {
+	if (!isWaiting() || !document.querySelector("[data-ls-flash]")) return;
+	const headers = { Accept: "text/html", "Lockstep-Background": "1" };
+	const html = await fetch(urlNow().href, { headers, cache: "no-store", redirect: "manual" })
+		.then((response) => response.text())
+		.catch(() => "");
+	const text = textIn(parsePage(html).querySelector(`[${WAITING}]`));
+	if (!text || !isWaiting()) return;
+	if (isCertain) dropFlash();
+	showFlash(text);
+}
+
+/** Returns the message that a flash region lists for this tab. @param {Element | null} region @returns {string | undefined} */
+const textIn = (region) => JSON.parse(region?.getAttribute(WAITING) ?? "{}")[tab];
 
 /** Deletes the message that waits for this tab. */
 export function dropFlash() {

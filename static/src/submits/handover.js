@@ -44,6 +44,7 @@ const showsChoice = ({ field }) => !!field.closest("lockstep-combobox")?.querySe
  * @param {boolean} isReset the form shows its rendering after the commit. Otherwise that is loaded.
  */
 export async function dropSentTexts(accepted, later, isReset) {
+	if (accepted.leavesForm) return; // typing on is a correction there, also if it makes the form stay
 	// A field that has shown a stored value will most likely show the new one, so it is not worth a request.
 	if (!isReset && !repeatedTexts(accepted, later(), false).some(({ wasEmpty }) => wasEmpty)) return;
 	const rendering = isReset ? accepted.form : await copyAfter(accepted);
@@ -56,9 +57,8 @@ export async function dropSentTexts(accepted, later, isReset) {
 	}
 }
 
-/** A form that is left has no copy, because typing on is a correction there. @param {Submission} accepted */
+/** @param {Submission} accepted */
 async function copyAfter(accepted) {
-	if (accepted.leavesForm) return;
 	const { form, from, leadsAway, current } = accepted;
 	const address = leadsAway ? current.answer.next : from;
 	if (!copies.has(accepted)) copies.set(accepted, fetchCopy(form, AbortSignal.timeout(PATIENCE), address));

@@ -2,6 +2,7 @@
 // only through the Navigation API, and a download not at all.
 
 import { announce } from "../page/events.js";
+import { fetchWaitingFlash } from "../page/flash.js";
 
 const PATIENCE = 10000; // ms after which a page that is still there probably stays
 
@@ -30,7 +31,7 @@ export class Departure {
 			else this.#stay(true);
 		});
 		if (!announce(document, "navigate", { url: url.href }, { cancelable: true })) {
-			if (!isVisit) this.#stay(true);
+			if (!isVisit) this.#end(true); // the application can bring the page itself
 		} else if (url.hash && url.href.split("#")[0] === location.href.split("#")[0]) {
 			location.assign(url);
 			this.#stay(true);
@@ -77,6 +78,13 @@ export class Departure {
 
 	/** @param {boolean} isCertain */
 	#stay(isCertain) {
+		// A visit that has shown its page takes the message first.
+		if (!this.#watch.signal.aborted) setTimeout(() => fetchWaitingFlash(isCertain));
+		this.#end(isCertain);
+	}
+
+	/** @param {boolean} isCertain */
+	#end(isCertain) {
 		if (this.#watch.signal.aborted) return;
 		this.#watch.abort();
 		this.#isLoading &&= !isCertain;

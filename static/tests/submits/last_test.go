@@ -191,6 +191,25 @@ func TestS48_FormThatIsLeftSendsNoPartOfAText(t *testing.T) {
 	}
 }
 
+func TestS48_FormThatStaysOnlyForLaterTypingKeepsTheWholeText(t *testing.T) {
+	for _, e := range endings {
+		t.Run(e.name, func(t *testing.T) {
+			p := fixture.InChromium(t)
+			p.AnswerDialogs(false)
+			answer := e.answer
+			answer.Flash = "Added."
+			s := openTeaSite(t, p, e.attributes, inDialog, answer, e.option)
+			release := s.hold(fixture.IsSubmit)
+			p.Type("#x", "Tea po\rt")
+			release()
+			p.WaitFor(noFormIsBusy)
+			fixture.WantJS(t, p, `x.value`, "Tea pot")
+			p.WaitText("dialog [data-ls-flash]", "Added.")
+			s.WantNotes("a", "Tea po")
+		})
+	}
+}
+
 func TestS48_FormThatIsLeftKeepsNoPartOfATextInItsDraft(t *testing.T) {
 	p := fixture.InChromium(t)
 	s := openTeaSite(t, p, withVisits, inDialog, toList)
