@@ -213,6 +213,12 @@ function onSecondKey(event, control) {
 	until = event.timeStamp + SOON;
 }
 
+/** Space clicks when it is released, and the page can have changed since the key went down. @param {KeyboardEvent} event */
+function onKeyUp(event) {
+	const isClick = event.key === " " && submitButtonOf(event.target);
+	if (isClick && first?.kind === "key") onSecondKey(event, controlOf(event.target));
+}
+
 /** Makes the next key or tap a press of its own, because the user has done something else. */
 function endWait() {
 	until = 0;
@@ -236,6 +242,7 @@ export function watchPresses() {
 	addEventListener("mousedown", onMouse, true); // it would move the focus
 	addEventListener("click", onMouse, true);
 	addEventListener("keydown", onKey, true);
+	addEventListener("keyup", onKeyUp, true);
 	addEventListener("input", onInput, true);
 	addEventListener("lockstep:visit", noteOtherRows, true);
 	// A form needs no button, and Lockstep.submit dispatches no event.

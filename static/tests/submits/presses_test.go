@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/a-h/templ"
+	"github.com/chromedp/cdproto/input"
 
 	"github.com/lockstep-go/lockstep/static/internal/fixture"
 	"github.com/lockstep-go/lockstep/views"
@@ -95,6 +96,24 @@ func TestS48_RepeatedPressDoesNotSendTheFormAfterItsReset(t *testing.T) {
 		}
 		s.WantNotes("a", want...)
 	})
+}
+
+func TestS48_SecondSpaceDoesNotSendAFormThatIsResetWhileTheKeyIsDown(t *testing.T) {
+	page := fixture.InChromium(t)
+	s := pressSite(t, pressForm("x", fixture.NoteFields("x")))
+	p := openPresser(s, page)
+	space := func(kind input.DispatchKeyEventType) {
+		page.Do(fixture.Step(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: kind, Key: " ", Code: "Space", WindowsVirtualKeyCode: 32}))
+	}
+	arrived, release := s.HoldFirst(fixture.IsSubmit)
+	p.Type("#x", "Ann\t ")
+	arrived()
+	space("keyDown")
+	release()
+	p.wantSubmits(t, 1)
+	space("keyUp")
+	p.wantSubmits(t, 0)
+	s.WantNotes("a", "Ann")
 }
 
 func TestS48_PressIsNoRepeatAfterAPauseOrAnEntry(t *testing.T) {
