@@ -140,12 +140,12 @@ export function dropSignIn(key) {
 		changeDrafts((drafts) => drafts.filter((draft) => draft.key !== key));
 }
 
-/** Forgets the drafts of the forms that have stayed in the page after all. */
-export function dropDraftsOfPage() {
+/** Forgets the drafts of the forms that have stayed in the page after all. @param {string} address at which they were kept */
+export function dropDraftsOfPage(address) {
 	isSigningIn = false;
 	const formFor = formsOf(page);
 	const hasStayed = (/** @type {Draft} */ draft) =>
-		draft.load === THIS_LOAD && draft.address === addressNow() && formFor(draft);
+		draft.load === THIS_LOAD && draft.address === address && formFor(draft);
 	changeDrafts((drafts) => drafts.filter((draft) => draft.key || !hasStayed(draft)));
 }
 

@@ -20,12 +20,13 @@ import { all, dom } from "../page/dom.js";
 import { recordOf, retire } from "../page/record.js";
 import { formsLeftBy } from "../updates/keepers.js";
 import { findRoot } from "./addresses.js";
-import { awaitsPage, isCurrent, keepsPositions, savedPosition, shownAddress } from "./position.js";
+import { awaitsPage, isCurrent, keepsPositions, returnAddress, savedPosition, shownAddress } from "./position.js";
 
 /** Selects what shows that the page has asked the user to reload it. */
 const ASKS_FOR_RELOAD = ".ls-notice button,[data-ls-status=denied],[data-ls-status=outdated]";
 
 let isReloading = false; // for a deploy
+let keptAt = ""; // the address under which the document was last kept whole
 
 /**
  * Returns the forms that a visit removes.
@@ -43,16 +44,16 @@ export function leavingForms(root, { url, page, change, closedForms }) {
  * Shows a fetched page. The forms that leave are kept as drafts, and those of the new page get theirs.
  * @param {Element} root
  * @param {import("./served.js").Fetched} fetched
- * @param {{cause: string, url: string}} visit
+ * @param {{cause: string, url: string, wayBack: string}} visit wayBack is the returnAddress of the page that leaves
  * @param {() => Element} show returns the new root
  */
-export function withDrafts(root, fetched, { cause, url }, show) {
+export function withDrafts(root, fetched, { cause, url, wayBack }, show) {
 	const [from, to] = [shownAddress(), fetched.url].map(pathAndQuery);
 	const isMorph = fetched.change === "morph";
 	if (isMorph && from === to && !fetched.closedForms.length) return show(); // it is an update of the page
 	const forms = leavingForms(root, fetched);
-	noteLeaving(from);
-	keepDrafts(forms, from, { root: isMorph ? undefined : root });
+	for (const address of new Set([from, wayBack])) noteLeaving(address);
+	keepDrafts(forms, wayBack, { root: isMorph ? undefined : root });
 	const missed = isMorph ? forms.filter((form) => !isAbandoned(form)) : [];
 	const left = missed.map((form) => ({ record: recordOf(form), texts: textsOf(unsentIn(form)) }));
 	if (isMorph) forms.forEach(retire);
@@ -82,8 +83,9 @@ function onStatus({ target }) {
 
 /** Keeps the drafts before a load, or before the browser may discard the tab. @param {boolean} isForced */
 function keepPage(isForced) {
-	noteLeaving(addressNow());
-	keepDrafts(all(document.documentElement, FORM), addressNow(), { byLoad: true, isForced });
+	keptAt = returnAddress();
+	for (const address of new Set([addressNow(), keptAt])) noteLeaving(address);
+	keepDrafts(all(document.documentElement, FORM), keptAt, { byLoad: true, isForced });
 }
 
 /** Gives a document that the browser has loaded its drafts. */
@@ -111,9 +113,10 @@ export function watchDrafts() {
 	addEventListener("pageshow", ({ persisted }) => {
 		if (!persisted) return;
 		refillKeptPage();
-		dropDraftsOfPage();
+		dropDraftsOfPage(keptAt);
 		quoteOtherLoads();
 	});
-	addEventListener("visibilitychange", () => (document.hidden ? keepPage(false) : dropDraftsOfPage()), true);
+	const onVisibility = () => (document.hidden ? keepPage(false) : dropDraftsOfPage(returnAddress()));
+	addEventListener("visibilitychange", onVisibility, true);
 	addEventListener("lockstep:status", onStatus, true); // the event of a scope does not bubble
 }

@@ -1,8 +1,8 @@
 // Saves in each history entry how far its page is scrolled, and returns there after Back, Forward and a reload.
 
-import { followBrowser, lastShown, noteShown } from "../page/address.js";
+import { followBrowser, lastShown, noteShown, pathAndQuery } from "../page/address.js";
 import { loadLazyScopes, seenLazyScopes } from "../updates/lazy.js";
-import { setPosition, write } from "./history.js";
+import { address, setPosition, write } from "./history.js";
 import { GESTURES, untilArrival } from "./lazy.js";
 import { countPages, findAnchor, restorePages, scrollToAnchor } from "./paging.js";
 
@@ -55,6 +55,12 @@ export function changeEntry(isBehind) {
 
 /** Reports whether Back or Forward has chosen a history entry whose page is not shown yet. */
 export const awaitsPage = () => state === "behind";
+
+/**
+ * Returns the address at which Back or Forward finds the page again. That is not the address of what it shows if a link
+ * has overtaken a filter, which still gets its history entry.
+ */
+export const returnAddress = () => pathAndQuery(awaitsPage() ? shownAddress() : new URL(address()));
 
 /** Reports whether the page is that of the current history entry, and has all that its position needs. */
 export const isCurrent = () => state === "current";

@@ -37,6 +37,7 @@ import {
 	currentPosition,
 	endRestoring,
 	restorePosition,
+	returnAddress,
 	saveBeforeLeaving,
 	savedPosition,
 	savePosition,
@@ -211,11 +212,12 @@ export async function go(visit) {
 	const fetched = { url, response, page, change, isModal, keepsBehind, keptLists, closedForms: closedForms() };
 	if (visit.cause !== "renewal" && !isAllowed(root, fetched)) return stay();
 	writeSkippedEntry(visit);
+	const wayBack = returnAddress();
 	if (!writeEntry(visit, fetched)) return leave(visit, url, page);
 	enter("idle");
 	markFresh(stale);
 	try {
-		arrive(visit, fetched, root);
+		arrive({ ...visit, wayBack }, fetched, root);
 	} catch (error) {
 		cancel();
 		throw error;
@@ -337,7 +339,7 @@ function writeEntry({ cause, position }, { url, response, change }) {
 
 /**
  * Shows a fetched page, and does what a browser does after a load.
- * @param {Visit} visit
+ * @param {Visit & {wayBack: string}} visit see withDrafts
  * @param {Fetched} fetched
  * @param {Element} oldRoot
  */

@@ -158,6 +158,30 @@ func TestSearchOutlastsALinkThatTheUserDeclines(t *testing.T) {
 	s.want("q=tea")
 }
 
+func TestS47_EntriesReturnAfterALinkThatHasOvertakenAFilter(t *testing.T) {
+	// Chromium keeps no page with this listener, and restores no form that a widget has changed.
+	const preventKeeping = `addEventListener("unload", () => {}); note.before(Object.assign(document.createElement("input"), {name: "widget"}))`
+	for _, c := range []struct{ name, filter, link, query, script string }{
+		{"tab and visit", "#draft", "#item", "status=draft", ""},
+		{"search and visit", "tea", "#item", "q=tea", ""},
+		{"load, and the browser keeps the page", "#draft", "#away", "status=draft", ""},
+		{"load, and Back loads the page again", "#draft", "#away", "status=draft", preventKeeping},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
+				s := openShelf(t, p, "/shelf")
+				p.Eval(`note.form.removeAttribute("data-ls-warns");`+c.script, nil)
+				p.Type("#note", "half a note")
+				s.quickly(c.filter, c.link)
+				p.WaitFor(`!window.q && document.readyState === "complete"`)
+				p.Eval(fixture.GoBack, nil)
+				s.want(c.query)
+				fixture.WaitJS(p, `note.value`, "half a note")
+			})
+		})
+	}
+}
+
 func TestRowThatIsOpenedDuringASearchKeepsTheSearch(t *testing.T) {
 	fixture.InEachBrowserIfFull(t, func(t *testing.T, p fixture.Window) {
 		s := openShelf(t, p, "/shelf")
