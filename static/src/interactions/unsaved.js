@@ -10,7 +10,7 @@ import { RESEND } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { translate } from "../page/translate.js";
 import { cancelAllNextPages, prepareVisit } from "../submits/order.js";
-import { hasUnanswered } from "../submits/submit.js";
+import { dropLateEntries, hasUnanswered } from "../submits/submit.js";
 import { guards } from "../visits/guards.js";
 import { endAutosave, hasFailed, saveAll } from "./autosave.js";
 
@@ -28,9 +28,10 @@ function isUnsaved(form) {
 
 const unsavedForms = () => all(document.documentElement, FORM).filter(isUnsaved);
 
-/** Sends the waiting autosaves, and reports whether a load would lose anything. */
+/** Settles the entries that need no question, and reports whether a load would lose any others. */
 function losesByLoad() {
 	saveAll();
+	dropLateEntries(all(document.documentElement, FORM));
 	return hasUnanswered() || !!document.querySelector(RESEND) || unsavedForms().length > 0;
 }
 
@@ -72,6 +73,7 @@ export function watchUnsaved() {
 		allowsLoad,
 		allows(lost) {
 			saveAll(); // submits outlast a visit, and the next page shows their refusals
+			dropLateEntries(lost);
 			const unsaved = lost.filter(isUnsaved);
 			if (unsaved.length && !ask()) return false;
 			abandon(unsaved);

@@ -41,13 +41,14 @@ const showsChoice = ({ field }) => !!field.closest("lockstep-combobox")?.querySe
  * Drops the repeated texts whose fields are rendered empty. It can be called several times.
  * @param {Submission} accepted
  * @param {() => Submission[]} later returns the submits of its form that follow it
- * @param {boolean} isReset the form shows its rendering after the commit. Otherwise that is loaded.
+ * @param {boolean} isReset the form shows its rendering after the commit. Otherwise that is loaded, and also if the submit
+ *     leads away: its form can have stayed only because the user has typed on.
  */
 export async function dropSentTexts(accepted, later, isReset) {
-	if (accepted.leavesForm) return; // typing on is a correction there, also if it makes the form stay
+	const needsCopy = !isReset || accepted.leadsAway;
 	// A field that has shown a stored value will most likely show the new one, so it is not worth a request.
-	if (!isReset && !repeatedTexts(accepted, later(), false).some(({ wasEmpty }) => wasEmpty)) return;
-	const rendering = isReset ? accepted.form : await copyAfter(accepted);
+	if (needsCopy && !repeatedTexts(accepted, later(), isReset).some(({ wasEmpty }) => wasEmpty)) return;
+	const rendering = needsCopy ? await copyAfter(accepted) : accepted.form;
 	if (!rendering) return;
 	const followers = later();
 	for (const sent of repeatedTexts(accepted, followers, isReset).filter((one) => isRenderedEmpty(one, rendering))) {
@@ -57,8 +58,9 @@ export async function dropSentTexts(accepted, later, isReset) {
 	}
 }
 
-/** @param {Submission} accepted */
+/** A form that is left has no copy, because typing on is a correction there. @param {Submission} accepted */
 async function copyAfter(accepted) {
+	if (accepted.leavesForm) return;
 	const { form, from, leadsAway, current } = accepted;
 	const address = leadsAway ? current.answer.next : from;
 	if (!copies.has(accepted)) copies.set(accepted, fetchCopy(form, AbortSignal.timeout(PATIENCE), address));

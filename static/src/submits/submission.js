@@ -285,15 +285,22 @@ export class Submission {
 		this.end({ status: "accepted", next });
 	}
 
+	/** Reports that the submit is not sent. @param {Parameters<Submission["giveUpEntries"]>} details */
+	reportDropped(...details) {
+		this.current.change?.drop();
+		this.giveUpEntries(...details);
+		this.end({ status: "refused", code: "not_sent", message: notSavedText() });
+	}
+
 	/**
-	 * Reports that the submit is not sent, and quotes what differs from the accepted one. The form is about to leave, so both
-	 * stand outside of it.
+	 * Tells the user that its entries are not saved, and quotes what differs from the accepted submit. The form is about to
+	 * leave, so both stand outside of it.
 	 * @param {Submission} accepted
 	 * @param {boolean} isLeaving the next page is still to come
 	 * @param {boolean} [hasOtherRows] the user has asked for rows that the form need not show yet
 	 */
-	reportDropped(accepted, isLeaving, hasOtherRows) {
-		const message = translate("Your later changes were not saved.");
+	giveUpEntries(accepted, isLeaving, hasOtherRows) {
+		const message = notSavedText();
 		accepted.#posted ??= accepted.snapshot;
 		const stored = lostTexts(accepted.#posted, null, true);
 		const texts = lostTexts(this.snapshot, null, true).filter((text) => !stored.includes(text));
@@ -302,13 +309,11 @@ export class Submission {
 			showQuote(message);
 			quote(undefined, texts);
 		};
-		this.current.change?.drop();
 		// If the page stays after all, the reset for the accepted submit empties the form.
 		Object.assign(accepted, { snapshot: this.snapshot, texts: this.texts });
 		if (hasSameEntries(this.snapshot, snapshotOf(this.element))) setSubmitted(this.element, true); // no draft invites a second record
 		const isInDialog = accepted.from === addressNow(); // closing it leads to another page too
 		if (isChanged) reportOnNextPage(this, message, show, isLeaving || isInDialog);
-		this.end({ status: "refused", code: "not_sent", message });
 	}
 
 	/** Drops the submit that has waited for rows while this one has ended its dialog. The form was kept for it, and is reset now. */
@@ -367,6 +372,8 @@ function withoutConsequences({ flash, leave, user, file, ...answer }) {
 	if (leave) return { reply: "declined", code: answer.code, message: answer.message };
 	return file ? unclear() : answer;
 }
+
+const notSavedText = () => translate("Your later changes were not saved.");
 
 /** The time from a click or "Send again" until its outcome. */
 class Try {

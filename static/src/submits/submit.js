@@ -3,7 +3,7 @@
 
 import { ENTRIES, formOf } from "../fields/fields.js";
 import { noteSubmit, resetSent, scriptedIn } from "../fields/snapshot.js";
-import { setSubmitted } from "../fields/unsaved.js";
+import { isSubmitted, setSubmitted } from "../fields/unsaved.js";
 import { preventRestoring } from "../forms/acceptance.js";
 import { EDIT } from "../forms/controls.js";
 import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
@@ -102,6 +102,19 @@ export function openInDialog(form, button) {
 		.filter((one) => isBusy(one) && one.opening && one.opening === numbers.get(dialog))
 		.flatMap((one) => submissions.get(one.id) ?? [])
 		.filter((one) => one.element === form && one.isBy(button));
+}
+
+/**
+ * Gives up what the user has typed after the last submit of a dialog with an address, as if they had submitted it. A form
+ * that stayed for these entries would store a second record.
+ * @param {HTMLFormElement[]} forms are about to leave
+ */
+export function dropLateEntries(forms) {
+	for (const submit of state.submits.filter((one) => one.opening && one.leadsAway && one.since === "edit")) {
+		const [accepted, form] = [submissions.get(submit.id), formOfSubmit(submit)];
+		if (!accepted || !form || !isBusy(submit) || !forms.includes(form) || isSubmitted(form)) continue;
+		new Submission(form, {}).giveUpEntries(accepted, true);
+	}
 }
 
 /**

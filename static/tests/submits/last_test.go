@@ -103,6 +103,17 @@ func TestS48_DialogWithAnAddressSendsNoSubmitAfterItsLast(t *testing.T) {
 				wantOneTea(t, s)
 			})
 		}
+		for _, attributes := range []string{withVisits, ""} {
+			t.Run("without a second Enter "+attributes, func(t *testing.T) {
+				s := openTeaSite(t, p, attributes, inDialog, toList, views.FormWarnsUnsaved())
+				p.Eval(`confirm = () => false; 0`, nil)
+				release := s.hold(fixture.IsSubmit)
+				p.Type("#x", "Tea po\rt")
+				release()
+				wantOneTea(t, s)
+				p.WaitFor(`document.body.innerText.includes("Added.")`)
+			})
+		}
 		t.Run("while the next page loads", func(t *testing.T) {
 			s := openTeaSite(t, p, withVisits, inDialog, toList, views.FormWarnsUnsaved())
 			release := s.hold(func(r *http.Request) bool { return *r.URL == url.URL{Path: "/teas"} && !fixture.IsSubmit(r) })
@@ -192,19 +203,25 @@ func TestS48_FormThatIsLeftSendsNoPartOfAText(t *testing.T) {
 }
 
 func TestS48_FormThatStaysOnlyForLaterTypingKeepsTheWholeText(t *testing.T) {
-	for _, e := range endings {
-		t.Run(e.name, func(t *testing.T) {
+	for _, c := range []struct {
+		name, attributes, around string
+		answer                   web.Answer
+		option                   views.FormOption
+	}{
+		{"declined visit", withVisits, "", toList, views.FormWarnsUnsaved()},
+		{"declined load", "", "", toList, views.FormWarnsUnsaved()},
+		{"dialog that would close", withVisits, inDialog, web.Answer{Stay: true, Flash: "Added."}, views.FormClosesDialog()},
+	} {
+		t.Run(c.name, func(t *testing.T) {
 			p := fixture.InChromium(t)
 			p.AnswerDialogs(false)
-			answer := e.answer
-			answer.Flash = "Added."
-			s := openTeaSite(t, p, e.attributes, inDialog, answer, e.option)
+			s := openTeaSite(t, p, c.attributes, c.around, c.answer, c.option)
 			release := s.hold(fixture.IsSubmit)
 			p.Type("#x", "Tea po\rt")
 			release()
 			p.WaitFor(noFormIsBusy)
 			fixture.WantJS(t, p, `x.value`, "Tea pot")
-			p.WaitText("dialog [data-ls-flash]", "Added.")
+			p.WaitFor(`document.body.innerText.includes("Added.")`)
 			s.WantNotes("a", "Tea po")
 		})
 	}
@@ -212,7 +229,7 @@ func TestS48_FormThatStaysOnlyForLaterTypingKeepsTheWholeText(t *testing.T) {
 
 func TestS48_FormThatIsLeftKeepsNoPartOfATextInItsDraft(t *testing.T) {
 	p := fixture.InChromium(t)
-	s := openTeaSite(t, p, withVisits, inDialog, toList)
+	s := openTeaSite(t, p, withVisits, "<dialog open>", toList)
 	release := s.hold(fixture.IsSubmit)
 	p.Type("#x", "Tea po\rt")
 	release()
