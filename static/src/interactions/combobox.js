@@ -42,7 +42,7 @@ class ComboboxElement extends HTMLElement {
 	#listed = ""; // the options in the list, as a text to compare
 	/** @type {Choice | undefined} what typing has ended, until the user chooses again or leaves the field empty */
 	#ended;
-	#awaitsMatch = false; // the user has left a text whose results have not arrived
+	#awaitsMatch = false; // the user has left a text, or pressed Enter in it, before its results have arrived
 
 	constructor() {
 		super();
@@ -254,6 +254,7 @@ class ComboboxElement extends HTMLElement {
 		if (target !== this.#input) return this.show();
 		if (this.#select.value) this.#ended = { value: this.#select.value, text: this.#label };
 		this.#label = "";
+		this.#awaitsMatch = false;
 		this.#isOpen = (this.#offersFirst || !!this.#input.value.trim()) && document.activeElement === target;
 		this.#choose("");
 	}
@@ -266,6 +267,7 @@ class ComboboxElement extends HTMLElement {
 		if (key === "ArrowDown" || key === "ArrowUp") this.#move(event.altKey ? 0 : key === "ArrowDown" ? 1 : -1);
 		else if (key === "Enter" && isActive) this.#choose(this.#active);
 		else if (key === "Enter" && this.#match) this.#choose(this.#match);
+		else if (key === "Enter" && this.#isSearch && !this.#isAnswered) this.#awaitMatch();
 		else if (key === "Tab" && isActive && !this.#select.value) return this.#choose(this.#active);
 		else if (key === "Escape" && (!this.#list.hidden || this.#status.textContent)) this.#close();
 		else if (key === "Escape" && this.hasEndedChoice) this.#restore();
@@ -274,6 +276,12 @@ class ComboboxElement extends HTMLElement {
 			return this.show();
 		}
 		event.preventDefault(); // Enter submits no form, and Escape closes no dialog
+	}
+
+	/** Chooses the record whose label is the text when the results arrive. It repeats a search that has failed. */
+	#awaitMatch() {
+		this.#awaitsMatch = true;
+		this.#move(0);
 	}
 
 	/** Opens the list, and makes the next or the previous option the active one. @param {number} step */

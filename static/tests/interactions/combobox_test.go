@@ -256,6 +256,22 @@ func TestComboboxChoosesTheRecordWhoseWholeLabelIsTyped(t *testing.T) {
 	})
 }
 
+func TestComboboxChoosesAfterAnEnterThatPrecedesItsResults(t *testing.T) {
+	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
+		for keys, want := range map[string]string{"71\r": "Buyer 471|471|false|", "7\r1": "Buyer 471||true|"} {
+			s.start(p, "/search")
+			pasteOver(p, buyerField, "Buyer 4")
+			p.WaitFor(`quote.querySelector("[data-ls-results]").dataset.lsResults === "Buyer 4"`)
+			rendered, release := s.holdRendering()
+			p.Keys(keys)
+			rendered()
+			release()
+			p.WaitFor(`quote.querySelector("[data-ls-results]").dataset.lsResults === "Buyer 471"`)
+			waitBuyer(p, want)
+		}
+	})
+}
+
 func TestComboboxThatIsLeftBeforeItsResultsChoosesOrTells(t *testing.T) {
 	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
 		s.start(p, "/search")
