@@ -263,11 +263,14 @@ class ComboboxElement extends HTMLElement {
 	#onKeyDown(event) {
 		if (event.target !== this.#input || event.isComposing || event.ctrlKey || event.metaKey) return;
 		const { key } = event;
+		// Any key ends the wait for a match. A second Enter means to submit, and the browser says why it cannot.
+		const isEarly = this.#isSearch && !this.#isAnswered && !this.#awaitsMatch;
+		this.#awaitsMatch = false;
 		const isActive = this.#isOpen && this.#options.some(({ value }) => value === this.#active);
 		if (key === "ArrowDown" || key === "ArrowUp") this.#move(event.altKey ? 0 : key === "ArrowDown" ? 1 : -1);
 		else if (key === "Enter" && isActive) this.#choose(this.#active);
 		else if (key === "Enter" && this.#match) this.#choose(this.#match);
-		else if (key === "Enter" && this.#isSearch && !this.#isAnswered) this.#awaitMatch();
+		else if (key === "Enter" && isEarly) this.#awaitMatch();
 		else if (key === "Tab" && isActive && !this.#select.value) return this.#choose(this.#active);
 		else if (key === "Escape" && (!this.#list.hidden || this.#status.textContent)) this.#close();
 		else if (key === "Escape" && this.hasEndedChoice) this.#restore();

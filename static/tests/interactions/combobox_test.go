@@ -257,17 +257,26 @@ func TestComboboxChoosesTheRecordWhoseWholeLabelIsTyped(t *testing.T) {
 }
 
 func TestComboboxChoosesAfterAnEnterThatPrecedesItsResults(t *testing.T) {
+	cases := []struct{ name, keys, arrows, want string }{
+		{"Enter", "71\r", "", "Buyer 471|471|false|"},
+		{"typing on", "7\r1", "", "Buyer 471||true|"},
+		{"an arrow", "71\r", "v", "Buyer 471||true|"},
+		{"a second Enter, which the browser refuses", "71\r\r", "", "Buyer 471||true| invalid"},
+	}
 	withQuoteSite(t, func(t *testing.T, s quoteSite, p fixture.Window) {
-		for keys, want := range map[string]string{"71\r": "Buyer 471|471|false|", "7\r1": "Buyer 471||true|"} {
+		for _, c := range cases {
+			t.Log(c.name)
 			s.start(p, "/search")
+			p.Eval(`window.told = ""; addEventListener("invalid", () => { told = " invalid" }, true)`, nil)
 			pasteOver(p, buyerField, "Buyer 4")
 			p.WaitFor(`quote.querySelector("[data-ls-results]").dataset.lsResults === "Buyer 4"`)
 			rendered, release := s.holdRendering()
-			p.Keys(keys)
+			p.Keys(c.keys)
+			pressArrows(p, c.arrows)
 			rendered()
 			release()
 			p.WaitFor(`quote.querySelector("[data-ls-results]").dataset.lsResults === "Buyer 471"`)
-			waitBuyer(p, want)
+			fixture.WaitJS(p, buyerState+` + told`, c.want)
 		}
 	})
 }
