@@ -31,7 +31,7 @@ const unsavedForms = () => all(document.documentElement, FORM).filter(isUnsaved)
 /** Settles the entries that need no question, and reports whether a load would lose any others. */
 function losesByLoad() {
 	saveAll();
-	dropLateEntries(all(document.documentElement, FORM));
+	dropLateEntries();
 	return hasUnanswered() || !!document.querySelector(RESEND) || unsavedForms().length > 0;
 }
 

@@ -2,6 +2,7 @@
 
 import { hasSameEntries, valueIn } from "../fields/snapshot.js";
 import { fetchCopy, PATIENCE } from "../forms/copy.js";
+import { addressNow } from "../page/address.js";
 import { recordOf } from "../page/record.js";
 import { dropFromField, isInField, isRenderedEmpty } from "../forms/texts.js";
 import { countsEachClick } from "./buttons.js";
@@ -41,11 +42,11 @@ const showsChoice = ({ field }) => !!field.closest("lockstep-combobox")?.querySe
  * Drops the repeated texts whose fields are rendered empty. It can be called several times.
  * @param {Submission} accepted
  * @param {() => Submission[]} later returns the submits of its form that follow it
- * @param {boolean} isReset the form shows its rendering after the commit. Otherwise that is loaded, and also if the submit
- *     leads away: its form can have stayed only because the user has typed on.
+ * @param {boolean} isReset the form shows its rendering after the commit. Otherwise that is loaded.
  */
 export async function dropSentTexts(accepted, later, isReset) {
-	const needsCopy = !isReset || accepted.leadsAway;
+	// A form that should have left can have stayed only because the user has typed on. Its own rendering then says nothing.
+	const needsCopy = !isReset || (accepted.leadsAway && accepted.from === addressNow());
 	// A field that has shown a stored value will most likely show the new one, so it is not worth a request.
 	if (needsCopy && !repeatedTexts(accepted, later(), isReset).some(({ wasEmpty }) => wasEmpty)) return;
 	const rendering = needsCopy ? await copyAfter(accepted) : accepted.form;

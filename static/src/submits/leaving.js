@@ -31,7 +31,7 @@ export class Departure {
 			else this.#stay(true);
 		});
 		if (!announce(document, "navigate", { url: url.href }, { cancelable: true })) {
-			if (!isVisit) this.#end(true); // the application can bring the page itself
+			if (!isVisit) this.#stay(true);
 		} else if (url.hash && url.href.split("#")[0] === location.href.split("#")[0]) {
 			location.assign(url);
 			this.#stay(true);
@@ -78,15 +78,9 @@ export class Departure {
 
 	/** @param {boolean} isCertain */
 	#stay(isCertain) {
-		// A visit that has shown its page takes the message first.
-		if (!this.#watch.signal.aborted) setTimeout(() => fetchWaitingFlash(isCertain));
-		this.#end(isCertain);
-	}
-
-	/** @param {boolean} isCertain */
-	#end(isCertain) {
 		if (this.#watch.signal.aborted) return;
 		this.#watch.abort();
+		if (this.#isLoading) fetchWaitingFlash(isCertain);
 		this.#isLoading &&= !isCertain;
 		this.#onStay(isCertain);
 	}

@@ -1,11 +1,13 @@
 // What the page knows about one submit apart from its state: its form, its data, its requests, and how it shows the answer.
 
+import { isField } from "../fields/fields.js";
+import { hasEntry } from "../fields/notes.js";
 import { hasSameEntries, lostTexts, setValueIn, snapshotOf, valueIn } from "../fields/snapshot.js";
-import { setSubmitted } from "../fields/unsaved.js";
+import { controlsIn, setSubmitted } from "../fields/unsaved.js";
 import { showAcceptance } from "../forms/acceptance.js";
 import { TOKEN, EDIT } from "../forms/controls.js";
 import { onFormData } from "../forms/edits.js";
-import { quote } from "../forms/quote.js";
+import { quote, textsOf } from "../forms/quote.js";
 import { quoteEntries, showQuietRefusal, showRefusal } from "../forms/refusal.js";
 import { addressOf, headersOf } from "../forms/request.js";
 import { Save } from "../forms/save.js";
@@ -304,7 +306,10 @@ export class Submission {
 		accepted.#posted ??= accepted.snapshot;
 		const stored = lostTexts(accepted.#posted, null, true);
 		const texts = lostTexts(this.snapshot, null, true).filter((text) => !stored.includes(text));
-		const isChanged = hasOtherRows || !hasSameEntries(accepted.#posted, this.snapshot);
+		// A snapshot lacks editors, so their entries cannot be compared, and count as changed.
+		const editors = controlsIn(this.element).filter((control) => !isField(control) && hasEntry(control));
+		texts.push(...textsOf(editors));
+		const isChanged = hasOtherRows || editors.length > 0 || !hasSameEntries(accepted.#posted, this.snapshot);
 		const show = () => {
 			showQuote(message);
 			quote(undefined, texts);

@@ -107,12 +107,12 @@ export function openInDialog(form, button) {
 /**
  * Gives up what the user has typed after the last submit of a dialog with an address, as if they had submitted it. A form
  * that stayed for these entries would store a second record.
- * @param {HTMLFormElement[]} forms are about to leave
+ * @param {HTMLFormElement[]} [forms] are about to leave. Without them, the whole document is.
  */
 export function dropLateEntries(forms) {
 	for (const submit of state.submits.filter((one) => one.opening && one.leadsAway && one.since === "edit")) {
 		const [accepted, form] = [submissions.get(submit.id), formOfSubmit(submit)];
-		if (!accepted || !form || !isBusy(submit) || !forms.includes(form) || isSubmitted(form)) continue;
+		if (!accepted || !form || !isBusy(submit) || forms?.includes(form) === false || isSubmitted(form)) continue;
 		new Submission(form, {}).giveUpEntries(accepted, true);
 	}
 }
@@ -472,6 +472,7 @@ function onUpdate(/** @type {Event} */ event) {
 function onVisit() {
 	for (const submission of submissions.values()) {
 		submission.hasLeft ||= !isOnPath(submission.from);
+		for (const sent of submission.texts) sent.isIntact &&= sent.field.isConnected; // the new page's field does not have it
 		if (!submission.current.isOffered || findForm(submission)) continue;
 		submission.offerAgain();
 	}
@@ -538,4 +539,5 @@ export function watchForms() {
 	addEventListener("close", endOpening, true);
 	addEventListener("lockstep:visit", onVisit, true);
 	addEventListener("lockstep:update", onUpdate, true);
+	addEventListener("pagehide", () => dropLateEntries()); // before the listeners that keep drafts and messages
 }

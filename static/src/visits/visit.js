@@ -13,6 +13,7 @@ import { noteShown, pathAndQuery } from "../page/address.js";
 import { RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
+import { fetchWaitingFlash } from "../page/flash.js";
 import { releaseMessages } from "../page/messages.js";
 import { findModal } from "../page/modal.js";
 import { clearQuotes } from "../page/quotes.js";
@@ -253,6 +254,7 @@ export function stopWaiting() {
 function stay() {
 	keepOnly(filtersBeforeLink());
 	showModal();
+	fetchWaitingFlash(true);
 	if (!awaitsPage()) return;
 	const { navigation } = /** @type {any} */ (window);
 	const key = shownEntry();

@@ -227,6 +227,84 @@ func TestS48_FormThatStaysOnlyForLaterTypingKeepsTheWholeText(t *testing.T) {
 	}
 }
 
+func TestS48_UserWhoDeclinesALinkLearnsThatTheirSubmitIsStored(t *testing.T) {
+	p := fixture.InChromium(t)
+	p.AnswerDialogs(false)
+	s := openTeaSite(t, p, withVisits, inDialog+`<a id="help" href="/teas?help=1">Help</a>`, toList, views.FormWarnsUnsaved())
+	isHelp := func(r *http.Request) bool { return r.URL.Query().Has("help") }
+	answer := s.hold(fixture.IsSubmit)
+	p.Type("#x", "Tea po\rt")
+	p.Click("#help")
+	showHelp := s.hold(isHelp)
+	answer()
+	p.WaitFor(noFormIsBusy)
+	showHelp()
+	p.WaitFor(`document.body.innerText.includes("Added.")`)
+	fixture.WantJS(t, p, `x.value`, "Tea pot")
+}
+
+func TestS48_DialogQuotesWhatIsTypedWhileTheBrowserLoadsItsNextPage(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openTeaSite(t, p, "", inDialog, toList, views.FormWarnsUnsaved())
+	// The DevTools protocol holds commands during a load, so the page types the letter itself.
+	p.Eval(`addEventListener("beforeunload", () => document.execCommand("insertText", false, "t"))`, nil)
+	p.Type("#x", "Tea po\r")
+	p.WaitFor(isOnList)
+	fixture.WaitJS(p, messages, notSaved)
+	s.WantNotes("a", "Tea po")
+}
+
+func TestS48_DialogQuotesTheLaterTextOfAnEditor(t *testing.T) {
+	form := fixture.Within(views.Form(fixture.AddNote, "/teas", views.FormWarnsUnsaved()),
+		`<div id="x" contenteditable></div><button id="go">Add</button>`)
+	for name, clicksAgain := range map[string]bool{"typing on": false, "a second submit": true} {
+		t.Run(name, func(t *testing.T) {
+			p := fixture.InChromium(t)
+			s := openTeaSiteWith(t, p, withVisits, inDialog, toList, form)
+			p.Eval(`go.form.addEventListener("formdata", ({formData}) => formData.set("text", x.textContent))`, nil)
+			release := s.hold(fixture.IsSubmit)
+			p.Type("#x", "Tea po")
+			p.Click("#go")
+			p.Type("#x", "t")
+			if clicksAgain {
+				p.Click("#go")
+			}
+			release()
+			p.WaitFor(isOnList)
+			fixture.WaitJS(p, messages, notSaved)
+			s.WantNotes("a", "Tea po")
+		})
+	}
+}
+
+func TestS48_DialogThatItsNextPageShowsAgainTakesTheNextText(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openTeaSite(t, p, withVisits, inDialog, web.Answer{Next: "/teas?new=1&after=7"})
+	release := s.hold(fixture.IsSubmit)
+	p.Type("#x", "Tea\rCu")
+	release()
+	p.WaitFor(noFormIsBusy)
+	p.Keys("p\r")
+	p.WaitFor(noFormIsBusy)
+	s.WantNotes("a", "Tea", "Cup")
+}
+
+func TestS48_FormOnTheNextPageSendsItsWholeText(t *testing.T) {
+	p := fixture.InChromium(t)
+	s := openTeaSite(t, p, withVisits, onEachPage, toList)
+	answer := s.hold(fixture.IsSubmit)
+	p.Type("#x", "Milk\rMi")
+	// The first submit ends only when it has a copy of the page, which it requests after the visit.
+	p.Eval(`window.copy = Promise.withResolvers(); const real = fetch
+		window.fetch = async (url, options) => (location.search === "" && !options.method && await copy.promise, real(url, options)); 0`, nil)
+	answer()
+	p.WaitFor(`location.search === ""`)
+	p.Type("#x", "Milkshake\r")
+	p.Eval(`copy.resolve()`, nil)
+	p.WaitFor(noFormIsBusy)
+	s.WantNotes("a", "Milk", "Milkshake")
+}
+
 func TestS48_FormThatIsLeftKeepsNoPartOfATextInItsDraft(t *testing.T) {
 	p := fixture.InChromium(t)
 	s := openTeaSite(t, p, withVisits, "<dialog open>", toList)
