@@ -160,9 +160,17 @@ func TestRefusedScopesAskAgainInOneFrame(t *testing.T) {
 		}
 		return []fixture.Frame{fixture.OK(h)}
 	})
-	p := st.Visit()
-	if subs, frames := st.Count("sub"), st.Subscribes(); subs != 100 || frames > 10 {
-		t.Errorf("%d subscribes in %d frames, want 100 in a few", subs, frames)
+	p := chromiumtest.Open(t).Visitor(t)
+	// A busy machine receives the refusals far apart, so their waits begin together only after the last one.
+	p.BeforeEveryPage(`{ const real = setTimeout; window.waits = []
+		window.setTimeout = (f, ms) => ms >= 200 && ms < 300 ? waits.push({f, ms}) : real(f, ms) }`)
+	p.Goto(st.URL)
+	p.WaitFor(`waits.length === 50`)
+	fixture.WantJS(t, p, `new Set(waits.map(({ms}) => ms)).size`, "1")
+	p.Eval(`for (const {f} of waits) f()`, nil)
+	fixture.Connected(p)
+	if subs, frames := st.Count("sub"), st.Subscribes(); subs != 100 || frames != 2 {
+		t.Errorf("%d subscribes in %d frames, want 100 in 2", subs, frames)
 	}
 	p.Quiet()
 }
