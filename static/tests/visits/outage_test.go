@@ -14,6 +14,8 @@ import (
 
 const waitingText = "Waiting for the server. The page will load as soon as it answers."
 
+const isReconnecting = `document.documentElement.dataset.lsStatus === "reconnecting"`
+
 // shortPauses makes the pauses between tries last a few milliseconds.
 const shortPauses = `Math.random = () => 0.995`
 
@@ -72,7 +74,13 @@ func TestVisitWaitsForTheEndOfAnOutage(t *testing.T) {
 			for _, board := range []string{"1", "plain"} { // the second has no connection
 				load(p, s.URL+"/boards/"+board)
 				p.Eval(`window.marked = true`, nil)
-				s.fail(failure)
+				if board == "plain" {
+					s.fail(failure)
+				} else {
+					fixture.Connected(p)
+					s.fail(failure)
+					p.WaitFor(isReconnecting) // with a connection, the client would take a 502 for that of one page
+				}
 				p.Click("#two")
 				awaitNotice(p, waitingText)
 				s.Await("several tries", func() bool { return s.tries.Load() > 8 })
@@ -89,7 +97,7 @@ func TestWaitingVisitGoesOnWhenTheConnectionReturns(t *testing.T) {
 	openBoard(s.Stub, p, "1")
 	p.Eval(`modal.showModal(); Math.random = () => -1e4`, nil) // no pause ends
 	s.fail(answerWith(http.StatusBadGateway))
-	p.WaitFor(`document.documentElement.dataset.lsStatus === "reconnecting"`)
+	p.WaitFor(isReconnecting)
 	p.Click("#inner")
 	awaitNotice(p, waitingText)
 	p.Keys(escape)
@@ -104,6 +112,7 @@ func TestUserGivesUpAWaitingVisitByEscapeOrByTyping(t *testing.T) {
 	s, p := newOutageSite(t), fixture.InChromium(t)
 	openBoard(s.Stub, p, "1")
 	s.fail(answerWith(http.StatusBadGateway))
+	p.WaitFor(isReconnecting)
 	for _, keys := range []string{escape, "typed"} {
 		p.Click("#two")
 		awaitNotice(p, waitingText)
