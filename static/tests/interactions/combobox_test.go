@@ -16,7 +16,8 @@ const (
 	buyerField  = "[role=combobox]"
 	buyerStatus = "lockstep-combobox [role=status]"
 	// buyerState is an expression for the text of the combobox, the id that it submits, whether it is expanded, and its active option.
-	buyerState = `(box => [box.value, new FormData(box.form).get("buyer"), box.ariaExpanded,
+	// It makes no FormData: WebKit can run the client in the middle of that, and the client then cannot make its own.
+	buyerState = `(box => [box.value, box.form.elements.buyer.value, box.ariaExpanded,
 		document.getElementById(box.getAttribute("aria-activedescendant"))?.textContent].join("|"))(document.querySelector("[role=combobox]"))`
 )
 
