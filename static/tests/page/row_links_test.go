@@ -22,10 +22,11 @@ func TestClickOnATableReachesItsOwnRow(t *testing.T) {
 				fmt.Fprintf(&rows, `<tr><%s><a class="row" href="#%s">%[2]s</a></%[1]s><td id="%[2]s">text</td></tr>`, style.cell, name)
 			}
 			st := fixture.NewStub(t, `<link rel="stylesheet" href="/style.css"><div class="table"><table>
-				<thead><tr><th><a id="sort" href="#sort">Name</a></th><th>Text</th></tr></thead><tbody>`+rows.String()+`</tbody></table></div>`)
+				<thead><tr><th><a id="sort" href="#sort">Name</a></th><th>Text</th></tr></thead><tbody>`+rows.String()+`</tbody></table></div>
+				<a id="below" href="#below">Below</a>`)
 			st.Mux.HandleFunc("GET /style.css", func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, fixture.Path(style.file)) })
 			p.Goto(st.URL)
-			for _, target := range []string{"#one", "#two", "#sort", "#three"} {
+			for _, target := range []string{"#one", "#two", "#sort", "#three", "#below"} {
 				before := p.String(`location.hash`)
 				p.Click(target)
 				p.WaitFor(fmt.Sprintf(`location.hash !== %q`, before))
