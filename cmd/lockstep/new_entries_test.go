@@ -116,8 +116,12 @@ func (b *starterBrowser) wantEntriesAfterReload(entries string) {
 	b.t.Helper()
 	title := b.Text("h1")
 	b.Eval(`void fetch("/sign-out", { method: "POST", body: new URLSearchParams(), redirect: "manual" })`, nil)
-	b.WaitFor(`document.querySelector(".ls-notice button")`)
-	b.Click(".ls-notice button")
+	// The notice is empty for a moment whenever its text changes, so one script finds the button and presses it.
+	b.WaitFor(`(button => {
+		if (!button || !document.querySelector("[data-ls-status=denied]")) return false
+		const { x, y, width, height } = button.getBoundingClientRect()
+		return document.elementFromPoint(x + width / 2, y + height / 2) === button && setTimeout(() => button.click())
+	})(document.querySelector(".ls-notice button"))`)
 	b.signIn(title)
 	b.wantEntries(entries)
 }
