@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	contractPage  = "docs/reference/guarantees.md"
+	contractPage  = "docs/internals/rules.md"
 	contractTests = "testdata/contract.txt"
 )
 
