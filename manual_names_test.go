@@ -33,7 +33,7 @@ func TestManualNamesOnlyWhatExists(t *testing.T) {
 		}
 	}
 	pages := manualPages(t)
-	delete(pages, "docs/reference/upgrading.md") // it names what 0.1 had
+	delete(pages, "docs/reference/upgrading-older.md") // it names what 0.1 had
 	for page, text := range pages {
 		for _, code := range inlineCode.FindAllString(codeInPage.ReplaceAllString(text, ""), -1) {
 			for _, name := range qualifiedName.FindAllStringSubmatch(code, -1) {

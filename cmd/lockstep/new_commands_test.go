@@ -79,7 +79,7 @@ func TestNewFromACheckoutPassesItsTests(t *testing.T) {
 	})
 }
 
-// An application of an earlier starter passes its tests with this Lockstep, also after the changes that upgrading.md recommends.
+// An application of an earlier starter passes its tests with this Lockstep, also after the changes that the manual recommends.
 // The starter of 0.5 is in backup_test.go.
 func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 	t.Parallel()
@@ -118,9 +118,13 @@ func earlierStarter(t *testing.T, folder string) *shell {
 	return s
 }
 
-// followUpgrading applies the changes that upgrading.md has for a release.
+// followUpgrading applies the changes that the pages on upgrades have for a release.
 func (s *shell) followUpgrading(release string) {
-	_, section, _ := strings.Cut(readFile(s.t, "../../docs/reference/upgrading.md"), "\n## Programs of "+release+"\n")
+	pages := readFile(s.t, "../../docs/reference/upgrading.md") + readFile(s.t, "../../docs/reference/upgrading-older.md")
+	_, section, found := strings.Cut(pages, "\n## Programs of "+release+"\n")
+	if !found {
+		s.t.Fatalf("the manual has no section on programs of %s", release)
+	}
 	section, _, _ = strings.Cut(section, "\n## ")
 	must(s.t, manualtest.Follow(s.dir, section))
 }

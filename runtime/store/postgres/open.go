@@ -157,7 +157,7 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 // open when the store is closed. While the application has all of its connections in use, the store opens an extra connection
 // for its writes, so that leases do not expire while handlers wait for the pool. The error is a *Pooler if the pool's mode
 // cannot work through a proxy, a *ServerTooOld below version 14, and a *ForeignSchema if the tables belong to another program.
-// It wraps store.ErrSchemaTooNew if they have a later format. Tables of an earlier format are upgraded, see docs/reference/upgrading.md; only ctx
+// It wraps store.ErrSchemaTooNew if they have a later format. Tables of an earlier format are upgraded, see docs/reference/upgrading-older.md; only ctx
 // limits how long that takes. The caller closes the store, and after it the pool.
 func New(ctx context.Context, pool *pgxpool.Pool, cfg Config) (*Store, error) {
 	s := &Store{pool: pool, template: pool.Config()}

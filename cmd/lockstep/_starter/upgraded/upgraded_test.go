@@ -1,6 +1,6 @@
 package main
 
-// This file tests an application of the starter of 0.3 after the changes in docs/reference/upgrading.md.
+// This file tests an application of the starter of 0.3 after the changes in docs/reference/upgrading-older.md.
 // TestApplicationOfAnEarlierStarterKeepsWorking copies it there.
 
 import (
