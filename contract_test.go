@@ -16,8 +16,8 @@ const (
 )
 
 var (
-	// pageRow matches a row of the page, which states one rule or several: "| G1, G2 | sentence |".
-	pageRow = regexp.MustCompile(`(?m)^\| *([A-Z]\d+(?:, [A-Z]\d+)*) *\| *[^| ]`)
+	// pageRule matches the start of a paragraph that states one rule or several: "**G1, G2. Claim.**".
+	pageRule = regexp.MustCompile(`(?m)^\*\*([A-Z]\d+(?:, [A-Z]\d+)*)\. \S`)
 	// statedRule matches a line that states a rule in the list of tests: "G4: sentence".
 	statedRule = regexp.MustCompile(`(?m)^([A-Z]\d+): \S`)
 )
@@ -26,7 +26,7 @@ var (
 func contractRules(t *testing.T) (ids []string) {
 	t.Helper()
 	rows := slices.Concat(
-		pageRow.FindAllStringSubmatch(withoutComments(t, contractPage), -1),
+		pageRule.FindAllStringSubmatch(withoutComments(t, contractPage), -1),
 		statedRule.FindAllStringSubmatch(withoutComments(t, contractTests), -1),
 	)
 	for _, row := range rows {
