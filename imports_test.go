@@ -96,7 +96,7 @@ var arrows = map[string][]string{
 // engine are the packages below runtime/internal. Each may import those before it, as the table in docs/internals/architecture.md says.
 var engine = []string{
 	"ids", "inflight", "snapshots", "program", "telemetry", "backoff", "callers", "tasks", "groupcommit", "notify", "outbox", "journal",
-	"actor", "turns", "registry", "reports", "retention", "retries", "jobs", "queries",
+	"actor", "turns", "registry", "reports", "retention", "retries", "schedules", "queries",
 }
 
 func init() {

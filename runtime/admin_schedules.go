@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
-	"github.com/lockstep-go/lockstep/runtime/internal/jobs"
+	"github.com/lockstep-go/lockstep/runtime/internal/schedules"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -56,7 +56,7 @@ func (a Admin) jobSchedules(ctx context.Context, name string, inputs bool) (map[
 	for _, r := range reminders {
 		next[r.Name] = r.Next
 	}
-	slices.SortStableFunc(statuses, func(x, y jobs.Status) int {
+	slices.SortStableFunc(statuses, func(x, y schedules.Status) int {
 		return cmp.Or(x.EndedAt.Compare(y.EndedAt), next[x.ID].Compare(next[y.ID]))
 	})
 	byJob := map[string][]JobSchedule{}
@@ -76,7 +76,7 @@ func (a Admin) jobSchedules(ctx context.Context, name string, inputs bool) (map[
 // asks the policy and writes the audit log.
 func (a Admin) runSchedule(ctx context.Context, name, id string) (found bool, err error) {
 	statuses, err := a.rt.schedules.Statuses(ctx, name)
-	i := slices.IndexFunc(statuses, func(x jobs.Status) bool { return x.ID == id })
+	i := slices.IndexFunc(statuses, func(x schedules.Status) bool { return x.ID == id })
 	if err != nil || i < 0 {
 		return false, err
 	}
@@ -95,7 +95,7 @@ func (a Admin) runSchedule(ctx context.Context, name, id string) (found bool, er
 // stoppedSchedules adds one problem for each job, about the schedule that has stopped first.
 func (s *survey) stoppedSchedules(ctx context.Context) error {
 	statuses, err := s.admin.rt.schedules.Statuses(ctx, "")
-	slices.SortStableFunc(statuses, func(x, y jobs.Status) int { return x.Stop.Since.Compare(y.Stop.Since) })
+	slices.SortStableFunc(statuses, func(x, y schedules.Status) int { return x.Stop.Since.Compare(y.Stop.Since) })
 	named := map[string]bool{}
 	for _, x := range statuses {
 		if x.Stop.Since.IsZero() || named[x.Job] {
@@ -108,18 +108,18 @@ func (s *survey) stoppedSchedules(ctx context.Context) error {
 	return err
 }
 
-func (s *survey) explainStop(stop jobs.Stop) string {
+func (s *survey) explainStop(stop schedules.Stop) string {
 	const noProcess = "No running process has this schedule. The last one %s. The job runs when such a process starts."
 	switch stop.Cause {
-	case jobs.ProcessStopped:
+	case schedules.ProcessStopped:
 		return fmt.Sprintf(noProcess, "was shut down at "+s.clock(stop.LastBeat))
-	case jobs.ProcessDrains:
+	case schedules.ProcessDrains:
 		return fmt.Sprintf(noProcess, "is shutting down")
-	case jobs.ProcessLost:
+	case schedules.ProcessLost:
 		return fmt.Sprintf(noProcess, "has crashed or hangs, and sent its last heartbeat at "+s.clock(stop.LastBeat))
-	case jobs.ProcessForgotten:
+	case schedules.ProcessForgotten:
 		return fmt.Sprintf(noProcess, "has ended, and is no longer listed")
-	case jobs.ActorPaused:
+	case schedules.ActorPaused:
 		return "Its actor of the type " + JobScheduleType + " is paused. The job runs when that is resumed."
 	}
 	return "A running process has this schedule, but has not enqueued the job. " +

@@ -14,7 +14,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/callers"
 	"github.com/lockstep-go/lockstep/runtime/internal/groupcommit"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
-	"github.com/lockstep-go/lockstep/runtime/internal/jobs"
 	"github.com/lockstep-go/lockstep/runtime/internal/notify"
 	"github.com/lockstep-go/lockstep/runtime/internal/outbox"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
@@ -23,6 +22,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
 	"github.com/lockstep-go/lockstep/runtime/internal/retries"
+	"github.com/lockstep-go/lockstep/runtime/internal/schedules"
 	"github.com/lockstep-go/lockstep/runtime/internal/snapshots"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
@@ -56,7 +56,7 @@ type Runtime struct {
 	watcher     *reports.Watcher
 	retention   *retention.Retention
 	retrier     retries.Retrier
-	schedules   jobs.Scheduler
+	schedules   schedules.Scheduler
 
 	recentViews, recentRefusals recentEntries // of the audit log
 

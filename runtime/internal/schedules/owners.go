@@ -1,4 +1,4 @@
-package jobs
+package schedules
 
 import (
 	"slices"

@@ -1,11 +1,11 @@
-// Package jobs enqueues the jobs that repeat.
+// Package schedules enqueues the jobs that repeat.
 //
 // The schedules of a job are reminders of one actor, so each occurrence is handled once, whichever process is running. The actor's type belongs to the
 // runtime, so a build that has dropped the job can still end its schedules.
 //
 // Each process lists its schedules in its row of the registry, and sends them to their actors when it starts. A schedule ends if no running process lists
 // it. So the processes of a rolling deploy, and programs that share a database, do not undo each other's schedules.
-package jobs
+package schedules
 
 import (
 	"context"
