@@ -21,7 +21,7 @@ LONGEST = ./static/tests/... ./runtime ./examples/shop ./runtime/store/mysql ./r
 # "make verify" runs vet. Some tests wait on three databases at once.
 TESTFLAGS = -vet=off -parallel 3 -timeout 75m
 # go_test PART is "go test" for the quick or the long tests of each package.
-go_test = go test -p $(PARALLEL) $(TESTFLAGS) -exec "'$(CURDIR)/.ci/select' $(1) $(firstword $(shell cksum testdata/long.txt))"
+go_test = go test -p $(PARALLEL) $(TESTFLAGS) -exec "'$(CURDIR)/.ci/select' $(1) $(firstword $(shell cksum internal/repotest/testdata/long.txt))"
 test: ## the tests of every package, except the long ones; those that need a browser or a server which is not there are skipped with a message
 ifdef PACKAGES
 	$(call go_test,quick) $(PACKAGES)
@@ -29,11 +29,11 @@ else
 	@$(call each,$(WORKSPACES),$(call go_test,quick) $$([ $$folder != . ] || echo $(LONGEST)) work)
 endif
 
-test-long: ## the tests that "make test" leaves out, as testdata/long.txt lists them: most runs of browsers, other processes and upgrades
-	$(call go_test,long) $(or $(PACKAGES),$$(awk '/^(long|quick) / && !seen[$$2]++ { print $$2 }' testdata/long.txt))
+test-long: ## the tests that "make test" leaves out, as internal/repotest/testdata/long.txt lists them: most runs of browsers, other processes and upgrades
+	$(call go_test,long) $(or $(PACKAGES),$$(awk '/^(long|quick) / && !seen[$$2]++ { print $$2 }' internal/repotest/testdata/long.txt))
 
 # Browsers, other processes and the suites of the servers are too slow for the race detector.
-SLOW = '^hello$$|/lockstep$$|/(static|cmd|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
+SLOW = '^hello$$|/(repotest|static|cmd|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
 # These packages have little or no concurrency of their own, or only serve tests. That of web is in realtime and web/internal. Only "make full" runs their tests under the race detector.
@@ -109,8 +109,8 @@ fuzz: ## each fuzz target for FUZZTIME
 	done
 
 MUTATE ?= .*
-mutate: ## break the rules of the contract as testdata/mutations.txt says, and demand that their tests notice; MUTATE=G7 for one
-	LOCKSTEP_MUTATE='$(MUTATE)' go test -count=1 -timeout 0 -v -run '^TestMutations$$' .
+mutate: ## break the rules of the contract as internal/repotest/testdata/mutations.txt says, and demand that their tests notice; MUTATE=G7 for one
+	LOCKSTEP_MUTATE='$(MUTATE)' go test -count=1 -timeout 0 -v -run '^TestMutations$$' ./internal/repotest
 
 docs: docs/node_modules ## the manual as a site, which follows each saved change: http://127.0.0.1:5173; needs Node 20
 	npm --prefix docs run dev -- --host 127.0.0.1
@@ -125,7 +125,7 @@ docs/node_modules: docs/package-lock.json
 screenshot: ## the pictures in docs/images, taken from a generated application, the shop and the address book; takes ten minutes
 	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestScreenshot' ./cmd/lockstep
 	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestScreenshot' ./examples/shop
-	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestProgramsOfTheManualWork/guide-forms$$' .
+	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestProgramsOfTheManualWork/guide-forms$$' ./internal/repotest
 
 generate: ## templates to Go, and the browser client's modules to the files that are served
 	go tool templ generate

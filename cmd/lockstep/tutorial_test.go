@@ -55,7 +55,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	recipe := readFile(t, "../../docs/recipes/admin-table.md")
 	s.followPage(tutorial)
 	s.followPage(recipe)
-	must(t, manualtest.Files{"recipe_test.go": readFile(t, "../../testdata/manual/recipes-admin-table_test.go.txt")}.Write(s.dir))
+	must(t, manualtest.Files{"recipe_test.go": readFile(t, "../../internal/repotest/testdata/manual/recipes-admin-table_test.go.txt")}.Write(s.dir))
 	must(t, manualtest.Follow(s.dir, readFile(t, "../../docs/reference/starter.md")))
 	if full { // otherwise the workspace has the modules of the browser test
 		s.run("go mod tidy")

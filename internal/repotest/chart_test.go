@@ -1,4 +1,4 @@
-package lockstep_test
+package repotest
 
 import (
 	"flag"
@@ -35,7 +35,7 @@ func TestChartShowsTheFiguresOfTheBenchmarks(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got, err := os.ReadFile(path); err != nil || string(got) != want {
-		t.Errorf("%s is missing or out of date: run go test -run Chart . -update", path)
+		t.Errorf("%s is missing or out of date: run go test -run Chart ./internal/repotest -update", path)
 	}
 }
 

@@ -1,4 +1,4 @@
-package lockstep_test
+package repotest
 
 import (
 	"bytes"
@@ -32,6 +32,7 @@ var arrows = map[string][]string{
 	"internal/human":            {},
 	"internal/rates":            {},
 	"internal/releasetest":      {},
+	"internal/repotest":         {},
 	"internal/jobcount":         {"actors", "runtime"},
 	"internal/jobtime":          {},
 	"internal/lock":             {},

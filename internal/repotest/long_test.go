@@ -1,4 +1,4 @@
-package lockstep_test
+package repotest
 
 import (
 	"os"
@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-const longTests = "testdata/long.txt"
+const longTests = "internal/repotest/testdata/long.txt"
 
 // isFolder reports whether a folder is written as .ci/select compares it.
 func isFolder(name string) bool { return name == "." || name == "./"+filepath.Clean(name) }

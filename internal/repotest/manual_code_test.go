@@ -1,4 +1,4 @@
-package lockstep_test
+package repotest
 
 import (
 	"fmt"
@@ -182,11 +182,11 @@ func TestEachTestOfTheManualHasItsPage(t *testing.T) {
 			used = append(used, shortName(name))
 		}
 	}
-	entries, err := os.ReadDir("testdata/manual")
+	entries, err := os.ReadDir("internal/repotest/testdata/manual")
 	must(t, err)
 	for _, entry := range entries {
 		if !slices.Contains(used, strings.TrimSuffix(entry.Name(), "_test.go.txt")) {
-			t.Errorf("testdata/manual/%s belongs to no page with a program", entry.Name())
+			t.Errorf("internal/repotest/testdata/manual/%s belongs to no page with a program", entry.Name())
 		}
 	}
 }
@@ -252,12 +252,12 @@ func newWorkspace(t *testing.T) string {
 // withTests adds the tests that testdata/manual has for a page. They start the program at an address of their own.
 func withTests(t *testing.T, files manualtest.Files, page string) manualtest.Files {
 	t.Helper()
-	tests, err := os.ReadFile("testdata/manual/" + page + "_test.go.txt")
+	tests, err := os.ReadFile("internal/repotest/testdata/manual/" + page + "_test.go.txt")
 	if os.IsNotExist(err) {
 		return files
 	}
 	must(t, err)
-	starter, err := os.ReadFile("testdata/manual/start_test.go.txt")
+	starter, err := os.ReadFile("internal/repotest/testdata/manual/start_test.go.txt")
 	must(t, err)
 	files = maps.Clone(files)
 	files["page_test.go"], files["start_test.go"] = string(tests), string(starter)

@@ -1,4 +1,4 @@
-package lockstep_test
+package repotest
 
 import (
 	"io/fs"
@@ -12,7 +12,7 @@ import (
 
 const (
 	contractPage  = "docs/internals/rules.md"
-	contractTests = "testdata/contract.txt"
+	contractTests = "internal/repotest/testdata/contract.txt"
 )
 
 var (

@@ -1,4 +1,4 @@
-package lockstep_test
+package repotest
 
 import (
 	"context"
@@ -26,7 +26,7 @@ type mutation struct {
 // mutations reads the entries of testdata/mutations.txt.
 func mutations(t *testing.T) (list []mutation) {
 	t.Helper()
-	block := strings.Trim(withoutComments(t, "testdata/mutations.txt"), "\n")
+	block := strings.Trim(withoutComments(t, "internal/repotest/testdata/mutations.txt"), "\n")
 	for entry := range strings.SplitSeq(block, "\n\n") {
 		lines := strings.Split(strings.Trim(entry, "\n"), "\n")
 		if len(lines) != 4 {
