@@ -66,7 +66,6 @@ require (
 	github.com/klauspost/cpuid/v2 v2.4.0 // indirect
 	github.com/labstack/gommon v0.5.0 // indirect
 	github.com/leodido/go-urn v1.5.0 // indirect
-	github.com/lockstep-go/lockstep/examples v0.0.0
 	github.com/mattn/go-colorable v0.1.15 // indirect
 	github.com/mattn/go-isatty v0.0.24 // indirect
 	github.com/mattn/go-sqlite3 v1.14.22 // indirect
@@ -105,5 +104,3 @@ require (
 replace github.com/lockstep-go/lockstep => ../..
 
 tool github.com/a-h/templ/cmd/templ
-
-replace github.com/lockstep-go/lockstep/examples => ..

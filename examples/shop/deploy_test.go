@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/examples/internal/processtest"
+	"github.com/lockstep-go/lockstep/internal/processtest"
 	"github.com/lockstep-go/lockstep/internal/releasetest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )

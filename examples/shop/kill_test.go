@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-go/lockstep/examples/internal/processtest"
+	"github.com/lockstep-go/lockstep/internal/processtest"
 	"github.com/lockstep-go/lockstep/internal/seedtest"
 	"github.com/lockstep-go/lockstep/static/chromiumtest"
 )

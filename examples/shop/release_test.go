@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/lockstep-go/lockstep/examples/internal/processtest"
+	"github.com/lockstep-go/lockstep/internal/processtest"
 	"github.com/lockstep-go/lockstep/internal/releasetest"
 )
 

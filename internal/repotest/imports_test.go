@@ -31,6 +31,7 @@ var arrows = map[string][]string{
 	"internal/texts":            {},
 	"internal/human":            {},
 	"internal/rates":            {},
+	"internal/processtest":      {},
 	"internal/releasetest":      {},
 	"internal/repotest":         {},
 	"internal/jobcount":         {"actors", "runtime"},
@@ -90,8 +91,8 @@ var arrows = map[string][]string{
 	"cmd":                       {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "internal/mistake", "cmd/"},
 	"examples":                  {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "examples/"},
 
-	"internal/spantest":           {},
-	"runtime/internal/servertest": {"runtime/store/storetest"},
+	"internal/spantest":   {},
+	"internal/servertest": {"runtime/store/storetest"},
 }
 
 // engine are the packages below runtime/internal. Each may import those before it, as the table in docs/internals/architecture.md says.
@@ -123,8 +124,8 @@ var forbidden = map[string][]string{
 // drivers may be imported only below the folder named.
 var drivers = map[string]string{
 	"modernc.org/sqlite":              "runtime/store/sqlite examples cmd",
-	"github.com/jackc/pgx":            "runtime/store/postgres runtime/internal/servertest internal/backuptest examples cmd",
-	"github.com/go-sql-driver/mysql":  "runtime/store/mysql runtime/internal/servertest internal/backuptest",
+	"github.com/jackc/pgx":            "runtime/store/postgres internal/servertest internal/backuptest examples cmd",
+	"github.com/go-sql-driver/mysql":  "runtime/store/mysql internal/servertest internal/backuptest",
 	"github.com/prometheus":           "metrics",
 	"go.opentelemetry.io":             "runtime web internal/spantest",
 	"github.com/nats-io":              "runtime/bus/nats",
