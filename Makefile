@@ -17,7 +17,7 @@ each = status=0; for folder in $(1); do (cd $$folder && $(2)) || { echo "failed 
 PARALLEL ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 # The go command starts packages in the order of its arguments. With the longest first, none runs alone at the end.
 LONGEST = ./static/tests/... ./runtime ./examples/shop ./runtime/store/mysql ./runtime/store/postgres ./web/webtest ./web/dashboard \
-	./runtime/field ./runtime/crash ./runtime/model ./livequery ./cmd/... ./web ./web/files/s3
+	./internal/systemtest/field ./internal/systemtest/crash ./internal/systemtest/model ./livequery ./cmd/... ./web ./web/files/s3
 # "make verify" runs vet. Some tests wait on three databases at once.
 TESTFLAGS = -vet=off -parallel 3 -timeout 75m
 # go_test PART is "go test" for the quick or the long tests of each package.
@@ -37,22 +37,22 @@ SLOW = '^hello$$|/(repotest|static|cmd|examples|costs|fleet|crash|field|upgrade|
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
 # These packages have little or no concurrency of their own, or only serve tests. That of web is in realtime and web/internal. Only "make full" runs their tests under the race detector.
-SEQUENTIAL = '/(actors|digest|delta|filetype|form|human|metrics|lists|origin|wire|admin|nats|redis|model|queue|schema|sqlfile|storetest|views|dashboard|files|s3|lengths|web|webtest)$$'
+SEQUENTIAL = '/(actors|digest|delta|filetype|form|human|metrics|lists|origin|wire|admin|nats|redis|model|queue|schema|sqlfile|storetest|views|dashboard|files|s3|lengths|neighbors|web|webtest)$$'
 raced = go list $(or $(PACKAGES),$(LONGEST) work) | grep -vE $(SLOW)
 race: ## the quick tests of the packages with concurrency under the race detector, with fewer random rounds
 	$(call go_test,quick) -race $(UNWATCHED) -short $(or $(PACKAGES),$$($(raced) | grep -vE $(SEQUENTIAL)))
 
 race-all: ## all tests of all packages that are fast enough under the race detector
-	go test -race $(UNWATCHED) -p 4 $(TESTFLAGS) $$($(raced)) $(if $(PACKAGES),,./examples/internal/neighbors)
+	go test -race $(UNWATCHED) -p 4 $(TESTFLAGS) $$($(raced))
 
 CRASH ?= 2m
 CRASH_ON ?= sqlite postgres mysql
 crash: ## kill and stop worker processes at every point in turn and then for CRASH at random, on each database, and check what is left
-	LOCKSTEP_CRASH_DURATION=$(CRASH) LOCKSTEP_CRASH_ON="$(CRASH_ON)" go test -count=1 -timeout 0 -v -run '^TestCrash' ./runtime/crash
+	LOCKSTEP_CRASH_DURATION=$(CRASH) LOCKSTEP_CRASH_ON="$(CRASH_ON)" go test -count=1 -timeout 0 -v -run '^TestCrash' ./internal/systemtest/crash
 
 NEWEST ?= /tmp/lockstep-newest
 newest: ## the tests of the server databases on the newest MySQL and PostgreSQL, which .ci/newest downloads into the folder NEWEST
-	eval "$$(.ci/newest $(NEWEST))" && go test -p 1 -count=1 -timeout 0 ./runtime/store/mysql ./runtime/store/postgres ./runtime/field ./runtime/crash ./runtime/upgrade
+	eval "$$(.ci/newest $(NEWEST))" && go test -p 1 -count=1 -timeout 0 ./runtime/store/mysql ./runtime/store/postgres ./internal/systemtest/field ./internal/systemtest/crash ./internal/systemtest/upgrade
 
 latest: ## the tests with the latest version of each dependency, in a copy of the tree; go.mod names the oldest versions
 	.ci/latest $(MAKE) test test-long

@@ -64,7 +64,7 @@ var arrows = map[string][]string{
 	"runtime/store/mysql":       {"actors", "internal/lock", "internal/standby", "runtime/store", "runtime/store/internal/", "runtime/store/lend", "runtime/store/sqlfile"},
 	"runtime/store/storetest":   {"actors", "internal/seedtest", "runtime/store"},
 	"runtime/benchtest":         {"actors", "runtime", "runtime/store"},
-	"runtime/upgrade":           {},
+	"internal/systemtest":       {},
 	"runtime/runtimetest":       {"actors", "internal/jobtime", "internal/progress", "runtime", "runtime/internal/program", "runtime/store", "runtime/store/sqlite"},
 	"realtime":                  {"actors", "internal/", "realtime/origin", "realtime/wire", "realtime/internal/"},
 	"realtime/internal/guard":   {"actors", "internal/usererror"},

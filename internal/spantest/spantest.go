@@ -1,5 +1,5 @@
 // Package spantest records spans for tests in the library's module, which does not require the SDK of OpenTelemetry.
-// The tests in examples/internal/neighbors use the SDK itself.
+// The tests in internal/systemtest/neighbors use the SDK itself.
 package spantest
 
 import (

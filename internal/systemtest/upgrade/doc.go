@@ -10,7 +10,7 @@
 // history. A file never changes, unless the application learns to store more. To write those of one release with its code,
 // which needs pg_dump:
 //
-//	go test ./runtime/upgrade -run TestWriteDumps/release05 -write
+//	go test ./internal/systemtest/upgrade -run TestWriteDumps/release05 -write
 //
 // A new release needs an entry in the variable releases, and a file like testdata/app/jobs.go for what only it can store.
 //

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/releasetest"
-	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
+	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
 )
 
 // release is a commit whose databases must open.

@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
 )
 
 func init() {

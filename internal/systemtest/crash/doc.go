@@ -2,7 +2,7 @@
 // at random and at every named point of the transaction map. Then a checker compares the database with the results that callers
 // received. The processes are of two builds, whose workflows differ by a step. The package contains only tests:
 //
-//	go test ./runtime/crash -run TestCrash -v    # ten seconds on each available database
+//	go test ./internal/systemtest/crash -run TestCrash -v    # ten seconds on each available database
 //	make crash                                   # every point in turn, and then two minutes, on each
 //	make crash CRASH_ON=postgres CRASH=3h        # a night on one
 //	LOCKSTEP_TEST_SEED=7 make crash              # repeat the round with seed 7

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/schedules"
+	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/schedules"
 )
 
 // deployment runs the program in testdata/schedules, with release 0.4 and with the current code, on a clock that the test sets.

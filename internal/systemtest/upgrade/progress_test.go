@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
 )
 
 // The old process claims a report while the new one has no free worker. It does not know the message, and gives it back.

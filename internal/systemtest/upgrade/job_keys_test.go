@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
+	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
 )
 
 // keyJobs are the jobs of testdata/app/job_keys.go, in the form of the lists in jobs_test.go. A job that was replaced or cancelled in time is

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
 )
 
 // work is what the program of a release has left in a database, days or years ago. See testdata/app/writer.go.

@@ -16,8 +16,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	_ "github.com/jackc/pgx/v5/stdlib"
 
+	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
 	"github.com/lockstep-go/lockstep/runtime/store/storetest"
-	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
 )
 
 // database is that of one test.

@@ -14,10 +14,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
 	"github.com/lockstep-go/lockstep/runtime/store/mysql"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 	"github.com/lockstep-go/lockstep/runtime/store/sqlite"
-	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
 )
 
 // definitions are queries for all that defines the tables. The order of PostgreSQL's columns has no effect, and is left out.
@@ -211,11 +211,11 @@ func buildWithMigration(t *testing.T) string {
 		check(t, os.WriteFile(overlay[name], []byte(text), 0o600))
 	}
 	for driver, prefix := range map[string]string{"sqlite": "lockstep_", "postgres": "lockstep.lockstep_", "mysql": "lockstep_"} {
-		add("../store/"+driver+"/migrations/9999_future.sql", "CREATE TABLE IF NOT EXISTS "+prefix+"future (\n\tid INTEGER NOT NULL PRIMARY KEY\n);\n"+
+		add("../../../runtime/store/"+driver+"/migrations/9999_future.sql", "CREATE TABLE IF NOT EXISTS "+prefix+"future (\n\tid INTEGER NOT NULL PRIMARY KEY\n);\n"+
 			"ALTER TABLE "+prefix+"messages ADD COLUMN future INTEGER NOT NULL DEFAULT 7;\n")
 	}
 	add("testdata/next/main.go", `package main
-		import ("context"; "log"; "os"; "github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app")
+		import ("context"; "log"; "os"; "github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app")
 		func main() { if _, err := app.OpenDatabase(context.Background(), os.Args[1], os.Args[2]); err != nil { log.Fatal(err) } }`)
 	text, err := json.Marshal(map[string]any{"Replace": overlay})
 	check(t, err)

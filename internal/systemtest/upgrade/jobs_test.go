@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
 	"github.com/lockstep-go/lockstep/runtime"
-	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
 )
 
 // The checks in this file use only the public API, so they hold however the current code stores jobs. See testdata/app/jobs.go for the

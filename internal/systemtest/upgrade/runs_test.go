@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/runtime/upgrade/testdata/app"
+	"github.com/lockstep-go/lockstep/internal/systemtest/upgrade/testdata/app"
 )
 
 // A history is the same document in all databases, so SQLite stands for them.
