@@ -86,15 +86,15 @@ client: ## what the browser client is checked with, from npm, and then its types
 BENCHTIME ?= 1s
 bench: ## the benchmarks, and workflows side by side with DBOS and River; BENCHTIME=1x just proves that they run
 	go test -run '^$$' -bench . -benchtime $(BENCHTIME) work
-	go -C examples/bench run ./workflows $(if $(filter 1x,$(BENCHTIME)),-workflows 64 -rounds 1)
+	go -C benchmarks run ./workflows $(if $(filter 1x,$(BENCHTIME)),-workflows 64 -rounds 1)
 
 bench-peers: ## fan-out, memory and storms side by side with centrifuge and Datastar, morphs in Chromium with Turbo's, and live queries and the whole loop on PostgreSQL; ARGS=-quick for a minute
-	npm --prefix examples/bench ci --silent
-	go -C examples/bench run . $(ARGS)
-	go -C examples/bench run ./queries $(filter -quick,$(ARGS))
-	go -C examples/bench run ./loop $(filter -quick,$(ARGS))
-	go -C examples/bench run ./streams $(filter -quick,$(ARGS))
-	go -C examples/bench run ./office $(filter -quick,$(ARGS))
+	npm --prefix benchmarks ci --silent
+	go -C benchmarks run . $(ARGS)
+	go -C benchmarks run ./queries $(filter -quick,$(ARGS))
+	go -C benchmarks run ./loop $(filter -quick,$(ARGS))
+	go -C benchmarks run ./streams $(filter -quick,$(ARGS))
+	go -C benchmarks run ./office $(filter -quick,$(ARGS))
 
 FUZZTIME ?= 10s
 # Where the time ends at a bad moment the go command takes its own deadline for a failure, without an input: once more, then.

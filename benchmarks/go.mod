@@ -1,4 +1,4 @@
-module github.com/lockstep-go/lockstep/examples/bench
+module github.com/lockstep-go/lockstep/benchmarks
 
 go 1.26.0
 
@@ -68,4 +68,4 @@ require (
 	modernc.org/sqlite v1.63.0 // indirect
 )
 
-replace github.com/lockstep-go/lockstep => ../..
+replace github.com/lockstep-go/lockstep => ..

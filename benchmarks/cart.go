@@ -90,7 +90,7 @@ func addPiece(client *http.Client, addr, sku string) error {
 func startShop(ctx context.Context) (addr string, stop func(), err error) {
 	root, err := exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Dir}}", "github.com/lockstep-go/lockstep").Output()
 	if err != nil {
-		return "", nil, fmt.Errorf("find the shop, for which the program must run in examples/bench: %w", err)
+		return "", nil, fmt.Errorf("find the shop, for which the program must run in the folder benchmarks: %w", err)
 	}
 	dir, err := os.MkdirTemp("", "bench-shop")
 	if err != nil {

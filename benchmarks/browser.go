@@ -82,7 +82,7 @@ func serveBrowser(ctx context.Context, page *livePage, modules fs.FS, baseline s
 	r := chi.NewRouter()
 	r.Use(precise, page.live.Middleware)
 	page.routes(r)
-	r.Handle("/client/*", http.StripPrefix("/client", http.FileServer(http.Dir("../../static/src"))))
+	r.Handle("/client/*", http.StripPrefix("/client", http.FileServer(http.Dir("../static/src"))))
 	if baseline != "" {
 		r.Handle("/baseline/*", http.StripPrefix("/baseline", http.FileServer(http.Dir(baseline))))
 	}
