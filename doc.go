@@ -22,7 +22,7 @@
 //	r.Get("/", live.Page(showContacts))
 //	r.Post("/contacts", web.WriteCommand(live, AddContact, insertContact, web.Answer{Stay: true, Again: showContacts}))
 //
-// The whole program is in examples/guide/contacts. A page shows an actor in the same way as a live query: see package actors.
+// The whole program is in examples/contacts. A page shows an actor in the same way as a live query: see package actors.
 //
 // # Packages
 //
