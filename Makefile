@@ -33,7 +33,7 @@ test-long: ## the tests that "make test" leaves out, as internal/repotest/testda
 	$(call go_test,long) $(or $(PACKAGES),$$(awk '/^(long|quick) / && !seen[$$2]++ { print $$2 }' internal/repotest/testdata/long.txt))
 
 # Browsers, other processes and the suites of the servers are too slow for the race detector.
-SLOW = '^hello$$|/(repotest|static|cmd|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
+SLOW = '^hello$$|/(repotest|static|cmd|docs|examples|costs|fleet|crash|field|upgrade|benchtest|postgres|mysql)(/|$$)'
 # SQLite's translated C code keeps its data outside Go's heap, which the race detector does not watch. Instrumenting it only costs time.
 UNWATCHED = $(patsubst %,-gcflags=modernc.org/%=-race=false,sqlite/lib libc/... memory)
 # These packages have little or no concurrency of their own, or only serve tests. That of web is in realtime and web/internal. Only "make full" runs their tests under the race detector.
@@ -58,7 +58,7 @@ latest: ## the tests with the latest version of each dependency, in a copy of th
 	.ci/latest $(MAKE) test test-long
 
 old-gin: ## the recipes for existing applications with Gin 1.10, whose response writer differs from that of later versions
-	copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && cd examples/existing && cp go.mod go.sum "$$copy" && \
+	copy=$$(mktemp -d) && trap 'rm -rf "$$copy"' EXIT && cd docs/code/existing && cp go.mod go.sum "$$copy" && \
 	export GOWORK=off GOFLAGS="-mod=mod -modfile=$$copy/go.mod" && \
 	go get github.com/gin-gonic/gin@v1.10.1 github.com/gin-contrib/gzip@v1.2.3 && go test $(TESTFLAGS) ./neighbors ./tasks
 
@@ -77,7 +77,7 @@ full: ## a night's work: every case at the size it states, CRASH on each databas
 	$(MAKE) newest
 
 browser: ## only what drives a real Chromium, Firefox or WebKit, which must be there
-	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_TEST_REQUIRE_FIREFOX=1 LOCKSTEP_TEST_REQUIRE_WEBKIT=1 go test -count=1 ./static/... ./web/... ./examples/...
+	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_TEST_REQUIRE_FIREFOX=1 LOCKSTEP_TEST_REQUIRE_WEBKIT=1 go test -count=1 ./static/... ./web/... ./examples/... ./docs/code/...
 
 client: ## what the browser client is checked with, from npm, and then its types and its side of the protocol; make test does the same from then on
 	npm --prefix static ci

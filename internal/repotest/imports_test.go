@@ -89,6 +89,7 @@ var arrows = map[string][]string{
 	"static/internal":           {},
 	"static/internal/fixture":   {"actors", "internal/releasetest", "runtime", "runtime/", "static", "static/", "views", "web", "web/"},
 	"cmd":                       {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "internal/mistake", "cmd/"},
+	"docs/code":                 {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery"},
 	"examples":                  {"actors", "runtime", "runtime/", "realtime", "realtime/", "views", "web", "web/", "static", "metrics", "livequery", "examples/"},
 
 	"internal/spantest":   {},
@@ -123,8 +124,8 @@ var forbidden = map[string][]string{
 
 // drivers may be imported only below the folder named.
 var drivers = map[string]string{
-	"modernc.org/sqlite":              "runtime/store/sqlite examples cmd",
-	"github.com/jackc/pgx":            "runtime/store/postgres internal/servertest internal/backuptest examples cmd",
+	"modernc.org/sqlite":              "runtime/store/sqlite docs/code examples cmd",
+	"github.com/jackc/pgx":            "runtime/store/postgres internal/servertest internal/backuptest docs/code examples cmd",
 	"github.com/go-sql-driver/mysql":  "runtime/store/mysql internal/servertest internal/backuptest",
 	"github.com/prometheus":           "metrics",
 	"go.opentelemetry.io":             "runtime web internal/spantest",
@@ -135,7 +136,7 @@ var drivers = map[string]string{
 	"github.com/evanw/esbuild":        "static/build",
 	"github.com/minio":                "web/files/s3",
 	"github.com/gorilla/securecookie": "web examples",
-	"github.com/go-chi/chi":           "web examples cmd static/internal/fixture",
+	"github.com/go-chi/chi":           "web docs/code examples cmd static/internal/fixture",
 	"github.com/chromedp":             "static/chromiumtest static/internal/fixture",
 	"github.com/andybalholm/cascadia": "web/webtest",
 }
