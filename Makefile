@@ -77,7 +77,7 @@ full: ## a night's work: every case at the size it states, CRASH on each databas
 	$(MAKE) newest
 
 browser: ## only what drives a real Chromium, Firefox or WebKit, which must be there
-	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_TEST_REQUIRE_FIREFOX=1 LOCKSTEP_TEST_REQUIRE_WEBKIT=1 go test -count=1 ./static/... ./web/... ./examples/... ./docs/code/...
+	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_TEST_REQUIRE_FIREFOX=1 LOCKSTEP_TEST_REQUIRE_WEBKIT=1 go test -count=1 ./static/... ./web/... ./internal/systemtest/fleet ./examples/... ./docs/code/...
 
 client: ## what the browser client is checked with, from npm, and then its types and its side of the protocol; make test does the same from then on
 	npm --prefix static ci
