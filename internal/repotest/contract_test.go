@@ -20,9 +20,11 @@ var (
 	pageRule = regexp.MustCompile(`(?m)^\*\*([A-Z]\d+(?:, [A-Z]\d+)*)\. \S`)
 	// statedRule matches a line that states a rule in the list of tests: "G4: sentence".
 	statedRule = regexp.MustCompile(`(?m)^([A-Z]\d+): \S`)
+	// leadingIDs matches the ids at the start of a test's name: TestS19_S21_Claim, TestR50Claim or G1/claim.
+	leadingIDs = regexp.MustCompile(`^(?:Test|Fuzz|Benchmark)?((?:[A-Z]\d+_)+|[A-Z]\d+)`)
 )
 
-// contractRules returns the ids of the rules that are stated on the page for users or in the list of tests.
+// contractRules returns the ids of the rules that are stated on the page of rules or in the list of tests.
 func contractRules(t *testing.T) (ids []string) {
 	t.Helper()
 	rows := slices.Concat(
@@ -79,25 +81,50 @@ func definedTests(t *testing.T) map[string]bool {
 	return known
 }
 
-// Each rule of the contract has a test. A rule or a test that was renamed or removed must not stay in the list.
+// rulesInName returns the ids with which the name of a test begins.
+func rulesInName(test string) []string {
+	match := leadingIDs.FindStringSubmatch(test)
+	if match == nil {
+		return nil
+	}
+	return strings.Split(strings.TrimSuffix(match[1], "_"), "_")
+}
+
+// Each rule of the contract has a test. A rule or a test that was renamed or removed must not stay in the list. With -v, this test prints the
+// tests of each rule.
 func TestContractNamesTestsThatExist(t *testing.T) {
-	rules, defined, tested := contractRules(t), definedTests(t), map[string]bool{}
+	rules, defined := contractRules(t), definedTests(t)
+	tests := map[string][]string{} // by rule
+	for test := range defined {
+		for _, rule := range rulesInName(test) {
+			tests[rule] = append(tests[rule], test)
+		}
+	}
 	for line := range strings.Lines(withoutComments(t, contractTests)) {
 		switch fields := strings.Fields(line); {
 		case len(fields) == 0, statedRule.MatchString(line):
 		case len(fields) != 2:
 			t.Errorf("%s: %q is not a rule and a test", contractTests, line)
-		case !slices.Contains(rules, fields[0]):
-			t.Errorf("%s names the rule %s, which neither it nor %s states", contractTests, fields[0], contractPage)
 		case !defined[fields[1]]:
 			t.Errorf("%s names the test %s, which does not exist", contractTests, fields[1])
+		case slices.Contains(tests[fields[0]], fields[1]):
+			t.Errorf("%s: remove %q, which the test's name or another line already says", contractTests, line)
 		default:
-			tested[fields[0]] = true
+			tests[fields[0]] = append(tests[fields[0]], fields[1])
+		}
+	}
+	for rule, names := range tests {
+		if !slices.Contains(rules, rule) {
+			t.Errorf("the tests %s check the rule %s, which neither %s nor %s states", names, rule, contractPage, contractTests)
 		}
 	}
 	for _, rule := range rules {
-		if !tested[rule] {
-			t.Errorf("rule %s has no test in %s", rule, contractTests)
-		}
+		t.Run(rule, func(t *testing.T) {
+			if len(tests[rule]) == 0 {
+				t.Fatalf("this rule has no test: begin the name of one with Test%s_", rule)
+			}
+			slices.Sort(tests[rule])
+			t.Log(strings.Join(tests[rule], "\n"))
+		})
 	}
 }
