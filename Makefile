@@ -122,10 +122,10 @@ docs/node_modules: docs/package-lock.json
 	npm --prefix docs ci
 	touch $@
 
-screenshot: ## the pictures in docs/images, taken from a generated application, the shop and the address book; takes ten minutes
+screenshot: ## the pictures in docs/images, taken from a generated application and the examples; takes ten minutes
 	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestScreenshot' ./cmd/lockstep
 	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestScreenshot' ./examples/shop
-	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestProgramsOfTheManualWork/guide-forms$$' ./internal/repotest
+	LOCKSTEP_TEST_REQUIRE_CHROMIUM=1 LOCKSTEP_SCREENSHOT=$(CURDIR)/docs/images go test -count=1 -run '^TestScreenshot|^TestProgramsOfTheManualWork/guide-forms$$' ./internal/repotest
 
 generate: ## templates to Go, and the browser client's modules to the files that are served
 	go tool templ generate

@@ -58,7 +58,7 @@ func TestCounterIsLiveInTwoWindows(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	run(t, dir, "go", "build", "-o", "hello", ".")
+	run(t, dir, "go", "build", "-o", "program", ".")
 	kill := start(t, dir, address)
 	site := webtest.At(t, "http://"+address)
 	first, second := site.Visitor().Get("/"), site.Visitor().Get("/")
@@ -94,7 +94,7 @@ func run(t *testing.T, dir string, command ...string) {
 // start runs the program until kill is called or the test ends, and returns when it accepts connections.
 func start(t *testing.T, dir, address string) (kill func()) {
 	t.Helper()
-	cmd := exec.Command("./hello")
+	cmd := exec.Command("./program")
 	cmd.Dir = dir
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
