@@ -15,7 +15,7 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// This file shows the answers to the client's requests in their form, as acceptance.js, refusal.js, validate.js and rerender.js in
+// This file shows the answers to the client's requests in their form, as acceptance.js, refusal.js, validate.js and rerender_answer.js in
 // static/src/forms do.
 
 // What the client shows in a form.

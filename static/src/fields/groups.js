@@ -2,7 +2,7 @@
 
 import { allWithPortals } from "../page/base.js";
 import { all } from "../page/dom.js";
-import { customsIn } from "./custom.js";
+import { customsIn } from "./custom_controls.js";
 import { isTick, nameOf } from "./fields.js";
 import { groupBy } from "./identity.js";
 import { hasEntry } from "./notes.js";

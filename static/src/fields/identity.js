@@ -13,8 +13,8 @@
 
 import { baseOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { isHidden, isRenderedHidden, renderedHidden, renderedType } from "../page/hidden.js";
-import { keyOf } from "../page/identities.js";
+import { isHidden, isRenderedHidden, renderedHidden, renderedType } from "../page/hidden_rendered.js";
+import { keyOf } from "../page/element_keys.js";
 import { originalType } from "../page/types.js";
 import { ENTRIES, fieldsOf, formOf, isField, isTick, SHOWN } from "./fields.js";
 

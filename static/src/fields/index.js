@@ -4,9 +4,9 @@
 // entries from fields and puts them back. Updates, answers to submits, visits and sign-in all use these three.
 
 import { watchAbandoned } from "./abandoned.js";
-import { watchCustoms } from "./custom.js";
+import { watchCustoms } from "./custom_controls.js";
 import { watchToggles } from "./fields.js";
-import { watchHiddenEntries } from "./hidden.js";
+import { watchHiddenEntries } from "./hidden_entries.js";
 import { watchNotes } from "./notes.js";
 import { watchSubmitted } from "./unsaved.js";
 

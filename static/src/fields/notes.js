@@ -4,9 +4,9 @@
 import { baseOf, isMerged } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
-import { hasCustomEntry } from "./custom.js";
+import { hasCustomEntry } from "./custom_controls.js";
 import { EDITOR, ENTRIES, entered, isField, nameOf } from "./fields.js";
-import { discardHidden } from "./hidden.js";
+import { discardHidden } from "./hidden_entries.js";
 import { follow, isEdited, isSameValue, pristine, renderedValue } from "./values.js";
 
 /**

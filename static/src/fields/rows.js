@@ -3,7 +3,7 @@
 
 import { baseOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { renderedHidden } from "../page/hidden.js";
+import { renderedHidden } from "../page/hidden_rendered.js";
 import { errorsOf, showErrors } from "./errors.js";
 import { SHOWN } from "./fields.js";
 import { kindOfField } from "./identity.js";

@@ -2,7 +2,7 @@
 
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
-import { customValue, isCustom } from "./custom.js";
+import { customValue, isCustom } from "./custom_controls.js";
 import { entered, isField } from "./fields.js";
 import { notesOf } from "./notes.js";
 

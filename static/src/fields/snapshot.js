@@ -2,11 +2,11 @@
 
 import { WHOLE } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { isHidden } from "../page/hidden.js";
-import { customsIn, enterCustom, propertyOf, showRendered } from "./custom.js";
+import { isHidden } from "../page/hidden_rendered.js";
+import { customsIn, enterCustom, propertyOf, showRendered } from "./custom_controls.js";
 import { isSecret, takeEntries } from "./entries.js";
 import { EDITOR, entered, fieldsOf, isField, isTick } from "./fields.js";
-import { addedForSubmit, enterHidden } from "./hidden.js";
+import { addedForSubmit, enterHidden } from "./hidden_entries.js";
 import { groupBy } from "./identity.js";
 import { discardEntry, hasEntry, markSent } from "./notes.js";
 import { noteSent } from "./sent.js";

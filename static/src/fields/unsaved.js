@@ -2,10 +2,10 @@
 
 import { allWithPortals } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { isHidden } from "../page/hidden.js";
-import { customsIn } from "./custom.js";
+import { isHidden } from "../page/hidden_rendered.js";
+import { customsIn } from "./custom_controls.js";
 import { ENTRIES, entered, formOf, isField } from "./fields.js";
-import { addedEntriesOf } from "./hidden.js";
+import { addedEntriesOf } from "./hidden_entries.js";
 import { hasEntry } from "./notes.js";
 import { isChangedSinceSent, isLastSent } from "./sent.js";
 import { allFieldsOf } from "./snapshot.js";

@@ -1,8 +1,8 @@
 // Compares and sets the values of fields.
 
-import { renderedHidden } from "../page/hidden.js";
+import { renderedHidden } from "../page/hidden_rendered.js";
 import { entered, isTick } from "./fields.js";
-import { hasHiddenEntry } from "./hidden.js";
+import { hasHiddenEntry } from "./hidden_entries.js";
 
 /** @typedef {import("./fields.js").Field} Field */
 /** @typedef {import("./fields.js").Value} Value */

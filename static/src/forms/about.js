@@ -10,7 +10,7 @@ import { hasEntries, hasEntriesToSend } from "../fields/unsaved.js";
 import { renderedValue } from "../fields/values.js";
 import { alert } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
-import { hiddenNotesOf, isHidden, renderedHidden } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden, renderedHidden } from "../page/hidden_rendered.js";
 import { aboutOf, differences, inputsAbout } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { keepers } from "../updates/keepers.js";

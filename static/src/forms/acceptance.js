@@ -1,9 +1,9 @@
 // Shows the stored values in a form after its submit was accepted, or after the user has reset it.
 
-import { customsIn, hasCustomEntry } from "../fields/custom.js";
+import { customsIn, hasCustomEntry } from "../fields/custom_controls.js";
 import { copyErrors, FORM, setRefused, showErrors } from "../fields/errors.js";
 import { fieldsOf, isField } from "../fields/fields.js";
-import { addedEntriesOf } from "../fields/hidden.js";
+import { addedEntriesOf } from "../fields/hidden_entries.js";
 import { notesOf } from "../fields/notes.js";
 import { allFieldsOf, isChangedSince, resetSent } from "../fields/snapshot.js";
 import { isSubmitted } from "../fields/unsaved.js";

@@ -15,7 +15,7 @@ import { returnRows } from "../fields/rows.js";
 import { addedFor, isChangedSince, namesIn } from "../fields/snapshot.js";
 import { restore, setDefault } from "../fields/values.js";
 import { undoComponentEchoes, undoHiddenEchoes } from "./echo.js";
-import { withoutQuotes } from "./quote.js";
+import { withoutQuotes } from "./lost_texts.js";
 
 /** Marks a form whose shape comes from the user's entries. Updates leave it alone until it is accepted or reset. */
 export const RESHAPED = "data-ls-reshaped";

@@ -6,7 +6,7 @@ import { hasEntry, showsEarly } from "../fields/notes.js";
 import { renderedValue, restore } from "../fields/values.js";
 import { allWithPortals, WHOLE } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { isHidden } from "../page/hidden.js";
+import { isHidden } from "../page/hidden_rendered.js";
 import { inert } from "../page/html.js";
 
 /** Selects the forms whose input is an actors.Edit. */

@@ -9,7 +9,7 @@ import { parsePage } from "../page/html.js";
 import { isSameLanguage } from "../page/language.js";
 import { renderedIn } from "../page/portals.js";
 import { keepers } from "../updates/keepers.js";
-import { isWithdrawn } from "../updates/lazy.js";
+import { isWithdrawn } from "../updates/lazy_scopes.js";
 import { morph } from "../updates/morph.js";
 import { scopeOf } from "../updates/places.js";
 import { untilFree } from "../updates/waiting.js";

@@ -5,9 +5,9 @@ import { groupBy } from "../fields/identity.js";
 import { componentsOf, namesIn, renderedIn, stateIn, valueIn } from "../fields/snapshot.js";
 import { twinOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { hiddenNotesOf, isHidden, renderedHidden } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden, renderedHidden } from "../page/hidden_rendered.js";
 import { inputsAbout, recordOf } from "../page/record.js";
-import { setHiddenPairs } from "../updates/hidden.js";
+import { setHiddenPairs } from "../updates/hidden_in_update.js";
 
 /** A request and the parser of its answer change line breaks. @param {unknown} value */
 const withoutReturns = (value) => String(value).replaceAll("\r", "");

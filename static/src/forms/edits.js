@@ -7,7 +7,7 @@ import { attribute } from "../page/html.js";
 import { keepers } from "../updates/keepers.js";
 import { adoptHooks } from "./adopt.js";
 import { trackedFieldsOf, isInUse, receive, settledFieldsOf } from "./tracked.js";
-import { keepMine, keepTakenBack, useSaved } from "./choice.js";
+import { keepMine, keepTakenBack, useSaved } from "./conflict_resolution.js";
 import { CONFLICT, copyConflicts, showConflicts } from "./conflict.js";
 import { TOKEN, controlsOf, EDIT, noteWritten, originalOf, tokenInputsOf } from "./controls.js";
 

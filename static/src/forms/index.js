@@ -4,10 +4,10 @@ import { watchHiddenValues } from "./about.js";
 import { watchResets } from "./acceptance.js";
 import { watchRenderings } from "./copy.js";
 import { watchEdits } from "./edits.js";
-import { watchRemovals } from "./quote.js";
+import { watchRemovals } from "./lost_texts.js";
 import { watchErrors } from "./refusal.js";
-import { watchRerenders } from "./rerender.js";
-import { watchShapes } from "./reshaped.js";
+import { watchRerenders } from "./rerender_queue.js";
+import { watchShapes } from "./shape_keeper.js";
 import { watchTexts } from "./texts.js";
 import { watchValidation } from "./validate.js";
 

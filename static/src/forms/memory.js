@@ -1,7 +1,7 @@
 // Notes for which forms the browser has remembered values at an address, so that restored.js can check what it restores.
 
 import { digest } from "../fields/identity.js";
-import { readItem, writeItem } from "./store.js";
+import { readItem, writeItem } from "./draft_store.js";
 
 /** Has the digests of the address and the forms of each page that was left with entries. "" stands for unknown forms. */
 const ITEM = "lockstep:pages";

@@ -12,8 +12,8 @@ import { keepers } from "../updates/keepers.js";
 import { reportChangeSince } from "./about.js";
 import { adopt, copyKey } from "./adopt.js";
 import { EDIT } from "./controls.js";
-import { keepForSignIn, keepRefused } from "./drafts.js";
-import { quote } from "./quote.js";
+import { keepForSignIn, keepRefused } from "./draft_rules.js";
+import { quote } from "./lost_texts.js";
 
 const READING = 5000; // ms in which the user reads a reason
 

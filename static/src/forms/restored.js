@@ -12,14 +12,14 @@ import { allFieldsOf } from "../fields/snapshot.js";
 import { hasEntries, isBeingSent, isSubmitted } from "../fields/unsaved.js";
 import { addressNow } from "../page/address.js";
 import { all, dom } from "../page/dom.js";
-import { isHidden } from "../page/hidden.js";
+import { isHidden } from "../page/hidden_rendered.js";
 import { aboutOf, recordOf } from "../page/record.js";
 import { RESHAPED } from "./adopt.js";
-import { putTokens, savedInPlace, unsentDrafts } from "./draft.js";
-import { draftsByForm } from "./drafts.js";
+import { putTokens, savedInPlace, unsentDrafts } from "./draft_content.js";
+import { draftsByForm } from "./draft_rules.js";
 import { distrust, noteRemembered, remembersOther } from "./memory.js";
 import { userOf } from "./request.js";
-import { readDrafts } from "./store.js";
+import { readDrafts } from "./draft_store.js";
 
 const page = document.documentElement;
 

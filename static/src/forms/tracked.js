@@ -13,7 +13,7 @@ import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { RESHAPED } from "./adopt.js";
 import { controlsOf, copyAsRendered, isLocked, storedOf, tokenInputsOf, valuesOf } from "./controls.js";
-import { awaitsRemoval } from "./rerender.js";
+import { awaitsRemoval } from "./rerender_queue.js";
 
 /** @import { Rendering } from "./controls.js" */
 

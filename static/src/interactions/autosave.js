@@ -9,23 +9,23 @@ import { setSubmitted } from "../fields/unsaved.js";
 import { changeText, isAboutOther, partHooks } from "../forms/about.js";
 import { adoptHooks } from "../forms/adopt.js";
 import { refresh } from "../forms/copy.js";
-import { unsentDrafts } from "../forms/draft.js";
-import { quote, restoredForms } from "../forms/quote.js";
+import { unsentDrafts } from "../forms/draft_content.js";
+import { quote, restoredForms } from "../forms/lost_texts.js";
 import { addressOf } from "../forms/request.js";
-import { isShaping } from "../forms/rerender.js";
-import { endEntry } from "../forms/saved.js";
+import { isShaping } from "../forms/rerender_queue.js";
+import { endEntry } from "../forms/autosave_entries.js";
 import { describeField } from "../forms/summary.js";
 import { addressNow } from "../page/address.js";
 import { findForm, showFlash } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
-import { isHidden } from "../page/hidden.js";
+import { isHidden } from "../page/hidden_rendered.js";
 import { translate } from "../page/translate.js";
 import { savers } from "../submits/order.js";
 import { observers } from "../submits/submission.js";
 import { resendAutomatic, submitNow } from "../submits/submit.js";
 import { keepers } from "../updates/keepers.js";
 import { isCombobox, isEmptiedForSearch } from "./combobox.js";
-import { clearStatus, SavingStatus } from "./saving.js";
+import { clearStatus, SavingStatus } from "./autosave_status.js";
 
 /** @import { Snapshot } from "../fields/snapshot.js" */
 /** @import { Outcome, Submission } from "../submits/submission.js" */

@@ -5,7 +5,7 @@
 
 import { isChangedSince } from "../fields/snapshot.js";
 import { adoptHooks } from "../forms/adopt.js";
-import { rerenderTyped } from "../forms/rerender.js";
+import { rerenderTyped } from "../forms/rerender_queue.js";
 import { dom } from "../page/dom.js";
 import { translate } from "../page/translate.js";
 import { hidePopup, showPopup } from "./popup.js";

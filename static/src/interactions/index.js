@@ -7,7 +7,7 @@ import { watchConfirmations } from "./confirm.js";
 import { watchBoxes } from "./follow.js";
 import { watchTimes } from "./time.js";
 import { watchTyping } from "./typing.js";
-import { watchUnsaved } from "./unsaved.js";
+import { watchUnsaved } from "./leave_warning.js";
 
 export function startInteractions() {
 	watchConfirmations();

@@ -1,9 +1,9 @@
-// Decides when a form is rendered again while the user types. forms/rerender.js sends the requests.
+// Decides when a form is rendered again while the user types. forms/rerender_queue.js sends the requests.
 
 import { FORM } from "../fields/errors.js";
 import { fieldsOf, formOf, isTick, nameOf } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";
-import { ON_CHANGE, rerenderTyped, WHILE_TYPING } from "../forms/rerender.js";
+import { ON_CHANGE, rerenderTyped, WHILE_TYPING } from "../forms/rerender_queue.js";
 import { dom } from "../page/dom.js";
 
 const PAUSE = 200; // ms after the last key at which the server is asked

@@ -2,8 +2,8 @@
 // flash messages.
 
 import { announceFlash } from "./alerts.js";
-import { watchFlash } from "./flash.js";
-import { watchHidden } from "./hidden.js";
+import { watchFlash } from "./flash_cookie.js";
+import { watchHidden } from "./hidden_rendered.js";
 import { watchTypes } from "./types.js";
 
 export function startPage() {

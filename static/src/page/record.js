@@ -3,7 +3,7 @@
 
 import { baseOf, WHOLE } from "./base.js";
 import { dom } from "./dom.js";
-import { hiddenNotesOf, renderedHidden } from "./hidden.js";
+import { hiddenNotesOf, renderedHidden } from "./hidden_rendered.js";
 import { attribute } from "./html.js";
 
 const RECORD = "data-ls-record";

@@ -3,7 +3,7 @@
 
 import { twinOf } from "./base.js";
 
-/** Matches the types whose inputs have no text of the user. page/hidden.js follows an input that a script hides. */
+/** Matches the types whose inputs have no text of the user. page/hidden_rendered.js follows an input that a script hides. */
 const WITHOUT_TEXT = /^(hidden|checkbox|radio|file|submit|reset|button|image)$/;
 
 /** @type {WeakMap<Node, string>} */

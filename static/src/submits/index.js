@@ -1,7 +1,7 @@
 // Submits: what they wait for (order.js), their states, queues and keys (machine.js), their requests, and the way to the
 // page that follows them.
 
-import { watchChoices } from "./choices.js";
+import { watchChoices } from "./withdrawn_options.js";
 import { watchMissed } from "./missed.js";
 import { watchNeighbours } from "./neighbours.js";
 import { watchOrder } from "./order.js";

@@ -2,7 +2,7 @@
 // only through the Navigation API, and a download not at all.
 
 import { announce } from "../page/events.js";
-import { fetchWaitingFlash } from "../page/flash.js";
+import { fetchWaitingFlash } from "../page/flash_cookie.js";
 
 const PATIENCE = 10000; // ms after which a page that is still there probably stays
 

@@ -1,8 +1,8 @@
 // Carries to the next page what the user can have missed (S47, S48): a message that comes while a visit is running, and a quote that
 // has come since their last action.
 
-import { keepQuoted } from "../forms/drafts.js";
-import { sentenceFor, unreadQuotes } from "../forms/quote.js";
+import { keepQuoted } from "../forms/draft_rules.js";
+import { sentenceFor, unreadQuotes } from "../forms/lost_texts.js";
 import { findForm, showFlash } from "../page/alerts.js";
 import { isVisible } from "../page/dom.js";
 import { showQuote } from "../page/quotes.js";

@@ -8,8 +8,8 @@ import { AUTOSAVES, FORM, idOf } from "../fields/errors.js";
 import { snapshotOf } from "../fields/snapshot.js";
 import { changeText, isAboutOtherSince } from "../forms/about.js";
 import { quoteEntries } from "../forms/refusal.js";
-import { isShaping, untilShaped } from "../forms/rerender.js";
-import { FIELD } from "../forms/rerendered.js";
+import { isShaping, untilShaped } from "../forms/rerender_queue.js";
+import { FIELD } from "../forms/rerender_answer.js";
 import { describeField } from "../forms/summary.js";
 import { addressNow, urlNow } from "../page/address.js";
 import { alert, findForm, formsIn } from "../page/alerts.js";
@@ -28,7 +28,7 @@ import {
 	reserve,
 	submitNow,
 } from "./submit.js";
-import { untilDone } from "./waits.js";
+import { untilDone } from "./preceding_requests.js";
 
 /** @import { Options, Outcome } from "./submission.js" */
 

@@ -9,12 +9,12 @@ import { setDefault } from "../fields/values.js";
 import { copyKey } from "../forms/adopt.js";
 import { quoteEntries, reasonIn, showRefusal } from "../forms/refusal.js";
 import { keyFor, randomPart } from "../forms/request.js";
-import { FIELD, listOf } from "../forms/rerendered.js";
-import { keepShape } from "../forms/reshaped.js";
+import { FIELD, listOf } from "../forms/rerender_answer.js";
+import { keepShape } from "../forms/shape_keeper.js";
 import { addressNow } from "../page/address.js";
 import { alert, clearAlerts, findForm, formIn, formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
-import { isHidden } from "../page/hidden.js";
+import { isHidden } from "../page/hidden_rendered.js";
 import { inert, parsePage } from "../page/html.js";
 import { aboutOf, recordOf } from "../page/record.js";
 import { readAnswer, unanswered, unclear } from "./answer.js";
@@ -22,7 +22,7 @@ import { countsEachClick } from "./buttons.js";
 import { noteRefusal } from "./missed.js";
 import { QueuedSubmits } from "./queued.js";
 import { dropFromData, isInField, isRenderedEmpty, takeTexts } from "../forms/texts.js";
-import { noteProgress, untilDone } from "./waits.js";
+import { noteProgress, untilDone } from "./preceding_requests.js";
 
 /**
  * @typedef {object} Request

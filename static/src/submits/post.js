@@ -2,7 +2,7 @@
 
 import { backoff } from "../connection/backoff.js";
 import { encode, headersOf } from "../forms/request.js";
-import { nameTab } from "../page/flash.js";
+import { nameTab } from "../page/flash_cookie.js";
 import { readAnswer, redirected, unanswered } from "./answer.js";
 import { isDownload, readFile } from "./download.js";
 import { findSignIn, leavesOrigin, postByBrowser } from "./redirect.js";

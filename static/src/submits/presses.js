@@ -5,12 +5,12 @@
 // The second click of a double click and a held Enter are repeats, because the browser says so. Keys and taps have no
 // reliable count, so a second one is a repeat if it comes soon, and the user has done nothing else in between.
 
-import { customValue, isCustom } from "../fields/custom.js";
+import { customValue, isCustom } from "../fields/custom_controls.js";
 import { FORM } from "../fields/errors.js";
 import { entered, formOf, isField, nameOf } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";
 import { controlsIn, hasEntries } from "../fields/unsaved.js";
-import { FIELD } from "../forms/rerendered.js";
+import { FIELD } from "../forms/rerender_answer.js";
 import { all, dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { aboutOf, recordOf } from "../page/record.js";

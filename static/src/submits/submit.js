@@ -7,12 +7,12 @@ import { isSubmitted, setSubmitted } from "../fields/unsaved.js";
 import { preventRestoring } from "../forms/acceptance.js";
 import { EDIT } from "../forms/controls.js";
 import { addressOf, keptKeys, keyFor, users } from "../forms/request.js";
-import { rerender, setReserved } from "../forms/rerender.js";
-import { dropSignIn } from "../forms/drafts.js";
+import { rerender, setReserved } from "../forms/rerender_queue.js";
+import { dropSignIn } from "../forms/draft_rules.js";
 import { isOnPath } from "../page/address.js";
 import { findForm, linkTo, RESEND, showFlash } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
-import { dropFlash, showWaitingFlash } from "../page/flash.js";
+import { dropFlash, showWaitingFlash } from "../page/flash_cookie.js";
 import { attribute } from "../page/html.js";
 import { translate } from "../page/translate.js";
 import { scopeOf } from "../updates/places.js";
@@ -25,7 +25,7 @@ import { Departure } from "./leaving.js";
 import { isBusy, isOpen, isUnanswered, START, step } from "./machine.js";
 import { Submission } from "./submission.js";
 import { isInField, takeTexts } from "../forms/texts.js";
-import { noteProgress } from "./waits.js";
+import { noteProgress } from "./preceding_requests.js";
 
 /** @typedef {import("./machine.js").Submit} Submit */
 /** @typedef {import("./submission.js").Outcome} Outcome */

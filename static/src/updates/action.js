@@ -1,9 +1,9 @@
 // A form that is no views.Form and gets another action is about another record. Input clears its rendered fields, and this module clears what
 // the user has entered through scripts.
 
-import { customsIn, hasCustomEntry, showRendered } from "../fields/custom.js";
+import { customsIn, hasCustomEntry, showRendered } from "../fields/custom_controls.js";
 import { isField } from "../fields/fields.js";
-import { isAddedInUse } from "../fields/hidden.js";
+import { isAddedInUse } from "../fields/hidden_entries.js";
 import { baseOf, WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { additionsOf } from "./additions.js";

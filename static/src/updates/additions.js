@@ -2,14 +2,14 @@
 // merge would show and send each of them twice. The server's element therefore takes the place of the script's.
 
 import { entered, isField, isTick } from "../fields/fields.js";
-import { enterHidden } from "../fields/hidden.js";
+import { enterHidden } from "../fields/hidden_entries.js";
 import { groupBy, kindOfField } from "../fields/identity.js";
 import { hasEntry, notesOf } from "../fields/notes.js";
 import { hasSent, isChangedSinceSent } from "../fields/sent.js";
 import { isSameValue, restore } from "../fields/values.js";
 import { allWithPortals, baseOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { isHidden } from "../page/hidden.js";
+import { isHidden } from "../page/hidden_rendered.js";
 import { removeNode } from "./nodes.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */

@@ -3,8 +3,8 @@
 
 import { watchScrolling } from "./anchor.js";
 import { watchData } from "./data.js";
-import { watchPrinting } from "./lazy.js";
-import { watchRequests } from "./requests.js";
+import { watchPrinting } from "./lazy_scopes.js";
+import { watchRequests } from "./untouched_fields.js";
 import { makeWay, watchPending } from "./pending.js";
 import { watchPresence } from "./presence.js";
 import { rememberPage } from "./refresh.js";

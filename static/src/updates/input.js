@@ -1,6 +1,6 @@
 // Keeps what the user has entered while an update changes the fields around it.
 
-import { customsIn, isCustom } from "../fields/custom.js";
+import { customsIn, isCustom } from "../fields/custom_controls.js";
 import { takeEntries } from "../fields/entries.js";
 import { FORM, pairForms } from "../fields/errors.js";
 import { EDITOR, ENTRIES, entered, formOf, isField, isTick } from "../fields/fields.js";
@@ -12,14 +12,14 @@ import { follow, isSameValue, pristine, restore } from "../fields/values.js";
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
-import { isHidden } from "../page/hidden.js";
-import { keyOf } from "../page/identities.js";
+import { isHidden } from "../page/hidden_rendered.js";
+import { keyOf } from "../page/element_keys.js";
 import { lineageOf } from "../page/record.js";
 import { dropScriptedEntries, getsOtherAction } from "./action.js";
 import { Additions } from "./additions.js";
-import { CustomValues } from "./custom.js";
-import { HiddenValues, isAnswer, receiveHidden } from "./hidden.js";
-import { dropEarly, noteDeferred } from "./newest.js";
+import { CustomValues } from "./custom_in_update.js";
+import { HiddenValues, isAnswer, receiveHidden } from "./hidden_in_update.js";
+import { dropEarly, noteDeferred } from "./newest_values.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */
 

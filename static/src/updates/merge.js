@@ -1,11 +1,11 @@
 // The merge. An update changes the base into the new rendering, as it would change the page, and each single change is
 // repeated on the twins. The page is never compared, so all else that scripts and the user have done to it stays.
 
-import { changeAttributes } from "../page/attributes.js";
+import { changeAttributes } from "../page/attribute_diff.js";
 import { baseOf, twinOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { inert } from "../page/html.js";
-import { keyOf } from "../page/identities.js";
+import { keyOf } from "../page/element_keys.js";
 import { childrenOf, editText, insertQuietly, move, staysOn } from "./nodes.js";
 import { Siblings } from "./siblings.js";
 import { noteMutations } from "./traces.js";

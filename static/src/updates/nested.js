@@ -2,9 +2,9 @@
 
 import { allWithPortals } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { importRendered } from "../page/hidden.js";
+import { importRendered } from "../page/hidden_rendered.js";
 import { attribute, SCOPE } from "../page/html.js";
-import { isLazy, LAZY } from "./lazy.js";
+import { isLazy, LAZY } from "./lazy_scopes.js";
 import { scopeOf } from "./places.js";
 import { renderingOf } from "./tree.js";
 

@@ -2,7 +2,7 @@
 // possible.
 
 import { all, dom } from "../page/dom.js";
-import { IDENTITIES, keyOf } from "../page/identities.js";
+import { IDENTITIES, keyOf } from "../page/element_keys.js";
 import { lineageOf } from "../page/record.js";
 import { FORM } from "../fields/errors.js";
 import { ENTRIES } from "../fields/fields.js";

@@ -18,8 +18,8 @@ import {
 	showFailure,
 	waitsForView,
 	wouldLoseEntries,
-} from "./lazy.js";
-import { patchList } from "./list.js";
+} from "./lazy_scopes.js";
+import { patchList } from "./list_changes.js";
 import { copyScopeAttributes, keepNewer, PAUSED } from "./nested.js";
 import { inScope, scopeOf } from "./places.js";
 import { expand } from "../connection/difference.js";
@@ -36,7 +36,7 @@ const STATUS = "data-ls-status";
 const MANY = 500; // changes of the page after which one search of the whole page is faster than one for each change
 
 /** @import { Answer, Difference, Refusal, Subscriber, Update } from "../connection/subscriber.js" */
-/** @import { Failure } from "./lazy.js" */
+/** @import { Failure } from "./lazy_scopes.js" */
 /** @import { Rendered } from "./nested.js" */
 /** @import { Reason } from "./waiting.js" */
 

@@ -1,6 +1,6 @@
 // Chooses what an update compares with the new rendering, and changes into it: the page itself, or else its base.
 
-import { changeAttributes } from "../page/attributes.js";
+import { changeAttributes } from "../page/attribute_diff.js";
 import { MERGED, baseOf, isMerged, remember, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { findRare } from "../page/search.js";

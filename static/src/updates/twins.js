@@ -3,9 +3,9 @@
 import { follow, pristine } from "../fields/values.js";
 import { baseOf, isMerged, tie, twinOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { undoScripts } from "../page/hidden.js";
+import { undoScripts } from "../page/hidden_rendered.js";
 import { withInertData } from "../page/html.js";
-import { keyOf } from "../page/identities.js";
+import { keyOf } from "../page/element_keys.js";
 import { childrenOf, move, removeNode, removePortals } from "./nodes.js";
 import { canReplace } from "./traces.js";
 

@@ -1,7 +1,7 @@
 // Builds the wrappers with data-ls-whole again. A widget that copies its data would otherwise show one value and hold
 // another. A wrapper that holds an entry stays, and its fields report the conflict.
 
-import { customsIn } from "../fields/custom.js";
+import { customsIn } from "../fields/custom_controls.js";
 import { EDITOR, ENTRIES, entered, isField } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";
 import { WHOLE, allWithPortals, baseOf, twinOf } from "../page/base.js";

@@ -4,9 +4,9 @@
 import { markSent } from "../fields/notes.js";
 import { urlNow } from "../page/address.js";
 import { dom } from "../page/dom.js";
-import { findModal } from "../page/modal.js";
+import { findModal } from "../page/modal_lookup.js";
 import { morph } from "../updates/morph.js";
-import { filterAddress, findRoot } from "./addresses.js";
+import { filterAddress, findRoot } from "./covered_paths.js";
 import { addFilter, applyFilters, keptByLink } from "./combine.js";
 import { addressBehind } from "./modal.js";
 

@@ -1,6 +1,6 @@
 // Lets later parts delay or prevent a visit that would remove forms, as beforeunload does for a load.
 
-import { leavingForms } from "./drafts.js";
+import { leavingForms } from "./draft_triggers.js";
 
 /**
  * @typedef {object} Guard

@@ -5,7 +5,7 @@
 // modal.js and closing.js have the dialog that belongs to an address.
 
 import { watchModal } from "./closing.js";
-import { watchDrafts } from "./drafts.js";
+import { watchDrafts } from "./draft_triggers.js";
 import { watchLists } from "./paging.js";
 import { noteLoadedPage } from "./served.js";
 import { watchTriggers } from "./triggers.js";

@@ -8,7 +8,7 @@ import { allWithPortals } from "../page/base.js";
 import { dom, isVisible } from "../page/dom.js";
 import { attribute } from "../page/html.js";
 import { holdMessages } from "../page/messages.js";
-import { findModal } from "../page/modal.js";
+import { findModal } from "../page/modal_lookup.js";
 import { focusNear } from "../updates/focus.js";
 
 /** Selects the links that name a page. One such as "Skip to content" has the address of any page, also that of a dialog. */

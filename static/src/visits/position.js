@@ -1,9 +1,9 @@
 // Saves in each history entry how far its page is scrolled, and returns there after Back, Forward and a reload.
 
 import { followBrowser, lastShown, noteShown, pathAndQuery } from "../page/address.js";
-import { loadLazyScopes, seenLazyScopes } from "../updates/lazy.js";
+import { loadLazyScopes, seenLazyScopes } from "../updates/lazy_scopes.js";
 import { address, setPosition, write } from "./history.js";
-import { GESTURES, untilArrival } from "./lazy.js";
+import { GESTURES, untilArrival } from "./lazy_scroll.js";
 import { countPages, findAnchor, restorePages, scrollToAnchor } from "./paging.js";
 
 const SCROLLED = 150; // ms after scrolling at which the position is saved

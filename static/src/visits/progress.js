@@ -2,7 +2,7 @@
 // the bar its look.
 
 import { dom } from "../page/dom.js";
-import { findRoot } from "./addresses.js";
+import { findRoot } from "./covered_paths.js";
 
 const SLOW = 500; // ms after which the bar appears
 

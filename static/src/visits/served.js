@@ -4,8 +4,8 @@
 
 import { dom } from "../page/dom.js";
 import { DATA, hasEarlierScripts } from "../page/scripts.js";
-import { findRoot, ROOT } from "./addresses.js";
-import { changeFrame, copyFrameTo, frameOf, includesFrame } from "./attributes.js";
+import { findRoot, ROOT } from "./covered_paths.js";
+import { changeFrame, copyFrameTo, frameOf, includesFrame } from "./document_attributes.js";
 import { fetchPage, userOf } from "./paging.js";
 
 export const STYLES = "style,link[rel~=stylesheet i]";
@@ -14,7 +14,7 @@ const ASSETS = `script:not(${DATA}),${STYLES},base,meta[http-equiv]`;
 /** Selects the assets that a morph brings into effect and takes away. */
 const MORPHED = `${ROOT} :is(${STYLES}):not([nonce])`;
 
-/** @typedef {import("./attributes.js").Frame} Frame */
+/** @typedef {import("./document_attributes.js").Frame} Frame */
 /** @typedef {"swap" | "morph"} Change how the root becomes that of another page */
 
 /**

@@ -5,7 +5,7 @@ import { DATA } from "../page/scripts.js";
 import { focusNear } from "../updates/focus.js";
 import { morph } from "../updates/morph.js";
 import { subscribeAgain } from "../updates/scope.js";
-import { findRoot } from "./addresses.js";
+import { findRoot } from "./covered_paths.js";
 import { carryPageNumbers, observeLists, removePages } from "./paging.js";
 import { takeFrame } from "./served.js";
 import { swap } from "./swap.js";

@@ -1,7 +1,7 @@
 // Replaces the page with the page of another path, as a load would: no element stays, so nothing that the user has
 // typed, opened or toggled appears on the other page.
 
-import { prepareDrafts } from "../forms/drafts.js";
+import { prepareDrafts } from "../forms/draft_rules.js";
 import { all, dom } from "../page/dom.js";
 import { inert } from "../page/html.js";
 import { morph } from "../updates/morph.js";

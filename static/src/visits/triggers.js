@@ -14,12 +14,12 @@ import {
 	listsPaths,
 	ROOT,
 	withoutFragment,
-} from "./addresses.js";
+} from "./covered_paths.js";
 import { closeByLink } from "./closing.js";
 import { carryFilters } from "./filters.js";
 import { isLoadAllowed } from "./guards.js";
 import { dropChange } from "./history.js";
-import { findFragment } from "./lazy.js";
+import { findFragment } from "./lazy_scroll.js";
 import { closesModal } from "./modal.js";
 import { followNext, PART } from "./paging.js";
 import {

@@ -7,28 +7,28 @@
 // Only typing is delayed, and only a visit with a position restores it. Each phase ends early if another visit starts.
 
 import { isWaitingShown, showWaiting } from "../connection/notice.js";
-import { makeDue } from "../forms/drafts.js";
+import { makeDue } from "../forms/draft_rules.js";
 import { distrust } from "../forms/memory.js";
 import { noteShown, pathAndQuery } from "../page/address.js";
 import { RESEND } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { announce } from "../page/events.js";
-import { fetchWaitingFlash } from "../page/flash.js";
+import { fetchWaitingFlash } from "../page/flash_cookie.js";
 import { releaseMessages } from "../page/messages.js";
-import { findModal } from "../page/modal.js";
+import { findModal } from "../page/modal_lookup.js";
 import { clearQuotes } from "../page/quotes.js";
-import { withoutChoiceReports } from "../submits/choices.js";
+import { withoutChoiceReports } from "../submits/withdrawn_options.js";
 import { download, isAttachment } from "../submits/download.js";
 import { untilFree } from "../updates/waiting.js";
-import { covers, findRoot, isEntryPath, listsPaths, withoutFragment } from "./addresses.js";
-import { finishDrafts, withDrafts } from "./drafts.js";
+import { covers, findRoot, isEntryPath, listsPaths, withoutFragment } from "./covered_paths.js";
+import { finishDrafts, withDrafts } from "./draft_triggers.js";
 import { resetFilters, withFilters } from "./filters.js";
-import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash.js";
+import { clearFlash, FLASH, showFlash, takeWaitingFlash } from "./flash_in_visit.js";
 import { guards, isAllowed, isLoadAllowed } from "./guards.js";
 import { address, dropChange, setEntry, write } from "./history.js";
-import { followFragment } from "./lazy.js";
+import { followFragment } from "./lazy_scroll.js";
 import { addressBehind, closedForms, forgetOpener, isSameAddress, showModal, togglesModal } from "./modal.js";
-import { keepLongLists, keepNewerHTML } from "./newer.js";
+import { keepLongLists, keepNewerHTML } from "./overtaking_updates.js";
 import { isOutage, isUnanswered, untilNextTry } from "./outage.js";
 import { fetchLongLists, fetchPage } from "./paging.js";
 import {

@@ -3,13 +3,13 @@
 
 import { FORM } from "../fields/errors.js";
 import { formOf } from "../fields/fields.js";
-import { HIDDEN } from "../fields/hidden.js";
+import { HIDDEN } from "../fields/hidden_entries.js";
 import { pairHidden } from "../fields/identity.js";
 import { hasEntry, notesOf } from "../fields/notes.js";
 import { hasSent, isChangedSinceSent, reportConflict } from "../fields/sent.js";
 import { allWithPortals, baseOf, isMerged, twinOf, WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { hiddenNotesOf, isHidden, isRenderedHidden, renderedHidden, setHiddenNotes } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden, isRenderedHidden, renderedHidden, setHiddenNotes } from "../page/hidden_rendered.js";
 import { lineageOf } from "../page/record.js";
 
 /**
@@ -17,7 +17,7 @@ import { lineageOf } from "../page/record.js";
  * @property {HTMLInputElement} input of the page
  * @property {Element} [base] of that input, which can get another twin
  * @property {string} value that it has afterwards
- * @property {import("../page/hidden.js").HiddenNotes} notes that it has afterwards
+ * @property {import("../page/hidden_rendered.js").HiddenNotes} notes that it has afterwards
  * @property {boolean} hasConflict
  */
 

@@ -1,7 +1,7 @@
 // Lazy scopes: the page has a placeholder in their first place, and an empty one for each further component. The
 // answer to their subscribe replaces them.
 
-import { customsIn } from "../fields/custom.js";
+import { customsIn } from "../fields/custom_controls.js";
 import { EDITOR } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";
 import { hasEntries as formHasEntries } from "../fields/unsaved.js";

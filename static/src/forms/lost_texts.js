@@ -1,7 +1,7 @@
 // Shows the user the texts that have lost their field, so that they can copy them (S47).
 
 import { isAbandoned } from "../fields/abandoned.js";
-import { customValue, isCustom } from "../fields/custom.js";
+import { customValue, isCustom } from "../fields/custom_controls.js";
 import { isSecret } from "../fields/entries.js";
 import { AUTOSAVES, FORM, idOf } from "../fields/errors.js";
 import { formOf, isField, isTick, nameOf } from "../fields/fields.js";

@@ -1,6 +1,6 @@
 // The rules of the draft store (S47). A form that leaves with its page is kept as a draft. Back, Forward, a sign-in and the
 // client's own reload make drafts due, and a draft that is due returns as soon as the page has its form. If the page has
-// none, the texts are quoted, unless the user has agreed to leave them. visits/drafts.js reports when a page comes and
+// none, the texts are quoted, unless the user has agreed to leave them. visits/draft_triggers.js reports when a page comes and
 // goes.
 
 import { isWithoutMemory, putEntries, saveEntries } from "../fields/entries.js";
@@ -13,14 +13,23 @@ import { findForm, formIn } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { differences, recordOf } from "../page/record.js";
 import { renderingsOf } from "./copy.js";
-import { hasEntries, isFormOf, isUsed, noteKept, putDraft, savedInPlace, THIS_LOAD, takeDraft } from "./draft.js";
+import {
+	hasEntries,
+	isFormOf,
+	isUsed,
+	noteKept,
+	putDraft,
+	savedInPlace,
+	THIS_LOAD,
+	takeDraft,
+} from "./draft_content.js";
 import { distrust } from "./memory.js";
-import { missingIn, quote } from "./quote.js";
+import { missingIn, quote } from "./lost_texts.js";
 import { userOf } from "./request.js";
-import { forOlderReleases, fromOlderRelease, isOlder } from "./signin.js";
-import { changeDrafts, readDrafts } from "./store.js";
+import { forOlderReleases, fromOlderRelease, isOlder } from "./draft_signin.js";
+import { changeDrafts, readDrafts } from "./draft_store.js";
 
-/** @import { Draft } from "./draft.js" */
+/** @import { Draft } from "./draft_content.js" */
 
 /**
  * @typedef {object} Sent a submit

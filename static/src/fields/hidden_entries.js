@@ -3,7 +3,7 @@
 
 import { baseOf, isMerged, WHOLE } from "../page/base.js";
 import { all, dom, isVisible } from "../page/dom.js";
-import { hiddenNotesOf, isHidden } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden } from "../page/hidden_rendered.js";
 import { formOf } from "./fields.js";
 import { noteFirstLocks } from "./locks.js";
 

@@ -1,6 +1,6 @@
 // Has a form rendered again with its entries, without a submit: to add or remove a row, to fill a select that depends
 // on another, to show another step, to show the stored rows of a list, or to follow what the user types. This module sends
-// the requests in order. rerendered.js shows their answers, and reshaped.js keeps updates from undoing those.
+// the requests in order. rerender_answer.js shows their answers, and shape_keeper.js keeps updates from undoing those.
 
 import { AUTOSAVES, FORM, idOf, STEP } from "../fields/errors.js";
 import { formOf, nameOf } from "../fields/fields.js";
@@ -10,14 +10,14 @@ import { findForm, formIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
 import { parsePage } from "../page/html.js";
 import { aboutOf, differences } from "../page/record.js";
-import { showNewest } from "../updates/requests.js";
+import { showNewest } from "../updates/untouched_fields.js";
 import { reasonToWait, untilFree } from "../updates/waiting.js";
 import { answersOf, RESHAPED } from "./adopt.js";
 import { belongsTo } from "./controls.js";
-import { missingIn, quote, textsOf } from "./quote.js";
+import { missingIn, quote, textsOf } from "./lost_texts.js";
 import { addressOf, ask, encode, headersOf, keyFor } from "./request.js";
-import { BUTTON, FIELD, listOf, NEXT, showFailure, shownStep, showRendering, WRONG } from "./rerendered.js";
-import { storedShapes } from "./shape.js";
+import { BUTTON, FIELD, listOf, NEXT, showFailure, shownStep, showRendering, WRONG } from "./rerender_answer.js";
+import { storedShapes } from "./autosave_shape.js";
 
 /** Selects the forms and the fields whose input renders the form again. */
 export const WHILE_TYPING = "[data-ls-rerender=input]";
@@ -30,7 +30,7 @@ const SHAPE_BUTTON = `${BUTTON}:not([value^="${NEXT}"])`;
 const PATIENCE = 30000; // ms
 
 /** @import { Snapshot } from "../fields/snapshot.js" */
-/** @import { Answer, Purpose, Replacement } from "./rerendered.js" */
+/** @import { Answer, Purpose, Replacement } from "./rerender_answer.js" */
 
 /**
  * @typedef {object} Sending

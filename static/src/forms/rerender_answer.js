@@ -1,4 +1,4 @@
-// Shows the answer to a request of rerender.js: the form's new rendering with its errors and its focus, or why there is none.
+// Shows the answer to a request of rerender_queue.js: the form's new rendering with its errors and its focus, or why there is none.
 
 import { AUTOSAVES, errorsOf, idOf, placesOf, showErrors, STEP, toErrors } from "../fields/errors.js";
 import { fieldsOf } from "../fields/fields.js";
@@ -9,7 +9,7 @@ import { translate } from "../page/translate.js";
 import { focusNear } from "../updates/focus.js";
 import { adopt, RESHAPED } from "./adopt.js";
 import { users } from "./request.js";
-import { shapeOf, storedShapes } from "./shape.js";
+import { shapeOf, storedShapes } from "./autosave_shape.js";
 
 /**
  * @typedef {object} Purpose what a request is for

@@ -4,7 +4,7 @@ import { findFlash, QUOTES } from "../page/alerts.js";
 import { parsePage } from "../page/html.js";
 
 export const FLASH = "[data-ls-flash]";
-const WAITING = "data-ls-waiting"; // on the flash region: the messages of all tabs, for page/flash.js
+const WAITING = "data-ls-waiting"; // on the flash region: the messages of all tabs, for page/flash_cookie.js
 
 /** Removes the messages of the page before. Its quotes stay. */
 export function clearFlash() {

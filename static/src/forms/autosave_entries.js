@@ -8,11 +8,11 @@ import { hasSent, isLastSent } from "../fields/sent.js";
 import { allFieldsOf, isChangedSince, namesIn, renderedIn, valueIn } from "../fields/snapshot.js";
 import { isSameValue, renderedValue } from "../fields/values.js";
 import { dom } from "../page/dom.js";
-import { isHidden } from "../page/hidden.js";
+import { isHidden } from "../page/hidden_rendered.js";
 import { trackedFieldsOf } from "./tracked.js";
-import { takeDefault } from "./choice.js";
+import { takeDefault } from "./conflict_resolution.js";
 import { controlsOf, EDIT, storedOf } from "./controls.js";
-import { showStoredShape } from "./reshaped.js";
+import { showStoredShape } from "./shape_keeper.js";
 
 /** @import { Field } from "../fields/fields.js" */
 /** @import { Snapshot } from "../fields/snapshot.js" */

@@ -1,5 +1,5 @@
 // A draft is what the user has entered into one form, as JSON. This module takes it from a form and puts it into another
-// rendering of that form. drafts.js decides when.
+// rendering of that form. draft_rules.js decides when.
 
 import { isAbandoned } from "../fields/abandoned.js";
 import { isSecret, isSecretName, isWithoutMemory, putEntries, saveEntries } from "../fields/entries.js";
@@ -13,20 +13,20 @@ import { restore } from "../fields/values.js";
 import { addressNow } from "../page/address.js";
 import { alert, formsIn } from "../page/alerts.js";
 import { dom } from "../page/dom.js";
-import { isHidden, renderedHidden } from "../page/hidden.js";
-import { isBehindModal } from "../page/modal.js";
+import { isHidden, renderedHidden } from "../page/hidden_rendered.js";
+import { isBehindModal } from "../page/modal_lookup.js";
 import { aboutOf, differences, isAboutSame, postsAlike, recordOf } from "../page/record.js";
 import { translate } from "../page/translate.js";
 import { reportChange, reportsChange } from "./about.js";
 import { RESHAPED } from "./adopt.js";
 import { trackedFieldsOf, isInUse, settledFieldsOf } from "./tracked.js";
-import { takeDefault } from "./choice.js";
+import { takeDefault } from "./conflict_resolution.js";
 import { showConflicts } from "./conflict.js";
 import { belongsTo, TOKEN, EDIT, tokenInputsOf } from "./controls.js";
 import { overlay, parseShown } from "./overlay.js";
-import { missingIn, quote, restoredForms, textsOf } from "./quote.js";
+import { missingIn, quote, restoredForms, textsOf } from "./lost_texts.js";
 import { keptKeys, userOf } from "./request.js";
-import { replaceField, untilShaped } from "./rerender.js";
+import { replaceField, untilShaped } from "./rerender_queue.js";
 import { sentStartOf } from "./texts.js";
 
 /** @import { SavedEntry } from "../fields/entries.js" */

@@ -7,10 +7,10 @@ import {
 	propertyOf,
 	renderedCustom,
 	showRendered,
-} from "../fields/custom.js";
+} from "../fields/custom_controls.js";
 import { noteStored, reportConflict } from "../fields/sent.js";
 
-/** @typedef {import("../fields/custom.js").Custom} Custom */
+/** @typedef {import("../fields/custom_controls.js").Custom} Custom */
 
 /** The controls whose rendered values one update changes. */
 export class CustomValues {

@@ -6,18 +6,18 @@ import { fieldsOf } from "../fields/fields.js";
 import { notesOf } from "../fields/notes.js";
 import { isMerged } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { importRendered } from "../page/hidden.js";
+import { importRendered } from "../page/hidden_rendered.js";
 import { keepers } from "../updates/keepers.js";
 import { morph } from "../updates/morph.js";
-import { markEchoed, takeNewerValues } from "../updates/newest.js";
+import { markEchoed, takeNewerValues } from "../updates/newest_values.js";
 import { renderingOf } from "../updates/tree.js";
 import { untilFree } from "../updates/waiting.js";
 import { RESHAPED } from "./adopt.js";
 import { fetchCopy, isLive } from "./copy.js";
-import { removesEditedRow } from "./lists.js";
-import { isShaping, overtakeRequest, rerenderQuietly, rerenderTyped, WHILE_TYPING } from "./rerender.js";
-import { BUTTON } from "./rerendered.js";
-import { hasRoomFor, storedShapes } from "./shape.js";
+import { removesEditedRow } from "./list_conflict.js";
+import { isShaping, overtakeRequest, rerenderQuietly, rerenderTyped, WHILE_TYPING } from "./rerender_queue.js";
+import { BUTTON } from "./rerender_answer.js";
+import { hasRoomFor, storedShapes } from "./autosave_shape.js";
 
 /** @type {WeakMap<Element, string>} the HTML of each form in the newest update that left it alone */
 const updates = new WeakMap();

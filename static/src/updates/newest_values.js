@@ -10,7 +10,7 @@ import { componentsOf } from "../fields/snapshot.js";
 import { isSameValue, renderedValue, restore, setDefault } from "../fields/values.js";
 import { WHOLE } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
-import { hiddenNotesOf, isHidden, isRenderedHidden } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden, isRenderedHidden } from "../page/hidden_rendered.js";
 import { attribute } from "../page/html.js";
 import { originalType } from "../page/types.js";
 

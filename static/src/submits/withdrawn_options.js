@@ -5,7 +5,7 @@ import { formOf, isTick } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";
 import { allFieldsOf, valueIn } from "../fields/snapshot.js";
 import { isSubmitted } from "../fields/unsaved.js";
-import { askedForRendering } from "../forms/rerendered.js";
+import { askedForRendering } from "../forms/rerender_answer.js";
 import { describeField, labelOf } from "../forms/summary.js";
 import { alert, showFlash } from "../page/alerts.js";
 import { allWithPortals } from "../page/base.js";
@@ -59,7 +59,7 @@ function watchField(field) {
 		return async () => {
 			const { name } = field; // it changes if its row moves
 			const offers = allFieldsOf(form).flatMap((other) => (other.name === name ? offersOf(other) : []));
-			const isQuoted = !dom(form).isConnected || !(isTick(field) || field.isConnected); // by forms/quote.js
+			const isQuoted = !dom(form).isConnected || !(isTick(field) || field.isConnected); // by forms/lost_texts.js
 			if (isQuoted || offers.some((offer) => offer.value === value)) return;
 			// The user's own commit can remove the choice before its answer comes. A refusal can say why it is gone.
 			if (submit && ((await submit.current.outcome).status !== "refused" || errorsOf(form).has(name))) return;

@@ -1,7 +1,7 @@
 // Lazy parts arrive after their page. The window follows its fragment or its position until then, so that it ends where
 // it would have if the page had come whole.
 
-import { loadLazyScopes, PLACEHOLDER } from "../updates/lazy.js";
+import { loadLazyScopes, PLACEHOLDER } from "../updates/lazy_scopes.js";
 
 /** The events by which the user begins to scroll or to use the page. */
 export const GESTURES = ["wheel", "keydown", "pointerdown"];

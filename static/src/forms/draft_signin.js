@@ -7,10 +7,10 @@ import { entered, isTick } from "../fields/fields.js";
 import { readHidden } from "../fields/identity.js";
 import { hasEntry } from "../fields/notes.js";
 import { attribute } from "../page/html.js";
-import { takeDraft } from "./draft.js";
+import { takeDraft } from "./draft_content.js";
 
 /** @import { Value } from "../fields/fields.js" */
-/** @import { Draft } from "./draft.js" */
+/** @import { Draft } from "./draft_content.js" */
 
 /**
  * @typedef {object} Older what older releases have beside id, user and until. Release 0.3 has only the entries, and 0.4

@@ -1,4 +1,4 @@
-// Tells the draft store when a page comes and goes, by a visit or by a load. forms/drafts.js has its rules.
+// Tells the draft store when a page comes and goes, by a visit or by a load. forms/draft_rules.js has its rules.
 
 import { isAbandoned } from "../fields/abandoned.js";
 import { FORM } from "../fields/errors.js";
@@ -11,15 +11,15 @@ import {
 	quoteOtherLoads,
 	quoteUnplaced,
 	returnDrafts,
-} from "../forms/drafts.js";
-import { textsOf, withoutQuotes } from "../forms/quote.js";
+} from "../forms/draft_rules.js";
+import { textsOf, withoutQuotes } from "../forms/lost_texts.js";
 import { checkRestored, noteLeaving, refillKeptPage } from "../forms/restored.js";
 import { addressNow, pathAndQuery } from "../page/address.js";
 import { allWithPortals } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { recordOf, retire } from "../page/record.js";
 import { formsLeftBy } from "../updates/keepers.js";
-import { findRoot } from "./addresses.js";
+import { findRoot } from "./covered_paths.js";
 import { awaitsPage, isCurrent, keepsPositions, returnAddress, savedPosition, shownAddress } from "./position.js";
 
 /** Selects what shows that the page has asked the user to reload it. */

@@ -1,9 +1,9 @@
 // The tab's one store of drafts. It is in sessionStorage, and in memory while that is full or missing.
 
-/** @import { Draft } from "./draft.js" */
+/** @import { Draft } from "./draft_content.js" */
 
 const ITEM = "lockstep:drafts";
-/** Has the drafts of sign-ins, which pages of older releases read and write too. signin.js has their format. */
+/** Has the drafts of sign-ins, which pages of older releases read and write too. draft_signin.js has their format. */
 const SHARED_ITEM = "lockstep:entries";
 const PAGES = 50; // whose drafts are kept; a browser's history has about as many entries
 

@@ -7,12 +7,12 @@ import { hasSent } from "../fields/sent.js";
 import { restore, setDefault } from "../fields/values.js";
 import { baseOf } from "../page/base.js";
 import { dom } from "../page/dom.js";
-import { hiddenNotesOf, isHidden } from "../page/hidden.js";
+import { hiddenNotesOf, isHidden } from "../page/hidden_rendered.js";
 import { rebuildWholes } from "../updates/whole.js";
 import { showConflicts } from "./conflict.js";
 import { TOKEN, controlsOf, storedOf, textsOf } from "./controls.js";
 import { overlay, parseShown } from "./overlay.js";
-import { awaitsRows, replaceField } from "./rerender.js";
+import { awaitsRows, replaceField } from "./rerender_queue.js";
 
 /** @import { TrackedField } from "./tracked.js" */
 /** @import { Rendering } from "./controls.js" */

@@ -1,7 +1,7 @@
 // Gives the html and body elements what the server has changed in their attributes. Scripts set attributes and classes
 // there once for each document, so all else stays.
 
-import { changeAttributes, changeClasses, changeStyle } from "../page/attributes.js";
+import { changeAttributes, changeClasses, changeStyle } from "../page/attribute_diff.js";
 import { inert } from "../page/html.js";
 import { copyAttribute } from "../page/trusted.js";
 

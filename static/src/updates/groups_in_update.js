@@ -1,7 +1,7 @@
 // If the user has changed one control of a group, an update changes none. The field would otherwise show a mix of two
 // people's values, and "Keep mine" would store that.
 
-import { enterCustom, isCustom, propertyOf } from "../fields/custom.js";
+import { enterCustom, isCustom, propertyOf } from "../fields/custom_controls.js";
 import { entered, formOf, nameOf } from "../fields/fields.js";
 import { editedGroupsIn, groupsOf, isLockedMember } from "../fields/groups.js";
 import { isSameValue, restore } from "../fields/values.js";
