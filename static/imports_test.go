@@ -114,3 +114,11 @@ func TestReloadModuleImportsNothing(t *testing.T) {
 		t.Errorf("connection/reload.js must exist and import nothing; it imports %q", imported)
 	}
 }
+
+func TestOnlyOneClientModuleKnowsTheNamesOfMiddleware(t *testing.T) {
+	for module, source := range clientModules(t) {
+		if module != "page/middleware.js" && (strings.Contains(source, "srf") || strings.Contains(source, "captcha")) {
+			t.Errorf("%s has its own pattern for the inputs of middleware: use page/middleware.js", module)
+		}
+	}
+}

@@ -5,16 +5,12 @@ import (
 	"encoding/base64"
 	"fmt"
 	"html"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/form"
 )
-
-// perRequest matches the names of the library's hidden inputs, and of those that other middleware fills with a new value for each request.
-var perRequest = regexp.MustCompile(`(?i)^_ls_|[cx]srf|token|nonce|captcha`)
 
 // recordAttributes returns the attributes that tell the client which record a form is for (S46). Unlike the form's id, they do not
 // change with the filter of a list. docs/internals/protocol.md describes them.
@@ -74,7 +70,7 @@ func (c *formComponent) canBeAbout(name string) bool {
 		return c.record == nil // in an edit form, it is a value that a widget edits
 	}
 	// A target or a fill function can read an input that is no field.
-	return !perRequest.MatchString(name)
+	return !form.IsPerRequestName(name)
 }
 
 func shortSum(text string) string {

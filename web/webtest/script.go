@@ -13,6 +13,8 @@ import (
 
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
+
+	"github.com/lockstep-go/lockstep/internal/form"
 )
 
 // This file shows the answers to the client's requests in their form, as acceptance.js, refusal.js, validate.js and rerender_answer.js in
@@ -71,13 +73,13 @@ func (r reply) document() (d document) {
 }
 
 // clientHeader returns what the client adds to the requests of a form; p.mu is held.
-func (p *Page) clientHeader(form *html.Node) http.Header {
+func (p *Page) clientHeader(element *html.Node) http.Header {
 	h := http.Header{"Lockstep-Action": {"1"}, "Lockstep-Page": {p.address.RequestURI()}, "Accept": {"application/json, text/html"}}
 	if meta := languageElement(p.doc); meta != nil {
 		h.Set("Lockstep-Language", attr(meta, "data-ls-signed"))
 	}
-	for _, n := range controlsOf(form) {
-		if isHidden(n) && strings.Contains(strings.ToLower(attr(n, "name")), "csrf") {
+	for _, n := range controlsOf(element) {
+		if isHidden(n) && form.IsCSRFName(attr(n, "name")) {
 			h.Set("X-CSRF-Token", attr(n, "value"))
 		}
 	}

@@ -4,13 +4,13 @@
 import { baseOf, isMerged, WHOLE } from "../page/base.js";
 import { all, dom, isVisible } from "../page/dom.js";
 import { hiddenNotesOf, isHidden } from "../page/hidden_rendered.js";
+import { isCSRFName } from "../page/middleware.js";
 import { formOf } from "./fields.js";
 import { noteFirstLocks } from "./locks.js";
 
 /** Selects the hidden inputs of the application. */
 export const HIDDEN = "input[type=hidden]:not([name^=_ls_])";
 
-const NEVER_ENTRY = "[name^=_ls_],[name*=csrf i]";
 const SUBMITTER = "button:not([type=button],[type=reset]),input:is([type=submit],[type=image])";
 const GESTURES = "pointerdown mousedown pointerup mouseup touchend click keydown beforeinput input change drop";
 
@@ -22,6 +22,9 @@ const firstElements = new WeakMap();
 const beforeSubmit = new WeakMap();
 /** @type {WeakSet<Element>} the hidden inputs that scripts have added during a submit */
 const forSubmit = new WeakSet();
+
+/** Reports whether a field with this name can hold an entry of the user. @param {string} name */
+export const canBeEntry = (name) => !name.startsWith("_ls_") && !isCSRFName(name);
 
 /** Reports whether a hidden input has a value that the user has entered through a widget. @param {HTMLInputElement} input */
 export function hasHiddenEntry(input) {
@@ -44,7 +47,7 @@ export function discardHidden(input) {
 }
 
 /** @param {HTMLFormElement} form @returns {HTMLInputElement[]} its hidden inputs that can have an entry */
-const inputsOf = (form) => [...dom(form).elements].filter((one) => isHidden(one) && !one.matches(NEVER_ENTRY));
+const inputsOf = (form) => [...dom(form).elements].filter((one) => isHidden(one) && canBeEntry(one.name));
 
 /** @param {Event} event */
 function onGesture(event) {
@@ -117,7 +120,7 @@ export function addedEntriesOf(form) {
 function onChanges(changes) {
 	if (!gesture?.eventPhase) return;
 	for (const { target: input, oldValue } of changes) {
-		if (!isHidden(input) || !input.form || input.matches(NEVER_ENTRY)) continue;
+		if (!isHidden(input) || !input.form || !canBeEntry(input.name)) continue;
 		const overlay = input.closest("dialog,[popover]");
 		const isOpener = overlay && !gesture.composedPath().includes(overlay);
 		if (isOpener || !isVisible(input.form)) continue;

@@ -15,6 +15,7 @@ import { baseOf } from "../page/base.js";
 import { all, dom } from "../page/dom.js";
 import { isHidden, isRenderedHidden, renderedHidden, renderedType } from "../page/hidden_rendered.js";
 import { keyOf } from "../page/element_keys.js";
+import { isCSRFName, isPerRequestName } from "../page/middleware.js";
 import { originalType } from "../page/types.js";
 import { ENTRIES, fieldsOf, formOf, isField, isTick, SHOWN } from "./fields.js";
 
@@ -454,8 +455,8 @@ function rowHeight(fields) {
  * @returns {{name: string, value: string}[]}
  */
 function hiddenInputs(element, extent) {
-	const hidden = "input[type=hidden]:not([name^=_ls_],[name*=csrf i])";
-	return all(element, extent === "form" ? `${hidden}[name]:not([name*=token i],[name*=nonce i])` : hidden)
+	return all(element, "input[type=hidden]:not([name^=_ls_])")
+		.filter(({ name }) => (extent === "form" ? name && !isPerRequestName(name) : !isCSRFName(name)))
 		.filter(isRenderedHidden)
 		.map((input) => ({ name: input.name, value: renderedHidden(input) }));
 }

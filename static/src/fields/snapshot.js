@@ -3,6 +3,7 @@
 import { WHOLE } from "../page/base.js";
 import { dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden_rendered.js";
+import { isTokenName } from "../page/middleware.js";
 import { customsIn, enterCustom, propertyOf, showRendered } from "./custom_controls.js";
 import { isSecret, takeEntries } from "./entries.js";
 import { EDITOR, entered, fieldsOf, isField, isTick } from "./fields.js";
@@ -71,7 +72,7 @@ export const renderedIn = (field, snapshot) => snapshot.get(field)?.rendered;
 /** Returns what scripts had put into the hidden inputs, as a text to compare. @param {Snapshot} snapshot */
 export function scriptedIn(snapshot) {
 	const isScripted = (/** @type {Field} */ field) =>
-		isHidden(field) && !/csrf|token/i.test(field.name) && valueIn(field, snapshot) !== snapshot.get(field)?.rendered;
+		isHidden(field) && !isTokenName(field.name) && valueIn(field, snapshot) !== snapshot.get(field)?.rendered;
 	return JSON.stringify([...snapshot].flatMap(([field, { name, value }]) => (isScripted(field) ? [name, value] : [])));
 }
 

@@ -3,6 +3,7 @@
 import { addressNow, resolve } from "../page/address.js";
 import { dom } from "../page/dom.js";
 import { attribute } from "../page/html.js";
+import { isCSRFName } from "../page/middleware.js";
 import { signedLanguage } from "../page/translate.js";
 
 /** @type {Map<string, string>} by form id: the user for whom the server accepts the form, after it has named another one than the page */
@@ -35,7 +36,7 @@ export function addressOf(form, submitter) {
 
 /** Returns the headers of every POST of a form. @param {FormData} data @returns {Record<string, string>} */
 export function headersOf(data, page = addressNow()) {
-	const token = [...data].find(([name, value]) => /csrf/i.test(name) && /^[!-~]+$/.test(String(value)));
+	const token = [...data].find(([name, value]) => isCSRFName(name) && /^[!-~]+$/.test(String(value)));
 	return {
 		Accept: "application/json, text/html",
 		"Lockstep-Action": "1",

@@ -4,6 +4,7 @@
 
 import { AUTOSAVES, FORM, idOf, STEP } from "../fields/errors.js";
 import { formOf, nameOf } from "../fields/fields.js";
+import { canBeEntry } from "../fields/hidden_entries.js";
 import { hasEntry } from "../fields/notes.js";
 import { allFieldsOf, isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { findForm, formIn } from "../page/alerts.js";
@@ -168,7 +169,7 @@ const requestsOf = (form) => queues.get(idOf(form)) ?? [];
 /** Returns what a form that renders while typing would send, as a text to compare. @param {HTMLFormElement} form */
 const entriesOf = (form) =>
 	dom(form).matches(WHILE_TYPING) &&
-	JSON.stringify([...encode(new FormData(form))].filter(([name]) => !/^_ls_|csrf/i.test(name)));
+	JSON.stringify([...encode(new FormData(form))].filter(([name]) => canBeEntry(name)));
 
 /**
  * Sends the requests of a form one after the other, each with the entries and rows that the form has then. Two clicks

@@ -3,6 +3,7 @@
 
 import { AUTOSAVES, idOf } from "../fields/errors.js";
 import { entered, formOf, isField, nameOf } from "../fields/fields.js";
+import { canBeEntry } from "../fields/hidden_entries.js";
 import { hasEntry, notesOf } from "../fields/notes.js";
 import { allFieldsOf, isChangedSince, lostTexts, renderedIn, snapshotOf, valueIn } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
@@ -19,6 +20,7 @@ import { addressNow } from "../page/address.js";
 import { findForm, showFlash } from "../page/alerts.js";
 import { all, dom } from "../page/dom.js";
 import { isHidden } from "../page/hidden_rendered.js";
+import { isPerRequestName } from "../page/middleware.js";
 import { translate } from "../page/translate.js";
 import { savers } from "../submits/order.js";
 import { observers } from "../submits/submission.js";
@@ -309,7 +311,9 @@ function onAdopt(form) {
 
 /** Returns the values of a form with and without the hidden ones, as texts to compare. @param {HTMLFormElement} form */
 function contentOf(form) {
-	const fields = allFieldsOf(form).filter(({ name }) => name && !/^_ls_|csrf|token|nonce/i.test(name));
+	const fields = allFieldsOf(form).filter(
+		(field) => field.name && (isHidden(field) ? !isPerRequestName(field.name) : canBeEntry(field.name)),
+	);
 	const describe = (/** @type {typeof fields} */ some) => JSON.stringify(some.map((one) => [one.name, entered(one)]));
 	return { all: describe(fields), visible: describe(fields.filter((field) => !isHidden(field))) };
 }

@@ -2,6 +2,7 @@
 // if the page does not. The request and the swap stay with that library.
 
 import { errorsOf, FORM, idOf, showErrors } from "../fields/errors.js";
+import { canBeEntry } from "../fields/hidden_entries.js";
 import { pairEchoed } from "../fields/identity.js";
 import { allFieldsOf, isChangedSince, snapshotOf } from "../fields/snapshot.js";
 import { setSubmitted } from "../fields/unsaved.js";
@@ -44,7 +45,6 @@ import { noteProgress, untilDone } from "./preceding_requests.js";
 
 const RANDOM = /^[^~.]+/; // the first part of a key
 const KEY = "input[name=_ls_key]";
-const NO_ENTRY = /^_ls_|csrf/i;
 
 /** @type {Map<string, OrdinarySubmit>} by form id, so that it outlasts swaps and Back */
 const lastSubmits = new Map();
@@ -145,7 +145,7 @@ export class OrdinarySubmit {
 		const previous = lastRequests.get(form);
 		if (previous?.hasSucceeded && hasEarlierEntries) previous.#dropTextsFrom(data);
 		this.#texts = this.#isRender ? [] : takeTexts(form);
-		const entries = [...data].filter(([name]) => !NO_ENTRY.test(name));
+		const entries = [...data].filter(([name]) => canBeEntry(name));
 		this.#content = JSON.stringify([this.url, entries], (_, one) => (one instanceof File ? [one.name, one.size] : one));
 
 		// An earlier submit can have used the rendered key, and a form that an update has added has none. It takes the

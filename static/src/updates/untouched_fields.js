@@ -11,6 +11,7 @@ import { all, dom } from "../page/dom.js";
 import { renderedHidden } from "../page/hidden_rendered.js";
 import { attribute, parse } from "../page/html.js";
 import { keyOf } from "../page/element_keys.js";
+import { isPerRequestName } from "../page/middleware.js";
 import { renderedIn } from "../page/portals.js";
 import { aboutOf, recordOf } from "../page/record.js";
 import { isShown, showDeferredValue, showEarlyValues } from "./newest_values.js";
@@ -19,9 +20,6 @@ import { liveScopes } from "./scope.js";
 import { waitingTargets, waitingUpdates } from "./waiting.js";
 
 /** @typedef {import("../fields/fields.js").Field} Field */
-
-/** Selects the hidden inputs that can say what an element is about, if the server has not named its record. */
-const HIDDEN = "input[type=hidden]:not([name^=_ls_],[name*=csrf i],[name*=token i],[name*=nonce i])";
 
 /**
  * Shows the newest values in the untouched fields of a form.
@@ -93,10 +91,13 @@ function renderingIn(form, element, html, scope) {
 	return olds.length === 1 && news.length === 1 ? [[form, news[0]]] : [];
 }
 
+/** Reports whether a hidden input can name a record, if the server has named none. @param {HTMLInputElement} input */
+const canNameRecord = (input) => !isPerRequestName(input.name) && !isShown(input) && !/\.\d+(\.|$)/.test(input.name);
+
 /** Returns what says which record a form or a part of it is about. @param {Element} element */
 function describe(element) {
 	if (dom(element).matches(FORM)) return JSON.stringify([recordOf(element), aboutOf(element)]);
-	const hidden = all(element, HIDDEN).filter((input) => !isShown(input) && !/\.\d+(\.|$)/.test(input.name));
+	const hidden = all(element, "input[type=hidden]").filter(canNameRecord);
 	return JSON.stringify([
 		keyOf(element),
 		attribute(element, "action"),
