@@ -47,7 +47,7 @@ export function discardHidden(input) {
 }
 
 /** @param {HTMLFormElement} form @returns {HTMLInputElement[]} its hidden inputs that can have an entry */
-const inputsOf = (form) => [...dom(form).elements].filter((one) => isHidden(one) && canBeEntry(one.name));
+const inputsOf = (form) => [...dom(form).elements].filter(isHidden).filter(({ name }) => canBeEntry(name));
 
 /** @param {Event} event */
 function onGesture(event) {

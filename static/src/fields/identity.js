@@ -410,12 +410,12 @@ class Rendering {
 
 	/** Returns the nearest text in front of a row that has none. @param {Element} row @returns {string} */
 	#textBefore(row) {
-		const isBlank = (/** @type {Node} */ node) => node instanceof Comment || !dom(node).textContent.trim();
+		const isBlank = (/** @type {Node} */ node) => node instanceof Comment || !dom(node).textContent?.trim();
 		let node = dom(row).previousSibling;
 		while (node && isBlank(node) && !this.#textsBefore.has(node)) node = dom(node).previousSibling;
 		let text = "";
 		if (node && isBlank(node)) text = this.#textsBefore.get(node) ?? "";
-		else if (node && !dom(node).matches?.(ENTRIES)) text = dom(node).textContent.trim();
+		else if (node && !dom(node).matches?.(ENTRIES)) text = dom(node).textContent?.trim() ?? "";
 		this.#textsBefore.set(row, text);
 		return text;
 	}
@@ -466,9 +466,9 @@ function textsOf(row) {
 	const texts = [];
 	const walker = document.createTreeWalker(row, NodeFilter.SHOW_TEXT);
 	while (walker.nextNode()) {
-		const { nodeValue, parentNode } = walker.currentNode;
+		const { nodeValue, parentElement } = walker.currentNode;
 		const text = nodeValue?.trim();
-		if (text && !dom(parentNode).closest(`${ENTRIES},[data-ls-outcome],[data-ls-error]`)) texts.push(text);
+		if (text && !dom(parentElement)?.closest(`${ENTRIES},[data-ls-outcome],[data-ls-error]`)) texts.push(text);
 	}
 	return texts;
 }

@@ -95,6 +95,7 @@ function onReset({ target }) {
 /** @param {Event} event */
 function onClick({ target }) {
 	const button = dom(target).closest?.(`${CONFLICT} [data-ls-choice]`);
+	if (!button) return;
 	const form = editFormOf(button);
 	const tracked = form && trackedFieldsOf(form).get(attribute(button.closest(CONFLICT), "data-ls-conflict"));
 	if (!tracked) return;

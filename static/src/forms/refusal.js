@@ -151,7 +151,7 @@ export function quoteEntries(sent, since) {
 function pointAtError(form, isEditedSince) {
 	const field = fieldsOf(form).find((field) => field.ariaInvalid === "true" && isVisible(field) && !field.disabled);
 	const active = document.activeElement;
-	const isTyping = dom(active).matches(ENTRIES) && (isEditedSince || !dom(form).contains(active));
+	const isTyping = dom(active)?.matches(ENTRIES) && (isEditedSince || !dom(form).contains(active));
 	if (!isTyping) field?.focus();
 	if (document.activeElement !== active) return;
 	const place = placesOf(form).find((place) => place.textContent);

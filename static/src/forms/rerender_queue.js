@@ -358,7 +358,7 @@ function onKeyPress(event) {
 	event.preventDefault();
 	const button = /** @type {HTMLElement | undefined} */ (buttons.find((one) => !one.matches(SHAPE_BUTTON)));
 	if (button) button.click();
-	else dom(form).requestSubmit();
+	else dom(form)?.requestSubmit();
 }
 
 /** @param {any} event */

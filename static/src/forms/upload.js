@@ -68,7 +68,7 @@ let lastChoice = 0;
 /** @param {Submit} submit @returns {Chosen[]} */
 function chosenFiles({ form, data }) {
 	/** @type {File[]} FormData can have copies of these */
-	const inInputs = [...dom(form).querySelectorAll("input[type=file]")].flatMap((input) => [...input.files]);
+	const inInputs = [...dom(form).querySelectorAll("input[type=file]")].flatMap((input) => [...(input.files ?? [])]);
 	// Behind a middleware that parses the form, the server answers in the order of the names.
 	const byName = [...data].sort(([a], [b]) => Number(a > b) - Number(a < b));
 	return byName.flatMap(([name, file]) => {

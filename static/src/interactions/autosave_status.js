@@ -25,7 +25,7 @@ export class SavingStatus {
 		const shown = text.slice(0, text.length - error.length);
 		if (
 			!element ||
-			(element.dataset.lsSaving === state && element.firstChild.textContent.startsWith(text) && shown === this.#shown)
+			(element.dataset.lsSaving === state && element.firstChild?.textContent?.startsWith(text) && shown === this.#shown)
 		)
 			return;
 		this.#shown = shown;

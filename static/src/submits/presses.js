@@ -70,7 +70,7 @@ function controlOf(target) {
 	const isInForm = form && dom(form).matches(FORM);
 	return {
 		element,
-		name: name && `${element.localName} ${name}`,
+		name: name && `${element?.localName} ${name}`,
 		href: element?.getAttribute("href") ?? null,
 		record: isInForm ? recordOf(form) : "",
 		row: isInForm && !countsEachClick(form) ? rowOf(form) : "",
@@ -203,7 +203,7 @@ function onKey(event) {
  */
 function onSecondKey(event, control) {
 	const { button, element, record } = control;
-	if (button && dom(element).name !== FIELD && (!first || hitsOther(first, control))) return ignore(event);
+	if (button && dom(element)?.name !== FIELD && (!first || hitsOther(first, control))) return ignore(event);
 	if (first && sendsOther(first, event)) ignore(event);
 	else if (!first || !isSame(first.control, control) || record !== first.control.record) {
 		const goesOn = record === first?.control.record && !first.control.button;

@@ -99,7 +99,7 @@ export function repeatsOpenSubmit(form, button) {
 export function openInDialog(form, button) {
 	const dialog = dom(form).closest("dialog");
 	return state.submits
-		.filter((one) => isBusy(one) && one.opening && one.opening === numbers.get(dialog))
+		.filter((one) => isBusy(one) && dialog && one.opening && one.opening === numbers.get(dialog))
 		.flatMap((one) => submissions.get(one.id) ?? [])
 		.filter((one) => one.element === form && one.isBy(button));
 }
@@ -504,7 +504,7 @@ function onInput({ target }) {
 function onClick(event) {
 	const { target } = event;
 	// The commit of the first click can have changed the form's hidden values already.
-	const submitter = event.detail > 1 && dom(target).closest?.(BUSY_BUTTON);
+	const submitter = event.detail > 1 ? dom(target).closest?.(BUSY_BUTTON) : null;
 	if (submitter?.form) {
 		const { content } = new Submission(submitter.form, { submitter });
 		const isSame = (/** @type {Submit} */ one) => isBusy(one) && one.isLast && one.contentNow === content;

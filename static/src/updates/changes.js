@@ -153,7 +153,7 @@ function undo(change) {
 			node.insertBefore(removed, dom(nextSibling)?.parentNode === target ? nextSibling : null);
 		}
 		if (mutation.type === "characterData") target.nodeValue = oldValue;
-		if (attributeName === "style") node.style.cssText = oldValue; // a Content-Security-Policy can forbid the attribute
+		if (attributeName === "style") node.style.cssText = oldValue ?? ""; // a Content-Security-Policy can forbid the attribute
 		if (!attributeName || node.getAttribute(attributeName) === oldValue) continue;
 		if (oldValue === null) node.removeAttribute(attributeName);
 		else restoreAttribute(node, attributeName, oldValue);

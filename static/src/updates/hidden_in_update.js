@@ -152,9 +152,9 @@ function pass(input, fresh) {
 	const rendered = fresh.getAttribute("value") ?? "";
 	if (rendered === old.rendered) return { input, base, value: input.value, notes: old, hasConflict: false };
 	// A form that is being sent can get what the handler has made of its earlier value.
-	const isBusy = !!dom(input.form).ariaBusy;
+	const isBusy = !!dom(input.form)?.ariaBusy;
 	const isWrittenSince = isChangedSinceSent(input) && (hasSent(input, rendered) || isBusy);
-	const isProtected = input.closest(WHOLE) || dom(input.form).hasAttribute("data-ls-edit");
+	const isProtected = input.closest(WHOLE) || dom(input.form)?.hasAttribute("data-ls-edit");
 	// The user can have removed what they have sent, so that the input has its old rendered value again.
 	const isTakenBack = isBusy && old.beforeUse !== undefined && isWrittenSince && hasSent(input, rendered);
 	const isEntry = hasEntry(input) || isTakenBack;

@@ -63,6 +63,7 @@ export function processWithHtmx(added) {
 
 /** @param {Element} element */
 function isInOutdated(element) {
-	for (let above = dom(element).parentNode; above; above = dom(above).parentNode) if (outdated.has(above)) return true;
+	for (let above = dom(element).parentElement; above; above = dom(above).parentElement)
+		if (outdated.has(above)) return true;
 	return false;
 }

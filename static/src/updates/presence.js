@@ -61,7 +61,7 @@ function markViewer(root) {
 		for (const entry of list?.querySelectorAll("[data-ls-person]") ?? []) {
 			entry.toggleAttribute(
 				"data-ls-you",
-				entry.getAttribute("data-ls-person") === list.getAttribute("data-ls-viewer"),
+				entry.getAttribute("data-ls-person") === list?.getAttribute("data-ls-viewer"),
 			);
 		}
 	}

@@ -14,7 +14,7 @@ function beginningOf(element, pattern = /./) {
 	const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
 	while (walker.nextNode()) {
 		const text = walker.currentNode.nodeValue?.trim() ?? "";
-		if (pattern.test(text) && !dom(walker.currentNode.parentNode).closest(VOLATILE)) return text;
+		if (pattern.test(text) && !dom(walker.currentNode.parentElement)?.closest(VOLATILE)) return text;
 	}
 	return "";
 }

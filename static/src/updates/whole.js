@@ -125,7 +125,7 @@ function rebuild(whole) {
  */
 function noteFocus(whole) {
 	const active = document.activeElement;
-	if (!dom(whole).contains(active)) return () => {};
+	if (!active || !dom(whole).contains(active)) return () => {};
 	const tag = CSS.escape(dom(active).localName);
 	const index = all(whole, tag).indexOf(active);
 	return (successor) => {

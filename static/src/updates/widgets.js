@@ -109,7 +109,8 @@ const isGone = (element) =>
 
 /** Reports whether an added element is in no other one. @param {Element} element */
 function isTop(element) {
-	for (let above = dom(element).parentNode; above; above = dom(above).parentNode) if (added.has(above)) return false;
+	for (let above = dom(element).parentElement; above; above = dom(above).parentElement)
+		if (added.has(above)) return false;
 	return true;
 }
 

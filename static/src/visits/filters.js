@@ -65,5 +65,5 @@ export function resetFilters(root, page) {
  */
 function fieldsOutsideRoot(page, form) {
 	const fields = page.querySelectorAll(`:is(input,textarea,select)[form="${CSS.escape(dom(form).id)}"]`);
-	return [...fields].filter((field) => !dom(findRoot(page)).contains(field));
+	return [...fields].filter((field) => !dom(findRoot(page))?.contains(field));
 }

@@ -24,7 +24,7 @@ export function keepNewerHTML(page, keepsEntries) {
 		const revision = revisions.get(attribute(place, "data-ls")) ?? 0n;
 		// The next visit compares with the revision. Without a version, the scope asks for all its HTML.
 		if (revision > BigInt(scope.getAttribute("data-ls-revision") ?? 0))
-			scope.setAttribute("data-ls-revision", revision);
+			scope.setAttribute("data-ls-revision", String(revision));
 		scope.removeAttribute("data-ls-version");
 	}
 }

@@ -221,7 +221,7 @@ export async function fetchLongLists(page, url, signal) {
 			if (!next) break;
 			const parts = partsOf(next);
 			for (const part of parts) added.set(part, number);
-			link.closest(PART).replaceWith(...parts);
+			link?.closest(PART)?.replaceWith(...parts);
 		}
 	}
 	return pairs.filter(({ fetched }) => countAdded(fetched)).map(({ list }) => list);
@@ -249,7 +249,7 @@ export function removePages(root, kept) {
 /** Follows the page's lists, including those that are inserted later. Called once. */
 export function watchLists() {
 	const matters = (/** @type {any} */ node) =>
-		dom(node).matches?.([LIST, PART, LINK]) || dom(node).querySelector?.([LIST, LINK]);
+		dom(node).matches?.([LIST, PART, LINK].join()) || dom(node).querySelector?.([LIST, LINK].join());
 	const observer = new MutationObserver((records) => {
 		const nodes = records.flatMap(({ addedNodes }) => [...addedNodes]);
 		if (nodes.length >= MANY && !document.querySelector(LIST)) return;

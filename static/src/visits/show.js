@@ -100,5 +100,5 @@ export function revealFocus() {
 /** @param {Element | null} element */
 export function beginsInWindow(element) {
 	const top = dom(element)?.getBoundingClientRect().top;
-	return top > -1 && top < innerHeight;
+	return top !== undefined && top > -1 && top < innerHeight;
 }

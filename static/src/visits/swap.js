@@ -62,7 +62,7 @@ export function resetFocus(root, { autofocus, preventScroll }) {
 	}
 	const start = dom(root);
 	const isFocusable = start.hasAttribute("tabindex");
-	if (!isFocusable) start.setAttribute("tabindex", -1);
+	if (!isFocusable) start.setAttribute("tabindex", "-1");
 	start.focus({ preventScroll: true });
 	if (!isFocusable) start.removeAttribute("tabindex");
 }
