@@ -26,8 +26,8 @@ export function setRefused(form, submit) {
 /** @param {Element} form */
 export const refusedOf = (form) => refusals.get(form);
 
-/** @param {Element} form @returns {string} */
-export const idOf = (form) => dom(form).getAttribute("data-ls-form");
+/** @param {Element} form */
+export const idOf = (form) => /** @type {string} */ (dom(form).getAttribute("data-ls-form"));
 
 /** @param {Element} form @returns {HTMLElement[]} its places for errors */
 export const placesOf = (form) => [...dom(form).querySelectorAll("[data-ls-error]")];

@@ -107,7 +107,8 @@ export function addedEntriesOf(form) {
 			return [];
 		if (dom(form).contains(input.closest("[data-ls]")?.parentNode ?? null)) return []; // an update can have added it
 		let element = /** @type {Element} */ (input);
-		while (!first.has(dom(element).parentElement)) element = dom(element).parentElement;
+		while (!first.has(/** @type {Element} */ (dom(element).parentElement)))
+			element = /** @type {Element} */ (dom(element).parentElement);
 		return mustStay(element) ? [] : [element];
 	});
 }

@@ -345,6 +345,7 @@ class Rendering {
 			if (!this.#hasReplacedList.has(element)) this.#hasReplacedList.set(element, all(element, LIST).some(isReplaced));
 			return this.#hasReplacedList.get(element);
 		};
+		/** @type {unknown[]} */
 		const path = [dom(field).getAttribute("form")];
 		let isKnown = isField(field) && field.type === "search"; // whether the field is known without the names of a list
 		/** @type {Element | undefined} the form that posts hidden values with it */
@@ -426,7 +427,7 @@ const defaultOf = (field) =>
 	isHidden(field) ? renderedHidden(field) : (isField(field) && dom(field).defaultValue) || "";
 
 /** @param {Element} element @returns {Element} */
-const parentOf = (element) => dom(element).parentElement;
+const parentOf = (element) => /** @type {Element} */ (dom(element).parentElement);
 
 /**
  * Returns how far above each of these fields its row is: the largest element that contains none of the others.

@@ -21,7 +21,8 @@ import { isSameValue, restore } from "./values.js";
  * @param {Element} form
  * @returns {Field[]}
  */
-export const allFieldsOf = (form) => [...new Set([...fieldsOf(form), ...dom(form).elements])].filter(isField);
+export const allFieldsOf = (form) =>
+	[...new Set([...fieldsOf(form), ...dom(/** @type {HTMLFormElement} */ (form)).elements])].filter(isField);
 
 /** @type {WeakMap<Snapshot, Map<Element, {value: unknown, checked: unknown}>>} what the web components contained */
 const components = new WeakMap();

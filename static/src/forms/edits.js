@@ -97,7 +97,8 @@ function onClick({ target }) {
 	const button = dom(target).closest?.(`${CONFLICT} [data-ls-choice]`);
 	if (!button) return;
 	const form = editFormOf(button);
-	const tracked = form && trackedFieldsOf(form).get(attribute(button.closest(CONFLICT), "data-ls-conflict"));
+	const tracked =
+		form && trackedFieldsOf(form).get(attribute(/** @type {Element} */ (button.closest(CONFLICT)), "data-ls-conflict"));
 	if (!tracked) return;
 	if (attribute(button, "data-ls-choice") === "mine") keepMine(tracked);
 	else useSaved(tracked);

@@ -164,7 +164,7 @@ function onInput({ target }) {
 	const form = formOf(target);
 	if (!form || !dom(form).matches(`${FORM}:not([data-ls-validates])`)) return;
 	const errors = errorsOf(form);
-	if (errors.delete(dom(target).name)) showErrors(form, errors);
+	if (errors.delete(dom(/** @type {HTMLInputElement} */ (target)).name)) showErrors(form, errors);
 }
 
 /** Called once. */

@@ -144,7 +144,8 @@ function enterStep(form, step, isChecked) {
 		const errors = errorsOf(form);
 		for (const element of dom(form).querySelectorAll(`${STEP},input,textarea,select,[data-ls-error]`)) {
 			if (element === step) break;
-			if (!element.matches(STEP)) errors.delete(element.dataset.lsError ?? element.name);
+			if (!element.matches(STEP))
+				errors.delete(element.dataset.lsError ?? /** @type {HTMLInputElement} */ (element).name);
 		}
 		showErrors(form, errors);
 	}
@@ -162,7 +163,7 @@ function enterStep(form, step, isChecked) {
  */
 const stopsOf = (form) =>
 	[...dom(form).querySelectorAll(`input:not([type=hidden],${BUTTON}),select,textarea,${BUTTON}[value^="add:"]`)].filter(
-		(element) => !element.disabled && isVisible(element),
+		(element) => !(/** @type {HTMLInputElement} */ (element).disabled) && isVisible(element),
 	);
 
 /**

@@ -297,8 +297,9 @@ function show(form, request, answer, before) {
 function onRefused({ target: form }) {
 	if (!dom(form).matches?.(FORM) || !shownStep(form)) return;
 	dom(form).setAttribute(RESHAPED, "");
+	/** @type {HTMLElement | null | undefined} */
 	const step = dom(form).querySelector(`${STEP} :is(${WRONG},[data-ls-error]:not(:empty))`)?.closest(STEP);
-	if (step?.hidden) enqueue(form, { name: step.dataset.lsStep, url: addressOf(form) });
+	if (step?.hidden) enqueue(form, { name: /** @type {string} */ (step.dataset.lsStep), url: addressOf(form) });
 }
 
 let isOnButton = false; // the user's last single click was on a button that renders its form again

@@ -204,7 +204,11 @@ class Progress {
 		this.#form = findForm();
 		const options = { signal: this.#ended.signal, capture: true };
 		const onClick = (/** @type {Event} */ event) => {
-			if (!dom(this.#form).contains(event.target) || !dom(event.target).closest("[data-ls-cancel]")) return;
+			if (
+				!dom(this.#form).contains(/** @type {Node} */ (event.target)) ||
+				!dom(event.target).closest("[data-ls-cancel]")
+			)
+				return;
 			event.preventDefault(); // a button without a type would submit the form
 			this.#cancel.abort();
 		};

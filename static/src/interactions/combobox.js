@@ -315,7 +315,10 @@ export const isEmptiedForSearch = (field) =>
 	!!(/** @type {ComboboxElement | null} */ (field.closest(COMBOBOX))?.hasEndedChoice);
 
 /** Returns the text field of a combobox. @param {Element} select @returns {HTMLInputElement} */
-const textOf = (select) => dom(select.closest(COMBOBOX)).querySelector("[data-ls-text] input");
+const textOf = (select) =>
+	/** @type {HTMLInputElement} */ (
+		dom(/** @type {Element} */ (select.closest(COMBOBOX))).querySelector("[data-ls-text] input")
+	);
 
 /**
  * Gives an answer the records that the user has chosen since its request. Its results are for another text, and can lack them.
@@ -324,8 +327,12 @@ const textOf = (select) => dom(select.closest(COMBOBOX)).querySelector("[data-ls
  * @param {import("../fields/snapshot.js").Snapshot} sent
  */
 function keepChoices(form, fresh, sent) {
-	for (const select of dom(form).querySelectorAll(`${COMBOBOX} select`)) {
-		const rendering = dom(fresh).querySelector(`${COMBOBOX} select[name="${CSS.escape(select.name)}"]`);
+	for (const select of /** @type {NodeListOf<HTMLSelectElement>} */ (
+		dom(form).querySelectorAll(`${COMBOBOX} select`)
+	)) {
+		const rendering = /** @type {HTMLSelectElement | null} */ (
+			dom(fresh).querySelector(`${COMBOBOX} select[name="${CSS.escape(select.name)}"]`)
+		);
 		if (!rendering) continue;
 		// An answer changes no choice, so the label of another one would stand there as a search text.
 		if (rendering.value) textOf(rendering).defaultValue = textOf(select).defaultValue;
@@ -340,7 +347,7 @@ function keepChoices(form, fresh, sent) {
 function onSubmit(event) {
 	if (event.defaultPrevented || event.submitter?.hasAttribute("formnovalidate")) return;
 	const texts = [...dom(event.target).querySelectorAll(`${COMBOBOX} [data-ls-text] input`)];
-	if (texts.every((input) => input.reportValidity())) return;
+	if (texts.every((input) => /** @type {HTMLInputElement} */ (input).reportValidity())) return;
 	event.preventDefault();
 	event.stopImmediatePropagation();
 }
@@ -355,7 +362,9 @@ export function watchComboboxes() {
 	adoptHooks.push(keepChoices);
 	addEventListener("submit", onSubmit, true);
 	addEventListener("reset", ({ target, defaultPrevented }) => {
-		if (!defaultPrevented) for (const element of dom(target).querySelectorAll(COMBOBOX)) element.forgetChoice();
+		if (!defaultPrevented)
+			for (const element of /** @type {NodeListOf<ComboboxElement>} */ (dom(target).querySelectorAll(COMBOBOX)))
+				element.forgetChoice();
 	});
 	// These change values and no elements. After a click on a reset button, microtasks run before the fields change.
 	const showSoon = () => {

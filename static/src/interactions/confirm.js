@@ -39,6 +39,7 @@ function onClick(event) {
 	if (event.detail < 2) clickedAt = event.timeStamp;
 	// A browser can deliver the second click of a double click after the user has answered.
 	else if (askedAt >= clickedAt) return cancel(event);
+	/** @type {HTMLButtonElement | HTMLInputElement | null | false} */
 	const button = "htmx" in window && dom(event.target).closest?.("button,input");
 	if (button && button.type === "submit" && button.matches(BY_HTMX)) ask(event, questionOf(button.form, button));
 }

@@ -13,7 +13,7 @@ const overflowOf = (element) => getComputedStyle(element).overflowY;
 /** Returns the element whose scroll position moves the content of an element. @param {Element} element @returns {Element} */
 function scrollerOf(element) {
 	const { body, documentElement: html } = document;
-	for (let box = element; box && box !== html; box = dom(box).parentElement) {
+	for (let /** @type {Element | null} */ box = element; box && box !== html; box = dom(box).parentElement) {
 		const passesOn = box === body && overflowOf(html) === "visible"; // its overflow applies to the window
 		if (/auto|scroll/.test(overflowOf(box)) && !passesOn) return box;
 	}

@@ -22,7 +22,7 @@ export function changeAttributes(element, before, after, stays) {
 		const isChangedByScript = shown.getAttribute(name) !== old.getAttribute(name);
 		if (isChangedByScript && name === "class") changeClasses(shown, old.classList, fresh.classList);
 		else if (isChangedByScript && name === "style") changeStyle(shown, old.style, fresh.style);
-		else if (value !== null) copyAttribute(element, fresh.getAttributeNode(name));
+		else if (value !== null) copyAttribute(element, /** @type {Attr} */ (fresh.getAttributeNode(name)));
 		else {
 			if (name === "open") shown.close?.(); // a modal dialog would still block the page
 			shown.removeAttribute(name);
@@ -38,7 +38,7 @@ export function changeClasses(element, before, after) {
 	}
 }
 
-/** @param {HTMLElement} element @param {CSSStyleDeclaration} before @param {CSSStyleDeclaration} after */
+/** @param {ElementCSSInlineStyle} element @param {CSSStyleDeclaration} before @param {CSSStyleDeclaration} after */
 export function changeStyle(element, before, after) {
 	const differs = (/** @type {string} */ name) =>
 		after.getPropertyValue(name) !== before.getPropertyValue(name) ||

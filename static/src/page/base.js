@@ -30,10 +30,10 @@ export function tie(base, twin) {
 	bases.delete(twins.get(base));
 	twins.set(base, twin);
 	bases.set(twin, base);
-	let shown = dom(twin).firstChild;
+	let shown = /** @type {Node} */ (dom(twin).firstChild);
 	for (let child = dom(base).firstChild; child; child = dom(child).nextSibling) {
 		tie(child, shown);
-		shown = dom(shown).nextSibling;
+		shown = /** @type {Node} */ (dom(shown).nextSibling);
 	}
 }
 

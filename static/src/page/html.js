@@ -50,7 +50,7 @@ const NOT_RUN = 'script[type]:not([type=""],[type=module i],[type*=javascript i]
  * @returns {T} the root, or what replaces it
  */
 export function withInertData(root) {
-	if (dom(root).matches?.(NOT_RUN)) return inertCopyOf(dom(root));
+	if (dom(root).matches?.(NOT_RUN)) return inertCopyOf(/** @type {T & Element} */ (dom(root)));
 	for (const script of dom(root).querySelectorAll?.(NOT_RUN) ?? []) script.replaceWith(inertCopyOf(script));
 	return root;
 }

@@ -11,6 +11,7 @@ import { recordOf } from "../page/record.js";
  * @returns {HTMLButtonElement | undefined}
  */
 export function submitButtonOf(target) {
+	/** @type {HTMLButtonElement | null} */
 	const button = dom(target)?.closest?.("button,input");
 	if (button && /^(submit|image)$/.test(button.type) && dom(button.form)?.matches(FORM)) return button;
 }

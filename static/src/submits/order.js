@@ -180,7 +180,9 @@ async function hold(form, button, release) {
 
 /** @param {HTMLFormElement} form @param {string} meaning @returns {HTMLElement | undefined} */
 const findButton = (form, meaning) =>
-	[...dom(form).elements].find((other) => other.type === "submit" && meaningOf(other) === meaning);
+	/** @type {HTMLButtonElement[]} */ ([...dom(form).elements]).find(
+		(other) => other.type === "submit" && meaningOf(other) === meaning,
+	);
 
 /**
  * Stops the event of a submit that must wait, before any listener of the application or of a library has acted on it.

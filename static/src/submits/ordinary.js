@@ -88,7 +88,8 @@ const userOf = (key) => key.split(".")[1] ?? "";
 /** @param {MouseEvent} event */
 export function noteClick({ target, detail, timeStamp }) {
 	if (detail < 2) firstClickAt = timeStamp;
-	const form = detail > 1 && dom(target).closest?.("button,input[type=submit]")?.form;
+	const form =
+		detail > 1 && /** @type {HTMLButtonElement | null} */ (dom(target).closest?.("button,input[type=submit]"))?.form;
 	doubleClicked = form ? idOf(form) : undefined;
 }
 

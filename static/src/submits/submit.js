@@ -462,7 +462,8 @@ function onUpdate(/** @type {Event} */ event) {
 	if (!detail.target) return; // a visit shows what the user has asked for
 	for (const { id } of state.submits.filter((submit) => isBusy(submit) && submit.since === "nothing")) {
 		const submission = /** @type {Submission} */ (submissions.get(id));
-		const isChanged = dom(target).contains(submission.element) || dom(submission.element).contains(target);
+		const isChanged =
+			dom(target).contains(submission.element) || dom(submission.element).contains(/** @type {Node} */ (target));
 		const content = isChanged && submission.contentNow();
 		if (content) dispatch({ type: "update", id, content });
 	}
@@ -504,6 +505,7 @@ function onInput({ target }) {
 function onClick(event) {
 	const { target } = event;
 	// The commit of the first click can have changed the form's hidden values already.
+	/** @type {HTMLButtonElement | null} */
 	const submitter = event.detail > 1 ? dom(target).closest?.(BUSY_BUTTON) : null;
 	if (submitter?.form) {
 		const { content } = new Submission(submitter.form, { submitter });

@@ -23,9 +23,10 @@ export const getsOtherAction = (element, fresh) =>
 export function dropScriptedEntries(form) {
 	for (const control of customsIn(form).filter(hasCustomEntry)) showRendered(control);
 	const isAdded = (/** @type {Element} */ element) => isAddedInUse(form, element) && !all(element, "*").some(baseOf);
-	for (let element of additionsOf(form).filter(isField)) {
+	for (let element of /** @type {Element[]} */ (additionsOf(form).filter(isField))) {
 		if (!element.isConnected || !isAdded(element) || element.closest(`${WHOLE},[data-ls-keep]`)) continue;
-		while (isAdded(dom(element).parentElement)) element = dom(element).parentElement;
+		while (isAdded(/** @type {Element} */ (dom(element).parentElement)))
+			element = /** @type {Element} */ (dom(element).parentElement);
 		removeNode(element);
 	}
 }

@@ -136,7 +136,7 @@ function takeOver(field, echo) {
  * @returns {Element}
  */
 function rowOf(field, echo) {
-	const [parent, other] = [field, echo].map((one) => dom(one).parentElement);
+	const [parent, other] = [field, echo].map((one) => /** @type {Element} */ (dom(one).parentElement));
 	const isRendered = baseOf(parent) || all(parent, "*").some(baseOf);
 	return isRendered || dom(other).contains(field) ? field : rowOf(parent, other);
 }

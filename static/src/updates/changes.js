@@ -98,7 +98,7 @@ function noteExtent(change) {
 	change.targets = new Set();
 	for (const { target, addedNodes, removedNodes } of change.mutations) {
 		change.nodes.add(target);
-		for (let node = target; node; node = dom(node).parentNode) {
+		for (let /** @type {Node | null} */ node = target; node; node = dom(node).parentNode) {
 			if (node instanceof Element && dom(node).matches(PLACE)) change.targets.add(attribute(node, "data-ls"));
 		}
 		for (const node of [...addedNodes, ...removedNodes]) {
@@ -147,8 +147,8 @@ export function takeBack(group) {
 function undo(change) {
 	for (const mutation of change.mutations.splice(0).reverse()) {
 		const { target, attributeName, oldValue, nextSibling } = mutation;
-		const node = dom(target);
-		for (const added of mutation.addedNodes) dom(added).remove();
+		const node = dom(/** @type {Element} */ (target));
+		for (const added of mutation.addedNodes) dom(/** @type {ChildNode} */ (added)).remove();
 		for (const removed of mutation.removedNodes) {
 			node.insertBefore(removed, dom(nextSibling)?.parentNode === target ? nextSibling : null);
 		}

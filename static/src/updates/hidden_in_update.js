@@ -133,9 +133,9 @@ function isSameRecord(input, fresh) {
 	const forms = [formOf(input), formOf(fresh)];
 	if (!forms[1]) return true; // the update has only a part of the form
 	if (dom(forms[1]).matches(FORM)) return lineageOf(forms[0] ?? input) === lineageOf(forms[1]);
-	const [action, freshAction] = forms.map((form) => dom(form).getAttribute("action"));
+	const [action, freshAction] = forms.map((form) => dom(/** @type {HTMLFormElement} */ (form)).getAttribute("action"));
 	const [id, freshID] = forms.map((form) => {
-		const ids = dom(form).querySelectorAll("input[type=hidden][name=id]");
+		const ids = dom(/** @type {HTMLFormElement} */ (form)).querySelectorAll("input[type=hidden][name=id]");
 		return ids.length === 1 && ids[0] !== input && ids[0] !== fresh && renderedHidden(ids[0]);
 	});
 	return action === freshAction && (!id || !freshID || id === freshID);

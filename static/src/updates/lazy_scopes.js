@@ -91,7 +91,7 @@ let observer;
 const wanted = new WeakSet();
 
 /** Returns the first target of a scope, which is the same in each copy of its page. @param {Element} scope */
-const nameOf = (scope) => dom(inScope(scope, "[data-ls]")[0])?.getAttribute("data-ls");
+const nameOf = (scope) => /** @type {string} */ (dom(inScope(scope, "[data-ls]")[0])?.getAttribute("data-ls"));
 
 /** Returns the names of the scopes that have come into view, and have their content. @returns {string[]} */
 export const seenLazyScopes = () =>

@@ -106,20 +106,21 @@ export class BaseTree {
 
 	/** @param {any} parent @param {any} node @param {any} next */
 	move(parent, node, next) {
-		const from = dom(node).parentNode;
+		const from = /** @type {Node} */ (dom(node).parentNode);
 		for (const one of [from, parent]) {
 			this.#wholes.note(node, one);
 			this.#open(one);
 		}
 		if (!this.#oldParents.has(node)) this.#oldParents.set(node, from);
 		// The update does not enter an element that equals its new rendering once this node has left it.
-		for (let above = from; above && above !== this.root; above = dom(above).parentNode) this.#changed.add(above);
+		for (let /** @type {Node | null} */ above = from; above && above !== this.root; above = dom(above).parentNode)
+			this.#changed.add(above);
 		dom(parent).insertBefore(node, next);
 	}
 
 	/** @param {any} node */
 	remove(node) {
-		const parent = dom(node).parentNode;
+		const parent = /** @type {Node} */ (dom(node).parentNode);
 		this.#wholes.note(node, parent);
 		this.#open(parent);
 		this.#removed.set(node, parent);
@@ -146,7 +147,7 @@ export class BaseTree {
 
 	/** @param {Node} node gets a new twin, although it has one */
 	#renew(node) {
-		this.#open(dom(node).parentNode);
+		this.#open(/** @type {Node} */ (dom(node).parentNode));
 		this.#missing.add(node);
 	}
 
@@ -289,7 +290,7 @@ const canMove = (twin, into) => !dom(twin).contains(into) && (dom(twin).isConnec
 /** @param {Node} node */
 function depthOf(node) {
 	let depth = 0;
-	for (let above = node; above; above = dom(above).parentNode) depth++;
+	for (let /** @type {Node | null} */ above = node; above; above = dom(above).parentNode) depth++;
 	return depth;
 }
 

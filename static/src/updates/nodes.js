@@ -59,7 +59,11 @@ export function staysOn(element, fresh) {
 /** Returns the children of a node. It is faster than a copy of childNodes, and leaves the boxes of quotes and messages alone. @param {Node} parent @returns {any[]} */
 export function childrenOf(parent) {
 	const children = [];
-	for (let child = dom(parent).firstChild; child; child = dom(child).nextSibling)
+	for (
+		let /** @type {ChildNode & {localName?: string} | null} */ child = dom(parent).firstChild;
+		child;
+		child = dom(child).nextSibling
+	)
 		if (child.localName !== QUOTES && child.localName !== MESSAGES) children.push(child);
 	return children;
 }
@@ -91,7 +95,7 @@ export function insertQuietly(parent, node, next) {
 
 /**
  * Removes a node from the page, after scripts have ended their widgets.
- * @param {Node} node
+ * @param {ChildNode} node
  * @param {Node} [marker] takes its place. A widget that ends can take the node out of a wrapper first.
  */
 export function removeNode(node, marker) {

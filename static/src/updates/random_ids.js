@@ -97,7 +97,7 @@ export function keepIDs(current, fresh) {
 	for (const node of elementsIn(fresh).flatMap((element) => [...attributesOf(element), ...codeOf(element)])) {
 		const value = node.nodeValue?.replace(pattern, (id) => names.get(id) ?? id);
 		if (value === node.nodeValue) continue;
-		if (node instanceof Attr) copyAttribute(dom(node).ownerElement, node, value);
+		if (node instanceof Attr) copyAttribute(/** @type {Element} */ (dom(node).ownerElement), node, value);
 		else node.nodeValue = value ?? null;
 	}
 }

@@ -95,7 +95,8 @@ export function refreshBase(element) {
 function copyLocks(form) {
 	copyAttributes(baseOf(form), form, ["class", "style"]); // such as a class that covers it with a spinner
 	for (const [element, name] of locksOf(form)) {
-		if (!isMerged(element)) dom(baseOf(element))?.setAttribute(name, dom(element).getAttribute(name));
+		if (!isMerged(element))
+			dom(baseOf(element))?.setAttribute(name, /** @type {string} */ (dom(element).getAttribute(name)));
 	}
 }
 

@@ -117,7 +117,8 @@ export class Siblings {
 	 */
 	#gapOf(container, nodes, previous, next) {
 		const lost = nodes.map(twinOf);
-		const isInGap = (/** @type {any} */ node) =>
+		/** @param {any} node @returns {node is ChildNode} */
+		const isInGap = (node) =>
 			node && !this.#wrappers.has(node) && (this.#isOfScript(node) || nodes.includes(baseOf(node)));
 		const { firstChild, lastChild } = dom(container);
 		const [forward, backward] = [[], []].map((list) => /** @type {Node[]} */ (list));

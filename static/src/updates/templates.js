@@ -27,7 +27,7 @@ export function showTemplates({ form, data, submitter }) {
 			continue;
 		}
 		if (!selector && isOtherButton(place, submitter, data)) continue;
-		const content = fill(template, current, data);
+		const content = fill(template, /** @type {Element} */ (current), data);
 		if (how === "replace") replace(place, content, template);
 		else if (content) dom(place)[how === "start" ? "prepend" : "append"](content);
 	}
@@ -64,7 +64,7 @@ function isOtherButton(element, submitter, data) {
 /**
  * Returns the element in a template, with what the user has entered as text.
  * @param {HTMLTemplateElement} template
- * @param {Element | null} form
+ * @param {Element} form
  * @param {FormData} data
  */
 function fill(template, form, data) {
@@ -74,7 +74,9 @@ function fill(template, form, data) {
 	for (const element of all(content, "[autofocus]")) dom(element).removeAttribute("autofocus");
 	for (const slot of all(content, "[data-ls-entered]")) {
 		const name = slot.getAttribute("data-ls-entered");
-		const options = [...dom(form).querySelectorAll(`select[name="${CSS.escape(name)}"] option`)];
+		const options = /** @type {HTMLOptionElement[]} */ ([
+			...dom(form).querySelectorAll(`select[name="${CSS.escape(name)}"] option`),
+		]);
 		const text = (/** @type {FormDataEntryValue} */ value) =>
 			value instanceof File ? value.name : (options.find((option) => option.value === value)?.label ?? value);
 		slot.textContent = data.getAll(name).map(text).join(", ");

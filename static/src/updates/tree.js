@@ -40,7 +40,7 @@ export function treeOfChildren(element) {
  */
 export function replaceElement(element, renderings) {
 	const parent = twinOf(dom(baseOf(element))?.parentNode);
-	const tree = parent ? treeOfChildren(parent) : new PageTree(dom(element).parentElement);
+	const tree = parent ? treeOfChildren(parent) : new PageTree(/** @type {Element} */ (dom(element).parentElement));
 	const old = tree.nodeOf(element);
 	const nodes = renderings.map((fresh) => tree.insert(dom(old).parentNode, fresh, true, old));
 	tree.remove(old);

@@ -26,7 +26,7 @@ export function createTwin(base, { isShallow, isBack } = {}) {
 	return twin;
 }
 
-/** Ties a node whose children get their twins later. @param {Node} base @param {Node} twin */
+/** Ties a node whose children get their twins later. @param {ParentNode} base @param {Node} twin */
 function tieAlone(base, twin) {
 	const children = childrenOf(base);
 	dom(base).replaceChildren();
@@ -53,7 +53,7 @@ export function removeTwin(base, slot, marker) {
 		removePortals(base);
 	}
 	for (const { part, lost } of replaced) {
-		const copy = document.getElementById(dom(part).getAttribute("id"));
+		const copy = document.getElementById(/** @type {string} */ (dom(part).getAttribute("id")));
 		if (copy && isMerged(copy) && !dom(baseOf(copy))?.parentNode && canReplace(copy, [lost])) removeNode(copy);
 	}
 }

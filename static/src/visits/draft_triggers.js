@@ -93,7 +93,12 @@ function resumeAfterLoad() {
 	const [load] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
 	// Back can have led to a sign-in, which ends with a redirect from its own page.
 	const isSentBack = load?.redirectCount > 0 && !["", location.href.split("#")[0]].includes(document.referrer);
-	if (load?.type === "back_forward" || dom(document).wasDiscarded || isSentBack) makeDue(addressNow());
+	if (
+		load?.type === "back_forward" ||
+		dom(/** @type {Document & {wasDiscarded?: boolean}} */ (document)).wasDiscarded ||
+		isSentBack
+	)
+		makeDue(addressNow());
 	else if (load?.type === "reload") makeDue(addressNow(), (draft) => !!draft.isBehindModal);
 	if (load?.type !== "navigate") checkRestored();
 	if (savedPosition() && keepsPositions()) returnDrafts();

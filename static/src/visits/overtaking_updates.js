@@ -20,7 +20,7 @@ export function keepNewerHTML(page, keepsEntries) {
 	for (const place of page.querySelectorAll(PLACE)) {
 		if (fetched.has(place)) continue;
 		dropUserState(place);
-		const scope = dom(dom(place).closest(SCOPE));
+		const scope = dom(/** @type {Element} */ (dom(place).closest(SCOPE)));
 		const revision = revisions.get(attribute(place, "data-ls")) ?? 0n;
 		// The next visit compares with the revision. Without a version, the scope asks for all its HTML.
 		if (revision > BigInt(scope.getAttribute("data-ls-revision") ?? 0))

@@ -216,7 +216,9 @@ export async function fetchLongLists(page, url, signal) {
 	for (const { list, fetched } of pairs) {
 		for (let number = 1; number <= countAdded(list); number++) {
 			const link = dom(fetched).querySelector(NEXT);
-			const answer = link && (await fetchPage(new URL(link.getAttribute("href"), url).href, signal).catch(() => {}));
+			const answer =
+				link &&
+				(await fetchPage(new URL(/** @type {string} */ (link.getAttribute("href")), url).href, signal).catch(() => {}));
 			const next = findCopy(list, answer?.page, listsBehind);
 			if (!next) break;
 			const parts = partsOf(next);
