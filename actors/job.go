@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"github.com/lockstep-go/lockstep/internal/jobtime"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 )
 
@@ -106,7 +106,7 @@ func (j *JobType[In]) By(perform func(ctx context.Context, job JobCall[In]) erro
 		return JobExecutor{}
 	}
 	return JobExecutor{j.typ.def, j.effect.By(func(ctx context.Context, call EffectCall[In]) (None, error) {
-		return None{}, perform(ctx, JobCall[In]{call.ID, call.Attempt, call.In, jobtime.Of(call.ActorID, call.ID)})
+		return None{}, perform(ctx, JobCall[In]{call.ID, call.Attempt, call.In, jobactor.Of(call.ActorID, call.ID)})
 	})}
 }
 

@@ -15,7 +15,7 @@ const module = "github.com/lockstep-go/lockstep"
 // counts; "…/" at the end of an entry allows all below it.
 var arrows = map[string][]string{
 	"":                          {},
-	"actors":                    {"actors/internal/", "internal/edit", "internal/ellipsis", "internal/jobtime", "internal/mistake", "internal/progress", "internal/rule", "internal/usererror"},
+	"actors":                    {"actors/internal/", "internal/edit", "internal/ellipsis", "internal/jobactor", "internal/mistake", "internal/progress", "internal/rule", "internal/usererror"},
 	"internal/progress":         {},
 	"actors/internal/tasks":     {},
 	"internal/delta":            {},
@@ -35,7 +35,7 @@ var arrows = map[string][]string{
 	"internal/releasetest":      {},
 	"internal/repotest":         {},
 	"internal/jobcount":         {"actors", "runtime"},
-	"internal/jobtime":          {},
+	"internal/jobactor":         {},
 	"internal/lock":             {},
 	"internal/mistake":          {},
 	"internal/rule":             {"internal/mistake"},
@@ -65,7 +65,7 @@ var arrows = map[string][]string{
 	"runtime/store/storetest":   {"actors", "internal/seedtest", "runtime/store"},
 	"runtime/benchtest":         {"actors", "runtime", "runtime/store"},
 	"internal/systemtest":       {},
-	"runtime/runtimetest":       {"actors", "internal/jobtime", "internal/progress", "runtime", "runtime/internal/program", "runtime/store", "runtime/store/sqlite"},
+	"runtime/runtimetest":       {"actors", "internal/jobactor", "internal/progress", "runtime", "runtime/internal/program", "runtime/store", "runtime/store/sqlite"},
 	"realtime":                  {"actors", "internal/", "realtime/origin", "realtime/wire", "realtime/internal/"},
 	"realtime/internal/guard":   {"actors", "internal/usererror"},
 	"realtime/internal/lists":   {"internal/delta", "realtime/wire"},

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/jobtime"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/progress"
 )
 
@@ -104,7 +104,7 @@ func (e *Effects[In, Out]) All(t testing.TB) []*Call[In, Out] {
 		}
 		c.ID, c.Attempt, c.Type, c.ActorID = it.ID, it.Attempt, it.Type, it.ActorID
 		if strings.HasPrefix(it.Type, actors.JobPrefix) {
-			c.Time = jobtime.Of(it.ActorID, it.ID)
+			c.Time = jobactor.Of(it.ActorID, it.ID)
 		}
 		calls[i] = c
 	}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
-	"github.com/lockstep-go/lockstep/internal/jobtime"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 )
 
@@ -97,7 +97,7 @@ func (p *plan) takeJobs() (jobs []job) {
 		for _, y := range served {
 			at = later(at, p.owed[y.ID])
 		}
-		actorID := jobtime.ActorID(at, x.ID)
+		actorID := jobactor.ActorID(at, x.ID)
 		for _, y := range served {
 			p.serve(y, at, actorID)
 		}

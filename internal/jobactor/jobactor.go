@@ -1,5 +1,5 @@
-// Package jobtime keeps the time of a job in its ids, which all releases store and pass on unchanged.
-package jobtime
+// Package jobactor keeps the time of a job in its ids, which all releases store and pass on unchanged.
+package jobactor
 
 import (
 	"encoding/binary"
