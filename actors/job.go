@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/google/uuid"
@@ -38,7 +37,7 @@ type JobType[In any] struct {
 func Job[In any](name string) *JobType[In] {
 	mistake.Define(mistake.Job, name)
 	typ := newType("job", func() JobState { return JobState{} })
-	typ.def.Name, typ.def.Job = JobPrefix+name, &JobDefinition{Name: name}
+	typ.def.Name, typ.def.Job = jobactor.Type(name), &JobDefinition{Name: name}
 	if most := MaxNameBytes - len(JobPrefix); len(name) > most {
 		typ.def.problem("the name of a job must be 1 to %d bytes, has %d", most, len(name))
 	}
@@ -48,7 +47,7 @@ func Job[In any](name string) *JobType[In] {
 	run.decode = func(doc json.RawMessage) (any, error) { return doc, nil }
 	run.perform = func(state any, x *Execution, doc any) (any, error) {
 		s := state.(*JobState)
-		if _, hasKey := JobKey(x.ActorID); !hasKey {
+		if _, hasKey := jobactor.ReplaceKey(x.ActorID); !hasKey {
 			s.Effects = append(s.Effects, x.MessageID)
 			x.Effects = append(x.Effects, j.newEffect(x.MessageID, doc.(json.RawMessage), x.Priority))
 		} else if s.Next != nil { // the reminder may have fired for a job that was replaced since, so its arguments do not count
@@ -106,7 +105,7 @@ func (j *JobType[In]) By(perform func(ctx context.Context, job JobCall[In]) erro
 		return JobExecutor{}
 	}
 	return JobExecutor{j.typ.def, j.effect.By(func(ctx context.Context, call EffectCall[In]) (None, error) {
-		return None{}, perform(ctx, JobCall[In]{call.ID, call.Attempt, call.In, jobactor.Of(call.ActorID, call.ID)})
+		return None{}, perform(ctx, JobCall[In]{call.ID, call.Attempt, call.In, jobactor.Time(call.ActorID, call.ID)})
 	})}
 }
 
@@ -252,7 +251,7 @@ func (j *JobType[In]) newCallOfMany(inputs []In, opts []CallOption) (Call, error
 		return Call{}, errReplaceNeedsJob("EnqueueMany")
 	}
 	if !call.keyed {
-		call.ID = manyJobsPrefix + uuid.NewString()
+		call.ID = jobactor.NewListID()
 	}
 	return call, err
 }
@@ -262,7 +261,7 @@ func (j *JobType[In]) newMessage(operation string, arguments any, opts []CallOpt
 	call, err := newCall(j.typ.Ref("new"), operation, arguments, opts)
 	call.ID, call.job = "", true
 	if call.keyed {
-		_, call.ID = JobActorIDs(call.IdempotencyKey)
+		call.ID = jobactor.IdempotentID(call.IdempotencyKey)
 	}
 	return call, err
 }
@@ -358,27 +357,18 @@ func (s JobState) EffectIDs() []string {
 
 // JobPrefix and JobOperation are for the runtime: they begin the name of a job's actor type, and name the message that starts one job.
 const (
-	JobPrefix    = "job:"
+	JobPrefix    = jobactor.TypePrefix
 	JobOperation = "run"
 )
 
 const manyJobsOperation = "run_many"
 
-// These begin the id of a job's actor if that is made from an idempotency key, or else by EnqueueMany, or from a key of Replace.
-const (
-	keyedJobPrefix    = "key-"
-	manyJobsPrefix    = "many-"
-	replacedJobPrefix = "for-"
-)
-
 // IsKeyedJob is for the runtime: it reports whether the id of a job's actor is made from an idempotency key, which the actor has to keep.
-func IsKeyedJob(actorID string) bool { return strings.HasPrefix(actorID, keyedJobPrefix) }
+func IsKeyedJob(actorID string) bool { return jobactor.HasIdempotencyKey(actorID) }
 
 // EndsWithItsJob is for the runtime: it reports whether the actor with this id can be deleted as soon as one of its jobs has finished. Others
 // keep an idempotency key, or may have further jobs that were given up.
-func EndsWithItsJob(actorID string) bool {
-	return !IsKeyedJob(actorID) && !strings.HasPrefix(actorID, manyJobsPrefix) && !strings.HasPrefix(actorID, replacedJobPrefix)
-}
+func EndsWithItsJob(actorID string) bool { return jobactor.EndsWithItsJob(actorID) }
 
 // IsJob is for the runtime: it reports whether a JobType has made the call. No other call may reach a job's actor. If the ID is "", the runtime
 // chooses a new one.

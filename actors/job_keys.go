@@ -3,14 +3,13 @@ package actors
 import (
 	"bytes"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
+
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 )
 
 // All jobs of a key share one actor, which gets each call as the message "replace". It keeps the latest job in its state until that is due and the
@@ -18,7 +17,7 @@ import (
 
 const (
 	replaceOperation = "replace"
-	maxJobKeyBytes   = MaxIDBytes - len(replacedJobPrefix)
+	maxJobKeyBytes   = MaxIDBytes - jobactor.ReplaceIDOverhead
 
 	// A job that waits for the one before it checks again after a quarter of its wait so far, within these limits.
 	minKeyCheck = 100 * time.Millisecond
@@ -119,7 +118,7 @@ func (j *JobType[In]) newKeyCall(key string, change keyChange) (Call, error) {
 	if err := checkKey("job key", key, maxJobKeyBytes); err != nil {
 		return Call{}, err
 	}
-	call, err := newCall(j.typ.Ref(replacedJobPrefix+key), replaceOperation, change, nil)
+	call, err := newCall(j.typ.Ref(jobactor.ReplaceID(key)), replaceOperation, change, nil)
 	call.job = true
 	return call, err
 }
@@ -227,17 +226,11 @@ func dueTime(when When, stored time.Time) time.Time {
 }
 
 // JobKey is for the runtime: it returns the key of Replace from which the id of a job's actor is made. ok is false for any other id.
-func JobKey(actorID string) (key string, ok bool) {
-	if key, ok = strings.CutPrefix(actorID, replacedJobPrefix); !ok {
-		return "", false
-	}
-	return key, true
-}
+func JobKey(actorID string) (key string, ok bool) { return jobactor.ReplaceKey(actorID) }
 
 // JobActorIDs is for the runtime: it returns the id of a job's actor if key is one of Replace, and if it is one of IdempotencyKey.
 func JobActorIDs(key string) (replaced, idempotent string) {
-	sum := sha256.Sum256([]byte(key))
-	return replacedJobPrefix + key, keyedJobPrefix + hex.EncodeToString(sum[:16])
+	return jobactor.ReplaceID(key), jobactor.IdempotentID(key)
 }
 
 // CancelJobCall is for the runtime: it returns a call to the actor of a key that cancels a job, unless another one has replaced it.

@@ -4,10 +4,9 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/human"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 )
 
@@ -35,7 +34,7 @@ func (a Admin) addStartTimes(ctx context.Context, list JobList) error {
 
 // effectNoun returns what operators call an effect of an actor type.
 func effectNoun(typ string) string {
-	if strings.HasPrefix(typ, actors.JobPrefix) {
+	if jobactor.IsType(typ) {
 		return "job"
 	}
 	return "effect"

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 )
 
@@ -183,7 +184,7 @@ func (s *jobSearch) cancel(ctx context.Context, jobs []foundJob) (int, error) {
 			continue
 		}
 		effects = append(effects, job.callID)
-		if actors.EndsWithItsJob(job.ActorID) {
+		if jobactor.EndsWithItsJob(job.ActorID) {
 			ended = append(ended, job.stored.Instance)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -117,13 +118,13 @@ func (j *ListedJob) removeDetails() {
 
 // resourceID returns how the policy knows an actor of these jobs. The actor id "" stands for all of them.
 func (s JobSelection) resourceID(actorID string) string {
-	return actors.JobPrefix + s.Name + "/" + actorID
+	return jobactor.Type(s.Name) + "/" + actorID
 }
 
 func (s JobSelection) check() error {
-	const maxName = actors.MaxNameBytes - len(actors.JobPrefix)
+	const maxName = actors.MaxNameBytes - len(jobactor.TypePrefix)
 	switch {
-	case len(s.Name) > maxName || actors.CheckID(s.Name) != nil || strings.HasPrefix(s.Name, actors.JobPrefix):
+	case len(s.Name) > maxName || actors.CheckID(s.Name) != nil || jobactor.IsType(s.Name):
 		return &OutOfRange{"job", fmt.Sprintf("%.70q", s.Name), fmt.Sprintf("the name that was given to actors.Job, of 1 to %d bytes", maxName)}
 	case s.State != "" && s.State != JobRepeats && !slices.Contains(jobStates, s.State):
 		return &OutOfRange{"state", fmt.Sprintf("%.60q", s.State), "later, waiting, running, retrying, given_up or repeats"}

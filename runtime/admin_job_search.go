@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -55,7 +56,7 @@ func (a Admin) newJobSearch(sel JobSelection, defaultLimit int) (*jobSearch, err
 		return nil, fmt.Errorf("list jobs: %w: %T does not implement store.JobStore", errors.ErrUnsupported, a.rt.store)
 	}
 	sel.Limit = limit
-	s := &jobSearch{JobSelection: sel, admin: a, store: jobs, typ: actors.JobPrefix + sel.Name, after: after}
+	s := &jobSearch{JobSelection: sel, admin: a, store: jobs, typ: jobactor.Type(sel.Name), after: after}
 	if s.states = slices.Clone(jobStates); sel.State != "" {
 		s.states = []JobState{sel.State}
 	}
@@ -121,8 +122,8 @@ func (s *jobSearch) findSchedules(ctx context.Context) error {
 
 // keyNames returns the ids of jobs and actors that Key can stand for.
 func (s *jobSearch) keyNames() []string {
-	replaced, idempotent := actors.JobActorIDs(s.Key)
-	return slices.DeleteFunc([]string{s.Key, replaced, idempotent}, func(id string) bool { return actors.CheckID(id) != nil })
+	names := []string{s.Key, jobactor.ReplaceID(s.Key), jobactor.IdempotentID(s.Key)}
+	return slices.DeleteFunc(names, func(id string) bool { return actors.CheckID(id) != nil })
 }
 
 // isNamed reports whether a job matches IDs and Key. The id of a list also names the jobs that it has become.
@@ -303,7 +304,7 @@ func (s *jobSearch) hasText(input json.RawMessage) bool {
 
 // describeJob returns a job without details, and its stored inputs. If they cannot be decoded there are none, so the job can still be cancelled.
 func describeJob(stored store.Job) (job foundJob, inputs []json.RawMessage) {
-	key, keyed := actors.JobKey(stored.Actor.ID)
+	key, keyed := jobactor.ReplaceKey(stored.Actor.ID)
 	job.ListedJob = ListedJob{
 		ID: stored.ID, ActorID: stored.Actor.ID, Key: key, State: JobState(stored.State), Time: stored.Time, Paused: stored.Paused,
 		Attempt: stored.Tries, MaxAttempts: stored.MaxAttempts, ErrorKind: stored.ErrorKind,

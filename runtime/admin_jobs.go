@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -67,7 +67,7 @@ func (a Admin) Jobs(ctx context.Context) ([]Job, error) {
 		list = append(list, Job{Name: name, Type: typ, Queue: q.Name, Backlog: q.Backlog, Shared: len(q.Effects) > 1, Failed: q.FailedByName[name]})
 	}
 	for _, name := range unknown {
-		list = append(list, Job{Name: name, Type: actors.JobPrefix + name, Unknown: true})
+		list = append(list, Job{Name: name, Type: jobactor.Type(name), Unknown: true})
 	}
 	if err := a.countJobs(ctx, list); err != nil {
 		return nil, err
@@ -93,7 +93,7 @@ func (a Admin) unknownJobs(ctx context.Context, names []string) ([]string, error
 		names = append(names, stored...)
 	}
 	slices.Sort(names)
-	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return a.rt.program.IsJob(actors.JobPrefix + name) }), nil
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return a.rt.program.IsJob(jobactor.Type(name)) }), nil
 }
 
 // countJobs sets Counts and WaitingSince.

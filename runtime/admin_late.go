@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/human"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/reports"
 )
 
@@ -42,7 +42,7 @@ func (s *survey) lateTurns(ctx context.Context) error {
 			continue
 		}
 		p.Type = max(p.Type, c.Type)
-		if name, isJob := strings.CutPrefix(c.Type, actors.JobPrefix); isJob {
+		if name, isJob := jobactor.Name(c.Type); isJob {
 			unknown = append(unknown, "job "+name)
 		} else {
 			unknown = append(unknown, "actor type "+c.Type)

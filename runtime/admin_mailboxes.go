@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -174,7 +175,7 @@ func (s actorSearch) find(ctx context.Context, now time.Time) ([]store.ListedAct
 }
 
 func (s actorSearch) selectsType(typ string) bool {
-	return (s.Type == "" || s.Type == typ) && (!s.NoJobs || !strings.HasPrefix(typ, actors.JobPrefix))
+	return (s.Type == "" || s.Type == typ) && (!s.NoJobs || !jobactor.IsType(typ))
 }
 
 // byID reads one type after the other.

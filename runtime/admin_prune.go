@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/retention"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 )
@@ -90,7 +90,7 @@ func (p Pruned) summary() string {
 
 // checkPrune validates the options and sets the default limit.
 func (a Admin) checkPrune(o *PruneOptions) (err error) {
-	jobActors := o.What == PruneActors && strings.HasPrefix(o.Type, actors.JobPrefix) && actors.CheckID(o.Type) == nil // also of a removed job
+	jobActors := o.What == PruneActors && jobactor.IsType(o.Type) && actors.CheckID(o.Type) == nil // also of a removed job
 	if o.Type != "" && (a.rt.program.Types[o.Type] == nil && !jobActors || o.What == PruneProcesses) {
 		return &actors.UnknownType{Type: o.Type}
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/schedules"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -65,7 +66,7 @@ func (a Admin) jobSchedules(ctx context.Context, name string, inputs bool) (map[
 			Calendar: x.Calendar, Next: next[x.ID], ID: x.ID, LastRun: x.LastRun, Outcome: x.Outcome, EndedAt: x.EndedAt, StoppedSince: x.Stop.Since,
 		}
 		if inputs {
-			s.Input = string(a.rt.program.VisibleArguments(actors.JobPrefix+x.Job, actors.JobOperation, x.Arguments))
+			s.Input = string(a.rt.program.VisibleArguments(jobactor.Type(x.Job), actors.JobOperation, x.Arguments))
 		}
 		byJob[x.Job] = append(byJob[x.Job], s)
 	}
@@ -80,7 +81,7 @@ func (a Admin) runSchedule(ctx context.Context, name, id string) (found bool, er
 	if err != nil || i < 0 {
 		return false, err
 	}
-	typ := actors.JobPrefix + statuses[i].Job
+	typ := jobactor.Type(statuses[i].Job)
 	job := ids.NewMessage(typ)
 	err = a.rt.enqueue(ctx, &store.Enqueue{Message: store.Message{
 		ID: job, Type: typ, ActorID: job, Operation: actors.JobOperation, Arguments: statuses[i].Arguments,
@@ -102,7 +103,7 @@ func (s *survey) stoppedSchedules(ctx context.Context) error {
 			continue
 		}
 		named[x.Job] = true
-		p := Problem{Kind: ProblemStoppedSchedule, Type: actors.JobPrefix + x.Job, Name: x.Job, Since: x.Stop.Since, Detail: s.explainStop(x.Stop)}
+		p := Problem{Kind: ProblemStoppedSchedule, Type: jobactor.Type(x.Job), Name: x.Job, Since: x.Stop.Since, Detail: s.explainStop(x.Stop)}
 		s.add(p, "The schedule of job %s has stopped: it has missed its run at %s.", x.Job, s.clock(x.Stop.Since))
 	}
 	return err

@@ -4,10 +4,9 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 )
 
@@ -182,7 +181,7 @@ func (a Admin) countJobsIn(ctx context.Context, s *Status) error {
 		return err
 	}
 	for _, w := range waiting {
-		if strings.HasPrefix(w.Type, actors.JobPrefix) {
+		if jobactor.IsType(w.Type) {
 			s.JobActors += w.Count
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/jobcount"
 	"github.com/lockstep-go/lockstep/runtime"
 )
@@ -311,7 +312,7 @@ func queueOf(job runtime.Job) string {
 
 // jobNote explains what a command for actors means if the actor is that of a job.
 func (t *table) jobNote(command, typ string) {
-	name, ok := strings.CutPrefix(typ, actors.JobPrefix)
+	name, ok := jobactor.Name(typ)
 	if !ok {
 		return
 	}

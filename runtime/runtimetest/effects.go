@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -103,8 +102,8 @@ func (e *Effects[In, Out]) All(t testing.TB) []*Call[In, Out] {
 			t.Fatalf("effect %q: %v", e.name, err)
 		}
 		c.ID, c.Attempt, c.Type, c.ActorID = it.ID, it.Attempt, it.Type, it.ActorID
-		if strings.HasPrefix(it.Type, actors.JobPrefix) {
-			c.Time = jobactor.Of(it.ActorID, it.ID)
+		if jobactor.IsType(it.Type) {
+			c.Time = jobactor.Time(it.ActorID, it.ID)
 		}
 		calls[i] = c
 	}

@@ -5,12 +5,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -32,7 +32,7 @@ func StagedJobs[In any](rt *Runtime, job *actors.JobType[In]) *Effects[In, actor
 // notice that only at their next check, and Drain lets no time pass.
 func (rt *Runtime) wakeKeys(ctx context.Context) (woken bool, err error) {
 	for _, typ := range rt.types {
-		if !strings.HasPrefix(typ, actors.JobPrefix) {
+		if !jobactor.IsType(typ) {
 			continue
 		}
 		calls, err := rt.wakeCalls(ctx, typ)

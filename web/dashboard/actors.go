@@ -10,6 +10,7 @@ import (
 	"github.com/a-h/templ"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -51,7 +52,7 @@ func readActors(ctx context.Context, s source, p actorsParams) (d actorsData, er
 	if d.Types, err = s.admin.ActorTypes(ctx); err != nil {
 		return d, err
 	}
-	d.Types = slices.DeleteFunc(d.Types, func(t runtime.ActorType) bool { return isJobType(t.Name) && t.Name != p.Type && !p.Jobs })
+	d.Types = slices.DeleteFunc(d.Types, func(t runtime.ActorType) bool { return jobactor.IsType(t.Name) && t.Name != p.Type && !p.Jobs })
 	var shown []actors.Address
 	for _, a := range d.Actors {
 		shown = append(shown, actors.Address{Type: a.Type, ID: a.ID})

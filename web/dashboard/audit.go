@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -117,7 +117,7 @@ func auditedJob(e runtime.AuditEntry) string {
 	if e.Action == "retry" && e.Resource == "effect" {
 		typ, _, _ = strings.Cut(e.Detail, " ")
 	}
-	name, isJob := strings.CutPrefix(typ, actors.JobPrefix)
+	name, isJob := jobactor.Name(typ)
 	return textIf(isJob && id == "", name)
 }
 

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/runtime"
 )
@@ -29,15 +30,12 @@ const (
 
 func jobPath(name string) string { return jobsPath + "/" + segment(name) }
 
-// isJobType reports whether an actor type is that of a job.
-func isJobType(typ string) bool { return strings.HasPrefix(typ, actors.JobPrefix) }
-
 // isJob reports whether the actor is a job, which takes no message from an operator.
-func (k actorKey) isJob() bool { return isJobType(k.Type) }
+func (k actorKey) isJob() bool { return jobactor.IsType(k.Type) }
 
 // isListedJob reports whether the actor is a job that the store can list and cancel. Otherwise operators act on the actor.
 func (k actorKey) isListedJob(ctx context.Context, s source) bool {
-	name, isJob := strings.CutPrefix(k.Type, actors.JobPrefix)
+	name, isJob := jobactor.Name(k.Type)
 	if !isJob {
 		return false
 	}
@@ -47,7 +45,7 @@ func (k actorKey) isListedJob(ctx context.Context, s source) bool {
 
 // actorOrJobPath returns the page on which operators act on an actor.
 func actorOrJobPath(typ, id string) string {
-	if name, isJob := strings.CutPrefix(typ, actors.JobPrefix); isJob {
+	if name, isJob := jobactor.Name(typ); isJob {
 		return jobParams{Name: name, Q: id, Exact: true}.path()
 	}
 	return actorPath(typ, id)
@@ -75,7 +73,7 @@ func summarizeJobs(jobs []runtime.Job, r runtime.Rates) []jobSummary {
 	}
 	for name := range r.Jobs {
 		if !slices.ContainsFunc(jobs, func(j runtime.Job) bool { return j.Name == name }) {
-			list = append(list, jobSummary{runtime.Job{Name: name, Type: actors.JobPrefix + name, Unknown: true}, r.Jobs[name]})
+			list = append(list, jobSummary{runtime.Job{Name: name, Type: jobactor.Type(name), Unknown: true}, r.Jobs[name]})
 		}
 	}
 	slices.SortFunc(list, func(a, b jobSummary) int { return strings.Compare(a.Name, b.Name) })
@@ -164,7 +162,7 @@ func (p jobParams) query() []string {
 
 // onActors returns the right to an action on the actors of these jobs.
 func (p jobParams) onActors(action string) Access {
-	return Access{Action: action, Resource: "instance", ResourceID: actors.JobPrefix + p.Name + "/"}
+	return Access{Action: action, Resource: "instance", ResourceID: jobactor.Type(p.Name) + "/"}
 }
 
 // furtherRights are those for the counts and schedules, and for the inputs of jobs that are still messages.

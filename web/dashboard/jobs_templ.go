@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -696,9 +696,9 @@ func jobPage(v view, p jobParams, d jobData) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var33 string
-			templ_7745c5c3_Var33, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v.url("/actors", "type", actors.JobPrefix+p.Name)).ResolveURL(ctx)
+			templ_7745c5c3_Var33, templ_7745c5c3_Err = templruntime.NewAttributeExpression(v.url("/actors", "type", jobactor.Type(p.Name))).ResolveURL(ctx)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/dashboard/jobs.templ`, Line: 135, Col: 114}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/dashboard/jobs.templ`, Line: 135, Col: 112}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var33)
 			if templ_7745c5c3_Err != nil {
@@ -1413,7 +1413,7 @@ func jobRow(v view, p jobParams, j runtime.ListedJob) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if j.Paused {
-				templ_7745c5c3_Err = postButton(v, "Resume", actorPath(actors.JobPrefix+p.Name, j.ActorID)+"/resume", "link").Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = postButton(v, "Resume", actorPath(jobactor.Type(p.Name), j.ActorID)+"/resume", "link").Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -5,11 +5,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/human"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime"
 )
 
@@ -122,7 +121,7 @@ func (o *overview) readTypes(ctx context.Context, s source, causes []runtime.Cau
 
 // actorTypes returns the types without those of jobs, which have their own table.
 func (o overview) actorTypes() []overviewType {
-	return slices.DeleteFunc(slices.Clone(o.Types), func(t overviewType) bool { return isJobType(t.Name) })
+	return slices.DeleteFunc(slices.Clone(o.Types), func(t overviewType) bool { return jobactor.IsType(t.Name) })
 }
 
 func (o *overview) addJobs(jobs []runtime.Job) {
@@ -147,7 +146,7 @@ type overviewWait struct {
 
 func (o overview) longestWaits() (list []overviewWait) {
 	for _, a := range o.Waits {
-		if !isJobType(a.Type) {
+		if !jobactor.IsType(a.Type) {
 			list = append(list, overviewWait{a.Message, a.Type + " / " + a.ID, actorPath(a.Type, a.ID), a.Operation, a.DueAt})
 		}
 	}
@@ -243,7 +242,7 @@ var jobProblems = map[runtime.ProblemKind]runtime.JobState{
 
 // pageThatHelps returns the link beside a problem. The path is "" if no page helps.
 func pageThatHelps(p runtime.Problem) (label, path string, query []string) {
-	if name, isJob := strings.CutPrefix(p.Type, actors.JobPrefix); isJob && jobProblems[p.Kind] != "" {
+	if name, isJob := jobactor.Name(p.Type); isJob && jobProblems[p.Kind] != "" {
 		return "Open job", jobPath(name), []string{"state", string(jobProblems[p.Kind])}
 	}
 	switch p.Kind {

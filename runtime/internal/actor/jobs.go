@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 )
 
 // IsJob reports whether the actor is a job. Most of them get no second message.
@@ -26,7 +27,7 @@ func (a *Actor) effectsOfKey(ctx context.Context) ([]actors.StoredEffect, error)
 		return nil, nil
 	}
 	emitted := a.state.(*actors.JobState).Effects
-	if _, hasKey := actors.JobKey(a.Address.ID); !hasKey || len(emitted) == 0 {
+	if _, hasKey := jobactor.ReplaceKey(a.Address.ID); !hasKey || len(emitted) == 0 {
 		return nil, nil
 	}
 	rows, err := a.cfg.Store.Effects(ctx, emitted)

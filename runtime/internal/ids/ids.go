@@ -7,12 +7,12 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/google/uuid"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 )
 
 // New returns a new id. Ids sort by the time at which they were made.
@@ -22,7 +22,7 @@ func New() string { return uuid.Must(uuid.NewV7()).String() }
 // gone back, as that of each synctest bubble does.
 func NewMessage(typ string) string {
 	id, now := uuid.Must(uuid.NewV7()), time.Now()
-	if strings.HasPrefix(typ, actors.JobPrefix) && time.Unix(id.Time().UnixTime()).Sub(now) > time.Second {
+	if jobactor.IsType(typ) && time.Unix(id.Time().UnixTime()).Sub(now) > time.Second {
 		copy(id[9:], id[4:8])                                                 // keeps the order within a millisecond
 		binary.BigEndian.PutUint64(id[:], uint64(now.UnixMilli())<<16|0x7000) // the time and the version
 		id[8] = 0x80                                                          // the variant

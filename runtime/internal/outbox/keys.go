@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -24,7 +25,7 @@ const (
 
 // mayStart reports whether a claimed effect is still wanted. Otherwise it ends the effect, or returns it to its queue without the loss of an attempt.
 func (x *Effects) mayStart(ctx context.Context, e *store.Effect) bool {
-	if _, hasKey := actors.JobKey(e.ActorID); !hasKey || !x.Program.IsJob(e.Type) {
+	if _, hasKey := jobactor.ReplaceKey(e.ActorID); !hasKey || !x.Program.IsJob(e.Type) {
 		return true
 	}
 	later, found, err := x.laterCall(ctx, e)

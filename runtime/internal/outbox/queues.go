@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -93,7 +93,7 @@ func (x *Effects) claimQueue(ctx context.Context, attempts *attemptGroup, q *sto
 // lacksJob reports whether an effect is a job for which this build has no executor. It was claimed because it shares a queue with other work.
 func (x *Effects) lacksJob(e *store.Effect) bool {
 	_, known := x.Program.Effects[e.Name]
-	return !known && strings.HasPrefix(e.Type, actors.JobPrefix)
+	return !known && jobactor.IsType(e.Type)
 }
 
 // leaveToOtherBuild returns an effect to its queue, because this build lacks the job, or the actor type that takes its reports. It loses no attempt.

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 )
 
 // Program is what an application has registered. It does not change.
@@ -94,7 +95,7 @@ func (p *Program) addEffects(executors []actors.Executor) error {
 		}
 	}
 	for name := range emitted {
-		if _, ok := p.Effects[name]; !ok && p.IsJob(actors.JobPrefix+name) {
+		if _, ok := p.Effects[name]; !ok && p.IsJob(jobactor.Type(name)) {
 			problems = append(problems, fmt.Errorf("job %q has no executor: add one to Config.Jobs", name))
 		} else if !ok {
 			problems = append(problems, fmt.Errorf("effect %q has no executor: add one to Config.Effects", name))

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/tasks"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -50,7 +51,7 @@ func (f *finishedJobs) take() []string {
 
 // EffectFinished notes that an effect has succeeded or was rejected. If it is a job, its actor is deleted soon.
 func (r *Retention) EffectFinished(e *store.Effect) {
-	if r.Program.IsJob(e.Type) && actors.EndsWithItsJob(e.ActorID) && r.finished.add(e.Instance) {
+	if r.Program.IsJob(e.Type) && jobactor.EndsWithItsJob(e.ActorID) && r.finished.add(e.Instance) {
 		r.Tasks.SetTimer(tasks.FinishedJobs, gatherJobs)
 	}
 }
@@ -86,7 +87,7 @@ func (r *Retention) deleteJobs(ctx context.Context, instances []string) error {
 func (r *Retention) withoutUnfinishedJobs(ctx context.Context, page []store.Instance, now time.Time, keyAge time.Duration) ([]store.Instance, error) {
 	var quiet []string
 	for i := range page {
-		keepsKey := actors.IsKeyedJob(page[i].Key.ID) && (keyAge < 0 || now.Sub(page[i].UsedAt) < keyAge)
+		keepsKey := jobactor.HasIdempotencyKey(page[i].Key.ID) && (keyAge < 0 || now.Sub(page[i].UsedAt) < keyAge)
 		if page[i].Quiet() && !keepsKey {
 			quiet = append(quiet, page[i].Key.ID)
 		}

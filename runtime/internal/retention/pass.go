@@ -2,10 +2,9 @@ package retention
 
 import (
 	"context"
-	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/telemetry"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -137,7 +136,7 @@ func (r *Retention) actorsOf(ctx context.Context, p *Pass, typ string, age time.
 		began, limit := time.Now(), min(pace.Batch, maxExpired)
 		page, err := r.Store.Instances(ctx, typ, after, limit)
 		candidates := page
-		if err == nil && strings.HasPrefix(typ, actors.JobPrefix) { // also a job that this program lacks
+		if err == nil && jobactor.IsType(typ) { // also a job that this program lacks
 			candidates, err = r.withoutUnfinishedJobs(ctx, page, now, p.Rules.MessageAge(typ))
 		}
 		if err == nil {

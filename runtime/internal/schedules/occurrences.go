@@ -97,7 +97,7 @@ func (p *plan) takeJobs() (jobs []job) {
 		for _, y := range served {
 			at = later(at, p.owed[y.ID])
 		}
-		actorID := jobactor.ActorID(at, x.ID)
+		actorID := jobactor.OccurrenceID(at, x.ID)
 		for _, y := range served {
 			p.serve(y, at, actorID)
 		}

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/ids"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
@@ -105,7 +106,7 @@ func (s *Scheduler) endDropped(st *state, t *actors.Turn[state], sent []program.
 // enqueue stages jobs. This build may lack their type. They then wait for a process that has it.
 func enqueue(t *actors.Turn[state], jobs []job) {
 	typ := actors.Define("job", func() actors.JobState { return actors.JobState{} })
-	typ.Definition().Name = actors.JobPrefix + t.ID()
+	typ.Definition().Name = jobactor.Type(t.ID())
 	run := actors.Message[json.RawMessage, actors.None](typ, actors.JobOperation)
 	for _, j := range jobs {
 		run.Send(t, typ.Ref(j.actorID), j.arguments)

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/internal/program"
 	"github.com/lockstep-go/lockstep/runtime/internal/registry"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -125,7 +125,7 @@ func (s *Scheduler) outcomes(ctx context.Context, actor storedActor, now time.Ti
 	if len(actor.Last) == 0 {
 		return nil, nil
 	}
-	typ := actors.JobPrefix + actor.instance.Key.ID
+	typ := jobactor.Type(actor.instance.Key.ID)
 	outcomes := map[string]string{}
 	for _, last := range actor.Last {
 		switch {

@@ -2,10 +2,9 @@ package tasks
 
 import (
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 )
 
 const (
@@ -48,7 +47,7 @@ func (r *Rounds) EndBatch(types []string, limit int) {
 	}
 	leader := mostFrequent(types)
 	ignored := slices.Contains(r.leftOut, leader) // the store cannot leave out types
-	if strings.HasPrefix(leader, actors.JobPrefix) && !ignored && !now.Before(r.nextRound) {
+	if jobactor.IsType(leader) && !ignored && !now.Before(r.nextRound) {
 		r.leftOut = append(r.leftOut, leader)
 	} else {
 		r.leftOut = nil

@@ -10,13 +10,13 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"strings"
 	"sync/atomic"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/mistake"
 	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -138,7 +138,8 @@ func (e *Emitter) ActorEvent(ctx context.Context, kind *Kind, actor actors.Addre
 
 // JobMissing reports that the application has enqueued or emitted a job which this runtime lacks. typ is that of the job's actors.
 func (e *Emitter) JobMissing(ctx context.Context, typ string) {
-	mistake.Definition{Kind: mistake.Job, Name: strings.TrimPrefix(typ, actors.JobPrefix)}.ReportNeeded(ctx, e.log)
+	name, _ := jobactor.Name(typ)
+	mistake.Definition{Kind: mistake.Job, Name: name}.ReportNeeded(ctx, e.log)
 }
 
 // longRun is the number of turns in its history at which a run is first reported as long.

@@ -2,10 +2,9 @@ package telemetry
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/internal/rates"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
@@ -31,7 +30,7 @@ func (e *Emitter) queueCounter(effect *store.Effect) *rates.Counter {
 func (e *Emitter) countEffectEnd(effect *store.Effect, kind *Kind, began time.Time) {
 	o := rates.Outcome{Took: time.Since(began), Rejected: kind == EffectRejected, Failed: kind == EffectRetried || kind == EffectFailed}
 	e.queueCounter(effect).End(began.Add(o.Took), o)
-	if strings.HasPrefix(effect.Type, actors.JobPrefix) && kind != EffectHandedBack {
+	if jobactor.IsType(effect.Type) && kind != EffectHandedBack {
 		e.Rates.Counter(rates.Key{Kind: rates.Jobs, Name: effect.Name}).Observe(began.Add(o.Took), o)
 	}
 }

@@ -3,10 +3,10 @@ package mailbox
 import (
 	"bytes"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -128,7 +128,7 @@ func (b *Batch) Terminate(i *Instance, start *Message) error {
 // RetryRun makes the head due now, if it blocks the actor's run or is a job for later. i is nil if the actor does not exist.
 func (b *Batch) RetryRun(i *Instance) (store.Outcome, error) {
 	find := b.blocker
-	if i != nil && strings.HasPrefix(i.Actor.Type, actors.JobPrefix) {
+	if i != nil && jobactor.IsType(i.Actor.Type) {
 		find = b.delayedHead
 	}
 	m, err := find(i)

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -52,9 +52,9 @@ func jobWindows(names []string, now time.Time, limit int) []jobWindow {
 	var windows []jobWindow
 	for _, state := range []store.JobState{store.JobLater, store.JobWaiting} {
 		for _, name := range names {
-			windows = append(windows, jobWindow{jobRemindersCount.with(args(state, actors.JobPrefix+name)), state, actors.JobPrefix, []string{name}})
+			windows = append(windows, jobWindow{jobRemindersCount.with(args(state, jobactor.Type(name))), state, jobactor.TypePrefix, []string{name}})
 		}
-		windows = append(windows, jobWindow{jobMessagesCount.with(args(state, "")), state, actors.JobPrefix, names})
+		windows = append(windows, jobWindow{jobMessagesCount.with(args(state, "")), state, jobactor.TypePrefix, names})
 	}
 	for _, state := range []store.JobState{store.JobWaiting, store.JobRetrying} {
 		windows = append(windows, jobWindow{jobEffectsCount.with(args(state, "")), state, "", names})

@@ -5,10 +5,9 @@ import (
 	"context"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/jobactor"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 )
@@ -33,8 +32,6 @@ const (
 	fewJobs = 1000
 	// maxClaimedJobs limits the claimed effects that a list reads.
 	maxClaimedJobs = 100_000
-	// beyondJobTypes sorts directly after all texts that begin with actors.JobPrefix.
-	beyondJobTypes = "job;"
 )
 
 // jobPlace is the place of a job in the list of its state.
@@ -76,8 +73,8 @@ func duePeriod(state store.JobState, now time.Time) (first, last time.Time) {
 
 // JobNames lists the names of the jobs that have actors. Each name takes one step along the index.
 func JobNames(ctx context.Context, db Database, limit int) (names []string, err error) {
-	for after := actors.JobPrefix; len(names) < limit; {
-		query := jobTypeAfter.with(Args{"actor_type": after, "beyond": beyondJobTypes})
+	for after := jobactor.TypePrefix; len(names) < limit; {
+		query := jobTypeAfter.with(Args{"actor_type": after, "beyond": jobactor.AfterTypes})
 		typ, found, err := readOne(ctx, db, "list the names of jobs", func(r Row) string { return r.text(0) }, query)
 		if err != nil {
 			return nil, err
@@ -85,7 +82,8 @@ func JobNames(ctx context.Context, db Database, limit int) (names []string, err 
 		if !found {
 			break
 		}
-		names, after = append(names, strings.TrimPrefix(typ, actors.JobPrefix)), typ
+		name, _ := jobactor.Name(typ)
+		names, after = append(names, name), typ
 	}
 	return names, nil
 }
@@ -111,7 +109,7 @@ func FindJobs(ctx context.Context, db Database, p store.JobPage) (list []store.P
 
 // jobsByActor returns the jobs of a name's first actors, and reports whether those are all.
 func jobsByActor(ctx context.Context, db Database, name string, now time.Time) (places []jobPlace, complete bool, err error) {
-	results, err := db.Read(ctx, "list jobs", jobsOfType.with(Args{"actor_type": actors.JobPrefix + name, "limit": fewJobs}))
+	results, err := db.Read(ctx, "list jobs", jobsOfType.with(Args{"actor_type": jobactor.Type(name), "limit": fewJobs}))
 	if err != nil {
 		return nil, false, err
 	}
@@ -174,7 +172,7 @@ func claimedJobs(ctx context.Context, db Database, p store.JobPage) (places []jo
 
 // jobsBeforeTurn returns the first reminders of a page, and its first messages of each priority.
 func jobsBeforeTurn(ctx context.Context, db Database, p store.JobPage, until time.Time) (places []jobPlace, err error) {
-	typ := actors.JobPrefix + p.Name
+	typ := jobactor.Type(p.Name)
 	// The first reminder may be the one at After.
 	reminders, err := Reminders(ctx, db, store.ReminderPage{Type: typ, After: store.Scheduled{Due: p.After.At, Instance: p.After.ID}, Limit: p.Limit + 1})
 	if err != nil {
