@@ -207,7 +207,7 @@ func (s *JobState) isLatest(id string) bool {
 	return slices.Contains(s.Effects, id)
 }
 
-// isQueued reports whether a new job is due, and an equal one only waits for a worker. That one starts after the call, so it serves both.
+// isQueued reports whether a new job is due, and an equal one only waits for a worker. That one starts after the call, so one run is enough.
 func (s *JobState) isQueued(x *Execution, job *NextJob) bool {
 	if s.Next != nil || !s.DroppedAt.IsZero() || len(x.StoredEffects) != 1 || job.Due.After(x.Enqueued) {
 		return false

@@ -18,8 +18,8 @@ import (
 const jobsAtOnce = 8
 
 // RunJobs makes the selected jobs due now, and returns how many. A job that was given up has all its attempts again. A schedule gets one more job,
-// which serves no occurrence; a schedule that has ended must be named in IDs. The limits of a queue still hold. Jobs that wait, run or are paused
-// stay as they are, and so does a job of actors.Replace for later that this program lacks.
+// in addition to its regular ones; a schedule that has ended must be named in IDs. The limits of a queue still hold. Jobs that wait, run or are
+// paused stay as they are, and so does a job of actors.Replace for later that this program lacks.
 //
 // The policy is asked about "retry effect", without an id and then with that of each job. For a job for later it is also asked about
 // "retry run" with type/id of its actor, and for a schedule about "tell instance" with "job:NAME/". CancelJobs has the rules for the selection.

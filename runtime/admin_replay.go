@@ -130,7 +130,7 @@ func (a Admin) replayRun(ctx context.Context, run *store.Run, status ActorStatus
 		return replayed{failure: failure, reason: "this build cannot load or replay the run: " + human.ErrorKind(telemetry.FailureOf(failure).Kind)}, ctx.Err()
 	}
 	if len(changed) > 0 && status.ErrorKind == telemetry.FailureOf(&actors.IncompatibleRun{}).Kind {
-		// The second call lies behind the end of the history, so only the turn that has failed knows about it.
+		// The second call is past the end of the history, so only the turn that has failed knows about it.
 		reason, err := a.rt.store.MessageError(ctx, status.Message)
 		return replayed{failure: errors.New(reason), reason: reason}, err
 	}

@@ -21,7 +21,7 @@ type JobSchedule struct {
 	ID       string    `json:"id"`              // equal in all builds that have the same job, calendar and input
 	Input    string    `json:"input,omitempty"` // JSON without hidden fields; only with details, and if this build has the job
 
-	// LastRun is the JobCall.Time of the last job that has served an occurrence. It is zero if none is known.
+	// LastRun is the JobCall.Time of the last job that was enqueued for an occurrence. It is zero if none is known.
 	LastRun time.Time `json:"last_run,omitzero"`
 	// Outcome is that of the last run: "waiting", "running", "retrying", "given_up" or "finished". A job that was rejected or cancelled has also
 	// finished. It is "unknown" after Config.MessageRetention, and if a process of release 0.4 has enqueued the job.
@@ -73,7 +73,7 @@ func (a Admin) jobSchedules(ctx context.Context, name string, inputs bool) (map[
 	return byJob, nil
 }
 
-// runSchedule enqueues a job with the stored input of a schedule, and reports whether the schedule exists. The job serves no occurrence. The caller
+// runSchedule enqueues a job with the stored input of a schedule, and reports whether the schedule exists. The regular jobs still run. The caller
 // asks the policy and writes the audit log.
 func (a Admin) runSchedule(ctx context.Context, name, id string) (found bool, err error) {
 	statuses, err := a.rt.schedules.Statuses(ctx, name)

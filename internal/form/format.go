@@ -31,7 +31,7 @@ type Element struct {
 func (e Element) Format(value any) []string { return e.appendValue(nil, reflect.ValueOf(value)) }
 
 // At returns the value that one of several fields with the same name shows, and reports whether value is a slice with one for each. It
-// is nil behind the end of the slice.
+// is nil past the end of the slice.
 func At(value any, position int) (one any, isSlice bool) {
 	v := concrete(reflect.ValueOf(value))
 	switch {

@@ -101,7 +101,7 @@ var retriedJobs = []string{
 // futureJobs are due at app.Future.
 var futureJobs = []string{"in the future: new", "keyed, in the future: new", "future list 1: new", "future list 2: new"}
 
-var servedSince = regexp.MustCompile(`"since":"[^"]*"`)
+var sinceField = regexp.MustCompile(`"since":"[^"]*"`)
 
 // dateStates changes the times in the states of the release's own actors. The clock of the machine that has written a dump, and the age of
 // the dump, then have no effect.
@@ -116,11 +116,11 @@ func (r release) dateStates(t *testing.T, db *database) {
 
 // dateSchedules makes SummerJob have missed three occurrences, and SpringJob none.
 func dateSchedules(t *testing.T, db *database) {
-	date := func(job string, calendar actors.When, served time.Time) {
+	date := func(job string, calendar actors.When, since time.Time) {
 		row := db.rows(t, "SELECT id, state FROM lockstep_instances WHERE actor_type = 'lockstep:schedule' AND actor_id = '"+job+"'")[0]
-		state := servedSince.ReplaceAllString(fmt.Sprint(row[1]), `"since":"`+served.UTC().Format(time.RFC3339)+`"`)
+		state := sinceField.ReplaceAllString(fmt.Sprint(row[1]), `"since":"`+since.UTC().Format(time.RFC3339)+`"`)
 		db.exec(t, fmt.Sprintf("UPDATE lockstep_instances SET state = %s WHERE id = '%s';"+
-			"UPDATE lockstep_reminders SET next_at = %d, due_at = %[3]d WHERE instance_id = '%[2]s'", db.literal(state), row[0], calendar.From(served).UnixMicro()))
+			"UPDATE lockstep_reminders SET next_at = %d, due_at = %[3]d WHERE instance_id = '%[2]s'", db.literal(state), row[0], calendar.From(since).UnixMicro()))
 	}
 	date(app.SummerJob.Name(), app.Summer, time.Now().AddDate(-3, 0, 0))
 	date(app.SpringJob.Name(), app.Spring, time.Now())

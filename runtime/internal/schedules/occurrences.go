@@ -14,10 +14,10 @@ import (
 // This file decides which jobs are enqueued, by three rules (J5):
 //
 //  1. An occurrence is a job's name, an input and a time. It gets one job. See takeJobs and sameInput.
-//  2. A job serves all schedules with the same input, also those that have ended. See serve.
+//  2. A job counts for all schedules with the same input, including those that have ended. See recordJob.
 //  3. A schedule that starts gets one job at once if it has missed an occurrence, or if a schedule that it replaces has. See start.
 
-// maxShift limits how much earlier than an occurrence of an ended schedule a job can be, and still serve it.
+// maxShift limits how early a job can be and still count for the next occurrence of an ended schedule.
 const maxShift = 12 * time.Hour
 
 // plan applies the rules to the schedules of one job at one moment. It changes the state, and neither reads nor writes the database.
@@ -25,7 +25,7 @@ type plan struct {
 	*state
 	now       time.Time
 	processes []process
-	owed      map[string]time.Time // the latest occurrence for which a schedule needs a job, by its id
+	due       map[string]time.Time // the latest occurrence for which a schedule needs a job, by its id
 }
 
 // job is one that has to be enqueued.
@@ -36,7 +36,7 @@ type job struct {
 
 func newPlan(st *state, now time.Time, processes []process) *plan {
 	st.forgetEnded(now)
-	p := &plan{state: st, now: now, processes: processes, owed: map[string]time.Time{}}
+	p := &plan{state: st, now: now, processes: processes, due: map[string]time.Time{}}
 	for _, x := range st.Schedules {
 		p.recordOwner(x)
 	}
@@ -66,10 +66,10 @@ func (p *plan) start(wanted []program.Schedule) (started []*schedule) {
 		started = append(started, p.Schedules[w.ID])
 	}
 	for _, x := range started {
-		p.owe(x, p.missed(x))
+		p.markDue(x, p.missed(x))
 		for _, old := range known {
 			if p.replaces(x, old, known) && !p.hadJobSince(x, p.missed(old)) {
-				p.owe(x, p.missed(old))
+				p.markDue(x, p.missed(old))
 			}
 		}
 	}
@@ -80,56 +80,57 @@ func (p *plan) start(wanted []program.Schedule) (started []*schedule) {
 	return started
 }
 
-// takeJobs returns the jobs for all occurrences that are due, and records them as served. Of the same inputs, a job gets the longest.
+// takeJobs returns the jobs for all occurrences that are due, and records them in their schedules. If schedules share a job, it gets the longest
+// of their inputs.
 func (p *plan) takeJobs() (jobs []job) {
 	all := p.sorted()
 	for _, x := range all {
 		if !x.ended() {
-			p.owe(x, p.missed(x))
+			p.markDue(x, p.missed(x))
 		}
 	}
 	for _, x := range all {
-		at, due := p.owed[x.ID]
+		at, due := p.due[x.ID]
 		if !due {
 			continue
 		}
-		served := slices.DeleteFunc(slices.Clone(all), func(y *schedule) bool { return !p.sameInput(x, y) })
-		for _, y := range served {
-			at = later(at, p.owed[y.ID])
+		sharing := slices.DeleteFunc(slices.Clone(all), func(y *schedule) bool { return !p.sameInput(x, y) })
+		for _, y := range sharing {
+			at = later(at, p.due[y.ID])
 		}
 		actorID := jobactor.OccurrenceID(at, x.ID)
-		for _, y := range served {
-			p.serve(y, at, actorID)
+		for _, y := range sharing {
+			p.recordJob(y, at, actorID)
 		}
 		jobs = append(jobs, job{actorID, x.Arguments})
 	}
 	return jobs
 }
 
-// serve records that the job for the time at serves all past occurrences of a schedule. If the schedule has ended, the job also serves an occurrence
-// that follows closely. So if 03:00 has become 02:00, a rollback at noon does not repeat the job.
-func (p *plan) serve(x *schedule, at time.Time, actorID string) {
+// recordJob records that the job for the time at counts for all past occurrences of a schedule. If the schedule has ended, the job also counts
+// for an occurrence that follows closely. So if 03:00 has become 02:00, a rollback at noon does not repeat the job.
+func (p *plan) recordJob(x *schedule, at time.Time, actorID string) {
 	since := later(x.Since, p.now)
 	if next := x.next(at); x.ended() && next.Sub(at) < min(maxShift, x.next(next).Sub(next)/2) {
 		since = later(since, next)
 	}
-	if _, due := p.owed[x.ID]; due || !x.latest(x.Since, since).IsZero() {
+	if _, due := p.due[x.ID]; due || !x.latest(x.Since, since).IsZero() {
 		if p.Last == nil {
 			p.Last = map[string]lastJob{}
 		}
 		p.Last[x.ID] = lastJob{Time: at, ActorID: actorID, Since: since}
 	}
 	x.Since = since
-	delete(p.owed, x.ID)
+	delete(p.due, x.ID)
 }
 
-// missed returns the latest occurrence of a schedule that is due and was not served, or zero.
+// missed returns the latest occurrence of a schedule that is due and has no job yet, or zero.
 func (p *plan) missed(x *schedule) time.Time { return x.latest(x.Since, p.now) }
 
-// owe notes that a schedule needs a job for an occurrence, unless that is zero.
-func (p *plan) owe(x *schedule, occurrence time.Time) {
-	if occurrence.After(p.owed[x.ID]) {
-		p.owed[x.ID] = occurrence
+// markDue notes that a schedule needs a job for an occurrence, unless that is zero.
+func (p *plan) markDue(x *schedule, occurrence time.Time) {
+	if occurrence.After(p.due[x.ID]) {
+		p.due[x.ID] = occurrence
 	}
 }
 

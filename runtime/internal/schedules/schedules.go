@@ -75,7 +75,7 @@ func (s *Scheduler) update(st *state, t *actors.Turn[state], schedules []program
 	return actors.None{}, nil
 }
 
-// handleDue serves all schedules that are due, so the order in which their reminders arrive has no effect.
+// handleDue enqueues the jobs of all schedules that are due, so the order in which their reminders arrive has no effect.
 func (s *Scheduler) handleDue(st *state, t *actors.Turn[state], id string) (actors.None, error) {
 	p, err := s.endDropped(st, t, nil)
 	if err != nil {
@@ -84,7 +84,7 @@ func (s *Scheduler) handleDue(st *state, t *actors.Turn[state], id string) (acto
 	// If this host lacks the time zone of the calendar, only the reminder shows that an occurrence is due.
 	minute := t.Now().UTC().Truncate(time.Minute)
 	if x := st.Schedules[id]; x != nil && !x.ended() && x.next(x.Since).IsZero() && minute.After(x.Since) {
-		p.owe(x, minute)
+		p.markDue(x, minute)
 	}
 	enqueue(t, p.takeJobs())
 	return actors.None{}, nil

@@ -31,7 +31,7 @@ type schedule struct {
 	EndedAt time.Time `json:"ended_at,omitzero"`
 }
 
-// lastJob is the last job that has served an occurrence of a schedule.
+// lastJob is the last job that was enqueued for an occurrence of a schedule.
 type lastJob struct {
 	Time    time.Time `json:"time"`
 	ActorID string    `json:"actor"`

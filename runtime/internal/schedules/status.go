@@ -105,7 +105,7 @@ func (s *Scheduler) describe(ctx context.Context, actor storedActor, now time.Ti
 		status := Status{Schedule: x.Schedule, Job: actor.instance.Key.ID, EndedAt: x.EndedAt}
 		if last, ok := p.Last[x.ID]; ok {
 			status.LastRun, status.Outcome = last.Time, outcomes[last.ActorID]
-			if newer := x.latest(last.Since, x.Since); !newer.IsZero() { // a process of release 0.4 has served it
+			if newer := x.latest(last.Since, x.Since); !newer.IsZero() { // a process of release 0.4 has enqueued its job
 				status.LastRun, status.Outcome = newer, unknown
 			}
 		}

@@ -14,7 +14,7 @@ const (
 	maxRoundPause = 2 * time.Second
 )
 
-// Rounds lets other work pass many jobs that are due together (J2). It serves a task that takes due rows in batches, the oldest first.
+// Rounds lets other work pass many jobs that are due together (J2). It is for a task that takes due rows in batches, the oldest first.
 //
 // If a batch is full and its most frequent actor type is a job, the next batch leaves that type out. This repeats, with more types left out,
 // until a batch is not full or is led by an ordinary actor. That ends the round, and the next batch takes all types again.
