@@ -1,5 +1,18 @@
 // Package actors has the building blocks of a Lockstep application: actors with their messages, work in the background, and the rules for
-// who may do what.
+// who may do what. Applications use about twenty of its names:
+//
+//   - An actor: [Define] makes its type, a [Ref] addresses it, and its handlers get a [Turn].
+//   - Its messages: [Command] and [BareCommand], or [Message] for a handler with a result.
+//   - What pages show of it: [Observable] and [Shared].
+//   - Refusals: [Reject] and [RejectField] in a handler, [Problems] in a Validate method.
+//   - Inputs of forms: [Edit] and [File].
+//   - Work in the background: a [Job], an [Effect] of an actor, or a [Workflow]. [In], [At] and [Cron] say when.
+//   - Rights: [Rules], [AllowIf] and [AsServer].
+//
+// Most other names are the results and options of these, or errors. The rest is exported for the packages that run and show actors. Their
+// comments say "for the runtime", and applications do not need them.
+//
+// # A first actor
 //
 // An actor is a Go struct with an id, such as auction 17, which Lockstep stores as JSON in your database. You change an actor by sending it
 // a message, which calls one of its methods. The actor handles its messages one at a time, even if your program runs on several machines,
@@ -25,21 +38,6 @@
 //
 // An application that keeps all its data in tables imports this package too, for [Rules], [Job] and the errors of forms. The guides are
 // docs/guide/actors.md, docs/guide/access.md and docs/guide/jobs.md.
-//
-// # Where to begin
-//
-// Applications use about twenty names:
-//
-//   - An actor: [Define] makes its type, a [Ref] addresses it, and its handlers get a [Turn].
-//   - Its messages: [Command] and [BareCommand], or [Message] for a handler with a result.
-//   - What pages show of it: [Observable] and [Shared].
-//   - Refusals: [Reject] and [RejectField] in a handler, [Problems] in a Validate method.
-//   - Inputs of forms: [Edit] and [File].
-//   - Work in the background: a [Job], an [Effect] of an actor, or a [Workflow]. [In], [At] and [Cron] say when.
-//   - Rights: [Rules], [AllowIf] and [AsServer].
-//
-// Most other names are the results and options of these, or errors. The rest is exported for the packages that run and show actors. Their
-// comments say "It is for the runtime", and applications do not need them.
 //
 // This package stores nothing and starts nothing: the rt above is a [Client], which package runtime implements.
 //

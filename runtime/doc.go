@@ -1,6 +1,17 @@
 // Package runtime works with the database for an application. You give it your live queries, actor types, jobs and policy, and it runs them
 // inside your own process. It keeps its data in tables named lockstep_*, beside yours. Memory is only a cache.
 //
+// Applications use few of its names:
+//
+//   - To start and stop: [Open] with a [Config] returns a [Runtime]. [Runtime.Run] does its work, and [Runtime.Close] releases it.
+//   - For a health check: [Runtime.Ready].
+//   - For tools of operators: [Runtime.Admin].
+//
+// To send a message or enqueue a job, pass the Runtime to a handle of package actors. Most other types are the arguments and results of [Admin],
+// or describe events and metrics. Most other methods of Runtime are for the packages actors, realtime and web.
+//
+// # Opening a runtime
+//
 //	db, err := sqlite.Open(ctx, "shop.db")
 //	…
 //	rt, err := runtime.Open(ctx, db, runtime.Config{
