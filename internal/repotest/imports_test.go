@@ -21,6 +21,7 @@ var arrows = map[string][]string{
 	"internal/delta":            {},
 	"internal/ellipsis":         {},
 	"internal/executable":       {},
+	"internal/exportcheck":      {},
 	"internal/filetype":         {},
 	"internal/form":             {"actors", "internal/ellipsis", "internal/member", "internal/texts"},
 	"internal/manualtest":       {},
