@@ -8,6 +8,9 @@ type Probe struct {
 	ask func(context.Context) ([]string, error)
 }
 
+// Prober is a store that embeds a Probe.
+type Prober interface{ backupsProbe() Probe }
+
 // NewProbe returns a probe that calls ask. That function returns a sentence for each thing that would make a restore fail, with its repair.
 func NewProbe(ask func(context.Context) ([]string, error)) Probe { return Probe{ask} }
 
@@ -15,7 +18,7 @@ func (p Probe) backupsProbe() Probe { return p }
 
 // Problems returns what the probe of a store finds, or nothing if the store has no probe.
 func Problems(ctx context.Context, store any) ([]string, error) {
-	s, ok := store.(interface{ backupsProbe() Probe })
+	s, ok := store.(Prober)
 	if !ok {
 		return nil, nil
 	}

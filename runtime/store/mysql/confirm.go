@@ -13,8 +13,6 @@ import (
 // With semi-synchronous replication, a commit can be visible although no replica has it: after a restart, after its session was killed, and
 // with the wait point AFTER_COMMIT during the whole wait. This file keeps the store from acknowledging such a commit.
 
-var _ store.Confirmer = (*Store)(nil)
-
 // semiSyncSwitches lists the settings that enable semi-synchronous replication. They exist only if the server has that plugin, and their
 // names depend on its version.
 const semiSyncSwitches = "SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync_%_enabled'"

@@ -33,7 +33,7 @@ func (s *Store) FinishEffects(ctx context.Context, outcomes []*store.EffectOutco
 
 // DeadLettersAfter reads up to limit dead letters that follow (failed, id), the oldest first. A zero time is the beginning.
 //
-// Deprecated: Use [Store.ListLetters] and [Store.DeadLetter].
+// Deprecated: Use the methods ListLetters and DeadLetter of [store.Letters].
 func (s *Store) DeadLettersAfter(ctx context.Context, failed time.Time, id string, limit int) ([]store.DeadLetter, error) {
 	return records.DeadLettersAfter(ctx, recordsDB{s}, failed, id, limit)
 }

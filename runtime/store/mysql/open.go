@@ -20,6 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/internal/standby"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 )
 
 // Config configures a store. Zero fields have the documented defaults.
@@ -91,7 +92,11 @@ func (c Config) complete() (Config, error) {
 }
 
 // Store implements store.Store on MySQL and MariaDB. It is safe for concurrent use.
+//
+// Store has all methods of [store.Store], [store.JobStore], [store.RowWriter], [store.KeyFinder] and [store.FailureFinder]. The methods that
+// all drivers share, such as ListLetters, are documented only at those interfaces.
 type Store struct {
+	recordsStore
 	probe
 
 	cfg   Config
@@ -123,8 +128,6 @@ type Store struct {
 	statements  atomic.Int64
 	commits     atomic.Int64
 }
-
-var _ store.Store = (*Store)(nil)
 
 // Open opens a store with its own connection pool and installs its tables if they are missing. The DSN has the format of
 // go-sql-driver/mysql, "user:password@tcp(host:3306)/database", or is a URL, "mysql://user:password@host:3306/database". White space and
@@ -194,6 +197,7 @@ func newStore(cfg Config) (*Store, error) {
 	}
 	s := &Store{cfg: cfg, texts: texts{prefix: cfg.Prefix}, packet: 1 << 20, silence: silenceLimit, readingAge: maxReadingAge,
 		flushing: make(chan struct{}, 1)}
+	s.recordsStore = records.NewStore(recordsDB{s}, s)
 	s.probe = standby.NewProbe(s.awaitsStandby)
 	return s, nil
 }

@@ -46,6 +46,9 @@ var deletions = map[records.Statement]deletion{
 	"PresenceSweep": {"PresenceOfLease", declare("PresenceRemove")},
 }
 
+// recordsStore is embedded in Store.
+type recordsStore = records.Store
+
 // recordsDB implements records.Database.
 type recordsDB struct{ store *Store }
 

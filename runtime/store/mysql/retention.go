@@ -20,7 +20,7 @@ func (s *Store) Forget(ctx context.Context, ids []string) (forgotten int, err er
 	if ids, err = s.withoutRuns(ctx, ids); err != nil {
 		return 0, err
 	}
-	return records.Forget(ctx, recordsDB{s}, ids)
+	return s.recordsStore.Forget(ctx, ids)
 }
 
 // withoutRuns returns those of the finished messages that no unfinished run needs. What none needs now, none will need later.

@@ -11,8 +11,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/internal/writes"
 )
 
-var _ store.RowWriter = (*Store)(nil)
-
 var (
 	writeBegin  = declare("WriteBegin")
 	writeCommit = declare("WriteCommit")

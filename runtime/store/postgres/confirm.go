@@ -17,8 +17,6 @@ import (
 // The store itself cancels a commit at Config.Limit. The server does not notice a client that leaves during the wait, so each commit that
 // was not cancelled would use up a connection until the standby is back.
 
-var _ store.Confirmer = (*Store)(nil)
-
 var (
 	standbyRead = declare("Standby")
 	confirmWork = declare("Confirm")

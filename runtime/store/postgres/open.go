@@ -20,6 +20,7 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/bus"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 )
 
 // Config configures a store. Zero fields have the documented defaults.
@@ -80,7 +81,11 @@ func (c Config) complete() (Config, error) {
 }
 
 // Store implements store.Store. It is safe for concurrent use.
+//
+// Store has all methods of [store.Store], [store.JobStore], [store.RowWriter], [store.KeyFinder] and [store.FailureFinder]. The methods that
+// all drivers share, such as ListLetters, are documented only at those interfaces.
 type Store struct {
+	recordsStore
 	probe
 	restoreProbe
 
@@ -115,8 +120,6 @@ type Store struct {
 	writers  reserve // for WriteRows, if the pool is the store's
 	memory   memory
 }
-
-var _ store.Store = (*Store)(nil)
 
 // Open opens the database of a DSN, as pgxpool.ParseConfig reads it (or the error is a *store.InvalidDSN), and installs
 // or completes the schema. White space and quotes around the DSN, and "jdbc:" before a URL, are ignored. If the DSN names several
@@ -175,6 +178,7 @@ func (s *Store) prepare(ctx context.Context, cfg Config) (err error) {
 		return fmt.Errorf("open PostgreSQL: %w", err)
 	}
 	s.silence, s.recent = silenceLimit, time.Second
+	s.recordsStore = records.NewStore(recordsDB{s}, s)
 	s.probe = standby.NewProbe(s.awaitsStandby)
 	s.restoreProbe = backups.NewProbe(s.restoreProblems)
 	s.gatherer = bus.NewGatherer(s.cfg.Logger, s.notify)

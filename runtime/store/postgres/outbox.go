@@ -21,8 +21,6 @@ var (
 	broadcastsTake  = declare("BroadcastsTake")
 )
 
-var _ store.JobStore = (*Store)(nil)
-
 // Deliver moves staged messages into the mailboxes of their targets.
 func (s *Store) Deliver(ctx context.Context, limit, mailboxCap int, backoff time.Duration) ([]store.Message, error) {
 	return s.DeliverExcept(ctx, nil, limit, mailboxCap, backoff)

@@ -25,6 +25,9 @@ var recordStatements = func() map[records.Statement]namedStatement {
 	return all
 }()
 
+// recordsStore is embedded in Store.
+type recordsStore = records.Store
+
 // recordsDB implements records.Database. Read and Write take one round trip.
 type recordsDB struct{ store *Store }
 

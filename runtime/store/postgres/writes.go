@@ -20,8 +20,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/lend"
 )
 
-var _ store.RowWriter = (*Store)(nil)
-
 var (
 	writeBegin  = declare("WriteBegin")
 	writeClaim  = declare("WriteClaim")

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/runtime/store"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/tables"
 )
 
@@ -104,7 +105,12 @@ func (c Config) complete() (Config, error) {
 }
 
 // Store implements store.Store. It is safe for concurrent use.
+//
+// Store has all methods of [store.Store], [store.JobStore], [store.RowWriter], [store.KeyFinder] and [store.FailureFinder]. The methods that
+// all drivers share, such as ListLetters, are documented only at those interfaces.
 type Store struct {
+	recordsStore
+
 	cfg   Config
 	texts []string
 	path  string // of the file; "" in memory
@@ -141,8 +147,6 @@ type Store struct {
 	locksMu sync.Mutex
 	locks   map[string]processLock
 }
-
-var _ store.Store = (*Store)(nil)
 
 // Open opens or creates the database of an address: "shop.db", "~/shop.db", "sqlite:shop.db", "sqlite://dir/shop.db" (a relative path),
 // "sqlite:///var/shop.db", a "file:" URI or ":memory:". For the address of a server, the error is a *store.InvalidDSN. If a file is named
@@ -269,6 +273,7 @@ func newStore(path string, cfg Config) (*Store, error) {
 		closed: make(chan struct{}), writerLock: make(chan struct{}, 1), locks: map[string]processLock{},
 		groupLock: make(chan struct{}, 1),
 	}
+	s.recordsStore = records.NewStore(recordsDB{s}, s)
 	if cfg.ShareCommits {
 		s.groupJoins = make(chan *pendingWrite)
 	}

@@ -22,6 +22,9 @@ var recordStatements = func() map[records.Statement]namedStatement {
 	return all
 }()
 
+// recordsStore is embedded in Store.
+type recordsStore = records.Store
+
 // recordsDB implements records.Database.
 type recordsDB struct{ store *Store }
 

@@ -8,8 +8,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-var _ store.Shrinker = (*Store)(nil)
-
 // prepareShrinking makes SQLite record, for a file that is still empty, what Shrink needs. It cannot be turned on later.
 func prepareShrinking(ctx context.Context, c *conn) error {
 	pages, err := c.queryValue(ctx, "PRAGMA page_count")

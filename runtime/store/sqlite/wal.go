@@ -12,8 +12,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
-var _ store.Logged = (*Store)(nil)
-
 // reads tracks the reads in progress by connection. Each keeps the write-ahead log from being checkpointed past its start.
 type reads struct {
 	mu    sync.Mutex

@@ -16,8 +16,6 @@ import (
 	"github.com/lockstep-go/lockstep/runtime/store/internal/writes"
 )
 
-var _ store.RowWriter = (*Store)(nil)
-
 var (
 	writeRead      = declare("WriteRead")
 	writeInsert    = declare("WriteInsert")

@@ -22,8 +22,8 @@ var (
 )
 
 // AddAudit stores an entry unless its key exists, and returns the entry with that key.
-func AddAudit(ctx context.Context, db Database, e store.AuditEntry) (stored store.AuditEntry, err error) {
-	err = db.Transact(ctx, "add an audit entry", func(tx Tx) error {
+func (s *Store) AddAudit(ctx context.Context, e store.AuditEntry) (stored store.AuditEntry, err error) {
+	err = s.db.Transact(ctx, "add an audit entry", func(tx Tx) error {
 		add := auditAdd.with(Args{
 			"id": e.ID, "request_key": e.Key, "operator": e.Operator, "via": e.Via, "kind": e.Kind, "action": e.Action, "resource": e.Resource,
 			"resource_id": e.ResourceID, "reason": e.Reason, "detail": e.Detail, "arguments": e.Arguments, "outcome": e.Outcome,
@@ -45,23 +45,23 @@ func AddAudit(ctx context.Context, db Database, e store.AuditEntry) (stored stor
 }
 
 // FinishAudit stores the outcome of an entry.
-func FinishAudit(ctx context.Context, db Database, e store.AuditEntry) error {
-	return db.Transact(ctx, "finish an audit entry", func(tx Tx) error {
+func (s *Store) FinishAudit(ctx context.Context, e store.AuditEntry) error {
+	return s.db.Transact(ctx, "finish an audit entry", func(tx Tx) error {
 		return tx.Queue(auditFinish.with(Args{"request_key": e.Key, "outcome": e.Outcome, "summary": e.Summary, "result": e.Result}))
 	})
 }
 
 // AuditEntries lists entries, the newest first.
-func AuditEntries(ctx context.Context, db Database, p store.AuditPage) ([]store.AuditEntry, error) {
-	return readAll(ctx, db, "read the audit log", scanAuditEntry, auditLists[p.Index()].with(Args{
+func (s *Store) AuditEntries(ctx context.Context, p store.AuditPage) ([]store.AuditEntry, error) {
+	return readAll(ctx, s.db, "read the audit log", scanAuditEntry, auditLists[p.Index()].with(Args{
 		"resource_id": p.ResourceID, "operator": p.Operator, "action": p.Action, "kind": p.Kind,
 		"since": p.Since, "before": p.Before.Upper(), "before_id": p.Before.ID, "limit": p.Limit,
 	}))
 }
 
 // ForgetAudit deletes old entries.
-func ForgetAudit(ctx context.Context, db Database, age time.Duration, limit int) (int, error) {
-	return db.Write(ctx, "forget audit entries", auditForget.with(Args{"age": age, "limit": limit}))
+func (s *Store) ForgetAudit(ctx context.Context, age time.Duration, limit int) (int, error) {
+	return s.db.Write(ctx, "forget audit entries", auditForget.with(Args{"age": age, "limit": limit}))
 }
 
 func scanAuditEntry(r Row) store.AuditEntry {

@@ -17,7 +17,7 @@ var (
 )
 
 // QueueBacklogs counts the effects of each queue.
-func QueueBacklogs(ctx context.Context, db Database, queues []string, now time.Time, limit int) ([]store.Backlog, error) {
+func (s *Store) QueueBacklogs(ctx context.Context, queues []string, now time.Time, limit int) ([]store.Backlog, error) {
 	var queries []Query
 	for _, name := range queues {
 		queries = append(queries, queueBacklog.with(Args{"queue": name, "now": now, "limit": limit}))
@@ -25,13 +25,13 @@ func QueueBacklogs(ctx context.Context, db Database, queues []string, now time.T
 	scan := func(r Row) store.Backlog {
 		return store.Backlog{Pending: r.int(0), Due: r.int(1), FirstDue: r.time(2), InProgress: r.int(3)}
 	}
-	return readAll(ctx, db, "count the effects of queues", scan, queries...)
+	return readAll(ctx, s.db, "count the effects of queues", scan, queries...)
 }
 
 // PartitionBacklogs counts the effects of the partitions of a queue.
-func PartitionBacklogs(ctx context.Context, db Database, p store.PartitionPage) (backlogs []store.Backlog, err error) {
+func (s *Store) PartitionBacklogs(ctx context.Context, p store.PartitionPage) (backlogs []store.Backlog, err error) {
 	args := Args{"queue": p.Queue, "now": p.Now, "first": p.From, "effects": p.Effects, "partitions": p.Partitions}
-	results, err := db.Read(ctx, "count the effects of partitions", queueInProgress.with(args), partitionBacklogs.with(args))
+	results, err := s.db.Read(ctx, "count the effects of partitions", queueInProgress.with(args), partitionBacklogs.with(args))
 	if err != nil {
 		return nil, err
 	}
@@ -45,21 +45,21 @@ func PartitionBacklogs(ctx context.Context, db Database, p store.PartitionPage) 
 }
 
 // CountFailedEffects counts the effects that failed permanently, by name.
-func CountFailedEffects(ctx context.Context, db Database, limit int) (map[string]int, error) {
-	return readMap(ctx, db, "count failed effects", scanCount, failedEffectsCount.with(Args{"limit": limit}))
+func (s *Store) CountFailedEffects(ctx context.Context, limit int) (map[string]int, error) {
+	return readMap(ctx, s.db, "count failed effects", scanCount, failedEffectsCount.with(Args{"limit": limit}))
 }
 
 // scanCount reads the count that follows a name.
 func scanCount(r Row) int { return r.int(1) }
 
 // StopQueue stores until when a queue is stopped.
-func StopQueue(ctx context.Context, db Database, name string, until time.Time) error {
-	_, err := db.Write(ctx, "stop or start queue "+name, queueStopSet.with(Args{"queue": name, "until": until}))
+func (s *Store) StopQueue(ctx context.Context, name string, until time.Time) error {
+	_, err := s.db.Write(ctx, "stop or start queue "+name, queueStopSet.with(Args{"queue": name, "until": until}))
 	return err
 }
 
 // StoppedQueues returns those of the queues that are stopped, and until when.
-func StoppedQueues(ctx context.Context, db Database, queues []string) (map[string]time.Time, error) {
+func (s *Store) StoppedQueues(ctx context.Context, queues []string) (map[string]time.Time, error) {
 	scan := func(r Row) time.Time { return r.time(1) }
-	return readMap(ctx, db, "look for stopped queues", scan, queuesStopped.with(Args{"queues": queues}))
+	return readMap(ctx, s.db, "look for stopped queues", scan, queuesStopped.with(Args{"queues": queues}))
 }

@@ -17,7 +17,7 @@ var (
 )
 
 // FindFailing finds work whose last attempt has failed.
-func FindFailing(ctx context.Context, db Database, now time.Time, window int) ([]store.Failing, error) {
+func (s *Store) FindFailing(ctx context.Context, now time.Time, window int) ([]store.Failing, error) {
 	args := Args{"now": now, "limit": window}
 	queries := []Query{failingEffects.with(args), failingTurns.with(args), failingSends.with(args), failingReminders.with(args)}
 	for priority := -1; priority <= 1; priority++ {
@@ -29,5 +29,5 @@ func FindFailing(ctx context.Context, db Database, now time.Time, window int) ([
 			Failures: r.int(6), Running: r.int(7) != 0, Since: r.time(8), DueAt: r.time(9), ErrorKind: r.text(10), Mailbox: r.int(11),
 		}
 	}
-	return readAll(ctx, db, "find failing work", scan, queries...)
+	return readAll(ctx, s.db, "find failing work", scan, queries...)
 }

@@ -22,29 +22,29 @@ var (
 )
 
 // ActorsByID lists the actors of a type from an id on.
-func ActorsByID(ctx context.Context, db Database, typ, from string, limit int) ([]store.ListedActor, error) {
-	return readAll(ctx, db, "list actors", scanListedActor, actorsByID.with(Args{"actor_type": typ, "from": from, "limit": limit}))
+func (s *Store) ActorsByID(ctx context.Context, typ, from string, limit int) ([]store.ListedActor, error) {
+	return readAll(ctx, s.db, "list actors", scanListedActor, actorsByID.with(Args{"actor_type": typ, "from": from, "limit": limit}))
 }
 
 // ActorsWithDeadLetters lists the actors of a type that have open dead letters, from an id on.
-func ActorsWithDeadLetters(ctx context.Context, db Database, typ, from string, limit int) ([]store.ListedActor, error) {
-	return readAll(ctx, db, "list actors with dead letters", scanListedActor,
+func (s *Store) ActorsWithDeadLetters(ctx context.Context, typ, from string, limit int) ([]store.ListedActor, error) {
+	return readAll(ctx, s.db, "list actors with dead letters", scanListedActor,
 		actorsWithDeadLetters.with(Args{"actor_type": typ, "from": from, "limit": limit}))
 }
 
 // WorkingActors lists actors whose first message is claimed.
-func WorkingActors(ctx context.Context, db Database, limit int) ([]store.ListedActor, error) {
-	return readAll(ctx, db, "list actors at work", scanListedActor, workingActors.with(Args{"limit": limit}))
+func (s *Store) WorkingActors(ctx context.Context, limit int) ([]store.ListedActor, error) {
+	return readAll(ctx, s.db, "list actors at work", scanListedActor, workingActors.with(Args{"limit": limit}))
 }
 
 // PausedActors lists paused actors in the order in which they were paused.
-func PausedActors(ctx context.Context, db Database, limit int) ([]store.ListedActor, error) {
-	return readAll(ctx, db, "list paused actors", scanListedActor, pausedActors.with(Args{"limit": limit}))
+func (s *Store) PausedActors(ctx context.Context, limit int) ([]store.ListedActor, error) {
+	return readAll(ctx, s.db, "list paused actors", scanListedActor, pausedActors.with(Args{"limit": limit}))
 }
 
 // WaitingActors lists actors whose first message waits, by its due time.
-func WaitingActors(ctx context.Context, db Database, p store.WaitingPage) ([]store.ListedActor, error) {
-	return readAll(ctx, db, "list waiting actors", scanListedActor, waitingActors.with(Args{
+func (s *Store) WaitingActors(ctx context.Context, p store.WaitingPage) ([]store.ListedActor, error) {
+	return readAll(ctx, s.db, "list waiting actors", scanListedActor, waitingActors.with(Args{
 		"priority": p.Priority, "actor_type": p.Type, "prefix": p.Prefix, "blocked": p.Blocked, "until": p.Until,
 		"after": p.After.Since, "after_type": p.After.Type, "after_id": p.After.Instance, "window": p.Window(), "limit": p.Limit,
 	}))
@@ -55,13 +55,13 @@ func scanListedActor(r Row) store.ListedActor {
 }
 
 // WaitingByType counts the actors whose first message is due at a time.
-func WaitingByType(ctx context.Context, db Database, at time.Time, limit int) ([]store.TypeCount, error) {
+func (s *Store) WaitingByType(ctx context.Context, at time.Time, limit int) ([]store.TypeCount, error) {
 	scan := func(r Row) store.TypeCount { return store.TypeCount{Type: r.text(0), Count: r.int(1)} }
-	return readAll(ctx, db, "count waiting actors", scan, waitingByType.with(Args{"at": at, "limit": limit}))
+	return readAll(ctx, s.db, "count waiting actors", scan, waitingByType.with(Args{"at": at, "limit": limit}))
 }
 
 // ActorStatuses reads what some instances do now.
-func ActorStatuses(ctx context.Context, db Database, instances []string) ([]store.ActorStatus, error) {
+func (s *Store) ActorStatuses(ctx context.Context, instances []string) ([]store.ActorStatus, error) {
 	scan := func(r Row) store.ActorStatus {
 		return store.ActorStatus{
 			Instance: r.text(0), Key: r.key(1), CreatedAt: r.time(3), UsedAt: r.time(4), PausedAt: r.time(5), Revision: r.int64(6), Pending: r.int(7),
@@ -69,11 +69,11 @@ func ActorStatuses(ctx context.Context, db Database, instances []string) ([]stor
 			DueAt: r.time(15), Message: r.text(16), Operation: r.text(17), Attempts: r.int(18), ErrorKind: r.text(19), MaxAttempts: r.int(20),
 		}
 	}
-	return readAll(ctx, db, "read what actors do", scan, actorStatuses.with(Args{"ids": distinct(instances)}))
+	return readAll(ctx, s.db, "read what actors do", scan, actorStatuses.with(Args{"ids": distinct(instances)}))
 }
 
 // Timeline lists the messages of an instance backwards, from one of them or from the newest.
-func Timeline(ctx context.Context, db Database, instance, from string, limit int) ([]store.MessageSummary, error) {
+func (s *Store) Timeline(ctx context.Context, instance, from string, limit int) ([]store.MessageSummary, error) {
 	if limit <= 0 { // a recursive statement would return its first row
 		return nil, nil
 	}
@@ -83,31 +83,31 @@ func Timeline(ctx context.Context, db Database, instance, from string, limit int
 			Attempts: r.int(5), EnqueuedAt: r.time(6), FinishedAt: r.time(7), ErrorKind: r.text(8), Rejection: r.doc(9),
 		}
 	}
-	return readAll(ctx, db, "list the messages of an actor", scan, timeline.with(Args{"instance_id": instance, "from": from, "limit": limit}))
+	return readAll(ctx, s.db, "list the messages of an actor", scan, timeline.with(Args{"instance_id": instance, "from": from, "limit": limit}))
 }
 
 // MessageError reads the text of the error with which an attempt at a message last failed.
-func MessageError(ctx context.Context, db Database, id string) (string, error) {
+func (s *Store) MessageError(ctx context.Context, id string) (string, error) {
 	scan := func(r Row) string { return r.text(0) }
-	text, _, err := readOne(ctx, db, "read the error of a message", scan, messageError.with(Args{"id": id}))
+	text, _, err := readOne(ctx, s.db, "read the error of a message", scan, messageError.with(Args{"id": id}))
 	return text, err
 }
 
 // ActorEffects lists the effects of an instance that are pending or failed permanently.
-func ActorEffects(ctx context.Context, db Database, instance string, limit int) ([]store.ActorEffect, error) {
+func (s *Store) ActorEffects(ctx context.Context, instance string, limit int) ([]store.ActorEffect, error) {
 	scan := func(r Row) store.ActorEffect {
 		return store.ActorEffect{
 			ID: r.text(0), Message: r.text(1), Name: r.text(2), Queue: r.text(3), Attempts: r.int(4), Claimed: r.bool(5), Failed: r.bool(6),
 			DueAt: r.time(7), ErrorKind: r.text(8),
 		}
 	}
-	return readAll(ctx, db, "list the effects of an actor", scan, actorEffects.with(Args{"instance_id": instance, "limit": limit}))
+	return readAll(ctx, s.db, "list the effects of an actor", scan, actorEffects.with(Args{"instance_id": instance, "limit": limit}))
 }
 
 // ActorSends lists the messages that an instance has sent and that are not yet in their mailboxes.
-func ActorSends(ctx context.Context, db Database, instance string, limit int) ([]store.ActorSend, error) {
+func (s *Store) ActorSends(ctx context.Context, instance string, limit int) ([]store.ActorSend, error) {
 	scan := func(r Row) store.ActorSend {
 		return store.ActorSend{ID: r.text(0), Message: r.text(1), To: r.key(2), Operation: r.text(4), Tries: r.int(5)}
 	}
-	return readAll(ctx, db, "list what an actor has sent", scan, actorSends.with(Args{"instance_id": instance, "limit": limit}))
+	return readAll(ctx, s.db, "list what an actor has sent", scan, actorSends.with(Args{"instance_id": instance, "limit": limit}))
 }

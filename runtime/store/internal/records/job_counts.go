@@ -63,13 +63,13 @@ func jobWindows(names []string, now time.Time, limit int) []jobWindow {
 }
 
 // CountJobs counts jobs by name and state.
-func CountJobs(ctx context.Context, db Database, names []string, now time.Time, limit int) (map[store.JobGroup]store.JobCount, error) {
+func (s *Store) CountJobs(ctx context.Context, names []string, now time.Time, limit int) (map[store.JobGroup]store.JobCount, error) {
 	windows := jobWindows(names, now, limit)
 	var queries []Query
 	for _, w := range windows {
 		queries = append(queries, w.query)
 	}
-	results, err := db.Read(ctx, "count jobs", append(queries, jobsClaimed.with(Args{"limit": limit}))...)
+	results, err := s.db.Read(ctx, "count jobs", append(queries, jobsClaimed.with(Args{"limit": limit}))...)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func CountJobs(ctx context.Context, db Database, names []string, now time.Time, 
 	}
 	for _, name := range names {
 		counts.add(name, store.JobRunning, store.JobCount{More: len(claimed) == limit})
-		if err := counts.recount(ctx, db, name, now); err != nil {
+		if err := counts.recount(ctx, s, name, now); err != nil {
 			return nil, err
 		}
 	}
@@ -109,7 +109,7 @@ func (c jobCounts) addWindow(w jobWindow, rows []Row, limit int) {
 }
 
 // recount counts the jobs of a name through its actors, if a window was full. So the backlog of one name does not hide the others.
-func (c jobCounts) recount(ctx context.Context, db Database, name string, now time.Time) error {
+func (c jobCounts) recount(ctx context.Context, s *Store, name string, now time.Time) error {
 	var stopped []store.JobGroup
 	for group, n := range c {
 		if group.Name == name && n.More {
@@ -119,7 +119,7 @@ func (c jobCounts) recount(ctx context.Context, db Database, name string, now ti
 	if len(stopped) == 0 {
 		return nil
 	}
-	places, complete, err := jobsByActor(ctx, db, name, now)
+	places, complete, err := s.jobsByActor(ctx, name, now)
 	if err != nil {
 		return err
 	}

@@ -72,10 +72,10 @@ func duePeriod(state store.JobState, now time.Time) (first, last time.Time) {
 }
 
 // JobNames lists the names of the jobs that have actors. Each name takes one step along the index.
-func JobNames(ctx context.Context, db Database, limit int) (names []string, err error) {
+func (s *Store) JobNames(ctx context.Context, limit int) (names []string, err error) {
 	for after := jobactor.TypePrefix; len(names) < limit; {
 		query := jobTypeAfter.with(Args{"actor_type": after, "beyond": jobactor.AfterTypes})
-		typ, found, err := readOne(ctx, db, "list the names of jobs", func(r Row) string { return r.text(0) }, query)
+		typ, found, err := readOne(ctx, s.db, "list the names of jobs", func(r Row) string { return r.text(0) }, query)
 		if err != nil {
 			return nil, err
 		}
@@ -89,10 +89,10 @@ func JobNames(ctx context.Context, db Database, limit int) (names []string, err 
 }
 
 // FindJobs lists the positions of the jobs of a group.
-func FindJobs(ctx context.Context, db Database, p store.JobPage) (list []store.Position, err error) {
-	places, complete, err := jobsByActor(ctx, db, p.Name, p.Now)
+func (s *Store) FindJobs(ctx context.Context, p store.JobPage) (list []store.Position, err error) {
+	places, complete, err := s.jobsByActor(ctx, p.Name, p.Now)
 	if err == nil && !complete {
-		places, err = jobsByTime(ctx, db, p)
+		places, err = s.jobsByTime(ctx, p)
 	}
 	if err != nil {
 		return nil, err
@@ -108,8 +108,8 @@ func FindJobs(ctx context.Context, db Database, p store.JobPage) (list []store.P
 }
 
 // jobsByActor returns the jobs of a name's first actors, and reports whether those are all.
-func jobsByActor(ctx context.Context, db Database, name string, now time.Time) (places []jobPlace, complete bool, err error) {
-	results, err := db.Read(ctx, "list jobs", jobsOfType.with(Args{"actor_type": jobactor.Type(name), "limit": fewJobs}))
+func (s *Store) jobsByActor(ctx context.Context, name string, now time.Time) (places []jobPlace, complete bool, err error) {
+	results, err := s.db.Read(ctx, "list jobs", jobsOfType.with(Args{"actor_type": jobactor.Type(name), "limit": fewJobs}))
 	if err != nil {
 		return nil, false, err
 	}
@@ -127,7 +127,7 @@ func jobsByActor(ctx context.Context, db Database, name string, now time.Time) (
 }
 
 // jobsByTime returns the first jobs of a page from each index that can have some. It also returns others.
-func jobsByTime(ctx context.Context, db Database, p store.JobPage) ([]jobPlace, error) {
+func (s *Store) jobsByTime(ctx context.Context, p store.JobPage) ([]jobPlace, error) {
 	first, last := duePeriod(p.State, p.Now)
 	if p.After.At.Before(first) {
 		p.After = store.Position{At: first}
@@ -136,29 +136,29 @@ func jobsByTime(ctx context.Context, db Database, p store.JobPage) ([]jobPlace, 
 	scan := func(r Row) jobPlace { return effectPlace(r, p.Now) }
 	switch p.State {
 	case store.JobLater:
-		return jobsBeforeTurn(ctx, db, p, last)
+		return s.jobsBeforeTurn(ctx, p, last)
 	case store.JobRunning:
-		return claimedJobs(ctx, db, p)
+		return s.claimedJobs(ctx, p)
 	case store.JobRetrying:
-		return readAll(ctx, db, "list jobs", scan, jobsPending.with(args))
+		return readAll(ctx, s.db, "list jobs", scan, jobsPending.with(args))
 	case store.JobGivenUp:
-		return readAll(ctx, db, "list jobs", scan, jobsGivenUp.with(args))
+		return readAll(ctx, s.db, "list jobs", scan, jobsGivenUp.with(args))
 	}
 	// Messages are read before effects, so that a job is found although its turn commits meanwhile.
-	messages, err := jobsBeforeTurn(ctx, db, p, last)
+	messages, err := s.jobsBeforeTurn(ctx, p, last)
 	if err != nil {
 		return nil, err
 	}
-	effects, err := readAll(ctx, db, "list jobs", scan, jobsPending.with(args))
+	effects, err := readAll(ctx, s.db, "list jobs", scan, jobsPending.with(args))
 	if err != nil {
 		return nil, err
 	}
-	claimed, err := claimedJobs(ctx, db, p)
+	claimed, err := s.claimedJobs(ctx, p)
 	return slices.Concat(messages, effects, claimed), err
 }
 
-func claimedJobs(ctx context.Context, db Database, p store.JobPage) (places []jobPlace, err error) {
-	results, err := db.Read(ctx, "list jobs", jobsClaimed.with(Args{"limit": maxClaimedJobs}))
+func (s *Store) claimedJobs(ctx context.Context, p store.JobPage) (places []jobPlace, err error) {
+	results, err := s.db.Read(ctx, "list jobs", jobsClaimed.with(Args{"limit": maxClaimedJobs}))
 	if err != nil {
 		return nil, err
 	}
@@ -171,10 +171,10 @@ func claimedJobs(ctx context.Context, db Database, p store.JobPage) (places []jo
 }
 
 // jobsBeforeTurn returns the first reminders of a page, and its first messages of each priority.
-func jobsBeforeTurn(ctx context.Context, db Database, p store.JobPage, until time.Time) (places []jobPlace, err error) {
+func (s *Store) jobsBeforeTurn(ctx context.Context, p store.JobPage, until time.Time) (places []jobPlace, err error) {
 	typ := jobactor.Type(p.Name)
 	// The first reminder may be the one at After.
-	reminders, err := Reminders(ctx, db, store.ReminderPage{Type: typ, After: store.Scheduled{Due: p.After.At, Instance: p.After.ID}, Limit: p.Limit + 1})
+	reminders, err := s.Reminders(ctx, store.ReminderPage{Type: typ, After: store.Scheduled{Due: p.After.At, Instance: p.After.ID}, Limit: p.Limit + 1})
 	if err != nil {
 		return nil, err
 	}
@@ -183,7 +183,7 @@ func jobsBeforeTurn(ctx context.Context, db Database, p store.JobPage, until tim
 	}
 	after := store.ListedActor{Instance: p.After.ID, Key: store.Key{Type: typ}, Since: p.After.At}
 	for priority := -1; priority <= 1; priority++ {
-		waiting, err := WaitingActors(ctx, db, store.WaitingPage{Priority: priority, Type: typ, After: after, Until: until, Limit: p.Limit})
+		waiting, err := s.WaitingActors(ctx, store.WaitingPage{Priority: priority, Type: typ, After: after, Until: until, Limit: p.Limit})
 		if err != nil {
 			return nil, err
 		}
@@ -195,9 +195,9 @@ func jobsBeforeTurn(ctx context.Context, db Database, p store.JobPage, until tim
 }
 
 // ReadJobs reads jobs by the ids of their effects or instances.
-func ReadJobs(ctx context.Context, db Database, ids []string, now time.Time) (jobs []store.Job, err error) {
+func (s *Store) ReadJobs(ctx context.Context, ids []string, now time.Time) (jobs []store.Job, err error) {
 	args := Args{"ids": distinct(ids)}
-	results, err := db.Read(ctx, "read jobs", jobActors.with(args), jobEffects.with(args))
+	results, err := s.db.Read(ctx, "read jobs", jobActors.with(args), jobEffects.with(args))
 	if err != nil {
 		return nil, err
 	}
@@ -232,11 +232,11 @@ func scanJobActor(r Row, now time.Time) (store.Job, bool) {
 }
 
 // HurryEffects makes effects due that wait for another attempt.
-func HurryEffects(ctx context.Context, db Database, ids []string, now time.Time) (int, error) {
-	return db.Write(ctx, "make jobs due", jobEffectsHurry.with(Args{"ids": distinct(ids), "now": now}))
+func (s *Store) HurryEffects(ctx context.Context, ids []string, now time.Time) (int, error) {
+	return s.db.Write(ctx, "make jobs due", jobEffectsHurry.with(Args{"ids": distinct(ids), "now": now}))
 }
 
 // DeleteEffects deletes effects in any state.
-func DeleteEffects(ctx context.Context, db Database, ids []string) (int, error) {
-	return db.Write(ctx, "delete jobs", jobEffectsDelete.with(Args{"ids": distinct(ids)}))
+func (s *Store) DeleteEffects(ctx context.Context, ids []string) (int, error) {
+	return s.db.Write(ctx, "delete jobs", jobEffectsDelete.with(Args{"ids": distinct(ids)}))
 }

@@ -21,9 +21,9 @@ var (
 	}
 )
 
-// Causes returns the causes of open dead letters.
-func Causes(ctx context.Context, db Database) ([]store.Cause, error) {
-	return readAll(ctx, db, "read the causes of dead letters", scanCause, causesRead.with(nil))
+// Causes returns the causes of open dead letters. The MySQL driver has its own method instead.
+func (s *Store) Causes(ctx context.Context) ([]store.Cause, error) {
+	return readAll(ctx, s.db, "read the causes of dead letters", scanCause, causesRead.with(nil))
 }
 
 func scanCause(r Row) store.Cause {
@@ -31,8 +31,8 @@ func scanCause(r Row) store.Cause {
 }
 
 // CountLetters counts the open dead letters of each cause.
-func CountLetters(ctx context.Context, db Database, p store.LetterPage) (counts []store.LetterCount, err error) {
-	results, err := db.Read(ctx, "count dead letters", forEachCause(lettersCount, p)...)
+func (s *Store) CountLetters(ctx context.Context, p store.LetterPage) (counts []store.LetterCount, err error) {
+	results, err := s.db.Read(ctx, "count dead letters", forEachCause(lettersCount, p)...)
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +44,7 @@ func CountLetters(ctx context.Context, db Database, p store.LetterPage) (counts 
 }
 
 // ListLetters reads a page of dead letters.
-func ListLetters(ctx context.Context, db Database, p store.LetterPage) ([]store.Letter, error) {
+func (s *Store) ListLetters(ctx context.Context, p store.LetterPage) ([]store.Letter, error) {
 	list, ok := letterLists[p.List]
 	if !ok {
 		return nil, fmt.Errorf("list dead letters: LetterPage.List is %d, which is not a store.LetterList", p.List)
@@ -55,7 +55,7 @@ func ListLetters(ctx context.Context, db Database, p store.LetterPage) ([]store.
 			ActorID: r.text(5), Sequence: r.int64(6), Attempts: r.int(7), EnqueuedAt: r.time(8), Replacement: r.text(9), Pending: r.int(10),
 		}
 	}
-	letters, err := readAll(ctx, db, "list dead letters", scan, forEachCause(list, p)...)
+	letters, err := readAll(ctx, s.db, "list dead letters", scan, forEachCause(list, p)...)
 	if err != nil {
 		return nil, err
 	}
@@ -74,8 +74,8 @@ func forEachCause(s Statement, p store.LetterPage) (queries []Query) {
 }
 
 // DeadLetter reads a dead letter with its content.
-func DeadLetter(ctx context.Context, db Database, id string) (store.DeadLetter, store.Outcome, error) {
-	d, found, err := readOne(ctx, db, "read a dead letter", scanDeadLetter, deadLetterRead.with(Args{"id": id}))
+func (s *Store) DeadLetter(ctx context.Context, id string) (store.DeadLetter, store.Outcome, error) {
+	d, found, err := readOne(ctx, s.db, "read a dead letter", scanDeadLetter, deadLetterRead.with(Args{"id": id}))
 	if !found {
 		return d, store.Missing, err
 	}

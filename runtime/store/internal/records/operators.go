@@ -17,7 +17,7 @@ var (
 )
 
 // Count counts the waiting work of each kind, up to limit each.
-func Count(ctx context.Context, db Database, limit int) (store.Counts, error) {
+func (s *Store) Count(ctx context.Context, limit int) (store.Counts, error) {
 	scan := func(r Row) store.Counts {
 		c := store.Counts{
 			Now: r.time(0), Ready: r.int(1), Delayed: r.int(2), Paused: r.int(3), Claimed: r.int(4), Queued: r.int(5),
@@ -29,20 +29,20 @@ func Count(ctx context.Context, db Database, limit int) (store.Counts, error) {
 		}
 		return c
 	}
-	counts, _, err := readOne(ctx, db, "count what waits", scan, countsRead.with(Args{"limit": limit}))
+	counts, _, err := readOne(ctx, s.db, "count what waits", scan, countsRead.with(Args{"limit": limit}))
 	return counts, err
 }
 
 // OldestEffects reads when the first effect of each queue is due.
-func OldestEffects(ctx context.Context, db Database, after string, limit int) ([]store.OldestEffect, error) {
+func (s *Store) OldestEffects(ctx context.Context, after string, limit int) ([]store.OldestEffect, error) {
 	scan := func(r Row) store.OldestEffect {
 		return store.OldestEffect{Queue: r.text(0), Groups: r.int(1), DueAt: r.time(2)}
 	}
-	return readAll(ctx, db, "read the oldest effects", scan, oldestEffects.with(Args{"after": after, "limit": limit}))
+	return readAll(ctx, s.db, "read the oldest effects", scan, oldestEffects.with(Args{"after": after, "limit": limit}))
 }
 
 // Reminders lists reminders in the order in which they are tried.
-func Reminders(ctx context.Context, db Database, p store.ReminderPage) ([]store.Scheduled, error) {
+func (s *Store) Reminders(ctx context.Context, p store.ReminderPage) ([]store.Scheduled, error) {
 	list := remindersRead
 	if p.Type != "" {
 		list = remindersOfType
@@ -59,7 +59,7 @@ func Reminders(ctx context.Context, db Database, p store.ReminderPage) ([]store.
 		}
 	}
 	nextBy, dueBy := p.Latest()
-	return readAll(ctx, db, "list reminders", scan, list.with(Args{
+	return readAll(ctx, s.db, "list reminders", scan, list.with(Args{
 		"actor_type": p.Type, "next_by": nextBy, "due_by": dueBy, "limit": p.Limit,
 		"due_at": from, "instance_id": p.After.Instance, "operation": p.After.Operation, "key": p.After.Name,
 	}))

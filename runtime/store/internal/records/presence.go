@@ -19,8 +19,8 @@ var (
 	presenceLeaseDelete  = declare("PresenceLeaseDelete")
 )
 
-// WritePresence renews a lease and writes its rows, unless the lease has expired. It counts the change in the counters that tables names.
-func WritePresence(ctx context.Context, db Database, tables store.Tables, p store.PresenceWrite) (held bool, err error) {
+// WritePresence renews a lease and writes its rows, unless the lease has expired. It counts the change in the driver's counters.
+func (s *Store) WritePresence(ctx context.Context, p store.PresenceWrite) (held bool, err error) {
 	var changes []Query
 	if len(p.Set) > 0 {
 		changes = append(changes, presenceSet.with(presenceColumns(p.Lease, p.Set)))
@@ -28,10 +28,10 @@ func WritePresence(ctx context.Context, db Database, tables store.Tables, p stor
 	if len(p.Remove) > 0 {
 		changes = append(changes, presenceRemove.with(presenceColumns(p.Lease, p.Remove)))
 	}
-	for _, name := range p.Counters(tables) {
+	for _, name := range p.Counters(s.tables) {
 		changes = append(changes, counterAdd.with(Args{"source": name}))
 	}
-	err = db.Transact(ctx, "write presence", func(tx Tx) (err error) {
+	err = s.db.Transact(ctx, "write presence", func(tx Tx) (err error) {
 		if held, err = renewPresence(tx, p); err != nil || !held {
 			return err
 		}
@@ -65,16 +65,16 @@ func presenceColumns(lease string, people []store.Present) Args {
 }
 
 // ReadPresence reads the rows of a place whose leases hold.
-func ReadPresence(ctx context.Context, db Database, place string, limit int) ([]store.Present, error) {
+func (s *Store) ReadPresence(ctx context.Context, place string, limit int) ([]store.Present, error) {
 	scan := func(r Row) store.Present {
 		return store.Present{Place: place, Person: r.text(0), Name: r.text(1), Picture: r.text(2), Doing: r.text(3)}
 	}
-	return readAll(ctx, db, "read presence", scan, presenceRead.with(Args{"place": place, "limit": limit}))
+	return readAll(ctx, s.db, "read presence", scan, presenceRead.with(Args{"place": place, "limit": limit}))
 }
 
 // SweepPresence deletes rows of one expired lease, and the lease after its last row.
-func SweepPresence(ctx context.Context, db Database, age time.Duration, limit int) (found bool, err error) {
-	err = db.Transact(ctx, "sweep presence", func(tx Tx) error {
+func (s *Store) SweepPresence(ctx context.Context, age time.Duration, limit int) (found bool, err error) {
+	err = s.db.Transact(ctx, "sweep presence", func(tx Tx) error {
 		expired, err := tx.Read(presenceLeaseExpired.with(Args{"age": age}))
 		if found = len(expired) > 0; err != nil || !found {
 			return err

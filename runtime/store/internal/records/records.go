@@ -1,12 +1,8 @@
 // Package records implements the methods of store.Store that are not on the path of a turn, once for all databases: what operators read,
 // the audit log, presence, reports and retention. It chooses the statements, names their arguments and reads their rows. A driver has the
-// SQL, implements [Database], and forwards its methods:
+// SQL, implements [Database], and embeds a [Store].
 //
-//	func (s *Store) WorkingActors(ctx context.Context, limit int) ([]store.ListedActor, error) {
-//		return records.WorkingActors(ctx, recordsDB{s}, limit)
-//	}
-//
-// The interfaces of package store say what the functions do. With an error, they return no partial result.
+// The interfaces of package store say what the methods do. With an error, they return no partial result.
 //
 // # Statements
 //
@@ -20,7 +16,20 @@ package records
 import (
 	"context"
 	"slices"
+
+	"github.com/lockstep-go/lockstep/runtime/store"
 )
+
+// Store has the methods that all drivers share. A driver's store embeds it by value, under a name that is not exported.
+//
+// Each exported method of Store is therefore public API of all drivers. What only the drivers call is a function, such as [Expired].
+type Store struct {
+	db     Database
+	tables store.Tables
+}
+
+// NewStore returns a Store that runs its statements on db. It asks tables for the names of the counters of presence.
+func NewStore(db Database, tables store.Tables) Store { return Store{db, tables} }
 
 // Database runs the statements of a driver. Its methods translate errors and begin them with doing. They may retry.
 type Database interface {

@@ -18,40 +18,40 @@ var (
 )
 
 // Finished reads a page of finished history, oldest first.
-func Finished(ctx context.Context, db Database, age time.Duration, after store.Finished, limit int) ([]store.Finished, error) {
+func (s *Store) Finished(ctx context.Context, age time.Duration, after store.Finished, limit int) ([]store.Finished, error) {
 	scan := func(r Row) store.Finished {
 		return store.Finished{ID: r.text(0), Type: r.text(1), At: r.time(2), Needed: r.bool(3)}
 	}
-	return readAll(ctx, db, "read finished history", scan,
+	return readAll(ctx, s.db, "read finished history", scan,
 		finishedRead.with(Args{"age": age, "after": after.At, "after_id": after.ID, "limit": limit}))
 }
 
 // Forget deletes those of the messages that are finished and no longer needed.
-func Forget(ctx context.Context, db Database, ids []string) (int, error) {
+func (s *Store) Forget(ctx context.Context, ids []string) (int, error) {
 	if len(ids) == 0 {
 		return 0, nil
 	}
-	return db.Write(ctx, "forget history", forget.with(Args{"ids": ids}))
+	return s.db.Write(ctx, "forget history", forget.with(Args{"ids": ids}))
 }
 
 // ForgetEffects deletes effects that failed permanently long ago.
-func ForgetEffects(ctx context.Context, db Database, age time.Duration, limit int) (int, error) {
-	return db.Write(ctx, "forget effects", forgetEffects.with(Args{"age": age, "limit": limit}))
+func (s *Store) ForgetEffects(ctx context.Context, age time.Duration, limit int) (int, error) {
+	return s.db.Write(ctx, "forget effects", forgetEffects.with(Args{"age": age, "limit": limit}))
 }
 
 // Instances reads a page of the actors of a type.
-func Instances(ctx context.Context, db Database, typ, after string, limit int) ([]store.Instance, error) {
-	return readAll(ctx, db, "list actors", scanInstance, instancesRead.with(Args{"actor_type": typ, "actor_id": after, "limit": limit}))
+func (s *Store) Instances(ctx context.Context, typ, after string, limit int) ([]store.Instance, error) {
+	return readAll(ctx, s.db, "list actors", scanInstance, instancesRead.with(Args{"actor_type": typ, "actor_id": after, "limit": limit}))
 }
 
 // States reads named actors of a type, with their state.
-func States(ctx context.Context, db Database, typ string, ids []string) ([]store.Instance, error) {
+func (s *Store) States(ctx context.Context, typ string, ids []string) ([]store.Instance, error) {
 	scan := func(r Row) store.Instance {
 		i := scanInstance(r)
 		i.State = r.doc(14)
 		return i
 	}
-	return readAll(ctx, db, "read states", scan, instancesStates.with(Args{"actor_type": typ, "actor_ids": distinct(ids)}))
+	return readAll(ctx, s.db, "read states", scan, instancesStates.with(Args{"actor_type": typ, "actor_ids": distinct(ids)}))
 }
 
 // Expired returns those of the instances that are quiet and were last used at usedBy or before, in microseconds. The driver has locked

@@ -10,8 +10,8 @@ var revocationsRead = declare("Revocations")
 
 // Revocations reads the revocations after a position, and the position of the last row that it has read. If there are none, that is the
 // newest position.
-func Revocations(ctx context.Context, db Database, after int64, limit int) (list []actors.Revoked, newest int64, err error) {
-	results, err := db.Read(ctx, "read revocations", revocationsRead.with(Args{"position": after + 1, "limit": limit}))
+func (s *Store) Revocations(ctx context.Context, after int64, limit int) (list []actors.Revoked, newest int64, err error) {
+	results, err := s.db.Read(ctx, "read revocations", revocationsRead.with(Args{"position": after + 1, "limit": limit}))
 	if err != nil {
 		return nil, 0, err
 	}

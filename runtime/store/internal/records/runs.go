@@ -15,9 +15,9 @@ var (
 )
 
 // History reads the turns of a run in order. The statement returns a part of them backwards, and each names the one before.
-func History(ctx context.Context, db Database, last string) (turns []actors.HistoryTurn, err error) {
+func (s *Store) History(ctx context.Context, last string) (turns []actors.HistoryTurn, err error) {
 	for next := last; next != ""; {
-		results, err := db.Read(ctx, "read the history of a run", historyRead.with(Args{"last": next}))
+		results, err := s.db.Read(ctx, "read the history of a run", historyRead.with(Args{"last": next}))
 		if err != nil {
 			return nil, err
 		}
@@ -32,8 +32,8 @@ func History(ctx context.Context, db Database, last string) (turns []actors.Hist
 }
 
 // LatestRun reads the latest run of an actor.
-func LatestRun(ctx context.Context, db Database, k store.Key) (store.Run, store.Outcome, error) {
-	run, found, err := readOne(ctx, db, "read a run", scanRun, runOf.with(Args{"actor_type": k.Type, "actor_id": k.ID}))
+func (s *Store) LatestRun(ctx context.Context, k store.Key) (store.Run, store.Outcome, error) {
+	run, found, err := readOne(ctx, s.db, "read a run", scanRun, runOf.with(Args{"actor_type": k.Type, "actor_id": k.ID}))
 	if !found {
 		return run, store.Missing, err
 	}
@@ -50,8 +50,8 @@ func LatestRunIn(tx Tx, k store.Key) (store.Run, store.Outcome, error) {
 }
 
 // Runs lists runs without their results.
-func Runs(ctx context.Context, db Database, p store.RunPage) ([]store.Run, error) {
-	return readAll(ctx, db, "list runs", scanRun, runsRead.with(Args{
+func (s *Store) Runs(ctx context.Context, p store.RunPage) ([]store.Run, error) {
+	return readAll(ctx, s.db, "list runs", scanRun, runsRead.with(Args{
 		"status": string(p.Status), "actor_type": p.Type, "before": p.Before(), "before_id": p.ID, "limit": p.Limit,
 	}))
 }

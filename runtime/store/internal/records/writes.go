@@ -5,6 +5,6 @@ import "context"
 var writesForget = declare("WritesForget")
 
 // ForgetWrites deletes keys of writes that have expired.
-func ForgetWrites(ctx context.Context, db Database, limit int) (int, error) {
-	return db.Write(ctx, "delete expired keys of writes", writesForget.with(Args{"limit": limit}))
+func (s *Store) ForgetWrites(ctx context.Context, limit int) (int, error) {
+	return s.db.Write(ctx, "delete expired keys of writes", writesForget.with(Args{"limit": limit}))
 }

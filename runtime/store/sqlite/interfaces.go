@@ -1,0 +1,16 @@
+package sqlite
+
+import "github.com/lockstep-go/lockstep/runtime/store"
+
+var _ store.Store = (*Store)(nil)
+
+// The runtime finds these optional interfaces by type assertions. Without this list, a changed method would disable its feature unnoticed.
+var (
+	_ store.FailureFinder   = (*Store)(nil)
+	_ store.JobStore        = (*Store)(nil)
+	_ store.KeyFinder       = (*Store)(nil)
+	_ store.Logged          = (*Store)(nil)
+	_ store.ReportForgetter = (*Store)(nil)
+	_ store.RowWriter       = (*Store)(nil)
+	_ store.Shrinker        = (*Store)(nil)
+)
