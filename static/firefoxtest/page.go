@@ -5,21 +5,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strings"
 	"sync"
 	"testing"
-	"time"
-)
 
-const (
-	// deadline is how long a wait lasts before it fails. It is long, because tests must pass on a busy machine.
-	deadline = 30 * time.Second
-	// interval is the time between two evaluations of an expression that a test waits for.
-	interval = 15 * time.Millisecond
-	// firstTry is how long a wait waits for the answer to one evaluation. It doubles after each one without an answer.
-	firstTry = 2 * time.Second
-	// lateTries is how many evaluations after the deadline may stay without an answer before a wait fails.
-	lateTries = 3
+	"github.com/lockstep-go/lockstep/static/internal/webdriver"
 )
 
 // Page is one visitor's window.
@@ -28,6 +17,7 @@ type Page struct {
 	browser *Browser
 	visitor string // the user context
 	context string
+	common  *webdriver.Page // not embedded, so that the documentation of Page lists all methods
 
 	mu      sync.Mutex
 	reports []Report
@@ -39,13 +29,13 @@ func (b *Browser) Visitor(t testing.TB) *Page {
 	var made struct {
 		UserContext string `json:"userContext"`
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), deadline)
+	ctx, cancel := context.WithTimeout(context.Background(), webdriver.Deadline)
 	defer cancel()
 	if err := b.call(ctx, "browser.createUserContext", struct{}{}, &made); err != nil {
 		t.Fatalf("a new visitor: %v", err)
 	}
 	t.Cleanup(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), deadline)
+		ctx, cancel := context.WithTimeout(context.Background(), webdriver.Deadline)
 		defer cancel()
 		_ = b.call(ctx, "browser.removeUserContext", made, nil) // closes its windows; the browser may be gone
 	})
@@ -57,6 +47,7 @@ func (b *Browser) Visitor(t testing.TB) *Page {
 func (p *Page) Tab() *Page {
 	p.t.Helper()
 	q := &Page{t: p.t, browser: p.browser, visitor: p.visitor}
+	q.common = webdriver.NewPage(q.t, pageDriver{q})
 	var made struct {
 		Context string `json:"context"`
 	}
@@ -78,13 +69,13 @@ func (p *Page) Tab() *Page {
 // must sends a command about this page and fails the test if the browser returns an error.
 func (p *Page) must(method string, params map[string]any, into any) {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), deadline)
+	ctx, cancel := context.WithTimeout(context.Background(), webdriver.Deadline)
 	defer cancel()
 	if p.context != "" {
 		params["context"] = p.context
 	}
 	if err := p.browser.call(ctx, method, params, into); err != nil {
-		p.fatalf("%v", err)
+		p.common.Fatalf("%v", err)
 	}
 }
 
@@ -111,10 +102,10 @@ func (p *Page) SetCookie(host, name, value string) {
 	p.t.Helper()
 	cookie := map[string]any{"domain": host, "name": name, "value": map[string]any{"type": "string", "value": value}}
 	where := map[string]any{"type": "storageKey", "userContext": p.visitor}
-	ctx, cancel := context.WithTimeout(context.Background(), deadline)
+	ctx, cancel := context.WithTimeout(context.Background(), webdriver.Deadline)
 	defer cancel()
 	if err := p.browser.call(ctx, "storage.setCookie", map[string]any{"cookie": cookie, "partition": where}, nil); err != nil {
-		p.fatalf("%v", err)
+		p.common.Fatalf("%v", err)
 	}
 }
 
@@ -122,25 +113,69 @@ func (p *Page) SetCookie(host, name, value string) {
 // which may be nil. An exception fails the test.
 func (p *Page) Eval(js string, into any) {
 	p.t.Helper()
-	if err := p.eval(js, into); err != nil {
-		p.fatalf("evaluate %s: %v", js, err)
+	p.common.Eval(js, into)
+}
+
+// String returns the value of a JavaScript expression as a string.
+func (p *Page) String(js string) string {
+	p.t.Helper()
+	return p.common.String(js)
+}
+
+// Bool reports whether a JavaScript expression is truthy.
+func (p *Page) Bool(js string) bool {
+	p.t.Helper()
+	return p.common.Bool(js)
+}
+
+// Text returns the text content of the first element that matches. It fails the test if there is none.
+func (p *Page) Text(selector string) string {
+	p.t.Helper()
+	return p.common.Text(selector)
+}
+
+// WaitFor waits until a JavaScript expression is truthy.
+func (p *Page) WaitFor(js string) {
+	p.t.Helper()
+	p.common.WaitFor(js)
+}
+
+// WaitText waits until the first element that matches has this text.
+func (p *Page) WaitText(selector, want string) {
+	p.t.Helper()
+	p.common.WaitText(selector, want)
+}
+
+// BeforeEveryPage registers JavaScript that runs in each page opened from now on, before the page's own scripts.
+func (p *Page) BeforeEveryPage(js string) {
+	p.t.Helper()
+	ctx, cancel := context.WithTimeout(context.Background(), webdriver.Deadline)
+	defer cancel()
+	err := p.browser.call(ctx, "script.addPreloadScript", map[string]any{
+		"functionDeclaration": "() => {" + js + "\n}", "contexts": []string{p.context},
+	}, nil)
+	if err != nil {
+		p.common.Fatalf("%v", err)
 	}
 }
 
-func (p *Page) eval(js string, into any) error {
-	ctx, cancel := context.WithTimeout(context.Background(), deadline)
+// pageDriver implements webdriver.Driver.
+type pageDriver struct{ page *Page }
+
+func (d pageDriver) Eval(js string, into any) error {
+	ctx, cancel := context.WithTimeout(context.Background(), webdriver.Deadline)
 	defer cancel()
-	return p.evalContext(ctx, js, into)
+	return d.EvalContext(ctx, js, into)
 }
 
-func (p *Page) evalContext(ctx context.Context, js string, into any) error {
+func (d pageDriver) EvalContext(ctx context.Context, js string, into any) error {
 	var got struct {
 		Type             string
 		Result           remote
 		ExceptionDetails struct{ Text string }
 	}
-	err := p.browser.call(ctx, "script.evaluate", map[string]any{
-		"expression": js, "target": map[string]any{"context": p.context}, "awaitPromise": true, "userActivation": true,
+	err := d.page.browser.call(ctx, "script.evaluate", map[string]any{
+		"expression": js, "target": map[string]any{"context": d.page.context}, "awaitPromise": true, "userActivation": true,
 	}, &got)
 	if err != nil {
 		return err
@@ -162,104 +197,9 @@ func (p *Page) evalContext(ctx context.Context, js string, into any) error {
 	return json.Unmarshal(doc, into)
 }
 
-// String returns the value of a JavaScript expression as a string.
-func (p *Page) String(js string) string {
-	p.t.Helper()
-	var s string
-	p.Eval("String("+js+")", &s)
-	return s
+func (d pageDriver) PerformActions(params map[string]any) {
+	d.page.t.Helper()
+	d.page.must("input.performActions", params, nil)
 }
 
-// Bool reports whether a JavaScript expression is truthy.
-func (p *Page) Bool(js string) bool {
-	p.t.Helper()
-	var b bool
-	p.Eval("Boolean("+js+")", &b)
-	return b
-}
-
-// Text returns the text content of the first element that matches. It fails the test if there is none.
-func (p *Page) Text(selector string) string {
-	p.t.Helper()
-	return p.String(query(selector) + ".textContent.trim()")
-}
-
-// WaitFor waits until a JavaScript expression is truthy.
-func (p *Page) WaitFor(js string) {
-	p.t.Helper()
-	var last error
-	p.wait(func(ctx context.Context) bool {
-		var ok bool
-		last = p.evalContext(ctx, "(async () => Boolean(await ("+js+")))()", &ok) // it fails while another page is loaded, and before the elements in js exist
-		return last == nil && ok
-	}, func() string { return fmt.Sprintf("never true: %s (last error: %v)", js, last) })
-}
-
-// WaitText waits until the first element that matches has this text.
-func (p *Page) WaitText(selector, want string) {
-	p.t.Helper()
-	got := "no such element"
-	p.wait(func(ctx context.Context) bool {
-		return p.evalContext(ctx, query(selector)+"?.textContent.trim() ?? 'no such element'", &got) == nil && got == want
-	}, func() string { return fmt.Sprintf("text of %s = %q, want %q", selector, got, want) })
-}
-
-// wait calls done until it returns true. It fails the test with the text that failure returns if a try that began after the deadline is
-// answered and returns false, or if lateTries of them get no answer.
-//
-// A try without an answer is given up and repeated. A browser can lose a command while it replaces the page.
-func (p *Page) wait(done func(context.Context) bool, failure func() string) {
-	p.t.Helper()
-	end, limit, late := time.Now().Add(deadline), firstTry, 0
-	for ; ; time.Sleep(interval) {
-		if time.Now().After(end) {
-			late++
-		}
-		ctx, cancel := context.WithTimeout(context.Background(), limit)
-		isDone := done(ctx)
-		isAnswered := ctx.Err() == nil
-		cancel()
-		switch {
-		case isDone:
-			return
-		case late > 0 && isAnswered, late == lateTries:
-			p.fatalf("after %s: %s", deadline, failure())
-		case !isAnswered:
-			limit = min(2*limit, deadline)
-		}
-	}
-}
-
-// fatalf fails the test and adds the page's HTML and reports to the text.
-func (p *Page) fatalf(format string, args ...any) {
-	p.t.Helper()
-	var url, html string
-	_ = p.eval("location.href", &url)
-	_ = p.eval("document.documentElement.outerHTML", &html)
-	if len(html) > 8000 {
-		html = html[:8000] + "…"
-	}
-	p.t.Fatalf("%s\npage: %s\nreports: %v\n%s", fmt.Sprintf(format, args...), url, p.Reports(), html)
-}
-
-// BeforeEveryPage registers JavaScript that runs in each page opened from now on, before the page's own scripts.
-func (p *Page) BeforeEveryPage(js string) {
-	p.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), deadline)
-	defer cancel()
-	err := p.browser.call(ctx, "script.addPreloadScript", map[string]any{
-		"functionDeclaration": "() => {" + js + "\n}", "contexts": []string{p.context},
-	}, nil)
-	if err != nil {
-		p.fatalf("%v", err)
-	}
-}
-
-// query returns the JavaScript for the first element that matches a selector.
-func query(selector string) string {
-	quoted, err := json.Marshal(strings.TrimSpace(selector))
-	if err != nil {
-		panic(err) // a string can always be encoded
-	}
-	return "document.querySelector(" + string(quoted) + ")"
-}
+func (d pageDriver) Reports() string { return fmt.Sprint(d.page.Reports()) }

@@ -14,6 +14,6 @@ func (p *Page) Screenshot(path string) {
 	var png struct{ Data []byte }
 	p.must("browsingContext.captureScreenshot", map[string]any{}, &png)
 	if err := os.WriteFile(path, png.Data, 0o644); err != nil {
-		p.fatalf("screenshot: %v", err)
+		p.common.Fatalf("screenshot: %v", err)
 	}
 }

@@ -36,6 +36,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/lockstep-go/lockstep/static/internal/webdriver"
 )
 
 const (
@@ -63,6 +65,7 @@ func Visitor(t testing.TB) *Page {
 		t.Fatal(err)
 	}
 	p := &Page{t: t, proxy: startProxy(t)}
+	p.Page = webdriver.NewPage(t, pageDriver{p})
 	if p.session, err = startSession(t, browser, p.proxy.address); err != nil {
 		t.Fatalf("start WebKit: %v", err)
 	}
@@ -109,7 +112,7 @@ func startSession(t testing.TB, browser, proxy string) (string, error) {
 	err = call(t.Context(), driver+"/session", map[string]any{"capabilities": map[string]any{"alwaysMatch": map[string]any{
 		"webkitgtk:browserOptions": map[string]any{"binary": browser, "args": []string{"--automation", "--geometry=1280x900"}},
 		"proxy":                    map[string]any{"proxyType": "manual", "httpProxy": proxy, "sslProxy": proxy},
-		"timeouts":                 map[string]any{"script": deadline.Milliseconds(), "pageLoad": deadline.Milliseconds()},
+		"timeouts":                 map[string]any{"script": webdriver.Deadline.Milliseconds(), "pageLoad": webdriver.Deadline.Milliseconds()},
 	}}}, &made)
 	return driver + "/session/" + made.SessionID, err
 }
@@ -162,7 +165,7 @@ func awaitDriver(url string, ended <-chan struct{}) bool {
 		select {
 		case <-ended:
 			return false
-		case <-time.After(interval):
+		case <-time.After(webdriver.Interval):
 		}
 		var status struct{ Ready bool }
 		if call(context.Background(), url+"/status", nil, &status) == nil && status.Ready {

@@ -49,14 +49,14 @@ func TestInputValuesAndReports(t *testing.T) {
 			t.Errorf("%s = %v, want %s", js, got, want)
 		}
 	}
-	if err := p.eval(`throw new Error("thrown")`, nil); err == nil || !strings.Contains(err.Error(), "thrown") {
+	if err := (pageDriver{p}).Eval(`throw new Error("thrown")`, nil); err == nil || !strings.Contains(err.Error(), "thrown") {
 		t.Errorf("an exception is returned as %v", err)
 	}
 
 	p.BeforeEveryPage(`console.error("said", 1); console.log("more"); setTimeout(() => { Promise.reject("refused"); throw new Error("thrown") })`)
 	p.Goto(srv.URL + "?second")
 	const want = "[console: said 1 exception: Error: thrown exception: refused]"
-	p.wait(func(context.Context) bool { return fmt.Sprint(p.reports()) == want }, func() string { return "want the reports " + want })
+	p.Wait(func(context.Context) bool { return fmt.Sprint(p.reports()) == want }, func() string { return "want the reports " + want })
 
 	// The driver never answers the first try, because Back replaces the page while its script is running.
 	p.WaitFor(`location.search === "" || !window.left && new Promise(() => { window.left = true; history.back() })`)

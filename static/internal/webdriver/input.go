@@ -1,10 +1,10 @@
-package webkittest
+package webdriver
 
 // act performs actions of the user with one input device.
 func (p *Page) act(kind string, actions ...map[string]any) {
 	p.t.Helper()
 	device := map[string]any{"type": kind, "id": kind, "actions": actions}
-	p.must("actions", map[string]any{"actions": []any{device}})
+	p.driver.PerformActions(map[string]any{"actions": []any{device}})
 }
 
 // Click moves the mouse to the middle of the first element that matches and clicks.
