@@ -3,12 +3,14 @@ package static_test
 import (
 	"bytes"
 	"compress/gzip"
+	"encoding/json"
 	"io"
 	"net/http"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-go/lockstep/static"
+	"github.com/lockstep-go/lockstep/static/internal/fixture"
 )
 
 // compressEverything behaves like CompressHandler of gorilla/handlers: it labels the response before it calls the handler, hides
@@ -55,6 +57,39 @@ func TestFilesArriveIntactBehindMiddlewareThatCompresses(t *testing.T) {
 		}
 		if again, _ := request(t, behind, http.MethodGet, path, "Accept-Encoding", "gzip", "If-None-Match", etag); again.StatusCode != http.StatusNotModified {
 			t.Errorf("If-None-Match was answered %d", again.StatusCode)
+		}
+	}
+}
+
+func TestSourceMapsAreStoredCompressedAndServedInBothEncodings(t *testing.T) {
+	dist := fixture.ReadFolder(t, "dist")
+	for _, name := range []string{"lockstep.js.map", "reload.js.map"} {
+		stored := dist[name+".gz"]
+		plain := decompress(t, stored)
+		if !json.Valid(plain) || dist[name] != nil {
+			t.Errorf("dist must have %s only as JSON with gzip", name)
+		}
+		etags := map[string]bool{}
+		for encoding, want := range map[string][]byte{"gzip": stored, "": plain} {
+			get := func(headers ...string) (*http.Response, []byte) {
+				return request(t, static.Handler(), http.MethodGet, current(name), append(headers, "Accept-Encoding", encoding)...)
+			}
+			response, body := get()
+			h := response.Header
+			if !bytes.Equal(body, want) || h.Get("Content-Encoding") != encoding || h.Get("Content-Type") != "application/json" {
+				t.Errorf("%s with encoding %q: %d bytes, want %d; %v", name, encoding, len(body), len(want), h)
+			}
+			if _, part := get("Range", "bytes=100-199", "If-Range", h.Get("ETag")); !bytes.Equal(part, want[100:200]) {
+				t.Errorf("%s with encoding %q: a range has the wrong bytes", name, encoding)
+			}
+			etags[h.Get("ETag")] = true
+		}
+		if len(etags) != 2 {
+			t.Errorf("%s has the same ETag in both encodings", name)
+		}
+		_, body := request(t, compressEverything(static.Handler()), http.MethodGet, current(name), "Accept-Encoding", "gzip")
+		if !bytes.Equal(decompress(t, body), plain) {
+			t.Errorf("%s does not arrive intact behind middleware that compresses", name)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
 	"net/http"
@@ -45,9 +46,12 @@ type client struct {
 	files  map[string]file // by name
 }
 
-// file is one file of a client. It is compressed when a browser first requests it.
+// file is one file of a client. A source map is embedded with gzip, as NAME.gz, and any other file without. The other encoding
+// is made when a browser first requests it.
 type file struct {
-	plain        encoded
+	storedName   string
+	storedETag   string
+	plain        func() encoded
 	gzip         func() encoded
 	hasSourceMap bool
 }
@@ -64,12 +68,12 @@ var currentClient = sync.OnceValue(func() client {
 	files[Style] = loadFile(Style)
 	sum := sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		fmt.Fprintln(sum, name, files[name].plain.etag)
+		fmt.Fprintln(sum, files[name].storedName, files[name].storedETag)
 	}
 	return client{hex.EncodeToString(sum.Sum(nil))[:16], files}
 })
 
-// loadFiles returns the files of an embedded folder by name.
+// loadFiles returns the files of an embedded folder by the names under which they are served.
 func loadFiles(folder string) map[string]file {
 	entries, err := fs.ReadDir(embedded, folder)
 	if err != nil {
@@ -77,7 +81,7 @@ func loadFiles(folder string) map[string]file {
 	}
 	files := map[string]file{}
 	for _, entry := range entries {
-		files[entry.Name()] = loadFile(path.Join(folder, entry.Name()))
+		files[strings.TrimSuffix(entry.Name(), ".gz")] = loadFile(path.Join(folder, entry.Name()))
 	}
 	return files
 }
@@ -87,12 +91,17 @@ func loadFile(name string) file {
 	if err != nil {
 		panic(err) // embedded files are always readable
 	}
-	_, err = fs.Stat(embedded, name+".map")
-	return file{
-		plain:        newEncoded(body),
-		gzip:         sync.OnceValue(func() encoded { return newEncoded(compress(body)) }),
-		hasSourceMap: err == nil,
+	stored := newEncoded(body)
+	_, err = fs.Stat(embedded, name+".map.gz")
+	f := file{storedName: path.Base(name), storedETag: stored.etag, hasSourceMap: err == nil}
+	if path.Ext(name) == ".gz" {
+		f.plain = sync.OnceValue(func() encoded { return newEncoded(decompress(body)) })
+		f.gzip = func() encoded { return stored }
+	} else {
+		f.plain = func() encoded { return stored }
+		f.gzip = sync.OnceValue(func() encoded { return newEncoded(compress(body)) })
 	}
+	return f
 }
 
 // findClient returns the client that answers the request for a file below a digest: the one with that digest if it has the
@@ -126,6 +135,18 @@ func compress(body []byte) []byte {
 	_, _ = w.Write(body)                                          // a bytes.Buffer returns no errors
 	_ = w.Close()
 	return compressed.Bytes()
+}
+
+// decompress returns the content of an embedded .gz file.
+func decompress(body []byte) []byte {
+	r, err := gzip.NewReader(bytes.NewReader(body))
+	if err == nil {
+		body, err = io.ReadAll(r)
+	}
+	if err != nil {
+		panic("static: " + err.Error()) // the build has written the file
+	}
+	return body
 }
 
 // Digest identifies this build of the client: a short hexadecimal digest of the names and contents of its files. It does not
@@ -170,14 +191,17 @@ func Handler() http.Handler {
 		if file.hasSourceMap {
 			header.Set("SourceMap", name+".map")
 		}
-		response := file.plain
+		var response encoded
 		if encodedOutside { // the bytes that are sent are unknown here, so they have no strong ETag and no ranges
+			response = file.plain()
 			response.etag = "W/" + response.etag
 			r = r.Clone(r.Context())
 			r.Header.Del("Range")
 		} else if acceptsGzip(r) {
 			response = file.gzip()
 			header.Set("Content-Encoding", "gzip")
+		} else {
+			response = file.plain()
 		}
 		header.Set("ETag", response.etag)
 		http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(response.body)) // handles HEAD, Range and If-None-Match

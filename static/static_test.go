@@ -60,6 +60,7 @@ func TestHandlerServesOnlyTheClientsFiles(t *testing.T) {
 		{current("lockstep.css"), 200, long, "text/css; charset=utf-8", ""},
 		{current("lockstep.js.map"), 200, long, "application/json", ""},
 		{"/0123456789abcdef/lockstep.js", 200, "public, no-cache", fixture.JavaScript, "lockstep.js.map"},
+		{current("lockstep.js.map.gz"), 404, "", text, ""},
 		{current("static.go"), 404, "", text, ""},
 		{current("morph.js"), 404, "", text, ""}, // it is part of lockstep.js
 		{current(""), 404, "", text, ""},

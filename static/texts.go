@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // Texts returns the texts that the client shows to visitors, in English and in alphabetical order. It reads them from the source of
@@ -14,6 +15,9 @@ func Texts() []string {
 	call := regexp.MustCompile(`\btranslate\(\s*("(?:[^"\\]|\\.)*")`)
 	var texts []string
 	for _, source := range sources() {
+		if !strings.Contains(source, "translate(") { // much faster than the pattern, and programs with languages wait for this at their start
+			continue
+		}
 		for _, match := range call.FindAllStringSubmatch(source, -1) {
 			if text, err := strconv.Unquote(match[1]); err == nil {
 				texts = append(texts, text)
@@ -26,12 +30,12 @@ func Texts() []string {
 
 // sources returns the modules of the client as they are written. The source maps contain them.
 func sources() (modules []string) {
-	names, _ := fs.Glob(embedded, "dist/*.map") // the pattern is valid
+	names, _ := fs.Glob(embedded, "dist/*.map.gz") // the pattern is valid
 	for _, name := range names {
 		var sourceMap struct{ SourcesContent []string }
-		document, err := fs.ReadFile(embedded, name)
+		compressed, err := fs.ReadFile(embedded, name)
 		if err == nil {
-			err = json.Unmarshal(document, &sourceMap)
+			err = json.Unmarshal(decompress(compressed), &sourceMap)
 		}
 		if err != nil {
 			panic("static: " + err.Error()) // the build has written the file

@@ -1,9 +1,13 @@
 // Command build writes the browser client as it is served to static/dist: lockstep.js, which has all modules of static/src,
-// reload.js, and a source map for each. Run it with "make generate" after each change of a module.
+// reload.js, and a compressed source map for each. Run it with "make generate" after each change of a module.
 package main
 
 import (
+	"bytes"
+	"compress/gzip"
 	"errors"
+	"hash/crc32"
+	"io"
 	"log"
 	"os"
 	"path/filepath"
@@ -26,6 +30,7 @@ func run(sources, dist string) error {
 	if err != nil {
 		return err
 	}
+	files = compressMaps(files, dist)
 	if err := os.RemoveAll(dist); err != nil {
 		return err
 	}
@@ -70,6 +75,55 @@ func build(sources string) (map[string][]byte, error) {
 		files[filepath.Base(file.Path)] = file.Contents
 	}
 	return files, errors.Join(errs...)
+}
+
+// compressMaps returns the files with NAME.map.gz in place of each NAME.map, because every application's binary contains them.
+//
+// It keeps a file of dist that has the right content. Versions of Go may compress differently, and dist must change only with the modules.
+func compressMaps(files map[string][]byte, dist string) map[string][]byte {
+	stored := map[string][]byte{}
+	for name, body := range files {
+		if filepath.Ext(name) != ".map" {
+			stored[name] = body
+			continue
+		}
+		compressed, err := os.ReadFile(filepath.Join(dist, name+".gz"))
+		if err != nil || !decompressesTo(compressed, body) {
+			compressed = compress(body)
+		}
+		stored[name+".gz"] = compressed
+	}
+	return stored
+}
+
+// compress returns body with gzip. The header has neither a name nor a time.
+//
+// Like "gzip --rsyncable", it ends a block at places that depend only on the bytes just before them. A small change of a module then changes
+// only a few blocks, so that Git need not store the whole file again for each commit.
+func compress(body []byte) []byte {
+	const window, averageBlock = 32, 8 << 10 // in bytes
+	compressed := new(bytes.Buffer)
+	w, _ := gzip.NewWriterLevel(compressed, gzip.BestCompression) // the level is valid
+	start := 0
+	for end := window; end < len(body); end++ {
+		if crc32.ChecksumIEEE(body[end-window:end])%averageBlock == 0 {
+			_, _ = w.Write(body[start:end]) // a bytes.Buffer returns no errors
+			_ = w.Flush()
+			start = end
+		}
+	}
+	_, _ = w.Write(body[start:])
+	_ = w.Close()
+	return compressed.Bytes()
+}
+
+func decompressesTo(compressed, want []byte) bool {
+	r, err := gzip.NewReader(bytes.NewReader(compressed))
+	if err != nil {
+		return false
+	}
+	got, err := io.ReadAll(r)
+	return err == nil && bytes.Equal(got, want)
 }
 
 // describe returns the text of a message with its place in the sources.
