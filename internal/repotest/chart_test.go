@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -39,12 +40,15 @@ func TestChartShowsTheFiguresOfTheBenchmarks(t *testing.T) {
 	}
 }
 
-// firstTable returns the headings of the columns in the first table of a page, and the cells of its rows by their labels.
+// rangeInCell matches the range after a median, as in "33 (25–42)".
+var rangeInCell = regexp.MustCompile(` \([\d.,]+–[\d.,]+\)`)
+
+// firstTable returns the headings of the columns in the first table of a page, and the cells of its rows by their labels. It leaves out the ranges.
 func firstTable(page string) (columns []string, rows map[string][]string) {
 	_, table, _ := strings.Cut(page, "\n|")
 	table, _, _ = strings.Cut(table, "\n\n")
 	rows = map[string][]string{}
-	for line := range strings.Lines(table) {
+	for line := range strings.Lines(rangeInCell.ReplaceAllString(table, "")) {
 		cells := strings.Split(strings.Trim(line, "| \n"), " | ")
 		if columns == nil {
 			columns = cells[1:]
