@@ -26,7 +26,7 @@ type Page[T any] struct {
 	Rows []T
 }
 
-// ReadPage reads the page with a number, of a query that Sort has ordered. In place of a page behind the end, as after a delete, it reads
+// ReadPage reads the page with a number, of a query that Sort has ordered. In place of a page past the end, as after a delete, it reads
 // the last one.
 //
 // It first reads only ids, which an index has without the table and its joins. That one pass finds the page and counts the rows after it.
