@@ -19,7 +19,7 @@ type draft struct {
 	state         *formState
 }
 
-// secretHint matches the attribute autocomplete of a field whose entry is never kept.
+// secretHint matches the attribute autocomplete of a field whose entry is never kept. It equals SECRET_HINT in static/src/fields/entries.js.
 var secretHint = regexp.MustCompile(`(?i)password|cc-|one-time-code`)
 
 func isSecret(n *html.Node) bool {
