@@ -6,6 +6,8 @@
 // From release 0.4 on, the application also leaves jobs in each state, and schedules. It records each attempt at a job, so a job that is
 // lost or runs twice fails the tests. From 0.5 on, it also leaves jobs with the keys of actors.Replace.
 //
+// A second program, testdata/schedules, checks the occurrences of schedules while 0.4 and the current code take turns.
+//
 // The files testdata/*.sql are databases that this application has left, one for each release and driver. Their test needs no git
 // history. A file never changes, unless the application learns to store more. To write those of one release with its code,
 // which needs pg_dump:

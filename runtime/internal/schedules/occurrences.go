@@ -13,7 +13,8 @@ import (
 
 // This file decides which jobs are enqueued, by three rules (J5):
 //
-//  1. An occurrence is a job's name, an input and a time. It gets one job. See takeJobs and sameInput.
+//  1. An occurrence is a job's name, an input and a time. It gets one job, and several that were missed share one. See takeJobs,
+//     sameInput and missed.
 //  2. A job counts for all schedules with the same input, including those that have ended. See recordJob.
 //  3. A schedule that starts gets one job at once if it has missed an occurrence, or if a schedule that it replaces has. See start.
 

@@ -5,6 +5,8 @@
 //
 // Each process lists its schedules in its row of the registry, and sends them to their actors when it starts. A schedule ends if no running process lists
 // it. So the processes of a rolling deploy, and programs that share a database, do not undo each other's schedules.
+//
+// The tests are in package runtime, and their names begin with TestJ5.
 package schedules
 
 import (

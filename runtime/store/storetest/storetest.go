@@ -1,5 +1,5 @@
 // Package storetest is the conformance suite for implementations of store.Store. Test names begin with the id of the rule or
-// field case in internal/repotest/testdata/contract.txt that they check. The tests of Run read outcomes from the store and move time with Offset. They
+// field case that they check: see docs/internals/rules.md. The tests of Run read outcomes from the store and move time with Offset. They
 // never sleep and do not depend on a particular database.
 //
 //	func TestStore(t *testing.T) {
