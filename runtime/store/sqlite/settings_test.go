@@ -293,7 +293,7 @@ func TestStoreDecidesDurabilityAndLocksWhateverThePoolHas(t *testing.T) {
 }
 
 func TestUpgradeLeavesTheApplicationsForeignKeysOnTheirTable(t *testing.T) {
-	format1, err := os.ReadFile("../../upgrade/testdata/format1.sqlite.sql")
+	format1, err := os.ReadFile("../../../internal/systemtest/upgrade/testdata/format1.sqlite.sql")
 	must(t, err)
 	for name, open := range map[string]func(*sql.DB, string) *sqlite.Store{
 		"New":  func(db *sql.DB, _ string) *sqlite.Store { return newBeside(t, db) },
