@@ -23,6 +23,7 @@ var chartRows = []string{
 }
 
 func TestChartShowsTheFiguresOfTheBenchmarks(t *testing.T) {
+	t.Chdir(mainFolder)
 	const path = "docs/reference/benchmarks.svg"
 	page, err := os.ReadFile("docs/reference/benchmarks.md")
 	if err != nil {

@@ -93,6 +93,7 @@ func rulesInName(test string) []string {
 // Each rule of the contract has a test. A rule or a test that was renamed or removed must not stay in the list. With -v, this test prints the
 // tests of each rule.
 func TestContractNamesTestsThatExist(t *testing.T) {
+	t.Chdir(mainFolder)
 	rules, defined := contractRules(t), definedTests(t)
 	tests := map[string][]string{} // by rule
 	for test := range defined {

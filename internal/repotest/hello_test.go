@@ -18,6 +18,7 @@ import (
 var helloFiles = []string{"main.go", "page.templ"}
 
 func TestGuideShowsTheCounterAsItIs(t *testing.T) {
+	t.Chdir(mainFolder)
 	const path = "docs/guide/actor-pages.md"
 	guide, err := os.ReadFile(path)
 	if err != nil {
@@ -36,6 +37,7 @@ func TestGuideShowsTheCounterAsItIs(t *testing.T) {
 
 // A click in one window changes the other one. After the program was killed and started again, both windows continue with the stored count.
 func TestCounterIsLiveInTwoWindows(t *testing.T) {
+	t.Chdir(mainFolder)
 	dir := t.TempDir()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

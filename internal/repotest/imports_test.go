@@ -180,6 +180,7 @@ func listPackages(t *testing.T) (all []listed) {
 
 // Imports point one way: web and the examples at the top, actors at the bottom, nothing back up.
 func TestImportsPointOneWay(t *testing.T) {
+	t.Chdir(mainFolder)
 	for _, p := range listPackages(t) {
 		folder, _ := ours(p.ImportPath)
 		allowed, known := rule(arrows, folder)
@@ -196,6 +197,7 @@ func TestImportsPointOneWay(t *testing.T) {
 }
 
 func TestAdaptersAloneImportTheirDrivers(t *testing.T) {
+	t.Chdir(mainFolder)
 	for _, p := range listPackages(t) {
 		folder, _ := ours(p.ImportPath)
 		for _, path := range p.Imports {
@@ -222,6 +224,7 @@ func TestAdaptersAloneImportTheirDrivers(t *testing.T) {
 
 // A program links only the database that it names, and a page that uses views links no socket.
 func TestNothingIsLinkedUnasked(t *testing.T) {
+	t.Chdir(mainFolder)
 	for _, p := range listPackages(t) {
 		folder, _ := ours(p.ImportPath)
 		if folder != "actors" && folder != "runtime" && folder != "views" && folder != "realtime" && folder != "web" {

@@ -15,6 +15,7 @@ func isFolder(name string) bool { return name == "." || name == "./"+filepath.Cl
 
 // A long test that is renamed must not move to "make test" unnoticed.
 func TestListOfLongTestsNamesTestsThatExist(t *testing.T) {
+	t.Chdir(mainFolder)
 	kinds, sources := map[string]string{}, map[string]string{} // by folder
 	for line := range strings.Lines(withoutComments(t, longTests)) {
 		fields := strings.Fields(line)

@@ -96,6 +96,7 @@ func isSource(name string) bool { return path.Ext(name) == ".go" || path.Ext(nam
 
 // Each block of Go or templ is an excerpt of a compiled file or of a page's program, and each diff is applied.
 func TestManualShowsCompiledCode(t *testing.T) {
+	t.Chdir(mainFolder)
 	pages := manualPages(t)
 	sources := map[string]*strings.Builder{".go": {}, ".templ": {}}
 	add := func(files map[string]string) {
@@ -137,6 +138,7 @@ func TestManualShowsCompiledCode(t *testing.T) {
 var languages = []string{"css", "diff", "go", "html", "js", "json", "mermaid", "nginx", "sh", "sql", "templ", "text"}
 
 func TestBlocksOfTheManualAreWellFormed(t *testing.T) {
+	t.Chdir(mainFolder)
 	for name, page := range manualPages(t) {
 		blocks := manualtest.Blocks(page)
 		if fences := strings.Count(page, "```"); fences != 2*len(blocks) {
@@ -151,6 +153,7 @@ func TestBlocksOfTheManualAreWellFormed(t *testing.T) {
 }
 
 func TestFoldersEqualTheProgramsOfTheirPages(t *testing.T) {
+	t.Chdir(mainFolder)
 	pages := manualPages(t)
 	for name, page := range pages {
 		mark := programMark.FindStringSubmatch(page)
@@ -176,6 +179,7 @@ func shortName(page string) string {
 
 // The tests of a renamed page must not stop running unnoticed.
 func TestEachTestOfTheManualHasItsPage(t *testing.T) {
+	t.Chdir(mainFolder)
 	used := []string{"start"}
 	for name, page := range manualPages(t) {
 		if programMark.MatchString(page) || slices.Contains(generatorPages, name) {
@@ -193,6 +197,7 @@ func TestEachTestOfTheManualHasItsPage(t *testing.T) {
 
 // A page's program compiles after each section. At the end it passes the page's own tests, and those in testdata/manual.
 func TestProgramsOfTheManualWork(t *testing.T) {
+	t.Chdir(mainFolder)
 	pages := manualPages(t)
 	for name, page := range pages {
 		if !programMark.MatchString(page) {

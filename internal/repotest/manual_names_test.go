@@ -26,6 +26,7 @@ var (
 )
 
 func TestManualNamesOnlyWhatExists(t *testing.T) {
+	t.Chdir(mainFolder)
 	declared := map[string][]string{} // by the name of the package
 	for file, text := range textsOf(t, ".go") {
 		if folder := path.Dir(file); slices.Contains(namedPackages, folder) && !strings.HasSuffix(file, "_test.go") {
@@ -77,6 +78,7 @@ var (
 
 // Readers search that page for the text of their log.
 func TestTroubleshootingQuotesTheLibrary(t *testing.T) {
+	t.Chdir(mainFolder)
 	sources := textsOf(t, ".go", ".js")
 	maps.DeleteFunc(sources, func(file, _ string) bool { return strings.HasSuffix(file, "_test.go") })
 	library := joinedStrings.ReplaceAllString(strings.Join(slices.Collect(maps.Values(sources)), "\n"), "")

@@ -11,9 +11,16 @@ import (
 	"unicode"
 )
 
+// mainFolder is where all paths of these tests begin. Each test changes to it. The go command would not see that change in a TestMain, so
+// it would keep a cached result after the files have changed.
+const mainFolder = "../.."
+
 // textsOf returns the contents of the repository's files whose names have one of the endings, by path.
 func textsOf(t *testing.T, endings ...string) map[string]string {
 	t.Helper()
+	if _, err := os.Stat("go.work"); err != nil {
+		t.Fatalf("begin the test with t.Chdir(mainFolder): %v", err)
+	}
 	texts := map[string]string{}
 	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		switch {
@@ -42,6 +49,7 @@ var (
 )
 
 func TestLinksToPagesAndTheirSectionsExist(t *testing.T) {
+	t.Chdir(mainFolder)
 	pages := textsOf(t, ".md")
 	check := func(from, folder, link string) {
 		path, anchor, hasAnchor := strings.Cut(link, "#")
@@ -71,6 +79,7 @@ var pageInContents = regexp.MustCompile(`(?m)^\| \[.+?\]\((\S+\.md)\)`)
 
 // The site makes its sidebar from these rows, so a page without one could not be found.
 func TestContentsListEachPage(t *testing.T) {
+	t.Chdir(mainFolder)
 	pages := textsOf(t, ".md")
 	listed := map[string]bool{"docs/README.md": true}
 	for path, text := range pages {

@@ -49,6 +49,7 @@ func checkTypes(t *testing.T, dir string) error {
 }
 
 func TestMistakesInEachSectionOfAProgramAreFound(t *testing.T) {
+	t.Chdir(mainFolder)
 	const head = "package main\n\nimport \"" + module + "/actors\"\n\n"
 	dir := newWorkspace(t)
 	must(t, manualtest.Files{

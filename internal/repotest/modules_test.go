@@ -51,6 +51,7 @@ func goList(t *testing.T, folder string, args ...string) []string {
 }
 
 func TestLibraryRequiresNothingForTestsAndExamplesAlone(t *testing.T) {
+	t.Chdir(mainFolder)
 	// Without -test, go list prints what the packages that applications can import need.
 	needed := goList(t, ".", "-deps", "-f", "{{with .Module}}{{.Path}}{{end}}", "./...")
 	for _, r := range libraryModule(t).Require {
@@ -63,6 +64,7 @@ func TestLibraryRequiresNothingForTestsAndExamplesAlone(t *testing.T) {
 
 // The go command refuses "go run .../cmd/lockstep@latest" if the module has such a directive.
 func TestLibraryHasNoReplaceOrExclude(t *testing.T) {
+	t.Chdir(mainFolder)
 	if file := libraryModule(t); len(file.Replace)+len(file.Exclude) > 0 {
 		t.Errorf("go.mod has %d replace and %d exclude directives, want none", len(file.Replace), len(file.Exclude))
 	}
@@ -70,6 +72,7 @@ func TestLibraryHasNoReplaceOrExclude(t *testing.T) {
 
 // A workspace selects the highest version that one of its modules requires. That must not hide a failure with the oldest version.
 func TestWorkspaceUsesTheVersionsThatTheLibraryRequires(t *testing.T) {
+	t.Chdir(mainFolder)
 	required := libraryModule(t).Require
 	args := []string{"-m", "-f", "{{.Version}}"}
 	for _, r := range required {
@@ -84,6 +87,7 @@ func TestWorkspaceUsesTheVersionsThatTheLibraryRequires(t *testing.T) {
 
 // The Makefile tests, vets and generates by workspace. The modules in .ci only pin tools.
 func TestEachModuleIsInAWorkspace(t *testing.T) {
+	t.Chdir(mainFolder)
 	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
 			return err

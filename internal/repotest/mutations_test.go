@@ -73,6 +73,7 @@ func (m *mutation) apply() (string, error) {
 
 // Every rule has a one-line change that its tests must notice, and each is one of the code as it is now.
 func TestMutationsApply(t *testing.T) {
+	t.Chdir(mainFolder)
 	rules, covered := contractRules(t), map[string]bool{}
 	for _, m := range mutations(t) {
 		covered[m.rule] = true
@@ -94,6 +95,7 @@ var firstFailure = regexp.MustCompile(`(?m)^(\s*--- FAIL|panic: ).*(\n.*){0,3}`)
 
 // make mutate: each change is made in a copy of its file that only the compiler sees, and must make its tests fail.
 func TestMutations(t *testing.T) {
+	t.Chdir(mainFolder)
 	only := os.Getenv("LOCKSTEP_MUTATE")
 	if only == "" {
 		t.Skip("run by make mutate: it compiles and tests the module once for each change")

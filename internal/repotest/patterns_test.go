@@ -9,6 +9,7 @@ import (
 
 // The server and webtest must recognize the same fields as the browser client.
 func TestGoAndTheClientHaveTheSamePatterns(t *testing.T) {
+	t.Chdir(mainFolder)
 	for _, c := range []struct{ goFile, variable, module, declaration string }{
 		{"internal/form/middleware.go", "csrfName", "static/src/page/middleware.js", "isCSRFName = (name) => "},
 		{"internal/form/middleware.go", "perRequestName", "static/src/page/middleware.js", "isPerRequestName = (name) => "},
