@@ -143,6 +143,24 @@ func TestAutosaveTakesWhatASlowRenderingChanges(t *testing.T) {
 	}
 }
 
+// A visible field belongs to the application, even if a hidden input with its name could belong to middleware.
+func TestRefusedAutosaveIsRepeatedIfARenderingChangesAFieldNamedTokens(t *testing.T) {
+	s, p := openTrips(t, firstTrip("/save", func(ctx context.Context, trip trip) []any {
+		country, _ := views.Entered(ctx, "country", trip.Country)
+		return []any{`<select id="country"`, views.Field(ctx, "country", trip.Country), views.RerenderOnChange(), `><option>de</option><option>fr</option></select>`,
+			`<select name="tokens"><option>`, map[string]string{"de": "100", "fr": "200"}[country], `</option></select>`}
+	}, views.FormAutosaves()))
+	_, release := s.HoldFirst(func(r *http.Request) bool { return r.PostFormValue("ls:render") != "" })
+	p.Eval(`country.focus()`, nil)
+	p.Keys("f")
+	fixture.WantOutcomes(t, p, "refused")
+	release()
+	p.WaitText(savingStatus, "Saved")
+	if got := s.plan().Trips[0]; got.Country != "fr" || got.Tokens != "200" {
+		t.Errorf("%q with %q tokens is stored, want fr with 200", got.Country, got.Tokens)
+	}
+}
+
 // formerBuyers has no label for a record, because it is archived or the visitor may not see it.
 type formerBuyers struct{ buyers }
 

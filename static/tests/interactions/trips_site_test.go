@@ -28,6 +28,7 @@ type trip struct {
 	Text    string     `json:"text"`
 	Country string     `json:"country"`
 	City    string     `json:"city"`
+	Tokens  string     `json:"tokens"`
 	Buyer   string     `json:"buyer"`
 	Stops   []tripStop `json:"stops"`
 }
@@ -40,6 +41,7 @@ type tripStop struct {
 
 func (t trip) Validate(p *actors.Problems) {
 	p.Check("text", !strings.Contains(t.Text, "!"), "loud", "Too loud.")
+	p.Check("tokens", t.Country != "fr" || t.Tokens != "100", "few", "Too few for this country.")
 }
 
 type starredTrip struct {
