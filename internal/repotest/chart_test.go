@@ -41,8 +41,8 @@ func TestChartShowsTheFiguresOfTheBenchmarks(t *testing.T) {
 	}
 }
 
-// rangeInCell matches the range after a median, as in "33 (25–42)".
-var rangeInCell = regexp.MustCompile(` \([\d.,]+–[\d.,]+\)`)
+// rangeInCell matches the range below a median.
+var rangeInCell = regexp.MustCompile(`<br><small>.*?</small>`)
 
 // firstTable returns the headings of the columns in the first table of a page, and the cells of its rows by their labels. It leaves out the ranges.
 func firstTable(page string) (columns []string, rows map[string][]string) {

@@ -15,10 +15,10 @@ import (
 //
 //  1. An occurrence is a job's name, an input and a time. It gets one job, and several that were missed share one. See takeJobs,
 //     sameInput and missed.
-//  2. A job counts for all schedules with the same input, including those that have ended. See recordJob.
+//  2. A job covers all schedules with the same input, including those that have ended. See recordJob.
 //  3. A schedule that starts gets one job at once if it has missed an occurrence, or if a schedule that it replaces has. See start.
 
-// maxShift limits how early a job can be and still count for the next occurrence of an ended schedule.
+// maxShift limits how early a job can be and still cover the next occurrence of an ended schedule.
 const maxShift = 12 * time.Hour
 
 // plan applies the rules to the schedules of one job at one moment. It changes the state, and neither reads nor writes the database.
@@ -108,8 +108,8 @@ func (p *plan) takeJobs() (jobs []job) {
 	return jobs
 }
 
-// recordJob records that the job for the time at counts for all past occurrences of a schedule. If the schedule has ended, the job also counts
-// for an occurrence that follows closely. So if 03:00 has become 02:00, a rollback at noon does not repeat the job.
+// recordJob records that the job for the time at covers all past occurrences of a schedule. If the schedule has ended, the job also covers
+// an occurrence that follows closely. So if 03:00 has become 02:00, a rollback at noon does not repeat the job.
 func (p *plan) recordJob(x *schedule, at time.Time, actorID string) {
 	since := later(x.Since, p.now)
 	if next := x.next(at); x.ended() && next.Sub(at) < min(maxShift, x.next(next).Sub(next)/2) {
