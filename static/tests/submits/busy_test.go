@@ -127,6 +127,12 @@ func TestS43_ClickWhileTheNextPageLoadsIsTheSameSubmit(t *testing.T) {
 	})
 }
 
+// waitForLateFlash waits for the message of a submit whose next page has not come. The client fetches it after the form is ready. It moves
+// the buttons, so a click before that can miss.
+func waitForLateFlash(p fixture.Window, text string) {
+	fixture.WaitJS(p, `document.querySelector("[data-ls-flash]").textContent`, text)
+}
+
 // wantReadyEditor checks that the form of editorSite has the stored note "new", and that the next click is another submit.
 func wantReadyEditor(s *fixture.Site, p fixture.Window) {
 	s.T.Helper()
@@ -151,6 +157,7 @@ func TestS43_FormIsReadyAfterTheUserStopsTheNextPage(t *testing.T) {
 		case <-time.After(time.Minute):
 			t.Fatal("the page has not stopped its navigation")
 		}
+		waitForLateFlash(p, "Thanks.")
 		wantReadyEditor(s, p)
 	})
 }
@@ -174,6 +181,7 @@ func TestS43_FormIsReadyAfterADownloadAsNextPage(t *testing.T) {
 		serveExport(s, "text/csv", "a,b\n")
 		fixture.Enter(p, "#text", "new\r")
 		wantDownload(t, folder, "a,b\n")
+		waitForLateFlash(p, "Added new")
 		wantReadyEditor(s, p)
 	}
 }

@@ -403,6 +403,7 @@ func TestS43_EqualSubmitIsARepeatWhileTheNextPageMayStillCome(t *testing.T) {
 	p.Click("#buy")
 	fixture.WantOutcomes(t, p, "accepted")
 	p.WaitFor(noFormIsBusy)
+	waitForLateFlash(p, "Thanks.")
 	p.Click("#buy")
 	p.WaitFor(`buy.form.querySelector("[data-ls-repeat]")`)
 	s.WantNotes("a", "old", "buy")
