@@ -1,4 +1,4 @@
-package main
+package web
 
 import (
 	"fmt"
@@ -12,9 +12,17 @@ import (
 // privateNetworks have the proxies that need no setting, such as nginx on this machine or the load balancer of a cluster.
 const privateNetworks = "127.0.0.0/8 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10 169.254.0.0/16 ::1/128 fc00::/7 fe80::/10"
 
-// loadClientAddress returns the function that finds a visitor's network address behind proxies. Without it, all visitors of a proxy
-// would share one limit of attempts.
-func loadClientAddress(getenv func(string) string) (func(*http.Request) string, error) {
+// ClientAddress returns a function for Config.Address, which finds a visitor's network address behind the proxies that the environment
+// describes. Otherwise all visitors of a CDN would share the limits of one address. Pass os.Getenv, or a test's replacement.
+//
+//   - TRUSTED_PROXIES lists the public addresses and networks of proxies that append to X-Forwarded-For, separated by spaces or commas.
+//     Private networks are always trusted, so without any variable the function is like realtime.ClientAddress.
+//   - FLY_APP_NAME, which Fly.io sets, makes it trust the proxy of that platform too.
+//   - CLIENT_IP_HEADER names a header that has the visitor's address, and replaces the other two. Set it only if no request can bypass
+//     the proxy that overwrites this header.
+//
+// The function returns "" if a proxy hides the address, and the /64 network for IPv6.
+func ClientAddress(getenv func(string) string) (func(*http.Request) string, error) {
 	if header := getenv("CLIENT_IP_HEADER"); header != "" {
 		return addressInHeader(header), nil
 	}
