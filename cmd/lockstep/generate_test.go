@@ -46,11 +46,9 @@ func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
 		s.t, s.env["CHECKOUT"], s.env["GOFLAGS"] = t, s.checkout, os.Getenv("GOFLAGS")
 		delete(s.env, "GOPROXY") // the linter may have to be built
 		linter := cmp.Or(os.Getenv("GOLANGCI_LINT"), `$(go -C "$CHECKOUT/.ci/golangci" tool -n golangci-lint)`)
-		// With the library's version of SQLite's C runtime, the linter need not analyze SQLite again.
-		s.run(`go mod edit "$(go -C "$CHECKOUT" list -m -f '-replace={{.Path}}={{.Path}}@{{.Version}}' modernc.org/libc)"`)
 		// The linter's cache has the paths of an earlier run, whose files are gone. A file that differs keeps it from finding that run.
 		s.run(`echo "package main // in $PWD" >folder.go`)
-		s.run(`cat "$CHECKOUT/go.sum" >>go.sum && go vet . && "` + linter + `" run --config "$CHECKOUT/.ci/golangci/config.yml" .`)
+		s.run(`go vet . && "` + linter + `" run --config "$CHECKOUT/.ci/golangci/config.yml" .`)
 	})
 }
 
