@@ -52,11 +52,11 @@ func TestU9_BackupOfTheStarterRestores(t *testing.T) {
 	})
 }
 
-// The application passes its tests with this Lockstep. With the steps in upgrading.md, its backups restore.
+// The application passes its tests with this Lockstep. Its backups restore with the steps in upgrading.md, and after an update without them.
 func TestU9_ApplicationOfTheStarterOf05KeepsWorkingAndItsBackupsRestore(t *testing.T) {
 	t.Parallel()
-	s := earlierStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release05), "cmd/lockstep/_starter/myapp"))
-	s.run(buildWithProducts)
+	s := applicationOfRelease(t, releasetest.Release05, "example.com/myapp")
+	s.run(buildWithProducts + " && go test && " + commitAll)
 	shop := openProductShop(t, s, "postgres", emptyPostgres(t))
 	const warning = "pg_restore fails at the function has_words(text,text,text[])"
 	if out := s.run("bin/myapp admin doctor"); !strings.Contains(out, warning) {
@@ -68,8 +68,15 @@ func TestU9_ApplicationOfTheStarterOf05KeepsWorkingAndItsBackupsRestore(t *testi
 	list := backuptest.Command(t, backuptest.Page(t, "reference/upgrading.md"), "Applications of the starter of 0.5", "pg_restore")
 	shop.roundTrip(shop.Backup+" && "+list, shop.restoreWith("--use-list=backup.list"))
 
-	s.followUpgrading("0.5")
-	s.run("cp " + quoteForShell(filepath.Join(s.checkout, "cmd/lockstep", starterFolder, "statuspage.go")) + " . && go tool templ generate && go build -o bin/myapp")
+	old := s.serve() // the updated program starts beside it
+	s.run("go tool lockstep update && rm bin/myapp && go build -o bin/myapp")
+	updated := s.serve()
+	chat := signIn(old.Site).Get("/")
+	signIn(updated.Site).Load("/").Form("main form").Fill("text", "Updated").Submit()
+	chat.WaitText("li", "ada Updated")
+	chat.Close()
+	old.stop()
+	updated.stop()
 	shop.roundTrip(shop.Backup, shop.restoreWith(""))
 	if out := s.run("bin/myapp admin doctor"); strings.Contains(out, warning) {
 		t.Errorf("doctor still names the function:\n%s", out)

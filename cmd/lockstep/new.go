@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
-	"path"
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
@@ -18,6 +18,9 @@ import (
 
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
 )
 
 const (
@@ -25,30 +28,18 @@ const (
 	goVersion      = "1.26.0"
 
 	starterFolder = "_starter/myapp"
-	starterName   = "myapp" // stands for the application's name in the starter's files
 )
 
-// starterRequires has the versions with which the starter is tested, of the modules that it imports. The next version of
-// go-mail needs a later Go than goVersion.
-const starterRequires = `require (
-	github.com/alexedwards/argon2id v1.0.0
-	github.com/alexedwards/scs/v2 v2.9.0
-	github.com/go-chi/chi/v5 v5.5.0
-	github.com/jackc/pgx/v5 v5.13.0
-	github.com/pressly/goose/v3 v3.29.0
-	github.com/wneessen/go-mail v0.8.1
-	golang.org/x/crypto v0.61.0
-	golang.org/x/net v0.64.0
-	golang.org/x/text v0.45.0
-)
-
-`
-
-// starter has the files of an application. The go command ignores a folder whose name begins with an underscore, so their imports stay
+// embedded has the files of an application. The go command ignores a folder whose name begins with an underscore, so their imports stay
 // out of Lockstep's go.mod. A go.mod in the folder would keep it out of the module's zip.
 //
 //go:embed all:_starter/myapp
-var starter embed.FS
+var embedded embed.FS
+
+func starterFiles() fs.FS {
+	files, _ := fs.Sub(embedded, starterFolder) // it fails only for a malformed path
+	return files
+}
 
 // runNew is the command "new".
 func runNew(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -59,7 +50,7 @@ func runNew(ctx context.Context, args []string, stdout, stderr io.Writer) error 
 	if err := checkModulePath(ctx, modulePath); err != nil {
 		return err
 	}
-	folder := nameOf(modulePath)
+	folder := starter.NameOf(modulePath)
 	if len(args) == 2 {
 		folder = args[1]
 	}
@@ -116,12 +107,6 @@ func isReserved(ctx context.Context, modulePath string) bool {
 	return slices.Contains(strings.Fields(string(packages)), modulePath)
 }
 
-// nameOf returns the last element of a module path that is not a major version.
-func nameOf(modulePath string) string {
-	prefix, _, _ := module.SplitPathVersion(modulePath)
-	return path.Base(prefix)
-}
-
 // origin is the Lockstep that an application requires. Exactly one field is set.
 type origin struct {
 	version  string
@@ -155,36 +140,35 @@ func findOrigin(ctx context.Context) (origin, error) {
 
 // applicationFiles returns the content of an application's files by their paths. "go mod tidy" has to complete its go.mod.
 func applicationFiles(modulePath string, from origin) (map[string][]byte, error) {
-	goMod := fmt.Sprintf("module %s\n\ngo %s\n\ntool (\n\tgithub.com/a-h/templ/cmd/templ\n\t%s/cmd/lockstep\n)\n\n", modulePath, goVersion, lockstepModule)
-	goMod += starterRequires
-	if from.checkout != "" {
-		goMod += fmt.Sprintf("require %s v0.0.0\n\nreplace %[1]s => %s\n", lockstepModule, modfile.AutoQuote(from.checkout))
-	} else {
-		goMod += fmt.Sprintf("require %s %s\n", lockstepModule, from.version)
+	today, err := starter.Load(starterFiles())
+	if err != nil {
+		return nil, err
 	}
-	files := map[string][]byte{"go.mod": []byte(goMod), "go.sum": nil}
-	name := nameOf(modulePath)
-	replacer := strings.NewReplacer(
-		"example.com/"+starterName, modulePath,
-		"-t "+starterName, "-t "+dockerName(name),
-		"-v "+starterName, "-v "+dockerName(name)+"-data",
-		"/data "+starterName, "/data "+dockerName(name),
-		starterName, name,
-	)
-	err := fs.WalkDir(starter, starterFolder, func(file string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
+	files := today.Render(modulePath)
+	for name := range today.Files {
+		if !templcode.IsTemplate(name) {
+			continue
 		}
-		content, err := starter.ReadFile(file)
-		files[strings.TrimPrefix(file, starterFolder+"/")] = []byte(replacer.Replace(string(content)))
-		return err
-	})
+		if files[templcode.FileOf(name)], err = templcode.Generate(name, files[name]); err != nil {
+			return nil, err
+		}
+	}
+	files["go.mod"], files["go.sum"] = goModOf(modulePath, today.Requires, from), nil
+	files[starter.RecordFile], err = today.Record()
 	return files, err
 }
 
-// dockerName returns a name that Docker accepts for an image.
-func dockerName(name string) string {
-	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return strings.ContainsRune("-._~+", r) }), "-")
+func goModOf(modulePath string, requires map[string]string, from origin) []byte {
+	goMod := fmt.Appendf(nil, "module %s\n\ngo %s\n\n", modulePath, goVersion)
+	goMod = fmt.Appendf(goMod, "tool (\n\tgithub.com/a-h/templ/cmd/templ\n\t%s/cmd/lockstep\n)\n\nrequire (\n", lockstepModule)
+	for _, path := range slices.Sorted(maps.Keys(requires)) {
+		goMod = fmt.Appendf(goMod, "\t%s %s\n", path, requires[path])
+	}
+	goMod = append(goMod, ")\n\n"...)
+	if from.checkout != "" {
+		return fmt.Appendf(goMod, "require %s v0.0.0\n\nreplace %[1]s => %s\n", lockstepModule, modfile.AutoQuote(from.checkout))
+	}
+	return fmt.Appendf(goMod, "require %s %s\n", lockstepModule, from.version)
 }
 
 // create writes files into a folder that is empty or missing, and resolves their dependencies. After an error, the folder is as it was.

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"golang.org/x/mod/modfile"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
 func must(t *testing.T, err error) {
@@ -92,7 +94,7 @@ func TestApplicationHasItsOwnNameAndAllFiles(t *testing.T) {
 	files, err := applicationFiles("example.com/My_Shop/v2", origin{checkout: "/a folder/lockstep"})
 	must(t, err)
 	for name, content := range files {
-		if found := regexp.MustCompile(starterName + "|" + starterFolder).Find(content); found != nil {
+		if found := regexp.MustCompile(starter.Name + "|" + starterFolder).Find(content); found != nil && name != starter.RecordFile {
 			t.Errorf("%s contains %s", name, found)
 		}
 	}

@@ -50,7 +50,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 	s.use()
 	key := readFile(t, s.dir, "data/secret.key")
 
-	s.run("rm migrations/003_*") // the empty file of use, whose number must still be free
+	s.run("rm migrations/003_*") // the empty file of use
 	tutorial := readFile(t, "../../docs/guide/tutorial.md")
 	recipe := readFile(t, "../../docs/recipes/admin-table.md")
 	s.followPage(tutorial)
@@ -115,7 +115,9 @@ func (s *shell) followPage(page string) {
 		for _, command := range generateCommand.FindAllString(section, -1) {
 			s.run(command)
 		}
-		must(s.t, manualtest.Follow(s.dir, section))
+		// A reader takes the current time. The test is too fast for that, and takes the second after the last migration.
+		later := strings.TrimSpace(s.run("expr $(ls migrations | tail -n 1 | cut -d _ -f 1) + 1"))
+		must(s.t, manualtest.Follow(s.dir, strings.ReplaceAll(section, "migrations/TIME_", "migrations/"+later+"_")))
 		for _, block := range manualtest.Blocks(section) {
 			if block.Language != "go" && block.Language != "templ" {
 				continue

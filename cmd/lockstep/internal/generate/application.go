@@ -1,9 +1,9 @@
 package generate
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
-	"go/parser"
 	"go/token"
 	"io/fs"
 	"os"
@@ -13,19 +13,14 @@ import (
 	"golang.org/x/mod/modfile"
 )
 
-// What generated code needs of the starter.
-var (
-	neededFolders = []string{"internal/ui", "internal/table", "internal/value", "migrations"}
-	neededNames   = strings.Fields(`feature features menuItem readers senders isOwner ownerOf userOf isSignedIn isText isOptionalText
-		shell layout app.renderError openSite want site.user site.admin site.exec site.count site.get site.post site.download`)
-)
-
 // application is the package main in a folder.
 type application struct {
 	folder   string
 	module   string
 	claims   map[claim]string // the file that makes each
 	features featureList
+	// appliesLate is true if the application applies a migration whose number is lower than that of an applied one.
+	appliesLate bool
 }
 
 func readApplication(folder string) (*application, error) {
@@ -49,7 +44,7 @@ func readApplication(folder string) (*application, error) {
 			return nil, fmt.Errorf("read the application's code: %w", err)
 		}
 	}
-	return app, app.checkStarter()
+	return app, nil
 }
 
 // isSource reports whether a file has code that people write. What templ has generated may be out of date.
@@ -63,6 +58,7 @@ func (app *application) readSource(name string) error {
 	if err != nil {
 		return err
 	}
+	app.appliesLate = app.appliesLate || bytes.Contains(content, []byte("WithAllowOutofOrder(true)"))
 	source := file{name, content}
 	claims, err := claimsOf(source)
 	for _, c := range claims {
@@ -76,39 +72,11 @@ func (app *application) readSource(name string) error {
 
 // claimsOf returns the names that a Go file or a template takes.
 func claimsOf(source file) ([]claim, error) {
-	code, err := source.goCode()
-	if err != nil {
-		return nil, err
-	}
-	parsed, err := parser.ParseFile(token.NewFileSet(), source.name, code, parser.SkipObjectResolution)
+	parsed, err := source.parse(token.NewFileSet())
 	if err != nil {
 		return nil, err
 	}
 	return append(declarations(parsed), registrations(parsed)...), nil
-}
-
-// checkStarter returns an error that lists all that generated code needs and the application lacks.
-func (app *application) checkStarter() error {
-	var missing, names []string
-	for _, folder := range neededFolders {
-		if _, err := os.Stat(filepath.Join(app.folder, folder)); err != nil {
-			missing = append(missing, "the folder "+folder)
-		}
-	}
-	for _, name := range neededNames {
-		if app.claims[identifier(name)] == "" {
-			names = append(names, name)
-		}
-	}
-	if len(names) > 0 {
-		missing = append(missing, "in package main and its tests: "+strings.Join(names, ", "))
-	}
-	if len(missing) == 0 {
-		return nil
-	}
-	return fmt.Errorf("generated code needs these parts of the current starter, which this application lacks:\n  %s\n"+
-		"\"go tool lockstep new %s ../next\" creates them, and Lockstep's docs/reference/generate.md has the steps",
-		strings.Join(missing, "\n  "), app.module)
 }
 
 // checkCollisions returns an error if one of the files exists, or takes a name that is taken.

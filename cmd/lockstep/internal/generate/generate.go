@@ -4,7 +4,7 @@
 //	lockstep generate --actor auction
 //
 // It reads the application's Go code and its migrations, without compiling or running either. It then renders the files of the folder
-// templates in memory, and compares what they declare with what the application has. Only then does it write.
+// templates in memory, and compares what they declare and use with what the application has. Only then does it write.
 //
 // The generated code uses the starter's packages ui, table and value. docs/reference/generate.md describes the result.
 package generate
@@ -14,6 +14,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"io/fs"
 	"strings"
 )
 
@@ -40,8 +41,8 @@ type addition struct {
 	notes   []string // what the command has decided, such as who gets access
 }
 
-// Run runs the command for the application in a folder. After an error, the folder is as it was.
-func Run(folder string, args []string, stdout io.Writer) error {
+// Run runs the command for the application in a folder. today has the files of the starter. After an error, the folder is as it was.
+func Run(folder string, today fs.FS, args []string, stdout io.Writer) error {
 	request, err := parseArguments(args)
 	if errors.Is(err, flag.ErrHelp) {
 		_, err := fmt.Fprintln(stdout, usage)
@@ -60,6 +61,9 @@ func Run(folder string, args []string, stdout io.Writer) error {
 	}
 	added, err := plan(app, request)
 	if err != nil {
+		return err
+	}
+	if err := app.checkStarter(today, added.files); err != nil {
 		return err
 	}
 	if err := app.checkCollisions(added.files); err != nil {

@@ -9,7 +9,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 	"github.com/lockstep-go/lockstep/internal/releasetest"
 )
 
@@ -19,13 +22,16 @@ import (
 type folder struct {
 	t    *testing.T
 	path string
+	age  time.Duration // its commands run so long after the start of the year 2100
 }
 
-func newFolder(t *testing.T) folder { return copyStarter(t, "../../_starter/myapp") }
+const todaysStarter = "../../_starter/myapp"
 
-func copyStarter(t *testing.T, starter string) folder {
-	f := folder{t, t.TempDir()}
-	must(t, os.CopyFS(f.path, os.DirFS(starter)))
+func newFolder(t *testing.T) folder { return copyStarter(t, todaysStarter) }
+
+func copyStarter(t *testing.T, source string) folder {
+	f := folder{t: t, path: t.TempDir()}
+	must(t, os.CopyFS(f.path, os.DirFS(source)))
 	f.write("go.mod", "module example.com/myapp\n")
 	return f
 }
@@ -57,9 +63,12 @@ func (f folder) files() map[string]string {
 func (f folder) generate(line string) string {
 	f.t.Helper()
 	var out strings.Builder
-	if err := Run(f.path, strings.Fields(line), &out); err != nil {
-		f.t.Fatalf("%s: %v", line, err)
-	}
+	synctest.Test(f.t, func(t *testing.T) {
+		time.Sleep(time.Until(time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)) + f.age)
+		if err := Run(f.path, os.DirFS(todaysStarter), strings.Fields(line), &out); err != nil {
+			t.Fatalf("%s: %v", line, err)
+		}
+	})
 	return out.String()
 }
 
@@ -67,7 +76,7 @@ func (f folder) generate(line string) string {
 func (f folder) refuses(line, want string) {
 	f.t.Helper()
 	before := f.files()
-	if err := Run(f.path, strings.Fields(line), io.Discard); err == nil || !strings.Contains(err.Error(), want) {
+	if err := Run(f.path, os.DirFS(todaysStarter), strings.Fields(line), io.Discard); err == nil || !strings.Contains(err.Error(), want) {
 		f.t.Errorf("%s: got %v, want an error with %q", line, err, want)
 	}
 	if !maps.Equal(before, f.files()) {
@@ -84,7 +93,7 @@ func TestResourceIsItsFilesAndOneLine(t *testing.T) {
 		changed := f.files()
 		maps.DeleteFunc(changed, func(name, content string) bool { return before[name] == content })
 
-		want := "app.go migrations/003_products.sql products.go products.templ products_templ.go products_test.go"
+		want := "app.go migrations/21000101000000_products.sql products.go products.templ products_templ.go products_test.go"
 		if got := strings.Join(slices.Sorted(maps.Keys(changed)), " "); got != want {
 			t.Errorf("changed %s, want %s", got, want)
 		}
@@ -202,8 +211,59 @@ func TestStringIsABetterLabelThanAnEnum(t *testing.T) {
 
 func TestEarlierStarterLearnsWhatIsMissing(t *testing.T) {
 	f := copyStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release04), "cmd/lockstep/_starter/myapp"))
-	f.refuses("products name:string", "the folder internal/table")
-	f.refuses("--actor auction", "feature, features, menuItem")
+	f.refuses("products name:string", "internal/table/page.go: ")
+	f.refuses("--actor auction", "lockstep new example.com/myapp ../next")
+}
+
+func TestEachKindOfMissingNameLeadsToTheUpdate(t *testing.T) {
+	for _, c := range []struct{ file, declaration, name string }{
+		{"feature.go", "func ", "readers"},
+		{"app_test.go", "func (s site) ", "download"},
+		{"internal/ui/field.templ", "templ ", "MoneyField"},
+		{"internal/ui/link.go", "func (l Link) ", "With"},
+		{"internal/table/page.go", "\t", "Rows"},
+		{"internal/value/money.go", "type ", "Money"},
+	} {
+		f := newFolder(t)
+		f.write(c.file, strings.Replace(f.files()[c.file], c.declaration+c.name, c.declaration+"Other", 1))
+		f.refuses("--shared products price:money", c.file+": "+c.name)
+		f.refuses("--shared products price:money", `Run "go tool lockstep update"`)
+	}
+}
+
+func TestOnlyNamesThatTheNewCodeUsesMustExist(t *testing.T) {
+	f := newFolder(t)
+	today, err := starter.Load(os.DirFS(todaysStarter))
+	must(t, err)
+	record, err := today.Record()
+	must(t, err)
+	f.write(starter.RecordFile, string(record))
+	f.write("internal/value/money.go", "package value")
+	f.generate("categories name:string")
+	f.refuses("products price:money", "deleted or renamed") // an update would not help
+}
+
+func TestMigrationsOfTwoBranchesGetDifferentNumbers(t *testing.T) {
+	first, second := newFolder(t), newFolder(t)
+	second.age = time.Hour
+	first.generate("products name:string")
+	first.generate("offers product:references") // in the same second
+	second.generate("trips name:string")
+	merged := first.files()
+	maps.Copy(merged, second.files())
+	for _, name := range []string{"21000101000000_products", "21000101000001_offers", "21000101010000_trips"} {
+		if merged["migrations/"+name+".sql"] == "" {
+			t.Errorf("%s is not among %v", name, slices.Sorted(maps.Keys(merged)))
+		}
+	}
+}
+
+// Such an application would refuse to start with a migration that arrives late.
+func TestApplicationOf05KeepsCountingItsMigrations(t *testing.T) {
+	f := copyStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release05), "cmd/lockstep/_starter/myapp"))
+	if out := f.generate("products name:string"); !strings.Contains(out, "003_products.sql") || !strings.Contains(out, "lockstep update") {
+		t.Errorf("the output is:\n%s", out)
+	}
 }
 
 func TestFailedWriteLeavesNothing(t *testing.T) {
@@ -243,7 +303,7 @@ func TestReferenceFollowsHandWrittenMigrations(t *testing.T) {
 	f.refuses("visits store:references", "no migration creates")
 	f.generate("visits shop:references")
 	files := f.files()
-	if !strings.Contains(files["visits.go"], `{Table: "shops", Label: "title", Owner: ownerOf}`) || files["migrations/11_visits.sql"] == "" {
+	if !strings.Contains(files["visits.go"], `{Table: "shops", Label: "title", Owner: ownerOf}`) || files["migrations/21000101000000_visits.sql"] == "" {
 		t.Errorf("the files are %v, and visits.go is:\n%s", slices.Sorted(maps.Keys(files)), files["visits.go"])
 	}
 }

@@ -5,12 +5,9 @@ import (
 	"embed"
 	"fmt"
 	"go/format"
-	"strings"
 	"text/template"
 
-	"github.com/a-h/templ"
-	"github.com/a-h/templ/generator"
-	"github.com/a-h/templ/parser/v2"
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
 )
 
 //go:embed templates
@@ -47,16 +44,8 @@ func renderCode(prefix, stem string, data any) ([]file, error) {
 
 // goCode returns the content of a Go file, or what templ generates for a template.
 func (f file) goCode() ([]byte, error) {
-	if !strings.HasSuffix(f.name, ".templ") {
+	if !templcode.IsTemplate(f.name) {
 		return f.content, nil
 	}
-	parsed, err := parser.ParseString(string(f.content))
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", f.name, err)
-	}
-	var code bytes.Buffer
-	if _, err := generator.Generate(parsed, &code, generator.WithVersion(templ.Version()), generator.WithFileName(f.name)); err != nil {
-		return nil, fmt.Errorf("%s: %w", f.name, err)
-	}
-	return code.Bytes(), nil
+	return templcode.Generate(f.name, f.content)
 }

@@ -30,7 +30,7 @@ func planResource(app *application, request request) (addition, error) {
 		return addition{}, err
 	}
 	// "make dev" applies a migration as soon as it exists, so it is the last file.
-	files = append(files, file{migrations.nextFile(r.Many), r.migration()})
+	files = append(files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
 	notes := []string{fmt.Sprintf("One row is called %q.", r.One.Words()), r.note(r.Many.Words())}
 	for _, f := range r.FieldsOf("references") {
 		which := "all"
@@ -38,6 +38,9 @@ func planResource(app *application, request request) (addition, error) {
 			which = "their own"
 		}
 		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s %s.", f.Name, f.Target.label.name, which, f.Target.Table.Words()))
+	}
+	if !app.appliesLate {
+		notes = append(notes, `Another branch can give a migration the same number. After "go tool lockstep update", numbers are times.`)
 	}
 	return addition{files: files, feature: r.One.Local() + "Feature", path: r.Path(), notes: notes}, nil
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // migrations is what the application's folder of that name says about its database.
@@ -53,7 +54,7 @@ func readMigrations(folder string) (migrations, error) {
 	folder = filepath.Join(folder, "migrations")
 	entries, err := os.ReadDir(folder)
 	if err != nil {
-		return migrations{}, err
+		return migrations{}, fmt.Errorf("a resource needs the starter's folder migrations: %w", err)
 	}
 	slices.SortFunc(entries, func(a, b os.DirEntry) int { return cmp.Compare(versionOf(a.Name()), versionOf(b.Name())) })
 	m := migrations{tables: schema{}, last: "000"}
@@ -81,8 +82,14 @@ func versionOf(file string) uint64 {
 	return version
 }
 
-func (m migrations) nextFile(table name) string {
-	return fmt.Sprintf("migrations/%0*d_%s.sql", len(m.last), versionOf(m.last)+1, table)
+// nextFile returns the name of a migration that follows all others. If isTimed, its number is the time, so that two branches do not choose
+// the same one.
+func (m migrations) nextFile(table name, isTimed bool) string {
+	version := versionOf(m.last) + 1
+	if isTimed {
+		version = max(version, versionOf(time.Now().UTC().Format("20060102150405")))
+	}
+	return fmt.Sprintf("migrations/%0*d_%s.sql", len(m.last), version, table)
 }
 
 // apply follows the statements of a migration that create, change, index and drop tables. It ignores all others.

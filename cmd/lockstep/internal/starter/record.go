@@ -1,0 +1,112 @@
+package starter
+
+import (
+	"archive/zip"
+	"bytes"
+	_ "embed"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"slices"
+)
+
+// RecordFile is the file in which an application keeps the starter that it has got. Each later release must be able to read it.
+//
+// It is a zip archive, because a search and replace over the whole application would change a text file too, and the next update would
+// then undo that replacement. Its name has no ".zip", which many developers let Git ignore.
+const RecordFile = ".lockstep-starter"
+
+// The entries of a record.
+const (
+	manifestEntry = "starter.json"
+	filesFolder   = "files"
+)
+
+// release05 is the record that applications of 0.5 lack. It never changes.
+//
+//go:embed release05.record
+var release05 []byte
+
+// ErrUnknown means that an application has no record, and is not one of 0.5.
+var ErrUnknown = errors.New("this application has neither the file " + RecordFile + " nor the files of the starter of 0.5")
+
+// Record returns the content of RecordFile. It has no times, so the same update on two branches makes no conflict.
+func (s Starter) Record() ([]byte, error) {
+	manifest, err := json.MarshalIndent(s, "", "\t")
+	if err != nil {
+		return nil, err
+	}
+	entries := map[string][]byte{manifestEntry: manifest}
+	for name, content := range s.Files {
+		entries[filesFolder+"/"+name] = content
+	}
+	var record bytes.Buffer
+	archive := zip.NewWriter(&record)
+	for _, name := range slices.Sorted(maps.Keys(entries)) {
+		entry, err := archive.Create(name)
+		if err != nil {
+			return nil, err
+		}
+		if _, err := entry.Write(entries[name]); err != nil {
+			return nil, err
+		}
+	}
+	if err := archive.Close(); err != nil {
+		return nil, err
+	}
+	return record.Bytes(), nil
+}
+
+// Of returns the starter that an application has got: that of its record, or else that of 0.5, or else ErrUnknown.
+func Of(application fs.FS) (Starter, error) {
+	record, err := fs.ReadFile(application, RecordFile)
+	if errors.Is(err, fs.ErrNotExist) {
+		if !isOfRelease05(application) {
+			return Starter{}, ErrUnknown
+		}
+		return parseRecord(release05)
+	}
+	if err != nil {
+		return Starter{}, err
+	}
+	s, err := parseRecord(record)
+	if err != nil {
+		return Starter{}, fmt.Errorf("%s is damaged, so restore it from the history of Git: %w", RecordFile, err)
+	}
+	return s, nil
+}
+
+// isOfRelease05 reports whether an application has most of some files that no earlier starter had. Its developer may have renamed a few.
+func isOfRelease05(application fs.FS) bool {
+	signs := []string{"asset.go", "feature.go", "link.go", "navigation.go", "session.go", "signin.go", "internal/ui/field.templ"}
+	found := 0
+	for _, name := range signs {
+		if _, err := fs.Stat(application, name); err == nil {
+			found++
+		}
+	}
+	return found > len(signs)/2
+}
+
+func parseRecord(record []byte) (Starter, error) {
+	archive, err := zip.NewReader(bytes.NewReader(record), int64(len(record)))
+	if err != nil {
+		return Starter{}, err
+	}
+	manifest, err := fs.ReadFile(archive, manifestEntry)
+	if err != nil {
+		return Starter{}, err
+	}
+	var s Starter
+	if err := json.Unmarshal(manifest, &s); err != nil {
+		return Starter{}, err
+	}
+	files, err := fs.Sub(archive, filesFolder)
+	if err != nil {
+		return Starter{}, err
+	}
+	s.Files, err = readFiles(files)
+	return s, err
+}

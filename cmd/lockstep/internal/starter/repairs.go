@@ -1,0 +1,43 @@
+package starter
+
+// Repair is a change of the starter that concerns security or data. "lockstep update" names it when an application gets it.
+type Repair struct {
+	Text  string   `json:"text"`  // the fault, and what the developer has to do
+	Files []string `json:"files"` // the repair is complete only if all of these get their changes
+}
+
+// repairs only grows at its end, because an application lacks those beyond the number in its record.
+var repairs = []Repair{
+	{
+		Text: "On PostgreSQL, pg_restore could not load a backup. Deploy this update, and then take a new backup.\n" +
+			"Lockstep's docs/reference/upgrading.md says how to restore the backups that you have.",
+		Files: []string{"internal/table/search.go"},
+	},
+	{
+		Text:  "In Safari, a click anywhere in a table opened its last row, so users could edit the wrong one.",
+		Files: []string{"assets/app.css"},
+	},
+	{
+		Text: "After Back, the fields for texts, decimals and money were empty. The tab's storage now keeps their entries,\n" +
+			`so give a field that holds a secret templ.Attributes{"autocomplete": "off"}.`,
+		Files: []string{"internal/ui/field.templ"},
+	},
+	{
+		Text:  "A second SIGTERM ended the program in the middle of a request.",
+		Files: []string{"main.go"},
+	},
+	{
+		Text:  "On PostgreSQL, a migration that waited for a long transaction blocked all other writers of the table.",
+		Files: []string{"migrate.go"},
+	},
+	{
+		Text: "Each admin command applied the migrations of its build to the live database. Now only the server does,\n" +
+			"so a deploy that has used such a command to migrate must start the server instead.",
+		Files: []string{"admin.go", "app.go", "database.go"},
+	},
+	{
+		Text: "Migrations from two branches got the same number. Their numbers are now times, and a late one is applied.\n" +
+			"Begin the name of a migration that you write yourself with the output of: date -u +%Y%m%d%H%M%S",
+		Files: []string{"migrate.go"},
+	},
+}

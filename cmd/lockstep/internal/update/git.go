@@ -1,0 +1,161 @@
+package update
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
+)
+
+// The labels of the markers around a conflict.
+const (
+	ownLabel = "yours"
+	oldLabel = "old starter"
+	newLabel = "new starter"
+)
+
+// repository runs Git in the application's folder. That may be a part of a larger repository, whose other files it leaves alone.
+type repository struct {
+	folder string
+}
+
+// check returns an error unless Git has a commit of the application.
+func (r repository) check(ctx context.Context) error {
+	_, err := r.run(ctx, nil, "cat-file", "-e", "HEAD:./go.mod")
+	if errors.Is(err, exec.ErrNotFound) {
+		return errors.New("update merges with Git, which is not installed: get it from https://git-scm.com")
+	}
+	if err != nil {
+		return fmt.Errorf("the application must be in Git, so that you can read the update and undo it. To begin with Git, run:\n\n"+
+			"\tgit init && git add . && git commit -m \"Add the application\"\n\n%w", err)
+	}
+	return nil
+}
+
+// checkCommitted returns an error if the folder has other changes than those of "go get".
+func (r repository) checkCommitted(ctx context.Context) error {
+	status, err := r.run(ctx, nil, "status", "--porcelain", "--untracked-files=normal", "--", ".", ":!go.mod", ":!go.sum")
+	if err != nil || status == "" {
+		return err
+	}
+	return fmt.Errorf("these changes are not committed, and the update would mix with them:\n%sCommit them, and run the command again", status)
+}
+
+// regularFiles returns the files that Git can restore. Links, submodules and ignored files are not among them.
+func (r repository) regularFiles(ctx context.Context) (map[string]bool, error) {
+	entries, err := r.run(ctx, nil, "ls-files", "--stage", "-z")
+	files := map[string]bool{}
+	for entry := range strings.SplitSeq(entries, "\x00") {
+		mode, name, _ := strings.Cut(entry, "\t")
+		files[name] = strings.HasPrefix(mode, "100")
+	}
+	return files, err
+}
+
+// filesWithLine returns the files in which a line begins with a text.
+func (r repository) filesWithLine(ctx context.Context, text string) ([]string, error) {
+	names, err := r.run(ctx, nil, "grep", "--files-with-matches", "--no-color", "-z", "-e", "^"+text, "--", ".", ":!vendor")
+	if exitCode(err) == 1 {
+		return nil, nil
+	}
+	return strings.Split(strings.TrimSuffix(names, "\x00"), "\x00"), err
+}
+
+// mergeFile is the three-way merge of Git.
+func (r repository) mergeFile(ctx context.Context, v versions) (content []byte, isClean bool, err error) {
+	scratch, err := os.MkdirTemp("", "lockstep-update-")
+	if err != nil {
+		return nil, false, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
+
+	args := []string{"merge-file", "--stdout", "-L", ownLabel, "-L", oldLabel, "-L", newLabel}
+	for _, f := range []file{{"own", v.own}, {"old", v.old}, {"next", v.next}} {
+		path := filepath.Join(scratch, f.name)
+		if err := os.WriteFile(path, f.content, 0o600); err != nil {
+			return nil, false, err
+		}
+		args = append(args, path)
+	}
+	result, err := r.run(ctx, nil, args...)
+	if conflicts := exitCode(err); conflicts >= 1 && conflicts <= 127 && result != "" {
+		return []byte(result), false, nil
+	}
+	return []byte(result), true, err
+}
+
+// stage puts the update into the index as "git merge" would. So a commit or an undo cannot separate the record from the files, Git refuses
+// to commit a conflict, and editors offer their tools for merges.
+func (r repository) stage(ctx context.Context, conflicts []change) error {
+	if _, err := r.run(ctx, nil, "add", "--all", "."); err != nil {
+		return err
+	}
+	if _, err := r.run(ctx, nil, "add", "--force", starter.RecordFile); err != nil { // a pattern such as ".*" may ignore it
+		return err
+	}
+	for _, c := range conflicts {
+		if err := r.markUnmerged(ctx, c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// markUnmerged replaces a file's entry in the index by its three versions.
+func (r repository) markUnmerged(ctx context.Context, c change) error {
+	entry, err := r.run(ctx, nil, "ls-files", "--stage", "--full-name", "-z", "--", c.name)
+	if err != nil {
+		return err
+	}
+	mode, rest, _ := strings.Cut(entry, " ")
+	_, path, _ := strings.Cut(rest, "\t") // with the zero byte at its end
+	entries := "0 " + rest                // the mode 0 removes an entry
+	for i, content := range [][]byte{c.old, c.own, c.next} {
+		if content == nil {
+			continue
+		}
+		id, err := r.run(ctx, withLineEndsOf(c.own, starter.WithUnixLines(content)), "hash-object", "-w", "--stdin", "--path", c.name)
+		if err != nil {
+			return err
+		}
+		entries += fmt.Sprintf("%s %s %d\t%s", mode, strings.TrimSpace(id), i+1, path)
+	}
+	_, err = r.run(ctx, []byte(entries), "update-index", "-z", "--index-info")
+	return err
+}
+
+// stageModules stages what the go command has changed.
+func (r repository) stageModules(ctx context.Context) error {
+	names, err := r.run(ctx, nil, "ls-files", "--modified", "--others", "--exclude-standard", "-z", "--", "go.mod", "go.sum", "vendor")
+	if err != nil {
+		return err
+	}
+	_, err = r.run(ctx, []byte(names), "update-index", "--add", "--remove", "-z", "--stdin")
+	return err
+}
+
+// run returns the output of a command, also if it fails.
+func (r repository) run(ctx context.Context, input []byte, args ...string) (string, error) {
+	var stderr bytes.Buffer
+	cmd := exec.CommandContext(ctx, "git", args...)
+	cmd.Dir, cmd.Stdin, cmd.Stderr = r.folder, bytes.NewReader(input), &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		err = fmt.Errorf("git %s: %w: %s", args[0], err, bytes.TrimSpace(stderr.Bytes()))
+	}
+	return string(out), err
+}
+
+// exitCode returns the code with which a command has failed, or -1.
+func exitCode(err error) int {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		return exit.ExitCode()
+	}
+	return -1
+}

@@ -1,0 +1,56 @@
+package update
+
+import (
+	"bytes"
+	"context"
+	"go/format"
+	"go/scanner"
+	"go/token"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
+)
+
+// merge returns a text with the changes of both sides. Unless it is clean, it has Git's markers.
+func merge(ctx context.Context, git repository, name string, v versions) (content []byte, isClean bool, err error) {
+	if strings.HasSuffix(name, ".go") {
+		// After one new field, gofmt aligns all lines of the struct again. Git would take each of them for a change.
+		content, isClean, err = git.mergeFile(ctx, versions{old: unaligned(v.old), own: unaligned(v.own), next: unaligned(v.next)})
+		if err != nil {
+			return nil, false, err
+		}
+		if formatted, err := format.Source(content); isClean && err == nil {
+			return formatted, true, nil
+		}
+	}
+	return git.mergeFile(ctx, v)
+}
+
+// unaligned returns Go code with at most one space before each token. Strings and comments keep their spaces.
+func unaligned(code []byte) []byte {
+	positions := token.NewFileSet().AddFile("", -1, len(code))
+	var tokens scanner.Scanner
+	tokens.Init(positions, code, nil, scanner.ScanComments)
+	var result []byte
+	for copied := 0; copied < len(code); {
+		position, kind, _ := tokens.Scan()
+		if kind == token.SEMICOLON { // the scanner can put one into a comment
+			continue
+		}
+		start := positions.Offset(position)
+		result = append(result, code[copied:start]...)
+		for bytes.HasSuffix(result, []byte("  ")) {
+			result = result[:len(result)-1]
+		}
+		copied = start
+	}
+	return result
+}
+
+// withLineEndsOf gives a text with Unix lines the line ends that most lines of another text have.
+func withLineEndsOf(other, text []byte) []byte {
+	if 2*bytes.Count(other, []byte("\r\n")) <= bytes.Count(other, []byte("\n")) || starter.IsBinary(text) {
+		return text
+	}
+	return bytes.ReplaceAll(text, []byte("\n"), []byte("\r\n"))
+}

@@ -1,0 +1,247 @@
+package update
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"maps"
+	"os"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
+)
+
+// moves has the places to which the manual tells developers to move a file of the starter.
+var moves = map[string]string{"assets/app.css": "styles/starter.css"} // docs/guide/tailwind.md
+
+// plan is all that an update does.
+type plan struct {
+	changes  []change
+	requires []string // arguments for "go get"
+	repairs  []starter.Repair
+	record   []byte
+	isFirst  bool // the application has no record yet
+}
+
+// outcome is the word with which the output names a change.
+type outcome string
+
+const (
+	unchanged outcome = ""
+	created   outcome = "created"
+	updated   outcome = "updated" // only the starter has changed the file
+	merged    outcome = "merged"
+	removed   outcome = "removed"
+	skipped   outcome = "skipped"
+	conflict  outcome = "CONFLICT"
+)
+
+// versions has the contents of one file. A nil one means that the file does not exist there.
+type versions struct {
+	old, own, next []byte
+}
+
+// change is what happens to one file of the starter.
+type change struct {
+	versions
+	source  string // the path in the starter
+	name    string // the path in the application
+	outcome outcome
+	reason  string
+	writes  []file // the file itself, and the code of a template
+}
+
+// planner has the rendered files of both starters.
+type planner struct {
+	app       *application
+	old, next map[string][]byte
+	tracked   map[string]bool
+}
+
+func (app *application) plan(ctx context.Context, old, today starter.Starter) (plan, error) {
+	tracked, err := app.git.regularFiles(ctx)
+	if err != nil {
+		return plan{}, err
+	}
+	record, err := today.Record()
+	if err != nil {
+		return plan{}, err
+	}
+	module := app.goMod.Module.Mod.Path
+	pl := planner{app: app, old: old.Render(module), next: today.Render(module), tracked: tracked}
+	if err := pl.checkNewNames(); err != nil {
+		return plan{}, err
+	}
+	p := plan{
+		requires: app.newRequirements(old, today),
+		repairs:  today.Repairs[len(old.Repairs):],
+		record:   record,
+		isFirst:  !app.has(starter.RecordFile),
+	}
+	all := maps.Clone(pl.old)
+	maps.Copy(all, pl.next)
+	for _, source := range slices.Sorted(maps.Keys(all)) {
+		c, err := pl.planFile(ctx, source)
+		if err != nil {
+			return plan{}, fmt.Errorf("nothing has changed, because %s cannot be merged: %w", source, err)
+		}
+		if c.outcome != unchanged {
+			p.changes = append(p.changes, c)
+		}
+	}
+	return p, nil
+}
+
+// checkNewNames returns an error if a new file of the starter has the name of one of the developer's, such as a generated resource. This
+// update and all later ones would mix two unrelated files.
+func (pl planner) checkNewNames() error {
+	var taken []string
+	for name, next := range pl.next {
+		if pl.old[name] != nil || !pl.app.has(name) || isMigration(name) {
+			continue
+		}
+		if own, err := os.ReadFile(pl.app.path(name)); err != nil || !bytes.Equal(starter.WithUnixLines(own), next) {
+			taken = append(taken, name)
+		}
+	}
+	if len(taken) == 0 {
+		return nil
+	}
+	slices.Sort(taken)
+	return fmt.Errorf("nothing has changed, because the starter has new files with the names of yours: %s\n"+
+		`Rename yours with "git mv", or delete one that is only a copy of the starter's. Then commit, and run the command again`,
+		strings.Join(taken, ", "))
+}
+
+func (pl planner) planFile(ctx context.Context, source string) (change, error) {
+	c := change{source: source, name: pl.placeOf(source), versions: versions{old: pl.old[source], next: pl.next[source]}}
+	isSame := (c.old == nil) == (c.next == nil) && bytes.Equal(c.old, c.next)
+	if !pl.app.has(c.name) {
+		switch {
+		case c.next == nil:
+			return c, nil
+		case isSame:
+			return c.skip("you have deleted it"), nil
+		case c.old != nil:
+			return c.skip("you have deleted or moved it, and the starter has changed it"), nil
+		case pl.belongsToDeleted(source):
+			return c.skip("it is new, and belongs to files that you have deleted"), nil
+		}
+		return c.write(created, c.next), nil
+	}
+	switch {
+	case isSame || c.old == nil:
+		return c, nil
+	case isMigration(source):
+		return c.skip("a migration never changes"), nil
+	case !pl.tracked[c.name]:
+		return c.skip("the starter has changed it, but yours is a link or is not in Git"), nil
+	}
+	var err error
+	if c.own, err = os.ReadFile(pl.app.path(c.name)); err != nil {
+		return c, err
+	}
+	return pl.combine(ctx, c)
+}
+
+// combine decides about a file that the application has, and that the starter has changed or removed.
+func (pl planner) combine(ctx context.Context, c change) (change, error) {
+	own := starter.WithUnixLines(c.own)
+	isPristine := bytes.Equal(own, c.old)
+	switch {
+	case isPristine && c.next == nil:
+		return c.write(removed, nil), nil
+	case isPristine:
+		return c.write(updated, withLineEndsOf(c.own, c.next)), nil
+	case bytes.Equal(own, c.next):
+		return c, nil
+	case slices.ContainsFunc([][]byte{c.old, own, c.next}, starter.IsBinary):
+		c.outcome, c.reason = conflict, "it is not a text in UTF-8, so it stays as it is"
+		return c, nil
+	}
+	content, isClean, err := merge(ctx, pl.app.git, c.name, versions{old: c.old, own: own, next: c.next})
+	if err != nil {
+		return c, err
+	}
+	content = withLineEndsOf(c.own, content)
+	if isClean {
+		return c.write(merged, content), nil
+	}
+	if c.next == nil {
+		c.reason = "the starter no longer has or uses this file: move what you need of your changes, and delete it"
+	}
+	return c.write(conflict, content), nil
+}
+
+func (pl planner) placeOf(source string) string {
+	if place, ok := moves[source]; ok && pl.app.has(place) {
+		return place
+	}
+	return source
+}
+
+// belongsToDeleted reports whether the developer has deleted all files of a new file's feature, or of its folder.
+func (pl planner) belongsToDeleted(source string) bool {
+	for _, groupOf := range []func(string) string{featureOf, path.Dir} {
+		var had, has bool
+		for name := range pl.old {
+			if groupOf(name) == groupOf(source) {
+				had, has = true, has || pl.app.has(pl.placeOf(name))
+			}
+		}
+		if had && !has {
+			return !isMigration(source) // the earlier migrations may have been joined into one
+		}
+	}
+	return false
+}
+
+// featureOf returns "chat" for chat.go, chat.templ and chat_test.go.
+func featureOf(name string) string {
+	folder, base := path.Split(name)
+	if end := strings.IndexAny(base, "._"); end > 0 {
+		return folder + base[:end]
+	}
+	return name
+}
+
+func isMigration(name string) bool { return path.Dir(name) == "migrations" }
+
+func (c change) skip(reason string) change {
+	c.outcome, c.reason = skipped, reason
+	return c
+}
+
+// write gives the file a content, or removes it. The code of a template follows, unless the template has a conflict.
+func (c change) write(o outcome, content []byte) change {
+	c.outcome, c.writes = o, []file{{c.name, content}}
+	if !templcode.IsTemplate(c.name) || o == conflict {
+		return c
+	}
+	code := file{name: templcode.FileOf(c.name)}
+	if o != removed {
+		var err error
+		if code.content, err = templcode.Generate(c.name, content); err != nil {
+			c.outcome, c.reason = conflict, "the merged template is not valid: "+err.Error()
+			return c
+		}
+	}
+	c.writes = append(c.writes, code)
+	return c
+}
+
+// files returns all that the plan writes. The record is last, so that a killed command does not leave an application that seems updated.
+func (p plan) files() []file {
+	var files []file
+	for _, c := range p.changes {
+		files = append(files, c.writes...)
+	}
+	return append(files, file{starter.RecordFile, p.record})
+}
+
+func (p plan) conflicts() []change {
+	return slices.DeleteFunc(slices.Clone(p.changes), func(c change) bool { return c.outcome != conflict })
+}

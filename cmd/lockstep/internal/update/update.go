@@ -1,0 +1,164 @@
+// Package update is the command "lockstep update". It brings the files that an application has copied from the starter to the installed
+// version of Lockstep, and keeps the developer's changes:
+//
+//	go get github.com/lockstep-go/lockstep@latest
+//	go tool lockstep update
+//
+// Each file has three versions: the old one in the application's record, the new one in today's starter, and the developer's own.
+// The command first decides about all files in memory (plan.go), and lets Git merge those that both sides have changed (merge.go). It
+// then writes them, completes go.mod and builds (build.go). Git's index ends as after "git merge" (git.go).
+//
+// docs/reference/update.md describes the result.
+package update
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"golang.org/x/mod/modfile"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
+)
+
+const usage = `usage:
+  lockstep update [--dry-run]   merges the changes of the installed starter into the application in this folder
+
+flags:
+  --dry-run   prints what the command would do, and changes nothing`
+
+// application is the main folder of an application.
+type application struct {
+	folder string
+	goMod  *modfile.File
+	git    repository
+}
+
+// Run runs the command for the application in a folder. It also returns an error if it has updated the files and the developer has to
+// finish the work.
+func Run(ctx context.Context, folder string, today starter.Starter, args []string, stdout io.Writer) error {
+	isDryRun, err := parseArguments(args)
+	if errors.Is(err, flag.ErrHelp) {
+		_, err := fmt.Fprintln(stdout, usage)
+		return err
+	}
+	if err != nil {
+		return err
+	}
+	app, err := readApplication(folder)
+	if err != nil {
+		return err
+	}
+	old, err := app.oldStarter(today)
+	if err != nil {
+		return err
+	}
+	if err := app.git.check(ctx); err != nil {
+		return err
+	}
+	if err := app.checkResolved(ctx); err != nil {
+		return err
+	}
+	if old.Equal(today) {
+		_, err := fmt.Fprintln(stdout, "The application is up to date with the starter of the installed Lockstep.")
+		return err
+	}
+	if !isDryRun {
+		if err := app.git.checkCommitted(ctx); err != nil {
+			return err
+		}
+	}
+	p, err := app.plan(ctx, old, today)
+	if err != nil {
+		return err
+	}
+	if isDryRun {
+		_, err := fmt.Fprintf(stdout, "%s%s\nThis was a dry run, and nothing has changed.\n", p.listChanges(), p.listRepairs())
+		return err
+	}
+	return app.apply(ctx, p, stdout)
+}
+
+func parseArguments(args []string) (isDryRun bool, err error) {
+	flags := flag.NewFlagSet("update", flag.ContinueOnError)
+	flags.SetOutput(io.Discard)
+	flags.BoolVar(&isDryRun, "dry-run", false, "")
+	if err := flags.Parse(args); err != nil {
+		return false, fmt.Errorf("%w\n%s", err, usage)
+	}
+	if flags.NArg() > 0 {
+		return false, fmt.Errorf("update takes no argument such as %q: go.mod chooses the version\n%s", flags.Arg(0), usage)
+	}
+	return isDryRun, nil
+}
+
+func readApplication(folder string) (*application, error) {
+	content, err := os.ReadFile(filepath.Join(folder, "go.mod"))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, errors.New(`this folder has no go.mod: run the command in the main folder of an application that "lockstep new" has created`)
+	}
+	if err != nil {
+		return nil, err
+	}
+	goMod, err := modfile.Parse("go.mod", content, nil)
+	if err != nil {
+		return nil, err
+	}
+	if goMod.Module == nil {
+		return nil, errors.New("go.mod has no line with the module path")
+	}
+	return &application{folder: folder, goMod: goMod, git: repository{folder}}, nil
+}
+
+// oldStarter returns the starter that the application has got, if today's can follow it.
+func (app *application) oldStarter(today starter.Starter) (starter.Starter, error) {
+	old, err := starter.Of(os.DirFS(app.folder))
+	if errors.Is(err, starter.ErrUnknown) {
+		return old, fmt.Errorf("%w: if it comes from an earlier starter, follow Lockstep's docs/reference/upgrading.md", err)
+	}
+	if len(old.Repairs) > len(today.Repairs) {
+		return old, errors.New("the application has a newer starter than the installed Lockstep, and would lose repairs: upgrade Lockstep first")
+	}
+	return old, err
+}
+
+// checkResolved returns an error if the previous update has left a conflict that is still there.
+func (app *application) checkResolved(ctx context.Context) error {
+	files, err := app.git.filesWithLine(ctx, ">>>>>>> "+newLabel)
+	if err != nil || len(files) == 0 {
+		return err
+	}
+	return fmt.Errorf("these files still have conflicts of the last update: %s\n%s", strings.Join(files, ", "), howToResolve)
+}
+
+// apply carries out a plan. Once the files are written, it stages them and names the repairs even if a step fails, because a second run
+// does nothing.
+func (app *application) apply(ctx context.Context, p plan, stdout io.Writer) error {
+	if err := app.require(ctx, p.requires); err != nil {
+		return fmt.Errorf("nothing has changed, because %w", err)
+	}
+	if err := app.write(p.files()); err != nil {
+		return err
+	}
+	problems := []error{p.conflictError(), app.git.stage(context.WithoutCancel(ctx), p.conflicts())}
+	show := func(text string) {
+		_, err := io.WriteString(stdout, text)
+		problems = append(problems, err)
+	}
+	show(p.listChanges() + p.listRepairs() + "\n")
+	if p.canBuild() {
+		show("Building the application and its tests, which can take a minute.\n")
+		problems = append(problems, app.build(ctx))
+	}
+	if err := errors.Join(problems...); err != nil {
+		return fmt.Errorf("the files are updated, but %w\n\n%s\n%s", err, howToFinish, howToUndo)
+	}
+	_, err := fmt.Fprintf(stdout, "The application builds. Read \"git diff HEAD\", run \"make test\", and commit.\n%s\n", howToUndo)
+	return err
+}

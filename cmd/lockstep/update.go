@@ -1,0 +1,30 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/update"
+)
+
+// runUpdate is the command "update".
+func runUpdate(ctx context.Context, args []string, stdout io.Writer) error {
+	today, err := starter.Load(starterFiles())
+	if err != nil {
+		return err
+	}
+	// A program from "go install" stays as it is after "go get". With a vendor folder, the module has no folder to compare.
+	found, _ := goCommand(ctx, "", "list", "-m", "-f", "{{.Dir}}", lockstepModule).Output()
+	if folder := strings.TrimSpace(string(found)); folder != "" {
+		installed, err := starter.Load(os.DirFS(filepath.Join(folder, "cmd/lockstep", starterFolder)))
+		if err != nil || !installed.Equal(today) {
+			return errors.New(`this program has another starter than the Lockstep in go.mod: upgrade that, and run "go tool lockstep update"`)
+		}
+	}
+	return update.Run(ctx, ".", today, args, stdout)
+}

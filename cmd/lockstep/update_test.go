@@ -1,0 +1,217 @@
+//go:build unix
+
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"go/format"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
+	"github.com/lockstep-go/lockstep/internal/releasetest"
+	"github.com/lockstep-go/lockstep/internal/seedtest"
+)
+
+const (
+	commitAll = "git add . && git -c user.name=Test -c user.email=test@example.com -c commit.gpgSign=false -c maintenance.auto=false commit -q -m Test"
+
+	updatedModule = "example.org/team/Tea_Shop/v2"
+)
+
+// This test covers each change of the starter. Without edits, an application must end as a new one, and need no hand. With random edits,
+// it must keep all of them, and pass its tests once a developer has done what the command says.
+func TestUpdateBringsApplicationsOf05ToTodaysStarter(t *testing.T) {
+	t.Parallel()
+	s := applicationOfRelease(t, releasetest.Release05, updatedModule,
+		"--shared products name:string",
+		"orders title:string total:money state:enum:open,paid 'due:date?' product:references",
+		"--actor auction")
+	s.run("go build -o bin/myapp && git tag released")
+	old := s.serve()
+	registerAndChat(old.Site, old.process).Close()
+	storeProduct(signIn(old.Site), "Sencha")
+	old.stop()
+	s.run("cp -R data bin/released-data")
+
+	s.run("go tool lockstep update")
+	fresh, err := applicationFiles(updatedModule, origin{checkout: s.checkout})
+	must(t, err)
+	generatedFeatures := regexp.MustCompile(`\t\t(product|order|auction)Feature\(\),\n`)
+	for name, want := range fresh {
+		if got := generatedFeatures.ReplaceAllString(readFile(t, s.dir, name), ""); got != string(want) && !strings.HasPrefix(name, "go.") {
+			t.Errorf("%s differs from that of a new application", name)
+		}
+	}
+	s.run("go tool lockstep generate reviews text:text product:references && ls migrations/2?????????????_reviews.sql")
+	s.wantWorkingApplication()
+
+	seed, rounds := seedtest.Seed(t), uint64(2)
+	if full {
+		rounds = 30
+	}
+	for round := range rounds {
+		t.Run(fmt.Sprint("seed ", seed+round), func(t *testing.T) {
+			s.t = t
+			s.run("git reset -q --hard released && git clean -qfd && rm -r data && cp -R bin/released-data data")
+			d := developer{shell: s, random: rand.New(rand.NewPCG(seed+round, 0)), words: map[string]string{}}
+			d.edit()
+			out, err := s.command("go tool lockstep update").CombinedOutput()
+			t.Logf("%s", out)
+			d.wantEdits(string(out))
+			if err != nil {
+				d.finish(string(out))
+			}
+			s.wantWorkingApplication()
+		})
+	}
+}
+
+// applicationOfRelease returns a shell in a committed application that a release's own command has made, with the features of some
+// "generate" commands. Its go.mod then gets this Lockstep, as with "go get".
+func applicationOfRelease(t *testing.T, release, modulePath string, features ...string) *shell {
+	s := newShell(t)
+	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
+	delete(s.env, "GOPROXY") // the release's starter requires other versions
+	command := quoteForShell(releasetest.Build(t, release, "./cmd/lockstep", nil))
+	s.run(command + " new " + modulePath + " .")
+	for _, line := range features {
+		s.run(command + " generate " + line)
+	}
+	if !full { // with another C runtime, SQLite takes minutes to compile
+		s.run(`go mod edit "$(go -C ` + quoteForShell(s.checkout) + ` list -m -f '-replace={{.Path}}={{.Path}}@{{.Version}}' modernc.org/libc)"`)
+	}
+	s.run("go mod edit " + quoteForShell("-replace="+lockstepModule+"="+s.checkout) + " && go mod tidy && git init -q && " + commitAll)
+	return s
+}
+
+// wantWorkingApplication checks the tests and the data of an updated application, and that the update has nothing left to do.
+func (s *shell) wantWorkingApplication() {
+	s.run("git diff --exit-code --diff-filter=a released -- 'products*' 'orders*' 'auction*' migrations")
+	s.run(commitAll + " && go tool lockstep update && go mod tidy && git diff --exit-code HEAD")
+	s.run("go test -skip DaysPass ./... && go build -o bin/myapp")
+	program := s.serve()
+	ada := signIn(program.Site)
+	if rows := ada.Load("/products?q=sen").Find("tbody th"); len(rows) != 1 {
+		s.t.Errorf("the search finds %d stored products, want 1", len(rows))
+	}
+	storeProduct(ada, "Bancha")
+	program.stop()
+}
+
+// developer changes an application at random. Each edit has a unique word.
+type developer struct {
+	*shell
+	random  *rand.Rand
+	words   map[string]string // the file that has each
+	deleted []string
+}
+
+// comments has the formats of a comment, by the ending of a file.
+var comments = map[string]string{".go": "/* %s */", ".templ": "/* %s */", ".css": "/* %s */", ".js": "// %s", ".md": "%s", "": "# %s"}
+
+func (d *developer) edit() {
+	released, err := starter.Of(os.DirFS(d.dir))
+	must(d.t, err)
+	files := slices.Sorted(maps.Keys(released.Files))
+
+	example := []string{"chat", "note"}[d.random.IntN(2)]
+	d.deleted = slices.DeleteFunc(slices.Clone(files), func(name string) bool { return !strings.HasPrefix(name, example) })
+	d.run("rm " + example + "* && grep -v " + example + "Feature app.go >rest && mv rest app.go")
+	if d.random.IntN(2) == 0 {
+		d.run("mkdir styles && cp assets/app.css styles/starter.css && git rm -q --cached assets/app.css && echo /assets/app.css >>.gitignore")
+		files[slices.Index(files, "assets/app.css")] = "styles/starter.css"
+	}
+	for _, name := range files {
+		if comments[filepath.Ext(name)] != "" && !slices.Contains(d.deleted, name) {
+			for range d.random.IntN(3) {
+				d.editFile(name)
+			}
+		}
+	}
+	// The developer's own code uses a function that the starter may have lost.
+	functions := strings.Fields(d.run(`sed -n 's/^func \([a-z][A-Za-z]*\)(.*/\1/p' config.go database.go migrate.go session.go`))
+	d.run("printf 'package main\n\nvar _ = " + functions[d.random.IntN(len(functions))] + "\n' >own.go")
+	d.run("make generate && " + commitAll)
+}
+
+// editFile adds a comment, a field or a function at a random line.
+func (d *developer) editFile(name string) {
+	word := fmt.Sprintf("wordOfTheDeveloper%dx", len(d.words))
+	d.words[word] = name
+	lines := strings.SplitAfter(strings.ReplaceAll(readFile(d.t, d.dir, name), "\r", ""), "\n")
+	at, ending := d.random.IntN(len(lines)), filepath.Ext(name)
+	for ending == ".templ" && at < len(lines)-1 && !strings.HasPrefix(lines[at], "templ ") { // a tag cannot have a comment
+		at++
+	}
+	// A raw string can be the text of an e-mail or a regular expression.
+	for ending == ".go" && at < len(lines)-1 && strings.Count(strings.Join(lines[:at+1], ""), "`")%2 == 1 {
+		at++
+	}
+	addition := fmt.Sprintf(comments[ending], word)
+	switch {
+	case lines[at] == "type config struct {\n" || lines[at] == "type app struct {\n":
+		addition = word + " string"
+	case ending == ".go" && lines[at] == "}\n":
+		addition = "\nfunc " + word + "() {}"
+	case strings.HasPrefix(lines[at], "//go:"):
+		at++
+	}
+	content := []byte(strings.Join(slices.Insert(lines, at+1, addition+"\n"), ""))
+	if ending == ".go" {
+		var err error
+		content, err = format.Source(content)
+		must(d.t, err)
+	}
+	if ending != "" && d.random.IntN(5) == 0 {
+		content = bytes.ReplaceAll(content, []byte("\n"), []byte("\r\n"))
+	}
+	must(d.t, os.WriteFile(filepath.Join(d.dir, name), content, 0o666))
+}
+
+// wantEdits checks that no edit is lost or doubled, and that the output names each conflict and each deleted file.
+func (d *developer) wantEdits(out string) {
+	for word, name := range d.words {
+		content := readFile(d.t, d.dir, name)
+		if count := strings.Count(content, word); count != 1 {
+			d.t.Errorf("%s has %s %d times", name, word, count)
+		}
+		if strings.Contains(content, "<<<<<<<") != strings.Contains(out, "CONFLICT  "+name) {
+			d.t.Errorf("the output and the markers disagree about %s", name)
+		}
+	}
+	for _, name := range d.deleted {
+		if _, err := os.Stat(filepath.Join(d.dir, name)); err == nil || !strings.Contains(out, "skipped   "+name) {
+			d.t.Errorf("%s has returned, or the output does not name it", name)
+		}
+	}
+}
+
+var (
+	conflictLine  = regexp.MustCompile(`(?m)^CONFLICT  (\S+)`)
+	conflictPlace = regexp.MustCompile(`(?ms)^<<<<<<< .*?^=======\r?\n(.*?)^>>>>>>> [^\n]*\n`)
+)
+
+// finish changes only the files that the output or the compiler names. In a conflict, it takes the starter's side.
+func (d *developer) finish(out string) {
+	conflicts := conflictLine.FindAllStringSubmatch(out, -1)
+	if len(conflicts) == 0 && !strings.Contains(out, "own.go:3:9: undefined") {
+		d.t.Fatal("the command has failed, and does not say where a hand is needed")
+	}
+	for _, found := range conflicts {
+		file := filepath.Join(d.dir, found[1])
+		if resolved := conflictPlace.ReplaceAllString(readFile(d.t, file), "$1"); resolved == "" {
+			must(d.t, os.Remove(file))
+		} else {
+			must(d.t, os.WriteFile(file, []byte(resolved), 0o666))
+		}
+	}
+	d.run("go mod tidy && make generate && if go build -o bin/myapp 2>&1 | grep 'own.go:3:9: undefined'; then rm own.go; fi")
+}
