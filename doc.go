@@ -35,6 +35,7 @@
 //   - web/files: uploaded files in a folder, or with web/files/s3 in a bucket
 //   - web/dashboard: live pages for operators
 //   - runtime: runs actors and live queries on a store from runtime/store/sqlite, postgres or mysql
+//   - sqldb: opens the SQLite or PostgreSQL database that an application shares with Lockstep, and runs its migrations safely
 //   - runtime/admin: commands for operators
 //   - metrics: metrics of the runtime and of open pages
 //   - realtime: the connections of open pages, which package web runs for you

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-go/lockstep/internal/backups"
+	"github.com/lockstep-go/lockstep/internal/migrating"
 	"github.com/lockstep-go/lockstep/runtime/store"
 )
 
@@ -99,6 +100,7 @@ func (a Admin) diagnose(ctx context.Context, write bool) Report {
 	a.checkClock(ctx, r)
 	a.checkProcesses(ctx, r, write)
 	a.checkWork(ctx, r)
+	a.checkMigration(ctx, r)
 	a.checkTriggers(ctx, r)
 	a.checkBackups(ctx, r)
 	if write {
@@ -148,6 +150,20 @@ func (a Admin) checkDurability(r *Report) {
 		return
 	}
 	r.add("durability", Pass, "acknowledged commits survive a power cut")
+}
+
+// checkMigration names a migration of the application that is in progress, and the lock for which it waits. It adds no check if there is none.
+func (a Admin) checkMigration(ctx context.Context, r *Report) {
+	status, err := migrating.Find(ctx, a.rt.store)
+	switch {
+	case err != nil:
+		r.add("migration", Skip, "%v", err)
+	case status == nil:
+	case status.Blocker != "" || status.Unknown:
+		r.add("migration", Warn, "%s", status)
+	default:
+		r.add("migration", Info, "%s", status)
+	}
 }
 
 // checkBackups names what would make a restore fail. It adds no check if it finds nothing, because only a restore proves a backup.

@@ -80,7 +80,8 @@ func commands() []command {
 	}
 }
 
-// Command runs one subcommand and returns the exit code for the process.
+// Command runs one subcommand and returns the exit code for the process. For "help" and the flag -h, rt may be nil, so that they need no
+// database.
 func Command(ctx context.Context, rt *runtime.Runtime, args []string, stdout, stderr io.Writer) int {
 	c := &call{ctx: ctx, admin: rt.Admin(), stdout: stdout, stderr: stderr}
 	for _, arg := range args {
@@ -137,6 +138,9 @@ func (k command) run(c *call, args []string) int {
 	}
 	if k.operands == "" && len(operands) > 0 {
 		return c.usageError("%s takes no argument, and got %q", k.name, operands[0])
+	}
+	if c.admin == (runtime.Admin{}) {
+		return c.usageError("%s needs a runtime, and the program has opened none", k.name)
 	}
 	c.ctx = withOperator(c.ctx, *reason)
 	return run(c, operands)

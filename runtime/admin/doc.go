@@ -7,6 +7,9 @@
 // unless one has runtime.Config.SingleOwner. A command is a process too, and leaves a row in the registry, so a frequent job should call
 // runtime.Admin inside the program. The audit log names the operator as user@host. docs/reference/admin.md lists the commands.
 //
+// For a command, open the store with NoUpgrade or sqldb.OpenExisting, apply no migrations, and leave runtime.Config.InstallTriggers off.
+// Otherwise a command of a new build changes the schema before its deploy, and "doctor" repairs what it should report.
+//
 // # Output
 //
 // Commands print tables, or with --json one JSON document. Later versions only add fields to it. Arguments of messages and error

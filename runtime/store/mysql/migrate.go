@@ -30,7 +30,7 @@ func (s *Store) migrate(ctx context.Context) error {
 	err := s.attempts(ctx, func() error {
 		return s.with(ctx, func(q *session) (err error) {
 			s.installation, err = schema.Ensure(ctx, schemaConn{q}, schema.Dialect{
-				Files: schemaFiles, Identity: identity, Tables: defaultPrefix, Prefix: s.cfg.Prefix, Logger: s.cfg.Logger,
+				Files: schemaFiles, Identity: identity, Tables: defaultPrefix, Prefix: s.cfg.Prefix, Logger: s.cfg.Logger, NoUpgrade: s.cfg.NoUpgrade,
 				CreateVersions: declared[schemaTable], InstallationColumn: "installation", Format1Version: 2, NamesIndexes: true,
 				IgnoreDuplicate: "ON DUPLICATE KEY UPDATE version = version",
 				TableOptions:    "ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin",

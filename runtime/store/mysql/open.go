@@ -43,6 +43,10 @@ type Config struct {
 	// Document is the size in bytes of the largest document that the runtime will store; 5 MiB, the runtime's default for states, if
 	// zero. Open and New refuse a server that cannot accept this size.
 	Document int
+	// NoUpgrade opens the database as it is, for the commands of operators: Open and New create or change no table or routine.
+	// They fail if the store's tables are missing or have another format. If only the additions of a later release are missing, they log
+	// a warning, and the calls that need those fail. The store still writes rows.
+	NoUpgrade bool
 	// Logger gets warnings about settings that weaken the server's guarantees. Nil is slog.Default().
 	Logger *slog.Logger
 }

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"github.com/lockstep-go/lockstep/internal/backups"
+	"github.com/lockstep-go/lockstep/internal/migrating"
 	"github.com/lockstep-go/lockstep/internal/standby"
 	"github.com/lockstep-go/lockstep/runtime/bus"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -22,5 +23,6 @@ var (
 	_ store.Versioned       = (*Store)(nil)
 	_ standby.Prober        = (*Store)(nil)
 	_ backups.Prober        = (*Store)(nil)
+	_ migrating.Prober      = (*Store)(nil)
 	_ bus.Bus               = (*Store)(nil)
 )

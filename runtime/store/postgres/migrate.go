@@ -44,7 +44,7 @@ SELECT t.relname, x.relname, 'index' FROM t JOIN pg_catalog.pg_index i ON i.indr
 func (s *Store) migrate(ctx context.Context) error {
 	err := s.withConn(ctx, true, func(_ context.Context, c *pgxpool.Conn) (err error) { // an upgrade may take longer than Config.Limit
 		s.database, err = schema.Ensure(ctx, &schemaConn{store: s, conn: c.Conn()}, schema.Dialect{
-			Files: schemaFiles, Identity: identity, Tables: tablePrefix, Prefix: s.cfg.Prefix, Logger: s.cfg.Logger,
+			Files: schemaFiles, Identity: identity, Tables: tablePrefix, Prefix: s.cfg.Prefix, Logger: s.cfg.Logger, NoUpgrade: s.cfg.NoUpgrade,
 			CreateVersions: createVersions, InstallationColumn: "database", Format1Version: 4, Transactional: true,
 			Qualifier: pgx.Identifier{s.cfg.Schema}.Sanitize() + ".",
 		})

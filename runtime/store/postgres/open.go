@@ -12,15 +12,17 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/lockstep-go/lockstep/internal/backups"
+	"github.com/lockstep-go/lockstep/internal/migrating"
+	"github.com/lockstep-go/lockstep/internal/pgaddress"
 	"github.com/lockstep-go/lockstep/internal/standby"
 	"github.com/lockstep-go/lockstep/runtime/bus"
 	"github.com/lockstep-go/lockstep/runtime/store"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/mailbox"
 	"github.com/lockstep-go/lockstep/runtime/store/internal/records"
+	"github.com/lockstep-go/lockstep/runtime/store/internal/schema"
 )
 
 // Config configures a store. Zero fields have the documented defaults.
@@ -44,6 +46,10 @@ type Config struct {
 	KeepsStatements bool
 	// NoNotify turns wake-ups by LISTEN and NOTIFY off. Processes then rely on polling.
 	NoNotify bool
+	// NoUpgrade opens the database as it is, for the commands of operators: Open and New create or change no schema, table or function.
+	// They fail if the store's tables are missing or have another format. If only the additions of a later release are missing, they log
+	// a warning, and the calls that need those fail. The store still writes rows.
+	NoUpgrade bool
 	// Logger gets warnings. Nil is slog.Default().
 	Logger *slog.Logger
 }
@@ -88,6 +94,7 @@ type Store struct {
 	recordsStore
 	probe
 	restoreProbe
+	migrationProbe
 
 	cfg   Config
 	pool  *pgxpool.Pool
@@ -132,7 +139,7 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 	if len(cfg) == 1 {
 		c = cfg[0]
 	}
-	pc, err := parseDSN(dsn)
+	pc, err := pgaddress.Parse(dsn)
 	if err != nil {
 		return nil, fmt.Errorf("open PostgreSQL: %w", err)
 	}
@@ -148,10 +155,7 @@ func Open(ctx context.Context, dsn string, cfg ...Config) (*Store, error) {
 	}
 	if err := s.prepare(ctx, c); err != nil {
 		s.pool.Close()
-		if _, connecting := errors.AsType[*pgconn.ConnectError](err); connecting && mayShowPassword(dsn, pc) {
-			return nil, fmt.Errorf("open PostgreSQL: %w", invalid(`the connection failed, and the name of its database contains "@"; `+escapeAdvice))
-		}
-		return nil, err
+		return nil, pgaddress.HidePassword(err, dsn, pc)
 	}
 	return s, nil
 }
@@ -181,6 +185,7 @@ func (s *Store) prepare(ctx context.Context, cfg Config) (err error) {
 	s.recordsStore = records.NewStore(recordsDB{s}, s)
 	s.probe = standby.NewProbe(s.awaitsStandby)
 	s.restoreProbe = backups.NewProbe(s.restoreProblems)
+	s.migrationProbe = migrating.NewProbe(s.findMigration)
 	s.gatherer = bus.NewGatherer(s.cfg.Logger, s.notify)
 	if err := s.checkServer(ctx); err != nil {
 		return translate("open PostgreSQL", err)
@@ -190,7 +195,7 @@ func (s *Store) prepare(ctx context.Context, cfg Config) (err error) {
 		s.appTexts = append(s.appTexts, text+"-- in a transaction of the application\n")
 	}
 	if err := s.migrate(ctx); err != nil {
-		return translate("install the schema", err)
+		return translate(schema.Operation(s.cfg.NoUpgrade), err)
 	}
 	for _, w := range s.warnings {
 		s.cfg.Logger.Warn("the database's settings weaken durability", "warning", w)

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/lockstep-go/lockstep/internal/address"
 	"github.com/lockstep-go/lockstep/runtime/store"
-	"github.com/lockstep-go/lockstep/runtime/store/internal/address"
 )
 
 // inMemory is the path of a database in memory.

@@ -46,7 +46,7 @@ UNION ALL SELECT tbl_name, name, 'index' FROM sqlite_schema WHERE type = 'index'
 func (s *Store) migrate(ctx context.Context) error {
 	err := s.withWriter(ctx, func(c *conn) (err error) {
 		s.database, err = schema.Ensure(ctx, schemaConn{s, c}, schema.Dialect{
-			Files: schemaFiles, Identity: identity, Tables: defaultPrefix, Prefix: s.cfg.Prefix, Logger: s.cfg.Logger,
+			Files: schemaFiles, Identity: identity, Tables: defaultPrefix, Prefix: s.cfg.Prefix, Logger: s.cfg.Logger, NoUpgrade: s.cfg.NoUpgrade,
 			CreateVersions: createVersions, InstallationColumn: "database", Format1Version: 2, Transactional: true, NamesIndexes: true,
 		})
 		return err
@@ -54,7 +54,7 @@ func (s *Store) migrate(ctx context.Context) error {
 	if foreign, ok := errors.AsType[*schema.Foreign](err); ok {
 		err = &ForeignSchema{s.cfg.Prefix, foreign.Identity}
 	}
-	return translate("install the schema", err)
+	return translate(schema.Operation(s.cfg.NoUpgrade), err)
 }
 
 // schemaConn is the writer as a schema.Conn and a schema.Prober.

@@ -7,7 +7,9 @@ import (
 	"database/sql/driver"
 	"errors"
 	"fmt"
+	"io/fs"
 	"log/slog"
+	"os"
 	"path/filepath"
 	"regexp"
 	"runtime"
@@ -54,6 +56,10 @@ type Config struct {
 	// Their functions must then read only through the transaction, because a pool does not see the earlier writes of the same commit.
 	// A function runs again if another one rolls that commit back.
 	ShareCommits bool
+	// NoUpgrade opens the database as it is, for the commands of operators: Open and New create or change no file or table.
+	// They fail if the store's tables are missing or have another format. If only the additions of a later release are missing, they log
+	// a warning, and the calls that need those fail. The store still writes rows.
+	NoUpgrade bool
 	// Logger gets warnings and the progress of an upgrade. Nil is slog.Default().
 	Logger *slog.Logger
 }
@@ -293,6 +299,10 @@ func open(ctx context.Context, path string, cfg Config, app settings) (_ *Store,
 	}
 	if memory {
 		s.path = ""
+	} else if cfg.NoUpgrade {
+		if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
+			return nil, fmt.Errorf("open %s: %w: check the address, or start the application once", path, fs.ErrNotExist)
+		}
 	}
 	s.settings = app
 	defer func() {
@@ -317,6 +327,11 @@ func open(ctx context.Context, path string, cfg Config, app settings) (_ *Store,
 	s.facade = newFacade(s.writer)
 	if err := s.migrate(ctx); err != nil {
 		return nil, err
+	}
+	if cfg.NoUpgrade && !memory { // a restored backup may have no write-ahead log
+		if err := enableWAL(ctx, s.writer, s.cfg.BusyTimeout); err != nil {
+			return nil, translate("open "+path, err)
+		}
 	}
 	return s, nil
 }
@@ -392,6 +407,9 @@ func (s *Store) configure(ctx context.Context, c *conn, reader bool) error {
 	}
 	if err := keepTemporariesInMemory(ctx, c); err != nil {
 		return err
+	}
+	if s.cfg.NoUpgrade && !reader { // the rest writes to the file, which open may still refuse
+		return nil
 	}
 	if s.path != "" && !reader {
 		if err := prepareShrinking(ctx, c); err != nil {

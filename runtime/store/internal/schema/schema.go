@@ -66,6 +66,8 @@ type Dialect struct {
 	Prefix   string // what the name of a table or an index begins with in the catalog
 	Logger   *slog.Logger
 
+	NoUpgrade bool // Ensure changes nothing
+
 	Qualifier string // stands before Prefix in a statement that an error suggests to an operator
 
 	CreateVersions     string // creates the table schema_migrations if it is missing
@@ -118,6 +120,8 @@ func Ensure(ctx context.Context, conn Conn, d Dialect) (installation string, err
 		switch {
 		case err != nil:
 			return "", err
+		case d.NoUpgrade:
+			return found.installation, m.checkUsable(ctx, found)
 		case found.needsUpgrade():
 			err = m.upgrade(ctx)
 		case len(m.missing(found)) > 0:
@@ -129,6 +133,30 @@ func Ensure(ctx context.Context, conn Conn, d Dialect) (installation string, err
 			return "", err
 		}
 	}
+}
+
+// Operation names what Ensure does, for its errors.
+func Operation(noUpgrade bool) string {
+	if noUpgrade {
+		return "check the schema"
+	}
+	return "install the schema"
+}
+
+// checkUsable refuses a database that does not have the current format. It accepts one that lacks only additive migrations, so that the
+// commands of a new build work before its deploy.
+func (m *migrator) checkUsable(ctx context.Context, found *state) error {
+	switch {
+	case found.version == 0 && !found.needsUpgrade():
+		return fmt.Errorf("the database has no tables of Lockstep with prefix %s: check the address, or start the application once", m.Prefix)
+	case found.version < formatVersion || found.needsUpgrade():
+		return fmt.Errorf("the tables with prefix %s need an upgrade, and NoUpgrade is set: start this build of the application once", m.Prefix)
+	}
+	for _, version := range m.missing(found) {
+		m.Logger.WarnContext(ctx, "the database lacks a migration of Lockstep: what needs it fails until this build of the application has started",
+			"migration", m.migrations[version-1].name)
+	}
+	return nil
 }
 
 func readMigrations(files fs.FS) (list []migration, err error) {

@@ -1,16 +1,19 @@
-package postgres
+// Package pgaddress reads the address of a PostgreSQL database, for the store and for package sqldb. Its errors do not quote the address.
+package pgaddress
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/lockstep-go/lockstep/internal/address"
 	"github.com/lockstep-go/lockstep/runtime/store"
-	"github.com/lockstep-go/lockstep/runtime/store/internal/address"
 )
 
 const (
@@ -38,9 +41,15 @@ func normalize(dsn string) string {
 	return dsn
 }
 
-// parseDSN returns the configuration of a DSN, or a *store.InvalidDSN. pgx takes every text with an equals sign for keywords and values,
-// so parseDSN checks that the result makes sense.
-func parseDSN(dsn string) (*pgxpool.Config, error) {
+// IsURL reports whether a DSN is a URL of PostgreSQL.
+func IsURL(dsn string) bool {
+	dsn = normalize(dsn)
+	return strings.HasPrefix(dsn, "postgres://") || strings.HasPrefix(dsn, "postgresql://")
+}
+
+// Parse returns the configuration of a DSN, or a *store.InvalidDSN. pgx takes every text with an equals sign for keywords and values,
+// so Parse checks that the result makes sense.
+func Parse(dsn string) (*pgxpool.Config, error) {
 	cfg, err := pgxpool.ParseConfig(normalize(dsn))
 	if file, ok := errors.AsType[*fs.PathError](err); ok {
 		return nil, invalid("a file that it names cannot be read: " + file.Err.Error())
@@ -65,6 +74,14 @@ func parseDSN(dsn string) (*pgxpool.Config, error) {
 		return nil, invalid(notADSN)
 	}
 	return cfg, nil
+}
+
+// HidePassword returns err, or a *store.InvalidDSN if err is about a failed connection and may quote a part of the password.
+func HidePassword(err error, dsn string, cfg *pgxpool.Config) error {
+	if _, connecting := errors.AsType[*pgconn.ConnectError](err); connecting && mayShowPassword(dsn, cfg) {
+		return fmt.Errorf("open PostgreSQL: %w", invalid(`the connection failed, and the name of its database contains "@"; `+escapeAdvice))
+	}
+	return err
 }
 
 // mayShowPassword reports whether an unescaped character may have made pgx take a part of the password for the port or the database,
