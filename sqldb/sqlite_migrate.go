@@ -188,7 +188,7 @@ func (c *sqliteConn) ExecContext(ctx context.Context, statement string, args []d
 // BeginTx waits for the write lock until ctx ends. That delays no other writer, because SQLite has no queue.
 func (c *sqliteConn) BeginTx(ctx context.Context, options driver.TxOptions) (driver.Tx, error) {
 	file := c.migration.currentFile()
-	tx, err := c.driverConn.BeginTx(ctx, options)
+	tx, err := c.tryBegin(ctx, options)
 	if isBusy(err) {
 		c.migration.publish(migrating.Status{File: file, Blocker: sqliteBlocker})
 		defer c.migration.publish(migrating.Status{File: file})
@@ -202,13 +202,22 @@ func (c *sqliteConn) BeginTx(ctx context.Context, options driver.TxOptions) (dri
 		if err := pause(ctx, pollPause); err != nil {
 			return nil, err
 		}
-		tx, err = c.driverConn.BeginTx(ctx, options)
+		tx, err = c.tryBegin(ctx, options)
 	}
 	if err != nil {
 		return nil, err
 	}
 	c.inTx = true
 	return checkedTx{tx: tx, conn: c, check: func() error { return c.checkForeignKeys(ctx) }}, nil
+}
+
+// tryBegin waits only briefly for the write lock, because SQLite's own wait ignores ctx.
+func (c *sqliteConn) tryBegin(ctx context.Context, options driver.TxOptions) (driver.Tx, error) {
+	if _, err := c.driverConn.ExecContext(ctx, "PRAGMA busy_timeout(500)", nil); err != nil {
+		return nil, err
+	}
+	defer func() { _, _ = c.driverConn.ExecContext(ctx, "PRAGMA "+waitForWriter, nil) }() // fails only if ctx has ended
+	return c.driverConn.BeginTx(ctx, options)
 }
 
 func (c *sqliteConn) checkForeignKeys(ctx context.Context) (err error) {

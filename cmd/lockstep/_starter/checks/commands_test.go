@@ -1,0 +1,140 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+)
+
+// runCommand runs "myapp admin" with a DATABASE_URL, and returns its output with its log and its error, and its exit code.
+func runCommand(t *testing.T, address, line string) (string, int) {
+	t.Setenv("DATABASE_URL", address)
+	out, err := os.Create(filepath.Join(t.TempDir(), "output"))
+	must(t, err)
+	stdout, stderr, logged := os.Stdout, os.Stderr, log.Writer()
+	os.Stdout, os.Stderr = out, out
+	log.SetOutput(out)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	failure := run(ctx, strings.Fields("admin "+line))
+	os.Stdout, os.Stderr = stdout, stderr
+	log.SetOutput(logged)
+
+	must(t, out.Close())
+	printed, err := os.ReadFile(out.Name())
+	must(t, err)
+	if code, ok := errors.AsType[exitCode](failure); ok || failure == nil {
+		return string(printed), int(code)
+	}
+	return string(printed) + failure.Error(), 1
+}
+
+func wantCommand(t *testing.T, address, line string, code int, text string) {
+	t.Helper()
+	if out, got := runCommand(t, address, line); got != code || !strings.Contains(out, text) {
+		t.Errorf("admin %s ends with %d, want %d and %q:\n%s", line, got, code, text, out)
+	}
+}
+
+// stoppedSite returns the database of an application that has run once. Commands then wait for no report of a process.
+func stoppedSite(t *testing.T, address string) site {
+	a, err := openApp(t.Context(), config{databaseURL: address})
+	must(t, err)
+	must(t, a.rt.Close())
+	t.Cleanup(func() { must(t, a.close()) })
+	return site{app: a, t: t}
+}
+
+func TestCommandWithoutADatabaseCreatesNothing(t *testing.T) {
+	t.Chdir(t.TempDir())
+	wantCommand(t, "", "problems", 1, "open DATABASE_URL")
+	wantCommand(t, "", "grant ada@example.com", 1, "open DATABASE_URL")
+	wantCommand(t, emptyDatabase(t), "problems", 1, "start the application once")
+	wantCommand(t, "", "help", 0, "dead-letters")
+	wantCommand(t, "", "runs -h", 0, "usage: admin runs")
+	wantCommand(t, "", "status --reason -h", 2, "needs a runtime")
+	entries, err := os.ReadDir(".")
+	must(t, err)
+	want(t, "files", len(entries), 0)
+}
+
+func TestCommandsOfANewBuildWorkWithoutItsMigration(t *testing.T) {
+	address := emptyDatabase(t)
+	s := stoppedSite(t, address)
+	s.exec(`DROP TABLE notes`) // which a live query reads
+	s.exec(`DELETE FROM goose_db_version WHERE version_id = 2`)
+	s.exec(`INSERT INTO users (id, email, created) VALUES ('1', 'ada@example.com', 0)`)
+	for _, line := range []string{"runs check", "status", "doctor", "grant ada@example.com"} {
+		wantCommand(t, address, line, 0, "")
+	}
+	want(t, "applied", s.count(`goose_db_version WHERE version_id = 2`), 0)
+}
+
+func TestDoctorReportsDroppedTriggers(t *testing.T) {
+	address := emptyDatabase(t)
+	stoppedSite(t, address)
+	wantCommand(t, address, "triggers --drop", 0, "dropped triggers on notes")
+	wantCommand(t, address, "doctor", 0, "these tables have no triggers: notes")
+	stoppedSite(t, address)
+	wantCommand(t, address, "doctor", 0, "every table of a live query has its triggers")
+}
+
+func TestProblemsNamesAMigrationThatWaits(t *testing.T) {
+	address := emptyDatabase(t)
+	s := stoppedSite(t, address)
+	const addUser = `INSERT INTO users (id, email, created) VALUES ($1, $1, 0)`
+	long, err := s.db.BeginTx(t.Context(), nil)
+	must(t, err)
+	_, err = long.Exec(addUser, "ada")
+	must(t, err)
+	answer := "the migration 900_test.sql waits for the write lock"
+	if isPostgres(address) {
+		var pid int
+		must(t, long.QueryRow(`SELECT pg_backend_pid()`).Scan(&pid))
+		answer = fmt.Sprintf("900_test.sql waits for a lock on users of the session with pid %d,", pid)
+	}
+	files := withMigrations(t, "-- +goose Up\nCREATE TABLE invoices (owner text REFERENCES users);")
+	migrated := make(chan error, 1)
+	go func() { migrated <- migrate(t.Context(), address, files) }()
+
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	for out := ""; !strings.Contains(out, answer); out, _ = runCommand(t, address, "problems") {
+		if ctx.Err() != nil {
+			t.Fatalf("admin problems prints:\n%s", out)
+		}
+		time.Sleep(time.Second)
+	}
+	if isPostgres(address) {
+		must(t, s.db.exec(ctx, addUser, "ben"))
+	}
+	must(t, long.Commit())
+	must(t, <-migrated)
+	want(t, "invoices", s.count("invoices"), 0)
+}
+
+func TestMigrationThatArrivesLateIsApplied(t *testing.T) {
+	address := emptyDatabase(t)
+	s := stoppedSite(t, address)
+	const later = "-- +goose Up\nCREATE TABLE colors (name text);"
+	must(t, migrate(t.Context(), address, withMigrations(t, "", later)))
+	must(t, migrate(t.Context(), address, withMigrations(t, "-- +goose Up\nCREATE TABLE tags (name text);", later)))
+	want(t, "both tables", s.count("tags, colors"), 0)
+}
+
+func TestSQLiteMigrationWithoutATransactionThatBreaksAForeignKeyFailsAtEachStart(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "app.db")
+	addNote(openSiteOn(t, file).user("ada"), "Buy milk")
+	for range 2 {
+		err := migrate(t.Context(), file, withMigrations(t, "-- +goose NO TRANSACTION\n-- +goose Up\nDELETE FROM users;"))
+		wantError(t, err, "900_test.sql")
+		wantError(t, err, "refers to a missing row of users")
+	}
+	must(t, migrate(t.Context(), file, migrations)) // the earlier build still starts
+}

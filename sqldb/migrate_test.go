@@ -1,0 +1,240 @@
+package sqldb_test
+
+import (
+	"context"
+	"crypto/rand"
+	"database/sql"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/lockstep-go/lockstep/internal/servertest"
+	"github.com/lockstep-go/lockstep/sqldb"
+)
+
+const (
+	createTables = `CREATE TABLE products (id int PRIMARY KEY, name text); CREATE TABLE runs (n int)`
+	addProduct   = `INSERT INTO products VALUES (1, 'private')`
+	noteRun      = `INSERT INTO runs VALUES (1)`
+	addReference = `CREATE TABLE invoices (product int REFERENCES products, note text DEFAULT 'private')`
+	addIndex     = `CREATE INDEX CONCURRENTLY IF NOT EXISTS by_id ON products (id)`
+
+	waits   = "a migration waits for another session file="
+	gaveWay = "and will try again file="
+)
+
+type step = func(context.Context, *sql.DB) error
+
+// script runs statements on one connection, without a transaction.
+func script(statements ...string) step {
+	return func(ctx context.Context, db *sql.DB) error {
+		conn, err := db.Conn(ctx)
+		if err != nil {
+			return err
+		}
+		defer func() { _ = conn.Close() }()
+		for _, statement := range statements {
+			if _, err := conn.ExecContext(ctx, statement); err != nil {
+				return fmt.Errorf("script: %w", err)
+			}
+		}
+		return nil
+	}
+}
+
+func transaction(statements ...string) step {
+	return func(ctx context.Context, db *sql.DB) error {
+		tx, err := db.BeginTx(ctx, nil)
+		if err != nil {
+			return err
+		}
+		defer func() { _ = tx.Rollback() }()
+		if _, err := tx.ExecContext(ctx, strings.Join(statements, ";")); err != nil {
+			return fmt.Errorf("transaction: %w", err)
+		}
+		return tx.Commit()
+	}
+}
+
+// start runs a migration with a new name in the background.
+func start(ctx context.Context, address string, steps ...step) (file string, done chan error) {
+	file, done = rand.Text()+".sql", make(chan error, 1)
+	steps = append([]step{script("-- migration: " + file)}, steps...)
+	go func() {
+		done <- sqldb.Migrate(ctx, address, func(ctx context.Context, db *sql.DB) error {
+			for _, run := range steps {
+				if err := run(ctx, db); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+	}()
+	return file, done
+}
+
+// forgetTransaction creates the tables, and returns an open transaction that has written to products.
+func forgetTransaction(t *testing.T, address string) (*sql.DB, *sql.Tx) {
+	db := open(t, address).DB
+	must(t, script(createTables)(t.Context(), db))
+	return db, begin(t, db, addProduct)
+}
+
+func behindPgBouncer(t *testing.T) string {
+	proxy, err := pgx.ParseConfig(servertest.PgBouncer(t, emptyPostgres(t)))
+	must(t, err)
+	return fmt.Sprintf("postgres://%s@%s:%d/%s?sslmode=disable&default_query_exec_mode=exec", proxy.User, proxy.Host, proxy.Port, proxy.Database)
+}
+
+func TestMigrationGivesWayToWritersAndProblemsNamesIt(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		database func(*testing.T) string
+		apply    step
+	}{
+		"in a transaction": {emptyPostgres, transaction(noteRun, addReference)},
+		"without one":      {emptyPostgres, script(noteRun, addReference)},
+		"behind PgBouncer": {behindPgBouncer, transaction(noteRun, addReference)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			address := c.database(t)
+			db, blocker := forgetTransaction(t, address)
+			var pid int
+			must(t, blocker.QueryRow(`SELECT pg_backend_pid() -- private`).Scan(&pid))
+			lock := fmt.Sprintf("a lock on products of the session with pid %d,", pid)
+			file, done := start(t.Context(), address, c.apply)
+			logs.await(t, waits+file+` blocker="`+lock)
+
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+			defer cancel()
+			must(t, script(`INSERT INTO products VALUES (2)`)(ctx, db))
+			logs.await(t, gaveWay+file)
+			time.Sleep(time.Second) // into the pause
+			if out := problems(t, address); !strings.Contains(out, file+" waits for "+lock) || strings.Contains(out, "private") {
+				t.Errorf("problems prints:\n%s", out)
+			}
+
+			must(t, blocker.Commit())
+			must(t, <-done)
+			if runs := count(t, db, "runs"); runs != 1 || count(t, db, "invoices") != 0 {
+				t.Errorf("the first statement has run %d times", runs)
+			}
+			await(t, "the problem is gone", func() bool { return !strings.Contains(problems(t, address), "migrat") })
+			for range 6 { // each connection of PgBouncer
+				if count(t, db, `pg_settings WHERE name = 'lock_timeout' AND setting = '1500'`) > 0 {
+					t.Error("another client has the limit of the migration")
+				}
+			}
+			if logs.has("private") {
+				t.Error("the log quotes a statement")
+			}
+		})
+	}
+}
+
+func TestWhatCannotBeRepeatedWaits(t *testing.T) {
+	t.Parallel()
+	for name, steps := range map[string][]step{
+		"concurrent index":     {script(noteRun, addIndex)},
+		"BEGIN of a script":    {script("BEGIN", noteRun, addReference, "COMMIT")},
+		"COMMIT within a text": {script("BEGIN;" + noteRun + ";COMMIT;" + addReference)},
+		"second transaction":   {transaction(noteRun), transaction(addReference)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			address := emptyPostgres(t)
+			db, blocker := forgetTransaction(t, address)
+			file, done := start(t.Context(), address, steps...)
+			logs.await(t, waits+file)
+			time.Sleep(1600 * time.Millisecond) // longer than the limit
+			must(t, blocker.Commit())
+			must(t, <-done)
+			invalid := count(t, db, `pg_index WHERE indrelid = 'products'::regclass AND NOT indisvalid`)
+			if runs := count(t, db, "runs"); runs != 1 || invalid > 0 || logs.has(gaveWay+file) {
+				t.Errorf("%d runs, %d invalid indexes, gave way: %t", runs, invalid, logs.has(gaveWay+file))
+			}
+		})
+	}
+}
+
+// A second attempt would take the invalid index of the first one for finished.
+func TestConcurrentIndexWithItsOwnLimitIsNotRepeated(t *testing.T) {
+	t.Parallel()
+	address := emptyPostgres(t)
+	forgetTransaction(t, address)
+	wantError(t, sqldb.Migrate(t.Context(), address, script(`SET lock_timeout = 100`, addIndex)), "lock timeout")
+}
+
+func TestWaitingMigrationEndsWithItsContext(t *testing.T) {
+	t.Parallel()
+	address := emptyPostgres(t)
+	forgetTransaction(t, address)
+	ctx, cancel := context.WithCancel(t.Context())
+	file, done := start(ctx, address, transaction(addReference))
+	logs.await(t, waits+file)
+	cancel()
+	wantError(t, <-done, "canceled")
+	must(t, sqldb.Migrate(t.Context(), address, script()))
+}
+
+func TestMigrateWaitsForTheLockOfAnEarlierStarter(t *testing.T) {
+	t.Parallel()
+	wantWait := func(t *testing.T, address string, lock *sql.Tx) {
+		ctx, cancel := context.WithTimeout(t.Context(), 500*time.Millisecond)
+		defer cancel()
+		if err := sqldb.Migrate(ctx, address, script()); err == nil {
+			t.Errorf("Migrate has returned %v", err)
+		}
+		_, done := start(t.Context(), address)
+		must(t, errors.Join(lock.Rollback(), <-done))
+	}
+	t.Run("SQLite", func(t *testing.T) {
+		file := emptySQLite(t)
+		open(t, file)
+		earlier, err := sql.Open("sqlite", file+".migrating?_txlock=immediate")
+		must(t, err)
+		wantWait(t, file, begin(t, earlier, `SELECT 1`))
+		must(t, earlier.Close())
+	})
+	t.Run("PostgreSQL", func(t *testing.T) {
+		address := emptyPostgres(t)
+		lock := begin(t, open(t, address).DB, `SELECT pg_advisory_xact_lock(7461820395)`)
+		if out := problems(t, address); !strings.Contains(out, "a process is migrating the database") {
+			t.Errorf("problems prints:\n%s", out)
+		}
+		wantWait(t, address, lock)
+	})
+}
+
+func TestSQLiteMigrationWaitsForAWriterAndCommandsNameIt(t *testing.T) {
+	t.Parallel()
+	address := emptySQLite(t)
+	db, blocker := forgetTransaction(t, address)
+	file, done := start(t.Context(), address, transaction(addReference))
+	logs.await(t, waits+file)
+	existing, err := sqldb.OpenExisting(t.Context(), address)
+	must(t, err)
+	logs.await(t, "the migration "+file+" waits for the write lock")
+	must(t, errors.Join(existing.Close(), blocker.Commit(), <-done))
+	count(t, db, "invoices")
+}
+
+func TestSQLiteMigrationThatBreaksAForeignKeyFails(t *testing.T) {
+	t.Parallel()
+	file := emptySQLite(t)
+	db := open(t, file).DB
+	must(t, sqldb.Migrate(t.Context(), file, transaction(createTables, addProduct, addReference, `INSERT INTO invoices (product) VALUES (1)`)))
+	wantError(t, script(`DELETE FROM products`)(t.Context(), db), "FOREIGN KEY")
+
+	wantError(t, sqldb.Migrate(t.Context(), file, transaction(`DELETE FROM products`)), "missing row of products")
+	if count(t, db, "products") != 1 {
+		t.Error("the transaction has committed")
+	}
+	wantError(t, sqldb.Migrate(t.Context(), file, script(`DELETE FROM products`)), "missing row of products")
+	must(t, sqldb.Migrate(t.Context(), file, script())) // a start without migrations reads no table
+}
