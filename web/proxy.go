@@ -1,9 +1,11 @@
 package web
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"net/netip"
+	"regexp"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/realtime"
@@ -19,24 +21,29 @@ const privateNetworks = "127.0.0.0/8 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100
 //     Private networks are always trusted, so without any variable the function is like realtime.ClientAddress.
 //   - FLY_APP_NAME, which Fly.io sets, makes it trust the proxy of that platform too.
 //   - CLIENT_IP_HEADER names a header that has the visitor's address, and replaces the other two. Set it only if no request can bypass
-//     the proxy that overwrites this header.
+//     the proxy that overwrites this header. The header is read like X-Forwarded-For, so it may have a port or a list. If it has no
+//     address, the function is like realtime.ClientAddress.
 //
-// The function returns "" if a proxy hides the address, and the /64 network for IPv6.
+// The function returns "" if a proxy hides the address, and the /64 network for IPv6. An error names the variable that is malformed.
 func ClientAddress(getenv func(string) string) (func(*http.Request) string, error) {
-	if header := getenv("CLIENT_IP_HEADER"); header != "" {
-		return addressInHeader(header), nil
+	if setting := strings.TrimSpace(getenv("CLIENT_IP_HEADER")); setting != "" {
+		name := strings.TrimRight(setting, ": ")
+		if !isAddressHeader(name) {
+			return nil, fmt.Errorf("CLIENT_IP_HEADER is %q, which is not the name of one header with a plain address, like CF-Connecting-IP", setting)
+		}
+		return addressInHeader(name), nil
 	}
 	trusted := strings.ReplaceAll(getenv("TRUSTED_PROXIES"), ",", " ")
 	var proxies []netip.Prefix
 	for text := range strings.FieldsSeq(privateNetworks + " " + trusted) {
-		network, err := parseNetwork(text)
-		if err != nil {
+		network := parseNetwork(text)
+		if !network.IsValid() {
 			return nil, fmt.Errorf("TRUSTED_PROXIES contains %q, which is not an address or a network like 203.0.113.0/24", text)
 		}
 		proxies = append(proxies, network)
 	}
 	find := realtime.AddressBehind(proxies...)
-	if getenv("FLY_APP_NAME") != "" {
+	if strings.TrimSpace(getenv("FLY_APP_NAME")) != "" {
 		return func(r *http.Request) string { return find(beforeFly(r)) }, nil
 	}
 	return find, nil
@@ -53,24 +60,33 @@ func beforeFly(r *http.Request) *http.Request {
 	return &http.Request{RemoteAddr: peer, Header: http.Header{"X-Forwarded-For": forwarded[:len(forwarded)-1]}}
 }
 
-func parseNetwork(text string) (netip.Prefix, error) {
-	if addr, err := netip.ParseAddr(text); err == nil {
-		return addr.Prefix(addr.BitLen())
+// parseNetwork reads a network or one address. The result is invalid for any other text.
+func parseNetwork(text string) netip.Prefix {
+	network, err := netip.ParsePrefix(text)
+	if err != nil {
+		addr, _ := netip.ParseAddr(text) // zero after an error
+		network = netip.PrefixFrom(addr, addr.BitLen())
 	}
-	return netip.ParsePrefix(text)
+	if network.Addr().Is4In6() { // the addresses of requests are compared as IPv4, so ::ffff:192.0.2.1 would match none
+		return netip.PrefixFrom(network.Addr().Unmap(), network.Bits()-96)
+	}
+	return network
+}
+
+// headerName is stricter than HTTP, which also allows 'X-Real-IP' with its quotes, $remote_addr and 192.0.2.1.
+var headerName = regexp.MustCompile(`^[A-Za-z][\w-]*$`)
+
+// isAddressHeader reports whether a header with this name can have a plain address. Forwarded has a syntax of its own, and
+// HTTP_X_REAL_IP is what CGI calls X-Real-IP.
+func isAddressHeader(name string) bool {
+	upper := strings.ToUpper(name)
+	return headerName.MatchString(name) && upper != "FORWARDED" && !strings.HasPrefix(upper, "HTTP_")
 }
 
 // addressInHeader returns a function that trusts a header, which the proxy must set in every request.
 func addressInHeader(name string) func(*http.Request) string {
 	return func(r *http.Request) string {
-		addr, err := netip.ParseAddr(r.Header.Get(name))
-		if err != nil {
-			return realtime.ClientAddress(r)
-		}
-		addr = addr.Unmap()
-		if addr.Is6() {
-			return netip.PrefixFrom(addr, 64).Masked().String() // one visitor has all addresses of such a network
-		}
-		return addr.String()
+		fromLocalProxy := &http.Request{RemoteAddr: "127.0.0.1", Header: http.Header{"X-Forwarded-For": r.Header.Values(name)}}
+		return cmp.Or(realtime.ClientAddress(fromLocalProxy), realtime.ClientAddress(r))
 	}
 }

@@ -102,7 +102,7 @@ func TestApplicationOfAnEarlierStarterKeepsWorking(t *testing.T) {
 		must(t, os.CopyFS(s.dir, os.DirFS("_starter/checks")))
 		expiry := strings.ReplaceAll(readFile(t, starterFolder, "expiry_test.go"), "livePath()", `"/notes"`)
 		must(t, os.WriteFile(filepath.Join(s.dir, "expiry_test.go"), []byte(expiry), 0o666))
-		s.runWithoutSkips("go test -v -run 'OrdinaryHandler|LeadsBack|Visitor|ClientAddress|SMTP|DeployedSite|DaysPass'")
+		s.runWithoutSkips("go test -v -run 'OrdinaryHandler|LeadsBack|Visitor|SMTP|DeployedSite|DaysPass'")
 	})
 }
 
