@@ -20,7 +20,7 @@ import (
 func (a *app) serveMetrics() (*http.Server, error) {
 	listener, err := net.Listen("tcp", a.config.metricsAddr)
 	if err != nil {
-		return nil, fmt.Errorf("listen on METRICS_ADDR, which is an address like 127.0.0.1:9090: %w", err)
+		return nil, fmt.Errorf("listen on METRICS_ADDR, which is an address like 127.0.0.1:9464: %w", err)
 	}
 	a.metrics.ReadStatus(10*time.Second, func(ctx context.Context) (runtime.Status, error) {
 		return a.rt.Admin().Status(withUser(ctx, User{Admin: true}))

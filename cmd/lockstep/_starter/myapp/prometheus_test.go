@@ -1,0 +1,40 @@
+package main
+
+import (
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"testing"
+)
+
+func TestPrometheusGetsTheFiguresOfLockstepAndGo(t *testing.T) {
+	s := openSite(t)
+	s.config.metricsAddr = "127.0.0.1:0"
+	server, err := s.serveMetrics()
+	must(t, err)
+	defer func() { must(t, server.Close()) }()
+	s.Visitor().Get("/register").Form("main form").Fill("email", "ada@example.com").Submit()
+
+	response, err := http.Get("http://" + server.Addr + "/metrics")
+	must(t, err)
+	figures, err := io.ReadAll(response.Body)
+	must(t, err)
+	must(t, response.Body.Close())
+	for _, line := range []string{"lockstep_form_requests_total{", "lockstep_status_up 1", "go_goroutines "} {
+		if !strings.Contains(string(figures), "\n"+line) {
+			t.Errorf("no line of the metrics begins with %q:\n%s", line, figures)
+		}
+	}
+}
+
+func TestBusyPortForPrometheusIsReported(t *testing.T) {
+	other, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	defer func() { must(t, other.Close()) }()
+	s := openSite(t)
+	s.config.metricsAddr = other.Addr().String()
+	if _, err := s.serveMetrics(); err == nil || !strings.Contains(err.Error(), "METRICS_ADDR") {
+		t.Errorf("the error is %v, want one that names METRICS_ADDR", err)
+	}
+}
