@@ -10,9 +10,7 @@ import (
 	"log"
 	"net/url"
 	"os"
-	"os/signal"
 	"strings"
-	"syscall"
 
 	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store"
@@ -26,8 +24,7 @@ func main() {
 	api := flag.String("api", "", "address of a server with the chat API of OpenAI, up to /v1; its key is read from ASSISTANT_API_KEY")
 	name := flag.String("model", "", "name of the model on that server")
 	flag.Parse()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop) // a second Ctrl+C ends the program at once
+	ctx := runtime.ShutdownContext()
 
 	model, err := chooseModel(*api, *name)
 	check(err)

@@ -2,12 +2,9 @@
 package main
 
 import (
-	"context"
 	"database/sql"
 	"flag"
 	"log"
-	"os"
-	"os/signal"
 
 	"github.com/alexedwards/scs/sqlite3store"
 
@@ -24,8 +21,7 @@ CREATE TABLE IF NOT EXISTS page_key AS SELECT randomblob(32) AS key;`
 func main() {
 	addr := flag.String("addr", "127.0.0.1:8080", "address to listen on")
 	flag.Parse()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
-	context.AfterFunc(ctx, stop) // a second Ctrl+C ends the program at once
+	ctx := runtime.ShutdownContext()
 	db, err := sql.Open("sqlite", "board.db?_pragma=busy_timeout(5000)")
 	check(err)
 	store, err := sqlite.New(ctx, db, sqlite.Config{})

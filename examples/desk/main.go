@@ -8,8 +8,6 @@ import (
 	"flag"
 	"log"
 	"net/http"
-	"os"
-	"os/signal"
 	"slices"
 
 	"github.com/alexedwards/scs/v2"
@@ -28,7 +26,7 @@ func main() {
 	addr := flag.String("addr", "127.0.0.1:8080", "address to listen on")
 	database := flag.String("db", "desk.db", "a SQLite file, or postgres://user@host/database")
 	flag.Parse()
-	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt)
+	ctx := runtime.ShutdownContext()
 	st, err := openStore(ctx, *database)
 	check(err)
 	defer st.Close()

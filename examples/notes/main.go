@@ -2,11 +2,8 @@
 package main
 
 import (
-	"context"
 	"log"
 	"net/http"
-	"os"
-	"os/signal"
 	"slices"
 
 	"github.com/go-chi/chi/v5"
@@ -18,7 +15,7 @@ import (
 )
 
 func main() {
-	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt) // ends the program properly after Ctrl+C
+	ctx := runtime.ShutdownContext() // ends the program properly after Ctrl+C
 	db, err := sqlite.Open(ctx, "notes.db")
 	check(err)
 	rt, err := runtime.Open(ctx, db, runtime.Config{Types: []actors.AnyType{Boards}, Policy: policy})

@@ -2,12 +2,10 @@
 package main
 
 import (
-	"context"
 	"flag"
 	"log"
 	"net/http"
 	"os"
-	"os/signal"
 	"time"
 
 	"github.com/a-h/templ"
@@ -24,8 +22,7 @@ import (
 func main() {
 	addr := flag.String("addr", "127.0.0.1:8080", "address to listen on")
 	flag.Parse()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
-	context.AfterFunc(ctx, stop) // a second Ctrl+C ends the program at once
+	ctx := runtime.ShutdownContext()
 	db, err := sqlite.Open(ctx, "purchases.db")
 	check(err)
 	rt, err := runtime.Open(ctx, db, config(time.Second))

@@ -3,19 +3,17 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"flag"
 	"log"
 	"net/http"
 	"os"
-	"os/signal"
-	"syscall"
 	"time"
 
 	"github.com/a-h/templ"
 	"github.com/gin-gonic/gin"
 
+	"github.com/lockstep-go/lockstep/runtime"
 	"github.com/lockstep-go/lockstep/runtime/store/postgres"
 )
 
@@ -28,8 +26,7 @@ func main() {
 }
 
 func run(address, dsn string) (err error) {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
+	ctx := runtime.ShutdownContext()
 	if err := openDatabase(ctx, dsn); err != nil { // GORM and goose, as before
 		return err
 	}
