@@ -23,11 +23,15 @@ func main() {
 	addr := flag.String("addr", "127.0.0.1:8080", "address to listen on")
 	flag.Parse()
 	ctx := runtime.ShutdownContext()
-	db, err := sqlite.Open(ctx, "purchases.db")
+	isCommand := flag.Arg(0) == "admin"
+	if isCommand && flag.Arg(1) == "help" {
+		os.Exit(admin.Command(ctx, nil, flag.Args()[1:], os.Stdout, os.Stderr))
+	}
+	db, err := sqlite.Open(ctx, "purchases.db", sqlite.Config{NoUpgrade: isCommand})
 	check(err)
 	rt, err := runtime.Open(ctx, db, config(time.Second))
 	check(err)
-	if flag.Arg(0) == "admin" { // such as: go run ./examples/purchases admin runs
+	if isCommand { // such as: go run ./examples/purchases admin runs
 		code := admin.Command(actors.AsServer(ctx), rt, flag.Args()[1:], os.Stdout, os.Stderr)
 		check(rt.Close())
 		os.Exit(code)

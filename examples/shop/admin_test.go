@@ -92,6 +92,9 @@ func TestAdminCommandsWorkWithAndWithoutARunningShop(t *testing.T) {
 	k.Kill()
 	k.says(0, []string{"doctor"}, "pass  database")
 	k.says(0, []string{"status"}, "sqlite, its clock says")
+
+	k.says(0, []string{"triggers", "--drop"}, "dropped triggers on")
+	k.says(0, []string{"doctor"}, "these tables have no triggers")
 }
 
 func TestAdminDoesNotCreateADatabase(t *testing.T) {

@@ -210,6 +210,9 @@ func runtimeConfig(payments *PaymentClient, log *slog.Logger) runtime.Config {
 // runAdmin runs an operator's command on the shop's database and returns its exit code. Anyone who can run this program on the
 // database file is an operator. A request from the network never is.
 func runAdmin(ctx context.Context, cfg config, out, problems io.Writer, log *slog.Logger) (code int, err error) {
+	if len(cfg.admin) == 0 || cfg.admin[0] == "help" {
+		return admin.Command(ctx, nil, cfg.admin, out, problems), nil
+	}
 	path, err := cfg.databasePath()
 	if err != nil {
 		return 0, err
@@ -222,13 +225,15 @@ func runAdmin(ctx context.Context, cfg config, out, problems io.Writer, log *slo
 	} else if err != nil {
 		return 0, err
 	}
-	store, err := sqlite.Open(ctx, path)
+	store, err := sqlite.Open(ctx, path, sqlite.Config{NoUpgrade: true})
 	if err != nil {
 		return 0, fmt.Errorf("open database: %w", err)
 	}
 	defer store.Close()
 	// This runtime is never run, so it performs no effects and needs no address of the payment service.
-	rt, err := runtime.Open(ctx, store, runtimeConfig(newPaymentClient("", ""), log))
+	settings := runtimeConfig(newPaymentClient("", ""), log)
+	settings.InstallTriggers = false // a command leaves the schema as it is
+	rt, err := runtime.Open(ctx, store, settings)
 	if err != nil {
 		return 0, fmt.Errorf("open runtime: %w", err)
 	}

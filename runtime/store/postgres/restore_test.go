@@ -69,6 +69,10 @@ func TestQ17_OpenRepairsTheTriggerFunctionsOfRelease05OrDoctorPrintsTheSQL(t *te
 	wantRepaired(o.dsn + " role=" + program)
 
 	installAsRelease05()
+	open(t, o.dsn, postgres.Config{Schema: o.cfg.Schema, NoUpgrade: true})
+	if writeAsInARestore(s) == nil {
+		t.Error("a store with NoUpgrade has replaced the functions")
+	}
 	wantRepaired(o.dsn)
 
 	installAsRelease05()
