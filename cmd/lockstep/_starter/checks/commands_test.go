@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 )
 
@@ -126,6 +127,15 @@ func TestMigrationThatArrivesLateIsApplied(t *testing.T) {
 	must(t, migrate(t.Context(), address, withMigrations(t, "", later)))
 	must(t, migrate(t.Context(), address, withMigrations(t, "-- +goose Up\nCREATE TABLE tags (name text);", later)))
 	want(t, "both tables", s.count("tags, colors"), 0)
+}
+
+func TestMigrationsRunInTheOrderOfTheirNumbersAndNotOfTheirNames(t *testing.T) {
+	files := withMigrations(t, "-- +goose Up\nCREATE TABLE tags (name text);").(fstest.MapFS)
+	files["migrations/20270102150405_color.sql"] = &fstest.MapFile{Data: []byte("-- +goose Up\nALTER TABLE tags ADD COLUMN color text;")}
+	address := emptyDatabase(t)
+	s := stoppedSite(t, address)
+	must(t, migrate(t.Context(), address, files))
+	want(t, "the new column", s.count("tags WHERE color = ''"), 0)
 }
 
 func TestSQLiteMigrationWithoutATransactionThatBreaksAForeignKeyFailsAtEachStart(t *testing.T) {
