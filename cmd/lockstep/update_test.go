@@ -74,6 +74,14 @@ func TestUpdateBringsApplicationsOf05ToTodaysStarter(t *testing.T) {
 	}
 }
 
+func TestUpdateRefusesAnotherStarterThanThatOfGoMod(t *testing.T) {
+	release := releasetest.Tree(t, releasetest.Release05)
+	t.Chdir(release)
+	if err := run(t.Context(), []string{"update", "--dry-run"}, t.Output(), t.Output()); err == nil || !strings.Contains(err.Error(), "another starter") {
+		t.Errorf("the error is %v", err)
+	}
+}
+
 // applicationOfRelease returns a shell in a committed application that a release's own command has made, with the features of some
 // "generate" commands. Its go.mod then gets this Lockstep, as with "go get".
 func applicationOfRelease(t *testing.T, release, modulePath string, features ...string) *shell {

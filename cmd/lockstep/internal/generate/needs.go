@@ -72,7 +72,7 @@ func (app *application) howToGet(today fs.FS) string {
 	if errors.Is(err, starter.ErrUnknown) {
 		return fmt.Sprintf(`"go tool lockstep new %s ../next" creates them, and Lockstep's docs/reference/generate.md has the steps`, app.module)
 	}
-	if latest, err := starter.Load(today); err == nil && own.Equal(latest) {
+	if latest, err := starter.Load(today); err == nil && own.Revision >= latest.Revision {
 		return fmt.Sprintf(`They were deleted or renamed. "go tool lockstep new %s ../next" creates files from which you can copy them`, app.module)
 	}
 	return `The application has an earlier starter. Run "go tool lockstep update" first`

@@ -15,8 +15,9 @@ import (
 // RecordFile is the file in which an application keeps the starter that it has got. Each later release must be able to read it.
 //
 // It is a zip archive, because a search and replace over the whole application would change a text file too, and the next update would
-// then undo that replacement. Its name has no ".zip", which many developers let Git ignore.
-const RecordFile = ".lockstep-starter"
+// then undo that replacement. Its name has no ".zip", which many developers let Git ignore. Its folder has a .gitattributes, which
+// overrides a rule such as "* text".
+const RecordFile = ".lockstep/starter"
 
 // The entries of a record.
 const (

@@ -26,6 +26,9 @@ const (
 	Module = "example.com/" + Name
 )
 
+// revision orders the starters, so that an update never goes back. A test says when to raise it. The starter of 0.5 has revision 0.
+const revision = 1
+
 // requires has the versions with which the starter is tested, of the modules that it imports. The next version of go-mail needs a later
 // Go than Lockstep does, and that of goose raises modernc.org/libc beyond the version that the SQLite driver asks for.
 var requires = map[string]string{
@@ -43,6 +46,7 @@ var requires = map[string]string{
 
 // Starter is one version of the starter. Its JSON is stored in records.
 type Starter struct {
+	Revision int               `json:"revision"`
 	Files    map[string][]byte `json:"-"`        // by their paths with slashes, without the code of templates
 	Requires map[string]string `json:"requires"` // versions by module path
 	Repairs  []Repair          `json:"repairs"`  // all that it has got since 0.5, the oldest first
@@ -51,7 +55,7 @@ type Starter struct {
 // Load returns today's starter, whose folder is files.
 func Load(files fs.FS) (Starter, error) {
 	contents, err := readFiles(files)
-	return Starter{Files: contents, Requires: requires, Repairs: repairs}, err
+	return Starter{Revision: revision, Files: contents, Requires: requires, Repairs: repairs}, err
 }
 
 func readFiles(files fs.FS) (map[string][]byte, error) {
@@ -67,9 +71,10 @@ func readFiles(files fs.FS) (map[string][]byte, error) {
 	return contents, err
 }
 
-// Equal reports whether an application of one starter needs nothing from the other.
+// Equal reports whether two starters are the same.
 func (s Starter) Equal(other Starter) bool {
-	return maps.EqualFunc(s.Files, other.Files, bytes.Equal) && maps.Equal(s.Requires, other.Requires) && len(s.Repairs) == len(other.Repairs)
+	return s.Revision == other.Revision && len(s.Repairs) == len(other.Repairs) &&
+		maps.EqualFunc(s.Files, other.Files, bytes.Equal) && maps.Equal(s.Requires, other.Requires)
 }
 
 // Render returns the files for an application with a module path. It also renders the starters of records, so what it replaces in them

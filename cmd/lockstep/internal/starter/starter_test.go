@@ -2,7 +2,9 @@ package starter
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -53,19 +55,34 @@ func TestRecordHasTheWholeStarterAndAlwaysTheSameBytes(t *testing.T) {
 	}
 }
 
-func TestMigrationsOfAReleaseStayAndNewOnesHaveTimes(t *testing.T) {
-	released, today := load(t, releasetest.Tree(t, releasetest.Release05)), load(t, checkout)
-	for name, content := range released.Files {
-		if strings.HasPrefix(name, "migrations/") && !bytes.Equal(content, today.Files[name]) {
-			t.Errorf("%s has changed, and no application will get that change: add a migration", name)
-		}
+func digest(content []byte) string { return fmt.Sprintf("%.6x", sha256.Sum256(content)) }
+
+// revisions has the digest of each revision of the starter, from 1.
+var revisions = []string{"189e0a74d6e9"}
+
+func TestChangedStarterHasANewRevision(t *testing.T) {
+	today := load(t, checkout)
+	if got := digest(fmt.Append(nil, today.Files, today.Requires, today.Repairs)); len(revisions) != revision || revisions[revision-1] != got {
+		t.Errorf("the starter has changed: raise revision, and append %q to revisions. Does the change belong into repairs?", got)
 	}
-	for name := range today.Files {
+}
+
+func TestMigrationsStayAndNewOnesHaveTimes(t *testing.T) {
+	landed := map[string]string{"001_accounts.sql": "09852d8fa5c2", "002_notes.sql": "cbe709b5efe6"}
+	found := map[string]string{}
+	for name, content := range load(t, checkout).Files {
 		base, isMigration := strings.CutPrefix(name, "migrations/")
+		if !isMigration {
+			continue
+		}
+		found[base] = digest(content)
 		number, _, _ := strings.Cut(base, "_")
-		if _, err := time.Parse("20060102150405", number); isMigration && released.Files[name] == nil && err != nil {
+		if _, err := time.Parse("20060102150405", number); err != nil && number > "002" {
 			t.Errorf("%s needs a time as its number, because applications have taken the small ones", name)
 		}
+	}
+	if !maps.Equal(found, landed) {
+		t.Errorf("the migrations are %v: list a new one here, but change none, because no application would get that change", found)
 	}
 }
 

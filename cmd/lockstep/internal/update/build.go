@@ -52,7 +52,7 @@ func (app *application) build(ctx context.Context) error {
 	if err == nil && app.has("vendor/modules.txt") {
 		err = app.runGo(ctx, "mod", "vendor")
 	}
-	if err := errors.Join(err, app.git.stageModules(context.WithoutCancel(ctx))); err != nil {
+	if err := errors.Join(err, app.git.add(context.WithoutCancel(ctx), moduleFiles)); err != nil {
 		return err
 	}
 	if err := app.runGo(ctx, "build", "-o", os.DevNull, "./..."); err != nil {

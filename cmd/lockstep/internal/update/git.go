@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
@@ -19,6 +20,9 @@ const (
 	oldLabel = "old starter"
 	newLabel = "new starter"
 )
+
+// moduleFiles are what the go command changes.
+var moduleFiles = []string{"go.mod", "go.sum", "vendor"}
 
 // repository runs Git in the application's folder. That may be a part of a larger repository, whose other files it leaves alone.
 type repository struct {
@@ -38,9 +42,9 @@ func (r repository) check(ctx context.Context) error {
 	return nil
 }
 
-// checkCommitted returns an error if the folder has other changes than those of "go get".
+// checkCommitted returns an error if the folder has other changes than those of an upgrade of modules.
 func (r repository) checkCommitted(ctx context.Context) error {
-	status, err := r.run(ctx, nil, "status", "--porcelain", "--untracked-files=normal", "--", ".", ":!go.mod", ":!go.sum")
+	status, err := r.run(ctx, nil, "status", "--porcelain", "--untracked-files=normal", "--", ".", ":!go.mod", ":!go.sum", ":!vendor")
 	if err != nil || status == "" {
 		return err
 	}
@@ -58,9 +62,10 @@ func (r repository) regularFiles(ctx context.Context) (map[string]bool, error) {
 	return files, err
 }
 
-// filesWithLine returns the files in which a line begins with a text.
-func (r repository) filesWithLine(ctx context.Context, text string) ([]string, error) {
-	names, err := r.run(ctx, nil, "grep", "--files-with-matches", "--no-color", "-z", "-e", "^"+text, "--", ".", ":!vendor")
+// filesWithMarkers returns the files that have a conflict of an update.
+func (r repository) filesWithMarkers(ctx context.Context) ([]string, error) {
+	const marker = "^>>>>>>> (" + newLabel + "|theirs)" // "git checkout --conflict" writes the second label
+	names, err := r.run(ctx, nil, "grep", "--files-with-matches", "--no-color", "-z", "-E", marker, "--", ".", ":!vendor")
 	if exitCode(err) == 1 {
 		return nil, nil
 	}
@@ -92,11 +97,15 @@ func (r repository) mergeFile(ctx context.Context, v versions) (content []byte, 
 
 // stage puts the update into the index as "git merge" would. So a commit or an undo cannot separate the record from the files, Git refuses
 // to commit a conflict, and editors offer their tools for merges.
-func (r repository) stage(ctx context.Context, conflicts []change) error {
-	if _, err := r.run(ctx, nil, "add", "--all", "."); err != nil {
+func (r repository) stage(ctx context.Context, files []file, conflicts []change) error {
+	paths := slices.Clone(moduleFiles)
+	for _, f := range files {
+		paths = append(paths, f.name)
+	}
+	if err := r.add(ctx, paths); err != nil {
 		return err
 	}
-	if _, err := r.run(ctx, nil, "add", "--force", starter.RecordFile); err != nil { // a pattern such as ".*" may ignore it
+	if _, err := r.run(ctx, nil, "add", "--force", filepath.Dir(starter.RecordFile)); err != nil { // a pattern such as ".*" may ignore it
 		return err
 	}
 	for _, c := range conflicts {
@@ -130,9 +139,9 @@ func (r repository) markUnmerged(ctx context.Context, c change) error {
 	return err
 }
 
-// stageModules stages what the go command has changed.
-func (r repository) stageModules(ctx context.Context) error {
-	names, err := r.run(ctx, nil, "ls-files", "--modified", "--others", "--exclude-standard", "-z", "--", "go.mod", "go.sum", "vendor")
+// add stages the changes of files and folders. Unlike "git add", it accepts those that are missing or ignored.
+func (r repository) add(ctx context.Context, paths []string) error {
+	names, err := r.run(ctx, nil, append([]string{"ls-files", "--modified", "--others", "--exclude-standard", "-z", "--"}, paths...)...)
 	if err != nil {
 		return err
 	}

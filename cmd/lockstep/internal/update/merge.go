@@ -13,17 +13,24 @@ import (
 
 // merge returns a text with the changes of both sides. Unless it is clean, it has Git's markers.
 func merge(ctx context.Context, git repository, name string, v versions) (content []byte, isClean bool, err error) {
-	if strings.HasSuffix(name, ".go") {
-		// After one new field, gofmt aligns all lines of the struct again. Git would take each of them for a change.
-		content, isClean, err = git.mergeFile(ctx, versions{old: unaligned(v.old), own: unaligned(v.own), next: unaligned(v.next)})
+	content, isClean, err = git.mergeFile(ctx, v)
+	if err != nil || !strings.HasSuffix(name, ".go") {
+		return content, isClean, err
+	}
+	if !isClean {
+		// After one new field, gofmt aligns all lines of the struct again, and Git takes each of them for a change.
+		other, isOtherClean, err := git.mergeFile(ctx, versions{old: unaligned(v.old), own: unaligned(v.own), next: unaligned(v.next)})
 		if err != nil {
 			return nil, false, err
 		}
-		if formatted, err := format.Source(content); isClean && err == nil {
-			return formatted, true, nil
+		if bytes.Count(other, []byte("\n")) < bytes.Count(content, []byte("\n")) { // its conflicts are fewer or smaller
+			content, isClean = other, isOtherClean
 		}
 	}
-	return git.mergeFile(ctx, v)
+	if formatted, err := format.Source(content); err == nil { // otherwise the markers or the compiler show the cause
+		content = formatted
+	}
+	return content, isClean, nil
 }
 
 // unaligned returns Go code with at most one space before each token. Strings and comments keep their spaces.

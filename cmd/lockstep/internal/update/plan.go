@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"path"
 	"slices"
 	"strings"
 
@@ -14,16 +13,14 @@ import (
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
 )
 
-// moves has the places to which the manual tells developers to move a file of the starter.
-var moves = map[string]string{"assets/app.css": "styles/starter.css"} // docs/guide/tailwind.md
-
 // plan is all that an update does.
 type plan struct {
 	changes  []change
 	requires []string // arguments for "go get"
 	repairs  []starter.Repair
-	record   []byte
 	isFirst  bool // the application has no record yet
+	// result is for the record. It has the old version of each skipped file, so a file that returns still gets its changes.
+	result starter.Starter
 }
 
 // outcome is the word with which the output names a change.
@@ -66,10 +63,6 @@ func (app *application) plan(ctx context.Context, old, today starter.Starter) (p
 	if err != nil {
 		return plan{}, err
 	}
-	record, err := today.Record()
-	if err != nil {
-		return plan{}, err
-	}
 	module := app.goMod.Module.Mod.Path
 	pl := planner{app: app, old: old.Render(module), next: today.Render(module), tracked: tracked}
 	if err := pl.checkNewNames(); err != nil {
@@ -77,10 +70,11 @@ func (app *application) plan(ctx context.Context, old, today starter.Starter) (p
 	}
 	p := plan{
 		requires: app.newRequirements(old, today),
-		repairs:  today.Repairs[len(old.Repairs):],
-		record:   record,
+		repairs:  today.Repairs[min(len(old.Repairs), len(today.Repairs)):],
+		result:   today,
 		isFirst:  !app.has(starter.RecordFile),
 	}
+	p.result.Files = maps.Clone(today.Files)
 	all := maps.Clone(pl.old)
 	maps.Copy(all, pl.next)
 	for _, source := range slices.Sorted(maps.Keys(all)) {
@@ -91,7 +85,11 @@ func (app *application) plan(ctx context.Context, old, today starter.Starter) (p
 		if c.outcome != unchanged {
 			p.changes = append(p.changes, c)
 		}
+		if c.outcome == skipped {
+			p.result.Files[source] = old.Files[source]
+		}
 	}
+	maps.DeleteFunc(p.result.Files, func(_ string, content []byte) bool { return content == nil })
 	return p, nil
 }
 
@@ -100,7 +98,7 @@ func (app *application) plan(ctx context.Context, old, today starter.Starter) (p
 func (pl planner) checkNewNames() error {
 	var taken []string
 	for name, next := range pl.next {
-		if pl.old[name] != nil || !pl.app.has(name) || isMigration(name) {
+		if pl.old[name] != nil || !pl.app.has(name) || isMigration(name) || pl.isOfDroppedExample(name) {
 			continue
 		}
 		if own, err := os.ReadFile(pl.app.path(name)); err != nil || !bytes.Equal(starter.WithUnixLines(own), next) {
@@ -119,20 +117,20 @@ func (pl planner) checkNewNames() error {
 func (pl planner) planFile(ctx context.Context, source string) (change, error) {
 	c := change{source: source, name: pl.placeOf(source), versions: versions{old: pl.old[source], next: pl.next[source]}}
 	isSame := (c.old == nil) == (c.next == nil) && bytes.Equal(c.old, c.next)
-	if !pl.app.has(c.name) {
-		switch {
-		case c.next == nil:
-			return c, nil
-		case isSame:
-			return c.skip("you have deleted it"), nil
-		case c.old != nil:
-			return c.skip("you have deleted or moved it, and the starter has changed it"), nil
-		case pl.belongsToDeleted(source):
-			return c.skip("it is new, and belongs to files that you have deleted"), nil
-		}
-		return c.write(created, c.next), nil
-	}
+	isMissing := !pl.app.has(c.name)
 	switch {
+	case pl.isOfDroppedExample(source):
+		return c.skip("you have deleted or replaced this example"), nil
+	case isMissing && isSame:
+		return c.skip("you have deleted it"), nil
+	case isMissing && c.next == nil:
+		return c.skip("you have deleted or moved it, and the starter no longer has or uses it"), nil
+	case isMissing && c.old != nil:
+		return c.skip("you have deleted or moved it, and the starter has changed it"), nil
+	case isMissing && pl.isOfDeletedGroup(source):
+		return c.skip("it is new, and belongs to files that you have deleted"), nil
+	case isMissing:
+		return c.write(created, c.next), nil
 	case isSame || c.old == nil:
 		return c, nil
 	case isMigration(source):
@@ -176,40 +174,6 @@ func (pl planner) combine(ctx context.Context, c change) (change, error) {
 	return c.write(conflict, content), nil
 }
 
-func (pl planner) placeOf(source string) string {
-	if place, ok := moves[source]; ok && pl.app.has(place) {
-		return place
-	}
-	return source
-}
-
-// belongsToDeleted reports whether the developer has deleted all files of a new file's feature, or of its folder.
-func (pl planner) belongsToDeleted(source string) bool {
-	for _, groupOf := range []func(string) string{featureOf, path.Dir} {
-		var had, has bool
-		for name := range pl.old {
-			if groupOf(name) == groupOf(source) {
-				had, has = true, has || pl.app.has(pl.placeOf(name))
-			}
-		}
-		if had && !has {
-			return !isMigration(source) // the earlier migrations may have been joined into one
-		}
-	}
-	return false
-}
-
-// featureOf returns "chat" for chat.go, chat.templ and chat_test.go.
-func featureOf(name string) string {
-	folder, base := path.Split(name)
-	if end := strings.IndexAny(base, "._"); end > 0 {
-		return folder + base[:end]
-	}
-	return name
-}
-
-func isMigration(name string) bool { return path.Dir(name) == "migrations" }
-
 func (c change) skip(reason string) change {
 	c.outcome, c.reason = skipped, reason
 	return c
@@ -234,12 +198,13 @@ func (c change) write(o outcome, content []byte) change {
 }
 
 // files returns all that the plan writes. The record is last, so that a killed command does not leave an application that seems updated.
-func (p plan) files() []file {
+func (p plan) files() ([]file, error) {
 	var files []file
 	for _, c := range p.changes {
 		files = append(files, c.writes...)
 	}
-	return append(files, file{starter.RecordFile, p.record})
+	record, err := p.result.Record()
+	return append(files, file{starter.RecordFile, record}), err
 }
 
 func (p plan) conflicts() []change {

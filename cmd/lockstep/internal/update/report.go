@@ -9,9 +9,12 @@ import (
 )
 
 const (
+	// finishCommand ends with the update, which fails if a file that no compiler reads still has markers.
+	finishCommand = "go mod tidy && go fmt ./... && make test && go tool lockstep update && git add ."
+
 	howToResolve = `Edit each place from "<<<<<<< ` + ownLabel + `" to ">>>>>>> ` + newLabel + `", so that it has the changes of both sides`
-	howToFinish  = "When you have corrected that, run: go mod tidy && make test && go fmt ./... && git add . && git commit"
-	howToUndo    = "To return to your last commit, run: git restore --source=HEAD --staged --worktree ."
+	howToFinish  = "When you have corrected that, run this, and commit: " + finishCommand
+	howToUndo    = "To return to your last commit, also in go.mod, run: git restore --source=HEAD --staged --worktree ."
 )
 
 // listChanges returns a line for each file and each requirement.

@@ -5,8 +5,8 @@
 //	go tool lockstep update
 //
 // Each file has three versions: the old one in the application's record, the new one in today's starter, and the developer's own.
-// The command first decides about all files in memory (plan.go), and lets Git merge those that both sides have changed (merge.go). It
-// then writes them, completes go.mod and builds (build.go). Git's index ends as after "git merge" (git.go).
+// The command first decides about all files in memory (plan.go, ownership.go), and lets Git merge those that both sides have changed
+// (merge.go). It then writes them, completes go.mod and builds (build.go). Git's index ends as after "git merge" (git.go).
 //
 // docs/reference/update.md describes the result.
 package update
@@ -65,21 +65,19 @@ func Run(ctx context.Context, folder string, today starter.Starter, args []strin
 	if err := app.checkResolved(ctx); err != nil {
 		return err
 	}
-	if old.Equal(today) {
-		_, err := fmt.Fprintln(stdout, "The application is up to date with the starter of the installed Lockstep.")
-		return err
-	}
-	if !isDryRun {
-		if err := app.git.checkCommitted(ctx); err != nil {
-			return err
-		}
-	}
 	p, err := app.plan(ctx, old, today)
 	if err != nil {
 		return err
 	}
+	if p.result.Equal(old) {
+		_, err := fmt.Fprintln(stdout, "The files are up to date with the starter of the installed Lockstep.")
+		return err
+	}
 	if isDryRun {
 		_, err := fmt.Fprintf(stdout, "%s%s\nThis was a dry run, and nothing has changed.\n", p.listChanges(), p.listRepairs())
+		return err
+	}
+	if err := app.git.checkCommitted(ctx); err != nil {
 		return err
 	}
 	return app.apply(ctx, p, stdout)
@@ -122,15 +120,16 @@ func (app *application) oldStarter(today starter.Starter) (starter.Starter, erro
 	if errors.Is(err, starter.ErrUnknown) {
 		return old, fmt.Errorf("%w: if it comes from an earlier starter, follow Lockstep's docs/reference/upgrading.md", err)
 	}
-	if len(old.Repairs) > len(today.Repairs) {
-		return old, errors.New("the application has a newer starter than the installed Lockstep, and would lose repairs: upgrade Lockstep first")
+	if old.Revision > today.Revision {
+		return old, fmt.Errorf("the application has revision %d of the starter, and would lose repairs with revision %d: upgrade Lockstep first",
+			old.Revision, today.Revision)
 	}
 	return old, err
 }
 
 // checkResolved returns an error if the previous update has left a conflict that is still there.
 func (app *application) checkResolved(ctx context.Context) error {
-	files, err := app.git.filesWithLine(ctx, ">>>>>>> "+newLabel)
+	files, err := app.git.filesWithMarkers(ctx)
 	if err != nil || len(files) == 0 {
 		return err
 	}
@@ -140,13 +139,17 @@ func (app *application) checkResolved(ctx context.Context) error {
 // apply carries out a plan. Once the files are written, it stages them and names the repairs even if a step fails, because a second run
 // does nothing.
 func (app *application) apply(ctx context.Context, p plan, stdout io.Writer) error {
+	files, err := p.files()
+	if err != nil {
+		return err
+	}
 	if err := app.require(ctx, p.requires); err != nil {
 		return fmt.Errorf("nothing has changed, because %w", err)
 	}
-	if err := app.write(p.files()); err != nil {
+	if err := app.write(files); err != nil {
 		return err
 	}
-	problems := []error{p.conflictError(), app.git.stage(context.WithoutCancel(ctx), p.conflicts())}
+	problems := []error{p.conflictError(), app.git.stage(context.WithoutCancel(ctx), files, p.conflicts())}
 	show := func(text string) {
 		_, err := io.WriteString(stdout, text)
 		problems = append(problems, err)
@@ -159,6 +162,6 @@ func (app *application) apply(ctx context.Context, p plan, stdout io.Writer) err
 	if err := errors.Join(problems...); err != nil {
 		return fmt.Errorf("the files are updated, but %w\n\n%s\n%s", err, howToFinish, howToUndo)
 	}
-	_, err := fmt.Fprintf(stdout, "The application builds. Read \"git diff HEAD\", run \"make test\", and commit.\n%s\n", howToUndo)
+	_, err = fmt.Fprintf(stdout, "The application builds. Read \"git diff HEAD\", run \"make test\", and commit.\n%s\n", howToUndo)
 	return err
 }

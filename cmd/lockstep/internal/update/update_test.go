@@ -1,6 +1,7 @@
 package update
 
 import (
+	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -9,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/generate"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 )
 
@@ -164,11 +166,17 @@ func TestEachFileGetsTheChangesOfBothSides(t *testing.T) {
 		"with names":               {texts{"f": "myapp\n"}, nil, texts{"f": "myapp example.com/myapp\n"}, texts{"f": "shop " + module + "\n"}, ""},
 		"deleted":                  {texts{"f": plain}, texts{"f": ""}, texts{"f": withRepair}, texts{"f": ""}, "skipped   f (you have deleted"},
 		"ignored":                  {texts{"f": plain}, texts{".gitignore": "f"}, texts{"f": withRepair}, texts{"f": plain}, "not in Git"},
-		"new in a deleted feature or folder": {
-			old:  texts{"chat.js": plain, "ui/a": plain},
-			own:  texts{"chat.js": "", "ui/a": ""},
-			next: texts{"chat.js": plain, "chat_test.js": plain, "ui/b": plain, "new/c": plain},
-			want: texts{"chat.js": "", "chat_test.js": "", "ui/b": "", "new/c": plain}, output: "skipped   chat_test.js",
+		"new in a deleted example or folder, or among deleted tests": {
+			old:  texts{"chat.go": plain, "ui/a": plain, "a_test.go": plain},
+			own:  texts{"chat.go": "", "ui/a": "", "a_test.go": ""},
+			next: texts{"chat.go": plain, "assets/chatroom.js": plain, "ui/b": plain, "b_test.go": plain, "new/c": plain},
+			want: texts{"chat.go": "", "assets/chatroom.js": "", "ui/b": "", "b_test.go": "", "new/c": plain}, output: "skipped   chat.go",
+		},
+		"migrations that were joined": {
+			old:  texts{"migrations/1_a.sql": plain},
+			own:  texts{"migrations/1_a.sql": "", "migrations/9_all.sql": plain},
+			next: texts{"migrations/1_a.sql": plain, "migrations/20270101000000_c.sql": plain},
+			want: texts{"migrations/1_a.sql": "", "migrations/20270101000000_c.sql": plain},
 		},
 		"moved for Tailwind": {
 			old:  texts{"assets/app.css": plain},
@@ -190,6 +198,7 @@ func TestEachFileGetsTheChangesOfBothSides(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, today := newProject(t, starterOf(c.old), c.own), starterOf(c.next)
+			today.Revision++
 			p.changesNothing(today, "--dry-run", c.output, "OK")
 			p.update(today, "", c.output, "OK")
 			p.want(c.want)
@@ -206,9 +215,10 @@ func TestConflictIsMarkedAndNamedUntilItIsResolved(t *testing.T) {
 		"f":    "a\nb\n<<<<<<< yours\nOWN\n=======\nREPAIR\n>>>>>>> new starter\n",
 		"gone": "<<<<<<< yours\n" + withOwn + "=======\n>>>>>>> new starter\n",
 	})
-	if got, want := p.git("status --short"), "M  .lockstep-starter\nUU f\nUD gone\n"; got != want {
+	if got, want := p.git("status --short"), "M  .lockstep/starter\nUU f\nUD gone\n"; got != want {
 		t.Errorf("Git's status is %q, want %q", got, want)
 	}
+	p.git("checkout --conflict=diff3 f")
 	p.changesNothing(today, "", "FAILED", "still have conflicts of the last update: f, gone")
 
 	p.git("checkout --ours f")
@@ -219,10 +229,10 @@ func TestConflictIsMarkedAndNamedUntilItIsResolved(t *testing.T) {
 }
 
 func TestPrintedCommandUndoesTheUpdateAndNothingElse(t *testing.T) {
-	p := newProject(t, starterOf(texts{"f": plain, "gone": plain}), texts{"f": "a\nb\nOWN\n"})
-	p.write(texts{"../neighbor": plain})
+	p := newProject(t, starterOf(texts{"f": plain, "gone": plain, ".gitignore": "key\n"}), texts{"f": "a\nb\nOWN\n"})
+	p.write(texts{"../neighbor": plain, "key": plain})
 	before := p.files()
-	_, undo, _ := strings.Cut(p.update(starterOf(texts{"f": withRepair, "new": plain}), "", "CONFLICT"), "last commit, run: git ")
+	_, undo, _ := strings.Cut(p.update(starterOf(texts{"f": withRepair, "new": plain}), "", "CONFLICT"), "go.mod, run: git ")
 	p.git(undo)
 	if status := p.git("status --short"); !maps.Equal(before, p.files()) || status != "?? ../neighbor\n" {
 		t.Errorf("the undo has left:\n%s", status)
@@ -257,7 +267,6 @@ func TestNewRepairsAreNamedWithWhatTheyLack(t *testing.T) {
 	old.Repairs = today.Repairs[:1]
 	p := newProject(t, old, texts{"b": "other\n", "c": ""})
 	p.update(today, "", "security or data:\n- Fault a\n- Fault b\n  NOT COMPLETE", "- Fault c\n  NOT APPLIED to c.")
-	p.changesNothing(old, "", "FAILED", "would lose repairs")
 }
 
 func TestNewRequirementsEnterGoModAndLowerNone(t *testing.T) {
@@ -273,8 +282,13 @@ func TestNewRequirementsEnterGoModAndLowerNone(t *testing.T) {
 	for _, name := range []string{"added", "raised"} { // with a version, "go get" asks no server
 		own["go.mod"] += "replace example.org/" + name + " v1.2.0 => ./" + name + "\n"
 	}
-	p := newProject(t, starterOf(nil), own)
+	old := starterOf(nil)
+	old.Requires = map[string]string{"example.org/dropped": "v1.0.0"} // by the developer
+	maps.Copy(today.Requires, old.Requires)
+	p := newProject(t, old, own)
+	p.write(texts{"vendor/modules.txt": "\n"})
 	p.update(today, "", "required  example.org/added@v1.2.0", "OK")
+	p.git("show :./vendor/example.org/added/doc.go")
 	for _, want := range []string{"added v1.2.0\n", "later v1.9.0\n", "raised v1.2.0\n"} {
 		if goMod := p.git("show :./go.mod"); !strings.Contains(goMod, want) {
 			t.Errorf("the staged go.mod lacks %q:\n%s", want, goMod)
@@ -286,6 +300,7 @@ func TestRefusalNamesItsCauseAndChangesNothing(t *testing.T) {
 	for want, prepare := range map[string]func(project, *starter.Starter){
 		"web app/f":             func(p project, _ *starter.Starter) { p.write(texts{"f": withOwn}) },
 		"web app/draft":         func(p project, _ *starter.Starter) { p.write(texts{"draft": plain}) },
+		"would lose repairs":    func(_ project, s *starter.Starter) { s.Revision-- },
 		"no go.mod":             func(p project, _ *starter.Starter) { p.write(texts{"go.mod": ""}) },
 		"is damaged":            func(p project, _ *starter.Starter) { p.write(texts{starter.RecordFile: plain}) },
 		"upgrading.md":          func(p project, _ *starter.Starter) { p.write(texts{starter.RecordFile: ""}) },
@@ -306,4 +321,63 @@ func TestChangesOfGoGetNeedNoCommit(t *testing.T) {
 	p := newProject(t, starterOf(texts{"f": plain}), nil)
 	p.write(texts{"go.mod": p.files()["go.mod"] + "\n// changed\n", "go.sum": "\n"})
 	p.update(starterOf(texts{"f": withRepair}), "", "OK")
+}
+
+func TestSkippedFileGetsItsChangesWhenItReturns(t *testing.T) {
+	p := newProject(t, starterOf(texts{"f": plain}), texts{"f": "", "moved": withOwn})
+	today := starterOf(texts{"f": withRepair, "g": plain})
+	p.update(today, "", "skipped   f", "OK")
+	p.git("mv moved f")
+	p.commit()
+	p.update(today, "", "OK")
+	p.want(texts{"f": withBoth})
+}
+
+func TestAlignmentIsNoConflictBesideARealOne(t *testing.T) {
+	code := func(fields, last string) texts {
+		return texts{"t.go": "package app\n\ntype T struct {\n" + fields + "}\n\nvar x int\nvar y int\nvar z int\nvar " + last + " int\n"}
+	}
+	p := newProject(t, starterOf(code("\ta int\n\tb int\n", "v")), code("\town int\n\ta   int\n\tb   int\n", "own"))
+	out := p.update(starterOf(code("\ta int\n\tb int\n\tc int\n", "next")), "", "CONFLICT  t.go")
+	if got := p.files()["t.go"]; strings.Count(got, "<<<<<<<") != 1 || strings.Contains(out, "Building") {
+		t.Errorf("the output is:\n%s\nThe file is:\n%s", out, got)
+	}
+}
+
+func TestFileThatCannotBeMergedIsAConflict(t *testing.T) {
+	const page = "package app\n\ntempl page() {\n"
+	own := texts{"f": "a\x00", "a.templ": page + "<p>\nb\nc\n}\n"}
+	p := newProject(t, starterOf(texts{"f": plain, "a.templ": page + plain + "}\n"}), own)
+	p.update(starterOf(texts{"f": withRepair, "a.templ": page + withRepair + "}\n"}), "", "CONFLICT  f (", "CONFLICT  a.templ (", "FAILED")
+	p.want(texts{"f": own["f"]})
+}
+
+var todaysFiles = os.DirFS("../../_starter/myapp")
+
+func TestRecordSurvivesTheRulesOfTheRepository(t *testing.T) {
+	p := newProject(t, starterOf(nil), texts{".gitattributes": "* text eol=crlf\n", ".gitignore": ".*\n"})
+	attributes, err := fs.ReadFile(todaysFiles, ".lockstep/.gitattributes")
+	must(t, err)
+	today := starterOf(texts{".lockstep/.gitattributes": string(attributes), "ten_": plain}) // the length of "files/ten_" is a line feed
+	p.update(today, "", "OK")
+	p.commit()
+	p.write(texts{".lockstep": ""})
+	p.git("restore .")
+	p.update(today, "", "up to date")
+}
+
+func TestGeneratedCodeWithTheNameOfAnExampleIsNotTouched(t *testing.T) {
+	today, err := starter.Load(todaysFiles)
+	must(t, err)
+	own, skips := texts{"migrations/003_drop.sql": "DROP TABLE notes;"}, []string{}
+	for _, name := range strings.Fields("chat.go chat.templ chat_test.go notes.go notes.templ notes_test.go") {
+		own[name], skips = "", append(skips, "skipped   "+name)
+	}
+	p := newProject(t, today, own)
+	for _, line := range []string{"notes text:string", "--actor --shared chat"} {
+		must(t, generate.Run(p.folder, todaysFiles, strings.Fields(line), io.Discard))
+	}
+	p.commit()
+	today.Revision++
+	p.update(today, "--dry-run", skips...)
 }

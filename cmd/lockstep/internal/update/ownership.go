@@ -1,0 +1,73 @@
+package update
+
+import (
+	"bytes"
+	"os"
+	"path"
+	"strings"
+)
+
+// moves has the places to which the manual tells developers to move a file of the starter.
+var moves = map[string]string{"assets/app.css": "styles/starter.css"} // docs/guide/tailwind.md
+
+// examples are the features that developers may delete. Each has the file NAME.go, and the names of its other files begin with NAME.
+var examples = []string{"chat", "notes"}
+
+// placeOf returns the path that a file of the starter has in the application.
+func (pl planner) placeOf(source string) string {
+	if place, ok := moves[source]; ok && pl.app.has(place) {
+		return place
+	}
+	return source
+}
+
+// isOfDroppedExample reports whether a file belongs to an example that the developer has deleted. Its names may have gone to other code,
+// as after "lockstep generate notes".
+func (pl planner) isOfDroppedExample(source string) bool {
+	for _, example := range examples {
+		if old := pl.old[example+".go"]; old != nil && strings.HasPrefix(path.Base(source), example) {
+			own, _ := os.ReadFile(pl.app.path(example + ".go")) // a missing file has no lines
+			return !hasMostLines(own, old)
+		}
+	}
+	return false
+}
+
+// hasMostLines reports whether a text has at least half of the different lines of another, however they are aligned.
+func hasMostLines(text, other []byte) bool {
+	own, wanted := linesOf(text), linesOf(other)
+	found := 0
+	for line := range wanted {
+		if own[line] {
+			found++
+		}
+	}
+	return 2*found >= len(wanted)
+}
+
+func linesOf(text []byte) map[string]bool {
+	lines := map[string]bool{}
+	for line := range bytes.Lines(text) {
+		lines[string(bytes.Join(bytes.Fields(line), nil))] = true
+	}
+	return lines
+}
+
+// isOfDeletedGroup reports whether the developer has deleted the folder of a new file, or all tests in the folder of a new test.
+func (pl planner) isOfDeletedGroup(source string) bool {
+	had := false
+	for name := range pl.old {
+		if path.Dir(name) != path.Dir(source) || isTest(source) && !isTest(name) {
+			continue
+		}
+		if pl.app.has(pl.placeOf(name)) {
+			return false
+		}
+		had = true
+	}
+	return had && !isMigration(source) // the earlier migrations may have been joined into one
+}
+
+func isTest(name string) bool { return strings.HasSuffix(name, "_test.go") }
+
+func isMigration(name string) bool { return path.Dir(name) == "migrations" }
