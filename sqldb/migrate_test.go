@@ -22,6 +22,7 @@ const (
 	noteRun      = `INSERT INTO runs VALUES (1)`
 	addReference = `CREATE TABLE invoices (product int REFERENCES products, note text DEFAULT 'private')`
 	addIndex     = `CREATE INDEX CONCURRENTLY IF NOT EXISTS by_id ON products (id)`
+	catchAll     = `DO $$ BEGIN ` + noteRun + `;` + addReference + `; EXCEPTION WHEN others THEN NULL; END $$`
 
 	waits   = "a migration waits for another session file="
 	gaveWay = "and will try again file="
@@ -144,6 +145,19 @@ func TestWhatCannotBeRepeatedWaits(t *testing.T) {
 		"BEGIN of a script":    {script("BEGIN", noteRun, addReference, "COMMIT")},
 		"COMMIT within a text": {script("BEGIN;" + noteRun + ";COMMIT;" + addReference)},
 		"second transaction":   {transaction(noteRun), transaction(addReference)},
+		"after a query that writes": {func(ctx context.Context, db *sql.DB) error {
+			return db.QueryRowContext(ctx, noteRun+" RETURNING n").Scan(new(int))
+		}, transaction(addReference)},
+		"after a prepared statement": {func(ctx context.Context, db *sql.DB) error {
+			statement, err := db.PrepareContext(ctx, noteRun)
+			if err != nil {
+				return err
+			}
+			_, err = statement.ExecContext(ctx)
+			return errors.Join(err, statement.Close())
+		}, transaction(addReference)},
+		"WHEN OTHERS":                  {script(catchAll)},
+		"WHEN OTHERS in a transaction": {transaction(catchAll)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -180,6 +194,27 @@ func TestWaitingMigrationEndsWithItsContext(t *testing.T) {
 	cancel()
 	wantError(t, <-done, "canceled")
 	must(t, sqldb.Migrate(t.Context(), address, script()))
+}
+
+func TestStatementHasEndedWhenMigrateReturns(t *testing.T) {
+	t.Parallel()
+	const sessions = `pg_stat_activity WHERE datname = current_database() AND `
+	for _, cause := range []string{"context canceled", "keep the migration lock"} {
+		address := emptyPostgres(t)
+		db := open(t, address).DB
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		_, done := start(ctx, address, script(`SELECT pg_sleep(120)`))
+		await(t, "the statement runs", func() bool { return count(t, db, sessions+`wait_event = 'PgSleep'`) == 1 })
+		if cause == "context canceled" {
+			cancel()
+		} else {
+			must(t, script(`SELECT pg_terminate_backend(pid) FROM `+sessions+`application_name = 'lockstep migration lock'`)(ctx, db))
+		}
+		err := <-done
+		wantError(t, err, cause)
+		wantError(t, err, "SQLSTATE 57014") // the server has confirmed the end
+	}
 }
 
 func TestMigrateWaitsForTheLockOfAnEarlierStarter(t *testing.T) {

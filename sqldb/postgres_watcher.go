@@ -26,7 +26,7 @@ ORDER BY b.xact_start NULLS FIRST LIMIT 1`
 	isTransactionOpen = `SELECT EXISTS (SELECT FROM pg_catalog.pg_locks WHERE virtualtransaction = $1)`
 )
 
-// watcher logs for which session a migration waits, and publishes that for other processes. It ignores the errors of its statements,
+// watcher logs for which session a migration waits, and publishes that for other processes. It ignores the errors of its queries,
 // because a migration must not fail over them.
 type watcher struct {
 	migration *postgresMigration
@@ -38,15 +38,15 @@ type watcher struct {
 	nextLog     time.Time
 }
 
-// run watches until ctx ends.
-func (w *watcher) run(ctx context.Context) {
+// run watches until ctx ends. It returns an error if the lock is gone, because another process could then apply the same migration.
+func (w *watcher) run(ctx context.Context) error {
 	for pause(ctx, pollPause) == nil {
-		before := w.status
 		w.updateStatus(ctx)
-		if w.status != before {
-			_, _ = w.lock.Exec(ctx, w.status.Comment())
+		if _, err := w.lock.Exec(ctx, w.status.Comment()); err != nil {
+			return fmt.Errorf("keep the migration lock: %w", err)
 		}
 	}
+	return nil
 }
 
 // updateStatus keeps a blocker until its transaction ends, so that the status also names it between two attempts.
