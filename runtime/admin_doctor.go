@@ -194,7 +194,7 @@ func (a Admin) checkDatabase(ctx context.Context, r *Report) bool {
 		r.add("schema", Fail, "%v", err)
 		return false
 	}
-	r.add("schema", Pass, "it matches this build")
+	r.add("schema", Pass, "Lockstep's own tables match this build")
 	return true
 }
 

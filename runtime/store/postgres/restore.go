@@ -93,7 +93,7 @@ func (s *Store) restoreProblems(ctx context.Context) (problems []string, err err
 	}
 	for _, function := range misprinted {
 		problems = append(problems, fmt.Sprintf(
-			"pg_restore fails at the function %s, because only some of its parameters have names: name all, as docs/reference/upgrading.md shows for the starter of 0.5", function))
+			"pg_restore fails at the function %s, because only some of its parameters have names: name all, or run \"lockstep update\" and deploy if the function is the starter's", function))
 	}
 	if len(outdated) > 0 {
 		problems = append(problems, fmt.Sprintf(

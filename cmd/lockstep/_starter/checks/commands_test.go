@@ -58,8 +58,7 @@ func TestCommandWithoutADatabaseCreatesNothing(t *testing.T) {
 	wantCommand(t, "", "grant ada@example.com", 1, "open DATABASE_URL")
 	wantCommand(t, emptyDatabase(t), "problems", 1, "start the application once")
 	wantCommand(t, "", "help", 0, "dead-letters")
-	wantCommand(t, "", "runs -h", 0, "usage: admin runs")
-	wantCommand(t, "", "status --reason -h", 2, "needs a runtime")
+	wantCommand(t, "", "--help", 0, "grant EMAIL")
 	entries, err := os.ReadDir(".")
 	must(t, err)
 	want(t, "files", len(entries), 0)
@@ -70,6 +69,8 @@ func TestCommandsOfANewBuildWorkWithoutItsMigration(t *testing.T) {
 	s := stoppedSite(t, address)
 	s.exec(`DROP TABLE notes`) // which a live query reads
 	s.exec(`DELETE FROM goose_db_version WHERE version_id = 2`)
+	wantCommand(t, address, "status", 0, "until its server starts files=[002_notes.sql]")
+	wantCommand(t, address, "grant -h", 1, "usage: admin grant")
 	s.exec(`INSERT INTO users (id, email, created) VALUES ('1', 'ada@example.com', 0)`)
 	for _, line := range []string{"runs check", "status", "doctor", "grant ada@example.com"} {
 		wantCommand(t, address, line, 0, "")

@@ -21,7 +21,7 @@ const (
 func (p plan) listChanges() string {
 	var b strings.Builder
 	if p.isFirst {
-		fmt.Fprintf(&b, "The application has no file %s yet, so the update begins at the starter of 0.5.\n\n", starter.RecordFile)
+		fmt.Fprintf(&b, "The application has no file %s yet, so the update begins at the starter of 0.5, and creates that file.\n\n", starter.RecordFile)
 	}
 	for _, c := range p.changes {
 		fmt.Fprintf(&b, "%-9s %s", c.outcome, c.name)
