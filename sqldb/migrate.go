@@ -33,7 +33,7 @@ const (
 //   - CREATE INDEX CONCURRENTLY, and other statements that cannot run in a transaction
 //   - outside of a sql.Tx: queries, statements that are prepared, have arguments or contain the word COMMIT, and those after a BEGIN
 //   - a sql.Tx that follows another one, or any statement but a query with SELECT, in the same named migration
-//   - PL/pgSQL with WHEN OTHERS, which would hide that it has given up, and the rest of its sql.Tx
+//   - a DO block with WHEN OTHERS, which would hide that it has given up, and the rest of its sql.Tx
 //
 // Migrate needs two connections beside those of apply. If it loses the one that holds its lock, or if ctx ends, it cancels the running
 // statement.

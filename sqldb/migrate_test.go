@@ -199,14 +199,14 @@ func TestWaitingMigrationEndsWithItsContext(t *testing.T) {
 func TestStatementHasEndedWhenMigrateReturns(t *testing.T) {
 	t.Parallel()
 	const sessions = `pg_stat_activity WHERE datname = current_database() AND `
-	for _, cause := range []string{"context canceled", "keep the migration lock"} {
-		address := emptyPostgres(t)
+	const canceled = "context canceled"
+	for address, cause := range map[string]string{emptyPostgres(t): canceled, behindPgBouncer(t): canceled, emptyPostgres(t): "keep the migration lock"} {
 		db := open(t, address).DB
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
 		_, done := start(ctx, address, script(`SELECT pg_sleep(120)`))
 		await(t, "the statement runs", func() bool { return count(t, db, sessions+`wait_event = 'PgSleep'`) == 1 })
-		if cause == "context canceled" {
+		if cause == canceled {
 			cancel()
 		} else {
 			must(t, script(`SELECT pg_terminate_backend(pid) FROM `+sessions+`application_name = 'lockstep migration lock'`)(ctx, db))
@@ -214,6 +214,9 @@ func TestStatementHasEndedWhenMigrateReturns(t *testing.T) {
 		err := <-done
 		wantError(t, err, cause)
 		wantError(t, err, "SQLSTATE 57014") // the server has confirmed the end
+		if count(t, db, sessions+`wait_event = 'PgSleep'`) != 0 {
+			t.Error("the statement still runs")
+		}
 	}
 }
 

@@ -77,8 +77,8 @@ func (c *postgresConn) countIfWriting(statement string) {
 
 var isSelect = regexp.MustCompile(`(?i)^\s*select\b`)
 
-// hidesTimeout matches PL/pgSQL that catches all errors. With a limit, it would skip its work and succeed.
-var hidesTimeout = regexp.MustCompile(`(?i)\b(when|or)\s+others\s+then\b`)
+// hidesTimeout matches a DO block that catches all errors. With a limit, it would skip its work and succeed.
+var hidesTimeout = regexp.MustCompile(`(?is)\bdo\s+(\$|language\b).*\b(when|or)\s+others\s+then\b`)
 
 // controlsTransaction matches a text that may begin or commit a transaction. It does not match the BEGIN of a block of PL/pgSQL.
 var controlsTransaction = regexp.MustCompile(`(?i)\b(commit\b|start\s+transaction\b|begin\s*(;|$)|begin\s+(transaction|work|isolation|read)\b)`)
