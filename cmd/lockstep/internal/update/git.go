@@ -64,8 +64,7 @@ func (r repository) regularFiles(ctx context.Context) (map[string]bool, error) {
 
 // filesWithMarkers returns the files that have a conflict of an update.
 func (r repository) filesWithMarkers(ctx context.Context) ([]string, error) {
-	const marker = "^>>>>>>> (" + newLabel + "|theirs)" // "git checkout --conflict" writes the second label
-	names, err := r.run(ctx, nil, "grep", "--files-with-matches", "--no-color", "-z", "-E", marker, "--", ".", ":!vendor")
+	names, err := r.run(ctx, nil, "grep", "--files-with-matches", "--no-color", "-z", "-e", "^>>>>>>> "+newLabel, "--", ".", ":!vendor")
 	if exitCode(err) == 1 {
 		return nil, nil
 	}

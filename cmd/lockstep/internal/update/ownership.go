@@ -10,7 +10,7 @@ import (
 // moves has the places to which the manual tells developers to move a file of the starter.
 var moves = map[string]string{"assets/app.css": "styles/starter.css"} // docs/guide/tailwind.md
 
-// examples are the features that developers may delete. Each has the file NAME.go, and the names of its other files begin with NAME.
+// examples are the features that developers may delete. The names of their files begin with these words.
 var examples = []string{"chat", "notes"}
 
 // placeOf returns the path that a file of the starter has in the application.
@@ -24,13 +24,27 @@ func (pl planner) placeOf(source string) string {
 // isOfDroppedExample reports whether a file belongs to an example that the developer has deleted. Its names may have gone to other code,
 // as after "lockstep generate notes".
 func (pl planner) isOfDroppedExample(source string) bool {
+	example, had := exampleOf(source), false
+	for name, old := range pl.old {
+		if example == "" || exampleOf(name) != example {
+			continue
+		}
+		if own, _ := os.ReadFile(pl.app.path(name)); hasMostLines(own, old) { // a missing file has no lines
+			return false
+		}
+		had = true
+	}
+	return had
+}
+
+// exampleOf returns the example to which a file belongs, or "".
+func exampleOf(name string) string {
 	for _, example := range examples {
-		if old := pl.old[example+".go"]; old != nil && strings.HasPrefix(path.Base(source), example) {
-			own, _ := os.ReadFile(pl.app.path(example + ".go")) // a missing file has no lines
-			return !hasMostLines(own, old)
+		if strings.HasPrefix(path.Base(name), example) {
+			return example
 		}
 	}
-	return false
+	return ""
 }
 
 // hasMostLines reports whether a text has at least half of the different lines of another, however they are aligned.

@@ -18,9 +18,8 @@ type plan struct {
 	changes  []change
 	requires []string // arguments for "go get"
 	repairs  []starter.Repair
-	isFirst  bool // the application has no record yet
-	// result is for the record. It has the old version of each skipped file, so a file that returns still gets its changes.
-	result starter.Starter
+	isFirst  bool            // the application has no record yet
+	today    starter.Starter // for the record
 }
 
 // outcome is the word with which the output names a change.
@@ -71,10 +70,9 @@ func (app *application) plan(ctx context.Context, old, today starter.Starter) (p
 	p := plan{
 		requires: app.newRequirements(old, today),
 		repairs:  today.Repairs[min(len(old.Repairs), len(today.Repairs)):],
-		result:   today,
+		today:    today,
 		isFirst:  !app.has(starter.RecordFile),
 	}
-	p.result.Files = maps.Clone(today.Files)
 	all := maps.Clone(pl.old)
 	maps.Copy(all, pl.next)
 	for _, source := range slices.Sorted(maps.Keys(all)) {
@@ -85,11 +83,7 @@ func (app *application) plan(ctx context.Context, old, today starter.Starter) (p
 		if c.outcome != unchanged {
 			p.changes = append(p.changes, c)
 		}
-		if c.outcome == skipped {
-			p.result.Files[source] = old.Files[source]
-		}
 	}
-	maps.DeleteFunc(p.result.Files, func(_ string, content []byte) bool { return content == nil })
 	return p, nil
 }
 
@@ -203,7 +197,7 @@ func (p plan) files() ([]file, error) {
 	for _, c := range p.changes {
 		files = append(files, c.writes...)
 	}
-	record, err := p.result.Record()
+	record, err := p.today.Record()
 	return append(files, file{starter.RecordFile, record}), err
 }
 

@@ -65,12 +65,12 @@ func Run(ctx context.Context, folder string, today starter.Starter, args []strin
 	if err := app.checkResolved(ctx); err != nil {
 		return err
 	}
-	p, err := app.plan(ctx, old, today)
-	if err != nil {
+	if old.Equal(today) {
+		_, err := fmt.Fprintln(stdout, "The files are up to date with the starter of the installed Lockstep.")
 		return err
 	}
-	if p.result.Equal(old) {
-		_, err := fmt.Fprintln(stdout, "The files are up to date with the starter of the installed Lockstep.")
+	p, err := app.plan(ctx, old, today)
+	if err != nil {
 		return err
 	}
 	if isDryRun {

@@ -172,6 +172,12 @@ func TestEachFileGetsTheChangesOfBothSides(t *testing.T) {
 			next: texts{"chat.go": plain, "assets/chatroom.js": plain, "ui/b": plain, "b_test.go": plain, "new/c": plain},
 			want: texts{"chat.go": "", "assets/chatroom.js": "", "ui/b": "", "b_test.go": "", "new/c": plain}, output: "skipped   chat.go",
 		},
+		"example with one file left": {
+			old:  texts{"chat.go": plain, "chat.js": plain},
+			own:  texts{"chat.go": "package app\n"},
+			next: texts{"chat.go": plain, "chat.js": withRepair},
+			want: texts{"chat.js": withRepair},
+		},
 		"migrations that were joined": {
 			old:  texts{"migrations/1_a.sql": plain},
 			own:  texts{"migrations/1_a.sql": "", "migrations/9_all.sql": plain},
@@ -198,7 +204,6 @@ func TestEachFileGetsTheChangesOfBothSides(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, today := newProject(t, starterOf(c.old), c.own), starterOf(c.next)
-			today.Revision++
 			p.changesNothing(today, "--dry-run", c.output, "OK")
 			p.update(today, "", c.output, "OK")
 			p.want(c.want)
@@ -218,7 +223,9 @@ func TestConflictIsMarkedAndNamedUntilItIsResolved(t *testing.T) {
 	if got, want := p.git("status --short"), "M  .lockstep/starter\nUU f\nUD gone\n"; got != want {
 		t.Errorf("Git's status is %q, want %q", got, want)
 	}
-	p.git("checkout --conflict=diff3 f")
+	if original := p.git("show :1:./f"); original != plain {
+		t.Errorf("the original is %q", original)
+	}
 	p.changesNothing(today, "", "FAILED", "still have conflicts of the last update: f, gone")
 
 	p.git("checkout --ours f")
@@ -321,16 +328,6 @@ func TestChangesOfGoGetNeedNoCommit(t *testing.T) {
 	p := newProject(t, starterOf(texts{"f": plain}), nil)
 	p.write(texts{"go.mod": p.files()["go.mod"] + "\n// changed\n", "go.sum": "\n"})
 	p.update(starterOf(texts{"f": withRepair}), "", "OK")
-}
-
-func TestSkippedFileGetsItsChangesWhenItReturns(t *testing.T) {
-	p := newProject(t, starterOf(texts{"f": plain}), texts{"f": "", "moved": withOwn})
-	today := starterOf(texts{"f": withRepair, "g": plain})
-	p.update(today, "", "skipped   f", "OK")
-	p.git("mv moved f")
-	p.commit()
-	p.update(today, "", "OK")
-	p.want(texts{"f": withBoth})
 }
 
 func TestAlignmentIsNoConflictBesideARealOne(t *testing.T) {
