@@ -3,14 +3,12 @@ package main
 import (
 	"context"
 	"database/sql"
-	"net/mail"
 	"runtime"
-	"strings"
-	"unicode"
 
 	"github.com/alexedwards/argon2id"
-	"golang.org/x/net/idna"
 	"golang.org/x/text/unicode/norm"
+
+	"example.com/myapp/internal/value"
 )
 
 // account is a row of the table users.
@@ -37,32 +35,8 @@ func accountFrom(row *sql.Row) (account, error) {
 }
 
 // normalizeEmail returns the one spelling of an e-mail address that is stored and gets the e-mails, or "" if the text is no address.
-// People type capitals and spaces, and paste "Ada <ada@example.com>". Some browsers send a domain like bücher.example in ASCII.
 func normalizeEmail(typed string) string {
-	typed = strings.Map(dropInvisible, norm.NFKC.String(typed))
-	parsed, err := mail.ParseAddress(strings.TrimSpace(typed))
-	if err != nil {
-		return ""
-	}
-	local, domain, _ := strings.Cut(parsed.Address, "@")
-	domain, err = idna.Lookup.ToASCII(domain)
-	if err != nil || !strings.Contains(domain, ".") {
-		return ""
-	}
-	email := strings.ToLower(local) + "@" + domain
-	again, err := mail.ParseAddress(email) // a name that was in quotes may be invalid without them
-	if err != nil || again.Address != email || len(email) > 254 {
-		return ""
-	}
-	return email
-}
-
-// dropInvisible removes characters such as the zero-width space, which come along when text is copied.
-func dropInvisible(r rune) rune {
-	if unicode.Is(unicode.Cf, r) {
-		return -1
-	}
-	return r
+	return value.NormalizeEmail(typed)
 }
 
 // hashSettings are those of OWASP's Password Storage Cheat Sheet. A hash contains its settings, so you can raise them.

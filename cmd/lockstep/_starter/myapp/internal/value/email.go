@@ -1,0 +1,78 @@
+package value
+
+import (
+	"net/mail"
+	"net/url"
+	"strings"
+
+	"github.com/lockstep-go/lockstep/actors"
+	"golang.org/x/net/idna"
+)
+
+// maxEmail is the length in bytes that mail servers accept.
+const maxEmail = 254
+
+// Email is an e-mail address in lower case, or empty.
+type Email string
+
+// UnmarshalText reads an address as people type or paste it.
+func (e *Email) UnmarshalText(text []byte) error {
+	typed := simplify(Line(string(text)))
+	if link, err := url.Parse(typed); err == nil && link.Scheme == "mailto" {
+		if address, err := url.PathUnescape(link.Opaque); err == nil && address != "" {
+			typed = address
+		}
+	}
+	address := NormalizeEmail(strings.Trim(strings.TrimRight(typed, ".,; "), "'")) // as it stood in a sentence or a list
+	if address == "" && typed != "" {
+		return actors.Reject("not_email", whyNoEmail(typed))
+	}
+	*e = Email(address)
+	return nil
+}
+
+// Href returns the address of a link that begins an e-mail, or "" if e is no address.
+func (e Email) Href() string {
+	address := NormalizeEmail(string(e))
+	if address == "" {
+		return ""
+	}
+	return "mailto:" + url.PathEscape(address)
+}
+
+// NormalizeEmail returns the one spelling of an e-mail address that is stored, or "" if the text is no address. Accounts are found by it.
+// People type capitals and spaces, and paste "Ada <ada@example.com>". Some browsers send a domain like bücher.example in ASCII.
+func NormalizeEmail(typed string) string {
+	parsed, err := mail.ParseAddress(simplify(typed))
+	if err != nil {
+		return ""
+	}
+	local, domain, _ := strings.Cut(parsed.Address, "@")
+	domain, err = idna.Lookup.ToASCII(domain)
+	if err != nil || !strings.Contains(domain, ".") {
+		return ""
+	}
+	email := strings.ToLower(local) + "@" + domain
+	again, err := mail.ParseAddress(email) // a name that was in quotes may be invalid without them
+	if err != nil || again.Address != email || len(email) > maxEmail {
+		return ""
+	}
+	return email
+}
+
+func whyNoEmail(typed string) string {
+	_, domain, hasAt := strings.Cut(typed, "@")
+	switch {
+	case !hasAt:
+		return "it has no @."
+	case strings.Contains(domain, "@"):
+		return "it has more than one @. Enter one address."
+	case len(typed) > maxEmail:
+		return "it is too long."
+	case strings.Contains(typed, " "):
+		return "it has a space."
+	case NormalizeEmail("ada@"+domain) == "":
+		return "the part after the @ must be like example.com."
+	}
+	return "the part before the @ is missing or mistyped."
+}
