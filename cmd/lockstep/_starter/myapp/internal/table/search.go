@@ -34,11 +34,14 @@ func sketches(words string) string {
 	return "{%" + strings.ReplaceAll(needsFold.ReplaceAllString(words, "%"), " ", "%,%") + "%}"
 }
 
-// CreateFold creates the functions on PostgreSQL, unless the database has them. The CASE in has_words also hides LIKE from the planner,
+// CreateFold creates all functions and the collation that this package needs on PostgreSQL.
+const CreateFold = createFold + ";" + createSimplify + ";" + createCollation
+
+// createFold creates the functions on PostgreSQL, unless the database has them. The CASE in has_words also hides LIKE from the planner,
 // which would expect almost no matches, and therefore read all rows instead of following the index of the order.
 //
 // All parameters of has_words must have names. If only some have one, pg_dump writes a function that pg_restore cannot read.
-const CreateFold = `
+const createFold = `
 	DO $$ BEGIN
 		IF NOT EXISTS (SELECT FROM pg_proc WHERE oid = to_regprocedure('has_words(text, text, text[])') AND '' <> ALL (proargnames)) THEN
 			CREATE OR REPLACE FUNCTION fold(text) RETURNS text LANGUAGE sql IMMUTABLE PARALLEL SAFE
