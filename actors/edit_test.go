@@ -149,3 +149,15 @@ func TestE5_StoredEditStaysValid(t *testing.T) {
 		t.Errorf("got %+v, %v", record, err)
 	}
 }
+
+func TestMergeFindsConflictsButDoesNotValidate(t *testing.T) {
+	move := actors.NewEdit(newContact(), contactWith(func(c *contact) { c.Place.City = "Köln" }))
+	nameless := contactWith(func(c *contact) { c.Name = "" })
+	if err := move.Merge(&nameless); err != nil || nameless.Place.City != "Köln" {
+		t.Errorf("a record without a name gets the city %s, and the error %v", nameless.Place.City, err)
+	}
+	moved := contactWith(func(c *contact) { c.Place.City = "Ulm" })
+	if err := move.Merge(&moved); err == nil || moved.Place.City != "Ulm" {
+		t.Errorf("a record in conflict gets the city %s, and the error %v", moved.Place.City, err)
+	}
+}
