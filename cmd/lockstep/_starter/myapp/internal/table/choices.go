@@ -15,12 +15,14 @@ type Source struct {
 	Table string
 	Label string                       // SQL for the text that users see; a row without one is not offered
 	Owner func(context.Context) string // returns the user whose rows are offered; if it is nil, all rows are offered
+	Reads []string                     // the tables of subqueries in Label
 }
 
 // Choices are the rows of a Source for a combobox.
 type Choices struct {
 	Query  *livequery.Query[Lookup, []views.Choice] // belongs into the types of a feature, and needs a rule
 	source Source
+	find   func(context.Context, *sql.Tx, Lookup) ([]views.Choice, error)
 }
 
 // Lookup is one question of a combobox.
@@ -31,9 +33,14 @@ type Lookup struct {
 	Limit int
 }
 
-// NewChoices defines a live query with a name.
+// NewChoices defines a live query with a name. Unlike ChoicesOf, it shows labels as they are stored, in the order of lower().
 func NewChoices(name string, source Source) Choices {
-	return Choices{Query: livequery.New(name, source.find, source.Table), source: source}
+	return Choices{source: source, find: source.find}.named(name)
+}
+
+func (c Choices) named(name string) Choices {
+	c.Query = livequery.New(name, c.find, append([]string{c.source.Table}, c.source.Reads...)...)
+	return c
 }
 
 // First implements views.FirstChoices.
@@ -57,10 +64,14 @@ func (c Choices) Label(ctx context.Context, id string) (string, error) {
 
 // Check refuses a field whose id is neither empty nor among the user's choices. A visitor can send any id.
 func (c Choices) Check(ctx context.Context, tx *sql.Tx, field, id string) error {
+	return c.check(ctx, tx, c.source.owner(ctx), field, id)
+}
+
+func (c Choices) check(ctx context.Context, tx *sql.Tx, owner, field, id string) error {
 	if id == "" {
 		return nil
 	}
-	found, err := c.source.find(ctx, tx, Lookup{Owner: c.source.owner(ctx), ID: id, Limit: 1})
+	found, err := c.find(ctx, tx, Lookup{Owner: owner, ID: id, Limit: 1})
 	if err == nil && len(found) == 0 {
 		return actors.RejectField(field, "unknown", "This no longer exists. Choose another.")
 	}
@@ -79,15 +90,21 @@ func (s Source) owner(ctx context.Context) string {
 	return s.Owner(ctx)
 }
 
-func (s Source) find(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Choice, error) {
-	q := Query{Select: "id, " + s.Label, From: s.Table, order: " ORDER BY lower(" + s.Label + "), id"}
-	q.Where(s.Label + " <> ''")
+// query selects the id and the label of the rows that a lookup may find.
+func (s Source) query(lookup Lookup, order string) Query {
+	q := Query{Select: "id, " + s.Label, From: s.Table, id: "id", order: " ORDER BY " + order + ", id"}
 	if s.Owner != nil {
 		q.Where("owner = ?", lookup.Owner)
 	}
 	if lookup.ID != "" {
-		q.Where("id = ?", lookup.ID)
+		q.whereID(storableIDs([]string{lookup.ID}))
 	}
+	return q
+}
+
+func (s Source) find(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Choice, error) {
+	q := s.query(lookup, "lower("+s.Label+")")
+	q.Where(s.Label + " <> ''")
 	equal := q
 	q.Search(lookup.Text, s.Label)
 	found, err := readSome(ctx, tx, q, 0, lookup.Limit, scanChoice)
@@ -97,8 +114,12 @@ func (s Source) find(ctx context.Context, tx *sql.Tx, lookup Lookup) ([]views.Ch
 	// Many "Black tea" must not hide "Tea". An order that puts it first would have no index, and so read all rows for each key.
 	equal.Where("lower("+s.Label+") = lower(?)", lookup.Text)
 	exact, err := readSome(ctx, tx, equal, 0, lookup.Limit, scanChoice)
+	return exactFirst(exact, found, lookup.Limit), err
+}
+
+func exactFirst(exact, found []views.Choice, limit int) []views.Choice {
 	found = slices.Concat(exact, slices.DeleteFunc(found, func(c views.Choice) bool { return slices.Contains(exact, c) }))
-	return found[:min(len(found), lookup.Limit)], err
+	return found[:min(len(found), limit)]
 }
 
 func scanChoice(rows *sql.Rows) (choice views.Choice, err error) {

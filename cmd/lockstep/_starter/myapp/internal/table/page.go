@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"errors"
-	"strings"
 
 	"example.com/myapp/internal/ui"
 )
@@ -26,13 +25,13 @@ type Page[T any] struct {
 	Rows []T
 }
 
-// ReadPage reads the page with a number, of a query that Sort has ordered. In place of a page past the end, as after a delete, it reads
-// the last one.
+// ReadPage reads the page with a number, of a query that Rows.List or Sort has ordered. In place of a page past the end, as after a delete,
+// it reads the last one.
 //
 // It first reads only ids, which an index has without the table and its joins. That one pass finds the page and counts the rows after it.
 func ReadPage[T any](ctx context.Context, tx *sql.Tx, q Query, number int, scan Scan[T]) (Page[T], error) {
 	if q.id == "" {
-		return Page[T]{}, errors.New("pages need an order: call Sort before ReadPage")
+		return Page[T]{}, errors.New("pages need an order: call Rows.List or Sort before ReadPage")
 	}
 	counted := countedPages * rowsPerPage
 	if q.isSearch {
@@ -70,8 +69,7 @@ func readByID[T any](ctx context.Context, tx *sql.Tx, q Query, ids []any, scan S
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	q.conditions = []string{"(" + q.where() + ") IS TRUE"} // in this form, SQLite cannot prefer their index to that of the ids
-	q.Where(q.id+" IN (?"+strings.Repeat(", ?", len(ids)-1)+")", ids...)
+	q.whereID(ids)
 	return readSome(ctx, tx, q, 0, len(ids), scan)
 }
 

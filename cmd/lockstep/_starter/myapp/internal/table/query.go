@@ -17,17 +17,37 @@ type Query struct {
 
 	conditions []string
 	args       []any
-	order, id  string // Sort sets both
+	order, id  string // Sort and Rows.List set both
 	isSearch   bool
 }
 
 // Where adds a condition. Each ? in it stands for the next of the values.
 func (q *Query) Where(condition string, values ...any) {
+	q.conditions = append(slices.Clip(q.conditions), "("+q.bind(condition, values)+")")
+}
+
+// bind adds values to the parameters, and returns SQL in which each ? has become the number of one.
+func (q *Query) bind(text string, values []any) string {
+	q.args = slices.Clip(q.args)
 	for _, value := range values {
-		q.args = append(slices.Clip(q.args), value)
-		condition = strings.Replace(condition, "?", "$"+strconv.Itoa(len(q.args)), 1)
+		q.args = append(q.args, value)
+		text = strings.Replace(text, "?", "$"+strconv.Itoa(len(q.args)), 1)
 	}
-	q.conditions = append(slices.Clip(q.conditions), "("+condition+")")
+	return text
+}
+
+// bindList is bind for a list in parentheses.
+func (q *Query) bindList(values []any) string {
+	if len(values) == 0 {
+		return "(NULL)"
+	}
+	return q.bind("(?"+strings.Repeat(", ?", len(values)-1)+")", values)
+}
+
+// whereID keeps the rows that have one of the ids.
+func (q *Query) whereID(ids []any) {
+	q.conditions = []string{"(" + q.where() + ") IS TRUE"} // in this form, SQLite cannot prefer their index to that of the ids
+	q.Where(q.id + " IN " + q.bindList(ids))
 }
 
 // where returns all conditions as one.

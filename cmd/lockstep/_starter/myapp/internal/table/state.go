@@ -1,11 +1,13 @@
-// Package table has what the resources of "lockstep generate" share: the state of a list, its SQL, its pages, its search and its CSV,
-// statements for checked rows, and the choices of a combobox. It works on SQLite and on PostgreSQL.
+// Package table has what the resources of "lockstep generate" share. It reads and writes the rows of a table as structs, and has the
+// state of a list, its pages, its search, its CSV and the choices of a combobox. It works on SQLite and on PostgreSQL.
 //
-//	q := table.Query{Select: `p.id, p.name`, From: `products p`}
+//	var productRows = table.NewScoped[Product, string]("owner", table.Def{Name: "products", Alias: "p"})
+//
+//	q := productRows.In(owner).List(state)
 //	q.Where(`p.stock > ?`, 0)
-//	q.Search(state.Search, "p.name")
-//	q.Sort(state.Sort, productSorts, "p")
-//	page, err := table.ReadPage(ctx, tx, q, state.Page, scanProduct)
+//	page, err := table.ReadPage(ctx, tx, q, state.Page, productRows.Scan)
+//
+// Def explains the struct's tags. Query.Sort, StateOf, NewChoices, Exec and ExecOne serve code that has no Def.
 //
 // Tables, columns and conditions become SQL, so they must be constants of the program. Values become parameters.
 package table

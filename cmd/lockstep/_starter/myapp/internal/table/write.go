@@ -3,15 +3,12 @@ package table
 import (
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"net/http"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
-
-	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/web"
@@ -36,7 +33,7 @@ func (in Selection) Validate(p *actors.Problems) {
 //
 //	table.Exec(ctx, tx, `UPDATE products SET stock = 0 WHERE id IN (:ids) AND owner = $1`, selected.IDs, ownerOf(ctx))
 //
-// Its error has passed through Explain.
+// Its error has passed through Explain. For a table with a Def, use Rows.Set, which names the owner itself.
 func Exec(ctx context.Context, tx *sql.Tx, statement string, ids []string, args ...any) (int64, error) {
 	args = slices.Clone(args)
 	var parameters []string
@@ -54,7 +51,7 @@ func Exec(ctx context.Context, tx *sql.Tx, statement string, ids []string, args 
 
 // ExecOne is Exec for one row, whose id is $1 in the statement. If there is no such row, the error gives the form the status 404.
 func ExecOne(ctx context.Context, tx *sql.Tx, statement, id string, args ...any) error {
-	gone := web.Fail(http.StatusNotFound, "deleted", "This record was deleted.")
+	gone := errDeleted()
 	if !isStorable(id) {
 		return gone
 	}
@@ -65,15 +62,16 @@ func ExecOne(ctx context.Context, tx *sql.Tx, statement, id string, args ...any)
 	return err
 }
 
-func exec(ctx context.Context, tx *sql.Tx, statement string, args []any) (int64, error) {
-	result, err := tx.ExecContext(ctx, statement, args...)
-	if err != nil {
-		return 0, Explain(err)
-	}
-	return result.RowsAffected()
+func errDeleted() error {
+	return web.Fail(http.StatusNotFound, "deleted", "This record was deleted.")
 }
 
-// Counted returns the flash message for the result of Exec: Counted("product", "products", "deleted") says "2 products are deleted."
+func exec(ctx context.Context, tx *sql.Tx, statement string, args []any) (int64, error) {
+	count, err := write(ctx, tx, statement, args)
+	return count, Explain(err)
+}
+
+// Counted returns the flash message for a number of rows: Counted("product", "products", "deleted") says "2 products are deleted."
 func Counted(singular, plural, done string) web.ResultText {
 	return web.Result(func(_ *http.Request, count int64) string {
 		switch count {
@@ -92,19 +90,21 @@ func isStorable(text string) bool {
 }
 
 // Explain turns the violation of a foreign key or of a unique index into a message for the form. It returns any other error as it is.
+// It logs each violated constraint.
 func Explain(err error) error {
-	switch {
-	case violates(err, "23503", "FOREIGN KEY"):
+	v := violationOf(err)
+	if v.kind != "" {
+		v.log()
+	}
+	return v.rejection(err)
+}
+
+func (v violation) rejection(err error) error {
+	switch v.kind {
+	case foreignKey:
 		return actors.Reject("in_use", "Nothing was changed, because a record would then refer to one that is deleted.")
-	case violates(err, "23505", "UNIQUE"):
+	case unique:
 		return actors.Reject("taken", "Nothing was changed, because such a record already exists.")
 	}
 	return err
-}
-
-func violates(err error, postgresCode, sqliteConstraint string) bool {
-	if e, ok := errors.AsType[*pgconn.PgError](err); ok {
-		return e.Code == postgresCode
-	}
-	return err != nil && strings.Contains(err.Error(), sqliteConstraint+" constraint failed")
 }

@@ -1,0 +1,140 @@
+package table
+
+import (
+	"cmp"
+	"database/sql"
+	"fmt"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// fieldtags are the words that Def explains.
+var fieldtags = []string{"title", "line", "text", "null", "read", "search", "sort", "export"}
+
+var columnName = regexp.MustCompile(`^[\pL_][\pL\d_]*$`)
+
+// column is a field of a struct that is read from the database.
+type column struct {
+	field reflect.StructField
+	name  string   // in JSON, in forms and in addresses
+	db    string   // a name or an expression
+	words []string // of the tag fieldtag
+
+	isExpression, isText bool
+}
+
+// columnsOf returns the columns of a struct, including those of the structs that it embeds.
+func columnsOf[T any]() ([]column, error) {
+	var columns []column
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[T]()) {
+		if !field.IsExported() || field.Anonymous || field.Tag.Get("db") == "-" {
+			continue
+		}
+		c := newColumn(field)
+		if err := c.checkTags(columns); err != nil {
+			return nil, fmt.Errorf("the field %s %w", field.Name, err)
+		}
+		columns = append(columns, c)
+	}
+	return columns, nil
+}
+
+func newColumn(field reflect.StructField) column {
+	name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+	db := strings.TrimSpace(field.Tag.Get("db"))
+	return column{
+		field:        field,
+		name:         cmp.Or(name, field.Name),
+		db:           db,
+		words:        strings.Fields(strings.ReplaceAll(field.Tag.Get("fieldtag"), ",", " ")),
+		isExpression: !columnName.MatchString(db),
+		isText:       isText(field.Type),
+	}
+}
+
+func (c column) checkTags(others []column) error {
+	if c.db == "" {
+		return fmt.Errorf(`needs the tag db:%q, or db:"-" if it is not stored`, strings.ToLower(c.name))
+	}
+	for _, other := range others {
+		if other.db == c.db || other.name == c.name && c.name != "-" {
+			return fmt.Errorf("has the same tag db or json as %s", other.field.Name)
+		}
+	}
+	for _, word := range c.words {
+		if !slices.Contains(fieldtags, word) {
+			return fmt.Errorf("has the unknown fieldtag %q; the words are %s", word, strings.Join(fieldtags, ", "))
+		}
+		if !c.isText && (word == "line" || word == "text" || word == "null") {
+			return fmt.Errorf("has the fieldtag %s, which is for a string and not for a %s", word, c.field.Type)
+		}
+	}
+	return nil
+}
+
+// isText reports whether a type is stored as a text. A date is a string only in Go, and scans itself.
+func isText(t reflect.Type) bool {
+	return t.Kind() == reflect.String && !reflect.PointerTo(t).Implements(reflect.TypeFor[sql.Scanner]())
+}
+
+func (c column) is(word string) bool {
+	return slices.Contains(c.words, word)
+}
+
+// isWritten reports whether Insert and Update take the column's value from the row.
+func (c column) isWritten() bool {
+	return !c.isExpression && !c.is("read") && c.db != "id" && c.db != "created"
+}
+
+// sql returns the column for a SELECT in which its table has an alias.
+func (c column) sql(alias string) string {
+	if c.isExpression {
+		return "(" + c.db + ")"
+	}
+	return alias + "." + quote(c.db)
+}
+
+// quote lets a name be a keyword of SQL.
+func quote(name string) string {
+	return `"` + strings.ReplaceAll(name, `"`, `""`) + `"`
+}
+
+// in returns the column's field in the struct to which row points.
+func (c column) in(row any) reflect.Value {
+	return reflect.ValueOf(row).Elem().FieldByIndex(c.field.Index)
+}
+
+// argument returns what the database gets for the field.
+func (c column) argument(row any) any {
+	field := c.in(row)
+	switch {
+	case c.is("null") && field.IsZero():
+		return nil
+	case c.isText:
+		return field.String()
+	}
+	return field.Interface()
+}
+
+// scanColumns reads the current row, which has these columns. It reads NULL into a string as "".
+func scanColumns[T any](rows *sql.Rows, columns []column) (T, error) {
+	var row T
+	targets := make([]any, len(columns))
+	texts := make([]sql.NullString, len(columns))
+	for i, c := range columns {
+		if c.isText {
+			targets[i] = &texts[i]
+		} else {
+			targets[i] = c.in(&row).Addr().Interface()
+		}
+	}
+	err := rows.Scan(targets...)
+	for i, c := range columns {
+		if c.isText {
+			c.in(&row).SetString(texts[i].String)
+		}
+	}
+	return row, err
+}

@@ -1,0 +1,214 @@
+package table
+
+import (
+	"context"
+	"crypto/rand"
+	"database/sql"
+	"fmt"
+	"log/slog"
+	"strings"
+	"time"
+)
+
+// Scoped is a table whose rows each belong to an S, such as the id of a user. Only In leads to them.
+type Scoped[T any, S ~string] struct {
+	*layout[T]
+	scopeColumn string
+}
+
+// NewScoped returns a table in which a column says to whom a row belongs. No form can set that column.
+func NewScoped[T any, S ~string](column string, def Def) Scoped[T, S] {
+	l := newLayout[T](def)
+	for _, c := range l.columns {
+		if c.isWritten() && strings.EqualFold(c.db, column) {
+			panic(fmt.Sprintf("table %s: the field %s needs the fieldtag read, because only In sets %s", def.Name, c.field.Name, column))
+		}
+	}
+	return Scoped[T, S]{l, quote(column)}
+}
+
+// In returns the rows of one owner.
+func (t Scoped[T, S]) In(scope S) Rows[T] {
+	return Rows[T]{t.layout, t.scopeColumn, string(scope)}
+}
+
+// New returns all rows of a table that has no owners.
+func New[T any](def Def) Rows[T] {
+	return Rows[T]{layout: newLayout[T](def)}
+}
+
+// Rows are the rows of a table, or those of one owner. Each statement names that owner, so the id of another owner's row finds nothing.
+// Each also names its columns, so a running build survives a new one. The log has the statements that write, at the level Debug.
+type Rows[T any] struct {
+	*layout[T]
+	scopeColumn string // "" if rows have no owners
+	scope       string
+}
+
+// Select returns a query for these rows, to which you can add conditions.
+func (r Rows[T]) Select() Query {
+	q := Query{Select: r.selected, From: r.aliased() + " " + r.def.Joins}
+	if r.scopeColumn != "" {
+		q.Where(r.def.Alias+"."+r.scopeColumn+" = ?", r.scope)
+	}
+	return q
+}
+
+// List is Select with the search and the order of a list.
+func (r Rows[T]) List(state ListState) Query {
+	q := r.Select()
+	if len(r.searched) > 0 {
+		q.Search(state.Search, r.searched...)
+	}
+	q.id, q.order = r.id.sql(r.def.Alias), r.orderBy(state.Sort)
+	return q
+}
+
+// Read returns a row without an ID if there is none, so that an open dialog can say so.
+func (r Rows[T]) Read(ctx context.Context, db Querier, id string) (T, error) {
+	return ReadOne(ctx, db, r.among([]string{id}), r.Scan)
+}
+
+// Lock reads a row, and makes other writers of it wait until the transaction ends. If there is no such row, the error gives the form the
+// status 404.
+func (r Rows[T]) Lock(ctx context.Context, tx *sql.Tx, id string) (none T, _ error) {
+	count, err := r.Set(ctx, tx, []string{id}, `created = created`) // SQLite has no SELECT ... FOR UPDATE
+	if err != nil {
+		return none, err
+	}
+	if count == 0 {
+		return none, errDeleted()
+	}
+	return r.Read(ctx, tx, id)
+}
+
+// Insert stores a row under a new id, which it returns.
+func (r Rows[T]) Insert(ctx context.Context, tx *sql.Tx, row T) (string, error) {
+	written := r.written()
+	clean(&row, written)
+	if err := r.checkReferences(ctx, tx, &row, written); err != nil {
+		return "", err
+	}
+	id := rand.Text()
+	names, values := []string{"id", "created"}, []any{id, time.Now().UnixMicro()}
+	if r.scopeColumn != "" {
+		names, values = append(names, r.scopeColumn), append(values, r.scope)
+	}
+	for _, c := range written {
+		names, values = append(names, quote(c.db)), append(values, c.argument(&row))
+	}
+	var q Query
+	statement := "INSERT INTO " + quote(r.def.Name) + " (" + strings.Join(names, ", ") + ") VALUES " + q.bindList(values)
+	if _, err := write(ctx, tx, statement, q.args); err != nil {
+		return "", r.explain(err)
+	}
+	return id, nil
+}
+
+// Update stores a row that Lock has returned. It writes and checks only the columns that have changed, so the others stay exactly as
+// another program may have written them.
+func (r Rows[T]) Update(ctx context.Context, tx *sql.Tx, row T) error {
+	id := r.id.in(&row).String()
+	stored, err := r.Read(ctx, tx, id)
+	if err != nil {
+		return err
+	}
+	if r.id.in(&stored).IsZero() {
+		return errDeleted()
+	}
+	changed := r.changed(&stored, &row)
+	if len(changed) == 0 {
+		return nil
+	}
+	clean(&row, changed)
+	if err := r.checkReferences(ctx, tx, &row, changed); err != nil {
+		return err
+	}
+	var assignments []string
+	var values []any
+	for _, c := range changed {
+		assignments, values = append(assignments, quote(c.db)+" = ?"), append(values, c.argument(&row))
+	}
+	_, err = r.Set(ctx, tx, []string{id}, strings.Join(assignments, ", "), values...)
+	return err
+}
+
+// Set changes the rows that have one of the ids, and returns their number. Each ? stands for the next of the values, which it neither
+// cleans nor checks:
+//
+//	productRows.In(ownerOf(ctx)).Set(ctx, tx, selected.IDs, `stock = stock + ?`, 10)
+func (r Rows[T]) Set(ctx context.Context, tx *sql.Tx, ids []string, assignments string, values ...any) (int64, error) {
+	if marks := strings.Count(assignments, "?"); marks < len(values) {
+		return 0, fmt.Errorf("set %s: it has %d ? for %d values", assignments, marks, len(values))
+	}
+	q := r.among(ids)
+	statement := "UPDATE " + r.aliased() + " SET " + q.bind(assignments, values) + "\nWHERE " + q.where() // a comment ends with its line
+	count, err := write(ctx, tx, statement, q.args)
+	return count, r.explain(err)
+}
+
+// Delete deletes the rows that have one of the ids, and returns their number. If one is in use, it deletes none, and the error tells
+// the user which row that is, and what uses it.
+func (r Rows[T]) Delete(ctx context.Context, tx *sql.Tx, ids []string) (int64, error) {
+	// After an error, PostgreSQL answers no query until the transaction returns to a savepoint.
+	if _, err := tx.ExecContext(ctx, `SAVEPOINT before_delete`); err != nil {
+		return 0, err
+	}
+	q := r.among(ids)
+	count, err := write(ctx, tx, "DELETE FROM "+r.aliased()+" WHERE "+q.where(), q.args)
+	if violationOf(err).kind == foreignKey {
+		if _, err := tx.ExecContext(ctx, `ROLLBACK TO before_delete`); err != nil {
+			return 0, err
+		}
+		return 0, r.explainUse(ctx, tx, ids, err)
+	}
+	if err != nil {
+		return 0, r.explain(err)
+	}
+	_, err = tx.ExecContext(ctx, `RELEASE before_delete`)
+	return count, err
+}
+
+func (r Rows[T]) aliased() string {
+	return quote(r.def.Name) + " AS " + r.def.Alias
+}
+
+// among is Select for the rows that have one of the ids.
+func (r Rows[T]) among(ids []string) Query {
+	q := r.Select()
+	q.id = r.id.sql(r.def.Alias)
+	q.whereID(storableIDs(ids))
+	return q
+}
+
+// storableIDs leaves out the ids that PostgreSQL would refuse. A visitor can send any text.
+func storableIDs(ids []string) []any {
+	var values []any
+	for _, id := range ids {
+		if isStorable(id) {
+			values = append(values, id)
+		}
+	}
+	return values
+}
+
+func (r Rows[T]) checkReferences(ctx context.Context, tx *sql.Tx, row *T, columns []column) error {
+	for _, c := range columns {
+		if choices, isReference := r.def.References[c.name]; isReference {
+			if err := choices.check(ctx, tx, r.scope, c.name, c.in(row).String()); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// write runs a statement, and returns the number of rows that it has changed.
+func write(ctx context.Context, tx *sql.Tx, statement string, args []any) (int64, error) {
+	slog.DebugContext(ctx, "write rows", "sql", statement)
+	result, err := tx.ExecContext(ctx, statement, args...)
+	if err != nil {
+		return 0, err
+	}
+	return result.RowsAffected()
+}
