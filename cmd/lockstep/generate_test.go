@@ -20,6 +20,10 @@ var checkedResources = []string{
 	"products name:string price:money stock:int status:enum:draft,active 'notes:text?' 'released:date?' category:references",
 	"--shared samples 'a:string?' 'b:int?' 'c:float?' 'd:money?' 'e:bool?' 'f:datetime?' 'g:enum:x,y?' 'h:references:samples?'",
 	"time_windows submit:datetime done:bool hours:float user:references", // forms ignore a button that is named submit
+	"contacts email:email:unique 'site:url?' 'sku:string:unique?' 'level:enum:low,medium,high?' 'number:int:unique?'",
+	"--shared fees amount:money:unique",
+	"--shared passes fee:references:unique",
+	"visits pass:references 'time_window:references?'",
 }
 
 func TestGeneratedCodePassesItsTestsAndTheLinter(t *testing.T) {
@@ -59,7 +63,7 @@ func randomResources(random *rand.Rand) []string {
 		maps ranges children queries keys responsibilities_of_editors`)
 	names := strings.Fields(`name title type func row list state url link query key value date text count position line_2 go ids rows
 		time action method submit elements length the_longest_name_of_a_field`)
-	types := strings.Fields("string text int float money bool date datetime enum:new,on_hold,done enum:1,Größe references")
+	types := strings.Fields("string text email url int float money bool date datetime enum:new,on_hold,done enum:1,Größe references")
 	count := 3
 	if full {
 		count = len(plurals)
@@ -74,9 +78,12 @@ func randomResources(random *rand.Rand) []string {
 		line, hasLabel := flag+" "+plurals[p], false
 		for _, n := range random.Perm(len(names))[:1+random.IntN(8)] {
 			typ := types[random.IntN(len(types))]
-			hasLabel = hasLabel || typ != "bool" && typ != "references"
+			hasLabel = hasLabel || typ != "bool"
 			if typ == "references" {
 				typ += ":" + targets[random.IntN(len(targets))]
+			}
+			if !strings.HasPrefix(typ, "enum") && typ != "bool" && typ != "text" && random.IntN(4) == 0 {
+				typ += ":unique"
 			}
 			line += fmt.Sprintf(" '%s:%s%s'", names[n], typ, []string{"", "?"}[random.IntN(2)])
 		}

@@ -105,7 +105,7 @@ func TestRowInUseIsNotDeleted(t *testing.T) {
 	s.exec(`UPDATE samples SET h_id = 'r30' WHERE id = 'r29'`)
 	form := ada.Get("/samples").Form("#selection")
 	form.Fill("ids", "r30", "r28").Press("Delete")
-	want(t, "alert", form.Alert(), "Nothing was changed, because a record would then refer to one that is deleted.")
+	want(t, "alert", form.Alert(), "Nothing was deleted, because “Sample 30” is still used in Samples.")
 	want(t, "rows", s.count("samples"), 30)
 	form.Fill("ids", "r30", "r29").Press("Delete")
 	want(t, "rows after deleting both", s.count("samples"), 28)
@@ -125,14 +125,6 @@ func TestComboboxOffersAnExactMatchAmongMany(t *testing.T) {
 	s.exec(`UPDATE samples SET a = CASE id WHEN 'r30' THEN 'Tea' ELSE 'Black tea' END`)
 	ada.Get("/samples?new=1").Form("dialog form").Choose("h_id", "tea", "Tea").Fill("c", "1,5").Press("Add sample")
 	want(t, "stored", s.count(`samples WHERE h_id = 'r30' AND c = 1.5`), 1)
-}
-
-func TestUniqueIndexRefusesWithAMessage(t *testing.T) {
-	s, ada, _ := siteWithSamples(t)
-	s.exec(`CREATE UNIQUE INDEX unique_a ON samples (a)`)
-	form := ada.Get("/samples?edit=r01").Form("dialog form")
-	form.Fill("a", "Sample 02").Press("Save")
-	want(t, "alert", form.Alert(), "Nothing was changed, because such a record already exists.")
 }
 
 func TestOtherProgramsCannotBreakTheListWithANumber(t *testing.T) {

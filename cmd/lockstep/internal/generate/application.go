@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"go/ast"
 	"go/token"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -17,7 +19,8 @@ import (
 type application struct {
 	folder   string
 	module   string
-	claims   map[claim]string // the file that makes each
+	claims   map[claim]string  // the file that makes each
+	titles   map[string]string // the column that names the rows, by table
 	features featureList
 	// appliesLate is true if the application applies a migration whose number is lower than that of an applied one.
 	appliesLate bool
@@ -31,7 +34,7 @@ func readApplication(folder string) (*application, error) {
 	if err != nil {
 		return nil, err
 	}
-	app := &application{folder: folder, module: modfile.ModulePath(goMod), claims: map[claim]string{}}
+	app := &application{folder: folder, module: modfile.ModulePath(goMod), claims: map[claim]string{}, titles: map[string]string{}}
 	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return nil, err
@@ -60,23 +63,23 @@ func (app *application) readSource(name string) error {
 	}
 	app.appliesLate = app.appliesLate || bytes.Contains(content, []byte("WithAllowOutofOrder(true)"))
 	source := file{name, content}
-	claims, err := claimsOf(source)
-	for _, c := range claims {
+	parsed, err := source.parse(token.NewFileSet())
+	if err != nil {
+		return err
+	}
+	maps.Copy(app.titles, titlesIn(parsed))
+	for _, c := range claimsOf(parsed) {
 		app.claims[c] = name
 		if c == identifier("features") {
 			app.features = featureList(source)
 		}
 	}
-	return err
+	return nil
 }
 
 // claimsOf returns the names that a Go file or a template takes.
-func claimsOf(source file) ([]claim, error) {
-	parsed, err := source.parse(token.NewFileSet())
-	if err != nil {
-		return nil, err
-	}
-	return append(declarations(parsed), registrations(parsed)...), nil
+func claimsOf(source *ast.File) []claim {
+	return append(declarations(source), registrations(source)...)
 }
 
 // checkCollisions returns an error if one of the files exists, or takes a name that is taken.
@@ -91,11 +94,11 @@ func (app *application) checkCollisions(files []file) error {
 		if !isSource(f.name) {
 			continue
 		}
-		claims, err := claimsOf(f)
+		parsed, err := f.parse(token.NewFileSet())
 		if err != nil {
 			return err
 		}
-		for _, c := range claims {
+		for _, c := range claimsOf(parsed) {
 			if other := app.claims[c]; other != "" {
 				return fmt.Errorf("the new code needs %s, which %s already has: rename it there, or choose another name", c, other)
 			}

@@ -17,6 +17,7 @@ func identifier(name string) claim { return claim("the identifier " + name) }
 var registrars = map[string]string{
 	"actors.Define":    "the actor type or live query",
 	"livequery.New":    "the actor type or live query",
+	"table.ChoicesOf":  "the actor type or live query",
 	"table.NewChoices": "the actor type or live query",
 	"views.DefineForm": "the form",
 	"Get":              "the route GET",

@@ -26,7 +26,9 @@ example:
   lockstep generate products name:string price:money status:enum:draft,active 'notes:text?' category:references
 
 types, each optional with ? at its end:
-  string  text  int  float  money  bool  date  datetime  enum:A,B,…  references  references:TABLE
+  string  text  email  url  int  float  money  bool  date  datetime  enum:A,B,…  references  references:TABLE
+
+:unique after a type refuses a value that another row of the same owner has, as in sku:string:unique.
 
 flags:
   --shared          all signed-in users share the data; by default each user has their own

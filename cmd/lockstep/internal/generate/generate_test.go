@@ -109,7 +109,7 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 	f.generate("flags raised:bool")
 	f.write("mine.go", "package main\ntype Invoice struct{}\nfunc (a *app) exportBills() {}\n"+
 		`var _, _ = livequery.New("trip", nil), views.DefineForm[X[Y]]("add_tour")`)
-	f.write("mine.templ", "package main\n\ntempl carRow() {\n}\n")
+	f.write("mine.templ", "package main\n\ntempl carCells() {\n}\n")
 	f.write("boats_test.go", "package main")
 	f.write("migrations/005_mine.sql", "CREATE TABLE numbered (id integer PRIMARY KEY, name text);")
 	for line, want := range map[string]string{
@@ -123,6 +123,9 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 		"products category:reference":           "write category:references",
 		"products photo:image":                  "the types are string, text,",
 		"products name:string:uniq":             `takes no "uniq"`,
+		"products sku:unique":                   "write sku:string:unique",
+		"products notes:text:unique":            "cannot be unique",
+		"products status:enum:a,b:unique":       "cannot be unique",
 		"products status:enum":                  "status:enum:draft,active",
 		"products status:enum:a,a":              "twice",
 		"products status:enum:a,b'c":            "cannot be a value",
@@ -153,7 +156,7 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 		"bills name:string":                     "app.exportBills, which mine.go",
 		"trips name:string":                     `live query "trip", which mine.go`,
 		"tours name:string":                     `form "add_tour", which mine.go`,
-		"cars name:string":                      "carRow, which mine.templ",
+		"cars name:string":                      "carCells, which mine.templ",
 		"boats name:string":                     "the file boats_test.go exists",
 		"ops name:string":                       `"/ops", which admin.go`,
 		"--actor category":                      "which categories.go",
@@ -166,8 +169,8 @@ func TestMistakeIsNamedAndChangesNothing(t *testing.T) {
 
 func TestCommandAsPeopleTypeItGivesTheSameFiles(t *testing.T) {
 	clean, typed := newFolder(t), newFolder(t)
-	clean.generate("--shared order_items unit_price:money? state:enum:new,done? user:references")
-	typed.generate("OrderItems unit-price?:Money, -shared State:enum?:new, done userID:references")
+	clean.generate("--shared order_items unit_price:money? state:enum:new,done? user:references:users:unique")
+	typed.generate("OrderItems unit-price?:Money, -shared State:enum?:new, done userID:references:Unique")
 	if !maps.Equal(clean.files(), typed.files()) {
 		t.Error("the files differ")
 	}
@@ -207,6 +210,25 @@ func TestStringIsABetterLabelThanAnEnum(t *testing.T) {
 	if out := f.generate("payments invoice:references"); !strings.Contains(out, "the number of their own invoices") {
 		t.Errorf("the output is:\n%s", out)
 	}
+}
+
+func TestReferenceShowsTheTitleOfItsRow(t *testing.T) {
+	f := newFolder(t)
+	f.generate("levels active:bool grade:enum:common:unique")
+	f.generate("parts name:string price:money")
+	parts := strings.Replace(f.files()["parts.go"], "title,", "", 1)
+	f.write("parts.go", strings.Replace(parts, `db:"price" fieldtag:"`, `db:"price" fieldtag:"title,`, 1))
+	f.generate("kits level:references part:references")
+	for _, want := range []string{`[value.Enum]("kit_level_choices"`, `db:"l.grade"`, `[value.Money]("kit_part_choices"`, `db:"p.price"`} {
+		if code := f.files()["kits.go"]; !strings.Contains(code, want) {
+			t.Errorf("kits.go lacks %s:\n%s", want, code)
+		}
+	}
+}
+
+func TestApplicationOf05IsToldToUpdate(t *testing.T) {
+	f := copyStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release05), "cmd/lockstep/_starter/myapp"))
+	f.refuses("products name:string", `Run "go tool lockstep update"`)
 }
 
 func TestEarlierStarterLearnsWhatIsMissing(t *testing.T) {
@@ -259,8 +281,9 @@ func TestMigrationsOfTwoBranchesGetDifferentNumbers(t *testing.T) {
 }
 
 // Such an application would refuse to start with a migration that arrives late.
-func TestApplicationOf05KeepsCountingItsMigrations(t *testing.T) {
-	f := copyStarter(t, filepath.Join(releasetest.Tree(t, releasetest.Release05), "cmd/lockstep/_starter/myapp"))
+func TestApplicationThatAppliesMigrationsInOrderKeepsCountingThem(t *testing.T) {
+	f := newFolder(t)
+	f.write("migrate.go", strings.Replace(f.files()["migrate.go"], "goose.WithAllowOutofOrder(true), ", "", 1))
 	if out := f.generate("products name:string"); !strings.Contains(out, "003_products.sql") || !strings.Contains(out, "lockstep update") {
 		t.Errorf("the output is:\n%s", out)
 	}

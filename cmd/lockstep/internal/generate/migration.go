@@ -4,18 +4,23 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // migration returns the SQL that creates the resource's table on SQLite and on PostgreSQL.
 func (r *resource) migration() []byte {
 	var b bytes.Buffer
 	b.WriteString("-- +goose Up\n")
-	if slices.ContainsFunc(r.Fields, (*field).IsNumber) {
+	if slices.ContainsFunc(r.Fields, func(f *field) bool { return strings.HasPrefix(f.kind.sqlRest, "CHECK") }) {
 		b.WriteString("-- Without CHECK, SQLite would store a value of another type, which the list could not read.\n")
 	}
 	fmt.Fprintf(&b, "CREATE TABLE %s (\n", r.Many)
 	r.writeColumns(&b)
-	b.WriteString(");\n\n-- Each change reads each open list again, so these indexes serve its orders and filters.\n")
+	b.WriteString(");\n")
+	for _, f := range r.fieldsWhere(func(f *field) bool { return f.IsUnique }) {
+		onlyFilled := textIf(f.IsOptional && f.kind.empty == emptyText, " WHERE $column <> ''")
+		b.WriteString(f.expand(fmt.Sprintf("CREATE UNIQUE INDEX %s_unique_$column ON %[1]s (%s%s)%s;\n", r.Many, r.ownerKey(), f.kind.unique, onlyFilled)))
+	}
 	r.writeIndexes(&b)
 	return b.Bytes()
 }
@@ -37,31 +42,57 @@ func (r *resource) writeColumns(b *bytes.Buffer) {
 		if i < len(r.Fields)-1 {
 			rest += ","
 		}
-		if f.Is("money") {
-			rest += " -- cents"
+		if f.kind.unit != "" {
+			rest += " -- " + f.kind.unit
 		}
 		write(f.Column(), rest)
 	}
 }
 
-func (r *resource) writeIndexes(b *bytes.Buffer) {
-	var owner name
-	if r.IsOwned() {
-		owner = "owner, "
+// definition returns what follows the column's name in CREATE TABLE.
+func (f *field) definition() string {
+	definition := f.kind.sqlType
+	switch {
+	case !f.IsOptional:
+		definition += " NOT NULL"
+	case f.kind.empty == emptyText:
+		definition += " NOT NULL DEFAULT ''"
 	}
-	write := func(suffix, columns name) {
-		fmt.Fprintf(b, "CREATE INDEX %s_%s ON %[1]s (%[3]s);\n", r.Many, suffix, columns)
-	}
+	return strings.TrimSpace(definition + " " + f.expand(f.kind.sqlRest))
+}
 
-	write("by_created", owner+"created, id")
+// ownerKey returns the start of an index.
+func (r *resource) ownerKey() string { return textIf(r.IsOwned(), "owner, ") }
+
+func (r *resource) writeIndexes(b *bytes.Buffer) {
+	index := func(suffix name, key string) string {
+		return fmt.Sprintf("CREATE INDEX %s_%s ON %[1]s (%[3]s%screated, id);\n", r.Many, suffix, r.ownerKey(), textIf(key != "", key+", "))
+	}
+	both := []string{index("by_created", "")}
+	var postgres []string
 	for _, f := range r.Sorted() {
+		key := f.expand(f.kind.order.key)
 		switch {
-		case f.Is("references"): // for deletes in the other table
-			write("by_"+f.Name, f.Column())
-		case f.Is("string"):
-			write("by_"+f.Name, owner+"lower("+f.Name+"), created, id")
+		case f.IsReference(): // for deletes in the other table
+			both = append(both, fmt.Sprintf("CREATE INDEX %s_by_%s ON %[1]s (%[3]s);\n", r.Many, f.Name, f.Column()))
+			continue
+		case f.kind.order.isPostgresOnly:
+			postgres = append(postgres, index("by_"+f.Name, key))
 		default:
-			write("by_"+f.Name, owner+f.Name+", created, id")
+			both = append(both, index("by_"+f.Name, key))
 		}
+		if f.IsFilter() && f.kind.order != byValue {
+			both = append(both, index("with_"+f.Name, string(f.Column())))
+		}
+		if f.IsOptional || f.kind.empty != nullPointer { // its type in Go can be empty
+			postgres = append(postgres, index("desc_"+f.Name, key+" NULLS FIRST"))
+		}
+	}
+	b.WriteString("\n-- Each change reads each open list again, so these indexes serve its orders and filters.\n" + strings.Join(both, ""))
+	if len(postgres) > 0 {
+		b.WriteString("\n-- Only PostgreSQL runs these lines. It can index the order of texts, and needs a second index to descend with empty cells last.\n")
+	}
+	for _, statement := range postgres {
+		b.WriteString("-- postgres: " + statement)
 	}
 }

@@ -55,6 +55,9 @@ func (n name) Words() string {
 	return strings.Join(words, " ")
 }
 
+// hasInitialism reports whether the label of a name has capitals that a program cannot guess, as in "VAT rate".
+func (n name) hasInitialism() bool { return n.Words() != strings.ToLower(n.Words()) }
+
 // Label returns "Order item".
 func (n name) Label() string { return capitalize(n.Words()) }
 

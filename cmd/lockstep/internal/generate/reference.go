@@ -1,6 +1,7 @@
 package generate
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -12,7 +13,7 @@ type target struct {
 	Table   name
 	Alias   string // in the resource's SELECT
 	IsOwned bool
-	label   column // stands for a row in the list and in the combobox
+	label   columns // as schema.label returns it
 }
 
 // resolve completes the target of a reference. The schema includes the resource's own table.
@@ -28,12 +29,12 @@ func (f *field) resolve(tables schema) error {
 			t.Table, f.Name, strings.Join(names, ", "))
 	}
 	id, _ := columns.find("id")
-	_, t.IsOwned = columns.find("owner")
-	t.label = columns.label()
+	t.IsOwned = columns.has("owner")
+	t.label = tables.label(string(t.Table))
 	switch {
 	case !id.isText():
 		return fmt.Errorf("the table %s needs a column id of the type text to be referred to", t.Table)
-	case t.label.name == "":
+	case t.label == nil || t.shown().isBool():
 		return fmt.Errorf("the table %s has no column by which users could choose a row: give it a column name", t.Table)
 	case t.Table == f.of.Many && !f.IsOptional:
 		return fmt.Errorf("the first row would have nothing to refer to: write '%s:references:%s?'", f.Name, t.Table)
@@ -45,39 +46,41 @@ func (f *field) resolve(tables schema) error {
 	return nil
 }
 
-// Label returns the SQL for the text of a row. The prefix is an alias with its dot, or "".
+// shown returns the column whose value stands for a row.
+func (t target) shown() column { return t.label[len(t.label)-1] }
+
+// Label returns the SQL for the label of a row. The prefix is an alias with its dot, or "".
 func (t target) Label(prefix string) string {
-	if t.label.isText() {
-		return prefix + t.label.name
+	if next := t.label[0]; next.refersTo != "" {
+		inner := target{Table: name(next.refersTo), label: t.label[1:]}
+		return fmt.Sprintf("(SELECT %s FROM %s WHERE id = %s%s)", inner.Label(""), inner.Table, cmp.Or(prefix, string(t.Table)+"."), next.name)
 	}
-	return "CAST(" + prefix + t.label.name + " AS text)"
+	if _, isKnown := t.shown().kind(); isKnown || t.shown().isText() {
+		return prefix + t.shown().name
+	}
+	return "CAST(" + prefix + t.shown().name + " AS text)"
 }
 
-func (t target) sort() string {
-	if t.label.isText() {
-		return "lower(" + t.Alias + "." + t.label.name + ")"
+// Reads returns the tables of the subqueries in Label.
+func (t target) Reads() []string {
+	var tables []string
+	for _, c := range t.label[:len(t.label)-1] {
+		tables = append(tables, c.refersTo)
 	}
-	return t.Alias + "." + t.label.name
+	return tables
 }
 
-// label returns the column that stands for a row: name or title, or else the first required string, or else the first that has a text, a
-// number or a time. It is zero if there is none.
-func (cs columns) label() column {
-	candidates := slices.DeleteFunc(slices.Clone(cs), func(c column) bool {
-		return slices.Contains(standardColumns, c.name) || c.refersTo != "" || strings.HasPrefix(c.sqlType, "bool")
-	})
-	for _, c := range candidates {
-		if c.name == "name" || c.name == "title" {
-			return c
-		}
+// LabelType returns the type of Label in Go.
+func (t target) LabelType() string {
+	if t.shown().isEnum {
+		return "value.Enum"
 	}
-	for _, c := range candidates {
-		if c.isString && c.isRequired {
-			return c
-		}
-	}
-	if len(candidates) == 0 {
-		return column{}
-	}
-	return candidates[0]
+	k, _ := t.shown().kind()
+	return cmp.Or(k.goType, "string")
+}
+
+// optionalLabelType is a LabelType that can hold NULL.
+func (t target) optionalLabelType() string {
+	k, _ := t.shown().kind()
+	return textIf(k.empty == nullPointer, "*") + t.LabelType()
 }

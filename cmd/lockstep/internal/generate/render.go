@@ -4,9 +4,14 @@ import (
 	"bytes"
 	"embed"
 	"fmt"
+	"go/ast"
 	"go/format"
+	"go/token"
+	"go/types"
+	"strings"
 	"text/template"
 
+	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/starter"
 	"github.com/lockstep-go/lockstep/cmd/lockstep/internal/templcode"
 )
 
@@ -26,6 +31,9 @@ func renderCode(prefix, stem string, data any) ([]file, error) {
 			return nil, err
 		}
 		f := file{stem + ending, bytes.ReplaceAll(content.Bytes(), []byte("\r\n"), []byte("\n"))} // Git may have converted the templates
+		if err := f.dropUnusedImports(); err != nil {
+			return nil, err
+		}
 		code, err := f.goCode()
 		if err != nil {
 			return nil, err
@@ -40,6 +48,26 @@ func renderCode(prefix, stem string, data any) ([]file, error) {
 		}
 	}
 	return files, nil
+}
+
+// dropUnusedImports lets a template import all packages that any kind of field needs.
+func (f *file) dropUnusedImports() error {
+	parsed, err := f.parse(token.NewFileSet())
+	if err != nil {
+		return err
+	}
+	used := map[string]bool{}
+	for node := range ast.Preorder(parsed) {
+		if selector, ok := node.(*ast.SelectorExpr); ok {
+			used[types.ExprString(selector.X)] = true
+		}
+	}
+	for _, imported := range parsed.Imports {
+		if !used[starter.NameOf(strings.Trim(imported.Path.Value, `"`))] {
+			f.content = bytes.Replace(f.content, []byte("\t"+imported.Path.Value+"\n"), nil, 1)
+		}
+	}
+	return nil
 }
 
 // goCode returns the content of a Go file, or what templ generates for a template.

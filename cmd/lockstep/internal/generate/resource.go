@@ -21,6 +21,9 @@ func planResource(app *application, request request) (addition, error) {
 	if err != nil {
 		return addition{}, err
 	}
+	for table, title := range app.titles {
+		migrations.tables[table].change(title, func(c *column) { c.isTitle = true })
+	}
 	r, err := newResource(app.module, request, migrations.tables)
 	if err != nil {
 		return addition{}, err
@@ -32,12 +35,12 @@ func planResource(app *application, request request) (addition, error) {
 	// "make dev" applies a migration as soon as it exists, so it is the last file.
 	files = append(files, file{migrations.nextFile(r.Many, app.appliesLate), r.migration()})
 	notes := []string{fmt.Sprintf("One row is called %q.", r.One.Words()), r.note(r.Many.Words())}
-	for _, f := range r.FieldsOf("references") {
+	for _, f := range r.References() {
 		which := "all"
 		if f.Target.IsOwned {
 			which = "their own"
 		}
-		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s %s.", f.Name, f.Target.label.name, which, f.Target.Table.Words()))
+		notes = append(notes, fmt.Sprintf("The field %s shows them the %s of %s %s.", f.Name, name(strings.TrimSuffix(f.Target.label[0].name, "_id")).Words(), which, f.Target.Table.Words()))
 	}
 	if !app.appliesLate {
 		notes = append(notes, `Another branch can give a migration the same number. After "go tool lockstep update", numbers are times.`)
@@ -58,7 +61,7 @@ func newResource(module string, request request, tables schema) (*resource, erro
 	}
 	tables.apply(string(r.migration()))
 	for i, f := range r.Fields {
-		if !f.Is("references") {
+		if !f.IsReference() {
 			continue
 		}
 		if err := f.resolve(tables); err != nil {
@@ -130,9 +133,12 @@ func (r *resource) freeAlias(letter string) string {
 	return alias
 }
 
-// FieldsOf returns the fields that have one of the kinds.
-func (r *resource) FieldsOf(kinds ...string) []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.Is(kinds...) })
+// References returns the fields that hold the id of a row.
+func (r *resource) References() []*field { return r.fieldsWhere((*field).IsReference) }
+
+// Enums returns the fields that have a list of values.
+func (r *resource) Enums() []*field {
+	return r.fieldsWhere(func(f *field) bool { return f.Values != nil })
 }
 
 // Filters returns the fields for which the list has tabs.
@@ -140,54 +146,40 @@ func (r *resource) Filters() []*field { return r.fieldsWhere((*field).IsFilter) 
 
 // Validated returns the fields for which decoding accepts more than the column should hold.
 func (r *resource) Validated() []*field {
-	return r.fieldsWhere(func(f *field) bool {
-		return f.Is("string", "text", "enum") || f.Is("date", "datetime", "references") && !f.IsOptional
-	})
+	return r.fieldsWhere(func(f *field) bool { return f.Check() != "" })
 }
 
 // Title returns the field whose cell opens a row.
 func (r *resource) Title() *field {
-	named := r.fieldsWhere(func(f *field) bool { return f.Name == "name" || f.Name == "title" })
-	required := r.fieldsWhere(func(f *field) bool { return f.Is("string") && !f.IsOptional })
-	return slices.Concat(named, required, r.Fields)[0]
+	label := r.tables.label(string(r.Many))
+	i := slices.IndexFunc(r.Fields, func(f *field) bool { return label != nil && string(f.Column()) == label[0].name })
+	return r.Fields[max(i, 0)]
 }
 
-// Listed returns the fields that the list shows, beginning with the title.
+// Listed returns the fields that the list shows after the title.
 func (r *resource) Listed() []*field {
-	title := r.Title()
-	return append([]*field{title}, r.fieldsWhere(func(f *field) bool { return f != title && !f.Is("text") })...)
+	return r.fieldsWhere(func(f *field) bool { return f != r.Title() && f.Cell() != "" })
 }
 
-// Sorted returns the fields by which the list can sort. A text is too long for an index.
-func (r *resource) Sorted() []*field {
-	return r.fieldsWhere(func(f *field) bool { return !f.Is("text") })
-}
-
-// Searched returns the SQL of the texts in which the list searches: the title, and all strings and texts.
-func (r *resource) Searched() []string {
-	var texts []string
-	for _, f := range r.Fields {
-		switch {
-		case f.Is("string", "text"):
-			texts = append(texts, f.Qualified())
-		case f == r.Title() && f.Is("references"):
-			texts = append(texts, f.Target.Label(f.Target.Alias+"."))
-		case f == r.Title():
-			texts = append(texts, "CAST("+f.Qualified()+" AS text)")
-		}
-	}
-	return texts
-}
+// Sorted returns the fields by which the list can sort.
+func (r *resource) Sorted() []*field { return r.fieldsWhere((*field).IsSorted) }
 
 // Followed returns the tables that the resource's queries read, each once.
 func (r *resource) Followed() []target {
 	followed := []target{{Table: r.Many, IsOwned: r.IsOwned()}}
-	for _, f := range r.FieldsOf("references") {
-		if !slices.ContainsFunc(followed, func(t target) bool { return t.Table == f.Target.Table }) {
-			followed = append(followed, f.Target)
+	for _, f := range r.References() {
+		for _, table := range append([]string{string(f.Target.Table)}, f.Target.Reads()...) {
+			if !slices.ContainsFunc(followed, func(t target) bool { return t.Table == name(table) }) {
+				followed = append(followed, target{Table: name(table), IsOwned: r.tables[table].has("owner")})
+			}
 		}
 	}
 	return followed
+}
+
+// RowsIn returns the code for the rows that a user may use, from the code for that user's id.
+func (r *resource) RowsIn(owner string) string {
+	return r.One.Local() + "Rows" + textIf(r.IsOwned(), ".In("+owner+")")
 }
 
 func (r *resource) fieldsWhere(keep func(*field) bool) []*field {

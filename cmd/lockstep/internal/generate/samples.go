@@ -1,8 +1,10 @@
 package generate
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -10,54 +12,58 @@ import (
 type sample struct {
 	Typed string // into a form
 	SQL   string
-	CSV   string
+	Go    string
 }
 
-// Sample returns a value of the field. n has two digits and is at most 31, or it is NN, which the test replaces with such a number. If
-// users type the field's values, a higher n gives a higher value. An enum and a bool have one value for NN, and another for all numbers.
-func (f *field) Sample(n string) sample {
-	isFixture := n == "NN"
-	switch f.Kind.Name {
-	case "int":
-		return sample{n, n, n}
-	case "float":
-		return sample{n + ".5", n + ".5", n + ".5"}
-	case "money":
-		return sample{n + ".50", n + "50", n + ".50"}
-	case "date":
-		return textSample("2026-01-" + n)
-	case "datetime":
-		clock := fmt.Sprintf("%02d:30", min(9+slices.Index(f.of.Fields, f), 23)) // an end comes after its start
-		s := textSample("2026-01-" + n + " " + clock + ":00")
-		s.Typed = "2026-01-" + n + "T" + clock
-		return s
-	case "bool":
-		if isFixture {
-			return sample{"false", "false", "No"}
-		}
-		if f.IsOptional {
-			return sample{"true", "true", "Yes"}
-		}
-		return sample{"on", "true", "Yes"}
-	case "enum":
-		if isFixture {
-			return textSample(f.Values[0])
-		}
-		return textSample(f.Values[1])
+func textSample(text string) sample { return sample{text, "'" + text + "'", strconv.Quote(text)} }
+
+func (s sample) changed(change func(string) string) sample {
+	return sample{change(s.Typed), change(s.SQL), change(s.Go)}
+}
+
+// As returns Go code for the text that a function of package value makes of the sample.
+func (s sample) As(function string) string {
+	if strings.HasPrefix(s.Go, `"`) {
+		return s.Go
 	}
-	return textSample("Sample " + n)
+	return "value." + function + "(" + s.Go + ")"
 }
 
-func textSample(text string) sample { return sample{text, "'" + text + "'", text} }
+// Sample returns a value of the field. n has two digits and is at most 31. If users type the field's values, a higher n gives a higher value.
+func (f *field) Sample(n string) sample {
+	return f.kind.sample.changed(strings.NewReplacer("NN", n).Replace).changed(f.expand)
+}
+
+// Fixture returns the field's SQL in the statement that stores the test's rows. That statement reads ada from the table users, and the
+// test replaces NN with the number of a row.
+func (f *field) Fixture() string {
+	switch {
+	case f.Target.Table == f.of.Many:
+		return "NULL"
+	case f.IsReference() && f.IsUnique:
+		return "'rNN'"
+	case f.IsReference():
+		return "id"
+	}
+	return f.expand(cmp.Or(f.kind.fixture, f.kind.sample).SQL)
+}
 
 // Typed returns the fields whose values users type.
 func (r *resource) Typed() []*field {
-	return r.fieldsWhere(func(f *field) bool { return !f.Is("bool", "enum", "references") })
+	return r.fieldsWhere(func(f *field) bool { return f.kind.values == "" })
+}
+
+// Searched returns the fields that hold texts to search for.
+func (r *resource) Searched() []*field { return r.fieldsWhere((*field).isSearched) }
+
+// Unique returns the unique fields to which the test's form gives a value.
+func (r *resource) Unique() []*field {
+	return r.fieldsWhere(func(f *field) bool { return f.IsUnique && f.Target.Table != r.Many })
 }
 
 // Foreign returns the fields that refer to another table.
 func (r *resource) Foreign() []*field {
-	return r.fieldsWhere(func(f *field) bool { return f.Is("references") && f.Target.Table != r.Many })
+	return r.fieldsWhere(func(f *field) bool { return f.IsReference() && f.Target.Table != r.Many })
 }
 
 // Private returns the fields that refer to another table whose rows have owners.
@@ -65,53 +71,84 @@ func (r *resource) Private() []*field {
 	return r.fieldsWhere(func(f *field) bool { return f.Target.IsOwned && f.Target.Table != r.Many })
 }
 
-// Parents returns the statements that give each user one row in each table to which the resource refers, directly or not. That row has
-// the id of its user, and so has each of its references.
+// parent describes one row in each table to which a resource refers, directly or not. No two parents have an equal value, because any
+// column can be unique. ada's values are the lowest.
+type parent struct {
+	user     string
+	id, text string // SQL, which reads the user from the table users
+	number   string
+	day      string
+}
+
+var (
+	adasParent     = parent{"ada", "id", "name", "1", "2025-01-01"}
+	bensParent     = parent{"ben", "id", "name", "2", "2025-01-02"}
+	numberedParent = parent{"ada", "'rNN'", "'Sample NN'", "1NN", "2026-01-NN"}
+)
+
+// Parents returns the statements that give each user one row to refer to. That row has the id of its user.
 func (r *resource) Parents() []string {
+	return slices.Concat(r.insertParents(adasParent, r.Foreign(), "users"), r.insertParents(bensParent, r.Foreign(), "users"))
+}
+
+// OwnParents returns the statements that give the row NN rows of its own, for its unique references.
+func (r *resource) OwnParents() []string {
+	return r.insertParents(numberedParent, r.Unique())
+}
+
+// insertParents returns the statements for the tables to which fields lead, except those that are filled already.
+func (r *resource) insertParents(p parent, fields []*field, filled ...string) []string {
 	var statements []string
-	seen := []string{"users"}
 	var add func(table string)
 	add = func(table string) {
-		if slices.Contains(seen, table) {
+		if table == "" || slices.Contains(filled, table) {
 			return
 		}
-		seen = append(seen, table)
+		filled = append(filled, table)
+		label := r.tables.label(table)
 		var names, values []string
 		for _, c := range r.tables[table] {
-			if !c.isRequired && c.name != "id" && c != r.tables[table].label() {
+			if !c.isRequired && c.name != "id" && (label == nil || c != label[0]) {
 				continue
 			}
-			if c.refersTo != "" {
+			if c.name != "owner" {
 				add(c.refersTo)
 			}
-			names, values = append(names, c.name), append(values, c.sample().SQL)
+			names, values = append(names, c.name), append(values, p.sample(c).SQL)
 		}
-		statements = append(statements, fmt.Sprintf("INSERT INTO %s (%s) SELECT %s FROM users", table, strings.Join(names, ", "), strings.Join(values, ", ")))
+		statements = append(statements, fmt.Sprintf("INSERT INTO %s (%s) SELECT %s FROM users WHERE name = '%s'",
+			table, strings.Join(names, ", "), strings.Join(values, ", "), p.user))
 	}
-	for _, f := range r.Foreign() {
+	for _, f := range fields {
 		add(string(f.Target.Table))
 	}
 	return statements
 }
 
-// Choice returns the label of ada's row among the Parents.
-func (t target) Choice() string { return t.label.sample().Typed }
-
-// sample returns the value of a column in a row of the Parents. Its SQL reads from the table users.
-func (c column) sample() sample {
+// sample returns the value of a column. Its Go is a constant without a type.
+func (p parent) sample(c column) sample {
 	switch {
-	case c.name == "id" || c.name == "owner" || c.refersTo != "":
+	case c.name == "owner":
 		return sample{SQL: "id"}
+	case c.name == "id" || c.refersTo != "":
+		return sample{SQL: p.id}
 	case c.isText():
-		return sample{Typed: "ada", SQL: "name"}
+		return sample{p.user, p.text, strconv.Quote(p.user)}
 	case c.sqlType == "date":
-		return textSample("2026-01-01")
+		return textSample(p.day)
 	case strings.Contains(c.sqlType, "time"):
-		return textSample("2026-01-01 09:30:00")
-	case strings.HasPrefix(c.sqlType, "bool"):
-		return sample{SQL: "false"}
-	case c.sqlType == "double" || c.sqlType == "real":
-		return textSample("1.5")
+		return textSample(p.day + " 09:30:00")
+	case c.isBool():
+		return sample{"false", "false", "false"}
 	}
-	return textSample("1")
+	return sample{p.number, "'" + p.number + "'", p.number}
+}
+
+// Choice returns Go code for the label of ada's row among the Parents.
+func (t target) Choice() string {
+	s := adasParent.sample(t.shown())
+	if t.LabelType() == "string" {
+		return strconv.Quote(s.Typed)
+	}
+	return fmt.Sprintf("value.Title(%s(%s))", t.LabelType(), s.Go)
 }

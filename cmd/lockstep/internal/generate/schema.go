@@ -29,12 +29,16 @@ type column struct {
 	refersTo   string // a table, or ""
 	isRequired bool   // an INSERT must give it a value
 	isString   bool   // it has the index that a field of the type string gets
+	isEnum     bool   // it has the index that an enum gets
+	isTitle    bool   // its field in the application's code has the fieldtag title
+	unit       string // "cents" if its line ends with that comment
 }
 
 // The expressions match SQL in lower case, with single spaces, and without comments and double quotes.
 var (
 	createTable  = regexp.MustCompile(`^create (?:unlogged )?table (?:if not exists )?(?:\w+\.)?(\w+) ?\((.*)\)`)
-	stringIndex  = regexp.MustCompile(`^create .*index .* on (\w+) ?\(.*lower\((\w+)\)`)
+	stringIndex  = regexp.MustCompile(`^create .*index .* on (\w+) ?\(.*(?:lower|nullif)\((\w+)`)
+	enumIndex    = regexp.MustCompile(`^create index .* on (\w+) ?\(.*\(case (\w+) when `)
 	dropTable    = regexp.MustCompile(`^drop table (?:if exists )?(?:\w+\.)?(\w+)`)
 	alterTable   = regexp.MustCompile(`^alter table (?:if exists )?(?:only )?(?:\w+\.)?(\w+) (.*)`)
 	renameTable  = regexp.MustCompile(`^rename to (\w+)`)
@@ -45,9 +49,11 @@ var (
 )
 
 var (
-	downSection = regexp.MustCompile(`(?is)--\s*\+goose\s+down\b.*`)
-	ignoredSQL  = regexp.MustCompile(`(?s)--[^\n]*|/\*.*?\*/|'[^']*'|["\x{FEFF}]`)
-	parentheses = regexp.MustCompile(`\([^()]*\)`)
+	downSection  = regexp.MustCompile(`(?is)--\s*\+goose\s+down\b.*`)
+	ignoredSQL   = regexp.MustCompile(`(?s)--[^\n]*|/\*.*?\*/|'[^']*'|["\x{FEFF}]`)
+	postgresLine = regexp.MustCompile(`(?m)^-- postgres: (CREATE INDEX .*;)`)
+	centsComment = regexp.MustCompile(`(?m)([,;]?) -- cents\r?$`)
+	parentheses  = regexp.MustCompile(`\([^()]*\)`)
 )
 
 func readMigrations(folder string) (migrations, error) {
@@ -94,6 +100,7 @@ func (m migrations) nextFile(table name, isTimed bool) string {
 
 // apply follows the statements of a migration that create, change, index and drop tables. It ignores all others.
 func (s schema) apply(script string) {
+	script = centsComment.ReplaceAllString(postgresLine.ReplaceAllString(script, "$1"), " in cents$1")
 	script = ignoredSQL.ReplaceAllString(downSection.ReplaceAllString(script, ""), "")
 	for statement := range strings.SplitSeq(strings.ToLower(script), ";") {
 		statement = strings.Join(strings.Fields(statement), " ")
@@ -110,6 +117,8 @@ func (s schema) apply(script string) {
 			delete(s, m[1])
 		} else if m := stringIndex.FindStringSubmatch(statement); m != nil {
 			s[m[1]].change(m[2], func(c *column) { c.isString = true })
+		} else if m := enumIndex.FindStringSubmatch(statement); m != nil {
+			s[m[1]].change(m[2], func(c *column) { c.isEnum = true })
 		}
 	}
 }
@@ -125,6 +134,7 @@ func (s schema) alter(table, action string) {
 		s[table] = slices.DeleteFunc(s[table], func(c column) bool { return c.name == m[1] })
 	} else if m := addColumn.FindStringSubmatch(action); m != nil && !isKeyword(m[1]) { // a constraint begins with a keyword
 		c := column{name: m[1], sqlType: m[2], isRequired: strings.Contains(m[3], " not null") && !strings.Contains(m[3]+" ", " default ")}
+		c.unit = textIf(strings.HasSuffix(m[3], " in cents"), "cents")
 		if key := foreignKey.FindStringSubmatch(m[3]); key != nil {
 			c.refersTo = key[1]
 		}
@@ -153,6 +163,11 @@ func (cs columns) find(name string) (column, bool) {
 	return column{}, false
 }
 
+func (cs columns) has(name string) bool {
+	_, found := cs.find(name)
+	return found
+}
+
 func (cs columns) change(name string, change func(*column)) {
 	for i := range cs {
 		if cs[i].name == name {
@@ -160,6 +175,8 @@ func (cs columns) change(name string, change func(*column)) {
 		}
 	}
 }
+
+func (c column) isBool() bool { return strings.HasPrefix(c.sqlType, "bool") }
 
 func (c column) isText() bool {
 	return strings.Contains(c.sqlType, "text") || strings.Contains(c.sqlType, "char")

@@ -1,0 +1,118 @@
+package generate
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+)
+
+// expand replaces the placeholders in a piece of a kind's code. The comments show the field category of the products.
+func (f *field) expand(piece string) string {
+	return os.Expand(piece, func(placeholder string) string {
+		switch placeholder {
+		case "one": // product
+			return f.of.One.Local()
+		case "words": // category
+			return f.Name.Words()
+		case "Name": // Category
+			return f.Name.Exported()
+		case "column": // category_id
+			return string(f.Column())
+		case "Field": // CategoryID
+			return f.Column().Exported()
+		case "target": // categories
+			return string(f.Target.Table)
+		case "values": // productCategoryChoices
+			return f.Variable()
+		case "head": // "Category", "category"
+			return f.Head()
+		case "input": // "Category", "category_id"
+			return fmt.Sprintf("%q, %q", f.Name.Label(), f.Column())
+		case "required":
+			return textIf(!f.IsOptional, ", ui.Required")
+		case "checked": // what a select or a checkbox sends
+			return cmp.Or(textIf(f.IsOptional, "true"), "on")
+		case "first":
+			return f.Values[0]
+		case "second":
+			return f.Values[1]
+		case "positions":
+			return f.positions()
+		case "hour": // an end comes after its start
+			return fmt.Sprintf("%02d", min(9+slices.Index(f.of.Fields, f), 23))
+		}
+		panic("generate: a kind has the unknown placeholder $" + placeholder)
+	})
+}
+
+func textIf(condition bool, text string) string {
+	if condition {
+		return text
+	}
+	return ""
+}
+
+// positions returns the part of a CASE that numbers the values of an enum.
+func (f *field) positions() string {
+	var cases []string
+	for i, value := range f.Values {
+		cases = append(cases, fmt.Sprintf("WHEN '%s' THEN %d", value, i+1))
+	}
+	return strings.Join(cases, " ")
+}
+
+// code returns the pieces for a required or an optional field. An optional one never gets the check of a required one.
+func (f *field) code() code {
+	required, optional := f.kind.required, f.kind.optional
+	if !f.IsOptional {
+		return required
+	}
+	return code{optional.check, cmp.Or(optional.cell, required.cell), cmp.Or(optional.input, required.input)}
+}
+
+// Declaration returns the field of the struct. A reference has a second one, for the label of its row.
+func (f *field) Declaration() string {
+	label := fmt.Sprintf(" label:%q", f.Name.Label())
+	shown := fmt.Sprintf("fieldtag:%q", f.fieldtags()) + textIf(f.Name.hasInitialism(), label)
+	if !f.IsReference() {
+		goType := textIf(f.IsOptional && f.kind.empty == nullPointer, "*") + f.kind.goType
+		return declare(f.Name, goType, string(f.Name), shown+" "+f.kind.tags)
+	}
+	t := f.Target
+	return declare(f.Column(), f.kind.goType, string(f.Column()), textIf(f.IsOptional, `fieldtag:"null"`)+label) + "\n" +
+		declare(f.Name, t.optionalLabelType(), t.Label(t.Alias+"."), shown+` form:"server"`)
+}
+
+func declare(field name, goType, db, tags string) string {
+	return fmt.Sprintf("%s %s `json:%q db:%q %s`", field.Exported(), goType, field, db, strings.TrimSpace(tags))
+}
+
+func (f *field) fieldtags() string {
+	isTitle := f == f.of.Title()
+	words := []string{textIf(isTitle, "title"), f.kind.fieldtags, textIf(isTitle && !f.isSearched(), "search"), textIf(f.IsSorted(), "sort"), "export"}
+	return strings.Join(slices.DeleteFunc(words, func(word string) bool { return word == "" }), ",")
+}
+
+// Check returns the arguments of Problems.Check that follow the field's name, or "".
+func (f *field) Check() string { return f.expand(f.code().check) }
+
+// Head returns the label and the sort of the field's column in the list.
+func (f *field) Head() string {
+	return fmt.Sprintf("%q, %q", f.Name.Label(), textIf(f.IsSorted(), string(f.Name)))
+}
+
+// Cell returns the field's column in the list, or "".
+func (f *field) Cell() string { return f.expand(f.code().cell) }
+
+// Input returns the field's control in the dialog.
+func (f *field) Input() string {
+	return f.expand(f.code().input) + textIf(f == f.of.Fields[0], ", ui.Autofocus") + textIf(f.kind.isWide, ", ui.Wide") + ")"
+}
+
+// Variable returns the name of the values of an enum or a bool, or of the choices of a reference.
+func (f *field) Variable() string { return f.expand(f.kind.values) }
+
+// Filter returns the value with which the list compares the field's column.
+func (f *field) Filter() string { return f.expand(f.kind.filter) }

@@ -1,0 +1,81 @@
+package generate
+
+import (
+	"go/ast"
+	"go/types"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// tableConstructor matches the function of a call that connects a struct with a table.
+var tableConstructor = regexp.MustCompile(`^table\.New(?:Scoped)?\[(\w+)`)
+
+// titlesIn returns the tag db of each field with the fieldtag title, by the name of its table. A developer may have moved that word to
+// another field, and a new reference must show what the table's own list shows.
+func titlesIn(source *ast.File) map[string]string {
+	tables, titles := map[string]string{}, map[string]string{} // both by the name of a struct
+	for node := range ast.Preorder(source) {
+		switch node := node.(type) {
+		case *ast.TypeSpec:
+			titles[node.Name.Name] = titleOf(node)
+		case *ast.CallExpr:
+			if found := tableConstructor.FindStringSubmatch(types.ExprString(node.Fun)); found != nil {
+				tables[found[1]] = tableOf(node)
+			}
+		}
+	}
+	byTable := map[string]string{}
+	for row, table := range tables {
+		byTable[table] = titles[row]
+	}
+	return byTable
+}
+
+func titleOf(row *ast.TypeSpec) string {
+	for node := range ast.Preorder(row) {
+		if field, ok := node.(*ast.Field); ok && field.Tag != nil {
+			text, _ := strconv.Unquote(field.Tag.Value) // the parser has checked it
+			tag := reflect.StructTag(text)
+			if slices.Contains(strings.Fields(strings.ReplaceAll(tag.Get("fieldtag"), ",", " ")), "title") {
+				return tag.Get("db")
+			}
+		}
+	}
+	return ""
+}
+
+func tableOf(call *ast.CallExpr) string {
+	for node := range ast.Preorder(call) {
+		if pair, ok := node.(*ast.KeyValueExpr); ok && types.ExprString(pair.Key) == "Name" {
+			return firstText([]ast.Expr{pair.Value})
+		}
+	}
+	return ""
+}
+
+// label returns the column that names the rows of a table, in its own list and in references to it. If that column is a reference, the
+// label of its table follows it, and so on. The result is nil if no column fits. visited are the tables that lead to this one.
+func (s schema) label(table string, visited ...string) columns {
+	visited = append(slices.Clip(visited), table)
+	for _, c := range slices.SortedStableFunc(slices.Values(s[table]), func(a, b column) int { return a.rank() - b.rank() }) {
+		switch {
+		case slices.Contains(standardColumns, c.name), slices.Contains(visited, c.refersTo):
+		case c.refersTo == "":
+			return columns{c}
+		case s[c.refersTo].has("id") && (s[table].has("owner") || !s[c.refersTo].has("owner")): // a shared row must not show a private one
+			if rest := s.label(c.refersTo, visited...); rest != nil {
+				return append(columns{c}, rest...)
+			}
+		}
+	}
+	return nil
+}
+
+// rank is lower for a column that is a better label.
+func (c column) rank() int {
+	isNamed := (c.name == "name" || c.name == "title") && !c.isBool()
+	return slices.Index([]bool{c.isTitle, isNamed, c.isString && c.isRequired, !c.isBool(), true}, true)
+}
