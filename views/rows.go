@@ -56,7 +56,7 @@ func AddRow(list string) templ.Attributes { return Rerender(addRow + list) }
 // Rows returns the rows of the form around ctx for a field that is a slice of structs, each with its initial values:
 //
 //	for row, line := range views.Rows(ctx, "lines", order.Lines) {
-//		<input type="number" { views.Field(ctx, row.Name("qty"), line.Qty)... }/>
+//		<input inputmode="numeric" { views.Field(ctx, row.Name("qty"), line.Qty)... }/>
 //		<button { row.Remove()... }>Remove</button>
 //	}
 //	<button { views.AddRow("lines")... }>Add a line</button>

@@ -63,6 +63,9 @@ func startBulkRetry(ctx context.Context, s source, f bulkRetryForm) (outcome, er
 	if badFirst != nil || badRate != nil {
 		return outcome{}, badRequest("Enter whole numbers.")
 	}
+	if first < 0 || rate < 1 || max(first, rate) > runtime.MaxAdminList {
+		return outcome{}, badRequest(fmt.Sprintf("Try 0 to %d messages first, and then 1 to %[1]d each second.", runtime.MaxAdminList))
+	}
 	r, err := s.admin.StartRetry(ctx, runtime.RetryPlan{
 		DeadLetterSelection: letterSelection(f.q, at), Through: f.through, First: cmp.Or(first, -1), PerSecond: rate,
 	})
