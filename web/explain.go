@@ -50,16 +50,25 @@ func (l *Live) explain(r *http.Request, err error) explanation {
 // translate returns a copy of e with the text of Config.Translate, or that of Config.Text. It does not change e, which the application may
 // return again.
 func (l *Live) translate(r *http.Request, e *Error) *Error {
-	out := *e
+	out := translator{l.language(r), l.cfg.Translate}.translate(e)
 	if out.Status < 400 || out.Status > 599 {
 		out.Status = http.StatusInternalServerError
 	}
-	out.Text = l.say(r, e.Text)
+	if l.cfg.Text != nil {
+		out.Text = cmp.Or(l.cfg.Text(r, &out), out.Text)
+	}
+	return &out
+}
+
+// translate returns a copy of e whose text is translated, and has its placeholders filled.
+func (t translator) translate(e *Error) Error {
+	out := *e
+	out.Text = t.say(e.Text)
 	if !form.QuotesName(e.Text) || e.Label != e.Field {
-		out.Label = l.say(r, e.Label)
+		out.Label = t.say(e.Label)
 	}
 	if form.QuotesMessage(e.Text) {
-		out.example = l.say(r, e.example)
+		out.example = t.say(e.example)
 	}
 	// A text of the application can quote what a user has entered. If it has no brace, a placeholder is the translator's.
 	if out.Field != "" && (texts.Has(e.Text) || !strings.Contains(e.Text, "{")) {
@@ -69,15 +78,12 @@ func (l *Live) translate(r *http.Request, e *Error) *Error {
 		out.Text = texts.Fill(out.Text, "{example}", out.example)
 	}
 	if out.found != "" {
-		out.Text = texts.Fill(l.say(r, textFileSeems), "{type}", out.found) + " " + out.Text
+		out.Text = texts.Fill(t.say(textFileSeems), "{type}", out.found) + " " + out.Text
 	}
 	if e.Text == sentences[CodeKeyUsed] { // a sentence of its own, so that translations of the first stay valid
-		out.Text += " " + l.say(r, textFirstMayBeSaved)
+		out.Text += " " + t.say(textFirstMayBeSaved)
 	}
-	if l.cfg.Text != nil {
-		out.Text = cmp.Or(l.cfg.Text(r, &out), out.Text)
-	}
-	return &out
+	return out
 }
 
 // whole returns the text of the error, or the texts of all wrong fields.

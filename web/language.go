@@ -59,12 +59,22 @@ func (l *Live) say(r *http.Request, text string) string {
 
 // lookUp returns the application's translation of a text, or else the library's own, or else the text.
 func (l *Live) lookUp(language, text string) string {
-	if l.cfg.Translate != nil {
-		if own := l.cfg.Translate(language, text); own != "" && own != text {
+	return translator{language, l.cfg.Translate}.say(text)
+}
+
+// translator translates English texts into one language.
+type translator struct {
+	language string
+	own      func(language, text string) string // the application's, or nil
+}
+
+func (t translator) say(text string) string {
+	if t.own != nil && text != "" {
+		if own := t.own(t.language, text); own != "" && own != text {
 			return own
 		}
 	}
-	if twoLetterLanguage(language) == "de" {
+	if twoLetterLanguage(t.language) == "de" {
 		return cmp.Or(texts.German[text], text)
 	}
 	return text

@@ -59,11 +59,11 @@ func (f Form) DecodeJSON(body []byte, o form.Options, editable []string) (edit.E
 		return edit.Edit{}, form.Result{}, &actors.InvalidDocument{What: "arguments", Reason: reason}
 	}
 	schema, from, to := form.Of(f.Record), reflect.New(f.Record), reflect.New(f.Record)
-	result, err := schema.DecodeJSON(doc.To, o, to.Interface())
+	result, err := schema.DecodeStoredJSON(doc.To, o, to.Interface())
 	if err != nil {
 		return edit.Edit{}, form.Result{}, err
 	}
-	before, err := schema.DecodeJSON(doc.From, o, from.Interface())
+	before, err := schema.DecodeStoredJSON(doc.From, o, from.Interface())
 	if err != nil {
 		return edit.Edit{}, form.Result{}, err
 	}
@@ -73,6 +73,13 @@ func (f Form) DecodeJSON(body []byte, o form.Options, editable []string) (edit.E
 	editable = slices.Sorted(slices.Values(editable))
 	for _, field := range f.openFields(namesIn(f.Record, doc.To, "", 0), from, to) {
 		precision := edit.Precision{IsOpen: field.Row != nil}
+		if sent := field.Get(to); !reflect.DeepEqual(field.Get(from).Interface(), sent.Interface()) {
+			problems, err := schema.ReadEntries(field.Name, sent)
+			if err != nil {
+				return edit.Edit{}, form.Result{}, err
+			}
+			result.Problems = append(result.Problems, problems...)
+		}
 		e.Compare(field, from, to, precision)
 		if _, isChanged := e.Changes[field.Name]; !isChanged && !isListed(field, inFrom) {
 			e.Changes[field.Name] = edit.Change{Base: &edit.Base{Precision: precision}}

@@ -29,6 +29,7 @@
 //	actors.File     only from Options.Files
 //
 // A type with a method UnmarshalJSON or UnmarshalText decodes itself. Of its errors, a visitor reads only the message of an actors.Reject.
+// If it also has UnmarshalForm, that method reads all that visitors send, and MarshalForm can choose what a field shows.
 // The option "string" of a json tag has no effect on a form.
 //
 // A time without an offset is in Options.Location. A time that the clocks skip there is a problem. For one that they show twice,

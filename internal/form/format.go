@@ -105,6 +105,9 @@ func (e Element) appendValue(all []string, v reflect.Value) []string {
 	}
 	switch {
 	case member.DecodesItself(v.Type()):
+		if shown, ok := shownInstead(v); ok {
+			return e.appendValue(all, shown)
+		}
 		if text, ok := marshal(v); ok {
 			return append(all, text)
 		}

@@ -30,6 +30,22 @@ const (
 // The error is an *actors.TooLarge, or an *actors.InvalidDocument if the document is wrong as a whole or a type that decodes itself has
 // panicked.
 func (s *Schema) DecodeJSON(body []byte, o Options, into any) (Result, error) {
+	result, err := s.DecodeStoredJSON(body, o, into)
+	if err != nil {
+		return Result{}, err
+	}
+	problems, err := s.ReadEntries(strings.Join(s.rootPath(), "."), reflect.ValueOf(into).Elem())
+	if err != nil {
+		return Result{}, err
+	}
+	d := decoder{Result: result, schema: s}
+	d.Problems = append(d.Problems, problems...)
+	d.sortProblems()
+	return d.Result, nil
+}
+
+// DecodeStoredJSON is DecodeJSON without [Schema.ReadEntries], for a document that repeats stored values.
+func (s *Schema) DecodeStoredJSON(body []byte, o Options, into any) (Result, error) {
 	document := bytes.TrimPrefix(body, []byte("\ufeff")) // what DecodeStrict reads
 	if _, none := into.(*actors.None); none && len(document) == 0 {
 		return Result{}, nil

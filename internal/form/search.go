@@ -5,13 +5,13 @@ import (
 	"sync"
 )
 
-// typeSearch finds out which types contain a struct of some kind. It remembers its results, and is safe for concurrent use.
+// typeSearch finds out which types contain a type of some kind. It remembers its results, and is safe for concurrent use.
 type typeSearch struct {
-	matches func(structType reflect.Type) bool
+	matches func(reflect.Type) bool
 	results sync.Map // bool by reflect.Type
 }
 
-// finds reports whether a value of typ can contain a matching struct outside of an interface.
+// finds reports whether a value of typ can contain a matching type outside of an interface.
 func (s *typeSearch) finds(typ reflect.Type) bool {
 	found, ok := s.results.Load(typ)
 	if !ok {
@@ -26,8 +26,13 @@ func (s *typeSearch) reaches(typ reflect.Type, seen map[reflect.Type]bool) bool 
 		return false
 	}
 	seen[typ] = true
+	if s.matches(typ) {
+		return true
+	}
 	switch typ.Kind() {
-	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
+	case reflect.Map:
+		return s.reaches(typ.Key(), seen) || s.reaches(typ.Elem(), seen)
+	case reflect.Pointer, reflect.Slice, reflect.Array:
 		return s.reaches(typ.Elem(), seen)
 	case reflect.Struct:
 		for f := range typ.Fields() {
@@ -35,14 +40,16 @@ func (s *typeSearch) reaches(typ reflect.Type, seen map[reflect.Type]bool) bool 
 				return true
 			}
 		}
-		return s.matches(typ)
 	}
 	return false
 }
 
-// hasField returns a function that reports whether a struct has a matching field.
+// hasField returns a function that reports whether a type is a struct with a matching field.
 func hasField(matches func(reflect.StructField) bool) func(reflect.Type) bool {
 	return func(typ reflect.Type) bool {
+		if typ.Kind() != reflect.Struct {
+			return false
+		}
 		for f := range typ.Fields() {
 			if matches(f) {
 				return true

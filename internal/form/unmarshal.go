@@ -16,15 +16,15 @@ import (
 const maxMessageBytes = 400
 
 // unmarshal passes text to a type that decodes itself. If the type refuses it, it gets the text again without the spaces around it.
-func unmarshal(v reflect.Value, text string) (f *fault, err error) {
+func unmarshal(v reflect.Value, text, language string) (f *fault, err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			f, err = nil, panicError("form", p)
 		}
 	}()
-	refusal := callUnmarshalers(v, text)
+	refusal := callUnmarshalers(v, text, language)
 	if trimmed := strings.TrimFunc(text, isInvisible); refusal != nil && trimmed != text {
-		refusal = callUnmarshalers(v, trimmed)
+		refusal = callUnmarshalers(v, trimmed, language)
 	}
 	if refusal == nil {
 		return nil, nil
@@ -51,8 +51,12 @@ func faultOf(refusal error) *fault {
 }
 
 // callUnmarshalers offers text to v in each way that v has, until one accepts it: as a JSON string, as text, and as a JSON number or
-// bool. A form cannot show which of those a value is.
-func callUnmarshalers(v reflect.Value, text string) error {
+// bool. A form cannot show which of those a value is. A type with UnmarshalForm gets the text only in that way.
+func callUnmarshalers(v reflect.Value, text, language string) error {
+	if reader, ok := reflect.TypeAssert[entryReader](v.Addr()); ok {
+		v.SetZero()
+		return reader.UnmarshalForm(text, language)
+	}
 	fromJSON, takesJSON := v.Addr().Interface().(json.Unmarshaler)
 	fromText, takesText := v.Addr().Interface().(encoding.TextUnmarshaler)
 	var refusal error

@@ -56,7 +56,7 @@ func (d *decoder) parseValue(v reflect.Value, text string, m marks) (*fault, err
 	text = strings.ReplaceAll(text, "\r\n", "\n") // browsers send the line ends of a textarea as CR LF
 	switch typ := v.Type(); {
 	case typ != timeType && member.DecodesItself(typ):
-		return unmarshal(v, text)
+		return unmarshal(v, text, d.Language)
 	case typ != numberType && v.Kind() == reflect.String:
 		v.SetString(text)
 		return nil, nil
