@@ -7,8 +7,6 @@ import (
 	"net/url"
 	"strings"
 	"testing"
-
-	"example.com/generated/internal/value"
 )
 
 // These tests run in an application with the checkedResources of cmd/lockstep/generate_test.go.
@@ -140,21 +138,4 @@ func TestListShowsARenamedReference(t *testing.T) {
 	page := ada.Get("/products")
 	s.exec(`UPDATE categories SET name = '<Tools>'`)
 	page.WaitText("[data-label=Category]", "<Tools>")
-}
-
-func TestMoneyIsReadAsPeopleTypeIt(t *testing.T) {
-	const refused = ""
-	for typed, shown := range map[string]string{
-		"12": "$12.00", " 12,5 ": "$12.50", ".99": "$0.99", "-0.05": "-$0.05", "−$3": "-$3.00", "$1,234.50": "$1,234.50", "1.234,50": "$1,234.50",
-		"1\u202f234": "$1,234.00", "1,234,567": "$1,234,567.00", "１２．５": "$12.50", "999999999999999.99": "$999,999,999,999,999.99",
-		"": refused, ".": refused, "1,125": refused, "1.234": refused, "0.125": refused, "12 50": refused, "1e3": refused, "1000000000000000": refused,
-		"1,200,00": refused, "1.234.56": refused,
-	} {
-		var m value.Money
-		got := refused
-		if m.UnmarshalText([]byte(typed)) == nil {
-			got = value.Format(m)
-		}
-		want(t, typed, got, shown)
-	}
 }

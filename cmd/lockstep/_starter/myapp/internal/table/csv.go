@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"log/slog"
 	"net/http"
+	"reflect"
 	"regexp"
 	"strconv"
 	"strings"
 
+	"example.com/myapp/internal/ui"
 	"example.com/myapp/internal/value"
 )
 
@@ -15,12 +17,32 @@ var (
 	// formula matches a text that a spreadsheet would run, or take for an error such as #N/A, or whose apostrophe it would drop.
 	formula = regexp.MustCompile(`^[\s\p{Z}]*(?:[-+=@'−－＋＝＠]|#N/A|#[A-Z/0]+[!?])`)
 	// converted matches a text of which a spreadsheet would make a number, a date or a truth value: 007, 1e5, 3/4, Mar 4, true.
-	converted = regexp.MustCompile(`(?i)^(?:` + numeric + `*\p{Nd}` + numeric + `*|\s*(?:true|false)\s*)$`)
+	converted = regexp.MustCompile(`(?i)^(?:` + numeric + `*\p{Nd}` + numeric + `*|\s*(?:` + truthValues + `)\s*)$`)
 )
 
+// truthValues are the words of English and German spreadsheets. Add those of your language.
+const truthValues = `true|false|wahr|falsch`
+
 // numeric matches a part of a number, a date or a time.
-const numeric = `(?:[\p{Nd}\s.,:/%()+\p{Sc}-]|\d\.?[etz]|[ap]m|` +
+var numeric = `(?:[\p{Nd}\s\p{Z}.,:/%()+\p{Sc}-]|\d['’]|\d[.,]?[etz]|[ap]m|` + localWords() + `|` +
 	`jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|(?:nov|dec)(?:ember)?)`
+
+// localWords returns a pattern for the currency and the months of ui.Language.
+func localWords() string {
+	words := append(value.MonthNames(), ui.Currency, "Mrz") // March in a German Excel
+	for i, word := range words {
+		words[i] = regexp.QuoteMeta(strings.TrimSuffix(word, "."))
+	}
+	return strings.Join(words, "|")
+}
+
+// separator returns what Excel expects between cells in ui.Language: a semicolon if numbers are like 1234,50 or the Swiss 1’234.50.
+func separator() rune {
+	if group, decimal := ui.NumberMarks(); decimal == "," || strings.ContainsAny(group, "'’") {
+		return ';'
+	}
+	return ','
+}
 
 // CSV describes the file of a list.
 type CSV[T any] struct {
@@ -49,7 +71,7 @@ func (c CSV[T]) Send(w http.ResponseWriter, r *http.Request, db Querier, q Query
 func writeLine[T any](file *bytes.Buffer, cells []T) {
 	for i, cell := range cells {
 		if i > 0 {
-			file.WriteByte(',')
+			file.WriteRune(separator())
 		}
 		file.WriteString(cellText(cell))
 	}
@@ -59,11 +81,20 @@ func writeLine[T any](file *bytes.Buffer, cells []T) {
 // cellText also quotes semicolons and tabs, which package csv does not. Spreadsheets would split a cell there.
 func cellText(cell any) string {
 	text := value.Plain(cell)
-	if _, isText := cell.(string); isText && (formula.MatchString(text) || converted.MatchString(text)) {
+	if isText(cell) && (formula.MatchString(text) || converted.MatchString(text)) {
 		text = "'" + text
 	}
 	if strings.ContainsAny(text, ",;\t\r\n\"") {
 		return `"` + strings.ReplaceAll(text, `"`, `""`) + `"`
 	}
 	return text
+}
+
+// isText reports whether a cell is of any string type, unless it is a date that a spreadsheet should convert.
+func isText(cell any) bool {
+	if reflect.Indirect(reflect.ValueOf(cell)).Kind() != reflect.String {
+		return false
+	}
+	date, isDate := cell.(interface{ IsMalformed() bool })
+	return !isDate || date.IsMalformed()
 }

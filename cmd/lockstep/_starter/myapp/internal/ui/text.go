@@ -7,16 +7,12 @@ import (
 	"strings"
 )
 
-// Currency stands before each amount of money.
-const Currency = "$"
+// Currency is the symbol of CurrencyCode, which locale.go sets.
+var Currency = currencySymbol()
 
-// Grouped writes 1234567 as 1,234,567.
+// Grouped writes 1234567 as Language does: 1,234,567.
 func Grouped[N int | int64](n N) string {
-	digits := strconv.FormatInt(int64(n), 10)
-	for i := len(digits) - 3; i > 0 && digits[i-1] != '-'; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return digits
+	return LocalNumber(strconv.FormatInt(int64(n), 10))
 }
 
 // LabelOf turns the value of an enum into words: on_hold becomes "On hold".

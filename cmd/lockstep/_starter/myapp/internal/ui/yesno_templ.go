@@ -53,7 +53,7 @@ func YesNoField(label, name string, value *bool, attributes ...templ.Attributes)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "select", merged(attributes))
+				templ_7745c5c3_Err = templruntime.RenderAttributes(ctx, templ_7745c5c3_Buffer, templ_7745c5c3_ElementWriter, "select", attributesFor(ctx, value, attributes))
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

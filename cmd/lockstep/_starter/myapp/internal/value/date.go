@@ -2,11 +2,31 @@ package value
 
 import (
 	"database/sql/driver"
+	"encoding/json"
 	"fmt"
+	"net/url"
+	"regexp"
 	"strings"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/web"
+)
+
+const (
+	exactLayout = time.DateTime + ".999999999"
+	inputLayout = "2006-01-02T15:04:05"
+)
+
+var (
+	// threeNumbers matches the day at the start of a text.
+	threeNumbers = regexp.MustCompile(`^\d+[-./] ?\d+[-./] ?\d+`)
+	// fullYear matches a day whose year has four digits. A date input sends 0027 if the user types 27.
+	fullYear = regexp.MustCompile(`^[1-9]\d{3}\D|\D[1-9]\d{3}$`)
+	// unclearOrder matches 03/04/2026, which is in March or in April.
+	unclearOrder = regexp.MustCompile(`^\d\d?[-/]`)
+	// noZone is the location of a time that was entered without an offset.
+	noZone = time.FixedZone("none", 0)
 )
 
 // Date is a day, such as "2026-03-04". The empty one is NULL. Compare two with < and >.
@@ -14,12 +34,35 @@ type Date string
 
 // UnmarshalText reads what a date input sends.
 func (d *Date) UnmarshalText(text []byte) error {
-	day, ok := parse(string(text), time.DateOnly, "2006-1-2")
-	if !ok {
-		return actors.Reject("not_date", "write it like 2026-03-24.")
+	typed := simplify(string(text))
+	if typed == "" {
+		*d = ""
+		return nil
 	}
-	*d = Date(day)
+	t, err := readTime(typed, "not_date")
+	if err != nil {
+		return err
+	}
+	if t.Format(time.TimeOnly) != "00:00:00" {
+		return actors.Reject("not_date", "it has a time. Enter only the day.")
+	}
+	*d = Date(t.Format(time.DateOnly))
 	return nil
+}
+
+// UnmarshalForm reads what a visitor sends.
+func (d *Date) UnmarshalForm(text, _ string) error {
+	return d.UnmarshalText([]byte(text))
+}
+
+// UnmarshalJSON takes any stored text.
+func (d *Date) UnmarshalJSON(document []byte) error {
+	return json.Unmarshal(document, (*string)(d))
+}
+
+// IsMalformed reports whether d is neither empty nor a day. Another program can store such a text.
+func (d Date) IsMalformed() bool {
+	return isMalformed(string(d), time.DateOnly)
 }
 
 // MarshalText writes what a date input shows.
@@ -49,17 +92,64 @@ func (d DateTime) In(zone *time.Location) (time.Time, error) {
 
 // UnmarshalText reads what a datetime-local input sends.
 func (d *DateTime) UnmarshalText(text []byte) error {
-	moment, ok := parse(strings.Replace(string(text), "T", " ", 1), time.DateTime, "2006-1-2 15:04", "2006-1-2 15:04:05")
-	if !ok {
-		return actors.Reject("not_time", "write it like 2026-03-24 09:05.")
+	typed := simplify(string(text))
+	if typed == "" {
+		*d = ""
+		return nil
 	}
-	*d = DateTime(moment)
+	t, err := readTime(typed, "not_time")
+	switch {
+	case err != nil:
+		return err
+	case !strings.Contains(typed, ":"):
+		return actors.Reject("not_time", "it has no time of day.")
+	case t.Location() != noZone:
+		return actors.Reject("not_time", "it has a time zone. Enter the local time.")
+	}
+	*d = DateTime(t.Format(time.DateTime))
 	return nil
 }
 
-// MarshalText writes what a datetime-local input shows.
+// UnmarshalForm reads what a visitor sends.
+func (d *DateTime) UnmarshalForm(text, _ string) error {
+	return d.UnmarshalText([]byte(text))
+}
+
+// MarshalForm returns what a datetime-local input shows, which cannot hold microseconds.
+func (d DateTime) MarshalForm() any {
+	return d.shortest(inputLayout)
+}
+
+// UnmarshalJSON reads what MarshalText writes, and takes any other stored text as it is.
+func (d *DateTime) UnmarshalJSON(document []byte) error {
+	if err := json.Unmarshal(document, (*string)(d)); err != nil {
+		return err
+	}
+	for _, layout := range []string{inputLayout, "2006-01-02T15:04", "2006-01-02 15:04"} {
+		if t, err := time.Parse(layout, string(*d)); err == nil {
+			*d = DateTime(t.Format(exactLayout))
+		}
+	}
+	return nil
+}
+
+// MarshalText writes the time for JSON: 2026-03-04T09:05.
 func (d DateTime) MarshalText() ([]byte, error) {
-	return []byte(strings.TrimSuffix(reformat(string(d), time.DateTime, "2006-01-02T15:04:05"), ":00")), nil
+	return []byte(d.shortest(inputLayout + ".999999999")), nil
+}
+
+// shortest writes d without its seconds if they are zero.
+func (d DateTime) shortest(layout string) string {
+	t, err := d.In(time.UTC)
+	if err != nil {
+		return string(d)
+	}
+	return strings.TrimSuffix(t.Format(layout), ":00")
+}
+
+// IsMalformed reports whether d is neither empty nor a day with a time. Another program can store such a text.
+func (d DateTime) IsMalformed() bool {
+	return isMalformed(string(d), time.DateTime)
 }
 
 // Value implements driver.Valuer.
@@ -69,27 +159,38 @@ func (d DateTime) Value() (driver.Value, error) {
 
 // Scan implements sql.Scanner.
 func (d *DateTime) Scan(stored any) error {
-	*d = DateTime(storedText(stored, time.DateTime+".999999999"))
+	*d = DateTime(storedText(stored, exactLayout))
 	return nil
 }
 
-// parse returns a text in the stored layout, and reports whether it is empty or has one of the accepted layouts.
-func parse(text, stored string, accepted ...string) (string, bool) {
-	for _, layout := range accepted {
-		if t, err := time.Parse(layout, text); err == nil && t.Year() > 0 { // PostgreSQL has no year 0
-			return t.Format(stored), true
-		}
+// readTime reads a day with an optional time, such as 2026-03-24T09:05 or 24.3.2026. Its error is a rejection with the code.
+func readTime(typed, code string) (time.Time, error) {
+	day := threeNumbers.FindString(typed)
+	switch {
+	case day == "":
+		return time.Time{}, actors.Reject(code, "it needs the year, the month and the day as numbers, like 2026-03-24.")
+	case !fullYear.MatchString(day):
+		return time.Time{}, actors.Reject(code, "the year must be from 1000 to 9999. Write all four digits.")
+	case unclearOrder.MatchString(day):
+		return time.Time{}, actors.Reject(code, "the order of day and month differs by country. Write it like 2026-03-24.")
 	}
-	return "", text == ""
+	if t, ok := decodeTime(typed); ok {
+		return t, nil
+	}
+	if _, ok := decodeTime(day); ok {
+		return time.Time{}, actors.Reject(code, "what follows the day is no time from 00:00 to 23:59.")
+	}
+	return time.Time{}, actors.Reject(code, "there is no such day.")
 }
 
-// reformat changes the layout of a time. It returns any other text as it is.
-func reformat(text, from, to string) string {
-	t, err := time.Parse(from, text)
-	if err != nil {
-		return text
-	}
-	return t.Format(to)
+func decodeTime(text string) (time.Time, bool) {
+	t, problems, err := web.Decode[time.Time](url.Values{"value": {text}}, web.DecodeOptions{Location: noZone})
+	return t, err == nil && len(problems) == 0
+}
+
+func isMalformed(text, layout string) bool {
+	t, err := time.Parse(layout, text)
+	return text != "" && (err != nil || t.Year() == 0) // browsers have no year 0
 }
 
 func nullIfEmpty(text string) driver.Value {

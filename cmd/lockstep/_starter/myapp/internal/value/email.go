@@ -1,6 +1,7 @@
 package value
 
 import (
+	"encoding/json"
 	"net/mail"
 	"net/url"
 	"strings"
@@ -29,6 +30,16 @@ func (e *Email) UnmarshalText(text []byte) error {
 	}
 	*e = Email(address)
 	return nil
+}
+
+// UnmarshalForm reads what a visitor sends.
+func (e *Email) UnmarshalForm(text, _ string) error {
+	return e.UnmarshalText([]byte(text))
+}
+
+// UnmarshalJSON takes any stored text.
+func (e *Email) UnmarshalJSON(document []byte) error {
+	return json.Unmarshal(document, (*string)(e))
 }
 
 // Href returns the address of a link that begins an e-mail, or "" if e is no address.

@@ -1,4 +1,7 @@
-// Package value has the types of columns that Go lacks, and writes the value of any column as text. Its formats are American English.
+// Package value has the types of columns that Go lacks, and writes the value of any column as text. Its formats are those of ui.Language.
+//
+// Lockstep passes all that a visitor sends through a type's UnmarshalForm, which cleans it or says what is wrong. The JSON of a type has
+// no language and takes any stored value, so that a job or an actor can carry any row.
 package value
 
 import (
@@ -18,37 +21,40 @@ const maxTitle = 200
 // Format writes a value for people: 12,345, $1,234.50, Mar 4, 2026. A nil pointer is "".
 func Format(v any) string {
 	switch v := dereference(v).(type) {
-	case int, int64, float64:
-		if len(Plain(v)) == 4 { // it may be a year or the number of a room
-			return Plain(v)
+	case int, int64:
+		digits := fmt.Sprint(v)
+		if len(digits) == 4 { // it may be a year or the number of a room
+			return digits
 		}
-		return groupDigits(Plain(v))
+		return ui.LocalNumber(digits)
+	case float64:
+		digits := strconv.FormatFloat(v, 'f', -1, 64)
+		if len(digits) == 4 {
+			return withDecimalMark(digits)
+		}
+		return ui.LocalNumber(digits)
 	case Money:
-		amount, isNegative := strings.CutPrefix(groupDigits(Plain(v)), "-")
-		if isNegative {
-			return "-" + ui.Currency + amount
-		}
-		return ui.Currency + amount
+		return ui.LocalAmount(v.shown())
 	case Date:
-		return reformat(string(v), time.DateOnly, "Jan 2, 2006")
+		return localCalendar.reformat(string(v), time.DateOnly, localCalendar.day)
 	case DateTime:
-		return reformat(string(v), time.DateTime, "Jan 2, 2006, 3:04 PM")
+		return localCalendar.reformat(string(v), time.DateTime, localCalendar.moment)
 	}
 	return Plain(v)
 }
 
 // Title is Format for the link that opens a row, which must be neither blank nor very long.
 func Title(v any) string {
-	title := []rune(strings.TrimSpace(Format(v)))
+	title := []rune(trimEnd(strings.TrimSpace(Format(v))))
 	if len(title) > maxTitle {
 		return string(title[:maxTitle]) + "…"
 	}
 	return cmp.Or(string(title), "Untitled")
 }
 
-// Plain writes a value as spreadsheets read it: 1234, 1234.50, 2026-03-04. A nil pointer is "".
-func Plain(v any) string {
-	switch v := dereference(v).(type) {
+// Plain writes a value as the spreadsheets of ui.Language read it: 1234, 1234.50 or 1234,50, 2026-03-04. A nil pointer is "".
+func Plain(column any) string {
+	switch v := dereference(column).(type) {
 	case nil:
 		return ""
 	case bool:
@@ -57,10 +63,13 @@ func Plain(v any) string {
 		}
 		return "No"
 	case float64:
-		return strconv.FormatFloat(v, 'f', -1, 64)
+		return withDecimalMark(strconv.FormatFloat(v, 'f', -1, 64))
 	case Money:
-		return v.decimal()
+		return withDecimalMark(v.shown())
 	default:
+		if named, ok := column.(fmt.Stringer); ok {
+			return named.String()
+		}
 		return fmt.Sprint(v)
 	}
 }
@@ -74,11 +83,9 @@ func dereference(v any) any {
 	return target.Interface()
 }
 
-// groupDigits turns 1234567.5 into 1,234,567.5.
-func groupDigits(number string) string {
-	whole, _, _ := strings.Cut(number, ".")
-	for i := len(whole) - 3; i > 0 && number[i-1] != '-'; i -= 3 {
-		number = number[:i] + "," + number[i:]
+func withDecimalMark(number string) string {
+	if _, mark := ui.NumberMarks(); mark == "," {
+		return strings.Replace(number, ".", ",", 1)
 	}
 	return number
 }

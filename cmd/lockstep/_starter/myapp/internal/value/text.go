@@ -55,12 +55,15 @@ func dropStray(r rune) rune {
 	return r
 }
 
-// simplify prepares a text that has a syntax, such as an amount. It replaces full-width characters, and removes invisible ones.
+// simplify prepares an address. It replaces full-width characters, and removes invisible ones.
 func simplify(text string) string {
-	return strings.TrimSpace(strings.Map(func(r rune) rune {
-		if unicode.Is(unicode.Cf, r) {
-			return -1
-		}
-		return r
-	}, norm.NFKC.String(text)))
+	return strings.TrimSpace(strings.Map(dropFormat, norm.NFKC.String(text)))
+}
+
+// dropFormat removes characters such as joiners and the marks of direction.
+func dropFormat(r rune) rune {
+	if unicode.Is(unicode.Cf, r) {
+		return -1
+	}
+	return r
 }

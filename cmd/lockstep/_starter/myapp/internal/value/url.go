@@ -1,6 +1,7 @@
 package value
 
 import (
+	"encoding/json"
 	"net"
 	"net/url"
 	"regexp"
@@ -32,6 +33,16 @@ func (u *URL) UnmarshalText(text []byte) error {
 	}
 	*u = URL(address)
 	return nil
+}
+
+// UnmarshalForm reads what a visitor sends.
+func (u *URL) UnmarshalForm(text, _ string) error {
+	return u.UnmarshalText([]byte(text))
+}
+
+// UnmarshalJSON takes any stored text.
+func (u *URL) UnmarshalJSON(document []byte) error {
+	return json.Unmarshal(document, (*string)(u))
 }
 
 // Href returns the address for a link, or "" if u is no address of a web page.
