@@ -81,7 +81,7 @@ func writeLine[T any](file *bytes.Buffer, cells []T) {
 // cellText also quotes semicolons and tabs, which package csv does not. Spreadsheets would split a cell there.
 func cellText(cell any) string {
 	text := value.Plain(cell)
-	if isText(cell) && (formula.MatchString(text) || converted.MatchString(text)) {
+	if isTextCell(cell) && (formula.MatchString(text) || converted.MatchString(text)) {
 		text = "'" + text
 	}
 	if strings.ContainsAny(text, ",;\t\r\n\"") {
@@ -90,8 +90,8 @@ func cellText(cell any) string {
 	return text
 }
 
-// isText reports whether a cell is of any string type, unless it is a date that a spreadsheet should convert.
-func isText(cell any) bool {
+// isTextCell reports whether a cell is of any string type, unless it is a date that a spreadsheet should convert.
+func isTextCell(cell any) bool {
 	if reflect.Indirect(reflect.ValueOf(cell)).Kind() != reflect.String {
 		return false
 	}
