@@ -23,6 +23,7 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	// The path of this resource is also that of the style sheet.
 	s.run("go tool lockstep generate assets name:string price:money stock:int status:enum:draft,active,on_hold 'size:enum:small,large?' " +
 		"insured:bool 'weight:float?' 'bought:date?' 'checked:datetime?' 'part_of:references:assets?' 'notes:text?'")
+	s.run(generateParts)
 	s.run("make build")
 	server := s.serve()
 	b.site = server.Site
@@ -41,6 +42,7 @@ func TestStarterIsAccessibleInLightDarkAndOnAPhone(t *testing.T) {
 	b.deleteRowInUse()
 	b.leaveEachForm()
 	b.export()
+	b.useList(s.sqliteAddress())
 
 	s.run("bin/myapp admin grant ada@example.com")
 	b.Goto(b.site.URL("/change-password"))

@@ -1,5 +1,6 @@
 // Tells the user if the page no longer offers an option, a radio button or a box that they have chosen and not stored.
 
+import { ROW_BOX } from "../fields/checked_rows.js";
 import { AUTOSAVES, errorsOf, FORM, idOf, placesOf, showErrors } from "../fields/errors.js";
 import { formOf, isTick } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";
@@ -48,6 +49,7 @@ const offersOf = (field) =>
 function watchField(field) {
 	const form = formOf(field);
 	if (!form || !dom(form).matches(FORM) || askedForRendering.has(form) || !hasEntry(field)) return [];
+	if (field.matches(ROW_BOX)) return []; // its row may only have moved to another page
 	const chosen = offersOf(field).filter((one) => one.checked || (one.selected && !one.defaultSelected && one.value));
 	return chosen.flatMap((choice) => {
 		const { value } = choice;

@@ -7,6 +7,7 @@
 // Only typing is delayed, and only a visit with a position restores it. Each phase ends early if another visit starts.
 
 import { isWaitingShown, showWaiting } from "../connection/notice.js";
+import { keepCheckedRows } from "../fields/checked_rows.js";
 import { makeDue } from "../forms/draft_rules.js";
 import { distrust } from "../forms/memory.js";
 import { noteShown, pathAndQuery } from "../page/address.js";
@@ -363,11 +364,13 @@ function arrive(visit, fetched, oldRoot) {
 	if (change === "swap") clearQuotes();
 	if (!isModal) forgetOpener();
 	if (change === "swap" || isOtherView || cause === "next") closeOverlays(oldRoot);
+	const restoreChecks = change === "morph" ? keepCheckedRows() : undefined;
 	const root = withDrafts(oldRoot, fetched, visit, () => {
 		setShown(url);
 		const show = () => showPage(oldRoot, fetched);
 		return isAsked ? withoutChoiceReports(show) : show();
 	});
+	restoreChecks?.(); // after the drafts, which are older
 
 	if (change === "swap") {
 		scrollTo({ top: 0, left: 0, behavior: "instant" });
