@@ -95,6 +95,8 @@ func (l partList) checksStayWhileTheirRowsAreShown() {
 }
 
 func (l partList) onlyLiveChangesAreMarked() {
+	l.Goto(l.site.URL("/parts")) // the last page can have got the rows of reset as an update
+	l.waitForLivePage("Parts")
 	l.visit("?page=2", func() { l.Click("#page-right") })
 	l.visit("?sort=stock", func() { l.Click("#sort-stock") })
 	l.check("05")

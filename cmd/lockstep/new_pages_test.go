@@ -200,7 +200,7 @@ func (b *starterBrowser) useResource() {
 func (b *starterBrowser) deleteRowInUse() {
 	const isInView = `[...document.querySelectorAll("%s [data-ls-outcome]")].some((alert) => {
 		const { x, y, width, height } = alert.getBoundingClientRect();
-		return alert.textContent.includes("Nothing was changed") && alert.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+		return alert.textContent.includes("Nothing was deleted") && alert.contains(document.elementFromPoint(x + width / 2, y + height / 2));
 	})`
 	b.AnswerDialogs(true)
 	b.Click("tbody tr:nth-child(2) th a")
