@@ -22,6 +22,8 @@ import (
 const createCollation = `
 	DO $$ DECLARE
 		tag text := '` + ui.Language + `';
+		-- As in readerOrder: small letters first, numbers by their value, and Latin before other scripts.
+		options text := CASE WHEN tag LIKE '%-u-%' THEN '' ELSE '-u' END || '-kf-false-kn-true-kr-zzzz';
 		previous oid := to_regcollation(quote_ident(current_schema()) || '.reader');
 		rebuild text;
 	BEGIN
@@ -35,7 +37,7 @@ const createCollation = `
 			WHERE oid IN (SELECT objid FROM pg_depend WHERE refobjid = previous) AND NOT relispartition AND pg_get_indexdef(oid) LIKE '%COLLATE reader%';
 			EXECUTE format('ALTER COLLATION reader RENAME TO reader_%s', previous);
 		END IF;
-		EXECUTE format('CREATE COLLATION reader (provider = icu, locale = %L)', tag || CASE WHEN tag LIKE '%-u-%' THEN '' ELSE '-u' END || '-kn-true');
+		EXECUTE format('CREATE COLLATION reader (provider = icu, locale = %L)', tag || options);
 		EXECUTE format('COMMENT ON COLLATION reader IS %L', tag);
 		EXECUTE coalesce(rebuild, '');
 	END $$`
@@ -48,6 +50,9 @@ func init() {
 // readerOrder returns the comparison of texts in a language, which is safe for concurrent use. As on PostgreSQL, only identical texts are
 // equal. It runs for each row of a sorted list, so it decides what it can without the collator.
 func readerOrder(tag language.Tag) func(a, b string) int {
+	if base, _ := tag.Base(); base.String() == "nb" || base.String() == "no" {
+		tag = language.MustParse("nn") // collate finds the Norwegian alphabet only under this tag
+	}
 	type workspace struct {
 		collator *collate.Collator
 		a, b     []byte

@@ -2,100 +2,153 @@ package table
 
 import (
 	"bytes"
+	"cmp"
 	"database/sql/driver"
 	"regexp"
+	"slices"
 	"strings"
-	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
 	"modernc.org/sqlite"
 )
 
-// Both databases get two SQL functions. They run in the query, so a search also finds the rows that other programs write.
-//
-//	fold(text)                        removes the differences of case and of Unicode's forms
-//	has_words(text, words, sketches)  reports whether fold(text) contains each of the words, which are folded and separated by spaces
+// CreateFold creates the functions and the collation that this package needs on PostgreSQL, unless the database has them.
+const CreateFold = createFold + ";" + createSimplify + ";" + createFinds + ";" + createCollation
 
-// Search requires each word of a text in one of the columns, which hold text or NULL. It reads rows until it has found enough, so a rare
-// word reads all rows.
+const (
+	// maxWords limits the work for each row. Further words are ignored.
+	maxWords = 25
+	// punctuation is ignored around a word. Signs that belong to a number or a code, as in -5, 50% and C#, are not among it.
+	punctuation = `.,;:!?¡¿*"()[]{}<>。、「」،؟।`
+)
+
+// Search requires each word and each "phrase in quotes" of a text in the columns, apart from the differences that simplify removes. It
+// runs in the query, so it also finds the rows that other programs write. It reads rows until it has found enough, so a rare word reads
+// all rows.
 func (q *Query) Search(text string, columns ...string) {
-	if words := strings.Join(strings.Fields(fold(text)), " "); words != "" {
-		q.isSearch = true
-		q.Where("has_words(concat_ws(' ', "+strings.Join(columns, ", ")+"), ?, ?)", words, sketches(words))
+	terms := termsOf(text)
+	if len(terms) == 0 {
+		return
 	}
+	lines := strings.Join(terms, "\n")
+	words := strings.Fields(lines)
+	half := len(columns) / 2
+	q.isSearch = true
+	q.Where("search_finds("+joinTexts(columns[:half])+", "+joinTexts(columns[half:])+", ?, search_hint(?), search_hint(?), search_hint(?))",
+		lines, arrayOf(terms, patternOf), arrayOf(words, outlineOf), arrayOf(words, sketchOf))
 }
 
-// needsFold matches all but digits and ASCII letters. It also matches i and k, to which İ and the Kelvin sign fold.
-var needsFold = regexp.MustCompile(`[^ 0-9a-hjl-z]+`)
-
-// sketches returns an array of patterns for LIKE, such as {%gr%n%,%tee%} for "grün tee". With them PostgreSQL, whose normalize is slow,
-// rejects most rows before it folds them. SQLite ignores them.
-func sketches(words string) string {
-	return "{%" + strings.ReplaceAll(needsFold.ReplaceAllString(words, "%"), " ", "%,%") + "%}"
+// joinTexts returns SQL for the texts of the columns with spaces between them. It is faster than concat_ws.
+func joinTexts(columns []string) string {
+	var texts []string
+	for _, column := range columns {
+		texts = append(texts, "coalesce(CAST("+column+" AS text), '')")
+	}
+	return cmp.Or(strings.Join(texts, " || ' ' || "), "''")
 }
 
-// CreateFold creates all functions and the collation that this package needs on PostgreSQL.
-const CreateFold = createFold + ";" + createSimplify + ";" + createCollation
+// SearchPatterns returns a pattern for each word and phrase of a search. Each text that Query.Search finds meets the condition
+// search_form(text) LIKE pattern ESCAPE '\', which a text index can serve.
+func SearchPatterns(search string) []string {
+	var patterns []string
+	for _, term := range termsOf(search) {
+		patterns = append(patterns, patternOf(term))
+	}
+	return patterns
+}
 
-// createFold creates the functions on PostgreSQL, unless the database has them. The CASE in has_words also hides LIKE from the planner,
-// which would expect almost no matches, and therefore read all rows instead of following the index of the order.
+// matcher returns a function that reports whether Query.Search would find a text.
+func matcher(search string) func(text string) bool {
+	terms := termsOf(search)
+	return func(text string) bool { return containsAll(simplify(text), terms) }
+}
+
+func containsAll(text string, terms []string) bool {
+	return !slices.ContainsFunc(terms, func(term string) bool { return !strings.Contains(text, term) })
+}
+
+var phraseOrWord = regexp.MustCompile(`"([^"]+)"|[^ ]+`)
+
+// termsOf returns the simplified words and phrases of a search. Punctuation counts only within them, or if the search has nothing else.
+func termsOf(search string) []string {
+	words := strings.Fields(simplify(strings.ReplaceAll(search, "\x00", "")))
+	words = words[:min(len(words), maxWords)]
+	var terms []string
+	for _, match := range phraseOrWord.FindAllStringSubmatch(strings.Join(words, " "), maxWords) {
+		phrase, word := strings.TrimSpace(match[1]), strings.Trim(match[0], punctuation+" ")
+		if phrase != "" {
+			terms = append(terms, phrase)
+		} else if strings.Trim(word, "-/|·•") != "" { // these signs separate pasted words
+			terms = append(terms, word)
+		}
+	}
+	if len(terms) == 0 {
+		return words
+	}
+	slices.Sort(terms) // numbers first, because they reject the most rows
+	return slices.Compact(terms)
+}
+
+var likeEscaper = strings.NewReplacer(`\`, `\\`, "%", `\%`, "_", `\_`)
+
+func patternOf(term string) string {
+	return "%" + likeEscaper.Replace(term) + "%"
+}
+
+var arrayEscaper = strings.NewReplacer(`\`, `\\`, `"`, `\"`)
+
+// arrayOf converts texts, and writes the results as an array of PostgreSQL.
+func arrayOf(texts []string, convert func(string) string) string {
+	var elements []string
+	for _, text := range texts {
+		elements = append(elements, `"`+arrayEscaper.Replace(convert(text))+`"`)
+	}
+	return "{" + strings.Join(elements, ",") + "}"
+}
+
+// createFinds creates search_finds, which reports whether search_form(a || ' ' || b) contains each line of terms. It takes two
+// texts, because joining columns is a large part of a search's time. The arrays are other forms of the terms, which SQLite ignores. With
+// them PostgreSQL decides most rows without the slow search_form.
 //
-// All parameters of has_words must have names. If only some have one, pg_dump writes a function that pg_restore cannot read.
-const createFold = `
+// The fastest test for ASCII is that to_ascii changes no byte; 8 stands for LATIN1. The CASE also hides LIKE from the planner, which would
+// expect almost no matches, and therefore read all rows instead of following the index of the order.
+const createFinds = `
 	DO $$ BEGIN
-		IF NOT EXISTS (SELECT FROM pg_proc WHERE oid = to_regprocedure('has_words(text, text, text[])') AND '' <> ALL (proargnames)) THEN
-			CREATE OR REPLACE FUNCTION fold(text) RETURNS text LANGUAGE sql IMMUTABLE PARALLEL SAFE
-			RETURN CASE WHEN length($1) = octet_length($1) THEN lower($1 COLLATE "C")
-				ELSE replace(lower(replace(normalize($1), 'İ', 'i') COLLATE "und-x-icu"), 'ς', 'σ') COLLATE "C" END;
+		IF to_regprocedure('search_finds(text, text, text, text[], text[], text[])') IS NULL THEN
+			CREATE OR REPLACE FUNCTION search_hint(text[]) RETURNS text[] LANGUAGE sql IMMUTABLE PARALLEL SAFE RETURN $1;
 
-			CREATE OR REPLACE FUNCTION has_words(haystack text, words text, sketches text[]) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
-			RETURN CASE WHEN lower(haystack COLLATE "C") LIKE ALL (sketches)
-				THEN fold(haystack) LIKE ALL (string_to_array('%' || replace(regexp_replace(words, '[\\%_]', '\\\&', 'g'), ' ', '% %') || '%', ' '))
-				ELSE false END;
+			CREATE FUNCTION search_finds(a text, b text, terms text, patterns text[], outlines text[], sketches text[])
+			RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
+			RETURN CASE
+				WHEN to_ascii(a, 8) <> a COLLATE "C" OR to_ascii(b, 8) <> b COLLATE "C"
+					THEN (a || b COLLATE "C") ~ ALL (sketches) AND search_form(a || ' ' || b COLLATE "C") LIKE ALL (patterns)
+				WHEN lower(a || b COLLATE "C") NOT LIKE ANY (outlines) THEN false
+				WHEN terms LIKE '% %' THEN search_form(a || ' ' || b COLLATE "C") LIKE ALL (patterns)
+				ELSE replace(replace(lower(a || ' ' || b COLLATE "C"), '''', ''), chr(96), '') LIKE ALL (patterns) END;
 		END IF;
 	END $$`
 
-// init gives the functions to all connections of this program to SQLite.
+// init gives the functions to all connections of this program to SQLite. There search_hint turns an array into NULL, because the driver
+// allocates memory for each text that it passes.
 func init() {
-	sqlite.MustRegisterDeterministicScalarFunction("fold", 1, func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
-		if text, ok := args[0].(string); ok {
-			return fold(text), nil
-		}
-		return args[0], nil
+	sqlite.MustRegisterDeterministicScalarFunction("search_hint", 1, func(*sqlite.FunctionContext, []driver.Value) (driver.Value, error) {
+		return nil, nil
 	})
-	sqlite.MustRegisterFunction("has_words", &sqlite.FunctionImpl{NArgs: 3, Deterministic: true, VolatileArgs: true, Scalar: hasWords})
+	sqlite.MustRegisterFunction("search_finds", &sqlite.FunctionImpl{NArgs: 6, Deterministic: true, VolatileArgs: true, Scalar: finds})
 }
 
-// fold also makes the two small sigmas of Greek equal.
-func fold(text string) string {
-	return strings.ReplaceAll(strings.ToLower(norm.NFC.String(text)), "ς", "σ")
-}
-
-// hasWords runs for thousands of rows in each search, so it avoids allocations. It must not keep its arguments, which are SQLite's memory.
-func hasWords(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
-	text, _ := args[0].(string)
-	words, _ := args[1].(string)
-	folded := foldInto(make([]byte, 256), text)
-	for words != "" {
-		var word string
-		word, words, _ = strings.Cut(words, " ")
-		if !bytes.Contains(folded, []byte(word)) {
+// finds runs for thousands of rows in each search, so it avoids allocations. It must not keep its arguments, which are SQLite's memory.
+func finds(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
+	a, _ := args[0].(string)
+	b, _ := args[1].(string)
+	terms, _ := args[2].(string)
+	form := appendSimpleText(make([]byte, 0, 256), a)
+	form = appendSimpleText(appendSimple(form, ' '), b)
+	for terms != "" {
+		var term string
+		term, terms, _ = strings.Cut(terms, "\n")
+		if !bytes.Contains(form, []byte(term)) {
 			return false, nil
 		}
 	}
 	return true, nil
-}
-
-// foldInto is fold with a buffer for the result, and a shortcut for ASCII.
-func foldInto(buffer []byte, text string) []byte {
-	buffer = append(buffer[:0], text...)
-	for i, c := range buffer {
-		if c >= utf8.RuneSelf {
-			return append(buffer[:0], fold(text)...)
-		}
-		if 'A' <= c && c <= 'Z' {
-			buffer[i] += 'a' - 'A'
-		}
-	}
-	return buffer
 }
