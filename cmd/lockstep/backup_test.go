@@ -14,7 +14,17 @@ import (
 )
 
 const (
-	buildWithProducts = "go tool lockstep generate --shared products name:string && go build -o bin/myapp"
+	generateProducts  = "go tool lockstep generate --shared products name:string"
+	buildWithProducts = generateProducts + " && go build -o bin/myapp"
+
+	// indexProducts adds a migration with a user's indexes. pg_restore builds them with an empty search_path.
+	indexProducts = `cat >migrations/99990101000000_indexes.sql <<'SQL'
+-- +goose Up
+-- postgres: CREATE EXTENSION IF NOT EXISTS pg_trgm SCHEMA public;
+-- postgres: CREATE INDEX products_by_text ON products USING gin (search_form(name) public.gin_trgm_ops);
+-- postgres: CREATE INDEX products_by_fold ON products (fold(name));
+-- postgres: CREATE INDEX products_by_reader ON products (name COLLATE reader);
+SQL`
 
 	partitionProducts = `psql -v ON_ERROR_STOP=1 shop <<'SQL'
 		ALTER TABLE products RENAME TO plain;
@@ -35,17 +45,21 @@ func TestU9_BackupOfTheStarterRestores(t *testing.T) {
 	t.Parallel()
 	s := newShell(t)
 	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
-	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/myapp "$PWD" && ` + buildWithProducts)
+	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/myapp "$PWD" && ` + generateProducts)
+	s.run(indexProducts)
+	s.run("go build -o bin/myapp")
 
 	t.Run("SQLite", func(t *testing.T) {
 		shop := openProductShop(t, s, "sqlite", filepath.Join(t.TempDir(), "app.db"))
 		shop.roundTrip(shop.Backup, shop.restoreWith(""))
+		shop.Run(`sqlite3 shop.db "UPDATE products SET name = trim(name); REINDEX; VACUUM"`) // without the program's functions and collation
 		example := backuptest.Page(t, "guide/backups.md")
 		shop.roundTrip(backuptest.Command(t, example, "A complete example", "sqlite3"), backuptest.Command(t, example, "A complete example", "test"))
 	})
 	t.Run("PostgreSQL", func(t *testing.T) {
 		shop := openProductShop(t, s, "postgres", emptyPostgres(t))
 		shop.roundTrip(shop.Backup, shop.restoreWith(""))
+		shop.Run(`psql -v ON_ERROR_STOP=1 -c "SELECT '{products_by_text, products_by_fold, products_by_reader}'::regclass[]" shop`)
 		shop.Run(partitionProducts)
 		shop.roundTrip(shop.Backup, shop.restoreWith("--jobs=4"))
 		shop.roundTrip(shop.Backup+" && "+listTriggersFirst, shop.restoreWith("--use-list=order.list"))

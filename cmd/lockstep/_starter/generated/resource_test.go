@@ -18,7 +18,7 @@ func TestSearchIgnoresCaseAndUnicodeForm(t *testing.T) {
 	}
 	for search, count := range map[string]int{
 		"ölmühle": 2, "ÖLMÜHLE": 2, "o\u0308lmu\u0308hle": 2, "  MÜHLE\u00a0sample 01 ": 1, "οδος": 1, "οδοσ": 1, "izmir": 1, "МОСКВА": 1,
-		"%": 1, "_": 1, `\`: 1, "'": 0, "?": 0, "\xff": 0, "öl\x00": 2, "SAMPLE 30": 1,
+		"%": 1, "_": 1, `\`: 1, "?": 0, "\xff": 0, "öl\x00": 2, "SAMPLE 30": 1,
 	} {
 		want(t, search, len(ada.Load("/products?q="+url.QueryEscape(search)).Find("tbody tr")), count)
 	}

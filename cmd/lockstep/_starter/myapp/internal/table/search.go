@@ -2,7 +2,6 @@ package table
 
 import (
 	"bytes"
-	"cmp"
 	"database/sql/driver"
 	"regexp"
 	"slices"
@@ -26,24 +25,33 @@ const (
 // all rows.
 func (q *Query) Search(text string, columns ...string) {
 	terms := termsOf(text)
-	if len(terms) == 0 {
+	if len(terms) == 0 || len(columns) == 0 {
 		return
 	}
 	lines := strings.Join(terms, "\n")
 	words := strings.Fields(lines)
-	half := len(columns) / 2
+	isASCII := "search_is_ascii(CAST(" + strings.Join(columns, " AS text)) AND search_is_ascii(CAST(") + " AS text))"
+	array := hint("CAST(? AS text[])")
+	arguments := []string{joinTexts(columns[:1]), joinTexts(columns[1:]), "?", hint(isASCII), array, array, array}
 	q.isSearch = true
-	q.Where("search_finds("+joinTexts(columns[:half])+", "+joinTexts(columns[half:])+", ?, search_hint(?), search_hint(?), search_hint(?))",
-		lines, arrayOf(terms, patternOf), arrayOf(words, outlineOf), arrayOf(words, sketchOf))
+	q.Where("search_finds("+strings.Join(arguments, ", ")+")", lines, arrayOf(terms, patternOf), arrayOf(words, outlineOf), arrayOf(words, sketchOf))
 }
 
-// joinTexts returns SQL for the texts of the columns with spaces between them. It is faster than concat_ws.
+// joinTexts returns SQL for the texts of the columns with spaces between them.
 func joinTexts(columns []string) string {
-	var texts []string
-	for _, column := range columns {
-		texts = append(texts, "coalesce(CAST("+column+" AS text), '')")
+	switch len(columns) {
+	case 0:
+		return "''"
+	case 1:
+		return "coalesce(CAST(" + columns[0] + " AS text), '')"
+	default:
+		return "concat_ws(' ', " + strings.Join(columns, ", ") + ")"
 	}
-	return cmp.Or(strings.Join(texts, " || ' ' || "), "''")
+}
+
+// hint returns SQL that only PostgreSQL evaluates. On SQLite it is NULL, which costs almost nothing to pass.
+func hint(expression string) string {
+	return "CASE WHEN search_uses_hints() THEN " + expression + " END"
 }
 
 // SearchPatterns returns a pattern for each word and phrase of a search. Each text that Query.Search finds meets the condition
@@ -106,34 +114,35 @@ func arrayOf(texts []string, convert func(string) string) string {
 }
 
 // createFinds creates search_finds, which reports whether search_form(a || ' ' || b) contains each line of terms. It takes two
-// texts, because joining columns is a large part of a search's time. The arrays are other forms of the terms, which SQLite ignores. With
-// them PostgreSQL decides most rows without the slow search_form.
+// texts, so that one or two columns need no concat_ws, which is slow. The other parameters are hints, with which PostgreSQL decides most
+// rows without the slow search_form.
 //
 // The fastest test for ASCII is that to_ascii changes no byte; 8 stands for LATIN1. The CASE also hides LIKE from the planner, which would
 // expect almost no matches, and therefore read all rows instead of following the index of the order.
 const createFinds = `
 	DO $$ BEGIN
-		IF to_regprocedure('search_finds(text, text, text, text[], text[], text[])') IS NULL THEN
-			CREATE OR REPLACE FUNCTION search_hint(text[]) RETURNS text[] LANGUAGE sql IMMUTABLE PARALLEL SAFE RETURN $1;
+		IF to_regprocedure('search_finds(text, text, text, boolean, text[], text[], text[])') IS NULL THEN
+			CREATE OR REPLACE FUNCTION search_uses_hints() RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE RETURN true;
 
-			CREATE FUNCTION search_finds(a text, b text, terms text, patterns text[], outlines text[], sketches text[])
+			CREATE OR REPLACE FUNCTION search_is_ascii(text) RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
+			RETURN (to_ascii($1, 8) = $1 COLLATE "C") IS NOT FALSE;
+
+			CREATE FUNCTION search_finds(a text, b text, terms text, is_ascii boolean, patterns text[], outlines text[], sketches text[])
 			RETURNS boolean LANGUAGE sql IMMUTABLE PARALLEL SAFE
 			RETURN CASE
-				WHEN to_ascii(a, 8) <> a COLLATE "C" OR to_ascii(b, 8) <> b COLLATE "C"
-					THEN (a || b COLLATE "C") ~ ALL (sketches) AND search_form(a || ' ' || b COLLATE "C") LIKE ALL (patterns)
+				WHEN NOT is_ascii THEN (a || b COLLATE "C") ~ ALL (sketches) AND search_form(a || ' ' || b COLLATE "C") LIKE ALL (patterns)
 				WHEN lower(a || b COLLATE "C") NOT LIKE ANY (outlines) THEN false
 				WHEN terms LIKE '% %' THEN search_form(a || ' ' || b COLLATE "C") LIKE ALL (patterns)
 				ELSE replace(replace(lower(a || ' ' || b COLLATE "C"), '''', ''), chr(96), '') LIKE ALL (patterns) END;
 		END IF;
 	END $$`
 
-// init gives the functions to all connections of this program to SQLite. There search_hint turns an array into NULL, because the driver
-// allocates memory for each text that it passes.
+// init gives the functions to all connections of this program to SQLite.
 func init() {
-	sqlite.MustRegisterDeterministicScalarFunction("search_hint", 1, func(*sqlite.FunctionContext, []driver.Value) (driver.Value, error) {
-		return nil, nil
-	})
-	sqlite.MustRegisterFunction("search_finds", &sqlite.FunctionImpl{NArgs: 6, Deterministic: true, VolatileArgs: true, Scalar: finds})
+	no := func(*sqlite.FunctionContext, []driver.Value) (driver.Value, error) { return false, nil }
+	sqlite.MustRegisterDeterministicScalarFunction("search_uses_hints", 0, no)
+	sqlite.MustRegisterDeterministicScalarFunction("search_is_ascii", 1, no) // it stands only in a hint, so it is never called
+	sqlite.MustRegisterFunction("search_finds", &sqlite.FunctionImpl{NArgs: 7, Deterministic: true, VolatileArgs: true, Scalar: finds})
 }
 
 // finds runs for thousands of rows in each search, so it avoids allocations. It must not keep its arguments, which are SQLite's memory.

@@ -52,8 +52,9 @@ const createSimplify = `
 			BEGIN
 				IF length(form) < octet_length(form) THEN
 					form := lower(normalize(replace(replace(form, '´', ''), '″', '"'), NFKD) COLLATE "und-x-icu");
+					form := regexp_replace(form, %L, '', 'g');
 				END IF;
-				form := regexp_replace(lower(form), %L, '', 'g');
+				form := replace(replace(lower(form), '''', ''), chr(96), '');
 				IF length(form) < octet_length(form) THEN
 					form := %s;
 					IF form IS NOT NORMALIZED THEN
