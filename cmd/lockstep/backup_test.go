@@ -14,8 +14,7 @@ import (
 )
 
 const (
-	generateProducts  = "go tool lockstep generate --shared products name:string"
-	buildWithProducts = generateProducts + " && go build -o bin/myapp"
+	sharedProducts = "--shared products name:string"
 
 	// indexProducts adds a migration with a user's indexes. pg_restore builds them with an empty search_path.
 	indexProducts = `cat >migrations/99990101000000_indexes.sql <<'SQL'
@@ -45,7 +44,7 @@ func TestU9_BackupOfTheStarterRestores(t *testing.T) {
 	t.Parallel()
 	s := newShell(t)
 	s.env["GOMODCACHE"], s.env["GOFLAGS"], s.env["GODEBUG"] = s.moduleCache, fastFlags, ""
-	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/myapp "$PWD" && ` + generateProducts)
+	s.run("go -C " + quoteForShell(s.checkout) + ` run ./cmd/lockstep new example.com/myapp "$PWD" && go tool lockstep generate ` + sharedProducts)
 	s.run(indexProducts)
 	s.run("go build -o bin/myapp")
 
@@ -69,8 +68,8 @@ func TestU9_BackupOfTheStarterRestores(t *testing.T) {
 // The application passes its tests with this Lockstep. Its backups restore with the steps in upgrading.md, and after an update without them.
 func TestU9_ApplicationOfTheStarterOf05KeepsWorkingAndItsBackupsRestore(t *testing.T) {
 	t.Parallel()
-	s := applicationOfRelease(t, releasetest.Release05, "example.com/myapp")
-	s.run(buildWithProducts + " && go test && " + commitAll)
+	s := applicationOfRelease(t, releasetest.Release05, "example.com/myapp", sharedProducts)
+	s.run("go build -o bin/myapp && go test")
 	shop := openProductShop(t, s, "postgres", emptyPostgres(t))
 	const warning = "pg_restore fails at the function has_words(text,text,text[])"
 	if out := s.run("bin/myapp admin doctor"); !strings.Contains(out, warning) {
