@@ -123,6 +123,11 @@ func (l partList) keyboardReachesTheBarAndReturns() {
 	l.wantChecked()
 	l.wantFocus("#part-02 input")
 
+	l.Keys(" ")
+	l.Click("[name=q]")
+	l.Click(".bulk [type=reset]")
+	l.wantFocus("#part-02 input")
+
 	l.Keys(" " + toBar + kb.Tab + kb.Tab + kb.Enter)
 	l.WaitText("[data-ls-flash] p", "1 part is deleted.")
 	l.wantFocus("#part-03 input")

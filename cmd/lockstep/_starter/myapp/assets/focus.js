@@ -10,9 +10,18 @@ let place;
 
 /** @param {Event} event */
 function notePlace({ target }) {
-	if (!(target instanceof Element) || target.matches(FALLBACK) || target.closest(DETOUR)) return;
-	const row = target.closest(".table :is(tbody, .select)") && target.closest("tr");
-	place = row ? { path: location.pathname, id: row.id, index: row.sectionRowIndex } : undefined;
+	if (!(target instanceof Element) || target.matches(FALLBACK)) return;
+	if (target.closest("#selection")) {
+		place ??= placeOf(document.querySelector("tbody .select :checked"));
+	} else if (!target.closest(DETOUR)) {
+		place = placeOf(target.closest(".table :is(tbody tr, .select)"));
+	}
+}
+
+/** @param {Element | null} element */
+function placeOf(element) {
+	const row = element?.closest("tr");
+	return row ? { path: location.pathname, id: row.id, index: row.sectionRowIndex } : undefined;
 }
 
 /**
