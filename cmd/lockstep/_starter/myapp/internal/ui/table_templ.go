@@ -189,7 +189,7 @@ func sortStep(current, name string) (order, next string) {
 	return "none", name
 }
 
-// SelectAll is the head of the column of SelectRow. Its script is assets/selection.js.
+// SelectAll is the head of the column of SelectRow. Its script is in assets/app.js.
 func SelectAll() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
