@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-go/lockstep/actors"
+	"github.com/lockstep-go/lockstep/internal/editform"
 	"github.com/lockstep-go/lockstep/internal/form"
 )
 
@@ -61,5 +62,14 @@ func TestJSONOfAProgramPassesThroughUnmarshalFormWithoutALanguage(t *testing.T) 
 		if err != nil || fmt.Sprint(wrong) != want || wrong == nil && string(got) != document || strings.Contains(string(got), "old") {
 			t.Errorf("%s: got %s, %v, %v", sent, got, wrong, err)
 		}
+	}
+}
+
+func TestEditOfAProgramPassesOnlyChangedFieldsThroughUnmarshalForm(t *testing.T) {
+	edits := editform.Form{Record: reflect.TypeFor[portfolio]()}
+	const document = `{"from":{"one":"old","optional":"old"},"to":{"one":"new","optional":"old","many":["old"]}}`
+	e, result, err := edits.DecodeJSON([]byte(document), form.Options{Limit: 1000}, []string{"one", "optional", "many"})
+	if err != nil || e.Values["one"].String() != "NEW" || e.Changed("optional") || len(result.Problems) != 1 || result.Problems[0].Field != "many" {
+		t.Errorf("got %+v, %+v, %v", e, result.Problems, err)
 	}
 }

@@ -19,14 +19,9 @@ type Email string
 // UnmarshalText reads an address as people type or paste it.
 func (e *Email) UnmarshalText(text []byte) error {
 	typed := simplify(Line(string(text)))
-	if link, err := url.Parse(typed); err == nil && link.Scheme == "mailto" {
-		if address, err := url.PathUnescape(link.Opaque); err == nil && address != "" {
-			typed = address
-		}
-	}
-	address := NormalizeEmail(strings.Trim(strings.TrimRight(typed, ".,; "), "'")) // as it stood in a sentence or a list
+	address := NormalizeEmail(bareAddress(typed))
 	if address == "" && typed != "" {
-		return actors.Reject("not_email", whyNoEmail(typed))
+		return actors.Reject("not_email", whyNoEmail(bareAddress(typed)))
 	}
 	*e = Email(address)
 	return nil
@@ -69,6 +64,23 @@ func NormalizeEmail(typed string) string {
 		return ""
 	}
 	return email
+}
+
+// bareAddress removes what stands around an address in a link, in a sentence or in a list of recipients.
+func bareAddress(typed string) string {
+	if name, rest, ok := strings.Cut(typed, "<"); ok && !strings.Contains(name, "@") {
+		typed = "<" + rest // package mail refuses a name like Lovelace, Ada
+	}
+	if link, err := url.Parse(typed); err == nil && link.Scheme == "mailto" {
+		if address, err := url.PathUnescape(link.Opaque); err == nil {
+			typed = address
+		}
+	}
+	typed = strings.TrimRight(typed, ".,; ")
+	if !strings.HasSuffix(typed, ">") {
+		typed = strings.Trim(typed, `'"‘’“”„«»`)
+	}
+	return strings.ReplaceAll(typed, "’", "'") // as a phone types O'Hara
 }
 
 func whyNoEmail(typed string) string {
