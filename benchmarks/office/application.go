@@ -43,9 +43,9 @@ func init() {
 }
 `
 
-// buildApplication creates the application unless -app has one, and returns the path of its program.
-func buildApplication(ctx context.Context, scratch string) (string, error) {
-	folder, err := filepath.Abs(cmp.Or(*appFolder, filepath.Join(scratch, "app")))
+// buildApplication creates the application unless the folder has one, and returns the path of its program.
+func buildApplication(ctx context.Context, folder, scratch string) (string, error) {
+	folder, err := filepath.Abs(cmp.Or(folder, filepath.Join(scratch, "app")))
 	if err != nil {
 		return "", err
 	}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
@@ -18,19 +19,20 @@ var (
 		"a PostgreSQL server on this machine, on which the database "+databaseName+" is created")
 	databases = flag.String("databases", "sqlite,postgres", "the databases to measure")
 	sizes     = flag.String("rows", "100000,10000", "the sizes of the table")
+	orders    = flag.String("orders", "stock,name", "for each of these fields, measure an office in which a fifth of the pages is sorted by it")
 	people    = flag.Int("people", 50, "open pages, besides the one whose delay is measured")
 	duration  = flag.Duration("time", 20*time.Second, "how long each office is measured")
 	rare      = flag.Bool("rare", true, "also measure a search for a rare word, for half as long")
 	analyze   = flag.Bool("analyze", true, "give the database statistics of the table")
 	profiles  = flag.String("cpuprofile", "", "a `folder` for a CPU profile of the application in each office")
-	appFolder = flag.String("app", "", "keep the application in this `folder`; if it is there already, measure it with your changes")
+	folders   = flag.String("app", "", "keep the application in this `folder`, or measure the one that is there; several with commas take turns")
 	quick     = flag.Bool("quick", false, "only show that it runs")
 )
 
 func main() {
 	flag.Parse()
 	if *quick {
-		*sizes, *people, *duration = "2000", 5, 2*time.Second
+		*sizes, *orders, *people, *duration = "2000", "name", 5, 2*time.Second
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	err := run(ctx)
@@ -51,16 +53,23 @@ func run(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
-	program, err := buildApplication(ctx, scratch)
-	if err != nil {
-		return err
+	var programs []string
+	for i, folder := range strings.Split(*folders, ",") {
+		program, err := buildApplication(ctx, folder, filepath.Join(scratch, strconv.Itoa(i)))
+		if err != nil {
+			return err
+		}
+		programs = append(programs, program)
 	}
-	fmt.Println("| database | rows | watched page | changes a second | processors | of these, the server of the database | " +
+	fmt.Println("| application | database | rows | order | watched page | changes a second | processors | of these, the server of the database | " +
 		"commit to page, p50, ms | worst, ms | page load, p50, ms |")
-	fmt.Println("|---|--:|---|--:|--:|--:|--:|--:|--:|")
+	fmt.Println("|---|---|--:|---|---|--:|--:|--:|--:|--:|--:|")
 	for _, o := range offices {
-		if err := o.run(ctx, program, scratch); err != nil {
-			return fmt.Errorf("%s with %d rows: %w", o.kind, o.rows, err)
+		for i, program := range programs {
+			turn := office{number: i + 1, kind: o.kind, rows: o.rows, order: o.order}
+			if err := turn.run(ctx, program, scratch); err != nil {
+				return fmt.Errorf("%s with %d rows: %w", o.kind, o.rows, err)
+			}
 		}
 	}
 	return nil
@@ -76,7 +85,9 @@ func chosenOffices() (offices []*office, err error) {
 			if err != nil || rows < 1 {
 				return nil, fmt.Errorf("-rows has %q, and takes positive numbers", size)
 			}
-			offices = append(offices, &office{kind: kind, rows: rows})
+			for order := range strings.SplitSeq(*orders, ",") {
+				offices = append(offices, &office{kind: kind, rows: rows, order: order})
+			}
 		}
 	}
 	return offices, nil

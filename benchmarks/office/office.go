@@ -12,8 +12,10 @@ import (
 
 // office is the application on one database, with its open pages. run sets db, app and user.
 type office struct {
-	kind string // of the database
-	rows int
+	number int    // of the application, from 1
+	kind   string // of the database
+	rows   int
+	order  string // the field by which a fifth of the pages is sorted
 
 	db   *database
 	app  *application
@@ -46,7 +48,7 @@ func (o *office) run(ctx context.Context, program, scratch string) (err error) {
 		return err
 	}
 	for i := range *people {
-		if _, err := o.user.open(ctx, addressOf(i)); err != nil {
+		if _, err := o.user.open(ctx, o.addressOf(i)); err != nil {
 			return err
 		}
 	}
@@ -65,11 +67,11 @@ func (o *office) run(ctx context.Context, program, scratch string) (err error) {
 }
 
 // addressOf returns what a person looks at. No two people share a read.
-func addressOf(person int) string {
+func (o *office) addressOf(person int) string {
 	queries := []string{
 		fmt.Sprint("page=", person+2),
 		fmt.Sprint("status=active&page=", person),
-		fmt.Sprint("sort=name&page=", person),
+		fmt.Sprint("sort=", o.order, "&page=", person),
 		fmt.Sprint("sort=price&page=", person),
 		fmt.Sprint("q=series+", person),
 	}
@@ -117,8 +119,8 @@ func (o *office) measure(ctx context.Context, s scene) error {
 		return err
 	}
 	used := after.since(before)
-	fmt.Printf("| %s | %d | %s | %.1f | %.2f | %.2f | %d | %d | %d |\n", o.kind, o.rows, s.name, used.changes, used.program+used.backends, used.backends,
-		median(delays).Milliseconds(), slices.Max(delays).Milliseconds(), median(loads).Milliseconds())
+	fmt.Printf("| %d | %s | %d | %s | %s | %.1f | %.2f | %.2f | %d | %d | %d |\n", o.number, o.kind, o.rows, o.order, s.name,
+		used.changes, used.program+used.backends, used.backends, median(delays).Milliseconds(), slices.Max(delays).Milliseconds(), median(loads).Milliseconds())
 	return <-profiled
 }
 
@@ -138,7 +140,7 @@ func (o *office) profile(ctx context.Context, s scene) error {
 	if *profiles == "" {
 		return nil
 	}
-	return o.app.saveProfile(ctx, filepath.Join(*profiles, fmt.Sprintf("%s-%d-%s.pprof", o.kind, o.rows, s.name)), s.duration)
+	return o.app.saveProfile(ctx, filepath.Join(*profiles, fmt.Sprintf("%d-%s-%d-%s-%s.pprof", o.number, o.kind, o.rows, o.order, s.name)), s.duration)
 }
 
 func median(times []time.Duration) time.Duration {
