@@ -52,7 +52,7 @@ func TestGeneratedFieldsTakeValuesAsPeopleTypeThem(t *testing.T) {
 	d.signInWithoutBrowser()
 	d.enterAll()
 	d.keepStoredValues()
-	d.wantFormats("de-DE 12.345 1.234,125 -1.234,50\u00a0€ 04.03.2027 04.03.2027, 21:05", "1234,125 -1234,50",
+	d.wantFormats("de-DE 12.345 1.234,125 -1.234,50 € 04.03.2027 04.03.2027, 21:05", "1234,125 -1234,50",
 		`'4. Mai;12345;"1234,125";"-1234,50";2027-03-04;2027-03-04 21:05:00;'=1+1;;'WAHR;`)
 }
 
@@ -136,13 +136,18 @@ func (d *itemDialog) enterAll() {
 			continue
 		}
 		isDate := e.field == "due" || e.field == "seen" // such an input takes only keys
-		if e.isKeys || !isDate && !strings.ContainsFunc(e.text, func(r rune) bool { return !unicode.IsPrint(r) }) {
+		if e.isKeys || !isDate && !strings.ContainsFunc(e.text, hasNoKey) {
 			d.judge("typed", e, d.enter(e, d.Keys))
 		}
 		if !isDate {
 			d.judge("pasted", e, d.enter(e, d.paste))
 		}
 	}
+}
+
+// hasNoKey reports whether a character can only be pasted. Package chromedp takes combining accents for keys such as the arrows.
+func hasNoKey(r rune) bool {
+	return !unicode.IsPrint(r) || unicode.IsMark(r)
 }
 
 // judge compares the message, or the stored value if there is none.

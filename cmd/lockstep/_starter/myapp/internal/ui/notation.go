@@ -40,7 +40,8 @@ func formatSample(number string) []string {
 	}
 	formatter := currency.NewFormatter(currency.NewLocale(Language))
 	formatter.SymbolMap[CurrencyCode] = Currency
-	return sampleParts.FindStringSubmatch(formatter.Format(amount))
+	sample := strings.Join(strings.Fields(formatter.Format(amount)), " ") // with ordinary spaces, as users and tests type them
+	return sampleParts.FindStringSubmatch(sample)
 }
 
 func currencySymbol() string {

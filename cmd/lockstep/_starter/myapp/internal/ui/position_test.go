@@ -13,7 +13,7 @@ func TestPagerOffersOnlyPagesThatExist(t *testing.T) {
 	}{
 		{Position{Number: 1, Total: 25}, "1–25 of 25", []int{1}},
 		{Position{Number: 2, Total: 26}, "26–26 of 26", []int{1, 2}},
-		{Position{Number: 9, Total: 1200}, "201–225 of 1,200", []int{1, gap, 8, 9, 10, gap, 48}},
+		{Position{Number: 9, Total: 1200}, "201–225 of " + Grouped(1200), []int{1, gap, 8, 9, 10, gap, 48}},
 		{Position{Number: 1, Total: 250, HasMore: true}, "1–25 of more than 250", []int{1, 2, 3, 4, 5, gap}},
 		{Position{Number: 9, Total: 450, HasMore: true}, "201–225 of more than 450", []int{1, gap, 8, 9, 10, gap}},
 	} {
