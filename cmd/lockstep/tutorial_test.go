@@ -96,8 +96,7 @@ func TestNewFromAModuleZipAndThenTheTutorial(t *testing.T) {
 		addProduct(page)
 		changeFromOutside(t, "pgx", s.env["DATABASE_URL"], restock)
 		page.WaitText("td[data-label=Stock]", "107")
-		textIndex := regexp.MustCompile("CREATE EXTENSION[^`]+").FindStringSubmatch(recipe)[0]
-		changeFromOutside(t, "pgx", s.env["DATABASE_URL"], textIndex)
+		changeFromOutside(t, "pgx", s.env["DATABASE_URL"], `REINDEX INDEX coupons_by_text`) // fails unless the recipe has created it
 		s.run("bin/myapp admin grant ada@example.com")
 		server.stop()
 		s.run("test ! -e data")

@@ -11,7 +11,7 @@ var repairs = []Repair{
 	{
 		Text: "On PostgreSQL, pg_restore could not load a backup. Deploy this update, and then take a new backup.\n" +
 			"Lockstep's docs/reference/upgrading.md says how to restore the backups that you have.",
-		Files: []string{"internal/table/search.go"},
+		Files: []string{"internal/table/fold.go", "internal/table/search.go"},
 	},
 	{
 		Text:  "In Safari, a click anywhere in a table opened its last row, so users could edit the wrong one.",
@@ -39,5 +39,14 @@ var repairs = []Repair{
 		Text: "Migrations from two branches got the same number. Their numbers are now times, and a late one is applied.\n" +
 			"Begin the name of a migration that you write yourself with the output of: date -u +%Y%m%d%H%M%S",
 		Files: []string{"migrate.go"},
+	},
+	{
+		Text: "Fields stored wrong values without a message: 1200 for the number 12,00, 1,250.00 for the amount 12$50,\n" +
+			"and 0027 for the year 27. Rows that have such values keep them, so look for dates before the year 1000.",
+		Files: []string{"internal/ui/field.templ", "internal/value/date.go", "internal/value/money.go"},
+	},
+	{
+		Text:  "Enter on the checkbox of a row pressed the first bulk action. Without JavaScript, that deleted the checked rows.",
+		Files: []string{"assets/app.js", "internal/ui/table.templ"},
 	},
 }

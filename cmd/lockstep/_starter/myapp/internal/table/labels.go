@@ -51,7 +51,8 @@ func (s labels[L]) searchStored(ctx context.Context, tx *sql.Tx, q Query, lookup
 	if err != nil || len(found) <= 1 {
 		return found, err
 	}
-	q.Where(simplifySQL+"("+s.Label+") = ?", simplify(lookup.Text))
+	// Without the CASE, PostgreSQL would simplify the labels of all rows, and not only of those that the search has found.
+	q.Where("CASE WHEN "+q.where()+" THEN "+simplifySQL+"("+s.Label+") = ? END", simplify(lookup.Text))
 	exact, err := readSome(ctx, tx, q, 0, lookup.Limit, s.scan)
 	return exactFirst(exact, found, lookup.Limit), err
 }
