@@ -7,9 +7,9 @@ func translate(_, text string) string {
 
 // german has the messages of internal/value. Add those of your own code, and the labels of your fields.
 var german = map[string]string{
-	"it has no digits.":                                      "Es fehlen die Ziffern.",
-	"it has too many digits.":                                "Der Betrag hat zu viele Stellen.",
-	"it has too many decimals.":                              "Der Betrag hat zu viele Nachkommastellen.",
+	"it has no digits.": "Es fehlen die Ziffern.",
+	"it has more than 15 digits before its decimals.":        "Der Betrag hat mehr als 15 Stellen vor dem Komma.",
+	"it has more than 2 decimals.":                           "Der Betrag hat mehr als 2 Nachkommastellen.",
 	"it is in another currency.":                             "Der Betrag hat eine andere Währung.",
 	"it has letters. Enter only the amount.":                 "Geben Sie nur den Betrag ein, ohne Buchstaben.",
 	"it can have only one plus or minus, before the number.": "Erlaubt ist nur ein Vorzeichen vor der Zahl.",
@@ -29,9 +29,10 @@ var german = map[string]string{
 	"it has a time zone. Enter the local time.": "Geben Sie die Ortszeit ein, ohne Zeitzone.",
 
 	"it has no @.": "Das @ fehlt.",
-	"it has more than one @. Enter one address.": "Geben Sie nur eine Adresse mit einem @ ein.",
-	"it is too long.": "Die Adresse ist zu lang.",
-	"it has a space.": "Die Adresse enthält ein Leerzeichen.",
+	"it has more than one @. Enter one address.":          "Geben Sie nur eine Adresse mit einem @ ein.",
+	"it is longer than 254 characters.":                   "Die Adresse hat mehr als 254 Zeichen.",
+	"it is longer than 2000 characters.":                  "Die Adresse hat mehr als 2000 Zeichen.",
+	"it has a space.":                                     "Die Adresse enthält ein Leerzeichen.",
 	"the part after the @ must be like example.com.":      "Nach dem @ muss ein Name wie example.com stehen.",
 	"the part before the @ is missing or mistyped.":       "Der Teil vor dem @ fehlt oder ist falsch geschrieben.",
 	"it is an e-mail address, or has the name of a user.": "Das ist eine E-Mail-Adresse oder enthält einen Benutzernamen.",

@@ -2,6 +2,7 @@ package value
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/mail"
 	"net/url"
 	"strings"
@@ -91,7 +92,7 @@ func whyNoEmail(typed string) string {
 	case strings.Contains(domain, "@"):
 		return "it has more than one @. Enter one address."
 	case len(typed) > maxEmail:
-		return "it is too long."
+		return fmt.Sprintf("it is longer than %d characters.", maxEmail)
 	case strings.Contains(typed, " "):
 		return "it has a space."
 	case NormalizeEmail("ada@"+domain) == "":

@@ -48,7 +48,7 @@ var (
 
 var (
 	errAmbiguous = actors.Reject("ambiguous", "it could mean two amounts. Write it like 1234 or 1.23.")
-	errTooHigh   = actors.Reject("too_high", "it has too many digits.")
+	errTooHigh   = actors.Reject("too_high", fmt.Sprintf("it has more than %d digits before its decimals.", maxDigits))
 )
 
 // UnmarshalForm reads an amount as people type it in a language.
@@ -108,7 +108,7 @@ func readAmount(typed, language string) (Money, error) {
 	}
 	fraction = strings.TrimRight(fraction, "0")
 	if len(fraction) > storedDecimals {
-		return 0, actors.Reject("too_precise", "it has too many decimals.")
+		return 0, actors.Reject("too_precise", fmt.Sprintf("it has more than %d decimals.", storedDecimals))
 	}
 	cents, err := strconv.ParseInt(whole+fraction+strings.Repeat("0", storedDecimals-len(fraction)), 10, 64)
 	if err != nil {

@@ -2,6 +2,7 @@ package value
 
 import (
 	"encoding/json"
+	"fmt"
 	"net"
 	"net/url"
 	"regexp"
@@ -79,7 +80,7 @@ func cleanURL(typed string) (address, problem string) {
 	case err != nil, !isHost(parsed.Hostname()), !hasScheme && !strings.Contains(host, "."):
 		return "", "the name of the site must be like example.com."
 	case len(address) > maxURL:
-		return "", "it is too long."
+		return "", fmt.Sprintf("it is longer than %d characters.", maxURL)
 	}
 	return address, ""
 }
