@@ -38,6 +38,10 @@ func (b *starterBrowser) useList(database string) {
 		l.refusalKeepsTheChecks,
 		l.rowOpensUnlessTextIsSelected,
 		l.headStaysAndCardsAlign,
+		l.wideTableKeepsItsPlace,
+		l.typingInACellChecksNoRow,
+		l.sendAgainNamesItsRows,
+		l.backWithoutJavaScriptChecksNoNeighbor,
 		l.deletesWithoutJavaScript,
 	} {
 		l.reset()
@@ -215,6 +219,63 @@ func (l partList) headStaysAndCardsAlign() {
 	l.Eval(`document.querySelectorAll(".select, #selection, .pager, tbody tr:nth-child(n+6)").forEach((one) => one.remove());
 		document.querySelectorAll("th").forEach((one) => one.replaceChildren(one.textContent))`, nil)
 	l.inspect("list-plain")
+}
+
+func (l partList) wideTableKeepsItsPlace() {
+	const box = `document.querySelector(".table")`
+	const place = box + `.scrollLeft + " " + ` + box + `.scrollTop`
+	l.change(`UPDATE parts SET color = '` + strings.Repeat("Long color ", 15) + `', name = name || ' with a long name', kit_id = id`)
+	l.Viewport(700, 600)
+	l.WaitFor(box + `.matches(".scrolls")`)
+	l.Eval(`new Promise((done) => { `+box+`.onscroll = () => done(0); `+box+`.scrollTo(50, 300) })`, nil)
+	l.visit("?sort=stock", func() { l.Eval(`document.querySelector("#sort-stock").click()`, nil) })
+	l.want("place after sorting", l.String(place), "50 0")
+	l.visit("", func() { l.Eval(`history.back()`, nil) })
+	l.want("place after Back", l.String(place), "50 300")
+
+	l.Eval(`document.querySelector("table").setAttribute("data-ls-more", "")`, nil)
+	l.want("height of a list that loads more rows", l.String(`getComputedStyle(`+box+`).maxHeight`), "none")
+}
+
+func (l partList) typingInACellChecksNoRow() {
+	l.Eval(`document.querySelector("#part-03 [data-label=Color]").innerHTML = "<form><input name=color></form>"`, nil)
+	l.Type("[name=color]", "Light")
+	l.change(`DELETE FROM parts WHERE id = '03'`)
+	l.WaitFor(`document.activeElement.closest("#part-04")`)
+	l.Keys(" blue")
+	l.want("count after typing", l.Text(".count"), "0 selected")
+}
+
+func (l partList) sendAgainNamesItsRows() {
+	l.Eval(`window.online = fetch; window.fetch = () => Promise.reject(new TypeError("offline")); 0`, nil)
+	l.check("03")
+	l.Click(".bulk .danger")
+	l.WaitFor(`document.querySelector("[data-ls-resend]")`)
+	l.Eval(`void (window.fetch = online)`, nil)
+	l.check("04", "03")
+	asked := len(l.Dialogs())
+	for _, agrees := range []bool{false, true} {
+		l.AnswerDialogs(agrees)
+		l.Eval(`document.querySelector("[data-ls-resend]")?.click()`, nil)
+	}
+	l.WaitText("[data-ls-flash] p", "1 part is deleted.")
+	l.want("questions of Send again", fmt.Sprint(len(l.Dialogs())-asked), "2")
+	l.wantQuestion("Delete the selected parts?\n\n1 selected:\n• Part 03")
+	l.wantChecked("04")
+}
+
+func (l partList) backWithoutJavaScriptChecksNoNeighbor() {
+	l.SetJavaScript(false)
+	defer l.SetJavaScript(true)
+	l.Goto(l.site.URL("/parts"))
+	l.check("03")
+	l.Eval(`addEventListener("unload", () => {})`, nil) // Back then loads the page again
+	l.Goto(l.site.URL("/parts?edit=05"))
+	l.change(`UPDATE parts SET created = 100 WHERE id = '30'`)
+	l.Eval(`history.back()`, nil)
+	l.WaitFor(`location.search === "" && document.readyState === "complete"`)
+	l.check("09")
+	l.want("checked after Back", l.String(`new FormData(document.forms.selection).getAll("ids").filter((id) => id !== "03").join()`), "09")
 }
 
 func (l partList) deletesWithoutJavaScript() {

@@ -24,3 +24,14 @@ export function keepCheckedRows() {
 		for (const box of rowBoxes()) box.checked = states.get(keyOf(box)) ?? box.checked;
 	};
 }
+
+/**
+ * Returns the question that a submit of checked rows asks, or "" for any other submit.
+ * @param {HTMLFormElement} form
+ * @param {Element | null} [button]
+ * @returns {string}
+ */
+export function questionAboutRows(form, button) {
+	const question = button?.getAttribute("data-ls-confirm") ?? dom(form).getAttribute("data-ls-confirm");
+	return question && rowBoxes().some((box) => box.form === form) ? question : "";
+}

@@ -1,5 +1,6 @@
 // What the page knows about one submit apart from its state: its form, its data, its requests, and how it shows the answer.
 
+import { questionAboutRows } from "../fields/checked_rows.js";
 import { isField } from "../fields/fields.js";
 import { hasEntry } from "../fields/notes.js";
 import { hasSameEntries, lostTexts, setValueIn, snapshotOf, valueIn } from "../fields/snapshot.js";
@@ -90,7 +91,8 @@ export class Submission {
 	/**
 	 * @param {HTMLFormElement} form
 	 * @param {Options} options
-	 * @param {{url: URL, from: string, data: FormData}} [original] is sent once more, without the form's entries
+	 * @param {{url: URL, from: string, data: FormData, rowQuestion: string}} [original] is sent once more, without the
+	 *     form's entries
 	 */
 	constructor(form, options, original) {
 		const { submitter } = options;
@@ -105,6 +107,7 @@ export class Submission {
 		this.url = original?.url ?? addressOf(form, submitter);
 		this.from = original?.from ?? addressNow();
 		this.data = original?.data ?? dataOf(form, options); // without the key
+		this.rowQuestion = original?.rowQuestion ?? questionAboutRows(form, submitter);
 		this.save = new Save(form, this.data, original ? [...this.data.keys()] : Object.keys(options.values ?? {}));
 		// The server ignores the untouched fields of an edit form.
 		if (!original && !dom(form).matches(EDIT)) this.catchUp = followUntouched(form, Object.keys(options.values ?? {}));

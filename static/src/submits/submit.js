@@ -516,13 +516,23 @@ function onClick(event) {
 	if (target.matches(RESEND)) {
 		const isMeant = (/** @type {Submission} */ one) =>
 			one.current.isOffered && one.id === target.value && (!target.form || target.form === one.element);
-		dispatch({ type: "resend", ids: [...submissions].flatMap(([id, one]) => (isMeant(one) ? id : [])) });
+		const ids = [...submissions].flatMap(([id, one]) => (isMeant(one) ? id : []));
+		const { commands } = step(state, { type: "resend", ids }); // other submits of their queue go with them
+		const repeated = commands.flatMap((command) => (command.type === "begin" && submissions.get(command.id)) || []);
+		if (repeated.every(confirmRows)) dispatch({ type: "resend", ids });
 	} else if (target.matches("[data-ls-repeat]")) {
 		const original = repeatable.get(Number(target.value));
+		if (!original || !confirmRows(original)) return;
 		repeatable.delete(Number(target.value));
-		if (original) click(original.again(), true);
+		click(original.again(), true);
 	}
 }
+
+/**
+ * Asks the question of a bulk action before it is repeated, because the page can show other rows as checked by now.
+ * @param {Submission} submission
+ */
+const confirmRows = ({ rowQuestion }) => !rowQuestion || confirm(rowQuestion);
 
 /** @param {Event} event */
 function onReset({ target, defaultPrevented }) {

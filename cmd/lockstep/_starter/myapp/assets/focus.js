@@ -4,8 +4,10 @@
 const FALLBACK = "body, [data-ls-focus]";
 /** The user returns from these to their row. */
 const DETOUR = "#selection, dialog, .empty";
+/** In these, the user can be typing. A row has the focus only in place of a field. */
+const TYPING = "tr, td:not(.select) :is(input, select, textarea, [contenteditable])";
 
-/** @type {{path: string, id: string, index: number} | undefined} the row in which the user works */
+/** @type {{path: string, id: string, index: number, isTyping: boolean} | undefined} the row in which the user works */
 let place;
 
 /** @param {Event} event */
@@ -14,14 +16,15 @@ function notePlace({ target }) {
 	if (target.closest("#selection")) {
 		place ??= placeOf(document.querySelector("tbody .select :checked"));
 	} else if (!target.closest(DETOUR)) {
-		place = placeOf(target.closest(".table :is(tbody tr, .select)"));
+		place = target.closest(".table :is(tbody tr, .select)") ? placeOf(target) : undefined;
 	}
 }
 
 /** @param {Element | null} element */
 function placeOf(element) {
 	const row = element?.closest("tr");
-	return row ? { path: location.pathname, id: row.id, index: row.sectionRowIndex } : undefined;
+	if (!element || !row) return undefined;
+	return { path: location.pathname, id: row.id, index: row.sectionRowIndex, isTyping: element.matches(TYPING) };
 }
 
 /**
@@ -31,6 +34,11 @@ function placeOf(element) {
 function focusList(options) {
 	const rows = Array.from(document.querySelectorAll(".table tbody tr"));
 	const row = document.getElementById(place?.id ?? "") ?? rows[place?.index ?? 0] ?? rows.at(-1);
+	if (place?.isTyping && row instanceof HTMLElement) {
+		row.tabIndex = -1; // the next space must not check another row
+		row.focus(options);
+		return;
+	}
 	const control = (row ?? document.querySelector(".card .empty"))?.querySelector(".select input, a");
 	if (control instanceof HTMLElement) control.focus(options);
 }

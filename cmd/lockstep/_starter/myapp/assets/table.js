@@ -2,11 +2,17 @@
 // page scrolls in a box of its own.
 
 const CONTROLS = "a, button, input, select, textarea, label, summary, form, dialog, [popover], .select";
+const BOXES = ".table, .table thead tr"; // on a phone, only the head scrolls
 const DOUBLE_CLICK = 300; // ms in which a second click selects a word
 const DRAG = 4; // px from which a moving mouse selects text
 
 let pressed = { x: 0, y: 0, isMouse: false };
 let opening = 0; // the timer that waits for a second click
+
+/** @type {Map<string, {left: number, top: number}[]>} how far the boxes are scrolled, by the address of their page */
+const positions = new Map();
+let shown = new URL(location.href);
+let returnsTo = ""; // the address that Back or Forward has chosen
 
 /** @param {MouseEvent} event */
 function openRow(event) {
@@ -60,6 +66,26 @@ function markWideTables() {
 	}
 }
 
+function notePositions() {
+	const boxes = Array.from(document.querySelectorAll(BOXES), (box) => ({ left: box.scrollLeft, top: box.scrollTop }));
+	positions.set(shown.href, boxes);
+}
+
+/**
+ * Keeps the same columns in view after a search, an order or a page, and also the same rows after Back.
+ * @param {URL} next the address of the page that a visit has shown
+ */
+function restorePositions(next) {
+	const earlier = next.href === returnsTo ? positions.get(next.href) : undefined;
+	const last = next.pathname === shown.pathname ? positions.get(shown.href) : undefined;
+	document.querySelectorAll(BOXES).forEach((box, i) => {
+		box.scrollTo(earlier?.[i] ?? { left: last?.[i]?.left });
+	});
+	shown = next;
+	returnsTo = "";
+	notePositions();
+}
+
 document.addEventListener("pointerdown", ({ x, y, pointerType }) => {
 	clearTimeout(opening);
 	pressed = { x, y, isMouse: pointerType === "mouse" };
@@ -70,3 +96,11 @@ new ResizeObserver(() => requestAnimationFrame(markWideTables)).observe(document
 document.addEventListener("lockstep:update", markWideTables);
 document.addEventListener("lockstep:refused", markWideTables);
 markWideTables();
+
+document.addEventListener("scroll", notePositions, true);
+addEventListener("popstate", () => {
+	returnsTo = location.href;
+});
+document.addEventListener("lockstep:visit", (event) => {
+	if (event instanceof CustomEvent) restorePositions(new URL(event.detail.url));
+});
