@@ -3,6 +3,8 @@ package main
 import (
 	"database/sql"
 	"fmt"
+	"log"
+	"os"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -89,6 +91,16 @@ func TestCollationAndItsIndexesFollowTheLanguage(t *testing.T) {
 		newest := d.text(`SELECT max(indexrelid)` + indexes)
 		d.exec(start)
 		want(t, "newest index after another start", d.text(`SELECT max(indexrelid)`+indexes), newest)
+	}
+}
+
+func TestAlmostRightLineForPostgreSQLIsLogged(t *testing.T) {
+	defer log.SetOutput(os.Stderr)
+	for line, isLogged := range map[string]bool{"create index a ON b (c);": true, "CREATE INDEX a": true, "DROP INDEX a;": false, "a remark": false} {
+		var logged strings.Builder
+		log.SetOutput(&logged)
+		warnOfSkippedLines(fstest.MapFS{"1_a.sql": {Data: []byte("-- postgres: " + line)}}, "1_a.sql")
+		want(t, line, strings.Contains(logged.String(), "file=1_a.sql"), isLogged)
 	}
 }
 

@@ -127,7 +127,7 @@ func TestComboboxOffersAnExactMatchAmongMany(t *testing.T) {
 
 func TestOtherProgramsCannotBreakTheListWithANumber(t *testing.T) {
 	s, ada, _ := siteWithSamples(t)
-	for _, change := range []string{"b = ''", "c = 'none'", "d = d * 1.001"} {
+	for _, change := range []string{"b = ''", "c = 'none'", "d = d * 1.001", "e = -1"} {
 		_ = s.db.exec(t.Context(), `UPDATE samples SET `+change) // the database refuses or rounds it
 		want(t, change, s.get(ada, "/samples").StatusCode, http.StatusOK)
 	}

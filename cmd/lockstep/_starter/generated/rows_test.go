@@ -4,6 +4,7 @@ import (
 	"database/sql"
 	"fmt"
 	"log"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
@@ -76,7 +77,8 @@ func TestEditAcceptsTheOldProblemsOfOtherFields(t *testing.T) {
 
 func TestUniqueValueIsRefusedAtItsFieldWithinItsOwner(t *testing.T) {
 	s, ada, ben := siteWithContacts(t)
-	for field, taken := range map[string]string{"email": " SAMPLE02@example.com", "sku": "sample 02\u200b", "number": "2"} {
+	s.exec(`UPDATE contacts SET sku = 'O''Hara' WHERE id = 'r02'`)
+	for field, taken := range map[string]string{"email": " SAMPLE02@example.com", "sku": "o’hara\u200b", "number": "2"} {
 		form := ada.Get("/contacts?edit=r01").Form("dialog form")
 		form.Fill(field, taken).Press("Save")
 		want(t, field, form.Errors()[field], "Another record already has this value.")
@@ -141,6 +143,19 @@ func TestReferenceShowsItsRowAsItsOwnListDoes(t *testing.T) {
 	want(t, "stored", s.count(`visits WHERE time_window_id IS NOT NULL`), 31)
 }
 
+func TestListFindsATitleAsItIsShown(t *testing.T) {
+	s, ada, ben := siteWithVisits(t)
+	s.exec(`UPDATE fees SET amount = 123450 WHERE amount = 1; UPDATE fees SET amount = 1234500 WHERE amount = 2`)
+	for _, search := range []string{"$1,234.50", "1234,5"} {
+		want(t, search, ada.Load("/passes?q="+url.QueryEscape(search)).Text("#total"), "1–1 of 1")
+	}
+	for _, search := range []string{"Jan 1, 2025, 9:30 AM", "jan 1, 2025", "1.1.2025", "2025-01-01"} {
+		address := "/time-windows?q=" + url.QueryEscape(search)
+		want(t, search, len(ada.Load(address).Find("tbody tr")), 1)
+		want(t, "ben's rows", len(ben.Load(address).Find("tbody tr")), 0)
+	}
+}
+
 func TestOwnStatementFillsFieldsByName(t *testing.T) {
 	s, _, _ := siteWithProducts(t)
 	type total struct {
@@ -179,6 +194,18 @@ func TestWrongTagStopsTheProgram(t *testing.T) {
 		Category
 		Owner string `db:"owner"`
 	}](t, "only In sets owner")
+	wantRefusal[struct {
+		Category
+		Phone string `db:"c.phone"`
+	}](t, "is never written")
+	wantRefusal[struct {
+		Category
+		Phone string `db:"phone" fieldtags:"line"`
+	}](t, "write it like fieldtag:")
+	wantRefusal[struct {
+		Category
+		NoteID string `json:"note_id" db:"note_id"`
+	}](t, `add "note_id" to References`)
 }
 
 func wantRefusal[T any](t *testing.T, text string) {
@@ -187,5 +214,5 @@ func wantRefusal[T any](t *testing.T, text string) {
 			t.Errorf("got the panic %s, want one with %s", got, text)
 		}
 	}()
-	table.NewScoped[T, string]("owner", table.Def{Name: "categories", Alias: "c"})
+	table.NewScoped[T, string]("owner", table.Def{Name: "categories", Alias: "c", Joins: `LEFT JOIN notes n ON n.id = c.note_id`})
 }

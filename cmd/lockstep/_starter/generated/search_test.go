@@ -64,6 +64,7 @@ func TestSearchFollowsTheHabitsOfSearchBoxes(t *testing.T) {
 	for search, names := range map[string]string{
 		"smith john": both, "Smith, John": both, "(john) – smith.": both, "smi*": both, `"smith joh`: both, "jo\x00hn": both,
 		`"john smith"`: first, "“John Smith”": first, "„john smith“,": first, "« john smith »": first, `"smith,"`: second,
+		"Smith,John": both, "john-smith": both, "#50": "50%", "#": "C#", "ada/": "Ada",
 		"lovelace ada": "Ada", `"ada lovelace"`: "Ada", "adalovelace": "", "john ada": "", "jhn": "", "\xff": "", "NULL": "",
 		"%": "50%", "％": "50%", "_": "a_b", `\`: `a\b`, "-5": "-5", "-": "-5", "c#": "C#", "?": "Why?", "e[^]{x": "é[^]{x}", `"`: "",
 	} {

@@ -38,4 +38,17 @@ var german = map[string]string{
 	"it is an e-mail address, or has the name of a user.": "Das ist eine E-Mail-Adresse oder enthält einen Benutzernamen.",
 	"it must begin with one https:// or http://.":         "Am Anfang muss einmal https:// oder http:// stehen.",
 	"the name of the site must be like example.com.":      "Die Website braucht einen Namen wie example.com.",
+
+	"Another record already has this value.": "Dieser Wert ist schon vergeben.",
+	"This no longer exists. Choose another.": "Diesen Eintrag gibt es nicht mehr. Wählen Sie einen anderen.",
+	"This record was deleted.":               "Dieser Eintrag wurde gelöscht.",
+	"Select at least one row.":               "Wählen Sie mindestens eine Zeile aus.",
+	"Enter 1 to 200 characters.":             "Geben Sie 1 bis 200 Zeichen ein.",
+	"Enter at most 200 characters.":          "Geben Sie höchstens 200 Zeichen ein.",
+	"Enter 1 to 5,000 characters.":           "Geben Sie 1 bis 5.000 Zeichen ein.",
+	"Enter at most 5,000 characters.":        "Geben Sie höchstens 5.000 Zeichen ein.",
+	"Enter an e-mail address.":               "Geben Sie eine E-Mail-Adresse ein.",
+	"Enter a web address.":                   "Geben Sie eine Webadresse ein.",
+	"Enter a date.":                          "Geben Sie ein Datum ein.",
+	"Enter a date and a time.":               "Geben Sie ein Datum und eine Uhrzeit ein.",
 }

@@ -70,7 +70,7 @@ const (
 var kinds = []kind{
 	{
 		name: "string", otherwise: "str varchar char uuid", goType: "string", sqlType: "text",
-		fieldtags: "line,search", order: byText, unique: "lower($column)", isWide: true,
+		fieldtags: "line,search", order: byText, unique: "replace(lower($column), '’', '''')", isWide: true,
 		required: code{
 			check: `isText(in.$Field, 200), "length", "Enter 1 to 200 characters."`,
 			cell:  `@c.Text($head, row.$Name)`,
@@ -132,7 +132,7 @@ var kinds = []kind{
 	},
 	{
 		name: "bool", otherwise: "boolean checkbox", goType: "bool", sqlType: "boolean", empty: nullPointer,
-		order: byValue, values: "table.YesNo", filter: `f.$Name == "yes"`,
+		sqlRest: "CHECK ($column IN (false, true))", order: byValue, values: "table.YesNo", filter: `f.$Name == "yes"`,
 		required: code{cell: "@c.Cell($head) {\n\t\t@ui.YesNo(row.$Name)\n\t}", input: `@ui.CheckField($input, row.$Field`},
 		optional: code{cell: formattedCell, input: `@ui.YesNoField($input, row.$Field`},
 		sample:   sample{"$checked", "true", "true"},

@@ -46,6 +46,11 @@ var repairs = []Repair{
 		Files: []string{"internal/ui/field.templ", "internal/value/date.go", "internal/value/money.go"},
 	},
 	{
+		Text: "Fields now read numbers in one language, which is en-US, so 1,250 is 1250. If your users type a decimal comma,\n" +
+			"follow \"Translate the starter\" in Lockstep's docs/guide/languages.md before you deploy.",
+		Files: []string{"app.go", "internal/ui/locale.go"},
+	},
+	{
 		Text:  "Enter on the checkbox of a row pressed the first bulk action. Without JavaScript, that deleted the checked rows.",
 		Files: []string{"assets/app.js", "internal/ui/table.templ"},
 	},

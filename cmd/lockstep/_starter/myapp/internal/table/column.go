@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"example.com/myapp/internal/ui"
 )
 
 // fieldtags are the words that Def explains.
@@ -58,6 +60,9 @@ func (c column) checkTags(others []column) error {
 	if c.db == "" {
 		return fmt.Errorf(`needs the tag db:%q, or db:"-" if it is not stored`, strings.ToLower(c.name))
 	}
+	if _, ok := c.field.Tag.Lookup("fieldtag"); !ok && strings.Contains(strings.ToLower(string(c.field.Tag)), "fieldtag") {
+		return fmt.Errorf(`has the tags %s; write it like fieldtag:"line,search"`, c.field.Tag)
+	}
 	for _, other := range others {
 		if other.db == c.db || other.name == c.name && c.name != "-" {
 			return fmt.Errorf("has the same tag db or json as %s", other.field.Name)
@@ -72,6 +77,32 @@ func (c column) checkTags(others []column) error {
 		}
 	}
 	return nil
+}
+
+// checkInput finds the slips with which a form would lose or misread an entry, or reach the rows of another owner.
+func (c column) checkInput(def Def) error {
+	_, hasChoices := def.References[c.name]
+	_, decimalMark := ui.NumberMarks()
+	_, isFloat := c.zero().(float64)
+	switch {
+	case c.name == "-" || c.field.Tag.Get("form") == "server":
+		return nil
+	case !c.isWritten():
+		return fmt.Errorf(`is never written, so it needs form:"server"; to store it, give db the bare name of a column, and not %q`, c.db)
+	case !hasChoices && strings.HasSuffix(c.db, "_id") && strings.Contains(def.Joins, def.Alias+"."+c.db):
+		return fmt.Errorf("is in Joins, and a visitor can send any id, so add %q to References", c.name)
+	case isFloat && decimalMark != "." && c.field.Tag.Get("number") == "":
+		return fmt.Errorf(`needs the tag number:"local", so that it reads 1.200 as users of %s mean it`, ui.Language)
+	}
+	return nil
+}
+
+// zero returns the zero value of the field's type, or of the type to which it points.
+func (c column) zero() any {
+	if c.field.Type.Kind() == reflect.Pointer {
+		return reflect.Zero(c.field.Type.Elem()).Interface()
+	}
+	return reflect.Zero(c.field.Type).Interface()
 }
 
 // isText reports whether a type is stored as a text. A date is a string only in Go, and scans itself.

@@ -49,7 +49,6 @@ type layout[T any] struct {
 	columns   []column
 	id, title column
 	selected  string            // the SQL of all columns, in their order
-	searched  []string          // SQL
 	sorts     map[string]string // SQL, by the name in JSON
 }
 
@@ -62,9 +61,6 @@ func newLayout[T any](def Def) *layout[T] {
 	var selected []string
 	for _, c := range l.columns {
 		selected = append(selected, c.sql(def.Alias))
-		if c.is("search") {
-			l.searched = append(l.searched, c.sql(def.Alias))
-		}
 		if c.is("sort") {
 			l.sorts[c.name] = c.order(def)
 		}
@@ -76,6 +72,11 @@ func newLayout[T any](def Def) *layout[T] {
 func (l *layout[T]) readStruct() (err error) {
 	if l.columns, err = columnsOf[T](); err != nil {
 		return err
+	}
+	for _, c := range l.columns {
+		if err := c.checkInput(l.def); err != nil {
+			return fmt.Errorf("the field %s %w", c.field.Name, err)
+		}
 	}
 	titles := l.columnsWith("title")
 	if len(titles) != 1 {
@@ -112,6 +113,28 @@ func (l *layout[T]) columnsWith(word string) []column {
 // StateOf reads the search, the order and the page from the query of an address.
 func (l *layout[T]) StateOf(query url.Values) ListState {
 	return StateOf(query, l.sorts)
+}
+
+// search adds the condition for a list's search. An amount or a date is not stored as the list shows it, so a row also matches if the
+// whole search is such a value of it.
+func (l *layout[T]) search(q *Query, text string) {
+	searched := l.columnsWith("search")
+	var texts []string
+	for _, c := range searched {
+		texts = append(texts, c.sql(l.def.Alias))
+	}
+	either := Query{args: q.args}
+	if either.Search(text, texts...); !either.isSearch {
+		return
+	}
+	for i, c := range searched {
+		if stored := value.Unformat(text, c.zero()); stored != "" {
+			// SQLite writes the float 12 as 12.0, and a time has more parts than the search.
+			either.Where(fmt.Sprintf("CAST(%s AS text) IN (?, ?) OR CAST(%[1]s AS text) LIKE ?", texts[i]), stored, stored+".0", stored+"%:%")
+		}
+	}
+	q.args, q.isSearch = either.args, true
+	q.Where(strings.Join(either.conditions, " OR "))
 }
 
 // Scan reads a row of Select or List.

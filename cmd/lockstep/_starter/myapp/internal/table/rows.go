@@ -57,9 +57,7 @@ func (r Rows[T]) Select() Query {
 // List is Select with the search and the order of a list.
 func (r Rows[T]) List(state ListState) Query {
 	q := r.Select()
-	if len(r.searched) > 0 {
-		q.Search(state.Search, r.searched...)
-	}
+	r.search(&q, state.Search)
 	q.id, q.order = r.id.sql(r.def.Alias), r.orderBy(state.Sort)
 	return q
 }

@@ -74,7 +74,11 @@ func containsAll(text string, terms []string) bool {
 	return !slices.ContainsFunc(terms, func(term string) bool { return !strings.Contains(text, term) })
 }
 
-var phraseOrWord = regexp.MustCompile(`"([^"]+)"|[^ ]+`)
+var (
+	phraseOrWord = regexp.MustCompile(`"([^"]+)"|[^ ]+`)
+	// joint matches a sign between two words, as in Coca-Cola and Smith,John. Signs in codes such as A-7 count.
+	joint = regexp.MustCompile(`(\pL\pL)[-,;/](\pL\pL)`)
+)
 
 // termsOf returns the simplified words and phrases of a search. Punctuation counts only within them, or if the search has nothing else.
 func termsOf(search string) []string {
@@ -86,7 +90,8 @@ func termsOf(search string) []string {
 		if phrase != "" {
 			terms = append(terms, phrase)
 		} else if strings.Trim(word, "-/|·•") != "" { // these signs separate pasted words
-			terms = append(terms, word)
+			word = strings.TrimSuffix(strings.TrimPrefix(word, "#"), "/") // as in #1042, and at the end of a web address
+			terms = append(terms, strings.Fields(joint.ReplaceAllString(word, "$1 $2"))...)
 		}
 	}
 	if len(terms) == 0 {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/mail"
 	"net/url"
+	"regexp"
 	"strings"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -14,13 +15,19 @@ import (
 // maxEmail is the length in bytes that mail servers accept.
 const maxEmail = 254
 
-// Email is an e-mail address in lower case, or empty.
+// plausibleEmail leaves out what the standards allow but is a slip of copying: a bullet before an address, or a phone number after it.
+var plausibleEmail = regexp.MustCompile(`^[\pL\pM\pN!-~]+@(?:[\pL\pM\pN-]+\.)+[\pL\pM]+$`)
+
+// typography undoes what phones and word processors make of O'Hara and of a hyphen.
+var typography = strings.NewReplacer("’", "'", "‘", "'", "‐", "-", "–", "-", "—", "-", "−", "-")
+
+// Email is an e-mail address in lower case, or empty. Its domain keeps letters such as ü, so pass it through NormalizeEmail to send to it.
 type Email string
 
 // UnmarshalText reads an address as people type or paste it.
 func (e *Email) UnmarshalText(text []byte) error {
 	typed := simplify(Line(string(text)))
-	address := NormalizeEmail(bareAddress(typed))
+	address := readableEmail(bareAddress(typed))
 	if address == "" && typed != "" {
 		return actors.Reject("not_email", whyNoEmail(bareAddress(typed)))
 	}
@@ -67,9 +74,21 @@ func NormalizeEmail(typed string) string {
 	return email
 }
 
+// readableEmail is NormalizeEmail with the domain as people read it and search for it.
+func readableEmail(typed string) string {
+	local, domain, _ := strings.Cut(NormalizeEmail(typed), "@")
+	domain, err := idna.Lookup.ToUnicode(domain)
+	if address := local + "@" + domain; err == nil && plausibleEmail.MatchString(address) {
+		return address
+	}
+	return ""
+}
+
 // bareAddress removes what stands around an address in a link, in a sentence or in a list of recipients.
 func bareAddress(typed string) string {
-	if name, rest, ok := strings.Cut(typed, "<"); ok && !strings.Contains(name, "@") {
+	name, rest, hasName := strings.Cut(typed, "<")
+	isRepeated := strings.HasPrefix(rest, strings.Trim(name, `'" `)+">") // Outlook takes the address if it knows no name
+	if hasName && (isRepeated || !strings.Contains(name, "@")) {
 		typed = "<" + rest // package mail refuses a name like Lovelace, Ada
 	}
 	if link, err := url.Parse(typed); err == nil && link.Scheme == "mailto" {
@@ -81,7 +100,7 @@ func bareAddress(typed string) string {
 	if !strings.HasSuffix(typed, ">") {
 		typed = strings.Trim(typed, `'"‘’“”„«»`)
 	}
-	return strings.ReplaceAll(typed, "’", "'") // as a phone types O'Hara
+	return typography.Replace(typed)
 }
 
 func whyNoEmail(typed string) string {
@@ -95,7 +114,7 @@ func whyNoEmail(typed string) string {
 		return fmt.Sprintf("it is longer than %d characters.", maxEmail)
 	case strings.Contains(typed, " "):
 		return "it has a space."
-	case NormalizeEmail("ada@"+domain) == "":
+	case readableEmail("ada@"+strings.TrimSuffix(domain, ">")) == "":
 		return "the part after the @ must be like example.com."
 	}
 	return "the part before the @ is missing or mistyped."

@@ -17,8 +17,8 @@ const maxURL = 2000
 var (
 	// urlParts matches any line. Its groups are the scheme, the host with its port, and the rest.
 	urlParts = regexp.MustCompile(`^(?:([a-zA-Z]*):?//)?([^/?#]*)(.*)$`)
-	// otherScheme matches tel:+49 and https:/example.com, but not localhost:8080.
-	otherScheme = regexp.MustCompile(`^[a-zA-Z]+:(?:\D|$)`)
+	// otherScheme matches tel:+49 and the start of a second address, but not localhost:8080.
+	otherScheme = regexp.MustCompile(`^[a-zA-Z]+:\D|:$|^https?$`)
 	// hostName matches example.com, bücher.example and intranet.
 	hostName = regexp.MustCompile(`^(?:[\pL\pM\pN_-]+\.)*\pL[\pL\pM\pN_-]+$`)
 )
