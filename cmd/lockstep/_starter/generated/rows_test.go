@@ -149,7 +149,8 @@ func TestListFindsATitleAsItIsShown(t *testing.T) {
 	for _, search := range []string{"$1,234.50", "1234,5"} {
 		want(t, search, ada.Load("/passes?q="+url.QueryEscape(search)).Text("#total"), "1–1 of 1")
 	}
-	for _, search := range []string{"Jan 1, 2025, 9:30 AM", "jan 1, 2025", "1.1.2025", "2025-01-01"} {
+	want(t, "rows for a part of the cents", len(ada.Load("/passes?q=450").Find("tbody tr")), 0)
+	for _, search := range []string{"Jan 1, 2025, 9:30 AM", "january 1 2025", "jan 1, 2025, 9:30 am", "1.1.2025", "2025-01-01"} {
 		address := "/time-windows?q=" + url.QueryEscape(search)
 		want(t, search, len(ada.Load(address).Find("tbody tr")), 1)
 		want(t, "ben's rows", len(ben.Load(address).Find("tbody tr")), 0)
@@ -206,6 +207,11 @@ func TestWrongTagStopsTheProgram(t *testing.T) {
 		Category
 		NoteID string `json:"note_id" db:"note_id"`
 	}](t, `add "note_id" to References`)
+	wantRefusal[struct {
+		Category
+		Maker string `json:"maker" db:"maker"`
+		Email string `db:"SELECT email FROM users u WHERE maker=u.id" form:"server"`
+	}](t, `add "maker" to References`)
 }
 
 func wantRefusal[T any](t *testing.T, text string) {

@@ -58,13 +58,13 @@ func TestSearchFindsTextsThatLookAlike(t *testing.T) {
 
 func TestSearchFollowsTheHabitsOfSearchBoxes(t *testing.T) {
 	d := openBareDatabase(t)
-	d.insert("John \n Smith|Smith, John|50%|a_b|a\\b|-5|C#|Why?|é[^]{x}")
+	d.insert("John \n Smith|Smith, John|50%|a_b|a\\b|-5|C#|Nr. 1042|Why?|é[^]{x}")
 	d.exec(`INSERT INTO texts VALUES ('Ada', 'Lovelace')`)
 	const first, second, both = "John \n Smith", "Smith, John", "John \n Smith|Smith, John"
 	for search, names := range map[string]string{
 		"smith john": both, "Smith, John": both, "(john) – smith.": both, "smi*": both, `"smith joh`: both, "jo\x00hn": both,
 		`"john smith"`: first, "“John Smith”": first, "„john smith“,": first, "« john smith »": first, `"smith,"`: second,
-		"Smith,John": both, "john-smith": both, "#50": "50%", "#": "C#", "ada/": "Ada",
+		"Smith,John": both, "john-smith": both, "#50": "", "#1042": "Nr. 1042", "jo-hn": "", "smith-jo-john": both, "#": "C#", "ada/": "Ada",
 		"lovelace ada": "Ada", `"ada lovelace"`: "Ada", "adalovelace": "", "john ada": "", "jhn": "", "\xff": "", "NULL": "",
 		"%": "50%", "％": "50%", "_": "a_b", `\`: `a\b`, "-5": "-5", "-": "-5", "c#": "C#", "?": "Why?", "e[^]{x": "é[^]{x}", `"`: "",
 	} {

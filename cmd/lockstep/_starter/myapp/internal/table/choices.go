@@ -73,9 +73,13 @@ func (c Choices) check(ctx context.Context, tx *sql.Tx, owner, field, id string)
 	}
 	found, err := c.find(ctx, tx, Lookup{Owner: owner, ID: id, Limit: 1})
 	if err == nil && len(found) == 0 {
-		return actors.RejectField(field, "unknown", "This no longer exists. Choose another.")
+		return errNoChoice(field)
 	}
 	return err
+}
+
+func errNoChoice(field string) error {
+	return actors.RejectField(field, "unknown", "This no longer exists. Choose another.")
 }
 
 func (c Choices) read(ctx context.Context, lookup Lookup) ([]views.Choice, error) {

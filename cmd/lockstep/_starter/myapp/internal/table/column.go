@@ -79,8 +79,9 @@ func (c column) checkTags(others []column) error {
 	return nil
 }
 
-// checkInput finds the slips with which a form would lose or misread an entry, or reach the rows of another owner.
-func (c column) checkInput(def Def) error {
+// checkInput finds the slips with which a form would lose or misread an entry, or reach the rows of another owner. lookups is the SQL
+// of the joins and expressions.
+func (c column) checkInput(def Def, lookups string) error {
 	_, hasChoices := def.References[c.name]
 	_, decimalMark := ui.NumberMarks()
 	_, isFloat := c.zero().(float64)
@@ -89,12 +90,19 @@ func (c column) checkInput(def Def) error {
 		return nil
 	case !c.isWritten():
 		return fmt.Errorf(`is never written, so it needs form:"server"; to store it, give db the bare name of a column, and not %q`, c.db)
-	case !hasChoices && strings.HasSuffix(c.db, "_id") && strings.Contains(def.Joins, def.Alias+"."+c.db):
-		return fmt.Errorf("is in Joins, and a visitor can send any id, so add %q to References", c.name)
+	case !hasChoices && c.isText && c.isComparedWithID(lookups):
+		return fmt.Errorf("finds a row by its id, and a visitor can send any id, so add %q to References", c.name)
 	case isFloat && decimalMark != "." && c.field.Tag.Get("number") == "":
 		return fmt.Errorf(`needs the tag number:"local", so that it reads 1.200 as users of %s mean it`, ui.Language)
 	}
 	return nil
+}
+
+// isComparedWithID reports whether SQL has a condition like c.id = p.category_id, in either order.
+func (c column) isComparedWithID(lookups string) bool {
+	const equals = `\s*=\s*(?:\w+\.)?`
+	condition := regexp.MustCompile(`(?i)\b(?:id` + equals + c.db + `|` + c.db + equals + `id)\b`)
+	return condition.MatchString(strings.ReplaceAll(lookups, `"`, ""))
 }
 
 // zero returns the zero value of the field's type, or of the type to which it points.

@@ -64,6 +64,9 @@ func (l *layout[T]) explain(err error) error {
 		if v.isUniqueIndex(l.def.Name, c.db) {
 			return actors.RejectField(c.name, "taken", "Another record already has this value.")
 		}
+		if v.name == l.def.Name+"_"+c.db+"_fkey" { // on PostgreSQL, another transaction can delete a row after checkReferences
+			return errNoChoice(c.name)
+		}
 	}
 	v.log("table", l.def.Name)
 	if v.kind == check {

@@ -73,8 +73,14 @@ func (l *layout[T]) readStruct() (err error) {
 	if l.columns, err = columnsOf[T](); err != nil {
 		return err
 	}
+	lookups := []string{l.def.Joins}
 	for _, c := range l.columns {
-		if err := c.checkInput(l.def); err != nil {
+		if c.isExpression {
+			lookups = append(lookups, c.db)
+		}
+	}
+	for _, c := range l.columns {
+		if err := c.checkInput(l.def, strings.Join(lookups, " ")); err != nil {
 			return fmt.Errorf("the field %s %w", c.field.Name, err)
 		}
 	}
@@ -119,22 +125,24 @@ func (l *layout[T]) StateOf(query url.Values) ListState {
 // whole search is such a value of it.
 func (l *layout[T]) search(q *Query, text string) {
 	searched := l.columnsWith("search")
-	var texts []string
-	for _, c := range searched {
-		texts = append(texts, c.sql(l.def.Alias))
-	}
-	either := Query{args: q.args}
-	if either.Search(text, texts...); !either.isSearch {
+	if len(searched) == 0 || len(termsOf(text)) == 0 {
 		return
 	}
-	for i, c := range searched {
+	either := Query{args: q.args}
+	var texts []string
+	for _, c := range searched {
+		cell := c.sql(l.def.Alias)
 		if stored := value.Unformat(text, c.zero()); stored != "" {
 			// SQLite writes the float 12 as 12.0, and a time has more parts than the search.
-			either.Where(fmt.Sprintf("CAST(%s AS text) IN (?, ?) OR CAST(%[1]s AS text) LIKE ?", texts[i]), stored, stored+".0", stored+"%:%")
+			either.Where(fmt.Sprintf("CAST(%s AS text) IN (?, ?) OR CAST(%[1]s AS text) LIKE ?", cell), stored, stored+".0", stored+"%:%")
+		}
+		if _, isMoney := c.zero().(value.Money); !isMoney { // in its cents, 500 would find $25.00
+			texts = append(texts, cell)
 		}
 	}
+	either.Search(text, texts...)
 	q.args, q.isSearch = either.args, true
-	q.Where(strings.Join(either.conditions, " OR "))
+	q.Where(cmp.Or(strings.Join(either.conditions, " OR "), "FALSE"))
 }
 
 // Scan reads a row of Select or List.

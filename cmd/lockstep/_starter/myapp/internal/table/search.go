@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"modernc.org/sqlite"
 )
@@ -76,8 +77,10 @@ func containsAll(text string, terms []string) bool {
 
 var (
 	phraseOrWord = regexp.MustCompile(`"([^"]+)"|[^ ]+`)
-	// joint matches a sign between two words, as in Coca-Cola and Smith,John. Signs in codes such as A-7 count.
-	joint = regexp.MustCompile(`(\pL\pL)[-,;/](\pL\pL)`)
+	// joinedWords matches Coca-Cola and Smith,John. A code such as DE-BY or A-7 has no long word, and stays whole.
+	joinedWords = regexp.MustCompile(`^(?:\pL+[-,;/])*\pL{4,}(?:[-,;/]\pL+)*$`)
+	// numberSign matches #1042. Without its sign, #1 would find too much.
+	numberSign = regexp.MustCompile(`^#(\d{3,})$`)
 )
 
 // termsOf returns the simplified words and phrases of a search. Punctuation counts only within them, or if the search has nothing else.
@@ -90,8 +93,7 @@ func termsOf(search string) []string {
 		if phrase != "" {
 			terms = append(terms, phrase)
 		} else if strings.Trim(word, "-/|·•") != "" { // these signs separate pasted words
-			word = strings.TrimSuffix(strings.TrimPrefix(word, "#"), "/") // as in #1042, and at the end of a web address
-			terms = append(terms, strings.Fields(joint.ReplaceAllString(word, "$1 $2"))...)
+			terms = append(terms, partsOf(word)...)
 		}
 	}
 	if len(terms) == 0 {
@@ -99,6 +101,14 @@ func termsOf(search string) []string {
 	}
 	slices.Sort(terms) // numbers first, because they reject the most rows
 	return slices.Compact(terms)
+}
+
+// partsOf returns what a text must contain to match a word.
+func partsOf(word string) []string {
+	if joinedWords.MatchString(word) {
+		return strings.FieldsFunc(word, unicode.IsPunct)
+	}
+	return []string{strings.TrimSuffix(numberSign.ReplaceAllString(word, "$1"), "/")} // a copied web address often ends with a slash
 }
 
 var likeEscaper = strings.NewReplacer(`\`, `\\`, "%", `\%`, "_", `\_`)

@@ -16,7 +16,7 @@ import (
 const maxEmail = 254
 
 // plausibleEmail leaves out what the standards allow but is a slip of copying: a bullet before an address, or a phone number after it.
-var plausibleEmail = regexp.MustCompile(`^[\pL\pM\pN!-~]+@(?:[\pL\pM\pN-]+\.)+[\pL\pM]+$`)
+var plausibleEmail = regexp.MustCompile(`^[\pL\pN_+][\pL\pM\pN!-~]*@(?:[\pL\pM\pN·・-]+\.)+[\pL\pM]+$`)
 
 // typography undoes what phones and word processors make of O'Hara and of a hyphen.
 var typography = strings.NewReplacer("’", "'", "‘", "'", "‐", "-", "–", "-", "—", "-", "−", "-")
@@ -86,7 +86,7 @@ func readableEmail(typed string) string {
 
 // bareAddress removes what stands around an address in a link, in a sentence or in a list of recipients.
 func bareAddress(typed string) string {
-	name, rest, hasName := strings.Cut(typed, "<")
+	name, rest, hasName := strings.Cut(strings.Replace(strings.ToLower(typed), "<mailto:", "<", 1), "<")
 	isRepeated := strings.HasPrefix(rest, strings.Trim(name, `'" `)+">") // Outlook takes the address if it knows no name
 	if hasName && (isRepeated || !strings.Contains(name, "@")) {
 		typed = "<" + rest // package mail refuses a name like Lovelace, Ada

@@ -1,6 +1,7 @@
 package value
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -21,21 +22,23 @@ func Unformat(text string, like any) string {
 			return strconv.FormatInt(int64(amount), 10)
 		}
 	case Date, DateTime:
-		return localCalendar.unformat(Line(text))
+		return localCalendar.unformat(text)
 	}
 	return ""
 }
 
 func (c calendar) unformat(text string) string {
-	english := []string{text}
-	for i, month := range c.shortMonths {
-		english = append(english, strings.Replace(text, month, time.Month(i + 1).String()[:3], 1))
+	simple := func(s string) string { return Line(strings.ReplaceAll(s, ",", " ")) }
+	capitals := strings.ToUpper(simple(text)) // package time takes a month in any case, but only PM
+	english := []string{capitals}
+	for i, month := range slices.Concat(c.longMonths, c.shortMonths) {
+		english = append(english, strings.Replace(capitals, strings.ToUpper(month), time.Month(i%12 + 1).String()[:3], 1))
 	}
 	for _, text := range english {
-		if t, err := time.Parse(c.day, text); err == nil {
+		if t, err := time.Parse(simple(c.day), text); err == nil {
 			return t.Format(time.DateOnly)
 		}
-		if t, err := time.Parse(c.moment, text); err == nil {
+		if t, err := time.Parse(simple(c.moment), text); err == nil {
 			return t.Format("2006-01-02 15:04")
 		}
 	}
