@@ -12,11 +12,12 @@ import (
 // outlineOf returns a pattern for LIKE, such as %t%e%a% for "tea". It matches at least each ASCII text in lower case whose simple form
 // contains the word.
 func outlineOf(word string) string {
-	outline := "%"
+	var outline strings.Builder
+	outline.WriteString("%")
 	for _, letter := range word {
-		outline += likeEscaper.Replace(string(letter)) + "%"
+		outline.WriteString(likeEscaper.Replace(string(letter)) + "%")
 	}
-	return outline
+	return outline.String()
 }
 
 // sketched are the characters that a sketch can judge: the alphabets from Latin to Arabic, punctuation, Japanese, Chinese and Korean.
