@@ -8,28 +8,32 @@ import (
 	"strings"
 )
 
+const howToAddTeams = `the first command like "lockstep generate --team customers name:string" adds teams to the application`
+
 // request is what the command line asks for.
 type request struct {
+	access
 	name     name
 	singular name     // "" unless the flag is given
 	fields   []string // as typed
-	access   access
 	isActor  bool
 }
 
 // access says who may use a feature. At most one field is true.
 type access struct {
-	IsShared, IsAdmin bool
+	IsShared, IsAdmin, IsTeam bool
 }
 
 // IsOwned reports whether each user has their own data.
-func (a access) IsOwned() bool { return !a.IsShared && !a.IsAdmin }
+func (a access) IsOwned() bool { return a == access{} }
 
 // note tells the developer who may use a thing.
 func (a access) note(thing string) string {
 	switch {
 	case a.IsShared:
 		return "All signed-in users see and change the same " + thing + ", and anyone can register."
+	case a.IsTeam:
+		return "Only the members of a team see and change its " + thing + "."
 	case a.IsAdmin:
 		return "Only admins see and change the " + thing + `. To make a user an admin, run "go run . admin grant EMAIL".`
 	}
@@ -42,8 +46,10 @@ func parseArguments(args []string) (request, error) {
 	flags := flag.NewFlagSet("generate", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	flags.BoolVar(&r.isActor, "actor", false, "")
-	flags.BoolVar(&r.access.IsShared, "shared", false, "")
-	flags.BoolVar(&r.access.IsAdmin, "admin", false, "")
+	flags.BoolVar(&r.IsShared, "shared", false, "")
+	flags.BoolVar(&r.IsAdmin, "admin", false, "")
+	flags.BoolVar(&r.IsTeam, "team", false, "")
+	isTeams := flags.Bool("teams", false, "")
 	flags.Func("singular", "", func(typed string) (err error) {
 		r.singular, err = parseName(typed)
 		return err
@@ -57,15 +63,23 @@ func parseArguments(args []string) (request, error) {
 			words, args = appendWord(words, args[0]), args[1:]
 		}
 	}
+	command := "lockstep generate" + textIf(r.IsTeam, " --team")
+	lacksName := len(words) == 0 || strings.Contains(words[0], ":")
 	switch {
-	case len(words) == 0 || strings.Contains(words[0], ":"):
+	case *isTeams:
+		return r, errors.New("there is no flag --teams: " + howToAddTeams)
+	case lacksName && r.IsTeam:
+		return r, errors.New("--team needs the name of what belongs to a team: " + howToAddTeams)
+	case lacksName:
 		return r, errors.New("generate needs a name as its first argument\n" + usage)
-	case r.access.IsShared && r.access.IsAdmin:
+	case r.IsTeam && (r.IsShared || r.IsAdmin):
+		return r, errors.New("use --team without --shared and --admin: the members of a team share its data, and no one else sees it")
+	case r.IsShared && r.IsAdmin:
 		return r, errors.New("use either --shared or --admin: admins share their data anyway")
 	case r.isActor && (len(words) > 1 || r.singular != ""):
-		return r, fmt.Errorf("--actor takes only a name: run \"lockstep generate --actor %s\", and add fields to the struct that it writes", words[0])
+		return r, fmt.Errorf("--actor takes only a name: run \"%s --actor %s\", and add fields to the struct that it writes", command, words[0])
 	case !r.isActor && len(words) == 1:
-		return r, fmt.Errorf("name at least one field, as in \"lockstep generate %s name:string\"", words[0])
+		return r, fmt.Errorf("name at least one field, as in \"%s %s name:string\"", command, words[0])
 	}
 	var err error
 	r.name, err = parseName(words[0])
