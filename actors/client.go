@@ -60,6 +60,9 @@ type Snapshot struct {
 	State     json.RawMessage // nil if the actor has no row or never committed
 	Broadcast int64           // revision of the last commit that wrote a broadcast
 	Rows      *Rows           // of a live query, in place of State; nil if its row does not exist
+
+	// RightsChanged is the revision at which the tables of a live query's rule may last have changed, or 0 if the query names none.
+	RightsChanged int64
 }
 
 // Tx is an application's own transaction, made by the driver package of the runtime's store (sqlite.Tx and so on).

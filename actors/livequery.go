@@ -28,6 +28,8 @@ type LiveQuery struct {
 	Keys   map[string]LiveQueryKey // by table
 	Every  time.Duration           // after which a result is read again without a change
 
+	RuleTables []string // those of Tables that the query's rule reads
+
 	Tx, Parameters reflect.Type // that Function takes
 	SQL            bool         // a *sql.Tx is a Tx
 	// Function returns a pointer to the result.

@@ -28,6 +28,9 @@
 //		MyOrders.Readers(func(ctx context.Context, customer int64) error { return actors.AllowIf(customer == customerOf(ctx)) }),
 //	)
 //
+// If the rule reads a table, such as that of a team's members, name the table in [Query.RuleReads]. Open pages then lose a right together with
+// its row.
+//
 // For row-level security, the query's function itself calls SET LOCAL ROLE or set_config with that parameter, because a hook of the
 // connection pool gets no request.
 //

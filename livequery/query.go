@@ -41,7 +41,7 @@ type Query[P, T any] struct {
 // all queries and in MarkChanged. A name without a schema means the table that the store finds, even if read sets another search_path.
 func New[Tx, P, T any](name string, read func(ctx context.Context, tx Tx, parameters P) (T, error), tables ...string) *Query[P, T] {
 	def := &actors.LiveQuery{
-		Tables: slices.Compact(slices.Sorted(slices.Values(tables))), Keys: map[string]actors.LiveQueryKey{}, Every: time.Minute,
+		Tables: sortedSet(tables), Keys: map[string]actors.LiveQueryKey{}, Every: time.Minute,
 		Tx: reflect.TypeFor[Tx](), Parameters: reflect.TypeFor[P](), SQL: reflect.TypeFor[*sql.Tx]().AssignableTo(reflect.TypeFor[Tx]()),
 		Function: func(ctx context.Context, tx, parameters any) (any, error) {
 			p, _ := parameters.(P) // a nil interface becomes the zero value
@@ -62,6 +62,8 @@ func New[Tx, P, T any](name string, read func(ctx context.Context, tx Tx, parame
 	}
 	return q
 }
+
+func sortedSet(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }
 
 // With addresses the result for one value of the parameters, for views.Object. If their JSON has more than actors.MaxParameterBytes,
 // the Object fails with an *actors.TooLarge. If they contain U+0000 or invalid UTF-8, it fails with an *actors.InvalidDocument, and the
@@ -93,7 +95,7 @@ func (q *Query[P, T]) Every(d time.Duration) *Query[P, T] {
 // expression.
 func (q *Query[P, T]) Key(table, column string) *Query[P, T] {
 	if !slices.Contains(q.def.Tables, table) {
-		q.problem("Key names the table %q, which is not one of its tables %q", table, q.def.Tables)
+		q.problem("Key names the table %q, which is not one of its tables %q: list it in New, or in RuleReads before Key", table, q.def.Tables)
 	}
 	if _, twice := q.def.Keys[table]; twice {
 		q.problem("the table %q has two keys", table)

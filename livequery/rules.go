@@ -2,6 +2,7 @@ package livequery
 
 import (
 	"context"
+	"slices"
 
 	"github.com/lockstep-go/lockstep/actors"
 	"github.com/lockstep-go/lockstep/internal/rule"
@@ -14,6 +15,25 @@ func (q *Query[P, T]) Readers(allow func(ctx context.Context, parameters P) erro
 		return rule.New(q.readers(), nil)
 	}
 	return rule.New(q.readers(), rule.ByInput(func(ctx context.Context, _ string, parameters P) error { return allow(ctx, parameters) }))
+}
+
+// RuleReads names the tables that the query's rule reads, such as that of a team's members. When any program changes one of them, the rule
+// is asked again for each open page. A page whose viewer has lost the right is denied within two seconds, and gets no row that was
+// committed with the loss or after it. Other updates do not ask the rule. Without RuleReads, such a page gets updates until the next
+// recheck or Revoke.
+//
+//	var Orders = livequery.New("orders", listOrders, "orders").RuleReads("memberships").Key("memberships", "team_id")
+//
+// The rule must read the tables each time, and not from a cache or a replica. The query follows them like those of [New], and a later
+// [Query.Key] can name them. That key must hold for the rule and for the query's function. While one of them lacks its triggers, the rule is
+// asked after each read. Call RuleReads where the query is defined.
+func (q *Query[P, T]) RuleReads(tables ...string) *Query[P, T] {
+	if len(tables) == 0 {
+		q.problem("RuleReads names no table")
+	}
+	q.def.Tables = sortedSet(slices.Concat(q.def.Tables, tables))
+	q.def.RuleTables = sortedSet(slices.Concat(q.def.RuleTables, tables))
+	return q
 }
 
 // Public returns a rule that lets every visitor see the query, with all parameters that a page gives it.

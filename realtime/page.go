@@ -133,11 +133,14 @@ type tasks struct {
 type todo struct {
 	render map[*topic.Subscription]map[*topic.Place]bool
 	again  map[*topic.Subscription]bool // to be subscribed again
+	check  map[*topic.Subscription]bool // whose rights may have changed
 	refuse map[*topic.Subscription]wire.Reason
 	report bool // which scopes are behind
 }
 
-func (t *todo) empty() bool { return len(t.render)+len(t.again)+len(t.refuse) == 0 && !t.report }
+func (t *todo) empty() bool {
+	return len(t.render)+len(t.again)+len(t.check)+len(t.refuse) == 0 && !t.report
+}
 
 // ask notes a task and starts the page's goroutine if necessary.
 func (p *page) ask(note func(*tasks)) {
@@ -181,6 +184,16 @@ func (p *page) Answer(s *topic.Subscription) {
 	})
 }
 
+// CheckRights implements topic.Page.
+func (p *page) CheckRights(s *topic.Subscription) {
+	p.ask(func(t *tasks) {
+		if t.check == nil {
+			t.check = map[*topic.Subscription]bool{}
+		}
+		t.check[s] = true
+	})
+}
+
 // Refuse implements topic.Page.
 func (p *page) Refuse(s *topic.Subscription, reason wire.Reason) {
 	p.ask(func(t *tasks) {
@@ -217,6 +230,8 @@ func (p *page) doTasks() bool {
 			p.endViewing(v, reason)
 		} else if now.again[v.Subscription] {
 			p.subscribeAgain(v)
+		} else if now.check[v.Subscription] {
+			p.followRights(v)
 		}
 	}
 	if len(now.render) > 0 {

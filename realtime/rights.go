@@ -67,19 +67,33 @@ func (p *page) recheck() {
 	all := slices.Clone(p.actors)
 	p.turn.Unlock()
 	for _, v := range all {
+		p.turn.Lock()
 		p.recheckActor(v)
+		p.turn.Unlock()
 	}
 	p.flush()
 }
 
-// recheckActor ends the subscription if the viewer may not follow the actor any more. Otherwise it renews the recorded answers.
+// followRights asks the policies after the tables of a query's rule have changed. The caller has the page's turn.
+func (p *page) followRights(v *viewing) {
+	if v.MayGet(v.Topic.Latest()) {
+		return // an answer or a recheck has asked meanwhile
+	}
+	select {
+	case p.hub.renders <- struct{}{}: // not a slot of checks, whose holders may wait for this turn
+		defer func() { <-p.hub.renders }()
+		p.recheckActor(v)
+	case <-p.ctx.Done():
+	}
+}
+
+// recheckActor ends the subscription if the viewer may not follow the actor any more. Otherwise it renews the recorded answers. The caller
+// has the page's turn.
 func (p *page) recheckActor(v *viewing) {
-	p.turn.Lock()
-	defer p.turn.Unlock()
 	if !slices.Contains(p.actors, v) || p.ctx.Err() != nil {
 		return
 	}
-	ctx, err := p.hub.access.follow(p.ctx, v.Topic.Actor)
+	q, err := p.renewRights(v)
 	if p.ctx.Err() != nil {
 		return
 	}
@@ -88,12 +102,26 @@ func (p *page) recheckActor(v *viewing) {
 		p.endViewing(v, refusalFor(err))
 		return
 	}
+	q.conclude("recheck")
+}
+
+// renewRights asks whether the viewer may follow an actor, and then about all that is recorded. Unless it returns an error or the inquiry
+// is undecided, the page may get each view that was read before the call.
+func (p *page) renewRights(v *viewing) (inquiry, error) {
+	latest := v.Topic.Latest()
+	ctx, err := p.hub.access.follow(p.ctx, v.Topic.Actor)
+	if err != nil {
+		return inquiry{}, err
+	}
 	v.ctx = ctx
 	q := p.inquire(v)
 	for _, operation := range v.Operations() {
 		q.allows(operation)
 	}
-	q.conclude("recheck")
+	if !q.undecided {
+		v.Allow(latest)
+	}
+	return q, nil
 }
 
 // conclude acts on what an inquiry about a running subscription has found. The cause is a label for the metrics.

@@ -303,6 +303,7 @@ func (p *page) targets() (n int) {
 // they refuse the scope.
 func (p *page) authorize(r *request, parts []topic.Part) (refused bool, reason wire.Reason) {
 	v := r.scope.actor
+	latest := v.Topic.Latest()
 	ctx, err := p.hub.access.follow(p.ctx, r.token.Actor)
 	if err != nil {
 		return true, refusalFor(err)
@@ -315,12 +316,24 @@ func (p *page) authorize(r *request, parts []topic.Part) (refused bool, reason w
 	if r.rights.undecided {
 		return true, wire.Undecided
 	}
+	if len(v.scopes) == 1 { // otherwise the rights of the other scopes are older
+		v.Allow(latest)
+	}
 	return refused, ""
 }
 
 // answer sends the current state of a scope. It returns why that is impossible, or "".
 func (p *page) answer(r *request) wire.Reason {
 	s, v, view := r.scope, r.scope.actor, r.viewFor()
+	if !v.MayGet(view) { // it was read after the scope was admitted
+		var err error
+		if r.rights, err = p.renewRights(v); err != nil {
+			return refusalFor(err)
+		}
+		if r.rights.undecided {
+			return wire.Undecided
+		}
+	}
 	a := topic.Answer{Client: p.client, Version: r.Version, View: view, Places: s.places, HTML: make([]*topic.HTML, len(s.places))}
 	a.Earlier = p.earlier(s)
 	a.Frame = wire.Frame{

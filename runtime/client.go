@@ -445,10 +445,19 @@ func (rt *Runtime) ReadCall(ctx context.Context, typ, id string) (actors.Snapsho
 	if rt.Definition(typ) == nil {
 		return actors.Snapshot{}, rt.unknownType(ctx, typ)
 	}
-	if err := rt.allowed(ctx, true, actors.Request{Type: typ, ID: id, Operation: actors.SnapshotOp}); err != nil {
+	request := actors.Request{Type: typ, ID: id, Operation: actors.SnapshotOp}
+	if err := rt.allowed(ctx, true, request); err != nil {
 		return actors.Snapshot{}, err
 	}
-	return rt.Committed(ctx, actors.Address{Type: typ, ID: id})
+	snap, err := rt.Committed(ctx, actors.Address{Type: typ, ID: id})
+	if err != nil || snap.RightsChanged == 0 {
+		return snap, err
+	}
+	// The rows may be newer than the loss of the right, and a component of an open page may be about to show them.
+	if err := rt.allowed(ctx, true, request); err != nil {
+		return actors.Snapshot{}, err
+	}
+	return snap, nil
 }
 
 // DestroyCall implements actors.Client.

@@ -21,6 +21,9 @@
 // If the policy changes an answer, HTML that needs the right is emptied at once, and the places concerned become due. A revocation, a recreated
 // actor and a restored database end the subscription with both records.
 //
+// The snapshot of a live query can name a revision at which rights have changed. A subscription keeps its older view until its page has
+// asked the policies after that revision, so no HTML of the newer one can reach it (rights.go).
+//
 // A hub keeps at most 64 MiB of HTML to make differences from. Other updates are whole. Items of lists that all viewers share do not count,
 // because the newest view has their HTML anyway.
 //

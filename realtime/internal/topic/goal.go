@@ -52,6 +52,9 @@ func (ts *Topics) ReadGoals(ctx context.Context, topics []*Topic) ([]Goal, error
 			goals[i], stamps = Goal{stamp: stamps[0].Stamp, lostAt: lostAt}, stamps[1:]
 		} else if latest := t.Latest(); latest != nil {
 			goals[i].stamp = latest.Snapshot.Stamp
+			if latest.Snapshot.Rows == nil { // no update follows a change of rights while the row is missing
+				goals[i].stamp.Revision = 0
+			}
 		} else {
 			goals[i].none = true
 		}

@@ -19,7 +19,11 @@ type Subscription struct {
 	places []*Place
 	rights []right
 	client Client
-	ended  bool // the page was asked to subscribe again, or to give up
+
+	askedAfter int64 // revision of a snapshot after whose read the policies have allowed the subscription
+	allowed    *View // that snapshot, until the next update
+
+	ended bool // the page was asked to subscribe again, or to give up
 
 	suspended   bool // it sends no updates, because its poll is being answered
 	awaitsState bool // a scope was answered that the actor has no stored state
@@ -110,7 +114,7 @@ func (s *Subscription) release(p *Place) {
 
 // end makes the subscription send nothing more, and forget the viewer's rights; Topic.mu is held.
 func (s *Subscription) end() {
-	s.ended, s.view, s.rights = true, nil, nil
+	s.ended, s.view, s.allowed, s.rights = true, nil, nil, nil
 	for _, p := range s.places {
 		s.page.Outbox().Drop(&p.slot)
 	}

@@ -75,6 +75,8 @@ type Page interface {
 	Outbox() *outbox.Outbox
 	// Render asks the page to ask its policies about places and to render them together. Each result goes to Subscription.Deliver or Fail.
 	Render(s *Subscription, places ...*Place)
+	// CheckRights asks the page to ask its policies about the subscription, and then to call Subscription.Allow or to end it.
+	CheckRights(s *Subscription)
 	// ReportBehind asks the page to tell its client about changes of Subscription.IsBehind.
 	ReportBehind()
 	// Answer asks the page to make all scopes of the subscription subscribe again.

@@ -131,9 +131,7 @@ type planner struct {
 // advance moves a subscription to the new view, and plans the render of its places that are due.
 func (u *planner) advance(s *Subscription) {
 	before, hasJob := s.view, false
-	if before.olderThan(u.to) {
-		s.view = u.to
-	}
+	s.view = s.nextView(u.to)
 	var own []*Place // that the page renders, in one request so that they are one write
 	for _, p := range s.places {
 		if !p.answered {

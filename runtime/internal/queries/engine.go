@@ -6,8 +6,11 @@
 // Triggers count the changes of each table. A read notes the sum of its counters, in the same transaction as its rows. While pages follow
 // results, one statement polls all their counters, and a result whose sum differs is read again (poll.go).
 //
-// A result gets a new revision only if its content has changed. The revision is the time of that read, not the sum: rows can also change
+// A result gets a new revision if its content has changed. The revision is the time of that read, not the sum: rows can also change
 // without being counted, and equal revisions must mean equal rows.
+//
+// A change of the tables that the query's rule reads also makes a revision. Each snapshot names the last such revision, and the hub asks the
+// rule before a page gets it (rights.go).
 package queries
 
 import (
@@ -197,11 +200,13 @@ func (e *Engine) result(a actors.Address) (*result, error) {
 	if q == nil {
 		return nil, &actors.UnknownType{Type: a.Type}
 	}
-	counters, err := q.counters(e.cfg.Store, a.ID)
+	counters, ruleCounters, err := q.counters(e.cfg.Store, a.ID)
 	if err != nil {
 		return nil, err
 	}
-	r := &result{engine: e, query: q, address: a, counters: counters, wake: make(chan struct{}, 1), next: newSharedRead()}
+	r := &result{
+		engine: e, query: q, address: a, counters: counters, ruleCounters: ruleCounters, wake: make(chan struct{}, 1), next: newSharedRead(),
+	}
 	e.results[a] = r
 	e.running.Go(r.run)
 	return r, nil

@@ -108,6 +108,8 @@ func (e *Engine) beginPoll() (results []polled, names []string, writes int64) {
 		}
 		if !r.reading && r.failures == 0 {
 			results = append(results, polled{r, r.next, e.writes})
+		} else if len(r.ruleCounters) > 0 {
+			results = append(results, polled{result: r}) // without next, only its rights are compared
 		}
 	}
 	e.polling = len(set) > 0
@@ -121,6 +123,7 @@ func (e *Engine) compare(results []polled, counters store.Counters) (reads map[*
 	defer e.mu.Unlock()
 	reads = map[*Query]int{}
 	for _, p := range results {
+		p.result.pollRights(counters)
 		switch r := p.result; {
 		case r.next != p.next:
 		case sumOf(counters, r.counters) != r.sum:

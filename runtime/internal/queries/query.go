@@ -36,6 +36,8 @@ type Query struct {
 	failureLogged time.Time
 	failedReads   int       // since the last one that succeeded
 	failingSince  time.Time // the first of those
+
+	ruleCountedSince int // see rights.countedSince; guarded by Engine.mu
 }
 
 func newQuery(def *actors.Definition, g Group, groupSlots chan struct{}) *Query {
@@ -60,22 +62,27 @@ func (q *Query) check() error {
 	return errors.Join(problems...)
 }
 
-// counters returns the names of the counters that a result follows. id is the JSON of its parameters.
-func (q *Query) counters(db store.Tables, id string) (names []string, err error) {
+// counters returns the names of the counters that a result follows, and those of them that concern its rule. id is the JSON of its
+// parameters.
+func (q *Query) counters(db store.Tables, id string) (all, ofRule []string, err error) {
 	parameters, err := q.LiveQuery.Decode(id)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, table := range q.tables {
 		key := ""
 		if table.Key != "" {
 			if key, err = q.LiveQuery.Keys[table.Name].Value(parameters); err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 		}
-		names = append(names, db.CountersOf(table, key)...)
+		names := db.CountersOf(table, key)
+		all = append(all, names...)
+		if slices.Contains(q.LiveQuery.RuleTables, table.Name) {
+			ofRule = append(ofRule, names...)
+		}
 	}
-	return names, nil
+	return all, ofRule, nil
 }
 
 // longWait is the time from which the wait for a slot is logged.

@@ -28,6 +28,8 @@ type reading struct {
 	took time.Duration
 	ran  time.Duration // the part of took in the query's function, without the wait for a connection
 	err  error
+
+	rights rights
 }
 
 // readRows calls the function of a result's query.
@@ -42,8 +44,12 @@ func (e *Engine) readRows(r *result) reading {
 	defer cancel()
 	began := time.Now()
 	var got reading
+	e.mu.Lock()
+	got.rights.countedSince = q.ruleCountedSince
+	e.mu.Unlock()
 	counters, err := read(ctx, r, &got)
 	got.sum, got.at, got.took = sumOf(counters, r.counters), counters.Now, time.Since(began)
+	got.rights.sum = sumOf(counters, r.ruleCounters)
 	if got.ran >= slowRead && q.source == nil && !q.slowLogged.Swap(true) {
 		e.cfg.Logger.Warn("a live query is slow, so its pages show changes late: add an index, or read fewer rows",
 			"query", q.Name, "took", got.ran.Round(time.Millisecond), "limit", readTimeout)

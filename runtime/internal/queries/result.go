@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/lockstep-go/lockstep/actors"
@@ -34,12 +35,15 @@ type result struct {
 	counters []string
 	wake     chan struct{}
 
+	ruleCounters []string // those of counters whose tables the query's rule reads
+
 	// Guarded by engine.mu.
 	followers     []*follower
 	lastUsed      time.Time       // by a caller or a follower
 	next          *sharedRead     // has not begun
 	reading       bool            // a read is running
 	snapshot      actors.Snapshot // zero until a read has succeeded
+	rights        rights          // of the snapshot
 	sum           int64           // of the counters at the last successful read
 	writes        int64           // of the engine that the snapshot is known to contain
 	failures      int             // since then
@@ -207,15 +211,20 @@ func (r *result) finish(shared *sharedRead, got reading) (unreported bool) {
 	if r.writes != r.engine.writes && len(r.followers) > 0 && len(r.counters) > 0 {
 		signal(r.engine.pollNow) // polls skip a result while it is read
 	}
-	if snap := r.snapshotOf(got); snap.Digest != r.snapshot.Digest {
-		r.snapshot = snap
+	r.publish(got)
+	r.reportFailing()
+	shared.snapshot = r.snapshot
+	return false
+}
+
+// publish gives the followers a new snapshot if the rows or the rights have changed. engine.mu is held.
+func (r *result) publish(got reading) {
+	if snap := r.snapshotOf(got); snap.Digest != r.snapshot.Digest || snap.RightsChanged != r.snapshot.RightsChanged {
+		r.snapshot, r.rights = snap, got.rights
 		for _, f := range r.followers {
 			f.receive(snap)
 		}
 	}
-	r.reportFailing()
-	shared.snapshot = r.snapshot
-	return false
 }
 
 // reportFailing tells the followers whether the last read has failed. engine.mu is held.
@@ -240,13 +249,19 @@ func (r *result) reportOverdue() {
 // subscribe again when the row disappears and when it returns.
 func (r *result) snapshotOf(got reading) actors.Snapshot {
 	id := sha256.Sum256([]byte(r.address.Type + "\x00" + r.address.ID))
-	snap := actors.Snapshot{Rows: got.rows}
+	snap := actors.Snapshot{Rows: got.rows, RightsChanged: r.snapshot.RightsChanged}
 	snap.Instance = base64.RawURLEncoding.EncodeToString(id[:12])
 	snap.Revision = max(got.at.UnixMicro(), r.snapshot.Revision+1)
 	snap.Broadcast = snap.Revision
-	if got.rows == nil {
+	if r.mayHaveOtherRights(got.rights) {
+		snap.RightsChanged = snap.Revision
+	}
+	switch {
+	case got.rows == nil:
 		snap.Instance, snap.Digest = snap.Instance+"-gone", "gone"
-	} else {
+	case len(r.ruleCounters) > 0: // a page that was away during a change of rights is not current, because it may show its viewer's role
+		snap.Digest = got.rows.Digest + "/" + strconv.FormatInt(got.rights.sum, 10)
+	default:
 		snap.Digest = got.rows.Digest
 	}
 	return snap

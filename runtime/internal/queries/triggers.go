@@ -22,6 +22,7 @@ type triggers struct {
 	late    chan struct{} // holds one value for the first read, which closes it
 	missing []string      // tables, at the last check; guarded by Engine.mu
 	checked time.Time     // when the last check began; guarded by Engine.mu
+	checks  int           // that have succeeded; guarded by Engine.mu
 	absent  bool          // one of those could not have triggers, usually because it did not exist; guarded by Engine.mu
 }
 
@@ -73,7 +74,7 @@ func (e *Engine) installLateTriggers() {
 
 // checkTriggers logs each table whose triggers are missing, unless they were at the last check too.
 func (e *Engine) checkTriggers(ctx context.Context) {
-	tables := e.Tables()
+	queries, tables := e.sorted(), e.Tables()
 	if !slices.ContainsFunc(tables, hasTrigger) {
 		return
 	}
@@ -92,6 +93,10 @@ func (e *Engine) checkTriggers(ctx context.Context) {
 	e.mu.Lock()
 	before := e.triggers.missing
 	e.triggers.missing = names
+	e.triggers.checks++
+	for _, q := range queries {
+		q.noteTriggers(e.triggers.checks, names)
+	}
 	e.triggers.absent = slices.ContainsFunc(missing, func(t store.Trigger) bool { return t.Problem != "" })
 	e.mu.Unlock()
 	for _, trigger := range missing {
